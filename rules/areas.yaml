@@ -1,3 +1,4 @@
+# Townships and villages whose parameters differ from those of the county.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/areas.json
 # 乡镇、村的差别化参数。写明起止日期和依据，到期自动失效，恢复全县的数字。
 #

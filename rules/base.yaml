@@ -1,3 +1,4 @@
+# What all rules share: the categories, the levels, and how means and costs are computed.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 各规则共用的部分：原因分哪几类、预警分几级、家底和花销怎么算。
 #
@@ -6,7 +7,8 @@ ruleset: 防止返贫监测预警规则
 version: 2027.1
 effective: {from: 2023-01-01}
 
-categories: # 一户为什么难。risk：纳入监测时记哪种致贫返贫风险，取分数最高的原因；都没有写的，照农户申报的，再没有记“其他”
+# 一户为什么难。risk：纳入监测时记哪种致贫返贫风险，取分数最高的原因；都没有写的，照农户申报的，再没有记“其他”
+categories:
   health: {label: 因病, risk: ill}
   school: {label: 因学, risk: school}
   disaster: {label: 因灾, risk: disaster}

@@ -1,9 +1,13 @@
+# The benefits that a family may be entitled to, and who is missing from their lists.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 政策找人：哪一户可能该享受什么（《社会救助法》第三十九条）。只是提示，以主管部门认定为准；不发短信，不立案。
-# 公用的算式在 relief.yaml、standing.yaml。收入和看病、上学的支出只用有记录的，不估。去哪里办、带什么是常见的做法，请照本县的改。
+# 公用的算式在 relief.yaml、standing.yaml。收入和看病、上学的支出只用有记录的，不估。
+# 去哪里办、带什么是常见的做法，请照本县的改。
 # message 写出起作用的数，不写年龄这类自己会变的：这句话变了，没获批准的就会重新提示。
 # 写测试时的数字；县里改参数不影响测试
-test_params: {dibao_line: 6000, margin_ratio: 1.5, average_income: 20000, rigid_share: 0.6, medical_aid_line: 3000, pension_age: 60, living_ratio: 1.0, dibao_deduction: 1.0, single_grade: 3, tests_own_income: 1, basic_pension: 1200, income_line: 8000, beyond_aid: 4}
+test_params: {dibao_line: 6000, margin_ratio: 1.5, average_income: 20000, rigid_share: 0.6, medical_aid_line: 3000,
+  pension_age: 60, living_ratio: 1.0, dibao_deduction: 1.0, single_grade: 3, tests_own_income: 1, basic_pension: 1200,
+  income_line: 8000, beyond_aid: 4}
 
 # 金额都是每人每年。source 以“示例”开头的不是本县的数，页面上会注明；unset 是还没有设定。
 # 标准调整了就加一行，旧的不要删
@@ -41,8 +45,10 @@ params:
     group: 救助标准
     values:
       - {from: 2024-10-24, value: 0.8, source: 示例：辽宁省刚性支出困难家庭认定办法的八成，请换成本县的}
-  medical_aid_line: {label: 医疗救助起付线, unit: 元, value: unset, min: 0, max: 50000, group: 救助标准, source: 各地自定，请问县医保局；分几档的填低保边缘家庭那一档}
-  pension_age: {label: 领居民养老金的年龄, unit: 岁, value: 60, min: 50, max: 70, group: 救助标准, source: 国发〔2014〕8号}
+  medical_aid_line: {label: 医疗救助起付线, unit: 元, value: unset, min: 0, max: 50000, group: 救助标准,
+    source: 各地自定，请问县医保局；分几档的填低保边缘家庭那一档}
+  pension_age: {label: 领居民养老金的年龄, unit: 岁, value: 60, min: 50, max: 70, group: 救助标准,
+    source: 国发〔2014〕8号}
 
 rules:
   - rule: tekun
@@ -66,12 +72,16 @@ rules:
       pensioners: math.greatest(pension.listed.count(), members.filter(m, m.pension.orValue(false)).size().orValue(0))
       pensions: "pensioners == 0 ? 0 : p.basic_pension * pensioners"
       lacks_means: is_dibao || income_known - pensions < dibao_limit
-    when: may_be_poor && (is_all_registered || lacks_labor) && all_unable && lacks_means && !hh.able_supporter && passes_assets
+    when: >-
+      may_be_poor && (is_all_registered || lacks_labor) && all_unable && lacks_means && !hh.able_supporter
+      && passes_assets
     paid_in: tekun.listed
     office: 乡镇民政办
     bring: 户口本、身份证、收入和财产情况，有残疾证的带上
     measure: dibao
-    message: '{{income_text}}{{pensioners > 0 ? "，基础养老金不计入" : ""}}，低保标准{{p.dibao_line}}元；{{assets_text}}。没有劳动能力、没有生活来源又无人供养的，可以申请'
+    message: >-
+      {{income_text}}{{pensioners > 0 ? "，基础养老金不计入"
+      : ""}}，低保标准{{p.dibao_line}}元；{{assets_text}}。没有劳动能力、没有生活来源又无人供养的，可以申请
     tests:
       - name: 满六十岁，问清无人供养才算；收入到了标准不算
         household: {members_n: 1, income_12m: 5999.99}
@@ -82,7 +92,8 @@ rules:
           - {on: 2026-08-04, household: {able_supporter: false}}
           - {on: 2026-08-05, household: {income_12m: 6000}}
           - {on: 2026-08-06, tekun.listed: {person: 张三}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2026-08-03: {claim: none}, 2026-08-04: {claim: gap}, 2026-08-05: {claim: none}, 2026-08-06: {claim: receives}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2026-08-03: {claim: none},
+          2026-08-04: {claim: gap}, 2026-08-05: {claim: none}, 2026-08-06: {claim: receives}}
       - name: 重度残疾人带着孩子的算；家里还有劳动力的不算
         household: {members_n: 2, income_12m: 2000, able_supporter: false}
         members: {张三: {birth: 1985-01-01, disabled: 1}, 小明: {birth: 2018-01-01}}
@@ -98,7 +109,8 @@ rules:
           - {on: 2026-08-02, members: {李四: {pension: true}}}
           - {on: 2026-08-03, tekun.listed: {person: 张三}}
           - {on: 2026-08-04, aid.granted: {kind: tekun, person: 李四}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: receives}}
+        expect:
+          {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: receives}}
 
   - rule: dibao
     kind: benefit
@@ -110,18 +122,23 @@ rules:
       qualifies_by_family: passes_assets && (is_below_dibao || (has_severe && is_below_margin))
       # 无业又不领养老金的，没有登记本人收入就当作没有
       qualifies_by_own_income: >-
-        known(members) && dependent_adults.exists(m, (m.pension.orValue(false) ? m.own_income : m.own_income.orValue(0)) < p.dibao_line)
-      own_income_text: 'dependent_adults.size().orValue(0) > 0 ? "。成年无业的重度残疾人可以单独申请，只看本人的收入和财产" : ""'
+        known(members) && dependent_adults.exists(m, (m.pension.orValue(false) ? m.own_income : m.own_income.orValue(0))
+        < p.dibao_line)
+      own_income_text: >-
+        dependent_adults.size().orValue(0) > 0 ? "。成年无业的重度残疾人可以单独申请，只看本人的收入和财产" : ""
       # 名册说全家都是特困人员，民政的名单也没有说停了
       is_registered_tekun: >-
-        (members.filter(m, m.tekun.orValue(false)).size() >= family_size).orValue(false) && !tekun.listed.ended().within(days(400)).exists()
+        (members.filter(m, m.tekun.orValue(false)).size() >= family_size).orValue(false) && !tekun.listed.ended()
+        .within(days(400)).exists()
     when: may_be_poor && !is_all_tekun && !is_registered_tekun && (qualifies_by_family || qualifies_by_own_income)
     paid_in: dibao.listed
     receives: hh.dibao && !has_lost_dibao
     office: 乡镇民政办
     bring: 户口本、身份证、收入和财产情况
     measure: dibao
-    message: '{{income_text}}{{deduction_text}}，低保标准{{p.dibao_line}}元；{{assets_text}}{{has_severe ? "。收入在低保边缘的，重病、重残的人可以单独申请" : ""}}{{own_income_text}}'
+    message: >-
+      {{income_text}}{{deduction_text}}，低保标准{{p.dibao_line}}元；{{assets_text}}{{has_severe
+      ? "。收入在低保边缘的，重病、重残的人可以单独申请" : ""}}{{own_income_text}}
     tests:
       - name: 没有全量名单不说没享受；差一分到标准的算，到了不算
         household: {members_n: 3, income_12m: 17999.99}
@@ -129,7 +146,8 @@ rules:
           - {on: 2026-08-02, list.whole: {list: dibao.listed}}
           - {on: 2026-08-03, household: {income_12m: 18000}}
           - {on: 2026-08-04, dibao.listed: {}}
-        expect: {2026-08-01: {claim: unknown}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none}, 2026-08-04: {claim: receives}}
+        expect: {2026-08-01: {claim: unknown}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none},
+          2026-08-04: {claim: receives}}
       - name: 名册上的特困人员不提示低保；家里还有别人的照样提示
         household: {members_n: 1, income_12m: 2000}
         members: {老汉: {birth: 1948-05-01, tekun: true}}
@@ -188,7 +206,8 @@ rules:
           - {on: 2026-08-03, members: {小明: {own_income: 6000}}}
           - {on: 2026-08-04, members: {小明: {own_income: 5999}}}
           - {on: 2026-08-05, household: {income_12m: 96001}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none}, 2026-08-04: {claim: gap}, 2026-08-05: {claim: none}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none},
+          2026-08-04: {claim: gap}, 2026-08-05: {claim: none}}
       - name: 名单、停发、批准，哪个新用哪个
         household: {members_n: 2, income_12m: 8000, dibao: true}
         events:
@@ -199,7 +218,8 @@ rules:
           - {on: 2026-08-04, aid.granted: {kind: dibao}}
           - {on: 2026-08-05, aid.stopped: {kind: dibao, person: 张三}}
           - {on: 2026-09-01, dibao.listed: {person: 张三, covered: 2}}
-        expect: {2026-08-02: {claim: receives}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: receives}, 2026-08-05: {claim: gap}, 2026-09-01: {claim: receives}}
+        expect: {2026-08-02: {claim: receives}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: receives},
+          2026-08-05: {claim: gap}, 2026-09-01: {claim: receives}}
       - name: 单人保随本人去世而结束，名册上的不再算；全家的低保不随户主结束
         household: {members_n: 3, income_12m: 8000, dibao: true}
         members: {张三: {labor: true}, 李四: {labor: true}, 老张: {labor: false}}
@@ -228,7 +248,9 @@ rules:
       is_dependent: dependent_adults.exists(m, m.person == member.id) && !may_be_covered
       own_income: "member.pension.orValue(false) ? member.own_income : member.own_income.orValue(0)"
       qualifies_by_family: passes_assets && (is_below_dibao || (is_severe && is_below_margin))
-    when: is_single_dibao && known(members) && !is_covered && may_be_poor && (qualifies_by_family || (is_dependent && own_income < p.dibao_line))
+    when: >-
+      is_single_dibao && known(members) && !is_covered && may_be_poor && (qualifies_by_family
+      || (is_dependent && own_income < p.dibao_line))
     receives: is_single_dibao && known(members) && is_listed && dibao.listed.count() > 1
     office: 乡镇民政办
     bring: 户口本、身份证、收入和财产情况，残疾证或诊断证明
@@ -243,7 +265,8 @@ rules:
           - {on: 2026-08-02, health.severe: {person: 李四, illness: cancer}}
           - {on: 2026-08-03, dibao.listed: {person: 李四, covered: 1}}
           - {on: 2026-08-04, household: {income_12m: 17999}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: receives}, 2026-08-04: {claim: gap}}
+        expect:
+          {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: receives}, 2026-08-04: {claim: gap}}
 
   - rule: dibao_margin
     kind: benefit
@@ -252,12 +275,15 @@ rules:
     from: 2023-10-19
     let:
       # 医疗费扣不扣得下来要看民政的核算，所以扣之前、扣之后，有一个在线内就提示
-      is_marginal: (income_known >= dibao_limit && income_known < margin_limit) || (income_assessed >= dibao_limit && income_assessed < margin_limit)
+      is_marginal: >-
+        (income_known >= dibao_limit && income_known < margin_limit) || (income_assessed >= dibao_limit
+        && income_assessed < margin_limit)
     when: may_be_poor && !is_family_dibao && !is_all_tekun && is_marginal && passes_assets
     paid_in: margin.listed
     office: 乡镇民政办
     bring: 户口本、身份证、收入和财产情况
-    message: "{{income_text}}{{deduction_text}}，低保标准的{{p.margin_ratio}}倍是{{p.dibao_line * p.margin_ratio}}元；{{assets_text}}"
+    message: "{{income_text}}{{deduction_text}}，低保标准的{{p.margin_ratio}}倍是{{p.dibao_line * p.margin_ratio}}元；\
+      {{assets_text}}"
     tests:
       - name: 从低保标准起，到一倍半以下
         household: {members_n: 2, income_12m: 11999.99}
@@ -267,7 +293,8 @@ rules:
           - {on: 2026-08-03, household: {income_12m: 17999.99}}
           - {on: 2026-08-04, household: {income_12m: 18000}}
           - {on: 2026-08-05, margin.listed: {person: 张三}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: none}, 2026-08-05: {claim: receives}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: gap},
+          2026-08-04: {claim: none}, 2026-08-05: {claim: receives}}
       - name: 低保户不再提示
         household: {members_n: 2, income_12m: 13000, dibao: true}
         events: []
@@ -288,13 +315,15 @@ rules:
     from: 2024-10-24
     let:
       # 本县的平均收入可能比 beyond_aid 定的线还高。收入不详的，支出够一个人过一年就问
-      worth_asking: "known(income_known) ? known(p.average_income) || !is_beyond_aid : shows_need || rigid >= p.income_line"
+      worth_asking: >-
+        known(income_known) ? known(p.average_income) || !is_beyond_aid : shows_need || rigid >= p.income_line
       has_other_status: is_family_dibao || is_all_tekun || margin.listed.exists()
     when: worth_asking && !has_other_status && is_overburdened && passes_assets
     paid_in: expense.listed
     office: 乡镇民政办
     bring: 户口本、身份证、收入和财产情况，看病、上学的票据
-    message: "{{income_text}}，上年人均可支配收入{{p.average_income}}元；有记录的刚性支出{{rigid}}元，另加生活支出{{living_costs}}元，标准是合计超过收入的{{p.rigid_share * 100}}%；{{assets_text}}"
+    message: "{{income_text}}，上年人均可支配收入{{p.average_income}}元；有记录的刚性支出{{rigid}}元，\
+      另加生活支出{{living_costs}}元，标准是合计超过收入的{{p.rigid_share * 100}}%；{{assets_text}}"
     tests:
       - name: 连生活支出超过收入的六成才算，报销的要扣掉；记账的食品不再加
         household: {members_n: 2, income_12m: 30000}
@@ -326,18 +355,25 @@ rules:
     each: member
     let:
       listed: disability.listed.where(person == member.id).unless(disability.expired, person)
-      has_card: listed.exists() || disability.granted.where(person == member.id).unless(disability.expired, person).exists()
-      may_have_card: "member.certified.orValue(known(member.disabled) || (known(member.health) ? member.health in ['disabled', 'severe'] : shows_need))"
+      has_card: >-
+        listed.exists() || disability.granted.where(person == member.id).unless(disability.expired, person).exists()
+      may_have_card: >-
+        member.certified.orValue(known(member.disabled)
+        || (known(member.health) ? member.health in ['disabled', 'severe'] : shows_need))
       is_disabled: has_card || (may_have_card && (known(member.disabled) || member.certified))
       # 单人保的名单可能只写户主，所以重病、重残的人都提示
-      is_left_out: is_single_dibao && !dibao.listed.exists(person == member.id) && member.disabled.orValue(4) > 2 && !(known(member.health) && member.health == "severe")
+      is_left_out: >-
+        is_single_dibao && !dibao.listed.exists(person == member.id) && member.disabled.orValue(4) > 2
+        && !(known(member.health) && member.health == "severe")
     when: >-
       is_disabled && (!is_left_out || listed.exists(grade <= 2)) && !tekun.listed.exists(person == member.id)
       && (is_dibao || (may_be_poor && (has_card || known(member.disabled)) && hh.dibao && !has_lost_dibao))
     paid_in: living.listed
     office: 乡镇民政办
     bring: 身份证、残疾人证、低保证明
-    message: '{{group_text}}；{{has_card || known(member.disabled) || member.certified.orValue(false) ? "本人持有残疾人证" : "本人有没有残疾人证还不清楚"}}'
+    message: >-
+      {{group_text}}；{{has_card || known(member.disabled) || member.certified.orValue(false) ? "本人持有残疾人证"
+      : "本人有没有残疾人证还不清楚"}}
     tests:
       - name: 纳入低保才算，几级都算
         household: {dibao: false}
@@ -370,11 +406,15 @@ rules:
     each: member
     let:
       listed: disability.listed.where(person == member.id).unless(disability.expired, person)
-      has_card: listed.exists() || disability.granted.where(person == member.id).unless(disability.expired, person).exists()
-      may_have_card: "member.certified.orValue(known(member.disabled) || (known(member.health) && member.health in ['disabled', 'severe']))"
+      has_card: >-
+        listed.exists() || disability.granted.where(person == member.id).unless(disability.expired, person).exists()
+      may_have_card: >-
+        member.certified.orValue(known(member.disabled)
+        || (known(member.health) && member.health in ['disabled', 'severe']))
       is_disabled: has_card || (may_have_card && (known(member.disabled) || member.certified))
       # 名册和残联的名单不一样的，照重的提示
-      card_grade: "listed.exists() ? math.least(listed.latest(grade).orValue(4), member.disabled.orValue(4)) : member.disabled"
+      card_grade: >-
+        listed.exists() ? math.least(listed.latest(grade).orValue(4), member.disabled.orValue(4)) : member.disabled
     when: is_disabled && card_grade <= 2 && !tekun.listed.exists(person == member.id)
     paid_in: nursing.listed
     office: 乡镇民政办
@@ -404,7 +444,8 @@ rules:
           - {on: 2026-08-02, members: {张三: {health: disabled}}}
           - {on: 2026-08-03, members: {张三: {certified: false}}}
           - {on: 2026-08-04, disability.listed: {person: 张三, grade: 1}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2026-08-03: {claim: none}, 2026-08-04: {claim: gap}}
+        expect:
+          {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2026-08-03: {claim: none}, 2026-08-04: {claim: gap}}
 
   - rule: pension
     kind: benefit
@@ -417,7 +458,9 @@ rules:
       was_stopped: >-
         pension.listed.ended().within(days(400)).exists(person == member.id).orValue(false)
         || aid.stopped.within(days(400)).exists(kind == "pension" && person == member.id).orValue(false)
-    when: (known(member.birth) || shows_need) && years_since(member.birth) >= p.pension_age && (!member.pension.orValue(false) || was_stopped)
+    when: >-
+      (known(member.birth) || shows_need) && years_since(member.birth) >= p.pension_age
+      && (!member.pension.orValue(false) || was_stopped)
     paid_in: pension.listed
     without_list: shows_need || !member.pension.orValue(true) # 确知没有领的，不必等名单
     receives: member.pension && !was_stopped
@@ -464,8 +507,12 @@ rules:
     from: 2021-10-28
     each: member
     let:
-      is_left_out: is_single_dibao && !dibao.listed.exists(person == member.id) && member.disabled.orValue(4) > 2 && !(known(member.health) && member.health == "severe")
-    when: (tekun.listed.exists(person == member.id) || (is_dibao && !is_left_out) || hh.monitored.orValue(false)) && !member.other_insurance.orValue(false)
+      is_left_out: >-
+        is_single_dibao && !dibao.listed.exists(person == member.id) && member.disabled.orValue(4) > 2
+        && !(known(member.health) && member.health == "severe")
+    when: >-
+      (tekun.listed.exists(person == member.id) || (is_dibao && !is_left_out) || hh.monitored.orValue(false))
+      && !member.other_insurance.orValue(false)
     paid_in: premium.listed
     office: 乡镇医保窗口
     bring: 身份证、户口本
@@ -489,7 +536,8 @@ rules:
           - {on: 2026-08-02, household: {dibao: true}}
           - {on: 2026-08-03, members: {张三: {other_insurance: true}}}
           - {on: 2026-08-04, premium.listed: {person: 张三}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none}, 2026-08-04: {claim: receives}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none},
+          2026-08-04: {claim: receives}}
 
   - rule: medical_aid
     kind: benefit
@@ -497,19 +545,24 @@ rules:
     source: 《社会救助法》；国办发〔2021〕42号：低保对象、特困人员原则上不设起付线
     from: 2021-10-28
     let:
-      unaided: illness_bills.where(self_paid > 0 && relief.orValue(0) == 0).unless(medical.refund.where(payer == "relief"), person)
+      unaided: >-
+        illness_bills.where(self_paid > 0 && relief.orValue(0) == 0).unless(medical.refund.where(payer == "relief"),
+        person)
       was_aided: medical.refund.within(days(365)).exists(payer == "relief") || illness_bills.exists(relief > 0)
       # 只有一个人是特困人员、单人保的，他的在下一条
       has_no_deductible: is_family_dibao || is_all_tekun
       deductible: "has_no_deductible ? 0 : p.medical_aid_line.orValue(0)"
       is_needy: (is_low_income || (known(income_known) && !is_beyond_aid && is_overburdened)) && passes_assets
-    when: illness_costs > 0 && (has_no_deductible || ((is_recognised || is_needy) && illness_costs > p.medical_aid_line))
+    when: >-
+      illness_costs > 0 && (has_no_deductible || ((is_recognised || is_needy) && illness_costs > p.medical_aid_line))
     # 没有名单，看结算单；结算单没有“医疗救助支付”这一列，就是不详
     receives: was_aided && (unaided.sum(self_paid) <= deductible || !unaided.exists(relief == 0))
     office: 乡镇医保窗口
     bring: 身份证、社保卡、结算单
     measure: medical
-    message: '{{need_text}}；近12个月住院和慢特病自付{{illness_costs}}元，{{has_no_deductible ? "原则上不设起付线" : known(p.medical_aid_line) ? "起付线" + string(p.medical_aid_line) + "元" : "起付线还没有设定"}}'
+    message: >-
+      {{need_text}}；近12个月住院和慢特病自付{{illness_costs}}元，{{has_no_deductible ? "原则上不设起付线"
+      : known(p.medical_aid_line) ? "起付线" + string(p.medical_aid_line) + "元" : "起付线还没有设定"}}
     tests:
       - name: 监测对象过了起付线才算；事后救助了算已享受
         household: {monitored: true}
@@ -530,7 +583,8 @@ rules:
           - {on: 2026-08-03, medical.refund: {person: 张三, payer: relief, amount: 100}}
           - {on: 2026-08-04, medical.refund: {person: 李四, payer: relief, amount: 9000}}
           - {on: 2026-08-05, medical.bill: {person: 李四, kind: inpatient, self_paid: 8000}}
-        expect: {2026-08-01: {claim: receives}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: receives}, 2026-08-05: {claim: unknown}}
+        expect: {2026-08-01: {claim: receives}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: gap},
+          2026-08-04: {claim: receives}, 2026-08-05: {claim: unknown}}
       - name: 起付线以内没有救助的，不算漏了
         household: {monitored: true}
         events:
@@ -562,9 +616,11 @@ rules:
       bills: illness_bills.where(person == member.id)
       refunds: medical.refund.within(days(365)).where(person == member.id)
       paid: math.greatest(0, bills.sum(self_paid) - refunds.sum(amount))
-      unaided: bills.where(self_paid > 0 && relief.orValue(0) == 0).unless(medical.refund.where(payer == "relief"), person)
+      unaided: >-
+        bills.where(self_paid > 0 && relief.orValue(0) == 0).unless(medical.refund.where(payer == "relief"), person)
     when: is_entitled && paid > 0
-    receives: is_entitled && (refunds.exists(payer == "relief") || bills.exists(relief > 0)) && !unaided.exists(relief == 0)
+    receives: >-
+      is_entitled && (refunds.exists(payer == "relief") || bills.exists(relief > 0)) && !unaided.exists(relief == 0)
     office: 乡镇医保窗口
     bring: 身份证、社保卡、结算单
     measure: medical
@@ -588,10 +644,15 @@ rules:
     each: member
     let:
       is_enrolled: >-
-        edu.listed.within(days(365)).exists(person == member.id && stage != "none") || edu.enrolled.within(days(365)).exists(person == member.id && stage != "none")
+        edu.listed.within(days(365)).exists(person == member.id && stage != "none")
+        || edu.enrolled.within(days(365)).exists(person == member.id && stage != "none")
       # 名册上的“在学”不会自己过期，所以只看六到二十五岁的
-      is_of_age: "known(member.birth) ? years_since(member.birth) >= 6 && years_since(member.birth) <= 25 : known(member.student) || !member.labor.orValue(false)"
-    when: (is_recognised || (may_be_poor && (is_priority || (is_low_income && passes_assets)))) && (is_enrolled || (is_of_age && member.student != "none"))
+      is_of_age: >-
+        known(member.birth) ? years_since(member.birth) >= 6 && years_since(member.birth) <= 25 : known(member.student)
+        || !member.labor.orValue(false)
+    when: >-
+      (is_recognised || (may_be_poor && (is_priority || (is_low_income && passes_assets)))) && (is_enrolled
+      || (is_of_age && member.student != "none"))
     paid_in: grant.listed
     office: 就读的学校
     bring: 户口本、家庭经济困难学生认定申请表
@@ -606,7 +667,8 @@ rules:
           - {on: 2026-08-02, household: {dibao: true}}
           - {on: 2026-08-03, edu.listed: {person: 张三, stage: primary}}
           - {on: 2026-08-04, grant.listed: {person: 张三}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: receives}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2026-08-03: {claim: gap},
+          2026-08-04: {claim: receives}}
       - name: 四百天以前的名单，不说明现在还在享受
         household: {kind: out}
         members: {张三: {birth: 2015-01-01, student: primary}}
@@ -621,7 +683,8 @@ rules:
   - rule: house_rebuild
     kind: benefit
     label: 危房改造
-    source: 住建部等四部门《关于做好农村低收入群体等重点对象住房安全保障工作的实施意见》（2021年，为“十四五”所定；现行范围请问县住建局）
+    source: "住建部等四部门《关于做好农村低收入群体等重点对象住房安全保障工作的实施意见》（2021年，为“十四五”所定；\
+      现行范围请问县住建局）"
     from: 2021-04-20
     when: >-
       lacks_house.orValue(false) && hh.house_lived.orValue(true)
@@ -639,7 +702,8 @@ rules:
           - {on: 2026-08-02, house.inspect: {grade: C}}
           - {on: 2026-08-03, household: {house_lived: false}}
           - {on: 2026-08-04, rebuild.listed: {person: 张三}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none}, 2026-08-04: {claim: receives}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none},
+          2026-08-04: {claim: receives}}
       - name: 脱贫户人均收入超过监测线四倍的不算
         household: {kind: out, members_n: 1, income_12m: 32000, house_grade: C}
         events: [{on: 2026-08-01, list.whole: {list: rebuild.listed}}, {on: 2026-08-02, household: {income_12m: 32001}}]
@@ -660,14 +724,17 @@ rules:
     from: 2014-05-01
     each: member
     let:
-      is_assisted: (is_dibao && !is_single_dibao) || dibao.listed.exists(person == member.id) || margin.listed.exists() || expense.listed.exists()
+      is_assisted: >-
+        (is_dibao && !is_single_dibao) || dibao.listed.exists(person == member.id) || margin.listed.exists()
+        || expense.listed.exists()
       may_be_assisted: known(income_known) && !is_beyond_aid && (is_low_income || is_overburdened) && passes_assets
       can_work: >-
         member.labor.orValue(true) && (member.student == "none").orValue(true)
         && (years_since(member.birth) >= 16 && years_since(member.birth) < 60).orValue(true)
       has_post: work.post.within(days(1095)).open().unless(work.lost, person).exists(person == member.id)
       was_hired: work.hired.within(days(365)).unless(work.lost, person).exists(person == member.id)
-      is_jobless: jobless.exists(person == member.id) || ((member.job == "none" && member.labor).orValue(false) && !was_hired)
+      is_jobless: >-
+        jobless.exists(person == member.id) || ((member.job == "none" && member.labor).orValue(false) && !was_hired)
     when: known(members) && can_work && is_jobless && (is_assisted || may_be_assisted)
     receives: known(members) && has_post && is_assisted
     office: 乡镇人社所
@@ -682,7 +749,8 @@ rules:
           - {on: 2026-08-02, work.lost: {person: 张三, reason: cut}}
           - {on: 2026-08-03, work.hired: {person: 李四}}
           - {on: 2026-08-04, work.post: {person: 张三, kind: welfare, until: 2027-08-01}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: receives}}
+        expect:
+          {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: receives}}
       - name: 收入在低保边缘以内的才算；满六十岁不算
         household: {members_n: 1, income_12m: 9000}
         members: {张三: {birth: 1966-08-03, labor: true, job: none}}
@@ -704,10 +772,14 @@ rules:
         (ruins.exists() || reported_losses.exists()) && !is_beyond_aid
         && (is_priority || income_known - reported_losses.sum(loss) < margin_limit)
     when: is_homeless || is_hard_hit
-    receives: disaster.aid.within(days(365)).exists() && !ruins.unless(disaster.aid).exists() && !reported_losses.unless(disaster.aid).exists()
+    receives: >-
+      disaster.aid.within(days(365)).exists() && !ruins.unless(disaster.aid).exists()
+      && !reported_losses.unless(disaster.aid).exists()
     office: 村委会、乡镇应急办
     bring: 户口本、身份证、受灾的照片
-    message: '{{is_homeless ? "住房因灾倒塌或严重损坏，可以申请过渡期生活救助和重建补助" : need_text + "；近12个月受过灾，生活有困难的可以申请冬春救助"}}'
+    message: >-
+      {{is_homeless ? "住房因灾倒塌或严重损坏，可以申请过渡期生活救助和重建补助" : need_text
+      + "；近12个月受过灾，生活有困难的可以申请冬春救助"}}
     tests:
       - name: 房子倒了不看收入，失火的不算；救助过的，再受灾再提示
         household: {members_n: 2, income_12m: 200000}
@@ -717,7 +789,8 @@ rules:
           - {on: 2026-08-03, disaster.aid: {amount: 3000}}
           - {on: 2026-08-04, house.lost: {damage: collapsed}}
           - {on: 2026-08-05, house.repaired: {}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: receives}, 2026-08-04: {claim: gap}, 2026-08-05: {claim: receives}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: receives},
+          2026-08-04: {claim: gap}, 2026-08-05: {claim: receives}}
       - name: 损失以后落到低保边缘以内的才算
         household: {kind: none, members_n: 2, income_12m: 30000}
         events:
@@ -751,7 +824,9 @@ rules:
     office: 乡镇民政办
     bring: 户口本、身份证，诊断证明、事故证明或票据
     measure: relief
-    message: '{{had_emergency ? "近12个月遇到火灾、意外或大病" : "必需的支出超过了承受能力"}}；{{income_text}}，有记录的刚性支出{{rigid}}元。基本生活暂时有严重困难的可以申请'
+    message: >-
+      {{had_emergency ? "近12个月遇到火灾、意外或大病"
+      : "必需的支出超过了承受能力"}}；{{income_text}}，有记录的刚性支出{{rigid}}元。基本生活暂时有严重困难的可以申请
     tests:
       - name: 急难型：救助过的，又出了事再提示；宽裕的人家不提示
         household: {members_n: 2, income_12m: 64000}
@@ -760,7 +835,8 @@ rules:
           - {on: 2026-08-03, aid.paid: {amount: 3000}}
           - {on: 2026-08-04, health.severe: {person: 张三, illness: cancer}}
           - {on: 2026-08-05, household: {income_12m: 64001}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: receives}, 2026-08-04: {claim: gap}, 2026-08-05: {claim: none}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: receives},
+          2026-08-04: {claim: gap}, 2026-08-05: {claim: none}}
       - name: 支出型：连生活支出超过收入的六成才算
         household: {members_n: 4, income_12m: 60000}
         events:

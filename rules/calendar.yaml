@@ -1,3 +1,4 @@
+# The holidays and extra working days by which deadlines are counted.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/calendar.json
 # 法定节假日和调休上班日：按工作日算的时限（messages.yaml 的 deadline）都照这张表数。
 #
@@ -6,7 +7,8 @@
 #   holidays  放假：name 名称，from、to 第一天和最后一天（含连着的周末）；只放一天的不写 to
 #   workdays  调休上班的周六、周日
 # 没有写的年份是暂定的：按法定节假日算，逢周六、周日的往后补一天，不调休；rules check、status 和网页上都会注明。
-# hours 工作日的上班时间：催办按工作时间算（messages.yaml 的 clocks），下班以后、周末和节假日不走；不写就是 08:30 至 17:30。
+# hours 工作日的上班时间：催办按工作时间算（messages.yaml 的 clocks），下班以后、周末和节假日不走；
+# 不写就是 08:30 至 17:30。
 hours: {from: "08:30", to: "17:30"}
 2024:
   notice: 国办发明电〔2023〕7号

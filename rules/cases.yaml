@@ -1,3 +1,4 @@
+# The states, actions, deadlines and approvals of a case, from the alert to the exit from monitoring.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/cases.json
 # 个案从预警到办结怎么走：一张表，{状态, 事件, 下一状态, 动作}。没有写的组合一律不受理，并在个案里记明原因。
 # 改完先用 shouwang rules check 检查，再用 shouwang rules export workflow 看整张表。写法见手册“个案怎么走”。
@@ -6,11 +7,14 @@ start: open
 routine: routine
 
 # role 下一步归谁办：cadre 责任人 team 驻村工作队 township 乡镇 county 县 above 上一级 other 提出人以外的人 keep 不变
-# deadline 进入该状态后的时限：alert 照 messages.yaml，rechecks 照下面的回头看，days 工作日，hours 小时，work_hours 工作小时；不写则照旧
-# waits 还没有人说是否属实  asks 发短信告诉下一步归谁办  reply 短信里的回复说明，最多20个字，入户的四种答复不用写  cleared 已解除，再有预警就是反弹  end 办结
+# deadline 进入该状态后的时限：alert 照 messages.yaml，rechecks 照下面的回头看，days 工作日，hours 小时，
+# work_hours 工作小时；不写则照旧
+# waits 还没有人说是否属实  asks 发短信告诉下一步归谁办  reply 短信里的回复说明，最多20个字，入户的四种答复不用写
+# cleared 已解除，再有预警就是反弹  end 办结
 # procedure 属于纳入（entry）还是风险消除（exit）的程序  hint 网页上告诉办理的人做什么
 # records 这一步只记一件事实，不算审批。程序里其余各步（公示除外）都是审批，一个人只能同意其中一步
-# lasts 公示几天：按自然日，张贴当天不算，期满自动到下一步，谁也不能提前  requires 进入这一步、在这一步同意，都要满足的条件（见 conditions）
+# lasts 公示几天：按自然日，张贴当天不算，期满自动到下一步，谁也不能提前
+# requires 进入这一步、在这一步同意，都要满足的条件（见 conditions）
 # replaces 改了名或取消了的状态，它们的个案到这里接着办
 states:
   asking: {label: 先问, waits: true, votes: true, deadline: {days: 3}, reply: "回1需帮 3无风险 0不清楚"}
@@ -18,8 +22,10 @@ states:
   acknowledged: {label: 已收到, waits: true}
   unreached: {label: 未遇到人, waits: true}
   passed_up: {label: 已上交, waits: true}
-  disputed: {label: 意见不一, role: above, waits: true, asks: true, deadline: {days: 5, levels: {red: {hours: 24}}}, reply: "回1需帮 2已帮 3无风险"}
-  visited: {label: 属实待帮扶, role: cadre, deadline: {days: 10, levels: {red: {days: 2}}}, reply: "已落实回5加措施", replaces: [helped]}
+  disputed: {label: 意见不一, role: above, waits: true, asks: true, deadline: {days: 5, levels: {red: {hours: 24}}},
+    reply: "回1需帮 2已帮 3无风险"}
+  visited: {label: 属实待帮扶, role: cadre, deadline: {days: 10, levels: {red: {days: 2}}}, reply: "已落实回5加措施",
+    replaces: [helped]}
   green: {label: 绿色通道, deadline: {days: 20}, reply: "已落实回5加措施", hint: 请先落实帮扶，再补办手续}
   consent: {label: 承诺授权, procedure: entry, records: true, role: cadre, asks: true, deadline: {days: 2},
     reply: "已签字回7，不愿回8加原因", hint: 请户主在申请表上签字，授权查询家庭资产}
@@ -36,35 +42,45 @@ states:
   decision: {label: 县级审定, procedure: entry, role: county, asks: true, deadline: {days: 2},
     reply: "否回8加原因，同意回7加类别", hint: 请审定是否纳入监测，并确定类别}
   admitted: {label: 已纳入待帮扶, role: cadre, deadline: {days: 10, levels: {red: {days: 2}}}, reply: "已落实回5加措施"}
-  monitoring: {label: 监测帮扶中, role: cadre, deadline: {days: 140}, reply: "再帮回5，解除回6加原因", hint: 请继续帮扶，风险消除了再提出解除}
-  routine: {label: 日常监测, role: cadre, reply: "帮扶回5，解除回6加原因", hint: 请按时走访、落实帮扶，风险消除了再提出解除}
+  monitoring: {label: 监测帮扶中, role: cadre, deadline: {days: 140}, reply: "再帮回5，解除回6加原因",
+    hint: 请继续帮扶，风险消除了再提出解除}
+  routine: {label: 日常监测, role: cadre, reply: "帮扶回5，解除回6加原因",
+    hint: 请按时走访、落实帮扶，风险消除了再提出解除}
   helping: {label: 帮扶中, role: cadre, deadline: {days: 120}, reply: "再帮回5，解除回6加原因"}
   clearance: {label: 拟解除, role: other, asks: true, deadline: {days: 10}, reply: "同意回7，不同意回8加原因"}
   exit_review: {label: 消除评议, procedure: exit, role: team, asks: true, deadline: {days: 10},
-    requires: [monitored_long, helped_or_over, above_line, has_labor, house_safe, water_safe, in_school, insured, income_stable, risk_gone],
+    requires: [monitored_long, helped_or_over, above_line, has_labor, house_safe, water_safe, in_school, insured,
+               income_stable, risk_gone],
     reply: "同意回7，不同意回8加原因", hint: 请入户核实，再开会评议风险是否消除}
   exit_notice: {label: 消除公示, procedure: exit, role: team, lasts: 5d,
     reply: "今天张贴，有异议回8加内容", hint: 请在村里张贴公示，期满自动报乡镇}
   exit_objection: {label: 消除异议, procedure: exit, records: true, role: township, asks: true, deadline: {days: 5},
     reply: "不成立回7，成立回8，加原因", hint: 有人对公示提出异议，请调查核实}
   exit_audit: {label: 消除审核, procedure: exit, role: township, asks: true, deadline: {days: 5},
-    requires: [monitored_long, helped_or_over, above_line, has_labor, house_safe, water_safe, in_school, insured, income_stable, risk_gone],
+    requires: [monitored_long, helped_or_over, above_line, has_labor, house_safe, water_safe, in_school, insured,
+               income_stable, risk_gone],
     reply: "同意回7，不同意回8加原因", hint: 请审核风险是否消除}
   exit_decision: {label: 消除审定, procedure: exit, role: county, asks: true, deadline: {days: 5},
-    requires: [monitored_long, helped_or_over, above_line, has_labor, house_safe, water_safe, in_school, insured, income_stable, risk_gone],
+    requires: [monitored_long, helped_or_over, above_line, has_labor, house_safe, water_safe, in_school, insured,
+               income_stable, risk_gone],
     reply: "同意回7，不同意回8加原因", hint: 请审定风险是否消除}
   cleared: {label: 已解除, role: cadre, cleared: true, deadline: rechecks}
-  recheck: {label: 回头看, role: cadre, cleared: true, asks: true, deadline: {days: 10}, reply: "稳定回7，有问题回8加原因"}
+  recheck: {label: 回头看, role: cadre, cleared: true, asks: true, deadline: {days: 10},
+    reply: "稳定回7，有问题回8加原因"}
   closed: {label: 已办结, end: true} # 办结的状态只有这一个，名字不能改
 
 # unanswered 只见于1.0版办结的个案，helped 只见于2.0版及以前答的
-outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, cleared: 风险消除, merged: 并户, discarded: 预警作废, withdrawn: 预警撤销, eased: 补录期间消除, copes: 家里扛得住, unanswered: 无人答复, over: 已自行消除, named: 已指出户, moved_away: 已迁往外县, off_roll: 不再监测}
+outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, cleared: 风险消除, merged: 并户, discarded: 预警作废,
+  withdrawn: 预警撤销, eased: 补录期间消除, copes: 家里扛得住, unanswered: 无人答复, over: 已自行消除, named: 已指出户,
+  moved_away: 已迁往外县, off_roll: 不再监测}
 
 # 手机回复的数字。helped 不用写进 moves：先照 needs_help 办，写了措施的再照 measure 办
-answers: {0: acknowledged, 1: needs_help, 2: helped, 3: not_true, 4: unreached, 5: measure, 6: proposed, 7: agreed, 8: disagreed, 9: passed_up}
+answers: {0: acknowledged, 1: needs_help, 2: helped, 3: not_true, 4: unreached, 5: measure, 6: proposed, 7: agreed,
+  8: disagreed, 9: passed_up}
 # 3 是记录不错、家里能应付，不用写原因；想写的，在后面加一位数字。1 专指记录有误：这样办结的，那几条记录不再算数
 reasons: {1: 信息有误, 2: 家里能应付, 3: 人已不在本地, 4: 已有保障, 9: 重复}
-# 可以代替数字的整句（按 answers 里的名字）；reasons 里的名称本来就认识。整条短信都由这些话组成才算答复，别的话记成留言，再问数字。
+# 可以代替数字的整句（按 answers 里的名字）；reasons 里的名称本来就认识。
+# 整条短信都由这些话组成才算答复，别的话记成留言，再问数字。
 # 只加不会有第二种意思的话：“属实”既可能要帮，也可能无风险，所以不算答复。
 #   who 问是哪家  unsure 等于回0  all 一起问的几户都这样  polite 不算内容的话
 phrases:
@@ -78,13 +94,17 @@ phrases:
   who: [是谁, 谁家, 哪家, 哪户, 是哪家, 是哪户]
   unsure: [不清楚, 不太清楚, 说不准, 不知道]
   all: [都, 都是, 全部]
-  polite: [您好, 你好, 编号, 回复, 答复, 回, 答, 选, 加, 和, 还有, 属实, 情况属实, 经核实, 已核实, 已入户核实, 去过了, 继续关注, 办了, 已落实]
+  polite: [您好, 你好, 编号, 回复, 答复, 回, 答, 选, 加, 和, 还有, 属实, 情况属实, 经核实, 已核实, 已入户核实, 去过了,
+           继续关注, 办了, 已落实]
   # 下面三行在句子里找，只会多问一次、多请人看一眼，从不算答复。
   #   doubt 写在数字后面就再问一次  hardship 可能是求助  elsewhere 可能在反映别的户
   doubt: [不属实, 不对, 错了, 可能, 好像, 不确定, 还没去, 除了, 但是, 可是, 不过, 还没批]
-  hardship: [困难, 难处, 求助, 求救, 救命, 救济, 申请救助, 申请低保, 想申请, 要救助, 需救助, 要帮, 请帮, 求帮, 帮帮, 帮一把, 帮一下, 急需, 急用钱, 没钱, 没有钱, 没得钱, 缺钱, 钱不够, 欠债, 欠了,
-    没饭吃, 揭不开锅, 过不下去, 日子难, 很难, 太难, 好难, 难得很, 抗不住, 撑不住, 顶不住, 熬不住, 负担重, 负担大, 负担不起, 压力大, 没人管, 没有人管, 没人照, 无人照, 恼火, 恓惶, 造孽, 可怜]
-  elsewhere: [同名的, 隔壁, 邻居家, 对门, 旁边, 另一, 另外, 别的, 别家, 有一户, 有一家, 顺便, 再报, 我家, 家也, 也困难, 也很困难, 也要帮, 也需要, 也扛不住]
+  hardship: [困难, 难处, 求助, 求救, 救命, 救济, 申请救助, 申请低保, 想申请, 要救助, 需救助, 要帮, 请帮, 求帮, 帮帮,
+             帮一把, 帮一下, 急需, 急用钱, 没钱, 没有钱, 没得钱, 缺钱, 钱不够, 欠债, 欠了,
+    没饭吃, 揭不开锅, 过不下去, 日子难, 很难, 太难, 好难, 难得很, 抗不住, 撑不住, 顶不住, 熬不住, 负担重, 负担大,
+    负担不起, 压力大, 没人管, 没有人管, 没人照, 无人照, 恼火, 恓惶, 造孽, 可怜]
+  elsewhere: [同名的, 隔壁, 邻居家, 对门, 旁边, 另一, 另外, 别的, 别家, 有一户, 有一家, 顺便, 再报, 我家, 家也, 也困难,
+              也很困难, 也要帮, 也需要, 也扛不住]
 # 哪些来信是异议，哪些是求助。群众来信写了正在公示的户主姓名，没有这些话也算异议（plea、sender 除外）
 objection_words:
   plain: [不该纳入, 不应纳入, 不应该纳入, 不同意纳入, 不该消除, 不应消除, 不应该消除, 不同意消除] # 谁写的都算异议
@@ -98,7 +118,8 @@ objection_words:
   relief: [申报, 救助] # 算求助，也可能是说别人不该得
   sender: [我是, 我叫] # 后面是写信人自己的姓名
   except: [水土不服, 不服药, 不服用, 不服老, 不服输] # 里面有上面的词，却不是那个意思
-# 纳入的总时限，按自然日，从发现线索（立案）那天算到县级审定（秦安县）；先帮后补手续的，从提出那天算。每一步的时限都不晚于它，只有公示不缩短
+# 纳入的总时限，按自然日，从发现线索（立案）那天算到县级审定（秦安县）；先帮后补手续的，从提出那天算。
+# 每一步的时限都不晚于它，只有公示不缩短
 entry_within: 15d
 # 解除之后第几天回头看
 rechecks: [30d, 90d, 180d]
@@ -111,16 +132,22 @@ retention: 10y
 # provider 通常由谁提供：记措施时没有另写，就记它  project 月报、年报的“四查”里算作到户项目
 measures:
   relief: {label: 临时救助, provider: 民政部门, how: "遇到急难的户，找乡镇申请，带身份证、票据"}
-  medical: {label: 医疗救助, provider: 医保部门, how: "低保、监测对象自付高的，找医保局", for: [health, disabled, accident, income]}
+  medical: {label: 医疗救助, provider: 医保部门, how: "低保、监测对象自付高的，找医保局",
+    for: [health, disabled, accident, income]}
   school: {label: 教育资助, provider: 教育部门, how: "家里有在校学生的，找学校申请，带户口本", for: [school, income]}
   job: {label: 就业帮扶, provider: 人社部门, how: "想找工作的劳动力，找乡镇人社所，带身份证", for: [work, income]}
-  industry: {label: 产业帮扶, project: true, provider: 农业农村部门, how: "想搞种养或受了损失的，找村委会，带身份证", for: [income, disaster]}
-  housing: {label: 住房改造, project: true, provider: 住建部门, how: "唯一住房是危房的，找村委会申请，带户口本", for: [housing, disaster]}
-  dibao: {label: 低保兜底, provider: 民政部门, how: "收入低于低保标准的，找乡镇申请，带户口本", for: [income, disabled, support, health, accident]}
-  insurance: {label: 防贫保险, provider: 承保公司, how: "自付或损失过线的，找村委会报案，带票据", for: [health, disaster, accident]}
+  industry: {label: 产业帮扶, project: true, provider: 农业农村部门, how: "想搞种养或受了损失的，找村委会，带身份证",
+    for: [income, disaster]}
+  housing: {label: 住房改造, project: true, provider: 住建部门, how: "唯一住房是危房的，找村委会申请，带户口本",
+    for: [housing, disaster]}
+  dibao: {label: 低保兜底, provider: 民政部门, how: "收入低于低保标准的，找乡镇申请，带户口本",
+    for: [income, disabled, support, health, accident]}
+  insurance: {label: 防贫保险, provider: 承保公司, how: "自付或损失过线的，找村委会报案，带票据",
+    for: [health, disaster, accident]}
   other: {label: 其他, for: []}
 
-# 县里审定同意（action: monitor）时选一个监测对象类别，当天登记为监测对象。方括号里是原来哪些户类型可以选它，空的是都可以。
+# 县里审定同意（action: monitor）时选一个监测对象类别，当天登记为监测对象。
+# 方括号里是原来哪些户类型可以选它，空的是都可以。
 # 风险消除的，不再是监测对象。登记表以后又报了的，照登记表
 monitored_kinds: {unstable: [out, unstable, sudden], edge: [none, edge, sudden], sudden: []}
 
@@ -132,10 +159,12 @@ conditions:
     unmet: '{{case.is_household ? "这户已经是监测对象" : "只有农户才能这样办"}}'}
   new_alert: {label: 有新的预警, when: case.new_alert, unmet: 这户没有新的预警}
   # 消除风险：照芜湖市弋江区（2024年）、枞阳县公布的标准，请换成本县的规定。算式在 income.yaml、standing.yaml
-  monitored_long: {label: 监测期已满, when: today - case.since >= days(183), unmet: "监测期未满，{{case.since + days(183)}}起才能消除风险"}
+  monitored_long: {label: 监测期已满, when: today - case.since >= days(183),
+    unmet: "监测期未满，{{case.since + days(183)}}起才能消除风险"}
   measure_done: {label: 落实过帮扶措施, when: case.helped, unmet: 还没有落实帮扶措施，请先记一项}
   # 枞阳也认自然消除，收入稳定以后，走访时问清记下就行；弋江区不认，照它的就把 when 改成 case.helped
-  helped_or_over: {label: 落实过帮扶措施或风险已自然消除, when: case.helped || (hh.income_stable.orValue(false) && hh.risk_ended), unmet: 还没有落实帮扶措施，请先记一项}
+  helped_or_over: {label: 落实过帮扶措施或风险已自然消除,
+    when: case.helped || (hh.income_stable.orValue(false) && hh.risk_ended), unmet: 还没有落实帮扶措施，请先记一项}
   above_line: {label: 收入不低于监测线, guarantee: 收入, when: "!lacks_income", unmet: 人均收入减刚性支出还低于监测线}
   has_labor: {label: 家里有劳动力, when: "!lacks_labor", unmet: 整户没有劳动力，要继续监测}
   house_safe: {label: 住房安全, guarantee: 住房, when: "!lacks_house", unmet: 住房安全还没有解决}
@@ -143,12 +172,15 @@ conditions:
   in_school: {label: 没有孩子失学辍学, guarantee: 义务教育, when: "!lacks_school", unmet: 还有孩子失学辍学}
   insured: {label: 全家都有医保, guarantee: 基本医疗, when: "!lacks_insurance", unmet: 还有人没有医保}
   income_stable: {label: 收入稳定, when: hh.income_stable, unmet: 收入稳定还不到半年}
-  risk_gone: {label: 没有橙色、红色预警, when: "!case.serious", unmet: 这户还是橙色或红色。记录有错的，先请部门冲销或更正}
+  risk_gone: {label: 没有橙色、红色预警, when: "!case.serious",
+    unmet: 这户还是橙色或红色。记录有错的，先请部门冲销或更正}
 
 # by 只有谁能做（owner 是现在办这一步的人：本级没有人时，就是代管的上一级）  button 网页按钮上的字
-# reason 必须有原因  fits 措施和原因不对应就要写理由  other 不能是提出的那个人  calm 还有等级就不行  last 回头看做完了去哪里
+# reason 必须有原因  fits 措施和原因不对应就要写理由  other 不能是提出的那个人  calm 还有等级就不行
+# last 回头看做完了去哪里
 # requires 要满足的条件  if、then 满足这个条件就不去 next，改去 then
-# 不论这里怎么写，系统另外把关（手册“个案怎么走”）：信息员的话只算一票；橙色、红色和监测对象的个案，一个人办结、解除不了，
+# 不论这里怎么写，系统另外把关（手册“个案怎么走”）：信息员的话只算一票；
+# 橙色、红色和监测对象的个案，一个人办结、解除不了，
 # 只有本户的责任人、工作队入户看过的（红色除外）才算数；还是橙色、红色的户，乡镇或县里同意才能解除
 moves:
   # 先问（只有黄色）：一起问，最多四个人，只问一轮。有人说扛不住就入户；到了时限，说扛得住的不到两个人，也入户
@@ -170,40 +202,54 @@ moves:
   - {state: helping, event: needs_help, next: helping, if: new_alert, then: visited, outcome: needs_help}
   - {state: monitoring, event: needs_help, next: monitoring, if: new_alert, then: admitted}
   - {state: green, event: needs_help, next: green, outcome: needs_help}
-  - {state: [open, acknowledged, unreached, passed_up, visited, green, helping], event: not_true, next: closed, outcome: not_true}
+  - {state: [open, acknowledged, unreached, passed_up, visited, green, helping], event: not_true, next: closed,
+     outcome: not_true}
   # 责任人和工作队说法不一：上一级裁定；办结后才有人说属实，同样如此
-  - {state: [visited, green, consent, checking, review, notice, objection, audit, decision, helping, clearance, closed], event: contradicted, next: disputed}
+  - {state: [visited, green, consent, checking, review, notice, objection, audit, decision, helping, clearance, closed],
+     event: contradicted, next: disputed}
   - {state: [passed_up, acknowledged, unreached], event: contradicted, next: disputed}
   - {state: disputed, event: needs_help, next: visited, outcome: needs_help, by: [township, county]}
   - {state: disputed, event: not_true, next: closed, outcome: not_true, by: [township, county]}
   - {state: disputed, event: passed_up, next: disputed, action: hand_up, by: [township, county]}
   # 帮扶；绿色通道先帮后补手续
-  - {state: [visited, admitted, monitoring, helping], event: measure, next: helping, if: monitored, then: monitoring, action: measure, fits: true}
-  - {state: [green, consent, checking, review, notice, objection, audit, decision], event: measure, next: same, action: measure, fits: true}
-  - {state: [open, acknowledged, unreached, passed_up, disputed, visited], event: green, next: green, outcome: needs_help}
-  - {state: green, event: papers, next: helping, if: unmonitored, then: consent, reason: true, requires: [measure_done], button: 已经帮上，补办手续}
+  - {state: [visited, admitted, monitoring, helping], event: measure, next: helping, if: monitored, then: monitoring,
+     action: measure, fits: true}
+  - {state: [green, consent, checking, review, notice, objection, audit, decision], event: measure, next: same,
+     action: measure, fits: true}
+  - {state: [open, acknowledged, unreached, passed_up, disputed, visited], event: green, next: green,
+     outcome: needs_help}
+  - {state: green, event: papers, next: helping, if: unmonitored, then: consent, reason: true, requires: [measure_done],
+     button: 已经帮上，补办手续}
   # 纳入监测对象：入户以后提出，承诺授权、信息比对、村级评议、公示、乡镇审核、县级审定。不纳入的，照样帮扶
-  - {state: [visited, helping], event: applied, next: consent, outcome: needs_help, reason: true, requires: [unmonitored]}
+  - {state: [visited, helping], event: applied, next: consent, outcome: needs_help, reason: true,
+     requires: [unmonitored]}
   - {state: consent, event: agreed, next: checking, by: [cadre, team, owner], button: 户主已签字授权}
-  - {state: consent, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [cadre, team, owner], button: 户主不愿申请}
+  - {state: consent, event: disagreed, next: visited, if: measure_done, then: helping, reason: true,
+     by: [cadre, team, owner], button: 户主不愿申请}
   - {state: checking, event: agreed, next: review, by: [township, county], button: 比对过了，符合条件}
-  - {state: checking, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [township, county], button: 不符合条件}
+  - {state: checking, event: disagreed, next: visited, if: measure_done, then: helping, reason: true,
+     by: [township, county], button: 不符合条件}
   - {state: review, event: agreed, next: notice, by: [team, owner], button: 评议通过，今天公示}
-  - {state: review, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [team, owner], button: 评议不通过}
+  - {state: review, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [team, owner],
+     button: 评议不通过}
   - {state: notice, event: due, next: audit}
   - {state: notice, event: disagreed, next: objection, reason: true, button: 有人提出异议}
   - {state: objection, event: agreed, next: notice, reason: true, by: [township, owner], button: 异议不成立}
-  - {state: objection, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [township, owner], button: 异议成立，不纳入}
+  - {state: objection, event: disagreed, next: visited, if: measure_done, then: helping, reason: true,
+     by: [township, owner], button: 异议成立，不纳入}
   - {state: audit, event: agreed, next: decision, by: [township, owner]}
-  - {state: audit, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [township, owner]}
+  - {state: audit, event: disagreed, next: visited, if: measure_done, then: helping, reason: true,
+     by: [township, owner]}
   - {state: decision, event: agreed, next: admitted, if: measure_done, then: monitoring, by: [county], action: monitor}
   - {state: decision, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [county]}
   # 这期间又有预警、又入户的，记下来，程序照走
-  - {state: [consent, checking, review, notice, objection, audit, decision, admitted], event: [acknowledged, unreached, needs_help], next: same}
+  - {state: [consent, checking, review, notice, objection, audit, decision, admitted],
+     event: [acknowledged, unreached, needs_help], next: same}
   - {state: [green, monitoring, clearance], event: [acknowledged, unreached], next: same}
   - {state: [admitted, monitoring], event: not_true, next: closed, outcome: not_true, by: [township, county]}
   # 解除风险：一个人提出，另一个人同意；系统从不自己解除
-  - {state: [monitoring, helping], event: proposed, next: clearance, if: monitored, then: exit_review, action: propose, reason: true}
+  - {state: [monitoring, helping], event: proposed, next: clearance, if: monitored, then: exit_review,
+     action: propose, reason: true}
   - {state: clearance, event: agreed, next: cleared, if: monitored, then: exit_review, outcome: cleared, other: true}
   - {state: clearance, event: disagreed, next: helping, if: monitored, then: monitoring, reason: true}
   - {state: clearance, event: needs_help, next: visited, outcome: needs_help}
@@ -213,14 +259,17 @@ moves:
   - {state: exit_notice, event: due, next: exit_audit}
   - {state: exit_notice, event: disagreed, next: exit_objection, reason: true, button: 有人提出异议}
   - {state: exit_objection, event: agreed, next: exit_notice, reason: true, by: [township, owner], button: 异议不成立}
-  - {state: exit_objection, event: disagreed, next: monitoring, reason: true, by: [township, owner], button: 异议成立，继续监测}
+  - {state: exit_objection, event: disagreed, next: monitoring, reason: true, by: [township, owner],
+     button: 异议成立，继续监测}
   - {state: exit_audit, event: agreed, next: exit_decision, by: [township, owner]}
   - {state: exit_audit, event: disagreed, next: monitoring, reason: true, by: [township, owner]}
   - {state: exit_decision, event: agreed, next: cleared, outcome: cleared, by: [county]}
   - {state: exit_decision, event: disagreed, next: monitoring, reason: true, by: [county]}
   # 这期间又有预警，入户属实的，风险就没有稳定消除，继续监测
-  - {state: [exit_review, exit_notice, exit_objection, exit_audit, exit_decision], event: [acknowledged, unreached], next: same}
-  - {state: [exit_review, exit_notice, exit_objection, exit_audit, exit_decision], event: needs_help, next: admitted, outcome: needs_help}
+  - {state: [exit_review, exit_notice, exit_objection, exit_audit, exit_decision], event: [acknowledged, unreached],
+     next: same}
+  - {state: [exit_review, exit_notice, exit_objection, exit_audit, exit_decision], event: needs_help, next: admitted,
+     outcome: needs_help}
   # 日常监测：记措施，提出消除风险；名册里不再监测的，自动办结
   - {state: routine, event: measure, next: same, action: measure}
   - {state: routine, event: proposed, next: exit_review, action: propose, reason: true}

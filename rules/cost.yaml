@@ -1,13 +1,20 @@
+# Rules that compare a family's costs and losses with its means.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 花销：部门报来的每一笔，和这一户的家底比（怎么算见 base.yaml）。
 # 前六条各算一类，只说清钱花在哪里；后面五条把六类合起来，定等级。
 # 分数就是占家底的百分之几：60分，就是花掉了家底的六成。
 # 写测试时的数字；县里改 params.yaml 不影响测试。测试里的人家，家底是 40000 元的四分之一加积蓄一万，共两万元
-test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_income: 18000, elder_income: 3000, savings_unit: 10000, means_floor: 4000, school_usual: 1500, college_year: 12000, funeral: 6000, benefit_year: 3600, income_line: 8000, go_more: 150}
+test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_income: 18000, elder_income: 3000,
+  savings_unit: 10000, means_floor: 4000, school_usual: 1500, college_year: 12000, funeral: 6000, benefit_year: 3600,
+  income_line: 8000, go_more: 150}
 
 params:
-  go_more: {label: 红色户再入户的线, unit: '%', value: 150, min: 1, max: 500, group: 重点风险, help: 入户看过的红色户，新的花销又占到家底的这个百分比才再去, source: 模拟测算：红色的不问就去，不能每来一张账单就跑一趟}
-  more_share: {label: 在办的户花销再涨多少才通知, unit: '%', value: 25, min: 0, max: 100, group: 重点风险, help: 个案还在办的橙色、红色户，一笔新花销到了再次预警线，还要占到此前同类花销的这个百分比才再通知, source: 自拟：常年看病的户，不能每来一张账单就通知一次}
+  go_more: {label: 红色户再入户的线, unit: '%', value: 150, min: 1, max: 500, group: 重点风险,
+    help: 入户看过的红色户，新的花销又占到家底的这个百分比才再去,
+    source: 模拟测算：红色的不问就去，不能每来一张账单就跑一趟}
+  more_share: {label: 在办的户花销再涨多少才通知, unit: '%', value: 25, min: 0, max: 100, group: 重点风险,
+    help: 个案还在办的橙色、红色户，一笔新花销到了再次预警线，还要占到此前同类花销的这个百分比才再通知,
+    source: 自拟：常年看病的户，不能每来一张账单就通知一次}
 rising_params: [ask_line, one_line, go_line] # 黄色、橙色、红色的线，填反了会提醒
 
 macros:
@@ -32,14 +39,18 @@ rules:
     when: health_cost > 0
     score: 100 * (health_cost / means)
     unknown: "false"
-    message: '近12个月看病自家花了{{health.severe.including_former().within(days(365)).count() > 0 ? about(health_cost) : string(health_cost) + "元"}}（报销已扣除，确诊大病的算上误工）'
+    message: >-
+      近12个月看病自家花了{{health.severe.including_former().within(days(365)).count() > 0 ? about(health_cost)
+      : string(health_cost) + "元"}}（报销已扣除，确诊大病的算上误工）
     tests:
       - name: 扣掉报销算净花销，占家底几成就是几十分；满一年移出
         household: {kind: none, income_12m: 40000, cushion: 1}
         events:
           - {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 3000}}
           - {on: 2024-04-01, medical.refund: {person: 张三, payer: relief, amount: 1000}}
-        expect: {2024-02-29: off, 2024-03-01: 15, 2024-04-01: {points: 10, message: 近12个月看病自家花了2000元（报销已扣除，确诊大病的算上误工）}, 2025-03-01: off}
+        expect: {2024-02-29: off, 2024-03-01: 15,
+          2024-04-01: {points: 10, message: 近12个月看病自家花了2000元（报销已扣除，确诊大病的算上误工）},
+          2025-03-01: off}
       - name: 全报销了就没有花销；确诊大病加三成年收入
         household: {kind: none, income_12m: 40000, cushion: 1}
         events:
@@ -50,7 +61,8 @@ rules:
       - name: 没登记收入、没估过积蓄的，按家里的劳动力估算家底
         household: {kind: none}
         members: {张三: {birth: 1980-05-01}, 李四: {birth: 1950-05-01}}
-        events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 3570}}] # 家底 21000×(0.25+0.6)=17850
+        # 家底 21000×(0.25+0.6)=17850
+        events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 3570}}]
         expect: {2024-03-01: 20}
 
   - rule: school_cost
@@ -62,7 +74,9 @@ rules:
     when: school_cost > 0
     score: 100 * (school_cost / means)
     unknown: "false"
-    message: '近12个月学费比平常年份多出{{new_fees > 0 ? about(school_cost) : string(school_cost) + "元"}}（资助已扣除，升学没报学费的是估算）'
+    message: >-
+      近12个月学费比平常年份多出{{new_fees > 0 ? about(school_cost) : string(school_cost)
+      + "元"}}（资助已扣除，升学没报学费的是估算）
     tests:
       - name: 只算超出平常一年的部分，资助到账就减掉
         household: {kind: none, income_12m: 40000, cushion: 1}
@@ -203,7 +217,9 @@ rules:
     ask: 2
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
-    message: "近12个月花销共{{about(costs)}}，是家底（{{about(means)}}）的{{int(burden)}}%{{added_is}}。家底＝年收入{{income_is}}{{income}}元÷4＋积蓄{{savings_is}}{{about(savings)}}{{floor_is}}。说过扛得住的，至少再花{{about(means * (p.ask_more / 100.0))}}才会再问"
+    message: "近12个月花销共{{about(costs)}}，是家底（{{about(means)}}）的{{int(burden)}}%{{added_is}}。\
+      家底＝年收入{{income_is}}{{income}}元÷4＋积蓄{{savings_is}}{{about(savings)}}{{floor_is}}。说过扛得住的，\
+      至少再花{{about(means * (p.ask_more / 100.0))}}才会再问"
     tests:
       - name: 花到家底的一成二才问，差一分不问；报销到账、降到线的八成以下就过去了
         household: {kind: none, income_12m: 40000, cushion: 1}
@@ -214,15 +230,19 @@ rules:
           - {on: 2024-04-02, medical.refund: {person: 张三, payer: relief, amount: 0.02}}
         expect:
           2024-03-01: {truth: "false", level: none}
-          2024-03-02: {truth: true, level: yellow, message: 近12个月花销共约2400元，是家底（约2万元）的12%。家底＝年收入40000元÷4＋积蓄约1万元。说过扛得住的，至少再花约1400元才会再问}
+          2024-03-02: {truth: true, level: yellow,
+            message: "近12个月花销共约2400元，是家底（约2万元）的12%。家底＝年收入40000元÷4＋积蓄约1万元。\
+              说过扛得住的，至少再花约1400元才会再问"}
           2024-04-01: on
           2024-04-02: off
       - name: 估算的写明是估算；没登记生日的人不算，也不碍着预警；别处多赔的钱不抵医药费
         household: {kind: none}
         members: {张三: {birth: 1950-05-01}, 李四: {}}
-        events: [{on: 2024-02-01, insurance.paid: {amount: 9000}}, {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 1000}}]
+        events: [{on: 2024-02-01, insurance.paid: {amount: 9000}},
+                 {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 1000}}]
         expect:
-          2024-03-01: {message: 近12个月花销共约1000元，是家底（约4000元）的25%。家底＝年收入估算3000元÷4＋积蓄估算约1800元，太少，按最低数算。说过扛得住的，至少再花约280元才会再问}
+          2024-03-01: {message: "近12个月花销共约1000元，是家底（约4000元）的25%。\
+            家底＝年收入估算3000元÷4＋积蓄估算约1800元，太少，按最低数算。说过扛得住的，至少再花约280元才会再问"}
       - name: 同样的花销，家底厚的不问
         household: {kind: none, income_12m: 40000, cushion: 3}
         events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 5000}}]
@@ -252,7 +272,8 @@ rules:
           - {on: 2024-03-10, disaster.loss: {kind: hail, loss: 3999.99}}
           - {on: 2024-03-11, disaster.loss: {kind: hail, loss: 0.01}}
           - {on: 2024-04-01, insurance.paid: {amount: 3000}}
-        expect: {2024-03-10: {truth: "false", level: yellow}, 2024-03-11: {truth: true, level: orange, alert: orange}, 2024-04-01: off}
+        expect: {2024-03-10: {truth: "false", level: yellow}, 2024-03-11: {truth: true, level: orange, alert: orange},
+          2024-04-01: off}
       - name: 人均收入是监测线的三倍，橙色预警线抬高一倍
         household: {kind: none, members_n: 2, income_12m: 48000, cushion: 1} # 家底 22000
         events:
@@ -299,7 +320,9 @@ rules:
     level: orange
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
-    message: '登记的收入减去花销{{wages_ahead > 0 ? "和没了的全年工资" : ""}}，人均{{remaining < 0 ? "不到0元" : about(remaining, p.income_line)}}，低于监测线{{p.income_line}}元'
+    message: >-
+      登记的收入减去花销{{wages_ahead > 0 ? "和没了的全年工资" : ""}}，人均{{remaining < 0 ? "不到0元"
+      : about(remaining, p.income_line)}}，低于监测线{{p.income_line}}元
     tests:
       - name: 剩下的正好到线还是黄色，再少就是橙色；报销到账就过去
         household: {kind: out, members_n: 4, income_12m: 40000, cushion: 1}
@@ -351,4 +374,5 @@ rules:
           - {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 39999.99}}
           - {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 0.01}}
           - {on: 2024-04-01, medical.refund: {person: 张三, payer: serious, amount: 9000}}
-        expect: {2024-03-01: {truth: "false", level: orange}, 2024-03-02: {truth: true, level: red, alert: red}, 2024-04-01: off}
+        expect: {2024-03-01: {truth: "false", level: orange}, 2024-03-02: {truth: true, level: red, alert: red},
+          2024-04-01: off}

@@ -1,20 +1,26 @@
+# Rules that list the families who need further help, or another look after it.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 后续帮扶：低保渐退、易地搬迁、就医负债、群众满意度，赡养、小额信贷、防贫保险。不发短信，不立案。
 # 要用的情况怎么来：走访表会问；部门的表见 feeds/。本县没有的政策，在“预警标准”里停用。
 # 写测试时的数字；县里改参数不影响测试
-test_params: {dibao_line: 6000, margin_ratio: 1.5, income_line: 8000, beyond_aid: 4, debt_line: 20000, taper_days: 30, cover_line: 10000, cover_income: 1.0}
+test_params: {dibao_line: 6000, margin_ratio: 1.5, income_line: 8000, beyond_aid: 4, debt_line: 20000, taper_days: 30,
+  cover_line: 10000, cover_income: 1.0}
 
 params:
-  taper_days: {label: 低保渐退期满前多少天入户, unit: 天, value: 30, min: 7, max: 180, group: 走访和任务, source: 自拟：赶在停发以前核实收入；渐退期多长以民政的名单为准}
-  cover_line: {label: 防贫保险起付线, unit: 元, value: 10000, min: 0, max: 100000, group: 救助标准, source: 示例：平利县2022年对自付超过1万元的救助，请换成本县保险合同的数}
-  cover_income: {label: 防贫保险的收入上限是监测线的几倍, unit: 倍, value: 1.0, min: 0.5, max: 5.0, group: 救助标准, source: 示例：魏县是扶贫标准的1.5倍，同监测线的定法；请照本县的保险合同}
+  taper_days: {label: 低保渐退期满前多少天入户, unit: 天, value: 30, min: 7, max: 180, group: 走访和任务,
+    source: 自拟：赶在停发以前核实收入；渐退期多长以民政的名单为准}
+  cover_line: {label: 防贫保险起付线, unit: 元, value: 10000, min: 0, max: 100000, group: 救助标准,
+    source: 示例：平利县2022年对自付超过1万元的救助，请换成本县保险合同的数}
+  cover_income: {label: 防贫保险的收入上限是监测线的几倍, unit: 倍, value: 1.0, min: 0.5, max: 5.0, group: 救助标准,
+    source: 示例：魏县是扶贫标准的1.5倍，同监测线的定法；请照本县的保险合同}
 
 rules:
   - rule: dibao_taper
     kind: task
     label: 低保渐退快到期
     source: 《社会救助法》的动态管理；渐退期各地自定
-    when: dibao.tapering.ends_within(days(p.taper_days)).count() >= 1 && visit.done.within(days(p.taper_days)).count() == 0
+    when: >-
+      dibao.tapering.ends_within(days(p.taper_days)).count() >= 1 && visit.done.within(days(p.taper_days)).count() == 0
     unknown: "false"
     storm: false # 一批人常常同一天到期
     cooldown: 7d
@@ -23,11 +29,13 @@ rules:
       - name: 期满前30天列入，入户以后划掉
         household: {kind: out, members_n: 3}
         events: [{on: 2026-03-01, dibao.tapering: {person: 张三, until: 2026-08-31}}, {on: 2026-08-10, visit.done: {}}]
-        expect: {2026-07-31: {truth: "false", task: false}, 2026-08-02: {truth: true, task: true}, 2026-08-10: {truth: "false"}}
+        expect: {2026-07-31: {truth: "false", task: false}, 2026-08-02: {truth: true, task: true},
+          2026-08-10: {truth: "false"}}
       - name: 整户渐退的，户主去世照样列入
         household: {kind: out, members_n: 3}
         members: {张三: {birth: 1950-01-01}, 李四: {birth: 1952-01-01}}
-        events: [{on: 2026-03-01, dibao.tapering: {person: 张三, until: 2026-08-31, covered: 3}}, {on: 2026-04-01, person.death: {person: 张三}}]
+        events: [{on: 2026-03-01, dibao.tapering: {person: 张三, until: 2026-08-31, covered: 3}},
+                 {on: 2026-04-01, person.death: {person: 张三}}]
         expect: {2026-08-02: {truth: true, task: true}}
       - name: 渐退期延长了，照新的日子
         household: {kind: out, members_n: 3}
@@ -43,7 +51,9 @@ rules:
     let: {is_jobless: lacks_job.orValue(false), is_short: lacks_income.orValue(false)}
     when: hh.relocated.orValue(false) && (is_jobless || is_short || !hh.moved_in)
     office: 乡镇政府、县发改局
-    message: '易地搬迁户{{is_jobless ? "；有劳动力却无人就业" : ""}}{{is_short ? "；收入减刚性支出低于监测线" : ""}}{{!known(hh.moved_in) ? "；是否稳定入住还不清楚" : hh.moved_in ? "" : "；还没有稳定入住"}}'
+    message: >-
+      易地搬迁户{{is_jobless ? "；有劳动力却无人就业" : ""}}{{is_short ? "；收入减刚性支出低于监测线"
+      : ""}}{{!known(hh.moved_in) ? "；是否稳定入住还不清楚" : hh.moved_in ? "" : "；还没有稳定入住"}}
     tests:
       - name: 只问搬迁户；住不稳、没有就业、收入不够都列入
         household: {kind: out, members_n: 1, labor_n: 1}
@@ -55,7 +65,8 @@ rules:
           - {on: 2026-08-05, household: {income_12m: 7999}}
           - {on: 2026-08-06, household: {income_12m: 20000}}
           - {on: 2026-08-07, members: {张三: {job: none}}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: none}, 2026-08-05: {claim: gap}, 2026-08-06: {claim: none}, 2026-08-07: {claim: gap}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2026-08-03: {claim: gap},
+          2026-08-04: {claim: none}, 2026-08-05: {claim: gap}, 2026-08-06: {claim: none}, 2026-08-07: {claim: gap}}
 
   - rule: standing_debt
     kind: standing
@@ -66,7 +77,9 @@ rules:
     # 只问一年里自付到了这个数的户
     when: (known(hh.medical_debt) || (paid >= p.debt_line && !is_beyond_aid)) && hh.medical_debt >= p.debt_line
     office: 乡镇民政办、乡镇医保窗口
-    message: '{{known(hh.medical_debt) ? "因病还欠" + string(hh.medical_debt) + "元，可以申请医疗救助、临时救助" : "近12个月看病自付" + string(paid) + "元，有没有欠债还不清楚"}}'
+    message: >-
+      {{known(hh.medical_debt) ? "因病还欠" + string(hh.medical_debt) + "元，可以申请医疗救助、临时救助"
+      : "近12个月看病自付" + string(paid) + "元，有没有欠债还不清楚"}}
     tests:
       - name: 自付多的去问；欠满两万列入，还到线下划掉
         household: {kind: none, members_n: 4, income_12m: 60000}
@@ -75,7 +88,8 @@ rules:
           - {on: 2026-08-02, medical.bill: {person: 李四, kind: inpatient, self_paid: 0.01}}
           - {on: 2026-08-03, household: {medical_debt: 20000}}
           - {on: 2026-08-04, debt.medical: {amount: 19999.99}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: none}}
+        expect:
+          {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: none}}
       - name: 宽裕的人家不问
         household: {kind: none, members_n: 2, income_12m: 200000}
         events: [{on: 2026-08-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 50000}}]
@@ -86,10 +100,14 @@ rules:
     label: 群众不满意
     source: 回头看、回头帮；群众满意度
     let:
-      was_cleared: case.cleared.within(days(365)).exists(outcome == "cleared") || (known(hh.risk_cleared) && today - hh.risk_cleared < days(365))
+      was_cleared: >-
+        case.cleared.within(days(365)).exists(outcome == "cleared")
+        || (known(hh.risk_cleared) && today - hh.risk_cleared < days(365))
     when: (known(hh.satisfaction) || was_cleared) && hh.satisfaction == "dissatisfied"
     office: 驻村工作队、乡镇政府
-    message: '{{known(hh.satisfaction) ? "这家对帮扶不满意，请问清原因，办好以后再问一次" : "一年内消除了风险，还没有问过满意不满意"}}'
+    message: >-
+      {{known(hh.satisfaction) ? "这家对帮扶不满意，请问清原因，办好以后再问一次"
+      : "一年内消除了风险，还没有问过满意不满意"}}
     tests:
       - name: 消除风险一年内没问过的去问；不满意的列入，直到改口
         household: {kind: out}
@@ -97,7 +115,8 @@ rules:
           - {on: 2026-08-02, household: {risk_cleared: 2026-08-02}}
           - {on: 2027-09-01, household: {satisfaction: dissatisfied}}
           - {on: 2027-09-02, household: {satisfaction: mostly}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2027-08-02: {claim: none}, 2027-09-01: {claim: gap}, 2027-09-02: {claim: none}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2027-08-02: {claim: none},
+          2027-09-01: {claim: gap}, 2027-09-02: {claim: none}}
 
   - rule: support_mediation
     kind: benefit
@@ -108,7 +127,8 @@ rules:
       has_complaint: complaint.within(days(90)).where(kind == "support").unless(support.resolved).exists()
       was_referred: benefit.referral.within(days(365)).exists(benefit == "support_mediation")
     when: may_have_elder && (has_complaint || hh.unsupported.orValue(false))
-    receives: was_referred && !has_complaint && (!hh.unsupported.orValue(true) || support.resolved.within(days(365)).exists())
+    receives: >-
+      was_referred && !has_complaint && (!hh.unsupported.orValue(true) || support.resolved.within(days(365)).exists())
     office: 乡镇司法所
     bring: 身份证、户口本，子女的姓名和住址
     message: 反映子女不尽赡养义务。可以请司法所调解；调解不成的，帮着申请法律援助
@@ -122,7 +142,8 @@ rules:
           - {on: 2026-08-04, complaint: {kind: support}}
           - {on: 2026-08-05, benefit.referral: {benefit: support_mediation, outcome: referred}}
           - {on: 2026-08-06, support.resolved: {}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none}, 2026-08-05: {claim: gap}, 2026-08-06: {claim: receives}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none},
+          2026-08-05: {claim: gap}, 2026-08-06: {claim: receives}}
       - name: 老人去世就不再提示
         household: {members_n: 2, unsupported: true}
         members: {张三: {birth: 1950-01-01}, 小明: {birth: 2010-01-01}}
@@ -136,7 +157,9 @@ rules:
     from: 2021-03-04
     let:
       is_overdue: loan.overdue.unless(loan.repaid).unless(loan.extended).exists()
-    when: (is_former || hh.kind.orValue("none") in poor_kinds) && !lacks_labor.orValue(false) && !is_overdue && hh.wants_loan.orValue(false)
+    when: >-
+      (is_former || hh.kind.orValue("none") in poor_kinds) && !lacks_labor.orValue(false) && !is_overdue
+      && hh.wants_loan.orValue(false)
     receives: loan.issued.open().unless(loan.repaid).exists() || loan.extended.open().unless(loan.repaid).exists()
     office: 村委会、承贷银行
     bring: 身份证、户口本，想做的产业
@@ -150,7 +173,8 @@ rules:
           - {on: 2026-08-03, loan.issued: {amount: 30000, due: 2027-08-03}}
           - {on: 2027-08-05, loan.overdue: {amount: 30000}}
           - {on: 2027-08-06, loan.repaid: {}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: receives}, 2027-08-05: {claim: none}, 2027-08-06: {claim: gap}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: receives},
+          2027-08-05: {claim: none}, 2027-08-06: {claim: gap}}
       - name: 一般农户、没有劳动力的不提示
         household: {kind: none, labor_n: 1, wants_loan: true}
         events: [{on: 2026-08-02, household: {kind: edge}}, {on: 2026-08-03, household: {labor_n: 0}}]
@@ -163,7 +187,9 @@ rules:
     let:
       illness: medical.bill.within(days(365)).sum(self_paid) - medical.refund.within(days(365)).sum(amount)
       schooling: edu.fee.within(days(365)).sum(self_paid) - edu.aid.within(days(365)).sum(amount)
-      harm: disaster.loss.within(days(365)).sum(loss) + accident.fire.within(days(365)).where(known(loss)).sum(loss) - insurance.paid.within(days(365)).sum(amount)
+      harm: >-
+        disaster.loss.within(days(365)).sum(loss) + accident.fire.within(days(365)).where(known(loss)).sum(loss) -
+        insurance.paid.within(days(365)).sum(amount)
     when: >-
       (illness > p.cover_line || schooling > p.cover_line || harm > p.cover_line) && !is_beyond_aid
       && (hh.monitored.orValue(false) || income_known <= p.income_line * p.cover_income * heads)
@@ -171,7 +197,10 @@ rules:
     office: 村委会、承保公司
     bring: 身份证、银行卡，票据或损失证明
     measure: insurance
-    message: '{{hh.monitored.orValue(false) ? "监测对象" : income_text}}；近12个月{{illness > p.cover_line ? "看病自付" + string(illness) : schooling > p.cover_line ? "上学自付" + string(schooling) : "因灾损失" + string(harm)}}元，起付线{{p.cover_line}}元'
+    message: >-
+      {{hh.monitored.orValue(false) ? "监测对象" : income_text}}；近12个月{{illness > p.cover_line ? "看病自付"
+      + string(illness) : schooling > p.cover_line ? "上学自付" + string(schooling) : "因灾损失"
+      + string(harm)}}元，起付线{{p.cover_line}}元
     tests:
       - name: 过了起付线、收入不高才算；上了理赔名单算已享受
         household: {members_n: 2, income_12m: 16000}
@@ -181,7 +210,8 @@ rules:
           - {on: 2026-08-02, medical.bill: {person: 张三, kind: inpatient, self_paid: 0.01}}
           - {on: 2026-08-03, household: {income_12m: 16000.01}}
           - {on: 2026-08-04, cover.listed: {person: 张三}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none}, 2026-08-04: {claim: receives}}
+        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none},
+          2026-08-04: {claim: receives}}
       - name: 监测对象不看收入；农业保险赔过的要扣掉
         household: {members_n: 2, income_12m: 30000, monitored: true}
         events:

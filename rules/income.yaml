@@ -1,5 +1,7 @@
+# Income per head, the ranking by it, and the rules about low or unknown incomes.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
-# 收入排队：主要按人均收入排先后，减去刚性支出和监测线比，找没有大花销、悄悄沉下去的户。除了脱贫户（former_below_line），只列入每周短信，不立案。
+# 收入排队：主要按人均收入排先后，减去刚性支出和监测线比，找没有大花销、悄悄沉下去的户。
+# 除了脱贫户（former_below_line），只列入每周短信，不立案。
 # 看一个村：shouwang income list --area 村的编码。页面按名字找这里的参数、算式和规则，名字不要改。
 # 写测试时的数字；县里改参数不影响测试
 test_params: {elder_age: 65, income_line: 8300, income_visit_days: 365}
@@ -17,12 +19,18 @@ params:
       - {from: 2022-01-01, value: 6900, source: 示例：湖北十堰2022年的线，请换成本省的数}
       - {from: 2024-01-01, value: 8300, source: 示例：内蒙古2024年的线，请换成本省的数}
       - {from: 2025-01-01, value: 8700, source: 示例：云南2025年的线（云农办通〔2025〕1号），请换成本省的数}
-  income_near: {label: 不到监测线的几倍算接近, unit: 倍, value: 1.2, min: 1.0, max: 3.0, group: 收入排队, source: 自拟：登记的收入有出入，略高于线的也去看看}
-  income_week: {label: 每村每周按收入排队最多走访几户, unit: 户, value: 3, min: 0, max: 20, group: 收入排队, source: 自拟：工作队顺路看得过来；写0就不列入“本周顺路去看看”}
-  income_visit_days: {label: 走访过的多少天内不再按收入列入, unit: 天, value: 365, min: 30, max: 1095, group: 收入排队, source: 自拟：没有变化的一年看一次，不重复入户}
-  income_loss_weight: {label: 排先后时支出和损失按几倍扣, unit: 倍, value: 0.25, min: 0.0, max: 1.0, group: 收入排队, source: 自拟，参考了国外的住户调查：花得起钱的不一定最困难，全扣会把收入低的户挤到后面}
-  income_fall: {label: 人均收入减刚性支出少了多少算明显下降, unit: "%", value: 20, min: 5, max: 100, group: 收入排队, source: 模拟测算：小的起落不值得跑一趟}
-  beyond_aid: {label: 人均收入超过监测线几倍就不提示救助, unit: 倍, value: 4.5, min: 1.0, max: 100.0, group: 救助标准, source: 自拟：收入这么高的，申请了也难获批准；已认定的救助对象照样提示}
+  income_near: {label: 不到监测线的几倍算接近, unit: 倍, value: 1.2, min: 1.0, max: 3.0, group: 收入排队,
+    source: 自拟：登记的收入有出入，略高于线的也去看看}
+  income_week: {label: 每村每周按收入排队最多走访几户, unit: 户, value: 3, min: 0, max: 20, group: 收入排队,
+    source: 自拟：工作队顺路看得过来；写0就不列入“本周顺路去看看”}
+  income_visit_days: {label: 走访过的多少天内不再按收入列入, unit: 天, value: 365, min: 30, max: 1095, group: 收入排队,
+    source: 自拟：没有变化的一年看一次，不重复入户}
+  income_loss_weight: {label: 排先后时支出和损失按几倍扣, unit: 倍, value: 0.25, min: 0.0, max: 1.0, group: 收入排队,
+    source: 自拟，参考了国外的住户调查：花得起钱的不一定最困难，全扣会把收入低的户挤到后面}
+  income_fall: {label: 人均收入减刚性支出少了多少算明显下降, unit: "%", value: 20, min: 5, max: 100, group: 收入排队,
+    source: 模拟测算：小的起落不值得跑一趟}
+  beyond_aid: {label: 人均收入超过监测线几倍就不提示救助, unit: 倍, value: 4.5, min: 1.0, max: 100.0, group: 救助标准,
+    source: 自拟：收入这么高的，申请了也难获批准；已认定的救助对象照样提示}
 
 macros:
   # 一个收入是几个人的，就除以几个人：此后有人去世、迁出，人均不跟着涨，等报来新的收入再按剩下的人算
@@ -30,7 +38,8 @@ macros:
   # 收入只认登记的、核定的，哪个新用哪个。都没有就是不详，不估
   income_known: hh.income_12m
 
-  # 刚性支出只算近12个月有记录的：看病、上学自付的，走访记下的别的必要支出。页面、表格、低不低于监测线和消除风险用这个数。
+  # 刚性支出只算近12个月有记录的：看病、上学自付的，走访记下的别的必要支出。
+  # 页面、表格、低不低于监测线和消除风险用这个数。
   # 吃住不减：监测线就是留给吃住的。认定刚性支出困难家庭要另加生活支出，见 benefits.yaml
   rigid_medical: >-
     math.greatest(0, medical.bill.within(days(365)).sum(self_paid) - medical.refund.within(days(365)).sum(amount))
@@ -130,7 +139,8 @@ rules:
       - name: 新评二级残疾的列入，残疾证注销就划掉
         household: {kind: none, members_n: 3, labor_n: 2}
         members: {张三: {disabled: 4}}
-        events: [{on: 2024-04-01, disability.granted: {person: 张三, grade: 2}}, {on: 2024-06-01, disability.expired: {person: 张三}}]
+        events: [{on: 2024-04-01, disability.granted: {person: 张三, grade: 2}},
+                 {on: 2024-06-01, disability.expired: {person: 张三}}]
         expect: {2024-03-31: off, 2024-04-01: on, 2024-06-01: off}
 
   # 没登记是否监测的，户类型是三类监测对象就当作还在监测
@@ -199,8 +209,10 @@ rules:
     tests:
       - name: 满半年、满一年各列一次；走访时填了收入或过了60天就划掉
         household: {kind: edge, members_n: 3, monitored: false, risk_cleared: 2025-01-01}
-        events: [{on: 2025-06-30, visit.done: {income_12m: 30000}}, {on: 2025-07-05, visit.done: {}}, {on: 2025-07-10, visit.done: {income_12m: 0}}]
-        expect: {2025-07-02: off, 2025-07-03: {truth: true, task: true, alert: none}, 2025-07-09: on, 2025-07-10: off, 2025-12-31: off, 2026-01-01: on, 2026-03-02: on, 2026-03-03: off}
+        events: [{on: 2025-06-30, visit.done: {income_12m: 30000}}, {on: 2025-07-05, visit.done: {}},
+                 {on: 2025-07-10, visit.done: {income_12m: 0}}]
+        expect: {2025-07-02: off, 2025-07-03: {truth: true, task: true, alert: none}, 2025-07-09: on, 2025-07-10: off,
+          2025-12-31: off, 2026-01-01: on, 2026-03-02: on, 2026-03-03: off}
       - name: 又纳入监测的不列
         household: {kind: edge, members_n: 3, monitored: true, risk_cleared: 2025-01-01}
         events: []

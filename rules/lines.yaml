@@ -1,8 +1,10 @@
+# Fixed lines for bills, losses and time without work, which apply once the county sets them.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 部门筛查标准：文件规定花了多少元、没工作几个月就必须核实的，不管家底厚薄。
 # 没有设定的线不起作用；在工作台“预警标准”里填上数字，或者写在 local.yaml 里，就开始预警。
 # 写测试时的数字；县里改参数不影响测试
-test_params: {bill_line_poor: 5000, bill_line_other: 20000, loss_line_poor: 5000, loss_line_other: 20000, jobless_line: 90}
+test_params:
+  {bill_line_poor: 5000, bill_line_other: 20000, loss_line_poor: 5000, loss_line_other: 20000, jobless_line: 90}
 
 params:
   bill_line_poor:
@@ -43,10 +45,12 @@ rules:
           - {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 0.01}}
           - {on: 2024-05-01, medical.refund: {person: 张三, payer: relief, amount: 1}}
           - {on: 2024-06-01, medical.bill: {person: 张三, kind: outpatient, self_paid: 100}}
-        expect: {2024-03-01: off, 2024-03-02: {truth: true, level: yellow}, 2024-05-01: off, 2024-12-31: on, 2025-01-01: off}
+        expect:
+          {2024-03-01: off, 2024-03-02: {truth: true, level: yellow}, 2024-05-01: off, 2024-12-31: on, 2025-01-01: off}
       - name: 一般农户到20000元
         household: {kind: none, income_12m: 400000, cushion: 4}
-        events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 19999.99}}, {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 0.01}}]
+        events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 19999.99}},
+                 {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 0.01}}]
         expect: {2024-03-01: off, 2024-03-02: on}
 
   # 年底的账单第二年才报来，上一条已经从头算了。已经预警过、办结过的账单本来就够线的，不再预警
@@ -104,10 +108,12 @@ rules:
           - {on: 2024-06-03, accident.fire: {loss: 1}}
           - {on: 2024-07-01, insurance.paid: {amount: 1}}
           - {on: 2024-08-01, farm.loss: {amount: 1}}
-        expect: {2024-06-02: off, 2024-06-03: {truth: true, level: yellow}, 2024-07-01: off, 2025-05-31: on, 2025-06-01: off}
+        expect:
+          {2024-06-02: off, 2024-06-03: {truth: true, level: yellow}, 2024-07-01: off, 2025-05-31: on, 2025-06-01: off}
       - name: 一般农户到20000元
         household: {kind: none}
-        events: [{on: 2024-06-01, disaster.loss: {kind: hail, loss: 19999}}, {on: 2024-06-02, disaster.loss: {kind: hail, loss: 1}}]
+        events: [{on: 2024-06-01, disaster.loss: {kind: hail, loss: 19999}},
+                 {on: 2024-06-02, disaster.loss: {kind: hail, loss: 1}}]
         expect: {2024-06-01: off, 2024-06-02: on}
 
   - rule: line_jobless
@@ -116,7 +122,8 @@ rules:
     category: work
     sms: 长期没有工作
     let:
-      waiting: work.lost.unless(work.hired, person).unless(work.post, person).unless(work.renewed, person).within(days(540))
+      waiting: >-
+        work.lost.unless(work.hired, person).unless(work.post, person).unless(work.renewed, person).within(days(540))
     when: waiting.exists() && waiting.older_than(days(p.jobless_line)).exists()
     level: yellow
     ask: 1

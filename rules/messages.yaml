@@ -1,23 +1,32 @@
+# The wording of text messages, and the limits on when and how many are sent.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/messages.json
 # 短信模板。双花括号里是系统填写的栏目，每栏最多20个字。措辞可以改；栏目和它们的先后不能改，两栏之间要有字。
 # 不写金额、病名、证件号和网址。改完用 shouwang rules export texts 看每条填上最长的地名、姓名是什么样。
 # 阿里云、腾讯云、华为云只发报备过的模板：shouwang gateway templates 照这里的措辞打印出来；改了措辞要重新报备。
 # 签名要用本单位登记的名称，或者其中连续的一段。
 signature: 平川县农业农村局
-# 页面、表格、月报和短信里的称谓：防止返贫致贫对象（2026年中央一号文件，《医疗保障法》第十一条），或原来的 监测对象。各文件里照旧写“监测对象”，显示时替换
+# 页面、表格、月报和短信里的称谓：防止返贫致贫对象（2026年中央一号文件，《医疗保障法》第十一条），或原来的 监测对象。
+# 各文件里照旧写“监测对象”，显示时替换
 term: 防止返贫致贫对象
 # 第一次给一个手机号发短信，先发这一条
 introduction: "这是县里的防返贫监测短信，今后会请您了解、核实困难户的情况，直接回复即可。不收费，不会索要钱款和密码。"
-# 请人入户。news 是“橙色预警”“升为红色预警”“催办”“转您负责”“本周走访”等；同组同名的，name 后面自动加上他家另一个人的姓名或户号。
+# 请人入户。news 是“橙色预警”“升为红色预警”“催办”“转您负责”“本周走访”等；
+# 同组同名的，name 后面自动加上他家另一个人的姓名或户号。
 # 同村、同等级、同时限的几户合成一条，每户写成“100 三组张三（看病花销大）”；红色预警一户一条
-visit1: "{{news}}：{{place}}的{{name}}，{{cause}}，请{{until}}入户。编号{{case}}，回编号加数字：1需帮 2已帮 3无风险 4未遇"
-visit2: "{{news}}：{{place}}有2户请{{until}}入户：编号{{family1}}；编号{{family2}}。回编号加数字：1需帮 2已帮 3无风险 4未遇"
-visit3: "{{news}}：{{place}}有3户请{{until}}入户：编号{{family1}}；编号{{family2}}；编号{{family3}}。回编号加数字：1需帮 2已帮 3无风险 4未遇"
-visit4: "{{news}}：{{place}}有4户请{{until}}入户：编号{{family1}}；编号{{family2}}；编号{{family3}}；编号{{family4}}。回编号加数字：1需帮 2已帮 3无风险 4未遇"
+visit1: >-
+  {{news}}：{{place}}的{{name}}，{{cause}}，请{{until}}入户。编号{{case}}，回编号加数字：1需帮 2已帮 3无风险 4未遇
+visit2: >-
+  {{news}}：{{place}}有2户请{{until}}入户：编号{{family1}}；编号{{family2}}。回编号加数字：1需帮 2已帮 3无风险 4未遇
+visit3: "{{news}}：{{place}}有3户请{{until}}入户：编号{{family1}}；编号{{family2}}；编号{{family3}}。回编号加数字：\
+  1需帮 2已帮 3无风险 4未遇"
+visit4: "{{news}}：{{place}}有4户请{{until}}入户：编号{{family1}}；编号{{family2}}；编号{{family3}}；编号{{family4}}。\
+  回编号加数字：1需帮 2已帮 3无风险 4未遇"
 # 先问（只有黄色）。问信息员时不写原因，免得透露谁家有病人；答话里没有提到的户不记票
 question1: "请您了解：{{place}}的{{name}}近来{{cause}}，家里扛得住吗？编号{{case}}，回编号加数字：1需帮 3无风险 0不清楚"
-question2: "请您了解：{{place}}的编号{{family1}}；编号{{family2}}，家里扛得住吗？回编号加数字：1需帮 3无风险 0不清楚。都无风险回都3"
-question3: "请您了解：{{place}}的编号{{family1}}；编号{{family2}}；编号{{family3}}，家里扛得住吗？回编号加数字：1需帮 3无风险 0不清楚。都无风险回都3"
+question2: "请您了解：{{place}}的编号{{family1}}；编号{{family2}}，家里扛得住吗？回编号加数字：1需帮 3无风险 0不清楚。\
+  都无风险回都3"
+question3: "请您了解：{{place}}的编号{{family1}}；编号{{family2}}；编号{{family3}}，家里扛得住吗？回编号加数字：\
+  1需帮 3无风险 0不清楚。都无风险回都3"
 # 问全村：question 是规则里写的问题
 village: "{{news}}：{{place}}近来{{cause}}，请{{until}}了解：{{question}}请回户主姓名，没有回3。编号{{case}}"
 # 不用回复的：更正、解除、办结、抄送，一次答了几户的回执
@@ -25,9 +34,11 @@ information1: "防返贫通知，{{news}}：{{place}}的{{name}}（{{cause}}）�
 information2: "防返贫通知，{{news}}：{{place}}的编号{{family1}}；编号{{family2}}，{{what}}。无需回复"
 information3: "防返贫通知，{{news}}：{{place}}的编号{{family1}}；编号{{family2}}；编号{{family3}}，{{what}}。无需回复"
 # 轮到下一个人办：state 现在的状态，choices 这一步怎么答（都在 cases.yaml）
-step: "{{news}}：{{place}}的{{name}}，{{cause}}，现为{{state}}，请{{until}}办理。编号{{case}}，回复先写编号，{{choices}}"
+step: >-
+  {{news}}：{{place}}的{{name}}，{{cause}}，现为{{state}}，请{{until}}办理。编号{{case}}，回复先写编号，{{choices}}
 # 没有按时办，报上一级（什么时候发，见下面的 clocks）。乡镇、县的人一天只收一条
-supervision: "督办：{{count}}预警没有按时办，最急的是{{place}}的{{name}}，{{cause}}，{{left}}。编号{{case}}，请督促{{who}}办理"
+supervision: >-
+  督办：{{count}}预警没有按时办，最急的是{{place}}的{{name}}，{{cause}}，{{left}}。编号{{case}}，请督促{{who}}办理
 # 回执：夜里答的早上告诉。confirmations 写 all 都回执，answers 只说“收到”的不回执，none 都不回执。
 # help 是答了需帮扶的：measure 最对路的措施，how 怎么办（cases.yaml）
 confirmations: all
@@ -43,13 +54,15 @@ alive: "防返贫预警每周报平安：{{trouble}}，在办{{count}}件。哪�
 # 别人改了干部的手机号，或者替他登记了请假，告诉本人
 account: "{{who}}修改了您在防返贫系统的登记：{{what}}。如有不对，请马上联系县专班"
 # 发给农户：申报的回执和结果，纳入监测、消除风险。结果只发给入户时确认是这户的手机
-family: "防返贫帮扶通知：{{what}}，{{outcome}}，{{detail}}。有困难请找{{who}}，有异议请找乡镇政府，或回“异议”加村名、姓名"
+family: >-
+  防返贫帮扶通知：{{what}}，{{outcome}}，{{detail}}。有困难请找{{who}}，有异议请找乡镇政府，或回“异议”加村名、姓名
 login: "验证码{{code}}，10分钟内有效，不要告诉别人。"
 # 发到工作群的，不用报备；写不进姓名和户号，链接由网关加在后面
 team: "{{news}}（{{level}}）：{{place}}{{cause}}，涉及{{count}}户，请{{until}}办理。编号{{case}}"
 team_over: "{{place}}编号{{case}}的预警已解除，不用再管。"
 
-# 时限：text 是短信里的话；days 按工作日数（当天不算，节假日照 calendar.yaml），hours 按小时数，work_hours 按工作小时数。
+# 时限：text 是短信里的话；days 按工作日数（当天不算，节假日照 calendar.yaml），hours 按小时数，
+# work_hours 按工作小时数。
 # 规则可以写自己的 deadline，比这里早就按它。
 # 从消息到达那天算起，不从事情发生那天算；只写一句话（yellow: 尽快）也行，那就没有“应于”日期。
 deadline:
@@ -60,7 +73,8 @@ deadline:
 #   remind 再提醒责任人；escalate 报上一级工作队队长（村、乡镇、县，一级一级往上），责任人不变
 #   nobody 那一级没有人：next 再往上找（不写就是 next），hold 停在那里，等下一次
 #   every  最后一行可以写：以后每过百分之几再来一次，直到有人答复
-# 按工作日的时限按工作时间走（calendar.yaml 的 hours）：夜里、周末、节假日不算，也不催；按小时的时限日夜都走（催办怎么合并见 group）。
+# 按工作日的时限按工作时间走（calendar.yaml 的 hours）：夜里、周末、节假日不算，也不催；
+# 按小时的时限日夜都走（催办怎么合并见 group）。
 # 时限超过45天的，到期以前的百分比只算最后45天：还剩三个月，不用催。时限超过180天的，到期以后的百分比按180天算。
 # all 是各等级通用的，某个等级要另定就用它的名字另写一份。
 clocks:
@@ -83,15 +97,18 @@ quiet: {from: "21:00", until: "07:00", groups: {from: "22:00", until: "07:00"}}
 # digest：早上几点发黄色的户、问信息员
 budget: {day: 5, digest: "08:00"}
 
-# 每周短信：请人走访收入排队、集中排查和有任务的户，没有事的不发。day 星期几（放假顺延到本周下一个工作日），比 digest 早10分钟；
-# families 最多写几户的姓名（收入排队的户都写）。不占上面的条数。只有任务的，每月头一个整周才发。不写这一行就不发。它不代替催办
+# 每周短信：请人走访收入排队、集中排查和有任务的户，没有事的不发。
+# day 星期几（放假顺延到本周下一个工作日），比 digest 早10分钟；
+# families 最多写几户的姓名（收入排队的户都写）。不占上面的条数。只有任务的，每月头一个整周才发。不写这一行就不发。
+# 它不代替催办
 week: {day: 1, families: 3}
 # 同一个村、同一个原因的新个案，这么多分钟之内合成一条；first: now 头一个马上发，waits 头一个也等；红色不等
 # reminder_hours：一个人的催办（红色也一样）合成一条，两条之间至少隔这么多小时，夜里只催紧急的；写 0 就逐件催
 group: {minutes: 30, first: now, reminder_hours: 6}
 # 预警激增：一条规则一天的预警超过平常（近 days 天里有预警的日子，十天有九天不超过的数）的 factor 倍，又超过 least 户，
 # 还超过近40天最多那天的 peak_factor 倍（每月一次的表不算激增），就先扣住，告诉县里，请人放行或作废（shouwang storm）。
-# 红色从不扣住。全县合计按 least 的五倍算，只扣黄色和改规则引起的。紧急的（规则里的 emergency：倒房、失火、转移）不扣也不算。
+# 红色从不扣住。全县合计按 least 的五倍算，只扣黄色和改规则引起的。
+# 紧急的（规则里的 emergency：倒房、失火、转移）不扣也不算。
 # 灾情报到村里的不扣；不是改数字、改规则引起，又有 local 这么大一份集中在一个村、一个镇的，也不扣
 storm: {factor: 10, least: 30, days: 28, local: 0.8, peak_factor: 2}
 # 入户名额：一个乡镇一期能入户几户（per_township）；period 写 day（每天）或 week（每周，一天算五分之一）。

@@ -1,3 +1,4 @@
+# The roles, and who owns an alert, is notified of it, or is asked about it.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/people.json
 # 谁负责、通知谁、抄送谁。写法见手册“找谁”一节；不要这个文件时就是下面这样。
 #
@@ -7,7 +8,8 @@
 roles:
   cadre: {label: 帮扶责任人, of: household}
   team: {label: 驻村工作队, of: village}
-  member: {label: 驻村工作队员, of: village, permissions: [workbench, details]} # 看、答本村的预警；收红色的，队长不在时都收；不代队长评议
+  # 看、答本村的预警；收红色的，队长不在时都收；不代队长评议
+  member: {label: 驻村工作队员, of: village, permissions: [workbench, details]}
   village: {label: 村级信息员, of: village}
   keeper: {label: 管护员, of: village} # 管村里的路、电、水、网；没有登记的，由乡镇专干办
   township: {label: 乡镇专干, of: township}

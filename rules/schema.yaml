@@ -1,3 +1,4 @@
+# The facts about households and persons, and the events that departments report.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/schema.json
 # 事件与户信息的字段声明。由技术人员维护；县里调数字请改 params.yaml，不要改这里。
 #
@@ -10,9 +11,11 @@
 #   personal: name 姓名  phone 电话  text 住址等：文字字段是个人信息，加密保存，只给有权限的人看；规则里读到的是假名
 #   scope:    area 表示按地区发生（一条覆盖整个村或乡镇），不写则按户
 #   leaves:   true 表示从这天起这个人不再算家庭成员（撤销后恢复）
-#   while_member: true 表示说的是一个人现在的状况或待遇：他去世、迁出以后，所有规则都不再读到（撤销后恢复）。花销、损失不要写
+#   while_member: true 表示说的是一个人现在的状况或待遇：他去世、迁出以后，所有规则都不再读到（撤销后恢复）。
+#             花销、损失不要写
 #   covers:   与 while_member 一起写：哪个字段是一行管几个人；管不止一人的是全家的，不随写在上面的那个人结束
-#   changed_by: 享受政策的名单：哪种事件是批准（grant）、停发（stop），它们的 kind 写什么。名单、批准、停发，哪个新用哪个
+#   changed_by: 享受政策的名单：哪种事件是批准（grant）、停发（stop），它们的 kind 写什么。
+#             名单、批准、停发，哪个新用哪个
 #   help:     true 表示这是得到的帮扶，在一户的页面上单列
 #   end:      哪个日期字段是最后一天，规则里才能用 open()、ends_within()
 #   end_hour: 按地区发生的事件：哪个小数字段是最后一天的几点结束（9.5 是九点半）；没有这个字段就到当天结束
@@ -22,14 +25,19 @@
 #             year 同一年、month 同一月、day 同一天、periods 里的名字（如 school_year）同一期、all 不论哪天。
 #             哪一行算新，看 recordedtime（没有就看 time），不看谁先到；撤回一行，就回到它前面的那一行
 #   key:      与 replaces 一起写：还有哪些字段不同就各算各的，如 [kind]；人不同的总是各算各的
-#   cap:      CAP 1.2 预警报文记成这种事件：每个字段取自 <info> 的哪一项（from），其中有哪个词算哪个值（words），都没有算什么（else）
-#   sets:     这种事件说出了户或人的哪一项（fact）：取哪个字段（field）或固定的值（value），都不写就是变成不详；when 限定哪些事件。
+#   cap:      CAP 1.2 预警报文记成这种事件：每个字段取自 <info> 的哪一项（from），其中有哪个词算哪个值（words），
+#             都没有算什么（else）
+#   sets:     这种事件说出了户或人的哪一项（fact）：取哪个字段（field）或固定的值（value），都不写就是变成不详；
+#             when 限定哪些事件。
 #             名册、走访和这些事件，哪个日期新用哪个；规则、名单、表格和导出用的都是这一个值
-#   compare:  它的全量名单同台账的哪一项（fact）比：比名单的哪个字段（field，不写就是“在名单上即是”），台账写着哪些值的人应在名单上（all），
+#   compare:  它的全量名单同台账的哪一项（fact）比：比名单的哪个字段（field，不写就是“在名单上即是”），
+#             台账写着哪些值的人应在名单上（all），
 #             台账上这一项不详的不算不一致，除非另一项说明他不该在名单上（denied_by）
-#   不用标个人信息：身份证号、姓名、农户的电话在入口就换成代号，不管写在哪里；随意填写的文字（走访备注）要标 personal: text。
+#   不用标个人信息：身份证号、姓名、农户的电话在入口就换成代号，不管写在哪里；
+#             随意填写的文字（走访备注）要标 personal: text。
 #   不用标能不能撤回：每种事件都能撤回、更正（reverses），也不用标敏感：短信和推送里从来没有金额、病种和全名。
-#   retention: 来了以后留多久，如 3y、400d，每月第一夜清理；不写就一直留。往回看得更远的规则会被拒绝，比它更旧的事件也不收。
+#   retention: 来了以后留多久，如 3y、400d，每月第一夜清理；不写就一直留。
+#             往回看得更远的规则会被拒绝，比它更旧的事件也不收。
 #             个人信息保护法第十九条：保存期限是实现目的所必要的最短时间。规则往回看至多两年，另留一年给审计和复核。
 #             一直算数的（替换式的、迁出死亡、没有别的事来了结的）不能写，也不要给以后还要查的身份写
 #   coverage: partial 表示数据不全，“没有记录”不等于“没有发生”，合计为不详；不写表示数据齐全
@@ -46,38 +54,48 @@ enums:
   bill_kind: {inpatient: 住院, outpatient: 门诊, chronic: 门诊慢特病}
   payer: {serious: 大病保险, relief: 医疗救助, commercial: 商业保险, manual: 手工零星报销}
   hazard: {hail: 冰雹, flood: 洪涝, drought: 干旱, wind: 大风, frost: 低温冻害, quake: 地震, fire: 火灾,
-           typhoon: 台风, snow: 雪灾, dust: 沙尘暴, slide: 地质灾害, sea: 海洋灾害, wildfire: 森林草原火灾, pest: 生物灾害, other: 其他, unknown: 灾种不明}
+           typhoon: 台风, snow: 雪灾, dust: 沙尘暴, slide: 地质灾害, sea: 海洋灾害, wildfire: 森林草原火灾,
+           pest: 生物灾害, other: 其他, unknown: 灾种不明}
   grade: {A: A级, B: B级, C: C级危房, D: D级危房}
   outcome: {injury: 受伤, disabled: 致残, death: 死亡}
   spend: {food: 食品, rent: 租金, rigid: 刚性支出, other: 其他}
   lost_reason: {cut: 企业裁员, closed: 企业关停, back: 返乡, ill: 因病停工, other: 其他}
   income_kind: {wage: 工资性, business: 经营性, property: 财产性, transfer: 转移性}
   insured_state: {paid: 已参保, unpaid: 未参保, suspended: 暂停参保}
-  illness: {cancer: 恶性肿瘤, kidney: 终末期肾病, dust: 尘肺等职业病, mental: 严重精神障碍, heart: 心脑血管病, infectious: 传染病, other: 其他大病}
+  illness: {cancer: 恶性肿瘤, kidney: 终末期肾病, dust: 尘肺等职业病, mental: 严重精神障碍, heart: 心脑血管病,
+    infectious: 传染病, other: 其他大病}
   disability: {sight: 视力, hearing: 听力, speech: 言语, body: 肢体, mind: 智力, mental: 精神, multiple: 多重}
-  aid_kind: {dibao: 低保, tekun: 特困供养, living: 困难残疾人生活补贴, care: 重度残疾人护理补贴, pension: 养老金, orphan: 孤儿补助, other: 其他补助}
+  aid_kind: {dibao: 低保, tekun: 特困供养, living: 困难残疾人生活补贴, care: 重度残疾人护理补贴, pension: 养老金,
+    orphan: 孤儿补助, other: 其他补助}
   damage: {collapsed: 倒塌, severe: 严重损坏, slight: 一般损坏}
   accident: {traffic: 交通, fire: 火灾, work: 工伤, drowning: 溺水, other: 其他}
   left_why: {married: 婚嫁迁出, moved: 户口迁出, jailed: 服刑, enlisted: 参军, other: 其他}
   death_cause: {ill: 疾病, accident: 意外, other: 其他}
   warning: {blue: 蓝色, yellow: 黄色, orange: 橙色, red: 红色}
   danger: {rain: 暴雨, flood: 山洪, slide: 地质灾害, wind: 大风, cold: 寒潮, fire: 森林火险, other: 其他,
-           typhoon: 台风, snow: 暴雪, ice: 冰冻, fog: 雾霾, dust: 沙尘, heat: 高温, drought: 干旱, thunder: 雷电, hail: 冰雹, unknown: 灾种不明}
+           typhoon: 台风, snow: 暴雪, ice: 冰冻, fog: 雾霾, dust: 沙尘, heat: 高温, drought: 干旱, thunder: 雷电,
+           hail: 冰雹, unknown: 灾种不明}
   facility: {road: 道路, power: 供电, irrigation: 灌溉, network: 通信}
   farm_kind: {animal: 养殖, crop: 种植}
-  product: {grain: 粮食, vegetable: 蔬菜, fruit: 水果, tea: 茶叶, herb: 药材, pig: 生猪, cattle: 牛羊, poultry: 禽蛋, other: 其他}
+  product: {grain: 粮食, vegetable: 蔬菜, fruit: 水果, tea: 茶叶, herb: 药材, pig: 生猪, cattle: 牛羊, poultry: 禽蛋,
+    other: 其他}
   complaint_kind: {support: 赡养纠纷, policy: 政策待遇, living: 生活困难, other: 其他}
   post_kind: {welfare: 公益岗, workshop: 帮扶车间, other: 其他}
-  measure: {relief: 临时救助, medical: 医疗救助, school: 教育资助, job: 就业帮扶, industry: 产业帮扶, housing: 住房改造, dibao: 低保兜底, insurance: 防贫保险, other: 其他}
+  measure: {relief: 临时救助, medical: 医疗救助, school: 教育资助, job: 就业帮扶, industry: 产业帮扶, housing: 住房改造,
+    dibao: 低保兜底, insurance: 防贫保险, other: 其他}
   student: {none: 不在学, primary: 义务教育, senior: 高中中职, college: 大专以上}
-  schooling: {none: 文盲或半文盲, preschool: 学龄前儿童, primary: 小学, junior: 初中, senior: 高中, college: 大专, degree: 本科及以上}
+  schooling: {none: 文盲或半文盲, preschool: 学龄前儿童, primary: 小学, junior: 初中, senior: 高中, college: 大专,
+    degree: 本科及以上}
   skill: {skilled: 技能劳动力, ordinary: 普通劳动力, weak: 弱劳动力或半劳动力, lost: 丧失劳动力, none: 无劳动力}
   health: {well: 健康, chronic: 长期慢性病, severe: 患有大病, disabled: 残疾}
-  risk: {ill: 因病, school: 因学, disabled: 因残, disaster: 因自然灾害, accident: 因意外事故, farm: 因产业项目失败, jobless: 因务工就业不稳,
+  risk: {ill: 因病, school: 因学, disabled: 因残, disaster: 因自然灾害, accident: 因意外事故, farm: 因产业项目失败,
+    jobless: 因务工就业不稳,
          labor: 缺劳动力, housing: 因安全住房, water: 因安全饮水, other: 其他}
   job: {none: 没有工作, local: 本地务工, away: 外出务工, welfare: 公益岗, farm: 务农, other: 其他}
   level: {none: 无, yellow: 黄色, orange: 橙色, red: 红色}
-  case_outcome: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, cleared: 风险消除, merged: 并户, discarded: 预警作废, eased: 补录期间消除, copes: 家里扛得住, unanswered: 无人答复, over: 已自行消除, named: 已指出户}
+  case_outcome: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, cleared: 风险消除, merged: 并户,
+    discarded: 预警作废, eased: 补录期间消除, copes: 家里扛得住, unanswered: 无人答复, over: 已自行消除,
+    named: 已指出户}
   channel: {app: 手机应用, paper: 纸质, hotline: 12317等热线, wechat: 小程序, grid: 网格员, other: 其他}
   asset: {solar: 光伏, coop: 合作社分红, land: 土地流转, other: 其他}
   report_kind: {ill: 因病, school: 因学, disabled: 因残, disaster: 因灾, jobless: 失业, other: 其他}
@@ -96,7 +114,8 @@ household: # 户的当前状态，规则里用 hh. 读取
   monitored_since: {type: date, optional: true, strict: true, label: 纳入监测日期}
   members_n: {type: int, min: 0, max: 40, label: 家庭人口}
   labor_n: {type: int, min: 0, max: 40, optional: true, label: 劳动力人数}
-  income_12m: {type: money, optional: true, label: 近12个月家庭总收入, source: 入户核实} # 只报下面四项的，就是四项之和；人均收入由它算出
+  # 只报下面四项的，就是四项之和；人均收入由它算出
+  income_12m: {type: money, optional: true, label: 近12个月家庭总收入, source: 入户核实}
   wages_12m: {type: money, optional: true, label: 其中工资性收入}
   business_12m: {type: money, optional: true, label: 其中生产经营性收入} # 扣除生产经营性支出以后的，亏了是负数
   property_12m: {type: money, optional: true, label: 其中财产性收入}
@@ -304,7 +323,8 @@ events:
     feed: 人社局
     while_member: true
     help: true
-    fields: {person: {type: person}, kind: {type: enum(post_kind), label: 岗位种类}, until: {type: date, label: 岗位到期日}}
+    fields:
+      {person: {type: person}, kind: {type: enum(post_kind), label: 岗位种类}, until: {type: date, label: 岗位到期日}}
     end: until
   work.renewed:
     label: 岗位续聘
@@ -407,7 +427,8 @@ events:
     label: 住房损毁
     bad_news: true
     feed: 应急局
-    fields: {cause: {type: enum(hazard), optional: true, label: 损毁原因}, damage: {type: enum(damage), label: 损毁程度}}
+    fields:
+      {cause: {type: enum(hazard), optional: true, label: 损毁原因}, damage: {type: enum(damage), label: 损毁程度}}
   water.outage:
     label: 断水
     bad_news: true
@@ -477,8 +498,10 @@ events:
     cap:
       kind: # 先对上的算，所以要转移的灾种写在前面
         from: event
-        words: {暴雨: rain, 强降雨: rain, 强降水: rain, 洪: flood, 地质: slide, 滑坡: slide, 泥石流: slide, 崩塌: slide, 台风: typhoon,
-                大风: wind, 寒潮: cold, 低温: cold, 霜冻: cold, 火险: fire, 暴雪: snow, 大雪: snow, 结冰: ice, 冰冻: ice, 雾: fog, 霾: fog,
+        words: {暴雨: rain, 强降雨: rain, 强降水: rain, 洪: flood, 地质: slide, 滑坡: slide, 泥石流: slide, 崩塌: slide,
+          台风: typhoon,
+                大风: wind, 寒潮: cold, 低温: cold, 霜冻: cold, 火险: fire, 暴雪: snow, 大雪: snow, 结冰: ice,
+                冰冻: ice, 雾: fog, 霾: fog,
                 沙尘: dust, 高温: heat, 干旱: drought, 雷电: thunder, 冰雹: hail}
         else: other
       level: {from: severity, words: {Extreme: red, Severe: orange, Moderate: yellow, Minor: blue}}
@@ -505,7 +528,8 @@ events:
     bad_news: true
     feed: 公安局
     retention: 3y
-    fields: {person: {type: person}, outcome: {type: enum(outcome), label: 后果}, main_earner: {type: bool, optional: true, label: 是主要劳动力}}
+    fields: {person: {type: person}, outcome: {type: enum(outcome), label: 后果},
+      main_earner: {type: bool, optional: true, label: 是主要劳动力}}
   person.death:
     label: 死亡登记
     feed: 公安局
@@ -576,7 +600,8 @@ events:
   loan.issued:
     label: 小额信贷发放
     feed: 银行
-    fields: {amount: {type: money, optional: true, min: 0, max: 50000, label: 贷款金额}, due: {type: date, label: 到期日}}
+    fields:
+      {amount: {type: money, optional: true, min: 0, max: 50000, label: 贷款金额}, due: {type: date, label: 到期日}}
     end: due
   loan.extended:
     label: 小额信贷展期
@@ -607,7 +632,8 @@ events:
     bad_news: true
     feed: 民政局
     while_member: true
-    fields: {kind: {type: enum(aid_kind), label: 待遇}, person: {type: person, optional: true}} # 不写是谁，就是全家的这一项都停了
+    # 不写是谁，就是全家的这一项都停了
+    fields: {kind: {type: enum(aid_kind), label: 待遇}, person: {type: person, optional: true}}
     sets: [{fact: dibao, value: false, when: {kind: [dibao]}}]
   aid.paid:
     label: 救助发放
@@ -620,7 +646,8 @@ events:
     bad_news: true
     feed: 民政局
     retention: 3y
-    fields: {kind: {type: enum(aid_kind), label: 待遇}, amount: {type: money, optional: true, min: 0, max: 100000, strict: true, label: 每月金额}}
+    fields: {kind: {type: enum(aid_kind), label: 待遇}, amount: {type: money, optional: true, min: 0, max: 100000,
+      strict: true, label: 每月金额}}
   disaster.aid:
     label: 受灾人员救助发放
     feed: 应急局
@@ -718,7 +745,8 @@ events:
     while_member: true
     replaces: all
     fields: {person: {type: person}, kind: {type: enum(job), label: 就业渠道}}
-    compare: {fact: job, field: kind, denied_by: {fact: labor, is: [false]}} # 名单上只有脱贫人口和监测对象，所以不写 all
+    # 名单上只有脱贫人口和监测对象，所以不写 all
+    compare: {fact: job, field: kind, denied_by: {fact: labor, is: [false]}}
   house.listed:
     label: 危房名单
     feed: 住建局
@@ -811,7 +839,8 @@ events:
     covers: covered
     replaces: all
     end: until
-    fields: {person: {type: person}, until: {type: date, label: 渐退截止日期}, covered: {type: int, optional: true, label: 保障人口}}
+    fields: {person: {type: person}, until: {type: date, label: 渐退截止日期},
+      covered: {type: int, optional: true, label: 保障人口}}
   list.whole: # 名单报全了，不在上面的才算“没有享受”
     label: 名单已报全
     feed: 县专班
@@ -838,7 +867,8 @@ events:
     fields:
       percent: {type: int, min: 1, max: 100, label: 抽样比例}
       until: {type: date, label: 截止日期}
-      ends: {type: bool, optional: true, strict: true, label: 提前结束} # true：不是新的排查，这个地方正在进行的排查到今天为止
+      # true：不是新的排查，这个地方正在进行的排查到今天为止
+      ends: {type: bool, optional: true, strict: true, label: 提前结束}
       cancels: {type: bool, optional: true, strict: true, label: 取消排查} # true：同上，但马上停止，列为已取消
   survey.frozen: # 排查开始那天，系统给每户记一条
     label: 排查前的情况

@@ -1,3 +1,4 @@
+# Rules about housing, school, care and reported need, which alert whatever they cost.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 不管花多少钱都要预警的事：房子、上学、有没有人照顾，还有本人和邻居说的。
 # hard 是等级。橙色、红色的不问，直接入户；黄色的，ask 写 2 就先问，写 1 是迹象重的（voting.yaml）。
@@ -27,7 +28,8 @@ rules:
           - {on: 2024-05-01, house.lost: {cause: flood, damage: slight}}
           - {on: 2024-06-01, house.lost: {cause: flood, damage: collapsed}}
           - {on: 2024-10-01, house.repaired: {}}
-        expect: {2024-05-31: {truth: "false", level: none}, 2024-06-01: {truth: true, level: red, alert: red}, 2024-09-30: on, 2024-10-01: off}
+        expect: {2024-05-31: {truth: "false", level: none}, 2024-06-01: {truth: true, level: red, alert: red},
+          2024-09-30: on, 2024-10-01: off}
 
   - rule: house_fire
     label: 住房大火
@@ -58,7 +60,8 @@ rules:
     category: disaster
     emergency: true
     sms: 灾害隐患待转移
-    when: hh.hazard_site && hazard.warning.open().where(kind in evacuate_kinds && level in ["orange", "red"]).count() >= 1
+    when: >-
+      hh.hazard_site && hazard.warning.open().where(kind in evacuate_kinds && level in ["orange", "red"]).count() >= 1
     level: red
     each_time: true # 每场雨都要转移，不因为几天前通知过就不发
     unknown: "false"
@@ -98,7 +101,8 @@ rules:
       - name: 严重损坏当天橙色，修好后过去
         household: {kind: none, members_n: 3}
         events: [{on: 2024-06-01, house.lost: {cause: flood, damage: severe}}, {on: 2024-10-01, house.repaired: {}}]
-        expect: {2024-05-31: off, 2024-06-01: {truth: true, level: orange, alert: orange}, 2024-09-30: on, 2024-10-01: off}
+        expect:
+          {2024-05-31: off, 2024-06-01: {truth: true, level: orange, alert: orange}, 2024-09-30: on, 2024-10-01: off}
 
   - rule: house_bad
     label: 住房鉴定为危房
@@ -118,7 +122,8 @@ rules:
           - {on: 2024-04-01, house.inspect: {grade: B}}
           - {on: 2024-05-01, house.inspect: {grade: D}}
           - {on: 2024-06-01, house.repaired: {}}
-        expect: {2024-02-01: off, 2024-03-01: {truth: true, level: orange}, 2024-04-01: off, 2024-05-01: on, 2024-06-01: off}
+        expect:
+          {2024-02-01: off, 2024-03-01: {truth: true, level: orange}, 2024-04-01: off, 2024-05-01: on, 2024-06-01: off}
       - name: 登记说没人住的也问：登记会过时，邻居知道
         household: {kind: none, members_n: 3, house_lived: false}
         events: [{on: 2024-03-01, house.inspect: {grade: D}}]
@@ -144,7 +149,8 @@ rules:
           - {on: 2024-03-01, edu.dropout: {person: 小红}}
           - {on: 2024-03-10, edu.back: {person: 小明}}
           - {on: 2024-03-20, edu.back: {person: 小红}}
-        expect: {2024-03-07: off, 2024-03-08: {truth: true, level: orange, alert: orange}, 2024-03-10: on, 2024-03-20: off}
+        expect:
+          {2024-03-07: off, 2024-03-08: {truth: true, level: orange, alert: orange}, 2024-03-10: on, 2024-03-20: off}
       - name: 办了缓学，或者在别处入了学，不算
         household: {kind: none, members_n: 4}
         events:
@@ -179,7 +185,8 @@ rules:
           - {on: 2024-03-01, care.lost: {person: 张三}}
           - {on: 2024-03-10, care.arranged: {person: 李四}}
           - {on: 2024-04-01, care.arranged: {person: 张三}}
-        expect: {2024-02-29: off, 2024-03-01: {truth: true, level: orange, alert: orange}, 2024-03-31: on, 2024-04-01: off}
+        expect:
+          {2024-02-29: off, 2024-03-01: {truth: true, level: orange, alert: orange}, 2024-03-31: on, 2024-04-01: off}
 
   - rule: named
     label: 干部排查或村里指出
@@ -196,7 +203,8 @@ rules:
       - name: 指出当天橙色，不再问，直接入户；满30天移出
         household: {kind: none, members_n: 3}
         events: [{on: 2024-03-01, family.named: {}}]
-        expect: {2024-02-29: off, 2024-03-01: {truth: true, level: orange, alert: orange}, 2024-03-30: on, 2024-03-31: off}
+        expect:
+          {2024-02-29: off, 2024-03-01: {truth: true, level: orange, alert: orange}, 2024-03-30: on, 2024-03-31: off}
 
   # ---- 黄色：去不去照表决办法
   - rule: self_report
@@ -216,7 +224,8 @@ rules:
           - {on: 2024-03-01, id: s1, self.report: {kind: ill}}
           - {on: 2024-03-04, reverses: s1}
           - {on: 2024-04-01, self.report: {kind: ill}}
-        expect: {2024-03-01: {truth: true, level: yellow, alert: yellow}, 2024-03-04: off, 2024-04-01: on, 2024-05-30: on, 2024-05-31: off}
+        expect: {2024-03-01: {truth: true, level: yellow, alert: yellow}, 2024-03-04: off, 2024-04-01: on,
+          2024-05-30: on, 2024-05-31: off}
 
   - rule: absence
     label: 孩子缺课多
@@ -245,18 +254,22 @@ rules:
     let:
       stops: aid.stopped.within(days(60))
       # 写明了是谁的，他本人又批了待遇、又上了这一项的名单才算过去；没写的，要批了同一项
-      own_stops: stops.where(known(person)).unless(aid.granted.where(known(person)), person).unless(aid.granted.where(!known(person)), kind)
+      own_stops: >-
+        stops.where(known(person)).unless(aid.granted.where(known(person)), person)
+        .unless(aid.granted.where(!known(person)), kind)
       family_stops: stops.where(!known(person)).unless(aid.granted, kind)
       # 名单上写着停发的，或者完整的名单上没有了的。低保转成特困供养的、另有一行包括全家的不算
       dibao_endings: dibao.listed.ended().within(days(60))
       own_dibao_stopped: >-
-        (own_stops.where(kind == "dibao").unless(dibao.listed, person).exists() && own_stops.where(kind == "dibao").unless(tekun.listed, person).exists())
+        (own_stops.where(kind == "dibao").unless(dibao.listed, person).exists() && own_stops.where(kind == "dibao")
+        .unless(tekun.listed, person).exists())
         || dibao_endings.where(known(person)).unless(tekun.listed, person).exists()
       family_dibao_stopped: >-
         (family_stops.where(kind == "dibao").unless(dibao.listed).exists() || dibao_endings.exists(!known(person)))
         && !is_all_tekun
       other_stopped: >-
-        own_stops.exists(!(kind in ["dibao", "tekun", "pension", "living", "care"])) || family_stops.exists(kind != "dibao")
+        own_stops.exists(!(kind in ["dibao", "tekun", "pension", "living", "care"]))
+        || family_stops.exists(kind != "dibao")
         || own_stops.where(kind == "tekun").unless(tekun.listed, person).exists()
         || own_stops.where(kind == "pension").unless(pension.listed, person).exists()
         || own_stops.where(kind == "living").unless(living.listed, person).exists()
@@ -276,7 +289,8 @@ rules:
           - {on: 2024-03-01, aid.stopped: {kind: dibao}}
           - {on: 2024-04-01, aid.granted: {kind: dibao}}
           - {on: 2024-06-01, aid.stopped: {kind: dibao}}
-        expect: {2024-02-29: off, 2024-03-01: {truth: true, level: yellow}, 2024-04-01: off, 2024-07-30: on, 2024-07-31: off}
+        expect:
+          {2024-02-29: off, 2024-03-01: {truth: true, level: yellow}, 2024-04-01: off, 2024-07-30: on, 2024-07-31: off}
       - name: 停发以后本人又上了这一项的名单就过去，别人上了不算
         household: {kind: out, members_n: 3, income_12m: 400000}
         events:
@@ -307,7 +321,9 @@ rules:
     sms: 新增照料负担
     let: # 名单每月重报，所以看证上的日期，不看名单的日期
       severe_cards: disability.listed.where(grade <= 2 && known(since)).unless(disability.expired, person)
-    when: new_disabled.within(days(60)).count() >= 1 || (severe_cards.exists() && today - severe_cards.max(since) < days(60))
+    when: >-
+      new_disabled.within(days(60)).count() >= 1 || (severe_cards.exists()
+      && today - severe_cards.max(since) < days(60))
     level: yellow
     ask: 2
     unknown: "false"
@@ -320,7 +336,8 @@ rules:
           - {on: 2024-03-01, disability.granted: {person: 李四, grade: 2}}
           - {on: 2024-03-10, disability.expired: {person: 李四}}
           - {on: 2024-04-01, disability.granted: {person: 王五, grade: 1}}
-        expect: {2024-02-01: off, 2024-03-01: {truth: true, level: yellow}, 2024-03-10: off, 2024-05-30: on, 2024-05-31: off}
+        expect:
+          {2024-02-01: off, 2024-03-01: {truth: true, level: yellow}, 2024-03-10: off, 2024-05-30: on, 2024-05-31: off}
       - name: 残联名单上新发的证也算，重报不延长；老证、三级、没写日期的不算
         household: {kind: none, members_n: 4, income_12m: 40000, cushion: 4}
         events:
@@ -374,4 +391,5 @@ rules:
           - {on: 2024-03-01, complaint: {kind: support}}
           - {on: 2024-03-20, support.resolved: {}}
           - {on: 2024-04-01, complaint: {kind: living}}
-        expect: {2024-02-29: off, 2024-03-01: {truth: true, level: yellow}, 2024-03-20: off, 2024-06-29: on, 2024-06-30: off}
+        expect:
+          {2024-02-29: off, 2024-03-01: {truth: true, level: yellow}, 2024-03-20: off, 2024-06-29: on, 2024-06-30: off}

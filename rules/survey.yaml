@@ -1,3 +1,4 @@
+# The groups by which a survey samples and reports households.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 集中排查（shouwang survey）：哪些户算“有老人”“有残疾人”。这样的户抽得多一些，未预警比例也分开算。
 # 系统按名字找这两个算式，名字不要改。改了算式，只影响以后开始的排查。

@@ -1,8 +1,10 @@
+# Rules that put work on a list without raising an alert.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 工作清单：该由哪个部门、哪个村办的事。不发短信，不立案，也不派人入户；办好了自己划掉。
 # 看清单：shouwang task list --rule 规则名；很久没有走访的户在 visits.yaml。
 # 写测试时的数字；县里改 params.yaml 不影响测试
-test_params: {report_days: 2, measure_days: 180, loan_due_days: 90, elder_age: 65, elder_days: 90, unsold_days: 30, price_drop: 30, product_share: 0.3}
+test_params: {report_days: 2, measure_days: 180, loan_due_days: 90, elder_age: 65, elder_days: 90, unsold_days: 30,
+  price_drop: 30, product_share: 0.3}
 
 rules:
   # ---- 我们自己该办没办的
@@ -13,14 +15,16 @@ rules:
     let:
       waiting: self.report.within(days(30)).unless(report.accepted).unless(visit.done).older_than(days(p.report_days))
     # 来电是经办人登记的，没有“受理”这一步：发出了预警就算受理
-    when: waiting.unless(alert.raised).count() >= 1 || waiting.where(!known(channel) || channel != "hotline").count() >= 1
+    when: >-
+      waiting.unless(alert.raised).count() >= 1 || waiting.where(!known(channel) || channel != "hotline").count() >= 1
     unknown: "false"
     message: "自主申报超过{{p.report_days}}天没有受理"
     tests:
       - name: 第2天没受理列入，受理后划掉
         household: {kind: none, members_n: 3}
         events: [{on: 2024-03-01, self.report: {kind: ill}}, {on: 2024-03-04, report.accepted: {}}]
-        expect: {2024-03-02: {truth: "false", task: false}, 2024-03-03: {truth: true, task: true}, 2024-03-04: {truth: "false"}}
+        expect: {2024-03-02: {truth: "false", task: false}, 2024-03-03: {truth: true, task: true},
+          2024-03-04: {truth: "false"}}
       - name: 来电已经发出预警的不列；再次来电没有发预警，照样列入
         with: [serious.yaml]
         household: {kind: none, members_n: 3}
@@ -53,7 +57,8 @@ rules:
           - {on: 2024-01-01, care.lost: {person: 张三}}
           - {on: 2024-01-10, measure.logged: {kind: relief}}
           - {on: 2024-09-01, measure.ended: {kind: relief}}
-        expect: {2024-07-07: {truth: "false", task: false}, 2024-07-08: {truth: true, task: true}, 2024-09-01: {truth: "false"}}
+        expect: {2024-07-07: {truth: "false", task: false}, 2024-07-08: {truth: true, task: true},
+          2024-09-01: {truth: "false"}}
       - name: 期间好转过，或者本来没有预警，不列
         with: [serious.yaml]
         household: {kind: out, members_n: 2}
@@ -79,7 +84,8 @@ rules:
           - {on: 2026-08-01, benefit.referral: {benefit: house_rebuild, outcome: referred}}
           - {on: 2026-08-02, area: 石桥村, list.whole: {list: rebuild.listed}}
           - {on: 2026-08-10, rebuild.listed: {person: 张三}}
-        expect: {2026-08-01: {truth: "false", task: false}, 2026-08-03: {truth: true, task: true}, 2026-08-10: {truth: "false"}}
+        expect: {2026-08-01: {truth: "false", task: false}, 2026-08-03: {truth: true, task: true},
+          2026-08-10: {truth: "false"}}
 
   # ---- 找一个部门就能办的
   - rule: uninsured
@@ -99,7 +105,8 @@ rules:
           - {on: 2024-01-10, health.chronic: {person: 李四}}
           - {on: 2024-03-01, insured.status: {person: 张三, status: unpaid}}
           - {on: 2024-03-20, insured.status: {person: 张三, status: paid}}
-        expect: {2024-02-29: {truth: "false", task: false}, 2024-03-01: {truth: true, task: true}, 2024-03-20: {truth: "false"}}
+        expect: {2024-02-29: {truth: "false", task: false}, 2024-03-01: {truth: true, task: true},
+          2024-03-20: {truth: "false"}}
       - name: 家里没有病人的不列
         household: {kind: out, members_n: 3}
         events: [{on: 2024-03-01, insured.status: {person: 张三, status: unpaid}}]
@@ -122,7 +129,8 @@ rules:
         household: {kind: none, members_n: 1, dibao: false}
         members: {张三: {birth: 1959-03-01, pension: false}}
         events: [{on: 2024-04-01, aid.paid: {amount: 300}}]
-        expect: {2024-02-29: {truth: "false"}, 2024-03-01: {truth: true, task: true}, 2024-04-01: {truth: "false"}, 2024-06-29: {truth: "false"}, 2024-06-30: {truth: true}}
+        expect: {2024-02-29: {truth: "false"}, 2024-03-01: {truth: true, task: true}, 2024-04-01: {truth: "false"},
+          2024-06-29: {truth: "false"}, 2024-06-30: {truth: true}}
       - name: 有养老金的不列
         household: {kind: none, members_n: 1, dibao: false}
         members: {张三: {birth: 1950-03-01, pension: true}}
@@ -150,7 +158,8 @@ rules:
           - {on: 2023-06-01, loan.issued: {amount: 30000, due: 2024-06-01}}
           - {on: 2024-05-01, loan.extended: {due: 2025-06-01}}
           - {on: 2025-04-01, loan.repaid: {}}
-        expect: {2024-03-02: {truth: "false", task: false}, 2024-03-04: {truth: true, task: true}, 2024-05-01: {truth: "false"}, 2025-03-05: {truth: true}, 2025-04-01: {truth: "false"}}
+        expect: {2024-03-02: {truth: "false", task: false}, 2024-03-04: {truth: true, task: true},
+          2024-05-01: {truth: "false"}, 2025-03-05: {truth: true}, 2025-04-01: {truth: "false"}}
       - name: 过了到期日没有还清的不划掉
         household: {kind: out, members_n: 3}
         events: [{on: 2023-06-01, loan.issued: {amount: 30000, due: 2024-06-01}}, {on: 2024-07-01, loan.repaid: {}}]
@@ -167,7 +176,9 @@ rules:
     # 部门报的是一个村、一个乡镇的事，这里只列真靠它吃饭的户；家里扛不扛得住，另有花销和申报来说
     let:
       lives_off_it: hh.product_share >= p.product_share
-      unsold: market.unsold.within(days(180)).where(product == hh.product).unless(market.sold, product).older_than(days(p.unsold_days)).count()
+      unsold: >-
+        market.unsold.within(days(180)).where(product == hh.product).unless(market.sold, product)
+        .older_than(days(p.unsold_days)).count()
       price_falls: market.price.within(days(90)).where(product == hh.product && change <= p.price_drop * -1)
       cheap: price_falls.unless(market.price.where(change > p.price_drop * -1), product).count()
       sick: farm.epidemic.within(days(180)).unless(farm.controlled).count()
@@ -184,7 +195,8 @@ rules:
           - {on: 2024-05-01, area: 石桥村, market.unsold: {product: tea}}
           - {on: 2024-06-10, area: 石桥村, market.sold: {product: fruit}}
           - {on: 2024-07-01, area: 石桥村, market.sold: {product: tea}}
-        expect: {2024-05-30: {truth: "false", task: false}, 2024-05-31: {truth: true, task: true}, 2024-06-10: {truth: true}, 2024-07-01: {truth: "false"}}
+        expect: {2024-05-30: {truth: "false", task: false}, 2024-05-31: {truth: true, task: true},
+          2024-06-10: {truth: true}, 2024-07-01: {truth: "false"}}
       - name: 价格跌三成列入，回升划掉
         household: {kind: out, township: 大溪镇, product: fruit, product_share: 0.5}
         events:
@@ -195,7 +207,8 @@ rules:
       - name: 疫情解除划掉；少种的户不列
         household: {kind: out, village: 石桥村, product: pig, product_share: 0.5}
         households: {乙户: {kind: out, village: 石桥村, product: pig, product_share: 0.29}}
-        events: [{on: 2024-03-01, area: 石桥村, farm.epidemic: {kind: animal}}, {on: 2024-04-01, area: 石桥村, farm.controlled: {}}]
+        events: [{on: 2024-03-01, area: 石桥村, farm.epidemic: {kind: animal}},
+                 {on: 2024-04-01, area: 石桥村, farm.controlled: {}}]
         expect: {2024-03-01: [{truth: true}, {of: 乙户, truth: "false"}], 2024-04-01: {truth: "false"}}
       - name: 厂点关停又有人失业列入，上岗划掉
         household: {kind: out, village: 石桥村}
@@ -226,4 +239,5 @@ rules:
           - {on: 2024-03-02, spend.record: {kind: rigid, amount: 5000}}
           - {on: 2024-03-03, spend.record: {kind: food, amount: 0.01}}
           - {on: 2024-04-01, income.record: {kind: wage, amount: 3000}}
-        expect: {2024-03-02: {truth: "false", task: false}, 2024-03-03: {truth: true, task: true}, 2024-04-01: {truth: "false"}}
+        expect: {2024-03-02: {truth: "false", task: false}, 2024-03-03: {truth: true, task: true},
+          2024-04-01: {truth: "false"}}

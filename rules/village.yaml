@@ -1,3 +1,4 @@
+# Rules about a whole village, such as a disaster, a water outage or a broken road.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 一个地方的事：停水、受灾，部门不知道哪几户应付不了，就问村里的人；回答里的名字各自成为一件（serious.yaml 的 named）。
 # 橙色的当时就通知工作队，工作队指出了户或答了没有，才办结。
@@ -26,7 +27,8 @@ rules:
         events:
           - {on: 2024-07-01, area: 石桥村, water.outage: {}}
           - {on: 2024-07-10, area: 石桥村, water.restored: {}}
-        expect: {2024-07-03: off, 2024-07-04: {truth: true, level: orange, alert: orange, message: 石桥村停水满3天，还没有恢复}, 2024-07-09: on, 2024-07-10: off}
+        expect: {2024-07-03: off, 2024-07-04: {truth: true, level: orange, alert: orange,
+          message: 石桥村停水满3天，还没有恢复}, 2024-07-09: on, 2024-07-10: off}
       - name: 第2天修好不问；别的村停水不算
         household: {kind: none, village: 石桥村}
         events:
@@ -126,7 +128,8 @@ rules:
         expect: {2024-08-01: off, 2024-09-01: on, 2024-09-30: on, 2024-10-01: off}
       - name: 滞销当天问，卖掉就过去
         household: {kind: none, village: 石桥村}
-        events: [{on: 2024-05-01, area: 石桥村, market.unsold: {product: tea}}, {on: 2024-05-09, area: 石桥村, market.sold: {product: tea}}]
+        events: [{on: 2024-05-01, area: 石桥村, market.unsold: {product: tea}},
+                 {on: 2024-05-09, area: 石桥村, market.sold: {product: tea}}]
         expect: {2024-05-01: on, 2024-05-09: off}
 
   # 告诉管护员（people.yaml 的“设施”一条），五个工作日没有回话就报乡镇。
@@ -143,7 +146,8 @@ rules:
     level: yellow
     deadline: {days: 5}
     unknown: "false"
-    message: "{{area.name}}有{{broken}}处道路、供电、灌溉或通信故障满{{p.fault_days}}天没有修好，近30天{{unsafe}}次水质不达标"
+    message: >-
+      {{area.name}}有{{broken}}处道路、供电、灌溉或通信故障满{{p.fault_days}}天没有修好，近30天{{unsafe}}次水质不达标
     tests:
       - name: 满7天没修好告诉管护员，修好别的不算，修好才过去
         household: {kind: none, township: 大溪镇, village: 石桥村}
@@ -153,7 +157,8 @@ rules:
           - {on: 2024-07-05, area: 石桥村, infra.restored: {kind: power}}
           - {on: 2024-07-06, area: 东沟村, infra.restored: {kind: road}}
           - {on: 2024-07-20, area: 石桥村, infra.restored: {kind: road}}
-        expect: {2024-07-07: off, 2024-07-08: {truth: true, level: yellow, alert: yellow}, 2024-07-19: on, 2024-07-20: off}
+        expect:
+          {2024-07-07: off, 2024-07-08: {truth: true, level: yellow, alert: yellow}, 2024-07-19: on, 2024-07-20: off}
       - name: 水质不达标当天告诉，满30天过去；达标的不算
         household: {kind: none, township: 大溪镇, village: 石桥村}
         events:

@@ -1,3 +1,4 @@
+# Rules that list the families whose routine visit is due.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 走访清单：很久没有人去过、也没有打过电话的户，列给村里的工作队。不发短信，不立案，不算预警，再多也不扣住。
 # 上门或电话问过都报 visit.done；在个案里答过“需帮”“已帮”“无风险”的，自动算走访过。
@@ -38,7 +39,8 @@ rules:
     kind: task
     label: 已脱贫户该走访了
     source: 监测对象按季度、已脱贫户按年走访；请换成本县的规定
-    when: hh.kind == "out" && hh.continued_help.orValue(true) && visit.done.within(days(p.visit_former_days)).count() == 0
+    when: >-
+      hh.kind == "out" && hh.continued_help.orValue(true) && visit.done.within(days(p.visit_former_days)).count() == 0
     unknown: "false"
     storm: false
     cooldown: 30d

@@ -1,3 +1,4 @@
+# How the answers of informants decide whether a yellow family is visited.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 表决办法：黄色的户一起问最多四个人（people.yaml 的 ask），只问一轮，时限在 cases.yaml。写法见手册“表决办法”。
 #

@@ -1,15 +1,19 @@
+# Tests of the conditions of single benefits.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/tests.json
 # 40户人家该享受什么。照《社会救助法》第十六至二十七条的条件写成，写的时候没有看规则。
 # 第一次对照，35户一致；第8、9、17、24、26户改了预期，理由写在各户前面。
 # 同一户的情况逐日改一项，看线的两边；一户看几项政策的，编号相同。
 # 下面的数字只为测试，不是哪个县的标准；县里改参数不影响测试。改了政策的条件，这里的预期也要跟着改。
-test_params: {dibao_line: 6000, margin_ratio: 1.5, average_income: 20000, rigid_share: 0.6, medical_aid_line: 3000, pension_age: 60, living_ratio: 1.0, dibao_deduction: 1.0, single_grade: 3, tests_own_income: 1, basic_pension: 1200, income_line: 8700, beyond_aid: 4.5}
+test_params: {dibao_line: 6000, margin_ratio: 1.5, average_income: 20000, rigid_share: 0.6, medical_aid_line: 3000,
+  pension_age: 60, living_ratio: 1.0, dibao_deduction: 1.0, single_grade: 3, tests_own_income: 1, basic_pension: 1200,
+  income_line: 8700, beyond_aid: 4.5}
 
 tests:
   # ---- 特困：老年人、未成年人、残疾人，无劳动能力，无生活来源，无人供养
   - name: 第1户 孤寡老人，后来上了名单
     rule: tekun
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 1800, labor_n: 0, assets_ok: true, able_supporter: false}
+    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 1800, labor_n: 0, assets_ok: true,
+      able_supporter: false}
     members: {张三: {birth: 1950-03-01, labor: false, certified: false}}
     events:
       - {on: 2026-08-01, list.whole: {list: tekun.listed}}
@@ -25,13 +29,15 @@ tests:
     expect: {2026-08-01: {claim: unknown}, 2026-08-02: {claim: none}}
   - name: 第3户 无人抚养的十岁孩子
     rule: tekun
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 0, labor_n: 0, assets_ok: true, able_supporter: false}
+    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 0, labor_n: 0, assets_ok: true,
+      able_supporter: false}
     members: {张三: {birth: 2016-03-01, labor: false, certified: false}}
     events: [{on: 2026-08-01, list.whole: {list: tekun.listed}}]
     expect: {2026-08-01: {claim: gap}}
   - name: 第4户 独居的重度残疾人，收入差一分到低保标准；正好到标准
     rule: tekun
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 5999.99, labor_n: 0, assets_ok: true, able_supporter: false}
+    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 5999.99, labor_n: 0,
+      assets_ok: true, able_supporter: false}
     members: {张三: {birth: 1985-03-01, labor: false, certified: true, disabled: 1}}
     events:
       - {on: 2026-08-01, list.whole: {list: tekun.listed}}
@@ -39,13 +45,15 @@ tests:
     expect: {2026-08-01: {claim: gap}, 2026-08-02: {claim: none}}
   - name: 第5户 没有劳动能力，也没有残疾，第二天满60岁
     rule: tekun
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 1000, labor_n: 0, assets_ok: true, able_supporter: false}
+    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 1000, labor_n: 0, assets_ok: true,
+      able_supporter: false}
     members: {张三: {birth: 1966-08-02, labor: false, health: chronic, certified: false}}
     events: [{on: 2026-08-01, list.whole: {list: tekun.listed}}]
     expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}}
   - name: 第6户 没有收入的壮劳力
     rule: tekun
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 0, labor_n: 1, assets_ok: true, able_supporter: false}
+    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 0, labor_n: 1, assets_ok: true,
+      able_supporter: false}
     members: {张三: {birth: 1985-03-01, labor: true, health: well, certified: false}}
     events: [{on: 2026-08-01, list.whole: {list: tekun.listed}}]
     expect: {2026-08-01: {claim: none}}
@@ -53,7 +61,8 @@ tests:
   # ---- 低保：人均收入低于标准，财产符合规定
   - name: 第7户 两口人，人均差一分到标准；正好到标准
     rule: dibao
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 11999.98, labor_n: 1, assets_ok: true}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 11999.98, labor_n: 1, assets_ok: true}
     members:
       张三: {birth: 1985-03-01, labor: true, health: well, certified: false}
       李四: {birth: 1950-03-01, labor: false, certified: false}
@@ -92,14 +101,16 @@ tests:
     expect: {2026-08-01: {claim: unknown}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: receives}}
   - name: 第11户 经营亏损，收入是负数
     rule: dibao
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: -5000, labor_n: 1, assets_ok: true}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: -5000, labor_n: 1, assets_ok: true}
     members: {张三: {birth: 1985-03-01, labor: true, health: well, certified: false}}
     events: [{on: 2026-08-01, list.whole: {list: dibao.listed}}]
     expect: {2026-08-01: {claim: gap}}
   # 后来改了：不能劳动的重度残疾人只看本人的收入（黑民规〔2023〕1号），所以这里让他有一份工作
   - name: 第12户 边缘家庭的重度残疾人可单独纳入；收入到边缘线就不行
     rule: dibao
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 16000, labor_n: 1, assets_ok: true}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 16000, labor_n: 1, assets_ok: true}
     members:
       张三: {birth: 1985-03-01, job: local, certified: true, disabled: 2}
       李四: {birth: 1985-03-01, labor: true, health: well, certified: false}
@@ -109,7 +120,8 @@ tests:
     expect: {2026-08-01: {claim: gap}, 2026-08-02: {claim: none}}
   - name: 第13户 边缘家庭，有人确诊大病以后可单独纳入
     rule: dibao
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 16000, labor_n: 1, assets_ok: true}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 16000, labor_n: 1, assets_ok: true}
     members:
       张三: {birth: 1985-03-01, labor: true, health: well, certified: false}
       李四: {birth: 1950-03-01, labor: false, certified: false}
@@ -119,7 +131,8 @@ tests:
     expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}}
   - name: 第14户 已经特困供养的，不再提低保
     rule: dibao
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 1800, labor_n: 0, assets_ok: true, able_supporter: false}
+    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 1800, labor_n: 0, assets_ok: true,
+      able_supporter: false}
     members: {张三: {birth: 1950-03-01, labor: false, certified: false}}
     events:
       - {on: 2026-08-01, list.whole: {list: dibao.listed}}
@@ -137,7 +150,8 @@ tests:
     expect: {2026-08-01: {claim: gap}, 2026-08-02: {claim: none}}
   - name: 第16户 人均差一分到边缘线；正好到线
     rule: dibao_margin
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 17999.98, labor_n: 1, assets_ok: true}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 17999.98, labor_n: 1, assets_ok: true}
     members:
       张三: {birth: 1985-03-01, labor: true, health: well, certified: false}
       李四: {birth: 1950-03-01, labor: false, certified: false}
@@ -168,7 +182,8 @@ tests:
   # 后来改了：生活支出按低保标准计入（民发〔2024〕57号），第19、21、22户的金额跟着改到新的线上
   - name: 第19户 医药费连生活支出正好六成；再多一元
     rule: rigid_expense
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 30000, labor_n: 1, assets_ok: true}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 30000, labor_n: 1, assets_ok: true}
     members:
       张三: {birth: 1985-03-01, labor: true, health: well, certified: false}
       李四: {birth: 1950-03-01, labor: false, certified: false}
@@ -179,7 +194,8 @@ tests:
     expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}}
   - name: 第20户 收入差一分到平均；正好到平均
     rule: rigid_expense
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 19999.99, labor_n: 1, assets_ok: true}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 19999.99, labor_n: 1, assets_ok: true}
     members: {张三: {birth: 1985-03-01, labor: true, health: well, certified: false}}
     events:
       - {on: 2026-08-01, list.whole: {list: expense.listed}}
@@ -188,7 +204,8 @@ tests:
     expect: {2026-08-01: {claim: gap}, 2026-08-02: {claim: none}}
   - name: 第21户 事后报销的要扣掉
     rule: rigid_expense
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 15000, labor_n: 1, assets_ok: true}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 15000, labor_n: 1, assets_ok: true}
     members: {张三: {birth: 1985-03-01, labor: true, health: well, certified: false}}
     events:
       - {on: 2026-08-01, list.whole: {list: expense.listed}}
@@ -197,7 +214,8 @@ tests:
     expect: {2026-08-01: {claim: gap}, 2026-08-02: {claim: none}}
   - name: 第22户 医药费、学费、记账的支出加起来才够；资助要扣掉
     rule: rigid_expense
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 30000, labor_n: 1, assets_ok: true}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 30000, labor_n: 1, assets_ok: true}
     members:
       张三: {birth: 1985-03-01, labor: true, health: well, certified: false}
       李四: {birth: 2006-03-01, student: college}
@@ -210,7 +228,8 @@ tests:
     expect: {2026-08-01: {claim: gap}, 2026-08-02: {claim: none}}
   - name: 第23户 灾损和少挣的工钱不是刚性支出
     rule: rigid_expense
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 15000, labor_n: 1, assets_ok: true}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 15000, labor_n: 1, assets_ok: true}
     members: {张三: {birth: 1985-03-01, labor: true, health: well, certified: false}}
     events:
       - {on: 2026-08-01, list.whole: {list: expense.listed}}
@@ -228,10 +247,12 @@ tests:
       - {on: 2026-08-02, household: {income_12m: 15000}}
       - {on: 2026-08-03, household: {business: true}}
       - {on: 2026-08-04, household: {assets_ok: true}}
-    expect: {2026-08-01: {claim: unknown}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: unknown}, 2026-08-04: {claim: gap}}
+    expect:
+      {2026-08-01: {claim: unknown}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: unknown}, 2026-08-04: {claim: gap}}
   - name: 第25户 医药费满一年就不再算
     rule: rigid_expense
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 15000, labor_n: 1, assets_ok: true}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 15000, labor_n: 1, assets_ok: true}
     members: {张三: {birth: 1985-03-01, labor: true, health: well, certified: false}}
     events:
       - {on: 2025-08-02, medical.bill: {person: 张三, kind: inpatient, self_paid: 12000}}
@@ -250,7 +271,8 @@ tests:
       - {on: 2026-08-02, house.inspect: {grade: B}}
       - {on: 2026-08-03, house.inspect: {grade: C}}
       - {on: 2026-08-04, rebuild.listed: {person: 张三}}
-    expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: none}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: receives}}
+    expect:
+      {2026-08-01: {claim: none}, 2026-08-02: {claim: none}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: receives}}
   - name: 第26户 没有鉴定过的住房，要有人去问
     rule: standing_house
     household: {kind: none, monitored: false, dibao: true, members_n: 1, income_12m: 4000, house_lived: true}
@@ -258,7 +280,8 @@ tests:
     expect: {2026-08-01: {claim: unknown}}
   - name: 第27户 刚性支出困难家庭住D级危房
     rule: house_rebuild
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 15000, house_lived: true, house_grade: D}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 15000, house_lived: true, house_grade: D}
     members: {张三: {birth: 1985-03-01, labor: true, health: well, certified: false}}
     events:
       - {on: 2026-08-01, list.whole: {list: rebuild.listed}}
@@ -284,7 +307,8 @@ tests:
     expect: {2026-08-01: {claim: receives}}
   - name: 第30户 特困人员没有得到参保资助；后来有了
     rule: premium_aid
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 1800, labor_n: 0, assets_ok: true, able_supporter: false}
+    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 1800, labor_n: 0, assets_ok: true,
+      able_supporter: false}
     members: {张三: {birth: 1950-03-01, labor: false, certified: false, insured: paid, other_insurance: false}}
     events:
       - {on: 2026-08-01, list.whole: {list: premium.listed}}
@@ -294,7 +318,8 @@ tests:
   - name: 第31户 边缘家庭不资助参保；纳入低保以后才资助
     rule: premium_aid
     household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 8000, assets_ok: true}
-    members: {张三: {birth: 1985-03-01, labor: true, health: well, certified: false, insured: paid, other_insurance: false}}
+    members:
+      {张三: {birth: 1985-03-01, labor: true, health: well, certified: false, insured: paid, other_insurance: false}}
     events:
       - {on: 2026-08-01, list.whole: {list: premium.listed}}
       - {on: 2026-08-01, list.whole: {list: tekun.listed}}
@@ -378,7 +403,8 @@ tests:
   # ---- 宽裕的人家：看收入的政策一项也不提，连“待核实”也不提；不看收入的照样有
   - name: 第39户 人均十万，有病残、学生和危房，各部门都没有报名单：不提特困
     rule: tekun
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
     members:
       张三: {birth: 1950-03-01, labor: false, disabled: 1}
       李四: {birth: 2009-03-01, student: senior}
@@ -386,7 +412,8 @@ tests:
     expect: {2026-08-01: {claim: none}}
   - name: 第39户 人均十万，有病残、学生和危房，各部门都没有报名单：不提低保
     rule: dibao
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
     members:
       张三: {birth: 1950-03-01, labor: false, disabled: 1}
       李四: {birth: 2009-03-01, student: senior}
@@ -394,7 +421,8 @@ tests:
     expect: {2026-08-01: {claim: none}}
   - name: 第39户 人均十万，有病残、学生和危房，各部门都没有报名单：不提低保边缘
     rule: dibao_margin
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
     members:
       张三: {birth: 1950-03-01, labor: false, disabled: 1}
       李四: {birth: 2009-03-01, student: senior}
@@ -402,7 +430,8 @@ tests:
     expect: {2026-08-01: {claim: none}}
   - name: 第39户 人均十万，有病残、学生和危房，各部门都没有报名单：不提刚性支出困难
     rule: rigid_expense
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
     members:
       张三: {birth: 1950-03-01, labor: false, disabled: 1}
       李四: {birth: 2009-03-01, student: senior}
@@ -410,7 +439,8 @@ tests:
     expect: {2026-08-01: {claim: none}}
   - name: 第39户 人均十万，有病残、学生和危房，各部门都没有报名单：不提危房改造
     rule: house_rebuild
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
     members:
       张三: {birth: 1950-03-01, labor: false, disabled: 1}
       李四: {birth: 2009-03-01, student: senior}
@@ -418,7 +448,8 @@ tests:
     expect: {2026-08-01: {claim: none}}
   - name: 第39户 人均十万，有病残、学生和危房，各部门都没有报名单：不提医疗救助
     rule: medical_aid
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
     members:
       张三: {birth: 1950-03-01, labor: false, disabled: 1}
       李四: {birth: 2009-03-01, student: senior}
@@ -426,7 +457,8 @@ tests:
     expect: {2026-08-01: {claim: none}}
   - name: 第39户 人均十万，有病残、学生和危房，各部门都没有报名单：不提生活补贴
     rule: living_subsidy
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
     members:
       张三: {birth: 1950-03-01, labor: false, disabled: 1}
       李四: {birth: 2009-03-01, student: senior}
@@ -434,7 +466,8 @@ tests:
     expect: {2026-08-01: {claim: none}}
   - name: 第39户 人均十万，有病残、学生和危房，各部门都没有报名单：不提资助参保
     rule: premium_aid
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
     members:
       张三: {birth: 1950-03-01, labor: false, disabled: 1}
       李四: {birth: 2009-03-01, student: senior}
@@ -442,7 +475,8 @@ tests:
     expect: {2026-08-01: {claim: none}}
   - name: 第39户 人均十万，有病残、学生和危房，各部门都没有报名单：不提学生资助
     rule: student_aid
-    household: {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
+    household:
+      {kind: none, monitored: false, dibao: false, members_n: 2, income_12m: 200000, house_lived: true, house_grade: C}
     members:
       张三: {birth: 1950-03-01, labor: false, disabled: 1}
       李四: {birth: 2009-03-01, student: senior}
@@ -480,13 +514,15 @@ tests:
     expect: {2026-08-01: {claim: none}}
   - name: 第40户 有车有房的重度残疾老人，照样该领护理补贴
     rule: nursing_subsidy
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 100000, car: true, town_house: true, assets_ok: false}
+    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 100000, car: true,
+      town_house: true, assets_ok: false}
     members: {张三: {birth: 1950-03-01, disabled: 1, pension: false}}
     events: [{on: 2026-08-01, list.whole: {list: nursing.listed}}]
     expect: {2026-08-01: {claim: gap}}
   - name: 第40户 有车有房的重度残疾老人，照样该领养老金
     rule: pension
-    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 100000, car: true, town_house: true, assets_ok: false}
+    household: {kind: none, monitored: false, dibao: false, members_n: 1, income_12m: 100000, car: true,
+      town_house: true, assets_ok: false}
     members: {张三: {birth: 1950-03-01, disabled: 1, pension: false}}
     events: [{on: 2026-08-01, list.whole: {list: pension.listed}}]
     expect: {2026-08-01: {claim: gap}}

@@ -1,10 +1,13 @@
+# Tests of which benefits are suggested to typical families.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/tests.json
 # 二十户人家：不看规则，照文件写出每户该得到什么提示，用来核对政策找人。
 # 依据：社会救助法第十六至二十九条，刚性支出困难家庭认定办法（民发〔2024〕57号），特困人员认定办法（2021年），
 # 以及各参数注明的地方规定。一个测试只核对一条规则，所以同一户会出现几次。
 # 数字故意与随附的不同：低保标准7200元，低保边缘10800元，上年人均24000元。
-test_params: {dibao_line: 7200, margin_ratio: 1.5, average_income: 24000, rigid_share: 0.8, living_ratio: 1.0, dibao_deduction: 1.0,
-              single_grade: 3, tests_own_income: 1, basic_pension: 1800, pension_age: 60, medical_aid_line: 3000, income_line: 9000,
+test_params: {dibao_line: 7200, margin_ratio: 1.5, average_income: 24000, rigid_share: 0.8, living_ratio: 1.0,
+  dibao_deduction: 1.0,
+              single_grade: 3, tests_own_income: 1, basic_pension: 1800, pension_age: 60, medical_aid_line: 3000,
+              income_line: 9000,
               beyond_aid: 4.5, cover_line: 10000, cover_income: 1.0, debt_line: 20000, dropout_days: 7, taper_days: 30}
 tests:
   # ---- 1. 四口人年收入6万元，两人看病自付4万元，病人后来去世
@@ -12,7 +15,8 @@ tests:
     rule: dibao
     household: {kind: none, members_n: 4, income_12m: 60000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 母: {birth: 1982-04-12, labor: true, job: local},
-              子: {birth: 2016-06-20, labor: false, student: primary}, 奶奶: {birth: 1950-02-08, labor: false, pension: true}}
+              子: {birth: 2016-06-20, labor: false, student: primary},
+              奶奶: {birth: 1950-02-08, labor: false, pension: true}}
     events:
       - {on: 2026-08-03, health.severe: {person: 奶奶, illness: kidney}}
       - {on: 2026-08-10, medical.bill: {person: 奶奶, kind: inpatient, self_paid: 31000}}
@@ -23,7 +27,8 @@ tests:
     rule: rigid_expense
     household: {kind: none, members_n: 4, income_12m: 60000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 母: {birth: 1982-04-12, labor: true, job: local},
-              子: {birth: 2016-06-20, labor: false, student: primary}, 奶奶: {birth: 1950-02-08, labor: false, pension: true}}
+              子: {birth: 2016-06-20, labor: false, student: primary},
+              奶奶: {birth: 1950-02-08, labor: false, pension: true}}
     events:
       - {on: 2026-08-03, health.severe: {person: 奶奶, illness: kidney}}
       - {on: 2026-08-10, medical.bill: {person: 奶奶, kind: inpatient, self_paid: 31000}}
@@ -34,7 +39,8 @@ tests:
     rule: medical_aid
     household: {kind: none, members_n: 4, income_12m: 60000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 母: {birth: 1982-04-12, labor: true, job: local},
-              子: {birth: 2016-06-20, labor: false, student: primary}, 奶奶: {birth: 1950-02-08, labor: false, pension: true}}
+              子: {birth: 2016-06-20, labor: false, student: primary},
+              奶奶: {birth: 1950-02-08, labor: false, pension: true}}
     events:
       - {on: 2026-08-03, health.severe: {person: 奶奶, illness: kidney}}
       - {on: 2026-08-10, medical.bill: {person: 奶奶, kind: inpatient, self_paid: 31000}}
@@ -45,7 +51,8 @@ tests:
     rule: temporary_relief
     household: {kind: none, members_n: 4, income_12m: 60000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 母: {birth: 1982-04-12, labor: true, job: local},
-              子: {birth: 2016-06-20, labor: false, student: primary}, 奶奶: {birth: 1950-02-08, labor: false, pension: true}}
+              子: {birth: 2016-06-20, labor: false, student: primary},
+              奶奶: {birth: 1950-02-08, labor: false, pension: true}}
     events:
       - {on: 2026-08-03, health.severe: {person: 奶奶, illness: kidney}}
       - {on: 2026-08-10, medical.bill: {person: 奶奶, kind: inpatient, self_paid: 31000}}
@@ -57,7 +64,8 @@ tests:
     rule: rigid_expense
     household: {kind: none, members_n: 4, income_12m: 80000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 母: {birth: 1982-04-12, labor: true, job: local},
-              子: {birth: 2016-06-20, labor: false, student: primary}, 女: {birth: 2018-06-20, labor: false, student: primary}}
+              子: {birth: 2016-06-20, labor: false, student: primary},
+              女: {birth: 2018-06-20, labor: false, student: primary}}
     events:
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 35200}}
       - {on: 2026-08-11, medical.bill: {person: 父, kind: inpatient, self_paid: 0.01}}
@@ -66,7 +74,8 @@ tests:
     rule: rigid_expense
     household: {kind: none, members_n: 4, income_12m: 80000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 母: {birth: 1982-04-12, labor: true, job: local},
-              子: {birth: 2016-06-20, labor: false, student: primary}, 女: {birth: 2018-06-20, labor: false, student: primary}}
+              子: {birth: 2016-06-20, labor: false, student: primary},
+              女: {birth: 2018-06-20, labor: false, student: primary}}
     events:
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 35200}}
       - {on: 2026-08-12, spend.record: {kind: food, amount: 20000}}
@@ -75,7 +84,8 @@ tests:
     rule: dibao_margin
     household: {kind: none, members_n: 4, income_12m: 80000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 母: {birth: 1982-04-12, labor: true, job: local},
-              子: {birth: 2016-06-20, labor: false, student: primary}, 女: {birth: 2018-06-20, labor: false, student: primary}}
+              子: {birth: 2016-06-20, labor: false, student: primary},
+              女: {birth: 2018-06-20, labor: false, student: primary}}
     events:
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 35200}}
     expect: {2026-08-10: {truth: false}}
@@ -106,7 +116,8 @@ tests:
     rule: dibao
     household: {kind: none, members_n: 5, income_12m: 54000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 母: {birth: 1982-04-12, labor: true, job: local},
-              子: {birth: 2016-06-20, labor: false, student: primary}, 女: {birth: 2018-06-20, labor: false, student: primary},
+              子: {birth: 2016-06-20, labor: false, student: primary},
+              女: {birth: 2018-06-20, labor: false, student: primary},
               爷爷: {birth: 1950-02-08, labor: false, pension: true}}
     events:
       - {on: 2026-08-02, household: {income_12m: 53999.99}}
@@ -117,18 +128,21 @@ tests:
     rule: dibao_margin
     household: {kind: none, members_n: 5, income_12m: 54000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 母: {birth: 1982-04-12, labor: true, job: local},
-              子: {birth: 2016-06-20, labor: false, student: primary}, 女: {birth: 2018-06-20, labor: false, student: primary},
+              子: {birth: 2016-06-20, labor: false, student: primary},
+              女: {birth: 2018-06-20, labor: false, student: primary},
               爷爷: {birth: 1950-02-08, labor: false, pension: true}}
     events:
       - {on: 2026-08-02, household: {income_12m: 53999.99}}
       - {on: 2026-08-03, household: {income_12m: 36000}}
       - {on: 2026-08-04, household: {income_12m: 35999.99}}
-    expect: {2026-08-01: {truth: false}, 2026-08-02: {truth: true}, 2026-08-03: {truth: true}, 2026-08-04: {truth: false}}
+    expect:
+      {2026-08-01: {truth: false}, 2026-08-02: {truth: true}, 2026-08-03: {truth: true}, 2026-08-04: {truth: false}}
   - name: 第4户，有劳动力的家庭不是特困
     rule: tekun
     household: {kind: none, members_n: 5, income_12m: 54000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 母: {birth: 1982-04-12, labor: true, job: local},
-              子: {birth: 2016-06-20, labor: false, student: primary}, 女: {birth: 2018-06-20, labor: false, student: primary},
+              子: {birth: 2016-06-20, labor: false, student: primary},
+              女: {birth: 2018-06-20, labor: false, student: primary},
               爷爷: {birth: 1950-02-08, labor: false, pension: true}}
     events:
       - {on: 2026-08-02, household: {income_12m: 53999.99}}
@@ -157,16 +171,20 @@ tests:
   # ---- 6. 两位老人无人赡养：14400元加两份基础养老金是18000元
   - name: 第6户，不算基础养老金低一分才符合，有人赡养就不符合
     rule: tekun
-    household: {kind: none, members_n: 2, income_12m: 18000, dibao: false, assets_ok: true, labor_n: 0, able_supporter: false}
-    members: {老汉: {birth: 1948-02-08, labor: false, pension: true}, 老伴: {birth: 1950-02-08, labor: false, pension: true}}
+    household:
+      {kind: none, members_n: 2, income_12m: 18000, dibao: false, assets_ok: true, labor_n: 0, able_supporter: false}
+    members:
+      {老汉: {birth: 1948-02-08, labor: false, pension: true}, 老伴: {birth: 1950-02-08, labor: false, pension: true}}
     events:
       - {on: 2026-08-02, household: {income_12m: 17999.99}}
       - {on: 2026-08-03, household: {able_supporter: true}}
     expect: {2026-08-01: {truth: false}, 2026-08-02: {truth: true}, 2026-08-03: {truth: false}}
   - name: 第6户，一人已供养，不挡住另一人，他去世以后也是
     rule: tekun
-    household: {kind: none, members_n: 2, income_12m: 18000, dibao: false, assets_ok: true, labor_n: 0, able_supporter: false}
-    members: {老汉: {birth: 1948-02-08, labor: false, pension: true}, 老伴: {birth: 1950-02-08, labor: false, pension: true}}
+    household:
+      {kind: none, members_n: 2, income_12m: 18000, dibao: false, assets_ok: true, labor_n: 0, able_supporter: false}
+    members:
+      {老汉: {birth: 1948-02-08, labor: false, pension: true}, 老伴: {birth: 1950-02-08, labor: false, pension: true}}
     events:
       - {on: 2026-08-01, list.whole: {list: tekun.listed}}
       - {on: 2026-08-01, tekun.listed: {person: 老汉}}
@@ -227,7 +245,8 @@ tests:
     rule: dibao_member
     household: {kind: none, members_n: 4, income_12m: 32000, dibao: false, assets_ok: true}
     members: {父: {birth: 1968-04-12, labor: true, job: local}, 母: {birth: 1970-04-12, labor: true, job: local},
-              长子: {birth: 1992-03-03, labor: false, job: none, disabled: 1, disability: body, own_income: 0}, 次子: {birth: 1995-03-03, labor: false, job: none, disabled: 2, disability: mental, own_income: 0}}
+              长子: {birth: 1992-03-03, labor: false, job: none, disabled: 1, disability: body, own_income: 0},
+              次子: {birth: 1995-03-03, labor: false, job: none, disabled: 2, disability: mental, own_income: 0}}
     events:
       - {on: 2026-08-01, dibao.listed: {person: 长子, covered: 1}}
       - {on: 2026-08-01, list.whole: {list: dibao.listed}}
@@ -237,7 +256,8 @@ tests:
     rule: dibao
     household: {kind: none, members_n: 4, income_12m: 32000, dibao: false, assets_ok: true}
     members: {父: {birth: 1968-04-12, labor: true, job: local}, 母: {birth: 1970-04-12, labor: true, job: local},
-              长子: {birth: 1992-03-03, labor: false, job: none, disabled: 1, disability: body, own_income: 0}, 次子: {birth: 1995-03-03, labor: false, job: none, disabled: 2, disability: mental, own_income: 0}}
+              长子: {birth: 1992-03-03, labor: false, job: none, disabled: 1, disability: body, own_income: 0},
+              次子: {birth: 1995-03-03, labor: false, job: none, disabled: 2, disability: mental, own_income: 0}}
     events:
       - {on: 2026-08-01, dibao.listed: {person: 长子, covered: 1}}
       - {on: 2026-08-01, list.whole: {list: dibao.listed}}
@@ -247,7 +267,8 @@ tests:
     rule: living_subsidy
     household: {kind: none, members_n: 4, income_12m: 32000, dibao: false, assets_ok: true}
     members: {父: {birth: 1968-04-12, labor: true, job: local}, 母: {birth: 1970-04-12, labor: true, job: local},
-              长子: {birth: 1992-03-03, labor: false, job: none, disabled: 1, disability: body, own_income: 0}, 次子: {birth: 1995-03-03, labor: false, job: none, disabled: 2, disability: mental, own_income: 0}}
+              长子: {birth: 1992-03-03, labor: false, job: none, disabled: 1, disability: body, own_income: 0},
+              次子: {birth: 1995-03-03, labor: false, job: none, disabled: 2, disability: mental, own_income: 0}}
     events:
       - {on: 2026-08-01, dibao.listed: {person: 长子, covered: 1}}
       - {on: 2026-08-01, list.whole: {list: dibao.listed}}
@@ -282,7 +303,8 @@ tests:
     rule: dropout
     household: {kind: none, members_n: 4, income_12m: 50000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 母: {birth: 1982-04-12, labor: true, job: local},
-              子: {birth: 2013-06-20, labor: false, student: primary}, 女: {birth: 2015-06-20, labor: false, student: primary}}
+              子: {birth: 2013-06-20, labor: false, student: primary},
+              女: {birth: 2015-06-20, labor: false, student: primary}}
     events:
       - {on: 2026-09-01, edu.dropout: {person: 女}}
       - {on: 2026-09-01, edu.dropout: {person: 子}}
@@ -293,7 +315,8 @@ tests:
     rule: standing_school
     household: {kind: none, members_n: 4, income_12m: 50000, dibao: false, assets_ok: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 母: {birth: 1982-04-12, labor: true, job: local},
-              子: {birth: 2013-06-20, labor: false, student: primary}, 女: {birth: 2015-06-20, labor: false, student: primary}}
+              子: {birth: 2013-06-20, labor: false, student: primary},
+              女: {birth: 2015-06-20, labor: false, student: primary}}
     events:
       - {on: 2026-09-01, edu.dropout: {person: 女}}
       - {on: 2026-09-01, edu.dropout: {person: 子}}
@@ -305,7 +328,8 @@ tests:
     rule: job_aid
     household: {kind: none, members_n: 4, income_12m: 24000, dibao: true, assets_ok: true}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: local},
-              女: {birth: 2000-01-15, labor: true, job: none, student: none}, 子: {birth: 2008-06-20, labor: false, student: senior}}
+              女: {birth: 2000-01-15, labor: true, job: none, student: none},
+              子: {birth: 2008-06-20, labor: false, student: senior}}
     events:
       - {on: 2026-08-01, dibao.listed: {person: 父, covered: 4}}
       - {on: 2026-09-01, person.left: {person: 女, why: married}}
@@ -315,7 +339,8 @@ tests:
     rule: student_aid
     household: {kind: none, members_n: 4, income_12m: 24000, dibao: true, assets_ok: true}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: local},
-              女: {birth: 2000-01-15, labor: true, job: none, student: none}, 子: {birth: 2008-06-20, labor: false, student: senior}}
+              女: {birth: 2000-01-15, labor: true, job: none, student: none},
+              子: {birth: 2008-06-20, labor: false, student: senior}}
     events:
       - {on: 2026-08-01, dibao.listed: {person: 父, covered: 4}}
       - {on: 2026-09-01, person.left: {person: 女, why: married}}
@@ -363,7 +388,8 @@ tests:
   - name: 第14户，生日当天起提示，父亲的养老金不算她的
     rule: pension
     household: {kind: none, members_n: 3, income_12m: 20000, dibao: false, assets_ok: true}
-    members: {父: {birth: 1958-02-08, labor: false, pension: true}, 母: {birth: 1966-09-10, labor: true, job: farm, pension: false},
+    members: {父: {birth: 1958-02-08, labor: false, pension: true}, 母: {birth: 1966-09-10, labor: true, job: farm,
+      pension: false},
               子: {birth: 1992-04-12, labor: true, job: local}}
     events:
       - {on: 2026-08-01, list.whole: {list: pension.listed}}
@@ -373,7 +399,8 @@ tests:
   - name: 第14户，死者的养老金停发不用去问
     rule: benefit_stopped
     household: {kind: none, members_n: 3, income_12m: 20000, dibao: false, assets_ok: true}
-    members: {父: {birth: 1958-02-08, labor: false, pension: true}, 母: {birth: 1966-09-10, labor: true, job: farm, pension: false},
+    members: {父: {birth: 1958-02-08, labor: false, pension: true}, 母: {birth: 1966-09-10, labor: true, job: farm,
+      pension: false},
               子: {birth: 1992-04-12, labor: true, job: local}}
     events:
       - {on: 2026-08-01, list.whole: {list: pension.listed}}
@@ -435,7 +462,8 @@ tests:
   # ---- 17. 监测对象想贷款，唯一的劳动力住院后去世
   - name: 第17户，防贫保险过了起付线才提示，去世以后照样能赔
     rule: poverty_insurance
-    household: {kind: edge, members_n: 3, income_12m: 26000, dibao: false, assets_ok: true, monitored: true, labor_n: 1, wants_loan: true}
+    household: {kind: edge, members_n: 3, income_12m: 26000, dibao: false, assets_ok: true, monitored: true, labor_n: 1,
+      wants_loan: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 子: {birth: 2016-06-20, labor: false, student: primary},
               奶奶: {birth: 1950-02-08, labor: false, pension: true}}
     events:
@@ -445,7 +473,8 @@ tests:
     expect: {2026-08-10: {truth: false}, 2026-08-11: {truth: true}, 2026-10-02: {truth: true}}
   - name: 第17户，名册上还写着一个劳动力，也不再提示贷款
     rule: microcredit
-    household: {kind: edge, members_n: 3, income_12m: 26000, dibao: false, assets_ok: true, monitored: true, labor_n: 1, wants_loan: true}
+    household: {kind: edge, members_n: 3, income_12m: 26000, dibao: false, assets_ok: true, monitored: true, labor_n: 1,
+      wants_loan: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 子: {birth: 2016-06-20, labor: false, student: primary},
               奶奶: {birth: 1950-02-08, labor: false, pension: true}}
     events:
@@ -455,7 +484,8 @@ tests:
     expect: {2026-08-01: {truth: true}, 2026-10-02: {truth: false}}
   - name: 第17户，监测对象有参保资助
     rule: premium_aid
-    household: {kind: edge, members_n: 3, income_12m: 26000, dibao: false, assets_ok: true, monitored: true, labor_n: 1, wants_loan: true}
+    household: {kind: edge, members_n: 3, income_12m: 26000, dibao: false, assets_ok: true, monitored: true, labor_n: 1,
+      wants_loan: true}
     members: {父: {birth: 1980-04-12, labor: true, job: local}, 子: {birth: 2016-06-20, labor: false, student: primary},
               奶奶: {birth: 1950-02-08, labor: false, pension: true}}
     events:
@@ -467,7 +497,8 @@ tests:
   # ---- 18. 独居的重度残疾人，特困供养批了又停
   - name: 第18户，批准以后不等名单就算享受
     rule: tekun
-    household: {kind: none, members_n: 1, income_12m: 3000, dibao: false, assets_ok: true, labor_n: 0, able_supporter: false}
+    household:
+      {kind: none, members_n: 1, income_12m: 3000, dibao: false, assets_ok: true, labor_n: 0, able_supporter: false}
     members: {本人: {birth: 1978-03-03, labor: false, job: none, disabled: 2, disability: body}}
     events:
       - {on: 2026-08-01, list.whole: {list: nursing.listed}}
@@ -477,7 +508,8 @@ tests:
     expect: {2026-08-02: {claim: gap}, 2026-08-10: {claim: receives}, 2026-10-01: {claim: gap}}
   - name: 第18户，供养期间没有护理补贴
     rule: nursing_subsidy
-    household: {kind: none, members_n: 1, income_12m: 3000, dibao: false, assets_ok: true, labor_n: 0, able_supporter: false}
+    household:
+      {kind: none, members_n: 1, income_12m: 3000, dibao: false, assets_ok: true, labor_n: 0, able_supporter: false}
     members: {本人: {birth: 1978-03-03, labor: false, job: none, disabled: 2, disability: body}}
     events:
       - {on: 2026-08-01, list.whole: {list: nursing.listed}}
@@ -487,7 +519,8 @@ tests:
     expect: {2026-08-02: {claim: gap}, 2026-08-10: {claim: none}, 2026-10-01: {claim: gap}}
   - name: 第18户，特困人员的医疗救助没有起付线
     rule: medical_aid
-    household: {kind: none, members_n: 1, income_12m: 3000, dibao: false, assets_ok: true, labor_n: 0, able_supporter: false}
+    household:
+      {kind: none, members_n: 1, income_12m: 3000, dibao: false, assets_ok: true, labor_n: 0, able_supporter: false}
     members: {本人: {birth: 1978-03-03, labor: false, job: none, disabled: 2, disability: body}}
     events:
       - {on: 2026-08-01, list.whole: {list: nursing.listed}}
@@ -499,9 +532,11 @@ tests:
   # ---- 19. 宽裕户：年收入20万元，有车有房，看病自付4万元
   - name: 第19户，不提示特困供养
     rule: tekun
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -509,9 +544,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示低保
     rule: dibao
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -519,9 +556,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示增加低保对象
     rule: dibao_member
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -529,9 +568,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示低保边缘
     rule: dibao_margin
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -539,9 +580,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示刚性支出困难家庭
     rule: rigid_expense
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -549,9 +592,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示生活补贴
     rule: living_subsidy
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -559,9 +604,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示参保资助
     rule: premium_aid
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -569,9 +616,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示医疗救助
     rule: medical_aid
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -579,9 +628,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示本人的医疗救助
     rule: medical_aid_member
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -589,9 +640,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示学生资助
     rule: student_aid
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -599,9 +652,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示危房改造
     rule: house_rebuild
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -609,9 +664,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示就业救助
     rule: job_aid
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -619,9 +676,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示受灾人员救助
     rule: disaster_relief
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -629,9 +688,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示临时救助
     rule: temporary_relief
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -639,9 +700,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示防贫保险
     rule: poverty_insurance
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -649,9 +712,11 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第19户，不提示小额信贷
     rule: microcredit
-    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true, town_house: true, cushion: 4}
+    household: {kind: none, members_n: 4, income_12m: 200000, dibao: false, monitored: false, car: true,
+      town_house: true, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
-              子: {birth: 2006-06-20, labor: false, student: college}, 爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
+              子: {birth: 2006-06-20, labor: false, student: college},
+              爷爷: {birth: 1948-03-03, labor: false, job: none, disabled: 3, disability: body}}
     events:
       - {on: 2026-08-03, health.severe: {person: 父, illness: cancer}}
       - {on: 2026-08-10, medical.bill: {person: 父, kind: inpatient, self_paid: 40000}}
@@ -660,7 +725,8 @@ tests:
   # ---- 20. 宽裕户：人均4万元，有财政工资，家产不符合救助规定
   - name: 第20户，不提示低保
     rule: dibao
-    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true, assets_ok: false, cushion: 4}
+    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true,
+      assets_ok: false, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
               女: {birth: 2009-06-20, labor: false, student: senior}}
     events:
@@ -670,7 +736,8 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第20户，不提示低保边缘
     rule: dibao_margin
-    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true, assets_ok: false, cushion: 4}
+    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true,
+      assets_ok: false, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
               女: {birth: 2009-06-20, labor: false, student: senior}}
     events:
@@ -680,7 +747,8 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第20户，不提示刚性支出困难家庭
     rule: rigid_expense
-    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true, assets_ok: false, cushion: 4}
+    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true,
+      assets_ok: false, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
               女: {birth: 2009-06-20, labor: false, student: senior}}
     events:
@@ -690,7 +758,8 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第20户，不提示医疗救助
     rule: medical_aid
-    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true, assets_ok: false, cushion: 4}
+    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true,
+      assets_ok: false, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
               女: {birth: 2009-06-20, labor: false, student: senior}}
     events:
@@ -700,7 +769,8 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第20户，不提示学生资助
     rule: student_aid
-    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true, assets_ok: false, cushion: 4}
+    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true,
+      assets_ok: false, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
               女: {birth: 2009-06-20, labor: false, student: senior}}
     events:
@@ -710,7 +780,8 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第20户，不提示就业救助
     rule: job_aid
-    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true, assets_ok: false, cushion: 4}
+    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true,
+      assets_ok: false, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
               女: {birth: 2009-06-20, labor: false, student: senior}}
     events:
@@ -720,7 +791,8 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第20户，不提示受灾人员救助
     rule: disaster_relief
-    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true, assets_ok: false, cushion: 4}
+    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true,
+      assets_ok: false, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
               女: {birth: 2009-06-20, labor: false, student: senior}}
     events:
@@ -730,7 +802,8 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第20户，不提示防贫保险
     rule: poverty_insurance
-    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true, assets_ok: false, cushion: 4}
+    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true,
+      assets_ok: false, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
               女: {birth: 2009-06-20, labor: false, student: senior}}
     events:
@@ -740,7 +813,8 @@ tests:
     expect: {2026-08-20: {claim: none}}
   - name: 第20户，看病花得起不提示临时救助，大火烧掉家当才提示
     rule: temporary_relief
-    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true, assets_ok: false, cushion: 4}
+    household: {kind: none, members_n: 3, income_12m: 120000, dibao: false, monitored: false, public_salary: true,
+      assets_ok: false, cushion: 4}
     members: {父: {birth: 1972-04-12, labor: true, job: local}, 母: {birth: 1974-04-12, labor: true, job: none},
               女: {birth: 2009-06-20, labor: false, student: senior}}
     events:

@@ -1,7 +1,9 @@
+# Tests that follow one household through the rules of several files.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/tests.json
 # 几个文件的规则一起跑：一户人家从头到尾，看等级和预警。每条规则自己的测试写在规则下面。
 # 写测试时的数字；县里改 params.yaml 不影响测试
-test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_income: 18000, elder_income: 3000, savings_unit: 10000, means_floor: 4000, school_usual: 1500, benefit_year: 3600,
+test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_income: 18000, elder_income: 3000,
+  savings_unit: 10000, means_floor: 4000, school_usual: 1500, benefit_year: 3600,
   dropout_days: 7, income_line: 8300, go_more: 150}
 
 tests:

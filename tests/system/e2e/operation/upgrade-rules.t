@@ -33,6 +33,7 @@ same_edits() { # same_edits FUNCTION: prints how the folder differs from the new
 
 usual_edits() {
     sed -i '/^ask_line:/s/value: 12/value: 15/; /^med_line_poor:/s/value: 5000/value: 4000/' params.yaml
+    sed -i 's/source: 没有部门报这笔钱.*/source: 本县文件}/' params.yaml # in a line that has since been wrapped
     sed -i '/^  go_more:/s/value: 150/value: 120/' cost.yaml
     sed -i '/^  income_fall:/s/value: 20/value: 25/' income.yaml
     sed -i '/value: 7128/a\      - {from: 2026-07-01, value: 7500, source: 本县民政局}' benefits.yaml

@@ -198,7 +198,7 @@ shouwang rules rollback --by 王芳 --reason 改错了 >/dev/null 2>&1
 is "$(grep ^bad_number_after "$work/rules/people.yaml") $(wording receipt)" "bad_number_after: 3 $receipt" \
     "a rollback undoes the last change of rules, and not a later change of a text"
 
-sed -i '/^visit1:/s/{{name}}/{{nmae}}/; /^question2:/s/家里/有病人，家里/; /^team:/s/{{place}}/{{tail}}/' "$work/rules/messages.yaml"
+sed -i '/^visit1:/,+1s/{{name}}/{{nmae}}/; /^question2:/s/家里/有病人，家里/; /^team:/s/{{place}}/{{tail}}/' "$work/rules/messages.yaml"
 output=$(shouwang rules check 2>&1)
 is "$? $(grep -c 'messages.yaml:[0-9:]* error' <<<"$output")" "1 3" "rules check finds the same faults in the folder"
 stop_daemon KILL

@@ -12,7 +12,7 @@ state() { db "SELECT state || ' ' || due FROM cases"; }
 before=$(state)
 like "$before" "visited" "a case waits for help"
 
-sed -i 's/\bvisited\b/confirmed/g; s/, replaces: .helped.//' "$work/rules/cases.yaml"
+sed -i 's/\bvisited\b/confirmed/g; s/replaces: .helped.//' "$work/rules/cases.yaml"
 out=$(shouwang rules preview 2>&1)
 is $? 1 "the preview of a state's new name fails"
 like "$out" "H100422" "lists the family"
