@@ -61,7 +61,7 @@ rules:
      when: 'hh.kind == "out" && medical.bill.this_year().sum(self_paid) >= 5000'}
 `);
   await county.tool('rules', 'reload');
-  assert.match(await county.tool('explain', 'H1000'), /橙色/);
+  assert.match(await county.tool('explain', 'H1000'), /橙色|level orange/);
   assert.deepEqual(complaints, []);
 });
 

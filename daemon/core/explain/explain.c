@@ -222,6 +222,8 @@ static void put_rules(struct sw_page *p)
 
 /* The income and the lists come last, because they replace p->frame. */
 #define DETAILS(FIELD, FIELD_IF)                                                                   \
+    FIELD("is_summary", BOOLEAN, is_summary,                                                       \
+          .description = "As text, only the rules that hold are shown.")                           \
     FIELD("today", DATE, today, NULL)                                                              \
     FIELD("forecast_until", DATE, p->looked_until,                                                 \
           .description = "The last day that was searched for changes, at most three years ahead.") \
@@ -239,7 +241,7 @@ static void put_rules(struct sw_page *p)
     SUBJECT(FIELD, FIELD_IF) SCORE(FIELD, FIELD_IF) DETAILS(FIELD, FIELD_IF)
 const struct sw_result_type sw_explanation_type = {"Explanation", SW_FIELDS(EXPLANATION)};
 
-static void put_page(struct sw_page *p, sw_day today)
+static void put_page(struct sw_page *p, sw_day today, bool is_summary)
 {
     sw_jw_object(&p->w);
     put_subject(p);
@@ -325,7 +327,7 @@ enum sw_code sw_engine_explain(const struct sw_engine *e, struct sw_ruleset *exp
     p.day = ask->day == SW_DAY_NEVER ? e->today : ask->day;
     p.is_today = p.day == e->today;
     p.view = sw_view_open(e, explained, p.day);
-    put_page(&p, e->today);
+    put_page(&p, e->today, ask->is_summary);
     sw_view_close(p.view);
     return SW_OK;
 }

@@ -15,6 +15,7 @@ struct sw_explain_request {
     struct sw_str household;
     sw_day day;         /* the day to explain; SW_DAY_NEVER for the engine's current day */
     struct sw_str rule; /* name of the only rule to explain; empty for all rules */
+    bool is_summary;    /* the reader wants only the rules that hold; this only marks the result */
 };
 
 /* Appends the explanation of a household's or area's score and level to `out` as one JSON object

@@ -147,9 +147,33 @@ static struct sw_str describe(struct sw_page *p, const struct sw_stream *st,
     return sw_buf_move(&out, &p->view->arena);
 }
 
+/* Describes an event by the names that rules use, such as "kind: inpatient, self_paid: 6000". */
+static struct sw_str describe_by_names(struct sw_page *p, const struct sw_stream *st,
+                                       const struct sw_value *field)
+{
+    struct sw_buf out = {0};
+
+    for (uint32_t i = 0; i < st->n_fields; i++) {
+        const struct sw_field *f = &st->fields[i];
+        const struct sw_enum_item *item = sw_field_item(f, field[i]);
+
+        if (field[i].kind == SW_KUNKNOWN || !sw_is_shown_field(f))
+            continue;
+        sw_buf_printf(&out, "%s%.*s: ", out.n > 0 ? ", " : "", SW_STR_ARG(f->name));
+        if (item != NULL)
+            sw_buf_str(&out, item->name);
+        else if (f->type == SW_FBOOL)
+            sw_buf_cstr(&out, field[i].b ? "true" : "false");
+        else
+            sw_value_put(sw_page_lang(p), field[i], &out);
+    }
+    return sw_buf_move(&out, &p->view->arena);
+}
+
 #define EVENT(FIELD, FIELD_IF)                                                                     \
     FIELD("day", DATE, l->day[i], NULL)                                                            \
-    FIELD("text", TEXT, describe(p, st, l->field[i]), NULL)
+    FIELD("text", TEXT, describe(p, st, l->field[i]), NULL)                                        \
+    FIELD("source", TEXT, describe_by_names(p, st, l->field[i]), NULL)
 static const struct sw_result_type event_type = {SW_FIELDS(EVENT)};
 
 static void put_newest(struct sw_page *p, const struct sw_stream *st, const struct sw_newest *l)
@@ -161,6 +185,7 @@ static void put_newest(struct sw_page *p, const struct sw_stream *st, const stru
 #define STREAM(FIELD, FIELD_IF)                                                                    \
     FIELD("name", TEXT, st->name, NULL)                                                            \
     FIELD("label", TEXT, sw_label_or_name(st->label, st->name), NULL)                              \
+    FIELD("is_of_hit", BOOLEAN, of_hits[s], .description = "A rule that counts reads it.")         \
     FIELD("count", INTEGER, l.count, NULL)                                                         \
     FIELD("newest_events", LIST(OBJECT(event_type)), put_newest(p, st, &l), NULL)
 const struct sw_result_type sw_explained_stream_type = {"ExplainedStream", SW_FIELDS(STREAM)};
@@ -168,10 +193,13 @@ const struct sw_result_type sw_explained_stream_type = {"ExplainedStream", SW_FI
 void sw_explain_streams(struct sw_page *p)
 {
     bool seen[SW_STREAMS_MAX] = {false};
+    bool of_hits[SW_STREAMS_MAX] = {false};
 
     for (uint32_t i = 0; i < p->view->rules->n_rules; i++) {
         if (sw_is_explained(p, i) || i == p->rule)
             sw_rule_mark_streams(&p->view->rules->rule[i], seen);
+        if (sw_is_explained(p, i) && p->ahead[i].counted && !p->view->rules->rule[i].task)
+            sw_rule_mark_streams(&p->view->rules->rule[i], of_hits);
     }
     for (size_t s = 1; s < p->view->rules->schema->n_streams; s++) {
         const struct sw_stream *st = &p->view->rules->schema->streams[s];

@@ -1,6 +1,7 @@
-/* explanation.c - prints the page of `shouwang explain`: which rules hold, which nearly hold, which
- * facts are missing, and when time alone changes a result. Labels come from the rule files, and the
- * text around them is in the current language. */
+/* explanation.c - prints the page of `shouwang explain`. Its summary has the rules that hold and
+ * their records. The whole page adds the rules that nearly hold, the missing facts, and when time
+ * alone changes a result. Chinese uses the labels of the rule files, and English their names and
+ * expressions. */
 #include "office/report/explanation.h"
 #include "base/i18n.h"
 #include "base/number.h"
@@ -9,7 +10,7 @@
 #include <shouwang/base/date.h>
 #include <shouwang/base/json.h>
 
-enum { RULES_MAX = 512 };
+enum { RULES_MAX = 512, SUMMARY_EVENTS = 6 };
 
 /* The explanation shows a rule that is false in full detail if it is nearly true, meaning that its
  * closeness (from 0 to 1) is at least NEARLY, or if it will become true within SOON_DAYS. */
@@ -32,6 +33,14 @@ struct explanation_page {
 static struct sw_str inner(const struct sw_json *object, const char *key, const char *member)
 {
     return sw_json_word(sw_json_get(object, key), member);
+}
+
+/* Returns the label of a rule, level, parameter or the like in Chinese, and otherwise its name. */
+static struct sw_str called(const struct sw_json *thing)
+{
+    const struct sw_str label = sw_json_word(thing, "label");
+
+    return sw_speaks_chinese() && label.n > 0 ? label : sw_json_word(thing, "name");
 }
 
 /* Checks whether an enumeration has the value with this name. */
@@ -118,7 +127,9 @@ static const char *group_words(struct sw_str kind)
 static void add_subexpression(struct sw_text_table *t, const struct sw_json *expr, int64_t depth)
 {
     const char *group = group_words(inner(expr, "kind", "name"));
-    struct sw_str words = group != NULL ? sw_str(group) : sw_json_word(expr, "label");
+    struct sw_str words = group != NULL
+                              ? sw_str(group)
+                              : sw_json_word(expr, sw_speaks_chinese() ? "label" : "source");
     struct sw_buf cell = {0};
 
     sw_buf_printf(&cell, "    %s", mark_of(inner(expr, "truth", "name")));
@@ -202,10 +213,7 @@ static void print_params(const struct sw_json *rule, FILE *out)
         struct sw_buf value = {0};
 
         put_value(v, sw_json_word(v, "unit"), &value);
-        fprintf(out, _("  number  %.*s %s"),
-                SW_STR_ARG(sw_json_word(v, "label").n > 0 ? sw_json_word(v, "label")
-                                                          : sw_json_word(v, "name")),
-                value.p);
+        fprintf(out, _("  number  %.*s %s"), SW_STR_ARG(called(v)), value.p);
         if (area.n > 0)
             fprintf(out, _(" (%.*s: %.*s)"), SW_STR_ARG(area),
                     SW_STR_ARG(sw_json_word(v, "reason")));
@@ -227,7 +235,7 @@ static void print_facts(const struct sw_json *rule, FILE *out)
         struct sw_buf value = {0};
 
         put_value(v, sw_json_word(v, "unit"), &value);
-        fprintf(out, "%s%.*s %s", between, SW_STR_ARG(sw_json_word(v, "label")), value.p);
+        fprintf(out, "%s%.*s %s", between, SW_STR_ARG(called(v)), value.p);
         sw_buf_free(&value);
     }
     fputc('\n', out);
@@ -308,21 +316,32 @@ static const char *verdict_word(const struct sw_json *rule)
     return "";
 }
 
-static void print_rule(const struct explanation_page *p, const struct sw_json *rule, FILE *out)
+/* Prints a rule's name, verdict and points on one line. */
+static void print_verdict(const struct sw_json *rule, FILE *out)
 {
-    bool holds = is(rule, "truth", "true");
+    const bool holds = is(rule, "truth", "true");
 
-    fprintf(out, "\n%s %.*s  %s", mark_of(inner(rule, "truth", "name")),
-            SW_STR_ARG(inner(rule, "rule", "label")), verdict_word(rule));
-    if (inner(rule, "category", "label").n > 0)
-        fprintf(out, _(", %.*s"), SW_STR_ARG(inner(rule, "category", "label")));
-    if (sw_json_word(rule, "score").n > 0 && (holds || number_of(rule, "score") != 0))
+    fprintf(out, "%s %.*s  %s", mark_of(inner(rule, "truth", "name")),
+            SW_STR_ARG(called(sw_json_get(rule, "rule"))), verdict_word(rule));
+    if (sw_json_get(rule, "category") != NULL)
+        fprintf(out, _(", %.*s"), SW_STR_ARG(called(sw_json_get(rule, "category"))));
+    if (sw_json_get(rule, "level") != NULL)
+        fprintf(out, _(", %.*s"), SW_STR_ARG(called(sw_json_get(rule, "level"))));
+    if (number_of(rule, "score") != 0)
         fprintf(out, holds ? _(", %.*s points") : _(", would be %.*s points"),
                 SW_STR_ARG(sw_json_word(rule, "score")));
     if (sw_json_is_true(rule, "is_task"))
         fputs(_(", a task"), out);
-    fprintf(out, "  (%.*s)\n", SW_STR_ARG(inner(rule, "rule", "name")));
-    if (holds)
+    if (sw_speaks_chinese())
+        fprintf(out, "  (%.*s)", SW_STR_ARG(inner(rule, "rule", "name")));
+    fputc('\n', out);
+}
+
+static void print_rule(const struct explanation_page *p, const struct sw_json *rule, FILE *out)
+{
+    fputc('\n', out);
+    print_verdict(rule, out);
+    if (is(rule, "truth", "true"))
         fprintf(out, "  %.*s\n", SW_STR_ARG(sw_json_word(rule, "text")));
     if (sw_json_word(rule, "error").n > 0)
         fprintf(out, "  %.*s\n", SW_STR_ARG(sw_json_word(rule, "error")));
@@ -342,17 +361,16 @@ static void print_level(const struct explanation_page *p, FILE *out)
     const struct sw_json *h = p->root;
     const struct sw_json *next = sw_json_get(h, "next_level");
 
-    fprintf(out, _("level %.*s, %.*s points"), SW_STR_ARG(inner(h, "level", "label")),
+    fprintf(out, _("level %.*s, %.*s points"), SW_STR_ARG(called(sw_json_get(h, "level"))),
             SW_STR_ARG(sw_json_word(h, "score")));
     if (next != NULL && number_of(h, "next_level_score") > number_of(h, "score"))
         fprintf(out, _("; %.4g more to %.*s"),
-                number_of(h, "next_level_score") - number_of(h, "score"),
-                SW_STR_ARG(sw_json_word(next, "label")));
+                number_of(h, "next_level_score") - number_of(h, "score"), SW_STR_ARG(called(next)));
     if (sw_json_word(h, "level_falls_on").n > 0)
         fprintf(out, _("; falls on %.*s"), SW_STR_ARG(sw_json_word(h, "level_falls_on")));
     fputc('\n', out);
     for (const struct sw_json *c = sw_json_first(h, "category_scores"); c != NULL; c = c->next) {
-        fprintf(out, "  %.*s %.*s", SW_STR_ARG(inner(c, "category", "label")),
+        fprintf(out, "  %.*s %.*s", SW_STR_ARG(called(sw_json_get(c, "category"))),
                 SW_STR_ARG(sw_json_word(c, "uncapped_score")));
         if (number_of(c, "score") < number_of(c, "uncapped_score"))
             fprintf(out, _(", capped at %.*s"), SW_STR_ARG(sw_json_word(c, "cap")));
@@ -379,12 +397,12 @@ static void print_head(const struct explanation_page *p, FILE *out)
                 SW_STR_ARG(sw_json_word(p->root, "today")));
     print_level(p, out);
     sw_result_cell(&sw_income_type, sw_json_get(h, "income"), &income);
-    if (income.n > 0)
+    if (income.n > 0 && (sw_speaks_chinese() || !sw_json_is_true(h, "is_summary")))
         fprintf(out, "%s\n", income.p);
     sw_buf_free(&income);
     if (sw_json_get(h, "case") != NULL)
         fprintf(out, _("case %.*s %.*s, owner %.*s\n"), SW_STR_ARG(sw_json_word(h, "case")),
-                SW_STR_ARG(inner(h, "state", sw_speaks_chinese() ? "label" : "name")),
+                SW_STR_ARG(called(sw_json_get(h, "state"))),
                 SW_STR_ARG(owner.n > 0 ? owner : sw_str(_("nobody"))));
     else if (cadre.n > 0)
         fprintf(out, _("no open case; %.*s looks after it\n"), SW_STR_ARG(cadre));
@@ -474,7 +492,7 @@ static void print_rest(const struct explanation_page *p, FILE *out)
 
         if (section_of(p, i) != REST)
             continue;
-        sw_text_table_add(t, inner(r, "rule", "label"));
+        sw_text_table_add(t, called(sw_json_get(r, "rule")));
         sw_text_table_add(t, sw_str(verdict_word(r)));
         first_gap(t, r);
         sw_text_table_add(t,
@@ -518,9 +536,8 @@ static void print_claims(const struct explanation_page *p, FILE *out)
 
         fprintf(out, "\n%.*s%s%.*s  %.*s  (%.*s)\n", SW_STR_ARG(inner(c, "rule", "label")),
                 person.n > 0 ? " " : "", SW_STR_ARG(person),
-                SW_STR_ARG(sw_json_is_true(c, "is_in_force")
-                               ? inner(c, "status", sw_speaks_chinese() ? "label" : "name")
-                               : sw_str(verdict_word(c))),
+                SW_STR_ARG(sw_json_is_true(c, "is_in_force") ? called(sw_json_get(c, "status"))
+                                                             : sw_str(verdict_word(c))),
                 SW_STR_ARG(inner(c, "rule", "name")));
         if (!is(c, "status", "none"))
             fprintf(out, "  %.*s\n",
@@ -538,24 +555,33 @@ static void print_claims(const struct explanation_page *p, FILE *out)
     }
 }
 
-/* Prints the newest events of the types that the rules read. */
+/* Prints the newest events of the types that the rules read. A summary has only a few, of the types
+ * that its rules read. */
 static void print_events(const struct sw_json *root, FILE *out)
 {
     static const struct sw_heading columns[] = {
         {N_("DATE"), SW_ALIGN_LEFT}, {N_("EVENT"), SW_ALIGN_LEFT}, {N_("WHAT"), SW_ALIGN_LEFT}};
-    const struct sw_json *stream = sw_json_first(root, "used_streams");
+    const bool is_summary = sw_json_is_true(root, "is_summary");
     struct sw_text_table *t = sw_text_table_new(columns, SW_COUNTOF(columns));
+    size_t n_streams = 0, most;
 
-    if (stream != NULL)
-        fprintf(out, "\n== %s\n", _("newest events"));
-    for (const struct sw_json *s = stream; s != NULL; s = s->next) {
-        for (const struct sw_json *e = sw_json_first(s, "newest_events"); e != NULL; e = e->next) {
+    for (const struct sw_json *s = sw_json_first(root, "used_streams"); s != NULL; s = s->next)
+        n_streams += !is_summary || sw_json_is_true(s, "is_of_hit");
+    most = is_summary && n_streams > 0 ? (SUMMARY_EVENTS + n_streams - 1) / n_streams : SIZE_MAX;
+    for (const struct sw_json *s = sw_json_first(root, "used_streams"); s != NULL; s = s->next) {
+        const struct sw_json *e = sw_json_first(s, "newest_events");
+
+        if (is_summary && !sw_json_is_true(s, "is_of_hit"))
+            continue;
+        for (size_t i = 0; e != NULL && i < most; e = e->next, i++) {
             sw_text_table_add(t, sw_json_word(e, "day"));
-            sw_text_table_add(t, sw_json_word(s, "label"));
-            sw_text_table_add(t, sw_json_word(e, "text"));
+            sw_text_table_add(t, called(s));
+            sw_text_table_add(t, sw_json_word(e, sw_speaks_chinese() ? "text" : "source"));
         }
     }
-    sw_text_table_print(t, stream != NULL ? out : NULL);
+    if (n_streams > 0)
+        fprintf(out, "\n== %s\n", _("newest events"));
+    sw_text_table_print(t, n_streams > 0 ? out : NULL);
 }
 
 /* Prints, in the explanation of an area, the households that its rules have listed for cadres to
@@ -564,11 +590,54 @@ static void print_lists(const struct sw_json *root, FILE *out)
 {
     for (const struct sw_json *l = sw_json_first(root, "visit_lists"); l != NULL; l = l->next) {
         fprintf(out, _("\n== %.*s: %.*s households to look at\n"),
-                SW_STR_ARG(inner(l, "rule", "label")), SW_STR_ARG(sw_json_word(l, "count")));
+                SW_STR_ARG(called(sw_json_get(l, "rule"))), SW_STR_ARG(sw_json_word(l, "count")));
         for (const struct sw_json *h = sw_json_first(l, "first_households"); h != NULL; h = h->next)
             fprintf(out, "%.*s  %.*s %.*s\n", SW_STR_ARG(inner(h, "household", "id")),
                     SW_STR_ARG(inner(h, "area", "full_name")),
                     SW_STR_ARG(inner(h, "household", "name")));
+    }
+}
+
+/* ---- the summary -------------------------------------------------------------------------- */
+
+/* Prints the parts of a rule's condition that are true, each comparison with its values. */
+static void print_true_terms(const struct sw_json *rule, FILE *out)
+{
+    const struct sw_json *expr = sw_json_first(rule, "terms");
+    const char *depth = is(expr, "kind", "all") || is(expr, "kind", "any") ? "1" : "0";
+
+    for (; expr != NULL; expr = expr->next) {
+        struct sw_buf values = {0};
+
+        if (!sw_str_is(sw_json_word(expr, "depth"), depth) || !is(expr, "truth", "true"))
+            continue;
+        if (sw_json_word(expr, "gap").n > 0)
+            sw_buf_printf(&values, "  (%.*s %.*s %.*s)",
+                          SW_STR_ARG(inner(expr, "left_side", "quantity")),
+                          SW_STR_ARG(sw_json_word(expr, "sign")),
+                          SW_STR_ARG(inner(expr, "right_side", "quantity")));
+        fprintf(out, "    %.*s%.*s\n", SW_STR_ARG(sw_json_word(expr, "source")),
+                SW_STR_ARG(sw_buf_view(&values)));
+        sw_buf_free(&values);
+    }
+}
+
+/* Prints each rule that holds, with its message in Chinese or its condition in English. */
+static void print_summary(const struct explanation_page *p, FILE *out)
+{
+    fputc('\n', out);
+    for (size_t i = 0; i < p->n; i++) {
+        const struct sw_json *rule = p->rule[i];
+
+        if (section_of(p, i) != HOLDS || sw_json_is_true(rule, "is_task"))
+            continue;
+        print_verdict(rule, out);
+        if (!is(rule, "truth", "true") || !is(sw_json_get(rule, "hit"), "state", "on"))
+            print_hit(rule, out);
+        else if (sw_speaks_chinese())
+            fprintf(out, "    %.*s\n", SW_STR_ARG(sw_json_word(rule, "text")));
+        else
+            print_true_terms(rule, out);
     }
 }
 
@@ -579,6 +648,13 @@ void sw_explanation_print(const struct sw_json *root, FILE *out)
     sort_rules(&p);
     p.in_full = p.n == 1;
     print_head(&p, out);
+    if (sw_json_is_true(root, "is_summary")) {
+        print_summary(&p, out);
+        print_events(root, out);
+        fprintf(out, "\n%s\n",
+                _("--all shows the other rules, tasks, missing facts and benefits."));
+        return;
+    }
     print_sections(&p, out);
     print_claims(&p, out);
     print_lists(root, out);

@@ -8,7 +8,7 @@
 
 /* Prints the JSON of sw_engine_explain() as a page in the current language. Rules are grouped by
  * how close they are to holding, and those far from it get one line each. If the JSON has only one
- * rule, that rule is printed in full. */
+ * rule, that rule is printed in full. A summary has only the rules that hold. */
 void sw_explanation_print(const struct sw_json *root, FILE *out);
 
 #endif

@@ -23,16 +23,17 @@ const struct sw_operation sw_overview_operations[] = {
     },
     {
         .name = "explain",
-        .summary = N_("Explain the level of a household or area, rule by rule"),
-        .details =
-            N_("Shows which rules hold, which nearly hold, which facts are missing, and when "
-               "time alone will change that."),
+        .summary = N_("Explain the level of a household or area"),
+        .details = N_("Shows the level, the score, the rules that hold and their records. With "
+                      "--all it also shows which rules nearly hold, which facts are missing, when "
+                      "time alone will change that, and the benefits."),
         .args = SW_ARGS(
             {"household", "ID", N_("a household, person, case or area"), .is_positional = true},
             {"case", "CASE", N_("a case, instead of ID; people and tokens must use this"),
              SW_ARG_NUMBER, .kind = "case"},
             {"date", "DATE", N_("the day to explain; by default today"), .type = SW_ARG_DATE},
-            {"rule", "RULE", .help = N_("only this rule, by its name or label")}),
+            {"rule", "RULE", .help = N_("only this rule, by its name or label")},
+            {"all", NULL, N_("every rule and benefit, with each condition"), .type = SW_ARG_FLAG}),
         .example = "H100421",
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_WORKBENCH,

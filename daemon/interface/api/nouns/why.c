@@ -49,7 +49,8 @@ static enum sw_code explain(struct sw_call *call, struct sw_named_id named, stru
     struct sw_explain_request ask = {
         .household =
             sw_service_pseudonymise_household(call->api->service, sw_str(named.id), &call->arena),
-        .rule = sw_str(sw_call_rule(call, rules, sw_arg(call, "rule").p))};
+        .rule = sw_str(sw_call_rule(call, rules, sw_arg(call, "rule").p)),
+        .is_summary = !sw_arg_flag(call, "all") && sw_arg(call, "rule").n == 0};
     bool is_case = strcmp(named.kind, "case") == 0;
     struct sw_case_row row;
     int64_t number;

@@ -164,10 +164,10 @@ END
 out=$(take "$work/医保局12月.csv")
 like "$out" "2 stored, 0 known already, 0 refused" "a bureau's settlement list"
 like "$out" "1 rows are skipped, the first in line 3: 是否有效 is 否" "without its void bill"
-like "$(shouwang explain H100421 | tr -d ,)" 13000 "three columns are added"
-like "$(shouwang explain 5700000001 | tr -d ,)" 50000 "a bill under a disability card's number counts"
+like "$(shouwang explain H100421 --all | tr -d ,)" 13000 "three columns are added"
+like "$(shouwang explain 5700000001 --all | tr -d ,)" 50000 "a bill under a disability card's number counts"
 bill() { printf '结算ID,证件号码,结算日期,总费用,基金支付总额,医疗类别,是否有效\nS3,610999196001010019,2026-12-01,90000,40000,住院,否\n'; }
 bill >"$work/作废.csv"
 take "$work/作废.csv" >/dev/null
-is "$(shouwang explain 5700000001 | tr -d , | grep -c '= 50000')" 0 "until a later list calls it void"
+is "$(shouwang explain 5700000001 --all | tr -d , | grep -c '= 50000')" 0 "until a later list calls it void"
 done_testing

@@ -66,7 +66,7 @@ before=$(alerts)
 shouwang rules reload >/dev/null 2>&1
 is "$(claims H100421)" "张三 none, 张小 gap" "once active, it is explained member by member"
 is "$(claims H100422)" "李四 unknown 李四：残疾等级 有小汽车" "with the facts that are missing"
-like "$(shouwang explain H100421)" "残疾等级2级，自付0元" "the household's explanation gives the reason"
+like "$(shouwang explain H100421 --all)" "残疾等级2级，自付0元" "the household's explanation gives the reason"
 is "$(alerts)" "$before" "it opens no case and sends no message"
 
 # ---- two people ----------------------------------------------------------------------------------

@@ -45,7 +45,13 @@ is "$(echo "$page" | jq -r .case)" \
 inputs() { db "select count(*) from event where kind = 1 and body not like '%\"page.viewed\"%'"; }
 before=$(inputs)
 text=$(shouwang explain H100421)
-like "$text" "✓ 近12个月自付医疗费过高  holds" "a page for people"
+like "$text" "✓ med_oop_12m  holds" "the summary names the rule that holds"
+like "$text" "(6000 >= 5000)" "with the values of its expression"
+like "$text" "medical.bill  kind: inpatient, self_paid: 6000" "and its record"
+is "$(($(wc -l <<<"$text") <= 24)) $(tail -n +5 <<<"$text" | LC_ALL=C.UTF-8 grep -cP '[\x{4e00}-\x{9fff}]')" "1 0" "in one screen, and in English"
+like "$(LANGUAGE=zh_CN shouwang explain H100421)" "✓ 近12个月自付医疗费过高  成立" "Chinese has the labels"
+text=$(shouwang explain H100421 --all)
+like "$text" "✓ med_oop_12m  holds" "--all gives the whole page"
 like "$text" "6000元  >=  5000元  1000元 over" "with the values side by side"
 like "$text" "by time alone it does not hold any more from $(day '+365 days')" "and the day it ends"
 is "$(echo "$page" | jq -r '.used_streams[] | select(.name == "medical.bill") | .newest_events[0] | .day + " " + .text')" \
@@ -63,7 +69,7 @@ is "$(inputs)" "$before" "looking leaves nothing in the log but its audit record
 page=$(shouwang explain H100422 --format json)
 is "$(echo "$page" | rule med_burden '.truth.name + " " + .missing_facts[0]')" "unknown 近12个月家庭总收入" \
     "what is missing, by its label"
-like "$(shouwang explain H100422)" "missing 近12个月家庭总收入" "also for people"
+like "$(shouwang explain H100422 --all)" "missing 近12个月家庭总收入" "also for people"
 
 # ---- a village -----------------------------------------------------------------------------------
 page=$(shouwang explain 610999101201 --format json)

@@ -325,7 +325,7 @@ function Annexes({ number, at, go }) {
                 onChange=${e => go({ day: e.target.value })}
               />
             </label>
-            <${Printout} path="explain" args=${{ case: number, date: at.day }} />
+            <${Printout} path="explain" args=${{ case: number, date: at.day, all: true }} />
           `
         }
         ${at.proof && html`<${Printout} path="case/proof" args=${{ case: number }} />`}
