@@ -112,7 +112,7 @@ static sw_day day_of(const char *text)
 static const struct sw_json *ask(struct county *c, const char *household, sw_day day,
                                  const char *rule)
 {
-    struct sw_explain_request question = {sw_str(household), day, sw_str(rule)};
+    struct sw_explain_request question = {sw_str(household), day, sw_str(rule), false};
     struct sw_buf out = {0};
     struct sw_err err = {.code = SW_OK};
     struct sw_json *page = NULL;
@@ -369,7 +369,7 @@ static void test_other_days(void)
 
 static void test_refusals(void)
 {
-    struct sw_explain_request question = {SW_STR("H9"), SW_DAY_NEVER, SW_STR("")};
+    struct sw_explain_request question = {SW_STR("H9"), SW_DAY_NEVER, SW_STR(""), false};
     struct sw_buf out = {0};
     struct sw_err err = {.code = SW_OK};
     const struct sw_json *page = ask(&c, "H1", SW_DAY_NEVER, "poor");
@@ -448,7 +448,7 @@ static void make_area_county(void)
 
 static void test_areas(void)
 {
-    struct sw_explain_request question = {SW_STR("H1"), SW_DAY_NEVER, SW_STR("ill")};
+    struct sw_explain_request question = {SW_STR("H1"), SW_DAY_NEVER, SW_STR("ill"), false};
     struct sw_buf out = {0};
     struct sw_err err = {.code = SW_OK};
     const struct sw_json *page;

@@ -55,7 +55,7 @@ is "$(requests second-secret)" 1 "and the new password"
 echo "  wrong: {profile: none, secrets: {password: third-secret}}" >>"$SHOUWANG_CONFIG"
 out=$(shouwang rules reload 2>&1)
 is $? 1 "a bad configuration is refused"
-like "$out" "none.yaml" "with the reason"
+like "$out" "there is no profile none" "with the reason"
 sed -i '$d' "$SHOUWANG_CONFIG"
 
 fail_newest spare

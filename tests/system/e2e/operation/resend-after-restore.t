@@ -80,6 +80,7 @@ event pipe2 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","
 wait_for has_event '"pipe2"'
 like "$(cat "$work/pipe.log")" "what was sent after $(county_date +%F) " "a program that only passes things on says from when on"
 exec 9>&-
+wait_for_next_second # an event that is dated in the second of the restore would count as a lost one
 lost_job w3 "$(date -u +%FT%TZ)" >/dev/null
 is "$(missing)" 人社局 "news is not what was lost"
 from() { status_of '.feeds[] | select(.feed == "人社局") | .lost_at'; }

@@ -9,9 +9,8 @@ use_plain_rules # messages must go out at once, at any hour
 start_sink
 echo pw >"$work/password"
 chmod 600 "$work/password"
-gateway="{profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
-gateways="  sms: $gateway
-  team: $gateway"
+gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}
+  team: {profile: standard-webhooks, params: {url: \"http://127.0.0.1:$sink_port/ok\"}, secrets: {secret: whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw}}"
 write_config
 echo 'storm: {factor: 2, least: 3, days: 28, local: 0.8}' >>"$work/rules/messages.yaml"
 # The rules' own tests would fail with the newer program.
@@ -54,7 +53,7 @@ db "select number, owner from cases where state = 'open' order by number desc li
     done
 becomes 0 "all messages of the first program are sent" db "select count(*) from message where state <> 2"
 stop_daemon
-new="select number, kind, text from step where id > $(db "select max(id) from step") order by 1, 2, 3"
+new="select number, kind, text from step where id > $(db "select max(id) from step") and kind <> 'receipt' order by 1, 2, 3"
 keep ordinary
 last=$(ask ordinary "select max(number) from cases")
 pos=$(ask ordinary "select pos from service")
@@ -76,7 +75,9 @@ is "$(db "attach '$work/ordinary/shouwang.db' as was;
 [ "$(db "select count(*) from cases where number > $last")" -gt 10 ]
 ok $? "new ones come behind them"
 is "$(db "$days")" "$today|1" "what is new is of today and says why"
-is "$(db "$statuses")" "$(ask ordinary "$statuses")" "more than usual is held: no one is notified"
+is "$(db "select distinct level from message join cases using (number)
+    where message.id > $(ask ordinary "select max(id) from message")")" red "more than usual is held: only red alerts are sent"
+becomes 0 "and they leave at once" db "select count(*) from message where state <> 2"
 held=$(db "select count(distinct number) from notice where waits = 'storm'")
 db "$new" >"$work/new"
 stop_daemon
