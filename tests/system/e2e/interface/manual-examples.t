@@ -132,7 +132,7 @@ perl -e '
         my ($table) = @_;
         my %named = map { $_ => 1 } $table =~ /`([a-z][a-z0-9_]*)`/g;
         my %rule = names(qr/^  - rule: ([a-z0-9_]+)/, grep { !/local/ } glob "rules/*.yaml");
-        my %there = (%rule, names(qr/^ *([a-z0-9_]+):/, map {"rules/$_.yaml"} qw(params lines followup)), main_earner => 1);
+        my %there = (%rule, names(qr/^ *([a-z0-9_]+):/, map {"rules/$_.yaml"} qw(params lines followup income)), main_earner => 1);
         my @lacks = grep { !$named{$_} } sort keys %rule;
         my @strange = grep { !$there{$_} } sort keys %named;
         $n++;
