@@ -164,8 +164,11 @@ unread="params.csv: warning: this file is not read: names of rule files end in .
 like "$(shouwang rules check)" "$unread" "a table of parameters is not ignored silently"
 printf 'overrides:\n  - {area: 石桥村, set: {med_line_poor: 4000}, reason: 高寒, by: 专班}\n%s\n' \
     '  - {area: 石桥乡, set: {med_line_poor: 3000}, reason: 写错}' >"$work/rules/areas.yaml"
+echo 'rules: [{rule: local_car, label: 有车, level: yellow, when: hh.township == "大溪" && hh.car}]' >"$work/rules/places.yaml"
 out=$(shouwang rules reload 2>&1)
 ok $? "the export is taken, with full-width digits"
+like "$out" "no area is called 大溪, so this changes nothing" "a rule's unknown township is reported"
+rm "$work/rules/places.yaml"
 like "$out" "$unread" "the reload also warns of the table"
 rm "$work/rules/params.csv"
 like "$out" "areas.yaml:3:12: warning: no area is called 石桥乡, so this changes nothing; did you mean 石桥村?" \
