@@ -172,8 +172,14 @@ static const struct sw_type *score_without(struct checker *ck, struct node *n)
 static const struct {
     const char *name;
     const struct sw_type *(*check)(struct checker *ck, struct node *n);
-} own[] = {{"known", known}, {"fired", fired}, {"count_fired", count_fired},
-           {"ramp", ramp},   {"days", days},   {"years_since", years_since}, {"score", score}, {"score_without", score_without}};
+} own[] = {{"known", known},
+           {"fired", fired},
+           {"count_fired", count_fired},
+           {"ramp", ramp},
+           {"days", days},
+           {"years_since", years_since},
+           {"score", score},
+           {"score_without", score_without}};
 
 const struct sw_type *sw_rules_function(struct checker *ck, struct node *n)
 {

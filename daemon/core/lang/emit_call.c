@@ -182,8 +182,8 @@ static void emit_score(struct emitter *e, uint32_t tag, uint8_t r)
         sw_emit(e, I_CALL1, r, sw_emit_constant(e, list), 0)->d = sw_emit_native(e, sw_fn_score);
 }
 
-/* Emits bytecode for a call of a function that only rule files have, such as known() or fired(), with the result in register `r`. Returns false, emitting nothing, for any other
- * function. */
+/* Emits bytecode for a call of a function that only rule files have, such as known() or fired(),
+ * with the result in register `r`. Returns false, emitting nothing, for any other function. */
 static bool emit_own(struct emitter *e, const struct node *n, uint8_t r)
 {
     if (n->fn != NULL && !(n->is_member && sw_str_is(n->name, "orValue")))

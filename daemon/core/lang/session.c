@@ -392,7 +392,8 @@ static struct sw_place name_place(const struct sw_diag *diag, const struct sw_te
 static bool reads_fired(const struct node *n)
 {
     bool found =
-        n->kind == N_CALL && (sw_str_is(n->name, "fired") || sw_str_is(n->name, "count_fired") || sw_str_is(n->name, "score") || sw_str_is(n->name, "score_without"));
+        n->kind == N_CALL && (sw_str_is(n->name, "fired") || sw_str_is(n->name, "count_fired") ||
+                              sw_str_is(n->name, "score") || sw_str_is(n->name, "score_without"));
 
     if (n->kind == N_ALIAS)
         return n->symbol->reads_fired;
