@@ -19,6 +19,7 @@ rising_params: [ask_line, one_line, go_line] # 黄色、橙色、红色的线，
 
 macros:
   # 等级照分数定：花销占家底的百分之几，再加上本县的规则加的分
+  # 带 cost 标签的规则已经算在 burden 里，分数不再加；本县加分的规则不要写这个标签
   added_score: score_without("cost")
   total_score: burden + added_score
   has_score: count_fired("cost") >= 1 || added_score > 0

@@ -88,7 +88,8 @@ struct sw_value sw_fn_count_fired(struct native *c, const struct sw_value *arg, 
     return sw_value_int(count);
 }
 
-/* Evaluates a rule's points in the middle of another program. Unknown points count as none. */
+/* Evaluates a rule's points in the middle of another program. Points that are unknown or not
+ * finite, as after a division by zero, count as none. */
 static double points_of(const struct sw_prog *p, struct sw_frame *f)
 {
     const struct sw_value *own[SW_COUNTOF(f->own)];
@@ -101,7 +102,7 @@ static double points_of(const struct sw_prog *p, struct sw_frame *f)
     memcpy(f->own, own, sizeof(own));
     f->event_source = source;
     f->n_missing = n_missing;
-    return v.kind == SW_KDOUBLE ? v.d : v.kind == SW_KINT ? (double)v.i : 0;
+    return v.kind == SW_KDOUBLE && isfinite(v.d) ? v.d : v.kind == SW_KINT ? (double)v.i : 0;
 }
 
 /* Implements score() and score_without(): returns the points of the true rules, capped by group.

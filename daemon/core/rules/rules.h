@@ -188,7 +188,8 @@ struct sw_rule {
     bool needs_events;
     bool needs_params; /* it also counts as false while all its parameters are unset */
     /* The rule only contributes to a total: another rule, which has an `again` setting, refers to
-     * it. That other rule raises new alerts, and this one does not. */
+     * it. That other rule raises new alerts, and this one does not. A rule with both points and a
+     * level is no summand, because it alerts by itself. */
     bool is_summand;
     /* If false, the workflow condition `case.serious` ignores this rule. A rule that holds only for
      * monitored households needs that, or it would keep them from ever leaving monitoring. */

@@ -225,7 +225,7 @@ void sw_index_rules(struct sw_ruleset *rs)
         if (r->daily)
             sw_rules_add(&rs->daily, i);
         find_feeds(rs, r);
-        for (uint32_t k = 0; k < rs->n_rules; k++)
+        for (uint32_t k = 0; k < rs->n_rules && (r->hard == 0 || r->score == NULL); k++)
             r->is_summand |=
                 r->again == NULL && rs->rule[k].again != NULL && sw_rules_has(&rs->askers[i], k);
         r->needs_events = r->unknown == SW_UNKNOWN_FALSE && sw_prog_needs_events(r->when);

@@ -3,6 +3,7 @@
  * A condition is true, false or unknown. Unknown leaves the hit as it is, so it neither raises nor
  * clears an alert; it can create a task to find out the missing facts. */
 #include "core/engine/evaluate/evaluation_internal.h"
+#include <math.h>
 
 static bool in_force(struct evaluation *j, const struct sw_rule *r)
 {
@@ -81,14 +82,14 @@ static enum sw_truth condition(struct evaluation *j, uint32_t rule)
                                             : SW_TRUTH_UNKNOWN;
 }
 
-/* Computes the hit's points, or leaves them as they are if they are unknown. */
+/* Computes the hit's points, or leaves them as they are if they are unknown or not finite. */
 static void set_score(struct evaluation *j, struct sw_hit *hit)
 {
     const struct sw_rule *r = &j->e->rules->rule[hit->rule];
     const struct sw_value v =
         r->score == NULL ? sw_value_int(0) : value_of(j, r, EXPRESSION_SCORE, r->score);
 
-    if (v.kind != SW_KDOUBLE && v.kind != SW_KINT)
+    if (v.kind == SW_KDOUBLE ? !isfinite(v.d) : v.kind != SW_KINT)
         return;
     hit->score = v.kind == SW_KDOUBLE ? v.d : (double)v.i;
     /* A hit stays on with its last points during the rule's `keep` days, or while its condition is
