@@ -155,6 +155,7 @@ rules:
     when: 'is_helped ? false : (is_former || hh.kind == "unstable") && income_known / heads < p.income_line'
     level: yellow
     ask: 2
+    again: {after: 365d}
     unknown: "false"
     message: "脱贫户，没有低保，也不在监测中；人均收入{{income_known / heads}}元，低于监测线{{p.income_line}}元"
     tests:
