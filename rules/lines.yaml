@@ -53,7 +53,8 @@ rules:
                  {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 0.01}}]
         expect: {2024-03-01: off, 2024-03-02: on}
 
-  # 年底的账单第二年才报来，上一条已经从头算了。已经预警过、办结过的账单本来就够线的，不再预警
+  # 年底的账单第二年才报来，上一条已经从头算了。去年预警过、办结过的户，
+  # 预警或办结以前的账单本来就够线的，不再预警；这里看的是账单上的日期，不是报来的日期
   - rule: line_medical_late
     label: 去年自付医疗费过监测线
     source: 同“年自付医疗费过监测线”
@@ -63,7 +64,9 @@ rules:
       line: "hh.kind in poor_kinds ? p.bill_line_poor : p.bill_line_other"
       bills: medical.bill.last_year()
       paid: bills.sum(self_paid) - medical.refund.last_year().sum(amount)
-      unseen: bills.unless(alert.raised).unless(case.cleared).sum(self_paid)
+      unseen: >-
+        alert.raised.last_year().exists() || case.cleared.last_year().exists()
+        ? bills.unless(alert.raised).unless(case.cleared).sum(self_paid) : bills.sum(self_paid)
       is_over: bills.within(days(180)).exists() && paid >= line
     when: is_over && paid - unseen < line
     clear: "!is_over"
