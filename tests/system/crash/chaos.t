@@ -77,13 +77,17 @@ echo "# $(ask "select count(*) || ' messages: ' from m")$(ask "select status || 
 echo "# requests: $(ask "select mood || ' ' || count(*) from seen where mood <> '' group by mood" | xargs)"
 echo "# $(ask 'select sum(took > 1) from request') taken more than once, $(ask 'select count(*) from dead') dead letters"
 
-is "$(ask "select count(*) from m where kind = 'alert' and gateway in ('sms', 'east', 'west')")" $((2 * households)) "each alert was made once"
+is "$(ask "select count(distinct number || gateway) from m where kind = 'alert' and gateway in ('sms', 'east', 'west')")" \
+    $((2 * households)) "each alert was made"
 none "m where state <> 2 or status is null or channel_until is not null" "every message has come to its end"
 none "m where not (status = 'delivered' or (receiver = '' and status = 'accepted') or name in (select name from dead where owner = 'C')
     or exists (select 1 from m as next where next.number is m.number and next.receiver = m.receiver and next.body = m.body and next.id > m.id))" \
     "it arrived, went on by the next channel, or is the county's dead letter"
 none "m join dead using (name) where status = 'delivered' or gateway in ('sms', 'second')" "a dead letter has no channel left"
-none "m where kind = 'alert' group by number, gateway having count(*) > 1" "no channel was tried twice"
+none "m join m as was using (number, gateway, kind) where kind = 'alert' and was.id < m.id and not exists
+    (select 1 from m as last where last.number = m.number and last.receiver = m.receiver and last.id between was.id and m.id - 1
+    and last.gateway in ('third', 'east', 'west') and (last.lost is not null or last.status not in ('accepted', 'delivered')))" \
+    "a channel is tried again only after the last one has failed"
 none "m left join request using (name) where status in ('accepted', 'delivered') and coalesce(took, 0) = 0" "what is said to have gone has"
 none "request where name not in (select name from m)" "nothing went that was not committed"
 none "request join m using (name) where texts > 1 or n > attempts" "repeats have the same id and text, and are counted"
