@@ -31,9 +31,15 @@ bool sw_param_read(const struct sw_param *p, const struct sw_yaml *y, struct sw_
     else if (p->kind == SW_KDOUBLE && sw_double_parse(text, &d))
         *out = sw_value_double(d);
     else {
+        const char *expected = p->kind == SW_KMONEY ? _("amount in yuan")
+                               : p->kind == SW_KINT ? _("whole number")
+                                                    : _("number");
+
+        text = y->text;
+        if (p->kind != SW_KDOUBLE)
+            sw_str_drop_end(&text, "%"); /* the sign is a unit here, and no fraction would do */
         sw_diag_add(diag, SW_ERROR, y->at, _("%.*s: \"%s\" is no %s%s"), SW_STR_ARG(p->name),
-                    y->text.p, p->kind == SW_KMONEY ? _("amount in yuan") : _("number"),
-                    sw_number_hint(y->text, p->kind == SW_KMONEY));
+                    y->text.p, expected, sw_number_hint(text, p->kind == SW_KMONEY));
         return false;
     }
     return true;
