@@ -13,10 +13,10 @@
  * No expected signature was computed by this program. */
 #include "base/crypt.h"
 #include "base/file.h"
+#include "base/form.h"
 #include "delivery_help.h"
 #include "service/delivery/load_internal.h"
 #include <math.h>
-#include <shouwang/base/form.h>
 
 #define FOLDER        "rules/gateways"
 #define EACH(y, list) for (const struct sw_yaml *y = first_of(list); y != NULL; y = y->next)

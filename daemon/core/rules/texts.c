@@ -1,9 +1,9 @@
 /* texts.c - fills in the templates, with real values or with samples for their authors. */
+#include "base/form.h"
 #include "base/i18n.h"
 #include "base/utf8.h"
 #include "core/rules/rules_internal.h"
 #include "core/rules/term.h"
-#include <shouwang/base/form.h>
 #include <shouwang/base/mem.h>
 
 enum { SINGLE_SMS_CHARACTERS = 70, SEGMENT_CHARACTERS = 67 };

@@ -56,7 +56,7 @@ struct sw_pair {
  * name in *field. Returns false, with the remaining words in *fixed, if there is no further field.
  */
 bool sw_wording_next(struct sw_str *rest, struct sw_str *fixed, struct sw_str *field);
-/* Appends a packed text (shouwang/base/form.h): the signature and the filled-in template, and
+/* Appends a packed text (daemon/base/form.h): the signature and the filled-in template, and
  * then its form. Pairs that are no fields of the template are ignored. */
 void sw_text_put(const struct sw_ruleset *rs, enum sw_template which, const struct sw_pair *pairs,
                  size_t n, struct sw_buf *out);

@@ -1,9 +1,9 @@
 /* message.c - derives from a message the values that a gateway profile can use, such as text, phone
  * number and link, and checks that the gateway can carry the message. */
+#include "base/form.h"
 #include "base/i18n.h"
 #include "base/utf8.h"
 #include "eval_internal.h"
-#include <shouwang/base/form.h>
 
 /* ---- recipients --------------------------------------------------------------------------- */
 

@@ -68,7 +68,7 @@ struct sw_message_row {
     struct sw_str body;
     sw_time created, expires;
     uint8_t rank; /* the message's priority in the outbox, an enum sw_rank */
-    /* the template and fields of an SMS (shouwang/base/form.h); empty for a webhook */
+    /* the template and fields of an SMS (daemon/base/form.h); empty for a webhook */
     struct sw_str form;
 };
 

@@ -1,13 +1,13 @@
 /* service.c - runs the daemon for a simulated county; see service.h. */
 #include "service.h"
 #include "../../lib/plain_db.h"
+#include "base/form.h"
 #include "interface/web/httpd.h"
 #include "service/delivery/http.h"
 #include "service/intake/publisher.h"
 #include "service/store/query.h"
 #include <ev.h>
 #include <fcntl.h>
-#include <shouwang/base/form.h>
 #include <shouwang/base/json.h>
 #include <signal.h>
 #include <stdio.h>

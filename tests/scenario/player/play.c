@@ -2,6 +2,7 @@
 #include "play.h"
 #include "../../lib/tap.h"
 #include "../../unit/service_help.h"
+#include "base/form.h"
 #include "base/utf8.h"
 #include "core/explain/preview.h"
 #include "core/rules/rules.h"
@@ -11,7 +12,6 @@
 #include "service/store/record.h"
 #include <ftw.h>
 #include <shouwang/base/date.h>
-#include <shouwang/base/form.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <sys/statvfs.h>

@@ -3,9 +3,9 @@
  * A dead machine can report nothing, so the officers must miss its weekly message. That message
  * also tries each spare channel, which would otherwise be found broken on the day of a flood. */
 #include "core/engine/notify/faults.h"
+#include "base/form.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/state/review_items.h"
-#include <shouwang/base/form.h>
 
 #define ALIVE_AT (10 * 3600 * SW_SECOND)
 /* A message that is stuck in a gateway for longer would be out of date, or arrive at night. */

@@ -3,8 +3,8 @@
  *
  * The table is persisted as columns of the message's own row. Each text is therefore stored once,
  * and erasing a person from that row erases the person here too. */
+#include "base/form.h"
 #include "core/engine/notify/notify_internal.h"
-#include <shouwang/base/form.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

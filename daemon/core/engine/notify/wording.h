@@ -1,6 +1,6 @@
 /* wording.h - words the texts that people get, by filling in the templates of core/rules/texts.h.
  *
- * Every function here that returns a whole text returns it packed (shouwang/base/form.h). The
+ * Every function here that returns a whole text returns it packed (daemon/base/form.h). The
  * conventions of notify.h apply. */
 #ifndef ENGINE_NOTIFY_WORDING_H
 #define ENGINE_NOTIFY_WORDING_H

@@ -1,6 +1,6 @@
 /* webhook.c - builds the JSON body of messages to webhooks and to the group chats of teams. */
+#include "base/form.h"
 #include "core/engine/state/state.h"
-#include <shouwang/base/form.h>
 
 void sw_put_time(const struct sw_engine *e, struct sw_jw *w, const char *key, sw_time at)
 {

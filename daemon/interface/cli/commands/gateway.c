@@ -1,6 +1,7 @@
 /* gateway.c - the commands `gateway test`, which sends a message without the daemon, and `gateway
  * templates`. */
 #include "interface/api/nouns/gateway.h"
+#include "base/form.h"
 #include "core/model/cloudevent.h"
 #include "core/rules/term.h"
 #include "core/rules/texts.h"
@@ -10,7 +11,6 @@
 #include "service/config/config.h"
 #include "service/delivery/sender.h"
 #include <ev.h>
-#include <shouwang/base/form.h>
 #include <time.h>
 
 enum { PHONE_DIGITS = 11, RESPONSE_SHOWN = 200 };

@@ -8,11 +8,11 @@
  * life succeeds about as rarely as five guesses at six digits. */
 #include "base/clock.h"
 #include "base/crypt.h"
+#include "base/form.h"
 #include "base/log.h"
 #include "base/number.h"
 #include "request_internal.h"
 #include "service/delivery/sender.h"
-#include <shouwang/base/form.h>
 #include <stdio.h>
 #include <stdlib.h>
 

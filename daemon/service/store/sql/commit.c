@@ -4,10 +4,10 @@
  * Any failure rolls the transaction back. The store remains usable after a full disk, another
  * process's lock or a failed erasure check. After any other error it is unknown which data would
  * survive a power cut, so the handle refuses to write until the database is reopened. */
+#include "base/form.h"
 #include "base/i18n.h"
 #include "service/store/keyring.h"
 #include "service/store/sql/sql_internal.h"
-#include <shouwang/base/form.h>
 
 enum {
     REJECTED_BYTES = 64 << 20,

@@ -4,8 +4,8 @@
  * *form*: the template's name, and then "field=value" for each field in order, each after
  * SW_FIELD_MARK. While a message waits in a notice or in the database, both are *packed* into one
  * string, with SW_FORM_MARK between them. Whatever fills in or erases names thus reaches both. */
-#ifndef SHOUWANG_BASE_FORM_H
-#define SHOUWANG_BASE_FORM_H
+#ifndef BASE_FORM_H
+#define BASE_FORM_H
 
 #include <shouwang/base/buf.h>
 
