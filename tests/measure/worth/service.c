@@ -35,7 +35,7 @@ static struct {
     struct sw_directory *directory; /* the values of the pseudonyms in texts */
     int64_t last_identity;
     sqlite3_stmt *texts, *matter;
-    int64_t last_text, made, arrived, replies;
+    int64_t last_text, made, arrived, superseded, replies;
     struct sw_err err;
 } s;
 
@@ -141,6 +141,26 @@ static const char *column(sqlite3_stmt *q, int i)
     return (const char *)sqlite3_column_text(q, i);
 }
 
+static void count_superseded(struct ev_loop *loop, ev_timer *timer, int events)
+{
+    (void)loop;
+    (void)timer;
+    (void)events;
+    s.superseded = service_count("message where status = 'superseded'");
+}
+
+/* Waits until each text has arrived, or has been dropped because a newer one has overtaken it. */
+static void await_texts(void)
+{
+    ev_timer timer;
+
+    ev_timer_init(&timer, count_superseded, 0.1, 0.1);
+    ev_timer_start(s.loop, &timer);
+    while (s.arrived + s.superseded < s.made)
+        ev_run(s.loop, EVRUN_ONCE);
+    ev_timer_stop(s.loop, &timer);
+}
+
 /* The daemon answers no event, not even a repeat, before it has caught up with its clock. Texts
  * arrive in any order, so they are read from the database to keep runs reproducible. */
 void service_texts(void (*read)(void *ctx, const struct sw_message_row *m), void *ctx)
@@ -165,8 +185,7 @@ void service_texts(void (*read)(void *ctx, const struct sw_message_row *m), void
         sw_arena_free(&arena);
     }
     must(sqlite3_reset(s.texts) == SQLITE_OK, "reading texts");
-    while (s.arrived < s.made)
-        ev_run(s.loop, EVRUN_ONCE);
+    await_texts();
     ev_run(s.loop, EVRUN_NOWAIT);
 }
 
