@@ -25,7 +25,7 @@ feed() { items feed list | jq -r 'select(.feed == "医保局") | "\(.is_absent) 
 list_absent 医保局 >/dev/null
 is "$(feed)" "true 0" "a feed is listed as absent"
 event bill medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":10}' | shouwang event publish - >/dev/null 2>&1
-for day in 03-{08,14,20,26} 04-{01,07,13,19}; do
+for day in 03-{08,14,20,26} 04-{01,07,13,19,25}; do
     clock_at "2026-$day 10:00"
     house_lost H100421
 done
