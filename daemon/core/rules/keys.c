@@ -161,9 +161,10 @@ static const struct sw_keys levels = {SW_EACH("levels", SW_MAP(sw_level_keys))};
 static const struct sw_keys lists = {SW_EACH("lists", SW_LIST(SW_SCALAR))};
 static const struct sw_keys macros = {SW_EACH("macros", SW_EXPRESSION)};
 static const struct sw_keys names = {SW_EACH("names", SW_SCALAR)};
+static const struct sw_key bare_value = {NUMBER_OR_UNSET};
 static const struct sw_keys default_params = {
     SW_EACH("default_params", SW_MAP(sw_param_keys),
-            SW_OR(SW_MAP(sw_param_value_keys), SW_LATER, SW_OR(NUMBER_OR_UNSET)), SW_LATER),
+            SW_OR(SW_MAP(sw_param_value_keys), SW_LATER, .or_else = &bare_value), SW_LATER),
     .names = SW_NAMES_WORDS};
 
 static const struct sw_key period[] = {
