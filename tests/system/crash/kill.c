@@ -501,8 +501,11 @@ static void check_deliveries(struct trial *t)
     }
     sqlite3_finalize(st);
     is_int_named(
-        query_number(db, "SELECT count(*) FROM message WHERE " ID " NOT IN (SELECT id FROM sent)"),
-        0, "every message reached its gateway");
+        query_number(db, "SELECT count(*) FROM message m WHERE " ID " NOT IN (SELECT id FROM sent) "
+                         "AND NOT (status = 'superseded' AND EXISTS (SELECT 1 FROM message later "
+                         "WHERE later.receiver = m.receiver AND later.id > m.id "
+                         "AND later.status = 'accepted'))"),
+        0, "every message reached its gateway, unless a newer one overtook it");
     is_int_named(
         query_number(db, "SELECT count(*) FROM sent WHERE id NOT IN (SELECT " ID " FROM message)"),
         0, "nothing was sent that was not committed");
