@@ -26,7 +26,7 @@ async function reopenSetup(page) {
   json.is_in_setup = json.supervisors[0].is_tested = true;
   await page.route('**/setup/show*', route => route.fulfill({ json }));
   await page.reload();
-  await sees(page, /保存，下一步|正式启用/);
+  await sees(page, /下一步$|正式启用/);
 }
 
 // Each stop is [name, who, url, prepare?, expected?]. {braces} in the url name an id of tour-county.js.
