@@ -182,48 +182,18 @@ static uint32_t last_changed(const struct sw_history *h, const struct sw_stream 
     return changed;
 }
 
-/* Returns by how much the registered size has fallen, up to `day`, since the register first gave
- * the present `income`. Returns 0 if its latest income is another. */
-static uint32_t fall_in_size(const struct sw_history *h, const struct sw_stream *facts,
-                             uint32_t income_field, struct sw_value income, uint32_t size_index,
-                             sw_day day)
-{
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = SW_FACTS,
-                          .buffer = value,
-                          .need = UINT64_C(1) << income_field | UINT64_C(1) << size_index};
-    struct sw_record_marks marks;
-    bool has_income = false;
-    int64_t size = 0;
-    int64_t largest = 0;
-
-    sw_history_open(h, &c);
-    while (sw_history_next_marked(facts, &c, &marks) && c.day <= day) {
-        if (value[size_index].kind == SW_KINT)
-            size = value[size_index].i;
-        if (value[income_field].kind != SW_KUNKNOWN)
-            has_income = sw_is_same_fact(value[income_field], income);
-        largest = !has_income ? 0 : size > largest ? size : largest;
-    }
-    return has_income ? (uint32_t)(largest - size) : 0;
-}
-
 uint32_t sw_left_since_income(const struct sw_registry *r, const struct sw_schema *schema,
-                              uint32_t household, sw_day day, const struct sw_value *in_force)
+                              uint32_t household, sw_day day)
 {
     const struct sw_stream *facts = &schema->streams[SW_FACTS];
     const struct sw_household *h = &r->household[household];
     uint32_t n = 0;
     uint32_t stated;
-    uint32_t income;
-    uint32_t size;
+    uint32_t field;
 
-    if (sw_stream_field(facts, SW_STR("income_12m"), &income) == NULL ||
-        in_force[income].kind == SW_KUNKNOWN)
+    if (!h->has_former_members || sw_stream_field(facts, SW_STR("income_12m"), &field) == NULL)
         return 0;
-    if (!h->has_former_members && size_field(facts, &size) != NULL)
-        return fall_in_size(&h->history, facts, income, in_force[income], size, day);
-    stated = last_changed(&h->history, facts, income, day);
+    stated = last_changed(&h->history, facts, field, day);
     for (uint32_t p = h->first_person; p != SW_NONE && stated != 0;
          p = r->person[p].next_in_household)
         n += !sw_person_is_member(&r->person[p]) && is_included(&r->person[p], stated, day);

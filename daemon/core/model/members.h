@@ -28,11 +28,9 @@ bool sw_registered_facts(const struct sw_registry *r, const struct sw_schema *sc
 bool sw_household_facts(const struct sw_registry *r, const struct sw_schema *schema,
                         uint32_t household, sw_day day, struct sw_value *value, sw_day *until);
 /* Returns how many members have died or left, up to `day`, since the household's income took the
- * value that it has on that day. That income was still shared with them. If the household has no
- * former member, the fall in its registered size counts instead. `in_force` holds the facts of that
- * day. */
+ * value that it has on that day. That income was still shared with them. */
 uint32_t sw_left_since_income(const struct sw_registry *r, const struct sw_schema *schema,
-                              uint32_t household, sw_day day, const struct sw_value *in_force);
+                              uint32_t household, sw_day day);
 /* Checks whether the size of a person's household was imported after the person was last
  * registered. Such a size is taken to leave out a member who had died or left by then. */
 bool sw_size_is_newer(const struct sw_registry *r, const struct sw_schema *schema,

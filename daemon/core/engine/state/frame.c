@@ -438,7 +438,7 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
     e->frames->facts[SLOT_REFERRALS] = sw_value_int(0);
     e->frames->facts_until[SLOT_REFERRALS] = SW_DAY_NEVER;
     e->frames->facts[SLOT_LEFT_SINCE_INCOME] =
-        sw_value_int(sw_left_since_income(r, rs->schema, household, e->today, e->frames->facts));
+        sw_value_int(sw_left_since_income(r, rs->schema, household, e->today));
     e->frames->facts_until[SLOT_LEFT_SINCE_INCOME] = SW_DAY_NEVER;
     e->frames->facts_until[SLOT_MEMBERS] = SW_DAY_NEVER;
     return changes;
