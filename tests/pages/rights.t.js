@@ -51,7 +51,7 @@ const table = [
     'town stranger county': ['token/list'],
     county: ['storm/list', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'feed/compare', 'household/to-enter?area=610999000000', 'message/dead',
       'staff/list', `staff/posts?area=${VILLAGE}`,
-      'setting/list', 'setting/show?name=text.alert', 'tuning/show', 'tuning/check', 'rules/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
+      'setting/list', 'setting/show?name=text.visit1', 'tuning/show', 'tuning/check', 'rules/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
     '': ['why?id=H1000', 'task/history', 'nothing', 'case/show?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
   ['county', api('setup/show')], ['county', api('storm/summary')], command('county', 'setup/finish', {}), command('', 'setup/link', {}),
@@ -69,7 +69,7 @@ const table = [
   ...[{}, { allow: 'screen *' }, { allow: ['screen show', 'case list'] }, { allow: 'screen show', token: 'mine' }]
     .map(wider => command('', 'token/create', { area: VILLAGE, days: 1, ...wider })),
   command(MANAGE, 'token/create', { allow: 'screen show', area: VILLAGE }), command('county', 'token/create', { allow: 'screen show', area: COUNTY }),
-  command('county', 'setting/set', { name: 'text.alert' }), command('county', 'setting/reset', {}), command('county', 'rules/rollback', {}),
+  command('county', 'setting/set', { name: 'text.visit1' }), command('county', 'setting/reset', {}), command('county', 'rules/rollback', {}),
   command('county', 'tuning/propose', {}),
   ['', '/metrics'], ['', '/-/login?cadre=county', {}], ['', '/-/reload', {}], ['', '/workbench/%2e%2e/phone/case.html'],
 ];
