@@ -1,6 +1,7 @@
 // Tests the guided go-live: from an empty database with only the gateway configured to the first alert on a phone, with
 // the sample tables and no shell. The installer's `setup link` is the only command that changes anything.
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
 import { complaints, inspect, sees, settled, tap, visit } from './browser.js';
 import { County, top, until } from './county.js';
 import { done, note, test } from './tap.js';
@@ -25,8 +26,15 @@ async function confirm(name) {
   await settled(page);
 }
 
+// Returns a sample table. The lost wage is left out: it would make its family red, and go-live holds no red alert.
+function sample(name) {
+  const bytes = fs.readFileSync(`${top}/tests/data/layouts/${name}.csv`);
+  const buffer = name === '人社局-失业' ? Buffer.from(bytes.toString().replace(',3600', ',')) : bytes;
+  return { name: `${name}.csv`, mimeType: 'text/csv', buffer };
+}
+
 async function upload(...names) {
-  await page.getByLabel('选择文件').setInputFiles(names.map(name => `${top}/tests/data/layouts/${name}.csv`));
+  await page.getByLabel('选择文件').setInputFiles(names.map(sample));
   for (const name of names) await confirm(name);
 }
 
