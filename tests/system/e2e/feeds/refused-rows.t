@@ -38,7 +38,8 @@ is "$(command_of C6 event/correct "{\"number\": $number}") $(secrets)" "403 0" "
 is "$(visit C6 /api/v1/upload/list) $(visit C6 '/api/v1/upload/list?format=csv') $(visit C4 '/api/v1/upload/list?format=csv')" \
     "200 403 200" "a list as a spreadsheet needs the permission to export"
 token=$(shouwang token create other --area 610999000000 --days 1 --allow 'event rejected' --allow free-text --format json | jq -r .token)
-curl -s -o "$work/body" -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/event/rejected"
+read_with_token() { curl -sf -o "$work/body" -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/event/rejected"; }
+wait_for read_with_token
 is "$(jq '.items | length' "$work/body") $(secrets)" "1 0" "a token gets none either"
 
 rows_of() { shouwang event rejected --import "$1" --format json | jq -r '[.items[].event_id] | sort | join(" ")'; }
