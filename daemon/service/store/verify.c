@@ -3,6 +3,7 @@
  * messages, rulesets and legends that steps refer to, and the rows of cases. It uses one read
  * transaction, so commits of a running daemon do not interfere. */
 #include "base/crypt.h"
+#include "base/form.h"
 #include "base/i18n.h"
 #include "base/utf8.h"
 #include "core/rules/steps.h"
@@ -173,9 +174,12 @@ static const char *message_fault(const struct sw_queue_row *r, const struct sw_j
     int64_t first = 0;
     const struct sw_message_row *m = &r->out.message;
     unsigned char hash[SW_DIGEST_MAX];
+    struct sw_buf packed = {0};
     struct sw_seal digest;
 
-    sw_digest("sha256", m->body, hash);
+    sw_text_pack(m->body, m->form, &packed);
+    sw_digest("sha256", sw_buf_view(&packed), hash);
+    sw_buf_free(&packed);
     if (!sw_seal_read(sw_json_text(data, "sha256"), &digest) ||
         memcmp(hash, digest.byte, SW_SEAL_SIZE) != 0)
         return N_("has another text than the one that was sent");
