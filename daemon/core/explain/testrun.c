@@ -100,7 +100,7 @@ static void add_needed(const struct sw_ruleset *rs, const struct sw_test *test, 
 {
     for (uint32_t k = 0; k < rs->n_rules; k++) {
         const bool is_foreign =
-            rs->rule[k].is_summand && rs->rule[k].score != NULL &&
+            (rs->rule[k].is_summand || rs->rule[k].hard > 0) && rs->rule[k].score != NULL &&
             !sw_str_eq(rs->rule[k].source->at.file, rs->rule[rule].source->at.file);
 
         if (sw_rules_has(&rs->needs[rule], k) && (!is_foreign || sw_is_local_file(test->what.file)))
