@@ -53,7 +53,8 @@ struct emitter {
     /* The variable of the loop whose current record has fields that instructions can address
      * directly, as operands of the kind IN_GROUP; NULL if there is no such loop. */
     const struct local *element;
-    /* The variable of the innermost loop, or NULL. It is the `element` of a condition on events. */
+    /* The variable of the innermost loop, or NULL. A condition on events can read its fields, as in
+     * `person == m.person`. */
     const struct local *loop;
     bool names_element; /* a condition of the query being compiled reads a field of `loop` */
     bool failed;

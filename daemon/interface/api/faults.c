@@ -52,7 +52,8 @@ struct sw_fault_watch {
     uint64_t refusals;
     sw_time refused_at;
 
-    /* For the warning about a full disk, which cannot pass through the store. */
+    /* These members serve the warning about a full disk. It is sent directly, because no message
+     * can be stored then. */
     sw_time writable_at;
     struct sw_sender *sender;
     struct sw_arena warning;

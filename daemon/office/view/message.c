@@ -19,7 +19,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"copy", "抄送"},
         {"handover", "换人负责"},
         {"confirmation", "确认短信"},
-        /* Only earlier releases sent the next three kinds. */
+        /* The next three kinds are no longer sent, but upgraded databases still hold them. */
         {"drill", "演练"},
         {"backlog", "启用前的预警"},
         {"long_wait", "排队过久"},

@@ -189,7 +189,8 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
         sw_unconfirmed_find(e, (int64_t)sw_heap_top(&e->notify->channel_due)->who);
 
     if (sw_is_erased_name(sw_str(u->body))) {
-        /* An erasure has emptied the message, which may have named other families too. */
+        /* An erasure has emptied the message. It may have named other families too, so count it as
+         * lost: their texts are then sent again. */
         if (!is_with_gateway(e, u))
             sw_owed_follow_message(e, u->id, true);
         sw_unconfirmed_set(e, u, COURSE_FINISHED, SW_TIME_NEVER);

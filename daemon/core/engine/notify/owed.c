@@ -71,7 +71,8 @@ static void queue_owed(struct sw_engine *e)
 
         if (sw_is_held(e, index))
             continue;
-        /* A case without notices has had no alert, and go-live sends its own. */
+        /* Skip a case that has had no alert yet. Also skip all cases until the backfill has ended,
+         * because ending it queues their first alerts. */
         if (c->notices != SW_NONE && !e->ctx.backfill && !sw_engine_is_ending_backfill(e))
             queue_for_case(e, index);
         if (c->acting != SW_NONE && sw_awaits_handover(e, c))

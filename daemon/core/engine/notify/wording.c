@@ -383,7 +383,8 @@ static struct sw_text_entry news_entry(struct sw_engine *e, const struct sw_noti
         set_cause(e, &entry, sw_notice_cause(e, n));
     if (sw_is_alert(n->kind) && entry.form == TEXT_VISIT1)
         entry.what = sw_deadline_words(e, c, c->level);
-    /* The area's case must have no other cause, since the answer "nobody" ends it. */
+    /* Ask which families are affected only if all causes of the area's case are such questions,
+     * because the answer "nobody" ends the whole case. */
     if (sw_is_alert(n->kind) && sw_has_only_questions(e, c->subject) && sw_case_wants_names(e, c)) {
         entry.what = sw_deadline_words(e, c, c->level);
         ask_for_names(e, &entry);
