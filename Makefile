@@ -63,6 +63,9 @@ ifeq ($(V),0)
 q = @printf '  %-4s %s\n' $(1) $(2);
 endif
 
+# Put before a make, this sends its output to a log and shows a progress line.
+logged = V=$(V) .ci/progress $(B)/build.log Building
+
 link = $(call q,LD,$@) $(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -o $@ $^
 
 all: $(programs) $(B)/libshouwang.a
@@ -130,15 +133,18 @@ $(B)/daemon/office/forms/templates.o: ALL_CFLAGS += -I$(B)/daemon/office/forms
 
 # The web pages' files are embedded in the daemon, so that none can go missing. Every phone
 # page includes phone.js, so it loses its indentation and comment lines. ICONS is the folder with
-# the SVG files of Bootstrap Icons; if it is empty, the pages have no icons.
+# the SVG files of Bootstrap Icons. Without it the pages have no icons, until it appears.
 ICONS ?= /usr/share/bootstrap-icons/svg
 embed := daemon/interface/web/pages/embed.awk
 strip_comments := s,^ *,,; \,^//,d; \,^/\*.*\*/$$,d; \,^/\*\*$$,,\,^\*/$$,d; /^$$/d
 # The workbench's scripts keep their line numbers and their indentation, which a text may need.
 blank_comments := \,^ *//,s,.*,,; \,^ */\*\*.*\*/$$,s,.*,,; \,^ */\*\*$$,,\,\*/$$,s,.*,,
 page_files := $(sort $(wildcard $(addprefix daemon/interface/web/pages/files/,*.html */*.html */*.css */*.js)))
-$(B)/daemon/interface/web/pages/files.inc: $(page_files) $(wildcard daemon/interface/web/pages/files/*.css) $(embed)
+$(B)/daemon/interface/web/pages/files.inc: $(page_files) $(wildcard daemon/interface/web/pages/files/*.css) $(embed) \
+                                           $(wildcard $(ICONS))
 	@mkdir -p $(@D)
+	@[ -z '$(ICONS)' ] || [ -d '$(ICONS)' ] || \
+	    echo 'warning: the pages will have no icons, because $(ICONS) is missing (bootstrap-icons)' >&2
 	$(call q,GEN,$@) for f in $(page_files); do echo "{\"$${f#*/files/}\", (const unsigned char[]){"; \
 	    case $$f in *.css | */phone/*.html) awk -v icons='$(ICONS)' -f $(embed) $$f ;; \
 	    */phone/phone.js) sed '$(strip_comments)' $$f ;; \
@@ -166,9 +172,13 @@ $(B)/%.o: %.c | $(B)/libraries
 $(B)/libraries: $(own_sqlite)
 	@mkdir -p $(@D)
 	@{ $(PKG_CONFIG) --print-errors --cflags $(modules) && command -v msgfmt && \
+	    $(PKG_CONFIG) --print-errors --exists 'libcurl >= 7.66 libmicrohttpd >= 0.9.71 libcrypto >= 1.1.1' && \
 	    printf '#include <%s>\n' sqlext.h | $(CC) $(ALL_CFLAGS) -x c -E - && \
 	    printf '#include <%s>\n' ev.h service/store/sqlite/driver.h | $(CC) $(ALL_CFLAGS) -x c -E -; \
-	} >/dev/null || { .ci/packages -n; exit 1; }
+	} >/dev/null || { .ci/packages -n; \
+	    echo 'A library is missing or too old. If this system does not offer it, use a container:'; \
+	    echo 'systemd/package/Containerfile builds one, and daemon/guide/other-systems.md explains it.'; \
+	    exit 1; } >&2
 	@touch $@
 
 # ---- targets for users ---------------------------------------------------------------------------
@@ -190,20 +200,23 @@ help-all:: help
 
 run:
 	@.ci/packages run
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all
+	@$(logged) $(MAKE) -s -j$$(nproc) --no-print-directory all
 	@tests/demo/trial $(B)
 
 manual:
 	@.ci/packages manual
 	@$(MAKE) -s -j$$(nproc) --no-print-directory $(manual)
 
+# Builds the manual if that is possible. Everything but the workbench's help works without it.
+optional-manual: all
+	@$(MAKE) -s --no-print-directory $(manual) >/dev/null 2>&1 || \
+	    echo "Going on without the workbench's help, which needs MkDocs 1.4 and a native build." \
+	         "The reason is in $(B)/manual.log." >&2
+
 # DESTDIR=folder stages the installation; prefix=/usr/local relocates it. Files that the county has
 # edited are preserved.
 export DESTDIR prefix
-install: all
-	@if command -v mkdocs >/dev/null && $(B)/shouwang version >/dev/null 2>&1; \
-	then $(MAKE) -s --no-print-directory $(manual); \
-	else echo "The workbench's help is not built: that needs mkdocs and a native build." >&2; fi
+install: all optional-manual
 	@systemd/package/install $(B)
 
 uninstall:
@@ -230,7 +243,7 @@ deb:
 clean:
 	rm -rf $(B) $(B)-*
 
-.PHONY: all help help-all run manual install install-dev uninstall deb clean
+.PHONY: all help help-all run manual optional-manual install install-dev uninstall deb clean
 
 include tests/tests.mk tests/measure/measure.mk
 

@@ -60,7 +60,8 @@ suite_quick := tests/system/e2e/alerts/sms-shipped-rules.t $(filter-out $(suite_
 # administration with well-formed data.
 rest_e2e := alerts/hail-over-county feeds/killed-during-table \
             deadlines/provisional-year delivery/provider-months feeds/outdated-sources \
-            harness/check-all interface/installed-cli interface/irreversible-commands \
+            harness/build-output harness/check-all interface/installed-cli \
+            interface/irreversible-commands \
             interface/manual-examples monitoring/entry-and-exit operation/database-replaced \
             operation/dead-clock-battery operation/install operation/postgres operation/standby \
             operation/upgrade operation/upgrade-reevaluates operation/upgrade-releases \

@@ -146,8 +146,8 @@ test_prog := $(unit_prog) $(scenario) $(simulation) $(B)/tests/system/e2e/sink $
 
 demo:
 	@.ci/packages demo
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/system/e2e/sink $(sql) $(B)/tests/system/e2e/clock.so
-	@[ -z "$(KEEP)" ] || $(MAKE) -s --no-print-directory manual
+	@$(logged) $(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/system/e2e/sink $(sql) $(B)/tests/system/e2e/clock.so
+	@[ -z "$(KEEP)" ] || { .ci/packages help && $(MAKE) -s --no-print-directory optional-manual; }
 	@tests/demo/demo.sh $(B)
 
 include tests/suites.mk
@@ -155,7 +155,7 @@ prove = prove --timer --failures --exec tests/tap
 
 test-programs:
 	@.ci/packages test
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(test_prog)
+	@$(logged) $(MAKE) -s -j$$(nproc) --no-print-directory all county $(test_prog)
 
 long-programs: test-programs
 	@.ci/packages long

@@ -11,16 +11,14 @@ function fail(message) {
     exit 1
 }
 
-# Returns an icon as a URL. It is blank if `icons` is empty.
+# Returns an icon as a URL. It is blank if the folder `icons` lacks it, as an older release may.
 function icon_url(name,    path, line, svg) {
-    if (icons == "")
-        return "data:image/svg+xml,<svg xmlns='http://www.w3.org/2000/svg'/>"
     path = icons "/" name
     while ((getline line <path) > 0)
         svg = svg line
     close(path)
     if (svg == "")
-        fail("cannot read " path "; install bootstrap-icons, or omit icons with `make ICONS=`")
+        return "data:image/svg+xml,<svg xmlns='http://www.w3.org/2000/svg'/>"
     gsub(/ (class|fill)="[^"]*"/, "", svg)
     gsub(/"/, "'", svg)
     gsub(/ *</, "%3C", svg)
