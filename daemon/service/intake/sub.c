@@ -93,6 +93,9 @@ static void set_state(struct sw_sub *s, enum sw_link_state state)
         [SW_LINK_BAD_FRAME] = "a frame was malformed or above 1 MiB, and is lost",
     };
     struct sw_link *link = &s->link;
+    /* A publisher that is no department's feed may come and go. */
+    bool is_expected =
+        link->feed.n == 0 && (state == SW_LINK_UNREACHABLE || state == SW_LINK_CLOSED);
 
     if (state == link->state)
         return;
@@ -104,7 +107,7 @@ static void set_state(struct sw_sub *s, enum sw_link_state state)
         sw_log(SW_LOG_INFO, "intake", "a subscription is connected", "feed=%.*s address=%s",
                SW_STR_ARG(link->feed), s->to->connect);
     else
-        sw_log(SW_LOG_WARN, "intake", "a subscription is not connected",
+        sw_log(is_expected ? SW_LOG_INFO : SW_LOG_WARN, "intake", "a subscription is not connected",
                "feed=%.*s address=%s why=\"%s\"", SW_STR_ARG(link->feed), s->to->connect,
                why[state]);
 }
