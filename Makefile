@@ -201,6 +201,7 @@ help-all:: help
 run:
 	@.ci/packages run
 	@$(logged) $(MAKE) -s -j$$(nproc) --no-print-directory all
+	@$(MAKE) -s --no-print-directory optional-manual
 	@tests/demo/trial $(B)
 
 manual:

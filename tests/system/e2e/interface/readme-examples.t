@@ -1,10 +1,11 @@
 #!/bin/bash
-# Runs the examples of the README and of the manual's first chapter against the script of `make run`,
-# as they are printed, apart from the ports. Then restarts it, and gives it good and bad registers.
+# Runs the examples of the README, the trial's guide and the manual's first chapter against the script
+# of `make run`, as they are printed, apart from the ports. Then restarts it, and gives it good and bad
+# registers and configurations.
 . "$(dirname "$0")/../lib.sh"
-unset SHOUWANG_CONFIG REGISTER
-read -r HTTP_PORT PAGES_PORT ZMQ_PORT <<<"$(free_ports 3 | xargs)"
-export HTTP_PORT PAGES_PORT ZMQ_PORT no_proxy=127.0.0.1
+unset SHOUWANG_CONFIG REGISTER TRIAL_DIR LISTEN
+read -r HTTP_PORT PAGES_PORT GATEWAY_PORT hook_port <<<"$(free_ports 4 | xargs)"
+export HTTP_PORT PAGES_PORT GATEWAY_PORT no_proxy=127.0.0.1 HOME=$work
 readme=$top/README.md screen=$work/screen.log
 cadre=13800138001 leader=13800138002
 
@@ -15,7 +16,7 @@ cd "$checkout" || exit 1
 
 block() { # block FILE LANGUAGE N: prints the Nth code block of that language
     awk -v fence="\`\`\`$2" -v n="$3" '/^```$/ { on = 0 } on; $0 == fence { on = ++seen == n }' "$1" |
-        sed "s/:7490/:$HTTP_PORT/; s/:7492/:$ZMQ_PORT/"
+        sed "s/:7490/:$HTTP_PORT/; s/\b9000\b/$hook_port/"
 }
 type_in() { # type_in FILE N [LANGUAGE]
     block "$1" "${3:-sh}" "$2" >"$work/typed.sh"
@@ -44,29 +45,61 @@ make_run() { # make_run [REGISTER]: returns once it runs or has ended
     wait_for has_settled
 }
 press_ctrl_c() { kill -INT $trial && wait $trial; }
-log_in() { # log_in PHONE CODE: prints the status of the workbench
-    curl -s -o /dev/null -c "$work/cookies" -d "phone=$1&code=$2" "http://127.0.0.1:$PAGES_PORT/login"
-    curl -s -o /dev/null -b "$work/cookies" -w '%{http_code} ' "http://127.0.0.1:$PAGES_PORT/workbench"
+log_in() { # log_in PHONE: asks for a code, enters it, and prints the status of the workbench
+    local browser=(curl -s -o /dev/null -b "$work/cookies$1" -c "$work/cookies$1") pages=http://127.0.0.1:$PAGES_PORT
+    "${browser[@]}" "$pages/login"
+    "${browser[@]}" -d "phone=$1" "$pages/login"
+    wait_for has_text "$1" 验证码
+    "${browser[@]}" -d "phone=$1&code=$(grep -A1 " $1\$" "$screen" | grep 验证码 | grep -oP '\d{6,}')" "$pages/login"
+    "${browser[@]}" -w '%{http_code} ' "$pages/workbench"
+}
+# Prints the TCP addresses on which the daemon listens, as /proc/net/tcp writes them.
+listening() {
+    local pid inodes
+    pid=$(grep -oP 'msg="ready".* pid=\K\d+' build/run/daemon.log)
+    inodes=$(readlink /proc/"$pid"/fd/* | grep -oP 'socket:\[\K\d+' | paste -sd'|')
+    awk -v inodes="^($inodes)\$" '$4 == "0A" && $10 ~ inodes { print $2 }' /proc/net/tcp* | sort | xargs
 }
 
 # ---- the sample county, on a Saturday night ------------------------------------------------------
 clock_at "2026-12-19 23:00"
 make_run
-is "$(grep -m2 -oP 'phone \K\d+  code \d+' "$screen" | while read -r phone _ code; do log_in "$phone" "$code"; done)" \
-    "200 200 " "two officers log in with the printed codes"
+is "$(grep -c 'level=\(warn\|error\)\|warning' build/run/daemon.log) $(county status | grep -c silent)" "0 0" \
+    "the trial starts without a warning or a silent feed"
+is "$(stat -c %a build/run) $(listening)" "700 $(printf '0100007F:%04X\n' "$HTTP_PORT" "$PAGES_PORT" | sort | xargs)" \
+    "its sockets are private, and only the ports with a token or a login are open"
+is "$(for phone in $(grep Workbench "$screen" | grep -oP '\d{11}'); do log_in "$phone"; done)" \
+    "200 200 " "two officers log in with the codes of their texts"
 type_in "$readme" 1
 check "the bill reaches cadre, team and group chat at night" is_shown 1
+check "the team's text is the alert too" are_alerted $cadre 张三
 type_in "$readme" 2
-check "the hail is orange, and the job loss waits for the morning" is_shown 2
-check "the hail reaches cadre and team" are_alerted $cadre 李四
+check "the cadre's answer is confirmed" has_text $cadre '已记下：编号100.*需帮扶'
+block "$top/daemon/guide/trial.md" sh 1 | sed '1d; $d' >"$work/hook.py"
+/usr/bin/python3 "$work/hook.py" >>"$screen" 2>/dev/null &
+pids="$pids $!"
+wait_for curl -s -o /dev/null "127.0.0.1:$hook_port"
+type_in "$readme" 3
+type_in "$readme" 4
+check "the published job loss reaches the user's webhook" is_shown 2
+check "and its texts wait for the morning" grep -q 'Case 101 is yellow. Texts wait (morning)' "$screen"
 has_text $cadre 王五
 is $? 1 "the job loss has not been sent"
-type_in "$readme" 3
-check "the new rule makes the job loss orange" is_shown 3
-check "and it reaches cadre and team" are_alerted $cadre 王五
+type_in "$readme" 5
+check "the new rule makes it orange for cadre and team" are_alerted $cadre 王五
 like "$( (run "$top/tests/demo/trial" build) 2>&1)" "already running" "a second trial is refused"
 press_ctrl_c
 is "$? $(curl -s -o /dev/null -w '%{http_code}' "http://127.0.0.1:$HTTP_PORT/-/healthy")" "0 000" "Ctrl-C stops the daemon too"
+like "$(build/run/reply $cadre 100 1 2>&1)" 'Is `make run` running' "a reply to a stopped trial says so"
+
+# ---- a configuration that cannot be used ---------------------------------------------------------
+cp build/run/shouwang.yaml edited.yaml
+echo 'gatways: {}' >>build/run/shouwang.yaml
+make_run
+like "$(cat "$screen")" "shouwang.yaml:$(wc -l <build/run/shouwang.yaml):1: error: " "a mistake in the configuration is reported with its line"
+cp edited.yaml build/run/shouwang.yaml
+HTTP_PORT=$hook_port make_run
+like "$(cat "$screen")" "change $HTTP_PORT in build/run/shouwang.yaml" "another port has to go into the configuration"
 
 # ---- a bad register, and a restart by day --------------------------------------------------------
 clock_at "2026-12-21 10:00"
@@ -77,8 +110,10 @@ is $? 1 "a register without townships is refused"
 like "$(cat "$screen")" "bad.csv:2: 上河村 is not in the register; name its township too" "with its line and the remedy"
 echo '# edited' >>build/run/rules/params.yaml
 make_run
-is "$(count household) $(count case)" "20 3" "the earlier county is still there"
+is "$(count household) $(count case)" "20 2" "the earlier county is still there"
 is "$(tail -qn1 build/run/rules/params.yaml; county rules list | grep -c job_lost)" $'# edited\n1' "with the edited rules"
+cmp edited.yaml build/run/shouwang.yaml
+ok $? "and the edited configuration"
 type_in "$top/daemon/manual/try/demo.md" 1 bash
 check "the manual's bill reaches cadre and team" are_alerted $cadre 何永发
 check "and so does its hail" are_alerted $cadre 罗玉珍
@@ -87,18 +122,18 @@ press_ctrl_c
 # ---- the README's own register, as WPS saves it ---------------------------------------------------
 block "$readme" csv 1 | sed 's/$/\r/' | iconv -t GB18030 >my.csv
 make_run my.csv
-is "$(count household) $(count case)" "3 0" "another register starts a new county"
+is "$(count household) $(count case)" "2 0" "another register starts a new county"
 type_in "$readme" 1
-type_in "$readme" 2
-for cause in 马有田，看病 高秀英，受灾 林建国，没了工作; do
+type_in "$readme" 4
+for cause in 马有田，看病 林建国; do
     check "the sample staff are alerted: $cause" are_alerted $cadre $cause
 done
 press_ctrl_c
 
-{ block "$readme" csv 1 | sed '1s/$/,帮扶责任人,联系电话/; 1!s/$/,,/'; echo H11,宋小兰,高坪乡,东沟村,3,30000,钱干部,13900000201; } >my.csv
+{ block "$readme" csv 1 | sed '1s/.*/户编号,户主姓名,乡镇,村,家庭人口,年收入,帮扶责任人,联系电话/; 1!s/$/,,/'; echo H11,宋小兰,高坪乡,东沟村,3,30000,钱干部,13900000201; } >my.csv
 echo H12,无村户,高坪乡,,2,20000,, >>my.csv
 make_run my.csv
-is "$(count household) $(count case)" "4 3" "an edited register updates the county, apart from a refused row"
+is "$(count household) $(count case)" "3 2" "an edited register updates the county, apart from a refused row"
 type_in "$top/daemon/manual/try/demo.md" 1 bash
 check "a cadre whom the file names is alerted, with the sample team" are_alerted 13900000201 宋小兰
 press_ctrl_c
