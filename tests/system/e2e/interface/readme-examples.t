@@ -130,8 +130,8 @@ for cause in 马有田，看病 林建国; do
 done
 press_ctrl_c
 
-{ block "$readme" csv 1 | sed '1s/.*/户编号,户主姓名,乡镇,村,家庭人口,年收入,帮扶责任人,联系电话/; 1!s/$/,,/'; echo H11,宋小兰,高坪乡,东沟村,3,30000,钱干部,13900000201; } >my.csv
-echo H12,无村户,高坪乡,,2,20000,, >>my.csv
+{ block "$readme" csv 1 | sed '1s/.*/户编号,户主姓名,县,乡镇,村,家庭人口,年收入,帮扶责任人,联系电话/; 1!s/$/,,/'; echo H11,宋小兰,平川县,高坪乡,东沟村,3,30000,钱干部,13900000201; } >my.csv
+echo H12,无村户,平川县,高坪乡,,2,20000,, >>my.csv
 make_run my.csv
 is "$(count household) $(count case)" "3 2" "an edited register updates the county, apart from a refused row"
 type_in "$top/daemon/manual/try/demo.md" 1 bash
