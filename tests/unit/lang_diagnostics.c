@@ -10,7 +10,7 @@ static const struct {
     {"medical.bil.count() > 1",
      "8: there is no event stream medical.bil; did you mean medical.bill?"},
     {"p.jobless_day > 3", "2: there is no parameter jobless_day; did you mean jobless_days?"},
-    {"hh.incom > 3", "3: there is no household field incom"},
+    {"hh.incom > 3", "3: there is no household field incom; did you mean income_12m?"},
     {"hh.members.exists(m, m.ag > 3)", "23: member has no field ag; did you mean age?"},
     {"medical.bill.sum(selfpaid)",
      "18: medical.bill has no field selfpaid; did you mean self_paid?"},
@@ -130,8 +130,11 @@ static const struct {
     {"medical.bill + 1", "13: + cannot be used between events and number"},
     {"medical.bill > 1", "13: events cannot be compared with number"},
     {"medical.bill.size()", "6"},
-    {"hh.members.count()", "11: there is no function count()"},
-    {"p.med_full.within(days(3)).count()", "11: there is no function within()"},
+    {"hh.members.count()", "11: count() must follow events; choose them first and compute last, as "
+                           "in medical.bill.within(days(30)).sum(self_paid)"},
+    {"p.med_full.within(days(3)).count()",
+     "11: within() must follow events; choose them first and compute last, as in "
+     "medical.bill.within(days(30)).sum(self_paid)"},
     /* types */
     {"hh.dibao > 3", "9: true or false cannot be compared with number"},
     {"hh.dibao && hh.members_n", "13: this must be true or false, it is number"},

@@ -164,7 +164,12 @@ static const struct sw_type *undeclared(struct checker *ck, struct node *n)
         n->bind = BIND_MISSING;
         return sw_check_set(n, &sw_dyn);
     }
-    if (ck->is_rules)
+    if (ck->is_rules && sw_is_stream_method(n->name))
+        sw_check_error(ck, n,
+                       _("%.*s() must follow events; choose them first and compute last, as in "
+                         "medical.bill.within(days(30)).sum(self_paid)"),
+                       SW_STR_ARG(n->name));
+    else if (ck->is_rules)
         sw_check_error(ck, n, _("there is no function %.*s()"), SW_STR_ARG(n->name));
     else
         sw_check_error(ck, n, _("undeclared reference to '%.*s' (in container '%.*s')"),

@@ -154,6 +154,8 @@ struct node *sw_rules_list(struct checker *ck, const struct node *n, struct symb
 
 /* Checks a method call on a stream or on groups, such as .within(…) or .sum(…). */
 const struct sw_type *sw_stream_call(struct checker *ck, struct node *n);
+/* Checks whether streams have a method of this name. */
+bool sw_is_stream_method(struct sw_str name);
 /* Checks the CEL macros filter(), map() and exists() when they are applied to a stream. */
 const struct sw_type *sw_stream_loop(struct checker *ck, struct node **slot);
 /* Type-checks an aggregate such as sum(f) or count() inside a condition on groups of events, as in

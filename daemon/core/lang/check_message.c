@@ -65,6 +65,19 @@ static void collect_streams(const struct sw_lang *l, struct names *list)
     }
 }
 
+/* Returns the nearest name or, failing that, the first that begins with `name`, as income_12m does
+ * with income. */
+static struct sw_str nearest_or_longer(const struct names *list, struct sw_str name)
+{
+    struct sw_str near = nearest(list, name);
+
+    for (size_t i = 0; near.n == 0 && i < list->n; i++) {
+        if (sw_str_starts(list->at[i], name))
+            near = list->at[i];
+    }
+    return near;
+}
+
 /* Reports a misspelt parameter or household field, such as p.edu_lien or hh.incom. Returns false if
  * the name has neither prefix. */
 static bool report_member(struct checker *ck, const struct node *n, struct sw_str name)
@@ -85,8 +98,12 @@ static bool report_member(struct checker *ck, const struct node *n, struct sw_st
         if (list.n == 0 && *spaces[i].thing == household_field)
             sw_check_error(ck, n, _("%.*s: nothing of %s can be used here"), SW_STR_ARG(name),
                            spaces[i].prefix);
+        else if (sw_str_is(name, "hh.members"))
+            sw_check_error(ck, n,
+                           _("write hh.members_n for the size of the family, or members for its "
+                             "persons, as in members.exists(m, m.labor)"));
         else
-            report(ck, n, *spaces[i].thing, member, nearest(&list, member));
+            report(ck, n, *spaces[i].thing, member, nearest_or_longer(&list, member));
         return true;
     }
     return false;

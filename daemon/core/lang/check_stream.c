@@ -397,6 +397,11 @@ static const struct step_rule *find_step(struct sw_str name, bool of_groups)
     return NULL;
 }
 
+bool sw_is_stream_method(struct sw_str name)
+{
+    return find_step(name, false) != NULL;
+}
+
 static void unknown_step(struct checker *ck, const struct node *n, bool of_groups)
 {
     struct sw_str names[SW_COUNTOF(steps)];

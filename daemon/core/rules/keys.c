@@ -79,6 +79,7 @@ static const struct sw_key rule[] = {
     {"keep", N_("days the rule keeps counting after the condition has become false"), SW_DAYS,
      SW_INTO(sw_rule, keep)},
     {"score", N_("points: a number or an expression; by default none"), SW_EXPRESSION},
+    {"points", .refused = N_("write score: for the rule's points, or level: to raise an alert")},
     {"level", N_("the minimum level of a household while this rule counts"), SW_TEXT},
     {"ask",
      N_("ask informants before a visit, as the voting policy says: 1 for strong signs, 2 for weak "

@@ -21,7 +21,12 @@ void sw_load_rule_file(struct sw_ruleset *rs, const struct sw_yaml *root, struct
 
     *f = (struct sw_rule_file){
         .file = base_name(root->at.file), .from = INT32_MIN, .until = SW_DAY_NEVER, .root = root};
-    sw_keys_read(&sw_rule_file_keys, root, f, diag);
+    if (root->kind == SW_YLIST || sw_yaml_get(root, "rule") != NULL)
+        sw_diag_add(
+            diag, SW_ERROR, root->at,
+            _("write the line \"rules:\" above the rules, and begin each with \"- rule:\""));
+    else
+        sw_keys_read(&sw_rule_file_keys, root, f, diag);
     if (f->schema != 0 && f->schema != rs->schema->version)
         sw_diag_add(diag, SW_ERROR, sw_yaml_at(root, "schema"),
                     _("these rules were written for schema %lld and schema.yaml is %lld; see what "

@@ -4,6 +4,20 @@
 
 enum { WIDTH = 80, OPTION_WIDTH = 26 };
 
+const struct cli_step cli_first_steps[] = {
+    {"shouwang status", N_("Check that all is well.")},
+    {"shouwang case list", N_("List the open cases.")},
+    {"shouwang case show CASE", N_("Show a case, and who was notified of it.")},
+    {"shouwang explain HOUSEHOLD", N_("Show why a household has its level.")},
+    {"shouwang event import FILE", N_("Import households, staff or a department's table.")},
+    {"shouwang event rejected", N_("List the refused events, with the reasons.")},
+    {"shouwang config check", N_("Check the configuration and its gateways.")},
+    {"shouwang rules preview", N_("Show what edited rule files would change.")},
+    {"shouwang rules reload", N_("Activate edited rules, gateways and tokens.")},
+    {"shouwang db backup", N_("Make a backup now.")},
+    {0},
+};
+
 void cli_put_option(const struct sw_arg *arg, struct sw_buf *out)
 {
     sw_buf_cstr(out, "--");
@@ -94,6 +108,9 @@ void cli_print_overview(FILE *to)
 {
     fprintf(to, "%s\n",
             _("usage: shouwang [--config FILE] COMMAND [--format table|json|csv|xlsx] [--help]"));
+    fprintf(to, "\n%s\n", _("Everyday commands"));
+    for (const struct cli_step *step = cli_first_steps; step->command != NULL; step++)
+        fprintf(to, "  %-27s %s\n", step->command, _(step->purpose));
     for (const struct cli_noun *noun = cli_nouns; noun->name != NULL; noun++) {
         if (noun->section != NULL)
             fprintf(to, "\n%s\n", _(noun->section));

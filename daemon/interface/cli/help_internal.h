@@ -9,6 +9,13 @@ extern const struct sw_arg cli_common_options[];
 /* The option of the commands that cannot be undone. */
 extern const struct sw_arg cli_yes_option;
 
+/* A command that operators often need, and its purpose. */
+struct cli_step {
+    const char *command, *purpose;
+};
+/* The commands with which the help and the manual page begin. A NULL command ends the array. */
+extern const struct cli_step cli_first_steps[];
+
 /* Appends an option's name, such as "--if-state". */
 void cli_put_option(const struct sw_arg *arg, struct sw_buf *out);
 /* Appends an argument as help texts show it, such as "--until DATE" or "FILE…". */
@@ -18,7 +25,7 @@ void cli_put_arg_help(const struct sw_operation *op, const struct sw_arg *arg, s
 /* Appends a command with its positional and required arguments. */
 void cli_put_synopsis(const struct sw_operation *op, struct sw_buf *out);
 
-/* Prints the nouns with their descriptions. */
+/* Prints the first steps, and then the nouns with their descriptions. */
 void cli_print_overview(FILE *to);
 /* Prints a command's name and summary. */
 void cli_print_summary(const struct sw_operation *op, FILE *to);

@@ -145,13 +145,26 @@ static void collect_candidates(struct candidates *c, const char *noun)
     }
 }
 
+/* Checks that no word of `typed` is another word than its counterpart in `name`, as "add" is beside
+ * "end". A misspelt word keeps its first letter and most of the others. */
+static bool is_misspelling(struct sw_str typed, struct sw_str name)
+{
+    struct sw_str word, meant;
+
+    while (sw_str_split(&typed, ' ', &word) && sw_str_split(&name, ' ', &meant)) {
+        if (sw_str_nearest(word, &meant, 1).n == 0 || word.p[0] != meant.p[0])
+            return false;
+    }
+    return true;
+}
+
 /* Writes "; did you mean …?" to `hint`, naming the candidate that is spelled most like `typed`.
  * Does nothing if no candidate is similar enough or `hint` is not empty. */
 static void put_nearest(const struct candidates *c, struct sw_str typed, struct sw_buf *hint)
 {
     struct sw_str nearest = sw_str_nearest(typed, c->name, c->n);
 
-    if (nearest.n > 0 && hint->n == 0)
+    if (nearest.n > 0 && hint->n == 0 && is_misspelling(typed, nearest))
         sw_buf_printf(hint, _("; did you mean %.*s?"), SW_STR_ARG(nearest));
 }
 

@@ -66,16 +66,6 @@ static void print_introduction(FILE *to)
            "terminal it needs --yes. With --dry-run it only checks the request and describes the "
            "effect."),
     };
-    static const struct {
-        const char *command, *purpose;
-    } first_steps[] = {
-        {"status", N_("Check that all is well.")},
-        {"case list --only late", N_("List the cases whose deadline has passed.")},
-        {"explain H100421", N_("Show why a household has its level.")},
-        {"event import 医保局10月.csv", N_("Import a department's spreadsheet.")},
-        {"rules preview",
-         N_("Show what edited rule files would change, before `rules reload` activates them.")},
-    };
 
     fprintf(to, ".SH %s\n", _("SYNOPSIS"));
     print_roff(".B shouwang\n", _("NOUN VERB [ARGUMENT…] [OPTION…]"), to);
@@ -83,9 +73,9 @@ static void print_introduction(FILE *to)
     for (size_t i = 0; i < SW_COUNTOF(paragraphs); i++)
         print_roff(i == 0 ? "" : ".PP\n", _(paragraphs[i]), to);
     fprintf(to, ".SH %s\n", _("FIRST STEPS"));
-    for (size_t i = 0; i < SW_COUNTOF(first_steps); i++) {
-        print_roff(".TP\n.B shouwang ", first_steps[i].command, to);
-        print_roff("", _(first_steps[i].purpose), to);
+    for (const struct cli_step *step = cli_first_steps; step->command != NULL; step++) {
+        print_roff(".TP\n.B ", step->command, to);
+        print_roff("", _(step->purpose), to);
     }
     fprintf(to, ".SH %s\n", _("NOUNS"));
     for (const struct cli_noun *noun = cli_nouns; noun->name != NULL; noun++) {
@@ -114,8 +104,8 @@ void cli_print_manual(FILE *to)
                _("0 on success, 1 if the input is invalid or the command failed, 2 on wrong usage, "
                  "and 3 on warnings with --lint-fatal."),
                to);
-    fprintf(to, ".SH %s\nshouwangd(8), /usr/share/doc/shouwang/daemon/manual/README.md\n",
-            _("SEE ALSO"));
+    fprintf(to, ".SH %s\nshouwangd(8), %s\n", _("SEE ALSO"),
+            _("/usr/share/doc/shouwang/daemon/guide/README.md"));
 }
 
 /* Appends the shell completions for `arg` to `out`, each followed by '|': an option's name, or a

@@ -625,12 +625,13 @@ static void print_true_terms(const struct sw_json *rule, FILE *out)
 /* Prints each rule that holds, with its message in Chinese or its condition in English. */
 static void print_summary(const struct explanation_page *p, FILE *out)
 {
-    fputc('\n', out);
-    for (size_t i = 0; i < p->n; i++) {
+    for (size_t i = 0, printed = 0; i < p->n; i++) {
         const struct sw_json *rule = p->rule[i];
 
         if (section_of(p, i) != HOLDS || sw_json_is_true(rule, "is_task"))
             continue;
+        if (printed++ == 0)
+            fputc('\n', out);
         print_verdict(rule, out);
         if (!is(rule, "truth", "true") || !is(sw_json_get(rule, "hit"), "state", "on"))
             print_hit(rule, out);

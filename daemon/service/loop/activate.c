@@ -245,9 +245,9 @@ static void activate(struct sw_activator *a, bool waits)
  * from, and its label for people. */
 #define TOTALS(TOTAL)                                                                              \
     TOTAL("new_count", "household_effect", "new_count", N_("households newly on a level"))         \
-    TOTAL("up_count", "household_effect", "up_count", N_("higher"))                                \
-    TOTAL("down_count", "household_effect", "down_count", N_("lower"))                             \
-    TOTAL("out_count", "household_effect", "out_count", N_("on none any more"))                    \
+    TOTAL("up_count", "household_effect", "up_count", N_("households on a higher level"))          \
+    TOTAL("down_count", "household_effect", "down_count", N_("households on a lower level"))       \
+    TOTAL("out_count", "household_effect", "out_count", N_("households no longer on a level"))     \
     TOTAL("opened_case_count", "case_effect", "opened_count", N_("cases opened"))                  \
     TOTAL("closed_case_count", "case_effect", "closed_count", N_("cases closed"))                  \
     TOTAL("closed_serious_count", "closing", "count", N_("of these orange or red"))                \

@@ -27,7 +27,7 @@ static void print_total(FILE *out, const struct sw_json *t, bool of_areas)
             of_areas ? _("%.*s of %.*s villages, townships and the county are affected: ")
                      : _("%.*s of %.*s households are affected: "),
             SW_STR_ARG(sw_json_word(t, "changed_count")), SW_STR_ARG(sw_json_word(t, "total")));
-    fprintf(out, _("%.*s newly on a level, %.*s higher, %.*s lower, %.*s on none any more\n"),
+    fprintf(out, _("%.*s newly on a level, %.*s higher, %.*s lower, %.*s no longer on one\n"),
             SW_STR_ARG(sw_json_word(t, "new_count")), SW_STR_ARG(sw_json_word(t, "up_count")),
             SW_STR_ARG(sw_json_word(t, "down_count")), SW_STR_ARG(sw_json_word(t, "out_count")));
     if (sw_json_int(t, "falling_count") > 0)

@@ -16,6 +16,8 @@ done
 like "$(cat "$work/overview.zh_CN")" "用法" "the Chinese overview is in Chinese"
 
 mapfile -t commands < <(shouwang help --man | sed -n 's/\\-/-/g; s/^\.SS //p')
+is "$(sed -n '4,13s/^  shouwang \([a-z ]*[a-z]\) .*/\1/p' "$work/overview.en" | grep -cxFf <(printf '%s\n' "${commands[@]}"))" \
+    10 "the overview begins with ten commands that exist"
 ok $((${#commands[@]} < 100)) "the manual page has ${#commands[@]} commands"
 is "$(sed -nE 's/^  ([a-z]+) +[A-Z].*/\1/p' "$work/overview.en" | sort)" "$(shouwang help --complete | sort -u)" \
     "the overview describes exactly the nouns that have commands"

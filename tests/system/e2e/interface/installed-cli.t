@@ -63,9 +63,12 @@ check rules|check rules; did you mean rules check?
 kit print|kit print; there is kit create, kit confirm
 backup|backup; did you mean db backup?
 verify|verify; did you mean db verify?
+alert list|alert list
+kit cofnirm|kit cofnirm; did you mean kit confirm?
 confirm|confirm
 sing|sing
 END
+like "$(shouwang household add 2>&1)" "household add; there is household " "a verb that is no misspelling gets the list"
 for typed in "case list --json" "case list --csv" "event publish --history" "storm release 1 --endpoint"; do
     # shellcheck disable=SC2086
     out=$(shouwang $typed 2>&1)

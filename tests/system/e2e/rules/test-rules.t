@@ -191,6 +191,18 @@ is "$(grep -c 'costs >= 5000' longer/cost.yaml)" "$(grep -c '^  - rule:' longer/
     "every condition is made longer"
 is "$(shouwang rules check longer 2>&1 | grep error:)" "" "and the shipped rules still load"
 
+while IFS='|' read -r text advice; do
+    printf '%b\n' "$text" >longer/local.yaml
+    like "$(shouwang rules check longer 2>&1)" "$advice" "the error leads to the fix: $advice"
+done <<'END'
+- {rule: a, label: A, when: "true"}|write the line "rules:" above
+rule: a\nlabel: A|write the line "rules:" above
+rules: [{rule: a, label: A, when: "true", points: 3}]|write score:
+rules: [{rule: a, label: A, when: hh.members > 3}]|write hh.members_n
+rules: [{rule: a, label: A, when: hh.income > 3}]|did you mean income_12m?
+END
+rm longer/local.yaml
+
 perl -e 'print "macros:\n"; print "  m$_: ", join("&&", ("1<2") x 120), "\n" for 1 .. 4500' >longer/huge.yaml
 like "$( (ulimit -t 10; shouwang rules check longer) 2>&1 | grep error:)" "error: the rules are too large" \
     "a huge file is refused quickly"
