@@ -181,7 +181,8 @@ static struct sw_named_id resolve_name(struct sw_call *c, struct sw_named_id as)
 }
 
 /* Returns whether the text must be looked up as a name. Only areas, cadres and teams have names,
- * which are recognised by a non-ASCII character. A cadre's 11-digit phone number also counts. */
+ * which are recognised by a non-ASCII character. A cadre's 11-digit phone number also counts, and
+ * so does an area that begins with a capital letter, as in a register written in pinyin. */
 static bool is_name(const char *kind, const char *id)
 {
     static const char *const kinds[] = {"", "area", "cadre", "team"};
@@ -190,6 +191,8 @@ static bool is_name(const char *kind, const char *id)
     for (size_t i = 0; i < SW_COUNTOF(kinds); i++)
         may_have |= strcmp(kind, kinds[i]) == 0;
     if (strcmp(kind, "cadre") == 0 && strlen(id) == 11 && strspn(id, "0123456789") == 11)
+        return true;
+    if (strcmp(kind, "area") == 0 && id[0] >= 'A' && id[0] <= 'Z')
         return true;
     for (const char *p = id; may_have && *p != '\0'; p++) {
         if ((*p & 0x80) != 0)
