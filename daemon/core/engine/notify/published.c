@@ -75,8 +75,18 @@ static void put_data(const struct sw_engine *e, const struct sw_change *change, 
         sw_jw_member(w, "by", step->actor);
 }
 
-/* Publishes an event about a changed case, and returns its body. Its `source` names the county by
- * the first six digits of the area's code. */
+/* Returns the `source` of events about an area: its county, as the first six digits of the code. A
+ * provisional code, which begins with 99, does not contain the county's. */
+static struct sw_str source_of(struct sw_engine *e, struct sw_str code)
+{
+    const struct sw_registry *r = &e->registry;
+
+    if (sw_str_starts(code, SW_STR("99")))
+        code = sw_area_code(r, sw_area_county(r, sw_registry_area(r, code)));
+    return sw_arena_printf(&e->arena, "shouwang/%.*s", SW_STR_ARG(sw_utf8_prefix(code, 6)));
+}
+
+/* Publishes an event about a changed case, and returns its body. */
 static struct sw_str publish(struct sw_engine *e, const struct sw_change *change, const char *type)
 {
     const struct sw_case_row *row = &e->ctx.fx->cases.at[change->row];
@@ -88,8 +98,7 @@ static struct sw_str publish(struct sw_engine *e, const struct sw_change *change
         &w,
         sw_arena_printf(&e->arena, "%lld-%lld-%s", (long long)sw_message_number(e),
                         (long long)row->number, type),
-        sw_arena_printf(&e->arena, "shouwang/%.*s", SW_STR_ARG(sw_utf8_prefix(row->area, 6))),
-        event.type,
+        source_of(e, row->area), event.type,
         row->household.n > 0
             ? sw_arena_printf(&e->arena, "household/%.*s", SW_STR_ARG(row->household))
             : sw_arena_printf(&e->arena, "area/%.*s", SW_STR_ARG(row->area)));
