@@ -28,7 +28,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             feeds/inbox feeds/list-parts feeds/outdated-sources feeds/real-tables \
             feeds/refused-rows feeds/route feeds/sequence-gaps feeds/subscribe \
             feeds/upload-preview feeds/workbooks feeds/zeromq-connections harness/check-all \
-            interface/error-codes interface/help interface/installed-cli \
+            interface/error-codes interface/guide interface/help interface/installed-cli \
             interface/irreversible-commands interface/list-filters interface/manual \
             interface/manual-examples interface/pasted-ids interface/readme-examples \
             monitoring/entry-safeguards operation/backup operation/dead-clock-battery \
@@ -61,7 +61,7 @@ suite_quick := tests/system/e2e/alerts/sms-shipped-rules.t $(filter-out $(suite_
 rest_e2e := alerts/hail-over-county feeds/killed-during-table \
             deadlines/provisional-year delivery/provider-months feeds/outdated-sources \
             harness/build-output harness/check-all interface/installed-cli \
-            interface/irreversible-commands \
+            interface/guide interface/irreversible-commands \
             interface/manual-examples monitoring/entry-and-exit operation/database-replaced \
             operation/dead-clock-battery operation/install operation/postgres operation/standby \
             operation/upgrade operation/upgrade-reevaluates operation/upgrade-releases \

@@ -10,7 +10,7 @@ export DPKG_DEB_COMPRESSOR_LEVEL=0 # the size of the package does not matter her
 # A copy of the files that the installer reads, so that the test can change the defaults.
 mkdir -p "$work/tree/daemon"
 cp -r "$top/systemd" "$top/rules" "$top/README.md" "$top/LICENSE" "$work/tree"
-(cd "$top" && cp -r --parents daemon/manual daemon/interface/{api,route,web} daemon/service/{intake,delivery} "$work/tree")
+(cd "$top" && cp -r --parents daemon/{guide,manual} daemon/interface/{api,route,web} daemon/service/{intake,delivery} "$work/tree")
 install_tree() { DESTDIR=$root "$work/tree/systemd/package/install" "$build" 2>&1; }
 
 # ---- an empty machine ----------------------------------------------------------------------------
@@ -81,6 +81,7 @@ is "$(cd "$root/usr/share/doc/shouwang" && grep -o -r -P --include='*.md' '\]\(\
     while IFS=: read -r file link; do [ -e "${file%/*}/$link" ] || echo "$link"; done)" "" \
     "and the documents' links lead somewhere"
 like "$(cat "$root/usr/share/doc/shouwang/README.md")" "](daemon/manual/README.md)" "the link to the manual is kept"
+like "$(cat "$root/usr/share/doc/shouwang/daemon/guide/README.md")" "](install.md)" "the English guide is installed"
 
 manual=$(gzip -dc "$root/usr/share/man/zh_CN/man1/shouwang.1.gz")
 is "$(printf '%s\n' "$manual" | grep '^\.SS ')" "$(shouwang help --man | grep '^\.SS ')" "the manual has every command"
@@ -88,6 +89,11 @@ like "$manual" ".SH 名称" "in Chinese"
 is "$(for program in $(ls "$root/usr/bin"); do
     zgrep -qs 用法 "$root/usr/share/man/zh_CN"/man?/"$program".?.gz || echo "$program"
 done)" "" "every program has a page"
+for page in "$root"/usr/share/man/{,zh_CN/}man8/shouwangd.8.gz; do
+    is "$(grep -ohP 'strcmp\(argv\[.\], "\K[-\w]+|watch_signal\(.*, \KSIG\w+|getenv\("\K\w+' "$top/daemon/main.c" |
+        while read -r word; do gzip -dc "$page" | tr -d '\\' | grep -qF -e "$word" || echo "$word"; done)" "" \
+        "the daemon's page has the options, signals and variables of main.c"
+done
 is "$(PATH=$build:$PATH bash -c '. "$0" && COMP_WORDS=(shouwang case "") COMP_CWORD=2 && _shouwang && echo ${COMPREPLY[*]}' \
     "$root/usr/share/bash-completion/completions/shouwang")" "list show act proof sample" "the shell completes them"
 
