@@ -835,5 +835,6 @@ int main(int argc, char **argv)
     if (load_config(&d, path))
         status = check_only ? 0 : run(&d);
     shut_down(&d);
+    sw_log_left_out(true);
     return status;
 }

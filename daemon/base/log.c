@@ -1,8 +1,7 @@
 /* log.c - writes logfmt lines to stderr, with rate limiting.
  *
  * Each (component, msg) pair is logged at most BURST times a minute, so that a failing disk cannot
- * fill the journal. The number of suppressed lines is logged when the pair's slot in the table is
- * next used in a later minute or by another pair. */
+ * fill the journal. The number of lines that were left out is logged when the minute is over. */
 #include "base/log.h"
 #include "base/clock.h"
 #include "base/utf8.h"
@@ -23,9 +22,9 @@ static const char *const level_names[] = {"debug", "info", "warn", "error"};
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct repeat {
     const char *component, *msg;
-    int64_t minute;
     unsigned int count;
-} repeats[REMEMBERED];
+} repeats[REMEMBERED]; /* the pairs of `minute`; any beyond the table share its last entry */
+static int64_t minute;
 
 /* Checks whether stderr is the systemd journal, by comparing its device and inode with
  * $JOURNAL_STREAM. The variable alone is not enough, since redirected children inherit it. */
@@ -114,42 +113,57 @@ static void begin_line(struct sw_buf *line, sw_time at, enum sw_log_level level,
     sw_buf_printf(line, "level=%s component=%s msg=\"%s\"", level_names[level], component, msg);
 }
 
-/* Applies the limit on log lines per minute for this pair of `component` and `msg`, and returns
- * true if the message may be logged. If lines were suppressed in an earlier minute, first appends
- * to `line` a log line with their count. */
-static bool admit(const char *component, const char *msg, sw_time at, struct sw_buf *line)
+/* Checks whether the limit allows another line with this `component` and `msg`, and counts it. */
+static bool admit(const char *component, const char *msg)
 {
-    struct repeat *r = &repeats[((uintptr_t)component * 31 + (uintptr_t)msg) / 8 % REMEMBERED];
-    int64_t minute = at / (60 * SW_SECOND);
+    struct repeat *r = repeats;
 
-    if (r->component != component || r->msg != msg || r->minute != minute) {
-        if (r->msg != NULL && r->count > BURST) {
-            begin_line(line, at, SW_LOG_WARN, r->component, r->msg);
-            sw_buf_printf(line, " left_out=%u\n", r->count - BURST);
+    while (r < &repeats[REMEMBERED - 1] && r->count > 0 &&
+           (r->component != component || r->msg != msg))
+        r++;
+    *r = (struct repeat){component, msg, r->count + 1};
+    return r->count <= BURST;
+}
+
+void sw_log_left_out(bool is_last)
+{
+    const sw_time at = sw_realtime();
+    struct sw_buf lines = {0};
+
+    pthread_mutex_lock(&lock);
+    if (is_last || minute != at / (60 * SW_SECOND)) {
+        for (const struct repeat *r = repeats; r < &repeats[REMEMBERED]; r++) {
+            if (r->count <= BURST)
+                continue;
+            begin_line(&lines, at, SW_LOG_WARN, r->component, r->msg);
+            sw_buf_printf(&lines, " left_out=%u\n", r->count - BURST);
         }
-        *r = (struct repeat){component, msg, minute, 0};
+        memset(repeats, 0, sizeof(repeats));
+        minute = at / (60 * SW_SECOND);
     }
-    return ++r->count <= BURST;
+    if (lines.n > 0)
+        fwrite(lines.p, 1, lines.n, stderr);
+    pthread_mutex_unlock(&lock);
+    sw_buf_free(&lines);
 }
 
 void sw_log(enum sw_log_level level, const char *component, const char *msg, const char *pairs, ...)
 {
     struct sw_buf line = {0};
-    sw_time at = sw_realtime();
     va_list ap;
 
     if (level < sw_log_level)
         return;
+    sw_log_left_out(false);
     pthread_mutex_lock(&lock);
-    if (admit(component, msg, at, &line)) {
-        begin_line(&line, at, level, component, msg);
+    if (admit(component, msg)) {
+        begin_line(&line, sw_realtime(), level, component, msg);
         va_start(ap, pairs);
         put_pairs(&line, pairs, ap);
         va_end(ap);
         sw_buf_char(&line, '\n');
-    }
-    if (line.n > 0)
         fwrite(line.p, 1, line.n, stderr);
+    }
     pthread_mutex_unlock(&lock);
     sw_buf_free(&line);
 }

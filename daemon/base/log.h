@@ -1,7 +1,7 @@
 /* log.h - writes one logfmt line per message to stderr.
  * Layer: base, but lang, model and engine must not log. Never log a phone number, a person's name
  * or the text of a message. When the same component and message occur more than 10 times in a
- * minute, further lines are only counted, and the count is logged later.
+ * minute, further lines are only counted, and the count is then logged as left_out.
  *
  *     ts=2026-11-21T09:40:00.123Z level=warn component=store msg="commit slow" ms=250
  *
@@ -21,6 +21,8 @@ extern enum sw_log_level sw_log_level; /* minimum level that is logged; info by 
  * value may be quoted; quotes and backslashes inside it are escaped. */
 void sw_log(enum sw_log_level level, const char *component, const char *msg, const char *pairs, ...)
     SW_PRINTF(4, 5);
+/* Logs how many lines the limit has left out, if their minute is over or `is_last` is set. */
+void sw_log_left_out(bool is_last);
 
 /* Writes free-form lines to stderr, adding the priority prefix to each if stderr is the journal. */
 void sw_log_text(enum sw_log_level level, struct sw_str text);

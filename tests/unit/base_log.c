@@ -4,6 +4,7 @@
 #include "base/log.h"
 #include <shouwang/base/diag.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 static char path[] = "/tmp/shouwang-log-XXXXXX";
@@ -56,6 +57,44 @@ static void test_values(void)
     is_str(said(), "");
 }
 
+/* Replaces the C library's function, so that the test decides when a minute is over. */
+static time_t seconds = 1800000000;
+
+int clock_gettime(clockid_t clock, struct timespec *ts)
+{
+    (void)clock;
+    *ts = (struct timespec){.tv_sec = seconds};
+    return 0;
+}
+
+static int count_lines(void)
+{
+    struct sw_str text = said();
+    int n = 0;
+
+    for (size_t i = 0; i < text.n; i++)
+        n += text.p[i] == '\n';
+    return n;
+}
+
+static void test_limit(void)
+{
+    static const char messages[][2] = {"a", "b", "c"}; /* neighbours in memory */
+
+    for (int i = 0; i < 30; i++)
+        sw_log(SW_LOG_INFO, "test", messages[i < 26 ? i % 2 : 2], NULL);
+    sw_log_left_out(false);
+    is_int_named(count_lines(), 10 + 10 + 4, "each message has its own limit");
+    seconds += 60;
+    sw_log_left_out(false);
+    is_int_named(count_lines(), 2, "what was left out is reported after the minute");
+    for (int i = 0; i < 13; i++)
+        sw_log(SW_LOG_INFO, "test", messages[0], NULL);
+    is_int_named(count_lines(), 10, "the next minute begins afresh");
+    sw_log_left_out(true);
+    is_str(behind_time(), "level=warn component=test msg=\"a\" left_out=3\n");
+}
+
 static void name_journal(uintmax_t more)
 {
     struct stat st;
@@ -101,6 +140,7 @@ int main(void)
     unsetenv("JOURNAL_STREAM");
     begin();
     test_values();
+    test_limit();
     test_journal();
     test_inherited();
     unlink(path);

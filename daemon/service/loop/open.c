@@ -150,6 +150,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int revents)
 {
     (void)loop;
     (void)revents;
+    sw_log_left_out(false);
     pass(w->data);
 }
 
