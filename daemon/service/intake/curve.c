@@ -95,9 +95,11 @@ void curve_zap_answer(void *zap, bool (*admits)(void *ctx, struct sw_str key, st
     for (int i = 0; i < QUESTIONS_PER_TURN && zframes_receive(zap, &q, ZAP_FRAMES); i++) {
         char key[SW_CURVE_SIZE] = "";
         struct sw_str bytes = zframes_at(&q, ZAP_KEY);
-        bool may = sw_str_is(zframes_at(&q, ZAP_MECHANISM), "CURVE") && bytes.n == KEY_BYTES &&
-                   zmq_z85_encode(key, (const uint8_t *)bytes.p, bytes.n) != NULL &&
-                   admits(ctx, sw_str(key), zframes_at(&q, ZAP_ADDRESS));
+        /* The plain ports of this context ask too. A secured socket never accepts NULL. */
+        bool may = sw_str_is(zframes_at(&q, ZAP_MECHANISM), "NULL") ||
+                   (sw_str_is(zframes_at(&q, ZAP_MECHANISM), "CURVE") && bytes.n == KEY_BYTES &&
+                    zmq_z85_encode(key, (const uint8_t *)bytes.p, bytes.n) != NULL &&
+                    admits(ctx, sw_str(key), zframes_at(&q, ZAP_ADDRESS)));
         /* The frames of the reply to ZeroMQ's question whether to admit a connecting client:
          * version, request id, status code, status text, user id and metadata. ZeroMQ attaches the
          * user id to each later message of this client. */

@@ -163,6 +163,10 @@ enum sw_code zframe_bind(void *socket, const char *endpoint, char *bound, struct
     size_t size = SW_ENDPOINT_SIZE;
     int rc;
 
+    /* Without a ZAP domain, ZeroMQ reads any stream as ZMTP 1.0, which has no greeting. A web page
+     * could then send messages in the body of a POST. */
+    if (sw_str_starts(sw_str(endpoint), SW_STR("tcp://")))
+        SW_ASSERT(zmq_setsockopt(socket, ZMQ_ZAP_DOMAIN, "SW1", 3) == 0);
     choose_family(socket, endpoint);
     AGAIN(rc, zmq_bind(socket, endpoint));
     if (rc == 0 && (bound == NULL || zmq_getsockopt(socket, ZMQ_LAST_ENDPOINT, bound, &size) == 0))
