@@ -91,12 +91,12 @@ static void on_closed(void *ctx, const struct connection *one)
     struct sw_router *r = ctx;
     struct feed_link *f;
 
-    /* ZeroMQ reports nothing else when it turns away a socket of the wrong type. */
-    if (!one->has_spoken && r->zap == NULL)
+    /* ZeroMQ reports nothing else when it turns away a wrong type of socket or another protocol. */
+    if (!one->has_spoken)
         sw_log(SW_LOG_INFO, "intake",
                "a client left without a message; connect a DEALER socket, "
-               "or list a PUB socket under intake: sub:",
-               "from=%s", one->address);
+               "or list a PUB socket under intake: sub:, or post HTTP to http: listen:",
+               "endpoint=%s from=%s", r->queue.source.name, one->address);
     if (one->tag == 0)
         return;
     f = &r->links.at[one->tag - 1];
@@ -114,8 +114,9 @@ static void on_socket_event(void *ctx, int event)
     const struct sw_router *r = ctx;
 
     if (event == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL && r->zap != NULL)
-        sw_log(SW_LOG_WARN, "intake", "a handshake failed: no CURVE, or not for our public key",
-               NULL);
+        sw_log(SW_LOG_WARN, "intake",
+               "a handshake failed; the client needs CURVE, with our public key as its server key",
+               "endpoint=%s", r->queue.source.name);
 }
 
 const struct sw_link *sw_router_link(const struct sw_router *r, size_t i)
@@ -166,9 +167,12 @@ static bool send_reply(struct sw_router *r, const struct zframes *to)
     return true;
 }
 
-/* Sends an ERROR with the text `why` to the client that sent the message `to`. */
+/* Sends an ERROR with the text `why` to the client that sent the message `to`. It is also logged,
+ * because a REQ socket discards it. */
 static void send_error(struct sw_router *r, const struct zframes *to, const char *why)
 {
+    sw_log(SW_LOG_WARN, "intake", "a message is refused; clients speak SW1 on a DEALER socket",
+           "endpoint=%s error=\"%s\"", r->queue.source.name, why);
     begin_reply(r, "ERROR");
     put(r, sw_str(why));
     send_reply(r, to);

@@ -89,7 +89,8 @@ static void set_state(struct sw_sub *s, enum sw_link_state state)
         [SW_LINK_CLOSED] = "the connection was closed, or the publisher stopped answering",
         [SW_LINK_UNRESOLVED] = "the name cannot be resolved",
         [SW_LINK_UNREACHABLE] = "nothing answers at this address",
-        [SW_LINK_HANDSHAKE_FAILED] = "the handshake failed: a wrong key, or not a PUB socket",
+        [SW_LINK_HANDSHAKE_FAILED] =
+            "the handshake failed; check key:, and that this is a PUB socket",
         [SW_LINK_BAD_FRAME] = "a frame was malformed or above 1 MiB, and is lost",
     };
     struct sw_link *link = &s->link;

@@ -195,6 +195,25 @@ void sw_service_flush_in_turn(struct sw_service *p)
 
 /* ---- after the commit --------------------------------------------------------------------- */
 
+/* Logs an alert from its published event. The case's number stands for the household. */
+static void log_alert(struct sw_str event, struct sw_arena *arena)
+{
+    struct sw_buf causes = {0};
+    const struct sw_json *data;
+    struct sw_json *tree;
+
+    if (sw_json_parse(arena, event, &tree, NULL) != SW_OK)
+        return;
+    data = sw_json_get(tree, "data");
+    for (const struct sw_json *c = sw_json_first(data, "causes"); c != NULL; c = c->next)
+        sw_buf_printf(&causes, "%s%.*s", causes.n > 0 ? "," : "",
+                      SW_STR_ARG(sw_json_text(c, "rule")));
+    sw_log(SW_LOG_INFO, "cases", "alert", "case=%lld alert_level=%.*s causes=%.*s",
+           (long long)sw_json_int(data, "case"), SW_STR_ARG(sw_json_text(data, "level")),
+           SW_STR_ARG(sw_buf_view(&causes)));
+    sw_buf_free(&causes);
+}
+
 static void hand_over_messages(struct sw_service *p, struct batch *b)
 {
     for (size_t i = 0; i < b->fx.messages.n; i++) {
@@ -211,6 +230,8 @@ static void hand_over_messages(struct sw_service *p, struct batch *b)
     for (size_t i = 0; i < b->fx.published.n && p->conf.hooks.published != NULL; i++) {
         struct sw_published_row row = b->fx.published.at[i];
 
+        if (sw_str_is(row.type, "case.alert"))
+            log_alert(row.body, &b->arena);
         row.body = sw_directory_reveal(sw_engine_directory(p->engine), SW_SHOWN_NOTHING, row.body,
                                        &b->arena);
         p->conf.hooks.published(p->conf.hooks.ctx, &row);
