@@ -1,6 +1,7 @@
 /* Tests work that grows with the county. The end of a backfill proceeds in slices and survives a
  * crash between them. An erasure leaves the event loop running, and loses nothing if it fails.
  * A large county's change of rules leaves the loop running too. */
+#include "base/clock.h"
 #include "service/store/record.h"
 #include "service_help.h"
 #include "store_fixture.h"
@@ -153,6 +154,55 @@ static void test_end_of_backfill(void)
     is_int_named(count_held(), HOUSEHOLDS, "after a crash, each case joins the storm once");
 }
 
+/* ---- slow days in a backfill -------------------------------------------------------------- */
+
+/* Replaces libev's function, so that each reading can seem to end the loop's turn. */
+static double seconds_per_reading;
+
+ev_tstamp ev_time(void)
+{
+    static double skipped;
+
+    skipped += seconds_per_reading;
+    return (double)sw_realtime() / SW_SECOND + skipped;
+}
+
+static bool push_past(struct sw_service *p, const char *day, bool more)
+{
+    char text[300];
+
+    snprintf(
+        text, sizeof(text),
+        "{\"specversion\":\"1.0\",\"id\":\"%s\",\"source\":\"test\",\"type\":\"registry.area\","
+        "\"subject\":\"area/610999000000\",\"time\":\"%sT09:00:00Z\",\"data\":{\"name\":\"县\"}}",
+        day, day);
+    return sw_service_push(p, &(struct sw_offer){.source = &source,
+                                                 .kind = SW_IN_EVENT,
+                                                 .body = sw_str(text),
+                                                 .backfill = true,
+                                                 .more = more});
+}
+
+static void test_slow_days(struct ev_loop *loop)
+{
+    struct sw_service *p = open_service(loop, plain_rules());
+
+    for (acks = 0; !push_past(p, "2020-01-01", false);)
+        ev_run(loop, EVRUN_NOWAIT);
+    while (acks == 0)
+        ev_run(loop, EVRUN_ONCE);
+    ok(push_past(p, "2020-01-01", true));
+    resumes = 0;
+    seconds_per_reading = 1;
+    ok_named(!push_past(p, "2020-01-09", true), "slow days turn the sender of a backfill away");
+    seconds_per_reading = 0;
+    sw_service_pass_time(p);
+    is_int_named(resumes, 1, "it goes on in the next turn, without a commit");
+    sw_service_close(p);
+    unlink(snapshot);
+    remove_database();
+}
+
 /* ---- an erasure --------------------------------------------------------------------------- */
 
 static void test_erasure(struct ev_loop *loop, bool fails)
@@ -254,5 +304,6 @@ int main(void)
     test_change_of_rules(ev_default_loop(EVFLAG_AUTO));
     unlink(snapshot);
     remove_database();
+    test_slow_days(ev_default_loop(EVFLAG_AUTO));
     return done_testing();
 }

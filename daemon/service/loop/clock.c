@@ -196,8 +196,15 @@ bool sw_service_pass_time(struct sw_service *p)
 
     if (p->conf.loop == NULL)
         sw_service_rebuild_if_due(p);
-    if (p->closing || p->dead || sw_service_awaits_rebuild(p) || sw_engine_in_backfill(p->engine))
+    if (p->closing || p->dead || sw_service_awaits_rebuild(p))
         return false;
+    if (sw_engine_in_backfill(p->engine)) {
+        /* Only the senders' events move the time, so a sender that was turned away for the sake of
+         * a short turn goes on now. Its batch is waiting for it, and will not be committed soon. */
+        if (p->conf.loop != NULL && p->with_writer < PIPELINE)
+            sw_service_resume_sources(p);
+        return false;
+    }
     now = sw_service_clock(p, &off);
     if (p->is_rehearsal)
         return sw_engine_day(p->engine) != SW_DAY_NEVER && !sw_service_catch_up(p, now);
