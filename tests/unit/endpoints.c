@@ -259,6 +259,61 @@ static void test_nobody_there(void)
     sw_publisher_close(p);
 }
 
+static void *publish_one(void *to)
+{
+    struct sw_publisher_conf conf = {.endpoint = to, .silence = SW_SECOND / 20};
+    struct sw_publisher *p;
+    struct sw_err err;
+
+    if (sw_publisher_open(&p, &conf, &err) != SW_OK ||
+        sw_publish(p, SW_STR("{}"), 1, &err) != SW_OK || sw_publisher_flush(p, &err) != SW_OK)
+        bail_out(NULL, err.text);
+    sw_publisher_close(p);
+    return NULL;
+}
+
+/* Sends SW1 and the given words to the client with the routing id `id`. */
+static void reply(void *socket, const char *id, const char *const *word)
+{
+    zmq_send(socket, id, 5, ZMQ_SNDMORE);
+    zmq_send(socket, "SW1", 3, ZMQ_SNDMORE);
+    for (; *word != NULL; word++)
+        zmq_send(socket, *word, strlen(*word), word[1] == NULL ? 0 : ZMQ_SNDMORE);
+}
+
+/* Plays a daemon that answers only HELLO, until events arrive. Returns how often it did. */
+static int greet_until_events(void *socket, char part[8][64])
+{
+    int greetings = 0;
+
+    while (receive(socket, part) > 2 && strcmp(part[2], "HELLO") == 0) {
+        reply(socket, part[0], (const char *[]){"CREDIT", "100", NULL});
+        greetings++;
+    }
+    return greetings;
+}
+
+static void test_busy_daemon(void)
+{
+    const int patience = TAP_PATIENCE * 1000;
+    void *socket = zmq_socket(context, ZMQ_ROUTER);
+    size_t size = sizeof(endpoint);
+    char part[8][64];
+    pthread_t thread;
+
+    zmq_setsockopt(socket, ZMQ_RCVTIMEO, &patience, sizeof(patience));
+    SW_ASSERT(zmq_bind(socket, "ipc://*") == 0);
+    zmq_getsockopt(socket, ZMQ_LAST_ENDPOINT, endpoint, &size);
+    SW_ASSERT(pthread_create(&thread, NULL, publish_one, endpoint) == 0);
+    greet_until_events(socket, part);
+    ok_named(greet_until_events(socket, part) >= 5,
+             "a busy daemon does not get the events again at once");
+    is_str_named(sw_str(part[2]), "EVENTS", "but after a long time, since an answer may be lost");
+    reply(socket, part[0], (const char *[]){"ANSWER", "1", "1", "0", "0", NULL});
+    pthread_join(thread, NULL);
+    zmq_close(socket);
+}
+
 static pthread_t start_publisher(ev_async *done, void *(*run)(void *done))
 {
     pthread_t thread;
@@ -359,6 +414,7 @@ int main(void)
     pthread_join(thread, NULL);
     is_int_named(answered, 5, "a pause longer than our patience is no silence of the daemon");
     test_nobody_there();
+    test_busy_daemon();
     sw_router_drain(router);
     sw_service_close(part);
     sw_router_close(router);

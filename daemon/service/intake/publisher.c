@@ -1,10 +1,10 @@
 /* publisher.c - a client of the ROUTER endpoint (protocol SW1, see protocol.md).
  *
- * Batches are retained until they are answered. A long silence or a WHO from the daemon means that
- * the daemon or the connection was restarted. The client then sends HELLO and, once greeted,
- * resends all unanswered batches in order before any new one. That is safe because the daemon
- * recognises repeats by their event ids. Nothing is queued while the connection is down
- * (ZMQ_IMMEDIATE), since old batches could otherwise overtake each other. */
+ * Batches are retained until they are answered. After a lost connection, a WHO or a LATER, the
+ * client sends HELLO and, once greeted, resends all unanswered batches in order before any new one.
+ * That is safe because the daemon recognises repeats by their event ids. A silence also leads to a
+ * HELLO, but at first not to a resend, since the daemon may only be busy. Nothing is queued while
+ * the connection is down (ZMQ_IMMEDIATE), since old batches could otherwise overtake each other. */
 #include "service/intake/publisher.h"
 #include "base/clock.h"
 #include "base/i18n.h"
@@ -21,6 +21,8 @@
 #include <zmq.h>
 
 enum { DEFAULT_BATCH = 200, BATCH_MAX = 1000, FRAMES_MAX = 4096 };
+/* After this many greetings without an ANSWER in between, the answers are taken to be lost. */
+enum { GREETINGS_MAX = 10 };
 enum {
     BATCH_BYTES = 512 << 10,
     UNANSWERED_BYTES = 12 << 20,
@@ -49,7 +51,8 @@ struct sw_publisher {
     uint64_t next_tag;
     uint64_t credit, outstanding, outstanding_bytes;
     bool greeted, live;
-    bool is_late; /* the daemon has answered a batch with LATER, so it is resent after a pause */
+    bool must_resend;       /* the daemon may lack an unanswered batch */
+    unsigned int greetings; /* since the last ANSWER or resend */
     /* monotonic time of the daemon's last response, or of when the publisher began to wait for one
      * if that is later */
     sw_time last_response;
@@ -80,6 +83,13 @@ static void add_event(struct batch *b, struct sw_str event, uint64_t mark)
     b->event[b->n++].mark = mark;
 }
 
+/* Holds back new batches until the next greeting, after which the unanswered ones are resent. */
+static void start_over(struct sw_publisher *p)
+{
+    p->greeted = false;
+    p->must_resend = true;
+}
+
 static void send_batch(struct sw_publisher *p, const struct batch *b)
 {
     char tag[24];
@@ -92,9 +102,8 @@ static void send_batch(struct sw_publisher *p, const struct batch *b)
     for (size_t i = 0, at = 0; i < b->n && sent; at = b->event[i++].end)
         sent = zframe_send(p->socket, sw_str_sub(sw_buf_view(&b->text), at, b->event[i].end - at),
                            i + 1 < b->n);
-    /* If sending the batch failed, mark the handshake with the daemon as not done. The client then
-     * sends its HELLO message again, followed by all unanswered batches. */
-    p->greeted &= sent;
+    if (!sent)
+        start_over(p);
 }
 
 /* Sends the HELLO message that starts or resumes a session. It gives the mode, live or backfill. */
@@ -112,9 +121,10 @@ static void send_hello(struct sw_publisher *p)
 
 static void send_unanswered(struct sw_publisher *p)
 {
+    p->must_resend = false;
+    p->greetings = 0;
     for (struct batch *b = p->first; b != NULL && p->greeted; b = b->next)
         send_batch(p, b);
-    p->is_late = false;
 }
 
 /* ---- answers ------------------------------------------------------------------------------ */
@@ -186,6 +196,7 @@ static void on_answer(struct sw_publisher *p, const struct zframes *f)
         /* Ignore the daemon's answer if no batch of events is waiting for it, as when a batch was
          * sent twice and is already answered. */
         return;
+    p->greetings = 0;
     p->outstanding -= b->n;
     p->outstanding_bytes -= b->text.n;
     p->counts.stored += (uint64_t)frame_number(f, 3);
@@ -206,7 +217,7 @@ static void on_answer(struct sw_publisher *p, const struct zframes *f)
 }
 
 /* Handles CREDIT, the daemon's response to HELLO. Stores how many events may be unanswered,
- * reports any restore, and resends the unanswered batches.
+ * reports any restore, and resends the unanswered batches if they may be lost.
  * The frames are: SW1 CREDIT n [restored from] */
 static void on_credit(struct sw_publisher *p, const struct zframes *f)
 {
@@ -222,7 +233,7 @@ static void on_credit(struct sw_publisher *p, const struct zframes *f)
         if (p->conf.restored != NULL)
             p->conf.restored(p->conf.ctx, at, from);
     }
-    if (!again)
+    if (!again && (p->must_resend || ++p->greetings >= GREETINGS_MAX))
         send_unanswered(p);
 }
 
@@ -232,7 +243,7 @@ static void on_later(struct sw_publisher *p, const struct zframes *f)
 {
     if (find_batch(p, (uint64_t)frame_number(f, 2)) == NULL)
         return;
-    p->is_late = true;
+    p->must_resend = true;
     if (p->conf.deferred != NULL)
         p->conf.deferred(p->conf.ctx, zframes_at(f, 3));
 }
@@ -240,6 +251,7 @@ static void on_later(struct sw_publisher *p, const struct zframes *f)
 static void on_who(struct sw_publisher *p, const struct zframes *f)
 {
     (void)f;
+    p->must_resend = true;
     if (p->greeted)
         send_hello(p);
 }
@@ -263,7 +275,8 @@ static const struct {
 
 static void read_answers(struct sw_publisher *p)
 {
-    int status;
+    int event;
+    int value;
 
     while (zframes_receive(p->socket, &p->answer, FRAMES_MAX)) {
         const struct zframes *f = &p->answer;
@@ -274,11 +287,15 @@ static void read_answers(struct sw_publisher *p)
                 answers[i].handle(p, f);
         }
     }
-    if (p->monitor != NULL && zframe_monitored(p->monitor, &status) != 0)
-        sw_fail(&p->error, SW_EINVALID,
-                _("%s does not let in the key %s: the county has not listed it, or its last day is "
-                  "over"),
-                p->conf.endpoint, p->conf.key->public);
+    while ((event = zframe_monitored(p->monitor, &value)) != 0) {
+        if (event == ZMQ_EVENT_DISCONNECTED)
+            start_over(p);
+        else if (p->conf.key != NULL)
+            sw_fail(&p->error, SW_EINVALID,
+                    _("%s does not let in the key %s: the county has not listed it, or its last "
+                      "day is over"),
+                    p->conf.endpoint, p->conf.key->public);
+    }
 }
 
 /* Returns SW_EUNKNOWN once the daemon has not responded for the time conf.patience. After five
@@ -304,8 +321,8 @@ static enum sw_code check_timeout(struct sw_publisher *p, sw_time now, struct sw
 }
 
 /* Waits up to `wait` microseconds for responses from the daemon, and handles them.
- * Greets the daemon again with HELLO, which leads to a resend, if it has not
- * responded for a while or has postponed a batch. */
+ * Greets the daemon again with HELLO if it has not responded for a while or has postponed a batch.
+ */
 static enum sw_code turn(struct sw_publisher *p, sw_time wait, struct sw_err *err)
 {
     zmq_pollitem_t item = {p->socket, 0, ZMQ_POLLIN, 0};
@@ -319,7 +336,7 @@ static enum sw_code turn(struct sw_publisher *p, sw_time wait, struct sw_err *er
         *err = p->error;
         return err->code;
     }
-    if ((!p->greeted || p->is_late || now - p->last_response >= p->conf.silence) &&
+    if ((!p->greeted || p->must_resend || now - p->last_response >= p->conf.silence) &&
         now - p->asked >= p->conf.silence)
         send_hello(p);
     return check_timeout(p, now, err);
@@ -359,10 +376,10 @@ enum sw_code sw_publisher_open(struct sw_publisher **out, const struct sw_publis
     zframe_option(p->socket, ZMQ_IMMEDIATE, 1);
     /* The interval between attempts to reconnect, in milliseconds. */
     zframe_option(p->socket, ZMQ_RECONNECT_IVL, conf->key == NULL ? 50 : 250);
-    if (conf->key != NULL) {
+    if (conf->key != NULL)
         curve_client(p->socket, conf->key, conf->server_key);
-        p->monitor = zframe_monitor(p->ctx, p->socket, ZMQ_EVENT_HANDSHAKE_FAILED_AUTH);
-    }
+    p->monitor =
+        zframe_monitor(p->ctx, p->socket, ZMQ_EVENT_HANDSHAKE_FAILED_AUTH | ZMQ_EVENT_DISCONNECTED);
     p->last_response = sw_monotonic();
     *out = p;
     rc = check_admission(conf->endpoint, err);
@@ -393,6 +410,8 @@ static void send_filling(struct sw_publisher *p)
     p->counts.sent += b->n;
     if (p->greeted)
         send_batch(p, b);
+    else
+        start_over(p);
 }
 
 enum sw_code sw_publisher_greet(struct sw_publisher *p, struct sw_err *err)
@@ -472,8 +491,7 @@ void sw_publisher_close(struct sw_publisher *p)
 {
     if (p == NULL)
         return;
-    if (p->monitor != NULL)
-        zframe_monitor_close(p->socket, p->monitor);
+    zframe_monitor_close(p->socket, p->monitor);
     zmq_close(p->socket);
     zmq_ctx_term(p->ctx);
     zframes_free(&p->answer);
