@@ -358,15 +358,15 @@ static bool is_upgraded(struct sw_ruleset *rs)
 }
 
 /* Checks that the folder's value, `filed`, is still the one that the setting replaced. A value that
- * came with an upgrade is not the county's decision, so the setting now replaces that one. No
- * upgrade changes local.yaml. */
+ * came with an upgrade is not the county's decision, so the setting now replaces that one, unless
+ * the upgrade has removed the key. No upgrade changes local.yaml. */
 static bool replaces(const struct override *o, struct sw_str filed)
 {
     const struct sw_str version = version_of(filed, &o->rs->arena);
     struct sw_yaml *was = replaced_by(tuned_of(o->rs), o->section, o->value);
 
     if (was != NULL && !sw_str_eq(was->text, version) && !sw_str_is(o->section->key, FILES) &&
-        is_upgraded(o->rs))
+        filed.n > 0 && is_upgraded(o->rs))
         was->text = version;
     return sw_str_eq(text_of(was), version);
 }
@@ -393,7 +393,7 @@ static bool override_key(const struct override *o)
         return true;
     filed = member(f->root, o->value->key);
     if (!replaces(o, sw_setting_json(filed, &o->rs->arena)))
-        return drop(o, filed == NULL ? &f->root->at : &filed->key_at);
+        return drop(o, filed == NULL ? NULL : &filed->key_at);
     f->root = with_key(f->root, o->value->key, o->value, &o->rs->arena);
     return true;
 }
