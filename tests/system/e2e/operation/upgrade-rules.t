@@ -1,12 +1,13 @@
 #!/bin/bash
-# upgrade-rules.t - upgrades the rule folder of release 1.0 as the installers do, after the edits
-# that counties make. No edit may be lost, in the files or in the workbench, and the folder must
-# load.
+# upgrade-rules.t - upgrades the rule folders of releases 1.0 and 2.0 as the installers do, after the
+# edits that counties make. No edit may be lost without being named, in the files or in the workbench,
+# and the folder must load.
 . "$(dirname "$0")/../lib.sh"
 . "$top/tests/system/releases/county.sh"
 
 tar -xm -I zstd --no-same-owner -C "$work" -f "$top/tests/system/releases/1.0.0.tar.zst"
-mv "$work/rules" "$work/1.0"
+old=$work/1.0
+mv "$work/rules" "$old"
 export DESTDIR=$work/root
 share=$DESTDIR/usr/share/shouwang
 rules=$DESTDIR/etc/shouwang/rules
@@ -16,7 +17,7 @@ cp "$top/systemd/package/upgrade-rules" "$share"
 
 install_defaults() { rm -rf "$share/rules" && cp -r "$1" "$share/rules" && rm -f "$share/rules/README.md"; }
 install_old() { # install_old: leaves the shell in the county's folder
-    cd "$work" && install_defaults "$work/1.0"
+    cd "$work" && install_defaults "$old"
     rm -rf "$DESTDIR/etc" && mkdir -p "${rules%/*}" && cp -r "$share/rules" "$rules" && cd "$rules" || exit 1
 }
 upgrade() { # upgrade [NEW DEFAULTS]: sets $output
@@ -82,11 +83,11 @@ sed -i 's/enabled: false/enabled: true/' lines.yaml
 printf '%s\n' 2027: '  holidays: [{name: 庙会, from: 2027-03-03}]' >>calendar.yaml
 sed -i '/^storm_alert:/s/今日/今天/' messages.yaml
 upgrade
-like "$output" "NOT MERGED, and left as the county has them: calendar.yaml lines.yaml messages.yaml" \
+like "$output" "NOT MERGED, and left as the county has them: calendar.yaml lines.yaml"$'\n' \
     "files whose edits conflict with the release's are named"
-county_files() { cp "$rules.old"/{calendar,lines,messages}.yaml .; }
+county_files() { cp "$rules.old"/{calendar,lines}.yaml .; }
 is "$(same_edits county_files)" "" "they stay as they are, among the new ones"
-like "$(shouwang rules check "$rules" 2>&1)" "storm_alert is ignored" "a reworded text of the old release gets a warning"
+like "$output" "messages.yaml: storm_alert: " "a reworded text that the release has removed is named"
 
 # Each of these breaks the new rules: by a conflict in a file that the others need, and by a name that
 # is gone.
@@ -118,7 +119,7 @@ ln -s clerk@machine.1234 '.#params.yaml' # an editor's lock
 echo '# 本县' >>params.yaml
 upgrade
 is "$(readlink city.yaml feeds/残联.yaml | xargs)" "$work/city.yaml $work/shared.yaml" "links stay links, and a broken one stops nothing"
-like "$(cmp "$work/shared.yaml" "$work/1.0/feeds/残联.yaml" && echo "$output")" "left as the county has them: feeds/残联.yaml" \
+like "$(cmp "$work/shared.yaml" "$old/feeds/残联.yaml" && echo "$output")" "left as the county has them: feeds/残联.yaml" \
     "a file that others may share is not changed, but named"
 cd "$work" && mv "$rules" "$rules.new" && mkdir "$rules"
 upgrade
@@ -169,4 +170,75 @@ is "$(case_of H5 '.cause_rules | any(.name == "line_medical")')" true "the count
 
 sed -i '/^visit_budget:/s/12/13/' messages.yaml
 like "$(shouwang rules reload 2>&1)" "visit_budget was changed here" "a later edit of a file still takes precedence"
+sed -i '/^team_over:/d; s/^release: "[^"]*"/release: later/' messages.yaml schema.yaml
+like "$(shouwang rules reload 2>&1)" "team_over is no longer in the files" \
+    "a text from the workbench is named when a release removes it"
+stop_daemon
+
+# ---- release 2.0: what stops the upgrade ---------------------------------------------------------
+
+cd "$work" && rm -r rules data data-backup backups backup stored || exit 1
+tar -xm -I zstd --no-same-owner -f "$top/tests/system/releases/2.0.0.tar.zst"
+old=$work/2.0
+mv rules "$old"
+install_old
+config=$DESTDIR/etc/shouwang/shouwang.yaml
+subscriptions=$DESTDIR/etc/shouwang-subscribe/subscriptions.yaml
+mkdir "${subscriptions%/*}" "${hosted%/*}"
+cp -r "$rules" "$hosted"
+cp "$stored/shouwang.yaml" "$config"
+echo 'rules: rules' >"${hosted%/*}/shouwang.yaml"
+
+everything() { find "$DESTDIR" -printf '%p %s %C@\n' | sort; }
+stops() { # stops NAME FILE SED_SCRIPT ADVICE: edits a file, tries to install, and undoes the edit
+    sed -i.good "$3" "$2"
+    before=$(everything)
+    ! output=$("$top/systemd/package/install" "$build" 2>&1) && [ "$(everything)" = "$before" ]
+    ok $? "$1: the installation stops before it changes anything"
+    like "$(grep -A 30 -F "$2: " <<<"$output")" "$4" "and says what to do with which file"
+    mv "$2.good" "$2"
+}
+printf '%s\n' subscriptions: '  bills:' '    # routes: /etc/shouwang-route/route.yaml' >"$subscriptions"
+stops "a subscription with routes" "$subscriptions" 's/# //' "各县自己订阅"
+stops "masked names" "$rules/messages.yaml" 's/^names_in_sms: full/names_in_sms: masked/' "delete this line"
+stops "masked names of a hosted county, saved on Windows" "$hosted/messages.yaml" \
+    's/^names_in_sms: full/names_in_sms: "masked"/; s/$/\r/' "删去这一行"
+stops "templates in one line" "$config" '$a\  spare: {profile: aliyun, templates: [{id: SMS_1, text: "${a}"}]}' "24 new"
+stops "templates as the manual had them" "$config" \
+    '$a\  spare:\n    profile: aliyun\n    templates: # 已报备\n\n      - {id: SMS_1, text: "${a}"}' "24个新模板"
+mkdir -p "$work/new/usr/share/shouwang" && cp -r "$DESTDIR/usr/bin" "$work/new/usr" && cp -r "$top/rules" "$work/new/usr/share/shouwang"
+is "$(cd "$work" && eval "$(grep -F new/print.yaml <<<"$output")" 2>&1 | grep -c 'for example:')" 24 \
+    "the printed commands give the templates to register"
+printf '%s\n' '  spare:' '    templates:' '      login: SMS_1' '  other: {templates: {login: SMS_1}}' >>"$config"
+"$top/systemd/package/preinst"
+ok $? "the new form of templates stops nothing, and neither does a comment"
+
+# ---- release 2.0: the county's edits and cases ---------------------------------------------------
+
+install_old
+lasting_edits() { # each is in a place that the release has changed too
+    sed -i 's/^signature: .*/signature: 青岭县农业农村局/; /^introduction:/d; /^budget:/s/day: 5/day: 7/' messages.yaml
+    sed -i 's/^team_over: .*/team_over: "{{place}}编号{{case}}已解除。"/' messages.yaml
+    sed -i '/^ask_line:/s/value: 12/value: 15/' params.yaml
+    perl -0pi -e 's/^fire_big: .*?\}$/fire_big: {label: 大火, unit: 元, value: 30000, min: 1000, max: 500000, source: 青政办发7号}/ms' params.yaml
+    echo 'herd_line: {label: 牲畜, value: 5, min: 1, max: 50, source: 本县}' >>params.yaml
+}
+lasting_edits
+sed -i '/^alert:/s/入户/上门/; /^reply:/s/未遇/不在家/' messages.yaml
+upgrade
+is "$(same_edits lasting_edits)" "" "a county of 2.0 gets the new rules with its signature, settings and numbers"
+is "$(grep -oP '^ +messages.yaml: \K\w+' <<<"$output" | xargs)" "alert reply" "exactly the reworded texts are named"
+like "$output" "请{{deadline}}上门" "with the county's wording"
+is "$(shouwang rules check "$rules" 2>&1 | grep -c 'is ignored')" 0 "no removed key is left to warn about"
+
+cd "$work" && ln -s "$rules" rules && unpack backups/*.age backup && cp backup/shouwang.db "$store" && configure || exit 1
+clock_at "2026-11-24 11:23"
+start_daemon || exit 1
+wait_for prints false status_of .county.is_evaluating
+is "$(status_of .active_rules.is_last_reload_good) $(items rules list | grep -c '"former_below_line"')" "true 1" \
+    "the upgraded rules become active"
+is "$(cases)" "$(jq -c '[.case, .state.name, .owner.id, .due]' "$stored/case.jsonl")" "cases, owners and deadlines are those of 2.0"
+is "$(rows_of message | wc -l)" "$(wc -l <"$stored/message.jsonl")" "nobody is alerted again"
+like "$(shouwang setting show text.signature --format json | jq .value)" 平川县老落款 \
+    "a setting from the workbench outlasts its new default"
 done_testing
