@@ -302,8 +302,8 @@ struct sw_gateways *sw_gateways_load(const struct sw_yaml *config, const char *p
             load_gateway(&b, entry);
         if (config->first != NULL && sw_gateway_find(g, SW_STR("sms")) == NULL)
             sw_diag_add(diag, SW_WARNING, config->first->key_at,
-                        _("text messages leave by the gateway called sms: there is none, and they "
-                          "wait; call the one for texts so"));
+                        _("no gateway is called sms, so text messages wait; give that name to the "
+                          "gateway that sends them"));
     }
     g->lacks_credentials = b.l.lacks_credentials;
     if (diag->errors == errors)
