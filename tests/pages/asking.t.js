@@ -10,6 +10,10 @@ const leader = await visit(county, 'team');
 const informant = await visit(county, 'neighbour');
 const look = (page, name) => inspect(page, `asking-${name}`, [360]);
 const wordsOf = page => page.locator('main').innerText();
+async function stagesOf(number) {
+  const { milestones } = JSON.parse(await county.tool('case', 'show', number, '--format', 'json'));
+  return milestones.filter(m => m.reached_at).map(m => m.stage.name);
+}
 async function cardOf(page, number) {
   await page.goto('/my');
   return page.locator('article').filter({ has: page.locator(`a[href="/c/${number}"]`) });
@@ -45,6 +49,17 @@ await test('the visit of a cadre who was asked is a finding, and not a vote', as
   await look(cadre, 'asked-case');
   for (const label of ['去过了', '需帮扶', '记下这次走访']) await tap(cadre, label);
   await until('the finding', () => county.stateOf(number) === 'visited');
+  assert.deepEqual(await stagesOf(number), ['alert', 'visit', 'help']);
+});
+
+await test('the stage of the visit is reached by an early visit that finds no risk, but not by votes', async () => {
+  await county.publish(...county.yellowBill(1013, 5500), ...county.yellowBill(1014, 5500));
+  const [visited, asked] = ['H1013', 'H1014'].map(id => county.caseOf(id));
+  await cadre.goto(`/c/${visited}`);
+  for (const label of ['去过了', '无风险', '记下这次走访']) await tap(cadre, label);
+  for (const who of ['neighbour', 'team']) await county.reply(who, `${asked} 3`);
+  await until('both to be closed', () => [visited, asked].every(number => county.stateOf(number) === 'closed'));
+  assert.deepEqual([await stagesOf(visited), await stagesOf(asked)], [['alert', 'visit', 'closed'], ['alert', 'closed']]);
 });
 
 await test('a cadre who is not asked finds the family, need not go, and can report a visit', async () => {

@@ -238,6 +238,10 @@ static void add_step(struct timeline *t, const struct sw_step_row *step)
     if (t->reached[SW_STAGE_ALERT] == 0 &&
         (t->entries.n == 0 || t->entries.at[0].kind != STEP_ROUTINE))
         t->reached[SW_STAGE_ALERT] = step->at;
+    /* A visit while informants are being asked passes through no state of this stage. */
+    if (t->reached[SW_STAGE_VISIT] == 0 && e.who.n > 0 && e.kind != SW_STEP_KINDS &&
+        sw_step_kinds[e.kind].says >= RESPONSE_CONFIRMED)
+        t->reached[SW_STAGE_VISIT] = step->at;
     if (sw_json_text(data, "state_label").n == 0)
         return;
     t->state = sw_json_text(data, "state");
