@@ -393,11 +393,11 @@ export const Case = ({ id, at, go }) =>
             ${c.means && html`<${Proposal} c=${c} means=${c.means} />`}
             <${Causes} c=${c} />
             ${c.case_events.length > 0 && html`<${Records} c=${c} />`}
-            <${CaseNotifications} c=${c} />
             ${(c.applications || []).map(a => html`<${Application} a=${a} />`)}
             <${Plan} plan=${c.plan} shown=${c.case} />
             <${IncomeCourse} rows=${c.income_course} />
             <${Timeline} steps=${c.timeline} />
+            <${CaseNotifications} c=${c} />
           </div>
           <${Annexes} number=${c.case} ...${{ at, go }} />
         </div>
