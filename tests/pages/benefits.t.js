@@ -1,6 +1,6 @@
 // Tests the way from a claim to help with the shipped rules: on the phone, and in the county's list.
 import assert from 'node:assert/strict';
-import { browser, complaints, inspect, sees, tap, unfold, visit } from './browser.js';
+import { browser, complaints, inspect, sees, settled, tap, unfold, visit } from './browser.js';
 import { County, VILLAGE } from './county.js';
 import { done, test } from './tap.js';
 
@@ -65,12 +65,19 @@ await test('cadre: refer a family for 低保; the next list of 民政 confirms i
 
 await test('clerk: go from the totals to a village and a family; a refusal needs two people', async () => {
   await desk.goto('/workbench#benefits');
+  await settled(desk);
+  const first = await desk.getByRole('row').filter({ has: desk.locator('[href^="#household/"]') }).first().boundingBox();
+  assert.ok(first.y + first.height <= 650, 'the first screen of a small laptop has a family');
+  await tap(desk, /^合计/);
   await sees(desk.locator('.figure').filter({ hasText: '住房安全' }), /另有[1-9]\d*户不详/);
   assert.match(await desk.locator('.figure').first().innerText(), /^1\s+住房安全|^住房安全[^]*\s1$/, 'gaps come first');
   await inspect(desk, 'benefits', WIDTHS);
   assert.equal(await desk.getByLabel('情况').inputValue(), 'gap');
   await desk.getByRole('link', { name: '重度残疾人护理补贴' }).click();
   await desk.getByRole('link', { name: '石桥村' }).click();
+  await desk.waitForURL(RegExp(`area=${VILLAGE}`));
+  await settled(desk);
+  await tap(desk, /项名单或标准没有备齐/);
   await sees(desk, '县里还没有报全或设定：重度残疾人护理补贴名单');
   assert.equal(await households('benefit=nursing_subsidy&likely=true'), 'H1001');
   await tap(row('李桂兰'), '记下已转介');

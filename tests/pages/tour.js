@@ -80,6 +80,7 @@ export const stops = [
     'tune', 'settings', 'staff', 'cards', 'setup',
   ].map(path => [path.split('/')[0], 'county', `/workbench#${path}`]),
   ...[1, 2, 3, 4, 5].map(step => [`setup-${step}`, 'county', `/workbench#setup/${step}`, reopenSetup]),
+  ['benefits-totals', 'county', '/workbench#benefits', page => tap(page, /^合计/).then(() => sees(page, '还有几户没有解决'))],
   ['differences-kind', 'county', '/workbench#differences?kind=difference'],
   ['staff-posts', 'county', `/workbench#staff?area=${VILLAGE}`],
   ['settings-unfolded', 'county', '/workbench#settings', unfold],

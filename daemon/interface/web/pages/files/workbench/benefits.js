@@ -8,6 +8,7 @@ import {
   Choice,
   Field,
   Figure,
+  Fold,
   Pager,
   loaded,
   options,
@@ -84,7 +85,7 @@ function ClaimRows({ rows, withHouseholds }) {
     ${
       lacking.length > 0 &&
       html`
-        <details class="doubts" open=${withHouseholds}>
+        <details class="doubts">
           <summary>县里还有${lacking.length}项名单或标准没有备齐</summary>
           县里还没有报全或设定：${lacking.join('、')}。名单在“导入表格”里导入，再点“这几份是全量名单”；标准在“预警标准”里填。
         </details>
@@ -179,26 +180,26 @@ function TotalRows({ title, rows, area }) {
   const [trail, go] = useState('');
   const page = pageOf(rows, trail);
   const isPaid = rows.some(t => t.kind.name === 'benefit');
+  /** @type {(count: (t: Schema<'ClaimTotal'>) => number) => false | ((t: Schema<'ClaimTotal'>) => string)} */
+  const unlessEmpty = count => rows.some(t => count(t) > 0) && (t => counted(t, count(t)));
   return html`
-    <${Card} title=${title} note=${CAVEAT}>
-      ${table({
-        label: title,
-        rows: page.items,
-        columns: {
-          '名称…': t =>
-            html`<a href=${linkTo(t, area)}>${t.area ? t.area.full_name : t.benefit.label}</a>`,
-          [isPaid ? '可能符合，尚未享受' : '未解决']: t => counted(t, t.gap_count),
-          '可能符合，是否已享受不详':
-            rows.some(t => t.likely_count > 0) && (t => counted(t, t.likely_count)),
-          '还要问清': t => counted(t, t.unknown_count - t.likely_count),
-          '其中已转介': isPaid && (t => counted(t, t.referred_count)),
-          '未获批准': isPaid && (t => counted(t, t.refused_count)),
-          '已享受': isPaid && (t => counted(t, t.receives_count)),
-        },
-      })}
-      <${Pager} page=${page} trail=${trail} go=${go} />
-      ${isPaid && html`<p class="dim">没有部门的全量名单时，“尚未享受”是0不等于没有遗漏。</p>`}
-    <//>
+    <h3>${title}</h3>
+    ${table({
+      label: title,
+      rows: page.items,
+      columns: {
+        '名称…': t =>
+          html`<a href=${linkTo(t, area)}>${t.area ? t.area.full_name : t.benefit.label}</a>`,
+        [isPaid ? '可能符合，尚未享受' : '未解决']: t => counted(t, t.gap_count),
+        '可能符合，是否已享受不详': unlessEmpty(t => t.likely_count),
+        '还要问清': unlessEmpty(t => t.unknown_count - t.likely_count),
+        '其中已转介': unlessEmpty(t => t.referred_count),
+        '未获批准': unlessEmpty(t => t.refused_count),
+        '已享受': isPaid && unlessEmpty(t => t.receives_count),
+      },
+    })}
+    <${Pager} page=${page} trail=${trail} go=${go} />
+    ${isPaid && html`<p class="dim">没有部门的全量名单时，“尚未享受”是0不等于没有遗漏。</p>`}
   `;
 }
 
@@ -211,7 +212,7 @@ function Totals({ totals: { benefits = [], villages = [] }, at }) {
       : benefits.filter(t => t.kind.name === 'benefit')
   ).sort(byGaps);
   return html`
-    <h2>四个清零和后续帮扶${' '}<small>还有几户没有解决</small></h2>
+    <h3>四个清零和后续帮扶${' '}<small>还有几户没有解决</small></h3>
     <div class="figures">
       ${benefits
         .filter(t => t.kind.name === 'standing')
@@ -297,13 +298,17 @@ export function Benefits({ at, go, map, places }) {
       area: at.area || me.places[0].name,
     }).then(() => '导出了，已记下是你导出的。');
   return html`
-    <div class="row filters">
-      ${choice('地点', 'area', places)}${choice('事项', 'benefit', benefits)}
-    </div>
     <${MissingLists} lists=${(map.data && map.data.missing_lists) || []} />
-    ${loaded(totals, data => html`<${Totals} totals=${data} at=${at} />`)}
-    <${Card} title="名单" note=${CAVEAT}>
-      <div class="row filters">
+    <${Fold} title="合计：四个清零、各项政策和各村">
+      ${loaded(totals, data => html`<${Totals} totals=${data} at=${at} />`)}
+    <//>
+    <${Card}
+      title="名单"
+      note=${CAVEAT}
+      actions=${can('export') && html`<${Action} label="导出名单" run=${save} />`}
+    >
+      <div class="filters query">
+        ${choice('地点', 'area', places)}${choice('事项', 'benefit', benefits)}
         <${Choice}
           label="情况"
           options=${[...STATUSES, { name: 'open', label: referral ? '不限' : '待落实、还要问清' }]}
@@ -312,7 +317,6 @@ export function Benefits({ at, go, map, places }) {
         />
         ${choice('转介', 'referral', REFERRALS, '不限')}
         ${choice('范围', 'likely', options({ true: '只看可能符合、未解决的' }))}
-        ${can('export') && html`<${Action} label="导出名单" run=${save} />`}
       </div>
       ${loaded(
         list,
