@@ -134,7 +134,7 @@ await test('supervisor: log in by phone, and release the cases of go-live', asyn
 });
 
 await test('clerk: export the roll of a county whose places were created by name', async () => {
-  await tap(page, '农户帮扶');
+  await tap(page, '农户名册');
   const [file] = await Promise.all([page.waitForEvent('download'), tap(page, '导出名册')]);
   assert.match(county.workbook(await file.path()), /罗长贵.*610999195804120110.*男.*1958-04-12/);
   assert.deepEqual(complaints, []);
@@ -156,7 +156,7 @@ await test('supervisor: the list of work has what arrived while another page was
   const [, village] = (await other.getByText(/village=/).first().innerText()).match(/village=(\d+)/);
   await settled(other);
   await county.ask({}, '/apply', { village, name: '罗长贵', kind: 'other' });
-  await tap(other, '预警办理');
+  await tap(other, '我的待办');
   await sees(other, '未验证手机的申报');
   await other.close();
 });

@@ -1,6 +1,6 @@
 // Tests the workbench and the wall screen on a county with a history.
 import assert from 'node:assert/strict';
-import { browser, complaints, inspect, sees, settled, slowDown, tap, visit } from './browser.js';
+import { browser, complaints, faultsOf, inspect, sees, settled, slowDown, tap, visit } from './browser.js';
 import { County, EVIL, TOWN, VILLAGE, phoneOf, until } from './county.js';
 import { done, note, test } from './tap.js';
 
@@ -24,6 +24,42 @@ const saved = async button => county.workbook(await (await Promise.all([page.wai
 await test('a year without a holiday notice is marked provisional', async () => {
   await sees(page, '2027年的放假安排还没有录入');
   await inspect(page, 'todo');
+});
+
+await test("one menu has all pages, fits a small laptop, and marks the list above a case", async () => {
+  const laptop = await visit(county, 'county', null, { viewport: { width: 1366, height: 650 } }); // 768 px less the browser's bars
+  const menu = laptop.getByRole('navigation', { name: '菜单' });
+  await open(`case/${numbers[0]}`, laptop);
+  assert.match(await menu.innerText(), /^总览\s+我的待办\s+月报\s+预警办理\s+预警列表[^]*政策找人[^]*导入表格[^]*设置/);
+  assert.equal(await menu.locator('[aria-current=page]').innerText(), '预警列表');
+  await laptop.locator('footer').scrollIntoViewIfNeeded();
+  for (const link of await menu.getByRole('link').all()) {
+    const { y, height } = await link.boundingBox();
+    assert.ok(y >= 0 && y + height <= 650, await link.innerText());
+  }
+  await laptop.context().close();
+});
+
+await test('a narrow screen folds the menu, and the keyboard opens, closes and skips it', async () => {
+  const narrow = await visit(county, 'county');
+  const menu = narrow.getByRole('navigation', { name: '菜单' });
+  const focusAfter = async (...keys) => {
+    for (const key of keys) await narrow.keyboard.press(key);
+    return narrow.evaluate(() => document.activeElement.dataset.page ? 'the page' : document.activeElement.innerText);
+  };
+  await open('cases', narrow);
+  assert.equal(await menu.count(), 0);
+  assert.equal(await focusAfter('Tab', 'Tab', 'Enter', 'Tab'), '我的待办');
+  assert.deepEqual(await faultsOf(narrow, 'menu', [360, 768], { withTargets: true }), []);
+  assert.equal(await focusAfter('Escape'), '菜单');
+  assert.equal(await menu.count(), 0);
+  assert.equal(await focusAfter('Enter', 'Tab', 'Enter'), 'the page');
+  await narrow.locator('[data-page=todo]').waitFor();
+  assert.equal(await menu.count(), 0);
+  await narrow.reload();
+  await settled(narrow);
+  assert.equal(await focusAfter('Tab', 'Enter'), 'the page');
+  await narrow.context().close();
 });
 
 await test('the map counts what the database has, and a tile links to its rows', async () => {
@@ -91,7 +127,7 @@ await test("one case: its story, an answer, every rule's verdict, the paper", as
 await test('a town sees its own: gives a household a cadre, silences a rule for a while', async () => {
   const town = await visit(county, 'town', '/workbench#settings', { width: 1440 });
   await sees(town, '您没有查看这一页的权限');
-  assert.doesNotMatch(await town.innerText('header nav'), /部门数据/);
+  assert.doesNotMatch(await town.innerText('header nav'), /部门数据|导入表格|设置/);
   await open('tune', town);
   await sees(town, '核查成效');
   assert.equal(await town.getByText('测算').count(), 0);

@@ -58,7 +58,7 @@ const Roll = ({ filter, trail, go }) =>
         id: h => h.household.id,
         rows: items,
         columns: {
-          '户主': toHousehold,
+          '户主…': toHousehold,
           '地点…': placeName,
           '户尾号': h => h.household.tail,
           '户类型': h => labelIn(h.kind),

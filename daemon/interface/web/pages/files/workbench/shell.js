@@ -10,9 +10,12 @@ import { minute } from './format.js';
  * @type {Record<string, string[]>}
  */
 const pages = {
-  todo: ['我的待办', 'workbench', 'todo.Todo', '预警办理'],
+  todo: ['我的待办', 'workbench', 'todo.Todo', '总览'],
   review: ['审批', 'workbench', 'reviews.Review'],
   assign: ['记到一户', 'manage', 'assign.AssignReply'],
+  report: ['月报', 'workbench manage', 'monthly.Report', '总览'],
+  passes: ['大屏', 'manage', 'passes.Passes'],
+
   cases: ['预警列表', 'workbench', 'cases.Cases', '预警办理'],
   case: ['办理详情', 'workbench', 'case.Case'],
   tasks: ['走访和任务', 'workbench', 'tasks.Tasks', '预警办理'],
@@ -29,8 +32,6 @@ const pages = {
   upload: ['导入表格', 'resolve', 'upload.Import', '部门数据'],
   differences: ['名单比对', 'resolve', 'differences.Differences', '部门数据'],
 
-  report: ['月报', 'workbench manage', 'monthly.Report', '管理'],
-  passes: ['大屏', 'manage', 'passes.Passes'],
   tune: ['预警标准', 'workbench tune', 'tune.Tune', '管理'],
   staff: ['人员', 'resolve', 'staff.Staff', '管理'],
   cards: ['干部扫码卡', 'resolve', 'cards.Cards'],
@@ -42,6 +43,7 @@ const pages = {
 
 /** @type {Record<string, string>} */
 const SECTION_ICONS = {
+  '总览': 'i-chart',
   '预警办理': 'i-alert',
   '农户帮扶': 'i-home',
   '部门数据': 'i-table',
@@ -108,6 +110,64 @@ const Breadcrumb = ({ name }) => html`
   </nav>
 `;
 
+// Lets the keyboard continue in the page, and not in the rest of the menu.
+const focusPage = () => /** @type {HTMLElement} */ (document.querySelector('main')).focus();
+
+/**
+ * Draws the menu of all pages that the user may open. A narrow screen folds it behind a button.
+ * @param {{current: string, help: Content}} props
+ */
+function SideMenu({ current, help }) {
+  const [isOpen, setOpen] = useState(false);
+  function choose() {
+    setOpen(false);
+    focusPage();
+    scrollTo(0, 0);
+  }
+  /** @param {KeyboardEvent & {currentTarget: {querySelector: (s: string) => HTMLElement}}} event */
+  function closeOnEscape(event) {
+    if (event.key !== 'Escape' || !isOpen) return;
+    event.currentTarget.querySelector('[aria-expanded]').focus();
+    setOpen(false);
+  }
+  /** @param {string} page */
+  const item = page => html`
+    <li>
+      <a href="#${page}" aria-current=${page === current ? 'page' : undefined} onClick=${choose}>
+        ${pages[page][0]}
+      </a>
+    </li>
+  `;
+  return html`
+    <header class="side" onKeyDown=${closeOnEscape}>
+      <button class="skip" onClick=${focusPage}>跳到正文</button>
+      <div class="brand">
+        <i aria-hidden="true">守</i>
+        <b>
+          ${me.places.length > 0 && me.places[0].label}${me.places.length > 1 && '等'}
+          <small>防止返贫监测帮扶</small>
+        </b>
+      </div>
+      <button aria-expanded=${isOpen} onClick=${() => setOpen(!isOpen)}>菜单</button>
+      <nav aria-label="菜单">
+        <ul>
+          ${sections().map(
+            section => html`
+              <li>
+                <small class=${SECTION_ICONS[section]}>${section}</small>
+                <ul>
+                  ${permitted(section).map(item)}
+                </ul>
+              </li>
+            `
+          )}
+        </ul>
+        <p><span>${me.title} ${me.name}</span>${help}</p>
+      </nav>
+    </header>
+  `;
+}
+
 function Shell() {
   const [hash, setHash] = useState(location.hash);
   const [notice, setNotice] = useState(/** @type {{words?: string, error?: Failure}} */ ({}));
@@ -130,7 +190,7 @@ function Shell() {
       : can('workbench')
         ? 'todo'
         : 'audit';
-  const [title, , component, section] = pages[name];
+  const [title, , component] = pages[name];
   const at = Object.fromEntries(new URLSearchParams(search));
   /** @type {PageProps['go']} */
   const go = changes => {
@@ -141,45 +201,11 @@ function Shell() {
     const around = areas.find(b => b.code === a.parent && b.parent);
     return { name: a.code, label: (around ? around.name : '') + a.name };
   });
-  const help = () => html`<a href="/manual/help/${name}.html" target="_blank">帮助</a>`;
+  const help = html`<a href="/manual/help/${name}.html" target="_blank">帮助</a>`;
   document.title = `守望 · ${title}`;
   return html`
-    <header>
-      <b>
-        <i aria-hidden="true">守</i>
-        ${me.places.length > 0 && me.places[0].label}${me.places.length > 1 && '等'}防止返贫监测帮扶
-      </b>
-      <nav aria-label="栏目">
-        ${sections().map(
-          label => html`
-            <a
-              class=${SECTION_ICONS[label]}
-              href="#${permitted(label)[0]}"
-              aria-current=${label === pages[parents[name] || name][3] ? 'true' : undefined}
-            >
-              ${label}
-            </a>
-          `
-        )}
-      </nav>
-      <span>${me.title} ${me.name}${help()}</span>
-    </header>
-    ${
-      section &&
-      !isSettingUp() &&
-      html`
-        <nav class="pages" aria-label=${section}>
-          ${permitted(section).map(
-            page => html`
-              <a href="#${page}" aria-current=${page === name ? 'page' : undefined}>
-                ${pages[page][0]}
-              </a>
-            `
-          )}
-        </nav>
-      `
-    }
-    <main data-page=${name} translate=${name === QUOTING && 'no'}>
+    <${SideMenu} current=${parents[name] || name} help=${help} />
+    <main data-page=${name} tabindex="-1" translate=${name === QUOTING && 'no'}>
       ${parents[name] && html`<${Breadcrumb} name=${name} />`}
       <h1>${title}</h1>
       ${isSettingUp() && name !== 'setup' && html`<p><a href="#setup">← 办完了，接着启用</a></p>`}
@@ -212,7 +238,7 @@ function Shell() {
           <a href="/totp">动态口令</a>
         `
       }
-      ${help()}
+      ${help}
       <form method="post" action="/logout">
         <button name="token" value=${me.csrf_token}>
           退出${isSettingUp() && !me.title && '（再进来要新的地址）'}
