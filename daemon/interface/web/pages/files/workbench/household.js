@@ -9,7 +9,7 @@ import { date, factText, factValue, monthDay, ownerName, placeName } from './for
 import { Means, Members } from './means.js';
 import { Plan } from './plan.js';
 import { Descriptions, Moment, Profile, assignedNames, tag } from './profile.js';
-import { PrintFile, editOffers } from './register.js';
+import { editOffers, printOffer } from './register.js';
 import { visitOffer } from './visit.js';
 
 /** @typedef {Result<'household/show'>} HouseholdPage */
@@ -44,11 +44,11 @@ const Head = ({ h }) => html`
     name=${h.household.name || '户主不详'}
     tags=${tagsOf(h)}
     primary=${!h.has_ended && visitOffer('记一次走访', h.visit_form)}
+    beside=${h.destination || can('resolve') ? [printOffer(h)] : []}
     others=${editOffers(h)}
     menu="修改名册"
   >
     ${h.has_ended && html`<p class="doubts">这户已不在名册里，下面是留存的记录。</p>`}
-    ${(h.destination || can('resolve')) && html`<p class="row unprinted"><${PrintFile} h=${h} /></p>`}
     <${Descriptions}
       values=${{
         '家庭人口': h.member_count ? `${h.member_count}人` : '不详',

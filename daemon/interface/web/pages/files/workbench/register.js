@@ -210,12 +210,19 @@ function WithOther({ h, initial, form }) {
 
 /**
  * Offers the file of the family's newest case, or this page if it has never had one.
- * @param {{h: EditProps['h']}} props
+ * @param {EditProps['h']} h
+ * @returns {import('./profile.js').Offer}
  */
-export const PrintFile = ({ h: { recent_cases: cases } }) =>
-  cases.length > 0
-    ? html`<a class="i-print button" href="/form/${cases[0].case}/file">打印档案</a>`
-    : html`<button class="i-print" onClick=${() => print()}>打印档案</button>`;
+export function printOffer({ recent_cases: cases }) {
+  const label = '打印档案';
+  async function run() {
+    print();
+    return '';
+  }
+  return cases.length > 0
+    ? { label, icon: 'i-print', href: `/form/${cases[0].case}/file` }
+    : { label, run };
+}
 
 /** @param {EditProps} props */
 function MoveAway({ h, close }) {
