@@ -261,9 +261,9 @@ test-scripts:
 	@$(MAKE) -s --no-print-directory $(node_modules)
 	tests/pages/check-scripts
 # Regenerates the manual's screenshots after a visible change.
-pictures: export HOUSEHOLDS = 18490
 pictures: test-pages
 	cp $(patsubst %,$(B)/pages/tour/%.png,my-360 visit-360 household-1440) $(B)/pages
+	cp $(B)/pages/screen-tiles-1920.png $(B)/pages/screen-1920.png # its county has worked for a year
 	for picture in daemon/manual/pictures/*.png; do cp $(B)/pages/$${picture##*/} $$picture; done
 .PHONY: test-pages test-scripts pictures
 
