@@ -4,6 +4,7 @@ help-all::
 	@echo
 	@echo 'make worth        measure households reached and visits needed in four simulated counties'
 	@echo 'make bench        compare the daemon with minimal reference programs; BENCH_ROWS="1 4"'
+	@echo 'make bench-feed   measure events a second, memory and the time to an alert, in a minute or two'
 	@echo 'make bench-load   benchmark importing 106 000 households and a month-end list'
 	@echo 'make bench-grid   benchmark reading a workbook of ROWS=300000 rows against openpyxl'
 	@echo 'make bench-pages  benchmark each page request with 100 000 households'
@@ -15,13 +16,13 @@ help-all::
 	@echo 'make bench-release compare a year of HOUSEHOLDS=50000 with the built checkout BASE=FOLDER'
 	@echo 'make bench-standby measure ingest on PostgreSQL, and a take-over at 200 000 households'
 	@echo 'make bench-confirmations count what a month asks each role to confirm, at HOUSEHOLDS=20000'
-	@echo 'make bench-smoke  run bench and bench-confirmations at a small size, to check that they work'
+	@echo 'make bench-smoke  run bench, bench-feed and bench-confirmations at a small size, as a check'
 
 # Benchmarks; see tests/measure/bench/README.md. BENCH_ROWS="1 4" runs only those rows.
 bench_objects = $(call obj,$(addprefix tests/measure/bench/,bench.c $(1)))
 # These programs start a daemon.
-daemon_benches := $(addprefix $(B)/tests/measure/bench/,ingest latency)
-$(daemon_benches): %: %.o $(call bench_objects,events.c feed.c receiver.c service.c) $(B)/libedge.a \
+daemon_benches := $(addprefix $(B)/tests/measure/bench/,ingest department)
+$(daemon_benches): %: %.o $(call bench_objects,bare.c feed.c receiver.c service.c) $(B)/libedge.a \
                    $(B)/libshouwang.a
 	$(link) $(LIBS)
 # These run the engine inside their own process.
@@ -37,8 +38,13 @@ bench:
 	@$(MAKE) -j$$(nproc) --no-print-directory all county $(B)/tests/system/e2e/clock.so $(bench_prog)
 	$(B)/tests/measure/bench/run $(B) $(BENCH_ROWS)
 	@[ -n "$(BENCH_ROWS)" ] || $(MAKE) -s --no-print-directory bench-backtest
+bench-feed:
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/system/e2e/clock.so \
+	    $(B)/tests/measure/bench/department
+	@rm -rf $(B)/bench-feed && mkdir $(B)/bench-feed
+	@$(B)/tests/measure/bench/department $(B)/bench-feed $(B)
 bench-smoke: export BENCH_SMOKE = 1
-bench-smoke: bench bench-confirmations
+bench-smoke: bench bench-feed bench-confirmations
 # Loads 106 000 households and a month-end list: reference scenario 10 at full size.
 bench-load:
 	@.ci/packages test
@@ -57,7 +63,7 @@ bench-grid:
 	@.ci/packages test bench
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cells)
 	tests/measure/bench/grid $(ROWS)
-.PHONY: bench bench-smoke bench-load bench-grid
+.PHONY: bench bench-feed bench-smoke bench-load bench-grid
 
 $(B)/tests/measure/bench/backtest_time: $(B)/tests/measure/bench/backtest_time.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)

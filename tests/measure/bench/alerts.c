@@ -1,4 +1,4 @@
-/* alerts.c - rows 10 and 11: a storm that raises an alert for every household of a county.
+/* alerts.c - rows 9 and 10: a storm that raises an alert for every household of a county.
  *
  * One event reports hail on the whole county, and then every house is reported as collapsed, so
  * each household gets a case and a notice. The program measures the CPU time per alert, from the
@@ -111,9 +111,9 @@ int main(int argc, char **argv)
     snprintf(text, sizeof(text), "%.1f us an alert", bench_median(many, b.rounds) * 1e6);
     snprintf(reference, sizeof(reference), "%.1f us among %d", bench_median(few, b.rounds) * 1e6,
              FEW);
-    bench_row(10, text, reference, many, few, b.rounds);
-    bench_note(10, "%u households", households);
+    bench_row(9, text, reference, many, few, b.rounds);
+    bench_note(9, "%u households", households);
     snprintf(text, sizeof(text), "%.0f ms", bench_median(longest, b.rounds));
-    bench_row(11, text, "-", longest, NULL, b.rounds);
+    bench_row(10, text, "-", longest, NULL, b.rounds);
     return 0;
 }

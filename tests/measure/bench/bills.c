@@ -1,4 +1,4 @@
-/* bills.c - row 9: the cost of a bill in a household that has very many.
+/* bills.c - row 8: the cost of a bill in a household that has very many.
  *
  * One person in each household pays 20 000 yuan a year in equal outpatient bills. The engine lives
  * through that year with the shipped rules, and evaluates every bill on its own. Only its processor
@@ -90,8 +90,8 @@ int main(int argc, char **argv)
     }
     snprintf(text[0], sizeof(text[0]), "%.1f us", bench_median(mean[0], n));
     snprintf(text[1], sizeof(text[1]), "%.1f us with %d a year", bench_median(mean[1], n), FEW);
-    bench_row(9, text[0], text[1], mean[0], mean[1], n);
-    bench_note(9,
+    bench_row(8, text[0], text[1], mean[0], mean[1], n);
+    bench_note(8,
                "the year's last bill alone, which writes no step: %.1f against %.1f us, ratio %.2f",
                bench_median(last[0], n), bench_median(last[1], n),
                bench_median(last[0], n) / bench_median(last[1], n));

@@ -3,6 +3,7 @@
  * The year has three parts. The first 325 days are loaded as backfill. The events of the next 30
  * days are sent live and all at once, to a copy of that county in each round. The last ten days
  * pass in steps of half an hour, with all their timers and messages. */
+#include "bare.h"
 #include "base/file.h"
 #include "feed.h"
 #include "receiver.h"
@@ -10,7 +11,6 @@
 #include <fcntl.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
-#include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -22,7 +22,6 @@
 
 enum {
     ROWS_A_COMMIT = 1000,
-    BARE_ROWS = 200000, /* the least that the reference appends, so that its time is steady */
     HALF_HOUR = 1800,
     PATIENCE = 600, /* seconds */
 };
@@ -109,66 +108,6 @@ static void send_lines(struct feed *f, struct sw_str lines)
     feed_flush(f);
 }
 
-/* ---- the references ----------------------------------------------------------------------- */
-
-static void run_sql(sqlite3 *db, const char *sql)
-{
-    bench_must(sqlite3_exec(db, sql, NULL, NULL, NULL) == SQLITE_OK, "%s", sql);
-}
-
-/* Appends the lines, repeating them if they are few, and returns the number of rows. */
-static double append(sqlite3 *db, sqlite3_stmt *insert, struct sw_str lines)
-{
-    struct sw_str line;
-    int64_t n = 0;
-
-    run_sql(db, "BEGIN");
-    while (n < BARE_ROWS) {
-        for (struct sw_str rest = lines; rest.n > 0 && sw_str_split(&rest, '\n', &line);) {
-            sqlite3_bind_int64(insert, 1, INT64_C(1700000000000000) + n);
-            sqlite3_bind_int64(insert, 2, n * 2654435761 % 1000000);
-            sqlite3_bind_text(insert, 3, line.p, (int)line.n, SQLITE_STATIC);
-            bench_must(sqlite3_step(insert) == SQLITE_DONE, "INSERT");
-            sqlite3_reset(insert);
-            if (++n % ROWS_A_COMMIT == 0)
-                run_sql(db, "COMMIT; BEGIN");
-        }
-    }
-    run_sql(db, "COMMIT");
-    return (double)n;
-}
-
-/* Returns the rows per second at which a minimal SQLite loop appends the month's events. */
-static double run_bare(const struct ingest *in)
-{
-    char path[400];
-    sqlite3_stmt *insert;
-    sqlite3 *db;
-    double rows;
-    double took;
-
-    snprintf(path, sizeof(path), "%s/bare", in->b.folder);
-    bench_must(sqlite3_open_v2(path, &db,
-                               SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX,
-                               NULL) == SQLITE_OK,
-               "%s", path);
-    run_sql(db, "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL;"
-                "PRAGMA wal_autocheckpoint = 20000;"
-                "CREATE TABLE event (seq INTEGER PRIMARY KEY, at INTEGER, household INTEGER,"
-                " body TEXT)");
-    bench_must(sqlite3_prepare_v3(db, "INSERT INTO event VALUES (NULL, ?, ?, ?)", -1,
-                                  SQLITE_PREPARE_PERSISTENT, &insert, NULL) == SQLITE_OK,
-               "INSERT");
-    bench_wait_quiet(&in->b);
-    took = bench_now();
-    rows = append(db, insert, in->month);
-    took = bench_now() - took;
-    sqlite3_finalize(insert);
-    sqlite3_close(db);
-    bench_remove(path);
-    return rows / took;
-}
-
 /* Returns the seconds needed to read the snapshot into fresh memory. */
 static double read_snapshot(const struct service *s)
 {
@@ -191,14 +130,6 @@ static void configure(struct ingest *in, const char *name)
     service_set_clock(&in->s, seconds_of(SW_STR(DAYS_BEGIN)));
 }
 
-/* Runs the CLI in the service's folder. It may exit with 1, since the history has faulty lines. */
-static void run_tool(const struct service *s, const char *arguments)
-{
-    bench_shell("tool=$(realpath '%s/shouwang') && cd '%s' && SHOUWANG_CONFIG=shouwang.yaml"
-                " \"$tool\" %s >tool.log 2>&1; [ $? -le 1 ] || ! tail tool.log >&2",
-                s->bench->build, s->folder, arguments);
-}
-
 /* Waits until the daemon has caught up with its clock and sent all messages. It acknowledges an
  * event only after catching up, so the same event is sent each time; a repeat is not stored. */
 static void wait_until_done(const struct service *s)
@@ -217,30 +148,18 @@ static void wait_until_done(const struct service *s)
     }
 }
 
-/* Waits for the background work after a start, such as building the search index. */
-static void wait_until_idle(const struct service *s)
-{
-    double before;
-
-    wait_until_done(s);
-    do {
-        before = service_work(s).loop;
-        bench_pause(0.3);
-    } while (service_work(s).loop - before > 0.01);
-}
-
 static void load_backfill(struct ingest *in)
 {
     double began = bench_now();
     double registered;
 
     service_start(&in->s);
-    run_tool(&in->s, "event import --backfill --as-of " YEAR_BEGINS " county");
+    service_command(&in->s, "event import --backfill --as-of " YEAR_BEGINS " county");
     in->register_bytes = service_stored(&in->s);
     registered = bench_now();
-    run_tool(&in->s, "event publish --backfill county/history.jsonl");
+    service_command(&in->s, "event publish --backfill county/history.jsonl");
     bench_must(service_stored(&in->s) - in->register_bytes > in->backfill_bytes, "the backfill");
-    run_tool(&in->s, "event end-backfill --yes");
+    service_command(&in->s, "event end-backfill --yes");
     wait_until_done(&in->s);
     service_stop(&in->s);
     bench_note(3, "the register takes %.0f MB and loads in %.0f s, the backfill in %.0f s",
@@ -286,10 +205,11 @@ static void run_round(struct ingest *in, measures m, size_t round)
     configure(in, is_last ? "year" : "copy");
     if (!is_last)
         bench_shell("cp -r '%s/year/data' '%s'", in->b.folder, in->s.folder);
-    m[BARE][round] = run_bare(in);
+    m[BARE][round] = bare_rate(&in->b, in->month, ROWS_A_COMMIT);
     m[READ][round] = read_snapshot(&in->s);
     m[START][round] = service_start(&in->s);
-    wait_until_idle(&in->s);
+    wait_until_done(&in->s);
+    service_wait_idle(&in->s);
     m[MEMORY][round] = service_memory(&in->s) / (double)in->households;
     bench_wait_quiet(&in->b);
     send_month(in, m, round);

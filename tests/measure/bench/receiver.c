@@ -29,7 +29,8 @@ struct receiver {
     pthread_mutex_t lock; /* guards the members below */
     pthread_cond_t came;
     uint64_t count;
-    double last;
+    struct sw_str expected; /* empty once it has arrived */
+    double arrived;
     struct connection connection[CONNECTIONS]; /* used only by the thread */
 };
 
@@ -80,12 +81,15 @@ static size_t request_length(struct connection *c)
     return (size_t)(end - c->bytes) <= c->n ? (size_t)(end - c->bytes) : 0;
 }
 
-static void note(struct receiver *r)
+static void note(struct receiver *r, const char *request, size_t n)
 {
     pthread_mutex_lock(&r->lock);
-    r->last = bench_now();
     r->count++;
-    pthread_cond_signal(&r->came);
+    if (r->expected.n > 0 && memmem(request, n, r->expected.p, r->expected.n) != NULL) {
+        r->expected.n = 0;
+        r->arrived = bench_now();
+        pthread_cond_signal(&r->came);
+    }
     pthread_mutex_unlock(&r->lock);
 }
 
@@ -101,7 +105,7 @@ static void read_some(struct receiver *r, struct connection *c)
     }
     c->n += (size_t)got;
     while ((length = request_length(c)) > 0) {
-        note(r);
+        note(r, c->bytes, length);
         if (write(c->fd, answer, sizeof(answer) - 1) < 0)
             return;
         memmove(c->bytes, c->bytes + length, c->n - length);
@@ -176,19 +180,27 @@ uint64_t receiver_count(const struct receiver *r)
     return count;
 }
 
-double receiver_wait(struct receiver *r, uint64_t count, double seconds)
+void receiver_expect(struct receiver *r, struct sw_str text)
+{
+    pthread_mutex_lock(&r->lock);
+    r->expected = text;
+    r->arrived = 0;
+    pthread_mutex_unlock(&r->lock);
+}
+
+double receiver_wait(struct receiver *r, double seconds)
 {
     double until = bench_now() + seconds;
     struct timespec ts = {.tv_sec = (time_t)until};
-    double last;
+    double arrived;
 
     ts.tv_nsec = (long)((until - (double)ts.tv_sec) * 1e9);
     pthread_mutex_lock(&r->lock);
-    while (r->count < count && bench_now() < until)
+    while (r->arrived == 0 && bench_now() < until)
         pthread_cond_timedwait(&r->came, &r->lock, &ts);
-    last = r->count >= count ? r->last : 0;
+    arrived = r->arrived;
     pthread_mutex_unlock(&r->lock);
-    return last;
+    return arrived;
 }
 
 void receiver_stop(struct receiver *r)

@@ -1,6 +1,6 @@
 /* run.c - runs the benchmark programs and prints their results as one table.
  *
- *   run BUILD [ROW…]         ROW: 1 to 14, default all
+ *   run BUILD [ROW…]         ROW: 1 to 13, default all
  *
  * The programs work in a temporary folder inside BUILD. The exit status reports whether everything
  * ran and no cost grows with the county's size; it does not depend on speed. */
@@ -20,7 +20,7 @@
 #include <unistd.h>
 #include <zmq.h>
 
-enum { ROWS = 15, RESULTS_MAX = 128, NOTES_MAX = 128, TEXT_MAX = 300 }; /* rows count from 1 */
+enum { ROWS = 14, RESULTS_MAX = 128, NOTES_MAX = 128, TEXT_MAX = 300 }; /* rows count from 1 */
 
 #ifdef __clang__
 #define COMPILER ""
@@ -45,13 +45,12 @@ static const struct {
     [5] = {"row 3 for the growth in those days", "ingest", LESS, 4, 3, ""},
     [6] = {"memory per household after a restart", "ingest", LESS, 2000, 1000, " B"},
     [7] = {"restart from a snapshot", "ingest", LESS, 5, 2, ""},
-    [8] = {"idle latency event to webhook, p50", "latency", LESS, 4, 1.5, ""},
-    [9] = {"a bill in a household with 1 000 a year", "bills", LESS, 2.5, 1.5, ""},
-    [10] = {"an alert among 50 000 at once", "alerts", LESS, 1.5, 1.1, "", 3},
-    [11] = {"the longest tick meanwhile", "alerts", LESS, 100, 30, " ms", 1000},
-    [12] = {"load, check, test 300 rules with 900 tests", "whatif", LESS, 1, 0.3, " s"},
-    [13] = {"what-if: 100 000 households by 300 rules", "whatif", LESS, 2, 0.6, " s"},
-    [14] = {"what-if that opens cases, a household", "whatif", LESS, 1.5, 1.1, "", 3},
+    [8] = {"a bill in a household with 1 000 a year", "bills", LESS, 2.5, 1.5, ""},
+    [9] = {"an alert among 50 000 at once", "alerts", LESS, 1.5, 1.1, "", 3},
+    [10] = {"the longest tick meanwhile", "alerts", LESS, 100, 30, " ms", 1000},
+    [11] = {"load, check, test 300 rules with 900 tests", "whatif", LESS, 1, 0.3, " s"},
+    [12] = {"what-if: 100 000 households by 300 rules", "whatif", LESS, 2, 0.6, " s"},
+    [13] = {"what-if that opens cases, a household", "whatif", LESS, 1.5, 1.1, "", 3},
 };
 
 static struct result {

@@ -33,13 +33,13 @@ static void write_config(const struct service *s, uint16_t hook_port)
     fprintf(
         f,
         "data: data\nrules: rules\nlog: {level: warn}\n"
-        "intake: {allow_plain: true, router: [\"tcp://127.0.0.1:%u\"]}\n"
         "gateways:\n"
         "  sms: {profile: http-hmac, variants: [sms], params: {url: \"http://127.0.0.1:%u/sms\"},"
         " secrets: {secret: MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw}}\n"
         "  team: {profile: standard-webhooks, params: {url: \"http://127.0.0.1:%u/hook\"},"
-        " secrets: {secret: \"whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw\"}}\n",
-        (unsigned int)s->port, (unsigned int)hook_port, (unsigned int)hook_port);
+        " secrets: {secret: \"whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw\"}}\n"
+        "intake:\n  allow_plain: true\n  router: [\"tcp://127.0.0.1:%u\"]\n",
+        (unsigned int)hook_port, (unsigned int)hook_port, (unsigned int)s->port);
     fclose(f);
 }
 
@@ -202,6 +202,23 @@ void service_stop(struct service *s)
     }
 }
 
+void service_command(const struct service *s, const char *arguments)
+{
+    bench_shell("tool=$(realpath '%s/shouwang') && cd '%s' && SHOUWANG_CONFIG=shouwang.yaml"
+                " \"$tool\" %s >tool.log 2>&1; [ $? -le 1 ] || ! tail tool.log >&2",
+                s->bench->build, s->folder, arguments);
+}
+
+void service_wait_idle(const struct service *s)
+{
+    double before;
+
+    do {
+        before = service_work(s).loop;
+        bench_pause(0.3);
+    } while (service_work(s).loop - before > 0.01);
+}
+
 /* ---- measuring ---------------------------------------------------------------------------- */
 
 double service_query(const struct service *s, const char *sql)
@@ -232,6 +249,11 @@ double service_stored(const struct service *s)
 double service_memory(const struct service *s)
 {
     return read_counter(s->pid, "status", "VmRSS:") * 1024;
+}
+
+double service_peak_memory(const struct service *s)
+{
+    return read_counter(s->pid, "status", "VmHWM:") * 1024;
 }
 
 double service_written(const struct service *s)

@@ -17,7 +17,8 @@ struct service {
 };
 
 /* Creates the folder and a configuration with the gateways "sms" and "team", which both post to
- * `hook_port`. An existing folder keeps its data and gets a new configuration. */
+ * `hook_port`. It ends with `intake:`, to which the caller may append. An existing folder keeps its
+ * data and gets a new configuration. */
 void service_configure(struct service *s, const struct bench *b, const char *name,
                        uint16_t hook_port, enum bench_rules rules);
 /* Sets the daemon's clock, in seconds since 1970. The first call must precede service_start(). */
@@ -26,6 +27,10 @@ void service_set_clock(struct service *s, int64_t seconds);
 double service_start(struct service *s);
 /* Sends SIGTERM and waits for the daemon to exit. */
 void service_stop(struct service *s);
+/* Runs the CLI in the service's folder. It may exit with 1, since a history has faulty lines. */
+void service_command(const struct service *s, const char *arguments);
+/* Waits for the daemon's background work, such as building the search index. */
+void service_wait_idle(const struct service *s);
 /* Writes the path of a file in the data folder, such as "shouwang.db". */
 void service_path(const struct service *s, const char *name, char out[400]);
 /* Returns the number that an SQL query selects from the daemon's database. */
@@ -37,6 +42,8 @@ double service_stored(const struct service *s);
 
 /* Returns the daemon's resident memory in bytes. */
 double service_memory(const struct service *s);
+/* Returns the most resident memory that the daemon has had, in bytes. */
+double service_peak_memory(const struct service *s);
 
 /* CPU seconds so far, by thread. */
 struct service_work {

@@ -1,9 +1,9 @@
-/* whatif.c - rows 12 to 14: three hundred rules with nine hundred tests, applied to a whole county.
+/* whatif.c - rows 11 to 13: three hundred rules with nine hundred tests, applied to a whole county.
  *
- * Row 12 loads, checks and tests the rules, as a reload does, and compares that with a bare libyaml
- * pass over the same files. Row 13 activates the rules with one parameter changed, as a preview
+ * Row 11 loads, checks and tests the rules, as a reload does, and compares that with a bare libyaml
+ * pass over the same files. Row 12 activates the rules with one parameter changed, as a preview
  * does, so that the real engine re-evaluates every household. Its reference is a loop that only
- * reads every history once. Row 14 checks whether a household costs more in a large county when
+ * reads every history once. Row 13 checks whether a household costs more in a large county when
  * every third one gets a case. All times are CPU times. */
 #include "base/file.h"
 #include "bench.h"
@@ -26,7 +26,7 @@ static void path_of(const struct bench *b, const char *name, char path[400])
     snprintf(path, 400, "%s/%s", b->folder, name);
 }
 
-/* ---- row 12 ------------------------------------------------------------------------------- */
+/* ---- row 11 ------------------------------------------------------------------------------- */
 
 static void on_test(void *ctx, const struct sw_test_case *test, struct sw_str failures)
 {
@@ -109,8 +109,8 @@ static void print_loading(const struct bench *b, const char *folder, uint32_t ru
     }
     snprintf(ours, sizeof(ours), "%.3f s", bench_median(both, b->rounds));
     snprintf(reference, sizeof(reference), "%.3f s bare libyaml", bench_median(bare, b->rounds));
-    bench_row(12, ours, reference, both, NULL, b->rounds);
-    bench_note(12, "%u rules loaded in %.3f s, %u tests run in %.3f s; %.0f times bare libyaml",
+    bench_row(11, ours, reference, both, NULL, b->rounds);
+    bench_note(11, "%u rules loaded in %.3f s, %u tests run in %.3f s; %.0f times bare libyaml",
                rules, bench_median(loading, b->rounds), rules * PACK_TESTS_EACH,
                bench_median(testing, b->rounds), bench_median(ratio, b->rounds));
 }
@@ -232,7 +232,7 @@ static void fill(struct county *c, uint32_t households)
         put_event(c, (uint32_t)(i * stride % households));
 }
 
-/* ---- row 13 ------------------------------------------------------------------------------- */
+/* ---- row 12 ------------------------------------------------------------------------------- */
 
 /* Activates the rules, evaluates every household, and returns the CPU seconds. */
 static double activate(struct county *c, struct sw_ruleset *rules)
@@ -272,9 +272,9 @@ static void print_levels(const struct county *c, uint32_t rules)
     struct sw_engine_counts n;
 
     sw_engine_count(c->e, &n);
-    bench_note(13, "%llu households, %u events each, %u rules", (unsigned long long)n.households,
+    bench_note(12, "%llu households, %u events each, %u rules", (unsigned long long)n.households,
                EVENTS_EACH, rules);
-    bench_note(13, "on a level after it: %.1f %% of the households; rules that failed: %llu",
+    bench_note(12, "on a level after it: %.1f %% of the households; rules that failed: %llu",
                100.0 * (double)(n.households - n.by_level[0]) / (double)n.households,
                (unsigned long long)n.rule_errors);
 }
@@ -299,14 +299,14 @@ static void print_what_if(const struct bench *b, struct county *c,
                "every household evaluated");
     snprintf(text, sizeof(text), "%.2f s", bench_median(ours, b->rounds));
     snprintf(reference, sizeof(reference), "%.3f s bare read", bench_median(bare, b->rounds));
-    bench_row(13, text, reference, ours, NULL, b->rounds);
-    bench_note(13, "%.1f us a household, %.1f ns a rule; %.0f times a bare read of the histories",
+    bench_row(12, text, reference, ours, NULL, b->rounds);
+    bench_note(12, "%.1f us a household, %.1f ns a rule; %.0f times a bare read of the histories",
                bench_median(ours, b->rounds) / households * 1e6,
                bench_median(ours, b->rounds) / households / (double)rules[0]->n_rules * 1e9,
                bench_median(ratio, b->rounds));
 }
 
-/* ---- row 14 ------------------------------------------------------------------------------- */
+/* ---- row 13 ------------------------------------------------------------------------------- */
 
 /* Activates rules that open a case for every third household, then changes a parameter while those
  * are open. Returns the CPU seconds per household. */
@@ -349,7 +349,7 @@ static void print_growth(const struct bench *b, double many, const char *base,
     snprintf(text, sizeof(text), "%.1f us a household", many * 1e6);
     snprintf(reference, sizeof(reference), "%.1f us among %d", bench_median(few, b->rounds) * 1e6,
              FEW);
-    bench_row(14, text, reference, ours, few, b->rounds);
+    bench_row(13, text, reference, ours, few, b->rounds);
 }
 
 int main(int argc, char **argv)
