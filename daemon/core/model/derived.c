@@ -3,6 +3,7 @@
  * The parser infers some facts for which a table has no column, and names them in the attribute
  * SW_INFERRED. It cannot see the register, so this file drops those that the register knows better.
  */
+#include "base/scan.h"
 #include "core/model/imported.h"
 #include "core/model/members.h"
 #include "registry_internal.h"
@@ -44,14 +45,9 @@ static void add_up_income(struct sw_registry_change *c)
 /* Checks whether field `i`, which may be SW_NONE, is inferred. */
 static bool is_inferred(const struct sw_registry_change *c, uint32_t i)
 {
-    struct sw_str names = sw_json_text(c->in->whole, SW_INFERRED);
-    struct sw_str name;
+    const struct sw_str names = sw_json_text(c->in->whole, SW_INFERRED);
 
-    while (i != SW_NONE && sw_str_split(&names, ' ', &name)) {
-        if (sw_str_eq(name, c->event.stream->fields[i].name))
-            return true;
-    }
-    return false;
+    return i != SW_NONE && sw_str_lists(names, ' ', c->event.stream->fields[i].name);
 }
 
 static void drop(struct sw_registry_change *c, uint32_t i)

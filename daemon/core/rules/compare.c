@@ -3,6 +3,7 @@
  * Parameters and rules are described in prose. Everything else is compared as YAML trees, so a
  * newly added key cannot be overlooked. Comments, layout and tests are ignored, since they do not
  * affect behaviour. */
+#include "base/scan.h"
 #include "core/rules/rules_internal.h"
 #include "core/rules/settings.h"
 #include <shouwang/base/date.h>
@@ -28,17 +29,6 @@ static struct sw_buf *line(struct changes *c)
     return c->out;
 }
 
-static bool has_line(struct sw_str text, struct sw_str wanted)
-{
-    struct sw_str one;
-
-    while (text.n > 0 && sw_str_split(&text, '\n', &one)) {
-        if (sw_str_eq(one, wanted))
-            return true;
-    }
-    return false;
-}
-
 /* Prints each line of `text` that is missing from `other`, prefixed with `before`. Returns the
  * number of lines printed. */
 static size_t put_lines(struct changes *c, const char *before, struct sw_str text,
@@ -48,7 +38,7 @@ static size_t put_lines(struct changes *c, const char *before, struct sw_str tex
     size_t n = 0;
 
     while (text.n > 0 && sw_str_split(&text, '\n', &one)) {
-        if (has_line(other, one))
+        if (sw_str_lists(other, '\n', one))
             continue;
         sw_buf_printf(line(c), "%s%.*s\n", before, SW_STR_ARG(sw_str_trim(one)));
         n++;

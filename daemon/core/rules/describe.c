@@ -11,6 +11,7 @@
  * their dates, area overrides, durations, the handling of missing data, and the feeds that the rule
  * depends on. There is no English version. */
 #include "base/number.h"
+#include "base/scan.h"
 #include "core/rules/rules_internal.h"
 #include <math.h>
 #include <shouwang/base/date.h>
@@ -99,13 +100,8 @@ static void on_rule(void *ctx, uint32_t index, struct sw_buf *out)
  * times. */
 static void add_line(struct sw_buf *list, struct sw_str text)
 {
-    struct sw_str rest = sw_buf_view(list);
-    struct sw_str one;
-
-    while (rest.n > 0 && sw_str_split(&rest, '\n', &one)) {
-        if (sw_str_eq(one, text))
-            return;
-    }
+    if (sw_str_lists(sw_buf_view(list), '\n', text))
+        return;
     if (list->n > 0)
         sw_buf_char(list, '\n');
     sw_buf_str(list, text);

@@ -4,6 +4,7 @@
 #include "base/charset.h"
 #include "base/i18n.h"
 #include "base/number.h"
+#include "base/scan.h"
 #include "base/utf8.h"
 #include "table_internal.h"
 #include <shouwang/base/idno.h>
@@ -78,22 +79,13 @@ static struct sw_str narrow(struct sw_str s, char *buffer, size_t size)
  * and its check digit is wrong. */
 static bool is_rounded_id(struct sw_str s)
 {
-    if (s.n != 18 || memcmp(s.p + 15, "000", 3) != 0)
-        return false;
-    for (size_t i = 0; i < s.n; i++) {
-        if (!is_digit(s.p[i]))
-            return false;
-    }
-    return s.p[17] != sw_idno_check(s.p);
+    return s.n == 18 && memcmp(s.p + 15, "000", 3) == 0 && sw_digits_at(s, 0) == s.n &&
+           s.p[17] != sw_idno_check(s.p);
 }
 
 static bool is_decimal(struct sw_str s)
 {
-    bool good = s.n > 2 && sw_str_ends(s, SW_STR(".0"));
-
-    for (size_t i = 0; good && i + 2 < s.n; i++)
-        good = is_digit(s.p[i]);
-    return good;
+    return s.n > 2 && sw_str_ends(s, SW_STR(".0")) && sw_digits_at(s, 0) == s.n - 2;
 }
 
 /* Checks for a spreadsheet error: #REF!, #VALUE!, the ######## of a narrow column, or the "=?" that

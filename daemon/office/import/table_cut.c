@@ -2,6 +2,7 @@
  * may really end in zeros. If all numbers of a column do, the column was rounded, and rows that had
  * distinct numbers now share one. */
 #include "base/i18n.h"
+#include "base/scan.h"
 #include "table_internal.h"
 
 enum {
@@ -22,11 +23,9 @@ struct column {
 
 static void count_cell(struct column *c, struct sw_str cell)
 {
-    size_t digits = 0;
+    const size_t digits = sw_digits_at(cell, 0);
     size_t zeros = 0;
 
-    while (digits < cell.n && cell.p[digits] >= '0' && cell.p[digits] <= '9')
-        digits++;
     if (digits <= EXCEL_DIGITS)
         return;
     while (zeros < digits && cell.p[digits - 1 - zeros] == '0')

@@ -4,6 +4,7 @@
  * states of cases.yaml freely. The large data of an alert is decrypted only for the cases of the
  * reported span. */
 #include "office/report/milestones.h"
+#include "base/scan.h"
 #include "core/rules/steps.h"
 #include "scan_internal.h"
 #include "service/store/cursor.h"
@@ -54,14 +55,11 @@ sw_day sw_month_start(int32_t month)
  * step's `kind` stands in, which for a finding is the same word. */
 static struct sw_str outcome_of(struct sw_str kind, struct sw_str data)
 {
-    const struct sw_str key = SW_STR("\"outcome\":\"");
-    const char *at = data.n == 0 ? NULL : memmem(data.p, data.n, key.p, key.n);
     struct sw_str outcome = data.n == 0 ? data : kind;
+    struct sw_str before;
 
-    if (at != NULL) {
-        data = sw_str_sub(data, (size_t)(at - data.p) + key.n, data.n);
+    if (sw_str_cut(&data, "\"outcome\":\"", &before))
         sw_str_split(&data, '"', &outcome);
-    }
     return outcome;
 }
 

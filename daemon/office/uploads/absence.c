@@ -1,5 +1,6 @@
 /* absence.c - finds the rows that a complete read of a subscription no longer has. */
 #include "office/uploads/absence.h"
+#include "base/scan.h"
 #include "core/engine/feeds/row_versions.h"
 #include "core/engine/state/state.h"
 #include "core/model/imported.h"
@@ -33,21 +34,19 @@ struct sw_absence_search sw_absence_begin(struct sw_str feed, struct sw_str subs
 
 /* Returns the id or time that follows `opening` in one of the parser's objects, where they precede
  * the data and need no escapes. Returns an empty text if there is none. */
-static struct sw_str id_after(struct sw_str object, struct sw_str opening)
+static struct sw_str id_after(struct sw_str object, const char *opening)
 {
-    const char *at = memmem(object.p, object.n, opening.p, opening.n);
     struct sw_str id = SW_STR("");
+    struct sw_str before;
 
-    if (at != NULL) {
-        object = sw_str_sub(object, (size_t)(at - object.p) + opening.n, object.n);
+    if (sw_str_cut(&object, opening, &before))
         sw_str_split(&object, '"', &id);
-    }
     return id;
 }
 
 static struct sw_str id_of(struct sw_str object)
 {
-    return id_after(object, SW_STR("\"id\":\""));
+    return id_after(object, "\"id\":\"");
 }
 
 /* Returns the key under which the service stores an event. Some hashed ids contain what looks like
@@ -67,10 +66,10 @@ struct sw_str sw_absence_note(struct sw_absence_search *s, struct sw_service *se
     static const char mark[] = ",\"" SW_IMPORT_ID "\":\"";
     const char *import = memmem(event.p, event.n, mark, strlen(mark));
     const uint64_t key = key_of(service, s->source, id_of(event), arena);
-    const struct sw_str reverses = id_after(event, SW_STR("\"reverses\":\""));
+    const struct sw_str reverses = id_after(event, "\"reverses\":\"");
     sw_time time;
 
-    if (sw_rfc3339_parse(id_after(event, SW_STR("\"time\":\"")), &time) && time < s->oldest)
+    if (sw_rfc3339_parse(id_after(event, "\"time\":\""), &time) && time < s->oldest)
         s->oldest = time;
     sw_intern_add(&s->listed, bytes_of(&key));
     if (reverses.n > 0) { /* a voided or refunded row is not absent as well */

@@ -5,6 +5,7 @@
  * the members whom other files have brought are added in a closing event. Only a whole list makes
  * that size exact, so that it may also fall. */
 #include "base/number.h"
+#include "base/scan.h"
 #include "core/model/cloudevent.h"
 #include "core/model/imported.h"
 #include "core/model/members.h"
@@ -15,14 +16,8 @@ enum { MEMBERS_MAX = 1000 };
 /* Checks whether a member of the event's data is the counted size, or was multiplied by it. */
 static bool is_counted(const struct sw_json *event, const struct sw_json *m)
 {
-    struct sw_str rest = sw_json_text(event, SW_INFERRED);
-    struct sw_str name;
-
-    while (m != NULL && m->kind == SW_JNUMBER && rest.n > 0 && sw_str_split(&rest, ' ', &name)) {
-        if (sw_str_eq(name, m->key))
-            return true;
-    }
-    return false;
+    return m != NULL && m->kind == SW_JNUMBER &&
+           sw_str_lists(sw_json_text(event, SW_INFERRED), ' ', m->key);
 }
 
 /* Changes the counted members of the event's data to fit a household of `size` persons. */

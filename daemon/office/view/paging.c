@@ -1,6 +1,7 @@
 /* paging.c - keys and cursors. A cursor is "k", two numbers and a text in hex, joined by dots. */
 #include "office/view/paging.h"
 #include "base/crypt.h"
+#include "base/scan.h"
 
 int sw_sort_key_compare(struct sw_sort_key a, struct sw_sort_key b)
 {
@@ -14,9 +15,7 @@ int sw_sort_key_compare(struct sw_sort_key a, struct sw_sort_key b)
 /* Reads the next number of a cursor. INT64_MIN is refused, because a query may negate the key. */
 static bool read_number(struct sw_str *rest, int64_t *n)
 {
-    struct sw_str digits;
-
-    return sw_str_split(rest, '.', &digits) && sw_str_int(digits, n) && *n != INT64_MIN;
+    return sw_str_take_int(rest, '.', n) && *n != INT64_MIN;
 }
 
 bool sw_paging_resume(struct sw_paging *p, struct sw_str cursor, struct sw_arena *arena)

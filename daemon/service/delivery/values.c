@@ -2,6 +2,7 @@
  * masking of text that is shown or logged. */
 #include "base/i18n.h"
 #include "base/number.h"
+#include "base/scan.h"
 #include "base/url.h"
 #include "base/utf8.h"
 #include "eval_internal.h"
@@ -254,18 +255,9 @@ bool sw_is_made_of(struct sw_str s, const char *others)
     return s.n > 0;
 }
 
-static size_t count_digits(struct sw_str s)
-{
-    size_t n = 0;
-
-    while (n < s.n && s.p[n] >= '0' && s.p[n] <= '9')
-        n++;
-    return n;
-}
-
 bool sw_is_mobile(struct sw_str s)
 {
-    return s.n == 11 && s.p[0] == '1' && count_digits(s) == 11;
+    return s.n == 11 && s.p[0] == '1' && sw_digits_at(s, 0) == 11;
 }
 
 struct sw_str sw_phone_plain(struct sw_str number)
@@ -294,7 +286,7 @@ static size_t secret_at(const struct sw_gateway *gw, struct sw_str s)
 static size_t put_safe(const struct sw_gateway *gw, struct sw_str rest, struct sw_buf *out)
 {
     size_t secret = secret_at(gw, rest);
-    size_t digits = count_digits(rest);
+    size_t digits = sw_digits_at(rest, 0);
     size_t at = 0;
     int32_t cp;
 

@@ -6,6 +6,7 @@
  * whether the alert is true, the second answer is treated as a contradiction, and the next higher
  * area decides. */
 #include "base/i18n.h"
+#include "base/scan.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/monitoring/conditions.h"
 #include "core/engine/cases/second_person/visit_facts.h"
@@ -329,14 +330,6 @@ static struct sw_str persons_text(struct sw_engine *e, uint8_t by)
     return out.n == 0 ? SW_STR("正在办的人") : sw_buf_move(&out, &e->arena);
 }
 
-static bool is_among(struct sw_str name, struct sw_str names)
-{
-    struct sw_str one;
-
-    while (sw_str_split(&names, ',', &one) && !sw_str_eq(one, name)) {}
-    return sw_str_eq(one, name);
-}
-
 /* Checks the action's preconditions: that the case is still in a state named in `if_state`, and
  * still has `if_step` steps. Returns the text of the refusal if one fails, and else an empty
  * string. */
@@ -345,7 +338,7 @@ static struct sw_str has_changed(struct sw_engine *e, const struct sw_case *c,
 {
     const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
 
-    if (a->if_state.n > 0 && !is_among(st->name, a->if_state))
+    if (a->if_state.n > 0 && !sw_str_lists(a->if_state, ',', st->name))
         return sw_arena_printf(&e->arena, "个案已经是“%.*s”", SW_STR_ARG(st->label));
     if (a->if_step > 0 && a->if_step != c->steps)
         return SW_STR("个案已经有了新的记录");

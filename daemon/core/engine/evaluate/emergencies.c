@@ -2,6 +2,7 @@
  * report() adds the review item for it. */
 #include "core/engine/evaluate/emergencies.h"
 #include "base/name.h"
+#include "base/scan.h"
 #include "core/engine/evaluate/emergency.h"
 #include "core/engine/evaluate/evaluate.h"
 
@@ -316,19 +317,12 @@ struct sw_str sw_emergency_input(const struct sw_engine *e, const struct sw_enve
     return body;
 }
 
-static bool take_number(struct sw_str *text, int64_t *number)
-{
-    struct sw_str word;
-
-    return sw_str_split(text, ' ', &word) && sw_str_int(word, number);
-}
-
 enum sw_verdict sw_emergency_apply(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_str rest = in->body;
     int64_t key, subject;
 
-    if (is_live(e) && take_number(&rest, &key) && take_number(&rest, &subject))
+    if (is_live(e) && sw_str_take_int(&rest, ' ', &key) && sw_str_take_int(&rest, ' ', &subject))
         report(e, (struct emergency){(uint64_t)key, sw_work_subject(e, (uint64_t)subject), rest});
     return SW_VERDICT_ACCEPTED;
 }

@@ -6,6 +6,7 @@
  * person. The salvage can fail, so staff are notified and public notices are held in any event. */
 #include "core/engine/lifecycle/restore.h"
 #include "base/i18n.h"
+#include "base/scan.h"
 #include "base/utf8.h"
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/cases/monitoring/procedure.h"
@@ -73,24 +74,17 @@ static enum sw_verdict release(struct sw_engine *e)
     return SW_VERDICT_ACCEPTED;
 }
 
-static bool take_number(struct sw_str *rest, int64_t *n)
-{
-    struct sw_str word;
-
-    return sw_str_split(rest, ' ', &word) && sw_str_int(word, n);
-}
-
 enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_restored now = {.holds = true};
     struct sw_numbers next = {{0}};
     struct sw_str rest = in->body;
-    bool is_valid = take_number(&rest, &now.at) && take_number(&rest, &now.from);
+    bool is_valid = sw_str_take_int(&rest, ' ', &now.at) && sw_str_take_int(&rest, ' ', &now.from);
 
     if (sw_str_is(in->body, "release"))
         return release(e);
     for (size_t i = 0; is_valid && i < SW_SERIES; i++)
-        is_valid = take_number(&rest, &next.of[i]) && next.of[i] > 0 &&
+        is_valid = sw_str_take_int(&rest, ' ', &next.of[i]) && next.of[i] > 0 &&
                    (i == SW_SERIES_MESSAGE || next.of[i] <= UINT32_MAX);
     if (!is_valid)
         return sw_refuse(

@@ -1,5 +1,6 @@
 /* normalise.c - converts a reply from any keyboard to plain characters. It also removes quotations
  * of our own messages. */
+#include "base/scan.h"
 #include "base/utf8.h"
 #include "core/engine/replies/parse_internal.h"
 
@@ -119,21 +120,13 @@ struct sw_str sw_reply_normalise(struct sw_arena *arena, struct sw_str text)
     return joined(arena, sw_str_trim(sw_buf_move(&out, arena)));
 }
 
-/* Returns the offset of `needle` in `s`, or s.n if it does not occur or is empty. */
-static size_t find(struct sw_str s, struct sw_str needle)
-{
-    const char *at = needle.n == 0 ? NULL : memmem(s.p, s.n, needle.p, needle.n);
-
-    return at == NULL ? s.n : (size_t)(at - s.p);
-}
-
 /* Returns the case reference, such as "编号142" (number 142), from the part of a reply that quotes
  * one of our own messages, or an empty string if it has none. The rest of such a quotation is not
  * the sender's answer. */
 static struct sw_str quoted_case(struct sw_str quoted)
 {
     const struct sw_str number = SW_STR("编号");
-    size_t at = find(quoted, number);
+    size_t at = sw_str_find(quoted, number);
     size_t end = at + number.n;
 
     if (at == quoted.n)
@@ -152,8 +145,8 @@ struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, s
     for (size_t i = 0; i <= l->n_states; i++) {
         struct sw_str menu = sw_reply_normalise(arena, i < l->n_states ? l->state[i].reply
                                                                        : SW_STR(SW_FOUR_ANSWERS));
-        size_t end = find(s, menu);
-        size_t from = find(sw_str_sub(s, 0, end), mark);
+        size_t end = sw_str_find(s, menu);
+        size_t from = sw_str_find(sw_str_sub(s, 0, end), mark);
         struct sw_str number = quoted_case(sw_str_sub(s, from, end - from));
 
         if (end < s.n)
@@ -162,9 +155,9 @@ struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, s
     }
     /* Remove the remaining quotations of our own messages, which do not end with a list of possible
      * answers. Each runs to the end of its line, and only its case number is left. */
-    for (size_t from = find(s, mark); from < s.n; from = find(s, mark)) {
+    for (size_t from = sw_str_find(s, mark); from < s.n; from = sw_str_find(s, mark)) {
         struct sw_str rest = sw_str_sub(s, from, s.n);
-        size_t end = from + find(rest, SW_STR("\n"));
+        size_t end = from + sw_str_find(rest, SW_STR("\n"));
         struct sw_str number = quoted_case(sw_str_sub(s, from, end - from));
 
         s = sw_arena_printf(arena, "%.*s\n%.*s%.*s", (int)from, s.p, SW_STR_ARG(number),

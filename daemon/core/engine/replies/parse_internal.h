@@ -3,6 +3,7 @@
 #ifndef ENGINE_REPLIES_PARSE_INTERNAL_H
 #define ENGINE_REPLIES_PARSE_INTERNAL_H
 
+#include "base/scan.h"
 #include "core/rules/workflow.h"
 
 enum { ANSWERS_MAX = 64, REPLY_CHARACTERS = 500, NO_DIGIT = 10 };
@@ -68,8 +69,6 @@ const struct sw_workflow_keyword *sw_phrase_at(const struct sw_workflow *workflo
 bool sw_has_content(struct sw_str words);
 /* Checks whether `c` is a space, a newline or an ASCII punctuation mark that separates tokens. */
 bool sw_is_separator(char c);
-/* Returns the number of consecutive ASCII digits at offset `at`. */
-size_t sw_digits_at(struct sw_str s, size_t at);
 /* Returns the value of the `n` digits at offset `at`, or 0 if they do not form a number. */
 int64_t sw_number_at(struct sw_str s, size_t at, size_t n);
 /* Checks whether the text contains any of the blank-separated `words`. */

@@ -9,15 +9,6 @@ bool sw_is_separator(char c)
     return c == ' ' || c == '\n' || (c > 0 && strchr(",.;:!?+-*#/()[]<>=|_\\", c) != NULL);
 }
 
-size_t sw_digits_at(struct sw_str s, size_t at)
-{
-    size_t n = 0;
-
-    while (at + n < s.n && isdigit((unsigned char)s.p[at + n]))
-        n++;
-    return n;
-}
-
 int64_t sw_number_at(struct sw_str s, size_t at, size_t n)
 {
     int64_t value = 0;

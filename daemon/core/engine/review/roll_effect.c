@@ -1,5 +1,6 @@
 /* roll_effect.c - describes the held events of roll.h to the second person. Logged steps apply them
  * after an approval (engine/held/held_steps.c), so the effect has no function for that. */
+#include "base/scan.h"
 #include "core/engine/review/review_internal.h"
 #include "core/engine/state/held_events.h"
 
@@ -10,13 +11,7 @@ struct sw_str sw_roll_entry(struct sw_engine *e, uint32_t household, uint32_t n)
 
 bool sw_part_has(struct sw_str part, struct sw_str field)
 {
-    struct sw_str name;
-
-    while (part.n > 0 && sw_str_split(&part, ' ', &name)) {
-        if (sw_str_eq(name, field) || sw_str_is(name, HELD_WHOLE))
-            return true;
-    }
-    return false;
+    return sw_str_lists(part, ' ', field) || sw_str_lists(part, ' ', sw_str(HELD_WHOLE));
 }
 
 /* Appends one clause of a description. */

@@ -10,6 +10,7 @@
  * changes nothing. Neither retention nor erasure deletes records of these kinds. */
 #include "interface/api/access/token.h"
 #include "base/crypt.h"
+#include "base/scan.h"
 #include "interface/api/access/audit.h"
 #include "interface/api/access/limit.h"
 #include "interface/api/api.h"
@@ -41,17 +42,6 @@ bool sw_token_pattern_allows(const char *pattern, const struct sw_operation *op)
         return sw_token_access(op) == SW_TOKEN_IF_NAMED && strcmp(pattern, op->name) == 0;
     return fnmatch(pattern, op->name, 0) == 0 ||
            (strcmp(pattern, SW_TOKEN_QUERIES) == 0 && op->kind != SW_OP_COMMAND);
-}
-
-static bool grants_free_text(struct sw_str patterns)
-{
-    struct sw_str pattern;
-
-    while (sw_str_split(&patterns, ',', &pattern)) {
-        if (sw_str_is(pattern, SW_TOKEN_FREE_TEXT))
-            return true;
-    }
-    return false;
 }
 
 /* Checks whether an operation shows inputs as they were sent, so that any part may be free text. */
@@ -170,7 +160,7 @@ enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text,
 
 enum sw_status sw_token_authorize(struct sw_call *call, struct sw_token_grant grant)
 {
-    call->has_free_text = grants_free_text(grant.allow);
+    call->has_free_text = sw_str_lists(grant.allow, ',', SW_STR(SW_TOKEN_FREE_TEXT));
     if (!allows_call(call, grant.allow) || !set_viewer(call, grant.area))
         return sw_call_forbid(call);
     if (shows_raw_input(call->op) && !call->has_free_text)

@@ -3,6 +3,7 @@
  * Every step by a person is shown. Among the engine's steps, bookkeeping is omitted and repeats are
  * merged. The texts of messages are never shown, because a digest also names other families. The
  * complete record is `case proof`. */
+#include "base/scan.h"
 #include "case_timeline_internal.h"
 #include "core/engine/cases/decisions.h"
 #include "core/engine/state/accounts.h"
@@ -88,31 +89,23 @@ struct sw_str sw_step_shown_text(struct sw_call *call, const struct sw_step_row 
     return step->text;
 }
 
-/* Returns the offset of `word` in `text`, or the length of `text` if it does not occur. */
-static size_t offset_of(struct sw_str text, const char *word)
-{
-    const char *at = text.n == 0 ? NULL : memmem(text.p, text.n, word, strlen(word));
-
-    return at == NULL ? text.n : (size_t)(at - text.p);
-}
-
 /* Turns "红色 62.5分：看病花销、花销较大，先问。依据：…" into "红色：看病花销、花销较大". What
  * follows a comma in a rule's label describes the procedure, not the household. */
 static struct sw_str without_score(struct sw_call *call, struct sw_str text)
 {
-    struct sw_str rest = sw_str_sub(text, 0, offset_of(text, "。依据："));
-    struct sw_str notes = sw_str_sub(rest, offset_of(rest, "。"), rest.n);
+    struct sw_str rest = sw_str_sub(text, 0, sw_str_find(text, SW_STR("。依据：")));
+    struct sw_str notes = sw_str_sub(rest, sw_str_find(rest, SW_STR("。")), rest.n);
     struct sw_buf out = {0};
 
     rest.n -= notes.n;
-    sw_buf_str(&out, sw_str_sub(rest, 0, offset_of(rest, " ")));
-    rest = sw_str_sub(rest, offset_of(rest, "："), rest.n);
+    sw_buf_str(&out, sw_str_sub(rest, 0, sw_str_find(rest, SW_STR(" "))));
+    rest = sw_str_sub(rest, sw_str_find(rest, SW_STR("：")), rest.n);
     while (rest.n > 0) {
-        size_t comma = offset_of(rest, "，");
+        size_t comma = sw_str_find(rest, SW_STR("，"));
 
         sw_buf_str(&out, sw_str_sub(rest, 0, comma));
         rest = sw_str_sub(rest, comma, rest.n);
-        rest = sw_str_sub(rest, offset_of(rest, "、"), rest.n);
+        rest = sw_str_sub(rest, sw_str_find(rest, SW_STR("、")), rest.n);
     }
     sw_buf_str(&out, notes);
     return sw_buf_move(&out, &call->arena);
@@ -122,8 +115,8 @@ static struct sw_str without_score(struct sw_call *call, struct sw_str text)
 static struct sw_str without_codes(struct sw_str text, int64_t number)
 {
     for (int words = 0; words < 2 && text.n > 0; words++) {
-        size_t space = offset_of(text, " ");
-        size_t bracket = offset_of(text, "（");
+        size_t space = sw_str_find(text, SW_STR(" "));
+        size_t bracket = sw_str_find(text, SW_STR("（"));
         size_t end = space < bracket ? space : bracket;
         int64_t n;
 

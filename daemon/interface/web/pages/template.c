@@ -1,6 +1,7 @@
 /* template.c - fills the {{…}} tags of a web page's template with JSON values, in one pass. A
  * section ({{#name}}…{{/name}}) that is not shown is still parsed, but writes nothing. */
 #include "base/number.h"
+#include "base/scan.h"
 #include "template_internal.h"
 #include <shouwang/base/date.h>
 
@@ -12,17 +13,6 @@ struct filling {
     struct sw_arena *arena; /* for formatted values */
     int depth;
 };
-
-/* Moves the text before `mark` from *rest to *before, and skips the mark. Returns
- * false if there is no mark, and *before is then all of the text. */
-static bool cut_at(struct sw_str *rest, const char *mark, struct sw_str *before)
-{
-    const char *at = rest->n == 0 ? NULL : memmem(rest->p, rest->n, mark, strlen(mark));
-
-    *before = sw_str_sub(*rest, 0, at == NULL ? rest->n : (size_t)(at - rest->p));
-    *rest = sw_str_sub(*rest, before->n + strlen(mark), rest->n);
-    return at != NULL;
-}
 
 /* ---- values ------------------------------------------------------------------------------- */
 
@@ -86,7 +76,7 @@ static struct sw_str formatted(struct filling f, const struct sw_section *s,
     if (sw_str_is(format, "yuan"))
         return sw_arena_printf(f.arena, "%.*s元", SW_STR_ARG(v->text));
     if (sw_str_is(format, "sentence"))
-        return cut_at(&rest, "。", &first) ? first : v->text;
+        return sw_str_cut(&rest, "。", &first) ? first : v->text;
     if (sw_str_is(format, "about"))
         return format_estimate(f.arena, v->text);
     if (!sw_str_is(format, "tone"))
@@ -167,13 +157,13 @@ static bool fill(struct filling f, struct sw_str *rest, const struct sw_section 
     while (good) {
         struct sw_str text;
         struct sw_str name;
-        bool has_tag = cut_at(rest, "{{", &text);
+        bool has_tag = sw_str_cut(rest, "{{", &text);
 
         if (s != NULL)
             sw_buf_str(f.out, text);
         if (!has_tag)
             return until.n == 0;
-        if (!cut_at(rest, "}}", &text) || text.n == 0)
+        if (!sw_str_cut(rest, "}}", &text) || text.n == 0)
             return false;
         name = sw_str_sub(text, 1, text.n);
         switch (text.p[0]) {
