@@ -2,6 +2,7 @@
 #include "base/i18n.h"
 #include "base/number.h"
 #include "base/utf8.h"
+#include "base/word_list.h"
 #include "yaml_problem_internal.h"
 #include <regex.h>
 #include <shouwang/base/date.h>
@@ -377,11 +378,7 @@ static bool is_exempt(const struct sw_key *k, const struct sw_yaml *map)
 {
     const struct sw_yaml *y = k->unless_key == NULL ? NULL : sw_yaml_get(map, k->unless_key);
 
-    for (size_t i = 0; y != NULL && y->kind == SW_YSCALAR && k->unless_words[i] != NULL; i++) {
-        if (sw_str_is(y->text, k->unless_words[i]))
-            return true;
-    }
-    return false;
+    return y != NULL && y->kind == SW_YSCALAR && sw_word_is_among(y->text, k->unless_words);
 }
 
 static void report_missing(const struct sw_key *k, const struct sw_yaml *map, struct sw_diag *diag)

@@ -3,6 +3,7 @@
  * All matching overloads are recorded, because with dyn arguments the choice is made only at run
  * time. The result type is the common result type of those overloads, or dyn if they differ. */
 #include "base/i18n.h"
+#include "base/word_list.h"
 #include "core/lang/check_internal.h"
 
 /* Decodes the signature of an overload, using fresh type variables. Stores the result type in
@@ -181,13 +182,9 @@ static const struct sw_type *undeclared(struct checker *ck, struct node *n)
  * files), where all types are static and there is no dyn. */
 static bool is_cel_only(const struct node *n)
 {
-    static const char *const names[] = {"dyn", "type", "uint", "bytes", "bool"};
+    static const char *const names[] = {"dyn", "type", "uint", "bytes", "bool", NULL};
 
-    for (size_t i = 0; i < SW_COUNTOF(names); i++) {
-        if (sw_str_is(n->name, names[i]))
-            return true;
-    }
-    return sw_str_starts(n->name, SW_STR("optional."));
+    return sw_word_is_among(n->name, names) || sw_str_starts(n->name, SW_STR("optional."));
 }
 
 static bool fits_unchecked(const struct node *n, bool is_member)

@@ -6,6 +6,7 @@
  * positions can be compared with it. String tokens are only checked for syntax here; literal.c
  * decodes them. */
 #include "base/utf8.h"
+#include "base/word_list.h"
 #include "core/lang/lex_internal.h"
 
 static int peek(const struct lexer *l, size_t ahead)
@@ -319,12 +320,8 @@ bool sw_lex_is_reserved(struct sw_str word)
 {
     static const char *const reserved[] = {
         "as",  "break", "const",   "continue",  "else",   "for", "function", "if",    "import",
-        "let", "loop",  "package", "namespace", "return", "var", "void",     "while",
+        "let", "loop",  "package", "namespace", "return", "var", "void",     "while", NULL,
     };
 
-    for (size_t i = 0; i < SW_COUNTOF(reserved); i++) {
-        if (sw_str_is(word, reserved[i]))
-            return true;
-    }
-    return false;
+    return sw_word_is_among(word, reserved);
 }

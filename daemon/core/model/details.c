@@ -5,6 +5,7 @@
 #include "core/model/details.h"
 #include "base/i18n.h"
 #include "base/number.h"
+#include "base/word_list.h"
 #include "event_internal.h"
 #include <shouwang/base/pseudonym.h>
 
@@ -177,8 +178,8 @@ static void tidy_data(struct record *r)
 /* Checks whether an attribute is malformed, and says neither who is meant, nor what, nor when. */
 static bool is_spoilt_detail(const struct record *r, const struct sw_json *m)
 {
-    static const char *const essential[] = {"specversion", "id",   "source",   "type",
-                                            "subject",     "time", "reverses", "data_base64"};
+    static const char *const essential[] = {
+        "specversion", "id", "source", "type", "subject", "time", "reverses", "data_base64", NULL};
     sw_time instant;
     sw_day day;
 
@@ -192,11 +193,7 @@ static bool is_spoilt_detail(const struct record *r, const struct sw_json *m)
     if (m == r->data || (m->kind != SW_JOBJECT && m->kind != SW_JARRAY &&
                          m->text.n <= SW_ATTRIBUTE_BYTES_MAX && m->key.n <= SW_ATTRIBUTE_NAME_MAX))
         return false;
-    for (size_t i = 0; i < SW_COUNTOF(essential); i++) {
-        if (sw_str_is(m->key, essential[i]))
-            return false;
-    }
-    return true;
+    return !sw_word_is_among(m->key, essential);
 }
 
 static void tidy_attributes(struct record *r, struct sw_json *event)

@@ -5,6 +5,7 @@
  * report the actual mistake, instead of saying that the event matches none of forty types. Checks
  * that depend on the registry are left to the daemon. */
 #include "base/i18n.h"
+#include "base/word_list.h"
 #include "event_internal.h"
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/yaml_keys.h>
@@ -403,10 +404,8 @@ static const char *const required[] = {"specversion", "id", "source", "type", "s
 
 static void put_attribute(struct sw_jw *w, const char *name, const char *help, const char *pattern)
 {
-    bool optional = true;
+    const bool optional = !sw_word_is_among(sw_str(name), required);
 
-    for (size_t i = 0; required[i] != NULL; i++)
-        optional &= strcmp(name, required[i]) != 0;
     sw_jw_map(w, name);
     /* An optional attribute may be null, which counts as absent. */
     put_types(w, "string", NULL, optional);

@@ -5,6 +5,7 @@
  * can use declarations from any file. Finally the rules are sorted and indexed
  * (ruleset_order.c). */
 #include "base/i18n.h"
+#include "base/word_list.h"
 #include "claim_rules_internal.h"
 #include "core/lang/subexpr.h"
 #include "core/rules/rules_internal.h"
@@ -16,7 +17,7 @@
 
 static const char *const special[] = {"schema.yaml",   "params.yaml",   "areas.yaml",
                                       "messages.yaml", "calendar.yaml", "cases.yaml",
-                                      "people.yaml",   SW_TUNED};
+                                      "people.yaml",   SW_TUNED,        NULL};
 
 static struct sw_str path_of(struct sw_ruleset *rs, struct sw_str name)
 {
@@ -26,11 +27,7 @@ static struct sw_str path_of(struct sw_ruleset *rs, struct sw_str name)
 
 bool sw_bundle_special(struct sw_str name)
 {
-    for (size_t i = 0; i < SW_COUNTOF(special); i++) {
-        if (sw_str_is(name, special[i]))
-            return true;
-    }
-    return false;
+    return sw_word_is_among(name, special);
 }
 
 static struct sw_bundle_file *file_named(const struct sw_ruleset *rs, const char *name)

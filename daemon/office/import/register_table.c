@@ -6,6 +6,7 @@
 #include "base/charset.h"
 #include "base/csv.h"
 #include "base/i18n.h"
+#include "base/word_list.h"
 #include "core/model/cloudevent.h"
 #include "core/model/imported.h"
 #include "table_internal.h"
@@ -64,18 +65,14 @@ static struct sw_str column(const struct table_sheet *t, const struct table_row 
 
 static bool is_attribute(int kind, struct sw_str name)
 {
-    static const char *const words[] = {"type",   "subject",      "time",    "id",
-                                        "source", "recordedtime", "reverses"};
+    static const char *const words[] = {"type",   "subject",      "time",     "id",
+                                        "source", "recordedtime", "reverses", NULL};
 
     if (table_is_own_title(name))
         return true;
     if (kinds[kind].entity != SW_ENTITIES)
         return sw_str_is(name, kinds[kind].id) || sw_str_is(name, "time");
-    for (size_t i = 0; i < SW_COUNTOF(words); i++) {
-        if (sw_str_is(name, words[i]))
-            return true;
-    }
-    return false;
+    return sw_word_is_among(name, words);
 }
 
 /* Returns the field that schema.yaml declares for the column titled `name`, or NULL if there is

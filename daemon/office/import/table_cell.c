@@ -6,6 +6,7 @@
 #include "base/number.h"
 #include "base/scan.h"
 #include "base/utf8.h"
+#include "base/word_list.h"
 #include "table_internal.h"
 #include <shouwang/base/idno.h>
 #include <shouwang/model/event.h>
@@ -27,9 +28,9 @@ static bool fail(struct sw_err *why, const char *wanted, struct sw_str got)
 
 bool table_is_blank(const struct sw_layout *l, struct sw_arena *arena, struct sw_str cell)
 {
-    static const char *const words[] = {"-",   "--",     "—",      "——",    "/",   "\\",
-                                        "无",  "空",     "null",   "#n/a",  "n/a", "暂无",
-                                        "\\n", "(null)", "<null>", "[null]"};
+    static const char *const words[] = {"-",   "--",     "—",      "——",     "/",   "\\",
+                                        "无",  "空",     "null",   "#n/a",   "n/a", "暂无",
+                                        "\\n", "(null)", "<null>", "[null]", NULL};
     struct sw_str plain;
 
     if (cell.n == 0)
@@ -37,10 +38,8 @@ bool table_is_blank(const struct sw_layout *l, struct sw_arena *arena, struct sw
     if (cell.n > 40)
         return false;
     plain = sw_layout_normalise(arena, cell);
-    for (size_t i = 0; i < SW_COUNTOF(words); i++) {
-        if (sw_str_is(plain, words[i]))
-            return true;
-    }
+    if (sw_word_is_among(plain, words))
+        return true;
     for (size_t i = 0; i < l->n_blank; i++) {
         if (sw_str_eq(plain, l->blank[i]))
             return true;

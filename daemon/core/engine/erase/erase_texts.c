@@ -8,6 +8,7 @@
  * Every string of an event is free text, unless is_free_text() knows better from its declaration.
  * A new field, or a new argument of a command, therefore needs no change here. */
 #include "base/utf8.h"
+#include "base/word_list.h"
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/erase/erase_internal.h"
 #include "core/engine/review.h"
@@ -618,14 +619,10 @@ static void put_statistics(const struct sw_json *v, struct sw_jw *w)
 {
     static const char *const kept[] = {
         "due_us", "level", "level_label", "state",  "to",   "owner_role", "owner_role_label",
-        "causes", "rule",  "label",       "points", "kind", "outcome"};
+        "causes", "rule",  "label",       "points", "kind", "outcome",    NULL};
 
     for (const struct sw_json *m = v->first; m != NULL; m = m->next) {
-        bool is_kept = v->kind == SW_JARRAY;
-
-        for (size_t i = 0; i < SW_COUNTOF(kept); i++)
-            is_kept |= sw_str_is(m->key, kept[i]);
-        if (!is_kept)
+        if (v->kind != SW_JARRAY && !sw_word_is_among(m->key, kept))
             continue;
         if (v->kind == SW_JOBJECT)
             sw_jw_key_str(w, m->key);
