@@ -26,21 +26,9 @@ struct target {
 
 /* ---- reading the engine's state ----------------------------------------------------------- */
 
-static const struct sw_hit *find_hit(const struct target *l, uint32_t rule)
-{
-    size_t n;
-    const struct sw_hit *hits = sw_hits(l->t->e, l->subject, &n);
-
-    for (size_t i = 0; i < n; i++) {
-        if (hits[i].rule == rule)
-            return &hits[i];
-    }
-    return NULL;
-}
-
 static const struct sw_hit *hit_of(const struct target *l)
 {
-    const struct sw_hit *hit = find_hit(l, l->t->test->rule);
+    const struct sw_hit *hit = sw_hit_find(l->t->e, l->subject, l->t->test->rule);
 
     return hit != NULL && sw_hit_counts(hit) ? hit : NULL;
 }
@@ -154,7 +142,7 @@ static void describe_rule(const struct target *l, struct sw_buf *out)
     static const char *const states[] = {N_("off"), N_("waiting for its days (for:)"), N_("on"),
                                          N_("on, kept by keep:"),
                                          N_("held while a feed is silent")};
-    const struct sw_hit *hit = find_hit(l, l->t->test->rule);
+    const struct sw_hit *hit = sw_hit_find(l->t->e, l->subject, l->t->test->rule);
     struct sw_buf missing = {0};
     struct sw_buf message = {0};
     const char *error = NULL;

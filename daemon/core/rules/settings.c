@@ -786,16 +786,6 @@ uint64_t sw_tuning_fingerprint(const struct sw_ruleset *rs, struct sw_str tuned)
 
 /* ---- changes of parameters and rules --------------------------------------------------------- */
 
-static const struct sw_json *change_of(const struct sw_json *changes, const char *key,
-                                       struct sw_str name)
-{
-    const struct sw_json *c = sw_json_first(changes, key);
-
-    while (c != NULL && !sw_str_eq(c->key, name))
-        c = c->next;
-    return c;
-}
-
 struct sw_str sw_changes_unknown(const struct sw_ruleset *rs, const struct sw_json *changes)
 {
     sw_day from;
@@ -834,7 +824,7 @@ void sw_changes_put(const struct sw_ruleset *rs, const struct sw_json *changes, 
     for (const struct sw_json *c = sw_json_first(changes, PARAMS); c != NULL; c = c->next)
         describe_change(rs, c, out);
     for (const struct sw_rule *r = rs->rule; r < rs->rule + rs->n_rules; r++) {
-        const struct sw_json *c = change_of(changes, RULES, r->name);
+        const struct sw_json *c = sw_json_get_str(sw_json_get(changes, RULES), r->name);
 
         if (c != NULL)
             sw_buf_printf(out, "；%s“%.*s”", c->kind == SW_JFALSE ? "停用" : "恢复",
@@ -901,7 +891,7 @@ void sw_tuning_put(const struct sw_ruleset *rs, const struct sw_json *changes, s
     for (const struct sw_json *c = sw_json_first(changes, PARAMS); c != NULL; c = c->next)
         change_param(&e, rs, c, today, diag);
     for (const struct sw_rule *r = rs->rule; r < rs->rule + rs->n_rules; r++) {
-        const struct sw_json *c = change_of(changes, RULES, r->name);
+        const struct sw_json *c = sw_json_get_str(sw_json_get(changes, RULES), r->name);
 
         /* A rule that the folder disables cannot be switched on. */
         if (c != NULL && (r->enabled || r->is_tuned))

@@ -8,13 +8,13 @@
  * A callback is answered only after its inputs are committed, because a gateway repeats a callback
  * until it gets a 2xx status. */
 #include "api_internal.h"
+#include "base/clock.h"
 #include "base/log.h"
 #include "interface/api/status.h"
 #include "service/store/lock.h"
 #include <ev.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
-#include <time.h>
 
 /* An HTTP request in which a gateway posts delivery reports or replies. Its response waits until
  * these inputs are committed. */
@@ -113,14 +113,6 @@ static void on_reload(void *ctx, struct sw_exchange *x, const struct sw_http_inc
         call->output = SW_OUTPUT_TABLE;
         sw_call_run(call);
     }
-}
-
-static sw_time wall_clock(void)
-{
-    struct timespec ts;
-
-    clock_gettime(CLOCK_REALTIME, &ts);
-    return (sw_time)ts.tv_sec * SW_SECOND + ts.tv_nsec / 1000;
 }
 
 static void on_status(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
@@ -287,8 +279,8 @@ static void on_inbound(void *ctx, struct sw_exchange *x, const struct sw_http_in
 {
     struct sw_api_state *s = ctx;
     struct sw_arena arena = {0};
-    struct sw_inbound_request request = {in->method,   in->path,  in->query, in->body,
-                                         wall_clock(), header_of, x};
+    struct sw_inbound_request request = {in->method,    in->path,  in->query, in->body,
+                                         sw_realtime(), header_of, x};
     struct sw_inbound inbound;
 
     /* Refuse a request with a Sec-Fetch-Site or Origin header, which only browsers send. This stops

@@ -2,6 +2,7 @@
 #include "base/utf8.h"
 #include "core/rules/settings.h"
 #include "core/rules/term.h"
+#include "core/rules/texts.h"
 #include "forms.h"
 
 enum { TEMPLATE_BYTES_MAX = 6000, LABEL_SHOWN = 30 };
@@ -52,22 +53,6 @@ static struct sw_str template_in_use(const struct sw_ruleset *rules, struct sw_a
 
 /* ---- placeholders ------------------------------------------------------------------------- */
 
-/* Removes the next {{label}} and the text before it from *rest. Returns false, and changes nothing,
- * if there is no complete placeholder. */
-static bool next_placeholder(struct sw_str *rest, struct sw_str *before, struct sw_str *label)
-{
-    const char *start = rest->n == 0 ? NULL : memmem(rest->p, rest->n, "{{", 2);
-    const char *end =
-        start == NULL ? NULL : memmem(start, rest->n - (size_t)(start - rest->p), "}}", 2);
-
-    if (end == NULL)
-        return false;
-    *before = sw_str_sub(*rest, 0, (size_t)(start - rest->p));
-    *label = sw_str_trim((struct sw_str){start + 2, (size_t)(end - start - 2)});
-    *rest = sw_str_sub(*rest, (size_t)(end + 2 - rest->p), rest->n);
-    return true;
-}
-
 /* Returns the placeholder with this label, or NULL if there is none that the form may show. */
 static const struct sw_placeholder *find_placeholder(const struct sw_form *form,
                                                      struct sw_str label)
@@ -88,7 +73,7 @@ enum sw_code sw_form_check(const struct sw_form *form, struct sw_str text, struc
                        _("the template is too long for its page; shorten it to %d bytes"),
                        TEMPLATE_BYTES_MAX);
     for (int n = 1; sw_str_split(&text, '\n', &line); n++) {
-        while (next_placeholder(&line, &before, &label)) {
+        while (sw_wording_next(&line, &before, &label)) {
             if (find_placeholder(form, label) == NULL)
                 return sw_fail(err, SW_EINVALID,
                                _("line %d: this form cannot show {{%.*s}}; use one of its listed "
@@ -123,7 +108,7 @@ static void put_cell(const struct filling *f, struct sw_str cell)
     struct sw_buf out = {0};
     struct sw_str before, label;
 
-    while (next_placeholder(&cell, &before, &label)) {
+    while (sw_wording_next(&cell, &before, &label)) {
         const struct sw_placeholder *p = find_placeholder(f->form, label);
         const struct sw_json *value = p == NULL ? NULL
                                                 : sw_json_get(p->list != NULL    ? f->item
@@ -177,7 +162,7 @@ static const struct sw_json *first_item(const struct filling *f, struct sw_str l
 {
     struct sw_str before, label;
 
-    while (next_placeholder(&line, &before, &label)) {
+    while (sw_wording_next(&line, &before, &label)) {
         const struct sw_placeholder *p = find_placeholder(f->form, label);
 
         if (p != NULL && p->list != NULL)
@@ -190,7 +175,7 @@ static bool is_per_family(const struct sw_form *form, struct sw_str line)
 {
     struct sw_str before, label;
 
-    while (next_placeholder(&line, &before, &label)) {
+    while (sw_wording_next(&line, &before, &label)) {
         const struct sw_placeholder *p = find_placeholder(form, label);
 
         if (p != NULL && p->is_per_family)

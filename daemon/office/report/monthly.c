@@ -631,21 +631,12 @@ void sw_monthly_put(const struct sw_result *out, const struct sw_progress *p)
 
 /* ---- text and CSV ------------------------------------------------------------------------- */
 
-static const struct sw_json *member_of(const struct sw_json *object, struct sw_str key)
-{
-    const struct sw_json *member = object == NULL ? NULL : object->first;
-
-    while (member != NULL && !sw_str_eq(member->key, key))
-        member = member->next;
-    return member;
-}
-
 static struct sw_str cell_text(const struct sw_json *row, const struct sw_json *heading)
 {
-    const struct sw_json *cell = member_of(row, heading->key);
+    const struct sw_json *cell = sw_json_get_str(row, heading->key);
 
     if (cell == NULL)
-        cell = member_of(sw_json_get(row, "by_figure"), heading->key);
+        cell = sw_json_get_str(sw_json_get(row, "by_figure"), heading->key);
     return cell == NULL ? SW_STR("—") : cell->text;
 }
 

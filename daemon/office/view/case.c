@@ -53,11 +53,6 @@ static bool is_informant(const struct sw_result *out, uint32_t index)
     return sw_case_roles(e, index, sw_intern_find(&e->registry.cadre_id, as)) == SW_IS_INFORMANT;
 }
 
-static sw_day day_of(const struct sw_engine *e, sw_time at)
-{
-    return sw_local_day(e, at);
-}
-
 /* Checks whether a hit began after a case was closed. Both are dated only by the day. A hit of the
  * closing day is left to the subject's next case, unless it can have opened this one. */
 static bool began_later(const struct sw_engine *e, const struct sw_case *c, const struct sw_hit *h)
@@ -66,7 +61,8 @@ static bool began_later(const struct sw_engine *e, const struct sw_case *c, cons
         return h->since > c->closed;
     if (sw_subject_of(e, c->subject)->newest_case == sw_case_find(e, c->number))
         return false;
-    return h->since > day_of(e, c->opened) || e->rules->rule[h->rule].hard > sw_case_shown_level(c);
+    return h->since > sw_local_day(e, c->opened) ||
+           e->rules->rule[h->rule].hard > sw_case_shown_level(c);
 }
 
 /* Checks whether a hit is a cause of an open case, or was in effect during a closed one. */
@@ -79,7 +75,7 @@ static bool is_cause_of(const struct sw_engine *e, const struct sw_case *c, cons
     if (h->rule == c->cause || sw_case_denied_hit(c, h))
         return true;
     return !e->rules->rule[h->rule].task && !began_later(e, c, h) &&
-           sw_hit_counted(h, day_of(e, c->opened));
+           sw_hit_counted(h, sw_local_day(e, c->opened));
 }
 
 static void put_cause_rules(const struct sw_result *out, const struct sw_case *c)
@@ -178,7 +174,7 @@ static void put_time_left(const struct sw_result *out, const struct sw_case *c)
     const struct sw_engine *e = out->engine;
     struct sw_time_left left = sw_clock_time_left(e, c);
     bool is_provisional = sw_first_duty(e, c)->pace != PACE_WALL &&
-                          sw_calendar_is_provisional(e->rules->calendar, day_of(e, c->due));
+                          sw_calendar_is_provisional(e->rules->calendar, sw_local_day(e, c->due));
 
     SW_PUT_FIELDS(out, TIME_LEFT);
 }
@@ -302,7 +298,7 @@ static bool is_of_month(const struct sw_listing *l, const void *item, struct sw_
 {
     const struct sw_case *c = case_of(l, item);
     const sw_time alerted = c->kind == CASE_ALERT ? c->opened : c->alerted_at;
-    const sw_day opened = day_of(l->out.engine, alerted);
+    const sw_day opened = sw_local_day(l->out.engine, alerted);
 
     return alerted > 0 && opened - sw_civil_of(opened).day + 1 == wanted.number;
 }

@@ -435,7 +435,7 @@ static void plan_repeat(struct row *r)
 static uint64_t next_version_key(const struct row *r)
 {
     const struct sw_history *history =
-        r->place.holder == SW_NONE ? NULL : sw_holder_history(r->e, r->place.holder);
+        r->place.holder == SW_NONE ? NULL : sw_history_of(r->e, r->place.holder);
     const bool is_first = r->current.state == SW_RECORD_ABSENT;
     const uint64_t key = is_first ? r->key : sw_version_key(r->e, r->newest);
 
@@ -592,13 +592,13 @@ static bool is_listed(const struct row *r)
     }
     if (r->place.holder == SW_NONE)
         return false;
-    sw_history_open(sw_holder_history(e, r->place.holder), &c);
+    sw_history_open(sw_history_of(e, r->place.holder), &c);
     while (sw_history_next_marked(ev.stream, &c, &marks)) {
         const bool is_recent =
             r->ev.day == e->today && sw_civil_of(e->today).day > e->today - c.day;
 
         ev.day = is_recent ? c.day : r->ev.day;
-        if (sw_history_says(sw_holder_history(e, r->place.holder), marks.key, &ev))
+        if (sw_history_says(sw_history_of(e, r->place.holder), marks.key, &ev))
             return true;
     }
     return false;
@@ -690,13 +690,13 @@ static bool contradicts_stored(const struct row *r)
 
     if (!ev.has_data || r->place.holder == SW_NONE || (!is_statement && st->sets == NULL))
         return false;
-    sw_history_open(sw_holder_history(r->e, r->place.holder), &c);
+    sw_history_open(sw_history_of(r->e, r->place.holder), &c);
     while (sw_history_next_marked(st, &c, &marks)) {
         if ((!is_statement && c.day != r->ev.day) ||
             (r->place.person != SW_NONE && value[person].i != r->place.person))
             continue;
         ev.day = c.day;
-        differs |= !sw_history_says(sw_holder_history(r->e, r->place.holder), marks.key, &ev);
+        differs |= !sw_history_says(sw_history_of(r->e, r->place.holder), marks.key, &ev);
     }
     return differs && !is_listed(r);
 }

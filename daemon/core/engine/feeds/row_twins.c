@@ -137,7 +137,7 @@ static void search_history(struct search *s)
         .buffer = value, .stream = old.stream->id, .need = UINT64_MAX, .since = s->ev->day};
     struct sw_record_marks marks;
 
-    sw_history_open(sw_holder_history(s->e, s->row.holder), &c);
+    sw_history_open(sw_history_of(s->e, s->row.holder), &c);
     while (sw_history_next_marked(old.stream, &c, &marks) && c.day == s->ev->day) {
         old.key = marks.key;
         old.moment = (uint16_t)(marks.at - sw_stamp(c.day, 0));

@@ -41,12 +41,6 @@ uint32_t sw_version_before(const struct sw_engine *e, uint32_t index)
     return v->first == index ? SW_NONE : v->previous;
 }
 
-const struct sw_history *sw_holder_history(const struct sw_engine *e, uint32_t holder)
-{
-    return sw_is_area(holder) ? &e->registry.area[sw_area_of(holder)].history
-                              : &e->registry.household[holder].history;
-}
-
 /* Returns the subject whose history has an event now, after merges and moves of persons. */
 static uint32_t present_holder(const struct sw_engine *e, uint32_t holder, uint64_t key)
 {
@@ -58,7 +52,7 @@ static uint32_t present_holder(const struct sw_engine *e, uint32_t holder, uint6
         return AREA_BIT | sw_registry_area(&e->registry, sw_intern_text(&e->registry.area_code,
                                                                         sw_area_of(holder)));
     holder = sw_household_after_merges(&e->registry, holder);
-    person = holder == SW_NONE ? SW_NONE : sw_history_moved_with(sw_holder_history(e, holder), key);
+    person = holder == SW_NONE ? SW_NONE : sw_history_moved_with(sw_history_of(e, holder), key);
     return person == SW_NONE ? holder : e->registry.person[person].household;
 }
 
@@ -76,10 +70,10 @@ struct sw_found_version sw_version_find(const struct sw_engine *e, uint32_t inde
     struct sw_found_version f = {.index = index, .key = sw_version_key(e, index), .holder = likely};
 
     /* Release 1.0 stored a row that had moved to another person in both households. */
-    if (likely == SW_NONE || sw_history_stream_of(sw_holder_history(e, likely), f.key) == SW_NONE)
+    if (likely == SW_NONE || sw_history_stream_of(sw_history_of(e, likely), f.key) == SW_NONE)
         f.holder = present_holder(e, sw_version_at(e, index)->holder, f.key);
     if (f.holder != SW_NONE) {
-        f.history = sw_holder_history(e, f.holder);
+        f.history = sw_history_of(e, f.holder);
         f.state = sw_history_state(f.history, f.key, &f.day);
     } else if ((f.pending = find_pending(e, f.key)) != NULL) {
         f.state = f.pending->withdrawn ? SW_RECORD_REVERSED : SW_RECORD_LIVE;
@@ -332,7 +326,7 @@ bool sw_reversal_has_missed(const struct sw_engine *e, struct sw_str event, int6
              SW_ACCEPTED &&
          ev.missing.n == 0) ||
         ev.is_area ||
-        (ev.missing.n == 0 && sw_history_has(sw_holder_history(e, ev.subject), ev.reverses)))
+        (ev.missing.n == 0 && sw_history_has(sw_history_of(e, ev.subject), ev.reverses)))
         return false;
     pending = find_pending(e, ev.reverses);
     if (pending != NULL)
@@ -342,8 +336,8 @@ bool sw_reversal_has_missed(const struct sw_engine *e, struct sw_str event, int6
     *budget -= sw_household_count(e);
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
         if (h + 2 < sw_household_count(e))
-            sw_history_prefetch(sw_holder_history(e, h + 2));
-        if (sw_history_state(sw_holder_history(e, h), ev.reverses, NULL) == SW_RECORD_LIVE)
+            sw_history_prefetch(sw_history_of(e, h + 2));
+        if (sw_history_state(sw_history_of(e, h), ev.reverses, NULL) == SW_RECORD_LIVE)
             return true;
     }
     return false;

@@ -67,8 +67,6 @@ struct sw_row_version sw_version_of_event(const struct sw_engine *e, const struc
                                           const struct sw_event *ev);
 /* Returns the number of the subscription that has read an event, or ROW_OF_FILE. */
 uint32_t sw_row_origin(const struct sw_engine *e, const struct sw_envelope *env);
-/* Returns the history of a household or area. */
-const struct sw_history *sw_holder_history(const struct sw_engine *e, uint32_t holder);
 
 /* A stored row that a new one with another key may stand for. */
 struct sw_twin {
