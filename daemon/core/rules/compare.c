@@ -446,11 +446,9 @@ static void compare_rules(struct changes *c)
 
 static const struct sw_yaml *tree_of(const struct sw_ruleset *rs, struct sw_str file)
 {
-    for (size_t i = 0; i < rs->bundle->n; i++) {
-        if (sw_str_eq(rs->bundle->file[i].name, file))
-            return rs->bundle->file[i].root;
-    }
-    return NULL;
+    const struct sw_bundle_file *f = sw_rule_file(rs, file);
+
+    return f == NULL ? NULL : f->root;
 }
 
 /* Returns true for a top-level key of `file` that the generic comparison of YAML trees must skip,

@@ -8,6 +8,9 @@
 #include "core/rules/voting.h"
 #include "core/rules/workflow.h"
 
+/* Returns the rule file with this name, or NULL. */
+struct sw_bundle_file *sw_rule_file(const struct sw_ruleset *rs, struct sw_str name);
+
 /* ---- deadlines.c ----------------------------------------------------------------------------- */
 
 /* Loads calendar.yaml into rs->calendar. Does nothing if `root` is NULL. */

@@ -30,10 +30,10 @@ bool sw_bundle_special(struct sw_str name)
     return sw_word_is_among(name, special);
 }
 
-static struct sw_bundle_file *file_named(const struct sw_ruleset *rs, const char *name)
+struct sw_bundle_file *sw_rule_file(const struct sw_ruleset *rs, struct sw_str name)
 {
     for (size_t i = 0; i < rs->bundle->n; i++) {
-        if (sw_str_is(rs->bundle->file[i].name, name))
+        if (sw_str_eq(rs->bundle->file[i].name, name))
             return &rs->bundle->file[i];
     }
     return NULL;
@@ -42,14 +42,14 @@ static struct sw_bundle_file *file_named(const struct sw_ruleset *rs, const char
 /* Returns the parsed YAML of a file, or NULL if the file is absent or failed to parse. */
 static const struct sw_yaml *tree_of(const struct sw_ruleset *rs, const char *name)
 {
-    const struct sw_bundle_file *f = file_named(rs, name);
+    const struct sw_bundle_file *f = sw_rule_file(rs, sw_str(name));
 
     return f == NULL ? NULL : f->root;
 }
 
 static bool load_schema(struct sw_ruleset *rs, struct sw_diag *diag)
 {
-    const struct sw_bundle_file *f = file_named(rs, "schema.yaml");
+    const struct sw_bundle_file *f = sw_rule_file(rs, SW_STR("schema.yaml"));
 
     if (f != NULL)
         rs->schema = sw_schema_parse(path_of(rs, f->name), f->text, diag);
@@ -85,7 +85,7 @@ static void each_rule_file(struct sw_ruleset *rs,
  * error, so that the caller can avoid follow-up errors in areas.yaml. */
 static bool load_params(struct sw_ruleset *rs, struct sw_diag *diag)
 {
-    const struct sw_bundle_file *yaml = file_named(rs, "params.yaml");
+    const struct sw_bundle_file *yaml = sw_rule_file(rs, SW_STR("params.yaml"));
     const struct sw_yaml *root = NULL;
     size_t errors = diag->errors;
 

@@ -111,19 +111,10 @@ static bool read_number(const struct sw_param *p, const struct sw_dated *filed,
 
 /* ---- the rule folder ------------------------------------------------------------------------- */
 
-static struct sw_bundle_file *file_of(const struct sw_ruleset *rs, struct sw_str name)
-{
-    for (size_t i = 0; i < rs->bundle->n; i++) {
-        if (sw_str_eq(rs->bundle->file[i].name, name))
-            return &rs->bundle->file[i];
-    }
-    return NULL;
-}
-
 /* Returns the parsed tuned.json, or NULL. */
 static const struct sw_yaml *tuned_of(const struct sw_ruleset *rs)
 {
-    const struct sw_bundle_file *tuned = file_of(rs, SW_STR(SW_TUNED));
+    const struct sw_bundle_file *tuned = sw_rule_file(rs, SW_STR(SW_TUNED));
 
     return tuned == NULL ? NULL : tuned->root;
 }
@@ -223,7 +214,7 @@ static const struct sw_dated *filed_on(const struct sw_ruleset *rs, const struct
 struct sw_str sw_setting_filed(const struct sw_ruleset *rs, const char *file, struct sw_str key,
                                struct sw_arena *arena)
 {
-    const struct sw_bundle_file *f = file_of(rs, sw_str(file));
+    const struct sw_bundle_file *f = sw_rule_file(rs, sw_str(file));
     struct sw_diag ignored = {0};
     /* Parse the file again, because its tree in the bundle already has the settings. */
     const struct sw_yaml *root =
@@ -262,7 +253,7 @@ static struct sw_yaml *with_key(const struct sw_yaml *map, struct sw_str key,
 
 static struct sw_str filed_local_text(const struct sw_ruleset *rs)
 {
-    const struct sw_bundle_file *f = file_of(rs, SW_STR(SW_LOCAL_RULES));
+    const struct sw_bundle_file *f = sw_rule_file(rs, SW_STR(SW_LOCAL_RULES));
 
     return f == NULL ? SW_STR("") : f->text;
 }
@@ -386,7 +377,7 @@ static bool drop(const struct override *o, const struct sw_place *at)
 
 static bool override_key(const struct override *o)
 {
-    struct sw_bundle_file *f = file_of(o->rs, o->section->key);
+    struct sw_bundle_file *f = sw_rule_file(o->rs, o->section->key);
     const struct sw_yaml *filed;
 
     if (f == NULL || f->root == NULL || f->root->kind != SW_YMAP)
@@ -402,7 +393,7 @@ static bool override_key(const struct override *o)
  * if its author has seen the workbench's text. */
 static bool override_file(const struct override *o)
 {
-    struct sw_bundle_file *f = file_of(o->rs, o->value->key);
+    struct sw_bundle_file *f = sw_rule_file(o->rs, o->value->key);
     struct sw_arena *arena = &o->rs->arena;
 
     if (f == NULL || f->root == NULL)
@@ -538,7 +529,7 @@ struct sw_ruleset *sw_ruleset_tune(const struct sw_bundle *b, struct sw_str tune
 
 const struct sw_yaml *sw_settings_of(const struct sw_ruleset *rs, const char *file)
 {
-    const struct sw_bundle_file *f = file_of(rs, sw_str(file));
+    const struct sw_bundle_file *f = sw_rule_file(rs, sw_str(file));
 
     return f != NULL ? f->root : section_of(tuned_of(rs), file);
 }
