@@ -244,6 +244,29 @@ const char *sw_file_name(const char *path)
     return slash == NULL ? path : slash + 1;
 }
 
+void sw_file_folder(const char *path, struct sw_buf *out)
+{
+    const char *slash = strrchr(path, '/');
+
+    if (slash == NULL)
+        sw_buf_cstr(out, ".");
+    else
+        sw_buf_put(out, path, slash == path ? 1 : (size_t)(slash - path));
+}
+
+bool sw_file_starts_with(const char *path, struct sw_str magic)
+{
+    FILE *file = fopen(path, "rbe");
+    size_t n = 0;
+
+    if (file == NULL)
+        return false;
+    while (n < magic.n && getc(file) == (unsigned char)magic.p[n])
+        n++;
+    fclose(file);
+    return n == magic.n;
+}
+
 bool sw_file_is_folder(const char *path)
 {
     struct stat st;

@@ -51,5 +51,9 @@ enum sw_code sw_file_list(const char *dir, const char *suffix, char ***paths, si
 void sw_file_list_free(char **paths, size_t n);
 /* Returns the last component of a path, as a pointer into it. */
 const char *sw_file_name(const char *path);
+/* Appends the folder of `path` to `out`, without a trailing slash. */
+void sw_file_folder(const char *path, struct sw_buf *out);
+/* Checks whether the file can be read and begins with the bytes of `magic`. */
+bool sw_file_starts_with(const char *path, struct sw_str magic);
 
 #endif

@@ -132,17 +132,6 @@ static struct sw_ruleset *compile_some(const struct sw_test_file *tests, const c
     return sw_ruleset_build(bundle, dir, diag);
 }
 
-/* Appends the folder of `path` to `out`, without a trailing slash. */
-static void folder_of(const char *path, struct sw_buf *out)
-{
-    const char *slash = strrchr(path, '/');
-
-    if (slash == NULL)
-        sw_buf_cstr(out, ".");
-    else
-        sw_buf_put(out, path, slash == path ? 1 : (size_t)(slash - path));
-}
-
 static struct sw_ruleset *compile_named(const struct sw_test_file *tests, const glob_t *found,
                                         struct sw_diag *diag)
 {
@@ -152,12 +141,12 @@ static struct sw_ruleset *compile_named(const struct sw_test_file *tests, const 
     struct sw_ruleset *rs = NULL;
     bool together = true;
 
-    folder_of(found->gl_pathv[0], &dir);
+    sw_file_folder(found->gl_pathv[0], &dir);
     for (size_t i = 0; i < found->gl_pathc; i++) {
         const char *path = found->gl_pathv[i];
         struct sw_buf own = {0};
 
-        folder_of(path, &own);
+        sw_file_folder(path, &own);
         together &= !sw_file_is_folder(path) && sw_str_eq(sw_buf_view(&own), sw_buf_view(&dir));
         sw_buf_free(&own);
         names[i] = sw_str(sw_file_name(path));

@@ -122,14 +122,7 @@ static enum sw_code check_database(struct verification *v, const char *path,
 
 static bool is_database(const char *path)
 {
-    static const char magic[] = "SQLite format 3";
-    char start[sizeof(magic)];
-    FILE *file = fopen(path, "rb");
-    size_t n = file == NULL ? 0 : fread(start, 1, sizeof(start), file);
-
-    if (file != NULL)
-        fclose(file);
-    return n == sizeof(start) && memcmp(start, magic, sizeof(start)) == 0;
+    return sw_file_starts_with(path, SW_STR("SQLite format 3\0"));
 }
 
 #define DISCREPANCY(FIELD, FIELD_IF)                                                               \

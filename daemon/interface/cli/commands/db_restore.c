@@ -82,14 +82,7 @@ static enum sw_code read_kits(struct restoring *s, struct sw_err *err)
 /* Checks whether the file begins like one that age has written, whatever its name is by now. */
 static bool is_encrypted(const char *path)
 {
-    static const char magic[] = "age-encryption.org/";
-    char start[sizeof(magic) - 1];
-    FILE *file = fopen(path, "rbe");
-    size_t n = file == NULL ? 0 : fread(start, 1, sizeof(start), file);
-
-    if (file != NULL)
-        fclose(file);
-    return n == sizeof(start) && memcmp(start, magic, n) == 0;
+    return sw_file_starts_with(path, SW_STR("age-encryption.org/"));
 }
 
 static enum sw_code decrypt(struct restoring *s, struct sw_err *err)

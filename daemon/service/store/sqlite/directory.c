@@ -4,6 +4,7 @@
  * local, because WAL mode needs shared memory, which network file systems do not provide. The lock
  * is flock() on a separate file. It is released however the process dies, and unlike SQLite's
  * exclusive mode it does not block readers. */
+#include "base/file.h"
 #include "base/i18n.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <errno.h>
@@ -12,18 +13,6 @@
 #include <sys/file.h>
 #include <sys/vfs.h>
 #include <unistd.h>
-
-static void put_directory(struct sw_buf *out, const char *path)
-{
-    const char *slash = strrchr(path, '/');
-
-    if (slash == NULL)
-        sw_buf_cstr(out, ".");
-    else if (slash == path)
-        sw_buf_cstr(out, "/");
-    else
-        sw_buf_put(out, path, (size_t)(slash - path));
-}
 
 /* Returns true if `fd` is on a network file system, going by the magic numbers in statfs(2). */
 static bool is_remote(int fd)
@@ -72,7 +61,7 @@ static enum sw_code sync_place(const char *path, bool refuse_remote, struct sw_e
     struct sw_buf dir = {0};
     enum sw_code rc;
 
-    put_directory(&dir, path);
+    sw_file_folder(path, &dir);
     rc = sync_directory(dir.p, refuse_remote, err);
     sw_buf_free(&dir);
     return rc;
@@ -95,7 +84,7 @@ bool sw_directory_is_full(const char *path)
     struct statfs fs;
     bool is_full;
 
-    put_directory(&dir, path);
+    sw_file_folder(path, &dir);
     is_full = statfs(dir.p, &fs) == 0 &&
               ((fs.f_blocks > 0 && fs.f_bavail * (uint64_t)fs.f_bsize < little) ||
                (fs.f_files > 0 && fs.f_ffree == 0));
