@@ -8,7 +8,6 @@
  * from the workbench or areas.yaml, and only the county's own tests see what local.yaml replaces.
  */
 #include "testrun_internal.h"
-#include <shouwang/base/mem.h>
 #include <stdlib.h>
 
 void sw_trial_fail(struct sw_trial *t, const struct sw_yaml *at, const char *fmt, ...)

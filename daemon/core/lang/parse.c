@@ -10,7 +10,6 @@
 #include "base/i18n.h"
 #include "base/utf8.h"
 #include "core/lang/parser_internal.h"
-#include "core/lang/values_internal.h"
 
 /* ---- members: .name .name(…) [index] {fields} --------------------------------------------- */
 

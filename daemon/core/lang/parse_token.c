@@ -3,7 +3,6 @@
 #include "base/i18n.h"
 #include "base/utf8.h"
 #include "core/lang/parser_internal.h"
-#include "core/lang/values_internal.h"
 
 /* ---- nodes and errors --------------------------------------------------------------------- */
 

@@ -5,7 +5,6 @@
  * by when it arrived. The person's records move too, so their bills count in the household where
  * they live. After a merge, events that use the old household's id go to the new household. */
 #include "base/i18n.h"
-#include "core/model/imported.h"
 #include "core/model/members.h"
 #include "registry_internal.h"
 #include <shouwang/base/mem.h>

@@ -4,7 +4,6 @@
 #include "base/utf8.h"
 #include "core/model/members.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/base/pseudonym.h>
 #include <shouwang/model/registry.h>
 #include <stdlib.h>
 

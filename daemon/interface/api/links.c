@@ -2,7 +2,6 @@
 #include "interface/api/links.h"
 #include "interface/api/api.h"
 #include "office/uploads/uploads.h"
-#include <shouwang/base/mem.h>
 
 struct sw_feed_context *sw_feed_context_of(const struct sw_api *api, struct sw_arena *arena)
 {

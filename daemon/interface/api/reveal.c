@@ -11,7 +11,6 @@
 #include "interface/api/access/audit.h"
 #include "interface/api/api_internal.h"
 #include "service/store/query.h"
-#include <stdlib.h>
 
 /* ---- who may read what -------------------------------------------------------------------- */
 

@@ -5,7 +5,6 @@
 #include "core/rules/layout_terms.h"
 #include "layout_internal.h"
 #include "table_internal.h"
-#include <stdlib.h>
 
 enum { SAMPLE_SHEETS = 4, SAMPLE_ROWS = 5, SAMPLE_COLUMNS = 200, SAMPLE_CELL_BYTES = 90 };
 

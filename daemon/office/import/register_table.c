@@ -11,7 +11,6 @@
 #include "core/model/imported.h"
 #include "table_internal.h"
 #include <assert.h>
-#include <shouwang/model/registry.h>
 
 static const struct register_kind {
     const char *name;

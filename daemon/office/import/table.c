@@ -1,5 +1,4 @@
 /* table.c - iterates over the rows of a file's sheets, and accounts for each of them. */
-#include "base/i18n.h"
 #include "core/model/imported.h"
 #include "table_internal.h"
 #include <shouwang/base/hash.h>

@@ -13,7 +13,6 @@
 #include "core/model/imported.h"
 #include "table_internal.h"
 #include <shouwang/base/hash.h>
-#include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/model/replace.h>
 

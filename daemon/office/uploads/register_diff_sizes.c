@@ -8,7 +8,6 @@
 #include "base/scan.h"
 #include "core/model/cloudevent.h"
 #include "core/model/imported.h"
-#include "core/model/members.h"
 #include "register_diff_internal.h"
 
 enum { MEMBERS_MAX = 1000 };

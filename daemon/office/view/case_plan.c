@@ -3,7 +3,6 @@
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/income_list/visit_list.h"
 #include "office/view/case_plan_internal.h"
-#include "office/view/facts.h"
 #include "office/view/measure.h"
 #include "office/view/requirement_internal.h"
 

@@ -1,7 +1,6 @@
 /* change.c - compares the manifest of a client's copy with the engine. */
 #include "office/view/change.h"
 #include "core/engine/cases/cases.h"
-#include "core/engine/viewer/viewer_cases.h"
 #include "office/view/case.h"
 #include "office/view/household.h"
 #include "office/view/measure.h"

@@ -2,7 +2,6 @@
 #include "office/view/measure.h"
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/state/records.h"
-#include "core/engine/state/state.h"
 
 /* Returns the values of a stream's field "kind", or NULL if that is not an enumeration. */
 static const struct sw_enum *kinds_of(const struct sw_stream *st, uint32_t *index)

@@ -1,6 +1,5 @@
 /* missing.c - describes something unknown and, if a visitor can find it out, the input that asks
  * for it. */
-#include "core/engine/submissions/fact_corrections.h"
 #include "core/model/members.h"
 #include "core/result/fact.h"
 #include "office/view/missing_internal.h"

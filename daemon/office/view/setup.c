@@ -3,7 +3,6 @@
 #include "base/utf8.h"
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/feeds/feeds.h"
-#include "core/engine/notify/notify.h"
 #include "office/view/setup.h"
 
 enum { AREAS_NAMED = 30 };

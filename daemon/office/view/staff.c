@@ -2,7 +2,6 @@
  * a cadre. Without the permission `resolve`, a viewer gets neither duties nor leave. */
 #include "core/engine/held/staff.h"
 #include "core/engine/notify/notify.h"
-#include "core/engine/viewer/viewer_cases.h"
 #include "office/view/staff.h"
 
 struct index_list {

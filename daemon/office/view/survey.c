@@ -2,7 +2,6 @@
 #include "core/engine/cases/monitoring/survey.h"
 #include "base/share.h"
 #include "base/strata.h"
-#include "core/engine/viewer/viewer_cases.h"
 #include "office/view/household.h"
 #include "office/view/survey.h"
 #include <math.h>

@@ -4,7 +4,6 @@
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/submissions/applications.h"
-#include "core/model/members.h"
 #include "office/view/case_internal.h"
 #include "office/view/claim_internal.h"
 #include "office/view/facts.h"

@@ -14,7 +14,6 @@
 #include "core/model/references.h"
 #include "core/rules/steps.h"
 #include "crashes.h"
-#include "service/loop/rehearsal.h"
 #include "service_internal.h"
 #include <shouwang/base/mem.h>
 

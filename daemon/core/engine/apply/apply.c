@@ -5,13 +5,10 @@
  * each, and no single input takes long. */
 #include "base/i18n.h"
 #include "core/engine/benefits/referrals.h"
-#include "core/engine/cases/household.h"
 #include "core/engine/cases/monitoring/survey.h"
 #include "core/engine/evaluate/edits.h"
 #include "core/engine/evaluate/emergencies.h"
-#include "core/engine/evaluate/tasks.h"
 #include "core/engine/feeds/help.h"
-#include "core/engine/feeds/retraction.h"
 #include "core/engine/feeds/row_versions.h"
 #include "core/engine/feeds/typed_numbers.h"
 #include "core/engine/pipeline_internal.h"

@@ -5,7 +5,6 @@
 #include "core/engine/apply/dispatch.h"
 #include "base/i18n.h"
 #include "core/engine/erase/erase.h"
-#include "core/engine/evaluate/edits.h"
 #include "core/engine/evaluate/tasks.h"
 #include "core/engine/feeds/retraction.h"
 #include "core/engine/held/held_events.h"
@@ -15,8 +14,6 @@
 #include "core/engine/review/fault.h"
 #include "core/engine/review/tuning.h"
 #include "core/engine/review/uploads.h"
-#include "core/model/imported.h"
-#include "core/model/rights.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 

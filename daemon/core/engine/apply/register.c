@@ -1,13 +1,9 @@
 /* register.c - applies a change of the register, and evaluates the households that it affects. */
-#include "core/engine/cases/household.h"
 #include "core/engine/cases/monitoring/survey.h"
 #include "core/engine/evaluate/edits.h"
-#include "core/engine/evaluate/tasks.h"
-#include "core/engine/feeds/retraction.h"
 #include "core/engine/feeds/typed_numbers.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/audit_trail.h"
-#include "core/model/imported.h"
 
 void sw_grow_registered(struct sw_engine *e)
 {

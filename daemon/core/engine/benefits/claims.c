@@ -10,7 +10,6 @@
 #include "core/engine/benefits/claims.h"
 #include "core/engine/state/examples.h"
 #include "core/engine/state/payers.h"
-#include "core/engine/state/state.h"
 
 /* ---- members ------------------------------------------------------------------------------ */
 

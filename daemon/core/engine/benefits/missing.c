@@ -1,7 +1,6 @@
 /* missing.c - finds what to ask: the names that left an expression unknown, and the facts that
  * decided it. */
 #include "core/engine/benefits/claims.h"
-#include "core/engine/state/state.h"
 
 void sw_missing_add(struct sw_missing_list *out, struct sw_missing m)
 {

@@ -3,7 +3,6 @@
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/state/payers.h"
 #include "core/engine/state/records.h"
-#include "core/engine/state/state.h"
 #include <shouwang/model/replace.h>
 
 enum { FOLLOWED_DAYS = 365 }; /* after that, the family can be referred again */

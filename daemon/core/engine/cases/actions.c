@@ -10,7 +10,6 @@
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/monitoring/conditions.h"
 #include "core/engine/cases/second_person/visit_facts.h"
-#include "core/engine/cases/visits.h"
 #include "core/engine/evaluate/own_events.h"
 #include "core/engine/state/records.h"
 

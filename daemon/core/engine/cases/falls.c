@@ -4,7 +4,6 @@
  * by itself only if no person has examined it yet and its cause was resolved or retracted, or
  * during backfill, when people could not answer. */
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/evaluate/edits.h"
 
 /* Creates a task that asks the cadre to check that the risk is gone and to propose ending the case,
  * if the case's state allows such a proposal. A lower score alone does not end it. */

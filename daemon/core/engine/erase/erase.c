@@ -3,7 +3,6 @@
  */
 #include "base/i18n.h"
 #include "base/utf8.h"
-#include "core/engine/cases/household.h"
 #include "core/engine/erase/erase_internal.h"
 #include "core/model/cloudevent.h"
 #include <shouwang/base/directory.h>

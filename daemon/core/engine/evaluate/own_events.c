@@ -10,7 +10,6 @@
 #include "base/number.h"
 #include "core/engine/evaluate/evaluate_internal.h"
 #include "core/engine/state/audit_trail.h"
-#include "core/rules/workflow.h"
 
 /* ---- recording ---------------------------------------------------------------------------- */
 

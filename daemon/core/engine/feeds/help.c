@@ -1,10 +1,8 @@
 /* help.c - takes the help that an office reports to the household's case, so that the case file has
  * it and the cadre is not asked for it again. */
 #include "core/engine/feeds/help.h"
-#include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/state/records.h"
-#include "core/engine/state/review_items.h"
 
 static bool is_live(const struct sw_engine *e, const struct sw_event *ev)
 {

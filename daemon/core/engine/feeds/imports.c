@@ -15,7 +15,6 @@
 #include "core/engine/feeds/retraction.h"
 #include "core/engine/review.h"
 #include "core/engine/state/audit_trail.h"
-#include "core/model/members.h"
 #include "core/model/staff.h"
 #include <shouwang/base/json.h>
 

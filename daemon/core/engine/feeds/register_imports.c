@@ -5,7 +5,6 @@
  * the values of an earlier one. A table can therefore be retracted only while no later one has
  * changed any of the same entries. */
 #include "core/engine/feeds/feeds_internal.h"
-#include "core/engine/feeds/retraction.h"
 
 /* ---- recording ---------------------------------------------------------------------------- */
 

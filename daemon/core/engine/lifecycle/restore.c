@@ -10,7 +10,6 @@
 #include "base/utf8.h"
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/cases/monitoring/procedure.h"
-#include "core/engine/erase/erase.h"
 #include "core/engine/notify/faults.h"
 #include "core/engine/pipeline_internal.h"
 

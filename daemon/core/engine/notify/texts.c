@@ -4,7 +4,6 @@
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
-#include <shouwang/base/mem.h>
 
 #define ANSWER_LIFETIME (86400 * SW_SECOND)
 

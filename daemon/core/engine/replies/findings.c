@@ -6,7 +6,6 @@
 #include "core/engine/cases/household.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/second_person/safeguards.h"
-#include "core/engine/income_list/visit_list.h"
 #include "core/engine/replies/replies_internal.h"
 #include "core/engine/state/records.h"
 #include "core/model/register_rows.h"

@@ -6,7 +6,6 @@
  * the beginning of such a reply is therefore parsed, and the rest is taken as its reason. */
 #include "base/utf8.h"
 #include "core/engine/cases/monitoring/procedure.h"
-#include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/replies/replies_internal.h"
 
 /* ---- the county's words ------------------------------------------------------------------- */

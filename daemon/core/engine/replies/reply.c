@@ -8,7 +8,6 @@
  *
  * A reply that names another family (mentions.c) reaches no case. Nor does the sender's next reply,
  * unless it names one of the sender's cases, because it may continue the first. */
-#include "base/utf8.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/replies/replies_internal.h"
 #include <shouwang/base/json.h>

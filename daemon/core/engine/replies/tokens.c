@@ -2,7 +2,6 @@
  * table in cases.yaml (longest match first), separators, and other text. */
 #include "base/utf8.h"
 #include "core/engine/replies/parse_internal.h"
-#include <ctype.h>
 
 bool sw_is_separator(char c)
 {

@@ -1,6 +1,5 @@
 /* correction.c - a visitor's correction that would lower an orange or red level. It is not in force
  * until it is approved. The item's details are the new values of the facts. */
-#include "core/engine/review/review.h"
 #include "core/engine/submissions/fact_corrections.h"
 #include "core/model/members.h"
 

@@ -5,7 +5,6 @@
  */
 #include "base/i18n.h"
 #include "base/utf8.h"
-#include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/review/review_internal.h"
 
 enum { ENDED_KEPT_DAYS = 31, ANSWER_CHARACTERS = 200 };

@@ -1,7 +1,6 @@
 /* no_approver.c - lists the cases whose next approval no person is left to give. An entry
  * disappears when the county fills a post, or when the proposal is turned down. */
 #include "core/engine/cases/second_person/safeguards.h"
-#include "core/engine/review/review.h"
 
 #define NO_APPROVER "no_approver"
 

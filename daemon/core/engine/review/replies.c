@@ -2,7 +2,6 @@
 #include "core/engine/cases/household.h"
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/cases/second_person/safeguards.h"
-#include "core/engine/review/review.h"
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
 {

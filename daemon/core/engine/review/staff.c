@@ -1,6 +1,5 @@
 /* staff.c - the review item for changes of staff. engine/held/staff.c holds their events. */
 #include "core/engine/held/staff.h"
-#include "core/engine/review/review.h"
 #include "core/engine/state/held_events.h"
 
 static const char *const labels[SW_STAFF_CHANGES] = {

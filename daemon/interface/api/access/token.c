@@ -12,7 +12,6 @@
 #include "base/crypt.h"
 #include "base/scan.h"
 #include "interface/api/access/audit.h"
-#include "interface/api/access/limit.h"
 #include "interface/api/api.h"
 #include <fnmatch.h>
 

@@ -2,7 +2,6 @@
  * form. */
 #include "interface/api/nouns/application.h"
 #include "base/utf8.h"
-#include "core/engine/erase/erase.h"
 #include "interface/api/access/limit.h"
 #include "office/report/qr.h"
 #include "service/config/config.h"

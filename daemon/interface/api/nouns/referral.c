@@ -3,7 +3,6 @@
 #include "interface/api/nouns/referral.h"
 #include "base/utf8.h"
 #include "core/engine/benefits/referrals.h"
-#include "core/engine/state/state.h"
 #include "core/model/members.h"
 #include "office/view/household.h"
 #include "workbench_internal.h"

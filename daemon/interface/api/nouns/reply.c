@@ -1,6 +1,5 @@
 /* reply.c - records hardship that was reported in a text message or by telephone. */
 #include "interface/api/call.h"
-#include "interface/api/daemon.h"
 #include "office/view/review.h"
 #include <shouwang/model/registry.h>
 

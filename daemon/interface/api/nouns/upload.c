@@ -20,7 +20,6 @@
 #include "setting_internal.h"
 #include "upload_internal.h"
 #include <fcntl.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 enum { UNFINISHED_MAX = 20 /* per sender */, TEXT_MAX = 1024 /* bytes of a name or key */ };

@@ -1,10 +1,8 @@
 /* config.c - operations on the daemon's configuration file. */
 #include "service/config/config.h"
 #include "base/file.h"
-#include "base/utf8.h"
 #include "core/model/rights.h"
 #include "core/rules/rules.h"
-#include "core/rules/settings.h"
 #include "office/view/gateway_use.h"
 #include "rules_internal.h"
 #include "service/delivery/gateway.h"

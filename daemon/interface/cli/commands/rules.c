@@ -1,6 +1,5 @@
 /* rules.c - the commands that check, test and print rule files. */
 #include "interface/api/nouns/rules.h"
-#include "base/clock.h"
 #include "base/file.h"
 #include "core/explain/preview.h"
 #include "core/rules/describe.h"

@@ -1,6 +1,5 @@
 /* event_retract.c - lets `event retract` name an import by its file. */
 #include "base/file.h"
-#include "core/model/import_id.h"
 #include "interface/cli/local/local.h"
 #include <shouwang/model/registry.h>
 

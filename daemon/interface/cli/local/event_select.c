@@ -1,7 +1,6 @@
 /* event_select.c - selects the rejected inputs for `event retry` and `event drop`, which may
  * require reading the whole log. */
 #include "base/crypt.h"
-#include "core/model/cloudevent.h"
 #include "interface/api/nouns/event.h"
 #include "interface/cli/local/local.h"
 #include <shouwang/base/intern.h>

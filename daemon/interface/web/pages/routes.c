@@ -1,6 +1,5 @@
 /* routes.c - the paths of the pages' server, and the checks that every request passes. Paths under
  * /api/v1 that are not listed here belong to the operation table. */
-#include "base/clock.h"
 #include "base/crypt.h"
 #include "base/file.h"
 #include "base/log.h"

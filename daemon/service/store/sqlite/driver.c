@@ -6,7 +6,6 @@
 #include "service/store/sqlite/sqlite_internal.h"
 #include <errno.h>
 #include <shouwang/base/mem.h>
-#include <stdlib.h>
 
 /* ---- results as codes --------------------------------------------------------------------- */
 

@@ -8,7 +8,6 @@
 #include <errno.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/base/mem.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 enum { OPS_PER_CHECK = 1000 }; /* SQLite instructions between checks of the deadline */

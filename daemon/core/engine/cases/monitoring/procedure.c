@@ -2,7 +2,6 @@
 #include "base/utf8.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/monitoring/conditions.h"
-#include "core/model/members.h"
 
 /* ---- conditions --------------------------------------------------------------------------- */
 

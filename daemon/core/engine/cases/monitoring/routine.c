@@ -3,7 +3,6 @@
  * The case follows the register and decides nothing. Its end therefore needs no second person, and
  * rules see no "case.cleared". */
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/state/held_events.h"
 
 /* ---- the list ----------------------------------------------------------------------------- */
 

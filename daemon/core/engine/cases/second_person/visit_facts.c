@@ -1,9 +1,7 @@
 /* visit_facts.c - applies a visitor's corrections, and lets one approval cover a whole visit. */
 #include "core/engine/cases/second_person/visit_facts.h"
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/cases/household.h"
 #include "core/engine/evaluate/edits.h"
-#include "core/engine/evaluate/own_events.h"
 #include "core/engine/state/audit_trail.h"
 #include "core/rules/permission.h"
 
