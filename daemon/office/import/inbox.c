@@ -231,8 +231,8 @@ static void scan(struct inbox *in, bool is_thorough)
 /* ---- one file ----------------------------------------------------------------------------- */
 
 /* Writes a file's report as reports/NAME.UPLOAD.txt, or as reports/NAME.txt if the daemon did not
- * take the file. Returns false after printing an error. */
-static bool write_report(const struct inbox *in, int folder, const struct sw_inbox_file *file)
+ * take the file. Prints an error if that fails. */
+static void write_report(const struct inbox *in, int folder, const struct sw_inbox_file *file)
 {
     int reports = open_folder(folder, REPORTS, 0755);
     struct sw_buf name = {0};
@@ -258,7 +258,6 @@ static bool write_report(const struct inbox *in, int folder, const struct sw_inb
     if (reports >= 0)
         close(reports);
     sw_buf_free(&name);
-    return good;
 }
 
 /* Opens a waiting file and offers it to the daemon. A file with several hard links is refused like

@@ -74,13 +74,12 @@ void sw_refused_put_row(const struct sw_json *record, struct sw_str why, struct 
     sw_buf_free(&line);
 }
 
-size_t sw_refused_table(struct sw_str lines, struct sw_buf *out)
+void sw_refused_table(struct sw_str lines, struct sw_buf *out)
 {
     const struct sw_json *first = NULL;
     struct sw_arena first_arena = {0};
     struct sw_arena arena = {0};
     struct sw_str line;
-    size_t left_out = 0;
 
     while (sw_str_split(&lines, '\n', &line)) {
         const struct sw_json *record =
@@ -92,11 +91,8 @@ size_t sw_refused_table(struct sw_str lines, struct sw_buf *out)
         }
         if (record != NULL && sw_refused_are_alike(first, record))
             sw_refused_put_row(record, sw_json_text(record, "why"), out);
-        else
-            left_out += record != NULL;
         sw_arena_reset(&arena);
     }
     sw_arena_free(&first_arena);
     sw_arena_free(&arena);
-    return left_out;
 }
