@@ -14,6 +14,7 @@ help-all::
 	@echo 'make test-pages   test the pages in Chromium behind nginx; screenshots in $(B)/pages/'
 	@echo 'make test-postgres run the scenarios, the simulation and the failures on PostgreSQL'
 	@echo 'make test-boot    run the commands of the manual on booted Debians (needs root)'
+	@echo 'make test-container build the container image with buildah, and run it (needs root)'
 	@echo 'make soak         run the random and crash tests at full size, for hours; PARTS="kills province"'
 	@echo 'make simulate     check the invariants in SEEDS=300 random runs of a small county'
 	@echo 'make unit         run only the unit tests'
@@ -273,6 +274,12 @@ test-boot:
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(sql) $(B)/tests/system/e2e/clock.so
 	@$(MAKE) -s --no-print-directory deb
 	prove --timer --comments tests/system/boot/*.t
+
+# Needs root. The image has its own build, so this takes about ten minutes.
+test-container:
+	@.ci/packages container
+	prove --timer --comments tests/system/container/image.t
+.PHONY: test-container
 
 # Runs SEEDS seeds of tests/simulation on all cores, and prints how often each invariant applied.
 SEEDS ?= 300

@@ -57,7 +57,7 @@ shown=$(packages deb)
 is "$? $(cat absent)" "0 bootstrap-icons" "an optional package that apt lacks does not stop the others"
 like "$shown" "Going on without the optional package bootstrap-icons" "it is named"
 like "$shown" "[sudo] password:" "sudo's prompt is not hidden"
-is "$(grep -c Reading <<<"$shown") $(grep -c 'Unable to locate' b/packages.log)" "0 1" "apt's output is in the log"
+is "$(grep -c Reading <<<"$shown") $(grep -c 'Unable to locate' b/package-bootstrap-icons.log)" "0 1" "apt's output is in the log"
 is "$(packages deb)" "" "the next run does not ask for the password again"
 
 echo libxlsxwriter-dev | tee -a absent >>unknown
