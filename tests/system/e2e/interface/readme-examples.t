@@ -20,7 +20,7 @@ block() { # block FILE LANGUAGE N: prints the Nth code block of that language
 }
 type_in() { # type_in FILE N [LANGUAGE]
     block "$1" "${3:-sh}" "$2" >"$work/typed.sh"
-    [ -s "$work/typed.sh" ] && timeout "$patience" bash -e "$work/typed.sh" >"$work/typed.log" 2>&1
+    [ -s "$work/typed.sh" ] && (run timeout "$patience" bash -e "$work/typed.sh") >"$work/typed.log" 2>&1
     ok $? "${1##*/}: example $2 runs"
 }
 is_shown() { # is_shown N: checks that the screen has each line of the README's Nth output
