@@ -271,7 +271,8 @@ pictures: test-pages
 # Needs root: builds a Debian system and boots it in a container.
 test-boot:
 	@.ci/packages deb boot
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(sql) $(B)/tests/system/e2e/clock.so
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(sql) $(B)/tests/system/e2e/clock.so \
+	    $(B)/tests/system/e2e/sink
 	@$(MAKE) -s --no-print-directory deb
 	prove --timer --comments tests/system/boot/*.t
 
