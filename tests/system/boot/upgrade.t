@@ -117,7 +117,7 @@ runs "export LANGUAGE=zh_CN; $(step 'config check')" "with all ids it installs"
 like "$(shouwang version)" "$(dpkg-deb -f "$package" Version)" "the new release"
 like "$output" 'messages.yaml: alert: "{{level}}预警:{{place}}{{name}}{{cause}},请{{deadline}}上门' "it names the text from the file"
 like "$output" "规则文件里没有 withdrawn 了" "and the one from the workbench"
-like "$(items audit list --kind setting)" 不必再为此上门 "whose wording remains in the audit records"
+like "$(items audit list setting)" 不必再为此上门 "whose wording remains in the audit records"
 is "$(grep -oP '\w+(?= 已不起作用)' <<<"$output" | sort -u)" link "only a key that the county wrote gets a warning"
 if [ "$database" = postgresql ]; then
     like "$output" "shouwang rules reload" "a county on PostgreSQL is told to activate the rules"
