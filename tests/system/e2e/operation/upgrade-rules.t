@@ -201,6 +201,7 @@ stops() { # stops NAME FILE SED_SCRIPT ADVICE: edits a file, tries to install, a
 printf '%s\n' subscriptions: '  bills:' '    # routes: /etc/shouwang-route/route.yaml' >"$subscriptions"
 stops "a subscription with routes" "$subscriptions" 's/# //' "各县自己订阅"
 stops "masked names" "$rules/messages.yaml" 's/^names_in_sms: full/names_in_sms: masked/' "delete this line"
+stops "masked names with other spacing" "$rules/messages.yaml" 's/^names_in_sms: full/names_in_sms :\tmasked/' "delete this line"
 stops "masked names of a hosted county, saved on Windows" "$hosted/messages.yaml" \
     's/^names_in_sms: full/names_in_sms: "masked"/; s/$/\r/' "删去这一行"
 stops "templates in one line" "$config" '$a\  spare: {profile: aliyun, templates: [{id: SMS_1, text: "${a}"}]}' "24 new"
