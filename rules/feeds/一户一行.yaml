@@ -4,22 +4,22 @@
 feed: 农业农村局
 event: registry.household
 fallback: true # 很多部门的表也有这几列，所以只要有一列不认得，就先问一声
-needs: [[年收入, 家庭年收入, 全家年收入, 家庭总收入, 家庭收入, 人均纯收入, 人均收入, 人均年收入, income, yearly income, yearly_income, 户类型, 农户类型]]
-subject: {household: [户编号, 户编码, 户号, 农户编号, 编号, id, household_id, 户主身份证号, 户主证件号码, 身份证号, 身份证号码, 证件号码]}
-member: [户编号, 户编码, 户号, 农户编号, 编号, id, household_id]
-head: [{header: [户主姓名, 户主, 姓名, name, head, head_name, head's name], is_not: [(空白)]}]
+needs: [[年收入, 家庭年收入, 全家年收入, 家庭总收入, 家庭收入, 人均纯收入, 人均收入, 人均年收入, income, yearly income, yearly_income, annual income, 户类型, 农户类型]]
+subject: {household: [户编号, 户编码, 户号, 农户编号, 编号, id, household_id, household id, 户主身份证号, 户主证件号码, 身份证号, 身份证号码, 证件号码]}
+member: [户编号, 户编码, 户号, 农户编号, 编号, id, household_id, household id]
+head: [{header: [户主姓名, 户主, 姓名, name, head, head_name, head's name, head of household], is_not: [(空白)]}]
 place:
   county: [县, 县区, 区县, county]
   township: [乡镇, "乡(镇)", 乡, 镇, 所在乡镇, 所属乡镇, township]
   village: [村, 行政村, 村名, 所在村, 所属村, village]
 fields:
-  name: {header: [户主姓名, 户主, 姓名, name, head, head_name, head's name]}
+  name: {header: [户主姓名, 户主, 姓名, name, head, head_name, head's name, head of household]}
   group: {header: [组, 村民小组, 自然村, group]}
   address: {header: [家庭住址, 住址, 地址, address]}
   phone: {header: [户联系电话, 户主电话]} # 只写“联系电话”的不读：可能是干部的
-  members_n: {header: [家庭人口, 家庭人口数, 家庭人数, 人口, 人口数, 人数, members]}
+  members_n: {header: [家庭人口, 家庭人口数, 家庭人数, 人口, 人口数, 人数, members, household size]}
   income_12m:
-    - {header: [年收入, 家庭年收入, 全家年收入, 家庭总收入, 家庭收入, income, yearly income, yearly_income], unit: 元}
+    - {header: [年收入, 家庭年收入, 全家年收入, 家庭总收入, 家庭收入, income, yearly income, yearly_income, annual income], unit: 元}
     - {header: [人均纯收入, 人均收入, 人均年收入], unit: 元, per_head: true}
   kind:
     header: [户类型, 类型, 农户类型]
@@ -29,6 +29,6 @@ fields:
     - {header: [是否监测对象, 是否监测户]}
     - {header: [户类型, 类型, 农户类型], words: {"低保边缘*": false, "*不稳定*": true, "*边缘*": true, "*突发*": true, "监测*": true, "*": false}}
 members:
-  name: {header: [户主姓名, 户主, 姓名, name, head, head_name, head's name]}
+  name: {header: [户主姓名, 户主, 姓名, name, head, head_name, head's name, head of household]}
   idno: {header: [户主身份证号, 户主证件号码, 身份证号, 身份证号码, 证件号码]}
 ignore: [序号, 备注, "帮扶责任人*"]

@@ -300,7 +300,7 @@ static void test_recognition(void)
     has(import(SW_STR("证件号码,医疗类别,结算日期,结算单号,医疗总费用\n"), NULL),
         "the nearest layout is 医保局, but the line of titles (1) lacks 个人负担");
     has(import(SW_STR("序号,户主,所属乡镇,所属村,人口,年收入\n"), NULL),
-        "the nearest layout is 一户一行, but the line of titles (1) lacks 户编号");
+        "the nearest layout is 一户一行, but the line of titles (1) lacks 户编号 (id)");
     has(import(SW_STR("姓名,联系电话,户编号\n张三,13900000001,H1\n"), NULL),
         "the nearest layout is");
     has(import(SW_STR("id,name,phone\nC1,王干部,13900000001\n"), NULL),

@@ -272,6 +272,21 @@ void table_find_header(struct table_sheet *t, const struct sw_layout *l, struct 
     }
 }
 
+/* Appends the column's name. A reader of English also gets its first English title, if it has one.
+ */
+static void put_column_name(const struct sw_layout_column *column, struct sw_buf *out)
+{
+    sw_buf_printf(out, "%s%.*s", out->n == 0 ? "" : "、", SW_STR_ARG(column->label));
+    for (size_t i = 1; i < column->n_headers && !sw_speaks_chinese(); i++) {
+        const struct sw_str title = column->header[i];
+
+        if (title.n > 0 && title.p[0] >= 'a' && title.p[0] <= 'z') {
+            sw_buf_printf(out, " (%.*s)", SW_STR_ARG(title));
+            return;
+        }
+    }
+}
+
 void table_put_missing(const struct table_match *m, struct sw_buf *out)
 {
     const struct sw_layout *l = m->layout;
@@ -279,8 +294,7 @@ void table_put_missing(const struct table_match *m, struct sw_buf *out)
     for (size_t c = 0; c < l->n_columns; c++) {
         for (size_t i = c; is_lacking(m, c) && i <= c + l->column[c].n_terms; i++) {
             if (m->cell[i] == SIZE_MAX)
-                sw_buf_printf(out, "%s%.*s", out->n == 0 ? "" : "、",
-                              SW_STR_ARG(l->column[i].label));
+                put_column_name(&l->column[i], out);
         }
     }
 }
