@@ -75,6 +75,7 @@ check "the bill reaches cadre, team and group chat at night" is_shown 1
 check "the team's text is the alert too" are_alerted $cadre 张三
 type_in "$readme" 2
 check "the cadre's answer is confirmed" has_text $cadre '已记下：编号100.*需帮扶'
+like "$( (run build/run/reply 13900000000 100 3))" "no phone of the staff" "a stranger's answer is pointed out"
 block "$top/daemon/guide/trial.md" sh 1 | sed '1d; $d' >"$work/hook.py"
 /usr/bin/python3 "$work/hook.py" >>"$screen" 2>/dev/null &
 pids="$pids $!"
@@ -101,6 +102,10 @@ cp edited.yaml build/run/shouwang.yaml
 HTTP_PORT=$hook_port make_run
 like "$(cat "$screen")" "change $HTTP_PORT in build/run/shouwang.yaml" "another port has to go into the configuration"
 
+mkdir -p project/data && touch project/data/mine
+TRIAL_DIR=project make_run
+is "$(grep -c 'holds files that are not' "$screen") $(ls project/data)" "1 mine" "a folder of other files is left alone"
+
 # ---- a bad register, and a restart by day --------------------------------------------------------
 clock_at "2026-12-21 10:00"
 printf '户编号,户主姓名,村\nH1,马有田,上河村\n' >bad.csv
@@ -109,11 +114,12 @@ wait $trial
 is $? 1 "a register without townships is refused"
 like "$(cat "$screen")" "bad.csv:2: 上河村 is not in the register; name its township too" "with its line and the remedy"
 echo '# edited' >>build/run/rules/params.yaml
+rm build/run/rules/feeds/残联.yaml
 make_run
 is "$(count household) $(count case)" "20 2" "the earlier county is still there"
 is "$(tail -qn1 build/run/rules/params.yaml; county rules list | grep -c job_lost)" $'# edited\n1' "with the edited rules"
-cmp edited.yaml build/run/shouwang.yaml
-ok $? "and the edited configuration"
+cmp edited.yaml build/run/shouwang.yaml && [ ! -e build/run/rules/feeds/残联.yaml ]
+ok $? "the edited configuration, and without the deleted file"
 type_in "$top/daemon/manual/try/demo.md" 1 bash
 check "the manual's bill reaches cadre and team" are_alerted $cadre 何永发
 check "and so does its hail" are_alerted $cadre 罗玉珍
