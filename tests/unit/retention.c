@@ -112,9 +112,9 @@ static void live(struct sw_service *p, int days, uint32_t *serial)
 
             snprintf(
                 text, sizeof(text),
-                "{\"specversion\":\"1.0\",\"id\":\"b%u\",\"source\":\"t\",\"type\":\"medical."
-                "refund\",\"subject\":\"household/H%u\",\"data\":{\"person\":\"P%u\",\"payer\":"
-                "\"relief\",\"amount\":%u.5}}",
+                "{\"specversion\":\"1.0\",\"id\":\"b%u\",\"source\":\"t\",\"type\":\"edu.aid\","
+                "\"subject\":\"household/H%u\",\"data\":{\"person\":\"P%u\","
+                "\"amount\":%u.5}}",
                 *serial, h, h, *serial % 97);
             push(p, SW_IN_EVENT, text);
         }
@@ -188,7 +188,7 @@ static void test_standby(struct sw_service *p, uint32_t *serial)
 int main(void)
 {
     struct sw_diag diag = {0};
-    struct sw_ruleset *rules = rules_that_forget(shipped_rules(), "medical.refund:", &diag);
+    struct sw_ruleset *rules = rules_that_forget(shipped_rules(), "edu.aid:", &diag);
     int64_t bytes[YEARS];
     int64_t rows[YEARS];
     uint32_t serial = 0;
