@@ -123,6 +123,8 @@ static void live_hour(struct simulation *l)
         sw_heap_pop(&l->due);
         people_act(l, plan);
     }
+    /* The next hour may be a quiet one, which would hold the texts that the replies have caused. */
+    service_await_texts();
 }
 
 /* Looks in the villages' lists for the families whose registered income sank a month ago. */

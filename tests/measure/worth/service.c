@@ -35,7 +35,7 @@ static struct {
     struct sw_directory *directory; /* the values of the pseudonyms in texts */
     int64_t last_identity;
     sqlite3_stmt *texts, *matter;
-    int64_t last_text, made, arrived, superseded, replies;
+    int64_t last_text, arrived, superseded, replies;
     struct sw_err err;
 } s;
 
@@ -149,14 +149,14 @@ static void count_superseded(struct ev_loop *loop, ev_timer *timer, int events)
     s.superseded = service_count("message where status = 'superseded'");
 }
 
-/* Waits until each text has arrived, or has been dropped because a newer one has overtaken it. */
-static void await_texts(void)
+void service_await_texts(void)
 {
+    const int64_t made = service_count("message");
     ev_timer timer;
 
     ev_timer_init(&timer, count_superseded, 0.1, 0.1);
     ev_timer_start(s.loop, &timer);
-    while (s.arrived + s.superseded < s.made)
+    while (s.arrived + s.superseded < made)
         ev_run(s.loop, EVRUN_ONCE);
     ev_timer_stop(s.loop, &timer);
 }
@@ -172,7 +172,7 @@ void service_texts(void (*read)(void *ctx, const struct sw_message_row *m), void
     must(sw_query_identities(s.query, s.directory, &s.last_identity, &s.err) == SW_OK,
          "reading names");
     sqlite3_bind_int64(s.texts, 1, s.last_text);
-    for (; sqlite3_step(s.texts) == SQLITE_ROW; s.made++) {
+    while (sqlite3_step(s.texts) == SQLITE_ROW) {
         struct sw_arena arena = {0};
         struct sw_message_row m = {.number = sqlite3_column_int64(s.texts, 1),
                                    .kind = sw_str(column(s.texts, 2)),
@@ -185,7 +185,7 @@ void service_texts(void (*read)(void *ctx, const struct sw_message_row *m), void
         sw_arena_free(&arena);
     }
     must(sqlite3_reset(s.texts) == SQLITE_OK, "reading texts");
-    await_texts();
+    service_await_texts();
     ev_run(s.loop, EVRUN_NOWAIT);
 }
 

@@ -28,6 +28,8 @@ void service_clock(sw_time now);
 void service_publish(struct sw_str event);
 /* Delivers a reply from a phone through the gateway callback. */
 void service_reply(uint64_t phone, const char *text);
+/* Waits until each text has arrived, or has been dropped because a newer one has overtaken it. */
+void service_await_texts(void);
 /* Waits until all due work is done and sent, then calls `read` for each new text in order of
  * creation. */
 void service_texts(void (*read)(void *ctx, const struct sw_message_row *m), void *ctx);
