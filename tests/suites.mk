@@ -61,7 +61,7 @@ suite_quick := tests/system/e2e/alerts/sms-shipped-rules.t $(filter-out $(suite_
 rest_e2e := alerts/hail-over-county feeds/killed-during-table \
             deadlines/provisional-year delivery/provider-months feeds/outdated-sources \
             harness/build-output harness/check-all interface/installed-cli \
-            interface/guide interface/irreversible-commands \
+            interface/guide interface/help interface/irreversible-commands \
             interface/manual-examples monitoring/entry-and-exit operation/database-replaced \
             operation/dead-clock-battery operation/install operation/postgres operation/standby \
             operation/upgrade operation/upgrade-reevaluates operation/upgrade-releases \
