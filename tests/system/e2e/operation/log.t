@@ -31,17 +31,20 @@ is "$(awk -F left_out= '/msg="alert"/ { n += NF > 1 ? $2 : 1 } END { print n }' 
 is "$(lines '李四\|某某\|H1004\|[=/,"][GQP][0-9]\|138001')" 0 "no line names a person or household"
 
 # ---- peers of the wrong kind ---------------------------------------------------------------------
-# speak PORT GREETING BYTES: sends the values of two Perl expressions, and prints how the daemon reacts.
+# speak PORT GREETING [READY [MESSAGE]]: sends the values of those Perl expressions, each after the
+# daemon's turn in the handshake, and prints how the daemon reacts.
 speak() {
     perl -MIO::Socket::INET -e '
         sub greeting { pack "C x8 C3 a52", 255, 127, 3, 0, shift }
         sub ready { pack "C C/a", 4, pack("C/a C/a N/a", "READY", "Socket-Type", shift) }
         $s = IO::Socket::INET->new("127.0.0.1:$ARGV[0]") or die;
         print $s eval $ARGV[1];
-        read $s, $greeting, 64 if $ARGV[2];
+        1 while $ARGV[2] && length($got) < 64 && sysread $s, $got, 999, length $got;
         print $s eval $ARGV[2];
+        1 while $ARGV[3] && $got !~ /READY/ && sysread $s, $got, 999, length $got;
+        print $s eval $ARGV[3];
         1 while $got !~ /CREDIT|ERROR/ && sysread $s, $got, 999, length $got;
-        print $got =~ /CREDIT|ERROR/ ? $& : "closed"' "$1" "$2" "${3:-}"
+        print $got =~ /CREDIT|ERROR/ ? $& : "closed"' "$1" "$2" "${3:-}" "${4:-}"
 }
 left='left without a message; connect a DEALER socket.*endpoint=zmq'
 : >"$work/daemon.log"
@@ -50,7 +53,7 @@ for type in PUB PUSH; do
     is "$(speak "$port" 'greeting "NULL"' "ready '$type'")" closed "a $type socket is turned away"
 done
 becomes 2 "both are logged, with the endpoint and what to do" lines "$left-router"
-is "$(speak "$port" 'greeting "NULL"' 'ready("REQ") . pack "(C C/a)3", 1, "", 1, "SW1", 0, "HELLO"')" ERROR "a REQ socket is refused"
+is "$(speak "$port" 'greeting "NULL"' 'ready "REQ"' 'pack "(C C/a)3", 1, "", 1, "SW1", 0, "HELLO"')" ERROR "a REQ socket is refused"
 is "$(lines 'SW1 on a DEALER socket" endpoint=zmq-router')" 1 "and logged"
 speak "$router_port" 'greeting "NULL"' 'ready "DEALER"' >/dev/null
 becomes 1 "so is a client without CURVE" lines 'handshake failed; the client needs CURVE.*endpoint=zmq-secure'
