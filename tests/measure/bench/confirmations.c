@@ -20,7 +20,7 @@ enum { CORRECTIONS = 400, REASSIGNMENTS = 40, LEAVES = 40, NEW_PHONES = 12, DEPA
 /* The rows of the mistaken file, for the same size. */
 enum { MISTAKEN_ROWS = 60 };
 
-enum post { CADRE, TEAM, TOWNSHIP, COUNTY, POSTS };
+enum office { CADRE, TEAM, TOWNSHIP, COUNTY, POSTS };
 
 struct month {
     struct play play;
@@ -36,7 +36,7 @@ struct month {
     struct sw_intern topics;
     unsigned asked[TOPICS_MAX][POSTS];
     struct load {
-        enum post post;
+        enum office post;
         unsigned confirmations, steps;
     } * load; /* for each cadre */
 };
@@ -139,7 +139,7 @@ static void add_officer(struct month *m, const char *id, uint32_t area, const ch
                  SW_STR_ARG(sw_area_code(&m->e->registry, area)), id));
 }
 
-static enum post post_in(const struct sw_registry *r, uint32_t area)
+static enum office post_in(const struct sw_registry *r, uint32_t area)
 {
     uint32_t parent = r->area[area].parent;
 
