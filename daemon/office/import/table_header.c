@@ -272,8 +272,8 @@ void table_find_header(struct table_sheet *t, const struct sw_layout *l, struct 
     }
 }
 
-/* Appends the column's name. A reader of English also gets its first English title, if it has one.
- */
+/* Appends the column's name to a list in an error message. If the message is in English, adds the
+ * column's first English title in parentheses. */
 static void put_column_name(const struct sw_layout_column *column, struct sw_buf *out)
 {
     sw_buf_printf(out, "%s%.*s", out->n == 0 ? "" : "、", SW_STR_ARG(column->label));

@@ -80,7 +80,7 @@ void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_u
     if (state >= SW_UPLOAD_DONE) {
         job->has_file &= !sw_upload_is_read(job);
         sw_buf_free(&job->refused);
-        /* A dry run that fails has done its job. */
+        /* A failed dry run causes no warning, because its user sees the error. */
         sw_log(state == SW_UPLOAD_FAILED && job->is_confirmed ? SW_LOG_WARN : SW_LOG_INFO, "upload",
                "finished", "upload=%lld state=%s rows=%lld refused=%lld", (long long)job->id,
                sw_upload_state_type.choices[state].name, (long long)job->rows,

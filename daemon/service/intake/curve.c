@@ -95,7 +95,8 @@ void curve_zap_answer(void *zap, bool (*admits)(void *ctx, struct sw_str key, st
     for (int i = 0; i < QUESTIONS_PER_TURN && zframes_receive(zap, &q, ZAP_FRAMES); i++) {
         char key[SW_CURVE_SIZE] = "";
         struct sw_str bytes = zframes_at(&q, ZAP_KEY);
-        /* The plain ports of this context ask too. A secured socket never accepts NULL. */
+        /* ZeroMQ also asks about the clients of unencrypted ports, whose mechanism is "NULL". They
+         * are admitted. A CURVE port rejects that mechanism before it asks. */
         bool may = sw_str_is(zframes_at(&q, ZAP_MECHANISM), "NULL") ||
                    (sw_str_is(zframes_at(&q, ZAP_MECHANISM), "CURVE") && bytes.n == KEY_BYTES &&
                     zmq_z85_encode(key, (const uint8_t *)bytes.p, bytes.n) != NULL &&

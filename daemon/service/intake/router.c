@@ -91,7 +91,8 @@ static void on_closed(void *ctx, const struct connection *one)
     struct sw_router *r = ctx;
     struct feed_link *f;
 
-    /* ZeroMQ reports nothing else when it turns away a wrong type of socket or another protocol. */
+    /* A client with the wrong socket type or protocol causes no error event in ZeroMQ. It only
+     * shows as a connection that closes before its first message. */
     if (!one->has_spoken)
         sw_log(SW_LOG_INFO, "intake",
                "a client left without a message; connect a DEALER socket, "

@@ -94,7 +94,7 @@ static void set_state(struct sw_sub *s, enum sw_link_state state)
         [SW_LINK_BAD_FRAME] = "a frame was malformed or above 1 MiB, and is lost",
     };
     struct sw_link *link = &s->link;
-    /* A publisher that is no department's feed may come and go. */
+    /* A subscription without `feed:` is optional, so an absent publisher causes no warning. */
     bool is_expected =
         link->feed.n == 0 && (state == SW_LINK_UNREACHABLE || state == SW_LINK_CLOSED);
 

@@ -199,8 +199,8 @@ bool sw_service_pass_time(struct sw_service *p)
     if (p->closing || p->dead || sw_service_awaits_rebuild(p))
         return false;
     if (sw_engine_in_backfill(p->engine)) {
-        /* Only the senders' events move the time, so a sender that was turned away for the sake of
-         * a short turn goes on now. Its batch is waiting for it, and will not be committed soon. */
+        /* Resume any sender that was paused to keep the loop's last iteration short. A commit would
+         * resume it too, but the open batch is waiting for that sender's next events. */
         if (p->conf.loop != NULL && p->with_writer < PIPELINE)
             sw_service_resume_sources(p);
         return false;

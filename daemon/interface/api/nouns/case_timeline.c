@@ -231,7 +231,8 @@ static void add_step(struct timeline *t, const struct sw_step_row *step)
     if (t->reached[SW_STAGE_ALERT] == 0 &&
         (t->entries.n == 0 || t->entries.at[0].kind != STEP_ROUTINE))
         t->reached[SW_STAGE_ALERT] = step->at;
-    /* A visit while informants are being asked passes through no state of this stage. */
+    /* A cadre may visit while informants are still being asked. The case then skips the states of
+     * the visit stage, so the visit's answer marks that stage as reached. */
     if (t->reached[SW_STAGE_VISIT] == 0 && e.who.n > 0 && e.kind != SW_STEP_KINDS &&
         sw_step_kinds[e.kind].says >= RESPONSE_CONFIRMED)
         t->reached[SW_STAGE_VISIT] = step->at;
