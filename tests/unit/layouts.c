@@ -248,6 +248,24 @@ static void test_residents(void)
                             "{\"name\":\"赵六\",\"members_n\":2,\"income_12m\":200,");
 }
 
+/* A size of one would make a large family look rich, and raise its line for an orange alert. */
+static void test_heads_without_size(void)
+{
+    struct sw_str rest;
+
+    has(import(SW_STR("id,name,township,village,income\nH1,马有田,乙镇,丙村,38000\n"), NULL),
+        "{\"name\":\"马有田\",\"income_12m\":38000,");
+    has(import(SW_STR("id,township,village,income\nH1,乙镇,丙村,38000\n"), NULL),
+        "{\"income_12m\":38000,");
+    has(import(SW_STR("户编号,户主,乡镇,村,人口,年收入\nH1,马有田,乙镇,丙村,,38000\n"), NULL),
+        "{\"name\":\"马有田\",\"income_12m\":38000,");
+    import(SW_STR("户编号,户主,乡镇,村,年收入\nH1,马有田,乙镇,丙村,1\nH1,林建国,乙镇,丁村,2\n"),
+           &rest);
+    has(import(rest, NULL), "{\"name\":\"林建国\",\"income_12m\":2,");
+    has(import(SW_STR("户编号,户主,乡镇,村,人均收入\nH1,马有田,乙镇,丙村,7000\n"), NULL),
+        "{\"members_n\":1,\"name\":\"马有田\",\"income_12m\":7000,");
+}
+
 static void test_staff(void)
 {
     struct sw_str got = import(
@@ -584,6 +602,7 @@ int main(int argc, char **argv)
         test_cells();
         test_refunds();
         test_residents();
+        test_heads_without_size();
         test_staff();
         test_whose_phone();
         test_recognition();

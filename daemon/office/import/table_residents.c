@@ -61,6 +61,21 @@ static size_t column_of(const struct sw_layout *l, const char *field, bool is_of
     return SIZE_MAX;
 }
 
+/* Checks whether a household's rows give its size. If a name alone makes a head, the table lists no
+ * other members. Its one row then counts only so that an amount per head is not lost. */
+static bool rows_give_size(const struct table_sheet *t)
+{
+    const struct sw_layout *l = t->layout;
+    const size_t name = column_of(l, "name", true);
+    const bool lists_only_heads =
+        name != SIZE_MAX && l->n_head > 0 && t->cell[l->head->column] == t->cell[name];
+    bool has_amount_per_head = false;
+
+    for (size_t i = 0; i < l->n_columns; i++)
+        has_amount_per_head |= l->column[i].is_per_head && table_has(t, i);
+    return has_members(l) && (!lists_only_heads || has_amount_per_head);
+}
+
 /* Returns the number of the row's household or, if the table has only identity numbers, a reference
  * to its head (model/references.h). Returns an empty string after refusing the row. */
 static struct sw_str household_number(struct table_sheet *t)
@@ -300,7 +315,7 @@ size_t table_counted_members(struct table_sheet *t, int64_t *n)
     uint32_t i = sw_intern_find(&t->part->names, number);
 
     *n = i == SW_NONE ? 0 : ((const struct household *)t->part->groups)[i].members;
-    return table_has(t, column) || !has_members(t->layout) ? SIZE_MAX : column;
+    return table_has(t, column) || !rows_give_size(t) ? SIZE_MAX : column;
 }
 
 /* ---- events ------------------------------------------------------------------------------- */
@@ -341,7 +356,7 @@ static bool is_fallback(struct table_sheet *t, struct sw_str field)
 /* Writes the household's facts as members of the open object, with amounts per head multiplied. */
 static void put_facts(struct table_sheet *t, const struct household *h, struct sw_jw *w)
 {
-    bool is_counted = has_members(t->layout) && !t->is_rest;
+    bool is_counted = rows_give_size(t) && !t->is_rest;
     int64_t members = is_counted ? (int64_t)h->members : -1;
     uint64_t per_head = h->per_head;
     char text[SW_FEN_SIZE];
