@@ -99,7 +99,25 @@ static void check_unused(const struct sw_ruleset *rs, const struct sw_gateways *
     }
 }
 
-/* Reports the templates for which a gateway that needs them has no id. */
+/* Reports the earlier template that has the same id as the template `name`, whose index is `n`. */
+static void check_unique_id(const struct sw_ruleset *rs, const struct sw_gateway *gw, size_t n,
+                            const char *name, struct sw_diag *diag)
+{
+    const struct sw_str id = sw_gateway_template_id(gw, sw_str(name));
+    struct sw_message_text t;
+
+    for (size_t i = 0; id.n > 0 && i < n && sw_message_text_at(rs, i, &t); i++) {
+        if (sw_str_eq(sw_gateway_template_id(gw, sw_str(t.name)), id)) {
+            sw_diag_add(diag, SW_ERROR, (struct sw_place){0},
+                        _("the gateway %.*s has the same template id for %s and %s; copy each "
+                          "one's own id from the provider's console"),
+                        SW_STR_ARG(sw_gateway_name(gw)), t.name, name);
+            return;
+        }
+    }
+}
+
+/* Reports the templates for which a gateway that needs them has no id of their own. */
 static void check_templates(const struct sw_ruleset *rs, const struct sw_gateway *gw,
                             struct sw_diag *diag)
 {
@@ -109,6 +127,7 @@ static void check_templates(const struct sw_ruleset *rs, const struct sw_gateway
     for (size_t i = 0; sw_gateway_needs_templates(gw) && sw_message_text_at(rs, i, &t); i++) {
         if (t.needs_approval && sw_gateway_template_id(gw, sw_str(t.name)).n == 0)
             sw_buf_printf(&missing, "%s%s", missing.n > 0 ? ", " : "", t.name);
+        check_unique_id(rs, gw, i, t.name, diag);
     }
     if (missing.n > 0)
         sw_diag_add(diag, SW_ERROR, (struct sw_place){0},
@@ -148,6 +167,10 @@ static void check_channels(const char *rules, const struct sw_gateways *g, struc
     if (rs != NULL) {
         check_webhooks(rs->routing.webhooks, g, diag);
         check_unused(rs, g, diag, out);
+    } else {
+        sw_diag_add(diag, SW_WARNING, (struct sw_place){.file = sw_str(rules)},
+                    _("the rules do not load, so channels and templates were not checked; run "
+                      "`shouwang rules check`"));
     }
     sw_diag_free(&of_rules);
     sw_ruleset_free(rs);

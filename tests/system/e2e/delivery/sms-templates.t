@@ -66,10 +66,15 @@ configure aliyun 'templates: [{id: SMS_1, any: true, text: "提醒：${a}，${b}
 said=$(check)
 like "$said" "error: templates: expected each template's name and the provider's id" "the list of version 2.0 is an error"
 like "$said" "exit 1" "which fails the check"
+configure aliyun "$(sed -E 's/"(visit1|village)":"\w+"/"\1":"SMS_1"/g' <<<"$ids")"
+like "$(check)" "error: the gateway sms has the same template id for visit1 and village" "an id that was pasted twice"
 configure aliyun "$(sed -E 's/"(visit1|village)":"\w+",//g' <<<"$ids")"
 said=$(check)
 like "$said" "error: the gateway sms has no template id for visit1, village;" "missing ids are named"
 like "$said" "exit 1" "and fail the check"
+echo 'rules: [{rule: unfinished}]' >"$work/rules/unfinished.yaml"
+like "$(check)" "were not checked; run \`shouwang rules check\`" "broken rules are named, because they hide that"
+rm "$work/rules/unfinished.yaml"
 
 small_county
 sed -i 's/,team$/,/' "$work/county/teams.csv"
