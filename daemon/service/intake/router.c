@@ -95,8 +95,11 @@ static void on_closed(void *ctx, const struct connection *one)
      * shows as a connection that closes before its first message. */
     if (!one->has_spoken)
         sw_log(SW_LOG_INFO, "intake",
-               "a client left without a message; connect a DEALER socket, "
-               "or list a PUB socket under intake: sub:, or post HTTP to http: listen:",
+               r->zap != NULL
+                   ? "a client left without a message; it needs a DEALER socket, and a key that is "
+                     "listed under intake: feeds:"
+                   : "a client left without a message; connect a DEALER socket, "
+                     "or list a PUB socket under intake: sub:, or post HTTP to http: listen:",
                "endpoint=%s from=%s", r->queue.source.name, one->address);
     if (one->tag == 0)
         return;

@@ -57,6 +57,7 @@ is "$(speak "$port" 'greeting "NULL"' 'ready "REQ"' 'pack "(C C/a)3", 1, "", 1, 
 is "$(lines 'SW1 on a DEALER socket" endpoint=zmq-router')" 1 "and logged"
 speak "$router_port" 'greeting "NULL"' 'ready "DEALER"' >/dev/null
 becomes 1 "so is a client without CURVE" lines 'handshake failed; the client needs CURVE.*endpoint=zmq-secure'
+becomes 1 "and there the hint names the key" lines 'left without a message; .* a key .*endpoint=zmq-secure'
 
 # In ZMTP 1.0, "P" is the length of a first frame of 80 bytes. The frames of a HELLO follow it.
 post='pack "A77 a4 (C C a*)2", "POST /", "\r\n\r\n", 4, 1, "SW1", 6, 0, "HELLO"'
