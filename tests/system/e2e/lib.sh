@@ -167,6 +167,13 @@ run() { # run PROGRAM…: execs the program, with the shifted clock if one is se
     exec "$@"
 }
 
+preload_in_daemon() { # preload_in_daemon LIBRARY: makes start_daemon load a library of this folder
+    cp "$build/tests/system/e2e/$1" "$work"
+    daemon=$work/preloading
+    printf '#!/bin/sh\nLD_PRELOAD="$LD_PRELOAD %s" exec "%s" "$@"\n' "$work/$1" "$build/shouwangd" >"$daemon"
+    chmod +x "$daemon"
+}
+
 start_daemon() { # logs to $work/daemon.log
     run "${daemon:-$build/shouwangd}" --config "$SHOUWANG_CONFIG" 2>>"$work/daemon.log" &
     daemon_pid=$!

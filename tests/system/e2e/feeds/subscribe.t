@@ -46,6 +46,12 @@ clock_at "2026-12-16 02:01"
 becomes "101 201" "and at night the long one" costs 1 2
 kill_reader
 becomes 0 "no process outlives the reader" pgrep -cf "$subscriptions"
+table_faults() { status_of '.faults[].text' | grep -c 医保局.*读取停止; }
+clock_at "2026-12-16 06:00"
+wait_for in_time prints 1 table_faults
+ok $? "a table whose read is overdue is a fault"
+read_table 医保结算 >/dev/null
+becomes 0 "until it is read again" table_faults
 
 odbc="Driver=DM8" subscribe && sed -i s/医保结算/ended/ "$subscriptions" && read_table >/dev/null
 like "$(shouwang status)" "ended is NOT READ" "an ended subscription stays in the status"

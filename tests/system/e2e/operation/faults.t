@@ -11,6 +11,8 @@ sed -i "s/^intake: {/&feeds: {应急局: [{token_sha256: \"$(printf yingji | sha
 small_county
 echo T2,县专班,C2,group >>"$work/county/teams.csv"
 echo A4,,610999000000,,T2,2026-01-01, >>"$work/county/assignments.csv"
+preload_in_daemon low_disk.so
+export LOW_DISK_WHILE=$work/low
 clock_at "2026-11-24 10:00"
 start_daemon
 shouwang event import "$work/county" >"$work/import.log" 2>&1
@@ -56,6 +58,13 @@ clock_at "2026-12-08 10:00"
 wait_for prints 2026-12-08 status_of .county.day
 clock_at "2026-12-10 00:01"
 becomes 1 "an expired token is reported even at night" texts '应急局的令牌或证书，已经过期'
+
+# ---- the disk ------------------------------------------------------------------------------------
+touch "$work/low"
+wait_for in_time prints 1 texts 服务器磁盘，快满了
+ok $? "a disk that is nearly full is reported"
+rm "$work/low"
+becomes 0 "until it has room again" faults 磁盘
 
 # ---- the clock -----------------------------------------------------------------------------------
 leap 86400

@@ -6,10 +6,8 @@
 write_config
 small_county
 for n in {1..20}; do echo "H$n,610999101201,王五,none,3,60000,true"; done >>"$work/county/households.csv"
-cp "$build/tests/system/e2e/pause.so" "$work"
-printf '#!/bin/sh\nLD_PRELOAD="$LD_PRELOAD %s" exec "%s" "$@"\n' "$work/pause.so" "$build/shouwangd" >"$work/pausing"
-chmod +x "$work/pausing"
-daemon=$work/pausing PAUSE_WHILE=$work/pause start_daemon
+preload_in_daemon pause.so
+PAUSE_WHILE=$work/pause start_daemon
 shouwang event import "$work/county" >"$work/import.log" 2>&1
 
 fires=0
