@@ -34,8 +34,9 @@ static struct {
     struct sw_query *query;
     struct sw_directory *directory; /* the values of the pseudonyms in texts */
     int64_t last_identity;
-    sqlite3_stmt *texts, *matter;
-    int64_t last_text, arrived, superseded, replies;
+    sqlite3_stmt *texts, *new_texts, *matter;
+    int64_t last_text, last_counted; /* ids of messages */
+    int64_t made, arrived, superseded, replies;
     struct sw_err err;
 } s;
 
@@ -149,14 +150,24 @@ static void count_superseded(struct ev_loop *loop, ev_timer *timer, int events)
     s.superseded = service_count("message where status = 'superseded'");
 }
 
+/* Counts only the new messages, because counting all of them each hour would take most of a run. */
+static void count_made(void)
+{
+    sqlite3_bind_int64(s.new_texts, 1, s.last_counted);
+    must(sqlite3_step(s.new_texts) == SQLITE_ROW, "counting texts");
+    s.made += sqlite3_column_int64(s.new_texts, 0);
+    s.last_counted = sqlite3_column_int64(s.new_texts, 1);
+    must(sqlite3_reset(s.new_texts) == SQLITE_OK, "counting texts");
+}
+
 void service_await_texts(void)
 {
-    const int64_t made = service_count("message");
     ev_timer timer;
 
+    count_made();
     ev_timer_init(&timer, count_superseded, 0.1, 0.1);
     ev_timer_start(s.loop, &timer);
-    while (s.arrived + s.superseded < made)
+    while (s.arrived + s.superseded < s.made)
         ev_run(s.loop, EVRUN_ONCE);
     ev_timer_stop(s.loop, &timer);
 }
@@ -326,6 +337,7 @@ void service_start(const char *build, const char *folder, const char *rules, sw_
     s.directory = sw_directory_new();
     s.last_identity = 0;
     s.texts = prepared("select id, number, kind, receiver, body from message where id > ?");
+    s.new_texts = prepared("select count(*), coalesce(max(id), ?1) from message where id > ?1");
     s.matter = prepared("select household, state, level, owner from cases where number = ?");
 }
 
@@ -334,6 +346,7 @@ void service_stop(void)
     int status = 0;
 
     sqlite3_finalize(s.texts);
+    sqlite3_finalize(s.new_texts);
     sqlite3_finalize(s.matter);
     sw_db_close(&s.db);
     sw_query_close(s.query);
