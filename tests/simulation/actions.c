@@ -280,7 +280,7 @@ static void emit_pairing(struct generator *g, unsigned household, unsigned id)
     const sw_day first = engine(g)->today - 5 + 3 * (sw_day)below(g, 3);
     char from[SW_DATE_SIZE], until[SW_DATE_SIZE];
 
-    emit(g, "cadre J1 name=结对干部 phone=13400134001\n");
+    emit(g, "event registry.cadre cadre/J1 name=结对干部 phone=13400134001\n");
     emit(g, "table 结对%u.csv 户主个人编号,姓名,联系人电话,帮扶开始时间,帮扶结束时间", id);
     emit(g, " P%u,结对干部,13400134001,%s,%s", household, sw_date_format(first, from),
          sw_date_format(first + 4, until));
@@ -1146,9 +1146,11 @@ static void rename_state(struct generator *g)
 static void change_wording(struct generator *g)
 {
     static const char *const changes[] = {
-        "signature 清岭县防返贫", "signature", "ended",
-        "ended \"'以下{{count}}件已了结,不用再去,谢谢您:{{cases}}。有异议请找乡镇。'\"",
-        "questions \"'{{place}}哪户扛不住?{{cases}}。请回编号加1扛不住,3扛得住'\""};
+        "signature 清岭县防返贫", "signature", "information1",
+        "information1 "
+        "\"'{{news}}：{{place}}的{{name}}，{{cause}}，{{what}}。编号{{case}}，谢谢您'\"",
+        "question1 \"'{{place}}的{{name}}近来{{cause}}，扛得住吗？编号{{case}}，"
+        "回编号加数字：1需帮 3无风险 0不清楚'\""};
 
     emit(g, "set messages.yaml %s\n", PICK(g, changes));
 }
