@@ -221,6 +221,8 @@ void sw_pending_retry_match(struct sw_engine *e, const struct sw_changed *change
 /* Applies the command "pending.drop", which discards one pending event, or all that are about one
  * reported person. Refuses the command if no such event is pending. */
 enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *env);
+/* Checks whether that command names a pending event. A replay accepts one that does not. */
+bool sw_pending_drop_is_possible(struct sw_engine *e, const struct sw_envelope *env);
 /* Parses a pending event into *env, which is valid as long as the engine's arena. Returns false if
  * the body cannot be parsed, which would be a bug. */
 bool sw_pending_read(struct sw_engine *e, const struct sw_pending_event *p,

@@ -608,6 +608,19 @@ void sw_pending_retract(struct sw_engine *e, struct sw_str import)
     close_gaps(e);
 }
 
+bool sw_pending_drop_is_possible(struct sw_engine *e, const struct sw_envelope *env)
+{
+    uint64_t which;
+
+    if (sw_drop_read(&e->arena, &e->registry, env, &which, e->ctx.err) != SW_ACCEPTED)
+        return false;
+    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
+        if (sw_pending_has_number(e, &e->feeds->pending.at[i], which))
+            return true;
+    }
+    return false;
+}
+
 enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *env)
 {
     uint64_t act = sw_event_key(&e->registry, env->source, env->id);

@@ -194,7 +194,8 @@ bool sw_guard_release(struct sw_engine *e, struct sw_str body, struct sw_envelop
 {
     if (names_erased(e, &env, "household") || names_erased(e, &env, "into") ||
         sw_file_retracted_after(e, &env, since) ||
-        (sw_str_is(env.type, SW_IMPORT_RETRACT) && !sw_retraction_is_possible(e, &env)))
+        (sw_str_is(env.type, SW_IMPORT_RETRACT) && !sw_retraction_is_possible(e, &env)) ||
+        (sw_str_is(env.type, SW_PENDING_DROP) && !sw_pending_drop_is_possible(e, &env)))
         return false;
     if (has_part(&env, HELD_WHOLE) || has_part(&env, HELD_PAIR))
         return sw_unheld_event_apply(e, body, &env) != SW_VERDICT_REJECTED;
