@@ -259,6 +259,9 @@ static void note_sent(struct sw_engine *e, struct sw_notice *n)
         sw_visits_note_announced(e, n->index);
     if (n->kind == NOTICE_ALERT || n->kind == NOTICE_CORRECTED)
         n->sent.rule = n->rule;
+    /* A newcomer learns the level from one of these, and may later need its correction. */
+    if ((n->kind == NOTICE_CAUSE || n->kind == NOTICE_HANDOVER) && c->level > n->sent.level)
+        n->sent.level = c->level;
     if (n->kind != NOTICE_ALERT && n->kind != NOTICE_RISE && n->kind != NOTICE_CORRECTED)
         return;
     n->sent.at = e->now;
@@ -460,8 +463,8 @@ static uint8_t merged_kind(uint8_t old, uint8_t now)
 static bool is_wrong(const struct sw_engine *e, const struct sw_notice *n,
                      const struct sw_notice_request *t)
 {
-    return n->sent.at != 0 && (t->is_wrong || n->sent.rule == SW_NONE ||
-                               n->sent.level > sw_case_at(e, n->index)->level);
+    return n->sent.level > sw_case_at(e, n->index)->level ||
+           (n->sent.at != 0 && (t->is_wrong || n->sent.rule == SW_NONE));
 }
 
 static bool counts(const struct sw_engine *e, const struct sw_notice *n)
