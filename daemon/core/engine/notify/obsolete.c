@@ -30,7 +30,7 @@ static bool outlasts_cause(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
 
-    return n->kind == NOTICE_ALERT && !sw_is_area(c->subject) && sw_case_waits(e, c);
+    return n->kind == NOTICE_ALERT && !sw_is_area(c->subject) && sw_case_is_unanswered(e, c);
 }
 
 /* Checks whether the notice's receiver is no longer responsible for its case, or has a stand-in who
