@@ -568,6 +568,18 @@ bool sw_feed_is_absent(const struct sw_ruleset *rs, struct sw_str feed, sw_day h
 
 /* ---- checking a change -------------------------------------------------------------------- */
 
+/* Reports the levels that new deadlines leave out, whose alerts would then never be due. */
+static void check_every_level(const struct sw_ruleset *rs, const struct sw_yaml *deadlines,
+                              struct sw_diag *diag)
+{
+    for (size_t level = 1; deadlines->kind == SW_YMAP && level <= rs->n_levels; level++) {
+        if (member(deadlines, rs->level[level].name) == NULL)
+            sw_diag_add(diag, SW_ERROR, (struct sw_place){0},
+                        _("this replaces all deadlines, so give one for %.*s too"),
+                        SW_STR_ARG(rs->level[level].name));
+    }
+}
+
 /* Loads the changed file into `trial`, a shallow copy of the ruleset, since compiling all the rules
  * would take too long for a preview. */
 static void try_value(struct sw_ruleset *trial, const struct sw_setting *change,
@@ -583,6 +595,8 @@ static void try_value(struct sw_ruleset *trial, const struct sw_setting *change,
     } else if (strcmp(change->file, SW_MESSAGES_FILE) == 0) {
         sw_text_check_edit(trial, change->key, value->text, diag);
         sw_load_wording(trial, root, diag);
+        if (sw_str_is(change->key, "deadline"))
+            check_every_level(trial, value, diag);
     }
 }
 
