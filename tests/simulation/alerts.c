@@ -61,16 +61,18 @@ struct owed {
     uint32_t line; /* the line that brought the news */
     size_t n_sent; /* how many messages preceded the news */
     sw_time due;
-    bool is_further_trouble;  /* its rule held already */
-    bool was_queued;          /* a storm has held the case before its first finding */
-    enum exemption exemption; /* applies if no message comes; may be NO_EXEMPTION */
+    struct holders first_holders; /* who acted in the post when the news came */
+    bool is_further_trouble;      /* its rule held already */
+    bool was_queued;              /* a storm has held the case before its first finding */
+    enum exemption exemption;     /* applies if no message comes; may be NO_EXEMPTION */
 };
 
 /* Serious news that no finding has answered yet. */
 struct visit {
     struct owed news;
-    sw_time since;   /* when its alert was free to leave; 0 until then */
-    uint32_t number; /* of its case at the last check */
+    sw_time since;    /* when its alert was free to leave; 0 until then */
+    uint32_t number;  /* of its case at the last check */
+    int32_t set_days; /* the working days that the county has allowed instead of the shipped time */
 };
 
 /* A question or advisory that neither a storm nor a silence holds. */
@@ -378,6 +380,16 @@ static bool missed_the_end(const struct view *v, const struct owed *o, uint32_t 
     return is_alerted;
 }
 
+/* Checks whether the cadre has taken over the post since the news came. */
+static bool is_successor(const struct owed *o, uint32_t cadre)
+{
+    for (size_t i = 0; i < o->first_holders.n; i++) {
+        if (o->first_holders.cadre[i] == cadre)
+            return false;
+    }
+    return true;
+}
+
 /* Checks whether everybody who acts in the post has got the news. */
 static bool have_all_heard(const struct view *v, const struct owed *o, uint32_t subject)
 {
@@ -385,13 +397,16 @@ static bool have_all_heard(const struct view *v, const struct owed *o, uint32_t 
     const uint32_t index = sw_open_case(v->engine, subject);
     const uint32_t visitor = index == SW_NONE ? SW_NONE : sw_case_at(v->engine, index)->verdict_by;
     const bool is_first_finding = o->was_queued || o->before.open_case == 0;
+    const bool is_answered =
+        visitor != SW_NONE && !sw_case_is_unanswered(v->engine, sw_case_at(v->engine, index));
 
     for (size_t i = 0; i < holders.n; i++) {
         const uint32_t cadre = holders.cadre[i];
 
         if (!has_heard(v, o, subject, cadre) &&
             !exempt(v->checker, EX_CAUSE_RESTORED, missed_the_end(v, o, index, cadre)) &&
-            !exempt(v->checker, EX_ANSWERED_EARLY, is_first_finding && cadre == visitor))
+            !exempt(v->checker, EX_ANSWERED_EARLY, is_first_finding && cadre == visitor) &&
+            !exempt(v->checker, EX_SUCCESSOR_AFTER_ANSWER, is_answered && is_successor(o, cadre)))
             return false;
     }
     return true;
@@ -467,6 +482,8 @@ static sw_time usual_deadline(const struct view *v, const struct visit *visit)
     const struct sw_ruleset *rules = v->engine->rules;
     const sw_day day = sw_zone_day(v->play->zone, visit->since);
 
+    if (visit->set_days > 0)
+        return sw_day_end(v->play->zone, sw_calendar_add(rules->calendar, day, visit->set_days));
     if (visit->news.news == NEWS_CAUSE && rules->rule[visit->news.rule].hard == LEVEL_RED)
         return visit->since + RED_HOURS * HOUR;
     return sw_day_end(v->play->zone, sw_calendar_add(rules->calendar, day, ORANGE_DAYS));
@@ -562,6 +579,9 @@ static bool check_visit(const struct view *v, struct visit *visit)
         (has_new_answer(v, sw_case_at(e, c->earlier)) || sw_subject_has_ended(e, subject)))
         return false;
     visit->number = c->number;
+    /* A second person may have approved the deadline that plots.txt proposes for all levels. */
+    if (e->rules->wording.deadline[LEVEL_RED].days > 0)
+        visit->set_days = e->rules->wording.deadline[LEVEL_RED].days;
     /* One table may withdraw an alert by one row, and raise a new one by another. */
     if (visit->since != 0 && read_new_steps(v, c).is_raised_again) {
         visit->since = 0;
@@ -677,8 +697,10 @@ static void owe(const struct view *v, uint32_t subject, struct owed o)
     v->checker->applied[invariant_of(&o)]++;
     if (o.news != NEWS_YELLOW && o.exemption == NO_EXEMPTION)
         *SW_ADD(v->alerts->visits) = (struct visit){.news = o};
-    for (o.post = POST_CADRE; o.post <= POST_TEAM; o.post++)
+    for (o.post = POST_CADRE; o.post <= POST_TEAM; o.post++) {
+        o.first_holders = acting_as(v->engine, subject, o.post);
         *SW_ADD(v->alerts->owed) = o;
+    }
 }
 
 /* Checks whether the line is a single new bill or loss. */

@@ -174,9 +174,13 @@ static void check_names(const struct view *v)
     }
 }
 
-/* Forgets the losses that the service cannot know of. */
-static void forget_losses(const struct view *v, bool is_restored)
+/* Forgets the losses that the service cannot know of, or that the county has made up for. */
+static void forget_losses(const struct view *v, bool is_restored, bool drops_letters)
 {
+    for (size_t i = 0; drops_letters && i < v->play->n_reported; i++) {
+        if (exempt(v->checker, EX_LETTERS_DROPPED, v->play->sent[i].is_lost))
+            v->play->sent[i].is_lost = false;
+    }
     for (size_t i = is_restored ? 0 : v->before->n_reported; i < v->play->n_reported; i++) {
         struct sent *s = &v->play->sent[i];
 
@@ -202,7 +206,7 @@ void check_received(struct checker *c, struct play *p, const char *line)
         r->lacks.n = 0;
     if (is_restored)
         r->lacks.n = r->cases.n = 0;
-    forget_losses(&v, is_restored);
+    forget_losses(&v, is_restored, sw_str_has(text, "message drop message=dead"));
     check_names(&v);
     for (uint32_t i = 0; i < sw_open_count(e) && !e->ctx.setup; i++)
         check_case(&v, sw_open_index(e, i));

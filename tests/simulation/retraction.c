@@ -87,8 +87,9 @@ static void compare_deadline(struct checker *c, const struct sw_engine *e, const
                              const struct sw_case *wanted, sw_time due)
 {
     const struct sw_workflow_state *states = e->rules->workflow->state;
-    const bool is_step = states[wanted->state].clock >= CLOCK_CHECKS &&
-                         sw_first_duty(e, wanted) == &wanted->duty[DUTY_STEP];
+    const struct sw_duty *first = sw_first_duty(e, wanted);
+    const bool is_step =
+        states[wanted->state].clock >= CLOCK_CHECKS && first == &wanted->duty[DUTY_STEP];
 
     /* A case shows any visit before the end of its public notice, so compare that end itself. */
     if (states[wanted->state].lasts > 0 && sw_visit_owed_since(wanted) == 0 &&
@@ -97,7 +98,11 @@ static void compare_deadline(struct checker *c, const struct sw_engine *e, const
     if (due == 0 || due != sw_clock_due(wanted) ||
         (sw_clock_due(is) != 0 && sw_clock_due(is) <= due) ||
         exempt(c, EX_OTHER_STEP,
-               is_step && (is->state != wanted->state || had_to_wait(e, is, wanted))))
+               is_step && (is->state != wanted->state || had_to_wait(e, is, wanted))) ||
+        exempt(c, EX_VISIT_OF_SAME_DAY,
+               sw_clock_due(is) != 0 && first != &wanted->duty[DUTY_STEP] &&
+                   first->level > wanted->level &&
+                   sw_local_day(e, first->raised) == c->mistake->day))
         return;
     violated(c, INV_RETRACTED_CASES, "%.*s is due at %lld (%.*s) instead of %lld (%.*s)",
              SW_STR_ARG(subject_id(e, is->subject)), (long long)(sw_clock_due(is) / SW_SECOND),
@@ -161,6 +166,7 @@ static void mistake_begin(struct checker *c, struct play *p)
     const struct sw_engine *e = sw_service_engine(p->service);
 
     c->mistake = sw_calloc(1, sizeof(*c->mistake));
+    c->mistake->day = e->today;
     for (uint32_t i = 0; i < sw_case_count(e); i++)
         *SW_ADD(c->mistake->due) = sw_clock_due(sw_case_at(e, i));
     open_copy(p, "right", &c->mistake->twin);

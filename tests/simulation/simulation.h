@@ -389,6 +389,7 @@ void check_twin(struct checker *c, const struct sw_engine *e, const char *line);
 struct mistake {
     struct play twin;     /* the county without the wrong file */
     SW_ROWS(sw_time) due; /* the deadline of each case before the file, or 0 */
+    sw_day day;           /* of the file */
     uint32_t last_review; /* the newest review item before its retraction */
 };
 
