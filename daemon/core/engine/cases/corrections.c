@@ -125,7 +125,7 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, const struct sw_evalua
     /* If the retraction has lowered nothing, a higher alert did not rest on it. */
     if (f->removal == REMOVAL_RETRACTED && c->level == f->level_before && c->alerted_level > level)
         level = c->alerted_level;
-    for (const struct sw_duty *d = &c->duty[DUTY_ORANGE]; d < c->duty + DUTY_KINDS; d++) {
+    for (const struct sw_duty *d = &c->duty[DUTY_YELLOW]; d < c->duty + DUTY_KINDS; d++) {
         if (f->removal == REMOVAL_RETRACTED && d->level > level && d->is_from_merge)
             level = d->level;
     }

@@ -252,7 +252,7 @@ void sw_visits_follow_merge(struct sw_engine *e, uint32_t household)
 {
     const uint32_t index = sw_open_case(e, household);
 
-    for (enum sw_duty_kind kind = DUTY_ORANGE; kind < DUTY_KINDS && index != SW_NONE; kind++) {
+    for (enum sw_duty_kind kind = DUTY_YELLOW; kind < DUTY_KINDS && index != SW_NONE; kind++) {
         if (sw_case_at(e, index)->duty[kind].level > sw_subject_of(e, household)->level)
             sw_duty_edit(e, index, kind)->is_from_merge = true;
     }
