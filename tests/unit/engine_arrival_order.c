@@ -763,8 +763,9 @@ static bool rule_agrees(const struct run *r, uint32_t household, uint32_t rule, 
     bool is_true = when.kind == VAL_BOOL && when.i != 0;
     bool kept = (hit != NULL) == is_true &&
                 (hit == NULL || is_trouble(score) || hit->score == points_of(score));
+    const struct sw_prog *points = c->rules->rule[rule].score; /* NULL for the constant 0 */
     bool read = agrees(sw_eval(c->rules->rule[rule].when, f), when) &&
-                agrees(sw_eval(c->rules->rule[rule].score, f), score);
+                (points == NULL ? points_of(score) == 0 : agrees(sw_eval(points, f), score));
 
     return kept && read;
 }

@@ -32,8 +32,8 @@ like "$(grep ^13900008001 "$work/smsc.log")" "橙色预警：大溪镇石桥村�
 becomes visited "and answered in Chinese" db "select state from cases where number = 100"
 becomes failed "not reached" alert 9999 status.name
 becomes failed "refused by the carrier" alert 1111 status.name
-like "$(alert 1111 detail)" "Invalid Destination" "which says why"
+like "$(alert 1111 detail)" NACK "of which Kannel passes on no reason, for a text of two parts"
 becomes delivered "throttled, then delivered" alert 2222 status.name
-becomes 1 "the silent one went out once" grep -c ^13900003333 "$work/smsc.log"
+becomes 1 "the silent one went out once" grep -c "^13900003333 【" "$work/smsc.log"
 is "$(alert 3333 status.name)" accepted "and is no more than accepted"
 done_testing
