@@ -58,6 +58,7 @@ account|天气转凉，注意保暖。|needs these fields|a notice that hides th
 forwarded|$(wording forwarded)，谢谢|have it approve|a text of which the provider sends its own copy
 link|https://example.com|there is no setting|a key that is no text
 END
+like "$(change deadline '{"red":{"hours":"12"}}')" "give one for orange too" "deadlines that leave out a level are refused"
 is "$(activations)" "$before" "none of them has changed the rules"
 is "$(get 'setting/list?kind=text' '[.items[].title | select(length == 0)] | length')" 0 "every text has a title"
 is "$(control -H 'Accept-Language: zh-CN' 'http://localhost/api/v1/setting/list?kind=text' | jq -c '[.items[] | .title, .sample_sms.text | select(test("[a-z{]"))]')" \
