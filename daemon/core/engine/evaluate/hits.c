@@ -176,9 +176,6 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     const bool was_denied = hit->state == HIT_DENIED;
     const bool may_stay = !is_moot(j, rule);
 
-    /* Without its denial, the hit would come back from the trial that leaves an edit out. */
-    if (was_denied && sw_has_edits(j->e, j->subject))
-        return;
     if (may_stay && (hit->state == HIT_ON || hit->state == HIT_CARRIED) && r->clear != NULL &&
         in_force(j, r) && !sw_value_is_true(value_of(j, r, EXPRESSION_CLEAR, r->clear))) {
         hit->state = HIT_ON;

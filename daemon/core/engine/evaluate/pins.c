@@ -123,6 +123,18 @@ static void pin(const struct pinning *p, struct sw_hit_list wanted, const struct
     }
 }
 
+/* Gives the subject back the denials of the hits `wanted`, if only an edit has ended those hits.
+ * The next trial would otherwise take a denied trouble for a new one. */
+static void keep_denials(const struct pinning *p, struct sw_hit_list wanted)
+{
+    for (const struct sw_hit *h = wanted.at; h < SW_ARRAY_END(wanted.at, wanted.n); h++) {
+        struct sw_hit *hit = sw_hit_find(p->e, p->subject, h->rule);
+
+        if (h->state == HIT_DENIED && hit != NULL && hit->state == HIT_OFF)
+            *hit = *h;
+    }
+}
+
 /* ---- added records ------------------------------------------------------------------------ */
 
 /* The edits whose records a series of trials leaves out. */
@@ -193,6 +205,7 @@ static void pin_by_trials(struct pinning *p, enum scope scope)
         wanted = sw_evaluate_trial(p->e, p->subject, p->why, p->before, &p->due);
         if (is_serious_loss(p, wanted, 0))
             pin(p, wanted, untried);
+        keep_denials(p, wanted);
         untried = NULL;
         trials++;
     }
