@@ -255,6 +255,8 @@ static void test_heads_without_size(void)
 
     has(import(SW_STR("id,name,township,village,income\nH1,马有田,乙镇,丙村,38000\n"), NULL),
         "{\"name\":\"马有田\",\"income_12m\":38000,");
+    has(import(SW_STR("id,name,township,village,income\nH1,马有田,乙镇,丙村,38000\n"), NULL),
+        "no column gives a family's size");
     has(import(SW_STR("id,township,village,income\nH1,乙镇,丙村,38000\n"), NULL),
         "{\"income_12m\":38000,");
     has(import(SW_STR("户编号,户主,乡镇,村,人口,年收入\nH1,马有田,乙镇,丙村,,38000\n"), NULL),

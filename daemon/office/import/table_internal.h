@@ -355,6 +355,8 @@ void table_survey_resident(struct table_sheet *t);
 /* Returns the layout column for the number of members if the sheet lacks it, and stores the number
  * of rows of the current row's household in *n. Otherwise returns SIZE_MAX. */
 size_t table_counted_members(struct table_sheet *t, int64_t *n);
+/* Checks whether the sheet lists only the heads of households, and has no column for their size. */
+bool table_lacks_sizes(const struct table_sheet *t);
 /* Converts a row of a staff list: a cadre, with posts and assigned households. */
 void table_convert_staff(struct table_sheet *t);
 /* Numbers the posts and assignments of a row that is in force today. */

@@ -76,6 +76,12 @@ static bool rows_give_size(const struct table_sheet *t)
     return has_members(l) && (!lists_only_heads || has_amount_per_head);
 }
 
+bool table_lacks_sizes(const struct table_sheet *t)
+{
+    return has_members(t->layout) && !rows_give_size(t) &&
+           !table_has(t, column_of(t->layout, "members_n", false));
+}
+
 /* Returns the number of the row's household or, if the table has only identity numbers, a reference
  * to its head (model/references.h). Returns an empty string after refusing the row. */
 static struct sw_str household_number(struct table_sheet *t)
