@@ -206,7 +206,9 @@ void check_received(struct checker *c, struct play *p, const char *line)
         r->lacks.n = 0;
     if (is_restored)
         r->lacks.n = r->cases.n = 0;
-    forget_losses(&v, is_restored, sw_str_has(text, "message drop message=dead"));
+    forget_losses(&v, is_restored,
+                  sw_str_has(text, "message drop message=dead") ||
+                      sw_str_has(text, "message.drop message/dead"));
     check_names(&v);
     for (uint32_t i = 0; i < sw_open_count(e) && !e->ctx.setup; i++)
         check_case(&v, sw_open_index(e, i));

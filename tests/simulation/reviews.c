@@ -91,6 +91,14 @@ static void check_waiting(void *round, const struct sw_review_item *item)
 
 #define NO_ALERT "# no alert"
 
+/* Checks that the county has not switched off the rule that makes a collapse an emergency. */
+static bool is_collapse_emergency(const struct sw_ruleset *rules)
+{
+    const uint32_t collapse = sw_rule_find(rules, SW_STR("house_lost"));
+
+    return collapse != SW_NONE && rules->rule[collapse].enabled;
+}
+
 /* Checks that a line of generate_emergency() is followed by a text to a county officer. It goes by
  * the line alone, and so does not depend on the engine's recognising the emergency. */
 static void check_emergency(struct checker *c, const struct play *p, const char *line)
@@ -98,8 +106,10 @@ static void check_emergency(struct checker *c, const struct play *p, const char 
     const struct sw_engine *e = sw_service_engine(p->service);
     const struct sw_review_item of_county = sw_review_draft(e, "emergency");
 
+    /* An approval may have switched the rule off since the table's line was generated. */
     if (strstr(line, NO_ALERT) != NULL && !e->ctx.setup && !is_time_stopped(p) &&
-        c->emergency_due == 0) {
+        c->emergency_due == 0 &&
+        (strstr(line, "倒塌") == NULL || is_collapse_emergency(e->rules))) {
         c->before_emergency = c->n_sent;
         c->emergency_due = p->now + 60 * SW_SECOND;
     }
@@ -123,10 +133,8 @@ void generate_emergency(struct generator *g)
     static const char *const fires[] = {"U1", "person/U2 personarea=白坝村 loss=900000",
                                         "N1 on=2098-01-01", "N2 on=1899-12-30", "U3 on=2099-01-01"};
     const struct sw_ruleset *rules = sw_service_engine(g->play->service)->rules;
-    const uint32_t collapse = sw_rule_find(rules, SW_STR("house_lost"));
 
-    /* A collapse is no emergency in a county that has switched its rule off. */
-    if (tap_below(&g->random, 4) == 0 && collapse != SW_NONE && rules->rule[collapse].enabled) {
+    if (tap_below(&g->random, 4) == 0 && is_collapse_emergency(rules)) {
         const unsigned number = (unsigned)tap_below(&g->random, 1000000);
 
         sw_buf_printf(&g->lines,
