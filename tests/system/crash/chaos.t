@@ -46,13 +46,13 @@ echo "# $kills kills in $SECONDS s"
 touch "$work/calm"
 shouwang rules reload >/dev/null 2>&1
 no_timer() { [ "$(db "select count(*) from message where channel_until < ($(date +%s) + $ten) * 1000000")" = 0 ]; }
-for _ in $(seq 12); do
+for _ in $(seq 40); do # until the afternoon, before quiet hours
     wait_for few_wait 0 || break
-    [ "$(db 'select count(channel_until) from message')" -gt 0 ] || break
+    items message dead | jq -r '[.id, .owner.id] | @csv' >"$work/dead.csv"
+    prints 0 db 'select count(*) from message where state <> 2 or channel_until is not null' && break
     clock $((ten += 601))
     wait_for no_timer
 done
-items message dead | jq -r '[.id, .owner.id] | @csv' >"$work/dead.csv"
 stop_daemon
 is $daemon_status 0 "a clean end after $kills kills"
 
@@ -80,9 +80,12 @@ echo "# $(ask 'select sum(took > 1) from request') taken more than once, $(ask '
 is "$(ask "select count(distinct number || gateway) from m where kind = 'alert' and gateway in ('sms', 'east', 'west')")" \
     $((2 * households)) "each alert was made"
 none "m where state <> 2 or status is null or channel_until is not null" "every message has come to its end"
+# The next channel gets the same text. After the last channel the alert is worded again, and its
+# "within 24 hours" may have become a date.
 none "m where not (status = 'delivered' or (receiver = '' and status = 'accepted') or name in (select name from dead where owner = 'C')
-    or exists (select 1 from m as next where next.number is m.number and next.receiver = m.receiver and next.body = m.body and next.id > m.id))" \
-    "it arrived, went on by the next channel, or is the county's dead letter"
+    or exists (select 1 from m as next where next.number is m.number and next.receiver = m.receiver and next.id > m.id
+    and (next.body = m.body or (m.course = 'dead' and next.kind = m.kind))))" \
+    "it arrived, went on by the next channel, was sent again, or is the county's dead letter"
 none "m join dead using (name) where status = 'delivered' or gateway in ('sms', 'second')" "a dead letter has no channel left"
 none "m join m as was using (number, gateway, kind) where kind = 'alert' and was.id < m.id and not exists
     (select 1 from m as last where last.number = m.number and last.receiver = m.receiver and last.id between was.id and m.id - 1
