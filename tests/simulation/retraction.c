@@ -124,10 +124,7 @@ static void compare_case(struct checker *c, const struct sw_engine *e, uint32_t 
         (is->level >= wanted->level ||
          exempt(c, EX_LEVEL_OF_CLOSING, is->level >= sw_subject_of(twin, wanted->subject)->level)))
         compare_deadline(c, e, is, wanted, twin_index < m->due.n ? m->due.at[twin_index] : 0);
-    else if (!exempt(c, EX_LOWERING_APPROVED, has_cause_without_facts(twin, wanted->subject)) &&
-             !exempt(c, EX_CAUSES_HAD_AGED,
-                     is == NULL && sw_case_waits(twin, wanted) &&
-                         sw_subject_of(twin, wanted->subject)->level == 0))
+    else if (!exempt(c, EX_LOWERING_APPROVED, has_cause_without_facts(twin, wanted->subject)))
         violated(c, INV_RETRACTED_CASES, "%.*s has %s", SW_STR_ARG(subject_id(e, wanted->subject)),
                  is == NULL ? "no case" : "a lower level");
 }

@@ -46,6 +46,8 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
         sw_case_follow_fall(e, subject, f);
     else if (sw_score(e, subject) != e->cases->at[sw_open_case(e, subject)].score)
         sw_case_follow_score(e, subject, f);
+    if (st->has_open_case)
+        sw_case_note_aged_cause(e, sw_open_case(e, subject), f);
     if (f->removal == REMOVAL_RETRACTED && st->has_open_case)
         sw_case_follow_retraction(e, sw_open_case(e, subject), f);
     end_voting_if_serious(e, subject);

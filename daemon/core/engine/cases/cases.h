@@ -125,6 +125,9 @@ struct sw_case {
     uint8_t kind;     /* an enum sw_case_kind */
     /* True while a task is open that asks the cadre to propose ending the case. */
     bool has_task;
+    /* True if a cause grew too old while the case waited for its visit. Nothing has resolved that
+     * cause, so the end of the others does not end the case. */
+    bool has_aged_cause;
     /* `route` is the index of the entry in people.yaml that says which roles own the case and are
      * notified of it. `role` is the index of the owner's role in that file. */
     uint8_t route, role;

@@ -102,6 +102,9 @@ void sw_case_follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_
 /* Updates the subject's open case after an evaluation that changed its score, but did not lower its
  * level or end a cause. Most bills do no more than that, and are not worth a step. */
 void sw_case_follow_score(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f);
+/* Sets `has_aged_cause` on a case that waits for its visit, if time alone has just lowered its
+ * level or ended a cause that has a level of its own. */
+void sw_case_note_aged_cause(struct sw_engine *e, uint32_t index, const struct sw_evaluation *f);
 
 /* ---- first_alert.c --------------------------------------------------------------------------- */
 
@@ -223,7 +226,8 @@ bool sw_step_is_for_help(const struct sw_engine *e, const struct sw_case *c);
  * has lost. Returns true if that has shortened its time. */
 bool sw_step_keep_deadline(struct sw_engine *e, uint32_t index, const struct sw_case *before);
 /* Adds the duties of the case `from`, which this one absorbs. Of two of a kind, the one that is due
- * first stays. Returns true if any duty has changed, which also ends a pause. */
+ * first stays, and `has_aged_cause` passes on with them. Returns true if any duty has changed,
+ * which also ends a pause. */
 bool sw_duties_join(struct sw_engine *e, uint32_t index, const struct sw_case *from);
 
 /* ---- objections.c ---------------------------------------------------------------------------- */

@@ -265,6 +265,7 @@ void sw_case_revive(struct sw_engine *e, uint32_t index)
     c->outcome = c->reason = 0;
     c->cleared = SW_DAY_NEVER;
     c->nearest = OF_HOUSEHOLD;
+    c->has_aged_cause = false;
     sw_duties_reset(e, index);
     sw_case_changed(e, index);
 }

@@ -253,7 +253,10 @@ void sw_visits_follow_merge(struct sw_engine *e, uint32_t household)
     const uint32_t index = sw_open_case(e, household);
 
     for (enum sw_duty_kind kind = DUTY_YELLOW; kind < DUTY_KINDS && index != SW_NONE; kind++) {
-        if (sw_case_at(e, index)->duty[kind].level > sw_subject_of(e, household)->level)
+        const struct sw_case *c = sw_case_at(e, index);
+
+        if (c->duty[kind].level > sw_subject_of(e, household)->level ||
+            (c->duty[kind].raised != 0 && c->has_aged_cause))
             sw_duty_edit(e, index, kind)->is_from_merge = true;
     }
 }
@@ -422,6 +425,8 @@ bool sw_duties_join(struct sw_engine *e, uint32_t index, const struct sw_case *f
 
     if (theirs->votes || theirs->cleared)
         return false;
+    if (from->has_aged_cause)
+        sw_case_edit(e, index)->has_aged_cause = true;
     for (enum sw_duty_kind kind = DUTY_YELLOW; kind < DUTY_KINDS; kind++)
         has_changed |= put_if_earlier(e, index, kind, running(e, from, from->duty[kind]));
     /* A second opinion or a ruling is still owed as a visit. The steps of an entry or exit end with

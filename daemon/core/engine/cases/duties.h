@@ -27,8 +27,8 @@ struct sw_duty {
     uint8_t pace;      /* the enum sw_pace of `allowed` and `paused` */
     uint8_t level;     /* the level whose time and reminders apply */
     bool is_announced; /* an alert has asked for this visit, so nothing holds it any more */
-    /* A merge left this visit above its household's level. The household's records then no longer
-     * explain it, so no retraction lowers it. */
+    /* A merge left this visit above its household's level, or on a case with an aged cause. The
+     * household's records then no longer explain it, so no retraction lowers it. */
     bool is_from_merge;
 };
 

@@ -23,19 +23,53 @@ static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
            sw_lost_cause_by_date(e, c->subject, sw_local_day(e, c->opened));
 }
 
+static bool only_time_has_passed(const struct sw_engine *e)
+{
+    return e->ctx.by_time && e->ctx.event_day == SW_DAY_NEVER;
+}
+
+/* Checks whether a hit has ended today that would give the subject a level by itself. */
+static bool has_lost_sufficient_cause(const struct sw_engine *e, uint32_t subject)
+{
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, subject, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        struct sw_hit alone = hits[i];
+
+        alone.state = HIT_ON;
+        if (hits[i].state == HIT_OFF && hits[i].ended == e->today &&
+            sw_level_of_hits(e->rules, &alone, 1, 0) > 0)
+            return true;
+    }
+    return false;
+}
+
+void sw_case_note_aged_cause(struct sw_engine *e, uint32_t index, const struct sw_evaluation *f)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    const bool owes_visit = !e->ctx.backfill && sw_case_waits(e, c) && !sw_case_is_asking(e, c);
+
+    if (!owes_visit || !only_time_has_passed(e) || sw_cause_was_retracted(f))
+        return;
+    if (c->level < f->level_before || (f->lost_cause && has_lost_sufficient_cause(e, c->subject)))
+        sw_case_edit(e, index)->has_aged_cause = true;
+}
+
 /* Checks whether the engine may close a case that no person has answered, because its risk is gone.
- * The risk must have been ended by an event; the mere passing of time suffices only while
+ * Each of its causes must have been ended by an event; the mere passing of time suffices only while
  * informants are being asked. A retraction counts only while the alert waits in a storm, and is
  * otherwise handled by sw_case_correct(). */
 static bool is_over(const struct sw_engine *e, const struct sw_case *c,
                     const struct sw_evaluation *f)
 {
-    bool came = !sw_cause_was_retracted(f) && (!e->ctx.by_time || e->ctx.event_day != SW_DAY_NEVER);
+    bool came = !sw_cause_was_retracted(f) && !only_time_has_passed(e);
     bool is_in_line = sw_duties_are_held(c);
     bool is_gone = sw_case_is_asking(e, c)
                        ? c->level == 0 ||
                              (sw_is_area(c->subject) && sw_open_question(e, c->subject) == SW_NONE)
-                       : c->level == 0 && (came || (is_in_line && sw_cause_was_retracted(f)));
+                       : c->level == 0 && !c->has_aged_cause &&
+                             (came || (is_in_line && sw_cause_was_retracted(f)));
 
     return !e->ctx.backfill && is_gone && sw_case_waits(e, c) && c->verdict_by == SW_NONE &&
            e->rules->workflow->move[c->state][ON_OVER].next != WORKFLOW_REFUSED &&

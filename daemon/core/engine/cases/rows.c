@@ -77,6 +77,7 @@ static const struct sw_member case_columns[] = {
     CASE("first_delivered", first_alert.delivered, IS_TIME),
     CASE("first_level", first_alert.level, IS_LEVEL),
     CASE("cause", cause, IS_RULE),
+    CASE("has_aged_cause", has_aged_cause, IS_INT),
 };
 
 static void persist_case(struct sw_engine *e, uint64_t index)

@@ -83,6 +83,11 @@ ALTER TABLE shadow_hit_journal ADD COLUMN reports INTEGER DEFAULT 0;
 
 ALTER TABLE cases ADD COLUMN cause TEXT; -- the rule that texts and lists name
 
+-- A case records that a cause has grown too old while its visit was owed. Release 2.0 did not, so
+-- mark each open case that has no level left.
+ALTER TABLE cases ADD COLUMN has_aged_cause INTEGER; -- flag: the end of other causes leaves it open
+UPDATE cases SET has_aged_cause = CASE WHEN closed IS NULL AND level = 'none' THEN 1 ELSE 0 END;
+
 -- A weekly sign of life replaces the monthly drill, and a lost connection is a review item.
 ALTER TABLE county RENAME COLUMN drill TO alive;
 ALTER TABLE feed DROP COLUMN disconnected;
