@@ -590,7 +590,7 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
                                       n->waits != WAIT_STORM && n->waits != WAIT_SILENCE);
         if (n->has_request)
             return true;
-        if (n->sent.knows != KNOWS_NOTHING && n->sent.rule == t->rule &&
+        if (n->sent.knows != KNOWS_NOTHING && n->sent.losses == 0 && n->sent.rule == t->rule &&
             n->sent.level == sw_notice_level(e, n) && !sw_is_preliminary(t->kind)) {
             n->kind = NOTICE_ALERT;
             cancel_out(e, n, "原因又成立了");

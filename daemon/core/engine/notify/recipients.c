@@ -254,7 +254,8 @@ static bool is_for_owner_alone(const struct sw_engine *e, uint32_t subject)
     return any;
 }
 
-/* Notes that nobody has the alert that is about to be queued for the case. */
+/* Notes that nobody has the alert that is about to be queued for the case. An unsent withdrawal
+ * keeps its count of losses, which decides whether the alert may cancel out with it. */
 static void begin_alert(struct sw_engine *e, const struct sw_case *c)
 {
     struct sw_notice *at = e->notify->notices.at;
@@ -262,7 +263,8 @@ static void begin_alert(struct sw_engine *e, const struct sw_case *c)
     for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
         sw_notice_mark_dirty(e, &at[i]);
         at[i].has_alert = false;
-        at[i].sent.losses = 0;
+        if (at[i].kind != NOTICE_WITHDRAWN || at[i].waits == WAIT_FINISHED)
+            at[i].sent.losses = 0;
     }
 }
 
