@@ -113,11 +113,11 @@ mkdir "$work/backups" && shouwang db backup "$work/backups" >"$work/backup.log" 
 curl -s -o /dev/null "$mo?id=later&from=13987654321&text=%E6%B1%82%E5%8A%A9"
 
 # ---- ticks ---------------------------------------------------------------------------------------
-steps() { db "select count(*) > 0 from step where number = $1 and kind <> 'receipt' and at > $(date -d 2026-11-24 +%s)000000"; }
+is_chased() { db "select count(*) > 0 from step where number = $1 and kind in ('reminded', 'escalated')"; }
 with_bug deadline abort H100421
 crashes listed clock_at "2026-11-26 10:00"
 is "$deaths" 2 "a case's timer is set aside after two crashes"
-becomes 1 "time goes on for the neighbour" steps 101
+becomes 1 "time goes on for the neighbour" is_chased 101
 item=$(db "select number from review_item where household = 'H100421' and kind = 'set_aside'")
 shouwang review list --kind set_aside | grep -q "张三.*催办"
 ok $? "the family is listed"
@@ -127,10 +127,10 @@ echo evaluation segfault H100422 >"$SW_POISON"
 stop_daemon KILL # the next start evaluates every household
 start_daemon
 crashes listed true
-is "$deaths $(steps 100)" "2 0" "so is the evaluation of a family"
+is "$deaths $(is_chased 100)" "2 0" "so is the evaluation of a family"
 shouwang review close "$item" --by 王干部 --reason 已修好 2>"$work/close.log"
 stop_daemon && start_daemon
-is "$(steps 100) $(listed)" "1 2" "closing an item takes up its work for good"
+is "$(is_chased 100) $(listed)" "1 2" "closing an item takes up its work for good"
 like "$(shouwang db verify --log)" "as it was written" "the log explains every step"
 
 with_bug engine abort POISON
