@@ -241,12 +241,38 @@ static void queue_fresh(struct sw_engine *e)
     m->fresh.n = n_left;
 }
 
+/* Checks whether the notice waits for a reason that applies only below red. */
+static bool waits_below_red(const struct sw_notice *n)
+{
+    return n->waits == WAIT_SILENCE ||
+           (sw_is_news(n->kind) &&
+            (n->waits == WAIT_QUIET || n->waits == WAIT_GROUP || n->waits == WAIT_BUDGET));
+}
+
+/* Schedules such notices afresh if their case is red by now. No new message does that for a case
+ * that returns to a level of which people have heard recently. */
+static void release_red_cases(struct sw_engine *e)
+{
+    struct sw_notice *at = e->notify->notices.at;
+    uint32_t index;
+
+    for (uint32_t k = 0; (index = sw_changed_case(e, k)) != SW_NONE; k++) {
+        if (!sw_level_is_urgent(e, sw_case_at(e, index)->level))
+            continue;
+        for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
+            if (waits_below_red(&at[i]))
+                sw_notice_renew(e, &at[i]);
+        }
+    }
+}
+
 bool sw_notices_flush(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
     size_t steps;
 
     sw_storms_follow(e);
+    release_red_cases(e);
     if (e->ctx.outage)
         return true;
     if (m->recheck && sw_engine_due(e) > e->today)
