@@ -30,6 +30,7 @@ static const struct {
 } yamls[] = {
     {GOOD LINE, ""},
     {GOOD "line: {unit: 元, value: ２００００, min: １０００, max: ５００００．５０}\n", ""},
+    {GOOD "line: {unit: yuan, value: 5000, min: 1000, max: 50000}\n", ""},
     {"params: 7\n", "rules.yaml:7:37: error: there is no parameter days"},
     {"days: {value: 90天, min: 30, max: 365}\n",
      "params.yaml:1:15: error: value: expected a number or unset, got \"90天\"; write digits only, "

@@ -3,10 +3,10 @@
  * although the county keeps its edited params.yaml. The parameters of local.yaml replace all
  * others.
  *
- * A parameter with the unit 元 is money. Any other parameter is an integer, or a double if any of
- * its numbers has a fraction. A value may have a start date. On a given day the override of the
- * nearest enclosing area applies, or else the latest value that has started. Rules read the value
- * `unset` as unknown. */
+ * A parameter with the unit 元 or yuan is money. Any other parameter is an integer, or a double if
+ * any of its numbers has a fraction. A value may have a start date. On a given day the override of
+ * the nearest enclosing area applies, or else the latest value that has started. Rules read the
+ * value `unset` as unknown. */
 #include "base/i18n.h"
 #include "base/number.h"
 #include "core/rules/rules_internal.h"
@@ -205,6 +205,8 @@ static bool load_param(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw
     tidy(&p->group, y, "group", diag);
     tidy(&p->help, y, "help", diag);
     tidy(&p->unit, y, "unit", diag);
+    if (sw_str_is(p->unit, "yuan"))
+        p->unit = SW_STR("元");
     p->kind = sw_str_is(p->unit, "元") ? SW_KMONEY : has_fraction(y) ? SW_KDOUBLE : SW_KINT;
     if (!sw_param_read(p, sw_yaml_get(y, "min"), &p->min, diag) ||
         !sw_param_read(p, sw_yaml_get(y, "max"), &p->max, diag))
