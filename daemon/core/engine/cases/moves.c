@@ -29,8 +29,9 @@ static int merge_rank(const struct sw_engine *e, uint32_t index, uint32_t into)
     return st->cleared ? CLEARED : ORDINARY;
 }
 
-/* Gives the case `other` the duties of the case `index`, which it absorbs, and notifies its people.
- * An exit from monitoring also gets a visit, if it would otherwise overlook a need. */
+/* Gives the case `other` the duties of the case `index`, which it absorbs. Notifies its people if
+ * the absorbed family is in need or a deadline changes. An exit from monitoring also gets a visit,
+ * if it would otherwise overlook a need. */
 static void inherit_duties(struct sw_engine *e, uint32_t index, uint32_t other)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -45,7 +46,7 @@ static void inherit_duties(struct sw_engine *e, uint32_t index, uint32_t other)
     if (is_in_need &&
         (sw_case_is_unanswered(e, c) || states[heir->state].procedure == PROCEDURE_EXIT))
         sw_new_alert_begin(e, other);
-    else if (!has_changed && !visit_replaces_question)
+    else if (!is_in_need && !has_changed && !visit_replaces_question)
         return;
     sw_case_request_notice(e, other, NOTICE_CAUSE, NOTIFY_ALL, SW_NONE);
     sw_case_changed(e, other);
