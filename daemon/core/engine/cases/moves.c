@@ -29,9 +29,10 @@ static int merge_rank(const struct sw_engine *e, uint32_t index, uint32_t into)
     return st->cleared ? CLEARED : ORDINARY;
 }
 
-/* Gives the case `other` the duties of the case `index`, which it absorbs. Notifies its people if
- * the absorbed family is in need or a deadline changes. An exit from monitoring also gets a visit,
- * if it would otherwise overlook a need. */
+/* Gives the case `other` the duties of the case `index`, which it absorbs. Notifies the people in
+ * charge of `other` if the absorbed family is in need, a deadline changes or a visit replaces a
+ * question. A family in need also gets a new visit if nobody has answered its alert, or if `other`
+ * is leaving monitoring. */
 static void inherit_duties(struct sw_engine *e, uint32_t index, uint32_t other)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -43,11 +44,11 @@ static void inherit_duties(struct sw_engine *e, uint32_t index, uint32_t other)
         sw_case_is_asking(e, c) && sw_case_waits(e, heir) && !sw_case_is_asking(e, heir);
     const bool has_changed = sw_duties_join(e, other, c);
 
+    if (!is_in_need && !has_changed && !visit_replaces_question)
+        return;
     if (is_in_need &&
         (sw_case_is_unanswered(e, c) || states[heir->state].procedure == PROCEDURE_EXIT))
         sw_new_alert_begin(e, other);
-    else if (!is_in_need && !has_changed && !visit_replaces_question)
-        return;
     sw_case_request_notice(e, other, NOTICE_CAUSE, NOTIFY_ALL, SW_NONE);
     sw_case_changed(e, other);
 }
