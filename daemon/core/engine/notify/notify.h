@@ -124,6 +124,12 @@ struct sw_notice {
 /* The names of enum sw_notice_kind in rows and messages, ending with NULL. */
 extern const char *const sw_notice_kinds[];
 
+/* Checks whether a notice waits for the end of quiet hours, or to share one text with others. */
+static inline bool sw_notice_is_delayed(const struct sw_notice *n)
+{
+    return n->waits == WAIT_QUIET || n->waits == WAIT_GROUP || n->waits == WAIT_BUDGET;
+}
+
 /* Returns the number of notices, including the finished ones. */
 uint32_t sw_n_notices(const struct sw_engine *e);
 /* Returns notice `i`, which must exist. The pointer is valid until a notice is added. */

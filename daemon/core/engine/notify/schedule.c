@@ -241,16 +241,10 @@ static void queue_fresh(struct sw_engine *e)
     m->fresh.n = n_left;
 }
 
-/* Checks whether the notice waits for a reason that applies only below red. */
-static bool waits_below_red(const struct sw_notice *n)
-{
-    return n->waits == WAIT_SILENCE ||
-           (sw_is_news(n->kind) &&
-            (n->waits == WAIT_QUIET || n->waits == WAIT_GROUP || n->waits == WAIT_BUDGET));
-}
-
-/* Schedules such notices afresh if their case is red by now. No new message does that for a case
- * that returns to a level of which people have heard recently. */
+/* Reschedules the waiting notices of each changed case that is now red. No silence may hold a red
+ * case's notices, and its news must not wait for quiet hours or bundling. A rise to red normally
+ * reschedules them through its own alert, but a case that returns to red within the cooldown raises
+ * no alert. */
 static void release_red_cases(struct sw_engine *e)
 {
     struct sw_notice *at = e->notify->notices.at;
@@ -260,7 +254,8 @@ static void release_red_cases(struct sw_engine *e)
         if (!sw_level_is_urgent(e, sw_case_at(e, index)->level))
             continue;
         for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-            if (waits_below_red(&at[i]))
+            if (at[i].waits == WAIT_SILENCE ||
+                (sw_is_news(at[i].kind) && sw_notice_is_delayed(&at[i])))
                 sw_notice_renew(e, &at[i]);
         }
     }

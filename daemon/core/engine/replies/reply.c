@@ -219,7 +219,7 @@ static struct sw_str unheard_news(struct sw_engine *e, uint32_t index, const str
         const struct sw_notice *n = sw_notice_get(e, i);
 
         if (n->to == a->by && (n->kind == NOTICE_CAUSE || n->kind == NOTICE_RISE) &&
-            (n->waits == WAIT_QUIET || n->waits == WAIT_GROUP || n->waits == WAIT_BUDGET))
+            sw_notice_is_delayed(n))
             return SW_STR("又有新情况，请看过新的预警短信再回");
     }
     return SW_STR("");
