@@ -1,7 +1,7 @@
 /* Sends a thousand mutated messages through the real router and service, and loads a thousand
  * mutated rule files. Nothing may crash or leak (this also runs under ASan and UBSan), every
- * refusal must have a reason, and valid input must still be accepted. MUTANTS=n changes the
- * count. */
+ * message must be answered, every refusal must have a reason, and valid input must still be
+ * accepted. MUTANTS=n changes the count. */
 #include "../lib/tap.h"
 #include "base/file.h"
 #include "base/utf8.h"
@@ -10,11 +10,14 @@
 #include "service_help.h"
 #include <ev.h>
 #include <shouwang/base/json.h>
+#include <time.h>
 #include <unistd.h>
 #include <zmq.h>
 
 /* Bills are spread over many households, because one long history would be slow to re-read. */
 enum { PARTS_MAX = 8, HOUSEHOLDS = 100 };
+/* With more unanswered messages than this, the router may drop answers (protocol.md). */
+enum { UNANSWERED_MAX = 100 };
 
 /* ---- mutating ----------------------------------------------------------------------------- */
 
@@ -88,7 +91,8 @@ struct world {
     struct sw_service *service;
     struct sw_router *router;
     void *zmq, *socket;
-    uint64_t answers, refused, without_reason, broken;
+    uint64_t sent, answers, refused, without_reason, broken;
+    char command[16]; /* the second frame of the latest answer */
 };
 
 static sw_time on_now(void *ctx)
@@ -125,6 +129,7 @@ static void send_parts(struct world *w, struct sw_buf *part, size_t n)
     for (size_t i = 0; i < n; i++)
         zmq_send(w->socket, part[i].p == NULL ? "" : part[i].p, part[i].n,
                  i + 1 < n ? ZMQ_SNDMORE : 0);
+    w->sent++;
 }
 
 /* Receives one answer into `part`, if there is one, and returns the number of frames. */
@@ -159,6 +164,7 @@ static void turn(struct world *w)
     ev_run(w->loop, EVRUN_NOWAIT);
     while ((n = receive(w, part)) > 0) {
         w->answers++;
+        snprintf(w->command, sizeof(w->command), "%.*s", SW_STR_ARG(sw_buf_view(&part[1])));
         w->broken += !sw_str_is(sw_buf_view(&part[0]), "SW1");
         if (n >= 6 && sw_str_is(sw_buf_view(&part[1]), "ANSWER") &&
             !sw_str_is(sw_buf_view(&part[5]), "0")) {
@@ -170,24 +176,28 @@ static void turn(struct world *w)
         sw_buf_free(&part[i]);
 }
 
-/* Sends the frames and returns true if the daemon answers with `word`. */
-static bool ask(struct world *w, const char *const *frames, size_t n, const char *word)
+/* Runs the loop until fewer than `limit` messages are unanswered. */
+static void await_answers(struct world *w, uint64_t limit)
 {
-    struct sw_buf part[PARTS_MAX] = {{0}};
-    bool found = false;
+    time_t end = time(NULL) + TAP_PATIENCE;
 
+    for (turn(w); w->answers + limit <= w->sent; turn(w)) {
+        if (time(NULL) > end)
+            bail_out(NULL, "a message was not answered");
+        usleep(1000);
+    }
+}
+
+/* Sends the frames once all earlier messages are answered. Returns true if the daemon answers them
+ * with `command`. */
+static bool ask(struct world *w, const char *const *frames, size_t n, const char *command)
+{
+    await_answers(w, 1);
     for (size_t i = 0; i < n; i++)
         zmq_send(w->socket, frames[i], strlen(frames[i]), i + 1 < n ? ZMQ_SNDMORE : 0);
-    for (int tries = 0; tries < TAP_PATIENCE * 1000 && !found; tries++) {
-        ev_run(w->loop, EVRUN_NOWAIT);
-        while (receive(w, part) > 0)
-            found |= sw_str_is(sw_buf_view(&part[1]), word);
-        if (!found)
-            usleep(1000);
-    }
-    for (size_t i = 0; i < PARTS_MAX; i++)
-        sw_buf_free(&part[i]);
-    return found;
+    w->sent++;
+    await_answers(w, 1);
+    return strcmp(w->command, command) == 0;
 }
 
 static const char area[] = "{\"specversion\":\"1.0\",\"id\":\"a\",\"source\":\"m\",\"type\":"
@@ -251,7 +261,7 @@ static void test_frames(struct tap_random *r, uint32_t mutants)
 
         make_message(r, part, i);
         send_parts(&w, part, n);
-        turn(&w);
+        await_answers(&w, UNANSWERED_MAX);
         for (size_t k = 0; k < 6; k++)
             sw_buf_free(&part[k]);
     }
@@ -260,6 +270,7 @@ static void test_frames(struct tap_random *r, uint32_t mutants)
     note("%llu answers, %llu of them with refusals; %llu events stored, %llu refused",
          (unsigned long long)w.answers, (unsigned long long)w.refused,
          (unsigned long long)counts.accepted, (unsigned long long)counts.rejected);
+    is_int_named(w.answers, w.sent, "every message has one answer");
     is_int_named(w.broken, 0, "every answer speaks the protocol");
     is_int_named(w.without_reason, 0, "every refusal has a reason");
     ok_named(counts.accepted > mutants && counts.rejected > mutants / 10,
