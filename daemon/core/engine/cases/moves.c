@@ -29,10 +29,12 @@ static int merge_rank(const struct sw_engine *e, uint32_t index, uint32_t into)
     return st->cleared ? CLEARED : ORDINARY;
 }
 
-/* Gives the case `other` the duties of the case `index`, which it absorbs. Notifies the people in
- * charge of `other` if the absorbed family is in need, a deadline changes or a visit replaces a
- * question. A family in need also gets a new visit if nobody has answered its alert, or if `other`
- * is leaving monitoring. */
+/* Transfers the duties of the case `index` to the case `other`, into which it is being merged.
+ *
+ * Notifies the people in charge of `other` if the merged family is in need, if a deadline changes,
+ * or if `index` was only asking informants about the family while `other` already waits for a
+ * visit. A family in need also gets a new visit if nobody has answered its alert, or if `other` is
+ * in the procedure that ends monitoring. */
 static void inherit_duties(struct sw_engine *e, uint32_t index, uint32_t other)
 {
     const struct sw_case *c = &e->cases->at[index];

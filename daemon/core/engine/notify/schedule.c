@@ -241,10 +241,12 @@ static void queue_fresh(struct sw_engine *e)
     m->fresh.n = n_left;
 }
 
-/* Reschedules the waiting notices of each changed case that is now red. No silence may hold a red
- * case's notices, and its news must not wait for quiet hours or bundling. A rise to red normally
- * reschedules them through its own alert, but a case that returns to red within the cooldown raises
- * no alert. */
+/* Reschedules the waiting notices of each case that has changed and is now red. This covers every
+ * notice that a silence (a supervisor's order to mute alerts) holds, and every delayed notice that
+ * reports news about the family.
+ *
+ * Normally the alert for the rise to red reschedules them, in combine() in notices.c. But a case
+ * that returns to red soon after an earlier red alert, within the cooldown, raises no new alert. */
 static void release_red_cases(struct sw_engine *e)
 {
     struct sw_notice *at = e->notify->notices.at;
