@@ -65,7 +65,9 @@ static const struct sw_key rule[] = {
     {"rule", N_("the rule's name, for fired() and reports"), SW_FILLED, SW_INTO(sw_rule, name),
      SW_MUST},
     {"label", N_("the name shown to users"), SW_TEXT, SW_INTO(sw_rule, label), SW_MUST},
-    {"category", N_("the kind of cause that the rule finds; by default other"), SW_TEXT},
+    {"category",
+     N_("the kind of cause that the rule finds; by default that of a rule on the same events"),
+     SW_TEXT},
     {"kind",
      N_("risk: the rule gives points; task: it opens a task; benefit: it finds those who probably "
         "qualify; standing: it finds those who lack a basic guarantee"),

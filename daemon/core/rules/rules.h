@@ -522,5 +522,7 @@ bool sw_params_differ(const struct sw_ruleset *rs, const struct sw_registry *r, 
 /* Returns true if the compiled expression `p`, which must not be NULL, reads events of the
  * stream. */
 bool sw_prog_reads_stream(const struct sw_prog *p, uint32_t stream);
+/* Returns true if the conditions of two rules read events of the same type. */
+bool sw_rules_share_stream(const struct sw_rule *a, const struct sw_rule *b);
 
 #endif

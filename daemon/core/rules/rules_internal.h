@@ -97,6 +97,8 @@ void sw_sort_rules(struct sw_ruleset *rs, struct sw_diag *diag);
 /* Builds the indexes from streams and subject kinds to rules, and finds the feeds that each rule
  * depends on. Must be called after sw_sort_rules(). */
 void sw_index_rules(struct sw_ruleset *rs);
+/* Gives each rule that names no category that of the first rule which reads the same events. */
+void sw_infer_categories(struct sw_ruleset *rs);
 
 /* ---- wording.c ------------------------------------------------------------------------------- */
 

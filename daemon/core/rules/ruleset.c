@@ -438,6 +438,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     if (diag->errors > 0)
         return;
     sw_index_rules(rs);
+    sw_infer_categories(rs);
     sw_compile_figures(rs);
     sw_check_unused(rs, diag);
     each_rule_file(rs, sw_check_rising_params, diag);

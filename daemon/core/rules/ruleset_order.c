@@ -241,6 +241,39 @@ void sw_index_rules(struct sw_ruleset *rs)
     index_periods(rs->schema, rs->area_by_stream);
 }
 
+/* Checks whether the rule raises alerts and names its category. A line on the sum of all costs
+ * (`again`) does not count, because it reads events of every kind. */
+static bool is_typical(const struct sw_rule *r)
+{
+    return !r->task && !sw_rule_is_claim(r) && r->again == NULL &&
+           sw_yaml_get(r->source, "category") != NULL;
+}
+
+void sw_infer_categories(struct sw_ruleset *rs)
+{
+    for (struct sw_rule *r = rs->rule; r < rs->rule + rs->n_rules; r++) {
+        if (r->task || sw_rule_is_claim(r) || sw_yaml_get(r->source, "category") != NULL)
+            continue;
+        for (const struct sw_rule *other = rs->rule; other < rs->rule + rs->n_rules; other++) {
+            if (is_typical(other) && sw_rules_share_stream(r, other)) {
+                r->category = other->category;
+                break;
+            }
+        }
+    }
+}
+
+bool sw_rules_share_stream(const struct sw_rule *a, const struct sw_rule *b)
+{
+    const uint16_t *streams;
+
+    for (size_t i = sw_prog_streams(a->when, &streams); i-- > 0;) {
+        if (sw_prog_reads_stream(b->when, streams[i]))
+            return true;
+    }
+    return false;
+}
+
 bool sw_prog_reads_stream(const struct sw_prog *p, uint32_t stream)
 {
     const uint16_t *ids;

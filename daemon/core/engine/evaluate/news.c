@@ -279,21 +279,18 @@ static void offer_cause(struct evaluation *j, uint32_t rule)
     }
 }
 
-/* Returns the gravest rule that has just begun by the same type of record as a cost, and so says
- * more exactly what has happened, as "benefit stopped" does beside "less income". Otherwise returns
- * `cost`. */
+/* Returns the gravest rule that has just begun by the same type of record as a cost, and whose own
+ * words (`sms`) say more exactly what has happened, as "benefit stopped" does beside "less income".
+ * Otherwise returns `cost`. */
 static uint32_t fact_behind(const struct evaluation *j, uint32_t cost)
 {
     const struct sw_ruleset *rs = j->e->rules;
-    const uint16_t *streams;
     uint32_t fact = SW_NONE;
 
-    for (size_t i = sw_prog_streams(rs->rule[cost].when, &streams); i-- > 0;) {
-        for (uint32_t k = 0; k < rs->n_rules; k++) {
-            if (sw_rules_has(&j->begun, k) && sw_rule_sets_level(rs, k, 0) &&
-                sw_prog_reads_stream(rs->rule[k].when, streams[i]))
-                fact = sw_graver_cause(j->e, j->subject, fact, k);
-        }
+    for (uint32_t k = 0; k < rs->n_rules; k++) {
+        if (sw_rules_has(&j->begun, k) && sw_rule_sets_level(rs, k, 0) && rs->rule[k].sms.n > 0 &&
+            sw_rules_share_stream(&rs->rule[cost], &rs->rule[k]))
+            fact = sw_graver_cause(j->e, j->subject, fact, k);
     }
     return fact == SW_NONE ? cost : fact;
 }
