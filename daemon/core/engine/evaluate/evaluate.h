@@ -31,7 +31,7 @@ struct sw_evaluation {
     /* True if every rule that newly holds does so because the rules or parameter values changed. */
     bool by_standard;
     bool gained_cause; /* True if a rule has begun to count, whether or not that is news. */
-    bool lost_cause;   /* True if a rule that held before this evaluation no longer does. */
+    bool lost_cause;   /* True if a rule other than a task has ceased to hold. */
     /* True if a retraction ended the hit of a rule that is identical in the active and the shadow
      * ruleset, so that the shadow ruleset has lost that hit too. */
     bool lost_alike;

@@ -195,7 +195,7 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
         j->found.lost_alike |= j->e->evaluator->shadow.engine != NULL &&
                                j->e->evaluator->shadow.there[rule] != SW_NONE;
     }
-    j->found.lost_cause |= counted;
+    j->found.lost_cause |= counted && !r->task;
     hit->state = HIT_OFF;
     /* A retraction leaves the day on which the cause last ended, if it has held before. */
     if (gone != REMOVAL_RETRACTED || was_denied)

@@ -17,7 +17,7 @@ static void carry_hits(struct sw_engine *e, const struct sw_ruleset *old, const 
         uint32_t rule = now[hits[i].rule];
 
         if (rule == SW_NONE) {
-            if (sw_hit_counts(&hits[i]) && !e->ctx.replaying)
+            if (sw_hit_counts(&hits[i]) && !old->rule[hits[i].rule].task && !e->ctx.replaying)
                 st->removal = REMOVAL_RULES;
             if (hits[i].task != TASK_NONE)
                 sw_task_end(e, subject, old->rule[hits[i].rule].name);
