@@ -130,6 +130,13 @@ static sw_time held_until(const struct sw_engine *e, const struct sw_unconfirmed
     return sw_quiet_until(e, &like, e->now);
 }
 
+/* Records that what an undelivered message has carried is owed again. */
+static void owe_again(struct sw_engine *e, const struct sw_unconfirmed *u)
+{
+    if (sw_is_repeated_if_lost(e, u))
+        sw_owed_follow_message(e, u->id, true);
+}
+
 /* Tries the next channel after the current one has failed or timed out. Returns false if no other
  * channel will be tried. */
 static bool fall_back(struct sw_engine *e, struct sw_unconfirmed *u)
@@ -141,7 +148,7 @@ static bool fall_back(struct sw_engine *e, struct sw_unconfirmed *u)
         /* The message is still in the outbox, but its case has moved on or passed to another
          * person, so it is dropped. */
         give_up(e, u, SW_DELIVERY_DROPPED, SW_STR("engine"), SW_STR("发出前个案已有进展或已换人"));
-        sw_owed_follow_message(e, u->id, true);
+        owe_again(e, u);
         return false;
     }
     if (next == NULL || sw_unconfirmed_is_stale(e, u)) {
@@ -192,7 +199,7 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
         /* An erasure has emptied the message. It may have named other families too, so count it as
          * lost: their texts are then sent again. */
         if (!is_with_gateway(e, u))
-            sw_owed_follow_message(e, u->id, true);
+            owe_again(e, u);
         sw_unconfirmed_set(e, u, COURSE_FINISHED, SW_TIME_NEVER);
     } else if (e->ctx.outage || e->notify->restored.holds) {
         sw_unconfirmed_set(e, u, COURSE_UNDER_WAY, held_until(e, u));
@@ -202,7 +209,7 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
             u->status = SW_DELIVERY_UNKNOWN;
             sw_record_delivery_status(e, u->id, sw_str(sw_delivery_status_names[u->status]),
                                       SW_STR("到时没有回执"), SW_STR("engine"));
-            sw_owed_follow_message(e, u->id, true);
+            owe_again(e, u);
         }
         fall_back(e, u);
     }

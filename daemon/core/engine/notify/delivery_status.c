@@ -116,6 +116,7 @@ static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
     const enum sw_delivery_status status = sw_delivery_status_parse(state);
     const struct sw_sent *s = sw_sent_at(e, id, 0);
     const uint32_t phone = s->phone;
+    const bool is_repeated = sw_is_repeated_if_lost(e, sw_unconfirmed_find(e, id));
     bool is_last, is_lost;
 
     if (sw_delivery_statuses[status].rank <= s->rank)
@@ -130,6 +131,8 @@ static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
      * result. */
     if (phone != SW_NONE && (is_last || status == SW_DELIVERY_FAILED))
         sw_phone_on_status(e, phone, status, detail.n > 0 ? detail : state);
+    if (!is_repeated)
+        return;
     if (is_lost || status == SW_DELIVERY_SUPERSEDED)
         sw_owed_follow_message(e, id, true);
     for (uint32_t i = 0; is_lost && (s = sw_sent_at(e, id, i)) != NULL; i++)

@@ -250,6 +250,10 @@ static inline bool sw_awaits_handover(const struct sw_engine *e, const struct sw
     return c->acting != c->notified && !sw_case_is_asking(e, c);
 }
 
+/* Checks whether the receiver lacks news of a case if the message `u` gets lost. That is not so for
+ * a reminder, since the next one comes anyway, or for the response to a reply. `u` is NULL for a
+ * message that is no longer tracked, which is taken to have had news. */
+bool sw_is_repeated_if_lost(const struct sw_engine *e, const struct sw_unconfirmed *u);
 /* Records that a message is lost on its last channel, or else that it needs no repeat. */
 void sw_owed_follow_message(struct sw_engine *e, int64_t id, bool is_lost);
 /* Checks whether the receiver's phone, or this notice, has failed `bad_number_after` times in a

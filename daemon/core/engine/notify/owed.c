@@ -6,6 +6,7 @@
  * a timer, which compares all open cases with their notices. An import of three hundred changes of
  * staff therefore gives each newcomer one text. What is owed is worded when it leaves, and obeys
  * quiet hours like any other notice. */
+#include "base/word_list.h"
 #include "core/engine/notify/notify_internal.h"
 #include <stdlib.h>
 
@@ -121,6 +122,14 @@ static void note_loss(struct sw_engine *e, struct sw_notice *n, int64_t id)
         n->has_alert = n->kind == NOTICE_ENDED;
         sw_ending_queue(e, n);
     }
+}
+
+bool sw_is_repeated_if_lost(const struct sw_engine *e, const struct sw_unconfirmed *u)
+{
+    static const char *const dispensable[] = {"remind",       "escalate", "overdue",
+                                              "confirmation", "clarify",  NULL};
+
+    return u == NULL || !sw_word_is_among(sw_intern_text(&e->notify->names, u->kind), dispensable);
 }
 
 void sw_owed_follow_message(struct sw_engine *e, int64_t id, bool is_lost)
