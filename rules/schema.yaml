@@ -16,6 +16,7 @@
 #   covers:   与 while_member 一起写：哪个字段是一行管几个人；管不止一人的是全家的，不随写在上面的那个人结束
 #   changed_by: 享受政策的名单：哪种事件是批准（grant）、停发（stop），它们的 kind 写什么。
 #             名单、批准、停发，哪个新用哪个
+#   good_news: true 表示好消息（报销、就业、修好了）：有不认识或读不懂的字段就整条拒收，免得错消了预警
 #   help:     true 表示这是得到的帮扶，在一户的页面上单列
 #   end:      哪个日期字段是最后一天，规则里才能用 open()、ends_within()
 #   end_hour: 按地区发生的事件：哪个小数字段是最后一天的几点结束（9.5 是九点半）；没有这个字段就到当天结束
@@ -225,6 +226,7 @@ events:
       away: {type: bool, optional: true, label: 异地就医}
   medical.refund:
     label: 事后报销
+    good_news: true
     feed: 医保局
     help: true
     retention: 3y
@@ -269,6 +271,7 @@ events:
     fields: {person: {type: person}}
   care.arranged:
     label: 落实照护
+    good_news: true
     feed: 民政局
     help: true
     fields: {person: {type: person}}
@@ -295,6 +298,7 @@ events:
     fields: {kind: {type: enum(complaint_kind), label: 事由}}
   support.resolved:
     label: 赡养落实
+    good_news: true
     feed: 司法局
     retention: 3y
 
@@ -311,6 +315,7 @@ events:
       monthly_wage: {type: money, optional: true, min: 0, max: 1000000, strict: true, label: 原来的月工资}
   work.hired:
     label: 就业登记
+    good_news: true
     feed: 人社局
     while_member: true
     retention: 3y
@@ -320,6 +325,7 @@ events:
       wage: {type: money, optional: true, min: 0, max: 1000000, label: 月工资}
   work.post:
     label: 安排岗位
+    good_news: true
     feed: 人社局
     while_member: true
     help: true
@@ -328,6 +334,7 @@ events:
     end: until
   work.renewed:
     label: 岗位续聘
+    good_news: true
     feed: 人社局
     fields: {person: {type: person}}
   work.closed:
@@ -389,10 +396,12 @@ events:
     fields: {person: {type: person}}
   edu.back:
     label: 复学
+    good_news: true
     feed: 教育局
     fields: {person: {type: person}}
   edu.exempt:
     label: 因病缓学或送教上门
+    good_news: true
     feed: 教育局
     fields: {person: {type: person}}
   edu.fee:
@@ -403,6 +412,7 @@ events:
     fields: {person: {type: person}, self_paid: {type: money, label: 自付学费}}
   edu.aid:
     label: 教育资助
+    good_news: true
     feed: 教育局
     help: true
     retention: 3y
@@ -420,6 +430,7 @@ events:
       - {fact: unsafe_house, value: false, when: {grade: [A, B]}}
   house.repaired:
     label: 危房改造完成
+    good_news: true
     feed: 住建局
     help: true
     sets: [{fact: house_grade}, {fact: unsafe_house, value: false}]
@@ -436,6 +447,7 @@ events:
     scope: area
   water.restored:
     label: 恢复供水
+    good_news: true
     feed: 水利局
     scope: area
   water.quality:
@@ -452,6 +464,7 @@ events:
     fields: {kind: {type: enum(facility), label: 设施}}
   infra.restored:
     label: 设施修复
+    good_news: true
     feed: 乡镇
     retention: 3y
     scope: area
@@ -565,6 +578,7 @@ events:
     fields: {kind: {type: enum(farm_kind), optional: true, label: 种类}}
   farm.controlled:
     label: 疫情解除(按村)
+    good_news: true
     feed: 农业农村局
     retention: 3y
     scope: area
@@ -585,6 +599,7 @@ events:
     fields: {product: {type: enum(product), label: 农产品}}
   market.sold:
     label: 滞销已化解(按村)
+    good_news: true
     feed: 农业农村局
     retention: 3y
     scope: area
@@ -605,6 +620,7 @@ events:
     end: due
   loan.extended:
     label: 小额信贷展期
+    good_news: true
     feed: 银行
     end: due
     fields: {due: {type: date, label: 新到期日}}
@@ -615,11 +631,13 @@ events:
     fields: {amount: {type: money, optional: true, label: 逾期金额}}
   loan.repaid:
     label: 小额信贷还清
+    good_news: true
     feed: 银行
 
   # ---- 待遇、申报、帮扶
   aid.granted:
     label: 待遇批准
+    good_news: true
     feed: 民政局
     help: true
     fields:
@@ -637,6 +655,7 @@ events:
     sets: [{fact: dibao, value: false, when: {kind: [dibao]}}]
   aid.paid:
     label: 救助发放
+    good_news: true
     feed: 民政局
     help: true
     retention: 3y
@@ -650,12 +669,14 @@ events:
       strict: true, label: 每月金额}}
   disaster.aid:
     label: 受灾人员救助发放
+    good_news: true
     feed: 应急局
     help: true
     retention: 3y
     fields: {amount: {type: money, optional: true, min: 0, max: 1000000, label: 救助金额}}
   insurance.paid:
     label: 保险赔付
+    good_news: true
     feed: 保险公司
     help: true
     retention: 3y
@@ -693,6 +714,7 @@ events:
       note: {type: string, optional: true, personal: text, label: 备注}
   measure.logged:
     label: 帮扶措施落实
+    good_news: true
     feed: 乡镇
     help: true
     retention: 3y

@@ -164,7 +164,7 @@ static void tidy_data(struct record *r)
 {
     for (struct sw_json **at = &r->data->first; *at != NULL;) {
         const struct sw_field *f = sw_stream_field(&r->type, (*at)->key, NULL);
-        const bool stays = f == NULL ? may_be_essential(r, (*at)->key)
+        const bool stays = f == NULL ? r->type.is_good_news || may_be_essential(r, (*at)->key)
                                      : make_readable(r, f, *at) || sw_field_is_essential(f);
 
         /* Without its last fact, a change of the register would say nothing. */

@@ -231,6 +231,8 @@ static void load_stream(struct loader *l, const struct sw_yaml *y)
     sw_keys_read(&sw_stream_keys, y, st, l->diag);
     st->fields = SW_ARENA_ARRAY(&l->s->arena, struct sw_field, SW_FIELDS_MAX);
     load_fields(l, map_of(y, "fields"), st);
+    for (uint32_t i = 0; i < st->n_fields; i++)
+        st->fields[i].is_strict |= st->is_good_news;
     read_end(l, sw_yaml_get(y, "end"), st);
     if (st->leaves && sw_stream_person(st) == SW_NONE)
         sw_diag_add(l->diag, SW_ERROR, sw_yaml_at(y, "leaves"),

@@ -116,6 +116,8 @@ static const struct sw_key stream[] = {
      SW_MAP(changed_by_keys)},
     {"bad_news", N_("true: it reports trouble, so a clerk's new layout for it works at once"),
      SW_BOOL, SW_INTO(sw_stream, is_bad_news)},
+    {"good_news", N_("true: it can end an alert, so an unknown or unreadable field refuses it"),
+     SW_BOOL, SW_INTO(sw_stream, is_good_news)},
     {"help", N_("true: the household's page lists it as help received"), SW_BOOL,
      SW_INTO(sw_stream, is_help)},
     {"replaces",

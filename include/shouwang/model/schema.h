@@ -126,7 +126,9 @@ struct sw_stream {
     struct sw_changed_by changed_by;
     bool grants;      /* some list names this type as its `grant` */
     bool is_bad_news; /* events of this type report trouble, so a new layout for them never waits */
-    bool is_help;     /* an event of this type is help that the household has received */
+    /* Events of this type can end an alert, so an unknown or unreadable field refuses one. */
+    bool is_good_news;
+    bool is_help; /* an event of this type is help that the household has received */
     /* True if only the engine itself produces events of this type (`feed: engine` in
      * schema.yaml). */
     bool of_engine;
