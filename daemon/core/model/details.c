@@ -98,6 +98,7 @@ static void ignore(struct record *r, struct sw_json *object, struct sw_json **at
         r->done.names =
             sw_arena_printf(r->arena, "%.*s, %.*s", SW_STR_ARG(r->done.names), SW_STR_ARG(name));
     r->done.ignored++;
+    r->done.lacks_size |= r->type.facts && sw_str_is(name, "members_n");
     r->done.has_changed = true;
     *at = (*at)->next;
     object->count--;

@@ -18,6 +18,7 @@ struct sw_tidied {
     uint32_t ignored; /* the number of fields and attributes that were left out */
     /* The first few of their names. One that could itself be personal data is written as "?". */
     struct sw_str names;
+    bool lacks_size; /* one of them is a household's size, on which its level depends */
 };
 
 /* Removes the unknown and unreadable details from a report, or from a household's or person's

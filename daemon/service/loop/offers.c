@@ -214,6 +214,18 @@ static void list_if_missed(struct sw_service *p, const struct sw_offer *o, struc
     sw_service_store_rejected(p, o, &refused);
 }
 
+/* Lists a stored household among the rejected inputs because its size was unreadable. A family of
+ * unknown size is scored as a small one, and so looks richer than it is. */
+static void list_unknown_size(struct sw_service *p, const struct sw_offer *o)
+{
+    struct sw_refused refused = {.why = SW_REFUSED_BAD_FIELD};
+
+    sw_fail(&refused.err, SW_EINVALID,
+            _("the household is stored without its size, so it may look richer than it is; send "
+              "members_n again as a number, such as 5"));
+    sw_service_store_rejected(p, o, &refused);
+}
+
 /* Takes the first step for held events whose item the last input has ended, so that the step is in
  * the same commit as that decision. sw_service_catch_up() takes the others. */
 static void start_held_events(struct sw_service *p)
@@ -278,6 +290,8 @@ static bool take(struct sw_service *p, const struct sw_offer *o, const struct sw
                         tidied->ignored > 0 ? warn_of_ignored(p, o, tidied, arena)
                                             : action_refusal(p));
         list_if_missed(p, o, arena);
+        if (tidied->lacks_size)
+            list_unknown_size(p, o);
         sw_service_defer_if_repeated(p);
         start_held_events(p);
     } else if (verdict == SW_VERDICT_DUPLICATE) {

@@ -20,6 +20,9 @@ for fault in 'attribute id' 'time must be' 'payer has no value' 'no field sum' '
     like "$(answer '.errors[0].detail')" "$fault" "one refusal gives all faults: $fault"
 done
 is "$(grep -c 'is refused.*type=medical.refund' "$work/daemon.log") $(grep -c 司马 "$work/daemon.log")" "1 0" "it is logged without the sender's words"
+event big-family registry.household household/H7 '{"area":"610999101201","name":"周七","members_n":"五口"}' | own
+like "$(shouwang household show H7)" 周七 "a family whose size is unreadable is registered"
+like "$(shouwang event rejected)" "send members_n again" "and is listed for a person"
 
 # ---- modes ---------------------------------------------------------------------------------------
 is "$(bill b1 | post yibao 'CloudEvents+json; charset=utf-8') $(counts)" "202 [1,0,0]" "structured"
