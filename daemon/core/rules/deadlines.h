@@ -30,9 +30,10 @@ enum { STAGES_MAX = 16 };
 struct sw_rule;
 struct sw_yaml;
 
-/* Returns when the next reminder or escalation in the list `s` is due after `done` percent of the
- * allowed time have passed, also as a percentage. Includes repeats of the last stage. Returns 0 if
- * no stage is left. */
+/* Returns when the stage `s` is next due after `done` percent of the allowed time have passed, also
+ * as a percentage. Returns 0 if it is over and does not repeat. */
+int32_t sw_stage_next(const struct sw_stage *s, int32_t done);
+/* Returns the earliest result of sw_stage_next() for the list `s`, or 0 if no stage is left. */
 int32_t sw_stages_next(const struct sw_stage *s, int32_t done);
 /* Returns true if the time allowed is given as a number of days or hours, rather than only as a
  * text. */

@@ -20,8 +20,7 @@ static const struct sw_key stage[] = {
      N_("if the next higher area has no staff: next (the default) escalates further up; hold waits "
         "for the following stage"),
      SW_WORD(vacant), SW_INTO(sw_stage, vacant)},
-    {"every",
-     N_("for the last stage only: repeat at this interval, in percent, until there is an answer"),
+    {"every", N_("repeat the stage at this interval, in percent, until there is an answer"),
      SW_INT(10, AT_MAX), SW_INTO(sw_stage, every)},
 };
 static const struct sw_keys stage_keys = {SW_TABLE("stage", stage)};
@@ -48,8 +47,6 @@ static void load_stage(struct sw_stage *first, const struct sw_yaml *y, struct s
     else if (s > first && it.at < s[-1].at)
         sw_diag_add(diag, SW_ERROR, y->at, _("stages go from the earliest on: %d comes after %d"),
                     (int)it.at, (int)s[-1].at);
-    else if (s > first && s[-1].every > 0)
-        sw_diag_add(diag, SW_ERROR, y->at, _("only the last stage can come again (every)"));
     else
         *s = it;
 }
@@ -81,16 +78,22 @@ void sw_load_clocks(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_
     }
 }
 
+int32_t sw_stage_next(const struct sw_stage *s, int32_t done)
+{
+    if (s->at > done)
+        return s->at;
+    return s->every == 0 ? 0 : s->at + ((done - s->at) / s->every + 1) * s->every;
+}
+
 int32_t sw_stages_next(const struct sw_stage *s, int32_t done)
 {
-    const struct sw_stage *last = NULL;
+    int32_t first = 0;
 
     for (; s->at > 0; s++) {
-        if (s->at > done)
-            return s->at;
-        last = s;
+        const int32_t next = sw_stage_next(s, done);
+
+        if (next > 0 && (first == 0 || next < first))
+            first = next;
     }
-    if (last == NULL || last->every == 0)
-        return 0;
-    return last->at + ((done - last->at) / last->every + 1) * last->every;
+    return first;
 }

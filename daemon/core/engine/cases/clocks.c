@@ -481,7 +481,7 @@ static void run_stage(struct sw_engine *e, uint32_t index, enum sw_duty_kind kin
     while (moment_of(e, &p, sw_stages_next(p.stages, percent)) <= e->now)
         percent = sw_stages_next(p.stages, percent);
     for (const struct sw_stage *s = p.stages; s->at > 0; s++) {
-        if (s->at != percent && !(s[1].at == 0 && percent > s->at))
+        if (sw_stage_next(s, percent - 1) != percent)
             continue;
         if (s->does == STAGE_REMINDS)
             remind(e, index, percent);
