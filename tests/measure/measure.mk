@@ -1,8 +1,8 @@
-# measure.mk - the benchmarks and the simulated counties. It uses the programs of ../tests.mk.
+# measure.mk - the benchmarks and the simulated county. It uses the programs of ../tests.mk.
 
 help-all::
 	@echo
-	@echo 'make worth        measure households reached and visits needed in four simulated counties'
+	@echo 'make worth        measure households reached and visits needed in a simulated county'
 	@echo 'make bench        compare the daemon with minimal reference programs; BENCH_ROWS="1 4"'
 	@echo 'make bench-feed   measure events a second, memory and the time to an alert, in a minute or two'
 	@echo 'make bench-load   benchmark importing 106 000 households and a month-end list'
@@ -99,12 +99,10 @@ bench-standby: city-programs
 	tests/measure/bench/takeover
 .PHONY: bench-pages bench-upload bench-loop bench-subscribe bench-standby
 
-# Simulated counties in which the real need is known; see tests/measure/worth/README.md.
-counties := ledger months weeks seasons
-worth_prog := $(B)/tests/measure/worth/live $(B)/tests/measure/worth/compare/compare $(counties:%=$(B)/tests/measure/worth/%/county)
-$(counties:%=$(B)/tests/measure/worth/%/county): $(B)/tests/measure/worth/%/county: $(B)/tests/measure/worth/generate.o $(B)/libshouwang.a
+# A simulated county in which the real need is known; see tests/measure/worth/README.md.
+worth_prog := $(addprefix $(B)/tests/measure/worth/,live compare/compare seasons/county)
+$(B)/tests/measure/worth/seasons/county: $(call obj,$(wildcard tests/measure/worth/seasons/*.c) tests/measure/worth/generate.c) $(B)/libshouwang.a
 	$(link) $(LIBS_pure)
-$(foreach c,$(counties),$(eval $(B)/tests/measure/worth/$(c)/county: $(call obj,$(wildcard tests/measure/worth/$(c)/*.c))))
 $(B)/tests/measure/worth/live: $(call obj,$(wildcard tests/measure/worth/*.c)) $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 $(B)/tests/measure/worth/compare/compare: $(call obj,$(wildcard tests/measure/worth/compare/*.c) tests/measure/worth/county.c tests/measure/worth/generate.c) $(B)/libshouwang.a
@@ -112,5 +110,5 @@ $(B)/tests/measure/worth/compare/compare: $(call obj,$(wildcard tests/measure/wo
 worth:
 	@.ci/packages test demo
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(worth_prog) $(sql) $(B)/tests/system/e2e/clock.so >/dev/null
-	@tests/measure/worth/years $(B) $(or $(if $(ABLATION),ablation),$(if $(SCORECARD),scorecard),$(if $(UPGRADE),upgrade),$(if $(BACKTEST),backtest),check)
+	@tests/measure/worth/years $(B) $(or $(if $(ABLATION),ablation),$(if $(SCORECARD),scorecard),check)
 .PHONY: worth

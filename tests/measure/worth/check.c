@@ -256,7 +256,8 @@ void check_print(const struct simulation *l)
 {
     struct recall r = print_recall(l);
     struct cost c = cost_of(l);
-    uint32_t texts = print_texts(l);
+    uint32_t busiest = print_texts(l);
+    struct traffic sent = service_traffic();
 
     printf("  visits %u, in vain %u, again within 180 days %u; true %.1f %%\n", c.visits, c.vain,
            c.again, c.visits == 0 ? 0 : 100.0 * (c.visits - c.vain) / c.visits);
@@ -270,9 +271,11 @@ void check_print(const struct simulation *l)
            (unsigned long long)l->events, (long long)service_count("rejected"));
     /* The script `years` adds up these counts over many years. */
     printf("counts reported=%u in_time=%u unreported=%u unreported_in_time=%u visits=%u "
-           "questions=%u texts=%u sunk=%u in_tenth=%u in_fifth=%u without_outcome=%lld\n",
+           "questions=%u texts=%lld segments=%lld busiest=%u sunk=%u in_tenth=%u in_fifth=%u "
+           "without_outcome=%lld\n",
            r.reported.needy, r.reported.in_time, r.unreported.needy, r.unreported.in_time, c.visits,
-           c.questions, texts, l->sunk, l->in_tenth, l->in_fifth,
-           (long long)service_count("cases where state = 'closed' and outcome = ''"));
+           c.questions, (long long)(sent.texts - l->before_year.texts),
+           (long long)(sent.segments - l->before_year.segments), busiest, l->sunk, l->in_tenth,
+           l->in_fifth, (long long)service_count("cases where state = 'closed' and outcome = ''"));
     print_visits(l);
 }

@@ -4,13 +4,10 @@
 #include <shouwang/base/buf.h>
 #include <stdarg.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 enum { MORNING = 7 }; /* the hour at which departments report */
 enum { MONDAY = 1 };
-
-#define MEANWHILE (54 * DAY + 10 * HOUR) /* after going live */
 
 static sw_time midnight(sw_day day)
 {
@@ -154,6 +151,8 @@ void simulation_run(struct simulation *l)
     register_table(l, "persons.csv", "person");
     people_register(l);
     for (sw_day day = GEN_FIRST; day < l->end; day++) {
+        if (day == GEN_YEAR)
+            l->before_year = service_traffic();
         for (int hour = 0; hour < 24; hour++) {
             l->now = midnight(day) + hour * HOUR;
             service_clock(l->now);
@@ -169,9 +168,6 @@ void simulation_run(struct simulation *l)
                 look_for_sunk(l, day);
             if (hour == MORNING && l->works_list && sw_weekday(day) == MONDAY)
                 service_suggested(people_plan_list_visit, l);
-            if (l->meanwhile != NULL && l->now == midnight(l->live) + MEANWHILE &&
-                system(l->meanwhile) != 0)
-                exit(2);
         }
     }
 }

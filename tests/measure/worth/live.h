@@ -75,7 +75,6 @@ struct plan {
 struct simulation {
     const struct county *county;
     const char *build, *rules; /* folders */
-    const char *meanwhile;     /* a shell command to run in the eighth week, or NULL */
     sw_day live, end;          /* first day after the backfill; the day after the last */
     bool works_list;           /* the teams visit the households that the income list suggests */
     uint64_t seed;
@@ -87,6 +86,7 @@ struct simulation {
     SW_ROWS(struct visit) visits;
     SW_ROWS(struct question) questions;
     uint64_t events, confirmations, asked_back;
+    struct traffic before_year; /* what was sent before the scored year began */
     /* Families whose registered income showed that they had sunk, and how many of them were in the
      * top tenth and the top fifth of their village's income list a month later. */
     uint32_t sunk, in_tenth, in_fifth;

@@ -23,7 +23,6 @@ int main(int argc, char **argv)
     }
     l.build = argv[1];
     l.rules = argv[3];
-    l.meanwhile = getenv("MEANWHILE");
     l.live = is_quarter ? GEN_YEAR : GEN_FIRST;
     l.end = is_quarter ? GEN_YEAR + 92 : GEN_END;
     l.works_list = !is_quarter && number("LIST", 1) != 0;

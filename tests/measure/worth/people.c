@@ -498,7 +498,8 @@ void people_read(void *simulation, const struct sw_message_row *m)
     uint64_t phone = strtoull(m->to.p, NULL, 10);
 
     if (getenv("TEXTS") != NULL)
-        printf("# %s %s month %d %s\n", m->to.p, m->kind.p, month_of(today(l)), m->body.p);
+        printf("# %s %s month %d %.*s\n", m->to.p, m->kind.p, month_of(today(l)),
+               SW_STR_ARG(m->body));
     if (sw_str_is(m->kind, "confirmation")) {
         l->confirmations++;
         return;

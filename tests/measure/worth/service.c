@@ -2,6 +2,9 @@
 #include "service.h"
 #include "../../lib/plain_db.h"
 #include "base/form.h"
+#include "base/url.h"
+#include "base/utf8.h"
+#include "core/rules/texts.h"
 #include "interface/web/httpd.h"
 #include "service/delivery/http.h"
 #include "service/intake/publisher.h"
@@ -36,7 +39,8 @@ static struct {
     int64_t last_identity;
     sqlite3_stmt *texts, *new_texts, *matter;
     int64_t last_text, last_counted; /* ids of messages */
-    int64_t made, arrived, superseded, replies;
+    int64_t made, superseded, replies;
+    struct traffic arrived;
     struct sw_err err;
 } s;
 
@@ -123,10 +127,19 @@ void service_reply(uint64_t phone, const char *text)
 
 static void on_text(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
+    struct sw_buf text = {0};
+
     (void)ctx;
-    (void)in;
-    s.arrived++;
+    must(sw_query_get(in->query, "text", &text), "reading a text at the gateway");
+    s.arrived.texts++;
+    s.arrived.segments += (int64_t)sw_sms_segments(sw_utf8_length(sw_buf_view(&text)));
+    sw_buf_free(&text);
     sw_exchange_answer(x, 202, "text/plain", SW_STR("0: Accepted for delivery"));
+}
+
+struct traffic service_traffic(void)
+{
+    return s.arrived;
 }
 
 static sqlite3_stmt *prepared(const char *sql)
@@ -167,7 +180,7 @@ void service_await_texts(void)
     count_made();
     ev_timer_init(&timer, count_superseded, 0.1, 0.1);
     ev_timer_start(s.loop, &timer);
-    while (s.arrived + s.superseded < s.made)
+    while (s.arrived.texts + s.superseded < s.made)
         ev_run(s.loop, EVRUN_ONCE);
     ev_timer_stop(s.loop, &timer);
 }
@@ -244,11 +257,9 @@ static struct sw_str household_of(const struct sw_json *row)
 
 void service_suggested(void (*each)(void *ctx, struct sw_str household), void *ctx)
 {
-    /* Another build may lack the filter, which only saves time. */
-    const char *filter = getenv("DAEMON") == NULL ? "--due" : "";
     struct sw_arena arena = {0};
 
-    for (const struct sw_json *row = list_incomes(&arena, filter); row != NULL; row = row->next) {
+    for (const struct sw_json *row = list_incomes(&arena, "--due"); row != NULL; row = row->next) {
         if (sw_json_is_true(row, "is_visit_due"))
             each(ctx, household_of(row));
     }

@@ -13,6 +13,12 @@ struct matter {
     char state[24], level[24], owner[24];
 };
 
+/* The texts that have reached the gateway, and the SMS segments that they need. A text is counted
+ * as it is sent, with its signature. */
+struct traffic {
+    int64_t texts, segments;
+};
+
 /* Starts the daemon. Its configuration, data and log stay in `folder` for inspection. With
  * `history`, all events until service_go_live() are a backfill. */
 void service_start(const char *build, const char *folder, const char *rules, sw_time now,
@@ -34,6 +40,8 @@ void service_await_texts(void);
  * creation. */
 void service_texts(void (*read)(void *ctx, const struct sw_message_row *m), void *ctx);
 
+/* Returns what has reached the gateway since the start. */
+struct traffic service_traffic(void);
 /* Looks up a case. Returns false if it does not exist. */
 bool service_case(int64_t number, struct matter *out);
 /* Returns the share of its village's income list that is ranked before a household, or 1 if the

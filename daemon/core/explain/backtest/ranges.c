@@ -1,7 +1,7 @@
 /* ranges.c - turns a backtest's counts into estimates with a range.
  *
  * Recorded cases are certain. The range covers the estimated ones, with two standard deviations on
- * each side. `make worth BACKTEST=1` checks it against years that are lived with another value. */
+ * each side. */
 #include "base/share.h"
 #include "core/explain/backtest/backtest_internal.h"
 #include <math.h>

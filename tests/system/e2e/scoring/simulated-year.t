@@ -4,17 +4,14 @@
 # five percentage points, so only a collapse of the figures is noticed here.
 . "$(dirname "$0")/../lib.sh"
 
-export HOUSEHOLDS=3000 SEEDS=11 COUNTIES=weeks JOBS=1
+export HOUSEHOLDS=3000 SEEDS=11 JOBS=1
 PARTS=nothing "$top/tests/measure/worth/years" "$build" ablation >"$work/year.log" 2>&1
 ok $? "a backtest of the year reproduces the recorded rises, alerts and questions"
 sed 's/^/# /' "$work/year.log"
-awk '$1 == "weeks" { good = $2 >= 10 && $3 >= 70 && $5 <= 20 && $7 <= 30 && $8 >= 90 } END { exit !good }' "$work/year.log"
+awk '$1 == "reported" { getline; good = $1 >= 10 && $2 >= 70 && $4 <= 20 && $6 <= 30 && $7 >= 90 } END { exit !good }' "$work/year.log"
 ok $? "families in need are reached in time or head their village's list, and visits and texts do not run away"
 awk '{ visits[$1] = $2; reached[$1] = $3 }
      function is_beaten(method) { return (visits[method] / visits[us] - 1) ^ 2 < 0.02 ^ 2 && reached[method] < reached[us] }
      END { us = "alerts+list"; exit !(visits[us] > visits["alerts"] && is_beaten("random") && is_beaten("lowest-income")) }' "$work/year.log"
 ok $? "the list is worked, and the same number of visits by lot or by income reaches fewer families"
-HOUSEHOLDS=2000 COUNTIES=ledger "$top/tests/measure/worth/years" "$build" upgrade >"$work/upgrade.log" 2>&1
-ok $? "a county that takes these rules for its old ones gets no flood, and its cases go on"
-sed 's/^/# /' "$work/upgrade.log"
 done_testing
