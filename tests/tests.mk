@@ -57,9 +57,8 @@ sql := $(B)/tests/system/e2e/sql # lets test scripts query an encrypted database
 $(B)/tests/system/e2e/%: $(B)/tests/system/e2e/%.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-# Prints the cells of a spreadsheet. Its allocator is that of the programs, for bench-grid.
+# Prints the cells of a spreadsheet.
 cells := $(B)/tests/system/e2e/cells
-$(cells): $(wipe)
 
 # LD_PRELOAD libraries, such as the one that shifts the system clock.
 $(B)/tests/system/e2e/clock.so $(B)/tests/system/e2e/low_disk.so $(B)/tests/system/e2e/pause.so \

@@ -6,12 +6,20 @@
 
 enum { VILLAGES_A_TOWN = 10, TEXT_BYTES = 600 };
 
-uint32_t county_below(struct county *c, uint32_t n)
+struct sw_ruleset *county_load_rules(const char *folder)
 {
-    c->dice ^= c->dice << 13; /* xorshift64, Marsaglia 2003 */
-    c->dice ^= c->dice >> 7;
-    c->dice ^= c->dice << 17;
-    return (uint32_t)((c->dice >> 32) * n >> 32);
+    struct sw_diag diag = {0};
+    struct sw_err err;
+    struct sw_bundle *bundle = sw_bundle_load(folder, &err);
+    struct sw_ruleset *rs;
+
+    bench_must(bundle != NULL, "reading %s", folder);
+    rs = sw_ruleset_build(bundle, folder, &diag);
+    if (rs == NULL)
+        sw_diag_print(&diag, stderr);
+    bench_must(rs != NULL, "compiling %s", folder);
+    sw_diag_free(&diag);
+    return rs;
 }
 
 void county_apply(struct county *c, enum sw_input_kind kind, struct sw_str body)
@@ -19,10 +27,12 @@ void county_apply(struct county *c, enum sw_input_kind kind, struct sw_str body)
     struct sw_input in = {++c->seq, c->now, kind, body};
     enum sw_refusal why;
     struct sw_err err = {.code = SW_OK};
+    const double began = bench_cpu();
 
     bench_must(sw_engine_apply(c->e, &in, &c->fx, &why, &err) == SW_VERDICT_ACCEPTED, "%s: %.*s",
                err.text, SW_STR_ARG(body));
     sw_effects_reset(&c->fx);
+    c->longest = fmax(c->longest, bench_cpu() - began);
 }
 
 void county_add_event(struct county *c, const char *type, const char *subject, sw_day day,
@@ -45,12 +55,8 @@ void county_run_due(struct county *c)
     char text[SW_RFC3339_SIZE];
     sw_time next;
 
-    while ((next = sw_engine_next(c->e)) <= c->now) {
-        double began = bench_cpu();
-
+    while ((next = sw_engine_next(c->e)) <= c->now)
         county_apply(c, SW_IN_TICK, sw_engine_tick(c->e, next, text));
-        c->longest = fmax(c->longest, bench_cpu() - began);
-    }
 }
 
 /* ---- places ------------------------------------------------------------------------------- */
@@ -107,7 +113,6 @@ void county_open(struct county *c, struct sw_ruleset *rules)
 
     *c = (struct county){
         .e = sw_engine_new((struct sw_hash_key){1, 2}, rules),
-        .dice = UINT64_C(0x9e3779b97f4a7c15),
         .today = sw_day_of(2026, 11, 21),
         .now = INT64_C(1795233600) * SW_SECOND,
     };

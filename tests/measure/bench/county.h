@@ -4,6 +4,7 @@
 #define TESTS_BENCH_COUNTY_H
 
 #include <shouwang/engine/engine.h>
+#include <shouwang/rules/ruleset.h>
 
 enum { COUNTY_VILLAGE = 200 };
 #define COUNTY_CODE "610999000000"
@@ -11,19 +12,19 @@ enum { COUNTY_VILLAGE = 200 };
 struct county {
     struct sw_engine *e;
     struct sw_effects fx;
-    uint64_t dice, next;
+    uint64_t next; /* id of the next event */
     int64_t seq;
     sw_time now;
     sw_day today;
-    double longest; /* CPU seconds of the longest tick, which blocks all other work */
+    double longest; /* CPU seconds of the longest input, which blocks all other work */
 };
 
+/* Loads and compiles a rule folder. */
+struct sw_ruleset *county_load_rules(const char *folder);
 /* Starts an empty county at noon on a November day. Takes ownership of `rules`. */
 void county_open(struct county *c, struct sw_ruleset *rules);
 /* Frees the county's engine. */
 void county_close(struct county *c);
-/* Returns a random number below `n`. */
-uint32_t county_below(struct county *c, uint32_t n);
 
 /* Applies one input to the engine. */
 void county_apply(struct county *c, enum sw_input_kind kind, struct sw_str body);

@@ -121,7 +121,7 @@ static void admit_departments(struct county *c)
 /* Generates the county, and starts its daemon with the register. */
 static void open_county(struct county *c)
 {
-    service_configure(&c->s, &c->b, "department", receiver_port(c->receiver), RULES_SHIPPED);
+    service_configure(&c->s, &c->b, "department", receiver_port(c->receiver));
     service_set_clock(&c->s, LIVE_DAY);
     admit_departments(c);
     bench_shell(
@@ -211,7 +211,7 @@ static void time_alerts(struct county *c, struct sw_publisher *p, size_t most, d
         bench_pause(PAUSE);
         ms[n++] = time_alert(c, p);
     } while (n < most && c->unreported.n > 0 && !c->is_flood_over);
-    out[0] = bench_median(ms, n);
+    out[0] = bench_percentile(ms, n, 0.5);
     out[1] = bench_percentile(ms, n, 1);
     out[2] = (double)n;
 }
@@ -258,16 +258,16 @@ static void run_county(struct county c)
 
 int main(int argc, char **argv)
 {
-    const struct bench b = bench_begin(argc, argv);
     const char *sizes = getenv("BENCH_HOUSEHOLDS");
     double table[SIZES_MAX][FIGURES];
     size_t n = 0;
     char *end;
 
+    bench_must(argc == 3, "usage: %s FOLDER BUILD", argv[0]);
     if (sizes == NULL)
         sizes = getenv("BENCH_SMOKE") != NULL ? "1000" : "5000 50000";
     for (; n < SIZES_MAX && (table[n][HOUSEHOLDS] = strtod(sizes, &end)) >= 1000; sizes = end)
-        run_county((struct county){.b = b, .figure = table[n++]});
+        run_county((struct county){.b = {argv[1], argv[2]}, .figure = table[n++]});
     bench_must(*sizes == '\0', "BENCH_HOUSEHOLDS takes up to %d sizes from 1000", SIZES_MAX);
     for (size_t f = 0; f < FIGURES; f++) {
         printf("%-40s", figures[f].title);

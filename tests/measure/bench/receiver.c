@@ -28,7 +28,6 @@ struct receiver {
     _Atomic bool ending;
     pthread_mutex_t lock; /* guards the members below */
     pthread_cond_t came;
-    uint64_t count;
     struct sw_str expected; /* empty once it has arrived */
     double arrived;
     struct connection connection[CONNECTIONS]; /* used only by the thread */
@@ -84,7 +83,6 @@ static size_t request_length(struct connection *c)
 static void note(struct receiver *r, const char *request, size_t n)
 {
     pthread_mutex_lock(&r->lock);
-    r->count++;
     if (r->expected.n > 0 && memmem(request, n, r->expected.p, r->expected.n) != NULL) {
         r->expected.n = 0;
         r->arrived = bench_now();
@@ -167,17 +165,6 @@ struct receiver *receiver_start(void)
 uint16_t receiver_port(const struct receiver *r)
 {
     return r->port;
-}
-
-uint64_t receiver_count(const struct receiver *r)
-{
-    struct receiver *mine = (struct receiver *)(uintptr_t)r; /* only its lock changes */
-    uint64_t count;
-
-    pthread_mutex_lock(&mine->lock);
-    count = r->count;
-    pthread_mutex_unlock(&mine->lock);
-    return count;
 }
 
 void receiver_expect(struct receiver *r, struct sw_str text)

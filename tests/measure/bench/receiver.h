@@ -11,8 +11,6 @@ struct receiver;
 struct receiver *receiver_start(void);
 /* Returns the receiver's port. */
 uint16_t receiver_port(const struct receiver *r);
-/* Returns the number of POSTs so far. */
-uint64_t receiver_count(const struct receiver *r);
 /* Starts looking for a POST that contains `text`, which must outlive the next receiver_wait(). */
 void receiver_expect(struct receiver *r, struct sw_str text);
 /* Waits up to `seconds` for that POST. Returns the bench_now() time of its arrival, or 0. */

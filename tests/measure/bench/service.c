@@ -17,7 +17,7 @@
 
 enum { START_PATIENCE = 600 }; /* start-up timeout in seconds */
 
-void service_path(const struct service *s, const char *name, char out[400])
+static void service_path(const struct service *s, const char *name, char out[400])
 {
     snprintf(out, 400, "%s/data/%s", s->folder, name);
 }
@@ -44,10 +44,9 @@ static void write_config(const struct service *s, uint16_t hook_port)
 }
 
 void service_configure(struct service *s, const struct bench *b, const char *name,
-                       uint16_t hook_port, enum bench_rules rules)
+                       uint16_t hook_port)
 {
     char data[400];
-    char folder[400];
 
     *s = (struct service){.bench = b, .port = bench_free_port(), .notify = -1};
     snprintf(s->folder, sizeof(s->folder), "%s/%s", b->folder, name);
@@ -55,8 +54,7 @@ void service_configure(struct service *s, const struct bench *b, const char *nam
     mkdir(s->folder, 0700);
     mkdir(data, 0700);
     write_config(s, hook_port);
-    snprintf(folder, sizeof(folder), "%s/rules", s->folder);
-    bench_copy_rules(folder, rules);
+    bench_shell("cp -r rules '%s'", s->folder);
 }
 
 void service_set_clock(struct service *s, int64_t seconds)
@@ -108,11 +106,9 @@ static void become_service(const struct service *s, const char *notify, pid_t pa
     dup2(fd, STDERR_FILENO);
     setenv("NOTIFY_SOCKET", notify, 1);
     unsetenv("WATCHDOG_USEC");
-    if (s->clock[0] != '\0') {
-        snprintf(library, sizeof(library), "%s/tests/system/e2e/clock.so", s->bench->build);
-        setenv("LD_PRELOAD", library, 1);
-        setenv("CLOCK_OFF", s->clock, 1);
-    }
+    snprintf(library, sizeof(library), "%s/tests/system/e2e/clock.so", s->bench->build);
+    setenv("LD_PRELOAD", library, 1);
+    setenv("CLOCK_OFF", s->clock, 1);
     execl(program, program, "--config", config, (char *)NULL);
     _exit(127);
 }
@@ -147,14 +143,12 @@ static bool wait_for_ready(struct service *s)
     return false;
 }
 
-double service_start(struct service *s)
+void service_start(struct service *s)
 {
     pid_t parent = getpid();
     char notify[64];
-    double began;
 
     listen_for_ready(s, notify);
-    began = bench_now();
     s->pid = fork();
     if (s->pid == 0)
         become_service(s, notify, parent);
@@ -162,9 +156,7 @@ double service_start(struct service *s)
         show_log(s);
         bench_must(false, "shouwangd in %s does not become ready", s->folder);
     }
-    began = bench_now() - began;
     close(s->notify);
-    return began;
 }
 
 /* Returns the number after `key` in the file /proc/PID/NAME. */
@@ -188,13 +180,10 @@ static double read_counter(pid_t pid, const char *name, const char *key)
 
 void service_stop(struct service *s)
 {
-    double before = read_counter(getpid(), "io", "wchar:");
     int status = -1;
 
     kill(s->pid, SIGTERM);
     waitpid(s->pid, &status, 0);
-    /* The kernel adds a child's counters to those of the parent that reaps it. */
-    s->written = read_counter(getpid(), "io", "wchar:") - before;
     s->pid = 0;
     if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) {
         show_log(s);
@@ -240,25 +229,9 @@ double service_query(const struct service *s, const char *sql)
     return value;
 }
 
-double service_stored(const struct service *s)
-{
-    return service_query(s,
-                         "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size");
-}
-
-double service_memory(const struct service *s)
-{
-    return read_counter(s->pid, "status", "VmRSS:") * 1024;
-}
-
 double service_peak_memory(const struct service *s)
 {
     return read_counter(s->pid, "status", "VmHWM:") * 1024;
-}
-
-double service_written(const struct service *s)
-{
-    return s->pid == 0 ? s->written : read_counter(s->pid, "io", "wchar:");
 }
 
 static bool read_line(const char *folder, const char *thread, const char *name, char line[64])

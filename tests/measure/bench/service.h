@@ -10,38 +10,28 @@ struct service {
     const struct bench *bench;
     char folder[300]; /* shouwang.yaml, data/, daemon.log */
     uint16_t port;    /* the acknowledged endpoint */
-    char clock[400];  /* file with the offset of its clock; "" for the real time */
-    double written;   /* bytes written by the last run, once it has stopped */
+    char clock[400];  /* file with the offset of its clock */
     pid_t pid;
     int notify; /* socket that receives READY */
 };
 
 /* Creates the folder and a configuration with the gateways "sms" and "team", which both post to
- * `hook_port`. It ends with `intake:`, to which the caller may append. An existing folder keeps its
- * data and gets a new configuration. */
+ * `hook_port`. It ends with `intake:`, to which the caller may append. The rules are the shipped
+ * ones. */
 void service_configure(struct service *s, const struct bench *b, const char *name,
-                       uint16_t hook_port, enum bench_rules rules);
-/* Sets the daemon's clock, in seconds since 1970. The first call must precede service_start(). */
+                       uint16_t hook_port);
+/* Sets the daemon's clock, in seconds since 1970. This must precede service_start(). */
 void service_set_clock(struct service *s, int64_t seconds);
-/* Starts the daemon and returns the seconds from exec to READY. */
-double service_start(struct service *s);
+/* Starts the daemon and waits until it is ready. */
+void service_start(struct service *s);
 /* Sends SIGTERM and waits for the daemon to exit. */
 void service_stop(struct service *s);
 /* Runs the CLI in the service's folder. It may exit with 1, since a history has faulty lines. */
 void service_command(const struct service *s, const char *arguments);
 /* Waits for the daemon's background work, such as building the search index. */
 void service_wait_idle(const struct service *s);
-/* Writes the path of a file in the data folder, such as "shouwang.db". */
-void service_path(const struct service *s, const char *name, char out[400]);
 /* Returns the number that an SQL query selects from the daemon's database. */
 double service_query(const struct service *s, const char *sql);
-/* Returns the bytes that the daemon and its finished children have passed to write calls. */
-double service_written(const struct service *s);
-/* Returns the size of the database in bytes, as it will be after a checkpoint. */
-double service_stored(const struct service *s);
-
-/* Returns the daemon's resident memory in bytes. */
-double service_memory(const struct service *s);
 /* Returns the most resident memory that the daemon has had, in bytes. */
 double service_peak_memory(const struct service *s);
 

@@ -1,14 +1,11 @@
-/* cells [--count] FILE - prints each row of a spreadsheet file as a line of JSON: the
- * sheet's number, the row's number, and then its cells. A number is a JSON number with its stored
- * value, an empty or merged cell is null, and any other cell is a string.
- *
- * With --count it prints only the numbers of rows and of cells with a value. */
+/* cells FILE - prints each row of a spreadsheet file as a line of JSON: the sheet's number, the
+ * row's number, and then its cells. A number is a JSON number with its stored value, an empty or
+ * merged cell is null, and any other cell is a string. */
 #include "base/file.h"
 #include "base/number.h"
 #include "office/import/grid/grid.h"
 #include <shouwang/base/json.h>
 #include <stdio.h>
-#include <sys/stat.h>
 
 static void print_row(size_t sheet, const struct sw_grid_row *row)
 {
@@ -37,32 +34,19 @@ int main(int argc, char **argv)
     struct sw_buf bytes = {0};
     struct sw_grid *g = NULL;
     struct sw_err err;
-    size_t rows = 0;
-    size_t values = 0;
-    struct stat file;
     enum sw_code rc;
 
-    /* Reserve the whole size, since a growing buffer would be copied. */
-    if (stat(argv[argc - 1], &file) == 0)
-        sw_buf_reserve(&bytes, (size_t)file.st_size + 65536);
     rc = sw_file_read(argv[argc - 1], SIZE_MAX / 2, &bytes, &err);
     if (rc == SW_OK)
         rc = sw_grid_open(&g, sw_buf_view(&bytes), &err);
     for (size_t sheet = 0; rc == SW_OK && sheet < sw_grid_facts(g)->n_sheets; sheet++) {
         rc = sw_grid_start(g, sheet, &err);
-        for (const struct sw_grid_row *row; rc == SW_OK && (row = sw_grid_next(g)) != NULL;
-             rows++) {
-            for (size_t i = 0; i < row->n; i++)
-                values += row->cells[i].kind != SW_GRID_EMPTY;
-            if (argc == 2)
-                print_row(sheet, row);
-        }
+        for (const struct sw_grid_row *row; rc == SW_OK && (row = sw_grid_next(g)) != NULL;)
+            print_row(sheet, row);
         rc = sw_grid_status(g, &err);
     }
     if (rc != SW_OK)
         fprintf(stderr, "cells: %s\n", err.text);
-    else if (argc > 2)
-        printf("%zu %zu\n", rows, values);
     sw_grid_close(g);
     sw_buf_free(&bytes);
     return rc != SW_OK;
