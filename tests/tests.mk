@@ -23,7 +23,7 @@ help-all::
 	@echo 'make tidy         run clang-tidy'
 	@echo 'make cppcheck     run cppcheck'
 	@echo 'make store-release store a county of this version for the upgrade test'
-	@echo 'make golden       rewrite the golden records after an intended change of behaviour'
+	@echo 'make golden       rewrite the golden records and print what changed; SCENARIOS="a.scn b.scn"'
 	@echo 'make fuzz         fuzz each target for FUZZ_SECONDS=60; FUZZ_TARGETS="grid table" (needs clang)'
 
 # ---- programs ------------------------------------------------------------------------------------
@@ -224,13 +224,10 @@ coverage:
 	@tests/tools/coverage/report $(B)-coverage
 .PHONY: test-programs long-programs test-long test-restarts test-postgres check-all coverage
 
-# Rewrites the golden records after an intended change of behaviour; review the diff. STORIES="a.scn
-# b.scn" limits it to those scenarios.
+# Rewrites the golden records after an intended change of behaviour, and prints the difference to
+# review. SCENARIOS="a.scn b.scn" limits it to those scenarios.
 golden: $(scenario)
-	@status=0; for file in $(or $(foreach name,$(notdir $(STORIES)),tests/scenario/*/$(name)),$(scenarios)); do \
-	    out=$$(GOLDEN=write RESTART_EVERY=0 $(scenario) $$file 2>&1) && continue; \
-	    status=1; echo "$$file fails:"; printf '%s\n' "$$out" | grep -E '^(not ok|Bail out)'; \
-	done; git --no-pager diff --stat tests/scenario/*/golden; exit $$status
+	@tests/tools/golden $(or $(foreach name,$(notdir $(SCENARIOS)),tests/scenario/*/$(name)),$(scenarios))
 
 node_modules := tests/pages/node_modules/.package-lock.json
 $(node_modules): tests/pages/package.json tests/pages/package-lock.json

@@ -669,6 +669,13 @@ static void do_amend(struct play *p, struct sw_str *word, size_t n)
     activate(p);
 }
 
+static void do_golden(struct play *p, struct sw_str *word, size_t n)
+{
+    if (n != 2 || !sw_str_is(word[1], "full"))
+        bail(p, "expected: golden full");
+    p->is_golden_full = true;
+}
+
 static const struct {
     const char *word;
     size_t least;
@@ -719,6 +726,7 @@ static const struct {
     {"as", 3, do_as},
     {"review", 3, do_review},
     {"set_aside", 3, do_set_aside},
+    {"golden", 2, do_golden},
 };
 
 void run_command(struct play *p, struct sw_str *word, size_t n)

@@ -1,10 +1,15 @@
 /* golden.c - writes and compares golden records; see golden.h. */
 #include "golden.h"
 #include "../../lib/tap.h"
+#include "base/crypt.h"
 #include "base/file.h"
 #include "core/rules/steps.h"
+#include "service/store/query.h"
 #include "service/store/record.h"
 #include <shouwang/base/json.h>
+#include <sys/stat.h>
+
+/* ---- the full record ---------------------------------------------------------------------- */
 
 struct record {
     struct sw_buf text;
@@ -140,6 +145,185 @@ static void read_database(const char *path, const char *key_file, struct record 
     sw_directory_free(directory);
 }
 
+/* ---- the summary -------------------------------------------------------------------------- */
+
+enum { LISTED_MAX = 6 }; /* more members or repetitions than this are only counted */
+
+/* A line of the summary, such as "message 2026-03-01 09:00 alert by sms: 13800138001". */
+struct line {
+    struct sw_str noun, time, details, members; /* a task has no time */
+};
+
+/* Shortens a time of the full record to the form " 2026-03-01 09:00", or " -" for none. */
+static struct sw_str to_minute(struct sw_arena *arena, struct sw_str time)
+{
+    if (sw_str_is(time, "-"))
+        return SW_STR(" -");
+    return sw_arena_printf(arena, " %.10s %.5s", time.p, time.p + 11);
+}
+
+/* Turns the text that put_case(), put_message() or put_task() wrote into a line with one member.
+ * Returns false for any other text. */
+static bool read_line(struct sw_arena *arena, struct sw_str text, struct line *line)
+{
+    enum { HOUSEHOLD = 2, STATE = 4, LEVEL, OUTCOME, OWNER, OPENED = 9, DUE = 11, WORDS };
+    enum { CREATED = 2, KIND, GATEWAY, RECEIVER };
+    enum { TASK_HOUSEHOLD = 1, RULE };
+    struct sw_str word[WORDS] = {0};
+    size_t n = 0;
+
+    while (n < WORDS && sw_str_split(&text, ' ', &word[n]))
+        n++;
+    *line = (struct line){.noun = word[0], .time = SW_STR("")};
+    if (sw_str_is(line->noun, "case")) {
+        const struct sw_str due = to_minute(arena, word[DUE]);
+
+        line->time = to_minute(arena, word[OPENED]);
+        line->details = sw_arena_printf(arena, "%.*s, level %.*s, outcome %.*s, due%.*s",
+                                        SW_STR_ARG(word[STATE]), SW_STR_ARG(word[LEVEL]),
+                                        SW_STR_ARG(word[OUTCOME]), SW_STR_ARG(due));
+        line->members = sw_arena_printf(arena, "%.*s (%.*s)", SW_STR_ARG(word[HOUSEHOLD]),
+                                        SW_STR_ARG(word[OWNER]));
+    } else if (sw_str_is(line->noun, "message")) {
+        line->time = to_minute(arena, word[CREATED]);
+        line->details = sw_arena_printf(arena, "%.*s by %.*s", SW_STR_ARG(word[KIND]),
+                                        SW_STR_ARG(word[GATEWAY]));
+        line->members = word[RECEIVER];
+    } else if (sw_str_is(line->noun, "task")) {
+        line->details = word[RULE];
+        line->members = word[TASK_HOUSEHOLD];
+    } else {
+        return false;
+    }
+    return true;
+}
+
+/* Orders two lines by everything but their members. */
+static int compare_groups(const struct line *a, const struct line *b)
+{
+    int order = sw_str_cmp(a->noun, b->noun);
+
+    if (order == 0)
+        order = sw_str_cmp(a->time, b->time);
+    return order != 0 ? order : sw_str_cmp(a->details, b->details);
+}
+
+static int by_group_and_member(const void *left, const void *right)
+{
+    const struct line *a = left;
+    const struct line *b = right;
+    const int order = compare_groups(a, b);
+
+    return order != 0 ? order : sw_str_cmp(a->members, b->members);
+}
+
+/* Lists the members of `n` lines, or counts them if they are too many. */
+static struct sw_str join_members(struct sw_arena *arena, const struct line *lines, size_t n)
+{
+    struct sw_buf list = {0};
+
+    if (n > LISTED_MAX)
+        return sw_arena_printf(arena, "%zu in all", n);
+    for (size_t i = 0; i < n; i++)
+        sw_buf_printf(&list, "%s%.*s", i == 0 ? "" : " ", SW_STR_ARG(lines[i].members));
+    return sw_buf_move(&list, arena);
+}
+
+/* Sorts the lines, and merges those that differ only in their members. Returns how many remain. */
+static size_t merge_groups(struct sw_arena *arena, struct line *lines, size_t n)
+{
+    size_t n_groups = 0;
+
+    if (n > 0)
+        qsort(lines, n, sizeof(*lines), by_group_and_member);
+    for (size_t first = 0, end = 0; first < n; first = end) {
+        while (end < n && compare_groups(&lines[first], &lines[end]) == 0)
+            end++;
+        lines[first].members = join_members(arena, &lines[first], end - first);
+        lines[n_groups++] = lines[first];
+    }
+    return n_groups;
+}
+
+/* Appends one of the `n` lines. If many differ from it only in their time, as daily reminders do,
+ * then the first of them stands for all, and nothing is appended for the others. */
+static void put_line(struct sw_buf *out, const struct line *line, const struct line *lines,
+                     size_t n)
+{
+    const struct line *first = line;
+    const struct line *last = line;
+    size_t times = 0;
+
+    for (const struct line *other = lines; other < lines + n; other++) {
+        if (!sw_str_eq(other->details, line->details) || !sw_str_eq(other->members, line->members))
+            continue;
+        if (times++ == 0)
+            first = other;
+        last = other;
+    }
+    if (times > LISTED_MAX && line != first)
+        return;
+    sw_buf_printf(out, "%.*s%.*s %.*s: %.*s", SW_STR_ARG(line->noun), SW_STR_ARG(line->time),
+                  SW_STR_ARG(line->details), SW_STR_ARG(line->members));
+    if (times > LISTED_MAX)
+        sw_buf_printf(out, ", %zu times until%.*s", times, SW_STR_ARG(last->time));
+    sw_buf_cstr(out, "\n");
+}
+
+/* Appends one line for each group of like cases, messages and tasks in a full record. */
+static void put_summary(struct sw_buf *out, struct sw_str full)
+{
+    SW_ROWS(struct line) lines = {0};
+    struct sw_arena arena = {0};
+    struct sw_str text;
+    struct line line;
+    size_t n;
+
+    while (sw_str_split(&full, '\n', &text))
+        if (read_line(&arena, text, &line))
+            *SW_ADD(lines) = line;
+    n = merge_groups(&arena, lines.at, lines.n);
+    for (size_t i = 0; i < n; i++)
+        put_line(out, &lines.at[i], lines.at, n);
+    free(lines.at);
+    sw_arena_free(&arena);
+}
+
+/* ---- keeping and comparing ---------------------------------------------------------------- */
+
+static bool write_text(const char *path, struct sw_str text)
+{
+    FILE *f = fopen(path, "we");
+    bool written = f != NULL && (text.n == 0 || fwrite(text.p, text.n, 1, f) == 1);
+
+    return f != NULL && fclose(f) == 0 && written;
+}
+
+/* Returns the digest on the last line of a golden record. */
+static struct sw_str digest_in(struct sw_str golden)
+{
+    struct sw_str line;
+
+    while (sw_str_split(&golden, '\n', &line))
+        if (sw_str_drop_front(&line, "sha256 "))
+            return line;
+    return SW_STR("");
+}
+
+/* Returns the folder of the kept full records. Each is named after its digest, so a record from an
+ * older build is never mistaken for the one that a golden record stands for. */
+static const char *kept_folder(struct sw_arena *arena)
+{
+    const char *build = getenv("SHOUWANG_BUILD");
+
+    return sw_arena_printf(arena, "%s/golden", build == NULL ? "build" : build).p;
+}
+
+static const char *kept_path(struct sw_arena *arena, struct sw_str digest)
+{
+    return sw_arena_printf(arena, "%s/%.*s.txt", kept_folder(arena), SW_STR_ARG(digest)).p;
+}
+
 static void note_first_difference(const char *path, struct sw_str want, struct sw_str got)
 {
     for (unsigned line = 1; want.n > 0 || got.n > 0; line++) {
@@ -155,36 +339,61 @@ static void note_first_difference(const char *path, struct sw_str want, struct s
     }
 }
 
-static bool write_text(const char *path, struct sw_str text)
+/* Compares `got` with the golden record in `path`. Prints where they first differ, and the same for
+ * the full records if an earlier play has kept the expected one. */
+static bool compare(struct sw_arena *arena, const char *path, struct sw_str got, struct sw_str full)
 {
-    FILE *f = fopen(path, "we");
-    bool written = f != NULL && (text.n == 0 || fwrite(text.p, text.n, 1, f) == 1);
+    struct sw_buf file = {0};
+    struct sw_err err;
+    const bool is_read = sw_file_read(path, SIZE_MAX / 2, &file, &err) == SW_OK;
+    const struct sw_str want = sw_buf_move(&file, arena);
+    const char *kept = kept_path(arena, digest_in(want));
 
-    return f != NULL && fclose(f) == 0 && written;
+    if (!is_read) {
+        note("%s", err.text);
+        return false;
+    }
+    if (sw_str_eq(want, got))
+        return true;
+    note_first_difference(path, want, got);
+    if (sw_file_read(kept, SIZE_MAX / 2, &file, &err) == SW_OK)
+        note_first_difference(kept, sw_buf_view(&file), full);
+    sw_buf_free(&file);
+    return false;
 }
 
-bool golden_matches(const char *story, const char *database, const char *key_file,
-                    const struct sw_engine *engine, const struct sw_zone *zone)
+bool golden_matches(const struct play *p)
 {
-    const char *mode = getenv("GOLDEN");
-    const char *name = strrchr(story, '/') == NULL ? story : strrchr(story, '/') + 1;
-    struct record got = {.zone = zone, .engine = engine};
-    struct sw_buf want = {0};
-    struct sw_buf path = {0};
-    struct sw_err err;
-    bool same = false;
+    const char *name = sw_file_name(p->file);
+    struct record record = {.zone = p->zone, .engine = sw_service_engine(p->service)};
+    struct sw_arena arena = {0};
+    const char *path = sw_arena_printf(&arena, "%.*sgolden/%.*s.txt", (int)(name - p->file),
+                                       p->file, (int)strcspn(name, "."), name)
+                           .p;
+    struct sw_buf golden = {0};
+    struct sw_str full;
+    char digest[65];
+    bool same;
 
-    read_database(database, key_file, &got);
-    sw_buf_printf(&path, "%.*sgolden/%.*s.txt", (int)(name - story), story, (int)strcspn(name, "."),
-                  name);
-    if (mode != NULL && strcmp(mode, "write") == 0)
-        same = write_text(path.p, sw_buf_view(&got.text));
-    else if (sw_file_read(path.p, SIZE_MAX / 2, &want, &err) != SW_OK)
-        note("%s", err.text);
-    else if (!(same = sw_str_eq(sw_buf_view(&want), sw_buf_view(&got.text))))
-        note_first_difference(path.p, sw_buf_view(&want), sw_buf_view(&got.text));
-    sw_buf_free(&got.text);
-    sw_buf_free(&want);
-    sw_buf_free(&path);
+    read_database(p->database, p->key_file, &record);
+    full = sw_buf_move(&record.text, &arena);
+    sw_sha256_hex(full, digest);
+    mkdir(kept_folder(&arena), 0777);
+    if (!write_text(kept_path(&arena, sw_str(digest)), full))
+        note("cannot keep the full record in %s", kept_folder(&arena));
+
+    if (p->is_golden_full)
+        sw_buf_str(&golden, full);
+    else
+        put_summary(&golden, full);
+    sw_buf_printf(&golden, "sha256 %s\n", digest);
+
+    if (sw_str_is(sw_str(getenv("GOLDEN")), "write"))
+        same = write_text(path, sw_buf_view(&golden));
+    else if (!(same = compare(&arena, path, sw_buf_view(&golden), full)))
+        note("`make golden SCENARIOS=%s` rewrites the record and prints the whole difference",
+             name);
+    sw_buf_free(&golden);
+    sw_arena_free(&arena);
     return same;
 }

@@ -32,8 +32,7 @@ static void play_once(const char *file, const char *rules, long crash_every, boo
     play_file(&p);
     do_crash(&p, NULL, 0);
     if (crash_every == 0)
-        ok_named(golden_matches(file, p.database, p.key_file, sw_service_engine(p.service), p.zone),
-                 "every case, step and message is as before (else: make golden)");
+        ok_named(golden_matches(&p), "every case, step and message is as before");
     ok_named(!p.is_another, "the log gives the same state again");
     ok_named(!p.is_surprised, "each change of rules came out as its preview");
     ok_named(has_proof(&p), "the record of cases is whole, and the log gives it again");

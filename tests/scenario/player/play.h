@@ -85,6 +85,7 @@ struct play {
     struct sw_buf ahead;       /* preview for the day its dated parameters change; may be empty */
     struct sw_buf diagnostics; /* warnings about the rules of the newest `amend` line */
     long crash_every;          /* lines between restarts; 0: none */
+    bool is_golden_full;       /* the golden record has the full text instead of a summary */
     bool is_another;           /* the state differed after a restart */
     bool is_surprised;         /* a rule change differed from its preview */
     unsigned n_previews;       /* rule changes that were compared with their preview */
