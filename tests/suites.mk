@@ -2,6 +2,7 @@
 # suite_name. A new test needs no entry here: it runs in `make test`, and in CI also under ASan
 # unless it is in crash/ or simulation/found/.
 
+stories := $(wildcard tests/stories/*.story)
 scenarios := $(wildcard tests/scenario/*/*.scn)
 sequences := $(wildcard tests/simulation/found/*/*.sim)
 scripts := $(wildcard tests/system/crash/*.t tests/system/e2e/*/*.t) $(B)/tests/system/e2e/kannel
@@ -14,7 +15,7 @@ longest := %/simulate %/help.t %/unit/year %/unit/store_faults %/year_of_medical
 longest_first = $(filter $(longest),$(1)) $(filter-out $(longest),$(1))
 
 units := $(unit_prog) tests/fuzz/corpus.t tests/system/contract/names.t
-suite_all := $(scripts) $(units) $(simulation) $(sequences) $(scenarios)
+suite_all := $(stories) $(scripts) $(units) $(simulation) $(sequences) $(scenarios)
 
 # `make test` has six minutes, so it leaves these to `make test-long` and to CI.
 long_e2e := access/audit access/input-limits access/login-clock access/login-limits \
@@ -53,7 +54,7 @@ suite_long := $(long_e2e:%=tests/system/e2e/%.t) $(long_crash:%=tests/system/cra
 suite_test := $(filter-out $(suite_long),$(suite_all))
 
 # `make quick` plays these without restarts. Its end-to-end test sends an alert and gets a reply.
-suite_quick := tests/system/e2e/alerts/sms-shipped-rules.t $(filter-out $(suite_long),$(unit_prog)) $(sequences) $(scenarios)
+suite_quick := $(stories) tests/system/e2e/alerts/sms-shipped-rules.t $(filter-out $(suite_long),$(unit_prog)) $(sequences) $(scenarios)
 
 # CI runs `scenario`, `unit`, `input` and `documents` under ASan, and `make check-all` adds `rest`. A
 # test may be in `rest` only if it feeds no untrusted input: these test crashes, scale and

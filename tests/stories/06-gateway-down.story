@@ -1,0 +1,29 @@
+# The SMS gateway is down for an hour, and a house burns meanwhile. The group chat has its own
+# gateway, so the team hears at once.
+03-03 09:00  gateway down
+03-03 09:00  event accident.fire household/H2
+03-03 09:00  to 工作群: 预警（红色）：大溪镇石桥村住房遭遇火灾，涉及1户，请3月4日前办理。编号100
+
+# The texts wait on disk, and are tried again and again. After half an hour that is a fault, of
+# which the county's officer is told by every channel. Here there is only the broken one.
+# The three lines below let the daemon notice the fault before its clock moves on.
+03-03 09:00  await "TAKES NO MESSAGES" gateway list
+03-03 09:20  check
+03-03 09:55  check
+
+# The gateway is back. Each text arrives once, and the deadline has not moved.
+03-03 10:00  gateway up
+03-03 10:00  to 王干部,赵队长: 红色预警：大溪镇石桥村一组的李四，住房遭遇火灾，请24小时内入户。
+             编号100，回编号加数字：1需帮 2已帮 3无风险 4未遇
+03-03 10:00  to 李主任: 防返贫预警系统异常：sms通道，发不出消息，可能欠费、断网或证书过期。请联系管理员处理
+
+03-03 11:00  from 王干部: 100 1
+03-03 11:00  to 王干部: 已记下：编号100 一组李四需帮扶，请3月5日前落实，落实了回编号加5加措施。
+             可以办住房改造：唯一住房是危房的，找村委会申请，带户口本
+03-03 18:00  end
+
+case 100: red, visited, 王干部, due 03-05 23:59
+03-03 09:00  raised 红色 0分：住房大火。依据：防止返贫监测预警规则 2027.1，参数第3版
+03-03 09:00  message 王干部,赵队长,工作群
+03-03 11:00  needs_help by 王干部: 100 1
+03-03 11:00  message 王干部
