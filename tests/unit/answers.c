@@ -80,13 +80,14 @@ static void begin(struct county *c, struct sw_ruleset *rules)
     feed(c, SW_IN_RESTORED, SW_STR("release"));
 }
 
+/* Sends a bill that makes the household orange, so that nobody is asked before the visit. */
 static void bill(struct county *c, int household)
 {
     char subject[32];
     char data[96];
 
     snprintf(subject, sizeof(subject), "household/H10042%d", household + 1);
-    snprintf(data, sizeof(data), "\"person\":\"P%d\",\"kind\":\"inpatient\",\"self_paid\":6000",
+    snprintf(data, sizeof(data), "\"person\":\"P%d\",\"kind\":\"inpatient\",\"self_paid\":40000",
              household);
     send_event(c, "medical.bill", subject, data);
 }
@@ -286,7 +287,7 @@ static struct tally try_file(struct sw_ruleset *rules, const char *path)
     return t;
 }
 
-/* ---- replies about other families, on the shipped rules ----------------------------------- */
+/* ---- replies about other families --------------------------------------------------------- */
 
 /* Registers a village of six households, whose only informant and cadre is the sender. */
 static void begin_village(struct county *c, struct sw_ruleset *rules)
@@ -406,7 +407,7 @@ static void test_other_families(struct sw_bundle *shipped, const char *path)
     sw_diag_free(&diag);
 }
 
-/* ---- replies after a visit, on the shipped rules ------------------------------------------ */
+/* ---- replies after a visit ---------------------------------------------------------------- */
 
 /* Alerts the cadre about 张三 (case 100) and, a day later, about 李四 (case 101). */
 static void begin_two_visits(struct county *c, struct sw_ruleset *rules)
@@ -484,8 +485,7 @@ int main(int argc, char **argv)
 {
     struct sw_err err = {.code = SW_OK};
     struct sw_diag diag = {0};
-    /* The tables hold answers to alerts, which these rules send without asking informants. */
-    struct sw_bundle *files = sw_bundle_load("tests/data/plain", &err);
+    struct sw_bundle *files = sw_bundle_load("rules", &err);
     struct sw_ruleset *rules;
     struct tally t;
 

@@ -3,7 +3,6 @@
  * message must be answered, every refusal must have a reason, and valid input must still be
  * accepted. MUTANTS=n changes the count. */
 #include "../lib/tap.h"
-#include "base/file.h"
 #include "base/utf8.h"
 #include "core/rules/describe.h"
 #include "service/intake/endpoints.h"
@@ -284,11 +283,6 @@ static void test_frames(struct tap_random *r, uint32_t mutants)
 
 /* ---- rule files --------------------------------------------------------------------------- */
 
-/* These come from tests/data/plain, where one file of rules compiles without the others. */
-static const char *const rule_files[] = {"schema.yaml",   "params.yaml", "areas.yaml",
-                                         "messages.yaml", "base.yaml",   "work.yaml",
-                                         "calendar.yaml", "cases.yaml",  "people.yaml"};
-
 static void keep_utf8(struct sw_buf *text)
 {
     for (size_t at = 0;
@@ -297,20 +291,21 @@ static void keep_utf8(struct sw_buf *text)
 }
 
 /* Writes a bundle {"name": text, …} in which one file is mutated. */
-static void pack_mutant(struct tap_random *r, const struct sw_buf *text, struct sw_buf *out)
+static void pack_mutant(struct tap_random *r, const struct sw_bundle *files, struct sw_buf *out)
 {
     struct sw_jw w = {.out = out};
-    size_t victim = tap_below(r, SW_COUNTOF(rule_files));
+    size_t victim = tap_below(r, (uint32_t)files->n);
 
     sw_jw_object(&w);
-    for (size_t i = 0; i < SW_COUNTOF(rule_files); i++) {
+    for (size_t i = 0; i < files->n; i++) {
         struct sw_buf copy = {0};
 
-        sw_buf_str(&copy, sw_buf_view(&text[i]));
+        sw_buf_str(&copy, files->file[i].text);
         if (i == victim)
             mutate(r, &copy);
         keep_utf8(&copy); /* the bundle is JSON */
-        sw_jw_member(&w, rule_files[i], sw_buf_view(&copy));
+        sw_jw_key_str(&w, files->file[i].name);
+        sw_jw_str(&w, sw_buf_view(&copy));
         sw_buf_free(&copy);
     }
     sw_jw_end(&w);
@@ -327,24 +322,19 @@ static void read_back(const struct sw_ruleset *rs, size_t rule)
 
 static void test_rules(struct tap_random *r, uint32_t mutants)
 {
-    struct sw_buf text[SW_COUNTOF(rule_files)] = {{0}};
+    struct sw_bundle *shipped = sw_bundle_load("rules", NULL);
     uint32_t refused = 0;
     uint32_t silent = 0;
 
-    for (size_t i = 0; i < SW_COUNTOF(rule_files); i++) {
-        char path[64];
-
-        snprintf(path, sizeof(path), "tests/data/plain/%s", rule_files[i]);
-        if (sw_file_read(path, 1 << 20, &text[i], NULL) != SW_OK)
-            bail_out(NULL, path);
-    }
+    if (shipped == NULL)
+        bail_out(NULL, "rules");
     for (uint32_t i = 0; i < mutants; i++) {
         struct sw_buf packed = {0};
         struct sw_diag diag = {0};
         struct sw_bundle *b;
         struct sw_ruleset *rs;
 
-        pack_mutant(r, text, &packed);
+        pack_mutant(r, shipped, &packed);
         b = sw_bundle_unpack(sw_buf_view(&packed), NULL);
         rs = b == NULL ? NULL : sw_ruleset_build(b, "", &diag);
         refused += b != NULL && rs == NULL;
@@ -359,8 +349,7 @@ static void test_rules(struct tap_random *r, uint32_t mutants)
     ok_named(refused > mutants / 10, "wounded rule files are refused");
     ok_named(refused < mutants, "unless the wound is harmless");
     is_int_named(silent, 0, "never without a finding");
-    for (size_t i = 0; i < SW_COUNTOF(rule_files); i++)
-        sw_buf_free(&text[i]);
+    sw_bundle_free(shipped);
 }
 
 int main(void)

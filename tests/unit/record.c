@@ -16,6 +16,16 @@ static char copy_path[600];
 
 /* ---- a county with a case of every kind of step ------------------------------------------- */
 
+/* Returns rules under which a bill or a water outage opens a household's case at once. */
+static struct sw_ruleset *county_rules(void)
+{
+    return shipped_rules_with(
+        "rules:\n"
+        "- {rule: bill, label: 住院, level: orange, when: medical.bill.this_year().exists()}\n"
+        "- {rule: dry, label: 停水, level: orange, when: water.outage.this_year().exists()}\n"
+        "- {rule: water, enabled: false}\n");
+}
+
 static struct sw_service *open_service_in(struct ev_loop *loop)
 {
     struct sw_service_conf conf = {
@@ -23,7 +33,7 @@ static struct sw_service *open_service_in(struct ev_loop *loop)
         .backend = &sw_backend_sqlite,
         .where = db_path,
         .hooks = {NULL, read_test_clock, claim_none, keep_message, keep_change, NULL, bail_out},
-        .rules = plain_rules(),
+        .rules = county_rules(),
     };
 
     return open_service_with(&conf);
@@ -496,13 +506,13 @@ static bool refold_input(void *ctx, const struct sw_input *in)
         struct sw_query *q;
         int64_t last = 0;
 
-        r->engine = sw_engine_new(r->lease->key, plain_rules());
+        r->engine = sw_engine_new(r->lease->key, county_rules());
         is_int(sw_query_open(&q, db_path, &err), SW_OK);
         is_int(sw_query_identities(q, sw_engine_directory(r->engine), &last, &err), SW_OK);
         sw_query_close(q);
     }
     if (in->kind == SW_IN_RULES)
-        sw_engine_set_rules(r->engine, plain_rules());
+        sw_engine_set_rules(r->engine, county_rules());
     is_int(sw_engine_apply(r->engine, in, &r->fx, &why, &err), SW_VERDICT_ACCEPTED);
     r->at = sw_grow(r->at, &r->cap, r->n + 1, sizeof(*r->at));
     r->at[r->n] = *in;
@@ -518,7 +528,7 @@ static void test_one_batch(void)
     char sql[700];
     struct sw_lease lease = {0};
     struct refold r = {.lease = &lease};
-    struct sw_ruleset *rules = plain_rules();
+    struct sw_ruleset *rules = county_rules();
     struct sw_buf packed = {0};
     struct sw_bundle_row bundle;
     struct sw_commit c = {0};

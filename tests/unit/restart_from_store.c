@@ -58,9 +58,13 @@ static void pass(struct simulation *l, sw_time length)
     sw_time next;
 
     l->now += length;
-    while ((next = sw_engine_next(l->e)) <= l->now)
-        apply(l, SW_IN_TICK, next > l->e->ctx.received ? next : l->e->ctx.received,
+    while ((next = sw_engine_next(l->e)) <= l->now) {
+        /* The ticks of an outage arrive only afterwards, when the daemon catches up. */
+        const sw_time at = l->e->ctx.outage ? l->now : next;
+
+        apply(l, SW_IN_TICK, at > l->e->ctx.received ? at : l->e->ctx.received,
               sw_engine_tick(l->e, next, text));
+    }
 }
 
 static void give(struct simulation *l, enum sw_input_kind kind, const char *body)
@@ -377,11 +381,21 @@ static void befall(struct simulation *l)
 
 /* ---- rules -------------------------------------------------------------------------------- */
 
-/* Each variant is the plain rules with one word replaced everywhere. */
+/* The county's own rules add a fixed line for bills, and cases of households for hail. The second
+ * waits before it holds and outlasts its condition, so that both states must survive a restart. */
+static const char local_rules[] =
+    "params: {bill_line: {label: 自付线, unit: 元, value: 20000, min: 1000, max: 50000}}\n"
+    "rules:\n"
+    "- {rule: year_of_bills, label: 自付过线, category: health, level: orange,\n"
+    "   when: medical.bill.this_year().sum(self_paid) >= p.bill_line}\n"
+    "- {rule: hail_on_land, label: 冰雹, category: disaster, score: 20, for: 2d, keep: 30d,\n"
+    "   when: disaster.hail.within(days(30)).exists(severity >= 3)}\n";
+
+/* Each variant is those and the shipped rules, with one word replaced everywhere. */
 static const char *const words[RULES][2] = {
     {"平川县防返贫", "平川县防返贫"},
-    {"med_ytd_other", "med_ytd_anders"},
-    {"unit: 元, value: 20000, min: 5000", "unit: 元, value: 2000, min: 1000"},
+    {"year_of_bills", "bills_of_year"},
+    {"自付线, unit: 元, value: 20000", "自付线, unit: 元, value: 2000"},
     {"orange", "amber"},
     {"visited", "seen"},
     {"民政局", "民政"},
@@ -433,12 +447,12 @@ static struct sw_ruleset *make_rules(const struct sw_ruleset *shipped, const cha
 
 static void begin(struct simulation *l)
 {
-    struct sw_ruleset *plain = plain_rules();
+    struct sw_ruleset *rules = shipped_rules_with(local_rules);
     char id[40];
 
     for (size_t i = 0; i < RULES; i++)
-        l->rules[i] = make_rules(plain, words[i]);
-    sw_ruleset_free(plain);
+        l->rules[i] = make_rules(rules, words[i]);
+    sw_ruleset_free(rules);
     books_open(&l->books);
     l->now = INT64_C(1772413200) * SW_SECOND; /* 2026-03-02, nine in the morning */
     l->e = sw_engine_new(l->books.lease.key, sw_ruleset_ref(l->rules[0]));

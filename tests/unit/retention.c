@@ -50,18 +50,20 @@ static struct sw_ruleset *rules_that_forget(struct sw_ruleset *rs, const char *t
     return out;
 }
 
-/* The retention is rejected if a rule reads the last 425 days, as one of the plain rules does. */
+/* The retention is rejected if a rule reads the last 425 days. */
 static void test_refused(void)
 {
+    static const char local[] = "rules: [{rule: long_ago, label: 住过院, level: yellow,\n"
+                                "         when: medical.bill.within(days(425)).exists()}]\n";
     struct sw_diag diag = {0};
-    struct sw_ruleset *rules = rules_that_forget(plain_rules(), "medical.bill:", &diag);
+    struct sw_ruleset *rules = rules_that_forget(shipped_rules_with(local), "medical.bill:", &diag);
     char *text = NULL;
     size_t n = 0;
     FILE *to = open_memstream(&text, &n);
 
     sw_diag_print(&diag, to);
     fclose(to);
-    ok_named(rules == NULL && strstr(text, "area.yaml:") != NULL &&
+    ok_named(rules == NULL && strstr(text, "local.yaml:") != NULL &&
                  strstr(text, "425 days back at medical.bill") != NULL,
              "rules that look further back than events are kept are refused, and say where");
     free(text);

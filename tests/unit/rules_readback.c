@@ -32,10 +32,10 @@ static void all_in_words(const struct sw_ruleset *rs)
     }
 }
 
-static void folder_in_words(const char *folder)
+static void shipped_in_words(void)
 {
     struct sw_err err;
-    struct sw_ruleset *rs = built(sw_bundle_load(folder, &err));
+    struct sw_ruleset *rs = built(sw_bundle_load("rules", &err));
 
     all_in_words(rs);
     sw_ruleset_free(rs);
@@ -195,8 +195,7 @@ static void formulas(void)
 
 int main(void)
 {
-    folder_in_words("rules");
-    folder_in_words("tests/data/plain");
+    shipped_in_words();
     settings();
     formulas();
     return done_testing();

@@ -5,17 +5,15 @@
 
 #include "service/loop/rulecheck.h"
 #include "service/loop/service.h"
+#include <shouwang/base/json.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Compiles a rule folder. Prints the diagnostics and ends the test if there are errors. */
-static inline struct sw_ruleset *rules_of(const char *folder)
+/* Prints and frees the diagnostics of a compilation, and ends the test if it gave no rules. */
+static inline struct sw_ruleset *rules_or_exit(struct sw_ruleset *rs, struct sw_diag *diag)
 {
-    struct sw_diag diag = {0};
-    struct sw_ruleset *rs = sw_rules_compile(folder, &diag);
-
-    sw_diag_print(&diag, stdout);
-    sw_diag_free(&diag);
+    sw_diag_print(diag, stdout);
+    sw_diag_free(diag);
     if (rs == NULL)
         exit(2);
     return rs;
@@ -23,15 +21,32 @@ static inline struct sw_ruleset *rules_of(const char *folder)
 
 static inline struct sw_ruleset *shipped_rules(void)
 {
-    return rules_of("rules");
+    struct sw_diag diag = {0};
+
+    return rules_or_exit(sw_rules_compile("rules", &diag), &diag);
 }
 
-/* Returns rules under which a moderate bill alerts a cadre at once. They are for tests that need
- * many visits or count messages, because the shipped rules first ask informants the next morning.
- */
-static inline struct sw_ruleset *plain_rules(void)
+/* Returns the shipped rules together with a county's own file, local.yaml, that has this text. */
+static inline struct sw_ruleset *shipped_rules_with(const char *local)
 {
-    return rules_of("tests/data/plain");
+    struct sw_bundle *shipped = sw_bundle_load("rules", NULL);
+    struct sw_buf packed = {0};
+    struct sw_jw w = {.out = &packed};
+    struct sw_diag diag = {0};
+    struct sw_ruleset *rs;
+
+    SW_ASSERT(shipped != NULL);
+    sw_jw_object(&w);
+    for (size_t i = 0; i < shipped->n; i++) {
+        sw_jw_key_str(&w, shipped->file[i].name);
+        sw_jw_str(&w, shipped->file[i].text);
+    }
+    sw_jw_member(&w, "local.yaml", sw_str(local));
+    sw_jw_end(&w);
+    rs = sw_ruleset_build(sw_bundle_unpack(sw_buf_view(&packed), NULL), "", &diag);
+    sw_bundle_free(shipped);
+    sw_buf_free(&packed);
+    return rules_or_exit(rs, &diag);
 }
 
 /* Hook that leases no message. */

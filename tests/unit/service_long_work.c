@@ -95,7 +95,7 @@ static struct sw_service *open_service(struct ev_loop *loop, struct sw_ruleset *
 
 static void make_county_in_setup(void)
 {
-    struct sw_service *p = open_service(NULL, plain_rules());
+    struct sw_service *p = open_service(NULL, shipped_rules());
     char subject[32];
 
     push_event(p, "setup.begin", "setup/county", "{\"by\":\"setup\",\"reason\":\"启用\"}");
@@ -185,7 +185,7 @@ static bool push_past(struct sw_service *p, const char *day, bool more)
 
 static void test_slow_days(struct ev_loop *loop)
 {
-    struct sw_service *p = open_service(loop, plain_rules());
+    struct sw_service *p = open_service(loop, shipped_rules());
 
     for (acks = 0; !push_past(p, "2020-01-01", false);)
         ev_run(loop, EVRUN_NOWAIT);
@@ -255,8 +255,7 @@ static void settle(struct ev_loop *loop, struct sw_service *p)
 static void test_change_of_rules(struct ev_loop *loop)
 {
     struct sw_service *p = open_service(loop, NULL);
-    struct sw_diag diag = {0};
-    struct sw_ruleset *shipped = sw_rules_compile("rules", &diag);
+    struct sw_ruleset *other = shipped_rules_with("rules: [{rule: absence, enabled: false}]\n");
     char subject[32];
     uint64_t digest;
 
@@ -269,9 +268,9 @@ static void test_change_of_rules(struct ev_loop *loop)
     }
     acks = resumes = 0;
     changed = 0;
-    ok(sw_service_activate(p, shipped, NULL, &source));
+    ok(sw_service_activate(p, other, NULL, &source));
     sw_service_pass_time(p);
-    ok_named(sw_engine_rules(sw_service_engine(p)) != shipped, "the loop does not apply the rules");
+    ok_named(sw_engine_rules(sw_service_engine(p)) != other, "the loop does not apply the rules");
     ok_named(!sw_service_push(p, &(struct sw_offer){.source = &source, .kind = SW_IN_EVENT}),
              "no input overtakes them");
     clock_now += 86400 * SW_SECOND; /* midnight comes before the writer is free */
@@ -283,14 +282,13 @@ static void test_change_of_rules(struct ev_loop *loop)
         SW_STR(""));
     settle(loop, p);
     ok_named(acks == 1 && resumes == 1 && changed == TOKEN, "everything that waited is answered");
-    ok(sw_engine_rules(sw_service_engine(p)) == shipped);
+    ok(sw_engine_rules(sw_service_engine(p)) == other);
     digest = sw_engine_digest(sw_service_engine(p));
     sw_service_close(p);
     unlink(snapshot);
     p = open_service(NULL, NULL);
     ok_named(sw_engine_digest(sw_service_engine(p)) == digest, "the database has the same county");
     sw_service_close(p);
-    sw_diag_free(&diag);
 }
 
 int main(void)

@@ -1,4 +1,4 @@
-/* Simulates a year of a synthetic county on a fake clock, with rules that alert immediately. Cadres
+/* Simulates a year of a synthetic county on a fake clock, with the shipped rules. Cadres
  * answer late, wrongly, twice or never, and the engine is repeatedly restored from its last
  * snapshot and the log. After every input, each open case must have one owner and one timer, each
  * closed case must have an outcome and a reason, and no text may wait long for a digest.
@@ -47,12 +47,15 @@ struct year {
 
 /* ---- invariants --------------------------------------------------------------------------- */
 
-/* Checks that a case has a future timer or is waiting for a person to release it. */
+/* Checks that a case has a future timer, is waiting for a person to release it, or has a question
+ * that will be sent. */
 static bool has_clock(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
 
-    return c->due > 0 || (sw_duties_are_held(c) && sw_is_withheld(e, index));
+    return c->due > 0 || (sw_duties_are_held(c) && sw_is_withheld(e, index)) ||
+           (e->rules->workflow->state[c->state].votes &&
+            sw_engine_case_next_notice(e, c->number) != SW_TIME_NEVER);
 }
 
 static void look(struct year *y)
@@ -80,27 +83,37 @@ static const struct {
     {"merged", "merged", true},      {"discarded", "discarded", true},
     {"eased", "closed", true},       {"withdrawn", "withdrawn", true},
     {"withdrawn", "replaced", true}, {"withdrawn", "unlisted", true},
-    {"off_roll", "closed", true},    {"merged", "closed", true}, /* of routine cases */
+    {"over", "over", true},          {"copes", "question", true},
+    {"named", "question", true},     {"off_roll", "closed", true},
+    {"merged", "closed", true}, /* the last two end routine cases */
 };
 
-/* Checks that a step is of the kind that leads to the case's outcome, and records that outcome. */
-static bool is_end_of(const struct sw_step_row *s, const struct sw_case_row *r,
-                      struct sw_arena *arena)
+/* Checks that a step is of the kind that leads to the case's outcome. */
+static bool is_end_of(const struct sw_step_row *s, const struct sw_case_row *r)
 {
-    struct sw_json *data = NULL;
-    struct sw_err err;
     size_t i = 0;
 
     while (i < SW_COUNTOF(ends) &&
            (!sw_str_is(r->outcome, ends[i].outcome) || !sw_str_is(s->kind, ends[i].step)))
         i++;
-    return s->number == r->number && i < SW_COUNTOF(ends) && (s->text.n > 0 || !ends[i].words) &&
-           s->data.n > 0 && sw_json_parse(arena, s->data, &data, &err) == SW_OK &&
+    return s->number == r->number && i < SW_COUNTOF(ends) && (s->text.n > 0 || !ends[i].words);
+}
+
+/* Checks that a step records the case's state and outcome. The first step of an input does that,
+ * which may be the vote or the fall that led to the end. */
+static bool records_end_of(const struct sw_step_row *s, const struct sw_case_row *r,
+                           struct sw_arena *arena)
+{
+    struct sw_json *data = NULL;
+    struct sw_err err;
+
+    return s->number == r->number && s->data.n > 0 &&
+           sw_json_parse(arena, s->data, &data, &err) == SW_OK &&
            sw_str_eq(sw_json_text(data, "outcome"), r->outcome) &&
            sw_str_eq(sw_json_text(data, "state"), r->state);
 }
 
-/* Checks that each closed case has an outcome, a reason, and a step that produced both. */
+/* Checks that each closed case has an outcome, a reason, and steps that produce and record both. */
 static void inspect_ends(struct year *y)
 {
     struct sw_arena arena = {0};
@@ -111,14 +124,17 @@ static void inspect_ends(struct year *y)
         const struct sw_case_row *r = &y->fx.cases.at[i];
         const struct sw_case *c = sw_case_at(y->e, (uint32_t)(r->number - FIRST_CASE));
         bool said = false;
+        bool recorded = false;
 
         if (!life->state[sw_workflow_state(life, r->state)].end)
             continue;
-        for (size_t k = 0; k < y->fx.steps.n; k++)
-            said |= is_end_of(&y->fx.steps.at[k], r, &arena);
+        for (size_t k = 0; k < y->fx.steps.n; k++) {
+            said |= is_end_of(&y->fx.steps.at[k], r);
+            recorded |= records_end_of(&y->fx.steps.at[k], r, &arena);
+        }
         y->ended++;
         y->cleared += sw_str_is(r->outcome, "cleared");
-        if (r->outcome.n == 0 || c->reason == 0 || !said) {
+        if (r->outcome.n == 0 || c->reason == 0 || !said || !recorded) {
             if (y->nameless++ == 0)
                 note("case %lld ends as \"%.*s\"", (long long)r->number, SW_STR_ARG(r->outcome));
         }
@@ -242,7 +258,7 @@ static void come_back(struct year *y)
 
     sw_engine_free(y->e);
     y->saved.at = 0;
-    y->e = sw_engine_load(y->books.lease.key, plain_rules(), &seq, get_snapshot, &y->saved, &err);
+    y->e = sw_engine_load(y->books.lease.key, shipped_rules(), &seq, get_snapshot, &y->saved, &err);
     if (y->e == NULL)
         bail_out(NULL, err.text);
     for (size_t i = 0; i < y->logged; i++) {
@@ -406,7 +422,6 @@ static void add_county_team(struct year *y, sw_time now)
 
     for (size_t i = 0; i < SW_COUNTOF(lines); i++)
         give(y, SW_IN_EVENT, now, sw_str(lines[i]));
-    is_int_named(y->refused, 0, "the registry is taken");
 }
 
 /* Returns the recordedtime of a line, or 0 if its envelope is invalid. */
@@ -449,8 +464,7 @@ static void live_through(struct year *y)
 
 int main(int argc, char **argv)
 {
-    static const char *const tables[] = {"area",  "household", "person",
-                                         "cadre", "team",      "assignment"};
+    static const char *const tables[] = {"household", "person", "cadre", "team", "assignment"};
     static const char *const others[] = {"live.jsonl", "expected.json"};
     struct year y = {.dice = tap_seed()};
     sw_day first;
@@ -459,7 +473,7 @@ int main(int argc, char **argv)
     (void)argc;
     make_county(argv[0], tap_below(&y.dice, 1000));
     books_open(&y.books);
-    y.e = sw_engine_new(y.books.lease.key, plain_rules());
+    y.e = sw_engine_new(y.books.lease.key, shipped_rules());
     sw_date_parse(sw_str(first_day), &first);
     start = sw_zone_midnight(y.e->rules->schema->zone, first) + 3600 * SW_SECOND;
     sw_engine_set_rules(y.e, sw_ruleset_ref(y.e->rules));
@@ -467,9 +481,11 @@ int main(int argc, char **argv)
     sw_engine_set_rules(y.replica.e, sw_ruleset_ref(y.e->rules));
     apply(&y, SW_IN_RULES, start, sw_str(sw_ruleset_digest(y.e->rules)));
     save(&y);
+    load_table(&y, "area", start);
+    add_county_team(&y, start); /* it owns the routine cases that come before their cadres */
     for (size_t i = 0; i < SW_COUNTOF(tables); i++)
         load_table(&y, tables[i], start);
-    add_county_team(&y, start);
+    is_int_named(y.refused, 0, "the registry is taken");
     live_through(&y);
     for (size_t i = 0; i < SW_COUNTOF(others); i++) {
         struct sw_buf text = read_and_remove(others[i]);

@@ -3,7 +3,7 @@
 # daemon is killed with SIGKILL. The gateways' records are then compared with the database. `make
 # soak` uses MESSAGES=20000 CHAOS_KILLS=50.
 . "$(dirname "$0")/../e2e/lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 . "$top/tests/system/crash/flood.sh"
 
 households=$((${MESSAGES:-1000} / 2)) kills=${CHAOS_KILLS:-3} seed=${SEED:-1}

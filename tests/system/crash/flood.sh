@@ -1,8 +1,8 @@
 # flood.sh - builds a county that produces any desired number of messages. Source after e2e/lib.sh.
 
 # flood HOUSEHOLDS GATEWAY…: creates 100 villages with one cadre each, and assigns their group chats
-# to the gateways in turn. $work/events gets one bill per household, each causing one text and one
-# event; every seventh is red.
+# to the gateways in turn. $work/events gets one event per household, each causing one text and one
+# group message. Every seventh is a collapsed house, which is red, and the others are bills.
 flood() {
     mkdir -p "$work/county"
     (cd "$work/county" && awk -v n="$1" -v gateways="${*:2}" 'BEGIN {
@@ -26,7 +26,7 @@ flood() {
             print "B" h ",H" h ",,C" v "," >"assignments.csv"
             printf "{\"specversion\":\"1.0\",\"id\":\"b%d\",\"source\":\"e2e\",\"subject\":\"household/H%d\",\"type\":%s}\n", h, h,
                 (h % 7 ? "\"medical.bill\",\"data\":{\"person\":\"P" h "\",\"kind\":\"inpatient\",\"self_paid\":5500}" \
-                       : "\"debt.medical\",\"data\":{\"amount\":60000}") >"../events"
+                       : "\"house.lost\",\"data\":{\"damage\":\"collapsed\"}") >"../events"
         }
     }')
     ten=$(($(date -d "$(county_date +%F) 10:00 +0800" +%s) - $(date +%s)))

@@ -620,13 +620,12 @@ static void make_county(const char *build, const char *folder)
 
     snprintf(command, sizeof(command),
              "'%s/tests/data/county/county' --seed 5 --scale 0.2 %s/county >/dev/null && "
-             "cp -rL \"${RULES:-tests/data/plain}\" %s/rules",
+             "cp -rL \"${RULES:-rules}\" %s/rules",
              build, folder, folder);
     if (run(command) != 0)
         die("county");
-    /* Without quiet hours and budgets, the plain rules behave the same at every hour. */
-    snprintf(command, sizeof(command), "sed -i '/^# ---- 少打扰/,$d' %s/rules/messages.yaml",
-             folder);
+    /* With the overlay, which has no quiet hours or budgets, every hour is like any other. */
+    snprintf(command, sizeof(command), "cp tests/data/overlay/*.yaml %s/rules", folder);
     if (getenv("RULES") == NULL && run(command) != 0)
         die("rules");
 }

@@ -2,8 +2,8 @@
 # free ports of 127.0.0.1. Sourced by *.t. All started processes are stopped when the test ends.
 set -u
 top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
-plain=$top/tests/data/plain # rules that alert immediately
 rule_folder=$top/rules
+overlay=
 build=${SHOUWANG_BUILD:-$top/build}
 work=$(mktemp -d "${TMPDIR:-/tmp}/shouwang-e2e-XXXXXX")
 PATH=$PATH:/usr/sbin
@@ -125,7 +125,7 @@ write_config() {
     http_port=$2
     rm -rf "$work/rules"
     cp -rL "$rule_folder" "$work/rules"
-    [ "$rule_folder" != "$plain" ] || sed -i '/^# ---- 少打扰/,$d' "$work/rules/messages.yaml"
+    [ -z "$overlay" ] || cp "$overlay"/*.yaml "$work/rules"
     mkdir -p "$work/data"
     cat >"$SHOUWANG_CONFIG" <<END
 data: data
@@ -138,9 +138,9 @@ END
     [ -z "${TEST_POSTGRES:-}" ] || { pg=$TEST_POSTGRES && use_postgres "c$http_port$RANDOM"; }
 }
 
-# Makes write_config use rules that alert at once, without questions, quiet hours or budgets, in place
-# of the shipped ones. A comment after the call says why the test needs them.
-use_plain_rules() { rule_folder=$plain; }
+# Makes write_config lay three files over the shipped rules. Bills of 5000 yuan in a year then make
+# a household orange, and texts go out at once. A comment after the call says why the test needs that.
+use_overlay() { overlay=$top/tests/data/overlay; }
 
 start_postgres() { # start_postgres [SETTING…]: starts a throw-away server, and sets $pg to its folder
     pg=$("$top/tests/system/postgres/server.sh" new "$@") || exit 1
@@ -298,7 +298,6 @@ big_county() {
     gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}
   team: {profile: standard-webhooks, params: {url: \"http://127.0.0.1:$sink_port/as/team\"}, secrets: {secret: whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw}}"
     write_config
-    cp "$plain/messages.yaml" "$work/rules/"
     clock $(($(date -d "$(county_date +%F) 10:00 +0800" +%s) - $(date +%s)))
 }
 

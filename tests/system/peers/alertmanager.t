@@ -2,7 +2,7 @@
 # Tests a real Alertmanager behind a real nginx with a self-signed certificate, as a county would
 # run it.
 . "$(dirname "$0")/../e2e/lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 read -r port tls <<<"$(free_ports 2 | xargs)"
 printf 'route: {receiver: none}\nreceivers: [name: none]\n' >"$work/am.yml"

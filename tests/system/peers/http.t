@@ -2,7 +2,7 @@
 # Tests the HTTP endpoint with third-party clients: npm's cloudevents, and the example clients and
 # proxy of daemon/service/intake/http.md, taken verbatim.
 . "$(dirname "$0")/../e2e/lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 . "$top/tests/system/e2e/departments.sh"
 [ -d "$top/tests/system/peers/node_modules" ] || skip_all "run npm ci in tests/system/peers first"
 open_to_departments || exit 1

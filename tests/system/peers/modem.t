@@ -2,7 +2,7 @@
 # Tests a real gammu-smsd with its dummy phone, configured by the output of `shouwang gateway
 # setup`.
 . "$(dirname "$0")/../e2e/lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 mkdir "$work"/{phone,inbox,sent,error}
 gateways="  sms: {profile: gammu, params: {outbox: $work/outbox, our_base: US}}"

@@ -2,7 +2,7 @@
 # Runs the checks with npm's clients, which verify our signatures and speak our protocol
 # independently.
 . "$(dirname "$0")/../e2e/lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 command -v node >/dev/null || skip_all "no node"
 [ -d "$top/tests/system/peers/node_modules" ] || skip_all "run npm ci in tests/system/peers first"
 

@@ -2,7 +2,7 @@
 # Sends texts through a real Kannel to an SMPP carrier (smsc.mjs), and tests every final delivery
 # status.
 . "$(dirname "$0")/../e2e/lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 node "$top/tests/system/peers/smsc.mjs" >"$work/smsc.log" &
 pids="$pids $!"

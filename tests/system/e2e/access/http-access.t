@@ -2,7 +2,7 @@
 # Tests access control over HTTP. Web pages, strangers behind a proxy and other local accounts can
 # neither read personal data nor forge replies. Silent and slow clients cannot lock others out.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 start_sink
 echo pw >"$work/password"

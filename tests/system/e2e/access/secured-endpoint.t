@@ -2,7 +2,7 @@
 # Tests the CURVE-secured endpoint. Each department connects with its key and may publish only its
 # own events. No one else can connect or exhaust the daemon's memory.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 . "$top/tests/system/e2e/keys.sh"
 
 secure_config "      - {key: \"$(key next)\", until: $(county_date -d tomorrow +%F)}

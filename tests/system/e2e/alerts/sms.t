@@ -3,7 +3,7 @@
 # Kannel to a fake phone, the delivery report returns, and the cadre's one-digit reply moves the
 # case.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 [ -x /usr/lib/kannel/test/fakesmsc ] || skip_all "Kannel is not installed"
 
 kannel="$top/tests/system/e2e/kannel.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # A wrong file of events is retracted from the command line, by its name or by its import id.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 
 write_config
 small_county

@@ -2,7 +2,7 @@
 # Tests dead phone numbers. After two failed deliveries the number is listed for the county, and the
 # case also goes to the team's group chat. A reply from the phone clears it.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 start_sink
 echo pw >"$work/password"

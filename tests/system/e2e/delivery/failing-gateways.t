@@ -2,7 +2,7 @@
 # Slow, dead, failing and hanging gateways delay neither scoring nor each other. Once they recover,
 # every pending message arrives under its original id.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 start_sink
 dead_port=$(free_ports 1)

@@ -2,7 +2,7 @@
 # Tests operating the message queue: a pause survives kill -9, texts fall back to the next channel,
 # dead letters are retried or dropped, and gateways and passwords change at run time.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 start_sink
 (umask 077 && echo first-secret >"$work/password")

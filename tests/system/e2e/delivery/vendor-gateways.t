@@ -3,7 +3,7 @@
 # reports and a reply come back. Errors with HTTP status 200 count as failures, and no private data
 # may leak.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 . "$top/tests/system/e2e/vendors.sh"
 start_vendors

@@ -2,7 +2,7 @@
 # Tests backfill before a county goes live. No messages are sent, risks that still hold become open
 # cases, live inputs wait, and a backfill that comes too late is refused.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 start_sink
 echo "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw" >"$work/secret"

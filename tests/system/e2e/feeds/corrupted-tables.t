@@ -4,7 +4,7 @@
 # rows with a missing or damaged identity number reach the mismatch list by name, and the household
 # is evaluated once the county has matched them.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 rows=${ROWS:-10000}
 seed=${SEED:-1}
 echo "# seed $seed (SEED=$seed repeats this run)"

@@ -5,7 +5,7 @@
 #   - importing a list again counts once, even if the daemon is killed in the middle;
 #   - a year-to-date list replaces the previous one.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 rows=${ROWS:-20000}
 
 write_config

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Tests the commands for monitoring departments' data: rejected, and feed show and compare.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 . "$(dirname "$0")/../departments.sh"
 clock $(($(date -d "$(county_date +%F) 10:00 +0800" +%s) - $(date +%s)))
 open_to_departments || exit 1

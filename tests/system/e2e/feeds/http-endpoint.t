@@ -2,7 +2,7 @@
 # Tests the HTTP endpoint with curl: the three CloudEvents modes, authorisation, the timing of
 # responses, and CAP alerts.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 . "$(dirname "$0")/../departments.sh"
 open_to_departments 8 || exit 1
 counts() { answer '[.stored, .repeated, .refused]'; }

@@ -2,7 +2,7 @@
 # Tests people whose identity number, name or birth date does not match the register: the mismatch
 # list, the county's decisions, and the pending events. No name may be stored in clear.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 
 write_config
 small_county

@@ -57,7 +57,7 @@ like "$(shouwang event import "$work/医保局3月.csv" 2>&1)" "2 stored (2 of t
 like "$(shouwang match list | tr -s ' ')" "李四 1948" "and the county sees them"
 
 # ---- rule files copied from a page or chat -------------------------------------------------------
-cp -rL "$plain" "$work/copied"
+cp -rL "$top/rules" "$work/copied"
 printf 'overrides:\n\u00a0\u00a0- area: 大溪镇\n' >"$work/copied/areas.yaml"
 like "$(shouwang rules check "$work/copied")" "areas.yaml:2:1: error: this is no ordinary blank (U+00A0)" \
     "blanks that are none are reported where they stand"

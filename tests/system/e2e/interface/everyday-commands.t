@@ -1,7 +1,7 @@
 #!/bin/bash
 # Tests the daemon and the CLI as a user would use them: import, publish, list, reload and restart.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # the test edits or quotes their fixed lines
+use_overlay # the test edits or quotes its rule
 
 write_config
 small_county
@@ -64,7 +64,7 @@ like "$(shouwang event rejected)" unknown_type "with their reason"
 case=$(items case list)
 is "$(echo "$case" | jq -r '.level.name + " " + .state.name + " " + .household.name + " " + .owner.id')" "orange open 张三 C1" \
     "the case"
-like "$(echo "$case" | jq -r '.cause_rules[].name')" med_ytd_poor "and its cause"
+like "$(echo "$case" | jq -r '.cause_rules[].name')" year_of_bills "and its cause"
 like "$(shouwang case show 100)" "近12个月自付医疗费6000元" "the case in words"
 like "$(LANGUAGE=zh_CN shouwang case list)" 橙色 "in Chinese by LANGUAGE"
 shouwang case show 999 >/dev/null 2>&1
@@ -109,11 +109,11 @@ shouwang case act 100 applied --by C1 >/dev/null 2>&1
 is $? 1 "an entry needs a reason"
 
 # ---- events about unregistered people ------------------------------------------------------------
-event u1 accident.report person/P9 '{"outcome":"death"}' | shouwang event publish -
+event u1 house.lost person/P9 '{"damage":"collapsed"}' | shouwang event publish -
 ok $? "an event about a person who is not registered is taken"
 is "$(items event pending | jq -r '.subject + " " + .waits_for + " " + (.is_serious | tostring)')" \
     "person/P9 person/P9 true" "and waits in a list"
-like "$(LANGUAGE=zh_CN shouwang event pending)" 意外 "in words"
+like "$(LANGUAGE=zh_CN shouwang event pending)" 住房损毁 "in words"
 like "$(shouwang status)" "1 SERIOUS events about people who are not registered" "status says so at once"
 like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_pending_serious_events 1" "and metrics"
 like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_pending_serious_events 1" "under the new name too"
@@ -124,8 +124,8 @@ is "$(status_of .county.pending_count) $(items event pending | wc -l)" "0 0" "un
 is "$(items case list | jq -r 'select(.household.id == "H100422") | .level.name')" red "and it takes effect"
 
 # ---- rules ---------------------------------------------------------------------------------------
-cp "$work/rules/health.yaml" "$work/health.good"
-sed -i 's/sum(self_paid) >= p.drug_line/sum(self_payed) >= p.drug_line/' "$work/rules/health.yaml"
+cp "$work/rules/local.yaml" "$work/local.good"
+sed -i 's/sum(self_paid)/sum(self_payed)/' "$work/rules/local.yaml"
 out=$(shouwang rules check 2>&1)
 is $? 1 "check finds a misspelt field"
 like "$out" "self_paid" "and suggests the right one"
@@ -133,19 +133,19 @@ rules_before=$(grep -c '^  - rule: ' "$work"/rules/*.yaml | awk -F: '{ n += $2 }
 kill -HUP "$daemon_pid"
 wait_for grep -q 'msg="refused, the old ones stay"' "$work/daemon.log"
 ok $? "SIGHUP refuses bad rules"
-like "$(grep 'the old ones stay' "$work/daemon.log" | head -1)" "health.yaml:" "with file and line"
+like "$(grep 'the old ones stay' "$work/daemon.log" | head -1)" "local.yaml:" "with file and line"
 is "$(status_of .active_rules.is_last_reload_good)" false "and status says so"
 is "$(status_of .active_rules.count)" "$rules_before" "the old rules stay"
-cp "$work/health.good" "$work/rules/health.yaml"
-sed -i 's/    score: 6$/    score: 7/' "$work/rules/health.yaml"
+cp "$work/local.good" "$work/rules/local.yaml"
+sed -i 's/    level: orange$/    level: red/' "$work/rules/local.yaml"
 shouwang rules test >"$work/test.out" 2>&1
 is $? 1 "tests that no longer hold"
-like "$(cat "$work/test.out")" "the points should be 6, not 7" "are reported"
+like "$(cat "$work/test.out")" "the level should be orange, not red" "are reported"
 out=$(shouwang rules reload 2>&1)
 is $? 1 "and such rules are not taken"
-like "$out" "test failed: drug_burden" "and the reason comes back"
-cp "$work/health.good" "$work/rules/health.yaml"
-sed -i 's/^med_line_poor: \(.*\)value: 5000/med_line_poor: \1value: 5500/' "$work/rules/params.yaml"
+like "$out" "test failed: year_of_bills" "and the reason comes back"
+cp "$work/local.good" "$work/rules/local.yaml"
+sed -i 's/value: 5000/value: 5500/' "$work/rules/local.yaml"
 out=$(shouwang rules test)
 ok $? "a tuned number breaks no test"
 like "$out" "SUCCESS" "all pass"
@@ -162,8 +162,8 @@ sed -e 's/^params: .*/params: 8/' -e '/^water_days:/s/value: [0-9]*/value: ７/'
 printf '名称,数值\nwater_days,9\n' >"$work/rules/params.csv"
 unread="params.csv: warning: this file is not read: names of rule files end in .yaml"
 like "$(shouwang rules check)" "$unread" "a table of parameters is not ignored silently"
-printf 'overrides:\n  - {area: 石桥村, set: {med_line_poor: 4000}, reason: 高寒, by: 专班}\n%s\n' \
-    '  - {area: 石桥乡, set: {med_line_poor: 3000}, reason: 写错}' >"$work/rules/areas.yaml"
+printf 'overrides:\n  - {area: 石桥村, set: {bill_line: 4000}, reason: 高寒, by: 专班}\n%s\n' \
+    '  - {area: 石桥乡, set: {bill_line: 3000}, reason: 写错}' >"$work/rules/areas.yaml"
 echo 'rules: [{rule: local_car, label: 有车, level: yellow, when: hh.township == "大溪" && hh.car}]' >"$work/rules/places.yaml"
 out=$(shouwang rules reload 2>&1)
 ok $? "the export is taken, with full-width digits"
@@ -202,7 +202,7 @@ stop_daemon KILL
 rm "$work/data/shouwang.snapshot"
 start_daemon
 is "$(status_of .county.household_count)" 3 "without the snapshot it reads the log"
-like "$(items case list | jq -r .cause_rules[].name)" med_ytd_poor "with the same result"
+like "$(items case list | jq -r .cause_rules[].name)" year_of_bills "with the same result"
 ln -s /dev/full "$work/data/shouwang.snapshot.tmp"
 stop_daemon TERM
 is $daemon_status 0 "a disk without space for the snapshot does not spoil the end"

@@ -2,7 +2,7 @@
 # Tests the list commands: filter values are validated, times are shown in the county's zone, and
 # typos get a suggestion.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 
 write_config
 small_county

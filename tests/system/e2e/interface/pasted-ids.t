@@ -2,7 +2,7 @@
 # pasted-ids.t - any id that a list, page or message prints must be accepted wherever an id is
 # expected, even with its label, with surrounding punctuation, or in full-width characters.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 
 write_config
 small_county
@@ -14,7 +14,7 @@ printf 'id,area,name,kind,members_n\n610999110207-0002,610999101201,王五,none,
 shouwang event import "$work/county"
 {
     event 1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":30000}'
-    event 2 accident.report household/H100422 '{"person":"P2","outcome":"death"}'
+    event 2 house.lost household/H100422 '{"damage":"collapsed"}'
     event 3 medical.bill person/P9 '{"kind":"inpatient","self_paid":30000}'
 } | shouwang event publish -
 shouwang silence add --area 610999101201 --until "$(county_date -d '5 days' +%F)" --reason x --by C1
@@ -82,8 +82,8 @@ area|610999101201|report stats --area ID --group-by all
 message|$message|why ID
 storm|7|storm release ID --by C1 --reason x
 silence|7|silence expire ID --by C1 --reason x
-rule|med_stay|rules show ID
-rule|med_stay|explain H100421 --rule ID
+rule|year_of_bills|rules show ID
+rule|year_of_bills|explain H100421 --rule ID
 match|aaaaaaaaaaaa|match decline ID --reason x
 gateway|sms|message list --gateway ID
 cadre|C1|message list --to ID
@@ -100,9 +100,9 @@ shouwang event drop-pending --yes aaaaaaaaaaaa --reason x >"$work/page" 2>&1
 is "$?$(items event pending | wc -l)" 11 "an id that nothing has drops nothing"
 
 # ---- naming a rule by its label ------------------------------------------------------------------
-label=$(items rules list | jq -r 'select(.name == "med_stay").label')
-is "$(shouwang rules show "$label")" "$(shouwang rules show med_stay)" "a rule by its label"
-is "$(shouwang explain H100421 --rule "$label")" "$(shouwang explain H100421 --rule med_stay)" "also on a page"
+label=$(items rules list | jq -r 'select(.name == "year_of_bills").label')
+is "$(shouwang rules show "$label")" "$(shouwang rules show year_of_bills)" "a rule by its label"
+is "$(shouwang explain H100421 --rule "$label")" "$(shouwang explain H100421 --rule year_of_bills)" "also on a page"
 
 # ---- ids that look alike -------------------------------------------------------------------------
 like "$(shouwang why 610999110207-0002)" "== 现在" "a household called like a message"
@@ -120,7 +120,7 @@ while IFS='|' read -r id verb; do
 done <<END
 C1|message list --to C1
 cadre/C2|message list --to C2
-med_stay|rules show med_stay
+year_of_bills|rules show year_of_bills
 $pending|event pending
 13800138001|message list --to 13800138001
 storm/3|storm list

@@ -3,7 +3,7 @@
 # leaves no unencrypted copy. A restore replaces the database only if the backup and its key are
 # valid, and preserves the previous files. recovery-kit.t tests the loss of the machine.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 write_config
 sed -i 's,^rules: rules$,&/,' "$SHOUWANG_CONFIG" # with a trailing slash, as users often write it

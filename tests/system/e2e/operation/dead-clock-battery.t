@@ -3,7 +3,7 @@
 # is corrected while it runs. No alert may expire, no event may be lost, and the daemon must report
 # the problem.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # the test counts texts, so there must be no introduction
 
 now_at() { date -u -d "$1 days" +%Y-%m-%dT%H:%M:%SZ; } # prints the time N days from now
 start_sink
@@ -16,9 +16,8 @@ clock 0
 up=/-/healthy # the daemon is not ready while its clock is wrong
 sent() { [ "$(wc -l <"$work/sink.jsonl")" -ge "$1" ]; }
 day=86400
-hurt() { # hurt ID HOUSEHOLD [MORE]: reports a fatal accident, which is red and never deferred
-    event "$1" accident.report "household/$2" "{\"person\":\"P${2#H10042}\",\"outcome\":\"death\"}" "${3:-}" |
-        shouwang event publish - 2>&1
+hurt() { # hurt ID HOUSEHOLD [MORE]: reports a collapsed house, which is red and never deferred
+    event "$1" house.lost "household/$2" '{"damage":"collapsed"}' "${3:-}" | shouwang event publish - 2>&1
 }
 
 echo "H100423,610999101201,王五,none,2,60000,true" >>"$work/county/households.csv"

@@ -2,7 +2,7 @@
 # Restores an older database. No case number or message id may be reused, no one may be notified
 # twice, and nothing is sent until the messages are released.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 start_sink
 echo pw >"$work/password"
@@ -13,8 +13,7 @@ small_county
 rm "$work/county/teams.csv"
 sed -i /T1/d "$work/county/assignments.csv"
 hurt() { # hurt ID HOUSEHOLD: reports a red event, which is never deferred
-    event "$1" accident.report "household/$2" "{\"person\":\"P${2#H10042}\",\"outcome\":\"death\"}" |
-        shouwang event publish -
+    event "$1" house.lost "household/$2" '{"damage":"collapsed"}' | shouwang event publish -
 }
 sent() { [ "$(wc -l <"$work/sink.jsonl")" -ge "$1" ]; }
 cases() { db "select number, household, state, outcome from cases order by number" | tr '\n' ' '; }

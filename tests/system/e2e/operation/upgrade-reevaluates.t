@@ -4,7 +4,7 @@
 # there are unusually many. The older program is refused from then on. The Makefile builds the newer
 # program by changing two lines of this one.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 start_sink
 echo pw >"$work/password"
@@ -13,6 +13,9 @@ gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\
   team: {profile: standard-webhooks, params: {url: \"http://127.0.0.1:$sink_port/ok\"}, secrets: {secret: whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw}}"
 write_config
 echo 'storm: {factor: 2, least: 3, days: 28, local: 0.8}' >>"$work/rules/messages.yaml"
+# The newer program doubles the points, so the levels must depend on them.
+sed -i 's/^  yellow: {/&enter: 8, leave: 6, /; s/^  orange: {/&enter: 24, leave: 18, /
+    s/^  red: {/&enter: 72, leave: 54, /' "$work/rules/base.yaml"
 # The rules' own tests would fail with the newer program.
 rm -r "$work/rules/tests"
 perl -ni -e '$test = /^ *tests:/ if /^ {0,4}\S/; print unless $test' "$work/rules"/*.yaml
@@ -147,7 +150,8 @@ for storm in $(db "select number from storm where state = 'held'"); do
     shouwang storm release "$storm" --by 县里 --reason 核对过 >/dev/null
 done
 sent_since="from message where id not in ($(ask evaluated "select group_concat(quote(id)) from message"))"
-is "$(db "select count(distinct number) $sent_since and number is not null and kind in ('alert', 'rise')")" "$held" \
+is "$(db "attach '$work/evaluated/shouwang.db' as was; select count(distinct number) $sent_since
+    and number in (select number from was.notice where waits = 'storm') and kind in ('alert', 'rise')")" "$held" \
     "held alerts are sent on release"
 is "$(db "select number, kind, receiver $sent_since group by 1, 2, 3 having count(*) > 1")" "" "to each once"
 stop_daemon

@@ -2,7 +2,7 @@
 # Tests that the data folder is useless without the key, that the key can be rotated, and that a
 # changed byte is found by every command that would rely on it.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 start_sink
 echo pw >"$work/password" && chmod 600 "$work/password"

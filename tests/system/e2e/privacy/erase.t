@@ -4,7 +4,7 @@
 # daemon is killed, the erasure is either complete or not started. Restoring an older backup does
 # not bring the household back.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 start_sink
 echo pw >"$work/password"

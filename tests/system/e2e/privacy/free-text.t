@@ -5,7 +5,7 @@
 . "$(dirname "$0")/../lib.sh"
 . "$top/tests/system/e2e/pages.sh"
 . "$top/tests/system/e2e/two_townships.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 name=欧阳雪梅
 start_sink

@@ -3,7 +3,7 @@
 # be preserved in id fields, while real phone numbers, and such numbers in other fields, are
 # pseudonymised.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 
 write_config
 mkdir "$work/county"

@@ -4,7 +4,7 @@
 # database, its WAL, the snapshot, the log, or any answer to a sender, to monitoring or to an API token.
 # Only the table `identity` may have them, and in the daemon's memory only its copy of that table.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 . "$top/tests/system/e2e/departments.sh"
 
 ulimit -Sc "$(ulimit -Hc)" # so that it is the daemon that turns core dumps off

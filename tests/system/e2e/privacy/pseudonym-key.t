@@ -3,7 +3,7 @@
 # database. The key of a new database is moved out, even if the process dies meanwhile. A different
 # or missing key is always refused.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 
 write_config
 small_county

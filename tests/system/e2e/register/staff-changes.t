@@ -2,9 +2,10 @@
 # Tests staff management. Households without a cadre are listed, assignments and leave are imported
 # as tables and take effect at once, and bad rows are reported by line.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 
 write_config
+echo 'needs_owner: hh.kind != "none"' >>"$work/rules/people.yaml"
 small_county
 start_daemon
 ok $? "the daemon runs"

@@ -2,7 +2,7 @@
 # A village gets a new code. Lists filtered by the old code, the new code or the town show the same
 # cases, including those that closed under the old code.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 
 write_config
 small_county

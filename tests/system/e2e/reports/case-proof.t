@@ -2,7 +2,7 @@
 # Tests the record of a case: the printed proof, the hash chain in the database, and
 # the `why` page.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # messages must go out at once, at any hour
+use_overlay # messages must go out at once, at any hour
 
 start_sink
 echo pw >"$work/password"
@@ -51,7 +51,7 @@ text=$(cat "$work/proof.txt")
 like "$text" "防返贫预警个案台账  第100号" "in Chinese"
 like "$text" "参数：" "with the parameters in force"
 like "$text" "住院，自付费用6000元" "the facts"
-like "$text" "- rule: med_oop_12m" "the text of the rule"
+like "$text" "- rule: year_of_bills" "the text of the rule"
 like "$text" "短信→王干部（138****8001）" "who was written to"
 like "$text" "已送达" "what became of it"
 like "$text" "需帮扶" "and the answer"
@@ -113,14 +113,13 @@ ok $? "a household nobody knows has no case"
 refund() { event "$1" medical.refund household/H100422 "{\"person\":\"P2\",\"payer\":\"relief\",\"amount\":$2}" | shouwang event publish -; }
 decisions() { db "select count(*) from step where kind not in ('message', 'receipt')"; }
 event b4 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":20000}' | shouwang event publish -
-refund r1 1100 # brings the points below the cap of their category
 wait_for settled
 steps=$(decisions)
 recorded=$(shouwang case show 101 --format json | jq .score)
-refund r2 300
+refund r1 300
 is "$(decisions)" "$steps" "a refund that only moves the points adds no step"
 is "$(items case list | jq -s "[.. | .score? // empty][0] | . > 0 and . < $recorded")" true "the list has today's points"
-like "$(shouwang case show 101)" "全家净自付18700元" "and the case has today's amount"
+like "$(shouwang case show 101)" "近12个月自付医疗费19800元" "and the case has today's amount"
 shouwang case proof 101 --format json >"$work/later.json"
 is "$(jq .case.score "$work/later.json")" "$recorded" "a proof has the points of the last step"
 is "$(db "select count(*) from step where data like '%\"unit\"%'")" 0 "no step repeats the words of its values"

@@ -2,7 +2,7 @@
 # Tests the county office's reports: the monthly page, cases by month, name and cause, towns by
 # name, and villages for which a department sends no data.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
+use_overlay # a bill over a fixed line must open a case at once
 
 write_config
 small_county

@@ -2,9 +2,18 @@
 # Tests the commands that list rules, read them back in words and show their details, in both
 # languages and with the exit codes that scripts rely on.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # the test edits or quotes their fixed lines
 write_config
 cd "$work" || exit 1
+cat >rules/local.yaml <<END
+categories: {farm_work: {label: 务农, cap: 20}}
+rules:
+  - rule: job_loss
+    label: 没有地，失业后也没有再就业
+    category: farm_work
+    when: work.lost.unless(work.hired, person).within(days(365)).exists() && hh.land_mu == 0
+    score: 20
+    tests: [{household: {land_mu: 0}, expect: {2024-03-01: off}}]
+END
 
 shouwang rules list rules >list.txt
 is $? 0 "the rules are listed"
@@ -19,7 +28,7 @@ is "$(jq -r 'select(.name == "job_loss") | "\(.is_enabled) \(.subject_kind.name)
 
 shouwang rules show job_loss rules >one.txt 2>one.err
 is $? 0 "one rule is read back"
-like "$(head -1 one.txt)" "】计入“务工”（封顶" "with its heading"
+like "$(head -1 one.txt)" "】计入“务农”（封顶" "with its heading"
 is "$(cat one.err)" "" "and nothing is left without words"
 shouwang rules show >all.txt
 is "$(grep -c '^【' all.txt)" "$(wc -l <list.jsonl)" "without a name all of them are"
@@ -50,13 +59,13 @@ is "$? $(grep -c 'names_in_sms is ignored' masked.txt)" "0 1" "with full names, 
 like "$(shouwang rules show job_loss)" "就业登记" "a rule's description names the events whose absence makes it true"
 
 cp -r rules broken
-sed -i 's/work\.hired, person/work.hird, person/' broken/*.yaml
+sed -i 's/work\.hired, person/work.hird, person/' broken/local.yaml
 shouwang rules show broken >/dev/null 2>broken.txt
 is $? 1 "rules that do not compile cannot be read"
 like "$(cat broken.txt)" "work.hired" "and the finding says why"
 
 sed -i 's/, label: 种植面积(亩)//' rules/schema.yaml
-shouwang rules show hail_village rules >bare.txt 2>bare.err
+shouwang rules show job_loss rules >bare.txt 2>bare.err
 like "$(cat bare.txt)" '`hh.land_mu`' "what has no label is shown as it is written"
 like "$(cat bare.err)" "backquotes" "and reported"
 done_testing

@@ -3,7 +3,7 @@
 # activating the change must have exactly that effect. A preview changes nothing and needs no
 # running service.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # the test edits or quotes their fixed lines
+use_overlay # the test edits or quotes its rule
 
 write_config
 small_county
@@ -20,6 +20,7 @@ for n in $(seq 10 49); do # forty households that spent 3000 yuan each, ten of t
 done
 start_daemon
 shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
+event b1 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":1500}' | shouwang event publish -
 for n in $(seq 10 49); do
     event "b$n" medical.bill "household/H1005$n" '{"person":"PX'"$n"'","kind":"inpatient","self_paid":3000}'
 done | shouwang event publish -
@@ -43,26 +44,26 @@ echo "# 只多一行说明" >>"$work/other/params.yaml"
 like "$(preview "$work/other")" "nothing changes: no household, no place, no message (42 households)" \
     "nor does a remark"
 
-# ---- a threshold of 20000 mistyped as 2000 -------------------------------------------------------
-sed -i 's/^\(med_line_other.*value: \)20000, min: 5000/\12000, min: 1000/' "$work/other/params.yaml"
+# ---- a threshold of 5000 mistyped as 2000 --------------------------------------------------------
+sed -i 's/value: 5000/value: 2000/' "$work/other/local.yaml"
 preview --format json "$work/other" >"$work/preview.json"
-is $? 0 "a zero less is looked at"
+is $? 0 "the wrong number is looked at"
 is "$(shown '.household_effect | "\(.total) \(.changed_count) \(.new_count) \(.up_count) \(.down_count) \(.out_count)"')" "42 40 40 0 0 0" \
     "forty of 42 households would be on a level"
 is "$(shown '[.township_effects[] | "\(.area.name) \(.up_count)"] | join(", ")')" "大溪镇 30, 青山镇 10" "in two townships"
-is "$(shown '.new_storms[] | "\(.rule.name) \(.held_count) \(.usual_count)"')" "med_ytd_other 40 0" "which the storm guard would hold"
+is "$(shown '.new_storms[] | "\(.rule.name) \(.held_count) \(.usual_count)"')" "year_of_bills 40 0" "which the storm guard would hold"
 is "$(shown '.message_effect | "\(.more_count) \(.recipient_count) \(.counts_by_kind | keys[0])"')" "1 1 storm" "notifying the county alone"
 is "$(shown '.affected | length')" 20 "twenty of them are named"
 is "$(preview --format json --limit 1000 "$work/other" | jq '.affected | length')" 40 "or all"
 text=$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN preview "$work/other")
 like "$text" "有变化的 40 户（全县 42 户）：新增预警 40，升级 0，降级 0，撤销 0" "in Chinese too"
 like "$text" "新增和升级的在 2 个乡镇，最多的是大溪镇（30 户）" "with the places"
-like "$text" "预警激增，会扣住：40 户，“一般农户有人本年度自付医疗费过线”" "and what would be held"
+like "$text" "预警激增，会扣住：40 户，“近12个月自付医疗费过高”" "and what would be held"
 is "$(state)" "$before" "looking changed nothing: no input, no step, no message, no task, no snapshot"
 is "$(status_of .active_rules.digest)" "$(shown .active_digest)" "and the rules in force are what they were"
 
 # ---- the result matches the preview --------------------------------------------------------------
-cp "$work/other/params.yaml" "$work/rules/params.yaml"
+cp "$work/other/local.yaml" "$work/rules/local.yaml"
 shouwang rules reload >/dev/null
 is_held() { [ "$(status_of .county.storm_count)" = 1 ]; }
 wait_for is_held
@@ -77,36 +78,36 @@ is "$(db 'SELECT count(*) FROM message')" "$(shown .message_effect.more_count)" 
 stop_daemon
 before=$(state)
 like "$(preview)" "these rules are in force" "a service that is down is not missed"
-sed -i 's/value: 2000, min: 1000/value: 20000, min: 5000/' "$work/other/params.yaml"
+sed -i 's/value: 2000/value: 5000/' "$work/other/local.yaml"
 preview --format json "$work/other" >"$work/preview.json"
 is "$(shown '"\(.household_effect.out_count) \(.case_effect.closed_count) \(.message_effect.more_count)"')" "40 40 0" "to take it back ends them all"
 mv "$work/data/shouwang.snapshot" "$work/kept"
 is "$(preview --format json "$work/other")" "$(cat "$work/preview.json")" "without a snapshot the log says the same"
 mv "$work/kept" "$work/data/shouwang.snapshot"
-cp "$work/rules/params.yaml" "$work/other/params.yaml"
 soon=$(county_date -d '+30 days' +%F)
-sed -i "s/^    - {from: 2026-01-01, value: 9000.*/&\n    - {from: $soon, value: 20000, source: 测算}/" "$work/other/params.yaml"
+values="{from: 2026-01-01, value: 2000, source: 现行}, {from: $soon, value: 1000, source: 测算}"
+sed -i "s/value: 5000\(.*\), source: 测试用/values: [$values]\1/" "$work/other/local.yaml"
 like "$(preview "$work/other")" "Numbers or rules change on $soon, too: --date $soon shows that day" \
     "what changes later is reported"
 script -qec "$(printf '%q ' "$build/shouwang" rules preview --format json --date "$soon" "$work/other") \
     >$work/preview.json" /dev/null </dev/null >"$work/progress"
 is "$(grep -c 'days 60/60' "$work/progress")" 1 "a terminal shows the days of both copies as they pass"
-is "$(shown '"\(.day) \(.rule_effects[] | select(.rule.name == "income_low") | "\(.before_count) \(.begun_count)")"')" "$soon 0 1" \
+is "$(shown '"\(.day) \(.rule_effects[] | select(.rule.name == "year_of_bills") | "\(.before_count) \(.begun_count)")"')" "$soon 40 1" \
     "and can be looked at"
-sed -i '/rule: med_ytd_poor/,/tests:/s/28, 35)/20, 35)/' "$work/other/health.yaml"
+sed -i 's/self_paid: 4999/self_paid: 5000/' "$work/other/local.yaml"
 out=$(preview "$work/other" 2>"$work/failures")
 is $? 1 "rules of which a test fails"
 like "$out" "nothing changes: no household" "are shown all the same"
-like "$(cat "$work/failures")" "test failed: med_ytd_poor" "with what fails"
+like "$(cat "$work/failures")" "test failed: year_of_bills" "with what fails"
 like "$(cat "$work/failures")" "the service does not take these rules" "and that the service refuses them"
 is "$(state)" "$before" "all of it without a change"
 
 # ---- errors --------------------------------------------------------------------------------------
-sed -i 's/^med_line_other.*value: 2000,/&x/' "$work/other/params.yaml"
+sed -i 's/value: 2000,/&x/' "$work/other/local.yaml"
 out=$(preview "$work/other" 2>&1)
 is $? 1 "a folder with an error"
-like "$out" "params.yaml:" "is reported with its position"
-printf 'overrides:\n  - {area: 石桥寸, from: 2026-06-01, until: 2027-12-31, set: {hail_land: 1}, reason: 汛期, by: 会议}\n' \
+like "$out" "local.yaml:" "is reported with its position"
+printf 'overrides:\n  - {area: 石桥寸, from: 2026-06-01, until: 2027-12-31, set: {bill_line: 4000}, reason: 汛期, by: 会议}\n' \
     >"$work/rules/areas.yaml"
 out=$(preview 2>&1)
 like "$out" "石桥寸" "a place that nobody knows is found before the rules are saved"

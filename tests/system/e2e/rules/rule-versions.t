@@ -2,7 +2,7 @@
 # Tests rule versions: the recorded author, time and reason of each activation, and changes that are
 # held until a person releases them.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # the test edits or quotes their fixed lines
+use_overlay # the test edits or quotes its rule
 write_config
 echo 'activation: {households: 10, cases: 10, tasks: 100}' >>"$work/rules/messages.yaml"
 small_county
@@ -14,17 +14,18 @@ start_daemon
 shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 
 history() { items rules history | jq -r "$1"; } # newest first
-line() { sed -i "s/^\(med_line_other.*value: \)[0-9]*, min: [0-9]*/\1$1, min: 1000/" "$work/rules/params.yaml"; }
+line() { sed -i "s/value: [0-9]*/value: $1/" "$work/rules/local.yaml"; }
 active() { status_of .active_rules.digest; }
 folder() { (cd "$work/rules" && find . -type f -exec sha256sum {} + | sort -k 2 | sha256sum); }
 code_back() { ending_code "${1:-$(history .activation | sed -n 2p)}"; }
 back() { shouwang rules rollback "$@" --end-cases "$(code_back "$(grep -x "[0-9]*" <<<"${1:-}")")" --by 李主任 --reason "写错了"; }
 first=$(active)
+edition=$(status_of .active_rules.params_edition)
 is "$(history '"\(.activation) \(.origin.name) \(.input) \(.preview_totals)"')" "1 start 1 null" "the first rules of a county just begin"
-cp "$work/rules/params.yaml" "$work/params.yaml"
+cp -r "$work/rules" "$work/first"
 line 2000 # there are no bills yet
 shouwang rules reload >/dev/null
-cp "$work/params.yaml" "$work/rules/params.yaml"
+line 5000
 shouwang rules reload >/dev/null
 for n in $(seq 10 49); do
     event "b$n" medical.bill "household/H1005$n" '{"person":"PX'"$n"'","kind":"inpatient","self_paid":3000}'
@@ -60,7 +61,6 @@ like "$(shouwang status)" "WAIT FOR A RELEASE" "status says so"
 is "$(status_of .county.open_case_count)" 0 "no household was evaluated with them"
 shouwang rules reload --release >/dev/null 2>&1
 is "$? $(active)" "1 $good" "nobody releases them without a name"
-cp "$work/params.yaml" "$work/rules/params.yaml"
 line 18000
 before=$(folder)
 out=$(back 2 2>&1)
@@ -82,7 +82,7 @@ all_evaluated() { [ "$(status_of '"\(.county.open_case_count) \(.county.is_evalu
 wait_for all_evaluated
 ok $? "it comes out as previewed"
 like "$(shouwang status)" "activation 7, by 李主任: 按新标准" "status names them"
-like "$(shouwang case show 100)" "参数第2版，第7次启用" "a case says by which activation, the files' own number being as before"
+like "$(shouwang case show 100)" "参数第$edition版，第7次启用" "a case says by which activation, the files' own number being as before"
 like "$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN shouwang rules history)" "新增预警户 40、新开个案 40" "in Chinese, too"
 
 # ---- the comparison for approval -----------------------------------------------------------------
@@ -91,14 +91,14 @@ is $? 0 "two activations are compared"
 page=$(cat "$work/page")
 like "$page" "原来：第1次启用（" "from the one"
 like "$page" "改为：第7次启用（$(shouwang rules history | awk '$1 == 7 { print $2, $3 }')，李主任：按新标准）" "to the other"
-like "$page" "一般农户年自付医疗费预警线（med_line_other）：20000元 → 2000元；依据没有改" "with each number"
-like "$page" "注意：参数第2版 的内容变了，版本号没有改" "and what is called as before"
+like "$page" "年自付医疗费线（bill_line）：5000元 → 2000元；依据没有改" "with each number"
+like "$page" "注意：参数第$edition版 的内容变了，版本号没有改" "and what is called as before"
 like "$page" "日期：______年____月____日" "for a signature"
 like "$(shouwang rules diff)" "两者一样" "the active rules are those of the folder"
 echo "# 只多一行说明" >>"$work/rules/params.yaml"
 like "$(shouwang rules diff)" "两者一样" "whatever remarks there are"
 sed -i "\$d" "$work/rules/params.yaml"
-like "$(shouwang rules diff 7 "$plain")" "2000元 → 20000元" "a number and a folder are compared, too"
+like "$(shouwang rules diff 7 "$work/first")" "2000元 → 5000元" "a number and a folder are compared, too"
 out=$(shouwang rules diff 99 2>&1)
 is "$? $(grep -c "there is no activation 99" <<<"$out")" "1 1" "what never was is reported"
 like "$(shouwang rules preview 1)" "40 of 42 households are affected" "the rules of then can be tried again"
@@ -124,7 +124,7 @@ is "$(status_of '.county.households_by_level | map({(.level.name): .count}) | ad
 like "$(cat "$work/out")" "the rule files are as in: 第6次启用（" "which they say"
 is "$(history '"\(.activation) \(.origin.name) \(.by)"' | head -1)" "8 rollback 李主任" "it is an activation like any other"
 is "$(history .digest | sed -n 1p)" "$(history .digest | sed -n 3p)" "of the same rules"
-like "$(grep ^med_line_other "$work/rules/params.yaml")" "value: 17000," "the files are as they were"
+like "$(cat "$work/rules/local.yaml")" "value: 17000," "the files are as they were"
 is "$(cat "$work/rules/notes.txt") $(diff -r "$top/rules/gateways" "$work/rules/gateways")" "随手记 " \
     "and what is no rule file stays"
 is "$(ls -d "$work"/rules*)" "$work/rules" "nothing is left beside them"
@@ -140,7 +140,7 @@ before=$(folder)
 out=$(back 8 2>&1)
 is "$? $(grep -c "never active" <<<"$out") $(folder)" "1 1 $before" "files that were changed since are not thrown away"
 back 8 --force >/dev/null 2>&1
-is "$? $(grep -c "value: 16000" "$work"/rules.20*/params.yaml)" "0 1" "but put aside"
+is "$? $(grep -c "value: 16000" "$work"/rules.20*/local.yaml)" "0 1" "but put aside"
 rm -r "$work"/rules.20*
 
 # After a kill at any moment, the folder holds either the old or the new rules in full.

@@ -2,7 +2,7 @@
 # Tests `rules test` as technicians and CI use it: inline tests, separate test files, both
 # languages, exit codes, --run and JUnit XML. Also checks that a reload runs the same tests.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # the test edits or quotes their fixed lines
+use_overlay # the test quotes its rule
 write_config
 cd "$work" || exit 1
 
@@ -156,12 +156,12 @@ shouwang rules test pack rules >/dev/null 2>&1
 is $? 2 "two folders are wrong usage"
 shouwang rules test --juint=x pack >/dev/null 2>&1
 is $? 2 "so is an unknown option"
-printf 'test_params: {jobless_days: 90}\ntests: [{rule: job_loss, expect: {2024-03-01: off}}]\n' >apart/bare.yaml
+printf 'test_params: {bill_line: 5000}\ntests: [{rule: year_of_bills, expect: {2024-03-01: off}}]\n' >apart/bare.yaml
 shouwang rules test apart/bare.yaml >bare.txt
 is $? 0 "without rule_files: the configuration's rules are meant"
 
 mkdir -p rules/tests
-printf 'tests: [{name: 不成立, rule: job_loss, expect: {2024-03-01: on}}]\n' >rules/tests/mine.yaml
+printf 'tests: [{name: 不成立, rule: year_of_bills, expect: {2024-03-01: on}}]\n' >rules/tests/mine.yaml
 timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>start.txt
 is $? 1 "a new county does not start with rules whose test fails"
 like "$(cat start.txt)" "the rule should be on, not off" "and the log has the failure"

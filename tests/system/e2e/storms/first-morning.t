@@ -2,7 +2,6 @@
 # Tests the first morning after a year's backfill. The open cases are one storm, and
 # each township gets its share of them before anybody is reminded.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # a bill over a fixed line must open a case at once
 
 big_county 6000
 start_daemon

@@ -3,7 +3,6 @@
 # Nothing may be lost and the service must stay responsive. The storm is then released.
 # HOUSEHOLDS=80000 BILLS=400000 tests a large county.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # hail must alert every household, not only its village
 households=${HOUSEHOLDS:-2000}
 bills=${BILLS:-20000}
 
@@ -24,7 +23,7 @@ rules:
     sms: 待核
     when: hh.labor_n >= 0 && hh.land_mu >= 0
     unknown: "false"
-    score: 20
+    level: yellow
     message: "{{hh.members_n}}口人"
 END
 shouwang rules reload --release --by 李主任 --reason 演练 >/dev/null 2>&1

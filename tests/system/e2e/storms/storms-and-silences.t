@@ -2,7 +2,7 @@
 # Tests storms and silences through the CLI. The alerts from a mistyped threshold are held, listed
 # and discarded. A silence is previewed, refused if too broad, added, listed and ended.
 . "$(dirname "$0")/../lib.sh"
-use_plain_rules # the test edits or quotes their fixed lines
+use_overlay # the test edits or quotes its rule
 
 write_config
 small_county
@@ -12,8 +12,10 @@ cat >>"$work/rules/messages.yaml" <<END
 storm: {factor: 10, least: 1, days: 28}
 silence: {share: 0.5, longest: 90d}
 END
-# Only yellow cases can be discarded: the rule becomes yellow, and loses its tests, which expect orange.
-sed -i '/rule: med_ytd_other/,/^$/{s/level: orange/level: yellow/; /^    tests:/,/^$/d}' "$work/rules/health.yaml"
+# Only yellow cases can be discarded, so the rule becomes yellow.
+sed -i 's/level: orange/level: yellow/' "$work/rules/local.yaml"
+write_line() { sed -i "s/value: [0-9]*/value: $1/" "$work/rules/local.yaml"; }
+write_line 20000
 start_daemon
 shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 {
@@ -23,7 +25,7 @@ shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 is "$(status_of .county.open_case_count)" 0 "two bills of 3000 yuan are below every line"
 
 # ---- a threshold of 20000 mistyped as 2000 -------------------------------------------------------
-sed -i 's/^\(med_line_other.*value: \)20000, min: 5000/\12000, min: 1000/' "$work/rules/params.yaml"
+write_line 2000
 shouwang rules reload >/dev/null
 is_held() { [ "$(status_of .county.storm_count)" = 1 ]; }
 wait_for is_held
@@ -54,7 +56,6 @@ is "$(items storm list | jq -r '.state.name + " " + .by + " " + .reason')" \
 is "$(status_of .county.notice_count)" 0 "nothing waits any more"
 
 # ---- corrected, mistyped and corrected again within a second -------------------------------------
-write_line() { sed -i "s/^\(med_line_other.*value: \)[0-9]*, min/\1$1, min/" "$work/rules/params.yaml"; }
 for line in 20000 2000 20000; do
     write_line $line
     shouwang rules reload --end-cases "$(ending_code)" --by 李主任 --reason 改正 >/dev/null

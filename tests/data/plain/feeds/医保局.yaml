@@ -1,1 +1,0 @@
-../../../../rules/feeds/医保局.yaml

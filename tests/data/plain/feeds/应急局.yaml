@@ -1,1 +1,0 @@
-../../../../rules/feeds/应急局.yaml
