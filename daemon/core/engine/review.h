@@ -75,6 +75,8 @@ struct sw_review_kind {
     int32_t remind_after_days;
     /* A new item is reminded of even if the recipient has ignored the last reminders. */
     bool is_urgent;
+    /* The item is a report about its author, who can neither close it nor is reminded of it. */
+    bool excludes_author;
 
     /* Carries out a proposal. A kind that has this function needs a second person, and one that
      * lacks it is a report, which is closed instead. */

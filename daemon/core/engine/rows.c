@@ -5,6 +5,7 @@
  * of households on each level, and the schedule. */
 #include "core/engine/evaluate/edits.h"
 #include "core/engine/pipeline_internal.h"
+#include "core/engine/state/change_reports.h"
 #include <shouwang/base/mem.h>
 
 /* ---- the county row ----------------------------------------------------------------------- */
@@ -117,6 +118,7 @@ static const struct sw_persisted_table *const tables[PERSISTED_TABLES] = {
     [TABLE_REVIEW] = &sw_review_table,
     [TABLE_HELD_EFFECT] = &sw_held_effect_table,
     [TABLE_REMINDER] = &sw_reminder_table,
+    [TABLE_REPORTED_CHANGE] = &sw_reported_change_table,
 };
 
 /* Returns a hash of the row. Columns that only record ordering, or that the store writes itself,

@@ -343,7 +343,9 @@ static enum sw_code load_table(struct sw_replay *r, size_t table, const char *na
 {
     struct sw_store_cursor u = sw_query_scan(r->q, (enum sw_query_id)(QUERY_PERSISTED + table));
     /* A call for help or an application stays listed after its input has been purged. */
-    const bool outlives_log = strcmp(name, "application") == 0 || strcmp(name, "review_item") == 0;
+    const bool outlives_log = strcmp(name, "application") == 0 ||
+                              strcmp(name, "review_item") == 0 ||
+                              strcmp(name, "reported_change") == 0;
     int64_t unknown = 0;
     enum sw_code rc;
 

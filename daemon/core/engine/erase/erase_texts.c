@@ -75,10 +75,10 @@ static bool is_their_lost_answer(const struct sw_erasure *x, const struct sw_rev
 
 /* Checks whether a review item is a report from the subject's phone, or one about the subject that
  * has not been assigned to another household. An objection to a neighbour's notice stays its
- * sender's. */
+ * sender's, and so does the report about an officer's changes. */
 static bool is_their_report(const struct sw_erasure *x, const struct sw_review_item *item)
 {
-    if (sw_review_kind_of(item)->approve != NULL ||
+    if (sw_review_kind_of(item)->approve != NULL || sw_review_kind_of(item)->excludes_author ||
         (item->household != SW_NONE && !is_their_household(x, item->household) &&
          !sw_is_notice_objection(item)))
         return false;

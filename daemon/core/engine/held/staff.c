@@ -3,6 +3,7 @@
 #include "base/i18n.h"
 #include "base/utf8.h"
 #include "core/engine/pipeline_internal.h"
+#include "core/engine/state/change_reports.h"
 #include "core/engine/state/held_events.h"
 #include "core/model/rights.h"
 
@@ -61,6 +62,8 @@ static enum sw_verdict change(struct sw_engine *e, const struct sw_envelope *env
         sw_notify_new_phone(e, cadre, was.phone);
     }
     sw_notify_leave(e, env);
+    if (changed.assigned != SW_NONE && sw_has_serious_case(e, changed.assigned))
+        sw_change_report(e, changed.assigned, SW_STR("调整了这户的帮扶责任人，这户有预警正在办理"));
     all->people |= changed.people;
     if (!changed.people && sw_people_follow(e, &changed))
         sw_owners_mark_changed(e);

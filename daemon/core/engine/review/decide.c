@@ -68,6 +68,8 @@ uint32_t sw_review_lacks(const struct sw_engine *e, const struct sw_review_item 
 bool sw_review_excludes(const struct sw_engine *e, const struct sw_review_item *item,
                         uint32_t cadre)
 {
+    if (sw_review_kind_of(item)->excludes_author)
+        return sw_account_is(e, item->author, cadre);
     /* The person objected to may second a colleague, or two officers could never close it. */
     if (sw_review_kind_of(item)->approve == NULL)
         return item->approver.cadre != SW_NONE ? sw_account_is(e, item->approver, cadre)

@@ -20,6 +20,7 @@
     KIND(large_bill) \
     KIND(unowned_case) \
     KIND(effect) \
+    KIND(change) \
     KIND(no_approver) \
     KIND(staff) \
     KIND(correction) \

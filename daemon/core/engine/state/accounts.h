@@ -10,8 +10,9 @@
 #include <shouwang/engine/engine.h>
 
 /* The kind of audit record that says who has changed one household. Its data has "what", in
- * Chinese. It may have "case", "import", and "record": the key of a record in the household's
- * history, from sw_match_id_format(). */
+ * Chinese. It may have "case", "import", "review", and "record": the key of a record in the
+ * household's history, from sw_match_id_format(). A reported change that concerns no household has
+ * this kind too. */
 #define SW_AUDIT_CHANGED "changed"
 
 /* Returns an account as people read it. For a cadre that is today's name, followed by the phone

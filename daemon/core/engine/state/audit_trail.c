@@ -20,32 +20,54 @@ static void put_key(struct sw_jw *w, const char *name, uint64_t key)
     sw_jw_member(w, name, sw_str(letters));
 }
 
-void sw_audit_change(struct sw_engine *e, struct sw_audited_change change)
+static void add_record(struct sw_engine *e, struct sw_str subject, struct sw_audited_change change)
 {
     struct sw_effects *fx = e->ctx.fx;
     struct sw_buf data = {0};
     struct sw_jw w = {.out = &data};
-    struct sw_str id;
 
-    if (change.by.n == 0 || change.subject == SW_NONE || sw_is_area(change.subject) || fx == NULL ||
-        e->ctx.replaying || e->ctx.backfill)
-        return;
     sw_jw_object(&w);
     sw_jw_member(&w, "what", sw_str(change.what));
     if (change.case_number != 0)
         sw_jw_member_int(&w, "case", change.case_number);
+    if (change.review != 0)
+        sw_jw_member_int(&w, "review", change.review);
     put_key(&w, "import", change.import);
     put_key(&w, "record", change.record);
     sw_jw_end(&w);
     sw_str_drop_front(&change.by, "account/");
-    id = sw_household_id(e, change.subject);
     *SW_ADD(fx->audit) = (struct sw_audit_row){
         .at = e->now,
         .kind = SW_STR(SW_AUDIT_CHANGED),
-        .subject = sw_hashed_subject(e, SW_STR("household"), id, &fx->arena),
+        .subject = subject,
         .by = sw_arena_str(&fx->arena, change.by),
         .data = sw_buf_move(&data, &fx->arena),
     };
+}
+
+void sw_audit_change(struct sw_engine *e, struct sw_audited_change change)
+{
+    if (change.by.n == 0 || change.subject == SW_NONE || sw_is_area(change.subject) ||
+        e->ctx.fx == NULL || e->ctx.replaying || e->ctx.backfill)
+        return;
+    add_record(e,
+               sw_hashed_subject(e, SW_STR("household"), sw_household_id(e, change.subject),
+                                 &e->ctx.fx->arena),
+               change);
+}
+
+void sw_audit_reported(struct sw_engine *e, const struct sw_reported_change *row)
+{
+    struct sw_audited_change change = {row->subject, sw_author_or(e, SW_STR("")), row->what,
+                                       .review = row->item};
+
+    if (row->subject == SW_NONE || sw_is_area(row->subject)) {
+        add_record(e, sw_arena_printf(&e->ctx.fx->arena, "review/%u", row->item), change);
+        return;
+    }
+    /* The row's words may disclose an illness to the auditor. */
+    change.what = "改动已通报其他干部";
+    sw_audit_change(e, change);
 }
 
 static void audit_event(struct sw_engine *e, const struct sw_envelope *env, uint32_t household,

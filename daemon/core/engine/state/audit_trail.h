@@ -6,7 +6,7 @@
 #define ENGINE_STATE_AUDIT_TRAIL_H
 
 #include "core/engine/state/accounts.h"
-#include "core/engine/state/state.h"
+#include "core/engine/state/review_items.h"
 
 /* What the audit record says about a household into which another is merged. */
 #define AUDIT_ABSORBED "另一户并入"
@@ -19,6 +19,7 @@ struct sw_audited_change {
     int64_t case_number;
     uint64_t import;
     uint64_t record; /* the key of the record that was added to the household's history */
+    uint32_t review; /* the number of the report that tells another officer of it */
 };
 
 /* Returns the account of the current input's author, or `otherwise` if there is none. */
@@ -31,5 +32,9 @@ void sw_audit_report(struct sw_engine *e, const struct sw_envelope *env, const s
 /* Adds a record for each household that a change of the register has affected. */
 void sw_audit_register(struct sw_engine *e, const struct sw_envelope *env,
                        const struct sw_changed *changed);
+/* Adds the record of a row of a report, with the report's number. A household's goes into the trail
+ * of that household. Any other has the subject review/NUMBER and keeps the row's words, which thus
+ * outlast the report. */
+void sw_audit_reported(struct sw_engine *e, const struct sw_reported_change *row);
 
 #endif

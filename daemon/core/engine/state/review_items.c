@@ -1,6 +1,7 @@
 /* review_items.c - the table of review items, in memory and as database rows. */
 #include "core/engine/state/review_items.h"
 #include "base/utf8.h"
+#include "core/engine/state/change_reports.h"
 #include "core/engine/state/state_internal.h"
 #include <stdlib.h>
 
@@ -148,6 +149,7 @@ void sw_review_remove(struct sw_engine *e, const struct sw_review_item *item)
     }
     all->effects.n = kept;
     all->held->is_idle = false;
+    sw_changes_remove(e, item);
     free_texts(gone);
     all->items.n--;
     memmove(gone, gone + 1, (size_t)(all->items.at + all->items.n - gone) * sizeof(*gone));
@@ -232,6 +234,8 @@ void sw_reviews_persist_all(struct sw_engine *e)
         sw_put_row(e, &sw_review_table, &all->items.at[i], 0, false);
     for (uint32_t i = 0; i < all->effects.n; i++)
         sw_put_row(e, &sw_held_effect_table, &all->effects.at[i], 0, false);
+    for (uint32_t i = 0; i < all->changes.n; i++)
+        sw_put_row(e, &sw_reported_change_table, &all->changes.at[i], 0, false);
     for (uint32_t i = 0; i < all->reminders.n; i++)
         sw_put_row(e, &sw_reminder_table, &all->reminders.at[i], 0, false);
 }
@@ -251,6 +255,9 @@ void sw_reviews_clear(struct sw_reviews *all)
 {
     for (uint32_t i = 0; i < all->items.n && all->items.at != NULL; i++)
         free_texts(&all->items.at[i]);
+    for (uint32_t i = 0; i < all->changes.n && all->changes.at != NULL; i++)
+        free(all->changes.at[i].what);
+    all->changes.n = 0;
     all->items.n = all->effects.n = all->reminders.n = all->set_aside.n = 0;
 }
 
@@ -261,6 +268,7 @@ void sw_reviews_free(struct sw_reviews *all)
     free(all->items.at);
     free(all->effects.at);
     free(all->reminders.at);
+    free(all->changes.at);
     free(all->set_aside.at);
     free(all->uploads.at);
     free(all);
@@ -277,6 +285,9 @@ void sw_reviews_walk(struct sw_walk *w, struct sw_reviews *all)
     }
     WALK_ROWS(w, all->effects);
     WALK_ROWS(w, all->reminders);
+    WALK_ROWS(w, all->changes);
+    for (uint32_t i = 0; i < all->changes.n && all->changes.at != NULL; i++)
+        sw_walk_text(w, &all->changes.at[i].what);
     WALK_FIELD(w, all->outside);
     WALK_FIELD(w, all->outside_since);
     WALK_ROWS(w, all->uploads);

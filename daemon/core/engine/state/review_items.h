@@ -18,6 +18,13 @@ struct sw_held_effect {
     char details[232]; /* that kind's own JSON object, without free text */
 };
 
+/* One row of the report about an account's act; see change_reports.h. */
+struct sw_reported_change {
+    uint32_t item, position; /* the number of the review item, and the order within it */
+    uint32_t subject;        /* SW_NONE for the whole county */
+    char *what;              /* malloc'ed */
+};
+
 /* The last reminder that one person got. */
 struct sw_reminder {
     uint32_t cadre;
@@ -37,7 +44,8 @@ struct sw_reviews {
     SW_ROWS(struct sw_review_item) items;   /* ordered by number */
     SW_ROWS(struct sw_held_effect) effects; /* ordered by subject, item and effect */
     SW_ROWS(struct sw_reminder) reminders;
-    struct sw_held_events *held; /* see held_events.h */
+    SW_ROWS(struct sw_reported_change) changes; /* ordered by item and position */
+    struct sw_held_events *held;                /* see held_events.h */
     /* The last report of the queues outside the engine, and since when each has not been empty.
      * These two are replayed from the log. */
     struct sw_outside_counts outside;

@@ -16,7 +16,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
     static const char *const kinds[][2] = {
         {"viewed", "查看、导出"},
         {"command", "操作"},
-        {SW_AUDIT_CHANGED, "改动农户"},
+        {SW_AUDIT_CHANGED, "改动"},
         {"refused", "被拒绝"},
         {"login", "登录"},
         {"login_failed", "登录失败"},

@@ -436,6 +436,8 @@ static enum sw_code erase_household(struct eraser *g)
         ("DELETE FROM held_effect WHERE item NOT IN (SELECT number FROM review_item"
          " WHERE coalesce(household, '') NOT IN " THEIR_IDS ")"),
         "UPDATE silence SET household = ?2, reason = '' WHERE household IN " THEIR_IDS,
+        ("UPDATE review_item SET count = count - (SELECT count(*) FROM reported_change"
+         " WHERE item = review_item.number AND subject IN " PREFIXED_IDS ")"),
         /* A case is still open only if the erasure is repeated after a restore. */
         ("UPDATE notice SET notice = 'ended', waits = 'nothing', waited = 0, holder = NULL"
          " WHERE knows = 2 AND number IN"

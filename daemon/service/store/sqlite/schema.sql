@@ -734,6 +734,15 @@ CREATE TABLE held_effect (
     PRIMARY KEY (subject, item, effect)
 ) STRICT, WITHOUT ROWID;
 
+-- The rows of a review item that reports what one account has changed.
+CREATE TABLE reported_change (
+    item     INTEGER NOT NULL,
+    position INTEGER NOT NULL,
+    subject  TEXT, -- household/ID or area/CODE; NULL for the whole county
+    what     ANY,
+    PRIMARY KEY (item, position)
+) STRICT, WITHOUT ROWID;
+
 -- The last reminder of review items that each person got.
 CREATE TABLE review_reminder (
     cadre   TEXT NOT NULL,

@@ -7,7 +7,7 @@ import { minute } from './format.js';
 const kinds = {
   viewed: '查看、导出',
   command: '操作',
-  changed: '改动农户',
+  changed: '改动',
   refused: '被拒绝',
   login: '登录',
   login_failed: '登录失败',
@@ -105,6 +105,7 @@ const actionOf = ({ kind, operation_text, attributes: data }) =>
   [
     kind.name === 'changed' ? data.what : kind.name !== 'viewed' && operation_text,
     data.case && `预警 ${data.case}`,
+    kind.name === 'changed' && data.review && `通报 ${data.review}`,
     data.import && `导入 ${data.import}`,
     kind.name === 'command' && data.status && '没有办成',
   ]

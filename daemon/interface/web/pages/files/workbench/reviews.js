@@ -1,4 +1,4 @@
-// reviews.js - review items: their rows on the to-do page, and the page of one proposal.
+// reviews.js - review items: their rows on the to-do page, and the page of one proposal or report.
 import { html } from './view.js';
 import { act, download, submit, useData } from './data.js';
 import { Action, Card, Pager, Phone, loaded, pageArgs, table, toHousehold } from './components.js';
@@ -69,6 +69,7 @@ function actionsOf(item) {
   const more = moreActions[kind.name];
   if (can_decide && workPages[kind.name]) return html`<a href=${workPages[kind.name]}>去办理</a>`;
   if (is_proposal) return html`<a href="#review/${review}">${can_decide ? '去审批' : '查看'}</a>`;
+  if (kind.name === 'change') return html`<a href="#review/${review}">${can_decide ? '去核对' : '查看'}</a>`;
   return (
     can_decide &&
     review &&
@@ -134,12 +135,22 @@ const Decision = ({ item: { review = 0, revision, count, can_decide, expires_on 
         run=${reason => act('review/decline', { review, reason }).then(backToList)}
       />`
     }
+    ${
+      !expires_on &&
+      can_decide &&
+      html`<${Action}
+        main
+        label="核对过了"
+        asks="核对的结果"
+        run=${reason => act('review/close', { review, reason }).then(backToList)}
+      />`
+    }
     <a href="#todo">返回列表</a>
   </div>
 `;
 
 /**
- * Shows one proposal. It is not reloaded, so that the approval covers exactly what was read.
+ * Shows one item. It is not reloaded, so that the approval covers exactly what was read.
  * @param {PageProps} props
  */
 export const Review = ({ id, at: { trail }, go }) =>
@@ -153,7 +164,7 @@ export const Review = ({ id, at: { trail }, go }) =>
         ${
           page.items.length > 0 &&
           table({
-            label: '批准以后的变动',
+            label: item.is_proposal ? '批准以后的变动' : '已经生效的改动',
             rows: page.items,
             columns: {
               '地点': page.items.some(row => row.area) && placeName,
@@ -164,7 +175,7 @@ export const Review = ({ id, at: { trail }, go }) =>
           })
         }
         <${Pager} page=${page} trail=${trail} go=${trail => go({ trail })} />
-        ${item.can_decide && html`<p class="dim">批准会记在您的名下。拿不准的，请先打电话向本人或村里核实。</p>`}
+        ${item.can_decide && html`<p class="dim">${item.is_proposal ? '批准' : '核对'}会记在您的名下。拿不准的，请先打电话向本人或村里核实。</p>`}
         <${Decision} item=${item} />
       <//>
     `

@@ -1,0 +1,45 @@
+/* change.c - the report of what one account has changed; see state/change_reports.h. */
+#include "core/engine/review/review.h"
+#include "core/engine/state/accounts.h"
+#include "core/engine/state/change_reports.h"
+
+static bool next_row(struct sw_engine *e, const struct sw_review_item *item, uint32_t *at,
+                     struct sw_review_row *row)
+{
+    size_t n;
+    const struct sw_reported_change *rows = sw_changes_of(e, item, &n);
+    uint32_t subject;
+
+    if (*at >= n)
+        return false;
+    subject = rows[*at].subject;
+    *row = (struct sw_review_row){.household =
+                                      subject == SW_NONE || sw_is_area(subject) ? SW_NONE : subject,
+                                  .area = subject == SW_NONE ? SW_NONE : sw_place_of(e, subject),
+                                  .text = sw_str(rows[(*at)++].what)};
+    return true;
+}
+
+static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
+{
+    const struct sw_str who =
+        sw_account_label(e, sw_registry_text(&e->registry, item->author.name), &e->arena);
+    size_t n;
+    const struct sw_reported_change *rows = sw_changes_of(e, item, &n);
+
+    if (n == 0)
+        return sw_arena_printf(&e->arena, "%.*s的改动，涉及的户已经删除", SW_STR_ARG(who));
+    if (n == 1)
+        return sw_arena_printf(&e->arena, "%.*s：%s", SW_STR_ARG(who), rows->what);
+    return sw_arena_printf(&e->arena, "%.*s：%s，等%zu项改动", SW_STR_ARG(who), rows->what, n);
+}
+
+const struct sw_review_kind sw_change_review = {
+    .name = CHANGE_REVIEW,
+    .label = "重要改动通报",
+    .permission = SW_PERMISSION_MANAGE,
+    .is_urgent = true,
+    .excludes_author = true,
+    .describe = describe,
+    .next_row = next_row,
+};

@@ -1,0 +1,29 @@
+/* change_reports.h - reports what one account has changed, so that another officer checks it.
+ *
+ * The change has taken effect already. All changes of one act, such as a command, a form or a whole
+ * file, are the rows of one review item, which its author cannot close. */
+#ifndef ENGINE_STATE_CHANGE_REPORTS_H
+#define ENGINE_STATE_CHANGE_REPORTS_H
+
+#include "core/engine/state/review_items.h"
+
+/* The kind of review item. */
+#define CHANGE_REVIEW "change"
+
+/* Adds a change to the report of the current act, and to the audit trail. `subject` is a household
+ * or an area, or SW_NONE for the whole county. `what` says in Chinese what the author did, such as
+ * "撤销了一笔医疗费用". It may hold the pseudonyms of staff, but must not name a family, because
+ * the row does that, and is deleted when the family is erased.
+ *
+ * Does nothing in a replay or before go-live, or if the input is a department's own data, the
+ * operator's file, or the approval of a second person. */
+void sw_change_report(struct sw_engine *e, uint32_t subject, struct sw_str what);
+/* Returns the rows of a report in their order, and sets *n to their number. */
+const struct sw_reported_change *sw_changes_of(const struct sw_engine *e,
+                                               const struct sw_review_item *item, size_t *n);
+/* Deletes the rows of a report. */
+void sw_changes_remove(struct sw_engine *e, const struct sw_review_item *item);
+
+extern const struct sw_persisted_table sw_reported_change_table;
+
+#endif
