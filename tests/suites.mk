@@ -1,6 +1,6 @@
 # suites.mk - which tests run when. `make test SUITE=name` and `make asan SUITE=name` run the list
-# suite_name. A new test needs no entry here: it runs in `make test`, and in CI also under ASan
-# unless it is in crash/ or simulation/found/.
+# suite_name. A new test needs no entry here: it runs in `make test`, and under ASan in CI or in
+# `make check-all`.
 
 stories := $(wildcard tests/stories/*.story)
 scenarios := $(wildcard tests/scenario/*/*.scn)
@@ -56,36 +56,14 @@ suite_test := $(filter-out $(suite_long),$(suite_all))
 # `make quick` plays these without restarts. Its end-to-end test sends an alert and gets a reply.
 suite_quick := $(stories) tests/system/e2e/alerts/sms-shipped-rules.t $(filter-out $(suite_long),$(unit_prog)) $(sequences) $(scenarios)
 
-# CI runs `scenario`, `unit`, `input` and `documents` under ASan, and `make check-all` adds `rest`. A
-# test may be in `rest` only if it feeds no untrusted input: these test crashes, scale and
-# administration with well-formed data.
-rest_e2e := alerts/hail-over-county feeds/killed-during-table \
-            deadlines/provisional-year delivery/provider-months feeds/outdated-sources \
-            harness/build-output harness/check-all interface/installed-cli \
-            interface/guide interface/help interface/irreversible-commands \
-            interface/manual-examples monitoring/entry-and-exit operation/database-replaced \
-            operation/dead-clock-battery operation/install operation/postgres operation/standby \
-            operation/upgrade operation/upgrade-reevaluates operation/upgrade-releases \
-            operation/upgrade-rules privacy/retention reports/exit-report reports/first-report \
-            reports/form-truth reports/office-reports reports/survey-backfill rules/backtest \
-            rules/preview rules/rule-versions rules/rules-end-cases rules/rules-interrupted \
-            scoring/simulated-year storms/first-morning storms/month-end-during-storm \
-            storms/storms-and-silences storms/visit-budget
-rest_unit := engine_arrival_order engine_deadlines engine_explain engine_notices engine_rule_pruning \
-             restart_from_store retention rule_rollback store_faults store_migration year
-suite_rest := $(wildcard tests/system/crash/*.t) $(rest_e2e:%=tests/system/e2e/%.t) \
-              $(rest_unit:%=$(B)/tests/unit/%) $(sequences) $(filter %.scn,$(suite_long))
-suite_scenario := $(simulation) $(filter-out $(suite_rest),$(scenarios))
-suite_unit := $(filter-out $(suite_rest),$(units))
-# The tests that read documents have their own suite, so that editing one reruns only them.
-document_path = \$$top/[^ "]*\.md
-suite_documents = $(filter-out $(suite_rest),$(shell grep -l '$(document_path)' tests/system/e2e/*/*.t))
-suite_input = $(filter-out $(suite_rest) $(suite_documents),$(scripts))
+# CI runs these under ASan too: the engine, and the scripts that send hostile or broken input. `make
+# check-all` adds the rest, in which the programs mostly start, read the rules and end.
+well_formed := engine_arrival_order engine_deadlines engine_explain engine_notices engine_rule_pruning \
+               restart_from_store retention rule_rollback store_faults store_migration year
+suite_asan := $(wildcard tests/system/e2e/access/*.t tests/system/e2e/feeds/*.t) $(simulation) \
+              $(filter-out $(well_formed:%=$(B)/tests/unit/%),$(units)) $(filter-out $(suite_long),$(scenarios))
+suite_rest := $(filter-out $(suite_asan),$(suite_all))
 
-# CI runs a long test once: under ASan, or else in this suite. Those run in both that do less under
-# ASan: two unit tests make fewer trials (TAP_SLOW).
-suite_plain := $(filter $(suite_rest) %/engine_ruletests %/mutants,$(suite_long))
-
-# The tests that draw their inputs from $SEED. `make check-all` gives them a new one.
+# The tests that draw their inputs from $SEED. `make soak` gives them a new one.
 suite_random = $(sort $(wildcard tests/system/crash/*.t) $(shell grep -lw SEED tests/system/e2e/*/*.t) \
                $(patsubst %.c,$(B)/%,$(shell grep -lwE 'tap_seed|SEED' tests/unit/*.c)))

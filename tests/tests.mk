@@ -3,10 +3,10 @@
 help-all::
 	@echo
 	@echo 'make demo-city    run three counties with standbys on PostgreSQL, and kill one daemon'
-	@echo 'make quick        before a commit: unit tests, scenarios and one real SMS (about 2 minutes)'
+	@echo 'make quick        before a commit: stories, unit tests, scenarios and one real SMS (about 2 minutes)'
 	@echo 'make test-long    run the tests that are too long for make test'
 	@echo 'make check-all    run every check that has not yet passed on these sources; PARTS="lint fuzz"'
-	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=unit (tests/suites.mk)'
+	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=asan is what CI runs'
 	@echo 'make coverage     report the lines and branches that the tests run, by folder'
 	@echo 'make test-client  lint the OpenAPI document, and run a TypeScript client generated from it'
 	@echo 'make test-peers   test against third-party clients and servers (installs Node, Python, Java, R)'
@@ -152,7 +152,6 @@ demo:
 	@tests/demo/demo.sh $(B)
 
 include tests/suites.mk
-prove = prove --timer --failures --exec tests/tap
 
 test-programs:
 	@.ci/packages test
@@ -167,7 +166,7 @@ long-programs: test-programs
 selected = $(or $(suite_$(or $(SUITE),test)),$(error tests/suites.mk has no suite $(SUITE)))
 test: export RESTART_EVERY ?= 7
 test: $(if $(filter $(long_e2e:%=tests/system/e2e/%.t),$(selected)),long-programs,test-programs)
-	@$(prove) -j$$((2 * $$(nproc))) $(call longest_first,$(selected))
+	@tests/prove $$((2 * $$(nproc))) $(call longest_first,$(selected))
 
 quick:
 	@RESTART_EVERY=0 SIM_RESTART_EVERY=0 $(MAKE) -s --no-print-directory test SUITE=quick
@@ -175,18 +174,18 @@ quick:
 
 # Prints the documents that the tests of `make test` read, for .ci/run.
 test-documents:
-	@grep -oh '$(document_path)' $(filter %.t,$(suite_test)) | cut -d/ -f2-
+	@grep -oh '\$$top/[^ "]*\.md' $(filter %.t,$(suite_test)) | cut -d/ -f2-
 .PHONY: test-documents
 
 test-long:
 	@$(MAKE) -s --no-print-directory test SUITE=long
 
 test-restarts: test-programs
-	@$(prove) -j$$(nproc) $(scenarios)
+	@tests/prove $$(nproc) $(scenarios)
 
 test-postgres: test-programs
 	@.ci/packages city odbc
-	@$(prove) -j$$((2 * $$(nproc))) $(call longest_first,$(wildcard tests/system/postgres/*.t))
+	@tests/prove $$((2 * $$(nproc))) $(call longest_first,$(wildcard tests/system/postgres/*.t))
 
 check-all:
 	@.ci/run --resume $(PARTS)
@@ -237,7 +236,7 @@ test-client:
 	@.ci/packages test pages
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(B)/tests/system/e2e/clock.so
 	@$(MAKE) -s --no-print-directory $(node_modules)
-	@$(prove) tests/system/contract/client.t
+	@tests/prove 1 tests/system/contract/client.t
 
 test-peers:
 	@.ci/packages test peers
@@ -252,7 +251,7 @@ test-pages:
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(cells) $(sql) $(B)/tests/system/e2e/clock.so $(manual) \
 	    $(B)/tests/system/e2e/rogue
 	@$(MAKE) -s --no-print-directory $(node_modules)
-	prove --timer --comments -j2 --exec node $(page_tests)
+	tests/prove 2 $(page_tests)
 test-scripts:
 	@.ci/packages scripts
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all

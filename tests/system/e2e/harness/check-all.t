@@ -1,15 +1,15 @@
 #!/bin/bash
-# Tests .ci/run in a tiny checkout, whose Makefile only notes the targets that were made.
+# Tests .ci/run and tests/prove in a tiny checkout, whose Makefile only notes the targets that were made.
 . "$(dirname "$0")/../lib.sh"
 
 unset MAKEFLAGS
 git init -q "$work/tree" && cd "$work/tree" || exit
 mkdir .ci && cp "$top/.ci/run" .ci && cp "$top/.gitignore" . && ln -s /bin/true .ci/packages
 cat >Makefile <<'END'
-test-programs long-programs test-scripts test-postgres test-pages test-client:
+test-programs long-programs test-long test-scripts test-postgres test-pages test-client:
 test-documents:
 	@echo read.md
-lint cppcheck tidy test asan simulate:
+lint tidy test asan simulate:
 	@echo $@ >>../made; echo $(FIRST_SEED) >>../seeds; eval "$${ON_$@:-}"
 END
 made_by() { # made_by ARG…: prints the exit status of .ci/run and the targets that it made
@@ -44,15 +44,16 @@ rm edited
 is "$(made_by --resume test)" "0 test" "a pass is not recorded if the sources changed meanwhile"
 is "$(made_by lint tset)" 2 "an unknown part is refused before anything runs"
 
-# Each of the two parts waits for the other at a pipe, so they pass only if they run at the same time.
-mkfifo ../pipe
-ON_tidy="timeout $patience sh -c 'nice >../pipe'" \
-    ON_asan="[ -e ../niceness ] || timeout $patience cat ../pipe >../niceness" .ci/run >../output 2>&1
-is "$? $(cat ../niceness)" "0 19" "a whole run analyzes the code beside other parts, at the lowest priority"
-is "$(made_by --resume cppcheck tidy)" 0 "a pass in the background is recorded"
-ON_cppcheck='echo a finding; false' .ci/run >../output 2>&1
-is "$? $(grep -c '^a finding\|^cppcheck .*FAILED\|^tidy .*passed' ../output)" "1 3" \
-    "a failure in the background fails the run, and is shown"
+is "$(ON_lint=false made_by)" "1 lint" "a whole run stops after a failure of lint"
+
+# flaky.t fails on its first run only, and broken.t always.
+printf '#!/bin/sh\necho 1..1; mkdir "$0.ran" && echo not ok 1 || echo ok 1\n' >../flaky.t
+printf '#!/bin/sh\necho 1..1; echo not ok 1\n' >../broken.t
+chmod +x ../flaky.t ../broken.t
+is "$(ON_test="'$top/tests/prove' 2 ../flaky.t" made_by test) $(tail -1 ../output)" \
+    "0 test flaky, so fix it next: ../flaky.t" "a test that passes only when repeated is named in the last line"
+is "$(ON_test="'$top/tests/prove' 2 ../broken.t" made_by test) $(grep -c flaky ../output)" "1 test 0" \
+    "a test that fails twice fails its part"
 
 is "$(made_by --soak seeds-1 seeds-2)" "0 simulate simulate" "a soak runs in parts"
 read -r first second < <(xargs <../seeds)
