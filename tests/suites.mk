@@ -35,7 +35,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             monitoring/entry-safeguards operation/backup operation/dead-clock-battery \
             operation/install operation/lost-hours operation/recovery-kit \
             operation/resend-after-restore operation/setup operation/standby \
-            operation/upgrade-reevaluates operation/upgrade-releases operation/upgrade-rules \
+            operation/upgrade-reevaluates \
             privacy/erase privacy/free-text privacy/personal-details privacy/pseudonym-key \
             privacy/retention privacy/stolen-files register/roll-export register/whole-list \
             reports/case-proof reports/exit-report reports/exports reports/first-report \

@@ -22,7 +22,6 @@ help-all::
 	@echo 'make format       format the C sources as make lint expects'
 	@echo 'make tidy         run clang-tidy'
 	@echo 'make cppcheck     run cppcheck'
-	@echo 'make store-release store a county of this version for the upgrade test'
 	@echo 'make golden       rewrite the golden records and print what changed; SCENARIOS="a.scn b.scn"'
 	@echo 'make fuzz         fuzz each target for FUZZ_SECONDS=60; FUZZ_TARGETS="grid table" (needs clang)'
 
@@ -329,10 +328,5 @@ fuzz:
 run-fuzzers: # in a second make, because pkg-config finds the libraries only once they are installed
 	LIBS='$(LIBS)' tests/fuzz/run $(B)-fuzz $${FUZZ_SECONDS:-60} $(FUZZ_TARGETS)
 .PHONY: run-fuzzers
-
-store-release: all $(sql) $(B)/tests/system/e2e/sink $(B)/tests/system/e2e/clock.so
-	@.ci/packages test
-	@tests/system/releases/store
-.PHONY: store-release
 
 .PHONY: demo test golden asan soak test-client test-peers test-boot unit lint tidy cppcheck fuzz

@@ -259,11 +259,11 @@ like "$output" "$(dpkg-deb -f "$package" Version)" "an upgrade"
 like "$output" NEWS.md "says where to read what is new"
 ! grep -q 'setup?key=' <<<"$output"
 ok $? "and prints no link"
-is "$(grep -c "^# old" "$tuned")" 0 "a file that was tuned is brought up to date"
-is "$(grep -c '^debt_line:.*value: 18000' "$tuned")" 1 "and keeps its number"
+like "$output" "diff -ru" "and how to compare the rules"
+is "$(grep -c '^debt_line:.*value: 18000' "$tuned")" 1 "a tuned file keeps its number"
 is "$(grep -c '^    profile: kannel' "$machine/etc/shouwang/shouwang.yaml")" 1 "so does the gateway"
-! grep -q "^# old" "$machine/etc/shouwang/rules/calendar.yaml"
-ok $? "what nobody touched is new"
+grep -q "^# old" "$machine/etc/shouwang/rules/calendar.yaml"
+ok $? "no rule file is replaced"
 is "$(cases)" "$known" "the cases are the same"
 collapse 4 610999100201-0004
 wait_for is_alerted 610999100201-0004
@@ -298,8 +298,8 @@ follow operation/upgrade 2
 ok $? "removed, it leaves the data"
 output=$(inside 'apt-get purge -y shouwang')
 [ -s "$machine/var/lib/shouwang/shouwang.db" ] && [ ! -e "$machine/etc/shouwang/shouwang.yaml" ] &&
-    [ ! -e "$machine/etc/shouwang/rules" ]
-passes $? "purged, it leaves the county's records and nothing of its own" "$output"
+    [ -s "$tuned" ]
+passes $? "purged, it leaves the county's records and rules" "$output"
 
 # ---- the same county on another machine ---------------------------------------------------------------
 

@@ -36,7 +36,7 @@ is "$(umask 077; install_tree)" "" "the first time there is nothing to say"
 is "$(find "$root" -type f ! -perm -o=r -o -type d ! -perm -o=rx -o -perm /go=w)" "" \
     "all may read, root alone may write, whatever the umask"
 is "$(cd "$top/rules" && find . -type f ! -name README.md ! -name local.yaml | sort)" \
-    "$(cd "$etc/rules" && find . -name .defaults -prune -o -type f -print | sort)" "rules are where the daemon reads them"
+    "$(cd "$etc/rules" && find . -type f | sort)" "rules are where the daemon reads them"
 is "$(grep -rhoP '^# yaml-language-server: \$schema=\K.*' "$etc" | sort -u |
     while read -r schema; do jq -r '."$schema"' "$root$schema" 2>&1; done | sort -u)" \
     https://json-schema.org/draft/2020-12/schema "the schemas that they name for editors are installed"
@@ -46,27 +46,26 @@ sed -i 's/127.0.0.1:13013/10.1.2.3:80/' "$etc/shouwang.yaml"
 echo 'rules: [] # of this county' >"$etc/rules/local.yaml"
 rm "$etc/rules/visits.yaml"
 cp -r "$etc" "$work/tuned"
-is "$(install_tree)" "" "the same version again has nothing to say"
+compare="diff -ru -x local.yaml $etc/rules $root/usr/share/shouwang/rules"
+is "$(install_tree | sed 's/.*To compare them: //')" "$compare" "the same version again only says how to compare the rules"
 is "$(diff -r "$work/tuned" "$etc")" "" "and touches no setting"
 
 cd "$work/tree" || exit 1
 for file in rules/{params,serious,visits}.yaml systemd/shouwang.yaml; do echo '# newer' >>$file; done
 echo '# new' >rules/gateways/new.yaml
 echo '# an example' | tee rules/local.yaml >rules/tests/local.yaml
-rm rules/gateways/kannel.vectors.yaml rules/gateways/gammu.yaml
-echo '# tuned' >>"$etc/rules/gateways/gammu.yaml"
 output=$(install_tree)
-like "$output" "edits were carried into: params.yaml" "a newer version merges what was tuned"
-is "$(diff "$work/tuned/rules/params.yaml" "$etc/rules/params.yaml" | grep '^[<>]')" "> # newer" "with its new default"
+is "$(diff -r "$work/tuned" "$etc")" "" "a newer version touches no setting either"
 like "$output" "shouwang.yaml is left as it was edited" "it names an edited configuration"
-like "$(cat "$etc/shouwang.yaml")" "10.1.2.3:80" "and keeps the gateway's address"
-is "$(tail -n 1 "$etc/rules/serious.yaml")" "# newer" "a file nobody touched is the new default"
-is "$(cat "$etc/rules/gateways/new.yaml" "$etc/rules/local.yaml")" "# new
-rules: [] # of this county" "new ones come, the county's own stay"
-[ ! -e "$etc/rules/tests/local.yaml" ]
-ok $? "and no file of that name is ever installed"
-is "$(cd "$etc/rules" && ls visits.yaml gateways/{gammu,kannel.vectors}.yaml 2>/dev/null)" \
-    gateways/gammu.yaml "removed files stay away; defaults that are no more go unless they were tuned"
+like "$output" "$compare" "and the command that compares the rules"
+like "$($compare)" "+# newer" "which shows what is new"
+
+mv "$etc/rules" "$work/own" && mkdir "$etc/rules"
+install_tree >/dev/null
+is "$(cat "$etc/rules/gateways/new.yaml")" "# new" "an empty folder gets the new rules"
+is "$(find "$etc/rules" -name local.yaml)" "" "but no file named local.yaml"
+cp "$work/own/local.yaml" "$etc/rules"
+is "$(install_tree)" "" "a folder that differs only by such a file needs no comparing"
 
 # ---- documents, another prefix, and uninstalling -------------------------------------------------
 

@@ -191,6 +191,13 @@ is "$(wording signature) $(wording visit1)" "文件里的县 $alert,谢谢" "it 
 shouwang setting reset text.visit1 >/dev/null
 is "$(wording visit1) $(wording visit1 .is_edited)" "$alert false" "a text is reset"
 
+word team_over "$(wording team_over)谢谢" >/dev/null
+sed -i '/^team_over:/s/不用再管/不必再管/; s/^release: "[^"]*"/release: later/' "$work"/rules/{messages,schema}.yaml
+shouwang rules reload >/dev/null 2>&1
+like "$(wording team_over)" "不用再管。谢谢" "the files of a later release do not displace a changed text"
+sed -i '/^team_over:/d' "$work/rules/messages.yaml"
+like "$(shouwang rules reload 2>&1)" "team_over is no longer in the files" "a text that the files have lost is named"
+
 sed -i 's/^bad_number_after: 3/bad_number_after: 4/' "$work/rules/people.yaml"
 shouwang rules reload >/dev/null 2>&1
 receipt="$(wording receipt),谢谢"
