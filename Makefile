@@ -105,7 +105,7 @@ $(B)/daemon/base/i18n.o: $(B)/daemon/base/zh_CN.inc
 $(B)/daemon/base/i18n.o: ALL_CFLAGS += -I$(B)/daemon/base
 
 # A migration becomes one C string per line (a single literal could be longer than C allows).
-migrations := $(addprefix $(B)/daemon/service/store/sqlite/,schema.inc version2.inc version3.inc)
+migrations := $(B)/daemon/service/store/sqlite/schema.inc
 $(migrations): $(B)/%.inc: %.sql
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n",/' $< >$@

@@ -69,9 +69,8 @@ states:
     reply: "稳定回7，有问题回8加原因"}
   closed: {label: 已办结, end: true} # 办结的状态只有这一个，名字不能改
 
-# unanswered 只见于1.0版办结的个案，helped 只见于2.0版及以前答的
 outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, cleared: 风险消除, merged: 并户, discarded: 预警作废,
-  withdrawn: 预警撤销, eased: 补录期间消除, copes: 家里扛得住, unanswered: 无人答复, over: 已自行消除, named: 已指出户,
+  withdrawn: 预警撤销, eased: 补录期间消除, copes: 家里扛得住, over: 已自行消除, named: 已指出户,
   moved_away: 已迁往外县, off_roll: 不再监测}
 
 # 手机回复的数字。helped 不用写进 moves：先照 needs_help 办，写了措施的再照 measure 办

@@ -80,9 +80,3 @@ visit_monitored_days: {label: 监测对象多少天没有走访就列入清单, 
   group: 走访和任务, source: 监测对象每季度走访}
 visit_former_days: {label: 已脱贫户多少天没有走访就列入清单, unit: 天, value: 365, min: 90, max: 730, group: 走访和任务,
   source: 已脱贫户每年走访}
-
-# ---- 只给改过、因而没有随升级换掉的 1.0 版 lines.yaml 用；现在的线在 lines.yaml 里
-med_line_poor: {label: 脱贫户年自付医疗费监测线, unit: 元, value: 5000, min: 1000, max: 50000, group: 重点风险,
-  retired: true, source: 示例：请照本县医保局的推送口径}
-med_line_other: {label: 一般农户年自付医疗费监测线, unit: 元, value: 20000, min: 5000, max: 100000, group: 重点风险,
-  retired: true, source: 示例：请照本县医保局的推送口径}

@@ -16,7 +16,3 @@ voting:
   votes:
     - {after: visit, visit: 2} # 只有入户看过，下一次才更难去；谁说过扛得住都不算
     - {rule_ask: 1, visit: 0} # 自己申报、孩子常缺课：问了也得去
-
-# 不起作用。只为 2.0 版在工作台或 areas.yaml 里设过它的县照样能加载
-params:
-  voting: {label: 表决办法, value: 1, min: 1, max: 2, retired: true, source: 2.0 版}

@@ -439,10 +439,7 @@ bool sw_keys_read(const struct sw_keys *keys, const struct sw_yaml *map, void *i
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
         const struct sw_key *k = find_key(keys, y->key);
 
-        if (k != NULL && k->was_removed)
-            sw_diag_add(diag, SW_WARNING, y->key_at, _("%s is ignored and can be deleted: %s"),
-                        k->name, _(k->refused));
-        else if (k != NULL && k->refused != NULL)
+        if (k != NULL && k->refused != NULL)
             sw_diag_add(diag, SW_ERROR, y->key_at, "%s: %s", k->name, _(k->refused));
         else if (k != NULL)
             good &= read_entry(k, y, into, diag);

@@ -930,7 +930,7 @@ static bool needs_no_answer(const struct view *v, const struct subject_memory *m
     if (is_one_of(v->line, " pass until down freeze confirm "))
         return exempt(v->checker, EX_YELLOW_EXPIRES,
                       m->is_asking && sw_subject_of(e, c->subject)->level == 0);
-    return !sw_str_is(outcome, "copes") && !sw_str_is(outcome, "unanswered");
+    return !sw_str_is(outcome, "copes");
 }
 
 /* Checks the case that was open when its subject was as in `m`, if it has ended since. */

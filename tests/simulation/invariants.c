@@ -332,8 +332,7 @@ static void check_serious(const struct view *v, const struct case_memory *m,
     if (sw_case_is_asking(v->engine, c) &&
         !exempt(v->checker, EX_RED_BEFORE_GO_LIVE, v->engine->ctx.setup))
         violated(v->checker, INV_RED_VISITED, "case %u waits for votes", c->number);
-    else if (c->closed != SW_DAY_NEVER &&
-             (sw_str_is(outcome, "copes") || sw_str_is(outcome, "unanswered")))
+    else if (c->closed != SW_DAY_NEVER && sw_str_is(outcome, "copes"))
         violated(v->checker, INV_RED_VISITED, "case %u ended as %.*s", c->number,
                  SW_STR_ARG(outcome));
 }

@@ -70,8 +70,6 @@ static const struct {
      "rules.yaml:4:12: error: a holds on no day: look at its from and until, and at effective"},
     /* four keys are a whole rule, but one without a level or points alerts nobody */
     {HEADS "rules:\n  - {rule: a, label: 甲, level: yellow, " USES "}\n", ""},
-    {HEADS "rules:\n  - {rule: a, label: 甲, hard: yellow, " USES "}\n",
-     "rules.yaml:4:25: warning: hard is now called level; rename it"},
     {HEADS "rules:\n  - {rule: a, label: 甲, " USES "}\n",
      "rules.yaml:4:12: warning: a can alert nobody; give it a level, such as level: yellow"},
     {HEADS "rules:\n  - {rule: a, label: 甲, " USES "}\n" RULE("b", "when: \"fired('a')\""), ""},
@@ -85,6 +83,12 @@ static const struct {
      "order"},
     {"params: {days: 40}\n" HEADS "rules:\n" RULE("a", USES),
      "rules.yaml:1:10: error: days: a new value for a parameter belongs in local.yaml"},
+    /* nobody is asked about a serious case */
+    {"levels: {yellow: {label: 黄色, enter: 10, leave: 5}, red: {label: 红色, enter: 50, leave: "
+     "40}}\n"
+     "rules:\n  - {rule: a, label: 甲, level: red, ask: 2, " USES "}\n",
+     "rules.yaml:3:37: warning: ask is ignored and can be deleted: an orange or red household is "
+     "visited without asking"},
     /* a task cannot have points or a level */
     {HEADS "rules:\n  - {rule: a, label: 甲, kind: task, message: 乙, score: 5, " USES "}\n",
      "rules.yaml:4:49: warning: score: a task gives no points and no level; take this out"},

@@ -381,12 +381,6 @@ static void test_saved_list(void)
     has(import_as("2026年4月低保(1).csv", NULL, table, NULL), "2 dibao.listed");
     has(import_as("低保边缘.csv", NULL, table, NULL), ASKS);
     has(import_as("导出.csv", "低保", table, NULL), "2 dibao.listed");
-    /* Version 2.0 saved the unread columns too. */
-    sw_layouts_add_saved(
-        &layouts, schema, SW_STR("辍学"),
-        SW_STR(
-            "{feed: 教育局, event: edu.dropout, subject: {idno: 号码}, time: 日期, needs: [班]}"));
-    has(import(table, NULL), "2 edu.dropout");
     sw_layouts_free(&layouts);
     layouts = shipped;
 }

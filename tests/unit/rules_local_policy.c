@@ -139,7 +139,7 @@ static void test_effects(void)
     for (uint32_t i = 0; i < shipped->n_params; i++) {
         const struct sw_param *p = &shipped->param[i];
 
-        ok_named(sw_param_is_read(shipped, i, true) != p->is_retired, p->name.p);
+        ok_named(sw_param_is_read(shipped, i, true), p->name.p);
     }
     ok_named(!sw_param_is_read(rs, (uint32_t)sw_param_find(rs, SW_STR("water_days")), true),
              "a parameter that only a disabled rule reads has no effect");

@@ -61,7 +61,8 @@ int main(void)
     struct sw_db db;
 
     is_int(sw_db_open(&db, ":memory:", SQLITE_OPEN_READWRITE, NULL, 0, &err), SW_OK);
-    is_int_named(sw_migrate(&db, sw_migrations, sw_schema_version, &err), SW_OK, "schema.sql runs");
+    is_int_named(sw_migrate(&db, sw_migrations, sw_migration_count, &err), SW_OK,
+                 "schema.sql runs");
     is_int(sw_db_exec(&db,
                       "CREATE TEMP TABLE found AS SELECT t.name AS tbl, c.name, c.type, c.pk"
                       " FROM sqlite_schema t, pragma_table_info(t.name) c WHERE t.type = 'table'",

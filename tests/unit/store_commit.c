@@ -391,7 +391,7 @@ enum { STEPS_MAX = 64 };
 /* Fills `steps` with the current migrations plus two more, and returns their number. */
 static size_t steps_of_later(struct sw_migration steps[STEPS_MAX], const char *const *last)
 {
-    size_t n = sw_schema_version;
+    size_t n = sw_migration_count;
 
     memcpy(steps, sw_migrations, n * sizeof(*steps));
     steps[n++] = (struct sw_migration){to_next, NULL};

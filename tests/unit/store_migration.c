@@ -157,15 +157,15 @@ static void test_every_write(enum sw_fault_kind kind, const char *name)
 static void test_forbidden(const char *sql)
 {
     const char *const lines[] = {"CREATE TABLE half (id);", sql, NULL};
-    struct sw_migration *steps = sw_calloc(sw_schema_version, sizeof(*steps));
+    struct sw_migration *steps = sw_calloc(sw_migration_count, sizeof(*steps));
     struct sw_err err;
     struct sw_db db;
     enum sw_code rc;
 
     put_back_old_file();
-    steps[sw_schema_version - 1].lines = lines;
+    steps[sw_migration_count - 1].lines = lines;
     SW_ASSERT(plain_open(&db, db_path, NULL, SQLITE_OPEN_READWRITE, &err) == SW_OK);
-    rc = sw_migrate(&db, steps, sw_schema_version, &err);
+    rc = sw_migrate(&db, steps, sw_migration_count, &err);
     sw_db_close(&db);
     ok_named(rc == SW_EBAD && state_of(db_path) == OLD, sql);
     free(steps);

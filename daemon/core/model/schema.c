@@ -420,28 +420,8 @@ static void load_zone(struct loader *l, const struct sw_yaml *y)
         sw_diag_add(l->diag, SW_ERROR, y == NULL ? (struct sw_place){0} : y->at, "%s", err.text);
 }
 
-/* Checks whether the schema is from Shouwang 0.3 or earlier, whose event types had the key `keep`
- * and never `retention`. Such a file would otherwise get an error for each event type. */
-static bool is_from_old_release(const struct sw_yaml *events)
-{
-    bool has_keep = false;
-
-    for (const struct sw_yaml *y = events == NULL ? NULL : events->first; y != NULL; y = y->next) {
-        if (sw_yaml_get(y, "retention") != NULL)
-            return false;
-        has_keep |= sw_yaml_get(y, "keep") != NULL;
-    }
-    return has_keep;
-}
-
 static void load_all(struct loader *l, const struct sw_yaml *root)
 {
-    if (is_from_old_release(map_of(root, "events"))) {
-        sw_diag_add(l->diag, SW_ERROR, (struct sw_place){.file = root->at.file}, "%s",
-                    _("these rules are from Shouwang 0.3 or earlier: start from the rules of this "
-                      "version, and enter the county's changes again"));
-        return;
-    }
     sw_keys_read(&sw_schema_keys, root, l->s, l->diag);
     load_zone(l, sw_yaml_get(root, "timezone"));
     load_enums(l, map_of(root, "enums"));

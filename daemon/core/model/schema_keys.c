@@ -223,7 +223,6 @@ static const struct sw_key file[] = {
      SW_WORD(unknown_words), SW_INTO(sw_schema, refuse_unknown)},
     {"undated_tables", N_("how old a table of the register may be if it has no date, such as 365d"),
      SW_DAYS, SW_INTO(sw_schema, undated_days)},
-    {"moving_together", SW_REMOVED(N_("a family that leaves is ended with `household end --to`"))},
     {"enums", N_("lists of values, each with its label, for type: enum(NAME)"), SW_MAP(enums)},
     {"household", N_("facts of a household, hh.NAME in rules"), SW_MAP(fields)},
     {"events", N_("types of events"), SW_MAP(events), SW_MUST},

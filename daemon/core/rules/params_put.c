@@ -85,7 +85,6 @@ static void put_display(const struct sw_param *p, const char *between, struct sw
 {
     put_key(out, between, "group", p->group);
     put_key(out, between, "help", p->help);
-    put_key(out, between, "retired", sw_str(p->is_retired ? "true" : ""));
 }
 
 /* Writes an undated parameter on one line, as "name: {label: …, unit: …, value: …, min: …, max: …,

@@ -77,7 +77,6 @@ static const struct sw_key people_file[] = {
      SW_LIST(SW_FILLED_TO(64)), SW_INTO(sw_routing, webhooks)},
     {"alive_day", N_("the weekday of the sign of life to the county's officers; 1 is Monday"),
      SW_INT(1, 7), SW_INTO(sw_routing, alive_day)},
-    {"drill_day", SW_REMOVED(N_("alive_day sets the day of a weekly test"))},
     {"check_until",
      N_("until this day, households that need one vote for a visit are visited regardless of the "
         "answers, to measure the informants' accuracy"),

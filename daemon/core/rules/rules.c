@@ -195,17 +195,6 @@ static void read_settings(struct sw_ruleset *rs, const struct sw_yaml *y, struct
         r->hard = sw_find_level(rs, level, _("no level"), diag);
 }
 
-/* Renames the key `hard` of releases up to 2.0 to `level`, so that their files still load. */
-static void rename_hard(const struct sw_yaml *rule, struct sw_diag *diag)
-{
-    struct sw_yaml *hard = sw_yaml_get(rule, "hard");
-
-    if (hard == NULL || sw_yaml_get(rule, "level") != NULL)
-        return;
-    hard->key = SW_STR("level");
-    sw_diag_add(diag, SW_WARNING, hard->key_at, _("hard is now called level; rename it"));
-}
-
 /* Compiles one expression or, if `want` is SW_KSTRING, a message template. Returns NULL if `y` is
  * absent or invalid.
  *
@@ -313,7 +302,6 @@ static void load_rule(struct sw_ruleset *rs, const struct sw_yaml *root, const s
 
     *r = (struct sw_rule){
         .source = y, .from = INT32_MIN, .until = SW_DAY_NEVER, .enabled = true, .storm = true};
-    rename_hard(y, diag);
     sw_keys_read(&sw_rule_keys, y, r, diag);
     if (r->name.n == 0)
         return;

@@ -106,7 +106,6 @@ struct sw_param {
     struct sw_dated *value;
     size_t n;
     bool is_default; /* it comes from `params:` of a rule file, as params.yaml does not have it */
-    bool is_retired; /* only rule files of earlier releases read it */
 };
 
 struct sw_override {

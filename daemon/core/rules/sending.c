@@ -39,11 +39,8 @@ const struct sw_keys sw_quiet_keys = {SW_TABLE("quiet", quiet)};
 static const struct sw_key budget[] = {
     {"day", N_("after this many texts to a person in a day, further ones below red are bundled"),
      SW_INT(1, BUDGET_MAX), SW_INTO(sw_ruleset, sending.per_day), SW_MUST},
-    {"month", SW_REMOVED(N_("texts are bundled (day, group) and no longer limited"))},
     {"digest", N_("time of the morning's texts: yellow cases, questions and ended cases"), SW_CLOCK,
      SW_INTO(sw_ruleset, sending.digest_at), SW_MUST},
-    {"questions", SW_REMOVED(N_("every question is sent the next morning"))},
-    {"bundle", SW_REMOVED(N_("one question names up to three families"))},
 };
 const struct sw_keys sw_budget_keys = {SW_TABLE("budget", budget)};
 
@@ -52,7 +49,6 @@ static const struct sw_key week[] = {
      SW_INT(1, 5), SW_INTO(sw_ruleset, sending.week.day), SW_MUST},
     {"families", N_("the most families that are named, besides those of the income list"),
      SW_INT(1, 10), SW_INTO(sw_ruleset, sending.week.families), .usual = "3"},
-    {"busy", SW_REMOVED(N_("texts are bundled (day, group) and no longer limited"))},
 };
 const struct sw_keys sw_week_keys = {SW_TABLE("week", week)};
 
@@ -99,7 +95,6 @@ static const struct sw_key visit_budget[] = {
      SW_INT(1, VISITS_MAX), SW_INTO(sw_ruleset, sending.visits_per_township), SW_MUST},
     {"period", N_("a working day, or a week from Monday"), SW_WORD(periods),
      SW_INTO(sw_ruleset, sending.visit_period), .usual = "day"},
-    {"scope", SW_REMOVED(N_("only the cases of a storm wait for their turn"))},
 };
 const struct sw_keys sw_visit_budget_keys = {SW_TABLE("visit_budget", visit_budget)};
 

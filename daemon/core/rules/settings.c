@@ -136,7 +136,7 @@ static struct sw_yaml *replaced_by(const struct sw_yaml *tuned, const struct sw_
     return member(member(sw_yaml_get(tuned, "replaced"), section->key), y->key);
 }
 
-/* Returns the release of the shipped files in the folder, as JSON. It is empty for 1.0. */
+/* Returns the release of the shipped files in the folder, as JSON. */
 static struct sw_str release_of(const struct sw_ruleset *rs, struct sw_arena *arena)
 {
     return sw_setting_filed(rs, "schema.yaml", SW_STR(RELEASE), arena);

@@ -24,11 +24,8 @@ static const struct sw_key stage[] = {
      SW_INT(10, AT_MAX), SW_INTO(sw_stage, every)},
 };
 static const struct sw_keys stage_keys = {SW_TABLE("stage", stage)};
-static const struct sw_key clocks[] = {
-    {"weekly", SW_REMOVED(N_("the weekly text replaces no reminder"))},
-};
 const struct sw_keys sw_clocks_keys = {
-    SW_TABLE("clocks", clocks), .other = SW_SHAPE(SW_LIST(SW_MAP(stage_keys), SW_LATER), SW_LATER)};
+    SW_EACH("clocks", SW_LIST(SW_MAP(stage_keys), SW_LATER), SW_LATER)};
 
 /* Reads from `y` one stage of a case's deadline, that is, a point at which a reminder is sent or
  * the case is escalated. If it is valid, appends it to the array of stages that starts at
@@ -62,7 +59,6 @@ static void load_stages(struct sw_stage *first, const struct sw_yaml *list, stru
 void sw_load_clocks(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
     const struct sw_yaml *all = map == NULL ? NULL : sw_yaml_get(map, "all");
-    const struct sw_yaml *weekly = map == NULL ? NULL : sw_yaml_get(map, "weekly");
 
     if (map == NULL || map->kind != SW_YMAP)
         return;
@@ -71,7 +67,7 @@ void sw_load_clocks(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_
     for (size_t l = 1; l <= LEVELS_MAX; l++)
         memcpy(rs->wording.stage[l], rs->wording.stage[0], sizeof(rs->wording.stage[0]));
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
-        uint32_t level = y == all || y == weekly ? 0 : sw_level_named(rs, y->key, y->key_at, diag);
+        uint32_t level = y == all ? 0 : sw_level_named(rs, y->key, y->key_at, diag);
 
         if (level > 0)
             load_stages(rs->wording.stage[level], y, diag);

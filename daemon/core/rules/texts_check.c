@@ -140,11 +140,6 @@ void sw_message_texts_check(const struct sw_ruleset *rs, struct sw_diag *diag)
     for (const struct sw_yaml *y = root == NULL ? NULL : root->first; y != NULL; y = y->next) {
         if (sw_text_named(y->key) != TEXTS)
             check_text(sw_text_named(y->key), y->text, y->at, diag);
-        /* A county that chose to hide names must decide itself to send them. */
-        if (sw_str_is(y->key, "names_in_sms") && sw_str_is(y->text, "masked"))
-            sw_diag_add(diag, SW_ERROR, y->at,
-                        _("names_in_sms: an SMS now always gives the head's full name; delete "
-                          "this line to accept that"));
     }
 }
 

@@ -182,7 +182,7 @@ void sw_check_unused(const struct sw_ruleset *rs, struct sw_diag *diag)
                         SW_STR_ARG(rs->rule[i].name), SW_STR_ARG(rs->level[1].name));
     }
     for (uint32_t p = 0; p < rs->n_params; p++) {
-        if (!rs->param[p].is_retired && !sw_param_is_read(rs, p, false))
+        if (!sw_param_is_read(rs, p, false))
             sw_diag_add(diag, SW_WARNING, rs->param[p].at, _("no rule uses the parameter %.*s"),
                         SW_STR_ARG(rs->param[p].name));
     }

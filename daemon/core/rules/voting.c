@@ -20,10 +20,8 @@ static const struct sw_key row[] = {
      SW_BOOL, SW_INTO(sw_quorum, only_sums)},
     {"below", N_("match only if the household's weighted points are below this"),
      SW_NUMBER(1, 1000), SW_INTO(sw_quorum, below)},
-    {"ask", SW_REMOVED(N_("up to four people are asked at once"))},
     {"visit", N_("\"cannot cope\" votes that send somebody; 0 to visit without asking"),
      SW_INT(0, ASKED_MAX), SW_INTO(sw_quorum, visit), SW_MUST},
-    {"close", SW_REMOVED(N_("two \"can cope\" votes close a case"))},
 };
 static const struct sw_keys row_keys = {SW_TABLE("voting_row", row)};
 
@@ -38,13 +36,10 @@ static const struct sw_key growth[] = {
 static const struct sw_keys outgrown = {SW_TABLE("voting_outgrown", growth)};
 
 static const struct sw_key policy_keys[] = {
-    {"policy", SW_REMOVED(N_("there is only one voting policy"))},
-    {"label", SW_REMOVED(N_("there is only one voting policy"))},
     {"again", N_("at the lowest level, multiplies the points after which a rule asks again"),
      SW_NUMBER(0.1, 100), SW_INTO(sw_voting, again), .usual = "1"},
     {"outgrown", N_("the growth since the last visit after which earlier findings no longer count"),
      SW_MAP(outgrown)},
-    {"area_ask", SW_REMOVED(N_("up to four people are asked at once"))},
     {"weights", N_("factors for the points of some categories, as `below` counts them"),
      SW_MAP(weights)},
     {"votes", N_("the votes that decide a case; the first matching row applies"),
@@ -89,15 +84,10 @@ void sw_load_voting(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw
 
     if (y == NULL)
         return;
-    if (rs->voting != &sw_default_voting) {
+    if (rs->voting != &sw_default_voting)
         sw_diag_add(diag, SW_ERROR, y->key_at, _("voting: is in another file already"));
-    } else if (y->kind != SW_YLIST) {
+    else
         load_policy(rs, y, diag);
-    } else if (y->first != NULL) { /* Releases up to 2.0 listed several policies. */
-        sw_diag_add(diag, SW_WARNING, y->key_at,
-                    _("only the first voting policy applies, whatever the parameter voting says"));
-        load_policy(rs, y->first, diag);
-    }
 }
 
 /* ---- the row for a case ------------------------------------------------------------------- */

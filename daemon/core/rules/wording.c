@@ -11,11 +11,6 @@
 
 #define TEXT(which, words)                                                                         \
     SW_TEXT, SW_INTO(sw_ruleset, wording.text[TEXT_##which]), .usual = (words)
-/* a template of an earlier release */
-#define RETIRED(name)                                                                              \
-    {                                                                                              \
-        name, SW_REMOVED(N_("`shouwang rules export texts` shows the templates in use"))           \
-    }
 
 #define ANSWERS "回编号加数字：" SW_FOUR_ANSWERS
 #define VOTES   "回编号加数字：" SW_THREE_VOTES
@@ -134,34 +129,6 @@ static const struct sw_key messages_file[] = {
     {"silence", N_("limits on the scope and duration of a silence"), SW_MAP(sw_silence_keys)},
     {"activation", N_("limits above which new rules need confirmation before they become active"),
      SW_MAP(sw_limits_keys)},
-    {"names_in_sms", SW_REMOVED(N_("an SMS has no link, so it always gives the full name"))},
-    {"link", SW_REMOVED(N_("carriers block an SMS with a link"))},
-    // clang-format off
-    RETIRED("alert"), RETIRED("rise"), RETIRED("cause"), RETIRED("withdrawn"), RETIRED("corrected"),
-    RETIRED("remind"), RETIRED("escalate"), RETIRED("area_alert"), RETIRED("area_rise"),
-    RETIRED("area_cause"), RETIRED("area_withdrawn"), RETIRED("area_corrected"),
-    RETIRED("area_remind"), RETIRED("area_escalate"), RETIRED("copy"), RETIRED("area_copy"),
-    RETIRED("handover"), RETIRED("area_handover"), RETIRED("handover_many"),
-    RETIRED("owners_missing"), RETIRED("phone_replaced"), RETIRED("leave_entered"),
-    RETIRED("case_taken"), RETIRED("check_answer"), RETIRED("drill"), RETIRED("question"),
-    RETIRED("area_question"), RETIRED("area_alert_question"), RETIRED("advisory"),
-    RETIRED("questions"), RETIRED("names"), RETIRED("visit"), RETIRED("over"), RETIRED("area_over"),
-    RETIRED("many"), RETIRED("reminders"), RETIRED("digest"), RETIRED("weekly"), RETIRED("ended"),
-    RETIRED("overdue"), RETIRED("storm_alert"), RETIRED("backlog"), RETIRED("long_wait"),
-    RETIRED("feed_alert"), RETIRED("feeds_alert"), RETIRED("warning_review"),
-    RETIRED("backup_alert"), RETIRED("restored"), RETIRED("login_alert"),
-    RETIRED("application_receipt"), RETIRED("application_result"), RETIRED("application_handled"),
-    RETIRED("application_closed"), RETIRED("family_result"), RETIRED("help_received"),
-    RETIRED("visit_forwarded"), RETIRED("reviews_waiting"), RETIRED("emergency"),
-    RETIRED("upload_lost"), RETIRED("review_declined"), RETIRED("review_expired"),
-    RETIRED("clarify"), RETIRED("clarify_many"), RETIRED("nothing_open"), RETIRED("ask"),
-    RETIRED("area_ask"), RETIRED("refused"), RETIRED("why"), RETIRED("words"), RETIRED("offer"),
-    RETIRED("who"), RETIRED("area_who"), RETIRED("passed_on"), RETIRED("set_aside"),
-    RETIRED("listed"), RETIRED("namesakes"), RETIRED("lead_offer"), RETIRED("lead_done"),
-    RETIRED("list_full"), RETIRED("confirmation"), RETIRED("confirmation_help"),
-    RETIRED("confirmation_other"), RETIRED("confirmation_end"), RETIRED("confirmation_over"),
-    RETIRED("confirmation_many"), RETIRED("confirmation_asked"), RETIRED("reply"),
-    // clang-format on
 };
 const struct sw_keys sw_messages_keys = {SW_TABLE("messages", messages_file)};
 

@@ -499,15 +499,6 @@ static bool find_names(const struct sw_ruleset *rs, const struct sw_yaml *y,
     if (!sw_str_is(next->text, "same") &&
         (m->next = state_named(rs, next, diag)) == WORKFLOW_REFUSED)
         return false;
-    if (m->action == DO_ASK_NEXT)
-        m->action = DO_COUNT_VOTES;
-    if (last != NULL && m->action == DO_COUNT_VOTES) {
-        sw_diag_add(diag, SW_WARNING, last->key_at, _("%s is ignored and can be deleted: %s"),
-                    "last", _("an unanswered question becomes a visit, and has no outcome"));
-        last = NULL;
-    }
-    if (m->action == DO_COUNT_VOTES)
-        outcome = NULL;
     if (last != NULL && (m->last = state_named(rs, last, diag)) == WORKFLOW_REFUSED)
         return false;
     if (outcome != NULL && sw_str_is(outcome->text, "none")) {

@@ -105,8 +105,6 @@ enum sw_workflow_action {
     DO_MONITOR,
     /* Action of a workflow transition: decide the case by the informants' votes so far. */
     DO_COUNT_VOTES,
-    /* The name of that action up to release 2.0, which the loader replaces. */
-    DO_ASK_NEXT,
     WORKFLOW_ACTIONS
 };
 

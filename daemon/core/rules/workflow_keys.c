@@ -34,10 +34,9 @@ const char *const sw_workflow_role_labels[] = {
 static const char *const procedures[] = {
     [PROCEDURE_NONE] = "none", [PROCEDURE_ENTRY] = "entry", [PROCEDURE_EXIT] = "exit", NULL};
 static const char *const actions[] = {
-    [DO_NOTHING] = "none",     [DO_HAND_UP] = "hand_up",         [DO_MEASURE] = "measure",
-    [DO_PROPOSE] = "propose",  [DO_RETURN] = "return",           [DO_NEXT_CHECK] = "next_check",
-    [DO_MONITOR] = "monitor",  [DO_COUNT_VOTES] = "count_votes", [DO_ASK_NEXT] = "ask_next",
-    [WORKFLOW_ACTIONS] = NULL,
+    [DO_NOTHING] = "none",    [DO_HAND_UP] = "hand_up",         [DO_MEASURE] = "measure",
+    [DO_PROPOSE] = "propose", [DO_RETURN] = "return",           [DO_NEXT_CHECK] = "next_check",
+    [DO_MONITOR] = "monitor", [DO_COUNT_VOTES] = "count_votes", [WORKFLOW_ACTIONS] = NULL,
 };
 static const char *const clocks[] = {
     [CLOCK_KEEP] = "keep", [CLOCK_ALERT] = "alert", [CLOCK_CHECKS] = "rechecks", NULL};
@@ -198,7 +197,6 @@ static const struct sw_key file_keys[] = {
      SW_MAP(reasons)},
     {"phrases", N_("whole phrases accepted instead of a digit; by default the shipped ones"),
      SW_MAP(words)},
-    {"words", SW_REMOVED(N_("only the whole phrases under `phrases` are understood"))},
     {"objection_words", N_("the words that distinguish objections from calls for help"),
      SW_MAP(objection_words), SW_MUST},
     {"rechecks", N_("recheck dates in days after clearance, ascending"),

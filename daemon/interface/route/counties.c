@@ -47,8 +47,6 @@ static const struct sw_key router_key[] = {
      SW_INTO(router, queue_events), .usual = "1000000"},
     {"key_file", N_("the key that encrypts those events; the same for all routers"), SW_FILLED,
      SW_INTO(router, key_file), .usual = "queue.key"},
-    {"queue", SW_REMOVED(N_("events wait in PostgreSQL; set database:"))},
-    {"queue_megabytes", SW_REMOVED(N_("queue_events limits each county's queue"))},
 };
 static const struct sw_keys router_keys = {SW_TABLE("router", router_key)};
 
@@ -99,9 +97,6 @@ static void read_feeds(struct router *r, const struct sw_yaml *feeds, struct sw_
 static void read_queue(struct router *r, const char *path, const struct sw_yaml *top,
                        struct sw_diag *diag)
 {
-    const struct sw_yaml *spool = sw_yaml_get(top, "queue");
-
-    r->old_spool = resolve(r, path, spool == NULL ? SW_STR("queue") : spool->text);
     r->key_file = resolve(r, path, r->key_file);
     if (r->password_file.n > 0)
         r->password_file = resolve(r, path, r->password_file);

@@ -37,7 +37,6 @@ struct router {
     struct sw_http *http;
     struct sw_str listen, rules, ca_file, key_file;
     struct sw_str database, password_file; /* zeroed if they are not configured */
-    struct sw_str old_spool;               /* the folder in which version 1.0 queued events */
     int64_t refresh_seconds, queue_events;
     struct route_queues *queues;       /* NULL while a table is distributed */
     struct sw_credentials credentials; /* the departments' tokens */

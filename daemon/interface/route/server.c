@@ -9,7 +9,6 @@
 #include "service/intake/posted.h"
 #include <stdlib.h>
 
-#define PACKAGED_SPOOL "/var/lib/shouwang-route/queue" /* of version 1.0 */
 #define DAY            (86400 * SW_SECOND)
 #define BEIJING_OFFSET (DAY / 3)
 /* A restore is reported together with a later one of another county for this long, so that a
@@ -289,22 +288,6 @@ static void on_stop(struct ev_loop *loop, ev_signal *w, int events)
     ev_break(loop, EVBREAK_ALL);
 }
 
-/* Fails if version 1.0 has left acknowledged events in `folder`, as files NUMBER.COUNTY.FEED. */
-static enum sw_code check_old_spool(const char *folder, struct sw_err *err)
-{
-    char **paths = NULL;
-    size_t n = 0;
-    enum sw_code rc = sw_file_is_folder(folder) ? sw_file_list(folder, "", &paths, &n, err) : SW_OK;
-
-    if (n > 0 && sw_file_name(paths[0])[0] == '0')
-        rc = sw_fail(err, SW_EINVALID,
-                     _("%s: events of version 1.0 still wait here; let that version deliver them, "
-                       "or have them sent again and delete the folder"),
-                     folder);
-    sw_file_list_free(paths, n);
-    return rc;
-}
-
 enum sw_status route_serve(struct sw_call *call, struct router *r)
 {
     static const int signals[] = {SIGTERM, SIGINT};
@@ -321,9 +304,6 @@ enum sw_status route_serve(struct sw_call *call, struct router *r)
         return sw_call_fail(call, SW_STATUS_FAILED, _("without a table, --wait is 1 to %d seconds"),
                             WAIT_SECONDS_MAX);
     s.timeout = wait * SW_SECOND;
-    if (check_old_spool(r->old_spool.p, &err) != SW_OK ||
-        check_old_spool(PACKAGED_SPOOL, &err) != SW_OK)
-        return sw_call_error(call, &err);
     if (route_queues_open(r, &err) != SW_OK ||
         sw_httpd_start(&httpd, r->loop, r->listen, CONNECTIONS, &err) != SW_OK) {
         route_queues_close(r->queues);

@@ -26,8 +26,6 @@ static const struct sw_key query_key[] = {
      SW_DAYS, SW_INTO(sw_table_query, window)},
     {"nightly_window", N_("how many days the reads at start-up and at 02:00 go back"), SW_DAYS,
      SW_INTO(sw_table_query, nightly_window)},
-    {"routes", .refused = N_("a subscription no longer feeds the router; subscribe in each county, "
-                             "with a query for its own rows, and delete this line")},
 };
 static const struct sw_keys query_keys = {SW_TABLE("subscription", query_key)};
 static const struct sw_keys queries_keys = {SW_EACH("subscriptions", SW_MAP(query_keys), SW_LATER)};

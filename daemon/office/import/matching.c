@@ -365,9 +365,8 @@ bool sw_layout_only_adds_bad_news(const struct sw_schema *schema, struct sw_str 
 }
 
 /* Decides how a saved layout recognises its tables. The columns that it reads are enough for bad
- * news, or if one holds a required value. It then ignores the unread columns that version 2.0
- * listed under `needs:`. Any other layout could take a foreign table for good news or for the
- * register. */
+ * news, or if one holds a required value. Any other layout could take a foreign table for good news
+ * or for the register. */
 static void choose_recognition(struct sw_layout *l)
 {
     bool is_distinct = l->stream->is_bad_news ||
@@ -378,8 +377,6 @@ static void choose_recognition(struct sw_layout *l)
         is_distinct |= c->field != NULL && c->required && c->n_headers > 0;
         has_markers |= c->is_marker;
     }
-    for (size_t i = 0; i < l->n_columns && is_distinct; i++)
-        l->column[i].required &= !l->column[i].is_marker;
     l->needs_name = !is_distinct && !has_markers;
 }
 

@@ -104,7 +104,7 @@ static void put_headings(struct writer *r)
     }
 }
 
-/* Checks whether the catalogue of measures says which are projects. One from 1.0 does not. */
+/* Checks whether the catalogue of measures says which are projects. */
 static bool names_projects(const struct sw_progress *p)
 {
     const struct sw_workflow *l = sw_engine_rules(p->engine)->workflow;

@@ -31,7 +31,6 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"advisory", "黄色预警"},
         {"ask", "轮到办理"},
         {"many", "多户合一"},
-        {"digest", "汇总"}, /* sent only by earlier releases */
         {"weekly", "每周待办"},
         {"storm", "预警激增"},
         {"fault", "系统异常"},

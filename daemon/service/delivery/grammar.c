@@ -101,8 +101,6 @@ static const struct sw_key request_rows[] = {
      SW_TEXT},
     {"timeout_s", N_("the timeout in seconds"), SW_INT(1, 120)},
     {"connect_timeout_s", N_("the timeout in seconds"), SW_INT(1, 120)},
-    {"follow_redirects",
-     SW_REMOVED(N_("redirects are never followed: a signed request belongs to one address"))},
 };
 TABLE(request);
 
@@ -207,7 +205,6 @@ static const struct sw_keys bytes = {"bytes", &length_rows[0], .n = 1};
 static const struct sw_key variable_rows[] = {
     {"max_chars", N_("most characters"), SIZE},
     {"spelling", N_("how the provider's console writes one, with NAME or NUMBER in it"), SW_TEXT},
-    {"links", SW_REMOVED(N_("carriers block an SMS with a link"))},
 };
 TABLE(variable);
 

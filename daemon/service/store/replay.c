@@ -228,18 +228,6 @@ static void load_own_events(struct sw_replay *r, int64_t seq)
     }
 }
 
-/* Checks whether an input is a hand-over of release 1.0. Skipping it would undo the move. */
-static bool is_hand_over(const struct sw_input *in)
-{
-    struct sw_arena arena = {0};
-    struct sw_json *event;
-    const bool found = sw_json_parse(&arena, in->body, &event, NULL) == SW_OK &&
-                       sw_str_is(sw_json_text(event, "type"), "household.handover");
-
-    sw_arena_free(&arena);
-    return found;
-}
-
 static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *more)
 {
     enum sw_refusal why;
@@ -258,10 +246,6 @@ static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *
     } else {
         accepted = sw_engine_apply(r->engine, in, &r->fx, &why, &refused) == SW_VERDICT_ACCEPTED;
     }
-    if (!accepted && is_hand_over(in))
-        return sw_fail(r->err, SW_EBAD,
-                       _("this database cannot be upgraded, because it has handed a family over to "
-                         "another county; install 1.0 again and restore the last backup"));
     r->pos = in->seq;
     r->refused += !accepted;
     *more = r->each == NULL || r->each(r->ctx, accepted, &r->fx);

@@ -48,8 +48,6 @@ struct sw_key {
     /* If set, the YAML key is forbidden, and this untranslated text is the error's advice on what
      * to write instead. It is meant for keys that similar tools support but Shouwang does not. */
     const char *refused;
-    /* The refused key was valid in an earlier release, so it is ignored with a warning instead. */
-    bool was_removed;
     /* If set, this YAML key is required except in a map in which the key named `unless_key` has one
      * of the values `unless_words`, which end with NULL. */
     const char *unless_key;
@@ -132,9 +130,6 @@ struct sw_key {
     .unless_words = ((const char *const[]){__VA_ARGS__, NULL})
 #define SW_ONE_OF .choice = true
 #define SW_LATER  .later = true
-/* Declares a key of an earlier release, in place of a help text and a type. `advice`, marked with
- * N_(), says what has replaced it. */
-#define SW_REMOVED(advice) .refused = (advice), .was_removed = true
 
 /* The required syntax of keys that the file's author chooses freely, such as rule names. */
 enum sw_key_names { SW_NAMES_ANY, SW_NAMES_WORDS, SW_NAMES_DOTTED, SW_NAMES_DATES, SW_NAMES_YEARS };

@@ -42,7 +42,7 @@ enum sw_input_kind {
      * separated by a space. */
     SW_IN_UPGRADE,
     /* Reports that many of a feed's events are refused, or that this has ended. The body is "many
-     * FEED" or "few FEED". Any other, as in the logs of 2.0, changes nothing. */
+     * FEED" or "few FEED". Any other changes nothing. */
     SW_IN_FEED_STATE,
     /* Lets a burst of events about one household be evaluated once instead of after each event.
      * With the body "defer", further events of the household that the previous input evaluated are

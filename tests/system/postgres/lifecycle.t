@@ -35,13 +35,22 @@ wait_for is_alerted H100422
 
 halt a
 before=$(record)
-query "ALTER TABLE shouwang RENAME user_version TO schema_version" # as 0.4 had it
+current=$(query "SELECT user_version FROM shouwang")
+query "UPDATE shouwang SET user_version = 3"
+rows() { # prints a digest of every row of every table
+    query "SELECT table_name, md5(query_to_xml(format('SELECT xmin, t::text FROM %I t ORDER BY 2', table_name),
+        true, false, '')::text) FROM information_schema.tables WHERE table_schema = current_schema() ORDER BY 1"
+}
+old_rows=$(rows)
+advice="has version 3, this program needs at least 4 and cannot upgrade it"
 launch a
 fails a
-like "$(cat "$work/a.log")" "is from a Shouwang before 1.0" "the daemon refuses the tables of 0.4"
-like "$(shouwang db check 2>&1)" "is from a Shouwang before 1.0" "and so does the check"
-query "ALTER TABLE shouwang RENAME schema_version TO user_version"
-is "$(record)" "$before" "they are left as they were"
+like "$(cat "$work/a.log")" "$advice" "the daemon refuses the tables of 3.0"
+like "$(shouwang db check 2>&1)" "$advice" "so does the check"
+like "$(shouwang case list 2>&1)" "$advice" "and a query"
+like "$old_rows" "cases|" "the tables can be compared"
+is "$(rows)" "$old_rows" "no row has been written"
+query "UPDATE shouwang SET user_version = $current"
 
 # From here on, the programs are those of a pretend next release (tests/lib/sample_migration.h).
 daemon=$build/tests/system/e2e/next/shouwangd

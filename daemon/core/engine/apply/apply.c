@@ -317,7 +317,7 @@ static void note_event_edit(struct sw_engine *e, const struct sw_event *ev, bool
 }
 
 /* Accepts a repeat, so that it is logged, only if it bears on one account's refund. A replay has no
- * edits to check that with, so it accepts every repeat that this release or 1.0 may have logged. */
+ * edits to check that with, so it accepts every repeat that may have been logged. */
 static enum sw_verdict apply_repeat(struct sw_engine *e, const struct sw_history *history,
                                     const struct sw_event *ev)
 {

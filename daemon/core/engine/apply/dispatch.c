@@ -146,12 +146,6 @@ static bool handle_erased(struct sw_engine *e, const struct sw_envelope *env,
 
 /* ---- dispatch by event type --------------------------------------------------------------- */
 
-/* Refuses a command of an earlier release. Its type stays known, because old logs contain it. */
-static enum sw_verdict refuse_removed(struct sw_engine *e, const struct sw_envelope *env)
-{
-    return sw_refuse(e, SW_REFUSED_UNKNOWN_TYPE, _("there is no %.*s"), SW_STR_ARG(env->type));
-}
-
 enum handler_flag {
     /* Flag of an event handler: it handles every event type that begins with its `type` string, and
      * not only that exact type. */
@@ -196,7 +190,6 @@ static const struct handler {
     {TYPE(SW_DIFFERENCE_RESOLVE), sw_difference_resolve, 0},
     {TYPE(SW_HELD_APPLY), sw_held_step, 0},
     {TYPE(SW_HELD_DISCARD), sw_held_step, 0},
-    {TYPE("budget.propose"), refuse_removed, IS_ONCE},
     {TYPE(SW_SETTING_PROPOSE), sw_setting_propose, IS_ONCE},
     {TYPE(SW_TUNING_PROPOSE), sw_tuning_propose, IS_COMMAND},
     {TYPE(SW_CASE_ACT), sw_case_act_apply, IS_DECISION},
@@ -206,7 +199,6 @@ static const struct handler {
     {TYPE(SW_STORM_RELEASE), sw_storm_apply, IS_COMMAND},
     {TYPE(SW_STORM_DISCARD), sw_storm_apply, IS_COMMAND},
     {TYPE(SW_STORM_UNDO), sw_storm_apply, IS_COMMAND},
-    {TYPE("backlog.release"), refuse_removed, IS_COMMAND},
     {TYPE(SW_SETUP_BEGIN), sw_setup_apply, 0},
     {TYPE(SW_SETUP_FINISH), sw_setup_apply, 0},
     {TYPE(SW_SILENCE_ADD), sw_silence_apply, IS_COMMAND},
@@ -216,7 +208,6 @@ static const struct handler {
     {TYPE("message.drop"), sw_message_apply, IS_COMMAND},
     {TYPE("gateway.pause"), sw_pause_apply, IS_COMMAND},
     {TYPE("gateway.resume"), sw_pause_apply, IS_COMMAND},
-    {TYPE("backup.trouble"), refuse_removed, IS_COMMAND},
     {TYPE(SW_FAULTS_FOUND), sw_faults_apply, IS_ONCE},
     {TYPE(SW_REPLY_PLACE), sw_reply_place, IS_COMMAND},
     {TYPE(SW_APPLICATION_ADD), sw_public_form_apply, IS_ONCE},

@@ -81,7 +81,7 @@ bool sw_gains_trouble(struct evaluation *j, struct sw_hit *hit)
     if (hit->state == HIT_DENIED)
         return has_other || reports.n == 0 || reports.n > known.reports ||
                has_trouble_after(reports, hit->ended, true);
-    /* Release 2.0 stored no troubles, and a changed rule may give old ones other keys. */
+    /* The hit may have had no reports, and a changed rule may give old ones other keys. */
     if (has_other && (known.reports == 0 ? !is_reported : follows_new_rules(j)))
         return has_trouble_after(reports, known_on, false);
     /* A late record has ended a known trouble, and left a report that it has begun again. */

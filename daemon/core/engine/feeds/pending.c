@@ -315,8 +315,6 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
         e->ctx.why = sw_event_reused(env, e->ctx.err);
         return SW_VERDICT_REJECTED;
     }
-    if (p != NULL && e->ctx.replaying)
-        return SW_VERDICT_ACCEPTED; /* release 1.0 logged some repeats */
     if (p != NULL || was_dropped(e, ev->key, subject))
         return SW_VERDICT_DUPLICATE;
     if (!has_space(e, env, ev, body.n))

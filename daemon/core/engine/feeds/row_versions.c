@@ -69,7 +69,6 @@ struct sw_found_version sw_version_find(const struct sw_engine *e, uint32_t inde
 {
     struct sw_found_version f = {.index = index, .key = sw_version_key(e, index), .holder = likely};
 
-    /* Release 1.0 stored a row that had moved to another person in both households. */
     if (likely == SW_NONE || sw_history_stream_of(sw_history_of(e, likely), f.key) == SW_NONE)
         f.holder = present_holder(e, sw_version_at(e, index)->holder, f.key);
     if (f.holder != SW_NONE) {

@@ -38,7 +38,7 @@ static bool load_feed(struct sw_engine *e, void *object, uint64_t which)
     memcpy(w->trouble, row->trouble, sizeof(w->trouble));
     w->times = row->times;
     w->is_less = row->is_less;
-    w->unreported = row->unreported & ((1U << SW_FEED_TROUBLES) - 1); /* 2.0 had one more */
+    w->unreported = row->unreported;
     return true;
 }
 

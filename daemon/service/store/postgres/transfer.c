@@ -15,7 +15,7 @@
 /* The only table that SQLite lacks. It has one row, is in no backup, and outlasts a restore. */
 static const char *const own_table[] = {
     ("CREATE TABLE shouwang ("
-     " user_version bigint," /* the number of migrations applied, as in SQLite */
+     " user_version bigint," /* the version of the tables, as in SQLite */
      " definition text,"     /* SQLite's CREATE statements at that version */
      " tables text,"         /* the names of the county's tables, separated by commas */
      " to_rewrite text,"     /* those whose files may still hold erased rows */
@@ -128,33 +128,22 @@ static enum sw_code copy_table(struct sw_db *from, struct sw_db *to, struct sw_s
 
 /* ---- into PostgreSQL ---------------------------------------------------------------------- */
 
-/* Reads the version, which is 0 for an empty schema. Returns SW_EBAD for tables from before release
- * 1.0, which lack the column `user_version`. */
+/* Reads the version, which is 0 for an empty schema. */
 static enum sw_code read_version(struct sw_db *pg, int64_t *version, struct sw_err *err)
 {
-    int64_t has_column = 0;
     enum sw_code rc =
         sw_db_query_int(pg, "SELECT to_regclass('shouwang') IS NOT NULL", version, err);
 
     if (rc != SW_OK || *version == 0)
         return rc;
-    rc = sw_db_query_int(pg,
-                         "SELECT count(*) FROM pg_attribute WHERE attname = 'user_version'"
-                         " AND attrelid = to_regclass('shouwang')",
-                         &has_column, err);
-    if (rc == SW_OK && has_column == 0)
-        return sw_refuse_abandoned(pg, err);
-    return rc == SW_OK ? sw_db_query_int(pg, "SELECT user_version FROM shouwang", version, err)
-                       : rc;
+    return sw_db_query_int(pg, "SELECT user_version FROM shouwang", version, err);
 }
 
 enum sw_code sw_pg_version(struct sw_db *pg, int64_t *version, struct sw_err *err)
 {
     enum sw_code rc = read_version(pg, version, err);
 
-    return rc == SW_OK && (size_t)*version > sw_schema_version
-               ? sw_require_version(pg, *version, err)
-               : rc;
+    return rc == SW_OK ? sw_check_known_version(pg, *version, sw_schema_version, err) : rc;
 }
 
 /* Leaves the schema with only the table `shouwang`. */

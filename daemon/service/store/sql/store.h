@@ -30,12 +30,16 @@ struct sw_store {
     } rotation;
 };
 
-/* The current version of the tables, which is the number of migrations in sqlite/migrate.c. */
+/* The version of the tables in sqlite/schema.sql. Older databases cannot be upgraded. */
+enum { SW_FIRST_VERSION = 4 };
+/* The current version of the tables, to which the last migration in sqlite/migrate.c leads. */
 extern const size_t sw_schema_version;
-/* Returns SW_EBAD, with advice, unless `version`, that of `db`, is the current one. */
+/* Returns SW_EBAD, with advice, unless `version`, that of `db`, is 0 for an empty database or lies
+ * between SW_FIRST_VERSION and `newest`. */
+enum sw_code sw_check_known_version(const struct sw_db *db, int64_t version, size_t newest,
+                                    struct sw_err *err);
+/* Returns SW_EBAD, with advice, if the known `version` of `db` still has to be migrated. */
 enum sw_code sw_require_version(const struct sw_db *db, int64_t version, struct sw_err *err);
-/* Returns SW_EBAD, with advice, for a database from before release 1.0. */
-enum sw_code sw_refuse_abandoned(const struct sw_db *db, struct sw_err *err);
 
 /* ---- statements --------------------------------------------------------------------------- */
 

@@ -1,27 +1,18 @@
 /* migrate.c - the versions of the database, as an ordered list of migrations. Each migration is one
  * transaction that ends by setting PRAGMA user_version, so it is applied completely or not at all.
  *
- * Never change schema.sql or a released migration; add a new one.
- * tests/system/e2e/operation/upgrade-releases.t checks that. A file that is newer than the program
- * is refused, because an older program could corrupt data that it does not know about. */
+ * Once a version has been released, do not change schema.sql or its migrations; add a new one. A
+ * file that is newer than the program is refused, because the program could corrupt data that it
+ * does not know about. So is one that is older than schema.sql. */
 #include "base/crypt.h"
 #include "base/i18n.h"
 #include "base/log.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <unistd.h>
 
-/* The ids of abandoned formats, "SWdb" and "SWDB". Their versions also counted from 1. */
-enum { APPLICATION_ID_0_3 = 0x53576462, APPLICATION_ID_0_4 = 0x53574442 };
-
-/* The Makefile turns the lines of the SQL files into these C strings. */
+/* The Makefile turns the lines of the SQL file into these C strings. */
 static const char *const schema[] = {
 #include "schema.inc"
-    NULL};
-static const char *const version2[] = {
-#include "version2.inc"
-    NULL};
-static const char *const version3[] = {
-#include "version3.inc"
     NULL};
 
 static enum sw_code put_meta(struct sw_db *db, const char *name, struct sw_str value, bool is_blob,
@@ -63,10 +54,9 @@ static enum sw_code make_identity(struct sw_db *db, struct sw_err *err)
 
 const struct sw_migration sw_migrations[] = {
     {schema, make_identity},
-    {version2, NULL},
-    {version3, NULL},
 };
-const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
+const size_t sw_migration_count = SW_COUNTOF(sw_migrations);
+const size_t sw_schema_version = SW_FIRST_VERSION - 1 + SW_COUNTOF(sw_migrations);
 
 /* Stops a migration from ending its transaction, after which a kill would leave it half done, and
  * from editing the schema's text. Within the transaction, SQLite itself refuses a VACUUM. */
@@ -108,26 +98,40 @@ static enum sw_code run_step(struct sw_db *db, const struct sw_migration *step, 
     return rc;
 }
 
-static enum sw_code fail_newer(const struct sw_db *db, int64_t version, size_t n,
-                               struct sw_err *err)
+/* Runs those of the `n` steps that lead beyond `version`. */
+static enum sw_code run_steps(struct sw_db *db, const struct sw_migration *steps, size_t n,
+                              int64_t version, struct sw_err *err)
 {
-    return sw_fail(err, SW_EBAD,
-                   _("database %s has version %lld, this program knows up to %zu: install the "
-                     "newer program, or restore the backup made before the upgrade"),
-                   db->path, (long long)version, n);
+    enum sw_code rc = SW_OK;
+
+    for (size_t i = 0; rc == SW_OK && i < n; i++) {
+        if (SW_FIRST_VERSION + i > (size_t)version)
+            rc = run_step(db, &steps[i], SW_FIRST_VERSION + i, err);
+    }
+    return rc;
 }
 
-enum sw_code sw_refuse_abandoned(const struct sw_db *db, struct sw_err *err)
+enum sw_code sw_check_known_version(const struct sw_db *db, int64_t version, size_t newest,
+                                    struct sw_err *err)
 {
-    return sw_fail(err, SW_EBAD,
-                   _("database %s is from a Shouwang before 1.0 and cannot be upgraded: start "
-                     "with a new database and import the data again"),
-                   db->path);
+    if ((size_t)version > newest)
+        return sw_fail(err, SW_EBAD,
+                       _("database %s has version %lld, this program knows up to %zu: install the "
+                         "newer program, or restore the backup made before the upgrade"),
+                       db->path, (long long)version, newest);
+    if (version > 0 && version < SW_FIRST_VERSION)
+        return sw_fail(err, SW_EBAD,
+                       _("database %s has version %lld, this program needs at least %d and cannot "
+                         "upgrade it: go on with the release that wrote it, or start with an empty "
+                         "data folder and database, and import the data again"),
+                       db->path, (long long)version, SW_FIRST_VERSION);
+    return SW_OK;
 }
 
 /* Reads the database's version, which is 0 for an empty file. Returns SW_EBAD if the file belongs
- * to another program or an abandoned format, or if its version is above `n`. */
-static enum sw_code read_version(struct sw_db *db, int64_t *version, size_t n, struct sw_err *err)
+ * to another program, or if its version is too old or above `newest`. */
+static enum sw_code read_version(struct sw_db *db, int64_t *version, size_t newest,
+                                 struct sw_err *err)
 {
     int64_t application = 0;
     int64_t tables = 0;
@@ -139,11 +143,9 @@ static enum sw_code read_version(struct sw_db *db, int64_t *version, size_t n, s
         rc = sw_db_query_int(db, "SELECT count(*) FROM sqlite_schema", &tables, err);
     if (rc != SW_OK)
         return rc;
-    if (application == APPLICATION_ID_0_3 || application == APPLICATION_ID_0_4)
-        return sw_refuse_abandoned(db, err);
     if (application != SW_APPLICATION_ID && (application != 0 || *version != 0 || tables != 0))
         return sw_fail(err, SW_EBAD, _("%s is a database of another program"), db->path);
-    return *version >= 0 && (size_t)*version <= n ? SW_OK : fail_newer(db, *version, n, err);
+    return sw_check_known_version(db, *version, newest, err);
 }
 
 /* Copies the database to "<path>.v<version>" before an upgrade, so that the older program can be
@@ -164,7 +166,7 @@ static enum sw_code back_up_before_upgrade(struct sw_db *db, int64_t version, st
 
 void sw_store_drop_copies(const struct sw_db *db)
 {
-    for (size_t v = 1; v < sw_schema_version; v++) {
+    for (size_t v = SW_FIRST_VERSION; v < sw_schema_version; v++) {
         struct sw_buf path = {0};
 
         sw_buf_printf(&path, "%s.v%zu", db->path, v);
@@ -176,14 +178,13 @@ void sw_store_drop_copies(const struct sw_db *db)
 enum sw_code sw_migrate(struct sw_db *db, const struct sw_migration *steps, size_t n,
                         struct sw_err *err)
 {
+    const size_t newest = SW_FIRST_VERSION - 1 + n;
     int64_t version = 0;
-    enum sw_code rc = read_version(db, &version, n, err);
+    enum sw_code rc = read_version(db, &version, newest, err);
 
-    if (rc == SW_OK && version > 0 && (size_t)version < n)
+    if (rc == SW_OK && version > 0 && (size_t)version < newest)
         rc = back_up_before_upgrade(db, version, err);
-    for (size_t v = (size_t)version; rc == SW_OK && v < n; v++)
-        rc = run_step(db, &steps[v], v + 1, err);
-    return rc;
+    return rc == SW_OK ? run_steps(db, steps, n, version, err) : rc;
 }
 
 enum sw_code sw_migrate_copy(struct sw_db *db, struct sw_err *err)
@@ -194,8 +195,8 @@ enum sw_code sw_migrate_copy(struct sw_db *db, struct sw_err *err)
     int64_t version = 0;
     enum sw_code rc = read_version(db, &version, sw_schema_version, err);
 
-    for (size_t v = (size_t)version; rc == SW_OK && v < sw_schema_version; v++)
-        rc = run_step(db, &sw_migrations[v], v + 1, err);
+    if (rc == SW_OK)
+        rc = run_steps(db, sw_migrations, sw_migration_count, version, err);
     if (rc == SW_OK)
         rc = sw_db_exec(db, SQL_BEGIN, err);
     if (rc == SW_OK)
@@ -221,8 +222,6 @@ enum sw_code sw_check_version(struct sw_db *db, struct sw_err *err)
 
 enum sw_code sw_require_version(const struct sw_db *db, int64_t version, struct sw_err *err)
 {
-    if ((size_t)version > sw_schema_version)
-        return fail_newer(db, version, sw_schema_version, err);
     if ((size_t)version < sw_schema_version)
         return sw_fail(err, SW_EBAD,
                        _("database %s has version %lld, this program reads %zu: start the service "

@@ -7,8 +7,8 @@
  * another program has changed counts as damaged.
  *
  * In the database file, the trailer also holds the page's number, which reveals a page that the
- * disk has written to the wrong place. A page from release 1.0, or one that another program has
- * copied from the WAL, has no number. */
+ * disk has written to the wrong place. A page that another program has copied from the WAL has no
+ * number. */
 #include "service/store/checksum.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <shouwang/base/mem.h>
@@ -17,7 +17,6 @@
 
 /* Offsets in SQLite's file header (sqlite.org/fileformat2.html, 1.3), and its page sizes. */
 enum { HEADER = 100, PAGE_SIZE_AT = 16, RESERVED_AT = 20, PAGE_MIN = 512, PAGE_MAX = 65536 };
-enum { USER_VERSION_LOW_BYTE = 63 };
 /* Sizes and offsets in the headers of the WAL and of its frames (the same page, 4.1). */
 enum { WAL_SALT_AT = 16, FRAME_HEADER = 24, FRAME_COMMIT_AT = 4, FRAME_SALT_AT = 8, SALT = 8 };
 
@@ -28,8 +27,7 @@ struct sw_page_sums {
     sqlite3_vfs *below;
     char name[32];
     bool writes_sums;
-    bool writes_numbers; /* false for a database of release 1.0, which would move numbered pages */
-    int checked_size;    /* the page size, once the file is known to have checksums; until then 0 */
+    int checked_size; /* the page size, once the file is known to have checksums; until then 0 */
     unsigned char page[PAGE_MAX];
 };
 
@@ -131,7 +129,6 @@ static void note_header(struct sw_page_sums *p, const unsigned char *bytes, int 
     if (!has_header(bytes, n) || bytes[RESERVED_AT] != PAGE_TRAILER)
         return;
     p->writes_sums = true;
-    p->writes_numbers |= bytes[USER_VERSION_LOW_BYTE] > 1;
     p->checked_size = bytes[PAGE_SIZE_AT] << 8 | bytes[PAGE_SIZE_AT + 1] << 16; /* 1 is 65536 */
 }
 
@@ -184,7 +181,7 @@ static int write_page(sqlite3_file *f, const void *from, int n, sqlite3_int64 at
         from = memcpy(p->page, from, (size_t)n);
         put_sum(p->page, n);
         note_header(p, p->page, n);
-        if (p->writes_numbers && !((struct file *)f)->is_wal)
+        if (!((struct file *)f)->is_wal)
             put_number(p->page, n, (uint32_t)(at / n + 1));
     }
     return below(f)->pMethods->xWrite(below(f), from, n, at);
@@ -342,26 +339,4 @@ enum sw_code sw_page_sums_add(struct sw_db *db, const char *sql, struct sw_err *
         rc = sw_db_query_int(db, "PRAGMA page_size", &size, err);
     db->pages->checked_size = (int)size;
     return rc;
-}
-
-enum sw_code sw_page_sums_number_all(struct sw_db *db, struct sw_err *err)
-{
-    const int size = db->pages->checked_size;
-    unsigned char *page = sw_calloc(1, PAGE_MAX);
-    sqlite3_file *f = NULL;
-    sqlite3_int64 end = 0;
-    int rc = SQLITE_OK;
-
-    sqlite3_file_control(db->handle, "main", SQLITE_FCNTL_FILE_POINTER, &f);
-    if (size >= PAGE_MIN)
-        rc = file_size(f, &end);
-    /* Only the last bytes of a page change, so an interrupted write does no harm. */
-    for (sqlite3_int64 at = 0; rc == SQLITE_OK && at < end; at += size) {
-        if (read_page(f, page, size, at) == SQLITE_OK)
-            rc = write_page(f, page, size, at);
-    }
-    if (rc == SQLITE_OK && end > 0)
-        rc = sync_file(f, SQLITE_SYNC_NORMAL);
-    free(page);
-    return rc == SQLITE_OK ? SW_OK : sw_fail(err, SW_EIO, "%s: %s", db->path, sqlite3_errstr(rc));
 }

@@ -1,4 +1,4 @@
--- schema.sql - version 1 of the database. migrate.c runs this file to create a new database, and
+-- schema.sql - version 4 of the database. migrate.c runs this file to create a new database, and
 -- PostgreSQL's tables are derived from the result (../postgres/transfer.c).
 --
 -- tests/unit/schema_sql.c fails if the tables differ from the engine's descriptions of its rows.
@@ -128,24 +128,23 @@ CREATE TABLE county (
     act_type             TEXT,    -- its type of event
     alerts_counted       INTEGER, -- day for which `alert_count` is being counted
     rules_changed        INTEGER, -- flag: held notices must be checked against new rules
-    storm_review         INTEGER, -- time of the next review of held storms
-    storms_reviewed      INTEGER, -- day of the last such review
     handover_at          INTEGER, -- time at which new owners are to be notified of their cases
     owners_counted       INTEGER, -- time at which households without an owner are to be counted
     owners_missing       INTEGER, -- result of the last such count
     owners_changed       INTEGER, -- flag: owners have changed since that count
     owners_missing_since INTEGER, -- since when some households have had no owner
-    drill                INTEGER, -- time of today's drill
+    alive                INTEGER, -- when the weekly sign of life is due
     weekly_at            INTEGER, -- when the next part of this week's texts is due
     weekly_area          INTEGER, -- areas whose weekly texts are done
     unstarted_case       INTEGER, -- while a backfill is ending, the next case to start; otherwise 0
-    review_part          INTEGER, -- parts of the running review of storms that are done
     remind_at            INTEGER, -- when today's reminders of review items are due
     last_review          INTEGER, -- the number of the newest review item
     applications_at      INTEGER, -- when today's messages about applications are due
     last_application     INTEGER, -- number of the newest application
     codes_today          INTEGER, -- codes granted to applicants today
     answers_today        INTEGER, -- calls for help answered today
+    emergencies_at       INTEGER, -- when to text officers about emergencies that raised no alert
+    emergencies_after    INTEGER, -- that text covers the review items after this one
     PRIMARY KEY (id)
 ) STRICT, WITHOUT ROWID;
 
@@ -171,6 +170,7 @@ CREATE TABLE rejected (
 ) STRICT;
 CREATE INDEX rejected_feed ON rejected(feed);
 CREATE INDEX rejected_event ON rejected(ended) WHERE row_key = 0 AND ended = 0 AND feed <> '';
+CREATE INDEX rejected_open ON rejected(feed) WHERE ended = 0;
 CREATE UNIQUE INDEX rejected_row ON rejected(row_key) WHERE row_key <> 0 AND ended = 0;
 
 -- The last week's crashes of the county's daemons (loop/crashes.c). Only PostgreSQL uses it.
@@ -235,6 +235,9 @@ CREATE TABLE subject (
     back         INTEGER,       -- level to continue from after a rollback of rules; 0 for its own
     coping_since INTEGER,       -- day on which people reported that the household copes
     spent        INTEGER,       -- hundredths of points that have been added since that day
+    found_on     INTEGER,       -- day of the last finding
+    found_level  TEXT,          -- the level that this finding covers
+    is_denied    INTEGER,       -- flag: the finding was "wrong record"
     PRIMARY KEY (id)
 ) STRICT, WITHOUT ROWID;
 
@@ -252,6 +255,12 @@ CREATE TABLE hit (
     task    INTEGER, -- enum sw_hit_task
     named   INTEGER, -- flag: a notification has named this cause
     pin     INTEGER, -- edit.number of the unconfirmed edit that would weaken the hit, or 0
+    -- the keys of its troubles, and how many records report them
+    trouble1 INTEGER DEFAULT 0,
+    trouble2 INTEGER DEFAULT 0,
+    trouble3 INTEGER DEFAULT 0,
+    trouble4 INTEGER DEFAULT 0,
+    reports  INTEGER DEFAULT 0,
     PRIMARY KEY (subject, rule)
 ) STRICT, WITHOUT ROWID;
 
@@ -265,6 +274,9 @@ CREATE TABLE shadow_subject (
     back         INTEGER,
     coping_since INTEGER,
     spent        INTEGER,
+    found_on     INTEGER,
+    found_level  TEXT,
+    is_denied    INTEGER,
     PRIMARY KEY (id)
 ) STRICT, WITHOUT ROWID;
 
@@ -282,6 +294,11 @@ CREATE TABLE shadow_hit (
     task    INTEGER,
     named   INTEGER,
     pin     INTEGER,
+    trouble1 INTEGER DEFAULT 0,
+    trouble2 INTEGER DEFAULT 0,
+    trouble3 INTEGER DEFAULT 0,
+    trouble4 INTEGER DEFAULT 0,
+    reports  INTEGER DEFAULT 0,
     PRIMARY KEY (subject, rule)
 ) STRICT, WITHOUT ROWID;
 
@@ -291,22 +308,26 @@ CREATE TABLE shadow_hit (
 CREATE TABLE subject_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
     id TEXT, due INTEGER, level TEXT, below_since INTEGER, removal TEXT, back INTEGER,
-    coping_since INTEGER, spent INTEGER
+    coping_since INTEGER, spent INTEGER, found_on INTEGER, found_level TEXT, is_denied INTEGER
 ) STRICT;
 CREATE TABLE hit_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
     subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, ended INTEGER,
-    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER, pin INTEGER
+    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER, pin INTEGER,
+    trouble1 INTEGER DEFAULT 0, trouble2 INTEGER DEFAULT 0, trouble3 INTEGER DEFAULT 0,
+    trouble4 INTEGER DEFAULT 0, reports INTEGER DEFAULT 0
 ) STRICT;
 CREATE TABLE shadow_subject_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
     id TEXT, due INTEGER, level TEXT, below_since INTEGER, removal TEXT, back INTEGER,
-    coping_since INTEGER, spent INTEGER
+    coping_since INTEGER, spent INTEGER, found_on INTEGER, found_level TEXT, is_denied INTEGER
 ) STRICT;
 CREATE TABLE shadow_hit_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
     subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, ended INTEGER,
-    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER, pin INTEGER
+    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER, pin INTEGER,
+    trouble1 INTEGER DEFAULT 0, trouble2 INTEGER DEFAULT 0, trouble3 INTEGER DEFAULT 0,
+    trouble4 INTEGER DEFAULT 0, reports INTEGER DEFAULT 0
 ) STRICT;
 
 -- Events that the engine itself added to a household's history, where rules can read them. They are
@@ -364,13 +385,8 @@ CREATE TABLE cases (
     subject       TEXT,                       -- household/ID or area/CODE
     deadline      INTEGER,                    -- the engine's own copy of the deadline
     wakes         INTEGER,                    -- next time at which the case's timer fires
-    clock_began   INTEGER, -- time at which the deadline was set, or resumed after a pause
-    clock_spent   INTEGER,                    -- time already used before `clock_began`
     clock_paused  INTEGER,                    -- start of the current pause; 0 if not paused
     clock_until   INTEGER,                    -- time at which the pause ends by itself
-    clock_runs    INTEGER,                    -- flag: a person must act before the deadline
-    clock_pace    TEXT,                       -- how time is counted: days, wall or work
-    stages_done   INTEGER, -- percentage up to which the deadline's stages have run
     escalated_to  TEXT,                       -- area to which the case was last escalated
     late          INTEGER,                    -- flag: the case is overdue
     acting        TEXT, -- cadre doing the owner's work: the owner or a substitute
@@ -412,60 +428,43 @@ CREATE TABLE cases (
     vote4         TEXT,
     asked5        TEXT,
     vote5         TEXT,
-    visit_wanted  INTEGER,                    -- since when a visit is needed but not ordered, or 0
     entry_due     INTEGER,                    -- last day allowed for the entry into monitoring
     notice_ends   INTEGER,                    -- last day of the public notice
     posted_at     INTEGER,                    -- start of the newest entry's or exit's notice, or 0
     posted_until  INTEGER,                    -- its end, or 0
     has_objection INTEGER,                    -- 1 while the steps show an objection as waiting
     heard_late    INTEGER,                    -- 1 once a late objection has been dealt with
-    new_alert     INTEGER,                    -- 1 while a further alert awaits a visit
-    origin        TEXT                        -- alert, routine or exit
+    origin        TEXT,                       -- alert, routine or exit
+    -- the first alert (struct sw_first_alert); each time is 0 until it is known
+    first_raised    INTEGER,
+    first_accepted  INTEGER,
+    first_delivered INTEGER,
+    first_level     TEXT,
+    news_at       INTEGER,                    -- when the case last had news
+    cost_event    INTEGER,                    -- the event's key, if that news was only one cost
+    known_score   REAL,                       -- the score before that cost
+    need_at       INTEGER,                    -- when a visit last found need
+    help_due      INTEGER,                    -- the deadline that a measure has met
+    cause         TEXT,                       -- the rule that texts and lists name
+    -- flag: a cause grew too old while its visit was owed, so the case outlasts its other causes
+    has_aged_cause INTEGER
 ) STRICT;
 CREATE INDEX cases_open ON cases(number) WHERE state <> 'closed';
 
--- A subject and its case before an imported file reached them (engine/cases/checkpoints.h).
-CREATE TABLE case_checkpoint (
-    subject       TEXT NOT NULL,
-    import        INTEGER NOT NULL, -- id of the file
-    number        INTEGER,          -- counts within the subject
-    at            INTEGER,
-    stage         TEXT,             -- stands, retracted, waits, approved or done
-    obstacle      TEXT,             -- why the case cannot return, or empty
-    changed       INTEGER,          -- flag: an evaluation has changed the case since
-    repeated      INTEGER,          -- flag: another source has sent an event that alerts each time
-    retracted     INTEGER,          -- day of the retraction, or 0
-    act           INTEGER,          -- key of the retraction that waits for a second person
-    causes        TEXT,             -- the hits that counted, one per line
-    level         TEXT,             -- this and the next two are as in `subject`
-    coping_since  INTEGER,
-    spent         INTEGER,
-    newest_case   INTEGER,          -- its number; the rest is as in `cases`
-    state         TEXT,
-    outcome       TEXT,
-    verdict       TEXT,
-    seen_points   INTEGER,
-    reason        INTEGER,
-    cleared       INTEGER,
-    closed        INTEGER,
-    checks        INTEGER,
-    nearest       TEXT,
-    alerted_level TEXT,
-    alerted_at    INTEGER,
-    visit_wanted  INTEGER,
-    new_alert     INTEGER,
-    origin        TEXT,
-    deadline      INTEGER,
-    clock_began   INTEGER,
-    clock_spent   INTEGER,
-    clock_paused  INTEGER,
-    clock_until   INTEGER,
-    clock_runs    INTEGER,
-    clock_pace    TEXT,
-    stages_done   INTEGER,
-    escalated_to  TEXT,
-    late          INTEGER,
-    PRIMARY KEY (subject, import)
+-- What people owe on a case (engine/cases/duties.h). Its deadline is computed from these rows.
+CREATE TABLE duty (
+    number        INTEGER NOT NULL,
+    kind          TEXT NOT NULL, -- step, or the visit for a yellow, orange or red alert
+    level         TEXT,          -- the level whose time and reminders apply
+    raised        INTEGER,       -- time at which the duty arose
+    since         INTEGER,       -- time from which it counts, or 0 while its notice is held
+    pace          TEXT,          -- unit of the next two: days, or microseconds of wall or work time
+    allowed       INTEGER,       -- 0 if there is no limit
+    paused        INTEGER,       -- what past pauses have added
+    stages_done   INTEGER,       -- percentage up to which reminders have been sent
+    is_announced  INTEGER,       -- flag: an alert has asked for the visit
+    is_from_merge INTEGER,       -- flag: a merge brought this visit, so no retraction lowers it
+    PRIMARY KEY (number, kind)
 ) STRICT, WITHOUT ROWID;
 
 -- Today's score of a case, which lists show in place of `cases.score`. It can move without a step,
@@ -502,16 +501,6 @@ CREATE INDEX step_outline ON step(id, number, at, kind)
     AND kind <> 'deferred' AND kind <> 'held' AND kind <> 'released' AND kind <> 'question'
     AND kind <> 'reminded' AND kind <> 'overdue' AND kind <> 'escalated'
     AND kind <> 'changed' AND kind <> 'lowered' AND kind <> 'eased' AND kind <> 'cause_gone';
-
--- The number of visits assigned to each township in the current budget period.
-CREATE TABLE visit_count (
-    township TEXT NOT NULL,
-    day      INTEGER, -- a day within that period
-    n        INTEGER,
-    at       INTEGER, -- when the last visit was ordered
-    reported INTEGER, -- day of the last report of long waits to this township or county
-    PRIMARY KEY (township)
-) STRICT, WITHOUT ROWID;
 
 -- Who did what to whom: logins, views, commands, and the changes to each household.
 CREATE TABLE audit_record (
@@ -552,25 +541,25 @@ CREATE TABLE notice (
     waited      INTEGER, -- flag: it was delayed, so it may be out of date
     missed      INTEGER, -- flag: it fell due during an outage
     discarded   INTEGER, -- flag: it was discarded with the storm `holder`
-    knows       INTEGER, -- flag: the receiver was notified, and this was not retracted
-    rest_copes  INTEGER, -- flag: the question said that families not named count as coping
+    knows       INTEGER, -- what the receiver has heard: 0 nothing, 1 only a question, 2 an alert
     replied     INTEGER, -- flag: the receiver replied and is owed a confirmation
-    only_asked  INTEGER, -- flag: the receiver was sent only questions about the case
+    has_alert   INTEGER, -- flag: the receiver got the latest alert, or is due to get it
+    has_request INTEGER, -- flag: a request for a step follows this notice
+    passed_guard INTEGER, -- flag: the storm guard has seen this news
+    message     INTEGER, -- the last message that carried it, or 0
+    losses      INTEGER, -- how many of its messages were lost in a row
     PRIMARY KEY (id)
 ) STRICT, WITHOUT ROWID;
 
--- The message counters of each cadre, for daily and monthly limits.
+-- The message counters of each cadre, by which texts are bundled.
 CREATE TABLE receiver (
     cadre         TEXT NOT NULL,
     day           INTEGER, -- the day that the daily counters refer to
-    month         INTEGER, -- the month that `in_month` refers to
     in_day        INTEGER, -- messages on that day
-    in_month      INTEGER, -- messages in that month
-    digests       INTEGER, -- digests on that day
-    had_questions INTEGER, -- flag: was sent questions that day
     had_overdue   INTEGER, -- flag: was sent the digest of overdue cases that day
     weekly_on     INTEGER, -- day of the last weekly text
     asked_back    INTEGER, -- consecutive replies that were not understood
+    reminded_at   INTEGER, -- time of the last reminder text
     PRIMARY KEY (cadre)
 ) STRICT, WITHOUT ROWID;
 
@@ -596,9 +585,9 @@ CREATE TABLE storm (
     usual     INTEGER, -- alerts on a usual day
     bound     INTEGER, -- alerts that would have been sent without review
     held      INTEGER, -- cases held
-    red       INTEGER, -- held cases at the highest level
     discarded INTEGER, -- cases whose alerts were discarded
     state     TEXT,
+    drain_at  INTEGER, -- time at which its next cases leave
     PRIMARY KEY (number)
 ) STRICT, WITHOUT ROWID;
 

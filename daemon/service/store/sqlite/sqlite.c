@@ -242,13 +242,8 @@ static enum sw_code configure(struct sw_sqlite *s, const char *where, struct sw_
 
 static enum sw_code bring_up_to_date(struct sw_sqlite *s, const char *where, struct sw_err *err)
 {
-    int64_t version = 0;
-    enum sw_code rc = sw_db_query_int(&s->store.db, "PRAGMA user_version", &version, err);
-
     (void)where;
-    if (rc == SW_OK)
-        rc = sw_migrate(&s->store.db, sw_migrations, sw_schema_version, err);
-    return rc == SW_OK && version == 1 ? sw_page_sums_number_all(&s->store.db, err) : rc;
+    return sw_migrate(&s->store.db, sw_migrations, sw_migration_count, err);
 }
 
 static enum sw_code check(struct sw_sqlite *s, const char *where, struct sw_err *err)

@@ -65,13 +65,15 @@ enum sw_code sw_db_copy_with(struct sw_db *db, const char *to,
  */
 enum sw_code sw_db_create(struct sw_db *db, const char *path, const char *definition,
                           int64_t version, struct sw_err *err);
-/* Migrates the database to version `n`, with one transaction per step; steps[i] leads to version i
- * + 1. An existing database is first copied to "<path>.v<version>". Returns SW_EBAD if
- * the file belongs to another program or is newer than `n`. */
+/* Migrates the database with those of the `n` steps that it lacks, each in one transaction;
+ * steps[i] leads to version SW_FIRST_VERSION + i. An existing database is first copied to
+ * "<path>.v<version>". Returns SW_EBAD if the file belongs to another program, or if no step leads
+ * to its version. */
 enum sw_code sw_migrate(struct sw_db *db, const struct sw_migration *steps, size_t n,
                         struct sw_err *err);
 /* All migrations in order. */
 extern const struct sw_migration sw_migrations[];
+extern const size_t sw_migration_count;
 /* Brings a scratch copy to the current version and merges its journals, without copying it first.
  */
 enum sw_code sw_migrate_copy(struct sw_db *db, struct sw_err *err);

@@ -28,9 +28,6 @@ bool sw_page_sums_are_checked(const struct sw_page_sums *p);
 /* Gives checksums to an empty database, and runs `sql` as its first write. Close the connection
  * after a failure. */
 enum sw_code sw_page_sums_add(struct sw_db *db, const char *sql, struct sw_err *err);
-/* Writes each intact page of the database file again, with its number. Only the owner may call it.
- * Returns SW_EIO if a write fails. */
-enum sw_code sw_page_sums_number_all(struct sw_db *db, struct sw_err *err);
 
 /* ---- directory.c ----------------------------------------------------------------------------- */
 

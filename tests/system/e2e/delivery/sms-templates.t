@@ -64,7 +64,7 @@ configure aliyun "$ids"
 like "$(check)" "exit 0" "a gateway with every id"
 configure aliyun 'templates: [{id: SMS_1, any: true, text: "提醒：${a}，${b}"}]'
 said=$(check)
-like "$said" "error: templates: expected each template's name and the provider's id" "the list of version 2.0 is an error"
+like "$said" "error: templates: expected each template's name and the provider's id" "a list in place of the map is an error"
 like "$said" "exit 1" "which fails the check"
 configure aliyun "$(sed -E 's/"(visit1|village)":"\w+"/"\1":"SMS_1"/g' <<<"$ids")"
 like "$(check)" "error: the gateway sms has the same template id for visit1 and village" "an id that was pasted twice"

@@ -146,8 +146,6 @@ is "$(lookups tokens/$a/lookup $a '[1-2]') $(($(audited) - before))" "200 2" "ev
 is "$(lookups tokens/$a/lookup $a '[1-60]')" "200 429" "lookups are rate-limited"
 stop router
 ok $? "the router stops cleanly"
-mkdir spool && touch spool/000000000007.$b.医保局 && echo "queue: spool" >>route.yaml
-like "$(route 2>&1)" "spool: events of version 1.0 still wait" "the router does not start over an old queue"
 echo 'database: {url: "postgresql://router:hunter2@db/shouwang"}' >>route.yaml
 is "$(route 2>&1 | grep -o -e hunter2 -e 'without a password')" "without a password" "a password in the URL is refused, and not printed"
 sed -i "s/\"$b\"/6109/" route.yaml

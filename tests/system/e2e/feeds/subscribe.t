@@ -26,9 +26,6 @@ odbc="Driver=SQLite3;Database=$work/bills.db"
 subscribe "SELECT * FROM setl_d"
 like "$(read_table)" "both window: and a ?" "a window needs its place in the query"
 like "$(read_table 低保)" "no subscription 低保" "an unknown name is refused"
-subscribe "" "routes: route.yaml"
-like "$(read_table)" "subscriptions.yaml:10:5: error: routes: a subscription no longer feeds the router; subscribe in each county" \
-    "a city's table of release 2.0 is not read into one county"
 
 # ---- the schedule --------------------------------------------------------------------------------
 

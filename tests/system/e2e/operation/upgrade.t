@@ -1,7 +1,7 @@
 #!/bin/bash
 # Upgrades a county to a pretend next release with one migration (tests/lib/sample_migration.h). Cases,
 # messages and the record must be unchanged, and no one may be notified twice. Databases from before
-# 1.0 must be refused and left as they are.
+# 4.0 must be refused and left as they are.
 . "$(dirname "$0")/../lib.sh"
 
 start_sink
@@ -55,35 +55,37 @@ start_daemon
 is "$(db "select sample, outcome from cases")" "100|" "and migrated at the next start"
 stop_daemon
 
-# ---- databases from before 1.0 -------------------------------------------------------------------
+# ---- databases from before 4.0 -------------------------------------------------------------------
 
-advice="is from a Shouwang before 1.0 and cannot be upgraded"
-declare -A application_ids=([0.3]=0x53576462 [0.4]=0x53574442)
-make_old() { # make_old FILE RELEASE/VERSION: leaves the last commit in the WAL, as a kill would
+advice() { echo "has version $1, this program needs at least 4 and cannot upgrade it: go on with the release"; }
+make_old() { # make_old FILE VERSION: leaves the last commit in the WAL, as a kill would
     rm -f "$1" "$1"-*
-    sqlite3 "$1" ".dbconfig no_ckpt_on_close on" "pragma application_id = $((${application_ids[${2%/*}]}));
-        pragma user_version = ${2#*/}; pragma journal_mode = wal; create table meta (name, value)" >/dev/null
+    sqlite3 "$1" ".dbconfig no_ckpt_on_close on" "pragma application_id = $((0x53574431));
+        pragma user_version = $2; pragma journal_mode = wal; create table meta (name, value)" >/dev/null
 }
-files() { sha256sum "$database" "$database-wal" "$work/data/shouwang.key"; }
+# Leaves out the WAL's index and the lock, which hold no data, and the audit of the operator's commands.
+files() {
+    find "$work/data" "$work/old.tar.zst.age" -type f ! -name '*-shm' ! -name '*.lock' ! -name '*.audit' \
+        -exec sha256sum {} + | sort
+}
 
 unpack "$work"/backups/*.age "$work/old"
-make_old "$work/old/shouwang.db" 0.4/1
+make_old "$work/old/shouwang.db" 3
+sqlite3 "$work/old/shouwang.db" "pragma journal_mode = delete" >/dev/null
 tar -c --format ustar -I zstd -C "$work/old" shouwang.db |
     age -e -i "$work/data-backup/recovery-kit.txt" >"$work/old.tar.zst.age"
 before=$(files)
-like "$(shouwang db restore --yes "$work/old.tar.zst.age" 2>&1)" "$advice" "a backup with such a database is refused"
+like "$(shouwang db restore --yes "$work/old.tar.zst.age" 2>&1)" "$(advice 3)" "a backup of 3.0 is refused"
 is "$(files)" "$before" "and replaces nothing"
 
-for version in 0.3/{1,15,30} 0.4/1; do
+for version in 1 2 3; do
     make_old "$database" $version
     before=$(files)
-    like "$(refusal)" "$advice" "the daemon refuses the old version $version"
-    like "$(shouwang db verify 2>&1)" "$advice" "so does a reader"
-    is "$(files)" "$before" "and its files are untouched"
+    like "$(refusal)" "$(advice $version)" "the daemon refuses version $version"
+    for command in "case list" "db verify" "db check" "db backup $work/backups"; do
+        like "$(shouwang $command 2>&1)" "$(advice $version)" "so does ${command% /*}"
+    done
+    is "$(files)" "$before" "and the data folder is untouched"
 done
-
-sed -i 's/retention:/keep:/' "$work/rules/schema.yaml"
-out=$(shouwang rules check 2>&1)
-is "$? $(grep -c ': error:' <<<"$out")" "1 1" "a rule folder of 0.3 gets one error"
-like "$out" "these rules are from Shouwang 0.3 or earlier" "which names the cause"
+like "$(LANGUAGE=zh_CN refusal)" "版本是 3，本程序至少需要 4" "the advice is also given in Chinese"
 done_testing

@@ -47,15 +47,6 @@ like "$(cat help.txt)" "rules rollback" "that shows them all"
 shouwang rules show rules extra more >/dev/null 2>&1
 is $? 2 "too many words are wrong usage"
 
-cp -r rules masked
-echo 'names_in_sms: masked' >>masked/messages.yaml
-shouwang rules check masked >masked.txt 2>&1
-is $? 1 "a county that hid the names must decide itself to send them"
-like "$(cat masked.txt)" 'delete this line' "and is told how"
-sed -i 's/^names_in_sms: masked/names_in_sms: full/' masked/messages.yaml
-shouwang rules check masked >masked.txt 2>&1
-is "$? $(grep -c 'names_in_sms is ignored' masked.txt)" "0 1" "with full names, the key only gets a warning"
-
 like "$(shouwang rules show job_loss)" "就业登记" "a rule's description names the events whose absence makes it true"
 
 cp -r rules broken
