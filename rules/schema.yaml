@@ -101,9 +101,8 @@ enums:
   asset: {solar: 光伏, coop: 合作社分红, land: 土地流转, other: 其他}
   report_kind: {ill: 因病, school: 因学, disabled: 因残, disaster: 因灾, jobless: 失业, other: 其他}
   referral: {referred: 已转介, refused: 未获批准}
-  visit_route: {alert: 预警入户, list: 收入排队, survey: 集中排查, other: 日常走访}
+  visit_route: {alert: 预警入户, list: 收入排队, other: 日常走访}
   satisfaction: {satisfied: 满意, mostly: 基本满意, dissatisfied: 不满意}
-  stratum: {warned: 有预警, at_risk: 重点户, other: 其他农户}
 
 household: # 户的当前状态，规则里用 hh. 读取
   name: {type: string, optional: true, personal: name, label: 户主姓名}
@@ -881,28 +880,3 @@ events:
       basis: {type: int, optional: true} # 未获批准时这户情况的指纹，由系统填
       recorder: {type: string, optional: true, label: 经办人}
       note: {type: string, optional: true, personal: text, label: 原因}
-  survey.round:
-    label: 开始排查
-    feed: 县专班
-    scope: area
-    retention: 3y
-    fields:
-      percent: {type: int, min: 1, max: 100, label: 抽样比例}
-      until: {type: date, label: 截止日期}
-      # true：不是新的排查，这个地方正在进行的排查到今天为止
-      ends: {type: bool, optional: true, strict: true, label: 提前结束}
-      cancels: {type: bool, optional: true, strict: true, label: 取消排查} # true：同上，但马上停止，列为已取消
-  survey.frozen: # 排查开始那天，系统给每户记一条
-    label: 排查前的情况
-    feed: engine
-    retention: 3y
-    fields:
-      round: {type: string, label: 排查批次}
-      stratum: {type: enum(stratum), label: 分组}
-      drawn: {type: bool, optional: true, label: 已抽中}
-      visited: {type: bool, optional: true, label: 预警后已入户}
-      listed: {type: bool, optional: true, label: 收入接近监测线}
-      registered: {type: bool, optional: true, label: 脱贫户或监测对象}
-      income_known: {type: bool, optional: true, label: 收入已知}
-      elderly: {type: bool, optional: true, label: 有老人}
-      disabled: {type: bool, optional: true, label: 有残疾人}

@@ -239,8 +239,7 @@ test-client:
 
 test-peers:
 	@.ci/packages test peers
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cells) $(sql) $(B)/tests/system/peers/post_webhook \
-	    $(B)/tests/system/peers/miss_rate
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cells) $(sql) $(B)/tests/system/peers/post_webhook
 	cd tests/system/peers && npm ci --no-fund --no-audit
 	prove --timer tests/system/peers/*.t
 

@@ -15,7 +15,5 @@ struct sw_share_span {
 /* Returns the 90% Wilson score interval for `part` successes in `whole` trials. Unlike the normal
  * approximation, it is also accurate near 0 and 1. An empty sample gives 0 to 1. */
 struct sw_share_span sw_share_span(uint64_t part, uint64_t whole);
-/* Returns that interval for the z-score `z`, and for counts that need not be whole. */
-struct sw_share_span sw_wilson_span(double part, double whole, double z);
 
 #endif

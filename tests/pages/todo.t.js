@@ -203,7 +203,6 @@ await test('every count on the first screen is the length of the list that it op
   for (const self_paid of ['很多', '不详']) await county.publish(['medical.bill', 'household/H1032', { kind: 'inpatient', self_paid }]).catch(() => 'refused');
   for (const name of ['张长贵', '乱填', '也是乱填']) await county.ask({}, '/apply', { village: VILLAGE, name, kind: 'other' });
   for (let n = 0; n < 6; n++) await county.reply(`1390013901${n}`, '你们是哪个单位');
-  await county.tool('survey', 'start', TOWN);
   await until('a dead letter', async () => (await county.tool('message', 'dead')).includes('程敬堂'));
   const common = ['红色预警待核查', '农户没有责任人', '走访和任务'];
   const expected = {

@@ -75,14 +75,12 @@ async function fillQueues(county) {
   await ask(await county.login('colleague'), '/h/H1058', { note: '一切正常' }); // this leaves one cadre without work
   await ask(cadre, '/report', { village: VILLAGE, name: '田老四', text: '摔伤了腿，干不了活' });
   await county.reply('13900139002', '我家屋顶漏了，请来看看');
-  await api('survey/start', { area: TOWN, percent: 10 });
   const application = await ask({}, '/apply', { village: VILLAGE, kind: 'ill', name: '张永生', text: '三组的，老伴住院花了五万', phone: '13900139001' });
   return {
     ...Object.fromEntries(Object.keys(families).flatMap(family => [[family, idOf(family)], [`${family}.case`, county.caseOf(idOf(family))]])),
     receipt: application.headers.location.replace('/apply/', ''),
     correction: (await api('review/list?kind=correction')).items[0].review,
     reply: (await api('review/list?kind=unread')).items[0].review,
-    round: (await api('survey/list')).items[0].round,
     pass: (await api('token/create', { allow: 'screen show', area: COUNTY })).link.split('#')[1],
   };
 }

@@ -76,7 +76,7 @@ export const stops = [
     'cases', 'case/{red.case}', 'posters',
     'households', 'household/{monitored}', 'incomes', 'benefits', 'national',
     'upload', 'differences',
-    'survey/{round}', 'report', 'passes',
+    'report', 'passes',
     'tune', 'settings', 'staff', 'cards', 'setup',
   ].map(path => [path.split('/')[0], 'county', `/workbench#${path}`]),
   ...[1, 2, 3, 4, 5].map(step => [`setup-${step}`, 'county', `/workbench#setup/${step}`, reopenSetup]),

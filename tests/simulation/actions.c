@@ -796,15 +796,12 @@ static void report_other_family(struct generator *g)
         emit(g, "reply %s \"上报\"\n", s->to);
 }
 
-/* Starts a round, which may overlap a running one, and records a visit. */
-static void start_round(struct generator *g)
+/* Records a visit that no alert has ordered, with its finding. */
+static void visit_unasked(struct generator *g)
 {
     const unsigned h = any_household(g);
 
-    emit(g, "event survey.round area/%s percent=%d", villages[h % VILLAGES],
-         one_in(g, 2) ? 100 : 20);
-    emit_date(g, "until", (int)below(g, 30));
-    emit(g, "\nevent visit.done H%u kind=survey needy=%s%s\n", h, one_in(g, 2) ? "true" : "false",
+    emit(g, "event visit.done H%u needy=%s%s\n", h, one_in(g, 2) ? "true" : "false",
          h % 2 == 0 ? " visitor=C1" : "");
 }
 
@@ -813,7 +810,7 @@ static void report_on_page(struct generator *g)
     const char *by = PICK(g, staff);
 
     if (one_in(g, 2))
-        start_round(g);
+        visit_unasked(g);
     if (one_in(g, 3))
         emit(g, "event lead.report area/%s by=%s reason=田老四房子塌了\n", PICK(g, villages), by);
     else

@@ -1205,7 +1205,6 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_cases(&v);
     check_procedure(c, v.engine, line);
     check_routine(c, v.engine);
-    check_survey(c, v.engine);
     check_weekly(c, p, v.engine, strstr(line, "retry") != NULL);
     check_restores(c, v.engine, line);
     check_duties(c, p, line);

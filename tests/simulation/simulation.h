@@ -445,8 +445,6 @@ void check_procedure(struct checker *c, const struct sw_engine *e, const char *l
 void check_routine(struct checker *c, const struct sw_engine *e);
 /* Checks the new weekly texts, unless the line `resends` failed messages (weekly.c). */
 void check_weekly(struct checker *c, const struct play *p, const struct sw_engine *e, bool resends);
-/* Checks the survey rounds that have started today (survey.c). */
-void check_survey(struct checker *c, const struct sw_engine *e);
 /* Plays a line with a late visit, and checks what it has changed. Returns false for other lines. */
 bool play_late_visit(struct checker *c, struct play *p, const char *line);
 

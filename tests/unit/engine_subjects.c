@@ -704,8 +704,8 @@ static void test_findings(void)
     finding("when: 'count_fired(\"own\") > 1', tags: [own]",
             "x asks about itself with fired(), perhaps through other rules");
     schema_finding("  score.daily: {feed: engine, fields: {}}\n",
-                   "feed: engine is for alert.raised, alert.eased, case.cleared, "
-                   "family.named and survey.frozen, not for score.daily");
+                   "feed: engine is for alert.raised, alert.eased, case.cleared and "
+                   "family.named, not for score.daily");
     schema_finding("  loan: {fields: {due: {type: date}}, end: duee}\n",
                    "end: names a field of loan that is a date");
 }

@@ -72,9 +72,7 @@ static const char *valid_value(const struct sw_field *f, unsigned int sample, st
 {
     static const char *const amounts[SAMPLES] = {"12000", "25000", "49000"};
 
-    /* Only a logged-in person may be a recorder, and no survey is running that could end. */
-    if (sw_str_is(f->name, "recorder") || sw_str_is(f->name, "ends") ||
-        sw_str_is(f->name, "cancels"))
+    if (sw_str_is(f->name, "recorder")) /* only a logged-in person may be one */
         return "null";
     switch (f->type) {
     case SW_FMONEY: return amounts[sample];

@@ -79,18 +79,14 @@ void sw_check_decisions(struct sw_ruleset *rs, struct sw_diag *diag)
             rs->referral = st->id;
         if (sw_str_is(st->name, "list.whole") && st->scope != SW_HOUSEHOLD)
             rs->whole_list = st->id;
-        if (sw_str_is(st->name, "survey.round") && st->scope != SW_HOUSEHOLD)
-            rs->survey_round = st->id;
-        if (sw_str_is(st->name, "survey.frozen") && st->scope == SW_HOUSEHOLD && st->of_engine)
-            rs->survey_frozen = st->id;
-        if (!st->of_engine || st->id == rs->survey_frozen)
+        if (!st->of_engine)
             continue;
         while (what < DECISIONS && !sw_str_is(st->name, decisions[what]))
             what++;
         if (what == DECISIONS) {
             sw_diag_add(diag, SW_ERROR, st->at,
-                        _("feed: engine is for alert.raised, alert.eased, case.cleared, "
-                          "family.named and survey.frozen, not for %.*s"),
+                        _("feed: engine is for alert.raised, alert.eased, case.cleared and "
+                          "family.named, not for %.*s"),
                         SW_STR_ARG(st->name));
             continue;
         }

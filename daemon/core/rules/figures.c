@@ -22,8 +22,6 @@ static const char *const sources[FIGURES] = {
     [FIGURE_NEEDS_HELP] = "still_needs_help ? 1 : 0",
     [FIGURE_FALL] = "p.income_fall",
     [FIGURE_WORTH_VISIT] = "worth_visit ? 1 : 0",
-    [FIGURE_ELDERLY] = "has_elder ? 1 : 0",
-    [FIGURE_DISABLED] = "has_disabled ? 1 : 0",
     [FIGURE_MORE_SHARE] = "p.more_share",
 };
 

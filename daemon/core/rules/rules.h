@@ -362,8 +362,6 @@ enum sw_rule_figure {
     FIGURE_NEEDS_HELP,   /* 1 if such a household still needs help, and otherwise 0 */
     FIGURE_FALL,         /* the share by which the net income must fall to be worth a visit */
     FIGURE_WORTH_VISIT,  /* 1 if the income list may suggest a visit without such a fall */
-    FIGURE_ELDERLY,      /* 1 if a member is elderly, and otherwise 0 */
-    FIGURE_DISABLED,     /* 1 if a member is disabled, and otherwise 0 */
     FIGURE_MORE_SHARE,   /* the percentage by which a cost must grow at once to be news in a case */
     FIGURES
 };
@@ -432,8 +430,7 @@ struct sw_ruleset {
     /* The ids of the event streams that record assistance measures (measure.logged) and visits to
      * households (visit.done). Each is 0 if schema.yaml does not declare the stream. */
     uint16_t measure, visit;
-    uint16_t referral, whole_list;        /* likewise for benefit.referral and list.whole */
-    uint16_t survey_round, survey_frozen; /* likewise for survey.round and survey.frozen */
+    uint16_t referral, whole_list; /* likewise for benefit.referral and list.whole */
     /* for each stream: its events set a household fact on which a level can depend */
     bool *sets_scored_fact;
     bool uses_members;

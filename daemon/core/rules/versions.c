@@ -113,8 +113,8 @@ static void mark_streams(const struct sw_prog *p, bool read[SW_STREAMS_MAX])
 }
 
 /* Warns about event types that no rule reads. The engine's own events, registry facts, events that
- * remove a member, lists compared with the registry and the events of surveys are exempt, because
- * they have an effect without a rule. */
+ * remove a member, lists compared with the registry and calls at which nobody was at home are
+ * exempt, because they have a use without a rule. */
 static void check_events(const struct sw_ruleset *rs, struct sw_diag *diag)
 {
     bool read[SW_STREAMS_MAX] = {false};
@@ -127,7 +127,6 @@ static void check_events(const struct sw_ruleset *rs, struct sw_diag *diag)
     for (size_t i = 0; i < rs->workflow->n_conditions; i++)
         mark_streams(rs->workflow->condition[i].when, read);
     read[rs->referral] = read[rs->whole_list] = true;
-    read[rs->survey_round] = read[rs->survey_frozen] = true;
     mark_streams(rs->routing.needs_owner, read);
     for (size_t i = 0; i < FIGURES; i++)
         mark_streams(rs->figure[i], read);

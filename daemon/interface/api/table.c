@@ -6,7 +6,6 @@
     NOUN(overview)                                                                                 \
     NOUN(report)                                                                                   \
     NOUN(income)                                                                                   \
-    NOUN(survey)                                                                                   \
     NOUN(benefit)                                                                                  \
     NOUN(case)                                                                                     \
     NOUN(review)                                                                                   \

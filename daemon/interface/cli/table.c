@@ -25,7 +25,6 @@ const struct cli_noun cli_nouns[] = {
     {"why", N_("Every decision about a case or household"), NULL},
     {"report", N_("Statistics, monthly reports and returns"), NULL},
     {"income", N_("The incomes of households"), NULL},
-    {"survey", N_("Rounds of visits that measure who is missed"), NULL},
     {"benefit", N_("What households could get, and their referrals"), NULL},
 
     {"case", N_("Alerts that cadres verify and act on"), N_("Casework")},

@@ -107,7 +107,6 @@ extra:
     household: daily/supervisors.html#找一户
     upload: daily/imports.html#导入表格
     differences: daily/imports.html#名单比对
-    survey: daily/reports.html#集中排查
     report: daily/reports.html#月报
     passes: daily/reports.html#大屏
     tune: rules/tuning.html#在工作台里改

@@ -1,7 +1,6 @@
 /* task.c - the open tasks, which the engine has, and the record of all tasks in the database. */
 #include "office/view/task.h"
 #include "core/engine/cases/cases.h"
-#include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/evaluate/tasks.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/state/income.h"
@@ -14,14 +13,13 @@
 
 /* The tasks that no rule raises. They end when the case moves on, the register is corrected or a
  * visit is recorded. A task's kind is its index here, or OWN_KINDS plus the index of its rule. */
-enum { KIND_CASE, KIND_HEAD, KIND_INCOME, KIND_SURVEY, OWN_KINDS };
+enum { KIND_CASE, KIND_HEAD, KIND_INCOME, OWN_KINDS };
 static const struct {
     const char *name, *label, *text;
 } own_kinds[OWN_KINDS] = {
     {"clearance", "预警可以了结", "风险已消除，或这户已不在名册里。请核实后在预警里办理"},
     {"new_head", "登记新户主", "户主已去世或迁出，请核实家里还有谁，并在名册里登记新户主"},
     {"income_visit", "本周走访", ""},
-    {"survey_visit", "集中排查", "请入户看看有没有困难"},
 };
 
 static struct sw_str kind_name(const struct sw_engine *e, uint32_t kind)
@@ -51,8 +49,8 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
 static const struct sw_result_type kind_type = {
     .name = "TaskKind",
     .kind = SW_RESULT_ENUM,
-    .description = "The rule that raised a task, or \"clearance\", \"new_head\", \"income_visit\" "
-                   "or \"survey_visit\".",
+    .description = "The rule that raised a task, or \"clearance\", \"new_head\" or "
+                   "\"income_visit\".",
     .choice_at = kind_at,
 };
 
@@ -236,16 +234,6 @@ static uint8_t *purposes_of(const struct sw_listing *l)
     return purpose;
 }
 
-static void add_visits_of(const struct sw_engine *e, uint32_t household, enum sw_purpose purpose,
-                          struct tasks *list)
-{
-    if (purpose != PURPOSE_NONE)
-        *SW_ADD(list->all) =
-            (struct task){.household = household, .kind = KIND_INCOME, .purpose = purpose};
-    if (sw_survey_awaits(e, household))
-        *SW_ADD(list->all) = (struct task){.household = household, .kind = KIND_SURVEY};
-}
-
 /* Offers a village's tasks, and also its planned visits unless `purpose` is NULL. */
 static void offer_village(struct sw_listing *l, uint32_t area, const uint8_t *purpose,
                           struct tally *of_kind)
@@ -260,8 +248,9 @@ static void offer_village(struct sw_listing *l, uint32_t area, const uint8_t *pu
         if (r->household[h].merged_into != SW_NONE || sw_hides_records(e, l->out.viewer, h))
             continue;
         add_tasks_of(e, h, &list);
-        if (purpose != NULL)
-            add_visits_of(e, h, (enum sw_purpose)purpose[h], &list);
+        if (purpose != NULL && purpose[h] != PURPOSE_NONE)
+            *SW_ADD(list.all) = (struct task){
+                .household = h, .kind = KIND_INCOME, .purpose = (enum sw_purpose)purpose[h]};
     }
     for (uint32_t i = 0; i < list.all.n; i++)
         of_kind[list.all.at[i].kind].in_village = 0;
@@ -335,8 +324,8 @@ static bool is_oldest(const struct sw_listing *l, const void *item, struct sw_fi
     return ((const struct item *)item)->is_oldest;
 }
 
-/* Sorts by day, household and kind, but a survey's many households last. The key has names, because
- * indexes change with an erasure or with new rules. */
+/* Sorts by day, household and kind. The key has names, because indexes change with an erasure or
+ * with new rules. */
 static struct sw_sort_key oldest_first(const struct sw_listing *l, const void *item)
 {
     struct sw_engine *e = l->out.engine;
@@ -347,8 +336,7 @@ static struct sw_sort_key oldest_first(const struct sw_listing *l, const void *i
 
     memcpy(text, id.p, id.n);
     memcpy(text + id.n + 1, kind.p, kind.n);
-    return SW_SORT_KEY(t->kind == KIND_SURVEY ? SW_DAY_NEVER : t->since, 0,
-                       {text, id.n + 1 + kind.n});
+    return SW_SORT_KEY(t->since, 0, {text, id.n + 1 + kind.n});
 }
 
 const struct sw_resource sw_task_resource = {
@@ -363,8 +351,7 @@ const struct sw_resource sw_task_resource = {
                {{"per_village", NULL, N_("only the oldest task of each village and rule"),
                  .type = SW_ARG_FLAG},
                 .matches = is_oldest},
-               {.arg = {"visits", NULL,
-                        N_("include the visits of this week's income list and of running surveys"),
+               {.arg = {"visits", NULL, N_("include the visits of this week's income list"),
                         .type = SW_ARG_FLAG}}),
     SW_ORDERS({"old", .key = oldest_first}),
 };

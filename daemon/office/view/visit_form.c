@@ -2,7 +2,6 @@
  * household have the same form. */
 #include "office/view/visit_form.h"
 #include "core/engine/cases/monitoring/routine.h"
-#include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/submissions/applications.h"
 #include "office/view/case_internal.h"
 #include "office/view/claim_internal.h"
@@ -83,9 +82,7 @@ struct sw_str sw_family_phone(const struct sw_engine *e, uint32_t household)
     FIELD("savings_choices", LIST(ENUM(sw_savings_type)), sw_savings_choices_put(out), NULL)       \
     FIELD_IF(income.kind == SW_KMONEY, "yearly_income", AMOUNT, income.i, NULL)                    \
     FIELD_IF(confirmed != NULL, "confirmed_phone", PHONE, sw_str(confirmed->phone),                \
-             .description = "It gets a text on entry into monitoring and on exit.")                \
-    FIELD("requires_finding", BOOLEAN, sw_survey_awaits(e, household),                             \
-          .description = "A survey round awaits a visit that gives `needy` or a verdict.")
+             .description = "It gets a text on entry into monitoring and on exit.")
 
 const struct sw_result_type sw_visit_form_type = {"VisitForm", SW_FIELDS(FORM)};
 

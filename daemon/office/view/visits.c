@@ -1,6 +1,5 @@
 /* visits.c - reports the visits of each route, and the families that they have found. */
 #include "office/view/visits.h"
-#include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/income_list/visit_list.h"
 
 /* A case that opens within this many days after a visit found need is that visit's find. */
@@ -8,7 +7,7 @@ enum { FIND_DAYS = 30 };
 
 const struct sw_result_type sw_visit_route_type = {
     "VisitRoute", SW_CHOICES(SW_CHOICE("alert", "预警入户"), SW_CHOICE("list", "收入排队"),
-                             SW_CHOICE("survey", "集中排查"), SW_CHOICE("other", "日常走访"))};
+                             SW_CHOICE("other", "日常走访"))};
 
 /* ---- one household's visits --------------------------------------------------------------- */
 
@@ -16,9 +15,7 @@ struct sw_str sw_visit_route_now(const struct sw_engine *e, uint32_t household)
 {
     enum sw_visit_route route = BY_OTHER;
 
-    if (sw_survey_awaits(e, household))
-        route = BY_SURVEY;
-    else if (sw_awaits_alert_visit(e, household))
+    if (sw_awaits_alert_visit(e, household))
         route = BY_ALERT;
     else if (sw_suggested_purpose(e, household) != PURPOSE_NONE)
         route = BY_LIST;

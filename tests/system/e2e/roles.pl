@@ -97,7 +97,6 @@ sub requests {
         next if $is_filter{$name}; # it could hide the rows that a query must not reveal
         ($object ? $objects{$name} : $plain{$name}) = $object // $example->[0];
     }
-    $plain{round} = slurp('round') if $plain{round}; # of the whole county
     my %scope = $scope ? ($scope => $inside{$kind{$scope}}) : ();
     my %args = (%plain, $scope ? %scope : %objects);
 

@@ -5,7 +5,6 @@
  * each, and no single input takes long. */
 #include "base/i18n.h"
 #include "core/engine/benefits/referrals.h"
-#include "core/engine/cases/monitoring/survey.h"
 #include "core/engine/evaluate/edits.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/help.h"
@@ -62,7 +61,6 @@ static void read_event(struct sw_engine *e, const struct sw_envelope *env, struc
     if (sw_referral_is_forged(e, env, ev->stream))
         (void)sw_refuse(e, SW_REFUSED_BAD_FIELD,
                         _("recorder must be the person who sends this event; leave it out"));
-    sw_survey_check(e, ev);
     if (e->ctx.why == SW_ACCEPTED && !ev->is_area && ev->stream->replaces == SW_REPLACES_NONE)
         sw_before_change(e, ev->subject);
     else
@@ -227,7 +225,6 @@ static void follow_area_event(struct sw_engine *e, const struct arrival *a)
         sw_expiry_plan(e, ev->stream, ev->value);
         sw_warning_arrived(e, a->env, ev);
     }
-    sw_survey_follow(e, ev);
     spread(e);
 }
 
@@ -302,8 +299,6 @@ static void follow_register(struct sw_engine *e, const struct sw_event *ev,
     sw_follow_retraction(e, ev->subject, also);
     if (ev->stream->leaves)
         sw_follow_members(e, ev->subject);
-    if (ev->reverses != 0) /* the household may have come back */
-        sw_survey_freeze(e, ev->subject);
 }
 
 static void note_event_edit(struct sw_engine *e, const struct sw_event *ev, bool is_new)

@@ -1,5 +1,4 @@
 /* register.c - applies a change of the register, and evaluates the households that it affects. */
-#include "core/engine/cases/monitoring/survey.h"
 #include "core/engine/evaluate/edits.h"
 #include "core/engine/feeds/typed_numbers.h"
 #include "core/engine/pipeline_internal.h"
@@ -72,7 +71,6 @@ static void assess_changed(struct sw_engine *e, const struct sw_changed *c, bool
         sw_follow_members(e, c->left);
     sw_follow_members(e, c->household);
     sw_check_missed(e, c->household, is_new);
-    sw_survey_freeze(e, c->household);
     sw_assess(e, c->household, &occasion);
     if (c->merged) {
         sw_visits_follow_merge(e, c->household);

@@ -1,6 +1,5 @@
 /* assess.c - evaluates a household or area and then updates its case. */
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/cases/monitoring/survey.h"
 #include "core/engine/evaluate/edits.h"
 
 /* Turns a case that waits for votes into a visit if it is orange or red. A merge, new levels or an
@@ -88,7 +87,6 @@ void sw_assess_due(struct sw_engine *e, uint32_t subject)
     const struct sw_occasion why = {.by_time = !has_new_data,
                                     .removal = (enum sw_removal)st->removal};
 
-    sw_survey_freeze(e, subject);
     sw_subject_mark_dirty(e, subject);
     st->removal = REMOVAL_NONE;
     sw_assess(e, subject, &why);

@@ -77,9 +77,6 @@ bool sw_case_ended_wrongly(const struct sw_engine *e, uint32_t index,
                            const struct sw_evaluation *f);
 /* Returns, in Chinese, why the household has ended. The text is valid until the next input. */
 const char *sw_why_ended(struct sw_engine *e, uint32_t household);
-/* Checks whether the case was withdrawn, or ended before anybody could hear of it: during a
- * backfill, or because a supervisor discarded its alert. */
-bool sw_case_warned_nobody(const struct sw_engine *e, const struct sw_case *c);
 /* Returns a Chinese text with the subject's level, its score and the labels of the rules that cause
  * the alert. Translated, an example is "orange, 48.14 points: high medical costs, long
  * unemployment". */

@@ -79,7 +79,7 @@ sw_day sw_last_visit(const struct sw_engine *e, uint32_t household)
 
 static enum sw_visit_route route_named(struct sw_str name)
 {
-    static const char *const names[BY_OTHER] = {"alert", "list", "survey"};
+    static const char *const names[BY_OTHER] = {"alert", "list"};
     unsigned int route = BY_ALERT;
 
     while (route < BY_OTHER && !sw_str_is(name, names[route]))
@@ -93,7 +93,7 @@ static void add_record(struct sw_visit *v, struct sw_visit_record record)
 {
     const enum sw_visit_route route = route_named(record.route);
 
-    if (route == BY_LIST || route == BY_SURVEY || (v->route == BY_OTHER && !v->is_needy))
+    if (route == BY_LIST || (v->route == BY_OTHER && !v->is_needy))
         v->route = route;
     v->is_rated |= record.is_rated;
     v->is_needy |= record.is_needy;

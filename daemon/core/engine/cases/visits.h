@@ -18,7 +18,7 @@ bool sw_case_awaits_visit(const struct sw_engine *e, const struct sw_case *c);
 bool sw_need_is_known(const struct sw_engine *e, uint32_t household);
 
 /* What sent somebody to the house. */
-enum sw_visit_route { BY_ALERT, BY_LIST, BY_SURVEY, BY_OTHER, ROUTES };
+enum sw_visit_route { BY_ALERT, BY_LIST, BY_OTHER, ROUTES };
 
 /* One visit to a household. All records of the same day count as one visit, because a cadre may
  * both fill in the visit form and answer the case. */

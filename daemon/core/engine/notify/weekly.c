@@ -1,11 +1,10 @@
 /* weekly.c - asks people once a week for the visits that no alert has ordered: to the families of
- * the income list, of a survey's sample and with tasks. Cases have their own reminders.
+ * the income list and those with tasks. Cases have their own reminders.
  *
  * Ranking a village takes milliseconds, so the county is done in parts, one a second. Each part
  * looks for work in the next few areas. A person who is found to have some gets a text about all
  * of it, including that in other areas. */
 #include "core/engine/notify/weekly.h"
-#include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/cases/visits.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/notify/notify_internal.h"
@@ -21,7 +20,7 @@ enum { SOON_DAYS = 14 };
 #define RETRY (60 * SW_SECOND)
 
 /* The kinds of work, the most urgent first. */
-enum job_kind { JOB_LIST, JOB_SURVEY, JOB_TASK, JOB_NONE };
+enum job_kind { JOB_LIST, JOB_TASK, JOB_NONE };
 
 /* One reason for one person to see a household. */
 struct job {
@@ -83,8 +82,6 @@ static enum job_kind visit_kind(const struct sw_engine *e, const struct sw_ranke
         return JOB_NONE;
     if (x->purpose != PURPOSE_NONE)
         return JOB_LIST;
-    if (sw_survey_awaits(e, x->household))
-        return JOB_SURVEY;
     return task_of(e, x->household).n > 0 ? JOB_TASK : JOB_NONE;
 }
 
@@ -185,40 +182,33 @@ static void sort_jobs(struct jobs *jobs)
 }
 
 /* Keeps the jobs that the text may name: the first few of the sorted jobs, and the income list,
- * which no other text names. Returns the number of families to see. That leaves out unnamed tasks,
- * which have no deadline and would overstate the week's work. */
-static uint32_t keep_named(const struct sw_engine *e, struct jobs *jobs)
+ * which no other text names. */
+static void keep_named(const struct sw_engine *e, struct jobs *jobs)
 {
-    uint32_t kept = 0, unnamed = 0;
+    uint32_t kept = 0;
 
     for (const struct job *j = jobs->all.at; j < SW_ARRAY_END(jobs->all.at, jobs->all.n); j++) {
         if (kept < (uint32_t)e->rules->sending.week.families || j->kind == JOB_LIST)
             jobs->all.at[kept++] = *j;
-        else
-            unnamed += j->kind != JOB_TASK;
     }
     jobs->all.n = kept;
-    return kept + unnamed;
 }
 
 /* Sends the texts that name the families, each under its visit number. */
-static void send_text(struct sw_engine *e, uint32_t cadre, struct jobs *jobs)
+static void send_text(struct sw_engine *e, uint32_t cadre, const struct jobs *jobs)
 {
-    /* the reason for each kind of visit, and a shorter one for a list */
-    static const char *const words[][2] = {[JOB_LIST] = {"了解收入", "走访"},
-                                           [JOB_SURVEY] = {"集中排查", "排查"},
-                                           [JOB_TASK] = {"", "核实"}};
-    const struct sw_str news = sw_arena_printf(&e->arena, "本周走访共%u户", keep_named(e, jobs));
+    const struct sw_str news = sw_arena_printf(&e->arena, "本周走访共%u户", jobs->all.n);
     size_t n = jobs->all.n;
     struct sw_text_entry *entries = SW_ARENA_ARRAY(&e->arena, struct sw_text_entry, n);
 
     for (size_t i = 0; i < n; i++) {
         const struct job *j = &jobs->all.at[i];
+        const bool is_task = j->kind == JOB_TASK;
 
-        entries[i] =
-            sw_visit_entry(e, j->subject, news, sw_str(words[j->kind][1]), SW_STR("本周内"));
+        entries[i] = sw_visit_entry(e, j->subject, news, sw_str(is_task ? "核实" : "走访"),
+                                    SW_STR("本周内"));
         entries[i].form = TEXT_VISIT1;
-        entries[i].cause = j->kind == JOB_TASK ? task_of(e, j->subject) : sw_str(words[j->kind][0]);
+        entries[i].cause = is_task ? task_of(e, j->subject) : SW_STR("了解收入");
     }
     while (n > 0) {
         sw_send_entries(e, cadre, "weekly", &entries, &n);
@@ -256,6 +246,7 @@ static bool notify(struct part *p, uint32_t cadre)
     }
     if (jobs.all.n > 0) {
         sort_jobs(&jobs);
+        keep_named(e, &jobs);
         send_text(e, cadre, &jobs);
         p->n_texts++;
     }

@@ -101,7 +101,7 @@ static bool has_alert_visit(const struct sw_engine *e, uint32_t household, sw_da
 }
 
 /* Checks whether a finding of need has to be reported. Known need is news again if nobody owes the
- * family a next step, and its last help has had time to work. A survey allows no such time. */
+ * family a next step, and its last help has had time to work. */
 static bool is_news(const struct sw_engine *e, const struct sw_finding *f)
 {
     const uint32_t index = sw_open_case(e, f->household);
@@ -112,7 +112,7 @@ static bool is_news(const struct sw_engine *e, const struct sw_finding *f)
     if (index != SW_NONE && !sw_case_is_helping(e, sw_case_at(e, index)))
         return false;
     return !has_alert_visit(e, f->household, day) &&
-           !sw_has_measure(e, f->household, f->is_of_survey ? day : day - HELP_DAYS);
+           !sw_has_measure(e, f->household, day - HELP_DAYS);
 }
 
 /* ---- acting ------------------------------------------------------------------------------- */
@@ -195,7 +195,6 @@ void sw_finding_follow_event(struct sw_engine *e, const struct sw_envelope *env,
                     ? SW_NONE
                     : sw_intern_find(&e->registry.cadre_id, record.visitor);
     f.event = record.is_needy ? ON_NEEDS_HELP : ON_NOT_TRUE;
-    f.is_of_survey = sw_str_is(record.route, "survey");
     f.is_first_hand =
         f.visitor != SW_NONE && !ev->is_row && sw_is_same_person(e, e->ctx.author.cadre, f.visitor);
     f.text = sw_str(!record.is_needy  ? "走访时没有发现困难"

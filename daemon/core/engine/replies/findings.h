@@ -11,8 +11,7 @@ struct sw_finding {
     sw_time at;               /* when the visit was made */
     enum sw_case_event event; /* ON_NEEDS_HELP, ON_HELPED or ON_NOT_TRUE */
     struct sw_str text;       /* the words for the case's step */
-    bool is_of_survey;
-    bool is_first_hand; /* the visitor has sent the record, and not a feed or a colleague */
+    bool is_first_hand;       /* the visitor has sent the record, and not a feed or a colleague */
 };
 
 /* Applies the finding of a new event, if that is a `visit.done` with the field `needy`. */

@@ -4,7 +4,6 @@
  * to the case, as it does for every visit. If any visit of a reply is unclear, nothing in the
  * reply is applied. */
 #include "base/utf8.h"
-#include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/evaluate/own_events.h"
 #include "core/engine/replies/findings.h"
 #include "core/engine/replies/replies_internal.h"
@@ -230,11 +229,8 @@ static bool record_visit(const struct sw_visit_reply *r, uint32_t household,
                                        .at = e->now,
                                        .event = event,
                                        .text = r->text,
-                                       .is_of_survey = sw_survey_awaits(e, household),
                                        .is_first_hand = true};
-    const char *route = finding.is_of_survey                  ? "survey"
-                        : sw_awaits_alert_visit(e, household) ? "alert"
-                                                              : "list";
+    const char *route = sw_awaits_alert_visit(e, household) ? "alert" : "list";
     struct sw_buf fields = {0};
     struct sw_jw w = {.out = &fields};
 
@@ -250,16 +246,6 @@ static bool record_visit(const struct sw_visit_reply *r, uint32_t household,
         sw_buf_move(&fields, &e->arena));
     /* A visit number never closes a case. The confirmation asks for the case's own number. */
     return is_needy && sw_finding_apply(e, &finding);
-}
-
-/* Records once a day that the visitor found nobody at home. */
-static void record_attempt(const struct sw_visit_reply *r, uint32_t household)
-{
-    struct sw_engine *e = r->e;
-    const struct sw_stream *st = sw_schema_stream(e->rules->schema, SW_STR(SW_VISIT_UNREACHED));
-
-    if (st != NULL && st->scope == SW_HOUSEHOLD && sw_survey_awaits(e, household))
-        sw_record_event(e, household, st, sw_arena_printf(&e->arena, "%d", e->today), SW_STR("{}"));
 }
 
 /* Returns an entry of the confirmation. It points to a case that the finding has not settled. */
@@ -289,8 +275,6 @@ void sw_visit_reply_apply(const struct sw_visit_reply *r)
     for (const struct sw_numbered_visit *v = r->visit; v < r->visit + r->n_visits; v++) {
         const bool is_needy = v->finding == ON_NEEDS_HELP || v->finding == ON_HELPED;
 
-        if (v->finding == ON_UNREACHED)
-            record_attempt(r, v->household);
         if (!(is_needy || v->finding == ON_NOT_TRUE) || !record_visit(r, v->household, v->finding))
             entries[count++] = finding_entry(e, v);
     }

@@ -2,12 +2,12 @@
  * workbench share. */
 #include "base/number.h"
 #include "base/utf8.h"
-#include "core/engine/cases/monitoring/survey_queries.h"
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/audit_trail.h"
 #include "core/engine/submissions/application_queries.h"
 #include "core/engine/submissions/fact_corrections.h"
 #include "core/model/members.h"
+#include "core/model/visit_events.h"
 #include "interface/api/nouns/household.h"
 #include "interface/api/nouns/offline.h"
 #include "interface/api/nouns/referral.h"
@@ -342,16 +342,9 @@ static void submit_visit(struct sw_call *call, struct sw_str id, const struct sw
 
     if (route.n == 0)
         route = sw_visit_route_now(sw_call_engine(call), index_of(call, id));
-    /* This is no error, because the form may be older than the round. */
-    if ((v->needy.n == 0 || sw_visit_is_unreached(v)) &&
-        sw_survey_awaits(sw_call_engine(call), index_of(call, id)))
-        sw_call_note(call, _("This household stays on the survey's list until a visit says whether "
-                             "it is in need."));
     if (!sw_visit_is_unreached(v))
         sw_call_submit(call, "visit.done", subject, visit_data(call, v, route));
-    else if (v->needy.n > 0 ||
-             (sw_survey_awaits(sw_call_engine(call), index_of(call, id)) &&
-              sw_schema_stream(sw_call_schema(call), SW_STR(SW_VISIT_UNREACHED)) != NULL))
+    else if (v->needy.n > 0)
         sw_call_submit(call, SW_VISIT_UNREACHED, subject,
                        SW_OBJECT(call, {"visitor", call->viewer->id}, {"note", v->note}));
     if (v->phone.n > 0)

@@ -1,7 +1,6 @@
 /* work.c - GET /my, a cadre's one list of work. It joins lists of view/, and shows a household only
  * in the most urgent list that has it. */
 #include "office/view/income.h"
-#include "office/view/survey.h"
 #include "office/view/task.h"
 #include "office/view/visit_form.h"
 #include "request_internal.h"
@@ -92,25 +91,17 @@ static void put_cases(struct work *work, const char *key, enum sw_own_cases whic
     sw_buf_free(&paging.cursor);
 }
 
-/* Writes the visits that the income list suggests, and those that a survey awaits. */
-static void put_visits(struct work *work, uint32_t sample_from)
+/* Writes the visits that the income list suggests. */
+static void put_visits(struct work *work)
 {
     struct sw_jw *w = &work->call->w;
-    const struct sw_json *lists, *survey;
+    const struct sw_json *lists;
 
     sw_jw_object(work->draft.w);
     sw_income_week_put(&work->draft);
-    sw_own_sample_put(&work->draft, sample_from);
     lists = take_draft(work);
     put_cards(work, "low_incomes", sw_json_first(lists, "low_incomes"));
     sw_jw_flag(w, "more_villages", sw_json_is_true(lists, "more_villages"));
-    survey = sw_json_get(lists, "survey");
-    if (survey == NULL)
-        return;
-    sw_jw_map(w, "survey");
-    put_cards(work, "sample", sw_json_first(survey, "sample"));
-    sw_jw_member_int(w, "next", sw_json_int(survey, "next"));
-    sw_jw_end(w);
 }
 
 static void put_tasks(struct work *work)
@@ -129,7 +120,7 @@ enum sw_status sw_get_my(struct sw_request *r)
 
     work.draft.w = &(struct sw_jw){.out = &work.text};
     put_cases(&work, "cases", SW_CASES_TO_ANSWER, sw_field(r, "cursor"));
-    put_visits(&work, (uint32_t)sw_number(sw_field(r, "sample")));
+    put_visits(&work);
     put_cases(&work, "advised", SW_CASES_ADVISED, SW_STR(""));
     put_cases(&work, "held", SW_CASES_HELD, SW_STR(""));
     put_tasks(&work);

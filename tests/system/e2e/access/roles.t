@@ -10,7 +10,6 @@ pages_config "requests_per_minute: 10000"
 sed -i 's/^silence: {share: 0.1/silence: {share: 0.9/' "$work/rules/messages.yaml"
 start_daemon || exit 1
 two_townships
-shouwang survey start 610999000000 --format json | jq -r .round >"$work/round"
 add_auditor
 for area in 610999101201 610999102201; do # silences 1 and 2
     shouwang silence add --area $area --until "$(county_date -d '3 days' +%F)" --by 测试 --reason 测试 \

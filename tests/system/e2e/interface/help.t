@@ -110,8 +110,6 @@ before_household_restore() { before_household_end; }
 before_household_erase_member() { # P9 is not the only member of H100429, which is erased next
     event member registry.person person/P99 '{"household":"H100429"}' | publish
 }
-before_survey_sample() { example=$(items survey list | jq -r .round); }
-before_survey_show() { before_survey_sample; }
 before_task_close() { event loan loan.overdue household/H100430 '{"amount":30000}' | publish; }
 use_newest_application() { example="$(shouwang application list --format json | jq .newest_application) ${example#* }"; }
 before_application_list() {

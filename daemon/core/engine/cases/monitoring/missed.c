@@ -10,7 +10,9 @@
 
 enum { CASE_WITHIN_DAYS = 365 };
 
-bool sw_case_warned_nobody(const struct sw_engine *e, const struct sw_case *c)
+/* Checks whether the case was withdrawn, or ended before anybody could hear of it: during a
+ * backfill, or because a supervisor discarded its alert. */
+static bool warned_nobody(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_workflow_move *move = e->rules->workflow->move[e->rules->workflow->start];
 
@@ -23,7 +25,7 @@ static bool had_case(const struct sw_engine *e, uint32_t household)
 {
     uint32_t newest = sw_subject_of(e, household)->newest_case;
 
-    while (newest != SW_NONE && sw_case_warned_nobody(e, &e->cases->at[newest]))
+    while (newest != SW_NONE && warned_nobody(e, &e->cases->at[newest]))
         newest = e->cases->at[newest].earlier;
     return newest != SW_NONE &&
            e->cases->at[newest].opened >= sw_local_midnight(e, e->today - CASE_WITHIN_DAYS);

@@ -20,7 +20,6 @@ const pages = {
   case: ['办理详情', 'workbench', 'case.Case'],
   tasks: ['走访和任务', 'workbench', 'tasks.Tasks', '预警办理'],
   incomes: ['各户收入', 'workbench', 'income.Incomes'],
-  survey: ['排查结果', 'workbench', 'survey.Survey'],
   applications: ['农户申报', 'workbench', 'applications.Applications', '预警办理'],
   posters: ['申报海报', 'workbench', 'applications.Posters'],
 
@@ -63,7 +62,6 @@ const parents = {
   review: 'todo',
   assign: 'todo',
   incomes: 'tasks',
-  survey: 'tasks',
   posters: 'applications',
   passes: 'report',
   cards: 'staff',

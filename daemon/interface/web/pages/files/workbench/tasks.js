@@ -13,7 +13,6 @@ import {
   toHousehold,
 } from './components.js';
 import { ownerName, placeName, taskLabel } from './format.js';
-import { RunningSurveys, Surveys } from './survey.js';
 
 /** @param {{task: Item<'task/list'>}} props */
 function Finish({ task: { household, rule, can_close, case: number } }) {
@@ -44,8 +43,6 @@ export function Tasks({ at, go, places }) {
     `${taskLabel(t)} ${t.count}`,
   ]);
   return html`
-    <${RunningSurveys} />
-    <${Surveys} places=${places} />
     <${Card}>
       <div class="row filters">
         <${Choice}

@@ -7,8 +7,7 @@ import { amount } from './format.js';
 
 /** @typedef {Schema<'VisitForm'>} VisitForm */
 
-const NEED_CHOICES = options({ true: '有困难', false: '没有困难' });
-const SURVEY_CHOICES = [...NEED_CHOICES, ...options({ unreached: '家里没人' })];
+const NEED_CHOICES = options({ true: '有困难', false: '没有困难', unreached: '家里没人' });
 
 /**
  * A row of radio buttons, of which none is preselected.
@@ -178,8 +177,7 @@ function Visit({ initial, close }) {
       <${Radios}
         label="情况怎么样"
         name=${verdicts.length > 0 ? 'verdict' : 'needy'}
-        choices=${verdicts.length > 0 ? verdicts : form.requires_finding ? SURVEY_CHOICES : NEED_CHOICES}
-        required=${form.requires_finding}
+        choices=${verdicts.length > 0 ? verdicts : NEED_CHOICES}
         set=${setFinding}
       />
       ${
