@@ -56,7 +56,7 @@ await test("the curve is drawn, with today's value marked", async () => {
   assert.deepEqual([data[pointRadius.indexOf(8)], data.at(-1)], [{ x: 24, y: 12 }, { x: 0, y: 0 }]);
 });
 
-await test('proposer and approver see the missed families beside the saving', async () => {
+await test('proposer and approver see the missed families beside the fall in alerts', async () => {
   await tap(page, '改为19%');
   await tap(page, '测算：影响哪些户');
   await sees(page, '漏掉：不会预警');
@@ -65,7 +65,7 @@ await test('proposer and approver see the missed families beside the saving', as
   await page.locator('[name=word]').press('Enter');
   await sees(page, '撤销申请');
   const deputy = await visit(county, 'deputy', '/workbench#tune', { width: 1440 });
-  await sees(deputy, '少3次');
+  await sees(deputy, '少3户');
   assert.deepEqual(await deputy.getByLabel('会漏掉或晚发现的困难户').getByRole('link').allInnerTexts(), ['大溪镇石桥村 张德福', '大溪镇石桥村 刘有才']);
   await inspect(deputy, 'missed', [360, 1440]);
   assert.deepEqual(complaints, []);

@@ -49,16 +49,14 @@ void note_rises(struct checker *c, const struct play *p)
         snprintf(rise.household, sizeof(rise.household), "%.*s",
                  SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)));
         if (rise.level > l->level[h] && !exempt(c, EX_BACKTEST_ENDED, l->is_over) &&
-            !exempt(c, EX_DENIAL_UNDONE,
-                    last != NULL && last->closed == SW_DAY_NEVER &&
-                        last->number == l->denied_case[h])) {
+            !exempt(c, EX_BACKTEST_IGNORES_DENIAL, l->was_denied[h])) {
             rise.exemption = sw_level_is_serious(e, rise.level) && sw_has_edits(e, h)
                                  ? EX_BACKTEST_TRUSTS_EDIT
                                  : NO_EXEMPTION;
             *SW_ADD(l->rises) = rise;
         }
         l->level[h] = rise.level;
-        l->denied_case[h] = last != NULL && sw_case_is_denied(last) ? last->number : 0;
+        l->was_denied[h] |= last != NULL && sw_case_is_denied(last);
     }
     l->last = e->today;
 }
@@ -110,9 +108,10 @@ bool check_backtest(struct checker *c, struct play *p)
             !exempt(c, rise->exemption, rise->exemption != NO_EXEMPTION))
             violated(c, INV_RISES, "not that of %s to level %d", rise->household, rise->level);
     }
-    c->applied[INV_CURVE] += results[0].tally[0][SW_TALLY_ALERTS] > 0;
-    if (results[0].tally[0][SW_TALLY_ALERTS] != results[1].tally[curve.current][SW_TALLY_ALERTS])
-        violated(c, INV_CURVE, "the alerts differ");
+    c->applied[INV_CURVE] += results[0].rises.n > 0;
+    if (memcmp(results[0].reached[0], results[1].reached[curve.current],
+               sizeof(results[0].reached[0])) != 0)
+        violated(c, INV_CURVE, "the households on each level differ");
     l->rises.n = 0;
     l->is_over = true;
     sw_backtest_result_free(&results[0]);

@@ -180,8 +180,8 @@ struct lived {
     struct sw_ruleset *rules;
     sw_day first, last;
     bool is_over;
-    uint8_t level[64];        /* of each household, at the last check */
-    uint32_t denied_case[64]; /* the number of its newest case if that is denied, or 0 */
+    uint8_t level[64];   /* of each household, at the last check */
+    bool was_denied[64]; /* one of its cases has ended as "wrong record" */
     SW_ROWS(struct seen_rise) rises;
 };
 

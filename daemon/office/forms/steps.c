@@ -1,5 +1,5 @@
 /* steps.c - chooses the steps that still hold for a case's family, and so may appear on paper. */
-#include "core/engine/cases/decisions.h"
+#include "core/engine/cases/step_texts.h"
 #include "steps_internal.h"
 
 const char *const sw_form_states[FORM_DECISIONS] = {"checking", "review", "audit", "decision"};

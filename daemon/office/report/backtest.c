@@ -13,7 +13,7 @@ enum { THREADS = 2 };
  * log, and from removing erased rows from the disk. */
 enum { INPUTS_PER_READ = 250000 };
 
-/* ---- the recorded answers ----------------------------------------------------------------- */
+/* ---- the recorded findings ---------------------------------------------------------------- */
 
 struct reading {
     struct sw_outcomes *outcomes;
@@ -21,14 +21,13 @@ struct reading {
 };
 
 struct read_case {
-    uint32_t subject;
+    struct sw_recorded_case recorded;
     bool is_routine; /* until its exit is proposed, it says nothing about alerts */
 };
 
 static bool take_case(void *ctx, void *state, const struct sw_case_row *c)
 {
-    ((struct read_case *)state)->subject =
-        sw_outcomes_subject(((struct reading *)ctx)->outcomes, c);
+    ((struct read_case *)state)->recorded = sw_outcomes_case(((struct reading *)ctx)->outcomes, c);
     return true;
 }
 
@@ -39,7 +38,7 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
 
     c->is_routine = s->kind == STEP_ROUTINE || (c->is_routine && s->kind != STEP_PROPOSED);
     if (s->row->seq <= r->end && !c->is_routine)
-        sw_outcomes_add(r->outcomes, c->subject, s->row, s->data);
+        sw_outcomes_add(r->outcomes, c->recorded, s->row, s->data);
 }
 
 /* ---- the log ------------------------------------------------------------------------------ */
@@ -55,9 +54,9 @@ struct job {
     struct sw_err err;
 };
 
-static bool replay_input(void *job, const struct sw_input *in, struct sw_ruleset *activated)
+static bool replay_input(void *job, const struct sw_input *in)
 {
-    return sw_backtest_input(((struct job *)job)->backtest, in, activated);
+    return sw_backtest_input(((struct job *)job)->backtest, in);
 }
 
 /* Reports the progress of the calling thread's job, and stops at the end of a read. */
@@ -135,7 +134,6 @@ enum sw_code sw_query_backtest(struct sw_query *q, const struct sw_backtest_requ
     size_t n_jobs = request->n_plans == 1 ? THREADS : request->n_plans;
     enum sw_code rc = sw_scan_cases(q, &scan, err);
 
-    sw_outcomes_finish(reading.outcomes);
     for (size_t first = 0; rc == SW_OK && first < n_jobs; first += THREADS) {
         struct job jobs[THREADS];
         size_t n = n_jobs - first < THREADS ? n_jobs - first : THREADS;

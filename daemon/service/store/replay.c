@@ -253,16 +253,11 @@ static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *
     return SW_OK;
 }
 
-/* Passes an input to r->replay. A stored ruleset that no longer compiles is passed as NULL. */
+/* Passes an input to r->replay. */
 static bool pass_on(struct sw_replay *r, const struct sw_input *in)
 {
-    struct sw_ruleset *rules = NULL;
-    struct sw_err ignored;
-    bool accepted;
+    const bool accepted = r->replay(r->ctx, in);
 
-    if (in->kind == SW_IN_RULES)
-        read_rules(r->q, in->body, &rules, &ignored);
-    accepted = r->replay(r->ctx, in, rules);
     load_own_events(r, in->seq);
     r->pos = in->seq;
     return r->each == NULL || r->each(r->ctx, accepted, &r->fx);

@@ -16,10 +16,9 @@ struct sw_replay {
     int64_t pos;
     /* Called with the effects of each input; returns false to stop the replay. May be NULL. */
     bool (*each)(void *ctx, bool accepted, const struct sw_effects *fx);
-    /* If set, replays each input in place of sw_engine_replay(), for a backtest. `rules` is the
-     * ruleset that the input activates, which the callee then owns, or NULL. The caller must set
-     * `engine` and `facts_only`. */
-    bool (*replay)(void *ctx, const struct sw_input *in, struct sw_ruleset *rules);
+    /* If set, replays each input in place of sw_engine_replay(), for a backtest. The caller must
+     * set `engine` and `facts_only`. */
+    bool (*replay)(void *ctx, const struct sw_input *in);
     void *ctx;
     struct sw_err *err;
     /* only rebuild the register and the histories; do not evaluate rules or make decisions again */

@@ -4,7 +4,10 @@
 
 /* ---- what is new ----------------------------------------------------------------------------- */
 
-bool sw_is_cooling(const struct sw_engine *e, const struct sw_subject *st, bool is_back)
+/* Checks whether a rise of the subject's level needs no message, because people were already
+ * alerted about this level or a higher one. That alert must lie within the level's `cooldown` days,
+ * unless `is_back` says that a rollback of rules has restored the level. */
+static bool is_cooling(const struct sw_engine *e, const struct sw_subject *st, bool is_back)
 {
     const struct sw_case *c = st->newest_case == SW_NONE ? NULL : &e->cases->at[st->newest_case];
 
@@ -61,7 +64,9 @@ static int news_of(const struct sw_engine *e, uint32_t subject)
     return news == 0 && is_question_due(e, subject) ? NEW_QUESTION : news;
 }
 
-bool sw_has_only_new_questions(const struct sw_engine *e, uint32_t subject)
+/* Checks whether all of the subject's new causes are questions for residents, such as which
+ * households a hailstorm has hit. They are asked in an open case without restarting it. */
+static bool has_only_new_questions(const struct sw_engine *e, uint32_t subject)
 {
     return news_of(e, subject) == NEW_QUESTION;
 }
@@ -129,7 +134,7 @@ static bool has_news(const struct sw_engine *e, uint32_t subject, const struct s
 {
     /* A lost cause is recorded first, and the question then follows a day later. */
     if (!f->lost_cause && sw_subject_of(e, subject)->level == f->level_before &&
-        is_question_due(e, subject) && sw_has_only_new_questions(e, subject))
+        is_question_due(e, subject) && has_only_new_questions(e, subject))
         return true;
     return f->new_cause || f->new_level;
 }
@@ -168,7 +173,7 @@ static bool has_new_level(const struct sw_engine *e, uint32_t subject,
     const struct sw_subject *st = sw_subject_of(e, subject);
 
     return st->level > f->level_before &&
-           (interrupts_exit(e, subject, f) || !sw_is_cooling(e, st, f->is_rollback));
+           (interrupts_exit(e, subject, f) || !is_cooling(e, st, f->is_rollback));
 }
 
 /* Returns the outcome for a case that has just been opened or reopened. */
@@ -191,7 +196,7 @@ static enum outcome outcome_of_news(const struct sw_engine *e, const struct sw_c
     const bool interrupts = interrupts_exit(e, c->subject, f);
 
     if (sw_case_is_asking(e, c) ||
-        (sw_has_only_new_questions(e, c->subject) && !has_serious_news(e, c->subject, f)))
+        (has_only_new_questions(e, c->subject) && !has_serious_news(e, c->subject, f)))
         return OUTCOME_ASK;
     if (!interrupts && why_quiet(e, c, f) != NULL)
         return OUTCOME_QUIET;

@@ -161,7 +161,8 @@ static bool is_checked(const struct sw_engine *e, const struct sw_case *c)
            (was == NULL || was->verdict == VERDICT_NONE);
 }
 
-struct sw_voting_case sw_voting_facts(const struct sw_engine *e, const struct sw_case *c)
+/* Returns the facts about a case by which a row of the voting policy is chosen. */
+static struct sw_voting_case voting_facts(const struct sw_engine *e, const struct sw_case *c)
 {
     bool only_grown = has_only_grown(e, c);
     const struct sw_case *seen = seen_coping(e, c);
@@ -177,14 +178,14 @@ struct sw_voting_case sw_voting_facts(const struct sw_engine *e, const struct sw
 
 bool sw_case_has_outgrown_visit(const struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_voting_case facts = sw_voting_facts(e, c);
+    const struct sw_voting_case facts = voting_facts(e, c);
 
     return !sw_is_area(c->subject) && sw_has_outgrown_visit(e->rules->voting, &facts);
 }
 
 int32_t sw_votes_needed(const struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_voting_case facts = sw_voting_facts(e, c);
+    const struct sw_voting_case facts = voting_facts(e, c);
     /* The policy's rows apply neither to areas nor to the cases of the calibration period. */
     const bool is_exempt = sw_is_area(c->subject) || is_checked(e, c);
 
@@ -459,15 +460,6 @@ void sw_case_ask_and_advise(struct sw_engine *e, uint32_t index)
     sw_case_ask(e, index);
     if (sw_case_is_asking(e, sw_case_at(e, index)))
         sw_case_request_notice(e, index, NOTICE_ADVISORY, NOTIFY_ALL, SW_NONE);
-}
-
-bool sw_case_poll(struct sw_engine *e, uint32_t index, sw_answer_fn *answer, const void *ctx)
-{
-    struct sw_case *c = sw_case_edit(e, index);
-    const int32_t needed = sw_votes_needed(e, c);
-
-    answer(ctx, choose_voters(e, c, needed));
-    return needs_visit(e, c, needed);
 }
 
 void sw_case_end_round(struct sw_engine *e, uint32_t index)

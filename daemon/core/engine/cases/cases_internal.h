@@ -4,12 +4,12 @@
 #define ENGINE_CASES_INTERNAL_H
 
 #include "core/engine/cases/cases.h"
-#include "core/engine/cases/decisions.h"
 #include "core/engine/cases/monitoring/conditions.h"
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/cases/second_person/safeguards.h"
+#include "core/engine/cases/step_texts.h"
 #include "core/engine/cases/visits.h"
 
 /* For how many days a closed case bears on the household's next one. */
@@ -116,6 +116,9 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
 
 /* ---- cases.c --------------------------------------------------------------------------------- */
 
+/* Adds a case in its first state to the table and returns its index. The case is not yet listed as
+ * open, nor as the subject's newest. Invalidates pointers to cases. */
+uint32_t sw_case_add(struct sw_engine *e, uint32_t subject);
 /* Closes the task that asks the case's cadre to propose ending the case, if there is one. */
 void sw_case_task_end(struct sw_engine *e, uint32_t index);
 /* Makes a closed case open again. The caller sets its state. */
@@ -129,8 +132,15 @@ void sw_case_list(struct sw_engine *e, uint32_t index);
  * out. Returns false, and changes no state, if the workflow has no such transition. */
 bool sw_case_time_out(struct sw_engine *e, uint32_t index);
 
+/* ---- alerts.c -------------------------------------------------------------------------------- */
+
+/* Checks whether an evaluation opens a case, or adds a rise or a new cause to the open one. */
+bool sw_calls_for_alert(const struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f);
+
 /* ---- asking.c -------------------------------------------------------------------------------- */
 
+/* Gives the case the finding of a visit, and notes the burden that the visitor saw. */
+void sw_case_set_finding(struct sw_engine *e, uint32_t index, enum sw_visit_finding finding);
 /* Asks up to four people whether the case's household can cope, unless answers are awaited already.
  * Decides the case if the votes suffice, or if too few people can be asked. */
 void sw_case_ask(struct sw_engine *e, uint32_t index);

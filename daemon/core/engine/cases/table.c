@@ -69,15 +69,6 @@ struct sw_duty *sw_duty_edit(struct sw_engine *e, uint32_t index, enum sw_duty_k
     return &e->cases->at[index].duty[kind];
 }
 
-uint32_t sw_case_copy(struct sw_engine *e, uint32_t index)
-{
-    struct sw_case copy = e->cases->at[index];
-
-    copy.first_alert = (struct sw_first_alert){0};
-    *SW_ADD(*e->cases) = copy;
-    return e->cases->n - 1;
-}
-
 uint32_t *sw_case_notice_list(struct sw_engine *e, uint32_t index)
 {
     return &e->cases->at[index].notices;

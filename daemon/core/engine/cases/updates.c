@@ -1,8 +1,6 @@
 /* updates.c - the changes of a case that other folders may ask for. None of them adds a step. */
 #include "core/engine/cases/cases_internal.h"
 
-/* ---- for notify/ and replies/ ------------------------------------------------------------- */
-
 void sw_case_choose_route(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
@@ -30,24 +28,4 @@ void sw_case_note_incomplete_answer(struct sw_engine *e, uint32_t index, uint32_
 
     c->asked_of = cadre;
     c->asked = event;
-}
-
-/* ---- for backtests ------------------------------------------------------------------------ */
-
-void sw_case_assume_level(struct sw_engine *e, uint32_t index, uint8_t level)
-{
-    sw_case_edit(e, index)->level = level;
-}
-
-void sw_case_assume_vote(struct sw_engine *e, uint32_t index, size_t slot, struct sw_asked vote)
-{
-    sw_case_edit(e, index)->vote[slot] = vote;
-}
-
-void sw_case_assume_ending(struct sw_engine *e, uint32_t index, sw_day cleared, sw_day closed)
-{
-    struct sw_case *c = sw_case_edit(e, index);
-
-    c->cleared = cleared;
-    c->closed = closed;
 }

@@ -94,8 +94,7 @@ void sw_backfill_set(struct sw_engine *e, bool begins)
 {
     e->ctx.backfill = begins;
     if (!begins) {
-        if (e->ctx.backtest == NULL) /* a backtest's cases have no clocks */
-            sw_clocks_end_backfill(e);
+        sw_clocks_end_backfill(e);
         sw_storm_hold_go_live(e);
         e->ctx.setup = false;
     }

@@ -3,8 +3,10 @@
  *
  * The engine keeps the register, the histories and the schedule. The hits and levels are kept here,
  * in branches, and are copied into the engine for one evaluation at a time. */
-#include "backtest_internal.h"
+#include "core/engine/cases/cases.h"
+#include "core/engine/evaluate/sweep.h"
 #include "core/engine/feeds/retraction.h"
+#include "outcomes_internal.h"
 #include <stdlib.h>
 
 /* A household that becomes monitored within this many days of its registration was monitored
@@ -13,6 +15,70 @@ enum { LOADING_DAYS = 7 };
 /* The initial capacity of a branch's array of hits. */
 enum { FIRST_HITS = 3 };
 enum { CACHE_LINE = 64 };
+
+/* An entry in the history of a branch's level. Branches share the entries from before they split.
+ */
+struct level_change {
+    const struct level_change *earlier;
+    sw_day day;
+    uint8_t level;
+};
+
+/* The state of one subject under those values of the parameter that have treated it alike so far.
+ * Without a curve, each subject has one branch. */
+struct branch {
+    struct branch *next;
+    uint32_t values;   /* bit i stands for the curve's value[i] */
+    uint32_t max_hits; /* the capacity of state.hits, which is in the backtest's arena */
+    /* The hits and level. They are copied into the engine while the branch is evaluated. */
+    struct sw_subject state;
+    const struct level_change *newest; /* NULL if it has never had a level */
+    /* The family was named in answer to a question that this branch would not have asked. */
+    bool ignores_naming;
+};
+
+/* The state of one household or area. */
+struct track {
+    struct branch *branches;                /* NULL before its first evaluation */
+    const struct sw_subject_record *record; /* NULL until it is first needed */
+    sw_day registered;
+    sw_day monitored_since; /* when the county began to monitor it within the period, or 0 */
+    bool is_monitored;
+    bool is_deferred; /* its first evaluation waits for the end of the day */
+};
+
+/* A household's evaluation, with the context in which it was requested. */
+struct queued_review {
+    uint32_t household;
+    sw_day event_day;
+    sw_time now;
+    struct sw_occasion why; /* its sets of rules are NULL or the copies below */
+    struct sw_rule_set rules, read_new;
+};
+
+struct sw_backtest {
+    struct sw_replay_hooks hooks;
+    struct sw_backtest_plan plan;
+    const struct sw_outcomes *outcomes;
+    struct sw_engine *e;
+    /* The rules that bear on levels, and those whose condition reads `family.named`. */
+    struct sw_rule_set alerting, naming;
+    SW_ROWS(struct track) tracks[2]; /* of the households and of the areas */
+    SW_ROWS(uint32_t) deferred;      /* the subjects for which `is_deferred` was set today */
+    uint64_t unreadable;             /* the logged events that the schema has refused */
+    sw_day first;                    /* the first day of the log */
+    struct sw_arena arena;           /* holds the branches and their histories */
+    struct sw_hit hits[RULES_MAX];   /* those of the branch that is in the engine */
+    struct sw_sweep sweep;
+
+    /* Evaluations wait here until the data that they read is about to change. Running them in a
+     * batch, instead of between the parsing of events, keeps their code in the processor's cache.
+     */
+    struct queued_review queue[128];
+    size_t n_queued;
+    uint64_t queued_bits[1024]; /* a bit for each queued household, by its index modulo 65 536 */
+    struct sw_arena scratch; /* stands in for the engine's arena, which holds the current event */
+};
 
 static struct sw_backtest *backtest_of(const struct sw_engine *e)
 {
@@ -28,27 +94,26 @@ static bool is_in_shard(const struct sw_backtest *b, uint32_t subject)
     return b->plan.shards == 1 || sw_is_area(subject) || subject % b->plan.shards == b->plan.shard;
 }
 
-static struct sw_track *track_of(struct sw_backtest *b, uint32_t subject)
+static struct track *track_of(struct sw_backtest *b, uint32_t subject)
 {
     bool is_area = sw_is_area(subject);
 
     while (b->tracks[is_area].n <= sw_area_of(subject))
-        *SW_ADD(b->tracks[is_area]) = (struct sw_track){.registered = b->e->today};
+        *SW_ADD(b->tracks[is_area]) = (struct track){.registered = b->e->today};
     return &b->tracks[is_area].at[sw_area_of(subject)];
 }
 
-/* Returns the subject's track, with its record looked up. */
-static struct sw_track *track_with_record(struct sw_backtest *b, uint32_t subject)
+static const struct sw_subject_record *record_of(struct sw_backtest *b, uint32_t subject)
 {
-    struct sw_track *t = track_of(b, subject);
+    struct track *t = track_of(b, subject);
 
     if (t->record == NULL)
         t->record = sw_outcomes_of(b->outcomes, b->e, subject);
-    return t;
+    return t->record;
 }
 
 /* Copies `state` and its hits into the branch. */
-static void store_state(struct sw_backtest *b, struct sw_branch *br, const struct sw_subject *state)
+static void store_state(struct sw_backtest *b, struct branch *br, const struct sw_subject *state)
 {
     struct sw_hit *hits = br->state.hits;
 
@@ -62,18 +127,17 @@ static void store_state(struct sw_backtest *b, struct sw_branch *br, const struc
     br->state.hits = hits;
 }
 
-/* Returns the course of a subject, at its first branch. */
-static struct sw_course course_of(struct sw_backtest *b, uint32_t subject)
+/* Returns the subject's first branch, which is created if it has none. */
+static struct branch *branches_of(struct sw_backtest *b, uint32_t subject)
 {
-    struct sw_track *t = track_with_record(b, subject);
+    struct track *t = track_of(b, subject);
 
     if (t->branches == NULL) {
-        t->branches = SW_ARENA_NEW(&b->arena, struct sw_branch);
+        t->branches = SW_ARENA_NEW(&b->arena, struct branch);
         t->branches->values = (UINT32_C(1) << (b->plan.curve == NULL ? 1 : b->plan.curve->n)) - 1;
         store_state(b, t->branches, &sw_subject_blank);
-        t->branches->alerted = t->branches->detection.alerted = SW_DAY_NEVER;
     }
-    return (struct sw_course){b, b->e, subject, sw_subject_of(b->e, subject), t, t->branches};
+    return t->branches;
 }
 
 static void prefetch(const void *p, size_t size)
@@ -83,130 +147,89 @@ static void prefetch(const void *p, size_t size)
 }
 
 /* Prefetches the memory that a branch points to. `br` may be NULL. */
-static void prefetch_behind(const struct sw_engine *e, const struct sw_branch *br)
+static void prefetch_behind(const struct branch *br)
 {
     if (br == NULL)
         return;
     prefetch(br->state.hits, br->state.n_hits * sizeof(struct sw_hit));
     prefetch(br->next, sizeof(*br));
-    if (br->state.has_open_case)
-        prefetch(sw_case_at(e, br->state.newest_case), sizeof(struct sw_case));
 }
 
-/* Copies the branch's state over the engine's, which the caller has to restore, and brings its case
- * up to date. `queued` is set to the earliest possible day, so that sw_set_due() stores a due day
- * without adding to the schedule. */
-static void load_branch(const struct sw_course *c)
+/* Copies the branch's state over the engine's `state`, which the caller has to restore. `queued` is
+ * set to the earliest possible day, so that sw_set_due() stores a due day without adding to the
+ * schedule. */
+static void load_state(struct sw_backtest *b, const struct branch *br, struct sw_subject *state)
 {
-    const struct sw_subject *stored = &c->branch->state;
-
-    for (size_t i = 0; i < stored->n_hits; i++)
-        c->b->hits[i] = stored->hits[i];
-    *c->state = *stored;
-    c->state->hits = c->b->hits;
-    c->state->borrows_hits = true;
-    c->state->queued = INT32_MIN;
-    sw_course_advance(c);
-}
-
-/* Calls `action` for each branch of the subject while it is loaded. Returns the first day on which
- * one of them is due. */
-static sw_day visit_branches(struct sw_course c, void (*action)(const struct sw_course *c))
-{
-    const struct sw_subject engine_state = *c.state;
-    sw_day due = SW_DAY_NEVER;
-
-    for (; c.branch != NULL; c.branch = c.branch->next) {
-        sw_day case_due;
-
-        prefetch_behind(c.e, c.branch->next);
-        load_branch(&c);
-        action(&c);
-        case_due = sw_course_due(&c);
-        due = case_due < due ? case_due : due;
-        due = c.state->due < due ? c.state->due : due;
-        store_state(c.b, c.branch, c.state);
-    }
-    *c.state = engine_state;
-    return due;
-}
-
-/* Calls `action` for each branch of the subject, and brings its next evaluation forward if needed.
- */
-static void each_branch(struct sw_backtest *b, uint32_t subject,
-                        void (*action)(const struct sw_course *c))
-{
-    sw_day due = visit_branches(course_of(b, subject), action);
-
-    if (due < sw_subject_of(b->e, subject)->due)
-        sw_set_due(b->e, subject, due);
+    for (size_t i = 0; i < br->state.n_hits; i++)
+        b->hits[i] = br->state.hits[i];
+    *state = br->state;
+    state->hits = b->hits;
+    state->borrows_hits = true;
+    state->queued = INT32_MIN;
 }
 
 /* Moves `values` out of a branch into a new one behind it, which gets a copy of its stored state.
  */
-static void split(struct sw_backtest *b, struct sw_branch *branch, uint32_t values)
+static void split(struct sw_backtest *b, struct branch *branch, uint32_t values)
 {
-    struct sw_branch *copy = sw_arena_alloc(&b->arena, sizeof(*copy));
+    struct branch *copy = sw_arena_alloc(&b->arena, sizeof(*copy));
 
     *copy = *branch;
     copy->values = values;
     copy->state.hits = NULL;
     store_state(b, copy, &branch->state);
-    /* A closed case is shared, unless the record may yet reopen it. */
-    if (copy->state.has_open_case || copy->followed != 0)
-        copy->state.newest_case = sw_case_copy(b->e, copy->state.newest_case);
     branch->values &= ~values;
     branch->next = copy;
 }
 
-/* ---- evaluating --------------------------------------------------------------------------- */
-
-static void note_rise(const struct sw_course *c, bool is_alert)
+/* Returns the highest level that the branch has had on the day `from` or later. */
+static uint8_t highest_level(const struct branch *br, sw_day from)
 {
-    struct sw_backtest *b = c->b;
+    uint8_t highest = 0;
 
-    if (b->plan.lists_rises && c->e->today >= b->plan.from)
-        *SW_ADD(b->result.rises) =
-            (struct sw_rise){sw_arena_str(&b->arena, sw_household_id(c->e, c->subject)),
-                             c->e->rules->level[c->state->level].name, c->e->today, is_alert};
+    for (const struct level_change *c = br->newest; c != NULL; c = c->earlier) {
+        highest = c->level > highest ? c->level : highest;
+        if (c->day < from)
+            break;
+    }
+    return highest;
 }
 
-/* Evaluates a loaded branch. The values with another result move to a new branch behind it. */
-static void evaluate_branch(const struct sw_course *c)
-{
-    struct sw_backtest *b = c->b;
-    struct sw_evaluation found;
-    bool is_alert;
+/* ---- evaluating --------------------------------------------------------------------------- */
 
-    /* Only a branch with several values can split, and then needs its earlier state. */
-    if ((c->branch->values & (c->branch->values - 1)) != 0)
-        store_state(b, c->branch, c->state);
-    b->sweep.values = c->branch->values;
-    b->sweep.excluded = c->branch->ignores_naming ? &b->naming : NULL;
-    if (!sw_evaluate_subject(c->e, c->subject, &b->why, &found)) {
-        c->state->due = SW_DAY_NEVER;
-        return;
+/* Evaluates a branch. The values with another result move to a new branch behind it. */
+static void evaluate_branch(struct sw_backtest *b, uint32_t subject, struct branch *br,
+                            const struct sw_occasion *why)
+{
+    struct sw_subject *state = sw_subject_of(b->e, subject);
+    struct sw_evaluation found;
+
+    load_state(b, br, state);
+    b->sweep.values = br->values;
+    b->sweep.excluded = br->ignores_naming ? &b->naming : NULL;
+    if (!sw_evaluate_subject(b->e, subject, why, &found))
+        state->due = SW_DAY_NEVER;
+    if (b->sweep.values != br->values)
+        split(b, br, br->values & ~b->sweep.values);
+    if (state->level != br->state.level) {
+        struct level_change *change = SW_ARENA_NEW(&b->arena, struct level_change);
+
+        *change = (struct level_change){br->newest, b->e->today, state->level};
+        br->newest = change;
     }
-    if (b->sweep.values != c->branch->values)
-        split(b, c->branch, c->branch->values & ~b->sweep.values);
-    is_alert = sw_course_follow(c, &found);
-    if (c->state->level > found.level_before && !sw_is_area(c->subject))
-        note_rise(c, is_alert);
+    store_state(b, br, state);
 }
 
 /* Notes if the county has begun to monitor the household, which confirms that it is in need. */
 static void check_monitored(struct sw_backtest *b, uint32_t household)
 {
-    struct sw_track *t = track_of(b, household);
+    struct track *t = track_of(b, household);
     bool was = t->is_monitored;
 
     t->is_monitored = sw_subject_of(b->e, household)->monitored;
-    if (was || !t->is_monitored || t->monitored_since != 0 || b->e->ctx.setup ||
-        b->e->today < b->plan.from || b->e->today - t->registered <= LOADING_DAYS)
-        return;
-    each_branch(b, household, sw_course_advance);
-    t->monitored_since = b->e->today;
-    each_branch(b, household, sw_course_monitored);
+    if (!was && t->is_monitored && t->monitored_since == 0 && !b->e->ctx.setup &&
+        b->e->today >= b->plan.from && b->e->today - t->registered > LOADING_DAYS)
+        t->monitored_since = b->e->today;
 }
 
 static bool bears_on_levels(const struct sw_backtest *b, const struct sw_rule_set *rules)
@@ -218,15 +241,21 @@ static bool bears_on_levels(const struct sw_backtest *b, const struct sw_rule_se
 static void evaluate(struct sw_backtest *b, uint32_t subject, const struct sw_occasion *why)
 {
     struct sw_engine *e = b->e;
-    sw_day due;
+    const struct sw_subject engine_state = *sw_subject_of(e, subject);
+    struct sw_occasion in_sweep = *why;
+    sw_day due = SW_DAY_NEVER;
 
     if (why->rules == NULL && !sw_is_area(subject) && track_of(b, subject)->branches == NULL &&
         !sw_has_candidates(e, subject))
         return;
     b->sweep.has_frame = false;
-    b->why = *why;
-    b->why.sweep = &b->sweep;
-    due = visit_branches(course_of(b, subject), evaluate_branch);
+    in_sweep.sweep = &b->sweep;
+    for (struct branch *br = branches_of(b, subject); br != NULL; br = br->next) {
+        prefetch_behind(br->next);
+        evaluate_branch(b, subject, br, &in_sweep);
+        due = br->state.due < due ? br->state.due : due;
+    }
+    *sw_subject_of(e, subject) = engine_state;
     if (why->rules == NULL || due < sw_subject_of(e, subject)->due)
         sw_set_due(e, subject, due > e->today ? due : e->today + 1);
 }
@@ -237,13 +266,12 @@ static void evaluate(struct sw_backtest *b, uint32_t subject, const struct sw_oc
  * nothing is put off: the alert may be in the record of another household. */
 static bool defer(struct sw_backtest *b, uint32_t subject)
 {
-    struct sw_track *t = track_of(b, subject);
+    struct track *t = track_of(b, subject);
 
-    if (t->is_deferred || t->registered != b->e->today || t->record != NULL)
+    if (t->is_deferred || t->registered != b->e->today || t->branches != NULL || t->record != NULL)
         return t->is_deferred;
-    t->record = sw_outcomes_of(b->outcomes, b->e, subject);
-    t->is_deferred = !sw_outcomes_is_merge_day(b->outcomes, b->e->today) &&
-                     (t->record->entries.n == 0 || t->record->entries.at[0].day > b->e->today);
+    t->is_deferred = record_of(b, subject)->first_step > b->e->today &&
+                     !sw_outcomes_is_merge_day(b->outcomes, b->e->today);
     if (t->is_deferred)
         *SW_ADD(b->deferred) = subject;
     return t->is_deferred;
@@ -264,14 +292,13 @@ static void evaluate_deferred(struct sw_backtest *b)
 static void prefetch_after(struct sw_backtest *b, size_t i)
 {
     if (i + 2 < b->n_queued) {
-        const struct sw_track *t = track_of(b, b->queue[i + 2].household);
+        const struct track *t = track_of(b, b->queue[i + 2].household);
 
         sw_history_prefetch(&b->e->registry.household[b->queue[i + 2].household].history);
-        __builtin_prefetch(t->record);
         prefetch(t->branches, sizeof(*t->branches));
     }
     if (i + 1 < b->n_queued)
-        prefetch_behind(b->e, track_of(b, b->queue[i + 1].household)->branches);
+        prefetch_behind(track_of(b, b->queue[i + 1].household)->branches);
 }
 
 static uint64_t *queued_word(struct sw_backtest *b, uint32_t household)
@@ -286,17 +313,15 @@ static void run_queue(struct sw_backtest *b)
     const struct sw_arena arena = e->arena;
     const sw_day event_day = e->ctx.event_day;
     const sw_time now = e->now;
-    const int64_t seq = b->seq;
 
     e->arena = b->scratch;
     for (size_t i = 0; i < b->n_queued; i++) {
-        const struct sw_queued_review *q = &b->queue[i];
+        const struct queued_review *q = &b->queue[i];
 
         prefetch_after(b, i);
         *queued_word(b, q->household) = 0;
         e->ctx.event_day = q->event_day;
         e->now = q->now;
-        b->seq = q->seq;
         evaluate(b, q->household, &q->why);
         sw_arena_reset(&e->arena);
     }
@@ -305,7 +330,6 @@ static void run_queue(struct sw_backtest *b)
     e->arena = arena;
     e->ctx.event_day = event_day;
     e->now = now;
-    b->seq = seq;
 }
 
 static void before_change(struct sw_engine *e, uint32_t household)
@@ -319,11 +343,10 @@ static void before_change(struct sw_engine *e, uint32_t household)
 
 static void enqueue(struct sw_backtest *b, uint32_t household, const struct sw_occasion *why)
 {
-    struct sw_queued_review *q = &b->queue[b->n_queued++];
+    struct queued_review *q = &b->queue[b->n_queued++];
 
     q->household = household;
     q->event_day = b->e->ctx.event_day;
-    q->seq = b->seq;
     q->now = b->e->now;
     q->why = *why;
     if (why->rules != NULL)
@@ -361,23 +384,22 @@ static void review(struct sw_engine *e, uint32_t subject, const struct sw_occasi
 
 /* Returns the set of the curve's values under which the current `family.named` event would exist.
  * If it answers a question such as "which families did the hail hit?", it exists only under the
- * values that raise that area's alert. A report that a cadre made unasked exists under all. */
+ * values that have given the area a level since its case was opened. A report that a cadre made
+ * unasked exists under all. */
 static uint32_t values_that_name(struct sw_backtest *b, uint32_t household)
 {
     const struct sw_engine *e = b->e;
 
     for (uint32_t a = sw_place_of(e, household); a != SW_NONE; a = e->registry.area[a].parent) {
-        struct sw_course c = course_of(b, AREA_BIT | a);
-        const struct sw_subject_record *r = c.track->record;
+        const struct sw_subject_record *r = record_of(b, AREA_BIT | a);
         size_t i =
-            SW_FIRST(struct sw_entry, seq, r->entries.at, r->entries.n, (uint64_t)e->ctx.seq);
+            SW_FIRST(struct sw_area_step, seq, r->steps.at, r->steps.n, (uint64_t)e->ctx.seq);
         uint32_t values = 0;
 
-        if (i == r->entries.n || r->entries.at[i].seq != e->ctx.seq)
+        if (i == r->steps.n || r->steps.at[i].seq != e->ctx.seq)
             continue;
-        for (const struct sw_branch *br = c.branch; br != NULL; br = br->next) {
-            if (br->followed == r->entries.at[i].number || br->state.level > 0 ||
-                (br->alerted != SW_DAY_NEVER && e->today - br->alerted <= ALERT_VISIT_DAYS))
+        for (const struct branch *br = branches_of(b, AREA_BIT | a); br != NULL; br = br->next) {
+            if (highest_level(br, r->steps.at[i].opened) > 0)
                 values |= br->values;
         }
         return values;
@@ -398,7 +420,7 @@ static void on_own_event(struct sw_engine *e, uint32_t household, const struct s
     if (!st->facts && st->id == e->rules->decision[FAMILY_NAMED]) {
         uint32_t named = values_that_name(b, household);
 
-        for (struct sw_branch *br = course_of(b, household).branch; br != NULL; br = br->next) {
+        for (struct branch *br = branches_of(b, household); br != NULL; br = br->next) {
             if ((br->values & named) != 0 && (br->values & ~named) != 0)
                 split(b, br, br->values & ~named);
             br->ignores_naming = (br->values & named) == 0;
@@ -410,7 +432,7 @@ static void on_feed_resumed(struct sw_engine *e)
 {
     before_change(e, SW_NONE);
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
-        for (const struct sw_branch *br = track_of(backtest_of(e), s)->branches; br != NULL;
+        for (const struct branch *br = track_of(backtest_of(e), s)->branches; br != NULL;
              br = br->next) {
             if (sw_awaits_feed(&br->state))
                 sw_set_due(e, s, e->today);
@@ -445,23 +467,11 @@ static void evaluate_due(struct sw_engine *e)
     before_change(e, SW_NONE);
 }
 
-static void go_live(struct sw_backtest *b)
-{
-    for (uint32_t s = sw_subject_next(b->e, SW_NONE); s != SW_NONE; s = sw_subject_next(b->e, s)) {
-        if (track_of(b, s)->branches != NULL)
-            each_branch(b, s, sw_course_go_live);
-    }
-    b->result.live = b->e->today;
-}
-
-bool sw_backtest_input(struct sw_backtest *b, const struct sw_input *in,
-                       struct sw_ruleset *activated)
+bool sw_backtest_input(struct sw_backtest *b, const struct sw_input *in)
 {
     struct sw_engine *e = b->e;
-    bool was_backfill = e->ctx.backfill;
     bool accepted;
 
-    b->seq = in->seq;
     /* Events and ticks call before_change() themselves, and only if they have to. */
     if (in->kind != SW_IN_EVENT && in->kind != SW_IN_TICK)
         before_change(e, SW_NONE);
@@ -471,23 +481,15 @@ bool sw_backtest_input(struct sw_backtest *b, const struct sw_input *in,
         run_queue(b);
         evaluate_deferred(b);
     }
-    if (in->kind == SW_IN_RULES) {
-        sw_ruleset_free(b->lived);
-        b->lived = activated;
-    }
     /* These inputs bring no facts, and would only have every household evaluated again. */
     if (in->kind == SW_IN_RULES || in->kind == SW_IN_OUTAGE || in->kind == SW_IN_UPGRADE)
         return true;
     e->ctx.event_day = SW_DAY_NEVER;
     accepted = sw_engine_replay(e, in);
-    b->result.unreadable += !accepted && in->kind == SW_IN_EVENT;
-    b->result.first = e->today < b->result.first ? e->today : b->result.first;
+    b->unreadable += !accepted && in->kind == SW_IN_EVENT;
+    b->first = e->today < b->first ? e->today : b->first;
     if (in->kind == SW_IN_TICK && sw_retraction_progress(e) == 0)
         evaluate_due(e);
-    if (e->ctx.backfill)
-        b->result.live = SW_DAY_NEVER;
-    else if (was_backfill)
-        go_live(b);
     return accepted;
 }
 
@@ -500,7 +502,7 @@ struct sw_backtest *sw_backtest_new(const struct sw_backtest_plan *plan, struct 
     b->hooks = (struct sw_replay_hooks){review, before_change, on_own_event, on_feed_resumed};
     b->plan = *plan;
     b->outcomes = outcomes;
-    b->result.first = SW_DAY_NEVER;
+    b->first = SW_DAY_NEVER;
     for (uint32_t i = 0; i < rs->n_rules; i++) {
         if (!rs->rule[i].task && rs->rule[i].enabled)
             sw_rules_add_all(&b->alerting, &rs->needs[i]);
@@ -525,76 +527,118 @@ struct sw_engine *sw_backtest_engine(struct sw_backtest *b)
 
 /* ---- the result --------------------------------------------------------------------------- */
 
-/* Adds a subject's counts to the result, and lists it if it is a family confirmed in need. */
-static void collect(struct sw_backtest *b, uint32_t subject, struct sw_backtest_result *result)
+/* Returns the family's first period of need that was confirmed within the counted days. All its
+ * days are SW_DAY_NEVER if there is none. */
+static struct sw_need counted_need(struct sw_backtest *b, uint32_t household)
 {
-    const struct sw_track *t = track_with_record(b, subject);
-    struct sw_confirmed_family family = {.confirmed = sw_track_confirmed(b, t)};
+    const struct sw_subject_record *r = record_of(b, household);
+    const sw_day monitored = track_of(b, household)->monitored_since;
+    struct sw_need first = {SW_DAY_NEVER, SW_DAY_NEVER, SW_DAY_NEVER};
+
+    if (monitored != 0)
+        first = (struct sw_need){monitored - EVIDENCE_DAYS, monitored, SW_DAY_NEVER};
+    for (uint32_t i = 0; i < r->needs.n; i++) {
+        if (r->needs.at[i].confirmed >= b->plan.from && r->needs.at[i].confirmed <= first.confirmed)
+            return r->needs.at[i];
+    }
+    return first;
+}
+
+/* Returns the first day of the earliest unbroken time with a level that overlaps the need, or
+ * SW_DAY_NEVER if there is none. */
+static sw_day day_found(const struct branch *br, const struct sw_need *need)
+{
+    sw_day found = SW_DAY_NEVER;
+
+    for (const struct level_change *c = br->newest; c != NULL; c = c->earlier) {
+        if (c->level == 0 && c->day < need->from)
+            break;
+        if (c->level > 0 && c->day <= need->until)
+            found = c->day;
+    }
+    return found;
+}
+
+static void count_levels(struct sw_backtest *b, uint32_t household,
+                         struct sw_backtest_result *result)
+{
+    for (const struct branch *br = track_of(b, household)->branches; br != NULL; br = br->next) {
+        const uint8_t level = highest_level(br, b->plan.from);
+
+        for (uint32_t left = br->values; left != 0; left &= left - 1)
+            result->reached[__builtin_ctz(left)][level] += level > 0;
+    }
+}
+
+/* Lists the household's rises within the counted days. It must have at most one branch. */
+static void list_rises(struct sw_backtest *b, uint32_t household, struct sw_backtest_result *result)
+{
+    const struct branch *br = track_of(b, household)->branches;
+
+    for (const struct level_change *c = br == NULL ? NULL : br->newest;
+         c != NULL && c->day >= b->plan.from; c = c->earlier) {
+        if (c->earlier == NULL || c->level > c->earlier->level)
+            *SW_ADD(result->rises) = (struct sw_rise){
+                sw_arena_str(&result->arena, sw_household_id(b->e, household)),
+                sw_arena_str(&result->arena, b->e->rules->level[c->level].name), c->day};
+    }
+}
+
+/* Lists the household if it was confirmed in need within the counted days. */
+static void list_if_confirmed(struct sw_backtest *b, uint32_t household,
+                              struct sw_backtest_result *result)
+{
+    const struct sw_need need = counted_need(b, household);
+    struct sw_confirmed_family family = {.household = sw_household_id(b->e, household),
+                                         .confirmed = need.confirmed};
     struct sw_arena *a = &result->arena;
 
-    for (size_t v = 0; v < SW_BACKTEST_VALUES; v++)
-        family.by[v].alerted = SW_DAY_NEVER;
-    for (const struct sw_branch *br = t->branches; br != NULL; br = br->next) {
-        for (uint32_t left = br->alerted == SW_DAY_NEVER ? 0 : br->values; left != 0;
-             left &= left - 1) {
-            int v = __builtin_ctz(left);
-
-            family.by[v] = br->detection;
-            for (size_t i = 0; i < SW_TALLIES; i++)
-                result->tally[v][i] += br->tally[i];
-        }
-    }
-    if (sw_is_area(subject))
-        return;
-    result->households += sw_household_is_current(&b->e->registry.household[subject]);
-    family.household = sw_household_id(b->e, subject);
     /* The events of an erased household are gone, so no rule could find it. */
     if (family.confirmed == SW_DAY_NEVER || sw_is_erased_name(family.household))
         return;
-    if (family.confirmed <= t->record->blurred_until) {
+    if (family.confirmed <= record_of(b, household)->blurred_until) {
         result->left_out++;
         return;
     }
+    for (size_t v = 0; v < SW_BACKTEST_VALUES; v++)
+        family.found[v] = SW_DAY_NEVER;
+    for (const struct branch *br = track_of(b, household)->branches; br != NULL; br = br->next) {
+        for (uint32_t left = br->values; left != 0; left &= left - 1)
+            family.found[__builtin_ctz(left)] = day_found(br, &need);
+    }
     family.household = sw_arena_str(a, family.household);
-    if (sw_place_of(b->e, subject) != SW_NONE) {
-        struct sw_area_reference area = sw_area_reference(b->e, sw_place_of(b->e, subject));
+    if (sw_place_of(b->e, household) != SW_NONE) {
+        struct sw_area_reference area = sw_area_reference(b->e, sw_place_of(b->e, household));
 
         family.area =
             (struct sw_area_reference){sw_arena_str(a, area.code), sw_arena_str(a, area.name),
                                        sw_arena_str(a, area.full_name)};
     }
-    family.name = sw_arena_str(a, sw_head_pseudonym(b->e, subject));
+    family.name = sw_arena_str(a, sw_head_pseudonym(b->e, household));
     *SW_ADD(result->families) = family;
 }
 
 void sw_backtest_finish(struct sw_backtest *b, struct sw_backtest_result *result)
 {
-    b->seq = INT64_MAX;
     run_queue(b);
     evaluate_due(b->e);
     evaluate_deferred(b);
-    for (uint32_t s = sw_subject_next(b->e, SW_NONE); s != SW_NONE; s = sw_subject_next(b->e, s)) {
-        if (sw_is_area(s) ? b->plan.shard == 0 : is_in_shard(b, s)) {
-            if (track_of(b, s)->branches != NULL)
-                each_branch(b, s, sw_course_finish);
-            collect(b, s, result);
-        }
-    }
-    for (uint32_t i = 0; i < b->result.rises.n; i++) {
-        struct sw_rise rise = b->result.rises.at[i];
+    for (uint32_t h = 0; h < sw_household_count(b->e); h++) {
+        const struct sw_household *household = &b->e->registry.household[h];
 
-        rise.household = sw_arena_str(&result->arena, rise.household);
-        rise.level = sw_arena_str(&result->arena, rise.level);
-        *SW_ADD(result->rises) = rise;
+        if (!is_in_shard(b, h))
+            continue;
+        result->households += sw_household_is_current(household);
+        /* The records of a merged household count for the one that it has joined. */
+        if (household->merged_into == SW_NONE)
+            count_levels(b, h, result);
+        if (b->plan.lists_rises)
+            list_rises(b, h, result);
+        list_if_confirmed(b, h, result);
     }
-    result->unreadable = b->result.unreadable;
-    result->first = b->result.first;
-    result->live = b->result.live;
-    result->votes = (uint32_t)b->outcomes->needy.n;
-    result->needy_votes = (uint32_t)b->outcomes->needy.sum;
-    sw_backtest_result_free(&b->result);
+    result->unreadable = b->unreadable;
+    result->first = b->first;
     sw_engine_free(b->e);
-    sw_ruleset_free(b->lived);
     free(b->deferred.at);
     free(b->tracks[0].at);
     free(b->tracks[1].at);

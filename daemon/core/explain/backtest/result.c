@@ -1,24 +1,20 @@
 /* result.c - declares and writes the result of a backtest. */
 #include "base/i18n.h"
-#include "base/share.h"
 #include "core/engine/evaluate/evaluate.h"
-#include "core/explain/backtest/backtest_internal.h"
-#include <math.h>
+#include "core/explain/backtest/backtest.h"
 #include <stdlib.h>
 
 /* With fewer confirmed families, a single one is more than a tenth of the result. */
 enum { CONFIRMED_LEAST = 10 };
 
 /* How a ruleset treats a confirmed family, from worst to best. */
-enum finding { NO_ALERT, NO_VISIT, LATE, IN_TIME };
+enum finding { MISSED, LATE, IN_TIME };
 
 static enum finding finding_of(const struct sw_confirmed_family *f, size_t value)
 {
-    const struct sw_detection *d = &f->by[value];
-
-    if (!d->is_found)
-        return d->alerted == SW_DAY_NEVER ? NO_ALERT : NO_VISIT;
-    return d->alerted > f->confirmed ? LATE : IN_TIME;
+    if (f->found[value] == SW_DAY_NEVER)
+        return MISSED;
+    return f->found[value] > f->confirmed ? LATE : IN_TIME;
 }
 
 /* Checks whether a rule or a value begins only after the day `until`. */
@@ -55,26 +51,28 @@ static bool may_lack_events(const struct sw_backtest_plan *plan, sw_day first)
 
 /* ---- totals ---------------------------------------------------------------------------------- */
 
-#define ESTIMATE(FIELD, FIELD_IF)                                                                  \
-    FIELD("count", INTEGER, e.expected, NULL)                                                      \
-    FIELD("low_count", INTEGER, e.low, NULL)                                                       \
-    FIELD("high_count", INTEGER, e.high, NULL)
+#define LEVEL_REACHED(FIELD, FIELD_IF)                                                             \
+    FIELD("level", LEVEL, rules->level[l].name, NULL)                                              \
+    FIELD("count", INTEGER, reached[l], NULL)
 
-static void format_estimate(const struct sw_json *e, struct sw_buf *out)
+static void format_reached(const struct sw_json *row, struct sw_buf *out)
 {
-    sw_buf_str(out, sw_json_word(e, "count"));
-    if (sw_json_int(e, "low_count") != sw_json_int(e, "high_count"))
-        sw_buf_printf(out, " (%lld-%lld)", (long long)sw_json_int(e, "low_count"),
-                      (long long)sw_json_int(e, "high_count"));
+    const struct sw_json *level = sw_json_get(row, "level");
+
+    sw_buf_printf(out, "%.*s %lld",
+                  SW_STR_ARG(sw_json_text(level, sw_speaks_chinese() ? "label" : "name")),
+                  (long long)sw_json_int(row, "count"));
 }
 
-static const struct sw_result_type estimate_type = {
-    "Estimate", SW_FIELDS(ESTIMATE), .cell = format_estimate,
-    .description = "An expected number, with the range in which it probably lies."};
+static const struct sw_result_type reached_type = {"LevelReached", SW_FIELDS(LEVEL_REACHED),
+                                                   .cell = format_reached};
 
-static void put_estimate(const struct sw_result *out, struct sw_estimate e)
+static void put_reached(struct sw_jw *w, const struct sw_ruleset *rules, const uint32_t *reached)
 {
-    SW_PUT_FIELDS(out, ESTIMATE);
+    const struct sw_result out = {w, .rules = rules};
+
+    for (size_t l = rules->n_levels; l > 0; l--)
+        SW_PUT_OBJECT(&out, LEVEL_REACHED);
 }
 
 static int compare_days(const void *a, const void *b)
@@ -87,37 +85,38 @@ static int compare_days(const void *a, const void *b)
     FIELD("is_current", BOOLEAN,                                                                   \
           curve->n == 0 ? row == 0 : row == curve->current && report->tests_active_rules, "现行",  \
           "ACTIVE")                                                                                \
-    FIELD("alert_count", INTEGER, llround(r->tally[value][SW_TALLY_ALERTS]), "预警", "ALERTS")     \
-    FIELD("unknown_count", INTEGER, llround(r->tally[value][SW_TALLY_UNKNOWN]), "结果未知",        \
-          "UNKNOWN")                                                                               \
-    FIELD("question_estimate", OBJECT(estimate_type),                                              \
-          put_estimate(out, sw_backtest_questions(r, value)), "先问人次", "QUESTIONS")             \
-    FIELD("visit_estimate", OBJECT(estimate_type),                                                 \
-          put_estimate(out, sw_backtest_visits(r, value)), "入户次数", "VISITS")                   \
-    FIELD("found_estimate", OBJECT(estimate_type), put_estimate(out, sw_backtest_found(r, value)), \
-          "找到", "FOUND")                                                                         \
+    FIELD("alerted_count", INTEGER, alerted, "预警户数", "WITH A LEVEL",                           \
+          "The households that have a level on any day of the period.")                            \
+    FIELD("households_by_level", LIST(OBJECT(reached_type)),                                       \
+          put_reached(out->w, report->plans[run].rules, r->reached[value]), "最高到过",            \
+          "HIGHEST LEVEL")                                                                         \
+    FIELD("found_count", INTEGER, found, "找到", "FOUND")                                          \
     FIELD("late_count", INTEGER, late, "其中晚了", "LATE")                                         \
     FIELD("missed_count", INTEGER, r->families.n - found, "漏掉", "MISSED")                        \
     FIELD_IF(found > 0, "lead_days", INTEGER, early[found / 2], "提前天数", "DAYS EARLY",          \
-             "The median time from alert to confirmation.")
+             "The median time from getting a level to the confirmation.")
 
 static const struct sw_result_type trial_type = {"BacktestTrial", SW_FIELDS(TRIAL)};
 
-/* Writes one row of totals, which is for the `value`-th value of the result `r`. */
+/* Writes one row of totals, which is for the `value`-th value of the `run`-th result. */
 static void put_trial(const struct sw_result *out, const struct sw_backtest_report *report,
-                      size_t row, const struct sw_backtest_result *r, size_t value)
+                      size_t row, size_t run, size_t value)
 {
+    const struct sw_backtest_result *r = &report->results[run];
     const struct sw_param_curve *curve = report->curve;
     sw_day *early = sw_calloc(r->families.n + 1, sizeof(*early));
     uint32_t found = 0;
     uint32_t late = 0;
+    uint32_t alerted = 0;
 
+    for (size_t l = 1; l <= LEVELS_MAX; l++)
+        alerted += r->reached[value][l];
     for (uint32_t i = 0; i < r->families.n; i++) {
         const struct sw_confirmed_family *f = &r->families.at[i];
 
         late += finding_of(f, value) == LATE;
-        if (f->by[value].is_found)
-            early[found++] = f->confirmed - f->by[value].alerted;
+        if (finding_of(f, value) != MISSED)
+            early[found++] = f->confirmed - f->found[value];
     }
     qsort(early, found, sizeof(*early), compare_days);
     SW_PUT_OBJECT(out, TRIAL);
@@ -129,9 +128,9 @@ static void put_trials(const struct sw_result *out, const struct sw_backtest_rep
     const struct sw_param_curve *curve = report->curve;
 
     for (size_t i = 0; i < curve->n; i++)
-        put_trial(out, report, i, &report->results[0], i);
+        put_trial(out, report, i, 0, i);
     for (size_t i = 0; curve->n == 0 && i < report->n_results; i++)
-        put_trial(out, report, i, &report->results[report->n_results - 1 - i], 0);
+        put_trial(out, report, i, report->n_results - 1 - i, 0);
 }
 
 /* ---- families ----------------------------------------------------------------------------- */
@@ -144,7 +143,7 @@ struct pair {
 /* Checks whether the tested rules miss a family that the active ones find, or are late for it. */
 static bool is_worse(const struct pair *p)
 {
-    return finding_of(p->active, 0) >= LATE && finding_of(p->tested, 0) < finding_of(p->active, 0);
+    return finding_of(p->tested, 0) < finding_of(p->active, 0);
 }
 
 /* Sorts the families that the change harms first, and then the worst findings. */
@@ -162,30 +161,24 @@ static int compare_pairs(const void *a, const void *b)
 
 /* In the order of enum finding. */
 static const struct sw_result_type finding_type = {
-    "DetectionKind", SW_CHOICES(SW_CHOICE("no_alert", "漏掉：不会预警"),
-                                SW_CHOICE("no_visit", "漏掉：有预警，不入户"),
-                                SW_CHOICE("late", "晚发现"), SW_CHOICE("in_time", "及时发现"))};
+    "DetectionKind", SW_CHOICES(SW_CHOICE("missed", "漏掉：不会预警"), SW_CHOICE("late", "晚发现"),
+                                SW_CHOICE("in_time", "及时发现"))};
 
 #define DETECTION(FIELD, FIELD_IF)                                                                 \
     FIELD("kind", CHOICE(finding_type), finding_of(f, 0), NULL)                                    \
-    FIELD_IF(f->by[0].alerted != SW_DAY_NEVER, "alerted_on", DATE, f->by[0].alerted, NULL)         \
-    FIELD_IF(f->by[0].is_found, "lead_days", INTEGER, f->confirmed - f->by[0].alerted, NULL)       \
-    FIELD("is_estimated", BOOLEAN, f->by[0].is_drawn, NULL)
+    FIELD_IF(finding_of(f, 0) != MISSED, "alerted_on", DATE, f->found[0], NULL)                    \
+    FIELD_IF(finding_of(f, 0) != MISSED, "lead_days", INTEGER, f->confirmed - f->found[0], NULL)
 
 static void format_finding(const struct sw_json *f, struct sw_buf *out)
 {
     struct sw_str finding = sw_json_text(sw_json_get(f, "kind"), "name");
     long long days = sw_json_int(f, "lead_days");
 
-    if (sw_str_is(finding, "no_alert"))
+    if (sw_str_is(finding, "missed"))
         sw_buf_cstr(out, _("missed: no alert"));
-    else if (sw_str_is(finding, "no_visit"))
-        sw_buf_cstr(out, _("missed: alert, but no visit"));
     else
         sw_buf_printf(out, days < 0 ? _("alert %lld d after") : _("alert %lld d before"),
                       days < 0 ? -days : days);
-    if (sw_json_is_true(f, "is_estimated"))
-        sw_buf_cstr(out, _(" (estimated)"));
 }
 
 static const struct sw_result_type detection_type = {"Detection", SW_FIELDS(DETECTION),
@@ -251,8 +244,7 @@ static int compare_rises(const void *a, const void *b)
     FIELD("day", DATE, r->rises.at[i].day, "日期", "DAY")                                          \
     FIELD("household", STORED_HOUSEHOLD, reference(r->rises.at[i].household, SW_STR("")), "户号",  \
           "HOUSEHOLD")                                                                             \
-    FIELD("level", LEVEL, r->rises.at[i].level, "等级", "LEVEL")                                   \
-    FIELD("is_alert", BOOLEAN, r->rises.at[i].is_alert, "新预警", "NEW ALERT")
+    FIELD("level", LEVEL, r->rises.at[i].level, "等级", "LEVEL")
 
 static const struct sw_result_type rise_type = {"LevelRise", SW_FIELDS(RISE)};
 
@@ -269,14 +261,9 @@ static void put_rises(const struct sw_result *out, struct sw_backtest_result *r)
 #define BACKTEST(FIELD, FIELD_IF)                                                                  \
     FIELD("since", DATE, from < plan->until ? from : plan->until, NULL)                            \
     FIELD("until", DATE, plan->until, NULL)                                                        \
-    FIELD_IF(r->live > from && r->live != SW_DAY_NEVER, "live_on", DATE, r->live,                  \
-             .description = "The day on which the county went live, if it is within the period.")  \
-    FIELD("is_in_backfill", BOOLEAN, r->live == SW_DAY_NEVER, NULL)                                \
     FIELD("household_count", INTEGER, r->households, NULL)                                         \
     FIELD("confirmed_count", INTEGER, r->families.n, NULL)                                         \
-    FIELD("vote_count", INTEGER, r->votes, NULL)                                                   \
     FIELD("has_enough_confirmed", BOOLEAN, r->families.n >= CONFIRMED_LEAST, NULL)                 \
-    FIELD("has_enough_votes", BOOLEAN, r->votes >= SW_SHARE_LEAST, NULL)                           \
     FIELD("left_out_count", INTEGER, r->left_out,                                                  \
           .description = "Confirmed families that cannot be traced after a merge or erasure.")     \
     FIELD("can_lack_events", BOOLEAN, may_lack_events(plan, r->first), NULL)                       \
@@ -295,7 +282,7 @@ const struct sw_result_type sw_backtest_type = {"Backtest", SW_FIELDS(BACKTEST)}
 
 void sw_backtest_put(const struct sw_backtest_report *report, struct sw_jw *w)
 {
-    const struct sw_backtest_plan *plan = report->plan;
+    const struct sw_backtest_plan *plan = report->plans;
     const struct sw_result out = {w, .rules = plan->rules};
     struct sw_backtest_result *r = report->results;
     sw_day from = r->first > plan->from ? r->first : plan->from;

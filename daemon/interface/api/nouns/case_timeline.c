@@ -5,7 +5,7 @@
  * complete record is `case proof`. */
 #include "base/scan.h"
 #include "case_timeline_internal.h"
-#include "core/engine/cases/decisions.h"
+#include "core/engine/cases/step_texts.h"
 #include "core/engine/state/accounts.h"
 #include "core/rules/steps.h"
 #include "office/view/case.h"

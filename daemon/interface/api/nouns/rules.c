@@ -60,12 +60,11 @@ const struct sw_operation sw_rules_operations[] = {
     },
     {
         .name = "rules backtest",
-        .summary = N_("Show the work that rules would have caused, and the families missed"),
+        .summary = N_("Show the levels that rules would have given, and the families missed"),
         .details = N_("The rules are run over the stored past, as it was known on each day, and "
-                      "compared with the active ones. "
-                      "Recorded answers are used where there are any, and others are estimated. A "
-                      "family is confirmed in need "
-                      "when a visit finds need or the county begins to monitor it. Nothing is "
+                      "compared with the active ones. A family is confirmed in need when a visit "
+                      "finds need or the county begins to monitor it. The rules find it if they "
+                      "give it a level during its need. Nothing is "
                       "changed or sent, and the daemon need not be running. With --changes, such "
                       "as {\"params\":{\"ask_line\":\"20\"},\"rules\":{\"health_cost\":false}}, "
                       "and over HTTP, it starts from the active rules."),

@@ -1,5 +1,5 @@
-/* rules_backtest.c - `rules backtest`: shows the work that other rules would
- * have caused in the stored past, and the families in need that they would have missed.
+/* rules_backtest.c - `rules backtest`: shows the levels that other rules would have given in the
+ * stored past, and the families in need that they would have missed.
  *
  * It only reads the database, in the CLI or in a worker process, at a low priority. */
 #include "office/report/backtest.h"
@@ -18,15 +18,6 @@ static void print_cautions(const struct sw_json *result, FILE *out)
     if (!sw_json_is_true(result, "has_enough_confirmed"))
         fputs(_("Too few families have been confirmed to say how many these rules would miss.\n"),
               out);
-    if (!sw_json_is_true(result, "has_enough_votes"))
-        fputs(_("Too few informants have answered to estimate the visits; see their range.\n"),
-              out);
-    if (sw_json_is_true(result, "is_in_backfill"))
-        fputs(_("The county has not gone live, so there are no questions or visits to count.\n"),
-              out);
-    if (sw_json_get(result, "live_on") != NULL)
-        fprintf(out, _("Questions and visits count from %.*s, when the county went live.\n"),
-                SW_STR_ARG(sw_json_text(result, "live_on")));
     if (sw_json_is_true(result, "has_later_dates"))
         fputs(_("Some rules or values begin after this period, and have no effect here.\n"), out);
     if (sw_json_is_true(result, "can_lack_events"))
@@ -53,13 +44,10 @@ void sw_backtest_render(const struct sw_json *result, FILE *out)
             (long long)sw_json_int(result, "confirmed_count"));
     print_cautions(result, out);
     sw_result_print(&sw_backtest_type, result, out);
-    fputs(_("\nUNKNOWN: new alerts with no known outcome; families in need among them are not "
-            "counted.\n"
-            "FOUND: confirmed families that get a visit. LATE: those alerted after the real "
-            "confirmation.\n"
-            "DAYS EARLY: the median time from alert to confirmation.\n"
-            "Ranges and \"estimated\" mark answers that nobody gave. Where FOUND has a range, so "
-            "does MISSED.\n"),
+    fputs(_("\nHIGHEST LEVEL: each household counts once. Cases and visits are not counted.\n"
+            "FOUND: confirmed families that have a level during their need. LATE: those that get "
+            "it after the confirmation.\n"
+            "DAYS EARLY: the median time from getting a level to the confirmation.\n"),
           out);
 }
 

@@ -35,12 +35,13 @@ send roll registry.household household/H100424 '{"monitored":true}'
 is "$(backtest '[.rises[] | [.day, .household.id, .level.name]]' --rises)" \
     '[["2026-03-02","H100421","yellow"],["2026-03-02","H100422","red"]]' \
     "a late bill counts from its arrival, and a retracted one until its retraction"
-is "$(backtest '[.confirmed_families[] | [.household.name, .with_active.kind.name, .with_active.lead_days]]')" '[["王老4","no_alert",null],["张三","in_time",2]]' \
+is "$(backtest '[.confirmed_families[] | [.household.name, .with_active.kind.name, .with_active.lead_days]]')" '[["王老4","missed",null],["张三","in_time",2]]' \
     "a visit or the start of monitoring confirms a family"
 is "$(backtest '[.confirmed_families[] | select(.is_worse) | [.household.name, .with_tested.kind.name]]' --changes "$(change ask_line 20)")" \
-    '[["张三","no_alert"]]' "a higher line misses a confirmed family"
-is "$(backtest '[.trials[] | [.alert_count, .unknown_count, .visit_estimate.high_count - .visit_estimate.low_count]]' --changes "$(change ask_line 6)")" \
-    '[[2,0,0],[3,1,1]]' "a lower line adds an alert of unknown outcome, which may or may not need a visit"
+    '[["张三","missed"]]' "a higher line misses a confirmed family"
+levels='[.trials[] | [.alerted_count, .households_by_level[].count]]' # all, red, orange, yellow
+is "$(backtest "$levels" --changes "$(change ask_line 6)")" '[[2,1,0,1],[3,1,0,2]]' "a lower line adds a yellow family"
+is "$(backtest "$levels" --from 2026-03-03)" '[[1,0,0,1]]' "a level counts if it lasts into the period, and not if it ended before"
 
 clock_at "2026-03-14 10:00"
 bill more P1 40000
@@ -48,6 +49,7 @@ cp -r "$work/rules" "$work/new"
 sed -i '/^ask_line:/s/value: 12/value: 20/' "$work/new/params.yaml"
 text=$(shouwang rules backtest "$work/new")
 like "$text" "alert 10 d after" "a later bill finds the family late"
+like "$text" "red 1, orange 1, yellow 0" "a family counts once, at its highest level"
 like "$text" "Too few families have been confirmed" "too few outcomes are pointed out"
 like "$(shouwang rules backtest "$work/new" --format csv)" "H100421,张三,大溪镇石桥村,=\"610999101201\",2026-03-04" "the families can be exported"
 

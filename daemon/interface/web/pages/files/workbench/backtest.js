@@ -1,9 +1,9 @@
-// backtest.js - shows what other values would have meant in the past year: the visits, and the
-// families found or missed.
+// backtest.js - shows what other values would have meant in the past year: the families on each
+// level, and those in need that are found or missed.
 import { html, useEffect, useState } from './view.js';
 import { get, loadLibrary, query } from './data.js';
 import { suffix } from './format.js';
-import { Card, Figure, Pager, Progress, loaded, pageOf, table } from './components.js';
+import { Card, Figure, Level, Pager, Progress, loaded, pageOf, table } from './components.js';
 
 /**
  * @typedef {Result<'rules/backtest'>} Report
@@ -12,13 +12,9 @@ import { Card, Figure, Pager, Progress, loaded, pageOf, table } from './componen
  */
 
 const BLUE = '#1456a8';
-const PALE = '#a9c3e6';
 const RED = '#b8231a';
-/** @param {Schema<'Estimate'>} e */
-const withRange = e =>
-  e.low_count === e.high_count ? String(e.count) : `${e.count}（${e.low_count}～${e.high_count}）`;
-/** @type {(n: number, unit: string) => string} */
-const difference = (n, unit) => (n === 0 ? '不变' : `${n > 0 ? '多' : '少'}${Math.abs(n)}${unit}`);
+/** @param {number} n */
+const difference = n => (n === 0 ? '不变' : `${n > 0 ? '多' : '少'}${Math.abs(n)}户`);
 
 /** @param {{area?: Schema<'AreaReference'>, household?: Schema<'HouseholdReference'>}} row */
 export const placeAndName = ({ area, household }) =>
@@ -71,29 +67,31 @@ function Backtest({ args, show }) {
 /** @param {{result: Report}} props */
 const Basis = ({ result: r }) => html`
   <p class="dim">
-    ${r.since}至${r.until}，查实的困难户${r.confirmed_count}户（入户核实需帮扶或新纳入监测）。${r.live_on && `先问和入户从${r.live_on}启用时算起。`}${r.is_in_backfill && '还没有启用，没有先问和入户可算。'}${r.has_later_dates && '以后才生效的标准没有算在内。'}${r.left_out_count > 0 && `另有${r.left_out_count}户因并户或删除个人信息无法回测。`}${r.can_lack_events && '部分记录可能已过保存期限被清理，预警会少算。'}${r.unreadable_count > 0 && `有${r.unreadable_count}条旧数据不符合现在的格式，没有算在内。`}
+    ${r.since}至${r.until}，查实的困难户${r.confirmed_count}户（入户核实需帮扶或新纳入监测）。困难期间有预警等级，就算找到。${r.has_later_dates && '以后才生效的标准没有算在内。'}${r.left_out_count > 0 && `另有${r.left_out_count}户因并户或删除个人信息无法回测。`}${r.can_lack_events && '部分记录可能已过保存期限被清理，预警会少算。'}${r.unreadable_count > 0 && `有${r.unreadable_count}条旧数据不符合现在的格式，没有算在内。`}
   </p>
   ${
     !r.has_enough_confirmed &&
     html`<p class="bad">查实的户太少，还不能判断会漏掉多少；这里没有漏，不等于以后不漏。</p>`
   }
-  ${
-    !r.has_enough_votes &&
-    html`<p class="bad">信息员的答复太少（${r.vote_count}条），新预警要入户几次还估不准。</p>`
-  }
 `;
+
+/** @type {(trial: Schema<'BacktestTrial'>, level: {name: string}) => number} */
+function reached(trial, level) {
+  const row = trial.households_by_level.find(l => l.level.name === level.name);
+  return row ? row.count : 0;
+}
 
 // ---- one change ----
 
 /** @param {Schema<'Detection'>} f */
-const isMissed = f => f.kind.name === 'no_alert' || f.kind.name === 'no_visit';
+const isMissed = f => f.kind.name === 'missed';
 
 /** @param {Schema<'Detection'>} f */
 function findingText(f) {
   const days = f.lead_days || 0;
   const when =
     days === 0 ? '查实当天预警' : days > 0 ? `查实前${days}天预警` : `比查实晚${-days}天才预警`;
-  return (isMissed(f) ? f.kind.label : when) + (f.is_estimated ? '（估计）' : '');
+  return isMissed(f) ? f.kind.label : when;
 }
 
 /** @param {{result: Report}} props */
@@ -101,6 +99,7 @@ function Comparison({
   result: {
     trials: [active, tested],
     confirmed_families = [],
+    has_enough_confirmed,
   },
 }) {
   const families = confirmed_families.map(f => ({ with_tested: f.with_active, ...f }));
@@ -111,22 +110,33 @@ function Comparison({
   return html`
     <div class="figures">
       <${Figure}
-        n=${difference(tested.visit_estimate.count - active.visit_estimate.count, '次')}
-        label="入户"
+        n=${difference(tested.alerted_count - active.alerted_count)}
+        label="有过预警的户"
       />
-      <${Figure}
-        n=${difference(tested.question_estimate.count - active.question_estimate.count, '人次')}
-        label="先问"
-      />
-      <${Figure} calls n=${lost} label="多漏掉的困难户" />
-      <${Figure} calls n=${worse.length - lost} label="晚发现的困难户" />
+      ${
+        (has_enough_confirmed || worse.length > 0) &&
+        html`
+          <${Figure} calls n=${lost} label="多漏掉的困难户" />
+          <${Figure} calls n=${worse.length - lost} label="晚发现的困难户" />
+        `
+      }
     </div>
     <p>
-      入户从${withRange(active.visit_estimate)}次变为${withRange(tested.visit_estimate)}次。${gained > 0 && `多找到${gained}户。`}${tested.missed_count > lost && `另有${tested.missed_count - lost}户，改不改都找不到。`}${tested.unknown_count > 0 && `有${tested.unknown_count}个新预警当时没人问过、看过，不知道是不是困难户。`}
+      ${gained > 0 && `多找到${gained}户困难户。`}${tested.missed_count > lost && `另有${tested.missed_count - lost}户困难户，改不改都找不到。`}
     </p>
+    ${table({
+      label: '这一年各等级户数',
+      rows: tested.households_by_level,
+      columns: {
+        '最高到过': l => html`<${Level} level=${l.level} />`,
+        '现行标准': l => reached(active, l.level),
+        '改了以后': 'count',
+      },
+    })}
     ${
       worse.length > 0 &&
       html`
+        <h3>会漏掉或晚发现的困难户</h3>
         ${table({
           label: '会漏掉或晚发现的困难户',
           rows: pageOf(worse, trail).items,
@@ -149,23 +159,13 @@ function Comparison({
 }
 
 /**
- * Checks whether there are enough confirmed families to compare, or one would be found later.
- * @param {Report} result
- */
-const isInformative = ({ has_enough_confirmed, confirmed_families = [] }) =>
-  has_enough_confirmed || confirmed_families.some(f => f.is_worse);
-
-/**
- * Shows the work that a change would have saved, beside the confirmed families that it would have
+ * Shows the levels that a change would have given, and the confirmed families that it would have
  * missed.
  * @param {{changes: string}} props
  */
 export const Missed = ({ changes }) => html`
   <h3>回测：如果当初就这样定</h3>
-  <${Backtest}
-    args=${{ changes }}
-    show=${result => isInformative(result) && html`<${Comparison} result=${result} />`}
-  />
+  <${Backtest} args=${{ changes }} show=${result => html`<${Comparison} result=${result} />`} />
 `;
 
 // ---- the curve of one parameter ----
@@ -208,44 +208,33 @@ function chartSettings(points) {
     title: { display: true, text, font: { size: 14 } },
     ticks: { precision: 0 },
   });
-  /** @type {(p: Point, end: keyof Schema<'Estimate'>) => {x: number, y: number}} */
-  const at = (p, end) => ({ x: p.visit_estimate[end], y: p.found_estimate.count });
-  const ranges = points.map(p => ({
-    data: [at(p, 'low_count'), at(p, 'high_count')],
-    borderColor: PALE,
-    borderWidth: 1,
-    pointRadius: 0,
-    pointHitRadius: 0,
-  }));
   return {
     type: 'scatter',
     data: {
       datasets: [
         {
-          data: points.map(p => at(p, 'count')),
+          data: points.map(p => ({ x: p.alerted_count, y: p.found_count })),
+          showLine: true,
           borderColor: BLUE,
           borderWidth: 2,
           pointBorderWidth: 0,
           pointRadius: points.map(p => (p.is_current ? 8 : 4)),
           pointBackgroundColor: points.map(p => (p.is_current ? RED : BLUE)),
         },
-        ...ranges,
-      ].map(set => ({ ...set, showLine: true })),
+      ],
     },
     options: {
       animation: false,
       maintainAspectRatio: false,
       layout: { padding: { top: 24, right: 12 } },
-      scales: { x: axis('入户次数'), y: { ...axis('找到的困难户'), min: 0, grace: '10%' } },
+      scales: { x: axis('有过预警的户'), y: { ...axis('找到的困难户'), min: 0, grace: '10%' } },
       plugins: {
         legend: { display: false },
         tooltip: {
-          /** @param {{datasetIndex: number}} item */
-          filter: item => item.datasetIndex === 0,
           callbacks: {
             /** @param {{dataIndex: number}} item */
             label: ({ dataIndex: i }) =>
-              `${points[i].label}：入户${withRange(points[i].visit_estimate)}次，找到${points[i].found_estimate.count}户`,
+              `${points[i].label}：预警${points[i].alerted_count}户，找到${points[i].found_count}户`,
           },
         },
       },
@@ -275,11 +264,11 @@ function Plot({ points }) {
           <canvas
             ref=${setCanvas}
             role="img"
-            aria-label="入户次数和找到的困难户，数字见下表"
+            aria-label="有过预警的户和找到的困难户，数字见下表"
           ></canvas>
         </div>
         <p class="dim">
-          一个点是一个取值，红点是现在的；越靠左上越好。${points.some(p => p.visit_estimate.low_count < p.visit_estimate.high_count) && '浅色横线是入户次数可能的范围。'}没人去看过的户不知道难不难，所以多预警能多找到几户，图上看不全。
+          一个点是一个取值，红点是现在的；越靠左上越好。没人去看过的户不知道难不难，所以多预警能多找到几户，图上看不全。
         </p>
       `;
 }
@@ -287,21 +276,18 @@ function Plot({ points }) {
 /** @param {{points: Point[], choose: (value: string) => void}} props */
 function Points({ points, choose }) {
   /** @param {Point} p */
-  const outcome = p =>
-    [
-      p.alert_count,
-      p.question_estimate.count,
-      p.visit_estimate.count,
-      p.found_estimate.count,
-      p.late_count,
-    ].join();
+  const outcome = p => JSON.stringify([p.households_by_level, p.found_count, p.late_count]);
   if (points.every(p => outcome(p) === outcome(points[0]))) {
     return html`<p>
-      这个数不管取多少，过去一年的预警、先问和入户都一样。回测不算工作清单和收入排队。
+      这个数不管取多少，过去一年各等级的户数都一样。回测只算等级，不算再次预警、入户、工作清单和收入排队。
     </p>`;
   }
+  // A line between two levels only moves families between them, which the chart cannot show.
+  const isOneSpot = points.every(
+    p => p.alerted_count === points[0].alerted_count && p.found_count === points[0].found_count
+  );
   return html`
-    <${Plot} points=${points} />
+    ${!isOneSpot && html`<${Plot} points=${points} />`}
     ${table({
       label: '各个取值的回测',
       rows: points,
@@ -311,19 +297,22 @@ function Points({ points, choose }) {
           p.is_current
             ? html`<mark>${p.label}</mark>`
             : html`<button onClick=${() => choose(p.value || '')}>改为${p.label}</button>`,
-        '先问人次': p => p.question_estimate.count,
-        '入户次数': p => withRange(p.visit_estimate),
-        '找到': p => withRange(p.found_estimate),
+        ...Object.fromEntries(
+          points[0].households_by_level.map(({ level }) => [
+            `${level.label}户数`,
+            (/** @type {Point} */ p) => reached(p, level),
+          ])
+        ),
+        '找到': 'found_count',
         '其中晚了': 'late_count',
         '漏掉': 'missed_count',
-        '结果未知的预警…': 'unknown_count',
       },
     })}
   `;
 }
 
 /**
- * Plots visits against confirmed families found, over the parameter's allowed range.
+ * Plots the families with a level against those in need that are found, over the parameter's range.
  * @param {{param: Schema<'TunableParameter'>, choose: (value: string) => void, close: () => void}}
  *   props
  */
@@ -335,7 +324,7 @@ export function Curve({ param, choose, close }) {
   });
   return html`
     <${Card}
-      title="${param.label}：跑多少，找到多少"
+      title="${param.label}：预警多少，找到多少"
       actions=${html`<button onClick=${close}>收起</button>`}
     >
       <${Backtest}
