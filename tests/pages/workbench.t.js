@@ -254,7 +254,7 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   await sees(page.getByRole('status'), /5.*100/);
   await page.getByLabel('黄色预警线').fill('9');
   await tap(page, '测算：影响哪些户');
-  const before = openCases(), more = parseInt(await page.locator('.figure', { hasText: '新进入预警' }).innerText());
+  const before = openCases(), more = parseInt(await page.locator('.figure', { hasText: '新立个案' }).innerText());
   assert.ok(more > 0);
   await sees(page, '查实的困难户');
   await inspect(page, 'tune');

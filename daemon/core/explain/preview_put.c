@@ -158,6 +158,18 @@ static bool falls(const struct comparison *c, uint32_t subject)
            sw_subject_of(c->to, subject)->low_since != SW_DAY_NEVER;
 }
 
+/* What new rules do to a subject's case, in the order in which subjects are listed. */
+enum case_change { CASE_CLOSES, CASE_OPENS, CASE_UNCHANGED };
+
+static enum case_change case_change_of(const struct comparison *c, uint32_t subject)
+{
+    const bool is_open = sw_subject_of(c->to, subject)->has_open_case;
+
+    if (is_open == sw_subject_of(c->from, subject)->has_open_case)
+        return CASE_UNCHANGED;
+    return is_open ? CASE_OPENS : CASE_CLOSES;
+}
+
 static void count_town(struct comparison *c, uint32_t household, bool down)
 {
     uint32_t a = sw_place_of(c->to, household);
@@ -177,7 +189,7 @@ static void compare_subject(struct comparison *c, uint32_t subject)
     bool any;
 
     mark_both(c, subject);
-    any = count_rules(c);
+    any = count_rules(c) || case_change_of(c, subject) != CASE_UNCHANGED;
     t->went[before][after]++;
     t->falls += falls(c, subject);
     if (before != after && !sw_is_area(subject))
@@ -231,7 +243,8 @@ static void put_levels(const struct sw_result *out, const struct total *t)
 
 #define SUBJECT_EFFECT(FIELD, FIELD_IF)                                                            \
     FIELD("total", INTEGER, n[STAYS] + n[NEW] + n[UP] + n[DOWN] + n[OUT], NULL)                    \
-    FIELD("changed_count", INTEGER, t->changed, .description = "Level, score or causes change.")   \
+    FIELD("changed_count", INTEGER, t->changed,                                                    \
+          .description = "Level, score, causes or case change.")                                   \
     FIELD("new_count", INTEGER, n[NEW], NULL)                                                      \
     FIELD("up_count", INTEGER, n[UP], NULL)                                                        \
     FIELD("down_count", INTEGER, n[DOWN], NULL)                                                    \
@@ -326,9 +339,16 @@ static void put_marked(const struct comparison *c, bool (*is)(uint8_t mark))
     }
 }
 
+/* In the order of enum case_change. */
+static const struct sw_result_type case_change_type = {
+    "CaseChange", SW_CHOICES(SW_CHOICE("closes", "办结"), SW_CHOICE("opens", "新立"))};
+
 #define AFFECTED(FIELD, FIELD_IF)                                                                  \
     FIELD_IF(!sw_is_area(subject), "household", HOUSEHOLD, subject, "户编号", "HOUSEHOLD")         \
     FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE")                                 \
+    FIELD_IF(case_change_of(c, subject) != CASE_UNCHANGED, "case_change",                          \
+             CHOICE(case_change_type), case_change_of(c, subject), "个案", "CASE",                 \
+             .is_rare = true)                                                                      \
     FIELD("level_before", LEVEL, e->rules->level[level_before(c, subject)].name, "现在", "NOW")    \
     FIELD("score_before", NUMBER, sw_score(c->from, subject), "分数", "SCORE")                     \
     FIELD("level", LEVEL, after->name, "改后", "THEN")                                             \
@@ -360,8 +380,9 @@ static int direction_of(const struct comparison *c, uint32_t subject)
     return rise > 0 ? 0 : rise < 0 ? 1 : 2;
 }
 
-/* Compares two subjects to sort the list of those affected by new rules: rising levels first, then
- * falling, then unchanged. Within a group, higher levels come first, then higher scores. */
+/* Compares two subjects to sort the list of those affected by new rules. Those whose case closes or
+ * opens come first. Then rising levels come before falling and unchanged ones, and higher levels
+ * and scores before lower ones. */
 static int compare_moved(const void *a, const void *b, void *comparison)
 {
     const struct comparison *c = comparison;
@@ -369,6 +390,8 @@ static int compare_moved(const void *a, const void *b, void *comparison)
     uint32_t y = *(const uint32_t *)b;
     double more = sw_score(c->to, x) - sw_score(c->to, y);
 
+    if (case_change_of(c, x) != case_change_of(c, y))
+        return (int)case_change_of(c, x) - (int)case_change_of(c, y);
     if (direction_of(c, x) != direction_of(c, y))
         return direction_of(c, x) - direction_of(c, y);
     if (level_after(c, x) != level_after(c, y))
@@ -440,32 +463,6 @@ static void put_messages(struct comparison *c, const struct sw_preview_runs *run
     count_notices(c->from, -1, waiting);
     count_notices(c->to, 1, waiting);
     SW_PUT_FIELDS(c->out, MESSAGE_EFFECT);
-}
-
-#define VOTES_NEEDED(FIELD, FIELD_IF)                                                              \
-    FIELD("no_vote_count", INTEGER, n[0], NULL)                                                    \
-    FIELD("one_vote_count", INTEGER, n[1], NULL)                                                   \
-    FIELD("more_votes_count", INTEGER, n[2], NULL)
-
-static const struct sw_result_type votes_type = {
-    "VotesNeeded", SW_FIELDS(VOTES_NEEDED),
-    .description = "The households with a level, by the votes that a new case needs for a visit."};
-
-/* Counts the votes needed. Existing votes remain valid after a change of rules, so the immediate
- * effects alone would hide the long-term cost of different vote thresholds. */
-static void put_votes_needed(const struct sw_result *out)
-{
-    const struct sw_engine *e = out->engine;
-    int64_t n[3] = {0};
-
-    for (uint32_t h = 0; h < sw_household_count(e); h++) {
-        const struct sw_case c = {
-            .subject = h, .level = sw_subject_of(e, h)->level, .earlier = SW_NONE};
-        int32_t ask = c.level == 0 ? 0 : sw_votes_needed(e, &c);
-
-        n[ask < 2 ? ask : 2] += c.level > 0;
-    }
-    SW_PUT_FIELDS(out, VOTES_NEEDED);
 }
 
 #define NEW_STORM(FIELD, FIELD_IF)                                                                 \
@@ -581,11 +578,9 @@ static void put_tasks(const struct sw_result *out, const struct sw_preview_runs 
     FIELD("case_effect", OBJECT(cases_type), put_cases(c), NULL)                                   \
     FIELD("task_effect", OBJECT(tasks_type), put_tasks(c->out, runs), NULL)                        \
     FIELD("message_effect", OBJECT(messages_type), put_messages(c, runs), NULL)                    \
-    FIELD("voting_before", OBJECT(votes_type), put_votes_needed(c->old), NULL)                     \
-    FIELD("voting_after", OBJECT(votes_type), put_votes_needed(c->out), NULL)                      \
     FIELD("new_storms", LIST(OBJECT(storm_type)), put_storms(c), NULL)                             \
     FIELD("affected", LIST(OBJECT(affected_type)), put_list(c, runs->asked->listed), "有变化的",   \
-          "AFFECTED", "Those that rise come first.")                                               \
+          "AFFECTED", "Those whose case closes or opens come first.")                              \
     FIELD("moved_cases", LIST(OBJECT(moved_case_type)), put_moved_cases(c, runs->asked->listed),   \
           "流程调整涉及的个案", "CASES THAT THE WORKFLOW MOVES")                                   \
     FIELD("closing", OBJECT(sw_preview_ending_type), sw_preview_put_ending(c->old, c->to), NULL)

@@ -124,32 +124,6 @@ static void print_messages(FILE *out, const struct sw_json *root)
                 SW_STR_ARG(sw_json_word(s, "usual_count")));
 }
 
-static long long way(const struct sw_json *root, bool then, const char *name)
-{
-    return sw_json_int(sw_json_get(root, then ? "voting_after" : "voting_before"), name);
-}
-
-/* Returns whether the previewed rules change either of two counts: the households whose visit needs
- * one informant's vote, and those whose visit needs several votes. `root` is the preview's result.
- * If neither count changes, the preview omits its line about them. */
-static bool ways_differ(const struct sw_json *root)
-{
-    return way(root, false, "one_vote_count") != way(root, true, "one_vote_count") ||
-           way(root, false, "more_votes_count") != way(root, true, "more_votes_count");
-}
-
-static void print_ways(FILE *out, const struct sw_json *root)
-{
-    if (ways_differ(root))
-        fprintf(out,
-                _("in the long run, for households like today's: visited at once %lld → %lld, "
-                  "after one vote %lld → %lld, after two %lld → %lld\n  households reported as "
-                  "coping are asked about or visited again only if their risk grows\n"),
-                way(root, false, "no_vote_count"), way(root, true, "no_vote_count"),
-                way(root, false, "one_vote_count"), way(root, true, "one_vote_count"),
-                way(root, false, "more_votes_count"), way(root, true, "more_votes_count"));
-}
-
 static void print_tables(FILE *out, const struct sw_json *root)
 {
     const struct sw_json *list = sw_json_get(root, "affected");
@@ -215,7 +189,7 @@ void sw_preview_render(const struct sw_json *root, FILE *out)
         fprintf(out, _("nothing changes: these rules are in force\n"));
         return;
     }
-    if (!has_effect(root) && !ways_differ(root)) {
+    if (!has_effect(root)) {
         fprintf(out, _("nothing changes: no household, no place, no message (%.*s households)\n"),
                 SW_STR_ARG(sw_json_word(households, "total")));
     } else {
@@ -224,7 +198,6 @@ void sw_preview_render(const struct sw_json *root, FILE *out)
         print_total(out, areas, true);
         print_work(out, root);
         print_messages(out, root);
-        print_ways(out, root);
         print_levels(out, households, N_("HOUSEHOLDS"));
         print_levels(out, areas, N_("PLACES"));
         print_tables(out, root);

@@ -54,7 +54,8 @@ is "$(shown '[.township_effects[] | "\(.area.name) \(.up_count)"] | join(", ")')
 is "$(shown '.new_storms[] | "\(.rule.name) \(.held_count) \(.usual_count)"')" "year_of_bills 40 0" "which the storm guard would hold"
 is "$(shown '.message_effect | "\(.more_count) \(.recipient_count) \(.counts_by_kind | keys[0])"')" "1 1 storm" "notifying the county alone"
 is "$(shown '.affected | length')" 20 "twenty of them are named"
-is "$(preview --format json --limit 1000 "$work/other" | jq '.affected | length')" 40 "or all"
+is "$(preview --format json --limit 1000 "$work/other" | jq '[.affected[] | select(.case_change.name == "opens")] | length')" 40 \
+    "or all, each with the case that opens"
 text=$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN preview "$work/other")
 like "$text" "有变化的 40 户（全县 42 户）：新增预警 40，升级 0，降级 0，撤销 0" "in Chinese too"
 like "$text" "新增和升级的在 2 个乡镇，最多的是大溪镇（30 户）" "with the places"
@@ -81,6 +82,7 @@ like "$(preview)" "these rules are in force" "a service that is down is not miss
 sed -i 's/value: 2000/value: 5000/' "$work/other/local.yaml"
 preview --format json "$work/other" >"$work/preview.json"
 is "$(shown '"\(.household_effect.out_count) \(.case_effect.closed_count) \(.message_effect.more_count)"')" "40 40 0" "to take it back ends them all"
+is "$(shown '[.affected[].case_change.name] | unique[]')" closes "which the list says of each"
 mv "$work/data/shouwang.snapshot" "$work/kept"
 is "$(preview --format json "$work/other")" "$(cat "$work/preview.json")" "without a snapshot the log says the same"
 mv "$work/kept" "$work/data/shouwang.snapshot"

@@ -1,10 +1,10 @@
-// tune.js - changes parameters: preview the effect and cost, propose, have a second person approve,
+// tune.js - changes parameters: preview the effect, propose, have a second person approve,
 // or revert.
 import { html, useState } from './view.js';
 import { can, get, post, useData } from './data.js';
 import { date, minute, suffix } from './format.js';
 import { Curve, Missed, placeAndName } from './backtest.js';
-import { MoreResults, Results, useFigures } from './reports.js';
+import { MoreResults, Results } from './reports.js';
 import { ProposedRules, RULE_VIEWS, RuleFold, Views } from './rules.js';
 import {
   Action,
@@ -26,15 +26,11 @@ import {
  * @typedef {Schema<'ReviewItem'> & Schema<'TuningProposal'>} Proposed
  * @typedef {{changes: string, preview: Effect, effect: Effect, proposal?: Proposed}} Tried
  * @typedef {{params: {[name: string]: Scalar}, rules: {[name: string]: Scalar}}} Changes
- * @typedef {Item<'report/stats'>} Outcomes
  */
 
 const HOUSEHOLDS_LISTED = 200;
 export const OPTIONAL_LINES = '部门筛查标准'; // the group of the lines that apply only once they are set
 const OPEN_GROUPS = [OPTIONAL_LINES, '常用'];
-const VISITS_A_DAY = 4; // that one person can make in hill country
-/** @param {number} n */
-const signed = n => (n > 0 ? `+${n}` : String(n));
 /** @param {Args<'rules/preview'>} args */
 const preview = args => get('rules/preview', { ...args, limit: HOUSEHOLDS_LISTED });
 
@@ -108,46 +104,20 @@ function Uncounted({ changes }) {
 
 // ---- the preview ----
 
-/**
- * Estimates the extra visits. Households about which informants are asked first are assumed to be
- * visited at the rate of recently decided cases. With fewer than 30 of those, the estimate is a
- * range from none of them to all.
- * @param {{preview: Effect, record?: Outcomes}} props
- */
-function Cost({ preview, record }) {
-  const { voting_before: now, voting_after: then } = preview;
-  const { household_effect: households, message_effect: messages } = preview;
-  const go = then.no_vote_count - now.no_vote_count;
-  const one = then.one_vote_count - now.one_vote_count;
-  const more = then.more_votes_count - now.more_votes_count;
-  const asked = one + more;
-  const isKnown = record && record.verified_count >= 30;
-  const visits = !isKnown
-    ? [...new Set([go, go + asked])].sort((a, b) => a - b)
-    : [
-        Math.round(
-          record.visit_count *
-            (go / record.verified_count +
-              asked / (record.opened_count - record.open_count + record.true_count))
-        ),
-      ];
-  const days = Math.ceil(Math.max(...visits.map(Math.abs)) / VISITS_A_DAY);
-  return html`
-    <div class="figures">
-      <${Figure} n="${households.new_count}户" label="新进入预警" />
-      <${Figure}
-        n="${households.out_count + households.falling_count}户"
-        label="不再预警或将降级"
-      />
-      <${Figure} n="${signed(one + 2 * more)}人次" label="先行了解" />
-      <${Figure} n="${visits.map(signed).join('～')}次" label="入户（估计）" />
-    </div>
-    ${messages.more_count > 0 && html`<p>马上多发${messages.more_count}条消息，${messages.recipient_count}人收。</p>`}
-    <p class="dim">
-      ${isKnown ? '入户按近三个月的比例估，约' : '入户记录还少，说不准问过以后要去几户；最多'}${visits.some(n => n > 0) ? '增加' : '省下'}${days}个工作日（一天${VISITS_A_DAY}户）。
-    </p>
-  `;
-}
+/** @param {{preview: Effect}} props */
+const Totals = ({
+  preview: { case_effect: cases, household_effect: households, message_effect: messages },
+}) => html`
+  <div class="figures">
+    <${Figure} n="${cases.opened_count}件" label="新立个案" />
+    <${Figure} n="${cases.closed_count}件" label="办结个案" />
+    <${Figure} n="${households.new_count + households.up_count}户" label="等级升高" />
+    <${Figure} n="${households.down_count + households.out_count}户" label="等级降低" />
+  </div>
+  <p>
+    ${messages.more_count > 0 && `马上多发${messages.more_count}条消息，${messages.recipient_count}人收。`}${messages.question_count > 0 && `早上另外要问人${messages.question_count}次。`}
+  </p>
+`;
 
 /**
  * Lists all orange and red cases that a change closes, above the button that approves the change.
@@ -211,13 +181,13 @@ async function propose(what, { seal = '', seen, closing, household_effect }) {
   return '已提交。请另一位有权限的人打开“预警标准”，同意后生效。';
 }
 
-/** @param {{preview: Effect, record?: Outcomes}} props */
-function Preview({ preview, record }) {
+/** @param {{preview: Effect}} props */
+function Preview({ preview }) {
   const [trail, go] = useState('');
   const levels = preview.household_effect.level_effects.slice(0, -1);
   const most = Math.max(...levels.flatMap(l => [l.before_count, l.after_count]));
   return html`
-    <${Cost} preview=${preview} record=${record} />
+    <${Totals} preview=${preview} />
     ${preview.new_storms.map(
       s => html`
         <p class="bad">
@@ -237,7 +207,7 @@ function Preview({ preview, record }) {
     <h3>
       哪些户${' '}
       <small
-        >等级或原因有变的共${preview.household_effect.changed_count}户，列出${preview.affected.length}个</small
+        >个案、等级或原因有变的共${preview.household_effect.changed_count}户，列出${preview.affected.length}个；办结、新立的在前</small
       >
     </h3>
     <p class="dim">
@@ -249,7 +219,11 @@ function Preview({ preview, record }) {
       none: '今天没有哪一户的预警因此变化。',
       columns: {
         '地点、户主': placeAndName,
-        '等级': h => `${h.level_before.label} → ${h.level.label}`,
+        '个案': h => h.case_change && html`<b>${h.case_change.label}</b>`,
+        '等级': h =>
+          h.level.name === h.level_before.name
+            ? `仍是${h.level.label}`
+            : `${h.level_before.label} → ${h.level.label}`,
         '原因…': h =>
           [
             ...h.begun_rules.map(r => `＋${r.label}`),
@@ -536,8 +510,8 @@ const Past = ({ all }) => html`
   <//>
 `;
 
-/** @param {{all: Tunable, name?: string, view?: string, record?: Outcomes, results: Content}} props */
-function Tuning({ all, name, view = '', record, results }) {
+/** @param {{all: Tunable, name?: string, view?: string, results: Content}} props */
+function Tuning({ all, name, view = '', results }) {
   const nothing = { params: {}, rules: {} };
   const [changes, setChanges] = useState(nothing);
   const [tried, setTried] = useState(/** @type {Tried | undefined} */ (undefined));
@@ -604,7 +578,7 @@ function Tuning({ all, name, view = '', record, results }) {
                 <${Lowered} ending=${tried.effect.closing} />
                 <${ClaimEffects} effects=${tried.effect.claim_effects} />
                 <${Uncounted} changes=${tried.changes} />
-                <${Preview} preview=${tried.effect} record=${record} />
+                <${Preview} preview=${tried.effect} />
                 ${!tried.proposal && html`<${Missed} changes=${asOfToday(tried.changes)} />`}
                 ${
                   tried.proposal
@@ -641,7 +615,6 @@ function reveal(card) {
 
 /** @param {{at: PageProps['at'], results: Content}} props */
 function Standards({ at, results }) {
-  const [record] = useFigures('all', 3).data || [];
   return loaded(
     useData('tuning/show'),
     all =>
@@ -649,7 +622,7 @@ function Standards({ at, results }) {
         key=${all.activation}
         name=${at.rule}
         view=${at.view}
-        ...${{ all, record, results }}
+        ...${{ all, results }}
       />`
   );
 }
