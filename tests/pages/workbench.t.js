@@ -202,7 +202,7 @@ await test('a discard is previewed, spares orange and is undone; the wrong file 
   const second = await visit(county, 'deputy', `/workbench#review/${waiting}`, { width: 1440 });
   await sees(second, '撤回导入的表格');
   await second.getByRole('button', { name: /^批准/ }).click();
-  await until('the held cases to be withdrawn', () => held('orange') < orange);
+  await until('the held cases to lose their level', () => county.sql("select count(*) from cases where level = 'none' and state = 'open'") !== '0');
   await page.reload();
   await sees(page, '已撤回：周正 金额不对');
   await page.getByRole('button', { name: '要核对的个案' }).click();

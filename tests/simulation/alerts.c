@@ -602,10 +602,6 @@ static bool check_visit(const struct view *v, struct visit *visit)
         visit->since = 0;
         return true;
     }
-    if (exempt(v->checker, EX_COST_WITHDRAWN,
-               read_new_steps(v, c).is_withdrawn &&
-                   sw_score(e, subject) <= visit->news.before.score))
-        return false;
     violated(v->checker, INV_ALERT_DEADLINE, "not in case %u, for the news of line %u", c->number,
              visit->news.line);
     return false;

@@ -70,7 +70,7 @@ static void remember(struct duties *all, const struct duties *before, const stru
 
     for (uint32_t i = 0; i < sw_open_count(e) && !e->ctx.setup; i++) {
         const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
-        struct duty d = {.visit_due = visit_due(e, *c), .level = c->level};
+        struct duty d = {.visit_due = visit_due(e, *c)};
         const bool is_procedure = e->rules->workflow->state[c->state].procedure != PROCEDURE_NONE;
 
         if (!has_duty(e, c))
@@ -80,7 +80,6 @@ static void remember(struct duties *all, const struct duties *before, const stru
         d.first = *sw_first_duty(e, c);
         d.is_visit = d.due != 0 && c->level >= LEVEL_ORANGE && sw_case_is_unanswered(e, c);
         snprintf(d.household, sizeof(d.household), "%.*s", SW_STR_ARG(subject_id(e, c->subject)));
-        snprintf(d.rules, sizeof(d.rules), "%s", sw_ruleset_digest(e->rules));
         d.n_merged = count_merged(e, c->subject);
         note_owner(&d, e, c);
         d.has_answered = has_owner_answered(before, c);
@@ -162,10 +161,6 @@ static void check_duty(struct checker *checker, const struct sw_engine *e, struc
     if (!affects_all && !is_merged && sw_str_is(phone_of(e, was.owner), was.phone))
         return;
     checker->applied[INV_STILL_OWED]++;
-    if (exempt(checker, EX_RESTORED_UNDER_NEW_RULES,
-               strcmp(was.rules, sw_ruleset_digest(e->rules)) != 0 &&
-                   sw_subject_of(e, household)->level < was.level))
-        was.is_visit = false;
     /* A restore keeps today's holidays, and the deadline follows them. */
     if (due_today(e, &was.first) > was.due)
         was.due = due_today(e, &was.first);

@@ -71,7 +71,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_SAME_TABLE] = "the same table twice changes nothing",
     [INV_RETRACTION] = "a retraction restores the register",
     [INV_PURGE] = "a purge leaves the register as it was",
-    [INV_RETRACTED_CASES] = "a retracted file costs no family its case, level or deadline",
+    [INV_RETRACTED_CASES] = "a retracted file costs no family its case or level",
     [INV_RESTART] = "a restart succeeds",
     [INV_SAME_STATE] = "a restart gives the same state",
     [INV_POWER_CUT] = "an acknowledged input survives a power cut",
@@ -104,6 +104,8 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_CONFIRMED_PHONE] = "a result goes only to the family's confirmed phone",
     [INV_APPLICATION_ALONE] = "an application opens no case by itself",
     [INV_NUMBERS] = "no number is given twice",
+    [INV_SERIOUS_STAYS] =
+        "no input but a person's act closes a serious case or makes its visit due later",
     [INV_STILL_OWED] = "what was owed stays owed, no later, by somebody who was notified",
     [INV_SALVAGE] = "a restore keeps applications, calls for help and objections",
     [INV_NOTICE_CONFIRMED] = "a restored notice ends only after a person has confirmed it",
@@ -1208,6 +1210,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_weekly(c, p, v.engine, strstr(line, "retry") != NULL);
     check_restores(c, v.engine, line);
     check_duties(c, p, line);
+    check_serious_cases(c, v.engine, line);
     check_rows(&v);
     check_refused_rows(&v);
     check_identities(&v);

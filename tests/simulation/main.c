@@ -238,6 +238,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
     free(r.checker.duties.at);
     free(r.checker.backed_up.at);
     free(r.checker.unannounced.at);
+    free(r.checker.serious.at);
     free(r.checker.chains.at);
     free(r.checker.waits.at);
     free(r.checker.cases.at);

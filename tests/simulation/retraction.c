@@ -1,5 +1,5 @@
-/* retraction.c - the property that a wrong file, once retracted, has cost no family its case,
- * its level or its deadline.
+/* retraction.c - the property that a wrong file, once retracted, has cost no family its case or
+ * its level.
  *
  * The first line `wrongly LINE` copies the county. Such lines go only to the original, and all
  * others to both. `undone FILE` compares the two, and discards the copy. */
@@ -70,51 +70,10 @@ static bool has_cause_without_facts(const struct sw_engine *e, uint32_t subject)
     return false;
 }
 
-/* Checks whether the file has brought an alert to a step that nobody may take before a visit: the
- * village's review, which posts a notice, or a step towards exit. */
-static bool had_to_wait(const struct sw_engine *e, const struct sw_case *is,
-                        const struct sw_case *wanted)
-{
-    const struct sw_workflow_state *st = &e->rules->workflow->state[is->state];
-
-    return is->news_at > wanted->news_at &&
-           (sw_str_starts(st->name, SW_STR("review")) ||
-            sw_str_starts(st->name, SW_STR("clearance")) || st->procedure == PROCEDURE_EXIT);
-}
-
-/* Checks that a deadline which ran before the file, and still runs in the twin, is no later. */
-static void compare_deadline(struct checker *c, const struct sw_engine *e, const struct sw_case *is,
-                             const struct sw_case *wanted, sw_time due)
-{
-    const struct sw_workflow_state *states = e->rules->workflow->state;
-    const struct sw_duty *first = sw_first_duty(e, wanted);
-    const bool is_step =
-        states[wanted->state].clock >= CLOCK_CHECKS && first == &wanted->duty[DUTY_STEP];
-
-    /* A case shows any visit before the end of its public notice, so compare that end itself. */
-    if (states[wanted->state].lasts > 0 && sw_visit_owed_since(wanted) == 0 &&
-        is->state == wanted->state && is->notice_ends == wanted->notice_ends)
-        return;
-    if (due == 0 || due != sw_clock_due(wanted) ||
-        (sw_clock_due(is) != 0 && sw_clock_due(is) <= due) ||
-        exempt(c, EX_OTHER_STEP,
-               is_step && (is->state != wanted->state || had_to_wait(e, is, wanted))) ||
-        exempt(c, EX_VISIT_OF_SAME_DAY,
-               sw_clock_due(is) != 0 && first != &wanted->duty[DUTY_STEP] &&
-                   first->level > wanted->level &&
-                   sw_local_day(e, first->raised) == c->mistake->day))
-        return;
-    violated(c, INV_RETRACTED_CASES, "%.*s is due at %lld (%.*s) instead of %lld (%.*s)",
-             SW_STR_ARG(subject_id(e, is->subject)), (long long)(sw_clock_due(is) / SW_SECOND),
-             SW_STR_ARG(states[is->state].name), (long long)(due / SW_SECOND),
-             SW_STR_ARG(states[wanted->state].name));
-}
-
 /* Checks that a case of the twin is open in the county too, at no lower level. */
 static void compare_case(struct checker *c, const struct sw_engine *e, uint32_t twin_index)
 {
-    const struct mistake *m = c->mistake;
-    const struct sw_engine *twin = sw_service_engine(m->twin.service);
+    const struct sw_engine *twin = sw_service_engine(c->mistake->twin.service);
     const struct sw_case *wanted = sw_case_at(twin, twin_index);
     const uint32_t index = sw_open_case(e, wanted->subject);
     const struct sw_case *is = index == SW_NONE ? NULL : sw_case_at(e, index);
@@ -123,8 +82,12 @@ static void compare_case(struct checker *c, const struct sw_engine *e, uint32_t 
     if (is != NULL &&
         (is->level >= wanted->level ||
          exempt(c, EX_LEVEL_OF_CLOSING, is->level >= sw_subject_of(twin, wanted->subject)->level)))
-        compare_deadline(c, e, is, wanted, twin_index < m->due.n ? m->due.at[twin_index] : 0);
-    else if (!exempt(c, EX_LOWERING_APPROVED, has_cause_without_facts(twin, wanted->subject)))
+        return;
+    if (exempt(c, EX_YELLOW_WITHOUT_CAUSE,
+               sw_subject_of(twin, wanted->subject)->level == 0 &&
+                   !sw_case_is_serious(twin, wanted)))
+        return;
+    if (!exempt(c, EX_LOWERING_APPROVED, has_cause_without_facts(twin, wanted->subject)))
         violated(c, INV_RETRACTED_CASES, "%.*s has %s", SW_STR_ARG(subject_id(e, wanted->subject)),
                  is == NULL ? "no case" : "a lower level");
 }
@@ -163,12 +126,7 @@ static void approve(const struct mistake *m, struct play *p)
 
 static void mistake_begin(struct checker *c, struct play *p)
 {
-    const struct sw_engine *e = sw_service_engine(p->service);
-
     c->mistake = sw_calloc(1, sizeof(*c->mistake));
-    c->mistake->day = e->today;
-    for (uint32_t i = 0; i < sw_case_count(e); i++)
-        *SW_ADD(c->mistake->due) = sw_clock_due(sw_case_at(e, i));
     open_copy(p, "right", &c->mistake->twin);
 }
 
@@ -177,7 +135,6 @@ void mistake_end(struct checker *c)
     if (c->mistake == NULL)
         return;
     play_end(&c->mistake->twin);
-    free(c->mistake->due.at);
     free(c->mistake);
     c->mistake = NULL;
 }

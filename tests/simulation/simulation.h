@@ -119,6 +119,7 @@ enum invariant {
     INV_NUMBERS,
     INV_SALVAGE,
     INV_STILL_OWED,
+    INV_SERIOUS_STAYS,
     INV_NOTICE_CONFIRMED,
     INV_RISES,
     INV_CURVE,
@@ -233,8 +234,6 @@ struct duty {
     sw_time due;
     sw_time visit_due;    /* the same without the case's step */
     struct sw_duty first; /* the duty that was due first */
-    char rules[65];       /* the digest of the ruleset */
-    uint8_t level;
     bool has_new_number;
     bool has_answered; /* the owner has given a finding since the last alert */
     bool is_visit;     /* for an orange or red alert; otherwise it is any other step */
@@ -242,6 +241,20 @@ struct duty {
 
 struct duties {
     struct duty *at;
+    size_t n, cap;
+};
+
+/* A case that is or has been orange or red, as of the last check. */
+struct serious_case {
+    char household[64];
+    uint32_t subject, number;
+    struct sw_duty duty[DUTY_KINDS];
+    uint8_t level;
+    bool is_paused;
+};
+
+struct serious_cases {
+    struct serious_case *at;
     size_t n, cap;
 };
 
@@ -263,6 +276,7 @@ struct checker {
     struct before_restore restore;
     struct duties duties, backed_up; /* at the last check, and at the last backup */
     struct duties unannounced; /* their owners need a text by `due`, which is 0 while none can go */
+    struct serious_cases serious;
     SW_ROWS(struct storm_memory) storms;
     SW_ROWS(struct case_memory) cases;
     size_t n_sent;         /* messages sent before the current step */
@@ -296,6 +310,11 @@ void copy_county(struct play *p, const char *folder);
 bool is_about(const struct sent *s, uint32_t number);
 /* Checks whether a text contains this number as a whole. */
 bool has_number(const char *text, uint32_t number);
+
+/* ---- serious.c ---------------------------------------------------------------------------- */
+
+/* Checks that `line`, unless it is a person's act, has left every serious case and its visits. */
+void check_serious_cases(struct checker *c, const struct sw_engine *e, const char *line);
 
 /* ---- received.c --------------------------------------------------------------------------- */
 
@@ -388,8 +407,6 @@ void check_twin(struct checker *c, const struct sw_engine *e, const char *line);
 
 struct mistake {
     struct play twin;     /* the county without the wrong file */
-    SW_ROWS(sw_time) due; /* the deadline of each case before the file, or 0 */
-    sw_day day;           /* of the file */
     uint32_t last_review; /* the newest review item before its retraction */
 };
 

@@ -72,9 +72,7 @@ static void assess_changed(struct sw_engine *e, const struct sw_changed *c, bool
     sw_follow_members(e, c->household);
     sw_check_missed(e, c->household, is_new);
     sw_assess(e, c->household, &occasion);
-    if (c->merged) {
-        sw_visits_follow_merge(e, c->household);
-    } else if (c->left != SW_NONE) {
+    if (!c->merged && c->left != SW_NONE) {
         sw_assess(e, c->left, &occasion);
         sw_evaluate_lists(e, c->left);
     }

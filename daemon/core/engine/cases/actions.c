@@ -185,8 +185,10 @@ void sw_case_enter(struct sw_engine *e, uint32_t index, enum sw_case_event event
         c->cleared = e->today; /* another case goes on, so the rules must see no "case.cleared" */
     else if ((now->cleared || now->end) && !was->cleared && event != ON_WITHDRAWN)
         mark_cleared(e, c, event < ON_BY_ENGINE || event == ON_DUE);
-    if (now->cleared && !was->cleared)
+    if (now->cleared && !was->cleared) {
+        c->peak_level = 0;
         monitor(e, index, false, NULL);
+    }
     if (was->end && !now->end)
         sw_case_reopen(e, index);
     sw_case_task_end(e, index);

@@ -12,6 +12,7 @@ static bool is_cooling(const struct sw_engine *e, const struct sw_subject *st, b
     const struct sw_case *c = st->newest_case == SW_NONE ? NULL : &e->cases->at[st->newest_case];
 
     return c != NULL && c->alerted_level >= st->level && c->alerted_at > 0 &&
+           c->correction == CORRECTION_NONE &&
            (is_back ||
             e->today - sw_local_day(e, c->alerted_at) < e->rules->level[st->level].cooldown);
 }
@@ -143,9 +144,6 @@ bool sw_calls_for_alert(const struct sw_engine *e, uint32_t subject, const struc
 {
     const struct sw_subject *st = sw_subject_of(e, subject);
 
-    if (!st->has_open_case && st->level > f->level_before &&
-        sw_case_ended_wrongly(e, st->newest_case, f))
-        return true;
     if (sw_subject_has_ended(e, subject) && !st->has_open_case &&
         (e->registry.household[subject].is_empty || !sw_level_is_serious(e, st->level)))
         return false;
@@ -160,7 +158,6 @@ enum outcome {
     OUTCOME_QUIET,   /* why_quiet() gives the reason why no message is sent */
     OUTCOME_REPEAT,  /* people have heard of this level recently */
     OUTCOME_FIRST,   /* a new case has its first alert */
-    OUTCOME_RETURN,  /* causes are back whose case, as people last heard, had ended */
     OUTCOME_RELAPSE, /* a household that was declared out of risk is at risk again */
     OUTCOME_RISE,    /* an open case has a higher level */
     OUTCOME_CAUSE    /* an open case has a further cause */
@@ -174,19 +171,6 @@ static bool has_new_level(const struct sw_engine *e, uint32_t subject,
 
     return st->level > f->level_before &&
            (interrupts_exit(e, subject, f) || !is_cooling(e, st, f->is_rollback));
-}
-
-/* Returns the outcome for a case that has just been opened or reopened. */
-static enum outcome outcome_of_opening(const struct sw_engine *e, const struct sw_case *c,
-                                       const struct sw_evaluation *f, bool is_new_level)
-{
-    if (sw_case_is_asking(e, c))
-        return OUTCOME_ASK;
-    if (c->steps > 0)
-        return OUTCOME_RETURN;
-    if (is_new_level || f->new_cause)
-        return OUTCOME_FIRST;
-    return c->earlier != SW_NONE ? OUTCOME_RETURN : OUTCOME_REPEAT;
 }
 
 /* Returns the outcome for a case that was open already. */
@@ -249,7 +233,7 @@ static void relapse(struct sw_engine *e, uint32_t index)
 static void follow_question(struct sw_engine *e, uint32_t index, bool is_new)
 {
     if (is_new)
-        sw_votes_clear(e, index, false);
+        sw_votes_clear(e, index);
     if (!e->ctx.backfill)
         sw_case_ask_and_advise(e, index);
 }
@@ -290,8 +274,8 @@ static void request_alert(struct sw_engine *e, uint32_t index, enum sw_notice_ki
                              c->news_at != e->now && (news_of(e, c->subject) & ~NEW_SUM) == 0;
 
     c->cost_event = is_one_cost ? f->event : 0;
-    c->known_score = is_one_cost ? c->score : 0;
     c->news_at = e->now;
+    c->correction = CORRECTION_NONE;
     sw_case_request_notice(e, index, kind, NOTIFY_ALL, SW_NONE);
     if (f->cause != SW_NONE) {
         struct sw_notice_request *t = &e->cases->requests.at[e->cases->requests.n - 1];
@@ -330,7 +314,6 @@ static void announce(struct sw_engine *e, uint32_t index, enum outcome outcome,
         sw_case_mark_notified(e, index, false);
         break;
     case OUTCOME_REPEAT: sw_step(e, index, STEP_NOT_SENT, "已经通知过，不再重复发送"); break;
-    case OUTCOME_RETURN:
     case OUTCOME_FIRST:
         request_alert(e, index, NOTICE_ALERT, f);
         sw_case_mark_notified(e, index, true);
@@ -357,8 +340,8 @@ void sw_case_follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_
     bool has_new_question;
 
     if (index == SW_NONE) {
-        index = sw_case_open(e, subject, f);
-        outcome = outcome_of_opening(e, sw_case_at(e, index), f, is_new_level);
+        index = sw_case_open(e, subject);
+        outcome = sw_case_is_asking(e, sw_case_at(e, index)) ? OUTCOME_ASK : OUTCOME_FIRST;
         step = STEP_RAISED;
     } else {
         outcome = outcome_of_news(e, sw_case_at(e, index), f, is_new_level);
@@ -384,7 +367,7 @@ uint32_t sw_case_order_visit(struct sw_engine *e, uint32_t household)
     uint32_t index;
 
     sw_evaluate_subject(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE}, &f);
-    index = is_new ? sw_case_open(e, household, &f) : sw_open_case(e, household);
+    index = is_new ? sw_case_open(e, household) : sw_open_case(e, household);
     if (is_cleared(e, &e->cases->at[index])) {
         relapse(e, index);
     } else if (!is_new && !sw_case_is_asking(e, &e->cases->at[index])) {

@@ -253,14 +253,12 @@ const struct sw_asked *sw_vote_of(const struct sw_case *c, uint32_t cadre)
     return NULL;
 }
 
-void sw_votes_clear(struct sw_engine *e, uint32_t index, bool keeps_answers)
+void sw_votes_clear(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
 
-    for (size_t i = 0; i < ASKED_MAX; i++) {
-        if (!keeps_answers || c->vote[i].answer == VOTE_NONE)
-            c->vote[i] = (struct sw_asked){.cadre = SW_NONE};
-    }
+    for (size_t i = 0; i < ASKED_MAX; i++)
+        c->vote[i] = (struct sw_asked){.cadre = SW_NONE};
 }
 
 /* ---- choosing informants ------------------------------------------------------------------ */

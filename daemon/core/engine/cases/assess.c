@@ -16,19 +16,6 @@ static void end_voting_if_serious(struct sw_engine *e, uint32_t subject)
     sw_case_changed(e, index);
 }
 
-/* Calls sw_case_follow_rise(). If that asks informants again after a retraction, they gain no time.
- */
-static void follow_alert(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
-{
-    const uint32_t index = sw_subject_of(e, subject)->newest_case;
-    const struct sw_case before = index == SW_NONE ? (struct sw_case){0} : *sw_case_at(e, index);
-
-    sw_case_follow_rise(e, subject, f);
-    if (f->removal == REMOVAL_RETRACTED && index != SW_NONE &&
-        sw_case_is_asking(e, sw_case_at(e, index)))
-        sw_step_continue(e, index, &before);
-}
-
 void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     const struct sw_subject *st = sw_subject_of(e, subject);
@@ -37,7 +24,7 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
     if (st->level < f->level_before && sw_cause_was_retracted(f))
         sw_retract_alerts(e, subject, st->level);
     if (sw_calls_for_alert(e, subject, f))
-        follow_alert(e, subject, f);
+        sw_case_follow_rise(e, subject, f);
     else if (sw_open_case(e, subject) == SW_NONE)
         return;
     else if (st->level < f->level_before || f->lost_cause ||
@@ -45,10 +32,8 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
         sw_case_follow_fall(e, subject, f);
     else if (sw_score(e, subject) != e->cases->at[sw_open_case(e, subject)].score)
         sw_case_follow_score(e, subject, f);
-    if (st->has_open_case)
-        sw_case_note_aged_cause(e, sw_open_case(e, subject), f);
     if (f->removal == REMOVAL_RETRACTED && st->has_open_case)
-        sw_case_follow_retraction(e, sw_open_case(e, subject), f);
+        sw_case_follow_retracted_cost(e, sw_open_case(e, subject));
     end_voting_if_serious(e, subject);
     if (is_dormant && sw_open_case(e, subject) != SW_NONE)
         sw_case_note_ended(e, sw_open_case(e, subject));
@@ -67,12 +52,6 @@ void sw_assess(struct sw_engine *e, uint32_t subject, const struct sw_occasion *
     } else if (sw_evaluate_subject(e, subject, why, &now)) {
         now.event = why->event;
         sw_case_follow(e, subject, &now);
-        /* A retraction can make a rule hold again for a household whose members are all gone, so
-         * that a wrongly closed case can reopen. If none has, evaluate the household once more,
-         * which turns that hit off again. */
-        if (why->removal == REMOVAL_RETRACTED && now.gained_cause &&
-            sw_subject_has_ended(e, subject) && sw_open_case(e, subject) == SW_NONE)
-            sw_set_due(e, subject, e->today);
     }
     if (why->removal == REMOVAL_RETRACTED && !e->ctx.replaying && e->ctx.backtest == NULL)
         sw_case_follow_lost_help(e, subject);

@@ -29,14 +29,13 @@ static uint32_t closed_before(const struct sw_engine *e, uint32_t subject)
                                                                                      : SW_NONE;
 }
 
-/* Prepares a new or reopened case: resets its votes and gives it its subject's level. If its rules
- * require informants' votes before a visit, also puts it in the workflow state in which informants
- * are asked. */
-static void begin(struct sw_engine *e, uint32_t index, bool keeps_answers)
+/* Gives a new case its subject's level. If its rules require informants' votes before a visit, also
+ * puts it in the workflow state in which informants are asked. */
+static void begin(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
 
-    sw_votes_clear(e, index, keeps_answers);
+    sw_votes_clear(e, index);
     sw_approvals_reset(c, PROPOSAL_NONE);
     c->level = sw_subject_of(e, c->subject)->level;
     if (e->rules->workflow->asking != WORKFLOW_REFUSED && sw_votes_needed(e, c) > 0)
@@ -68,61 +67,14 @@ uint32_t sw_case_add(struct sw_engine *e, uint32_t subject)
                                           .entry_due = SW_DAY_NEVER,
                                           .notice_ends = SW_DAY_NEVER,
                                           .state = e->rules->workflow->start};
-    begin(e, e->cases->n - 1, false);
+    begin(e, e->cases->n - 1);
     return e->cases->n - 1;
 }
 
-/* Returns the highest level of the visits that a closed case had before its last day, or 0. The
- * file that ended the case cannot have caused those. */
-static uint8_t level_of_older_visits(const struct sw_engine *e, const struct sw_case *c)
+uint32_t sw_case_open(struct sw_engine *e, uint32_t subject)
 {
-    uint8_t level = 0;
+    const uint32_t index = sw_case_add(e, subject);
 
-    for (const struct sw_duty *d = &c->duty[DUTY_YELLOW]; d < c->duty + DUTY_KINDS; d++) {
-        if (d->level > level && sw_local_day(e, d->raised) < c->closed)
-            level = d->level;
-    }
-    return level;
-}
-
-/* Reopens a case that the engine had ended. If a retracted record had ended it, the visits that
- * were owed then are owed again, and have gained no time. */
-static void reopen_for_alert(struct sw_engine *e, uint32_t index, const struct sw_evaluation *f)
-{
-    struct sw_case before = *sw_case_at(e, index);
-    /* The informants' earlier votes still apply if a record was retracted, or a rule or threshold
-     * changed back, soon after it had ended the case. */
-    const bool is_same = (f->is_rollback || f->by_standard || f->removal == REMOVAL_RETRACTED) &&
-                         e->today - before.closed <= VOTE_DAYS;
-    uint8_t level = level_of_older_visits(e, &before);
-
-    before.closed = SW_DAY_NEVER;
-    sw_case_revive(e, index);
-    begin(e, index, is_same);
-    if (f->removal != REMOVAL_RETRACTED || sw_visit_owed_since(&before) == 0) {
-        sw_duties_reset(e, index);
-        return;
-    }
-    sw_case_edit(e, index)->state = e->rules->workflow->start;
-    /* Drop the new visit that reopening has added, so that the old visit always takes its place.
-     * Both may be due on the same day now, but the new one would be due later if the calendar of
-     * holidays changed. */
-    sw_visits_end(e, index);
-    sw_duties_join(e, index, &before);
-    if (level < sw_case_level(sw_case_at(e, index)))
-        level = sw_case_level(sw_case_at(e, index));
-    sw_visits_lower(e, index, level);
-}
-
-uint32_t sw_case_open(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
-{
-    uint32_t index = sw_case_to_reopen(e, subject, f);
-
-    if (index != SW_NONE) {
-        reopen_for_alert(e, index, f);
-        return index;
-    }
-    index = sw_case_add(e, subject);
     sw_case_list(e, index);
     sw_duties_reset(e, index);
     return index;
@@ -242,6 +194,7 @@ uint32_t sw_case_cause(const struct sw_engine *e, uint32_t index)
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
     if (stored != NULL && ((c->closed != SW_DAY_NEVER && !sw_case_is_withdrawn(c)) ||
+                           (c->level == 0 && c->correction != CORRECTION_NONE) ||
                            sw_cause_level(e, c->subject, stored) > 0))
         return c->cause;
     for (const struct sw_hit *h = hits; h < SW_ARRAY_END(hits, n); h++) {

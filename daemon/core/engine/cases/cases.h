@@ -53,6 +53,10 @@ struct sw_asked {
 /* What one person has proposed in a case, and others have yet to agree to. */
 enum sw_case_proposal { PROPOSAL_NONE, PROPOSAL_DENIAL, PROPOSAL_ENTRY, PROPOSAL_RELEASE };
 
+/* What has taken a cause from a case that stays open: a retracted or replaced record, a change of
+ * rules, or a new record such as a refund. */
+enum sw_correction { CORRECTION_NONE, CORRECTION_RECORD, CORRECTION_RULES, CORRECTION_RESOLVED };
+
 /* Why a case exists. */
 enum sw_case_kind {
     CASE_ALERT,
@@ -74,9 +78,8 @@ struct sw_case {
     /* The subject's score when the case's row or points were last written to the database. */
     double score;
     sw_time news_at; /* when the case last had news */
-    /* If that was only one large cost, the key of its event, else 0; and the score before it. */
+    /* If that was only one large cost, the key of its event, else 0. */
     uint64_t cost_event;
-    double known_score;
     uint32_t number; /* the number by which people refer to the case; ascending */
     uint32_t subject;
     uint32_t cause; /* the rule of its gravest news, or SW_NONE; read it with sw_case_cause() */
@@ -125,9 +128,10 @@ struct sw_case {
     uint8_t kind;     /* an enum sw_case_kind */
     /* True while a task is open that asks the cadre to propose ending the case. */
     bool has_task;
-    /* True if a cause grew too old while the case waited for its visit. Nothing has resolved that
-     * cause, so the end of the others does not end the case. */
-    bool has_aged_cause;
+    /* The highest level at which a visit has been owed, or 0 once the household has been declared
+     * out of risk. No data lowers it. See sw_case_gravity(). */
+    uint8_t peak_level;
+    uint8_t correction; /* the last enum sw_correction since the case's last alert */
     /* `route` is the index of the entry in people.yaml that says which roles own the case and are
      * notified of it. `role` is the index of the owner's role in that file. */
     uint8_t route, role;
@@ -157,6 +161,13 @@ static inline const struct sw_role *sw_role_at(const struct sw_engine *e, uint8_
 static inline const struct sw_route *sw_route_of(const struct sw_engine *e, const struct sw_case *c)
 {
     return &e->rules->routing.route[c->route];
+}
+
+/* Returns the level that decides who may end the case: its present level, or a higher one at which
+ * it has asked for a visit. */
+static inline uint8_t sw_case_gravity(const struct sw_case *c)
+{
+    return c->peak_level > c->level ? c->peak_level : c->level;
 }
 
 /* Checks whether the case's state still awaits an answer on whether the alert is true. */
@@ -263,7 +274,6 @@ struct sw_notice_request {
     bool by_standard;
     /* True if an earlier message named a reason for the alert that has since been retracted. */
     bool is_wrong;
-    bool withdraws_cost; /* the large cost that was the case's last news has been retracted */
 };
 
 struct sw_act {
@@ -386,7 +396,9 @@ uint32_t sw_case_find(const struct sw_engine *e, int64_t number);
 uint32_t sw_open_count(const struct sw_engine *e);
 /* Returns the index of the i-th open case, oldest first. `i` must be below sw_open_count(). */
 uint32_t sw_open_index(const struct sw_engine *e, uint32_t i);
-/* Checks whether the subject has an open case that is orange or red. */
+/* Checks whether the case is orange or red, by sw_case_gravity(). Only people end such a case. */
+bool sw_case_is_serious(const struct sw_engine *e, const struct sw_case *c);
+/* Checks whether the subject has an open case that is serious. */
 bool sw_has_serious_case(const struct sw_engine *e, uint32_t subject);
 
 /* ---- first_alert.c --------------------------------------------------------------------------- */
@@ -523,8 +535,8 @@ int32_t sw_vote_count(const struct sw_case *c, enum sw_vote said);
 
 /* ---- clocks.c ----------------------------------------------------------------------------- */
 
-/* Returns the case's level. If the risk is gone, returns the level that people were last alerted
- * about, and at least 1. */
+/* Returns the case's level. If the risk is gone, returns the highest level of its visits and its
+ * last alert, and at least 1. */
 uint8_t sw_case_level(const struct sw_case *c);
 /* Updates the open cases after a change of rules, which may bring other stages or holidays. */
 void sw_clocks_follow_rules(struct sw_engine *e);
@@ -573,6 +585,8 @@ void sw_case_forget_notified(struct sw_engine *e, uint32_t index);
 /* Makes a withdrawn case count as never alerted, once people have been notified of the withdrawal.
  * Causes that an earlier case has dealt with, and that still give a level, raise no new alert. */
 void sw_case_note_withdrawal_sent(struct sw_engine *e, uint32_t index);
+/* Checks whether the case is open, and has neither a level nor anybody's finding. */
+bool sw_case_is_unfounded(const struct sw_engine *e, const struct sw_case *c);
 /* Checks whether the case was closed as withdrawn, because its causes were retracted. */
 bool sw_case_is_withdrawn(const struct sw_case *c);
 
@@ -646,7 +660,8 @@ void sw_follow_recode(struct sw_engine *e, uint32_t area);
 void sw_follow_members(struct sw_engine *e, uint32_t household);
 /* Does the same when a file that came at `imported` is retracted. An older alert stays open. */
 void sw_follow_undone_members(struct sw_engine *e, uint32_t household, sw_time imported);
-/* Closes any open case of a household that has just been ended with a destination. */
+/* Closes the open case of a household that has just been ended with a destination, unless the case
+ * is serious. */
 void sw_case_end_by_departure(struct sw_engine *e, uint32_t household);
 /* Checks whether an open case would stay open, and wait for a person, if its household ended. */
 bool sw_case_outlasts_household(const struct sw_engine *e, uint32_t index);

@@ -69,12 +69,6 @@ void sw_procedure_repeat(struct sw_engine *e, uint32_t index, bool is_other_fami
 void sw_case_note_ended(struct sw_engine *e, uint32_t index);
 /* Stops asking informants, and turns the case into an alert that asks for a visit. */
 void sw_case_stop_asking(struct sw_engine *e, uint32_t index);
-/* Updates an open case after any retraction, whether or not that has ended a cause. */
-void sw_case_follow_retraction(struct sw_engine *e, uint32_t index, const struct sw_evaluation *f);
-/* Checks whether the engine closed the case because a cause had ended, and that cause holds after
- * the retraction which `f` follows. `index` may be SW_NONE. */
-bool sw_case_ended_wrongly(const struct sw_engine *e, uint32_t index,
-                           const struct sw_evaluation *f);
 /* Returns, in Chinese, why the household has ended. The text is valid until the next input. */
 const char *sw_why_ended(struct sw_engine *e, uint32_t household);
 /* Returns a Chinese text with the subject's level, its score and the labels of the rules that cause
@@ -84,8 +78,8 @@ struct sw_str sw_describe_level(struct sw_engine *e, uint32_t subject);
 /* Describes an alert in full, including the versions of the rules and parameters behind it, so that
  * it can be explained years later. */
 struct sw_str sw_describe_alert(struct sw_engine *e, uint32_t subject);
-/* Opens a case for the alert of the evaluation `f`, or reopens one. Returns its index. */
-uint32_t sw_case_open(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f);
+/* Opens a case for the subject's alert, and returns its index. */
+uint32_t sw_case_open(struct sw_engine *e, uint32_t subject);
 /* Gives the case its subject's level. A rise to orange or red ends a pause, since that was granted
  * for a lower level. */
 void sw_case_follow_level(struct sw_engine *e, uint32_t index);
@@ -99,9 +93,6 @@ void sw_case_follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_
 /* Updates the subject's open case after an evaluation that changed its score, but did not lower its
  * level or end a cause. Most bills do no more than that, and are not worth a step. */
 void sw_case_follow_score(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f);
-/* Sets `has_aged_cause` on a case that waits for its visit, if time alone has just lowered its
- * level or ended a cause that has a level of its own. */
-void sw_case_note_aged_cause(struct sw_engine *e, uint32_t index, const struct sw_evaluation *f);
 
 /* ---- first_alert.c --------------------------------------------------------------------------- */
 
@@ -153,9 +144,8 @@ void sw_case_end_round(struct sw_engine *e, uint32_t index);
 /* Records an informant's vote on the case, which may decide or reopen it. Returns false if the
  * action `a` is not a valid vote. */
 bool sw_case_vote(struct sw_engine *e, uint32_t index, const struct sw_act *a);
-/* Clears the case's list of the informants who were asked, with their votes. With `keeps_answers`,
- * removes only those whose answer is still awaited. */
-void sw_votes_clear(struct sw_engine *e, uint32_t index, bool keeps_answers);
+/* Clears the case's list of the informants who were asked, with their votes. */
+void sw_votes_clear(struct sw_engine *e, uint32_t index);
 /* Checks whether a household's burden has grown so much that its last visit no longer counts. */
 bool sw_case_has_outgrown_visit(const struct sw_engine *e, const struct sw_case *c);
 
@@ -172,14 +162,12 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
 
 /* ---- corrections.c --------------------------------------------------------------------------- */
 
-/* Updates a case after one of its causes was retracted. Withdraws the case if no other cause
- * supports it and its state allows that. Otherwise corrects its level and deadline. Requests the
- * notices in either case. */
-void sw_case_correct(struct sw_engine *e, uint32_t index, const struct sw_evaluation *f);
-/* Returns the subject's newest case if the alert of the evaluation `f` should reopen it instead of
- * opening a new one, and else SW_NONE. */
-uint32_t sw_case_to_reopen(const struct sw_engine *e, uint32_t subject,
-                           const struct sw_evaluation *f);
+/* Updates a case after one of its causes was removed for this reason. Withdraws an unfounded case
+ * that is not serious, and requests the notices. */
+void sw_case_follow_removal(struct sw_engine *e, uint32_t index, enum sw_removal removal);
+/* Notes in an open case if the large cost that was its last news has been retracted. Such a cost
+ * need not have been a cause of its own. */
+void sw_case_follow_retracted_cost(struct sw_engine *e, uint32_t index);
 /* Reopens a closed case in the workflow's first state, without outcome and with a new visit. */
 void sw_case_revive(struct sw_engine *e, uint32_t index);
 
@@ -212,8 +200,6 @@ bool sw_duty_passes_by_itself(const struct sw_engine *e, const struct sw_case *c
                               const struct sw_duty *d);
 /* Ends all visits. */
 void sw_visits_end(struct sw_engine *e, uint32_t index);
-/* Gives the visits above `level` the time of that level, counted from their own start. */
-void sw_visits_lower(struct sw_engine *e, uint32_t index, uint8_t level);
 /* Replaces the step by that of the case's state, with its full time, and ends any pause. */
 void sw_step_begin(struct sw_engine *e, uint32_t index);
 /* Keeps the step from being due after `end`, which may have passed. */
@@ -233,8 +219,7 @@ bool sw_step_is_for_help(const struct sw_engine *e, const struct sw_case *c);
  * has lost. Returns true if that has shortened its time. */
 bool sw_step_keep_deadline(struct sw_engine *e, uint32_t index, const struct sw_case *before);
 /* Adds the duties of the case `from`, which this one absorbs. Of two of a kind, the one that is due
- * first stays, and `has_aged_cause` passes on with them. Returns true if any duty has changed,
- * which also ends a pause. */
+ * first stays. Returns true if any duty has changed, which also ends a pause. */
 bool sw_duties_join(struct sw_engine *e, uint32_t index, const struct sw_case *from);
 
 /* ---- objections.c ---------------------------------------------------------------------------- */

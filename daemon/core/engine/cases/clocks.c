@@ -40,7 +40,9 @@ enum { WAIT_DAYS_LOWEST = 20, WAIT_DAYS = 10, WAIT_DAYS_HIGHEST = 2 };
 
 uint8_t sw_case_level(const struct sw_case *c)
 {
-    return c->level > 0 ? c->level : c->alerted_level > 0 ? c->alerted_level : 1;
+    const uint8_t earlier = c->peak_level > c->alerted_level ? c->peak_level : c->alerted_level;
+
+    return c->level > 0 ? c->level : earlier > 0 ? earlier : 1;
 }
 
 /* The period over which the reminders of a duty are spread. */

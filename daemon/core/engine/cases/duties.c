@@ -125,8 +125,17 @@ static struct sw_duty duty_until(const struct sw_engine *e, uint8_t level, sw_ti
                             .level = level};
 }
 
+static void raise_peak_level(struct sw_engine *e, uint32_t index, uint8_t level)
+{
+    /* Nobody is asked to visit during a backfill. */
+    if (level > sw_case_at(e, index)->peak_level && !e->ctx.backfill)
+        sw_case_edit(e, index)->peak_level = level;
+}
+
 static void put(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind, struct sw_duty d)
 {
+    if (kind != DUTY_STEP)
+        raise_peak_level(e, index, d.level);
     if (memcmp(&sw_case_at(e, index)->duty[kind], &d, sizeof(d)) != 0)
         *sw_duty_edit(e, index, kind) = d;
 }
@@ -202,6 +211,17 @@ sw_time sw_visit_owed_since(const struct sw_case *c)
     return c->closed == SW_DAY_NEVER ? newest : 0;
 }
 
+uint8_t sw_owed_visit_level(const struct sw_case *c)
+{
+    uint8_t level = 0;
+
+    for (enum sw_duty_kind kind = DUTY_YELLOW; kind < DUTY_KINDS; kind++) {
+        if (c->duty[kind].level > level)
+            level = c->duty[kind].level;
+    }
+    return c->closed == SW_DAY_NEVER ? level : 0;
+}
+
 sw_time sw_earlier_visit_due(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_term *term = sw_visit_term(e, c->subject, sw_case_level(c), NULL);
@@ -248,19 +268,6 @@ bool sw_visit_add(struct sw_engine *e, uint32_t index)
     return true;
 }
 
-void sw_visits_follow_merge(struct sw_engine *e, uint32_t household)
-{
-    const uint32_t index = sw_open_case(e, household);
-
-    for (enum sw_duty_kind kind = DUTY_YELLOW; kind < DUTY_KINDS && index != SW_NONE; kind++) {
-        const struct sw_case *c = sw_case_at(e, index);
-
-        if (c->duty[kind].level > sw_subject_of(e, household)->level ||
-            (c->duty[kind].raised != 0 && c->has_aged_cause))
-            sw_duty_edit(e, index, kind)->is_from_merge = true;
-    }
-}
-
 static void drop_visits(struct sw_engine *e, uint32_t index)
 {
     for (enum sw_duty_kind kind = DUTY_YELLOW; kind < DUTY_KINDS; kind++)
@@ -284,33 +291,20 @@ void sw_visits_discard(struct sw_engine *e, uint32_t index)
     sw_new_alert_end(e, index);
 }
 
-/* Replaces the visit `kind` by one at `level` whose time began at `since`, unless another visit at
- * that level is due first. */
-static void move_visit(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind, uint8_t level,
-                       sw_time since)
+/* Starts the time of the held visit `kind`, at the case's level if that is higher, unless another
+ * visit at that level is due first. */
+static void release_visit(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind)
 {
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_duty old = c->duty[kind];
+    const uint8_t level = old.level > c->level ? old.level : sw_case_level(c);
     struct sw_duty d = new_visit(e, c, level);
 
     d.raised = old.raised;
     d.is_announced = old.is_announced;
-    d.since = since;
-    d.paused = d.pace == old.pace && since == old.since ? old.paused : 0;
     put(e, index, kind, no_duty);
     if (is_earlier(e, c, visit_kind(e, level), &d))
         put(e, index, visit_kind(e, level), d);
-}
-
-void sw_visits_lower(struct sw_engine *e, uint32_t index, uint8_t level)
-{
-    const struct sw_case *c = sw_case_at(e, index);
-
-    for (enum sw_duty_kind kind = DUTY_YELLOW; kind < DUTY_KINDS; kind++) {
-        if (c->duty[kind].level > level)
-            move_visit(e, index, kind, level, c->duty[kind].since);
-    }
-    sw_clock_update(e, index);
 }
 
 /* ---- steps -------------------------------------------------------------------------------- */
@@ -321,7 +315,10 @@ static struct sw_duty new_step(struct sw_engine *e, const struct sw_case *c)
 {
     static const struct sw_term unlimited;
     const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
-    const uint8_t level = sw_case_level(c);
+    /* A second opinion or a ruling takes the place of a visit, and is as urgent as that was. */
+    const bool replaces_visit = st->waits && c->peak_level > c->level;
+    const uint8_t level = replaces_visit ? c->peak_level : sw_case_level(c);
+    const struct sw_term *term = &st->time[replaces_visit ? level : c->level];
     const sw_time recheck = sw_workflow_recheck(e->rules, c->cleared, c->checks);
     const sw_time entry_end =
         c->entry_due == SW_DAY_NEVER ? 0 : sw_day_end(e->rules->schema->zone, c->entry_due);
@@ -332,9 +329,9 @@ static struct sw_duty new_step(struct sw_engine *e, const struct sw_case *c)
         return duty_until(e, level, recheck);
     if (st->clock != CLOCK_COUNTED || is_step_blocked(e, c))
         return st->waits ? no_duty : duty_within(e, level, &unlimited);
-    if (e->now < entry_end && entry_end < term_end(e, &st->time[c->level], e->now))
+    if (e->now < entry_end && entry_end < term_end(e, term, e->now))
         return duty_until(e, level, entry_end);
-    return duty_within(e, level, &st->time[c->level]);
+    return duty_within(e, level, term);
 }
 
 void sw_step_begin(struct sw_engine *e, uint32_t index)
@@ -425,8 +422,7 @@ bool sw_duties_join(struct sw_engine *e, uint32_t index, const struct sw_case *f
 
     if (theirs->votes || theirs->cleared)
         return false;
-    if (from->has_aged_cause)
-        sw_case_edit(e, index)->has_aged_cause = true;
+    raise_peak_level(e, index, from->peak_level);
     for (enum sw_duty_kind kind = DUTY_YELLOW; kind < DUTY_KINDS; kind++)
         has_changed |= put_if_earlier(e, index, kind, running(e, from, from->duty[kind]));
     /* A second opinion or a ruling is still owed as a visit. The steps of an entry or exit end with
@@ -478,7 +474,7 @@ void sw_duties_release(struct sw_engine *e, uint32_t index)
         if (kind == DUTY_STEP)
             put(e, index, kind, new_step(e, c));
         else
-            move_visit(e, index, kind, sw_case_level(c), e->now);
+            release_visit(e, index, kind);
         sw_clock_update(e, index);
     }
 }

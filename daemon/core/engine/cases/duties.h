@@ -27,9 +27,6 @@ struct sw_duty {
     uint8_t pace;      /* the enum sw_pace of `allowed` and `paused` */
     uint8_t level;     /* the level whose time and reminders apply */
     bool is_announced; /* an alert has asked for this visit, so nothing holds it any more */
-    /* A merge left this visit above its household's level, or on a case with an aged cause. The
-     * household's records then no longer explain it, so no retraction lowers it. */
-    bool is_from_merge;
 };
 
 /* ---- computing deadlines ------------------------------------------------------------------ */
@@ -50,15 +47,14 @@ const struct sw_term *sw_visit_term(const struct sw_engine *e, uint32_t subject,
                                     uint32_t *rule);
 /* Returns when the newest of an open case's visits arose, or 0 if none is owed. */
 sw_time sw_visit_owed_since(const struct sw_case *c);
+/* Returns the highest level of an open case's visits, or 0 if none is owed. */
+uint8_t sw_owed_visit_level(const struct sw_case *c);
 /* Returns the deadline of the first visit if that is more than an hour earlier than a new alert's
  * would be, and else 0. */
 sw_time sw_earlier_visit_due(const struct sw_engine *e, const struct sw_case *c);
 /* Adds a visit at the case's level, and ends any pause. Returns false, and does neither, if such a
  * visit is owed already and is due no later. */
 bool sw_visit_add(struct sw_engine *e, uint32_t index);
-/* Sets `is_from_merge` on the visits of a household that has just absorbed another. Call it after
- * evaluating the household. */
-void sw_visits_follow_merge(struct sw_engine *e, uint32_t household);
 /* Ends the visits of a new alert if all of them are held, because it will never be sent. */
 void sw_visits_discard(struct sw_engine *e, uint32_t index);
 
@@ -69,7 +65,7 @@ void sw_visits_discard(struct sw_engine *e, uint32_t index);
 void sw_duties_hold(struct sw_engine *e, uint32_t index, sw_time since);
 /* Notes that an alert about the case's visits has been sent. */
 void sw_visits_note_announced(struct sw_engine *e, uint32_t index);
-/* Starts the held duties, with the time that the case's present level allows. */
+/* Starts the held duties, with the time that their level allows, or the case's if it is higher. */
 void sw_duties_release(struct sw_engine *e, uint32_t index);
 /* Checks whether the case has no deadline only because its duties are held. */
 bool sw_duties_are_held(const struct sw_case *c);

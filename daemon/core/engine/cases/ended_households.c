@@ -6,10 +6,8 @@
  * members, it also gets a new case when it reaches orange or red, since the list that dropped it
  * may have been wrong.
  *
- * Ending a household with a destination closes its case. ../review/roll.c asks a second person
- * first if the case would otherwise stay open. */
+ * Ending a household with a destination closes its case, unless that is serious. */
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/state/held_events.h"
 #include "core/engine/state/search_index.h"
 #include "core/model/members.h"
 
@@ -33,8 +31,8 @@ bool sw_case_outlasts_household(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
 
-    return sw_level_is_serious(e, c->level) || sw_level_is_serious(e, c->alerted_level) ||
-           c->verdict_by != SW_NONE || sw_vote_count(c, VOTE_NEEDY) > 0 || !sw_case_waits(e, c) ||
+    return sw_case_is_serious(e, c) || c->verdict_by != SW_NONE ||
+           sw_vote_count(c, VOTE_NEEDY) > 0 || !sw_case_waits(e, c) ||
            e->rules->workflow->move[c->state][ON_WITHDRAWN].next == WORKFLOW_REFUSED;
 }
 
@@ -49,7 +47,8 @@ static void follow_end(struct sw_engine *e, uint32_t index, sw_time imported)
 {
     const struct sw_case *c = sw_case_at(e, index);
 
-    /* A case without a level stays too, because no cause could reopen it if the list is wrong. */
+    /* A case without a level stays too, because no cause could raise a new one if the list is
+     * wrong. */
     if (sw_case_outlasts_household(e, index) || c->level == 0 ||
         (c->alerted_at != 0 && c->alerted_at < imported)) {
         sw_case_note_ended(e, index);
@@ -74,25 +73,12 @@ static void follow_return(struct sw_engine *e, uint32_t index, bool was_mistake)
     sw_case_changed(e, index);
 }
 
-/* Checks whether a serious case has had news while the current event waited for its approval. */
-static bool has_news_since_request(const struct sw_engine *e, const struct sw_case *c)
-{
-    const struct sw_held_batch *request = sw_held_find(e, EFFECT_REVIEW, e->ctx.author.act);
-
-    return request != NULL && sw_level_is_serious(e, c->level) &&
-           (c->news_at > request->at || sw_visit_owed_since(c) > request->at);
-}
-
 void sw_case_end_by_departure(struct sw_engine *e, uint32_t household)
 {
     const uint32_t index = sw_open_case(e, household);
 
-    if (index == SW_NONE)
+    if (index == SW_NONE || sw_has_serious_case(e, household))
         return;
-    if (has_news_since_request(e, sw_case_at(e, index))) {
-        sw_step(e, index, STEP_HOUSEHOLD_ENDED, "提出迁出以后又有新情况，个案不随迁出办结");
-        return;
-    }
     sw_step(e, index, STEP_MOVED_AWAY, "%s", sw_why_ended(e, household));
     sw_case_by_engine(e, index, ON_MOVED_AWAY);
     /* Small further costs raise a new alert only once they have added up. */

@@ -1,8 +1,8 @@
 /* falls.c - updates an open case when its level falls, a cause ends or only its score moves.
  *
  * When the risk is gone, the engine records that in a step and waits for a person. It ends a case
- * by itself only if no person has examined it yet and its cause was resolved or retracted, or
- * during backfill, when people could not answer. */
+ * by itself only if it is not serious, no person has examined it yet and its cause was resolved or
+ * retracted, or during backfill, when people could not answer. */
 #include "core/engine/cases/cases_internal.h"
 
 /* Creates a task that asks the cadre to check that the risk is gone and to propose ending the case,
@@ -13,67 +13,37 @@ static void propose_clearance(struct sw_engine *e, uint32_t index)
         sw_case_task_open(e, index, "风险已消除，请核实后提出解除");
 }
 
-/* Checks whether an orange or red household lost its level after a rule expired, or a parameter
- * took a new value, on a preset date. The engine must not close such a case by itself: a person
- * still has to examine it. */
-static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
-                          const struct sw_evaluation *f)
-{
-    return !sw_is_area(c->subject) && sw_level_is_serious(e, f->level_before) &&
-           sw_lost_cause_by_date(e, c->subject, sw_local_day(e, c->opened));
-}
-
 static bool only_time_has_passed(const struct sw_engine *e)
 {
     return e->ctx.by_time && e->ctx.event_day == SW_DAY_NEVER;
 }
 
-/* Checks whether a hit has ended today that would give the subject a level by itself. */
-static bool has_lost_sufficient_cause(const struct sw_engine *e, uint32_t subject)
-{
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, subject, &n);
-
-    for (size_t i = 0; i < n; i++) {
-        struct sw_hit alone = hits[i];
-
-        alone.state = HIT_ON;
-        if (hits[i].state == HIT_OFF && hits[i].ended == e->today &&
-            sw_level_of_hits(e->rules, &alone, 1, 0) > 0)
-            return true;
-    }
-    return false;
-}
-
-void sw_case_note_aged_cause(struct sw_engine *e, uint32_t index, const struct sw_evaluation *f)
-{
-    const struct sw_case *c = sw_case_at(e, index);
-    const bool owes_visit = !e->ctx.backfill && sw_case_waits(e, c) && !sw_case_is_asking(e, c);
-
-    if (!owes_visit || !only_time_has_passed(e) || sw_cause_was_retracted(f))
-        return;
-    if (c->level < f->level_before || (f->lost_cause && has_lost_sufficient_cause(e, c->subject)))
-        sw_case_edit(e, index)->has_aged_cause = true;
-}
-
 /* Checks whether the engine may close a case that no person has answered, because its risk is gone.
- * Each of its causes must have been ended by an event; the mere passing of time suffices only while
- * informants are being asked. A retraction counts only while the alert waits in a storm, and is
- * otherwise handled by sw_case_correct(). */
+ * An event must have ended its cause; the mere passing of time suffices only while informants are
+ * being asked. sw_case_follow_removal() handles a retraction. */
 static bool is_over(const struct sw_engine *e, const struct sw_case *c,
                     const struct sw_evaluation *f)
 {
     bool came = !sw_cause_was_retracted(f) && !only_time_has_passed(e);
-    bool is_in_line = sw_duties_are_held(c);
     bool is_gone = sw_case_is_asking(e, c)
                        ? c->level == 0 ||
                              (sw_is_area(c->subject) && sw_open_question(e, c->subject) == SW_NONE)
-                       : c->level == 0 && !c->has_aged_cause &&
-                             (came || (is_in_line && sw_cause_was_retracted(f)));
+                       : c->level == 0 && came;
 
     return !e->ctx.backfill && is_gone && sw_case_waits(e, c) && c->verdict_by == SW_NONE &&
            e->rules->workflow->move[c->state][ON_OVER].next != WORKFLOW_REFUSED &&
-           !awaits_person(e, c, f);
+           !sw_case_is_serious(e, c);
+}
+
+/* Notifies those who still owe an orange or red visit that an event has ended its last cause. */
+static void announce_resolution(struct sw_engine *e, uint32_t index, const struct sw_evaluation *f)
+{
+    if (sw_cause_was_retracted(f) || only_time_has_passed(e) ||
+        !sw_level_is_serious(e, sw_owed_visit_level(sw_case_at(e, index))))
+        return;
+    sw_case_edit(e, index)->correction = CORRECTION_RESOLVED;
+    sw_change_of(e, index)->is_correction = true;
+    sw_case_request_notice(e, index, NOTICE_CORRECTED, NOTIFY_PREVIOUS, SW_NONE);
 }
 
 void sw_case_follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
@@ -84,7 +54,7 @@ void sw_case_follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_
 
     sw_case_follow_level(e, index);
     if (sw_cause_was_retracted(f))
-        sw_case_correct(e, index, f);
+        sw_case_follow_removal(e, index, f->removal);
     else if (st->level < f->level_before)
         sw_record_decision(e, subject, ALERT_EASED, st->level, SW_STR(""));
     if (st->level < f->level_before || f->lost_cause)
@@ -101,8 +71,10 @@ void sw_case_follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_
         sw_step(e, index, STEP_OVER, "还没有人入户，原因已消除，不用再去");
         sw_case_request_notice(e, index, NOTICE_WITHDRAWN, NOTIFY_PREVIOUS, SW_NONE);
         sw_case_by_engine(e, index, ON_OVER);
-    } else if (c->closed == SW_DAY_NEVER && st->level == 0 && f->level_before > 0)
+    } else if (c->closed == SW_DAY_NEVER && st->level == 0 && f->level_before > 0) {
+        announce_resolution(e, index, f);
         propose_clearance(e, index);
+    }
     if (c->closed == SW_DAY_NEVER && e->ctx.backfill && st->level == 0) {
         sw_step(e, index, STEP_CLOSED, "补录期间风险已消除");
         sw_case_by_engine(e, index, ON_PAST);

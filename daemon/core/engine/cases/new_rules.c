@@ -104,6 +104,17 @@ static void carry_case(struct sw_engine *e, const struct sw_workflow *old, uint3
     sw_case_changed(e, index);
 }
 
+/* Converts the case's peak level. If the new rules have no level of that name, the one of the same
+ * rank takes its place, so that renaming a level leaves the case serious. */
+static void carry_peak_level(struct sw_engine *e, const struct sw_ruleset *old, uint32_t index)
+{
+    const uint8_t rank = e->cases->at[index].peak_level;
+
+    if (sw_level_carry(e, old, &e->cases->at[index].peak_level))
+        sw_case_edit(e, index)->peak_level =
+            rank < e->rules->n_levels ? rank : (uint8_t)e->rules->n_levels;
+}
+
 void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old)
 {
     for (uint32_t i = 0; i < e->cases->n; i++) {
@@ -123,6 +134,7 @@ void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old)
             sw_case_edit(e, i);
         if (sw_level_carry(e, old, &c->alerted_level))
             sw_case_edit(e, i);
+        carry_peak_level(e, old, i);
     }
     for (uint32_t i = 0; i < e->cases->n; i++)
         carry_case(e, old->workflow, i);

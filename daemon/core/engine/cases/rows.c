@@ -6,6 +6,7 @@ static const char *const paces[] = {"days", "wall", "work", NULL};
 static const char *const votes[] = {"", "late", "needy", "copes", "unsure", NULL};
 static const char *const verdicts[] = {"", "true", "false", NULL};
 static const char *const proposals[] = {"", "denial", "entry", "release", NULL};
+static const char *const corrections[] = {"", "record", "rules", "resolved", NULL};
 static const char *const origins[] = {"alert", "routine", "exit", NULL};
 
 #define CASE(name, m, is_) COLUMN(name, struct sw_case, m, is_)
@@ -47,7 +48,6 @@ static const struct sw_member case_columns[] = {
     CASE("verdict_by", verdict_by, IS_CADRE),
     CASE("news_at", news_at, IS_TIME),
     CASE("cost_event", cost_event, IS_INT),
-    CASE("known_score", known_score, IS_REAL),
     CASE("seen_points", seen_points, IS_INT),
     CASE("asked_of", asked_of, IS_CADRE),
     CASE("asked", asked, IS_INT),
@@ -77,7 +77,8 @@ static const struct sw_member case_columns[] = {
     CASE("first_delivered", first_alert.delivered, IS_TIME),
     CASE("first_level", first_alert.level, IS_LEVEL),
     CASE("cause", cause, IS_RULE),
-    CASE("has_aged_cause", has_aged_cause, IS_INT),
+    CASE("peak_level", peak_level, IS_LEVEL),
+    WORDS("correction", struct sw_case, correction, corrections),
 };
 
 static void persist_case(struct sw_engine *e, uint64_t index)
@@ -150,7 +151,6 @@ static const struct sw_member duty_columns[] = {
     DUTY(paused, IS_INT),
     DUTY(stages_done, IS_INT),
     DUTY(is_announced, IS_INT),
-    DUTY(is_from_merge, IS_INT),
 };
 
 static void persist_duty(struct sw_engine *e, uint64_t which)

@@ -101,9 +101,14 @@ uint32_t sw_open_index(const struct sw_engine *e, uint32_t i)
     return e->cases->open.at[i];
 }
 
+bool sw_case_is_serious(const struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_level_is_serious(e, sw_case_gravity(c));
+}
+
 bool sw_has_serious_case(const struct sw_engine *e, uint32_t subject)
 {
     const uint32_t index = sw_open_case(e, subject);
 
-    return index != SW_NONE && sw_level_is_serious(e, e->cases->at[index].level);
+    return index != SW_NONE && sw_case_is_serious(e, &e->cases->at[index]);
 }

@@ -19,24 +19,19 @@ static bool in_force(struct evaluation *j, const struct sw_rule *r)
 }
 
 /* Checks whether the rule cannot hold because the household has ended. Such a household has no
- * tasks. If it has no member left, only the causes of its open case remain. The previous ruleset,
- * which is still evaluated in case of a rollback (shadow.c), has no cases of its own, so its hits
- * remain whether or not a case is open. */
+ * tasks. If it has no member left, only the causes of its open case remain, or return by a
+ * retraction. The previous ruleset, which is still evaluated in case of a rollback (shadow.c), has
+ * no cases of its own, so its hits remain whether or not a case is open. */
 static bool is_moot(const struct evaluation *j, uint32_t rule)
 {
     const struct sw_hit *hit;
-    bool may_return;
 
     if (!sw_subject_has_ended(j->e, j->subject))
         return false;
     hit = sw_hit_find(j->e, j->subject, rule);
-    /* A retraction may bring back a cause, and with it a case that no person has ended. */
-    may_return = j->removal == REMOVAL_RETRACTED && hit != NULL &&
-                 j->e->today - hit->ended <= IMPORT_DAYS &&
-                 sw_subject_of(j->e, j->subject)->coping_since == SW_DAY_NEVER;
     return j->e->rules->rule[rule].task ||
-           (j->e->registry.household[j->subject].is_empty && !may_return &&
-            (hit == NULL || !sw_hit_counts(hit) ||
+           (j->e->registry.household[j->subject].is_empty &&
+            (hit == NULL || (!sw_hit_counts(hit) && j->removal != REMOVAL_RETRACTED) ||
              (!j->e->ctx.is_shadow && sw_open_case(j->e, j->subject) == SW_NONE)));
 }
 

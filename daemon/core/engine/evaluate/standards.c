@@ -46,25 +46,6 @@ static bool rule_changes(const struct sw_engine *e, uint32_t area, const struct 
     return sw_rules_since(e) == day || is_dated(e, area, r, day);
 }
 
-bool sw_lost_cause_by_date(const struct sw_engine *e, uint32_t subject, sw_day since)
-{
-    const struct sw_ruleset *rs = e->rules;
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, subject, &n);
-
-    for (const struct sw_hit *h = hits; n-- > 0; h++) {
-        sw_day day = h->ended - rs->rule[h->rule].keep;
-
-        for (uint32_t k = 0; h->state == HIT_OFF && h->ended >= since && k < rs->n_rules; k++) {
-            if (sw_rules_has(&rs->needs[h->rule], k) &&
-                (rs->rule[k].until == day - 1 ||
-                 is_dated(e, sw_place_of(e, subject), &rs->rule[k], day)))
-                return true;
-        }
-    }
-    return false;
-}
-
 bool sw_rule_in_force(const struct sw_rule *r, sw_day day)
 {
     return r->enabled && day >= r->from && day <= r->until;

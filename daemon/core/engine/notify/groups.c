@@ -1,6 +1,7 @@
 /* groups.c - sends several notices of one receiver together: alerts with the same cause and place,
- * cases that a cadre takes over, reminders, and the digest of a busy day's notices. A chat group
- * gets one message, and a person as few texts as the templates allow. */
+ * corrections in one place, cases that a cadre takes over, reminders, and the digest of a busy
+ * day's notices. A chat group gets one message, and a person as few texts as the templates allow.
+ */
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
@@ -85,7 +86,8 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
     if (sw_is_prompt(first->kind))
         return sw_is_bundled_reminder(e, n) && (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
     return n->index != SW_NONE && n->kind == first->kind &&
-           (n->kind == NOTICE_HANDOVER || (n->place == first->place && n->rule == first->rule)) &&
+           (n->kind == NOTICE_HANDOVER ||
+            (n->place == first->place && (n->rule == first->rule || sw_is_correction(n->kind)))) &&
            (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
 }
 
@@ -129,7 +131,7 @@ static struct sw_str deadline_of(struct sw_engine *e, const struct group *g)
         if (c->level == g->level && (first->level < g->level || c->due < first->due))
             first = c;
     }
-    return sw_deadline_words(e, first, g->level);
+    return sw_deadline_words(e, first, g->level > 0 ? g->level : sw_case_level(first));
 }
 
 /* Returns the "case.many" webhook body, which reports the group's cases to a team's chat group. */
@@ -141,13 +143,15 @@ static struct sw_str many_event(struct sw_engine *e, const struct sw_notice *fir
 
     sw_jw_member(w, "level", e->rules->level[g->level].name);
     sw_jw_member(w, "place", sw_area_name(&e->registry, first->place));
-    sw_jw_member(w, "cause", sw_rule_cause(e, first->rule));
+    if (first->rule != SW_NONE)
+        sw_jw_member(w, "cause", sw_rule_cause(e, first->rule));
     sw_jw_list(w, "cases");
     for (size_t i = 0; i < g->n; i++)
         sw_jw_int(w, sw_case_number(e, member(e, g, i)->index));
     sw_jw_end(w);
     sw_jw_member(w, "deadline", deadline_of(e, g));
-    sw_jw_member(w, "text", sw_team_text(e, first, g->n, g->level));
+    sw_jw_member(w, "text",
+                 sw_team_text(e, first, g->n, g->level > 0 ? g->level : level_of(e, first)));
     return sw_webhook_end(e, &hook);
 }
 
@@ -157,7 +161,9 @@ static void send_to_chat_group(struct sw_engine *e, const struct sw_notice *firs
     const struct sw_str why = sw_arena_printf(&e->arena, "同村同因的%zu户合成一条，发给%.*s", g->n,
                                               SW_STR_ARG(sw_receiver_name(e, first->to)));
 
-    sw_send_text(e, first->to, member(e, g, 0)->index, "many", many_event(e, first, g));
+    sw_send_text(e, first->to, member(e, g, 0)->index,
+                 sw_is_correction(first->kind) ? sw_notice_kinds[first->kind] : "many",
+                 many_event(e, first, g));
     for (size_t i = 1; i < g->n; i++)
         sw_message_add_case(e, member(e, g, i)->index);
     for (size_t i = 0; i < g->n; i++)
@@ -240,8 +246,8 @@ static void send_some(struct sw_engine *e, struct group *g, const struct sw_noti
 static bool may_be_many(const struct sw_engine *e, const struct sw_notice *n)
 {
     return n->kind == NOTICE_HANDOVER || sw_is_bundled_reminder(e, n) ||
-           (n->kind == NOTICE_ALERT && n->rule != SW_NONE && e->rules->sending.group_minutes > 0 &&
-            !sw_is_area(sw_case_at(e, n->index)->subject));
+           ((sw_is_correction(n->kind) || (n->kind == NOTICE_ALERT && n->rule != SW_NONE)) &&
+            e->rules->sending.group_minutes > 0 && !sw_is_area(sw_case_at(e, n->index)->subject));
 }
 
 void sw_send_group(struct sw_engine *e, struct sw_notice *first)

@@ -450,8 +450,8 @@ static uint8_t merged_kind(uint8_t old, uint8_t now)
 {
     static const uint8_t rank[NOTICE_STORM] = {
         [NOTICE_WITHDRAWN] = 1, [NOTICE_ADVISORY] = 2, [NOTICE_QUESTION] = 3,  [NOTICE_ASK] = 4,
-        [NOTICE_COPY] = 5,      [NOTICE_HANDOVER] = 6, [NOTICE_CORRECTED] = 6, [NOTICE_CAUSE] = 6,
-        [NOTICE_RISE] = 7,      [NOTICE_ALERT] = 8,
+        [NOTICE_COPY] = 5,      [NOTICE_HANDOVER] = 6, [NOTICE_CORRECTED] = 6, [NOTICE_CAUSE] = 7,
+        [NOTICE_RISE] = 8,      [NOTICE_ALERT] = 9,
     };
 
     /* A copy asks for nothing, so it cannot stand for a question. */
@@ -482,20 +482,10 @@ static void cancel_out(struct sw_engine *e, struct sw_notice *n, const char *why
                                      SW_STR_ARG(sw_receiver_name(e, n->to)), why));
 }
 
-/* Checks whether the unsent notice `n` also stands for a serious cause that still holds. */
-static bool has_unsent_cause(const struct sw_engine *e, const struct sw_notice *n)
+bool sw_announces_serious_visit(const struct sw_engine *e, const struct sw_notice *n)
 {
-    size_t count;
-    const struct sw_hit *hits = sw_hits(e, sw_case_at(e, n->index)->subject, &count);
-
-    for (size_t i = 0; i < count; i++) {
-        const struct sw_rule *r = &e->rules->rule[hits[i].rule];
-
-        if (sw_is_cause(e, &hits[i]) && sw_level_is_serious(e, r->hard) && r->again == NULL &&
-            !hits[i].is_named && hits[i].since >= sw_local_day(e, n->since))
-            return true;
-    }
-    return false;
+    return sw_is_alert(n->kind) && !sw_is_preliminary(n->kind) &&
+           sw_level_is_serious(e, sw_owed_visit_level(sw_case_at(e, n->index)));
 }
 
 /* Drops the unsent notice `n` if the correction `t` makes it needless. Returns as merge() does. */
@@ -507,14 +497,9 @@ static bool merge_correction(struct sw_engine *e, struct sw_notice *n,
         n->has_request = n->kind == NOTICE_ASK && is_wrong(e, n, t);
         return !is_wrong(e, n, t);
     }
-    if ((n->kind == NOTICE_RISE || n->kind == NOTICE_CAUSE) && has_unsent_cause(e, n)) {
+    if (sw_announces_serious_visit(e, n)) {
         sw_notice_mark_dirty(e, n);
-        n->rule = counts(e, n) ? n->rule : t->rule;
-        return true;
-    }
-    if (t->withdraws_cost && n->kind == NOTICE_CAUSE &&
-        n->since >= sw_case_at(e, n->index)->news_at) {
-        cancel_out(e, n, "原因已撤销");
+        n->rule = n->kind == NOTICE_ALERT || counts(e, n) ? n->rule : t->rule;
         return true;
     }
     if ((n->kind == NOTICE_RISE && n->sent.level >= sw_notice_level(e, n)) ||

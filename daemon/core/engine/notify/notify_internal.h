@@ -185,6 +185,9 @@ void sw_notice_note_addressed(struct sw_engine *e, struct sw_notice *n, uint8_t 
 /* Adds notice `i`, which was just loaded from the store, to the lists of its case and its receiver,
  * and restarts its timer. */
 void sw_notice_loaded(struct sw_engine *e, uint32_t i);
+/* Checks whether the notice is an alert about a case that owes an orange or red visit. Such an
+ * alert is sent even if its cause has gone meanwhile. */
+bool sw_announces_serious_visit(const struct sw_engine *e, const struct sw_notice *n);
 /* Ends any delay of the notice and marks it as new, so that the next sw_notices_flush() decides
  * afresh when to send it. */
 void sw_notice_renew(struct sw_engine *e, struct sw_notice *n);

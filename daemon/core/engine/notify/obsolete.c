@@ -25,12 +25,13 @@ bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n)
 
 /* Checks whether the notice is an order to visit that a storm may have delayed. It stands
  * even if its cause has meanwhile grown too old for the rule, since nobody has seen the family. An
- * event or retraction that ends the cause closes the case instead. */
+ * event or retraction that ends the cause of a yellow case closes the case instead. */
 static bool outlasts_cause(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
 
-    return n->kind == NOTICE_ALERT && !sw_is_area(c->subject) && sw_case_is_unanswered(e, c);
+    return sw_announces_serious_visit(e, n) ||
+           (n->kind == NOTICE_ALERT && !sw_is_area(c->subject) && sw_case_is_unanswered(e, c));
 }
 
 /* Checks whether the notice's receiver is no longer responsible for its case, or has a stand-in who

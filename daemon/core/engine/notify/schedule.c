@@ -38,12 +38,29 @@ static sw_time sent_lately(struct sw_engine *e, const struct sw_notice *n)
     return sent;
 }
 
-/* Returns the time until which an alert waits to be grouped with similar ones. It lies in the past
- * if the alert need not wait. */
+/* Returns when the last correction about the same area that has been dealt with arose for the
+ * recipient of `n`, or 0 if there was none. */
+static sw_time corrected_lately(struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_notice *at = e->notify->notices.at;
+    sw_time last = 0;
+
+    for (uint32_t i = sw_notices_to(e, n->to); i != SW_NONE; i = at[i].next_to) {
+        if (sw_is_correction(at[i].kind) && at[i].waits == WAIT_FINISHED &&
+            at[i].place == n->place && at[i].since > last)
+            last = at[i].since;
+    }
+    return last;
+}
+
+/* Returns the time until which an alert or correction waits to be grouped with similar ones. It
+ * lies in the past if the notice need not wait. */
 static sw_time gathers_until(struct sw_engine *e, const struct sw_notice *n)
 {
     sw_time until;
 
+    if (sw_is_correction(n->kind))
+        return sw_bundling_end(e, n, corrected_lately(e, n));
     if (n->kind != NOTICE_ALERT || n->rule == SW_NONE)
         return 0;
     until = sw_bundling_end(e, n, sent_lately(e, n));

@@ -323,6 +323,16 @@ static uint8_t level_of(const struct sw_case *c, const struct sw_notice *n)
                                                          : sw_case_shown_level(c);
 }
 
+/* Returns the words for a case that has lost a cause since its last alert. */
+static const char *correction_words(const struct sw_case *c)
+{
+    if (c->correction == CORRECTION_RULES)
+        return "规则已调整";
+    if (c->correction == CORRECTION_RESOLVED)
+        return "原因已消除";
+    return c->level == 0 ? "记录已撤销" : "记录有更正";
+}
+
 /* Returns the words with which the notice's text begins. */
 static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
 {
@@ -332,10 +342,15 @@ static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
     const char *left =
         sw_is_prompt(n->kind) ? PHRASE("%.*s", SW_STR_ARG(sw_clock_left(e, n->index))).p : "";
 
+    if (c->correction != CORRECTION_NONE && sw_announces_serious_visit(e, n))
+        return PHRASE("%.*s预警，%s", SW_STR_ARG(sw_shown_level_label(e, sw_owed_visit_level(c))),
+                      correction_words(c));
     switch (n->kind) {
     case NOTICE_RISE: return PHRASE("升为%s预警", level);
     case NOTICE_CAUSE: return PHRASE("%s预警（新情况）", level);
-    case NOTICE_CORRECTED: return PHRASE("更正为%s", level);
+    case NOTICE_CORRECTED:
+        return c->level == 0 ? PHRASE("%s，请核实", correction_words(c))
+                             : PHRASE("更正为%s", level);
     case NOTICE_REMIND: return PHRASE("催办（%s），%s", level, left);
     case NOTICE_ESCALATE: return PHRASE("%s，%s", level, left);
     case NOTICE_COPY: return PHRASE("抄送（%s）", level);
@@ -382,7 +397,7 @@ static struct sw_text_entry news_entry(struct sw_engine *e, const struct sw_noti
     if (sw_is_alert(n->kind))
         set_cause(e, &entry, sw_notice_cause(e, n));
     if (sw_is_alert(n->kind) && entry.form == TEXT_VISIT1)
-        entry.what = sw_deadline_words(e, c, c->level);
+        entry.what = sw_deadline_words(e, c, sw_case_level(c));
     /* Ask which families are affected only if all causes of the area's case are such questions,
      * because the answer "nobody" ends the whole case. */
     if (sw_is_alert(n->kind) && sw_has_only_questions(e, c->subject) && sw_case_wants_names(e, c)) {
@@ -408,7 +423,7 @@ struct sw_text_entry sw_notice_entry(struct sw_engine *e, const struct sw_notice
     const struct sw_case *c = sw_case_at(e, n->index);
     /* After such a correction, help or an exit goes on, but no alert is left to name. */
     const bool leaves_no_alert =
-        n->kind == NOTICE_CORRECTED && c->level == 0 && !sw_case_waits(e, c);
+        n->kind == NOTICE_CORRECTED && c->level == 0 && !sw_case_is_unanswered(e, c);
     struct sw_text_entry entry;
 
     if (n->kind == NOTICE_QUESTION)

@@ -442,12 +442,11 @@ CREATE TABLE cases (
     first_level     TEXT,
     news_at       INTEGER,                    -- when the case last had news
     cost_event    INTEGER,                    -- the event's key, if that news was only one cost
-    known_score   REAL,                       -- the score before that cost
     need_at       INTEGER,                    -- when a visit last found need
     help_due      INTEGER,                    -- the deadline that a measure has met
     cause         TEXT,                       -- the rule that texts and lists name
-    -- flag: a cause grew too old while its visit was owed, so the case outlasts its other causes
-    has_aged_cause INTEGER
+    peak_level    TEXT,                       -- the highest level at which a visit was owed
+    correction    TEXT                        -- what has ended a cause since the last alert
 ) STRICT;
 CREATE INDEX cases_open ON cases(number) WHERE state <> 'closed';
 
@@ -463,7 +462,6 @@ CREATE TABLE duty (
     paused        INTEGER,       -- what past pauses have added
     stages_done   INTEGER,       -- percentage up to which reminders have been sent
     is_announced  INTEGER,       -- flag: an alert has asked for the visit
-    is_from_merge INTEGER,       -- flag: a merge brought this visit, so no retraction lowers it
     PRIMARY KEY (number, kind)
 ) STRICT, WITHOUT ROWID;
 

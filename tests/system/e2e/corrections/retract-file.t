@@ -32,13 +32,14 @@ out=$(shouwang event retract "$bills" --by 李主任 --reason 多了两个零 2>
 like "$out" "is retracted: 1 events" "the table is retracted, and the command says what it did"
 like "$out" "once a second person approves" "and that a review item may follow"
 import=${out##*--retracted }
+is_scored() { [ "$(db "select count(*) from cases where level <> 'none'")" = "$1" ]; }
 listed() { items case list --retracted "${import:0:12}" | jq -r .level.name; }
 wait_for waiting >/dev/null
 is "$(listed)" orange "until then its case is listed"
 like "$(shouwang case list --retracted nonsense 2>&1)" "not the id of a retracted" "a wrong id gives no empty list"
-approve && wait_for has_open 0
-ok $? "its case is withdrawn once a second person approves"
-is "$(listed)" "" "and is no longer listed"
+approve && wait_for is_scored 0
+ok $? "its points are gone once a second person approves"
+is "$(listed)" orange "and its case stays on the list"
 stop_daemon
 start_daemon
 is "$(items upload list | jq -r '.imported | select(.retracted_at) | .by + " " + .reason')" "李主任 多了两个零" \
@@ -48,14 +49,14 @@ like "$(shouwang event import "$bills" 2>&1)" "1 stored" "the corrected table ha
 
 event b1 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":90000}' >"$work/more.jsonl"
 shouwang event publish "$work/more.jsonl" >/dev/null 2>&1
-wait_for has_open 1
-ok $? "a published file opens a case"
+wait_for is_scored 1
+ok $? "a published file raises the case again"
 echo >>"$work/more.jsonl"
 out=$(shouwang event retract "$work/more.jsonl" --by 李主任 --reason 报错了 2>&1)
 is $? 1 "a file that was edited since is not found"
 like "$out" "shouwang upload list" "and the error says where its id is"
 shouwang event retract "$(items upload list | jq -rs '.[0].import')" --by 李主任 --reason 报错了 >/dev/null
-approve && wait_for has_open 0
+approve && wait_for is_scored 0
 ok $? "it is retracted by its id"
 
 # `event publish` hashes a file in blocks of 1 MiB, and `event retract` hashes it whole.

@@ -37,8 +37,11 @@ publish b1 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","se
 publish b2 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":60000}'
 publish r2 medical.bill household/H100422 null ',"reverses":"b2"'
 publish r1 medical.bill household/H100422 null ',"reverses":"b1"'
-story="case.alert:yellow case.alert:orange case.corrected:yellow case.ended:none"
-becomes "$story" "it gets the alert, its rise, the correction and the ending" news platform 100
+story="case.alert:yellow case.alert:orange case.corrected:yellow case.corrected:none"
+becomes "$story" "it gets the alert, its rise and the corrections" news platform 100
+shouwang case act 100 not_true --by C2 >/dev/null
+story+=" case.ended:none"
+becomes "$story" "and the ending" news platform 100
 becomes "$story" "and so does a second webhook" news signed 100
 is "$(bodies platform | jq -cs 'min_by(.data.revision) | del(.id, .time, .data.revision)')" \
     "$(sed -n '/^```json/,/^```/{/```/!p}' "$page" | jq -c 'del(.id, .time, .data.revision)')" \

@@ -74,6 +74,8 @@ struct sw_str sw_monitoring_risk(const struct sw_engine *e, uint32_t household)
 
 uint8_t sw_case_shown_level(const struct sw_case *c)
 {
+    if (c->closed != SW_DAY_NEVER && c->peak_level > c->level)
+        return c->peak_level;
     return c->kind != CASE_ALERT && c->level == 0 && c->alerted_level == 0 ? 0 : sw_case_level(c);
 }
 

@@ -1,27 +1,41 @@
 /* safeguards.c - decides, from the effect of a move, whether one person may make it.
  *
- * Two people are needed to enter a household into monitoring, and to close or clear the case of an
- * orange, red or monitored subject or deny its new alert. The event and the names of the states do
+ * Two people are needed to enter a household into monitoring, and to close or clear a serious case
+ * or that of a monitored subject, or deny its new alert. The event and the names of the states do
  * not matter. The one exception is what the family's own cadre or team finds on a visit, below red.
  *
  * The second person must be of the township or county to release an orange or red household, or to
  * deny a need that had been found. For a new red alert, either of the two may be. */
 #include "core/engine/cases/cases_internal.h"
 
-static bool is_red(const struct sw_engine *e, const struct sw_case *c)
+/* Returns the level that `event` puts at stake. Data that lowers the subject's level does not lower
+ * this one, so that it cannot stand in for a second person. */
+static uint8_t level_at_stake(const struct sw_engine *e, const struct sw_case *c,
+                              enum sw_case_event event)
 {
-    return sw_level_is_urgent(e, sw_subject_of(e, c->subject)->level);
+    const uint8_t now = sw_subject_of(e, c->subject)->level;
+    const uint8_t asked = sw_move_effect(e, c, event) == MOVE_DENIES_ALERT ? sw_owed_visit_level(c)
+                                                                           : sw_case_gravity(c);
+
+    return asked > now ? asked : now;
 }
 
-static bool is_serious(const struct sw_engine *e, const struct sw_case *c)
+static bool is_red(const struct sw_engine *e, const struct sw_case *c, enum sw_case_event event)
+{
+    return sw_level_is_urgent(e, level_at_stake(e, c, event));
+}
+
+static bool is_still_at_risk(const struct sw_engine *e, const struct sw_case *c)
 {
     return sw_level_is_serious(e, sw_subject_of(e, c->subject)->level);
 }
 
-/* Checks whether the case's subject is orange, red or monitored. */
-static bool is_protected(const struct sw_engine *e, const struct sw_case *c)
+/* Checks whether `event` concerns an orange or red level, or a monitored subject. */
+static bool is_protected(const struct sw_engine *e, const struct sw_case *c,
+                         enum sw_case_event event)
 {
-    return is_serious(e, c) || sw_subject_of(e, c->subject)->monitored;
+    return sw_level_is_serious(e, level_at_stake(e, c, event)) ||
+           sw_subject_of(e, c->subject)->monitored;
 }
 
 bool sw_is_bulk_denial(const struct sw_engine *e, uint32_t index, const struct sw_act *a)
@@ -29,7 +43,7 @@ bool sw_is_bulk_denial(const struct sw_engine *e, uint32_t index, const struct s
     const struct sw_case *c = &e->cases->at[index];
 
     return a->is_bulk && !a->is_vote && a->event == ON_NOT_TRUE && c->closed == SW_DAY_NEVER &&
-           is_red(e, c);
+           is_red(e, c, a->event);
 }
 
 enum sw_move_effect sw_move_effect(const struct sw_engine *e, const struct sw_case *c,
@@ -59,7 +73,7 @@ static bool has_help_begun(const struct sw_engine *e, const struct sw_case *c)
 static bool is_visit_enough(const struct sw_engine *e, const struct sw_case *c,
                             enum sw_case_event event, enum sw_move_effect effect)
 {
-    if (is_red(e, c) || (event != ON_NOT_TRUE && event != ON_NEEDS_HELP))
+    if (is_red(e, c, event) || (event != ON_NOT_TRUE && event != ON_NEEDS_HELP))
         return false;
     return effect == MOVE_DENIES_ALERT ||
            (effect == MOVE_CLOSES && c->proposal == PROPOSAL_NONE && !has_help_begun(e, c));
@@ -86,7 +100,7 @@ bool sw_move_lacks_second(struct sw_engine *e, const struct sw_case *c, enum sw_
     const enum sw_move_effect effect = sw_move_effect(e, c, event);
     uint32_t first;
 
-    if (effect == MOVE_ORDINARY || (effect != MOVE_MONITORS && !is_protected(e, c)))
+    if (effect == MOVE_ORDINARY || (effect != MOVE_MONITORS && !is_protected(e, c, event)))
         return false;
     /* The new alert may have been answered already, and a branch may lead past the ending. */
     if (effect == MOVE_DENIES_ALERT ? !sw_case_has_new_alert(e, c)
@@ -109,8 +123,8 @@ static bool ends_help(const struct sw_engine *e, const struct sw_case *c, enum s
     if (sw_is_area(c->subject) || (effect != MOVE_CLOSES && effect != MOVE_CLEARS))
         return false;
     if (event == ON_NOT_TRUE)
-        return c->state == l->confirming && c->verdict == VERDICT_TRUE && is_protected(e, c);
-    return is_serious(e, c) &&
+        return c->state == l->confirming && c->verdict == VERDICT_TRUE && is_protected(e, c, event);
+    return is_still_at_risk(e, c) &&
            (event == ON_AGREED || event == ON_PROPOSED || effect == MOVE_CLEARS);
 }
 
@@ -119,7 +133,7 @@ struct sw_str sw_township_refusal(struct sw_engine *e, uint32_t index, enum sw_c
 {
     const struct sw_case *c = &e->cases->at[index];
     const struct sw_str level = e->rules->level[sw_subject_of(e, c->subject)->level].label;
-    const uint32_t first = sw_move_effect(e, c, event) == MOVE_DENIES_ALERT && is_red(e, c)
+    const uint32_t first = sw_move_effect(e, c, event) == MOVE_DENIES_ALERT && is_red(e, c, event)
                                ? first_person(e, c, event, MOVE_DENIES_ALERT)
                                : SW_NONE;
     const bool denies_red =
@@ -129,9 +143,11 @@ struct sw_str sw_township_refusal(struct sw_engine *e, uint32_t index, enum sw_c
         return SW_STR("");
     if (denies_red)
         return sw_arena_printf(&e->arena, "%.*s预警无风险，还要由乡镇或县里答复",
-                               SW_STR_ARG(level));
-    if (!is_serious(e, c))
-        return SW_STR("这户是监测对象，要由乡镇或县里同意");
+                               SW_STR_ARG(e->rules->level[e->rules->n_levels].label));
+    if (!is_still_at_risk(e, c))
+        return sw_str(sw_subject_of(e, c->subject)->monitored
+                          ? "这户是监测对象，要由乡镇或县里同意"
+                          : "这户入户时属实，要由乡镇或县里同意");
     return sw_arena_printf(&e->arena, "这户还是%.*s，要由乡镇或县里同意", SW_STR_ARG(level));
 }
 

@@ -1,0 +1,104 @@
+/* serious.c - checks that no input but a person's act closes a serious case, or makes its visit due
+ * later.
+ *
+ * The check does not ask the engine which cases are serious. A case counts from the first line
+ * after which it is orange or red, until it ends or a person acts. */
+#include "simulation.h"
+
+/* Checks whether the line is a person's act on cases, or takes the county back to a backup. */
+static bool is_act(const char *line)
+{
+    static const char *const words[] = {
+        "reply ",       "act ",           "case.act",       "visit.done",    "household visit ",
+        "verdict=",     "review approve", "review.approve", "storm.discard", "storm discard",
+        "person.erase", "person erase",   "restore"};
+
+    for (size_t i = 0; i < SW_COUNTOF(words); i++) {
+        const char *at = strstr(line, words[i]);
+
+        if (at != NULL && (at == line || at[-1] == ' '))
+            return true;
+    }
+    return false;
+}
+
+/* Returns the open case of the subject with this id, or of the household that has absorbed it. */
+static const struct sw_case *case_of(const struct sw_engine *e, const struct serious_case *was)
+{
+    const uint32_t subject = sw_is_area(was->subject)
+                                 ? was->subject
+                                 : sw_registry_household(&e->registry, sw_str(was->household));
+    const uint32_t index = subject == SW_NONE ? SW_NONE : sw_open_case(e, subject);
+
+    return index == SW_NONE ? NULL : sw_case_at(e, index);
+}
+
+/* Returns when the first of the case's visits of this kind or a graver one is due, or 0. The date
+ * follows today's calendar, so that a change of holidays moves both sides of a comparison. */
+static sw_time first_due(const struct sw_engine *e, const struct sw_duty *duty,
+                         enum sw_duty_kind least)
+{
+    struct sw_case visits = {.closed = SW_DAY_NEVER};
+
+    for (enum sw_duty_kind kind = least; kind < DUTY_KINDS; kind++)
+        visits.duty[kind] = duty[kind];
+    return sw_case_due(e, &visits);
+}
+
+static void check_case(struct checker *checker, const struct sw_engine *e,
+                       const struct serious_case *was)
+{
+    const struct sw_case *c = case_of(e, was);
+
+    checker->applied[INV_SERIOUS_STAYS] += c == NULL || c->level < was->level;
+    if (c == NULL) {
+        violated(checker, INV_SERIOUS_STAYS, "case %u has ended", was->number);
+        return;
+    }
+    for (enum sw_duty_kind kind = DUTY_ORANGE; kind < DUTY_KINDS && !was->is_paused; kind++) {
+        const sw_time before = first_due(e, was->duty, kind);
+        const sw_time now = first_due(e, c->duty, kind);
+
+        /* A visit whose alert has yet to leave may still be held. */
+        if (before != 0 && (now == 0 ? sw_owed_visit_level(c) < was->duty[kind].level : now > before))
+            violated(checker, INV_SERIOUS_STAYS, "the visit of case %u is due at %lld instead of %lld",
+                     was->number, (long long)(now / SW_SECOND), (long long)(before / SW_SECOND));
+    }
+}
+
+static bool was_serious(const struct checker *checker, const struct sw_engine *e,
+                        const struct sw_case *c)
+{
+    for (size_t i = 0; i < checker->serious.n; i++) {
+        if (case_of(e, &checker->serious.at[i]) == c)
+            return true;
+    }
+    return false;
+}
+
+void check_serious_cases(struct checker *checker, const struct sw_engine *e, const char *line)
+{
+    const bool acts = is_act(line);
+    struct serious_cases now = {0};
+
+    for (size_t i = 0; i < checker->serious.n && !acts; i++)
+        check_case(checker, e, &checker->serious.at[i]);
+    for (uint32_t i = 0; i < sw_open_count(e) && !e->ctx.setup; i++) {
+        const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
+        const bool owes_visit = c->duty[DUTY_ORANGE].raised != 0 || c->duty[DUTY_RED].raised != 0;
+        struct serious_case *s;
+
+        if (e->rules->workflow->state[c->state].cleared ||
+            !(c->level >= LEVEL_ORANGE || owes_visit || (!acts && was_serious(checker, e, c))))
+            continue;
+        s = SW_ADD(now);
+        *s = (struct serious_case){.subject = c->subject,
+                                   .number = c->number,
+                                   .level = c->level,
+                                   .is_paused = c->clock.paused != 0};
+        memcpy(s->duty, c->duty, sizeof(s->duty));
+        snprintf(s->household, sizeof(s->household), "%.*s", SW_STR_ARG(subject_id(e, c->subject)));
+    }
+    free(checker->serious.at);
+    checker->serious = now;
+}
