@@ -24,12 +24,6 @@ static const char *const stat_names[SW_STATS] = {
     [SW_STAT_VOTES] = "votes",
     [SW_STAT_COMPARED] = "compared",
     [SW_STAT_AGREED] = "agreed",
-    [SW_STAT_FIRST_VOTES] = "first_votes",
-    [SW_STAT_FIRST_COPES] = "first_copes",
-    [SW_STAT_NEEDY] = "needy",
-    [SW_STAT_NEEDY_SEEN] = "needy_seen",
-    [SW_STAT_COPING] = "coping",
-    [SW_STAT_COPING_SEEN] = "coping_seen",
     [SW_STAT_SAMPLED] = "sampled",
     [SW_STAT_OVERLOOKED] = "overlooked",
 };

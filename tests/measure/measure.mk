@@ -67,5 +67,5 @@ $(B)/tests/measure/worth/compare/compare: $(call obj,$(wildcard tests/measure/wo
 worth:
 	@.ci/packages test demo
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(worth_prog) $(sql) $(B)/tests/system/e2e/clock.so >/dev/null
-	@tests/measure/worth/years $(B) $(or $(if $(ABLATION),ablation),$(if $(SCORECARD),scorecard),check)
+	@tests/measure/worth/years $(B) $(if $(ABLATION),ablation,check)
 .PHONY: worth

@@ -246,7 +246,7 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   await open('tune');
   await tap(page, '各种走访的成效，信息员看得准不准');
   await sees(page, '4.0次（1.6～17.3，样本少）');
-  await sees(page, '核对期里查出真困难的0户');
+  await sees(page, '后来抽查入户的0户');
   await inspect(page, 'statistics');
   await page.getByRole('group', { name: '核查成效' }).getByRole('link').first().click();
   await page.getByLabel('黄色预警线').fill('1');

@@ -77,10 +77,6 @@ static const struct sw_key people_file[] = {
      SW_LIST(SW_FILLED_TO(64)), SW_INTO(sw_routing, webhooks)},
     {"alive_day", N_("the weekday of the sign of life to the county's officers; 1 is Monday"),
      SW_INT(1, 7), SW_INTO(sw_routing, alive_day)},
-    {"check_until",
-     N_("until this day, households that need one vote for a visit are visited regardless of the "
-        "answers, to measure the informants' accuracy"),
-     SW_DATE, SW_INTO(sw_routing, check_until)},
 };
 const struct sw_keys sw_people_keys = {SW_TABLE("people", people_file)};
 

@@ -321,10 +321,6 @@ struct sw_routing {
     struct sw_prog *needs_owner;
     /* consecutive delivery failures after which a phone number counts as bad */
     int64_t bad_number_after;
-    /* The last day of the trial period that measures the informants' accuracy. Until then, a
-     * household for which one informant's "needs help" would trigger a visit is visited whatever
-     * the answer. */
-    sw_day check_until;
 };
 
 /* The household facts that the engine itself uses. Indexes into sw_ruleset.fact. */

@@ -96,7 +96,6 @@ enum sw_step_response {
     STEP(VOTED_NEEDY, "voted_needy", "说扛不住", "said to need help", RESPONSE_NONE)               \
     STEP(VOTED_COPES, "voted_copes", "说扛得住", "said to cope", RESPONSE_NONE)                    \
     STEP(VOTED_UNSURE, "voted_unsure", "说不准", "could not say", RESPONSE_NONE)                   \
-    STEP(CHECK, "check", "核对", "visited to check", RESPONSE_NONE)                                \
     STEP(REPORTED, "reported", "短信反映", "reported by text message", RESPONSE_NONE)              \
     STEP(APPLICATION, "application", "自主申报", "application", RESPONSE_NONE)                     \
     STEP(UNCLEAR, "unclear", "短信留言", "note", RESPONSE_NONE)                                    \

@@ -38,7 +38,7 @@ struct case_tally {
     /* indexes of the result rows in which the case counts; any beyond KEYS_MAX are left out */
     uint32_t key[KEYS_MAX];
     uint8_t n_keys;
-    bool is_open, is_unowned, overdue, passed_up, verified, is_true, is_check, is_household;
+    bool is_open, is_unowned, overdue, passed_up, verified, is_true;
     bool copes; /* before any visit, the case had the outcome "copes" (the family can manage) */
     bool is_routine; /* it has had no alert yet, and is not counted */
     uint8_t n_votes;
@@ -202,7 +202,6 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
         return;
     }
     t->overdue |= s->kind == STEP_OVERDUE;
-    t->is_check |= s->kind == STEP_CHECK;
     if (s->kind == STEP_VOTED_NEEDY || s->kind == STEP_VOTED_COPES || s->kind == STEP_VOTED_UNSURE)
         take_vote(ctx, t, s);
     if (t->answered == 0 && sw_json_get(s->data, "due_us") != NULL)
@@ -239,7 +238,6 @@ static bool take_case(void *ctx, void *state, const struct sw_case_row *r)
     if (r->opened >= c->f->until || !area_matches(r->area, c->f->area, c->f->codes))
         return false;
     t->is_open = !sw_str_is(r->state, "closed");
-    t->is_household = r->household.n > 0;
     t->is_unowned = t->is_open && r->owner.n == 0;
     t->opened = r->opened;
     t->area = sw_intern_add(&c->words, r->area);
@@ -263,25 +261,15 @@ static void take_missed(void *ctx, const struct sw_task_row *m)
 }
 
 /* Adds to the counters `n` how many of the informants' votes on one case can be compared with the
- * result of a cadre's visit, and how many of those agreed with it. Counts the first vote too. */
+ * result of a cadre's visit, and how many of those agreed with it. */
 static void count_votes(const struct case_tally *t, uint64_t n[SW_STATS])
 {
-    const enum sw_stat found = t->is_true ? SW_STAT_NEEDY : SW_STAT_COPING;
-    const enum sw_stat seen = t->is_true ? SW_STAT_NEEDY_SEEN : SW_STAT_COPING_SEEN;
-
     for (uint8_t i = 0; i < t->n_votes; i++) {
         bool is_compared = t->verified && t->vote[i].answer != STEP_VOTED_UNSURE;
         bool agrees = is_compared && (t->vote[i].answer == STEP_VOTED_NEEDY) == t->is_true;
 
         n[SW_STAT_COMPARED] += is_compared;
         n[SW_STAT_AGREED] += agrees;
-        if (!t->is_household || t->vote[i].answer == STEP_VOTED_UNSURE ||
-            n[SW_STAT_FIRST_VOTES] > 0)
-            continue;
-        n[SW_STAT_FIRST_VOTES] = 1;
-        n[SW_STAT_FIRST_COPES] = t->vote[i].answer == STEP_VOTED_COPES;
-        n[found] = is_compared && t->is_check;
-        n[seen] = agrees && t->is_check;
     }
 }
 

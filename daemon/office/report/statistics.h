@@ -45,16 +45,6 @@ enum sw_stat {
     /* informants' votes, other than "unsure", that can be compared with a later visit's finding */
     SW_STAT_COMPARED,
     SW_STAT_AGREED, /* informants' votes that matched the finding of a later visit */
-    /* Cases of households with a vote other than "unsure". This count and the next five use only a
-     * case's first such vote: informants err together, and the first vote decides how many more are
-     * asked. */
-    SW_STAT_FIRST_VOTES,
-    SW_STAT_FIRST_COPES, /* those in which it was "copes" */
-    /* those that a spot check, a visit made regardless of the votes, found in need */
-    SW_STAT_NEEDY,
-    SW_STAT_NEEDY_SEEN,  /* those of SW_STAT_NEEDY in which the vote was right */
-    SW_STAT_COPING,      /* those that a spot check found able to cope */
-    SW_STAT_COPING_SEEN, /* those of SW_STAT_COPING in which the vote was right */
     /* The number of cases that were closed because informants voted that the household can cope,
      * and whose household was visited afterwards nevertheless. */
     SW_STAT_SAMPLED,

@@ -15,7 +15,6 @@ int main(int argc, char **argv)
 {
     static struct county county;
     static struct simulation l = {.county = &county};
-    bool is_quarter = getenv("QUARTER") != NULL;
 
     if (argc != 5) {
         fprintf(stderr, "usage: %s BUILD COUNTY-FOLDER RULES SEED\n", argv[0]);
@@ -23,9 +22,9 @@ int main(int argc, char **argv)
     }
     l.build = argv[1];
     l.rules = argv[3];
-    l.live = is_quarter ? GEN_YEAR : GEN_FIRST;
-    l.end = is_quarter ? GEN_YEAR + 92 : GEN_END;
-    l.works_list = !is_quarter && number("LIST", 1) != 0;
+    l.live = GEN_FIRST;
+    l.end = GEN_END;
+    l.works_list = number("LIST", 1) != 0;
     l.seed = strtoull(argv[4], NULL, 10);
     l.manners = (struct manners){
         .sees = number("SEES", 0.68),
@@ -41,8 +40,7 @@ int main(int argc, char **argv)
     };
     county_read(&county, argv[2]);
     simulation_run(&l);
-    if (!is_quarter)
-        check_print(&l);
+    check_print(&l);
     service_stop();
     county_free(&county);
     return 0;

@@ -148,19 +148,6 @@ static enum sw_earlier_finding earlier_finding(const struct sw_engine *e, const 
     return only_grown && seen_coping(e, c) != NULL ? EARLIER_VISIT : EARLIER_COPES;
 }
 
-/* Checks whether the case falls in the county's calibration period. In that period, typically the
- * first month, a household that informants are asked about is visited once,
- * however they vote. Only their first vote on a household shows how reliable they are, since later
- * votes repeat it. */
-static bool is_checked(const struct sw_engine *e, const struct sw_case *c)
-{
-    const struct sw_case *was = earlier(e, c);
-
-    return e->today <= e->rules->routing.check_until && !sw_is_area(c->subject) &&
-           !sw_level_is_serious(e, c->level) && rule_ask(e, c) > 0 &&
-           (was == NULL || was->verdict == VERDICT_NONE);
-}
-
 /* Returns the facts about a case by which a row of the voting policy is chosen. */
 static struct sw_voting_case voting_facts(const struct sw_engine *e, const struct sw_case *c)
 {
@@ -186,10 +173,9 @@ bool sw_case_has_outgrown_visit(const struct sw_engine *e, const struct sw_case 
 int32_t sw_votes_needed(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_voting_case facts = voting_facts(e, c);
-    /* The policy's rows apply neither to areas nor to the cases of the calibration period. */
-    const bool is_exempt = sw_is_area(c->subject) || is_checked(e, c);
 
-    return sw_votes_for_visit(is_exempt ? NULL : e->rules->voting, &facts);
+    /* The policy's rows do not apply to areas. */
+    return sw_votes_for_visit(sw_is_area(c->subject) ? NULL : e->rules->voting, &facts);
 }
 
 uint32_t sw_open_question(const struct sw_engine *e, uint32_t subject)
@@ -334,14 +320,14 @@ static bool votes_send(int32_t needed, int32_t needy, int32_t copes)
 
 /* Checks whether the case becomes a visit if it is decided now. An area needs none once households
  * have been named, because each of those gets its own. */
-static bool needs_visit(const struct sw_engine *e, const struct sw_case *c, int32_t needed)
+static bool needs_visit(const struct sw_case *c, int32_t needed)
 {
     const int32_t needy = sw_vote_count(c, VOTE_NEEDY);
     const int32_t copes = sw_vote_count(c, VOTE_COPES);
 
     if (sw_is_area(c->subject))
         return needed == 0 || (needy == 0 && copes < VOTES_TO_END);
-    return votes_send(needed, needy, copes) || is_checked(e, c);
+    return votes_send(needed, needy, copes);
 }
 
 /* Checks whether the case can be decided without `awaited` further answers. All answers to an open
@@ -356,8 +342,7 @@ static bool is_settled(const struct sw_engine *e, const struct sw_case *c, int32
         return awaited == 0;
     if (awaited == 0 || needy >= needed || !votes_send(needed, needy, copes))
         return true;
-    /* In the calibration period, answers are wanted even if they cannot spare the visit. */
-    return votes_send(needed, needy, copes + awaited) && !is_checked(e, c);
+    return votes_send(needed, needy, copes + awaited);
 }
 
 /* Fills the case's list of voters, unless their answers could change nothing. Returns how many
@@ -387,10 +372,7 @@ static void explain_visit(struct sw_engine *e, uint32_t index, int32_t needed)
     const struct sw_case *c = &e->cases->at[index];
     const int32_t needy = sw_vote_count(c, VOTE_NEEDY);
 
-    if (is_checked(e, c))
-        sw_step(e, index, has_coped(earlier(e, c)) ? STEP_QUESTION : STEP_CHECK,
-                "核对期内，问过的都入户看一看");
-    else if (needed == 0)
+    if (needed == 0)
         sw_step(e, index, STEP_QUESTION, "不再问，直接入户");
     else if (needy > 0)
         sw_step(e, index, STEP_QUESTION, "%d人说扛不住，请入户", needy);
@@ -411,7 +393,7 @@ static void count_votes(struct sw_engine *e, uint32_t index)
     if (!sw_case_is_asking(e, c) ||
         (needed > 0 && !is_settled(e, c, needed, sw_vote_count(c, VOTE_NONE))))
         return;
-    if (needs_visit(e, c, needed)) {
+    if (needs_visit(c, needed)) {
         explain_visit(e, index, needed);
         sw_case_stop_asking(e, index);
     } else if (sw_is_area(c->subject)) {
@@ -501,7 +483,7 @@ static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum s
         c->vote[who - c->vote].answer = (uint8_t)said;
     sw_step_by(e, index, steps[said], sw_cadre_id(e, by), text);
     if (said == VOTE_NEEDY && sw_case_ended_asking(e, c) && e->today - c->closed <= VOTE_DAYS &&
-        sw_subject_of(e, c->subject)->level > 0 && needs_visit(e, c, sw_votes_needed(e, c))) {
+        sw_subject_of(e, c->subject)->level > 0 && needs_visit(c, sw_votes_needed(e, c))) {
         sw_case_resume(e, index, e->rules->workflow->asking);
         sw_case_end_round(e, index);
     } else {

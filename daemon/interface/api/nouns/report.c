@@ -2,7 +2,7 @@
 #include "base/share.h"
 #include "interface/api/ids.h"
 #include "office/report/result_table.h"
-#include "office/report/scorecard.h"
+#include "office/report/statistics.h"
 #include "office/view/visits.h"
 #include "report_internal.h"
 #include <shouwang/base/mem.h>
@@ -93,16 +93,6 @@ static void put_visits_each(const struct sw_result *out, const uint64_t n[SW_STA
     FIELD_IF(n[SW_STAT_COMPARED] >= SW_SHARE_LEAST, "agreed_share", SHARE,                         \
              ratio(n[SW_STAT_AGREED], n[SW_STAT_COMPARED]), "与入户相符", "AGREED",                \
              .is_wide = true)                                                                      \
-    FIELD("first_vote_count", INTEGER, n[SW_STAT_FIRST_VOTES], "问到的户次", "FIRST VOTES",        \
-          .is_wide = true)                                                                         \
-    FIELD("copes_count", INTEGER, n[SW_STAT_FIRST_COPES], "说扛得住", "FIRST VOTE COPES",          \
-          .is_wide = true)                                                                         \
-    FIELD("needy_count", INTEGER, n[SW_STAT_NEEDY], "核对为困难", "IN NEED", .is_wide = true)      \
-    FIELD("needy_seen_count", INTEGER, n[SW_STAT_NEEDY_SEEN], "看出困难", "NEED SEEN",             \
-          .is_wide = true)                                                                         \
-    FIELD("coping_count", INTEGER, n[SW_STAT_COPING], "核对为扛得住", "COPING", .is_wide = true)   \
-    FIELD("coping_seen_count", INTEGER, n[SW_STAT_COPING_SEEN], "看出扛得住", "COPING SEEN",       \
-          .is_wide = true)                                                                         \
     FIELD("sampled_count", INTEGER, n[SW_STAT_SAMPLED], "事后抽查", "SAMPLED", .is_wide = true)    \
     FIELD("overlooked_count", INTEGER, n[SW_STAT_OVERLOOKED], "抽查出困难", "OVERLOOKED",          \
           .is_wide = true)
@@ -116,7 +106,7 @@ static void put_statistics(struct sw_call *call, const struct sw_stats_row *row)
     SW_CALL_ITEM(call, key, STATISTICS);
 }
 
-/* ---- the scorecard ------------------------------------------------------------------------ */
+/* ---- what the visits found ---------------------------------------------------------------- */
 
 static struct sw_str label_of(const struct sw_stats_row *row)
 {
@@ -163,90 +153,19 @@ static void put_yields(const struct sw_result *out, const struct groups *g)
     put_yield(out, sw_str(_("all")), g->all);
 }
 
-static void accuracy_cell(const struct sw_json *value, struct sw_buf *out)
-{
-    unsigned long long n = (unsigned long long)sw_json_int(value, "vote_count");
-    uint64_t right = (uint64_t)sw_json_int(value, "agreed_count");
-    struct sw_share_span span = sw_share_span(right, n);
-
-    if (n < SW_SCORECARD_LEAST)
-        sw_buf_printf(out, _("too few to say (%llu answers)"), n);
-    else
-        sw_buf_printf(out, _("%.0f %% (%.0f–%.0f %%, %llu answers)"), 100 * ratio(right, n),
-                      100 * span.low, 100 * span.high, n);
-}
-
-#define ACCURACY(FIELD, FIELD_IF)                                                                  \
-    FIELD("vote_count", INTEGER, votes, NULL)                                                      \
-    FIELD("agreed_count", INTEGER, right, NULL)
-static const struct sw_result_type accuracy_type = {
-    "Accuracy", SW_FIELDS(ACCURACY), .cell = accuracy_cell,
-    .description = "First votes in cases that were visited regardless of them."};
-
-static void put_accuracy(const struct sw_result *out, uint64_t right, uint64_t votes)
-{
-    SW_PUT_FIELDS(out, ACCURACY);
-}
-
-static const struct sw_result_type bias_type = {SW_CHOICES(
-    SW_CHOICE("often", "说扛得住的比别的村多得多", "says \"copes\" far more often than the others"),
-    SW_CHOICE("always", "总说扛得住", "always says \"copes\""))};
-
-#define VILLAGE(FIELD, FIELD_IF)                                                                   \
-    FIELD("code", TEXT, row->key, NULL)                                                            \
-    FIELD("label", TEXT, label_of(row), "名称", "LABEL")                                           \
-    FIELD("first_vote_count", INTEGER, votes, "问到的户次", "FAMILIES ASKED ABOUT")                \
-    FIELD("copes_count", INTEGER, row->n[SW_STAT_FIRST_COPES], NULL)                               \
-    FIELD("copes_share", SHARE, ratio(row->n[SW_STAT_FIRST_COPES], votes), "第一个回答是扛得住",   \
-          "FIRST ANSWER COPES")                                                                    \
-    FIELD_IF(flag != SW_COPES_PLAUSIBLE, "bias", ENUM(bias_type),                                  \
-             sw_str(flag == SW_COPES_ALWAYS ? "always" : "often"), "提示", "REMARK")
-static const struct sw_result_type village_type = {SW_FIELDS(VILLAGE)};
-
-/* Writes the villages that say "copes" too often or, with `wants_all`, all that have votes. */
-static void put_villages(const struct sw_result *out, const struct groups *g, bool wants_all)
-{
-    size_t n_voting = 0;
-
-    for (size_t i = 0; i < g->rows.n; i++)
-        n_voting += g->rows.at[i].n[SW_STAT_FIRST_VOTES] > 0;
-    for (size_t i = 0; i < g->rows.n; i++) {
-        const struct sw_stats_row *row = &g->rows.at[i];
-        uint64_t votes = row->n[SW_STAT_FIRST_VOTES];
-        enum sw_copes_flag flag;
-
-        if (votes == 0)
-            continue;
-        flag = sw_scorecard_flag(row->n, g->all, n_voting);
-        if (wants_all || flag != SW_COPES_PLAUSIBLE)
-            SW_PUT_OBJECT(out, VILLAGE);
-    }
-}
-
-#define SCORECARD(FIELD, FIELD_IF)                                                                 \
-    FIELD("needy_accuracy", OBJECT(accuracy_type),                                                 \
-          put_accuracy(out, n[SW_STAT_NEEDY_SEEN], n[SW_STAT_NEEDY]),                              \
-          "核对期里真困难的，说扛不住", "RIGHT ABOUT A FAMILY IN NEED")                            \
-    FIELD("coping_accuracy", OBJECT(accuracy_type),                                                \
-          put_accuracy(out, n[SW_STAT_COPING_SEEN], n[SW_STAT_COPING]),                            \
-          "核对期里扛得住的，说扛得住", "RIGHT ABOUT A FAMILY THAT COPES")                         \
+#define FINDINGS(FIELD, FIELD_IF)                                                                  \
     FIELD("sampled_count", INTEGER, n[SW_STAT_SAMPLED], "都说扛得住、后来抽查入户的",              \
           "SAID TO COPE, VISITED LATER")                                                           \
     FIELD("overlooked_count", INTEGER, n[SW_STAT_OVERLOOKED], "其中真困难的", "OF THOSE IN NEED")  \
-    FIELD_IF(n[SW_STAT_FIRST_VOTES] > 0, "copes_share", SHARE,                                     \
-             ratio(n[SW_STAT_FIRST_COPES], n[SW_STAT_FIRST_VOTES]), "第一个回答是扛得住",          \
-             "FIRST ANSWER COPES")                                                                 \
-    FIELD("yields", LIST(OBJECT(yield_type)), put_yields(out, g), "入户成效", "VISITS")            \
-    FIELD("village_votes", LIST(OBJECT(village_type)), put_villages(out, villages, g == villages), \
-          "各村的回答", "VILLAGES")
-static const struct sw_result_type scorecard_type = {"Scorecard", SW_FIELDS(SCORECARD)};
+    FIELD("yields", LIST(OBJECT(yield_type)), put_yields(out, g), "入户成效", "VISITS")
+static const struct sw_result_type findings_type = {"Findings", SW_FIELDS(FINDINGS)};
 
-static void put_scorecard(const struct groups *g, const struct groups *villages)
+static void put_findings(const struct groups *g)
 {
     const struct sw_result *out = sw_call_result(g->call);
     const uint64_t *n = g->all;
 
-    SW_PUT_FIELDS(out, SCORECARD);
+    SW_PUT_FIELDS(out, FINDINGS);
 }
 
 /* ---- the operations ----------------------------------------------------------------------- */
@@ -316,41 +235,36 @@ static enum sw_status read_filter(struct sw_call *call, struct sw_stats_filter *
 }
 
 #define WORTH(FIELD, FIELD_IF)                                                                     \
-    FIELD_IF(wants_worth, "scorecard", OBJECT(scorecard_type),                                     \
-             put_scorecard(&groups, f.by == villages.by ? &groups : &villages), NULL)
+    FIELD_IF(wants_worth, "findings", OBJECT(findings_type), put_findings(&groups), NULL)
 
 static enum sw_status report_stats(struct sw_call *call)
 {
     struct sw_stats_filter f = {.until = INT64_MAX, .now = sw_call_time(call)};
     enum sw_status status = read_filter(call, &f);
     struct groups groups = {.call = call, .by = f.by};
-    struct groups villages = {.call = call, .by = SW_GROUP_BY_VILLAGE};
     bool wants_worth = sw_arg_flag(call, "worth");
 
     if (status == SW_STATUS_OK)
         status = count_groups(&groups, f);
-    if (status == SW_STATUS_OK && wants_worth && f.by != villages.by)
-        status = count_groups(&villages, f);
     if (status == SW_STATUS_OK) {
         for (size_t i = 0; i < groups.rows.n; i++)
             put_statistics(call, &groups.rows.at[i]);
         SW_PUT_FIELDS(sw_call_result(call), WORTH);
     }
     free(groups.rows.at);
-    free(villages.rows.at);
     return status;
 }
 
 static void print_stats(const struct sw_json *result, FILE *out)
 {
-    const struct sw_json *scorecard = sw_json_get(result, "scorecard");
+    const struct sw_json *findings = sw_json_get(result, "findings");
 
-    if (scorecard == NULL) {
+    if (findings == NULL) {
         sw_text_table_print(sw_result_table(&statistics_type, sw_json_get(result, "items"), false),
                             out);
         return;
     }
-    sw_result_print(&scorecard_type, scorecard, out);
+    sw_result_print(&findings_type, findings, out);
 }
 
 const struct sw_operation sw_report_operations[] = {
@@ -382,7 +296,7 @@ const struct sw_operation sw_report_operations[] = {
              .choices = "all|month|level|rule|role|town|village"},
             {"from", "MONTH", N_("the first month"), .type = SW_ARG_MONTH},
             {"until", "MONTH", N_("the last month"), .type = SW_ARG_MONTH}, SW_ARG_AREA,
-            {"worth", NULL, N_("show the visits per confirmed case, and the informants' accuracy"),
+            {"worth", NULL, N_("show the visits per confirmed case, and what the sample found"),
              .type = SW_ARG_FLAG}),
         .example = "--group-by rule --from 2026-01",
         .place = SW_RUNS_ON_DATABASE,

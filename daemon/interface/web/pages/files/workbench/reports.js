@@ -3,7 +3,6 @@
 import { html, useState } from './view.js';
 import { can, labelOf, link, me, useData } from './data.js';
 import { Card, Chips, Choice, loaded, table } from './components.js';
-import { share } from './format.js';
 
 /** @typedef {Pick<Schema<'Statistics'>, 'opened_count' | 'visit_count' | 'true_count'>} Yield */
 
@@ -51,40 +50,22 @@ const noisierFirst = (a, b) =>
   b.visit_count - b.true_count - (a.visit_count - a.true_count) || b.opened_count - a.opened_count;
 
 /**
- * Says how many families in need the informants have recognised, and lists the
- * villages, flagged ones first.
+ * Says what the monthly sample has found in the families that were said to cope.
  * @param {{area: string}} props
  */
-function Scorecard({ area }) {
+function Sample({ area }) {
   const state = useData(
     'report/stats',
-    { group_by: 'village', worth: true, from: monthsAgo(11), area, limit: 1 },
+    { group_by: 'all', worth: true, from: monthsAgo(11), area },
     { live: false }
   );
   return html`
     <section>
-      <h3>信息员看得准不准${' '}<small>近12个月；每户只算第一个回答；不按人统计</small></h3>
+      <h3>信息员看得准不准${' '}<small>近12个月；不按人统计</small></h3>
       ${loaded(
-        { ...state, data: state.data && state.data.scorecard },
-        ({ needy_accuracy: needy, overlooked_count: overlooked, village_votes: villages }) => html`
-          <p>核对期里查出真困难的${needy.vote_count}户，事先看出来的${needy.agreed_count}户。</p>
-          <p>都说扛得住、抽查却是真困难的${overlooked}户。</p>
-          ${
-            villages.some(v => v.bias) &&
-            html`<p>有提示的村，请抽几户说扛得住的入户看看。提示不等于答错了。</p>`
-          }
-          ${table({
-            label: '各村的回答',
-            rows: [...villages].sort((a, b) => Number(!a.bias) - Number(!b.bias)),
-            id: 'code',
-            none: '还没有人回答过。',
-            columns: {
-              '村…': 'label',
-              '问到的户次': 'first_vote_count',
-              '说扛得住': v => `${v.copes_count}（${share(v.copes_share)}）`,
-              '提示…': v => v.bias && html`<b>${v.bias.label}</b>`,
-            },
-          })}
+        { ...state, data: state.data && state.data.findings },
+        ({ sampled_count: sampled, overlooked_count: overlooked }) => html`
+          <p>都说扛得住、后来抽查入户的${sampled}户，其中真困难的${overlooked}户。</p>
         `
       )}
     </section>
@@ -182,7 +163,7 @@ export function MoreResults({ area = me.places[0].name }) {
   return html`
     <details class="card fold ${isOpen ? '' : 'unprinted'}" onToggle=${e => setOpen(e.target.open)}>
       <summary>各种走访的成效，信息员看得准不准</summary>
-      ${isOpen && html`<${Routes} area=${area} /><${Scorecard} area=${area} />`}
+      ${isOpen && html`<${Routes} area=${area} /><${Sample} area=${area} />`}
     </details>
   `;
 }

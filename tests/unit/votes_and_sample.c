@@ -1,6 +1,5 @@
-/* Tests the scorecard, which compares informants' votes with the results of visits, and the random
+/* Tests the statistics that compare informants' votes with the results of visits, and the random
  * sample of households to visit. */
-#include "office/report/scorecard.h"
 #include "../lib/stat_names.h"
 #include "../lib/tap.h"
 #include "arrays.h"
@@ -27,12 +26,12 @@
 
 static const struct sw_cell cases[][SW_CELLS] = {CASE(1), CASE(2), CASE(3), CASE(4)};
 static const struct sw_cell steps[][SW_CELLS] = {
-    /* a spot check: the first of two votes is right, and "unsure" counts as neither */
-    RAISED(1), STEP(1, "check", "engine", ""), ASKED(1), STEP(1, "voted_needy", "C1", ""), ASKED(1),
+    /* the first of two votes is right, and "unsure" counts as neither */
+    RAISED(1), ASKED(1), STEP(1, "voted_needy", "C1", ""), ASKED(1),
     STEP(1, "voted_copes", "C2", ""), ASKED(1), STEP(1, "voted_unsure", "C3", ""),
     STEP(1, "needs_help", "C9", ""),
-    /* another spot check; the household copes */
-    RAISED(2), STEP(2, "check", "engine", ""), ASKED(2), STEP(2, "voted_copes", "C1", ""),
+    /* the household copes, as was said */
+    RAISED(2), ASKED(2), STEP(2, "voted_copes", "C1", ""),
     STEP(2, "not_true", "C9", ""),
     /* visited only because of a "needy" vote; C1 changed the vote before the visit, and the votes
      * of C2 and C1 after it do not count */
@@ -64,9 +63,7 @@ static void test_votes(void)
     } known[] = {
         {SW_STAT_OPENED, 4},      {SW_STAT_VERIFIED, 3},    {SW_STAT_TRUE, 1},
         {SW_STAT_ASKED, 7},       {SW_STAT_VOTES, 7},       {SW_STAT_COMPARED, 4},
-        {SW_STAT_AGREED, 2},      {SW_STAT_NEEDY, 1},       {SW_STAT_NEEDY_SEEN, 1},
-        {SW_STAT_COPING, 1},      {SW_STAT_COPING_SEEN, 1}, {SW_STAT_FIRST_VOTES, 4},
-        {SW_STAT_FIRST_COPES, 2},
+        {SW_STAT_AGREED, 2},
     };
     struct arrays arrays = {record, SW_COUNTOF(record)};
     struct sw_query q = {.backend = &arrays_backend, .reader = &arrays, .limit = SW_SECOND};
@@ -79,40 +76,6 @@ static void test_votes(void)
     is_int_named(rows, 2, "both rules have all cases");
     for (size_t i = 0; i < SW_COUNTOF(known); i++)
         is_int_named(all[known[i].figure], known[i].want, stat_names[known[i].figure]);
-}
-
-/* ---- the villages ------------------------------------------------------------------------- */
-
-static void test_flags(void)
-{
-    static const struct {
-        uint64_t copes, answers, other_copes, other_answers;
-        size_t villages;
-        enum sw_copes_flag flag;
-        const char *name;
-    } known[] = {
-        {5, 5, 800, 1000, 50, SW_COPES_PLAUSIBLE, "a few answers prove nothing"},
-        {30, 30, 950, 1000, 50, SW_COPES_ALWAYS, "thirty without an exception"},
-        {30, 30, 0, 0, 1, SW_COPES_ALWAYS, "also if there is no other village"},
-        {29, 30, 0, 0, 1, SW_COPES_PLAUSIBLE, "nothing to compare with"},
-        {15, 15, 500, 1000, 50, SW_COPES_ALWAYS, "fewer, where others say it half the time"},
-        {97, 100, 800, 1000, 50, SW_COPES_OFTEN, "an exception does not hide a village"},
-        {90, 100, 800, 1000, 2, SW_COPES_OFTEN, "unusual for one of two villages"},
-        {90, 100, 800, 1000, 50, SW_COPES_PLAUSIBLE, "but not for one of fifty"},
-        {3, 4, 0, 2, 2, SW_COPES_PLAUSIBLE, "the others have hardly answered"},
-        {10, 100, 800, 1000, 50, SW_COPES_PLAUSIBLE, "a poor village is not flagged"},
-        {8000, 10000, 80000, 100000, 50, SW_COPES_PLAUSIBLE, "large counts do not underflow"},
-    };
-
-    for (size_t i = 0; i < SW_COUNTOF(known); i++) {
-        const uint64_t n[SW_STATS] = {
-            [SW_STAT_FIRST_COPES] = known[i].copes, [SW_STAT_FIRST_VOTES] = known[i].answers};
-        const uint64_t all[SW_STATS] = {
-            [SW_STAT_FIRST_COPES] = known[i].copes + known[i].other_copes,
-            [SW_STAT_FIRST_VOTES] = known[i].answers + known[i].other_answers};
-
-        is_int_named(sw_scorecard_flag(n, all, known[i].villages), known[i].flag, known[i].name);
-    }
 }
 
 /* ---- the random sample -------------------------------------------------------------------- */
@@ -232,7 +195,6 @@ static void test_lots(void)
 int main(void)
 {
     test_votes();
-    test_flags();
     test_lots();
     return done_testing();
 }
