@@ -1,6 +1,6 @@
 /* Tests the explanation of a household. In a small county, checks its values, gaps and missing
- * facts. For random rules and households, checks its forecast against the engine running through
- * those days. Explaining must not change the state's digest. */
+ * facts. For random rules and households, compares the explanation of a later day with that day's
+ * own. Explaining must not change the state's digest. */
 #include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
 #include "core/explain/explain.h"
@@ -268,7 +268,6 @@ static void test_values(void)
     is_str(at(r, "used_params.0.area_name"), "(absent)");
     is_str(at(r, "used_params.0.changes_on"), "2025-06-01");
     is_str(at(r, "hit.state"), "off");
-    is_str(at(r, "changes_on"), "(absent)");
 
     page = ask(&c, "H2", SW_DAY_NEVER, "");
     is_int_named(sw_json_get(page, "used_streams")->count, 1, "streams with events");
@@ -285,10 +284,6 @@ static void test_values(void)
     is_str(at(r, "used_params.0.changes_on"), "2025-04-01");
     is_str(at(r, "hit.state"), "on");
     is_str(at(r, "hit.since"), "2025-01-11");
-    is_str(at(r, "changes_on"), "2025-04-01");
-    is_str(at(r, "next_truth"), "false");
-    is_str_named(at(r, "hit.changes_on"), "2025-04-21", "kept for 20 days after that");
-    is_str(at(r, "hit.next_state"), "off");
 }
 
 static void test_unknown_and_waiting(void)
@@ -320,22 +315,17 @@ static void test_unknown_and_waiting(void)
     r = rule_of(page, "old");
     is_str(at(r, "is_in_force"), "false");
     is_str(at(r, "until"), "2024-12-31");
-    is_str(at(r, "changes_on"), "(absent)");
     r = rule_of(ask(&c, "H1", SW_DAY_NEVER, ""), "broken");
     is_str(at(r, "truth"), "error");
     ok(at(r, "error").n > 0 && at(r, "terms.0.left_side.error").n > 0);
 
-    r = rule_of(ask(&c, "H1", SW_DAY_NEVER, ""), "alone");
-    is_str(at(r, "changes_on"), "2025-03-03");
-    is_str(at(r, "next_truth"), "true");
-    is_str_named(at(r, "hit.changes_on"), "2025-03-13", "it must hold for ten days");
+    is_str(at(rule_of(ask(&c, "H1", day_of("2025-03-02"), ""), "alone"), "truth"), "false");
+    is_str(at(rule_of(ask(&c, "H1", day_of("2025-03-03"), ""), "alone"), "truth"), "true");
     pass_to_day(&c, day_of("2025-03-05"));
     r = rule_of(ask(&c, "H1", SW_DAY_NEVER, ""), "alone");
     is_str(at(r, "hit.state"), "waiting");
     is_str(at(r, "hit.since"), "2025-03-03");
     is_str(at(r, "hit.until"), "2025-03-13");
-    is_str(at(r, "hit.changes_on"), "2025-03-13");
-    is_str(at(r, "hit.next_state"), "on");
 }
 
 static void test_other_days(void)
@@ -347,7 +337,6 @@ static void test_other_days(void)
     is_str(at(page, "today"), "2025-03-05");
     is_str_named(at(r, "truth"), "false", "the day before the bill");
     is_str(at(r, "terms.0.left_side.quantity"), "0");
-    is_str(at(r, "changes_on"), "2025-01-11");
     is_str_named(at(r, "hit"), "(absent)", "hits are known of today only");
     is_int_named(sw_json_get(page, "used_streams")->count, 0, "nor are later events shown");
     is_str(at(page, "score"), "0");
@@ -465,7 +454,8 @@ static void test_areas(void)
     is_str(at(r, "terms.0.left_side.quantity"), "2");
     is_str(at(r, "text"), "石桥村2户");
     is_str(at(r, "hit.state"), "on");
-    is_str_named(at(r, "changes_on"), "2025-02-20", "when the first bill drops out");
+    is_str_named(at(rule_of(ask(&c, "610999101201", day_of("2025-02-20"), ""), "ill"), "truth"),
+                 "false", "when the first bill has dropped out");
     is_str(at(page, "score"), "10");
     is_str(at(page, "visit_lists.0.count"), "1");
     is_str(at(page, "visit_lists.0.first_households.0.household.id"), "H2");
@@ -480,14 +470,13 @@ static void test_areas(void)
     is_str(at(r, "truth"), "true");
     is_str(at(r, "hit.state"), "held");
     is_str(at(r, "hit.feed"), "人社局");
-    is_str_named(at(r, "hit.changes_on"), "(absent)", "as long as nothing is heard");
     is_int(sw_engine_explain(c.e, c.seen.explained, &question, &out, &err), SW_ENOTFOUND);
     is_str(sw_str(err.text), "the rule ill is not about H1");
     ok_named(sw_engine_digest(c.e) == before, "asking changed nothing");
     close_county(&c);
 }
 
-/* ---- random counties: forecast against reality -------------------------------------------- */
+/* ---- random counties: a later day against reality ----------------------------------------- */
 
 static int64_t between(struct tap_random *r, int64_t lo, int64_t hi)
 {
@@ -629,56 +618,8 @@ static void random_event(struct tap_random *r, struct county *k, sw_day day)
     }
 }
 
-/* The forecast for one rule, and the changes observed since. */
-struct forecast {
-    char truth[12], to[12];
-    sw_day when_day, hit_day;
-    bool hit_to, counted;
-    sw_day seen_when, seen_hit;
-    char seen_to[12];
-    bool seen_hit_to;
-};
-
-static sw_day day_at(const struct sw_json *r, const char *path)
-{
-    sw_day day;
-
-    return sw_date_parse(at(r, path), &day) ? day : SW_DAY_NEVER;
-}
-
-static void keep_text(char out[12], struct sw_str s)
-{
-    snprintf(out, 12, "%.*s", SW_STR_ARG(s));
-}
-
-static bool counts(struct sw_str state)
-{
-    return sw_str_is(state, "on") || sw_str_is(state, "kept");
-}
-
-static void foretell(struct county *k, int h, struct forecast *f)
-{
-    char id[16];
-    const struct sw_json *page;
-
-    snprintf(id, sizeof(id), "H%d", h);
-    page = ask(k, id, SW_DAY_NEVER, "");
-    for (size_t i = 0; i < SW_COUNTOF(conditions); i++) {
-        const struct sw_json *r = nth(sw_json_get(page, "explained_rules"), i);
-        bool in_force = sw_str_is(at(r, "is_in_force"), "true");
-
-        f[i] = (struct forecast){.seen_when = SW_DAY_NEVER, .seen_hit = SW_DAY_NEVER};
-        keep_text(f[i].truth, in_force ? at(r, "truth") : SW_STR("false"));
-        keep_text(f[i].to, at(r, "next_truth"));
-        f[i].when_day = day_at(r, "changes_on");
-        f[i].hit_day = day_at(r, "hit.changes_on");
-        f[i].hit_to = sw_str_is(at(r, "hit.next_state"), "on");
-        f[i].counted = counts(at(r, "hit.state"));
-    }
-}
-
-/* Compares a day's forecast with the explanation on that day. Conditions that refer to no other
- * rule must agree. */
+/* Compares an earlier explanation of a day with the one given on that day. Conditions that refer to
+ * no other rule must agree. Returns the number of those that differ. */
 static size_t compare_days(const struct sw_json *before, const struct sw_json *now)
 {
     size_t wrong = 0;
@@ -696,67 +637,37 @@ static size_t compare_days(const struct sw_json *before, const struct sw_json *n
     return wrong;
 }
 
-static void watch(struct county *k, int h, struct forecast *f)
+struct tally {
+    size_t wrong, changed;
+    bool touched;
+};
+
+/* Explains a later day for every household, and lets that day come. */
+static void check_later_day(struct county *k, sw_day day, struct tally *t)
 {
+    const uint64_t digest = sw_engine_digest(k->e);
+    const struct sw_json *before[HOUSEHOLDS];
     char id[16];
-    const struct sw_json *page;
 
-    snprintf(id, sizeof(id), "H%d", h);
-    page = ask(k, id, SW_DAY_NEVER, "");
-    for (size_t i = 0; i < SW_COUNTOF(conditions); i++) {
-        const struct sw_json *r = nth(sw_json_get(page, "explained_rules"), i);
-        struct sw_str truth =
-            sw_str_is(at(r, "is_in_force"), "true") ? at(r, "truth") : SW_STR("false");
-        bool counted = counts(at(r, "hit.state"));
-
-        if (f[i].seen_when == SW_DAY_NEVER && !sw_str_is(truth, f[i].truth)) {
-            f[i].seen_when = sw_engine_day(k->e);
-            keep_text(f[i].seen_to, truth);
-        }
-        if (f[i].seen_hit == SW_DAY_NEVER && counted != f[i].counted) {
-            f[i].seen_hit = sw_engine_day(k->e);
-            f[i].seen_hit_to = counted;
-        }
+    for (int h = 0; h < HOUSEHOLDS; h++) {
+        snprintf(id, sizeof(id), "H%d", h);
+        before[h] = ask(k, id, day, "");
+        t->changed += compare_days(before[h], ask(k, id, SW_DAY_NEVER, ""));
+    }
+    t->touched |= sw_engine_digest(k->e) != digest || k->seen.refused > 0;
+    pass_to_day(k, day);
+    for (int h = 0; h < HOUSEHOLDS; h++) {
+        snprintf(id, sizeof(id), "H%d", h);
+        t->wrong += compare_days(before[h], ask(k, id, SW_DAY_NEVER, ""));
     }
     sw_arena_reset(&k->seen.arena);
 }
 
-static size_t wrong_forecasts(const struct forecast *f, sw_day last, int h, size_t changes[2])
-{
-    size_t wrong = 0;
-
-    for (size_t i = 0; i < SW_COUNTOF(conditions); i++) {
-        sw_day when = f[i].when_day > last ? SW_DAY_NEVER : f[i].when_day;
-        sw_day hit = f[i].hit_day > last ? SW_DAY_NEVER : f[i].hit_day;
-        bool good = when == f[i].seen_when && hit == f[i].seen_hit &&
-                    (when == SW_DAY_NEVER || strcmp(f[i].to, f[i].seen_to) == 0) &&
-                    (hit == SW_DAY_NEVER || f[i].hit_to == f[i].seen_hit_to);
-
-        changes[0] += f[i].seen_when != SW_DAY_NEVER;
-        changes[1] += f[i].seen_hit != SW_DAY_NEVER;
-        if (!good && wrong++ < 3)
-            note("H%d r%zu %s: when %d %s, seen %d %s; hit %d %d, seen %d %d", h, i, conditions[i],
-                 when, f[i].to, f[i].seen_when, f[i].seen_to, hit, f[i].hit_to, f[i].seen_hit,
-                 f[i].seen_hit_to);
-    }
-    return wrong;
-}
-
-struct tally {
-    size_t wrong, disagree, changes[2], compared;
-    bool touched;
-};
-
 static void run_round(struct tap_random *r, struct tally *t)
 {
-    static struct forecast forecast[HOUSEHOLDS][SW_COUNTOF(conditions)];
     sw_day start = day_of("2025-01-02");
     sw_day now = start + 250;
-    sw_day far = now + (sw_day)between(r, 1, AHEAD);
     struct county k;
-    const struct sw_json *before;
-    struct sw_arena aside;
-    uint64_t digest;
 
     open_county(&k, random_rules(r), start);
     for (int h = 0; h < HOUSEHOLDS; h++)
@@ -766,26 +677,8 @@ static void run_round(struct tap_random *r, struct tally *t)
         random_event(r, &k, day - (sw_day)between(r, 0, 3) * 5 > start ? day - 5 : day);
     }
     pass_to_day(&k, now);
-    digest = sw_engine_digest(k.e);
-    for (int h = 0; h < HOUSEHOLDS; h++)
-        foretell(&k, h, forecast[h]);
-    sw_arena_reset(&k.seen.arena);
-    before = ask(&k, "H1", far, "");
-    aside = k.seen.arena; /* preserve `before`, since watch() resets the arena */
-    k.seen.arena = (struct sw_arena){0};
-    t->touched |= sw_engine_digest(k.e) != digest || k.seen.refused > 0;
-    for (sw_day day = now + 1; day <= now + AHEAD; day++) {
-        pass_to_day(&k, day);
-        if (day == far) {
-            t->disagree += compare_days(before, ask(&k, "H1", SW_DAY_NEVER, ""));
-            t->compared++;
-        }
-        for (int h = 0; h < HOUSEHOLDS; h++)
-            watch(&k, h, forecast[h]);
-    }
-    for (int h = 0; h < HOUSEHOLDS; h++)
-        t->wrong += wrong_forecasts(forecast[h], now + AHEAD, h, t->changes);
-    sw_arena_free(&aside);
+    while (sw_engine_day(k.e) < now + AHEAD)
+        check_later_day(&k, sw_engine_day(k.e) + (sw_day)between(r, 1, 60), t);
     close_county(&k);
 }
 
@@ -794,14 +687,11 @@ static void test_days_to_come(void)
     struct tap_random r = tap_seed();
     struct tally t = {0};
 
-    for (int i = 0; i < ROUNDS && t.wrong < 20; i++)
+    for (int i = 0; i < ROUNDS; i++)
         run_round(&r, &t);
-    note("%zu conditions changed, %zu hits came or went", t.changes[0], t.changes[1]);
-    is_int_named((int64_t)t.wrong, 0, "changes forecast wrongly");
-    is_int_named((int64_t)t.disagree, 0, "forecast days that came otherwise");
+    is_int_named((int64_t)t.wrong, 0, "later days that came otherwise");
     ok_named(!t.touched, "the state's digest stays");
-    ok_named(t.changes[0] > 10 * ROUNDS && t.changes[1] > 10 * ROUNDS,
-             "there were changes to forecast");
+    ok_named(t.changed > 10 * ROUNDS, "those days differed from the present");
 }
 
 int main(void)

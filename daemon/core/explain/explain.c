@@ -29,7 +29,7 @@ static void sum_points(struct sw_page *p, double *sum)
         const struct sw_rule *r = &p->view->rules->rule[i];
         struct sw_value v;
 
-        if (!p->ahead[i].counted || r->task || r->score == NULL)
+        if (!sw_rules_has(&p->counted, i) || r->task || r->score == NULL)
             continue;
         p->frame.budget = p->budget;
         v = sw_eval(r->score, &p->frame);
@@ -78,7 +78,7 @@ static size_t level_of(const struct sw_page *p, double score)
     if (p->is_today)
         return level;
     for (uint32_t i = 0; i < p->view->rules->n_rules; i++) {
-        if (p->ahead[i].counted && p->view->rules->rule[i].hard > hard)
+        if (sw_rules_has(&p->counted, i) && p->view->rules->rule[i].hard > hard)
             hard = p->view->rules->rule[i].hard;
     }
     for (level = p->view->rules->n_levels; level > hard; level--) {
@@ -189,7 +189,7 @@ static void put_lists(struct sw_page *p)
         struct sw_buf chosen = {0};
         size_t n;
 
-        if (!sw_is_explained(p, i) || r->list == NULL || p->ahead[i].first != OF_TRUE)
+        if (!sw_is_explained(p, i) || r->list == NULL || !sw_rules_has(&p->holding, i))
             continue;
         n = sw_listed_households(p->view, sw_area_of(p->subject), i, &chosen);
         SW_PUT_OBJECT(RESULT_OF(p), VISIT_LIST);
@@ -199,17 +199,48 @@ static void put_lists(struct sw_page *p)
 
 /* ---- the whole explanation ---------------------------------------------------------------- */
 
-/* Resets the date of the engine copy p->view and the evaluation context p->frame to the day being
- * explained, after the forecast in sw_look_ahead() has moved them into the future. Also restores
- * which rules count as true for the rule function fired(). */
-static void restore_day(struct sw_page *p)
+/* Evaluates a rule on the explained day. On another day than today the state of its hit is unknown,
+ * so it counts if its condition is taken as true. */
+static void evaluate_rule(struct sw_page *p, uint32_t rule)
 {
-    sw_arena_reset(&p->view->arena);
-    p->view->today = p->day;
+    const struct sw_rule *r = &p->view->rules->rule[rule];
+    enum sw_verdict_of v;
+
+    p->frame.budget = p->budget;
+    v = sw_rule_in_force(r, p->day) ? sw_condition_of(r->when, &p->frame, NULL) : OF_FALSE;
+    if (v == OF_TRUE)
+        sw_rules_add(&p->holding, rule);
+    if (!p->is_today && (v == OF_TRUE || (v == OF_UNKNOWN && r->unknown == SW_UNKNOWN_TRUE))) {
+        sw_rules_add(&p->counted, rule);
+        sw_frame_set_fired(p->view, rule, true);
+    }
+}
+
+/* Prepares p->frame for the explained day. The function fired() then tells which rules count. */
+static void begin_day(struct sw_page *p)
+{
     sw_frame_for(p->view, p->subject, &p->frame);
     p->budget = p->frame.budget;
     for (uint32_t i = 0; i < p->view->rules->n_rules; i++)
-        sw_frame_set_fired(p->view, i, p->ahead[i].counted);
+        sw_frame_set_fired(p->view, i, sw_rules_has(&p->counted, i));
+}
+
+/* Fills in p->holding and p->counted. */
+static void evaluate_rules(struct sw_page *p)
+{
+    const struct sw_ruleset *rules = p->view->rules;
+    size_t n;
+    const struct sw_hit *hits = sw_hits(p->view, p->subject, &n);
+
+    for (size_t i = 0; i < n && p->is_today; i++) {
+        if (sw_hit_counts(&hits[i]))
+            sw_rules_add(&p->counted, hits[i].rule);
+    }
+    begin_day(p);
+    for (size_t i = 0; i < rules->n_rules; i++) {
+        if (sw_on_page(p, rules->order[i]))
+            evaluate_rule(p, rules->order[i]);
+    }
 }
 
 static void put_rules(struct sw_page *p)
@@ -225,8 +256,6 @@ static void put_rules(struct sw_page *p)
     FIELD("is_summary", BOOLEAN, is_summary,                                                       \
           .description = "As text, only the rules that hold are shown.")                           \
     FIELD("today", DATE, today, NULL)                                                              \
-    FIELD("forecast_until", DATE, p->looked_until,                                                 \
-          .description = "The last day that was searched for changes, at most three years ahead.") \
     FIELD("digest", TEXT, sw_str(sw_ruleset_digest(p->view->rules)), NULL)                         \
     FIELD("explained_rules", LIST(OBJECT(sw_explained_rule_type)), put_rules(p), NULL)             \
     FIELD_IF(!sw_is_area(p->subject), "explained_claims", LIST(OBJECT(sw_explained_claim_type)),   \
@@ -245,12 +274,11 @@ static void put_page(struct sw_page *p, sw_day today, bool is_summary)
 {
     sw_jw_object(&p->w);
     put_subject(p);
-    sw_look_ahead(p);
-    restore_day(p);
+    evaluate_rules(p);
+    begin_day(p); /* so that the frame keeps no result from before all rules were known */
     put_score_and_level(p);
     SW_PUT_FIELDS(RESULT_OF(p), DETAILS);
     sw_jw_end(&p->w);
-    free(p->ahead);
 }
 
 /* Sets *rule to the index of the named rule, or to SW_NONE if `name` is empty. Returns

@@ -7,39 +7,8 @@
 #include "core/engine/cases/cases.h"
 #include "core/result/result.h"
 
-enum { AHEAD_DAYS = 3 * 366 };
-
 enum sw_verdict_of { OF_FALSE, OF_TRUE, OF_UNKNOWN, OF_ERROR };
 
-/* The forecast for one rule: how its condition and its hit change if no new event arrives. */
-struct sw_ahead {
-    /* The result of the rule's condition on the day being explained, from which the forecast
-     * starts. It is false if the rule is not in force. */
-    enum sw_verdict_of first;
-    bool counted; /* the rule contributes to the score and level on the day being explained */
-    /* The first future day on which the rule's condition will have a different result if no new
-     * event arrives, or SW_DAY_NEVER. */
-    sw_day when_day;
-    enum sw_verdict_of when_to;
-    /* the first later day on which the rule starts or stops contributing to the score, or
-     * SW_DAY_NEVER */
-    sw_day hit_day;
-    /* The state of the rule's hit while future days are simulated to forecast it. sw_look_ahead()
-     * fills in this member and the following ones. */
-    struct sw_hit hit;
-    /* The next simulated day on which the rule must be evaluated, while forecasting how its result
-     * will change. */
-    sw_day next_day;
-    bool is_referenced;
-    /* the index of a feed that has been silent for too long and whose missing events could make the
-     * rule false, so that a new hit must not add to the score; SW_NONE if there is no such feed */
-    uint32_t held_by;
-};
-
-/* Forecasts when each rule will change for the subject if no new event arrives, by simulating at
- * most AHEAD_DAYS days. Stores the forecasts in p->ahead, which the caller frees, and the last day
- * covered in p->looked_until. Leaves p->frame set to the last simulated day. */
-void sw_look_ahead(struct sw_page *p);
 /* Evaluates a condition in frame `f`. If `error` is not NULL, it receives the untranslated message
  * when the result is OF_ERROR, and NULL otherwise. */
 enum sw_verdict_of sw_condition_of(const struct sw_prog *condition, struct sw_frame *f,
@@ -78,7 +47,7 @@ void sw_explain_facts(struct sw_page *p, const struct sw_rule *r);
 void sw_explain_streams(struct sw_page *p);
 /* Writes the fields that explain one rule. p->frame must be set to the explained day. */
 void sw_explain_rule(struct sw_page *p, uint32_t rule);
-/* Writes an object for each claim of a household, without a forecast. If one rule was asked for,
+/* Writes an object for each claim of a household. If one rule was asked for,
  * that includes the members who have no claim. */
 void sw_explain_claims(struct sw_page *p);
 

@@ -24,6 +24,19 @@ static struct sw_str verdict_name(enum sw_verdict_of v)
     return sw_str(truth_type.choices[v].name);
 }
 
+enum sw_verdict_of sw_condition_of(const struct sw_prog *condition, struct sw_frame *f,
+                                   const char **error)
+{
+    const char *why = NULL;
+    enum sw_truth t = sw_eval_truth(condition, f, &why);
+
+    if (error != NULL)
+        *error = why;
+    if (why != NULL)
+        return OF_ERROR;
+    return t == SW_TRUE ? OF_TRUE : t == SW_FALSE ? OF_FALSE : OF_UNKNOWN;
+}
+
 /* ---- expressions in Chinese --------------------------------------------------------------- */
 
 static void put_rule_label(void *ctx, uint32_t index, struct sw_buf *out)
@@ -225,13 +238,9 @@ static const struct sw_result_type hit_state_type = {
     FIELD_IF(hit.state == HIT_WAITING || hit.state == HIT_KEPT, "until", DATE,                     \
              hit.state == HIT_KEPT ? hit.ended + r->keep : hit.since + r->wait, NULL)              \
     FIELD_IF(sw_hit_counts(&hit), "score", NUMBER, sw_hundredths(hit.score), NULL)                 \
-    FIELD_IF(!sw_hit_counts(&hit) && a->held_by != SW_NONE, "feed", TEXT,                          \
-             p->view->rules->schema->feeds[a->held_by].name,                                       \
-             .description = "The silent feed that holds the hit back.")                            \
-    FIELD_IF(a->hit_day != SW_DAY_NEVER, "changes_on", DATE, a->hit_day,                           \
-             .description = "When the hit starts or stops counting if no new event arrives.")      \
-    FIELD_IF(a->hit_day != SW_DAY_NEVER, "next_state", ENUM(hit_state_type),                       \
-             sw_str(states[a->counted ? HIT_OFF : HIT_ON]), NULL)
+    FIELD_IF(!sw_hit_counts(&hit) && held_by != SW_NONE, "feed", TEXT,                             \
+             p->view->rules->schema->feeds[held_by].name,                                          \
+             .description = "The silent feed that holds the hit back.")
 static const struct sw_result_type hit_type = {"ExplainedHit", SW_FIELDS(HIT)};
 
 static void put_hit(struct sw_page *p, uint32_t rule)
@@ -240,7 +249,7 @@ static void put_hit(struct sw_page *p, uint32_t rule)
         [HIT_OFF] = "off",   [HIT_WAITING] = "waiting", [HIT_ON] = "on",
         [HIT_KEPT] = "kept", [HIT_HELD] = "held",       [HIT_DENIED] = "denied"};
     const struct sw_rule *r = &p->view->rules->rule[rule];
-    const struct sw_ahead *a = &p->ahead[rule];
+    const uint32_t held_by = sw_rule_held_by(p->view, p->subject, r);
     struct sw_hit hit = {.state = HIT_OFF};
     size_t n;
     const struct sw_hit *hits = sw_hits(p->view, p->subject, &n);
@@ -290,17 +299,12 @@ static struct sw_str message_of(struct sw_page *p, const struct sw_rule *r)
     FIELD("used_params", LIST(OBJECT(sw_explained_param_type)), sw_explain_params(p, r), NULL)     \
     FIELD_IF(!sw_is_area(p->subject), "used_facts", LIST(OBJECT(sw_explained_fact_type)),          \
              sw_explain_facts(p, r), NULL)                                                         \
-    FIELD_IF(p->is_today && !sw_rule_is_claim(r), "hit", OBJECT(hit_type), put_hit(p, rule), NULL) \
-    FIELD_IF(a->when_day != SW_DAY_NEVER, "changes_on", DATE, a->when_day,                         \
-             .description = "When the truth changes if no new event arrives.")                     \
-    FIELD_IF(a->when_day != SW_DAY_NEVER, "next_truth", ENUM(truth_type),                          \
-             verdict_name(a->when_to), NULL)
+    FIELD_IF(p->is_today && !sw_rule_is_claim(r), "hit", OBJECT(hit_type), put_hit(p, rule), NULL)
 const struct sw_result_type sw_explained_rule_type = {"ExplainedRule", SW_FIELDS(EXPLAINED_RULE)};
 
 void sw_explain_rule(struct sw_page *p, uint32_t rule)
 {
     const struct sw_rule *r = &p->view->rules->rule[rule];
-    const struct sw_ahead *a = &p->ahead[rule];
     const char *error;
     enum sw_verdict_of v;
     double points, near;

@@ -198,7 +198,7 @@ void sw_explain_streams(struct sw_page *p)
     for (uint32_t i = 0; i < p->view->rules->n_rules; i++) {
         if (sw_is_explained(p, i) || i == p->rule)
             sw_rule_mark_streams(&p->view->rules->rule[i], seen);
-        if (sw_is_explained(p, i) && p->ahead[i].counted && !p->view->rules->rule[i].task)
+        if (sw_is_explained(p, i) && sw_rules_has(&p->counted, i) && !p->view->rules->rule[i].task)
             sw_rule_mark_streams(&p->view->rules->rule[i], of_hits);
     }
     for (size_t s = 1; s < p->view->rules->schema->n_streams; s++) {

@@ -1,7 +1,6 @@
 /* explanation.c - prints the page of `shouwang explain`. Its summary has the rules that hold and
- * their records. The whole page adds the rules that nearly hold, the missing facts, and when time
- * alone changes a result. Chinese uses the labels of the rule files, and English their names and
- * expressions. */
+ * their records. The whole page adds the rules that nearly hold and the missing facts. Chinese uses
+ * the labels of the rule files, and English their names and expressions. */
 #include "office/report/explanation.h"
 #include "base/i18n.h"
 #include "base/number.h"
@@ -13,9 +12,8 @@
 enum { RULES_MAX = 512, SUMMARY_EVENTS = 6 };
 
 /* The explanation shows a rule that is false in full detail if it is nearly true, meaning that its
- * closeness (from 0 to 1) is at least NEARLY, or if it will become true within SOON_DAYS. */
+ * closeness (from 0 to 1) is at least NEARLY. */
 #define NEARLY 0.7
-enum { SOON_DAYS = 60 };
 
 enum section { HOLDS, UNKNOWN, NEAR, REST, SECTIONS };
 
@@ -273,31 +271,6 @@ static void print_hit(const struct sw_json *rule, FILE *out)
     fputc('\n', out);
 }
 
-static void print_changes(const struct explanation_page *p, const struct sw_json *rule, FILE *out)
-{
-    const struct sw_json *hit = sw_json_get(rule, "hit");
-    struct sw_str day = sw_json_word(rule, "changes_on");
-    bool task = sw_json_is_true(rule, "is_task");
-
-    if (is(rule, "next_truth", "true"))
-        fprintf(out, _("  by time alone it holds from %.*s\n"), SW_STR_ARG(day));
-    else if (is(rule, "next_truth", "false"))
-        fprintf(out, _("  by time alone it does not hold any more from %.*s\n"), SW_STR_ARG(day));
-    else if (day.n > 0)
-        fprintf(out, _("  by time alone it becomes unknown from %.*s\n"), SW_STR_ARG(day));
-    else
-        fprintf(out, _("  time alone changes nothing until %.*s\n"),
-                SW_STR_ARG(sw_json_word(p->root, "forecast_until")));
-    day = sw_json_word(hit, "changes_on");
-    if (is(hit, "next_state", "on"))
-        fprintf(out, task ? _("  then a task on %.*s\n") : _("  then a warning on %.*s\n"),
-                SW_STR_ARG(day));
-    else if (day.n > 0)
-        fprintf(out,
-                task ? _("  the task is closed on %.*s\n") : _("  the warning is lifted on %.*s\n"),
-                SW_STR_ARG(day));
-}
-
 static const char *verdict_word(const struct sw_json *rule)
 {
     static const struct {
@@ -337,7 +310,7 @@ static void print_verdict(const struct sw_json *rule, FILE *out)
     fputc('\n', out);
 }
 
-static void print_rule(const struct explanation_page *p, const struct sw_json *rule, FILE *out)
+static void print_rule(const struct sw_json *rule, FILE *out)
 {
     fputc('\n', out);
     print_verdict(rule, out);
@@ -351,7 +324,6 @@ static void print_rule(const struct explanation_page *p, const struct sw_json *r
     print_params(rule, out);
     print_facts(rule, out);
     print_hit(rule, out);
-    print_changes(p, rule, out);
 }
 
 /* ---- the household ------------------------------------------------------------------------ */
@@ -419,15 +391,6 @@ static bool has_hit(const struct sw_json *rule)
     return state.n > 0 && !sw_str_is(state, "off");
 }
 
-static bool holds_soon(const struct explanation_page *p, const struct sw_json *rule)
-{
-    sw_day from;
-    sw_day day;
-
-    return is(rule, "next_truth", "true") && sw_date_parse(sw_json_word(p->root, "day"), &from) &&
-           sw_date_parse(sw_json_word(rule, "changes_on"), &day) && day - from <= SOON_DAYS;
-}
-
 static enum section section_of(const struct explanation_page *p, size_t i)
 {
     const struct sw_json *r = p->rule[i];
@@ -438,7 +401,7 @@ static enum section section_of(const struct explanation_page *p, size_t i)
         return REST;
     if (is(r, "truth", "unknown") || is(r, "truth", "error"))
         return UNKNOWN;
-    return p->near[i] >= NEARLY || holds_soon(p, r) ? NEAR : REST;
+    return p->near[i] >= NEARLY ? NEAR : REST;
 }
 
 /* Sorts the rules by closeness, the closest first. Equally close rules stay in file order. */
@@ -481,10 +444,8 @@ static void first_gap(struct sw_text_table *t, const struct sw_json *rule)
 
 static void print_rest(const struct explanation_page *p, FILE *out)
 {
-    static const struct sw_heading columns[] = {{N_("RULE"), SW_ALIGN_LEFT},
-                                                {N_("VERDICT"), SW_ALIGN_LEFT},
-                                                {N_("GAP"), SW_ALIGN_RIGHT},
-                                                {N_("HOLDS FROM"), SW_ALIGN_LEFT}};
+    static const struct sw_heading columns[] = {
+        {N_("RULE"), SW_ALIGN_LEFT}, {N_("VERDICT"), SW_ALIGN_LEFT}, {N_("GAP"), SW_ALIGN_RIGHT}};
     struct sw_text_table *t = sw_text_table_new(columns, SW_COUNTOF(columns));
 
     for (size_t i = 0; i < p->n; i++) {
@@ -495,8 +456,6 @@ static void print_rest(const struct explanation_page *p, FILE *out)
         sw_text_table_add(t, called(sw_json_get(r, "rule")));
         sw_text_table_add(t, sw_str(verdict_word(r)));
         first_gap(t, r);
-        sw_text_table_add(t,
-                          is(r, "next_truth", "true") ? sw_json_word(r, "changes_on") : SW_STR(""));
     }
     sw_text_table_print(t, out);
 }
@@ -519,7 +478,7 @@ static void print_sections(const struct explanation_page *p, FILE *out)
         }
         for (size_t i = 0; i < p->n; i++) {
             if (section_of(p, i) == s)
-                print_rule(p, p->rule[i], out);
+                print_rule(p->rule[i], out);
         }
     }
 }

@@ -92,9 +92,9 @@ struct sw_page {
      * current day. Only then do the stored hits apply to it. */
     bool is_today;
     struct sw_frame frame;
-    /* For each rule, the forecast of how its result will change. Only explain/ fills this in. */
-    struct sw_ahead *ahead;
-    sw_day looked_until;
+    /* The rules in force whose condition is true on that day, and the rules that count towards the
+     * score and level. Only explain/ fills these in. */
+    struct sw_rule_set holding, counted;
     struct sw_jw w;
 };
 

@@ -25,8 +25,8 @@ const struct sw_operation sw_overview_operations[] = {
         .name = "explain",
         .summary = N_("Explain the level of a household or area"),
         .details = N_("Shows the level, the score, the rules that hold and their records. With "
-                      "--all it also shows which rules nearly hold, which facts are missing, when "
-                      "time alone will change that, and the benefits."),
+                      "--all it also shows which rules nearly hold, which facts are missing, and "
+                      "the benefits. A later --date shows what holds if no new event arrives."),
         .args = SW_ARGS(
             {"household", "ID", N_("a household, person, case or area"), .is_positional = true},
             {"case", "CASE", N_("a case, instead of ID; people and tokens must use this"),

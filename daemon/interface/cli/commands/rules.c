@@ -333,8 +333,7 @@ const struct sw_operation cli_rules_commands[] = {
     {
         .name = "rules show",
         .summary = N_("Print rules in plain Chinese, for review and signature"),
-        .details = N_("`explain HOUSEHOLD --rule RULE` shows the values that a rule reads, and "
-                      "when time alone changes its result."),
+        .details = N_("`explain HOUSEHOLD --rule RULE` shows the values that a rule reads."),
         .args = SW_ARGS({"rule", "RULE", N_("a rule's name or label; by default all rules"),
                          .is_positional = true},
                         FOLDER),

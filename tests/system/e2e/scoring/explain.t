@@ -1,6 +1,6 @@
 #!/bin/bash
-# Tests `explain` against the running daemon: which rules hold and by how much, missing facts, the
-# next change by time alone, other dates, and the error messages.
+# Tests `explain` against the running daemon: which rules hold and by how much, missing facts,
+# other dates, and the error messages.
 . "$(dirname "$0")/../lib.sh"
 use_overlay # the test edits or quotes its rule
 
@@ -46,8 +46,6 @@ is "$(echo "$page" | rule year_of_bills '.terms[0] | "\(.left_side.quantity) \(.
     "6000 >= 5000 -1000" "its values and the gap"
 is "$(echo "$page" | rule year_of_bills '.used_params[] | select(.name == "bill_line") | .text + .unit')" \
     "5000元" "the parameter it read"
-is "$(echo "$page" | rule year_of_bills '.changes_on + " " + .next_truth.name')" "$(day '+365 days') false" \
-    "the day on which the bill leaves the window"
 is "$(echo "$page" | jq -r .case)" \
     "$(items case list | jq -r 'select(.household.id == "H100421") | .case')" "its case"
 inputs() { db "select count(*) from event where kind = 1 and body not like '%\"page.viewed\"%'"; }
@@ -61,7 +59,6 @@ like "$(LANGUAGE=zh_CN shouwang explain H100421)" "✓ 近12个月自付医疗�
 text=$(shouwang explain H100421 --all)
 like "$text" "✓ year_of_bills  holds" "--all gives the whole page"
 like "$text" "6000元  >=  5000元  1000元 over" "with the values side by side"
-like "$text" "by time alone it does not hold any more from $(day '+365 days')" "and the day it ends"
 is "$(echo "$page" | jq -r '.used_streams[] | select(.name == "medical.bill") | .newest_events[0] | .day + " " + .text')" \
     "$today 住院，自付费用6000元" "the bill itself"
 like "$text" "== newest events" "and the newest events at the end"
@@ -90,8 +87,8 @@ like "$(shouwang explain 石桥村)" "大溪镇石桥村  (610999101201)" "and u
 
 # ---- other days ----------------------------------------------------------------------------------
 page=$(shouwang explain H100421 --date "$(day '-1 day')" --format json)
-is "$(echo "$page" | rule year_of_bills '.truth.name + " " + .changes_on + " \(has("hit"))"')" \
-    "false $today false" "the day before the bill, without hits"
+is "$(echo "$page" | rule year_of_bills '.truth.name + " \(has("hit"))"')" \
+    "false false" "the day before the bill, without hits"
 page=$(shouwang explain H100421 --date "$(day '+364 days')" --format json)
 is "$(echo "$page" | rule year_of_bills '.truth.name')" true "the last day of the window"
 page=$(shouwang explain H100421 --date "$(day '+365 days')" --format json)
