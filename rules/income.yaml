@@ -9,7 +9,7 @@ test_params: {elder_age: 65, income_line: 8300, income_visit_days: 365}
 params:
   income_line:
     label: 收入监测线
-    unit: 元 # 每人每年。某个乡镇不一样的写在 areas.yaml
+    unit: 元 # 每人每年
     min: 2000
     max: 50000
     group: 常用

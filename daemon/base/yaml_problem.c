@@ -152,7 +152,7 @@ static bool report_bracket(const struct sw_yaml_problem *p, struct sw_diag *diag
     return true;
 }
 
-/* Reports list entries written below an explicitly empty list, such as "overrides: []". Returns
+/* Reports list entries written below an explicitly empty list, such as "rules: []". Returns
  * false if the error has another cause. */
 static bool report_empty_list(const struct sw_yaml_problem *p, struct sw_diag *diag)
 {

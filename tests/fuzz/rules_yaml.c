@@ -1,7 +1,7 @@
 /* rules_yaml.c - fuzzes rule files.
  *
- * Input: rules.yaml, optionally followed by areas.yaml, messages.yaml and params.yaml, separated by
- * lines of "%%".
+ * Input: rules.yaml, optionally followed by messages.yaml and params.yaml, separated by lines of
+ * "%%".
  *
  * Building must give either diagnostics or a ruleset, never both or neither. A ruleset must read
  * back in words, run its tests, build again with explanations, and survive being stored in the log.
@@ -52,7 +52,7 @@ static const char params[] = "params: 7\n"
                              "line: {unit: 元, min: 1, max: 9000, values: [{value: 5000}, {from: "
                              "2024-03-01, value: 600}]}\n";
 
-static const char *const names[] = {"rules.yaml", "areas.yaml", "messages.yaml", "params.yaml"};
+static const char *const names[] = {"rules.yaml", "messages.yaml", "params.yaml"};
 
 /* Splits the input at lines of "%%". Missing files are omitted, except that params.yaml gets the
  * default above. */

@@ -715,7 +715,7 @@ static void run(struct run *r, int saves)
         if (r->loses != LOSES_EARLY_REVERSALS || !is_early_reversal(c, i))
             send_input(r, c->arrival[i].what);
         for (size_t w = 0; w < RULE_WORDS; w++)
-            r->slept += r->e->frames->base.pruned.word[w] != 0;
+            r->slept += r->e->frames->params.pruned.word[w] != 0;
     }
     pass_to(r, c->last);
 }

@@ -41,11 +41,9 @@ static const char heads_text[] =
     "  yellow: {label: 黄色, enter: 20, leave: 15, hold: 30, cooldown: 30}\n"
     "  red: {label: 红色, enter: 40, leave: 30, hold: 30, cooldown: 30}\n";
 
-static struct sw_ruleset *build(const char *schema, const char *params, const char *areas,
-                                const char *rules)
+static struct sw_ruleset *build(const char *schema, const char *params, const char *rules)
 {
-    const struct rule_file files[] = {{"areas.yaml", sw_str(areas)},
-                                      {"params.yaml", sw_str(params)},
+    const struct rule_file files[] = {{"params.yaml", sw_str(params)},
                                       {"rules.yaml", sw_str(rules)},
                                       {"schema.yaml", sw_str(schema)}};
 
@@ -175,13 +173,9 @@ static const struct sw_json *rule_of(const struct sw_json *page, const char *nam
 
 static const char plain_params[] =
     "line: {label: 预警线, unit: 元, values: [{from: 2020-01-01, value: 5000}, "
-    "{from: 2025-06-01, value: 7000}], min: 0, max: 90000}\n"
+    "{from: 2025-04-01, value: 7000}], min: 0, max: 90000}\n"
     "low: {label: 收入线, unit: 元, value: 8000, min: 0, max: 90000, source: 省文件}\n"
     "quiet: {label: 走访间隔, unit: 天, value: 60, min: 1, max: 900}\n";
-
-static const char plain_areas[] = "overrides:\n"
-                                  "  - {area: 东沟村, from: 2025-01-01, until: 2025-03-31, set: "
-                                  "{line: 1000}, reason: 高寒山区}\n";
 
 static const char plain_rules[] =
     "rules:\n"
@@ -211,7 +205,7 @@ static void make_plain_county(void)
     struct sw_buf rules = {0};
 
     sw_buf_printf(&rules, "%s%s", heads_text, plain_rules);
-    open_county(&c, build(schema_text, plain_params, plain_areas, rules.p), day_of("2025-01-01"));
+    open_county(&c, build(schema_text, plain_params, rules.p), day_of("2025-01-01"));
     sw_buf_free(&rules);
     send_event(&c, sw_engine_day(c.e), "registry.household", "household/H1",
                "{\"area\":\"610999101201\",\"name\":\"张三\",\"kind\":\"none\",\"members_n\":3,"
@@ -223,7 +217,7 @@ static void make_plain_county(void)
     send_event(&c, sw_engine_day(c.e), "bill", "household/H1",
                "{\"kind\":\"inpatient\",\"paid\":4000}");
     send_event(&c, sw_engine_day(c.e), "bill", "household/H2",
-               "{\"kind\":\"drug\",\"paid\":\"1500.50\"}");
+               "{\"kind\":\"drug\",\"paid\":\"5500.50\"}");
     pass_to_day(&c, day_of("2025-02-10"));
     is_int_named((int64_t)c.seen.refused, 0, "the county takes it all in");
 }
@@ -243,8 +237,8 @@ static void test_head(void)
     is_int(sw_json_get(page, "explained_rules")->count, 7);
     page = ask(&c, "H2", SW_DAY_NEVER, "");
     is_str(at(page, "category_scores.0.category.label"), "因病");
-    is_str(at(page, "category_scores.0.score"), "10.53");
-    is_str(at(page, "score"), "10.53");
+    is_str(at(page, "category_scores.0.score"), "10.67");
+    is_str(at(page, "score"), "10.67");
 }
 
 static void test_values(void)
@@ -265,8 +259,7 @@ static void test_values(void)
     is_str(at(r, "nearness"), "0.8");
     is_str(at(r, "text"), "自付4000元");
     is_str(at(r, "used_params.0.name"), "line");
-    is_str(at(r, "used_params.0.area_name"), "(absent)");
-    is_str(at(r, "used_params.0.changes_on"), "2025-06-01");
+    is_str(at(r, "used_params.0.changes_on"), "2025-04-01");
     is_str(at(r, "hit.state"), "off");
 
     page = ask(&c, "H2", SW_DAY_NEVER, "");
@@ -274,13 +267,11 @@ static void test_values(void)
     is_str(at(page, "used_streams.0.label"), "医疗费");
     is_str(at(page, "used_streams.0.count"), "1");
     is_str(at(page, "used_streams.0.newest_events.0.day"), "2025-01-11");
-    is_str(at(page, "used_streams.0.newest_events.0.text"), "门诊，自付1500.5元");
+    is_str(at(page, "used_streams.0.newest_events.0.text"), "门诊，自付5500.5元");
     r = rule_of(page, "paid");
     is_str(at(r, "truth"), "true");
-    is_str(at(r, "terms.0.left_side.quantity"), "1500.5");
-    is_str(at(r, "used_params.0.quantity"), "1000");
-    is_str(at(r, "used_params.0.area_name"), "东沟村");
-    is_str(at(r, "used_params.0.reason"), "高寒山区");
+    is_str(at(r, "terms.0.left_side.quantity"), "5500.5");
+    is_str(at(r, "used_params.0.quantity"), "5000");
     is_str(at(r, "used_params.0.changes_on"), "2025-04-01");
     is_str(at(r, "hit.state"), "on");
     is_str(at(r, "hit.since"), "2025-01-11");
@@ -340,17 +331,15 @@ static void test_other_days(void)
     is_str_named(at(r, "hit"), "(absent)", "hits are known of today only");
     is_int_named(sw_json_get(page, "used_streams")->count, 0, "nor are later events shown");
     is_str(at(page, "score"), "0");
-    r = rule_of(ask(&c, "H2", day_of("2024-12-31"), ""), "paid");
-    is_str_named(at(r, "used_params.0.area_name"), "(absent)", "before the override began");
     is_str_named(at(rule_of(ask(&c, "H2", day_of("2024-12-31"), ""), "old"), "is_in_force"), "true",
                  "while the old rule was in force");
     page = ask(&c, "H2", day_of("2025-04-10"), "");
     r = rule_of(page, "paid");
-    is_str_named(at(r, "truth"), "false", "after the override has ended");
-    is_str(at(r, "terms.0.gap"), "3499.5");
+    is_str_named(at(r, "truth"), "false", "after the line has risen");
+    is_str(at(r, "terms.0.gap"), "1499.5");
     page = ask(&c, "H2", day_of("2025-01-20"), "");
     is_str_named(at(page, "level"), "none", "by conditions alone");
-    is_str(at(page, "score"), "10.53");
+    is_str(at(page, "score"), "10.67");
     r = rule_of(ask(&c, "H1", day_of("2025-07-01"), "both"), "both");
     is_str_named(at(r, "terms.1.truth"), "false", "what other rules would say that day");
     is_str(at(r, "terms.2.truth"), "true");
@@ -419,8 +408,7 @@ static void make_area_county(void)
     struct sw_buf rules = {0};
 
     sw_buf_printf(&rules, "%s%s", heads_text, area_rules);
-    open_county(&c, build(feeding_schema, "params: 1\n", "overrides: []\n", rules.p),
-                day_of("2025-01-01"));
+    open_county(&c, build(feeding_schema, "params: 1\n", rules.p), day_of("2025-01-01"));
     sw_buf_free(&rules);
     send_event(&c, sw_engine_day(c.e), "registry.household", "household/H1",
                "{\"area\":\"610999101201\",\"kind\":\"none\"}");
@@ -542,7 +530,6 @@ static void put_rule(struct tap_random *r, size_t i, struct sw_buf *out)
 static struct sw_ruleset *random_rules(struct tap_random *r)
 {
     struct sw_buf params = {0};
-    struct sw_buf areas = {0};
     struct sw_buf rules = {0};
     struct sw_ruleset *rs;
 
@@ -553,17 +540,11 @@ static struct sw_ruleset *random_rules(struct tap_random *r)
                   "quiet: {label: 间隔, unit: 天, value: %d, min: 1, max: 900}\n",
                   (int)between(r, 1000, 4000), (int)between(r, 8, 12), (int)between(r, 2000, 9000),
                   (int)between(r, 2000, 9000), (int)between(r, 20, 120));
-    sw_buf_printf(&areas,
-                  "overrides:\n  - {area: 东沟村, from: 2025-%02d-15, until: 2026-%02d-15, "
-                  "set: {line: %d, quiet: %d}, reason: 山区}\n",
-                  (int)between(r, 3, 12), (int)between(r, 1, 5), (int)between(r, 500, 3000),
-                  (int)between(r, 10, 90));
     sw_buf_printf(&rules, "%srules:\n", heads_text);
     for (size_t i = 0; i < SW_COUNTOF(conditions); i++)
         put_rule(r, i, &rules);
-    rs = build(schema_text, params.p, areas.p, rules.p);
+    rs = build(schema_text, params.p, rules.p);
     sw_buf_free(&params);
-    sw_buf_free(&areas);
     sw_buf_free(&rules);
     return rs;
 }

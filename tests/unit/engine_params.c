@@ -103,10 +103,6 @@ static void test_caret(void)
     sw_buf_free(&out);
 }
 
-#define OVERRIDE                                                                                     \
-    "overrides: [{area: 青山镇, from: 2024-01-01, until: 2024-12-31, set: {line: 4000}, reason: " \
-    "x, by: y}]\n"
-
 /* An unreadable parameter file gives one diagnostic, without follow-up errors from other files. */
 static void test_broken(void)
 {
@@ -115,7 +111,6 @@ static void test_broken(void)
 
     for (size_t i = 0; i < SW_COUNTOF(broken); i++) {
         const struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
-                                          {"areas.yaml", SW_STR(OVERRIDE)},
                                           {"params.yaml", sw_str(broken[i])},
                                           {"rules.yaml", sw_str(small_rules)}};
         struct sw_diag diag = {0};

@@ -41,13 +41,10 @@ static const char schema_text[] =
 static const char params_text[] =
     "line: {label: 线, unit: 元, min: 0, max: 999,\n"
     "  values: [{from: 2024-01-01, value: 100}, {from: 2024-01-20, value: 400}]}\n"
-    "n: {label: 次数, unit: 次, value: 1, min: 0, max: 9}\n"
+    "n: {label: 次数, unit: 次, min: 0, max: 9, values: [{from: 2024-01-01, value: 1},\n"
+    "  {from: 2024-01-10, value: 0}, {from: 2024-01-26, value: 1}]}\n"
     "off: {label: 关, unit: 次, min: 0, max: 9,\n"
     "  values: [{from: 2024-01-01, value: 9}, {from: 2024-02-01, value: 0}]}\n";
-
-static const char areas_text[] = "overrides:\n"
-                                 "  - {area: 东沟村, from: 2024-01-10, until: 2024-01-25, set: {n: "
-                                 "0}, reason: 试点, by: 会议}\n";
 
 static const char heads_text[] =
     "categories: {health: {label: 因病, cap: 30}, work: {label: 务工, cap: 30}}\n"
@@ -176,11 +173,10 @@ static struct sw_ruleset *random_rules(struct tap_random *dice)
     sw_buf_cstr(&text, heads_text);
     for (int i = 0; i < RULES; i++)
         put_rule(dice, i, &text);
-    rs = build_rules((struct rule_file[]){{"areas.yaml", sw_str(areas_text)},
-                                          {"params.yaml", sw_str(params_text)},
+    rs = build_rules((struct rule_file[]){{"params.yaml", sw_str(params_text)},
                                           {"rules.yaml", sw_buf_view(&text)},
                                           {"schema.yaml", sw_str(schema_text)}},
-                     4, &diag);
+                     3, &diag);
     if (rs == NULL) {
         sw_diag_print(&diag, stdout);
         printf("%.*s", SW_STR_ARG(sw_buf_view(&text)));
@@ -232,7 +228,7 @@ static void compare(struct twins *t)
     for (size_t i = 0; i < ENGINES; i++)
         sw_effects_reset(&t->fx[i]);
     for (uint32_t r = 0; r < t->rules->n_rules; r++)
-        t->slept += sw_rules_has(&t->e[SERVICE]->frames->base.pruned, r);
+        t->slept += sw_rules_has(&t->e[SERVICE]->frames->params.pruned, r);
     t->inputs++;
 }
 

@@ -29,11 +29,10 @@ static bool is_diagnostic(struct sw_str line)
 
 /* Returns the first diagnostic for a folder of these files (NULL: omitted), or "" if there is
  * none. */
-static struct sw_str first_finding(const char *params, const char *areas, const char *rules)
+static struct sw_str first_finding(const char *params, const char *rules)
 {
     static char text[600];
-    const struct rule_file files[] = {{"areas.yaml", sw_str(areas == NULL ? "{}" : areas)},
-                                      {"params.yaml", sw_str(params)},
+    const struct rule_file files[] = {{"params.yaml", sw_str(params)},
                                       {"rules.yaml", sw_str(rules)},
                                       {"schema.yaml", sw_str(small_schema)}};
     struct sw_diag diag = {0};
@@ -140,39 +139,6 @@ static const struct {
 };
 
 #define GOOD_RULES HEADS "rules:\n" RULE("a", USES)
-
-static const struct {
-    const char *areas, *finding;
-} places[] = {
-    {"overrides: [{area: 青山镇, from: 2024-01-01, until: 2024-12-31, set: {line: 4000}, reason: "
-     "高寒, by: 专班}]\n",
-     ""},
-    {"overrides: [{area: 青山镇, from: 2024-01-01, set: {line: 4000}}]\n",
-     "areas.yaml:1:13: error: reason is missing (the reason for the override)"},
-    {"overrides: [{area: 青山镇, from: 2024-01-02, until: 2024-01-01, set: {line: 4000}, reason: "
-     "x, by: y}]\n",
-     "areas.yaml:1:50: error: until lies before from"},
-    {"overrides:\n  - {area: 青山镇, from: 2024-01-01, until: 2024-06-30, set: {line: 4000}, "
-     "reason: x, by: y}\n  - {area: 青山镇, from: 2024-06-30, until: 2024-07-01, set: {days: 30, "
-     "line: 3000}, reason: x, by: y}\n",
-     "areas.yaml:3:70: error: line: two values for 青山镇 hold on the same days"},
-    {"overrides:\n  - {area: 青山镇, from: 2024-01-01, until: 2024-06-30, set: {line: 4000}, "
-     "reason: x, by: y}\n  - {area: 青山镇, from: 2024-07-01, until: 2024-08-01, set: {line: "
-     "3000}, reason: x, by: y}\n",
-     ""},
-    {"overrides: [{area: 青山镇, until: 2024-12-31, set: {lien: 4000}, reason: x, by: y}]\n",
-     "areas.yaml:1:50: error: no parameter lien; did you mean line?"},
-    {"overrides: [{area: 青山镇, until: 2024-12-31, set: {line: 900}, reason: x, by: y}]\n",
-     "areas.yaml:1:56: error: line: 900 is outside the range 1000 to 50000元"},
-    {"overrides: [{area: 青山镇, until: 2024-12-31, set: {line: \"20,000\"}, reason: x, by: y}]\n",
-     "areas.yaml:1:56: error: line: expected a number, got \"20,000\"; write it without "
-     "separators, 20000 for 20,000"},
-    {"overrides: [{area: 青山镇, set: {line: 4000}, reason: x, by: 专班}]\n",
-     "areas.yaml:1:20: warning: 青山镇: this never ends; write its last day, until: 2026-12-31"},
-    {"overrides: [{area: 青山镇, until: 2024-12-31, set: {line: 4000}, reason: x}]\n",
-     "areas.yaml:1:20: warning: 青山镇: no approval is recorded; name the meeting or document "
-     "under by:"},
-};
 
 /* ---- events that no rule reads ------------------------------------------------------------ */
 
@@ -307,24 +273,19 @@ static void begin_world(struct world *w, struct sw_ruleset *rs)
     input(w, SW_IN_TICK, "2024-06-01");
 }
 
-static const char areas_yaml[] =
-    "overrides:\n"
-    "  - {area: 青山镇, from: 2024-01-01, until: 2024-12-31, set: {line: 4000, days: 60}, reason: "
-    "高寒山区, by: 专班第12次会议}\n"
-    "  - {area: 青山镇, from: 2025-01-01, set: {line: 3000}, reason: 明年}\n"
-    "  - {area: 青山乡, set: {line: 2000}, reason: 写错了}\n"
-    "  - {area: 海洋局, set: {line: 2000, days: 40}, reason: 没有}\n"
-    "  - {area: 石桥村, set: {days: 45}, reason: 村里}\n"
-    "  - {area: 平川县, set: {spare: 2, line: 4500}, reason: 全县}\n";
-
 static struct sw_ruleset *county_rules(void)
 {
-    static const char params[] = PARAMS "spare: {value: 1, min: 0, max: 9}\n";
-    static const char rules[] = "ruleset: 防返贫\nversion: 2024.3\n" GOOD_RULES;
-    const struct rule_file files[] = {{"areas.yaml", sw_str(areas_yaml)},
-                                      {"params.yaml", sw_str(params)},
+    static const char schema[] =
+        "schema: 1\n"
+        "household: {township: {type: string, optional: true}}\n"
+        "events: {medical.bill: {fields: {person: {type: person}, paid: {type: money}}}}\n";
+    static const char rules[] =
+        "ruleset: 防返贫\nversion: 2024.3\n" GOOD_RULES
+        "  - {rule: b, label: 乙, kind: task, when: 'hh.township == \"青山乡\"'}\n"
+        "  - {rule: c, label: 丙, kind: task, when: 'hh.township == \"海洋局\"'}\n";
+    const struct rule_file files[] = {{"params.yaml", SW_STR(PARAMS)},
                                       {"rules.yaml", sw_str(rules)},
-                                      {"schema.yaml", sw_str(small_schema)}};
+                                      {"schema.yaml", sw_str(schema)}};
     struct sw_diag diag = {0};
     struct sw_ruleset *rs = build_rules(files, SW_COUNTOF(files), &diag);
 
@@ -340,7 +301,7 @@ static void check_areas(const struct world *w, const char *want, const char *nam
 
     sw_engine_check_areas(w->e, sw_engine_rules(w->e), &diag);
     for (const struct sw_diagnostic *f = diag.first; f != NULL; f = f->next)
-        sw_buf_printf(&out, "%u:%u %.*s\n", f->at.line, f->at.column, SW_STR_ARG(f->message));
+        sw_buf_printf(&out, "%.*s\n", SW_STR_ARG(f->message));
     is_str_named(out.p == NULL ? SW_STR("") : sw_buf_view(&out), want, name);
     is_int(diag.errors, 0);
     sw_buf_free(&out);
@@ -361,17 +322,14 @@ static void test_case(void)
     input(&w, SW_IN_EVENT, CHANGE("d", "registry.household", "household/H1", "\"area\":\"3\""));
     input(&w, SW_IN_EVENT, CHANGE("e", "registry.person", "person/P1", "\"household\":\"H1\""));
     check_areas(&w,
-                "4:12 no area is called 青山乡, so this changes nothing; did you mean 青山镇?\n"
-                "5:12 no area is called 海洋局, so this changes nothing\n",
-                "places nobody knows, each once");
+                "no area is called 青山乡, so this changes nothing; did you mean 青山镇?\n"
+                "no area is called 海洋局, so this changes nothing\n",
+                "places nobody knows");
     input(&w, SW_IN_EVENT,
           CHANGE("f", "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":9000"));
     is_int(w.fx.steps.n > 0, 1);
     is_str(w.fx.steps.at[0].kind, "raised");
-    is_str(w.fx.steps.at[0].text,
-           "黄色 10分：甲。依据：防返贫 2024.3，参数第7版，青山镇 "
-           "预警线=4000元（2024-01-01起，2024-12-31止，高寒山区，专班第12次会议），石桥村 "
-           "多少天=45天（村里）");
+    is_str(w.fx.steps.at[0].text, "黄色 10分：甲。依据：防返贫 2024.3，参数第7版");
     sw_engine_free(w.e);
     sw_effects_free(&w.fx);
 }
@@ -379,11 +337,8 @@ static void test_case(void)
 int main(void)
 {
     for (size_t i = 0; i < SW_COUNTOF(folders); i++)
-        is_str_named(first_finding(PARAMS, NULL, folders[i].rules), folders[i].finding,
+        is_str_named(first_finding(PARAMS, folders[i].rules), folders[i].finding,
                      folders[i].finding[0] == '\0' ? "nothing to say" : folders[i].finding);
-    for (size_t i = 0; i < SW_COUNTOF(places); i++)
-        is_str_named(first_finding(PARAMS, places[i].areas, GOOD_RULES), places[i].finding,
-                     places[i].finding[0] == '\0' ? "nothing to say" : places[i].finding);
     test_unread();
     test_effective();
     test_case();

@@ -177,12 +177,9 @@ static const char local_text[] =
 
 static void test_local_files(void)
 {
-    const struct rule_file files[] = {
-        {"local.yaml", sw_str(local_text)},
-        edited("income.yaml", "enabled: false", "enabled: true"),
-        {"more.yaml", SW_STR("rules:\n" STRICT_RULE("strict"))},
-        {"areas.yaml",
-         SW_STR("overrides: [{area: 某镇, set: {water_days: 30, elder_age: 90}, reason: 试}]")}};
+    const struct rule_file files[] = {{"local.yaml", sw_str(local_text)},
+                                      edited("income.yaml", "enabled: false", "enabled: true"),
+                                      {"more.yaml", SW_STR("rules:\n" STRICT_RULE("strict"))}};
     const struct rule_file mistaken[] = {{"local.yaml", SW_STR("rules:\n" STRICT_RULE("strict"))},
                                          edited("serious.yaml", "level: red", "level: orange")};
     const struct rule_file wrong_formula[] = {
@@ -343,18 +340,17 @@ static void test_start_dates(void)
 static void test_unfixed_values(void)
 {
     const struct rule_file files[] = {
-        {"areas.yaml", SW_STR("overrides: [{area: 某镇, set: {ask_line: 90}, reason: 试}]")},
         {"local.yaml",
          SW_STR("tests:\n"
                 "  - {rule: burden_ask, household: {kind: none, income_12m: 40000, cushion: 1},\n"
                 "     events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, "
                 "self_paid: 5000}}],\n"
                 "     expect: {2024-03-01: on}}\n")}};
-    struct sw_ruleset *rs = folder_with(files, 2, NULL);
+    struct sw_ruleset *rs = folder_with(files, 1, NULL);
 
     ok_named(rs != NULL && tune(&rs, "\"ask_line\": \"80\""),
              "the line is raised in the workbench");
-    check_tests(rs, NULL, "a test without test_params sees neither that nor an area's value");
+    check_tests(rs, NULL, "a test without test_params does not see that");
 }
 
 int main(void)

@@ -62,10 +62,6 @@ static const char params[] =
     "{from: 2024-03-14, value: 200}]}\n"
     "days: {label: 等几天, unit: 天, value: 30, min: 1, max: 90}\n";
 
-static const char areas[] = "overrides:\n"
-                            "  - {area: 青山镇, from: 2024-01-01, until: 2024-12-31, set: {line: "
-                            "50}, reason: 高寒, by: 会议}\n";
-
 static const char rules[] =
     "categories: {work: {label: 务工, cap: 20.5}}\n"
     "levels: {yellow: {label: 黄色, enter: 10, leave: 5}, red: {label: 红色, enter: 30, leave: "
@@ -107,7 +103,6 @@ static const char *const expected[] = {
     "  按默认值处理：近30天〔记账〕金额合计不详时取0元\n"
     "  数据不全：〔记账〕没有记录时按不详处理\n"
     "  依赖：乡镇报送〔记账〕，漏报会造成误报\n"
-    "  地区不同：青山镇“预警线”50元，2024-01-01起至2024-12-31止（依据：会议）\n"
     "  测试：0个\n",
     "【去看看】工作任务，不计分\n"
     "  当：困难户\n"
@@ -126,7 +121,6 @@ static void settings(void)
 {
     const struct rule_file files[] = {{"schema.yaml", sw_str(schema)},
                                       {"params.yaml", sw_str(params)},
-                                      {"areas.yaml", sw_str(areas)},
                                       {"rules.yaml", sw_str(rules)}};
     struct sw_diag diag = {0};
     struct sw_ruleset *rs = build_rules(files, SW_COUNTOF(files), &diag);

@@ -49,11 +49,6 @@ static bool load_params(const char *text)
     return load_folder("params.yaml", text);
 }
 
-static bool load_areas(const char *text)
-{
-    return load_folder("areas.yaml", text);
-}
-
 static bool load_messages(const char *text)
 {
     return load_folder("messages.yaml", text);
@@ -155,11 +150,10 @@ static const struct kind {
     bool (*load)(const char *text);
 } kinds[] = {
     {"rules", &sw_rule_file_keys, load_more_rules}, {"params", &sw_params_keys, load_params},
-    {"areas", &sw_areas_keys, load_areas},          {"messages", &sw_messages_keys, load_messages},
-    {"calendar", &sw_calendar_keys, load_calendar}, {"schema", &sw_schema_keys, load_schema},
-    {"config", &sw_config_keys, load_config},       {"tests", &sw_test_file_keys, load_tests},
-    {"feed", &sw_layout_keys, load_feed},           {"cases", &sw_cases_keys, load_cases},
-    {"people", &sw_people_keys, load_people},
+    {"messages", &sw_messages_keys, load_messages}, {"calendar", &sw_calendar_keys, load_calendar},
+    {"schema", &sw_schema_keys, load_schema},       {"config", &sw_config_keys, load_config},
+    {"tests", &sw_test_file_keys, load_tests},      {"feed", &sw_layout_keys, load_feed},
+    {"cases", &sw_cases_keys, load_cases},          {"people", &sw_people_keys, load_people},
 };
 
 static const struct kind *find_kind(const char *name)
@@ -220,7 +214,7 @@ static bool ends(const char *name, const char *end)
 /* Checks every file of a folder and returns their number. */
 static size_t check_folder(const char *folder, const char *kind_of_others)
 {
-    static const char *const special[] = {"schema",   "params", "areas", "messages",
+    static const char *const special[] = {"schema",   "params", "messages",
                                           "calendar", "cases",  "people"};
     DIR *dir = opendir(folder);
     size_t n = 0;
@@ -337,16 +331,6 @@ static const struct {
     {"params", false, "line: {values: [{from: 2024-01-01}], min: 1, max: 2}\n"},
     {"params", false, "line: {values: {from: 2024-01-01}, min: 1, max: 2}\n"},
     {"params", false, "line: {value: 1, min: 1, max: 2, lable: x}\n"},
-    {"areas", true, "overrides: [{area: A, until: 2024-12-31, set: {line: 5}, reason: r}]\n"},
-    {"areas", true, "overrides: []\n"},
-    {"areas", false, "override: []\n"},
-    {"areas", false, "overrides: {}\n"},
-    {"areas", false, "overrides: [{set: {line: 5}, reason: r}]\n"},
-    {"areas", false, "overrides: [{area: A, set: {line: 5}}]\n"},
-    {"areas", false, "overrides: [{area: A, reason: r}]\n"},
-    {"areas", false, "overrides: [{area: A, set: [line], reason: r}]\n"},
-    {"areas", false, "overrides: [{area: A, set: {line: low}, reason: r}]\n"},
-    {"areas", false, "overrides: [{area: A, from: soon, set: {line: 5}, reason: r}]\n"},
     {"messages", true, "signature: 平川县\ndeadline: {yellow: 10天内}\n"},
     {"messages", false, "signatur: 平川县\n"},
     {"messages", false, "signature: [平川县]\n"},

@@ -266,7 +266,7 @@ static struct sw_str message_of(struct sw_page *p, const struct sw_rule *r)
     struct sw_value message = sw_eval(r->message, &p->frame);
 
     return message.kind == SW_KSTRING
-               ? sw_note_examples(p->view, p->subject, r->message, sw_value_text(message))
+               ? sw_note_examples(p->view, r->message, sw_value_text(message))
                : SW_STR("");
 }
 

@@ -57,11 +57,7 @@ void sw_explain_value(struct sw_page *p, const struct sw_field *fact, struct sw_
     FIELD("name", TEXT, param->name, NULL)                                                         \
     FIELD("label", TEXT, param->label, NULL)                                                       \
     FIELD("unit", TEXT, param->unit, NULL)                                                         \
-    FIELD_IF(o != NULL, "area_name", TEXT, sw_override_place(&p->view->registry, o->area),         \
-             .description = "The area for which areas.yaml sets this value.")                      \
-    FIELD_IF(o != NULL, "reason", TEXT, sw_override_text(o, "reason"), NULL)                       \
-    FIELD_IF(o != NULL, "by", TEXT, sw_override_text(o, "by"), NULL)                               \
-    FIELD_IF(o == NULL && source.n > 0, "source", TEXT, source, NULL)                              \
+    FIELD_IF(source.n > 0, "source", TEXT, source, NULL)                                           \
     FIELD_IF(changes != SW_DAY_NEVER, "changes_on", DATE, changes, NULL)
 const struct sw_result_type sw_explained_param_type = {
     "ExplainedParameter", .base = &sw_explained_value_type, SW_FIELDS(PARAM)};
@@ -74,7 +70,6 @@ void sw_explain_params(struct sw_page *p, const struct sw_rule *r)
 
     for (size_t i = 0; i < n; i++) {
         const struct sw_param *param = &p->view->rules->param[slot[i]];
-        const struct sw_override *o = sw_page_override(p, slot[i]);
         const struct sw_str source = sw_param_source_on(param, p->day);
         const sw_day changes = until == NULL ? SW_DAY_NEVER : until[slot[i]];
 

@@ -216,20 +216,6 @@ static bool has_value(const struct sw_ruleset *rs, const struct sw_param *p,
     return false;
 }
 
-static bool has_override(const struct sw_ruleset *rs, const struct sw_ruleset *of,
-                         const struct sw_override *o)
-{
-    for (size_t i = 0; i < rs->n_overrides; i++) {
-        const struct sw_override *k = &rs->override[i];
-
-        if (sw_str_eq(rs->param[k->param].name, of->param[o->param].name) &&
-            sw_str_eq(k->area, o->area) && k->from == o->from && k->until == o->until &&
-            sw_value_equal(k->value, o->value))
-            return true;
-    }
-    return false;
-}
-
 static void sooner(sw_day *first, sw_day after, sw_day day)
 {
     if (day > after && day < *first)
@@ -241,9 +227,8 @@ static sw_day day_after(sw_day last)
     return last == SW_DAY_NEVER ? SW_DAY_NEVER : last + 1;
 }
 
-/* Finds the earliest day after `day` on which a parameter value, override or rule of `rs` starts or
- * ends without an equal change in the ruleset `other`. Stores it in *first if it is earlier than
- * *first. */
+/* Finds the earliest day after `day` on which a parameter value or rule of `rs` starts or ends
+ * without an equal change in the ruleset `other`. Stores it in *first if it is earlier. */
 static void find_ahead(const struct sw_ruleset *rs, const struct sw_ruleset *other, sw_day day,
                        sw_day *first)
 {
@@ -251,12 +236,6 @@ static void find_ahead(const struct sw_ruleset *rs, const struct sw_ruleset *oth
         for (size_t k = 0; k < rs->param[i].n; k++) {
             if (!has_value(other, &rs->param[i], &rs->param[i].value[k]))
                 sooner(first, day, rs->param[i].value[k].from);
-        }
-    }
-    for (size_t i = 0; i < rs->n_overrides; i++) {
-        if (!has_override(other, rs, &rs->override[i])) {
-            sooner(first, day, rs->override[i].from);
-            sooner(first, day, day_after(rs->override[i].until));
         }
     }
     for (size_t i = 0; i < rs->n_rules; i++) {

@@ -5,8 +5,7 @@
  *
  * A county's policy must not fail a test that was written without it. So a test sees only its rule,
  * the rules that this refers to and those under `with:`, whether enabled or not. It sees no value
- * from the workbench or areas.yaml, and only the county's own tests see what local.yaml replaces.
- */
+ * from the workbench, and only the county's own tests see what local.yaml replaces. */
 #include "testrun_internal.h"
 #include <stdlib.h>
 
@@ -72,7 +71,6 @@ static void run_trial(struct sw_trial *t, const struct sw_ruleset *rs, struct sw
     struct sw_ruleset seen = *rs;
 
     seen.param = params_for(rs, t->test, &t->arena);
-    seen.n_overrides = 0;
     seen.rule = SW_ARENA_ARRAY(&t->arena, struct sw_rule, rs->n_rules + 1);
     for (uint32_t i = 0; i < rs->n_rules; i++) {
         seen.rule[i] = rs->rule[i];

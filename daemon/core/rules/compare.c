@@ -301,32 +301,8 @@ static void compare_param(struct changes *c, const struct sw_param *old, const s
         compare_rest(c, old, now);
 }
 
-/* Appends one line of Chinese text for each override in the ruleset, that is, each value of a rule
- * parameter that applies only in one area. The line gives the area, parameter, value, dates, reason
- * and author. */
-static void put_overrides(const struct sw_ruleset *rs, struct sw_buf *out)
-{
-    for (size_t i = 0; i < rs->n_overrides; i++) {
-        const struct sw_override *o = &rs->override[i];
-        const struct sw_param *p = &rs->param[o->param];
-        char day[SW_DATE_SIZE];
-
-        sw_buf_printf(out, "%.*s %.*s：", SW_STR_ARG(o->area), SW_STR_ARG(SW_LABEL_OR_NAME(p)));
-        sw_param_put(p, o->value, out);
-        if (o->from != INT32_MIN)
-            sw_buf_printf(out, "，%s起", sw_date_format(o->from, day));
-        if (o->until != SW_DAY_NEVER)
-            sw_buf_printf(out, "，%s止", sw_date_format(o->until, day));
-        sw_buf_printf(out, "（%.*s；%.*s）\n", SW_STR_ARG(sw_override_text(o, "reason")),
-                      SW_STR_ARG(sw_override_text(o, "by")));
-    }
-}
-
 static void compare_params(struct changes *c)
 {
-    struct sw_buf was = {0};
-    struct sw_buf is = {0};
-
     c->title = "数字";
     for (size_t i = 0; i < c->now->n_params; i++) {
         int64_t same = sw_param_find(c->old, c->now->param[i].name);
@@ -338,17 +314,6 @@ static void compare_params(struct changes *c)
             compare_param(c, &c->old->param[i], NULL);
     }
     c->found |= c->title == NULL ? SW_CHANGED_PARAMS : 0;
-    c->title = "各地不同的数字";
-    put_overrides(c->old, &was);
-    put_overrides(c->now, &is);
-    if (put_lines(c, "取消：", sw_buf_view(&was), sw_buf_view(&is)) +
-                put_lines(c, "新增：", sw_buf_view(&is), sw_buf_view(&was)) ==
-            0 &&
-        !sw_str_eq(sw_buf_view(&was), sw_buf_view(&is)))
-        sw_buf_cstr(line(c), "先后次序变了\n");
-    c->found |= c->title == NULL ? SW_CHANGED_PARAMS : 0;
-    sw_buf_free(&was);
-    sw_buf_free(&is);
 }
 
 /* ---- rules -------------------------------------------------------------------------------- */
@@ -456,8 +421,7 @@ static const struct sw_yaml *tree_of(const struct sw_ruleset *rs, struct sw_str 
 static bool is_skipped(struct sw_str file, struct sw_str key)
 {
     static const char *const keys[] = {"rules", "tests", "test_params"};
-    bool is =
-        sw_str_is(file, SW_TUNED) || (sw_str_is(file, "areas.yaml") && sw_str_is(key, "overrides"));
+    bool is = sw_str_is(file, SW_TUNED);
 
     for (size_t i = 0; i < SW_COUNTOF(keys); i++)
         is = is || (!sw_bundle_special(file) && sw_str_is(key, keys[i]));

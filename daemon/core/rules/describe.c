@@ -8,8 +8,8 @@
  * When: the costs paid in the last 365 days total at least … Points: from 8, …".
  *
  * The description covers everything that affects the result for a household: parameter values with
- * their dates, area overrides, durations, the handling of missing data, and the feeds that the rule
- * depends on. There is no English version. */
+ * their dates, durations, the handling of missing data, and the feeds that the rule depends on.
+ * There is no English version. */
 #include "base/number.h"
 #include "base/scan.h"
 #include "core/rules/rules_internal.h"
@@ -416,36 +416,6 @@ static void put_partial(struct description *r)
         sw_buf_cstr(r->out, "没有记录时按不详处理\n");
 }
 
-/* Appends to a rule's Chinese description a line for each area that has its own value for a
- * parameter used by the rule. */
-static void put_overrides(struct description *r)
-{
-    for (size_t i = 0; i < r->rs->n_overrides; i++) {
-        const struct sw_override *o = &r->rs->override[i];
-        const struct sw_param *p = &r->rs->param[o->param];
-        struct sw_str by = sw_override_text(o, "by");
-
-        if (!sw_rule_uses_param(r->rule, o->param))
-            continue;
-        sw_buf_printf(r->out, "  地区不同：%.*s“%.*s”", SW_STR_ARG(o->area),
-                      SW_STR_ARG(SW_LABEL_OR_NAME(p)));
-        sw_param_put(p, o->value, r->out);
-        if (o->from != INT32_MIN) {
-            sw_buf_cstr(r->out, "，");
-            put_date(o->from, r->out);
-            sw_buf_cstr(r->out, "起");
-        }
-        if (o->until != SW_DAY_NEVER) {
-            sw_buf_cstr(r->out, o->from == INT32_MIN ? "，至" : "至");
-            put_date(o->until, r->out);
-            sw_buf_cstr(r->out, "止");
-        }
-        if (by.n > 0)
-            sw_buf_printf(r->out, "（依据：%.*s）", SW_STR_ARG(by));
-        sw_buf_char(r->out, '\n');
-    }
-}
-
 /* ---- the whole rule ----------------------------------------------------------------------- */
 
 static size_t count_tests(const struct sw_ruleset *rs, size_t rule)
@@ -503,7 +473,6 @@ static void put_data(struct description *r)
     put_defaults(r);
     put_partial(r);
     put_feeds(r);
-    put_overrides(r);
 }
 
 bool sw_rule_describe(const struct sw_ruleset *rs, size_t rule, struct sw_buf *out)

@@ -1,4 +1,4 @@
-/* keys.c - the key tables that define the format of rule files, params.yaml and areas.yaml. The
+/* keys.c - the key tables that define the format of rule files and params.yaml. The
  * loaders validate against these tables, and `shouwang schema` prints them as JSON Schema. */
 #include "base/i18n.h"
 #include "core/rules/voting.h"
@@ -259,23 +259,3 @@ const struct sw_keys sw_params_keys = {
     SW_TABLE("params", params_file),
     .other = SW_SHAPE(.help = N_("a parameter"), SW_MAP(sw_param_keys), SW_LATER),
     .names = SW_NAMES_WORDS};
-
-/* ---- areas.yaml --------------------------------------------------------------------------- */
-
-static const struct sw_keys values = {SW_EACH("values", SW_ANY_NUMBER)};
-
-static const struct sw_key override[] = {
-    {"area", N_("the area's name or 12-digit code"), SW_TEXT, SW_INTO(sw_override, area), SW_MUST},
-    {"from", N_("first day"), SW_DATE, SW_INTO(sw_override, from)},
-    {"until", N_("last day"), SW_DATE, SW_INTO(sw_override, until)},
-    {"set", N_("the parameters to override, each with its value"), SW_MAP(values), SW_MUST},
-    {"reason", N_("the reason for the override"), SW_TEXT, SW_MUST},
-    {"by", N_("the meeting or document that approved the override"), SW_TEXT},
-};
-const struct sw_keys sw_override_keys = {SW_TABLE("override", override)};
-
-static const struct sw_key areas_file[] = {
-    {"overrides", N_("areas that have their own parameter values"),
-     SW_LIST(SW_MAP(sw_override_keys)), SW_LATER},
-};
-const struct sw_keys sw_areas_keys = {SW_TABLE("areas", areas_file)};

@@ -1,12 +1,10 @@
-/* params.c - loads the county's parameters (params.yaml) and their per-area overrides
- * (areas.yaml). A rule file may bring parameters of its own, so that an upgrade can add one
- * although the county keeps its edited params.yaml. The parameters of local.yaml replace all
- * others.
+/* params.c - loads the county's parameters (params.yaml). A rule file may bring parameters of its
+ * own, so that an upgrade can add one although the county keeps its edited params.yaml. The
+ * parameters of local.yaml replace all others.
  *
  * A parameter with the unit 元 or yuan is money. Any other parameter is an integer, or a double if
- * any of its numbers has a fraction. A value may have a start date. On a given day the override of
- * the nearest enclosing area applies, or else the latest value that has started. Rules read the
- * value `unset` as unknown. */
+ * any of its numbers has a fraction. A value may have a start date. On a given day the latest value
+ * that has started applies. Rules read the value `unset` as unknown. */
 #include "base/i18n.h"
 #include "base/number.h"
 #include "core/rules/rules_internal.h"
@@ -365,7 +363,7 @@ void sw_check_rising_params(struct sw_ruleset *rs, const struct sw_yaml *root, s
     }
 }
 
-/* ---- areas.yaml --------------------------------------------------------------------------- */
+/* ---- finding a parameter and its value ---------------------------------------------------- */
 
 int64_t sw_param_find(const struct sw_ruleset *rs, struct sw_str name)
 {
@@ -376,79 +374,6 @@ int64_t sw_param_find(const struct sw_ruleset *rs, struct sw_str name)
     return -1;
 }
 
-/* Loads the `set:` map of one entry of areas.yaml, which gives parameters different values in one
- * area. Adds one override per parameter to the ruleset, copying the area and dates from `like`. */
-static void load_set(struct sw_ruleset *rs, const struct sw_yaml *set, struct sw_override like,
-                     struct sw_diag *diag)
-{
-    for (const struct sw_yaml *y = set->first; y != NULL; y = y->next) {
-        int64_t param = sw_param_find(rs, y->key);
-        struct sw_override *o = &rs->override[rs->n_overrides];
-
-        if (param < 0) {
-            unknown_param(rs, y, diag);
-            continue;
-        }
-        *o = like;
-        o->param = (uint32_t)param;
-        if (!sw_param_read(&rs->param[param], y, &o->value, diag) ||
-            !sw_param_in_range(&rs->param[param], o->value, y, diag))
-            continue;
-        for (size_t i = 0; i < rs->n_overrides; i++) {
-            const struct sw_override *x = &rs->override[i];
-
-            if (x->param == o->param && sw_str_eq(x->area, o->area) && x->from <= o->until &&
-                o->from <= x->until)
-                sw_diag_add(diag, SW_ERROR, y->key_at,
-                            _("%.*s: two values for %.*s hold on the same days"),
-                            SW_STR_ARG(y->key), SW_STR_ARG(o->area));
-        }
-        rs->n_overrides++;
-    }
-}
-
-static void load_override(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_diag *diag)
-{
-    struct sw_override o = {.source = y, .from = INT32_MIN, .until = SW_DAY_NEVER};
-    struct sw_place at;
-
-    if (!sw_keys_read(&sw_override_keys, y, &o, diag))
-        return;
-    at = sw_yaml_at(y, "area");
-    if (o.until == SW_DAY_NEVER)
-        sw_diag_add(diag, SW_WARNING, at,
-                    _("%.*s: this never ends; write its last day, until: 2026-12-31"),
-                    SW_STR_ARG(o.area));
-    if (sw_str_trim(sw_override_text(&o, "by")).n == 0)
-        sw_diag_add(diag, SW_WARNING, at,
-                    _("%.*s: no approval is recorded; name the meeting or document under by:"),
-                    SW_STR_ARG(o.area));
-    if (o.until < o.from)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_at(y, "until"), _("until lies before from"));
-    else
-        load_set(rs, sw_yaml_get(y, "set"), o, diag);
-}
-
-void sw_load_areas(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
-{
-    const struct sw_yaml *list = sw_yaml_get(root, "overrides");
-    size_t n = 0;
-
-    sw_keys_read(&sw_areas_keys, root, NULL, diag);
-    if (list == NULL || list->kind != SW_YLIST)
-        return;
-    for (const struct sw_yaml *y = list->first; y != NULL; y = y->next) {
-        const struct sw_yaml *set = sw_yaml_get(y, "set");
-
-        n += set == NULL ? 0 : set->count;
-    }
-    rs->override = SW_ARENA_ARRAY(&rs->arena, struct sw_override, n + 1);
-    for (const struct sw_yaml *y = list->first; y != NULL; y = y->next)
-        load_override(rs, y, diag);
-}
-
-/* ---- the value for an area and day -------------------------------------------------------- */
-
 const struct sw_dated *sw_param_on(const struct sw_param *p, sw_day day)
 {
     const struct sw_dated *d = p->value + p->n - 1;
@@ -458,8 +383,7 @@ const struct sw_dated *sw_param_on(const struct sw_param *p, sw_day day)
     return d;
 }
 
-static void county_value(const struct sw_param *p, sw_day day, struct sw_value *value,
-                         sw_day *until)
+static void value_on(const struct sw_param *p, sw_day day, struct sw_value *value, sw_day *until)
 {
     *value = sw_value_unknown(0);
     *until = SW_DAY_NEVER;
@@ -473,68 +397,8 @@ static void county_value(const struct sw_param *p, sw_day day, struct sw_value *
     }
 }
 
-bool sw_override_concerns(const struct sw_override *o, const struct sw_registry *r, uint32_t area)
-{
-    return sw_area_is_called(r, area, o->area);
-}
-
-const struct sw_override *sw_override_at(const struct sw_ruleset *rs, const struct sw_registry *r,
-                                         uint32_t area, sw_day day, uint32_t param)
-{
-    for (; area != SW_NONE && rs->n_overrides > 0; area = r->area[area].parent) {
-        /* Search backwards, because the last matching override in areas.yaml wins, as in
-         * apply_overrides(). */
-        for (size_t i = rs->n_overrides; i-- > 0;) {
-            const struct sw_override *o = &rs->override[i];
-
-            if (o->param == param && o->from <= day && day <= o->until &&
-                sw_override_concerns(o, r, area))
-                return o;
-        }
-    }
-    return NULL;
-}
-
-bool sw_params_differ(const struct sw_ruleset *rs, const struct sw_registry *r, uint32_t area)
-{
-    for (; area != SW_NONE; area = r->area[area].parent) {
-        for (size_t i = 0; i < rs->n_overrides; i++) {
-            if (sw_override_concerns(&rs->override[i], r, area))
-                return true;
-        }
-    }
-    return false;
-}
-
-/* Applies the parameter overrides of areas.yaml for each area from the county down to `area`, so
- * that the value for the smallest area wins. */
-static void apply_overrides(const struct sw_ruleset *rs, const struct sw_registry *r, uint32_t area,
-                            sw_day day, struct sw_value *value, sw_day *until)
-{
-    if (area == SW_NONE)
-        return;
-    apply_overrides(rs, r, r->area[area].parent, day, value, until);
-    for (size_t i = 0; i < rs->n_overrides; i++) {
-        const struct sw_override *o = &rs->override[i];
-        sw_day next = SW_DAY_NEVER;
-
-        if (!sw_override_concerns(o, r, area))
-            continue;
-        if (day < o->from)
-            next = o->from;
-        else if (day <= o->until && o->until != SW_DAY_NEVER)
-            next = o->until + 1;
-        if (o->from <= day && day <= o->until)
-            value[o->param] = o->value;
-        if (next < until[o->param])
-            until[o->param] = next;
-    }
-}
-
-void sw_params_at(const struct sw_ruleset *rs, const struct sw_registry *r, uint32_t area,
-                  sw_day day, struct sw_value *value, sw_day *until)
+void sw_params_at(const struct sw_ruleset *rs, sw_day day, struct sw_value *value, sw_day *until)
 {
     for (size_t i = 0; i < rs->n_params; i++)
-        county_value(&rs->param[i], day, &value[i], &until[i]);
-    apply_overrides(rs, r, area, day, value, until);
+        value_on(&rs->param[i], day, &value[i], &until[i]);
 }

@@ -108,25 +108,6 @@ struct sw_param {
     bool is_default; /* it comes from `params:` of a rule file, as params.yaml does not have it */
 };
 
-struct sw_override {
-    /* the entry of areas.yaml that defines this per-area value of a parameter */
-    const struct sw_yaml *source;
-    struct sw_str area; /* code or name of the area in which the parameter is overridden */
-    /* first and last day on which this per-area value of a parameter applies */
-    sw_day from, until;
-    uint32_t param;
-    struct sw_value value;
-};
-
-/* Returns why (`key` is "reason") or by whom (`key` is "by") a parameter was overridden for an
- * area, as written in areas.yaml. Returns an empty string if that is not given. */
-static inline struct sw_str sw_override_text(const struct sw_override *o, const char *key)
-{
-    const struct sw_yaml *y = sw_yaml_get(o->source, key);
-
-    return y == NULL ? SW_STR("") : y->text;
-}
-
 struct sw_category {
     struct sw_str name, label;
     /* the fact `risk` of a household that enters monitoring for such a cause; may be empty */
@@ -388,7 +369,6 @@ struct sw_ruleset {
     const struct sw_param *filed_param; /* the same, without the values set in the workbench */
     bool has_replacements;              /* local.yaml redefines something of another file */
     bool is_as_shipped;                 /* such definitions are ignored */
-    struct sw_override *override;
     struct sw_category *category;
     /* the alert levels: [0] is "none", [1] the lowest level and [n_levels] the highest */
     struct sw_level *level;
@@ -397,7 +377,7 @@ struct sw_ruleset {
      * fired(). */
     uint32_t *order;
     uint16_t rank[RULES_MAX]; /* the position of each rule in `order` */
-    size_t n_params, n_overrides, n_categories, n_levels, n_rules;
+    size_t n_params, n_categories, n_levels, n_rules;
     struct sw_wording wording;
     struct sw_routing routing;
     const struct sw_voting *voting; /* the voting policy (voting.h) */
@@ -458,7 +438,7 @@ static inline struct sw_lang *sw_rule_lang(const struct sw_ruleset *rs, const st
 /* The allowed YAML keys of a category, a level and a rule inside a rule file. ruleset.h declares
  * the top-level keys of each file. */
 extern const struct sw_keys sw_category_keys, sw_level_keys, sw_rule_keys;
-extern const struct sw_keys sw_param_keys, sw_param_value_keys, sw_dated_keys, sw_override_keys;
+extern const struct sw_keys sw_param_keys, sw_param_value_keys, sw_dated_keys;
 extern const struct sw_keys sw_deadlines_keys, sw_clocks_keys;
 
 /* Parses `y` as a value of the parameter's type, without checking the range. Returns false and
@@ -491,25 +471,13 @@ bool sw_role_is_default(const struct sw_routing *w, const struct sw_role *r);
 bool sw_prog_reads_var(const struct sw_prog *p, unsigned bank, uint32_t slot);
 /* Returns true if any of the rule's expressions, including its message, reads the parameter. */
 bool sw_rule_reads(const struct sw_rule *r, uint32_t param);
-/* Warns about each override in areas.yaml and each rule that names an area missing from the
- * registry. Does nothing if the registry has no areas. */
+/* Warns about each rule that names an area missing from the registry. Does nothing if the registry
+ * has no areas. */
 void sw_check_areas(const struct sw_ruleset *rs, const struct sw_registry *r, struct sw_diag *diag);
 
-/* Computes all parameter values for an area (or SW_NONE) on a day. value[i] receives the value of
- * parameter i, and until[i] the next day on which it can change, or SW_DAY_NEVER. Both arrays need
- * n_params elements. */
-void sw_params_at(const struct sw_ruleset *rs, const struct sw_registry *r, uint32_t area,
-                  sw_day day, struct sw_value *value, sw_day *until);
-/* Returns the override that sets the parameter for this area on `day`, or NULL if the county-wide
- * value applies. */
-const struct sw_override *sw_override_at(const struct sw_ruleset *rs, const struct sw_registry *r,
-                                         uint32_t area, sw_day day, uint32_t param);
-/* Returns true if `o`, a parameter value that areas.yaml sets for one area, names exactly this
- * area, by code or by name. */
-bool sw_override_concerns(const struct sw_override *o, const struct sw_registry *r, uint32_t area);
-/* Returns true if areas.yaml overrides any parameter, on any day, for this area or for an area that
- * contains it. */
-bool sw_params_differ(const struct sw_ruleset *rs, const struct sw_registry *r, uint32_t area);
+/* Computes all parameter values on a day. value[i] receives the value of parameter i, and until[i]
+ * the next day on which it can change, or SW_DAY_NEVER. Both arrays need n_params elements. */
+void sw_params_at(const struct sw_ruleset *rs, sw_day day, struct sw_value *value, sw_day *until);
 
 /* Returns true if the compiled expression `p`, which must not be NULL, reads events of the
  * stream. */

@@ -57,8 +57,6 @@ void sw_load_default_params(struct sw_ruleset *rs, const struct sw_yaml *root,
                             struct sw_diag *diag);
 /* Loads the `params:` of local.yaml, which take precedence. `root` may be NULL. */
 void sw_load_local_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* Loads the per-area parameter overrides from areas.yaml. The parameters must be loaded first. */
-void sw_load_areas(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 
 /* ---- replacements.c -------------------------------------------------------------------------- */
 

@@ -1,9 +1,8 @@
 /* ruleset.c - compiles a bundle into a ruleset.
  *
- * build() loads the schema, the parameters and the area overrides first. It then loads the
- * categories, levels and lists of all rule files, then all macros, and then the rules, so a rule
- * can use declarations from any file. Finally the rules are sorted and indexed
- * (ruleset_order.c). */
+ * build() loads the schema and the parameters first. It then loads the categories, levels and lists
+ * of all rule files, then all macros, and then the rules, so a rule can use declarations from any
+ * file. Finally the rules are sorted and indexed (ruleset_order.c). */
 #include "base/i18n.h"
 #include "base/word_list.h"
 #include "claim_rules_internal.h"
@@ -15,9 +14,9 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-static const char *const special[] = {"schema.yaml",   "params.yaml",   "areas.yaml",
-                                      "messages.yaml", "calendar.yaml", "cases.yaml",
-                                      "people.yaml",   SW_TUNED,        NULL};
+static const char *const special[] = {"schema.yaml",   "params.yaml", "messages.yaml",
+                                      "calendar.yaml", "cases.yaml",  "people.yaml",
+                                      SW_TUNED,        NULL};
 
 static struct sw_str path_of(struct sw_ruleset *rs, struct sw_str name)
 {
@@ -81,13 +80,11 @@ static void each_rule_file(struct sw_ruleset *rs,
     }
 }
 
-/* Loads params.yaml and applies the values that were changed in the workbench. Returns false on any
- * error, so that the caller can avoid follow-up errors in areas.yaml. */
-static bool load_params(struct sw_ruleset *rs, struct sw_diag *diag)
+/* Loads params.yaml and applies the values that were changed in the workbench. */
+static void load_params(struct sw_ruleset *rs, struct sw_diag *diag)
 {
     const struct sw_bundle_file *yaml = sw_rule_file(rs, SW_STR("params.yaml"));
     const struct sw_yaml *root = NULL;
-    size_t errors = diag->errors;
 
     if (yaml != NULL)
         root = sw_yaml_parse(&rs->arena, path_of(rs, yaml->name), yaml->text, diag);
@@ -99,7 +96,6 @@ static bool load_params(struct sw_ruleset *rs, struct sw_diag *diag)
     rs->filed_param = memcpy(SW_ARENA_ARRAY(&rs->arena, struct sw_param, rs->n_params + 1),
                              rs->param, rs->n_params * sizeof(*rs->param));
     sw_tune_params(rs, tree_of(rs, SW_TUNED), diag);
-    return diag->errors == errors;
 }
 
 /* Defines a rule file's macros (named expressions) twice: for household rules and for area rules.
@@ -307,7 +303,7 @@ static double number_of(struct sw_value v)
     return v.kind == SW_KDOUBLE ? v.d : (double)v.i;
 }
 
-/* Returns the largest value of a parameter over all dates and area overrides, and at least 0. */
+/* Returns the largest value of a parameter over all dates, and at least 0. */
 static double max_value_of(const struct sw_ruleset *rs, uint32_t param)
 {
     const struct sw_param *p = &rs->param[param];
@@ -315,10 +311,6 @@ static double max_value_of(const struct sw_ruleset *rs, uint32_t param)
 
     for (size_t i = 0; i < p->n; i++)
         most = fmax(most, number_of(p->value[i].value));
-    for (size_t i = 0; i < rs->n_overrides; i++) {
-        if (rs->override[i].param == param)
-            most = fmax(most, number_of(rs->override[i].value));
-    }
     return most;
 }
 
@@ -393,16 +385,13 @@ static void load_declarations(struct sw_ruleset *rs, struct sw_diag *diag)
 static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
 {
     const struct sw_replaced_rule *replaced;
-    const struct sw_yaml *areas;
 
     if (!load_schema(rs, diag))
         return;
     parse_files(rs, diag);
     sw_settings_apply(rs, diag);
     replaced = sw_replace_shipped(rs, tree_of(rs, SW_LOCAL_RULES), diag);
-    areas = tree_of(rs, "areas.yaml");
-    if (load_params(rs, diag) && areas != NULL)
-        sw_load_areas(rs, areas, diag);
+    load_params(rs, diag);
     rs->lang = sw_lang_new(SW_LANG_RULES);
     rs->area_lang = sw_lang_new(SW_LANG_RULES);
     if (explains) {

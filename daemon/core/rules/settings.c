@@ -184,26 +184,6 @@ bool sw_line_is_outdated(const struct sw_ruleset *rs, sw_day today)
     return d != NULL && (sw_param_is_example(d) || d->from != change_begins(&rs->param[i], today));
 }
 
-bool sw_any_line_is_outdated(const struct sw_ruleset *rs, const struct sw_registry *r, sw_day today)
-{
-    const int64_t line = sw_param_find(rs, SW_STR(SW_INCOME_LINE));
-    const bool is_county_outdated = sw_line_is_outdated(rs, today);
-    bool has_households = false;
-
-    for (uint32_t area = 0; line >= 0 && today != SW_DAY_NEVER && area < r->area_code.count;
-         area++) {
-        const struct sw_override *o;
-
-        if (r->area[area].first_household == SW_NONE)
-            continue;
-        has_households = true;
-        o = sw_override_at(rs, r, area, today, (uint32_t)line);
-        if (o == NULL ? is_county_outdated : o->from < sw_day_of(sw_civil_of(today).year, 1, 1))
-            return true;
-    }
-    return !has_households && is_county_outdated;
-}
-
 /* Returns the value that the rule folder gives the parameter on `day`. */
 static const struct sw_dated *filed_on(const struct sw_ruleset *rs, const struct sw_param *p,
                                        sw_day day)

@@ -62,9 +62,6 @@ void sw_tuning_put(const struct sw_ruleset *rs, const struct sw_json *changes, s
  * an example or dates from an earlier year. A change of an earlier year's line begins on 1 January.
  */
 bool sw_line_is_outdated(const struct sw_ruleset *rs, sw_day today);
-/* Checks the same for the line in force, with areas.yaml, in every area that has households. */
-bool sw_any_line_is_outdated(const struct sw_ruleset *rs, const struct sw_registry *r,
-                             sw_day today);
 /* Returns the first name in `changes` that is no parameter or rule of `rs`, or an empty string. */
 struct sw_str sw_changes_unknown(const struct sw_ruleset *rs, const struct sw_json *changes);
 /* Appends a Chinese description of `changes` (see sw_tuning_put()) to `out`. Each change is

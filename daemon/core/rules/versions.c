@@ -221,28 +221,10 @@ static void check_area_name(void *ctx, struct sw_str name)
     sw_arena_free(&arena);
 }
 
-static bool concerns_an_area(const struct sw_registry *r, const struct sw_override *o)
-{
-    for (uint32_t a = 0; a < r->area_code.count; a++) {
-        if (r->area[a].is == a && sw_override_concerns(o, r, a))
-            return true;
-    }
-    return false;
-}
-
 void sw_check_areas(const struct sw_ruleset *rs, const struct sw_registry *r, struct sw_diag *diag)
 {
     if (r->area_code.count == 0)
         return;
-    for (size_t i = 0; i < rs->n_overrides; i++) {
-        const struct sw_override *o = &rs->override[i];
-        /* One entry of areas.yaml yields an override for each parameter that it sets. Warn only
-         * once per entry. */
-        bool is_repeat = i > 0 && o[-1].source == o->source;
-
-        if (!is_repeat && !concerns_an_area(r, o))
-            check_area_name(&(struct area_check){r, sw_yaml_at(o->source, "area"), diag}, o->area);
-    }
     for (const struct sw_rule *rule = rs->rule; rule < rs->rule + rs->n_rules; rule++) {
         struct area_check c = {r, sw_yaml_at(rule->source, "when"), diag};
         const bool is_area = rule->subject != OF_HOUSEHOLD;

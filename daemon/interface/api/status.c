@@ -101,7 +101,7 @@ static void put_area_warnings(const struct sw_result *out)
     FIELD_IF(edition != 0, "params_edition", INTEGER, edition, NULL)                               \
     FIELD("rulesets", LIST(OBJECT(ruleset_type)), put_rulesets(out), NULL)                         \
     FIELD("area_warnings", LIST(TEXT), put_area_warnings(out),                                     \
-          .description = "About entries of areas.yaml that match no registered area.")
+          .description = "About names in rules that match no registered area.")
 static const struct sw_result_type rules_type = {"RulesStatus", SW_FIELDS(RULES)};
 
 static void put_rules(const struct sw_result *out, const struct sw_api *api)
@@ -266,8 +266,7 @@ static void put_all(const struct sw_result *out, const struct sw_resource *r, vo
     FIELD_IF(missing != 0, "missing_year", INTEGER, missing,                                       \
              .description =                                                                        \
                  "A year whose holidays are needed but unknown, so deadlines are provisional.")    \
-    FIELD("is_line_outdated", BOOLEAN,                                                             \
-          sw_any_line_is_outdated(out.rules, sw_engine_registry(e), sw_engine_day(e)),             \
+    FIELD("is_line_outdated", BOOLEAN, sw_line_is_outdated(out.rules, sw_engine_day(e)),           \
           .description = "The income line is an example, or dates from an earlier year.")          \
     FIELD("feeds", LIST(OBJECT(sw_feed_type)), put_all(&out, &sw_feed_resource, feeds), NULL)      \
     FIELD("links", LIST(OBJECT(sw_link_type)), sw_links_put(&out, feeds, NULL), NULL)              \

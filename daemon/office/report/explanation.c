@@ -202,19 +202,15 @@ static void print_list(const struct sw_json *rule, const char *key, const char *
     fputc('\n', out);
 }
 
-/* Prints each parameter that the rule read, with the area and reason of an override. */
+/* Prints each parameter that the rule read. */
 static void print_params(const struct sw_json *rule, FILE *out)
 {
     for (const struct sw_json *v = sw_json_first(rule, "used_params"); v != NULL; v = v->next) {
-        struct sw_str area = sw_json_word(v, "area_name");
         struct sw_str changes = sw_json_word(v, "changes_on");
         struct sw_buf value = {0};
 
         put_value(v, sw_json_word(v, "unit"), &value);
         fprintf(out, _("  number  %.*s %s"), SW_STR_ARG(called(v)), value.p);
-        if (area.n > 0)
-            fprintf(out, _(" (%.*s: %.*s)"), SW_STR_ARG(area),
-                    SW_STR_ARG(sw_json_word(v, "reason")));
         if (changes.n > 0)
             fprintf(out, _(", another one from %.*s"), SW_STR_ARG(changes));
         fputc('\n', out);

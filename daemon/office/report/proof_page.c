@@ -54,11 +54,7 @@ static void put_value(struct sw_buf *out, const char *what, const struct sw_json
     sw_buf_printf(out, "%s%s：%.*s = %.*s%.*s", indent, what,
                   SW_STR_ARG(sw_json_word(words, "label")), SW_STR_ARG(text),
                   SW_STR_ARG(sw_json_word(words, "unit")));
-    if (sw_json_word(v, "area").n > 0)
-        sw_buf_printf(out, "（%.*s，%.*s，%.*s）", SW_STR_ARG(sw_json_word(v, "area")),
-                      SW_STR_ARG(sw_json_word(v, "reason")),
-                      SW_STR_ARG(sw_json_word(v, "decided_by")));
-    else if (sw_json_word(v, "rests_on").n > 0)
+    if (sw_json_word(v, "rests_on").n > 0)
         sw_buf_printf(out, "（%.*s）", SW_STR_ARG(sw_json_word(v, "rests_on")));
     sw_buf_char(out, '\n');
 }

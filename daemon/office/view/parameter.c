@@ -23,24 +23,6 @@ static void put_later_values(const struct sw_result *out, const struct sw_param 
         SW_PUT_OBJECT(out, LATER_VALUE);
 }
 
-#define AREA_VALUE(FIELD, FIELD_IF)                                                                \
-    FIELD("name", TEXT, o->area, .description = "The area, as areas.yaml names it.")               \
-    FIELD("value", TEXT, sw_param_format(o->value, text), NULL)
-
-static const struct sw_result_type area_value_type = {"AreaValue", SW_FIELDS(AREA_VALUE)};
-
-static void put_area_values(const struct sw_result *out, size_t param, sw_day today)
-{
-    char text[SW_DOUBLE_SIZE];
-
-    for (size_t i = 0; i < out->rules->n_overrides; i++) {
-        const struct sw_override *o = &out->rules->override[i];
-
-        if (o->param == param && o->until >= today)
-            SW_PUT_OBJECT(out, AREA_VALUE);
-    }
-}
-
 #define PARAMETER(FIELD, FIELD_IF)                                                                 \
     FIELD("name", TEXT, p->name, "参数", "PARAMETER")                                              \
     FIELD("label", TEXT, SW_LABEL_OR_NAME(p), "名称", "LABEL")                                     \
@@ -64,8 +46,7 @@ static void put_area_values(const struct sw_result *out, size_t param, sw_day to
     FIELD("is_whole", BOOLEAN, p->kind == SW_KINT, NULL)                                           \
     FIELD_IF(d->source.n > 0, "source", TEXT, d->source, NULL)                                     \
     FIELD("later_values", LIST(OBJECT(later_value_type)), put_later_values(out, p, today),         \
-          .description = "A change without a date affects neither these nor areas.")               \
-    FIELD("area_values", LIST(OBJECT(area_value_type)), put_area_values(out, i, today), NULL)
+          .description = "A change without a date does not affect these.")
 
 const struct sw_result_type sw_parameter_type = {"TunableParameter", SW_FIELDS(PARAMETER)};
 

@@ -83,8 +83,7 @@ static void put_unused(const struct sw_result *out, const struct sw_gateways *ga
     FIELD_IF(live != SW_DAY_NEVER, "live_on", DATE, live, .description = "The day of go-live.")    \
     FIELD_IF(year != 0, "provisional_year", INTEGER, year,                                         \
              .description = "A year whose holidays have yet to be entered.")                       \
-    FIELD("is_line_outdated", BOOLEAN,                                                             \
-          sw_any_line_is_outdated(out->rules, &out->engine->registry, out->engine->today), NULL)   \
+    FIELD("is_line_outdated", BOOLEAN, sw_line_is_outdated(out->rules, out->engine->today), NULL)  \
     FIELD_IF(gateways != NULL && (out->viewer->permissions & SW_PERMISSION_RESOLVE) != 0,          \
              "unused_gateways", LIST(TEXT), put_unused(out, gateways),                             \
              .description = "The configured gateways that get no messages.")                       \

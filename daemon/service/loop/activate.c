@@ -96,14 +96,14 @@ static const struct sw_ruleset *active_rules(const struct sw_activator *a)
     return sw_engine_rules(sw_service_engine(a->conf.service));
 }
 
-/* Reports the problems in areas.yaml that can only be found by comparing it with the register. */
+/* Reports the names of areas in the rules that the register does not have. */
 static void warn_of_areas(struct sw_activator *a, const struct sw_ruleset *rules)
 {
     struct sw_diag diag = {0};
 
     sw_engine_check_areas(sw_service_engine(a->conf.service), rules, &diag);
     sw_diag_format(&diag, &a->text);
-    log_warnings("areas.yaml", &diag);
+    log_warnings("rules", &diag);
     sw_diag_free(&diag);
 }
 

@@ -151,7 +151,7 @@ const struct sw_registry *sw_engine_registry(const struct sw_engine *e);
  * no snapshot: the engine's owner adds each value before applying the input that has its pseudonym.
  * The engine only reads it, to measure messages and to recognise names in replies. */
 struct sw_directory *sw_engine_directory(const struct sw_engine *e);
-/* Adds a warning to `diag` for each override in `rules` whose area is not in the register. Adds
+/* Adds a warning to `diag` for each area that `rules` name and that is not in the register. Adds
  * none while the register is empty. */
 void sw_engine_check_areas(const struct sw_engine *e, const struct sw_ruleset *rules,
                            struct sw_diag *diag);

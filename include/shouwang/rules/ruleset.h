@@ -2,7 +2,7 @@
  * Layer: rules.
  *
  * A bundle is the text of the files in rules/: schema.yaml, params.yaml,
- * areas.yaml, messages.yaml, people.yaml, cases.yaml, calendar.yaml and the rule files. A ruleset
+ * messages.yaml, people.yaml, cases.yaml, calendar.yaml and the rule files. A ruleset
  * is a compiled bundle. It is immutable; a new bundle compiles to a new ruleset while the old one
  * stays valid. The log stores every bundle that was ever active, so that each case can be explained
  * with the rules that opened it. */
@@ -17,8 +17,8 @@
 
 /* The tables of allowed YAML keys, which define the format of each kind of file in the rule folder.
  * Those of schema.yaml and calendar.yaml are in model/schema.h and model/calendar.h. */
-extern const struct sw_keys sw_rule_file_keys, sw_params_keys, sw_areas_keys, sw_messages_keys,
-    sw_cases_keys, sw_people_keys, sw_test_file_keys;
+extern const struct sw_keys sw_rule_file_keys, sw_params_keys, sw_messages_keys, sw_cases_keys,
+    sw_people_keys, sw_test_file_keys;
 
 struct sw_bundle_file {
     struct sw_str name; /* file name without folder, such as "params.yaml" */

@@ -82,7 +82,6 @@ static void assess_changed(struct sw_engine *e, const struct sw_changed *c, bool
 
 enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
-    uint32_t areas = e->registry.area_code.count;
     uint32_t known = registered_household(e, env);
     bool is_new = known == SW_NONE ? sw_str_starts(env->subject, SW_STR("household/"))
                                    : sw_guard_completes_registration(e, env, known);
@@ -107,8 +106,6 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
         return SW_VERDICT_ACCEPTED;
     }
     sw_grow_registered(e);
-    if (e->registry.area_code.count > areas || sw_str_is(env->type, "registry.area"))
-        sw_forget_params(e);
     if (changed.recoded != SW_NONE)
         sw_follow_recode(e, changed.recoded);
     sw_follow_moves(e, &changed);

@@ -278,12 +278,11 @@ void sw_follow_retraction(struct sw_engine *e, uint32_t household, const struct 
     sw_people_follow(e, &changed);
 }
 
-/* Updates the engine after an area's code, name or parent has changed. Drops the cached parameter
- * values, schedules the area's households and all areas for evaluation, and adds a step to the
- * area's open cases. The area keeps its index, so other references to it stay valid. */
+/* Updates the engine after an area's code, name or parent has changed. Schedules the area's
+ * households and all areas for evaluation, and adds a step to the area's open cases. The area keeps
+ * its index, so other references to it stay valid. */
 void sw_follow_recode(struct sw_engine *e, uint32_t area)
 {
-    sw_forget_params(e);
     for (uint32_t h = sw_area_next_any(&e->registry, area, SW_NONE); h != SW_NONE;
          h = sw_area_next_any(&e->registry, area, h))
         sw_set_due(e, h, e->today);

@@ -178,12 +178,12 @@ static struct sw_event read_leniently(struct sw_engine *e, const struct sw_strea
     return ev;
 }
 
-static enum sw_truth truth_with(struct sw_engine *e, const struct sw_rule *rule, uint32_t subject,
+static enum sw_truth truth_with(struct sw_engine *e, const struct sw_rule *rule,
                                 struct sw_event *ev)
 {
     struct sw_frame frame;
 
-    sw_frame_for_event(e, subject == SW_NONE ? SW_NONE : sw_place_of(e, subject), ev, &frame);
+    sw_frame_for_event(e, ev, &frame);
     return sw_eval_truth(rule->when, &frame, NULL);
 }
 
@@ -209,10 +209,9 @@ static struct emergency examine(struct sw_engine *e, const struct sw_envelope *e
     ev = read_leniently(e, st, readable == SW_READ_ALL ? env : &unread);
     for (uint32_t r = 0; r < e->rules->n_rules; r++) {
         const struct sw_rule *rule = &e->rules->rule[r];
-        const enum sw_truth truth =
-            reads(e, rule, st) ? truth_with(e, rule, found.subject, &ev) : SW_FALSE;
+        const enum sw_truth truth = reads(e, rule, st) ? truth_with(e, rule, &ev) : SW_FALSE;
 
-        if (truth == SW_FALSE || truth == truth_with(e, rule, found.subject, NULL))
+        if (truth == SW_FALSE || truth == truth_with(e, rule, NULL))
             continue;
         found.cause = cause_of(e, rule);
         if (truth == SW_TRUE)

@@ -166,9 +166,6 @@ void sw_task_recount_request(struct sw_engine *e);
 bool sw_task_recount_take(struct sw_engine *e);
 /* Returns the copy of the engine that evaluates the shadow ruleset, or NULL if there is none. */
 struct sw_engine *sw_shadow_engine(const struct sw_engine *e);
-/* Drops the cached parameter values of the active and the shadow ruleset. Call it when an area is
- * added, renamed or moved, since overrides are looked up by area. */
-void sw_forget_params(struct sw_engine *e);
 
 /* ---- evaluate.c --------------------------------------------------------------------------- */
 

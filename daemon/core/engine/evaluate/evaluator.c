@@ -68,10 +68,3 @@ struct sw_engine *sw_shadow_engine(const struct sw_engine *e)
 {
     return e->evaluator->shadow.engine;
 }
-
-void sw_forget_params(struct sw_engine *e)
-{
-    sw_frames_drop_params(e);
-    if (sw_shadow_engine(e) != NULL)
-        sw_frames_drop_params(sw_shadow_engine(e));
-}

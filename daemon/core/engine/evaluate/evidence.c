@@ -50,33 +50,13 @@ struct sw_str sw_param_source_on(const struct sw_param *param, sw_day day)
     return source;
 }
 
-struct sw_str sw_override_place(const struct sw_registry *r, struct sw_str area)
-{
-    uint32_t a = sw_registry_area(r, area);
-
-    return a == SW_NONE ? area : sw_area_name(r, a);
-}
-
-const struct sw_override *sw_page_override(const struct sw_page *p, uint32_t param)
-{
-    return sw_override_at(p->view->rules, &p->view->registry, sw_place_of(p->view, p->subject),
-                          p->day, param);
-}
-
-/* Writes the JSON members that justify a parameter's value: the entry of areas.yaml that overrides
- * it for this area, or else the document that the parameter's `source` names. */
+/* Writes the document that the parameter's `source` names, as a JSON member. */
 static void put_origin(struct sw_page *p, uint32_t param)
 {
-    const struct sw_override *o = sw_page_override(p, param);
     struct sw_str source = sw_param_source_on(&p->view->rules->param[param], p->day);
 
-    if (o != NULL) {
-        sw_jw_member(&p->w, "area", sw_override_place(&p->view->registry, o->area));
-        sw_jw_member(&p->w, "reason", sw_override_text(o, "reason"));
-        sw_jw_member(&p->w, "decided_by", sw_override_text(o, "by"));
-    } else if (source.n > 0) {
+    if (source.n > 0)
         sw_jw_member(&p->w, "rests_on", source);
-    }
 }
 
 static void put_param_words(struct sw_jw *w, const struct sw_param *param)
@@ -296,8 +276,7 @@ static void put_param_value(struct sw_page *p, uint32_t slot)
 {
     const struct sw_param *param = &p->view->rules->param[slot];
     struct sw_value v = p->frame.bank[BANK_PARAMS][slot];
-    const bool is_usual = sw_page_override(p, slot) == NULL &&
-                          sw_str_eq(sw_param_source_on(param, p->day), usual_source(param));
+    const bool is_usual = sw_str_eq(sw_param_source_on(param, p->day), usual_source(param));
 
     if (is_usual && param->n == 1 && param->value[0].from <= p->day)
         return;

@@ -18,14 +18,9 @@ struct sw_newest {
 /* Stores in `out` the indexes of the parameters (BANK_PARAMS) or household facts (BANK_HOUSEHOLD)
  * that the rule reads, each once and at most `most` of them. Returns their number. */
 size_t sw_rule_slots(const struct sw_rule *r, unsigned bank, uint32_t *out, size_t most);
-/* Returns the source, such as a policy document, that the rule files cite for the county-wide value
- * of the parameter on `day`. */
+/* Returns the source, such as a policy document, that the rule files cite for the value of the
+ * parameter on `day`. */
 struct sw_str sw_param_source_on(const struct sw_param *param, sw_day day);
-/* Returns the entry of areas.yaml that sets the parameter for the subject, or NULL. */
-const struct sw_override *sw_page_override(const struct sw_page *p, uint32_t param);
-/* Returns the registered name of an area that areas.yaml gives by code, or the text itself if it is
- * no known code. */
-struct sw_str sw_override_place(const struct sw_registry *r, struct sw_str area);
 /* Returns the label, or the name if there is no label. */
 struct sw_str sw_label_or_name(struct sw_str label, struct sw_str name);
 /* Returns the item that a field's value stands for, or NULL if it is no enum. An enum value does

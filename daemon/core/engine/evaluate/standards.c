@@ -6,7 +6,7 @@
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/state/records.h"
 
-static bool param_changes(const struct sw_engine *e, uint32_t area, uint32_t param, sw_day day)
+static bool param_changes(const struct sw_engine *e, uint32_t param, sw_day day)
 {
     const struct sw_param *p = &e->rules->param[param];
 
@@ -14,19 +14,12 @@ static bool param_changes(const struct sw_engine *e, uint32_t area, uint32_t par
         if (p->value[i].from == day)
             return true;
     }
-    for (size_t i = 0; i < e->rules->n_overrides; i++) {
-        const struct sw_override *o = &e->rules->override[i];
-
-        if (o->param == param && (o->from == day || o->until == day - 1) &&
-            sw_override_concerns(o, &e->registry, area))
-            return true;
-    }
     return false;
 }
 
 /* Checks whether the rule comes into force on `day`, or a parameter that its condition reads takes
- * a new value in this area on that day. */
-static bool is_dated(const struct sw_engine *e, uint32_t area, const struct sw_rule *r, sw_day day)
+ * a new value on that day. */
+static bool is_dated(const struct sw_engine *e, const struct sw_rule *r, sw_day day)
 {
     const uint32_t *param = NULL;
     size_t n = sw_prog_vars(r->when, BANK_PARAMS, &param);
@@ -34,16 +27,15 @@ static bool is_dated(const struct sw_engine *e, uint32_t area, const struct sw_r
     if (r->from == day)
         return true;
     for (size_t i = 0; i < n; i++) {
-        if (param_changes(e, area, param[i], day))
+        if (param_changes(e, param[i], day))
             return true;
     }
     return false;
 }
 
-static bool rule_changes(const struct sw_engine *e, uint32_t area, const struct sw_rule *r,
-                         sw_day day)
+static bool rule_changes(const struct sw_engine *e, const struct sw_rule *r, sw_day day)
 {
-    return sw_rules_since(e) == day || is_dated(e, area, r, day);
+    return sw_rules_since(e) == day || is_dated(e, r, day);
 }
 
 bool sw_rule_in_force(const struct sw_rule *r, sw_day day)
@@ -64,15 +56,14 @@ static bool is_reported_today(const struct sw_engine *e, uint32_t subject, uint3
 bool sw_by_standard(const struct sw_engine *e, uint32_t subject, uint32_t rule)
 {
     const struct sw_ruleset *rs = e->rules;
-    uint32_t area = sw_place_of(e, subject);
 
     if (e->ctx.event_day != SW_DAY_NEVER || is_reported_today(e, subject, rule))
         /* An area's event or a report caused this evaluation, and not a change of rules. */
         return false;
     for (uint32_t k = 0; k < rs->n_rules; k++) {
         if (sw_rules_has(&rs->needs[rule], k) &&
-            (rule_changes(e, area, &rs->rule[k], e->today) ||
-             rule_changes(e, area, &rs->rule[k], e->today - rs->rule[rule].wait)))
+            (rule_changes(e, &rs->rule[k], e->today) ||
+             rule_changes(e, &rs->rule[k], e->today - rs->rule[rule].wait)))
             return true;
     }
     return false;

@@ -61,8 +61,7 @@ static void build_frame(struct sw_sweep *s, struct sw_engine *e, uint32_t subjec
     s->has_frame = true;
     s->n_frames++;
     s->budget = s->frame.budget;
-    s->applies = s->value != NULL && sw_override_at(e->rules, &e->registry, sw_place_of(e, subject),
-                                                    e->today, s->param) == NULL;
+    s->applies = s->value != NULL;
     if (s->applies) {
         memcpy(s->params, s->frame.bank[BANK_PARAMS], e->rules->n_params * sizeof(s->params[0]));
         s->frame.bank[BANK_PARAMS] = s->params;

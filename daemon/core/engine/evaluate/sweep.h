@@ -32,7 +32,7 @@ struct sw_sweep {
     /* The caller clears this when the subject, its events or the day have changed. */
     bool has_frame;
     const struct sw_rule_set *excluded; /* rules that are to count as false, or NULL */
-    bool applies; /* there are values, and the frame's area does not override the parameter */
+    bool applies;                       /* there are values */
 
     /* The remaining members are private to sweep.c. */
     const struct sw_value *value;

@@ -132,7 +132,6 @@ bool sw_register_import_undo(struct sw_engine *e, uint32_t most)
     sw_rows_undone(&e->registry);
     for (uint32_t area = 0; area < sw_area_count(e); area++)
         sw_around_due(e, area, NULL, REMOVAL_NONE);
-    sw_forget_params(e);
     sw_people_follow(e, &(struct sw_changed){.people = true});
     sw_owners_mark_changed(e);
     sw_phones_prune(e);

@@ -84,7 +84,6 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this ruleset was not prepared for activation"));
     was = e->ctx.replaying || is_unused(e) ? NULL
                                            : sw_shadow_before_change(e, e->pipeline->next_rules);
-    sw_forget_params(e);
     sw_frames_free(e->frames);
     e->rules = e->pipeline->next_rules;
     e->frames = sw_frames_new(e->rules);

@@ -6,7 +6,6 @@
 #include "core/engine/state/state.h"
 
 /* Returns `text`, followed by a note that names those parameters, in e->arena. */
-struct sw_str sw_note_examples(struct sw_engine *e, uint32_t subject, const struct sw_prog *prog,
-                               struct sw_str text);
+struct sw_str sw_note_examples(struct sw_engine *e, const struct sw_prog *prog, struct sw_str text);
 
 #endif

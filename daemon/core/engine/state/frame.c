@@ -1,7 +1,7 @@
 /* frame.c - builds the frame, which is the data that the rule language sees of one subject on one
  * day.
  *
- * For a household, that is its facts, its members, its area's parameters, its own streams and the
+ * For a household, that is its facts, its members, the parameters, its own streams and the
  * streams of the areas that contain it. The streams of an area are read in areas.c. */
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/state/entries.h"
@@ -17,26 +17,6 @@ enum { HOUSEHOLD_BUDGET = 100000, AREA_BUDGET = 20000000 };
 
 /* ---- parameters --------------------------------------------------------------------------- */
 
-static void drop_cache(struct sw_param_cache *c)
-{
-    free(c->value);
-    free(c->until);
-    *c = (struct sw_param_cache){.day = SW_DAY_NEVER};
-}
-
-static void drop_caches(struct sw_frames *f)
-{
-    drop_cache(&f->base);
-    for (uint32_t i = 0; i < f->area_params.n; i++)
-        drop_cache(&f->area_params.at[i]);
-    f->area_params.n = 0;
-}
-
-void sw_frames_drop_params(struct sw_engine *e)
-{
-    drop_caches(e->frames);
-}
-
 /* Checks whether any of `n` facts or parameters changes on a later day; `until` holds the day of
  * each one's next change. Usually none does, and rules can then skip looking up the dates. */
 static bool any_change(const sw_day *until, size_t n)
@@ -48,37 +28,22 @@ static bool any_change(const sw_day *until, size_t n)
     return false;
 }
 
-static void fill_cache(struct sw_engine *e, struct sw_param_cache *c, uint32_t area)
+/* Returns today's parameter values. They are computed once a day. */
+static struct sw_param_cache *params_of(struct sw_engine *e)
 {
+    struct sw_param_cache *c = &e->frames->params;
     size_t n = e->rules->n_params;
 
     if (c->day == e->today)
-        return;
+        return c;
     c->day = e->today;
     if (c->value == NULL) {
         c->value = sw_calloc(n, sizeof(*c->value));
         c->until = sw_calloc(n, sizeof(*c->until));
     }
-    sw_params_at(e->rules, &e->registry, area, e->today, c->value, c->until);
+    sw_params_at(e->rules, e->today, c->value, c->until);
     c->changes = any_change(c->until, n);
     sw_prune_rules(e, c);
-}
-
-/* Returns today's parameter values for an area: the county's, unless an override applies to the
- * area. Each area is checked for overrides once, until sw_forget_params() is called. */
-static struct sw_param_cache *params_of(struct sw_engine *e, uint32_t area)
-{
-    struct sw_param_cache *c;
-
-    while (area != SW_NONE && e->frames->area_params.n <= area && e->rules->n_overrides > 0) {
-        bool own = sw_params_differ(e->rules, &e->registry, e->frames->area_params.n);
-
-        *SW_ADD(e->frames->area_params) = (struct sw_param_cache){.day = SW_DAY_NEVER, .own = own};
-    }
-    c = area < e->frames->area_params.n && e->frames->area_params.at[area].own
-            ? &e->frames->area_params.at[area]
-            : &e->frames->base;
-    fill_cache(e, c, c == &e->frames->base ? SW_NONE : area);
     return c;
 }
 
@@ -503,7 +468,7 @@ void sw_frame_for_rules(struct sw_engine *e, uint32_t subject, const struct sw_r
                         struct sw_frame *f)
 {
     static const struct sw_host host = {open_stream, next_record};
-    struct sw_param_cache *params = params_of(e, sw_place_of(e, subject));
+    struct sw_param_cache *params = params_of(e);
     bool is_area = sw_is_area(subject);
     bool is_lazy = !is_area && (rules != NULL || e->ctx.backtest != NULL);
     bool facts_change = false;
@@ -594,10 +559,10 @@ static bool next_of_single(void *unused, struct sw_cursor *c)
     return true;
 }
 
-void sw_frame_for_event(struct sw_engine *e, uint32_t area, struct sw_event *ev, struct sw_frame *f)
+void sw_frame_for_event(struct sw_engine *e, struct sw_event *ev, struct sw_frame *f)
 {
     static const struct sw_host single = {open_single, next_of_single};
-    const struct sw_param_cache *params = params_of(e, area);
+    const struct sw_param_cache *params = params_of(e);
 
     clear_facts(e);
     memset(e->frames->fired, SW_TRUTH_UNKNOWN, e->rules->n_rules);
@@ -625,7 +590,7 @@ double sw_figure(const struct sw_engine *e, enum sw_rule_figure which, struct sw
 
 bool sw_has_candidates(struct sw_engine *e, uint32_t household)
 {
-    sw_candidates_begin(e, household, params_of(e, sw_place_of(e, household)));
+    sw_candidates_begin(e, household, params_of(e));
     household_of(e, household, NULL);
     sw_add_hit_candidates(e, household);
     for (size_t w = 0; w < RULE_WORDS; w++)
@@ -658,7 +623,7 @@ struct sw_frames *sw_frames_new(const struct sw_ruleset *rules)
     f->reads = sw_reads_new(rules->lang);
     f->area_reads = sw_reads_new(rules->area_lang);
     f->fired = sw_calloc(rules->n_rules + 1, 1);
-    f->base.day = SW_DAY_NEVER;
+    f->params.day = SW_DAY_NEVER;
     for (uint32_t i = 0; i < rules->schema->n_streams; i++) {
         f->is_area_stream[i] = rules->schema->streams[i].scope == SW_AREA;
         if (f->is_area_stream[i])
@@ -669,8 +634,8 @@ struct sw_frames *sw_frames_new(const struct sw_ruleset *rules)
 
 void sw_frames_free(struct sw_frames *f)
 {
-    drop_caches(f);
-    free(f->area_params.at);
+    free(f->params.value);
+    free(f->params.until);
     sw_reads_free(f->reads);
     sw_reads_free(f->area_reads);
     sw_seen_free(f);

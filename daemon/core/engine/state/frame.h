@@ -18,10 +18,9 @@ void sw_frame_for_rules(struct sw_engine *e, uint32_t subject, const struct sw_r
 /* Prepares a frame for expressions about a household, even if the subject is an area. An area then
  * has its parameters, but no known facts and no events. */
 void sw_frame_as_household(struct sw_engine *e, uint32_t subject, struct sw_frame *f);
-/* Prepares a frame for a household of which nothing is known but its area, which may be SW_NONE,
- * and the one event `ev`, which may be NULL. */
-void sw_frame_for_event(struct sw_engine *e, uint32_t area, struct sw_event *ev,
-                        struct sw_frame *f);
+/* Prepares a frame for a household of which nothing is known but the one event `ev`, which may be
+ * NULL. */
+void sw_frame_for_event(struct sw_engine *e, struct sw_event *ev, struct sw_frame *f);
 /* Evaluates one of the ruleset's figures for the household whose frame is `f`. Returns NAN if the
  * rules do not define it or its value is unknown. */
 double sw_figure(const struct sw_engine *e, enum sw_rule_figure which, struct sw_frame *f);
@@ -41,9 +40,6 @@ const struct sw_rule_set *sw_frame_candidates(const struct sw_engine *e);
 struct sw_frames *sw_frames_new(const struct sw_ruleset *rules);
 /* Frees the scratch memory and caches from sw_frames_new(). */
 void sw_frames_free(struct sw_frames *f);
-/* Drops this engine's cached parameter values. Unlike sw_forget_params(), it leaves those of the
- * shadow ruleset. */
-void sw_frames_drop_params(struct sw_engine *e);
 /* Returns whether the subject is a household, village, township or county. Returns SUBJECT_KINDS
  * for an area below village level and for an additional code of a recoded area; no rules apply to
  * those. */

@@ -21,12 +21,10 @@ struct about {
     uint32_t number; /* the household's or area's index in the register */
 };
 
-/* The parameter values of one area on one day. */
+/* The parameter values on one day. */
 struct sw_param_cache {
     sw_day day;
-    /* `own` is set if the area has parameter values of its own; otherwise the county's cache is
-     * used. `changes` is set if a value will change on a later day. */
-    bool own, changes;
+    bool changes; /* a value will change on a later day */
     struct sw_value *value;
     sw_day *until;
     /* The rules that need not be evaluated for a household that has none of the events they read,
@@ -51,10 +49,7 @@ struct sw_frames {
     uint8_t *fired;
     /* The rules that are not already known to be false for the subject being evaluated. */
     struct sw_rule_set candidates;
-    /* The county-wide parameter values, for areas without values of their own. */
-    struct sw_param_cache base;
-    /* the cached parameter values of each area, by its index */
-    SW_ROWS(struct sw_param_cache) area_params;
+    struct sw_param_cache params;
     /* For each type of event, the households that have such events. Area rules use this index. */
     struct sw_seen *seen;
     /* The number of event types in `seen`, the index of households by type of event. It is 0 if

@@ -44,7 +44,7 @@ struct sw_income sw_income_of(struct sw_engine *view, uint32_t household)
     double own = sw_figure(view, FIGURE_NET_OWN, &f);
     struct sw_value text;
 
-    income.is_line_example = sw_reads_example(view, household, view->rules->figure[FIGURE_LINE]);
+    income.is_line_example = sw_reads_example(view, view->rules->figure[FIGURE_LINE]);
     income.heads = whole(heads);
     income.per_head = whole(sw_figure(view, FIGURE_INCOME, &f) / heads);
     income.has_net_own = !isnan(own);

@@ -7,8 +7,8 @@
 
 /* ---- examples.c ------------------------------------------------------------------------------ */
 
-/* Checks whether `prog` reads a parameter whose value for the subject is an example today. */
-bool sw_reads_example(const struct sw_engine *e, uint32_t subject, const struct sw_prog *prog);
+/* Checks whether `prog` reads a parameter whose value is an example today. */
+bool sw_reads_example(const struct sw_engine *e, const struct sw_prog *prog);
 
 /* ---- areas.c --------------------------------------------------------------------------------- */
 

@@ -26,8 +26,6 @@ static bool has_later_dates(const struct sw_ruleset *rs, sw_day until)
         any |= rs->rule[i].enabled && rs->rule[i].from > until;
     for (size_t i = 0; i < rs->n_params; i++)
         any |= rs->param[i].value[rs->param[i].n - 1].from > until;
-    for (size_t i = 0; i < rs->n_overrides; i++)
-        any |= rs->override[i].from > until;
     return any;
 }
 

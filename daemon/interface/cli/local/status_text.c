@@ -80,7 +80,7 @@ static void print_rules(const struct sw_json *rules, const struct sw_config *con
     if (sw_json_int(rules, "params_edition") != 0)
         fprintf(out, _("            parameters, edition %.*s\n"), WORD(rules, "params_edition"));
     for (const struct sw_json *v = sw_json_first(rules, "area_warnings"); v != NULL; v = v->next)
-        fprintf(out, _("            warning, areas.yaml: %.*s\n"), SW_STR_ARG(v->text));
+        fprintf(out, _("            warning: %.*s\n"), SW_STR_ARG(v->text));
 }
 
 static void print_county(const struct sw_json *county, FILE *out)
@@ -241,7 +241,7 @@ static void print_status(const struct sw_json *status, const struct sw_config *c
     print_rules(sw_json_get(status, "active_rules"), config, out);
     if (sw_json_is_true(status, "is_line_outdated"))
         fprintf(out, _("income line an example, or from an earlier year: enter this year's in the "
-                       "workbench, and check areas.yaml\n"));
+                       "workbench\n"));
     print_county(sw_json_get(status, "county"), out);
     print_store(status, out);
     sw_api_backups_print(sw_json_get(status, "backup"), out);

@@ -9,16 +9,12 @@ clock_at "2026-03-02 10:00"
 start_daemon || exit 1
 two_townships
 
-is_outdated_with() { # is_outdated_with AREA FIRST_DAY: gives only that area a line of its own
-    echo "overrides: [{area: $1, from: $2, until: 2026-12-31, set: {income_line: 9000}, reason: 另定, by: 县里}]" >"$work/rules/areas.yaml"
-    shouwang rules reload >>"$work/rules.log" 2>&1
-    status_of .is_line_outdated
-}
-is "$(is_outdated_with 610999000000 2026-01-01)" false "an example that applies nowhere gives no warning"
-is "$(is_outdated_with 610999101000 2026-01-01)" true "one that applies in a township does"
-sed -i '/value: 8700/a\      - {from: 2026-01-01, value: 9100, source: 本省的线}' "$work/rules/income.yaml"
-is "$(is_outdated_with 610999101000 2026-01-01)" false "until the county has this year's line"
-is "$(is_outdated_with 610999101000 2025-01-01)" true "a township's line from last year gives a warning"
+is "$(status_of .is_line_outdated)" true "an example line gives a warning"
+sed -i '/value: 8700/a\      - {from: 2025-06-01, value: 9000, source: 本省的线}' "$work/rules/income.yaml"
+is_outdated() { shouwang rules reload >>"$work/rules.log" 2>&1 && status_of .is_line_outdated; }
+is "$(is_outdated)" true "so does the county's line of last year"
+sed -i '/value: 9000, source: 本省/a\      - {from: 2026-01-01, value: 9100, source: 本省的线}' "$work/rules/income.yaml"
+is "$(is_outdated)" false "this year's line does not"
 
 list_absent() { shouwang setting set absent_feeds "[$1]" 2>&1; }
 feed() { items feed list | jq -r 'select(.feed == "医保局") | "\(.is_absent) \(.troubles | length)"'; }

@@ -58,12 +58,12 @@ like "$(shouwang match list | tr -s ' ')" "李四 1948" "and the county sees the
 
 # ---- rule files copied from a page or chat -------------------------------------------------------
 cp -rL "$top/rules" "$work/copied"
-printf 'overrides:\n\u00a0\u00a0- area: 大溪镇\n' >"$work/copied/areas.yaml"
-like "$(shouwang rules check "$work/copied")" "areas.yaml:2:1: error: this is no ordinary blank (U+00A0)" \
+printf 'rules:\n\u00a0\u00a0- rule: pasted\n' >"$work/copied/pasted.yaml"
+like "$(shouwang rules check "$work/copied")" "pasted.yaml:2:1: error: this is no ordinary blank (U+00A0)" \
     "blanks that are none are reported where they stand"
 
 # ---- files that would be ignored -----------------------------------------------------------------
-printf 'overrides: []\n' >"$work/copied/areas.yaml"
+rm "$work/copied/pasted.yaml"
 mkdir "$work/copied/2026"
 touch "$work/copied/"{local.yml,新规则.yaml.txt,params.xlsx,.swp} "$work/copied/feeds/教育局.yml"
 out=$(shouwang rules check "$work/copied")

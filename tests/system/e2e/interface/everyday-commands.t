@@ -162,8 +162,6 @@ sed -e 's/^params: .*/params: 8/' -e '/^water_days:/s/value: [0-9]*/value: ７/'
 printf '名称,数值\nwater_days,9\n' >"$work/rules/params.csv"
 unread="params.csv: warning: this file is not read: names of rule files end in .yaml"
 like "$(shouwang rules check)" "$unread" "a table of parameters is not ignored silently"
-printf 'overrides:\n  - {area: 石桥村, set: {bill_line: 4000}, reason: 高寒, by: 专班}\n%s\n' \
-    '  - {area: 石桥乡, set: {bill_line: 3000}, reason: 写错}' >"$work/rules/areas.yaml"
 echo 'rules: [{rule: local_car, label: 有车, level: yellow, when: hh.township == "大溪" && hh.car}]' >"$work/rules/places.yaml"
 out=$(shouwang rules reload 2>&1)
 ok $? "the export is taken, with full-width digits"
@@ -171,17 +169,15 @@ like "$out" "no area is called 大溪, so this changes nothing" "a rule's unknow
 rm "$work/rules/places.yaml"
 like "$out" "$unread" "the reload also warns of the table"
 rm "$work/rules/params.csv"
-like "$out" "areas.yaml:3:12: warning: no area is called 石桥乡, so this changes nothing; did you mean 石桥村?" \
-    "a place nobody knows is reported"
 wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | gojq -r .active_rules.params_edition)\" = 8 ]"
 ok $? "its edition is active"
 out=$(shouwang status)
 like "$out" "parameters, edition 8" "status names it"
 like "$out" "$(sed -n 's/^version: //p' "$work/rules/base.yaml") (base.yaml)" "and the edition of the rules"
-like "$out" "warning, areas.yaml: no area is called 石桥乡" "and what is odd"
+like "$out" "warning: no area is called 大溪" "and what is odd"
 event b9 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":60000}' |
     shouwang event publish -
-like "$(shouwang case show 100)" "参数第8版，第3次启用，石桥村 " "a case remembers by which numbers it came about"
+like "$(shouwang case show 100)" "参数第8版，第3次启用" "a case remembers by which numbers it came about"
 
 # ---- exclusive ownership, clean shutdown, fast start ---------------------------------------------
 out=$("$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>&1)

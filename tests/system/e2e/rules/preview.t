@@ -109,8 +109,7 @@ sed -i 's/value: 2000,/&x/' "$work/other/local.yaml"
 out=$(preview "$work/other" 2>&1)
 is $? 1 "a folder with an error"
 like "$out" "local.yaml:" "is reported with its position"
-printf 'overrides:\n  - {area: 石桥寸, from: 2026-06-01, until: 2027-12-31, set: {bill_line: 4000}, reason: 汛期, by: 会议}\n' \
-    >"$work/rules/areas.yaml"
+echo 'rules: [{rule: local_car, label: 有车, level: yellow, when: hh.village == "石桥寸" && hh.car}]' >"$work/rules/places.yaml"
 out=$(preview 2>&1)
 like "$out" "石桥寸" "a place that nobody knows is found before the rules are saved"
 out=$(preview --date tomorrow 2>&1)

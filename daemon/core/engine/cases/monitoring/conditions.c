@@ -84,9 +84,8 @@ struct sw_condition_result sw_condition_check(struct sw_engine *e, const struct 
     if (r.truth == SW_TRUTH_UNKNOWN && !sw_is_area(c->subject))
         sw_missing_collect(e, &f, &r.missing);
     if (r.truth != SW_TRUE)
-        r.text = r.truth == SW_FALSE
-                     ? sw_note_examples(e, c->subject, test->when, unmet_text(e, test, &f))
-                     : unknown_text(e, test, &r.missing);
+        r.text = r.truth == SW_FALSE ? sw_note_examples(e, test->when, unmet_text(e, test, &f))
+                                     : unknown_text(e, test, &r.missing);
     return r;
 }
 

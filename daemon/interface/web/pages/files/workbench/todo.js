@@ -392,7 +392,7 @@ function OutdatedLine() {
     data.is_line_outdated &&
     html`
       <p class="card dim">
-        收入监测线还是示例或往年的数（按地区另定的，请管机器的人改）。
+        收入监测线还是示例或往年的数。
         <a href="#tune">填今年的</a>
       </p>
     `

@@ -251,7 +251,6 @@ const remarksOn = p =>
     p.source,
     p.since && `${p.since}起`,
     p.default_value && `规则文件里是${shown(p.default_value)}`,
-    ...p.area_values.map(v => `只在${v.name}是${v.value}`),
   ]
     .filter(Boolean)
     .join('。');
