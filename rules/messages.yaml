@@ -88,7 +88,7 @@ clocks:
     - {at: 200, do: escalate, every: 100}
 
 # ---- 少打扰 ----
-# 少发靠合并，不靠扣下。能让预警晚到的只有四样：免打扰、等几分钟合成一条、静默、激增排队；个案里写明原因和到什么时候。
+# 少发靠合并，不靠扣下。能让预警晚到的只有三样：免打扰、等几分钟合成一条、激增排队；个案里写明原因和到什么时候。
 
 # 免打扰：这段时间不给个人发短信，推迟到结束时；最高级（红色）随时发。levels: [yellow] 可改成只推迟黄色；
 # counties: 里可给个别县另定：- {area: 平川县, from: "22:00", until: "06:30"}
@@ -120,8 +120,6 @@ visit_budget: {per_township: 10, period: day}
 applications: {codes_per_day: 100, answers_per_day: 100, per_network: 30}
 # 待办事项先提醒最近一级能办的人；每过这么多个工作日还没有办，就同时提醒再上一级
 review_escalation_days: 3
-# 静默（shouwang silence）：一次最多静默多大一份农户，最长多少天
-silence: {share: 0.1, longest: 90d}
 # 改规则：生效前先测算。新增预警和升级的户、新开的个案、新列的任务，有一样超过这里的数，就先不生效，旧规则照用，
 # 等人放行（shouwang rules reload --release）。按正在用的规则里写的数；不写的不限
 activation: {households: 300, cases: 300, tasks: 1000}

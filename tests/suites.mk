@@ -43,7 +43,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             rules/backtest rules/json-schema rules/new-benefit rules/preview rules/rule-versions \
             rules/rules-end-cases rules/rules-interrupted rules/settings scoring/benefit-periods \
             scoring/simulated-year second_person/typed-number storms/first-morning \
-            storms/month-end-during-storm storms/storms-and-silences storms/visit-budget
+            storms/month-end-during-storm storms/mistyped-threshold storms/visit-budget
 long_crash := disk emergency endpoints fatal kill kill-shipped-rules
 long_unit := engine_arrival_order engine_deadlines engine_explain engine_notices \
              engine_rule_pruning engine_ruletests mutants record restart_from_store retention \

@@ -45,9 +45,9 @@ const table = [
   ...Object.entries({
     [OFFICE]: ['workbench/session'],
     auditor: ['audit/list?kind=viewed', 'audit/list?from=2026-01-01&format=csv'],
-    [WORKBENCH]: ['household/list', 'income/list', 'benefit/list', 'review/list', 'workbench/map', 'task/list', 'case/list', 'household/list?search=张德福', 'household/list?unowned=true', 'staff/list?unreachable=true', 'silence/list'],
+    [WORKBENCH]: ['household/list', 'income/list', 'benefit/list', 'review/list', 'workbench/map', 'task/list', 'case/list', 'household/list?search=张德福', 'household/list?unowned=true', 'staff/list?unreachable=true'],
     [HERE]: ['household/show?household=H1040', `household/list?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `benefit/list?area=${VILLAGE}`, `case/show?case=${N}`, `task/list?area=${VILLAGE}`, `case/list?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `form/fill?case=${N}&name=check`, `form/print?forms=all&cases=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
-    [MANAGE]: [`report/visits?area=${TOWN}`, `report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
+    [MANAGE]: [`report/visits?area=${TOWN}`, `report/stats?group_by=rule&from=2026-01&area=${TOWN}`],
     'town stranger county': ['token/list'],
     county: ['storm/list', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'feed/compare', 'household/to-enter?area=610999000000', 'message/dead',
       'staff/list', `staff/posts?area=${VILLAGE}`,
@@ -59,9 +59,6 @@ const table = [
   command(HERE, 'task/close', { household: 'H1000', rule: 'loan', reason: '试' }),
   command(MANAGE, 'case/act', { case: N, act: 'remind' }),
   command(MANAGE, 'household/assign', { household: 'H1059', cadre: '程敬堂' }),
-  command(MANAGE, 'silence/add', { area: VILLAGE, rule: 'absence', until: '2026-11-20', reason: '试' }),
-  command('county', 'silence/add', { rule: 'absence', until: '2026-11-20', reason: '试' }),
-  command(MANAGE, 'silence/expire', { silence: 1, reason: '试' }),
   command('county', 'upload/send', { key: 'k', name: '表.csv', size: 9 }), command('county', 'upload/cancel', { upload: 1 }),
   command('', 'household/erase', { household: 'H1000', reason: '试' }),
   command(MANAGE, 'reply/record', { household: 'H1058', kind: 'ill' }),
@@ -107,7 +104,7 @@ await test('no path of routes.c is missing above', async () => {
 
 await test("lists and figures have nothing of another's town", async () => {
   await county.publish(['registry.household', 'household/H2000', { area: VILLAGE, name: '孙新来', kind: 'out' }]);
-  for (const path of ['workbench/map', 'case/list', 'household/list', 'income/list', 'benefit/list?totals=true', 'household/list?unowned=true', 'silence/list', 'token/list',
+  for (const path of ['workbench/map', 'case/list', 'household/list', 'income/list', 'benefit/list?totals=true', 'household/list?unowned=true', 'token/list',
     'report/stats?group_by=village&from=2026-01&area=OWN', 'report/month?month=2026-11&area=OWN']) {
     assert.match((await county.ask(as.town, `/api/v1/${path.replace('OWN', TOWN)}`)).text, /大溪|石桥|610999900/, path);
     assert.doesNotMatch((await county.ask(as.stranger, `/api/v1/${path.replace('OWN', OTHER_TOWN)}`)).text, /大溪|石桥|610999900/, path);

@@ -124,7 +124,7 @@ await test("one case: its story, an answer, every rule's verdict, the paper", as
   await sees(row(numbers[0]), '无风险');
 });
 
-await test('a town sees its own: gives a household a cadre, silences a rule for a while', async () => {
+await test('a town sees its own, and gives a household a cadre', async () => {
   const town = await visit(county, 'town', '/workbench#settings', { width: 1440 });
   await sees(town, '您没有查看这一页的权限');
   assert.doesNotMatch(await town.innerText('header nav'), /部门数据|导入表格|设置/);
@@ -137,16 +137,10 @@ await test('a town sees its own: gives a household a cadre, silences a rule for 
   await sees(town, '名册里没有这个人');
   await say(town, '指定责任人', '程敬堂');
   await town.getByText('户尾号1059').waitFor({ state: 'detached' });
-  await open('cases', town);
-  await tap(town, '静默');
-  await town.getByLabel('新增静默').getByLabel('原因').selectOption('absence');
-  await tap(town, '预览影响范围');
-  await say(town, '确认静默', '学校停课');
-  await sees(town, '快到期了');
   await town.context().close();
 });
 
-await test('a storm is looked into and released; a silence is ended', async () => {
+await test('a storm is looked into and released', async () => {
   const homes = county.read('county/households.csv').split('\n').slice(1, -61).filter((_, i) => i % 50 === 0);
   await county.publish(...homes.map(h => ['house.lost', `household/${h.split(',')[0]}`, { cause: 'wind', damage: 'severe' }]));
   await page.reload(); // the case list may be open already, and loads its storms only once
@@ -160,10 +154,8 @@ await test('a storm is looked into and released; a silence is ended', async () =
   await sees(page, '责任人还没有收到短信');
   await open('cases');
   await say(page, '放行', '确实刮了大风');
-  await tap(page, '静默、入户名额和历次激增');
+  await tap(page, '入户名额和历次激增');
   await sees(page, '周正 确实刮了大风');
-  await say(page, '提前结束', '复课了');
-  await sees(page, '已结束');
 });
 
 await test('a discard is previewed, spares orange and is undone; the wrong file is retracted', async () => {

@@ -642,7 +642,7 @@ static void import_payer_list(struct generator *g)
         emit(g, "retract %s名单%u.csv by=X1 reason=报错了\n", list[0], file);
 }
 
-/* ---- storms and silences ------------------------------------------------------------------ */
+/* ---- storms ------------------------------------------------------------------------------- */
 
 static void raise_storm(struct generator *g)
 {
@@ -679,19 +679,6 @@ static void go_live(struct generator *g)
     if (one_in(g, 2))
         emit(g, "fault cut %u ", 1 + below(g, 120));
     emit(g, "event setup.finish setup/county by=setup reason=启用\n");
-}
-
-static void silence(struct generator *g)
-{
-    size_t silences = sw_n_silences(engine(g));
-
-    if (silences > 0 && one_in(g, 3)) {
-        emit(g, "event silence.end silence/%zu by=X1 reason=情况有变\n", silences);
-        return;
-    }
-    emit(g, "event silence.add silence/new household=H%u by=X1 reason=昨天去过", any_household(g));
-    emit_date(g, "until", 1 + (int)below(g, 30));
-    emit(g, "\n");
 }
 
 /* Closes a household's first open task, or else tries to close one that it does not have. */
@@ -1523,7 +1510,6 @@ static const struct {
     {erase, 2},
     {raise_storm, 1},
     {decide_storm, 6},
-    {silence, 2},
     {tune, 3},
     {rename_state, 1},
     {switch_rule_off, 1},

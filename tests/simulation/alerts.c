@@ -75,7 +75,7 @@ struct visit {
     int32_t set_days; /* the working days that the county has allowed instead of the shipped time */
 };
 
-/* A question or advisory that neither a storm nor a silence holds. */
+/* A question or advisory that no storm holds. */
 struct morning_text {
     uint32_t notice;
     sw_time since, due;
@@ -243,21 +243,6 @@ static void check_discretion(const struct view *v, const struct sent *s)
 
 /* ---- the reasons for a delay -------------------------------------------------------------- */
 
-/* Returns the end of the silence that holds a notice, or 0 if it does not apply. */
-static sw_time silence_end(const struct view *v, const struct sw_notice *n, uint32_t subject)
-{
-    const struct sw_engine *e = v->engine;
-    const struct sw_silence *s = sw_silence_get(e, n->holder);
-    const uint32_t household =
-        s->household == SW_NONE ? subject
-                                : sw_registry_household(&e->registry, subject_id(e, s->household));
-
-    if (s->ended != 0 || s->until < e->today || household != subject ||
-        s->level < sw_subject_of(e, subject)->level)
-        return 0;
-    return sw_zone_midnight(v->play->zone, s->until + 1);
-}
-
 /* Returns when the reason that a notice gives for its delay ends, or 0 if it gives no true one.
  * Bundling is none, because it has to fit into the hour that every alert is allowed. */
 static sw_time reason_end(const struct view *v, const struct sw_notice *n, uint32_t subject)
@@ -267,8 +252,6 @@ static sw_time reason_end(const struct view *v, const struct sw_notice *n, uint3
 
     if (n->waits == WAIT_QUIET && is_night && (!is_red || n->kind == NOTICE_CONFIRMATION))
         return next_hour(v, QUIET_UNTIL);
-    if (n->waits == WAIT_SILENCE && !is_red)
-        return silence_end(v, n, subject);
     /* A storm wakes the service every morning. Another invariant checks that it shrinks. */
     if (n->waits == WAIT_STORM && !is_red &&
         sw_storm_get(v->engine, n->holder)->state == STORM_HELD)
@@ -966,7 +949,7 @@ static void check_morning_texts(const struct view *v)
         struct morning_text text = {n->id, n->since, next_hour(v, MORNING)};
 
         if ((n->kind != NOTICE_QUESTION && n->kind != NOTICE_ADVISORY) ||
-            n->waits == WAIT_FINISHED || n->waits == WAIT_STORM || n->waits == WAIT_SILENCE)
+            n->waits == WAIT_FINISHED || n->waits == WAIT_STORM)
             continue;
         for (size_t k = 0; k < n_old; k++) {
             if (old[k].notice == n->id && old[k].since == n->since)

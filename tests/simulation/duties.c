@@ -22,7 +22,7 @@ static const struct sw_case *case_of(const struct sw_engine *e, const struct dut
 static bool has_duty(const struct sw_engine *e, const struct sw_case *c)
 {
     return c != NULL && !sw_is_area(c->subject) && c->due > 0 && c->acting != SW_NONE &&
-           !sw_case_is_asking(e, c) && !sw_is_withheld(e, sw_case_find(e, c->number));
+           !sw_case_is_asking(e, c) && !sw_is_held(e, sw_case_find(e, c->number));
 }
 
 /* Returns how many ids lead to the household: its own, and those of the ones it has absorbed. */
@@ -115,7 +115,7 @@ static bool awaits_text(struct checker *checker, const struct play *p, struct du
         return false;
     n = sw_notice_find(e, c->acting, sw_case_find(e, c->number));
     if (is_stopped || c->number != d->number || !sw_str_is(phone_of(e, c->acting), d->phone) ||
-        (n != NULL && (n->waits == WAIT_SILENCE || n->waits == WAIT_STORM)))
+        (n != NULL && n->waits == WAIT_STORM))
         d->due = 0;
     else if (n != NULL && n->waits == WAIT_MORNING && c->level < LEVEL_ORANGE)
         d->due = n->until + HOUR; /* alerts.c checks that this is the next morning */

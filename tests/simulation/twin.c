@@ -187,28 +187,6 @@ static sw_time paused_until(const struct sw_case *c)
     return c->clock.until;
 }
 
-static bool is_silenced(const struct sw_engine *e, const struct sw_case *c, uint32_t first_silence)
-{
-    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
-        if (sw_notice_get(e, i)->waits == WAIT_SILENCE &&
-            sw_notice_get(e, i)->holder >= first_silence)
-            return true;
-    }
-    return false;
-}
-
-/* Checks whether a case is paused only for as long as a silence holds its notice. Whether that
- * silence is the actor's own is a question for is_silenced(). */
-static bool is_paused_by_silence(const struct sw_engine *e, const struct sw_case *c)
-{
-    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
-        if (sw_notice_get(e, i)->waits == WAIT_SILENCE &&
-            sw_notice_get(e, i)->until == paused_until(c))
-            return true;
-    }
-    return false;
-}
-
 /* Returns how a subject of the county `e` is worse off than with the twin's case, or NULL. */
 static const char *harm_to(struct checker *checker, const struct sw_engine *e, uint32_t subject,
                            const struct sw_case *due)
@@ -224,10 +202,7 @@ static const char *harm_to(struct checker *checker, const struct sw_engine *e, u
         return "has no open case";
     if (sw_subject_of(e, subject)->level < sw_subject_of(twin, due->subject)->level)
         return "has a lower level";
-    if (paused_until(c) > paused_until(due) &&
-        !exempt(checker, EX_PAUSED_BY_SILENCE, is_paused_by_silence(e, c)))
-        return "is paused";
-    return is_silenced(e, c, sw_n_silences(twin)) ? "is silenced" : NULL;
+    return paused_until(c) > paused_until(due) ? "is paused" : NULL;
 }
 
 /* Checks whether an honest source has entered a family that the actor had only put back into the

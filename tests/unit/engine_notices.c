@@ -1,5 +1,5 @@
 /* A property test of the limits on notifications. It simulates months of a county in which alerts
- * are randomly raised, escalated, retracted, answered, silenced and held. At all times:
+ * are randomly raised, escalated, retracted, answered and held. At all times:
  *   - an alert waits only briefly to be bundled, and a person's lists of reminders are hours apart;
  *   - only top-level alerts are sent during quiet hours;
  *   - nothing is lost: a household's cadre receives the case number in some message, or the case
@@ -57,8 +57,7 @@ static const char *const params_text[] = {
 static const char messages_text[] = "quiet: {from: \"21:00\", until: \"07:00\"}\n"
                                     "budget: {day: 2, digest: \"08:00\"}\n"
                                     "group: {minutes: 30, first: now}\n"
-                                    "storm: {factor: 2, least: 4, days: 28}\n"
-                                    "silence: {share: 0.6, longest: 20d}\n";
+                                    "storm: {factor: 2, least: 4, days: 28}\n";
 
 /* The state of a case as observed from its messages and steps. */
 struct outside {
@@ -76,7 +75,7 @@ struct seen {
     sw_time reminded_at[CADRES];
     size_t delayed, early_reminders, over_digests, in_quiet, too_long;
     /* counters that prove each path was exercised */
-    size_t messages, deferred, held, muted, grouped, over_budget, neutral;
+    size_t messages, deferred, held, grouped, over_budget, neutral;
 };
 #include "county_fixture.h"
 
@@ -168,7 +167,6 @@ static void inspect_step(struct county *c, const struct sw_step_row *s)
 
     c->seen.deferred += sw_str_is(s->kind, "deferred");
     c->seen.held += sw_str_is(s->kind, "held");
-    c->seen.muted += sw_str_is(s->kind, "muted");
     c->seen.neutral += memmem(s->text.p, s->text.n, "两相抵消", 12) != NULL;
     for (uint32_t k = 0; k < CADRES && ends; k++)
         c->seen.by_case[s->number - FIRST_CASE][k].is_explained = true;
@@ -308,24 +306,6 @@ static void answer(struct county *c)
     pass_to(c, c->now);
 }
 
-static void add_silence(struct county *c)
-{
-    char data[200];
-    char date[SW_DATE_SIZE];
-    uint32_t h = tap_below(&c->seen.random, HOUSEHOLDS);
-
-    sw_date_format(c->e->today + (sw_day)tap_below(&c->seen.random, 8), date);
-    if (tap_below(&c->seen.random, 2) == 0)
-        snprintf(data, sizeof(data), "\"household\":\"H%c%c\"", (char)('a' + h / 26),
-                 (char)('a' + h % 26));
-    else
-        snprintf(data, sizeof(data), "\"area\":\"61099910120%u\",\"level\":\"orange\"",
-                 tap_below(&c->seen.random, VILLAGES));
-    snprintf(data + strlen(data), sizeof(data) - strlen(data),
-             ",\"until\":\"%s\",\"by\":\"主任\",\"reason\":\"试\"", date);
-    send_event(c, "silence.add", "silence/new", data, "");
-}
-
 static void settle(struct county *c, uint32_t number, const char *what)
 {
     char subject[40];
@@ -390,10 +370,8 @@ static void live(struct county *c)
             some_event(c);
         if (what >= 45 && what < 65)
             take_back(c);
-        else if (what >= 65 && what < 88)
+        else if (what >= 65 && what < 89)
             answer(c);
-        else if (what == 88)
-            add_silence(c);
         else if (what == 89)
             wave(c);
         else if (what < 94)
@@ -504,7 +482,7 @@ static size_t lost(const struct county *c)
 
 /* The rarest kind of message, several cases in one, occurs in four rounds out of ten. Extra rounds
  * are played until it has occurred. */
-enum { ROUNDS = 5, ROUNDS_MAX = 50, HAPPENINGS = 6 };
+enum { ROUNDS = 5, ROUNDS_MAX = 50, HAPPENINGS = 5 };
 
 /* Simulates months of one county and adds the count of each kind of effect to `happened`. */
 static void play(struct tap_random *random, size_t happened[HAPPENINGS])
@@ -515,12 +493,12 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
     c.seen.random = *random;
     live(&c);
     settle_storms(&c, true);
-    /* Every waiting notice must eventually go out, as silences expire and digests are sent. */
+    /* Every waiting notice must eventually go out, as digests are sent. */
     for (int day = 0; day < 60 && sw_notices_waiting(c.e) > 0; day++)
         pass_to(&c, c.now + 86400 * SW_SECOND);
-    note("%u cases, %zu messages; %zu put off, %zu held, %zu silenced, %zu grouped, "
+    note("%u cases, %zu messages; %zu put off, %zu held, %zu grouped, "
          "%zu waits over the budget, %zu settled with their correction",
-         sw_case_count(c.e), c.seen.messages, c.seen.deferred, c.seen.held, c.seen.muted,
+         sw_case_count(c.e), c.seen.messages, c.seen.deferred, c.seen.held,
          c.seen.grouped, c.seen.over_budget, c.seen.neutral);
     is_int_named((int64_t)c.seen.delayed, 0, "no alert waits long to be bundled");
     is_int_named((int64_t)c.seen.early_reminders, 0, "a person's reminders are hours apart");
@@ -532,10 +510,9 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
     is_int_named((int64_t)c.restarts_differed, 0, "snapshots came back as they were");
     happened[0] += c.seen.deferred;
     happened[1] += c.seen.held;
-    happened[2] += c.seen.muted;
-    happened[3] += c.seen.grouped;
-    happened[4] += c.seen.over_budget;
-    happened[5] += c.seen.neutral;
+    happened[2] += c.seen.grouped;
+    happened[3] += c.seen.over_budget;
+    happened[4] += c.seen.neutral;
     *random = c.seen.random;
     close_county(&c);
 }
@@ -609,19 +586,10 @@ static void test_held_once(void)
 
     open_county(&c);
     use_rules(&c, 0, rules_with(graded_text, graded_params[0], messages_text));
-    for (int i = 0; i < 2; i++) {
-        static const char *const both[] = {"Haa", "Hab"};
-        char text[200];
-
-        snprintf(text, sizeof(text),
-                 "\"household\":\"%s\",\"by\":\"李\",\"reason\":\"x\",\"until\":\"2026-03-10\"",
-                 both[i]);
-        send_event(&c, "silence.add", "silence/new", text, "");
-        snprintf(text, sizeof(text), "household/%s", both[i]);
-        send_event(&c, "bill", text, "\"paid\":200", "");
-    }
     send_event(&c, "registry.assignment", "assignment/new",
                "\"household\":\"Haa\",\"cadre\":\"C1\"", "");
+    send_event(&c, "bill", "household/Haa", "\"paid\":200", "");
+    send_event(&c, "bill", "household/Hab", "\"paid\":200", "");
     for (int i = 2; i < 10; i++) {
         char subject[32];
 
@@ -630,11 +598,11 @@ static void test_held_once(void)
     }
     morning = sw_zone_midnight(c.rules->schema->zone, c.seen.first + 1) + 32400 * SW_SECOND;
     pass_to(&c, morning);
-    is_int_named(sw_notices_waiting(c.e), 3, "three notices of two cases are silenced");
     use_rules(&c, 1, rules_with(graded_text, graded_params[1], messages_text));
     pass_to(&c, morning + 3600 * SW_SECOND);
     is_int_named(sw_alerts_of(c.e, 0)->n, 10, "ten alerts in an hour");
     is_int_named(sw_alerts_of(c.e, 0)->held, 10, "which are held");
+    is_int_named(sw_notices_waiting(c.e), 11, "one of them with two notices");
     pass_to(&c, morning + 86400 * SW_SECOND);
     is_int_named(sw_alerts_usual(c.e, 0), 2, "so usual stays what the day before had");
     close_county(&c);

@@ -1,4 +1,4 @@
-/* Applies random inputs (people, places, rules, silences, storms, replies, dead phones, outages)
+/* Applies random inputs (people, places, rules, storms, replies, dead phones, outages)
  * and checks that an engine restarted from the store alone behaves like an uninterrupted one.
  * SEED=n repeats a run, and INPUTS=n makes it longer. */
 #include "../lib/tap.h"
@@ -289,22 +289,6 @@ static void report_status(struct simulation *l)
     give(l, SW_IN_DELIVERY_REPORT, body);
 }
 
-static void add_silence(struct simulation *l)
-{
-    static const char *const rules[] = {"", "\"rule\":\"med_ytd_other\",",
-                                        "\"rule\":\"med_oop_12m\","};
-    char until[SW_DATE_SIZE];
-    char id[40];
-
-    sw_date_format(l->e->today + (sw_day)below(l, 9), until);
-    say(l, "silence.add", "silence/new",
-        "\"data\":{%s\"household\":\"H%u\",\"until\":\"%s\",\"by\":\"李\",\"reason\":\"去过\"}",
-        rules[below(l, SW_COUNTOF(rules))], below(l, HOUSEHOLDS), until);
-    if (below(l, 2) == 0)
-        say(l, "silence.end", named(id, "silence/", 1 + below(l, sw_n_silences(l->e) + 1)),
-            "\"data\":{\"by\":\"李\",\"reason\":\"有变\"}");
-}
-
 static void free_storm(struct simulation *l)
 {
     static const char *const acts[] = {"storm.discard", "storm.undo", "storm.release",
@@ -362,7 +346,7 @@ static const struct {
     {bill, 20},       {take_back, 3},  {lose, 4},         {hail, 1},        {loss, 5},
     {come, 2},        {join, 1},       {move, 1},         {assign, 2},      {change_phone, 1},
     {leave, 2},       {recode, 1},     {answer, 15},      {act, 15},        {report_status, 10},
-    {add_silence, 2}, {free_storm, 2}, {change_rules, 2}, {stand_still, 1}, {hear_of, 2},
+    {free_storm, 2}, {change_rules, 2}, {stand_still, 1}, {hear_of, 2},
     {wait, 12},
 };
 
@@ -524,8 +508,8 @@ int main(void)
         if (below(&l, START_ONCE_IN) == 0)
             again_start(&l.again, l.e);
     }
-    note("%u inputs, %u cases, %u storms, %u silences, %u messages", l.accepted, sw_case_count(l.e),
-         sw_n_storms(l.e), sw_n_silences(l.e), l.n_sent);
+    note("%u inputs, %u cases, %u storms, %u messages", l.accepted, sw_case_count(l.e),
+         sw_n_storms(l.e), l.n_sent);
     finish(&l);
     remove_folder();
     l = (struct simulation){.dice = l.dice};

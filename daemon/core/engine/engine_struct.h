@@ -119,7 +119,7 @@ struct sw_engine {
     /* The state of rule evaluation, including the shadow ruleset and the counters. */
     struct sw_evaluator *evaluator;
     struct sw_cases *cases;
-    struct sw_notify *notify;           /* notices, storms, silences and messages */
+    struct sw_notify *notify;           /* notices, storms and messages */
     struct sw_submissions *submissions; /* families' applications */
     /* the replies that a person still has to read, and the ids of recent replies */
     struct sw_replies *replies;

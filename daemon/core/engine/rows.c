@@ -108,7 +108,6 @@ static const struct sw_persisted_table *const tables[PERSISTED_TABLES] = {
     [TABLE_RECEIVER] = &sw_receiver_table,
     [TABLE_ALERTS] = &sw_alerts_table,
     [TABLE_STORM] = &sw_storm_table,
-    [TABLE_SILENCE] = &sw_silence_table,
     [TABLE_PHONE] = &sw_phone_table,
     [TABLE_FEED] = &sw_feed_table,
     [TABLE_EDIT] = &sw_edit_table,

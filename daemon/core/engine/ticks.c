@@ -19,7 +19,7 @@ enum { AREA_WEIGHS = 25 };
 
 static void fire_case(struct sw_engine *e, uint32_t index)
 {
-    sw_clock_fire(e, index, sw_is_withheld(e, index));
+    sw_clock_fire(e, index, sw_is_held(e, index));
 }
 
 /* The handlers for each kind of timer. A queue entry fires only if `wanted` still returns its
@@ -406,7 +406,7 @@ static sw_time notice_by(const struct sw_engine *e, const struct sw_due *timer, 
 
     if (timers[timer->who >> 32].wanted(e, which) != timer->when)
         return SW_TIME_NEVER;
-    if (timer->who >> 32 == SW_TIMER_CASE && which == index && !sw_is_withheld(e, index))
+    if (timer->who >> 32 == SW_TIMER_CASE && which == index && !sw_is_held(e, index))
         return sw_clock_next_notice(e, index);
     if (timer->who >> 32 == SW_TIMER_STORMS && which == sw_storm_holding(e, index))
         /* A storm holds back the case's alert, and this timer begins a morning on which the storm

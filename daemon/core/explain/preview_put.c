@@ -441,8 +441,7 @@ static void put_kinds(struct sw_jw *w, const struct sw_count_diff *c)
     FIELD("deferred_count", INTEGER,                                                               \
           waiting[WAIT_QUIET] + waiting[WAIT_GROUP] + waiting[WAIT_BUDGET], NULL)                  \
     FIELD("question_count", INTEGER, waiting[WAIT_MORNING], NULL)                                  \
-    FIELD("held_count", INTEGER, waiting[WAIT_STORM], NULL)                                        \
-    FIELD("silenced_count", INTEGER, waiting[WAIT_SILENCE], NULL)
+    FIELD("held_count", INTEGER, waiting[WAIT_STORM], NULL)
 
 static const struct sw_result_type messages_type = {"MessageEffect", SW_FIELDS(MESSAGE_EFFECT)};
 

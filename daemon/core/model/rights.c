@@ -7,8 +7,8 @@
 #include <shouwang/model/registry.h>
 
 /* The built-in event types that schema.yaml can allow a feed to send, by listing them under the
- * feed's `types:`. The others (erasure, storms, silences and so on) are accepted only from the
- * county's own endpoint. */
+ * feed's `types:`. The others (erasure, storms and so on) are accepted only from the county's own
+ * endpoint. */
 static const struct built_in {
     const char *type;
     bool has_by;

@@ -1,5 +1,5 @@
 /* sending.c - loads the settings in messages.yaml that limit sending: quiet hours, budgets,
- * grouping, storm detection and silences. A feature that the file does not configure is off. */
+ * grouping and storm detection. A feature that the file does not configure is off. */
 #include "base/i18n.h"
 #include "core/rules/rules_internal.h"
 
@@ -107,14 +107,6 @@ static const struct sw_key applications[] = {
      SW_INT(1, LIMIT_MAX), SW_INTO(sw_ruleset, sending.applications.per_network), SW_MUST},
 };
 const struct sw_keys sw_applications_keys = {SW_TABLE("applications", applications)};
-
-static const struct sw_key silence[] = {
-    {"share", N_("the largest share of all households that one silence may cover"),
-     SW_NUMBER(0.001, 1), SW_INTO(sw_ruleset, sending.silence_share), SW_MUST},
-    {"longest", N_("how long a silence may last"), SW_DAYS,
-     SW_INTO(sw_ruleset, sending.silence_longest), SW_MUST},
-};
-const struct sw_keys sw_silence_keys = {SW_TABLE("silence", silence)};
 
 static const struct sw_key limits[] = {
     {"households",

@@ -60,15 +60,13 @@ struct sw_sending {
     struct {
         int32_t codes_per_day, answers_per_day, per_network;
     } applications;
-    double silence_share;
-    int32_t silence_longest;
     /* the working days that each level has for a review item before the next one is reminded */
     int32_t review_escalation_days;
 };
 
 struct sw_ruleset;
 extern const struct sw_keys sw_quiet_keys, sw_budget_keys, sw_week_keys, sw_group_keys,
-    sw_storm_keys, sw_visit_budget_keys, sw_applications_keys, sw_silence_keys, sw_limits_keys;
+    sw_storm_keys, sw_visit_budget_keys, sw_applications_keys, sw_limits_keys;
 /* Returns when the weekly text goes out on this day, or SW_TIME_NEVER if it does not. */
 sw_time sw_weekly_time(const struct sw_ruleset *rs, sw_day day);
 

@@ -107,8 +107,6 @@ enum sw_step_response {
     STEP(DEFERRED, "deferred", "推迟发送", "put off", RESPONSE_NONE)                               \
     STEP(HELD, "held", "扣住待放行", "held back", RESPONSE_NONE)                                   \
     STEP(RELEASED, "released", "放行", "released", RESPONSE_NONE)                                  \
-    STEP(MUTED, "muted", "静默中", "muted", RESPONSE_NONE)                                         \
-    STEP(UNMUTED, "unmuted", "静默结束", "no longer muted", RESPONSE_NONE)                         \
     STEP(SENT, "sent", "合并或补发", "sent with others or later", RESPONSE_NONE)                   \
     STEP(NOT_SENT, "not_sent", "未发送", "not sent", RESPONSE_NONE)                                \
     STEP(BAD_NUMBER, "bad_number", "号码失效", "number not reached", RESPONSE_NONE)                \

@@ -126,7 +126,6 @@ static const struct sw_key messages_file[] = {
      SW_MAP(sw_visit_budget_keys)},
     {"applications", N_("opens the public form for families, and limits its abuse"),
      SW_MAP(sw_applications_keys)},
-    {"silence", N_("limits on the scope and duration of a silence"), SW_MAP(sw_silence_keys)},
     {"activation", N_("limits above which new rules need confirmation before they become active"),
      SW_MAP(sw_limits_keys)},
 };

@@ -22,7 +22,7 @@ static const struct {
     {"area", "area"},       {"person", "person"},
     {"cadre", "cadre"},     {"cadre", "owner"},
     {"cadre", "责任人"},    {"team", "team"},
-    {"storm", "storm"},     {"silence", "silence"},
+    {"storm", "storm"},
     {"rule", "rule"},       {"rule", "规则"},
     {"feed", "feed"},       {"gateway", "gateway"},
     {"pending", "pending"}, {"match", "match"},

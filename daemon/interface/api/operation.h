@@ -121,7 +121,7 @@ struct sw_operation {
     /* The permission (a bit of enum sw_permission) that a logged-in person or an API token needs to
      * call the operation. With 0, only local users of the CLI or the control socket may call it. */
     unsigned int permission;
-    /* The name of the argument that identifies the case, area, household or silence for which the
+    /* The name of the argument that identifies the case, area or household for which the
      * caller needs `permission`. If it is NULL or not given, the permission must hold for the whole
      * county. */
     const char *scope;

@@ -21,7 +21,6 @@
     NOUN(staff)                                                                                    \
     NOUN(staff_access)                                                                             \
     NOUN(match)                                                                                    \
-    NOUN(silence)                                                                                  \
     NOUN(storm)                                                                                    \
     NOUN(message)                                                                                  \
     NOUN(gateway)                                                                                  \

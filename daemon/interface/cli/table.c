@@ -37,7 +37,6 @@ const struct cli_noun cli_nouns[] = {
     {"staff", N_("Cadres, their roles and their absences"), NULL},
     {"match", N_("Events whose person has to be identified"), NULL},
 
-    {"silence", N_("Periods in which chosen alerts are not sent"), N_("Alerting")},
     {"storm", N_("Floods of alerts that are held for a decision"), NULL},
     {"message", N_("Outgoing text messages and webhooks"), NULL},
     {"gateway", N_("The services that carry messages"), NULL},

@@ -197,7 +197,7 @@ static const struct member of_county[] = {
     {"shouwang_pending_serious_events", GAUGE, COUNTY(pending_red),
      "Pending events that could raise the highest level."},
     {"shouwang_doubtful", GAUGE, COUNTY(doubtful), "Pending events whose person is uncertain."},
-    {"shouwang_notices", GAUGE, COUNTY(notices), "Notices that are scheduled, held or silenced."},
+    {"shouwang_notices", GAUGE, COUNTY(notices), "Notices that are scheduled or held."},
     {"shouwang_storms_held", GAUGE, COUNTY(storms), "Storms that wait for a decision."},
     {"shouwang_rule_errors", COUNTER, COUNTY(rule_errors), "Conditions that failed to evaluate."},
 };

@@ -13,14 +13,13 @@
 
 /* ---- fields ------------------------------------------------------------------------------- */
 
-/* Checks whether a notice of the case is held by the storm or silence with this number. Number 0
- * matches any. */
-static bool waits_for(const struct sw_engine *e, const struct sw_case *c, enum sw_wait what,
-                      uint32_t number)
+/* Checks whether a notice of the case is held by the storm with this number. Number 0 matches
+ * any. */
+static bool is_held_by(const struct sw_engine *e, const struct sw_case *c, uint32_t number)
 {
     uint32_t i = c->notices;
 
-    while (i != SW_NONE && (sw_notice_get(e, i)->waits != what ||
+    while (i != SW_NONE && (sw_notice_get(e, i)->waits != WAIT_STORM ||
                             (number != 0 && sw_notice_get(e, i)->holder + 1 != number)))
         i = sw_notice_get(e, i)->next;
     return i != SW_NONE;
@@ -129,8 +128,8 @@ static struct sw_str cause_of(struct sw_engine *e, uint32_t index)
     FIELD_IF(c->owner != SW_NONE, "owner", CADRE, c->owner, "责任人", "OWNER")                     \
     FIELD_IF(c->acting != SW_NONE && c->acting != c->owner, "stand_in", CADRE, c->acting,          \
              "代办人", "STAND-IN", .is_rare = true)                                                \
-    FIELD("is_held", BOOLEAN, sw_case_waits(e, c) && waits_for(e, c, WAIT_STORM, 0), "等待发送",   \
-          "HELD", "A storm holds back the alert.", .is_rare = true)                                \
+    FIELD("is_held", BOOLEAN, sw_case_waits(e, c) && is_held_by(e, c, 0), "等待发送",  "HELD",     \
+          "A storm holds back the alert.", .is_rare = true)                                        \
     FIELD("opened_at", INSTANT, c->opened, "建立时间", "OPENED")                                   \
     FIELD_IF(sw_clock_due(c) != 0, "due", INSTANT, c->due, "办理时限", "DUE")                      \
     FIELD("is_late", BOOLEAN, sw_clock_is_late(c), NULL)                                           \
@@ -372,7 +371,7 @@ static bool has_cause(const struct sw_listing *l, const void *item, struct sw_fi
 
 static bool is_in_storm(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
 {
-    return waits_for(l->out.engine, case_of(l, item), WAIT_STORM, (uint32_t)wanted.number);
+    return is_held_by(l->out.engine, case_of(l, item), (uint32_t)wanted.number);
 }
 
 static bool is_of_retracted_file(const struct sw_listing *l, const void *item,
@@ -421,18 +420,18 @@ static bool is_of_my_team(const struct sw_engine *e, const struct sw_viewer *v,
                           const struct sw_case *c)
 {
     return c->kind != CASE_ROUTINE && sw_team_member_of_phone(e, c, v->number) != SW_NONE &&
-           !sw_is_withheld(e, sw_case_find(e, c->number));
+           !sw_is_held(e, sw_case_find(e, c->number));
 }
 
 /* Returns whether the case belongs on the to-do list of the web user `v`. A case whose alert is
- * held by a storm or silence is left out, so that the page causes no visit that the SMS would not.
- * It appears again once the need has been confirmed. */
+ * held by a storm is left out, so that the page causes no visit that the SMS would not. It appears
+ * again once the need has been confirmed. */
 static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const struct sw_case *c)
 {
     const struct sw_notice *notice = sw_viewer_notice(e, v, c);
 
     if (notice != NULL && notice->sent.at == 0 && sw_case_waits(e, c) &&
-        (notice->waits == WAIT_STORM || notice->waits == WAIT_SILENCE))
+        notice->waits == WAIT_STORM)
         return false;
     if (owes_answer(e, v, c))
         return true;
@@ -444,13 +443,12 @@ static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const 
             sw_case_is_unanswered(e, c) && sw_has_charge(e, c, notice->to));
 }
 
-enum group { LATE, UNVERIFIED, OWNERLESS, HELD, SILENCED, MINE, APPROVAL };
+enum group { LATE, UNVERIFIED, OWNERLESS, HELD, MINE, APPROVAL };
 
 static const struct sw_result_type group_type = {SW_CHOICES(
     [LATE] = SW_CHOICE("late", "已逾期"), [UNVERIFIED] = SW_CHOICE("unverified", "未核查"),
     [OWNERLESS] = SW_CHOICE("ownerless", "无人负责"), [HELD] = SW_CHOICE("held", "等待发送"),
-    [SILENCED] = SW_CHOICE("silenced", "静默中"), [MINE] = SW_CHOICE("mine", "我负责的"),
-    [APPROVAL] = SW_CHOICE("approval", "待我审批"))};
+    [MINE] = SW_CHOICE("mine", "我负责的"), [APPROVAL] = SW_CHOICE("approval", "待我审批"))};
 
 static bool is_in_group(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
 {
@@ -463,7 +461,6 @@ static bool is_in_group(const struct sw_listing *l, const void *item, struct sw_
     case UNVERIFIED: return sw_case_waits(e, c);
     case OWNERLESS: return c->owner == SW_NONE;
     case HELD: return sw_alert_delay(e, sw_item_index(item)).n > 0;
-    case SILENCED: return waits_for(e, c, WAIT_SILENCE, 0);
     case MINE: return is_mine(e, l->out.viewer, c);
     case APPROVAL: return sw_viewer_approves(e, l->out.viewer, sw_item_index(item));
     }
@@ -602,8 +599,7 @@ static bool is_advised(const struct sw_result *out, uint32_t index)
     const struct sw_notice *notice = sw_viewer_notice(e, out->viewer, c);
 
     return sw_case_is_asking(e, c) && notice != NULL && sw_has_charge(e, c, notice->to) &&
-           !sw_is_withheld(e, index) && !owes_answer(e, out->viewer, c) &&
-           !is_informant(out, index);
+           !sw_is_held(e, index) && !owes_answer(e, out->viewer, c) && !is_informant(out, index);
 }
 
 static bool is_own_case(const struct sw_result *out, uint32_t index, enum sw_own_cases which)

@@ -19,7 +19,6 @@ enum state {
     BUNDLING,
     MORNING,
     DAILY,
-    SILENCED,
     FLOOD,
     NO_RECIPIENT,
     STATES
@@ -36,7 +35,6 @@ const struct sw_result_type sw_notification_state_type = {
                [BUNDLING] = SW_CHOICE("bundling", "待发：几件合成一条", "waits to be bundled"),
                [MORNING] = SW_CHOICE("morning", "待发：早上统一发", "waits for the morning's text"),
                [DAILY] = SW_CHOICE("daily", "待发：督办每天汇总", "waits for the daily digest"),
-               [SILENCED] = SW_CHOICE("silenced", "待发：静默中", "waits: silenced"),
                [FLOOD] = SW_CHOICE("flood", "待发：预警太多，在排队", "waits in the flood queue"),
                [NO_RECIPIENT] =
                    SW_CHOICE("no_recipient", "没有通知任何人", "nobody was notified"))};
@@ -55,8 +53,8 @@ static enum state state_of_wait(enum sw_wait waits)
     static const enum state states[WAITS] = {
         [WAIT_NOTHING] = SENDING, [WAIT_TURN] = SENDING,     [WAIT_QUIET] = QUIET,
         [WAIT_GROUP] = BUNDLING,  [WAIT_BUDGET] = BUNDLING,  [WAIT_MORNING] = MORNING,
-        [WAIT_OVERDUE] = DAILY,   [WAIT_SILENCE] = SILENCED, [WAIT_STORM] = FLOOD};
-    _Static_assert(WAITS == 10, "each reason to wait has a state");
+        [WAIT_OVERDUE] = DAILY,   [WAIT_STORM] = FLOOD};
+    _Static_assert(WAITS == 9, "each reason to wait has a state");
 
     return states[waits];
 }

@@ -1,4 +1,4 @@
-/* resource.h - a resource is a kind of thing that can be listed, such as cases or silences.
+/* resource.h - a resource is a kind of thing that can be listed, such as cases or storms.
  *
  * Its file in daemon/office/view/ declares its fields, filters, orders and visibility once. From
  * that, sw_listing_run() produces every page and export. An item is whatever the resource uses to

@@ -128,7 +128,7 @@ sw_time sw_engine_next(const struct sw_engine *e);
 sw_time sw_engine_next_moment(const struct sw_engine *e);
 /* Returns when a person is next due to be notified about an open case, according to the queued
  * timers: a waiting message, a reminder, an escalation, the end of a pause or the last day of a
- * wait. Quiet hours, a digest or a silence may then defer the message, which gives a new date. The
+ * wait. Quiet hours or a digest may then defer the message, which gives a new date. The
  * result is the engine's present time while a message is ready to leave. It is SW_TIME_NEVER if the
  * case is unknown or closed, during backfill, and if no registered person could be notified. Scans
  * the whole timer queue. */

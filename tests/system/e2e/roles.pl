@@ -52,8 +52,8 @@ my @callers = (
      bearer('township')},
 );
 
-my %inside = (area => '610999101201', household => 'H100421', case => 100, silence => 1, application => 1);
-my %outside = (area => '610999102201', household => 'H200421', case => 101, silence => 2, application => 2);
+my %inside = (area => '610999101201', household => 'H100421', case => 100, application => 1);
+my %outside = (area => '610999102201', household => 'H200421', case => 101, application => 2);
 my @secrets = ('远山村', '孙干部', '13800138005', '钱*', '钱五', 'H200421'); # of the other township
 
 sub operations {

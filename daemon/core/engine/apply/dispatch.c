@@ -201,8 +201,6 @@ static const struct handler {
     {TYPE(SW_STORM_UNDO), sw_storm_apply, IS_COMMAND},
     {TYPE(SW_SETUP_BEGIN), sw_setup_apply, 0},
     {TYPE(SW_SETUP_FINISH), sw_setup_apply, 0},
-    {TYPE(SW_SILENCE_ADD), sw_silence_apply, IS_COMMAND},
-    {TYPE(SW_SILENCE_END), sw_silence_apply, IS_COMMAND},
     {TYPE(SW_TASK_DONE), sw_task_done, IS_COMMAND},
     {TYPE("message.retry"), sw_message_apply, IS_COMMAND},
     {TYPE("message.drop"), sw_message_apply, IS_COMMAND},

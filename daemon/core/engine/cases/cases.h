@@ -568,8 +568,8 @@ struct sw_str sw_clock_left(struct sw_engine *e, uint32_t index);
  * SW_TIME_NEVER. */
 sw_time sw_clock_wanted(const struct sw_engine *e, uint32_t index);
 /* Handles the case's timer: reminds, escalates, ends a pause, reports a long wait or moves the case
- * to its next state. `is_withheld` means that a storm or silence holds back the case's first
- * message; no message is then sent for the end of a pause or for a long wait. */
+ * to its next state. `is_withheld` means that a storm holds back the case's first message; no
+ * message is then sent for the end of a pause or for a long wait. */
 void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld);
 /* Ends a public notice that is no longer held, if its days are over. */
 void sw_clock_resume_notice(struct sw_engine *e, uint32_t index);

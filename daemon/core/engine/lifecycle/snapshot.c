@@ -87,8 +87,8 @@ static void put_header(const struct sw_ruleset *rules, char out[HEADER_SIZE])
         sizeof(struct sw_cadre),      sizeof(struct sw_team),          sizeof(struct sw_person),
         sizeof(struct sw_feed_watch), sizeof(struct sw_pending_event), sizeof(struct sw_absence),
         sizeof(struct sw_sent),       sizeof(struct sw_notice),        sizeof(struct sw_storm),
-        sizeof(struct sw_silence),    sizeof(struct sw_full_list),     sizeof(struct sw_match),
-        sizeof(struct sw_phone),      sizeof(struct sw_unconfirmed),   sizeof(struct sw_warning)};
+        sizeof(struct sw_phone),      sizeof(struct sw_full_list),     sizeof(struct sw_match),
+        sizeof(struct sw_warning),    sizeof(struct sw_unconfirmed)};
 
     for (size_t i = 0; i < SW_COUNTOF(sizes); i++)
         layout = layout * 131 + (uint32_t)sizes[i];

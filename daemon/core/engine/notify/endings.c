@@ -2,8 +2,8 @@
  *
  * An end notice asks for no action, so it waits for the next morning. All of a person's end notices
  * then go together. An end notice is sent at once only if it may save a visit: the case was
- * red, or the receiver was due to make the visit. Quiet hours always apply. No silence or storm
- * holds an end notice, and it is dropped only if the case has opened again. */
+ * red, or the receiver was due to make the visit. Quiet hours always apply. No storm holds an end
+ * notice, and it is dropped only if the case has opened again. */
 #include "core/engine/notify/notify_internal.h"
 
 /* The morning's messages about ended cases are sent this long before the questions to informants,

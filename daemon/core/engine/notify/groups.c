@@ -65,8 +65,7 @@ bool sw_is_bundled_reminder(const struct sw_engine *e, const struct sw_notice *n
      * person or replaces an undelivered alert, and must not wait. */
     return e->rules->sending.reminder_hours > 0 && sw_is_prompt(n->kind) &&
            sw_clock_has_reminded(sw_case_at(e, n->index)) && (n->to & TEAM_BIT) == 0 &&
-           n->sent.knows == KNOWS_ALERT && !sw_is_for_overdue_digest(e, n) &&
-           sw_silence_of(e, n) == SW_NONE;
+           n->sent.knows == KNOWS_ALERT && !sw_is_for_overdue_digest(e, n);
 }
 
 /* Checks whether the notice `n` may share one message with the notice `ctx`, and sets *key so that

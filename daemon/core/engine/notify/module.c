@@ -27,7 +27,6 @@ static void free_tables(struct sw_notify *m)
     sw_heap_free(&m->queue);
     free(m->alerts.at);
     free(m->storms.at);
-    free(m->silences.at);
     free(m->sent.at);
     free(m->unconfirmed.at);
     sw_heap_free(&m->channel_due);
@@ -54,7 +53,6 @@ void sw_notify_walk(struct sw_walk *w, struct sw_notify *m)
     sw_walk_heap(w, &m->queue);
     WALK_ROWS(w, m->alerts);
     WALK_ROWS(w, m->storms);
-    WALK_ROWS(w, m->silences);
     WALK_ROWS(w, m->sent);
     WALK_ROWS(w, m->unconfirmed);
     for (uint32_t i = 0; i < m->unconfirmed.n && m->unconfirmed.at != NULL; i++)
@@ -86,7 +84,6 @@ void sw_notify_persist_all(struct sw_engine *e)
     persist_rows(e, &sw_pause_table, m->pauses.n);
     persist_rows(e, &sw_receiver_table, e->registry.cadre_id.count);
     persist_rows(e, &sw_storm_table, m->storms.n);
-    persist_rows(e, &sw_silence_table, m->silences.n);
     for (uint32_t i = 0; i < m->sent.n; i++)
         sw_persist_sent(e, i, false);
     for (uint32_t i = 0; i < m->unconfirmed.n; i++) {
@@ -201,16 +198,6 @@ uint32_t sw_n_storms(const struct sw_engine *e)
 const struct sw_storm *sw_storm_get(const struct sw_engine *e, uint32_t i)
 {
     return &e->notify->storms.at[i];
-}
-
-uint32_t sw_n_silences(const struct sw_engine *e)
-{
-    return e->notify->silences.n;
-}
-
-const struct sw_silence *sw_silence_get(const struct sw_engine *e, uint32_t i)
-{
-    return &e->notify->silences.at[i];
 }
 
 uint32_t sw_n_unconfirmed(const struct sw_engine *e)

@@ -165,37 +165,23 @@ const struct sw_notice *sw_notice_find(const struct sw_engine *e, uint32_t to, u
     return sw_notice_of(e, to, index);
 }
 
-/* Checks whether the case `index` has a notice in the state `waits`, such as being held by a storm.
- * Only notices that can be the first message about a case count, such as an alert or a question to
- * an informant. */
-static bool alert_waits(const struct sw_engine *e, uint32_t index, enum sw_wait waits)
+bool sw_is_held(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_notice *at = e->notify->notices.at;
 
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits == waits && sw_is_first(at[i].kind))
+        if (at[i].waits == WAIT_STORM && sw_is_first(at[i].kind))
             return true;
     }
     return false;
 }
 
-bool sw_is_held(const struct sw_engine *e, uint32_t index)
-{
-    return alert_waits(e, index, WAIT_STORM);
-}
-
-bool sw_is_withheld(const struct sw_engine *e, uint32_t index)
-{
-    return sw_is_held(e, index) || alert_waits(e, index, WAIT_SILENCE);
-}
-
-bool sw_notice_has_held_sibling(const struct sw_engine *e, const struct sw_notice *n,
-                                enum sw_wait waits)
+bool sw_notice_has_held_sibling(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_notice *at = e->notify->notices.at;
     uint32_t i = sw_case_at(e, n->index)->notices;
 
-    while (i != SW_NONE && (&at[i] == n || at[i].waits != waits || at[i].holder != n->holder))
+    while (i != SW_NONE && (&at[i] == n || at[i].waits != WAIT_STORM || at[i].holder != n->holder))
         i = at[i].next;
     return i != SW_NONE;
 }
@@ -218,10 +204,8 @@ void sw_notice_renew(struct sw_engine *e, struct sw_notice *n)
 void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits, sw_time until,
                     struct sw_str why)
 {
-    enum sw_step step = waits == WAIT_STORM     ? STEP_HELD
-                        : waits == WAIT_SILENCE ? STEP_MUTED
-                                                : STEP_DEFERRED;
-    bool has_step = step != STEP_DEFERRED && sw_notice_has_held_sibling(e, n, waits);
+    enum sw_step step = waits == WAIT_STORM ? STEP_HELD : STEP_DEFERRED;
+    bool has_step = waits == WAIT_STORM && sw_notice_has_held_sibling(e, n);
 
     sw_notice_mark_dirty(e, n);
     n->waits = (uint8_t)waits;
@@ -515,8 +499,8 @@ static uint32_t merged_cause(const struct sw_engine *e, const struct sw_notice *
 {
     if (t->kind == NOTICE_QUESTION && sw_is_alert(n->kind) && !sw_is_preliminary(n->kind))
         return n->rule;
-    /* A silence or storm holds a notice by its rule, and must not hold other news with it. */
-    if (!sw_is_alert(n->kind) || n->waits == WAIT_SILENCE || n->waits == WAIT_STORM)
+    /* A storm holds a notice by its rule, and must not hold other news with it. */
+    if (!sw_is_alert(n->kind) || n->waits == WAIT_STORM)
         return t->rule;
     return sw_graver_cause(e, sw_case_at(e, n->index)->subject, t->rule, n->rule);
 }
@@ -528,7 +512,7 @@ static void combine(struct sw_engine *e, struct sw_notice *n, const struct sw_no
     const uint8_t old = n->kind;
     const uint32_t place = n->place;
     const uint32_t rule = merged_cause(e, n, t);
-    const bool is_withheld = n->waits == WAIT_STORM || n->waits == WAIT_SILENCE;
+    const bool is_withheld = n->waits == WAIT_STORM;
 
     set_content(e, n, t);
     n->kind = merged_kind(old, t->kind);
@@ -572,7 +556,7 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
     if (old == NOTICE_WITHDRAWN) {
         n->has_request =
             t->kind == NOTICE_ASK || (sw_is_preliminary(t->kind) && n->sent.knows == KNOWS_ALERT &&
-                                      n->waits != WAIT_STORM && n->waits != WAIT_SILENCE);
+                                      n->waits != WAIT_STORM);
         if (n->has_request)
             return true;
         if (n->sent.knows != KNOWS_NOTHING && n->sent.losses == 0 && n->sent.rule == t->rule &&
@@ -593,11 +577,11 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
     return true;
 }
 
-/* Checks whether a storm or silence still holds the case's alert, in which case no reminder is
- * sent. If so, records that as a step. */
+/* Checks whether a storm still holds the case's alert, in which case no reminder is sent. If so,
+ * records that as a step. */
 static bool is_alert_withheld(struct sw_engine *e, uint32_t to, uint32_t index)
 {
-    if (!sw_is_withheld(e, index))
+    if (!sw_is_held(e, index))
         return false;
     sw_step(e, index, STEP_NOT_SENT, "预警本身还扣着没有发，不催%.*s",
             SW_STR_ARG(sw_receiver_name(e, to)));
@@ -653,9 +637,9 @@ void sw_notice_loaded(struct sw_engine *e, uint32_t i)
 
 /* ---- new rules ---------------------------------------------------------------------------- */
 
-/* Adapts the rule indexes and levels in notices and silences to a new ruleset. `now` maps the index
- * of each rule of `old` to its new index, or to SW_NONE. The database refers to rules and levels by
- * name, so a row is rewritten only if one of its names has gone. */
+/* Adapts the rule indexes and levels in notices to a new ruleset. `now` maps the index of each rule
+ * of `old` to its new index, or to SW_NONE. The database refers to rules and levels by name, so a
+ * row is rewritten only if one of its names has gone. */
 void sw_notices_carry(struct sw_engine *e, const struct sw_ruleset *old, const uint32_t *now)
 {
     struct sw_notify *m = e->notify;
@@ -669,15 +653,6 @@ void sw_notices_carry(struct sw_engine *e, const struct sw_ruleset *old, const u
             sw_notice_mark_dirty(e, n);
         n->rule = n->rule == SW_NONE ? SW_NONE : now[n->rule];
         n->sent.rule = n->sent.rule == SW_NONE ? SW_NONE : now[n->sent.rule];
-    }
-    for (uint32_t i = 0; i < m->silences.n; i++) {
-        struct sw_silence *s = &m->silences.at[i];
-        uint8_t was = s->level;
-
-        if (!sw_level_carry(e, old, &s->level))
-            continue;
-        s->level = was < e->rules->n_levels ? was : (uint8_t)e->rules->n_levels;
-        sw_mark_dirty(e, TABLE_SILENCE, i);
     }
     m->recheck = true;
     /* The rules have changed. Have the tasks that storms hold back counted again, so that those of

@@ -42,7 +42,6 @@ enum sw_wait {
     WAIT_MORNING,
     WAIT_OVERDUE, /* The notice waits for a supervisor's daily digest of overdue cases. */
     WAIT_STORM,   /* A storm holds the notice until its turn or a supervisor's decision. */
-    WAIT_SILENCE, /* A silence holds the notice until the silence ends. */
     /* The notice waits for its turn in the send queue, because the engine sends only a limited
      * number of notices per input. */
     WAIT_TURN,
@@ -91,7 +90,7 @@ struct sw_notice {
     /* the index of the area of the subject that the notice is about; alerts with the same rule and
      * area share one message */
     uint32_t place;
-    /* the index of the storm or silence that holds the notice, or of the storm that it reports */
+    /* the index of the storm that holds the notice, or of the storm that it reports */
     uint32_t holder;
     uint8_t kind;  /* the kind of news, such as an alert or a reminder (enum sw_notice_kind) */
     uint8_t waits; /* why the notice has not been sent yet, or WAIT_FINISHED (enum sw_wait) */
@@ -126,7 +125,7 @@ extern const char *const sw_notice_kinds[];
 
 /* Returns true if sending the notice is postponed, either until the night's quiet hours end or so
  * that it can be combined with other notices into one message. Returns false for every other wait,
- * such as a hold by a storm or a silence. */
+ * such as a hold by a storm. */
 static inline bool sw_notice_is_delayed(const struct sw_notice *n)
 {
     return n->waits == WAIT_QUIET || n->waits == WAIT_GROUP || n->waits == WAIT_BUDGET;
@@ -146,8 +145,6 @@ uint32_t sw_notices_to(struct sw_engine *e, uint32_t to);
 uint32_t sw_notices_waiting(const struct sw_engine *e);
 /* Checks whether a storm holds the first alert or question about the case. */
 bool sw_is_held(const struct sw_engine *e, uint32_t index);
-/* Checks whether a storm or a silence holds the first alert or question about the case. */
-bool sw_is_withheld(const struct sw_engine *e, uint32_t index);
 
 /* Creates notices from the requests to notify people that the case workflow (the folder cases/) has
  * queued, and empties that queue. */
@@ -339,7 +336,7 @@ uint32_t sw_n_ownerless(const struct sw_engine *e);
 /* Returns since when that number has been above 0. */
 sw_time sw_ownerless_since(const struct sw_engine *e);
 
-/* ---- storms and silences ------------------------------------------------------------------ */
+/* ---- storms ------------------------------------------------------------------------------- */
 
 enum sw_storm_state { STORM_HELD, STORM_RELEASED, STORM_DISCARDED, STORM_OVER, STORM_STATES };
 
@@ -373,23 +370,6 @@ struct sw_storm {
  * would not drop, because they are orange and their cause still exists. */
 struct sw_storm_counts {
     uint32_t held[LEVELS_MAX + 1], spared[LEVELS_MAX + 1];
-};
-
-/* A supervisor's order to hold back matching notices until a date. People refer to a silence by its
- * index plus one. */
-struct sw_silence {
-    /* when the silence was added, and when "silence.end" ended it early (otherwise 0) */
-    sw_time at, ended;
-    /* the name of the silenced rule, as an id in registry.texts; SW_NONE matches every rule */
-    uint32_t rule;
-    /* the indexes of the silenced area and household; SW_NONE matches any */
-    uint32_t area, household;
-    /* who added the silence, why, and who ended it early, as ids in registry.texts */
-    uint32_t by, reason, ended_by;
-    uint32_t silenced; /* how many times the silence has held back the notices of a case */
-    sw_day until;      /* the last day on which the silence applies */
-    /* the highest level whose alerts the silence holds back; 0 in a command that gives no level */
-    uint8_t level;
 };
 
 /* Returns the number of storms, including those that have ended. */
@@ -448,41 +428,12 @@ struct sw_ranking sw_waiting_ranked(struct sw_engine *e);
  * if it has ended, has been answered or has become an emergency; otherwise its deadline is held. */
 void sw_storms_follow(struct sw_engine *e);
 
-/* Returns the number of silences, including those that have ended. */
-uint32_t sw_n_silences(const struct sw_engine *e);
-/* Returns silence `i`, which must exist. Silences are in the order in which they were added. */
-const struct sw_silence *sw_silence_get(const struct sw_engine *e, uint32_t i);
-/* Parses the data of a "silence.add" command into *s, and the index of its rule (or SW_NONE) into
- * *rule. Returns SW_ACCEPTED, or the reason for refusing it with *err set. */
-enum sw_refusal sw_silence_read(const struct sw_engine *e, const struct sw_json *data,
-                                struct sw_silence *s, uint32_t *rule, struct sw_err *err);
-/* Checks that a silence is not too broad. Returns SW_ACCEPTED, or a refusal with *err set if it
- * names no rule, area or household, covers the county, or matches more households than
- * messages.yaml allows. */
-enum sw_refusal sw_silence_check(const struct sw_engine *e, const struct sw_silence *s,
-                                 uint32_t rule, struct sw_err *err);
-/* Checks whether a silence matches the household. Unless `rule` is SW_NONE, that rule must also
- * hold for the household now. */
-bool sw_silence_matches(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule,
-                        uint32_t household);
-/* Returns the total against which the breadth of a silence is measured: the households that have a
- * level if the silence names a rule, and all households if `rule` is SW_NONE. */
-uint32_t sw_silence_population(const struct sw_engine *e, uint32_t rule);
-/* Returns the highest level that a new silence will hold back. If the command gives none, that is
- * the silenced household's level, or else the level that the rule sets by itself (`hard`), or else
- * the lowest. The top level cannot be silenced and is lowered by one. */
-uint8_t sw_silence_level(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule);
-/* Makes silence `i` hold back alerts up to `level`, unless it has ended. */
-void sw_silence_raise(struct sw_engine *e, uint32_t i, uint8_t level);
-
 /* ---- commands ----------------------------------------------------------------------------- */
 
-/* The event types of the commands about storms and silences. */
+/* The event types of the commands about storms. */
 #define SW_STORM_RELEASE "storm.release"
 #define SW_STORM_DISCARD "storm.discard"
 #define SW_STORM_UNDO    "storm.undo"
-#define SW_SILENCE_ADD   "silence.add"
-#define SW_SILENCE_END   "silence.end"
 
 /* Reads the `by` and `reason` of a command, trimmed and borrowed from `env`. Returns SW_ACCEPTED,
  * or a refusal with *err set if either is missing or too long (64 and 400 bytes). */
@@ -496,9 +447,6 @@ enum sw_refusal sw_command_read_numbered(const struct sw_envelope *env, const ch
 /* Applies "storm.release", "storm.discard" or "storm.undo". Refuses to end a storm that is not
  * held, and to undo one that has discarded nothing. */
 enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies "silence.add" or "silence.end". Refuses a silence that is invalid or too broad, and the
- * end of one that has ended already. */
-enum sw_verdict sw_silence_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies the command "message.retry" or "message.drop" to the message that the subject message/ID
  * names, or to all dead letters if the subject is message/dead. Refuses to retry a message that is
  * out of date because its case has progressed or passed to another person, and to drop one that a
@@ -555,12 +503,12 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index);
 /* The descriptions of the database tables in which the notify module stores its state. */
 extern const struct sw_persisted_table sw_notice_table, sw_sent_table, sw_unconfirmed_table,
     sw_ref_table, sw_pause_table, sw_receiver_table, sw_alerts_table, sw_storm_table,
-    sw_silence_table, sw_phone_table;
+    sw_phone_table;
 
-/* Creates the engine's state for notifying people, with no notices, messages, storms or silences.
- * Free it with sw_notify_free(). */
+/* Creates the engine's state for notifying people, with no notices, messages or storms. Free it
+ * with sw_notify_free(). */
 struct sw_notify *sw_notify_new(void);
-/* Frees the state from sw_notify_new(), with all its notices, messages, storms and silences. */
+/* Frees the state from sw_notify_new(), with all its notices, messages and storms. */
 void sw_notify_free(struct sw_notify *m);
 /* Copies the module's timers and other single values from `row`, the one row of the database table
  * `county`, if `is_load` is set, and to it otherwise. */
@@ -571,14 +519,14 @@ void sw_notify_set_restored(struct sw_engine *e, struct sw_restored restored);
 /* Requests that the notices held by storms be checked, once every subject has been evaluated, and
  * dropped if their cause no longer exists. */
 void sw_notify_recheck(struct sw_engine *e);
-/* Adapts the notices and silences to a new ruleset. `now` maps the index of each rule of `old` to
- * its new index, or to SW_NONE. */
+/* Adapts the notices to a new ruleset. `now` maps the index of each rule of `old` to its new index,
+ * or to SW_NONE. */
 void sw_notices_carry(struct sw_engine *e, const struct sw_ruleset *old, const uint32_t *now);
 /* Adds all database rows of the notify module to the current input's effects, so that they are
  * stored. */
 void sw_notify_persist_all(struct sw_engine *e);
-/* Removes all notices, message records, storms, silences and other notification state from memory,
- * before they are loaded from the database. */
+/* Removes all notices, message records, storms and other notification state from memory, before
+ * they are loaded from the database. */
 void sw_notify_clear(struct sw_engine *e);
 /* Builds the send queue, and recounts the cases that each storm holds. Call
  * it after all database rows have been loaded. */

@@ -106,7 +106,6 @@ struct sw_notify {
     /* the daily counts of alerts, in ascending order of day, rule and place */
     SW_ROWS(struct sw_alerts) alerts;
     SW_ROWS(struct sw_storm) storms;
-    SW_ROWS(struct sw_silence) silences;
 
     /* the records of recent messages, in ascending order of message id */
     SW_ROWS(struct sw_sent) sent;
@@ -196,13 +195,12 @@ void sw_notice_renew(struct sw_engine *e, struct sw_notice *n);
 void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step step,
                       struct sw_str why);
 /* Delays a notice until `until`. Unless `why` is empty, the case gets a step with that text; a
- * storm or silence adds it only once per case. */
+ * storm adds it only once per case. */
 void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits, sw_time until,
                     struct sw_str why);
-/* Checks whether the storm or silence that holds the notice `n` also holds another notice about the
- * same case. `waits` is WAIT_STORM or WAIT_SILENCE. */
-bool sw_notice_has_held_sibling(const struct sw_engine *e, const struct sw_notice *n,
-                                enum sw_wait waits);
+/* Checks whether the storm that holds the notice `n` also holds another notice about the same
+ * case. */
+bool sw_notice_has_held_sibling(const struct sw_engine *e, const struct sw_notice *n);
 /* Puts each notice of the case `index` back into the list of notices of its cadre or chat group.
  * Those lists drop the notices of long-closed cases, so this is needed when such a case is
  * reopened. */
@@ -522,11 +520,6 @@ uint32_t sw_tasks_rule(const struct sw_engine *e, const struct sw_storm *s);
 /* Returns "task/" followed by the rule's name. The tasks that the rule raises are counted under
  * this name to detect storms, separately from its alerts. */
 struct sw_str sw_tasks_name(struct sw_engine *e, uint32_t rule);
-
-/* ---- silences.c --------------------------------------------------------------------------- */
-
-/* Returns the index of the first silence that applies to a notice about a case, or SW_NONE. */
-uint32_t sw_silence_of(const struct sw_engine *e, const struct sw_notice *n);
 
 /* ---- sent.c ------------------------------------------------------------------------------- */
 

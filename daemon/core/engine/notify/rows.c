@@ -1,5 +1,4 @@
-/* rows.c - the persisted tables of notices, sent messages, receivers, phones, storms and
- * silences. */
+/* rows.c - the persisted tables of notices, sent messages, receivers, phones and storms. */
 #include "core/engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -10,7 +9,7 @@ const char *const sw_notice_kinds[] = {
     "witness", "owners",    "applications", "feed",      "reviews",   "review_ended", "restored",
     "warning", "emergency", "confirmation", NULL};
 static const char *const waits[] = {"nothing", "quiet",   "group", "budget",   "morning", "overdue",
-                                    "storm",   "silence", "turn",  "finished", NULL};
+                                    "storm",   "turn",  "finished", NULL};
 
 #define NOTICE(name, m, is_) COLUMN(name, struct sw_notice, m, is_)
 static const struct sw_member notice_columns[] = {
@@ -169,7 +168,7 @@ const struct sw_persisted_table sw_phone_table = {
     TABLE("phone", TABLE_PHONE, phone_columns, 1, sizeof(struct sw_phone)), persist_phone,
     load_phone};
 
-/* ---- storms and silences ------------------------------------------------------------------ */
+/* ---- storms ------------------------------------------------------------------------------- */
 
 const char *const sw_storm_states[] = {"held", "released", "discarded", "over", NULL};
 
@@ -206,37 +205,3 @@ static bool load_storm(struct sw_engine *e, void *object, uint64_t which)
 const struct sw_persisted_table sw_storm_table = {
     TABLE("storm", TABLE_STORM, storm_columns, 1, sizeof(struct sw_storm)), persist_storm,
     load_storm};
-
-#define SILENCE(name, m, is_) COLUMN(name, struct sw_silence, m, is_)
-static const struct sw_member silence_columns[] = {
-    WHICH("number", IS_INT),
-    SILENCE("at", at, IS_TIME),
-    SILENCE("ended", ended, IS_TIME),
-    SILENCE("rule", rule, IS_TEXT | IN_CLEAR),
-    SILENCE("area", area, IS_AREA),
-    SILENCE("household", household, IS_HOUSEHOLD),
-    SILENCE("by", by, IS_TEXT),
-    SILENCE("reason", reason, IS_TEXT),
-    SILENCE("ended_by", ended_by, IS_TEXT),
-    SILENCE("silenced", silenced, IS_INT),
-    SILENCE("until", until, IS_DAY),
-    SILENCE("level", level, IS_LEVEL),
-};
-
-static void persist_silence(struct sw_engine *e, uint64_t i)
-{
-    sw_put_row(e, &sw_silence_table, &e->notify->silences.at[i], i + 1, false);
-}
-
-static bool load_silence(struct sw_engine *e, void *object, uint64_t which)
-{
-    struct sw_notify *m = e->notify;
-
-    (void)which;
-    *SW_ADD(m->silences) = *(const struct sw_silence *)object;
-    return true;
-}
-
-const struct sw_persisted_table sw_silence_table = {
-    TABLE("silence", TABLE_SILENCE, silence_columns, 1, sizeof(struct sw_silence)), persist_silence,
-    load_silence};

@@ -5,12 +5,11 @@
  * evaluated. A wrong parameter then shows in the number of alerts, before any message has been
  * sent.
  *
- * The checks are, in order: the storm guard, silences, quiet hours, a similar alert sent a moment
- * ago, and the number of texts that the receiver has had today. One input handles a limited number
- * of notices, the most urgent first. Ticks follow at once for the rest. */
+ * The checks are, in order: the storm guard, quiet hours, a similar alert sent a moment ago, and
+ * the number of texts that the receiver has had today. One input handles a limited number of
+ * notices, the most urgent first. Ticks follow at once for the rest. */
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/notify/notify_internal.h"
-#include "core/engine/state/accounts.h"
 #include "core/engine/state/work.h"
 
 enum { DECIDED_AT_ONCE = 500 };
@@ -68,31 +67,6 @@ static sw_time gathers_until(struct sw_engine *e, const struct sw_notice *n)
                                                                   : until;
 }
 
-static bool hold_if_silenced(struct sw_engine *e, struct sw_notice *n)
-{
-    uint32_t silence = n->index == SW_NONE ? SW_NONE : sw_silence_of(e, n);
-    struct sw_silence *s;
-    const struct sw_registry *r = &e->registry;
-    char day[SW_DATE_SIZE];
-    struct sw_str by;
-
-    if (silence == SW_NONE)
-        return false;
-    s = &e->notify->silences.at[silence];
-    by = sw_account_label(e, sw_registry_text(r, s->by), &e->arena);
-    n->holder = silence;
-    if (!sw_notice_has_held_sibling(e, n, WAIT_SILENCE))
-        s->silenced++;
-    sw_mark_dirty(e, TABLE_SILENCE, silence);
-    sw_notice_wait(e, n, WAIT_SILENCE, sw_local_midnight(e, s->until + 1),
-                   sw_arena_printf(&e->arena, "静默%u期内不发，到%s为止（%.*s：%.*s）", silence + 1,
-                                   sw_date_format(s->until, day), SW_STR_ARG(by),
-                                   SW_STR_ARG(sw_registry_text(r, s->reason))));
-    if (sw_is_alert(n->kind))
-        sw_duties_hold(e, n->index, n->since);
-    return true;
-}
-
 /* Delays a notice until `until`, and adds a step to its case with the reason, the receiver and the
  * new time. An example is "免打扰时段，给王干部的消息推迟到2026-03-02 07:00" (quiet hours: the
  * message to Cadre Wang is postponed until that time). */
@@ -143,7 +117,7 @@ static void schedule(struct sw_engine *e, struct sw_notice *n)
         sw_ending_schedule(e, n);
         return;
     }
-    if (sw_notice_drop_if_obsolete(e, n) || hold_if_silenced(e, n))
+    if (sw_notice_drop_if_obsolete(e, n))
         return;
     if (sw_is_preliminary(n->kind)) {
         sw_morning_wait(e, n);
@@ -258,9 +232,7 @@ static void queue_fresh(struct sw_engine *e)
     m->fresh.n = n_left;
 }
 
-/* Reschedules the waiting notices of each case that has changed and is now red. This covers every
- * notice that a silence (a supervisor's order to mute alerts) holds, and every delayed notice that
- * reports news about the family.
+/* Reschedules the delayed news about the family of each case that has changed and is now red.
  *
  * Normally the alert for the rise to red reschedules them, in combine() in notices.c. But a case
  * that returns to red soon after an earlier red alert, within the cooldown, raises no new alert. */
@@ -273,8 +245,7 @@ static void release_red_cases(struct sw_engine *e)
         if (!sw_level_is_urgent(e, sw_case_at(e, index)->level))
             continue;
         for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-            if (at[i].waits == WAIT_SILENCE ||
-                (sw_is_news(at[i].kind) && sw_notice_is_delayed(&at[i])))
+            if (sw_is_news(at[i].kind) && sw_notice_is_delayed(&at[i]))
                 sw_notice_renew(e, &at[i]);
         }
     }

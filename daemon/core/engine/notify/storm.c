@@ -210,7 +210,7 @@ static bool hold_notice(struct sw_engine *e, struct sw_notice *n, uint32_t numbe
     sw_storm_leave(e, n);
     n->holder = number;
     sw_mark_dirty(e, TABLE_STORM, number);
-    is_new = !sw_notice_has_held_sibling(e, n, WAIT_STORM);
+    is_new = !sw_notice_has_held_sibling(e, n);
     if (is_new) {
         s->left++;
         s->held++;
@@ -461,7 +461,7 @@ void sw_storm_recheck(struct sw_engine *e)
 
 void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n)
 {
-    if (n->waits == WAIT_STORM && !sw_notice_has_held_sibling(e, n, WAIT_STORM))
+    if (n->waits == WAIT_STORM && !sw_notice_has_held_sibling(e, n))
         e->notify->storms.at[n->holder].left--;
 }
 
@@ -669,7 +669,7 @@ static void restore_case(struct sw_engine *e, const struct sw_notice *first, uin
         at[i].discarded = false;
         if (!is_back)
             continue;
-        e->notify->storms.at[number].left += !sw_notice_has_held_sibling(e, &at[i], WAIT_STORM);
+        e->notify->storms.at[number].left += !sw_notice_has_held_sibling(e, &at[i]);
         sw_notice_wait(e, &at[i], WAIT_STORM, SW_TIME_NEVER, SW_STR(""));
         if (at[i].kind == NOTICE_RISE)
             sw_visit_add(e, index);

@@ -78,7 +78,7 @@ static enum job_kind visit_kind(const struct sw_engine *e, const struct sw_ranke
 {
     const uint32_t open = sw_open_case(e, x->household);
 
-    if (sw_awaits_alert_visit(e, x->household) || (open != SW_NONE && sw_is_withheld(e, open)))
+    if (sw_awaits_alert_visit(e, x->household) || (open != SW_NONE && sw_is_held(e, open)))
         return JOB_NONE;
     if (x->purpose != PURPOSE_NONE)
         return JOB_LIST;

@@ -48,7 +48,6 @@
     EFFECT(lowering) \
     EFFECT(roll) \
     EFFECT(pause) \
-    EFFECT(silence) \
     EFFECT(message_drop)
 
 // clang-format on

@@ -29,7 +29,6 @@ enum sw_table_id {
     TABLE_RECEIVER,
     TABLE_ALERTS,
     TABLE_STORM,
-    TABLE_SILENCE,
     TABLE_PHONE,
     TABLE_FEED,
     TABLE_EDIT,

@@ -178,8 +178,6 @@ static uint32_t area_of_subject(const struct sw_engine *e, struct sw_str id)
         subject = sw_case_at(e, sw_case_find(e, n))->subject;
     if (sw_str_is(kind, "application") && sw_application_find(e, n) != NULL)
         return sw_application_area(e, sw_application_find(e, n));
-    if (sw_str_is(kind, "silence") && n >= 1 && n <= sw_n_silences(e))
-        return sw_silence_get(e, (uint32_t)n - 1)->area;
     return subject == SW_NONE ? SW_NONE : sw_place_of(e, subject);
 }
 

@@ -42,9 +42,9 @@ bool sw_viewer_screen(const struct sw_engine *e, struct sw_str area, sw_time now
                       struct sw_viewer *out);
 /* Makes a viewer with every permission in the whole county, for callers on the control socket. */
 void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_viewer *out);
-/* Returns the viewer's permissions (enum sw_permission) for "area/CODE", "household/ID", "case/N",
- * "application/N" or "silence/N". For any other or unknown subject, returns the permissions in the
- * whole county. */
+/* Returns the viewer's permissions (enum sw_permission) for "area/CODE", "household/ID", "case/N"
+ * or "application/N". For any other or unknown subject, returns the permissions in the whole
+ * county. */
 unsigned int sw_viewer_permissions(const struct sw_engine *e, const struct sw_viewer *v,
                                    struct sw_str subject);
 /* Checks whether the details of "household/ID" or "case/N" are withheld from the viewer until a

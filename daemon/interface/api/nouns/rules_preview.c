@@ -113,9 +113,6 @@ static void print_messages(FILE *out, const struct sw_json *root)
     if (sw_json_int(m, "question_count") > 0)
         fprintf(out, _("  %.*s questions more, in the mornings, several households in one text\n"),
                 SW_STR_ARG(sw_json_word(m, "question_count")));
-    if (sw_json_int(m, "silenced_count") > 0)
-        fprintf(out, _("  %.*s more are silenced\n"),
-                SW_STR_ARG(sw_json_word(m, "silenced_count")));
     for (const struct sw_json *s = sw_json_first(root, "new_storms"); s != NULL; s = s->next)
         fprintf(out,
                 _("  held: the alerts of %.*s households by \"%.*s\" (on a usual day: %.*s); "
@@ -151,7 +148,7 @@ static bool has_effect(const struct sw_json *root)
         {"household_effect", "changed_count"}, {"area_effect", "changed_count"},
         {"message_effect", "more_count"},      {"message_effect", "fewer_count"},
         {"message_effect", "deferred_count"},  {"message_effect", "held_count"},
-        {"message_effect", "silenced_count"},  {"case_effect", "opened_count"},
+        {"case_effect", "opened_count"},
         {"case_effect", "closed_count"},       {"case_effect", "reopened_count"},
         {"case_effect", "moved_count"},        {"task_effect", "opened_count"},
         {"task_effect", "closed_count"},       {"closing", "count"},

@@ -279,7 +279,7 @@ const struct sw_operation sw_token_operations[] = {
              .type = SW_ARG_NUMBER},
             {"label", "TEXT", .help = N_("where the token is used")},
             {"allow", "OPERATION",
-             N_("an operation or a pattern such as \"silence *\"; by default "
+             N_("an operation or a pattern such as \"case *\"; by default "
                 "\"queries\", which allows reading only; \"free-text\" adds what people have "
                 "written"),
              .is_repeated = true},

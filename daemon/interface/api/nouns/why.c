@@ -576,7 +576,7 @@ static void suggest_command(struct why *y, const char *kind, const char *id)
         {"rule", "rules show", true},         {"cadre", "message list --to", true},
         {"phone", "message list --to", true}, {"gateway", "message list --gateway", true},
         {"pending", "event pending", false},  {"match", "match list", false},
-        {"storm", "storm list", false},       {"silence", "silence list", false},
+        {"storm", "storm list", false},
         {"feed", "feed list", false},         {"team", "status", false},
     };
 

@@ -425,9 +425,8 @@ static enum sw_code erase_ids(struct eraser *g)
     return rc;
 }
 
-/* Erases whole households from the engine's tables. Only their cases, which are closed here, and
- * their silences remain, under a placeholder id. A review item that also lists others goes on
- * waiting. */
+/* Erases whole households from the engine's tables. Only their cases, which are closed here,
+ * remain, under a placeholder id. A review item that also lists others goes on waiting. */
 static enum sw_code erase_household(struct eraser *g)
 {
     static const char *const sql[] = {
@@ -435,7 +434,6 @@ static enum sw_code erase_household(struct eraser *g)
         ("DELETE FROM review_item WHERE count <= 0 AND " THEIR_EFFECTS " > 0"),
         ("DELETE FROM held_effect WHERE item NOT IN (SELECT number FROM review_item"
          " WHERE coalesce(household, '') NOT IN " THEIR_IDS ")"),
-        "UPDATE silence SET household = ?2, reason = '' WHERE household IN " THEIR_IDS,
         ("UPDATE review_item SET count = count - (SELECT count(*) FROM reported_change"
          " WHERE item = review_item.number AND subject IN " PREFIXED_IDS ")"),
         /* A case is still open only if the erasure is repeated after a restore. */

@@ -521,13 +521,13 @@ CREATE TABLE notice (
     number      INTEGER, -- case number; NULL if it is about no case
     receiver    TEXT,    -- cadre/ID or team/ID
     notice      TEXT,    -- kind of notice, such as alert or copy
-    waits       TEXT,    -- the reason for waiting, such as quiet, budget, storm or silence
+    waits       TEXT,    -- the reason for waiting, such as quiet, budget or storm
     since       INTEGER, -- time of the decision
     sent        INTEGER, -- time at which the alert was sent; 0 if never
     level       TEXT,    -- level at which the receiver was notified
     answers     INTEGER, -- flag: a reply was requested, so this is not just a copy
     until       INTEGER, -- end of the wait; NULL if a person must end it
-    holder      INTEGER, -- number of the storm or silence that holds it
+    holder      INTEGER, -- number of the storm that holds it
     rule        TEXT,    -- the cause to be named
     sent_rule   TEXT,    -- the cause that was named in the alert
     place       TEXT,    -- notices with one cause and place are merged into one message
@@ -586,24 +586,6 @@ CREATE TABLE storm (
     discarded INTEGER, -- cases whose alerts were discarded
     state     TEXT,
     drain_at  INTEGER, -- time at which its next cases leave
-    PRIMARY KEY (number)
-) STRICT, WITHOUT ROWID;
-
--- A person's order to hold back the notices that match a rule, area or household. NULL in one of
--- those columns matches all.
-CREATE TABLE silence (
-    number    INTEGER NOT NULL,
-    at        INTEGER,
-    ended     INTEGER, -- 0 while the silence is in force
-    rule      TEXT,
-    area      TEXT,
-    household TEXT,
-    by        ANY,     -- the person who added it
-    reason    ANY,
-    ended_by  ANY,
-    silenced  INTEGER, -- notices held back so far
-    until     INTEGER, -- last day
-    level     TEXT,    -- highest level that it holds back
     PRIMARY KEY (number)
 ) STRICT, WITHOUT ROWID;
 

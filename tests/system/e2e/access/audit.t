@@ -52,9 +52,9 @@ shouwang case show 101 >/dev/null
 shouwang household list >/dev/null
 shouwang staff list >/dev/null
 shouwang explain H100421 >/dev/null
-shouwang silence add --household H100422 --until "$(county_date -d '3 days' +%F)" --by 县长 --reason 测试 >/dev/null 2>&1
+shouwang application dismiss 610999000000 --through 1 --by 县长 --reason 测试 >/dev/null 2>&1
 unset SUDO_USER
-becomes "unix/wang as $(id -un): silence add, 县长" "a command has the account under sudo; --by is a remark" \
+becomes "unix/wang as $(id -un): application dismiss, 县长" "a command has the account under sudo; --by is a remark" \
     by_wang command '.by + ": " + .attributes.operation + ", " + .attributes.remark'
 is "$(by_wang viewed .attributes.operation)" "case show household list staff list explain" \
     "reads by the CLI are recorded, once an hour"

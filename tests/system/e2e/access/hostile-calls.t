@@ -9,7 +9,7 @@ write_config
 start_daemon || exit 1
 two_townships
 town=610999101000
-token=$(shouwang token create daxi --area $town --days 9 --allow '*' --allow 'silence list' 2>/dev/null)
+token=$(shouwang token create daxi --area $town --days 9 --allow '*' --allow 'application list' 2>/dev/null)
 ask() { # ask PATH [CURL OPTION…]: prints the answer
     local answer=202 # the body, followed by the status
     while [[ $answer = *202 ]]; do
@@ -34,9 +34,9 @@ is "$({
 } | grep -c C5)" 0 "no answer reveals whose name or phone number was given"
 is "$(ask case/list -G --data-urlencode area=大溪镇 | jq '.items[].case')" 100 "an area is still found by its name"
 
-like "$(ask 'silence/list?format=csv')" "SILENCE,STATE" "a list can be had as CSV"
+like "$(ask 'application/list?format=csv')" "APPLICATION,DAY" "a list can be had as CSV"
 like "$(ask 'case/list?format=csv')" "must name the operation" "but not through a pattern, and the refusal says so"
-is "$(ask silences | jq -r '"\(.status) \(.detail)"')" '404 there is no such operation; `shouwang schema openapi` lists them' \
+is "$(ask cases | jq -r '"\(.status) \(.detail)"')" '404 there is no such operation; `shouwang schema openapi` lists them' \
     "an operation has only one path"
 
 cp "$SHOUWANG_CONFIG" "$work/good.yaml"
@@ -50,7 +50,7 @@ cp "$work/good.yaml" "$SHOUWANG_CONFIG"
 ticks() { awk '{ print $14 + $15 }' "/proc/$daemon_pid/stat"; }
 perl -e 'print q({"area":"), "（" x 80000, q(1"})' >"$work/brackets"
 before=$(ticks)
-is "$(ask silence/add -d "@$work/brackets" | jq .status) $(($(ticks) - before < 200))" "400 1" \
+is "$(ask reply/record -d "@$work/brackets" | jq .status) $(($(ticks) - before < 200))" "400 1" \
     "an id of many brackets does not stall the loop"
 
 event early disaster.loss household/H9 '{"kind":"flood","loss":100}' | shouwang event publish - >/dev/null 2>&1
@@ -59,7 +59,7 @@ shouwang event drop-pending --yes "$id" "$id" --reason 重复 2>/dev/null
 is "$? $(items event pending | wc -l)" "0 0" "an id that is given twice is dropped once"
 
 is "$(control -Z --parallel-immediate -w '%{http_code}\n' -o /dev/null \
-    'http://localhost/api/v1/{workbench/map,silence/list}?format=json&=[1-8]' 2>/dev/null | grep -c '^000')" 0 \
+    'http://localhost/api/v1/{workbench/map,storm/list}?format=json&=[1-8]' 2>/dev/null | grep -c '^000')" 0 \
     "local calls with and without a viewer can wait together"
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"

@@ -41,7 +41,7 @@ for path in /-/healthy /-/ready /metrics /api/v1/status; do
     is "$(code "$base$path")" 200 "$path"
 done
 for path in explain?household=H100421 household/list?unowned=true event/pending staff/list?unreachable=true match/list \
-    storm/list silence/list register/codes gateway/setup; do
+    storm/list register/codes gateway/setup; do
     is "$(code "$base/api/v1/$path")" 401 "not on the port without a token: $path"
 done
 is "$(code -X POST "$base/-/reload")" 404 "nor reload"

@@ -47,7 +47,7 @@ is "$(hello_as "$(repeat a 255)"), $(hello_as "$(repeat b 256)")" "CREDIT, at mo
 
 # ---- bodies --------------------------------------------------------------------------------------
 sign_in chief 4
-malformed() { visit "$1" /api/v1/silence/add -d '{' "${@:2}"; }
+malformed() { visit "$1" /api/v1/reply/record -d '{' "${@:2}"; }
 is "$(malformed stranger) $(malformed stranger -H 'Authorization: Bearer x') $(malformed chief)" "401 401 400" \
     "a body is parsed only after the login is checked"
 is "$(pages=http://127.0.0.1:$http_port malformed stranger)" 401 "also on the monitoring port"

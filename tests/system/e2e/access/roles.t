@@ -7,20 +7,14 @@
 . "$top/tests/system/e2e/two_townships.sh"
 
 pages_config "requests_per_minute: 10000"
-sed -i 's/^silence: {share: 0.1/silence: {share: 0.9/' "$work/rules/messages.yaml"
 start_daemon || exit 1
 two_townships
 add_auditor
-for area in 610999101201 610999102201; do # silences 1 and 2
-    shouwang silence add --area $area --until "$(county_date -d '3 days' +%F)" --by 测试 --reason 测试 \
-        >/dev/null 2>&1
-done
 for form in 'village=610999101201&name=张三' 'village=610999102201&name=钱五'; do # applications 1 and 2
     curl -s -o /dev/null -d "$form&kind=ill&phone=13900139001" "$pages/apply"
 done
 shouwang application accept 1 --by 测试 >/dev/null 2>&1
-is "$(db 'select count(*) from cases') $(items silence list | wc -l)" "2 2" \
-    "each township has a case and a silence"
+is "$(db 'select count(*) from cases')" 2 "each township has a case"
 is "$(for c in C1 C2 C3 C4; do shouwang staff areas $c --format json | jq -c '[.items[].area.code]'; done | xargs)" \
     "[] [610999101201] [610999101000] [610999000000]" "the four people have no area, a village, a township and the county"
 shouwang schema openapi >"$work/openapi.json"

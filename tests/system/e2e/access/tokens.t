@@ -27,7 +27,7 @@ publish() { event "forged-$RANDOM" "$@" | shouwang event publish - >/dev/null 2>
 
 # ---- creating ------------------------------------------------------------------------------------
 county=$(create minzheng 平川县 30)
-town=$(create daxi 610999101000 2 --allow 'case list' --allow 'case proof' --allow 'silence *')
+town=$(create daxi 610999101000 2 --allow 'case list' --allow 'case proof' --allow 'application *')
 like "$county" swt_minzheng_ "the token is printed"
 is "$(cat "$work"/data/shouwang.db* "$work/daemon.log" <(shouwang token list) | grep -ac "${county##*_}")" 0 \
     "its secret is in neither the database, the log nor the list"
@@ -55,25 +55,26 @@ is "$(ask "$town" case/list) $(answer '[.items[].case]') $(ask "$town" case/list
 is "$(ask "$town" report/month?area=610999101000) $(ask "$town" db/backup -d '{}') $(ask "$town" schema/openapi)" \
     "403 404 200" "it has only its own operations, and the API's description"
 
-silence='{"area":"610999101201","household":"H100421","until":"'$(county_date -d '9 days' +%F)'","by":"王干部","reason":"已走访"}'
-is "$(ask "$county" silence/add -d "$silence")" 403 "by default a token only reads"
-is "$(for _ in 1 2; do ask "$town" silence/add -H 'Idempotency-Key: 7' -d "$silence"; done | xargs)" "200 200" \
+event form application.add area/610999101201 '{"name":"王五","kind":"ill","text":"做了手术"}' | shouwang event publish - 2>/dev/null
+closing='{"application":1,"by":"王干部","reason":"已走访"}'
+is "$(ask "$county" application/close -d "$closing")" 403 "by default a token only reads"
+is "$(for _ in 1 2; do ask "$town" application/close -H 'Idempotency-Key: 7' -d "$closing"; done | xargs)" "200 200" \
     "an allowed command can be repeated with its key"
-is "$(items silence list | jq -r .by)" "对接系统 daxi" "it took effect once, under the token's own name"
+is "$(db "select json_extract(body, '\$.data.by') from event where body like '%application.close%'")" token/daxi "it took effect once, under the token's own name"
 ask "$town" case/proof?case=100 >/dev/null
 is "$(db "select distinct kind, substr(subject, 1, 14) from audit_record where person = 'token/daxi' and kind not in ('refused', 'request_key', 'changed') and subject not like '%openapi' order by seq" | xargs)" \
-    "viewed|list/cases command|household-hash viewed|case/100" "reads and commands are audited"
+    "viewed|list/cases command|application/1 viewed|case/100" "reads and commands are audited"
 
 shouwang case act 100 acknowledged --by C1 --reason '张三查出"肺癌"，座机0912-7654321' >/dev/null
 wordy=$(create wordy 平川县 1 --allow free-text)
 wide=$(create wide 平川县 1 --allow '*' --allow 'event rejected')
 secrets() { for path in case/show case/proof; do ask "$1" "$path?case=100" >/dev/null; grep -c '肺癌\|7654321' "$work/answer"; done | xargs; }
 is "$(secrets "$county") $(secrets "$wide") $(secrets "$wordy")" "0 0 0 0 1 1" "only a token with the grant reads a cadre's words"
-is "$(ask "$county" silence/list) $(answer '.items[].reason') $(ask "$wide" event/rejected)" "200 *** 403" \
+is "$(ask "$county" application/list?number=1) $(answer '.items[].text') $(ask "$wide" event/rejected)" "200 **** 403" \
     "others get asterisks, and no raw input"
 
 hasty=$(create hasty 平川县 1)
-is "$(curl -s -o /dev/null -w '%{http_code}\n' -H "Authorization: Bearer $hasty" -d '{}' "$api/silence/add?n=[1-400]" \
+is "$(curl -s -o /dev/null -w '%{http_code}\n' -H "Authorization: Bearer $hasty" -d '{}' "$api/application/close?n=[1-400]" \
     | grep -m1 -o '429$') $(works "$county")" "429 200" "each token has its own rate limit"
 
 # ---- forging and revoking ------------------------------------------------------------------------

@@ -74,8 +74,8 @@ for typed in "case list --json" "case list --csv" "event publish --history" "sto
     out=$(shouwang $typed 2>&1)
     is "$?$(echo "$out" | head -1)" "2shouwang: unknown option ${typed##* }" "shouwang $typed"
 done
-out=$(shouwang silence 2>&1)
-like "$? $out" "2   silence list" "a noun alone lists its commands"
+out=$(shouwang storm 2>&1)
+like "$? $out" "2   storm list" "a noun alone lists its commands"
 
 # ---- the journal (a file as stderr, announced in JOURNAL_STREAM) ---------------------------------
 as_service() { # as_service COMMAND…: prints the log lines that lack priority <3> or <4>

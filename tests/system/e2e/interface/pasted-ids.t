@@ -17,7 +17,6 @@ shouwang event import "$work/county"
     event 2 house.lost household/H100422 '{"damage":"collapsed"}'
     event 3 medical.bill person/P9 '{"kind":"inpatient","self_paid":30000}'
 } | shouwang event publish -
-shouwang silence add --area 610999101201 --until "$(county_date -d '5 days' +%F)" --reason x --by C1
 message=$(items message list --case 100 | jq -r .id | tail -1)
 pending=$(items event pending | jq -r .id)
 
@@ -38,7 +37,7 @@ same "case show ID" 100 "case/100" "case 100" "个案 100" "个案100" "编号10
 same "why ID" H100421 "household/H100421" "(household/H100421)" "《H100421》" "【H100421】" "H100421)" "Ｈ１００４２１"
 
 # Names are accepted as lists and messages print them. An ambiguous name lists the candidates.
-for verb in "case list" "report stats --group-by village" "silence preview --until 2020-01-01 --reason x --by C1"; do
+for verb in "case list" "report stats --group-by village"; do
     same "$verb --area ID" 610999101201 石桥村 大溪镇石桥村 平川县大溪镇石桥村 "（石桥村）"
 done
 same "case list --owner ID" C1 王干部 13800138001 "责任人 王干部"
@@ -71,7 +70,6 @@ cadre|C1|case list --owner ID
 household|H100421|why ID
 household|H100421|explain ID
 household|610999110207-0002|explain ID
-household|H100421|silence preview --household ID --until 2020-01-01 --reason x --by C1
 person|P1|why ID
 person|P1|explain ID
 person|P1|match accept aaaaaaaaaaaa --person ID
@@ -81,7 +79,6 @@ area|610999101201|case list --area ID
 area|610999101201|report stats --area ID --group-by all
 message|$message|why ID
 storm|7|storm release ID --by C1 --reason x
-silence|7|silence expire ID --by C1 --reason x
 rule|year_of_bills|rules show ID
 rule|year_of_bills|explain H100421 --rule ID
 match|aaaaaaaaaaaa|match decline ID --reason x

@@ -18,7 +18,8 @@ start_daemon
 shouwang event import "$work/county" >/dev/null
 event e1 house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' | shouwang event publish - >/dev/null
 call_in mo "id=r1&from=13800138001&text=secret-reply"
-shouwang silence add --household H100422 --until "$(county_date +%F -d '3 days')" --by secret-name --reason secret-reason >/dev/null
+shouwang gateway pause sms --by secret-name --reason secret-reason >/dev/null
+shouwang gateway resume sms --by secret-name --reason secret-reason >/dev/null
 echo '{"secret-rejected":1}' | shouwang event publish - >/dev/null 2>&1
 secrets='secret-(reply|name|reason|rejected)|collapsed|张三|13800138001'
 is "$(sql dump "$data/shouwang.db" | grep -aoE "$secrets" | LC_ALL=C sort -u | tr '\n' ' ')" \

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Writes a head's name into every place that takes free text, and then erases the household. The
 # places come from the declarations of arguments, event fields and columns, so a new one is covered
-# without a change here. Each text names its place, as in 欧阳雪梅〔silence/add.reason〕.
+# without a change here. Each text names its place, as in 欧阳雪梅〔case/act.reason〕.
 . "$(dirname "$0")/../lib.sh"
 . "$top/tests/system/e2e/pages.sh"
 . "$top/tests/system/e2e/two_townships.sh"
@@ -102,7 +102,7 @@ places() { { in_clear; sql dump "$store"; shouwang upload list --format json; } 
 before=$(places)
 echo "# the name is in $(wc -l <<<"$before") places"
 for place in audit neighbour answer stranger wrong-village wrong-village.reason other-application \
-    household-number attribute rejected cell file-name visit.done.note silence/add.reason task.text; do
+    household-number attribute rejected cell file-name visit.done.note case/act.reason task.text; do
     like "$before" "〔$place〕" "the name is stored: $place"
 done
 is "$(in_clear)" "" "no file has it in clear"

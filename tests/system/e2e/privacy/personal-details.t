@@ -89,9 +89,9 @@ stolen=$(db "select json_extract(body, '\$.data.name') from event where body lik
 like "$stolen" "~司*" "the log has a pseudonym"
 event p1 registry.household household/H100422 "{\"name\":\"$stolen\",\"address\":\"${stolen/\~/\\u007e}\"}" | shouwang event publish - 2>/dev/null
 curl -s -o /dev/null -G "$(in_url mo)" -d id=m2 -d from=13800138001 --data-urlencode "text=100 1 $stolen"
-page C3 /api/v1/silence/add "area=610999101201&until=2026-11-24&reason=$(jq -rn --arg t "$stolen" '$t | @uri')" >/dev/null
+page C3 /api/v1/case/act "case=100&act=remind&reason=$(jq -rn --arg t "$stolen" '$t | @uri')" >/dev/null
 shown=$(shouwang household list --format json | jq -c '.items[] | select(.household.id == "H100422")'
-    shouwang review list; shouwang case show 100; shouwang silence list; cat "$work/sink.jsonl")
+    shouwang review list; shouwang case show 100; cat "$work/sink.jsonl")
 like "$shown" "${stolen:5:24}" "a pasted pseudonym is kept as text"
 is "$(grep -c 司马远山 <<<"$shown")" 0 "and never becomes the name"
 

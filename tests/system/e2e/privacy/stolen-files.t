@@ -45,7 +45,7 @@ ok $? "a cadre is alerted"
 reply() { curl -s -o /dev/null -G "$(in_url mo)" -d "id=$1" -d "from=$2" --data-urlencode "text=$3"; }
 reply r1 13800138001 "100 1 欧阳雪梅家确实困难，电话13912345678 王干部"
 reply r2 13987654321 "我是东方求助，身份证440524188001010014，想申请救助"
-shouwang silence add --household H100422 --until 2026-11-30 --by 孙主任 --reason 司马远山外出 >/dev/null 2>&1
+shouwang case act 100 pause --until 2026-11-30 --by C1 --reason 司马远山外出 >/dev/null 2>&1
 shouwang rules reload --by 孙主任 --reason 王干部提出 >/dev/null 2>&1
 shouwang household list --search 欧阳雪梅 >/dev/null 2>&1
 shouwang message list --to 13800138001 >/dev/null

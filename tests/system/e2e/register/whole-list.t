@@ -95,9 +95,6 @@ ok $? "a report by telephone is recorded under it"
 event a9 registry.assignment assignment/A9 '{"household":"'$number'","cadre":"C1"}' | shouwang event publish - 2>/dev/null
 shouwang household assign L1 --household $number >/dev/null 2>&1
 is "$(items staff list | jq -r .household_count | xargs)" "2 1" "a new cadre replaces the former one"
-silence=(--household $number --until "$(county_date -d '3 days' +%F)" --format json)
-is "$(shouwang silence preview "${silence[@]}" | jq .household_count) $(shouwang silence add "${silence[@]}" --by 王芳 --reason 已核实 2>/dev/null | jq .silence)" \
-    "1 1" "and a silence is previewed and added"
 
 # The national export ends nobody unless it is said to be a whole list.
 cp "$top/tests/data/layouts/国家系统.csv" "$work/一月.csv"

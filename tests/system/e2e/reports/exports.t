@@ -36,28 +36,24 @@ becomes "200 application/vnd.openxmlformats-officedocument.spreadsheetml.sheet" 
     "HTTP serves the list as a workbook" fetch 'household/list?format=xlsx'
 is "$(roll_cells got.xlsx)" "$roll" "with the same cells"
 
-hostile='<r><t>a</t></r></is><f>1+1</f><is><r></r>'
-shouwang silence add --household 000421 --until "$(county_date -d '3 days' +%F)" --by 王芳 --reason "$hostile" 2>>import.log
-wait_for prints 200 eval "fetch 'silence/list?format=xlsx' | cut -c1-3"
-like "$(cells got.xlsx)" "\"$hostile\"" "a list of the engine is a workbook too, and XML in a text stays text"
+hostile='<r></r></is><f>1</f><r></r>'
+label() { shouwang token create "$1" --area 610999000000 --days 3 --label "$2" >/dev/null 2>>import.log; }
+label hostile "$hostile"
+wait_for prints 200 eval "fetch 'token/list?format=xlsx' | cut -c1-3"
+like "$(cells got.xlsx)" "\"$hostile\"" "XML in a text stays text"
 like "$(fetch 'case/show?case=999&format=xlsx')" "404 application/problem+json" "an error is no workbook"
 like "$(shouwang rules reload --format xlsx 2>&1)" "only the result of a query" "nor is the outcome of a command"
 
-# Adds a silence whose reason is the JSON string REASON, and fetches the list as a workbook.
-silence_for() {
-    event "s$RANDOM" silence.add silence/new \
-        "{\"household\":\"3-12\",\"until\":\"$until\",\"by\":\"007\",\"reason\":\"$1\"}" |
-        shouwang event publish - 2>>import.log
-    shouwang silence list --format xlsx >got.xlsx
-}
+# Creates the token NAME with a LABEL, and fetches the list as a workbook.
+list_with() { label "$@" && shouwang token list --format xlsx >got.xlsx; }
 is_xml() { python3 -c 'import sys, xml.dom.minidom as x; x.parse(sys.stdin.buffer)' 2>>import.log; }
-until=$(county_date -d '3 days' +%F)
-silence_for '病\uffff\ufffe\u0001_x0041_了'
+list_with odd $'病\xef\xbf\xbf\xef\xbf\xbe\x01_x0041_了'
 part got.xlsx xl/worksheets/sheet1.xml | is_xml
 ok $? "characters that XML forbids leave the sheet well-formed"
 like "$(part got.xlsx xl/worksheets/sheet1.xml)" "_x005F_x0041_了" "and a text that looks like an escape stays as it is"
-silence_for 12345
-like "$(cells got.xlsx)" '0,"007","12345"]' "the field's type decides between number and text"
+list_with digits 12345
+until=$(items token list | jq -r .until | uniq)
+like "$(cells got.xlsx)" ',"12345",' "the field's type decides between number and text"
 like "$(part got.xlsx xl/worksheets/sheet1.xml)" "<v>$(($(date -ud "$until" +%s) / 86400 + 25569))</v>" "and a date is a date"
 
 # A long export is printed in batches of 64 KiB of JSON, and these rows fill several.
@@ -86,7 +82,7 @@ seq 130 | sed "s|.*|$(event 'w&' visit.done 'household/W&' '{}')|" | shouwang ev
 token_for() { shouwang token create "$1" --area 610999000000 --days 1 --allow "$2" 2>>import.log | grep -o 'sw[a-z]*_[^ ]*' | head -1; }
 ask() { curl -s -o got.xlsx -w '%{http_code}' -H "Authorization: Bearer $1" "http://127.0.0.1:$http_port/api/v1/$2"; }
 named=$(token_for named 'event pending')
-matched=$(token_for matched 'silence *')
+matched=$(token_for matched 'case *')
 is "$(ask "$named" event/pending) $(jq '.items | length' got.xlsx)" "200 100" "JSON comes in pages"
 is "$(ask "$named" 'event/pending?format=csv') $(grep -c household/W got.xlsx)" "200 130" "CSV has every row"
 is "$(ask "$named" 'event/pending?format=xlsx') $("$build/tests/system/e2e/cells" got.xlsx | wc -l)" "200 131" "and so has a workbook"
@@ -94,7 +90,7 @@ is "$(ask "$named" 'event/pending?format=csv&limit=5')" 400 "neither can be cut"
 shouwang event pending --format csv >running.csv
 recorded() { items audit list viewed --subject export/pending | wc -l; }
 becomes 3 "every export is recorded, also the operator's" recorded
-is "$(ask "$matched" silence/list) $(ask "$matched" 'silence/list?format=csv')" "200 403" "a pattern does not let a token export"
+is "$(ask "$matched" case/list) $(ask "$matched" 'case/list?format=csv')" "200 403" "a pattern does not let a token export"
 stop_daemon
 is "$(shouwang event pending --format csv)" "$(cat running.csv)" "the same CSV can be had while the daemon is down"
 done_testing

@@ -33,7 +33,6 @@ const lists = {
   cases: '预警',
   owners: '没有责任人的户',
   storms: '激增',
-  silences: '静默',
   mismatches: '人员核对',
   pending: '等登记的事件',
   feeds: '部门',
@@ -72,7 +71,6 @@ const objects = {
   message: '消息',
   review: '待办',
   rules: '标准',
-  silence: '静默',
   storm: '激增',
 };
 

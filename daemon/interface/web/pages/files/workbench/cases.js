@@ -151,7 +151,7 @@ async function save(filter) {
 }
 
 /** @param {PageProps} props */
-export function Cases({ at, go, map, places }) {
+export function Cases({ at, go, map }) {
   const [search, setSearch] = useSearchText();
   const filter = { ...at, search };
   /** @type {[key: string, label: string, any: string, options: Labelled[]][]} */
@@ -170,7 +170,6 @@ export function Cases({ at, go, map, places }) {
         late: '已逾期',
         ownerless: '无人负责',
         held: '等待发送',
-        silenced: '静默中',
       }),
     ],
     ['sort', '顺序', '新的在前', options({ due: '最急的在前' })],
@@ -240,6 +239,6 @@ export function Cases({ at, go, map, places }) {
       </div>
       <${CaseRows} filter=${filter} go=${change} />
     <//>
-    ${can('manage') && html`<${SendingLimits} places=${places} />`}
+    ${can('resolve') && html`<${SendingLimits} />`}
   `;
 }

@@ -1,93 +1,10 @@
 // storms.js - what holds alerts back. A storm is a banner above the case list while it lasts. Past
-// storms, silences and the visit budget are folded away below the list.
+// storms and the visit budget are folded away below the list.
 import { html, useState } from './view.js';
-import { act, can, get, link, me, useData } from './data.js';
-import { Action, Choice, Fold, Pager, loaded, pageArgs, table } from './components.js';
+import { act, link, useData } from './data.js';
+import { Action, Fold, Pager, loaded, pageArgs, table } from './components.js';
 import { minute } from './format.js';
 import { Queue } from './queue.js';
-
-/**
- * A silence can be added only after its preview. Any change of the form removes the button again.
- * @param {{places: Labelled[]}} props
- */
-function NewSilence({ places }) {
-  const [form, setForm] = useState(
-    /** @type {FormValues} */ ({ area: me.places[0].name, until: me.today })
-  );
-  const [seen, setSeen] = useState(
-    /** @type {{form?: FormValues, preview?: Result<'silence/preview'>}} */ ({})
-  );
-  /** @type {(key: string) => (value: string) => void} */
-  const set = key => value => setForm({ ...form, [key]: value });
-  const preview = seen.form === form && seen.preview;
-  /** @param {string} reason */
-  const add = reason => act('silence/add', { reason, ...form }).finally(() => setSeen({}));
-  return html`
-    <div role="group" aria-label="新增静默">
-      <h3>
-        新增静默${' '}
-        <small
-          >预警照常记录，只是先不发短信；${me.levels[0].label}不能静默，次一级要另一个人复核</small
-        >
-      </h3>
-      <div class="row">
-        <${Choice} label="地点" options=${places} value=${form.area} set=${set('area')} />
-        <${Choice}
-          label="原因"
-          any="全部"
-          options=${me.rules}
-          value=${form.rule}
-          set=${set('rule')}
-        />
-        <${Choice}
-          label="到哪一级"
-          any="各户现在的等级"
-          options=${me.levels.slice(1)}
-          value=${form.level}
-          set=${set('level')}
-        />
-        <label>
-          到哪天${' '}
-          <input
-            type="date"
-            min=${me.today}
-            value=${form.until}
-            onInput=${e => set('until')(e.target.value)}
-          />
-        </label>
-        <${Action}
-          label="预览影响范围"
-          run=${async () => setSeen({ form, preview: await get('silence/preview', form) })}
-        />
-      </div>
-      ${
-        preview &&
-        (preview.refusal
-          ? html`<p role="alert" class="bad">${preview.refusal}</p>`
-          : html`
-              <div class="row">
-                涉及${preview.household_count}户，静默到${preview.level && preview.level.label}。
-                <${Action} main label="确认静默" asks="原因" run=${add} />
-              </div>
-              ${table({
-                label: '涉及的户',
-                rows: (preview.covered || []).slice(0, 20),
-                columns: {
-                  '地点': h => h.area && h.area.full_name,
-                  '户尾号': h => h.household.tail,
-                  '等级': h => h.level.name !== 'none' && h.level.label,
-                  '会不会静默': h => (h.is_silenced ? '会' : '不会，等级更高'),
-                },
-              })}
-            `)
-      }
-    </div>
-  `;
-}
-
-/** @param {Schema<'Silence'>} s */
-const endsSoon = s =>
-  s.state.name === 'active' && Date.parse(s.until) - Date.parse(me.today) <= 86400e3;
 
 /**
  * Shows what a discard would do before it offers the button.
@@ -205,44 +122,6 @@ function Storms() {
   );
 }
 
-function Silences() {
-  const [trail, go] = useState('');
-  return loaded(
-    useData('silence/list', pageArgs(trail)),
-    page => html`
-      <h3>静默</h3>
-      ${table({
-        label: '静默',
-        id: 'silence',
-        rows: page.items,
-        columns: {
-          '地点': s =>
-            s.area ? s.area.full_name : s.household ? `户尾号${s.household.tail}` : '全县',
-          '规则': s => (s.rule ? s.rule.label : '全部'),
-          '到哪天': s => html` ${s.until} ${endsSoon(s) && html`<b class="bad">快到期了</b>`} `,
-          '静默条数': 'silenced_count',
-          '经办人': 'by',
-          '原因…': 'reason',
-          '办理…': s =>
-            s.state.name === 'active'
-              ? html`<${Action}
-                  label="提前结束"
-                  asks="原因"
-                  run=${reason => act('silence/expire', { silence: s.silence, reason })}
-                />`
-              : s.state.label,
-        },
-      })}
-      <${Pager} page=${page} trail=${trail} go=${go} />
-    `
-  );
-}
-
-/** @param {{places: Labelled[]}} props */
-export const SendingLimits = ({ places }) => html`
-  <${Fold} title=${can('resolve') ? '静默、入户名额和历次激增' : '静默'}>
-    <${Silences} />
-    <${NewSilence} places=${places} />
-    ${can('resolve') && html`<${Queue} /><${Storms} />`}
-  <//>
+export const SendingLimits = () => html`
+  <${Fold} title="入户名额和历次激增"><${Queue} /><${Storms} /><//>
 `;

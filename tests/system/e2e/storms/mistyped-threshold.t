@@ -1,6 +1,6 @@
 #!/bin/bash
-# Tests storms and silences through the CLI. The alerts from a mistyped threshold are held, listed
-# and discarded. A silence is previewed, refused if too broad, added, listed and ended.
+# Tests storms through the CLI. The alerts from a mistyped threshold are held, listed
+# and discarded.
 . "$(dirname "$0")/../lib.sh"
 use_overlay # the test edits or quotes its rule
 
@@ -10,7 +10,6 @@ echo "H100423,610999101201,王五,none,3,60000,true" >>"$work/county/households.
 echo "P3,H100423,王五" >>"$work/county/persons.csv"
 cat >>"$work/rules/messages.yaml" <<END
 storm: {factor: 10, least: 1, days: 28}
-silence: {share: 0.5, longest: 90d}
 END
 # Only yellow cases can be discarded, so the rule becomes yellow.
 sed -i 's/level: orange/level: yellow/' "$work/rules/local.yaml"
@@ -65,25 +64,6 @@ wait_for is_calm
 is "$(status_of .county.open_case_count)" 0 "a typo that was put right at once leaves no case"
 is "$(status_of .county.storm_count)" 0 "and no storm"
 is "$(items message list | wc -l)" 0 "and no one was notified"
-
-# ---- silences --------------------------------------------------------------------------------------
-until=$(county_date -d '+10 days' +%F)
-text=$(shouwang silence preview --household H100421 --until "$until")
-is $? 0 "the effect of a silence is shown"
-like "$text" "H100421" "with the household"
-is "$(items silence list | wc -l)" 0 "and nothing is done"
-shouwang silence preview --area 610999000000 --until "$until" >/dev/null 2>&1
-is $? 1 "over the whole county: too broad already when shown"
-out=$(shouwang silence add --area 610999000000 --until "$until" --by 李主任 --reason 太吵 2>&1)
-is $? 1 "and refused when made"
-like "$out" "too broad" "with the reason"
-shouwang silence add --household H100421 --until "$until" --by 王干部 --reason 昨天刚去过 2>/dev/null
-is $? 0 "one household, until a day, by somebody, for a reason"
-is "$(items silence list | jq -r '.state.name + " " + .household.id + " " + .until + " " + .by')" \
-    "active H100421 $until 王干部" "is on the list"
-shouwang silence expire 1 --by 王干部 --reason 情况有变 2>/dev/null
-is $? 0 "ended before its time"
-is "$(items silence list | jq -r '.state.name + " " + .ended_by')" "ended 王干部" "by name"
 
 stop_daemon
 done_testing
