@@ -69,7 +69,7 @@ states:
     reply: "稳定回7，有问题回8加原因"}
   closed: {label: 已办结, end: true} # 办结的状态只有这一个，名字不能改
 
-outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, cleared: 风险消除, merged: 并户, discarded: 预警作废,
+outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, cleared: 风险消除, merged: 并户,
   withdrawn: 预警撤销, eased: 补录期间消除, copes: 家里扛得住, over: 已自行消除, named: 已指出户,
   moved_away: 已迁往外县, off_roll: 不再监测}
 
@@ -284,7 +284,5 @@ moves:
   - {state: any, event: past, next: closed, outcome: eased}
   # 整户迁出本县，销户时写了迁往哪个县
   - {state: any, event: moved_away, next: closed, outcome: moved_away}
-  # 激增时扣住、没有通知过人的预警作废了
-  - {state: [asking, open], event: discarded, next: closed, outcome: discarded}
   # 触发预警的记录、规则或标准撤回了，没有别的原因，也还没有人入户答复
   - {state: [asking, open, acknowledged, unreached, passed_up], event: withdrawn, next: closed, outcome: withdrawn}

@@ -299,7 +299,7 @@ await test('people rotate at midnight, and so do their pages; logins grow old', 
     ['registry.assignment', 'assignment/A-town', { area: TOWN, team: 'T-town', from: '2025-01-01', until: '2026-11-18' }]);
   county.pass(600);
   assert.deepEqual([await status(as.colleague, `/c/${N}`), await status(as.county, '/workbench'), await status(as.county, api('case/list?format=csv'))], [404, 200, 401]);
-  assert.equal(await status(...command(as.county, 'storm/discard', {})), 401);
+  assert.equal(await status(...command(as.county, 'event/retract', {})), 401);
   county.setClock('2026-11-19T00:01');
   await until('midnight', async () => await status(as.colleague, `/c/${N}`) === 200);
   assert.match((await county.ask(as.cadre, `/c/${N}`)).text, /<h1>这件事已由程敬堂负责。/);

@@ -158,7 +158,7 @@ await test('a storm is looked into and released', async () => {
   await sees(page, '周正 确实刮了大风');
 });
 
-await test('a discard is previewed, spares orange and is undone; the wrong file is retracted', async () => {
+await test('a storm shows its queue and the remedy for a wrong file; that file is retracted', async () => {
   const homes = county.read('county/households.csv').split('\n').slice(1, -61).filter((_, i) => i % 30 === 7);
   await county.publish(...homes.map((h, i) => ['disaster.loss', `household/${h.split(',')[0]}`, { kind: 'flood', loss: i % 4 ? 9000 : 30000 }]));
   const held = level => Number(county.sql(`select count(*) from cases where level = '${level}' and number in
@@ -177,16 +177,8 @@ await test('a discard is previewed, spares orange and is undone; the wrong file 
   await open(`case/${last.case}`);
   await sees(page, /预计\d+月\d+日轮到/);
   await open('cases');
-  await tap(page.getByLabel(/激增：.*受灾损失/), '作废');
-  await sees(page, '不能作废');
-  await inspect(page, 'discard');
-  await say(page, `作废这${yellow}户`, '看着不对');
-  await sees(page, `作废了${yellow}户`);
-  assert.deepEqual([held('orange'), held('yellow')], [orange, 0]);
-  await say(page, '撤回作废', '点错了');
-  await sees(page, '周正 点错了');
-  assert.equal(held('yellow'), yellow);
-  await open('upload');
+  await inspect(page, 'storm');
+  await tap(page.getByLabel(/激增：.*受灾损失/), '导入表格');
   await say(row('撤回这份文件'), '撤回这份文件', '金额不对');
   await sees(page, '还没有撤回');
   assert.equal(held('orange'), orange);

@@ -655,20 +655,16 @@ static void raise_storm(struct generator *g)
     }
 }
 
-static void decide_storm(struct generator *g)
+static void release_storm(struct generator *g)
 {
-    static const char *const decisions[] = {"discard", "discard", "release", "undo"};
     const unsigned storms = sw_n_storms(engine(g));
-    const char *decision = PICK(g, decisions);
     unsigned storm = storms == 0 ? 0 : below(g, storms);
 
-    if (storms == 0 || (sw_storm_get(engine(g), storm)->state != STORM_HELD && !one_in(g, 4)))
+    /* Many storms are left to drain. */
+    if (storms == 0 || one_in(g, 2) ||
+        (sw_storm_get(engine(g), storm)->state != STORM_HELD && !one_in(g, 4)))
         return;
-    emit(g, "event storm.%s storm/%u by=X1 reason=已核对\n", decision, storm + 1);
-    if (strcmp(decision, "discard") == 0 && one_in(g, 3)) {
-        send_event(g);
-        emit(g, "event storm.undo storm/%u by=X1 reason=点错了\n", storm + 1);
-    }
+    emit(g, "event storm.release storm/%u by=X1 reason=已核对\n", storm + 1);
 }
 
 /* Loads some events and finishes go-live, which leaves a storm. That takes several ticks, and a
@@ -1509,7 +1505,7 @@ static const struct {
     {decide_proposal, 3},
     {erase, 2},
     {raise_storm, 1},
-    {decide_storm, 6},
+    {release_storm, 6},
     {tune, 3},
     {rename_state, 1},
     {switch_rule_off, 1},

@@ -490,7 +490,7 @@ static void note_answer(void *search, const struct sw_step_row *step)
     if (sw_str_is(step->actor, "engine"))
         return;
     s->is_found |= kind == STEP_NEEDS_HELP || kind == STEP_HELPED || kind == STEP_NOT_TRUE ||
-                   kind == STEP_GREEN || kind == STEP_PAUSED || kind == STEP_DISCARDED ||
+                   kind == STEP_GREEN || kind == STEP_PAUSED ||
                    (kind == STEP_ACKNOWLEDGED && sw_str_has(step->text, "新的预警无风险"));
 }
 
@@ -510,8 +510,8 @@ static struct answer_search read_new_steps(const struct view *v, const struct sw
     return search;
 }
 
-/* Checks whether the record shows that a person has given a finding, paused the case or discarded
- * its alert since the last check. A measure, a receipt or an approval answers no alert. */
+/* Checks whether the record shows that a person has given a finding or paused the case since the
+ * last check. A measure, a receipt or an approval answers no alert. */
 static bool has_new_answer(const struct view *v, const struct sw_case *c)
 {
     return read_new_steps(v, c).is_found;

@@ -130,8 +130,7 @@ static bool awaits_text(struct checker *checker, const struct play *p, struct du
     if (d->due == 0 || p->now <= d->due)
         return true;
     if (!exempt(checker, EX_OWN_FINDING,
-                (d->has_answered || c->verdict_by == c->acting) &&
-                    (!d->has_new_number || (n != NULL && n->discarded))))
+                (d->has_answered || c->verdict_by == c->acting) && !d->has_new_number))
         violated(checker, INV_STILL_OWED, "%s has had no text about case %u", d->phone, c->number);
     return false;
 }

@@ -107,8 +107,7 @@ static void check_person(struct view *v, uint32_t index, const struct case_seen 
     v->checker->applied[INV_RECEIVED]++;
     v->checker->applied[INV_CORRECTED] += seen->wrong_until > 0;
     has_alert = has_text(v, &l, 0);
-    if ((has_alert && !has_wrong_level(v, &l, seen)) ||
-        (n != NULL && (n->waits == WAIT_STORM || n->discarded)) ||
+    if ((has_alert && !has_wrong_level(v, &l, seen)) || (n != NULL && n->waits == WAIT_STORM) ||
         exempt(v->checker, EX_UNREACHABLE, is_listed(e, index, cadre)))
         return;
     for (size_t i = 0; i < v->before->lacks.n; i++) {

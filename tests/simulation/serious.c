@@ -9,9 +9,9 @@
 static bool is_act(const char *line)
 {
     static const char *const words[] = {
-        "reply ",       "act ",           "case.act",       "visit.done",    "household visit ",
-        "verdict=",     "review approve", "review.approve", "storm.discard", "storm discard",
-        "person.erase", "person erase",   "restore"};
+        "reply ",           "act ",         "case.act",       "visit.done",
+        "household visit ", "verdict=",     "review approve", "review.approve",
+        "person.erase",     "person erase", "restore"};
 
     for (size_t i = 0; i < SW_COUNTOF(words); i++) {
         const char *at = strstr(line, words[i]);
@@ -60,9 +60,11 @@ static void check_case(struct checker *checker, const struct sw_engine *e,
         const sw_time now = first_due(e, c->duty, kind);
 
         /* A visit whose alert has yet to leave may still be held. */
-        if (before != 0 && (now == 0 ? sw_owed_visit_level(c) < was->duty[kind].level : now > before))
-            violated(checker, INV_SERIOUS_STAYS, "the visit of case %u is due at %lld instead of %lld",
-                     was->number, (long long)(now / SW_SECOND), (long long)(before / SW_SECOND));
+        if (before != 0 &&
+            (now == 0 ? sw_owed_visit_level(c) < was->duty[kind].level : now > before))
+            violated(checker, INV_SERIOUS_STAYS,
+                     "the visit of case %u is due at %lld instead of %lld", was->number,
+                     (long long)(now / SW_SECOND), (long long)(before / SW_SECOND));
     }
 }
 

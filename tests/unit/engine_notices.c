@@ -163,7 +163,7 @@ static void inspect_waits(struct county *c)
 
 static void inspect_step(struct county *c, const struct sw_step_row *s)
 {
-    bool ends = sw_str_is(s->kind, "not_sent") || sw_str_is(s->kind, "discarded");
+    bool ends = sw_str_is(s->kind, "not_sent");
 
     c->seen.deferred += sw_str_is(s->kind, "deferred");
     c->seen.held += sw_str_is(s->kind, "held");
@@ -306,21 +306,20 @@ static void answer(struct county *c)
     pass_to(c, c->now);
 }
 
-static void settle(struct county *c, uint32_t number, const char *what)
+static void release(struct county *c, uint32_t number)
 {
     char subject[40];
 
     snprintf(subject, sizeof(subject), "storm/%u", number + 1);
-    send_event(c, what, subject, "\"by\":\"主任\",\"reason\":\"试\"", "");
+    send_event(c, "storm.release", subject, "\"by\":\"主任\",\"reason\":\"试\"", "");
 }
 
-static void settle_storms(struct county *c, bool all)
+static void release_storms(struct county *c, bool all)
 {
     for (uint32_t i = 0; i < sw_n_storms(c->e); i++) {
         if (sw_storm_get(c->e, i)->state == STORM_HELD &&
             (all || tap_below(&c->seen.random, 3) == 0))
-            settle(c, i,
-                   all || tap_below(&c->seen.random, 3) > 0 ? "storm.release" : "storm.discard");
+            release(c, i);
     }
 }
 
@@ -375,7 +374,7 @@ static void live(struct county *c)
         else if (what == 89)
             wave(c);
         else if (what < 94)
-            settle_storms(c, false);
+            release_storms(c, false);
         if (tap_below(&c->seen.random, 300) == 0) {
             everybody(c);
             other_line(c);
@@ -492,14 +491,14 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
     open_county(&c);
     c.seen.random = *random;
     live(&c);
-    settle_storms(&c, true);
+    release_storms(&c, true);
     /* Every waiting notice must eventually go out, as digests are sent. */
     for (int day = 0; day < 60 && sw_notices_waiting(c.e) > 0; day++)
         pass_to(&c, c.now + 86400 * SW_SECOND);
     note("%u cases, %zu messages; %zu put off, %zu held, %zu grouped, "
          "%zu waits over the budget, %zu settled with their correction",
-         sw_case_count(c.e), c.seen.messages, c.seen.deferred, c.seen.held,
-         c.seen.grouped, c.seen.over_budget, c.seen.neutral);
+         sw_case_count(c.e), c.seen.messages, c.seen.deferred, c.seen.held, c.seen.grouped,
+         c.seen.over_budget, c.seen.neutral);
     is_int_named((int64_t)c.seen.delayed, 0, "no alert waits long to be bundled");
     is_int_named((int64_t)c.seen.early_reminders, 0, "a person's reminders are hours apart");
     is_int_named((int64_t)c.seen.over_digests, 0, "overdue cases are summed up once a day");

@@ -28,10 +28,10 @@ static const struct {
 #define ENDS [ON_MERGED] = "closed", [ON_PAST] = "closed", [ON_MOVED_AWAY] = "closed"
     {"asking", /* actions by a person who was not asked but has visited */
      {ENDS, [ON_NEEDS_HELP] = "visited", [ON_NOT_TRUE] = "closed", [ON_DUE] = "open",
-      [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed", [ON_DISCARDED] = "closed"}},
+      [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed"}},
     {"open",
-     {ANSWERS, [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed", [ON_DISCARDED] = "closed",
-      [ON_ACKNOWLEDGED] = "acknowledged", [ON_UNREACHED] = "unreached"}},
+     {ANSWERS, [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed", [ON_ACKNOWLEDGED] = "acknowledged",
+      [ON_UNREACHED] = "unreached"}},
     {"acknowledged",
      {ANSWERS, [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed", [ON_ACKNOWLEDGED] = "acknowledged",
       [ON_UNREACHED] = "unreached", [ON_CONTRADICTED] = "disputed"}},
@@ -609,7 +609,7 @@ static const char *flaw(const struct county *c, uint32_t index)
     bool moves = false;
 
     for (size_t v = 0; v < CASE_EVENTS; v++)
-        moves |= v != ON_MERGED && v != ON_DISCARDED && v != ON_PAST && v != ON_MOVED_AWAY &&
+        moves |= v != ON_MERGED && v != ON_PAST && v != ON_MOVED_AWAY &&
                  l->move[x->state][v].next != WORKFLOW_REFUSED;
     if (st->end)
         return x->outcome == 0             ? "an end without outcome"

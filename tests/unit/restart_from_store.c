@@ -291,12 +291,10 @@ static void report_status(struct simulation *l)
 
 static void free_storm(struct simulation *l)
 {
-    static const char *const acts[] = {"storm.discard", "storm.undo", "storm.release",
-                                       "storm.release"};
     char id[40];
 
     if (sw_n_storms(l->e) > 0)
-        say(l, acts[below(l, SW_COUNTOF(acts))], named(id, "storm/", sw_n_storms(l->e)),
+        say(l, "storm.release", named(id, "storm/", sw_n_storms(l->e)),
             "\"data\":{\"by\":\"李\",\"reason\":\"是\"}");
 }
 
@@ -343,11 +341,10 @@ static const struct {
     void (*run)(struct simulation *l);
     uint32_t often;
 } befalls[] = {
-    {bill, 20},       {take_back, 3},  {lose, 4},         {hail, 1},        {loss, 5},
-    {come, 2},        {join, 1},       {move, 1},         {assign, 2},      {change_phone, 1},
-    {leave, 2},       {recode, 1},     {answer, 15},      {act, 15},        {report_status, 10},
-    {free_storm, 2}, {change_rules, 2}, {stand_still, 1}, {hear_of, 2},
-    {wait, 12},
+    {bill, 20},      {take_back, 3},    {lose, 4},        {hail, 1},    {loss, 5},
+    {come, 2},       {join, 1},         {move, 1},        {assign, 2},  {change_phone, 1},
+    {leave, 2},      {recode, 1},       {answer, 15},     {act, 15},    {report_status, 10},
+    {free_storm, 2}, {change_rules, 2}, {stand_still, 1}, {hear_of, 2}, {wait, 12},
 };
 
 static void befall(struct simulation *l)

@@ -67,9 +67,6 @@ enum sw_case_event {
     /* Workflow event, raised by the engine: the case's household was merged into another one that
      * has a case. */
     ON_MERGED,
-    /* Workflow event, raised by the engine: the case's alert was held in a storm and then discarded
-     * without notifying anyone. */
-    ON_DISCARDED,
     /* Workflow event, raised by the engine: the reports that caused the case's alert were all
      * retracted before anyone answered. */
     ON_WITHDRAWN,

@@ -11,8 +11,8 @@ static bool leads_on(const struct sw_workflow *l, size_t state, const bool *good
     for (size_t v = 0; v < CASE_EVENTS; v++) {
         const struct sw_workflow_move *m = &l->move[state][v];
 
-        if (v == ON_MERGED || v == ON_DISCARDED || v == ON_WITHDRAWN || v == ON_PAST ||
-            v == ON_OVER || v == ON_MOVED_AWAY || m->next == WORKFLOW_REFUSED)
+        if (v == ON_MERGED || v == ON_WITHDRAWN || v == ON_PAST || v == ON_OVER ||
+            v == ON_MOVED_AWAY || m->next == WORKFLOW_REFUSED)
             continue;
         if (good[m->next] || (m->has_branch && good[m->then]) ||
             (m->last != WORKFLOW_REFUSED && good[m->last]))

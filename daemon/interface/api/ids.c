@@ -16,17 +16,13 @@ enum { PASTED_BYTES_MAX = 256 };
 static const struct {
     const char *kind, *word;
 } words[] = {
-    {"case", "case"},       {"case", "个案"},
-    {"case", "编号"},       {"message", "message"},
-    {"message", "消息"},    {"household", "household"},
-    {"area", "area"},       {"person", "person"},
-    {"cadre", "cadre"},     {"cadre", "owner"},
-    {"cadre", "责任人"},    {"team", "team"},
-    {"storm", "storm"},
-    {"rule", "rule"},       {"rule", "规则"},
-    {"feed", "feed"},       {"gateway", "gateway"},
-    {"pending", "pending"}, {"match", "match"},
-    {"match", "mismatch"},  {"person-idno", "person-idno"},
+    {"case", "case"},       {"case", "个案"},       {"case", "编号"},
+    {"message", "message"}, {"message", "消息"},    {"household", "household"},
+    {"area", "area"},       {"person", "person"},   {"cadre", "cadre"},
+    {"cadre", "owner"},     {"cadre", "责任人"},    {"team", "team"},
+    {"storm", "storm"},     {"rule", "rule"},       {"rule", "规则"},
+    {"feed", "feed"},       {"gateway", "gateway"}, {"pending", "pending"},
+    {"match", "match"},     {"match", "mismatch"},  {"person-idno", "person-idno"},
 };
 
 /* ---- surrounding punctuation and words ---------------------------------------------------- */

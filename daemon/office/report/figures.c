@@ -3,9 +3,9 @@
 #include "base/number.h"
 
 const struct sw_figure_definition sw_figures[SW_FIGURES] = {
-    [SW_FIGURE_ALERTS] =
-        {"alerts", "新增预警", "户",
-         "当期产生预警的户。当期未经核查就撤销、作废、并户，或在补录期间消除的不计。", .scale = 0},
+    [SW_FIGURE_ALERTS] = {"alerts", "新增预警", "户",
+                          "当期产生预警的户。当期未经核查就撤销、并户，或在补录期间消除的不计。",
+                          .scale = 0},
     [SW_FIGURE_TRUE] =
         {"true", "核实需帮扶", "户",
          "当期入户核实、结论为需帮扶的户，含以前的预警。同一件以当期最后的结论为准。", .scale = 0},

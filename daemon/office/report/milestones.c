@@ -19,7 +19,7 @@ struct case_progress {
     struct sw_milestones reached;
     sw_day opened;
     uint8_t finding; /* the last visit's result: one bit of FINDINGS, or 0 */
-    bool is_dropped; /* it was withdrawn, discarded or merged, or ended during a backfill */
+    bool is_dropped; /* it was withdrawn or merged, or ended during a backfill */
     bool is_routine; /* it has had no alert yet */
     bool is_checked, is_helped, is_cleared, was_cleared;
 };
@@ -152,7 +152,7 @@ static void take_step(struct milestone_scan *r, struct sw_store_cursor *u)
         for (int p = period < 0 ? 0 : period; p < SW_MONTHS; p++)
             c->cause_step[p] = position;
         c->is_dropped = false;
-    } else if (sw_str_is(outcome, "withdrawn") || kind == STEP_DISCARDED || kind == STEP_MERGED ||
+    } else if (sw_str_is(outcome, "withdrawn") || kind == STEP_MERGED ||
                (kind == STEP_CLOSED && at < r->first_message)) {
         c->is_dropped = true;
     } else if (kind == STEP_MEASURE) {

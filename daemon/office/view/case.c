@@ -128,7 +128,7 @@ static struct sw_str cause_of(struct sw_engine *e, uint32_t index)
     FIELD_IF(c->owner != SW_NONE, "owner", CADRE, c->owner, "责任人", "OWNER")                     \
     FIELD_IF(c->acting != SW_NONE && c->acting != c->owner, "stand_in", CADRE, c->acting,          \
              "代办人", "STAND-IN", .is_rare = true)                                                \
-    FIELD("is_held", BOOLEAN, sw_case_waits(e, c) && is_held_by(e, c, 0), "等待发送",  "HELD",     \
+    FIELD("is_held", BOOLEAN, sw_case_waits(e, c) && is_held_by(e, c, 0), "等待发送", "HELD",      \
           "A storm holds back the alert.", .is_rare = true)                                        \
     FIELD("opened_at", INSTANT, c->opened, "建立时间", "OPENED")                                   \
     FIELD_IF(sw_clock_due(c) != 0, "due", INSTANT, c->due, "办理时限", "DUE")                      \

@@ -51,8 +51,8 @@ struct notification {
 static enum state state_of_wait(enum sw_wait waits)
 {
     static const enum state states[WAITS] = {
-        [WAIT_NOTHING] = SENDING, [WAIT_TURN] = SENDING,     [WAIT_QUIET] = QUIET,
-        [WAIT_GROUP] = BUNDLING,  [WAIT_BUDGET] = BUNDLING,  [WAIT_MORNING] = MORNING,
+        [WAIT_NOTHING] = SENDING, [WAIT_TURN] = SENDING,    [WAIT_QUIET] = QUIET,
+        [WAIT_GROUP] = BUNDLING,  [WAIT_BUDGET] = BUNDLING, [WAIT_MORNING] = MORNING,
         [WAIT_OVERDUE] = DAILY,   [WAIT_STORM] = FLOOD};
     _Static_assert(WAITS == 9, "each reason to wait has a state");
 

@@ -77,7 +77,7 @@ struct sw_message_row {
  *
  * A household has at most one open task per rule. A row with `closed` set closes that task, and its
  * text is ignored. A row without a household applies to all `n` tasks of the rule since `opened`
- * that are still hidden from lists (`unseen`): it closes them, or else makes them visible. */
+ * that are still hidden from lists (`unseen`): it makes them visible. */
 struct sw_task_row {
     /* The household's id, the code of its area (may be empty), the name of the rule that created
      * the task, and the task's text. */

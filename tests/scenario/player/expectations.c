@@ -527,8 +527,8 @@ static bool expect_row(struct play *p, struct sw_str *word, size_t n)
     return found;
 }
 
-/* expect storm NUMBER state=… held_count=… orange.spared_count=…: uses the keys of `storm list`.
- * LEVEL.KEY refers to the discard preview for that level. A missing key counts as 0. */
+/* expect storm NUMBER state=… held_count=…: uses the keys of `storm list`. A missing key counts
+ * as 0. */
 static bool expect_storm(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_arena arena = {0};
@@ -540,18 +540,12 @@ static bool expect_storm(struct play *p, struct sw_str *word, size_t n)
         row = row->next;
     good = row != NULL;
     for (size_t i = 3; i < n && good; i++) {
-        const struct sw_json *in = row;
         struct sw_str value = word[i];
-        struct sw_str key, level, is;
+        struct sw_str key, is;
 
         sw_str_split(&value, '=', &key);
-        if (memchr(key.p, '.', key.n) != NULL && sw_str_split(&key, '.', &level)) {
-            in = sw_json_first(row, "held_levels");
-            while (in != NULL && !sw_str_eq(sw_json_text(sw_json_get(in, "level"), "name"), level))
-                in = in->next;
-        }
-        is = sw_str_is(key, "state") ? sw_json_text(sw_json_get(in, "state"), "name")
-                                     : sw_json_word(in, sw_arena_str(&arena, key).p);
+        is = sw_str_is(key, "state") ? sw_json_text(sw_json_get(row, "state"), "name")
+                                     : sw_json_word(row, sw_arena_str(&arena, key).p);
         good = sw_str_eq(is.n > 0 ? is : SW_STR("0"), value);
         if (!good)
             note("%.*s is %.*s", SW_STR_ARG(key), SW_STR_ARG(is));

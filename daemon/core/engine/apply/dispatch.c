@@ -197,8 +197,6 @@ static const struct handler {
     {TYPE(SW_REVIEW_DECLINE), sw_review_decide, IS_ONCE},
     {TYPE(SW_REVIEW_CLOSE), sw_review_decide, IS_ONCE},
     {TYPE(SW_STORM_RELEASE), sw_storm_apply, IS_COMMAND},
-    {TYPE(SW_STORM_DISCARD), sw_storm_apply, IS_COMMAND},
-    {TYPE(SW_STORM_UNDO), sw_storm_apply, IS_COMMAND},
     {TYPE(SW_SETUP_BEGIN), sw_setup_apply, 0},
     {TYPE(SW_SETUP_FINISH), sw_setup_apply, 0},
     {TYPE(SW_TASK_DONE), sw_task_done, IS_COMMAND},

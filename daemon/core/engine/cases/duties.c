@@ -282,15 +282,6 @@ void sw_visits_end(struct sw_engine *e, uint32_t index)
     sw_clock_update(e, index);
 }
 
-void sw_visits_discard(struct sw_engine *e, uint32_t index)
-{
-    for (enum sw_duty_kind kind = DUTY_YELLOW; kind < DUTY_KINDS; kind++) {
-        if (sw_case_at(e, index)->duty[kind].since != 0)
-            return;
-    }
-    sw_new_alert_end(e, index);
-}
-
 /* Starts the time of the held visit `kind`, at the case's level if that is higher, unless another
  * visit at that level is due first. */
 static void release_visit(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind)

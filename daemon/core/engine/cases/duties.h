@@ -55,8 +55,6 @@ sw_time sw_earlier_visit_due(const struct sw_engine *e, const struct sw_case *c)
 /* Adds a visit at the case's level, and ends any pause. Returns false, and does neither, if such a
  * visit is owed already and is due no later. */
 bool sw_visit_add(struct sw_engine *e, uint32_t index);
-/* Ends the visits of a new alert if all of them are held, because it will never be sent. */
-void sw_visits_discard(struct sw_engine *e, uint32_t index);
 
 /* ---- holding and pausing ------------------------------------------------------------------ */
 

@@ -221,7 +221,8 @@ void sw_task_end(struct sw_engine *e, uint32_t subject, struct sw_str rule);
 
 /* ---- level.c ------------------------------------------------------------------------------ */
 
-/* Checks whether `level` is the highest one, which ignores quiet hours and the wait for bundling. */
+/* Checks whether `level` is the highest one, which ignores quiet hours and the wait for bundling.
+ */
 bool sw_level_is_urgent(const struct sw_engine *e, uint8_t level);
 /* Checks whether a level is serious, which normally means orange or red. The highest level is
  * always serious, and so is the second highest unless it is also the lowest. */

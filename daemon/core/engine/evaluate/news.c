@@ -330,10 +330,6 @@ static bool is_news(struct evaluation *j, const struct sw_subject *st, const str
     if (r->question.n > 0 && r->again_after > 0)
         due_by(j,
                j->e->today + 1); /* so that an open case can repeat the question when it is due */
-    /* A supervisor discarded this hit's alert. Raise it again if the subject is above the lowest
-     * level and has no open case. */
-    if (h->noted == SW_DAY_NEVER)
-        return st->level > 1 && sw_open_case(j->e, j->subject) == SW_NONE;
     if (h->noted == 0 || h->since <= h->noted)
         return h->noted == 0;
     if (j->e->today - h->noted < cooldown)

@@ -197,7 +197,6 @@ void sw_notice_renew(struct sw_engine *e, struct sw_notice *n)
     n->waits = WAIT_NOTHING;
     if (n->kind != NOTICE_STORM)
         n->holder = SW_NONE;
-    n->discarded = false;
     *SW_ADD(m->fresh) = (uint32_t)(n - m->notices.at);
 }
 
@@ -323,16 +322,6 @@ void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step ste
         sw_step_by(e, n->index, step, SW_STR("engine"), why);
     if (releases_duties(e, n, step == STEP_SENT))
         sw_duties_release(e, n->index);
-    /* If the withdrawal of a closed case's alert is dropped, as when a storm is discarded, the
-     * receiver must still learn that the case has ended. */
-    if (step != STEP_SENT && n->kind == NOTICE_WITHDRAWN &&
-        sw_case_at(e, n->index)->closed != SW_DAY_NEVER)
-        sw_ending_queue(e, n);
-    /* sw_ending_queue() may just have turned `n` into a new notice that the case has ended. Put it
-     * into the send queue here, because the current input's other new notices have been queued
-     * already. */
-    if (n->waits == WAIT_NOTHING)
-        sw_notice_make_due(e, n);
 }
 
 /* ---- adding notices ----------------------------------------------------------------------- */
@@ -555,8 +544,8 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
     sw_notice_mark_dirty(e, n);
     if (old == NOTICE_WITHDRAWN) {
         n->has_request =
-            t->kind == NOTICE_ASK || (sw_is_preliminary(t->kind) && n->sent.knows == KNOWS_ALERT &&
-                                      n->waits != WAIT_STORM);
+            t->kind == NOTICE_ASK ||
+            (sw_is_preliminary(t->kind) && n->sent.knows == KNOWS_ALERT && n->waits != WAIT_STORM);
         if (n->has_request)
             return true;
         if (n->sent.knows != KNOWS_NOTHING && n->sent.losses == 0 && n->sent.rule == t->rule &&

@@ -41,7 +41,7 @@ enum sw_wait {
     /* The notice is a question or an advisory, and waits for the morning's texts. */
     WAIT_MORNING,
     WAIT_OVERDUE, /* The notice waits for a supervisor's daily digest of overdue cases. */
-    WAIT_STORM,   /* A storm holds the notice until its turn or a supervisor's decision. */
+    WAIT_STORM,   /* A storm holds the notice until its turn or the storm's release. */
     /* The notice waits for its turn in the send queue, because the engine sends only a limited
      * number of notices per input. */
     WAIT_TURN,
@@ -111,8 +111,6 @@ struct sw_notice {
     bool missed;
     /* the receiver has replied about the case and has not been sent a confirmation of that yet */
     bool replied;
-    /* the notice was dropped when its storm was discarded; "storm.undo" brings it back */
-    bool discarded;
     /* a text about the case's latest alert has reached the receiver's present number, is under way
      * or waits; see owed.c */
     bool has_alert;
@@ -338,7 +336,7 @@ sw_time sw_ownerless_since(const struct sw_engine *e);
 
 /* ---- storms ------------------------------------------------------------------------------- */
 
-enum sw_storm_state { STORM_HELD, STORM_RELEASED, STORM_DISCARDED, STORM_OVER, STORM_STATES };
+enum sw_storm_state { STORM_HELD, STORM_RELEASED, STORM_OVER, STORM_STATES };
 
 /* The names of enum sw_storm_state in rows and lists, ending with NULL. */
 extern const char *const sw_storm_states[];
@@ -347,38 +345,24 @@ extern const char *const sw_storm_states[];
  * to a storm by its index plus one. */
 struct sw_storm {
     sw_time at, ended;
-    sw_time drain_at; /* when the next cases leave, unless a supervisor decides first */
+    sw_time drain_at; /* when the next cases leave, unless a supervisor releases them all */
     /* the name of the rule that caused the storm, as an id in registry.texts; SW_NONE if the storm
      * is in the total of all rules */
     uint32_t rule;
-    /* who last released, discarded or restored the storm, and why, as ids in registry.texts; or
-     * SW_NONE */
+    /* who released the storm, and why, as ids in registry.texts; or SW_NONE */
     uint32_t by, reason;
     /* how many alerts the storm's rule, or the whole county, raises on a usual day */
     uint32_t usual;
     uint32_t bound; /* the number of alerts up to which there would have been no storm */
     uint32_t held;  /* how many cases or tasks the storm has held in total */
     uint32_t left;  /* how many cases or tasks the storm still holds */
-    /* how many cases or tasks "storm.discard" has dropped; "storm.undo" resets it to 0 */
-    uint32_t discarded;
-    /* The storm's state (enum sw_storm_state). After a supervisor discards the storm, it returns to
-     * STORM_HELD if orange cases remain, which a discard does not drop. */
-    uint8_t state;
-};
-
-/* The number of cases that a storm holds now, by level. `spared` counts those that "storm.discard"
- * would not drop, because they are orange and their cause still exists. */
-struct sw_storm_counts {
-    uint32_t held[LEVELS_MAX + 1], spared[LEVELS_MAX + 1];
+    uint8_t state;  /* enum sw_storm_state */
 };
 
 /* Returns the number of storms, including those that have ended. */
 uint32_t sw_n_storms(const struct sw_engine *e);
 /* Returns storm `i`, which must exist. Storms are in the order in which they began. */
 const struct sw_storm *sw_storm_get(const struct sw_engine *e, uint32_t i);
-/* Counts, by level, the cases held by the storm with the index `number`. It scans all notices. The
- * counts are 0 for a storm that holds tasks. */
-struct sw_storm_counts sw_storm_count(const struct sw_engine *e, uint32_t number);
 /* Returns the label of the rule that caused the storm, or "全县" (whole county) if the storm is in
  * the total of all rules. */
 struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s);
@@ -430,10 +414,8 @@ void sw_storms_follow(struct sw_engine *e);
 
 /* ---- commands ----------------------------------------------------------------------------- */
 
-/* The event types of the commands about storms. */
+/* The event type of the command that releases a storm. */
 #define SW_STORM_RELEASE "storm.release"
-#define SW_STORM_DISCARD "storm.discard"
-#define SW_STORM_UNDO    "storm.undo"
 
 /* Reads the `by` and `reason` of a command, trimmed and borrowed from `env`. Returns SW_ACCEPTED,
  * or a refusal with *err set if either is missing or too long (64 and 400 bytes). */
@@ -444,8 +426,7 @@ enum sw_refusal sw_command_read_author(const struct sw_envelope *env, struct sw_
 enum sw_refusal sw_command_read_numbered(const struct sw_envelope *env, const char *kind,
                                          uint32_t n, uint32_t *number, struct sw_str *by,
                                          struct sw_str *reason, struct sw_err *err);
-/* Applies "storm.release", "storm.discard" or "storm.undo". Refuses to end a storm that is not
- * held, and to undo one that has discarded nothing. */
+/* Applies "storm.release". Refuses to release a storm that is not held. */
 enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies the command "message.retry" or "message.drop" to the message that the subject message/ID
  * names, or to all dead letters if the subject is message/dead. Refuses to retry a message that is

@@ -457,13 +457,10 @@ void sw_storm_recheck(struct sw_engine *e);
 /* Lowers the count of held cases of the storm that holds the notice `n`. Call it before a notice
  * changes state. It does nothing unless `n` is the last notice of its case that the storm holds. */
 void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n);
-/* Ends the storms that no longer hold back any case. If a supervisor has discarded a storm's alerts
- * but serious cases remain, which a discard does not drop, the storm returns to the state
- * STORM_HELD. */
+/* Ends the storms that no longer hold back any case. */
 void sw_storms_end(struct sw_engine *e);
 /* Handles a notice that a storm holds and that was taken from the send queue. Its case is released
- * or discarded if a supervisor has so decided on the storm; otherwise the case's notices are
- * dropped if they are no longer needed. */
+ * if the storm has been; otherwise the case's notices are dropped if they are no longer needed. */
 void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n);
 /* Recounts the cases that each storm holds after loading from the store. */
 void sw_storms_loaded(struct sw_engine *e);
@@ -508,12 +505,8 @@ void sw_tasks_guard(struct sw_engine *e);
 /* Recounts how many tasks each storm holds back, after the engine's state has been loaded from the
  * database. */
 void sw_tasks_loaded(struct sw_engine *e);
-/* Puts the tasks that a storm holds on the task list if `release` is set, and drops them otherwise.
- * Does nothing for a storm that holds alerts. */
-void sw_tasks_end(struct sw_engine *e, struct sw_storm *s, bool release);
-/* Undoes the discarding of a storm's tasks by making the rule raise them again. If they are still
- * too many, a new storm holds them. Does nothing for a storm that holds alerts. */
-void sw_tasks_undo(struct sw_engine *e, const struct sw_storm *s);
+/* Puts the tasks that a storm holds on the task list. Does nothing for a storm of alerts. */
+void sw_tasks_release(struct sw_engine *e, struct sw_storm *s);
 /* Returns the index of the rule that raised the tasks which the storm `s` holds back. Returns
  * SW_NONE if the storm holds alerts instead of tasks, or if the rule no longer exists. */
 uint32_t sw_tasks_rule(const struct sw_engine *e, const struct sw_storm *s);

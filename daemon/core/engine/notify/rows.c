@@ -8,8 +8,8 @@ const char *const sw_notice_kinds[] = {
     "copy",    "handover",  "ask",          "question",  "advisory",  "ended",        "storm",
     "witness", "owners",    "applications", "feed",      "reviews",   "review_ended", "restored",
     "warning", "emergency", "confirmation", NULL};
-static const char *const waits[] = {"nothing", "quiet",   "group", "budget",   "morning", "overdue",
-                                    "storm",   "turn",  "finished", NULL};
+static const char *const waits[] = {"nothing", "quiet", "group", "budget",   "morning",
+                                    "overdue", "storm", "turn",  "finished", NULL};
 
 #define NOTICE(name, m, is_) COLUMN(name, struct sw_notice, m, is_)
 static const struct sw_member notice_columns[] = {
@@ -34,7 +34,6 @@ static const struct sw_member notice_columns[] = {
     NOTICE("as_team", as_team, IS_INT),
     NOTICE("waited", waited, IS_INT),
     NOTICE("missed", missed, IS_INT),
-    NOTICE("discarded", discarded, IS_INT),
     NOTICE("knows", sent.knows, IS_INT),
     NOTICE("replied", replied, IS_INT),
     NOTICE("passed_guard", passed_guard, IS_INT),
@@ -170,7 +169,7 @@ const struct sw_persisted_table sw_phone_table = {
 
 /* ---- storms ------------------------------------------------------------------------------- */
 
-const char *const sw_storm_states[] = {"held", "released", "discarded", "over", NULL};
+const char *const sw_storm_states[] = {"held", "released", "over", NULL};
 
 #define STORM(name, m, is_) COLUMN(name, struct sw_storm, m, is_)
 static const struct sw_member storm_columns[] = {
@@ -183,7 +182,6 @@ static const struct sw_member storm_columns[] = {
     STORM("usual", usual, IS_INT),
     STORM("bound", bound, IS_INT),
     STORM("held", held, IS_INT),
-    STORM("discarded", discarded, IS_INT),
     WORDS("state", struct sw_storm, state, sw_storm_states),
     STORM("drain_at", drain_at, IS_TIME),
 };

@@ -3,9 +3,9 @@
  *
  * The usual number is the 90th percentile of the recent days that had alerts. Alerts beyond
  * `factor` times that number, beyond `least`, and beyond twice the last month's busiest day are
- * held: their cases open, but their messages wait until a supervisor releases or discards the
- * storm, or until their turn comes (storm_queue.c). Alerts caused by events are held from the
- * moment the bound is passed. Alerts caused by a new day, rule or parameter are counted before any
+ * held: their cases open, but their messages wait until a supervisor releases the storm, or until
+ * their turn comes (storm_queue.c). Alerts caused by events are held from the moment the
+ * bound is passed. Alerts caused by a new day, rule or parameter are counted before any
  * is sent, and are held as a whole. The cases that a new county starts with are a storm too. An
  * emergency is not counted, and neither it nor a red alert is held.
  *
@@ -93,10 +93,13 @@ bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule)
 static struct sw_str report_text(struct sw_engine *e, uint32_t number)
 {
     const struct sw_storm *s = &e->notify->storms.at[number];
+    /* The storms of tasks, of corrections and of go-live are not named after a rule. */
+    const bool has_new_alerts = s->rule == SW_NONE || sw_rule_by_text(e, s->rule) != SW_NONE;
 
     return sw_office_text(e, sw_arena_printf(&e->arena, "预警激增（激增号%u）", number + 1),
                           s->left, sw_storm_label(e, s),
-                          SW_STR("预警暂扣未发，请核对后放行或作废"));
+                          has_new_alerts ? SW_STR("预警暂扣未发，导错请撤回文件并撤销个案")
+                                         : SW_STR("预警暂扣未发，请核对后放行"));
 }
 
 static struct sw_str report_event(struct sw_engine *e, uint32_t number)
@@ -410,35 +413,7 @@ void sw_storm_guard(struct sw_engine *e)
         keep_together(e, &m->notices.at[m->fresh.at[i]]);
 }
 
-/* ---- releasing and discarding ------------------------------------------------------------- */
-
-/* Stops the hits that began since the case's last alert from raising an alert for as long as they
- * last, because their storm was discarded. If the subject has no other cause for an alert, its
- * level is cleared at once. */
-static void dismiss(struct sw_engine *e, uint32_t index)
-{
-    const struct sw_case *c = sw_case_at(e, index);
-    sw_day last = c->alerted_at == 0 ? INT32_MIN : sw_local_day(e, c->alerted_at);
-    size_t n;
-    struct sw_hit *hits = sw_hits(e, c->subject, &n);
-
-    sw_subject_mark_dirty(e, c->subject);
-    for (size_t i = 0; i < n; i++) {
-        if (sw_hit_counts(&hits[i]) && hits[i].since > last)
-            hits[i].noted = SW_DAY_NEVER;
-    }
-    if (!sw_has_causes(e, c->subject))
-        sw_level_set(e, c->subject, 0);
-}
-
-/* Closes a held case about which no message has been sent, if the workflow allows that. */
-static void end_case(struct sw_engine *e, uint32_t index)
-{
-    if (e->rules->workflow->move[sw_case_at(e, index)->state][ON_DISCARDED].next !=
-        WORKFLOW_REFUSED)
-        sw_case_by_engine(e, index, ON_DISCARDED);
-    sw_case_changed(e, index);
-}
+/* ---- releasing ---------------------------------------------------------------------------- */
 
 /* Puts the notices that a storm (SW_NONE: any storm) holds into the send queue. They are then
  * handled over several ticks, because a storm at the end of a month can hold tens of thousands. */
@@ -465,15 +440,6 @@ void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n)
         e->notify->storms.at[n->holder].left--;
 }
 
-static void hold_again(struct sw_engine *e, uint32_t number)
-{
-    struct sw_storm *s = &e->notify->storms.at[number];
-
-    s->state = STORM_HELD;
-    s->ended = 0;
-    sw_storm_plan_drain(e, number, s->drain_at > e->now ? s->drain_at : sw_storm_next_morning(e));
-}
-
 void sw_storms_end(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
@@ -481,10 +447,6 @@ void sw_storms_end(struct sw_engine *e)
     for (uint32_t i = 0; i < m->storms.n; i++) {
         struct sw_storm *s = &m->storms.at[i];
 
-        if (s->state == STORM_DISCARDED && s->left > 0 && m->queue.n == 0)
-            /* The discarded storm still has serious cases, which a discard does not drop, so it
-             * holds them again. */
-            hold_again(e, i);
         if (s->state != STORM_HELD || s->left > 0)
             continue;
         s->state = STORM_OVER;
@@ -493,84 +455,27 @@ void sw_storms_end(struct sw_engine *e)
     }
 }
 
-/* Adapts a held case to new rules, which may have made it red or its notices obsolete. The
- * case is closed if it has no cause left and no message about it was sent. */
+/* Adapts a held case to new rules, which may have made it red or its notices obsolete. */
 static void recheck_case(struct sw_engine *e, uint32_t index)
 {
     if (sw_skips_storms(e, index))
         sw_storm_release_early(e, index, "紧急情况");
-    if (!sw_storm_drop_obsolete(e, index) || sw_is_held(e, index))
-        return;
-    if (sw_has_causes(e, sw_case_at(e, index)->subject))
-        sw_handover_at(e, e->now); /* the receivers have left, so notify their successor */
-    else
-        end_case(e, index);
-}
-
-/* Checks whether discarding the storm `number` must leave this case held: it is above the lowest
- * level, a rule that caused it is still true, and the storm holds an alert about
- * it. */
-static bool is_spared(const struct sw_engine *e, uint32_t index, uint32_t number)
-{
-    const struct sw_case *c = sw_case_at(e, index);
-    const struct sw_notice *at = e->notify->notices.at;
-    uint32_t i = c->notices;
-
-    while (i != SW_NONE &&
-           (at[i].waits != WAIT_STORM || at[i].holder != number || !sw_is_alert(at[i].kind)))
-        i = at[i].next;
-    return i != SW_NONE && c->closed == SW_DAY_NEVER && sw_subject_of(e, c->subject)->level > 1 &&
-           sw_has_causes(e, c->subject);
-}
-
-/* Adds a step to the case `index` that records a supervisor's decision about the storm `number`,
- * with the supervisor's reason. */
-static void note_decision(struct sw_engine *e, uint32_t index, uint32_t number, enum sw_step step,
-                          const char *decision)
-{
-    const struct sw_storm *s = &e->notify->storms.at[number];
-
-    sw_step_by(e, index, step, sw_registry_text(&e->registry, s->by),
-               sw_arena_printf(&e->arena, "预警激增%u%s：%.*s", number + 1, decision,
-                               SW_STR_ARG(sw_registry_text(&e->registry, s->reason))));
-}
-
-/* Drops the notices that the storm holds about a case, and closes the case if no message about it
- * has been sent. */
-static void discard_case(struct sw_engine *e, uint32_t index, uint32_t number)
-{
-    struct sw_notice *at = e->notify->notices.at;
-    bool is_unknown = false;
-
-    note_decision(e, index, number, STEP_DISCARDED, "作废，不再发送");
-    sw_visits_discard(e, index);
-    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits != WAIT_STORM || at[i].holder != number)
-            continue;
-        is_unknown = is_unknown || sw_is_first(at[i].kind);
-        sw_notice_finish(e, &at[i], STEP_NOT_SENT, SW_STR(""));
-        at[i].discarded = true;
-    }
-    sw_mark_dirty(e, TABLE_STORM, number);
-    e->notify->storms.at[number].discarded++;
-    if (sw_case_at(e, index)->closed == SW_DAY_NEVER)
-        dismiss(e, index);
-    if (is_unknown)
-        end_case(e, index);
+    if (sw_storm_drop_obsolete(e, index) && !sw_is_held(e, index))
+        sw_handover_at(e, e->now); /* the receivers may have left, so notify their successors */
 }
 
 void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n)
 {
-    uint8_t state = e->notify->storms.at[n->holder].state;
+    const struct sw_storm *s = sw_storm_get(e, n->holder);
 
-    if (state == STORM_HELD) {
+    if (s->state == STORM_HELD) {
         recheck_case(e, n->index);
-    } else if (state == STORM_RELEASED) {
-        note_decision(e, n->index, n->holder, STEP_RELEASED, "放行");
-        sw_storm_release_case(e, n->index);
-    } else if (!is_spared(e, n->index, n->holder)) {
-        discard_case(e, n->index, n->holder);
+        return;
     }
+    sw_step_by(e, n->index, STEP_RELEASED, sw_registry_text(&e->registry, s->by),
+               sw_arena_printf(&e->arena, "预警激增%u放行：%.*s", n->holder + 1,
+                               SW_STR_ARG(sw_registry_text(&e->registry, s->reason))));
+    sw_storm_release_case(e, n->index);
 }
 
 bool sw_notice_is_first_held(const struct sw_engine *e, const struct sw_notice *n)
@@ -586,22 +491,6 @@ bool sw_notice_is_first_held(const struct sw_engine *e, const struct sw_notice *
     return &at[i] == n;
 }
 
-struct sw_storm_counts sw_storm_count(const struct sw_engine *e, uint32_t number)
-{
-    const struct sw_notify *m = e->notify;
-    struct sw_storm_counts counts = {.held = {0}};
-
-    for (uint32_t i = 0; i < m->notices.n; i++) {
-        const struct sw_notice *n = &m->notices.at[i];
-
-        if (n->holder != number || !sw_notice_is_first_held(e, n))
-            continue;
-        counts.held[sw_notice_level(e, n)]++;
-        counts.spared[sw_notice_level(e, n)] += is_spared(e, n->index, number);
-    }
-    return counts;
-}
-
 void sw_storms_loaded(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
@@ -613,96 +502,23 @@ void sw_storms_loaded(struct sw_engine *e)
     sw_tasks_loaded(e);
 }
 
-/* Releases or discards everything that a storm holds. */
-static void decide(struct sw_engine *e, uint32_t number, bool release)
+/* Releases everything that a storm holds. */
+static void release(struct sw_engine *e, uint32_t number)
 {
     struct sw_storm *s = &e->notify->storms.at[number];
     uint32_t rule = sw_rule_by_text(e, s->rule);
 
     sw_mark_dirty(e, TABLE_STORM, number);
-    s->state = release ? STORM_RELEASED : STORM_DISCARDED;
+    s->state = STORM_RELEASED;
     s->ended = e->now;
-    if (release && (rule != SW_NONE || s->rule == SW_NONE) &&
-        sw_local_day(e, s->at) == e->notify->alerts_day)
+    if ((rule != SW_NONE || s->rule == SW_NONE) && sw_local_day(e, s->at) == e->notify->alerts_day)
         sw_alerts_edit(e, rule)->released = true;
-    sw_tasks_end(e, s, release);
+    sw_tasks_release(e, s);
     queue_held(e, number);
 }
 
-/* ---- undoing a discard -------------------------------------------------------------------- */
-
-static bool was_discarded(const struct sw_notice *n, uint32_t number)
-{
-    return n->discarded && n->holder == number;
-}
-
-/* Reopens, under its old number, a case that was closed by discarding its storm. Returns false if
- * no rule calls for an alert any more, or if the subject has had another case since. */
-static bool reopen(struct sw_engine *e, const struct sw_notice *first)
-{
-    const struct sw_workflow *l = e->rules->workflow;
-    const struct sw_case *c = sw_case_at(e, first->index);
-    const struct sw_subject *st = sw_subject_of(e, c->subject);
-    bool asks = sw_is_preliminary(first->kind) && l->asking != WORKFLOW_REFUSED;
-    uint8_t state = asks ? l->asking : l->start;
-
-    if (!sw_is_first(first->kind) || c->outcome != l->move[state][ON_DISCARDED].outcome ||
-        st->newest_case != first->index || st->level == 0 || !sw_has_causes(e, c->subject))
-        return false;
-    sw_case_resume(e, first->index, state);
-    return true;
-}
-
-/* Undoes the discarding of one case: the storm `number` holds its dropped notices again, unless the
- * case is closed and cannot be reopened. */
-static void restore_case(struct sw_engine *e, const struct sw_notice *first, uint32_t number)
-{
-    struct sw_notice *at = e->notify->notices.at;
-    uint32_t index = first->index;
-    bool is_back = sw_case_at(e, index)->closed == SW_DAY_NEVER ||
-                   first->kind == NOTICE_WITHDRAWN || reopen(e, first);
-
-    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (!was_discarded(&at[i], number))
-            continue;
-        sw_notice_mark_dirty(e, &at[i]);
-        at[i].discarded = false;
-        if (!is_back)
-            continue;
-        e->notify->storms.at[number].left += !sw_notice_has_held_sibling(e, &at[i]);
-        sw_notice_wait(e, &at[i], WAIT_STORM, SW_TIME_NEVER, SW_STR(""));
-        if (at[i].kind == NOTICE_RISE)
-            sw_visit_add(e, index);
-        if (sw_is_alert(at[i].kind))
-            sw_duties_hold(e, index, at[i].since);
-    }
-    if (!is_back)
-        return;
-    sw_notices_relink(e, index);
-    if (sw_is_alert(first->kind))
-        sw_case_mark_notified(e, index, first->kind == NOTICE_ALERT || first->kind == NOTICE_RISE);
-    note_decision(e, index, number, STEP_HELD, "撤回作废，重新扣住");
-    sw_case_changed(e, index);
-}
-
-static void undo_discard(struct sw_engine *e, uint32_t number)
-{
-    struct sw_notify *m = e->notify;
-
-    m->storms.at[number].discarded = 0;
-    hold_again(e, number);
-    sw_tasks_undo(e, &m->storms.at[number]);
-    for (uint32_t i = 0; i < m->notices.n; i++) {
-        if (was_discarded(&m->notices.at[i], number))
-            restore_case(e, &m->notices.at[i], number);
-    }
-}
-
-/* ---- commands ----------------------------------------------------------------------------- */
-
 enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
-    bool undo = sw_str_is(env->type, SW_STORM_UNDO);
     struct sw_storm *s;
     struct sw_str by;
     struct sw_str reason;
@@ -713,17 +529,11 @@ enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *en
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     s = &e->notify->storms.at[number];
-    if (undo && s->discarded == 0)
-        return sw_refuse(e, SW_REFUSED_CONFLICT, _("storm %u has no discarded cases to bring back"),
-                         number + 1);
-    if (!undo && s->state != STORM_HELD)
+    if (s->state != STORM_HELD)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("storm %u is %s already"), number + 1,
                          sw_storm_states[s->state]);
     s->by = sw_intern_add(&e->registry.texts, by);
     s->reason = sw_intern_add(&e->registry.texts, reason);
-    if (undo)
-        undo_discard(e, number);
-    else
-        decide(e, number, sw_str_is(env->type, SW_STORM_RELEASE));
+    release(e, number);
     return SW_VERDICT_ACCEPTED;
 }

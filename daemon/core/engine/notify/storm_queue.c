@@ -1,4 +1,4 @@
-/* storm_queue.c - how cases leave a storm on which no supervisor has decided.
+/* storm_queue.c - how cases leave a storm that no supervisor has released.
  *
  * Each morning, on holidays too, a storm *drains*: it releases one day's visits of each township,
  * the most serious first. A storm takes in cases on one day only and drains independently of other

@@ -30,17 +30,6 @@ uint32_t sw_tasks_rule(const struct sw_engine *e, const struct sw_storm *s)
                : SW_NONE;
 }
 
-static void each_hit(struct sw_engine *e,
-                     void (*one)(struct sw_engine *e, struct sw_hit *hit, uint32_t subject,
-                                 uint32_t *of_rule),
-                     uint32_t *of_rule)
-{
-    for (uint32_t h = 0; h < sw_household_count(e); h++) {
-        for (uint16_t i = 0; i < sw_subject_of(e, h)->n_hits; i++)
-            one(e, &sw_subject_of(e, h)->hits[i], h, of_rule);
-    }
-}
-
 /* Adds a household's tasks to the totals in `n`: n[rule] counts the new tasks, and
  * n[n_rules + rule] those that a storm holds. Returns true if it has a new one. */
 static bool count(const struct sw_engine *e, uint32_t household, uint32_t *n)
@@ -75,14 +64,12 @@ static void set_new_states(struct sw_engine *e, uint32_t household, const uint32
 }
 
 /* Puts on the task list the `n` tasks that a rule has raised since the start of the day of `since`,
- * which were stored as hidden. If `closed` is not 0, the tasks are closed at that time instead. */
-static void publish_tasks(struct sw_engine *e, uint32_t rule, sw_time since, uint32_t n,
-                          sw_time closed)
+ * which were stored as hidden. */
+static void publish_tasks(struct sw_engine *e, uint32_t rule, sw_time since, uint32_t n)
 {
     sw_fx_task(e, &(struct sw_task_row){
                       .rule = sw_arena_str(&e->ctx.fx->arena, e->rules->rule[rule].name),
                       .opened = sw_local_midnight(e, sw_local_day(e, since)),
-                      .closed = closed,
                       .n = n,
                   });
 }
@@ -150,7 +137,7 @@ void sw_tasks_guard(struct sw_engine *e)
         if (to[r] == TASK_HELD)
             hold(e, r, n[r]);
         else
-            publish_tasks(e, r, e->now, n[r], 0);
+            publish_tasks(e, r, e->now, n[r]);
         n[e->rules->n_rules + r] += to[r] == TASK_HELD ? n[r] : 0;
     }
     for (uint32_t i = 0; i < with_new.n; i++)
@@ -159,46 +146,22 @@ void sw_tasks_guard(struct sw_engine *e)
     recount(e, n + e->rules->n_rules);
 }
 
-/* Sets the state of the hit's task to to[1], if the hit belongs to the rule to[0] and a storm holds
- * its task. The new state is TASK_OPEN to release the task or TASK_NONE to drop it. A dropped task
- * comes back only when its rule is next due to repeat it. */
-static void end(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *to)
+void sw_tasks_release(struct sw_engine *e, struct sw_storm *s)
 {
-    if (hit->rule != to[0] || hit->task != TASK_HELD)
-        return;
-    sw_subject_mark_dirty(e, subject);
-    hit->task = (uint8_t)to[1];
-}
+    const uint32_t rule = sw_tasks_rule(e, s);
 
-void sw_tasks_end(struct sw_engine *e, struct sw_storm *s, bool release)
-{
-    uint32_t to[] = {sw_tasks_rule(e, s), release ? TASK_OPEN : TASK_NONE};
-
-    if (to[0] == SW_NONE)
+    if (rule == SW_NONE)
         return;
-    publish_tasks(e, to[0], s->at, s->left, release ? 0 : e->now);
-    each_hit(e, end, to);
-    s->discarded += release ? 0 : s->left;
+    publish_tasks(e, rule, s->at, s->left);
+    for (uint32_t h = 0; h < sw_household_count(e); h++) {
+        struct sw_subject *st = sw_subject_of(e, h);
+
+        for (uint16_t i = 0; i < st->n_hits; i++) {
+            if (st->hits[i].rule != rule || st->hits[i].task != TASK_HELD)
+                continue;
+            sw_subject_mark_dirty(e, h);
+            st->hits[i].task = TASK_OPEN;
+        }
+    }
     s->left = 0;
-}
-
-/* Lets a hit create its task again, after the task was dropped because a supervisor discarded a
- * storm of tasks. Does nothing unless the hit's rule has the index of[0] and its task was created
- * on or after the day of[1]. */
-static void ask_again(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *of)
-{
-    if (hit->rule != of[0] || hit->task != TASK_NONE || hit->asked < (sw_day)of[1])
-        return;
-    sw_subject_mark_dirty(e, subject);
-    hit->asked = 0;
-}
-
-void sw_tasks_undo(struct sw_engine *e, const struct sw_storm *s)
-{
-    uint32_t of[] = {sw_tasks_rule(e, s), (uint32_t)sw_local_day(e, s->at)};
-
-    if (of[0] == SW_NONE)
-        return;
-    each_hit(e, ask_again, of);
-    sw_all_due(e);
 }

@@ -35,8 +35,7 @@ static sw_time newest_news(const struct sw_engine *e, const struct sw_case *c)
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
     for (size_t i = 0; i < n; i++) {
-        if (sw_is_cause(e, &hits[i]) && hits[i].noted != SW_DAY_NEVER &&
-            hits[i].noted > sw_local_day(e, newest))
+        if (sw_is_cause(e, &hits[i]) && hits[i].noted > sw_local_day(e, newest))
             newest = sw_day_end(e->rules->schema->zone, hits[i].noted);
     }
     return newest;

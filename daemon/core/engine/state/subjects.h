@@ -83,8 +83,7 @@ struct sw_hit {
     /* The day on which the rule last created a task for the subject, or 0 if it never did. */
     sw_day asked;
     /* The day on which the subject's case last recorded this hit, after which it raises no new
-     * alert. It is 0 if that never happened, and SW_DAY_NEVER if a supervisor discarded the
-     * alert. */
+     * alert. It is 0 if that never happened. */
     sw_day noted;
     uint16_t rule;
     uint8_t state;

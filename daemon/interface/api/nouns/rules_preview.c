@@ -145,13 +145,19 @@ static void print_ending(FILE *out, const struct sw_json *root)
 static bool has_effect(const struct sw_json *root)
 {
     static const char *const counts[][2] = {
-        {"household_effect", "changed_count"}, {"area_effect", "changed_count"},
-        {"message_effect", "more_count"},      {"message_effect", "fewer_count"},
-        {"message_effect", "deferred_count"},  {"message_effect", "held_count"},
+        {"household_effect", "changed_count"},
+        {"area_effect", "changed_count"},
+        {"message_effect", "more_count"},
+        {"message_effect", "fewer_count"},
+        {"message_effect", "deferred_count"},
+        {"message_effect", "held_count"},
         {"case_effect", "opened_count"},
-        {"case_effect", "closed_count"},       {"case_effect", "reopened_count"},
-        {"case_effect", "moved_count"},        {"task_effect", "opened_count"},
-        {"task_effect", "closed_count"},       {"closing", "count"},
+        {"case_effect", "closed_count"},
+        {"case_effect", "reopened_count"},
+        {"case_effect", "moved_count"},
+        {"task_effect", "opened_count"},
+        {"task_effect", "closed_count"},
+        {"closing", "count"},
     };
     bool any = sw_json_first(root, "claim_effects") != NULL;
 

@@ -573,11 +573,15 @@ static void suggest_command(struct why *y, const char *kind, const char *id)
         const char *kind, *command;
         bool takes_id;
     } of[] = {
-        {"rule", "rules show", true},         {"cadre", "message list --to", true},
-        {"phone", "message list --to", true}, {"gateway", "message list --gateway", true},
-        {"pending", "event pending", false},  {"match", "match list", false},
+        {"rule", "rules show", true},
+        {"cadre", "message list --to", true},
+        {"phone", "message list --to", true},
+        {"gateway", "message list --gateway", true},
+        {"pending", "event pending", false},
+        {"match", "match list", false},
         {"storm", "storm list", false},
-        {"feed", "feed list", false},         {"team", "status", false},
+        {"feed", "feed list", false},
+        {"team", "status", false},
     };
 
     for (size_t i = 0; i < SW_COUNTOF(of) && y->rc == SW_OK; i++) {

@@ -93,7 +93,7 @@ static void print_county(const struct sw_json *county, FILE *out)
         {"unowned_household_count", N_("owners      "),
          N_("households without a cadre of their own: shouwang household list --unowned")},
         {"storm_count", N_("storms      "),
-         N_("HELD, to be released or discarded: shouwang storm list")},
+         N_("HELD, until released or sent in turn: shouwang storm list")},
         {"held_case_count", N_("held        "),
          N_("cases wait for their turn in a storm: shouwang storm summary")},
         {"notice_count", N_("notices     "), N_("are scheduled or held")},

@@ -108,14 +108,13 @@ static enum sw_code end_task(struct sw_db *db, const struct sw_task_row *t, stru
     return sw_cursor_run(&u, err);
 }
 
-static enum sw_code update_unseen_tasks(struct sw_db *db, const struct sw_task_row *t,
+static enum sw_code reveal_unseen_tasks(struct sw_db *db, const struct sw_task_row *t,
                                         struct sw_err *err)
 {
     struct sw_store_cursor u = sw_db_cursor(db, TEXT_TASKS_SEEN);
 
     sw_put_str(&u, t->rule);
     sw_put_int(&u, t->opened);
-    sw_put_int(&u, t->closed);
     return sw_cursor_run(&u, err);
 }
 
@@ -124,7 +123,7 @@ static enum sw_code add_task(struct sw_db *db, const struct sw_task_row *t, stru
     struct sw_store_cursor u;
 
     if (t->household.n == 0)
-        return update_unseen_tasks(db, t, err);
+        return reveal_unseen_tasks(db, t, err);
     if (t->closed != 0)
         return end_task(db, t, err);
     u = sw_db_cursor(db, TEXT_TASK);

@@ -86,7 +86,7 @@ static const char *const texts[STORE_TEXTS] = {
                   " DO UPDATE SET text = excluded.text",
     [TEXT_TASK_END] = "UPDATE task SET closed = ?3 WHERE household = ?1 AND rule = ?2"
                       " AND closed IS NULL",
-    [TEXT_TASKS_SEEN] = "UPDATE task SET unseen = 0, closed = nullif(?3, 0) WHERE rule = ?1"
+    [TEXT_TASKS_SEEN] = "UPDATE task SET unseen = 0 WHERE rule = ?1"
                         " AND opened >= ?2 AND unseen <> 0 AND closed IS NULL",
     [TEXT_STATUS] =
         "UPDATE message SET state = 2, status = ?2, detail = seal('message.detail', ?3),"

@@ -538,7 +538,6 @@ CREATE TABLE notice (
     as_team     INTEGER, -- flag: the receiver is notified as the area's work team
     waited      INTEGER, -- flag: it was delayed, so it may be out of date
     missed      INTEGER, -- flag: it fell due during an outage
-    discarded   INTEGER, -- flag: it was discarded with the storm `holder`
     knows       INTEGER, -- what the receiver has heard: 0 nothing, 1 only a question, 2 an alert
     replied     INTEGER, -- flag: the receiver replied and is owed a confirmation
     has_alert   INTEGER, -- flag: the receiver got the latest alert, or is due to get it
@@ -572,18 +571,17 @@ CREATE TABLE alert_count (
     PRIMARY KEY (day, rule, place)
 ) STRICT, WITHOUT ROWID;
 
--- An unusual flood of alerts, which is held until a person releases or discards it.
+-- An unusual flood of alerts, which is held until it has drained or a person releases it.
 CREATE TABLE storm (
     number    INTEGER NOT NULL,
     at        INTEGER,
     ended     INTEGER,
     rule      TEXT,    -- NULL for a storm over all rules
-    by        ANY,     -- the person who ended it
+    by        ANY,     -- the person who released it
     reason    ANY,
     usual     INTEGER, -- alerts on a usual day
     bound     INTEGER, -- alerts that would have been sent without review
     held      INTEGER, -- cases held
-    discarded INTEGER, -- cases whose alerts were discarded
     state     TEXT,
     drain_at  INTEGER, -- time at which its next cases leave
     PRIMARY KEY (number)

@@ -296,11 +296,7 @@ try_example() { # try_example COMMAND
     call_hook "after_$hook"
 }
 
-# A released storm cannot be discarded, so its release waits until the discard is undone.
-for command in "${commands[@]}"; do
-    [ "$command" = "storm release" ] || try_example "$command"
-    [ "$command" != "storm undo" ] || try_example "storm release"
-done
+for command in "${commands[@]}"; do try_example "$command"; done
 stop_daemon
 is "$daemon_status" 0 "the daemon stops cleanly"
 done_testing

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Tests storms through the CLI. The alerts from a mistyped threshold are held, listed
-# and discarded.
+# Tests storms through the CLI. The alerts from a mistyped threshold are held and listed,
+# and end when it is corrected.
 . "$(dirname "$0")/../lib.sh"
 use_overlay # the test edits or quotes its rule
 
@@ -11,7 +11,7 @@ echo "P3,H100423,王五" >>"$work/county/persons.csv"
 cat >>"$work/rules/messages.yaml" <<END
 storm: {factor: 10, least: 1, days: 28}
 END
-# Only yellow cases can be discarded, so the rule becomes yellow.
+# Only yellow cases end by themselves, so the rule becomes yellow.
 sed -i 's/level: orange/level: yellow/' "$work/rules/local.yaml"
 write_line() { sed -i "s/value: [0-9]*/value: $1/" "$work/rules/local.yaml"; }
 write_line 20000
@@ -34,28 +34,21 @@ like "$(shouwang status)" "shouwang storm list" "status says so"
 text=$(shouwang storm list)
 like "$text" "held" "it is on the list"
 is "$(items storm list | jq -r .state.name)" held "also for programs"
-out=$(shouwang storm discard 1 --by 李主任 2>&1)
+out=$(shouwang storm release 1 --by 李主任 2>&1)
 is $? 2 "without a reason nothing is done"
 like "$out" "--reason is required" "and it is said why"
-out=$(shouwang storm discard 7 --by 李主任 --reason 少写一个零 2>&1)
+out=$(shouwang storm release 7 --by 李主任 --reason 少写一个零 2>&1)
 is $? 1 "a storm that is none"
 like "$out" "there is no storm/7" "is said to be none"
 is "$(items case list | jq -r .is_held | uniq)" true "the list of cases says that they are held"
-is "$(items storm list | jq -c '[.spared_count, (.held_levels[] | .level.name, .discardable_count)]')" \
-    '[0,"yellow",2]' "the list shows by level what a discard would do"
-out=$(shouwang storm discard 1 --by 李主任 --reason 点错了 2>&1)
-like "$(tr -s ' ' <<<"$out")" "yellow 2 2 0" "and so does the discard"
-like "$out" "shouwang event retract FILE" "which names the remedy for a wrong file"
-shouwang storm undo 1 --by 李主任 --reason 点错了 2>/dev/null
-is "$(items storm list | jq -r '"\(.state.name) \(.held_count)"')" "held 2" "a discard can be undone"
-shouwang storm discard 1 --by 李主任 --reason 少写一个零 >/dev/null 2>&1
-is $? 0 "discarded"
-is "$(items storm list | jq -r '.state.name + " " + .by + " " + .reason')" \
-    "discarded 李主任 少写一个零" "with name and reason"
+write_line 20000
+shouwang rules reload >/dev/null
+becomes "0 0" "correcting the line ends the storm and its cases" \
+    status_of '"\(.county.storm_count) \(.county.open_case_count)"'
 is "$(status_of .county.notice_count)" 0 "nothing waits any more"
 
-# ---- corrected, mistyped and corrected again within a second -------------------------------------
-for line in 20000 2000 20000; do
+# ---- mistyped and corrected again within a second ------------------------------------------------
+for line in 2000 20000; do
     write_line $line
     shouwang rules reload --end-cases "$(ending_code)" --by 李主任 --reason 改正 >/dev/null
 done

@@ -10,15 +10,14 @@
 
 enum { CASE_WITHIN_DAYS = 365 };
 
-/* Checks whether the case was withdrawn, or ended before anybody could hear of it: during a
- * backfill, or because a supervisor discarded its alert. */
+/* Checks whether the case was withdrawn, or ended during a backfill, before anybody could hear of
+ * it. */
 static bool warned_nobody(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_workflow_move *move = e->rules->workflow->move[e->rules->workflow->start];
 
-    return sw_case_is_withdrawn(c) ||
-           (c->closed != SW_DAY_NEVER && c->verdict == VERDICT_NONE &&
-            (c->outcome == move[ON_PAST].outcome || c->outcome == move[ON_DISCARDED].outcome));
+    return sw_case_is_withdrawn(c) || (c->closed != SW_DAY_NEVER && c->verdict == VERDICT_NONE &&
+                                       c->outcome == move[ON_PAST].outcome);
 }
 
 static bool had_case(const struct sw_engine *e, uint32_t household)
