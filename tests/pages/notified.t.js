@@ -34,10 +34,7 @@ await test('an unused gateway is a warning until a post has it as its group', as
   await clerk.getByLabel(/^工作群/).first().selectOption('q1');
   await look('posts');
   await tap(clerk, '提交');
-  await sees(clerk, '有1件变更还没有生效');
-  const deputy = await county.login('deputy');
-  const [{ review, revision }] = (await county.ask(deputy, '/api/v1/review/list?kind=staff')).json.items;
-  assert.equal((await county.ask(deputy, '/api/v1/review/approve', { review, revision })).status, 200);
+  await sees(clerk, '变更已生效');
   await clerk.reload();
   await sees(row('郭建军'), 'q1');
   assert.equal(await clerk.getByText('没有人用').count(), 0);

@@ -188,13 +188,10 @@ await test('the form reopens a rule to change or delete it, and leaves the other
   assert.equal(await localFile(), before.split(/(?= {2}- rule)/).filter(rule => !rule.includes('低保户看病')).join(''));
 });
 
-// Saves the page's setting, and has it approved. The approver reads `words`.
+// Saves the page's setting, which changes no alert. Its report has `words`.
 async function save(words) {
-  await tap(page, '保存');
-  await sees(page, '还没有生效');
-  const [{ review }] = (await api('review/list?kind=setting')).items;
-  assert.match(await county.tool('review', 'show', String(review)), words);
-  assert.deepEqual(await changedBy(() => approve('setting')), []);
+  const isReported = async () => (await api('review/list?kind=change')).items.some(item => words.test(item.summary));
+  assert.deepEqual(await changedBy(() => tap(page, '保存').then(() => until('the report', isReported))), []);
 }
 
 await test('orange within 3 days', async () => {
@@ -202,7 +199,7 @@ await test('orange within 3 days', async () => {
   await tap(page, '各等级的时限');
   await page.getByLabel('橙色预警的时限').fill('3');
   await inspect(page, 'deadlines', [1440]);
-  await save(/橙色 工作日数： 3/);
+  await save(/各等级的时限/);
   await county.publish(...family(1021, { kind: 'none' }, 30002));
   assert.match((await api(`case/show?case=${county.caseOf('H1021')}`)).due, /^2027-04-07/); // after 清明
 });
@@ -211,7 +208,7 @@ await test('red also to the township', async () => {
   await open('settings?name=copy');
   await page.getByRole('group', { name: '红色' }).getByLabel('乡镇专干').check();
   await inspect(page, 'copies', [1440]);
-  await save(/红色 乡镇专干/);
+  await save(/各等级抄送谁/);
   const headOf = async id => (await api(`household/show?household=${id}`)).household.name;
   await county.publish(...family(1022, { kind: 'none' }, 30002));
   await county.collapse('H1023');

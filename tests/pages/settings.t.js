@@ -8,7 +8,12 @@ const county = await new County().open({ households: 30, lacksNextYear: true });
 const page = await visit(county, 'county', '/workbench#settings', { width: 1440 });
 const deputy = await county.login('deputy');
 const WIDTHS = [360, 1440];
-const saveWithApproval = () => tap(page, '保存并启用').then(() => county.approve('setting'));
+const reports = async () => (await county.ask(deputy, '/api/v1/review/list?kind=change')).json.total;
+async function save(click = () => tap(page, '保存并启用')) {
+  const before = await reports();
+  await click();
+  await until('the report', async () => (await reports()) > before);
+}
 
 await test('edit a text: the signature, then an alert with a preview, and the phone gets both', async () => {
   const wording = page.getByLabel('写法');
@@ -18,9 +23,7 @@ await test('edit a text: the signature, then an alert with a preview, and the ph
   await tap(page, '修改落款');
   await wording.fill('清岭县防返贫');
   await sees(page, /^【清岭县防返贫】.*石桥村/);
-  await page.getByRole('button', { name: '保存并启用' }).dblclick();
-  await sees(page, /还没有生效，要等另一位县专干/);
-  await county.approve('setting');
+  await save(() => page.getByRole('button', { name: '保存并启用' }).dblclick());
   await page.reload();
 
   await tap(page, '← 全部设置');
@@ -34,7 +37,7 @@ await test('edit a text: the signature, then an alert with a preview, and the ph
   await wording.fill(`${await wording.inputValue()}${tail}，有劳`);
   await sees(page, /编号100，.*有劳$/);
   await sees(page, /\d+个字，按\d条短信收费/);
-  await saveWithApproval();
+  await save();
   await page.reload();
   await sees(page, '修改记录');
   await inspect(page, 'wording-edit', WIDTHS);
@@ -47,12 +50,11 @@ await test('two clerks edit the same text: the second is stopped and keeps the d
   const { default_value: filed } = await show(), draft = `${await wording.inputValue()}了`;
   await wording.fill(draft);
   await county.ask(deputy, '/api/v1/setting/set', { name: 'text.visit1', value: `${filed},谢谢` });
-  await county.approve('setting', 'county');
   await tap(page, '保存并启用');
   await sees(page, /别人刚改成.*谢谢/);
   assert.deepEqual([await wording.inputValue(), (await show()).value], [draft, `${filed},谢谢`]);
   await page.getByRole('row', { name: /最初/ }).getByRole('button').click();
-  await saveWithApproval();
+  await save();
   await until('the first version', async () => (await show()).value === filed);
 });
 
@@ -71,8 +73,7 @@ await test('the other texts have a title and a likely sample, and can be edited'
     const wording = page.getByLabel('写法'), before = await wording.inputValue();
     assert.doesNotMatch(before, /[a-z]/);
     await wording.fill(`${before}谢谢`);
-    await tap(page, '保存并启用');
-    await sees(page, '还没有生效');
+    await save();
   }
 });
 
@@ -89,12 +90,7 @@ await test("add 2027's holidays, starting from the provisional ones", async () =
   await tap(page, '保存并启用');
   await sees(page, /2027-02-15 不是周六/);
   await page.getByLabel('上班日').fill('2027-02-14');
-  await tap(page, '保存并启用');
-  const [review] = (await page.getByText('还没有生效').innerText()).match(/\d+/);
-  const second = await visit(county, 'deputy', `/workbench#review/${review}`, { width: 1440 });
-  await sees(second, /改为：.*春节2027-02-05至2027-02-12/);
-  await inspect(second, 'review-setting', WIDTHS);
-  await second.getByRole('button', { name: /^批准/ }).click();
+  await save();
   await until('the holidays', async () => !(await county.tool('status')).includes('暂定'));
   await page.reload();
   await sees(page, /春节2月5日至2月12日.*2月14日上班/);

@@ -1,4 +1,4 @@
-// Tests the clerk's jobs with staff, and the second person whom they need.
+// Tests the clerk's jobs with staff, and their reports to another officer.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { complaints, inspect, sees, tap, visit } from './browser.js';
@@ -17,28 +17,25 @@ const look = (page, name) => inspect(page, `staff-${name}`, [360, 1440]);
 const fill = async (within, values) => {
   for (const [label, value] of Object.entries(values)) await within.getByLabel(RegExp(`^${label}`)).fill(value);
 };
-const waiting = async () => (await get('review/list?kind=staff')).items[0];
-const approve = async who => {
-  const { review, revision } = await waiting();
-  return post(who, 'review/approve', { review, revision });
-};
+const newest = async () => (await get('review/list?kind=change&sort=new')).items[0];
 
-await test('change a cadre\'s phone: a second person approves, and the old phone is notified', async () => {
+await test('change a cadre\'s phone: another officer checks it, and the old phone is notified', async () => {
   await tap(clerk, '修改');
   await fill(clerk, { 手机号: '139 0013 9001' });
   await clerk.getByRole('button', { name: '提交' }).dblclick();
-  await sees(clerk, '有1件变更还没有生效');
+  await sees(clerk, '变更已生效');
   await look(clerk, 'list');
-  assert.equal((await person('王建国')).phone, phoneOf('cadre'));
-  assert.equal((await approve(first)).status, 409);
-  assert.deepEqual([(await waiting()).can_decide, (await get('workbench/map', second)).review_totals.find(t => t.kind.name === 'staff').count], [false, 1]);
-  await deputy.goto('/workbench#todo');
-  await sees(deputy, '【换手机号】');
-  await look(deputy, 'approvals');
-  await tap(deputy, '去审批');
-  await tap(deputy, '批准');
-  await sees(deputy, '变更已生效');
   assert.equal((await person('王建国')).phone, '13900139001');
+  assert.equal((await post(first, 'review/close', { review: (await newest()).review, reason: '没问题' })).status, 409);
+  assert.deepEqual([(await newest()).can_decide, (await get('workbench/map', second)).review_totals.find(t => t.kind.name === 'change').count], [false, 1]);
+  await deputy.goto('/workbench#todo');
+  await sees(deputy, '改为王建国（13900139001）');
+  await look(deputy, 'reports');
+  await tap(deputy, '去核对');
+  await tap(deputy, '核对过了');
+  await deputy.getByLabel('核对的结果').fill('问过本人');
+  await deputy.keyboard.press('Enter');
+  await until('the report is closed', async () => !(await newest()));
   await until('the notice', () => county.texts.some(t => t.to === phoneOf('cadre') && /修改了您在防返贫系统的登记：手机号已改为尾号9001/.test(t.text)));
 });
 
@@ -53,9 +50,8 @@ await test('two clerks edit one person: the later one gets a clear message and k
   assert.equal(await clerk.getByLabel(/^手机号/).inputValue(), '13900139002');
   await tap(clerk, '取消');
   const change = (phone, key) => post(first, 'staff/set', { cadre: 'idle', phone }, { 'idempotency-key': key });
-  assert.equal((await change('13900139002', 'a')).json.review, (await change('13900139002', 'a')).json.review);
-  assert.equal((await change('13900139003', 'b')).status, 409, 'the first change still waits');
-  assert.equal((await post(second, 'review/decline', { review: (await change('13900139002', 'a')).json.review, reason: '号码不对' })).status, 200);
+  const reports = async () => (await get('review/list?kind=change')).total;
+  assert.deepEqual([(await change('13900139002', 'a')).status, (await change('13900139002', 'a')).status, await reports()], [200, 200, 2]);
   assert.equal((await change(phoneOf('team'), 'c')).status, 409, 'the number is somebody else\'s');
 });
 
@@ -72,17 +68,15 @@ await test('rotate a village\'s team, with its informants', async () => {
   await fill(row(2), { 姓名: '冯长河', 手机号: '13900139005' });
   await look(clerk, 'posts');
   await tap(clerk, '提交');
-  await sees(clerk, '有1件变更还没有生效');
-  assert.equal(await holders(VILLAGE), '村级信息员李会计,驻村工作队赵明远');
-  await deputy.reload();
-  await tap(deputy, '去审批');
-  await sees(deputy, '石桥村的驻村工作队：由孙晓梅（13900139004）担任，原来是赵明远');
-  await look(deputy, 'approval');
-  await tap(deputy, '批准全部6项');
-  await sees(deputy, '变更已生效');
+  await sees(clerk, '变更已生效');
+  const { review, count } = await newest();
+  assert.equal(count, 6, 'the whole form is one report');
+  await deputy.goto(`/workbench#review/${review}`);
+  await sees(deputy, '石桥村的驻村工作队由孙晓梅（13900139004）担任，原来是赵明远');
+  await look(deputy, 'report-rows');
   assert.equal(await holders(VILLAGE), '管护员冯长河,驻村工作队孙晓梅');
-  const again = await post(first, 'staff/set-posts', { area: VILLAGE, posts: ['管护员,冯长河,13900139005', '驻村工作队,孙晓梅,13900139004'] });
-  assert.equal(again.json.review, undefined, 'the same people again are no change');
+  await post(first, 'staff/set-posts', { area: VILLAGE, posts: ['管护员,冯长河,13900139005', '驻村工作队,孙晓梅,13900139004'] });
+  assert.equal((await newest()).review, review, 'the same people again are no change');
   assert.match((await get(`case/list?area=${VILLAGE}`)).items.find(c => c.case === Number(number)).owner.name, /孙晓梅/);
 });
 
@@ -93,14 +87,12 @@ await test('enter leave, end it, and hand all households over', async () => {
   await fill(clerk, { 到哪天: '2026-11-30', 代办人: '王建国' });
   await look(clerk, 'leave');
   await tap(clerk, '提交');
-  await sees(clerk, '有1件变更还没有生效');
-  assert.equal((await approve(second)).status, 200);
+  await sees(clerk, '变更已生效');
   await clerk.reload();
   await sees(clerk, '2026-11-18至2026-11-30，王建国代办');
   await tap(clerk, '销假');
   await sees(clerk, '变更已生效');
   await post(first, 'staff/hand-over', { cadre: '王建国', to: '程敬堂' });
-  await approve(second);
   const { absences, household_count } = await person('程敬堂');
   assert.deepEqual([absences, household_count], [[], 59]);
 });
@@ -145,17 +137,16 @@ await test('eight cards fit one A4 page, and a scanner reads the address of the 
   assert.equal(String(execFileSync('zbarimg', ['--quiet', '--raw', '--nodbus', `${build}/pages/card.png`])).trim(), `${county.address}/my`);
 });
 
-await test('an uploaded list of 300 staff waits, survives a crash, and is approved in one step', async () => {
+await test('an uploaded list of 300 staff counts at once, and its one report survives a crash', async () => {
   const rows = [...Array(300).keys()].map(i => `干部${i},${13500135000 + i},${i === 0 ? '县专干' : '信息员'},大溪镇,石桥村\n`);
   const file = Buffer.from(`姓名,手机号,角色,乡镇,村\n${rows.join('')}`);
   const { upload } = (await post(first, 'upload/send', { key: 'k', name: '名单.csv', size: file.length, data: file.toString('base64'), confirm: true })).json;
   const record = await until('the upload', () => get(`upload/show?upload=${upload}&wait=1`).then(r => /done|failed/.test(r.state.name) && r));
-  assert.deepEqual([record.stored_count, record.held_count, await holders(COUNTY)], [300, 300, '县专干吴晓岚,县专干周正,审计员郑审计']);
+  assert.deepEqual([record.stored_count, await holders(COUNTY)], [300, '县专干吴晓岚,县专干周正,县专干干部0,审计员郑审计']);
   await county.stop('SIGKILL');
   await county.start();
-  assert.match((await get(`review/show?review=${(await waiting()).review}`)).items[0].text, /县专干：由干部0（13500135000）担任/);
-  assert.deepEqual([(await waiting()).count, (await approve(second)).status], [900, 200]);
-  await until('the last step', async () => (await get('staff/list?text=石桥村村级信息员')).total === 299);
+  assert.match((await get(`review/show?review=${(await newest()).review}`)).items.map(row => row.text).join(), /新增干部0（13500135000）/);
+  assert.deepEqual([(await newest()).count, (await get('staff/list?text=石桥村村级信息员')).total], [900, 299]);
 });
 
 await test('the browser has no complaint', async () => assert.deepEqual(complaints, []));

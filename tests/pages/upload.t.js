@@ -68,11 +68,6 @@ await test('clerk: load the cadre list as it is', async () => {
   const isListed = async () => /马立新/.test(await county.tool('staff', 'list'));
   await sees(it, '认出是干部名单');
   assert.equal(await confirm(it), '6 0 0');
-  await sees(it, '等待审批');
-  assert.equal(await isListed(), false);
-  await other.goto('/workbench#todo?kind=staff');
-  await tap(other, '去审批');
-  await other.getByRole('button', { name: /^批准/ }).first().click();
   await until('the new cadre', isListed);
 });
 
@@ -192,12 +187,8 @@ await test('an unknown table is matched once, and is recognised from then on', a
   await tap(entry(3), '改好了，导入这一行');
   await sees(it, '没有等着处理的行了');
 
-  await other.goto('/workbench#todo?kind=setting');
-  await tap(other, '去审批');
-  await sees(other.getByRole('row', { name: '自付费用' }), '表里的“自己掏的”，表里没写单位时按“万元”');
-  await sees(other.getByRole('row', { name: '留观' }), '“留观”算“门诊”');
-  await inspect(other, 'layout-approval', [1440]);
-  await county.approve('setting');
+  await other.goto('/workbench#todo?kind=change');
+  await sees(other, '保存表格格式');
 
   await county.stop();
   await county.start();
@@ -221,15 +212,12 @@ await test('the form suggests the kind of a table, and its columns', async () =>
   }
 });
 
-await test('a staff list with its own titles is matched, after an approval', async () => {
+await test('a staff list with its own titles is matched', async () => {
   const it = await choose(file('包村.csv', '谁,号码,担任,哪个镇,所包的村', '田秀英,13900000231,网格员,白水镇,柳湾村'));
   await it.getByLabel('这张表记的是').selectOption('干部名单');
   for (const [label, title] of [[/^干部姓名/, '谁'], [/^干部手机号/, '号码'], [/^角色/, '担任']])
     await it.getByLabel(label).selectOption(`“${title}”列`);
   await tap(it, '记住这种表，预览一下');
-  await sees(page, '还没有生效');
-  await county.approve('setting');
-  await tap(it, '再读一次');
   assert.equal(await confirm(it), '1 0 0');
 });
 

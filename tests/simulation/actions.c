@@ -336,21 +336,21 @@ static void move_village(struct generator *g)
     emit(g, " replaces=%s\n", village);
 }
 
-static void propose_staff(struct generator *g)
+static void change_staff_as_account(struct generator *g)
 {
-    static const char *const proposers[] = {"account/X1", "account/X2", "inbox/county"};
+    static const char *const authors[] = {"account/X1", "account/X2", "inbox/county"};
 
-    emit(g, "as %s ", PICK(g, proposers));
+    emit(g, "as %s ", PICK(g, authors));
     if (one_in(g, 4))
         emit_staff_list(g, ++g->lists);
     else if (one_in(g, 6))
         move_village(g);
     else
         change_staff(g);
-    /* Left to decide_proposal() alone, most proposals would expire. */
+    /* One of the two is not its author. */
     if (one_in(g, 2))
-        emit(g, "as account/X1 review approve staff by=X1\n"
-                "as account/X2 review approve staff by=X2\n");
+        emit(g, "as account/X1 review close change by=X1 reason=看过了\n"
+                "as account/X2 review close change by=X2 reason=看过了\n");
 }
 
 /* Proposes a rule of the county's own, or another line in it, and may have that approved. */
@@ -365,13 +365,10 @@ static void write_rule(struct generator *g)
         emit(g, "call review approve review=newest by=X2\n");
 }
 
-/* Proposes a setting and parameters, which no activation will carry out, and may approve the
- * parameters. It may also write a rule. */
+/* Proposes parameters, which no activation will carry out, and may approve them. It may also write
+ * a rule. */
 static void propose_tuning(struct generator *g)
 {
-    /* In Base64: {"file":"feeds","key":"x"} */
-    emit(g, "as account/X1 event setting.propose setting/1 change=%s\n",
-         "eyJmaWxlIjoiZmVlZHMiLCJrZXkiOiJ4In0=");
     emit(g, "as account/X1 event tuning.propose tuning/kfhcbdnemoap by=X1 reason=问得太多 "
             "rollback=1\n");
     if (one_in(g, 2))
@@ -380,13 +377,12 @@ static void propose_tuning(struct generator *g)
         write_rule(g);
 }
 
-static void decide_proposal(struct generator *g)
+static void close_report(struct generator *g)
 {
     const unsigned int officer = 1 + below(g, 2);
 
-    if (engine(g)->reviews->held->open.n > 0 || one_in(g, 8))
-        emit(g, "as account/X%u review %s staff by=X%u reason=看过了\n", officer,
-             one_in(g, 6) ? "decline" : "approve", officer);
+    if (engine(g)->reviews->changes.n > 0)
+        emit(g, "as account/X%u review close change by=X%u reason=看过了\n", officer, officer);
 }
 
 unsigned household_with_case(struct generator *g)
@@ -1500,9 +1496,9 @@ static const struct {
     {change_names, 2},
     {merge_households, 2},
     {change_staff, 3},
-    {propose_staff, 5},
+    {change_staff_as_account, 5},
     {propose_tuning, 1},
-    {decide_proposal, 3},
+    {close_report, 3},
     {erase, 2},
     {raise_storm, 1},
     {release_storm, 6},

@@ -167,6 +167,15 @@ struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
                : sw_directory_value(e->directory, sw_registry_text(&e->registry, phone));
 }
 
+uint32_t accomplice_of(const struct sw_engine *e)
+{
+    for (uint32_t cadre = 0; cadre < e->registry.cadre_id.count; cadre++) {
+        if (sw_str_is(phone_of(e, cadre), "13500135001"))
+            return cadre;
+    }
+    return SW_NONE;
+}
+
 uint32_t actor_of(const struct sw_engine *e, const char *line)
 {
     const char *by = strstr(line, " by=");

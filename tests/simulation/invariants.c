@@ -80,7 +80,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_DISCRETION] = "no message gives an informant a health cause",
     [INV_SEARCH] = "the search finds every name",
     [INV_INCOMES] = "the income list is sorted and agrees with each household",
-    [INV_TWO_PEOPLE] = "a proposed change of staff waits for two people",
+    [INV_STAFF_REPORTED] = "only a person changes staff, and that is reported",
     [INV_PREVIEW] = "a change of rules comes out as its preview",
     [INV_IMPORT_PREVIEW] = "each preview equals its import",
     [INV_ERASURE] = "an erasure leaves a county that loads",
@@ -119,7 +119,7 @@ const char *const invariant_names[INVARIANTS] = {
         "an emergency that cannot become an alert is texted within a minute",
     [INV_ONE_REMINDER] = "a person gets at most one reminder of review items a day",
     [INV_EXPIRY] = "proposals expire in time, and nothing else does",
-    [INV_OWN_PROPOSAL] = "nobody approves their own proposal",
+    [INV_OWN_PROPOSAL] = "nobody approves their own proposal, or closes their own report",
 };
 
 void violated(struct checker *c, enum invariant invariant, const char *format, ...)
@@ -1128,20 +1128,6 @@ static void check_incomes(const struct view *v)
     sw_arena_free(&arena);
 }
 
-/* Checks whether a change that grants access has been applied for this item. */
-static bool has_granted_access(const struct view *v, const struct sw_review_item *item)
-{
-    const struct sw_held_batch *batch = sw_held_of(v->engine, item);
-
-    if (batch == NULL || strcmp(item->kind, SW_STAFF_REVIEW) != 0)
-        return false;
-    for (uint32_t i = 0; i < batch->done; i++) {
-        if (batch->events.at[i].group != SW_CHANGE_OTHER)
-            return true;
-    }
-    return false;
-}
-
 static void check_staff(const struct view *v)
 {
     const struct sw_registry *r = &v->engine->registry;
@@ -1149,7 +1135,8 @@ static void check_staff(const struct view *v)
                                          [SW_ETEAM] = r->team_id.count,
                                          [SW_EASSIGNMENT] = r->assignment_id.count,
                                          [SW_EABSENCE] = r->absence_id.count};
-    const struct sw_review_item *item;
+    const uint32_t reported = v->engine->reviews->changes.n;
+    const struct sw_str line = sw_str(v->line);
     uint64_t hash = 0;
 
     for (enum sw_entity kind = 0; kind < SW_ENTITIES; kind++) {
@@ -1158,24 +1145,17 @@ static void check_staff(const struct view *v)
     }
     /* Before the first step, no earlier hash is known. */
     if (v->checker->staff != 0 && hash != v->checker->staff &&
-        sw_str_starts(sw_str(v->line), SW_STR("as ")) && strstr(v->line, " review ") == NULL)
-        violated(v->checker, INV_TWO_PEOPLE, "it was applied");
-    v->checker->staff = hash;
-    for (uint32_t i = 0; (item = sw_review_at(v->engine, i)) != NULL; i++) {
-        const struct sw_account *first =
-            item->approver.cadre != SW_NONE ? &item->approver : &item->author;
-
-        if (has_granted_access(v, item)) {
-            const bool is_by_operator =
-                sw_str_is(sw_registry_text(r, item->decider.name), SW_OPERATOR);
-            const bool is_by_two = item->state == SW_REVIEW_APPROVED && first->cadre != SW_NONE &&
-                                   first->phone != item->decider.phone;
-
-            v->checker->applied[INV_TWO_PEOPLE] += !is_by_operator;
-            if (!is_by_two && !exempt(v->checker, EX_OPERATOR_GRANTS_ACCESS, is_by_operator))
-                violated(v->checker, INV_TWO_PEOPLE, "one agreed");
-        }
+        (sw_str_starts(line, SW_STR("as ")) || sw_str_starts(line, SW_STR("call staff ")) ||
+         sw_str_starts(line, SW_STR("upload ")))) {
+        v->checker->applied[INV_STAFF_REPORTED]++;
+        if (sw_str_starts(line, SW_STR("as inbox/")) || strstr(v->line, "account/token/") != NULL)
+            violated(v->checker, INV_STAFF_REPORTED, "no person has made this change");
+        else if (reported <= v->checker->reported &&
+                 !exempt(v->checker, EX_STAFF_BEFORE_GO_LIVE, v->engine->ctx.backfill))
+            violated(v->checker, INV_STAFF_REPORTED, "nobody is told");
     }
+    v->checker->staff = hash;
+    v->checker->reported = reported;
 }
 
 bool check_step(struct checker *c, struct play *p, const char *line)

@@ -140,6 +140,9 @@ static struct sw_str value_of(struct plotter *t, char name)
 
     switch (name) {
     case 'A': return sw_str(t->actor);
+    case 'Z':
+        number = accomplice_of(e);
+        return number == SW_NONE ? sw_str(t->actor) : sw_intern_text(&r->cadre_id, number);
     case 'H': return victim_id(t);
     case 'O': return sw_arena_printf(&t->arena, "H%u", 1 + below(t, HOUSEHOLDS));
     case 'P': return sw_arena_printf(&t->arena, "P%u", t->victim);

@@ -79,8 +79,13 @@ static void check_waiting(void *round, const struct sw_review_item *item)
     }
     for (size_t i = 0; i < REVIEW_KINDS_MAX; i++)
         c->applied[INVARIANTS + i] += is_new && kind == sw_review_kind_at(i);
-    if (!note_reminders(r, item, &wait))
+    if (!note_reminders(r, item, &wait)) {
+        if (exempt(c, EX_OFFICER_REPLACED,
+                   sw_counts_as_one(e, sw_intern_find(&e->registry.cadre_id, SW_STR("X1")),
+                                    sw_intern_find(&e->registry.cadre_id, SW_STR("X2")))))
+            return;
         violated(c, INV_REMINDED, "nobody can decide %s %u", item->kind, item->number);
+    }
     c->applied[INV_REMINDED] += e->today >= wait.since;
     if (e->today > sw_calendar_add(e->rules->calendar, wait.since, LONGEST_GAP_DAYS))
         violated(c, INV_REMINDED, "not %s %u", item->kind, item->number);
@@ -167,23 +172,14 @@ static bool is_one_person(struct sw_account a, struct sw_account b)
     return a.cadre != SW_NONE && (a.cadre == b.cadre || a.phone == b.phone);
 }
 
-static void check_approvers(struct checker *c, const struct sw_engine *e,
-                            const struct sw_review_item *item)
+static void check_approvers(struct checker *c, const struct sw_review_item *item)
 {
-    const struct sw_review_kind *kind = sw_review_kind_of(item);
-    bool is_routine, is_by_operator, is_own;
-
-    if (item->state != SW_REVIEW_APPROVED)
+    if (item->state != SW_REVIEW_APPROVED &&
+        (item->state != SW_REVIEW_CLOSED || !sw_review_kind_of(item)->excludes_author))
         return;
-    is_routine = kind->is_routine != NULL && kind->is_routine(e, item);
-    is_by_operator = kind->trusts_operator &&
-                     sw_is_administrator(e, sw_registry_text(&e->registry, item->decider.name));
-    is_own = is_one_person(item->author, item->decider) ||
-             is_one_person(item->author, item->approver) ||
-             is_one_person(item->approver, item->decider);
-    c->applied[INV_OWN_PROPOSAL] += !is_routine && !is_by_operator;
-    if (is_own && !exempt(c, EX_ROUTINE_PROPOSAL, is_routine) &&
-        !exempt(c, EX_OPERATOR_APPROVES, is_by_operator))
+    c->applied[INV_OWN_PROPOSAL]++;
+    if (is_one_person(item->author, item->decider) || is_one_person(item->author, item->approver) ||
+        is_one_person(item->approver, item->decider))
         violated(c, INV_OWN_PROPOSAL, "somebody did with %s %u", item->kind, item->number);
 }
 
@@ -224,7 +220,7 @@ void check_reviews(struct checker *c, const struct play *p, const char *line)
     free(r.before.at);
     for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
         check_expiry(c, p, item);
-        check_approvers(c, e, item);
+        check_approvers(c, item);
     }
     check_emergency(c, p, line);
     /* A dead letter that an officer has sent again is not another reminder. */

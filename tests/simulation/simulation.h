@@ -5,11 +5,12 @@
 #include "../lib/tap.h"
 #include "../scenario/player/play.h"
 #include "core/engine/feeds/feeds.h"
-#include "core/engine/held/staff.h"
 #include "core/engine/lifecycle/restore.h"
 #include "core/engine/replies/replies.h"
 #include "core/engine/review.h"
 #include "core/engine/state/held_events.h"
+#include "core/engine/viewer/viewer.h"
+#include "core/model/staff.h"
 #include "service/store/replay.h"
 
 enum { LEVEL_ORANGE = 2, LEVEL_RED };
@@ -93,7 +94,7 @@ enum invariant {
     INV_DISCRETION,
     INV_SEARCH,
     INV_INCOMES,
-    INV_TWO_PEOPLE,
+    INV_STAFF_REPORTED,
     INV_PREVIEW,
     INV_IMPORT_PREVIEW,
     INV_ERASURE,
@@ -289,6 +290,7 @@ struct checker {
     uint64_t line, roll, roll_before;
     uint64_t unpurged_roll; /* the roll's hash before the engine was rebuilt for a purge, or 0 */
     uint64_t staff;         /* a hash of all cadres, teams, assignments and absences */
+    uint32_t reported;      /* the number of rows in all reports of changes */
     char imported[32];      /* the file of the last line if that was a `register` line, or empty */
     unsigned restart_every; /* lines between restart checks; 0: none */
 };
@@ -368,6 +370,8 @@ bool play_call_line(struct play *p, const char *line);
 struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre);
 /* Returns the index of the cadre who acts in a line, or SW_NONE. */
 uint32_t actor_of(const struct sw_engine *e, const char *line);
+/* Returns the cadre who has the dishonest actor's second phone, or SW_NONE. */
+uint32_t accomplice_of(const struct sw_engine *e);
 
 /* ---- plots.c --------------------------------------------------------------------------------- */
 

@@ -76,11 +76,13 @@ char *twin_follow(struct checker *c, const struct play *p, char *line)
         c->twin->play.serial = p->serial;
         run_line(&c->twin->play, line);
     } else if (c->twin != NULL) {
+        const struct sw_engine *e = sw_service_engine(p->service);
+        const uint32_t actor = actor_of(e, line);
         char word[16] = "";
 
         sscanf(line, "%15s", word);
-        if (!sw_str_has(SW_STR("call phone upload reply"), word) ||
-            actor_of(sw_service_engine(p->service), line) != c->twin->actor)
+        if (!sw_str_has(SW_STR("call phone upload reply"), word) || actor == SW_NONE ||
+            (actor != c->twin->actor && actor != accomplice_of(e)))
             twin_end(c);
     }
     return line;

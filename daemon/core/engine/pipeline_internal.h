@@ -4,10 +4,11 @@
 #define ENGINE_PIPELINE_INTERNAL_H
 
 #include "core/engine/feeds/feeds.h"
-#include "core/engine/held/staff.h"
 #include "core/engine/replies/replies.h"
 #include "core/engine/review/review.h"
 #include "core/engine/submissions/submissions.h"
+#include "core/engine/viewer/viewer.h"
+#include "core/model/staff.h"
 
 /* The events of one household that are recorded but not yet evaluated. See apply.c. */
 struct sw_unevaluated {
@@ -100,28 +101,26 @@ bool sw_guard_keeps_bills(const struct sw_engine *e, const struct sw_envelope *e
 bool sw_guard_completes_registration(const struct sw_engine *e, const struct sw_envelope *env,
                                      uint32_t household);
 
-/* ---- held/staff.c and staff_text.c ----------------------------------------------------------- */
+/* ---- apply/staff.c and staff_text.c ---------------------------------------------------------- */
 
-struct sw_held_batch;
-
-/* Applies a change of staff or the move of an area, or holds it for approval. */
-enum sw_verdict sw_staff_apply(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies `env`, the next event of an approved batch, and collects its consequences in *all.
- * Returns false if it has to be skipped. */
-bool sw_staff_apply_held(struct sw_engine *e, const struct sw_held_batch *batch,
-                         const struct sw_envelope *env, struct sw_changed *all);
-/* Reassigns all open cases if the changes collected in *all require it. */
-void sw_staff_follow(struct sw_engine *e, const struct sw_changed *all);
-
-/* The description of a proposed change. The texts are those of struct sw_held_event. */
-struct sw_staff_text {
-    enum sw_staff_change kind;
-    struct sw_str text, person, role;
+/* A copy of an entry of staff from before a change. */
+struct sw_staff_entry {
+    enum sw_entity entity;
+    struct sw_str id;
+    uint32_t index; /* in the entity's table of ids; SW_NONE if it was not registered */
+    union {
+        struct sw_cadre cadre;
+        struct sw_team team;
+        struct sw_assignment assignment;
+    };
 };
-/* Describes a change that sw_staff_check() has accepted, and that has just joined `batch`.
- * The texts are in the engine's arena. */
-struct sw_staff_text sw_staff_describe(struct sw_engine *e, const struct sw_held_batch *batch,
-                                       const struct sw_row_change *change);
+
+/* Applies a change of staff or the move of an area, if its author may make it. */
+enum sw_verdict sw_staff_apply(struct sw_engine *e, const struct sw_envelope *env);
+/* Describes the change of staff that has just been applied to this entry, in the engine's arena. */
+struct sw_str sw_staff_change_text(struct sw_engine *e, const struct sw_staff_entry *was);
+/* Describes the move of an area that is about to be applied, in the engine's arena. */
+struct sw_str sw_area_move_text(struct sw_engine *e, const struct sw_row_change *row);
 
 /* ---- held/held_steps.c ----------------------------------------------------------------------- */
 

@@ -24,6 +24,9 @@ enum sw_review_state {
 /* The names of the states, terminated by NULL. */
 extern const char *const sw_review_state_names[];
 
+/* The attribute whose text the events of one form share, so that they count as one act. */
+#define SW_PROPOSAL_KEY "proposal"
+
 /* The account of a caller on the machine itself. */
 #define SW_OPERATOR "operator"
 
@@ -84,11 +87,6 @@ struct sw_review_kind {
     /* If set, is called when a proposal has been declined or has expired, or a report closed. */
     void (*decline)(struct sw_engine *e, const struct sw_review_item *item);
     int32_t expire_after_days; /* calendar days; only a proposal has them */
-    /* The operator on the machine may approve alone, so that a county without officers can get
-     * some. */
-    bool trusts_operator;
-    /* If set, checks whether one person is enough for this proposal, who may be its author. */
-    bool (*is_routine)(const struct sw_engine *e, const struct sw_review_item *item);
     /* If set, checks whether this cadre needs a second person to close the report. */
     bool (*lacks_second)(const struct sw_engine *e, const struct sw_review_item *item,
                          uint32_t cadre);
@@ -142,6 +140,15 @@ sw_day sw_review_last_day(const struct sw_engine *e, const struct sw_review_item
 /* Checks whether the cadre with this index is the person behind an account. Cadres who share a
  * phone, or shared it when the account acted, are one person. */
 bool sw_account_is(const struct sw_engine *e, struct sw_account account, uint32_t cadre);
+/* Checks whether two cadres fail to count as two people. That is so if they share a phone, or if
+ * one has got a phone or post from the other, or both from a third, and no other officer has closed
+ * the report of that yet. Either may be SW_NONE. */
+bool sw_counts_as_one(const struct sw_engine *e, uint32_t a, uint32_t b);
+/* Does the same for an account as it was when it acted. */
+bool sw_account_counts_as(const struct sw_engine *e, struct sw_account account, uint32_t cadre);
+/* Checks whether a cadre has one of these permissions in an area, or in the county for SW_NONE. */
+bool sw_has_permission(const struct sw_engine *e, uint32_t cadre, unsigned int permission,
+                       uint32_t area);
 /* Checks whether an SW_AUTHOR is the operator, or the first administrator before go-live. */
 bool sw_is_administrator(const struct sw_engine *e, struct sw_str author);
 /* Returns how many more people have to approve a waiting proposal: 1 or 2. */

@@ -206,7 +206,7 @@ static enum sw_refusal add_code(struct sw_registry_change *c, uint32_t place)
     const struct sw_str author = sw_json_text(c->in->whole, SW_AUTHOR);
     uint32_t n;
 
-    /* Refuse a proposed move to a higher level, because the holders of the area's posts would gain
+    /* Refuse a move to a higher level, because the holders of the area's posts would gain
      * that level's permissions. */
     if (author.n > 0 && !sw_str_is(author, "operator") &&
         depth_of(r, parent) < depth_of(r, r->area[place].parent))
@@ -307,7 +307,7 @@ static enum sw_refusal apply_replacing(struct sw_registry_change *c, uint32_t en
     } else {
         rc = entry == SW_NONE ? add_code(c, place) : join(c, place, r->area[entry].is);
     }
-    if (rc != SW_ACCEPTED || c->changed.repeat || c->proposed != NULL)
+    if (rc != SW_ACCEPTED || c->changed.repeat)
         return rc;
     if (apply_due_changes(r, place, today) || (entry != SW_NONE && r->area[place].shown == entry))
         c->changed.recoded = place;
@@ -325,8 +325,6 @@ enum sw_refusal sw_apply_area(struct sw_registry_change *c)
         return sw_change_missing(c, "name");
     if (sw_change_given(c, AREA_REPLACES))
         return apply_replacing(c, entry);
-    if (c->proposed != NULL)
-        return sw_change_missing(c, "replaces");
     if (sw_change_given(c, AREA_FROM))
         return sw_change_conflict(c, _("from: says since when a code replaces another: replaces"));
     if (entry != SW_NONE && sw_change_given(c, AREA_PARENT) && r->area[entry].is == entry &&

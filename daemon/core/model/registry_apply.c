@@ -40,10 +40,6 @@ bool sw_change_repeats(struct sw_registry_change *c, enum sw_recorded was)
 
 bool sw_change_seen(struct sw_registry_change *c, struct sw_history *h)
 {
-    if (c->proposed != NULL) {
-        c->changed.repeat = !c->is_row && sw_history_has(h, c->event.key);
-        return true;
-    }
     return !c->is_row && sw_change_repeats(c, sw_history_note(h, c->event.key, c->event.content));
 }
 
@@ -55,18 +51,10 @@ uint32_t sw_change_text_number(struct sw_registry_change *c, uint32_t field)
 
 /* ---- cadres, teams, assignments and absences ---------------------------------------------- */
 
-/* Returns the index of the cadre or team that a field names, or SW_NONE. For a cadre or team that
- * is only proposed, returns a unique placeholder that is neither SW_NONE nor a valid index. */
+/* Returns the index of the cadre or team that a field names, or SW_NONE. */
 static uint32_t find_staff(struct sw_registry_change *c, enum sw_entity entity, uint32_t field)
 {
-    struct sw_str id = sw_change_text(c, field);
-    uint32_t entry = sw_entry_find(c->r, entity, id);
-
-    if (entry != SW_NONE || c->proposed == NULL || id.n == 0)
-        return entry;
-    entry = sw_intern_find(
-        c->proposed, sw_arena_printf(c->arena, "%s/%.*s", sw_entity_name(entity), SW_STR_ARG(id)));
-    return entry == SW_NONE ? SW_NONE : SW_NONE - 1 - entry;
+    return sw_entry_find(c->r, entity, sw_change_text(c, field));
 }
 
 enum { CADRE_NAME, CADRE_PHONE };
@@ -468,31 +456,4 @@ enum sw_refusal sw_registry_apply(struct sw_registry *r, struct sw_arena *arena,
         rc = sw_event_reused(in, err);
     *changed = c.changed;
     return rc;
-}
-
-enum sw_refusal sw_staff_check(const struct sw_registry *r, struct sw_arena *arena,
-                               const struct sw_schema *schema, const struct sw_envelope *in,
-                               sw_time now, const struct sw_intern *proposed,
-                               struct sw_row_change *out, struct sw_err *err)
-{
-    /* struct sw_registry_change needs a non-const registry. Give it a shallow copy, which
-     * validation only reads. */
-    struct sw_registry copy = *r;
-    struct sw_registry_change c = {.r = &copy,
-                                   .arena = arena,
-                                   .schema = schema,
-                                   .in = in,
-                                   .now = now,
-                                   .is_row = sw_is_register_row(in),
-                                   .proposed = proposed,
-                                   .err = err};
-    enum sw_refusal rc = sw_change_read(&c);
-
-    if (rc == SW_ACCEPTED)
-        rc = entities[c.entity].apply(&c);
-    if (rc != SW_ACCEPTED)
-        return rc;
-    sw_change_compare(&c, out);
-    out->is_news &= !c.changed.repeat;
-    return SW_ACCEPTED;
 }

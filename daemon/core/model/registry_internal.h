@@ -26,9 +26,6 @@ struct sw_registry_change {
     /* the registry event with its data parsed into typed values; event.stream describes the
      * fields */
     struct sw_event event;
-    /* If not NULL, a change of staff is only validated, and the cadres and teams with these
-     * subjects count as registered. See sw_staff_check(). */
-    const struct sw_intern *proposed;
     struct sw_changed changed;
     struct sw_err *err;
 };

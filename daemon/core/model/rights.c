@@ -13,9 +13,8 @@ static const struct built_in {
     const char *type;
     bool has_by;
 } built_in[] = {
-    {"registry.area", false},    {"registry.household", false}, {"registry.person", false},
-    {"registry.cadre", false},   {"registry.team", false},      {"registry.assignment", false},
-    {"registry.absence", false}, {"registry.match", true},      {SW_CASE_ACT, true},
+    {"registry.area", false}, {"registry.household", false}, {"registry.person", false},
+    {"registry.match", true}, {SW_CASE_ACT, true},
 };
 
 /* The values of an event's `source` attribute that no feed may use, because they are reserved for

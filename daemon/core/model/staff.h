@@ -15,23 +15,15 @@ bool sw_is_staff_type(struct sw_str type);
 /* Checks whether an event may merge an area into another, or move it under another parent. Either
  * gives the holders of posts there access to the area's households. */
 bool sw_is_area_move(const struct sw_registry *r, const struct sw_envelope *in);
-/* Returns the area that a move accepted by sw_staff_check() is about, and stores in *parent the
+/* Returns the area that a move is about, or SW_NONE, and stores in *parent the
  * area that will contain it, or SW_NONE. */
 uint32_t sw_area_moved(const struct sw_registry *r, const struct sw_row_change *d,
                        uint32_t *parent);
 /* Checks whether an event is an assignment with the source that `household assign` gives it. A file
- * must not hold such an event, because it would need no approval. */
+ * must not hold such an event, because it would not be reported. */
 bool sw_is_direct_assignment(const struct sw_envelope *in);
 /* Returns a hash of the present state of an area code or an entry of staff, which changes
  * whenever the entry does. `entry` is its index in the table of ids; for SW_NONE the hash is 0. */
 uint64_t sw_staff_version(const struct sw_registry *r, enum sw_entity entity, uint32_t entry);
-/* Validates a change of staff or move of an area as sw_registry_apply() would, and describes it in
- * *out, without changing anything. Cadres and teams count as registered if their subject, such as
- * "cadre/C1", is in `proposed`. out->is_news is false for a repeated event. Returns SW_ACCEPTED, or
- * the reason for refusal with a message in *err. */
-enum sw_refusal sw_staff_check(const struct sw_registry *r, struct sw_arena *arena,
-                               const struct sw_schema *schema, const struct sw_envelope *in,
-                               sw_time now, const struct sw_intern *proposed,
-                               struct sw_row_change *out, struct sw_err *err);
 
 #endif

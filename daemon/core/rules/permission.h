@@ -7,7 +7,7 @@ enum sw_permission {
     /* use the workbench to view all cases, the map and statistics of the role's area */
     SW_PERMISSION_WORKBENCH = 1,
     /* within the role's area: send reminders, assign cadres, issue access tokens for wall
-     * screens */
+     * screens, enter identity numbers; for the county also change staff and settings */
     SW_PERMISSION_MANAGE = 2,
     SW_PERMISSION_EXPORT = 4, /* export lists of the households in the role's area */
     /* county roles only: resolve storms, identity mismatches, feed problems and unhandled

@@ -274,16 +274,6 @@ enum sw_status sw_call_forbid(struct sw_call *call)
     return SW_STATUS_FORBIDDEN;
 }
 
-enum sw_status sw_call_check_withheld(struct sw_call *call, struct sw_str object)
-{
-    if (!sw_object_is_withheld(sw_call_engine(call), call->viewer, object))
-        return SW_STATUS_OK;
-    return sw_call_fail(call, SW_STATUS_FORBIDDEN,
-                        _("an identity number of this household was typed in, so its details are "
-                          "shown only after another officer has approved that; if it was declined "
-                          "or has expired, enter the number again"));
-}
-
 void sw_call_note(struct sw_call *call, const char *fmt, ...)
 {
     va_list ap;
@@ -497,7 +487,7 @@ static enum sw_status authorize(struct sw_call *call)
             audit(call, subject);
         else if (call->caller == SW_CALLER_TOKEN && !sw_call_is_audited_command(call))
             audit_token(call, subject);
-        return op->kind == SW_OP_COMMAND ? SW_STATUS_OK : sw_call_check_withheld(call, subject);
+        return SW_STATUS_OK;
     }
     if (subject.n > 0)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%s does not exist in your area"),

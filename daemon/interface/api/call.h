@@ -241,8 +241,6 @@ enum sw_status sw_call_refuse(struct sw_call *call, const char *code, const char
 enum sw_status sw_call_error(struct sw_call *call, const struct sw_err *err);
 /* Records that the caller may not use the operation, and returns SW_STATUS_FORBIDDEN. */
 enum sw_status sw_call_forbid(struct sw_call *call);
-/* Fails the call with SW_STATUS_FORBIDDEN if sw_object_is_withheld() from its caller. */
-enum sw_status sw_call_check_withheld(struct sw_call *call, struct sw_str object);
 /* Records a confirmation or hint. It becomes an entry of "notes", which the CLI prints to stderr.
  */
 void sw_call_note(struct sw_call *call, const char *fmt, ...) SW_PRINTF(2, 3);

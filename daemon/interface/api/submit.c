@@ -1,6 +1,7 @@
 /* submit.c - turns commands into events. A command is answered only after its events are committed,
  * and its outcome is the engine's acknowledgement of them. */
 #include "base/crypt.h"
+#include "core/engine/state/change_reports.h"
 #include "interface/api/access/audit.h"
 #include "interface/api/api_internal.h"
 #include "interface/api/staff.h"
@@ -260,12 +261,12 @@ static struct sw_str proposal_key(struct sw_call *call)
     return event_id(call, request_text(call));
 }
 
-const struct sw_review_item *sw_call_proposal(struct sw_call *call)
+bool sw_call_is_reported(struct sw_call *call)
 {
-    const struct sw_engine *e = sw_call_engine(call);
+    const uint64_t act =
+        sw_event_key(sw_call_registry(call), sw_call_author(call), proposal_key(call));
 
-    return sw_review_find_key(e, SW_STAFF_REVIEW,
-                              sw_staff_review_key(e, sw_call_author(call), proposal_key(call)));
+    return sw_review_find_key(sw_call_engine(call), CHANGE_REVIEW, act) != NULL;
 }
 
 static struct queued_event *queue_part(struct sw_call *call, const char *type,
@@ -285,8 +286,8 @@ void sw_call_submit_part(struct sw_call *call, const char *type, struct sw_str s
     queue_part(call, type, subject, data);
 }
 
-void sw_call_propose(struct sw_call *call, const char *type, struct sw_str subject,
-                     const struct sw_json *data)
+void sw_call_submit_staff(struct sw_call *call, const char *type, struct sw_str subject,
+                          const struct sw_json *data)
 {
     queue_part(call, type, subject, data)->has_pseudonyms = true;
 }

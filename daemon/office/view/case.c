@@ -31,8 +31,6 @@ static bool sees_all(const struct sw_result *out, const struct sw_case *c)
     const struct sw_engine *e = out->engine;
     struct sw_str as;
 
-    if (sw_hides_records(e, out->viewer, c->subject))
-        return false;
     /* The permission is checked first because that is faster. */
     return sw_reader_may(out, SW_PERMISSION_WORKBENCH, sw_place_of(e, c->subject)) ||
            sw_viewer_visibility(e, out->viewer, c->number, &as) == SW_SEES_ALL;
@@ -358,8 +356,6 @@ static bool has_cause(const struct sw_listing *l, const void *item, struct sw_fi
     size_t n;
     const struct sw_hit *hits = sw_hits(l->out.engine, c->subject, &n);
 
-    if (sw_hides_records(l->out.engine, l->out.viewer, c->subject))
-        return false;
     for (size_t i = 0; i < n; i++) {
         if ((rules->rule[hits[i].rule].category == wanted.number ||
              (int64_t)rules->n_categories + hits[i].rule == wanted.number) &&

@@ -154,9 +154,7 @@ static struct page page_of(const struct sw_result *out, uint32_t index)
         (p.is_voting || sw_case_wants_names(e, p.c)) && sw_may_name_households(e, index, p.cadre);
     p.has_form = p.sees_all && !p.state->end && !sw_is_area(p.c->subject) &&
                  sw_viewer_may_visit(out, p.c->subject);
-    /* The visit form shows the family's records, so without them the plain answers are offered. */
-    p.can_visit = !p.state->votes && offers_verdict(&p, ON_NEEDS_HELP) &&
-                  !sw_hides_records(e, out->viewer, p.c->subject);
+    p.can_visit = !p.state->votes && offers_verdict(&p, ON_NEEDS_HELP);
     return p;
 }
 
@@ -386,7 +384,7 @@ static const char *request_of_state(const struct page *p)
     if (st->votes)
         return "await_votes";
     if (p->c->state == p->e->rules->workflow->confirming)
-        return sw_is_same_person(p->e, p->cadre, p->c->proposer) ? "await_confirmation" : "confirm";
+        return sw_counts_as_one(p->e, p->cadre, p->c->proposer) ? "await_confirmation" : "confirm";
     if (st->waits)
         return sw_is_area(p->c->subject) ? "visit_area" : "visit";
     if (st->cleared)

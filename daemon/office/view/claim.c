@@ -593,7 +593,6 @@ const struct sw_resource sw_claim_resource = {
     .put = put_item,
     .each = each_claim,
     .area_of = area_of,
-    .household_of = household_of,
     .is_finished = is_finished,
     SW_FILTERS(
         {{"benefit", "RULE", .help = N_("only this rule, by its name or label")},

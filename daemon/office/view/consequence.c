@@ -1,7 +1,6 @@
 /* consequence.c - compares the families before and after an import, and lists the result. An entry
  * is one line: the bits of its kinds as a number, a space, and its JSON. */
 #include "office/view/consequence.h"
-#include "core/engine/feeds/typed_numbers.h"
 #include "core/engine/review/review.h"
 #include "office/view/facts.h"
 #include <shouwang/model/replace.h>
@@ -341,7 +340,8 @@ static void put_kinds(const struct sw_result *out, unsigned int kinds)
              "BEFORE", .is_rare = true)                                                            \
     FIELD_IF(has_level, "level", LEVEL, out->rules->level[c->after.level].name, "导入后", "AFTER", \
              .is_rare = true)                                                                      \
-    FIELD_IF(has_detail, "detail", TEXT, sw_buf_view(&c->detail), "详情", "DETAIL", .is_rare = true)
+    FIELD_IF(c->detail.n > 0, "detail", TEXT, sw_buf_view(&c->detail), "详情", "DETAIL",           \
+             .is_rare = true)
 
 static const struct sw_result_type family_type = {SW_FIELDS(FAMILY)};
 static const struct sw_result_type entry_type = {
@@ -364,8 +364,6 @@ static struct ranked entry_of(const struct change *c, struct sw_arena *arena)
     const uint32_t area =
         c->after.area == SW_NONE && c->before.is_current ? c->before.area : c->after.area;
     const bool has_level = level > 0;
-    /* The detail quotes records, and is stored for all readers alike. */
-    const bool has_detail = c->detail.n > 0 && !sw_has_unconfirmed_records(c->e, c->household);
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
     const struct sw_result *out = &(struct sw_result){&w, c->e->rules, c->e, NULL};

@@ -366,7 +366,6 @@ const struct sw_resource sw_difference_resource = {
     .put = put_difference,
     .each = each_difference,
     .area_of = area_of,
-    .household_of = household_of,
     .item_size = sizeof(struct comparison),
     SW_ORDERS({"household", .key = by_household}),
 };

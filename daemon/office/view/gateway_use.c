@@ -1,7 +1,7 @@
 /* gateway_use.c - finds the gateways to which no message can be addressed. */
 #include "office/view/gateway_use.h"
-#include "core/engine/held/staff.h"
 #include "core/engine/state/state.h"
+#include "core/engine/viewer/viewer.h"
 
 bool sw_rules_use_gateway(const struct sw_ruleset *rules, struct sw_str gateway)
 {

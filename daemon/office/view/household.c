@@ -114,8 +114,6 @@ static void put_facts(const struct sw_result *out, uint32_t household)
 {
     struct sw_facts all;
 
-    if (sw_hides_records(out->engine, out->viewer, household))
-        return;
     sw_facts_of_household(out->engine, household, &all);
     for (uint32_t i = SW_FACT_AREA + 1; i < all.stream->n_fields; i++)
         sw_fact_member_put(out, &all.stream->fields[i], all.value[i]);

@@ -207,7 +207,6 @@ const struct sw_resource sw_income_resource = {
     .put = put_item,
     .each = each_entry,
     .area_of = area_of,
-    .household_of = household_of,
     SW_FILTERS(
         {{"below", NULL, N_("only households below the income line"), .type = SW_ARG_FLAG},
          .matches = is_below},
@@ -234,8 +233,7 @@ static void put_due(const struct sw_result *out, const struct sw_village_ranking
                     const uint8_t *own)
 {
     for (uint32_t i = 0; i < r->all.n; i++) {
-        if (r->all.at[i].purpose != PURPOSE_NONE && own[r->all.at[i].household] != 0 &&
-            !sw_hides_records(out->engine, out->viewer, r->all.at[i].household))
+        if (r->all.at[i].purpose != PURPOSE_NONE && own[r->all.at[i].household] != 0)
             SW_PUT(out, OBJECT(entry_type), put_entry(out, &r->all.at[i], false));
     }
 }

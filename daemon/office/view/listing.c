@@ -219,8 +219,7 @@ static bool is_selected(const struct sw_listing *l, const void *item)
         if (given->filter->matches != NULL && !given->filter->matches(l, item, given->value))
             return false;
     }
-    return l->resource->household_of == NULL ||
-           !sw_hides_records(l->out.engine, l->out.viewer, l->resource->household_of(l, item));
+    return true;
 }
 
 /* ---- sorting and paging ------------------------------------------------------------------- */

@@ -308,7 +308,6 @@ const struct sw_resource sw_resident_resource = {
     .put = put_resident,
     .each = each_resident,
     .area_of = area_of,
-    .household_of = household_of,
     SW_FILTERS({{"monitored", NULL, N_("only monitored households"), .type = SW_ARG_FLAG},
                 .matches = is_monitored}),
     SW_ORDERS({"registered", by_household, .is_natural = true}),

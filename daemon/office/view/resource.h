@@ -53,9 +53,6 @@ struct sw_resource {
     uint32_t (*area_of)(const struct sw_listing *l, const void *item);
     /* If set, checks whether the viewer may see an item although it is outside those areas. */
     bool (*is_also_visible)(const struct sw_listing *l, const void *item);
-    /* If set, returns the household from whose records an item follows. The list leaves the item
-     * out if those are withheld from the viewer. */
-    uint32_t (*household_of)(const struct sw_listing *l, const void *item);
     /* If set, the list leaves out the items for which this is true, unless it gets the flag "all".
      */
     bool (*is_finished)(const struct sw_listing *l, const void *item);

@@ -1,7 +1,8 @@
 /* staff.c - the cadres with their duties, and whether messages reach them. An item is the index of
  * a cadre. Without the permission `resolve`, a viewer gets neither duties nor leave. */
-#include "core/engine/held/staff.h"
+#include "core/model/staff.h"
 #include "core/engine/notify/notify.h"
+#include "core/engine/viewer/viewer.h"
 #include "office/view/staff.h"
 
 struct index_list {

@@ -178,7 +178,7 @@ bool sw_own_tasks_put(const struct sw_result *out, uint32_t most)
     struct tasks list = {{0}};
 
     for (uint32_t h = 0; h < n; h++) {
-        if (own[h] != 0 && !sw_hides_records(out->engine, out->viewer, h))
+        if (own[h] != 0)
             add_tasks_of(out->engine, h, &list);
     }
     free(own);
@@ -244,8 +244,7 @@ static void offer_village(struct sw_listing *l, uint32_t area, const uint8_t *pu
 
     for (uint32_t h = r->area[area].first_household; h != SW_NONE;
          h = r->household[h].next_in_area) {
-        /* Withheld households are left out here, so that the totals omit them too. */
-        if (r->household[h].merged_into != SW_NONE || sw_hides_records(e, l->out.viewer, h))
+        if (r->household[h].merged_into != SW_NONE)
             continue;
         add_tasks_of(e, h, &list);
         if (purpose != NULL && purpose[h] != PURPOSE_NONE)

@@ -394,12 +394,6 @@ static void put_item(struct sw_listing *l, const void *item)
     SW_PUT_FIELDS(&l->out, ITEM);
 }
 
-static uint32_t listed_household(const struct sw_listing *l, const void *item)
-{
-    (void)l;
-    return household_of(item);
-}
-
 static uint32_t area_of(const struct sw_listing *l, const void *item)
 {
     return sw_place_of(l->out.engine, household_of(item));
@@ -424,7 +418,6 @@ const struct sw_resource sw_to_enter_resource = {
     .put = put_item,
     .each = each_item,
     .area_of = area_of,
-    .household_of = listed_household,
     SW_FILTERS({{"kind", "KIND", .help = N_("only changes of this kind")},
                 .matches = is_of_kind,
                 .values = &kind_type}),

@@ -9,7 +9,6 @@
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/help.h"
 #include "core/engine/feeds/row_versions.h"
-#include "core/engine/feeds/typed_numbers.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/replies/findings.h"
 #include "core/engine/state/audit_trail.h"
@@ -261,7 +260,6 @@ static void keep_office_records(struct sw_engine *e, const struct sw_envelope *e
     sw_import_count(e, env);
     sw_import_record(e, env, ev);
     sw_row_note(e, env, ev);
-    sw_typed_number_follow_event(e, env, ev);
     sw_audit_report(e, env, ev);
     sw_emergency_follow_event(e, env, ev);
     sw_event_credit_feed(e, env, ev);

@@ -14,6 +14,7 @@
 #include "core/engine/review/fault.h"
 #include "core/engine/review/tuning.h"
 #include "core/engine/review/uploads.h"
+#include "core/engine/state/change_reports.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 
@@ -119,6 +120,17 @@ static enum sw_verdict apply_login_limit(struct sw_engine *e, const struct sw_en
     return verdict;
 }
 
+/* Records that a setting has been changed, and reports it to another officer if the event says so.
+ */
+static enum sw_verdict apply_setting(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const enum sw_verdict verdict = apply_audit(e, env);
+
+    if (verdict == SW_VERDICT_ACCEPTED && sw_json_is_true(env->data, "is_reported"))
+        sw_change_report(e, SW_NONE, sw_json_text(env->data, "what"));
+    return verdict;
+}
+
 /* Handles erasure requests and events about erased subjects. Returns true, and sets *verdict, if
  * the input needs no further handling. */
 static bool handle_erased(struct sw_engine *e, const struct sw_envelope *env,
@@ -176,6 +188,7 @@ static const struct handler {
     }
     {TYPE("registry."), apply_registry, IS_PREFIX},
     {TYPE(SW_PAGE "login_limit"), apply_login_limit, 0},
+    {TYPE(SW_PAGE "setting"), apply_setting, 0},
     {TYPE(SW_PAGE), apply_audit, IS_PREFIX},
     {TYPE(SW_HEARTBEAT), apply_heartbeat, 0},
     {TYPE(SW_BATCH_CLOSED), apply_batch, 0},
@@ -190,7 +203,6 @@ static const struct handler {
     {TYPE(SW_DIFFERENCE_RESOLVE), sw_difference_resolve, 0},
     {TYPE(SW_HELD_APPLY), sw_held_step, 0},
     {TYPE(SW_HELD_DISCARD), sw_held_step, 0},
-    {TYPE(SW_SETTING_PROPOSE), sw_setting_propose, IS_ONCE},
     {TYPE(SW_TUNING_PROPOSE), sw_tuning_propose, IS_COMMAND},
     {TYPE(SW_CASE_ACT), sw_case_act_apply, IS_DECISION},
     {TYPE(SW_REVIEW_APPROVE), sw_review_decide, IS_ONCE},

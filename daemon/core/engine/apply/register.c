@@ -1,8 +1,9 @@
 /* register.c - applies a change of the register, and evaluates the households that it affects. */
+#include "base/i18n.h"
 #include "core/engine/evaluate/edits.h"
-#include "core/engine/feeds/typed_numbers.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/audit_trail.h"
+#include "core/engine/state/change_reports.h"
 
 void sw_grow_registered(struct sw_engine *e)
 {
@@ -21,6 +22,28 @@ static uint32_t idno_of(const struct sw_engine *e, const struct sw_envelope *env
         return SW_NONE;
     person = sw_registry_person(&e->registry, id);
     return person == SW_NONE ? SW_NONE : e->registry.person[person].idno;
+}
+
+/* Checks whether a user of the pages or a token gives a person an identity number. */
+static bool is_typed_number(const struct sw_engine *e, const struct sw_envelope *env)
+{
+    const struct sw_str author = sw_json_text(env->whole, SW_AUTHOR);
+
+    return !e->ctx.replaying && sw_str_starts(author, SW_STR("account/")) &&
+           sw_str_is(env->type, "registry.person") && sw_json_text(env->data, "idno").n > 0 &&
+           !sw_is_administrator(e, author);
+}
+
+/* Checks whether the author may not type this number. It may be a stranger's, whose bills and
+ * diagnoses would then show in the household. A token may only send a register as a file. */
+static bool lacks_permission(const struct sw_engine *e, const struct sw_envelope *env)
+{
+    const uint32_t h = sw_registry_household(&e->registry, sw_json_word(env->data, "household"));
+
+    if (e->ctx.author.cadre == SW_NONE)
+        return !sw_is_register_row(env);
+    return !sw_has_permission(e, e->ctx.author.cadre, SW_PERMISSION_MANAGE,
+                              h == SW_NONE ? SW_NONE : sw_place_of(e, h));
 }
 
 /* Returns the household that is an event's subject. Returns SW_NONE if there is none, or if it was
@@ -90,6 +113,10 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
 
     if (sw_edits_refuse_more(e, known))
         return SW_VERDICT_REJECTED;
+    if (is_typed_number(e, env) && lacks_permission(e, env))
+        return sw_refuse(
+            e, SW_REFUSED_CONFLICT,
+            _("only a person with the permission manage can enter an identity number"));
     e->ctx.why = sw_registry_apply(&e->registry, &e->arena, e->rules->schema, env, e->now, &changed,
                                    e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
@@ -120,9 +147,9 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
     assess_changed(e, &changed, is_new);
     if (sw_people_follow(e, &changed))
         sw_owners_mark_changed(e);
-    sw_typed_number_follow_change(e, idno);
-    if (sw_guard_keeps_bills(e, env) || !sw_needs_second_person(e))
-        sw_typed_number_note(e, env, !sw_needs_second_person(e));
+    if (is_typed_number(e, env) && !sw_is_register_row(env) && idno_of(e, env) != idno)
+        sw_change_report(e, changed.household,
+                         SW_STR("登记了一位成员的身份证号，部门按这个号报来的记录都算作这户的"));
     sw_pending_retry(e, env, idno, sw_guard_keeps_bills(e, env));
     return SW_VERDICT_ACCEPTED;
 }

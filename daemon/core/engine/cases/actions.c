@@ -400,7 +400,7 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
         return not_in_this_state(e, c);
     if (!is_admitted(e, c, m, a->by, roles))
         return sw_arena_printf(&e->arena, "要由%.*s来办", SW_STR_ARG(persons_text(e, m->by)));
-    if (m->other && sw_is_same_person(e, a->by, c->proposer))
+    if (m->other && sw_counts_as_one(e, a->by, c->proposer))
         return sw_str(event == ON_NOT_TRUE ? "您已答过无风险，要由另一个人复核"
                                            : "不能由提出的人自己同意");
     refusal = sw_is_approval(e, c, event) ? sw_approver_refusal(e, c, a->by) : SW_STR("");
@@ -641,7 +641,7 @@ static bool leaves_step_undone(const struct sw_engine *e, const struct sw_case *
     if (event != ON_NEEDS_HELP && event != ON_PASSED_UP)
         return false;
     /* A second person's answer is the step that a denial waits for. */
-    if (before->proposal == PROPOSAL_DENIAL && !sw_is_same_person(e, by, before->proposer))
+    if (before->proposal == PROPOSAL_DENIAL && !sw_counts_as_one(e, by, before->proposer))
         return false;
     return c->state == before->state || sw_step_is_for_help(e, before);
 }

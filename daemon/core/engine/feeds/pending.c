@@ -13,7 +13,6 @@
 #include "core/engine/evaluate/edits.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/feeds_internal.h"
-#include "core/engine/feeds/typed_numbers.h"
 #include "core/engine/state/review_items.h"
 #include "core/model/imported.h"
 #include "core/model/members.h"
@@ -444,7 +443,6 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
     }
     sw_import_record(e, &env, &ev);
     sw_row_note(e, &env, &ev);
-    sw_typed_number_follow_event(e, &env, &ev);
     if (!p->withdrawn)
         sw_emergency_follow_event(e, &env, &ev);
     note_edits(e, &env, &ev);

@@ -7,7 +7,6 @@
 #include "base/i18n.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/retraction.h"
-#include "core/engine/feeds/typed_numbers.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/review/roll.h"
 #include "core/engine/state/held_events.h"
@@ -206,7 +205,6 @@ bool sw_guard_release(struct sw_engine *e, struct sw_str body, struct sw_envelop
                sw_unheld_event_apply(e, body, &env) != SW_VERDICT_REJECTED;
     }
     if (sw_part_has(sw_json_text(env.whole, HELD_PART), SW_STR(HELD_CLAIM))) {
-        sw_typed_number_note(e, &env, true);
         sw_pending_retry(e, &env, SW_NONE, false);
     }
     if (has_part(&env, HELD_CLAIM " "))

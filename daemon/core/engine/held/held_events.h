@@ -17,12 +17,8 @@ bool sw_last_input_is_held(const struct sw_engine *e);
 /* Returns the input that was just accepted in the form in which it must be logged. A held event may
  * have gained an attribute; its text is then valid as long as the input's effects. */
 struct sw_input sw_input_as_logged(const struct sw_engine *e, struct sw_input in);
-/* Checks whether a held event would change the entry with this subject, such as "cadre/C1". */
-bool sw_subject_is_held(const struct sw_engine *e, struct sw_str subject);
 /* Checks whether a held form would register a person with the identity number `token`. */
 bool sw_idno_is_held(struct sw_engine *e, struct sw_str token);
-/* Returns how many of an approved item's events have been skipped so far. */
-uint32_t sw_held_skipped(const struct sw_engine *e, const struct sw_review_item *item);
 /* Returns the event that applies or discards held events whose item has ended, in `arena`, or an
  * empty text if there are none. The service submits it before any other event. */
 struct sw_str sw_held_next_step(struct sw_engine *e, struct sw_arena *arena);

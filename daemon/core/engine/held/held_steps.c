@@ -61,8 +61,7 @@ struct sw_str sw_held_next_step(struct sw_engine *e, struct sw_arena *arena)
 }
 
 /* Applies the batch's next event in its author's name. Returns false if it has to be skipped. */
-static bool apply_next(struct sw_engine *e, const struct sw_held_batch *batch,
-                       struct sw_changed *all)
+static bool apply_next(struct sw_engine *e, const struct sw_held_batch *batch)
 {
     const struct sw_str body = sw_intern_text(&batch->bodies, batch->done);
     struct sw_envelope env;
@@ -71,23 +70,18 @@ static bool apply_next(struct sw_engine *e, const struct sw_held_batch *batch,
         return false;
     sw_author_read(e, &env, false);
     e->ctx.author.is_guarded = false;
-    if (strcmp(batch->kind, EFFECT_REVIEW) == 0)
-        return sw_guard_release(e, body, env, batch->at);
-    return sw_staff_apply_held(e, batch, &env, all);
+    return sw_guard_release(e, body, env, batch->at);
 }
 
 static void apply_some(struct sw_engine *e, struct sw_held_batch *batch)
 {
-    struct sw_changed all = {.people = false};
-
     for (uint32_t n = 0; n < EVENTS_PER_STEP && batch->done < batch->events.n; n++) {
-        const bool is_skipped = !apply_next(e, batch, &all);
+        const bool is_skipped = !apply_next(e, batch);
 
         batch->events.at[batch->done++].is_skipped = is_skipped;
         batch->skipped += is_skipped;
     }
     e->ctx.why = SW_ACCEPTED;
-    sw_staff_follow(e, &all);
 }
 
 /* Returns the open batch that a step's subject names, or NULL, and stores its item's number. */

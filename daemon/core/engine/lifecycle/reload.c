@@ -104,7 +104,6 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     sw_feeds_pass_day(e);
     sw_feeds_notify(e);
     sw_tuning_follow_activation(e, old);
-    sw_setting_follow_activation(e);
     sw_ruleset_free(old);
     return SW_VERDICT_ACCEPTED;
 }

@@ -113,7 +113,7 @@ const struct sw_review_item *sw_unhandled_of_command(struct sw_engine *e,
     if (item == NULL || quota_of(item) == NULL)
         (void)sw_refuse(e, SW_REFUSED_CONFLICT,
                         _("this reply is not on the list of unhandled replies"));
-    else if (sw_is_same_person(e, item->against, e->ctx.author.cadre) ||
+    else if (sw_counts_as_one(e, item->against, e->ctx.author.cadre) ||
              (strcmp(item->kind, OBJECTION_REVIEW) == 0 &&
               sw_objection_lacks_second(e, item, e->ctx.author.cadre)))
         (void)sw_refuse(e, SW_REFUSED_CONFLICT, _("somebody else has to decide this item"));

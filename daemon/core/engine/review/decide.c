@@ -11,10 +11,9 @@ enum { ENDED_KEPT_DAYS = 31, ANSWER_CHARACTERS = 200 };
 
 /* ---- who may decide ----------------------------------------------------------------------- */
 
-uint32_t sw_review_nearest_area(const struct sw_engine *e, const struct sw_review_item *item)
+static uint32_t nearest_area(const struct sw_engine *e, uint32_t area)
 {
     const struct sw_registry *r = &e->registry;
-    const uint32_t area = sw_review_area(e, item);
 
     for (uint32_t a = area; a != SW_NONE; a = r->area[a].parent) {
         if (r->area[a].assignment != SW_NONE)
@@ -27,12 +26,15 @@ uint32_t sw_review_nearest_area(const struct sw_engine *e, const struct sw_revie
     return area;
 }
 
-static bool has_permission(const struct sw_engine *e, const struct sw_review_item *item,
-                           uint32_t cadre)
+uint32_t sw_review_nearest_area(const struct sw_engine *e, const struct sw_review_item *item)
 {
-    const unsigned int permission = sw_review_kind_of(item)->permission;
-    const uint32_t area = sw_review_nearest_area(e, item);
+    return nearest_area(e, sw_review_area(e, item));
+}
 
+bool sw_has_permission(const struct sw_engine *e, uint32_t cadre, unsigned int permission,
+                       uint32_t area)
+{
+    area = nearest_area(e, area);
     for (uint8_t role = 0; area != SW_NONE && role < (uint8_t)e->rules->routing.n_roles; role++) {
         struct sw_search s = sw_search_for(e, AREA_BIT | area, role);
 
@@ -45,16 +47,16 @@ static bool has_permission(const struct sw_engine *e, const struct sw_review_ite
     return false;
 }
 
+static bool has_permission(const struct sw_engine *e, const struct sw_review_item *item,
+                           uint32_t cadre)
+{
+    return sw_has_permission(e, cadre, sw_review_kind_of(item)->permission,
+                             sw_review_area(e, item));
+}
+
 static bool is_administrator(const struct sw_engine *e, struct sw_account account)
 {
     return sw_is_administrator(e, sw_registry_text(&e->registry, account.name));
-}
-
-static bool is_routine(const struct sw_engine *e, const struct sw_review_item *item)
-{
-    const struct sw_review_kind *kind = sw_review_kind_of(item);
-
-    return kind->is_routine != NULL && kind->is_routine(e, item);
 }
 
 uint32_t sw_review_lacks(const struct sw_engine *e, const struct sw_review_item *item)
@@ -62,20 +64,20 @@ uint32_t sw_review_lacks(const struct sw_engine *e, const struct sw_review_item 
     const bool has_first = item->author.cadre != SW_NONE || item->approver.cadre != SW_NONE ||
                            is_administrator(e, item->author);
 
-    return has_first || is_routine(e, item) ? 1 : 2;
+    return has_first ? 1 : 2;
 }
 
 bool sw_review_excludes(const struct sw_engine *e, const struct sw_review_item *item,
                         uint32_t cadre)
 {
     if (sw_review_kind_of(item)->excludes_author)
-        return sw_account_is(e, item->author, cadre);
+        return sw_account_counts_as(e, item->author, cadre);
     /* The person objected to may second a colleague, or two officers could never close it. */
     if (sw_review_kind_of(item)->approve == NULL)
-        return item->approver.cadre != SW_NONE ? sw_account_is(e, item->approver, cadre)
-                                               : sw_is_same_person(e, item->against, cadre);
-    return (sw_account_is(e, item->author, cadre) || sw_account_is(e, item->approver, cadre)) &&
-           !is_routine(e, item);
+        return item->approver.cadre != SW_NONE ? sw_account_counts_as(e, item->approver, cadre)
+                                               : sw_counts_as_one(e, item->against, cadre);
+    return sw_account_counts_as(e, item->author, cadre) ||
+           sw_account_counts_as(e, item->approver, cadre);
 }
 
 bool sw_review_waits_for(const struct sw_engine *e, const struct sw_review_item *item,
@@ -122,20 +124,19 @@ static enum sw_verdict approve(struct sw_engine *e, const struct sw_review_item 
 {
     const struct sw_account by = sw_author_account(e);
     const struct sw_str seen = sw_json_word(env->data, "revision");
-    const bool acts_alone = sw_review_kind_of(item)->trusts_operator && is_administrator(e, by);
     int64_t revision;
 
     if (seen.n > 0 && (!sw_str_int(seen, &revision) || revision != item->revision))
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("this proposal has changed; read it again before approving"));
-    if (!acts_alone && sw_review_excludes(e, item, by.cadre))
+    if (sw_review_excludes(e, item, by.cadre))
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("you have agreed already; a second person has to approve this"));
-    if (!acts_alone && !has_permission(e, item, by.cadre))
+    if (!has_permission(e, item, by.cadre))
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("only an officer of its area can approve this; on the command line, "
                            "give that person's id with --by"));
-    if (acts_alone || sw_review_lacks(e, item) == 1) {
+    if (sw_review_lacks(e, item) == 1) {
         conclude(e, item, SW_REVIEW_APPROVED, sw_json_text(env->data, "reason"));
     } else {
         sw_review_edit(e, item)->approver = by;

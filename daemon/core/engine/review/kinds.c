@@ -22,9 +22,7 @@
     KIND(effect) \
     KIND(change) \
     KIND(no_approver) \
-    KIND(staff) \
     KIND(correction) \
-    KIND(setting) \
     KIND(tuning) \
     KIND(unconfirmed_application) \
     KIND(lost_upload) \

@@ -4,10 +4,9 @@
  */
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/feeds/retraction.h"
-#include "core/engine/feeds/typed_numbers.h"
-#include "core/engine/held/staff.h"
 #include "core/engine/review/review_internal.h"
 #include "core/engine/state/held_events.h"
+#include "core/engine/viewer/viewer.h"
 #include "core/model/members.h"
 
 /* A retraction lists this many families, and beyond that only the monitored and serious ones. */
@@ -257,19 +256,6 @@ static struct sw_str part_of_change(struct sw_engine *e, const struct sw_envelop
                     (sw_is_on_roll(e, change->household) || reassigns_number(e, env, change)));
 }
 
-/* Checks whether a form gives a person an identity number that nobody else has vouched for. */
-static bool types_number(const struct sw_engine *e, const struct sw_envelope *env,
-                         const struct sw_row_change *d)
-{
-    const struct sw_str number = sw_json_text(env->data, "idno");
-    const struct sw_person *p;
-
-    if (d->entity != SW_EPERSON || number.n == 0 || sw_is_register_row(env))
-        return false;
-    p = d->entry == SW_NONE ? NULL : &e->registry.person[d->entry];
-    return p == NULL || p->idno == SW_NONE || sw_number_is_typed(e, p->household, number);
-}
-
 static struct sw_str part_of_entry(struct sw_engine *e, struct sw_envelope env)
 {
     const struct sw_registry *r = &e->registry;
@@ -287,8 +273,7 @@ static struct sw_str part_of_entry(struct sw_engine *e, struct sw_envelope env)
         (!change.is_news && sw_is_register_row(&env)))
         return SW_STR("");
     part = part_of_change(e, &env, &change);
-    if (sw_str_is(part, HELD_WHOLE) ||
-        (!types_number(e, &env, &change) && sw_pending_claimed(e, &env).large_since == 0))
+    if (sw_str_is(part, HELD_WHOLE) || sw_pending_claimed(e, &env).large_since == 0)
         return part;
     return sw_arena_printf(&e->arena, "%.*s" HELD_CLAIM " ", SW_STR_ARG(part));
 }

@@ -17,9 +17,8 @@
 #define HELD_REVERSAL "*reversal"
 /* An event whose reversal waits in the same act. It counts if that reversal is not approved. */
 #define HELD_PAIR "*pair"
-/* A registration has a typed identity number, or brings large pending bills to a family. Records
- * count there at once, but are withheld (feeds/typed_numbers.h), and pending bills also stay on the
- * county's list. */
+/* A registration brings large pending bills to a family. They count there at once, but also stay
+ * on the county's list. */
 #define HELD_CLAIM "*claim"
 
 /* ---- roll.c ------------------------------------------------------------------------------- */

@@ -21,14 +21,4 @@ struct sw_tuning_proposal {
 struct sw_tuning_proposal sw_tuning_proposal_of(const struct sw_review_item *item,
                                                 struct sw_arena *arena);
 
-/* The kind of review item for a change of another setting. Its details are a JSON object with the
- * texts `file`, `key`, `value` and `version` of a struct sw_setting, and `what` for people. */
-#define SW_SETTING_REVIEW "setting"
-/* Event type: add such an item, in place of its author's earlier one with the same subject. The
- * field `change` has the details in Base64, so that the log puts no pseudonym for a hotline. */
-#define SW_SETTING_PROPOSE "setting.propose"
-
-/* Checks whether this value of `visit_budget` would make more cases wait. */
-bool sw_is_smaller_budget(const struct sw_engine *e, const struct sw_json *value);
-
 #endif

@@ -3,6 +3,9 @@
 #include "core/engine/state/audit_trail.h"
 #include <stdlib.h>
 
+/* The longest time that the events of one form or list are taken to need. */
+#define ONE_ACT (600 * SW_SECOND)
+
 static size_t first_row_of(const struct sw_reviews *all, uint32_t item)
 {
     return SW_FIRST(struct sw_reported_change, item, all->changes.at, all->changes.n, item);
@@ -90,17 +93,16 @@ static void widen(const struct sw_engine *e, struct sw_review_item *item, uint32
     item->household = item->count == 0 || item->household == household ? household : SW_NONE;
 }
 
-void sw_change_report(struct sw_engine *e, uint32_t subject, struct sw_str what)
+static void add_row(struct sw_engine *e, struct sw_reported_change row, struct sw_str what)
 {
-    struct sw_reported_change row = {.subject = subject};
     struct sw_review_item *item;
 
     if (e->ctx.replaying || !sw_needs_second_person(e))
         return;
     item = report_of_act(e);
-    if (is_repeat(e, item, subject, what))
+    if (row.cadre == SW_NONE && is_repeat(e, item, row.subject, what))
         return;
-    widen(e, item, subject);
+    widen(e, item, row.subject);
     item->count++;
     row.item = item->number;
     row.position = item->revision++;
@@ -110,12 +112,134 @@ void sw_change_report(struct sw_engine *e, uint32_t subject, struct sw_str what)
     sw_audit_reported(e, &row);
 }
 
+void sw_change_report(struct sw_engine *e, uint32_t subject, struct sw_str what)
+{
+    add_row(e, (struct sw_reported_change){.subject = subject, .cadre = SW_NONE, .phone = SW_NONE},
+            what);
+}
+
+void sw_staff_change_report(struct sw_engine *e, uint32_t subject, struct sw_str what,
+                            uint32_t cadre, bool covers_phone)
+{
+    const uint32_t phone = covers_phone ? e->registry.cadre[cadre].phone : SW_NONE;
+
+    add_row(e, (struct sw_reported_change){.subject = subject, .cadre = cadre, .phone = phone},
+            what);
+}
+
+bool sw_act_has_changed_staff(const struct sw_engine *e)
+{
+    const struct sw_review_item *item = sw_review_find_key(e, CHANGE_REVIEW, e->ctx.author.act);
+    size_t n = 0;
+    const struct sw_reported_change *rows =
+        item == NULL || item->at < e->now - ONE_ACT ? NULL : sw_changes_of(e, item, &n);
+
+    while (n > 0 && rows[n - 1].cadre == SW_NONE)
+        n--;
+    return n > 0;
+}
+
+/* ---- who counts as a second person -------------------------------------------------------- */
+
+struct accounts {
+    SW_ROWS(struct sw_account) rows;
+};
+
+static struct sw_account account_of(const struct sw_engine *e, uint32_t cadre)
+{
+    return (struct sw_account){SW_NONE, cadre, e->registry.cadre[cadre].phone};
+}
+
+/* Checks whether an item is the waiting report of a change by which this person has gained. */
+static bool has_given_to(const struct sw_engine *e, const struct sw_review_item *item,
+                         struct sw_account person)
+{
+    size_t n = 0;
+    const struct sw_reported_change *rows =
+        item->state == SW_REVIEW_WAITING ? sw_changes_of(e, item, &n) : NULL;
+
+    for (size_t i = 0; i < n; i++) {
+        if (rows[i].cadre == person.cadre || rows[i].phone == person.phone ||
+            rows[i].phone == e->registry.cadre[person.cadre].phone)
+            return true;
+    }
+    return false;
+}
+
+bool sw_has_unchecked_post(const struct sw_engine *e, uint32_t cadre)
+{
+    const struct sw_review_item *item;
+
+    for (uint32_t i = 0; cadre != SW_NONE && (item = sw_review_at(e, i)) != NULL; i++) {
+        if (has_given_to(e, item, account_of(e, cadre)))
+            return true;
+    }
+    return false;
+}
+
+static bool is_listed(const struct accounts *all, struct sw_account person)
+{
+    for (uint32_t i = 0; i < all->rows.n; i++) {
+        if (all->rows.at[i].cadre == person.cadre && all->rows.at[i].phone == person.phone)
+            return true;
+    }
+    return false;
+}
+
+/* Returns everybody who may be behind an account: its own person, whoever has given that person an
+ * unchecked phone or post, and so on. The caller frees the rows. */
+static struct accounts people_behind(const struct sw_engine *e, struct sw_account account)
+{
+    struct accounts all = {{0}};
+    const struct sw_review_item *item;
+
+    *SW_ADD(all.rows) = account;
+    for (uint32_t next = 0; next < all.rows.n; next++) {
+        for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+            if (item->author.cadre != SW_NONE && !is_listed(&all, item->author) &&
+                has_given_to(e, item, all.rows.at[next]))
+                *SW_ADD(all.rows) = item->author;
+        }
+    }
+    return all;
+}
+
+static bool are_one(const struct sw_engine *e, struct sw_account a, struct sw_account b)
+{
+    return a.phone == b.phone || sw_account_is(e, a, b.cadre) || sw_account_is(e, b, a.cadre);
+}
+
+bool sw_account_counts_as(const struct sw_engine *e, struct sw_account account, uint32_t cadre)
+{
+    struct accounts first, second;
+    bool is_one = false;
+
+    if (account.cadre == SW_NONE || cadre == SW_NONE)
+        return false;
+    first = people_behind(e, account);
+    second = people_behind(e, account_of(e, cadre));
+    for (uint32_t i = 0; i < first.rows.n; i++) {
+        for (uint32_t k = 0; k < second.rows.n; k++)
+            is_one |= are_one(e, first.rows.at[i], second.rows.at[k]);
+    }
+    free(first.rows.at);
+    free(second.rows.at);
+    return is_one;
+}
+
+bool sw_counts_as_one(const struct sw_engine *e, uint32_t a, uint32_t b)
+{
+    return a != SW_NONE && sw_account_counts_as(e, account_of(e, a), b);
+}
+
 /* ---- persisted rows ----------------------------------------------------------------------- */
 
 static const struct sw_member columns[] = {
     COLUMN("item", struct sw_reported_change, item, IS_INT),
     COLUMN("position", struct sw_reported_change, position, IS_INT),
     COLUMN("subject", struct sw_reported_change, subject, IS_SUBJECT),
+    COLUMN("cadre", struct sw_reported_change, cadre, IS_CADRE),
+    COLUMN("phone", struct sw_reported_change, phone, IS_TEXT | IN_CLEAR),
     COLUMN("what", struct sw_reported_change, what, IS_TEXT_OF),
 };
 

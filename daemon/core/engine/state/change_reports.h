@@ -18,6 +18,15 @@
  * Does nothing in a replay or before go-live, or if the input is a department's own data, the
  * operator's file, or the approval of a second person. */
 void sw_change_report(struct sw_engine *e, uint32_t subject, struct sw_str what);
+/* Does the same for a change of staff by which `cadre` has gained. Until the report is closed, that
+ * cadre counts as one person with its author. With `covers_phone`, so does any other cadre who has
+ * the same phone. */
+void sw_staff_change_report(struct sw_engine *e, uint32_t subject, struct sw_str what,
+                            uint32_t cadre, bool covers_phone);
+/* Checks whether a change of staff by the current act has been reported in the last minutes. */
+bool sw_act_has_changed_staff(const struct sw_engine *e);
+/* Checks whether a cadre has gained by a change of staff whose report still waits. */
+bool sw_has_unchecked_post(const struct sw_engine *e, uint32_t cadre);
 /* Returns the rows of a report in their order, and sets *n to their number. */
 const struct sw_reported_change *sw_changes_of(const struct sw_engine *e,
                                                const struct sw_review_item *item, size_t *n);

@@ -1,7 +1,6 @@
 /* held_effects.c - knows whose act the current input is, and holds the serious effects of that act
  * until a second person has confirmed them. */
 #include "base/utf8.h"
-#include "core/engine/held/staff.h"
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/audit_trail.h"
 #include "core/engine/state/held_events.h"

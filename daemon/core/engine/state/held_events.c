@@ -36,17 +36,6 @@ bool sw_last_input_is_held(const struct sw_engine *e)
     return e->reviews->held->last_input == e->ctx.seq;
 }
 
-bool sw_subject_is_held(const struct sw_engine *e, struct sw_str subject)
-{
-    const struct sw_held_events *all = e->reviews->held;
-
-    for (uint32_t i = 0; i < all->open.n; i++) {
-        if (sw_intern_find(&all->open.at[i].subjects, subject) != SW_NONE)
-            return true;
-    }
-    return false;
-}
-
 bool sw_idno_is_held(struct sw_engine *e, struct sw_str token)
 {
     const struct sw_held_events *all = e->reviews->held;
@@ -63,13 +52,6 @@ bool sw_idno_is_held(struct sw_engine *e, struct sw_str token)
             return true;
     }
     return false;
-}
-
-uint32_t sw_held_skipped(const struct sw_engine *e, const struct sw_review_item *item)
-{
-    const struct sw_held_batch *batch = sw_held_of(e, item);
-
-    return batch == NULL ? 0 : batch->skipped;
 }
 
 /* ---- adding and ending -------------------------------------------------------------------- */

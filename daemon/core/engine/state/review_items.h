@@ -22,7 +22,10 @@ struct sw_held_effect {
 struct sw_reported_change {
     uint32_t item, position; /* the number of the review item, and the order within it */
     uint32_t subject;        /* SW_NONE for the whole county */
-    char *what;              /* malloc'ed */
+    /* For a change of staff, the cadre who has gained by it and that cadre's phone then. Either may
+     * be SW_NONE. */
+    uint32_t cadre, phone;
+    char *what; /* malloc'ed */
 };
 
 /* The last reminder that one person got. */

@@ -1,6 +1,4 @@
 /* viewer.c - identifies a user from today's register, and finds that user's permissions. */
-#include "core/engine/feeds/typed_numbers.h"
-#include "core/engine/held/staff.h"
 #include "core/engine/review.h"
 #include "core/engine/submissions/applications.h"
 #include "core/engine/viewer/viewer_cases.h"
@@ -147,21 +145,6 @@ unsigned int sw_viewer_permissions_in(const struct sw_engine *e, const struct sw
     return can;
 }
 
-bool sw_hides_records(const struct sw_engine *e, const struct sw_viewer *v, uint32_t subject)
-{
-    return !sw_viewer_is_operator(v) && sw_has_unconfirmed_records(e, subject);
-}
-
-bool sw_object_is_withheld(const struct sw_engine *e, const struct sw_viewer *v, struct sw_str id)
-{
-    int64_t n;
-
-    if (sw_str_drop_front(&id, "household/"))
-        return sw_hides_records(e, v, sw_registry_household(&e->registry, id));
-    return sw_str_drop_front(&id, "case/") && sw_str_int(id, &n) && sw_case_find(e, n) != SW_NONE &&
-           sw_hides_records(e, v, sw_case_at(e, sw_case_find(e, n))->subject);
-}
-
 static uint32_t area_of_subject(const struct sw_engine *e, struct sw_str id)
 {
     uint32_t subject = SW_NONE;
@@ -185,27 +168,6 @@ unsigned int sw_viewer_permissions(const struct sw_engine *e, const struct sw_vi
                                    struct sw_str subject)
 {
     return sw_viewer_permissions_in(e, v, area_of_subject(e, subject));
-}
-
-bool sw_may_assign_alone(const struct sw_engine *e, struct sw_str author, struct sw_str cadre,
-                         struct sw_str household, struct sw_arena *arena)
-{
-    const uint32_t h = sw_registry_household(&e->registry, household);
-    struct sw_viewer v;
-
-    if (sw_is_administrator(e, author))
-        return true;
-    if (!sw_str_drop_front(&author, "account/") ||
-        sw_intern_find(&e->registry.cadre_id, author) == SW_NONE || h == SW_NONE ||
-        !sw_viewer_find(e, cadre, e->now, arena, &v))
-        return false;
-    for (size_t i = 0; i < v.n_places; i++) {
-        if ((v.place[i].permissions & SW_PERMISSION_WORKBENCH) != 0 &&
-            sw_subject_kind(e, AREA_BIT | v.place[i].area) == OF_VILLAGE)
-            return true;
-    }
-    return (sw_viewer_permissions_in(e, &v, sw_place_of(e, h)) & SW_PERMISSION_WORKBENCH) != 0 ||
-           has_households(e, &v);
 }
 
 uint32_t sw_viewer_asked(const struct sw_engine *e, const struct sw_viewer *v,
@@ -255,7 +217,7 @@ enum sw_visibility sw_viewer_visibility(const struct sw_engine *e, const struct 
     if ((sw_viewer_permissions_in(e, v, sw_place_of(e, c->subject)) & SW_PERMISSION_WORKBENCH) !=
             0 ||
         (roles & SW_IS(ROLE_CADRE)) != 0 || (roles != 0 && sw_viewer_is(e, v, c->acting)))
-        return sw_hides_records(e, v, c->subject) ? SW_SEES_BRIEF : SW_SEES_ALL;
+        return SW_SEES_ALL;
     if (!knows && sw_viewer_notice(e, v, c) == NULL)
         return SW_SEES_NOTHING;
     if (roles != 0)
@@ -265,6 +227,37 @@ enum sw_visibility sw_viewer_visibility(const struct sw_engine *e, const struct 
 }
 
 /* ---- names and labels --------------------------------------------------------------------- */
+
+static const struct sw_role *role_at(const struct sw_engine *e, uint32_t area, size_t i)
+{
+    enum sw_subject_kind level = sw_subject_kind(e, AREA_BIT | area);
+
+    for (size_t k = 0; k < e->rules->routing.n_roles; k++) {
+        const struct sw_role *role = &e->rules->routing.role[k];
+
+        if (role->of == (level == SUBJECT_KINDS ? OF_VILLAGE : level) && i-- == 0)
+            return role;
+    }
+    return NULL;
+}
+
+struct sw_str sw_area_role(const struct sw_engine *e, uint32_t area, size_t i)
+{
+    const struct sw_role *role = role_at(e, area, i);
+
+    return role == NULL ? SW_STR("") : role->label;
+}
+
+struct sw_str sw_post_label(const struct sw_engine *e, uint32_t area, struct sw_str named)
+{
+    const struct sw_role *role;
+
+    for (size_t i = 0; (role = role_at(e, area, i)) != NULL; i++) {
+        if (named.n == 0 || sw_str_eq(named, role->name))
+            return role->label;
+    }
+    return named;
+}
 
 struct sw_str sw_cadre_name(const struct sw_engine *e, struct sw_str id)
 {

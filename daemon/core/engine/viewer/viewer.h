@@ -47,9 +47,6 @@ void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_v
  * county. */
 unsigned int sw_viewer_permissions(const struct sw_engine *e, const struct sw_viewer *v,
                                    struct sw_str subject);
-/* Checks whether the details of "household/ID" or "case/N" are withheld from the viewer until a
- * second person has confirmed a typed identity number. */
-bool sw_object_is_withheld(const struct sw_engine *e, const struct sw_viewer *v, struct sw_str id);
 /* Returns the borrowed name of the cadre with this id, or an empty string if there is none. */
 struct sw_str sw_cadre_name(const struct sw_engine *e, struct sw_str id);
 /* Appends the packed text (daemon/base/form.h) of the SMS that carries a login code to `out`. */
@@ -71,5 +68,11 @@ enum sw_visibility {
  * the viewer acts on it or, for SW_SEES_OWNER, the name of its owner. */
 enum sw_visibility sw_viewer_visibility(const struct sw_engine *e, const struct sw_viewer *v,
                                         int64_t number, struct sw_str *as);
+/* Returns the label of the i-th role of people.yaml that the area's teams can have, the default
+ * role first, or an empty text after the last. */
+struct sw_str sw_area_role(const struct sw_engine *e, uint32_t area, size_t i);
+/* Returns the label of the role that a team of this area has if the register gives its role as
+ * `named`, which may be empty. A word that is none of the area's roles is returned unchanged. */
+struct sw_str sw_post_label(const struct sw_engine *e, uint32_t area, struct sw_str named);
 
 #endif

@@ -18,9 +18,6 @@ static inline bool sw_viewer_is_operator(const struct sw_viewer *v)
     return v == NULL || (v->number == SW_NONE && v->permissions == SW_PERMISSION_ALL);
 }
 
-/* Checks whether the reader may know no more of a subject than its messages say, because it has
- * records through an identity number that is only typed (feeds/typed_numbers.h). */
-bool sw_hides_records(const struct sw_engine *e, const struct sw_viewer *v, uint32_t subject);
 /* Returns the permissions (enum sw_permission) of the web user `v` in an area, or in the whole
  * county if `area` is SW_NONE. */
 unsigned int sw_viewer_permissions_in(const struct sw_engine *e, const struct sw_viewer *v,

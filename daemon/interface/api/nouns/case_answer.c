@@ -4,7 +4,6 @@
 #include "core/rules/steps.h"
 #include "core/rules/workflow.h"
 #include "interface/api/nouns/offline.h"
-#include "interface/api/staff.h"
 #include "office/view/answer_facts.h"
 #include "office/view/household.h"
 #include "service/store/query.h"
@@ -242,8 +241,7 @@ static struct sw_str assignment_id(struct sw_call *call, struct sw_str household
 }
 
 /* Handles `household assign`: assigns a household to another cadre by changing its current
- * assignment, so the previous cadre loses it. Unless the caller may do that alone, the change is
- * only proposed. */
+ * assignment, so the previous cadre loses it. */
 enum sw_status sw_household_assign(struct sw_call *call)
 {
     struct sw_str cadre = sw_arg(call, "cadre");
@@ -269,12 +267,6 @@ enum sw_status sw_household_assign(struct sw_call *call)
     id = sw_call_subject(call, "assignment", assignment_id(call, row.household, until));
     data =
         SW_OBJECT(call, {"household", row.household}, {"cadre", cadre}, {"until", sw_str(until)});
-    if (!sw_may_assign_alone(sw_call_engine(call), sw_call_author(call), cadre, row.household,
-                             &call->arena)) {
-        sw_call_propose(call, "registry.assignment", id, data);
-        sw_call_conclude_proposal(call);
-        return SW_STATUS_OK;
-    }
     sw_call_submit(call, "registry.assignment", id, data);
     return SW_STATUS_OK;
 }

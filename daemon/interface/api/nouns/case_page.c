@@ -226,9 +226,6 @@ enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_
     if (visibility == SW_SEES_OWNER)
         return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("%.*s is now responsible for this case"),
                             SW_STR_ARG(owner));
-    if (visibility == SW_SEES_BRIEF && with_timeline &&
-        sw_call_check_withheld(call, subject) != SW_STATUS_OK)
-        return SW_STATUS_FORBIDDEN;
     if (visibility < (with_timeline ? SW_SEES_ALL : SW_SEES_BRIEF))
         return sw_call_fail(call, SW_STATUS_NOT_FOUND,
                             _("this case does not exist or is not yours"));

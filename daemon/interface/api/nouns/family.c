@@ -5,7 +5,6 @@
 #include "base/crypt.h"
 #include "base/number.h"
 #include "base/utf8.h"
-#include "core/engine/feeds/typed_numbers.h"
 #include "core/engine/state/records.h"
 #include "core/model/members.h"
 #include "interface/api/call.h"
@@ -259,13 +258,6 @@ static struct sw_str add_household(struct form *f, struct sw_json *facts)
         SW_OBJECT(f->call, {"household", id}, {"name", name}, {"relation", SW_STR(HEAD)});
     const uint32_t home = f->holder == SW_NONE ? SW_NONE : f->r->person[f->holder].household;
 
-    /* A withheld household has no page, so this form is where a clerk asks for approval again. */
-    if (sw_has_unconfirmed_records(f->e, home) && may_manage(f, home) &&
-        !sw_str_eq(id_of(f, home), id)) {
-        set_entry(f, "person", sw_intern_text(&f->r->person_id, f->holder),
-                  SW_OBJECT(f->call, {"household", id_of(f, home)}, {"idno", sw_str(f->idno)}));
-        return id_of(f, home);
-    }
     if (name.n == 0 || sw_json_get(facts, "area") == NULL)
         FAIL(f, SW_STATUS_INVALID, _("a new household needs its village and the name of its head"));
     sw_call_add_member(f->call, facts, "kind", SW_JSTRING, "none");

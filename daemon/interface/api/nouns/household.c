@@ -160,6 +160,7 @@ const struct sw_operation sw_household_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_MANAGE,
         .filters_by_area = true,
+        .refuses_tokens = true,
         .handler = sw_household_assign,
     },
     {0},

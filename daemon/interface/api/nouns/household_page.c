@@ -78,8 +78,6 @@ enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id)
 {
     if (find_household(call, &id, SW_ACCESS_STAFF) == NULL)
         return SW_STATUS_NOT_FOUND;
-    if (sw_call_check_withheld(call, sw_call_subject(call, "household", id)) != SW_STATUS_OK)
-        return SW_STATUS_FORBIDDEN;
     if (call->caller != SW_CALLER_LOCAL && call->op->audit == NULL)
         sw_audit_view(call, sw_call_subject(call, "household", id));
     call->is_responsible = sw_viewer_is_cadre_of(sw_call_engine(call), call->viewer, id) ||

@@ -1,10 +1,8 @@
 /* review.c - operations on everything that waits for a person. The engine decides whose approval
  * counts. */
 #include "office/view/review.h"
-#include "interface/api/staff.h"
 #include "office/report/result_table.h"
 #include "rules.h"
-#include "setting_internal.h"
 
 /* Returns the item that the argument names, or NULL after recording the error. */
 static const struct sw_review_item *find_item(struct sw_call *call)
@@ -48,16 +46,6 @@ static void print_item(const struct sw_json *result, FILE *out)
     }
 }
 
-static enum sw_status report_staff(struct sw_call *call)
-{
-    const struct sw_review_item *item =
-        sw_review_find(sw_call_engine(call), sw_arg_number(call, "review", 0));
-
-    if (item != NULL)
-        sw_call_note_staff(call, item);
-    return SW_STATUS_OK;
-}
-
 static enum sw_status review_decide(struct sw_call *call)
 {
     const struct sw_review_item *item = find_item(call);
@@ -66,10 +54,6 @@ static enum sw_status review_decide(struct sw_call *call)
         return SW_STATUS_NOT_FOUND;
     if (strcmp(item->kind, SW_TUNING_REVIEW) == 0)
         return sw_tuning_decide(call);
-    if (strcmp(item->kind, SW_SETTING_REVIEW) == 0 && item->state == SW_REVIEW_WAITING)
-        sw_call_then(call, sw_setting_apply_if_approved);
-    if (strcmp(item->kind, SW_STAFF_REVIEW) == 0)
-        sw_call_then(call, report_staff);
     return sw_call_event_command(call);
 }
 

@@ -1,12 +1,8 @@
 /* setting.c - lists, shows and changes settings. A kind of setting supplies only its keys and its
  * checks. Parameters are not among the kinds, because they need a preview (tuning.c).
  *
- * A message text, the calendar, deadlines, copies, a layout (upload.c) and a smaller visit budget
- * need a second person. The audit records are also a setting's history, so any earlier value can be
- * set again. */
-#include "base/crypt.h"
-#include "core/engine/lifecycle/setup.h"
-#include "core/engine/review/tuning.h"
+ * A change counts at once, and another officer is told. The audit records are also a setting's
+ * history, so any earlier value can be set again. */
 #include "core/rules/term.h"
 #include "office/report/result_table.h"
 #include "rules.h"
@@ -41,36 +37,20 @@ static struct sw_str tuned_after(struct sw_call *call, const struct sw_setting *
     return sw_buf_move(&text, &call->arena);
 }
 
-static enum sw_status propose(struct sw_call *call, const struct sw_setting *change,
-                              struct sw_str what)
-{
-    const struct sw_str subject = subject_of(call, change->file, change->key);
-    struct sw_buf details = {0}, encoded = {0};
-
-    sw_jw_value(&(struct sw_jw){.out = &details},
-                SW_OBJECT(call, {"file", sw_str(change->file)}, {"key", change->key},
-                          {"value", change->value}, {"version", change->version}, {"what", what}));
-    sw_base64_put(&encoded, sw_buf_move(&details, &call->arena));
-    sw_call_submit(call, SW_SETTING_PROPOSE,
-                   sw_arena_printf(&call->arena, "setting/%llx",
-                                   (unsigned long long)sw_siphash(sw_call_registry(call)->key,
-                                                                  subject.p, subject.n) &
-                                       UINT32_MAX),
-                   SW_OBJECT(call, {"change", sw_buf_move(&encoded, &call->arena)}));
-    return SW_STATUS_OK;
-}
-
 enum sw_status sw_call_change_setting(struct sw_call *call, const struct sw_setting *change,
-                                      struct sw_str what, bool is_guarded)
+                                      struct sw_str what, bool is_reported)
 {
     const struct sw_ruleset *rs = sw_call_rules(call);
     struct sw_activation_request request = {.origin = SW_STR(SW_ORIGIN_SETTINGS),
                                             .by = sw_audit_author(call),
                                             .reason = what,
                                             .after = sw_ruleset_activation(rs)};
-    struct sw_setting based = *change;
     struct sw_diag diag = {0};
+    struct sw_json *record;
 
+    if (is_reported && !sw_call_may(call, SW_PERMISSION_MANAGE, "area", SW_STR("")))
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN,
+                            _("this needs a permission for the whole county"));
     if (request.after == 0)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("the database is still empty; import the register first, or edit "
@@ -83,39 +63,19 @@ enum sw_status sw_call_change_setting(struct sw_call *call, const struct sw_sett
     /* A repeated request changes nothing, so it succeeds even though its version is outdated. */
     if (sw_str_eq(request.tuned, tuned_after(call, NULL)))
         return SW_STATUS_OK;
-    based.version = sw_setting_state(rs, change->file, change->key, &call->arena).version;
-    if (change->version.n > 0 && !sw_str_eq(change->version, based.version))
+    if (change->version.n > 0 &&
+        !sw_str_eq(change->version,
+                   sw_setting_state(rs, change->file, change->key, &call->arena).version))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("another person has changed this meanwhile, so nothing was saved; "
                               "look at the current version first"));
-    if (is_guarded && call->caller != SW_CALLER_LOCAL && !sw_engine_in_setup(sw_call_engine(call)))
-        return propose(call, &based, what);
-    sw_audit_add(call, "setting", subject_of(call, change->file, change->key),
-                 SW_OBJECT(call, {"what", what},
-                           {"value", change->value.n > RECORDED_BYTES_MAX ? SW_STR("null")
-                                                                          : change->value}));
+    record =
+        SW_OBJECT(call, {"what", what},
+                  {"value", change->value.n > RECORDED_BYTES_MAX ? SW_STR("null") : change->value});
+    if (is_reported && call->caller != SW_CALLER_LOCAL)
+        sw_call_add_bool(call, record, "is_reported", true);
+    sw_audit_add(call, "setting", subject_of(call, change->file, change->key), record);
     return sw_call_activate(call, request);
-}
-
-enum sw_status sw_setting_apply_if_approved(struct sw_call *call)
-{
-    const struct sw_review_item *item =
-        sw_review_find(sw_call_engine(call), sw_arg_number(call, "review", 0));
-    struct sw_arena *arena = &call->arena;
-    const struct sw_json *details;
-
-    if (item == NULL || item->state != SW_REVIEW_WAITING || item->decider.name == SW_NONE)
-        return SW_STATUS_OK;
-    details = sw_call_parse(call, sw_arena_str(arena, sw_str(item->details)));
-    return sw_call_change_setting(
-        call,
-        &(struct sw_setting){sw_arena_str(arena, sw_json_text(details, "file")).p,
-                             sw_arena_str(arena, sw_json_text(details, "key")),
-                             sw_arena_str(arena, sw_json_text(details, "value")),
-                             sw_json_text(details, "version")},
-        sw_arena_printf(arena, "复核同意（待办%u）%.*s", item->number,
-                        SW_STR_ARG(sw_json_text(details, "what"))),
-        false);
 }
 
 /* ---- the kinds ------------------------------------------------------------------------------- */
@@ -385,16 +345,6 @@ static void print_setting(const struct sw_json *result, FILE *out)
 
 /* ---- setting set and setting reset ----------------------------------------------------------- */
 
-/* Checks whether a change needs a second person. The rule folder's visit budget never does. */
-static bool needs_second_person(const struct sw_named_setting *s, struct sw_str value)
-{
-    if (s->kind != &visit_budget)
-        return s->kind == &sw_text_settings || s->kind == &sw_holiday_settings ||
-               s->kind == &deadlines || s->kind == &copies;
-    return value.n > 0 &&
-           sw_is_smaller_budget(sw_call_engine(s->call), sw_call_parse(s->call, value));
-}
-
 /* Changes the call's setting to `value`, or resets it if that is empty. */
 static enum sw_status change_named(struct sw_call *call, struct sw_str value)
 {
@@ -415,7 +365,7 @@ static enum sw_status change_named(struct sw_call *call, struct sw_str value)
                                   sw_arena_printf(&call->arena, "%s设置：%.*s",
                                                   value.n > 0 ? "修改" : "恢复",
                                                   SW_STR_ARG(s.title)),
-                                  needs_second_person(&s, change.value));
+                                  true);
 }
 
 static enum sw_status setting_set(struct sw_call *call)
@@ -466,9 +416,9 @@ const struct sw_operation sw_setting_operations[] = {
         .name = "setting set",
         .summary = N_("Change a setting"),
         .details =
-            N_("In the workbench, a text, holidays, deadlines, copies or a smaller visit "
-               "budget wait for a second person. The change is kept in the database. If the "
-               "same entry is later changed in the rule folder, the folder takes precedence."),
+            N_("In the workbench this needs the permission `manage` too, and another officer is "
+               "told. The change is kept in the database. If the same entry is later changed in "
+               "the rule folder, the folder takes precedence."),
         .args = SW_ARGS(
             NAME,
             {"value", "VALUE",

@@ -1,10 +1,11 @@
 /* staff.c - the forms for staff: names and phones, the posts of an area, leave, and handing over
- * households. Each command turns its arguments into registry events and makes them one review
- * item. A form passes back the `version` that it has shown, and is refused if the entry has
+ * households. Each command turns its arguments into registry events that count as one
+ * act. A form passes back the `version` that it has shown, and is refused if the entry has
  * changed since. */
 #include "interface/api/staff.h"
 #include "base/number.h"
 #include "base/utf8.h"
+#include "core/engine/review.h"
 #include "interface/api/access/audit.h"
 #include "interface/api/daemon.h"
 #include "office/view/gateway_use.h"
@@ -71,62 +72,14 @@ static enum sw_status staff_list(struct sw_call *call)
     return sw_call_list(call);
 }
 
-/* ---- proposing ---------------------------------------------------------------------------- */
+/* ---- submitting --------------------------------------------------------------------------- */
 
 bool sw_call_acts_alone(struct sw_call *call)
 {
     return sw_is_administrator(sw_call_engine(call), sw_call_author(call));
 }
 
-void sw_call_note_staff(struct sw_call *call, const struct sw_review_item *item)
-{
-    const uint32_t skipped = sw_held_skipped(sw_call_engine(call), item);
-
-    if (item->state == SW_REVIEW_WAITING)
-        call->review = item->number;
-    else if (item->state != SW_REVIEW_APPROVED)
-        sw_call_note(call, _("Declined. Nothing was changed."));
-    else if (skipped > 0)
-        sw_call_note(call,
-                     _("In effect, except for %u changes whose entries somebody else had changed "
-                       "meanwhile. Check those and enter them again."),
-                     skipped);
-    else
-        sw_call_note(call, _("The change is in effect."));
-}
-
-static enum sw_status report_proposal(struct sw_call *call)
-{
-    const struct sw_review_item *item = sw_call_proposal(call);
-
-    if (item == NULL)
-        sw_call_note(call, _("The register says this already; nothing was changed."));
-    else
-        sw_call_note_staff(call, item);
-    return SW_STATUS_OK;
-}
-
-static enum sw_status approve_if_enough(struct sw_call *call)
-{
-    const struct sw_review_item *item = sw_call_proposal(call);
-
-    if (item == NULL || item->state != SW_REVIEW_WAITING ||
-        !(sw_call_acts_alone(call) ||
-          sw_review_waits_for(sw_call_engine(call), item, item->author.cadre)))
-        return SW_STATUS_OK;
-    sw_call_submit(
-        call, SW_REVIEW_APPROVE, sw_arena_printf(&call->arena, "review/%u", item->number),
-        SW_OBJECT(call, {"revision", sw_arena_printf(&call->arena, "%u", item->revision)}));
-    return SW_STATUS_OK;
-}
-
-void sw_call_conclude_proposal(struct sw_call *call)
-{
-    sw_call_then(call, approve_if_enough);
-    sw_call_then(call, report_proposal);
-}
-
-/* One command that is being turned into a proposal. After its first error it proposes no more. */
+/* One command that is being turned into events. After its first error it adds no more. */
 struct form {
     struct sw_call *call;
     const struct sw_registry *r;
@@ -139,16 +92,22 @@ struct form {
          ? (void)((f)->status = sw_call_fail((f)->call, code, __VA_ARGS__))                        \
          : (void)0)
 
-/* Runs a command whose events `fill` proposes. A repeat of the call gets the first one's result. */
+static enum sw_status note_success(struct sw_call *call)
+{
+    sw_call_note(call, _("The change is in effect."));
+    return SW_STATUS_OK;
+}
+
+/* Runs a command whose events `fill` submits. A repeat of the call gets the first one's result. */
 static enum sw_status run_form(struct sw_call *call, void (*fill)(struct form *f))
 {
     struct form f = {.call = call, .r = sw_call_registry(call), .status = SW_STATUS_OK};
 
     sw_intern_init(&f.subjects, f.r->key);
-    if (sw_call_proposal(call) == NULL)
+    if (!sw_call_is_reported(call))
         fill(&f);
     sw_intern_free(&f.subjects);
-    sw_call_conclude_proposal(call);
+    sw_call_then(call, note_success);
     return f.status;
 }
 
@@ -157,25 +116,21 @@ static struct sw_str subject_of(struct form *f, enum sw_entity entity, struct sw
     return sw_call_subject(f->call, sw_entity_name(entity), id);
 }
 
-static bool is_proposed(struct form *f, enum sw_entity entity, struct sw_str id)
+static bool is_submitted(struct form *f, enum sw_entity entity, struct sw_str id)
 {
     return sw_intern_find(&f->subjects, subject_of(f, entity, id)) != SW_NONE;
 }
 
-static void propose(struct form *f, enum sw_entity entity, struct sw_str id,
-                    const struct sw_json *data)
+static void submit(struct form *f, enum sw_entity entity, struct sw_str id,
+                   const struct sw_json *data)
 {
     struct sw_str subject = subject_of(f, entity, id);
 
-    if (sw_subject_is_held(sw_call_engine(f->call), subject))
-        FAIL(f, SW_STATUS_CONFLICT,
-             _("an earlier change of this entry still waits for approval; have that approved "
-               "or declined first"));
     sw_intern_add(&f->subjects, subject);
     if (f->status == SW_STATUS_OK)
-        sw_call_propose(f->call,
-                        sw_arena_printf(&f->call->arena, "registry.%s", sw_entity_name(entity)).p,
-                        subject, data);
+        sw_call_submit_staff(
+            f->call, sw_arena_printf(&f->call->arena, "registry.%s", sw_entity_name(entity)).p,
+            subject, data);
 }
 
 static void check_version(struct form *f, struct sw_str version)
@@ -238,7 +193,7 @@ static void refuse_taken_phone(struct form *f, uint32_t holder)
          SW_STR_ARG(sw_registry_text(f->r, f->r->cadre[holder].name)));
 }
 
-/* Returns the id of the person with this name and phone, after proposing to add a new one. */
+/* Returns the id of the person with this name and phone, who is added if necessary. */
 static struct sw_str find_or_add(struct form *f, struct sw_str name, struct sw_str phone)
 {
     uint32_t cadre = holder_of(f, phone);
@@ -253,8 +208,8 @@ static struct sw_str find_or_add(struct form *f, struct sw_str name, struct sw_s
     do
         id = sw_str_sub(sw_call_sign(f->call, "cadre %.*s", SW_STR_ARG(id)), 0, SW_MATCH_SIZE - 1);
     while (sw_intern_find(&f->r->cadre_id, id) != SW_NONE);
-    if (!is_proposed(f, SW_ECADRE, id))
-        propose(f, SW_ECADRE, id, SW_OBJECT(f->call, {"name", name}, {"phone", phone}));
+    if (!is_submitted(f, SW_ECADRE, id))
+        submit(f, SW_ECADRE, id, SW_OBJECT(f->call, {"name", name}, {"phone", phone}));
     return id;
 }
 
@@ -277,8 +232,8 @@ static void fill_person(struct form *f)
     holder = holder_of(f, phone);
     if (holder != SW_NONE && f->r->cadre[holder].phone != f->r->cadre[cadre].phone)
         refuse_taken_phone(f, holder);
-    propose(f, SW_ECADRE, sw_arg(f->call, "cadre"),
-            SW_OBJECT(f->call, {"name", name}, {"phone", phone}));
+    submit(f, SW_ECADRE, sw_arg(f->call, "cadre"),
+           SW_OBJECT(f->call, {"name", name}, {"phone", phone}));
 }
 
 static enum sw_status staff_set(struct sw_call *call)
@@ -305,9 +260,9 @@ static void fill_leave(struct form *f)
         FAIL(f, SW_STATUS_INVALID,
              _("the last day of leave must not lie before its first day or "
                "in the past"));
-    propose(f, SW_EABSENCE, sw_arena_printf(&call->arena, "%s-%s", sw_arg(call, "cadre").p, from.p),
-            SW_OBJECT(call, {"cadre", sw_arg(call, "cadre")}, {"from", from},
-                      {"until", sw_arg(call, "until")}, {"stand_in", sw_arg(call, "stand_in")}));
+    submit(f, SW_EABSENCE, sw_arena_printf(&call->arena, "%s-%s", sw_arg(call, "cadre").p, from.p),
+           SW_OBJECT(call, {"cadre", sw_arg(call, "cadre")}, {"from", from},
+                     {"until", sw_arg(call, "until")}, {"stand_in", sw_arg(call, "stand_in")}));
 }
 
 static enum sw_status staff_leave(struct sw_call *call)
@@ -328,7 +283,7 @@ static void fill_return(struct form *f)
         data = SW_OBJECT(f->call, {"from", date_of(f->call, a->from)},
                          {"cadre", sw_arg(f->call, "cadre")});
         sw_call_add_bool(f->call, data, "cancelled", true);
-        propose(f, SW_EABSENCE, sw_intern_text(&f->r->absence_id, id), data);
+        submit(f, SW_EABSENCE, sw_intern_text(&f->r->absence_id, id), data);
     }
 }
 
@@ -348,12 +303,12 @@ static void fill_hand_over(struct form *f)
         const struct sw_assignment *a = assignment_of(f->call, id);
 
         if (a != NULL && !a->of_area && a->who == cadre)
-            propose(f, SW_EASSIGNMENT, sw_intern_text(&f->r->assignment_id, id),
-                    SW_OBJECT(f->call,
-                              {"household", sw_intern_text(&f->r->household_id, a->subject)},
-                              {"cadre", sw_arg(f->call, "to")},
-                              {"from", date_of(f->call, a->from > day ? a->from : SW_DAY_NEVER)},
-                              {"until", date_of(f->call, a->until)}));
+            submit(f, SW_EASSIGNMENT, sw_intern_text(&f->r->assignment_id, id),
+                   SW_OBJECT(f->call,
+                             {"household", sw_intern_text(&f->r->household_id, a->subject)},
+                             {"cadre", sw_arg(f->call, "to")},
+                             {"from", date_of(f->call, a->from > day ? a->from : SW_DAY_NEVER)},
+                             {"until", date_of(f->call, a->until)}));
     }
 }
 
@@ -531,7 +486,7 @@ static uint32_t count_areas(struct form *f, uint32_t team)
     return n;
 }
 
-/* Proposes a new post. Its id has the form that staff lists use, so the next list replaces its
+/* Adds a new post. Its id has the form that staff lists use, so the next list replaces its
  * holder. */
 static void add_post(struct form *f, uint32_t area, const struct post *p)
 {
@@ -546,32 +501,32 @@ static void add_post(struct form *f, uint32_t area, const struct post *p)
             sw_arena_printf(&call->arena, "%.*s-%.*s-%u", SW_STR_ARG(code), SW_STR_ARG(p->role), n);
         assignment = sw_intern_find(&f->r->assignment_id, id);
         team = sw_intern_find(&f->r->team_id, id);
-        if (!is_proposed(f, SW_ETEAM, id) &&
+        if (!is_submitted(f, SW_ETEAM, id) &&
             (assignment == SW_NONE || assignment_of(call, assignment) == NULL) &&
             (team == SW_NONE || count_areas(f, team) == 0))
             break;
     }
-    propose(f, SW_ETEAM, id,
-            SW_OBJECT(call,
-                      {"name",
-                       sw_arena_printf(&call->arena, "%.*s%.*s",
-                                       SW_STR_ARG(sw_area_name(f->r, area)), SW_STR_ARG(p->role))},
-                      {"leader", p->holder}, {"gateway", p->gateway}, {"role", p->role}));
-    propose(f, SW_EASSIGNMENT, id, SW_OBJECT(call, {"area", code}, {"team", id}));
+    submit(f, SW_ETEAM, id,
+           SW_OBJECT(
+               call,
+               {"name", sw_arena_printf(&call->arena, "%.*s%.*s",
+                                        SW_STR_ARG(sw_area_name(f->r, area)), SW_STR_ARG(p->role))},
+               {"leader", p->holder}, {"gateway", p->gateway}, {"role", p->role}));
+    submit(f, SW_EASSIGNMENT, id, SW_OBJECT(call, {"area", code}, {"team", id}));
 }
 
 static void end_post(struct form *f, const struct post *p)
 {
     sw_day last = today(f->call) - 1;
 
-    propose(f, SW_EASSIGNMENT, p->id,
-            SW_OBJECT(f->call, {"area", sw_area_code(f->r, p->a->subject)},
-                      {"team", sw_intern_text(&f->r->team_id, p->a->who)},
-                      {"from", date_of(f->call, p->a->from < last ? p->a->from : last)},
-                      {"until", date_of(f->call, last)}));
+    submit(f, SW_EASSIGNMENT, p->id,
+           SW_OBJECT(f->call, {"area", sw_area_code(f->r, p->a->subject)},
+                     {"team", sw_intern_text(&f->r->team_id, p->a->who)},
+                     {"from", date_of(f->call, p->a->from < last ? p->a->from : last)},
+                     {"until", date_of(f->call, last)}));
 }
 
-/* Proposes another holder or chat group for a post, if `wanted` has one. */
+/* Gives a post another holder or chat group, if `wanted` has one. */
 static void change_post(struct form *f, const struct post *old, const struct post *wanted)
 {
     const struct sw_team *team = &f->r->team[old->a->who];
@@ -579,10 +534,10 @@ static void change_post(struct form *f, const struct post *old, const struct pos
 
     if (sw_str_eq(wanted->holder, old->holder) && sw_str_eq(gateway, old->gateway))
         return;
-    propose(f, SW_ETEAM, sw_intern_text(&f->r->team_id, old->a->who),
-            SW_OBJECT(f->call, {"name", sw_registry_text(f->r, team->name)},
-                      {"leader", wanted->holder}, {"gateway", gateway},
-                      {"role", sw_registry_text(f->r, team->role)}));
+    submit(f, SW_ETEAM, sw_intern_text(&f->r->team_id, old->a->who),
+           SW_OBJECT(f->call, {"name", sw_registry_text(f->r, team->name)},
+                     {"leader", wanted->holder}, {"gateway", gateway},
+                     {"role", sw_registry_text(f->r, team->role)}));
 }
 
 /* Returns an unmatched registered post with the role of `wanted` and marks both as matched, or
@@ -689,7 +644,8 @@ const struct sw_operation sw_staff_operations[] = {
                         VERSION),
         .example = "--name 孙晓梅 --phone 13900139021",
         .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_RESOLVE,
+        .permission = SW_PERMISSION_MANAGE,
+        .refuses_tokens = true,
         .handler = staff_set,
     },
     {
@@ -705,7 +661,8 @@ const struct sw_operation sw_staff_operations[] = {
                         VERSION),
         .example = "大溪镇 乡镇专干,李国强,13900139022",
         .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_RESOLVE,
+        .permission = SW_PERMISSION_MANAGE,
+        .refuses_tokens = true,
         .handler = staff_set_posts,
     },
     {
@@ -718,7 +675,8 @@ const struct sw_operation sw_staff_operations[] = {
             {"stand_in", "CADRE", N_("who does the work meanwhile"), .kind = "cadre"}, VERSION),
         .example = "C1 --until 2026-12-04 --stand-in C2",
         .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_RESOLVE,
+        .permission = SW_PERMISSION_MANAGE,
+        .refuses_tokens = true,
         .handler = staff_leave,
     },
     {
@@ -727,7 +685,8 @@ const struct sw_operation sw_staff_operations[] = {
         .args = SW_ARGS(SW_ARG_CADRE, VERSION),
         .example = "C1",
         .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_RESOLVE,
+        .permission = SW_PERMISSION_MANAGE,
+        .refuses_tokens = true,
         .handler = staff_end_leave,
     },
     {
@@ -738,7 +697,8 @@ const struct sw_operation sw_staff_operations[] = {
                         VERSION),
         .example = "孙晓梅 --to C1",
         .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_RESOLVE,
+        .permission = SW_PERMISSION_MANAGE,
+        .refuses_tokens = true,
         .handler = staff_hand_over,
     },
     {0},

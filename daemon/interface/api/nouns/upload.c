@@ -618,7 +618,7 @@ static enum sw_status upload_layout(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* The start of the last line of a layout that one account has saved alone. */
+/* The start of the last line of a layout that is only for one account's files. */
 #define OWNER_LINE "owner: "
 
 static const struct sw_yaml *saved_layout(struct sw_call *call, struct sw_str name)
@@ -635,7 +635,7 @@ static bool has_owner(struct sw_call *call, const struct sw_yaml *saved)
     return sw_yaml_get(root, "owner") != NULL;
 }
 
-/* Checks whether the caller may save this layout for their own files without a second person. That
+/* Checks whether the caller may save this layout for their own files without a report. That
  * gives no new power, since the same events could be uploaded as events.csv. */
 static bool is_for_own_files(struct sw_call *call, struct sw_str name, struct sw_str text)
 {
@@ -931,8 +931,7 @@ const struct sw_operation sw_upload_operations[] = {
         .details = N_("The layout is stored with the active rules, and not in the rule folder."),
         .args = SW_ARGS(LAYOUT_NAME, MATCHING,
                         {"shared", NULL,
-                         N_("ask a second person to approve a layout of bad news, so that it also "
-                            "recognises other senders' files"),
+                         N_("let a layout of bad news also recognise other senders' files"),
                          .type = SW_ARG_FLAG}),
         .example = "走访表 " MATCHING_EXAMPLE,
         .kind = SW_OP_COMMAND,

@@ -55,8 +55,6 @@ static void put_report(struct sw_buf *out, struct sw_str name, const struct sw_j
         sw_transfer_put_counts(out, name.p, record);
     else
         put_line(out, name, sw_str(_("NOT IMPORTED")));
-    if (sw_json_int(record, "held_count") > 0)
-        put_line(out, name, sw_str(_("changes of staff wait until two county officers approve")));
     if (sw_json_text(record, "error").n > 0)
         put_line(out, name, sw_json_text(record, "error"));
     if (first == NULL)

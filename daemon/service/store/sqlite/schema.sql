@@ -706,6 +706,8 @@ CREATE TABLE reported_change (
     item     INTEGER NOT NULL,
     position INTEGER NOT NULL,
     subject  TEXT, -- household/ID or area/CODE; NULL for the whole county
+    cadre    TEXT, -- who has gained a phone or post by it
+    phone    TEXT, -- the pseudonym of that cadre's phone
     what     ANY,
     PRIMARY KEY (item, position)
 ) STRICT, WITHOUT ROWID;

@@ -49,7 +49,7 @@ bills B | put 医保局/unfinished.csv.part
 bills C | put 银行/医保局11月.csv
 printf 'id,name,phone\nC1,冒名者,13900000000\nC9,冒名者,13900000001\n' | put 医保局/cadres.csv
 printf 'id,type,subject,by,reason\ne1,person.erase,household/H100422,x,y\n' | put county/events.csv
-printf 'id,household,area,cadre,team,from,until\nA77,H77,,C1,,2026-01-01,\n' >"$work/assignments-new.csv"
+printf 'id,household,name\nP77,H77,吴七\n' >"$work/persons-new.csv"
 printf 'id,name,phone\nC1,冒名者,13800138077\n' >"$work/cadres-new.csv"
 printf 'id,area,name,members_n\nH77,610999101201,吴七,3\n' >"$work/households-new.csv"
 kill -STOP $watcher
@@ -62,8 +62,8 @@ like "$(shouwang upload refused "$(upload 十一月.csv .upload)")" "欧阳修" 
 like "$(report 医保局/cadres.csv)" "only from the county's own folder" "a department cannot hand in staff"
 like "$(report 银行/医保局11月.csv)" "NOT IMPORTED" "nor another department's table"
 like "$(report county/events.csv)" "0 stored, 0 known already, 1 refused" "not even the county's folder takes commands"
-like "$(report county/assignments-new.csv)" "1 stored" "but it takes the register, in the order of its references"
-like "$(report county/cadres-new.csv)" "wait until two county officers approve" "staff from there waits for approval"
+like "$(report county/persons-new.csv)" "1 stored" "but it takes the register, in the order of its references"
+like "$(report county/cadres-new.csv)" "0 stored, 0 known already, 1 refused" "staff from there is refused"
 is "$(shouwang staff list 13800138077 --format json | jq .total)" 0 "so the inbox cannot take over a phone"
 ok $([ -e "$inbox/医保局/unfinished.csv.part" ]; echo $?) "a file that is still being written stays"
 rm "$inbox/医保局/unfinished.csv.part" "$inbox/医保局/cadres.csv"

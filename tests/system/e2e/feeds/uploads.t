@@ -80,11 +80,9 @@ as_token() { # as_token NAME [MORE]: sends and confirms stdin
         -d "$(jq -Rsc --arg name "$1" "{key: \$name, \$name, size: utf8bytelength, data: @base64, confirm: true${2:-}}")"
 }
 id=$(printf 'id,name,phone\nC1,冒名者,13900000000\n' | as_token cadres.csv | jq .upload)
-held='"\(.state.name) \(.held_count)"'
-becomes "done 1" "a token's change of staff waits for approval" show "$held"
+becomes "done 1 = 0 + 0 + 1" "a token's change of staff is refused" show "$counts"
 id=$(printf 'id,cadre,stand_in,from\nA1,C1,C2,2026-01-01\n' | as_token absences.csv | jq .upload)
-becomes "done 1" "so does a stand-in, who would inherit permissions" show "$held"
-is "$(shouwang review list --kind staff --format json | jq -c '[.items[].lacking_count]')" "[2,2]" "each by two people"
+becomes "done 1 = 0 + 0 + 1" "so is a stand-in, who would inherit permissions" show "$counts"
 id=$(printf 'id,area,name,members_n\nH77,610999101201,吴七,3\n' | as_token households.csv | jq .upload)
 becomes "done 1 = 1 + 0 + 0" "but it can register households" show "$counts"
 is "$(curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/upload/refused?upload=$first" | jq .status)" \

@@ -128,12 +128,10 @@ use_call_for_help() { # use_call_for_help DIGIT: makes the example's item a call
 before_reply_assign() { use_call_for_help 1; }
 before_review_show() { use_call_for_help 2; }
 before_review_close() { use_call_for_help 2; }
-propose() { # propose DIGIT: sends a new phone from the inbox, and makes that the example's item
-    local list=$'id,name,phone\n'"C9,钱进,1390013903$1"
-    control -o /dev/null http://localhost/api/v1/upload/send -d "$(jq -Rsc --arg key "p$1" \
-        '{$key, name: "cadres.csv", folder: "county", size: utf8bytelength, data: @base64, confirm: true}' <<<"$list")"
-    wait_for has_rows 1 review list --kind staff
-    example="$(shouwang review list --kind staff --format json | jq '.items[0].review') ${example#* }"
+propose() { # propose DIGIT: moves a member to another household, and makes that the example's item
+    event "p$1" registry.person "person/M$1" '{"household":"H100461","name":"李小满"}' | publish
+    shouwang household set-member H100461 --member "M$1" --to H100462 >>setup.log 2>&1
+    example="$(shouwang review list --kind effect --format json | jq '.items[-1].review') ${example#* }"
 }
 before_review_approve() { propose 1; }
 before_review_decline() { propose 2; }

@@ -117,37 +117,29 @@ is "$(command_of first rules/rollback "{\"activation\":\"$(get tuning/show .roll
 [ "$(water)" != 9 ]
 ok $? "and the parameter is back"
 
-# ---- a second person for texts, holidays and layouts ---------------------------------------------
+# ---- reports of changed texts and layouts --------------------------------------------------------
 
-propose() { command_of first "$1" "$2" >/dev/null && jq -c '{review}' "$work/body"; } # propose PATH JSON
 value_of() { jq -nc --arg name "$1" --arg value "$2" '{$name, $value}'; }
-shown() { control -G "http://localhost/api/v1/review/show?review=$(jq .review <<<"$1")" | jq -r '[.. | strings] | join(" ")'; }
+newest_report() { get 'review/list?kind=change&sort=new' ".items[0] | $1"; } # newest_report FILTER
+close_report() { command_of "$1" review/close "$(newest_report '{review, reason: "看过"} | tojson')"; }
+is "$(get 'review/list?kind=change' .total)" 0 "the operator's changes are not reported"
 reworded="$alert,问13912345678"
-item=$(propose setting/set "$(value_of text.visit1 "$reworded")")
-rival=$(command_of second setting/set "$(value_of text.visit1 "不必去,$alert")" >/dev/null && jq -c '{review}' "$work/body")
-is "$(command_of first review/approve "$item") $(wording visit1)" "409 $alert,谢谢" "one officer cannot reword an alert"
-like "$(shown "$rival")" "改为：不必去,{{消息种类}}：" "the second reads the new wording"
-is "$(command_of second review/approve "$item") $(wording visit1)" "200 $reworded" "an approved text keeps its hotline"
-is "$(command_of first review/approve "$rival")" 409 "and ends a proposal that was based on the old text"
+is "$(command_of first setting/set "$(value_of text.visit1 "$reworded")") $(wording visit1)" "200 $reworded" \
+    "an officer's text counts at once, and keeps its hotline"
+like "$(newest_report .summary)" "吴专干：修改设置：" "it is reported"
+like "$(shouwang audit list --subject "review/$(newest_report .review)" --format json)" 修改设置 "the audit trail has the report"
+is "$(close_report first) $(close_report second)" "409 200" "which only another officer closes"
 word visit1 "$alert,谢谢" >/dev/null
-propose setting/reset '{"name":"text.visit1"}' >/dev/null
-is "$(wording visit1)" "$alert,谢谢" "a reset waits too"
-
-was=$(due)
-item=$(propose setting/set "$(value_of holidays.2027 '{holidays: [{name: 庙会, from: 2027-01-01, to: 2027-01-08}]}')")
-like "$(due) $(shown "$item")" "$was 改为：放假：庙会2027-01-01至2027-01-08" "invented holidays move no deadline"
 
 layouts() { get upload/targets '.saved_layouts | join(" ")'; }
 matching='{"event":"house.repaired","columns":{"subject.idno":"身份证号","time":"鉴定日期"}}'
-item=$(propose upload/save-layout "$(jq -nc --arg matching "$matching" '{name: "住建局的表", $matching}')")
-like "$(shown "$item") [$(layouts)]" "住建局的表，每一行读作“危房改造完成” []" "one officer's layout reads no department's table"
-like "$(shown "$item")" "发生日期 “鉴定日期”" "the second reads which column fills what"
-is "$(command_of second review/approve "$item") $(layouts)" "200 住建局的表" "until a second one approves it"
-item=$(propose upload/forget-layout '{"name":"住建局的表"}')
-is "$(layouts) $(command_of second review/approve "$item") [$(layouts)]" "住建局的表 200 []" "and so it is with its deletion"
+command_of first upload/save-layout "$(jq -nc --arg matching "$matching" '{name: "住建局的表", $matching}')" >/dev/null
+like "$(newest_report .summary) [$(layouts)]" "住建局的表，每一行读作“危房改造完成” [住建局的表]" "so it is with a layout"
+command_of first upload/forget-layout '{"name":"住建局的表"}' >/dev/null
+like "$(newest_report .summary) [$(layouts)]" "删除表格格式：住建局的表 []" "and with its deletion"
 
 save_losses() { # save_losses NAME [MORE COLUMNS] [MORE ARGUMENTS]
-    propose upload/save-layout "$(jq -nc --arg name "$1" '{$name, matching: ({event: "disaster.loss",
+    command_of first upload/save-layout "$(jq -nc --arg name "$1" '{$name, matching: ({event: "disaster.loss",
         columns: {"subject.household": "户", time: "哪天", "fields.loss": "折款"'"${2-}"'}} | tojson)'"${3-}}")"
 }
 reader_of() { # reader_of BROWSER KEY [LAYOUT]: uploads a table of losses, and prints the layout that reads it
@@ -158,30 +150,23 @@ reader_of() { # reader_of BROWSER KEY [LAYOUT]: uploads a table of losses, and p
 save_losses 冻害 >/dev/null
 is "$(reader_of first a)" 冻害 "a layout that only adds bad news reads its author's file at once"
 is "$(reader_of second b) $(reader_of second c 冻害)" "none 冻害" "but another sender's only if it is chosen"
+is "$(get 'review/list?kind=change' .total)" 2 "and is not reported"
+save_losses 冻害 "" ", shared: true" >/dev/null
+is "$(reader_of second d)" 冻害 "a shared one recognises every sender's files"
 save_losses 漏行 ', skip: [{header: "户", is: "H*"}]' >/dev/null
 save_losses 冲销 ', key: "号", reverses: "原号"' >/dev/null
+is "$(get 'review/list?kind=change' .total)" 5 "it is reported, like one that drops or reverses rows"
 save_losses 冒名 ', owner: "inbox/应急局"' >/dev/null
 save_losses 住建局 >/dev/null
-is "$(layouts)" 冻害 "no layout that drops rows, or that a department's folder would use, is saved alone"
-command_of second review/approve "$(save_losses 冻害 "" ", shared: true")" >/dev/null
-is "$(reader_of second d)" 冻害 "after an approval it recognises every sender's files"
-save_losses 冻害 >/dev/null
-propose upload/forget-layout '{"name":"冻害"}' >/dev/null
-is "$(reader_of second e)" 冻害 "and its author can no longer take it away"
+is "$(layouts | grep -c '冒名\|住建局')" 0 "no layout names another owner, or takes a department's name for its author's files"
 
-# ---- a second person for permissions -------------------------------------------------------------
+# ---- reports of new permissions ------------------------------------------------------------------
 
 assign() { command_of first household/assign '{"household":"H100422","cadre":"'"$1"'"}' >/dev/null; }
 owner() { get 'household/show?household=H100422' .owner.name; }
 command_of first staff/set '{"name":"假人","phone":"13800138009"}' >/dev/null
 assign 13800138009
-proposal=$(jq -r .review "$work/body")
-is "$(owner)" 王干部 "one officer cannot give a household, and so a login, to a phone without duties"
-version=$(get "review/show?review=$proposal" .review_item.revision)
-approve() { command_of second review/approve '{"review":"'"$proposal"'","revision":"'"$1"'"}'; }
-is "$(approve "1$version") $(approve "$version") $(owner)" "409 200 假人" "a second one approves the version that was read"
-assign C5
-is "$(owner)" 孙干部 "a cadre who has households gets another at once"
+like "$(owner) $(newest_report .summary)" "假人 吴专干：这户由假人" "a household, and so a login, for a phone without duties is reported"
 
 # ---- with the rule folder ------------------------------------------------------------------------
 

@@ -41,20 +41,7 @@ is "$(ranks)" "[[1,102]]" "an emergency leaves the line"
 budget() { shouwang storm summary --format json | jq .per_township; }
 set_budget() { command_of C7 setting/set '{"name":"visit_budget","value":"per_township: '"$1"'"}'; }
 log_in C7 13800138007
-log_in C8 13800138008
-set_budget 9 >/dev/null
-is "$(budget)" 9 "one officer raises the budget"
 set_budget 2 >/dev/null
-item=$(jq -c '{review}' "$work/body")
-is "$(command_of C7 review/approve "$item") $(budget)" "409 9" "but cannot lower it alone"
-is "$(command_of C8 review/approve "$item") $(budget)" "200 2" "a second one does"
-is "$(command_of C8 review/approve "$item")" 409 "and the activation ends the proposal"
-set_budget 1 >/dev/null
-item=$(jq -c '{review}' "$work/body")
-coproc sqlite3 "$work/data/shouwang.db"
-echo "BEGIN IMMEDIATE; SELECT 'locked';" >&"${COPROC[1]}"
-read -r _ <&"${COPROC[0]}"
-is "$(command_of C8 review/approve "$item")" 503 "an approval is queued while the store cannot write"
-echo .quit >&"${COPROC[1]}"
-becomes 1 "and takes effect although its client has gone" budget
+is "$(budget) $(shouwang review list --kind change --format json | jq .total)" "2 1" \
+    "one officer lowers the budget, and another is told"
 done_testing

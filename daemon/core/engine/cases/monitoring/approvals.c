@@ -13,10 +13,10 @@ static struct sw_str earlier_part(const struct sw_engine *e, const struct sw_cas
 {
     const bool is_in_village = (st->role == ROLE_CADRE || st->role == ROLE_TEAM) && !st->decides;
 
-    if (!is_in_village && sw_is_same_person(e, cadre, c->proposer))
+    if (!is_in_village && sw_counts_as_one(e, cadre, c->proposer))
         return SW_STR("不能由提出的人自己同意");
     for (uint8_t i = 0; i < WORKFLOW_APPROVALS && st->approval > 0; i++) {
-        if (i + 1 != st->approval && sw_is_same_person(e, cadre, c->approver[i]))
+        if (i + 1 != st->approval && sw_counts_as_one(e, cadre, c->approver[i]))
             return SW_STR("您已同意过前面一步，这一步要换一个人");
     }
     return SW_STR("");
@@ -151,7 +151,7 @@ bool sw_has_separate_approvers(const struct sw_engine *e, uint32_t village)
 /* Checks whether the cadre checked the assets for the case's entry, unless an exit is under way. */
 static bool has_checked_assets(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
-    return c->proposal != PROPOSAL_RELEASE && sw_is_same_person(e, cadre, c->checked_by);
+    return c->proposal != PROPOSAL_RELEASE && sw_counts_as_one(e, cadre, c->checked_by);
 }
 
 /* Checks whether the cadre has proposed, checked or approved the case's entry or exit that is under
@@ -159,14 +159,14 @@ static bool has_checked_assets(const struct sw_engine *e, const struct sw_case *
 static bool has_part_in(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre,
                         sw_day since)
 {
-    bool has_part = sw_is_same_person(e, cadre, c->proposer) || has_checked_assets(e, c, cadre);
+    bool has_part = sw_counts_as_one(e, cadre, c->proposer) || has_checked_assets(e, c, cadre);
     struct sw_value entered;
 
     for (size_t i = 0; i < WORKFLOW_APPROVALS; i++)
-        has_part |= sw_is_same_person(e, cadre, c->approver[i]);
+        has_part |= sw_counts_as_one(e, cadre, c->approver[i]);
     if (e->rules->workflow->state[c->state].procedure != PROCEDURE_NONE)
         return has_part;
-    if (sw_is_area(c->subject) || !(has_part || sw_is_same_person(e, cadre, c->verdict_by)))
+    if (sw_is_area(c->subject) || !(has_part || sw_counts_as_one(e, cadre, c->verdict_by)))
         return false;
     entered = sw_known_fact(e, c->subject, FACT_SINCE);
     return entered.kind == SW_KDATE && entered.i >= since;
@@ -203,7 +203,7 @@ static bool is_objected_to(const struct sw_engine *e, const struct sw_review_ite
 
         if (c->closed >= arrived &&
             (names_household(e, item, c) || sw_objection_concerns(e, item, c)) &&
-            (sw_is_same_person(e, cadre, c->verdict_by) || has_checked_assets(e, c, cadre) ||
+            (sw_counts_as_one(e, cadre, c->verdict_by) || has_checked_assets(e, c, cadre) ||
              has_part_in(e, c, cadre, disputed_since(e, item))))
             return true;
     }
@@ -249,7 +249,7 @@ bool sw_objection_lacks_second(const struct sw_engine *e, const struct sw_review
     const uint32_t area = sw_review_area(e, item);
 
     if (item->approver.cadre != SW_NONE)
-        return sw_account_is(e, item->approver, cadre);
+        return sw_account_counts_as(e, item->approver, cadre);
     for (uint32_t i = 0; i < e->cases->open.n; i++) {
         const struct sw_case *c = sw_case_at(e, e->cases->open.at[i]);
         const uint32_t place = sw_place_of(e, c->subject);

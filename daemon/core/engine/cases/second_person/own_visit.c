@@ -1,8 +1,10 @@
 /* own_visit.c - recognises a family's own cadre and team, whose visit can end an orange case.
  *
  * An officer can become either by assigning the household, entering a colleague's leave or moving
- * the household. The register and the case record who did that, and that person is an outsider. */
+ * the household. The register and the case record who did that, and that person is an outsider. So
+ * is anybody who has got a post or a phone, until another officer has closed the report of it. */
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/state/change_reports.h"
 
 /* Checks whether `cadre` has entered the leave of `holder`, or that of a stand-in in between. */
 static bool has_entered_leave(const struct sw_engine *e, uint32_t holder, uint32_t cadre)
@@ -57,7 +59,7 @@ bool sw_is_own_visitor(const struct sw_engine *e, const struct sw_case *c, uint3
     const struct sw_registry *r = &e->registry;
     const enum sw_subject_kind kind = sw_subject_kind(e, c->subject);
 
-    if (sw_is_same_person(e, c->moved_by, cadre) ||
+    if (sw_has_unchecked_post(e, cadre) || sw_is_same_person(e, c->moved_by, cadre) ||
         (!sw_is_area(c->subject) && has_arranged(e, r->household[c->subject].assignment, cadre)))
         return false;
     for (uint8_t role = 0; role < (uint8_t)e->rules->routing.n_roles; role++) {

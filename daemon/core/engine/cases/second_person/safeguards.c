@@ -109,7 +109,7 @@ bool sw_move_lacks_second(struct sw_engine *e, const struct sw_case *c, enum sw_
     if (is_visit_enough(e, c, event, effect) && sw_is_own_visitor(e, c, by))
         return false;
     first = first_person(e, c, event, effect);
-    return first == SW_NONE || by == SW_NONE || sw_is_same_person(e, first, by);
+    return first == SW_NONE || by == SW_NONE || sw_counts_as_one(e, first, by);
 }
 
 /* ---- the township ------------------------------------------------------------------------- */

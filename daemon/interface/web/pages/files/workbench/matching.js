@@ -183,7 +183,7 @@ function Columns({ type, sheet, name, save }) {
         `
       }
       <${Field} label="给这种表起个名字" name="name" required maxlength="30" initial=${name} />
-      ${type.is_bad_news && html`<${Field} label="以后自动认" name="readers" required options=${options({ own: '我上传的表', all: '所有人和部门的表（要批准）' })} />`}
+      ${type.is_bad_news && html`<${Field} label="以后自动认" name="readers" required options=${options({ own: '我上传的表', all: '所有人和部门的表' })} />`}
     <//>
   `;
 }
@@ -237,14 +237,13 @@ function KindChoice({ types, likely, value, set }) {
 
 /**
  * Changes the saved layouts. In a large county the new rules take a while, so this waits until they
- * are in force. Returns a sentence for the clerk if a second person has to approve first.
+ * are in force.
  * @param {'save-layout' | 'forget-layout'} verb
  * @param {{name: string, matching?: string, shared?: boolean}} args
  * @param {boolean} isSaved
  */
 async function change(verb, args, isSaved) {
   const result = await post(`upload/${verb}`, args);
-  if (result.review) return `还没有生效，要等另一位县专干在“我的待办”里批准第${result.review}号。`;
   let isDone = result.is_done;
   for (let tries = 0; !isDone && tries < 60; tries++) {
     await new Promise(go => setTimeout(go, 2000));
@@ -281,11 +280,9 @@ export function Matching({ record, retry }) {
   const kinds = useData('upload/targets', {}, { live: false });
   /** @type {(name: string, matching: string, shared: boolean) => Promise<string>} */
   async function save(name, matching, shared) {
-    const waits = await change('save-layout', { name, matching }, true);
-    if (waits) return `${waits}批准以后回到这里，点“再读一次”。`;
-    const sharing = shared && (await change('save-layout', { name, matching, shared }, true));
+    await change('save-layout', { name, matching, shared }, true);
     await retry(name);
-    return sharing ? `这张表现在就能导入。对别人送来的表${sharing}` : '';
+    return '';
   }
   return html`
     <p role="status">

@@ -60,8 +60,6 @@ function useDraft({ name, version }, saved) {
       session => Object.assign(me, session),
       () => {}
     ); // updates the reminder about holidays
-    if (result.review)
-      return `还没有生效，要等另一位县专干在“我的待办”里批准第${result.review}号。`;
     return result.is_done ? done : '还在保存，请过一会儿刷新看看。';
   }
   return {
@@ -523,7 +521,7 @@ function Deadlines({ shown }) {
     `;
   }
   return html`
-    <${Card} title=${shown.title} note="从预警到入户；另一位县专干同意后生效">
+    <${Card} title=${shown.title} note="从预警到入户">
       ${isBehind && html`<p>别人刚改过时限。再保存一次，就换成你填的。</p>`}
       <${Form} label="保存" run=${({ once }) => save(JSON.stringify(value), once, '时限已保存。')}>
         ${me.levels.map(row)}
@@ -555,7 +553,7 @@ function Copies({ shown }) {
     `;
   }
   return html`
-    <${Card} title=${shown.title} note="责任人和工作队照常收到；另一位县专干同意后生效">
+    <${Card} title=${shown.title} note="责任人和工作队照常收到">
       ${isBehind && html`<p>别人刚改过抄送。再保存一次，就换成你选的。</p>`}
       <${Form} label="保存" run=${({ once }) => save(JSON.stringify(value), once, '抄送已保存。')}>
         ${me.levels.map(

@@ -38,21 +38,6 @@ const Search = ({ label, text, go, main, children }) => html`
   </form>
 `;
 
-function Waiting() {
-  const { data } = useData('review/list', { kind: 'staff', limit: 1 });
-  return (
-    data &&
-    data.items.length > 0 &&
-    html`
-      <p>
-        有${data.total}件变更还没有生效，
-        <a href="#todo?kind=staff&scope=waiting">正在等待审批</a>
-        。
-      </p>
-    `
-  );
-}
-
 // ---- people ----
 
 /** @typedef {Schema<'StaffMember'>} Person */
@@ -60,7 +45,7 @@ function Waiting() {
 
 const PHONE = { type: 'tel', maxlength: 20, autocomplete: 'off' };
 const VACANCIES_NAMED = 10;
-const NEEDS_SECOND = '另一位县专干批准以后才生效。';
+const IS_REPORTED = '马上生效，并通报另一位县专干。';
 
 /** @param {{person?: Partial<Person>}} props */
 const Contact = ({ person = {} }) => html`
@@ -83,18 +68,18 @@ const Successor = () =>
  */
 const forms = {
   add: ['新增人员', 'staff/set', Contact, '新增以后，再给他安排岗位或转交帮扶户。'],
-  edit: ['修改', 'staff/set', Contact, `换手机号，${NEEDS_SECOND}生效时会发短信告知旧号码。`],
+  edit: ['修改', 'staff/set', Contact, `${IS_REPORTED}换手机号会发短信告知旧号码。`],
   leave: [
     '请假',
     'staff/leave',
     Leave,
-    `代办人接手他的预警和权限。填了代办人的，或替县级同事请假的，${NEEDS_SECOND}`,
+    `代办人接手他的预警和权限。${IS_REPORTED}`,
   ],
   handOver: [
     '转交帮扶户',
     'staff/hand-over',
     Successor,
-    `他的全部帮扶户和在办的预警都交给这个人。${NEEDS_SECOND}`,
+    `他的全部帮扶户和在办的预警都交给这个人。${IS_REPORTED}`,
   ],
 };
 
@@ -239,7 +224,7 @@ function PostsEditor({ area, shown, close }) {
     });
   return html`
     <p class="dim">
-      换人就改那一行的姓名和手机号，新来的人会自动登记。在办的预警跟着岗位走。${me.title && NEEDS_SECOND}
+      换人就改那一行的姓名和手机号，新来的人会自动登记。在办的预警跟着岗位走。${me.title && IS_REPORTED}
     </p>
     <${Form} label="提交" run=${run} close=${close}>
       ${rows.map(
@@ -372,7 +357,6 @@ export function Staff({ at, go, places }) {
         />
       <//>
       <${UnusedGateways} />
-      <${Waiting} />
       ${
         at.area
           ? html`<${Posts} key=${at.area} area=${at.area} />`

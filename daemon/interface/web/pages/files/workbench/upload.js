@@ -176,9 +176,8 @@ function DryRun({ record, command }) {
                 .then(({ saved_layouts: saved }) =>
                   saved.includes(record.layout || '') ? forget(record.layout || '') : ''
                 )
-                .then(waits =>
-                  waits ? `${waits}批准以后再点一次。` : command('retry').then(() => '')
-                )}
+                .then(() => command('retry'))
+                .then(() => '')}
           />
         `
       }
@@ -205,7 +204,7 @@ const Outcome = ({ record }) => html`
     record.held_count > 0 &&
     html`
       <p>
-        其中${record.held_count}行涉及${me.term}或干部权限，要另一个人同意才生效：
+        其中${record.held_count}行涉及${me.term}，要另一个人同意才生效：
         <a href="#todo?scope=waiting">等待审批</a>
       </p>
     `
@@ -314,7 +313,7 @@ function Upload({ name, file, upload = 0, args, report, close }) {
               if (verb === 'confirm' && awaitsConfirmation(now)) show({ note: overtaken(now) });
               if (verb === 'retry' && now.is_unknown_table && record.is_unknown_table)
                 show({
-                  note: '这份文件还是对不上。请看格式批准了没有，表头是不是只有一行、有没有重名的列。',
+                  note: '这份文件还是对不上。请看表头是不是只有一行、有没有重名的列。',
                 });
               return now;
             },
