@@ -107,8 +107,8 @@ week: {day: 1, families: 3}
 # reminder_hours：一个人的催办（红色也一样）合成一条，两条之间至少隔这么多小时，夜里只催紧急的；写 0 就逐件催
 group: {minutes: 30, first: now, reminder_hours: 6}
 # 预警激增：一条规则一天的预警超过平常（近 days 天里有预警的日子，十天有九天不超过的数）的 factor 倍，又超过 least 户，
-# 还超过近40天最多那天的 peak_factor 倍（每月一次的表不算激增），就先扣住，告诉县里，分批发出，也可以一次放行（shouwang storm）。
-# 红色从不扣住。全县合计按 least 的五倍算，只扣黄色和改规则引起的。
+# 还超过近40天最多那天的 peak_factor 倍（每月一次的表不算激增），就先扣住，告诉县里，分批发出。
+# 也可以一次放行（shouwang storm）。红色从不扣住。全县合计按 least 的五倍算，只扣黄色和改规则引起的。
 # 紧急的（规则里的 emergency：倒房、失火、转移）不扣也不算。
 # 灾情报到村里的不扣；不是改数字、改规则引起，又有 local 这么大一份集中在一个村、一个镇的，也不扣
 storm: {factor: 10, least: 30, days: 28, local: 0.8, peak_factor: 2}
