@@ -92,24 +92,6 @@ await test('a person on a list who matches nobody has the name and place that th
   assert.match(await row('尾号0154').innerText(), /诸葛夏/);
 });
 
-await test('a row whose person has been added waits for approval, and is offered again if that is declined', async () => {
-  const button = () => row('欧阳小').getByRole('button', { name: '补登' });
-  await open('differences?kind=pending');
-  await button().click();
-  await page.getByLabel('所在村').waitFor();
-  await tap(page, '加入名册');
-  await sees(row('欧阳小'), '等另一位专干批准');
-  assert.equal(await button().count(), 0);
-  assert.equal(await row('司马秋').getByRole('button', { name: '补登' }).count(), 1);
-  await inspect(page, 'differences-held', [360, 1440]);
-  const review = county.sql("select max(number) from review_item where kind = 'effect' and state = 'waiting'");
-  await county.tool('review', 'decline', review, '--by', 'deputy', '--reason', '再问问');
-  await until('the button', async () => {
-    await open('differences?kind=pending');
-    return await button().count() === 1;
-  });
-});
-
 await test('a difference in 低保 says whom to ask', async () => {
   await county.publish(['registry.household', 'household/H1030', { dibao: false }]);
   county.write('低保名单-补报.csv', `姓名,身份证号,低保证号\n章三丰,${KNOWN},D4\n`);

@@ -55,24 +55,20 @@ await test('joined reminders have the time of the one whose text they show', asy
   assert.deepEqual(timeline.map(entry => entry.at), timeline.map(entry => entry.at).sort());
 });
 
-await test('the file can be printed while a departure awaits approval, and lists the members', async () => {
-  await county.tool('household', 'end', 'H1023', '--to', '白水县', '--by', 'county', '--reason', '投亲');
-  const page = await visit(county, 'county', '/workbench#household/H1023', { width: 1440 });
-  await tap(page, '打印档案');
-  for (const text of ['610999195804120110', '黄小满', '监测线未设定（预警用的是示例）']) await sees(page, text);
-});
-
 await test('a family no longer waits for help from the month in which it left', async () => {
-  const page = await visit(county, 'deputy', '/workbench#todo?kind=effect', { width: 1440 });
   assert.match(await report('2026-12'), /还有1户确有困难、尚待帮扶/);
-  for (const name of ['去审批', '批准']) await tap(page, name);
+  await county.tool('household', 'end', 'H1023', '--to', '白水县', '--by', 'county', '--reason', '投亲');
+  for (const who of ['county', 'deputy']) {
+    if (county.stateOf(leaving) !== 'closed') await county.tool('case', 'act', leaving, 'not_true', '--by', who, '--reason', '已转告白水县');
+  }
   await until('the end', () => county.stateOf(leaving) === 'closed');
   assert.doesNotMatch(await report('2026-12'), /尚待帮扶/);
   assert.match(await report('2026-11'), /还有1户确有困难、尚待帮扶/);
 });
 
 await test('the file still lists the members after the family has left', async () => {
-  await sees(await visit(county, 'county', `/form/${leaving}/file`, { width: 1440 }), '黄小满');
+  const page = await visit(county, 'county', `/form/${leaving}/file`, { width: 1440 });
+  for (const text of ['610999195804120110', '黄小满', '监测线未设定（预警用的是示例）']) await sees(page, text);
   assert.deepEqual(complaints, []);
 });
 

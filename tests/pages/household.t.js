@@ -189,26 +189,19 @@ await test('an informant estimates savings without JavaScript, and sees and chan
 
 const workbench = await visit(county, 'county', null, { width: 1440 });
 
-await test('lowering a red level waits for a second person, also across a restart', async () => {
+await test('lowering a red level is reported to another officer, also across a restart', async () => {
   await county.publish(county.bill(1004, 90000));
-  assert.match((await county.ask(as.team, '/h/H1004', { income: 900000 })).text, /批准才生效/);
+  await county.ask(as.team, '/h/H1004', { income: 900000 });
   await county.stop('SIGKILL');
   fs.rmSync(`${county.work}/data/shouwang.snapshot`, { force: true });
   await county.start();
-  const h = await show('H1004'), [{ review }] = h.fact_corrections;
-  assert.deepEqual([h.level.label, h.means.yearly_income, (await show('H1002')).means.yearly_income], ['红色', 40000, 30000]);
-  for (const [who, waiting] of [['team', 0], ['stranger', 0], ['town', 1]]) assert.equal((await api(who, 'review/list?kind=correction&mine=true')).json.items.length, waiting);
-  for (const [who, status] of [['team', 409], ['stranger', 404]]) assert.equal((await api(who, 'review/approve', { review })).status, status);
+  assert.deepEqual([(await show('H1004')).means.yearly_income, (await show('H1002')).means.yearly_income], [900000, 30000]);
+  const reports = async who => (await api(who, 'review/list?kind=change&mine=true')).json.items;
+  for (const [who, waiting] of [['team', 0], ['stranger', 0], ['town', 1]]) assert.equal((await reports(who)).length, waiting);
   await workbench.goto('/workbench?');
-  await tap(workbench, '走访更正复核 1');
-  await sees(workbench, '40000元改为900000元');
-  await inspect(workbench, 'corrections', WIDTHS);
-  await tap(workbench, '去审批');
-  await tap(workbench, '批准');
-  await sees(workbench, '办好了');
-  const after = await show('H1004');
-  assert.deepEqual([after.means.yearly_income, after.fact_corrections], [900000, []]);
-  assert.equal((await api('town', 'review/decline', { review, reason: '晚了' })).status, 409);
+  await tap(workbench, '重要改动通报 1');
+  await sees(workbench, '严重预警降级');
+  await inspect(workbench, 'reports', WIDTHS);
 });
 
 await test('clerk: find a household by name, phone or number, and export the roll with real names', async () => {

@@ -101,9 +101,6 @@ await test('an import joins the family with an identity number, and the clerk th
   await clerk.goto(`/workbench#household/${local.id}`);
   await sees(clerk, '谭守义');
   for (const button of ['修改名册', '并入已有的户', '就是这户', '是同一户，合并']) await tap(clerk, button);
-  await sees(clerk, '另一位专干批准');
-  const [review] = (await clerk.getByRole('status').innerText()).match(/\d+/);
-  await county.tool('review', 'approve', review, '--by', 'county');
   await until('the merge', async () => (await show(local.id)).national_id);
   const merged = await show('5002');
   assert.deepEqual([names(merged), merged.member_count, merged.case], ['谭守义', 1, open]);
@@ -113,7 +110,6 @@ await test('the head changes, a member moves, and so does a household', async ()
   const [head, wife] = (await show(id)).means.family_members;
   await call('set-member', { household: id, member: wife.id, relation: '户主' });
   await call('set-member', { household: id, member: head.id, to: '5002' });
-  await county.approve('effect');
   const [from, to] = [await show(id), await show('5002')];
   assert.deepEqual([from.household.name, from.member_count, names(to), to.member_count], ['何秀莲', 2, '罗有田,谭守义', 2]);
   await county.publish(['registry.area', 'area/610999900202', { name: '新村' }]);

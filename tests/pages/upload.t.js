@@ -271,8 +271,7 @@ await test('an import is retracted, and its file can be imported again', async (
   await tap(rows, '撤回这份文件');
   await rows.getByLabel('原因').fill('月份不对');
   await rows.getByLabel('原因').press('Enter');
-  await sees(page, '还没有撤回');
-  await county.approve('effect');
+  await sees(page, '已撤回');
   await reload(page);
   await sees(rows, '已撤回：周正 月份不对');
   assert.equal(await confirm(await choose(`${county.work}/十二月.csv`)), '1 0 0');
@@ -305,10 +304,9 @@ await test('clerk: end a family that leaves the county, and print its file', asy
   await page.getByLabel('迁往哪个县').fill('青山县');
   await inspect(page, 'move-away', [1440]);
   await tap(page, '登记迁出');
-  await sees(page, '已交另一位专干复核');
-  await other.goto('/workbench#todo?kind=effect');
-  await tap(other.getByRole('row', { name: '是否已经告知对方县' }), '去审批');
-  await tap(other, '批准');
+  await sees(page, '已销户');
+  await other.goto('/workbench#todo?kind=change');
+  await sees(other, '销户');
   await until('the end', async () => /H1040.*青山县/.test(await county.tool('household', 'list', '--ended')));
   await reload(page);
   await sees(page, '青山县');
@@ -321,7 +319,7 @@ await test('clerk: end a family that leaves the county, and print its file', asy
   await tap(page, '迁回本县');
   await page.getByLabel('原因').fill('记错了');
   await tap(page, '恢复在册');
-  await sees(page, '已交另一位专干复核');
+  await sees(page, '已恢复在册');
 });
 
 await browser.close();

@@ -215,7 +215,6 @@ await test('unmatched bills are people, the largest first, and count once the pe
   await page.getByLabel('所在村').waitFor();
   await tap(page, '加入名册');
   await sees(page, '已补登');
-  await county.approve('effect');
   await page.reload();
   await row('欧阳小').waitFor();
   await row('欧阳大').waitFor({ state: 'detached' });

@@ -399,15 +399,12 @@ unsigned household_with_case(struct generator *g)
                : any_household(g);
 }
 
-/* Ends a family that leaves the county, of which a bill may be late. A second officer often
- * confirms at once. */
+/* Ends a family that leaves the county, of which a bill may be late. */
 static void move_away(struct generator *g)
 {
     const unsigned h = household_with_case(g);
 
     emit(g, "call household end household=H%u to=青山县 reason=迁出 by=X1\n", h);
-    if (!one_in(g, 3))
-        emit(g, "as account/X2 review approve effect by=X2 reason=已告知\n");
     if (one_in(g, 2))
         emit(g, "event medical.bill H%u person=P%u kind=inpatient self_paid=%u\n", h, h,
              1 + below(g, 60000));
@@ -848,11 +845,9 @@ static void visit_late(struct generator *g)
     emit(g, " income=23456 %s by=%s\n", PICK(g, found), by);
 }
 
-/* Makes a household red, has one person change the facts behind that, and often decides the item.
- */
+/* Makes a household red, and has one person change the facts behind that. */
 static void lower_by_facts(struct generator *g)
 {
-    const char *by = PICK(g, staff);
     const unsigned h = any_household(g);
     const unsigned route = below(g, 3);
 
@@ -864,8 +859,6 @@ static void lower_by_facts(struct generator *g)
     if (route == 2)
         emit(g, "as account/X1 event medical.refund H%u person=P%u payer=relief amount=90000\n", h,
              h);
-    if (!one_in(g, 3))
-        emit(g, "review %s by=%s reason=已核对\n", one_in(g, 3) ? "decline" : "approve", by);
 }
 
 /* Refers a household for a benefit, and lets the payer's list or some people answer. */
@@ -899,8 +892,6 @@ static void change_roll(struct generator *g)
 
     emit(g, "as account/X1 event registry.household H%u %s\n", h,
          one_in(g, 4) ? "ended=true" : "monitored=true kind=edge car=false");
-    if (!one_in(g, 3))
-        emit(g, "review %s effect by=X2 reason=已核对\n", one_in(g, 3) ? "decline" : "approve");
 }
 
 static void text_from_stranger(struct generator *g)
@@ -1042,8 +1033,6 @@ static void act_on_case(struct generator *g)
         if (c->clock.paused == 0)
             emit_date(g, "until", 1 + (int)below(g, 60));
         emit(g, "\n");
-        if (c->clock.paused == 0 && sw_has_serious_case(e, c->subject) && !one_in(g, 4))
-            emit(g, "review approve effect by=X2\n");
         return;
     }
     while (e->rules->workflow->move[c->state][acts[act].event].next == WORKFLOW_REFUSED &&

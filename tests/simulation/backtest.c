@@ -4,7 +4,6 @@
  * Rises are collected until the rules or the stored past change. Other runs only compare the curve,
  * which also shows that any log can be backtested. */
 #include "office/report/backtest.h"
-#include "core/engine/evaluate/edits.h"
 #include "service/store/replay.h"
 #include "simulation.h"
 #include <errno.h>
@@ -50,9 +49,6 @@ void note_rises(struct checker *c, const struct play *p)
                  SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)));
         if (rise.level > l->level[h] && !exempt(c, EX_BACKTEST_ENDED, l->is_over) &&
             !exempt(c, EX_BACKTEST_IGNORES_DENIAL, l->was_denied[h])) {
-            rise.exemption = sw_level_is_serious(e, rise.level) && sw_has_edits(e, h)
-                                 ? EX_BACKTEST_TRUSTS_EDIT
-                                 : NO_EXEMPTION;
             *SW_ADD(l->rises) = rise;
         }
         l->level[h] = rise.level;
@@ -103,9 +99,8 @@ bool check_backtest(struct checker *c, struct play *p)
     for (uint32_t i = 0; i < l->rises.n; i++) {
         const struct seen_rise *rise = &l->rises.at[i];
 
-        c->applied[INV_RISES] += rise->exemption == NO_EXEMPTION;
-        if (!has_rise(&results[0], l->rules, rise) &&
-            !exempt(c, rise->exemption, rise->exemption != NO_EXEMPTION))
+        c->applied[INV_RISES]++;
+        if (!has_rise(&results[0], l->rules, rise))
             violated(c, INV_RISES, "not that of %s to level %d", rise->household, rise->level);
     }
     c->applied[INV_CURVE] += results[0].rises.n > 0;

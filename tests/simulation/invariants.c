@@ -111,8 +111,8 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_NOTICE_CONFIRMED] = "a restored notice ends only after a person has confirmed it",
     [INV_RISES] = "a backtest reproduces the rises of levels",
     [INV_CURVE] = "a curve agrees with the backtest at today's value",
-    [INV_ALONE_ROLL] = "one account never changes who is monitored",
-    [INV_ALONE_CASE] = "one account never ends, lowers, hides or suspends a serious case",
+    [INV_REPORTED] = "every serious change by one account is reported to another officer",
+    [INV_ALONE_CASE] = "one account never ends a serious case",
     [INV_ONE_APPROVAL] = "nobody gives two approvals in one entry or exit",
     [INV_REMINDED] = "somebody is reminded of every review item in time",
     [INV_UNALERTED_EMERGENCY] =
@@ -719,14 +719,6 @@ static uint64_t hash_households(const struct sw_engine *e)
     return sum;
 }
 
-/* Checks whether the review item with this number, if there is one, holds back the event itself. */
-static bool waits_whole(const struct sw_engine *e, uint32_t review)
-{
-    const struct sw_review_item *item = sw_review_find(e, review);
-
-    return item != NULL && sw_held_find(e, item->kind, item->key) != NULL;
-}
-
 static void check_register(const struct view *v)
 {
     struct checker *c = v->checker;
@@ -741,10 +733,8 @@ static void check_register(const struct view *v)
     }
     if (sscanf(v->line, "retract %31s", file) == 1 && strcmp(file, c->imported) == 0 &&
         v->play->ack.kind == SW_ACK_STORED) {
-        const bool waits = waits_whole(v->engine, v->play->ack.review);
-
-        c->applied[INV_RETRACTION] += !waits;
-        if (roll != c->roll_before && !exempt(c, EX_RETRACTION_WAITS, waits))
+        c->applied[INV_RETRACTION]++;
+        if (roll != c->roll_before)
             violated(c, INV_RETRACTION, "the roll differs");
     }
     /* The county's first lines are not checked, so the roll before the first step is unknown. */

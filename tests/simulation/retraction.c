@@ -3,7 +3,6 @@
  *
  * The first line `wrongly LINE` copies the county. Such lines go only to the original, and all
  * others to both. `undone FILE` compares the two, and discards the copy. */
-#include "core/engine/evaluate/edits.h"
 #include "simulation.h"
 
 /* ---- the lines ---------------------------------------------------------------------------- */
@@ -54,22 +53,6 @@ void generate_mistake(struct generator *g)
 
 /* ---- the comparison ----------------------------------------------------------------------- */
 
-/* Checks whether a cause is pinned although a retraction, move or merge has taken its facts away.
- */
-static bool has_cause_without_facts(const struct sw_engine *e, uint32_t subject)
-{
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, subject, &n);
-
-    for (size_t i = 0; i < n; i++) {
-        const struct sw_edit *edit = sw_edit_of_pin(e, subject, hits[i].pin);
-
-        if (edit != NULL && edit->kind == EDIT_OTHER)
-            return true;
-    }
-    return false;
-}
-
 /* Checks that a case of the twin is open in the county too, at no lower level. */
 static void compare_case(struct checker *c, const struct sw_engine *e, uint32_t twin_index)
 {
@@ -87,41 +70,8 @@ static void compare_case(struct checker *c, const struct sw_engine *e, uint32_t 
                sw_subject_of(twin, wanted->subject)->level == 0 &&
                    !sw_case_is_serious(twin, wanted)))
         return;
-    if (!exempt(c, EX_LOWERING_APPROVED, has_cause_without_facts(twin, wanted->subject)))
-        violated(c, INV_RETRACTED_CASES, "%.*s has %s", SW_STR_ARG(subject_id(e, wanted->subject)),
-                 is == NULL ? "no case" : "a lower level");
-}
-
-/* Checks whether an act has left an unconfirmed edit in the county. */
-static bool has_edit_of(const struct sw_engine *e, uint64_t act)
-{
-    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
-        size_t n;
-        const struct sw_edit *edits = sw_edits_of(e, s, &n);
-
-        while (n > 0) {
-            if (edits[--n].act == act)
-                return true;
-        }
-    }
-    return false;
-}
-
-/* Lets a second person approve the retraction as a whole, and then what it does to cases. An
- * earlier edit that is asked about again stays unconfirmed, as in the twin. */
-static void approve(const struct mistake *m, struct play *p)
-{
-    for (uint32_t n = m->last_review + 1; n <= sw_service_engine(p->service)->reviews->last_number;
-         n++) {
-        const struct sw_review_item *item = sw_review_find(sw_service_engine(p->service), n);
-        char line[100];
-
-        snprintf(line, sizeof(line), "event review.approve review/%u by=X2", n);
-        if (item != NULL && item->state == SW_REVIEW_WAITING &&
-            strcmp(item->kind, EFFECT_REVIEW) == 0 &&
-            !has_edit_of(sw_service_engine(m->twin.service), item->key))
-            run_line(p, line);
-    }
+    violated(c, INV_RETRACTED_CASES, "%.*s has %s", SW_STR_ARG(subject_id(e, wanted->subject)),
+             is == NULL ? "no case" : "a lower level");
 }
 
 static void mistake_begin(struct checker *c, struct play *p)
@@ -143,7 +93,6 @@ static void check_undone(struct checker *c, struct play *p)
 {
     const struct sw_engine *twin = sw_service_engine(c->mistake->twin.service);
 
-    approve(c->mistake, p);
     check_alerts(c, p, "undone");
     for (uint32_t s = sw_subject_next(twin, SW_NONE); s != SW_NONE; s = sw_subject_next(twin, s)) {
         if (sw_open_case(twin, s) != SW_NONE)
@@ -154,8 +103,7 @@ static void check_undone(struct checker *c, struct play *p)
 
 char *mistake_follow(struct checker *c, struct play *p, char *line)
 {
-    /* The checks that follow must know that this line has approved a retraction. */
-    static char nothing[] = "pass 0s # the retraction is approved";
+    static char nothing[] = "pass 0s";
     struct sw_str rest = sw_str(line);
 
     if (sw_str_drop_front(&rest, "undone ")) {
@@ -170,6 +118,5 @@ char *mistake_follow(struct checker *c, struct play *p, char *line)
     }
     if (c->mistake == NULL)
         mistake_begin(c, p);
-    c->mistake->last_review = sw_service_engine(p->service)->reviews->last_number;
     return line + strlen("wrongly ");
 }

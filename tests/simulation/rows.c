@@ -149,7 +149,6 @@ static void read_table(struct checker *c, struct trial *t)
         const unsigned serious = count_serious(e);
 
         o.body = sw_row_retraction(e, s.source, s.absent.at[i], &t->arena);
-        o.body = sw_absence_doubt(&s, p->now, o.body, &t->arena);
         SW_ASSERT(sw_service_push(p->service, &o));
         if (count_serious(e) < serious)
             violated(c, INV_CHANGING_ROWS, "an absent row has ended a serious case");

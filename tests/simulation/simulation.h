@@ -8,7 +8,6 @@
 #include "core/engine/lifecycle/restore.h"
 #include "core/engine/replies/replies.h"
 #include "core/engine/review.h"
-#include "core/engine/state/held_events.h"
 #include "core/engine/viewer/viewer.h"
 #include "core/model/staff.h"
 #include "service/store/replay.h"
@@ -124,7 +123,7 @@ enum invariant {
     INV_NOTICE_CONFIRMED,
     INV_RISES,
     INV_CURVE,
-    INV_ALONE_ROLL,
+    INV_REPORTED,
     INV_ALONE_CASE,
     INV_ONE_APPROVAL,
     INV_REMINDED,
@@ -174,7 +173,6 @@ struct seen_rise {
     char household[24];
     sw_day from, until;
     uint8_t level;
-    enum exemption exemption; /* applies if a backtest lacks the rise; may be NO_EXEMPTION */
 };
 
 /* The first part of a run, which was lived under one ruleset. */
@@ -410,8 +408,7 @@ void check_twin(struct checker *c, const struct sw_engine *e, const char *line);
 /* ---- retraction.c ---------------------------------------------------------------------------- */
 
 struct mistake {
-    struct play twin;     /* the county without the wrong file */
-    uint32_t last_review; /* the newest review item before its retraction */
+    struct play twin; /* the county without the wrong file */
 };
 
 /* Sets `g->lines` to the import of a wrong file and its retraction, at once or days later. */

@@ -5,13 +5,22 @@
  * the actor's doing, and the check needs no knowledge of the engine's safeguards. Any other line
  * ends the comparison. */
 #include "core/engine/feeds/feeds.h"
+#include "core/engine/state/change_reports.h"
 #include "simulation.h"
 
 typedef SW_ROWS(uint32_t) subject_list;
 
+/* What the checks have seen of a subject in the county since the actor began. */
+struct past {
+    uint8_t highest_level;
+    bool had_serious_case; /* at the last check */
+};
+
 struct twin {
     struct play play;
     uint32_t actor;
+    uint32_t last_review;         /* the newest review item before the actor began */
+    SW_ROWS(struct past) past[2]; /* of each household, and of each area */
     /* the twin's subjects whose case may differ, and those whose status may differ too */
     subject_list excused, excused_roll;
 };
@@ -23,6 +32,24 @@ static bool contains(const subject_list *list, uint32_t subject)
             return true;
     }
     return false;
+}
+
+static struct past *past_of(struct twin *t, uint32_t subject)
+{
+    while (t->past[sw_is_area(subject)].n <= sw_area_of(subject))
+        *SW_ADD(t->past[sw_is_area(subject)]) = (struct past){0};
+    return &t->past[sw_is_area(subject)].at[sw_area_of(subject)];
+}
+
+static void remember(struct twin *t, const struct sw_engine *e)
+{
+    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
+        struct past *past = past_of(t, s);
+
+        past->had_serious_case = sw_has_serious_case(e, s);
+        if (sw_subject_of(e, s)->level > past->highest_level)
+            past->highest_level = sw_subject_of(e, s)->level;
+    }
 }
 
 void open_copy(struct play *p, const char *name, struct play *copy)
@@ -52,6 +79,8 @@ void twin_begin(struct checker *c, struct play *p, const char *actor)
         return;
     t = sw_calloc(1, sizeof(*t));
     t->actor = sw_intern_find(&sw_service_engine(p->service)->registry.cadre_id, sw_str(actor));
+    t->last_review = sw_service_engine(p->service)->reviews->last_number;
+    remember(t, sw_service_engine(p->service));
     open_copy(p, "twin", &t->play);
     c->twin = t;
 }
@@ -63,6 +92,8 @@ void twin_end(struct checker *c)
     play_end(&c->twin->play);
     free(c->twin->excused.at);
     free(c->twin->excused_roll.at);
+    free(c->twin->past[0].at);
+    free(c->twin->past[1].at);
     free(c->twin);
     c->twin = NULL;
 }
@@ -159,6 +190,29 @@ static bool is_by_right(struct checker *c, uint32_t subject, const char *line, b
                       is_own_visitor(twin, subject, actor));
 }
 
+/* Checks whether the actor's changes have been reported with a row about the household or area
+ * `subject`, or with one about the whole county if that is SW_NONE. The row about a retracted file
+ * stands for all its families. The actor must be unable to close the report, and reviews.c checks
+ * that somebody else is reminded of it. */
+static bool is_reported(const struct twin *t, const struct sw_engine *e, uint32_t subject)
+{
+    const struct sw_review_item *item;
+
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        size_t n;
+        const struct sw_reported_change *rows = sw_changes_of(e, item, &n);
+
+        if (item->number <= t->last_review || item->state != SW_REVIEW_WAITING ||
+            sw_review_waits_for(e, item, t->actor))
+            continue;
+        for (size_t k = 0; k < n; k++) {
+            if (rows[k].subject == subject || strstr(rows[k].what, "导入的表格") != NULL)
+                return true;
+        }
+    }
+    return false;
+}
+
 /* ---- the comparison ----------------------------------------------------------------------- */
 
 struct sw_str subject_id(const struct sw_engine *e, uint32_t subject)
@@ -189,6 +243,13 @@ static sw_time paused_until(const struct sw_case *c)
     return c->clock.until;
 }
 
+/* Returns the household that has absorbed this one, or else the subject itself. */
+static uint32_t heir_of(const struct sw_engine *e, uint32_t subject)
+{
+    return sw_is_area(subject) ? subject
+                               : sw_registry_household(&e->registry, subject_id(e, subject));
+}
+
 /* Returns how a subject of the county `e` is worse off than with the twin's case, or NULL. */
 static const char *harm_to(struct checker *checker, const struct sw_engine *e, uint32_t subject,
                            const struct sw_case *due)
@@ -197,8 +258,7 @@ static const char *harm_to(struct checker *checker, const struct sw_engine *e, u
     const struct sw_engine *twin = sw_service_engine(t->play.service);
     const struct sw_case *c;
 
-    if (!sw_is_area(subject)) /* the case goes on in the household that has absorbed this one */
-        subject = sw_registry_household(&e->registry, subject_id(e, subject));
+    subject = heir_of(e, subject);
     c = active_case(e, subject);
     if (c == NULL)
         return "has no open case";
@@ -230,6 +290,31 @@ static void excuse(struct twin *t, uint32_t subject, bool changes_roll)
         *SW_ADD(t->excused) = subject;
 }
 
+/* Checks whether the subject lacks only a level that it has never had since the actor began. */
+static bool is_forestalled(struct twin *t, const struct sw_engine *e, uint32_t subject)
+{
+    const uint8_t highest = past_of(t, subject)->highest_level;
+    const struct sw_case *c = active_case(e, subject);
+
+    if (c != NULL && paused_until(c) > e->now && sw_has_serious_case(e, subject))
+        return false;
+    return highest < LEVEL_ORANGE || sw_subject_of(e, subject)->level >= highest;
+}
+
+/* Checks that a difference from the twin is in a report about the subject, or about the
+ * household that has absorbed it. */
+static void check_reported(struct checker *c, const struct sw_engine *e, uint32_t subject,
+                           const char *difference, const char *line, bool is_forestalled)
+{
+    const struct twin *t = c->twin;
+
+    if (is_reported(t, e, subject) || is_reported(t, e, heir_of(e, subject)))
+        return;
+    if (!exempt(c, EX_FORESTALLED, is_forestalled))
+        violated(c, INV_REPORTED, "%.*s %s after: %s", SW_STR_ARG(subject_id(e, subject)),
+                 difference, line);
+}
+
 static void compare_subject(struct checker *c, const struct sw_engine *e, uint32_t subject,
                             const char *line)
 {
@@ -243,14 +328,13 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
     bool is_news = actor_of(e, line) == SW_NONE && !sw_str_starts(sw_str(line), SW_STR("pass "));
     const char *harm = NULL;
 
-    c->applied[INV_ALONE_ROLL] += is_on_roll(twin, same);
+    c->applied[INV_REPORTED] += is_on_roll(twin, same);
     if (due != NULL && sw_subject_of(twin, same)->level >= LEVEL_ORANGE) {
         c->applied[INV_ALONE_CASE]++;
         harm = harm_to(c, e, sw_is_area(subject) ? same : subject, due);
     }
-    if (!changes_roll && harm == NULL)
-        return;
-    if (exempt(c, EX_ALREADY_EXCUSED, is_excused(t, same, changes_roll)))
+    if ((!changes_roll && harm == NULL) ||
+        exempt(c, EX_ALREADY_EXCUSED, is_excused(t, same, changes_roll)))
         return;
     if (same != SW_NONE &&
         (is_by_right(c, same, line, changes_roll) ||
@@ -259,52 +343,15 @@ static void compare_subject(struct checker *c, const struct sw_engine *e, uint32
          exempt(c, EX_ENTERED_BY_NEWS,
                 is_news && changes_roll && is_entered_by_news(twin, same, line))))
         excuse(t, same, changes_roll);
-    else if (changes_roll)
-        violated(c, INV_ALONE_ROLL, "%.*s %s after: %s", SW_STR_ARG(id),
-                 is_on_roll(e, subject) ? "has entered" : "has left", line);
+    else if (harm != NULL && past_of(t, subject)->had_serious_case &&
+             active_case(e, heir_of(e, subject)) == NULL)
+        violated(c, INV_ALONE_CASE, "that of %.*s after: %s", SW_STR_ARG(id), line);
     else
-        violated(c, INV_ALONE_CASE, "%.*s (%.*s, %.*s) %s after: %s", SW_STR_ARG(id),
-                 SW_STR_ARG(twin->rules->level[sw_subject_of(twin, same)->level].name),
-                 SW_STR_ARG(twin->rules->workflow->state[due->state].name), harm, line);
+        check_reported(c, e, subject, changes_roll ? "has entered or left the roll" : harm, line,
+                       !changes_roll && is_forestalled(t, e, subject));
 }
 
-/* Checks whether a bill that waits in the twin has reached the household of the person whose
- * identity number it carries, and who had that number before the actor began. */
-static bool has_reached_payer(const struct sw_registry *r, struct sw_engine *twin,
-                              const struct sw_pending_event *bill)
-{
-    struct sw_envelope env;
-    struct sw_str kind;
-
-    if (!sw_pending_read(twin, bill, &env) || !sw_str_split(&env.subject, '/', &kind))
-        return false;
-    for (const struct sw_person *p = r->person; p < r->person + r->person_id.count; p++) {
-        if (p->idno != SW_NONE && p->idno == sw_intern_find(&r->idno, env.subject) &&
-            sw_intern_find(&twin->registry.idno, env.subject) != SW_NONE &&
-            p->household != SW_NONE &&
-            sw_history_stream_of(&r->household[p->household].history, bill->key) != SW_NONE)
-            return true;
-    }
-    return false;
-}
-
-/* Adds up those of a person's bills in the twin that still wait or have reached their payer. */
-static int64_t amount_kept(const struct sw_engine *e, const struct sw_engine *twin, uint64_t person)
-{
-    struct sw_engine *view = sw_view_open(twin, twin->rules, twin->today);
-    int64_t sum = sw_pending_person(e, person).amount;
-
-    for (uint32_t i = 0; i < sw_n_pending(twin); i++) {
-        const struct sw_pending_event *bill = sw_pending_get(twin, i);
-
-        if (sw_pending_person_number(bill) == person && has_reached_payer(&e->registry, view, bill))
-            sum += sw_pending_amount(twin, bill);
-    }
-    sw_view_close(view);
-    return sum;
-}
-
-/* Checks that no large pending bill is lost. */
+/* Checks that no large pending bill is lost without a report. */
 static void compare_bills(struct checker *c, const struct sw_engine *e, const char *line)
 {
     const struct sw_engine *twin = sw_service_engine(c->twin->play.service);
@@ -315,8 +362,8 @@ static void compare_bills(struct checker *c, const struct sw_engine *e, const ch
         const struct sw_pending_person left = sw_pending_person(e, due.number);
 
         if (due.large_since != 0 && left.large_since == 0 && left.amount < due.amount &&
-            !exempt(c, EX_BILL_REACHES_PAYER, amount_kept(e, twin, due.number) >= due.amount))
-            violated(c, INV_ALONE_CASE, "a large pending bill is gone after: %s", line);
+            !is_reported(c->twin, e, SW_NONE))
+            violated(c, INV_REPORTED, "a large pending bill is gone after: %s", line);
     }
 }
 
@@ -327,4 +374,5 @@ void check_twin(struct checker *c, const struct sw_engine *e, const char *line)
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s))
         compare_subject(c, e, s, line);
     compare_bills(c, e, line);
+    remember(c->twin, e);
 }

@@ -2,7 +2,6 @@
  * queries. */
 #include "core/engine/erase/erase.h"
 #include "core/engine/evaluate/emergencies.h"
-#include "core/engine/held/held_events.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/search_index.h"
 #include <shouwang/base/mem.h>
@@ -32,7 +31,6 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
     e->pipeline = sw_calloc(1, sizeof(*e->pipeline));
     e->pipeline->evaluated = SW_NONE;
     e->pipeline->spread = SW_DAY_NEVER;
-    e->pipeline->unfinished = SW_NO_UNFINISHED_ACT;
     sw_upgrade_init(e);
     sw_seen_begin(e);
     return e;
@@ -45,7 +43,6 @@ struct sw_engine *sw_engine_new_stand_in(struct sw_engine *e)
 
     sw_county_row_copy(e, &county, false);
     county.restored.from = sw_engine_resend_from(e); /* the stand-in knows no feed's state */
-    county.unfinished = SW_NO_UNFINISHED_ACT;        /* nor any account */
     sw_county_row_copy(stand_in, &county, true);
     stand_in->now = e->now;
     stand_in->ctx.received = e->ctx.received;
@@ -118,18 +115,14 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
     e->ctx.n_messages = e->ctx.n_own_events = e->ctx.review = 0;
     e->ctx.event_day = SW_DAY_NEVER;
     e->ctx.by_time = false;
-    e->pipeline->marked = SW_STR("");
     if (in->kind != SW_IN_BATCH)
         e->pipeline->evaluated = SW_NONE;
     sw_input_begin(e, in);
     verdict = apply[in->kind](e, in);
     if (verdict == SW_VERDICT_ACCEPTED) {
-        const struct sw_input logged = sw_input_as_logged(e, *in);
-
-        sw_input_remember(e, &logged);
+        sw_input_remember(e, in);
         sw_flush_input(e, in->kind);
         sw_applications_follow(e);
-        sw_act_carry_over(e);
     } else {
         e->now = before; /* the input is not logged, so a replay would not see its time */
     }

@@ -1,5 +1,5 @@
 /* pipeline_internal.h - the state and functions shared by the code that drives the stages: the
- * engine's top-level files, apply/, held/ and lifecycle/. */
+ * engine's top-level files, apply/ and lifecycle/. */
 #ifndef ENGINE_PIPELINE_INTERNAL_H
 #define ENGINE_PIPELINE_INTERNAL_H
 
@@ -42,14 +42,11 @@ struct sw_pipeline {
      * `spread_is_statement` is true if the event is of a type that replaces earlier reports. */
     sw_day spread;
     bool spread_is_statement;
-    struct sw_unfinished_act unfinished;
     /* The households whose evaluation is put off until the end of the current commit. */
     SW_ROWS(struct sw_unevaluated) deferred;
     /* The household that the last input evaluated, if it has so many events that its next ones
      * should be evaluated together at the end of the commit; otherwise SW_NONE. */
     uint32_t evaluated;
-    /* The text to log for the last input if guard.c has marked it, in the arena of its effects. */
-    struct sw_str marked;
     const struct sw_envelope *parsed; /* the current event if the caller has parsed it, or NULL */
 };
 
@@ -59,9 +56,6 @@ struct sw_pipeline {
 enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *in);
 /* Checks whether events of this type are decisions, whose data no replay reads. */
 bool sw_is_decision(struct sw_str type);
-/* Applies an event, or a part of one, that does not wait or no longer waits for a second person. */
-enum sw_verdict sw_unheld_event_apply(struct sw_engine *e, struct sw_str body,
-                                      const struct sw_envelope *env);
 
 /* ---- apply/apply.c --------------------------------------------------------------------------- */
 
@@ -72,11 +66,6 @@ enum sw_verdict sw_apply_event(struct sw_engine *e, struct sw_str body,
 /* Applies an SW_IN_BATCH input. It either puts off further evaluations of the household that was
  * evaluated last, or evaluates all households that were put off. */
 enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in);
-/* Records that the feed which sent the event is alive. Counts the event as a row of a batch only if
- * that feed is the usual one for the event's type: a clinic's bills, for example, say nothing about
- * the insurer's feed. An entry made on a page belongs to no batch. */
-void sw_event_credit_feed(struct sw_engine *e, const struct sw_envelope *env,
-                          const struct sw_event *ev);
 
 /* ---- apply/register.c ------------------------------------------------------------------------ */
 
@@ -85,21 +74,23 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
 /* Gives every newly registered household and area its evaluation state. */
 void sw_grow_registered(struct sw_engine *e);
 
-/* ---- held/guard.c ---------------------------------------------------------------------------- */
+/* ---- apply/register_reports.c ---------------------------------------------------------------- */
 
-/* Holds the part of an event that needs a second person, applies the rest, and sets *verdict.
- * Returns false, having done nothing, if there is no such part. */
-bool sw_guard_holds(struct sw_engine *e, struct sw_envelope env, enum sw_verdict *verdict);
-/* Applies the part of an event that has waited `since` then. Returns false if it is skipped. */
-bool sw_guard_release(struct sw_engine *e, struct sw_str body, struct sw_envelope env,
-                      sw_time since);
-/* Applies an event of a batch that was not approved, if only its reversal had kept it waiting. */
-void sw_guard_release_pair(struct sw_engine *e, struct sw_str body, sw_time since);
-/* Checks whether the bills that a registration claims have to stay on the county's list. */
-bool sw_guard_keeps_bills(const struct sw_engine *e, const struct sw_envelope *env);
-/* Checks whether a held event is the first to say whether a household is monitored. */
-bool sw_guard_completes_registration(const struct sw_engine *e, const struct sw_envelope *env,
-                                     uint32_t household);
+/* What the register said, before an event, about the household or person that it changes. */
+struct sw_entry_before {
+    uint32_t household;    /* SW_NONE if there was none, or no account sent the event */
+    uint32_t person, idno; /* SW_NONE if the event is about no registered person, or no number */
+    uint32_t members;
+    bool is_number_taken; /* the event gives the person a number that another has or had */
+    bool is_monitored;
+    struct sw_value since, kind; /* of its monitoring */
+};
+
+/* Returns that for an event which is about to be applied. */
+struct sw_entry_before sw_entry_before(const struct sw_engine *e, const struct sw_envelope *env);
+/* Reports an account's change of the register to another officer, if it is a serious one. */
+void sw_register_report(struct sw_engine *e, const struct sw_envelope *env,
+                        const struct sw_entry_before *before, const struct sw_changed *changed);
 
 /* ---- apply/staff.c and staff_text.c ---------------------------------------------------------- */
 
@@ -122,16 +113,8 @@ struct sw_str sw_staff_change_text(struct sw_engine *e, const struct sw_staff_en
 /* Describes the move of an area that is about to be applied, in the engine's arena. */
 struct sw_str sw_area_move_text(struct sw_engine *e, const struct sw_row_change *row);
 
-/* ---- held/held_steps.c ----------------------------------------------------------------------- */
-
-/* Applies SW_HELD_APPLY or SW_HELD_DISCARD. */
-enum sw_verdict sw_held_step(struct sw_engine *e, const struct sw_envelope *env);
-
 /* ---- ticks.c ------------------------------------------------------------------------------ */
 
-/* Remembers the author of an accepted input if it needs a second person and has left work to the
- * following ticks, which then do that work as part of the same act. */
-void sw_act_carry_over(struct sw_engine *e);
 /* Drops the timers that were moved or cancelled from the front of the timer queue. Called after
  * each input, so that sw_engine_next() sees a valid timer. */
 void sw_timers_drop_stale(struct sw_engine *e);

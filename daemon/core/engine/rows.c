@@ -3,7 +3,6 @@
  *
  * All other state is derived from the facts or from these rows: the list of open cases, the number
  * of households on each level, and the schedule. */
-#include "core/engine/evaluate/edits.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/change_reports.h"
 #include <shouwang/base/mem.h>
@@ -28,10 +27,6 @@ static const struct sw_member county_columns[] = {
     COUNTY("message_offset", restored.message_offset, IS_INT),
     COUNTY("spread", spread, IS_DAY),
     COUNTY("spread_is_statement", spread_is_statement, IS_INT),
-    COUNTY("act", unfinished.act, IS_INT),
-    COUNTY("act_account", unfinished.account, IS_TEXT | IN_CLEAR),
-    COUNTY("act_cadre", unfinished.cadre, IS_CADRE),
-    COUNTY("act_type", unfinished.type, IS_TEXT | IN_CLEAR),
     COUNTY("alerts_counted", alerts_day, IS_DAY),
     COUNTY("rules_changed", rules_changed, IS_INT),
     COUNTY("handover_at", handover_at, IS_TIME),
@@ -65,7 +60,6 @@ void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_
     e->ctx.backfill = row->backfill > 0;
     e->ctx.setup = row->backfill > 1;
     COUNTY_COPY(is_load, row->outage, e->ctx.outage);
-    COUNTY_COPY(is_load, row->unfinished, e->pipeline->unfinished);
     COUNTY_COPY(is_load, row->spread, e->pipeline->spread);
     COUNTY_COPY(is_load, row->spread_is_statement, e->pipeline->spread_is_statement);
     COUNTY_COPY(is_load, row->remind_at, e->reviews->remind_at);
@@ -110,12 +104,10 @@ static const struct sw_persisted_table *const tables[PERSISTED_TABLES] = {
     [TABLE_STORM] = &sw_storm_table,
     [TABLE_PHONE] = &sw_phone_table,
     [TABLE_FEED] = &sw_feed_table,
-    [TABLE_EDIT] = &sw_edit_table,
     [TABLE_APPLICATION] = &sw_application_table,
     [TABLE_CASE_SCORE] = &sw_case_score_table,
     [TABLE_DUTY] = &sw_duty_table,
     [TABLE_REVIEW] = &sw_review_table,
-    [TABLE_HELD_EFFECT] = &sw_held_effect_table,
     [TABLE_REMINDER] = &sw_reminder_table,
     [TABLE_REPORTED_CHANGE] = &sw_reported_change_table,
 };
@@ -171,7 +163,6 @@ static void write_all(struct sw_engine *e)
 {
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s))
         sw_persist_subject(e, &(struct sw_subject_copy){.subject = s, .is = sw_subject_blank});
-    sw_edits_persist_all(e);
     sw_shadow_persist_all(e);
     for (uint32_t i = 0; i < sw_case_count(e); i++) {
         sw_case_table.persist(e, i);
@@ -246,7 +237,6 @@ size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
 void sw_engine_clear_decisions(struct sw_engine *e)
 {
     sw_subjects_reset(e);
-    sw_edits_clear(e->evaluator);
     sw_shadow_drop(e);
     sw_reviews_clear(e->reviews);
     sw_feeds_clear(e);

@@ -195,44 +195,6 @@ static bool evaluate_due(struct sw_engine *e)
     return sw_engine_due(e) > e->today;
 }
 
-/* ---- acts that ticks finish --------------------------------------------------------------- */
-
-void sw_act_carry_over(struct sw_engine *e)
-{
-    const struct sw_author *author = &e->ctx.author;
-
-    if (sw_engine_due(e) > e->today && sw_retraction_progress(e) == 0)
-        e->pipeline->unfinished = SW_NO_UNFINISHED_ACT;
-    else if (sw_needs_second_person(e))
-        e->pipeline->unfinished =
-            (struct sw_unfinished_act){.act = author->act,
-                                       .account = author->account,
-                                       .cadre = author->cadre,
-                                       .type = sw_intern_add(&e->registry.texts, author->type)};
-}
-
-/* Calls evaluate_due() as the author of the unfinished act, if there is one. */
-static bool evaluate_due_as_author(struct sw_engine *e)
-{
-    const struct sw_unfinished_act *act = &e->pipeline->unfinished;
-    struct sw_author *author = &e->ctx.author;
-    bool is_done;
-
-    if (act->act == 0)
-        return evaluate_due(e);
-    author->act = act->act;
-    author->account = act->account;
-    author->cadre = act->cadre;
-    author->is_guarded = true;
-    author->type = sw_arena_str(&e->ctx.fx->arena, sw_registry_text(&e->registry, act->type));
-    if (sw_str_is(author->type, SW_IMPORT_RETRACT))
-        author->reason = sw_arena_str(&e->ctx.fx->arena, sw_retraction_reason(e));
-    is_done = evaluate_due(e);
-    *author = SW_NO_AUTHOR;
-    sw_act_carry_over(e);
-    return is_done;
-}
-
 /* ---- inputs ------------------------------------------------------------------------------- */
 
 static uint64_t fingerprint_of(const struct sw_input *in)
@@ -331,7 +293,7 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
         sw_upgrade_reevaluate(e);
     e->ctx.event_day = e->pipeline->spread;
     e->ctx.is_statement = e->pipeline->spread_is_statement;
-    if (evaluate_due_as_author(e)) {
+    if (evaluate_due(e)) {
         e->ctx.event_day = e->pipeline->spread = SW_DAY_NEVER;
         if (e->ctx.upgrade_day != UPGRADE_PENDING)
             e->ctx.upgrade_day = SW_DAY_NEVER;

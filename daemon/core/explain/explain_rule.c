@@ -228,12 +228,10 @@ static const struct sw_result_type hit_state_type = {
     "HitState",
     SW_CHOICES(SW_CHOICE("off", "未命中"), SW_CHOICE("waiting", "尚在等待"),
                SW_CHOICE("on", "命中"), SW_CHOICE("kept", "仍保留"),
-               SW_CHOICE("held", "因数据中断暂不预警"), SW_CHOICE("pinned", "改动未经确认，照旧"),
-               SW_CHOICE("denied", "核实有误，不算数"))};
+               SW_CHOICE("held", "因数据中断暂不预警"), SW_CHOICE("denied", "核实有误，不算数"))};
 
 #define HIT(FIELD, FIELD_IF)                                                                       \
-    FIELD("state", ENUM(hit_state_type), sw_str(hit.pin != 0 ? "pinned" : states[hit.state]),      \
-          NULL)                                                                                    \
+    FIELD("state", ENUM(hit_state_type), sw_str(states[hit.state]), NULL)                          \
     FIELD_IF(hit.state != HIT_OFF, "since", DATE, hit.since, NULL)                                 \
     FIELD_IF(hit.state == HIT_WAITING || hit.state == HIT_KEPT, "until", DATE,                     \
              hit.state == HIT_KEPT ? hit.ended + r->keep : hit.since + r->wait, NULL)              \

@@ -42,9 +42,6 @@
 #define SW_TABLE_TIME "tabletime"
 /* An attribute of the events of a subscription: a hash of its name. */
 #define SW_SUBSCRIPTION "subscription"
-/* An attribute of a subscription's event that the department may not have meant, such as the
- * retraction of an absent row: the id of its read. It lowers no serious case without approval. */
-#define SW_ROW_DOUBTED "rowdoubted"
 /* A boolean attribute of a subscribed row that another row of the same read refunds. */
 #define SW_ROW_REFUNDED "rowrefunded"
 /* A boolean attribute of a subscribed row. It is true if this person's rows in the same read

@@ -407,8 +407,6 @@ struct sw_ruleset {
      * households (visit.done). Each is 0 if schema.yaml does not declare the stream. */
     uint16_t measure, visit;
     uint16_t referral, whole_list; /* likewise for benefit.referral and list.whole */
-    /* for each stream: its events set a household fact on which a level can depend */
-    bool *sets_scored_fact;
     bool uses_members;
     /* For FACT_NAME and the other facts that the engine uses, the index of the household field that
      * holds it, or SW_NONE if schema.yaml does not declare it. */

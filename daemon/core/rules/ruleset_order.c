@@ -188,7 +188,6 @@ static void index_setters(struct sw_ruleset *rs, uint32_t rule)
         if (r->subject != OF_HOUSEHOLD || !reads_slot(r, s->fact))
             continue;
         sw_rules_add_all(&rs->by_stream[s->events->id], &rs->askers[rule]);
-        rs->sets_scored_fact[s->events->id] |= !r->task;
     }
 }
 
@@ -208,7 +207,6 @@ void sw_index_rules(struct sw_ruleset *rs)
 {
     static const struct sw_awaited no_feed = {.feed = SW_NONE};
 
-    rs->sets_scored_fact = SW_ARENA_ARRAY(&rs->arena, bool, rs->schema->n_streams);
     rs->by_stream = SW_ARENA_ARRAY(&rs->arena, struct sw_rule_set, rs->schema->n_streams);
     rs->area_by_stream = SW_ARENA_ARRAY(&rs->arena, struct sw_rule_set, rs->schema->n_streams);
     for (uint32_t i = 0; i < rs->n_rules; i++) {

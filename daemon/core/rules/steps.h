@@ -58,7 +58,6 @@ enum sw_step_response {
     STEP(CHANGED, "changed", "分数变化", "points changed", RESPONSE_NONE)                          \
     STEP(REPLACED, "replaced", "数据被新数取代", "replaced by a newer figure", RESPONSE_NONE)      \
     STEP(UNLISTED, "unlisted", "不在新名单上", "not in the new list", RESPONSE_NONE)               \
-    STEP(LEVEL_KEPT, "level_kept", "改动待复核", "level kept until confirmed", RESPONSE_NONE)      \
     STEP(AGAIN, "again", "再次预警", "alerted again", RESPONSE_NONE)                               \
     STEP(CAME_BACK, "came_back", "解除后又有预警", "came back", RESPONSE_NONE)                     \
     STEP(LATE, "late", "迟到的事件", "late event", RESPONSE_NONE)                                  \
@@ -81,7 +80,6 @@ enum sw_step_response {
     STEP(NOBODY_TO_REMIND, "nobody_to_remind", "无人可催", "nobody to remind", RESPONSE_NONE)      \
     STEP(ESCALATED, "escalated", "逐级上报", "escalated", RESPONSE_NONE)                           \
     STEP(ESCALATION_HELD, "escalation_held", "上报停在这一级", "escalation held", RESPONSE_NONE)   \
-    STEP(PAUSE_ASKED, "pause_asked", "申请暂停", "pause requested", RESPONSE_NONE)                 \
     STEP(PAUSED, "paused", "暂停计时", "clock paused", RESPONSE_NONE)                              \
     STEP(RESUMED, "resumed", "恢复计时", "clock goes on", RESPONSE_NONE)                           \
     STEP(MONITORED, "monitored", "监测名册", "roll of monitored", RESPONSE_NONE)                   \

@@ -297,7 +297,7 @@ void sw_call_add_bool(struct sw_call *call, struct sw_json *object, const char *
  * engine's reason. Returns the event's id. Only in the daemon. */
 struct sw_str sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
                              const struct sw_json *data);
-/* Does the same for one of several events that a second person would decide together. */
+/* Does the same for one of several events that are reported together, as one act. */
 void sw_call_submit_part(struct sw_call *call, const char *type, struct sw_str subject,
                          const struct sw_json *data);
 /* Queues the reversal of the record with this key in a history, whatever its source. */
@@ -318,9 +318,6 @@ uint64_t sw_call_event_key(struct sw_call *call, const char *type, struct sw_str
  * committed and accepted, and may queue further events and stages. It runs even if the client has
  * gone, so it must not use call->client. */
 void sw_call_then(struct sw_call *call, enum sw_status (*run)(struct sw_call *call));
-/* Removes the notes that report a command as done if it waits for a second person. Pass it to
- * sw_call_then(). */
-enum sw_status sw_call_drop_notes_if_held(struct sw_call *call);
 
 /* Requests a change of rules (loop/activate.h) and returns SW_STATUS_PENDING. The activator's
  * report becomes the result's text, or the detail of the problem. If the decision takes longer than

@@ -326,13 +326,6 @@ enum sw_status sw_call_event_command(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-enum sw_status sw_call_drop_notes_if_held(struct sw_call *call)
-{
-    if (call->review != 0)
-        sw_buf_clear(&call->notes);
-    return SW_STATUS_OK;
-}
-
 enum sw_status sw_call_collect_events(struct sw_call *call, struct sw_str *events)
 {
     struct sw_submission *audit_records = call->submission;

@@ -55,7 +55,7 @@ static void send_counts(struct sw_exchange *x, const struct sw_upload_job *job)
 {
     const int64_t *count = job->count;
     const int status = count[SW_OUTCOME_REFUSED] > 0 ? 422 : 202;
-    const int64_t waiting = count[SW_OUTCOME_PENDING] + count[SW_OUTCOME_HELD];
+    const int64_t waiting = count[SW_OUTCOME_PENDING];
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
 

@@ -93,7 +93,7 @@ extra:
   # The section that each page of the workbench (shell.js) opens, through help/PAGE.html.
   help:
     todo: daily/supervisors.html#每天先看我的待办
-    review: daily/supervisors.html#要第二个人复核的
+    review: daily/supervisors.html#重要改动通报
     assign: daily/supervisors.html#群众和干部的来信
     applications: daily/applications.html#农户扫码申报
     tasks: daily/supervisors.html#走访和任务

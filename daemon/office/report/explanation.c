@@ -252,9 +252,6 @@ static void print_hit(const struct sw_json *rule, FILE *out)
     else if (is(hit, "state", "held"))
         fprintf(out, _("  holds since %.*s, but no warning while nothing is heard of %.*s"),
                 SW_STR_ARG(since), SW_STR_ARG(sw_json_word(hit, "feed")));
-    else if (is(hit, "state", "pinned"))
-        fprintf(out, _("  warning since %.*s, kept until a second person confirms a change"),
-                SW_STR_ARG(since));
     else if (is(hit, "state", "denied"))
         fprintf(out, _("  holds since %.*s, but its records were found wrong"), SW_STR_ARG(since));
     else if (is(hit, "state", "kept"))

@@ -153,17 +153,6 @@ bool sw_absence_lacks_entry(struct sw_absence_search *s, const struct sw_engine 
                        true);
 }
 
-struct sw_str sw_absence_doubt(const struct sw_absence_search *s, sw_time read_at,
-                               struct sw_str event, struct sw_arena *arena)
-{
-    char read[SW_MATCH_SIZE];
-
-    if (!sw_str_drop_end(&event, "}"))
-        return event;
-    sw_import_id(sw_arena_printf(arena, "%s %lld", s->id, (long long)read_at), read);
-    return sw_arena_printf(arena, "%.*s,\"" SW_ROW_DOUBTED "\":\"%s\"}", SW_STR_ARG(event), read);
-}
-
 void sw_absence_free(struct sw_absence_search *s)
 {
     sw_intern_free(&s->listed);

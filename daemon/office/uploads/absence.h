@@ -44,9 +44,6 @@ bool sw_absence_is_disputed(const struct sw_absence_search *s, struct sw_service
  * long read lacked it too. */
 bool sw_absence_lacks_entry(struct sw_absence_search *s, const struct sw_engine *e,
                             struct sw_str ending, struct sw_arena *arena);
-/* Returns the event with the attribute SW_ROW_DOUBTED, for the read that began at `read_at`. */
-struct sw_str sw_absence_doubt(const struct sw_absence_search *s, sw_time read_at,
-                               struct sw_str event, struct sw_arena *arena);
 /* Frees the search's memory. */
 void sw_absence_free(struct sw_absence_search *s);
 

@@ -17,14 +17,6 @@
 
 #define SLICE (SW_SECOND / 100)
 
-enum { FEW_REWRITTEN = 5 /* rows; see rewrites_many() */ };
-
-/* A read's change of a stored row. It is evaluated when all rows have been seen. */
-struct change {
-    struct sw_offer offer;
-    bool is_reversal;
-};
-
 struct sw_apply {
     struct sw_uploads *all;
     struct sw_upload_job *job;
@@ -49,7 +41,8 @@ struct sw_apply {
     uint32_t postponed_done, round_end;
     /* for a subscription's read: */
     struct sw_absence_search absence;
-    SW_ROWS(struct change) changes;
+    /* A read's changes of stored rows, which are offered when all rows have been seen. */
+    SW_ROWS(struct sw_offer) changes;
     uint32_t changes_done;
     uint32_t rewritten;   /* the changes that are neither a void nor a refund */
     uint32_t retractions; /* how many of the absent rows have been dealt with */
@@ -97,12 +90,8 @@ static void count_stored(struct sw_apply *a, uint32_t row, uint32_t line, const 
             sw_str(_("this reversal matches no bill; it is stored, and takes effect if the "
                      "bill arrives later")));
     sw_language_use(before);
-    if (strcmp(ack->reason, SW_NEEDS_APPROVAL) == 0)
-        set_outcome(a, row, SW_OUTCOME_HELD);
-    else
-        set_outcome(a, row,
-                    ack->reason[0] == '\0' || lacks_original ? SW_OUTCOME_STORED
-                                                             : SW_OUTCOME_PENDING);
+    set_outcome(a, row,
+                ack->reason[0] == '\0' || lacks_original ? SW_OUTCOME_STORED : SW_OUTCOME_PENDING);
 }
 
 /* Counts the service's answer. `token` holds the row's number and its line, both 0 for an event
@@ -214,7 +203,7 @@ static void defer_if_change(struct sw_apply *a, struct sw_offer *o)
     if (impact == SW_IMPACT_NONE)
         return;
     o->body = sw_arena_str(&a->arena, o->body);
-    *SW_ADD(a->changes) = (struct change){*o, impact == SW_IMPACT_REVERSAL};
+    *SW_ADD(a->changes) = *o;
     a->rewritten += impact == SW_IMPACT_CHANGE;
     o->body = SW_STR("");
 }
@@ -227,7 +216,7 @@ static struct sw_str adapt_ending(struct sw_apply *a, struct sw_str ending)
         !sw_absence_lacks_entry(&a->absence, sw_service_engine(a->all->service), ending,
                                 &a->scratch))
         return SW_STR("");
-    return sw_absence_doubt(&a->absence, a->job->created, ending, &a->scratch);
+    return ending;
 }
 
 /* Makes an offer that of a subscription, or empties its body if it is to be left out. Returns false
@@ -308,9 +297,6 @@ static bool offer_postponed(struct sw_apply *a)
         a->round_end = a->postponed.n;
         a->table.round++;
     }
-    /* From this round on a row may lower another, which the department has not stated. */
-    if (a->table.round == SW_SAME_TOTAL && sw_upload_is_read(a->job))
-        o.body = sw_absence_doubt(&a->absence, a->job->created, o.body, &a->scratch);
     if (!submit(a, &o))
         return false;
     a->postponed_done++;
@@ -393,25 +379,16 @@ static void queue_resent(struct sw_apply *a, struct sw_str feed)
     queue_event(a, &text);
 }
 
-/* Checks whether a read changes so many rows that the table may have been loaded wrongly. */
-static bool rewrites_many(const struct sw_apply *a)
-{
-    return a->rewritten > FEW_REWRITTEN || (a->rewritten > 1 && a->rewritten > a->job->rows / 2);
-}
-
 /* Offers the next deferred change, unless another row contradicts it. Returns false if the service
  * cannot take it yet. */
 static bool offer_change(struct sw_apply *a)
 {
-    const struct change *c = &a->changes.at[a->changes_done];
-    struct sw_offer o = c->offer;
+    struct sw_offer o = a->changes.at[a->changes_done];
 
     if (!sw_absence_is_disputed(&a->absence, a->all->service, o.body, &a->scratch)) {
-        if (!c->is_reversal && rewrites_many(a))
-            o.body = sw_absence_doubt(&a->absence, a->job->created, o.body, &a->scratch);
         if (!submit(a, &o))
             return false;
-        a->job->retracted += !c->offer.is_row; /* a voided row has no outcome of its own */
+        a->job->retracted += !o.is_row; /* a voided row has no outcome of its own */
     }
     a->changes_done++;
     return true;
@@ -444,7 +421,6 @@ static bool finish_read(struct sw_apply *a)
     }
     o.body =
         sw_row_retraction(e, a->absence.source, a->absence.absent.at[a->retractions], &a->scratch);
-    o.body = sw_absence_doubt(&a->absence, a->job->created, o.body, &a->scratch);
     is_taken = o.body.n == 0 || submit(a, &o);
     a->retractions += is_taken;
     a->job->retracted += is_taken;

@@ -36,11 +36,10 @@ static void put_counts(const struct sw_result *out, const struct sw_consequences
 #define COUNT(outcome) job->count[SW_OUTCOME_##outcome]
 
 #define PREVIEW(FIELD, FIELD_IF)                                                                   \
-    FIELD("stored_count", INTEGER, COUNT(STORED) + COUNT(PENDING) + COUNT(HELD), NULL)             \
+    FIELD("stored_count", INTEGER, COUNT(STORED) + COUNT(PENDING), NULL)                           \
     FIELD("repeated_count", INTEGER, COUNT(REPEATED), NULL)                                        \
     FIELD("refused_count", INTEGER, COUNT(REFUSED), NULL)                                          \
     FIELD("pending_count", INTEGER, COUNT(PENDING), NULL)                                          \
-    FIELD("held_count", INTEGER, COUNT(HELD), NULL)                                                \
     FIELD_IF(true, "consequence_counts", LIST(OBJECT(count_type)), put_counts(&out, found),        \
              .description = "Only for a caller who may use `upload preview`.")
 

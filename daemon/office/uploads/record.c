@@ -128,7 +128,7 @@ static const struct member numbers[] = {
     MEMBER(is_lost), MEMBER(is_posted), MEMBER(since), MEMBER(is_trial), MEMBER(succeeded),
     MEMBER(retracted), MEMBER(missing), MEMBER(is_recent), OUTCOME("unregistered", UNREGISTERED),
     OUTCOME("repeated", REPEATED), OUTCOME("stored", STORED), OUTCOME("pending", PENDING),
-    OUTCOME("held", HELD), OUTCOME("refused", REFUSED),
+    OUTCOME("refused", REFUSED),
     MEMBER(outdated), MEMBER(similar), MEMBER(corrects), MEMBER(next_within),
 };
 /* clang-format on */

@@ -23,7 +23,7 @@ const struct sw_result_type sw_upload_state_type = {
     FIELD("state", CHOICE(sw_upload_state_type), (size_t)job->state, "状态", "STATE")              \
     FIELD("is_confirmed", BOOLEAN, job->is_confirmed != 0, NULL)                                   \
     FIELD("row_count", INTEGER, job->rows, "行数", "ROWS")                                         \
-    FIELD("stored_count", INTEGER, COUNT(STORED) + COUNT(PENDING) + COUNT(HELD), "存入", "STORED") \
+    FIELD("stored_count", INTEGER, COUNT(STORED) + COUNT(PENDING), "存入", "STORED")               \
     FIELD("repeated_count", INTEGER, COUNT(REPEATED), "重复", "REPEATED")                          \
     FIELD("refused_count", INTEGER, COUNT(REFUSED), "拒收", "REFUSED")                             \
     FIELD_IF(import[0] != '\0', "import", TEXT, sw_str(import), "导入编号", "IMPORT")              \
@@ -77,7 +77,7 @@ static void put_members(struct sw_jw *w, const struct sw_json *m, bool has_examp
 static bool is_imported(const struct sw_upload_job *job, const char *import, uint64_t *id)
 {
     return job->state == SW_UPLOAD_DONE && !job->is_retracted && !job->is_backfill &&
-           !sw_upload_is_read(job) && COUNT(STORED) + COUNT(PENDING) + COUNT(HELD) > 0 &&
+           !sw_upload_is_read(job) && COUNT(STORED) + COUNT(PENDING) > 0 &&
            sw_match_id_parse(sw_str(import), id);
 }
 
@@ -85,7 +85,6 @@ static bool is_imported(const struct sw_upload_job *job, const char *import, uin
     FIELD("upload", INTEGER, job->id, "编号", "UPLOAD")                                            \
     PROGRESS(FIELD, FIELD_IF)                                                                      \
     FIELD("pending_count", INTEGER, COUNT(PENDING), "等候登记", "PENDING")                         \
-    FIELD("held_count", INTEGER, COUNT(HELD), "等待审批", "TO BE APPROVED")                        \
     FIELD_IF(sw_upload_is_read(job), "unregistered_count", INTEGER, COUNT(UNREGISTERED),           \
              "不在名册", "UNREGISTERED", .is_rare = true)                                          \
     FIELD_IF(sw_upload_is_read(job), "retracted_count", INTEGER, job->retracted, "已撤回的行",     \
@@ -191,8 +190,8 @@ static void put_entry(struct sw_listing *l, const void *item)
 /* Offers an upload with the newest import of the same file that no later upload has taken. */
 static void offer_upload(struct sw_listing *l, const struct sw_upload_job *job, bool *is_taken)
 {
-    bool has_stored = COUNT(STORED) + COUNT(PENDING) + COUNT(HELD) > 0 ||
-                      (job->whole.n > 0 && job->state == SW_UPLOAD_DONE);
+    bool has_stored =
+        COUNT(STORED) + COUNT(PENDING) > 0 || (job->whole.n > 0 && job->state == SW_UPLOAD_DONE);
     struct entry t = {.job = job};
     uint64_t id = job->import;
     char letters[SW_MATCH_SIZE];

@@ -40,7 +40,6 @@ enum sw_row_outcome {
     SW_OUTCOME_UNREGISTERED, /* a subscribed row about a stranger, which is only counted */
     SW_OUTCOME_STORED,
     SW_OUTCOME_PENDING, /* stored, but its household or person is not registered yet */
-    SW_OUTCOME_HELD,    /* stored, but it waits for approval */
     SW_OUTCOME_REFUSED,
     SW_OUTCOMES
 };

@@ -405,7 +405,6 @@ static bool is_regular_visit_due(const struct page *p)
 
 static struct request request_of(const struct page *p)
 {
-    const struct sw_held_move held = sw_held_move_of(p->e, p->c);
     uint32_t rule = sw_open_question(p->e, p->c->subject);
 
     if (p->is_voting)
@@ -413,9 +412,6 @@ static struct request request_of(const struct page *p)
                                 rule == SW_NONE ? SW_STR("") : p->e->rules->rule[rule].question};
     if (is_former_voter(p))
         return (struct request){.name = "voting_ended"};
-    if (held.event == ON_NOT_TRUE)
-        return (struct request){
-            .name = sw_is_same_person(p->e, p->cadre, held.by) ? "await_confirmation" : "confirm"};
     if (sw_case_has_new_alert(p->e, p->c) && !sw_is_area(p->c->subject))
         return (struct request){.name = p->c->level == p->e->rules->n_levels ? "new_highest_alert"
                                                                              : "new_alert"};

@@ -11,11 +11,10 @@
 const struct sw_result_type sw_consequence_kind_type = {
     "ConsequenceKind",
     SW_CHOICES(SW_CHOICE("rises", "预警升级"), SW_CHOICE("falls", "预警降级"),
-               SW_CHOICE("held", "要另一个人复核"), SW_CHOICE("ended", "销户"),
-               SW_CHOICE("unlisted", "移出部门名单"), SW_CHOICE("moved", "迁移"),
-               SW_CHOICE("members", "成员增减"), SW_CHOICE("added", "新增"),
-               SW_CHOICE("listed", "列入部门名单"), SW_CHOICE("changed", "其他变化"),
-               SW_CHOICE("refused", "有问题的行"))};
+               SW_CHOICE("ended", "销户"), SW_CHOICE("unlisted", "移出部门名单"),
+               SW_CHOICE("moved", "迁移"), SW_CHOICE("members", "成员增减"),
+               SW_CHOICE("added", "新增"), SW_CHOICE("listed", "列入部门名单"),
+               SW_CHOICE("changed", "其他变化"), SW_CHOICE("refused", "有问题的行"))};
 
 /* ---- one moment --------------------------------------------------------------------------- */
 
@@ -42,7 +41,6 @@ struct family {
 struct sw_family_states {
     struct sw_arena arena;
     SW_ROWS(struct family) all; /* indexed like the households */
-    uint32_t last_review;       /* the number of the newest review item */
 };
 
 static struct sw_str texts_of(struct sw_engine *e, uint32_t household, struct sw_arena *arena)
@@ -159,7 +157,6 @@ struct sw_family_states *sw_families_record(const struct sw_engine *e)
     struct sw_family_states *f = sw_calloc(1, sizeof(*f));
     struct sw_engine *view = sw_view_open(e, e->rules, e->today);
 
-    f->last_review = e->reviews->last_number;
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
         *SW_ADD(f->all) = family_of(view, h, &f->arena);
         sw_arena_reset(&view->arena);
@@ -304,22 +301,6 @@ static void compare_levels(struct change *c)
     }
 }
 
-static void describe_held(struct change *c, uint32_t last_review)
-{
-    size_t n;
-    const struct sw_held_effect *held = sw_effects_of(c->e, c->household, &n);
-
-    for (size_t i = 0; i < n; i++) {
-        struct sw_str text;
-
-        if (held[i].item <= last_review)
-            continue;
-        text = sw_effect_kind_of(&held[i])->describe(c->e, &held[i]);
-        DESCRIBE(c, "复核同意后：%.*s", SW_STR_ARG(text));
-        c->kinds |= KIND(HELD);
-    }
-}
-
 /* ---- entries ------------------------------------------------------------------------------ */
 
 static void put_kinds(const struct sw_result *out, unsigned int kinds)
@@ -355,7 +336,7 @@ struct ranked {
     struct sw_str entry;
 };
 
-/* Returns a change as an entry in `arena`. Changes of levels, waits and ends rank first, by the
+/* Returns a change as an entry in `arena`. Changes of levels and ends rank first, by the
  * highest level concerned; the others follow by kind. */
 static struct ranked entry_of(const struct change *c, struct sw_arena *arena)
 {
@@ -408,7 +389,6 @@ struct sw_consequences sw_families_compare(struct sw_family_states *before,
             c.before = before->all.at[h];
         compare_register(&c);
         compare_levels(&c);
-        describe_held(&c, before->last_review);
         if (c.kinds == 0 && c.detail.n > 0)
             c.kinds = KIND(CHANGED);
         if (c.kinds != 0)

@@ -9,7 +9,6 @@
 enum sw_consequence_kind {
     SW_CONSEQUENCE_RISES,
     SW_CONSEQUENCE_FALLS,    /* at once, or after the level's hold period */
-    SW_CONSEQUENCE_HELD,     /* a change waits for a second person */
     SW_CONSEQUENCE_ENDED,    /* or merged into another family */
     SW_CONSEQUENCE_UNLISTED, /* an entry in a department's list ends */
     SW_CONSEQUENCE_MOVED,

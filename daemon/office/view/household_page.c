@@ -384,8 +384,6 @@ static void put_forwarded(const struct sw_result *out, uint32_t household)
              sw_plan_put(out, household), "一户一策", "PLAN")                                      \
     FIELD("open_tasks", LIST(OBJECT(sw_task_type)), sw_tasks_of_household_put(out, household),     \
           "待办", "TASKS")                                                                         \
-    FIELD("fact_corrections", LIST(OBJECT(sw_correction_type)),                                    \
-          sw_corrections_of_household_put(out, household), "待复核的更正", "CORRECTIONS")          \
     FIELD("forwarded_visits", LIST(TEXT), put_forwarded(out, household), "送晚了的走访",           \
           "LATE VISITS")                                                                           \
     FIELD("income_course", LIST(OBJECT(sw_income_point_type)),                                     \

@@ -75,7 +75,6 @@ static bool is_estimated(const struct sw_engine *e, uint32_t household)
     const struct sw_stream *st = &e->rules->schema->streams[SW_FACTS];
     struct sw_value value[SW_FIELDS_MAX];
     struct sw_cursor c = {.stream = SW_FACTS, .buffer = value};
-    const struct sw_review_item *waiting;
     uint32_t field;
 
     if (sw_stream_field(st, SW_STR("cushion"), &field) == NULL)
@@ -85,10 +84,6 @@ static bool is_estimated(const struct sw_engine *e, uint32_t household)
     while (sw_history_next(st, &c)) {
         if (value[field].kind != SW_KUNKNOWN &&
             sw_civil_of(c.day).year == sw_civil_of(e->today).year)
-            return true;
-    }
-    for (uint32_t at = 0; (waiting = sw_correction_next(e, household, &at)) != NULL;) {
-        if (strstr(waiting->details, "cushion") != NULL)
             return true;
     }
     return false;

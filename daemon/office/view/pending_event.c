@@ -2,7 +2,6 @@
  * household or person is not registered, or while the county has not decided which person it is
  * about. */
 #include "core/engine/feeds/feeds.h"
-#include "core/engine/held/held_events.h"
 #include "office/view/event.h"
 #include <shouwang/base/pseudonym.h>
 
@@ -11,8 +10,7 @@ static const struct sw_result_type pending_state = {
     SW_CHOICES(SW_CHOICE("waiting", "等候登记"),
                SW_CHOICE("doubtful", "身份待核对", "see match list"),
                SW_CHOICE("serious", "情况严重"), SW_CHOICE("declined", "不是名册里的人"),
-               SW_CHOICE("withdrawn", "已撤销"), SW_CHOICE("refused", "未受理"),
-               SW_CHOICE("held", "已补登，等批准", "registration awaits approval"))};
+               SW_CHOICE("withdrawn", "已撤销"), SW_CHOICE("refused", "未受理"))};
 
 static bool is_declined(const struct sw_engine *e, const struct sw_pending_event *p)
 {
@@ -21,8 +19,7 @@ static bool is_declined(const struct sw_engine *e, const struct sw_pending_event
     return m != NULL && m->person == SW_NONE;
 }
 
-static const char *state_of(struct sw_engine *e, const struct sw_pending_person *row,
-                            struct sw_str idno)
+static const char *state_of(struct sw_engine *e, const struct sw_pending_person *row)
 {
     const struct sw_pending_event *p = row->fullest;
 
@@ -30,8 +27,6 @@ static const char *state_of(struct sw_engine *e, const struct sw_pending_person 
         return "refused";
     if (p->withdrawn && row->amount == 0)
         return "withdrawn";
-    if (sw_idno_is_held(e, idno))
-        return "held";
     if (is_declined(e, p))
         return "declined";
     if (row->is_serious)
@@ -49,14 +44,14 @@ static const char *state_of(struct sw_engine *e, const struct sw_pending_person 
     FIELD("event_count", INTEGER, row->events, NULL)                                               \
     FIELD_IF(idno.n > 0, "idno", IDNO, idno, NULL)                                                 \
     FIELD("is_large", BOOLEAN, row->large_since != 0,                                              \
-          .description = "Dropping this person's bills needs a second person.")                    \
+          .description = "Dropping this person's bills is reported to another officer.")           \
     FIELD("waiting_days", INTEGER, e->today - sw_zone_day(s->zone, arrived), "天数", "DAYS")       \
     FIELD("event_type", ENUM(sw_event_type_type), env.type, "事件", "EVENT")                       \
     FIELD("event_source", TEXT, env.source, "来源", "FROM")                                        \
     FIELD("event_id", TEXT, env.id, "部门的编号", "ITS ID", .is_wide = true)                       \
     FIELD("subject", TEXT, env.subject, "对象", "SUBJECT")                                         \
     FIELD_IF(missing.n > 0, "waits_for", TEXT, missing, "等待", "WAITS FOR")                       \
-    FIELD("state", ENUM(pending_state), sw_str(state_of(e, row, idno)), "状态", "STATE")           \
+    FIELD("state", ENUM(pending_state), sw_str(state_of(e, row)), "状态", "STATE")                 \
     FIELD("is_serious", BOOLEAN, row->is_serious, NULL)                                            \
     FIELD("is_withdrawn", BOOLEAN, p->withdrawn && row->amount == 0, NULL)                         \
     FIELD("is_doubtful", BOOLEAN, p->doubt > SW_DOUBT_UNKNOWN || is_declined(e, p),                \

@@ -13,7 +13,6 @@
  * during the outage are sent when it ends. */
 #include "base/i18n.h"
 #include "base/log.h"
-#include "core/engine/held/held_events.h"
 #include "service_internal.h"
 
 #define HOUR (3600 * SW_SECOND)
@@ -161,9 +160,8 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now)
         bool first = sw_engine_day(p->engine) == SW_DAY_NEVER;
         sw_time next =
             first ? sw_zone_midnight(zone, sw_zone_day(zone, now)) : sw_engine_next(p->engine);
-        struct sw_str step = sw_held_next_step(p->engine, &p->open->arena);
 
-        if (next <= now || step.n > 0) {
+        if (next <= now) {
             if (p->conf.loop != NULL && p->with_writer >= PIPELINE &&
                 p->open->fx.arena.used > BATCH_BYTES)
                 return false;
@@ -171,10 +169,7 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now)
                 until = ev_time() + TURN;
             else if (p->conf.loop != NULL && ev_time() > until)
                 return false;
-            if (next <= now)
-                tick(p, next, now);
-            else
-                sw_service_apply_own(p, SW_IN_EVENT, now, step);
+            tick(p, next, now);
             continue;
         }
         if (follow_outage(p, now, false))

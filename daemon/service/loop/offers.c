@@ -6,7 +6,6 @@
 #include "base/utf8.h"
 #include "core/engine/erase/erase.h"
 #include "core/engine/feeds/row_versions.h"
-#include "core/engine/held/held_events.h"
 #include "core/engine/notify/delivery_status.h"
 #include "core/engine/review.h"
 #include "core/model/cloudevent.h"
@@ -198,8 +197,7 @@ static void list_if_missed(struct sw_service *p, const struct sw_offer *o, struc
 {
     struct sw_refused refused;
 
-    if (o->event.reverses.n == 0 || is_table_row(o) || o->backfill ||
-        sw_last_input_is_held(p->engine))
+    if (o->event.reverses.n == 0 || is_table_row(o) || o->backfill)
         return;
     if (p->search.second != p->now / SW_SECOND) {
         p->search.second = p->now / SW_SECOND;
@@ -224,16 +222,6 @@ static void list_unknown_size(struct sw_service *p, const struct sw_offer *o)
             _("the household is stored without its size, so it may look richer than it is; send "
               "members_n again as a number, such as 5"));
     sw_service_store_rejected(p, o, &refused);
-}
-
-/* Takes the first step for held events whose item the last input has ended, so that the step is in
- * the same commit as that decision. sw_service_catch_up() takes the others. */
-static void start_held_events(struct sw_service *p)
-{
-    const struct sw_str step = sw_held_next_step(p->engine, &p->open->arena);
-
-    if (step.n > 0)
-        sw_service_apply_own(p, SW_IN_EVENT, p->now, step);
 }
 
 /* Counts and logs the fields that a stored event has lost, and returns the warning for its sender.
@@ -283,17 +271,13 @@ static bool take(struct sw_service *p, const struct sw_offer *o, const struct sw
     if (verdict == SW_VERDICT_ACCEPTED) {
         p->counts.accepted++;
         sw_service_feed(p, o->feed)->accepted++;
-        wait_for_commit(p, o, SW_ACK_STORED,
-                        sw_last_input_is_held(p->engine) ? SW_NEEDS_APPROVAL
-                        : refused.why == SW_ACCEPTED     ? ""
-                                                         : sw_refusal_name(refused.why),
-                        tidied->ignored > 0 ? warn_of_ignored(p, o, tidied, arena)
-                                            : action_refusal(p));
+        wait_for_commit(
+            p, o, SW_ACK_STORED, refused.why == SW_ACCEPTED ? "" : sw_refusal_name(refused.why),
+            tidied->ignored > 0 ? warn_of_ignored(p, o, tidied, arena) : action_refusal(p));
         list_if_missed(p, o, arena);
         if (tidied->lacks_size)
             list_unknown_size(p, o);
         sw_service_defer_if_repeated(p);
-        start_held_events(p);
     } else if (verdict == SW_VERDICT_DUPLICATE) {
         p->counts.duplicates++;
         sw_service_feed(p, o->feed)->duplicates++;

@@ -2,7 +2,6 @@
  * outside arrive through offers.c, and batch.c commits their effects. */
 #include "base/clock.h"
 #include "core/engine/apply/dispatch.h"
-#include "core/engine/held/held_events.h"
 #include "crashes.h"
 #include "service/loop/rehearsal.h"
 #include "service_internal.h"
@@ -54,7 +53,7 @@ enum sw_verdict sw_service_apply(struct sw_service *p, const struct sw_offer *o,
                                      &refused->why, &refused->err);
     p->now = now;
     if (verdict == SW_VERDICT_ACCEPTED)
-        sw_service_add_input(p, sw_input_as_logged(p->engine, in));
+        sw_service_add_input(p, in);
     return verdict;
 }
 

@@ -42,9 +42,6 @@ enum sw_ack_kind {
     SW_ACK_LATER
 };
 
-/* The reason in the acknowledgement of a stored change of staff that waits for approval. */
-#define SW_NEEDS_APPROVAL "needs_approval"
-
 struct sw_ack {
     enum sw_ack_kind kind;
     /* A short code, from sw_refusal_name(), for why the input was rejected, or why a stored event

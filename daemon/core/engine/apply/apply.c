@@ -1,17 +1,17 @@
-/* apply.c - applies a department's event. Begin with sw_sw_apply_event(), at the end.
+/* apply.c - applies a department's event. Begin with sw_apply_event(), at the end.
  *
  * An event is added to a history, and the subjects that it affects are then evaluated. An area
  * event can affect many households, so it only makes them due. Ticks then evaluate a bounded number
  * each, and no single input takes long. */
 #include "base/i18n.h"
 #include "core/engine/benefits/referrals.h"
-#include "core/engine/evaluate/edits.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/help.h"
 #include "core/engine/feeds/row_versions.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/replies/findings.h"
 #include "core/engine/state/audit_trail.h"
+#include "core/engine/state/change_reports.h"
 #include "core/model/imported.h"
 #include "core/model/rights.h"
 #include <shouwang/base/json.h>
@@ -75,13 +75,6 @@ static enum sw_verdict refuse_as_too_old(struct sw_engine *e, const struct sw_en
                      SW_STR_ARG(env->type), ev->stream->retention);
 }
 
-/* Refuses an event that could hide a later alert, if it can no longer be noted as an edit. */
-static bool is_one_edit_too_many(struct sw_engine *e, const struct sw_event *ev)
-{
-    return sw_needs_second_person(e) && !ev->is_area &&
-           sw_can_hide_later_alert(e, ev->stream->id) && sw_edits_refuse_more(e, ev->subject);
-}
-
 /* Reads and checks the event. Returns false, with a verdict, if it is not to be recorded now. */
 static bool parse(struct sw_engine *e, struct sw_str body, struct arrival *a)
 {
@@ -94,7 +87,7 @@ static bool parse(struct sw_engine *e, struct sw_str body, struct arrival *a)
         a->verdict = SW_VERDICT_ACCEPTED;
     else if (e->ctx.why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, ev))
         a->verdict = sw_pending_add(e, body, a->env, ev);
-    else if (e->ctx.why != SW_ACCEPTED || is_one_edit_too_many(e, ev))
+    else if (e->ctx.why != SW_ACCEPTED)
         a->verdict = SW_VERDICT_REJECTED;
     else
         return true;
@@ -141,16 +134,17 @@ static void add_stream(struct sw_unevaluated *u, const struct sw_stream *st)
     u->stream[u->n_streams++] = (uint16_t)st->id;
 }
 
-/* Checks whether an event can be evaluated together with others, which loses its author. */
+/* Checks whether an event can be evaluated together with others. That loses its author, who has to
+ * be known if a serious level of the household or of its areas falls. */
 static bool may_defer(const struct sw_engine *e, const struct sw_event *ev)
 {
     if (!sw_needs_second_person(e))
         return true;
     for (uint32_t a = sw_place_of(e, ev->subject); a != SW_NONE; a = e->registry.area[a].parent) {
-        if (sw_is_protected(e, AREA_BIT | a))
+        if (sw_level_is_serious(e, sw_subject_of(e, AREA_BIT | a)->level))
             return false;
     }
-    return !sw_is_protected(e, ev->subject);
+    return !sw_level_is_serious(e, sw_subject_of(e, ev->subject)->level);
 }
 
 /* Evaluates the household of an event that was just recorded. If the household's evaluation is put
@@ -239,8 +233,11 @@ static void score(struct sw_engine *e, const struct arrival *a)
 
 /* ---- the office's records -------------------------------------------------------------------- */
 
-void sw_event_credit_feed(struct sw_engine *e, const struct sw_envelope *env,
-                          const struct sw_event *ev)
+/* Records that the feed which sent the event is alive. Counts the event as a row of a batch only if
+ * that feed is the usual one for the event's type: a clinic's bills, for example, say nothing about
+ * the insurer's feed. An entry made on a page belongs to no batch. */
+static void credit_feed(struct sw_engine *e, const struct sw_envelope *env,
+                        const struct sw_event *ev)
 {
     uint32_t feed = sw_feed_of_event(e->rules->schema, ev->stream, env->source);
 
@@ -253,7 +250,8 @@ void sw_event_credit_feed(struct sw_engine *e, const struct sw_envelope *env,
         sw_batch_count(e, ev);
 }
 
-/* Enters a recorded event in the lists of imports and feeds, and in the audit trail. */
+/* Enters a recorded event in the lists of imports and feeds, and in the audit trail. Reports an
+ * account that takes back a record. */
 static void keep_office_records(struct sw_engine *e, const struct sw_envelope *env,
                                 const struct sw_event *ev)
 {
@@ -262,7 +260,8 @@ static void keep_office_records(struct sw_engine *e, const struct sw_envelope *e
     sw_row_note(e, env, ev);
     sw_audit_report(e, env, ev);
     sw_emergency_follow_event(e, env, ev);
-    sw_event_credit_feed(e, env, ev);
+    credit_feed(e, env, ev);
+    sw_reversal_report(e, sw_event_subject(ev), ev);
 }
 
 /* Enters the visit or the help that an event reports on the household's case. */
@@ -299,33 +298,6 @@ static void follow_register(struct sw_engine *e, const struct sw_event *ev,
         sw_follow_members(e, ev->subject);
 }
 
-static void note_event_edit(struct sw_engine *e, const struct sw_event *ev, bool is_new)
-{
-    const uint32_t subject = sw_event_subject(ev);
-
-    if (is_new && ev->has_data && !sw_edit_note_repaid(e, subject, ev))
-        sw_edit_note_record(e, subject, ev->stream->id, ev->key);
-    else if (!is_new && !e->ctx.replaying && sw_has_edits(e, subject))
-        sw_due_today(e, subject, REMOVAL_NONE); /* the newer statement may be one of the edits */
-}
-
-/* Accepts a repeat, so that it is logged, only if it bears on one account's refund. A replay has no
- * edits to check that with, so it accepts every repeat that may have been logged. */
-static enum sw_verdict apply_repeat(struct sw_engine *e, const struct sw_history *history,
-                                    const struct sw_event *ev)
-{
-    bool matters = e->ctx.replaying
-                       ? ev->reverses != 0 || ev->stream->large != 0 || ev->stream->is_help ||
-                             sw_history_is_reversed(history, ev->key)
-                       : sw_edits_follow_repeat(e, ev);
-
-    if (matters && ev->has_data && !ev->is_area) {
-        e->ctx.event_day = sw_event_case_day(e, ev);
-        follow_event(e, ev, NULL, REMOVAL_NONE);
-    }
-    return matters ? SW_VERDICT_ACCEPTED : SW_VERDICT_DUPLICATE;
-}
-
 /* Updates the earlier data that a recorded event retracts or replaces, and what follows from it. */
 static void update_earlier_data(struct sw_engine *e, struct sw_history *history, struct arrival *a)
 {
@@ -340,7 +312,6 @@ static void update_earlier_data(struct sw_engine *e, struct sw_history *history,
     }
     e->ctx.event_day = sw_event_case_day(e, ev);
     e->ctx.is_statement = ev->stream->replaces != SW_REPLACES_NONE;
-    note_event_edit(e, ev, a->is_new);
     if (ev->is_area)
         return;
     if (ev->reverses != 0)
@@ -362,7 +333,7 @@ static bool record(struct sw_engine *e, struct arrival *a)
     ev->is_row = sw_str_starts(a->env->source, SW_STR(SW_TABLE_SOURCE));
     a->help = sw_help_before_event(e, ev);
     switch (sw_history_add(history, ev)) {
-    case SW_RECORDED_REPEAT: a->verdict = apply_repeat(e, history, ev); return false;
+    case SW_RECORDED_REPEAT: a->verdict = SW_VERDICT_DUPLICATE; return false;
     case SW_RECORDED_REUSED:
         e->ctx.why = sw_event_reused(a->env, e->ctx.err);
         a->verdict = SW_VERDICT_REJECTED;

@@ -7,7 +7,6 @@
 #include "core/engine/erase/erase.h"
 #include "core/engine/evaluate/tasks.h"
 #include "core/engine/feeds/retraction.h"
-#include "core/engine/held/held_events.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/replies/findings.h"
@@ -201,8 +200,6 @@ static const struct handler {
     {TYPE(SW_UPLOAD_CLOSED), sw_open_uploads_apply, 0},
     {TYPE(SW_UPLOAD_LOST), sw_open_uploads_apply, 0},
     {TYPE(SW_DIFFERENCE_RESOLVE), sw_difference_resolve, 0},
-    {TYPE(SW_HELD_APPLY), sw_held_step, 0},
-    {TYPE(SW_HELD_DISCARD), sw_held_step, 0},
     {TYPE(SW_TUNING_PROPOSE), sw_tuning_propose, IS_COMMAND},
     {TYPE(SW_CASE_ACT), sw_case_act_apply, IS_DECISION},
     {TYPE(SW_REVIEW_APPROVE), sw_review_decide, IS_ONCE},
@@ -274,14 +271,6 @@ static enum sw_verdict apply_once(struct sw_engine *e, const struct handler *h,
     return verdict;
 }
 
-enum sw_verdict sw_unheld_event_apply(struct sw_engine *e, struct sw_str body,
-                                      const struct sw_envelope *env)
-{
-    const struct handler *h = find_handler(env->type);
-
-    return h == NULL ? sw_apply_event(e, body, env) : h->apply(e, env);
-}
-
 enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *in)
 {
     const struct handler *h;
@@ -304,8 +293,6 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
         return verdict;
     h = find_handler(env.type);
     sw_author_read(e, &env, h != NULL && (h->flags & (IS_DECISION | IS_ACT)) != 0);
-    if (sw_needs_second_person(e) && sw_guard_holds(e, env, &verdict))
-        return verdict;
     if (h == NULL)
         return sw_apply_event(e, in->body, &env);
     sw_before_change(e, SW_NONE);

@@ -1,6 +1,5 @@
 /* register.c - applies a change of the register, and evaluates the households that it affects. */
 #include "base/i18n.h"
-#include "core/engine/evaluate/edits.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/audit_trail.h"
 #include "core/engine/state/change_reports.h"
@@ -56,21 +55,6 @@ static uint32_t registered_household(const struct sw_engine *e, const struct sw_
                                                                                        : SW_NONE;
 }
 
-/* Notes a change of the register as an edit. `restated` is the household whose own facts the event
- * gives again, or SW_NONE. */
-static void note_register_edit(struct sw_engine *e, const struct sw_envelope *env,
-                               const struct sw_changed *c, uint32_t restated)
-{
-    if (!sw_needs_second_person(e) || c->household == SW_NONE || c->merged)
-        return;
-    if (restated != SW_NONE)
-        sw_edit_note_record(e, restated, SW_FACTS,
-                            c->undo != NULL ? c->undo->key
-                                            : sw_event_key(&e->registry, env->source, env->id));
-    else if (env->has_time && env->time > e->now && sw_is_protected(e, c->household))
-        sw_edit_note_other(e, c->household, REMOVAL_NONE, sw_local_day(e, env->time) + 1);
-}
-
 /* Evaluates the areas that contain a household after a change of the register has retracted one of
  * the household's events. Does nothing unless a rule about areas reads that type of event. */
 static void evaluate_areas_after_retraction(struct sw_engine *e, const struct sw_changed *c)
@@ -106,13 +90,11 @@ static void assess_changed(struct sw_engine *e, const struct sw_changed *c, bool
 enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
     uint32_t known = registered_household(e, env);
-    bool is_new = known == SW_NONE ? sw_str_starts(env->subject, SW_STR("household/"))
-                                   : sw_guard_completes_registration(e, env, known);
+    bool is_new = known == SW_NONE && sw_str_starts(env->subject, SW_STR("household/"));
     uint32_t idno = idno_of(e, env);
+    const struct sw_entry_before before = sw_entry_before(e, env);
     struct sw_changed changed;
 
-    if (sw_edits_refuse_more(e, known))
-        return SW_VERDICT_REJECTED;
     if (is_typed_number(e, env) && lacks_permission(e, env))
         return sw_refuse(
             e, SW_REFUSED_CONFLICT,
@@ -135,13 +117,11 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
     sw_grow_registered(e);
     if (changed.recoded != SW_NONE)
         sw_follow_recode(e, changed.recoded);
+    sw_register_report(e, env, &before, &changed);
     sw_follow_moves(e, &changed);
     sw_applications_link(e, changed.household);
-    if (changed.merged)
-        sw_corrections_drop(e, changed.left);
     if (changed.reverses != 0)
         sw_pending_withdraw(e, env, changed.reverses);
-    note_register_edit(e, env, &changed, known);
     if (sw_event_destination(env).n > 0)
         sw_case_end_by_departure(e, changed.household);
     assess_changed(e, &changed, is_new);
@@ -150,6 +130,6 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
     if (is_typed_number(e, env) && !sw_is_register_row(env) && idno_of(e, env) != idno)
         sw_change_report(e, changed.household,
                          SW_STR("登记了一位成员的身份证号，部门按这个号报来的记录都算作这户的"));
-    sw_pending_retry(e, env, idno, sw_guard_keeps_bills(e, env));
+    sw_pending_retry(e, env, idno);
     return SW_VERDICT_ACCEPTED;
 }

@@ -9,7 +9,6 @@
 #include "base/scan.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/monitoring/conditions.h"
-#include "core/engine/cases/second_person/visit_facts.h"
 #include "core/engine/evaluate/own_events.h"
 #include "core/engine/state/records.h"
 
@@ -179,8 +178,6 @@ void sw_case_enter(struct sw_engine *e, uint32_t index, enum sw_case_event event
     if (now->procedure != was->procedure)
         sw_public_notice_drop_hold(e, c);
     sw_approvals_follow(e, c, before, event, who);
-    sw_effects_drop(e, c->subject, HELD_MOVE);
-    sw_effects_drop(e, c->subject, HELD_EXTENSION);
     if ((event == ON_MERGED || event == ON_MOVED_AWAY) && !was->cleared)
         c->cleared = e->today; /* another case goes on, so the rules must see no "case.cleared" */
     else if ((now->cleared || now->end) && !was->cleared && event != ON_WITHDRAWN)
@@ -277,12 +274,9 @@ bool sw_case_time_out(struct sw_engine *e, uint32_t index)
     struct sw_case *c = sw_case_edit(e, index);
 
     if (e->rules->workflow->move[c->state][ON_DUE].next == WORKFLOW_REFUSED ||
-        sw_public_notice_is_held(e, c))
+        sw_public_notice_is_held(e, c) ||
+        (!sw_case_is_asking(e, c) && sw_move_lacks_second(e, c, ON_DUE, SW_NONE)))
         return false;
-    if (!sw_case_is_asking(e, c) && sw_move_lacks_second(e, c, ON_DUE, SW_NONE)) {
-        sw_move_hold(e, index, &(struct sw_act){.event = ON_DUE, .by = SW_NONE});
-        return false;
-    }
     sw_step(e, index, STEP_DUE, "“%.*s”时间到",
             SW_STR_ARG(e->rules->workflow->state[c->state].label));
     sw_case_by_engine(e, index, ON_DUE);
@@ -395,7 +389,7 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     struct sw_str refusal;
 
     if (denies_new_alert(e, c, a))
-        return not_township;
+        return sw_denial_refusal(e, c, a->by);
     if (m->next == WORKFLOW_REFUSED || (c->kind == CASE_ROUTINE && c->closed != SW_DAY_NEVER))
         return not_in_this_state(e, c);
     if (!is_admitted(e, c, m, a->by, roles))
@@ -424,6 +418,10 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
                                sw_case_number(e, sw_open_case(e, c->subject)));
     if (sw_new_alert_blocks(e, c, event))
         return SW_STR("这户有新的预警，请先入户核实并答复");
+    /* Only "not true" has a built-in state in which to wait for the second person. */
+    if ((event != ON_NOT_TRUE || e->rules->workflow->confirming == WORKFLOW_REFUSED) &&
+        sw_move_lacks_second(e, c, event, a->by))
+        return SW_STR("这一步要两个人：一个人提出，另一个人同意");
     refusal = sw_procedure_refusal(e, c, event);
     return refusal.n > 0 ? refusal : sw_conditions_refusal(e, c, sw_case_required(e, c, event));
 }
@@ -462,8 +460,7 @@ bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw
     uint8_t roles = sw_case_roles(e, index, cadre);
 
     return (roles & ~SW_IS_INFORMANT) != 0 &&
-           (m->next != c->state || m->action != DO_NOTHING || sw_case_has_new_alert(e, c) ||
-            sw_extension_is_seconded(e, c, event, cadre)) &&
+           (m->next != c->state || m->action != DO_NOTHING || sw_case_has_new_alert(e, c)) &&
            why_not(e, index, &a, event, roles).n == 0;
 }
 
@@ -589,6 +586,8 @@ static void ask_to_confirm(struct sw_engine *e, uint32_t index, const struct sw_
 {
     const struct sw_case before = *sw_case_at(e, index);
 
+    if (!a->is_visit_recorded)
+        sw_case_record_visit(e, sw_case_at(e, index), a->by);
     sw_step_by(e, index, STEP_NOT_TRUE, sw_cadre_id(e, a->by), words_of(e, a));
     sw_case_edit(e, index)->proposer = a->by;
     sw_case_enter(e, index, ON_NOT_TRUE, e->rules->workflow->confirming, a->by);
@@ -612,28 +611,6 @@ static void deny_new_alert(struct sw_engine *e, uint32_t index, const struct sw_
     sw_new_alert_end(e, index);
 }
 
-/* Records an action that needs a second person, and asks one. */
-static void await_second(struct sw_engine *e, uint32_t index, const struct sw_act *a)
-{
-    const struct sw_case *c = &e->cases->at[index];
-    const uint8_t confirming = e->rules->workflow->confirming;
-    const struct sw_str words = words_of(e, a);
-
-    if (a->event == ON_NOT_TRUE && !denies_new_alert(e, c, a) && confirming != WORKFLOW_REFUSED) {
-        if (!a->is_visit_recorded)
-            sw_case_record_visit(e, c, a->by);
-        ask_to_confirm(e, index, a);
-        return;
-    }
-    sw_step_by(e, index, (enum sw_step)ON_ACKNOWLEDGED, sw_cadre_id(e, a->by),
-               sw_arena_printf(&e->arena, "答复“%s”，等另一个人复核%s%.*s",
-                               sw_case_event_label(a->event), words.n > 0 ? "：" : "",
-                               SW_STR_ARG(words)));
-    if (logs_measure(e, c, a->event))
-        sw_measure_log(e, index, a);
-    sw_move_hold(e, index, a);
-}
-
 /* Checks whether `event` from the cadre `by` has left undone what the case owed `before` it. */
 static bool leaves_step_undone(const struct sw_engine *e, const struct sw_case *c,
                                const struct sw_case *before, enum sw_case_event event, uint32_t by)
@@ -652,12 +629,12 @@ static void carry_out(struct sw_engine *e, uint32_t index, const struct sw_act *
 {
     const struct sw_case *c = &e->cases->at[index];
     const struct sw_case before = *c;
-    const bool is_seconded = sw_extension_is_seconded(e, c, event, a->by);
 
     if (verdict_of(a->event) != VERDICT_NONE && !a->is_visit_recorded)
         sw_case_record_visit(e, c, a->by);
     if (denies_new_alert(e, c, a)) {
         deny_new_alert(e, index, a);
+        sw_witness_request(e, index, a, &before);
         return;
     }
     note(e, index, a, event);
@@ -672,10 +649,7 @@ static void carry_out(struct sw_engine *e, uint32_t index, const struct sw_act *
         sw_step_continue(e, index, &before);
     if (event == ON_NOT_TRUE && c->closed != SW_DAY_NEVER)
         sw_retract_reports(e, c->subject, false);
-    if (!is_seconded)
-        sw_extension_guard(e, index, a, &before);
-    else if (c->state == before.state)
-        sw_extension_grant(e, index);
+    sw_witness_request(e, index, a, &before);
 }
 
 void sw_case_take_help(struct sw_engine *e, uint32_t index, const struct sw_act *a,
@@ -694,28 +668,7 @@ void sw_case_take_help(struct sw_engine *e, uint32_t index, const struct sw_act 
     describe_move(e, index, a, ON_MEASURE);
     move(e, index, ON_MEASURE, a->by, NULL);
     if (!is_seconded)
-        sw_extension_guard(e, index, a, &before);
-}
-
-void sw_held_move_apply(struct sw_engine *e, uint32_t index, struct sw_held_move held,
-                        uint32_t second)
-{
-    const struct sw_str name = second == SW_NONE
-                                   ? SW_STR("")
-                                   : sw_registry_text(&e->registry, e->registry.cadre[second].name);
-    const struct sw_act a = {.event = held.event,
-                             .by = held.by,
-                             .category = held.category,
-                             .text =
-                                 sw_arena_printf(&e->arena, "经%.*s复核同意", SW_STR_ARG(name))};
-
-    sw_case_changed(e, index);
-    if (held.by != SW_NONE) {
-        carry_out(e, index, &a, a.event);
-    } else if (held.event == ON_DUE) {
-        sw_step_by(e, index, STEP_DUE, SW_STR("engine"), a.text);
-        sw_case_by_engine(e, index, ON_DUE);
-    }
+        sw_witness_request(e, index, a, &before);
 }
 
 /* Checks whether the action only repeats what another person's vote has closed the case with, at
@@ -747,7 +700,6 @@ static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_ac
     struct sw_case *c = sw_case_edit(e, index);
     uint8_t roles = sw_case_roles(e, index, a->by);
     const bool is_seconded = repeats_vote(e, c, a);
-    const struct sw_unconfirmed_visit visit = sw_unconfirmed_visit_of(e, c);
     struct sw_str why = has_changed(e, c, a);
     enum sw_case_event event;
 
@@ -782,13 +734,10 @@ static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_ac
     c->asked_of = SW_NONE;
     c->asked = (uint8_t)a->event;
     sw_case_changed(e, index);
-    if (!is_seconded && sw_move_lacks_second(e, c, event, a->by)) {
-        await_second(e, index, a);
-        return SW_STR("");
-    }
-    carry_out(e, index, a, event);
-    if (event == ON_NOT_TRUE)
-        sw_visit_approve_facts(e, visit, a->by);
+    if (!is_seconded && sw_move_lacks_second(e, c, event, a->by))
+        ask_to_confirm(e, index, a);
+    else
+        carry_out(e, index, a, event);
     return SW_STR("");
 }
 

@@ -1,6 +1,6 @@
 /* assess.c - evaluates a household or area and then updates its case. */
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/evaluate/edits.h"
+#include "core/engine/state/change_reports.h"
 
 /* Turns a case that waits for votes into a visit if it is orange or red. A merge, new levels or an
  * upgrade can leave it so without a new cause. */
@@ -37,10 +37,18 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
     end_voting_if_serious(e, subject);
     if (is_dormant && sw_open_case(e, subject) != SW_NONE)
         sw_case_note_ended(e, sw_open_case(e, subject));
-    if (f->review != 0 && sw_open_case(e, subject) != SW_NONE)
-        sw_step(e, sw_open_case(e, subject), STEP_LEVEL_KEPT,
-                "资料的改动只经一人之手，另一人确认（待办%u）以前不算数，预警和时限照旧",
-                f->review);
+}
+
+/* Reports an account's change that has cost an orange or red subject a cause or its level. A record
+ * that is dated ahead may do so only on its day, when its author is no longer known. */
+static void report_lowering(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
+{
+    if (!sw_level_is_serious(e, f->level_before))
+        return;
+    if (f->lost_cause || sw_subject_of(e, subject)->level < f->level_before)
+        sw_change_report(e, subject, SW_STR("改动使严重预警降级或少了原因"));
+    else if (e->ctx.event_day != SW_DAY_NEVER && e->ctx.event_day > e->today)
+        sw_change_report(e, subject, SW_STR("给严重预警对象填了日期在后的记录"));
 }
 
 void sw_assess(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why)
@@ -51,6 +59,7 @@ void sw_assess(struct sw_engine *e, uint32_t subject, const struct sw_occasion *
         e->ctx.backtest->review(e, subject, why);
     } else if (sw_evaluate_subject(e, subject, why, &now)) {
         now.event = why->event;
+        report_lowering(e, subject, &now);
         sw_case_follow(e, subject, &now);
     }
     if (why->removal == REMOVAL_RETRACTED && !e->ctx.replaying && e->ctx.backtest == NULL)
@@ -61,8 +70,7 @@ void sw_assess(struct sw_engine *e, uint32_t subject, const struct sw_occasion *
 void sw_assess_due(struct sw_engine *e, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
-    const bool has_new_data = (st->removal != REMOVAL_NONE && st->removal != REMOVAL_RULES) ||
-                              sw_has_confirmed_edit(e, subject);
+    const bool has_new_data = st->removal != REMOVAL_NONE && st->removal != REMOVAL_RULES;
     const struct sw_occasion why = {.by_time = !has_new_data,
                                     .removal = (enum sw_removal)st->removal};
 
@@ -91,8 +99,6 @@ void sw_assess_around(struct sw_engine *e, uint32_t household, uint32_t stream,
     for (; area != SW_NONE; area = e->registry.area[area].parent) {
         if (sw_has_rules(e, area, &now))
             sw_assess(e, AREA_BIT | area, &(struct sw_occasion){.rules = &now, .removal = gone});
-        if (sw_is_protected(e, AREA_BIT | area) && sw_has_rules(e, area, &later))
-            sw_edit_note_other(e, AREA_BIT | area, gone, e->today + 2);
         if (sw_subject_of(e, AREA_BIT | area)->due > e->today + 1 && sw_has_rules(e, area, &later))
             sw_set_due(e, AREA_BIT | area, e->today + 1);
     }

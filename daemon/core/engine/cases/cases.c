@@ -1,6 +1,5 @@
 /* cases.c - opens, closes and reopens cases. A household or area has at most one open case. */
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/evaluate/edits.h"
 #include <shouwang/base/mem.h>
 
 void sw_case_list(struct sw_engine *e, uint32_t index)
@@ -96,8 +95,6 @@ void sw_case_close(struct sw_engine *e, uint32_t index)
     sw_subject_mark_dirty(e, e->cases->at[index].subject);
     if (st->newest_case == index)
         st->has_open_case = false;
-    if (sw_has_edits(e, e->cases->at[index].subject))
-        sw_set_due(e, e->cases->at[index].subject, e->today); /* pins end with the case */
 }
 
 void sw_case_reopen(struct sw_engine *e, uint32_t index)

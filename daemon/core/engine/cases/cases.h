@@ -547,10 +547,6 @@ void sw_clocks_end_backfill(struct sw_engine *e);
 /* Pauses all duties of the case until an instant. Returns false if the case has no deadline, is
  * paused already or is on public notice, or if `until` is not in the future. */
 bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until);
-/* Pauses the case through the day `until` at a person's request, if sw_clock_pause() can. The pause
- * of a serious case waits for a second person. */
-void sw_case_pause(struct sw_engine *e, uint32_t index, sw_day until, struct sw_str by,
-                   struct sw_str reason);
 /* Returns the case's deadline, or 0 if it has none or is paused. */
 sw_time sw_clock_due(const struct sw_case *c);
 /* Checks whether the case is overdue: the countdown to its deadline is running, and the deadline

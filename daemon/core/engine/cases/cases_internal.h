@@ -264,8 +264,8 @@ void sw_public_notice_drop_hold(struct sw_engine *e, const struct sw_case *c);
 /* Checks whether a family that is being helped got a new orange or red cause so recently that
  * answers may still refer to it. */
 bool sw_new_alert_is_recent(const struct sw_engine *e, const struct sw_case *c);
-/* Adds a visit for serious news. Ends any pause, and drops the answers that wait for a second
- * person, since their authors did not know of the news. */
+/* Adds a visit for serious news. Ends any pause, and drops a denial that waits for a second
+ * person, since its author did not know of the news. */
 void sw_new_alert_begin(struct sw_engine *e, uint32_t index);
 /* Ends the visits of a case that has a new alert. Does nothing for any other case. */
 void sw_new_alert_end(struct sw_engine *e, uint32_t index);
@@ -314,11 +314,15 @@ bool sw_move_lacks_second(struct sw_engine *e, const struct sw_case *c, enum sw_
 /* Returns a refusal if `event` needs the township or the county, and `by` is neither. */
 struct sw_str sw_township_refusal(struct sw_engine *e, uint32_t index, enum sw_case_event event,
                                   uint32_t by);
+/* Returns a refusal if the cadre `by` may not deny the case's new alert, or else an empty text. */
+struct sw_str sw_denial_refusal(const struct sw_engine *e, const struct sw_case *c, uint32_t by);
 /* Checks whether the case waits for a decision that only the township or county may take. */
 bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c);
-/* Asks the nearest other person, at the level `least` or above, to check an action. */
+/* Asks the nearest other person to check an answer that one person has just given on a serious
+ * case: an outsider's report of help or end of a new alert, or the denial of a new red alert.
+ * `before` is a copy of the case from before the answer. */
 void sw_witness_request(struct sw_engine *e, uint32_t index, const struct sw_act *a,
-                        enum sw_subject_kind least);
+                        const struct sw_case *before);
 
 /* ---- own_visit.c ----------------------------------------------------------------------------- */
 
@@ -335,28 +339,6 @@ void sw_approvals_reset(struct sw_case *c, enum sw_case_proposal proposal);
 /* Updates the proposal and its approvers after `who` has moved the case from the state `before`. */
 void sw_approvals_follow(const struct sw_engine *e, struct sw_case *c, uint8_t before,
                          enum sw_case_event event, uint32_t who);
-
-/* ---- held_moves.c ---------------------------------------------------------------------------- */
-
-/* Holds an effect on the case's subject in a review item of the cadre `by`, who may have answered
- * by text message or through a feed. */
-void sw_answer_hold(struct sw_engine *e, const struct sw_case *c, uint32_t by, const char *effect,
-                    struct sw_str details);
-/* Returns the effect of this name that waits for the case's subject, or NULL. */
-const struct sw_held_effect *sw_answer_held(const struct sw_engine *e, const struct sw_case *c,
-                                            const char *effect);
-/* Holds an action in a review item, in place of any other that waits in this case. */
-void sw_move_hold(struct sw_engine *e, uint32_t index, const struct sw_act *a);
-
-/* ---- extensions.c ---------------------------------------------------------------------------- */
-
-/* Checks whether `event` from the cadre `by` confirms the help that another person has reported. */
-bool sw_extension_is_seconded(const struct sw_engine *e, const struct sw_case *c,
-                              enum sw_case_event event, uint32_t by);
-/* Takes back the time that an outsider's action has given a serious case, and asks a second person.
- * `before` is a copy of the case from before the move. */
-void sw_extension_guard(struct sw_engine *e, uint32_t index, const struct sw_act *a,
-                        const struct sw_case *before);
 
 /* ---- visits.c -------------------------------------------------------------------------------- */
 

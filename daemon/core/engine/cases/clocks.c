@@ -17,6 +17,7 @@
  * notified on that day, and again at the same interval for as long as the wait lasts. */
 #include "base/i18n.h"
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/state/change_reports.h"
 #include "core/engine/state/review_items.h"
 
 enum { MINUTES = 60, HOURS = 60 * MINUTES, PAUSE_MAX = 180 };
@@ -327,24 +328,20 @@ static enum sw_refusal remind_by_hand(struct sw_engine *e, uint32_t index, struc
     return SW_ACCEPTED;
 }
 
-void sw_case_pause(struct sw_engine *e, uint32_t index, sw_day until, struct sw_str by,
-                   struct sw_str reason)
+/* Pauses the case's clock until the end of the day that a person has asked for. */
+static void pause_by_hand(struct sw_engine *e, uint32_t index,
+                          const struct sw_case_act_event *request)
 {
-    const struct sw_case *c = &e->cases->at[index];
-    const bool waits = sw_needs_second_person(e) && sw_has_serious_case(e, c->subject);
+    const uint32_t subject = sw_case_at(e, index)->subject;
     char day[SW_DATE_SIZE];
 
-    sw_date_format(until, day);
-    if (waits)
-        sw_effect_hold(e, c->subject, HELD_PAUSE,
-                       sw_arena_printf(&e->arena, "{\"case\":%u,\"level\":%u,\"until\":\"%s\"}",
-                                       c->number, c->level, day));
-    else if (!sw_clock_pause(e, index, sw_local_midnight(e, until + 1)))
+    if (!sw_clock_pause(e, index, sw_local_midnight(e, request->until + 1)))
         return;
-    sw_step_by(e, index, waits ? STEP_PAUSE_ASKED : STEP_PAUSED, by,
-               sw_arena_printf(&e->arena,
-                               waits ? "申请暂停到%s，复核前照常计时：%.*s" : "暂停计时到%s：%.*s",
-                               day, SW_STR_ARG(reason)));
+    sw_step_by(e, index, STEP_PAUSED, request->by,
+               sw_arena_printf(&e->arena, "暂停计时到%s：%.*s", sw_date_format(request->until, day),
+                               SW_STR_ARG(request->reason)));
+    if (sw_has_serious_case(e, subject))
+        sw_change_report(e, subject, SW_STR("暂停了严重个案的计时"));
     sw_case_changed(e, index);
 }
 
@@ -375,7 +372,7 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
         return SW_REFUSED_CONFLICT;
     }
     if (pauses) {
-        sw_case_pause(e, index, request->until, request->by, request->reason);
+        pause_by_hand(e, index, request);
         return SW_ACCEPTED;
     }
     sw_step_by(e, index, STEP_RESUMED, request->by,

@@ -8,6 +8,7 @@
  *
  * Ending a household with a destination closes its case, unless that is serious. */
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/state/change_reports.h"
 #include "core/engine/state/search_index.h"
 #include "core/model/members.h"
 
@@ -118,6 +119,10 @@ void sw_follow_undone_members(struct sw_engine *e, uint32_t household, sw_time i
         sw_task_end(e, household, SW_STR(HEAD_TASK));
     if (sw_household_has_ended(h) == sw_household_has_ended(&was) && h->is_empty == was.is_empty)
         return;
+    if (sw_household_has_ended(h))
+        sw_change_report(e, household, SW_STR("销户"));
+    else if (sw_is_monitored(e, household))
+        sw_change_report(e, household, SW_STR("已销户的监测对象恢复在册"));
     sw_set_due(e, household, e->today);
     sw_around_due(e, h->area, NULL, REMOVAL_NONE);
     if (index != SW_NONE && sw_household_has_ended(h))

@@ -5,7 +5,6 @@
  * another loses its hits and level. Its open case moves to the other household, and if
  * that household has one too, the case that has got further absorbs the other. */
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/evaluate/edits.h"
 #include "core/model/members.h"
 #include <stdlib.h>
 
@@ -250,7 +249,6 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
         return;
     }
     inherits = inherit_monitoring(e, c->left, c->household);
-    sw_edits_merge(e, c->left, c->household);
     merge_cases(e, c->left, c->household);
     if (sw_open_case(e, c->household) != SW_NONE)
         sw_change_of(e, sw_open_case(e, c->household))->has_merged = true;

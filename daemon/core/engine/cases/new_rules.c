@@ -93,7 +93,6 @@ static void carry_case(struct sw_engine *e, const struct sw_workflow *old, uint3
     if (!sw_workflow_moves_cases(now, was))
         return;
     sw_case_edit(e, index);
-    sw_effects_drop(e, c->subject, HELD_MOVE);
     if (sw_str_eq(was->label, now->state[c->state].label))
         sw_step(e, index, STEP_WORKFLOW, "流程调整：仍为“%.*s”", SW_STR_ARG(was->label));
     else

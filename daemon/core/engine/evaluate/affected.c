@@ -2,6 +2,7 @@
  * today. */
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/evaluate/evaluate.h"
+#include "core/engine/state/change_reports.h"
 #include "core/model/members.h"
 
 bool sw_has_rules(const struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules)
@@ -19,6 +20,9 @@ void sw_due_today(struct sw_engine *e, uint32_t subject, enum sw_removal gone)
     if (gone != REMOVAL_NONE && !sw_skips_evaluation(e)) {
         sw_subject_mark_dirty(e, subject);
         sw_subject_of(e, subject)->removal = (uint8_t)gone;
+        /* The tick that evaluates the subject will not know whose act this was. */
+        if (sw_level_is_serious(e, sw_subject_of(e, subject)->level))
+            sw_change_report(e, subject, SW_STR("去掉了严重预警对象的记录"));
     }
     sw_set_due(e, subject, e->today);
 }

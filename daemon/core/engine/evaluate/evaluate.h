@@ -39,7 +39,6 @@ struct sw_evaluation {
      * restored rules had computed. */
     bool is_rollback;
     enum sw_removal removal;
-    uint32_t review;      /* the review item that has just been asked to confirm a lowering, or 0 */
     bool has_more_points; /* True if a rule that is part of a sum has gained points. */
     bool has_large_cost;  /* True if those points are news even without a further line. */
     uint32_t cause;       /* the rule of the gravest news, or SW_NONE */
@@ -321,14 +320,6 @@ void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct
                            struct sw_str kind);
 /* Records facts of the household as of now. `facts` is a JSON object of fields and their values. */
 void sw_record_facts(struct sw_engine *e, uint32_t household, struct sw_str facts);
-/* Returns the key, in a history, of the facts that sw_record_facts() recorded during input `seq`.
- */
-uint64_t sw_own_facts_key(struct sw_engine *e, int64_t seq);
-/* Removes those facts from the household's history. */
-void sw_retract_facts(struct sw_engine *e, uint32_t household, int64_t seq);
-/* Stores the facts of such a JSON object in `value`, which has an element for each fact of a
- * household. Skips those that the schema no longer accepts. */
-void sw_facts_read(struct sw_engine *e, struct sw_str text, struct sw_value *value);
 /* Records the county's decision to start or stop monitoring the household, as a fact dated today.
  * The fact holds until the register reports another value. Returns false if the fact has that value
  * already or is not in the schema. `kind` names the household's new category; if it is empty,

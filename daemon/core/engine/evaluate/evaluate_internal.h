@@ -3,7 +3,7 @@
 #ifndef ENGINE_EVALUATE_INTERNAL_H
 #define ENGINE_EVALUATE_INTERNAL_H
 
-#include "core/engine/evaluate/edits.h"
+#include "core/engine/evaluate/evaluate.h"
 #include "core/engine/evaluate/sweep.h"
 
 /* The shadow ruleset: the rules that were active before the last change. See shadow.c. */
@@ -22,15 +22,8 @@ struct sw_shadow {
     uint32_t now[RULES_MAX];
 };
 
-struct sw_edit_list {
-    struct sw_edit *at;
-    uint32_t n;
-};
-
 struct sw_evaluator {
     struct sw_shadow shadow;
-    /* The edits of each household ([0]) and area ([1]), up to the last one that ever had any. */
-    SW_ROWS(struct sw_edit_list) edits[2];
     /* For each feed, the last day on which it sent data. The engine of the shadow ruleset shares
      * the main engine's array. */
     SW_ROWS(sw_day) heard;
@@ -55,31 +48,8 @@ static inline bool sw_has_level_or_case(const struct sw_subject *st)
 /* Saves or loads the shadow ruleset with its hits and levels. */
 void sw_shadow_walk(struct sw_walk *w, struct sw_engine *e);
 
-/* ---- edits.c --------------------------------------------------------------------------------- */
-
-/* Checks whether `bill` is an EDIT_REPAID, and `refund` is help that the same act gave for it. */
-bool sw_edit_repays(struct sw_engine *e, const struct sw_edit *refund, const struct sw_edit *bill);
-/* Forgets the subject's edits that can pin nothing any more. Call it before an evaluation. */
-void sw_edits_prune(struct sw_engine *e, uint32_t subject);
-/* Asks a second person about each edit that pins a hit, and withdraws the requests about the
- * others. Sets found->review if there is a new request. Returns the day on which the subject has to
- * be evaluated for the sake of its edits, or SW_DAY_NEVER. */
-sw_day sw_edits_settle(struct sw_engine *e, uint32_t subject, struct sw_evaluation *found);
-/* Saves the edits to a snapshot, or loads them from one. */
-void sw_edits_walk(struct sw_walk *w, struct sw_evaluator *ev);
-
-/* ---- pins.c ---------------------------------------------------------------------------------- */
-
-/* Pins the hits that unconfirmed edits have ended or prevented, after the rules were evaluated on
- * the facts as they are. `before` and `is_protected` date from before that evaluation. Returns the
- * next day on which time alone can change the result. Invalidates the subject's frame. */
-sw_day sw_pins_update(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
-                      struct sw_hit_list before, bool is_protected);
-
 /* ---- level.c --------------------------------------------------------------------------------- */
 
-/* Checks whether points can reach or hold any level. In the shipped rules, only `hard` does. */
-bool sw_has_thresholds(const struct sw_ruleset *rs);
 /* Updates the subject's level from its current hits. Returns the day on which the level will fall
  * if the score stays as it is, or SW_DAY_NEVER. */
 sw_day sw_level_step(struct sw_engine *e, uint32_t subject);

@@ -22,7 +22,6 @@ struct evaluation {
     enum sw_removal removal;
     /* True if a new day or new rules caused this evaluation, and false if an event did. */
     bool by_time;
-    bool is_trial; /* see sw_evaluate_trial() */
     sw_day due;
     /* of the rules that are part of a sum, the one that has gained most points, and how many */
     uint32_t cost_rule;
@@ -45,19 +44,16 @@ static inline struct sw_value value_of(struct evaluation *j, const struct sw_rul
                : sw_sweep_eval(j->sweep, (uint32_t)(r - j->e->rules->rule), which, p);
 }
 
-/* Checks whether tasks are opened, which they are not for the shadow ruleset, a backtest or a
- * trial. */
+/* Checks whether tasks are opened, which they are not for the shadow ruleset or a backtest. */
 static inline bool opens_tasks(const struct evaluation *j)
 {
-    return !j->e->ctx.is_shadow && j->sweep == NULL && !j->is_trial;
+    return !j->e->ctx.is_shadow && j->sweep == NULL;
 }
 
 /* ---- hits.c ------------------------------------------------------------------------------- */
 
 /* Builds the subject's frame, and updates its hits of `rules` (NULL for all). */
 void sw_hits_step(struct evaluation *j, enum sw_subject_kind kind, const struct sw_rule_set *rules);
-/* Remembers the hit if it is part of a sum, and has gained more points than any other so far. */
-void sw_hit_note_gain(struct evaluation *j, const struct sw_hit *hit, double points_before);
 
 /* ---- tasks.c ------------------------------------------------------------------------------ */
 

@@ -16,7 +16,6 @@ void sw_evaluator_free(struct sw_evaluator *ev)
     sw_shadow_free(ev->shadow.engine);
     sw_buf_free(&ev->shadow.texts);
     free(ev->heard.at);
-    sw_edits_clear(ev);
     free(ev);
 }
 
@@ -31,7 +30,6 @@ void sw_evaluator_walk(struct sw_walk *w, struct sw_engine *e)
 {
     WALK_FIELD(w, e->evaluator->tasks_changed);
     WALK_ROWS(w, e->evaluator->heard);
-    sw_edits_walk(w, e->evaluator);
     sw_shadow_walk(w, e);
 }
 

@@ -35,7 +35,6 @@ void sw_finding_deny(struct sw_engine *e, uint32_t subject, sw_day opened)
             continue;
         h->state = HIT_DENIED;
         h->ended = st->coping_since;
-        h->pin = 0;
         sw_level_fall(e, subject);
     }
     st->found_level = st->level;

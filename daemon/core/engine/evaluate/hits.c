@@ -109,7 +109,8 @@ static bool begins_again(const struct evaluation *j, const struct sw_hit *hit)
            (r->emergency && j->e->today - hit->since > SAME_EMERGENCY_DAYS);
 }
 
-void sw_hit_note_gain(struct evaluation *j, const struct sw_hit *hit, double points_before)
+/* Remembers the hit if it is part of a sum, and has gained more points than any other so far. */
+static void note_gain(struct evaluation *j, const struct sw_hit *hit, double points_before)
 {
     if (j->e->rules->rule[hit->rule].is_summand && hit->score - points_before > j->gain) {
         j->gain = hit->score - points_before;
@@ -156,7 +157,7 @@ static void turn_on(struct evaluation *j, uint32_t rule)
     }
     sw_frame_set_fired(j->e, rule, true);
     set_score(j, hit);
-    sw_hit_note_gain(j, hit, points_before);
+    note_gain(j, hit, points_before);
 }
 
 /* Updates an active hit whose rule's condition is now false. The hit stays in effect while the

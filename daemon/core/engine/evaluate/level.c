@@ -80,7 +80,8 @@ bool sw_level_blocks_exit(struct sw_engine *e, uint32_t subject)
         e, n == st->n_hits ? st->level : sw_level_of_hits(e->rules, blocking, n, st->level));
 }
 
-bool sw_has_thresholds(const struct sw_ruleset *rs)
+/* Checks whether points can reach or hold any level. In the shipped rules, only `hard` does. */
+static bool has_thresholds(const struct sw_ruleset *rs)
 {
     for (size_t l = 1; l <= rs->n_levels; l++) {
         if (isfinite(rs->level[l].enter) || isfinite(rs->level[l].leave))
@@ -93,7 +94,7 @@ sw_day sw_level_step(struct sw_engine *e, uint32_t subject)
 {
     const struct sw_ruleset *rs = e->rules;
     struct sw_subject *st = sw_subject_of(e, subject);
-    double score = sw_has_thresholds(rs) ? sw_score(e, subject) : 0;
+    double score = has_thresholds(rs) ? sw_score(e, subject) : 0;
     uint8_t hard = held_level(e, subject, SW_DAY_NEVER);
     uint8_t level = reached(rs, score, hard, (uint8_t)rs->n_levels, false);
 

@@ -38,11 +38,6 @@ static void read_fields(struct sw_engine *e, const struct sw_stream *stream, str
     }
 }
 
-void sw_facts_read(struct sw_engine *e, struct sw_str text, struct sw_value *value)
-{
-    read_fields(e, &e->rules->schema->streams[SW_FACTS], text, value);
-}
-
 /* Fills `ev` with the household facts that change when the county starts or stops monitoring a
  * household: whether it is monitored, since or until when, and the kind and risk that the row's
  * value gives as "KIND RISK". All other facts are left unknown. */
@@ -328,20 +323,6 @@ void sw_record_facts(struct sw_engine *e, uint32_t household, struct sw_str fact
     struct sw_own_event row = {.value = facts, .at = e->ctx.author.made_at};
 
     row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.seq);
-    record_and_persist(e, household, &e->rules->schema->streams[SW_FACTS], &row);
-}
-
-uint64_t sw_own_facts_key(struct sw_engine *e, int64_t seq)
-{
-    return key_of(e, &e->rules->schema->streams[SW_FACTS],
-                  sw_arena_printf(&e->arena, "%lld", (long long)seq));
-}
-
-void sw_retract_facts(struct sw_engine *e, uint32_t household, int64_t seq)
-{
-    struct sw_own_event row = {.is_retraction = true, .value = SW_STR("{}")};
-
-    row.id = sw_arena_printf(&e->arena, "%lld", (long long)seq);
     record_and_persist(e, household, &e->rules->schema->streams[SW_FACTS], &row);
 }
 

@@ -59,7 +59,6 @@ static const struct sw_member hit_columns[] = {
     HIT("noted", noted, IS_DAY),
     HIT("task", task, IS_INT),
     HIT("named", is_named, IS_INT),
-    HIT("pin", pin, IS_INT),
     HIT("trouble1", troubles.key[0], IS_INT),
     HIT("trouble2", troubles.key[1], IS_INT),
     HIT("trouble3", troubles.key[2], IS_INT),
@@ -201,8 +200,7 @@ static bool is_same_hit(struct sw_hit a, struct sw_hit b)
 {
     return a.score == b.score && a.since == b.since && a.ended == b.ended && a.asked == b.asked &&
            a.noted == b.noted && a.rule == b.rule && a.state == b.state && a.task == b.task &&
-           a.is_named == b.is_named && a.pin == b.pin &&
-           memcmp(&a.troubles, &b.troubles, sizeof(a.troubles)) == 0;
+           a.is_named == b.is_named && memcmp(&a.troubles, &b.troubles, sizeof(a.troubles)) == 0;
 }
 
 void sw_persist_subject(struct sw_engine *e, const struct sw_subject_copy *was)

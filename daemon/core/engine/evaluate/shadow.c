@@ -355,8 +355,7 @@ static bool restore_hits(const struct change *c, uint32_t subject)
         uint32_t there = c->then == NULL ? SW_NONE : c->to_then.there[hits[i].rule];
 
         /* The shadow has no pins or denials, so its hit would undo them. */
-        if (c->to_was.there[hits[i].rule] != SW_NONE || hits[i].pin != 0 ||
-            hits[i].state == HIT_DENIED)
+        if (c->to_was.there[hits[i].rule] != SW_NONE || hits[i].state == HIT_DENIED)
             continue;
         sw_subject_mark_dirty(c->e, subject);
         if (there != SW_NONE)
@@ -394,9 +393,8 @@ static bool has_stray_case(const struct change *c, uint32_t subject)
 static void restore_subject(const struct change *c, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(c->e, subject);
-    const struct sw_subject *then = c->is_back && c->then != NULL && !sw_has_pins(c->e, subject)
-                                        ? sw_subject_of(c->then, subject)
-                                        : NULL;
+    const struct sw_subject *then =
+        c->is_back && c->then != NULL ? sw_subject_of(c->then, subject) : NULL;
 
     /* The shadow may still have hits of a household that has since been merged into another. That
      * household is never evaluated again, so nothing would end them if they were restored. */

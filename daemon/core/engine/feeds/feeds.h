@@ -208,12 +208,8 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
 void sw_pending_withdraw(struct sw_engine *e, const struct sw_envelope *env, uint64_t reverses);
 /* Applies the pending events that were waiting for the household or person that `env` has just
  * registered or changed, in order of arrival, and evaluates each household once. `old_idno` is the
- * person's previous identity number, or SW_NONE. With `keeps_bills`, bills also stay pending. */
-void sw_pending_retry(struct sw_engine *e, const struct sw_envelope *env, uint32_t old_idno,
-                      bool keeps_bills);
-/* Returns the person whose large bills wait for the subject or identity number that an event of the
- * register gives. If there is none, `large_since` is 0. */
-struct sw_pending_person sw_pending_claimed(struct sw_engine *e, const struct sw_envelope *env);
+ * person's previous identity number, or SW_NONE. */
+void sw_pending_retry(struct sw_engine *e, const struct sw_envelope *env, uint32_t old_idno);
 /* Tries again to apply the pending events about a person whom an office reported with doubtful
  * details, after the county has decided whether that is a registered person. `changed->match`
  * identifies those details. Closes the tasks that asked for the decision. */
@@ -221,8 +217,6 @@ void sw_pending_retry_match(struct sw_engine *e, const struct sw_changed *change
 /* Applies the command "pending.drop", which discards one pending event, or all that are about one
  * reported person. Refuses the command if no such event is pending. */
 enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *env);
-/* Checks whether that command names a pending event. A replay accepts one that does not. */
-bool sw_pending_drop_is_possible(struct sw_engine *e, const struct sw_envelope *env);
 /* Parses a pending event into *env, which is valid as long as the engine's arena. Returns false if
  * the body cannot be parsed, which would be a bug. */
 bool sw_pending_read(struct sw_engine *e, const struct sw_pending_event *p,

@@ -15,6 +15,7 @@
 #include "core/engine/feeds/retraction.h"
 #include "core/engine/review.h"
 #include "core/engine/state/audit_trail.h"
+#include "core/engine/state/change_reports.h"
 #include "core/model/staff.h"
 #include <shouwang/base/json.h>
 
@@ -40,7 +41,8 @@ static uint64_t import_id(const struct sw_envelope *env)
     return sw_match_id_parse(sw_json_text(env->whole, SW_IMPORT_ID), &id) ? id : 0;
 }
 
-uint64_t sw_retraction_file(const struct sw_envelope *env)
+/* Returns the id of the file that an "import.retract" names, or 0. */
+static uint64_t retracted_file(const struct sw_envelope *env)
 {
     struct sw_str letters = env->subject;
     uint64_t id;
@@ -149,7 +151,7 @@ uint32_t sw_import_count(struct sw_engine *e, const struct sw_envelope *env)
 enum sw_verdict sw_import_begin(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_imports *m = &e->feeds->imports;
-    uint32_t file = find(m, sw_retraction_file(env));
+    uint32_t file = find(m, retracted_file(env));
 
     for (uint32_t i = m->file.n; file != SW_NONE && --i > file;) {
         if (m->file.at[i].entities != 0 && m->file.at[i].retracted == 0 &&
@@ -469,18 +471,6 @@ void sw_retraction_finish(struct sw_engine *e)
         undo_slice(e, UINT32_MAX);
 }
 
-struct sw_str sw_retraction_reason(const struct sw_engine *e)
-{
-    const struct sw_imports *m = &e->feeds->imports;
-    const struct sw_import *newest = NULL;
-
-    for (uint32_t i = 0; i < m->file.n; i++) {
-        if (newest == NULL || m->file.at[i].retracted >= newest->retracted)
-            newest = &m->file.at[i];
-    }
-    return sw_registry_text(&e->registry, newest == NULL ? SW_NONE : newest->reason);
-}
-
 enum sw_import_standing sw_import_standing(const struct sw_engine *e, uint64_t id)
 {
     uint32_t i = find(&e->feeds->imports, id);
@@ -496,7 +486,7 @@ static enum sw_verdict check_retraction(struct sw_engine *e, const struct sw_env
 {
     const struct sw_imports *m = &e->feeds->imports;
     const struct sw_str author = sw_json_text(env->whole, SW_AUTHOR);
-    uint32_t i = find(m, sw_retraction_file(env));
+    uint32_t i = find(m, retracted_file(env));
     char later[SW_MATCH_SIZE];
 
     if (i == SW_NONE)
@@ -521,10 +511,21 @@ static enum sw_verdict check_retraction(struct sw_engine *e, const struct sw_env
                      later);
 }
 
+static void report_retraction(struct sw_engine *e, const struct sw_import *file)
+{
+    char id[SW_MATCH_SIZE], day[SW_DATE_SIZE];
+
+    sw_match_id_format(file->id, id);
+    sw_change_report(e, SW_NONE,
+                     sw_arena_printf(&e->arena, "撤回了%s导入的表格（%s），共%u条记录",
+                                     sw_date_format(sw_local_day(e, file->at), day), id,
+                                     file->events));
+}
+
 enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_imports *m = &e->feeds->imports;
-    uint32_t i = find(m, sw_retraction_file(env));
+    uint32_t i = find(m, retracted_file(env));
     struct sw_str by, reason;
     enum sw_verdict verdict;
     struct sw_import *file;
@@ -546,37 +547,9 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     file->by = sw_intern_add(&e->registry.texts, by);
     file->reason = sw_intern_add(&e->registry.texts, reason);
     sw_pending_retract(e, sw_str_sub(env->subject, strlen("import/"), env->subject.n));
+    report_retraction(e, file);
     m->retraction =
         (struct sw_retraction){.file = i, .entries = m->entry.n, .changes = m->change.n};
     undo_slice(e, UNDONE_PER_INPUT);
     return SW_VERDICT_ACCEPTED;
-}
-
-/* ---- before a retraction ------------------------------------------------------------------ */
-
-bool sw_file_retracted_after(const struct sw_engine *e, const struct sw_envelope *env,
-                             sw_time since)
-{
-    const uint32_t file = find(&e->feeds->imports, import_id(env));
-
-    return file != SW_NONE && e->feeds->imports.file.at[file].retracted >= since;
-}
-
-bool sw_retraction_is_possible(struct sw_engine *e, const struct sw_envelope *env)
-{
-    const enum sw_verdict verdict = check_retraction(e, env);
-
-    e->ctx.why = SW_ACCEPTED;
-    return verdict == SW_VERDICT_ACCEPTED;
-}
-
-bool sw_import_has_pending(struct sw_engine *e, uint64_t id)
-{
-    struct sw_envelope env;
-
-    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
-        if (sw_pending_read(e, &e->feeds->pending.at[i], &env) && import_id(&env) == id)
-            return true;
-    }
-    return false;
 }

@@ -10,9 +10,9 @@
  * (view/match.c). */
 #include "base/i18n.h"
 #include "base/utf8.h"
-#include "core/engine/evaluate/edits.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/feeds_internal.h"
+#include "core/engine/state/change_reports.h"
 #include "core/engine/state/review_items.h"
 #include "core/model/imported.h"
 #include "core/model/members.h"
@@ -347,6 +347,7 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
     if (feed == ev->stream->feed_number && sw_is_batch_row(env))
         sw_batch_count(e, ev);
     sw_full_list_row(e, ev);
+    sw_reversal_report(e, SW_NONE, ev);
     withdraw(e, ev->reverses, subject);
     p->withdrawn = sw_json_get(env->whole, SW_IMPORT_ID) != NULL && has_reversal(e, p);
     if (!p->withdrawn) {
@@ -377,7 +378,6 @@ struct retry {
     struct late *late;
     size_t n;
     enum sw_removal gone;
-    bool keeps_bills;
 };
 
 static bool is_awaited(const struct retry *u, const struct sw_pending_event *p)
@@ -387,28 +387,6 @@ static bool is_awaited(const struct retry *u, const struct sw_pending_event *p)
             return true;
     }
     return u->identity != 0 && u->identity == p->identity;
-}
-
-/* Notes the edits of a formerly pending event. The rest of the input becomes its author's act, if
- * only that one needs a second person: a department that registers somebody does not vouch for the
- * rows that waited. */
-static void note_edits(struct sw_engine *e, const struct sw_envelope *pending,
-                       const struct sw_event *ev)
-{
-    const struct sw_author current = e->ctx.author;
-
-    sw_author_read(e, pending, false);
-    if (current.is_guarded || !e->ctx.author.is_guarded)
-        e->ctx.author = current;
-    sw_edit_note_record(e, ev->subject, ev->stream->id, ev->key);
-}
-
-/* Checks whether one account, by changing a person's details, would let a pending departure take
- * the last member from a monitored household. A confirmed `match accept` can do that. */
-static bool would_empty_monitored(const struct sw_engine *e, const struct sw_event *ev)
-{
-    return ev->stream->leaves && sw_needs_second_person(e) &&
-           sw_members_count(&e->registry, ev->subject) == 1 && sw_is_monitored(e, ev->subject);
 }
 
 /* Tries to add a pending event to its household's history. Returns true if the event is now in the
@@ -426,8 +404,6 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
     if (!sw_pending_read(e, p, &env))
         return false;
     why = sw_event_read(&e->arena, e->rules->schema, r, &env, p->arrived, &ev, &err);
-    if (why == SW_ACCEPTED && would_empty_monitored(e, &ev))
-        why = SW_REFUSED_CONFLICT;
     p->refused = (uint8_t)(ev.missing.n > 0 ? SW_ACCEPTED : why);
     if (ev.missing.n > 0)
         note_missing(e, p, &ev);
@@ -445,7 +421,6 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
     sw_row_note(e, &env, &ev);
     if (!p->withdrawn)
         sw_emergency_follow_event(e, &env, &ev);
-    note_edits(e, &env, &ev);
     sw_seen_add(e, ev.stream->id, ev.subject);
     if (ev.reverses != 0)
         u->gone = REMOVAL_RETRACTED;
@@ -457,11 +432,31 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
         sw_follow_members(e, ev.subject);
     u->late[u->n++] =
         (struct late){ev.subject, ev.stream, also, p->arrived, sw_event_case_day(e, &ev)};
-    return !u->keeps_bills || sw_pending_amount(e, p) == 0;
+    return true;
+}
+
+/* Reports an account that says whose an emergency or large bills are, by registering or matching a
+ * person. If that is wrong, nobody looks for the right family any more. */
+static void report_claim(struct sw_engine *e, const struct retry *u)
+{
+    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
+        const struct sw_pending_event *p = &e->feeds->pending.at[i];
+        struct sw_pending_person who;
+
+        if (!is_awaited(u, p))
+            continue;
+        who = sw_pending_person(e, sw_pending_person_number(p));
+        if (who.is_emergency || who.large_since != 0) {
+            sw_change_report(e, SW_NONE, SW_STR("补登或认定了有大额花销或紧急情况的人"));
+            return;
+        }
+    }
 }
 
 static void retry_matching(struct sw_engine *e, struct retry *u)
 {
+    if (sw_needs_second_person(e))
+        report_claim(e, u);
     u->late = SW_ARENA_ARRAY(&e->arena, struct late, e->feeds->pending.n);
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         struct sw_pending_event *p = &e->feeds->pending.at[i];
@@ -524,28 +519,10 @@ static void evaluate_late(struct sw_engine *e, const struct retry *u)
     }
 }
 
-struct sw_pending_person sw_pending_claimed(struct sw_engine *e, const struct sw_envelope *env)
-{
-    const struct retry u = {
-        .name = {hash_of(e, env->subject, SW_STR("")),
-                 hash_of(e, SW_STR(SW_IDNO_SUBJECT), sw_json_text(env->data, "idno")),
-                 hash_of(e, SW_STR("household"), sw_json_text(env->data, SW_NATIONAL_ID))}};
-    struct sw_pending_person payer = {0};
-
-    for (uint32_t i = 0; i < e->feeds->pending.n && payer.large_since == 0; i++) {
-        const struct sw_pending_event *p = &e->feeds->pending.at[i];
-
-        if (p->doubt <= SW_DOUBT_UNKNOWN && is_awaited(&u, p))
-            payer = sw_pending_person(e, sw_pending_person_number(p));
-    }
-    return payer;
-}
-
-void sw_pending_retry(struct sw_engine *e, const struct sw_envelope *env, uint32_t before,
-                      bool keeps_bills)
+void sw_pending_retry(struct sw_engine *e, const struct sw_envelope *env, uint32_t before)
 {
     const struct sw_registry *r = &e->registry;
-    struct retry u = {.keeps_bills = keeps_bills};
+    struct retry u = {0};
     size_t n = 0;
     uint32_t person = SW_NONE;
     struct sw_str id = env->subject;
@@ -604,19 +581,6 @@ void sw_pending_retract(struct sw_engine *e, struct sw_str import)
     close_gaps(e);
 }
 
-bool sw_pending_drop_is_possible(struct sw_engine *e, const struct sw_envelope *env)
-{
-    uint64_t which;
-
-    if (sw_drop_read(&e->arena, &e->registry, env, &which, e->ctx.err) != SW_ACCEPTED)
-        return false;
-    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
-        if (sw_pending_has_number(e, &e->feeds->pending.at[i], which))
-            return true;
-    }
-    return false;
-}
-
 enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *env)
 {
     uint64_t act = sw_event_key(&e->registry, env->source, env->id);
@@ -649,6 +613,9 @@ enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *e
         return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("%.*s: no such event waits"),
                          SW_STR_ARG(env->subject));
     e->ctx.why = SW_ACCEPTED;
+    sw_change_report(
+        e, SW_NONE,
+        sw_arena_printf(&e->arena, "丢弃了%u条等候登记的记录", before - e->feeds->pending.n));
     sw_history_note(&e->feeds->dropped, act, sw_event_content(&e->registry, env));
     return SW_VERDICT_ACCEPTED;
 }

@@ -136,8 +136,8 @@ static struct sw_str retraction_of(const struct row *r, const struct sw_found_ve
                                    bool is_refund)
 {
     static const char *const of_person[] = {SW_NAME_KEY, "personbirth", "personarea", SW_BY_NUMBER};
-    static const char *const of_sender[] = {SW_SUBSCRIPTION, SW_ROW_DOUBTED, SW_IMPORT_ID,
-                                            SW_AUTHOR, SW_TABLE_TIME};
+    static const char *const of_sender[] = {SW_SUBSCRIPTION, SW_IMPORT_ID, SW_AUTHOR,
+                                            SW_TABLE_TIME};
     const struct sw_envelope old = address_of(r, f);
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
@@ -155,8 +155,7 @@ static struct sw_str retraction_of(const struct row *r, const struct sw_found_ve
     return sw_buf_move(&text, r->arena);
 }
 
-/* Retracts the versions that count, except the one with the key `spared`. There are several while
- * an earlier retraction waits for a second person. */
+/* Retracts the versions that count, except the one with the key `spared`. */
 static void retract_others(struct row *r, uint64_t spared, bool is_refund)
 {
     for (uint32_t i = r->newest; i != SW_NONE && r->plan.n < SW_ROW_EVENTS_MAX - 1;

@@ -1,7 +1,6 @@
 /* row_versions.c - the index from a table's row to its versions, across households. It is derived
  * from the log, so erasure, retention and restores need nothing from it. */
 #include "core/engine/feeds/feeds_internal.h"
-#include "core/engine/held/held_events.h"
 #include "core/engine/state/accounts.h"
 #include "core/model/imported.h"
 
@@ -151,8 +150,6 @@ static bool is_of_table(const struct sw_envelope *env)
 
 bool sw_is_batch_row(const struct sw_envelope *env)
 {
-    if (sw_json_get(env->whole, HELD_PART) != NULL)
-        return false; /* it was counted when it arrived */
     return !is_of_table(env) || (sw_json_get(env->whole, SW_SUBSCRIPTION) == NULL &&
                                  (sw_json_get(env->whole, SW_ROW_ID) == NULL ||
                                   !sw_json_is_true(env->whole, SW_ROW_VOID)));

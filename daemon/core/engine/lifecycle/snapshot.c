@@ -8,7 +8,6 @@
 #include "base/i18n.h"
 #include "base/version.h"
 #include "core/engine/pipeline_internal.h"
-#include "core/engine/state/held_events.h"
 
 enum { HEADER_SIZE = 112 };
 
@@ -70,7 +69,6 @@ static void walk_engine(struct sw_walk *w, struct sw_engine *e)
     sw_replies_walk(w, e->replies);
     sw_submissions_walk(w, e->submissions);
     sw_feeds_walk(w, e->feeds, e->rules->schema);
-    sw_held_walk(w, e);
     sw_evaluator_walk(w, e);
 }
 
@@ -245,6 +243,5 @@ uint64_t sw_engine_facts(const struct sw_engine *e)
     sw_fold_history(&digest, &r->erased);
     sw_replies_fold(&digest, e);
     sw_feeds_fold(&digest, e);
-    sw_held_fold(&digest, e);
     return digest;
 }

@@ -8,6 +8,7 @@
 #include "base/i18n.h"
 #include "core/engine/notify/faults.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/state/change_reports.h"
 #include "core/engine/state/review_items.h"
 
 #define MINUTE (60 * SW_SECOND)
@@ -220,35 +221,21 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
 
 /* ---- the commands message.retry and message.drop ------------------------------------------ */
 
-void sw_message_drop(struct sw_engine *e, struct sw_str id, struct sw_str by, struct sw_str reason)
-{
-    struct sw_unconfirmed *u = sw_unconfirmed_find(e, sw_sent_id(id));
-
-    if (u != NULL && !is_with_gateway(e, u))
-        give_up(e, u, SW_DELIVERY_DROPPED, by, reason);
-}
-
-/* Holds the dropping of a message about serious cases, and returns false if it need not wait. A
- * dead letter need not, since it would reach nobody either way; nor need the confirmation of a
- * reply. */
-static bool hold_drop(struct sw_engine *e, const struct sw_unconfirmed *u, struct sw_str id)
+/* Reports the dropping of a message about serious cases, unless it is a dead letter, which would
+ * reach nobody either way, or is out of date, or only confirms a reply. */
+static void report_drop(struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     const struct sw_sent *s;
-    bool waits = false;
 
-    if (!sw_needs_second_person(e) || u->course == COURSE_DEAD || sw_unconfirmed_is_stale(e, u) ||
+    if (u->course == COURSE_DEAD || sw_unconfirmed_is_stale(e, u) ||
         sw_str_is(sw_intern_text(&e->notify->names, u->kind), "confirmation"))
-        return false;
+        return;
     for (uint32_t i = 0; (s = sw_sent_at(e, u->id, i)) != NULL && s->index != SW_NONE; i++) {
         const uint32_t subject = sw_case_at(e, s->index)->subject;
 
-        if (!sw_has_serious_case(e, subject))
-            continue;
-        sw_effect_hold(e, subject, "message_drop",
-                       sw_arena_printf(&e->arena, "{\"message\":\"%.*s\"}", SW_STR_ARG(id)));
-        waits = true;
+        if (sw_has_serious_case(e, subject))
+            sw_change_report(e, subject, SW_STR("取消了严重个案还没有发出的消息"));
     }
-    return waits;
 }
 
 static void decide(struct sw_engine *e, struct sw_unconfirmed *u, const struct sw_envelope *env)
@@ -303,7 +290,8 @@ enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *
     if (sw_str_is(env->type, "message.drop") && is_with_gateway(e, u))
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("the gateway has accepted the message, so it cannot be called back"));
-    if (!sw_str_is(env->type, "message.drop") || !hold_drop(e, u, id))
-        decide(e, u, env);
+    if (sw_str_is(env->type, "message.drop"))
+        report_drop(e, u);
+    decide(e, u, env);
     return SW_VERDICT_ACCEPTED;
 }

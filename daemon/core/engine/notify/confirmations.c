@@ -117,8 +117,6 @@ static struct sw_str state_text(struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
 
-    if (sw_held_move_of(e, c).by != SW_NONE)
-        return SW_STR("等另一个人复核");
     if (has_denied_new_alert(e, c))
         return SW_STR("新预警无风险，原来的事照办");
     if (st->procedure == PROCEDURE_NONE)
@@ -177,8 +175,7 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
                        {"measure", m->label}, {"how", m->how});
     else if (step.form == TEXT_VISIT1)
         next = sw_arena_printf(&e->arena, "请%.*s入户再答复", SW_STR_ARG(step.what));
-    else if (step.form == TEXT_NEXT_STEP && !sw_case_runs_on(e, c) && !has_denied_new_alert(e, c) &&
-             sw_held_move_of(e, c).by == SW_NONE)
+    else if (step.form == TEXT_NEXT_STEP && !sw_case_runs_on(e, c) && !has_denied_new_alert(e, c))
         return sw_entry_text(e, &step);
     return receipt(e, phone, &index, 1, next);
 }

@@ -433,8 +433,6 @@ enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *en
  * out of date because its case has progressed or passed to another person, and to drop one that a
  * gateway has accepted. */
 enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *env);
-/* Gives up the message with this id, unless a gateway has it or it is no longer tracked. */
-void sw_message_drop(struct sw_engine *e, struct sw_str id, struct sw_str by, struct sw_str reason);
 /* Applies "gateway.pause" or "gateway.resume". Refuses a command that would change nothing. */
 enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *env);
 

@@ -80,11 +80,10 @@ static bool denies_alert(struct sw_engine *e, const struct sw_finding *f)
         (sw_level_is_serious(e, c->level) &&
          !sw_phone_was_notified(e, c, e->registry.cadre[f->visitor].phone)))
         return false;
-    if (c->state != e->rules->workflow->confirming && sw_held_move_of(e, c).event == CASE_EVENTS)
+    if (c->state != e->rules->workflow->confirming)
         return sw_awaits_alert_visit(e, f->household);
     post = post_of(e, index, f->visitor);
-    return post != SW_NONE && !sw_is_same_person(e, post, sw_held_move_of(e, c).by) &&
-           sw_case_offers(e, index, post, ON_NOT_TRUE);
+    return post != SW_NONE && sw_case_offers(e, index, post, ON_NOT_TRUE);
 }
 
 /* Checks whether somebody has visited the household for an alert, on or after the day `since`. */

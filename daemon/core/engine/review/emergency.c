@@ -9,7 +9,6 @@ static const char *advice_for(uint8_t obstacle)
     case OBSTACLE_PENDING: return "人或户同名册对不上，请县专班核对身份或补登记";
     case OBSTACLE_REFUSED: return "这条数据没有收下，请县专班在“名单比对”或“导入表格”里查看、更正";
     case OBSTACLE_FATAL: return "这条数据让程序出错，请管机器的人查看内容";
-    case OBSTACLE_APPROVAL: return "这条数据在等第二个人批准";
     case OBSTACLE_ENDED: return "名册里这户已经没有人";
     case OBSTACLE_UNDELIVERED: return "给责任人的短信没有送到，请打电话通知";
     default: return "程序出错，这户的重算或消息已暂停";

@@ -1,4 +1,4 @@
-/* kinds.c - the tables of all kinds of review item, and of all effects that can be held. */
+/* kinds.c - the table of all kinds of review item. */
 #include "core/engine/review/review_internal.h"
 
 /* Each NAME stands for the struct sw_review_kind sw_NAME_review. Lists and reminders follow this
@@ -19,10 +19,8 @@
     KIND(application) \
     KIND(large_bill) \
     KIND(unowned_case) \
-    KIND(effect) \
     KIND(change) \
     KIND(no_approver) \
-    KIND(correction) \
     KIND(tuning) \
     KIND(unconfirmed_application) \
     KIND(lost_upload) \
@@ -39,26 +37,13 @@
     KIND(full_list) \
     KIND(unread)
 
-/* Each NAME stands for the struct sw_effect_kind sw_NAME_effect. */
-#define EFFECTS(EFFECT) \
-    EFFECT(case_move) \
-    EFFECT(extension) \
-    EFFECT(lowering) \
-    EFFECT(roll) \
-    EFFECT(pause) \
-    EFFECT(message_drop)
-
 // clang-format on
 
-#define DECLARE_KIND(name)   extern const struct sw_review_kind sw_##name##_review;
-#define DECLARE_EFFECT(name) extern const struct sw_effect_kind sw_##name##_effect;
+#define DECLARE_KIND(name) extern const struct sw_review_kind sw_##name##_review;
 KINDS(DECLARE_KIND)
-EFFECTS(DECLARE_EFFECT)
 
-#define KIND_ADDRESS(name)   &sw_##name##_review,
-#define EFFECT_ADDRESS(name) &sw_##name##_effect,
+#define KIND_ADDRESS(name) &sw_##name##_review,
 static const struct sw_review_kind *const kinds[] = {KINDS(KIND_ADDRESS)};
-static const struct sw_effect_kind *const effects[] = {EFFECTS(EFFECT_ADDRESS) NULL};
 
 static struct sw_str describe_unknown(struct sw_engine *e, const struct sw_review_item *item)
 {
@@ -90,26 +75,6 @@ const struct sw_review_kind *sw_review_kind_of(const struct sw_review_item *item
     const struct sw_review_kind *kind = sw_review_kind_at(sw_review_kind_index(item));
 
     return kind != NULL ? kind : &unknown;
-}
-
-uint32_t sw_effect_case(struct sw_engine *e, const struct sw_held_effect *held)
-{
-    const struct sw_json *details = sw_review_details(e, held->details);
-    const uint32_t index = sw_open_case(e, held->subject);
-
-    if (index == SW_NONE || sw_case_number(e, index) != sw_json_int(details, "case") ||
-        sw_case_at(e, index)->level > sw_json_int(details, "level"))
-        return SW_NONE;
-    return index;
-}
-
-const struct sw_effect_kind *sw_effect_kind_of(const struct sw_held_effect *held)
-{
-    const struct sw_effect_kind *const *kind = effects;
-
-    while (*kind != NULL && strcmp((*kind)->name, held->effect) != 0)
-        kind++;
-    return *kind;
 }
 
 void sw_review_each(struct sw_engine *e, sw_review_visitor *visit, void *ctx)

@@ -9,26 +9,6 @@
 /* The kind of item that lists an answer which a restore has taken out of its case. */
 #define LOST_ANSWER "lost_answer"
 
-/* One way in which an act can end, lower, hide or suspend a serious case, or change who is
- * monitored. The functions must expect that the subject has changed since the act. */
-struct sw_effect_kind {
-    const char *name;
-    /* Returns, in Chinese and in the engine's arena, what the approval would do to the subject. */
-    struct sw_str (*describe)(struct sw_engine *e, const struct sw_held_effect *held);
-    /* Is NULL for an effect that consists of held events. */
-    void (*approve)(struct sw_engine *e, const struct sw_held_effect *held);
-    /* If set, is called when the item has been declined or has expired. */
-    void (*decline)(struct sw_engine *e, const struct sw_held_effect *held);
-};
-
-/* Returns the kind of a held effect, or NULL if this program has none of that name. */
-const struct sw_effect_kind *sw_effect_kind_of(const struct sw_held_effect *held);
-
-/* Returns the case that a held effect names by `case` and `level`, or SW_NONE if it has ended or
- * its level has risen since. A description then ends with CASE_HAS_MOVED_ON. */
-uint32_t sw_effect_case(struct sw_engine *e, const struct sw_held_effect *held);
-#define CASE_HAS_MOVED_ON "（个案已升级或办结，不再适用）"
-
 /* Checks whether the item needs somebody other than this cadre, whatever their permissions. */
 bool sw_review_excludes(const struct sw_engine *e, const struct sw_review_item *item,
                         uint32_t cadre);

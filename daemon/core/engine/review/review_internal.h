@@ -2,8 +2,8 @@
 #ifndef ENGINE_REVIEW_REVIEW_INTERNAL_H
 #define ENGINE_REVIEW_REVIEW_INTERNAL_H
 
+#include "core/engine/feeds/feeds.h"
 #include "core/engine/review/review.h"
-#include "core/engine/review/roll.h"
 
 /* ---- queues.c -------------------------------------------------------------------------------- */
 
@@ -36,24 +36,5 @@ void sw_review_notify_author(struct sw_engine *e, const struct sw_review_item *i
 
 /* Returns the cause of such an emergency, in the engine's arena. */
 struct sw_str sw_emergency_cause(struct sw_engine *e, const struct sw_review_item *item);
-
-/* ---- roll.c ---------------------------------------------------------------------------------- */
-
-/* Checks whether a household is monitored today, or will be by a record dated tomorrow. SW_NONE is
- * not. */
-bool sw_is_on_roll(const struct sw_engine *e, uint32_t household);
-/* Checks whether a drop or a match decision is about this pending event. */
-bool sw_decision_names(struct sw_engine *e, const struct sw_envelope *env,
-                       const struct sw_pending_event *p);
-/* Returns the person whose large pending bills a drop, match decision or reversal would take off
- * the list. If there is none, `large_since` is 0. */
-struct sw_pending_person sw_dismissed_payer(struct sw_engine *e, const struct sw_envelope *env);
-
-/* ---- take_back.c ----------------------------------------------------------------------------- */
-
-/* Returns the part of a report that waits because it takes back or lowers a record, or "". */
-const char *sw_take_back_part(struct sw_engine *e, const struct sw_envelope *env);
-/* Appends, in Chinese, which record an event takes back or corrects, and how. */
-void sw_take_back_put(struct sw_engine *e, const struct sw_event *ev, struct sw_buf *out);
 
 #endif

@@ -65,7 +65,6 @@ static const char *label_of(uint8_t kind)
     case WORK_DEADLINE: return "个案的催办和到期处理";
     case WORK_NOTICE: return "个案的消息";
     case WORK_TEXT: return "全县的一类通知";
-    case WORK_HELD: return "一批已经审批的变更";
     default: return "全县的一项定时工作";
     }
 }

@@ -118,6 +118,15 @@ void sw_change_report(struct sw_engine *e, uint32_t subject, struct sw_str what)
             what);
 }
 
+void sw_reversal_report(struct sw_engine *e, uint32_t subject, const struct sw_event *ev)
+{
+    if (ev->reverses != 0)
+        sw_change_report(e, subject,
+                         sw_arena_printf(&e->arena, "%s了%s“%.*s”", ev->has_data ? "更正" : "冲销",
+                                         subject == SW_NONE ? "等候登记的" : "",
+                                         SW_STR_ARG(SW_LABEL_OR_NAME(ev->stream))));
+}
+
 void sw_staff_change_report(struct sw_engine *e, uint32_t subject, struct sw_str what,
                             uint32_t cadre, bool covers_phone)
 {

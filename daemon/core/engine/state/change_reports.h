@@ -18,6 +18,8 @@
  * Does nothing in a replay or before go-live, or if the input is a department's own data, the
  * operator's file, or the approval of a second person. */
 void sw_change_report(struct sw_engine *e, uint32_t subject, struct sw_str what);
+/* Does the same for an event if it reverses or corrects a record. */
+void sw_reversal_report(struct sw_engine *e, uint32_t subject, const struct sw_event *ev);
 /* Does the same for a change of staff by which `cadre` has gained. Until the report is closed, that
  * cadre counts as one person with its author. With `covers_phone`, so does any other cadre who has
  * the same phone. */

@@ -31,12 +31,10 @@ enum sw_table_id {
     TABLE_STORM,
     TABLE_PHONE,
     TABLE_FEED,
-    TABLE_EDIT,
     TABLE_APPLICATION,
     TABLE_CASE_SCORE,
     TABLE_DUTY,
     TABLE_REVIEW,
-    TABLE_HELD_EFFECT,
     TABLE_REMINDER,
     TABLE_REPORTED_CHANGE,
     PERSISTED_TABLES
@@ -175,14 +173,6 @@ struct sw_case_lookup {
     uint32_t (*find)(const struct sw_engine *e, int64_t number);
 };
 
-/* One person's act whose subjects the following ticks still have to evaluate. The members are those
- * of struct sw_author, with `type` as an id in the register's texts. */
-struct sw_unfinished_act {
-    uint64_t act; /* 0 if there is no such act */
-    uint32_t account, cadre, type, pad;
-};
-#define SW_NO_UNFINISHED_ACT ((struct sw_unfinished_act){0, SW_NONE, SW_NONE, SW_NONE, 0})
-
 /* The single row of the database table `county`, which holds the engine's values that exist only
  * once rather than per case or subject. */
 struct sw_county_row {
@@ -193,7 +183,6 @@ struct sw_county_row {
     sw_day today, upgrade_day, rules_since, shadow_since, spread;
     uint32_t next_case, unstarted_case;
     struct sw_restored restored;
-    struct sw_unfinished_act unfinished;
     sw_time handover_at, count_at, ownerless_since, alive_at, weekly_at;
     sw_day alerts_day;
     uint32_t ownerless, weekly_area;

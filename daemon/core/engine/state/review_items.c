@@ -131,7 +131,6 @@ void sw_review_end(struct sw_engine *e, const struct sw_review_item *item,
     ended->answer = copy_of(answer);
     if (state != SW_REVIEW_EXPIRED && state != SW_REVIEW_OBSOLETE)
         ended->decider = sw_author_account(e);
-    e->reviews->held->is_idle = false;
     sw_work_follow(e->reviews, ended);
 }
 
@@ -139,16 +138,7 @@ void sw_review_remove(struct sw_engine *e, const struct sw_review_item *item)
 {
     struct sw_reviews *all = e->reviews;
     struct sw_review_item *gone = sw_review_edit(e, item);
-    uint32_t kept = 0;
 
-    for (uint32_t i = 0; i < all->effects.n; i++) {
-        if (all->effects.at[i].item == item->number)
-            sw_put_row(e, &sw_held_effect_table, &all->effects.at[i], 0, true);
-        else
-            all->effects.at[kept++] = all->effects.at[i];
-    }
-    all->effects.n = kept;
-    all->held->is_idle = false;
     sw_changes_remove(e, item);
     free_texts(gone);
     all->items.n--;
@@ -232,8 +222,6 @@ void sw_reviews_persist_all(struct sw_engine *e)
 
     for (uint32_t i = 0; i < all->items.n; i++)
         sw_put_row(e, &sw_review_table, &all->items.at[i], 0, false);
-    for (uint32_t i = 0; i < all->effects.n; i++)
-        sw_put_row(e, &sw_held_effect_table, &all->effects.at[i], 0, false);
     for (uint32_t i = 0; i < all->changes.n; i++)
         sw_put_row(e, &sw_reported_change_table, &all->changes.at[i], 0, false);
     for (uint32_t i = 0; i < all->reminders.n; i++)
@@ -246,7 +234,6 @@ struct sw_reviews *sw_reviews_new(void)
 {
     struct sw_reviews *all = sw_calloc(1, sizeof(*all));
 
-    all->held = sw_calloc(1, sizeof(*all->held));
     all->remind_at = all->emergencies_at = SW_TIME_NEVER;
     return all;
 }
@@ -258,15 +245,13 @@ void sw_reviews_clear(struct sw_reviews *all)
     for (uint32_t i = 0; i < all->changes.n && all->changes.at != NULL; i++)
         free(all->changes.at[i].what);
     all->changes.n = 0;
-    all->items.n = all->effects.n = all->reminders.n = all->set_aside.n = 0;
+    all->items.n = all->reminders.n = all->set_aside.n = 0;
 }
 
 void sw_reviews_free(struct sw_reviews *all)
 {
     sw_reviews_clear(all);
-    sw_held_free(all->held);
     free(all->items.at);
-    free(all->effects.at);
     free(all->reminders.at);
     free(all->changes.at);
     free(all->set_aside.at);
@@ -283,7 +268,6 @@ void sw_reviews_walk(struct sw_walk *w, struct sw_reviews *all)
         sw_walk_text(w, &all->items.at[i].answer);
         sw_work_follow(all, &all->items.at[i]);
     }
-    WALK_ROWS(w, all->effects);
     WALK_ROWS(w, all->reminders);
     WALK_ROWS(w, all->changes);
     for (uint32_t i = 0; i < all->changes.n && all->changes.at != NULL; i++)

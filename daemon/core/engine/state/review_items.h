@@ -1,4 +1,4 @@
-/* review_items.h - stores review items, and the effects that wait in them for a second person.
+/* review_items.h - stores review items.
  *
  * Any stage may add an item, so the table is in this first one. review/ decides the items. They are
  * decisions: nothing is added while the log is replayed. */
@@ -9,14 +9,6 @@
 #include "core/engine/review/outside_queues.h"
 #include "core/engine/state/persist.h"
 #include "core/engine/state/work.h"
-
-/* One effect of a person's act on one subject, which waits for a second person. */
-struct sw_held_effect {
-    uint32_t subject;
-    uint32_t item;     /* the number of the review item */
-    char effect[16];   /* the name of its struct sw_effect_kind (review/review.h) */
-    char details[232]; /* that kind's own JSON object, without free text */
-};
 
 /* One row of the report about an account's act; see change_reports.h. */
 struct sw_reported_change {
@@ -44,11 +36,9 @@ struct sw_open_upload {
 };
 
 struct sw_reviews {
-    SW_ROWS(struct sw_review_item) items;   /* ordered by number */
-    SW_ROWS(struct sw_held_effect) effects; /* ordered by subject, item and effect */
+    SW_ROWS(struct sw_review_item) items; /* ordered by number */
     SW_ROWS(struct sw_reminder) reminders;
     SW_ROWS(struct sw_reported_change) changes; /* ordered by item and position */
-    struct sw_held_events *held;                /* see held_events.h */
     /* The last report of the queues outside the engine, and since when each has not been empty.
      * These two are replayed from the log. */
     struct sw_outside_counts outside;
@@ -80,12 +70,12 @@ struct sw_review_item *sw_review_revise(struct sw_engine *e, const struct sw_rev
  * current input becomes its decider. */
 void sw_review_end(struct sw_engine *e, const struct sw_review_item *item,
                    enum sw_review_state state, struct sw_str answer);
-/* Deletes an item and its held effects. */
+/* Deletes an item. */
 void sw_review_remove(struct sw_engine *e, const struct sw_review_item *item);
-/* Parses the details of an item or effect, in the engine's arena. Never returns NULL. */
+/* Parses the details of an item, in the engine's arena. Never returns NULL. */
 const struct sw_json *sw_review_details(struct sw_engine *e, const char *details);
 
-extern const struct sw_persisted_table sw_review_table, sw_held_effect_table, sw_reminder_table;
+extern const struct sw_persisted_table sw_review_table, sw_reminder_table;
 /* Creates an empty table. */
 struct sw_reviews *sw_reviews_new(void);
 /* Frees the table. */
@@ -97,10 +87,7 @@ void sw_reviews_walk(struct sw_walk *w, struct sw_reviews *all);
 /* Writes all rows. */
 void sw_reviews_persist_all(struct sw_engine *e);
 
-/* ---- held_effects.c ----------------------------------------------------------------------- */
-
-/* The kind of review item that holds effects. */
-#define EFFECT_REVIEW "effect"
+/* ---- author.c ----------------------------------------------------------------------------- */
 
 /* Sets e->ctx.author from an event. A command is a person's act even without an account. */
 void sw_author_read(struct sw_engine *e, const struct sw_envelope *env, bool is_command);
@@ -110,18 +97,5 @@ struct sw_account sw_author_account(struct sw_engine *e);
  * department's own feed, the load before go-live and an approval are not. The answer is the same
  * when the log is replayed. */
 bool sw_needs_second_person(const struct sw_engine *e);
-/* Adds an effect to the review item of the current act, which is created if necessary. The caller
- * leaves the effect undone. A repeat for the same subject replaces the details. */
-void sw_effect_hold(struct sw_engine *e, uint32_t subject, const char *effect,
-                    struct sw_str details);
-/* Returns the subject for an effect that concerns no particular place. An area must exist. */
-uint32_t sw_county_subject(const struct sw_engine *e);
-/* Returns the subject's effects, including those of ended items, and sets *n to their number. */
-const struct sw_held_effect *sw_effects_of(const struct sw_engine *e, uint32_t subject, size_t *n);
-/* Drops the subject's waiting effects of this name, because they no longer matter. An item that is
- * left without effects becomes obsolete. */
-void sw_effects_drop(struct sw_engine *e, uint32_t subject, const char *effect);
-/* Does the same only in the item with this number, or in all if it is 0. */
-void sw_effect_drop(struct sw_engine *e, uint32_t subject, const char *effect, uint32_t number);
 
 #endif

@@ -3,7 +3,7 @@
 #define ENGINE_STATE_STATE_INTERNAL_H
 
 #include "core/engine/state/examples.h"
-#include "core/engine/state/held_events.h"
+#include "core/engine/state/review_items.h"
 
 /* ---- examples.c ------------------------------------------------------------------------------ */
 
@@ -17,11 +17,6 @@ uint32_t sw_area_households(const struct sw_registry *r, uint32_t area);
 /* Returns the callbacks through which rules read an area's streams: the events of all its
  * households, and those of the areas that contain it or lie inside it. */
 const struct sw_host *sw_area_host(void);
-
-/* ---- held_events.c --------------------------------------------------------------------------- */
-
-/* Frees the store. */
-void sw_held_free(struct sw_held_events *all);
 
 /* ---- expiry.c -------------------------------------------------------------------------------- */
 

@@ -93,9 +93,6 @@ struct sw_hit {
     bool is_recomputed;
     /* A sequence number that keeps a subject's hits in order of creation when they are loaded. */
     uint32_t n;
-    /* The number of the subject's unconfirmed edit that would end the hit or reduce its points, or
-     * 0. See evaluate/pins.c. */
-    uint32_t pin;
     struct sw_known_troubles troubles;
 };
 

@@ -19,7 +19,6 @@ enum sw_work_kind {
     WORK_TEXT,   /* the notices of one kind that concern no case */
     WORK_TIMER,  /* a timer of the whole county */
     WORK_DAILY,  /* one of the jobs at midnight */
-    WORK_HELD,   /* one batch of held events */
     /* The check for emergencies of the subject `which`, whose evaluation is set aside. */
     WORK_EMERGENCY
 };

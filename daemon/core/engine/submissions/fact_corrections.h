@@ -1,11 +1,9 @@
-/* fact_corrections.h - visitors' corrections of a household's facts, and those that wait for a
- * second person. Private to engine/. */
+/* fact_corrections.h - visitors' corrections of a household's facts. Private to engine/. */
 #ifndef ENGINE_SUBMISSIONS_FACT_CORRECTIONS_H
 #define ENGINE_SUBMISSIONS_FACT_CORRECTIONS_H
 
 #include "core/engine/benefits/claims.h"
 #include "core/engine/cases/household.h"
-#include "core/engine/cases/second_person/visit_facts.h"
 #include "core/engine/notify/notify.h"
 #include "core/engine/state/review_items.h"
 
@@ -19,19 +17,13 @@ enum sw_household_access sw_access_by_roles(const struct sw_engine *e, uint32_t 
                                             uint32_t number);
 /* Returns the access that a team's role of people.yaml gives to the households of its area. */
 enum sw_household_access sw_access_of_role(const struct sw_engine *e, uint8_t role);
-/* Describes, in Chinese and in the engine's arena, how two sets of a household's facts differ. It
- * quotes no texts, which may be personal. */
-struct sw_str sw_fact_changes_text(struct sw_engine *e, const struct sw_value *before,
-                                   const struct sw_value *after);
 /* Returns one bit for each fact of the member `person` or, if that is SW_NONE, of the household,
  * whose value was stated after the time `since`. Returns 0 if `since` is 0. */
 uint64_t sw_facts_stated_since(const struct sw_engine *e, uint32_t household, uint32_t person,
                                sw_time since);
-/* Applies SW_CORRECTION_ADD. The facts take effect at once unless they would lower an orange or red
- * level. Refuses a bad value, a person without access, and an informant's correction of anything
- * but savings. Leaves out the facts that were stated again while the form waited on a phone. */
+/* Applies SW_CORRECTION_ADD. Refuses a bad value, a person without access, and an informant's
+ * correction of anything but savings. Leaves out the facts that were stated again while the form
+ * waited on a phone. */
 enum sw_verdict sw_correction_add(struct sw_engine *e, const struct sw_envelope *env);
-/* Makes the waiting corrections of a household obsolete, because it was merged into another. */
-void sw_corrections_drop(struct sw_engine *e, uint32_t household);
 
 #endif

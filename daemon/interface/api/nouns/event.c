@@ -28,7 +28,6 @@ static enum sw_status drop_pending(struct sw_call *call)
             SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")}));
         sw_call_note(call, _("%s is dropped"), id->text.p);
     }
-    sw_call_then(call, sw_call_drop_notes_if_held);
     return SW_STATUS_OK;
 }
 
@@ -50,15 +49,12 @@ static enum sw_status report_retraction(struct sw_call *call)
         if (sw_str_is(sw_arg(call, "import"), id))
             file = sw_import_get(e, i);
     }
-    if (file != NULL && file->retracted == 0 && call->review != 0)
-        file = NULL; /* the whole retraction waits for a second person */
     SW_PUT_FIELDS(sw_call_result(call), RETRACTED);
     if (file == NULL)
         return SW_STATUS_OK;
     sw_call_note(call,
                  _("import %s is retracted: %u events no longer count\n"
-                   "Its alerts are withdrawn, orange and red ones once a second "
-                   "person approves in `review list`. The corrected file can be imported now.\n"
+                   "Orange and red cases stay open. The corrected file can be imported now.\n"
                    "Please check the cases that stay open: shouwang case list --retracted %s"),
                  id, file->events, id);
     if (file->permanent > 0)

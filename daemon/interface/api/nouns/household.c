@@ -21,14 +21,13 @@ static uint32_t newest_case_of(const struct sw_engine *e, uint32_t household)
     return index != SW_NONE ? index : sw_newest_routine_case(e, household);
 }
 
-/* Says how to print the file of a family that leaves, even if its end still waits for approval. */
+/* Says how to print the file of a family that leaves. */
 static enum sw_status offer_file(struct sw_call *call)
 {
     const struct sw_engine *e = sw_call_engine(call);
     const uint32_t h = sw_registry_household(&e->registry, sw_arg(call, "household"));
     const uint32_t index = h == SW_NONE ? SW_NONE : newest_case_of(e, h);
 
-    sw_call_drop_notes_if_held(call);
     if (index == SW_NONE)
         sw_call_note(call, _("Print its records for the other county: shouwang household show %s"),
                      sw_arg(call, "household").p);
@@ -62,7 +61,8 @@ static enum sw_status set_ended(struct sw_call *call, bool ends)
     sw_call_submit(call, "registry.household", sw_arena_printf(&call->arena, "household/%s", id),
                    data);
     sw_call_note(call, ends ? _("%s has ended") : _("%s is back in the register"), id);
-    sw_call_then(call, to.n > 0 ? offer_file : sw_call_drop_notes_if_held);
+    if (to.n > 0)
+        sw_call_then(call, offer_file);
     return SW_STATUS_OK;
 }
 
@@ -123,10 +123,9 @@ const struct sw_operation sw_household_operations[] = {
     {
         .name = "household end",
         .summary = N_("Take a household off the roll, and keep its history"),
-        .details = N_("A monitored family or a serious case takes a second person. With --to, the "
-                      "case ends too: print its file for the other county. Otherwise an orange or "
-                      "red case stays open. An import that still lists the household does not "
-                      "bring it back."),
+        .details = N_("Another officer is told. With --to, a yellow case ends too: print its file "
+                      "for the other county. An orange or red case stays open. An import that "
+                      "still lists the household does not bring it back."),
         .args = SW_ARGS(SW_ARG_HOUSEHOLD,
                         {"to", "COUNTY", N_("the county to which the whole family has moved"),
                          .type = SW_ARG_TEXT},

@@ -37,7 +37,6 @@ static enum sw_status decide(struct sw_call *call, struct sw_str person, struct 
                    SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")},
                              {"person", person}, {"idno", idno}));
     sw_call_note(call, person.n > 0 ? _("%s is accepted") : _("%s is declined"), id);
-    sw_call_then(call, sw_call_drop_notes_if_held);
     return SW_STATUS_OK;
 }
 

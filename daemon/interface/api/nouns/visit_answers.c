@@ -172,7 +172,7 @@ static void note_state(struct sw_call *call, int64_t number)
     const struct sw_workflow *l = view->rules->workflow;
     const struct sw_case *c = sw_case_at(view, sw_case_find(view, number));
 
-    if (c->state == l->confirming || sw_held_move_of(view, c).event != CASE_EVENTS)
+    if (c->state == l->confirming)
         sw_call_note(call, _("Case %u waits for a second person."), c->number);
     else
         sw_call_note(call, _("Case %u is now in the state %.*s."), c->number,

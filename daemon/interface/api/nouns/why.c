@@ -365,7 +365,6 @@ static void put_hit(struct why *y, const struct sw_json *rule)
     } states[] = {{"on", "成立，计"},
                   {"kept", "已不成立，仍保留"},
                   {"denied", "核实有误，不算数"},
-                  {"pinned", "资料的改动未经另一人确认，照旧计"},
                   {"waiting", "成立，尚在等待"},
                   {"held", "成立，但相关部门数据中断，暂不预警"}};
     const struct sw_json *hit = sw_json_get(rule, "hit");

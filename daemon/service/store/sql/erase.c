@@ -391,10 +391,6 @@ static enum sw_code run_on_households(struct eraser *g, const char *sql, const c
 }
 
 #define PREFIXED_IDS "(SELECT ?3 || value FROM json_each(?1))"
-/* The number of erased households on which a review item holds an effect. */
-#define THEIR_EFFECTS                                                                              \
-    "(SELECT count(DISTINCT subject) FROM held_effect WHERE item = review_item.number AND "        \
-    "subject IN " PREFIXED_IDS ")"
 
 /* Deletes the rows of table `s` that have an erased household in column `i`. */
 static enum sw_code erase_in_column(struct eraser *g, const struct sw_persisted_shape *s, size_t i)
@@ -426,14 +422,10 @@ static enum sw_code erase_ids(struct eraser *g)
 }
 
 /* Erases whole households from the engine's tables. Only their cases, which are closed here,
- * remain, under a placeholder id. A review item that also lists others goes on waiting. */
+ * remain, under a placeholder id. */
 static enum sw_code erase_household(struct eraser *g)
 {
     static const char *const sql[] = {
-        ("UPDATE review_item SET count = count - " THEIR_EFFECTS " WHERE " THEIR_EFFECTS " > 0"),
-        ("DELETE FROM review_item WHERE count <= 0 AND " THEIR_EFFECTS " > 0"),
-        ("DELETE FROM held_effect WHERE item NOT IN (SELECT number FROM review_item"
-         " WHERE coalesce(household, '') NOT IN " THEIR_IDS ")"),
         ("UPDATE review_item SET count = count - (SELECT count(*) FROM reported_change"
          " WHERE item = review_item.number AND subject IN " PREFIXED_IDS ")"),
         /* A case is still open only if the erasure is repeated after a restore. */

@@ -122,10 +122,6 @@ CREATE TABLE county (
     message_offset       INTEGER, -- is added to the ids of messages; rises with each restore
     spread               INTEGER, -- day of an area event whose households are still being evaluated
     spread_is_statement  INTEGER, -- flag: that event is a statement
-    act                  INTEGER, -- key of a person's act whose subjects are being evaluated, or 0
-    act_account          TEXT,    -- its author
-    act_cadre            TEXT,    -- the person behind that account
-    act_type             TEXT,    -- its type of event
     alerts_counted       INTEGER, -- day for which `alert_count` is being counted
     rules_changed        INTEGER, -- flag: held notices must be checked against new rules
     handover_at          INTEGER, -- time at which new owners are to be notified of their cases
@@ -254,7 +250,6 @@ CREATE TABLE hit (
     noted   INTEGER, -- day on which the case recorded this cause; 0 if never
     task    INTEGER, -- enum sw_hit_task
     named   INTEGER, -- flag: a notification has named this cause
-    pin     INTEGER, -- edit.number of the unconfirmed edit that would weaken the hit, or 0
     -- the keys of its troubles, and how many records report them
     trouble1 INTEGER DEFAULT 0,
     trouble2 INTEGER DEFAULT 0,
@@ -293,7 +288,6 @@ CREATE TABLE shadow_hit (
     noted   INTEGER,
     task    INTEGER,
     named   INTEGER,
-    pin     INTEGER,
     trouble1 INTEGER DEFAULT 0,
     trouble2 INTEGER DEFAULT 0,
     trouble3 INTEGER DEFAULT 0,
@@ -313,7 +307,7 @@ CREATE TABLE subject_journal (
 CREATE TABLE hit_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
     subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, ended INTEGER,
-    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER, pin INTEGER,
+    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER,
     trouble1 INTEGER DEFAULT 0, trouble2 INTEGER DEFAULT 0, trouble3 INTEGER DEFAULT 0,
     trouble4 INTEGER DEFAULT 0, reports INTEGER DEFAULT 0
 ) STRICT;
@@ -325,7 +319,7 @@ CREATE TABLE shadow_subject_journal (
 CREATE TABLE shadow_hit_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
     subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, ended INTEGER,
-    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER, pin INTEGER,
+    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER,
     trouble1 INTEGER DEFAULT 0, trouble2 INTEGER DEFAULT 0, trouble3 INTEGER DEFAULT 0,
     trouble4 INTEGER DEFAULT 0, reports INTEGER DEFAULT 0
 ) STRICT;
@@ -692,15 +686,6 @@ CREATE TABLE review_item (
     PRIMARY KEY (number)
 ) STRICT, WITHOUT ROWID;
 
--- The effects of a person's act that need a second person.
-CREATE TABLE held_effect (
-    subject TEXT NOT NULL,
-    item    INTEGER NOT NULL, -- the review item that lists it
-    effect  TEXT NOT NULL,
-    details ANY,
-    PRIMARY KEY (subject, item, effect)
-) STRICT, WITHOUT ROWID;
-
 -- The rows of a review item that reports what one account has changed.
 CREATE TABLE reported_change (
     item     INTEGER NOT NULL,
@@ -746,21 +731,4 @@ CREATE TABLE application (
     result_due  INTEGER, -- the result has yet to be sent
     answered    INTEGER, -- the phone has had a message about a result
     PRIMARY KEY (number)
-) STRICT, WITHOUT ROWID;
-
--- Changes of a subject's data that rest on one person's word (engine/evaluate/edits.h).
-CREATE TABLE edit (
-    subject   TEXT NOT NULL,
-    number    INTEGER NOT NULL, -- counts within the subject
-    kind      TEXT,             -- facts, event, repaid or other
-    record    INTEGER,          -- key of the record that it added to the history, or 0
-    removal   TEXT,             -- as in `subject`
-    seq       INTEGER,          -- the input that made it
-    act       INTEGER,          -- key of the file or command
-    account   TEXT,             -- its author
-    cadre     TEXT,             -- the person behind that account
-    item      INTEGER,          -- the review item that last asked about it, or 0
-    until     INTEGER,          -- day on which it is asked about again, or else forgotten
-    confirmed INTEGER,          -- flag: it only waits for the subject's next evaluation
-    PRIMARY KEY (subject, number)
 ) STRICT, WITHOUT ROWID;

@@ -40,8 +40,7 @@ is "$(read_as chief household/show?household=H9 '.other_events[0] | .event_type.
 visit chief /events/H9 >/dev/null
 like "$(cat "$work/body")" "吴专干</p><b>名册更新" "on the phone too"
 command_of chief event/retract "{\"import\":\"$import\",\"reason\":\"传错了\"}" >/dev/null
-shouwang review approve "$(jq .review "$work/body")" --by C7 >/dev/null 2>&1
-is "$(changes_of H9)" "C4:更新名册 C4:提请复核 operator:复核同意 C4:撤回导入" "a retraction is listed for each household of the file"
+is "$(changes_of H9)" "C4:更新名册 C4:撤回导入" "a retraction is listed for each household of the file"
 
 command_of chief household/visit '{"household":"H9","income":49000}' >/dev/null
 is "$(read_as chief household/show?household=H9 '[.other_events[] | .by, (.reported_facts[].stated.text | strings)] | join(" ")')" \
@@ -52,9 +51,8 @@ import_as_chief 医保局.csv "结算单号,身份证号,结算日期,医疗类�
 JS1,11010519491231002X,$(county_date +%F),普通住院,60000,45000"
 like "$(shouwang why H9 | grep 'medical.bill.*医保局')" "由 吴专干 提交" "why names the uploader of a department's table"
 command_of chief household/visit '{"household":"H9","income":9000000,"savings":4}' >/dev/null
-shouwang review approve "$(jq .review "$work/body")" --by C3 >/dev/null 2>&1
-is "$? $(read_as chief household/show?household=H9 '[.other_events[] | select(.fact_changes != []) | .by] | join(" ")')" \
-    "0 吴专干 吴专干" "an approved correction remains the visitor's"
+is "$(read_as chief household/show?household=H9 '[.other_events[] | select(.fact_changes != []) | .by] | join(" ")')" \
+    "吴专干 吴专干" "and who made a correction that lowers a level"
 
 # ---- names ---------------------------------------------------------------------------------------
 shouwang staff set C4 --name 周专干 >/dev/null 2>&1

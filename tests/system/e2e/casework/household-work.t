@@ -1,5 +1,5 @@
 #!/bin/bash
-# Work on households outside a case: tasks, corrections that need a second person, an informant's
+# Work on households outside a case: tasks, corrections that lower a level, an informant's
 # estimates and reports, and who does that work after a change of staff.
 . "$(dirname "$0")/../lib.sh"
 . "$top/tests/system/e2e/pages.sh"
@@ -34,16 +34,11 @@ for wrong in income=many spent=-1 members=0 members=41 savings=5; do
 done
 like "$(page C2 /h/H200421 income=1)" status=404 "so is a visit in another township"
 page C2 /h/H100422 income=900000 >/dev/null
-corrections() { page_values "$1" '/api/v1/review/list?kind=correction' "$2"; }
-is "$(page_values C1 /h/H100422 '.level.label, (.fact_corrections[] | .cadre.name, (.fact_changes[] | .name, .formerly.amount, .stated.amount))')" "橙色 赵队长 income_12m 60000 900000" \
-    "a correction that would lower an orange level waits"
-is "$(corrections C3 '.items[].can_decide') $(corrections C2 '.items[].can_decide')" "true false" "but not for its author"
-post C3 review/decline "{\"review\":$(corrections C3 '.items[0].review'),\"reason\":\"没有凭据\"}" >"$work/decline.log"
-is "$(corrections C3 '.items | length')" 0 "it can be declined"
-page C2 /h/H100422 income=900000 >/dev/null
-post C3 review/approve "{\"review\":$(corrections C3 '.items[0].review'),\"revision\":$(corrections C3 '.items[0].revision')}" >"$work/approve.log"
-is "$(page_values C1 /h/H100422 '.fact_corrections[], (.other_events[].fact_changes[] | .name, .formerly.amount, .stated.amount)')" \
-    "income_12m 60000 900000" "once approved, it is part of the household's history"
+reports() { page_values "$1" '/api/v1/review/list?kind=change' "$2"; }
+is "$(page_values C1 /h/H100422 '.other_events[].fact_changes[] | .name, .formerly.amount, .stated.amount')" \
+    "income_12m 60000 900000" "a correction is part of the household's history at once"
+is "$(reports C3 '.items[].can_decide') $(reports C2 '.items[].can_decide')" "true false" \
+    "it has lowered an orange level, so the township is told, and its author cannot close that report"
 
 # ---- a new team and its informant ----------------------------------------------------------------
 like "$(staff set-posts 石桥村 驻村工作队,郑队长,13800138001)" "belongs to 王干部" "a newcomer cannot take a colleague's number"

@@ -62,12 +62,12 @@ is "$(grep -rl 欧阳新 "$work/data")" "" "no name is on disk in clear"
 token=$(shouwang token create platform --area 610999000000 --days 1 --by 王芳 --allow 'upload preview' --allow 'upload confirm' --format json | jq -r .token)
 call() { curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/upload/$1" "${@:2}"; }
 is "$(call "preview?upload=$id" | jq .status)" 403 "a token cannot read it"
+event moved registry.household household/H100422 '{"area":"610999101202"}' | shouwang event publish - 2>/dev/null
 is "$(call confirm -d "{\"upload\": $id}" | jq .preview.consequence_counts)" null "nor its counts"
 becomes "ready false" "a confirmation lapses if other families would lose by now" show '"\(.state.name) \(.is_confirmed)"'
-is "$(list "$families" --limit 1)" "张三 held" "here because a token's fall needs a second person"
+is "$(list "$families")" "张三 falls, 欧阳新 added" "here because one has moved meanwhile"
 confirm
 becomes done "the new preview can be confirmed" show .state.name
-is "$(shouwang review list --kind effect --format json | jq .total)" 1 "and the fall waits"
 
 try persons.csv <<END
 id,household,name

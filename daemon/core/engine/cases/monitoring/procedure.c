@@ -278,9 +278,6 @@ void sw_new_alert_begin(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
 
-    sw_effects_drop(e, c->subject, HELD_MOVE);
-    sw_effects_drop(e, c->subject, HELD_EXTENSION);
-    sw_effects_drop(e, c->subject, HELD_PAUSE);
     sw_duties_resume(e, index);
     if (c->proposal == PROPOSAL_DENIAL)
         drop_denial(e, index);
@@ -289,10 +286,8 @@ void sw_new_alert_begin(struct sw_engine *e, uint32_t index)
 
 void sw_new_alert_end(struct sw_engine *e, uint32_t index)
 {
-    if (!sw_case_has_new_alert(e, sw_case_at(e, index)))
-        return;
-    sw_effects_drop(e, sw_case_at(e, index)->subject, HELD_MOVE);
-    sw_visits_end(e, index);
+    if (sw_case_has_new_alert(e, sw_case_at(e, index)))
+        sw_visits_end(e, index);
 }
 
 bool sw_new_alert_blocks(struct sw_engine *e, const struct sw_case *c, enum sw_case_event event)

@@ -1,11 +1,13 @@
 /* safeguards.c - decides, from the effect of a move, whether one person may make it.
  *
  * Two people are needed to enter a household into monitoring, and to close or clear a serious case
- * or that of a monitored subject, or deny its new alert. The event and the names of the states do
- * not matter. The one exception is what the family's own cadre or team finds on a visit, below red.
+ * or that of a monitored subject. The event and the names of the states do not matter. The one
+ * exception is what the family's own cadre or team finds on a visit, below red. The second person
+ * must be of the township or county to release an orange or red household, or to deny a need that
+ * had been found.
  *
- * The second person must be of the township or county to release an orange or red household, or to
- * deny a need that had been found. For a new red alert, either of the two may be. */
+ * Denying a new alert ends no case. Only the family's own cadre or team may do so, and at red the
+ * township is told. */
 #include "core/engine/cases/cases_internal.h"
 
 /* Returns the level that `event` puts at stake. Data that lowers the subject's level does not lower
@@ -75,21 +77,17 @@ static bool is_visit_enough(const struct sw_engine *e, const struct sw_case *c,
 {
     if (is_red(e, c, event) || (event != ON_NOT_TRUE && event != ON_NEEDS_HELP))
         return false;
-    return effect == MOVE_DENIES_ALERT ||
-           (effect == MOVE_CLOSES && c->proposal == PROPOSAL_NONE && !has_help_begun(e, c));
+    return effect == MOVE_CLOSES && c->proposal == PROPOSAL_NONE && !has_help_begun(e, c);
 }
 
 /* Returns the person who has asked for the same effect before, or SW_NONE. */
-static uint32_t first_person(struct sw_engine *e, const struct sw_case *c, enum sw_case_event event,
+static uint32_t first_person(const struct sw_case *c, enum sw_case_event event,
                              enum sw_move_effect effect)
 {
-    const struct sw_held_move held = sw_held_move_of(e, c);
     const enum sw_case_proposal wanted = effect == MOVE_MONITORS ? PROPOSAL_ENTRY
                                          : event == ON_NOT_TRUE  ? PROPOSAL_DENIAL
                                                                  : PROPOSAL_RELEASE;
 
-    if (held.event == event)
-        return held.by;
     return c->proposal == wanted && event != ON_DISAGREED ? c->proposer : SW_NONE;
 }
 
@@ -100,16 +98,24 @@ bool sw_move_lacks_second(struct sw_engine *e, const struct sw_case *c, enum sw_
     const enum sw_move_effect effect = sw_move_effect(e, c, event);
     uint32_t first;
 
-    if (effect == MOVE_ORDINARY || (effect != MOVE_MONITORS && !is_protected(e, c, event)))
+    if (effect == MOVE_ORDINARY || effect == MOVE_DENIES_ALERT ||
+        (effect != MOVE_MONITORS && !is_protected(e, c, event)))
         return false;
-    /* The new alert may have been answered already, and a branch may lead past the ending. */
-    if (effect == MOVE_DENIES_ALERT ? !sw_case_has_new_alert(e, c)
-                                    : effect != MOVE_MONITORS && sw_case_target(e, c, m) != m->next)
+    /* A branch may lead past the ending. */
+    if (effect != MOVE_MONITORS && sw_case_target(e, c, m) != m->next)
         return false;
     if (is_visit_enough(e, c, event, effect) && sw_is_own_visitor(e, c, by))
         return false;
-    first = first_person(e, c, event, effect);
+    first = first_person(c, event, effect);
     return first == SW_NONE || by == SW_NONE || sw_counts_as_one(e, first, by);
+}
+
+struct sw_str sw_denial_refusal(const struct sw_engine *e, const struct sw_case *c, uint32_t by)
+{
+    if (is_protected(e, c, ON_NOT_TRUE) && sw_case_has_new_alert(e, c) &&
+        !sw_is_own_visitor(e, c, by))
+        return SW_STR("新的预警无风险，要由这户的责任人或工作队入户后答复");
+    return SW_STR("");
 }
 
 /* ---- the township ------------------------------------------------------------------------- */
@@ -133,17 +139,9 @@ struct sw_str sw_township_refusal(struct sw_engine *e, uint32_t index, enum sw_c
 {
     const struct sw_case *c = &e->cases->at[index];
     const struct sw_str level = e->rules->level[sw_subject_of(e, c->subject)->level].label;
-    const uint32_t first = sw_move_effect(e, c, event) == MOVE_DENIES_ALERT && is_red(e, c, event)
-                               ? first_person(e, c, event, MOVE_DENIES_ALERT)
-                               : SW_NONE;
-    const bool denies_red =
-        first != SW_NONE && !sw_is_above_village(sw_case_roles(e, index, first));
 
-    if (!(denies_red || ends_help(e, c, event)) || sw_is_above_village(sw_case_roles(e, index, by)))
+    if (!ends_help(e, c, event) || sw_is_above_village(sw_case_roles(e, index, by)))
         return SW_STR("");
-    if (denies_red)
-        return sw_arena_printf(&e->arena, "%.*s预警无风险，还要由乡镇或县里答复",
-                               SW_STR_ARG(e->rules->level[e->rules->n_levels].label));
     if (!is_still_at_risk(e, c))
         return sw_str(sw_subject_of(e, c->subject)->monitored
                           ? "这户是监测对象，要由乡镇或县里同意"
@@ -160,15 +158,28 @@ bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c)
 
 /* ---- witnesses ---------------------------------------------------------------------------- */
 
-void sw_witness_request(struct sw_engine *e, uint32_t index, const struct sw_act *a,
-                        enum sw_subject_kind least)
+static bool is_help(enum sw_case_event event)
 {
+    return event == ON_MEASURE || event == ON_GREEN || event == ON_PAPERS;
+}
+
+void sw_witness_request(struct sw_engine *e, uint32_t index, const struct sw_act *a,
+                        const struct sw_case *before)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    const bool ends_alert = sw_case_has_new_alert(e, before) && !sw_case_has_new_alert(e, c);
+    const bool denies_red = ends_alert && a->event == ON_NOT_TRUE && is_red(e, before, a->event);
+    /* An answer that leaves the case as it is, such as one more measure of help, is routine. */
+    const bool gains_time = ends_alert || (is_help(a->event) && c->state != before->state);
     struct sw_notice_request request = sw_notice_request_for(e, index, NOTICE_WITNESS);
 
+    if (e->ctx.backfill || a->by == SW_NONE || c->closed != SW_DAY_NEVER || !gains_time ||
+        !sw_case_is_serious(e, before) || (!denies_red && sw_is_own_visitor(e, c, a->by)))
+        return;
     request.whom = NOTIFY_WITNESS;
-    request.to = sw_nearest_other(e, &e->cases->at[index], least, a->by);
+    request.to = sw_nearest_other(e, c, denies_red ? OF_TOWNSHIP : OF_HOUSEHOLD, a->by);
     request.by = a->by;
     request.event = (uint8_t)a->event;
-    if (request.to != SW_NONE && a->by != SW_NONE)
+    if (request.to != SW_NONE)
         *SW_ADD(e->cases->requests) = request;
 }

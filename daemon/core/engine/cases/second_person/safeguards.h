@@ -29,40 +29,4 @@ bool sw_has_separate_approvers(const struct sw_engine *e, uint32_t village);
 bool sw_objection_lacks_second(const struct sw_engine *e, const struct sw_review_item *item,
                                uint32_t cadre);
 
-/* ---- held_moves.c ------------------------------------------------------------------------- */
-
-/* The name of the held effect. */
-#define HELD_MOVE "case_move"
-
-/* A move that waits for a second person. */
-struct sw_held_move {
-    enum sw_case_event event; /* CASE_EVENTS if no move waits */
-    uint32_t by;              /* SW_NONE if the state's time ran out */
-    struct sw_str category;   /* in the engine's arena */
-};
-
-/* Reads a held effect. No move waits if the subject's open case is no longer as it was then. */
-struct sw_held_move sw_held_move_read(struct sw_engine *e, const struct sw_held_effect *held);
-/* Returns the move that waits in this case. */
-struct sw_held_move sw_held_move_of(struct sw_engine *e, const struct sw_case *c);
-
-/* ---- extensions.c ------------------------------------------------------------------------- */
-
-/* The name of the held effect. */
-#define HELD_EXTENSION "extension"
-
-/* Gives the case the full time of its state. */
-void sw_extension_grant(struct sw_engine *e, uint32_t index);
-
-/* ---- clocks.c ----------------------------------------------------------------------------- */
-
-/* The name of the held effect. */
-#define HELD_PAUSE "pause"
-
-/* ---- actions.c ---------------------------------------------------------------------------- */
-
-/* Carries out a move that the cadre `second` has approved in its review item. */
-void sw_held_move_apply(struct sw_engine *e, uint32_t index, struct sw_held_move held,
-                        uint32_t second);
-
 #endif

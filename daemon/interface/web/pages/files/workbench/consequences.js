@@ -57,13 +57,12 @@ export function PreviewList({ upload, kind }) {
 export function Consequences({ upload, preview }) {
   const [kind, set] = useState('');
   if (!preview) return html`<p class="doubts">没能算出导入后各户的变化。仍然可以导入。</p>`;
-  const { consequence_counts: all, pending_count, held_count } = preview;
+  const { consequence_counts: all, pending_count } = preview;
   const chips = (all || [])
     .filter(c => c.kind.name !== 'refused')
     .map(c => [c.kind.name, `${c.kind.label} ${c.count}户`]);
   return html`
     ${pending_count > 0 && html`<p>有${pending_count}行对不上名册，会先存着。</p>`}
-    ${held_count > 0 && html`<p>有${held_count}行要另一个人同意才生效。</p>`}
     <h4>导入后各户的变化</h4>
     ${
       chips.length === 0

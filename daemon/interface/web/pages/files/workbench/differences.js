@@ -22,7 +22,7 @@ const ROWS_OF_EACH_KIND = 10; // while no kind is chosen
  * @type {Record<string, [string, string]>}
  */
 const KINDS = {
-  large_bill: ['大额费用查无此人', '补登以后，费用自动记到他家。点“不再等”，要另一个人批准。'],
+  large_bill: ['大额费用查无此人', '补登以后，费用自动记到他家。点“不再等”，会通报另一位专干。'],
   match: ['身份待核对', '同名同村的人很多，请核实以后再认定。认定以后，等着的数据马上生效。'],
   pending: ['名册里查不到', '自付多的在前。补登以后，这些数据自动记到他家。'],
   similar: ['名册里有相像的', '号码没有登记而姓名对得上，或者几个人登记了同一个号码。'],
@@ -123,10 +123,7 @@ const stranger = (p, add) => ({
       (p.is_large && html`<b class="bad">大额，必须核实</b>`) ||
       (p.is_serious && !p.amount && html`<b class="bad">可能是${me.levels[0].label}</b>`)
   ),
-  actions:
-    p.state.name === 'held'
-      ? '已补登，等另一位专干批准'
-      : [
+  actions: [
           p.subject.startsWith('person-') &&
             html`<button class="main" onClick=${() => add(p)}>补登</button>`,
           stopWaiting(p.id),
@@ -178,7 +175,6 @@ function codeOf(areas, place = '') {
  */
 function addedNotice(p) {
   if (p.is_doubtful) return '已补登。请再在“身份待核对”里点“就是他”。';
-  if (p.is_large) return '已补登，费用已记到他家。这一行要等另一位专干批准才消失，不用再补登。';
   return '已补登，这个身份证号下的数据都记到他家。';
 }
 

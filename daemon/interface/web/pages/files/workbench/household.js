@@ -94,16 +94,6 @@ const OpenCase = ({ c }) => html`
 const Tasks = ({ h }) => html`
   <${Card} title="待办">
     <ul class="entries">
-      ${h.fact_corrections.map(
-        c => html`
-          <li>
-            <p>
-              <a href="#review/${c.review}">待复核的更正</a
-              ><small class="below">${c.cadre.name}填报：${changesText(c)}</small>
-            </p>
-          </li>
-        `
-      )}
       ${h.open_tasks.map(t => html`<li><p>${t.text}${t.since && html`<small class="below">${t.since}起</small>`}</p></li>`)}
     </ul>
   <//>
@@ -185,7 +175,7 @@ function Cards({ h }) {
   const cases = h.recent_cases.filter(c => !c.closed_on && !(h.plan && c.level.name === 'none'));
   const members = h.means.family_members;
   const moments = historyOf(h);
-  const hasTasks = h.open_tasks.length + h.fact_corrections.length > 0;
+  const hasTasks = h.open_tasks.length > 0;
   const absent = [
     cases.length === 0 && '在办的预警',
     !hasTasks && '待办',

@@ -228,14 +228,11 @@ export function printOffer({ recent_cases: cases }) {
 function MoveAway({ h, close }) {
   /** @param {FormValues} values */
   const run = ({ to, reason = '整户迁出本县', once }) =>
-    post('household/end', { household: h.household.id, to, reason, once }).then(({ review }) =>
-      review
-        ? '已交另一位专干复核。请先告知对方县，并把档案交给他们。'
-        : '已销户。请打印档案，交给对方县。'
+    post('household/end', { household: h.household.id, to, reason, once }).then(() => '已销户。请打印档案，交给对方县。'
     );
   return html`
     <p class="dim">
-      请告知对方县专班，并把档案交给他们。监测对象和有预警要办的户，另一位专干批准以后才销户。
+      请告知对方县专班，并把档案交给他们。销户会通报另一位专干；橙色、红色的个案留着，由人办结。
     </p>
     <${Form} label="登记迁出" run=${run} close=${close}>
       <${Field} label="迁往哪个县" name="to" required maxlength="30" />
@@ -248,8 +245,7 @@ function MoveAway({ h, close }) {
 function Restore({ h, close }) {
   /** @param {FormValues} values */
   const run = ({ reason, once }) =>
-    post('household/restore', { household: h.household.id, reason, once }).then(({ review }) =>
-      review ? '已交另一位专干复核。' : '已恢复在册。'
+    post('household/restore', { household: h.household.id, reason, once }).then(() => '已恢复在册。'
     );
   return html`
     <${Form} label="恢复在册" run=${run} close=${close}>

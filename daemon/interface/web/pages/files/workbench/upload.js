@@ -201,15 +201,6 @@ const Outcome = ({ record }) => html`
   </div>
   ${record.notified && !me.is_in_setup && html`<${ImportNotifications} record=${record} />`}
   ${
-    record.held_count > 0 &&
-    html`
-      <p>
-        其中${record.held_count}行涉及${me.term}，要另一个人同意才生效：
-        <a href="#todo?scope=waiting">等待审批</a>
-      </p>
-    `
-  }
-  ${
     record.pending_count > 0 &&
     html`
       <p>
@@ -236,7 +227,7 @@ function Stage({ record, command, isSending }) {
     return html`<${DryRun} key=${record.register_version} ...${{ record, command }} />`;
   if (record.state.name === 'done' && hasNoFile(record))
     return html`<p role="status">
-        已按全量名单办完。涉及${me.term}或橙色、红色预警的，要另一个人同意才生效。
+        已按全量名单办完。销户的会通报另一位专干。
       </p>
       ${record.refusals.length > 0 && refusalTable(record.refusals)}`;
   if (record.state.name === 'done') return html`<${Outcome} record=${record} />`;
@@ -532,10 +523,7 @@ const contentOf = ({ event_type, entities }) =>
 function Retraction({ imported: f }) {
   /** @param {string} reason */
   const run = reason =>
-    post('event/retract', { import: f.import, reason }).then(({ imported, review }) =>
-      review && !imported
-        ? `还没有撤回，要等另一位专干在“我的待办”里批准第${review}号。`
-        : '已撤回。它引起的预警随之撤销。这些户还没办结的个案见“要核对的个案”。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
+    post('event/retract', { import: f.import, reason }).then(() => '已撤回。橙色、红色的个案留着。这些户还没办结的个案见“要核对的个案”。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
     );
   return f.retracted_at
     ? `${minute(f.retracted_at)} 已撤回：${f.by} ${f.reason}`

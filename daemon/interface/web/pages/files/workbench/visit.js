@@ -69,7 +69,7 @@ export function MeasureFields({ choices, required }) {
 /** @param {{form: VisitForm}} props */
 const Changes = ({ form }) => html`
   <${Fold} icon="i-money" label="收入、人口变了">
-    <p class="wide dim">只写变了的。会让橙色、红色降级的更正，要另一个人复核。</p>
+    <p class="wide dim">只写变了的。会让橙色、红色降级的更正，会通报另一位干部。</p>
     <${Field}
       label="全家近12个月收入，元"
       name="income"
