@@ -14,7 +14,7 @@ second=tcp://127.0.0.1:$(free_ports 1)
 sed -i "/^  secure:/a\\    - {listen: \"$second\", key_file: county2.key}" "$SHOUWANG_CONFIG"
 feed() { sed -i "/^feeds:/a\\  $1" "$work/rules/schema.yaml"; }
 feed '卫生院: {source: /clinic, types: [medical.bill, disaster.hail, work.hired], areas: ["610999101000"]}'
-feed '平台: {source: /platform, types: [case.act, registry.absence], by: C1}'
+feed '平台: {source: /platform, types: [case.act], by: C1}'
 small_county
 echo 610999102000,河口镇,610999000000 >>"$work/county/areas.csv"
 echo H9,610999102000,王五,none,3,60000,true >>"$work/county/households.csv"
@@ -34,10 +34,10 @@ like "$(config_with 's/{key: "./{key: "/')" "40 characters" "a key that was cut"
 like "$(config_with 's,ipc://events,tcp://127.0.0.1:7411,')" "set intake: allow_plain: true" "a port in the clear"
 like "$(config_with '$a\  sub: [{connect: "tcp://10.0.0.8:1"}]')" "give feed:, key:" "a subscription in the clear"
 cp -r "$work/rules" "$work/wrong"
-sed -i '/^feeds:/a\  甲: {source: /yibao/x, types: [case.act, person.erase]}\n  乙: {source: table/x, types: [registry.cadre], areas: ["1"]}' \
+sed -i '/^feeds:/a\  甲: {source: /yibao/x, types: [case.act, person.erase]}\n  乙: {source: table/x, types: [registry.household, registry.cadre], areas: ["1"]}' \
     "$work/wrong/schema.yaml"
 out=$(shouwang rules check "$work/wrong")
-for text in "医保局 has it too" "shouwang has it too" "as which cadre" "person.erase: expected" "beyond any area"; do
+for text in "医保局 has it too" "shouwang has it too" "as which cadre" "person.erase: expected" "registry.cadre: expected" "beyond any area"; do
     like "$out" "$text" "schema: $text"
 done
 

@@ -93,7 +93,7 @@ printf 'id,name,phone\nC7,新来的,13900000007\n' >"$work/cadres.csv"
 shouwang event import --dry-run "$work/cadres.csv" 2>/dev/null
 id=$(shouwang upload list --format json | jq '.items[0].upload')
 call upload/confirm -d "{\"upload\": $id}" >/dev/null
-becomes "done 1" "confirming the operator's staff list does not borrow the operator's rights" show "$held"
+becomes "done 1 = 0 + 0 + 1" "confirming the operator's staff list does not borrow the operator's rights" show "$counts"
 shouwang event import "$work/cadres.csv" 2>/dev/null
 staff=$(shouwang upload list --format json | jq '.items[0].import')
 is "$(call event/retract -d "{\"import\": $staff, \"reason\": \"试试\"}" | jq .status)" 403 "nor can it retract one"

@@ -133,7 +133,14 @@ propose() { # propose DIGIT: moves a member to another household, and makes that
     shouwang household set-member H100461 --member "M$1" --to H100462 >>setup.log 2>&1
     example="$(shouwang review list --kind effect --format json | jq '.items[-1].review') ${example#* }"
 }
-before_review_approve() { propose 1; }
+before_review_approve() {
+    {
+        event officer registry.cadre cadre/X2 '{"name":"吴晓岚","phone":"13900139032"}'
+        event office registry.team team/TX2 '{"name":"县专班","leader":"X2"}'
+        event post registry.assignment assignment/TX2 '{"area":"610999000000","team":"TX2"}'
+    } | publish
+    propose 1
+}
 before_review_decline() { propose 2; }
 before_storm_list() { # a threshold of 20000 is mistyped
     for n in $(seq 10 45); do bill "storm$n" "person/P$n" 6000; done | publish
