@@ -68,18 +68,18 @@ $(B)/tests/measure/bench/turns.so: $(B)/%.so: %.c
 # A pretend next release, for upgrade tests: scores count double, and it evaluates fewer households
 # per tick. Like the crash-test daemon below, it links the fault-injecting disk.
 other := $(B)/tests/system/e2e/other
-$(other)/level.c: daemon/core/engine/evaluate/level.c
+$(other)/fn_rules.c: daemon/core/lang/fn_rules.c
 $(other)/ticks.c: daemon/core/engine/ticks.c
-$(other)/level.c $(other)/ticks.c:
+$(other)/fn_rules.c $(other)/ticks.c:
 	@mkdir -p $(@D)
-	$(call q,GEN,$@) sed 's/sw_score(e, subject)/2 * &/; s/n < DUE_PER_TICK/n < 20/' $< >$@
+	$(call q,GEN,$@) sed 's/total += /&2 * /; s/n < DUE_PER_TICK/n < 20/' $< >$@
 	@! cmp -s $< $@ || { rm $@; exit 1; }
 $(other)/version.c: $(B)/version.c
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) sed 's/sw_version.* = "/&9./; s/\(sw_code_fingerprint.* = "\)...../\1other/' $< >$@
 $(other)/%.o: $(other)/%.c
 	$(call q,CC,$<) $(CC) $(ALL_CFLAGS) -Idaemon/core/engine -MMD -MP -c -o $@ $<
-$(other)/shouwangd: $(addprefix $(other)/,version.o level.o ticks.o) $(B)/daemon/main.o \
+$(other)/shouwangd: $(addprefix $(other)/,version.o fn_rules.o ticks.o) $(B)/daemon/main.o \
                     $(B)/tests/system/crash/fault_vfs.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 

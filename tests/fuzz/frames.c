@@ -18,8 +18,8 @@ static const char schema[] = "schema: 1\n"
                              "        b: {source: /b, types: [bill.paid], areas: ['1']}}\n"
                              "events: {bill.paid: {feed: a, fields: {yuan: {type: money}}}}\n";
 static const char rules[] =
-    "categories: {health: {label: h, cap: 30}}\nlevels: {red: {label: r, enter: 10, leave: 5}}\n"
-    "rules: [{rule: r, label: r, category: health, score: 10, message: m,\n"
+    "categories: {health: {label: h}}\nlevels: {red: {label: r}}\n"
+    "rules: [{rule: r, level: red, label: r, category: health, score: 10, message: m,\n"
     "         when: 'bill.paid.this_year().count() >= 1'}]\n";
 
 static struct sw_endpoint_conf endpoint_conf = {.memory = 64 << 20, .credit = 100};

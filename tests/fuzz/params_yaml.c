@@ -11,10 +11,10 @@
 
 enum { SIZE_MAX_TRIED = 65536 };
 
-static const char rules[] = "categories: {c: {label: 因病, cap: 30}}\n"
-                            "levels: {yellow: {label: 黄色, enter: 10, leave: 5}}\n"
+static const char rules[] = "categories: {c: {label: 因病}}\n"
+                            "levels: {yellow: {label: 黄色}}\n"
                             "rules: [{rule: r, label: 甲, category: c, when: work.lost.exists(), "
-                            "score: 10, message: 乙}]\n";
+                            "level: yellow, score: 10, message: 乙}]\n";
 
 static char folder[] = "/tmp/shouwang-fuzz-XXXXXX";
 static const char *const names[] = {"schema.yaml", "rules.yaml", "params.yaml"};

@@ -192,8 +192,8 @@ static void make_rules(struct county *c, struct tap_random *r)
     sw_buf_cstr(&params, "params: 1\n");
     for (int i = 0; i < PARAMS; i++)
         put_param(c, i, &params);
-    sw_buf_cstr(&rules, "categories: {all: {label: x, cap: 1000}}\n"
-                        "levels: {yellow: {label: x, enter: 900, leave: 900}}\nrules:\n");
+    sw_buf_cstr(&rules, "categories: {all: {label: x}}\n"
+                        "levels: {yellow: {label: x}}\nrules:\n");
     for (int i = 0; i <= RULES; i++)
         put_rule(c, r, i, &rules);
 

@@ -20,13 +20,12 @@ static const char schema_text[] = "schema: 1\n"
 
 /* Bills expire after ten days, so cases also change through time alone. */
 static const char rules_text[] =
-    "categories: {health: {label: 因病, cap: 40}}\n"
-    "levels: {yellow: {label: 黄色, enter: 10, leave: 5}, red: {label: 红色, enter: 30, leave: "
-    "25}}\n"
+    "categories: {health: {label: 因病}}\n"
+    "levels: {yellow: {label: 黄色}, red: {label: 红色}}\n"
     "rules:\n"
-    "  - {rule: some, label: 有医疗费, category: health, score: 10, message: m,\n"
+    "  - {rule: some, level: yellow, label: 有医疗费, category: health, score: 10, message: m,\n"
     "     when: 'bill.within(days(10)).count() >= 1'}\n"
-    "  - {rule: much, label: 医疗费高, category: health, score: 30, message: m,\n"
+    "  - {rule: much, level: red, label: 医疗费高, category: health, score: 30, message: m,\n"
     "     when: 'bill.within(days(10)).count() >= 3'}\n";
 
 static const char messages_text[] = "deadline: {yellow: {days: 3, text: 3个工作日}, red: {hours: "

@@ -20,11 +20,10 @@ static const char schema_text[] = "schema: 1\n"
 
 /* From 2025-03-01 the threshold exceeds every household's bills. Bills reset on 1 January. */
 static const char rules_text[] =
-    "categories: {health: {label: 因病, cap: 30}}\n"
-    "levels: {yellow: {label: 黄色, enter: 10, leave: 5}, red: {label: 红色, enter: 30, leave: "
-    "25}}\n"
+    "categories: {health: {label: 因病}}\n"
+    "levels: {yellow: {label: 黄色}, red: {label: 红色}}\n"
     "rules:\n"
-    "  - {rule: bills, label: 医疗费, category: health, score: 10, message: m,\n"
+    "  - {rule: bills, level: yellow, label: 医疗费, category: health, score: 10, message: m,\n"
     "     when: 'bill.this_year().count() >= 1'}\n"
     "  - {rule: poor, label: 低收入, category: health, score: 1, message: m,\n"
     "     when: 'hh.income < p.line'}\n";
@@ -254,13 +253,14 @@ static void test_unsaved_points(void)
 {
     static const char rules[] =
         "categories: {health: {label: 因病}}\n"
-        "levels: {yellow: {label: 黄色, enter: 4, leave: 4}}\n"
+        "levels: {yellow: {label: 黄色}}\n"
         "rules:\n"
         "  - {rule: costs, label: 医疗费, category: health, message: m, unknown: 'false',\n"
         "     when: 'bill.count() > 0', score: 'bill.count()'}\n"
         "  - {rule: large, label: 大额, category: health, message: m, score: 0,\n"
         "     when: 'bill.within(days(2)).sum(paid) > 90',\n"
-        "     clear: 'bill.within(days(2)).sum(paid) < 50'}\n";
+        "     clear: 'bill.within(days(2)).sum(paid) < 50'}\n"
+        "  - {rule: line, label: 到线, category: health, level: yellow, when: 'score() >= 4'}\n";
     const struct rule_file files[] = {{"schema.yaml", sw_str(schema_text)},
                                       {"rules.yaml", sw_str(rules)}};
     const char *const small = "\"paid\":1";

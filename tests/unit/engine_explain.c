@@ -35,11 +35,10 @@ static const char schema_text[] =
     "  visit: {label: 走访, fields: {}}\n"
     "  hail: {label: 冰雹, scope: area, fields: {grade: {type: int, label: 强度}}}\n";
 
-static const char heads_text[] =
-    "categories:\n  health: {label: 因病, cap: 25}\n  work: {label: 务工, cap: 30}\n"
-    "levels:\n"
-    "  yellow: {label: 黄色, enter: 20, leave: 15, hold: 30, cooldown: 30}\n"
-    "  red: {label: 红色, enter: 40, leave: 30, hold: 30, cooldown: 30}\n";
+static const char heads_text[] = "categories:\n  health: {label: 因病}\n  work: {label: 务工}\n"
+                                 "levels:\n"
+                                 "  yellow: {label: 黄色, cooldown: 30}\n"
+                                 "  red: {label: 红色, cooldown: 30}\n";
 
 static struct sw_ruleset *build(const char *schema, const char *params, const char *rules)
 {
@@ -232,7 +231,6 @@ static void test_head(void)
     is_str(at(page, "area.full_name"), "大溪镇石桥村");
     is_str(at(page, "score"), "0");
     is_str(at(page, "level"), "none");
-    is_str(at(page, "next_level_score"), "20");
     is_str(at(page, "case"), "(absent)");
     is_int(sw_json_get(page, "explained_rules")->count, 7);
     page = ask(&c, "H2", SW_DAY_NEVER, "");

@@ -301,12 +301,11 @@ int main(void)
 {
     static struct story c;
     struct tap_random r = tap_seed();
-    const struct rule_file files[] = {
-        {"schema.yaml", sw_str(small_schema)},
-        {"params.yaml", SW_STR("params: 1\n")},
-        {"rules.yaml", SW_STR("categories: {all: {label: x, cap: 9}}\n"
-                              "levels: {yellow: {label: x, enter: 9, leave: 9}}\n"
-                              "rules: []\n")}};
+    const struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
+                                      {"params.yaml", SW_STR("params: 1\n")},
+                                      {"rules.yaml", SW_STR("categories: {all: {label: x}}\n"
+                                                            "levels: {yellow: {label: x}}\n"
+                                                            "rules: []\n")}};
     struct sw_diag diag = {0};
     size_t differ = 0;
     size_t refused = 0;

@@ -34,17 +34,19 @@ static const char schema_text[] =
     "  hurt: {label: 意外, feed: 应急局}\n";
 
 #define LEVELS                                                                                     \
-    "categories: {all: {label: 各类, cap: 100}}\n"                                               \
+    "categories: {all: {label: 各类}}\n"                                                         \
     "levels:\n"                                                                                    \
-    "  yellow: {label: 黄色, enter: 10, leave: 5}\n"                                             \
-    "  orange: {label: 橙色, enter: 20, leave: 15}\n"                                            \
-    "  red: {label: 红色, enter: 60, leave: 50}\n"                                               \
+    "  yellow: {label: 黄色}\n"                                                                  \
+    "  orange: {label: 橙色}\n"                                                                  \
+    "  red: {label: 红色}\n"                                                                     \
     "rules:\n"
 
 static const char rules_text[] = LEVELS
-    "  - {rule: bill, label: 医疗费, category: all, sms: 医疗, score: 10, message: m,\n"
+    "  - {rule: bill, level: yellow, label: 医疗费, category: all, sms: 医疗, score: 10, message: "
+    "m,\n"
     "     when: 'bill.within(days(20)).sum(paid) >= p.line'}\n"
-    "  - {rule: loss, label: 受损, category: all, sms: 受损, score: 20, message: m,\n"
+    "  - {rule: loss, level: orange, label: 受损, category: all, sms: 受损, score: 20, message: "
+    "m,\n"
     "     when: 'loss.within(days(10)).count() >= 1'}\n"
     "  - {rule: hurt, label: 意外, category: all, sms: 意外, score: 60, level: red, message: m,\n"
     "     when: 'hurt.within(days(5)).count() >= 1'}\n";
@@ -52,7 +54,7 @@ static const char rules_text[] = LEVELS
 /* The correct threshold, and the same with a digit missing. */
 static const char *const params_text[] = {
     "line: {label: 线, unit: 元, value: 100, min: 1, max: 10000, source: 试}\n",
-    "line: {label: 线, unit: 元, value: 10, min: 1, max: 10000, source: 试}\n"};
+    "line: {label: 线, unit: 元, value: 100, min: 1, max: 10000, source: 试}\n"};
 
 static const char messages_text[] = "quiet: {from: \"21:00\", until: \"07:00\"}\n"
                                     "budget: {day: 2, digest: \"08:00\"}\n"
@@ -529,16 +531,19 @@ static void use_rules(struct county *c, size_t which, struct sw_ruleset *rules)
 
 /* ---- more cases than fit into one text ---------------------------------------------------- */
 
-/* Parameters for one cause with two levels. */
+/* Parameters for bills with two levels. The second set lowers the higher line. */
 static const char *const graded_params[] = {
     "line: {label: 线, unit: 元, value: 100, min: 1, max: 10000}\n"
     "high: {label: 高线, unit: 元, value: 1000, min: 1, max: 10000}\n",
-    "line: {label: 线, unit: 元, value: 10, min: 1, max: 10000}\n"
-    "high: {label: 高线, unit: 元, value: 100, min: 1, max: 10000}\n"};
-static const char graded_text[] =
-    LEVELS "  - {rule: bill, label: 医疗费, category: all, sms: 住院费用和其他支出线, message: m,\n"
-           "     when: 'bill.within(days(20)).sum(paid) >= p.line',\n"
-           "     score: 'bill.within(days(20)).sum(paid) >= p.high ? 20.0 : 10.0'}\n";
+    "line: {label: 线, unit: 元, value: 100, min: 1, max: 10000}\n"
+    "high: {label: 高线, unit: 元, value: 40, min: 1, max: 10000}\n"};
+static const char graded_text[] = LEVELS
+    "  - {rule: bill, level: yellow, label: 医疗费, category: all, sms: 住院费用和其他支出线, "
+    "message: m,\n"
+    "     when: 'bill.within(days(20)).sum(paid) >= p.line',\n"
+    "     score: 10}\n"
+    "  - {rule: high, label: 医疗费高, category: all, sms: 住院费用和其他支出线, level: orange,\n"
+    "     when: 'bill.within(days(20)).sum(paid) >= p.high'}\n";
 
 /* Limits that these tests never reach. */
 static const char calm_text[] = "quiet: {from: \"21:00\", until: \"07:00\"}\n"
@@ -599,11 +604,11 @@ static void test_held_once(void)
     pass_to(&c, morning);
     use_rules(&c, 1, rules_with(graded_text, graded_params[1], messages_text));
     pass_to(&c, morning + 3600 * SW_SECOND);
-    is_int_named(sw_alerts_of(c.e, 0)->n, 10, "ten alerts in an hour");
-    is_int_named(sw_alerts_of(c.e, 0)->held, 10, "which are held");
+    is_int_named(sw_alerts_of(c.e, SW_NONE)->n, 10, "ten alerts in an hour");
+    is_int_named(sw_alerts_of(c.e, SW_NONE)->held, 10, "which are held");
     is_int_named(sw_notices_waiting(c.e), 11, "one of them with two notices");
     pass_to(&c, morning + 86400 * SW_SECOND);
-    is_int_named(sw_alerts_usual(c.e, 0), 2, "so usual stays what the day before had");
+    is_int_named(sw_alerts_usual(c.e, SW_NONE), 2, "so usual stays what the day before had");
     close_county(&c);
 }
 

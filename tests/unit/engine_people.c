@@ -15,13 +15,12 @@ static const char schema_text[] = "schema: 1\n"
                                   "  bill: {label: 医疗费, fields: {paid: {type: money}}}\n";
 
 static const char rules_text[] =
-    "categories: {health: {label: 因病, cap: 90}}\n"
-    "levels: {yellow: {label: 黄色, enter: 10, leave: 5}, red: {label: 红色, enter: 30, leave: "
-    "25}}\n"
+    "categories: {health: {label: 因病}}\n"
+    "levels: {yellow: {label: 黄色}, red: {label: 红色}}\n"
     "rules:\n"
-    "  - {rule: one, label: 医疗费, category: health, score: 10, message: m,\n"
+    "  - {rule: one, level: yellow, label: 医疗费, category: health, score: 10, message: m,\n"
     "     when: 'bill.within(days(60)).count() >= 1'}\n"
-    "  - {rule: two, label: 多笔医疗费, category: health, score: 20, message: m,\n"
+    "  - {rule: two, level: red, label: 多笔医疗费, category: health, score: 20, message: m,\n"
     "     when: 'bill.within(days(60)).count() >= 2'}\n";
 
 static const char people_text[] =

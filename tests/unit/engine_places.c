@@ -16,16 +16,18 @@ static const char schema_text[] =
 static const char params_text[] = "line: {label: 线, unit: 元, value: 1000, min: 0, max: 9999}\n";
 
 static const char rules_text[] =
-    "categories: {disaster: {label: 因灾, cap: 30}}\n"
-    "levels: {yellow: {label: 黄色, enter: 10, leave: 5}}\n"
+    "categories: {disaster: {label: 因灾}}\n"
+    "levels: {yellow: {label: 黄色}}\n"
     "rules:\n"
-    "  - {rule: lost, label: 灾损过线, category: disaster, score: 10, message: m,\n"
+    "  - {rule: lost, level: yellow, label: 灾损过线, category: disaster, score: 10, message: m,\n"
     "     when: 'loss.within(days(400)).sum(amount) >= p.line\n"
     "       || hh.village == \"新石桥村\" && loss.within(days(400)).exists()'}\n"
-    "  - {rule: village, subject: village, label: 村里受灾, category: disaster, score: 10,\n"
+    "  - {rule: village, level: yellow, subject: village, label: 村里受灾, category: disaster, "
+    "score: 10,\n"
     "     sms: 冰雹, list: hh.poor, message: '{{area.name}}受灾',\n"
     "     when: 'hail.within(days(10)).count() >= 1'}\n"
-    "  - {rule: quiet, subject: village, daily: true, label: 久无灾损, category: disaster, score: "
+    "  - {rule: quiet, level: yellow, subject: village, daily: true, label: 久无灾损, category: "
+    "disaster, score: "
     "10,\n"
     "     sms: 久无, message: '{{area.name}}久无',\n"
     "     when: 'loss.within(days(60)).count() == 0 && loss.between(days(60), days(425)).count() "

@@ -47,9 +47,8 @@ static const char params_text[] =
     "  values: [{from: 2024-01-01, value: 9}, {from: 2024-02-01, value: 0}]}\n";
 
 static const char heads_text[] =
-    "categories: {health: {label: 因病, cap: 30}, work: {label: 务工, cap: 30}}\n"
-    "levels: {yellow: {label: 黄色, enter: 10, leave: 5, hold: 3d}, red: {label: 红色, enter: 30, "
-    "leave: 25, cooldown: 5d}}\n"
+    "categories: {health: {label: 因病}, work: {label: 务工}}\n"
+    "levels: {yellow: {label: 黄色}, red: {label: 红色, cooldown: 5d}}\n"
     "rules:\n";
 
 /* The building blocks of random conditions. */
@@ -153,7 +152,9 @@ static void put_rule(struct tap_random *dice, int rule, struct sw_buf *out)
                   "     when: '",
                   rule, rule, tap_below(dice, 2) == 0 ? "health" : "work",
                   rule < 3 ? ", tags: [t]" : "", more[tap_below(dice, SW_COUNTOF(more))],
-                  rule > 2 && tap_below(dice, 5) == 0 ? "kind: task, cooldown: 7d" : "score: 12");
+                  rule > 2 && tap_below(dice, 5) == 0 ? "kind: task, cooldown: 7d"
+                  : rule % 3 == 0                     ? "score: 12, level: red"
+                                                      : "score: 12, level: yellow");
     put_condition(dice, rule, 2, out);
     sw_buf_cstr(out, "'");
     if (tap_below(dice, 6) == 0) {
@@ -211,8 +212,7 @@ static bool stands_the_same(const struct sw_engine *a, const struct sw_engine *b
     const struct sw_hit *p = sw_hits(a, subject, &n);
     const struct sw_hit *q = sw_hits(b, subject, &m);
 
-    return x->level == y->level && x->low_since == y->low_since &&
-           x->newest_case == y->newest_case && n == m &&
+    return x->level == y->level && x->newest_case == y->newest_case && n == m &&
            (n == 0 || memcmp(p, q, n * sizeof(*p)) == 0) &&
            sw_history_length(&a->registry.household[subject].history) ==
                sw_history_length(&b->registry.household[subject].history);

@@ -32,12 +32,12 @@ static const char params_text[] =
     "params: 1\nline: {label: 自付线, unit: 元, value: 5000, min: 0, max: 100000}\n";
 
 static const char rules_text[] =
-    "categories: {all: {label: 全部, cap: 50}}\n"
+    "categories: {all: {label: 全部}}\n"
     "levels:\n"
-    "  yellow: {label: 黄色, enter: 20, leave: 15, hold: 30, cooldown: 30}\n"
-    "  red: {label: 红色, enter: 40, leave: 30, hold: 30, cooldown: 30}\n"
+    "  yellow: {label: 黄色, cooldown: 30}\n"
+    "  red: {label: 红色, cooldown: 30}\n"
     "rules:\n"
-    "  - {rule: bills, label: 医疗, category: all, score: 20, unknown: \"false\",\n"
+    "  - {rule: bills, level: yellow, label: 医疗, category: all, score: 20, unknown: \"false\",\n"
     "     when: \"bill.within(days(90)).sum(paid) >= p.line\",\n"
     "     message: \"自付{{bill.within(days(90)).sum(paid)}}元\"}\n"
     "  - {rule: jobless, label: 失业, category: all, message: 失业,\n"
@@ -59,11 +59,12 @@ static const char rules_text[] =
     "     when: left.unless(back).older_than(days(10)).count() >= 1}\n"
     "  - {rule: again, label: 再次, category: all, score: 10, message: 再次,\n"
     "     when: alert.raised.within(days(365)).count() >= 2}\n"
-    "  - {rule: many, label: 多户, subject: village, category: all, score: 20,\n"
+    "  - {rule: many, level: yellow, label: 多户, subject: village, category: all, score: 20,\n"
     "     when: bill.within(days(90)).distinct(household) >= 3,\n"
     "     message: \"{{bill.within(days(90)).distinct(household)}}户\",\n"
     "     list: hh.kind == \"out\"}\n"
-    "  - {rule: town, label: 全镇, subject: township, category: all, score: 20, message: 全镇,\n"
+    "  - {rule: town, level: yellow, label: 全镇, subject: township, category: all, score: 20, "
+    "message: 全镇,\n"
     "     when: bill.within(days(90)).distinct(household) >= 4}\n";
 
 /* Builds a ruleset whose rule file ends with `tests`. Diagnostics go to `found`. */

@@ -13,10 +13,11 @@
     "line: {label: 预警线, unit: 元, value: 5000, min: 1000, max: 50000}\n"                    \
     "share: {unit: 比例, value: 0.5, min: 0.1, max: 1}\n"
 #define HEADS                                                                                      \
-    "categories: {health: {label: 因病, cap: 30}}\n"                                             \
-    "levels: {yellow: {label: 黄色, enter: 10, leave: 5}}\n"
+    "categories: {health: {label: 因病}}\n"                                                      \
+    "levels: {yellow: {label: 黄色}}\n"
 #define RULE(name, more)                                                                           \
-    "  - {rule: " name ", label: 甲, category: health, score: 10, message: 乙, " more "}\n"
+    "  - {rule: " name ", label: 甲, category: health, score: 10, message: 乙, " more              \
+    ", level: yellow}\n"
 #define USES "when: medical.bill.within(days(p.days)).sum(paid) >= p.line * p.share"
 
 /* Checks whether a line starts a diagnostic, ignoring the warnings about missing tests and unread
@@ -83,8 +84,7 @@ static const struct {
     {"params: {days: 40}\n" HEADS "rules:\n" RULE("a", USES),
      "rules.yaml:1:10: error: days: a new value for a parameter belongs in local.yaml"},
     /* nobody is asked about a serious case */
-    {"levels: {yellow: {label: 黄色, enter: 10, leave: 5}, red: {label: 红色, enter: 50, leave: "
-     "40}}\n"
+    {"levels: {yellow: {label: 黄色}, red: {label: 红色}}\n"
      "rules:\n  - {rule: a, label: 甲, level: red, ask: 2, " USES "}\n",
      "rules.yaml:3:37: warning: ask is ignored and can be deleted: an orange or red household is "
      "visited without asking"},
@@ -106,7 +106,7 @@ static const struct {
          "a", "when: medical.bill.within(days(p.days)).where(paid > p.line * p.share).exists()"),
      ""},
     {HEADS "rules:\n"
-           "  - {rule: a, label: 甲, category: health, score: 10, message: \"{{p.line}}\", "
+           "  - {rule: a, label: 甲, category: health, level: yellow, message: \"{{p.line}}\", "
            "let: {x: p.share > 0.2}, when: medical.bill.count() > p.days && x}\n",
      ""},
     {HEADS "rules:\n" RULE("a", "subject: village, list: hh.income < p.line * p.share, when: "
@@ -202,14 +202,18 @@ static void test_effective(void)
     static const char rules[] =
         "ruleset: 医疗\nversion: 1\n"
         "effective: {from: 2024-02-12, until: 2024-02-20}\n" HEADS "rules:\n"
-        "  - rule: always\n    label: 甲\n    category: health\n    score: 10\n    message: 乙\n"
+        "  - rule: always\n    label: 甲\n    category: health\n    score: 10\n    level: yellow\n "
+        "   message: "
+        "乙\n"
         "    " USES "\n"
         "    tests:\n"
         "      - household: {}\n"
         "        name: 生效期内\n"
         "        events: [{on: 2024-02-10, medical.bill: {person: 张三, paid: 50000}}]\n"
         "        expect: {2024-02-11: off, 2024-02-12: 10, 2024-02-20: 10, 2024-02-21: off}\n"
-        "  - rule: from_later\n    label: 甲\n    category: health\n    score: 10\n    message: "
+        "  - rule: from_later\n    label: 甲\n    category: health\n    score: 10\n    level: "
+        "yellow\n    "
+        "message: "
         "乙\n"
         "    from: 2024-02-15\n    until: 2030-01-01\n"
         "    " USES "\n"

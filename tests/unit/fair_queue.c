@@ -10,8 +10,8 @@ enum { CONNECTIONS = 8, EVENTS = 500, TURN = 32, MEMORY = 4 << 20 };
 static const char schema[] = "schema: 1\nfeeds: {a: {source: a}, b: {source: b}}\n"
                              "events: {a.x: {feed: a}, b.x: {feed: b}}\n";
 static const char rules[] =
-    "categories: {c: {label: c, cap: 30}}\nlevels: {red: {label: r, enter: 10, leave: 5}}\n"
-    "rules: [{rule: r, label: r, category: c, score: 10, message: m,\n"
+    "categories: {c: {label: c}}\nlevels: {red: {label: r}}\n"
+    "rules: [{rule: r, level: red, label: r, category: c, score: 10, message: m,\n"
     "         when: 'b.x.this_year().count() >= 1'}]\n";
 
 static struct fair_queue queue;

@@ -19,14 +19,14 @@ static const char schema_text[] =
     "  refund: {label: 报销, fields: {paid: {type: money}}}\n"
     "  loss: {label: 受损, fields: {worth: {type: money}}}\n";
 
-/* Rules with every kind of memory: a threshold crossed once, a waiting period, a keep period, and
- * held levels. */
+/* Rules with every kind of memory: a threshold crossed once, a waiting period and a keep
+ * period. */
 static const char rules_text[] =
-    "categories: {health: {label: 因病, cap: 40}, harm: {label: 因灾, cap: 60}}\n"
+    "categories: {health: {label: 因病}, harm: {label: 因灾}}\n"
     "levels:\n"
-    "  yellow: {label: 黄色, enter: 10, leave: 6, hold: 12}\n"
-    "  orange: {label: 橙色, enter: 30, leave: 20, hold: 9}\n"
-    "  red: {label: 红色, enter: 60, leave: 45, hold: 20}\n"
+    "  yellow: {label: 黄色}\n"
+    "  orange: {label: 橙色}\n"
+    "  red: {label: 红色}\n"
     "rules:\n"
     "  - {rule: bill, label: 医疗费, category: health, message: m,\n"
     "     let: {net: 'bill.within(days(p.days)).sum(paid) - "
@@ -39,7 +39,12 @@ static const char rules_text[] =
     "     when: 'bill.within(days(20)).count() >= p.times'}\n"
     "  - {rule: both, label: 叠加, category: harm, score: 30, message: m, level: red,\n"
     "     when: \"fired('bill') && fired('loss')\"}\n"
-    "  - {rule: village, label: 全村, subject: village, category: harm, score: 30, message: m,\n"
+    "  - {rule: low, label: 黄线, category: harm, message: m, level: yellow, keep: 12d,\n"
+    "     when: 'score() >= 10', clear: 'score() < 6'}\n"
+    "  - {rule: middle, label: 橙线, category: harm, message: m, level: orange, keep: 9d,\n"
+    "     when: 'score() >= 30', clear: 'score() < 8'}\n"
+    "  - {rule: village, level: orange, label: 全村, subject: village, category: harm, score: 30, "
+    "message: m,\n"
     "     when: 'loss.within(days(10)).count() >= 3'}\n";
 
 static const char params_text[] =
@@ -62,7 +67,7 @@ static const struct {
     {0, "value: 20,", "value: 5,"},
     {0, "value: 4,", "value: 2,"},
     {1, "score: 9,", "score: 28,"},
-    {1, "enter: 30, leave: 20, hold: 9", "enter: 12, leave: 8, hold: 40"},
+    {1, "score() >= 10", "score() >= 8"},
     {1, "for: 5d", "for: 1d"},
     {1, "keep: 7d", "keep: 40d"},
     {1, "'net < p.line * 0.6'", "'net < p.line * 0.1'"},
@@ -291,8 +296,7 @@ static void show(const struct run *r, uint32_t h)
         const struct sw_engine *e = which == 0 ? r->lived.e : r->tried.e;
         const struct sw_subject *st = sw_subject_of(e, h);
 
-        printf("#   %s level %d low %d back %d gone %d\n", which == 0 ? "lived" : "tried",
-               st->level, st->low_since == SW_DAY_NEVER ? -1 : st->low_since - r->first,
+        printf("#   %s level %d back %d gone %d\n", which == 0 ? "lived" : "tried", st->level,
                st->rollback_level, st->removal);
         for (size_t i = 0; i < st->n_hits; i++)
             printf("#     %.*s state %d score %g since %d ended %d noted %d\n",

@@ -63,9 +63,8 @@ static const char params[] =
     "days: {label: 等几天, unit: 天, value: 30, min: 1, max: 90}\n";
 
 static const char rules[] =
-    "categories: {work: {label: 务工, cap: 20.5}}\n"
-    "levels: {yellow: {label: 黄色, enter: 10, leave: 5}, red: {label: 红色, enter: 30, leave: "
-    "20}}\n"
+    "categories: {work: {label: 务工}}\n"
+    "levels: {yellow: {label: 黄色}, red: {label: 红色}}\n"
     "macros: {needy: hh.poor && hh.income < 5000}\n"
     "rules:\n"
     "  - {rule: jobless, label: 失业, category: work, level: red, for: 7d, keep: 30, cooldown: "
@@ -82,7 +81,7 @@ static const char rules[] =
     "     when: 'lost.by(household).count_if(count() >= 2) >= 3', message: m}\n";
 
 static const char *const expected[] = {
-    "【失业】计入“务工”（封顶20.5分），直接不低于红色\n"
+    "【失业】计入“务工”，直接不低于红色\n"
     "  适用：2024-01-01起至2024-12-31止\n"
     "  当：〔失业〕中之后没有〔就业〕的（同一人）中已满“等几天”(30天)的次数不低于1\n"
     "  持续7天才算\n"
@@ -93,7 +92,7 @@ static const char *const expected[] = {
     "  依赖：人社局报送〔就业〕，漏报会造成误报；人社局超过40天没有报送时暂不新增\n"
     "  短信原因：失业\n"
     "  测试：0个\n",
-    "【结余少】计入“务工”（封顶20.5分）\n"
+    "【结余少】计入“务工”\n"
     "  已停用\n"
     "  "
     "当：近30天〔记账〕金额合计（不详时取0元）低于“预警线”(2023-01-01起100.5、2024-03-14起200元)\n"
@@ -108,7 +107,7 @@ static const char *const expected[] = {
     "  当：困难户\n"
     "  缺数据时：按条件不成立处理\n"
     "  测试：0个\n",
-    "【一村多户】计入“务工”（封顶20.5分）\n"
+    "【一村多户】计入“务工”\n"
     "  以村为单位，按该村内各户的情况合并判断\n"
     "  当：〔失业〕（按户）次数不低于2的户数不低于3\n"
     "  加分：10分\n"
@@ -167,8 +166,8 @@ static void formulas(void)
         struct sw_ruleset *rs;
 
         sw_buf_printf(&source,
-                      "categories: {work: {label: 务工, cap: 20}}\n"
-                      "levels: {yellow: {label: 黄色, enter: 10, leave: 5}}\n"
+                      "categories: {work: {label: 务工}}\n"
+                      "levels: {yellow: {label: 黄色}}\n"
                       "rules: [{rule: r, label: 例, category: work, message: m,\n"
                       "         when: '%s', score: '%s'}]\n",
                       examples[i].when, examples[i].score);

@@ -20,14 +20,15 @@ static const char small_schema[] =
 
 /* Minimal rules. They use the parameters line (元), days (天) and share (比例). */
 static const char small_rules[] =
-    "categories: {health: {label: 因病, cap: 30}}\n"
-    "levels: {yellow: {label: 黄色, enter: 10, leave: 5}}\n"
+    "categories: {health: {label: 因病}}\n"
+    "levels: {yellow: {label: 黄色}}\n"
     "rules:\n"
     "  - rule: bill\n"
     "    label: 医疗费过高\n"
     "    category: health\n"
     "    when: medical.bill.within(days(p.days)).sum(paid) >= p.line * p.share\n"
     "    score: 10\n"
+    "    level: yellow\n"
     "    message: 过线{{p.line}}\n"
     "    tests:\n"
     "      - name: 一笔\n"

@@ -290,9 +290,8 @@ static const struct {
      "rules: [{rule: a, label: l, category: health, when: [1], score: 1, "
      "message: m}]\n"},
     {"rules", true, "categories: {a: {label: x}}\n"},
-    {"rules", false, "categories: {a: {cap: 10}}\n"},
-    {"rules", false, "categories: {a: {label: x, cap: 1001}}\n"},
-    {"rules", false, "categories: {a: {label: x, cap: many}}\n"},
+    {"rules", false, "categories: {a: {risk: ill}}\n"},
+    {"rules", false, "categories: {a: {label: x, cap: 10}}\n"},
     {"rules", false, "categories: {a: x}\n"},
     {"rules", false, "lists: {a: x}\n"},
     {"rules", false, "lists: {a: [[x]]}\n"},

@@ -52,9 +52,7 @@ const struct sw_result_type sw_rule_category_type = {"RuleCategory", SW_RESULT_E
 
 #define CATEGORY(FIELD, FIELD_IF)                                                                  \
     FIELD("category", ENUM(sw_rule_category_type), c->name, NULL)                                  \
-    FIELD("score", NUMBER, sw_hundredths(fmin(sum[i], c->cap)), NULL)                              \
-    FIELD("uncapped_score", NUMBER, sw_hundredths(sum[i]), NULL)                                   \
-    FIELD_IF(isfinite(c->cap), "cap", NUMBER, c->cap, NULL)
+    FIELD("score", NUMBER, sw_hundredths(sum[i]), NULL)
 static const struct sw_result_type category_type = {"CategoryScore", SW_FIELDS(CATEGORY)};
 
 static void put_categories(struct sw_page *p, const double *sum)
@@ -68,49 +66,34 @@ static void put_categories(struct sw_page *p, const double *sum)
 }
 
 /* Returns the subject's level on the day being explained. For the engine's current day this is the
- * stored level. For any other day it is the level that `score` reaches, or a higher one if a true
- * rule imposes a minimum level with its `hard` key. */
-static size_t level_of(const struct sw_page *p, double score)
+ * stored level. For any other day it is the highest that a rule which counts names. */
+static size_t level_of(const struct sw_page *p)
 {
-    size_t level = sw_subject_of(p->view, p->subject)->level;
-    size_t hard = 0;
+    size_t level = 0;
 
     if (p->is_today)
-        return level;
+        return sw_subject_of(p->view, p->subject)->level;
     for (uint32_t i = 0; i < p->view->rules->n_rules; i++) {
-        if (sw_rules_has(&p->counted, i) && p->view->rules->rule[i].hard > hard)
-            hard = p->view->rules->rule[i].hard;
+        if (sw_rules_has(&p->counted, i) && p->view->rules->rule[i].hard > level)
+            level = p->view->rules->rule[i].hard;
     }
-    for (level = p->view->rules->n_levels; level > hard; level--) {
-        if (score >= p->view->rules->level[level].enter)
-            return level;
-    }
-    return hard;
+    return level;
 }
 
 #define SCORE(FIELD, FIELD_IF)                                                                     \
     FIELD("category_scores", LIST(OBJECT(category_type)), put_categories(p, sum), NULL)            \
     FIELD("score", NUMBER, sw_hundredths(score), NULL)                                             \
-    FIELD("level", LEVEL, l->name, NULL)                                                           \
-    FIELD_IF(p->is_today &&low_since != SW_DAY_NEVER, "level_falls_on", DATE, low_since + l->hold, \
-             NULL)                                                                                 \
-    FIELD_IF(can_rise, "next_level", LEVEL, l[1].name, NULL)                                       \
-    FIELD_IF(can_rise, "next_level_score", NUMBER, l[1].enter, NULL)
+    FIELD("level", LEVEL, rules->level[level_of(p)].name, NULL)
 
 static void put_score_and_level(struct sw_page *p)
 {
     const struct sw_ruleset *rules = p->view->rules;
-    const sw_day low_since = sw_subject_of(p->view, p->subject)->low_since;
     double sum[CATEGORIES_MAX] = {0};
     double score = 0;
-    const struct sw_level *l;
-    bool can_rise;
 
     sum_points(p, sum);
     for (size_t i = 0; i < rules->n_categories; i++)
-        score += fmin(sum[i], rules->category[i].cap);
-    l = &rules->level[level_of(p, sw_hundredths(score))];
-    can_rise = l < &rules->level[rules->n_levels] && !isinf(l[1].enter);
+        score += sum[i];
     SW_PUT_FIELDS(RESULT_OF(p), SCORE);
 }
 

@@ -1,6 +1,5 @@
 /* explain.h - explains the score and level of a household or area on one day: the result of every
- * rule, the values each rule read, the distance to its thresholds, the missing facts, and the day
- * on which the result will change if no new event arrives.
+ * rule, the values each rule read, the distance to its thresholds, and the missing facts.
  * Layer: explain. Reads the engine's state and never changes it. */
 #ifndef EXPLAIN_EXPLAIN_H
 #define EXPLAIN_EXPLAIN_H

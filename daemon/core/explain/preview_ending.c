@@ -67,8 +67,7 @@ static void put_cases(const struct sw_result *out, const struct sw_engine *to,
     }
 }
 
-/* Counts the orange and red cases that stay open in `to`, but whose level falls there, either at
- * once or after its days of hold. */
+/* Counts the orange and red cases that stay open in `to`, but whose level falls there. */
 static int64_t count_lowered(const struct sw_engine *from, const struct sw_engine *to)
 {
     int64_t n = 0;
@@ -81,8 +80,7 @@ static int64_t count_lowered(const struct sw_engine *from, const struct sw_engin
 
         if (sw_level_is_serious(from, c->level) && then != SW_NONE &&
             sw_case_at(to, then)->closed == SW_DAY_NEVER)
-            n += sw_case_at(to, then)->level < c->level || after->level < before->level ||
-                 (before->low_since == SW_DAY_NEVER && after->low_since != SW_DAY_NEVER);
+            n += sw_case_at(to, then)->level < c->level || after->level < before->level;
     }
     return n;
 }

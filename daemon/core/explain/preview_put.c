@@ -32,7 +32,7 @@ struct total {
     /* went[a][b] is the number of subjects that have alert level a under the old rules and level b
      * under the new ones */
     int64_t went[LEVELS_MAX + 1][LEVELS_MAX + 1];
-    int64_t falls, changed;
+    int64_t changed;
 };
 
 struct comparison {
@@ -150,14 +150,6 @@ static uint8_t level_after(const struct comparison *c, uint32_t subject)
     return sw_subject_of(c->to, subject)->level;
 }
 
-/* Returns true if the new rules bring the subject's score below its level's `leave` threshold, so
- * that it will lose the level after a waiting period. */
-static bool falls(const struct comparison *c, uint32_t subject)
-{
-    return sw_subject_of(c->from, subject)->low_since == SW_DAY_NEVER &&
-           sw_subject_of(c->to, subject)->low_since != SW_DAY_NEVER;
-}
-
 /* What new rules do to a subject's case, in the order in which subjects are listed. */
 enum case_change { CASE_CLOSES, CASE_OPENS, CASE_UNCHANGED };
 
@@ -191,10 +183,9 @@ static void compare_subject(struct comparison *c, uint32_t subject)
     mark_both(c, subject);
     any = count_rules(c) || case_change_of(c, subject) != CASE_UNCHANGED;
     t->went[before][after]++;
-    t->falls += falls(c, subject);
     if (before != after && !sw_is_area(subject))
         count_town(c, subject, after < before);
-    if (!any && before == after && !falls(c, subject) && !(score < 0) && !(score > 0))
+    if (!any && before == after && !(score < 0) && !(score > 0))
         return;
     t->changed++;
     *SW_ADD(c->moved) = subject;
@@ -249,8 +240,6 @@ static void put_levels(const struct sw_result *out, const struct total *t)
     FIELD("up_count", INTEGER, n[UP], NULL)                                                        \
     FIELD("down_count", INTEGER, n[DOWN], NULL)                                                    \
     FIELD("out_count", INTEGER, n[OUT], NULL)                                                      \
-    FIELD("falling_count", INTEGER, t->falls,                                                      \
-          .description = "They lose their level after its days of hold.")                          \
     FIELD("level_effects", LIST(OBJECT(sw_level_effect_type)), put_levels(out, t), NULL)
 
 static const struct sw_result_type total_type = {"SubjectEffect", SW_FIELDS(SUBJECT_EFFECT)};
@@ -353,9 +342,6 @@ static const struct sw_result_type case_change_type = {
     FIELD("score_before", NUMBER, sw_score(c->from, subject), "分数", "SCORE")                     \
     FIELD("level", LEVEL, after->name, "改后", "THEN")                                             \
     FIELD("score", NUMBER, sw_score(e, subject), "分数", "SCORE")                                  \
-    FIELD_IF(falls(c, subject), "falls_on", DATE,                                                  \
-             sw_subject_of(e, subject)->low_since + after->hold, "降级日期", "FALLS ON",           \
-             .is_rare = true)                                                                      \
     FIELD("begun_rules", LIST(RULE), put_marked(c, begins), "新成立", "BEGINS", .is_rare = true)   \
     FIELD("ended_rules", LIST(RULE), put_marked(c, ends), "不再成立", "ENDS", .is_rare = true)
 

@@ -105,23 +105,19 @@ static double points_of(const struct sw_prog *p, struct sw_frame *f)
     return v.kind == SW_KDOUBLE && isfinite(v.d) ? v.d : v.kind == SW_KINT ? (double)v.i : 0;
 }
 
-/* Implements score() and score_without(): returns the points of the true rules, capped by group.
+/* Implements score() and score_without(): returns the points of the true rules.
  * The argument lists the indexes in sw_lang.scorer of the rules to add up. */
 struct sw_value sw_fn_score(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     const uint8_t *fired = c->frame == NULL ? NULL : c->frame->fired;
-    double sum[SW_GROUPS_MAX] = {0};
     double total = 0;
 
     (void)n;
     for (uint32_t i = 0; fired != NULL && i < arg[0].list->n; i++) {
         const struct scorer *s = &c->lang->scorer[arg[0].list->at[i].i];
 
-        if (fired[s->rule] != SW_TRUE || *s->points == NULL)
-            continue;
-        total -= fmin(sum[s->group], s->cap);
-        sum[s->group] += points_of(*s->points, c->frame);
-        total += fmin(sum[s->group], s->cap);
+        if (fired[s->rule] == SW_TRUE && *s->points != NULL)
+            total += points_of(*s->points, c->frame);
     }
     return sw_value_double(total);
 }

@@ -303,12 +303,11 @@ void sw_lang_tag(struct sw_lang *l, struct sw_str name, uint32_t rule, uint32_t 
     t->at[t->n++] = (struct tagged){rule, group};
 }
 
-void sw_lang_points(struct sw_lang *l, uint32_t rule, struct sw_prog *const *points, uint32_t group,
-                    double cap)
+void sw_lang_points(struct sw_lang *l, uint32_t rule, struct sw_prog *const *points)
 {
-    SW_ASSERT(!l->is_sealed && group < SW_GROUPS_MAX);
+    SW_ASSERT(!l->is_sealed);
     l->scorer = sw_grow(l->scorer, &l->cap_scorers, l->n_scorers + 1, sizeof(*l->scorer));
-    l->scorer[l->n_scorers++] = (struct scorer){rule, group, points, cap};
+    l->scorer[l->n_scorers++] = (struct scorer){rule, points};
 }
 
 static const struct named *find_named(const struct named *list, size_t n, struct sw_str name)

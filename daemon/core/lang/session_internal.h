@@ -88,9 +88,8 @@ struct tag {
 
 /* A rule that gives points; see sw_lang_points(). */
 struct scorer {
-    uint32_t rule, group;
+    uint32_t rule;
     struct sw_prog *const *points;
-    double cap;
 };
 
 enum { SW_GROUPS_MAX = 128, SW_STREAM_FIELDS_MAX = 64 };

@@ -1,6 +1,6 @@
 /* describe.c - describes a complete rule in Chinese, for approval. For example:
  *
- *     【近12个月自付医疗费过高】计入“因病”（封顶35分）
+ *     【近12个月自付医疗费过高】计入“因病”
  *       当：近365天〔医疗费结算〕自付费用合计不低于…
  *       加分：从8分起，…
  *
@@ -244,7 +244,6 @@ static const char *claim_title(const struct sw_rule *rule)
 static void put_heading(struct description *r)
 {
     const struct sw_rule *rule = r->rule;
-    char cap[SW_DOUBLE_SIZE];
 
     sw_buf_printf(r->out, "【%.*s】", SW_STR_ARG(rule->label));
     if (sw_rule_is_claim(rule)) {
@@ -256,8 +255,6 @@ static void put_heading(struct description *r)
         const struct sw_category *c = &r->rs->category[rule->category];
 
         sw_buf_printf(r->out, "计入“%.*s”", SW_STR_ARG(c->label));
-        if (!isinf(c->cap))
-            sw_buf_printf(r->out, "（封顶%s分）", sw_double_format(c->cap, cap));
     }
     if (rule->hard > 0)
         sw_buf_printf(r->out, "，直接不低于%.*s", SW_STR_ARG(r->rs->level[rule->hard].label));
@@ -515,7 +512,7 @@ static uint64_t fingerprint_of(const struct sw_ruleset *rs, size_t rule, struct 
     sw_buf_clear(text);
     sw_buf_printf(text, "%d %d %d", (int)r.rule->kind, r.rule->each_member, r.rule->hard);
     if (!r.rule->task)
-        sw_buf_printf(text, " %.*s %.17g", SW_STR_ARG(c->name), c->cap);
+        sw_buf_printf(text, " %.*s", SW_STR_ARG(c->name));
     put_conditions(&r);
     put_data(&r);
     sw_buf_free(&r.defaults);

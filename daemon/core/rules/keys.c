@@ -10,8 +10,6 @@
 
 static const struct sw_key category[] = {
     {"label", N_("the name shown to users"), SW_TEXT, SW_INTO(sw_category, label), SW_MUST},
-    {"cap", N_("maximum total points from the rules of this category"), SW_NUMBER(0, 1000),
-     SW_INTO(sw_category, cap)},
     {"risk", N_("the fact risk of a household that enters monitoring for such a cause"), SW_TEXT,
      SW_INTO(sw_category, risk)},
 };
@@ -19,12 +17,6 @@ const struct sw_keys sw_category_keys = {SW_TABLE("category", category)};
 
 static const struct sw_key level[] = {
     {"label", N_("the name shown to users"), SW_TEXT, SW_INTO(sw_level, label), SW_MUST},
-    {"enter",
-     N_("score at which a household gains this level; if omitted, only a rule's `level` gives it"),
-     SW_NUMBER(0, 1000), SW_INTO(sw_level, enter)},
-    {"leave", N_("the level is lost after the score has been below this value for `hold` days"),
-     SW_NUMBER(0, 1000), SW_INTO(sw_level, leave)},
-    {"hold", N_("days below `leave` before the level is lost"), SW_DAYS, SW_INTO(sw_level, hold)},
     {"cooldown", N_("days during which an alert of the same level is not repeated"), SW_DAYS,
      SW_INTO(sw_level, cooldown)},
 };
@@ -184,8 +176,7 @@ static const struct sw_key rule_file[] = {
     {"effective", N_("the period in which this file's rules are in force"), SW_MAP(effective)},
     {"schema", N_("the version of schema.yaml that these rules were written for"),
      SW_INT(1, 1000000), SW_INTO(sw_rule_file, schema)},
-    {"categories", N_("classes of causes, each with a cap on its points"), SW_MAP(categories),
-     SW_LATER},
+    {"categories", N_("classes of causes"), SW_MAP(categories), SW_LATER},
     {"levels", N_("the alert levels, lowest first; only one file may define them"), SW_MAP(levels),
      SW_LATER},
     {"lists", N_("named lists of values, for `in`"), SW_MAP(lists)},

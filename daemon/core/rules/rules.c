@@ -13,7 +13,7 @@ static void load_category(struct sw_ruleset *rs, const struct sw_yaml *y, struct
     const struct sw_field *facts = rs->schema->streams[SW_FACTS].fields;
     const uint32_t risk = rs->fact[FACT_RISK];
 
-    *c = (struct sw_category){.name = y->key, .cap = INFINITY};
+    *c = (struct sw_category){.name = y->key};
     if (!sw_keys_read(&sw_category_keys, y, c, diag))
         return;
     rs->n_categories++;
@@ -26,19 +26,8 @@ static void load_level(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw
 {
     struct sw_level *l = &rs->level[rs->n_levels + 1];
 
-    *l = (struct sw_level){.name = y->key, .enter = INFINITY, .leave = INFINITY};
-    if (!sw_keys_read(&sw_level_keys, y, l, diag))
-        return;
-    if (isinf(l->enter) != isinf(l->leave))
-        sw_diag_add(diag, SW_ERROR, y->key_at, _("%.*s: enter and leave go together"),
-                    SW_STR_ARG(y->key));
-    else if (l->leave > l->enter)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_at(y, "leave"),
-                    _("%.*s: leave must not lie above enter"), SW_STR_ARG(y->key));
-    else if (rs->n_levels > 0 && !isinf(l->enter) && l->enter <= rs->level[rs->n_levels].enter)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_at(y, "enter"),
-                    _("%.*s: levels go from the lowest line up"), SW_STR_ARG(y->key));
-    else
+    *l = (struct sw_level){.name = y->key};
+    if (sw_keys_read(&sw_level_keys, y, l, diag))
         rs->n_levels++;
 }
 
@@ -163,7 +152,7 @@ uint8_t sw_find_level(const struct sw_ruleset *rs, const struct sw_yaml *y, cons
 /* Returns the category of the rules that name none, and adds it if no file declares it. */
 static uint32_t default_category(struct sw_ruleset *rs, struct sw_place at, struct sw_diag *diag)
 {
-    static const struct sw_category other = {{"other", 5}, {"其他", 6}, {NULL, 0}, INFINITY};
+    static const struct sw_category other = {{"other", 5}, {"其他", 6}, {NULL, 0}};
 
     for (uint32_t i = 0; i < rs->n_categories; i++) {
         if (sw_str_eq(rs->category[i].name, other.name))

@@ -112,19 +112,11 @@ struct sw_category {
     struct sw_str name, label;
     /* the fact `risk` of a household that enters monitoring for such a cause; may be empty */
     struct sw_str risk;
-    /* the most points that the rules of this category can add to a score; INFINITY for no limit */
-    double cap;
 };
 
 struct sw_level {
     struct sw_str name, label;
-    /* The score at which a subject gains this alert level, and the score below which it loses the
-     * level. INFINITY if no score leads to the level, so that only a rule that names it as its
-     * minimum level (`hard`) can assign it. */
-    double enter, leave;
-    /* `hold` is the number of days that the score must stay below `leave` before the level is lost.
-     * `cooldown` is the number of days during which an alert of this level is not repeated. */
-    int32_t hold, cooldown;
+    int32_t cooldown; /* the days during which an alert of this level is not repeated */
 };
 
 enum sw_on_unknown { SW_UNKNOWN_TASK, SW_UNKNOWN_TRUE, SW_UNKNOWN_FALSE };

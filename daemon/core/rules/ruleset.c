@@ -154,8 +154,7 @@ static void declare_rule(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_
         return;
     sw_lang_rule(lang, name->text, index);
     if (sw_rule_points(y) != NULL && (kind == NULL || sw_str_is(kind->text, "risk")))
-        sw_lang_points(lang, index, &rs->rule[index].score, category,
-                       category < CATEGORIES_MAX ? rs->category[category].cap : INFINITY);
+        sw_lang_points(lang, index, &rs->rule[index].score);
     for (const struct sw_yaml *t = tags != NULL && tags->kind == SW_YLIST ? tags->first : NULL;
          t != NULL; t = t->next) {
         if (t->kind == SW_YSCALAR)

@@ -153,19 +153,14 @@ bool sw_param_is_read(const struct sw_ruleset *rs, uint32_t param, bool only_ena
     return is_read;
 }
 
-/* Checks whether the rule, or one that reads its result, has a level, reaches one by its points or
- * lists households. A task counts as well. */
+/* Checks whether the rule, or one that reads its result, has a level or lists households. A task
+ * counts as well. */
 static bool has_effect(const struct sw_ruleset *rs, uint32_t rule)
 {
-    bool has_bands = false;
-
-    for (size_t l = 1; l <= rs->n_levels; l++)
-        has_bands |= isfinite(rs->level[l].enter);
     for (uint32_t i = 0; i < rs->n_rules; i++) {
         const struct sw_rule *r = &rs->rule[i];
 
-        if (sw_rules_has(&rs->askers[rule], i) &&
-            (r->task || r->hard > 0 || r->list != NULL || (has_bands && r->score != NULL)))
+        if (sw_rules_has(&rs->askers[rule], i) && (r->task || r->hard > 0 || r->list != NULL))
             return true;
     }
     return false;

@@ -324,23 +324,13 @@ static void print_rule(const struct sw_json *rule, FILE *out)
 static void print_level(const struct explanation_page *p, FILE *out)
 {
     const struct sw_json *h = p->root;
-    const struct sw_json *next = sw_json_get(h, "next_level");
 
     fprintf(out, _("level %.*s, %.*s points"), SW_STR_ARG(called(sw_json_get(h, "level"))),
             SW_STR_ARG(sw_json_word(h, "score")));
-    if (next != NULL && number_of(h, "next_level_score") > number_of(h, "score"))
-        fprintf(out, _("; %.4g more to %.*s"),
-                number_of(h, "next_level_score") - number_of(h, "score"), SW_STR_ARG(called(next)));
-    if (sw_json_word(h, "level_falls_on").n > 0)
-        fprintf(out, _("; falls on %.*s"), SW_STR_ARG(sw_json_word(h, "level_falls_on")));
     fputc('\n', out);
-    for (const struct sw_json *c = sw_json_first(h, "category_scores"); c != NULL; c = c->next) {
-        fprintf(out, "  %.*s %.*s", SW_STR_ARG(called(sw_json_get(c, "category"))),
-                SW_STR_ARG(sw_json_word(c, "uncapped_score")));
-        if (number_of(c, "score") < number_of(c, "uncapped_score"))
-            fprintf(out, _(", capped at %.*s"), SW_STR_ARG(sw_json_word(c, "cap")));
-        fputc('\n', out);
-    }
+    for (const struct sw_json *c = sw_json_first(h, "category_scores"); c != NULL; c = c->next)
+        fprintf(out, "  %.*s %.*s\n", SW_STR_ARG(called(sw_json_get(c, "category"))),
+                SW_STR_ARG(sw_json_word(c, "score")));
 }
 
 static void print_head(const struct explanation_page *p, FILE *out)

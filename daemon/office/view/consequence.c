@@ -34,7 +34,6 @@ struct family {
     uint32_t *members; /* indexes of persons, ending with SW_NONE */
     uint32_t area, parent_area;
     uint8_t level;
-    uint8_t later_level; /* the level that remains after the hold period */
     bool is_current;
 };
 
@@ -147,7 +146,6 @@ static struct family family_of(struct sw_engine *e, uint32_t household, struct s
         .area = h->area,
         .parent_area = h->area == SW_NONE ? SW_NONE : e->registry.area[h->area].parent,
         .level = st->level,
-        .later_level = sw_level_of_hits(e->rules, st->hits, st->n_hits, st->level),
         .is_current = sw_household_is_current(h),
     };
 }
@@ -294,11 +292,6 @@ static void compare_levels(struct change *c)
 {
     if (c->after.level != c->before.level)
         c->kinds |= c->after.level > c->before.level ? KIND(RISES) : KIND(FALLS);
-    if (c->after.later_level < c->before.later_level && c->after.later_level < c->after.level) {
-        c->kinds |= KIND(FALLS);
-        DESCRIBE(c, "观察期过后等级降为“%.*s”",
-                 SW_STR_ARG(c->e->rules->level[c->after.later_level].label));
-    }
 }
 
 /* ---- entries ------------------------------------------------------------------------------ */

@@ -8,7 +8,7 @@
 /* The kinds of consequence, the worst first. A family can have several. */
 enum sw_consequence_kind {
     SW_CONSEQUENCE_RISES,
-    SW_CONSEQUENCE_FALLS,    /* at once, or after the level's hold period */
+    SW_CONSEQUENCE_FALLS,
     SW_CONSEQUENCE_ENDED,    /* or merged into another family */
     SW_CONSEQUENCE_UNLISTED, /* an entry in a department's list ends */
     SW_CONSEQUENCE_MOVED,

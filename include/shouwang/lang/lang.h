@@ -163,10 +163,8 @@ void sw_lang_rule(struct sw_lang *l, struct sw_str name, uint32_t index);
 void sw_lang_tag(struct sw_lang *l, struct sw_str tag, uint32_t rule, uint32_t group);
 struct sw_prog;
 /* Declares that a rule gives points, for the functions score() and score_without("tag"). While the
- * rule is true, it adds the value of *points, which may be compiled later. The rules of one
- * `group`, a number below 128, add at most `cap` together. */
-void sw_lang_points(struct sw_lang *l, uint32_t rule, struct sw_prog *const *points, uint32_t group,
-                    double cap);
+ * rule is true, it adds the value of *points, which may be compiled later. */
+void sw_lang_points(struct sw_lang *l, uint32_t rule, struct sw_prog *const *points);
 /* Declares a yearly period for use in stream.this("name"). Each year's period starts on the given
  * month (1-12) and day of the month. */
 void sw_lang_period(struct sw_lang *l, struct sw_str name, int32_t month, int32_t day);

@@ -47,10 +47,8 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
     j.removal = why->removal == REMOVAL_RULES ? REMOVAL_NONE : why->removal;
     follow_rollback(&j);
     sw_hits_step(&j, kind, why->rules);
-    due_by(&j, sw_level_step(e, subject));
+    sw_level_update(e, subject);
     j.found.lost_cause |= why->removal == REMOVAL_RULES || why->lost;
-    if (sw_cause_was_retracted(&j.found) && !j.found.is_rollback)
-        due_by(&j, sw_level_fall(e, subject));
     due_by(&j, j.frame->horizon);
     if (e->ctx.is_shadow) {
         st->due = j.due < st->due ? j.due : st->due;

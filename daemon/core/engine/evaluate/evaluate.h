@@ -229,9 +229,8 @@ bool sw_level_is_serious(const struct sw_engine *e, uint8_t level);
 /* Checks whether the subject is orange or red even without the rules that have `blocks_exit:
  * false`. */
 bool sw_level_blocks_exit(struct sw_engine *e, uint32_t subject);
-/* Returns the level that `n` hits give a subject whose level is `held`, after any hold period. */
-uint8_t sw_level_of_hits(const struct sw_ruleset *rs, const struct sw_hit *hits, size_t n,
-                         uint8_t held);
+/* Returns the level that `n` hits give a subject. */
+uint8_t sw_level_of_hits(const struct sw_ruleset *rs, const struct sw_hit *hits, size_t n);
 /* Converts *level from the ruleset `old` to the level of the same name in the active ruleset.
  * Returns true, and sets *level to 0, if that name no longer exists. */
 bool sw_level_carry(const struct sw_engine *e, const struct sw_ruleset *old, uint8_t *level);

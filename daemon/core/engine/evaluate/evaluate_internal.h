@@ -50,13 +50,8 @@ void sw_shadow_walk(struct sw_walk *w, struct sw_engine *e);
 
 /* ---- level.c --------------------------------------------------------------------------------- */
 
-/* Updates the subject's level from its current hits. Returns the day on which the level will fall
- * if the score stays as it is, or SW_DAY_NEVER. */
-sw_day sw_level_step(struct sw_engine *e, uint32_t subject);
-/* Lowers the subject's level at once after a hit was retracted, to the level that its other hits
- * support now or supported within the level's `hold` days. Returns the day on which the level will
- * fall further if the score stays as it is, or SW_DAY_NEVER. */
-sw_day sw_level_fall(struct sw_engine *e, uint32_t subject);
+/* Updates the subject's level from its current hits. */
+void sw_level_update(struct sw_engine *e, uint32_t subject);
 /* Sets the subject's level after a rollback of rules. It gets the level that the restored rules had
  * computed while they were the shadow ruleset. */
 void sw_level_roll_back(struct sw_engine *e, uint32_t subject);

@@ -35,7 +35,7 @@ void sw_finding_deny(struct sw_engine *e, uint32_t subject, sw_day opened)
             continue;
         h->state = HIT_DENIED;
         h->ended = st->coping_since;
-        sw_level_fall(e, subject);
+        sw_level_update(e, subject);
     }
     st->found_level = st->level;
 }
@@ -50,6 +50,6 @@ void sw_finding_undo(struct sw_engine *e, uint32_t subject, sw_day closed)
             continue;
         h->state = HIT_ON;
         h->ended = 0;
-        sw_level_step(e, subject);
+        sw_level_update(e, subject);
     }
 }

@@ -217,7 +217,7 @@ static bool has_large_cost(struct evaluation *j, bool copes)
 uint8_t sw_cause_level(const struct sw_engine *e, uint32_t subject, const struct sw_hit *h)
 {
     const struct sw_ruleset *rs = e->rules;
-    uint8_t level = sw_level_of_hits(rs, h, 1, 0);
+    uint8_t level = sw_level_of_hits(rs, h, 1);
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 

@@ -36,7 +36,6 @@ static const struct sw_member subject_columns[] = {
     WHICH("id", IS_SUBJECT),
     SUBJECT("due", due, IS_DAY),
     SUBJECT("level", level, IS_LEVEL),
-    SUBJECT("below_since", low_since, IS_DAY),
     WORDS("removal", struct sw_subject, removal, sw_removal_names),
     SUBJECT("back", rollback_level, IS_INT),
     SUBJECT("coping_since", coping_since, IS_DAY),
@@ -75,7 +74,6 @@ static bool load_subject(struct sw_engine *e, void *object, uint64_t which)
         return false;
     st = sw_subject_of(e, (uint32_t)which);
     st->level = row->level;
-    st->low_since = row->low_since;
     st->removal = row->removal;
     st->rollback_level = row->rollback_level;
     st->coping_since = row->coping_since;
@@ -147,7 +145,7 @@ static struct sw_subject row_of(const struct sw_engine *e, const struct sw_subje
 
 static bool is_same(const struct sw_subject *a, const struct sw_subject *b)
 {
-    return a->level == b->level && a->low_since == b->low_since && a->removal == b->removal &&
+    return a->level == b->level && a->removal == b->removal &&
            a->rollback_level == b->rollback_level && a->due == b->due &&
            a->coping_since == b->coping_since && a->spent == b->spent &&
            a->found_on == b->found_on && a->found_level == b->found_level &&

@@ -71,9 +71,7 @@ static bool are_levels_alike(const struct sw_ruleset *a, const struct sw_ruleset
     bool alike = a->n_levels == b->n_levels;
 
     for (size_t l = 1; alike && l <= a->n_levels; l++)
-        alike = sw_str_eq(a->level[l].name, b->level[l].name) &&
-                a->level[l].enter == b->level[l].enter && a->level[l].leave == b->level[l].leave &&
-                a->level[l].hold == b->level[l].hold;
+        alike = sw_str_eq(a->level[l].name, b->level[l].name);
     return alike;
 }
 
@@ -408,7 +406,6 @@ static void restore_subject(const struct change *c, uint32_t subject)
     if (then != NULL && (then->level > 0 || st->level > 0)) {
         sw_subject_mark_dirty(c->e, subject);
         st->rollback_level = (uint8_t)(then->level + 1);
-        st->low_since = then->low_since;
     }
 }
 

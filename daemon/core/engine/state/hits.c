@@ -20,34 +20,14 @@ struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule)
     return &st->hits[n];
 }
 
-double sw_score_of_hits(const struct sw_ruleset *rs, const struct sw_hit *hits, size_t n,
-                        sw_day day)
-{
-    double sum[CATEGORIES_MAX];
-    double total = 0;
-
-    if (n == 0)
-        return 0;
-    memset(sum, 0, rs->n_categories * sizeof(sum[0]));
-    for (size_t i = 0; i < n; i++) {
-        const struct sw_rule *r = &rs->rule[hits[i].rule];
-
-        if (!r->task && sw_hit_counted(&hits[i], day))
-            sum[r->category] += hits[i].score;
-    }
-    for (size_t c = 0; c < rs->n_categories; c++)
-        total += sum[c] < rs->category[c].cap ? sum[c] : rs->category[c].cap;
-    return sw_hundredths(total);
-}
-
-double sw_score_since(const struct sw_engine *e, uint32_t subject, sw_day day)
-{
-    const struct sw_subject *st = sw_subject_of(e, subject);
-
-    return sw_score_of_hits(e->rules, st->hits, st->n_hits, day);
-}
-
 double sw_score(const struct sw_engine *e, uint32_t subject)
 {
-    return sw_score_since(e, subject, SW_DAY_NEVER);
+    const struct sw_subject *st = sw_subject_of(e, subject);
+    double total = 0;
+
+    for (size_t i = 0; i < st->n_hits; i++) {
+        if (!e->rules->rule[st->hits[i].rule].task && sw_hit_counts(&st->hits[i]))
+            total += st->hits[i].score;
+    }
+    return sw_hundredths(total);
 }

@@ -6,7 +6,6 @@
 const struct sw_subject sw_subject_blank = {
     .due = SW_DAY_NEVER,
     .queued = SW_DAY_NEVER,
-    .low_since = SW_DAY_NEVER,
     .newest_case = SW_NONE,
     .coping_since = SW_DAY_NEVER,
     .found_on = SW_DAY_NEVER,
@@ -123,7 +122,6 @@ void sw_level_set(struct sw_engine *e, uint32_t subject, uint8_t level)
         e->subjects->level_count[level]++;
     }
     st->level = level;
-    st->low_since = SW_DAY_NEVER;
 }
 
 uint32_t sw_level_count(const struct sw_engine *e, size_t level)

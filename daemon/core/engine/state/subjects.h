@@ -106,9 +106,6 @@ struct sw_subject {
      * is not in that queue. It may be earlier than `due`, and the subject is then queued again on
      * that day. */
     sw_day queued;
-    /* The day since which the score has been below the level's `leave` threshold, or
-     * SW_DAY_NEVER. */
-    sw_day low_since;
     /* The index of the open case, or else of the case that closed last; SW_NONE if there is no
      * case. */
     uint32_t newest_case;
@@ -248,15 +245,9 @@ uint32_t sw_township_of(const struct sw_engine *e, uint32_t subject);
 /* Returns the subject's hit for a rule, and marks the subject dirty. Creates the hit if necessary,
  * which invalidates pointers to the subject's other hits. */
 struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule);
-/* Returns the subject's score: the points of its hits in effect, capped per category of rule and
- * rounded to hundredths. Rules that only create tasks add no points. */
+/* Returns the subject's score: the points of its hits in effect, rounded to hundredths. Rules that
+ * only create tasks add no points. */
 double sw_score(const struct sw_engine *e, uint32_t subject);
-/* Returns the score that the subject would have from its hits in effect together with those that
- * ended on `day` or later without being retracted. */
-double sw_score_since(const struct sw_engine *e, uint32_t subject, sw_day day);
-/* Returns the same as sw_score_since() for any `n` hits. */
-double sw_score_of_hits(const struct sw_ruleset *rs, const struct sw_hit *hits, size_t n,
-                        sw_day day);
 /* Checks whether the hit is in effect now, or ended on `day` or later without being retracted. */
 static inline bool sw_hit_counted(const struct sw_hit *h, sw_day day)
 {

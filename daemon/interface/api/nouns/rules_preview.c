@@ -30,11 +30,6 @@ static void print_total(FILE *out, const struct sw_json *t, bool of_areas)
     fprintf(out, _("%.*s newly on a level, %.*s higher, %.*s lower, %.*s no longer on one\n"),
             SW_STR_ARG(sw_json_word(t, "new_count")), SW_STR_ARG(sw_json_word(t, "up_count")),
             SW_STR_ARG(sw_json_word(t, "down_count")), SW_STR_ARG(sw_json_word(t, "out_count")));
-    if (sw_json_int(t, "falling_count") > 0)
-        fprintf(out,
-                _("  %.*s are below their level's line and fall when its days of hold are over, "
-                  "unless something new comes\n"),
-                SW_STR_ARG(sw_json_word(t, "falling_count")));
 }
 
 static void print_towns(FILE *out, const struct sw_json *root)

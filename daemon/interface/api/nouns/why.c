@@ -399,7 +399,6 @@ static const struct sw_json *ask_explain(struct why *y, struct sw_str id)
 static const struct sw_json *describe_present(struct why *y)
 {
     const struct sw_json *now = ask_explain(y, y->subject);
-    const struct sw_json *next = sw_json_get(now, "next_level");
     const struct sw_json *income = sw_json_get(now, "income");
 
     if (now == NULL) {
@@ -411,9 +410,6 @@ static const struct sw_json *describe_present(struct why *y)
     sw_buf_printf(&y->page, "\n== 现在（%.*s）：%.*s %.*s分", SW_STR_ARG(sw_json_word(now, "day")),
                   SW_STR_ARG(sw_json_word(sw_json_get(now, "level"), "label")),
                   SW_STR_ARG(sw_json_word(now, "score")));
-    if (next != NULL)
-        sw_buf_printf(&y->page, "，到%.*s线 %.*s分", SW_STR_ARG(sw_json_word(next, "label")),
-                      SW_STR_ARG(sw_json_word(now, "next_level_score")));
     sw_buf_printf(&y->page, "；%s\n",
                   sw_json_get(now, "case") != NULL ? "有在办个案" : "没有在办个案");
     if (income != NULL) {

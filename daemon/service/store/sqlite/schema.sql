@@ -226,7 +226,6 @@ CREATE TABLE subject (
     id           TEXT NOT NULL, -- household/ID or area/CODE
     due          INTEGER,       -- next day on which time alone can change the result
     level        TEXT,
-    below_since  INTEGER,       -- first day with a score below the level's exit threshold
     removal      TEXT,          -- how a cause was retracted since the last evaluation, if one was
     back         INTEGER,       -- level to continue from after a rollback of rules; 0 for its own
     coping_since INTEGER,       -- day on which people reported that the household copes
@@ -264,7 +263,6 @@ CREATE TABLE shadow_subject (
     id           TEXT NOT NULL,
     due          INTEGER,
     level        TEXT,
-    below_since  INTEGER,
     removal      TEXT,
     back         INTEGER,
     coping_since INTEGER,
@@ -301,7 +299,7 @@ CREATE TABLE shadow_hit (
 -- after a clean stop.
 CREATE TABLE subject_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
-    id TEXT, due INTEGER, level TEXT, below_since INTEGER, removal TEXT, back INTEGER,
+    id TEXT, due INTEGER, level TEXT, removal TEXT, back INTEGER,
     coping_since INTEGER, spent INTEGER, found_on INTEGER, found_level TEXT, is_denied INTEGER
 ) STRICT;
 CREATE TABLE hit_journal (
@@ -313,7 +311,7 @@ CREATE TABLE hit_journal (
 ) STRICT;
 CREATE TABLE shadow_subject_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
-    id TEXT, due INTEGER, level TEXT, below_since INTEGER, removal TEXT, back INTEGER,
+    id TEXT, due INTEGER, level TEXT, removal TEXT, back INTEGER,
     coping_since INTEGER, spent INTEGER, found_on INTEGER, found_level TEXT, is_denied INTEGER
 ) STRICT;
 CREATE TABLE shadow_hit_journal (

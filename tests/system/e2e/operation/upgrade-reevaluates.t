@@ -14,8 +14,12 @@ gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\
 write_config
 echo 'storm: {factor: 2, least: 3, days: 28, local: 0.8}' >>"$work/rules/messages.yaml"
 # The newer program doubles the points, so the levels must depend on them.
-sed -i 's/^  yellow: {/&enter: 8, leave: 6, /; s/^  orange: {/&enter: 24, leave: 18, /
-    s/^  red: {/&enter: 72, leave: 54, /' "$work/rules/base.yaml"
+cat >"$work/rules/points.yaml" <<END
+rules:
+  - {rule: points_yellow, label: 满8分, category: income, level: yellow, when: score() >= 8}
+  - {rule: points_orange, label: 满24分, category: income, level: orange, when: score() >= 24}
+  - {rule: points_red, label: 满72分, category: income, level: red, when: score() >= 72}
+END
 # The rules' own tests would fail with the newer program.
 rm -r "$work/rules/tests"
 perl -ni -e '$test = /^ *tests:/ if /^ {0,4}\S/; print unless $test' "$work/rules"/*.yaml

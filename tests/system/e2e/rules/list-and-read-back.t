@@ -5,7 +5,7 @@
 write_config
 cd "$work" || exit 1
 cat >rules/local.yaml <<END
-categories: {farm_work: {label: 务农, cap: 20}}
+categories: {farm_work: {label: 务农}}
 rules:
   - rule: job_loss
     label: 没有地，失业后也没有再就业
@@ -28,7 +28,7 @@ is "$(jq -r 'select(.name == "job_loss") | "\(.is_enabled) \(.subject_kind.name)
 
 shouwang rules show job_loss rules >one.txt 2>one.err
 is $? 0 "one rule is read back"
-like "$(head -1 one.txt)" "】计入“务农”（封顶" "with its heading"
+like "$(head -1 one.txt)" "】计入“务农”" "with its heading"
 is "$(cat one.err)" "" "and nothing is left without words"
 shouwang rules show >all.txt
 is "$(grep -c '^【' all.txt)" "$(wc -l <list.jsonl)" "without a name all of them are"

@@ -28,8 +28,8 @@ params: 1
 line: {label: 自付线, unit: 元, value: 5000, min: 0, max: 100000}
 END
 cat >pack/health.yaml <<END
-categories: {health: {label: 因病, cap: 35}}
-levels: {yellow: {label: 黄色, enter: 20, leave: 15, hold: 30, cooldown: 30}}
+categories: {health: {label: 因病}}
+levels: {yellow: {label: 黄色, cooldown: 30}}
 test_params: {line: 5000}
 rules:
   - rule: bills
@@ -38,6 +38,7 @@ rules:
     sms: 医疗支出超线
     when: medical.bill.within(days(365)).sum(self_paid) >= p.line
     score: 20
+    level: yellow
     message: "自付{{medical.bill.within(days(365)).sum(self_paid)}}元，过{{p.line}}元"
     tests:
       - name: 刚好到线

@@ -6,7 +6,6 @@
  * is not a miss. */
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/state/records.h"
-#include <math.h>
 
 enum { CASE_WITHIN_DAYS = 365 };
 
@@ -70,11 +69,8 @@ static struct sw_str reason_for(struct sw_engine *e, uint32_t household)
         return sw_arena_printf(&e->arena, "规则“%.*s”没有启用", SW_STR_ARG(off->label));
     if (!has_data(e, household))
         return SW_STR("近一年没有收到部门数据");
-    if (score > 0 && isinf(e->rules->level[1].enter))
-        return sw_arena_printf(&e->arena, "只有%.4g分，没有规则够线", score);
     if (score > 0)
-        return sw_arena_printf(&e->arena, "只有%.4g分，没有到预警线%.4g分", score,
-                               e->rules->level[1].enter);
+        return sw_arena_printf(&e->arena, "只有%.4g分，没有规则够线", score);
     return SW_STR("有部门数据，没有规则成立");
 }
 
