@@ -95,7 +95,7 @@ def key_table(node, definitions):
 
 def settings():
     text = ""
-    for kind in ("config", "subscriptions", "messages", "people", "cases", "calendar", "areas"):
+    for kind in ("config", "subscriptions", "messages", "people", "cases", "calendar"):
         schema = json.loads(shouwang("schema", kind))
         text += f"\n## {schema['title'].replace('守望：', '')}\n" + key_table(schema, schema["$defs"])
     return text
