@@ -31,8 +31,7 @@ static const struct sw_cell steps[][SW_CELLS] = {
     STEP(1, "voted_copes", "C2", ""), ASKED(1), STEP(1, "voted_unsure", "C3", ""),
     STEP(1, "needs_help", "C9", ""),
     /* the household copes, as was said */
-    RAISED(2), ASKED(2), STEP(2, "voted_copes", "C1", ""),
-    STEP(2, "not_true", "C9", ""),
+    RAISED(2), ASKED(2), STEP(2, "voted_copes", "C1", ""), STEP(2, "not_true", "C9", ""),
     /* visited only because of a "needy" vote; C1 changed the vote before the visit, and the votes
      * of C2 and C1 after it do not count */
     RAISED(3), ASKED(3), STEP(3, "voted_copes", "C1", ""), ASKED(3),
@@ -61,9 +60,8 @@ static void test_votes(void)
         enum sw_stat figure;
         uint64_t want;
     } known[] = {
-        {SW_STAT_OPENED, 4},      {SW_STAT_VERIFIED, 3},    {SW_STAT_TRUE, 1},
-        {SW_STAT_ASKED, 7},       {SW_STAT_VOTES, 7},       {SW_STAT_COMPARED, 4},
-        {SW_STAT_AGREED, 2},
+        {SW_STAT_OPENED, 4}, {SW_STAT_VERIFIED, 3}, {SW_STAT_TRUE, 1},   {SW_STAT_ASKED, 7},
+        {SW_STAT_VOTES, 7},  {SW_STAT_COMPARED, 4}, {SW_STAT_AGREED, 2},
     };
     struct arrays arrays = {record, SW_COUNTOF(record)};
     struct sw_query q = {.backend = &arrays_backend, .reader = &arrays, .limit = SW_SECOND};
