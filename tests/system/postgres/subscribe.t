@@ -104,44 +104,31 @@ unchanged_rows() {
 }
 
 damaged_tables() {
-    local n cases sums item
+    local n cases sums
 
-    proposals() { items review list | grep 请先问部门 | jq -r .review; }
+    open_cases() { items case list | wc -l; }
     reload() { department "TRUNCATE setl_d; INSERT INTO setl_d SELECT * FROM copy WHERE ${1:-1 = 1}"; }
-    approve() { for n in X1 X2; do shouwang review approve "$1" --by $n >>setup.log 2>&1; done; }
-    for n in X1 X2; do
-        event "$n" registry.cadre "cadre/$n" "{\"name\":\"专干$n\",\"phone\":\"1380013810${n#X}\"}"
-        event "t$n" registry.team "team/T$n" "{\"name\":\"专班$n\",\"leader\":\"$n\",\"role\":\"county\"}"
-        event "a$n" registry.assignment "assignment/A$n" "{\"area\":\"610999000000\",\"team\":\"T$n\"}"
-    done | shouwang event publish - 2>>setup.log
-    cases=$(orange_cases) item=$(proposals)
-    : >sink.jsonl && clock_at "2026-12-16 09:05"
-    wait_for grep -aq '"to":"13800138101".*复核' sink.jsonl
-    ok $? "an officer is texted about the deleted bill"
-    read_table --recent >/dev/null
-    approve "$item"
-    becomes $((cases - 1)) "the deleted bill's case ends when officers approve, under a number that lasts" orange_cases
 
     for n in {14..19}; do bill "stay$n" "$n" 34000 "2026-08-$n"; done | department
     department "DROP TABLE copy; CREATE TABLE copy AS SELECT * FROM setl_d"
     read_table >/dev/null
-    cases=$(orange_cases) sums=$(costs 1 13 14 19)
+    cases=$(open_cases) sums=$(costs 1 13 14 19)
     reload "setl_time > '2026-10-01'" && read_twice
-    is "$(orange_cases) $(costs 1 13 14 19) $(proposals)" "$cases $sums " "a purge of old rows takes nothing back, and asks nobody"
+    is "$(open_cases) $(costs 1 13 14 19)" "$cases $sums" "a purge of old rows takes nothing back"
     reload "setl_time < '2026-08-01'" && read_twice
-    is "$(orange_cases) $(proposals | wc -l)" "$cases 1" "a reload that is stuck for two nights ends no case, and is one proposal"
+    is "$(open_cases)" "$cases" "a reload that is stuck for two nights ends no case"
     reload && read_table >/dev/null
-    is "$(orange_cases) $(costs 1 13 14 19) $(proposals)" "$cases $sums " "which goes when the rows are back"
+    is "$(open_cases) $(costs 1 13 14 19)" "$cases $sums" "and the bills count again when the rows are back"
 
     department "UPDATE setl_d SET psn_pay = psn_pay / 100 WHERE setl_id <> 'stay19';
         $(bill back19 19 -34000) $(change back19 "init_setl_id = 'stay19'")"
     read_table >/dev/null
-    is "$(orange_cases) $(costs 19) $(proposals | wc -l)" "$((cases - 1)) 0 1" \
-        "a table that is replaced by one in another unit ends only the case whose refund it states"
+    is "$(open_cases) $(costs 19)" "$cases 0" \
+        "a table that is replaced by one in another unit ends no serious case"
     reload && read_table >/dev/null
     for n in {14..19}; do bill "back$n" "$n" -34000 && change "back$n" "init_setl_id = 'stay$n'"; done | department
     read_table --recent >/dev/null
-    is "$(orange_cases) $(costs 14 19) $(proposals)" "$((cases - 6)) 0 0 " "any number of refunds apply at once"
+    is "$(open_cases) $(costs 14 19)" "$cases 0 0" "any number of refunds apply at once"
 }
 
 dates_in_other_types() {

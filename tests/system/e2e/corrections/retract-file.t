@@ -11,8 +11,6 @@ echo A9,,610999000000,,T9,2026-01-01, >>"$work/county/assignments.csv"
 start_daemon
 shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/dev/null 2>&1
 has_open() { [ "$(status_of '.county | if .is_evaluating then -1 else .open_case_count end')" = "$1" ]; }
-waiting() { items review list --kind effect | jq -r .review | grep .; }
-approve() { wait_for waiting >/dev/null && shouwang review approve "$(waiting)" --by X1 >/dev/null; }
 bills=$work/医保局结算.csv
 write_bills() {
     printf '身份证号,结算日期,结算单号,医疗类别,医疗费总额,个人负担\n%s\n' \
@@ -30,15 +28,13 @@ out=$(shouwang event retract "$bills" --by 李主任 2>&1)
 like "$out" "--reason is required" "a retraction needs a reason"
 out=$(shouwang event retract "$bills" --by 李主任 --reason 多了两个零 2>&1)
 like "$out" "is retracted: 1 events" "the table is retracted, and the command says what it did"
-like "$out" "once a second person approves" "and that a review item may follow"
+like "$out" "Orange and red cases stay open" "and what it has left"
 import=${out##*--retracted }
 is_scored() { [ "$(db "select count(*) from cases where level <> 'none'")" = "$1" ]; }
 listed() { items case list --retracted "${import:0:12}" | jq -r .level.name; }
-wait_for waiting >/dev/null
-is "$(listed)" orange "until then its case is listed"
 like "$(shouwang case list --retracted nonsense 2>&1)" "not the id of a retracted" "a wrong id gives no empty list"
-approve && wait_for is_scored 0
-ok $? "its points are gone once a second person approves"
+wait_for is_scored 0
+ok $? "its points are gone at once"
 is "$(listed)" orange "and its case stays on the list"
 stop_daemon
 start_daemon
@@ -56,7 +52,7 @@ out=$(shouwang event retract "$work/more.jsonl" --by 李主任 --reason 报错�
 is $? 1 "a file that was edited since is not found"
 like "$out" "shouwang upload list" "and the error says where its id is"
 shouwang event retract "$(items upload list | jq -rs '.[0].import')" --by 李主任 --reason 报错了 >/dev/null
-approve && wait_for is_scored 0
+wait_for is_scored 0
 ok $? "it is retracted by its id"
 
 # `event publish` hashes a file in blocks of 1 MiB, and `event retract` hashes it whole.

@@ -104,13 +104,12 @@ csv | send "$recent" && csv | grep -v readnew | send
 is "$(costs 25)" 18000 "a read that has the row in between starts the count again"
 csv | grep -v readnew | twice "$recent"
 is "$(costs 25) $(answer .missing_count)" "18000 1" "hourly reads neither retract it nor forget it"
-proposals() { items review list | grep -c "请先问部门"; }
-before="$(status_of .county.open_case_count)" waiting=$(proposals)
+before="$(status_of .county.open_case_count)"
 restart && csv | grep -v readnew | send
-is "$(costs 25) $(status_of .county.open_case_count) $(proposals)" "0 $before $((waiting + 1))" \
+is "$(costs 25) $(status_of .county.open_case_count)" "0 $before" \
     "the second long read retracts it, also after a restart, and its case waits for a person"
 by_read
-is "$(costs 25) $(status_of .county.open_case_count) $(proposals)" "18000 $before $waiting" "if it comes back, nobody has to decide"
+is "$(costs 25) $(status_of .county.open_case_count)" "18000 $before" "if it comes back, it counts again"
 
 csv | cut -d, -f1-5,7 | send
 like "$(costs 26) $(answer .error)" "0 the table no longer has the column 有效标志" "a lost column alters no figure"
@@ -133,12 +132,12 @@ is "$(costs 34) $(answer '[.stored_count, .unregistered_count, .refused_count]')
 
 seven() { for n in {46..52}; do row "many$n" "${4:-$n}" "${@:1:3}"; done && by_read; } # seven YUAN [DAY VALID PERSON]
 seven 19000
-before=$(status_of .county.open_case_count) waiting=$(proposals)
+before=$(status_of .county.open_case_count)
 row meanwhile 53 70 && seven 19000 "" 1 59
-is "$(costs 46 53) $(status_of .county.open_case_count) $(proposals)" "0 70 $before $((waiting + 1))" \
-    "many rows that move to a stranger end no case, and are one proposal"
+is "$(costs 46 53) $(status_of .county.open_case_count)" "0 70 $before" \
+    "many rows that move to a stranger end no case"
 seven 19000 && seven 19000 "" 0
-is "$(costs 46) $(status_of .county.open_case_count) $(proposals)" "0 $((before - 7)) $waiting" "many voided rows end theirs at once"
+is "$(costs 46) $(status_of .county.open_case_count)" "0 $before" "nor do many voided rows, which stop counting at once"
 seven 900 && seven 950
 is "$(costs 46) $(answer .state.name)" "950 done" "many raised rows count at once"
 csv | sed s/^many47// | twice
@@ -164,7 +163,7 @@ is "$(answer '[.retracted_count, .missing_count]')" "[47,0]" "which takes a seco
 houses() { printf '%s\n' 户主身份证号,灾种,受灾日期,损毁程度 "${idno[54]},洪涝,2026-12-02,一般损坏" "$@"; }
 layout=应急局-倒损住房
 houses "${idno[55]},地震,2026-12-13,倒塌" "${idno[60]},地震,2026-12-13,倒塌" | send && houses | twice
-is "$(answer .retracted_count) $(items case list --level red | grep -c '"F55"')" "1 1" "an absent collapse keeps its red case"
+is "$(answer .retracted_count) $(items case list | grep -c '"F55"')" "1 1" "an absent collapse keeps its case"
 is "$(items event pending | grep -c house.lost)" 1 "and an unregistered family's stays pending"
 layout=
 

@@ -85,7 +85,7 @@ table() { numbered 14,6500,${1}3,1 12,34000,${1}1,1 13,210,${1}2,1 13,210,${1}6,
 table S | subscribe
 is "$(costs 12 13 14 15)" "34000 420 6500 110" "each row of a read takes over at most one bill of the files"
 is "$(steps) $((before > 0))" "$before 1" "and a case does not notice"
-is "$(items case list | jq -r 'select(.household.id == "F14") | .level.name')" orange "a lower amount under a new key ends no serious case by itself"
+is "$(items case list | jq -r 'select(.household.id == "F14") | .state.name')" open "a lower amount under a new key ends no serious case by itself"
 shouwang event import 手工.csv 2>import.log
 table T | subscribe
 is "$(costs 12 13 14 15)" "34000 420 6500 110" "neither the file again nor regenerated keys add anything"
@@ -96,26 +96,25 @@ is "$(costs 12)" 0 "the department can void a bill under its new number"
 
 # ---- a subscribed table that is replaced by a wrong one ------------------------------------------
 layout() { shouwang upload save-layout "$1" "{\"event\":\"$2\",\"columns\":{$3}}" >>setup.log; }
-serious() { items case list | jq -r .level.name | grep -c 'orange\|red'; }
-proposals() { items review list | grep -c 请先问部门; }
-replace() { # replace LAYOUT TABLE RIGHT WRONG: prints how many serious cases end, and the new proposals
-    local cases waiting
+open_cases() { items case list | wc -l; }
+replace() { # replace LAYOUT TABLE RIGHT WRONG: prints how many of the cases end
+    local cases
 
     "$2" "$3" | subscribe "$1"
-    cases=$(serious) waiting=$(proposals)
+    cases=$(open_cases)
     wait_for_next_second && "$2" "$4" | subscribe "$1"
-    echo "$((cases - $(serious))) $(($(proposals) - waiting))"
+    echo $((cases - $(open_cases)))
 }
 { echo id,area,name,kind,members_n,income_12m,house_lived && printf 'W%s,610999101201,卫,unstable,2,24000,true\n' 1 2; } | import households
 grades() { echo 户号,鉴定日,等级 && printf "%s,2026-12-07,$1\n" W1 W2; }
 layout 鉴定 house.inspect '"subject.household":"户号","time":"鉴定日","fields.grade":"等级"'
-is "$(replace 鉴定 grades D A)" "0 1" "changed grades in a table without keys end no serious case"
+is "$(replace 鉴定 grades D A)" 0 "changed grades in a table without keys end no serious case"
 incomes() { echo 户号,核定日,收入 && printf "%s,2026-12-07,$1\n" F6 F16; }
 layout 收入 income.year '"subject.household":"户号","time":"核定日","key":"户号","fields.amount":"收入"'
-is "$(replace 收入 incomes 24000 2400000)" "0 1" "nor do changed statements"
+is "$(replace 收入 incomes 24000 2400000)" 0 "nor do changed statements"
 outages() { echo 村名,停水日,编号 && printf "石桥村,$1,%s\n" 1 2; }
 layout 断水 water.outage '"subject.area":"村名","time":"停水日","key":"编号"'
-is "$(replace 断水 outages 2026-10-20 2026-12-14)" "0 1" "nor do changed rows that name a village"
+is "$(replace 断水 outages 2026-10-20 2026-12-14)" 0 "nor do changed rows that name a village"
 
 # ---- a date in words -----------------------------------------------------------------------------
 collapse() { printf '%s\n' 身份证号,受灾日期,损毁程度 "${idno[20]},$1,倒塌" | import 倒房; }

@@ -128,10 +128,10 @@ use_call_for_help() { # use_call_for_help DIGIT: makes the example's item a call
 before_reply_assign() { use_call_for_help 1; }
 before_review_show() { use_call_for_help 2; }
 before_review_close() { use_call_for_help 2; }
-propose() { # propose DIGIT: moves a member to another household, and makes that the example's item
-    event "p$1" registry.person "person/M$1" '{"household":"H100461","name":"李小满"}' | publish
-    shouwang household set-member H100461 --member "M$1" --to H100462 >>setup.log 2>&1
-    example="$(shouwang review list --kind effect --format json | jq '.items[-1].review') ${example#* }"
+propose() { # propose LETTER VALUE: proposes another threshold, and makes that the example's item
+    event "p$1" tuning.propose "tuning/kfhcbdnemoa$1" \
+        "$(jq -cn --arg changes "{\"params\":{\"go_line\":\"$2\"}}" '{by: "X1", reason: "试", concerned: 0, $changes}')" | publish
+    example="$(shouwang review list --kind tuning --format json | jq '.items[-1].review') ${example#* }"
 }
 before_review_approve() {
     {
@@ -139,9 +139,9 @@ before_review_approve() {
         event office registry.team team/TX2 '{"name":"县专班","leader":"X2"}'
         event post registry.assignment assignment/TX2 '{"area":"610999000000","team":"TX2"}'
     } | publish
-    propose 1
+    propose a 61
 }
-before_review_decline() { propose 2; }
+before_review_decline() { propose b 62; }
 before_storm_list() { # a threshold of 20000 is mistyped
     for n in $(seq 10 45); do bill "storm$n" "person/P$n" 6000; done | publish
     sed -i 's/value: 20000/value: 5000/' rules/local.yaml
