@@ -31,15 +31,14 @@ struct sw_replay_hooks {
 
 /* The account that sent the current input, as sw_author_read() found it in the event. */
 struct sw_author {
-    uint32_t account; /* as `name` in struct sw_account, or SW_NONE */
-    uint32_t cadre;   /* the person behind the account, or SW_NONE */
-    uint64_t act;     /* a key that all events of one file share */
-    bool is_guarded;  /* see sw_needs_second_person() */
-    /* The event's type, or "import" for a row of a file, and the reason that the author gave. */
-    struct sw_str type, reason;
-    sw_time made_at; /* when a form was filled in that has waited on a phone; otherwise 0 */
+    uint32_t account;     /* as `name` in struct sw_account, or SW_NONE */
+    uint32_t cadre;       /* the person behind the account, or SW_NONE */
+    uint64_t act;         /* a key that all events of one file or form share */
+    bool is_account;      /* see sw_is_act_of_account() */
+    struct sw_str reason; /* that the author gave; empty for a row of a file */
+    sw_time made_at;      /* when a form was filled in that has waited on a phone; otherwise 0 */
 };
-#define SW_NO_AUTHOR ((struct sw_author){SW_NONE, SW_NONE, 0, false, {"", 0}, {"", 0}, 0})
+#define SW_NO_AUTHOR ((struct sw_author){SW_NONE, SW_NONE, 0, false, {"", 0}, 0})
 
 /* The input that is being applied, and the modes that change how inputs are handled. Each copy of
  * the engine, such as the one for the shadow ruleset, has its own context. */

@@ -25,7 +25,7 @@ enum sw_review_state {
 extern const char *const sw_review_state_names[];
 
 /* The attribute whose text the events of one form share, so that they count as one act. */
-#define SW_PROPOSAL_KEY "proposal"
+#define SW_FORM_KEY "formkey"
 
 /* The account of a caller on the machine itself. */
 #define SW_OPERATOR "operator"
@@ -64,7 +64,6 @@ struct sw_review_item {
 struct sw_review_row {
     uint32_t household, area; /* either may be SW_NONE */
     struct sw_str text;       /* in Chinese; may hold pseudonyms */
-    struct sw_str label;      /* the subject of the text, if the lines form a table; may be empty */
 };
 
 /* Receives one waiting item, which may be valid only during the call. */
@@ -128,7 +127,7 @@ const struct sw_review_item *sw_review_find(const struct sw_engine *e, int64_t n
 /* Returns the newest stored item of this kind and key, in any state, or NULL. */
 const struct sw_review_item *sw_review_find_key(const struct sw_engine *e, const char *kind,
                                                 uint64_t key);
-/* Returns the item that the last input has added, extended or given a first approval, or NULL. */
+/* Returns the item that the last input has added or given a first approval, or NULL. */
 const struct sw_review_item *sw_review_of_last_input(const struct sw_engine *e);
 /* Visits everything that waits: the stored items, and the entries of the queues. */
 void sw_review_each(struct sw_engine *e, sw_review_visitor *visit, void *ctx);

@@ -254,7 +254,7 @@ void sw_call_reverse(struct sw_call *call, const char *type, struct sw_str subje
 
 /* Returns the text that the events of the call's proposal share. It is derived from the idempotency
  * key and the arguments, so a call without such a key is given a random one. */
-static struct sw_str proposal_key(struct sw_call *call)
+static struct sw_str form_key(struct sw_call *call)
 {
     if (call->idempotency_key.n == 0)
         call->idempotency_key = event_id(call, SW_STR(""));
@@ -263,8 +263,7 @@ static struct sw_str proposal_key(struct sw_call *call)
 
 bool sw_call_is_reported(struct sw_call *call)
 {
-    const uint64_t act =
-        sw_event_key(sw_call_registry(call), sw_call_author(call), proposal_key(call));
+    const uint64_t act = sw_event_key(sw_call_registry(call), sw_call_author(call), form_key(call));
 
     return sw_review_find_key(sw_call_engine(call), CHANGE_REVIEW, act) != NULL;
 }
@@ -272,11 +271,11 @@ bool sw_call_is_reported(struct sw_call *call)
 static struct queued_event *queue_part(struct sw_call *call, const char *type,
                                        struct sw_str subject, const struct sw_json *data)
 {
-    struct sw_str key = proposal_key(call);
+    struct sw_str key = form_key(call);
     struct queued_event *event = queue_event(call, type, subject, data);
 
-    event->body = sw_arena_printf(&call->arena, "{\"" SW_PROPOSAL_KEY "\":\"%s\",%s", key.p,
-                                  event->body.p + 1);
+    event->body =
+        sw_arena_printf(&call->arena, "{\"" SW_FORM_KEY "\":\"%s\",%s", key.p, event->body.p + 1);
     return event;
 }
 

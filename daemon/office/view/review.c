@@ -305,7 +305,6 @@ struct numbered_row {
     FIELD_IF(row->area != SW_NONE, "area", AREA, row->area, "地点", "PLACE", .is_rare = true)      \
     FIELD_IF(row->household != SW_NONE, "household", HOUSEHOLD, row->household, "户", "HOUSEHOLD", \
              .is_rare = true)                                                                      \
-    FIELD_IF(row->label.n > 0, "label", TEXT, row->label, "项目", "ITEM", .is_rare = true)         \
     FIELD("text", TEXT, row->text, "内容", "CHANGE")
 
 static void put_row(struct sw_listing *l, const void *item)

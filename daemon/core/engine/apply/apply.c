@@ -138,7 +138,7 @@ static void add_stream(struct sw_unevaluated *u, const struct sw_stream *st)
  * be known if a serious level of the household or of its areas falls. */
 static bool may_defer(const struct sw_engine *e, const struct sw_event *ev)
 {
-    if (!sw_needs_second_person(e))
+    if (!sw_is_act_of_account(e))
         return true;
     for (uint32_t a = sw_place_of(e, ev->subject); a != SW_NONE; a = e->registry.area[a].parent) {
         if (sw_level_is_serious(e, sw_subject_of(e, AREA_BIT | a)->level))

@@ -21,7 +21,7 @@ struct sw_entry_before sw_entry_before(const struct sw_engine *e, const struct s
     struct sw_entry_before was = {.household = SW_NONE, .person = SW_NONE, .idno = SW_NONE};
     struct sw_str id = env->subject;
 
-    if (!sw_needs_second_person(e) || e->ctx.replaying)
+    if (!sw_is_act_of_account(e) || e->ctx.replaying)
         return was;
     if (sw_str_drop_front(&id, "person/")) {
         was.person = sw_registry_person(r, id);
@@ -83,7 +83,7 @@ void sw_register_report(struct sw_engine *e, const struct sw_envelope *env,
     const uint32_t household = changed->household;
     const char *what;
 
-    if (!sw_needs_second_person(e) || e->ctx.replaying || household == SW_NONE)
+    if (!sw_is_act_of_account(e) || e->ctx.replaying || household == SW_NONE)
         return;
     if (changed->left != SW_NONE)
         what = changed->merged ? "并户" : "把成员转到另一户";

@@ -790,7 +790,7 @@ static bool may_act_as(const struct sw_engine *e, uint32_t cadre)
 {
     const struct sw_author *author = &e->ctx.author;
 
-    return !author->is_guarded || sw_is_same_person(e, author->cadre, cadre) ||
+    return !author->is_account || sw_is_same_person(e, author->cadre, cadre) ||
            sw_str_is(sw_registry_text(&e->registry, author->account), SW_OPERATOR) ||
            sw_str_starts(sw_registry_text(&e->registry, author->account), SW_STR("feed/"));
 }

@@ -155,7 +155,7 @@ static void notify_former_owner(struct sw_engine *e, uint32_t index, uint32_t fo
     const struct sw_case *c = &e->cases->at[index];
     struct sw_notice_request request;
 
-    if (former == SW_NONE || !sw_needs_second_person(e) || !sw_level_is_serious(e, c->level) ||
+    if (former == SW_NONE || !sw_is_act_of_account(e) || !sw_level_is_serious(e, c->level) ||
         sw_is_same_person(e, former, c->owner) || sw_is_same_person(e, former, e->ctx.author.cadre))
         return;
     request = sw_notice_request_for(e, index, NOTICE_WITNESS);

@@ -278,7 +278,7 @@ void sw_emergency_follow_event(struct sw_engine *e, const struct sw_envelope *en
     if (!is_live(e) || !is_watched(e, ev->stream))
         return;
     /* One account must not end an item by sending a harmless event under the same id. */
-    if (!sw_needs_second_person(e) || sw_event_is_emergency(e, env))
+    if (!sw_is_act_of_account(e) || sw_event_is_emergency(e, env))
         sw_emergency_end(e, env);
     if (gets_no_case(e, sw_event_subject(ev)))
         sw_emergency_report_event(e, env, OBSTACLE_ENDED);

@@ -178,7 +178,7 @@ static void end_emergency(struct sw_engine *e, const struct sw_pending_event *p)
 {
     struct sw_envelope env;
 
-    if (!e->ctx.replaying && !sw_needs_second_person(e) && sw_pending_read(e, p, &env))
+    if (!e->ctx.replaying && !sw_is_act_of_account(e) && sw_pending_read(e, p, &env))
         sw_emergency_end(e, &env);
 }
 
@@ -413,7 +413,7 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
     case SW_RECORDED_REPEAT:
     /* The history already has an event with this id: its source sent it again while this copy was
      * pending, or one account has claimed it. */
-    case SW_RECORDED_REUSED: return !sw_needs_second_person(e) || sw_pending_amount(e, p) == 0;
+    case SW_RECORDED_REUSED: return !sw_is_act_of_account(e) || sw_pending_amount(e, p) == 0;
     case SW_RECORDED_FULL: p->refused = SW_REFUSED_TOO_MANY; return false;
     case SW_RECORDED: break;
     }
@@ -455,7 +455,7 @@ static void report_claim(struct sw_engine *e, const struct retry *u)
 
 static void retry_matching(struct sw_engine *e, struct retry *u)
 {
-    if (sw_needs_second_person(e))
+    if (sw_is_act_of_account(e))
         report_claim(e, u);
     u->late = SW_ARENA_ARRAY(&e->arena, struct late, e->feeds->pending.n);
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {

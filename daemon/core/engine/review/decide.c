@@ -1,6 +1,6 @@
 /* decide.c - who may decide a review item, the commands that do so, and the expiry of proposals.
  *
- * All kinds share one second-person rule: two people agree to a proposal, of whom its
+ * All proposals share one second-person rule: two people agree to a proposal, of whom its
  * author is the first. A token, feed or folder is not a person, since any officer may be behind it.
  */
 #include "base/i18n.h"
@@ -100,7 +100,7 @@ static void conclude(struct sw_engine *e, const struct sw_review_item *item,
         sw_review_end(e, item, state, sw_utf8_prefix(answer, ANSWER_CHARACTERS));
     ended = *item; /* the kind may add items, which moves the table */
     if (state == SW_REVIEW_APPROVED) {
-        e->ctx.author.is_guarded = false;
+        e->ctx.author.is_account = false;
         kind->approve(e, &ended);
     } else {
         if (kind->approve != NULL)

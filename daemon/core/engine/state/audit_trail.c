@@ -87,7 +87,7 @@ static void audit_event(struct sw_engine *e, const struct sw_envelope *env, uint
 /* The record leaves out the type of the report, which may disclose an illness to the auditor. */
 void sw_audit_report(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev)
 {
-    if (e->ctx.author.is_guarded && !ev->is_area)
+    if (e->ctx.author.is_account && !ev->is_area)
         audit_event(e, env, ev->subject, ev->reverses != 0 ? "冲销数据" : "填报数据", ev->key);
 }
 
@@ -97,7 +97,7 @@ void sw_audit_register(struct sw_engine *e, const struct sw_envelope *env,
     const struct sw_row_undo *row = changed->undo;
 
     /* The operator's first table of a county adds a million entries, and changes none. */
-    if (e->ctx.replaying || (row != NULL && row->is_added && !e->ctx.author.is_guarded))
+    if (e->ctx.replaying || (row != NULL && row->is_added && !e->ctx.author.is_account))
         return;
     audit_event(e, env, changed->household, changed->merged ? AUDIT_ABSORBED : "更新名册",
                 row != NULL ? row->key : sw_event_key(&e->registry, env->source, env->id));

@@ -24,20 +24,19 @@ void sw_author_read(struct sw_engine *e, const struct sw_envelope *env, bool is_
     account = account.n > 0 ? account : SW_STR(SW_OPERATOR);
     is_operator = sw_str_is(account, SW_OPERATOR);
     file = sw_json_text(env->whole, SW_IMPORT_ID);
-    form = sw_json_text(env->whole, SW_PROPOSAL_KEY);
+    form = sw_json_text(env->whole, SW_FORM_KEY);
     author->account = sw_intern_add(&e->registry.texts, account);
     if (is_operator)
         author->cadre = person_of(e, sw_json_text(env->data, "by"));
     else if (sw_str_drop_front(&id, "account/"))
         author->cadre = person_of(e, id);
-    author->is_guarded = is_command || (is_operator ? file.n == 0 : !sw_is_department(account));
+    author->is_account = is_command || (is_operator ? file.n == 0 : !sw_is_department(account));
     author->act = sw_event_key(&e->registry, account,
                                file.n > 0   ? file
                                : form.n > 0 ? form
                                             : env->id);
     if (env->has_time && env->time < e->now && sw_str_is(env->source, "pages"))
         author->made_at = env->time;
-    author->type = file.n > 0 ? SW_STR("import") : sw_arena_str(&e->ctx.fx->arena, env->type);
     if (file.n == 0)
         author->reason = sw_arena_str(&e->ctx.fx->arena, sw_json_text(env->data, "reason"));
 }
@@ -59,7 +58,7 @@ bool sw_account_is(const struct sw_engine *e, struct sw_account account, uint32_
            (all[cadre].phone == all[account.cadre].phone || all[cadre].phone == account.phone);
 }
 
-bool sw_needs_second_person(const struct sw_engine *e)
+bool sw_is_act_of_account(const struct sw_engine *e)
 {
-    return e->ctx.author.is_guarded && !e->ctx.backfill;
+    return e->ctx.author.is_account && !e->ctx.backfill;
 }

@@ -97,7 +97,7 @@ static void add_row(struct sw_engine *e, struct sw_reported_change row, struct s
 {
     struct sw_review_item *item;
 
-    if (e->ctx.replaying || !sw_needs_second_person(e))
+    if (e->ctx.replaying || !sw_is_act_of_account(e))
         return;
     item = report_of_act(e);
     if (row.cadre == SW_NONE && is_repeat(e, item, row.subject, what))

@@ -100,23 +100,15 @@ const struct sw_review_item *sw_review_add(struct sw_engine *e, struct sw_review
     item->details = copy_of(details);
     item->text = copy_of(text);
     sw_work_follow(e->reviews, item);
-    return sw_review_revise(e, item);
+    item->revision = 1;
+    e->ctx.review = item->number;
+    return sw_review_edit(e, item);
 }
 
 struct sw_review_item *sw_review_edit(struct sw_engine *e, const struct sw_review_item *item)
 {
     sw_mark_dirty(e, TABLE_REVIEW, item->number);
     return &e->reviews->items.at[item - e->reviews->items.at];
-}
-
-struct sw_review_item *sw_review_revise(struct sw_engine *e, const struct sw_review_item *item)
-{
-    struct sw_review_item *changed = sw_review_edit(e, item);
-
-    changed->revision++;
-    changed->approver = SW_NO_ACCOUNT;
-    e->ctx.review = item->number;
-    return changed;
 }
 
 void sw_review_end(struct sw_engine *e, const struct sw_review_item *item,

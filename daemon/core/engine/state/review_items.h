@@ -64,8 +64,6 @@ const struct sw_review_item *sw_review_add(struct sw_engine *e, struct sw_review
                                            struct sw_str details, struct sw_str text);
 /* Marks a stored item to be saved, and returns it for changing. */
 struct sw_review_item *sw_review_edit(struct sw_engine *e, const struct sw_review_item *item);
-/* Does the same for a change of content, which cancels any first approval. */
-struct sw_review_item *sw_review_revise(struct sw_engine *e, const struct sw_review_item *item);
 /* Ends a waiting item without calling its kind. Unless it is expired or obsolete, the author of the
  * current input becomes its decider. */
 void sw_review_end(struct sw_engine *e, const struct sw_review_item *item,
@@ -93,9 +91,9 @@ void sw_reviews_persist_all(struct sw_engine *e);
 void sw_author_read(struct sw_engine *e, const struct sw_envelope *env, bool is_command);
 /* Returns the account of the current input's author. */
 struct sw_account sw_author_account(struct sw_engine *e);
-/* Checks whether the current input is an act whose serious effects need a second person. A
- * department's own feed, the load before go-live and an approval are not. The answer is the same
- * when the log is replayed. */
-bool sw_needs_second_person(const struct sw_engine *e);
+/* Checks whether the current input is one account's act, whose serious changes are reported. A
+ * department's own feed, the operator's files, the load before go-live and an approval are not. The
+ * answer is the same when the log is replayed. */
+bool sw_is_act_of_account(const struct sw_engine *e);
 
 #endif

@@ -169,7 +169,6 @@ export const Review = ({ id, at: { trail }, go }) =>
             columns: {
               '地点': page.items.some(row => row.area) && placeName,
               '户主': page.items.some(row => row.household) && familyOf,
-              '项目': page.items.some(row => row.label) && 'label',
               '内容…': 'text',
             },
           })
