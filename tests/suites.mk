@@ -47,7 +47,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
 long_crash := disk emergency endpoints fatal kill kill-shipped-rules
 long_unit := engine_arrival_order engine_deadlines engine_explain engine_notices \
              engine_rule_pruning engine_ruletests mutants record restart_from_store retention \
-             rule_rollback rules_compare store_commit store_encryption store_faults \
+             rules_compare store_commit store_encryption store_faults \
              store_migration year
 suite_long := $(long_e2e:%=tests/system/e2e/%.t) $(long_crash:%=tests/system/crash/%.t) \
               $(long_unit:%=$(B)/tests/unit/%) tests/scenario/scoring/year_of_medical_leads.scn
@@ -59,7 +59,7 @@ suite_quick := $(stories) tests/system/e2e/alerts/sms-shipped-rules.t $(filter-o
 # CI runs these under ASan too: the engine, and the scripts that send hostile or broken input. `make
 # check-all` adds the rest, in which the programs mostly start, read the rules and end.
 well_formed := engine_arrival_order engine_deadlines engine_explain engine_notices engine_rule_pruning \
-               restart_from_store retention rule_rollback store_faults store_migration year
+               restart_from_store retention store_faults store_migration year
 suite_asan := $(wildcard tests/system/e2e/access/*.t tests/system/e2e/feeds/*.t) $(simulation) \
               $(filter-out $(well_formed:%=$(B)/tests/unit/%),$(units)) $(filter-out $(suite_long),$(scenarios))
 suite_rest := $(filter-out $(suite_asan),$(suite_all))

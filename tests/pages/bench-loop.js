@@ -126,7 +126,7 @@ county.edit('rules/cases.yaml', 'retention: 10y', 'retention: 1y'); // gives the
 await measure('preview', () => county.tool('rules', 'preview'));
 await measure('reload', reload);
 county.edit('rules/params.yaml', /(?<=^ask_line:.*value: )11/m, '10');
-await measure('second reload, with a shadow ruleset', reload);
+await measure('second reload', reload);
 await measure('verify', () => county.tool('db', 'verify'));
 fs.mkdirSync(`${county.work}/backups`);
 await measure('backup', () => county.tool('db', 'backup', `${county.work}/backups`));

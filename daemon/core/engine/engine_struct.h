@@ -41,7 +41,7 @@ struct sw_author {
 #define SW_NO_AUTHOR ((struct sw_author){SW_NONE, SW_NONE, 0, false, {"", 0}, 0})
 
 /* The input that is being applied, and the modes that change how inputs are handled. Each copy of
- * the engine, such as the one for the shadow ruleset, has its own context. */
+ * the engine, such as a view, has its own context. */
 struct sw_context {
     /* In a view, the present sizes of the queues outside the engine; otherwise NULL. */
     const struct sw_outside_counts *outside_counts;
@@ -81,9 +81,6 @@ struct sw_context {
     /* True while the engine catches up on time during which it was not running. Messages wait until
      * it has caught up. */
     bool outage;
-    /* True in the copy of the engine that evaluates the shadow ruleset, which creates no task or
-     * case. */
-    bool is_shadow;
     /* The day on which all subjects are being re-evaluated after an upgrade. It is UPGRADE_PENDING
      * until that can begin, and SW_DAY_NEVER when it is over or not needed. */
     sw_day upgrade_day;
@@ -115,7 +112,7 @@ struct sw_engine {
     struct sw_schedule *schedule;
     /* scratch memory and caches for the facts, parameters and events that rules read */
     struct sw_frames *frames;
-    /* The state of rule evaluation, including the shadow ruleset and the counters. */
+    /* The state of rule evaluation, including its counters. */
     struct sw_evaluator *evaluator;
     struct sw_cases *cases;
     struct sw_notify *notify;           /* notices, storms and messages */

@@ -16,8 +16,6 @@ static const struct sw_member county_columns[] = {
     COUNTY("version", version, IS_CHARS | IN_CLEAR),
     COUNTY("upgrade_day", upgrade_day, IS_DAY),
     COUNTY("rules_since", rules_since, IS_DAY),
-    COUNTY("shadow_digest", shadow_digest, IS_CHARS | IN_CLEAR),
-    COUNTY("replaced", shadow_since, IS_DAY),
     COUNTY("next_case", next_case, IS_INT),
     COUNTY("backfill", backfill, IS_INT),
     COUNTY("outage", outage, IS_INT),
@@ -92,8 +90,6 @@ static const struct sw_persisted_table *const tables[PERSISTED_TABLES] = {
     [TABLE_PENDING] = &sw_pending_table,
     [TABLE_SUBJECT] = &sw_subject_table,
     [TABLE_HIT] = &sw_hit_table,
-    [TABLE_SHADOW_SUBJECT] = &sw_shadow_subject_table,
-    [TABLE_SHADOW_HIT] = &sw_shadow_hit_table,
     [TABLE_NOTICE] = &sw_notice_table,
     [TABLE_SENT] = &sw_sent_table,
     [TABLE_UNCONFIRMED] = &sw_unconfirmed_table,
@@ -163,7 +159,6 @@ static void write_all(struct sw_engine *e)
 {
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s))
         sw_persist_subject(e, &(struct sw_subject_copy){.subject = s, .is = sw_subject_blank});
-    sw_shadow_persist_all(e);
     for (uint32_t i = 0; i < sw_case_count(e); i++) {
         sw_case_table.persist(e, i);
         sw_case_score_table.persist(e, i);
@@ -237,7 +232,6 @@ size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
 void sw_engine_clear_decisions(struct sw_engine *e)
 {
     sw_subjects_reset(e);
-    sw_shadow_drop(e);
     sw_reviews_clear(e->reviews);
     sw_feeds_clear(e);
     sw_submissions_clear(e);
@@ -249,14 +243,10 @@ void sw_engine_clear_decisions(struct sw_engine *e)
 bool sw_engine_load_row(struct sw_engine *e, size_t table, const struct sw_cell *cell)
 {
     const struct sw_persisted_table *t = tables[table];
-    bool is_shadow = t->id == TABLE_SHADOW_SUBJECT || t->id == TABLE_SHADOW_HIT;
     void *object = sw_arena_zalloc(&e->arena, t->size);
     uint64_t which = 0;
     bool good;
 
-    if (is_shadow && sw_shadow_engine(e) == NULL)
-        return true; /* Skip the rows of the shadow ruleset if that ruleset was not loaded. */
-    e = is_shadow ? sw_shadow_engine(e) : e;
     /* Before the row of the table `county` is loaded, fill it with the engine's current county-wide
      * state, so that a text column that is NULL changes nothing. */
     if (t->id == TABLE_COUNTY)

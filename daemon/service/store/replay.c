@@ -344,29 +344,13 @@ static enum sw_code load_table(struct sw_replay *r, size_t table, const char *na
     return rc;
 }
 
-/* Loads the previous ruleset as the shadow ruleset. It is skipped if this version can no longer
- * compile it. */
-static void load_shadow_rules(struct sw_replay *r)
-{
-    struct sw_str digest = sw_str(sw_engine_shadow_digest(r->engine));
-    struct sw_ruleset *rules = NULL;
-    struct sw_err err;
-
-    if (digest.n > 0 && read_rules(r->q, digest, &rules, &err) == SW_OK)
-        sw_engine_set_shadow(r->engine, rules);
-}
-
 static enum sw_code load_decisions(struct sw_replay *r)
 {
     struct sw_persisted_shape shape;
     enum sw_code rc = SW_OK;
 
-    for (size_t t = SW_PERSISTED_EVENTS + 1; rc == SW_OK && sw_persisted_shape(t, &shape) > 0;
-         t++) {
+    for (size_t t = SW_PERSISTED_EVENTS + 1; rc == SW_OK && sw_persisted_shape(t, &shape) > 0; t++)
         rc = load_table(r, t, shape.name);
-        if (rc == SW_OK && t == SW_PERSISTED_COUNTY)
-            load_shadow_rules(r);
-    }
     if (rc == SW_OK)
         sw_engine_load_done(r->engine);
     return rc == SW_OK ? find_unused_identities(r) : rc;

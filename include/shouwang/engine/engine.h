@@ -348,13 +348,6 @@ bool sw_engine_load_row(struct sw_engine *e, size_t table, const struct sw_cell 
 /* Finishes loading decisions and rebuilds the timers. Makes every household due today; that
  * evaluation changes nothing as long as the program and the rules are the same. */
 void sw_engine_load_done(struct sw_engine *e);
-/* Returns the digest of the shadow ruleset that the caller has to compile and pass to
- * sw_engine_set_shadow(), or "" if there is none or it is set already. Call it after loading the
- * table SW_PERSISTED_COUNTY, which names that ruleset. */
-const char *sw_engine_shadow_digest(const struct sw_engine *e);
-/* Sets the shadow ruleset, before the rows of its subjects and hits are loaded. Takes over the
- * reference to `rules`. */
-void sw_engine_set_shadow(struct sw_engine *e, struct sw_ruleset *rules);
 
 /* ---- snapshots, which save a restart from reading the whole log
  * ------------------------------- */

@@ -7,14 +7,13 @@
 /* Checks whether a rise of the subject's level needs no message, because people were already
  * alerted about this level or a higher one. That alert must lie within the level's `cooldown` days,
  * unless `is_back` says that a rollback of rules has restored the level. */
-static bool is_cooling(const struct sw_engine *e, const struct sw_subject *st, bool is_back)
+static bool is_cooling(const struct sw_engine *e, const struct sw_subject *st)
 {
     const struct sw_case *c = st->newest_case == SW_NONE ? NULL : &e->cases->at[st->newest_case];
 
     return c != NULL && c->alerted_level >= st->level && c->alerted_at > 0 &&
            c->correction == CORRECTION_NONE &&
-           (is_back ||
-            e->today - sw_local_day(e, c->alerted_at) < e->rules->level[st->level].cooldown);
+           e->today - sw_local_day(e, c->alerted_at) < e->rules->level[st->level].cooldown;
 }
 
 static bool is_cleared(const struct sw_engine *e, const struct sw_case *c)
@@ -119,13 +118,13 @@ static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
 }
 
 /* Checks whether serious news reaches a household that is about to leave monitoring. Somebody then
- * has to look, however recent the last alert or visit was. A rollback brings no news. */
+ * has to look, however recent the last alert or visit was. */
 static bool interrupts_exit(const struct sw_engine *e, uint32_t subject,
                             const struct sw_evaluation *f)
 {
     const uint32_t index = sw_open_case(e, subject);
 
-    return index != SW_NONE && !f->is_rollback &&
+    return index != SW_NONE &&
            e->rules->workflow->state[e->cases->at[index].state].procedure == PROCEDURE_EXIT &&
            has_serious_news(e, subject, f);
 }
@@ -169,8 +168,7 @@ static bool has_new_level(const struct sw_engine *e, uint32_t subject,
 {
     const struct sw_subject *st = sw_subject_of(e, subject);
 
-    return st->level > f->level_before &&
-           (interrupts_exit(e, subject, f) || !is_cooling(e, st, f->is_rollback));
+    return st->level > f->level_before && (interrupts_exit(e, subject, f) || !is_cooling(e, st));
 }
 
 /* Returns the outcome for a case that was open already. */

@@ -388,8 +388,6 @@ const struct sw_case *sw_case_at(const struct sw_engine *e, uint32_t index);
 uint32_t *sw_case_notice_list(struct sw_engine *e, uint32_t index);
 /* Returns the number of the case with this index. */
 uint32_t sw_case_number(const struct sw_engine *e, uint32_t index);
-/* Returns the instant at which the case with this index was opened. */
-sw_time sw_case_opened_at(const struct sw_engine *e, uint32_t index);
 /* Returns the index of the case with this number, or SW_NONE if there is none. */
 uint32_t sw_case_find(const struct sw_engine *e, int64_t number);
 /* Returns the number of open cases. */

@@ -11,7 +11,6 @@
 /* What a copy owns, and the engine's state that is put back when it is closed. */
 struct dry_run {
     struct sw_effects fx;
-    struct sw_subjects *own_subjects; /* the empty ones with which the copy was made */
     struct sw_history history;
     struct sw_subject household;
     struct sw_subject area[]; /* the household's events make the areas around it due */
@@ -39,11 +38,11 @@ static void set_aside(const struct sw_engine *e, uint32_t household, struct dry_
 struct sw_engine *sw_dry_run_open(const struct sw_engine *e, uint32_t household)
 {
     struct dry_run *d = sw_calloc(1, sizeof(*d) + sw_area_count(e) * sizeof(*d->area));
-    struct sw_engine *copy = sw_shadow_new(e);
+    struct sw_engine *copy = sw_view_open(e, e->rules, e->today);
 
-    d->own_subjects = copy->subjects;
-    copy->subjects = e->subjects;
-    copy->ctx.is_shadow = false;
+    copy->evaluator = sw_evaluator_borrow(e->evaluator);
+    copy->ctx.author = SW_NO_AUTHOR;
+    copy->ctx.no_pruning = false;
     copy->ctx.fx = &d->fx;
     copy->ctx.dirty = sw_dirty_new(&sw_case_lookup);
     copy->schedule = sw_schedule_new();
@@ -74,10 +73,10 @@ void sw_dry_run_close(struct sw_engine *copy, uint32_t household)
         *sw_subject_of(copy, AREA_BIT | a) = d->area[a];
     sw_history_free(&copy->registry.household[household].history);
     copy->registry.household[household].history = d->history;
-    copy->subjects = d->own_subjects;
     sw_effects_free(&d->fx);
     sw_dirty_free(copy->ctx.dirty);
     sw_schedule_free(copy->schedule);
-    sw_shadow_free(copy);
+    sw_evaluator_return(copy->evaluator);
+    sw_view_close(copy);
     free(d);
 }

@@ -79,11 +79,6 @@ uint32_t sw_case_number(const struct sw_engine *e, uint32_t index)
     return e->cases->at[index].number;
 }
 
-sw_time sw_case_opened_at(const struct sw_engine *e, uint32_t index)
-{
-    return e->cases->at[index].opened;
-}
-
 uint32_t sw_case_find(const struct sw_engine *e, int64_t number)
 {
     size_t i = SW_FIRST(struct sw_case, number, e->cases->at, e->cases->n, (uint64_t)number);

@@ -4,20 +4,6 @@
  * The next day on which time alone can change any of this becomes the subject's due day. */
 #include "core/engine/evaluate/evaluation_internal.h"
 
-static void follow_rollback(struct evaluation *j)
-{
-    const struct sw_subject *st = sw_subject_of(j->e, j->subject);
-
-    j->found.is_rollback = st->rollback_level > 0;
-    if (j->found.is_rollback)
-        sw_level_roll_back(j->e, j->subject);
-    /* The rollback of rules has lowered the level, so report that a change of rules ended a hit. */
-    if (st->level < j->found.level_before) {
-        j->found.removal = REMOVAL_RULES;
-        j->found.lost_cause = true;
-    }
-}
-
 bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
                          struct sw_evaluation *now)
 {
@@ -45,16 +31,10 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
     j.found.removal = why->removal;
     j.by_time = why->by_time && e->ctx.event_day == SW_DAY_NEVER;
     j.removal = why->removal == REMOVAL_RULES ? REMOVAL_NONE : why->removal;
-    follow_rollback(&j);
     sw_hits_step(&j, kind, why->rules);
     sw_level_update(e, subject);
-    j.found.lost_cause |= why->removal == REMOVAL_RULES || why->lost;
+    j.found.lost_cause |= why->removal == REMOVAL_RULES;
     due_by(&j, j.frame->horizon);
-    if (e->ctx.is_shadow) {
-        st->due = j.due < st->due ? j.due : st->due;
-        *now = j.found;
-        return true;
-    }
     sw_note_spent(&j, why, before);
     sw_find_news(&j, why->by_time);
     if (sw_is_area(subject) && opens_tasks(&j))
@@ -63,7 +43,6 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
      * move earlier, because the other rules may need the day that is already set. */
     if (why->rules == NULL || j.due < st->due)
         sw_set_due(e, subject, j.due);
-    sw_shadow_evaluate(e, subject, why, &j.found);
     e->ctx.by_time = why->by_time;
     *now = j.found;
     return true;

@@ -32,12 +32,6 @@ struct sw_evaluation {
     bool by_standard;
     bool gained_cause; /* True if a rule has begun to count, whether or not that is news. */
     bool lost_cause;   /* True if a rule other than a task has ceased to hold. */
-    /* True if a retraction ended the hit of a rule that is identical in the active and the shadow
-     * ruleset, so that the shadow ruleset has lost that hit too. */
-    bool lost_alike;
-    /* True if the rules were just rolled back, and the subject has taken the level that the
-     * restored rules had computed. */
-    bool is_rollback;
     enum sw_removal removal;
     bool has_more_points; /* True if a rule that is part of a sum has gained points. */
     bool has_large_cost;  /* True if those points are news even without a further line. */
@@ -61,10 +55,6 @@ struct sw_occasion {
     /* True if the subject is being evaluated because a new day has begun or the rules have changed,
      * and false if it is because of an event. */
     bool by_time;
-    /* True if a retraction has ended the hit of a rule that is not evaluated this time. It is set
-     * when the shadow ruleset is evaluated, which skips the rules that it shares with the active
-     * ruleset and copies their hits. */
-    bool lost;
     /* If a newly received event has triggered this evaluation of a subject, the rules that read
      * events of its type. It may be NULL. */
     const struct sw_rule_set *read_new;
@@ -134,21 +124,21 @@ struct sw_own_event {
     bool is_retraction;
 };
 
-/* A callback that returns a point in time of the case with this index, such as when it was
- * opened. */
-typedef sw_time sw_case_time_fn(const struct sw_engine *e, uint32_t index);
-
 /* ---- evaluator.c -------------------------------------------------------------------------- */
 
-/* Creates the engine's state for evaluating rules, without a shadow ruleset. */
+/* Creates the engine's state for evaluating rules. */
 struct sw_evaluator *sw_evaluator_new(void);
-/* Frees the engine's state for evaluating rules, including the shadow ruleset. Writes nothing to
+/* Frees the engine's state for evaluating rules. Writes nothing to
  * the database. */
 void sw_evaluator_free(struct sw_evaluator *ev);
-/* Copies the day of the last change of rules, and the shadow ruleset's digest and day, between `ev`
+/* Returns an evaluator for a dry run, which has its own counters and reads the rest from `ev`. */
+struct sw_evaluator *sw_evaluator_borrow(const struct sw_evaluator *ev);
+/* Frees an evaluator from sw_evaluator_borrow(). */
+void sw_evaluator_return(struct sw_evaluator *copy);
+/* Copies the day of the last change of rules between `ev`
  * and the database row of county-wide state: from the row if `is_load` is set, and else into it. */
 void sw_evaluator_county(struct sw_evaluator *ev, struct sw_county_row *row, bool is_load);
-/* Saves the evaluator, including the shadow ruleset, to a snapshot, or loads it from one. The
+/* Saves the evaluator to a snapshot, or loads it from one. The
  * register and the subjects must be loaded first. */
 void sw_evaluator_walk(struct sw_walk *w, struct sw_engine *e);
 /* Fills in the number of evaluations and of rule errors since the engine was created. */
@@ -163,14 +153,12 @@ void sw_task_recount_request(struct sw_engine *e);
 /* Checks whether new and withheld tasks should be counted now: a recount was requested, and all of
  * today's evaluations are done. If so, clears the request. */
 bool sw_task_recount_take(struct sw_engine *e);
-/* Returns the copy of the engine that evaluates the shadow ruleset, or NULL if there is none. */
-struct sw_engine *sw_shadow_engine(const struct sw_engine *e);
 
 /* ---- evaluate.c --------------------------------------------------------------------------- */
 
-/* Evaluates the rules for a subject and updates its hits, tasks, level and due day, and those of
- * the shadow ruleset. Stores the result in *now and does not touch the case. Returns false, without
- * evaluating, during replay, for a merged household, and for an area that no rules apply to. */
+/* Evaluates the rules for a subject and updates its hits, tasks, level and due day. Stores the
+ * result in *now and does not touch the case. Returns false, without evaluating, during replay, for
+ * a merged household, and for an area that no rules apply to. */
 bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
                          struct sw_evaluation *now);
 
@@ -234,29 +222,6 @@ uint8_t sw_level_of_hits(const struct sw_ruleset *rs, const struct sw_hit *hits,
 /* Converts *level from the ruleset `old` to the level of the same name in the active ruleset.
  * Returns true, and sets *level to 0, if that name no longer exists. */
 bool sw_level_carry(const struct sw_engine *e, const struct sw_ruleset *old, uint8_t *level);
-/* Returns the level that the subject would have from its hits in effect together with those that
- * ended on `day` or later without being retracted. */
-uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day);
-
-/* ---- shadow.c ----------------------------------------------------------------------------- */
-
-/* Returns a copy of the engine that evaluates the active rules and has no subjects yet. Free it
- * with sw_shadow_free(). */
-struct sw_engine *sw_shadow_new(const struct sw_engine *e);
-/* Returns such a copy with the levels and hits that it needs to become the shadow when the ruleset
- * `next` replaces the active one. */
-struct sw_engine *sw_shadow_before_change(const struct sw_engine *e, const struct sw_ruleset *next);
-/* Frees a copy of the engine from sw_shadow_new(), and releases its ruleset. `v` may be NULL. */
-void sw_shadow_free(struct sw_engine *v);
-/* Updates the hits and the shadow ruleset after a change of rules. `was` is the result of
- * sw_shadow_before_change(); this function takes ownership of it, and normally makes
- * it the new shadow. Rules that were changed back get the hits that the old shadow ruleset had
- * computed. `opened_at` returns when a case was opened. */
-void sw_shadow_change_rules(struct sw_engine *e, struct sw_engine *was, sw_case_time_fn *opened_at);
-/* Drops the shadow ruleset, and deletes its rows if an input is being applied. */
-void sw_shadow_drop(struct sw_engine *e);
-/* Writes all rows of the shadow ruleset's subjects and hits. */
-void sw_shadow_persist_all(struct sw_engine *e);
 
 /* ---- affected.c --------------------------------------------------------------------------- */
 
@@ -288,9 +253,6 @@ bool sw_rule_in_force(const struct sw_rule *r, sw_day day);
  * subject's situation: a new ruleset was activated, a rule came into force, or a parameter took a
  * new dated value. */
 bool sw_by_standard(const struct sw_engine *e, uint32_t subject, uint32_t rule);
-/* Checks whether one of the subject's hits ended, on the day `since` or later, at the very time
- * when its rule expired or one of the rule's parameters took a new dated value. */
-bool sw_lost_cause_by_date(const struct sw_engine *e, uint32_t subject, sw_day since);
 
 /* ---- own_events.c ------------------------------------------------------------------------- */
 
@@ -372,8 +334,7 @@ void sw_put_day(struct sw_jw *w, const char *key, sw_day day);
 
 /* ---- rows.c ------------------------------------------------------------------------------- */
 
-extern const struct sw_persisted_table sw_event_table, sw_subject_table, sw_hit_table,
-    sw_shadow_subject_table, sw_shadow_hit_table;
+extern const struct sw_persisted_table sw_event_table, sw_subject_table, sw_hit_table;
 
 /* Writes the database rows of a subject and its hits where they differ from the earlier copy `was`,
  * and clears the mark that the subject needs saving. */

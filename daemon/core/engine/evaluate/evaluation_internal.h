@@ -44,10 +44,10 @@ static inline struct sw_value value_of(struct evaluation *j, const struct sw_rul
                : sw_sweep_eval(j->sweep, (uint32_t)(r - j->e->rules->rule), which, p);
 }
 
-/* Checks whether tasks are opened, which they are not for the shadow ruleset or a backtest. */
+/* Checks whether tasks are opened, which they are not for a backtest. */
 static inline bool opens_tasks(const struct evaluation *j)
 {
-    return !j->e->ctx.is_shadow && j->sweep == NULL;
+    return j->sweep == NULL;
 }
 
 /* ---- hits.c ------------------------------------------------------------------------------- */

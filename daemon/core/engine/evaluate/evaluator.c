@@ -1,5 +1,5 @@
 /* evaluator.c - creates, saves and reports the state of the part of the engine that evaluates
- * rules, such as its counters and the shadow ruleset. */
+ * rules, such as its counters. */
 #include "core/engine/evaluate/evaluate_internal.h"
 #include <stdlib.h>
 
@@ -7,30 +7,40 @@ struct sw_evaluator *sw_evaluator_new(void)
 {
     struct sw_evaluator *ev = sw_calloc(1, sizeof(*ev));
 
-    ev->rules_since = ev->shadow.since = SW_DAY_NEVER;
+    ev->rules_since = SW_DAY_NEVER;
     return ev;
 }
 
 void sw_evaluator_free(struct sw_evaluator *ev)
 {
-    sw_shadow_free(ev->shadow.engine);
-    sw_buf_free(&ev->shadow.texts);
     free(ev->heard.at);
     free(ev);
+}
+
+struct sw_evaluator *sw_evaluator_borrow(const struct sw_evaluator *ev)
+{
+    struct sw_evaluator *copy = sw_evaluator_new();
+
+    copy->heard = ev->heard;
+    copy->rules_since = ev->rules_since;
+    return copy;
+}
+
+void sw_evaluator_return(struct sw_evaluator *copy)
+{
+    copy->heard.at = NULL;
+    sw_evaluator_free(copy);
 }
 
 void sw_evaluator_county(struct sw_evaluator *ev, struct sw_county_row *row, bool is_load)
 {
     COUNTY_COPY(is_load, row->rules_since, ev->rules_since);
-    COUNTY_COPY(is_load, row->shadow_digest, ev->shadow.rules);
-    COUNTY_COPY(is_load, row->shadow_since, ev->shadow.since);
 }
 
 void sw_evaluator_walk(struct sw_walk *w, struct sw_engine *e)
 {
     WALK_FIELD(w, e->evaluator->tasks_changed);
     WALK_ROWS(w, e->evaluator->heard);
-    sw_shadow_walk(w, e);
 }
 
 void sw_evaluator_count(const struct sw_engine *e, struct sw_engine_counts *out)
@@ -60,9 +70,4 @@ bool sw_task_recount_take(struct sw_engine *e)
         return false;
     e->evaluator->tasks_changed = false;
     return true;
-}
-
-struct sw_engine *sw_shadow_engine(const struct sw_engine *e)
-{
-    return e->evaluator->shadow.engine;
 }

@@ -20,8 +20,7 @@ static bool in_force(struct evaluation *j, const struct sw_rule *r)
 
 /* Checks whether the rule cannot hold because the household has ended. Such a household has no
  * tasks. If it has no member left, only the causes of its open case remain, or return by a
- * retraction. The previous ruleset, which is still evaluated in case of a rollback (shadow.c), has
- * no cases of its own, so its hits remain whether or not a case is open. */
+ * retraction. */
 static bool is_moot(const struct evaluation *j, uint32_t rule)
 {
     const struct sw_hit *hit;
@@ -32,7 +31,7 @@ static bool is_moot(const struct evaluation *j, uint32_t rule)
     return j->e->rules->rule[rule].task ||
            (j->e->registry.household[j->subject].is_empty &&
             (hit == NULL || (!sw_hit_counts(hit) && j->removal != REMOVAL_RETRACTED) ||
-             (!j->e->ctx.is_shadow && sw_open_case(j->e, j->subject) == SW_NONE)));
+             sw_open_case(j->e, j->subject) == SW_NONE));
 }
 
 /* Checks whether the rule cannot hold because the county has set none of its parameters. A backtest
@@ -102,8 +101,7 @@ static bool begins_again(const struct evaluation *j, const struct sw_hit *hit)
     enum { SAME_EMERGENCY_DAYS = 7 };
     const struct sw_rule *r = &j->e->rules->rule[hit->rule];
 
-    if (!r->each_time || j->e->ctx.is_shadow || j->read_new == NULL ||
-        !sw_rules_has(j->read_new, hit->rule))
+    if (!r->each_time || j->read_new == NULL || !sw_rules_has(j->read_new, hit->rule))
         return false;
     return sw_open_case(j->e, j->subject) == SW_NONE ||
            (r->emergency && j->e->today - hit->since > SAME_EMERGENCY_DAYS);
@@ -186,11 +184,8 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
         due_by(j, hit->ended + r->keep);
         return;
     }
-    if (counted && gone != REMOVAL_NONE) {
+    if (counted && gone != REMOVAL_NONE)
         j->found.removal = gone;
-        j->found.lost_alike |= j->e->evaluator->shadow.engine != NULL &&
-                               j->e->evaluator->shadow.there[rule] != SW_NONE;
-    }
     j->found.lost_cause |= counted && !r->task;
     hit->state = HIT_OFF;
     /* A retraction leaves the day on which the cause last ended, if it has held before. */

@@ -11,32 +11,17 @@ bool sw_level_is_serious(const struct sw_engine *e, uint8_t level)
     return sw_ruleset_is_serious(e->rules, level);
 }
 
-/* Returns the highest minimum level (`hard`) that the rules of `n` hits impose, or 0. It considers
- * the hits in effect, and those that ended on `day` or later without being retracted. */
-static uint8_t hard_level(const struct sw_ruleset *rs, const struct sw_hit *hits, size_t n,
-                          sw_day day)
+uint8_t sw_level_of_hits(const struct sw_ruleset *rs, const struct sw_hit *hits, size_t n)
 {
     uint8_t level = 0;
 
     for (size_t i = 0; i < n; i++) {
         uint8_t hard = rs->rule[hits[i].rule].hard;
 
-        if (sw_hit_counted(&hits[i], day) && hard > level)
+        if (sw_hit_counts(&hits[i]) && hard > level)
             level = hard;
     }
     return level;
-}
-
-uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day)
-{
-    const struct sw_subject *st = sw_subject_of(e, subject);
-
-    return hard_level(e->rules, st->hits, st->n_hits, day);
-}
-
-uint8_t sw_level_of_hits(const struct sw_ruleset *rs, const struct sw_hit *hits, size_t n)
-{
-    return hard_level(rs, hits, n, SW_DAY_NEVER);
 }
 
 bool sw_level_blocks_exit(struct sw_engine *e, uint32_t subject)
@@ -55,15 +40,9 @@ bool sw_level_blocks_exit(struct sw_engine *e, uint32_t subject)
 
 void sw_level_update(struct sw_engine *e, uint32_t subject)
 {
-    sw_level_set(e, subject, sw_level_since(e, subject, SW_DAY_NEVER));
-}
+    const struct sw_subject *st = sw_subject_of(e, subject);
 
-void sw_level_roll_back(struct sw_engine *e, uint32_t subject)
-{
-    struct sw_subject *st = sw_subject_of(e, subject);
-
-    sw_level_set(e, subject, (uint8_t)(st->rollback_level - 1));
-    st->rollback_level = 0;
+    sw_level_set(e, subject, sw_level_of_hits(e->rules, st->hits, st->n_hits));
 }
 
 bool sw_level_carry(const struct sw_engine *e, const struct sw_ruleset *old, uint8_t *level)

@@ -37,7 +37,6 @@ static const struct sw_member subject_columns[] = {
     SUBJECT("due", due, IS_DAY),
     SUBJECT("level", level, IS_LEVEL),
     WORDS("removal", struct sw_subject, removal, sw_removal_names),
-    SUBJECT("back", rollback_level, IS_INT),
     SUBJECT("coping_since", coping_since, IS_DAY),
     SUBJECT("spent", spent, IS_INT),
     SUBJECT("found_on", found_on, IS_DAY),
@@ -75,7 +74,6 @@ static bool load_subject(struct sw_engine *e, void *object, uint64_t which)
     st = sw_subject_of(e, (uint32_t)which);
     st->level = row->level;
     st->removal = row->removal;
-    st->rollback_level = row->rollback_level;
     st->coping_since = row->coping_since;
     st->spent = row->spent;
     st->found_on = row->found_on;
@@ -111,42 +109,22 @@ const struct sw_persisted_table sw_subject_table = {
     load_subject, SUBJECT_JOURNAL};
 const struct sw_persisted_table sw_hit_table = {
     TABLE("hit", TABLE_HIT, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit, HIT_JOURNAL};
-/* The table for the subjects of the shadow ruleset. Like the table for its hits, it has the same
- * columns as the active ruleset's. */
-const struct sw_persisted_table sw_shadow_subject_table = {
-    TABLE("shadow_subject", TABLE_SHADOW_SUBJECT, subject_columns, 1, sizeof(struct sw_subject)),
-    NULL, load_subject, SUBJECT_JOURNAL};
-const struct sw_persisted_table sw_shadow_hit_table = {
-    TABLE("shadow_hit", TABLE_SHADOW_HIT, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit,
-    HIT_JOURNAL};
-
-static const struct sw_persisted_table *subjects(const struct sw_engine *e)
-{
-    return e->ctx.is_shadow ? &sw_shadow_subject_table : &sw_subject_table;
-}
-
-static const struct sw_persisted_table *hits_of(const struct sw_engine *e)
-{
-    return e->ctx.is_shadow ? &sw_shadow_hit_table : &sw_hit_table;
-}
 
 /* Returns a copy of the subject's state with only the values that are saved in the database.
  * `removal` is saved only if the subject has hits. A household's next day of evaluation is not
  * saved, because that would take too many writes; all households are evaluated after a start. */
-static struct sw_subject row_of(const struct sw_engine *e, const struct sw_subject *st,
-                                uint32_t subject)
+static struct sw_subject row_of(const struct sw_subject *st, uint32_t subject)
 {
     struct sw_subject row = *st;
 
     row.removal = st->hits == NULL ? 0 : st->removal;
-    row.due = sw_is_area(subject) && !e->ctx.is_shadow ? st->due : SW_DAY_NEVER;
+    row.due = sw_is_area(subject) ? st->due : SW_DAY_NEVER;
     return row;
 }
 
 static bool is_same(const struct sw_subject *a, const struct sw_subject *b)
 {
-    return a->level == b->level && a->removal == b->removal &&
-           a->rollback_level == b->rollback_level && a->due == b->due &&
+    return a->level == b->level && a->removal == b->removal && a->due == b->due &&
            a->coping_since == b->coping_since && a->spent == b->spent &&
            a->found_on == b->found_on && a->found_level == b->found_level &&
            a->is_denied == b->is_denied;
@@ -154,9 +132,9 @@ static bool is_same(const struct sw_subject *a, const struct sw_subject *b)
 
 void sw_persist_level(struct sw_engine *e, uint32_t subject)
 {
-    const struct sw_subject row = row_of(e, sw_subject_of(e, subject), subject);
+    const struct sw_subject row = row_of(sw_subject_of(e, subject), subject);
 
-    sw_put_row(e, subjects(e), &row, subject, is_same(&row, &sw_subject_blank));
+    sw_put_row(e, &sw_subject_table, &row, subject, is_same(&row, &sw_subject_blank));
 }
 
 void sw_persist_rule_deleted(struct sw_engine *e, uint32_t subject, struct sw_str rule)
@@ -174,8 +152,7 @@ void sw_persist_rule_deleted(struct sw_engine *e, uint32_t subject, struct sw_st
  * holds again when a retraction raises the points (see resumes() in hits.c). */
 static bool is_untroubled(const struct sw_engine *e, const struct sw_subject *st, uint32_t subject)
 {
-    if (sw_is_area(subject) || e->ctx.is_shadow || sw_has_level_or_case(st) ||
-        st->coping_since != SW_DAY_NEVER)
+    if (sw_is_area(subject) || sw_has_level_or_case(st) || st->coping_since != SW_DAY_NEVER)
         return false;
     for (const struct sw_hit *h = st->hits; h < SW_ARRAY_END(st->hits, st->n_hits); h++) {
         if (h->state == HIT_OFF && h->since != 0 && h->rule < e->rules->n_rules &&
@@ -204,8 +181,8 @@ static bool is_same_hit(struct sw_hit a, struct sw_hit b)
 void sw_persist_subject(struct sw_engine *e, const struct sw_subject_copy *was)
 {
     struct sw_subject *st = sw_subject_of(e, was->subject);
-    const struct sw_subject before = row_of(e, &was->is, was->subject);
-    const struct sw_subject now = row_of(e, st, was->subject);
+    const struct sw_subject before = row_of(&was->is, was->subject);
+    const struct sw_subject now = row_of(st, was->subject);
     const bool was_untroubled = is_untroubled(e, &was->is, was->subject);
     const bool untroubled = is_untroubled(e, st, was->subject);
     size_t n;
@@ -220,8 +197,8 @@ void sw_persist_subject(struct sw_engine *e, const struct sw_subject_copy *was)
         const struct sw_hit row = row_of_hit(hits[i], untroubled);
 
         if (i >= was->is.n_hits || !is_same_hit(row, row_of_hit(was->is.hits[i], was_untroubled)))
-            sw_put_row(e, hits_of(e), &row, was->subject, false);
+            sw_put_row(e, &sw_hit_table, &row, was->subject, false);
     }
     for (size_t i = n; i < was->is.n_hits; i++)
-        sw_put_row(e, hits_of(e), &was->is.hits[i], was->subject, true);
+        sw_put_row(e, &sw_hit_table, &was->is.hits[i], was->subject, true);
 }

@@ -6,8 +6,7 @@
 
 static bool is_live(const struct sw_engine *e, const struct sw_event *ev)
 {
-    return !e->ctx.replaying && !e->ctx.is_shadow && !e->ctx.backfill && !ev->is_area &&
-           ev->has_data;
+    return !e->ctx.replaying && !e->ctx.backfill && !ev->is_area && ev->has_data;
 }
 
 struct sw_help_before sw_help_before_event(struct sw_engine *e, const struct sw_event *ev)

@@ -2,6 +2,7 @@
  * role is converted by name, and every subject then becomes due. */
 #include "base/i18n.h"
 #include "core/engine/pipeline_internal.h"
+#include "core/rules/describe.h"
 
 /* Renumbers a subject's hits, and drops those of deleted rules. `now` maps each old rule's index to
  * the new one, or to SW_NONE. */
@@ -67,31 +68,49 @@ static void carry_over(struct sw_engine *e, const struct sw_ruleset *old)
     sw_seen_begin(e);
 }
 
-/* Checks whether the engine still has the ruleset that it was created with, and has had no use for
- * it. That ruleset is not in the log, so it could not be loaded as the shadow after a restart. */
-static bool is_unused(const struct sw_engine *e)
+/* Marks the hits in effect whose rule has changed. If the next evaluation ends such a hit, that is
+ * put down to the rules and not to the family. */
+static void mark_carried_hits(struct sw_engine *e, const struct sw_ruleset *old)
 {
-    return sw_rules_since(e) == SW_DAY_NEVER && sw_area_count(e) == 0;
+    uint64_t before[RULES_MAX], now[RULES_MAX];
+    struct sw_rule_set changed = {{0}};
+
+    sw_rules_fingerprint(old, before);
+    sw_rules_fingerprint(e->rules, now);
+    for (uint32_t i = 0; i < e->rules->n_rules; i++) {
+        const uint32_t was = sw_rule_find(old, e->rules->rule[i].name);
+
+        if (was != SW_NONE && before[was] != now[i])
+            sw_rules_add(&changed, i);
+    }
+    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
+        size_t n;
+        struct sw_hit *hits = sw_hits(e, s, &n);
+
+        for (size_t i = 0; i < n; i++) {
+            if (!sw_hit_counts(&hits[i]) || !sw_rules_has(&changed, hits[i].rule))
+                continue;
+            sw_subject_mark_dirty(e, s);
+            hits[i].state = HIT_CARRIED;
+        }
+    }
 }
 
 enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_ruleset *old = e->rules;
-    struct sw_engine *was;
 
     if (e->pipeline->next_rules == NULL ||
         !sw_str_is(in->body, sw_ruleset_digest(e->pipeline->next_rules)))
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this ruleset was not prepared for activation"));
-    was = e->ctx.replaying || is_unused(e) ? NULL
-                                           : sw_shadow_before_change(e, e->pipeline->next_rules);
     sw_frames_free(e->frames);
     e->rules = e->pipeline->next_rules;
     e->frames = sw_frames_new(e->rules);
     e->pipeline->next_rules = NULL;
     sw_rules_begin_today(e);
     carry_over(e, old);
-    if (was != NULL)
-        sw_shadow_change_rules(e, was, sw_case_opened_at);
+    if (!e->ctx.replaying)
+        mark_carried_hits(e, old);
     sw_upgrade_hold(e);
     sw_clocks_follow_rules(e);
     sw_people_carry(e, old);

@@ -184,7 +184,7 @@ void sw_finding_follow_event(struct sw_engine *e, const struct sw_envelope *env,
     struct sw_finding f = {.household = ev->subject, .at = time_of(e, env)};
     struct sw_visit_record record;
 
-    if (e->ctx.replaying || e->ctx.is_shadow || e->rules->visit == 0 || !ev->has_data ||
+    if (e->ctx.replaying || e->rules->visit == 0 || !ev->has_data ||
         ev->stream->id != e->rules->visit || e->today - ev->day > NEED_DAYS)
         return;
     record = sw_visit_record_of(e, ev->value);

@@ -19,8 +19,6 @@ enum sw_table_id {
     TABLE_PENDING,
     TABLE_SUBJECT,
     TABLE_HIT,
-    TABLE_SHADOW_SUBJECT,
-    TABLE_SHADOW_HIT,
     TABLE_NOTICE,
     TABLE_SENT,
     TABLE_UNCONFIRMED,
@@ -177,10 +175,9 @@ struct sw_case_lookup {
  * once rather than per case or subject. */
 struct sw_county_row {
     char version[SW_VERSION_MAX];
-    char shadow_digest[65];
     uint8_t backfill; /* 1 during a backfill, 2 during a guided go-live, and otherwise 0 */
     bool outage, spread_is_statement;
-    sw_day today, upgrade_day, rules_since, shadow_since, spread;
+    sw_day today, upgrade_day, rules_since, spread;
     uint32_t next_case, unstarted_case;
     struct sw_restored restored;
     sw_time handover_at, count_at, ownerless_since, alive_at, weekly_at;

@@ -124,9 +124,6 @@ struct sw_subject {
     /* An enum sw_removal: why some of the subject's data was removed since its last evaluation, or
      * REMOVAL_NONE. */
     uint8_t removal;
-    /* After a rollback of rules, 1 plus the level that the restored rules had computed. It is 0
-     * otherwise, and after the next evaluation. */
-    uint8_t rollback_level;
     /* Whether the county officially monitors the household, as of the last change to its facts. */
     bool monitored : 1;
     bool has_open_case : 1;    /* true if the case `newest_case` is still open */

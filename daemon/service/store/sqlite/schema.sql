@@ -111,8 +111,6 @@ CREATE TABLE county (
     version              TEXT,    -- fingerprint and version of the program that decided last
     upgrade_day          INTEGER, -- day on which an upgrade re-evaluates all households
     rules_since          INTEGER, -- day on which the active ruleset was activated
-    shadow_digest        TEXT,    -- digest of the previous (shadow) ruleset
-    replaced             INTEGER, -- day on which that ruleset was replaced
     next_case            INTEGER, -- lower bound of the next case number
     backfill             INTEGER, -- 1 during a backfill, 2 during a guided go-live
     outage               INTEGER, -- flag: an outage is in progress, so no notifications are sent
@@ -227,7 +225,6 @@ CREATE TABLE subject (
     due          INTEGER,       -- next day on which time alone can change the result
     level        TEXT,
     removal      TEXT,          -- how a cause was retracted since the last evaluation, if one was
-    back         INTEGER,       -- level to continue from after a rollback of rules; 0 for its own
     coping_since INTEGER,       -- day on which people reported that the household copes
     spent        INTEGER,       -- hundredths of points that have been added since that day
     found_on     INTEGER,       -- day of the last finding
@@ -258,63 +255,15 @@ CREATE TABLE hit (
     PRIMARY KEY (subject, rule)
 ) STRICT, WITHOUT ROWID;
 
--- The same as `subject`, for the previous (shadow) ruleset.
-CREATE TABLE shadow_subject (
-    id           TEXT NOT NULL,
-    due          INTEGER,
-    level        TEXT,
-    removal      TEXT,
-    back         INTEGER,
-    coping_since INTEGER,
-    spent        INTEGER,
-    found_on     INTEGER,
-    found_level  TEXT,
-    is_denied    INTEGER,
-    PRIMARY KEY (id)
-) STRICT, WITHOUT ROWID;
-
--- The same as `hit`, for the previous (shadow) ruleset.
-CREATE TABLE shadow_hit (
-    subject TEXT NOT NULL,
-    rule    TEXT NOT NULL,
-    n       INTEGER,
-    state   TEXT,
-    points  REAL,
-    since   INTEGER,
-    ended   INTEGER,
-    asked   INTEGER,
-    noted   INTEGER,
-    task    INTEGER,
-    named   INTEGER,
-    trouble1 INTEGER DEFAULT 0,
-    trouble2 INTEGER DEFAULT 0,
-    trouble3 INTEGER DEFAULT 0,
-    trouble4 INTEGER DEFAULT 0,
-    reports  INTEGER DEFAULT 0,
-    PRIMARY KEY (subject, rule)
-) STRICT, WITHOUT ROWID;
-
 -- The recent changes of the four tables above, in order (persisted.c). A key's newest entry
 -- replaces its row in the table, or removes it if the flag `deleted` is set. They are empty
 -- after a clean stop.
 CREATE TABLE subject_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
-    id TEXT, due INTEGER, level TEXT, removal TEXT, back INTEGER,
+    id TEXT, due INTEGER, level TEXT, removal TEXT,
     coping_since INTEGER, spent INTEGER, found_on INTEGER, found_level TEXT, is_denied INTEGER
 ) STRICT;
 CREATE TABLE hit_journal (
-    entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
-    subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, ended INTEGER,
-    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER,
-    trouble1 INTEGER DEFAULT 0, trouble2 INTEGER DEFAULT 0, trouble3 INTEGER DEFAULT 0,
-    trouble4 INTEGER DEFAULT 0, reports INTEGER DEFAULT 0
-) STRICT;
-CREATE TABLE shadow_subject_journal (
-    entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
-    id TEXT, due INTEGER, level TEXT, removal TEXT, back INTEGER,
-    coping_since INTEGER, spent INTEGER, found_on INTEGER, found_level TEXT, is_denied INTEGER
-) STRICT;
-CREATE TABLE shadow_hit_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
     subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, ended INTEGER,
     asked INTEGER, noted INTEGER, task INTEGER, named INTEGER,
