@@ -116,6 +116,22 @@ static void note_gain(struct evaluation *j, const struct sw_hit *hit, double poi
     }
 }
 
+/* Checks whether a hit takes effect although a feed whose data might disprove it is overdue. An
+ * emergency always does. Another rule that forces a minimum level (`hard`) does on a
+ * new event, and so does a cost that such a rule adds up, such as a lost job. */
+static bool skips_overdue_feed(const struct evaluation *j, const struct sw_hit *hit)
+{
+    const struct sw_rule *r = &j->e->rules->rule[hit->rule];
+
+    if (r->emergency)
+        return true;
+    if (r->hard == 0 && !r->is_summand)
+        return false;
+    if (hit->state == HIT_HELD)
+        return j->read_new != NULL && sw_rules_has(j->read_new, hit->rule);
+    return (hit->state == HIT_OFF || hit->state == HIT_DENIED) && !j->by_time;
+}
+
 static void turn_on(struct evaluation *j, uint32_t rule)
 {
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
@@ -123,10 +139,7 @@ static void turn_on(struct evaluation *j, uint32_t rule)
     bool was_counting = sw_hit_counts(hit);
     const bool was_off = hit->state == HIT_OFF || hit->state == HIT_DENIED;
     const double points_before = was_counting ? hit->score : 0;
-    /* A rule that forces a minimum level (`hard`), such as one for a house collapse, takes effect
-     * at once on a new event, and so does a cost that such a rule adds up, such as a lost job.
-     * Unlike other rules, they do not wait for an overdue feed whose data might disprove them. */
-    const bool is_news = was_off && (r->hard > 0 || r->is_summand) && !j->by_time;
+    const bool is_news = skips_overdue_feed(j, hit);
     const bool has_new_trouble = sw_gains_trouble(j, hit);
 
     if (has_new_trouble)
