@@ -41,7 +41,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             reports/case-proof reports/exit-report reports/exports reports/first-report \
             reports/form-truth reports/office-reports \
             rules/backtest rules/json-schema rules/new-benefit rules/preview rules/rule-versions \
-            rules/rules-end-cases rules/rules-interrupted rules/settings scoring/benefit-periods \
+            rules/rules-interrupted rules/settings scoring/benefit-periods \
             scoring/simulated-year storms/first-morning \
             storms/month-end-during-storm storms/mistyped-threshold storms/visit-budget
 long_crash := disk emergency endpoints fatal kill kill-shipped-rules

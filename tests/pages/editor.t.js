@@ -97,16 +97,14 @@ await test('it alerts the cadre once a second person has approved it', async () 
   await sees(deputy.locator('.rule').first(), '预警1次，入户0次，需帮扶0次');
 });
 
-await test('two people roll it back, and its case ends', async () => {
+await test('two people roll it back, and its case loses its level', async () => {
   const number = county.caseOf('H1000');
   await say(deputy, '撤回最近这一次', '文件作废了');
-  await tap(deputy, '看过了，提交审批');
   await sees(deputy, '撤销申请');
   await page.reload();
   await tap(page, '看影响哪些户');
-  await sees(page.getByLabel('会被撤销的预警'), 'H1000');
-  await tap(page, '名单看过了，同意生效');
-  await until('the case is closed', () => county.stateOf(number) === 'closed');
+  await tap(page, '同意，马上生效');
+  await until('it has no level', () => county.sql(`select level from cases where number = ${number}`) === 'none');
   assert.equal(await inForce(), shipped);
 });
 
@@ -120,13 +118,6 @@ await test('a rule is switched off in the list, and on again', async () => {
     await sees(deputy, '撤销申请');
     assert.deepEqual([await isOn(), await agree({ review: (await newest()).review }, first), await isOn()], [!wanted, 200, wanted]);
   }
-});
-
-await test('one person cannot switch off or change a rule by a rollback, even if no case ends', async () => {
-  const rollBack = async () => (await api(first, 'rules/rollback', { reason: '试', activation: (await all()).rollback_activation })).status;
-  assert.equal(await rollBack(), 422);
-  await publish(await edit(ruleFile('one')));
-  assert.deepEqual([await rollBack(), await inForce()], [422, ruleFile('one')]);
 });
 
 await test('without CodeMirror there is a text area; a long draft is posted', async () => {

@@ -66,7 +66,7 @@ const table = [
   ...[{}, { allow: 'screen *' }, { allow: ['screen show', 'case list'] }, { allow: 'screen show', token: 'mine' }]
     .map(wider => command('', 'token/create', { area: VILLAGE, days: 1, ...wider })),
   command(MANAGE, 'token/create', { allow: 'screen show', area: VILLAGE }), command('county', 'token/create', { allow: 'screen show', area: COUNTY }),
-  command('county', 'setting/set', { name: 'text.visit1' }), command('county', 'setting/reset', {}), command('county', 'rules/rollback', {}),
+  command('county', 'setting/set', { name: 'text.visit1' }), command('county', 'setting/reset', {}),
   command('county', 'tuning/propose', {}),
   ['', '/metrics'], ['', '/-/login?cadre=county', {}], ['', '/-/reload', {}], ['', '/workbench/%2e%2e/phone/case.html'],
 ];
@@ -190,7 +190,7 @@ await test('garbage in any field of any path harms nothing', async () => {
   const operations = [['case/list', 'area level state outcome cause role owner name month only storm sort cursor'], ['case/show', 'case'], ['household/list', 'search sort cursor'],
     ['audit/list?kind=viewed', 'subject cursor limit'], ['rules/preview', 'changes rules'], ['tuning/check', 'changes form'], ['setting/show?name=holidays.2027', 'draft'],
     ['case/act', 'case act measure if_state until', { case: N, act: 'papers' }], ['household/assign', 'case cadre', { case: N, cadre: '没有此人' }],
-    ['token/create', 'area', { allow: 'screen show' }], ['token/revoke', 'token', {}], ['review/approve', 'review', {}], ['rules/rollback', 'activation', { reason: '试' }],
+    ['token/create', 'area', { allow: 'screen show' }], ['token/revoke', 'token', {}], ['review/approve', 'review', {}],
     ['tuning/propose', 'changes seal concerned', { changes: '{}', seal: 'x', reason: '试' }]];
   for (const value of ['', '\0', '--help', '-1', '4294967296', '[{},1,{"subject":"case"}]', '{"params":{"ask_line":[]},"rules":1}', '户'.repeat(60)]) {
     const all = Object.fromEntries(fields.map(name => [name, value]));

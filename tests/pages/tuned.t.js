@@ -8,7 +8,6 @@ import { done, test } from './tap.js';
 const county = await new County().open();
 const first = await county.login('county'), second = await county.login('deputy');
 const post = (who, word, form) => county.ask(who, `/api/v1/${word === 'propose' ? 'tuning' : 'review'}/${word}`, form);
-const rollBack = form => county.ask(first, '/api/v1/rules/rollback', form);
 const previewed = async (who, args) => (await county.ask(who, `/api/v1/rules/preview?${new URLSearchParams(args)}`)).json;
 const all = async () => (await county.ask(first, '/api/v1/tuning/show')).json;
 const items = async () => (await county.ask(first, '/api/v1/review/list?kind=tuning&all=true&sort=new')).json.items;
@@ -62,7 +61,7 @@ await test('it holds after a reload and a crash, and the tool knows of it', asyn
   assert.match(await county.tool('rules', 'export', 'params.yaml'), /ask_line:.*value: 20/);
   assert.match(await county.tool('rules', 'history'), /吴晓岚.* +工作台.*周正提出/);
   assert.match(await county.tool('rules', 'diff', '1', '2'), /黄色预警线（ask_line）[^]*缺课/);
-  assert.equal((await rollBack({ reason: '试', activation: (await all()).activation - 1 })).status, 409, 'the newest change is not of the pages');
+  assert.equal((await previewed(first, { rules: (await all()).activation - 1 })).status, 409, 'the newest change is not of the pages');
 });
 
 await test('when the folder says another number, it wins, says so, and for good', async () => {
@@ -85,59 +84,23 @@ await test("the tool's rollback brings back what was tuned then, and what was no
   }
 });
 
-await test('red cases are closed only when both have seen the very list, and taken back likewise', async () => {
-  const changes = JSON.stringify({ rules: { house_fire: false } });
-  const fire = async home => county.publish(['accident.fire', `household/${home}`, {}]).then(() => county.caseOf(home));
-  const look = (who, args = { changes }) => previewed(who, args);
-  const offer = async ({ seal, seen, closing, household_effect }, what = { changes }) => (await post(first, 'propose',
-    { ...what, seal, seen, end_cases: closing.code, concerned: household_effect.changed_count, reason: '试' })).status;
-  const newest = async () => ({ review: (await items())[0].review });
-  const answered = await fire('H1010'), number = await fire('H1011');
-  const mine = await look(first);
-  assert.deepEqual(mine.closing.closing_cases.map(c => c.household.id), ['H1010', 'H1011']);
-  assert.deepEqual([await offer({ ...mine, seen: '' }), await offer(mine)], [409, 200]);
-  for (const seen of ['', mine.seen]) assert.equal(await agree({ ...await newest(), seen }), 422);
-  const theirs = await look(second);
-  await county.tool('case', 'act', answered, 'needs_help', '--by', 'cadre');
-  assert.match((await post(second, 'approve', { ...await newest(), seen: theirs.seen })).text, /和看过的名单不一样/);
+await test('a change closes no red case, and is taken back by two people', async () => {
+  await county.publish(['accident.fire', 'household/H1011', {}]);
+  const number = county.caseOf('H1011');
+  const level = () => county.sql(`select level from cases where number = ${number}`);
+  assert.equal(await agree(await propose({ rules: { house_fire: false } })), 200);
+  await until('it has no level', () => level() === 'none');
   assert.equal(county.stateOf(number), 'open');
-  await offer(await look(first));
-  assert.equal(await agree({ ...await newest(), seen: (await look(second)).seen }), 200);
-  await until('it is closed', () => county.stateOf(number) === 'closed');
-  assert.deepEqual(await states(2), ['approved', 'obsolete']);
-
-  assert.equal(await agree(await propose({ rules: { house_fire: true } })), 200);
-  await until('it is open again', () => county.stateOf(number) === 'open');
-  const back = { reason: '试', activation: (await all()).rollback_activation };
-  assert.equal((await rollBack(back)).status, 422);
-  const shown = await look(first, { rules: back.activation });
-  assert.equal((await rollBack({ ...back, end_cases: shown.closing.code })).status, 422, 'one person is not enough');
-  assert.deepEqual([await offer(shown, { rollback: 1 }), await offer(shown, { rollback: back.activation })], [409, 200]);
-  assert.deepEqual([await agree({ ...await newest(), seen: shown.seen }, first), await agree(await newest())], [409, 422]);
-  assert.equal(await agree({ ...await newest(), seen: (await look(second, { rules: back.activation })).seen }), 200);
-  await until('it is closed again', () => county.stateOf(number) === 'closed');
-});
-
-await test('a rollback that only lowers a red case needs a second person too', async () => {
-  await county.publish(county.bill(1012, 7000), ['accident.fire', 'household/H1012', {}]);
-  assert.equal(await agree(await propose({ rules: { house_fire: true } })), 200);
-  await until('the case is open again', () => county.stateOf(county.caseOf('H1011')) === 'open');
-  await county.tool('case', 'act', county.caseOf('H1011'), 'needs_help', '--by', 'cadre');
-  const activation = (await all()).rollback_activation;
-  const { closing } = await previewed(first, { rules: activation });
-  assert.deepEqual([closing.count, closing.lowered_count > 0], [0, true]);
-  assert.equal((await rollBack({ reason: '试', activation })).status, 422);
   const page = await visit(county, 'county', '/workbench#tune', { width: 1440 });
   await tap(page, '撤回最近这一次');
   await page.locator('[name=word]').fill('改错了');
   await page.locator('[name=word]').press('Enter');
-  await tap(page, '看过了，提交审批');
   await sees(page, '撤销申请');
+  assert.deepEqual([await agree({ review: (await items())[0].review }, first), level()], [409, 'none']);
   const deputy = await visit(county, 'deputy', '/workbench#tune', { width: 1440 });
-  await tap(deputy, '看影响哪些户');
-  await sees(deputy, '红色预警会降级');
-  await tap(deputy, '名单看过了，同意生效');
+  await tap(deputy, '同意，马上生效');
   await sees(deputy, '周正提出：改错了');
+  await until('it is red again', () => level() === 'red');
 });
 
 await test("a standard is an example or unset until two people make it the county's own", async () => {

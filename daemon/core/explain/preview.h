@@ -37,9 +37,4 @@ struct sw_preview {
 enum sw_code sw_engine_preview(const struct sw_engine *e, const struct sw_preview *asked,
                                struct sw_buf *out, uint64_t *digest, struct sw_err *err);
 
-/* Returns a hash of the open orange and red cases with their levels and scores, or 0 if there are
- * none. If the hash has changed since a preview of new rules was made, the preview's list of the
- * cases that those rules would close may be outdated. */
-uint64_t sw_engine_serious_cases(const struct sw_engine *e);
-
 #endif

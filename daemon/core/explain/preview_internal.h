@@ -44,11 +44,6 @@ struct sw_preview_runs {
  */
 void sw_preview_put(const struct sw_preview_runs *runs, sw_day ahead, struct sw_jw *w);
 
-extern const struct sw_result_type sw_preview_ending_type;
-/* Writes the fields of that type: the orange and red cases of out->engine that are closed in `to`.
- */
-void sw_preview_put_ending(const struct sw_result *out, const struct sw_engine *to);
-
 extern const struct sw_result_type sw_claim_effect_type;
 /* Writes an object for each rule whose claims can differ between the engines of `old` and `now`. */
 void sw_preview_put_claims(const struct sw_result *old, const struct sw_result *now);

@@ -513,8 +513,7 @@ static void put_moved_cases(const struct comparison *c, uint32_t most)
 
 #define CASE_EFFECT(FIELD, FIELD_IF)                                                               \
     FIELD("opened_count", INTEGER, opened, NULL)                                                   \
-    FIELD("closed_count", INTEGER, opened > open ? opened - open : 0, NULL)                        \
-    FIELD("reopened_count", INTEGER, open > opened ? open - opened : 0, NULL)                      \
+    FIELD("closed_count", INTEGER, opened - open, NULL)                                            \
     FIELD("moved_count", INTEGER, moved,                                                           \
           .description = "Open cases that get another state or step.")
 
@@ -567,8 +566,7 @@ static void put_tasks(const struct sw_result *out, const struct sw_preview_runs 
     FIELD("affected", LIST(OBJECT(affected_type)), put_list(c, runs->asked->listed), "有变化的",   \
           "AFFECTED", "Those whose case closes or opens come first.")                              \
     FIELD("moved_cases", LIST(OBJECT(moved_case_type)), put_moved_cases(c, runs->asked->listed),   \
-          "流程调整涉及的个案", "CASES THAT THE WORKFLOW MOVES")                                   \
-    FIELD("closing", OBJECT(sw_preview_ending_type), sw_preview_put_ending(c->old, c->to), NULL)
+          "流程调整涉及的个案", "CASES THAT THE WORKFLOW MOVES")
 
 const struct sw_result_type sw_preview_type = {"RulesEffect", SW_FIELDS(EFFECT)};
 

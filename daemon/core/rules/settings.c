@@ -736,21 +736,6 @@ void sw_tuning_restore(const struct sw_ruleset *rs, struct sw_str earlier, struc
     finish(&e, out);
 }
 
-bool sw_tuning_alters_rules(const struct sw_ruleset *rs, struct sw_str tuned)
-{
-    struct sw_arena arena = {0};
-    struct sw_diag ignored = {0};
-    const struct sw_yaml *next = sw_yaml_parse(&arena, SW_STR(SW_TUNED), tuned, &ignored);
-    const struct sw_yaml *off = section_of(next, RULES);
-    bool alters = !sw_str_eq(local_text(rs, next), local_text(rs, tuned_of(rs)));
-
-    for (const struct sw_yaml *y = off == NULL ? NULL : off->first; y != NULL; y = y->next)
-        alters |= member(section_of(tuned_of(rs), RULES), y->key) == NULL;
-    sw_diag_free(&ignored);
-    sw_arena_free(&arena);
-    return alters;
-}
-
 uint64_t sw_tuning_fingerprint(const struct sw_ruleset *rs, struct sw_str tuned)
 {
     struct sw_bundle *files = sw_bundle_tune(rs->bundle, SW_STR(""));

@@ -70,9 +70,6 @@ void sw_changes_put(const struct sw_ruleset *rs, const struct sw_json *changes, 
 /* Appends a new tuned.json with the tuning of the tuned.json `earlier`, and the other settings of
  * `rs`. Appends nothing if the result equals the rule folder. */
 void sw_tuning_restore(const struct sw_ruleset *rs, struct sw_str earlier, struct sw_buf *out);
-/* Checks whether the tuned.json `tuned` would switch off a rule of `rs`, or change its local.yaml.
- * That always needs two people. */
-bool sw_tuning_alters_rules(const struct sw_ruleset *rs, struct sw_str tuned);
 /* Returns a hash of the rule files of `rs` and of the tuning in the tuned.json `tuned`. Other
  * settings make no difference. It has 48 bits and is never 0. */
 uint64_t sw_tuning_fingerprint(const struct sw_ruleset *rs, struct sw_str tuned);

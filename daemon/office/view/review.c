@@ -107,9 +107,7 @@ static struct sw_str id_of(struct sw_engine *e, struct sw_account account)
     FIELD_IF(p.rollback == 0, "draft", TEXT, p.changes,                                            \
              .description = "The changes, as `rules preview` takes them.")                         \
     FIELD_IF(p.rollback != 0, "rollback_activation", INTEGER, p.rollback, NULL)                    \
-    FIELD("household_count", INTEGER, p.concerned, NULL)                                           \
-    FIELD_IF(p.ending.n > 0, "code", TEXT, p.ending,                                               \
-             .description = "The code of the list of orange and red cases that close.")
+    FIELD("household_count", INTEGER, p.concerned, NULL)
 
 static const struct sw_result_type tuning_type = {"TuningProposal", SW_FIELDS(TUNING)};
 

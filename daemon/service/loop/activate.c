@@ -2,9 +2,6 @@
  *
  *   requested ──► compiled and tested ──► previewed by a child process ──► active, or held
  *
- * Rules that would close orange or red cases are held until a request carries the code of that list
- * of cases. The code is only ever shown together with the list.
- *
  * The loop keeps running during a preview. Requests that arrive meanwhile wait, so that two changes
  * become active in the order in which they were made. */
 #include "activate.h"
@@ -32,9 +29,6 @@ enum {
     CALENDAR_SECONDS = 3600,
     /* a child process that previews new rules is killed after this many seconds */
     PREVIEW_SECONDS = 600,
-    /* The most previews of new rules for one request. A preview is repeated if the county's orange
-     * and red cases changed while it ran. */
-    PREVIEW_TRIES = 3,
     PIECE = 65536
 };
 
@@ -55,10 +49,6 @@ struct sw_activator {
     struct sw_ruleset *rs; /* the new ruleset that is being tested and previewed, or NULL */
     /* the activation record (origin, person, reason) to store if the new rules become active */
     struct sw_activation why;
-    /* Fingerprint of the orange and red cases (sw_engine_serious_cases()) when the preview began.
-     * It reveals whether they changed during the preview. */
-    uint64_t serious;
-    int tries; /* number of previews started for the current activation request */
     /* holds the strings of `why`, the record of who activates the new rules and for what reason */
     struct sw_arena arena;
     /* parameter values set in the workbench, which override those of the rule files */
@@ -159,10 +149,8 @@ static void answer(struct sw_activator *a, enum sw_activation_result result)
     sw_buf_clear(&a->text);
 }
 
-/* Finishes the current activation request as done if `good` is true, otherwise as refused.
- * `families`, the list of orange and red cases that would be closed, holds personal details, so it
- * is appended to the requester's report but not logged. */
-static void end_with(struct sw_activator *a, bool good, struct sw_str families)
+/* Finishes the current activation request as done if `good` is true, otherwise as refused. */
+static void end(struct sw_activator *a, bool good)
 {
     sw_ruleset_free(a->rs);
     a->rs = NULL;
@@ -181,13 +169,7 @@ static void end_with(struct sw_activator *a, bool good, struct sw_str families)
      * yet, and main.c sends it later. */
     sw_notify_manager("%sSTATUS=%s", sw_str_is(a->why.origin, "start") ? "" : "READY=1\n",
                       good ? "running" : "new rules refused, the old ones stay");
-    sw_buf_str(&a->text, families);
     answer(a, good ? SW_ACTIVATION_DONE : SW_ACTIVATION_REFUSED);
-}
-
-static void end(struct sw_activator *a, bool good)
-{
-    end_with(a, good, SW_STR(""));
 }
 
 /* Warns if rules or parameters changed but their declared version did not. Cases cite these
@@ -250,8 +232,6 @@ static void activate(struct sw_activator *a, bool waits)
     TOTAL("out_count", "household_effect", "out_count", N_("households no longer on a level"))     \
     TOTAL("opened_case_count", "case_effect", "opened_count", N_("cases opened"))                  \
     TOTAL("closed_case_count", "case_effect", "closed_count", N_("cases closed"))                  \
-    TOTAL("closed_serious_count", "closing", "count", N_("of these orange or red"))                \
-    TOTAL("reopened_case_count", "case_effect", "reopened_count", N_("cases open again"))          \
     TOTAL("moved_case_count", "case_effect", "moved_count", N_("cases moved by the workflow"))     \
     TOTAL("opened_task_count", "task_effect", "opened_count", N_("tasks"))                         \
     TOTAL("closed_task_count", "task_effect", "closed_count", N_("tasks closed"))                  \
@@ -325,94 +305,13 @@ static void check_limits(struct sw_activator *a, const struct sw_json *preview)
     }
 }
 
-void sw_ending_put(const struct sw_json *preview, struct sw_buf *out)
-{
-    const struct sw_json *ending = sw_json_get(preview, "closing");
-
-    if (sw_json_int(ending, "count") == 0)
-        return;
-    sw_buf_printf(out, _("\nThese %lld orange or red cases would be closed without a visit:\n"),
-                  (long long)sw_json_int(ending, "count"));
-    for (const struct sw_json *c = sw_json_first(ending, "closing_cases"); c != NULL; c = c->next)
-        sw_buf_printf(out, "  %lld  %.*s  %.*s%.*s  %.*s  %.*s\n",
-                      (long long)sw_json_int(c, "case"),
-                      SW_STR_ARG(sw_json_text(sw_json_get(c, "level"), "label")),
-                      SW_STR_ARG(sw_json_text(sw_json_get(c, "area"), "full_name")),
-                      SW_STR_ARG(sw_json_text(sw_json_get(c, "household"), "name")),
-                      SW_STR_ARG(sw_json_text(sw_json_get(c, "household"), "id")),
-                      SW_STR_ARG(sw_json_text(sw_json_get(c, "rule"), "label")));
-    sw_buf_printf(out,
-                  _("If that is right for every one of them, add to `rules reload` or `rules "
-                    "rollback`: --end-cases %.*s --by NAME --reason TEXT\n"),
-                  SW_STR_ARG(sw_json_text(ending, "code")));
-}
-
-static bool is_outdated(const struct sw_activator *a)
-{
-    return sw_engine_serious_cases(sw_service_engine(a->conf.service)) != a->serious;
-}
-
-/* Returns true if, according to the preview of their effect, the new rules would end a hit for any
- * subject today, or leave a household without a level. */
-static bool lowers_any(const struct sw_json *preview)
-{
-    for (const struct sw_json *r = sw_json_first(preview, "rule_effects"); r != NULL; r = r->next) {
-        if (sw_json_int(r, "ended_count") > 0)
-            return true;
-    }
-    return sw_json_int(sw_json_get(preview, "household_effect"), "out_count") > 0;
-}
-
-/* Returns true if the new rules close no orange or red case, or exactly those that the request
- * approves. Otherwise appends the reason to `why` and returns false. `preview` is NULL if the
- * preview of the new rules failed. */
-static bool check_ending(struct sw_activator *a, const struct sw_json *preview, struct sw_buf *why)
-{
-    const struct sw_json *ending = sw_json_get(preview, "closing");
-    long long n = sw_json_int(ending, "count");
-    size_t start = why->n;
-
-    if (preview == NULL ? a->serious != 0 : is_outdated(a) && lowers_any(preview))
-        sw_buf_cstr(why, _("it could not be established which orange or red cases would be closed: "
-                           "try again when the service is less busy\n"));
-    else if (n > 0 && a->current.ending.n == 0)
-        sw_buf_printf(why,
-                      _("%lld orange or red cases would be closed; that takes effect only after "
-                        "their list has been seen\n"),
-                      n);
-    else if (n > 0 && !sw_str_eq(a->current.ending, sw_json_text(ending, "code")))
-        sw_buf_printf(why,
-                      _("%lld orange or red cases would be closed, and they are not the list that "
-                        "was seen: preview the change and approve it again\n"),
-                      n);
-    return why->n == start;
-}
-
-/* Returns true if a change of parameter values has a second person's approval, or needs none.
- * Otherwise appends the reason to the report. */
-static bool check_second_person(struct sw_activator *a, const struct sw_json *preview)
+/* Activates or refuses a change of parameter values that was made in the workbench. Two people
+ * approved it knowing how many households it affects, so it is refused if that number has since
+ * changed by more than a tenth. */
+static void decide_tuned(struct sw_activator *a, const struct sw_json *preview)
 {
     const struct sw_review_item *item =
         sw_review_find(sw_service_engine(a->conf.service), a->current.review);
-    const struct sw_json *ending = sw_json_get(preview, "closing");
-    const long long n = sw_json_int(ending, "count") + sw_json_int(ending, "lowered_count");
-    const size_t start = a->text.n;
-
-    if (a->current.review != 0 && (item == NULL || item->state != SW_REVIEW_WAITING))
-        sw_buf_cstr(&a->text, _("this item no longer waits for a decision"));
-    else if (a->current.review == 0 && n > 0)
-        sw_buf_printf(&a->text,
-                      _("%lld orange or red cases would be closed or lowered; propose this for a "
-                        "second person to approve"),
-                      n);
-    return a->text.n == start;
-}
-
-/* Activates or refuses a change of parameter values that was made in the workbench. Two people
- * approved it knowing how many households it affects, so it is refused if that number has since
- * changed by more than a tenth, or if it would close orange or red cases without approval. */
-static void decide_tuned(struct sw_activator *a, const struct sw_json *preview)
-{
     int64_t n = sw_json_int(sw_json_get(preview, "household_effect"), "changed_count");
 
     if (a->current.concerned >= 0 &&
@@ -422,18 +321,16 @@ static void decide_tuned(struct sw_activator *a, const struct sw_json *preview)
                         "propose it again\n"),
                       (long long)a->current.concerned, (long long)n);
         end(a, false);
-    } else if (check_second_person(a, preview) && check_ending(a, preview, &a->text)) {
-        activate(a, true);
-    } else {
+    } else if (a->current.review != 0 && (item == NULL || item->state != SW_REVIEW_WAITING)) {
+        sw_buf_cstr(&a->text, _("this item no longer waits for a decision"));
         end(a, false);
+    } else {
+        activate(a, true);
     }
 }
 
 static void decide_files(struct sw_activator *a, const struct sw_json *preview)
 {
-    struct sw_buf families = {0};
-    bool needs_release;
-
     if (preview != NULL)
         check_limits(a, preview);
     else
@@ -441,8 +338,7 @@ static void decide_files(struct sw_activator *a, const struct sw_json *preview)
                                 "perhaps for lack of memory\n"));
     if (a->current.releases)
         sw_buf_clear(&a->held);
-    needs_release = a->held.n > 0;
-    if (check_ending(a, preview, &a->held) && !needs_release) {
+    if (a->held.n == 0) {
         struct sw_json *totals;
 
         if (preview != NULL && sw_json_parse(&a->arena, a->why.preview, &totals, NULL) == SW_OK) {
@@ -455,14 +351,10 @@ static void decide_files(struct sw_activator *a, const struct sw_json *preview)
     sw_buf_str(&a->text, sw_buf_view(&a->held));
     sw_buf_cstr(
         &a->text,
-        needs_release
-            ? _("The old rules stay active. `shouwang rules preview` shows the affected "
-                "households; if that is right: shouwang rules reload --release --by NAME --reason "
-                "TEXT\n")
-            : _("The old rules stay active. `shouwang rules preview` lists the families.\n"));
-    sw_ending_put(preview, &families);
-    end_with(a, false, sw_buf_view(&families));
-    sw_buf_free(&families);
+        _("The old rules stay active. `shouwang rules preview` shows the affected "
+          "households; if that is right: shouwang rules reload --release --by NAME --reason "
+          "TEXT\n"));
+    end(a, false);
 }
 
 static void decide(struct sw_activator *a)
@@ -486,15 +378,9 @@ static void decide(struct sw_activator *a)
 
 /* ---- the preview in a child process ------------------------------------------------------- */
 
-static void try_rules(struct sw_activator *a);
-
 static void use_preview(struct sw_activator *a)
 {
-    if (sw_service_postpones(a->conf.service, &a->source))
-        return;
-    if (is_outdated(a) && a->tries < PREVIEW_TRIES)
-        try_rules(a);
-    else
+    if (!sw_service_postpones(a->conf.service, &a->source))
         decide(a);
 }
 
@@ -535,8 +421,6 @@ static void try_rules(struct sw_activator *a)
     int output;
 
     sw_buf_clear(&a->preview);
-    a->serious = sw_engine_serious_cases(sw_service_engine(a->conf.service));
-    a->tries++;
     if (sw_process_start_piped((struct sw_process){.run = write_preview, .ctx = a}, &output) < 0) {
         decide(a);
         return;
@@ -650,9 +534,9 @@ static bool is_same_request(const struct sw_activation_request *a,
                             const struct sw_activation_request *b)
 {
     return sw_str_eq(a->origin, b->origin) && sw_str_eq(a->by, b->by) &&
-           sw_str_eq(a->reason, b->reason) && sw_str_eq(a->ending, b->ending) &&
-           sw_str_eq(a->tuned, b->tuned) && a->releases == b->releases && a->after == b->after &&
-           a->concerned == b->concerned && a->review == b->review;
+           sw_str_eq(a->reason, b->reason) && sw_str_eq(a->tuned, b->tuned) &&
+           a->releases == b->releases && a->after == b->after && a->concerned == b->concerned &&
+           a->review == b->review;
 }
 
 /* Starts processing the oldest queued activation request. Identical requests directly behind it are
@@ -673,7 +557,6 @@ static void on_turn(struct ev_loop *loop, ev_timer *w, int revents)
     a->why = (struct sw_activation){.origin = sw_arena_str(&a->arena, r->origin),
                                     .by = sw_arena_str(&a->arena, r->by),
                                     .reason = sw_arena_str(&a->arena, r->reason)};
-    a->tries = 0;
     a->tuned = r->after != 0 || sw_str_is(r->origin, "rollback")
                    ? r->tuned
                    : sw_bundle_tuned(sw_ruleset_bundle(active_rules(a)));
@@ -700,7 +583,7 @@ void sw_activator_request(struct sw_activator *a, const struct sw_activation_req
 {
     struct queued_request *q = SW_ADD(a->queue);
     struct sw_activation_request *r = &q->request;
-    struct sw_str *const strings[] = {&r->origin, &r->by, &r->reason, &r->ending, &r->tuned};
+    struct sw_str *const strings[] = {&r->origin, &r->by, &r->reason, &r->tuned};
 
     *q = (struct queued_request){.request = *request};
     for (size_t i = 0; i < SW_COUNTOF(strings); i++)

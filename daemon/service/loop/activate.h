@@ -36,9 +36,6 @@ struct sw_activation_request {
     struct sw_str by, reason;
     /* activate the new rules even if they exceed the `activation:` limits of messages.yaml */
     bool releases;
-    /* Approves closing the orange and red cases that the new rules would close. It is the
-     * confirmation code printed with the list of those cases, or empty. */
-    struct sw_str ending;
     /* Parameter values that override the rule files (rules/settings.h). They are used only if
      * `after` is set or the origin is "rollback". Any other request keeps the current overrides. */
     struct sw_str tuned;
@@ -50,8 +47,8 @@ struct sw_activation_request {
      * approvers were shown. The request is refused if the number now differs by more than a tenth.
      * -1 accepts any number. */
     int64_t concerned;
-    /* For such a change: the review item that it carries out, which must still be waiting. With 0
-     * it is one person's change, and is refused if it ends or lowers an orange or red case. */
+    /* For such a change: the review item that it carries out, which must still be waiting. It is 0
+     * for a setting, and before go-live. */
     uint32_t review;
 
     /* Called with the outcome of the request to change the rules, and a report for people that is
@@ -90,9 +87,5 @@ void sw_activator_free(struct sw_activator *a);
 
 /* The type of the stored JSON in sw_activation.preview. */
 extern const struct sw_result_type sw_activation_totals_type;
-/* Appends the orange and red cases that new rules would close, one per line, and the command that
- * approves this. `preview` is the JSON that describes the effects of those rules. Appends nothing
- * if there are no such cases. */
-void sw_ending_put(const struct sw_json *preview, struct sw_buf *out);
 
 #endif

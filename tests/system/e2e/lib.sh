@@ -193,8 +193,6 @@ items() { # items COMMAND…: prints each row of a list as one line of JSON
     shouwang "$@" --format json | jq -c '.items[]'
     return "${PIPESTATUS[0]}"
 }
-# ending_code [ACTIVATION]: prints the code for --end-cases, empty if no orange or red case would close.
-ending_code() { shouwang rules preview --format json "$@" 2>/dev/null | jq -r '.closing.code // ""'; }
 status_of() { curl -fs "http://127.0.0.1:$http_port/api/v1/status" | jq -r "$1"; } # status_of .path
 # control CURL-ARGUMENT…: calls the control socket, and asks again while curl prints only the progress
 # of a slow worker. A caller that sends the body elsewhere with -o has to wait by itself.

@@ -26,7 +26,7 @@ my $LOCAL = qr{^(config|clock)/|^db/(?!status)|^staff/(login-code|logout)|^house
     |^rules/reload|^event/publish|^audit/record|^setup/link}x;
 # These speak for a person, hand out a credential or are the auditor's, or show a table's cells,
 # so no token may call them.
-my $HUMAN = qr{^case/(act|answer)|^tuning/propose|^rules/rollback|^token/
+my $HUMAN = qr{^case/(act|answer)|^tuning/propose|^token/
     |^event/(refused-rows|correct)|^household/(visit|approve|decline|set)|^audit/|^totp/
     |^setting/(set|reset)|^setup/|^application/(confirm|erase)
     |^review/(approve|decline|close)|^reply/assign|^upload/preview|^benefit/refer}x;

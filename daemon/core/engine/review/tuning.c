@@ -31,13 +31,12 @@ struct sw_tuning_proposal sw_tuning_proposal_of(const struct sw_review_item *ite
         details = NULL;
     return (struct sw_tuning_proposal){.changes = sw_json_text(details, "changes"),
                                        .rollback = number_in(details, "rollback"),
-                                       .concerned = number_in(details, "concerned"),
-                                       .ending = sw_json_text(details, "ending")};
+                                       .concerned = number_in(details, "concerned")};
 }
 
 enum sw_verdict sw_tuning_propose(struct sw_engine *e, const struct sw_envelope *env)
 {
-    static const char *const fields[] = {"changes", "rollback", "concerned", "ending"};
+    static const char *const fields[] = {"changes", "rollback", "concerned"};
     struct sw_review_item draft = sw_review_draft(e, SW_TUNING_REVIEW);
     const struct sw_review_item *item;
     struct sw_str key = env->subject;
@@ -114,8 +113,6 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *
     if (p.rollback != 0)
         sw_buf_printf(&text, "；恢复第%lld次启用时的标准", (long long)p.rollback);
     sw_changes_put(e->rules, sw_review_details(e, sw_arena_str(&e->arena, p.changes).p), &text);
-    if (p.ending.n > 0)
-        sw_buf_cstr(&text, "；会撤销橙色、红色预警");
     return sw_buf_move(&text, &e->arena);
 }
 

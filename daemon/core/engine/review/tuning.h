@@ -14,7 +14,6 @@ struct sw_tuning_proposal {
     struct sw_str changes; /* in the format of sw_tuning_put(); empty for a rollback */
     int64_t rollback;      /* the activation whose parameters are to return, or 0 */
     int64_t concerned;     /* the number of households that the author's preview changed */
-    struct sw_str ending;  /* the code of the list of serious cases that close; may be empty */
 };
 
 /* Returns what an item of this kind proposes, with strings in `arena`. */

@@ -101,7 +101,7 @@ const struct sw_operation sw_review_operations[] = {
         .args = SW_ARGS(REVIEW,
                         {"revision", "N", N_("approve only if the item still has this revision"),
                          .type = SW_ARG_NUMBER},
-                        SW_ARG_SEEN, SW_ARG_BY(false), SW_ARG_REASON(false)),
+                        SW_ARG_BY(false), SW_ARG_REASON(false)),
         .example = "3 --by X2",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_WORKBENCH,

@@ -12,9 +12,8 @@ static enum sw_status rules_reload(struct sw_call *call)
     struct sw_activation_request request = {.origin = sw_str(restored > 0 ? "rollback" : "reload"),
                                             .by = sw_arg(call, "by"),
                                             .reason = sw_arg(call, "reason"),
-                                            .releases = sw_arg_flag(call, "release"),
-                                            .ending = sw_arg(call, "end_cases")};
-    bool needs_author = request.releases || request.ending.n > 0 || restored > 0;
+                                            .releases = sw_arg_flag(call, "release")};
+    bool needs_author = request.releases || restored > 0;
 
     if ((needs_author || request.by.n + request.reason.n > 0) &&
         (request.by.n == 0 || request.reason.n == 0))
@@ -27,10 +26,6 @@ static enum sw_status rules_reload(struct sw_call *call)
     return sw_call_activate(call, request);
 }
 
-#define APPROVALS                                                                                  \
-    {"release", NULL, N_("activate the rules even if they exceed the limits in messages.yaml"),    \
-     .type = SW_ARG_FLAG},                                                                         \
-        SW_ARG_END_CASES
 #define TRIED_RULES                                                                                \
     {"rules", "FOLDER|NUMBER",                                                                     \
      N_("a folder or an activation's number; by default the configured folder"),                   \
@@ -101,11 +96,9 @@ const struct sw_operation sw_rules_operations[] = {
     {
         .name = "rules reload",
         .summary = N_("Make the daemon read the rules, gateways and credentials again"),
-        .details =
-            N_("The old rules stay active if the new ones do not compile, fail a test, exceed "
-               "a limit or would close orange or red cases. --release and --end-cases need --by "
-               "and --reason."),
-        .args = SW_ARGS(SW_ARG_BY(false), SW_ARG_REASON(false), APPROVALS,
+        .details = N_("The old rules stay active if the new ones do not compile, fail a test or "
+                      "exceed a limit. --release needs --by and --reason."),
+        .args = SW_ARGS(SW_ARG_BY(false), SW_ARG_REASON(false), SW_ARG_RELEASE,
                         {"restored", "NUMBER",
                          N_("set by `rules rollback`: the activation whose files it has restored"),
                          .type = SW_ARG_NUMBER}),
@@ -113,25 +106,6 @@ const struct sw_operation sw_rules_operations[] = {
         .kind = SW_OP_COMMAND,
         .may_be_anonymous = true,
         .handler = rules_reload,
-    },
-    {
-        .name = "rules rollback",
-        .summary = N_("Restore the rule files of an earlier activation and activate them"),
-        .details = N_(
-            "In the workbench, one person can take back the newest approved change within 7 days, "
-            "unless that ends or lowers an orange or red case. No file is touched."),
-        .args =
-            SW_ARGS({"activation", "NUMBER",
-                     N_("a number from `rules history`; by default the previous activation"),
-                     .type = SW_ARG_NUMBER, .is_positional = true},
-                    SW_ARGS_SIGNED, APPROVALS,
-                    {"force", NULL, N_("move aside rule files that were edited but never active"),
-                     .type = SW_ARG_FLAG}),
-        .example = "1 --by 王芳 --reason 阈值填错",
-        .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_TUNE,
-        .needs_fresh_login = true,
-        .handler = sw_tuning_rollback,
     },
     {0},
 };

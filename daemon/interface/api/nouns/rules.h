@@ -58,15 +58,12 @@ enum sw_status sw_call_take_errors(struct sw_call *call, struct sw_diag *diag);
 enum sw_status sw_call_restored_tuning(struct sw_call *call, int64_t number, struct sw_str *tuned);
 
 /* clang-format off */
-/* Arguments that `tuning propose` and `review approve` share with the operations on rules. */
+/* Arguments that several operations on rules share. */
 #define SW_ARG_CHANGES                                                                             \
     {"changes", "JSON", .help = N_("new values of parameters, rules to switch on or off, and a new text of local.yaml")}
-#define SW_ARG_END_CASES                                                                           \
-    {"end_cases", "CODE",                                                                          \
-     .help = N_("close the orange and red cases that a preview listed with this code")}
-#define SW_ARG_SEEN                                                                                \
-    {"seen", "PROOF",                                                                              \
-     .help = N_("\"seen\" of the caller's own preview, if orange or red cases close")}
+#define SW_ARG_RELEASE                                                                             \
+    {"release", NULL, N_("activate the rules even if they exceed the limits in messages.yaml"),    \
+     .type = SW_ARG_FLAG}
 /* clang-format on */
 
 /* how many days in the future the date of a preview may be */
@@ -93,15 +90,10 @@ void sw_backtest_render(const struct sw_json *result, FILE *out);
 
 /* Handles `review approve` and `review decline` for a change of parameters. */
 enum sw_status sw_tuning_decide(struct sw_call *call);
-/* Handles `rules rollback` for a person: takes back the newest approved change. */
-enum sw_status sw_tuning_rollback(struct sw_call *call);
 /* Acts like sw_call_restored_tuning(), but only for the activation before the newest change, and
  * only if that was approved in the workbench within a week, or if its rollback is proposed. */
 enum sw_status sw_tuning_previous(struct sw_call *call, int64_t number, struct sw_str *tuned);
 /* Returns a signature that proves that a preview had the result that `p` states. */
 struct sw_str sw_tuning_seal(struct sw_call *call, struct sw_tuning_proposal p);
-/* Returns a signature that proves that this caller was shown the list of orange and red cases with
- * the code `ending`. */
-struct sw_str sw_tuning_seen_proof(struct sw_call *call, struct sw_str ending);
 
 #endif

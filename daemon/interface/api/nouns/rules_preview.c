@@ -73,9 +73,6 @@ static void print_work(FILE *out, const struct sw_json *root)
         fprintf(out, _("cases: %.*s opened, %.*s closed\n"),
                 SW_STR_ARG(sw_json_word(cases, "opened_count")),
                 SW_STR_ARG(sw_json_word(cases, "closed_count")));
-    if (sw_json_int(cases, "reopened_count") != 0)
-        fprintf(out, "%s: %.*s\n", _("cases open again"),
-                SW_STR_ARG(sw_json_word(cases, "reopened_count")));
     if (sw_json_int(cases, "moved_count") != 0)
         fprintf(out, "%s: %.*s\n", _("cases moved by the workflow"),
                 SW_STR_ARG(sw_json_word(cases, "moved_count")));
@@ -128,31 +125,15 @@ static void print_tables(FILE *out, const struct sw_json *root)
                 (long long)all);
 }
 
-static void print_ending(FILE *out, const struct sw_json *root)
-{
-    struct sw_buf text = {0};
-
-    sw_ending_put(root, &text);
-    fprintf(out, "%.*s", SW_STR_ARG(sw_buf_view(&text)));
-    sw_buf_free(&text);
-}
-
 static bool has_effect(const struct sw_json *root)
 {
     static const char *const counts[][2] = {
-        {"household_effect", "changed_count"},
-        {"area_effect", "changed_count"},
-        {"message_effect", "more_count"},
-        {"message_effect", "fewer_count"},
-        {"message_effect", "deferred_count"},
-        {"message_effect", "held_count"},
-        {"case_effect", "opened_count"},
-        {"case_effect", "closed_count"},
-        {"case_effect", "reopened_count"},
-        {"case_effect", "moved_count"},
-        {"task_effect", "opened_count"},
+        {"household_effect", "changed_count"}, {"area_effect", "changed_count"},
+        {"message_effect", "more_count"},      {"message_effect", "fewer_count"},
+        {"message_effect", "deferred_count"},  {"message_effect", "held_count"},
+        {"case_effect", "opened_count"},       {"case_effect", "closed_count"},
+        {"case_effect", "moved_count"},        {"task_effect", "opened_count"},
         {"task_effect", "closed_count"},
-        {"closing", "count"},
     };
     bool any = sw_json_first(root, "claim_effects") != NULL;
 
@@ -199,11 +180,6 @@ void sw_preview_render(const struct sw_json *root, FILE *out)
         print_levels(out, households, N_("HOUSEHOLDS"));
         print_levels(out, areas, N_("PLACES"));
         print_tables(out, root);
-        /* List the orange and red cases that the new rules would close, with the confirmation code
-         * that approves closing them. This is left out for a preview of a later day (--date),
-         * because the code covers only cases that close at once. */
-        if (!on_a_day)
-            print_ending(out, root);
     }
     if (can_show(day, ahead))
         fprintf(out, _("\nNumbers or rules change on %.*s, too: --date %.*s shows that day\n"),
@@ -215,13 +191,6 @@ void sw_preview_render(const struct sw_json *root, FILE *out)
 #define PREVIEW(FIELD, FIELD_IF)                                                                   \
     FIELD("source", TEXT, sw_str(source), .description = "Where the tried rules come from.")       \
     FIELD("is_end_of_day", BOOLEAN, settings->until > 0, NULL)                                     \
-    FIELD_IF(call->api != NULL, "has_rule_changes", BOOLEAN,                                       \
-             sw_tuning_alters_rules(sw_call_rules(call),                                           \
-                                    sw_bundle_tuned(sw_ruleset_bundle(settings->rules))),          \
-             .description =                                                                        \
-                 "A rule is switched off or local.yaml changes, which needs two people.")          \
-    FIELD_IF(call->api != NULL, "seen", TEXT, sw_tuning_seen_proof(call, tried.ending),            \
-             .description = "Proves that the caller was shown the cases that close.")              \
     FIELD_IF(call->api != NULL, "seal", TEXT, sw_tuning_seal(call, tried),                         \
              .description = "Lets `tuning propose` accept these changes.")
 
@@ -241,7 +210,6 @@ enum sw_status sw_call_put_preview(struct sw_call *call, const struct sw_preview
         return sw_call_error(call, &err);
     if (!sw_str_int(sw_arg(call, "rules"), &tried.rollback))
         tried.rollback = 0;
-    tried.ending = sw_json_text(sw_json_get(root, "closing"), "code");
     tried.concerned = sw_json_int(sw_json_get(root, "household_effect"), "changed_count");
     sw_jw_members(&call->w, root);
     SW_PUT_FIELDS(sw_call_result(call), PREVIEW);

@@ -1,15 +1,11 @@
-/* tuning.c - operations that change parameters and rules on the workbench. A change needs two
- * people. One person can revert it, unless that ends or lowers an orange or red case, switches a
- * rule off or changes local.yaml. Before go-live, the first administrator sets parameters alone.
+/* tuning.c - operations that change parameters and rules on the workbench. Every change needs two
+ * people, and so does its reversal. Before go-live, the first administrator sets parameters alone.
  *
- *   rules preview ─► tuning propose ─► review approve ─► loop/activate.c ─► rules rollback
+ *   rules preview ─► tuning propose ─► review approve ─► loop/activate.c
  *
  * A preview runs the rule tests and signs its result, and only a signed change can be proposed. The
  * proposal is a review item (engine/review/tuning.c), which any other activation makes obsolete.
- * Changes of texts and holidays do not count as activations here.
- *
- * A change that closes orange or red cases takes effect only if each person involved has received
- * the list of these cases from their own preview, and the list is still the same. */
+ * Changes of texts and holidays do not count as activations here. */
 #include "base/crypt.h"
 #include "base/utf8.h"
 #include "core/engine/lifecycle/setup.h"
@@ -91,30 +87,13 @@ enum sw_status sw_tuning_previous(struct sw_call *call, int64_t number, struct s
     return read_previous(call, number, tuned);
 }
 
-/* ---- the signatures of a preview ------------------------------------------------------------- */
+/* ---- the signature of a preview -------------------------------------------------------------- */
 
 struct sw_str sw_tuning_seal(struct sw_call *call, struct sw_tuning_proposal p)
 {
-    return sw_call_sign(call, "preview %lld %lld %lld %.*s/%.*s",
+    return sw_call_sign(call, "preview %lld %lld %lld %.*s",
                         (long long)sw_ruleset_activation(sw_call_rules(call)),
-                        (long long)p.rollback, (long long)p.concerned, SW_STR_ARG(p.ending),
-                        SW_STR_ARG(p.changes));
-}
-
-struct sw_str sw_tuning_seen_proof(struct sw_call *call, struct sw_str ending)
-{
-    return sw_call_sign(call, "ending %lld %.*s %.*s",
-                        (long long)sw_ruleset_activation(sw_call_rules(call)), SW_STR_ARG(ending),
-                        SW_STR_ARG(sw_call_viewer(call)->id));
-}
-
-/* Returns `ending` if the call's argument "seen" proves that the caller was shown the cases that a
- * change of parameters would close. Otherwise returns an empty string. `ending` is the confirmation
- * code, a short hash of that list of cases. */
-static struct sw_str ending_if_seen(struct sw_call *call, struct sw_str ending)
-{
-    return sw_is_same_secret(sw_arg(call, "seen"), sw_tuning_seen_proof(call, ending)) ? ending
-                                                                                       : SW_STR("");
+                        (long long)p.rollback, (long long)p.concerned, SW_STR_ARG(p.changes));
 }
 
 /* ---- proposals ---------------------------------------------------------------------------- */
@@ -145,16 +124,6 @@ static enum sw_status fail_as_outdated(struct sw_call *call)
                         _("the rules have changed since the preview; preview again"));
 }
 
-/* Activates one person's change. Refuses it if it switches off a rule or changes local.yaml. */
-static enum sw_status activate_alone(struct sw_call *call, struct sw_activation_request request)
-{
-    if (sw_tuning_alters_rules(sw_call_rules(call), request.tuned))
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("this switches off or changes a rule; preview it, and propose it for "
-                              "a second person to approve"));
-    return sw_call_activate(call, request);
-}
-
 /* Activates a change of the first administrator, who has nobody yet to approve it. */
 static enum sw_status activate_in_setup(struct sw_call *call, struct sw_tuning_proposal p)
 {
@@ -175,21 +144,20 @@ static enum sw_status activate_in_setup(struct sw_call *call, struct sw_tuning_p
     sw_buf_str(&reason, reason_of(call));
     sw_changes_put(sw_call_rules(call), changes, &reason);
     request.reason = sw_buf_move(&reason, &call->arena);
-    return activate_alone(call, request);
+    return sw_call_activate(call, request);
 }
 
 static enum sw_status tuning_propose(struct sw_call *call)
 {
     const struct sw_tuning_proposal p = {.changes = sw_arg(call, "changes"),
                                          .rollback = sw_arg_number(call, "rollback", 0),
-                                         .concerned = sw_arg_number(call, "concerned", 0),
-                                         .ending = ending_if_seen(call, sw_arg(call, "end_cases"))};
+                                         .concerned = sw_arg_number(call, "concerned", 0)};
     const struct sw_json *changes = sw_call_parse(call, p.changes);
     char key[SW_MATCH_SIZE];
     enum sw_status status;
     struct sw_str tuned;
 
-    if (sw_is_first_administrator(sw_call_engine(call), call->account) &&
+    if (sw_is_first_administrator(sw_call_engine(call), call->account) && p.rollback == 0 &&
         sw_json_first(changes, "rules") == NULL && sw_json_get(changes, "local") == NULL)
         return activate_in_setup(call, p);
     if (!sw_is_same_secret(sw_arg(call, "seal"), sw_tuning_seal(call, p)))
@@ -201,7 +169,7 @@ static enum sw_status tuning_propose(struct sw_call *call)
     sw_call_submit(call, SW_TUNING_PROPOSE, sw_arena_printf(&call->arena, "tuning/%s", key),
                    SW_OBJECT(call, {"by", call->viewer->id}, {"reason", reason_of(call)},
                              {"changes", p.changes}, {"rollback", sw_arg(call, "rollback")},
-                             {"concerned", sw_arg(call, "concerned")}, {"ending", p.ending}));
+                             {"concerned", sw_arg(call, "concerned")}));
     return SW_STATUS_OK;
 }
 
@@ -244,7 +212,6 @@ static enum sw_status activate_approved(struct sw_call *call)
     sw_changes_put(sw_call_rules(call), sw_call_parse(call, p.changes), &reason);
     request.reason = sw_buf_move(&reason, &call->arena);
     request.origin = sw_str(p.rollback != 0 ? "rollback" : "pages");
-    request.ending = ending_if_seen(call, p.ending);
     request.concerned = p.concerned;
     request.review = item->number;
     return sw_call_activate(call, request);
@@ -368,8 +335,7 @@ static void put_local_file(const struct sw_result *out, struct sw_setting_state 
 #define TUNING(FIELD, FIELD_IF)                                                                    \
     FIELD("activation", INTEGER, newest.number, "第几次启用", "ACTIVATION")                        \
     FIELD_IF(can_revert(call, newest), "rollback_activation", INTEGER, newest.number - 1,          \
-             .description =                                                                        \
-                 "The activation to which one person may return with `rules rollback`.")           \
+             .description = "The activation to which `tuning propose` may return.")                \
     FIELD("tunable_parameters", LIST(OBJECT(sw_parameter_type)),                                   \
           sw_parameters_put(out, sw_engine_day(out->engine)), "参数", "PARAMETERS")                \
     FIELD("tunable_rules", LIST(OBJECT(sw_tunable_rule_type)),                                     \
@@ -387,21 +353,6 @@ static enum sw_status tuning_show(struct sw_call *call)
 
     SW_PUT_FIELDS(out, TUNING);
     return SW_STATUS_OK;
-}
-
-enum sw_status sw_tuning_rollback(struct sw_call *call)
-{
-    struct sw_activation_request request = {.origin = SW_STR("rollback"),
-                                            .by = sw_arg(call, "by"),
-                                            .reason = reason_of(call),
-                                            .after = sw_ruleset_activation(sw_call_rules(call)),
-                                            .concerned = -1};
-    enum sw_status status;
-
-    if (call->caller != SW_CALLER_PERSON)
-        return fail_without_person(call);
-    status = read_previous(call, sw_arg_number(call, "activation", 0), &request.tuned);
-    return status == SW_STATUS_OK ? activate_alone(call, request) : status;
 }
 
 const struct sw_operation sw_tuning_operations[] = {
@@ -445,8 +396,7 @@ const struct sw_operation sw_tuning_operations[] = {
                     SW_ARG_REASON(true),
                     {"seal", "SEAL", N_("\"seal\" of the preview"), .type = SW_ARG_TEXT},
                     {"concerned", "N", N_("the number of households that the preview changes"),
-                     .type = SW_ARG_NUMBER},
-                    SW_ARG_END_CASES, SW_ARG_SEEN),
+                     .type = SW_ARG_NUMBER}),
         .example = "",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_TUNE,

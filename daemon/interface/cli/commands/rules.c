@@ -7,6 +7,7 @@
 #include "core/rules/tests.h"
 #include "gateway_internal.h"
 #include "interface/api/ids.h"
+#include "interface/cli/local/local.h"
 #include "rules_internal.h"
 #include "service/loop/rulecheck.h"
 #include <shouwang/lang/lang.h>
@@ -287,6 +288,21 @@ const struct sw_operation cli_rules_commands[] = {
         .place = SW_RUNS_LOCALLY,
         .handler = sw_rules_check,
         .result = &sw_diagnostic_counts_type,
+    },
+    {
+        .name = "rules rollback",
+        .summary = N_("Restore the rule files of an earlier activation and activate them"),
+        .args =
+            SW_ARGS({"activation", "NUMBER",
+                     N_("a number from `rules history`; by default the previous activation"),
+                     .type = SW_ARG_NUMBER, .is_positional = true},
+                    SW_ARGS_SIGNED, SW_ARG_RELEASE,
+                    {"force", NULL, N_("move aside rule files that were edited but never active"),
+                     .type = SW_ARG_FLAG}),
+        .example = "1 --by 王芳 --reason 阈值填错",
+        .kind = SW_OP_COMMAND,
+        .place = SW_RUNS_LOCALLY,
+        .handler = cli_rules_rollback,
     },
     {
         .name = "rules test",

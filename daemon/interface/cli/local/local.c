@@ -5,15 +5,10 @@ static const struct {
     const char *operation;
     enum sw_status (*run)(struct sw_call *call);
 } parts[] = {
-    {"application erase", cli_erase},
-    {"event drop", cli_event_select},
-    {"event retract", cli_event_retract},
-    {"event retry", cli_event_select},
-    {"household erase", cli_erase},
-    {"household erase-member", cli_erase},
-    {"rules preview", cli_rules_preview},
-    {"rules rollback", cli_rules_rollback},
-    {"status", cli_status},
+    {"application erase", cli_erase},     {"event drop", cli_event_select},
+    {"event retract", cli_event_retract}, {"event retry", cli_event_select},
+    {"household erase", cli_erase},       {"household erase-member", cli_erase},
+    {"rules preview", cli_rules_preview}, {"status", cli_status},
 };
 
 struct sw_call *cli_call_new(const struct sw_operation *op, const char *config_path)

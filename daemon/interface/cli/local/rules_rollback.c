@@ -213,7 +213,6 @@ static enum sw_status activate(struct sw_call *call, int64_t number)
     /* Remove the arguments that `rules reload` does not take. */
     sw_arg_set(call, "activation", SW_STR(""));
     sw_arg_set(call, "force", SW_STR(""));
-    sw_arg_set(call, "seen", SW_STR(""));
     sw_call_add_arg(call, SW_STR("restored"),
                     sw_arena_printf(&call->arena, "%lld", (long long)number));
     status = sw_call_daemon(call, "rules reload", &call->args, &result, &err);

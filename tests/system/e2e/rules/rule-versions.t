@@ -17,8 +17,7 @@ history() { items rules history | jq -r "$1"; } # newest first
 line() { sed -i "s/value: [0-9]*/value: $1/" "$work/rules/local.yaml"; }
 active() { status_of .active_rules.digest; }
 folder() { (cd "$work/rules" && find . -type f -exec sha256sum {} + | sort -k 2 | sha256sum); }
-code_back() { ending_code "${1:-$(history .activation | sed -n 2p)}"; }
-back() { shouwang rules rollback "$@" --end-cases "$(code_back "$(grep -x "[0-9]*" <<<"${1:-}")")" --by 李主任 --reason "写错了"; }
+back() { shouwang rules rollback "$@" --by 李主任 --reason "写错了"; }
 first=$(active)
 edition=$(status_of .active_rules.params_edition)
 is "$(history '"\(.activation) \(.origin.name) \(.input) \(.preview_totals)"')" "1 start 1 null" "the first rules of a county just begin"
@@ -150,15 +149,14 @@ wrong=$(folder)
 halves=0
 turns=0
 for ms in 010 040 080 100 120 140 160 180 200 220 250 300 400 500; do
-    code=$(code_back)
-    "$build/shouwang" rules rollback --release --end-cases "$code" --by 甲 --reason 试 >/dev/null 2>&1 &
+    "$build/shouwang" rules rollback --release --by 甲 --reason 试 >/dev/null 2>&1 &
     sleep "0.$ms" # varies the moment of the kill
     kill -KILL $! 2>/dev/null
     wait $! 2>/dev/null
     is_now=$(folder)
     [ "$is_now" = "$good" ] && turns=$((turns + 1))
     [ "$is_now" = "$good" ] || [ "$is_now" = "$wrong" ] || halves=$((halves + 1))
-    shouwang rules reload --release --end-cases "$(ending_code)" --by 甲 --reason 试 >/dev/null 2>&1
+    shouwang rules reload --release --by 甲 --reason 试 >/dev/null 2>&1
 done
 echo "# $turns of 14 had come through"
 is $halves 0 "a kill leaves the old files or those of then, never some of both"

@@ -52,22 +52,15 @@ reload kill_child
 is "$result" "1 0" "rules whose preview was killed are held"
 like "$output" "the preview ended early" "with the reason"
 reload kill_child "${release[@]}"
-is "$result" "0 1" "they can be released while there is no red case"
+is "$result" "0 1" "they can be released"
 
 sed -i 's/^params: .*/params: 99/' "$work/rules/params.yaml"
 reload fire_meanwhile
-is "$result" "0 1" "a stream of red cases does not hold up rules that lower nobody"
+is "$result" "0 1" "a stream of red cases does not hold up new rules"
 
 sed -i '/^  - rule: house_fire/a\    enabled: false' "$work/rules/serious.yaml"
-reload fire_meanwhile --end-cases "$(ending_code)" "${release[@]}"
-is "$result" "1 0" "it does hold up rules that close such cases"
-like "$output" "could not be established which" "because no preview was up to date"
-reload kill_child --end-cases "$(ending_code)" "${release[@]}"
-is "$result" "1 0" "with red cases, no release makes up for a killed preview"
-like "$output" "could not be established which" "for the same reason"
-
 stop_meanwhile() { stop_daemon; true; }
-reload stop_meanwhile --end-cases "$(ending_code)" "${release[@]}"
+reload stop_meanwhile "${release[@]}"
 is "$result $daemon_status" "1 0 0" "the daemon stops cleanly during a preview, with the old rules"
 is "$(open_cases)" $fires "every red case is still open"
 done_testing

@@ -105,14 +105,19 @@ sign_in first 4
 sign_in second 7
 changes='{"params":{"water_days":"9"}}'
 visit first /api/v1/rules/preview -G --data-urlencode "changes=$changes" >/dev/null
-command_of first tuning/propose "$(jq -c --arg changes "$changes" '{$changes, seal, seen, reason: "试"}' "$work/body")" >/dev/null
+command_of first tuning/propose "$(jq -c --arg changes "$changes" '{$changes, seal, reason: "试"}' "$work/body")" >/dev/null
 word visit1 "$alert,谢谢" >/dev/null
 is "$(command_of second review/approve "{\"review\":$(get 'review/list?kind=tuning' '.items[0].review')}")" 200 "a proposal outlasts the change of a text"
 word question1 "请问,$question" >/dev/null
 water() { get tuning/show '.tunable_parameters[] | select(.name == "water_days") | .value'; }
 is "$(water) $(wording visit1)" "9 $alert,谢谢" "parameters and texts keep each other"
-is "$(command_of first rules/rollback '{"activation":1,"reason":"试"}')" 409 "one person cannot go back further than the newest change"
-is "$(command_of first rules/rollback "{\"activation\":\"$(get tuning/show .rollback_activation)\",\"reason\":\"试\"}") $(wording question1)" \
+preview_back() { get "rules/preview?rules=$1" . >/dev/null; }
+preview_back 1
+is "$(jq .status "$work/body")" 409 "the workbench cannot go back further than the newest change"
+back=$(get tuning/show .rollback_activation)
+preview_back "$back"
+command_of first tuning/propose "$(jq -c --arg rollback "$back" '{$rollback, seal, reason: "试"}' "$work/body")" >/dev/null
+is "$(command_of second review/approve "{\"review\":$(get 'review/list?kind=tuning' '.items[0].review')}") $(wording question1)" \
     "200 请问,$question" "the tuning is reverted after a later change of a text, which stays"
 [ "$(water)" != 9 ]
 ok $? "and the parameter is back"

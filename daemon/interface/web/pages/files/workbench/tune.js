@@ -119,32 +119,6 @@ const Totals = ({
   </p>
 `;
 
-/**
- * Lists all orange and red cases that a change closes, above the button that approves the change.
- * @param {{ending: Effect['closing']}} props
- */
-const Ending = ({ ending }) =>
-  ending.count > 0 &&
-  html`
-    <p class="bad">这${ending.count}个橙色、红色预警会被撤销，不再有人入户。请逐户看过：</p>
-    ${table({
-      label: '会被撤销的预警',
-      rows: ending.closing_cases,
-      id: 'case',
-      columns: {
-        '编号': 'case',
-        '等级': c => c.level.label,
-        '地点、户主…': c => `${placeAndName(c)} ${c.household ? c.household.id : ''}`,
-        '原因…': c => c.rule && c.rule.label,
-      },
-    })}
-  `;
-
-/** @param {{ending: Effect['closing']}} props */
-const Lowered = ({ ending }) =>
-  ending.lowered_count > 0 &&
-  html`<p class="bad">有${ending.lowered_count}个橙色、红色预警会降级。</p>`;
-
 /** @param {{effects: Effect['claim_effects']}} props */
 const ClaimEffects = ({ effects }) =>
   effects.length > 0 &&
@@ -170,12 +144,10 @@ const ClaimEffects = ({ effects }) =>
   `;
 
 /** @type {(what: {changes?: string, rollback?: number, reason: string}, shown: Effect) => Promise<string>} */
-async function propose(what, { seal = '', seen, closing, household_effect }) {
+async function propose(what, { seal = '', household_effect }) {
   await post('tuning/propose', {
     ...what,
     seal,
-    seen,
-    end_cases: closing.code,
     concerned: household_effect.changed_count,
   });
   return '已提交。请另一位有权限的人打开“预警标准”，同意后生效。';
@@ -395,13 +367,11 @@ function Form({ all, rule, changes, setChanges, plot, children }) {
  */
 const confirmation = done => result => (result.is_done ? done : '还在核算，请过一会儿刷新看看。');
 /** @param {Proposed} p */
-const agree = ({ review = 0 }, seen = '') =>
-  post('review/approve', { review, seen }).then(confirmation('已经生效。'));
+const agree = ({ review = 0 }) =>
+  post('review/approve', { review }).then(confirmation('已经生效。'));
 
 /** @param {Proposed} p */
 const isDated = p => !!p.draft && asOfToday(p.draft) !== p.draft;
-/** @param {Proposed} p */
-const needsPreview = p => !!(p.code || p.rollback_activation);
 /** @type {(p: Proposed) => Promise<Tried>} */
 async function tryProposal(p) {
   if (p.draft) return { ...(await tryOut(p.draft)), proposal: p };
@@ -409,55 +379,12 @@ async function tryProposal(p) {
   return { proposal: p, changes: '{}', preview: found, effect: found };
 }
 
-/** @param {{tried: Required<Tried>}} props */
-function AgreeToEnding({
-  tried: {
-    proposal: p,
-    preview: { seen, closing: ending },
-  },
-}) {
-  if (ending.count > 0 && ending.code !== p.code)
-    return html`<p class="bad">名单和提出时不一样了，请重新提。</p>`;
-  return (
-    p.can_decide &&
-    needsPreview(p) &&
-    html`
-      <div class="row">
-        <${Action} main label="名单看过了，同意生效" run=${() => agree(p, seen)} />
-      </div>
-    `
-  );
-}
-
 /** @param {{activation: number}} props */
 function TakeBack({ activation }) {
-  const [tried, setTried] = useState(
-    /** @type {{preview: Effect, reason: string} | undefined} */ (undefined)
-  );
   /** @param {string} reason */
-  async function begin(reason) {
-    const found = await preview({ rules: activation });
-    if (found.closing.count + found.closing.lowered_count === 0 && !found.has_rule_changes)
-      return post('rules/rollback', { reason, activation }).then(
-        confirmation('已经撤回，因它而起的预警也一并撤销。')
-      );
-    setTried({ preview: found, reason });
-    return '还没有撤回：涉及规则本身或橙色、红色预警，要另一个人同意。';
-  }
-  return tried
-    ? html`
-        <${Ending} ending=${tried.preview.closing} />
-        <${Lowered} ending=${tried.preview.closing} />
-        <div class="row">
-          <${Action}
-            main
-            label="看过了，提交审批"
-            run=${() => propose({ rollback: activation, reason: tried.reason }, tried.preview).finally(() => setTried(undefined))}
-          />
-          <button onClick=${() => setTried(undefined)}>取消</button>
-        </div>
-      `
-    : html`<div class="row"><${Action} label="撤回最近这一次" asks="原因" run=${begin} /></div>`;
+  const begin = async reason =>
+    propose({ rollback: activation, reason }, await preview({ rules: activation }));
+  return html`<div class="row"><${Action} label="撤回最近这一次" asks="原因" run=${begin} /></div>`;
 }
 
 /** @param {{p: Proposed, all: Tunable, setTried: (tried: Tried) => void}} props */
@@ -468,12 +395,10 @@ const Proposal = ({ p, all, setTried }) => html`
       因为：${p.text}。${isDated(p) ? '到那天影响哪些户，请点下面的按钮看。' : `提出时${p.household_count}户的预警有变化。`}
     </p>
     ${p.draft && html`<${ProposedRules} changes=${p.draft} /><${Uncounted} changes=${p.draft} /><${Missed} changes=${asOfToday(p.draft)} />`}
-    ${needsPreview(p) && html`<p class="bad">会撤销或降低橙色、红色预警，看过名单才能同意。</p>`}
     <div class="row">
       <${Action} label="看影响哪些户" run=${() => tryProposal(p).then(setTried)} />
       ${
         p.can_decide &&
-        !needsPreview(p) &&
         html`<${Action}
           main
           label=${isDated(p) ? '同意，按所写日期生效' : '同意，马上生效'}
@@ -573,16 +498,12 @@ function Tuning({ all, name, view = '', results }) {
             <div key=${tried.preview.seal} ref=${reveal}>
               <${Card} title="如果现在生效" note=${describe(tried.changes, all)}>
                 ${tried.effect !== tried.preview && html`<p class="dim">新的数到所写的日期才用。下面按各户今天的情况算，到那天会有出入。</p>`}
-                <${Ending} ending=${tried.effect.closing} />
-                <${Lowered} ending=${tried.effect.closing} />
                 <${ClaimEffects} effects=${tried.effect.claim_effects} />
                 <${Uncounted} changes=${tried.changes} />
                 <${Preview} preview=${tried.effect} />
                 ${!tried.proposal && html`<${Missed} changes=${asOfToday(tried.changes)} />`}
                 ${
-                  tried.proposal
-                    ? html`<${AgreeToEnding} tried=${{ ...tried, proposal: tried.proposal }} />`
-                    : html`
+                  !tried.proposal && html`
                         <div class="row">
                           <${Action}
                             main
