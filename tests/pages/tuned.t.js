@@ -103,6 +103,25 @@ await test('a change closes no red case, and is taken back by two people', async
   await until('it is red again', () => level() === 'red');
 });
 
+await test('two officers withdraw the case that a rule has left without a level', async () => {
+  const number = county.caseOf('H1011');
+  assert.equal(await agree(await propose({ rules: { house_fire: false } })), 200);
+  await until('it has no level', () => county.sql(`select level from cases where number = ${number}`) === 'none');
+  const page = await visit(county, 'county', '/workbench#cases', { width: 1440 });
+  await page.getByRole('link', { name: '可以成批撤销' }).click();
+  await sees(page, '共1条');
+  await tap(page, '提请撤销全县这1件');
+  await page.locator('[name=word]').fill('规则停用了');
+  await page.locator('[name=word]').press('Enter');
+  const proposal = () => county.sql("select number from review_item where kind = 'withdrawal'");
+  await until('it is proposed', proposal);
+  assert.deepEqual([await agree({ review: proposal() }, first), county.stateOf(number)], [409, 'open']);
+  const deputy = await visit(county, 'deputy', `/workbench#review/${proposal()}`, { width: 1440 });
+  await sees(deputy, `个案${number}（原为红色）：撤销`);
+  await tap(deputy, '批准');
+  await until('it is closed', () => county.stateOf(number) === 'closed');
+});
+
 await test("a standard is an example or unset until two people make it the county's own", async () => {
   await county.publish(county.bill(1020, 7000));
   const reason = rule => county.tool('explain', 'H1020', '--rule', rule);

@@ -365,6 +365,21 @@ static void write_rule(struct generator *g)
         emit(g, "call review approve review=newest by=X2\n");
 }
 
+/* Takes the level from a household, and proposes to withdraw such cases. The family may have news
+ * before the approval, which may also be the author's own. */
+static void withdraw_cases(struct generator *g)
+{
+    const unsigned h = household_with_case(g);
+
+    emit(g, "event income.year H%u amount=9000000\nevent house.repaired H%u\n", h, h);
+    emit(g,
+         "as account/X1 event withdrawal.propose withdrawal/county days=30 by=X1 reason=导错了\n");
+    if (one_in(g, 3))
+        emit(g, "pass 1h\nevent house.lost H%u cause=wind damage=severe\n", h);
+    if (!one_in(g, 4))
+        emit(g, "as account/X%u review approve withdrawal reason=同意\n", one_in(g, 4) ? 1U : 2U);
+}
+
 /* Proposes parameters, which no activation will carry out, and may approve them. It may also write
  * a rule. */
 static void propose_tuning(struct generator *g)
@@ -1471,6 +1486,7 @@ static const struct {
     {text_from_stranger, 1},
     {set_work_aside, 1},
     {move_away, 1},
+    {withdraw_cases, 1},
     {refer, 2},
     {handle_listed_reply, 1},
     {follow_application, 8},

@@ -7,6 +7,11 @@
 #include "core/rules/permission.h"
 #include <shouwang/engine/engine.h>
 
+/* Event type: propose to withdraw the cases of the last `days` days that have neither a level nor a
+ * finding. The other fields are `by` and `reason`. It adds an item of the kind below. */
+#define SW_CASES_WITHDRAW    "withdrawal.propose"
+#define SW_WITHDRAWAL_REVIEW "withdrawal"
+
 /* Event types, with the subject review/NUMBER and the fields `by` and `reason`. An approval needs
  * no reason, and is refused if its optional `revision` is not the item's. */
 #define SW_REVIEW_APPROVE "review.approve"

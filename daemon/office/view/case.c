@@ -370,6 +370,13 @@ static bool is_in_storm(const struct sw_listing *l, const void *item, struct sw_
     return is_held_by(l->out.engine, case_of(l, item), (uint32_t)wanted.number);
 }
 
+static bool is_withdrawable(const struct sw_listing *l, const void *item,
+                            struct sw_filter_value wanted)
+{
+    return sw_case_can_withdraw(l->out.engine, case_of(l, item)) &&
+           sw_case_is_recent(l->out.engine, case_of(l, item), wanted.number);
+}
+
 static bool is_of_retracted_file(const struct sw_listing *l, const void *item,
                                  struct sw_filter_value wanted)
 {
@@ -564,6 +571,9 @@ const struct sw_resource sw_case_resource = {
          .matches = is_in_storm},
         {{"retracted", "IMPORT", .help = N_("only cases of the families in this retracted import")},
          .matches = is_of_retracted_file},
+        {{"withdrawable", "DAYS", N_("only the cases that `case withdraw --days DAYS` would list"),
+          .type = SW_ARG_NUMBER},
+         .matches = is_withdrawable},
         {{"only", "KIND",
           .help = N_("only cases of this kind; mine and approval wait for the caller")},
          .matches = is_in_group,

@@ -201,6 +201,7 @@ static const struct handler {
     {TYPE(SW_UPLOAD_LOST), sw_open_uploads_apply, 0},
     {TYPE(SW_DIFFERENCE_RESOLVE), sw_difference_resolve, 0},
     {TYPE(SW_TUNING_PROPOSE), sw_tuning_propose, IS_COMMAND},
+    {TYPE(SW_CASES_WITHDRAW), sw_withdrawal_propose, IS_COMMAND},
     {TYPE(SW_CASE_ACT), sw_case_act_apply, IS_DECISION},
     {TYPE(SW_REVIEW_APPROVE), sw_review_decide, IS_ONCE},
     {TYPE(SW_REVIEW_DECLINE), sw_review_decide, IS_ONCE},

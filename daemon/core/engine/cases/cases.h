@@ -579,8 +579,13 @@ void sw_case_forget_notified(struct sw_engine *e, uint32_t index);
 /* Makes a withdrawn case count as never alerted, once people have been notified of the withdrawal.
  * Causes that an earlier case has dealt with, and that still give a level, raise no new alert. */
 void sw_case_note_withdrawal_sent(struct sw_engine *e, uint32_t index);
-/* Checks whether the case is open, and has neither a level nor anybody's finding. */
-bool sw_case_is_unfounded(const struct sw_engine *e, const struct sw_case *c);
+/* Checks whether the case is open and can be withdrawn: it has no level, and nobody has given a
+ * finding or said that the family cannot cope. */
+bool sw_case_can_withdraw(const struct sw_engine *e, const struct sw_case *c);
+/* Checks whether the case was opened, or last had news, at most this many days ago. */
+bool sw_case_is_recent(const struct sw_engine *e, const struct sw_case *c, int64_t days);
+/* Ends such a case, with `why` as the text of its step, and notifies those who have heard of it. */
+void sw_case_withdraw(struct sw_engine *e, uint32_t index, struct sw_str why);
 /* Checks whether the case was closed as withdrawn, because its causes were retracted. */
 bool sw_case_is_withdrawn(const struct sw_case *c);
 

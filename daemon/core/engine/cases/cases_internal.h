@@ -162,8 +162,8 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
 
 /* ---- corrections.c --------------------------------------------------------------------------- */
 
-/* Updates a case after one of its causes was removed for this reason. Withdraws an unfounded case
- * that is not serious, and requests the notices. */
+/* Updates a case after one of its causes was removed for this reason. Withdraws a yellow case
+ * that has neither a level nor a finding, and requests the notices. */
 void sw_case_follow_removal(struct sw_engine *e, uint32_t index, enum sw_removal removal);
 /* Notes in an open case if the large cost that was its last news has been retracted. Such a cost
  * need not have been a cause of its own. */

@@ -1,8 +1,9 @@
 /* corrections.c - updates a case when a record, rule or parameter value behind it is retracted.
  *
  * A yellow case that has no level left and that nobody has examined ends as withdrawn. Any other
- * case stays as it is, with its visits and their deadlines. Either way, each person who was
- * notified gets one correction. */
+ * case stays as it is, with its visits and their deadlines, until a person ends it or two officers
+ * withdraw it (../review/withdrawal.c). Either way, each person who was notified gets one
+ * correction. */
 #include "core/engine/cases/cases_internal.h"
 
 static void forget_notified(struct sw_engine *e, uint32_t index, bool keeps_causes)
@@ -66,15 +67,33 @@ static const struct {
     [REMOVAL_RULES] = {STEP_WITHDRAWN, "规则或标准改了，按现在的不成立"},
 };
 
-bool sw_case_is_unfounded(const struct sw_engine *e, const struct sw_case *c)
+static bool is_unfounded(const struct sw_engine *e, const struct sw_case *c)
 {
-    return c->level == 0 && c->verdict_by == SW_NONE && sw_case_waits(e, c);
+    return c->level == 0 && c->verdict_by == SW_NONE && sw_case_waits(e, c) &&
+           e->rules->workflow->move[c->state][ON_WITHDRAWN].next != WORKFLOW_REFUSED;
+}
+
+bool sw_case_can_withdraw(const struct sw_engine *e, const struct sw_case *c)
+{
+    return is_unfounded(e, c) && sw_vote_count(c, VOTE_NEEDY) == 0;
+}
+
+bool sw_case_is_recent(const struct sw_engine *e, const struct sw_case *c, int64_t days)
+{
+    return e->today - sw_local_day(e, c->news_at > c->opened ? c->news_at : c->opened) <= days;
 }
 
 static void withdraw(struct sw_engine *e, uint32_t index)
 {
     sw_case_request_notice(e, index, NOTICE_WITHDRAWN, NOTIFY_PREVIOUS, SW_NONE);
     sw_case_by_engine(e, index, ON_WITHDRAWN);
+}
+
+void sw_case_withdraw(struct sw_engine *e, uint32_t index, struct sw_str why)
+{
+    sw_step_by(e, index, STEP_WITHDRAWN, SW_STR("engine"), why);
+    withdraw(e, index);
+    sw_case_changed(e, index);
 }
 
 void sw_case_follow_removal(struct sw_engine *e, uint32_t index, enum sw_removal removal)
@@ -87,8 +106,7 @@ void sw_case_follow_removal(struct sw_engine *e, uint32_t index, enum sw_removal
     c->correction = removal == REMOVAL_RULES ? CORRECTION_RULES : CORRECTION_RECORD;
     sw_step_by(e, index, steps[removal].step, SW_STR("engine"), sw_str(steps[removal].text));
     sw_change_of(e, index)->is_correction = true;
-    if (sw_case_is_unfounded(e, c) && !sw_case_is_serious(e, c) &&
-        l->move[c->state][ON_WITHDRAWN].next != WORKFLOW_REFUSED) {
+    if (is_unfounded(e, c) && !sw_case_is_serious(e, c)) {
         withdraw(e, index);
         return;
     }

@@ -66,6 +66,7 @@ static void join(struct sw_engine *e, uint32_t index, uint32_t other, struct sw_
         sw_step(e, other, STEP_JOINED, "个案 %u 办到“%.*s”，并户后不再单独办理",
                 sw_case_number(e, index), SW_STR_ARG(st->label));
     sw_case_edit(e, other)->cause = SW_NONE; /* the gravest of both families takes its place */
+    sw_case_edit(e, other)->news_at = e->now;
     inherit_duties(e, index, other);
     sw_case_by_engine(e, index, ON_MERGED);
     /* Write the closed case's row now, while its household still has the hits that the row

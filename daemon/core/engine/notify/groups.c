@@ -1,6 +1,6 @@
-/* groups.c - sends several notices of one receiver together: alerts with the same cause and place,
- * corrections in one place, cases that a cadre takes over, reminders, and the digest of a busy
- * day's notices. A chat group gets one message, and a person as few texts as the templates allow.
+/* groups.c - sends several notices of one receiver together: alerts or corrections with the same
+ * cause and place, cases that a cadre takes over, reminders, and the digest of a busy day's
+ * notices. A chat group gets one message, and a person as few texts as the templates allow.
  */
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/monitoring/routine.h"
@@ -85,8 +85,7 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
     if (sw_is_prompt(first->kind))
         return sw_is_bundled_reminder(e, n) && (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
     return n->index != SW_NONE && n->kind == first->kind &&
-           (n->kind == NOTICE_HANDOVER ||
-            (n->place == first->place && (n->rule == first->rule || sw_is_correction(n->kind)))) &&
+           (n->kind == NOTICE_HANDOVER || (n->place == first->place && n->rule == first->rule)) &&
            (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
 }
 

@@ -3,7 +3,7 @@
  * Notices are scheduled when their input ends, so that those created together are handled together.
  * Notices caused by a new day or by new rules are scheduled only after the whole county has been
  * evaluated. A wrong parameter then shows in the number of alerts, before any message has been
- * sent.
+ * sent. Corrections wait likewise, so that those of one retracted file share their texts.
  *
  * The checks are, in order: the storm guard, quiet hours, a similar alert sent a moment ago, and
  * the number of texts that the receiver has had today. One input handles a limited number of
@@ -17,7 +17,8 @@ enum { DECIDED_AT_ONCE = 500 };
 bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n)
 {
     return n->waits == WAIT_TURN ||
-           (n->waits == WAIT_NOTHING && !(n->by_time && sw_engine_due(e) <= e->today));
+           (n->waits == WAIT_NOTHING &&
+            !((n->by_time || sw_is_correction(n->kind)) && sw_engine_due(e) <= e->today));
 }
 
 /* ---- scheduling one notice ---------------------------------------------------------------- */
@@ -37,8 +38,8 @@ static sw_time sent_lately(struct sw_engine *e, const struct sw_notice *n)
     return sent;
 }
 
-/* Returns when the last correction about the same area that has been dealt with arose for the
- * recipient of `n`, or 0 if there was none. */
+/* Returns when the recipient's last finished correction for the same rule and area as `n` arose, or
+ * 0 if there was none. */
 static sw_time corrected_lately(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_notice *at = e->notify->notices.at;
@@ -46,7 +47,7 @@ static sw_time corrected_lately(struct sw_engine *e, const struct sw_notice *n)
 
     for (uint32_t i = sw_notices_to(e, n->to); i != SW_NONE; i = at[i].next_to) {
         if (sw_is_correction(at[i].kind) && at[i].waits == WAIT_FINISHED &&
-            at[i].place == n->place && at[i].since > last)
+            at[i].place == n->place && at[i].rule == n->rule && at[i].since > last)
             last = at[i].since;
     }
     return last;

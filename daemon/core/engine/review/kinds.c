@@ -11,6 +11,7 @@
     KIND(help) \
     KIND(warning) \
     KIND(storm) \
+    KIND(withdrawal) \
     KIND(set_aside) \
     KIND(objection) \
     KIND(lost_answer) \

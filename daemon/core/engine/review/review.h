@@ -34,6 +34,8 @@ sw_time sw_emergencies_wanted(const struct sw_engine *e, uint32_t unused);
  * that have raised no alert. */
 void sw_emergencies_fire(struct sw_engine *e, uint32_t unused);
 
+/* Applies SW_CASES_WITHDRAW. */
+enum sw_verdict sw_withdrawal_propose(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies SW_TUNING_PROPOSE. */
 enum sw_verdict sw_tuning_propose(struct sw_engine *e, const struct sw_envelope *env);
 /* Ends all proposed changes of parameters after an activation that changed more than settings: the

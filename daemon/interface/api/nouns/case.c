@@ -2,6 +2,7 @@
  */
 #include "office/view/case.h"
 #include "case_timeline_internal.h"
+#include "core/engine/review.h"
 #include "interface/api/ids.h"
 #include "interface/api/nouns/pages.h"
 #include "office/report/proof.h"
@@ -142,6 +143,14 @@ static enum sw_status case_sample(struct sw_call *call)
                : sw_call_error(call, &err);
 }
 
+/* ---- case withdraw ------------------------------------------------------------------------ */
+
+static enum sw_status case_withdraw(struct sw_call *call)
+{
+    sw_call_submit(call, SW_CASES_WITHDRAW, SW_STR("withdrawal/county"), &call->args);
+    return SW_STATUS_OK;
+}
+
 #define CASE SW_ARG_NUMERIC_ID("case", "CASE", N_("the case's number"))
 
 const struct sw_operation sw_case_operations[] = {
@@ -207,6 +216,22 @@ const struct sw_operation sw_case_operations[] = {
         .refuses_tokens = true,
         .handler = case_act,
         .result = SW_RESULT(NEW_STATE),
+    },
+    {
+        .name = "case withdraw",
+        .summary = N_("Propose to withdraw the cases that a wrong file or rule has left"),
+        .details = N_("These are the recent cases with neither a level nor a finding, at most 1000 "
+                      "at a time; `case list --withdrawable DAYS` shows them. Another county "
+                      "officer confirms once for all with `review approve`. A case that has had "
+                      "news or an answer by then is kept."),
+        .args = SW_ARGS({"days", "N", N_("only cases with an alert in the last N days"),
+                         .type = SW_ARG_NUMBER, .is_required = true},
+                        SW_ARGS_SIGNED),
+        .example = "--days 7 --by X1 --reason 医保局的表金额有误",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .refuses_tokens = true,
+        .handler = case_withdraw,
     },
     {
         .name = "case proof",

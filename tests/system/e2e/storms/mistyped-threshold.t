@@ -50,7 +50,7 @@ is "$(status_of .county.notice_count)" 0 "nothing waits any more"
 # ---- mistyped and corrected again within a second ------------------------------------------------
 for line in 2000 20000; do
     write_line $line
-    shouwang rules reload --end-cases "$(ending_code)" --by 李主任 --reason 改正 >/dev/null
+    shouwang rules reload --by 李主任 --reason 改正 >/dev/null
 done
 is_calm() { [ "$(status_of .county.is_evaluating)" = false ] && [ "$(status_of .county.open_case_count)" = 0 ]; }
 wait_for is_calm

@@ -1,6 +1,6 @@
 // cases.js - the page 预警列表: the search, the filters, and commands for all ticked cases.
 import { html, useState } from './view.js';
-import { can, download, me, query, useData, useSearchText } from './data.js';
+import { can, download, me, query, submit, useData, useSearchText } from './data.js';
 import {
   Action,
   Card,
@@ -50,7 +50,7 @@ const ManageButtons = ({ cases }) =>
  * Picks the API's filters from the page's parameters.
  * @param {PageProps['at']} at
  */
-const filtersOf = ({ search, area, level, stage, rule, role, only, storm, sort }) => ({
+const filtersOf = ({ search, area, level, stage, rule, role, only, storm, withdrawable, sort }) => ({
   search,
   area,
   level,
@@ -58,6 +58,7 @@ const filtersOf = ({ search, area, level, stage, rule, role, only, storm, sort }
   cause: rule,
   role,
   only,
+  withdrawable,
   storm,
   sort: sort || (only === 'held' || storm ? 'rank' : undefined),
 });
@@ -150,6 +151,49 @@ async function save(filter) {
   return '已导出，并记入审计记录。';
 }
 
+/** How many days back the page looks for cases to withdraw, until the officer chooses. */
+const WITHDRAWAL_DAYS = '30';
+
+/**
+ * Counts the cases that a wrong file or rule has left. Above their list, it offers to withdraw them.
+ * @param {{days?: string, go: PageProps['go']}} props
+ */
+function Withdrawal({ days, go }) {
+  const { data } = useData('case/list', { withdrawable: days || WITHDRAWAL_DAYS, limit: 1 });
+  const count = data ? data.total : 0;
+  if (!days)
+    return (
+      count > 0 &&
+      html`
+        <${Card}>
+          <p>
+            有${count}件个案已经没有等级，也还没有人核实。${' '}
+            <a href="#cases?withdrawable=${WITHDRAWAL_DAYS}">导错了表或改错了规则，可以成批撤销</a>
+          </p>
+        <//>
+      `
+    );
+  return html`
+    <${Card} title="成批撤销个案" note="另一位县专干批准以后才撤销">
+      <${Chips}
+        labels=${{ 1: '昨天以来', 7: '近7天', 30: '近30天', 90: '近90天' }}
+        value=${days}
+        set=${withdrawable => go({ withdrawable })}
+      />
+      <div class="row">
+        <${Action}
+          main
+          label="提请撤销全县这${count}件"
+          disabled=${count === 0}
+          asks="原因"
+          run=${reason => submit('case/withdraw', { days: Number(days), reason })}
+        />
+        <a href="#cases">看全部</a>
+      </div>
+    <//>
+  `;
+}
+
 /** @param {PageProps} props */
 export function Cases({ at, go, map }) {
   const [search, setSearch] = useSearchText();
@@ -189,6 +233,7 @@ export function Cases({ at, go, map }) {
   const stages = Object.fromEntries(me.stages.map(s => [s.name, s.label]));
   return html`
     ${can('resolve') && html`<${HeldStorms} />`}
+    ${can('resolve') && html`<${Withdrawal} days=${at.withdrawable} go=${change} />`}
     ${loaded(map, ({ area_totals }) => html`<${Distribution} areas=${area_totals} at=${at} go=${change} />`)}
     <${Card}>
       <form
