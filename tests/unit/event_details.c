@@ -1,5 +1,6 @@
 /* No detail of an event decides its family's level. For every shipped event type, this adds a field
- * and omits and spoils each field in turn. Every event goes to a new family in a new village. */
+ * and omits and spoils each field in turn. Every event goes to a new family in a new village. Good
+ * news has no details: an added or spoilt field refuses it. */
 #include "base/log.h"
 #include "core/engine/state/subjects.h"
 #include "core/model/details.h"
@@ -159,7 +160,8 @@ static void check_type(const struct sw_stream *st)
         const struct outcome added = try_event(st, sample, ADDED, NULL);
 
         alerts += plain.level > 0;
-        if (!plain.is_stored || !counts_alike(&added, &plain, 1)) {
+        if (!plain.is_stored ||
+            (st->is_good_news ? added.is_stored : !counts_alike(&added, &plain, 1))) {
             note("sample %u: %s", sample, added.text);
             is_right = false;
         }
