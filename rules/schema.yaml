@@ -191,7 +191,7 @@ person: # 户里每个人的情况，规则里用 members 读取，如 members.e
 #   missing: 0.01     允许百分之一的行没收到（多半是被拒的坏行），不写是一行都不许
 # 凭密钥或令牌报送的部门只能报自己的事件，也只能更正、撤回自己的：
 #   source: yibao     它的事件里 source 写什么（yibao/… 也算）；没写的部门暂时报不进来。用过以后不要再改
-#   types: [medical.bill]    除了 feed 写着它的事件，还可以报哪些；可以是 registry.household 等登记（干部和岗位除外）、case.act
+#   types: [medical.bill]    除了 feed 写着它的事件，还可以报哪些；可以是 区划、户、人的登记、case.act
 #   areas: ["610999101000"]  只能报这些地区里已经登记的人、户和地方；不写是全县
 #   by: C1            可以办个案的，一律记在这位干部名下
 feeds:

@@ -16,8 +16,8 @@ enum { PHONE_TAIL = 4 };
 
 /* ---- before the change -------------------------------------------------------------------- */
 
-/* Checks whether the author may send this change. Whoever has begun a form or list may finish it,
- * even if it has just ended that person's own post. */
+/* Checks whether the author may send this change. A form or list that has begun may be finished,
+ * even if it has just ended its author's own post. */
 static bool is_permitted(const struct sw_engine *e, const struct sw_envelope *env)
 {
     const uint32_t household =

@@ -195,8 +195,8 @@ static bool is_listed(const struct accounts *all, struct sw_account person)
     return false;
 }
 
-/* Returns everybody who may be behind an account: its own person, whoever has given that person an
- * unchecked phone or post, and so on. The caller frees the rows. */
+/* Returns everybody who may be behind an account: its own person, anybody who has given that person
+ * an unchecked phone or post, and so on. The caller frees the rows. */
 static struct accounts people_behind(const struct sw_engine *e, struct sw_account account)
 {
     struct accounts all = {{0}};

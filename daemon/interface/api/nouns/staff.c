@@ -1,7 +1,7 @@
 /* staff.c - the forms for staff: names and phones, the posts of an area, leave, and handing over
  * households. Each command turns its arguments into registry events that count as one
  * act. A form passes back the `version` that it has shown, and is refused if the entry has
- * changed since. */
+ * changed since. The engine refuses the events of a person who lacks the permission `manage`. */
 #include "interface/api/staff.h"
 #include "base/number.h"
 #include "base/utf8.h"
@@ -644,7 +644,7 @@ const struct sw_operation sw_staff_operations[] = {
                         VERSION),
         .example = "--name 孙晓梅 --phone 13900139021",
         .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_MANAGE,
+        .permission = SW_PERMISSION_RESOLVE,
         .refuses_tokens = true,
         .handler = staff_set,
     },
@@ -661,7 +661,7 @@ const struct sw_operation sw_staff_operations[] = {
                         VERSION),
         .example = "大溪镇 乡镇专干,李国强,13900139022",
         .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_MANAGE,
+        .permission = SW_PERMISSION_RESOLVE,
         .refuses_tokens = true,
         .handler = staff_set_posts,
     },
@@ -675,7 +675,7 @@ const struct sw_operation sw_staff_operations[] = {
             {"stand_in", "CADRE", N_("who does the work meanwhile"), .kind = "cadre"}, VERSION),
         .example = "C1 --until 2026-12-04 --stand-in C2",
         .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_MANAGE,
+        .permission = SW_PERMISSION_RESOLVE,
         .refuses_tokens = true,
         .handler = staff_leave,
     },
@@ -685,7 +685,7 @@ const struct sw_operation sw_staff_operations[] = {
         .args = SW_ARGS(SW_ARG_CADRE, VERSION),
         .example = "C1",
         .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_MANAGE,
+        .permission = SW_PERMISSION_RESOLVE,
         .refuses_tokens = true,
         .handler = staff_end_leave,
     },
@@ -697,7 +697,7 @@ const struct sw_operation sw_staff_operations[] = {
                         VERSION),
         .example = "孙晓梅 --to C1",
         .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_MANAGE,
+        .permission = SW_PERMISSION_RESOLVE,
         .refuses_tokens = true,
         .handler = staff_hand_over,
     },

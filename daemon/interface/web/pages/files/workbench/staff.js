@@ -69,12 +69,7 @@ const Successor = () =>
 const forms = {
   add: ['新增人员', 'staff/set', Contact, '新增以后，再给他安排岗位或转交帮扶户。'],
   edit: ['修改', 'staff/set', Contact, `${IS_REPORTED}换手机号会发短信告知旧号码。`],
-  leave: [
-    '请假',
-    'staff/leave',
-    Leave,
-    `代办人接手他的预警和权限。${IS_REPORTED}`,
-  ],
+  leave: ['请假', 'staff/leave', Leave, `代办人接手他的预警和权限。${IS_REPORTED}`],
   handOver: [
     '转交帮扶户',
     'staff/hand-over',

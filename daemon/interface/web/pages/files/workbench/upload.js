@@ -226,9 +226,7 @@ function Stage({ record, command, isSending }) {
   if (awaitsConfirmation(record))
     return html`<${DryRun} key=${record.register_version} ...${{ record, command }} />`;
   if (record.state.name === 'done' && hasNoFile(record))
-    return html`<p role="status">
-        已按全量名单办完。销户的会通报另一位专干。
-      </p>
+    return html`<p role="status">已按全量名单办完。销户的会通报另一位专干。</p>
       ${record.refusals.length > 0 && refusalTable(record.refusals)}`;
   if (record.state.name === 'done') return html`<${Outcome} record=${record} />`;
   if (record.is_unknown_table)
@@ -523,7 +521,9 @@ const contentOf = ({ event_type, entities }) =>
 function Retraction({ imported: f }) {
   /** @param {string} reason */
   const run = reason =>
-    post('event/retract', { import: f.import, reason }).then(() => '已撤回。橙色、红色的个案留着。这些户还没办结的个案见“要核对的个案”。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
+    post('event/retract', { import: f.import, reason }).then(
+      () =>
+        '已撤回。橙色、红色的个案留着。这些户还没办结的个案见“要核对的个案”。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
     );
   return f.retracted_at
     ? `${minute(f.retracted_at)} 已撤回：${f.by} ${f.reason}`
