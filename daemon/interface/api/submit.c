@@ -252,7 +252,7 @@ void sw_call_reverse(struct sw_call *call, const char *type, struct sw_str subje
                 &(struct sw_json){.kind = SW_JSTRING, .text = sw_buf_move(&id, &call->arena)});
 }
 
-/* Returns the text that the events of the call's proposal share. It is derived from the idempotency
+/* Returns the text that the events of one form share. It is derived from the idempotency
  * key and the arguments, so a call without such a key is given a random one. */
 static struct sw_str form_key(struct sw_call *call)
 {

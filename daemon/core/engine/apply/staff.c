@@ -89,7 +89,7 @@ static bool is_among(const struct sw_engine *e, const struct officers *all, uint
 
 /* ---- applying ----------------------------------------------------------------------------- */
 
-/* Returns the text that tells a cadre what the author has changed about them. */
+/* Returns the text that notifies a cadre of what the author has changed about them. */
 static struct sw_str account_text(struct sw_engine *e, struct sw_str what)
 {
     const struct sw_registry *r = &e->registry;

@@ -19,7 +19,7 @@ struct sw_audited_change {
     int64_t case_number;
     uint64_t import;
     uint64_t record; /* the key of the record that was added to the household's history */
-    uint32_t review; /* the number of the report that tells another officer of it */
+    uint32_t review; /* the number of the review item that reports it */
 };
 
 /* Returns the account of the current input's author, or `otherwise` if there is none. */

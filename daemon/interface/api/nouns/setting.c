@@ -1,7 +1,7 @@
 /* setting.c - lists, shows and changes settings. A kind of setting supplies only its keys and its
  * checks. Parameters are not among the kinds, because they need a preview (tuning.c).
  *
- * A change counts at once, and another officer is told. The audit records are also a setting's
+ * A change counts at once, and another officer is notified. The audit records are also a setting's
  * history, so any earlier value can be set again. */
 #include "core/rules/term.h"
 #include "office/report/result_table.h"
@@ -415,10 +415,10 @@ const struct sw_operation sw_setting_operations[] = {
     {
         .name = "setting set",
         .summary = N_("Change a setting"),
-        .details =
-            N_("In the workbench this needs the permission `manage` too, and another officer is "
-               "told. The change is kept in the database. If the same entry is later changed in "
-               "the rule folder, the folder takes precedence."),
+        .details = N_(
+            "In the workbench this needs the permission `manage` too, and another officer is "
+            "notified. The change is kept in the database. If the same entry is later changed in "
+            "the rule folder, the folder takes precedence."),
         .args = SW_ARGS(
             NAME,
             {"value", "VALUE",

@@ -7,10 +7,10 @@
 #include "interface/api/call.h"
 
 /* Changes a setting by an activation of the rules, and leaves an audit record. If `is_reported`, it
- * needs the permission `manage`, and another officer is told, unless the operator makes it. `what`
- * describes the change in Chinese. The handler must return the result, which is SW_STATUS_INVALID
- * for a bad value, and SW_STATUS_CONFLICT for an outdated version or an empty log. A value that is
- * in force already succeeds without an activation. Only in the daemon. */
+ * needs the permission `manage`, and another officer is notified, unless the operator makes it.
+ * `what` describes the change in Chinese. The handler must return the result, which is
+ * SW_STATUS_INVALID for a bad value, and SW_STATUS_CONFLICT for an outdated version or an empty
+ * log. A value that is in force already succeeds without an activation. Only in the daemon. */
 enum sw_status sw_call_change_setting(struct sw_call *call, const struct sw_setting *change,
                                       struct sw_str what, bool is_reported);
 /* Returns `text` as a JSON string, for the value of a setting. */
