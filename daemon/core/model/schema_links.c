@@ -232,7 +232,7 @@ static void read_compare(const struct sw_schema *s, struct sw_stream *st, const 
 /* ---- sets: -------------------------------------------------------------------------------- */
 
 /* Checks whether events may set a fact. Who is monitored, and who belongs where, is changed only
- * through the register, where another officer is told. */
+ * through the register, where another officer is notified. */
 static bool is_settable(const struct sw_field *fact)
 {
     return (is_discrete(fact) || fact->type == SW_FMONEY || fact->type == SW_FNUMBER) &&

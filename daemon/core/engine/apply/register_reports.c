@@ -1,4 +1,4 @@
-/* register_reports.c - recognises the changes of the register of which another officer is told.
+/* register_reports.c - recognises the changes of the register that are reported to an officer.
  *
  * They change who is monitored, whose the departments' records are, or who looks after a serious
  * case. The end of a household is reported where it is noticed, in cases/ended_households.c. */

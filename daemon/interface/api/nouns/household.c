@@ -123,9 +123,10 @@ const struct sw_operation sw_household_operations[] = {
     {
         .name = "household end",
         .summary = N_("Take a household off the roll, and keep its history"),
-        .details = N_("Another officer is told. With --to, a yellow case ends too: print its file "
-                      "for the other county. An orange or red case stays open. An import that "
-                      "still lists the household does not bring it back."),
+        .details =
+            N_("Another officer is notified. With --to, a yellow case ends too: print its file "
+               "for the other county. An orange or red case stays open. An import that "
+               "still lists the household does not bring it back."),
         .args = SW_ARGS(SW_ARG_HOUSEHOLD,
                         {"to", "COUNTY", N_("the county to which the whole family has moved"),
                          .type = SW_ARG_TEXT},

@@ -612,7 +612,7 @@ const struct sw_operation sw_household_page_operations[] = {
     {
         .name = "household visit",
         .summary = N_("Record a visit, and correct what it found"),
-        .details = N_("An officer is told if a correction lowers an orange or red level."),
+        .details = N_("An officer is notified if a correction lowers an orange or red level."),
         .args = SW_ARGS(
             SW_ARG_HOUSEHOLD,
             {"needy", "ANSWER",

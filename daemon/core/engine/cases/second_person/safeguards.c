@@ -7,7 +7,7 @@
  * had been found.
  *
  * Denying a new alert ends no case. Only the family's own cadre or team may do so, and at red the
- * township is told. */
+ * township is notified. */
 #include "core/engine/cases/cases_internal.h"
 
 /* Returns the level that `event` puts at stake. Data that lowers the subject's level does not lower
