@@ -275,7 +275,7 @@ void sw_retract_reports(struct sw_engine *e, uint32_t subject, bool only_newest)
         record_and_persist(e, subject, &e->rules->schema->streams[stream], &row);
     }
     /* The denial has passed the case's safeguards. End the hits here, because the evaluation of an
-     * open case would pin them as one person's edit. */
+     * open case would take their loss for a correction of records. */
     for (size_t i = 0; i < n && sw_subject_of(e, subject)->has_open_case; i++) {
         if (!is_report(e, &hits[i]))
             continue;

@@ -31,7 +31,7 @@ static bool may_be_same(uint32_t person, uint32_t other)
 /* ---- deaths and departures ---------------------------------------------------------------- */
 
 /* Checks whether a person has died or left by today. The departure is looked up in the history,
- * because it may be dated ahead, or be left out by a trial (evaluate/pins.c). */
+ * because it may be dated ahead. */
 static bool has_left(const struct selecting *s, uint32_t person)
 {
     const struct sw_schema *schema = s->e->rules->schema;

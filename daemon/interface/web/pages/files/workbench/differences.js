@@ -124,13 +124,13 @@ const stranger = (p, add) => ({
       (p.is_serious && !p.amount && html`<b class="bad">可能是${me.levels[0].label}</b>`)
   ),
   actions: [
-          p.subject.startsWith('person-') &&
-            html`<button class="main" onClick=${() => add(p)}>补登</button>`,
-          stopWaiting(p.id),
-          p.is_doubtful &&
-            p.state.name !== 'declined' &&
-            html`<a href="#differences?kind=match">去认定</a>`,
-        ],
+    p.subject.startsWith('person-') &&
+      html`<button class="main" onClick=${() => add(p)}>补登</button>`,
+    stopWaiting(p.id),
+    p.is_doubtful &&
+      p.state.name !== 'declined' &&
+      html`<a href="#differences?kind=match">去认定</a>`,
+  ],
 });
 
 /** @type {(d: Item<'feed/compare'>) => Problem} */

@@ -228,7 +228,8 @@ export function printOffer({ recent_cases: cases }) {
 function MoveAway({ h, close }) {
   /** @param {FormValues} values */
   const run = ({ to, reason = '整户迁出本县', once }) =>
-    post('household/end', { household: h.household.id, to, reason, once }).then(() => '已销户。请打印档案，交给对方县。'
+    post('household/end', { household: h.household.id, to, reason, once }).then(
+      () => '已销户。请打印档案，交给对方县。'
     );
   return html`
     <p class="dim">
@@ -245,7 +246,8 @@ function MoveAway({ h, close }) {
 function Restore({ h, close }) {
   /** @param {FormValues} values */
   const run = ({ reason, once }) =>
-    post('household/restore', { household: h.household.id, reason, once }).then(() => '已恢复在册。'
+    post('household/restore', { household: h.household.id, reason, once }).then(
+      () => '已恢复在册。'
     );
   return html`
     <${Form} label="恢复在册" run=${run} close=${close}>
