@@ -2,7 +2,7 @@
  * level.
  *
  * The item's details list the cases, as {"cases":[100,101]}. The approval ends only those, and only
- * if nothing has been learnt about them since the proposal. */
+ * if they have had no news and no answer since the proposal. */
 #include "base/i18n.h"
 #include "core/engine/review/review_internal.h"
 #include <stdlib.h>
@@ -66,7 +66,8 @@ enum sw_verdict sw_withdrawal_propose(struct sw_engine *e, const struct sw_envel
                          SW_STR_ARG(env->type), "days");
     if (!sw_review_waits_for(e, &draft, author.cadre))
         return sw_refuse(e, SW_REFUSED_CONFLICT,
-                         _("only a county officer can propose this; on the command line, give that person's id with --by"));
+                         _("only a county officer can propose this; on the command line, give that "
+                           "person's id with --by"));
     details = list_cases(e, days, &draft.count);
     if (draft.count == 0)
         return sw_refuse(e, SW_REFUSED_CONFLICT,
@@ -83,10 +84,9 @@ static struct sw_str name_of(struct sw_engine *e, struct sw_account account)
 
 static void approve(struct sw_engine *e, const struct sw_review_item *item)
 {
-    const struct sw_str why =
-        sw_arena_printf(&e->arena, "%.*s提出、%.*s同意，成批撤销（待办%u）",
-                        SW_STR_ARG(name_of(e, item->author)), SW_STR_ARG(name_of(e, item->decider)),
-                        item->number);
+    const struct sw_str why = sw_arena_printf(&e->arena, "%.*s提出、%.*s同意，成批撤销（待办%u）",
+                                              SW_STR_ARG(name_of(e, item->author)),
+                                              SW_STR_ARG(name_of(e, item->decider)), item->number);
     uint32_t at = 0, index;
 
     while (next_case(e, item, &at, &index)) {

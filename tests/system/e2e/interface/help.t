@@ -125,6 +125,16 @@ use_call_for_help() { # use_call_for_help DIGIT: makes the example's item a call
     wait_for has_rows 1 review list --kind help
     example=$(shouwang review list --kind help --format json | jq '.items[0].review')${example:1}
 }
+before_case_withdraw() {
+    {
+        event proposer registry.cadre cadre/X1 '{"name":"周正","phone":"13900139031"}'
+        event proposers registry.team team/TX1 '{"name":"县专班一组","leader":"X1"}'
+        event proposing registry.assignment assignment/TX1 '{"area":"610999000000","team":"TX1"}'
+        event wrong house.lost household/H100424 '{"cause":"wind","damage":"severe"}'
+    } | publish
+    event right house.lost household/H100424 null ',"reverses":"wrong"' | publish
+    wait_for has_rows 1 case list --withdrawable 7
+}
 before_reply_assign() { use_call_for_help 1; }
 before_review_show() { use_call_for_help 2; }
 before_review_close() { use_call_for_help 2; }
@@ -139,7 +149,7 @@ before_review_approve() {
         event office registry.team team/TX2 '{"name":"县专班","leader":"X2"}'
         event post registry.assignment assignment/TX2 '{"area":"610999000000","team":"TX2"}'
     } | publish
-    propose a 61
+    example="$(shouwang review list --kind withdrawal --format json | jq '.items[0].review') ${example#* }"
 }
 before_review_decline() { propose b 62; }
 before_storm_list() { # a threshold of 20000 is mistyped

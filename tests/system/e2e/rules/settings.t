@@ -111,7 +111,7 @@ is "$(command_of second review/approve "{\"review\":$(get 'review/list?kind=tuni
 word question1 "请问,$question" >/dev/null
 water() { get tuning/show '.tunable_parameters[] | select(.name == "water_days") | .value'; }
 is "$(water) $(wording visit1)" "9 $alert,谢谢" "parameters and texts keep each other"
-preview_back() { get "rules/preview?rules=$1" . >/dev/null; }
+preview_back() { visit first "/api/v1/rules/preview?rules=$1" >/dev/null; }
 preview_back 1
 is "$(jq .status "$work/body")" 409 "the workbench cannot go back further than the newest change"
 back=$(get tuning/show .rollback_activation)

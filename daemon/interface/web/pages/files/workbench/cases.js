@@ -50,7 +50,18 @@ const ManageButtons = ({ cases }) =>
  * Picks the API's filters from the page's parameters.
  * @param {PageProps['at']} at
  */
-const filtersOf = ({ search, area, level, stage, rule, role, only, storm, withdrawable, sort }) => ({
+const filtersOf = ({
+  search,
+  area,
+  level,
+  stage,
+  rule,
+  role,
+  only,
+  storm,
+  withdrawable,
+  sort,
+}) => ({
   search,
   area,
   level,

@@ -503,17 +503,18 @@ function Tuning({ all, name, view = '', results }) {
                 <${Preview} preview=${tried.effect} />
                 ${!tried.proposal && html`<${Missed} changes=${asOfToday(tried.changes)} />`}
                 ${
-                  !tried.proposal && html`
-                        <div class="row">
-                          <${Action}
-                            main
-                            label="提交审批"
-                            asks="调整原因"
-                            run=${reason => proposeChanges(reason, tried.preview)}
-                          />
-                          <span class="dim">另一位有权限的人同意后生效</span>
-                        </div>
-                      `
+                  !tried.proposal &&
+                  html`
+                    <div class="row">
+                      <${Action}
+                        main
+                        label="提交审批"
+                        asks="调整原因"
+                        run=${reason => proposeChanges(reason, tried.preview)}
+                      />
+                      <span class="dim">另一位有权限的人同意后生效</span>
+                    </div>
+                  `
                 }
               <//>
             </div>
