@@ -105,7 +105,7 @@ await test('clerk: say that a bill with a new number is the same one', async () 
   await sees(it, '只是单号不同');
   await inspect(page, 'upload-same-bill', [1440]);
   await tap(it, '是同一笔，按这张表算');
-  await sees(it, '有1行要另一个人同意才生效');
+  await sees(it, '只按这张表的金额算');
   await tap(it, '不是同一笔，都要算');
   await tap(it, '两笔都算，确认导入');
   await sees(it, '已导入');
