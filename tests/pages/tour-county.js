@@ -2,7 +2,7 @@
 // and stage, and with names that strain a layout.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { COUNTY, County, EVIL, TOWN, VILLAGE } from './county.js';
+import { COUNTY, County, EVIL, VILLAGE } from './county.js';
 
 const LONG_NAME = '阿卜杜热合曼·买买提艾力·吐尔逊托合提江';
 
@@ -79,7 +79,7 @@ async function fillQueues(county) {
   return {
     ...Object.fromEntries(Object.keys(families).flatMap(family => [[family, idOf(family)], [`${family}.case`, county.caseOf(idOf(family))]])),
     receipt: application.headers.location.replace('/apply/', ''),
-    correction: (await api('review/list?kind=correction')).items[0].review,
+    change: (await api('review/list?kind=change')).items[0].review,
     reply: (await api('review/list?kind=unread')).items[0].review,
     pass: (await api('token/create', { allow: 'screen show', area: COUNTY })).link.split('#')[1],
   };

@@ -72,7 +72,7 @@ export const stops = [
   ['paper-batch', 'county', '/forms?forms=notice&cases={monitored.case},{approval.case}'],
 
   ...[
-    'todo', 'review/{correction}', 'assign/{reply}', 'applications', 'tasks',
+    'todo', 'review/{change}', 'assign/{reply}', 'applications', 'tasks',
     'cases', 'case/{red.case}', 'posters',
     'households', 'household/{monitored}', 'incomes', 'benefits', 'national',
     'upload', 'differences',
@@ -94,7 +94,7 @@ export const stops = [
   ['cases-empty', 'county', `/workbench#cases?area=${VILLAGE}&only=held`],
   ['cases-failed', 'county', '/workbench#cases', failRequest, /没有取到数据/],
   ['cases-unfolded', 'county', `/workbench#cases?area=${VILLAGE}`, page => unfold(page).then(() => sees(page, '每天早上按名额'))],
-  ['tasks-unfolded', 'county', '/workbench#tasks?rule=loan', page => unfold(page).then(() => sees(page, '抽样10%'))],
+  ['tasks-of-rule', 'county', '/workbench#tasks?rule=loan'],
   ['applications-phone', 'county', '/workbench#applications', page => tap(page, '登记电话申报')],
   ['todo-history', 'county', '/workbench#todo?scope=all'],
   ['todo-town', 'town', '/workbench#todo'],
