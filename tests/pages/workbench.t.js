@@ -180,17 +180,15 @@ await test('a storm shows its queue and the remedy for a wrong file; that file i
   await inspect(page, 'storm');
   await tap(page.getByLabel(/激增：.*受灾损失/), '导入表格');
   await say(row('撤回这份文件'), '撤回这份文件', '金额不对');
-  await sees(page, '还没有撤回');
-  assert.equal(held('orange'), orange);
-  const waiting = county.sql("select max(number) from review_item where kind = 'effect' and state = 'waiting'");
-  const second = await visit(county, 'deputy', `/workbench#review/${waiting}`, { width: 1440 });
-  await sees(second, '撤回导入的表格');
-  await second.getByRole('button', { name: /^批准/ }).click();
+  await sees(page, '橙色、红色的个案留着');
   await until('the held cases to lose their level', () => county.sql("select count(*) from cases where level = 'none' and state = 'open'") !== '0');
   await page.reload();
   await sees(page, '已撤回：周正 金额不对');
   await page.getByRole('button', { name: '要核对的个案' }).click();
   await sees(page, /后要核对的个案/);
+  await open('cases');
+  await tap(page.getByLabel(/激增：/), '撤销个案');
+  await sees(page, /提请撤销全县这[1-9]\d*件/);
 });
 
 await test('who it is, by one click in its row', async () => {

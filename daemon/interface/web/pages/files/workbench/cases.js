@@ -24,7 +24,7 @@ import {
   progressOf,
   subjectOf,
 } from './handling.js';
-import { HeldStorms, SendingLimits } from './storms.js';
+import { HeldStorms, SendingLimits, WITHDRAWAL_DAYS } from './storms.js';
 
 /** @typedef {Schema<'ListedCase'>} ListedCase */
 
@@ -161,9 +161,6 @@ async function save(filter) {
   await download(`预警-${me.name}-${me.today}`, 'case/list', filtersOf(filter));
   return '已导出，并记入审计记录。';
 }
-
-/** How many days back the page looks for cases to withdraw, until the officer chooses. */
-const WITHDRAWAL_DAYS = '30';
 
 /**
  * Counts the cases that a wrong file or rule has left. Above their list, it offers to withdraw them.

@@ -6,6 +6,9 @@ import { Action, Fold, Pager, loaded, pageArgs, table } from './components.js';
 import { minute } from './format.js';
 import { Queue } from './queue.js';
 
+/** How many days back the page looks for cases to withdraw, until the officer chooses. */
+export const WITHDRAWAL_DAYS = '30';
+
 /** @param {{storm: Schema<'Storm'>}} props */
 function HeldStorm({ storm: s }) {
   const facts = [
@@ -31,7 +34,9 @@ function HeldStorm({ storm: s }) {
       <p>
         是导错了文件？先到
         <a href="#upload">导入表格</a>
-        页撤回那份文件；是写错了数字，就改回来。黄色的个案随即了结，橙色、红色的还要撤销个案，由另一位县专干确认。
+        页撤回那份文件；是写错了数字，就改回来。黄色的个案随即了结，橙色、红色的还要
+        <a href="#cases?withdrawable=${WITHDRAWAL_DAYS}">撤销个案</a>
+        ，由另一位县专干确认。
       </p>
     </section>
   `;
