@@ -24,10 +24,11 @@ sub login {
 # These need the control socket, whatever their rows say.
 my $LOCAL = qr{^(config|clock)/|^db/(?!status)|^staff/(login-code|logout)|^household/erase|^gateway/setup
     |^rules/reload|^event/publish|^audit/record|^setup/link}x;
-# These speak for a person, hand out a credential or are the auditor's, or show a table's cells,
-# so no token may call them.
-my $HUMAN = qr{^case/(act|answer)|^tuning/propose|^token/
-    |^event/(refused-rows|correct)|^household/(visit|approve|decline|set)|^audit/|^totp/
+# These speak for a person, change staff, hand out a credential or are the auditor's, or show a
+# table's cells, so no token may call them.
+my $HUMAN = qr{^case/(act|answer|withdraw)|^tuning/propose|^token/
+    |^event/(refused-rows|correct)|^household/(visit|approve|decline|set|assign)|^audit/|^totp/
+    |^staff/(set|leave|end-leave|hand-over)
     |^setting/(set|reset)|^setup/|^application/(confirm|erase)
     |^review/(approve|decline|close)|^reply/assign|^upload/preview|^benefit/refer}x;
 # These need a code from an authenticator app first, which login.t covers.
@@ -55,6 +56,9 @@ my @callers = (
 my %inside = (area => '610999101201', household => 'H100421', case => 100, application => 1);
 my %outside = (area => '610999102201', household => 'H200421', case => 101, application => 2);
 my @secrets = ('远山村', '孙干部', '13800138005', '钱*', '钱五', 'H200421'); # of the other township
+# A token may save only a layout of bad news for its own files.
+my $BAD_NEWS = $json->encode({event => 'disaster.loss',
+    columns => {'subject.idno' => 'number', time => 'day', 'fields.loss' => 'yuan'}});
 
 sub operations {
     my $paths = $json->decode(slurp('openapi.json'))->{paths};
@@ -101,8 +105,10 @@ sub requests {
     my %args = (%plain, $scope ? %scope : %objects);
 
     return [0, \%args] if !may_call($caller, $op) || ($caller->{has_one_area} && !$has_scope);
-    # The example is refused in these two cases, and only a narrower request is admitted.
+    # The example is refused in these cases, and only a narrower request is admitted.
     my %narrower = $op->{name} eq 'token/create' ? (allow => 'screen show')
+        : $op->{name} eq 'upload/save-layout' && $caller->{token} ? (name => 'own', matching => $BAD_NEWS)
+        : $op->{name} eq 'upload/forget-layout' && $caller->{token} ? (name => 'own')
         : $op->{name} eq 'staff/list' && $caller->{permissions} !~ /resolve/ ? (unreachable => 'true') : ();
     if (%narrower) {
         push @requests, [0, {%args}];
