@@ -125,8 +125,11 @@ printf '%s\n' id,household,name,idno "Q56,F38,冯甲,${idno[56]}" "Q57,F39,冯�
 shouwang event import persons.csv 2>>setup.log && by_read
 is "$(costs 38 39)" "90 24000" "once they are registered, each bill counts in its last version"
 
-shouwang household erase F33 --by 孙主任 --reason 本人申请 --yes >erase.log 2>&1
-shouwang household erase F28 --by 孙主任 --reason 本人申请 --yes >>erase.log 2>&1
+for family in F33 F28; do # their bills were corrected, but only a person ends their cases
+    number=$(items case list | jq "select(.household.id == \"$family\") | .case")
+    shouwang case act "$number" not_true --by C2
+    shouwang household erase $family --by 孙主任 --reason 本人申请 --yes
+done >erase.log 2>&1
 by_read
 is "$(costs 34) $(answer '[.stored_count, .unregistered_count, .refused_count]')" "18000 [0,1,0]" "erasure: no row comes back, and one that had moved away counts once"
 
