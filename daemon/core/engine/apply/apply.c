@@ -5,6 +5,7 @@
  * each, and no single input takes long. */
 #include "base/i18n.h"
 #include "core/engine/benefits/referrals.h"
+#include "core/engine/cases/corrections.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/help.h"
 #include "core/engine/feeds/row_versions.h"
@@ -225,10 +226,12 @@ static void follow_area_event(struct sw_engine *e, const struct arrival *a)
  */
 static void score(struct sw_engine *e, const struct arrival *a)
 {
-    if (a->event.is_area)
+    if (a->event.is_area) {
         follow_area_event(e, a);
-    else if (a->is_new)
+    } else if (a->is_new) {
+        sw_case_follow_corrected_cost(e, &a->event);
         follow_event(e, &a->event, a->retracted, a->removal);
+    }
 }
 
 /* ---- the office's records -------------------------------------------------------------------- */

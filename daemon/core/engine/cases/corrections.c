@@ -4,6 +4,7 @@
  * case stays as it is, with its visits and their deadlines, until a person ends it or two officers
  * withdraw it (../review/withdrawal.c). Either way, each person who was notified gets one
  * correction. */
+#include "core/engine/cases/corrections.h"
 #include "core/engine/cases/cases_internal.h"
 
 static void forget_notified(struct sw_engine *e, uint32_t index, bool keeps_causes)
@@ -117,6 +118,17 @@ void sw_case_follow_removal(struct sw_engine *e, uint32_t index, enum sw_removal
         return;
     sw_case_request_notice(e, index, NOTICE_CORRECTED, NOTIFY_PREVIOUS, SW_NONE);
     e->cases->requests.at[e->cases->requests.n - 1].is_wrong = was_wrong;
+}
+
+void sw_case_follow_corrected_cost(struct sw_engine *e, const struct sw_event *ev)
+{
+    uint32_t index;
+
+    if (ev->reverses == 0 || !ev->has_data || e->ctx.replaying || e->ctx.backtest != NULL)
+        return;
+    index = sw_open_case(e, ev->subject);
+    if (index != SW_NONE && sw_case_at(e, index)->cost_event == ev->reverses)
+        sw_case_edit(e, index)->cost_event = ev->key;
 }
 
 void sw_case_follow_retracted_cost(struct sw_engine *e, uint32_t index)
