@@ -513,13 +513,11 @@ static enum sw_verdict check_retraction(struct sw_engine *e, const struct sw_env
 
 static void report_retraction(struct sw_engine *e, const struct sw_import *file)
 {
-    char id[SW_MATCH_SIZE], day[SW_DATE_SIZE];
+    char day[SW_DATE_SIZE];
 
-    sw_match_id_format(file->id, id);
     sw_change_report(e, SW_NONE,
-                     sw_arena_printf(&e->arena, "撤回了%s导入的表格（%s），共%u条记录",
-                                     sw_date_format(sw_local_day(e, file->at), day), id,
-                                     file->events));
+                     sw_arena_printf(&e->arena, "撤回了%s导入的表格，共%u条记录",
+                                     sw_date_format(sw_local_day(e, file->at), day), file->events));
 }
 
 enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope *env)
