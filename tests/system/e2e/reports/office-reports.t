@@ -13,7 +13,7 @@ month=$(county_date +%Y-%m)
 {
     event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}'
     event b2 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":25000}'
-    event b3 disaster.loss household/H100423 '{"kind":"flood","loss":5000}'
+    event b3 disaster.loss household/H100423 '{"kind":"flood","loss":10000}'
 } | shouwang event publish -
 three_cases() { [ "$(items case list | wc -l)" = 3 ]; }
 wait_for three_cases
