@@ -81,8 +81,9 @@ before=$(state)
 like "$(preview)" "these rules are in force" "a service that is down is not missed"
 sed -i 's/value: 2000/value: 5000/' "$work/other/local.yaml"
 preview --format json "$work/other" >"$work/preview.json"
-is "$(shown '"\(.household_effect.out_count) \(.case_effect.closed_count) \(.message_effect.more_count)"')" "40 40 0" "to take it back ends them all"
-is "$(shown '[.affected[].case_change.name] | unique[]')" closes "which the list says of each"
+is "$(shown '"\(.household_effect.out_count) \(.case_effect.closed_count) \(.message_effect.more_count)"')" "40 0 0" \
+    "to take it back removes every level, but ends no orange case"
+is "$(shown '[.affected[].case_change.name] | unique[]')" null "nor does the list say so of any"
 mv "$work/data/shouwang.snapshot" "$work/kept"
 is "$(preview --format json "$work/other")" "$(cat "$work/preview.json")" "without a snapshot the log says the same"
 mv "$work/kept" "$work/data/shouwang.snapshot"
