@@ -114,9 +114,21 @@ static sw_time due_of(const struct sw_notice *n, sw_time release)
     return state_of_wait(n->waits) == SENDING || n->until == SW_TIME_NEVER ? 0 : n->until;
 }
 
-static bool is_waiting_alert(const struct sw_notice *n)
+/* Checks whether a notice waits to be sent. A question that no longer needs an answer stays in the
+ * queue until its time comes, and is then dropped (see notify/obsolete.c). */
+static bool is_waiting(const struct sw_engine *e, const struct sw_notice *n)
 {
-    return n->waits != WAIT_FINISHED && sw_is_alert(n->kind);
+    const struct sw_case *c = sw_case_at(e, n->index);
+
+    if (n->waits == WAIT_FINISHED)
+        return false;
+    return n->kind != NOTICE_QUESTION || sw_case_is_asking(e, c) ||
+           sw_open_question(e, c->subject) != SW_NONE;
+}
+
+static bool is_waiting_alert(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return is_waiting(e, n) && sw_is_alert(n->kind);
 }
 
 /* Returns notice `i`, or NULL for SW_NONE. */
@@ -131,7 +143,7 @@ struct sw_str sw_alert_delay(const struct sw_engine *e, uint32_t index)
 
     for (const struct sw_notice *n = notice_at(e, c->notices); n != NULL;
          n = notice_at(e, n->next)) {
-        if (is_waiting_alert(n))
+        if (is_waiting_alert(e, n))
             return sw_str(sw_notification_state_type.choices[state_of_wait(n->waits)].name);
     }
     return SW_STR("");
@@ -239,7 +251,7 @@ bool sw_notifications_put(const struct sw_result *out, int64_t number,
     }
     for (const struct sw_notice *n = notice_at(e, h.c->notices); n != NULL;
          n = notice_at(e, n->next)) {
-        if (n->waits != WAIT_FINISHED)
+        if (is_waiting(e, n))
             *SW_ADD(h.rows) = (struct notification){.kind = sw_str(sw_notice_kinds[n->kind]),
                                                     .name = recipient_of(e, n),
                                                     .due = due_of(n, release),
@@ -334,7 +346,7 @@ static void count_notice(const struct summary *s, struct total *t, const struct 
 
     if (i < NAMES_SHOWN && t->name[i].n == 0)
         t->name[i] = recipient_of(s->e, n);
-    if (is_waiting_alert(n) && due > t->due)
+    if (is_waiting_alert(s->e, n) && due > t->due)
         t->due = due;
 }
 
@@ -346,7 +358,7 @@ static void count_case(struct summary *s, const struct sw_case *c)
         const struct sw_notice *n = sw_notice_get(s->e, i);
         enum state state;
 
-        if (is_waiting_alert(n))
+        if (is_waiting_alert(s->e, n))
             state = state_of_wait(n->waits);
         else if (s->newest[i] != NULL && (n->since >= s->since || n->sent.at >= s->since))
             state = state_of_rank(s->newest[i]->rank, is_group(n));
