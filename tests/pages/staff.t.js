@@ -29,7 +29,7 @@ await test('change a cadre\'s phone: another officer checks it, and the old phon
   assert.equal((await post(first, 'review/close', { review: (await newest()).review, reason: '没问题' })).status, 409);
   assert.deepEqual([(await newest()).can_decide, (await get('workbench/map', second)).review_totals.find(t => t.kind.name === 'change').count], [false, 1]);
   await deputy.goto('/workbench#todo');
-  await sees(deputy, '改为王建国（13900139001）');
+  await sees(deputy, '改为“13900139001”');
   await look(deputy, 'reports');
   await tap(deputy, '去核对');
   await tap(deputy, '核对过了');

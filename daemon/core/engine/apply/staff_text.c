@@ -57,13 +57,27 @@ static void put_period(const struct sw_engine *e, sw_day from, sw_day until, str
 
 static void put_cadre(struct sw_engine *e, const struct sw_staff_entry *was, struct sw_buf *out)
 {
+    const struct sw_registry *r = &e->registry;
+    const struct sw_cadre *old = &was->cadre, *now;
+    struct sw_buf posts = {0};
+
     if (was->index == SW_NONE) {
-        sw_buf_printf(out, "新增%s", person(e, sw_intern_find(&e->registry.cadre_id, was->id)));
+        sw_buf_printf(out, "新增%s", person(e, sw_intern_find(&r->cadre_id, was->id)));
         return;
     }
-    sw_buf_cstr(out, "把");
-    put_posts(e, SW_NONE, was->index, out);
-    sw_buf_printf(out, "%s改为%s", name_and_phone(e, &was->cadre), person(e, was->index));
+    now = &r->cadre[was->index];
+    if (old->name == now->name && old->phone != now->phone)
+        sw_buf_printf(out, "把%.*s的手机号从“%.*s”改为“%.*s”",
+                      SW_STR_ARG(sw_registry_text(r, now->name)),
+                      SW_STR_ARG(sw_registry_text(r, old->phone)),
+                      SW_STR_ARG(sw_registry_text(r, now->phone)));
+    else
+        sw_buf_printf(out, "把%s改为%s", name_and_phone(e, old), name_and_phone(e, now));
+    if (put_posts(e, SW_NONE, was->index, &posts) > 0) {
+        const struct sw_str text = sw_buf_move(&posts, &e->arena);
+
+        sw_buf_printf(out, "；岗位是%.*s", SW_STR_ARG(text));
+    }
 }
 
 static void put_team(struct sw_engine *e, const struct sw_staff_entry *was, struct sw_buf *out)

@@ -22,7 +22,7 @@ void sw_due_today(struct sw_engine *e, uint32_t subject, enum sw_removal gone)
         sw_subject_of(e, subject)->removal = (uint8_t)gone;
         /* The tick that evaluates the subject will not know whose act this was. */
         if (sw_level_is_serious(e, sw_subject_of(e, subject)->level))
-            sw_change_report(e, subject, SW_STR("去掉了严重预警对象的记录"));
+            sw_change_report(e, subject, SW_STR("撤回了橙色或红色预警可能依据的记录"));
     }
     sw_set_due(e, subject, e->today);
 }

@@ -119,7 +119,7 @@ static bool next_row(struct sw_engine *e, const struct sw_review_item *item, uin
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
 {
-    return sw_arena_printf(&e->arena, "撤销%u件没有等级、也没有人核实过的个案", item->count);
+    return sw_arena_printf(&e->arena, "撤销%u件原因已经不在、也没有人核实过的个案", item->count);
 }
 
 const struct sw_review_kind sw_withdrawal_review = {
