@@ -109,7 +109,8 @@ static enum sw_status retract(struct sw_call *call)
 const struct sw_operation sw_event_operations[] = {
     {
         .name = "event retract",
-        .summary = N_("Retract a file that was imported by mistake, and its alerts"),
+        .summary = N_("Retract a file that was imported by mistake"),
+        .details = N_("Orange and red cases stay open; see `case withdraw`."),
         .args = SW_ARGS({"import", "FILE|IMPORT",
                          N_("the id in `upload list` or, on the command line, the unchanged file"),
                          .is_required = true, .is_positional = true},

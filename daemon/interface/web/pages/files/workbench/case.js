@@ -98,10 +98,11 @@ const Records = ({ c }) => html`
  */
 function Causes({ c }) {
   const shown = [...c.causes.filter(x => x.is_leading), ...c.causes.filter(x => x.is_further)];
+  const gone = c.closed_on || c.outcome ? '原因已经消除。' : '预警的原因已经不在，但仍要入户核实。';
   return html`
     <${Card} title="风险原因">
       ${shown.map(x => html`<p class="cause">${x.text.split('。')[0]}</p>`)}
-      ${c.causes.length === 0 && html`<p>${c.level.name === 'none' ? `名册里登记的：${c.cause || '不详'}` : '原因已经消除。'}</p>`}
+      ${c.causes.length === 0 && html`<p>${c.level.name === 'none' ? `名册里登记的：${c.cause || '不详'}` : gone}</p>`}
       <${Income} income=${c.income} />
       ${
         c.causes.length > 0 &&

@@ -77,6 +77,7 @@ const filtersOf = ({
 /** @param {{filter: PageProps['at'], go: PageProps['go']}} props */
 function CaseRows({ filter, go }) {
   const [ticked, setTicked] = useState(/** @type {Record<number, boolean>} */ ({}));
+  const canTick = !filter.withdrawable; // a withdrawal takes the whole list
   /** @type {(cases: ListedCase[], is: boolean) => void} */
   const tick = (cases, is) =>
     setTicked({ ...ticked, ...Object.fromEntries(cases.map(c => [c.case, is])) });
@@ -94,13 +95,14 @@ function CaseRows({ filter, go }) {
   return loaded(
     useData('case/list', { ...filtersOf(filter), ...pageArgs(filter.trail) }),
     ({ total: of, items: cases, next_cursor }) => {
-      const chosen = cases.filter(c => ticked[c.case]);
+      const chosen = cases.filter(c => canTick && ticked[c.case]);
       const fresh = chosen.filter(c => c.is_new); // as the answer to a question, "acknowledged" would mean "cannot say"
       return html`
         <div class="row">
           <span class="dim">共${of}条${chosen.length > 0 && `，已选${chosen.length}条`}</span>
           ${
             of > 0 &&
+            canTick &&
             html`
               <label>
                 <input
@@ -133,7 +135,7 @@ function CaseRows({ filter, go }) {
           rows: cases,
           none: '没有符合条件的预警。',
           columns: {
-            '选': box,
+            '选': canTick && box,
             '编号': c => html`<a href="#case/${c.case}">${c.case}</a>`,
             '等级': caseLevel,
             '农户…': subjectOf,
@@ -175,7 +177,7 @@ function Withdrawal({ days, go }) {
       html`
         <${Card}>
           <p>
-            有${count}件个案已经没有等级，也还没有人核实。${' '}
+            有${count}件个案，预警的原因已经不在，也还没有人核实。${' '}
             <a href="#cases?withdrawable=${WITHDRAWAL_DAYS}">导错了表或改错了规则，可以成批撤销</a>
           </p>
         <//>
@@ -188,6 +190,7 @@ function Withdrawal({ days, go }) {
         value=${days}
         set=${withdrawable => go({ withdrawable })}
       />
+      <p>下面的个案，预警的原因已经不在，也还没有人核实。有不该撤的，先答复那一件。</p>
       <div class="row">
         <${Action}
           main

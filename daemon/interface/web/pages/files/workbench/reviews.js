@@ -162,6 +162,7 @@ export const Review = ({ id, at: { trail }, go }) =>
         <p>${placeName(item)}${' '}${familyOf(item)}${' '}${item.summary}</p>
         ${item.text && html`<p>提出人写的原因：${item.text}</p>`}
         <p><b>${stateOf(item)}</b></p>
+        ${item.kind.name === 'change' && html`<p>改动已经生效，不用批准。改错了的，请改回来。</p>`}
         ${
           page.items.length > 0 &&
           table({

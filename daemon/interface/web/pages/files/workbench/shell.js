@@ -11,7 +11,7 @@ import { minute } from './format.js';
  */
 const pages = {
   todo: ['我的待办', 'workbench', 'todo.Todo', '总览'],
-  review: ['审批', 'workbench', 'reviews.Review'],
+  review: ['核对', 'workbench', 'reviews.Review'],
   assign: ['记到一户', 'manage', 'assign.AssignReply'],
   report: ['月报', 'workbench manage', 'monthly.Report', '总览'],
   passes: ['大屏', 'manage', 'passes.Passes'],

@@ -261,9 +261,9 @@ const overtaken = record =>
  * Takes one file from its first byte to its outcome. It is given the `file` to send, or the number
  * of an `upload`.
  * @param {Section & {args: Partial<Args<'upload/send'>>, report: (record?: Result<'upload/show'>) =>
- *   void, close: () => void}} props
+ *   void, close: () => void, isRetracted: boolean}} props
  */
-function Upload({ name, file, upload = 0, args, report, close }) {
+function Upload({ name, file, upload = 0, args, report, close, isRetracted }) {
   const [{ record, delay, error, note, isBusy }, set] = useState(
     /** @type {Status} */ ({ isBusy: true })
   );
@@ -355,9 +355,11 @@ function Upload({ name, file, upload = 0, args, report, close }) {
       }
       <fieldset disabled=${isBusy && !!record && (awaitsConfirmation(record) || isFinal(record))}>
         ${
-          record
-            ? html`<${Stage} ...${{ record, command }} isSending=${isBusy && !!file} />`
-            : isBusy && html`<${Progress} label="正在准备" />`
+          isRetracted
+            ? html`<p role="status"><b>已撤回</b></p>`
+            : record
+              ? html`<${Stage} ...${{ record, command }} isSending=${isBusy && !!file} />`
+              : isBusy && html`<${Progress} label="正在准备" />`
         }
       </fieldset>
     </section>
@@ -454,6 +456,11 @@ export function Uploader({
     );
     if (record.state.name === 'done' && onDone) onDone(record);
   };
+  /** @param {Section} f */
+  const isRetracted = ({ record }) =>
+    (uploads.data ? uploads.data.items : []).some(
+      u => record && u.upload === record.upload && u.imported && u.imported.retracted_at
+    );
   const isBusy = files.some(f => f.record && !isFinal(f.record));
   const left = (uploads.data ? uploads.data.items : []).filter(
     u =>
@@ -483,6 +490,7 @@ export function Uploader({
         <${Upload}
           ...${f}
           args=${f.date ? { ...args, as_of: f.date } : args}
+          isRetracted=${isRetracted(f)}
           report=${report(f)}
           close=${() => setFiles(old => old.filter(g => g.key !== f.key))}
         />
@@ -523,7 +531,7 @@ function Retraction({ imported: f }) {
   const run = reason =>
     post('event/retract', { import: f.import, reason }).then(
       () =>
-        '已撤回。橙色、红色的个案留着。这些户还没办结的个案见“要核对的个案”。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
+        '已撤回。橙色、红色的个案留着，可以在“预警列表”里成批撤销。这些户还没办结的个案见“要核对的个案”。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
     );
   return f.retracted_at
     ? `${minute(f.retracted_at)} 已撤回：${f.by} ${f.reason}`
@@ -541,6 +549,7 @@ function CasesToCheck({ upload }) {
   const args = { retracted: upload.import, ...pageArgs(trail) };
   return html`
     <h3 ref=${reveal}>撤回“${titleOf(upload) || minute(upload.at)}”后要核对的个案</h3>
+    <p>预警的原因已经不在的橙色、红色个案，可以<a href="#cases?withdrawable=90">成批撤销</a>。</p>
     ${loaded(
       useData('case/list', args, { seconds: 5 }),
       page => html`
