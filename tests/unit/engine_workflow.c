@@ -201,6 +201,24 @@ static enum sw_verdict act(struct county *c, const char *act, const char *by, co
 
 /* ---- every pair --------------------------------------------------------------------------- */
 
+/* Builds the small rules with a second level above theirs. Their own is then not serious, so no
+ * move needs a second person. */
+static struct sw_ruleset *rules_with_red(void)
+{
+    const char *end = strstr(small_rules, "}\nrules:");
+    struct sw_buf text = {0};
+    struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
+                                {"params.yaml", sw_str(params)},
+                                {"rules.yaml", {NULL, 0}}};
+    struct sw_ruleset *rules;
+
+    sw_buf_printf(&text, "%.*s, red: {label: 红色}%s", (int)(end - small_rules), small_rules, end);
+    files[2].text = sw_buf_view(&text);
+    rules = must_build_rules(files, SW_COUNTOF(files));
+    sw_buf_free(&text);
+    return rules;
+}
+
 /* Sets up a county with one case that is in `state` and no longer has a level. */
 static void stand_at(struct county *c, uint8_t state)
 {
@@ -208,6 +226,7 @@ static void stand_at(struct county *c, uint8_t state)
 
     open_county(c);
     assign(c, "C0", all);
+    change_rules(c, rules_with_red());
     feed_event_now(c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
     sw_subject_of(c->e, 0)->level = 0;
     sw_case_edit(c->e, 0)->state = state;
