@@ -85,7 +85,7 @@ static int compare_days(const void *a, const void *b)
           "ACTIVE")                                                                                \
     FIELD("alerted_count", INTEGER, alerted, "预警户数", "WITH A LEVEL",                           \
           "The households that have a level on any day of the period.")                            \
-    FIELD("households_by_level", LIST(OBJECT(reached_type)),                                       \
+    FIELD("levels_reached", LIST(OBJECT(reached_type)),                                            \
           put_reached(out->w, report->plans[run].rules, r->reached[value]), "最高到过",            \
           "HIGHEST LEVEL")                                                                         \
     FIELD("found_count", INTEGER, found, "找到", "FOUND")                                          \

@@ -39,7 +39,7 @@ is "$(backtest '[.confirmed_families[] | [.household.name, .with_active.kind.nam
     "a visit or the start of monitoring confirms a family"
 is "$(backtest '[.confirmed_families[] | select(.is_worse) | [.household.name, .with_tested.kind.name]]' --changes "$(change ask_line 20)")" \
     '[["张三","missed"]]' "a higher line misses a confirmed family"
-levels='[.trials[] | [.alerted_count, .households_by_level[].count]]' # all, red, orange, yellow
+levels='[.trials[] | [.alerted_count, .levels_reached[].count]]' # all, red, orange, yellow
 is "$(backtest "$levels" --changes "$(change ask_line 6)")" '[[2,1,0,1],[3,1,0,2]]' "a lower line adds a yellow family"
 is "$(backtest "$levels" --from 2026-03-03)" '[[1,0,0,1]]' "a level counts if it lasts into the period, and not if it ended before"
 

@@ -77,7 +77,7 @@ const Basis = ({ result: r }) => html`
 
 /** @type {(trial: Schema<'BacktestTrial'>, level: {name: string}) => number} */
 function reached(trial, level) {
-  const row = trial.households_by_level.find(l => l.level.name === level.name);
+  const row = trial.levels_reached.find(l => l.level.name === level.name);
   return row ? row.count : 0;
 }
 
@@ -126,7 +126,7 @@ function Comparison({
     </p>
     ${table({
       label: '这一年各等级户数',
-      rows: tested.households_by_level,
+      rows: tested.levels_reached,
       columns: {
         '最高到过': l => html`<${Level} level=${l.level} />`,
         '现行标准': l => reached(active, l.level),
@@ -276,7 +276,7 @@ function Plot({ points }) {
 /** @param {{points: Point[], choose: (value: string) => void}} props */
 function Points({ points, choose }) {
   /** @param {Point} p */
-  const outcome = p => JSON.stringify([p.households_by_level, p.found_count, p.late_count]);
+  const outcome = p => JSON.stringify([p.levels_reached, p.found_count, p.late_count]);
   if (points.every(p => outcome(p) === outcome(points[0]))) {
     return html`<p>
       这个数不管取多少，过去一年各等级的户数都一样。回测只算等级，不算再次预警、入户、工作清单和收入排队。
@@ -298,7 +298,7 @@ function Points({ points, choose }) {
             ? html`<mark>${p.label}</mark>`
             : html`<button onClick=${() => choose(p.value || '')}>改为${p.label}</button>`,
         ...Object.fromEntries(
-          points[0].households_by_level.map(({ level }) => [
+          points[0].levels_reached.map(({ level }) => [
             `${level.label}户数`,
             (/** @type {Point} */ p) => reached(p, level),
           ])
