@@ -42,7 +42,6 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_ROUTINE_QUIET] =
         "a routine case is a monitored household's, has today's owner, and is quiet",
     [INV_LATE_VISIT] = "a late visit is not lost, and overrides no newer fact or alert",
-    [INV_FROZEN] = "a round freezes every household of its area on its first day",
     [INV_RECEIVED] = "everybody in charge of an unanswered alert has received a text of it",
     [INV_CORRECTED] = "a level that a retraction takes away is corrected on every phone",
     [INV_NAMED] = "a text about a case names it",
