@@ -92,7 +92,7 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
         /* The case records this cadre as notified. Undo that, since the notice is dropped. */
         sw_case_note_informed(e, n->index, SW_NONE);
     sw_notice_finish(e, n, STEP_NOT_SENT, why);
-    if (reports_causes(n->kind) && has_left(e, n)) {
+    if ((reports_causes(n->kind) || n->kind == NOTICE_CORRECTED) && has_left(e, n)) {
         n->has_alert = false;
         sw_handover_at(e, e->now);
     }

@@ -346,7 +346,8 @@ static void notify_area(struct fanout *t)
 }
 
 /* Sends further news about a case to the cadres and chat groups that already have a notice about
- * it, each phone once. Cadres that are no longer responsible for the case are skipped. */
+ * it, each phone once. Cadres that are no longer responsible for the case are skipped, and are owed
+ * a new text if they return. */
 static void notify_again(struct fanout *t)
 {
     struct sw_engine *e = t->e;
@@ -367,9 +368,12 @@ static void notify_again(struct fanout *t)
             continue;
         if (is_still_asking && e->notify->notices.at[i].kind == NOTICE_ADVISORY)
             continue;
-        if ((to & TEAM_BIT) != 0 || (sw_has_charge(e, sw_case_at(e, t->is.index), to) &&
-                                     is_new(t, e->registry.cadre[to].phone)))
+        if ((to & TEAM_BIT) == 0 && !sw_has_charge(e, sw_case_at(e, t->is.index), to)) {
+            sw_notice_mark_dirty(e, &e->notify->notices.at[i]);
+            e->notify->notices.at[i].has_alert = false;
+        } else if ((to & TEAM_BIT) != 0 || is_new(t, e->registry.cadre[to].phone)) {
             sw_notice_queue(e, to, &t->is);
+        }
     }
 }
 
