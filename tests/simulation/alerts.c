@@ -870,6 +870,9 @@ static void note_news(const struct view *v, uint32_t subject, struct subject_mem
         SW_ASSERT(rule < RULES_SEEN);
         m->n_causes += sw_is_cause(e, &st->hits[i]);
         m->cost[rule] = sw_is_cause(e, &st->hits[i]) ? st->hits[i].score : 0;
+        /* One table may raise a cause by one row, and end it by another. */
+        if (st->hits[i].noted == e->today && st->hits[i].ended == e->today)
+            m->last_held[rule] = e->today;
         if (!sw_is_cause(e, &st->hits[i]) || e->rules->rule[rule].hard < LEVEL_ORANGE)
             continue;
         sw_rules_add(&m->causes, rule);

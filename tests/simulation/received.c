@@ -135,6 +135,9 @@ static struct case_seen follow_level(const struct view *v, const struct sw_case 
         return seen;
     seen.wrong_from = seen.n_at_level;
     seen.wrong_until = c->level < seen.level && v->retracts ? v->before->n_sent : 0;
+    if (exempt(v->checker, EX_ANSWERED_BEFORE_RETRACTION,
+               seen.wrong_until > 0 && c->level == 0 && !sw_case_is_unanswered(v->engine, c)))
+        seen.wrong_until = 0;
     seen.n_at_level = v->before->n_sent;
     seen.level = c->level;
     return seen;
