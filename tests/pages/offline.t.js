@@ -140,11 +140,12 @@ await test('a late verdict and measure count once, on their day, even if the fam
   assert.match(String(await forwarded('H1046')), /^[^,]*临时救助，800元$/);
 });
 
-await test('backdating lowers no serious level, and ends after a month', async () => {
+await test('backdating ends no serious case, is reported, and ends after a month', async () => {
   await county.publish(county.bill(1047, 45000));
   await sendLate('/h/H1047', { income: 900000 }, DAY);
   await sendLate('/h/H1048', { needy: false }, 31 * DAY);
-  assert.deepEqual([await income('H1047'), (await show('H1047')).fact_corrections.length], [40000, 1]);
+  assert.deepEqual([await income('H1047'), county.stateOf(county.caseOf('H1047'))], [900000, 'open']);
+  assert.match(await county.tool('review', 'list'), /王建国：改动使严重预警降级/);
   assert.deepEqual([await visits('H1048'), (await forwarded('H1048')).length], [[], 1]);
 });
 
