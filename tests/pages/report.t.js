@@ -44,6 +44,12 @@ function eventOf(action, household) {
   return ['case.act', `case/${county.caseOf(household)}`, { act: action, by: 'county', reason: '入户看过', ...special[action] }];
 }
 
+// Lets two officers withdraw the red cases that a retraction has left without a level.
+async function withdrawCases() {
+  await county.tool('case', 'withdraw', '--days', '14', '--by', 'county', '--reason', '报错了');
+  await county.tool('review', 'approve', county.sql("select max(number) from review_item where kind = 'withdrawal'"), '--by', 'deputy');
+}
+
 const elsewhere = county.read('county/households.csv').split('\n').slice(1, 400).map(line => line.split(',')[0]);
 const plan = [...Array(56).keys()].flatMap(week => [[`H${1000 + week}`, week % 10], [elsewhere[7 * week], week % 5]].flatMap(([household, story]) =>
   [[0, 'collapse'], ...stories[story]].map(([days, action]) => ({ week: week + days / 7, action, household }))));
@@ -54,6 +60,7 @@ for (let week = 0; week < 56; week++) {
     const due = plan.filter(step => step.week === week && (step.action === 'collapse') === isFirst);
     if (due.length > 0) await county.publish(...due.map(step => eventOf(step.action, step.household)));
   }
+  if (plan.some(step => step.week === week && step.action === 'retract')) await withdrawCases();
 }
 
 // ---- the recount ----
