@@ -137,7 +137,7 @@ with_bug engine abort POISON
 survives "a cadre's answer" curl -s "$mo?id=last&from=13800138001&text=101%201%20POISON-words"
 to_erased() { post yibao json "$(bills POISON-words 1 | jq -c '.subject = "person/Q0"')"; }
 survives "the family's bill" to_erased
-event undo house.lost household/H100422 null ',"reverses":"H100422"' | shouwang event publish - 2>>"$work/import.log"
+for cadre in C1 C2; do shouwang case act 101 not_true --by $cadre; done >"$work/act.log" 2>&1 # red takes two
 shouwang household erase H100422 --by 王干部 --reason 本人申请 --yes >"$work/erase.log" 2>&1
 is "$? $(files_with POISON-words)" "0 " "an erasure reaches it, in a family whose work is set aside"
 is "$(to_erased | jq .refused) $(files_with POISON-words)" "1 " "the bill is not kept when it is sent again"
