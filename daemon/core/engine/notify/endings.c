@@ -3,7 +3,7 @@
  * An end notice asks for no action, so it waits for the next morning. All of a person's end notices
  * then go together. An end notice is sent at once only if it may save a visit: the case was
  * red, or the receiver was due to make the visit. Quiet hours always apply. No storm holds an end
- * notice, and it is dropped only if the case has opened again. */
+ * notice, and it is dropped only if the case has opened again or a newer one is open. */
 #include "core/engine/notify/notify_internal.h"
 
 /* The morning's messages about ended cases are sent this long before the questions to informants,
@@ -111,11 +111,12 @@ void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t)
 
 /* ---- the text ----------------------------------------------------------------------------- */
 
+/* Checks whether the notice's case has ended, and no newer one has taken its place. */
 static bool has_ended(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_workflow_state *st = &e->rules->workflow->state[sw_case_at(e, n->index)->state];
 
-    return st->end || st->cleared;
+    return (st->end || st->cleared) && !sw_notice_has_newer_case(e, n);
 }
 
 /* Selects the unsent notices that a case has ended (an sw_notice_filter), and sorts them by outcome

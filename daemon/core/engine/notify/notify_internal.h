@@ -284,6 +284,9 @@ bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n);
 /* Drops a delayed notice if it has lost its purpose, and records the reason on its case. Returns
  * true if the notice was dropped. */
 bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n);
+/* Checks whether the subject of the notice's case has a newer open case. A text about the end of
+ * the old case would then be taken to call off the new visit. */
+bool sw_notice_has_newer_case(const struct sw_engine *e, const struct sw_notice *n);
 
 /* ---- endings.c ---------------------------------------------------------------------------- */
 

@@ -47,13 +47,26 @@ static bool has_left(const struct sw_engine *e, const struct sw_notice *n)
            (sw_is_alert(n->kind) && stand_in != n->to && stand_in != SW_NONE);
 }
 
+bool sw_notice_has_newer_case(const struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+    const struct sw_case *c = sw_case_at(e, n->index);
+    const uint32_t open = sw_open_case(e, c->subject);
+
+    /* The text about a merged case names the merge, so nobody takes it for an end. */
+    return open != SW_NONE && open != n->index &&
+           c->outcome != l->move[l->start][ON_MERGED].outcome;
+}
+
 /* Returns the reason why a notice is obsolete, as the text of a step, or an empty string if the
  * notice should still be sent. */
 static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_notice *n)
 {
     uint32_t subject = sw_case_at(e, n->index)->subject;
 
-    if (!n->waited || n->kind == NOTICE_WITHDRAWN)
+    if (n->kind == NOTICE_WITHDRAWN)
+        return sw_str(sw_notice_has_newer_case(e, n) ? "发送前又有了新的个案，不再发送" : "");
+    if (!n->waited)
         return SW_STR("");
     if (sw_open_case(e, subject) != n->index)
         return SW_STR("发送前个案已结束，不再发送");
