@@ -33,7 +33,8 @@ static int merge_rank(const struct sw_engine *e, uint32_t index, uint32_t into)
  * Notifies the people in charge of `other` if the merged family is in need, if a deadline changes,
  * or if `index` was only asking informants about the family while `other` already waits for a
  * visit. A family in need also gets a new visit if nobody has answered its alert, or if `other` is
- * in the procedure that ends monitoring. */
+ * on its way to an end. The denial or release that `other` awaits was about one family only, and
+ * stops counting. */
 static void inherit_duties(struct sw_engine *e, uint32_t index, uint32_t other)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -43,15 +44,32 @@ static void inherit_duties(struct sw_engine *e, uint32_t index, uint32_t other)
                             states[c->state].procedure != PROCEDURE_EXIT;
     const bool visit_replaces_question =
         sw_case_is_asking(e, c) && sw_case_waits(e, heir) && !sw_case_is_asking(e, heir);
+    const bool is_in_exit = states[heir->state].procedure == PROCEDURE_EXIT;
+    const bool awaits_end =
+        is_in_exit || heir->proposal == PROPOSAL_DENIAL || heir->proposal == PROPOSAL_RELEASE;
     const bool has_changed = sw_duties_join(e, other, c);
 
     if (!is_in_need && !has_changed && !visit_replaces_question)
         return;
-    if (is_in_need &&
-        (sw_case_is_unanswered(e, c) || states[heir->state].procedure == PROCEDURE_EXIT))
+    if (is_in_need && (sw_case_is_unanswered(e, c) || awaits_end))
         sw_new_alert_begin(e, other);
+    /* An exit keeps its proposal, because repeat_after_merge() asks for all its approvals again. */
+    if (is_in_need && heir->proposal == PROPOSAL_RELEASE && !is_in_exit)
+        sw_case_edit(e, other)->proposal = PROPOSAL_NONE;
     sw_case_request_notice(e, other, NOTICE_CAUSE, NOTIFY_ALL, SW_NONE);
     sw_case_changed(e, other);
+}
+
+/* Makes the case `other` count as examined if a visit has found need in the case `index`, so that
+ * it can neither be withdrawn nor end by itself. */
+static void inherit_visitor(struct sw_engine *e, uint32_t index, uint32_t other)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    struct sw_case *heir = sw_case_edit(e, other);
+
+    /* A case that has only inherited a visitor has no finding of its own, and passes that on. */
+    if (heir->verdict_by == SW_NONE && c->verdict != VERDICT_FALSE && c->cleared == SW_DAY_NEVER)
+        heir->verdict_by = c->verdict_by;
 }
 
 /* Closes the case `index` as merged into the case `other`. */
@@ -67,6 +85,7 @@ static void join(struct sw_engine *e, uint32_t index, uint32_t other, struct sw_
                 sw_case_number(e, index), SW_STR_ARG(st->label));
     sw_case_edit(e, other)->cause = SW_NONE; /* the gravest of both families takes its place */
     sw_case_edit(e, other)->news_at = e->now;
+    inherit_visitor(e, index, other);
     inherit_duties(e, index, other);
     sw_case_by_engine(e, index, ON_MERGED);
     /* Write the closed case's row now, while its household still has the hits that the row
