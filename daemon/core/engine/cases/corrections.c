@@ -74,9 +74,15 @@ static bool is_unfounded(const struct sw_engine *e, const struct sw_case *c)
            e->rules->workflow->move[c->state][ON_WITHDRAWN].next != WORKFLOW_REFUSED;
 }
 
+/* Checks whether a person has passed the case up, even if there was nobody above to take it. */
+static bool was_passed_up(const struct sw_case *c)
+{
+    return c->nearest > OF_HOUSEHOLD || c->asked == ON_PASSED_UP;
+}
+
 bool sw_case_can_withdraw(const struct sw_engine *e, const struct sw_case *c)
 {
-    return is_unfounded(e, c) && sw_vote_count(c, VOTE_NEEDY) == 0;
+    return is_unfounded(e, c) && sw_vote_count(c, VOTE_NEEDY) == 0 && !was_passed_up(c);
 }
 
 bool sw_case_is_recent(const struct sw_engine *e, const struct sw_case *c, int64_t days)

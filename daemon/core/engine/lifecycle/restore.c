@@ -73,6 +73,17 @@ static enum sw_verdict release(struct sw_engine *e)
     return SW_VERDICT_ACCEPTED;
 }
 
+/* Ends the waiting proposals to withdraw cases, since the lost hours may have brought findings. */
+static void drop_withdrawals(struct sw_engine *e)
+{
+    const struct sw_review_item *item;
+
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        if (item->state == SW_REVIEW_WAITING && strcmp(item->kind, SW_WITHDRAWAL_REVIEW) == 0)
+            sw_review_end(e, item, SW_REVIEW_OBSOLETE, SW_STR(""));
+    }
+}
+
 enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_restored now = {.holds = true};
@@ -95,6 +106,8 @@ enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in
     sw_cases_continue_at(e, (uint32_t)next.of[SW_SERIES_CASE]);
     sw_applications_continue_at(e, (uint32_t)next.of[SW_SERIES_APPLICATION]);
     e->reviews->last_number = (uint32_t)next.of[SW_SERIES_REVIEW] - 1;
+    if (!e->ctx.replaying)
+        drop_withdrawals(e);
     for (uint32_t i = 0; !e->ctx.replaying && i < sw_open_count(e); i++) {
         const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
 

@@ -2,9 +2,11 @@
  * level.
  *
  * The item's details list the cases, as {"cases":[100,101]}. The approval ends only those, and only
- * if they have had no news and no answer since the proposal. */
+ * if they have had no news and no answer since the proposal, and their family has not applied
+ * for help. A restore makes the item obsolete, because it may have lost such an answer. */
 #include "base/i18n.h"
 #include "core/engine/review/review_internal.h"
+#include "core/engine/submissions/applications.h"
 #include <stdlib.h>
 
 /* An approval is one input, so it must not end more cases than this. */
@@ -25,11 +27,26 @@ static bool next_case(const struct sw_engine *e, const struct sw_review_item *it
     return true;
 }
 
+/* Checks whether the case's family has an application that waits, or that follows this case. */
+static bool has_applied(const struct sw_engine *e, uint32_t index)
+{
+    const uint32_t subject = sw_case_at(e, index)->subject;
+    uint32_t n;
+    const struct sw_application *all = sw_applications(e, &n);
+
+    for (uint32_t i = 0; i < n; i++) {
+        if (sw_application_waits(&all[i]) ? sw_application_household(e, &all[i]) == subject
+                                          : all[i].index == index)
+            return true;
+    }
+    return false;
+}
+
 /* Checks whether the approval of the item would end this case of its list. */
 static bool would_end(const struct sw_engine *e, const struct sw_review_item *item, uint32_t index)
 {
     return index != SW_NONE && sw_case_can_withdraw(e, sw_case_at(e, index)) &&
-           sw_case_at(e, index)->news_at <= item->at;
+           sw_case_at(e, index)->news_at <= item->at && !has_applied(e, index);
 }
 
 /* Returns the details that list the cases of the last `days` days, and sets *count. */
