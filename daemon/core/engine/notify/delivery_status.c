@@ -110,6 +110,14 @@ static void report_emergency(struct sw_engine *e, const struct sw_sent *s)
         sw_emergency_report_unsent(e, c->subject, OBSTACLE_UNDELIVERED);
 }
 
+/* Checks whether a message only corrects earlier ones. Its loss is no emergency, because the alert
+ * has either arrived or been reported as lost itself. `u` may be NULL. */
+static bool is_correction(const struct sw_engine *e, const struct sw_unconfirmed *u)
+{
+    return u != NULL &&
+           sw_str_is(sw_intern_text(&e->notify->names, u->kind), sw_notice_kinds[NOTICE_CORRECTED]);
+}
+
 static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
                            struct sw_str detail)
 {
@@ -117,6 +125,7 @@ static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
     const struct sw_sent *s = sw_sent_at(e, id, 0);
     const uint32_t phone = s->phone;
     const bool is_repeated = sw_is_repeated_if_lost(e, sw_unconfirmed_find(e, id));
+    const bool only_corrects = is_correction(e, sw_unconfirmed_find(e, id));
     bool is_last, is_lost;
 
     if (sw_delivery_statuses[status].rank <= s->rank)
@@ -135,7 +144,7 @@ static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
         return;
     if (is_lost || status == SW_DELIVERY_SUPERSEDED)
         sw_owed_follow_message(e, id, true);
-    for (uint32_t i = 0; is_lost && (s = sw_sent_at(e, id, i)) != NULL; i++)
+    for (uint32_t i = 0; is_lost && !only_corrects && (s = sw_sent_at(e, id, i)) != NULL; i++)
         report_emergency(e, s);
 }
 
