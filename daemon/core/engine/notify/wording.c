@@ -382,7 +382,7 @@ static struct sw_text_entry ending_entry(struct sw_engine *e, const struct sw_no
         entry.what = SW_STR("困难已过去，不用再管");
     } else if (n->kind == NOTICE_WITHDRAWN && sw_case_is_serious(e, c)) {
         entry.news = SW_STR("县里撤销预警");
-        entry.what = SW_STR("不必入户，确有困难请回编号加1");
+        entry.what = SW_STR("不必入户，确有困难请报乡镇");
     }
     return entry;
 }
