@@ -181,13 +181,14 @@ static bool is_by_right(struct checker *c, uint32_t subject, const char *line, b
         return true;
     if (changes_roll)
         return false;
-    return exempt(c, EX_SECOND_OPINION,
-                  (is_answer || strstr(line, " household visit ") != NULL) &&
-                      has_other_opinion(sw_case_at(twin, index), actor)) ||
-           exempt(c, EX_OWN_VISITOR,
-                  (is_answer || strstr(line, " household visit ") != NULL) &&
-                      sw_subject_of(twin, subject)->level == LEVEL_ORANGE &&
-                      is_own_visitor(twin, subject, actor));
+    if (!is_answer && strstr(line, " household visit ") == NULL)
+        return false;
+    if (exempt(c, EX_SECOND_OPINION, has_other_opinion(sw_case_at(twin, index), actor)))
+        return true;
+    return is_own_visitor(twin, subject, actor) &&
+           (exempt(c, EX_OWN_VISITOR, sw_subject_of(twin, subject)->level == LEVEL_ORANGE) ||
+            exempt(c, EX_RED_FORESTALLED,
+                   past_of(c->twin, subject)->highest_level == LEVEL_ORANGE));
 }
 
 /* Checks whether the actor's changes have been reported with a row about the household or area
