@@ -419,6 +419,16 @@ static void follow_end_notice(const struct view *v, const struct sw_case *c, str
         m->end_notice_due = sw_zone_midnight(v->play->zone, today + 1) + 9 * 3600 * SW_SECOND;
 }
 
+/* Checks whether the subject of the case with this number has had a later case. */
+static bool has_successor(const struct sw_engine *e, uint32_t number)
+{
+    for (uint32_t i = 0; i < sw_case_count(e); i++) {
+        if (sw_case_number(e, i) == number)
+            return sw_subject_of(e, sw_case_at(e, i)->subject)->newest_case != i;
+    }
+    return false;
+}
+
 /* Checks whether the receiver of an alert may lack the notice that the case has ended. */
 static bool may_lack_end_notice(const struct view *v, const struct case_memory *m,
                                 struct sent *alert)
@@ -431,7 +441,8 @@ static bool may_lack_end_notice(const struct view *v, const struct case_memory *
         return true;
     if (cadre == SW_NONE) /* no notice is owed, even if the number comes back later */
         alert->is_forgotten = true;
-    return exempt(c, EX_ALERT_LAPSED, alert->is_forgotten) || v->engine->now <= m->end_notice_due;
+    return exempt(c, EX_ALERT_LAPSED, alert->is_forgotten) || v->engine->now <= m->end_notice_due ||
+           exempt(c, EX_NEWER_CASE, has_successor(v->engine, m->number));
 }
 
 static void check_ending(const struct view *v, const struct case_memory *m)
