@@ -199,7 +199,7 @@ static void evaluate_rule(struct sw_page *p, uint32_t rule)
     }
 }
 
-/* Prepares p->frame for the explained day. The function fired() then tells which rules count. */
+/* Prepares p->frame for the explained day. The function fired() then says which rules count. */
 static void begin_day(struct sw_page *p)
 {
     sw_frame_for(p->view, p->subject, &p->frame);
