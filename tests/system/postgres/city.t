@@ -34,7 +34,8 @@ is "$(limits shouwangd@.service)" "$(limits shouwangd.service)" "a hosted county
 # ---- the view ------------------------------------------------------------------------------------
 
 wait_for report_collapse 610902 21
-event undo house.lost household/H610902-21 null ',"reverses":"lost-21"' | sed s/e2e/yingji/ | post 应急局 >/dev/null
+# A merge closes that case, so the county has one that is closed and one that is open.
+event merge registry.household household/H610902-21 '{"into":"H610902-1"}' | on 610902 event publish - 2>>setup.log
 postgres county c610904 >/dev/null
 postgres sql -c "CALL city.add_county('610904', '新建县')" && postgres sql <"$examples/city.sql"
 ok $? "a county can be added before its first start, and city.sql can be run again"
