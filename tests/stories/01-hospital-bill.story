@@ -1,3 +1,7 @@
+# The departments have reported, and none of them knows of a visit to 张三. His yearly one is
+# therefore on the task list. The answer below ends that task, which is no step of the case.
+03-02 18:00  heartbeats
+
 # The README's first example. A hospital bill is most of what a family can raise in a year.
 # Orange asks the family's cadre and the village work team for a visit within five working days.
 03-03 09:00  event medical.bill person/H1 kind=inpatient self_paid=30000
