@@ -304,7 +304,8 @@ static uint32_t next_of(const struct sw_engine *e, const struct sw_case *c)
 
 /* ---- counting votes ----------------------------------------------------------------------- */
 
-void sw_case_stop_asking(struct sw_engine *e, uint32_t index)
+/* Stops asking informants, and turns the case into an alert that asks for a visit. */
+static void stop_asking(struct sw_engine *e, uint32_t index)
 {
     sw_case_by_engine(e, index, ON_NEEDS_HELP);
     sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
@@ -395,7 +396,7 @@ static void count_votes(struct sw_engine *e, uint32_t index)
         return;
     if (needs_visit(c, needed)) {
         explain_visit(e, index, needed);
-        sw_case_stop_asking(e, index);
+        stop_asking(e, index);
     } else if (sw_is_area(c->subject)) {
         const bool has_names = sw_vote_count(c, VOTE_NEEDY) > 0;
 

@@ -67,8 +67,6 @@ void sw_procedure_repeat(struct sw_engine *e, uint32_t index, bool is_other_fami
                          const char *why);
 /* Records in an open case, and in a task, that its household has ended. */
 void sw_case_note_ended(struct sw_engine *e, uint32_t index);
-/* Stops asking informants, and turns the case into an alert that asks for a visit. */
-void sw_case_stop_asking(struct sw_engine *e, uint32_t index);
 /* Returns, in Chinese, why the household has ended. The text is valid until the next input. */
 const char *sw_why_ended(struct sw_engine *e, uint32_t household);
 /* Returns a Chinese text with the subject's level, its score and the labels of the rules that cause

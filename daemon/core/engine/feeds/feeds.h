@@ -250,9 +250,6 @@ struct sw_pending_person {
 
 /* Returns the number of an event's person, which "pending.drop" takes too. It is never 0. */
 uint64_t sw_pending_person_number(const struct sw_pending_event *p);
-/* Checks whether the event waits to learn whose identity number the pseudonym `idno` is. */
-bool sw_pending_awaits_idno(struct sw_engine *e, const struct sw_pending_event *p,
-                            struct sw_str idno);
 /* Checks whether `number` is that of the event, of its person, or of its entry in `match list`. */
 bool sw_pending_has_number(const struct sw_engine *e, const struct sw_pending_event *p,
                            uint64_t number);

@@ -33,12 +33,6 @@ static uint64_t hash_of(struct sw_engine *e, struct sw_str a, struct sw_str b)
     return hash == 0 ? 1 : hash;
 }
 
-bool sw_pending_awaits_idno(struct sw_engine *e, const struct sw_pending_event *p,
-                            struct sw_str idno)
-{
-    return idno.n > 0 && p->waits == hash_of(e, SW_STR(SW_IDNO_SUBJECT), idno);
-}
-
 bool sw_pending_read(struct sw_engine *e, const struct sw_pending_event *p, struct sw_envelope *env)
 {
     struct sw_err err;
