@@ -132,11 +132,18 @@ static void raise_peak_level(struct sw_engine *e, uint32_t index, uint8_t level)
         sw_case_edit(e, index)->peak_level = level;
 }
 
+static bool is_same(const struct sw_duty *a, const struct sw_duty *b)
+{
+    return a->raised == b->raised && a->since == b->since && a->allowed == b->allowed &&
+           a->paused == b->paused && a->stages_done == b->stages_done && a->pace == b->pace &&
+           a->level == b->level && a->is_announced == b->is_announced;
+}
+
 static void put(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind, struct sw_duty d)
 {
     if (kind != DUTY_STEP)
         raise_peak_level(e, index, d.level);
-    if (memcmp(&sw_case_at(e, index)->duty[kind], &d, sizeof(d)) != 0)
+    if (!is_same(&sw_case_at(e, index)->duty[kind], &d))
         *sw_duty_edit(e, index, kind) = d;
 }
 
