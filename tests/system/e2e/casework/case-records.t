@@ -34,7 +34,7 @@ clock_at "2026-12-18 10:00"
 bill late 2026-12-12 30000 | send
 is "$(days)" "12-12* 12-01 12-10" "a large bill that is reported after the visit is new, whatever its day"
 bill lower 2026-12-13 200 ',"reverses":"late"' | send
-is "$(days)" "12-01 12-10 12-13" "a corrected bill is replaced"
+is "$(days)" "12-13* 12-01 12-10" "a corrected bill is replaced, and is new while its visit is owed"
 
 {
     report flood 2026-12-14 house.lost '{"cause":"flood","damage":"collapsed"}'
