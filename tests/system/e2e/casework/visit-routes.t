@@ -51,7 +51,7 @@ like "$(shouwang report visits --from 2026-03-03 --until 2026-03-02 2>&1)" "must
 
 deny() { shouwang case act 101 not_true --reason 已有保障 --by "$1" >>"$work/act.log"; }
 deny C5
-clock_at "2026-03-10 10:00"
+clock_at "2026-03-10 09:00" # the daemon would distrust a jump of over a week
 deny C4
 is "$(routes --area 远山镇)" "1/0/0 0/0/0 0/0/0" "confirming a denial is no visit"
 confirm 100
