@@ -584,7 +584,8 @@ void sw_case_note_withdrawal_sent(struct sw_engine *e, uint32_t index);
 bool sw_case_can_withdraw(const struct sw_engine *e, const struct sw_case *c);
 /* Checks whether the case was opened, or last had news, at most this many days ago. */
 bool sw_case_is_recent(const struct sw_engine *e, const struct sw_case *c, int64_t days);
-/* Ends such a case, with `why` as the text of its step, and notifies those who have heard of it. */
+/* Closes a case for which sw_case_can_withdraw() holds, and notifies the people who were alerted.
+ * `why` is written into the case's record. */
 void sw_case_withdraw(struct sw_engine *e, uint32_t index, struct sw_str why);
 /* Checks whether the case was closed as withdrawn, because its causes were retracted. */
 bool sw_case_is_withdrawn(const struct sw_case *c);

@@ -313,7 +313,8 @@ static struct sw_duty new_step(struct sw_engine *e, const struct sw_case *c)
 {
     static const struct sw_term unlimited;
     const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
-    /* A second opinion or a ruling takes the place of a visit, and is as urgent as that was. */
+    /* While the case waits for a second person to confirm or decide a visit's result, it keeps the
+     * time limit of its highest level, even if the level has fallen since. */
     const bool replaces_visit = st->waits && c->peak_level > c->level;
     const uint8_t level = replaces_visit ? c->peak_level : sw_case_level(c);
     const struct sw_term *term = &st->time[replaces_visit ? level : c->level];

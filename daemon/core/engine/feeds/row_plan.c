@@ -155,7 +155,8 @@ static struct sw_str retraction_of(const struct row *r, const struct sw_found_ve
     return sw_buf_move(&text, r->arena);
 }
 
-/* Retracts the versions that count, except the one with the key `spared`. */
+/* Retracts the stored versions of a table's row that are still in effect, except the one whose
+ * event has the key `spared`. */
 static void retract_others(struct row *r, uint64_t spared, bool is_refund)
 {
     for (uint32_t i = r->newest; i != SW_NONE && r->plan.n < SW_ROW_EVENTS_MAX - 1;

@@ -1,4 +1,4 @@
-/* author.c - knows whose act the current input is. */
+/* author.c - identifies the account and the person who sent the current input. */
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/review_items.h"
 #include "core/model/imported.h"

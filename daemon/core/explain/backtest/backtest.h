@@ -32,7 +32,7 @@ struct sw_recorded_case {
 /* Creates an empty collection. The workflow of `rules`, which is borrowed, gives the names of the
  * recorded states their meaning. */
 struct sw_outcomes *sw_outcomes_new(const struct sw_ruleset *rules);
-/* Adds a case, and returns the value under which its steps are to be added. */
+/* Adds a case. Returns the handle that sw_outcomes_add() takes with each of its steps. */
 struct sw_recorded_case sw_outcomes_case(struct sw_outcomes *o, const struct sw_case_row *c);
 /* Adds a step, with its parsed data or NULL. Steps must be added in the order of the record. */
 void sw_outcomes_add(struct sw_outcomes *o, struct sw_recorded_case c,

@@ -19,7 +19,8 @@ struct sw_area_step {
     sw_day opened; /* the day on which the case was opened */
 };
 
-/* What is recorded about one household or area. The lists are in order of time. */
+/* The history of one household or area, as read from the stored cases. Each list is oldest first.
+ */
 struct sw_subject_record {
     SW_ROWS(struct sw_need) needs;      /* only for a household */
     SW_ROWS(struct sw_area_step) steps; /* only for an area */

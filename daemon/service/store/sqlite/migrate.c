@@ -98,7 +98,7 @@ static enum sw_code run_step(struct sw_db *db, const struct sw_migration *step, 
     return rc;
 }
 
-/* Runs those of the `n` steps that lead beyond `version`. */
+/* Runs the migrations among the `n` in `steps` that are newer than the schema version `version`. */
 static enum sw_code run_steps(struct sw_db *db, const struct sw_migration *steps, size_t n,
                               int64_t version, struct sw_err *err)
 {
