@@ -123,38 +123,3 @@ groups:
         for: 1d
         labels: {severity: ticket}
         annotations: {summary: "calendar.yaml 缺下一年的节假日，期限暂按法定节假日算"}
-
-  # 分发器（见手册“分发器”）。抓取任务叫 shouwang-route，地址是 route.yaml 的 listen。
-  - name: shouwang-route
-    rules:
-      - alert: ShouwangRouterDown
-        expr: up{job="shouwang-route"} == 0
-        for: 2m
-        labels: {severity: page}
-        annotations: {summary: "分发器没有应答：systemctl status shouwang-route"}
-      - alert: ShouwangRouterNotReady
-        expr: shouwang_route_ready == 0
-        for: 1m
-        labels: {severity: page}
-        annotations: {summary: "分发器连不上数据库、队列满了或者缺摘要，部门的报送被退回"}
-      - alert: ShouwangRouterQueueFilling
-        expr: shouwang_route_queued_events > ignoring(county) group_left shouwang_route_queue_limit_events / 2
-        labels: {severity: page}
-        annotations: {summary: "分发器的队列用了一半：恢复停了的县，或者加大 queue_events"}
-      - alert: ShouwangRouterCountyBehind
-        expr: shouwang_route_queue_age_seconds{county!="unclaimed"} > 900
-        labels: {severity: page}
-        annotations: {summary: "县 {{ $labels.county }} 的事件等了一刻钟：journalctl -u shouwang-route"}
-      - alert: ShouwangRouterHashesMissing
-        expr: shouwang_route_hashes_known == 0
-        for: 10m
-        labels: {severity: page}
-        annotations: {summary: "取不到县 {{ $labels.county }} 的摘要，定不了归属的事件都被退回"}
-      - alert: ShouwangRouterRefusedLate
-        expr: increase(shouwang_route_refused_late_total[1d]) > 0
-        labels: {severity: ticket}
-        annotations: {summary: "县 {{ $labels.county }} 拒收了补送的事件，部门不知道：shouwang event rejected"}
-      - alert: ShouwangRouterSetAside
-        expr: shouwang_route_set_aside_events > 0
-        labels: {severity: ticket}
-        annotations: {summary: "分发器搁置了送不出去的事件：journalctl -u shouwang-route -p err"}

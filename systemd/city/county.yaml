@@ -7,7 +7,9 @@ database:
   password_file: secrets/db.password
 intake:
   router: ["ipc:///run/shouwang-610901/events"]
-  feeds: # 分发器代各部门报送时用的令牌，由 shouwang-add-county 填写
+  # 部门给这个县单开的发布端
+  # sub:
+  #   - {connect: "tcp://10.0.0.8:6001", feed: 医保局, key: "它的公钥", key_file: secrets/endpoint.key}
 http:
   listen: 0.0.0.0:8001 # 不加密：用防火墙只许 HAProxy 和监控的机器连接，pages 的端口也一样
 pages:

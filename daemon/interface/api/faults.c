@@ -13,14 +13,12 @@
 #include "interface/api/backups.h"
 #include "interface/api/links.h"
 #include "service/config/config.h"
-#include "service/store/query.h"
 #include <stdlib.h>
 #include <sys/statvfs.h>
 
 #define MINUTE (60 * SW_SECOND)
 #define HOUR   (60 * MINUTE)
-/* Refusals of credentials are one fault while they are less than this apart. A router retries a
- * refused request every minute. */
+/* Refusals of credentials are one fault while they are less than this apart. */
 #define REFUSALS_APART (10 * MINUTE)
 #define FULL_PATIENCE  (5 * MINUTE)
 #define NO_NAME        SW_STR("-")
@@ -48,7 +46,6 @@ struct sw_fault_watch {
 
     sw_time started, slow_check_at; /* uptimes */
     sw_time stopped_at;             /* when the daemon last ran, until that has been reported */
-    sw_day router_until;            /* the last day of the routers' lookup tokens, or 0 */
     uint64_t refusals;
     sw_time refused_at;
 
@@ -129,49 +126,11 @@ static void check_credentials(struct sw_fault_watch *w)
         }
         check_expiry(w, all->at[i].feed, until);
     }
-    if (w->router_until != 0)
-        check_expiry(w, SW_STR("市级转发"), w->router_until);
     if (all->unknown + all->expired != w->refusals)
         w->refused_at = w->uptime;
     w->refusals = all->unknown + all->expired;
     if (w->refusals > 0 && w->uptime - w->refused_at < REFUSALS_APART)
         see(w, SW_FAULT_UNAUTHORIZED, NO_NAME);
-}
-
-struct token_search {
-    struct sw_fault_watch *watch;
-    struct sw_intern revoked;
-};
-
-static void note_token(void *ctx, const struct sw_audit_row *row)
-{
-    struct token_search *s = ctx;
-    struct sw_arena *arena = &s->watch->arena;
-    struct sw_json *data;
-    sw_day until;
-
-    if (sw_str_is(row->kind, "token_revoked"))
-        sw_intern_add(&s->revoked, row->subject);
-    else if (sw_intern_find(&s->revoked, row->subject) == SW_NONE &&
-             sw_json_parse(arena, sw_arena_str(arena, row->data), &data, NULL) == SW_OK &&
-             sw_str_has(sw_json_text(data, "allow"), "register hashes") &&
-             sw_date_parse(sw_json_text(data, "last_day"), &until) &&
-             until > s->watch->router_until)
-        s->watch->router_until = until;
-}
-
-static void find_router_tokens(struct sw_fault_watch *w)
-{
-    static const char *const kinds[] = {"token_revoked", "token"};
-    struct token_search search = {.watch = w};
-    struct sw_err err;
-    struct sw_query *q = sw_api_database(w->api, &err);
-
-    w->router_until = 0;
-    for (size_t i = 0; q != NULL && i < SW_COUNTOF(kinds); i++)
-        sw_query_audit(q, &(struct sw_audit_row){.kind = sw_str(kinds[i])}, 1000, note_token,
-                       &search, &err);
-    sw_intern_free(&search.revoked);
 }
 
 static void check_machine(struct sw_fault_watch *w, const struct sw_service_counts *counts)
@@ -339,7 +298,6 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int revents)
     w->has_warned = false;
     if (w->uptime >= w->slow_check_at) {
         w->slow_check_at = w->uptime + MINUTE;
-        find_router_tokens(w);
         if (counts.clock_off == 0)
             write_heartbeat(w);
     }

@@ -81,9 +81,7 @@ static void put_literal_schemas(struct sw_jw *w)
             "refused": {"type": "integer"},
             "outdated": {"type": "integer", "description": "Rows that have a newer version."},
             "waiting": {"type": "integer", "description": "Their subject is not registered yet."},
-            "warning": {"type": "string", "description": "What was ignored in a stored event."},
-            "queued": {"type": "integer", "description": "From a router: to be delivered later."},
-            "shared": {"type": "integer", "description": "From a router: of several counties."}}});
+            "warning": {"type": "string", "description": "What was ignored in a stored event."}}});
     PUT_JSON(w, "IntakeProblem", {"type": "object", "additionalProperties": false,
         "required": ["type", "title", "status", "code", "detail"],
         "properties": {

@@ -10,7 +10,6 @@
     NOUN(gateway)                                                                                  \
     NOUN(kit)                                                                                      \
     NOUN(message)                                                                                  \
-    NOUN(route)                                                                                    \
     NOUN(rules)                                                                                    \
     NOUN(schema)
 
@@ -42,7 +41,6 @@ const struct cli_noun cli_nouns[] = {
     {"gateway", N_("The services that carry messages"), NULL},
 
     {"event", N_("Sending data, and inputs that wait or were rejected"), N_("Data")},
-    {"route", N_("Share a province's data among its counties"), NULL},
     {"upload", N_("Spreadsheets on their way into the log"), NULL},
     {"register", N_("The register of areas, households and persons"), NULL},
     {"change", N_("Updates for another system's copy of the data"), NULL},

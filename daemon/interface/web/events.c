@@ -97,7 +97,8 @@ void sw_events_send_problem(struct sw_exchange *x, int status, const char *detai
     sw_events_send_object(x, status, &w);
 }
 
-bool sw_events_check_method(struct sw_exchange *x, struct sw_str asked, const char *method)
+/* Checks that a request uses `method`. Otherwise responds with 405 and returns false. */
+static bool check_method(struct sw_exchange *x, struct sw_str asked, const char *method)
 {
     if (sw_str_is(asked, method))
         return true;
@@ -162,7 +163,8 @@ static void turn_soon(void *ctx)
     ev_timer_start(endpoint->conf.loop, &endpoint->turn);
 }
 
-int sw_events_status_of(enum sw_refusal why)
+/* Returns the HTTP status for a body that sw_post_read() has refused as a whole. */
+static int status_of(enum sw_refusal why)
 {
     if (why == SW_REFUSED_UNKNOWN_TYPE)
         return 415;
@@ -184,7 +186,7 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
     if (a->kind == SW_ACK_STORED && a->text.n > 0 && r->warning.n == 0)
         r->warning = sw_arena_str(&r->posted.arena, a->text);
     if (a->kind == SW_ACK_LATER || r->why != SW_ACCEPTED)
-        fail_request(r, a->kind == SW_ACK_LATER ? 503 : sw_events_status_of(r->why),
+        fail_request(r, a->kind == SW_ACK_LATER ? 503 : status_of(r->why),
                      sw_arena_str(&r->posted.arena, a->text).p);
     else if (a->kind == SW_ACK_REFUSED)
         add_error(r, token % SW_POSTED_MAX, a);
@@ -373,7 +375,7 @@ static const struct sw_feed *admit(struct sw_events *endpoint, struct sw_exchang
     struct sw_str name;
     struct sw_err err;
 
-    if (!sw_events_check_method(x, asked, method))
+    if (!check_method(x, asked, method))
         return NULL;
     name = sw_credentials_feed(endpoint->conf.credentials, endpoint->conf.service,
                                token.n > 0 ? SW_TOKEN : SW_CERTIFICATE, shown,
@@ -456,7 +458,8 @@ static void put_time(struct sw_jw *w, const char *key, sw_time at, bool is_known
         sw_jw_raw(w, SW_STR("null"));
 }
 
-void sw_events_put_restore(struct sw_jw *w, sw_time restored, sw_time resend_from)
+/* Writes the members "restored" and "send_again_from". Both are null if `restored` is 0. */
+static void put_restore(struct sw_jw *w, sw_time restored, sw_time resend_from)
 {
     put_time(w, "restored", restored, restored != 0);
     put_time(w, "send_again_from", resend_from, restored != 0);
@@ -483,7 +486,7 @@ static void on_last(void *ctx, struct sw_exchange *x, const struct sw_http_incom
         sw_jw_object(&w);
         sw_jw_member(&w, "feed", feed->name);
         sw_jw_member(&w, "source", feed->source);
-        sw_events_put_restore(&w, restored, sw_engine_resend_from(e));
+        put_restore(&w, restored, sw_engine_resend_from(e));
         sw_jw_member(&w, "missing",
                      sw_service_missing(endpoint->conf.service, feed->name, sw_buf_view(&source)));
         sw_events_send_object(x, 200, &w);

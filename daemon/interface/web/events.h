@@ -30,20 +30,14 @@ struct sw_events *sw_events_open(struct sw_httpd *server, const struct sw_events
  * service is closed and the server is stopped. */
 void sw_events_close(struct sw_events *d);
 
-/* ---- responses, which the router's endpoint shares ---------------------------------------- */
+/* ---- responses, which posted_rows.c shares ------------------------------------------------ */
 
 /* Writes the members of an RFC 9457 problem to `w`, and sets the header that its status needs. */
 void sw_events_put_problem(struct sw_jw *w, struct sw_exchange *x, int status,
                            struct sw_str detail);
-/* Writes the members "restored" and "send_again_from". Both are null if `restored` is 0. */
-void sw_events_put_restore(struct sw_jw *w, sw_time restored, sw_time resend_from);
 /* Closes the open object of `w`, sends it as the response, and frees the writer's buffer. */
 void sw_events_send_object(struct sw_exchange *x, int status, struct sw_jw *w);
 /* Sends an RFC 9457 problem as the response. */
 void sw_events_send_problem(struct sw_exchange *x, int status, const char *detail);
-/* Checks that a request uses `method`. Otherwise responds with 405 and returns false. */
-bool sw_events_check_method(struct sw_exchange *x, struct sw_str asked, const char *method);
-/* Returns the HTTP status for a body that sw_post_read() has refused as a whole. */
-int sw_events_status_of(enum sw_refusal why);
 
 #endif

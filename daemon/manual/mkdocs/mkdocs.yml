@@ -70,7 +70,6 @@ nav:
       - operation/postgresql.md
   - 市级托管:
       - city/hosting.md
-      - city/router.md
   - 合规:
       - compliance/security.md
       - compliance/policy.md

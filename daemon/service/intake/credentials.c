@@ -70,7 +70,6 @@ void sw_credentials_read(struct sw_credentials *out, const struct sw_yaml *feeds
 
 static sw_day county_day(const struct sw_service *service)
 {
-
     return sw_zone_day(sw_ruleset_schema(sw_engine_rules(sw_service_engine(service)))->zone,
                        sw_service_now(service));
 }
@@ -78,13 +77,6 @@ static sw_day county_day(const struct sw_service *service)
 struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_service *service,
                                   enum sw_credential_kind kind, struct sw_str shown,
                                   struct sw_str from, struct sw_err *err)
-{
-    return sw_credentials_check(all, county_day(service), kind, shown, from, err);
-}
-
-struct sw_str sw_credentials_check(struct sw_credentials *all, sw_day today,
-                                   enum sw_credential_kind kind, struct sw_str shown,
-                                   struct sw_str from, struct sw_err *err)
 {
     /* A client's token is compared with the configured ones by its SHA-256 digest, so that the time
      * taken reveals nothing about them. */
@@ -100,7 +92,7 @@ struct sw_str sw_credentials_check(struct sw_credentials *all, sw_day today,
         sw_fail(err, SW_ENOTFOUND, _("no feed has this credential; ask the county for one"));
         return SW_STR("");
     }
-    if (c->until == SW_DAY_NEVER || today <= c->until)
+    if (c->until == SW_DAY_NEVER || county_day(service) <= c->until)
         return c->feed;
     all->expired++;
     sw_date_format(c->until, day);

@@ -52,10 +52,6 @@ void sw_credentials_read(struct sw_credentials *out, const struct sw_yaml *feeds
 struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_service *service,
                                   enum sw_credential_kind kind, struct sw_str shown,
                                   struct sw_str from, struct sw_err *err);
-/* Works like sw_credentials_feed() in a process without a county, on the day `today`. */
-struct sw_str sw_credentials_check(struct sw_credentials *all, sw_day today,
-                                   enum sw_credential_kind kind, struct sw_str shown,
-                                   struct sw_str from, struct sw_err *err);
 
 /* ---- CURVE keys, written as 40 characters of Z85 ------------------------------------------ */
 

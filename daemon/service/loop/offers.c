@@ -151,8 +151,8 @@ static enum sw_verdict apply_offer(struct sw_service *p, const struct sw_offer *
 
 static bool is_table_row(const struct sw_offer *o)
 {
-    /* A voided row counts as skipped, so its reversal is offered without a line. The router sends
-     * rows as a feed's events. */
+    /* A voided row counts as skipped, so its reversal is offered without a line. A feed may
+     * also send rows as events, under the source of its tables. */
     return o->kind == SW_IN_EVENT && (o->is_row || sw_json_get(o->tree, SW_ROW_VOID) != NULL ||
                                       (o->feed.n > 0 && o->rejected == 0 &&
                                        sw_str_starts(o->event.source, SW_STR(SW_TABLE_SOURCE))));

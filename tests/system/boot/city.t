@@ -76,12 +76,16 @@ follow city/hosting 4
 becomes "standing by" "the second machine stands by" state 610901
 [ $failed -eq 0 ] || exit 1 # everything below would only time out
 
+inside 'systemctl stop shouwangd@610901' # so that it does not take over during the restart below
 on a
 for code in 610901 610902; do
     mkdir "$machine/srv/$code"
     "$top/tests/system/city/province.pl" register $code 20 "$machine/srv/$code"
     county $code "event import /srv/$code" >>"$work/import.log"
-    runs "shouwang-add-county $code 县" "with a register, $code joins the router"
+    digest=$(printf "token-$code" | sha256sum | cut -c-64)
+    sed -i "/^intake:/a\\  feeds: {应急局: [{token_sha256: \"$digest\", until: $(date -d '30 days' +%F)}]}" \
+        "$machine/etc/shouwang-$code/shouwang.yaml"
+    runs "systemctl restart shouwangd@$code" "county $code restarts with a department's token"
 done
 everything() {
     inside 'find /etc/shouwang-* /etc/haproxy /var/lib/shouwang-*/shouwang.key -type f | sort | xargs md5sum
@@ -95,20 +99,18 @@ on b
 follow city/hosting 4
 runs 'shouwang-add-county 610902 --from 10.0.0.11' "the second county gets its standby"
 
-# ---- the router, on the second machine -----------------------------------------------------------
+# ---- a department's events, through the second machine's HAProxy ---------------------------------
 
-runs 'digest=$(shouwang feed keygen --token /srv/token)
-    echo "feeds: {应急局: [{token_sha256: \"$digest\", until: $(date -d "30 days" +%F)}]}" >>/etc/shouwang-route/route.yaml
-    systemctl enable --now shouwang-route' "the router starts"
 collapse() { # collapse HOUSEHOLD: reports a collapsed house, as a department does
+    local code=${1:1:6}
     event "lost-$1" house.lost "household/$1" '{"cause":"flood","damage":"collapsed"}' | sed s/e2e/yingji/ |
         nsenter -t "${init_of[b]}" -n curl -fsS --noproxy '*' --cacert "$work/city.crt" --json @- \
-            --resolve sw.example.gov.cn:8443:10.0.0.12 -H "Authorization: Bearer $(<"$work/b/srv/token")" \
-            https://sw.example.gov.cn:8443/events
+            --resolve sw.example.gov.cn:8443:10.0.0.12 -H "Authorization: Bearer token-$code" \
+            https://sw.example.gov.cn:8443/$code/events
 }
 cases() { county "$1" 'case list --level red --format json' | jq -r '[.items[].household.id] | sort | join(" ")'; }
 wait_for collapse H610901-1 && wait_for collapse H610902-1
-passes $? "it takes a department's events"
+passes $? "each county takes a department's events"
 on a
 becomes H610901-1 "the first county gets its own" cases 610901
 becomes H610902-1 "and so does the second" cases 610902

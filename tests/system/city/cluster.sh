@@ -9,10 +9,10 @@ PATH=$pg_bin:$PATH
 database_setting() { # database_setting URL: prints the line for add_county
     echo "database: {url: \"$1\", password_file: $pg/password, takeover_seconds: ${takeover_seconds:-$patience}}"
 }
-add_hosted_county() { # add_hosted_county CODE HOUSEHOLDS: adds a county on the server $pg
+add_hosted_county() { # add_hosted_county CODE HOUSEHOLDS [SETTING]: adds a county on the server $pg
     local url=$(postgres county "c$1")?connect_timeout=$patience
     database[$1]=$url#$pg/password
-    add_county "$1" "$2" "$(database_setting "$url")"
+    add_county "$1" "$2" "$(database_setting "$url")"$'\n'"${3:-}"
 }
 
 configure_standby() { # configure_standby CODE
@@ -32,7 +32,7 @@ make_certificate() {
 # to 610903. From then on, url_of leads through it.
 start_haproxy() {
     local edits="" n
-    port[haproxy]=$(free_ports 1) port[pages]=$(free_ports 1) port[router]=$(free_ports 1)
+    port[haproxy]=$(free_ports 1) port[pages]=$(free_ports 1)
     [ -e server.crt ] || make_certificate
     cat server.crt server.key >server.pem
     for n in 1 2 3; do
@@ -41,16 +41,16 @@ start_haproxy() {
     for n in 1 2 3; do
         sed "s/610901/61090$n/; s/\b\([89]\)001\b/\100$n/g; s/127.0.0.1:7001/127.0.0.$n:7001/" "$examples/county.cfg"
     done >counties.cfg
-    sed "$edits s/10.0.0.1[12]/127.0.0.1/; s/:7490/:${port[router]}/; s/:7001/:${port[pages]}/
+    sed "$edits s/10.0.0.1[12]/127.0.0.1/; s/:7001/:${port[pages]}/
          s/:8443/127.0.0.1:${port[haproxy]}/; s,/etc/haproxy/shouwang.pem,server.pem,
          /^ *\(user\|group\|maxconn\) /d" "$examples/haproxy.cfg" counties.cfg >haproxy.cfg
     spawn haproxy haproxy -db -n 200 -f haproxy.cfg
-    url_of() { echo "https://localhost:${port[haproxy]}/$1" | sed 's,/router$,,'; }
+    url_of() { echo "https://localhost:${port[haproxy]}/$1"; }
     export CURL_CA_BUNDLE=$work/server.crt
-    wait_for curl -s "$(url_of router)"
+    wait_for curl -s "$(url_of 610901)"
 }
 
-# start_city HOUSEHOLDS: starts PostgreSQL, three counties with standbys, HAProxy and the router.
+# start_city HOUSEHOLDS: starts PostgreSQL, three counties with standbys, and HAProxy.
 counties=(610901 610902 610903)
 start_city() {
     local names=(平川县 青岭县 云溪县) i
@@ -62,18 +62,14 @@ start_city() {
         postgres sql -c "CALL city.add_county('${counties[i]}', '${names[i]}')" || exit 1
     done
     start_haproxy
-    write_routes "${counties[@]}"
-    echo "ca_file: server.crt" >>route.yaml
-    add_queue
-    start_router
 }
 view() { postgres sql -U grafana "${@:2}" -c "$1"; } # view SQL [PSQL_OPTION…]
 
-# report_collapse CODE N: reports through the router that a household's house has collapsed, which
-# raises a red alert. Fails unless the event is acknowledged.
+# report_collapse CODE N: reports over HTTP that a household's house has collapsed, which raises a
+# red alert. Fails unless the event is acknowledged.
 report_collapse() {
-    [ "$(event "lost-$2" house.lost "household/H$1-$2" '{"cause":"flood","damage":"collapsed"}' |
-        sed s/e2e/yingji/ | post 应急局)" = 202 ]
+    event "lost-$2" house.lost "household/H$1-$2" '{"cause":"flood","damage":"collapsed"}' | sed s/e2e/yingji/ |
+        curl -fs -o /dev/null -H "Authorization: Bearer $(<"$1.token")" --json @- "$(url_of "$1")/events"
 }
 
 texts() { # prints the id, phone and text of each message that has reached the gateway

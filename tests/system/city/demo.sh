@@ -1,9 +1,9 @@
 #!/bin/bash
-# demo.sh - `make demo-city`: three counties with standbys on one PostgreSQL server, behind HAProxy
-# and the router. Everything runs on loopback, and is removed at the end.
+# demo.sh - `make demo-city`: three counties with standbys on one PostgreSQL server, behind HAProxy.
+# Everything runs on loopback, and is removed at the end.
 . "$(dirname "$0")/cluster.sh"
 
-households=${HOUSEHOLDS:-500} rows=${ROWS:-6000}
+households=${HOUSEHOLDS:-500} bills=${BILLS:-2000}
 say() { printf '\n== %s\n' "$*"; }
 show_counties() {
     view "SELECT county, county_name AS name, active, standbys,
@@ -12,16 +12,19 @@ show_counties() {
 }
 alert() { wait_for report_collapse "$@" && wait_for text_about "$@" && text_about "$@" | sed 's/^/SMS to /' || exit 1; }
 
-say "Starting PostgreSQL, three counties of $households households with standbys, HAProxy and the router"
+say "Starting PostgreSQL, three counties of $households households with standbys, and HAProxy"
 start_city "$households"
 show_counties
 
-say "The province's health insurance sends one list of $rows bills: shouwang route 医保结算.csv"
-province bills "$rows" "$households" . "${counties[@]}" >医保结算.csv
-route 医保结算.csv && [ -z "$(misrouted "${counties[@]}")" ] || exit 1
-echo "Checked: each county has exactly its own rows, and none has a townsperson's."
+say "The province's health insurance publishes $bills bills for each county, on that county's own ZeroMQ socket"
+start_publisher "${counties[@]}"
+publish_bills 1 "$bills" "$households" "${counties[@]}"
+for code in "${counties[@]}"; do
+    wait_for prints "1-$bills" bills_in "$code" || exit 1
+    echo "County $code has stored its bills $(bills_in "$code")."
+done
 
-say "The province's emergency office reports a collapsed house. The router finds it in 平川县"
+say "The emergency office reports a collapsed house to 平川县, over HTTPS"
 alert 610901 7
 
 say "kill -9 on the active daemon of 平川县. A second house collapses"
@@ -35,4 +38,4 @@ say "The killed daemon is started again, and becomes the standby"
 start_node 610901
 wait_for prints 3 view "SELECT sum(standbys) FROM city.counties"
 show_counties
-printf '\nTo set this up for a city, read daemon/manual/city/hosting.md.\n'
+printf '\nTo set this up for a city, read daemon/guide/postgresql.md.\n'

@@ -28,7 +28,7 @@ send_load() {
         for ((i = n; i < n + 5; i++)); do
             event "lost-$i" house.lost "household/H$code-$i" '{"cause":"flood","damage":"collapsed"}'
         done | sed 's/e2e/yingji/; 1s/^/[/; $!s/$/,/; $s/$/]/' >batch
-        until curl -fs -m 10 -o /dev/null -H "Authorization: Bearer $(<tokens/$code/应急局)" --json @batch "$url"; do
+        until curl -fs -m 10 -o /dev/null -H "Authorization: Bearer $(<$code.token)" --json @batch "$url"; do
             sleep 0.5
         done
         seq -f "H$code-%.0f" $n $((n + 4)) >>acknowledged

@@ -1,18 +1,15 @@
 #!/usr/bin/perl
-# province.pl - generates the registers of invented counties, and a provincial list of bills.
+# province.pl - generates the registers of invented counties, and their medical bills.
 #
 #     province.pl register CODE HOUSEHOLDS FOLDER       writes a county's register
-#     province.pl idno CODE PERSON…                     prints identity numbers
-#     province.pl bills ROWS HOUSEHOLDS FOLDER CODE…    prints the list
+#     province.pl bills FIRST LAST HOUSEHOLDS CODE…     prints the lines for publisher.py
 #
-# Household n has the persons 2n - 1 and 2n. An identity number does not begin with the code of its
-# county. Half of the bills are about townspeople, whom no county has registered. A bill's total is
-# 100 yuan plus its row number in fen, and FOLDER/CODE.expected lists the rows of each county.
-# FIRST_ROW continues the numbering of an earlier list.
+# Household n has the persons 2n - 1 and 2n. Each county gets the bills from FIRST to LAST, which are
+# their sequence numbers. They are too small to raise an alert.
 use v5.30;
 use warnings;
 
-use constant { PER_VILLAGE => 200, PER_CADRE => 5, TOWN => 0 };
+use constant { PER_VILLAGE => 200, PER_CADRE => 5 };
 
 sub idno {
     my ($code, $person) = @_;
@@ -51,23 +48,16 @@ sub register {
 }
 
 sub bills {
-    my ($rows, $n, $folder, @codes) = @_;
-    my $first = $ENV{FIRST_ROW} // 1;
-    my %expected;
+    my ($first, $last, $n, @codes) = @_;
 
-    srand 1;
-    say '结算单号,身份证号,结算日期,医疗类别,医疗费总额,个人负担';
-    for my $row ($first .. $first + $rows - 1) {
-        my ($code, $person) = $row % 2 ? ($codes[rand @codes], 1 + int rand 2 * $n) : (TOWN, $row);
-
-        printf "JS%d,%s,2026-11-%02d,普通门诊,%.2f,30\n", $row, idno($code, $person), 1 + $row % 20,
-            100 + $row / 100;
-        push $expected{$code}->@*, $row;
+    for my $number ($first .. $last) {
+        printf '%s {"specversion":"1.0","id":"JS-%s-%d","source":"yibao","sequence":"%d",'
+            . '"type":"medical.bill","subject":"person-idno/%s",'
+            . '"data":{"kind":"outpatient","self_paid":1}}' . "\n",
+            $_, $_, $number, $number, idno($_, 1 + $number % (2 * $n)) for @codes;
     }
-    write_lines("$folder/$_.expected", ($expected{$_} // [])->@*) for @codes;
 }
 
-my %commands = (register => \&register, bills => \&bills,
-                idno => sub { my $code = shift; say idno($code, $_) for @_ });
+my %commands = (register => \&register, bills => \&bills);
 my $command = $commands{shift // ''} or die "province.pl: the commands are listed in this file\n";
 $command->(@ARGV);

@@ -12,20 +12,14 @@ becomes 401 "a county's endpoint is reachable over TLS" status "$(url_of 610901)
 is "$(for path in metrics api/v1/status in/../metrics; do status "$(url_of 610901)/$path"; done)" 404404404 \
     "its metrics and status are not"
 wait_for report_collapse 610901 1 && wait_for report_collapse 610902 1 && wait_for text_about 610901 1
-ok $? "an event passes HAProxy, the router and HAProxy again, and raises an alert"
+ok $? "an event passes HAProxy, and raises an alert"
 stop 610901 KILL
 wait_for report_collapse 610901 11 && wait_for text_about 610901 11
 ok $? "after kill -9, the same address leads to the standby"
 becomes 200 "so does the address for the pages" status "http://127.0.0.1:${port[pages]}/-/healthy"
 
-sed "s,sw.example.gov.cn:8443,localhost:${port[haproxy]},; s,/usr/share/shouwang/,,; s/^# ca_file: [^ ]*/ca_file: server.crt/" \
-    "$examples/route.yaml" | sed '/^  "610901"/{p; s/610901/610902/gp; s/610902/610903/g}' >route.yaml
-province bills 60 40 . "${counties[@]}" >bills.csv
-route bills.csv >>setup.log 2>&1
-is "$? $(misrouted "${counties[@]}")" "0 " "the shipped route.yaml distributes a table"
-
 mkdir secrets && cp password secrets/db.password
-sed 's,^data: [^ ]*,data: 610901/data,; /^  feeds:/d' "$examples/county.yaml" >county.yaml
+sed 's,^data: [^ ]*,data: 610901/data,' "$examples/county.yaml" >county.yaml
 "$build/shouwangd" --config county.yaml --check-config 2>>setup.log
 ok $? "the shipped county.yaml is valid"
 limits() { sed -n '/^#/d; /^NoNewPrivileges/,$p' "$top/systemd/$1"; }

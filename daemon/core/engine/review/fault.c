@@ -12,7 +12,7 @@ static const struct {
     [SW_FAULT_CLOCK] = {"clock", "服务器时钟", "可能不准，核对以前时限和催办也不准"},
     [SW_FAULT_DISCONNECTED] = {"disconnected", "数据", "连接中断或读取停止，收不到新数据"},
     [SW_FAULT_EXPIRED] = {"expired", "的令牌或证书", "已经过期，数据报不进来"},
-    [SW_FAULT_UNAUTHORIZED] = {"unauthorized", "数据接口", "有部门或市级转发的令牌一直被拒"},
+    [SW_FAULT_UNAUTHORIZED] = {"unauthorized", "数据接口", "有部门的令牌一直被拒"},
     [SW_FAULT_EXPIRING] = {"expiring", "的令牌或证书", "两周内到期，到期后数据报不进来"},
     [SW_FAULT_BACKUP_FAILED] = {"backup_failed", "数据备份", "最近一次没有成功"},
     [SW_FAULT_BACKUP_STALE] = {"backup_stale", "数据备份", "已经很久没有做"},

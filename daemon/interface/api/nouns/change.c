@@ -4,11 +4,11 @@
  * folder `cursors`, named by their hash and their owner. They are only a cache: if one is missing
  * or damaged, its client has to start again, but never gets a wrong copy. */
 #include "office/view/change.h"
+#include "base/crypt.h"
 #include "base/file.h"
 #include "interface/api/access/audit.h"
 #include "interface/api/access/limit.h"
 #include "interface/api/api.h"
-#include "interface/api/subject_hash.h"
 #include "service/config/config.h"
 #include <fcntl.h>
 #include <stdlib.h>
@@ -131,9 +131,19 @@ static enum sw_status put_changes(struct sw_call *call, struct sw_manifest *m)
     return hash_of(m) == before ? SW_STATUS_OK : save(call, m);
 }
 
+static struct sw_hash_key manifest_key(struct sw_call *call)
+{
+    unsigned char digest[SW_DIGEST_MAX];
+    struct sw_hash_key key;
+
+    sw_digest("sha256", sw_call_sign(call, "manifest"), digest);
+    memcpy(&key, digest, sizeof(key));
+    return key;
+}
+
 static enum sw_status compare_in_child(struct sw_call *call)
 {
-    struct sw_manifest m = {.secret = sw_subject_hash_key(sw_call_sign(call, "manifest"))};
+    struct sw_manifest m = {.secret = manifest_key(call)};
     struct sw_str cursor = sw_arg(call, "cursor");
     enum sw_status status =
         cursor.n == 0 || load(call, cursor, &m)

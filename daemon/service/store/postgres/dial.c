@@ -78,8 +78,7 @@ static struct options options_of(const struct sw_pg_connection *c, const char *p
     static const char *const names[] = {[PG_WRITER] = "shouwang writer",
                                         [PG_READER] = "shouwang reader",
                                         [PG_LOCK] = PG_LOCK_NAME,
-                                        [PG_PROBE] = "shouwang probe",
-                                        [PG_ROUTER] = "shouwang router"};
+                                        [PG_PROBE] = "shouwang probe"};
     /* The URL may override the settings that come before it. */
     const char *const settings[][2] = {
         {"connect_timeout", "3"},

@@ -41,8 +41,8 @@ struct sw_pg_statement sw_pg_translate(const char *sql, struct sw_arena *arena);
 
 /* ---- connections (driver.c) --------------------------------------------------------------- */
 
-/* The purpose of a connection. Only a reader or router connects again after it was cut off. */
-enum sw_pg_role { PG_WRITER, PG_READER, PG_LOCK, PG_PROBE, PG_ROUTER };
+/* The purpose of a connection. Only a reader connects again after it was cut off. */
+enum sw_pg_role { PG_WRITER, PG_READER, PG_LOCK, PG_PROBE };
 #define PG_LOCK_NAME "shouwang lock" /* the application_name of a connection for PG_LOCK */
 
 /* Connects to `where` (see sw_backend_for()), with the statements of that role. A wait for the

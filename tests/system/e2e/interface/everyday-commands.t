@@ -90,7 +90,7 @@ documented=$(cat "$top/daemon/interface/web/metrics.md")
 is "$(sed -n 's/^# TYPE \([^ ]*\) .*/\1/p' "$work/metrics" | while read -r name; do
     case $documented in *"\`$name"[\`{]*) ;; *) echo "$name" ;; esac
 done)" "" "every metric is in the document"
-is "$(grep -o 'expr:.*' "$top/systemd/prometheus-rules.yaml" | grep -o 'shouwang_[a-z_]*' | grep -v _route_ | sort -u | while read -r name; do
+is "$(grep -o 'expr:.*' "$top/systemd/prometheus-rules.yaml" | grep -o 'shouwang_[a-z_]*' | sort -u | while read -r name; do
     grep -q "^$name[ {]\|^# TYPE $name gauge" "$work/metrics" || echo "$name"
 done)" "" "and there is every metric that the shipped alert rules ask for"
 

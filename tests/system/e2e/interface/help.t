@@ -232,15 +232,6 @@ before_match_accept() { use_id_from match list; }
 before_match_decline() { use_id_from match list; }
 before_setup_link() { enter_new_county; }
 after_setup_finish() { leave_new_county; }
-before_route() {
-    mkdir tokens
-    (umask 077 && shouwang token create router --area 610999000000 --days 1 --allow 'register hashes' >tokens/lookup)
-    digest=$(shouwang feed keygen --token tokens/医保局)
-    sed -i "s/^intake: {/&feeds: {医保局: [{token_sha256: \"$digest\", until: 2027-12-31}]}, /" "$SHOUWANG_CONFIG"
-    echo "counties: {\"610999\": {url: \"http://127.0.0.1:$http_port\", tokens: tokens}}" >route.yaml
-    shouwang message release --yes # after the example of `db restore`
-    stop_daemon && start_daemon
-} >>setup.log 2>&1
 before_db_backup() { mkdir backups; }
 before_kit_confirm() { example=${example/3f9a1c07/$(awk 'END { print $NF }' data-backup/recovery-kit.txt)}; }
 before_db_restore() { stop_daemon; }
@@ -253,7 +244,7 @@ after_db_restore() { up=/-/healthy start_daemon; }
 served=$(shouwang schema openapi | jq -r '.paths | to_entries[] | select(.value.post) | .key | sub("^(/api/v1)?/"; "") | gsub("/"; " ")')
 changes=$(
     echo "$served"
-    printf '%s\n' "event publish" "event import" "event end-backfill" "event retract" "gateway test" route \
+    printf '%s\n' "event publish" "event import" "event end-backfill" "event retract" "gateway test" \
         "feed keygen" "feed read" "rules rollback" "db backup" "db restore" "db copy-marks" "kit create" "kit confirm"
 )
 

@@ -22,7 +22,6 @@ post() { curl -s -o /dev/null -H "Authorization: Bearer $1" -H 'Content-Type: ap
 
 # ---- tokens --------------------------------------------------------------------------------------
 sink_mode group gone
-shouwang token create router --area 610999000000 --days 20 --allow 'register hashes' >/dev/null
 post wrong
 clock_at "2026-11-26 10:00"
 becomes 1 "a feed's token is reported before it expires" texts '应急局的令牌或证书，两周内到期'
@@ -47,13 +46,13 @@ sink_mode group ok
 shouwang rules reload >/dev/null
 becomes 0 "the fault ends when the gateway works" faults group
 
-# ---- a router ------------------------------------------------------------------------------------
+# ---- a wrong token -------------------------------------------------------------------------------
 is_refused() { post wrong && prints 1 texts 数据接口; }
 keeps_posting() { is_refused || { advance 540 && post wrong && sleep 1.1 && false; }; }
 wait_for keeps_posting
 ok $? "a token that is refused again and again is reported"
 clock_at "2026-12-02 10:00"
-becomes 1 "so is the routers' lookup token" faults '市级转发的令牌或证书：两周内'
+wait_for prints 2026-12-02 status_of .county.day
 clock_at "2026-12-08 10:00"
 wait_for prints 2026-12-08 status_of .county.day
 clock_at "2026-12-10 00:01"

@@ -53,7 +53,6 @@ const lists = {
   'to-enter': '待录国家系统的事项',
   differences: '与名册不一致的数据',
   changes: '同步给其他系统的变更',
-  hashes: '分发数据用的名册摘要',
 };
 
 /** @type {Record<string, string>} */
