@@ -58,7 +58,7 @@ struct daemon {
     struct sw_outbox *outbox;
     struct sw_service *service;
     struct sw_replay followed; /* the county as a standby has it, until the service takes it */
-    struct sw_httpd *control, *inbox, *httpd, *pages_httpd;
+    struct sw_httpd *control, *reader, *httpd, *pages_httpd;
     struct sw_pages *pages;
     struct sw_api api;
     struct sw_activator *activator;
@@ -225,7 +225,7 @@ static void on_progress(void *ctx, int64_t done, int64_t total)
 static void on_rebuilding(void *ctx, bool is_rebuilding)
 {
     struct daemon *d = ctx;
-    struct sw_httpd *const servers[] = {d->control, d->inbox, d->httpd, d->pages_httpd};
+    struct sw_httpd *const servers[] = {d->control, d->reader, d->httpd, d->pages_httpd};
 
     for (size_t i = 0; i < SW_COUNTOF(servers); i++)
         sw_httpd_hold(servers[i], is_rebuilding);
@@ -668,22 +668,21 @@ static bool open_web(struct daemon *d)
     return true;
 }
 
-/* Opens the socket of the inbox process for the group of its account. Where there is no such group,
- * the inbox runs under the daemon's own account. */
-static bool open_inbox(struct daemon *d)
+/* Opens the socket of `feed read` for the group shouwang-reader. If the daemon is not in that
+ * group, as in a hosted county, the socket keeps the daemon's own group. */
+static bool open_reader(struct daemon *d)
 {
-    const char *path = d->config->inbox_socket;
+    const char *path = d->config->reader_socket;
     struct sw_err err;
     gid_t group;
 
-    if (path == NULL)
-        return true;
-    if (!listen_http(d, &d->inbox, sw_str(path)))
+    if (!listen_http(d, &d->reader, sw_str(path)))
         return false;
-    sw_api_install_inbox(d->inbox, &d->api);
-    if (sw_endpoint_group("shouwang-inbox", &group, &err) == SW_OK &&
+    sw_api_install_reader(d->reader, &d->api);
+    if (sw_endpoint_group("shouwang-reader", &group, &err) == SW_OK &&
         chown(path, (uid_t)-1, group) != 0)
-        sw_log(SW_LOG_WARN, "web", "the daemon's account is not in the group shouwang-inbox", NULL);
+        sw_log(SW_LOG_INFO, "web", "the daemon's account is not in the group shouwang-reader",
+               NULL);
     return true;
 }
 
@@ -750,7 +749,7 @@ static void shut_down(struct daemon *d)
     sw_calls_free(&d->api);
     sw_httpd_stop(d->pages_httpd);
     sw_httpd_stop(d->httpd);
-    sw_httpd_stop(d->inbox);
+    sw_httpd_stop(d->reader);
     sw_httpd_stop(d->control);
     sw_api_free(d->api_state);
     sw_events_close(d->events);
@@ -785,7 +784,7 @@ static int run(struct daemon *d)
     if (!stand_by(d))
         return 1;
     if (!open_delivery(d) || !open_service(d) || !open_endpoints(d) || !open_web(d) ||
-        !open_inbox(d) || !open_pages(d))
+        !open_reader(d) || !open_pages(d))
         return 1;
     d->fault_watch = sw_fault_watch_start(&d->api, d->http, d->first_missed);
     start_signals(d);

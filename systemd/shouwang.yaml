@@ -13,9 +13,6 @@ data: /var/lib/shouwang # 数据库和快照所在的目录
 rules: /etc/shouwang/rules # 规则文件
 # profiles: /etc/shouwang/rules/gateways # 网关说明文件，默认在规则目录下的 gateways
 
-# 每个部门在这个目录下有自己的子目录，放进去的表由 shouwang-inbox 服务逐个导入（见手册“收件目录”）
-inbox: /var/lib/shouwang-inbox
-
 # shouwang 命令向服务提问、下指令用的套接字，只许服务账号和它的组使用；不写就是 data 目录里的 control
 control: /run/shouwang/control
 

@@ -49,7 +49,7 @@ stop_all() {
 short=$(mktemp -d /tmp/shouwang-demo-XXXXXX) || exit 2
 clean_up() {
     stop_all
-    find "$work" -name shouwang.yaml -exec sed -i '/^control:/d; /^inbox:/d' {} +
+    find "$work" -name shouwang.yaml -exec sed -i '/^control:/d' {} +
     rm -rf "$short"
 }
 . "$top/tests/system/e2e/wait.sh"
@@ -88,7 +88,6 @@ start_daemon() { # start_daemon FOLDER [SMS_URL]: starts a daemon with its datab
     cat >"$SHOUWANG_CONFIG" <<END
 data: data
 control: $short/control
-inbox: inbox
 rules: "$top/rules"
 intake: {allow_plain: true, router: ["tcp://127.0.0.1:$router_port"]}
 http: {listen: "127.0.0.1:$http_port"}

@@ -338,7 +338,7 @@ static void move_village(struct generator *g)
 
 static void change_staff_as_account(struct generator *g)
 {
-    static const char *const authors[] = {"account/X1", "account/X2", "inbox/county"};
+    static const char *const authors[] = {"account/X1", "account/X2", "account/token/mine"};
 
     emit(g, "as %s ", PICK(g, authors));
     if (one_in(g, 4))

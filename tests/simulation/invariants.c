@@ -1148,7 +1148,7 @@ static void check_staff(const struct view *v)
         (sw_str_starts(line, SW_STR("as ")) || sw_str_starts(line, SW_STR("call staff ")) ||
          sw_str_starts(line, SW_STR("upload ")))) {
         v->checker->applied[INV_STAFF_REPORTED]++;
-        if (sw_str_starts(line, SW_STR("as inbox/")) || strstr(v->line, "account/token/") != NULL)
+        if (strstr(v->line, "account/token/") != NULL)
             violated(v->checker, INV_STAFF_REPORTED, "no person has made this change");
         else if (reported <= v->checker->reported &&
                  !exempt(v->checker, EX_STAFF_BEFORE_GO_LIVE, v->engine->ctx.backfill))

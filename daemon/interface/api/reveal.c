@@ -48,7 +48,7 @@ static bool has_failed(const struct sw_call *call)
  * quote an argument, or an object outside the caller's areas. */
 static enum sw_shown shown_to_caller(struct sw_call *call)
 {
-    /* The inbox is a local caller, but passes results on to departments. */
+    /* A department's file is sent by a local caller, which logs the result. */
     if (call->op != NULL && strcmp(call->op->name, "upload send") == 0 &&
         sw_arg(call, "folder").n > 0)
         return SW_SHOWN_NOTHING;

@@ -23,9 +23,9 @@ struct sw_api_state;
  * Free the result with sw_api_free(). */
 struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *open,
                                     struct sw_api *api);
-/* Adds the routes to the server on the inbox's socket. They are `upload folders`, and `upload send`
- * for a file of an inbox folder; nothing else can be read or done there. */
-void sw_api_install_inbox(struct sw_httpd *inbox, struct sw_api *api);
+/* Adds the route to the server on the socket of `feed read`. It is `upload send` for a read of a
+ * subscription; nothing else can be read or done there. */
+void sw_api_install_reader(struct sw_httpd *reader, struct sw_api *api);
 /* Adds a standby's routes to the server on the monitoring port: /metrics, which reads *warm_pos
  * (see sw_stand_by()), and 503 for every other path, so that no proxy sends it work. */
 void sw_api_install_standby(struct sw_httpd *open, int64_t *warm_pos);

@@ -223,25 +223,23 @@ static void on_control_request(void *api, struct sw_exchange *x, const struct sw
         sw_call_run(call);
 }
 
-static void on_inbox_request(void *api, struct sw_exchange *x, const struct sw_http_incoming *in)
+static void on_reader_request(void *api, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
     struct sw_call *call = sw_control_call_new(api, x, in);
 
     if (call == NULL)
         return;
-    if (strcmp(call->op->name, "upload folders") == 0 ||
-        (strcmp(call->op->name, "upload send") == 0 &&
-         (sw_arg(call, "folder").n > 0 || sw_arg(call, "subscription").n > 0) &&
-         sw_arg(call, "backfill").n == 0))
+    if (strcmp(call->op->name, "upload send") == 0 && sw_arg(call, "subscription").n > 0 &&
+        sw_arg(call, "backfill").n == 0)
         sw_call_run(call);
     else
         sw_call_finish(call, sw_call_fail(call, SW_STATUS_FORBIDDEN,
-                                          _("the inbox may only send the files of its folders")));
+                                          _("this socket takes only the reads of subscriptions")));
 }
 
-void sw_api_install_inbox(struct sw_httpd *inbox, struct sw_api *api)
+void sw_api_install_reader(struct sw_httpd *reader, struct sw_api *api)
 {
-    sw_httpd_route(inbox, "/api/v1/", on_inbox_request, api);
+    sw_httpd_route(reader, "/api/v1/", on_reader_request, api);
 }
 
 enum sw_status sw_http_admit_token(struct sw_call *call, struct sw_exchange *x,

@@ -1,5 +1,5 @@
 /* posted_rows.c - makes an upload of the rows that a program posts, as if they were a file in its
- * feed's inbox folder. */
+ * feed's drop folder. */
 #include "base/cell.h"
 #include "base/clock.h"
 #include "base/url.h"

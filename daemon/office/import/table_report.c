@@ -64,7 +64,7 @@ static void describe_skipped(const struct table_sheet *t, const struct table_ski
     sw_buf_char(out, '\n');
 }
 
-/* Names the lines but not the words, because the inbox writes its reports in clear. */
+/* Names the lines but not the words, because the report on a department's file is logged. */
 static void describe_unread(const struct table_sheet *t, const struct table_unread *u,
                             struct sw_buf *out)
 {

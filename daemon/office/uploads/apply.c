@@ -7,7 +7,6 @@
 #include "core/model/imported.h"
 #include "core/model/staff.h"
 #include "core/rules/rules.h"
-#include "office/import/inbox.h"
 #include "office/uploads/absence.h"
 #include "office/uploads/uploads_internal.h"
 #include <fcntl.h>
@@ -132,12 +131,6 @@ struct sw_source sw_apply_source(struct sw_uploads *all)
 }
 
 /* ---- rights ------------------------------------------------------------------------------- */
-
-/* Returns the feed whose rights limit the upload, or an empty text for the county's own files. */
-static struct sw_str feed_of(const struct sw_upload_job *job)
-{
-    return sw_str_is(job->folder, SW_INBOX_COUNTY) ? SW_STR("") : job->folder;
-}
 
 /* A file may hold reports and register entries. Commands, such as an erasure or an answer in a
  * cadre's name, are taken only from an operator on the machine itself. */
@@ -316,7 +309,7 @@ static bool offer(struct sw_apply *a, struct sw_packet packet)
                          .backfill = a->job->is_backfill != 0,
                          .is_row = packet.line != 0,
                          .more = row != 0 && row < a->last_announced,
-                         .feed = feed_of(a->job),
+                         .feed = a->job->folder,
                          .author = a->job->author};
 
     if (packet.kind == SW_PACKET_REFUSED)
@@ -403,7 +396,7 @@ static bool finish_read(struct sw_apply *a)
     struct sw_offer o = {.source = &a->all->source,
                          .kind = SW_IN_EVENT,
                          .has_pseudonyms = true,
-                         .feed = feed_of(a->job),
+                         .feed = a->job->folder,
                          .author = a->job->sender};
     bool is_taken;
 

@@ -5,7 +5,6 @@
 #include "core/engine/erase/erase.h"
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/feeds/imports.h"
-#include "office/import/inbox.h"
 #include "office/uploads/uploads_internal.h"
 #include "service/config/config.h"
 #include <stdlib.h>
@@ -191,7 +190,7 @@ static void on_refused_table_done(struct sw_uploads *all, struct sw_str error)
  * The reasons quote cells, so the log only says where they are listed. */
 static void report_faults(struct sw_uploads *all, struct sw_upload_job *job)
 {
-    const struct sw_str feed = sw_str_is(job->folder, SW_INBOX_COUNTY) ? SW_STR("") : job->folder;
+    const struct sw_str feed = job->folder;
     struct sw_json *summary;
     int64_t ignored = 0;
 
@@ -213,7 +212,7 @@ void sw_upload_applied(struct sw_uploads *all, struct sw_str later)
     if (later.n == 0)
         report_faults(all, job);
     if (later.n > 0 && (job->folder.n == 0 || job->is_posted)) {
-        /* The upload did not come from the inbox, so a user is waiting for it. Report the reason
+        /* The upload came from no folder or reader, so a user is waiting for it. Report the reason
          * instead of retrying. */
         sw_upload_fail(
             all, job,

@@ -3,7 +3,6 @@
  * suspicious change wait for a person's confirmation. */
 #include "base/utf8.h"
 #include "core/model/references.h"
-#include "office/import/inbox.h"
 #include "office/import/table.h"
 #include "office/uploads/uploads_internal.h"
 #include <fcntl.h>
@@ -42,7 +41,7 @@ void sw_comparing_start(struct sw_uploads *all)
     job->changes = SW_STR("");
     /* A department may not change the register, and must not learn what is in it. Only a
      * subscription's whole list is compared. */
-    if (job->whole.n == 0 && job->folder.n > 0 && !sw_str_is(job->folder, SW_INBOX_COUNTY))
+    if (job->whole.n == 0 && job->folder.n > 0)
         return;
     all->compare = c = sw_calloc(1, sizeof(*c));
     *c = (struct sw_comparing){.all = all, .job = job, .parts = job->parts};

@@ -55,7 +55,7 @@ struct sw_upload_job {
     struct sw_str author;
     struct sw_str name;
     struct sw_str feed;       /* the feed or layout that the sender named; may be empty */
-    struct sw_str folder;     /* the inbox folder that held the file; empty for other senders */
+    struct sw_str folder;     /* the feed whose rights apply; empty for the county's files */
     int64_t caller, language; /* an enum sw_caller_kind and an enum sw_language */
     int64_t size, received;   /* the file's size, and the bytes received so far */
     int64_t state;            /* an enum sw_upload_state */

@@ -152,8 +152,6 @@ static const struct sw_key top_keys[] = {
     {"rules", N_("folder of the rule files"), SW_FILLED, SW_MUST},
     {"profiles", N_("folder of the gateways' profiles; else gateways in the folder of the rules"),
      SW_FILLED},
-    {"inbox", N_("folder where departments' tables are put, for shouwang event import --watch"),
-     SW_FILLED},
     {"control",
      N_("unix socket where this tool asks the daemon; else control in the folder of the "
         "database. Who may write to it may see and do everything"),
@@ -428,7 +426,6 @@ static void read_all(struct loader *l, struct sw_yaml *root)
     l->c->key_file = path_at(l, root, "key_file");
     l->c->rules = path_at(l, root, "rules");
     l->c->profiles = path_at(l, root, "profiles");
-    l->c->inbox = path_at(l, root, "inbox");
     l->c->control = path_at(l, root, "control");
     l->c->ca_file = path_at(l, sw_yaml_get(root, "delivery"), "ca_file");
     l->c->group = text_of(intake, "group");
@@ -462,8 +459,7 @@ static void derive(struct sw_config *c)
         c->key_file = sw_arena_printf(&c->arena, "%s/" KEY_NAME, c->data).p;
     if (c->control == NULL)
         c->control = sw_arena_printf(&c->arena, "%s/control", c->data).p;
-    if (c->inbox != NULL)
-        c->inbox_socket = sw_arena_printf(&c->arena, "%s.inbox", c->control).p;
+    c->reader_socket = sw_arena_printf(&c->arena, "%s" SW_READER_SOCKET_SUFFIX, c->control).p;
     if (c->profiles == NULL)
         c->profiles = sw_arena_printf(&c->arena, "%s/gateways", c->rules).p;
 }

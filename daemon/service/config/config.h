@@ -10,6 +10,9 @@
 #include "service/intake/endpoints.h"
 #include <shouwang/base/yaml_keys.h>
 
+/* The socket of `feed read` has the path of the control socket, with this at its end. */
+#define SW_READER_SOCKET_SUFFIX ".reader"
+
 #define SW_CONFIG_PATH "/etc/shouwang/shouwang.yaml"
 
 enum { SW_CONFIG_ENDPOINTS = 16 };
@@ -39,8 +42,7 @@ struct sw_config {
     /* file with the secret key for pseudonyms; by default in the folder `data` */
     const char *key_file;
     const char *rules, *profiles; /* folders of the rule files and of the gateway profiles */
-    const char *inbox;            /* folder watched for spreadsheets to import, or NULL */
-    const char *inbox_socket;     /* Unix socket for the process that watches it, or NULL */
+    const char *reader_socket;    /* Unix socket on which `feed read` hands in its tables */
     const char *control;          /* Unix socket on which the CLI reaches the daemon */
     enum sw_log_level log_level;
     const char *router[SW_CONFIG_ENDPOINTS];

@@ -32,7 +32,7 @@ enum { SW_ATTRIBUTES_MAX = 64, SW_ATTRIBUTE_NAME_MAX = 64, SW_ATTRIBUTE_BYTES_MA
 #define SW_PAGE         "page."
 #define SW_PENDING_DROP "pending.drop" /* event type: discard a pending event */
 /* The attribute that says who sent an event: "account/ID" (a person or an API token), "operator",
- * "inbox/FOLDER", "anonymous" (a public page) or "feed/NAME". Only the service sets it. A feed's
+ * "inbox/FEED", "anonymous" (a public page) or "feed/NAME". Only the service sets it. A feed's
  * reports and the events of the county's own endpoint have none. */
 #define SW_AUTHOR "author"
 /* attribute that identifies the file an event came from */

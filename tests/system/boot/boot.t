@@ -100,14 +100,10 @@ printf '%s\n' 平川县2026年3月住院结算清单,,,,, 姓名,证件号码,�
     "张三,11010519491231002X,普通住院,$(county_date +%F),800,JS001" >"$home/医保局3月.csv"
 inside 'shouwang event import persons.csv' >/dev/null
 follow feeds/inbox
-folder=$machine/var/lib/shouwang-inbox/医保局
-wait_for test ! -e "$folder/医保局3月.csv"
-passes $? "the list in the inbox is worked through" "$(ls -R "$folder/..")"
-like "$(cat "$folder"/reports/*.txt)" "存入 1 条" "its row counts"
-is "$(inside 'systemctl show -P User shouwang-inbox')" shouwang-inbox "the inbox has an account of its own"
-is "$(inside 'for file in /var/lib/shouwang/shouwang.db /var/lib/shouwang/shouwang.key /run/shouwang/control /run/shouwang/events; do
-    setpriv --reuid shouwang-inbox --regid shouwang-inbox --init-groups find $file -readable 2>/dev/null; done; true')" "" \
-    "which cannot reach the key, the database or the county's sockets"
+output=$(inside 'systemctl start shouwang-import-inbox && journalctl -u shouwang-import-inbox')
+wait_for test ! -e "$machine/srv/shouwang-inbox/医保局/医保局3月.csv"
+passes $? "the timer's service imports the department's list" "$output"
+is "$(inside 'shouwang upload list --format json' | jq '.items[0].stored_count')" 1 "its row counts"
 is "$(inside 'journalctl -u shouwangd | grep -c "cannot filter"; true')" 0 "the parser can confine itself under the unit"
 
 # The reader follows a department's table. A credential stands for the typing of the password.

@@ -14,7 +14,6 @@ pages=127.0.0.1:$(free_ports 1)
 secure_config "      - $(token yibao)
     气象局: [$(token qixiang)]
   sub: [{connect: \"ipc://bus\", feed: 医保局}]
-inbox: inbox
 pages: {listen: \"$pages\", address: \"http://$pages\"}"
 sed -i '/^  气象局: {/d; s,^feeds:.*,&\n  气象局: {source: qixiang},' "$work/rules/schema.yaml"
 small_county
@@ -66,10 +65,6 @@ alert() {
 }
 table() { printf '姓名,证件号码,医疗类别,结算日期,个人负担,结算单号\n张三,11010519491231002X,普通住院,2026-11-01,314.15,%s\n' "$1"; }
 once() { [ "$deaths" -gt 0 ] || "$@"; } # the daemon resumes an upload by itself
-to_inbox() {
-    mkdir -p "$work/inbox/医保局" && table 20 >"$work/inbox/医保局/bills.csv"
-    run "$build/shouwang" event import --watch --wait 0 --socket "$work/data/control.inbox"
-}
 
 with_bug engine abort POISON
 survives router to_router POISON-router
@@ -85,7 +80,8 @@ survives command run "$build/shouwang" gateway pause sms --by 王干部 --reason
 with_bug engine abort 314.15
 table 10 >"$work/医保局.csv"
 survives upload once run "$build/shouwang" event import "$work/医保局.csv"
-survives inbox once to_inbox
+table 20 >"$work/bills.csv"
+survives "a department's file" once run "$build/shouwang" event import --from 医保局 "$work/bills.csv"
 with_bug engine segfault application.add
 survives "page, segmentation fault" curl -s -d "village=610999101201&kind=ill&name=欧阳雪梅" "http://$pages/apply"
 with_bug engine memory '"delivered"'

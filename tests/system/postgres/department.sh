@@ -101,7 +101,6 @@ start_county() {
     gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
     rm -rf "$work/data"
     write_config
-    echo "inbox: inbox" >>"$SHOUWANG_CONFIG"
     small_county
     printf 'id,name,leader\nT1,石桥村工作队,C2\n' >"$work/county/teams.csv"
     identity_numbers "$1" | (cd "$work/county" && awk '

@@ -8,10 +8,13 @@
 static const struct {
     const char *account, *label;
 } others[] = {
-    {SW_OPERATOR, "本机管理员"}, {"unix/", "本机账号 "},
-    {"token/", "对接系统 "},     {"inbox/county", "县里的收件目录"},
-    {"inbox/", "收件目录 "},     {"feed/", "部门报送 "},
-    {"anonymous", "未登录"},     {SW_FIRST_ADMINISTRATOR, "首位管理员"},
+    {SW_OPERATOR, "本机管理员"},
+    {"unix/", "本机账号 "},
+    {"token/", "对接系统 "},
+    {"inbox/", "收件目录 "},
+    {"feed/", "部门报送 "},
+    {"anonymous", "未登录"},
+    {SW_FIRST_ADMINISTRATOR, "首位管理员"},
 };
 
 /* Checks whether another person has the cadre's name. Cadres who have left count too, because
@@ -57,8 +60,7 @@ struct sw_str sw_account_label(const struct sw_engine *e, struct sw_str account,
 
 bool sw_is_department(struct sw_str account)
 {
-    return sw_str_starts(account, SW_STR("feed/")) ||
-           (sw_str_starts(account, SW_STR("inbox/")) && !sw_str_is(account, "inbox/county"));
+    return sw_str_starts(account, SW_STR("feed/")) || sw_str_starts(account, SW_STR("inbox/"));
 }
 
 bool sw_is_administrator(const struct sw_engine *e, struct sw_str author)

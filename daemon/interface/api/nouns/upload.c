@@ -1,5 +1,5 @@
 /* upload.c - operations on uploads: sending a file, reading its dry run, confirming it and fetching
- * its refused rows. `event import`, the inbox and the workbench are their clients. */
+ * its refused rows. `event import`, `feed read` and the workbench are their clients. */
 #include "base/cell.h"
 #include "base/clock.h"
 #include "base/crypt.h"
@@ -10,7 +10,6 @@
 #include "event.h"
 #include "interface/api/access/audit.h"
 #include "interface/api/api.h"
-#include "office/import/inbox.h"
 #include "office/import/matching.h"
 #include "office/import/table.h"
 #include "office/report/local_time.h"
@@ -54,7 +53,8 @@ bool sw_call_may_read_rows(struct sw_call *call)
 }
 
 /* Checks whether the caller may read an upload's sample and its reasons, which quote cells.
- * The operator, the sender and a person with the permission `details` may; the inbox may not. */
+ * The operator, the sender and a person with the permission `details` may. The answer to
+ * a department's file has none, because it ends up in the journal or with the reader. */
 static bool may_read_cells(struct sw_call *call, const struct sw_upload_job *job)
 {
     if (call->caller == SW_CALLER_LOCAL)
@@ -134,13 +134,14 @@ static enum sw_status check_new_file(struct sw_call *call)
         sw_arg(call, "feed").n > TEXT_MAX)
         return sw_call_fail(call, SW_STATUS_INVALID, _("the name, key or feed is too long"));
     if (folder.n > 0 && call->caller != SW_CALLER_LOCAL)
-        return sw_call_fail(call, SW_STATUS_INVALID, _("only the inbox names a folder"));
-    if (folder.n > 0 && !sw_str_is(folder, SW_INBOX_COUNTY)) {
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("only the operator may send a file as a department"));
+    if (folder.n > 0) {
         if (sw_schema_feed(sw_call_schema(call), folder) == NULL)
             return sw_call_fail(call, SW_STATUS_INVALID, _("schema.yaml has no feed %s"), folder.p);
         if (sw_register_kind(sw_arg(call, "name").p) < SW_REGISTER_EVENTS)
             return sw_call_fail(call, SW_STATUS_INVALID,
-                                _("the register is taken only from the county's own folder"));
+                                _("a department may not send the register"));
         if (sw_arg(call, "subscription").n == 0)
             sw_arg_set(call, "feed", folder);
     }
@@ -167,7 +168,7 @@ static enum sw_status check_whole(struct sw_call *call)
     rest = sw_arg(call, "with");
     if (sw_arg(call, "whole").n > 0 ? sw_arg(call, "folder").n > 0 : rest.n > 0)
         return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("--with needs --whole, which the inbox cannot give"));
+                            _("--with needs --whole, which cannot be combined with --from"));
     if (rest.n > PARTS_BYTES)
         return sw_call_fail(call, SW_STATUS_INVALID, _("the list has too many parts"));
     for (struct sw_str number; good && rest.n > 0 && sw_str_split(&rest, ',', &number);)
@@ -687,7 +688,7 @@ static enum sw_status upload_save_layout(struct sw_call *call)
     if (is_own)
         layout.value = sw_arena_printf(&call->arena, "%s" OWNER_LINE "%s\n", layout.value.p,
                                        sw_call_json_string(call, sw_call_author(call)).p);
-    /* A department's folder chooses the layout that has the department's name. */
+    /* A department's file gets the layout that has the department's name. */
     if (is_name_taken(call, layout.key, layout.value) ||
         (is_own && sw_schema_feed(sw_call_schema(call), layout.key) != NULL))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
@@ -716,29 +717,6 @@ static enum sw_status upload_forget_layout(struct sw_call *call)
     return sw_call_change_setting(call, &layout,
                                   sw_arena_printf(&call->arena, "删除表格格式：%s", layout.key.p),
                                   !has_owner(call, saved));
-}
-
-static void put_folders(struct sw_call *call)
-{
-    const struct sw_schema *schema = sw_call_schema(call);
-
-    sw_jw_cstr(&call->w, SW_INBOX_COUNTY);
-    fprintf(call->text, "%s\n", SW_INBOX_COUNTY);
-    for (const struct sw_feed *f = schema->feeds; f < SW_ARRAY_END(schema->feeds, schema->n_feeds);
-         f++) {
-        sw_jw_str(&call->w, f->name);
-        fprintf(call->text, "%.*s\n", SW_STR_ARG(f->name));
-    }
-}
-
-#define FOLDERS(FIELD, FIELD_IF)                                                                   \
-    FIELD("inbox", TEXT, sw_str(sw_call_config(call)->inbox), NULL)                                \
-    FIELD("folders", LIST(TEXT), put_folders(call), NULL)
-
-static enum sw_status upload_folders(struct sw_call *call)
-{
-    SW_PUT_FIELDS(sw_call_result(call), FOLDERS);
-    return SW_STATUS_OK;
 }
 
 /* clang-format off */
@@ -814,7 +792,7 @@ const struct sw_operation sw_upload_operations[] = {
             {"last", NULL, N_("that read ends with this piece, before its size"),
              .type = SW_ARG_FLAG},
             {"error", "TEXT", N_("why that read has failed"), .type = SW_ARG_TEXT},
-            {"folder", "FOLDER", N_("the inbox folder whose permissions apply"),
+            {"folder", "FEED", N_("the department that has sent the file, whose rights apply"),
              .type = SW_ARG_TEXT}),
         .example = "--key k1 --name cadres.csv --size 3 --data aWQK",
         .kind = SW_OP_COMMAND,
@@ -946,14 +924,6 @@ const struct sw_operation sw_upload_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = upload_forget_layout,
-    },
-    {
-        .name = "upload folders",
-        .summary = N_("List the folders of the inbox: the county's own, and one for each feed"),
-        .example = "",
-        .kind = SW_OP_DOCUMENT,
-        .handler = upload_folders,
-        .result = SW_RESULT(FOLDERS),
     },
     {0},
 };

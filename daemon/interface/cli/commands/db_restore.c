@@ -277,7 +277,7 @@ static void print_restored(const struct restoring *s, bool lacks_marks, FILE *ou
               "--waiting    these messages may have been sent already; nothing is sent before:\n   "
               "  shouwang message release\n  3. Ask the departments to send again what they sent "
               "after %s; repeated events count once.\n     shouwang feed list shows the "
-              "departments; the inbox imports its files again by itself.\n"),
+              "departments; files from `event import --from` return by themselves.\n"),
             until);
     fprintf(out, _("  4. shouwang review list    what people said since then, and the public "
                    "notices to confirm again.\n     Staff get a text about the lost hours when "

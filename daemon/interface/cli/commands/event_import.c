@@ -124,10 +124,13 @@ void sw_transfer_put_remarks(struct sw_buf *report, const char *path, const stru
         sw_buf_printf(report, "%.*s\n", SW_STR_ARG(r->text));
     for (const struct sw_json *r = sw_json_first(record, "refusals"); r != NULL; r = r->next) {
         struct sw_str sheet = sw_json_text(r, "sheet");
+        struct sw_str reason = sw_json_text(r, "reason");
 
+        if (reason.n == 0)
+            reason = sw_str(_("refused; `shouwang upload show` gives the reason"));
         sw_buf_printf(report, "%s:%.*s%s%lld: %.*s\n", path, SW_STR_ARG(sheet),
                       sheet.n > 0 ? ":" : "", (long long)sw_json_int(r, "line"),
-                      SW_STR_ARG(sw_json_text(r, "reason")));
+                      SW_STR_ARG(reason));
         unlisted--;
     }
     if (unlisted > 0)
@@ -149,7 +152,7 @@ static void put_report(struct sw_call *call, const char *path, const struct sw_j
         return;
     }
     sw_transfer_put_counts(report, path, record);
-    if (sw_json_int(record, "size_bytes") > 0)
+    if (sw_json_int(record, "size_bytes") > 0 && sw_arg(call, "from").n == 0)
         save_refused(call, path, record, report);
 }
 
@@ -222,6 +225,19 @@ static enum sw_code open_file(const char *path, struct sw_transfer *t)
     return S_ISDIR(t->st.st_mode) ? sw_fail(&t->err, SW_EIO, "%s: %s", path, strerror(EISDIR)) : rc;
 }
 
+/* Opens a file that a department has put into its folder. A link is refused, because it could lead
+ * to a file that the department may not read. */
+static enum sw_code open_dropped_file(const char *path, struct sw_transfer *t)
+{
+    t->fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+    if (t->fd < 0 ? errno != ELOOP : fstat(t->fd, &t->st) != 0)
+        return sw_fail(&t->err, SW_EIO, "%s: %s", path, strerror(errno));
+    if (t->fd < 0 || !S_ISREG(t->st.st_mode) || t->st.st_nlink != 1)
+        return sw_fail(&t->err, SW_EINVALID,
+                       _("%s: --from reads no links, folders or special files"), path);
+    return SW_OK;
+}
+
 /* Imports one file, or an empty one if `file` is NULL. Returns false if the remaining files should
  * not be tried: after an error, or after a register table that was not imported, because later
  * tables refer to its rows. */
@@ -229,18 +245,20 @@ static bool import_file(struct importer *im, const char *file)
 {
     const char *path = file != NULL ? file : _("the whole list");
     struct sw_call *call = im->call;
+    const struct sw_str from = sw_arg(call, "from");
     struct sw_transfer t = {
         .args = SW_OBJECT(call, {"key", sw_random_hex(&call->arena, 16)},
                           {"name", sw_charset_file_name(path, &call->arena)},
                           {"feed", sw_arg(call, "feed")}, {"as_of", sw_arg(call, "as_of")},
                           {"backfill", sw_arg(call, "backfill")},
-                          {"corrects", sw_arg(call, "corrects")},
+                          {"corrects", sw_arg(call, "corrects")}, {"folder", from},
                           {"whole", im->is_whole ? sw_arg(call, "whole") : SW_STR("")},
                           {"with", im->is_whole ? im->parts : SW_STR("")},
                           {"confirm", sw_str(sw_arg_flag(call, "dry_run") ? "false" : "true")}),
         .patience = PATIENCE_SECONDS,
         .progress = isatty(STDERR_FILENO) != 0 ? draw_progress : NULL};
-    bool good = open_file(file != NULL ? file : "/dev/null", &t) == SW_OK &&
+    bool good = (from.n > 0 ? open_dropped_file : open_file)(file != NULL ? file : "/dev/null",
+                                                             &t) == SW_OK &&
                 sw_transfer_run(call, &t) == SW_STATUS_OK;
 
     if (t.fd >= 0)
@@ -251,7 +269,7 @@ static bool import_file(struct importer *im, const char *file)
         sw_call_fail(call, SW_STATUS_FAILED, "%s", t.err.text);
         return false;
     }
-    return report(im, path, t.record) || sw_arg(call, "feed").n > 0 ||
+    return report(im, path, t.record) || sw_arg(call, "feed").n > 0 || from.n > 0 ||
            sw_register_kind(sw_file_name(path)) == SW_REGISTER_KINDS;
 }
 
@@ -310,26 +328,20 @@ static bool close_list(struct importer *im)
 enum sw_status sw_event_import(struct sw_call *call)
 {
     const struct sw_json *path = sw_arg_values(call, "paths");
-    bool watches = sw_arg_flag(call, "watch");
     struct importer im = {.call = call, .parts = sw_arg(call, "with")};
     bool good = true;
 
-    if (watches ? path != NULL && path->next != NULL : path == NULL && im.parts.n == 0)
-        return sw_call_fail(
-            call, SW_STATUS_BAD_ARGUMENTS,
-            _("name at least one file or folder, or --watch and at most one folder"));
-    if (sw_arg(call, "whole").n > 0 ? watches : im.parts.n > 0)
+    if (path == NULL && im.parts.n == 0)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("name at least one file or folder"));
+    if (sw_arg(call, "whole").n > 0 ? sw_arg(call, "from").n > 0 : im.parts.n > 0)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
-                            _("--with needs --whole, which the inbox cannot give"));
-    if (watches) {
-        sw_sent_events_put(call, &im.total); /* the inbox has a report for each file instead */
-        return sw_event_watch_inbox(call, path == NULL ? NULL : path->text.p);
-    }
+                            _("--with needs --whole, which cannot be combined with --from"));
     if (sw_call_config(call) == NULL)
         return SW_STATUS_FAILED;
     im.is_whole = path != NULL && path->next == NULL && !sw_file_is_folder(path->text.p);
     for (; good && path != NULL; path = path->next) {
-        bool is_folder = sw_arg(call, "feed").n == 0 && sw_file_is_folder(path->text.p);
+        bool is_folder = sw_arg(call, "feed").n == 0 && sw_arg(call, "from").n == 0 &&
+                         sw_file_is_folder(path->text.p);
 
         good = (is_folder ? import_folder : import_file)(&im, path->text.p);
     }

@@ -1,10 +1,10 @@
-/* event_import_internal.h - the client's side of an import, shared by `event import`, the inbox
+/* event_import_internal.h - the client's side of an import, shared by `event import`
  * and `feed read`. Private to cli/commands/. These functions run in the CLI only. */
 #ifndef CLI_COMMANDS_EVENT_IMPORT_INTERNAL_H
 #define CLI_COMMANDS_EVENT_IMPORT_INTERNAL_H
 
 #include "event_internal.h"
-#include "office/import/inbox.h"
+#include <sys/stat.h>
 
 enum { SW_TRANSFER_PIECE = 180000 }; /* the most bytes in one request */
 
@@ -18,8 +18,7 @@ struct sw_transfer {
     void *ctx;
     /* the arguments of `upload send` other than size, offset and data */
     const struct sw_json *args;
-    int patience;                      /* seconds for which the daemon may be unavailable */
-    const volatile sig_atomic_t *stop; /* ends the transfer when it is set; may be NULL */
+    int patience; /* seconds for which the daemon may be unavailable */
     /* Called with each intermediate record of the upload. May be NULL. */
     void (*progress)(const struct sw_json *record);
     /* the last record of the upload, or the daemon's problem document; in the call's arena */
@@ -40,8 +39,6 @@ void sw_transfer_put_preview(struct sw_call *call, const char *path, const struc
 
 /* Handles `feed read`. */
 enum sw_status sw_feed_read_tables(struct sw_call *call);
-/* Handles `event import --watch` for the folder `dir`, or for the configured one if it is NULL. */
-enum sw_status sw_event_watch_inbox(struct sw_call *call, const char *dir);
 
 /* Returns the name of the state in an upload's record. */
 static inline struct sw_str sw_transfer_state(const struct sw_json *record)

@@ -17,6 +17,12 @@ static bool is_at_rest(const struct sw_json *record)
            (sw_str_is(state, "ready") && !sw_json_is_true(record, "is_confirmed"));
 }
 
+static bool is_unchanged(const struct stat *a, const struct stat *b)
+{
+    return a->st_size == b->st_size && a->st_mtim.tv_sec == b->st_mtim.tv_sec &&
+           a->st_mtim.tv_nsec == b->st_mtim.tv_nsec;
+}
+
 /* Reads the file's piece at `offset`. Returns false after filling t->err. */
 static bool read_piece(struct sw_call *call, struct sw_transfer *t, int64_t offset,
                        struct sw_str *piece)
@@ -27,7 +33,7 @@ static bool read_piece(struct sw_call *call, struct sw_transfer *t, int64_t offs
     struct stat st;
 
     if (wanted > 0 && (pread(t->fd, bytes, wanted, offset) != (ssize_t)wanted ||
-                       fstat(t->fd, &st) != 0 || !sw_inbox_is_same(&st, &t->st))) {
+                       fstat(t->fd, &st) != 0 || !is_unchanged(&st, &t->st))) {
         sw_fail(&t->err, SW_EIO, _("the file changed while it was being sent"));
         return false;
     }
@@ -81,11 +87,6 @@ enum sw_status sw_transfer_run(struct sw_call *call, struct sw_transfer *t)
         status = send_piece(call, t, offset);
         if (status == SW_STATUS_OK && is_at_rest(t->record))
             break;
-        if (t->stop != NULL && *t->stop != 0) {
-            sw_fail(&t->err, SW_EBUSY, "%s", strsignal(*t->stop));
-            status = SW_STATUS_UNAVAILABLE;
-            break;
-        }
         if (status == SW_STATUS_OK) {
             answered = sw_monotonic();
             offset = sw_json_int(t->record, "received_bytes");

@@ -200,7 +200,7 @@ static enum sw_status read_once(struct sw_call *call, const struct sw_reader_con
 static enum sw_status run(struct sw_call *call, const struct sw_reader_config *config)
 {
     /* A preview names families, so it needs the control socket, which the service cannot open. */
-    const char *suffix = sw_arg_flag(call, "dry_run") ? "" : ".inbox";
+    const char *suffix = sw_arg_flag(call, "dry_run") ? "" : SW_READER_SOCKET_SUFFIX;
     struct sw_config connection = {
         .control = sw_arena_printf(&call->arena, "%s%s", config->control.p, suffix).p};
     struct sw_config *saved = call->config;

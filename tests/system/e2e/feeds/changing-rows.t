@@ -8,7 +8,6 @@ idno=(- $(perl -e 'for (1 .. 60) { my ($n, $s) = (sprintf("61099919680412%03d", 
     $s = ($s + $_) * 2 % 11 for split //, $n; print $n, substr("10X98765432", $s, 1), "\n" }'))
 write_config
 sed -i "s/^intake: {/&feeds: {医保局: [{token_sha256: \"$(printf yibao | sha256sum | cut -c-64)\", until: 2099-12-31}]}, /" "$SHOUWANG_CONFIG"
-echo "inbox: inbox" >>"$SHOUWANG_CONFIG"
 small_county
 echo id,household,name,idno >county/persons.csv
 for n in {1..55}; do # 56 and above are strangers
@@ -34,7 +33,7 @@ send() { # send [JSON MEMBERS] <CSV: hands over a read as the reader does
     while :; do
         echo "{\"subscription\":\"${subscription:-${layout:-结算}}\",\"feed\":\"${layout:-医保局-国家平台}\",\"key\":\"$key\",\"name\":\"r.csv\",${1-\"confirm\":true,}
             \"size\":$(stat -c%s read.csv),\"offset\":$at,\"data\":\"$(tail -c+$((at + 1)) read.csv | head -c180000 | base64 -w0)\"}" |
-            curl -s --unix-socket data/control.inbox -H 'Content-Type: application/json' -d@- -o answer http://localhost/api/v1/upload/send
+            curl -s --unix-socket data/control.reader -H 'Content-Type: application/json' -d@- -o answer http://localhost/api/v1/upload/send
         at=$(answer 'select(.state.name // "" | test("ing$|queued")), select(.state.name == "ready" and .is_confirmed) | .received_bytes')
         [ -n "$at" ] || return 0
     done

@@ -87,7 +87,7 @@ id=$(printf 'id,area,name,members_n\nH77,610999101201,吴七,3\n' | as_token hou
 becomes "done 1 = 1 + 0 + 0" "but it can register households" show "$counts"
 is "$(curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/upload/refused?upload=$first" | jq .status)" \
     404 "it cannot read another sender's rows"
-is "$(echo id | as_token areas.csv ', folder: "county"' | jq .status)" 422 "it cannot pose as the inbox"
+is "$(echo id | as_token bills.csv ', folder: "医保局"' | jq .status)" 422 "it cannot pose as a department"
 call() { curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/$1" "${@:2}"; }
 printf 'id,name,phone\nC7,新来的,13900000007\n' >"$work/cadres.csv"
 shouwang event import --dry-run "$work/cadres.csv" 2>/dev/null

@@ -87,8 +87,8 @@ write_config
 echo 'dat: x' >"$work/bad.yaml"
 is "$(as_service "$build/shouwangd" --config "$work/bad.yaml")" "" "a configuration that is refused is reported as an error"
 like "$(cat "$work/journal")" "<3>$work/bad.yaml:1:1: error:" "with the place"
-is "$(as_service "$build/shouwang" event import --watch /dev/null/x)" "" "and so is a folder that cannot be watched"
-like "$(cat "$work/journal")" "<3>shouwang: " "by the tool"
+is "$(as_service "$build/shouwang" feed read --watch --subscriptions /dev/null/x)" "" "and so are subscriptions that cannot be read"
+like "$(cat "$work/journal")" "<3>/dev/null/x: error:" "by the tool"
 like "$("$build/shouwangd" --config "$work/bad.yaml" 2>&1)" "$work/bad.yaml:1:1: error:" "by hand there is none"
 
 done_testing

@@ -1,22 +1,19 @@
 #!/bin/bash
 # A restored backup lacks all later events. The daemon gives senders the point from which to resend:
-# the inbox's files are imported again, other publishers are informed, and the feed list shows which data is
+# the departments' files are imported again, other publishers are informed, and the feed list shows which data is
 # missing. Resent events count once.
 . "$(dirname "$0")/../lib.sh"
 
 write_config
-echo "inbox: inbox" >>"$SHOUWANG_CONFIG"
 small_county
 sed -i 's/^subject: .*/subject: {person: 人员编号}/' "$work/rules/feeds/医保局.yaml"
-inbox=$work/inbox/医保局
-bills() { # bills NAME MARK: puts a list of old bills into the inbox atomically
+bills() { # bills NAME MARK: imports a department's list of old bills
     {
         echo "序号,姓名,人员编号,医疗类别,结算日期,医疗总费用,个人负担,结算单号"
         for n in 1 2 3; do echo "$n,张三,P1,普通住院,2026/3/$n,\"1,200.50\",$n,$2$n"; done
-    } >"$inbox/.$1"
-    mv "$inbox/.$1" "$inbox/$1"
+    } >"$work/$1"
+    shouwang event import --from 医保局 "$work/$1" 2>>"$work/inbox.log"
 }
-taken() { wait_for test ! -e "$inbox/$1"; }
 counts() { shouwang upload list --format json | jq -r '[.items[] | select(.upload and .by != "本机管理员") | "\(.stored_count)+\(.repeated_count)"] | reverse | join(" ")'; }
 lost_job() { event "$1" work.lost household/H100422 '{"person":"P2","reason":"cut"}' ",\"time\":\"$2\"" | shouwang event publish - 2>&1; }
 events() { db "select count(*) from event where body like '%$1%'"; }
@@ -25,11 +22,7 @@ missing() { status_of '[.feeds[] | select(.lost_at) | .feed] | join(" ")'; }
 
 start_daemon
 shouwang event import "$work/county"
-"$build/shouwang" event import --watch --wait 0 2>"$work/inbox.log" &
-pids="$pids $!"
-wait_for test -d "$inbox/reports"
 bills 医保局1.csv A
-taken 医保局1.csv
 is "$(counts)" 3+0 "a list before the backup"
 like "$(lost_job w1 "$(date -u +%FT%TZ)")" "1 stored, 0 known already" "and an event of another department"
 wait_for_next_second # the times of files and inputs are compared
@@ -38,16 +31,11 @@ shouwang db backup "$work/backups" >/dev/null
 ok $? "a backup"
 
 bills 医保局1.csv B
-taken 医保局1.csv
 is "$(counts)" "3+0 3+0" "a list after it"
-printf 'id,area,name,members_n\nH77,610999101201,吴七,3\n' >"$work/households-new.csv"
-mv "$work/households-new.csv" "$inbox/../county/"
-taken ../county/households-new.csv
-is "$(counts)" "3+0 3+0 1+0" "a household"
 bills 医保局2.csv W
-taken 医保局2.csv
 shouwang event retract "$(shouwang upload list --format json | jq -r '.items[0].import')" --by 王芳 --reason 报错了 >/dev/null 2>&1
 ok $? "a wrong list, which is retracted"
+wait_for_next_second # an event that is dated in the second of the backup would not count as a lost one
 late=$(date -u +%FT%TZ)
 lost_job w2 "$late" >/dev/null
 mkfifo "$work/pipe"
@@ -63,17 +51,16 @@ is "$(shouwang feed list | grep -c "SEND AGAIN")" 0 "nor is there a column for i
 stop_daemon
 shouwang db restore --yes "$work/backups" >/dev/null
 ok $? "the backup is restored"
-bills 医保局3.csv C
 start_daemon
-taken 医保局3.csv
-ok $? "the inbox goes on"
-is "$(counts)" "3+0 3+0 1+0 3+0 3+0" "what was lost was taken again, and what the backup has was left alone"
-is "$(events table/医保局%medical.bill) $(events H77)" "9 1" "each row counts once, and the retracted list stays away"
+bills 医保局3.csv C
+ok $? "the next list is imported"
+is "$(counts)" "3+0 3+0 3+0 3+0" "what was lost was taken again, and what the backup has was left alone"
+is "$(events table/医保局%medical.bill)" 9 "each row counts once, and the retracted list stays away"
 is "$(db "select group_concat(substr(json_extract(body, '\$.data.self_paid'), 1, 1), '') from event where body like '%table/医保局%medical.bill%'")" \
     123123123 "in their order"
-is "$(grep -c "a restore lost an import, which is repeated" "$work/daemon.log")" 2 "the log says so"
+is "$(grep -c "a restore lost an import, which is repeated" "$work/daemon.log")" 1 "the log says so"
 
-is "$(missing)" 人社局 "whose data are missing is reported, and not of whom the inbox has sent again"
+is "$(missing)" 人社局 "whose data are missing is reported, and not whose files were imported again"
 like "$(shouwang feed list)" "SEND AGAIN FROM" "in the list, too"
 like "$(shouwang feed list | grep 人社局)" "$(county_date +%F) " "from when on"
 event pipe2 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":1}' >&9

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Plays a thief who has everything but the key: the database with its WAL, the
-# snapshot, a backup, the logs and the processed inbox files. The thief searches the bytes, and then
+# snapshot, a backup and the logs. The thief searches the bytes, and then
 # guesses: identity numbers from birth dates and last digits, and whole rows from their hashes.
 . "$(dirname "$0")/../lib.sh"
 
@@ -9,7 +9,6 @@ chmod 600 "$work/password"
 start_sink
 gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
 write_config
-echo "inbox: inbox" >>"$SHOUWANG_CONFIG"
 clock_at "2026-11-23 09:00"
 small_county
 printf 'id,area,name,kind,members_n,income_12m,house_lived\nH100421,610999101201,欧阳雪梅,unstable,4,60000,true\nH100422,610999101201,司马远山,none,3,60000,true\n' \
@@ -31,14 +30,10 @@ start_daemon && shouwang event import "$work/county" 2>"$work/import.log"
 ok $? "a county"
 event d1 registry.household household/H100421 '{"group":"桃花组","address":"槐树巷七号","phone":"13912345678"}' |
     shouwang event publish - >/dev/null 2>&1
-mkdir -p "$work/inbox/医保局"
-cp "$work/医保局11月.csv" "$work/inbox/医保局/"
-cp "$work/医保局11月.csv" "$work/inbox/" # where versions before 0.4.0 look for it
-"$build/shouwang" event import --watch --wait 0 2>"$work/inbox.log" &
-pids="$pids $!"
+shouwang event import --quiet --from 医保局 "$work/医保局11月.csv" 2>"$work/inbox.log"
 is_imported() { [ "$(status_of .county.pending_count)" -gt 0 ]; }
 wait_for is_imported
-ok $? "a list comes through the inbox"
+ok $? "a department's list is imported"
 event lost house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' | shouwang event publish - 2>/dev/null
 wait_for grep -q 13800138001 "$work/sink.jsonl"
 ok $? "a cadre is alerted"
@@ -49,9 +44,6 @@ shouwang case act 100 pause --until 2026-11-30 --by C1 --reason 司马远山外�
 shouwang rules reload --by 孙主任 --reason 王干部提出 >/dev/null 2>&1
 shouwang household list --search 欧阳雪梅 >/dev/null 2>&1
 shouwang message list --to 13800138001 >/dev/null
-is_done() { ! compgen -G "$work/inbox/医保局/*.csv" || ! compgen -G "$work/inbox/*.csv"; }
-wait_for is_done >/dev/null
-rm -f "$work/inbox"/*.csv "$work/inbox/医保局"/*.csv # the copy that this version does not read
 
 # ---- the theft -----------------------------------------------------------------------------------
 loot=$work/loot
@@ -62,7 +54,7 @@ curl -s "http://127.0.0.1:$http_port/metrics" >"$loot/metrics"
 cp -r "$work/data" "$loot/running"
 stop_daemon
 cp -r "$work/data" "$loot/stopped"
-cp -r "$work/inbox" "$work"/{daemon,inbox}.log "$loot"
+cp "$work"/{daemon,inbox}.log "$loot"
 # Even the backup's own key does not help, as long as the county's key is not with it.
 for backup in "$loot"/backups/*.age; do [ ! -e "$backup" ] || unpack "$backup" "$loot/opened"; done
 rm -rf "$loot"/opened/rules "$loot"/backups/*/rules # the public handbooks have the same examples
