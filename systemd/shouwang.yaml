@@ -66,7 +66,6 @@ pages:
   # idle_minutes: 30 # 工作台多少分钟不用就要重新登录
   # phone_idle_hours: 168 # 手机页多少小时不用就要重新登录
   # totp: [export, tune] # 导出、调数字还要输动态口令；不写就不要
-  # platform_file: secrets/platform.token # 政务平台给用户身份签名的令牌
   # county_files: [secrets/qingling.link] # 大屏上还要显示的县
 
 # 备份（见手册“备份和密钥”）。改了下一次备份就照新的办；stale_hours 要重启

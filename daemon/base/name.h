@@ -15,7 +15,7 @@ void sw_name_normalise(struct sw_str name, struct sw_buf *out);
  * 新民社区居委会. */
 struct sw_str sw_place_stem(struct sw_str name);
 /* Checks whether two names have one stem and can mean the same kind of place. 新民居委会 is
- * 新民社区 and 新民, but not 新民村. workbench/geojson.js has the same rule, and the same test
+ * 新民社区 and 新民, but not 新民村. workbench/format.js has the same rule, and the same test
  * data. */
 bool sw_place_is_same(struct sw_str a, struct sw_str b);
 

@@ -75,7 +75,7 @@ function smallTargets() {
 // The name EVIL, as the daemon stores it, and the pages' own address are no faults.
 function wrongWords() {
   const code = [...document.querySelectorAll('div.source')].map(e => e.innerText); // a rule file in its editor
-  const text = code.reduce((rest, part) => rest.replace(part.trim(), ''), document.body.innerText).replace(/本机账号 [^\t\n]*|＜\/?script＞(alert)?|https:\/\/127\S+|Excel|[\w-]*\.(xlsx?|csv|geojson)/g, '');
+  const text = code.reduce((rest, part) => rest.replace(part.trim(), ''), document.body.innerText).replace(/本机账号 [^\t\n]*|＜\/?script＞(alert)?|https:\/\/127\S+|Excel|[\w-]*\.(xlsx?|csv)/g, '');
   const markup = document.body.innerHTML.replace(/<script.*?<\/script>/gs, ''); // it also has links, labels and folded sections
   return [
     ...text.match(/.*([a-z]{3}|NaN|\dT\d\d:|没有取到数据).*/g) ?? [],

@@ -96,7 +96,7 @@ export class County {
 rules: rules
 intake: {router: ["ipc://events"]}
 http: {listen: "127.0.0.1:${gateways}"}
-pages: {listen: "127.0.0.1:${own}", address: "${this.address}", reply_to: "10690000", platform_file: secret, requests_per_minute: 1000000,
+pages: {listen: "127.0.0.1:${own}", address: "${this.address}", reply_to: "10690000", requests_per_minute: 1000000,
   idle_minutes: 720, phone_idle_hours: 720}
 gateways:
   sms: {profile: kannel, params: {base: "http://127.0.0.1:${gateway.address().port}", our_base: "http://127.0.0.1:${gateways}"}, secrets: {password_file: secret}}

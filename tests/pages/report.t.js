@@ -1,9 +1,8 @@
 // Tests that the monthly report, its workbook, the CLI and the wall screen agree with each other, and with a recount of
-// one township from the log. Also tests printing, the map, and a city's screen.
+// one township from the log. Also tests printing, and a city's screen.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import http from 'node:http';
-import { bordersOf } from './borders.js';
 import { browser, complaints, inspect, sees, settled, tap, visit } from './browser.js';
 import { COUNTY, County, TOWN, VILLAGE, build, until } from './county.js';
 import { showPlaces } from './places.js';
@@ -236,33 +235,9 @@ await test('the wall has cards for 3 places, tiles for 12 and blocks for 300, an
   await wall.unrouteAll();
 });
 
-// ---- the map and the city ----
+// ---- passes and the city ----
 
 const summary = async (pass = link) => county.ask({ headers: { authorization: `Bearer ${pass.split('#')[1]}` } }, '/api/v1/screen/show');
-
-await test('a supervisor loads a GeoJSON file, and a bad one is explained', async () => {
-  const borders = bordersOf((await summary()).json.area_totals), [feature] = borders.features, stranger = { ...feature, properties: { name: '国有林场' } };
-  const choose = file => page.getByLabel('边界文件').setInputFiles({ name: '村界.geojson', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(file)) });
-  await page.goto('/workbench#passes');
-  for (const [file, words] of [
-    [null, '没有面状的边界'], [stranger, '没有一块边界和名册对得上'],
-    [{ ...feature, geometry: { type: 'MultiPolygon', coordinates: [[Array(4).fill([36500000, 3600000])]] } }, '不是经纬度'],
-    [{ features: [...borders.features, stranger] }, '没有画：国有林场'],
-  ]) {
-    await choose(file);
-    await sees(page, words);
-  }
-  await inspect(page, 'map', [360, 1440]);
-  await tap(page, '用这张地图');
-  await sees(page, '地图已保存');
-  await wall.reload();
-  await inspectWall('screen-map');
-  assert.equal(await wall.locator('path:not(.border)').count(), borders.features.length);
-  assert.deepEqual(await numbers(wall, '.outlines button:has-text("大溪镇")'), pick('monitored'));
-  for (const outline of ['610000000000,1,1,1,0,0,1', `${TOWN},1,1,1,0`, `${TOWN},1,1,1,0,0,x`]) {
-    assert.equal((await county.ask(chief, '/api/v1/setting/set', { name: 'map', value: JSON.stringify([outline]) })).status, 422);
-  }
-});
 
 await test("a township's pass gets nothing of other places or of persons", async () => {
   const { text } = await summary((await county.ask(chief, '/api/v1/token/create', { allow: 'screen show', area: TOWN })).json.link);
@@ -270,16 +245,16 @@ await test("a township's pass gets nothing of other places or of persons", async
   assert.doesNotMatch(text, /王建国|周正|张德福|H10\d\d|cadre/);
 });
 
-await test("a city's screen adds up its counties and joins their maps, and names a county that sends no progress", async () => {
+await test("a city's screen adds up its counties, and names a county that sends no progress", async () => {
   const { text, json: { area_progress, area_totals: areas, at } } = await summary();
-  const others = { // a copy of this county further east, and one with an older version of the program
-    east: text.replace(/(?<="\d{12},)\d+/g, x => Number(x) + 3200).replaceAll('610999', '610998').replace(areas[0].name, '东川县'),
+  const others = { // a copy of this county, and one with an older version of the program
+    east: text.replaceAll('610999', '610998').replace(areas[0].name, '东川县'),
     old: JSON.stringify({ at, area_totals: [{ code: '610997000000', name: '南山县', monitored_count: 5, helped_count: 9 }] }),
   };
   const server = http.createServer((request, response) => response.end(others[request.headers.authorization.slice(7)])).listen(0, '127.0.0.1');
   await once(server, 'listening');
   for (const name in others) county.write(name, `http://127.0.0.1:${server.address().port}/screen#${name}\n`);
-  county.edit('shouwang.yaml', 'platform_file', 'county_files: [east, old], platform_file');
+  county.edit('shouwang.yaml', 'reply_to', 'county_files: [east, old], reply_to');
   await county.stop();
   await county.start();
   await until('the other counties', async () => (await summary()).json.counties.every(c => c.text));
@@ -287,16 +262,11 @@ await test("a city's screen adds up its counties and joins their maps, and names
   await inspectWall('screen-city');
   const own = area_progress.find(a => a.code === COUNTY).by_figure, { measure_rate, mean_days } = (await tablesOf(MONTH, COUNTY)).areas.rows.at(-1);
   assert.deepEqual((await numbers(wall, '.figure b')).slice(0, 5), [2 * own.monitored + 5, 2 * own.alerts, 2 * own.helped, measure_rate, mean_days]);
-  assert.equal(await wall.locator('.outlines button').count(), 2);
   await sees(wall, '进展和走势不含南山县');
+  for (const name of ['清岭县', '东川县', '南山县']) await sees(wall.locator('.schematic'), name);
 });
 
-await test('without the map the schematic returns; nothing was loaded from another host', async () => {
-  await tap(page, '撤下地图');
-  await sees(page, '大屏改回一村一格');
-  await wall.reload();
-  await settled(wall);
-  for (const name of ['清岭县', '东川县', '南山县']) await sees(wall.locator('.schematic'), name);
+await test('nothing was loaded from another host', async () => {
   assert.deepEqual([[...hosts], complaints], [[county.address], []]);
 });
 

@@ -2,7 +2,6 @@
 // would not. Every role is tried against every operation by a test that is generated from the table.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { createHash, randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import { COUNTY, County, OTHER_TOWN, TOWN, VILLAGE, phoneOf, top, until } from './county.js';
 import { done, note, test } from './tap.js';
@@ -52,7 +51,7 @@ const table = [
     county: ['storm/list', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'feed/compare', 'household/to-enter?area=610999000000', 'message/dead',
       'staff/list', `staff/posts?area=${VILLAGE}`,
       'setting/list', 'setting/show?name=text.visit1', 'tuning/show', 'tuning/check', 'rules/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
-    '': ['why?id=H1000', 'task/history', 'nothing', 'case/show?case=99999'],
+    '': ['why?id=H1000', 'feed/gaps', 'nothing', 'case/show?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
   ['county', api('setup/show')], ['county', api('storm/summary')], command('county', 'setup/finish', {}), command('', 'setup/link', {}),
   command(HERE, 'case/act', { case: N, act: 'acknowledged' }),
@@ -86,7 +85,7 @@ await test('each role by each path: what is not allowed is refused, and reveals 
 
 await test('a pass shows one place and no person, until somebody of that place ends it', async () => {
   const summary = (await county.ask(as.screen, '/api/v1/screen/show')).json;
-  assert.deepEqual([Object.keys(summary), summary.area_totals.map(a => a.code)], [['at', 'highest_level', 'area_totals', 'term', 'outlines', 'figures', 'months', 'area_progress'], [TOWN, VILLAGE]]);
+  assert.deepEqual([Object.keys(summary), summary.area_totals.map(a => a.code)], [['at', 'highest_level', 'area_totals', 'term', 'figures', 'months', 'area_progress'], [TOWN, VILLAGE]]);
   assert.equal(await status({}, '/api/v1/screen/show', null, { authorization: `Bearer ${pass.slice(0, -1)}z` }), 401);
   table.push(['', '/api/v1/token/revoke', { token: pass.split('_')[1] }]);
   for (const who of ALL.split(' ').filter(who => !MANAGE.includes(who))) assert.ok(isRefusal(await status(as[who], ...table.at(-1).slice(1))));
@@ -234,21 +233,6 @@ await test('a code: once, despite wrong guesses, ten minutes, three an hour; str
   for (const other of ['13900000000', phoneOf('idle'), phoneOf('team')]) assert.equal(await words(other), await words(phone));
   await until('the last code', () => codes('team'));
   assert.deepEqual([codes('deputy'), codes('idle')], [3, 0]);
-});
-
-await test('a platform says who it is, with a signature that is new and its own', async () => {
-  const signed = (uid, time = county.now, token = 'geheim', nonce = randomUUID()) => ({
-    headers: {
-      'x-tif-uid': uid, 'x-tif-timestamp': time, 'x-tif-nonce': nonce, 'x-tif-ext': '{}',
-      'x-tif-signature': createHash('sha256').update(`${time}${token}${nonce},${uid},,{}${time}`).digest('hex').toUpperCase(),
-    },
-  });
-  assert.equal((await county.ask(signed(phoneOf('town')), api('workbench/session'))).json.name, '苏慧梦');
-  for (const bad of [signed('town', county.now - 300), signed('town', county.now, ''), signed('idle')]) assert.equal(await status(bad, '/my'), 403);
-  assert.equal(await status(signed('town'), '/my', null, { 'x-tif-uid': 'county' }), 403);
-  assert.equal(await status(signed('county'), api('case/list?format=csv')), 401);
-  await county.tool('staff', 'logout', 'deputy');
-  assert.equal(await status(signed('deputy'), '/my'), 403, 'the phone is lost');
 });
 
 await test('people.yaml gives and takes rights', async () => {

@@ -147,7 +147,7 @@ await test("a municipality's screen has another county's numbers, and keeps them
   const other = await new County().open();
   await other.collapse('H1000');
   county.write('other', `http://127.0.0.1:${other.port}/screen#${await passOf(other)}\n`);
-  county.edit('shouwang.yaml', 'platform_file', 'county_files: [other], platform_file');
+  county.edit('shouwang.yaml', 'reply_to', 'county_files: [other], reply_to');
   await county.stop();
   await county.start();
   const screen = { headers: { authorization: `Bearer ${await passOf(county)}` } };

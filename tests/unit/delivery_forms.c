@@ -2,6 +2,7 @@
  * segment counts come from npm's sms-segments-calculator. */
 #include "base/url.h"
 #include "delivery_help.h"
+#include "service/delivery/eval_internal.h"
 
 #define FIELD "\x1f"
 #define TEN   "科克亚尔柯尔克孜族𠮷"
@@ -16,35 +17,38 @@ static struct sw_gateways *aliyun(const char *more, struct sw_buf *findings)
     return help_gateways(
         sw_arena_printf(&arena,
                         "sms: {profile: aliyun, params: {access_key_id: i, sign_name: 平川}, "
-                        "price: 0.5, secrets: {access_key_secret: s}, "
+                        "secrets: {access_key_secret: s}, "
                         "change: {limits: {template_var: {max_chars: 20}}}, %s}",
                         more)
             .p,
         "rules/gateways", findings);
 }
 
-/* Builds the request for a message. The result is all zero if it cannot be sent. */
-static struct sw_rendered render(const struct sw_gateways *g, const char *text, const char *form)
+/* Builds the request for a message. Sets `err` if it cannot be sent. */
+static struct eval render(const struct sw_gateways *g, const char *text, const char *form)
 {
     const struct sw_message_row *m = &(struct sw_message_row){
         SW_STR("1-0"), .to = SW_STR("13800138000"), .body = sw_str(text), .form = sw_str(form)};
-    struct sw_rendered shown = {0};
+    const struct sw_gateway *gw = sw_gateway_at(g, 0);
+    struct eval e = {.gw = gw,
+                     .attempt = &(struct sw_attempt){&m, .n = 1},
+                     .request = &gw->profile->request,
+                     .arena = &arena};
 
-    err = (struct sw_err){0};
-    sw_gateway_request(sw_gateway_at(g, 0), &(struct sw_attempt){&m, .n = 1}, &arena, &request,
-                       &shown, &err);
-    return shown;
+    sw_eval_request(&e, &request);
+    err = e.err;
+    return e;
 }
 
 static void test_form_becomes_variables(void)
 {
     struct sw_gateways *g = aliyun("templates: {login: SMS_1, visit1: SMS_2}", NULL);
-    const struct sw_rendered shown =
+    const struct eval e =
         render(g, "【守望】请入户", "visit1" FIELD "place=" TEN TEN FIELD "name=\"张=三\"");
     struct sw_buf variables = {0};
 
-    is_str(shown.template_id, "SMS_2");
-    is_str_named(shown.text, "【平川】请入户", "the provider's signature replaces ours");
+    is_str(e.input[INPUT_TEMPLATE_ID], "SMS_2");
+    is_str_named(e.shown, "【平川】请入户", "the provider's signature replaces ours");
     sw_query_get(request.url, "TemplateParam", &variables);
     is_str(sw_buf_move(&variables, &arena),
            "{\"place\":\"" TEN TEN "\",\"name\":\"\\\"张=三\\\"\"}");
@@ -63,7 +67,7 @@ static void test_forms_that_cannot_be_sent(void)
 
     for (size_t i = 0; i < SW_COUNTOF(rows); i++) {
         render(g, "请入户", rows[i][0]);
-        ok_named(err.code == SW_EINVALID && strstr(err.text, rows[i][1]) != NULL, rows[i][1]);
+        ok_named(err.code != SW_OK && strstr(err.text, rows[i][1]) != NULL, rows[i][1]);
     }
     sw_gateways_free(g);
 }
@@ -107,7 +111,7 @@ static void test_segments(void)
     sw_gateways_free(g);
     g = aliyun("templates: {t: SMS_1}", NULL); /* the signature adds four characters */
     is_int(render(g, rain(66, "", 0), "t").segments, 1);
-    is_int((int)render(g, rain(67, "", 0), "t").yuan, 1);
+    is_int(render(g, rain(67, "", 0), "t").segments, 2);
     sw_gateways_free(g);
 }
 

@@ -75,7 +75,7 @@ static inline enum sw_code help_request(const struct sw_gateway *gw, const struc
 {
     attempt.m = &m;
     attempt.n = 1;
-    return sw_gateway_request(gw, &attempt, arena, out, NULL, err);
+    return sw_gateway_request(gw, &attempt, arena, out, err);
 }
 
 /* Classifies a gateway's response to one message. */

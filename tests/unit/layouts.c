@@ -6,6 +6,7 @@
 #include "office/import/matching.h"
 #include "office/import/refused.h"
 #include "office/import/table.h"
+#include "table_help.h"
 
 #define A "610999195001010014"
 #define B "610999194803120026"
@@ -91,9 +92,7 @@ static struct sw_str import_as(const char *name, const char *feed, struct sw_str
     if (rest != NULL) {
         struct sw_buf table = {0};
 
-        sw_buf_clear(&text);
-        sw_table_records(t, refused, n, &text);
-        sw_refused_table(sw_buf_view(&text), &table);
+        put_refused(t, refused, n, &table);
         *rest = sw_buf_move(&table, &arena);
     }
     sw_table_close(t);

@@ -147,30 +147,6 @@ static int64_t ask(const char *sql)
     return out;
 }
 
-/* Returns the result of the background integrity check after it has read every table several
- * times. */
-static enum sw_code scrub(void)
-{
-    struct sw_lease lease;
-    struct sw_err err;
-    void *h = NULL;
-    enum sw_code rc = sw_backend_sqlite.open(&h, db_path, &lease, &err);
-
-    for (int turn = 0; turn < 100 && rc == SW_OK; turn++)
-        rc = sw_backend_sqlite.idle(h, &err);
-    if (h != NULL)
-        sw_backend_sqlite.close(h);
-    return rc;
-}
-
-static void test_scrub(void)
-{
-    is_int_named(scrub(), SW_OK, "the gaps that retention leaves in the log are no damage");
-    is_int(plain_edit(db_path, NULL, "UPDATE audit_record SET subject = CAST(x'ff' AS TEXT)", NULL),
-           SW_OK);
-    is_int_named(scrub(), SW_EUNKNOWN, "damage in a table of a later version is found");
-}
-
 static void test_standby(struct sw_service *p, uint32_t *serial)
 {
     struct sw_err err;
@@ -230,6 +206,5 @@ int main(void)
     is_int_named(ask("SELECT group_concat(kind) = 'logout' FROM audit_record"), 1,
                  "looks go with the cases, a logout stays");
     is_int(ask("SELECT count(*) FROM event WHERE body LIKE '%page.viewed%'"), 0);
-    test_scrub();
     return done_testing();
 }

@@ -2,6 +2,7 @@
  * so that the approving official never sees an expression. */
 #include "../lib/tap.h"
 #include "core/rules/describe.h"
+#include "core/rules/rules.h"
 #include "ruleset_help.h"
 
 static struct sw_ruleset *built(struct sw_bundle *b)
@@ -21,11 +22,9 @@ static void all_in_words(const struct sw_ruleset *rs)
 {
     for (size_t i = 0; rs != NULL && i < sw_ruleset_rules(rs); i++) {
         struct sw_buf text = {0};
-        struct sw_rule_summary line;
         bool complete = sw_rule_describe(rs, i, &text);
 
-        sw_rule_summary(rs, i, &line);
-        ok_named(complete && strpbrk(text.p, "`_") == NULL, line.name.p);
+        ok_named(complete && strpbrk(text.p, "`_") == NULL, rs->rule[i].name.p);
         if (!complete)
             printf("# no words or no label: %s\n", text.p);
         sw_buf_free(&text);

@@ -96,56 +96,9 @@ static void lose(const struct way *w)
     is_int_named(batches_in("db"), w->left, "a start finds what was put there, and nothing else");
 }
 
-/* Garbage in the middle of the file, as from a dying disk, is eventually found by the idle-time
- * check without stopping the store. */
-static void test_noise(struct tap_random *r)
-{
-    struct sw_lease lease;
-    struct sw_err err = {0};
-    unsigned char noise[4096];
-    struct sw_sqlite *s;
-    enum sw_code rc = SW_OK;
-    void *h = NULL;
-    long size;
-    FILE *f;
-    int turns = 0;
-
-    snprintf(db_path, sizeof(db_path), "%s/db", folder);
-    if (!shell("rm -rf db*") || sqlite->open(&h, db_path, &lease, &err) != SW_OK ||
-        commit_to(h, &lease, 0, 1500, &err) != SW_OK) {
-        printf("Bail out! %s\n", err.text);
-        exit(2);
-    }
-    s = h;
-    sw_store_checkpoint(s, &err);
-    for (; turns < 40 && rc == SW_OK; turns++)
-        rc = sqlite->idle(h, &err);
-    is_int_named(rc, SW_OK, "a good file is found good, round after round");
-    for (size_t i = 0; i < sizeof(noise); i++)
-        noise[i] = (unsigned char)tap_below(r, 256);
-    f = fopen(db_path, "r+");
-    fseek(f, 0, SEEK_END);
-    size = ftell(f);
-    fseek(f, size / 2 & ~4095L, SEEK_SET);
-    fwrite(noise, sizeof(noise), 1, f);
-    fclose(f);
-    sqlite3_db_release_memory(s->store.db.handle);
-    for (turns = 0; turns < 40 && rc == SW_OK; turns++)
-        rc = sqlite->idle(h, &err);
-    is_int_named(rc, SW_EUNKNOWN, err.text);
-    for (turns = 0, rc = SW_OK; turns < 40 && rc == SW_OK; turns++)
-        rc = sqlite->idle(h, &err);
-    is_int_named(rc, SW_OK, "it is reported once");
-    is_int_named(batch_commit(h, lease.epoch, 1500, 0, &err), SW_OK, "and work goes on");
-    sqlite->close(h);
-}
-
 int main(void)
 {
-    struct tap_random r = tap_seed();
-
     make_folder();
-    test_noise(&r);
     for (size_t i = 0; i < SW_COUNTOF(ways); i++)
         lose(&ways[i]);
     return done_testing();

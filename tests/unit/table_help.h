@@ -22,10 +22,21 @@ static inline enum sw_code open_with(struct sw_table **out, struct sw_layout *l,
 static inline void put_refused(struct sw_table *t, struct sw_refused_row *rows, size_t n,
                                struct sw_buf *out)
 {
+    const struct sw_json *first = NULL;
+    struct sw_arena scratch = {0};
     struct sw_buf records = {0};
+    struct sw_str line;
 
     sw_table_records(t, rows, n, &records);
-    sw_refused_table(sw_buf_view(&records), out);
+    for (struct sw_str rest = sw_buf_view(&records); sw_str_split(&rest, '\n', &line);) {
+        const struct sw_json *record = sw_refused_parse(&scratch, line);
+
+        if (record != NULL && first == NULL)
+            sw_refused_put_header(first = record, out);
+        if (record != NULL && sw_refused_are_alike(first, record))
+            sw_refused_put_row(record, sw_json_text(record, "why"), out);
+    }
+    sw_arena_free(&scratch);
     sw_buf_free(&records);
 }
 

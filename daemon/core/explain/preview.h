@@ -9,7 +9,7 @@
 #include <shouwang/engine/engine.h>
 
 /* The result of a preview, one of its "level_effects", and the kinds of subject that a rule has. */
-extern const struct sw_result_type sw_preview_type, sw_level_effect_type, sw_rule_subject_type;
+extern const struct sw_result_type sw_preview_type, sw_level_effect_type;
 
 struct sw_preview {
     struct sw_ruleset *rules; /* the ruleset to try; the caller keeps its reference */

@@ -274,14 +274,14 @@ static const struct sw_result *writer_for(const struct comparison *c, uint32_t r
     return row < c->to->rules->n_rules ? c->out : c->old;
 }
 
-const struct sw_result_type sw_rule_subject_type = {
+static const struct sw_result_type subject_type = {
     "RuleSubject", SW_CHOICES(SW_CHOICE("household", "户"), SW_CHOICE("village", "村"),
                               SW_CHOICE("township", "乡镇"), SW_CHOICE("county", "县"))};
 
 #define RULE_EFFECT(FIELD, FIELD_IF)                                                               \
     FIELD("rule", RULE, r->rule->name, "规则", "RULE")                                             \
-    FIELD("subject_kind", ENUM(sw_rule_subject_type), sw_str(sw_subject_names[r->rule->subject]),  \
-          "对象", "ABOUT")                                                                         \
+    FIELD("subject_kind", ENUM(subject_type), sw_str(sw_subject_names[r->rule->subject]), "对象",  \
+          "ABOUT")                                                                                 \
     FIELD("before_count", INTEGER, marked(r, COUNTED_BEFORE, COUNTED_BEFORE), "现在", "NOW")       \
     FIELD("after_count", INTEGER, marked(r, COUNTS, COUNTS), "改后", "THEN")                       \
     FIELD("begun_count", INTEGER, begin, "新成立", "BEGINS")                                       \

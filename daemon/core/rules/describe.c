@@ -539,32 +539,7 @@ void sw_rules_fingerprint(const struct sw_ruleset *rs, uint64_t *fingerprint)
     }
 }
 
-/* ---- summaries and lookups ---------------------------------------------------------------- */
-
-void sw_rule_summary(const struct sw_ruleset *rs, size_t rule, struct sw_rule_summary *out)
-{
-    const struct sw_rule *r = &rs->rule[rule];
-    bool has[SW_STREAMS_MAX] = {false};
-
-    *out = (struct sw_rule_summary){.at = sw_rule_at(r),
-                                    .name = r->name,
-                                    .label = r->label,
-                                    .enabled = r->enabled,
-                                    .task = r->kind == RULE_TASK,
-                                    .from = r->from,
-                                    .until = r->until,
-                                    .tests = count_tests(rs, rule)};
-    out->subject = sw_str(sw_subject_names[r->subject]);
-    if (sw_rule_is_claim(r))
-        out->category = sw_str(claim_title(r));
-    else if (!r->task)
-        out->category = rs->category[r->category].label;
-    sw_rule_streams(r, sw_prog_streams, has);
-    for (size_t i = 0; i < rs->schema->n_streams; i++) {
-        if (has[i] || (r->paid_in != 0 && r->paid_in == i))
-            out->stream[out->n_streams++] = rs->schema->streams[i].name;
-    }
-}
+/* ---- lookups ------------------------------------------------------------------------------ */
 
 bool sw_rule_fields(const struct sw_ruleset *rs, size_t rule, uint16_t stream, uint64_t *fields)
 {

@@ -6,22 +6,6 @@
 #include <shouwang/base/buf.h>
 #include <shouwang/rules/ruleset.h>
 
-/* The summary of one rule for `shouwang rules list`. The strings belong to the ruleset. */
-struct sw_rule_summary {
-    struct sw_place at;
-    struct sw_str name, label;
-    struct sw_str category; /* the category's label; empty for a task rule */
-    struct sw_str subject;  /* "household", "village", "township" or "county" */
-    bool enabled, task;
-    /* first and last day in force; INT32_MIN and SW_DAY_NEVER if unlimited */
-    sw_day from, until;
-    size_t tests;
-    struct sw_str stream[SW_STREAMS_MAX]; /* names of the event streams that the rule reads */
-    size_t n_streams;
-};
-
-/* Fills `out` with the summary of the rule with index `rule`. */
-void sw_rule_summary(const struct sw_ruleset *rs, size_t rule, struct sw_rule_summary *out);
 /* Returns true if the rule is enabled and reads the stream. Sets *fields to the fields that it
  * reads, one bit per field index. */
 bool sw_rule_fields(const struct sw_ruleset *rs, size_t rule, uint16_t stream, uint64_t *fields);

@@ -36,7 +36,6 @@ struct sw_calls {
     /* the request rates of people and tokens, by the monotonic clock, and the allowances of
      * access/limit.h, by the uptime */
     struct sw_allowances requests, limits, saved_limits;
-    struct sw_allowances nonces; /* by the county's time */
     /* about how many lines the file of `saved_limits` has; 0 until it is first read */
     uint32_t saved_lines;
     /* audit records that wait to be submitted, one per line, and the timer that submits them */

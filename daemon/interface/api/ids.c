@@ -4,7 +4,7 @@
 #include "ids.h"
 #include "base/i18n.h"
 #include "base/number.h"
-#include "core/rules/describe.h"
+#include "core/rules/rules.h"
 #include "office/view/register.h"
 #include <shouwang/base/json.h>
 
@@ -251,11 +251,8 @@ const char *sw_call_rule(struct sw_call *c, const struct sw_ruleset *rs, const c
     if (name == NULL || rs == NULL || sw_rule_find(rs, sw_str(name)) != SW_NONE)
         return name;
     for (size_t i = 0; i < sw_ruleset_rules(rs); i++) {
-        struct sw_rule_summary line;
-
-        sw_rule_summary(rs, i, &line);
-        if (sw_str_is(line.label, name))
-            return sw_arena_str(&c->arena, line.name).p;
+        if (sw_str_is(rs->rule[i].label, name))
+            return sw_arena_str(&c->arena, rs->rule[i].name).p;
     }
     return name;
 }

@@ -607,7 +607,6 @@ void sw_calls_free(struct sw_api *api)
     sw_uploads_free(api->calls->uploads);
     sw_ruleset_free(api->calls->explained);
     sw_allowances_free(&api->calls->requests);
-    sw_allowances_free(&api->calls->nonces);
     sw_allowances_free(&api->calls->limits);
     sw_allowances_free(&api->calls->saved_limits);
     sw_buf_free(&api->calls->records);

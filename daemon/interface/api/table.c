@@ -40,8 +40,6 @@
     NOUN(totp)                                                                                     \
     NOUN(clock)                                                                                    \
     NOUN(token)                                                                                    \
-    NOUN(change)                                                                                   \
-    NOUN(person)                                                                                   \
     NOUN(schema)
 
 #define DECLARE(noun) extern const struct sw_operation sw_##noun##_operations[];

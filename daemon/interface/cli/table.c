@@ -9,7 +9,6 @@
     NOUN(feed)                                                                                     \
     NOUN(gateway)                                                                                  \
     NOUN(kit)                                                                                      \
-    NOUN(message)                                                                                  \
     NOUN(rules)                                                                                    \
     NOUN(schema)
 
@@ -43,8 +42,6 @@ const struct cli_noun cli_nouns[] = {
     {"event", N_("Sending data, and inputs that wait or were rejected"), N_("Data")},
     {"upload", N_("Spreadsheets on their way into the log"), NULL},
     {"register", N_("The register of areas, households and persons"), NULL},
-    {"change", N_("Updates for another system's copy of the data"), NULL},
-    {"person", N_("Other departments' questions about a person"), NULL},
     {"feed", N_("The departments that send data, and their health"), NULL},
 
     {"rules", N_("Checking, testing and activating rule files"), N_("Rules")},

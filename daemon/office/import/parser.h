@@ -4,7 +4,7 @@
  *     to the parser     REQUEST, REFUSED…, BYTES…, then the end of the input
  *     from the parser   EVENT or REFUSED for each row, then SUMMARY
  *                       or, if the request came with REFUSED packets: EVENT with each row's record
- *                       (refused.h), REFUSED with the reason reworded, BYTES…, then SUMMARY
+ *                       (refused.h), REFUSED with the reason reworded, then SUMMARY
  *                       or, at any point: FAILURE, which a SAMPLE may precede
  *
  * The parser holds no key, database or socket, and cannot open any. The daemon does not trust what
@@ -29,7 +29,7 @@ enum sw_packet_kind {
      * rows in that case. Times are in microseconds. `layouts` maps the name of each saved layout to
      * its text. `subscribed` is true for a read of a subscription. */
     SW_PACKET_REQUEST,
-    SW_PACKET_BYTES, /* the next piece of the file, or of the table of refused rows */
+    SW_PACKET_BYTES, /* the next piece of the file */
     /* A CloudEvent that was made from the row `line`. The packets of one row are consecutive. An
      * event with line 0 belongs to no row. */
     SW_PACKET_EVENT,
@@ -74,7 +74,7 @@ static inline struct sw_str sw_packet_take_code(struct sw_packet *packet)
 struct sw_reading {
     const struct sw_json *request; /* see SW_PACKET_REQUEST */
     struct sw_str bytes;
-    /* SW_PACKET_REFUSED packets. If there are any, the parser produces the table of these refused
+    /* SW_PACKET_REFUSED packets. If there are any, the parser produces the records of these refused
      * rows instead of events. */
     struct sw_str refused;
     const struct sw_schema *schema;

@@ -102,8 +102,8 @@ static void emit_rows(struct reader *r)
 }
 
 /* Emits the rows that the request lists as refused: the record of each with its reason in the
- * table's own words, and then all as a table for a clerk to correct. */
-static void emit_refused_table(struct reader *r)
+ * table's own words. */
+static void emit_records(struct reader *r)
 {
     SW_ROWS(struct sw_refused_row) rows = {0};
     struct sw_str rest = r->in->refused;
@@ -125,10 +125,6 @@ static void emit_refused_table(struct reader *r)
     }
     for (size_t i = 0; i < rows.n; i++)
         emit(r, SW_PACKET_REFUSED, rows.at[i].line, rows.at[i].why);
-    sw_buf_clear(&text);
-    sw_refused_table(sw_buf_view(&records), &text);
-    for (size_t at = 0; at < text.n; at += SW_PACKET_MAX)
-        emit(r, SW_PACKET_BYTES, 0, sw_str_sub(sw_buf_view(&text), at, SW_PACKET_MAX));
     sw_buf_free(&records);
     sw_buf_free(&text);
     free(rows.at);
@@ -255,7 +251,7 @@ void sw_read_table(const struct sw_reading *reading)
 
     if (open_table(&r)) {
         if (reading->refused.n > 0)
-            emit_refused_table(&r);
+            emit_records(&r);
         else
             emit_rows(&r);
         if (sw_table_status(r.table, &err) == SW_OK)

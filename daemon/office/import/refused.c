@@ -73,26 +73,3 @@ void sw_refused_put_row(const struct sw_json *record, struct sw_str why, struct 
     sw_buf_cstr(out, "\r\n");
     sw_buf_free(&line);
 }
-
-void sw_refused_table(struct sw_str lines, struct sw_buf *out)
-{
-    const struct sw_json *first = NULL;
-    struct sw_arena first_arena = {0};
-    struct sw_arena arena = {0};
-    struct sw_str line;
-
-    while (sw_str_split(&lines, '\n', &line)) {
-        const struct sw_json *record =
-            sw_refused_parse(first == NULL ? &first_arena : &arena, line);
-
-        if (record != NULL && first == NULL) {
-            first = record;
-            sw_refused_put_header(first, out);
-        }
-        if (record != NULL && sw_refused_are_alike(first, record))
-            sw_refused_put_row(record, sw_json_text(record, "why"), out);
-        sw_arena_reset(&arena);
-    }
-    sw_arena_free(&first_arena);
-    sw_arena_free(&arena);
-}

@@ -36,8 +36,5 @@ bool sw_refused_are_alike(const struct sw_json *a, const struct sw_json *b);
 void sw_refused_put_header(const struct sw_json *record, struct sw_buf *out);
 /* Appends a record as a row of that table, with `why` as its reason. */
 void sw_refused_put_row(const struct sw_json *record, struct sw_str why, struct sw_buf *out);
-/* Appends the CSV table of all records in `lines`. A clerk can correct it and import it again.
- * Records that are unlike the first are left out. */
-void sw_refused_table(struct sw_str lines, struct sw_buf *out);
 
 #endif

@@ -89,7 +89,7 @@ struct sw_table_facts {
     uint64_t hidden;  /* data rows that are hidden in the sheet; they are imported too */
     uint64_t ignored; /* unreadable cells that did not keep their rows from counting */
     bool is_other_unit; /* a sheet declares a different unit of money than the layout */
-    /* The table consists of rows that were refused before, as written by sw_refused_table(). */
+    /* The table consists of rows that were refused before, as `event refused-rows` writes. */
     bool is_rest;
     /* These five members apply to event types whose newer rows supersede older ones (`replaces:` in
      * the schema). `repeats` counts duplicate rows, and `endings` those that end an entry. `stated`

@@ -38,6 +38,7 @@ struct sw_parsing {
     struct sw_buf unread;        /* bytes from the parser that do not form a whole packet yet */
     int64_t allowance;           /* how many more bytes the parser may return */
     uint32_t line, refused_line; /* the lines of the last row, and of the last refused row */
+    bool is_dry_run;             /* otherwise the parser returns the records of refused rows */
     bool has_summary;
     struct sw_str error;
     ev_io writer, reader;
@@ -157,7 +158,7 @@ static bool is_json(struct sw_str text, enum sw_json_kind kind)
 }
 
 /* Stores the record or the reworded reason of a refused row. Records beyond the limit are not
- * listed as rejected inputs; they remain in the upload's table of refused rows. */
+ * listed as rejected inputs; the upload still counts their rows as refused. */
 static bool take_record(struct sw_upload_job *job, struct sw_packet packet)
 {
     char reason[REASON_MAX];
@@ -176,7 +177,6 @@ static bool take_record(struct sw_upload_job *job, struct sw_packet packet)
  * file. Returns false if the parser has broken the protocol or a limit. */
 static bool take_packet(struct sw_parsing *p, struct sw_packet packet, struct sw_buf *keep)
 {
-    bool is_dry_run = p->output.part == SW_PART_ROWS;
     char reason[REASON_MAX];
 
     if (p->has_summary || p->error.n > 0)
@@ -184,7 +184,7 @@ static bool take_packet(struct sw_parsing *p, struct sw_packet packet, struct sw
     switch (packet.kind) {
     case SW_PACKET_EVENT:
     case SW_PACKET_REFUSED:
-        if (!is_dry_run)
+        if (!p->is_dry_run)
             return take_record(p->job, packet);
         packet = sw_comparing_add(p->all, packet);
         count_row(p, packet);
@@ -195,16 +195,16 @@ static bool take_packet(struct sw_parsing *p, struct sw_packet packet, struct sw
             return false;
         p->job->sample = sw_arena_str(&p->job->arena, packet.text);
         return true;
-    case SW_PACKET_BYTES: sw_buf_str(keep, packet.text); return !is_dry_run;
     case SW_PACKET_SUMMARY:
         p->has_summary = packet.text.n < SW_PACKET_MAX / 4 && is_json(packet.text, SW_JOBJECT);
-        if (p->has_summary && is_dry_run)
+        if (p->has_summary && p->is_dry_run)
             p->job->summary = sw_arena_str(&p->job->arena, packet.text);
         return p->has_summary;
     case SW_PACKET_FAILURE:
         p->error = sw_arena_str(&p->job->arena, clean(packet.text, reason));
         return true;
-    case SW_PACKET_REQUEST: break;
+    case SW_PACKET_REQUEST:
+    case SW_PACKET_BYTES: break;
     }
     return false;
 }
@@ -379,7 +379,7 @@ static enum sw_code spawn(struct sw_parsing *p, struct sw_err *err)
     return SW_OK;
 }
 
-static void start(struct sw_uploads *all, struct sw_upload_job *job, enum sw_upload_part output,
+static void start(struct sw_uploads *all, struct sw_upload_job *job, bool is_dry_run,
                   void (*done)(struct sw_uploads *all, struct sw_str error))
 {
     struct sw_parsing *p = sw_calloc(1, sizeof(*p));
@@ -389,28 +389,36 @@ static void start(struct sw_uploads *all, struct sw_upload_job *job, enum sw_upl
     *p = (struct sw_parsing){.all = all,
                              .job = job,
                              .done = done,
-                             .output = {.part = output, .fd = -1},
+                             .is_dry_run = is_dry_run,
+                             .output = {.fd = -1},
                              .allowance = allowance < OUTPUT_MAX ? allowance : OUTPUT_MAX};
     all->parse = p;
     put_request(p);
     sw_buf_clear(&job->refused);
     if (sw_sealed_open(&p->input, all, job->id, SW_PART_FILE, O_RDONLY, &err) != SW_OK ||
-        (job == all->current &&
-         sw_sealed_open(&p->output, all, job->id, output, O_WRONLY | O_TRUNC, &err) != SW_OK) ||
+        (is_dry_run && job == all->current &&
+         sw_sealed_open(&p->output, all, job->id, SW_PART_ROWS, O_WRONLY | O_TRUNC, &err) !=
+             SW_OK) ||
         spawn(p, &err) != SW_OK)
         p->error = sw_arena_str(&job->arena, sw_str(err.text));
     ev_timer_init(&p->deadline, on_deadline, p->error.n > 0 ? 0 : WAIT_SECONDS, 0.);
     ev_timer_start(all->loop, &p->deadline);
 }
 
-void sw_parsing_start(struct sw_uploads *all, enum sw_upload_part output,
+void sw_parsing_start(struct sw_uploads *all,
                       void (*done)(struct sw_uploads *all, struct sw_str error))
 {
-    start(all, all->current, output, done);
+    start(all, all->current, true, done);
+}
+
+void sw_parsing_start_records(struct sw_uploads *all,
+                              void (*done)(struct sw_uploads *all, struct sw_str error))
+{
+    start(all, all->current, false, done);
 }
 
 void sw_parsing_start_part(struct sw_uploads *all, struct sw_upload_job *copy,
                            void (*done)(struct sw_uploads *all, struct sw_str error))
 {
-    start(all, copy, SW_PART_ROWS, done);
+    start(all, copy, true, done);
 }

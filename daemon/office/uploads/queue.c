@@ -166,7 +166,7 @@ static void read_rows(struct sw_uploads *all, struct sw_upload_job *job)
     char import[SW_MATCH_SIZE];
 
     if (job->size > 0 || job->parts.n == 0) {
-        sw_parsing_start(all, SW_PART_ROWS, on_rows_read);
+        sw_parsing_start(all, on_rows_read);
         return;
     }
     sw_import_id(
@@ -177,11 +177,9 @@ static void read_rows(struct sw_uploads *all, struct sw_upload_job *job)
     on_rows_read(all, SW_STR(""));
 }
 
-static void on_refused_table_done(struct sw_uploads *all, struct sw_str error)
+static void on_records_made(struct sw_uploads *all, struct sw_str error)
 {
-    if (error.n > 0)
-        sw_sealed_delete(all, all->current->id, SW_PART_REFUSED);
-    else
+    if (error.n == 0)
         sw_upload_list_refusals(all->current);
     sw_apply_records(all);
 }
@@ -222,7 +220,7 @@ void sw_upload_applied(struct sw_uploads *all, struct sw_str later)
         job->not_before = sw_monotonic() + RETRY;
         sw_upload_move(all, job, SW_UPLOAD_READY);
     } else if (job->refused.n > 0) {
-        sw_parsing_start(all, SW_PART_REFUSED, on_refused_table_done);
+        sw_parsing_start_records(all, on_records_made);
     } else if (sw_upload_is_read(job)) {
         sw_apply_records(all);
     } else {
@@ -322,7 +320,6 @@ static void give_up(struct sw_uploads *all, struct sw_upload_job *job, const cha
 static void delete_contents(struct sw_uploads *all, struct sw_upload_job *job)
 {
     sw_sealed_delete(all, job->id, SW_PART_FILE);
-    sw_sealed_delete(all, job->id, SW_PART_REFUSED);
     sw_sealed_delete(all, job->id, SW_PART_PREVIEW);
     job->has_file = false;
     sw_upload_clear_texts(job);

@@ -246,7 +246,6 @@ enum sw_upload_part {
     SW_PART_RECORD,
     SW_PART_FILE,    /* the bytes as they were sent */
     SW_PART_ROWS,    /* the packets of the dry run, until they are applied */
-    SW_PART_REFUSED, /* the table of refused rows */
     SW_PART_PREVIEW, /* see preview.c */
     SW_PARTS
 };

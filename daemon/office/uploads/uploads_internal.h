@@ -104,11 +104,15 @@ void sw_sealed_delete(struct sw_uploads *all, int64_t id, enum sw_upload_part pa
 
 /* ---- parse.c --------------------------------------------------------------------------------- */
 
-/* Starts the parser process for the current upload. It writes the file `output`: SW_PART_ROWS for
- * the dry run, which also fills in the upload's summary, rows and refusals, or SW_PART_REFUSED.
- * `done` is called later with the reason of a failure, or with an empty text. */
-void sw_parsing_start(struct sw_uploads *all, enum sw_upload_part output,
+/* Starts the parser process for the dry run of the current upload. It writes the file SW_PART_ROWS,
+ * and fills in the upload's summary, rows and refusals. `done` is called later with the reason of a
+ * failure, or with an empty text. */
+void sw_parsing_start(struct sw_uploads *all,
                       void (*done)(struct sw_uploads *all, struct sw_str error));
+/* Starts the parser process to make the records of the current upload's refused rows, and to reword
+ * their reasons. Calls `done` like sw_parsing_start(). */
+void sw_parsing_start_records(struct sw_uploads *all,
+                              void (*done)(struct sw_uploads *all, struct sw_str error));
 /* Starts the parser process for a copy of an earlier upload, whose rows only go to
  * sw_comparing_add(). Counts them in the copy, and calls `done` like sw_parsing_start(). */
 void sw_parsing_start_part(struct sw_uploads *all, struct sw_upload_job *copy,

@@ -36,7 +36,7 @@ static const struct sw_result_type trouble_kind = {
     FIELD("since", DATE, since[t], NULL)                                                           \
     FIELD("text", TEXT, sw_feed_trouble_text(e, feed, t, &e->arena), "问题", "PROBLEM")
 
-const struct sw_result_type sw_feed_trouble_type = {"FeedTrouble", SW_FIELDS(TROUBLE)};
+static const struct sw_result_type trouble_type = {"FeedTrouble", SW_FIELDS(TROUBLE)};
 
 static void put_troubles(const struct sw_result *out, uint32_t feed)
 {
@@ -92,6 +92,7 @@ static const struct sw_subscription_status *subscriptions_of(const struct sw_fee
 struct reception {
     bool is_known, is_connected, is_down;
     sw_time succeeded;
+    struct sw_str error; /* why one of its subscriptions could not be read */
 };
 
 static struct reception reception_of(const struct sw_feed_context *context, struct sw_str feed)
@@ -116,6 +117,8 @@ static struct reception reception_of(const struct sw_feed_context *context, stru
         r.is_known = true;
         r.is_connected |= !s->is_down;
         r.is_down |= s->is_down;
+        if (s->error.n > 0)
+            r.error = s->error;
         if (s->succeeded_at > r.succeeded)
             r.succeeded = s->succeeded_at;
     }
@@ -145,6 +148,7 @@ static bool must_resend(const struct sw_engine *e, const struct sw_feed_watch *w
     FIELD("is_down", BOOLEAN, r.is_down, "中断", "DOWN", .is_rare = true)                          \
     FIELD_IF(r.succeeded != 0, "succeeded_at", INSTANT, r.succeeded, "最近成功", "LAST SUCCESS",   \
              .is_rare = true)                                                                      \
+    FIELD_IF(r.error.n > 0, "error", TEXT, r.error, "没读成的原因", "ERROR", .is_rare = true)      \
     FIELD("links", LIST(OBJECT(sw_link_type)), sw_links_put(&l->out, l->context, &f->name), NULL)  \
     FIELD("subscriptions", LIST(OBJECT(sw_subscription_status_type)),                              \
           sw_subscriptions_put(&l->out, subscriptions_of(l->context), f->name), NULL)              \
@@ -162,8 +166,7 @@ static bool must_resend(const struct sw_engine *e, const struct sw_feed_watch *w
     FIELD("held_count", INTEGER, held[i], "扣住", "HELD", "The alerts that wait for this feed.")   \
     FIELD_IF(must_resend(e, watch), "lost_at", INSTANT, watch->again, "补报起点",                  \
              "SEND AGAIN FROM", "A restore lost what was sent after this time.", .is_rare = true)  \
-    FIELD("troubles", LIST(OBJECT(sw_feed_trouble_type)), put_troubles(&l->out, i), "问题",        \
-          "PROBLEMS")
+    FIELD("troubles", LIST(OBJECT(trouble_type)), put_troubles(&l->out, i), "问题", "PROBLEMS")
 
 const struct sw_result_type sw_feed_type = {"Feed", SW_FIELDS(FEED)};
 

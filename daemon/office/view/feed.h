@@ -16,14 +16,10 @@ struct sw_feed_context {
 /* The feeds. The listing's context is a struct sw_feed_context, or NULL. Refusals are counted if
  * the listing has a database. */
 extern const struct sw_resource sw_feed_resource;
-extern const struct sw_result_type sw_feed_type, sw_feed_trouble_type, sw_link_type;
+extern const struct sw_result_type sw_feed_type, sw_link_type;
 /* Writes the links of a feed, or all links if `feed` is NULL, into the open array. */
 void sw_links_put(const struct sw_result *out, const struct sw_feed_context *context,
                   const struct sw_str *feed);
-
-/* The villages about which an active feed has sent nothing. The listing's context is an int32_t
- * with the number of days. It takes about 5 µs per household. */
-extern const struct sw_resource sw_silent_area_resource;
 
 /* The unresolved differences between the register and a feed's newest full lists. The listing's
  * context is a uint32_t with the feed's index, or SW_NONE for all. It takes about 2 µs per

@@ -68,9 +68,7 @@ static struct sw_delivered_measure measure_of(const struct sw_engine *e, uint32_
 {
     const struct sw_rule *r = &e->rules->rule[g.rule];
     const struct sw_enum *kinds = kinds_of(&e->rules->schema->streams[e->rules->measure], NULL);
-    /* Count the ordinals from the other end, so that a new logged measure does not shift them. */
-    struct sw_delivered_measure m = {household, UINT32_MAX - g.position, SW_STR(""), r->label,
-                                     .day = g.day};
+    struct sw_delivered_measure m = {household, SW_STR(""), r->label, .day = g.day};
 
     if (kinds != NULL && sw_enum_find(kinds, r->measure) >= 0)
         m.kind = r->measure;
@@ -85,11 +83,11 @@ void sw_delivered_measures(const struct sw_engine *e, uint32_t household,
 
     if (e->rules->measure == 0)
         return;
-    for (uint32_t n = 0; sw_records_next(&r); n++) {
+    while (sw_records_next(&r)) {
         const struct sw_enum_item kind = kind_of(r.stream, r.value);
         const struct sw_value amount = sw_record_value(r.stream, r.value, "amount", SW_KMONEY);
         const struct sw_value delivered = sw_record_value(r.stream, r.value, "delivered", SW_KDATE);
-        struct sw_delivered_measure m = {household, n, kind.name, kind.label, .day = r.day};
+        struct sw_delivered_measure m = {household, kind.name, kind.label, .day = r.day};
 
         if (amount.kind == SW_KMONEY)
             m.amount = amount.i;

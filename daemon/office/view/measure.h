@@ -7,7 +7,6 @@
 
 struct sw_delivered_measure {
     uint32_t household;
-    uint32_t ordinal;   /* its position among the household's measures */
     struct sw_str kind; /* empty if the measure is not in the county's catalogue */
     struct sw_str label;
     int64_t amount; /* in fen, or 0 if it is unknown */

@@ -1,4 +1,4 @@
-/* task.c - the open tasks, which the engine has, and the record of all tasks in the database. */
+/* task.c - the open tasks of households, as lists and totals. */
 #include "office/view/task.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/evaluate/tasks.h"
@@ -6,7 +6,6 @@
 #include "core/engine/state/income.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "office/view/household.h"
-#include "service/store/query.h"
 #include <stdlib.h>
 
 /* ---- kinds ---------------------------------------------------------------------------------- */
@@ -353,77 +352,4 @@ const struct sw_resource sw_task_resource = {
                {.arg = {"visits", NULL, N_("include the visits of this week's income list"),
                         .type = SW_ARG_FLAG}}),
     SW_ORDERS({"old", .key = oldest_first}),
-};
-
-/* ---- the record ----------------------------------------------------------------------------- */
-
-static uint32_t household_of_record(const struct sw_listing *l, const struct sw_task_row *t)
-{
-    return sw_registry_household(&l->out.engine->registry, t->household);
-}
-
-static uint32_t area_of_record(const struct sw_listing *l, const void *item)
-{
-    uint32_t household = household_of_record(l, item);
-
-    return household == SW_NONE ? SW_NONE : sw_place_of(l->out.engine, household);
-}
-
-#define RECORD(FIELD, FIELD_IF)                                                                    \
-    FIELD("opened_at", INSTANT, t->opened, "时间", "OPENED")                                       \
-    FIELD_IF(t->closed != 0, "closed_at", INSTANT, t->closed, "办结", "CLOSED", .is_rare = true)   \
-    FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE")                                 \
-    FIELD("household", STORED_HOUSEHOLD, family, "户编号", "HOUSEHOLD")                            \
-    FIELD("rule", ENUM(kind_type), t->rule, "任务", "RULE")                                        \
-    FIELD("text", TEXT, t->text, "内容", "TEXT")
-
-static void put_record(struct sw_listing *l, const void *item)
-{
-    const struct sw_task_row *t = item;
-    const uint32_t household = household_of_record(l, t);
-    const uint32_t area = area_of_record(l, t);
-    struct sw_household_reference family = {.id = t->household, .name = SW_STR("")};
-
-    if (household != SW_NONE)
-        family = sw_household_reference(l->out.engine, household);
-    SW_PUT_FIELDS(&l->out, RECORD);
-}
-
-static void offer_record(void *listing, const struct sw_task_row *t)
-{
-    sw_listing_offer(listing, t);
-}
-
-static void each_record(struct sw_listing *l)
-{
-    int64_t before = l->paging->has_cursor ? -l->paging->after.first : INT64_MAX;
-
-    l->err.code = sw_query_tasks(l->query, before, offer_record, l, &l->err);
-}
-
-/* Accepts any name, because the record also has rules that were removed since. */
-static bool is_of_rule(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
-{
-    struct sw_str name = ((const struct sw_task_row *)item)->rule;
-    uint32_t rule = sw_rule_find(l->out.rules, name);
-
-    return sw_str_eq(name, wanted.text) ||
-           (rule != SW_NONE && sw_str_eq(l->out.rules->rule[rule].label, wanted.text));
-}
-
-static struct sw_sort_key newest_first(const struct sw_listing *l, const void *item)
-{
-    (void)l;
-    return SW_SORT_KEY(-((const struct sw_task_row *)item)->id);
-}
-
-const struct sw_resource sw_task_record_resource = {
-    .type = &(const struct sw_result_type){"TaskRecord", SW_FIELDS(RECORD)},
-    .put = put_record,
-    .each = each_record,
-    .area_of = area_of_record,
-    SW_FILTERS({{"rule", "RULE", .help = N_("only this rule, by its name or label")},
-                .matches = is_of_rule}),
-    SW_ORDERS({"new", newest_first, .is_natural = true}),
-    .is_uncounted = true,
 };

@@ -9,8 +9,6 @@
  * the members of sw_task_totals_type. */
 extern const struct sw_resource sw_task_resource;
 extern const struct sw_result_type sw_task_type, sw_task_totals_type;
-/* The database's record of every task that was ever opened. A listing also needs the engine. */
-extern const struct sw_resource sw_task_record_resource;
 
 /* Writes the open tasks of the household with this index into the open array, oldest first. */
 void sw_tasks_of_household_put(const struct sw_result *out, uint32_t household);

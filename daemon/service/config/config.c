@@ -104,8 +104,6 @@ static const struct sw_key pages_keys[] = {
      SW_INT(1, 720), SW_INTO(sw_config, pages.phone_idle_hours), .usual = "168"},
     {"totp", N_("the actions that also need a code from an authenticator app"),
      SW_LIST(SW_WORD(totp_uses))},
-    {"platform_file", N_("file with the token by which a platform signs who its user is"),
-     SW_FILLED},
     {"county_files", N_("files with a screen's link each: other counties, for the wall screen"),
      SW_LIST_TO(SW_PAGES_COUNTIES, SW_FILLED)},
 };
@@ -351,7 +349,6 @@ static void read_pages(struct loader *l, const struct sw_yaml *map)
         return;
     read_address(l, sw_yaml_get(map, "address"));
     read_login(p, map);
-    p->platform = path_at(l, map, "platform_file");
     for (const struct sw_yaml *y = files == NULL ? NULL : files->first; y != NULL; y = y->next)
         p->county[n++] = beside(l, y->text);
 }

@@ -30,8 +30,6 @@ struct sw_pages_conf {
     int64_t idle_minutes, phone_idle_hours;
     /* the permissions (enum sw_permission) whose use needs a code from an authenticator app */
     unsigned int totp;
-    /* File with the token of an external platform that authenticates users, or NULL. */
-    const char *platform;
     /* Paths of files that each hold the link to another county's wall screen (the page that
      * displays its totals); NULL-terminated. */
     const char *county[SW_PAGES_COUNTIES + 1];

@@ -27,7 +27,9 @@ struct eval {
     const struct step *circular_step;
     struct sw_str input[INPUTS];
     const struct sw_json *event;
-    struct sw_rendered shown;
+    /* the text that the recipient sees, including the sender's name that the SMS provider adds */
+    struct sw_str shown;
+    size_t segments; /* the number of its SMS segments; 0 if the message is not an SMS */
     struct lazy step[STEPS_MAX], body;
 };
 

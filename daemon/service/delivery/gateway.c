@@ -145,7 +145,6 @@ static void read_limits(struct gateways_loader *b, const struct sw_yaml *entry,
     gw->limits = p->limits;
     gw->limits.concurrency = (uint32_t)sw_tree_int(entry, "concurrency", p->limits.concurrency);
     sw_load_rates(sw_yaml_get(entry, "rate"), &gw->limits);
-    sw_double_parse(sw_tree_text(entry, "price"), &gw->price);
     gw->account = account.p == NULL
                       ? gw->name
                       : sw_arena_printf(&b->g->arena, "%s %.*s", p->name.p, SW_STR_ARG(account));
@@ -234,7 +233,6 @@ static const struct sw_key keys[] = {
      N_("a CSV file of phone numbers and user ids, if the gateway addresses people by user id"),
      SW_TEXT},
     {"proxy", N_("the HTTP proxy through which the gateway is reached: http://HOST:PORT"), SW_TEXT},
-    {"price", N_("yuan for one short message"), SW_NUMBER(0, 10)},
     {"concurrency", N_("most requests under way at once"), SW_INT(1, 1000)},
     {"rate", N_("rate limits that replace the profile's"),
      SW_LIST_TO(SW_RATES_MAX, SW_MAP(sw_rate_keys))},

@@ -103,28 +103,15 @@ struct sw_attempt {
     struct sw_str token, gateway_id;
 };
 
-/* A message as its recipient will see it. */
-struct sw_rendered {
-    /* the text that the recipient sees, including the sender's name that the SMS provider adds */
-    struct sw_str text;
-    /* the message's link to a web page, and the id of the approved SMS template used; each is empty
-     * if there is none */
-    struct sw_str link, template_id;
-    size_t segments; /* number of SMS segments; 0 if the message is not an SMS */
-    /* cost in yuan of sending the message to one recipient; 0 if no price is configured */
-    double yuan;
-};
-
 /* Builds the HTTP request for an attempt, without sending it (see sender.h). The strings in *out
- * are allocated in `arena` or borrowed from the message or the gateway. If `shown` is not NULL, it
- * receives the rendered message.
+ * are allocated in `arena` or borrowed from the message or the gateway.
  *
  * Returns SW_EINVALID if the gateway cannot carry the message, for example because it has no phone
  * number, has no approved template or is too long. *err never contains secrets, phone numbers or
  * the text. */
 enum sw_code sw_gateway_request(const struct sw_gateway *gw, const struct sw_attempt *attempt,
                                 struct sw_arena *arena, struct sw_http_request *out,
-                                struct sw_rendered *shown, struct sw_err *err);
+                                struct sw_err *err);
 /* Checks whether the gateway's provider sends only templates that it has approved. */
 bool sw_gateway_needs_templates(const struct sw_gateway *gw);
 /* Returns the provider's id for a template of messages.yaml, or an empty string if the

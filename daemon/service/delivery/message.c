@@ -120,8 +120,8 @@ static void give_form(struct eval *e, struct sw_str form)
         return;
     }
     sw_str_split(&form, SW_FIELD_MARK, &name);
-    e->input[INPUT_TEMPLATE_ID] = e->shown.template_id = sw_gateway_template_id(e->gw, name);
-    if (e->shown.template_id.n == 0)
+    e->input[INPUT_TEMPLATE_ID] = sw_gateway_template_id(e->gw, name);
+    if (e->input[INPUT_TEMPLATE_ID].n == 0)
         sw_eval_fail(e, _("the gateway's templates give no id for %.*s"), SW_STR_ARG(name));
     sw_jw_object(&w);
     while (sw_str_split(&form, SW_FIELD_MARK, &value)) {
@@ -149,12 +149,11 @@ static void give_text(struct eval *e, const struct sw_message_row *m)
         give_form(e, m->form);
     if (text.n == 0)
         return;
-    e->input[INPUT_TEXT] = e->shown.text = text;
+    e->input[INPUT_TEXT] = e->shown = text;
     if (signature.p != NULL)
-        e->shown.text =
+        e->shown =
             sw_arena_printf(e->arena, "【%.*s】%.*s", SW_STR_ARG(signature), SW_STR_ARG(text));
-    e->shown.segments = has_users(e->gw) ? 0 : count_segments(e->shown.text);
-    e->shown.yuan = (double)e->shown.segments * e->gw->price;
+    e->segments = has_users(e->gw) ? 0 : count_segments(e->shown);
 }
 
 /* Sets the profile's ${event} and ${text} from the body of a webhook message, which is an event in
@@ -170,7 +169,7 @@ static void give_event(struct eval *e, struct sw_str body)
     e->event = event;
     e->input[INPUT_EVENT] = body;
     e->input[INPUT_TEXT] = sw_scalar_text(sw_json_get(sw_json_get(event, "data"), "text"));
-    e->shown.text = e->gw->profile->input[INPUT_TEXT] != NULL ? e->input[INPUT_TEXT] : body;
+    e->shown = e->gw->profile->input[INPUT_TEXT] != NULL ? e->input[INPUT_TEXT] : body;
 }
 
 /* Sets the link to the page of the message's case. A message about several cases links to the
@@ -181,7 +180,7 @@ static void give_link(struct eval *e, const struct sw_message_row *m)
 
     if (pages.n == 0 || m->number == 0 || e->gw->profile->input[INPUT_LINK] == NULL)
         return;
-    e->input[INPUT_LINK] = e->shown.link =
+    e->input[INPUT_LINK] =
         sw_str_is(m->kind, "many")
             ? sw_arena_printf(e->arena, "%.*s/my", SW_STR_ARG(pages))
             : sw_arena_printf(e->arena, "%.*s/c/%lld", SW_STR_ARG(pages), (long long)m->number);
@@ -190,7 +189,7 @@ static void give_link(struct eval *e, const struct sw_message_row *m)
 static void check_limits(struct eval *e)
 {
     const struct limits *most = &e->gw->limits;
-    struct sw_str text = e->shown.text;
+    struct sw_str text = e->shown;
 
     if (text.n > most->max_bytes)
         sw_eval_fail(e, _("the text has %zu bytes; this gateway takes %zu"), text.n,
@@ -198,9 +197,9 @@ static void check_limits(struct eval *e)
     if (text.n > most->max_chars && sw_utf8_length(text) > most->max_chars)
         sw_eval_fail(e, _("the text has %zu characters; this gateway takes %zu"),
                      sw_utf8_length(text), most->max_chars);
-    if (e->shown.segments > most->max_segments)
-        sw_eval_fail(e, _("the text needs %zu short messages; this gateway takes %zu"),
-                     e->shown.segments, most->max_segments);
+    if (e->segments > most->max_segments)
+        sw_eval_fail(e, _("the text needs %zu short messages; this gateway takes %zu"), e->segments,
+                     most->max_segments);
 }
 
 void sw_eval_inputs(struct eval *e)

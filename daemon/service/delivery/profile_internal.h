@@ -328,7 +328,6 @@ struct sw_gateway {
     /* The phone numbers and the gateway's user ids from the file `users_file`. Entries with equal
      * indexes belong to the same person. */
     struct sw_intern phones, users;
-    double price;
     /* URL paths of the callbacks for delivery reports and for replies, without the final secret;
      * ABSENT where there is no callback */
     struct sw_str path[ENDPOINTS];

@@ -340,14 +340,12 @@ bool sw_eval_request(struct eval *e, struct sw_http_request *out)
 
 enum sw_code sw_gateway_request(const struct sw_gateway *gw, const struct sw_attempt *attempt,
                                 struct sw_arena *arena, struct sw_http_request *out,
-                                struct sw_rendered *shown, struct sw_err *err)
+                                struct sw_err *err)
 {
     struct eval e = {
         .gw = gw, .attempt = attempt, .request = &gw->profile->request, .arena = arena};
 
     if (!sw_eval_request(&e, out))
         return sw_fail(err, SW_EINVALID, "%s", e.err.text);
-    if (shown != NULL)
-        *shown = e.shown;
     return SW_OK;
 }

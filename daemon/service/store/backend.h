@@ -313,7 +313,7 @@ struct sw_backend {
     void (*set_marks)(void *handle, struct sw_str text);
     /* Appends that text to `out`. `connection` is a handle or a reader. NULL unless `is_shared`. */
     enum sw_code (*read_marks)(void *connection, struct sw_buf *out, struct sw_err *err);
-    /* Does a bounded amount of housekeeping, such as checkpointing the WAL or checking old rows.
+    /* Does a bounded amount of housekeeping, such as checkpointing the WAL or rotating a key.
      * The writer calls it when idle. Returns SW_EUNKNOWN if old data is damaged but writing can
      * continue, and SW_EBUSY if it should be called again soon. */
     enum sw_code (*idle)(void *handle, struct sw_err *err);

@@ -513,7 +513,6 @@ enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filt
     sw_put_int(&u, f->id != 0 ? f->id : f->before > 0 ? f->before - 1 : INT64_MAX);
     sw_put_str(&u, f->feed);
     sw_put_str(&u, f->reason);
-    sw_put_int(&u, f->since);
     sw_put_int(&u, f->open_only);
     while (sw_cursor_next(&u)) {
         r.at = sw_get_int(&u);
@@ -546,17 +545,14 @@ struct sw_task_row sw_query_get_task(struct sw_store_cursor *u)
     return t;
 }
 
-enum sw_code sw_query_tasks(struct sw_query *q, int64_t before,
-                            void (*row)(void *ctx, const struct sw_task_row *t), void *ctx,
-                            struct sw_err *err)
+enum sw_code sw_query_tasks(struct sw_query *q, void (*row)(void *ctx, const struct sw_task_row *t),
+                            void *ctx, struct sw_err *err)
 {
     struct sw_store_cursor u = sw_query_cursor(q, QUERY_TASKS);
 
-    sw_put_int(&u, before);
     while (sw_cursor_next(&u)) {
         struct sw_task_row t = sw_query_get_task(&u);
 
-        t.id = sw_get_int(&u);
         row(ctx, &t);
     }
     return sw_cursor_end(&u, err);

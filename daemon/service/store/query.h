@@ -99,7 +99,6 @@ struct sw_rejected_filter {
     struct sw_str feed, reason;
     int64_t id;     /* only the rejected input with this row number; 0 matches all */
     int64_t before; /* if positive, only those with a lower row number */
-    sw_time since;
     bool open_only;
     uint32_t limit; /* maximum number of rows; 0 means 100 */
 };
@@ -115,10 +114,9 @@ enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filt
                                void (*row)(void *ctx, const struct sw_rejected_row *r), void *ctx,
                                struct sw_err *err);
 
-/* Lists the open and closed tasks whose id is less than `before`, newest first. */
-enum sw_code sw_query_tasks(struct sw_query *q, int64_t before,
-                            void (*row)(void *ctx, const struct sw_task_row *t), void *ctx,
-                            struct sw_err *err);
+/* Lists the open and closed tasks, newest first. */
+enum sw_code sw_query_tasks(struct sw_query *q, void (*row)(void *ctx, const struct sw_task_row *t),
+                            void *ctx, struct sw_err *err);
 
 /* Lists named totals, for `shouwang status` and the demo's summary:
  *     inputs.KIND       inputs ever accepted, such as "inputs.event"

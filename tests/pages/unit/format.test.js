@@ -1,5 +1,6 @@
 // Tests format.js in a time zone whose date differs from the county's.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import * as format from '../../../daemon/interface/web/pages/files/workbench/format.js';
 
@@ -80,4 +81,11 @@ test('loopback and private addresses are local', () => {
     assert.ok(format.isLocalAddress(`https://${host}/my`), host);
   for (const host of ['sw.example.gov.cn', '10.example.cn', '172.32.0.1'])
     assert.ok(!format.isLocalAddress(`https://${host}/my`), host);
+});
+
+test('place names match as in the daemon', () => {
+  for (const line of readFileSync('tests/data/place-names.txt', 'utf8').trim().split('\n')) {
+    const [a, sign, b] = line.split(' ');
+    assert.equal(format.isSamePlace(a, b), sign === '=', line);
+  }
 });

@@ -134,7 +134,7 @@ static void read_database(const char *path, const char *key_file, struct record 
         sw_query_cases(r->query, &all_cases, put_case, r, &err) != SW_OK ||
         sw_query_record(r->query, 0, put_step, r, &err) != SW_OK ||
         sw_query_queue(r->query, &all_messages, put_message, r, &err) != SW_OK ||
-        sw_query_tasks(r->query, INT64_MAX, put_task, r, &err) != SW_OK) {
+        sw_query_tasks(r->query, put_task, r, &err) != SW_OK) {
         printf("Bail out! %s\n", err.text);
         exit(1);
     }

@@ -76,7 +76,6 @@ sub may_call {
     my ($caller, $op) = @_;
     return 0 if $op->{permission} eq '' || $op->{name} =~ $LOCAL;
     return 0 if $op->{name} =~ $TOTP;
-    return 0 if !$caller->{token} && $op->{name} =~ m{^(change/list|person/lookup)}; # only for systems
     return 0 if $caller->{token} && $op->{name} =~ $HUMAN;
     return $caller->{permissions} =~ /$op->{permission}/ && (!$caller->{allows} || $caller->{allows}($op));
 }

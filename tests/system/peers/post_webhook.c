@@ -70,7 +70,7 @@ int main(int argc, char **argv)
     attempt.now = now();
     m.body.p = body;
     m.body.n = fread(body, 1, sizeof(body), stdin);
-    if (sw_gateway_request(sw_gateway_at(g, 0), &attempt, &arena, &r, NULL, &err) != SW_OK) {
+    if (sw_gateway_request(sw_gateway_at(g, 0), &attempt, &arena, &r, &err) != SW_OK) {
         fprintf(stderr, "%s\n", err.text);
         return 1;
     }

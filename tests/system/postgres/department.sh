@@ -122,6 +122,6 @@ costs() { # costs N…: prints, on one line, the yuan that the rules count for e
     for n; do shouwang explain "H$n" --rule health_cost --format json; done |
         jq '.explained_rules[0].terms[0].left_side.quantity' | xargs
 }
-feed_state() { shouwang feed show 医保局 --format json | jq -r ".. | .subscriptions? // empty | .[0] | $1"; }
+feed_state() { shouwang feed list --format json | jq -r ".items[].subscriptions[0] // empty | $1"; }
 # Counts the events in the log, apart from the audit records of this test's own queries.
 logged_events() { db "select count(*) from event where kind = 1 and body not like '%\"page.%'"; }

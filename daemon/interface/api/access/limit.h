@@ -36,9 +36,6 @@ bool sw_limit_allows(struct sw_call *call, struct sw_limit limit);
 bool sw_limit_take(struct sw_call *call, struct sw_limit limit);
 /* Gives one use back to the allowance. */
 void sw_limit_refund(struct sw_call *call, struct sw_limit limit);
-/* Notes a nonce, and returns false if it was used within `span` of the county's time. That is the
- * clock by which the timestamp that was signed with it expires. */
-bool sw_nonce_take(struct sw_call *call, struct sw_str nonce, sw_time span);
 /* Returns a name for the network of call->address, for use in the name of an allowance. An IPv6
  * network is a /64. There are 65 536 names, so unrelated networks share one on rare occasions. */
 const char *sw_limit_network(struct sw_call *call);

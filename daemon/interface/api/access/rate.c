@@ -208,12 +208,6 @@ void sw_limit_refund(struct sw_call *call, struct sw_limit limit)
     use(call, limit, -1);
 }
 
-bool sw_nonce_take(struct sw_call *call, struct sw_str nonce, sw_time span)
-{
-    return take(&call->api->calls->nonces, (struct sw_limit){nonce, 1, span, false}, 1,
-                sw_service_now(call->api->service));
-}
-
 const char *sw_limit_network(struct sw_call *call)
 {
     const char *network = sw_arena_str(&call->arena, call->address).p;

@@ -1,4 +1,4 @@
-/* session.c - identifies the user of a request, by a session cookie or a platform's signed headers.
+/* session.c - identifies the user of a request, by a session cookie.
  *
  * The cookie is a random secret. The session is on the server, in audit records whose subject is a
  * keyed hash of that secret: "login" begins it, "active" notes its use now and then, and
@@ -17,20 +17,13 @@
 #include "interface/api/access/session.h"
 #include "base/clock.h"
 #include "base/crypt.h"
-#include "base/file.h"
 #include "core/engine/lifecycle/setup.h"
 #include "interface/api/access/audit.h"
 #include "interface/api/daemon.h"
-#include <ctype.h>
 #include <stdlib.h>
 
-enum {
-    /* seconds by which the timestamp in a login platform's signed headers may differ from our
-     * clock */
-    PLATFORM_SECONDS = 180,
-    /* a session's use is stored this many times within its idle time */
-    RECORDS_PER_IDLE_TIME = 4
-};
+/* a session's use is stored this many times within its idle time */
+enum { RECORDS_PER_IDLE_TIME = 4 };
 
 /* The part of a session's state that changes while it is used. */
 struct sw_session {
@@ -40,18 +33,15 @@ struct sw_session {
     bool has_ended;
 };
 
-enum sw_code sw_sessions_init(struct sw_sessions *all, const struct sw_pages_conf *conf,
-                              struct sw_err *err)
+void sw_sessions_init(struct sw_sessions *all, const struct sw_pages_conf *conf)
 {
     *all = (struct sw_sessions){.conf = conf, .started = sw_uptime()};
-    return conf->platform == NULL ? SW_OK : sw_file_secret(conf->platform, &all->platform, err);
 }
 
 void sw_sessions_free(struct sw_sessions *all)
 {
     sw_intern_free(&all->ids);
     free(all->states.at);
-    sw_buf_free(&all->platform);
 }
 
 /* Returns the log position of the newest audit record of this kind about a user's phone, or 0. */
@@ -264,116 +254,11 @@ void sw_session_begin(struct sw_login *l, const struct sw_viewer *user, const ch
                            {"proof", sw_user_sign(call, user, "session", secret)}));
 }
 
-/* ---- login through a government platform -------------------------------------------------- */
-
-/* Returns whether the platform's headers have a valid signature and a recent timestamp, which is
- * stored in *at as seconds since 1970. The format is that of provincial government portals (TIF)
- * such as 粤政易, but any proxy can use it. */
-static bool is_signed(struct sw_login *l, int64_t *at)
-{
-    struct sw_str given = sw_str(l->platform.signature);
-    const char *time = l->platform.timestamp;
-    const char *nonce = l->platform.nonce;
-    struct sw_str signed_text;
-    char theirs[64];
-    char ours[65];
-
-    /* Commas separate the signed fields, so a comma in the nonce would let an attacker shift them
-     * into the user id. */
-    if (given.n != sizeof(theirs) || !sw_str_int(sw_str(time), at) ||
-        *at < l->now / SW_SECOND - PLATFORM_SECONDS ||
-        *at > l->now / SW_SECOND + PLATFORM_SECONDS || nonce[0] == '\0' ||
-        strchr(nonce, ',') != NULL)
-        return false;
-    for (size_t i = 0; i < given.n; i++)
-        theirs[i] = (char)tolower((unsigned char)given.p[i]);
-    signed_text = sw_arena_printf(&l->call->arena, "%s%.*s%s,%s,%s,%s%s", time,
-                                  SW_STR_ARG(l->sessions->platform), nonce, l->platform.uid,
-                                  l->platform.uinfo, l->platform.ext, time);
-    return sw_is_same_secret((struct sw_str){theirs, given.n}, sw_sha256_hex(signed_text, ours));
-}
-
-/* Consumes the nonce of headers that were signed at `at` (seconds since 1970). Returns false if the
- * nonce may have been used before. Nonces are kept only in memory, so headers that may have been
- * signed before the daemon started are refused. That cut-off allows for the largest observed lead
- * of the platform's clock over ours, which is stored in an audit record. */
-static bool use_nonce(struct sw_login *l, int64_t at)
-{
-    struct sw_call *call = l->call;
-    struct sw_sessions *all = l->sessions;
-
-    if (all->platform_since == 0) {
-        const struct sw_audit_row *known = sw_audit_find(call, "platform_clock", SW_STR(""), 0, 1);
-
-        if (call->has_store_failed)
-            return false;
-        sw_str_int(sw_json_text(sw_call_parse(call, known->data), "lead"), &all->platform_lead);
-        all->platform_since = l->call->api->started / SW_SECOND + all->platform_lead;
-    }
-    if (at <= all->platform_since ||
-        !sw_nonce_take(call, sw_str(l->platform.nonce), (2 * PLATFORM_SECONDS + 1) * SW_SECOND))
-        return false;
-    if (at - l->now / SW_SECOND > all->platform_lead) {
-        all->platform_lead = at - l->now / SW_SECOND;
-        sw_audit_note(call, "platform_clock", SW_STR("platform"),
-                      SW_OBJECT(call, {"lead", sw_arena_printf(&call->arena, "%lld",
-                                                               (long long)all->platform_lead)}));
-    }
-    return true;
-}
-
-/* Finds the user that an external login platform has named in signed headers. Returns false if
- * there are none, or after recording that they were refused. */
-static bool read_platform(struct sw_login *l, struct sw_viewer *user)
-{
-    struct sw_call *call = l->call;
-    const char *fault;
-    int64_t at;
-
-    if (l->sessions->platform.n == 0 || l->platform.signature[0] == '\0')
-        return false;
-    if (!is_signed(l, &at))
-        fault = "signature";
-    else if (!use_nonce(l, at))
-        fault = "nonce";
-    else if (!find_user(l, sw_str(l->platform.uid), user) || sw_phone_is_lost(call, user))
-        fault = "user";
-    else
-        return true;
-    call->api->access.login_failures++;
-    if (sw_audit_may_record_refusal(call))
-        sw_audit_note(call, "login_failed", SW_STR("platform"),
-                      SW_OBJECT(call, {"reason", sw_str(fault)}, {"address", call->address}));
-    return false;
-}
-
-/* Makes the platform's `user` the viewer. Actions that cannot be undone still need a login by SMS
- * code. */
-static void admit_from_platform(struct sw_login *l, const struct sw_viewer *user)
-{
-    struct sw_call *call = l->call;
-
-    *l->viewer = *user;
-    l->age = FRESH_LOGIN + 1;
-    call->account = user->id;
-    call->session = SW_STR("");
-    if (!sw_limit_take(call, sw_limit(call, 1, SW_HOUR, "platform login %s", user->id.p)))
-        return;
-    call->api->access.logins++;
-    sw_audit_note(call, "login", SW_STR("platform"),
-                  SW_OBJECT(call, {"method", SW_STR("platform")}, {"address", call->address}));
-}
-
 void sw_session_read(struct sw_login *l)
 {
-    struct sw_viewer user;
-
     if (!read_cookie(l)) {
         *l->viewer = (struct sw_viewer){.now = l->now};
         l->call->account = SW_STR("");
     }
-    if (read_platform(l, &user) &&
-        !(sw_str_eq(user.id, l->viewer->id) && l->age <= WORKBENCH_SESSION))
-        admit_from_platform(l, &user);
     l->call->has_fresh_login = l->viewer->id.n > 0 && l->age <= FRESH_LOGIN;
 }

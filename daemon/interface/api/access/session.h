@@ -18,16 +18,10 @@
 struct sw_sessions {
     const struct sw_pages_conf *conf;
     sw_time started; /* by the uptime */
-    /* the secret with which an external login platform signs the HTTP headers that identify a user;
-     * empty if none is configured */
-    struct sw_buf platform;
     /* the audit subjects of the sessions that were used since the daemon started, and the state of
      * each */
     struct sw_intern ids;
     SW_ROWS(struct sw_session) states;
-    /* The platform's headers must be signed after `platform_since`, in seconds since 1970; it is 0
-     * until first needed. `platform_lead` is the most seconds that its clock was ahead of ours. */
-    int64_t platform_since, platform_lead;
 };
 
 /* What one request presents to identify its user, and the outcome. */
@@ -37,25 +31,19 @@ struct sw_login {
     sw_time now;          /* the county's time */
     struct sw_str secret; /* of the session cookie; may be empty */
     bool is_background;   /* a page made the request by itself */
-    /* the x-tif-* headers of a login platform; each is "" if it is absent */
-    struct {
-        const char *signature, *timestamp, *nonce, *uid, *uinfo, *ext;
-    } platform;
 
     struct sw_viewer *viewer; /* receives the user */
     /* the time since the login; more than WORKBENCH_SESSION once the session has been idle */
     sw_time age;
 };
 
-/* Initialises *all, which borrows `conf`. Fails if the platform's secret cannot be read. Call
- * sw_sessions_free() in either case. */
-enum sw_code sw_sessions_init(struct sw_sessions *all, const struct sw_pages_conf *conf,
-                              struct sw_err *err);
+/* Initialises *all, which borrows `conf`. */
+void sw_sessions_init(struct sw_sessions *all, const struct sw_pages_conf *conf);
 /* Frees the memory of *all. The stored sessions stay. */
 void sw_sessions_free(struct sw_sessions *all);
 
-/* Checks the cookie and the platform's headers, and sets *l->viewer, l->age and the call's account.
- * The viewer's id is empty if neither is valid. Call it at most once for a request. */
+/* Checks the cookie, and sets *l->viewer, l->age and the call's account.
+ * The viewer's id is empty if the cookie is not valid. Call it at most once for a request. */
 void sw_session_read(struct sw_login *l);
 /* Sets *l->viewer to the user of a session that has ended only because that user has no work left.
  */
@@ -72,7 +60,7 @@ struct sw_str sw_user_sign(struct sw_call *call, const struct sw_viewer *user, c
                            struct sw_str secret);
 /* Returns whether a user's phone is presumed lost. That is so from when all the user's sessions are
  * ended (the audit record "logout") until an administrator issues a login code. No code is sent to
- * a lost phone, and logins through an external platform are refused. */
+ * a lost phone. */
 bool sw_phone_is_lost(struct sw_call *call, const struct sw_viewer *user);
 
 #endif

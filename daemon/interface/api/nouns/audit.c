@@ -35,7 +35,6 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"token_revoked", "收回令牌、通行证"},
         {"key_rotated", "更换密钥"},
         {"request_key", "请求去重"},
-        {"lookup", "按身份证号查询"},
     };
 
     (void)rules;

@@ -6,7 +6,6 @@
 #include "interface/api/ids.h"
 #include "interface/api/nouns/pages.h"
 #include "office/report/proof.h"
-#include "office/report/sample.h"
 
 /* ---- case list, show and proof ------------------------------------------------------------ */
 
@@ -89,58 +88,6 @@ static enum sw_status case_act(struct sw_call *call)
     sw_answer_facts_submit(call, number, facts);
     sw_call_then(call, finish_act);
     return status;
-}
-
-/* ---- case sample -------------------------------------------------------------------------- */
-
-static const struct sw_result_type check_type = {
-    "SampleCheck",
-    SW_CHOICES([SW_SAMPLE_VISIT] = SW_CHOICE("visit", "入户"), [SW_SAMPLE_CALL] = SW_CHOICE(
-                                                                   "call", "打电话", "telephone"))};
-
-/* No field names a cadre, because the purpose is to check on households and not on staff. */
-#define SAMPLE(FIELD, FIELD_IF)                                                                    \
-    FIELD("kind", CHOICE(check_type), kind, "做什么", "TO DO")                                     \
-    FIELD("area", STORED_AREA, area, "地点", "PLACE")                                              \
-    FIELD("household", STORED_HOUSEHOLD, household, "户编号", "HOUSEHOLD")                         \
-    FIELD("case", INTEGER, r->number, "编号", "CASE")                                              \
-    FIELD_IF(causes != NULL && causes->first != NULL, "cause", TEXT,                               \
-             sw_json_text(causes->first, "label"), "原因", "CAUSE")
-
-struct sampling {
-    struct sw_call *call;
-    int64_t position;
-};
-
-static void add_sampled(void *ctx, enum sw_sample kind, const struct sw_case_row *r)
-{
-    struct sampling *s = ctx;
-    const struct sw_area_reference area = {.code = r->area, .name = r->place};
-    const struct sw_household_reference household = {.id = r->household, .name = r->name};
-    const struct sw_json *causes = sw_call_parse(s->call, r->causes); /* by points */
-
-    SW_CALL_ITEM(s->call, SW_SORT_KEY(s->position++), SAMPLE);
-}
-
-static enum sw_status case_sample(struct sw_call *call)
-{
-    const char *month = sw_arg(call, "month").p;
-    struct sw_err err;
-    sw_time from = 0, until = 0;
-
-    sw_filter_months(call, month, month, &from, &until);
-    if (sw_call_database(call) == NULL)
-        return SW_STATUS_FAILED;
-    if (until > sw_call_time(call))
-        sw_call_note(call, _("%s is not over, so the sample may still change"), month);
-    sw_call_note(call, _("Visit: people said that these cope; do they?"));
-    sw_call_note(call, _("Telephone: did somebody come, did it help, are you content?"));
-    sw_call_note(call, _("What a visit found: shouwang case act NUMBER needs_help|not_true --by "
-                         "CADRE --reason WHY"));
-    return sw_query_sample(call->query, from, until, add_sampled, &(struct sampling){call, 0},
-                           &err) == SW_OK
-               ? SW_STATUS_OK
-               : sw_call_error(call, &err);
 }
 
 /* ---- case withdraw ------------------------------------------------------------------------ */
@@ -249,18 +196,6 @@ const struct sw_operation sw_case_operations[] = {
         .handler = case_proof,
         .result = &sw_proof_type,
         .render = sw_proof_print,
-    },
-    {
-        .name = "case sample",
-        .summary = N_("Draw a random sample of a month's closed cases for checking"),
-        .details = N_("Draws ten households to visit, whose cases ended because informants said "
-                      "that they cope, and ten visited households to telephone."),
-        .args = SW_ARGS({"month", "MONTH", N_("the month in which the cases ended"), SW_ARG_MONTH,
-                         .is_required = true, .is_positional = true}),
-        .example = "2026-11",
-        .place = SW_RUNS_ON_DATABASE,
-        .handler = case_sample,
-        .item = &(const struct sw_result_type){"SampledCase", SW_FIELDS(SAMPLE)},
     },
     {0},
 };

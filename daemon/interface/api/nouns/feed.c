@@ -2,7 +2,6 @@
 #include "office/view/feed.h"
 #include "base/ranges.h"
 #include "core/engine/state/state.h"
-#include "feed_internal.h"
 #include "interface/api/access/audit.h"
 #include "interface/api/api.h"
 #include "interface/api/daemon.h"
@@ -12,18 +11,6 @@
 #include <shouwang/engine/engine.h>
 #include <shouwang/model/event.h>
 #include <stdlib.h>
-
-enum { DAYS_DEFAULT = 90, DAYS_MAX = 36500 };
-
-int32_t sw_feed_days_arg(struct sw_call *call)
-{
-    int64_t days = sw_arg_number(call, "days", DAYS_DEFAULT);
-
-    if (days >= 1 && days <= DAYS_MAX)
-        return (int32_t)days;
-    sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("days must be from 1 to %d"), DAYS_MAX);
-    return 0;
-}
 
 static enum sw_status feed_list(struct sw_call *call)
 {
@@ -95,7 +82,7 @@ static enum sw_status feed_resolve(struct sw_call *call)
     FIELD("lost_count", INTEGER, g->lost, "已丢失", "LOST")                                        \
     FIELD("missing_ranges", TEXT, g->missing, "未到的序号", "MISSING", "Such as 3,7-9,17-.")
 
-const struct sw_result_type sw_publisher_gaps_type = {"PublisherGaps", SW_FIELDS(GAPS)};
+static const struct sw_result_type gaps_type = {"PublisherGaps", SW_FIELDS(GAPS)};
 
 static void put_gaps(struct sw_listing *l, const void *item)
 {
@@ -120,7 +107,7 @@ static struct sw_sort_key by_publisher(const struct sw_listing *l, const void *i
 }
 
 static const struct sw_resource gaps_resource = {
-    .type = &sw_publisher_gaps_type,
+    .type = &gaps_type,
     .put = put_gaps,
     .each = each_publisher,
     .item_size = sizeof(uint32_t),
@@ -166,9 +153,8 @@ static enum sw_status feed_forget(struct sw_call *call)
     const struct sw_str name = sw_arg(call, "subscription");
 
     if (!sw_subscription_forget(call->api->calls->uploads, name))
-        return sw_call_fail(
-            call, SW_STATUS_NOT_FOUND,
-            _("no subscription of that name has been read; see `shouwang feed show`"));
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("no subscription of that name has been read; see `shouwang status`"));
     sw_audit_about(call, "subscription", name);
     fputs(_("its records still count; delete it from subscriptions.yaml too, or its next read "
             "brings it back\n"),
@@ -176,24 +162,7 @@ static enum sw_status feed_forget(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* ---- villages without data ---------------------------------------------------------------- */
-
-static enum sw_status feed_silent_areas(struct sw_call *call)
-{
-    int32_t days = sw_feed_days_arg(call);
-
-    if (days == 0)
-        return SW_STATUS_BAD_ARGUMENTS;
-    if (sw_call_engine(call) == NULL)
-        return SW_STATUS_FAILED;
-    return sw_call_list_from(call, &days);
-}
-
 #define FEED SW_ARG_ID("feed", "FEED", N_("the feed's name in schema.yaml"))
-#define DAYS                                                                                       \
-    {                                                                                              \
-        "days", "DAYS", N_("how many days to look back; by default 90"), .type = SW_ARG_NUMBER     \
-    }
 
 const struct sw_operation sw_feed_operations[] = {
     {
@@ -204,16 +173,6 @@ const struct sw_operation sw_feed_operations[] = {
         .audit = "list/feeds",
         .handler = feed_list,
         .resource = &sw_feed_resource,
-    },
-    {
-        .name = "feed show",
-        .summary = N_("Show what a feed sends, how late, and which fields the rules miss"),
-        .args = SW_ARGS(FEED, DAYS),
-        .example = "医保局",
-        .kind = SW_OP_DOCUMENT,
-        .place = SW_RUNS_ON_DATABASE,
-        .handler = sw_feed_show,
-        .result = &sw_feed_statistics_type,
     },
     {
         .name = "feed compare",
@@ -261,20 +220,11 @@ const struct sw_operation sw_feed_operations[] = {
     {
         .name = "feed forget",
         .summary = N_("Remove an ended or renamed subscription from the status"),
-        .args = SW_ARGS({"subscription", "NAME", N_("a subscription in `feed show`"),
+        .args = SW_ARGS({"subscription", "NAME", N_("its name in subscriptions.yaml"),
                          .is_required = true, .is_positional = true}),
         .example = "旧结算",
         .kind = SW_OP_COMMAND,
         .handler = feed_forget,
-    },
-    {
-        .name = "feed silent-areas",
-        .summary = N_("List the villages about which an active feed has sent nothing"),
-        .args = SW_ARGS(DAYS),
-        .example = "--days 30",
-        .place = SW_RUNS_ON_DATABASE,
-        .handler = feed_silent_areas,
-        .resource = &sw_silent_area_resource,
     },
     {0},
 };

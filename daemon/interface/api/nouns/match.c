@@ -6,7 +6,7 @@
 #include <shouwang/model/registry.h>
 
 /* Writes what is registered about the person that the call names. */
-static enum sw_status match_person(struct sw_call *call)
+static enum sw_status put_person(struct sw_call *call)
 {
     struct sw_str id = sw_arg(call, "person");
     uint32_t person = sw_registry_person(
@@ -46,7 +46,7 @@ static enum sw_status match_accept(struct sw_call *call)
     enum sw_status status = find_match(call, &idno);
 
     if (status == SW_STATUS_OK)
-        status = match_person(call);
+        status = put_person(call);
     return status == SW_STATUS_OK ? decide(call, sw_arg(call, "person"), idno) : status;
 }
 
@@ -72,15 +72,6 @@ const struct sw_operation sw_match_operations[] = {
         .audit = "list/mismatches",
         .handler = sw_call_list,
         .resource = &sw_match_resource,
-    },
-    {
-        .name = "match person",
-        .summary = N_("Show a registered person, to compare with a reported one"),
-        .args = SW_ARGS(SW_ARG_ID("person", "PERSON", N_("the registered person's id"))),
-        .example = "P1",
-        .kind = SW_OP_DOCUMENT,
-        .handler = match_person,
-        .result = &sw_registered_person_type,
     },
     {
         .name = "match accept",

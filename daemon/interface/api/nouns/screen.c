@@ -2,7 +2,6 @@
 #include "core/rules/term.h"
 #include "office/view/area_totals.h"
 #include "report_internal.h"
-#include "setting_internal.h"
 #include "workbench_internal.h"
 
 #define COUNTY(FIELD, FIELD_IF)                                                                    \
@@ -22,20 +21,6 @@ static void put_counties(struct sw_call *call)
         SW_PUT_OBJECT(sw_call_result(call), COUNTY);
 }
 
-static void put_outlines(struct sw_call *call)
-{
-    const struct sw_yaml *map = sw_yaml_get(sw_settings_of(sw_call_rules(call), "screen"), "map");
-
-    for (const struct sw_yaml *y = map == NULL ? NULL : map->first; y != NULL; y = y->next) {
-        struct sw_str rest = y->text;
-        struct sw_str code;
-
-        if (sw_str_split(&rest, ',', &code) &&
-            sw_call_may(call, SW_PERMISSION_WORKBENCH, "area", code))
-            SW_PUT(sw_call_result(call), TEXT, y->text);
-    }
-}
-
 #define CONTENTS(FIELD, FIELD_IF)                                                                  \
     FIELD("at", INSTANT, v->now, "数据截至", "TIME")                                               \
     FIELD("highest_level", LEVEL, sw_ruleset_level(out->rules, sw_ruleset_levels(out->rules)),     \
@@ -43,8 +28,7 @@ static void put_outlines(struct sw_call *call)
     FIELD("area_totals", LIST(OBJECT(sw_area_totals_type)), sw_area_totals_put(out), "各地",       \
           "AREAS")                                                                                 \
     FIELD("term", TEXT, sw_county_term(out->rules),                                                \
-          .description = "The name for monitored households.")                                     \
-    FIELD("outlines", LIST(TEXT), put_outlines(call), NULL)
+          .description = "The name for monitored households.")
 static const struct sw_result_type contents_type = {SW_FIELDS(CONTENTS), .base = &sw_progress_type};
 
 /* Writes the totals of the caller's areas, and this month's figures for the first of them. */

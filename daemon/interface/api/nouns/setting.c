@@ -108,8 +108,8 @@ static const struct sw_setting_kind term = {"term", "对象称谓", .file = SW_M
                                             .built_in = SW_USUAL_TERM, .is_text = true};
 
 static const struct sw_setting_kind *const kinds[] = {
-    &sw_text_settings, &sw_holiday_settings,     &sw_form_settings, &term,  &visit_budget,
-    &sw_map_setting,   &sw_absent_feeds_setting, &deadlines,        &copies};
+    &sw_text_settings, &sw_holiday_settings,     &sw_form_settings, &term,
+    &visit_budget,     &sw_absent_feeds_setting, &deadlines,        &copies};
 
 static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
                     struct sw_str *label)

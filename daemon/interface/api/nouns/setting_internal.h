@@ -46,7 +46,7 @@ struct sw_named_setting {
 };
 
 extern const struct sw_setting_kind sw_text_settings, sw_holiday_settings, sw_form_settings,
-    sw_map_setting, sw_absent_feeds_setting;
+    sw_absent_feeds_setting;
 
 extern const struct sw_result_type sw_sample_sms_type;
 /* Writes the fields of a sample SMS in which the message text `s` is `draft`. Unless `is_brief`,

@@ -60,34 +60,7 @@ static enum sw_status staff_logout(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-#define PLACE(FIELD, FIELD_IF) FIELD("area", AREA, cadre.place[i].area, "地区", "AREA")
-
-/* Handles `staff areas`: lists the areas in which a role gives the cadre the workbench today. */
-static enum sw_status staff_areas(struct sw_call *call)
-{
-    const struct sw_engine *e = sw_call_engine(call);
-    struct sw_viewer cadre;
-
-    if (!sw_viewer_find(e, sw_arg(call, "cadre"), sw_call_viewer(call)->now, &call->arena, &cadre))
-        return sw_call_fail(
-            call, SW_STATUS_NOT_FOUND,
-            _("no cadre with this id or phone is responsible for a household or area today"));
-    for (size_t i = 0; i < cadre.n_places; i++) {
-        if ((cadre.place[i].permissions & SW_PERMISSION_WORKBENCH) != 0)
-            SW_CALL_ITEM(call, SW_SORT_KEY(cadre.place[i].area), PLACE);
-    }
-    return SW_STATUS_OK;
-}
-
 const struct sw_operation sw_staff_access_operations[] = {
-    {
-        .name = "staff areas",
-        .summary = N_("List the areas that a cadre can see on the workbench today"),
-        .args = SW_ARGS(SW_ARG_CADRE),
-        .example = "C2",
-        .handler = staff_areas,
-        .item = SW_RESULT(PLACE),
-    },
     {
         .name = "staff login-code",
         .summary = N_("Print a login code for a cadre who receives no text message"),

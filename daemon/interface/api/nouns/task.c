@@ -3,11 +3,6 @@
 #include "core/engine/cases/household.h"
 #include "interface/api/ids.h"
 
-static enum sw_status task_history(struct sw_call *call)
-{
-    return sw_call_engine(call) == NULL ? SW_STATUS_FAILED : sw_call_list(call);
-}
-
 static enum sw_status task_close(struct sw_call *call)
 {
     sw_arg_set(call, "rule",
@@ -29,16 +24,6 @@ const struct sw_operation sw_task_operations[] = {
         .handler = sw_call_list_with_totals,
         .resource = &sw_task_resource,
         .result = &sw_task_totals_type,
-        .default_limit = 50,
-    },
-    {
-        .name = "task history",
-        .summary = N_("List when tasks were opened and closed, newest first"),
-        .example = "--rule missed",
-        .place = SW_RUNS_ON_DATABASE,
-        .uses_county_term = true,
-        .handler = task_history,
-        .resource = &sw_task_record_resource,
         .default_limit = 50,
     },
     {

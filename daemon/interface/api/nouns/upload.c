@@ -1,5 +1,5 @@
-/* upload.c - operations on uploads: sending a file, reading its dry run, confirming it and fetching
- * its refused rows. `event import`, `feed read` and the workbench are their clients. */
+/* upload.c - operations on uploads: sending a file, reading its dry run and confirming it.
+ * `event import`, `feed read` and the workbench are their clients. */
 #include "base/cell.h"
 #include "base/clock.h"
 #include "base/crypt.h"
@@ -483,40 +483,6 @@ static enum sw_status upload_retry(struct sw_call *call)
     return answer(call, job, true);
 }
 
-/* Decrypts the table of refused rows into the result. It runs in a child, as it may be large. */
-static enum sw_status put_refused(struct sw_call *call)
-{
-    struct sw_buf text = {0};
-    enum sw_code rc = sw_sealed_read_all(
-        call->api->calls->uploads, sw_arg_number(call, "upload", 0), SW_PART_REFUSED, &text, NULL);
-
-    if (rc == SW_OK && text.n > 0) {
-        sw_utf8_repair(text.p, text.n);
-        fwrite(text.p, 1, text.n, call->text);
-    }
-    sw_buf_free(&text);
-    return rc == SW_OK ? SW_STATUS_OK
-                       : sw_call_fail(call, SW_STATUS_NOT_FOUND,
-                                      _("no refused rows of this upload are kept"));
-}
-
-static enum sw_status upload_refused(struct sw_call *call)
-{
-    struct sw_upload_job *job = find(call);
-
-    if (job == NULL)
-        return SW_STATUS_NOT_FOUND;
-    if (call->caller == SW_CALLER_PERSON && !sw_call_may_read_rows(call))
-        return sw_fail_without_details(call);
-    if (!may_read_cells(call, job))
-        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
-                            _("another sender's rows need the permission `details`"));
-    if (job->state != SW_UPLOAD_DONE)
-        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
-                            _("no refused rows of this upload are kept"));
-    return sw_call_in_child(call, put_refused);
-}
-
 /* Copies the sheets of a sample to the result, and prints their titles. */
 static void put_sheets(struct sw_call *call, const struct sw_json *sheet)
 {
@@ -860,18 +826,6 @@ const struct sw_operation sw_upload_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .handler = upload_retry,
         .result = &sw_upload_type,
-    },
-    {
-        .name = "upload refused",
-        .summary = N_("Print an upload's refused rows as a table to correct and import again"),
-        .args = SW_ARGS(UPLOAD),
-        .example = "1",
-        .kind = SW_OP_DOCUMENT,
-        .permission = SW_PERMISSION_RESOLVE,
-        .needs_fresh_login = true,
-        .audit = "export/rejected",
-        .handler = upload_refused,
-        .render_csv = sw_print_text,
     },
     {
         .name = "upload columns",

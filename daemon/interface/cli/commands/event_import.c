@@ -37,28 +37,6 @@ static void draw_progress(const struct sw_json *record)
                          (uint64_t)sw_json_int(record, is_receiving ? "size_bytes" : "row_count"));
 }
 
-/* Fetches the upload's refused rows into PATH.rejected.csv. If there are none, removes any such
- * file that an earlier import has left. */
-static void save_refused(struct sw_call *call, const char *path, const struct sw_json *record,
-                         struct sw_buf *report)
-{
-    const char *target = sw_arena_printf(&call->arena, "%s.rejected.csv", path).p;
-    struct sw_str id = sw_json_word(record, "upload");
-    struct sw_json *result;
-
-    if (sw_json_int(record, "refused_count") == 0)
-        unlink(target);
-    else if (!sw_json_is_true(record, "is_register") &&
-             !sw_str_starts(sw_str(path), SW_STR("/dev/")) &&
-             sw_call_daemon(call, "upload refused", SW_OBJECT(call, {"upload", id}), &result,
-                            &(struct sw_err){0}) == SW_STATUS_OK &&
-             sw_file_replace(target, sw_json_text(result, "text"), NULL) == SW_OK)
-        sw_buf_printf(report, _("%s: the refused rows are in %s\n"), path, target);
-    else
-        sw_buf_printf(report, _("%s: the refused rows: shouwang upload refused %.*s\n"), path,
-                      SW_STR_ARG(id));
-}
-
 /* Appends a value of an enumeration in the current language. */
 static void put_choice(struct sw_buf *report, const char *before, const struct sw_json *value)
 {
@@ -152,8 +130,9 @@ static void put_report(struct sw_call *call, const char *path, const struct sw_j
         return;
     }
     sw_transfer_put_counts(report, path, record);
-    if (sw_json_int(record, "size_bytes") > 0 && sw_arg(call, "from").n == 0)
-        save_refused(call, path, record, report);
+    if (sw_json_int(record, "refused_count") > 0)
+        sw_buf_printf(report, _("%s: to export the refused rows: shouwang event refused-rows\n"),
+                      path);
 }
 
 /* Prints the recipients of the alerts that followed an import. */

@@ -5,10 +5,11 @@
 #include "core/model/cloudevent.h"
 #include "core/rules/term.h"
 #include "core/rules/texts.h"
-#include "gateway_internal.h"
 #include "interface/api/ids.h"
 #include "office/report/local_time.h"
+#include "rules_internal.h"
 #include "service/config/config.h"
+#include "service/delivery/gateway.h"
 #include "service/delivery/sender.h"
 #include <ev.h>
 #include <time.h>
@@ -21,7 +22,9 @@ struct trial {
     bool is_done;
 };
 
-struct sw_gateways *sw_call_load_gateways(struct sw_call *call)
+/* Loads the gateways from the configuration file and prints their diagnostics to stderr. Returns
+ * NULL if they cannot be used. The caller frees them with sw_gateways_free(). */
+static struct sw_gateways *load_gateways(struct sw_call *call)
 {
     const struct sw_config *config = sw_call_config(call);
     struct sw_diag diag = {0};
@@ -117,7 +120,7 @@ static void send_test(struct trial *trial, const struct sw_gateways *all, struct
 static enum sw_status gateway_test(struct sw_call *call)
 {
     struct sw_str phone = sw_str(sw_call_phone(call, sw_arg(call, "phone").p));
-    struct sw_gateways *all = sw_call_load_gateways(call);
+    struct sw_gateways *all = load_gateways(call);
     struct trial trial = {.call = call, .gateway = all == NULL ? NULL : sw_call_gateway(call, all)};
     enum sw_status status = SW_STATUS_OK;
 

@@ -1,11 +1,9 @@
 /* rules.c - the commands that check, test and print rule files. */
 #include "interface/api/nouns/rules.h"
 #include "base/file.h"
-#include "core/explain/preview.h"
 #include "core/rules/describe.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests.h"
-#include "gateway_internal.h"
 #include "interface/api/ids.h"
 #include "interface/cli/local/local.h"
 #include "rules_internal.h"
@@ -35,42 +33,6 @@ static enum sw_status put_text(struct sw_call *call, struct sw_buf *text)
     return SW_STATUS_OK;
 }
 
-/* ---- rules list --------------------------------------------------------------------------- */
-
-#define SUMMARY(FIELD, FIELD_IF)                                                                   \
-    FIELD("name", TEXT, r.name, "规则", "RULE")                                                    \
-    FIELD("label", TEXT, r.label, "名称", "LABEL")                                                 \
-    FIELD("is_task", BOOLEAN, r.task, "工作任务", "TASK")                                          \
-    FIELD_IF(!r.task, "category_label", TEXT, r.category, "类别", "CATEGORY")                      \
-    FIELD("subject_kind", ENUM(sw_rule_subject_type), r.subject, "对象", "ABOUT")                  \
-    FIELD("is_enabled", BOOLEAN, r.enabled, "启用", "ENABLED")                                     \
-    FIELD_IF(r.from != INT32_MIN, "since", DATE, r.from, "自", "FROM", .is_rare = true)            \
-    FIELD_IF(r.until != SW_DAY_NEVER, "until", DATE, r.until, "至", "UNTIL", .is_rare = true)      \
-    FIELD("test_count", INTEGER, r.tests, "测试", "TESTS")                                         \
-    FIELD("stream_names", LIST(TEXT), put_streams(&items, &r), "读取的事件", "EVENTS READ")        \
-    FIELD("file", TEXT, r.at.file, NULL)                                                           \
-    FIELD("line", INTEGER, r.at.line, NULL)
-
-static const struct sw_result_type summary_type = {"RuleSummary", SW_FIELDS(SUMMARY)};
-
-static void put_streams(const struct sw_result *out, const struct sw_rule_summary *r)
-{
-    for (size_t i = 0; i < r->n_streams; i++)
-        SW_PUT(out, TEXT, r->stream[i]);
-}
-
-static enum sw_status rules_list(struct sw_call *call)
-{
-    const struct sw_ruleset *rs = sw_call_compile(call, sw_arg(call, "folder").p);
-    struct sw_rule_summary r;
-
-    for (size_t i = 0; rs != NULL && i < sw_ruleset_rules(rs); i++) {
-        sw_rule_summary(rs, i, &r);
-        SW_CALL_ITEM(call, SW_SORT_KEY((int64_t)i), SUMMARY);
-    }
-    return rs == NULL ? SW_STATUS_INVALID : SW_STATUS_OK;
-}
-
 /* ---- rules show and rules export ---------------------------------------------------------- */
 
 static enum sw_status fail_unknown_rule(struct sw_call *call, const struct sw_ruleset *rs,
@@ -82,7 +44,7 @@ static enum sw_status fail_unknown_rule(struct sw_call *call, const struct sw_ru
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no rule %s; did you mean %.*s?"), name,
                             SW_STR_ARG(near));
     return sw_call_fail(call, SW_STATUS_NOT_FOUND,
-                        _("no rule %s; `shouwang rules list` lists them"), name);
+                        _("no rule %s; `shouwang rules show` prints them all"), name);
 }
 
 static enum sw_status rules_show(struct sw_call *call)
@@ -215,60 +177,6 @@ static enum sw_status rules_eval(struct sw_call *call)
     return status;
 }
 
-/* ---- rules diff --------------------------------------------------------------------------- */
-
-static void put_version(const char *title, const char *name, const struct sw_ruleset *rs,
-                        struct sw_buf *out)
-{
-    sw_buf_printf(out, "%s：%s\n      ", title, name);
-    sw_ruleset_version_put(rs, out);
-    sw_buf_char(out, '\n');
-}
-
-/* Appends a form that lists the differences between two rulesets, with blanks for signatures. It is
- * in Chinese regardless of LANG, because officials sign it. */
-static void put_page(struct sw_ruleset *const rs[2], const char *const title[2], struct sw_buf *out)
-{
-    struct sw_buf changes = {0};
-    struct sw_buf stale = {0};
-    unsigned int found = sw_ruleset_compare(rs[0], rs[1], &changes);
-
-    sw_buf_cstr(out, "规则变更单\n\n");
-    put_version("原来", title[0], rs[0], out);
-    put_version("改为", title[1], rs[1], out);
-    sw_ruleset_stale_versions(rs[0], rs[1], found, &stale);
-    if (stale.n > 0)
-        sw_buf_printf(out, "注意：%s 的内容变了，版本号没有改\n", stale.p);
-    sw_buf_printf(out, "\n%.*s\n",
-                  SW_STR_ARG(found == 0 ? SW_STR("两者一样，没有变更。") : sw_buf_view(&changes)));
-    if (found != 0)
-        sw_buf_cstr(out, "经办：____________    审核：____________    批准：____________\n\n"
-                         "日期：______年____月____日\n");
-    sw_buf_free(&changes);
-    sw_buf_free(&stale);
-}
-
-static enum sw_status rules_diff(struct sw_call *call)
-{
-    struct sw_ruleset *rs[2] = {NULL, NULL};
-    const char *title[2];
-    struct sw_buf page = {0};
-    enum sw_status status = SW_STATUS_FAILED;
-
-    rs[0] = sw_call_named_rules(call, sw_arg(call, "old").p, true, &title[0]);
-    if (rs[0] != NULL)
-        rs[1] = sw_call_named_rules(call, sw_arg(call, "new").p, false, &title[1]);
-    if (rs[1] != NULL) {
-        put_page(rs, title, &page);
-        fputs(page.p, call->text);
-        status = SW_STATUS_OK;
-    }
-    sw_ruleset_free(rs[0]);
-    sw_ruleset_free(rs[1]);
-    sw_buf_free(&page);
-    return status;
-}
-
 /* ---- the table ------------------------------------------------------------------------------- */
 
 #define FOLDER                                                                                     \
@@ -315,8 +223,6 @@ const struct sw_operation cli_rules_commands[] = {
              .short_name = 'v'},
             {"run", "TEXT",
              N_("run only tests whose name, or whose rule's name or label, contains this text"),
-             .type = SW_ARG_TEXT},
-            {"junit", "FILE", N_("write the results as JUnit XML; - is standard output"),
              .type = SW_ARG_TEXT}),
         .example = "--run house",
         .kind = SW_OP_DOCUMENT,
@@ -338,15 +244,6 @@ const struct sw_operation cli_rules_commands[] = {
         .handler = rules_eval,
     },
     {
-        .name = "rules list",
-        .summary = N_("List the rules and the events that each one reads"),
-        .args = SW_ARGS(FOLDER),
-        .example = "",
-        .place = SW_RUNS_LOCALLY,
-        .handler = rules_list,
-        .item = &summary_type,
-    },
-    {
         .name = "rules show",
         .summary = N_("Print rules in plain Chinese, for review and signature"),
         .details = N_("`explain HOUSEHOLD --rule RULE` shows the values that a rule reads."),
@@ -357,20 +254,6 @@ const struct sw_operation cli_rules_commands[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = rules_show,
-    },
-    {
-        .name = "rules diff",
-        .summary = N_("Print the changes between two versions as a form for signature"),
-        .args = SW_ARGS({"old", "OLD",
-                         N_("a folder or an activation's number; by default the active rules"),
-                         .is_positional = true},
-                        {"new", "NEW",
-                         N_("a folder or an activation's number; by default the configured folder"),
-                         .is_positional = true}),
-        .example = "",
-        .kind = SW_OP_DOCUMENT,
-        .place = SW_RUNS_LOCALLY,
-        .handler = rules_diff,
     },
     {
         .name = "rules export",

@@ -7,10 +7,8 @@
 #include "base/file.h"
 #include "interface/api/nouns/rules.h"
 #include "office/import/layout.h"
-#include "office/report/junit.h"
 #include "rules_internal.h"
 #include "service/loop/rulecheck.h"
-#include <errno.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 
@@ -113,10 +111,7 @@ struct session {
     /* run only tests whose name, or whose rule's name or label, contains this text; NULL runs
      * all */
     const char *run;
-    FILE *out; /* stream for the test report; stderr if the JUnit XML goes to standard output */
-    struct sw_junit *junit;
     struct sw_test_report report;
-    sw_time mark;    /* monotonic time at which the current test began */
     size_t unusable; /* number of folders and files that had errors */
 };
 
@@ -131,36 +126,31 @@ static bool on_wanted(void *ctx, const struct sw_test_case *test)
 static void on_done(void *ctx, const struct sw_test_case *test, struct sw_str failures)
 {
     struct session *s = ctx;
-    sw_time now = sw_monotonic();
     const char *space = test->rule.n > 0 ? " " : "";
 
     if (failures.n > 0)
-        fprintf(s->out, _("  FAILED: %.*s%s%.*s\n%.*s"), SW_STR_ARG(test->rule), space,
+        fprintf(s->call->text, _("  FAILED: %.*s%s%.*s\n%.*s"), SW_STR_ARG(test->rule), space,
                 SW_STR_ARG(test->name), SW_STR_ARG(failures));
     else if (s->verbose)
-        fprintf(s->out, _("  passed: %.*s%s%.*s\n"), SW_STR_ARG(test->rule), space,
+        fprintf(s->call->text, _("  passed: %.*s%s%.*s\n"), SW_STR_ARG(test->rule), space,
                 SW_STR_ARG(test->name));
-    sw_junit_test(s->junit, test->file, test->rule, test->name, now - s->mark, failures);
-    s->mark = sw_monotonic();
 }
 
 static void begin(struct session *s, const char *path)
 {
-    fprintf(s->out, _("Testing %s\n"), path);
-    s->mark = sw_monotonic();
+    fprintf(s->call->text, _("Testing %s\n"), path);
 }
 
-/* If loading the rule folder or test file `path` has produced errors, prints its diagnostics and
- * adds them to the JUnit report. Frees `diag` in any case. Returns true if there was no error. */
-static bool report_errors(struct session *s, const char *path, struct sw_diag *diag)
+/* Prints the diagnostics of a rule folder or test file, if there are errors among them. Frees
+ * `diag` in any case. Returns true if there was no error. */
+static bool report_errors(struct session *s, struct sw_diag *diag)
 {
     struct sw_buf text = {0};
     bool good = diag->errors == 0;
 
     if (!good) {
         sw_diag_format(diag, &text);
-        fprintf(s->out, _("%s  FAILED: %zu errors\n"), text.p, diag->errors);
-        sw_junit_error(s->junit, sw_str(path), sw_buf_view(&text));
+        fprintf(s->call->text, _("%s  FAILED: %zu errors\n"), text.p, diag->errors);
         s->unusable++;
     }
     sw_buf_free(&text);
@@ -188,10 +178,9 @@ static void test_file(struct session *s, const char *path, struct sw_ruleset *rs
             sw_diag_add(&diag, SW_ERROR, (struct sw_place){.file = sw_str(path)},
                         _("no rules to test: name their FOLDER, or write rule_files: [..]"));
     }
-    s->mark = sw_monotonic();
     if (f != NULL && (rs != NULL || own != NULL))
         sw_test_file_run(f, rs != NULL ? rs : own, &s->report, &diag);
-    report_errors(s, path, &diag);
+    report_errors(s, &diag);
     sw_ruleset_free(own);
     sw_test_file_free(f);
 }
@@ -215,8 +204,7 @@ static void test_folder(struct session *s, const char *dir, const struct sw_json
     rs = sw_rules_compile(dir, &diag);
     if (rs != NULL)
         sw_rules_test_files(dir, &own, &n, &diag);
-    if (report_errors(s, dir, &diag)) {
-        s->mark = sw_monotonic();
+    if (report_errors(s, &diag)) {
         sw_ruleset_test(rs, &s->report);
         for (size_t i = 0; i < n; i++)
             test_file(s, own[i], rs);
@@ -246,10 +234,10 @@ static void print_counts(const struct session *s)
     struct sw_call *call = s->call;
     bool good = r->failed == 0 && s->unusable == 0;
 
-    fprintf(s->out, _("  %s: %zu tests passed, %zu failed, %zu expectations\n"),
+    fprintf(s->call->text, _("  %s: %zu tests passed, %zu failed, %zu expectations\n"),
             good ? _("SUCCESS") : _("FAILED"), r->passed, r->failed, r->expectations);
     if (r->left_out > 0)
-        fprintf(s->out, _("  %zu tests left out by --run\n"), r->left_out);
+        fprintf(s->call->text, _("  %zu tests left out by --run\n"), r->left_out);
     if (good && s->run != NULL && r->passed == 0) {
         sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no rule and no test has \"%s\" in its name"),
                      s->run);
@@ -259,34 +247,15 @@ static void print_counts(const struct session *s)
     SW_PUT_FIELDS(&(struct sw_result){.w = &call->w}, TEST_COUNTS);
 }
 
-static enum sw_status write_xml(const struct session *s, const char *path, sw_time began)
-{
-    FILE *out = strcmp(path, "-") == 0 ? s->call->text : fopen(path, "we");
-    struct sw_buf xml = {0};
-    bool good;
-
-    sw_junit_put(s->junit, began, &xml);
-    good = out != NULL && fputs(xml.p, out) >= 0;
-    sw_buf_free(&xml);
-    if (out != NULL && out != s->call->text && fclose(out) != 0)
-        good = false;
-    return good ? SW_STATUS_OK
-                : sw_call_fail(s->call, SW_STATUS_FAILED, "%s: %s", path, strerror(errno));
-}
-
 enum sw_status sw_rules_test(struct sw_call *call)
 {
     const struct sw_json *paths = sw_arg_values(call, "path");
-    struct sw_str xml = sw_arg(call, "junit");
     struct session s = {.call = call,
                         .verbose = sw_arg_flag(call, "verbose"),
                         .run = sw_arg(call, "run").p,
-                        .out = sw_str_is(xml, "-") ? stderr : call->text,
                         .report = {.ctx = &s, .wanted = on_wanted, .done = on_done}};
-    sw_time began = sw_realtime();
     const char *dir = NULL;
     int folders = 0;
-    enum sw_status status;
 
     for (const struct sw_json *v = paths; v != NULL; v = v->next) {
         if (!sw_file_is_folder(v->text.p))
@@ -297,13 +266,10 @@ enum sw_status sw_rules_test(struct sw_call *call)
     }
     if (paths == NULL && (dir = sw_call_rule_folder(call, NULL)) == NULL)
         return SW_STATUS_FAILED;
-    s.junit = sw_junit_new();
     if (dir != NULL)
         test_folder(&s, dir, paths);
     for (const struct sw_json *v = paths; dir == NULL && v != NULL; v = v->next)
         test_file(&s, v->text.p, NULL);
     print_counts(&s);
-    status = xml.n == 0 ? SW_STATUS_OK : write_xml(&s, xml.p, began);
-    sw_junit_free(s.junit);
-    return status;
+    return SW_STATUS_OK;
 }

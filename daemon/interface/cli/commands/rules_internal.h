@@ -1,9 +1,14 @@
-/* rules_internal.h - the handlers of `rules check` and `rules test`. Private to cli/commands/. */
+/* rules_internal.h - compiles, checks and tests rule folders. Private to cli/commands/. */
 #ifndef CLI_COMMANDS_RULES_INTERNAL_H
 #define CLI_COMMANDS_RULES_INTERNAL_H
 
 #include "interface/api/call.h"
 #include <shouwang/base/diag.h>
+
+/* Compiles the rule files in `folder`. If that is NULL, compiles the configured rule folder with
+ * the parameter values that supervisors have changed in the workbench. The call owns the result.
+ * Returns NULL after printing the errors. */
+const struct sw_ruleset *sw_call_compile(struct sw_call *call, const char *folder);
 
 /* The results of sw_call_put_diagnostics() and of `rules test`. */
 extern const struct sw_result_type sw_diagnostic_counts_type, sw_test_counts_type;

@@ -180,10 +180,11 @@ static bool may_replace(struct sw_call *call, struct rollback *r)
     if (was_active)
         sw_file_remove_tree(r->staging.p);
     if (!was_active && !force)
-        sw_call_fail(call, SW_STATUS_CONFLICT,
-                     _("%s has changes that were never active (shouwang rules diff shows them): "
-                       "run `shouwang rules reload` first, or use --force to move them aside"),
-                     r->folder);
+        sw_call_fail(
+            call, SW_STATUS_CONFLICT,
+            _("%s has changes that were never active (shouwang rules preview shows their effect): "
+              "run `shouwang rules reload` first, or use --force to move them aside"),
+            r->folder);
     return was_active || force;
 }
 

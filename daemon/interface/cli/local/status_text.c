@@ -186,8 +186,8 @@ static void print_sources(const struct sw_json *status, FILE *out)
                     WORD(f, "period_days"), WORD(f, "held_count"));
         for (const struct sw_json *s = sw_json_first(f, "subscriptions"); s != NULL; s = s->next) {
             if (sw_json_is_true(s, "is_down"))
-                fprintf(out, _("feed        the table %.*s is NOT READ: shouwang feed show %.*s\n"),
-                        WORD(s, "subscription"), WORD(f, "feed"));
+                fprintf(out, _("feed        the table %.*s is NOT READ: shouwang feed list\n"),
+                        WORD(s, "subscription"));
         }
         for (const struct sw_json *t = sw_json_first(f, "troubles"); t != NULL; t = t->next) {
             if (!sw_str_is(sw_json_text(sw_json_get(t, "kind"), "name"), "silent"))

@@ -1,15 +1,7 @@
-/* identity.c - passes a request's cookie and login headers to api/access/session.c, which checks
- * them. */
+/* identity.c - passes a request's cookie to api/access/session.c, which checks it. */
 #include "request_internal.h"
 
 #define SESSION_COOKIE "sw"
-
-static const char *header(const struct sw_request *r, const char *name)
-{
-    const char *value = sw_exchange_get(r->x, name).p;
-
-    return value == NULL ? "" : value;
-}
 
 static struct sw_login login_of(struct sw_request *r)
 {
@@ -19,12 +11,6 @@ static struct sw_login login_of(struct sw_request *r)
         .now = r->now,
         .secret = sw_cookie(r, SESSION_COOKIE),
         .is_background = sw_exchange_get(r->x, "X-Background").n > 0,
-        .platform = {.signature = header(r, "x-tif-signature"),
-                     .timestamp = header(r, "x-tif-timestamp"),
-                     .nonce = header(r, "x-tif-nonce"),
-                     .uid = header(r, "x-tif-uid"),
-                     .uinfo = header(r, "x-tif-uinfo"),
-                     .ext = header(r, "x-tif-ext")},
         .viewer = &r->viewer,
     };
 }

@@ -110,8 +110,8 @@ void sw_page_respond(void *request, struct sw_call *call);
 
 /* ---- identity.c --------------------------------------------------------------------------- */
 
-/* Sets r->viewer, r->login_age and the call's account from the session cookie, or from the signed
- * headers of an external login platform. Call it at most once for a request. */
+/* Sets r->viewer, r->login_age and the call's account from the session cookie. Call it
+ * at most once for a request. */
 void sw_request_identify(struct sw_request *r);
 /* Sets r->viewer to the user of a session that has ended only because that user has no work left.
  * Such a viewer has access to nothing, and can only hand in the forms that the phone has stored. */

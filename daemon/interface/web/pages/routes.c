@@ -269,8 +269,8 @@ struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_api *api, stru
     struct sw_err err;
 
     *p = (struct sw_pages){.conf = *conf, .api = api, .http = http};
-    if (sw_sessions_init(&p->sessions, &p->conf, &err) != SW_OK ||
-        sw_counties_load(p, &err) != SW_OK) {
+    sw_sessions_init(&p->sessions, &p->conf);
+    if (sw_counties_load(p, &err) != SW_OK) {
         sw_log(SW_LOG_ERROR, "pages", "cannot open", "error=\"%s\"", err.text);
         sw_pages_free(p);
         return NULL;

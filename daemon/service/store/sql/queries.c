@@ -31,7 +31,7 @@
         " AND (?4 = 0 OR number = ?4) AND (?5 = 0 OR state <> 2)"                                  \
         " ORDER BY id DESC LIMIT ?6"
 #define TASK_COLUMNS                                                                               \
-    "SELECT household, area, rule, unseal('task.text', text), opened, closed, id FROM task"
+    "SELECT household, area, rule, unseal('task.text', text), opened, closed FROM task"
 #define AUDIT(which)                                                                               \
     "SELECT seq, at, kind, subject, unseal('audit_record.person', person),"                        \
     " unseal('audit_record.data', data)"                                                           \
@@ -64,8 +64,8 @@ static const char *const texts[QUERY_PERSISTED] = {
         "SELECT at, endpoint, reason, unseal('rejected.text', text), unseal('rejected.body', body),"
         " sender, feed, is_whole, id, ended, unseal('rejected.note', note), kind FROM rejected"
         " WHERE id BETWEEN ?2 AND ?3 AND (?4 = '' OR feed = ?4) AND (?5 = '' OR reason = ?5)"
-        " AND at >= ?6 AND (?7 = 0 OR ended = 0) ORDER BY id DESC LIMIT ?1",
-    [QUERY_TASKS] = TASK_COLUMNS " WHERE id < ?1 AND unseen = 0 ORDER BY id DESC",
+        " AND (?6 = 0 OR ended = 0) ORDER BY id DESC LIMIT ?1",
+    [QUERY_TASKS] = TASK_COLUMNS " WHERE unseen = 0 ORDER BY id DESC",
     [QUERY_MISSED] = TASK_COLUMNS " WHERE rule = '" SW_TASK_MISSED "' ORDER BY id",
     [QUERY_INPUTS] = "SELECT 'inputs.event', n_event FROM service"
                      " UNION ALL SELECT 'inputs.reply', n_reply FROM service"
@@ -127,7 +127,7 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_AUDIT_OF] = AUDIT("kind = ?1 AND subject = ?2"),
     [QUERY_AUDIT_ABOUT] =
         AUDIT("kind IN ('viewed', 'command', 'changed', 'refused') AND subject = ?2"),
-    [QUERY_AUDIT_ALL] = AUDIT("kind NOT IN ('active', 'platform_clock')"),
+    [QUERY_AUDIT_ALL] = AUDIT("kind <> 'active'"),
     [QUERY_META] = "SELECT value FROM meta WHERE name = ?1",
     [QUERY_HOLD] = SQL_HOLD,
     [QUERY_RELEASE] = SQL_RELEASE,

@@ -103,13 +103,13 @@ static enum sw_code idle(void *handle, struct sw_err *err)
                                          : sw_store_checkpoint(s, err);
     if (rc != SW_OK)
         return stop_on_error(s, rc);
-    if (!s->store.rotation.is_running || s->scrub.found)
-        return sw_store_scrub(s, err);
+    if (!s->store.rotation.is_running || s->is_rotation_stuck)
+        return SW_OK;
     rc = sw_store_continue_rotation(&s->store, err);
     if (rc != SW_EBAD)
         return rc == SW_OK ? SW_EBUSY : stop_on_error(s, rc);
     /* An old row is damaged. That ends the rotation's slices, but new rows can still be written. */
-    s->scrub.found = true;
+    s->is_rotation_stuck = true;
     return err->code = SW_EUNKNOWN;
 }
 

@@ -31,15 +31,9 @@ struct sw_sqlite {
     /* Counts of pages in the write-ahead log (WAL): its length, how many are already copied to the
      * database, and the length at which the next commit first runs a checkpoint. */
     int wal, copied, checkpoint_at;
-    bool wal_has_erased; /* the WAL may still hold erased or purged data */
-    struct {
-        /* the table that the background check for damage is reading; empty before the first */
-        char table[64];
-        int64_t row; /* rowid of the last row that the background check for damage has read */
-        /* damage has been found and reported, so the background check has stopped */
-        bool found;
-    } scrub;
-    bool has_started; /* the running service has committed since the database was opened */
+    bool wal_has_erased;    /* the WAL may still hold erased or purged data */
+    bool is_rotation_stuck; /* a key rotation has met a damaged row, and reported it */
+    bool has_started;       /* the running service has committed since the database was opened */
     /* device and inode of the open database files, to detect that they were replaced */
     struct sw_store_file file[STORE_FILES];
     /* the first bytes of the database file after the last checkpoint, to detect that another file
@@ -78,8 +72,6 @@ extern const size_t sw_migration_count;
  */
 enum sw_code sw_migrate_copy(struct sw_db *db, struct sw_err *err);
 
-/* The number of rows that one call of sw_store_scrub() reads. */
-enum { SCRUB_ROWS = 1000 };
 /* Copies the WAL into the database as far as open readers allow, without waiting for them. */
 enum sw_code sw_store_checkpoint(struct sw_sqlite *s, struct sw_err *err);
 

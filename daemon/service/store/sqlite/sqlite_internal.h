@@ -91,10 +91,4 @@ void sw_store_note_files(struct sw_sqlite *s);
  * opened. Call it before a commit is acknowledged. */
 enum sw_code sw_store_check_files(struct sw_sqlite *s, struct sw_err *err);
 
-/* ---- scrub.c --------------------------------------------------------------------------------- */
-
-/* Reads the next few old rows to detect damage. Returns SW_EUNKNOWN the first time it finds any,
- * and does nothing from then on. */
-enum sw_code sw_store_scrub(struct sw_sqlite *s, struct sw_err *err);
-
 #endif

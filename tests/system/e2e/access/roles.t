@@ -15,11 +15,12 @@ for form in 'village=610999101201&name=张三' 'village=610999102201&name=钱五
 done
 shouwang application accept 1 --by 测试 >/dev/null 2>&1
 is "$(db 'select count(*) from cases')" 2 "each township has a case"
-is "$(for c in C1 C2 C3 C4; do shouwang staff areas $c --format json | jq -c '[.items[].area.code]'; done | xargs)" \
-    "[] [610999101201] [610999101000] [610999000000]" "the four people have no area, a village, a township and the county"
 shouwang schema openapi >"$work/openapi.json"
 
 for n in 1 2 3 4 6; do log_in C$n 1380013800$n; done
+places() { curl -s -b "$work/$1.cookies" "$pages/api/v1/workbench/session" | jq -c '[.places[]?.code]'; }
+is "$(for c in C1 C2 C3 C4; do places $c; done | xargs)" \
+    "[] [610999101201] [610999101000] [610999000000]" "the four people have no area, a village, a township and the county"
 token() { shouwang token create "$1" --days 1 --area "${@:2}" >"$work/$1.bearer" 2>/dev/null; }
 mapfile -t by_name < <(jq -r '.paths | to_entries[] | select(.value[]."x-token" == "named") |
     "--allow=" + (.key | ltrimstr("/api/v1/") | gsub("/"; " "))' "$work/openapi.json")

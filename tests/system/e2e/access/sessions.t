@@ -1,11 +1,11 @@
 #!/bin/bash
-# Tests that logins end on the server, also across restarts, and that a platform's headers work once.
+# Tests that logins end on the server, also across restarts.
 . "$(dirname "$0")/../lib.sh"
 . "$top/tests/system/e2e/pages.sh"
 . "$top/tests/system/e2e/two_townships.sh"
 . "$top/tests/system/e2e/login.sh"
 
-login_county "phone_idle_hours: 2, platform_file: secret" || exit 1
+login_county "phone_idle_hours: 2" || exit 1
 workbench() { visit "$1" /api/v1/workbench/session "${@:2}"; }
 restart() { stop_daemon "$@" && start_daemon; }
 change() { event "change-$RANDOM" "$@" | shouwang event publish - >/dev/null 2>&1; }
@@ -46,19 +46,6 @@ pass 5400
 is "$(visit busy /my) $(visit away /my)" "200 403" "the phone pages end after their own idle time"
 becomes "logout phone role idle" "each end is recorded with its reason" records session_ended .attributes.reason
 
-# ---- a platform's headers ------------------------------------------------------------------------
-signed() { # signed NONCE TIME: requests a page as C3
-    visit portal /my -H 'x-tif-uid: C3' -H "x-tif-nonce: $1" -H "x-tif-timestamp: $2" \
-        -H "x-tif-signature: $(printf %s "$2geheim$1,C3,,$2" | sha256sum | cut -c-64)"
-}
-at=$(now)
-is "$(signed one $at) $(signed one $at) $(signed two $at) $(signed '' $at)" "200 403 200 403" "a nonce works once"
-is "$(signed ahead $((at + 100)))" 200 "the platform's clock may be ahead"
-restart
-is "$(signed one $at) $(signed ahead $((at + 100)))" "403 403" "a restart does not make used headers work again"
-pass 120
-is "$(signed three "$(now)")" 200 "new ones work"
-becomes "nonce signature nonce nonce" "refused headers are recorded" records login_failed .attributes.reason
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"
 done_testing

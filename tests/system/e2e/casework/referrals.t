@@ -22,7 +22,7 @@ claims() { items benefit list --all --household "$1" --benefit "$2"; }
 state() { claims "$1" dibao | jq -r '.referral.state.name // "none"'; }
 lacks_list() { claims "$1" dibao | jq 'any(.missing[]; .kind.name == "list")'; }
 recorded() { shouwang household show "$1" --format json | grep -o '"benefit.referral"' | wc -l; }
-measures() { shouwang change list --format json | jq -r '.. | objects | select(.day and .household and .kind) | "\(.kind.name) \(.day)"'; }
+measures() { shouwang household show H100421 --format json | jq -r '.. | .measures? // empty | .[] | "\(.kind.name) \(.day)"'; }
 list() { printf '身份证号,低保人数,备注\n%s,1,%s\n' "$2" "$1" >"$1" && shouwang event import "$1" "${@:3}" >>import.log 2>&1; }
 newest() { shouwang upload list --format json | jq -r ".items[0].$1"; }
 retract() { shouwang event retract "$1" --by 王芳 --reason 报错了 >>import.log 2>&1; }

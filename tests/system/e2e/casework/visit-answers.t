@@ -95,10 +95,9 @@ is "$(record V4 | cut -d' ' -f1,2,4)" "helping 40000 1" "and the measure is stil
 like "$(page C1 /h/V4 'needy=false&measure=临时救助&amount=700.5&delivered=2026-02-03')" 帮扶措施已记下 "a family may cope and have a measure"
 like "$(page C1 /h/V3 'needy=false&measure=临时救助&amount=900&delivered=2026-02-04')" 帮扶措施已记下 "even without an open case"
 is "$(record V3 | cut -d' ' -f1)" closed "which opens none"
-token=$(shouwang token create copy --days 1 --area 610999000000 --allow 'change list' 2>>"$work/act.log")
-early_measures() {
-    curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/change/list" |
-        jq -r '.updates[]?.measure_record | values | select(.day < "2026-02-15") | "\(.day) \(.kind.name) \(.amount)"' | sort | xargs
+newest_measure() {
+    shouwang household show "$1" --format json |
+        jq -r '.help_events[0].reported_facts[].stated | .choice.name // .amount // .day' | xargs
 }
-becomes "2026-02-03 relief 700.5 2026-02-04 relief 900" "both keep their day, kind and amount" early_measures
+is "$(newest_measure V4), $(newest_measure V3)" "relief 700.5 2026-02-03, relief 900 2026-02-04" "both keep their kind, amount and day"
 done_testing

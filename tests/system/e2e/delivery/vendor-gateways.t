@@ -70,11 +70,7 @@ failures sms cloudmas
 failures team wecom-robot
 is "$(grep '^cloudmas' "$work/got" | grep -c 【)" 0 "the signature is left to the provider"
 
-alert aliyun "price: 0.045, $(approve aliyun)" dingtalk-robot "accepted delivered failed"
-is "$(items message render $case | jq -c 'select(.phone == "****8001") | [.template_id, .segment_count, .price, .text]')" \
-    "[\"T_visit1\",1,0.045,\"【平川县】$(sed -n 's/^aliyun 13900028001 //p' "$work/got" | grep 编号101)\"]" "render: as the provider filled it in"
-like "$(shouwang message render $case 2>&1)" "2 short messages, 0.090 yuan" "and what it costs"
-like "$(shouwang message render 999 2>&1)" "no message of case 999" "no such case"
+alert aliyun "$(approve aliyun)" dingtalk-robot "accepted delivered failed"
 reply
 failures sms aliyun
 failures team dingtalk-robot

@@ -115,7 +115,7 @@ like "$(costs 26) $(answer .error)" "0 the table no longer has the column 有效
 send '"confirm":true,"error":"no route to host",' </dev/null
 restart
 is "$(metric subscription_up) $(($(metric subscription_last) > 0))" "0 1" "a failed read shows in the metrics, also after a restart"
-like "$(shouwang feed show 医保局)" "no route to host" "and in feed show"
+like "$(shouwang feed list)" "no route to host" "and in the list of feeds, with its reason"
 
 row small 56 90 && row large 57 26000 && by_read
 is "$(answer '[.unregistered_count, .pending_count]') $(metric subscription_up)" "[1,1] 1" "a stranger's small bill is counted, and a large one stored"
@@ -194,7 +194,6 @@ before=$(open_rows)
 cloud '"id":"c1","subject":"person/Q44"' && cloud '"id":"c3","reverses":"later","subject":"person/Q44"'
 cloud '"id":"c2","reverses":"c1","subject":"person/Q45"'
 is "$(open_rows)" $((before + 1)) "so is an event that reverses another family's, but not one that is only early"
-like "$(shouwang feed show 医保局)" "both as rows and as CloudEvents" "two routes for one type bring a warning"
 
 # ---- doubtful refunds, and a stranger's sum ------------------------------------------------------
 table=() base=12

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Tests the import of departments' lists:
 #   - a GB18030 table with title and footer rows is imported, and its bad rows (one in a hundred)
-#     are reported by line and saved;
+#     are reported by line and can be exported;
 #   - importing a list again counts once, even if the daemon is killed in the middle;
 #   - a year-to-date list replaces the previous one.
 . "$(dirname "$0")/../lib.sh"
@@ -46,18 +46,20 @@ like "$(cat "$work/import.txt")" "GB18030, commas, titles in line 3" "encoding, 
 is "$(grep -c "3月.csv:[0-9]*: " "$work/import.txt")" "$bad" "every bad row is reported by its line"
 like "$(grep "3月.csv:53:" "$work/import.txt")" "column 人员编号: Excel has turned a long number into 1.1E+17" "with column and reason"
 like "$(grep "3月.csv:353:" "$work/import.txt")" "2036-03-05" "the daemon's reasons too"
-is "$(wc -l <"$list.rejected.csv")" $((bad + 1)) "and kept beside the list"
-like "$(sed -n 2p "$list.rejected.csv")" '50,人50,1.1E+17,门诊,="2026/3/5","1,200.50",500,JS50,53,column' "with its line and the reason behind its cells"
+like "$(cat "$work/import.txt")" "shouwang event refused-rows" "and the way to get them"
+shouwang event refused-rows >"$work/退回.csv"
+is "$(wc -l <"$work/退回.csv")" $((bad + 1)) "all of them are exported"
+like "$(sed -n 2p "$work/退回.csv")" '50,人50,1.1E+17,门诊,="2026/3/5","1,200.50",500,JS50,53,column' "with its line and the reason behind its cells"
 is "$(db "select count(*) from event where body like '%table/医保局%'")" $((rows - bad)) "the log has as many events"
 
 shouwang event import "$list" 2>"$work/import.txt"
 is "$(sums "$work/import.txt")" "0 stored, $((rows - bad)) known already, $bad refused" "the same list again changes nothing"
 
-sed -e 's/1\.1E+17/Q50/; s/,3月,/,2026-03-09,/; s/,5x,/,5,/; s,2036/3/5,2026/3/9,' "$list.rejected.csv" >"$work/医保局3月补.csv"
+sed -e 's/1\.1E+17/Q50/; s/,3月,/,2026-03-09,/; s/,5x,/,5,/; s,2036/3/5,2026/3/9,' "$work/退回.csv" >"$work/医保局3月补.csv"
 shouwang event import "$work/医保局3月补.csv" 2>"$work/import.txt"
 ok $? "the kept rows, corrected, go in"
 is "$(sums "$work/import.txt")" "$bad stored, 0 known already, 0 refused" "all of them"
-ok $([ ! -e "$work/医保局3月补.csv.rejected.csv" ]; echo $?) "and nothing is kept"
+like "$(shouwang event refused-rows 2>&1)" "no such refused row" "and none is left to export"
 
 sed -e "s/Q50,/Q777,/; s/,JS/,WS/; 2q" "$work/医保局3月补.csv" >"$work/医保局3月等.csv"
 shouwang event import "$work/医保局3月等.csv" 2>"$work/import.txt"
@@ -90,9 +92,10 @@ shown=$(block console | sed -n 's/^医保局3月.csv:\([0-9]*\):.*/\1/p' | tr '\
 is "$(sed -n 's/.*3月.csv:\([0-9]*\):.*/\1/p' "$work/import.txt" | tr '\n' ' ')" "$shown" "in the lines it shows"
 
 is "$(db "select count(*) from event where body like '%feed.batch.closed%'")" 0 "no batch is reported where none is declared"
+shouwang event refused-rows >"$work/page/退回.csv"
 echo "batch: true" >>"$work/rules/feeds/医保局.yaml"
 sed -i 's/JS00/BS00/' "$work/page/医保局3月.csv"
-shouwang event import "$work/page/医保局3月.csv" "$work/page/医保局3月.csv" "$work/page/医保局3月.csv.rejected.csv" 2>"$work/import.txt"
+shouwang event import "$work/page/医保局3月.csv" "$work/page/医保局3月.csv" "$work/page/退回.csv" 2>"$work/import.txt"
 is "$(sums "$work/import.txt")" "2 stored, 2 known already, 6 refused" "a batch is no row"
 is "$(db "select json_extract(body, '$.subject'), json_extract(body, '$.data.rows') from event where body like '%feed.batch.closed%'")" "feed/医保局|4" "it is reported once, when its rows are in"
 
@@ -181,7 +184,7 @@ wait "$daemon_pid" 2>/dev/null
 start_daemon
 ok $? "the daemon is killed while a list comes in, and started again"
 wait $tool
-is "$(grep -c 'csv: .*rows: ' "$work/import.txt")" 1 "the list goes on to its end"
+is "$(grep -c 'csv: [0-9]* rows: ' "$work/import.txt")" 1 "the list goes on to its end"
 is "$(db "select count(*) from event where body like '%table/医保局%' and body like '%medical.bill%'")" $((6 + rows + rows - bad)) "each row counts once"
 
 stop_daemon TERM

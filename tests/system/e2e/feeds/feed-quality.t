@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tests the commands for monitoring departments' data: rejected, and feed show and compare.
+# Tests the commands for monitoring departments' data: event rejected, feed list and feed compare.
 . "$(dirname "$0")/../lib.sh"
 use_overlay # a bill over a fixed line must open a case at once
 . "$(dirname "$0")/../departments.sh"
@@ -70,19 +70,6 @@ many good 70
 wait_for has ""
 is "$(troubles)$(alerts)" 1 "until it is well again on another day"
 
-# ---- feed show ----------------------------------------------------------------------------------
-cat >"$work/rules/local.yaml" <<END
-rules:
-  - {rule: far, label: 远, kind: task, when: "trip.made.unless(trip.back, person).where(km > 100).count() > 0", message: 远}
-END
-sed -i '/^events:/a\  trip.made: {feed: 医保局, fields: {person: {type: person}, km: {type: int, optional: true}, note: {type: string}}}\n  trip.back: {feed: 医保局, fields: {person: {type: person}}}' "$work/rules/schema.yaml"
-shouwang rules reload --by 县 --reason 转诊 --release >"$work/reload.log" 2>&1
-event k1 trip.made person/P1 '{"note":"x"}' "$(at 29),\"sequence\":\"3\"" | from yibao | post yibao >/dev/null
-show() { shouwang feed show 医保局 --format json | jq -c "$1"; }
-is "$(show '[.event_count, .late_hours_p50, .late_hours_max]')" "[72,48,720]" "how much came, how late"
-is "$(show '.rejection_counts[0] | [.kind.name, .count, .open_count]')" '["bad_field",452,450]' "what was refused"
-is "$(show '.usages[0] | [.rule_count, .never_sent, .never_read]')" '[1,["km"],["note"]]' "fields that rules wait for in vain, and those that nobody reads"
-like "$(shouwang feed show 医保局 | tr -s ' ')" "医保局 yibao 2 0" "gaps, for people"
 change_db "insert into rejected (id, at, endpoint, reason, text, body) values (200000, 0, '', '', '', x'')"
 many worse 600 -1 # the high id above simulates the end of a flood
 is "$(ids --feed 水利局) $(db "select count(*) from rejected where feed = '医保局'")" "w1 600" "a feed's flood pushes out its own rows, not another's last"

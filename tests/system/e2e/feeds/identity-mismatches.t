@@ -77,7 +77,6 @@ is "$(items event pending | jq -r 'select(.is_withdrawn) | .event_id')" b1 "what
 is "$(shouwang event pending | grep -c withdrawn)" 1 "and people see it"
 shouwang event drop-pending --yes $(items event pending | jq -r .id) --reason 测试 --by 专干刘 2>/dev/null
 is "$(status_of .county.pending_count)" 0 "it can be dropped like the others"
-is "$(control -o /dev/null -w '%{http_code}' "http://localhost/api/v1/match/person?person=P77")" 404 "nobody"
 
 # ---- no name is stored in clear ------------------------------------------------------------------
 printf '张三丰\n欧阳修远\n欧阳·修远\n章三丰\n孙七妹\n' >"$work/names.txt"

@@ -72,7 +72,6 @@ rm "$work/rules/feeds/冒充.yaml"
 
 # ---- links and special files ---------------------------------------------------------------------
 
-key=$(sha256sum <"$work/data/shouwang.key")
 bills L >"$work/elsewhere.csv"
 ln -s "$work/elsewhere.csv" "$inbox/医保局/soft.csv"
 ln "$work/sent.csv" "$inbox/医保局/hard.csv"
@@ -85,12 +84,6 @@ for name in soft hard pipe; do
         "$name.csv is refused even if it appears after the script has looked"
 done
 rm "$inbox"/医保局/{soft,hard,pipe}.csv "$inbox/乡镇"
-
-ln -s "$work/data/shouwang.key" "$work/.医保局1.csv.rejected.csv.new"
-bills R >"$work/医保局1.csv"
-shouwang event import "$work/医保局1.csv" 2>/dev/null
-is "$(sha256sum <"$work/data/shouwang.key")" "$key" "a link beside a file that the operator imports overwrites nothing"
-rm "$work"/医保局1.csv*
 
 # ---- files that harm the parser ------------------------------------------------------------------
 

@@ -30,9 +30,7 @@ reading() { echo "$(visit "$1" "/api/v1/$2") $(secrets)"; }
 send C6 一.csv < <(list 住院,2026-11-01,肺癌,A1,槐树巷七号)
 number=$(shouwang event rejected --format json | jq '.items[0].number')
 is "$(db "select count(*), sum(body like '%槐树巷%') from rejected")" "1|0" "the stored row has a pseudonym for the address"
-for path in event/refused-rows "upload/refused?upload=$upload"; do
-    is "$(reading C4 "$path"), $(reading C6 "$path")" "200 2, 403 0" "${path%\?*} needs the permission"
-done
+is "$(reading C4 event/refused-rows), $(reading C6 event/refused-rows)" "200 2, 403 0" "the export needs the permission"
 is "$(reading C4 event/rejected), $(reading C6 event/rejected)" "200 2, 200 0" "without it, the list has no cells or reasons"
 is "$(command_of C6 event/correct "{\"number\": $number}") $(secrets)" "403 0" "nor does a correction quote them"
 is "$(visit C6 /api/v1/upload/list) $(visit C6 '/api/v1/upload/list?format=csv') $(visit C4 '/api/v1/upload/list?format=csv')" \

@@ -54,8 +54,8 @@ odbc="Driver=DM8" subscribe && sed -i s/医保结算/ended/ "$subscriptions" && 
 like "$(shouwang status)" "ended is NOT READ" "an ended subscription stays in the status"
 shouwang feed forget ended >/dev/null
 stop_daemon && start_daemon
-is "$(shouwang status | grep -c "ended is") $(shouwang feed show 医保局 | grep -c 医保结算)" "0 1" "until it alone is forgotten"
+is "$(shouwang status | grep -c "ended is") $(items feed list | grep -c 医保结算)" "0 1" "until it alone is forgotten"
 shouwang feed forget 医保结算 >/dev/null
-is "$(shouwang feed show 医保局 | grep -c 医保结算) $(costs 1 2)" "0 101 201" "the rows of a forgotten one still count"
+is "$(items feed list | grep -c 医保结算) $(costs 1 2)" "0 101 201" "the rows of a forgotten one still count"
 like "$(shouwang feed forget ended 2>&1)" "no subscription of that name" "an unknown one cannot be forgotten"
 done_testing

@@ -37,7 +37,6 @@ is "$(send k "$list" 0 100 | jq .received_bytes) $(send k "$list" 200 10 | jq .r
 is "$(post send '{"key": "k", "name": "x.csv", "size": 5}' | jq .status)" 409 "a key serves one file"
 is "$(post send '{"key": "l", "name": "x.csv", "size": 1, "data": "aWQK"}' | jq .status)" 422 "data must fit the size"
 id=$(send k "$list" 0 0 | jq .upload)
-first=$id
 is "$(post confirm "{\"upload\": $id}" | jq .status)" 409 "half a file cannot be confirmed"
 send k "$list" 100 1000 >/dev/null
 
@@ -53,7 +52,7 @@ post confirm "{\"upload\": $id}" >/dev/null
 wait $!
 becomes "done 4 = 1 + 1 + 2" "confirmed twice, the counts add up" show "$counts"
 is "$(post confirm "{\"upload\": $id}" | jq -r "$counts") $(bills)" "done 4 = 1 + 1 + 2 1" "and the rows count once"
-is "$(shouwang upload refused "$id" | grep -c ',A[23],')" 2 "the parser's and the engine's refusals are in one table"
+is "$(shouwang event refused-rows | grep -c ',A[23],')" 2 "the parser's and the engine's refusals are in one table"
 is "$(post cancel "{\"upload\": $id}" | jq .status)" 409 "what is stored cannot be cancelled"
 shouwang event retract "$(show .import)" --by 王芳 --reason 报错了 >/dev/null 2>&1
 ok $? "but it can be retracted"
@@ -74,7 +73,7 @@ becomes failed "a stored copy that was changed is not read" show .state.name
 
 # ---- a person or token ---------------------------------------------------------------------------
 
-token=$(shouwang token create platform --area 610999000000 --days 1 --by 王芳 --allow 'upload send' --allow 'upload refused' --allow free-text --allow 'upload confirm' --allow 'event retract' --format json | jq -r .token)
+token=$(shouwang token create platform --area 610999000000 --days 1 --by 王芳 --allow 'upload send' --allow free-text --allow 'upload confirm' --allow 'event retract' --format json | jq -r .token)
 as_token() { # as_token NAME [MORE]: sends and confirms stdin
     curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/upload/send" \
         -d "$(jq -Rsc --arg name "$1" "{key: \$name, \$name, size: utf8bytelength, data: @base64, confirm: true${2:-}}")"
@@ -85,8 +84,6 @@ id=$(printf 'id,cadre,stand_in,from\nA1,C1,C2,2026-01-01\n' | as_token absences.
 becomes "done 1 = 0 + 0 + 1" "so is a stand-in, who would inherit permissions" show "$counts"
 id=$(printf 'id,area,name,members_n\nH77,610999101201,吴七,3\n' | as_token households.csv | jq .upload)
 becomes "done 1 = 1 + 0 + 0" "but it can register households" show "$counts"
-is "$(curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/upload/refused?upload=$first" | jq .status)" \
-    404 "it cannot read another sender's rows"
 is "$(echo id | as_token bills.csv ', folder: "医保局"' | jq .status)" 422 "it cannot pose as a department"
 call() { curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/$1" "${@:2}"; }
 printf 'id,name,phone\nC7,新来的,13900000007\n' >"$work/cadres.csv"

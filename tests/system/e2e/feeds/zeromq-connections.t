@@ -71,7 +71,6 @@ becomes connected "and the daemon connects again" state "$bus"
 arrives() { bills big-after 1 >&7 && prints "4 4" logged big; }
 wait_for arrives
 is "$(logged big) $(of_bus disconnections_total)" "4 4 2" "the events around it arrive"
-like "$(shouwang feed show 医保局 | tr -s ' ')" "$bus connected" "feed show has the connection"
 becomes 0 "the right key ends the fault" faults 应急局
 
 echo '{"type":"accident.fire"}' | shouwang event publish - 2>>"$work/publish.log"

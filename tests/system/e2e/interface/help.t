@@ -180,7 +180,6 @@ before_upload_preview() { upload --dry-run; }
 before_upload_confirm() { upload --dry-run; }
 before_upload_cancel() { upload --dry-run; }
 before_upload_retry() { upload --feed 没有; }
-before_upload_refused() { upload; }
 before_upload_columns() {
     printf '号码,日期\n1,2\n' >unknown.csv
     shouwang event import unknown.csv 2>>setup.log

@@ -84,7 +84,6 @@ is "$(items task list --area 610999102)" "" "nobody in another town"
 is "$(items task list --limit 1 | wc -l)" 1 "no more than were asked for"
 is "$(shouwang task list --per-village --rule visit_former --format csv | tail -1 | cut -d, -f2,7,9 | tr -d '\r')" \
     "大溪镇石桥村,visit_former,1" "how many by village"
-is "$(items task history --rule 已脱贫户该走访了 | jq -r .household.name)" 李四 "the record of tasks has it too"
 
 # ---- times ---------------------------------------------------------------------------------------
 opened=$(date +%s -d "$(items case list | jq -r .opened_at)")

@@ -97,7 +97,7 @@ shouwang event drop-pending --yes aaaaaaaaaaaa --reason x >"$work/page" 2>&1
 is "$?$(items event pending | wc -l)" 11 "an id that nothing has drops nothing"
 
 # ---- naming a rule by its label ------------------------------------------------------------------
-label=$(items rules list | jq -r 'select(.name == "year_of_bills").label')
+label=$(grep -h -A1 'rule: year_of_bills' "$work"/rules/*.yaml | sed -n 's/^ *label: //p')
 is "$(shouwang rules show "$label")" "$(shouwang rules show year_of_bills)" "a rule by its label"
 is "$(shouwang explain H100421 --rule "$label")" "$(shouwang explain H100421 --rule year_of_bills)" "also on a page"
 

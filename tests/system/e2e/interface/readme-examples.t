@@ -117,7 +117,7 @@ echo '# edited' >>build/run/rules/params.yaml
 rm build/run/rules/feeds/残联.yaml
 make_run
 is "$(count household) $(count case)" "20 2" "the earlier county is still there"
-is "$(tail -qn1 build/run/rules/params.yaml; county rules list | grep -c job_lost)" $'# edited\n1' "with the edited rules"
+is "$(tail -qn1 build/run/rules/params.yaml; county rules show job_lost | grep -c "^【")" $'# edited\n1' "with the edited rules"
 cmp edited.yaml build/run/shouwang.yaml && [ ! -e build/run/rules/feeds/残联.yaml ]
 ok $? "the edited configuration, and without the deleted file"
 type_in "$top/daemon/manual/try/demo.md" 1 bash

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Tests the county office's reports: the monthly page, cases by month, name and cause, towns by
-# name, and villages for which a department sends no data.
+# Tests the county office's reports: the monthly page, cases by month, name and cause, and towns by
+# name.
 . "$(dirname "$0")/../lib.sh"
 use_overlay # a bill over a fixed line must open a case at once
 
@@ -65,10 +65,6 @@ like "$(shouwang case list --cause 因并 2>&1)" "there is no 因并" "a slip"
 like "$(shouwang report stats --group-by town --format csv)" "610999101,大溪镇," "a town by its name"
 like "$(shouwang report stats --group-by village --format csv)" '="610999101201",' "a village's code stays text in a spreadsheet"
 like "$(shouwang report stats --worth --group-by town)" "too few to say" "two visits prove nothing"
-is "$(shouwang case sample "$month" --format csv 2>/dev/null | tail -1 | cut -d, -f1,2,4-6)" \
-    "telephone,大溪镇石桥村,H100422,李四,$second" "whom the county office rings up"
-like "$(shouwang case sample "$month" 2>&1 >/dev/null)" "$month is not over" "there may be others yet"
-is "$(shouwang feed silent-areas --days 30 --format csv | wc -l)" 1 "no feed skips only this village"
 
 # ---- an alert that stands although one of its causes is retracted --------------------------------
 start_daemon

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tests the commands that list rules, read them back in words and show their details, in both
+# Tests the commands that read rules back in words and show their details, in both
 # languages and with the exit codes that scripts rely on.
 . "$(dirname "$0")/../lib.sh"
 write_config
@@ -15,23 +15,12 @@ rules:
     tests: [{household: {land_mu: 0}, expect: {2024-03-01: off}}]
 END
 
-shouwang rules list rules >list.txt
-is $? 0 "the rules are listed"
-like "$(grep '^job_loss ' list.txt)" "work.lost, work.hired" "with the events each reads"
-items rules list >list.jsonl
-is "$(wc -l <list.jsonl)" "$(grep -c '  - rule: ' rules/*.yaml | awk -F: '{n += $2} END {print n}')" \
-    "each rule of the configured folder is one line of JSON"
-is "$(jq -r 'select(.name == "job_loss") | .stream_names | join(" ")' list.jsonl)" "work.lost work.hired" \
-    "that names its events"
-is "$(jq -r 'select(.name == "job_loss") | "\(.is_enabled) \(.subject_kind.name) \(.since // "")\(.until // "")"' list.jsonl)" \
-    "true household " "and how it stands"
-
 shouwang rules show job_loss rules >one.txt 2>one.err
 is $? 0 "one rule is read back"
 like "$(head -1 one.txt)" "】计入“务农”" "with its heading"
 is "$(cat one.err)" "" "and nothing is left without words"
 shouwang rules show >all.txt
-is "$(grep -c '^【' all.txt)" "$(wc -l <list.jsonl)" "without a name all of them are"
+is "$(grep -c '^【' all.txt)" "$(cat rules/*.yaml | grep -c '  - rule: ')" "without a name all of them are"
 is "$(LANG=zh_CN.UTF-8 LC_ALL= shouwang rules show job_loss)" "$(cat one.txt)" \
     "in the same words whatever the language of the terminal"
 shouwang rules show jobloss rules >/dev/null 2>near.txt

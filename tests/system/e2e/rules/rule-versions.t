@@ -83,22 +83,7 @@ ok $? "it comes out as previewed"
 like "$(shouwang status)" "activation 7, by 李主任: 按新标准" "status names them"
 like "$(shouwang case show 100)" "参数第$edition版，第7次启用" "a case says by which activation, the files' own number being as before"
 like "$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN shouwang rules history)" "新增预警户 40、新开个案 40" "in Chinese, too"
-
-# ---- the comparison for approval -----------------------------------------------------------------
-shouwang rules diff 1 7 >"$work/page"
-is $? 0 "two activations are compared"
-page=$(cat "$work/page")
-like "$page" "原来：第1次启用（" "from the one"
-like "$page" "改为：第7次启用（$(shouwang rules history | awk '$1 == 7 { print $2, $3 }')，李主任：按新标准）" "to the other"
-like "$page" "年自付医疗费线（bill_line）：5000元 → 2000元；依据没有改" "with each number"
-like "$page" "注意：参数第$edition版 的内容变了，版本号没有改" "and what is called as before"
-like "$page" "日期：______年____月____日" "for a signature"
-like "$(shouwang rules diff)" "两者一样" "the active rules are those of the folder"
-echo "# 只多一行说明" >>"$work/rules/params.yaml"
-like "$(shouwang rules diff)" "两者一样" "whatever remarks there are"
-sed -i "\$d" "$work/rules/params.yaml"
-like "$(shouwang rules diff 7 "$work/first")" "2000元 → 5000元" "a number and a folder are compared, too"
-out=$(shouwang rules diff 99 2>&1)
+out=$(shouwang rules preview 99 2>&1)
 is "$? $(grep -c "there is no activation 99" <<<"$out")" "1 1" "what never was is reported"
 like "$(shouwang rules preview 1)" "40 of 42 households are affected" "the rules of then can be tried again"
 

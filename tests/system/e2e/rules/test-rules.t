@@ -1,24 +1,10 @@
 #!/bin/bash
 # Tests `rules test` as technicians and CI use it: inline tests, separate test files, both
-# languages, exit codes, --run and JUnit XML. Also checks that a reload runs the same tests.
+# languages, exit codes and --run. Also checks that a reload runs the same tests.
 . "$(dirname "$0")/../lib.sh"
 use_overlay # the test quotes its rule
 write_config
 cd "$work" || exit 1
-
-is_xml() { # is_xml FILE: checks well-formedness with any available parser
-    if command -v xmllint >/dev/null; then
-        xmllint --noout "$1"
-    else
-        perl -e 'local $/; my $s = <>; my @open; $s =~ s/^<\?xml[^>]*\?>//;
-            while ($s =~ s/^([^<]*)<(\/?)([a-z]+)((?: [a-z]+="(?:[^"<&]|&(?:amp|lt|gt|quot|#\d+);)*")*)(\/?)>//) {
-                my ($text, $ends, $name, $empty) = ($1, $2, $3, $5);
-                $text =~ /&(?!(?:amp|lt|gt|quot|#\d+);)/ and exit 1;
-                $ends ? ((pop @open // "") eq $name or exit 1) : $empty || push @open, $name;
-            }
-            exit($s =~ /\S/ || @open ? 1 : 0)' "$1"
-    fi
-}
 
 # A small rule folder: the county's schema and levels, and one rule with its tests.
 mkdir -p pack/tests apart
@@ -91,7 +77,7 @@ like "$(cat none.txt)" 'no rule and no test has "nonesuch" in its name' "that is
 sed 's/points: 20}, {of: 乙户/points: 19}, {of: 乙户/; s/rule_files: .*/rule_files: [..\/pack\/*.yaml]/' \
     pack/tests/village.yaml >apart/bad.yaml
 sed -i 's/各户各算/<各户> \& "各算"/' apart/bad.yaml
-shouwang rules test --junit=out.xml pack apart/bad.yaml >bad.txt
+shouwang rules test pack apart/bad.yaml >bad.txt
 is $? 1 "a test that fails is reported by the exit code"
 is "$(tail -6 bad.txt)" '  FAILED: bills <各户> & "各算"
 apart/bad.yaml:11: 2024-03-02 甲户: the points should be 19, not 20
@@ -99,27 +85,10 @@ apart/bad.yaml:11: 2024-03-02 甲户: the points should be 19, not 20
     its message: 自付5000元，过5000元
     甲户: score 20, level yellow, rules on: bills 20
   FAILED: 3 tests passed, 1 failed, 11 expectations' "with the place, the day and how things stood"
-is_xml out.xml
-is $? 0 "JUnit's XML is well-formed"
-is "$(grep -c '<testsuite ' out.xml) $(grep -c '<testcase ' out.xml) $(grep -c '<failure ' out.xml)" \
-    "3 4 1" "a suite per file, a case per test"
-like "$(cat out.xml)" '<testsuites name="shouwang rules test" tests="4" failures="1" errors="0"' \
-    "with counts"
-like "$(cat out.xml)" 'classname="bills" name="&lt;各户&gt; &amp; &quot;各算&quot;"' "names are escaped"
-like "$(cat out.xml)" 'classname="health" name="到线即黄"' "what is about no rule bears its file's name"
-like "$(cat out.xml)" '<failure message="apart/bad.yaml:11: 2024-03-02 甲户: the points should' \
-    "the failure's first line is its message"
-shouwang rules test --junit - pack 2>people.txt >dash.xml
-is_xml dash.xml
-is $? 0 "with - the XML is all that goes to stdout"
-like "$(cat people.txt)" "SUCCESS: 3 tests passed" "and people read stderr"
-shouwang rules test --junit "$work/no/such/place.xml" pack >/dev/null 2>place.txt
-is $? 1 "a place that cannot be written"
-like "$(cat place.txt)" "no/such/place.xml: No such file" "is reported"
 
 wrong() { # wrong NAME MESSAGE <file: checks that the test file is rejected with that message
     cat >apart/wrong.yaml
-    shouwang rules test --junit wrong.xml pack apart/wrong.yaml >wrong.txt 2>&1
+    shouwang rules test pack apart/wrong.yaml >wrong.txt 2>&1
     is $? 1 "$1"
     like "$(cat wrong.txt)" "$2" "$2"
 }
@@ -130,9 +99,6 @@ END
 wrong "a rule that is not there" "apart/wrong.yaml:1:16: error: no rule bils; did you mean bills?" <<END
 tests: [{rule: bils, expect: {2024-03-01: off}}]
 END
-is_xml wrong.xml
-is $? 0 "a file that cannot be used"
-like "$(cat wrong.xml)" '<error message="apart/wrong.yaml:1:16: error: no rule bils' "is an error in the XML"
 like "$(tail -1 wrong.txt)" "FAILED: 3 tests passed, 0 failed" "and the others run all the same"
 wrong "a rule file is no file of tests" "rules: this is a rule file; name its folder instead" <pack/health.yaml
 

@@ -2,8 +2,7 @@
 import { html, useState } from './view.js';
 import { act, can, download, link, me, useData } from './data.js';
 import { Action, Card, Chips, Choice, Pager, loaded, pageArgs, toHousehold } from './components.js';
-import { amount, placeName } from './format.js';
-import { isSamePlace } from './geojson.js';
+import { amount, isSamePlace, placeName } from './format.js';
 import { NEEDS_DETAILS, problemTable, saveRejected, useRefused } from './refused.js';
 import { AddHousehold } from './register.js';
 

@@ -94,3 +94,21 @@ export function factText({ label, stated = {} }) {
   if (stated.choice || stated.person_name) return factValue(stated);
   return `${label}${'amount' in stated ? '' : '：'}${factValue(stated)}`;
 }
+
+const PLACE_ENDINGS =
+  /^(.+?)(([村牧居]民委员会|委员会|[村牧居]委会|[村居]委|行政村|村|嘎查|社区)*)$/;
+
+/**
+ * Checks whether two names mean one place, by the rule of sw_place_is_same().
+ * @param {string[]} names
+ */
+export function isSamePlace(...names) {
+  const [a, b] = names.map(name => {
+    const [, stem = name, ending = ''] = PLACE_ENDINGS.exec(name) || [];
+    return { stem, kinds: [/[村牧嘎]/, /[居社]/].map(kind => kind.test(ending)) };
+  });
+  return (
+    a.stem === b.stem &&
+    ([a, b].some(n => !n.kinds.includes(true)) || a.kinds.some((is, i) => is && b.kinds[i]))
+  );
+}

@@ -1,5 +1,5 @@
-// schematic.js - the wall's map for a county without a map file: cards, tiles or blocks, by the number
-// of places. It draws no borders, so it needs no map approval number (审图号).
+// schematic.js - the wall's grid of places: cards, tiles or blocks, by their number.
+// It draws no borders, so it needs no map approval number (审图号).
 import { html } from './view.js';
 import { Legend, Tile, shadesOf, shortName, useFrame } from './map.js';
 

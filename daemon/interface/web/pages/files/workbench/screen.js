@@ -3,7 +3,6 @@
 import { html, render, setTerm, useState } from './view.js';
 import { refresh, useData } from './data.js';
 import { groupsOf, inside, outermost, shortName, sum } from './map.js';
-import { Outlines, canOutline } from './outlines.js';
 import { Schematic } from './schematic.js';
 import {
   Bars,
@@ -80,14 +79,13 @@ function read({ text, is_silent }, months) {
     const isCurrent = String(county.months) === String(months);
     return {
       areas: areasOf(county.area_totals, isCurrent ? county.area_progress : []),
-      outlines: (county.outlines || []).filter(outline => outline.match(/^\w+(,-?\d+){6,}$/)),
       troubles: [
         is_silent && `${name}连不上，数字停在 ${minute(county.at)}`,
         !isCurrent && `进展和走势不含${name}`,
       ],
     };
   } catch (e) {
-    return { areas: [], outlines: [], troubles: ['有一个县的数字还没有取到'] };
+    return { areas: [], troubles: ['有一个县的数字还没有取到'] };
   }
 }
 
@@ -116,11 +114,8 @@ function categoriesIn(areas) {
     .map(label => [label, sum(each, label)]);
 }
 
-/**
- * @param {{areas: Area[], within: Area[], outlines: string[], figures: Figures, choose: (code:
- *   string) => void}} props
- */
-function Distribution({ areas, within, outlines, figures, choose }) {
+/** @param {{areas: Area[], within: Area[], figures: Figures, choose: (code: string) => void}} props */
+function Distribution({ areas, within, figures, choose }) {
   const [key, setKey] = useState('monitored');
   const keys = ['monitored', 'with_measure', 'open', 'late'];
   const labels = Object.fromEntries(keys.map(key => [key, figures[key].title]));
@@ -139,14 +134,7 @@ function Distribution({ areas, within, outlines, figures, choose }) {
       actions=${html`<${Chips} labels=${labels} value=${key} set=${setKey} />`}
     >
       <div class="map">
-        ${
-          canOutline({ areas, within, outlines })
-            ? html`<${Outlines} ...${{ areas, within, outlines, measure, choose }} />`
-            : html`<${Schematic}
-                groups=${groupsOf(areas, within)}
-                ...${{ measure, detailsOf, choose }}
-              />`
-        }
+        <${Schematic} groups=${groupsOf(areas, within)} ...${{ measure, detailsOf, choose }} />
       </div>
     <//>
   `;
@@ -212,7 +200,6 @@ function Wall() {
     ...areasOf(data.area_totals, data.area_progress),
     ...counties.flatMap(c => c.areas),
   ];
-  const outlines = [data, ...counties].flatMap(c => c.outlines);
   const figures = { ...data.figures, ...backlog(data.highest_level.label) };
   const chosen = areas.find(a => a.code === code);
   const within = chosen ? [chosen] : outermost(areas);
@@ -282,7 +269,7 @@ function Wall() {
         <//>
         <${Card} title="监测对象分类" note="户"><${Bars} rows=${categoriesIn(within)} /><//>
       </div>
-      <${Distribution} ...${{ areas, within, outlines, choose, figures }} />
+      <${Distribution} ...${{ areas, within, choose, figures }} />
       <${Places} groups=${groupsOf(areas, within)} figures=${figures} />
       <div class="trends">
         ${TRENDS.map(
