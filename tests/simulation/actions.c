@@ -733,9 +733,12 @@ static int64_t remembered_case(struct generator *g, const char *phone)
 
 static void reply(struct generator *g)
 {
-    static const char *const answers[] = {
-        "1", "1", "1", "2",  "3",    "3",          "32",         "31",       "4", "0",
-        "9", "7", "7", "是", "收到", "5 临时救助", "6 已经好转", "8 不同意", "呃"};
+    static const char *const answers[] = {"1",          "1",        "1",        "2",
+                                          "3",          "3",        "32",       "31",
+                                          "4",          "0",        "9",        "7",
+                                          "7",          "是",       "收到",     "5 临时救助",
+                                          "6 已经好转", "8 不同意", "呃",       "1 可能要办低保",
+                                          "2 送了米",   "3 个病人", "7 再看看", "家里没人"};
     const struct sent *s = recent_message(g);
     const char *answer = PICK(g, answers);
     const int64_t meant = s == NULL ? 0 : remembered_case(g, s->to);
@@ -748,6 +751,10 @@ static void reply(struct generator *g)
         emit(g, "reply %s \"%s\"\n", s->to, answer);
     else if (one_in(g, 8))
         emit(g, "reply %s \"100-199 %s\"\n", s->to, answer);
+    else if (one_in(g, 6)) /* without a space, and arriving twice */
+        for (int i = 0; i < 2; i++)
+            emit(g, "reply %s \"%lld%s\" " MEANS_CASE "%lld\n", s->to, (long long)s->number, answer,
+                 (long long)s->number);
     else
         emit(g, "reply %s \"%lld %s\" " MEANS_CASE "%lld\n", s->to, (long long)s->number, answer,
              (long long)s->number);

@@ -17,13 +17,8 @@
 03-04 11:00  to 王干部,赵队长: 黄色预警，1人说扛不住：大溪镇石桥村二组的王五，没了工作，请10个工作日内入户。
              编号100，回编号加数字：1需帮 2已帮 3无风险 4未遇
 
-# The cadre has not answered the question yet, so his first "3" may be meant for it, and is only a
-# vote. Planned for 4.0: the receipt says that, and not the state of the case.
-03-05 10:00  from 王干部: 100 3
-03-05 10:00  to 王干部: 已记下您对编号100 二组王五的答复：待核实。请3月18日前入户再答复。答错可重答
-
-# He visits, and finds that the family manages. That ends the case, and the team leader hears so on
-# the next morning.
+# The cadre has skipped the question. He has been ordered to visit, so his "3" answers that order:
+# the family manages. That ends the case, and the team leader hears so on the next morning.
 03-05 15:00  from 王干部: 100 3
 03-05 15:00  to 王干部: 已记下您对编号100 二组王五的答复：无风险。已办结，信息有误回31。答错可重答
 03-06 08:00  to 赵队长: 防返贫通知，预警了结：大溪镇石桥村二组的王五（无风险），有异议请找乡镇。编号100，无需回复
@@ -42,8 +37,6 @@ case 100: yellow, closed, 王干部
 03-04 11:00  voted_needy by 周信息员: 100 1
 03-04 11:00  question 1人说扛不住，请入户
 03-04 11:00  message 赵队长,王干部,周信息员
-03-05 10:00  voted_copes by 王干部: 100 3
-03-05 10:00  message 王干部
 03-05 15:00  not_true by 王干部: 100 3
 03-05 15:00  message 王干部
 03-06 07:59  message 赵队长

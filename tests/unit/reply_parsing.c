@@ -24,11 +24,11 @@ static const struct {
     {"101、103至105都需要帮扶", "101 needs_help; 103-105 needs_help"},
     {"1 101,4 102", "101 unclear; 102 unclear"},
     {"101 1,101 3", "101 unclear"},
-    {"101 1,102 再看看", "101 unclear; 102 unclear"},
+    {"101 1,102 再看看", "101 needs_help; 102 unclear"},
     {"31", "not_true(1)"},
     {"叁", "not_true"},
     {"3 1", "unclear"},
-    {"101 3 家里有存款", "101 not_true 家里有存款"},
+    {"101 3 家里有存款", "101 unclear"},
     {"101 3 家里很困难", "101 unclear"},
     {"3 家里有存款", "unclear"},
     {"3没人在家", "unclear"},
@@ -45,7 +45,32 @@ static const struct {
     {"是哪家", "who"},
     {"102 1 欠债 900 2", "102 unclear"},
     {"102 3,但是孩子交不起学费", "102 unclear"},
-    {"102 2 临时救助,还没批", "102 unclear"},
+    {"102 2 临时救助,还没批", "102 helped"},
+    {"102 1 可能要办低保", "102 needs_help"},
+    {"102 1家里欠了债", "102 needs_help"},
+    {"102 1 儿子不在家", "102 needs_help"},
+    {"102 1 孩子上高三", "102 needs_help"},
+    {"102 1 能不能办低保？", "102 needs_help"},
+    {"102 1？", "102 unclear"},
+    {"102 1 无风险，家里有存款", "102 unclear"},
+    {"102 1 不对，是3", "102 unclear"},
+    {"102 门锁着，4", "102 unreached"},
+    {"102 还没去，老刘 1", "102 unclear"},
+    {"不是102，103 1", "unclear"},
+    {"102 他爹家 1", "102 unclear"},
+    {"102 无风险3", "102 not_true"},
+    {"102 3 不清楚", "102 unclear"},
+    {"102 3 个病人", "102 unclear"},
+    {"102 4 号去", "102 unclear"},
+    {"102 1万多", "102 unclear"},
+    {"102 2级残疾", "102 unclear"},
+    {"102 2,000元", "102 unclear"},
+    {"102 2000 元", "102 unclear"},
+    {"1 101,4 102,3 103 谢谢", "101 unclear; 102 unclear; 103 unclear"},
+    {"275有风险", "275 needs_help"},
+    {"275没有风险", "275 not_true"},
+    {"621家里没人", "621 unreached"},
+    {"621家里没人管", "621 unclear"},
     {"他家2人住院", "unclear"},
     {"8:30开会", "unclear"},
     {"？？", "unclear"},
@@ -115,7 +140,6 @@ int main(void)
     struct sw_ruleset *rules = files == NULL ? NULL : sw_ruleset_build(files, "", &diag);
     struct sw_arena arena = {0};
     struct sw_buf out = {0};
-    int64_t fen = 0;
 
     SW_ASSERT(rules != NULL);
     for (size_t i = 0; i < SW_COUNTOF(texts); i++) {
@@ -128,11 +152,12 @@ int main(void)
         is_str_named(sw_buf_view(&out), texts[i].want, texts[i].text);
     }
     test_anything(rules, &arena);
-    is_str(sw_measure_named(rules->workflow, SW_STR("办了低保"), &fen), "低保兜底");
-    is_str(sw_measure_named(rules->workflow, SW_STR("申请了临时救助"), &fen), "");
-    is_str(sw_measure_named(rules->workflow, SW_STR("低保没批"), &fen), "");
-    is_str(sw_measure_named(rules->workflow, SW_STR("临时救助4000元"), &fen), "临时救助");
-    is_int(fen, 400000);
+    is_str(sw_measure_named(rules->workflow, SW_STR("办了低保")).label, "低保兜底");
+    is_str(sw_measure_named(rules->workflow, SW_STR("申请了临时救助")).label, "");
+    is_str(sw_measure_named(rules->workflow, SW_STR("低保没批")).label, "");
+    is_int(sw_measure_named(rules->workflow, SW_STR("临时救助4000元")).fen, 400000);
+    ok(sw_measure_named(rules->workflow, SW_STR("已办临时救助4000元,已到账,谢谢")).is_alone);
+    ok(!sw_measure_named(rules->workflow, SW_STR("临时救助,还没批")).is_alone);
     sw_buf_free(&out);
     sw_arena_free(&arena);
     sw_ruleset_free(rules);

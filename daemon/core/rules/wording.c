@@ -46,11 +46,10 @@ static const struct sw_key messages_file[] = {
           "请您了解：{{place}}的{{name}}近来{{cause}}，家里扛得住吗？编号{{case}}，" VOTES)},
     {"question2", N_("asks whether two families can cope"),
      TEXT(QUESTION2,
-          "请您了解：{{place}}的编号{{family1}}；编号{{family2}}，家里扛得住吗？" VOTES "。"
-          "都无风险回都3")},
+          "请您了解：{{place}}的编号{{family1}}；编号{{family2}}，家里扛得住吗？" VOTES)},
     {"question3", N_("asks whether three families can cope"),
      TEXT(QUESTION3, "请您了解：{{place}}的编号{{family1}}；编号{{family2}}；"
-                     "编号{{family3}}，家里扛得住吗？" VOTES "。都无风险回都3")},
+                     "编号{{family3}}，家里扛得住吗？" VOTES)},
     {"information1", N_("news of one family that needs no answer"),
      TEXT(INFORMATION1, "防返贫通知，{{news}}：{{place}}的{{name}}（{{cause}}），{{what}}。"
                         "编号{{case}}，无需回复")},

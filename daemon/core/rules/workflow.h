@@ -244,10 +244,8 @@ struct sw_workflow_measure {
 enum sw_workflow_meaning {
     WORDS_WHO = CASE_EVENTS, /* the sender asks which family the case is about */
     WORDS_UNSURE,            /* an informant cannot say */
-    WORDS_ALL,               /* the answer is for a whole list */
     WORDS_POLITE,            /* a courtesy or filler, which is ignored */
     /* The rest are looked for within sentences. They never make an answer. */
-    WORDS_DOUBT,     /* the digit beside it is asked back */
     WORDS_HARDSHIP,  /* the text may call for help */
     WORDS_ELSEWHERE, /* the text may report another family */
     WORKFLOW_MEANINGS

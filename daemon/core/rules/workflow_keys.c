@@ -12,8 +12,7 @@ const char *const sw_workflow_events[CASE_EVENTS + 1] = {
 #undef STEP
 };
 
-const char *const sw_workflow_meanings[] = {"who",   "unsure",   "all",      "polite",
-                                            "doubt", "hardship", "elsewhere"};
+const char *const sw_workflow_meanings[] = {"who", "unsure", "polite", "hardship", "elsewhere"};
 
 const char *const sw_workflow_roles[] = {
     [ROLE_KEEP] = "keep",         [ROLE_CADRE] = "cadre",   [ROLE_TEAM] = "team",

@@ -414,7 +414,7 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
         return sw_arena_printf(&e->arena, "已办结，这户另有个案%u",
                                sw_case_number(e, sw_open_case(e, c->subject)));
     if (c->kind == CASE_ROUTINE && m->next != c->state && st->has_open_case)
-        return sw_arena_printf(&e->arena, "这户还有预警%u在办，请在那件个案里办理",
+        return sw_arena_printf(&e->arena, "这户还有预警%u在办。请在那件个案里办理",
                                sw_case_number(e, sw_open_case(e, c->subject)));
     if (sw_new_alert_blocks(e, c, event))
         return SW_STR("这户有新的预警，请先入户核实并答复");

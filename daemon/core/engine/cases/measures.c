@@ -122,8 +122,7 @@ struct sw_str sw_measure_refusal(struct sw_engine *e, const struct sw_case *c,
     if (m == NULL || !e->rules->workflow->move[c->state][a->event].fits ||
         sw_measure_has_reason(a) || sw_measure_fits(e, c->subject, m))
         return SW_STR("");
-    return sw_arena_printf(&e->arena, "“%.*s”和预警的原因不对应，确有需要请加上理由再报",
-                           SW_STR_ARG(m->label));
+    return SW_STR("措施和预警的原因不对应。确有需要请写明理由，短信回5加措施和理由");
 }
 
 struct sw_str sw_measure_text(struct sw_engine *e, const struct sw_case *c, const struct sw_act *a)

@@ -25,9 +25,24 @@ void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
     /* The notices of a long-closed case are removed from each recipient's list of notices. Put them
      * back, because this answer may have reopened such a case. */
     sw_notices_relink(e, index);
-    if (!n->replied)
-        sw_notice_mark_dirty(e, n);
-    n->replied = true;
+    sw_notice_mark_dirty(e, n);
+    n->replied = REPLIED_STATE;
+}
+
+void sw_confirmation_describe(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+{
+    const struct sw_workflow_move *moves = e->rules->workflow->move[sw_case_at(e, index)->state];
+    struct sw_notice *n = sw_notice_of(e, a->by, index);
+
+    if (n == NULL || n->replied == REPLIED_NOTHING)
+        return;
+    if (a->is_vote)
+        n->replied = REPLIED_VOTE;
+    else if (a->event == ON_UNREACHED)
+        n->replied = REPLIED_UNREACHED;
+    else if (a->event == ON_HELPED && a->measure.n == 0 &&
+             moves[ON_MEASURE].next != WORKFLOW_REFUSED)
+        n->replied = REPLIED_NO_MEASURE;
 }
 
 /* Finds the cases on which the cadre has replied and has not been sent a confirmation. Stores the
@@ -42,7 +57,7 @@ static uint32_t collect_unconfirmed(struct sw_engine *e, uint32_t cadre, uint32_
     for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to) {
         uint32_t k = n < max ? n : max;
 
-        if (at[i].index == SW_NONE || !at[i].replied)
+        if (at[i].index == SW_NONE || at[i].replied == REPLIED_NOTHING)
             continue;
         for (; k > 0 && index[k - 1] > at[i].index; k--) {
             if (k < max)
@@ -60,7 +75,7 @@ static void mark_confirmed(struct sw_engine *e, uint32_t cadre, uint32_t index)
     struct sw_notice *n = sw_notice_of(e, cadre, index);
 
     sw_notice_mark_dirty(e, n);
-    n->replied = false;
+    n->replied = REPLIED_NOTHING;
 }
 
 void sw_confirmation_queue(struct sw_engine *e, uint32_t cadre)
@@ -125,28 +140,39 @@ static struct sw_str state_text(struct sw_engine *e, const struct sw_case *c)
 }
 
 /* Returns the words with which a confirmation describes one case: an informant's own vote, so that
- * the informant does not learn the outcome, and for any other sender the state of the case. */
-static struct sw_str result_text(struct sw_engine *e, uint32_t phone, uint32_t index)
+ * the informant does not learn the outcome, and for most other answers the state of the case. */
+static struct sw_str result_text(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
     static const char *const labels[][2] = {[VOTE_NEEDY] = {"需帮", "您说的户会有人去看"},
                                             [VOTE_COPES] = {"无风险", "没有要帮的户"},
                                             [VOTE_UNSURE] = {"不清楚", "不清楚"}};
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_workflow *l = e->rules->workflow;
-    const struct sw_asked *vote = sw_vote_of_phone(e, index, phone);
+    const struct sw_asked *vote = sw_vote_of_phone(e, index, e->registry.cadre[cadre].phone);
+    const struct sw_asked *own = sw_vote_of(c, cadre);
+    const uint8_t replied = sw_notice_of(e, cadre, index)->replied;
 
     if (vote != NULL && vote->answer > VOTE_LATE)
         return sw_str(labels[vote->answer][sw_is_area(c->subject)]);
+    if (replied == REPLIED_VOTE)
+        return own == NULL || own->answer <= VOTE_LATE
+                   ? SW_STR("只算一票")
+                   : sw_arena_printf(&e->arena, "%s，只算一票",
+                                     labels[own->answer][sw_is_area(c->subject)]);
+    if (replied == REPLIED_UNREACHED)
+        return SW_STR("未遇到人");
+    if (replied == REPLIED_NO_MEASURE && c->closed == SW_DAY_NEVER)
+        return sw_str(wants_measure(e, c) ? "仍待帮扶，措施还没有记上" : "措施还没有记上");
     if (vote != NULL || c->closed == SW_DAY_NEVER)
         return state_text(e, c);
     return sw_case_is_denied(c) ? l->reason[c->reason] : l->outcome[c->outcome].label;
 }
 
-static struct sw_str receipt(struct sw_engine *e, uint32_t phone, const uint32_t *index, size_t n,
+static struct sw_str receipt(struct sw_engine *e, uint32_t cadre, const uint32_t *index, size_t n,
                              struct sw_str next)
 {
     return SW_FILL(e, TEXT_RECEIPT, {"which", sw_which_cases(e, index, n)},
-                   {"answer", n == 1 ? result_text(e, phone, index[0])
+                   {"answer", n == 1 ? result_text(e, cadre, index[0])
                                      : sw_arena_printf(&e->arena, "共%zu件", n)},
                    {"next", next});
 }
@@ -165,6 +191,9 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
 
     if (sw_vote_of_phone(e, index, phone) != NULL)
         next = SW_STR("谢谢您");
+    else if (c->closed == SW_DAY_NEVER &&
+             sw_notice_of(e, cadre, index)->replied == REPLIED_NO_MEASURE)
+        next = sw_arena_printf(&e->arena, "已落实的请回“%u 5”加措施名称", c->number);
     else if (c->closed != SW_DAY_NEVER)
         next = sw_str(sw_case_is_fresh(e, c) && !sw_case_is_denied(c) ? "已办结，信息有误回31"
                                                                       : "已办结");
@@ -177,7 +206,7 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
         next = sw_arena_printf(&e->arena, "请%.*s入户再答复", SW_STR_ARG(step.what));
     else if (step.form == TEXT_NEXT_STEP && !sw_case_runs_on(e, c) && !has_denied_new_alert(e, c))
         return sw_entry_text(e, &step);
-    return receipt(e, phone, &index, 1, next);
+    return receipt(e, cadre, &index, 1, next);
 }
 
 static void send_lists(struct sw_engine *e, uint32_t cadre, const uint32_t *index, size_t n)
@@ -186,8 +215,9 @@ static void send_lists(struct sw_engine *e, uint32_t cadre, const uint32_t *inde
 
     for (size_t i = 0; i < n; i++) {
         entries[i] = sw_case_entry(e, index[i], SW_STR("已记下"), SW_STR("答错的才要重答"));
-        entries[i].cause = entries[i].brief =
-            result_text(e, e->registry.cadre[cadre].phone, index[i]);
+        if (sw_notice_of(e, cadre, index[i])->replied == REPLIED_NO_MEASURE)
+            entries[i].what = SW_STR("已落实的请回编号加5加措施名称");
+        entries[i].cause = entries[i].brief = result_text(e, cadre, index[i]);
     }
     while (n > 0)
         sw_send_entries(e, cadre, "confirmation", &entries, &n);
@@ -203,7 +233,7 @@ void sw_confirmation_send(struct sw_engine *e, uint32_t cadre)
         sw_send_text(e, cadre, index[0], "confirmation", text_of_one(e, cadre, index[0]));
     else if (n > NAMED_CASES_MAX)
         sw_send_text(e, cadre, index[0], "confirmation",
-                     receipt(e, SW_NONE, index, n, SW_STR("问哪件，回它的编号")));
+                     receipt(e, cadre, index, n, SW_STR("问哪件，回它的编号")));
     else if (n > 1)
         send_lists(e, cadre, index, n);
     for (uint32_t i = 0; i < n; i++)

@@ -109,8 +109,7 @@ struct sw_notice {
     /* The time of the shared text in which the notice belongs has passed, for example while the
      * daemon was down. It leaves with the person's other such notices when quiet hours allow. */
     bool missed;
-    /* the receiver has replied about the case and has not been sent a confirmation of that yet */
-    bool replied;
+    uint8_t replied; /* what a confirmation that is still owed has to say (enum sw_replied) */
     /* a text about the case's latest alert has reached the receiver's present number, is under way
      * or waits; see owed.c */
     bool has_alert;
@@ -188,15 +187,35 @@ const struct sw_asked *sw_vote_of_phone(const struct sw_engine *e, uint32_t inde
 /* Records that the cadre is owed an SMS which confirms that an answer on the case was accepted.
  * Does nothing if such confirmations are switched off. */
 void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index);
+/* Makes the confirmation that is owed for `a` name the answer, if the case's state would not. */
+void sw_confirmation_describe(struct sw_engine *e, uint32_t index, const struct sw_act *a);
 /* Queues one SMS that confirms to the cadre the receipt of all answers that have not been confirmed
  * yet, if there are any. */
 void sw_confirmation_queue(struct sw_engine *e, uint32_t cadre);
-/* Returns the state of the SMS dialogue that clears up a cadre's unclear replies, as a DIALOGUE_*
- * value of replies/reply.c. It is 0 initially and after a reply that was accepted. */
-uint8_t sw_dialogue_stage(struct sw_engine *e, uint32_t cadre);
-/* Sets the state of the SMS dialogue that clears up a cadre's unclear replies, as a DIALOGUE_*
- * value of replies/reply.c. The value is saved in the database. */
-void sw_dialogue_set_stage(struct sw_engine *e, uint32_t cadre, uint8_t stage);
+
+/* What a confirmation reports. REPLIED_STATE is an answer that the case's state describes. */
+enum sw_replied {
+    REPLIED_NOTHING,
+    REPLIED_STATE,
+    REPLIED_VOTE,
+    REPLIED_UNREACHED,
+    REPLIED_NO_MEASURE
+};
+
+enum { RESPONSES_PER_DAY = 20 };
+
+/* What a cadre's phone has lately sent (replies/repeats.c). Texts are kept as keyed hashes. */
+struct sw_exchange {
+    sw_time replied_at;
+    uint32_t last_reply; /* 0 if the same words would be a new answer, as after a new request */
+    /* for each response on the day of `replied_at`, its reply's hash in hexadecimal and a space */
+    char responses[9 * RESPONSES_PER_DAY + 1];
+};
+
+/* Returns the exchange with a cadre, for changing. */
+struct sw_exchange *sw_exchange_edit(struct sw_engine *e, uint32_t cadre);
+/* Lets the words of the cadre's last reply count as a new answer. `cadre` may be SW_NONE. */
+void sw_exchange_forget_reply(struct sw_engine *e, uint32_t cadre);
 
 /* ---- messages ----------------------------------------------------------------------------- */
 

@@ -63,13 +63,17 @@ const struct sw_asked *sw_vote_of_phone(const struct sw_engine *e, uint32_t inde
                : NULL;
 }
 
-uint8_t sw_dialogue_stage(struct sw_engine *e, uint32_t cadre)
-{
-    return sw_receiver_of(e, cadre)->dialogue_stage;
-}
-
-void sw_dialogue_set_stage(struct sw_engine *e, uint32_t cadre, uint8_t stage)
+struct sw_exchange *sw_exchange_edit(struct sw_engine *e, uint32_t cadre)
 {
     sw_mark_dirty(e, TABLE_RECEIVER, cadre);
-    sw_receiver_of(e, cadre)->dialogue_stage = stage;
+    return &sw_receiver_of(e, cadre)->exchange;
+}
+
+void sw_exchange_forget_reply(struct sw_engine *e, uint32_t cadre)
+{
+    const uint32_t first =
+        cadre == SW_NONE ? SW_NONE : sw_number_cadre(e, e->registry.cadre[cadre].phone);
+
+    if (first != SW_NONE && sw_receiver_of(e, first)->exchange.last_reply != 0)
+        sw_exchange_edit(e, first)->last_reply = 0;
 }

@@ -110,7 +110,9 @@ static const struct sw_member receiver_columns[] = {
     RECEIVER("in_day", in_day, IS_INT),
     RECEIVER("had_overdue", had_overdue, IS_INT),
     RECEIVER("weekly_on", weekly_on, IS_DAY),
-    RECEIVER("asked_back", dialogue_stage, IS_INT),
+    RECEIVER("replied_at", exchange.replied_at, IS_TIME),
+    RECEIVER("last_reply", exchange.last_reply, IS_INT),
+    RECEIVER("responses", exchange.responses, IS_CHARS | IN_CLEAR),
     RECEIVER("reminded_at", reminded_at, IS_TIME),
 };
 

@@ -2,6 +2,7 @@
  * to each of its cases, and another step each time its status advances. */
 #include "base/crypt.h"
 #include "base/form.h"
+#include "base/scan.h"
 #include "base/utf8.h"
 #include "core/engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>
@@ -83,6 +84,9 @@ void sw_record_message(struct sw_engine *e, uint32_t index, const struct sw_mess
 {
     uint32_t phone = m->to.n == 0 ? SW_NONE : sw_intern_find(&e->registry.texts, m->to);
 
+    /* After anything but a response, the words of the phone's last reply are a new answer. */
+    if (!sw_str_lists(SW_STR("confirmation clarify introduction"), ' ', m->kind))
+        sw_exchange_forget_reply(e, sw_number_cadre(e, phone));
     if (index != SW_NONE)
         message_step(e, index, m);
     *SW_ADD(e->notify->sent) =

@@ -1,5 +1,6 @@
 /* wording.c - chooses the template and the fields of each text. An entry says what there is to say
  * about one family, and entries that agree in everything but the family share a list. */
+#include "base/scan.h"
 #include "base/utf8.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/monitoring/routine.h"
@@ -579,7 +580,12 @@ struct sw_str sw_which_cases(struct sw_engine *e, const uint32_t *index, size_t 
 struct sw_str sw_again_text(struct sw_engine *e, struct sw_str which, struct sw_str why,
                             struct sw_str how)
 {
-    how = sw_split_field(e, &why, how);
+    const size_t stop = sw_str_find(why, SW_STR("。"));
+
+    if (stop < why.n) {
+        how = sw_str_sub(why, stop + strlen("。"), why.n);
+        why.n = stop;
+    }
     return SW_FILL(e, TEXT_AGAIN, {"which", which}, {"why", why}, {"how", how});
 }
 

@@ -75,7 +75,8 @@ struct sw_str sw_list_text(struct sw_engine *e, struct sw_text_entry *entries, s
 struct sw_str sw_which(struct sw_engine *e, uint32_t subject, struct sw_str number);
 /* Returns that for the first of `n` cases, followed by as many of the others as fit. */
 struct sw_str sw_which_cases(struct sw_engine *e, const uint32_t *index, size_t n);
-/* Returns the text that says why an answer about `which` has not taken effect, and what to do. */
+/* Returns the text that says why an answer about `which` has not taken effect, and what to do. A
+ * refusal of two sentences fills both fields, in place of `how`. */
 struct sw_str sw_again_text(struct sw_engine *e, struct sw_str which, struct sw_str why,
                             struct sw_str how);
 /* Returns the text that says that a person will read the reply. `next` is the advice. */

@@ -24,12 +24,6 @@ static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
     return sw_registry_text(&e->registry, e->registry.cadre[cadre].phone);
 }
 
-/* Sends the cadre a text that is linked to no case. */
-static void respond(struct sw_engine *e, uint32_t cadre, struct sw_str text)
-{
-    sw_send_to_phone(e, phone_of(e, cadre), SW_NONE, "clarify", text);
-}
-
 /* Returns the text that asks the sender to confirm a report about the household. */
 static struct sw_str offer_text(struct sw_engine *e, uint32_t household)
 {
@@ -46,29 +40,24 @@ struct sw_str sw_list_full_text(struct sw_engine *e)
 }
 
 void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
-                        const struct sw_mentions *m)
+                        const struct sw_mentions *m, enum sw_unhandled_reason why)
 {
-    bool offers = m->households == 1 && e->rules->decision[FAMILY_NAMED] != 0;
+    const uint32_t phone = e->registry.cadre[cadre].phone;
+    const bool offers = m->households == 1 && e->rules->decision[FAMILY_NAMED] != 0;
     struct sw_review_item *listed =
-        sw_unhandled_add(e, phone_of(e, cadre), text,
-                         offers                             ? UNHANDLED_LEAD
-                         : m->has_other                     ? UNHANDLED_OTHER
-                         : sw_reply_has_free_text(&m->text) ? UNHANDLED_SENTENCE
-                                                            : UNHANDLED_UNCLEAR);
-    const struct sw_answerable open = sw_find_answerable(e, e->registry.cadre[cadre].phone);
+        sw_unhandled_add(e, phone_of(e, cadre), text, offers ? UNHANDLED_LEAD : why);
+    const struct sw_answerable open = sw_find_answerable(e, phone);
+    const char *advice =
+        open.waiting + open.others > 0 ? "答在办的请回编号加数字" : SW_WILL_BE_READ;
 
     if (listed != NULL && m->households == 1)
         listed->area = sw_place_of(e, m->household);
-    if (listed == NULL)
-        respond(e, cadre, sw_list_full_text(e));
-    else if (offers)
-        respond(e, cadre, offer_text(e, m->household));
-    else if (m->households > 1 && m->are_namesakes)
-        respond(e, cadre, sw_forwarded_text(e, "有同名的户，要上报请回“户号”加后四位"));
-    else
-        respond(e, cadre,
-                sw_forwarded_text(e, open.waiting + open.others > 0 ? "答在办的请回编号加数字"
-                                                                    : SW_WILL_BE_READ));
+    if (m->households > 1 && m->are_namesakes)
+        advice = "有同名的户，要上报请回“户号”加后四位";
+    sw_reply_respond_about_other(e, phone,
+                                 listed == NULL ? sw_list_full_text(e)
+                                 : offers       ? offer_text(e, m->household)
+                                                : sw_forwarded_text(e, advice));
 }
 
 /* Checks whether the household has an open case whose risk has not been declared cleared. */
@@ -136,11 +125,13 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text)
     if (m.households == 1 && follow_report(e, m.household, sw_cadre_id(e, cadre), report)) {
         sw_review_remove(e, sw_review_find(e, number));
         index = sw_open_case(e, m.household);
-        respond(e, cadre,
-                SW_FILL(e, TEXT_RECEIPT, {"which", sw_which_cases(e, &index, 1)},
-                        {"answer", SW_STR("已记为干部排查线索")}, {"next", SW_STR("会有人去看")}));
+        sw_send_to_phone(e, phone_of(e, cadre), SW_NONE, "clarify",
+                         SW_FILL(e, TEXT_RECEIPT, {"which", sw_which_cases(e, &index, 1)},
+                                 {"answer", SW_STR("已记为干部排查线索")},
+                                 {"next", SW_STR("会有人去看")}));
     } else {
-        respond(e, cadre, sw_forwarded_text(e, SW_WILL_BE_READ));
+        sw_reply_respond_about_other(e, e->registry.cadre[cadre].phone,
+                                     sw_forwarded_text(e, SW_WILL_BE_READ));
     }
     return true;
 }

@@ -85,7 +85,7 @@ static void find_numbers(struct sw_visit_reply *r, struct sw_str text, struct sw
                          struct sw_buf *rest)
 {
     for (size_t at = 0; at < text.n && r->n_visits < ANSWERS_MAX;) {
-        const size_t n = sw_digits_at(text, at);
+        size_t n = sw_digits_at(text, at);
         struct sw_numbered_visit v = {.finding = CASE_EVENTS};
         struct sw_str before = sw_str_sub(text, 0, at);
 
@@ -93,6 +93,10 @@ static void find_numbers(struct sw_visit_reply *r, struct sw_str text, struct sw
             at += n + 1;
             continue;
         }
+        /* The answer may follow without a space. Before another digit, it is a typing error. */
+        if (n > VISIT_NUMBER_LENGTH && sw_digits_at(text, at + n + 1) != 1 &&
+            find_household(r, (uint32_t)sw_number_at(text, at, VISIT_NUMBER_LENGTH)) != SW_NONE)
+            n = VISIT_NUMBER_LENGTH;
         v.number = (uint32_t)sw_number_at(text, at, n);
         v.household = find_household(r, v.number);
         r->visit[r->n_visits++] = v;
@@ -188,7 +192,7 @@ static void list_reply(const struct sw_visit_reply *r, uint32_t household,
         item->area = sw_place_of(e, household);
 }
 
-void sw_visit_reply_refuse(const struct sw_visit_reply *r, bool responds)
+void sw_visit_reply_refuse(const struct sw_visit_reply *r)
 {
     struct sw_engine *e = r->e;
     const struct sw_numbered_visit *v = r->visit;
@@ -203,14 +207,13 @@ void sw_visit_reply_refuse(const struct sw_visit_reply *r, bool responds)
                may_report_need    ? UNHANDLED_OTHER
                : r->has_free_text ? UNHANDLED_SENTENCE
                                   : UNHANDLED_UNCLEAR);
-    if (!responds)
-        return;
-    respond(r, "clarify",
-            sw_again_text(
-                e, sw_arena_printf(&e->arena, "编号" SW_VISIT_NUMBER, v->number),
-                sw_str(v->household == SW_NONE ? "对不上您的户，整条没有记"
-                                               : "没有看懂，整条没有记，请只回编号加数字"),
-                sw_str(v->household == SW_NONE ? "请核对编号，空一格再写数字" : SW_FOUR_ANSWERS)));
+    sw_reply_respond_about_other(
+        e, r->phone,
+        sw_again_text(
+            e, sw_arena_printf(&e->arena, "编号" SW_VISIT_NUMBER, v->number),
+            sw_str(v->household == SW_NONE ? "对不上您的户，整条没有记"
+                                           : "没有看懂，整条没有记，请只回编号加数字"),
+            sw_str(v->household == SW_NONE ? "请核对编号，空一格再写数字" : SW_FOUR_ANSWERS)));
 }
 
 /* ---- recording ---------------------------------------------------------------------------- */

@@ -11,6 +11,7 @@ struct scan {
     struct sw_engine *e;
     uint32_t phone;
     struct sw_str s;
+    struct sw_answerable open;
     SW_ROWS(uint32_t) cases; /* the indexes of the sender's cases */
     uint32_t numbered;       /* how many of them the reply gives by case number */
     struct sw_mentions found;
@@ -54,19 +55,17 @@ static void add_case(struct scan *c, uint32_t index)
  * then the open ones, and then those that have just ended. */
 static void find_cases(struct scan *c)
 {
-    const struct sw_answerable open = sw_find_answerable(c->e, c->phone);
-
     for (size_t at = 0, n; at < c->s.n; at += n + 1) {
         n = sw_digits_at(c->s, at);
         if (n > 2)
             add_case(c, sw_case_of_phone(c->e, sw_number_at(c->s, at, n), c->phone));
     }
     c->numbered = c->cases.n;
-    for (uint32_t i = 0; i < open.waiting + open.others; i++)
-        add_case(c, open.index[i]);
-    for (uint32_t i = 0; i < open.n_recent; i++) {
-        if (sw_may_answer(c->e, open.recent[i], c->phone))
-            add_case(c, open.recent[i]);
+    for (uint32_t i = 0; i < c->open.waiting + c->open.others; i++)
+        add_case(c, c->open.index[i]);
+    for (uint32_t i = 0; i < c->open.n_recent; i++) {
+        if (sw_may_answer(c->e, c->open.recent[i], c->phone))
+            add_case(c, c->open.recent[i]);
     }
 }
 
@@ -82,6 +81,59 @@ static size_t place_at(const struct scan *c, size_t at)
             best = longer(c, at, sw_area_name(r, a), best);
     }
     return best;
+}
+
+/* ---- digits without a space --------------------------------------------------------------- */
+
+/* Returns the length of the case number in digits such as "6193" or "61931", if exactly one reading
+ * names a case that waits for the sender's answer or help. Otherwise returns 0. */
+static size_t joined_number_length(const struct scan *c, int64_t digits)
+{
+    const struct sw_workflow *workflow = c->e->rules->workflow;
+    const uint8_t last = workflow->answer[digits % 10];
+    const bool has_reason =
+        workflow->answer[digits / 10 % 10] == ON_NOT_TRUE && workflow->reason[digits % 10].n > 0;
+    size_t length = 0, readings = 0;
+
+    for (uint32_t i = 0; i < c->open.waiting + c->open.others; i++) {
+        const uint32_t number = sw_case_number(c->e, c->open.index[i]);
+        const bool waits = i < c->open.waiting;
+
+        if ((number == digits / 10 && (waits || last == ON_HELPED || last == ON_MEASURE)) ||
+            (number == digits / 100 && waits && has_reason)) {
+            length = (size_t)snprintf(NULL, 0, "%u", number);
+            readings++;
+        }
+    }
+    return readings == 1 && sw_case_of_phone(c->e, digits, c->phone) == SW_NONE ? length : 0;
+}
+
+/* Puts the missing space between each such number and its digit. It stops at the first sentence or
+ * a list of numbers, where they may be amounts, and passes over one that has a digit already. */
+static void separate_digits(struct scan *c)
+{
+    struct sw_reply_text *r = &c->found.text;
+    struct sw_buf out = {0};
+    bool lacks_answer = false;
+
+    sw_reply_tokenize(&c->e->arena, r);
+    for (const struct sw_reply_token *p = r->token, *end = p + r->n;
+         p < end && p->kind != OTHER && p->kind != CUE; p++) {
+        const struct sw_reply_token *next = p + 1 + (p + 1 < end && p[1].kind == SEPARATOR);
+        size_t length = 0;
+
+        if (p->kind == CASES && !lacks_answer && (next >= end || next->kind != DIGIT) &&
+            r->s.p[p->at] != '0' && sw_digits_at(r->s, p->at) == p->end - p->at)
+            length = joined_number_length(c, p->from);
+        if (p->kind == CASES || p->means < CASE_EVENTS)
+            lacks_answer = p->kind == CASES && length == 0;
+        if (length == 0)
+            continue;
+        sw_buf_printf(&out, "%.*s ", (int)(p->at + length - (size_t)(c->s.p - r->s.p)), c->s.p);
+        c->s = sw_str_sub(r->s, p->at + length, r->s.n);
+    }
+    sw_buf_str(&out, c->s);
+    c->s = r->s = sw_buf_move(&out, &c->e->arena);
 }
 
 /* ---- household numbers -------------------------------------------------------------------- */
@@ -345,14 +397,17 @@ struct sw_mentions sw_mentions_find(struct sw_engine *e, uint32_t phone, struct 
 
     c.found.text = sw_reply_text_of(&e->arena, e->rules, text);
     c.s = c.found.text.s;
+    c.open = sw_find_answerable(e, phone);
+    separate_digits(&c);
     find_cases(&c);
     find_references(&c);
     if (!is_only_figures(&c))
         find_registered(&c);
-    c.found.has_other |= c.found.households > 0 || sw_utf8_length(text) > REPLY_CHARACTERS;
     for (size_t i = 0; i < workflow->n_words; i++)
-        c.found.has_other |=
+        c.found.points_elsewhere |=
             workflow->word[i].means == WORDS_ELSEWHERE && sw_text_has(c.s, workflow->word[i].text);
+    c.found.has_other |= c.found.points_elsewhere || c.found.households > 0 ||
+                         sw_utf8_length(text) > REPLY_CHARACTERS;
     free(c.cases.at);
     return c.found;
 }

@@ -317,9 +317,10 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
     }
     if (!is_unclear && !has_stranger(e, text)) {
         sw_confirmation_owe(e, by, index);
-    } else if (sw_unhandled_add(e, number, text, UNHANDLED_UNCLEAR) || n > 0) {
-        sw_send_to_phone(
-            e, number, index, "clarify",
+    } else {
+        sw_unhandled_add(e, number, text, UNHANDLED_UNCLEAR);
+        sw_reply_respond(
+            e, phone, index,
             SW_FILL(e, TEXT_RECEIPT, {"which", sw_which_cases(e, &index, 1)},
                     {"answer", sw_arena_printf(&e->arena, "%u户，有的名字重名或没查到", n)},
                     {"next", SW_STR("请回他家另一个人的姓名，或户号加后四位")}));

@@ -65,27 +65,6 @@ static void put_plain(struct sw_buf *out, struct sw_str s, size_t from, size_t e
         sw_buf_str(out, sw_str_sub(s, from, end - from));
 }
 
-/* Checks whether the three-byte character at `at` has a space or the edge of the text on both
- * sides. */
-static bool is_lone(struct sw_str s, size_t at)
-{
-    return (s.p[at] & 0xf0) == 0xe0 && (at == 0 || s.p[at - 1] == ' ') &&
-           (at + 3 >= s.n || s.p[at + 3] == ' ');
-}
-
-/* Removes the spaces between single Chinese characters, so that "需 要 帮 扶" becomes
- * "需要帮扶". */
-static struct sw_str joined(struct sw_arena *arena, struct sw_str s)
-{
-    struct sw_buf out = {0};
-
-    for (size_t i = 0; i < s.n; i++) {
-        if (s.p[i] != ' ' || i < 3 || i + 3 >= s.n || !is_lone(s, i - 3) || !is_lone(s, i + 1))
-            sw_buf_char(&out, s.p[i]);
-    }
-    return sw_buf_move(&out, arena);
-}
-
 /* Appends in ASCII digits a number that is spelt in Chinese numerals at offset `at`, such as
  * "五一五五" (5155). Returns the bytes consumed, or 0 if there are fewer than three numerals. */
 static size_t put_spoken(struct sw_buf *out, struct sw_str text, size_t at)
@@ -117,51 +96,16 @@ struct sw_str sw_reply_normalise(struct sw_arena *arena, struct sw_str text)
         if (at > from)
             put_plain(&out, text, from, at, cp);
     }
-    return joined(arena, sw_str_trim(sw_buf_move(&out, arena)));
-}
-
-/* Returns the case reference, such as "编号142" (number 142), from the part of a reply that quotes
- * one of our own messages, or an empty string if it has none. The rest of such a quotation is not
- * the sender's answer. */
-static struct sw_str quoted_case(struct sw_str quoted)
-{
-    const struct sw_str number = SW_STR("编号");
-    size_t at = sw_str_find(quoted, number);
-    size_t end = at + number.n;
-
-    if (at == quoted.n)
-        return SW_STR("");
-    while (end < quoted.n &&
-           (quoted.p[end] == '-' || (quoted.p[end] >= '0' && quoted.p[end] <= '9')))
-        end++;
-    return sw_str_sub(quoted, at, end - at);
+    return sw_str_trim(sw_buf_move(&out, arena));
 }
 
 struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str s)
 {
-    const struct sw_workflow *l = rs->workflow;
-    struct sw_str mark = sw_reply_normalise(arena, rs->wording.text[TEXT_SIGNATURE]);
+    const struct sw_str mark = sw_reply_normalise(arena, rs->wording.text[TEXT_SIGNATURE]);
+    const size_t from = sw_str_find(s, mark);
+    const size_t end = from + sw_str_find(sw_str_sub(s, from, s.n), SW_STR("\n"));
 
-    for (size_t i = 0; i <= l->n_states; i++) {
-        struct sw_str menu = sw_reply_normalise(arena, i < l->n_states ? l->state[i].reply
-                                                                       : SW_STR(SW_FOUR_ANSWERS));
-        size_t end = sw_str_find(s, menu);
-        size_t from = sw_str_find(sw_str_sub(s, 0, end), mark);
-        struct sw_str number = quoted_case(sw_str_sub(s, from, end - from));
-
-        if (end < s.n)
-            s = sw_arena_printf(arena, "%.*s\n%.*s\n%.*s", (int)from, s.p, SW_STR_ARG(number),
-                                (int)(s.n - end - menu.n), s.p + end + menu.n);
-    }
-    /* Remove the remaining quotations of our own messages, which do not end with a list of possible
-     * answers. Each runs to the end of its line, and only its case number is left. */
-    for (size_t from = sw_str_find(s, mark); from < s.n; from = sw_str_find(s, mark)) {
-        struct sw_str rest = sw_str_sub(s, from, s.n);
-        size_t end = from + sw_str_find(rest, SW_STR("\n"));
-        struct sw_str number = quoted_case(sw_str_sub(s, from, end - from));
-
-        s = sw_arena_printf(arena, "%.*s\n%.*s%.*s", (int)from, s.p, SW_STR_ARG(number),
-                            (int)(s.n - end), s.p + end);
-    }
-    return sw_str_trim(s);
+    return from == s.n ? s
+                       : sw_arena_printf(arena, "%.*s\n引文%.*s", (int)from, s.p,
+                                         SW_STR_ARG(sw_str_sub(s, end, s.n)));
 }

@@ -94,9 +94,7 @@ uint32_t sw_notice_objection_read(struct sw_engine *e, uint32_t phone, struct sw
         rest = skip(rest, digits);
         index = sw_case_of_phone(e, answer->from, phone);
     } else {
-        const struct sw_answerable found = sw_find_answerable(e, phone);
-
-        index = sw_only_case(e, phone, &found, ON_DISAGREED);
+        index = sw_only_case(e, phone, ON_DISAGREED);
     }
     if (index == SW_NONE)
         return SW_NONE;
@@ -111,16 +109,16 @@ uint32_t sw_notice_objection_read(struct sw_engine *e, uint32_t phone, struct sw
     return index;
 }
 
-bool sw_list_unnumbered_objection(struct sw_engine *e, uint32_t phone, struct sw_str text,
-                                  const struct sw_answerable *found)
+bool sw_list_unnumbered_objection(struct sw_engine *e, uint32_t phone, struct sw_str text)
 {
+    const struct sw_answerable found = sw_find_answerable(e, phone);
     struct sw_str rest = skip(sw_reply_normalise(&e->arena, text), 0);
     struct sw_review_item draft = sw_objection_draft(e, SW_NONE);
 
     if (!take_keyword(e, &rest, sw_workflow_digit(e->rules->workflow, ON_DISAGREED)))
         return false;
-    for (uint32_t i = 0; i < found->waiting + found->others; i++) {
-        const struct sw_case *c = sw_case_at(e, found->index[i]);
+    for (uint32_t i = 0; i < found.waiting + found.others; i++) {
+        const struct sw_case *c = sw_case_at(e, found.index[i]);
 
         if (!sw_case_is_on_notice(e, c))
             continue;

@@ -4,8 +4,8 @@
  *
  *     1   142 1   1需帮   张三 属实,无风险   101-102 4   142 1 借了四万,143 3
  *
- * Nothing else is interpreted. The words of a remark can make an answer unclear, but never give it
- * a meaning. */
+ * A number and a digit decide, and the remark is a note. Only "no risk" is not taken beside unknown
+ * words, because they may say the opposite. */
 #include "base/utf8.h"
 #include "core/engine/replies/parse_internal.h"
 
@@ -79,83 +79,109 @@ static void read_phrases(const struct sw_reply_text *r, struct span s, struct sw
     }
 }
 
-/* Checks whether the token `p` casts doubt on the digit of the same answer. */
+/* Checks whether the token `p` gives another answer than the digit. A digit or phrase within a
+ * sentence, as in "儿子不在家" (the son is away), is only a part of the remark. */
 static bool contradicts(struct span s, const struct sw_reply_token *digit,
                         const struct sw_reply_token *p)
 {
-    const bool is_finding = digit->means <= ON_UNREACHED;
-
+    if (p + 1 < s.end && is_free(p + 1))
+        return false;
     if (p->kind == DIGIT)
         return p->digit != digit->digit || p->reason != digit->reason;
-    if (p->kind == CASES)
-        return has_free_text((struct span){s.first, p}) && !names((struct span){s.first, p}, p);
-    if (p->kind == CUE)
-        return is_finding && digit->reason == 0 &&
-               (p->means == WORDS_DOUBT ||
-                (p->means == WORDS_HARDSHIP && digit->means == ON_NOT_TRUE));
-    if (!is_answer_phrase(p) || p->means == digit->means ||
-        (p->means == WORDS_UNSURE && digit->means == ON_ACKNOWLEDGED))
+    if (!is_answer_phrase(p) || p->means == digit->means || (p > s.first && is_free(p - 1)))
         return false;
-    return p < digit || (is_finding && p->means <= ON_UNREACHED) ||
-           ((digit->means == ON_AGREED || digit->means == ON_DISAGREED) &&
-            (p->means == ON_AGREED || p->means == ON_DISAGREED) && !has_free_text(s));
+    if (p->means >= WORDS_WHO)
+        return digit->means == ON_NOT_TRUE || digit->means == ON_AGREED;
+    return p < digit || (digit->means <= ON_UNREACHED && p->means <= ON_UNREACHED) ||
+           (digit->means == ON_AGREED && p->means == ON_DISAGREED) ||
+           (digit->means == ON_DISAGREED && p->means == ON_AGREED);
+}
+
+/* Checks whether the digit is meant for the answer's case, in spite of free text. That is not
+ * certain in "1 赵大娘病了", "不是100 1" or "100 还没去,老刘 1". */
+static bool follows_its_case(const struct sw_reply_text *r, struct span s,
+                             const struct sw_reply_token *digit)
+{
+    const struct sw_reply_token *p = find(s, CASES);
+
+    if (p > digit)
+        return false;
+    for (const struct sw_reply_token *q = p; q > s.first && q[-1].kind != SEPARATOR; q--) {
+        if (is_free(q - 1))
+            return false;
+    }
+    while (p < digit && !is_free(p))
+        p++;
+    if (p == digit)
+        return true;
+    /* One clause may stand between the two, if it points to no other family and the digit is last.
+     */
+    if (p[-1].kind != SEPARATOR)
+        return false;
+    for (; p < digit && p->kind != SEPARATOR; p++) {
+        struct sw_str words = sw_str_sub(r->s, p->at, p->end - p->at);
+
+        if (p->means == WORDS_ELSEWHERE || sw_has_word(words, "0 1 2 3 4 5 6 7 8 9") ||
+            sw_str_drop_end(&words, "家"))
+            return false;
+    }
+    return p < digit && digit->means <= ON_UNREACHED && !has_free_text((struct span){p, s.end});
 }
 
 /* Reads an answer that is a digit, with the remark that follows it. */
 static void read_remark(const struct sw_reply_text *r, struct span s,
                         const struct sw_reply_token *digit, struct sw_reply_answer *a)
 {
-    const struct span clause = {digit, find((struct span){digit, s.end}, SEPARATOR)};
-    const struct sw_reply_token *next = digit + 1 + (clause.end == digit + 1 && clause.end < s.end);
-    int64_t amount;
+    const struct sw_reply_token *next =
+        digit + 1 + (digit + 1 < s.end && digit[1].kind == SEPARATOR);
     bool expects_words;
 
     if (next < s.end)
         a->words = sw_str_sub(r->s, next->at, s.end[-1].end - next->at);
     if (!sw_has_content(a->words))
         a->words = SW_STR("");
-    expects_words =
-        digit->means > ON_UNREACHED ||
-        (digit->means == ON_HELPED && sw_measure_named(r->workflow, a->words, &amount).n > 0);
-    if (has_free_text((struct span){s.first, digit}))
-        return;
-    /* In "3 赵大娘有儿子养" the remark may say whom the digit is for, so a finding with a remark
-     * has to name its case first. */
-    if (!expects_words && has_free_text(s) && (find(s, CASES) > digit || has_free_text(clause)))
+    expects_words = digit->means > ON_UNREACHED ||
+                    (digit->means == ON_HELPED && sw_measure_named(r->workflow, a->words).is_alone);
+    a->has_unknown_words = has_free_text(s);
+    if (has_free_text((struct span){s.first, expects_words ? digit : s.end}) &&
+        !follows_its_case(r, s, digit))
         return;
     a->reason = digit->reason;
     for (const struct sw_reply_token *p = s.first; p < s.end; p++) {
-        /* A digit within a sentence is a quantity, and not an answer. */
-        if (p->kind == DIGIT && p + 1 < s.end && is_free(p + 1))
-            continue;
         if (contradicts(s, digit, p))
             return;
-        if (a->reason == 0 && digit->means == ON_NOT_TRUE &&
-            !has_free_text((struct span){s.first, p}))
+        if (a->reason == 0 && digit->means == ON_NOT_TRUE && !a->has_unknown_words)
             a->reason = p->reason;
     }
-    a->means = digit->means;
     a->digit = digit->digit;
+    if (digit->means != ON_NOT_TRUE || !a->has_unknown_words)
+        a->means = digit->means;
+}
+
+/* Checks whether the answer has a question mark, other than in a remark after its digit. */
+static bool is_question(const struct sw_reply_text *r, struct span s)
+{
+    const struct sw_reply_token *p = find(s, DIGIT);
+
+    while (p < s.end && !is_free(p))
+        p++;
+    return memchr(r->s.p + s.first->at, '?', p[-1].end - s.first->at) != NULL;
 }
 
 static struct sw_reply_answer read_answer(const struct sw_reply_text *r, struct span s)
 {
     struct sw_reply_answer a = {.means = WORKFLOW_MEANINGS, .digit = NO_DIGIT};
-    const bool is_question = memchr(r->s.p + s.first->at, '?', s.end[-1].end - s.first->at) != NULL;
-    const struct sw_reply_token *digit;
+    const bool asks = is_question(r, s);
 
     while (s.end - 1 > s.first && s.end < r->token + r->n &&
            (s.end[-1].kind == SEPARATOR || s.end[-1].means == WORDS_POLITE))
         s.end--;
     a.text = sw_str_trim(sw_str_sub(r->s, s.first->at, s.end[-1].end - s.first->at));
-    digit = find(s, DIGIT);
-    if (digit < s.end)
-        read_remark(r, s, digit, &a);
+    if (find(s, DIGIT) < s.end)
+        read_remark(r, s, find(s, DIGIT), &a);
     else
         read_phrases(r, s, &a);
-    for (const struct sw_reply_token *p = s.first; p < digit; p++)
-        a.all |= p->means == WORDS_ALL;
-    if (is_question && a.means != WORDS_WHO)
+    if (asks && a.means != WORDS_WHO)
         a.means = WORKFLOW_MEANINGS;
     return a;
 }
@@ -177,6 +203,17 @@ static struct span first_answer(struct span rest)
     return s;
 }
 
+/* Checks whether the reply begins with a case, so that each digit is for the number before it. In
+ * "1 100,3 101" it is for the number after it. */
+static bool begins_with_case(const struct sw_reply_text *r)
+{
+    const struct sw_reply_token *p = r->token, *end = r->token + r->n;
+
+    while (p < end && (p->kind == SEPARATOR || (p->kind == WORD && !is_answer_phrase(p))))
+        p++;
+    return p < end && p->kind == CASES;
+}
+
 size_t sw_reply_parse(struct sw_arena *arena, struct sw_reply_text *r,
                       struct sw_reply_answer *answer)
 {
@@ -191,7 +228,7 @@ size_t sw_reply_parse(struct sw_arena *arena, struct sw_reply_text *r,
 
         if (n == 0)
             answer[0] = one;
-        is_clear &= one.means != WORKFLOW_MEANINGS &&
+        is_clear &= (one.means != WORKFLOW_MEANINGS || begins_with_case(r)) &&
                     (one.means == WORDS_WHO) == (answer[0].means == WORDS_WHO);
         for (const struct sw_reply_token *p = s.first; p < s.end; p++) {
             if (p->kind != CASES || (p->from == p->to && names((struct span){s.first, p}, p)))
@@ -223,30 +260,41 @@ bool sw_reply_mentions_need(const struct sw_reply_text *r)
     return false;
 }
 
-struct sw_str sw_measure_named(const struct sw_workflow *workflow, struct sw_str words,
-                               int64_t *fen)
+/* Returns the words without the separators and courtesies with which they begin. */
+static struct sw_str skip_courtesies(const struct sw_workflow *workflow, struct sw_str words)
 {
-    const struct sw_workflow_keyword *w;
-    struct sw_str name, found = SW_STR("");
-    size_t end = 0, digits;
+    while (words.n > 0) {
+        const struct sw_workflow_keyword *w = sw_phrase_at(workflow, words);
 
-    while (words.n > 0 && (w = sw_phrase_at(workflow, words)) != NULL &&
-           (w->means == WORDS_POLITE || w->means == ON_HELPED))
-        words = sw_str_trim(sw_str_sub(words, w->text.n, words.n));
+        if (w == NULL ? !sw_is_separator(words.p[0])
+                      : w->means != WORDS_POLITE && w->means > ON_HELPED)
+            break;
+        words = sw_str_sub(words, w == NULL ? 1 : w->text.n, words.n);
+    }
+    return words;
+}
+
+struct sw_named_measure sw_measure_named(const struct sw_workflow *workflow, struct sw_str words)
+{
+    struct sw_named_measure found = {.label = SW_STR("")};
+    size_t end = 0, digits, matches = 0;
+    struct sw_str name, rest;
+
+    words = skip_courtesies(workflow, words);
     while (end < words.n && !sw_is_separator(words.p[end]) && sw_digits_at(words, end) == 0)
         end++;
     name = sw_str_sub(words, 0, end);
     for (size_t i = 0; i < workflow->n_measures && sw_utf8_length(name) > 1; i++) {
-        if (!sw_str_starts(workflow->measure[i].label, name))
-            continue;
-        if (found.n > 0)
-            return SW_STR("");
-        found = workflow->measure[i].label;
+        if (sw_str_starts(workflow->measure[i].label, name) && matches++ == 0)
+            found.label = workflow->measure[i].label;
     }
+    if (matches != 1)
+        return (struct sw_named_measure){.label = SW_STR("")};
     end += end < words.n && sw_is_separator(words.p[end]);
     digits = sw_digits_at(words, end);
-    if (found.n > 0 && digits < 8 &&
-        sw_str_starts(sw_str_sub(words, end + digits, words.n), SW_STR("元")))
-        *fen = 100 * sw_number_at(words, end, digits);
+    rest = sw_str_sub(words, end + digits, words.n);
+    if (digits < 8 && (sw_str_drop_front(&rest, "元") || sw_str_drop_front(&rest, "块")))
+        found.fen = 100 * sw_number_at(words, end, digits);
+    found.is_alone = !sw_has_content(skip_courtesies(workflow, rest));
     return found;
 }

@@ -15,9 +15,9 @@ struct sw_reply_answer {
     struct sw_str words; /* the remark that follows the digit */
     /* an enum sw_case_event, or WORDS_WHO, or WORKFLOW_MEANINGS if the text is no answer */
     uint8_t means;
-    uint8_t digit;  /* NO_DIGIT if the answer is a phrase */
+    uint8_t digit;  /* NO_DIGIT if there is none; a "no risk" with unknown words keeps its digit */
     uint8_t reason; /* the number of a reason in cases.yaml, as in "31"; or 0 */
-    bool all;       /* the answer is for a whole list, as in "都3" */
+    bool has_unknown_words;
 };
 
 /* A WORD is a phrase of cases.yaml. A CUE is listed there too, but is part of a free sentence. */
@@ -42,17 +42,24 @@ struct sw_reply_text {
 };
 
 /* Tokenizes and parses a reply. Stores at most ANSWERS_MAX answers, one for each case or range, and
- * returns their number, which is at least 1. If one is not understood, none has a meaning. */
+ * returns their number, which is at least 1. If it is unclear where one ends, none has a meaning.
+ */
 size_t sw_reply_parse(struct sw_arena *arena, struct sw_reply_text *r,
                       struct sw_reply_answer *answer);
 /* Checks whether a tokenized reply has anything but numbers, names, digits and phrases. */
 bool sw_reply_has_free_text(const struct sw_reply_text *r);
 /* Checks whether a tokenized reply has a word for need or hardship. */
 bool sw_reply_mentions_need(const struct sw_reply_text *r);
-/* Returns the label of the measure that the remark's first clause names, as in "办了低保" or
- * "临时救助3000元", or an empty string. Stores an amount that follows it in *fen. */
-struct sw_str sw_measure_named(const struct sw_workflow *workflow, struct sw_str words,
-                               int64_t *fen);
+
+/* The measure that a remark's first clause names, as in "办了低保" or "临时救助3000元". */
+struct sw_named_measure {
+    struct sw_str label; /* empty if there is none */
+    int64_t fen;         /* the amount that follows it, or 0 */
+    bool is_alone;       /* no unknown words follow, which could say that it is still awaited */
+};
+
+/* Finds the measure of cases.yaml with which the remark begins. */
+struct sw_named_measure sw_measure_named(const struct sw_workflow *workflow, struct sw_str words);
 
 /* ---- tokens.c ----------------------------------------------------------------------------- */
 
@@ -79,8 +86,8 @@ bool sw_has_word(struct sw_str text, const char *words);
 /* Returns the text with full-width characters as ASCII, letters in lower case, every kind of digit
  * as an ASCII digit, and without invisible characters. The result is allocated in `arena`. */
 struct sw_str sw_reply_normalise(struct sw_arena *arena, struct sw_str text);
-/* Returns a normalised text without quotations of our own messages, of which only the case
- * numbers are kept. The result may be allocated in `arena`. */
+/* Replaces a quotation of our own message, from its signature to the end of the line, by a word
+ * that is no answer. The result may be allocated in `arena`. */
 struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str s);
 
 #endif

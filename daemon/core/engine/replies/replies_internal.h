@@ -23,7 +23,25 @@ struct sw_replies {
     uint32_t n_recent; /* how many hashes have ever been written to the ring buffer `recent` */
     /* a cache of the households' visit numbers, by index; extended when a reply needs it */
     SW_ROWS(uint32_t) visit_numbers;
+    /* the hash of the text that is being handled, and whether it has had a response earlier today
+     */
+    uint32_t text_hash;
+    bool had_response;
 };
+
+/* ---- repeats.c ---------------------------------------------------------------------------- */
+
+/* Checks whether the gateway has delivered a reply with this id recently, and remembers the id. A
+ * reply without an id never counts as a repeat. */
+bool sw_reply_id_is_repeated(struct sw_engine *e, const struct sw_json *body);
+/* Notes a cadre's text before it is handled. Returns false if it is a copy of their last one. */
+bool sw_reply_begin(struct sw_engine *e, uint32_t cadre, struct sw_str text);
+/* Sends a response to the reply that is being handled, about the case `index` or SW_NONE. Returns
+ * false, sending nothing, if the same text has had one today or the day's responses are used up. */
+bool sw_reply_respond(struct sw_engine *e, uint32_t phone, uint32_t index, struct sw_str text);
+/* Responds about a family that is none of the sender's cases. A bare digit then answers no case,
+ * since it may be about that family. */
+void sw_reply_respond_about_other(struct sw_engine *e, uint32_t phone, struct sw_str text);
 
 /* ---- objections.c ------------------------------------------------------------------------- */
 
@@ -33,11 +51,9 @@ struct sw_replies {
  * reply has another form, or its case is not on public notice. */
 uint32_t sw_notice_objection_read(struct sw_engine *e, uint32_t phone, struct sw_str text,
                                   bool may_be_reason, struct sw_reply_answer *answer);
-struct sw_answerable;
 /* Lists such an objection if it does not say which of the sender's cases it means, so that their
  * notices wait for a person. Returns false if the text is none, or no case is on notice. */
-bool sw_list_unnumbered_objection(struct sw_engine *e, uint32_t phone, struct sw_str text,
-                                  const struct sw_answerable *found);
+bool sw_list_unnumbered_objection(struct sw_engine *e, uint32_t phone, struct sw_str text);
 /* Checks whether a stranger's text objects to a public notice. If so, stores a draft with the
  * household or area that it means. `why` is the result of sw_classify_stranger(). */
 bool sw_stranger_objects(const struct sw_engine *e, struct sw_str phone, struct sw_str text,
@@ -119,8 +135,6 @@ const struct sw_review_item *sw_unhandled_of_command(struct sw_engine *e,
 /* Removes the phone's UNHANDLED_UNCLEAR replies about this subject, or about none. Call it after an
  * accepted answer. */
 void sw_unhandled_resolve(struct sw_engine *e, struct sw_str phone, uint32_t subject);
-/* Checks whether a reply from this phone has been listed today. */
-bool sw_unhandled_came_today(const struct sw_engine *e, struct sw_str phone);
 
 /* ---- resolve_case.c ----------------------------------------------------------------------- */
 
@@ -156,19 +170,13 @@ uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t ph
 bool sw_may_answer(const struct sw_engine *e, uint32_t index, uint32_t phone);
 /* Returns the only case that a reply with this meaning, but without a number or name, can be about.
  * Returns SW_NONE if there is none, or more than one. */
-uint32_t sw_only_case(const struct sw_engine *e, uint32_t phone, const struct sw_answerable *found,
-                      uint8_t event);
-/* Stores the cases that "都3" (all: 3) answers in `index`, and returns their number. Returns 0
- * unless all that waits for the phone is one day's questions about families. */
-uint32_t sw_list_asked(const struct sw_engine *e, uint32_t phone, const struct sw_answerable *found,
-                       uint32_t *index);
-/* Looks up the case numbers that an answer in an SMS reply gives. Stores in `index` the indexes of
- * those cases that the phone may answer for, and returns how many there are. */
-uint32_t sw_resolve_numbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
-                             uint32_t phone, uint32_t *index);
-/* Checks whether a reply is an informant's vote and not the result of a visit. An informant who was
- * sent to visit less than a day ago may still be answering the earlier question, so a reply in that
- * question's words ("扛得住", can cope) also counts as a vote. */
+uint32_t sw_only_case(struct sw_engine *e, uint32_t phone, uint8_t event);
+/* Stores in `index` the cases of an answer that the phone may answer for, and returns their number.
+ */
+uint32_t sw_resolve_answer(struct sw_engine *e, const struct sw_reply_answer *answer,
+                           uint32_t phone, uint32_t *index);
+/* Checks whether a reply is a vote and not the result of a visit. Until a visit is ordered, the
+ * question's own words ("扛得住", can cope) are also a vote from somebody who was not asked. */
 bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone,
                       const struct sw_reply_answer *answer);
 
@@ -186,6 +194,7 @@ struct sw_mentions {
     struct sw_reply_text text; /* with the references to the sender's cases, ready to be parsed */
     /* the reply names another registered household, or has a word such as "隔壁" (neighbour) */
     bool has_other;
+    bool points_elsewhere; /* it has such a word, from `elsewhere:` in cases.yaml */
     /* how many registered households outside the sender's cases the reply names */
     uint32_t households;
     /* the first household outside the sender's cases that the reply names, or SW_NONE */
@@ -211,11 +220,11 @@ void sw_report_if_leaving(struct sw_engine *e, uint32_t household);
 
 /* Returns the text that says that a reply was not kept, because the county's list is full. */
 struct sw_str sw_list_full_text(struct sw_engine *e);
-/* Handles a reply that may be about a family outside the sender's cases: lists it for a person to
- * read, changes no case, and informs the sender. If the reply names exactly one registered
+/* Handles a reply that may be about a family outside the sender's cases: lists it for the reason
+ * `why`, changes no case, and informs the sender. If the reply names exactly one registered
  * household, offers to report that household as a lead. */
 void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
-                        const struct sw_mentions *m);
+                        const struct sw_mentions *m, enum sw_unhandled_reason why);
 /* Handles a reply such as "上报" (report it), by which a cadre confirms that the household named in
  * an earlier reply is to be reported as a lead. Returns false if the text is no such
  * confirmation. */
@@ -251,8 +260,8 @@ bool sw_has_visit_number(struct sw_str text);
 bool sw_visit_reply_read(struct sw_visit_reply *r, struct sw_str text);
 /* Records and confirms the visits of a clear reply. The caller applies the answers on cases. */
 void sw_visit_reply_apply(const struct sw_visit_reply *r);
-/* Lists an unclear reply for a person to read. With `responds`, also explains how to answer. */
-void sw_visit_reply_refuse(const struct sw_visit_reply *r, bool responds);
+/* Lists an unclear reply for a person to read, and explains how to answer. */
+void sw_visit_reply_refuse(const struct sw_visit_reply *r);
 
 /* ---- findings.c ------------------------------------------------------------------------------ */
 

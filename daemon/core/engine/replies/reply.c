@@ -2,12 +2,9 @@
  * file applies the answers to the cases that the phone was notified of.
  *
  * If the answer or its case is not certain, the sender is asked and the reply is listed for the
- * county. A sentence is also noted on its case. After the second sentence in a row the sender is
- * informed that a person will read it, and further ones get no response on that day. A text from a
- * number that belongs to no cadre is listed, and answered only if it calls for help.
- *
- * A reply that names another family (mentions.c) reaches no case. Nor does the sender's next reply,
- * unless it names one of the sender's cases, because it may continue the first. */
+ * county. A sentence is also noted on its case. A text from a number that belongs to no cadre is
+ * listed, and answered only if it calls for help. */
+#include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/replies/replies_internal.h"
 #include <shouwang/base/json.h>
@@ -17,19 +14,6 @@ enum { WHO_MAX = 3 };
 /* what the sender of a refused answer can do */
 #define ASK_THE_TOWNSHIP SW_STR("有疑问请找乡镇")
 
-/* How far the SMS exchange with a cadre has got in clarifying replies that were not understood.
- * Each such reply advances the stage, and an accepted answer resets it. sw_dialogue_set_stage()
- * stores the stage. */
-enum {
-    DIALOGUE_CLEAR,
-    DIALOGUE_REFUSED,
-    DIALOGUE_ASKED,
-    DIALOGUE_PASSED_ON,
-    /* the cadre's last reply may have been about another family and was listed for a person to
-     * read */
-    DIALOGUE_SET_ASIDE
-};
-
 /* The reply that is being handled, and its sender. */
 struct dialogue {
     struct sw_engine *e;
@@ -38,29 +22,17 @@ struct dialogue {
     struct sw_str from;                 /* the pseudonym of that number */
     struct sw_str text;                 /* the reply as it arrived, not normalised */
     enum sw_unhandled_reason listed_as; /* in case it cannot be applied */
+    bool is_accepted, is_refused;       /* what the cases have made of its answers */
 };
 
 /* ---- responding to the sender ------------------------------------------------------------- */
 
-static void respond(const struct dialogue *t, uint32_t index, struct sw_str text)
+/* Says why an answer about `n` cases has not taken effect. */
+static void refuse(const struct dialogue *t, const uint32_t *index, uint32_t n, struct sw_str why,
+                   struct sw_str how)
 {
-    sw_send_to_phone(t->e, t->from, index, "clarify", text);
-}
-
-static void note_stage(const struct dialogue *t, uint8_t stage)
-{
-    sw_dialogue_set_stage(t->e, t->cadre, stage);
-}
-
-static uint8_t stage_of(const struct dialogue *t)
-{
-    return sw_dialogue_stage(t->e, t->cadre);
-}
-
-/* Says why an answer about the case has not taken effect. */
-static void refuse(const struct dialogue *t, uint32_t index, struct sw_str why, struct sw_str how)
-{
-    respond(t, index, sw_again_text(t->e, sw_which_cases(t->e, &index, 1), why, how));
+    sw_reply_respond(t->e, t->phone, n == 1 ? index[0] : SW_NONE,
+                     sw_again_text(t->e, sw_which_cases(t->e, index, n), why, how));
 }
 
 /* Returns the digits with which the sender can answer about the case. */
@@ -75,22 +47,13 @@ static struct sw_str choices_of(const struct dialogue *t, uint32_t index)
     return entry.form == TEXT_NEXT_STEP ? entry.choices : SW_STR(SW_FOUR_ANSWERS);
 }
 
-/* Returns the text that asks which of the first `n` cases in `found` the sender means. */
-static struct sw_str which_text(const struct dialogue *t, const struct sw_answerable *found,
-                                uint32_t n)
-{
-    return sw_again_text(t->e, sw_which_cases(t->e, found->index, n),
-                         sw_arena_printf(&t->e->arena, "有%u件在办，请回编号或户主姓名加数字", n),
-                         choices_of(t, found->index[0]));
-}
-
 /* Sends the text about the case again, for a sender who asks which family it is. */
 static void repeat_case(const struct dialogue *t, uint32_t index)
 {
     const struct sw_text_entry entry =
         sw_request_entry(t->e, index, t->cadre, SW_STR("您问的这件"));
 
-    respond(t, index, sw_entry_text(t->e, &entry));
+    sw_reply_respond(t->e, t->phone, index, sw_entry_text(t->e, &entry));
 }
 
 /* Lists the reply for a person, once. `index` is its case, or SW_NONE. Returns false if the list is
@@ -100,7 +63,7 @@ static bool list_reply(const struct dialogue *t, uint32_t index)
     const uint32_t subject = index == SW_NONE ? SW_NONE : sw_case_at(t->e, index)->subject;
     struct sw_review_item *item;
 
-    if (sw_unhandled_is_listed(t->e, t->from, t->text) && sw_unhandled_came_today(t->e, t->from))
+    if (sw_unhandled_is_listed(t->e, t->from, t->text))
         return true;
     item = sw_unhandled_add(t->e, t->from, t->text, t->listed_as);
     if (item != NULL && subject != SW_NONE) {
@@ -111,52 +74,69 @@ static bool list_reply(const struct dialogue *t, uint32_t index)
     return item != NULL;
 }
 
-/* Lists a reply, and asks for the digit on the case `index`, or for number and digit if that is
- * SW_NONE. An answer that only lacks its case is always asked back. Any other text may be an
- * automatic reply, so it advances the dialogue. */
-static void ask_back(const struct dialogue *t, uint32_t index, bool lacks_only_case)
+/* Lists the reply, and then sends `text`, or says that the list is full. */
+static void ask_back(const struct dialogue *t, uint32_t index, struct sw_str text)
+{
+    const bool is_listed =
+        sw_list_unnumbered_objection(t->e, t->phone, t->text) || list_reply(t, index);
+
+    sw_reply_respond(t->e, t->phone, index, is_listed ? text : sw_list_full_text(t->e));
+}
+
+/* Asks which case an answer is meant for. */
+static void ask_for_case(const struct dialogue *t, const struct sw_reply_answer *answer)
 {
     struct sw_engine *e = t->e;
     const struct sw_answerable found = sw_find_answerable(e, t->phone);
     const uint32_t n = found.waiting + found.others;
-    const bool is_listed =
-        sw_list_unnumbered_objection(e, t->phone, t->text, &found) || list_reply(t, index);
-    const uint8_t stage = lacks_only_case ? DIALOGUE_CLEAR : stage_of(t);
+    struct sw_str text = sw_forwarded_text(e, SW_WILL_BE_READ);
 
-    if (!lacks_only_case)
-        note_stage(t, stage >= DIALOGUE_ASKED ? DIALOGUE_PASSED_ON : DIALOGUE_ASKED);
-    if (stage > DIALOGUE_ASKED)
-        return;
-    if (!is_listed)
-        respond(t, SW_NONE, sw_list_full_text(e));
-    else if (stage == DIALOGUE_ASKED)
-        respond(t, SW_NONE, sw_forwarded_text(e, "抱歉，还是没有看懂"));
-    else if (index != SW_NONE)
-        refuse(t, index, SW_STR("没有看懂，请回编号加数字"), choices_of(t, index));
+    if (answer->from > 0)
+        text = sw_again_text(e, sw_arena_printf(&e->arena, "编号%lld", (long long)answer->from),
+                             SW_STR("对不上您在办的户"), SW_STR("请核对编号，空一格再写数字"));
     else if (n > 0)
-        respond(t, SW_NONE, which_text(t, &found, n));
+        text = sw_again_text(e, sw_which_cases(e, found.index, n),
+                             sw_arena_printf(&e->arena, "有%u件在办，请回编号或户主姓名加数字", n),
+                             choices_of(t, found.index[0]));
     else if (t->listed_as == UNHANDLED_UNCLEAR)
-        respond(t, SW_NONE,
-                sw_again_text(e, SW_STR("这件事"), SW_STR("您名下现在没有待核的预警，或编号有误"),
-                              SW_STR("请核对编号")));
-    else
-        respond(t, SW_NONE, sw_forwarded_text(e, SW_WILL_BE_READ));
+        text = sw_again_text(e, SW_STR("这件事"), SW_STR("您名下现在没有待核的预警"),
+                             SW_STR("答别的户请写编号"));
+    ask_back(t, SW_NONE, text);
 }
 
-/* Asks for the reason or measure that must follow an answer digit. The sender is asked only once
- * per answer. */
+/* Asks for the digit on `n` cases whose answers were not understood. `answer` is the last of them.
+ * If only its words were in the way of good news, the sender is shown how to repeat it. */
+static void ask_for_digit(const struct dialogue *t, const uint32_t *index, uint32_t n,
+                          const struct sw_reply_answer *answer)
+{
+    struct sw_engine *e = t->e;
+    const struct sw_workflow *workflow = e->rules->workflow;
+    const uint8_t event = answer->digit == NO_DIGIT ? CASE_EVENTS : workflow->answer[answer->digit];
+    struct sw_str why = SW_STR("没有看懂，请回编号加数字"), how = choices_of(t, index[0]);
+
+    if (n == 1 && answer->has_unknown_words && (event == ON_NOT_TRUE || event == ON_AGREED)) {
+        why = SW_STR("数字以外的话没有看懂");
+        how = sw_arena_printf(
+            &e->arena, "确实%.*s，请只回%u %u",
+            SW_STR_ARG(answer->reason > 0 ? workflow->reason[answer->reason]
+                                          : sw_str(event == ON_AGREED ? "同意" : "无风险")),
+            sw_case_number(e, index[0]),
+            answer->reason > 0 ? 10U * answer->digit + answer->reason : answer->digit);
+    }
+    ask_back(t, n == 1 ? index[0] : SW_NONE,
+             sw_again_text(e, sw_which_cases(e, index, n), why, how));
+}
+
+/* Asks for the reason or measure that must follow an answer digit. */
 static void ask_words(const struct dialogue *t, uint32_t index, const struct sw_act *a)
 {
     struct sw_engine *e = t->e;
-    const struct sw_case *c = sw_case_at(e, index);
-    bool asked = c->asked_of == a->by && c->asked == a->event;
-    uint8_t digit = sw_workflow_digit(e->rules->workflow, (uint8_t)a->event);
 
     sw_step_by(e, index, STEP_WORDS_MISSING, sw_cadre_id(e, a->by), a->text);
     sw_case_note_incomplete_answer(e, index, a->by, (uint8_t)a->event);
-    if (!asked)
-        refuse(t, index, SW_STR("请写明再回一次"),
-               sw_arena_printf(&e->arena, "回%u %u，后面写几个字", c->number, digit));
+    refuse(t, &index, 1, SW_STR("请写明再回一次"),
+           sw_arena_printf(&e->arena, "回%u %u，后面写几个字", sw_case_number(e, index),
+                           sw_workflow_digit(e->rules->workflow, (uint8_t)a->event)));
 }
 
 /* ---- applying answers --------------------------------------------------------------------- */
@@ -225,82 +205,83 @@ static struct sw_str unheard_news(struct sw_engine *e, uint32_t index, const str
     return SW_STR("");
 }
 
-static void apply_answer(const struct dialogue *t, uint32_t index,
-                         const struct sw_reply_answer *answer)
+/* Returns the action for which an answer stands. After "helped", unknown words are only a note. */
+static struct sw_act action_of(const struct dialogue *t, uint32_t index,
+                               const struct sw_reply_answer *answer)
 {
-    struct sw_engine *e = t->e;
+    const struct sw_named_measure measure = sw_measure_named(t->e->rules->workflow, answer->words);
     struct sw_act a = {.event = (enum sw_case_event)answer->means,
-                       .by = sw_respondent_of_phone(e, sw_case_at(e, index), t->phone),
+                       .by = sw_respondent_of_phone(t->e, sw_case_at(t->e, index), t->phone),
                        .text = answer->text,
                        .reason = answer->words,
                        .category = answer->words,
                        .reason_digit = answer->reason,
-                       .is_vote = sw_reply_is_vote(e, index, t->phone, answer)};
+                       .is_bulk = answer->to > answer->from,
+                       .is_vote = sw_reply_is_vote(t->e, index, t->phone, answer)};
+
+    credit_help_to_cadre(t, index, &a);
+    if (a.event == ON_HELPED ? measure.is_alone : a.event == ON_MEASURE && measure.label.n > 0) {
+        a.measure = measure.label;
+        a.amount = measure.fen;
+    } else if (a.event != ON_HELPED) {
+        a.measure = answer->words;
+    }
+    return a;
+}
+
+/* Applies an answer to a case. Returns why it was refused, or an empty text. */
+static struct sw_str apply_answer(struct dialogue *t, uint32_t index,
+                                  const struct sw_reply_answer *answer)
+{
+    struct sw_engine *e = t->e;
+    const struct sw_act a = action_of(t, index, answer);
+    const uint8_t state = sw_case_at(e, index)->state;
     struct sw_str why;
-    uint8_t state;
 
     if (is_thanks(answer) && (a.is_vote || sw_case_is_asking(e, sw_case_at(e, index)) ||
-                              !e->rules->workflow->state[sw_case_at(e, index)->state].waits))
-        return; /* The reply is only a thank-you, so it does not change the case. */
-    credit_help_to_cadre(t, index, &a);
-    if (a.event == ON_HELPED || a.event == ON_MEASURE)
-        a.measure = sw_measure_named(e->rules->workflow, answer->words, &a.amount);
-    if (a.measure.n == 0 && a.event != ON_HELPED)
-        a.measure = answer->words;
+                              !e->rules->workflow->state[state].waits))
+        return SW_STR(""); /* The reply is only a thank-you, so it does not change the case. */
     if (sw_case_needs_detail(e, index, &a)) {
         ask_words(t, index, &a);
-        return;
+        return SW_STR("");
     }
-    state = sw_case_at(e, index)->state;
     why = unheard_news(e, index, &a);
     if (why.n == 0)
         why = sw_case_act(e, index, &a);
-    if (why.n == 0 && (answer->means != ON_ACKNOWLEDGED || a.is_vote ||
-                       (sw_case_at(e, index)->state != state &&
-                        e->rules->sending.confirmations == CONFIRMATIONS_ALL)))
-        sw_confirmation_owe(e, a.by, index);
-    if (why.n > 0 && stage_of(t) < DIALOGUE_PASSED_ON)
-        refuse(t, index, why, ASK_THE_TOWNSHIP);
-    if (why.n > 0)
+    if (why.n > 0) {
+        t->is_refused = true;
         list_refused(t, index, answer);
-    else
-        sw_unhandled_resolve(e, t->from, sw_case_at(e, index)->subject);
-    note_stage(t, why.n == 0                         ? DIALOGUE_CLEAR
-                  : stage_of(t) < DIALOGUE_PASSED_ON ? (uint8_t)(stage_of(t) + 1)
-                                                     : DIALOGUE_PASSED_ON);
+        return why;
+    }
+    t->is_accepted = true;
+    if (answer->means != ON_ACKNOWLEDGED || a.is_vote ||
+        (sw_case_at(e, index)->state != state &&
+         e->rules->sending.confirmations == CONFIRMATIONS_ALL)) {
+        sw_confirmation_owe(e, a.by, index);
+        sw_confirmation_describe(e, index, &a);
+    }
+    sw_unhandled_resolve(e, t->from, sw_case_at(e, index)->subject);
+    return why;
 }
 
-/* Applies an answer to the `n` cases that it refers to. Red cases cannot be denied in bulk: a "not
- * true" for a range of numbers or for "all" is refused for them, and one message says so. */
-static void apply_to_all(const struct dialogue *t, const uint32_t *index, uint32_t n,
+/* Applies an answer to its `n` cases. Those that refuse it for the same reason share a response. */
+static void apply_to_all(struct dialogue *t, const uint32_t *index, uint32_t n,
                          const struct sw_reply_answer *answer)
 {
-    struct sw_engine *e = t->e;
-    struct sw_str why = SW_STR("");
-    uint32_t refused[ANSWER_CASES_MAX];
-    uint32_t n_refused = 0;
+    struct sw_str first = SW_STR("");
+    uint32_t refused[ANSWER_CASES_MAX], n_refused = 0;
 
     for (uint32_t i = 0; i < n; i++) {
-        const struct sw_act a = {.event = (enum sw_case_event)answer->means,
-                                 .by = sw_respondent_of_phone(e, sw_case_at(e, index[i]), t->phone),
-                                 .is_vote = sw_reply_is_vote(e, index[i], t->phone, answer),
-                                 .is_bulk = n > 1 || answer->to > answer->from};
+        const struct sw_str why = apply_answer(t, index[i], answer);
 
-        if (!sw_is_bulk_denial(e, index[i], &a)) {
-            apply_answer(t, index[i], answer);
-            continue;
-        }
-        why = sw_case_act(e, index[i], &a);
-        refused[n_refused++] = index[i];
+        first = first.n > 0 ? first : why;
+        if (why.n > 0 && sw_str_eq(why, first))
+            refused[n_refused++] = index[i];
+        else if (why.n > 0)
+            refuse(t, index + i, 1, why, ASK_THE_TOWNSHIP);
     }
-    if (why.n == 0)
-        return;
-    if (stage_of(t) < DIALOGUE_PASSED_ON)
-        respond(t, SW_NONE,
-                sw_again_text(e, sw_which_cases(e, refused, n_refused), why, ASK_THE_TOWNSHIP));
-    sw_unhandled_add(e, t->from, t->text, t->listed_as);
-    note_stage(t,
-               stage_of(t) < DIALOGUE_PASSED_ON ? (uint8_t)(stage_of(t) + 1) : DIALOGUE_PASSED_ON);
+    if (n_refused > 0)
+        refuse(t, refused, n_refused, first, ASK_THE_TOWNSHIP);
 }
 
 /* Responds to an officer's approval or rejection of a case that the officer was not asked about,
@@ -311,65 +292,59 @@ static bool refuse_late_decision(const struct dialogue *t, const struct sw_reply
     const uint32_t index = sw_case_find(e, answer->from);
 
     if (index == SW_NONE || (answer->means != ON_AGREED && answer->means != ON_DISAGREED) ||
-        stage_of(t) >= DIALOGUE_PASSED_ON ||
         !sw_is_above_village(sw_case_roles(e, index, t->cadre)))
         return false;
     refuse(
-        t, index,
+        t, &index, 1,
         sw_arena_printf(&e->arena, "现在是“%.*s”，不用您审批",
                         SW_STR_ARG(e->rules->workflow->state[sw_case_at(e, index)->state].label)),
         ASK_THE_TOWNSHIP);
-    sw_unhandled_add(e, t->from, t->text, t->listed_as);
-    note_stage(t, (uint8_t)(stage_of(t) + 1));
+    list_reply(t, SW_NONE);
     return true;
 }
 
-/* Stores the cases of an answer in `index`, and returns their number. */
-static uint32_t resolve(const struct dialogue *t, const struct sw_reply_answer *answer,
-                        uint32_t *index)
+/* Checks whether an answer can be applied to the case. An approval beside unknown words cannot,
+ * unless its step asks for a reason or a category. */
+static bool is_understood(struct sw_engine *e, uint32_t index, const struct sw_reply_answer *answer)
 {
-    struct sw_answerable found;
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_workflow_move *m = &e->rules->workflow->move[c->state][ON_AGREED];
 
-    if (answer->from > 0)
-        return sw_resolve_numbered(t->e, answer, t->phone, index);
-    found = sw_find_answerable(t->e, t->phone);
-    index[0] = sw_only_case(t->e, t->phone, &found, answer->means);
-    if (index[0] != SW_NONE)
-        return 1;
-    return answer->all && answer->means < CASE_EVENTS ? sw_list_asked(t->e, t->phone, &found, index)
-                                                      : 0;
+    if (answer->means != ON_AGREED || !answer->has_unknown_words)
+        return answer->means != WORKFLOW_MEANINGS;
+    return m->next == WORKFLOW_REFUSED || m->reason || sw_category_list(e, c, ON_AGREED).n > 0;
 }
 
-/* Applies the `count` answers of a reply that was understood. Asks back once if any has no case. */
-static void handle_answers(const struct dialogue *t, const struct sw_reply_answer *answers,
-                           size_t count)
+/* Applies the `count` answers of a reply. Those that are not understood become notes on their
+ * cases. They are asked back together, and so are those that have no case. */
+static void handle_answers(struct dialogue *t, const struct sw_reply_answer *answers, size_t count)
 {
-    bool lacks_case = false;
+    const struct sw_reply_answer *unclear = NULL, *without_case = NULL;
+    uint32_t unclear_index[ANSWERS_MAX], n_unclear = 0;
 
     for (const struct sw_reply_answer *a = answers; a < answers + count; a++) {
         uint32_t index[ANSWER_CASES_MAX];
-        const uint32_t n = resolve(t, a, index);
+        const uint32_t n = sw_resolve_answer(t->e, a, t->phone, index);
 
-        if (n == 0)
-            lacks_case |= !is_thanks(a) && !refuse_late_decision(t, a);
-        else if (a->means != WORDS_WHO)
+        if (n == 0) {
+            if (!is_thanks(a) && !refuse_late_decision(t, a))
+                without_case = a;
+        } else if (a->means == WORDS_WHO) {
+            for (uint32_t i = 0; i < n && i < WHO_MAX; i++)
+                repeat_case(t, index[i]);
+        } else if (is_understood(t->e, index[0], a)) {
             apply_to_all(t, index, n, a);
-        for (uint32_t i = 0; a->means == WORDS_WHO && i < n && i < WHO_MAX; i++)
-            repeat_case(t, index[i]);
+        } else {
+            if (n == 1 && !t->e->replies->had_response)
+                sw_step_by(t->e, index[0], STEP_UNCLEAR, sw_cadre_id(t->e, t->cadre), a->text);
+            unclear_index[n_unclear++] = index[0];
+            unclear = a;
+        }
     }
-    if (lacks_case)
-        ask_back(t, SW_NONE, answers[0].means != WORDS_WHO);
-}
-
-/* Keeps a text that is no answer as a note on its case, if it has exactly one, and asks back. */
-static void handle_note(const struct dialogue *t, const struct sw_reply_answer *answer, size_t n)
-{
-    uint32_t index[ANSWER_CASES_MAX];
-    const bool has_case = n == 1 && resolve(t, answer, index) == 1;
-
-    if (has_case)
-        sw_step_by(t->e, index[0], STEP_UNCLEAR, sw_cadre_id(t->e, t->cadre), t->text);
-    ask_back(t, has_case ? index[0] : SW_NONE, false);
+    if (unclear != NULL)
+        ask_for_digit(t, unclear_index, n_unclear, unclear);
+    if (without_case != NULL && (unclear == NULL || without_case->means < CASE_EVENTS))
+        ask_for_case(t, without_case);
 }
 
 /* ---- sorting replies ---------------------------------------------------------------------- */
@@ -389,55 +364,30 @@ static struct sw_str unsigned_text(const struct dialogue *t)
                                         SW_STR_ARG(rest));
 }
 
-/* Checks whether the reply may continue a report about another family, made today or yesterday,
- * after which the sender has had no message about a case. */
-static bool follows_report(const struct dialogue *t)
-{
-    const struct sw_engine *e = t->e;
-    uint32_t n_sent;
-    const struct sw_sent *sent = sw_sent_list(e, &n_sent);
-
-    for (uint32_t i = n_sent;
-         stage_of(t) == DIALOGUE_SET_ASIDE && i-- > 0 && e->today - sent[i].day <= 1;) {
-        if (sent[i].phone == t->phone)
-            return sent[i].index == SW_NONE;
-    }
-    return false;
-}
-
-/* Lists a reply that may be about a family outside the sender's cases for a person to read, and
- * informs the sender. A repeated text gets no response, unless it names a household that could be
- * reported as a lead, because a phone that replies automatically would otherwise keep the exchange
- * going for ever. */
-static void set_aside(const struct dialogue *t, const struct sw_mentions *m)
-{
-    if (!follows_report(t) || m->households > 0 || !sw_unhandled_is_listed(t->e, t->from, t->text))
-        sw_reply_set_aside(t->e, t->cadre, t->text, m);
-    note_stage(t, DIALOGUE_SET_ASIDE);
-}
-
 /* Lists a reply that may be about a family outside the sender's cases. Returns true if it must not
- * change any case. A numbered answer still counts if its remark merely points elsewhere. */
+ * change any case. A numbered answer still counts, unless the other family may be the one meant. */
 static bool keep_from_cases(const struct dialogue *t, const struct sw_mentions *m,
                             const struct sw_reply_answer *first)
 {
-    if (m->has_other && m->households == 0 && first->from > 0 && first->means < CASE_EVENTS &&
-        !m->has_mismatch && list_reply(t, SW_NONE))
+    const bool counts = first->from > 0 && first->means < CASE_EVENTS && !m->has_mismatch &&
+                        (m->households == 0 || m->points_elsewhere);
+
+    if ((!m->has_other && !m->has_mismatch) ||
+        (counts && m->households == 0 && list_reply(t, SW_NONE)))
         return false;
-    if (!m->has_other && !m->has_mismatch &&
-        (!follows_report(t) || m->text.n_own > 0 || first->means == WORDS_WHO))
-        return false;
-    if (m->has_other || !is_thanks(first))
-        set_aside(t, m);
-    return true;
+    if (!t->e->replies->had_response || !sw_unhandled_is_listed(t->e, t->from, t->text))
+        sw_reply_set_aside(t->e, t->cadre, t->text, m, t->listed_as);
+    return !counts;
 }
 
 /* Returns how a parsed reply is listed. Free text is not understood, so it may report anybody. The
  * sender's next answer settles it only if it has a case number, and no word for need. */
 static enum sw_unhandled_reason reason_to_list(const struct sw_engine *e,
                                                const struct sw_mentions *m,
-                                               const struct sw_reply_answer *first)
+                                               const struct sw_reply_answer *first, size_t n)
 {
+    while (n-- > 1 && first->means != WORKFLOW_MEANINGS)
+        first++; /* An answer that was not understood decides. */
     if (m->has_other)
         return UNHANDLED_OTHER;
     if (first->from > 0 && sw_case_find(e, first->from) == SW_NONE && first->means == ON_NEEDS_HELP)
@@ -453,7 +403,7 @@ static enum sw_unhandled_reason reason_to_list(const struct sw_engine *e,
 /* Applies a reply that objects to a public notice, and also lists it if it may mention another
  * family. `parsed` holds the `n` answers that the general parser found. Returns false, changing
  * nothing, if the reply is no such objection or may be meant for another case. */
-static bool object_to_notice(const struct dialogue *t, const struct sw_mentions *m,
+static bool object_to_notice(struct dialogue *t, const struct sw_mentions *m,
                              const struct sw_reply_answer *parsed, size_t n)
 {
     struct sw_engine *e = t->e;
@@ -469,11 +419,11 @@ static bool object_to_notice(const struct dialogue *t, const struct sw_mentions 
     for (size_t i = 0; i < n; i++)
         names_other_case |= parsed[i].from != sw_case_number(e, index) &&
                             sw_case_of_phone(e, parsed[i].from, t->phone) != SW_NONE;
-    if (objection.from == 0 && (names_other_case || follows_report(t)))
+    if (objection.from == 0 && names_other_case)
         return false;
     if (names_other_case && !m->has_other && !m->has_own_name && parsed->means < CASE_EVENTS)
         return false; /* The reply is a plain list of answers by case number. */
-    apply_answer(t, index, &objection);
+    apply_to_all(t, &index, 1, &objection);
     first = sw_objection_draft(e, sw_case_at(e, index)->subject);
     if (!sw_unhandled_is_listed(e, t->from, t->text))
         sw_unhandled_add_other_objections(e, t->from, t->text, &first, true);
@@ -488,7 +438,6 @@ static bool list_objection(const struct dialogue *t, const struct sw_mentions *m
                            const struct sw_reply_answer *first)
 {
     struct sw_engine *e = t->e;
-    const bool has_called = sw_calls_for_help(e, t->from) > 0;
     const bool is_answer = first->means < CASE_EVENTS &&
                            (first->from > 0 ? m->text.n_own > 0 : first->digit < NO_DIGIT);
     struct sw_review_item draft;
@@ -500,27 +449,24 @@ static bool list_objection(const struct dialogue *t, const struct sw_mentions *m
         sw_posted_case(e, m->household) == NULL &&
         !sw_has_listed_word(e, t->text, "about_procedure"))
         return false;
-    if (sw_unhandled_add_objection(e, t->from, t->text, &draft, true) && !has_called)
-        respond(t, SW_NONE, sw_forwarded_text(e, SW_WILL_CALL_BACK));
-    note_stage(t, DIALOGUE_SET_ASIDE);
+    sw_reply_respond_about_other(e, t->phone,
+                                 sw_unhandled_add_objection(e, t->from, t->text, &draft, true)
+                                     ? sw_forwarded_text(e, SW_WILL_CALL_BACK)
+                                     : sw_list_full_text(e));
     return true;
 }
 
 /* Handles a reply that has visit numbers. Returns false, changing nothing, for any other reply. */
-static bool handle_visits(const struct dialogue *t)
+static bool handle_visits(struct dialogue *t)
 {
     struct sw_visit_reply r = {.e = t->e, .cadre = t->cadre, .phone = t->phone, .text = t->text};
-    const uint8_t stage = stage_of(t);
 
     if (!sw_visit_reply_read(&r, unsigned_text(t)))
         return false;
     if (!r.is_clear) {
-        sw_visit_reply_refuse(&r, stage != DIALOGUE_PASSED_ON);
-        note_stage(t, stage == DIALOGUE_ASKED || stage == DIALOGUE_PASSED_ON ? DIALOGUE_PASSED_ON
-                                                                             : DIALOGUE_ASKED);
+        sw_visit_reply_refuse(&r);
         return true;
     }
-    note_stage(t, DIALOGUE_CLEAR);
     sw_visit_reply_apply(&r);
     handle_answers(t, r.on_case, r.n_on_cases);
     return true;
@@ -541,20 +487,8 @@ static bool handle_named_visit(const struct dialogue *t, const struct sw_mention
         (r.visit[0].finding != ON_NOT_TRUE && r.visit[0].finding != ON_UNREACHED) ||
         sw_suggested_purpose(t->e, m->household) == PURPOSE_NONE)
         return false;
-    note_stage(t, DIALOGUE_CLEAR);
     sw_visit_reply_apply(&r);
     return true;
-}
-
-/* Lets a sender who was not understood on an earlier day be asked again. A full list keeps no
- * record of today's texts, so then the silence lasts. */
-static void restart_dialogue(const struct dialogue *t)
-{
-    if (stage_of(t) != DIALOGUE_SET_ASIDE && stage_of(t) != DIALOGUE_CLEAR &&
-        sw_unhandled_has_capacity(t->e, t->from, UNHANDLED_SENTENCE) &&
-        sw_unhandled_has_capacity(t->e, t->from, UNHANDLED_OTHER) &&
-        !sw_unhandled_came_today(t->e, t->from))
-        note_stage(t, DIALOGUE_CLEAR);
 }
 
 static void handle(struct dialogue *t)
@@ -564,33 +498,20 @@ static void handle(struct dialogue *t)
     struct sw_mentions m;
     size_t n;
 
-    restart_dialogue(t);
-    if (handle_visits(t))
+    if (handle_visits(t) || sw_lead_confirm(t->e, t->cadre, t->text) ||
+        sw_reply_names(t->e, t->phone, t->text))
         return;
-    if (sw_lead_confirm(t->e, t->cadre, t->text)) {
-        note_stage(t, DIALOGUE_SET_ASIDE);
-        return;
-    }
-    if (sw_reply_names(t->e, t->phone, t->text)) {
-        note_stage(t, DIALOGUE_CLEAR);
-        return;
-    }
     m = sw_mentions_find(t->e, t->phone, unsigned_text(t));
     if (handle_named_visit(t, &m))
         return;
     n = sw_reply_parse(&t->e->arena, &m.text, answer);
-    t->listed_as = reason_to_list(t->e, &m, answer);
+    t->listed_as = reason_to_list(t->e, &m, answer, n);
     if (object_to_notice(t, &m, answer, n) || list_objection(t, &m, answer) ||
         keep_from_cases(t, &m, answer))
         return;
-    if (stage_of(t) == DIALOGUE_SET_ASIDE)
-        note_stage(t, DIALOGUE_CLEAR);
     if (n == 1)
         answer[0].text = t->text;
-    if (answer[0].means == WORKFLOW_MEANINGS)
-        handle_note(t, answer, n);
-    else
-        handle_answers(t, answer, n);
+    handle_answers(t, answer, n);
 }
 
 /* Lists a text from the public, and answers the phone's first call. A call for help that names a
@@ -610,24 +531,25 @@ static void handle_stranger(struct sw_engine *e, struct sw_str from, struct sw_s
         sw_call_for_help_answer(e, from);
 }
 
-/* Checks whether the gateway has delivered a reply with this id recently, and remembers the id. A
- * reply without an id never counts as a repeat. */
-static bool is_repeated(struct sw_engine *e, const struct sw_json *body)
+static void handle_cadre(struct sw_engine *e, uint32_t cadre, struct sw_str from,
+                         struct sw_str text)
 {
-    uint32_t n =
-        e->replies->n_recent < REPLIES_REMEMBERED ? e->replies->n_recent : REPLIES_REMEMBERED;
-    struct sw_str id = sw_json_text(body, "id");
-    uint64_t key;
+    struct dialogue t = {.e = e,
+                         .phone = e->registry.cadre[cadre].phone,
+                         .cadre = cadre,
+                         .from = from,
+                         .text = text,
+                         .listed_as = UNHANDLED_UNCLEAR};
 
-    if (id.n == 0 || id.n > 256)
-        return false;
-    key = sw_event_key(&e->registry, sw_json_text(body, "gateway"), id);
-    for (uint32_t i = 0; i < n; i++) {
-        if (e->replies->recent[i] == key)
-            return true;
-    }
-    e->replies->recent[e->replies->n_recent++ % REPLIES_REMEMBERED] = key;
-    return false;
+    sw_phone_answered(e, t.phone);
+    if (!sw_reply_begin(e, cadre, text))
+        return;
+    handle(&t);
+    /* What a case has refused may be sent again as soon as the obstacle is gone. */
+    if (t.is_refused && !t.is_accepted)
+        sw_exchange_forget_reply(e, cadre);
+    for (uint32_t i = cadre; i != SW_NONE; i = e->registry.cadre[i].next_same_phone)
+        sw_confirmation_queue(e, i);
 }
 
 enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
@@ -642,21 +564,16 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
     }
     from = sw_json_text(body, "from");
     text = sw_json_text(body, "text");
-    if (is_repeated(e, body))
+    if (sw_reply_id_is_repeated(e, body))
         return SW_VERDICT_DUPLICATE;
     /* When the log is replayed, only the reply's id has to be remembered. Its results are loaded
      * from the database. */
     if (e->ctx.replaying)
         return SW_VERDICT_ACCEPTED;
     cadre = sw_registry_phone(&e->registry, from);
-    if (cadre == SW_NONE || sw_cadre_objects_as_family(e, e->registry.cadre[cadre].phone, text)) {
+    if (cadre == SW_NONE || sw_cadre_objects_as_family(e, e->registry.cadre[cadre].phone, text))
         handle_stranger(e, from, text);
-        return SW_VERDICT_ACCEPTED;
-    }
-    sw_phone_answered(e, e->registry.cadre[cadre].phone);
-    handle(&(struct dialogue){e, e->registry.cadre[cadre].phone, cadre, from, text,
-                              UNHANDLED_UNCLEAR});
-    for (uint32_t i = cadre; i != SW_NONE; i = e->registry.cadre[i].next_same_phone)
-        sw_confirmation_queue(e, i);
+    else
+        handle_cadre(e, cadre, from, text);
     return SW_VERDICT_ACCEPTED;
 }

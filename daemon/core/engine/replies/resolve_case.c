@@ -19,18 +19,10 @@ bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone,
                       const struct sw_reply_answer *answer)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    const struct sw_asked *vote = sw_vote_of(c, sw_respondent_of_phone(e, c, phone));
-    /* The sender was asked for a vote, and has only just been sent on the visit. */
-    const bool was_overtaken =
-        vote != NULL && c->verdict == VERDICT_NONE && e->now - c->alerted_at < 86400 * SW_SECOND;
-    /* A first plain 3 may then still answer the question, and must not undo another's vote. */
-    const bool is_slow_vote = was_overtaken && vote->answer <= VOTE_LATE &&
-                              answer->means == ON_NOT_TRUE && answer->reason == 0 &&
-                              sw_vote_count(c, VOTE_NEEDY) > 0 && !sw_level_is_serious(e, c->level);
 
     return sw_vote_of_phone(e, index, phone) != NULL ||
-           ((was_overtaken || sw_case_is_asking(e, c) || sw_case_ended_asking(e, c)) &&
-            (is_slow_vote || sw_has_word(answer->text, "扛得住 扛不住 抗得住 抗不住")) &&
+           ((sw_case_is_asking(e, c) || sw_case_ended_asking(e, c)) &&
+            sw_has_word(answer->text, "扛得住 扛不住 抗得住 抗不住") &&
             !sw_has_word(answer->text, "去过 去了 看过 看了 入户"));
 }
 
@@ -164,16 +156,15 @@ bool sw_may_answer(const struct sw_engine *e, uint32_t index, uint32_t phone)
             (sw_case_is_fresh(e, c) && e->registry.cadre[c->verdict_by].phone == phone));
 }
 
-uint32_t sw_only_case(const struct sw_engine *e, uint32_t phone, const struct sw_answerable *found,
-                      uint8_t event)
+uint32_t sw_only_case(struct sw_engine *e, uint32_t phone, uint8_t event)
 {
+    struct sw_answerable all = sw_find_answerable(e, phone);
     /* Help and later steps may be meant for a case that has long been quiet. */
     const bool counts_quiet =
-        found->n_recent == 0 || event == ON_HELPED || (event > ON_UNREACHED && event < CASE_EVENTS);
-    struct sw_answerable all = *found;
+        all.n_recent == 0 || event == ON_HELPED || (event > ON_UNREACHED && event < CASE_EVENTS);
 
-    for (uint32_t i = 0; counts_quiet && i < found->others; i++)
-        add_recent(&all, found->index[found->waiting + i]);
+    for (uint32_t i = 0; counts_quiet && i < all.others; i++)
+        add_recent(&all, all.index[all.waiting + i]);
     if (all.n_recent == 0 || all.has_other_families)
         return SW_NONE;
     /* An ended case of the same family is no other family. */
@@ -185,44 +176,15 @@ uint32_t sw_only_case(const struct sw_engine *e, uint32_t phone, const struct sw
     return sw_may_answer(e, all.recent[0], phone) ? all.recent[0] : SW_NONE;
 }
 
-/* Returns the day of the first message to the phone about the case. */
-static sw_day day_asked(const struct sw_engine *e, uint32_t phone, uint32_t index)
-{
-    uint32_t n;
-    const struct sw_sent *sent = sw_sent_list(e, &n);
-
-    for (uint32_t i = 0; i < n; i++) {
-        if (sent[i].phone == phone && sent[i].index == index)
-            return sent[i].day;
-    }
-    return SW_DAY_NEVER;
-}
-
-uint32_t sw_list_asked(const struct sw_engine *e, uint32_t phone, const struct sw_answerable *found,
-                       uint32_t *index)
+uint32_t sw_resolve_answer(struct sw_engine *e, const struct sw_reply_answer *answer,
+                           uint32_t phone, uint32_t *index)
 {
     uint32_t n = 0;
 
-    for (uint32_t i = found->n_recent; i-- > 0;) {
-        const uint32_t one = found->recent[i];
-
-        if (!owes_vote(e, one, phone) || sw_is_area(sw_case_at(e, one)->subject)) {
-            if (i < found->waiting)
-                return 0;
-            continue;
-        }
-        if (n > 0 && day_asked(e, phone, one) != day_asked(e, phone, index[0]))
-            return 0;
-        index[n++] = one;
+    if (answer->from == 0) {
+        index[0] = sw_only_case(e, phone, answer->means);
+        return index[0] != SW_NONE;
     }
-    return n;
-}
-
-uint32_t sw_resolve_numbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
-                             uint32_t phone, uint32_t *index)
-{
-    uint32_t n = 0;
-
     for (int64_t i = answer->from;
          i <= answer->to && i - answer->from < RANGE_MAX && n < ANSWER_CASES_MAX; i++) {
         if ((index[n] = sw_case_of_phone(e, i, phone)) != SW_NONE)

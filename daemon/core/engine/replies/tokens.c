@@ -63,11 +63,24 @@ static bool is_one_of(const struct sw_reply_text *r, size_t at, const char *char
     return sw_text_has(sw_str(characters), sw_utf8_prefix(sw_str_sub(r->s, at, r->s.n), 1));
 }
 
-static bool begins_answer_phrase(const struct sw_reply_text *r, size_t at)
+/* Checks whether the text at `at` begins with a word that only looks like a unit or a suffix. */
+static bool begins_other_word(const struct sw_reply_text *r, size_t at)
 {
-    const struct sw_workflow_keyword *w = sw_phrase_at(r->workflow, sw_str_sub(r->s, at, r->s.n));
+    const struct sw_str rest = sw_str_sub(r->s, at, r->s.n);
+    const struct sw_workflow_keyword *w = sw_phrase_at(r->workflow, rest);
 
-    return w != NULL && w->means < CASE_EVENTS;
+    return (w != NULL && w->means < CASE_EVENTS) ||
+           sw_has_word(sw_utf8_prefix(rest, 2), "家里 家中 家庭 户主");
+}
+
+/* Checks whether a unit follows the number that ends at `at`: one of `joined` directly, or one of
+ * `spaced` directly or after a space. */
+static bool has_unit(const struct sw_reply_text *r, size_t at, const char *joined,
+                     const char *spaced)
+{
+    const size_t word = at + is_one_of(r, at, " ");
+
+    return (is_one_of(r, at, joined) || is_one_of(r, word, spaced)) && !begins_other_word(r, word);
 }
 
 /* ---- digits ------------------------------------------------------------------------------- */
@@ -98,16 +111,20 @@ static void read_digit(const struct sw_workflow *l, int64_t number, struct sw_re
     p->reason = (uint8_t)(has_reason ? number % 10 : 0);
 }
 
-/* Reads a number of one or two digits. It is no answer in "8:30", "3.5" or "3天" (three days). */
+/* Reads a number of one or two digits. It is no answer in "8:30", "3.5", "2,000元" or "3天" (three
+ * days). A unit that often begins a remark counts only if no space precedes it. */
 static void read_short_number(const struct sw_reply_text *r, struct sw_reply_token *p)
 {
-    static const char units[] =
-        "个人口户家天日月年号元块万千百斤亩次回点岁名位间头只周分组队社保多%";
-    const size_t fraction = is_one_of(r, p->end, ".:-/") ? sw_digits_at(r->s, p->end + 1) : 0;
+    const size_t fraction = is_one_of(r, p->end, ".:-/,") ? sw_digits_at(r->s, p->end + 1) : 0;
 
-    if (fraction == 1 || fraction == 2)
+    if (fraction == 3 ? is_one_of(r, p->end + 4, "元块多")
+                      : (fraction == 1 || fraction == 2) && r->s.p[p->end] != ',')
         p->end += 1 + fraction;
-    else if (!is_one_of(r, p->end, units) || begins_answer_phrase(r, p->end))
+    else if (!has_unit(r, p->end,
+                       "人户家日年百回名位间头只周分队社保多级套层期季份项种条类楼成倍张台胎孩娃"
+                       "处直切般共起样到至wk",
+                       "个口天月号元块万千斤亩次趟点岁组辆笔%") &&
+             !sw_str_starts(sw_str_sub(r->s, p->end, r->s.n), SW_STR("小时")))
         read_digit(r->workflow, sw_number_at(r->s, p->at, p->end - p->at), p);
 }
 
@@ -140,7 +157,7 @@ static void read_cases(const struct sw_reply_text *r, struct sw_reply_token *p)
         p->end = next + sw_digits_at(r->s, next);
         p->to = sw_number_at(r->s, next, p->end - next);
     }
-    if (p->from > 0 && p->to <= INT32_MAX && !is_one_of(r, p->end, "元块万千多斤亩天年"))
+    if (p->from > 0 && p->to <= INT32_MAX && !has_unit(r, p->end, "万千多天年", "元块斤亩"))
         p->kind = CASES;
 }
 
@@ -173,7 +190,8 @@ static struct sw_reply_token token_at(const struct sw_reply_text *r, size_t at, 
         sw_utf8_next(r->s, &p.end);
         if (sw_is_separator(r->s.p[at]))
             p.kind = SEPARATOR;
-        else if (numeral_at(r->s, at) < 10 && (p.end == r->s.n || sw_is_separator(r->s.p[p.end])))
+        else if (numeral_at(r->s, at) < 10 && (p.end == r->s.n || sw_is_separator(r->s.p[p.end])) &&
+                 (r->n == 0 || r->token[r->n - 1].kind != OTHER)) /* not "高三" (third year) */
             read_digit(r->workflow, numeral_at(r->s, at), &p);
     }
     return p;
@@ -188,7 +206,7 @@ void sw_reply_tokenize(struct sw_arena *arena, struct sw_reply_text *r)
     for (size_t at = 0; at < r->s.n;) {
         struct sw_reply_token p = token_at(r, at, is_in_sentence);
 
-        if (p.kind == CASES && is_one_of(r, p.end, "号户家") && !begins_answer_phrase(r, p.end))
+        if (p.kind == CASES && is_one_of(r, p.end, "号户家") && !begins_other_word(r, p.end))
             p.end += strlen("家");
         if (r->n > 0 && p.kind <= OTHER && r->token[r->n - 1].kind == p.kind)
             r->token[r->n - 1].end = p.end;

@@ -87,17 +87,6 @@ bool sw_unhandled_is_listed(struct sw_engine *e, struct sw_str phone, struct sw_
     return false;
 }
 
-bool sw_unhandled_came_today(const struct sw_engine *e, struct sw_str phone)
-{
-    const struct sw_review_item *item;
-
-    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
-        if (sw_local_day(e, item->at) == e->today && sw_unhandled_is_from(item, phone))
-            return true;
-    }
-    return false;
-}
-
 const struct sw_review_item *sw_unhandled_of_command(struct sw_engine *e,
                                                      const struct sw_envelope *env)
 {

@@ -480,7 +480,7 @@ CREATE TABLE notice (
     waited      INTEGER, -- flag: it was delayed, so it may be out of date
     missed      INTEGER, -- flag: it fell due during an outage
     knows       INTEGER, -- what the receiver has heard: 0 nothing, 1 only a question, 2 an alert
-    replied     INTEGER, -- flag: the receiver replied and is owed a confirmation
+    replied     INTEGER, -- what the confirmation that the receiver is owed has to say; 0 if none
     has_alert   INTEGER, -- flag: the receiver got the latest alert, or is due to get it
     has_request INTEGER, -- flag: a request for a step follows this notice
     passed_guard INTEGER, -- flag: the storm guard has seen this news
@@ -496,7 +496,9 @@ CREATE TABLE receiver (
     in_day        INTEGER, -- messages on that day
     had_overdue   INTEGER, -- flag: was sent the digest of overdue cases that day
     weekly_on     INTEGER, -- day of the last weekly text
-    asked_back    INTEGER, -- consecutive replies that were not understood
+    replied_at    INTEGER, -- time of the last reply
+    last_reply    INTEGER, -- keyed hash of its text; 0 once the same words would be a new answer
+    responses     TEXT,    -- such a hash for each response on that day to a reply that was not applied
     reminded_at   INTEGER, -- time of the last reminder text
     PRIMARY KEY (cadre)
 ) STRICT, WITHOUT ROWID;

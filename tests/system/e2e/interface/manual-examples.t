@@ -58,7 +58,7 @@ start_daemon
 } >/dev/null 2>&1
 at "23 08:01"
 wait_for are_sent question 1
-says 13800138003 都3
+says 13800138003 "100 3,101 3"
 wait_for are_sent confirmation 1
 at "24 08:01"
 wait_for are_sent question 2

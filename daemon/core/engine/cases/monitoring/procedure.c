@@ -89,7 +89,7 @@ struct sw_str sw_category_refusal(struct sw_engine *e, const struct sw_case *c,
 
     if (offered.n == 0 || sw_category_chosen(e, c, a) != NULL)
         return SW_STR("");
-    return sw_arena_printf(&e->arena, "请写明类别：%.*s", SW_STR_ARG(offered));
+    return sw_arena_printf(&e->arena, "请写明类别。%.*s", SW_STR_ARG(offered));
 }
 
 /* ---- dates -------------------------------------------------------------------------------- */

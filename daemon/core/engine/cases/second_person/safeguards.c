@@ -114,7 +114,7 @@ struct sw_str sw_denial_refusal(const struct sw_engine *e, const struct sw_case 
 {
     if (is_protected(e, c, ON_NOT_TRUE) && sw_case_has_new_alert(e, c) &&
         !sw_is_own_visitor(e, c, by))
-        return SW_STR("新的预警无风险，要由这户的责任人或工作队入户后答复");
+        return SW_STR("新的预警不能由您答无风险。要由这户的责任人或工作队入户后答复");
     return SW_STR("");
 }
 
