@@ -6,7 +6,6 @@
 
 #define VILLAGE "522635101201"
 
-
 #define CASE(number)                                                                               \
     {                                                                                              \
         INT(number), TEXT("H1"), TEXT(VILLAGE), TEXT(""), TEXT(""), TEXT("closed"), TEXT(""),      \

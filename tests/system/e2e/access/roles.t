@@ -18,7 +18,7 @@ is "$(db 'select count(*) from cases')" 2 "each township has a case"
 shouwang schema openapi >"$work/openapi.json"
 
 for n in 1 2 3 4 6; do log_in C$n 1380013800$n; done
-places() { curl -s -b "$work/$1.cookies" "$pages/api/v1/workbench/session" | jq -c '[.places[]?.code]'; }
+places() { curl -s -b "$work/$1.cookies" "$pages/api/v1/workbench/session" | jq -c '[.places[]?.name]'; }
 is "$(for c in C1 C2 C3 C4; do places $c; done | xargs)" \
     "[] [610999101201] [610999101000] [610999000000]" "the four people have no area, a village, a township and the county"
 token() { shouwang token create "$1" --days 1 --area "${@:2}" >"$work/$1.bearer" 2>/dev/null; }

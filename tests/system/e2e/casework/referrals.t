@@ -43,6 +43,7 @@ is "$(refer team H100422 dibao)" 409 "a family that receives the benefit is not 
 is "$(refer team H100421 dibao '"refused":"收入超标"')" 409 "a refusal needs a referral"
 is "$(refer team H100421 dibao) $(refer township H100421 dibao) $(recorded H100421) $(state H100421)" \
     "200 200 1 open" "two taps are one referral"
+publish entry registry.household household/H100421 '{"monitored":true}' # its plan lists its measures
 is "$(measures)" "" "which is not yet a measure"
 member=$(claims H100422 pension | jq -rs 'map(select(.is_likely))[0].member.id')
 is "$(refer team H100422 pension "\"member\":\"$member\"") $(claims H100422 pension | jq -r 'select(.referral).member.id')" \
