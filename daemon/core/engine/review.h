@@ -100,10 +100,9 @@ struct sw_review_kind {
 
     /* Returns one line of Chinese about the item, in the engine's arena. May hold pseudonyms. */
     struct sw_str (*describe)(struct sw_engine *e, const struct sw_review_item *item);
-    /* If set, stores the item's next row and returns true, or returns false after the last. *at
-     * starts at 0. */
-    bool (*next_row)(struct sw_engine *e, const struct sw_review_item *item, uint32_t *at,
-                     struct sw_review_row *row);
+    /* If set, returns the item's rows, in the engine's arena, and stores their number in *n. */
+    const struct sw_review_row *(*rows)(struct sw_engine *e, const struct sw_review_item *item,
+                                        size_t *n);
     /* Is set for a queue that has its own storage and operations, and visits its entries. Each is
      * made by sw_review_draft(), and has a `key` that is unique in its kind. */
     void (*each)(struct sw_engine *e, sw_review_visitor *visit, void *ctx);
@@ -112,6 +111,9 @@ struct sw_review_kind {
     void (*count)(const struct sw_engine *e, struct sw_review_item *entry);
     const char *counted; /* for sw_queue_describe(): the words that follow an entry's count */
 };
+
+/* Checks whether SW_CASES_WITHDRAW would list the case, if it were proposed for these days. */
+bool sw_withdrawal_would_list(const struct sw_engine *e, uint32_t index, int64_t days);
 
 /* Returns the i-th kind, or NULL after the last. */
 const struct sw_review_kind *sw_review_kind_at(size_t i);

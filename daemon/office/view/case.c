@@ -6,6 +6,7 @@
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/feeds/imports.h"
 #include "core/engine/notify/weekly.h"
+#include "core/engine/review.h"
 #include "office/view/case_internal.h"
 #include "office/view/household.h"
 #include "office/view/notification.h"
@@ -373,8 +374,9 @@ static bool is_in_storm(const struct sw_listing *l, const void *item, struct sw_
 static bool is_withdrawable(const struct sw_listing *l, const void *item,
                             struct sw_filter_value wanted)
 {
-    return sw_case_can_withdraw(l->out.engine, case_of(l, item)) &&
-           sw_case_is_recent(l->out.engine, case_of(l, item), wanted.number);
+    const struct sw_engine *e = l->out.engine;
+
+    return sw_withdrawal_would_list(e, sw_case_find(e, case_of(l, item)->number), wanted.number);
 }
 
 static bool is_of_retracted_file(const struct sw_listing *l, const void *item,

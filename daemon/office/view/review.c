@@ -316,13 +316,12 @@ static void each_row(struct sw_listing *l)
 {
     const struct sw_review_item *item = *(const struct sw_review_item **)l->context;
     const struct sw_review_kind *kind = sw_review_kind_of(item);
-    struct numbered_row next = {0};
-    uint32_t at = 0;
+    size_t n = 0;
+    const struct sw_review_row *rows =
+        kind->rows == NULL ? NULL : kind->rows(l->out.engine, item, &n);
 
-    while (kind->next_row != NULL && kind->next_row(l->out.engine, item, &at, &next.row)) {
-        sw_listing_offer(l, &next);
-        next.position++;
-    }
+    for (uint32_t i = 0; i < n; i++)
+        sw_listing_offer(l, &(struct numbered_row){.row = rows[i], .position = i});
 }
 
 const struct sw_resource sw_review_row_resource = {

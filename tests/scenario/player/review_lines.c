@@ -61,7 +61,8 @@ static void add_item(void *ctx, const struct sw_review_item *item)
 {
     const struct sw_review_kind *kind = sw_review_kind_of(item);
     struct report *r = ctx;
-    struct sw_review_row row;
+    const struct sw_review_row *rows;
+    size_t n = 0;
 
     if (!sw_str_is(r->kind, item->kind))
         return;
@@ -69,7 +70,10 @@ static void add_item(void *ctx, const struct sw_review_item *item)
     sw_buf_printf(&r->text, "%s count=%u; %s; ", sw_review_state_names[item->state], item->count,
                   item->text == NULL ? "" : item->text);
     sw_buf_str(&r->text, kind->describe(r->view, item));
-    for (uint32_t at = 0; kind->next_row != NULL && kind->next_row(r->view, item, &at, &row);) {
+    rows = kind->rows == NULL ? NULL : kind->rows(r->view, item, &n);
+    for (size_t i = 0; i < n; i++) {
+        const struct sw_review_row row = rows[i];
+
         sw_buf_cstr(&r->text, "; ");
         if (row.household != SW_NONE)
             sw_buf_str(&r->text, sw_intern_text(&r->view->registry.household_id, row.household));

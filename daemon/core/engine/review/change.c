@@ -3,21 +3,21 @@
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/change_reports.h"
 
-static bool next_row(struct sw_engine *e, const struct sw_review_item *item, uint32_t *at,
-                     struct sw_review_row *row)
+static const struct sw_review_row *rows_of(struct sw_engine *e, const struct sw_review_item *item,
+                                           size_t *n)
 {
-    size_t n;
-    const struct sw_reported_change *rows = sw_changes_of(e, item, &n);
-    uint32_t subject;
+    const struct sw_reported_change *changes = sw_changes_of(e, item, n);
+    struct sw_review_row *rows = SW_ARENA_ARRAY(&e->arena, struct sw_review_row, *n);
 
-    if (*at >= n)
-        return false;
-    subject = rows[*at].subject;
-    *row = (struct sw_review_row){.household =
-                                      subject == SW_NONE || sw_is_area(subject) ? SW_NONE : subject,
-                                  .area = subject == SW_NONE ? SW_NONE : sw_place_of(e, subject),
-                                  .text = sw_str(rows[(*at)++].what)};
-    return true;
+    for (size_t i = 0; i < *n; i++) {
+        const uint32_t subject = changes[i].subject;
+
+        rows[i] = (struct sw_review_row){
+            .household = subject == SW_NONE || sw_is_area(subject) ? SW_NONE : subject,
+            .area = subject == SW_NONE ? SW_NONE : sw_place_of(e, subject),
+            .text = sw_str(changes[i].what)};
+    }
+    return rows;
 }
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
@@ -41,5 +41,5 @@ const struct sw_review_kind sw_change_review = {
     .is_urgent = true,
     .excludes_author = true,
     .describe = describe,
-    .next_row = next_row,
+    .rows = rows_of,
 };

@@ -7,24 +7,28 @@
 #include "base/i18n.h"
 #include "core/engine/review/review_internal.h"
 #include "core/engine/submissions/applications.h"
-#include <stdlib.h>
 
 /* An approval is one input, so it must not end more cases than this. */
 enum { CASES_MAX = 1000 };
 
-/* Reads the next case of the item into *index, which is SW_NONE if the case no longer exists. *at
- * is a position in the details, and starts at 0. Returns false after the last case. */
-static bool next_case(const struct sw_engine *e, const struct sw_review_item *item, uint32_t *at,
-                      uint32_t *index)
+/* Returns the indexes of the item's cases that still exist, in the engine's arena, and sets *n. */
+static const uint32_t *cases_of(struct sw_engine *e, const struct sw_review_item *item, size_t *n)
 {
-    const char *digits = item->details == NULL ? NULL : strpbrk(item->details + *at, "0123456789");
-    char *end;
+    uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, CASES_MAX);
+    struct sw_json *details;
 
-    if (digits == NULL)
-        return false;
-    *index = sw_case_find(e, strtoll(digits, &end, 10));
-    *at = (uint32_t)(end - item->details);
-    return true;
+    *n = 0;
+    if (item->details == NULL ||
+        sw_json_parse(&e->arena, sw_str(item->details), &details, NULL) != SW_OK)
+        return index;
+    for (const struct sw_json *v = sw_json_first(details, "cases"); v != NULL && *n < CASES_MAX;
+         v = v->next) {
+        int64_t number;
+
+        if (sw_str_int(v->text, &number) && sw_case_find(e, number) != SW_NONE)
+            index[(*n)++] = sw_case_find(e, number);
+    }
+    return index;
 }
 
 /* Checks whether the case's family has an application that waits, or that follows this case. */
@@ -42,11 +46,20 @@ static bool has_applied(const struct sw_engine *e, uint32_t index)
     return false;
 }
 
+static bool may_withdraw(const struct sw_engine *e, uint32_t index)
+{
+    return sw_case_can_withdraw(e, sw_case_at(e, index)) && !has_applied(e, index);
+}
+
+bool sw_withdrawal_would_list(const struct sw_engine *e, uint32_t index, int64_t days)
+{
+    return sw_case_is_recent(e, sw_case_at(e, index), days) && may_withdraw(e, index);
+}
+
 /* Checks whether the approval of the item would end this case of its list. */
 static bool would_end(const struct sw_engine *e, const struct sw_review_item *item, uint32_t index)
 {
-    return index != SW_NONE && sw_case_can_withdraw(e, sw_case_at(e, index)) &&
-           sw_case_at(e, index)->news_at <= item->at && !has_applied(e, index);
+    return sw_case_at(e, index)->news_at <= item->at && may_withdraw(e, index);
 }
 
 /* Returns the details that list the cases of the last `days` days, and sets *count. */
@@ -59,10 +72,8 @@ static struct sw_str list_cases(struct sw_engine *e, int64_t days, uint32_t *cou
     sw_jw_object(&w);
     sw_jw_list(&w, "cases");
     for (uint32_t i = 0; i < sw_open_count(e) && *count < CASES_MAX; i++) {
-        const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
-
-        if (sw_case_can_withdraw(e, c) && sw_case_is_recent(e, c, days)) {
-            sw_jw_int(&w, c->number);
+        if (sw_withdrawal_would_list(e, sw_open_index(e, i), days)) {
+            sw_jw_int(&w, sw_case_number(e, sw_open_index(e, i)));
             ++*count;
         }
     }
@@ -104,34 +115,34 @@ static void approve(struct sw_engine *e, const struct sw_review_item *item)
     const struct sw_str why = sw_arena_printf(&e->arena, "%.*s提出、%.*s同意，成批撤销（待办%u）",
                                               SW_STR_ARG(name_of(e, item->author)),
                                               SW_STR_ARG(name_of(e, item->decider)), item->number);
-    uint32_t at = 0, index;
+    size_t n;
+    const uint32_t *index = cases_of(e, item, &n);
 
-    while (next_case(e, item, &at, &index)) {
-        if (would_end(e, item, index))
-            sw_case_withdraw(e, index, why);
+    for (size_t i = 0; i < n; i++) {
+        if (would_end(e, item, index[i]))
+            sw_case_withdraw(e, index[i], why);
     }
 }
 
-static bool next_row(struct sw_engine *e, const struct sw_review_item *item, uint32_t *at,
-                     struct sw_review_row *row)
+static const struct sw_review_row *rows_of(struct sw_engine *e, const struct sw_review_item *item,
+                                           size_t *n)
 {
-    const struct sw_case *c;
-    uint32_t index;
-    bool ends;
+    const uint32_t *index = cases_of(e, item, n);
+    struct sw_review_row *rows = SW_ARENA_ARRAY(&e->arena, struct sw_review_row, *n);
 
-    do {
-        if (!next_case(e, item, at, &index))
-            return false;
-    } while (index == SW_NONE);
-    c = sw_case_at(e, index);
-    ends = item->state == SW_REVIEW_WAITING ? would_end(e, item, index) : sw_case_is_withdrawn(c);
-    *row = (struct sw_review_row){
-        .household = sw_is_area(c->subject) ? SW_NONE : c->subject,
-        .area = sw_place_of(e, c->subject),
-        .text = sw_arena_printf(&e->arena, "个案%u（原为%.*s）：%s", c->number,
-                                SW_STR_ARG(e->rules->level[sw_case_gravity(c)].label),
-                                ends ? "撤销" : "不撤销")};
-    return true;
+    for (size_t i = 0; i < *n; i++) {
+        const struct sw_case *c = sw_case_at(e, index[i]);
+        const bool ends = item->state == SW_REVIEW_WAITING ? would_end(e, item, index[i])
+                                                           : sw_case_is_withdrawn(c);
+
+        rows[i] = (struct sw_review_row){
+            .household = sw_is_area(c->subject) ? SW_NONE : c->subject,
+            .area = sw_place_of(e, c->subject),
+            .text = sw_arena_printf(&e->arena, "个案%u（原为%.*s）：%s", c->number,
+                                    SW_STR_ARG(e->rules->level[sw_case_gravity(c)].label),
+                                    ends ? "撤销" : "不撤销")};
+    }
+    return rows;
 }
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
@@ -147,5 +158,5 @@ const struct sw_review_kind sw_withdrawal_review = {
     .approve = approve,
     .expire_after_days = 7,
     .describe = describe,
-    .next_row = next_row,
+    .rows = rows_of,
 };
