@@ -8,7 +8,7 @@
 roles:
   cadre: {label: 帮扶责任人, of: household}
   team: {label: 驻村工作队, of: village}
-  # 看、答本村的预警；收红色的，队长不在时都收；不代队长评议
+  # 看、答本村的预警，答复和队长的一样算数；收红色的，队长不在时都收；不代队长评议
   member: {label: 驻村工作队员, of: village, permissions: [workbench, details]}
   village: {label: 村级信息员, of: village}
   keeper: {label: 管护员, of: village} # 管村里的路、电、水、网；没有登记的，由乡镇专干办

@@ -29,8 +29,7 @@ await test('a member opens the pages that the group links to, can call, and reco
   }
   await page.locator('a[href="#visit"]:visible').first().click();
   for (const name of ['无风险', '记下这次走访']) await tap(page, name);
-  await sees(page, '要等另一个人复核');
-  assert.equal(county.stateOf(number), 'confirming');
+  await until('the end of the case', () => county.stateOf(number) === 'closed');
 });
 
 await test('a family that a colleague has answered for moves to those being followed up', async () => {

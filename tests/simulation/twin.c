@@ -121,7 +121,7 @@ char *twin_follow(struct checker *c, const struct play *p, char *line)
 
 /* ---- what the actor may do ---------------------------------------------------------------- */
 
-/* Checks whether the cadre looks after the household or leads its village's work team, or stands in
+/* Checks whether the cadre looks after the household or has a post in its village, or stands in
  * for such a person. The twin knows of no assignment or leave that the actor has entered. */
 static bool is_own_visitor(const struct sw_engine *twin, uint32_t subject, uint32_t cadre)
 {

@@ -60,17 +60,21 @@ static void hand_over(struct sw_engine *e, uint32_t index)
     c->notified = c->acting;
 }
 
-/* Passes the case up to the next higher role and alerts it. Returns false if no person holds such a
+/* Passes the case up to the next higher role and alerts it. The person who was in charge is
+ * notified too, unless that is `by`, who has asked for it. Returns false if no person holds such a
  * role. */
-static bool hand_up(struct sw_engine *e, uint32_t index)
+static bool hand_up(struct sw_engine *e, uint32_t index, uint32_t by)
 {
     struct sw_case *c = sw_case_edit(e, index);
+    const uint32_t former = c->acting;
 
     if (!sw_case_rise(e, index))
         return false;
     sw_assign_owner(e, index);
     c->notified = c->acting;
     sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ROLE, c->acting);
+    if (!sw_is_same_person(e, former, c->acting))
+        sw_notify_former_owner(e, index, former, by);
     return true;
 }
 
@@ -254,7 +258,7 @@ static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, 
         monitor(e, index, true, kind);
     if (m->action == DO_COUNT_VOTES)
         sw_case_end_round(e, index);
-    if (m->action == DO_HAND_UP && !hand_up(e, index))
+    if (m->action == DO_HAND_UP && !hand_up(e, index, who))
         sw_step(e, index, STEP_NOBODY_ABOVE, "上级没有可接手的工作队");
 }
 
@@ -623,6 +627,22 @@ static bool leaves_step_undone(const struct sw_engine *e, const struct sw_case *
     return c->state == before->state || sw_step_is_for_help(e, before);
 }
 
+/* Notifies the person in charge that `by` has found need, since help is due from now on. A state
+ * with `asks` has sent its own request, and a step of entry or exit simply goes on. */
+static void announce_need(struct sw_engine *e, uint32_t index, const struct sw_case *before,
+                          uint32_t by)
+{
+    struct sw_case *c = sw_case_edit(e, index);
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
+
+    if (st->asks || st->end || st->procedure != PROCEDURE_NONE || c->acting == SW_NONE ||
+        sw_is_same_person(e, by, c->acting) ||
+        (c->state == before->state && !sw_case_is_unanswered(e, before)))
+        return;
+    sw_case_request_notice(e, index, NOTICE_ASK, NOTIFY_UNAWARE, c->acting);
+    c->notified = c->acting;
+}
+
 /* Carries out an action that has passed every check. */
 static void carry_out(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                       enum sw_case_event event)
@@ -649,6 +669,8 @@ static void carry_out(struct sw_engine *e, uint32_t index, const struct sw_act *
         sw_step_continue(e, index, &before);
     if (event == ON_NOT_TRUE && c->closed != SW_DAY_NEVER)
         sw_retract_reports(e, c->subject, false);
+    if (event == ON_NEEDS_HELP || event == ON_GREEN)
+        announce_need(e, index, &before, a->by);
     sw_witness_request(e, index, a, &before);
 }
 

@@ -236,6 +236,7 @@ struct sw_change {
  *
  *     NOTIFY_ALL       all the roles that the case's route notifies
  *     NOTIFY_CADRE     the person `to`
+ *     NOTIFY_UNAWARE   the person `to`, unless an unsent alert will give the same news
  *     NOTIFY_ROLE      the person `to`, and the others who hold the owner's role
  *     NOTIFY_AREA      the teams of the area `to`
  *     NOTIFY_PREVIOUS  the people who were notified of the case before
@@ -246,6 +247,7 @@ struct sw_change {
 enum sw_audience {
     NOTIFY_ALL,
     NOTIFY_CADRE,
+    NOTIFY_UNAWARE,
     NOTIFY_ROLE,
     NOTIFY_AREA,
     NOTIFY_PREVIOUS,

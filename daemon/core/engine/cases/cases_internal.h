@@ -322,6 +322,12 @@ bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c);
 void sw_witness_request(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                         const struct sw_case *before);
 
+/* ---- reassign.c --------------------------------------------------------------------------- */
+
+/* Notifies `former` that an act of the person `by` has given the case to another owner. Does
+ * nothing if `former` still owns it, or is that person. */
+void sw_notify_former_owner(struct sw_engine *e, uint32_t index, uint32_t former, uint32_t by);
+
 /* ---- own_visit.c ----------------------------------------------------------------------------- */
 
 /* Checks whether a person is the subject's own cadre or team, or stands in for them, and has not

@@ -149,19 +149,17 @@ bool sw_assign_owner(struct sw_engine *e, uint32_t index)
 
 /* ---- changes that affect many cases ------------------------------------------------------- */
 
-/* Notifies the former owner of a serious case if one person's act has given it to another. */
-static void notify_former_owner(struct sw_engine *e, uint32_t index, uint32_t former)
+void sw_notify_former_owner(struct sw_engine *e, uint32_t index, uint32_t former, uint32_t by)
 {
-    const struct sw_case *c = &e->cases->at[index];
     struct sw_notice_request request;
 
-    if (former == SW_NONE || !sw_is_act_of_account(e) || !sw_level_is_serious(e, c->level) ||
-        sw_is_same_person(e, former, c->owner) || sw_is_same_person(e, former, e->ctx.author.cadre))
+    if (former == SW_NONE || sw_is_same_person(e, former, sw_case_at(e, index)->owner) ||
+        sw_is_same_person(e, former, by))
         return;
     request = sw_notice_request_for(e, index, NOTICE_WITNESS);
     request.whom = NOTIFY_WITNESS;
     request.to = former;
-    request.by = e->ctx.author.cadre;
+    request.by = by;
     request.event = CASE_EVENTS;
     *SW_ADD(e->cases->requests) = request;
 }
@@ -177,7 +175,8 @@ static void reassign_one(struct sw_engine *e, uint32_t index)
         sw_handover_at(e, e->now + HANDOVER_DELAY);
     if (!sw_assign_owner(e, index))
         return;
-    notify_former_owner(e, index, former);
+    if (sw_is_act_of_account(e) && sw_level_is_serious(e, sw_case_at(e, index)->level))
+        sw_notify_former_owner(e, index, former, e->ctx.author.cadre);
     sw_case_changed(e, index);
 }
 

@@ -178,7 +178,7 @@ static struct sw_str receipt(struct sw_engine *e, uint32_t cadre, const uint32_t
 }
 
 /* Returns the text that confirms a reply about one case. It asks for more only if the next step is
- * up to this cadre, and is due soon. */
+ * up to this cadre and due soon. Anybody in the village who has found need gets advice on help. */
 static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -197,7 +197,9 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
     else if (c->closed != SW_DAY_NEVER)
         next = sw_str(sw_case_is_fresh(e, c) && !sw_case_is_denied(c) ? "已办结，信息有误回31"
                                                                       : "已办结");
-    else if (c->acting != SW_NONE && r->cadre[c->acting].phone != phone)
+    else if (c->acting != SW_NONE && r->cadre[c->acting].phone != phone &&
+             (m == NULL || c->asked != ON_NEEDS_HELP ||
+              sw_is_above_village(sw_case_roles(e, index, cadre))))
         next = sw_owner_field(e, c, "接下来由", "办理");
     else if (m != NULL && c->kind != CASE_ROUTINE)
         return SW_FILL(e, TEXT_HELP, {"which", sw_which_cases(e, &index, 1)}, {"until", step.what},

@@ -326,6 +326,14 @@ static void notify_one(struct fanout *t)
     notify_cadre(t, t->is.to);
 }
 
+static void notify_unaware(struct fanout *t)
+{
+    const struct sw_notice *n = sw_notice_of(t->e, t->is.to, t->is.index);
+
+    if (n == NULL || n->waits == WAIT_FINISHED || !sw_is_alert(n->kind))
+        notify_one(t);
+}
+
 static void notify_owner_role(struct fanout *t)
 {
     notify_cadre(t, t->is.to);
@@ -410,6 +418,7 @@ static void take_requests(struct sw_engine *e, bool counts)
         [NOTIFY_ROLE] = notify_owner_role, [NOTIFY_AREA] = notify_area,
         [NOTIFY_PREVIOUS] = notify_again,  [NOTIFY_NONE] = relink_only,
         [NOTIFY_ALERTED] = notify_alerted, [NOTIFY_WITNESS] = notify_witness,
+        [NOTIFY_UNAWARE] = notify_unaware,
     };
 
     for (uint32_t i = 0; sw_notice_request_at(e, i) != NULL; i++) {

@@ -356,7 +356,10 @@ static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
     case NOTICE_ESCALATE: return PHRASE("%s，%s", level, left);
     case NOTICE_COPY: return PHRASE("抄送（%s）", level);
     case NOTICE_HANDOVER: return PHRASE("转您负责（%s）", level);
-    case NOTICE_ASK: return SW_STR("待办");
+    case NOTICE_ASK:
+        return c->verdict_by == SW_NONE || e->rules->workflow->state[c->state].asks
+                   ? SW_STR("待办")
+                   : PHRASE("%.*s答需帮扶", SW_STR_ARG(sw_receiver_name(e, c->verdict_by)));
     default:
         return needy > 0 && !sw_is_area(c->subject) ? PHRASE("%s预警，%d人说扛不住", level, needy)
                                                     : PHRASE("%s预警", level);

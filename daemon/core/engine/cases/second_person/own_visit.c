@@ -1,9 +1,11 @@
 /* own_visit.c - recognises a family's own cadre and team, whose visit can end an orange case.
+ * Any member answers for the team.
  *
  * An officer can become either by assigning the household, entering a colleague's leave or moving
  * the household. The register and the case record who did that, and that person is an outsider. So
  * is anybody who has got a post or a phone, until another officer has closed the report of it. */
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/team.h"
 #include "core/engine/state/change_reports.h"
 
 /* Checks whether `cadre` has entered the leave of `holder`, or that of a stand-in in between. */
@@ -45,12 +47,12 @@ static bool has_arranged(const struct sw_engine *e, uint32_t at, uint32_t cadre)
     return false;
 }
 
-/* Checks whether the search has found a mere member of a work team, who can answer every case of
- * the village without being responsible for it. */
-static bool is_team_member(const struct sw_engine *e, const struct sw_case *c,
-                           const struct sw_search *s)
+/* Checks whether the search has found the holder of a village's post who is neither responsible for
+ * the case nor a member of the work team. */
+static bool is_outside_team(const struct sw_engine *e, const struct sw_case *c,
+                            const struct sw_search *s, uint8_t role)
 {
-    return s->role->of == OF_VILLAGE &&
+    return s->role->of == OF_VILLAGE && !sw_is_member_role(e, role) &&
            (sw_case_roles(e, sw_case_find(e, c->number), s->cadre) & SW_IS(ROLE_TEAM)) == 0;
 }
 
@@ -68,7 +70,7 @@ bool sw_is_own_visitor(const struct sw_engine *e, const struct sw_case *c, uint3
         if ((s.role->of > OF_VILLAGE && s.role->of != kind) || sw_is_informant_role(e, c, role))
             continue;
         while (sw_search_next(e, &s)) {
-            if (does_work_of(e, s.cadre, cadre) && !is_team_member(e, c, &s))
+            if (does_work_of(e, s.cadre, cadre) && !is_outside_team(e, c, &s, role))
                 return s.area == SW_NONE || !has_arranged(e, r->area[s.area].assignment, cadre);
         }
     }
