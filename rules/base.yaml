@@ -19,6 +19,7 @@ categories:
   housing: {label: 住房饮水, risk: housing}
   support: {label: 赡养}
   report: {label: 申报}
+  visit: {label: 走访发现}
   income: {label: 收支}
 
 levels: # 等级由规则的 level 定，各是什么意思；cooldown 这么多天内同一级不重复通知

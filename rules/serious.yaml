@@ -189,16 +189,16 @@ rules:
           {2024-02-29: off, 2024-03-01: {truth: true, level: orange, alert: orange}, 2024-03-31: on, 2024-04-01: off}
 
   - rule: named
-    label: 干部排查或村里指出
+    label: 走访发现或村里指出
     source: 干部排查是发现困难的渠道之一；哪户应付不了，只有身边的人知道
-    category: report
-    sms: 村里说有困难
+    category: visit
+    sms: 走访发现困难
     # 停水、受灾时问全村（village.yaml），邻居已经说了这户应付不了，不再问第二遍。干部短信上报的户也记在这里
     when: family.named.within(days(30)).count() >= 1
     each_time: true # 查实无风险的不再算数；又有人反映，就再去看
     level: orange
     unknown: "false"
-    message: "干部排查上报，或问村里时有人指出这户应付不了"
+    message: "干部走访发现，或问村里时有人指出这户应付不了"
     tests:
       - name: 指出当天橙色，不再问，直接入户；满30天移出
         household: {kind: none, members_n: 3}

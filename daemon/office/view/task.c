@@ -16,7 +16,7 @@ enum { KIND_CASE, KIND_HEAD, KIND_INCOME, OWN_KINDS };
 static const struct {
     const char *name, *label, *text;
 } own_kinds[OWN_KINDS] = {
-    {"clearance", "预警可以了结", "风险已消除，或这户已不在名册里。请核实后在预警里办理"},
+    {"ended_household", "核实去向", "这户已不在名册里，预警还没有办结。请核实去向后在预警里办理"},
     {"new_head", "登记新户主", "户主已去世或迁出，请核实家里还有谁，并在名册里登记新户主"},
     {"income_visit", "本周走访", ""},
 };
@@ -48,7 +48,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
 static const struct sw_result_type kind_type = {
     .name = "TaskKind",
     .kind = SW_RESULT_ENUM,
-    .description = "The rule that raised a task, or \"clearance\", \"new_head\" or "
+    .description = "The rule that raised a task, or \"ended_household\", \"new_head\" or "
                    "\"income_visit\".",
     .choice_at = kind_at,
 };

@@ -236,17 +236,14 @@ static void follow_question(struct sw_engine *e, uint32_t index, bool is_new)
         sw_case_ask_and_advise(e, index);
 }
 
-/* Adds the step of an alert. A rise also joins the subject's history, and ends any task to propose
- * ending the case. */
+/* Adds the step of an alert. A rise also joins the subject's history. */
 static void record_alert(struct sw_engine *e, uint32_t index, enum sw_step step,
                          const struct sw_evaluation *f)
 {
     const struct sw_case *c = &e->cases->at[index];
 
-    if (c->level > f->level_before) {
+    if (c->level > f->level_before)
         sw_record_decision(e, c->subject, ALERT_RAISED, c->level, SW_STR(""));
-        sw_case_task_end(e, index);
-    }
     sw_step_by(e, index, step, SW_STR("engine"),
                describe_term(e, c, sw_describe_alert(e, c->subject)));
     if (c->steps == 1 && c->earlier != SW_NONE)

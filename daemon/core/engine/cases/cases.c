@@ -140,26 +140,6 @@ void sw_case_follow_level(struct sw_engine *e, uint32_t index)
     c->level = level;
 }
 
-void sw_case_task_open(struct sw_engine *e, uint32_t index, const char *what)
-{
-    struct sw_case *c = sw_case_edit(e, index);
-
-    if (c->has_task || sw_is_area(c->subject))
-        return;
-    c->has_task = true;
-    sw_task_put(e, c->subject, SW_STR("clearance"),
-                sw_arena_printf(&e->arena, "个案%u的%s", sw_case_number(e, index), what), 0);
-}
-
-void sw_case_task_end(struct sw_engine *e, uint32_t index)
-{
-    struct sw_case *c = sw_case_edit(e, index);
-
-    if (c->has_task)
-        sw_task_end(e, c->subject, SW_STR("clearance"));
-    c->has_task = false;
-}
-
 bool sw_has_causes(const struct sw_engine *e, uint32_t subject)
 {
     size_t n;

@@ -126,7 +126,7 @@ struct sw_case {
     uint8_t asked;
     uint8_t proposal; /* an enum sw_case_proposal */
     uint8_t kind;     /* an enum sw_case_kind */
-    /* True while a task is open that asks the cadre to propose ending the case. */
+    /* True while a task is open to find out where the case's ended household has gone. */
     bool has_task;
     /* The highest level at which a visit has been owed, or 0 once the household has been declared
      * out of risk. No data lowers it. See sw_case_gravity(). */

@@ -54,9 +54,6 @@ struct sw_case *sw_case_edit(struct sw_engine *e, uint32_t index);
 struct sw_duty *sw_duty_edit(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind);
 /* Sets the case's score to that of its subject, and persists it without a step. */
 void sw_case_update_score(struct sw_engine *e, uint32_t index);
-/* Opens a task for the case's household. The task's text is the Chinese for "case NUMBER's",
- * followed by `what`. Does nothing if the case already has a task or is about an area. */
-void sw_case_task_open(struct sw_engine *e, uint32_t index, const char *what);
 /* Moves the case into the workflow state `next`, and closes, reopens or reassigns it as that state
  * requires. `event` caused the move, and `who` is the cadre who acted, or SW_NONE. */
 void sw_case_enter(struct sw_engine *e, uint32_t index, enum sw_case_event event, uint8_t next,
@@ -108,7 +105,7 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
 /* Adds a case in its first state to the table and returns its index. The case is not yet listed as
  * open, nor as the subject's newest. Invalidates pointers to cases. */
 uint32_t sw_case_add(struct sw_engine *e, uint32_t subject);
-/* Closes the task that asks the case's cadre to propose ending the case, if there is one. */
+/* Closes the task to find out where the case's ended household has gone, if there is one. */
 void sw_case_task_end(struct sw_engine *e, uint32_t index);
 /* Makes a closed case open again. The caller sets its state. */
 void sw_case_reopen(struct sw_engine *e, uint32_t index);

@@ -12,7 +12,8 @@
 #include "core/engine/state/search_index.h"
 #include "core/model/members.h"
 
-#define HEAD_TASK "new_head"
+#define HEAD_TASK  "new_head"
+#define ENDED_TASK "ended_household"
 
 const char *sw_why_ended(struct sw_engine *e, uint32_t household)
 {
@@ -39,9 +40,24 @@ bool sw_case_outlasts_household(const struct sw_engine *e, uint32_t index)
 
 void sw_case_note_ended(struct sw_engine *e, uint32_t index)
 {
+    struct sw_case *c = sw_case_edit(e, index);
+
     sw_step(e, index, STEP_HOUSEHOLD_ENDED, "%s。个案不自动办结，请核实后处理",
-            sw_why_ended(e, e->cases->at[index].subject));
-    sw_case_task_open(e, index, "对象已不在名册里，请核实去向后处理");
+            sw_why_ended(e, c->subject));
+    if (!c->has_task)
+        sw_task_put(
+            e, c->subject, SW_STR(ENDED_TASK),
+            sw_arena_printf(&e->arena, "个案%u的对象已不在名册里，请核实去向后处理", c->number), 0);
+    c->has_task = true;
+}
+
+void sw_case_task_end(struct sw_engine *e, uint32_t index)
+{
+    struct sw_case *c = sw_case_edit(e, index);
+
+    if (c->has_task)
+        sw_task_end(e, c->subject, SW_STR(ENDED_TASK));
+    c->has_task = false;
 }
 
 static void follow_end(struct sw_engine *e, uint32_t index, sw_time imported)

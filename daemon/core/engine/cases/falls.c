@@ -5,14 +5,6 @@
  * retracted, or during backfill, when people could not answer. */
 #include "core/engine/cases/cases_internal.h"
 
-/* Creates a task that asks the cadre to check that the risk is gone and to propose ending the case,
- * if the case's state allows such a proposal. A lower score alone does not end it. */
-static void propose_clearance(struct sw_engine *e, uint32_t index)
-{
-    if (e->rules->workflow->move[e->cases->at[index].state][ON_PROPOSED].next != WORKFLOW_REFUSED)
-        sw_case_task_open(e, index, "风险已消除，请核实后提出解除");
-}
-
 static bool only_time_has_passed(const struct sw_engine *e)
 {
     return e->ctx.by_time && e->ctx.event_day == SW_DAY_NEVER;
@@ -73,7 +65,6 @@ void sw_case_follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_
         sw_case_by_engine(e, index, ON_OVER);
     } else if (c->closed == SW_DAY_NEVER && st->level == 0 && f->level_before > 0) {
         announce_resolution(e, index, f);
-        propose_clearance(e, index);
     }
     if (c->closed == SW_DAY_NEVER && e->ctx.backfill && st->level == 0) {
         sw_step(e, index, STEP_CLOSED, "补录期间风险已消除");

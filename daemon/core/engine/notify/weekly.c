@@ -59,7 +59,6 @@ bool sw_case_runs_on(const struct sw_engine *e, const struct sw_case *c)
  * not count, because the income list asks for it in turn. */
 static struct sw_str task_of(const struct sw_engine *e, uint32_t household)
 {
-    const uint32_t open = sw_open_case(e, household);
     size_t n;
     const struct sw_hit *hits = sw_hits(e, household, &n);
 
@@ -69,9 +68,7 @@ static struct sw_str task_of(const struct sw_engine *e, uint32_t household)
         if (hits[i].task == TASK_OPEN && !sw_str_is(rule->name, SW_INCOME_UNKNOWN_RULE))
             return rule->label;
     }
-    if (e->registry.household[household].needs_head)
-        return SW_STR("要明确户主");
-    return sw_str(open != SW_NONE && sw_case_at(e, open)->has_task ? "有事要核实" : "");
+    return sw_str(e->registry.household[household].needs_head ? "要明确户主" : "");
 }
 
 static enum job_kind visit_kind(const struct sw_engine *e, const struct sw_ranked *x)

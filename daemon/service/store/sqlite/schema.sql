@@ -354,7 +354,7 @@ CREATE TABLE cases (
     closed        INTEGER,                    -- day of closing
     checks        INTEGER,                    -- follow-up checks passed since clearance
     reason        INTEGER,                    -- index of the reason in the workflow
-    task          INTEGER,                    -- flag: a task has suggested proposing clearance
+    task          INTEGER,                    -- flag: a task asks where the ended household is
     route         TEXT,                       -- the case's route in people.yaml
     role          TEXT,                       -- the owner's role
     nearest       TEXT, -- roles of a lower level than this cannot own the case
