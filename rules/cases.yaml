@@ -69,15 +69,17 @@ states:
     reply: "稳定回7，有问题回8加原因"}
   closed: {label: 已办结, end: true} # 办结的状态只有这一个，名字不能改
 
-outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, cleared: 风险消除, merged: 并户,
+# 结果是 wrong_record 的，触发预警的那几条记录不再算数
+outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, wrong_record: 信息有误, cleared: 风险消除, merged: 并户,
   withdrawn: 预警撤销, eased: 补录期间消除, copes: 家里扛得住, over: 已自行消除, named: 已指出户,
   moved_away: 已迁往外县, off_roll: 不再监测}
 
 # 手机回复的数字。helped 不用写进 moves：先照 needs_help 办，写了措施的再照 measure 办
 answers: {0: acknowledged, 1: needs_help, 2: helped, 3: not_true, 4: unreached, 5: measure, 6: proposed, 7: agreed,
   8: disagreed, 9: passed_up}
-# 3 是记录不错、家里能应付，不用写原因；想写的，在后面加一位数字。1 专指记录有误：这样办结的，那几条记录不再算数
-reasons: {1: 信息有误, 2: 家里能应付, 3: 人已不在本地, 4: 已有保障, 9: 重复}
+# 3 是记录不错、家里能应付，不用写原因；想写的，在后面加一位数字。
+# 写成 wrong_record 的那一个原因，办结的结果就是它，不是无风险
+reasons: {1: wrong_record, 2: 家里能应付, 3: 人已不在本地, 4: 已有保障, 9: 重复}
 # 可以代替数字的整句（按 answers 里的名字）；reasons 里的名称本来就认识。
 # 编号加数字就算答复，别的话记成留言；只有 3 和 7 旁边有这里没有的话，要再问一次。没写数字的，整句都是这些话才算答复。
 # 只加不会有第二种意思的话：“属实”既可能要帮，也可能无风险，所以不算答复。

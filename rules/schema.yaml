@@ -96,7 +96,7 @@ enums:
   level: {none: 无, yellow: 黄色, orange: 橙色, red: 红色}
   case_outcome: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, cleared: 风险消除, merged: 并户,
     eased: 补录期间消除, copes: 家里扛得住, over: 已自行消除,
-    named: 已指出户}
+    named: 已指出户, wrong_record: 信息有误}
   channel: {app: 手机应用, paper: 纸质, hotline: 12317等热线, wechat: 小程序, grid: 网格员, other: 其他}
   asset: {solar: 光伏, coop: 合作社分红, land: 土地流转, other: 其他}
   report_kind: {ill: 因病, school: 因学, disabled: 因残, disaster: 因灾, jobless: 失业, other: 其他}

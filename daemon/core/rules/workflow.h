@@ -25,7 +25,9 @@ enum {
     /* the reason code of an answer that gives its reason as free text, not as one of the listed
      * reasons */
     REASON_FREE_TEXT = WORKFLOW_REASONS,
-    REASON_WRONG_RECORD = 1, /* the reason which says that the records behind an alert are wrong */
+    /* the index of the outcome `wrong_record`, which every workflow has: the records behind the
+     * alert are wrong, and no longer count */
+    OUTCOME_WRONG_RECORD = 1,
 };
 
 /* The events that cause workflow transitions. Those before ON_BY_ENGINE come from people, and have
@@ -297,6 +299,7 @@ struct sw_workflow {
     const struct sw_yaml *objection_words; /* lists of words, by their key in cases.yaml */
     size_t n_states, n_outcomes, n_measures, n_checks, n_words, n_monitored_kinds;
     uint8_t start;
+    uint8_t wrong_record_reason; /* the reason that leads to OUTCOME_WRONG_RECORD, or 0 for none */
     /* the state in which informants vote; WORKFLOW_REFUSED if they are never asked */
     uint8_t asking;
     /* The built-in state in which the answer "not true" waits for confirmation by a second person.

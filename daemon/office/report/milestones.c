@@ -11,7 +11,7 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-#define FINDINGS (SW_FIGURE_BIT(TRUE) | SW_FIGURE_BIT(NOT_TRUE))
+#define FINDINGS (SW_FIGURE_BIT(TRUE) | SW_FIGURE_BIT(NOT_TRUE) | SW_FIGURE_BIT(WRONG_RECORD))
 
 struct case_progress {
     /* by month, the position of the latest step by then that raised the level or added a cause */
@@ -67,9 +67,10 @@ static struct sw_str outcome_of(struct sw_str kind, struct sw_str data)
 static uint32_t take_outcome(struct case_progress *c, enum sw_step kind, struct sw_str outcome)
 {
     bool is_true = sw_str_is(outcome, "needs_help") || sw_str_is(outcome, "helped");
-    uint32_t finding = is_true                          ? SW_FIGURE_BIT(TRUE)
-                       : sw_str_is(outcome, "not_true") ? SW_FIGURE_BIT(NOT_TRUE)
-                                                        : 0;
+    uint32_t finding = is_true                              ? SW_FIGURE_BIT(TRUE)
+                       : sw_str_is(outcome, "not_true")     ? SW_FIGURE_BIT(NOT_TRUE)
+                       : sw_str_is(outcome, "wrong_record") ? SW_FIGURE_BIT(WRONG_RECORD)
+                                                            : 0;
     uint32_t added = finding == c->finding ? 0 : finding;
 
     if (finding != 0)
@@ -113,7 +114,7 @@ static void add_to_period(const struct milestone_scan *r, struct case_progress *
 
     if (p < 0)
         return;
-    c->reached.period[p] = (uint8_t)((c->reached.period[p] & ~replaced) | added);
+    c->reached.period[p] = (uint16_t)((c->reached.period[p] & ~replaced) | added);
     if (is_alert(c) && period_of(r, c->opened) == p)
         c->reached.period[p] |= SW_FIGURE_BIT(ALERTS);
 }
@@ -265,7 +266,7 @@ static uint32_t funnel_of(const struct case_progress *c)
 /* Passes a row to the callback if it counts in any figure. */
 static void pass_on(const struct milestone_scan *r, const struct sw_milestone_row *row)
 {
-    static const uint8_t none[SW_MONTHS];
+    static const uint16_t none[SW_MONTHS];
 
     if (row->reached.funnel != 0 || memcmp(row->reached.period, none, sizeof(none)) != 0)
         r->each(r->ctx, row);

@@ -29,8 +29,8 @@ sw_day sw_month_start(int32_t month);
 /* The figures in which a case or household counts, as sets of SW_FIGURE_BIT(). */
 struct sw_milestones {
     uint32_t funnel;
-    uint16_t days_to_help;     /* valid with SW_FIGURE_WITH_MEASURE */
-    uint8_t period[SW_MONTHS]; /* the figures up to SW_FIGURE_MISSED */
+    uint16_t days_to_help;      /* valid with SW_FIGURE_WITH_MEASURE */
+    uint16_t period[SW_MONTHS]; /* the figures up to SW_FIGURE_MISSED */
 };
 
 struct sw_milestone_row {

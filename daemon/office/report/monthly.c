@@ -352,8 +352,9 @@ static struct sw_str describe_concerns(struct writer *r, const struct sw_breakdo
 /* ---- the report --------------------------------------------------------------------------- */
 
 #define PERIOD_FIGURES                                                                             \
-    SW_FIGURE_ALERTS, SW_FIGURE_TRUE, SW_FIGURE_NOT_TRUE, SW_FIGURE_HELPED, SW_FIGURE_ENTERED,     \
-        SW_FIGURE_CLEARED, SW_FIGURE_RELAPSED, SW_FIGURE_MISSED
+    SW_FIGURE_ALERTS, SW_FIGURE_TRUE, SW_FIGURE_NOT_TRUE, SW_FIGURE_WRONG_RECORD,                  \
+        SW_FIGURE_HELPED, SW_FIGURE_ENTERED, SW_FIGURE_CLEARED, SW_FIGURE_RELAPSED,                \
+        SW_FIGURE_MISSED
 
 static const enum sw_figure period_figures[] = {PERIOD_FIGURES, SW_FIGURES};
 static const enum sw_figure trend_figures[] = {PERIOD_FIGURES, SW_FIGURE_MONITORED, SW_FIGURES};

@@ -38,7 +38,7 @@ struct case_tally {
     /* indexes of the result rows in which the case counts; any beyond KEYS_MAX are left out */
     uint32_t key[KEYS_MAX];
     uint8_t n_keys;
-    bool is_open, is_unowned, overdue, passed_up, verified, is_true;
+    bool is_open, is_unowned, overdue, passed_up, verified, is_true, is_wrong_record;
     bool copes; /* before any visit, the case had the outcome "copes" (the family can manage) */
     bool is_routine; /* it has had no alert yet, and is not counted */
     uint8_t n_votes;
@@ -238,6 +238,7 @@ static bool take_case(void *ctx, void *state, const struct sw_case_row *r)
     if (r->opened >= c->f->until || !area_matches(r->area, c->f->area, c->f->codes))
         return false;
     t->is_open = !sw_str_is(r->state, "closed");
+    t->is_wrong_record = !t->is_open && sw_str_is(r->outcome, "wrong_record");
     t->is_unowned = t->is_open && r->owner.n == 0;
     t->opened = r->opened;
     t->area = sw_intern_add(&c->words, r->area);
@@ -288,7 +289,8 @@ static void add_up(void *ctx, void *state, int64_t number)
         [SW_STAT_VISITS] = t->visits,
         [SW_STAT_VERIFIED] = t->verified,
         [SW_STAT_TRUE] = t->verified && t->is_true,
-        [SW_STAT_NOT_TRUE] = t->verified && !t->is_true,
+        [SW_STAT_NOT_TRUE] = t->verified && !t->is_true && !t->is_wrong_record,
+        [SW_STAT_WRONG_RECORD] = t->verified && t->is_wrong_record,
         [SW_STAT_PASSED_UP] = t->passed_up,
         [SW_STAT_UNOWNED] = t->is_unowned,
         [SW_STAT_TEXTS] = t->texts,

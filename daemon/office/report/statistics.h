@@ -24,13 +24,14 @@ enum sw_stat {
     /* Visits, including those that found no one at home. The same answer from the same person
      * within an hour counts as one visit. */
     SW_STAT_VISITS,
-    /* cases with a finding from a visit: SW_STAT_TRUE plus SW_STAT_NOT_TRUE */
+    /* cases with a finding from a visit: the sum of the next three */
     SW_STAT_VERIFIED,
     /* The number of cases in which the last visit confirmed the alert: the household "needs help"
      * or is "already helped". */
     SW_STAT_TRUE,
     /* The number of cases in which the last visit found the alert to be "not true". */
     SW_STAT_NOT_TRUE,
+    SW_STAT_WRONG_RECORD, /* cases that ended because the records behind the alert were wrong */
     /* cases that were escalated to the next higher area, such as from a village to its township */
     SW_STAT_PASSED_UP,
     SW_STAT_UNOWNED, /* open cases that have no owner now */

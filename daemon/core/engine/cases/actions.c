@@ -148,6 +148,11 @@ static void mark_cleared(struct sw_engine *e, struct sw_case *c, bool said)
                        e->rules->workflow->outcome[c->outcome].name);
 }
 
+static bool means_wrong_record(const struct sw_engine *e, uint8_t reason)
+{
+    return reason != 0 && reason == e->rules->workflow->wrong_record_reason;
+}
+
 static void deny_records(struct sw_engine *e, const struct sw_case *c)
 {
     sw_finding_deny(e, c->subject, sw_local_day(e, c->opened));
@@ -235,6 +240,9 @@ static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, 
 
     if (m->outcome != WORKFLOW_OUTCOMES && !avoids_ending)
         c->outcome = m->outcome;
+    if (event == ON_NOT_TRUE && e->rules->workflow->state[next].end &&
+        means_wrong_record(e, c->reason))
+        c->outcome = OUTCOME_WRONG_RECORD;
     if (m->action == DO_PROPOSE && c->proposal == PROPOSAL_NONE)
         c->proposer = who;
     if (m->action == DO_RETURN || event == ON_CONTRADICTED)
@@ -712,9 +720,11 @@ static bool repeats_vote(const struct sw_engine *e, const struct sw_case *c, con
 static bool adds_wrong_record(const struct sw_engine *e, const struct sw_case *c,
                               const struct sw_act *a)
 {
-    return a->event == ON_NOT_TRUE && a->reason_digit == REASON_WRONG_RECORD &&
+    const struct sw_workflow *l = e->rules->workflow;
+
+    return a->event == ON_NOT_TRUE && means_wrong_record(e, a->reason_digit) &&
            sw_case_is_fresh(e, c) && c->verdict_by == a->by && is_newest(e, c) &&
-           !sw_case_is_denied(c);
+           c->outcome == l->move[l->start][ON_NOT_TRUE].outcome;
 }
 
 static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_act *a)
@@ -735,6 +745,7 @@ static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_ac
                                       SW_STR_ARG(e->rules->level[e->rules->n_levels].label)));
     if (adds_wrong_record(e, c, a)) {
         note(e, index, a, a->event);
+        c->outcome = OUTCOME_WRONG_RECORD;
         deny_records(e, c);
         sw_case_changed(e, index);
         return SW_STR("");

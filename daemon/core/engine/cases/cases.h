@@ -191,8 +191,7 @@ static inline bool sw_case_is_unanswered(const struct sw_engine *e, const struct
 /* Checks whether people have closed the case because its records are wrong. */
 static inline bool sw_case_is_denied(const struct sw_case *c)
 {
-    return c->closed != SW_DAY_NEVER && c->verdict == VERDICT_FALSE &&
-           c->reason == REASON_WRONG_RECORD;
+    return c->closed != SW_DAY_NEVER && c->outcome == OUTCOME_WRONG_RECORD;
 }
 
 /* Checks whether a hit no longer counts because this case was closed as "wrong record". */

@@ -163,8 +163,6 @@ static void put_row(const struct sw_engine *e, const struct sw_case *c,
     sw_jw_double(w, row->score);
     sw_jw_member(w, "outcome", row->outcome);
     sw_jw_member(w, "outcome_label", life->outcome[c->outcome].label);
-    if (sw_case_is_denied(c))
-        sw_jw_member(w, "finding", SW_STR("wrong_record"));
     sw_jw_member(w, "owner", row->owner);
     put_name(e, "owner_name", c->owner, w);
     put_role(e, c, w);

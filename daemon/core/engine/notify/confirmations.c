@@ -165,7 +165,7 @@ static struct sw_str result_text(struct sw_engine *e, uint32_t cadre, uint32_t i
         return sw_str(wants_measure(e, c) ? "仍待帮扶，措施还没有记上" : "措施还没有记上");
     if (vote != NULL || c->closed == SW_DAY_NEVER)
         return state_text(e, c);
-    return sw_case_is_denied(c) ? l->reason[c->reason] : l->outcome[c->outcome].label;
+    return l->outcome[c->outcome].label;
 }
 
 static struct sw_str receipt(struct sw_engine *e, uint32_t cadre, const uint32_t *index, size_t n,

@@ -172,6 +172,8 @@ static struct entry entry_of(struct timeline *t, const struct sw_step_row *step,
         e.treatment = AS_STORED;
     if (kinds[kind].what != NULL && e.treatment == kinds[kind].treatment)
         e.what = sw_str(kinds[kind].what);
+    if (kind == STEP_NOT_TRUE && sw_str_is(sw_json_text(data, "outcome"), "wrong_record"))
+        e.what = SW_STR("经核查信息有误");
     if (button.n > 0)
         e.what = button;
     if ((kind == STEP_AGREED || kind == STEP_DISAGREED) && t->state_label.n > 0)

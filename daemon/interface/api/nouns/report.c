@@ -74,6 +74,7 @@ static void put_visits_each(const struct sw_result *out, const uint64_t n[SW_STA
     FIELD("verified_count", INTEGER, n[SW_STAT_VERIFIED], "入户户数", "VISITED", .is_wide = true)  \
     FIELD("true_count", INTEGER, n[SW_STAT_TRUE], "需帮扶", "IN NEED")                             \
     FIELD("not_true_count", INTEGER, n[SW_STAT_NOT_TRUE], "无风险", "NO RISK")                     \
+    FIELD("wrong_record_count", INTEGER, n[SW_STAT_WRONG_RECORD], "信息有误", "WRONG RECORD")      \
     FIELD_IF(n[SW_STAT_VERIFIED] >= SW_SHARE_LEAST, "true_share", SHARE,                           \
              ratio(n[SW_STAT_TRUE], n[SW_STAT_VERIFIED]), "需帮比例", "PRECISION",                 \
              .is_wide = true)                                                                      \

@@ -145,6 +145,7 @@ export function Results({ at, go, places }) {
             '入户': 'visit_count',
             '需帮扶': 'true_count',
             '无风险': 'not_true_count',
+            '信息有误': 'wrong_record_count',
             '纳入前没有预警…': by !== 'rule' && 'missed_count',
             '每查实一户入户…': visitsPerTrue,
           },
