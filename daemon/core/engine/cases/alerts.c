@@ -71,6 +71,16 @@ static bool has_only_new_questions(const struct sw_engine *e, uint32_t subject)
     return news_of(e, subject) == NEW_QUESTION;
 }
 
+/* Checks whether an area's new case is about a rule with a `question`. Such a rule need not be new:
+ * an outage that lasts opens another case when the last answer has expired. */
+static bool opens_on_question(const struct sw_engine *e, uint32_t subject,
+                              const struct sw_evaluation *f)
+{
+    return sw_is_area(subject) && sw_open_question(e, subject) != SW_NONE &&
+           (sw_has_only_questions(e, subject) ||
+            (f->cause != SW_NONE && e->rules->rule[f->cause].question.n > 0));
+}
+
 /* Checks whether the subject has just risen to orange or red, or has a new cause that sets such a
  * level by itself, or a large new cost at such a level. */
 static bool has_serious_news(const struct sw_engine *e, uint32_t subject,
@@ -342,7 +352,8 @@ void sw_case_follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_
         outcome = outcome_of_news(e, sw_case_at(e, index), f, is_new_level);
         step = st->level > f->level_before ? STEP_RISEN : STEP_CAUSE;
     }
-    has_new_question = (news_of(e, subject) & NEW_QUESTION) != 0;
+    has_new_question = (news_of(e, subject) & NEW_QUESTION) != 0 ||
+                       (step == STEP_RAISED && opens_on_question(e, subject, f));
     sw_finding_end(e, subject);
     sw_case_follow_level(e, index);
     require_visit(e, index, outcome, f);

@@ -204,12 +204,21 @@ struct sw_text_entry sw_visit_entry(struct sw_engine *e, uint32_t household, str
                                   .what = what};
 }
 
+/* Returns the rule whose question an area's case asks, even if its cause has ended, or SW_NONE. */
+static uint32_t question_of(const struct sw_engine *e, uint32_t index)
+{
+    const uint32_t open = sw_open_question(e, sw_case_at(e, index)->subject);
+    const uint32_t rule = open != SW_NONE ? open : sw_case_cause(e, index);
+
+    return rule != SW_NONE && e->rules->rule[rule].question.n > 0 ? rule : SW_NONE;
+}
+
 /* Turns the entry of an area into the question of its rule. If another rule asks too, as when a
  * flood takes both harvest and drinking water, it names both causes and asks about either. */
 static void ask_for_names(struct sw_engine *e, struct sw_text_entry *entry)
 {
     const struct sw_case *c = sw_case_at(e, entry->index);
-    const uint32_t rule = sw_open_question(e, c->subject);
+    const uint32_t rule = question_of(e, entry->index);
     size_t n;
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
@@ -294,6 +303,11 @@ static struct sw_text_entry request(struct sw_engine *e, uint32_t index, uint32_
         ask_for_step(e, &entry, cadre);
     else
         entry.what = PHRASE("现为%.*s", SW_STR_ARG(l->state[c->state].label));
+    /* Ask which families are affected only if all causes of the area's case are such questions,
+     * because the answer "nobody" ends the whole case. */
+    if (entry.form == TEXT_VISIT1 && c->vote[0].cadre != SW_NONE &&
+        sw_has_only_questions(e, c->subject) && question_of(e, index) != SW_NONE)
+        ask_for_names(e, &entry);
     return entry;
 }
 
@@ -401,16 +415,11 @@ static struct sw_text_entry news_entry(struct sw_engine *e, const struct sw_noti
         request(e, n->index, n->to, news_of(e, n),
                 sw_is_alert(n->kind) || (sw_case_has_new_alert(e, c) && n->kind != NOTICE_ASK));
 
-    if (sw_is_alert(n->kind))
+    if (sw_is_alert(n->kind) && entry.form != TEXT_VILLAGE)
         set_cause(e, &entry, sw_notice_cause(e, n));
-    if (sw_is_alert(n->kind) && entry.form == TEXT_VISIT1)
+    if (sw_is_alert(n->kind) && (entry.form == TEXT_VISIT1 || entry.form == TEXT_VILLAGE))
         entry.what = sw_deadline_words(e, c, sw_case_level(c));
-    /* Ask which families are affected only if all causes of the area's case are such questions,
-     * because the answer "nobody" ends the whole case. */
-    if (sw_is_alert(n->kind) && sw_has_only_questions(e, c->subject) && sw_case_wants_names(e, c)) {
-        entry.what = sw_deadline_words(e, c, c->level);
-        ask_for_names(e, &entry);
-    } else if (n->kind == NOTICE_ESCALATE) {
+    if (n->kind == NOTICE_ESCALATE) {
         entry = sw_case_entry(e, n->index, entry.news, SW_STR(""));
         entry.form = TEXT_SUPERVISION;
     } else if (n->kind == NOTICE_COPY) {
