@@ -160,9 +160,11 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
 /* Updates a case after one of its causes was removed for this reason. Withdraws a yellow case
  * that has neither a level nor a finding, and requests the notices. */
 void sw_case_follow_removal(struct sw_engine *e, uint32_t index, enum sw_removal removal);
-/* Notes in an open case if the large cost that was its last news has been retracted. Such a cost
- * need not have been a cause of its own. */
-void sw_case_follow_retracted_cost(struct sw_engine *e, uint32_t index);
+/* Notes in an open case if the large cost that was its last news has been retracted or greatly
+ * reduced, and requests a correction if its visit is still owed. Such a cost need not have been a
+ * cause of its own. */
+void sw_case_follow_retracted_cost(struct sw_engine *e, uint32_t index,
+                                   const struct sw_evaluation *f);
 /* Reopens a closed case in the workflow's first state, without outcome and with a new visit. */
 void sw_case_revive(struct sw_engine *e, uint32_t index);
 

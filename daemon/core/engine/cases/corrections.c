@@ -103,6 +103,14 @@ void sw_case_withdraw(struct sw_engine *e, uint32_t index, struct sw_str why)
     sw_case_changed(e, index);
 }
 
+/* Requests a correction for those who were notified of a higher level or, if `is_wrong` says that a
+ * message has named a wrong record, for all who were notified. */
+static void request_correction(struct sw_engine *e, uint32_t index, bool is_wrong)
+{
+    sw_case_request_notice(e, index, NOTICE_CORRECTED, NOTIFY_PREVIOUS, SW_NONE);
+    e->cases->requests.at[e->cases->requests.n - 1].is_wrong = is_wrong;
+}
+
 void sw_case_follow_removal(struct sw_engine *e, uint32_t index, enum sw_removal removal)
 {
     struct sw_case *c = sw_case_edit(e, index);
@@ -122,8 +130,7 @@ void sw_case_follow_removal(struct sw_engine *e, uint32_t index, enum sw_removal
     if (!was_unanswered &&
         (c->level == 0 || c->alerted_level <= c->level || l->state[c->state].cleared))
         return;
-    sw_case_request_notice(e, index, NOTICE_CORRECTED, NOTIFY_PREVIOUS, SW_NONE);
-    e->cases->requests.at[e->cases->requests.n - 1].is_wrong = was_wrong;
+    request_correction(e, index, was_wrong);
 }
 
 void sw_case_follow_corrected_cost(struct sw_engine *e, const struct sw_event *ev)
@@ -137,17 +144,25 @@ void sw_case_follow_corrected_cost(struct sw_engine *e, const struct sw_event *e
         sw_case_edit(e, index)->cost_event = ev->key;
 }
 
-void sw_case_follow_retracted_cost(struct sw_engine *e, uint32_t index)
+void sw_case_follow_retracted_cost(struct sw_engine *e, uint32_t index,
+                                   const struct sw_evaluation *f)
 {
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_history *h = sw_history_of(e, c->subject);
+    const bool has_shrunk = f->event == c->cost_event && f->has_large_drop;
 
     if (c->cost_event == 0 || c->correction != CORRECTION_NONE ||
-        (sw_history_has(h, c->cost_event) && !sw_history_is_reversed(h, c->cost_event)))
+        (!has_shrunk && sw_history_has(h, c->cost_event) &&
+         !sw_history_is_reversed(h, c->cost_event)))
         return;
     sw_case_edit(e, index)->correction = CORRECTION_RECORD;
-    sw_step(e, index, STEP_WITHDRAWN, "新增的大额花销已被撤销");
+    sw_step(e, index, STEP_WITHDRAWN, "新增的大额花销已%s",
+            has_shrunk ? "更正为较小的数" : "被撤销");
     sw_case_changed(e, index);
+    if (!sw_case_is_unanswered(e, c))
+        return;
+    sw_change_of(e, index)->is_correction = true;
+    request_correction(e, index, true);
 }
 
 bool sw_case_is_withdrawn(const struct sw_case *c)

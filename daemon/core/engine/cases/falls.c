@@ -27,13 +27,17 @@ static bool is_over(const struct sw_engine *e, const struct sw_case *c,
            !sw_case_is_serious(e, c);
 }
 
-/* Notifies those who still owe an orange or red visit that an event has ended its last cause. */
-static void announce_resolution(struct sw_engine *e, uint32_t index, const struct sw_evaluation *f)
+/* Notifies those who still owe an orange or red visit that an event, such as a refund, has lowered
+ * the case's level. sw_case_follow_removal() does so for a retracted cause. */
+static void announce_fall(struct sw_engine *e, uint32_t index, const struct sw_evaluation *f)
 {
+    const struct sw_case *c = sw_case_at(e, index);
+
     if (sw_cause_was_retracted(f) || only_time_has_passed(e) ||
-        !sw_level_is_serious(e, sw_owed_visit_level(sw_case_at(e, index))))
+        !sw_level_is_serious(e, sw_owed_visit_level(c)))
         return;
-    sw_case_edit(e, index)->correction = CORRECTION_RESOLVED;
+    sw_case_edit(e, index)->correction =
+        c->level == 0 && f->removal == REMOVAL_NONE ? CORRECTION_RESOLVED : CORRECTION_RECORD;
     sw_change_of(e, index)->is_correction = true;
     sw_case_request_notice(e, index, NOTICE_CORRECTED, NOTIFY_PREVIOUS, SW_NONE);
 }
@@ -63,8 +67,8 @@ void sw_case_follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_
         sw_step(e, index, STEP_OVER, "还没有人入户，原因已消除，不用再去");
         sw_case_request_notice(e, index, NOTICE_WITHDRAWN, NOTIFY_PREVIOUS, SW_NONE);
         sw_case_by_engine(e, index, ON_OVER);
-    } else if (c->closed == SW_DAY_NEVER && st->level == 0 && f->level_before > 0) {
-        announce_resolution(e, index, f);
+    } else if (c->closed == SW_DAY_NEVER && st->level < f->level_before) {
+        announce_fall(e, index, f);
     }
     if (c->closed == SW_DAY_NEVER && e->ctx.backfill && st->level == 0) {
         sw_step(e, index, STEP_CLOSED, "补录期间风险已消除");

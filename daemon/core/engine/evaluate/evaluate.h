@@ -35,6 +35,7 @@ struct sw_evaluation {
     enum sw_removal removal;
     bool has_more_points; /* True if a rule that is part of a sum has gained points. */
     bool has_large_cost;  /* True if those points are news even without a further line. */
+    bool has_large_drop;  /* True if a correction has taken that many points from such a rule. */
     uint32_t cause;       /* the rule of the gravest news, or SW_NONE */
     uint64_t event;       /* as in struct sw_occasion */
 };

@@ -26,6 +26,7 @@ struct evaluation {
     /* of the rules that are part of a sum, the one that has gained most points, and how many */
     uint32_t cost_rule;
     double gain;
+    double drop; /* the most points that one of those rules has lost */
 };
 
 /* Makes the subject due again on `day` at the latest. */

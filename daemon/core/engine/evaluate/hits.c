@@ -107,13 +107,16 @@ static bool begins_again(const struct evaluation *j, const struct sw_hit *hit)
            (r->emergency && j->e->today - hit->since > SAME_EMERGENCY_DAYS);
 }
 
-/* Remembers the hit if it is part of a sum, and has gained more points than any other so far. */
+/* Remembers the hit if it is part of a sum, and has gained more points than any other so far.
+ * Also remembers the largest drop of such a hit. */
 static void note_gain(struct evaluation *j, const struct sw_hit *hit, double points_before)
 {
     if (j->e->rules->rule[hit->rule].is_summand && hit->score - points_before > j->gain) {
         j->gain = hit->score - points_before;
         j->cost_rule = hit->rule;
     }
+    if (j->e->rules->rule[hit->rule].is_summand && points_before - hit->score > j->drop)
+        j->drop = points_before - hit->score;
 }
 
 /* Checks whether a hit takes effect although a feed whose data might disprove it is overdue. An

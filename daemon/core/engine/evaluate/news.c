@@ -182,32 +182,38 @@ static bool has_higher_line(const struct evaluation *j, const struct sw_rule *r)
     return false;
 }
 
-/* Checks whether this event alone has added as many points as would make an orange or red cause
- * alert again (`again.more`). Unless the family was found to cope, they must also be a certain
- * share of its earlier costs of that kind. Such a cost is news even if the sum passes no further
- * line. */
-static bool has_large_cost(struct evaluation *j, bool copes)
+/* Checks whether so many points would make an orange or red cause alert again (`again.more`). */
+static bool is_large(struct evaluation *j, double points)
 {
     size_t n;
     const struct sw_hit *hits = sw_hits(j->e, j->subject, &n);
-    bool is_large = false;
-    double earlier = 0, share;
+    bool any = false;
 
-    if (j->gain == 0 || j->read_new == NULL || !sw_rules_has(j->read_new, j->cost_rule))
-        return false;
     for (size_t i = 0; i < n; i++) {
         const struct sw_rule *r = &j->e->rules->rule[hits[i].rule];
         struct sw_value more;
 
-        if (hits[i].rule == j->cost_rule)
-            earlier = hits[i].score - j->gain;
         if (r->again == NULL || !sw_level_is_serious(j->e, r->hard) || !sw_is_cause(j->e, &hits[i]))
             continue;
         more = value_of(j, r, EXPRESSION_AGAIN, r->again);
-        is_large |= more.kind == SW_KDOUBLE && j->gain >= more.d;
+        any |= more.kind == SW_KDOUBLE && points >= more.d;
     }
-    if (!is_large || copes || sw_is_area(j->subject))
-        return is_large;
+    return any;
+}
+
+/* Checks whether this event alone has added a large number of points. Unless the family was found
+ * to cope, they must also be a certain share of its earlier costs of that kind. Such a cost is news
+ * even if the sum passes no further line. */
+static bool has_large_cost(struct evaluation *j, bool copes)
+{
+    double earlier, share;
+
+    if (j->gain == 0 || j->read_new == NULL || !sw_rules_has(j->read_new, j->cost_rule) ||
+        !is_large(j, j->gain))
+        return false;
+    if (copes || sw_is_area(j->subject))
+        return true;
+    earlier = sw_hit_find(j->e, j->subject, j->cost_rule)->score - j->gain;
     share = sw_figure(j->e, FIGURE_MORE_SHARE, j->frame);
     return isnan(share) || round(j->gain * 100) >= round(earlier * share);
 }
@@ -373,6 +379,7 @@ void sw_find_news(struct evaluation *j, bool by_time)
         return;
     f->has_more_points = j->gain > 0;
     f->has_large_cost = has_large_cost(j, copes);
+    f->has_large_drop = j->removal != REMOVAL_NONE && j->drop > 0 && is_large(j, j->drop);
     f->new_cause = f->has_large_cost && (st->has_open_case ? !copes : has_departed(j));
     f->by_standard = by_time && !f->has_large_cost;
     if (f->new_cause)
