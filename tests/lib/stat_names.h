@@ -15,6 +15,7 @@ static const char *const stat_names[SW_STATS] = {
     [SW_STAT_VERIFIED] = "verified",
     [SW_STAT_TRUE] = "true",
     [SW_STAT_NOT_TRUE] = "not_true",
+    [SW_STAT_WRONG_RECORD] = "wrong_record",
     [SW_STAT_PASSED_UP] = "passed_up",
     [SW_STAT_UNOWNED] = "unowned",
     [SW_STAT_TEXTS] = "texts",

@@ -364,9 +364,10 @@ static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
     case NOTICE_RISE: return PHRASE("升为%s预警", level);
     case NOTICE_CAUSE: return PHRASE("%s预警（新情况）", level);
     case NOTICE_CORRECTED:
-        return c->level == 0 || c->level == n->sent.level
-                   ? PHRASE("%s，请核实", correction_words(c))
-                   : PHRASE("更正为%s", level);
+        if (c->level == 0)
+            return PHRASE("%s，请核实", correction_words(c));
+        return c->level == n->sent.level ? PHRASE("%s预警，%s", level, correction_words(c))
+                                         : PHRASE("更正为%s", level);
     case NOTICE_REMIND: return PHRASE("催办（%s），%s", level, left);
     case NOTICE_ESCALATE: return PHRASE("%s，%s", level, left);
     case NOTICE_COPY: return PHRASE("抄送（%s）", level);
