@@ -91,20 +91,35 @@ static void set_score(struct evaluation *j, struct sw_hit *hit)
     hit->is_recomputed = r->keep == 0 && r->unknown != SW_UNKNOWN_TASK;
 }
 
+/* Checks whether a record that the rule has just read may be one that makes it hold. `before` is
+ * the number of such records until now. A report of damage is no further collapse. */
+static bool may_be_reported_again(struct evaluation *j, const struct sw_hit *hit, uint32_t before)
+{
+    const struct sw_reports reports = sw_find_reports(j, &j->e->rules->rule[hit->rule]);
+
+    for (size_t i = 0; i < reports.n; i++) {
+        /* A warning for an area may take the place of another on the same day. */
+        if (reports.at[i].day > hit->since || reports.at[i].stream->scope == SW_AREA)
+            return true;
+    }
+    return reports.n == 0 || reports.n > before;
+}
+
 /* Checks whether a new event should raise the rule's alert again although the rule already holds.
  * It should if the rule has `each_time` set, reads that event, and the subject has no open case.
  * Otherwise a second house collapse would go unnoticed once the case about the first had been
  * closed. An emergency is also raised again on an open case, if more than SAME_EMERGENCY_DAYS have
  * passed. An earlier event is taken for a second report of the same emergency. */
-static bool begins_again(const struct evaluation *j, const struct sw_hit *hit)
+static bool begins_again(struct evaluation *j, const struct sw_hit *hit, uint32_t reports_before)
 {
     enum { SAME_EMERGENCY_DAYS = 7 };
     const struct sw_rule *r = &j->e->rules->rule[hit->rule];
 
     if (!r->each_time || j->read_new == NULL || !sw_rules_has(j->read_new, hit->rule))
         return false;
-    return sw_open_case(j->e, j->subject) == SW_NONE ||
-           (r->emergency && j->e->today - hit->since > SAME_EMERGENCY_DAYS);
+    return (sw_open_case(j->e, j->subject) == SW_NONE ||
+            (r->emergency && j->e->today - hit->since > SAME_EMERGENCY_DAYS)) &&
+           may_be_reported_again(j, hit, reports_before);
 }
 
 /* Remembers the hit if it is part of a sum, and has gained more points than any other so far.
@@ -143,6 +158,7 @@ static void turn_on(struct evaluation *j, uint32_t rule)
     const bool was_off = hit->state == HIT_OFF || hit->state == HIT_DENIED;
     const double points_before = was_counting ? hit->score : 0;
     const bool is_news = skips_overdue_feed(j, hit);
+    const uint32_t reports_before = hit->troubles.reports;
     const bool has_new_trouble = sw_gains_trouble(j, hit);
 
     if (has_new_trouble)
@@ -164,7 +180,7 @@ static void turn_on(struct evaluation *j, uint32_t rule)
         return;
     }
     hit->state = HIT_ON;
-    if (!was_counting || has_new_trouble || begins_again(j, hit)) {
+    if (!was_counting || has_new_trouble || begins_again(j, hit, reports_before)) {
         hit->since = j->e->today;
         sw_rules_add(&j->begun, rule);
         j->found.gained_cause |= !r->task;
