@@ -28,7 +28,7 @@ response:
   classes:
     rate_limited: [{status: 429}]
     disabled:     [{status: [3xx, 401, 403, 404, 410]}]
-    unfit:        [{status: [400, 413]}]
+    unfit:        [{status: 413}]         # 400 不算：前面的代理出了毛病也这样答，过一会儿再发
     permanent:    [{status: 422}]
     default: retry
 
