@@ -198,11 +198,12 @@ static bool is_paused(void *ctx, struct sw_str gateway)
            sw_engine_paused(sw_service_engine(d->service), gateway) > 0;
 }
 
-static enum sw_departure departure(void *ctx, const struct sw_message_row *m, sw_time now)
+static enum sw_departure departure(void *ctx, const struct sw_message_row *m, bool may_have_arrived,
+                                   sw_time now)
 {
     const struct daemon *d = ctx;
 
-    return sw_engine_departure(sw_service_engine(d->service), m, now);
+    return sw_engine_departure(sw_service_engine(d->service), m, may_have_arrived, now);
 }
 
 static bool on_polled(void *ctx, enum sw_input_kind kind, struct sw_str body)

@@ -9,6 +9,7 @@
 #define HOUR (3600 * SW_SECOND)
 
 enum { MORNING = 9 /* the hour by which a text must have arrived */ };
+enum { QUIET_FROM = 21, QUIET_UNTIL = 7 };
 enum { ATTEMPTS = 3, REPORT_DAYS = 59 };
 
 /* An open case at the last check. */
@@ -30,8 +31,9 @@ struct lack {
 struct received {
     SW_ROWS(struct case_seen) cases;
     SW_ROWS(struct lack) lacks;
-    size_t n_sent;     /* messages at the last check */
-    size_t n_reported; /* and those on which the gateway had reported */
+    size_t n_sent;        /* messages at the last check */
+    size_t n_reported;    /* and those on which the gateway had reported */
+    size_t n_before_line; /* and those before the last line; waking as time passes is no line */
 };
 
 struct view {
@@ -91,7 +93,7 @@ static bool is_listed(const struct sw_engine *e, uint32_t index, uint32_t cadre)
         if (n != NULL && n->sent.losses >= ATTEMPTS)
             return true;
     }
-    return sw_number_is_bad(e, sw_phone_find(e, phone));
+    return false;
 }
 
 static void check_person(struct view *v, uint32_t index, const struct case_seen *seen,
@@ -162,14 +164,59 @@ static void check_case(struct view *v, uint32_t index)
     }
 }
 
-/* Checks that each new text to a cadre about a case gives its number. */
-static void check_names(const struct view *v)
+/* Checks that a new text with news, if it is sent at night, names no open case below red. */
+static void check_night(const struct view *v, const struct sent *s)
+{
+    const struct sw_engine *e = v->engine;
+    const sw_time since =
+        s->at - sw_zone_midnight(v->play->zone, sw_zone_day(v->play->zone, s->at));
+
+    if ((since >= QUIET_UNTIL * HOUR && since < QUIET_FROM * HOUR) ||
+        !has_kind(s, " alert rise cause many handover copy remind "))
+        return;
+    v->checker->applied[INV_NIGHT]++;
+    for (size_t i = 0; i < v->before->cases.n; i++) {
+        const struct case_seen *seen = &v->before->cases.at[i];
+        const uint32_t index = sw_case_find(e, seen->number);
+
+        /* The level counts only if it was the same before and after the text. */
+        if (index != SW_NONE && sw_case_at(e, index)->level == seen->level &&
+            !sw_level_is_urgent(e, seen->level) && has_number(s->body, seen->number))
+            violated(v->checker, INV_NIGHT, "%s to %s: %s", s->kind, s->to, s->body);
+    }
+}
+
+/* Checks that the new alert at position `i` does not follow two alerts about its case that were
+ * lost within the hour. A line, or a text that gets through, may rightly renew the attempts. */
+static void check_spacing(const struct view *v, size_t i)
+{
+    const struct sent *s = &v->play->sent[i];
+    int lost = 0;
+
+    while (i-- > v->now.n_before_line && has_kind(s, " alert ")) {
+        const struct sent *earlier = &v->play->sent[i];
+
+        if (strcmp(earlier->to, s->to) != 0)
+            continue;
+        if (!earlier->is_lost || s->at - earlier->at >= HOUR)
+            break;
+        lost += earlier->number == s->number && has_kind(earlier, " alert ");
+    }
+    v->checker->applied[INV_SPACED] += lost > 0;
+    if (lost > 1)
+        violated(v->checker, INV_SPACED, "to %s: %s", s->to, s->body);
+}
+
+/* Checks each new text to a cadre about a case: its time, and that it gives the case's number. */
+static void check_new_texts(const struct view *v)
 {
     for (size_t i = v->before->n_sent; i < v->play->n_sent; i++) {
         const struct sent *s = &v->play->sent[i];
 
         if (s->number == 0 || s->to[0] == '\0' || has_kind(s, " applicant "))
             continue;
+        check_night(v, s);
+        check_spacing(v, i);
         v->checker->applied[INV_NAMED]++;
         if (!has_number(s->body, (uint32_t)s->number))
             violated(v->checker, INV_NAMED, "%s to %s: %s", s->kind, s->to, s->body);
@@ -201,6 +248,7 @@ void check_received(struct checker *c, struct play *p, const char *line)
     struct view v = {c, p, e, r, .time = p->now > e->now ? p->now : e->now};
 
     c->received = r;
+    v.now.n_before_line = sw_str_is(text, "pass") ? r->n_before_line : r->n_sent;
     v.retracts = sw_str_has(text, "retract ") || sw_str_has(text, "reverses=");
     if (exempt(c, EX_SERVICE_STOPPED,
                e->ctx.outage || sw_engine_restored(e).holds || sw_service_leap(p->service) > 0 ||
@@ -211,7 +259,7 @@ void check_received(struct checker *c, struct play *p, const char *line)
     forget_losses(&v, is_restored,
                   sw_str_has(text, "message drop message=dead") ||
                       sw_str_has(text, "message.drop message/dead"));
-    check_names(&v);
+    check_new_texts(&v);
     for (uint32_t i = 0; i < sw_open_count(e) && !e->ctx.setup; i++)
         check_case(&v, sw_open_index(e, i));
     free(r->cases.at);

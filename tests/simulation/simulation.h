@@ -67,6 +67,8 @@ enum invariant {
     INV_RECEIVED,
     INV_CORRECTED,
     INV_NAMED,
+    INV_NIGHT,
+    INV_SPACED,
     INV_ANSWERED,
     INV_RED_VISITED,
     INV_END_NOTICE,

@@ -74,10 +74,12 @@ static struct sw_gateways *make_gateways(void)
 static struct sw_gateways *gateways;
 
 /* Holds the message "night" back, and calls off the message "old". */
-static enum sw_departure sink_departure(void *ctx, const struct sw_message_row *m, sw_time now)
+static enum sw_departure sink_departure(void *ctx, const struct sw_message_row *m,
+                                        bool may_have_arrived, sw_time now)
 {
     (void)ctx;
     (void)now;
+    (void)may_have_arrived;
     if (sw_str_is(m->id, "old"))
         return SW_DEPART_NEVER;
     return sw_str_is(m->id, "night") ? SW_DEPART_LATER : SW_DEPART_NOW;

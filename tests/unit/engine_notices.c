@@ -452,15 +452,46 @@ static void test_departure(void)
     snprintf(id, sizeof(id), "%s", sw_sent_name(&c.e->arena, sw_newest_message(c.e)).p);
     m.id = sw_str(id);
     m.created = c.now;
-    is_int(sw_engine_departure(c.e, &m, c.now + hour / 4), SW_DEPART_NOW);
-    is_int(sw_engine_departure(c.e, &m, c.now + 6 * hour), SW_DEPART_LATER);
-    is_int(sw_engine_departure(c.e, &m, c.now + 11 * hour), SW_DEPART_NOW);
+    is_int(sw_engine_departure(c.e, &m, false, c.now + hour / 4), SW_DEPART_NOW);
+    is_int(sw_engine_departure(c.e, &m, false, c.now + 6 * hour), SW_DEPART_LATER);
+    is_int(sw_engine_departure(c.e, &m, false, c.now + 11 * hour), SW_DEPART_NOW);
     send_event(&c, "hurt", "household/Haa", "", "");
-    is_int(sw_engine_departure(c.e, &m, c.now), SW_DEPART_NOW);
+    is_int(sw_engine_departure(c.e, &m, false, c.now), SW_DEPART_NOW);
     snprintf(report, sizeof(report), "{\"message\":\"%s\",\"state\":\"accepted\"}",
              sw_sent_name(&c.e->arena, sw_newest_message(c.e)).p);
     feed(&c, SW_IN_DELIVERY_REPORT, sw_str(report));
-    is_int(sw_engine_departure(c.e, &m, c.now), SW_DEPART_NEVER);
+    is_int(sw_engine_departure(c.e, &m, false, c.now), SW_DEPART_NEVER);
+    close_county(&c);
+}
+
+/* Sends a delivery report about the message `id`. */
+static void report_on(struct county *c, int64_t id, const char *state)
+{
+    char report[80];
+
+    snprintf(report, sizeof(report), "{\"message\":\"%s\",\"state\":\"%s\"}",
+             sw_sent_name(&c->e->arena, id).p, state);
+    feed(c, SW_IN_DELIVERY_REPORT, sw_str(report));
+}
+
+/* The outbox calls off an alert because its rise has gone. The alert is not owed again. */
+static void test_superseded(void)
+{
+    static struct county c;
+    int64_t alert, rise;
+
+    open_county(&c);
+    send_event(&c, "loss", "household/Hac", "", "");
+    alert = sw_newest_message(c.e);
+    send_event(&c, "hurt", "household/Hac", "", "");
+    rise = sw_newest_message(c.e);
+    report_on(&c, rise, "accepted");
+    report_on(&c, alert, "superseded");
+    pass_to(&c, c.now + 2 * 3600 * SW_SECOND);
+    is_int(sw_newest_message(c.e), rise);
+    report_on(&c, rise, "failed");
+    pass_to(&c, c.now + 3600 * SW_SECOND);
+    ok(sw_newest_message(c.e) > rise);
     close_county(&c);
 }
 
@@ -672,5 +703,6 @@ int main(void)
     notify_many(100);
     test_pairs();
     test_departure();
+    test_superseded();
     return done_testing();
 }

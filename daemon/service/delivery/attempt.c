@@ -99,7 +99,7 @@ bool sw_item_may_leave(struct sw_outbox *o, struct sw_item *it, struct sw_outbox
     if (sw_item_expire_if_due(o, it, now.log))
         return false;
     if (o->sink.departure != NULL)
-        departure = o->sink.departure(o->sink.ctx, &it->m, now.log);
+        departure = o->sink.departure(o->sink.ctx, &it->m, it->may_have_arrived, now.log);
     if (departure == SW_DEPART_NEVER) {
         finish(o, it, SW_DELIVERY_SUPERSEDED, SW_STR(""), SW_STR(""));
     } else if (departure == SW_DEPART_LATER) {

@@ -43,7 +43,8 @@ struct sw_outbox_sink {
      * disables polling. */
     sw_sender_polled on_polled;
     /* Decides whether a waiting message may leave at the time `now`. NULL lets all leave. */
-    enum sw_departure (*departure)(void *ctx, const struct sw_message_row *m, sw_time now);
+    enum sw_departure (*departure)(void *ctx, const struct sw_message_row *m, bool may_have_arrived,
+                                   sw_time now);
 };
 
 /* Creates an empty outbox. `http` is borrowed and must outlive it. `gateways` is treated as by

@@ -114,6 +114,7 @@ static void send_again(struct sw_engine *e, struct sw_unconfirmed *u, struct sw_
         if (n != NULL) {
             sw_notice_mark_dirty(e, n);
             n->sent.message = sw_newest_message(e);
+            n->sent.news = n->sent.news == id ? n->sent.message : n->sent.news;
         }
     }
 }
@@ -131,13 +132,6 @@ static sw_time held_until(const struct sw_engine *e, const struct sw_unconfirmed
     return sw_quiet_until(e, &like, e->now);
 }
 
-/* Records that what an undelivered message has carried is owed again. */
-static void owe_again(struct sw_engine *e, const struct sw_unconfirmed *u)
-{
-    if (sw_is_repeated_if_lost(e, u))
-        sw_owed_follow_message(e, u->id, true);
-}
-
 /* Tries the next channel after the current one has failed or timed out. Returns false if no other
  * channel will be tried. */
 static bool fall_back(struct sw_engine *e, struct sw_unconfirmed *u)
@@ -149,7 +143,7 @@ static bool fall_back(struct sw_engine *e, struct sw_unconfirmed *u)
         /* The message is still in the outbox, but its case has moved on or passed to another
          * person, so it is dropped. */
         give_up(e, u, SW_DELIVERY_DROPPED, SW_STR("engine"), SW_STR("发出前个案已有进展或已换人"));
-        owe_again(e, u);
+        sw_owed_follow_message(e, u->id, true);
         return false;
     }
     if (next == NULL || sw_unconfirmed_is_stale(e, u)) {
@@ -200,7 +194,7 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
         /* An erasure has emptied the message. It may have named other families too, so count it as
          * lost: their texts are then sent again. */
         if (!is_with_gateway(e, u))
-            owe_again(e, u);
+            sw_owed_follow_message(e, u->id, true);
         sw_unconfirmed_set(e, u, COURSE_FINISHED, SW_TIME_NEVER);
     } else if (e->ctx.outage || e->notify->restored.holds) {
         sw_unconfirmed_set(e, u, COURSE_UNDER_WAY, held_until(e, u));
@@ -210,7 +204,7 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
             u->status = SW_DELIVERY_UNKNOWN;
             sw_record_delivery_status(e, u->id, sw_str(sw_delivery_status_names[u->status]),
                                       SW_STR("到时没有回执"), SW_STR("engine"));
-            owe_again(e, u);
+            sw_owed_follow_message(e, u->id, true);
         }
         fall_back(e, u);
     }

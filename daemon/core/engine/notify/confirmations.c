@@ -17,6 +17,7 @@ void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
     struct sw_notice *n;
 
+    sw_owed_follow_reply(e, cadre, index);
     if (cadre == SW_NONE || e->rules->sending.confirmations == CONFIRMATIONS_NONE)
         return;
     /* An officer who answers in a colleague's place has no notice yet. */

@@ -100,22 +100,17 @@ static bool is_new(const struct sw_engine *e, const struct report *r)
 
 /* ---- applying a report -------------------------------------------------------------------- */
 
-/* Reports an emergency to the offices if the lost message was for the person who handles it. */
+/* Reports an emergency to the offices if the person who handles it has lost its news. A lost
+ * correction is none, because the alert has either arrived or been reported as lost itself. */
 static void report_emergency(struct sw_engine *e, const struct sw_sent *s)
 {
     const struct sw_case *c = s->index == SW_NONE ? NULL : sw_case_at(e, s->index);
+    const struct sw_notice *n = sw_notice_of_sent(e, s);
 
     if (c != NULL && c->acting != SW_NONE && e->registry.cadre[c->acting].phone == s->phone &&
-        sw_case_is_unanswered(e, c))
+        n != NULL && n->sent.news == s->id && !sw_is_correction(n->kind) &&
+        sw_notice_is_lost(e, n) && sw_case_is_unanswered(e, c))
         sw_emergency_report_unsent(e, c->subject, OBSTACLE_UNDELIVERED);
-}
-
-/* Checks whether a message only corrects earlier ones. Its loss is no emergency, because the alert
- * has either arrived or been reported as lost itself. `u` may be NULL. */
-static bool is_correction(const struct sw_engine *e, const struct sw_unconfirmed *u)
-{
-    return u != NULL &&
-           sw_str_is(sw_intern_text(&e->notify->names, u->kind), sw_notice_kinds[NOTICE_CORRECTED]);
 }
 
 static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
@@ -124,8 +119,6 @@ static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
     const enum sw_delivery_status status = sw_delivery_status_parse(state);
     const struct sw_sent *s = sw_sent_at(e, id, 0);
     const uint32_t phone = s->phone;
-    const bool is_repeated = sw_is_repeated_if_lost(e, sw_unconfirmed_find(e, id));
-    const bool only_corrects = is_correction(e, sw_unconfirmed_find(e, id));
     bool is_last, is_lost;
 
     if (sw_delivery_statuses[status].rank <= s->rank)
@@ -140,11 +133,9 @@ static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
      * result. */
     if (phone != SW_NONE && (is_last || status == SW_DELIVERY_FAILED))
         sw_phone_on_status(e, phone, status, detail.n > 0 ? detail : state);
-    if (!is_repeated)
-        return;
     if (is_lost || status == SW_DELIVERY_SUPERSEDED)
         sw_owed_follow_message(e, id, true);
-    for (uint32_t i = 0; is_lost && !only_corrects && (s = sw_sent_at(e, id, i)) != NULL; i++)
+    for (uint32_t i = 0; is_lost && (s = sw_sent_at(e, id, i)) != NULL; i++)
         report_emergency(e, s);
 }
 

@@ -62,12 +62,13 @@ struct sw_message_row;
 enum sw_departure {
     SW_DEPART_NOW,
     SW_DEPART_LATER, /* it was held up, and the quiet hours have begun */
-    SW_DEPART_NEVER  /* a newer text about one of its cases has gone to the same phone */
+    SW_DEPART_NEVER  /* a newer text has gone, or the receiver has replied or has left */
 };
 
-/* Decides whether the message `m`, which waits in the outbox, may leave at the time `now`. */
+/* Decides whether the message `m`, which waits in the outbox, may leave at the time `now`.
+ * `may_have_arrived` says that the gateway did not answer an earlier attempt. */
 enum sw_departure sw_engine_departure(const struct sw_engine *e, const struct sw_message_row *m,
-                                      sw_time now);
+                                      bool may_have_arrived, sw_time now);
 
 /* Returns the time since which an operator has paused the gateway, or 0 if it is not paused. */
 sw_time sw_engine_paused(const struct sw_engine *e, struct sw_str gateway);

@@ -82,6 +82,8 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
         *key = place_in_handover(e, n);
     if (n == first) /* whatever it has waited for */
         return true;
+    if (sw_quiet_until(e, n, e->now) != 0) /* a red text takes no lesser ones along at night */
+        return false;
     if (sw_is_prompt(first->kind))
         return sw_is_bundled_reminder(e, n) && (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
     return n->index != SW_NONE && n->kind == first->kind &&

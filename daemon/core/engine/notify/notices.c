@@ -259,7 +259,7 @@ static void release_request(struct sw_engine *e, struct sw_notice *n)
     const struct sw_case *c = sw_case_at(e, n->index);
 
     if (n->has_request && sw_case_is_asking(e, c)) {
-        n->has_alert = false;
+        sw_notice_outdate(e, n);
         sw_handover_at(e, e->now);
     } else if (n->has_request && c->closed == SW_DAY_NEVER && n->to == c->acting) {
         sw_case_request_notice(e, n->index, NOTICE_ASK, NOTIFY_CADRE, n->to);
@@ -306,11 +306,14 @@ void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step ste
         n->text = NULL;
         return;
     }
-    release_request(e, n);
     if (step == STEP_SENT) {
         n->sent.knows = (uint8_t)knowledge_after(e, n);
         n->sent.message = sw_newest_message(e);
+        n->sent.news = sw_is_prompt(n->kind) ? n->sent.news : n->sent.message;
+    } else if (!sw_is_prompt(n->kind) && sw_case_is_unanswered(e, sw_case_at(e, n->index))) {
+        sw_handover_at(e, e->now); /* the receiver, or a successor, may now lack a text */
     }
+    release_request(e, n);
     if (step == STEP_SENT && n->sent.knows == KNOWS_NOTHING &&
         sw_case_is_withdrawn(sw_case_at(e, n->index)))
         sw_case_note_withdrawal_sent(e, n->index);
@@ -389,14 +392,6 @@ void sw_notice_allow_answer(struct sw_engine *e, uint32_t cadre, uint32_t index)
     if (!n->answers)
         sw_notice_mark_dirty(e, n);
     n->answers = true;
-}
-
-void sw_notice_note_addressed(struct sw_engine *e, struct sw_notice *n, uint8_t kind)
-{
-    if (n == NULL || sw_is_prompt(kind) || sw_is_correction(kind))
-        return;
-    sw_notice_mark_dirty(e, n);
-    n->has_alert = true;
 }
 
 /* Sets the kind, cause and place of a notice from the request `t`. */
@@ -548,7 +543,7 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
             (sw_is_preliminary(t->kind) && n->sent.knows == KNOWS_ALERT && n->waits != WAIT_STORM);
         if (n->has_request)
             return true;
-        if (n->sent.knows != KNOWS_NOTHING && n->sent.losses == 0 && n->sent.rule == t->rule &&
+        if (n->sent.knows != KNOWS_NOTHING && !sw_notice_is_lost(e, n) && n->sent.rule == t->rule &&
             n->sent.level == sw_notice_level(e, n) && !sw_is_preliminary(t->kind)) {
             n->kind = NOTICE_ALERT;
             cancel_out(e, n, "原因又成立了");
@@ -583,7 +578,6 @@ void sw_notice_queue(struct sw_engine *e, uint32_t to, const struct sw_notice_re
 
     if (e->ctx.backfill || (sw_is_prompt(t->kind) && is_alert_withheld(e, to, t->index)))
         return;
-    sw_notice_note_addressed(e, n, t->kind);
     /* News about a case that had ended means that it was reopened, so the unsent notice of its end
      * is dropped. */
     if (n->kind == NOTICE_ENDED && n->waits != WAIT_FINISHED)

@@ -63,8 +63,11 @@ struct sw_notice_history {
     uint32_t rule;
     uint8_t level;
     uint8_t knows;   /* enum sw_knowledge */
-    uint8_t losses;  /* how many of these messages were lost in a row */
+    uint8_t losses;  /* how many messages with news were lost in a row */
     int64_t message; /* the id of the last message that carried the notice, or 0 */
+    /* the id of the last message with news, which a reminder is not; 0 if there was none, or if the
+     * receiver has missed later news or has a new number */
+    int64_t news;
 };
 
 /* Records the news that one receiver is due to get about one case, and in `sent` what the receiver
@@ -110,9 +113,6 @@ struct sw_notice {
      * daemon was down. It leaves with the person's other such notices when quiet hours allow. */
     bool missed;
     uint8_t replied; /* what a confirmation that is still owed has to say (enum sw_replied) */
-    /* a text about the case's latest alert has reached the receiver's present number, is under way
-     * or waits; see owed.c */
-    bool has_alert;
     /* a request for the case's next step, or a question, waits behind this notice and follows it */
     bool has_request;
 };
@@ -236,6 +236,8 @@ struct sw_sent {
     /* one bit for each SMS segment that was delivered; set only in the first sw_sent of a
      * message */
     uint16_t segments;
+    bool is_answered; /* the receiver has since replied about this case */
+    sw_time lost_at;  /* when the message was lost on its last channel; 0 if it is not lost */
 };
 
 /* A message that is not known to have arrived, and so may have to be sent again. Its cases and its

@@ -9,6 +9,9 @@
 /* The value of sw_notice.next_to for a notice that is not in its receiver's list. */
 #define NOT_LINKED (SW_NONE - 1)
 
+/* A text that leaves within this time still counts as sent when the engine decided on it. */
+#define PROMPT (10 * 60 * SW_SECOND)
+
 /* The message counters and the list of notices of one cadre or chat group. */
 struct sw_receiver {
     sw_time reminded_at; /* when the last reminder text was sent; 0 if there was none */
@@ -177,8 +180,6 @@ void sw_notice_allow_answer(struct sw_engine *e, uint32_t cadre, uint32_t index)
 /* Marks a notice as changed, so that its database row is written when the engine has finished
  * applying the current input. */
 void sw_notice_mark_dirty(struct sw_engine *e, const struct sw_notice *n);
-/* Sets `has_alert` if a notice of this kind brings the receiver up to date. `n` may be NULL. */
-void sw_notice_note_addressed(struct sw_engine *e, struct sw_notice *n, uint8_t kind);
 /* Adds notice `i`, which was just loaded from the store, to the lists of its case and its receiver,
  * and restarts its timer. */
 void sw_notice_loaded(struct sw_engine *e, uint32_t i);
@@ -249,14 +250,21 @@ static inline bool sw_awaits_handover(const struct sw_engine *e, const struct sw
     return c->acting != c->notified && !sw_case_is_asking(e, c);
 }
 
-/* Checks whether the receiver lacks news of a case if the message `u` gets lost. That is not so for
- * a reminder, since the next one comes anyway, or for the response to a reply. `u` is NULL for a
- * message that is no longer tracked, which is taken to have had news. */
-bool sw_is_repeated_if_lost(const struct sw_engine *e, const struct sw_unconfirmed *u);
+/* Checks whether the receiver is now owed a notice of this kind about a case in their charge. If a
+ * lost text is to be repeated later, sets the timer for that. */
+bool sw_is_owed(struct sw_engine *e, uint32_t to, uint32_t index, uint8_t kind);
+/* Checks whether the last message with news for the receiver of `n` was lost. */
+bool sw_notice_is_lost(const struct sw_engine *e, const struct sw_notice *n);
+/* Records that the texts which the receiver of `n` has had no longer give the latest news. */
+void sw_notice_outdate(struct sw_engine *e, struct sw_notice *n);
+/* Records that the cadre has replied about the case, which stops further copies of its texts. */
+void sw_owed_follow_reply(struct sw_engine *e, uint32_t cadre, uint32_t index);
+/* Gives the texts that a phone has lost new attempts, because it works again. */
+void sw_owed_follow_recovery(struct sw_engine *e, uint32_t phone);
 /* Records that a message is lost on its last channel, or else that it needs no repeat. */
 void sw_owed_follow_message(struct sw_engine *e, int64_t id, bool is_lost);
 /* Checks whether the receiver's phone, or this notice, has failed `bad_number_after` times in a
- * row. A lost text is then not repeated, and the next responsible person is notified. */
+ * row. The next responsible person is then notified too. */
 bool sw_notice_is_unreachable(const struct sw_engine *e, const struct sw_notice *n);
 
 /* ---- schedule.c --------------------------------------------------------------------------- */
@@ -279,6 +287,10 @@ bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n);
 /* Checks whether the notice's case is past its deadline. An escalation that was raised after the
  * case's deadline had been paused also counts as overdue. */
 bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n);
+/* Checks whether the notice's receiver is no longer in charge of its case, or is on leave. */
+bool sw_receiver_has_left(const struct sw_engine *e, const struct sw_notice *n);
+/* Checks whether a notice about a case has lost its purpose. */
+bool sw_notice_is_obsolete(const struct sw_engine *e, const struct sw_notice *n);
 /* Drops a delayed notice if it has lost its purpose, and records the reason on its case. Returns
  * true if the notice was dropped. */
 bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n);
@@ -485,8 +497,8 @@ void sw_storm_release_case(struct sw_engine *e, uint32_t index);
 /* Releases a case from its storm before its turn, and adds a step that says `why`. Does nothing if
  * no storm holds the case. */
 void sw_storm_release_early(struct sw_engine *e, uint32_t index, const char *why);
-/* Drops a case's held notices that are obsolete. Returns true if one was its first message. */
-bool sw_storm_drop_obsolete(struct sw_engine *e, uint32_t index);
+/* Drops a case's held notices that are obsolete. */
+void sw_storm_drop_obsolete(struct sw_engine *e, uint32_t index);
 /* Returns the next time of day at which storms drain. */
 sw_time sw_storm_next_morning(const struct sw_engine *e);
 /* Sets the time at which the storm with index `number` drains next. */

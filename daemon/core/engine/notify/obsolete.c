@@ -34,17 +34,14 @@ static bool outlasts_cause(const struct sw_engine *e, const struct sw_notice *n)
            (n->kind == NOTICE_ALERT && !sw_is_area(c->subject) && sw_case_is_unanswered(e, c));
 }
 
-/* Checks whether the notice's receiver is no longer responsible for its case, or has a stand-in who
- * should get this alert. */
-static bool has_left(const struct sw_engine *e, const struct sw_notice *n)
+bool sw_receiver_has_left(const struct sw_engine *e, const struct sw_notice *n)
 {
-    uint32_t stand_in;
+    const struct sw_case *c = sw_case_at(e, n->index);
 
-    if ((n->to & TEAM_BIT) != 0)
-        return false;
-    stand_in = sw_stands_in(e, n->to);
-    return !sw_has_charge(e, sw_case_at(e, n->index), n->to) ||
-           (sw_is_alert(n->kind) && stand_in != n->to && stand_in != SW_NONE);
+    /* A person on leave still gets a correction, since it concerns a text that this person has. */
+    return (n->to & TEAM_BIT) == 0 && n->kind != NOTICE_ENDED && n->kind != NOTICE_WITHDRAWN &&
+           (!sw_has_charge(e, c, n->to) ||
+            (n->kind != NOTICE_CORRECTED && n->to != c->acting && sw_stands_in(e, n->to) != n->to));
 }
 
 bool sw_notice_has_newer_case(const struct sw_engine *e, const struct sw_notice *n)
@@ -66,12 +63,12 @@ static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_not
 
     if (n->kind == NOTICE_WITHDRAWN)
         return sw_str(sw_notice_has_newer_case(e, n) ? "发送前又有了新的个案，不再发送" : "");
-    if (!n->waited)
+    /* A notice that was never delayed can still have waited through an outage. */
+    if (!n->waited && (e->now - n->since < PROMPT || !sw_receiver_has_left(e, n)))
         return SW_STR("");
     if (sw_open_case(e, subject) != n->index)
         return SW_STR("发送前个案已结束，不再发送");
-    if (n->kind == NOTICE_QUESTION &&
-        (!sw_has_charge(e, sw_case_at(e, n->index), n->to) || sw_stands_in(e, n->to) != n->to))
+    if (n->kind == NOTICE_QUESTION && sw_receiver_has_left(e, n))
         return SW_STR("发送前已换人或不在岗，不再问他");
     if (n->kind == NOTICE_QUESTION)
         return sw_case_is_asking(e, sw_case_at(e, n->index)) ||
@@ -89,9 +86,14 @@ static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_not
         return SW_STR("发送前已有人办理，不再催");
     if (reports_causes(n->kind) && !sw_has_causes(e, subject) && !outlasts_cause(e, n))
         return SW_STR("发送前原因已消失，不再发送");
-    if (has_left(e, n))
+    if (sw_receiver_has_left(e, n))
         return SW_STR("发送前已换人负责，不再发给原来的人");
     return SW_STR("");
+}
+
+bool sw_notice_is_obsolete(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return why_unwanted(e, n).n > 0;
 }
 
 bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
@@ -105,10 +107,8 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
         /* The case records this cadre as notified. Undo that, since the notice is dropped. */
         sw_case_note_informed(e, n->index, SW_NONE);
     sw_notice_finish(e, n, STEP_NOT_SENT, why);
-    if ((reports_causes(n->kind) || n->kind == NOTICE_CORRECTED) && has_left(e, n)) {
-        n->has_alert = false;
-        sw_handover_at(e, e->now);
-    }
+    if (!sw_is_prompt(n->kind) && sw_receiver_has_left(e, n))
+        sw_notice_outdate(e, n);
     if (n->kind != NOTICE_ADVISORY)
         sw_case_pass_over(e, n->index, n->to);
     return true;

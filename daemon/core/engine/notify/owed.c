@@ -6,7 +6,6 @@
  * a timer, which compares all open cases with their notices. An import of three hundred changes of
  * staff therefore gives each newcomer one text. What is owed is worded when it leaves, and obeys
  * quiet hours like any other notice. */
-#include "base/word_list.h"
 #include "core/engine/notify/notify_internal.h"
 #include <stdlib.h>
 
@@ -14,7 +13,69 @@
  * cadre gets this many of them a day, the most urgent first. */
 enum { NEW_A_DAY = 4 };
 
-#define REPEAT_DELAY (10 * 60 * SW_SECOND)
+/* The minutes after which a text is sent again, by the number of times that it was lost. */
+static const int repeat_minutes[] = {0, 10, 60, 360};
+
+/* ---- the comparison ----------------------------------------------------------------------- */
+
+/* Returns the entry of the message `id` for the case of `n`, or NULL if it has none any more. */
+static struct sw_sent *sent_about(const struct sw_engine *e, const struct sw_notice *n, int64_t id)
+{
+    struct sw_sent *s;
+    uint32_t i = 0;
+
+    while ((s = sw_sent_of(e, id, i)) != NULL && s->index != n->index)
+        i++;
+    return s;
+}
+
+bool sw_notice_is_lost(const struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_sent *s = sent_about(e, n, n->sent.news);
+
+    if (s == NULL)
+        return n->sent.losses > 0;
+    /* A reply cannot stand for a lost rise or further cause, since it may answer the first alert.
+     */
+    return s->lost_at != 0 &&
+           (!s->is_answered || n->kind == NOTICE_RISE || n->kind == NOTICE_CAUSE);
+}
+
+/* Returns the time from which the receiver of `n` is owed a text. That is SW_TIME_NEVER if the
+ * latest news waits, is under way, has arrived or has had all its attempts. */
+static sw_time owed_from(const struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_sent *s = sent_about(e, n, n->sent.news);
+
+    if ((n->waits != WAIT_FINISHED && !sw_is_prompt(n->kind)) ||
+        (n->sent.news != 0 && !sw_notice_is_lost(e, n)) ||
+        n->sent.losses >= SW_COUNTOF(repeat_minutes))
+        return SW_TIME_NEVER;
+    return s == NULL ? 0 : s->lost_at + (sw_time)repeat_minutes[n->sent.losses] * 60 * SW_SECOND;
+}
+
+bool sw_is_owed(struct sw_engine *e, uint32_t to, uint32_t index, uint8_t kind)
+{
+    const struct sw_notice wanted = {.to = to, .index = index, .kind = kind, .waited = true};
+    const struct sw_notice *at = e->notify->notices.at;
+    sw_time from = 0;
+
+    /* One person may have several records. Any of their texts counts, except for a question. */
+    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
+        const bool counts =
+            at[i].to == to ||
+            (((at[i].to | to) & TEAM_BIT) == 0 && sw_is_same_person(e, at[i].to, to) &&
+             kind != NOTICE_QUESTION && at[i].kind != NOTICE_QUESTION);
+
+        if (counts && owed_from(e, &at[i]) > from)
+            from = owed_from(e, &at[i]);
+    }
+    if (from > e->now)
+        sw_handover_at(e, from);
+    return from <= e->now && !sw_notice_is_obsolete(e, &wanted);
+}
+
+/* ---- queueing what is owed ---------------------------------------------------------------- */
 
 /* Queues the texts that the case's people are owed, other than a hand-over. */
 static void queue_for_case(struct sw_engine *e, uint32_t index)
@@ -30,7 +91,7 @@ static void queue_for_case(struct sw_engine *e, uint32_t index)
     }
     if (sw_case_is_unanswered(e, c))
         sw_notify_owed(e, index, sw_case_is_asking(e, c) ? NOTICE_ADVISORY : NOTICE_ALERT, SW_NONE);
-    else if (n != NULL && n->sent.losses > 0 && (asks || c->verdict_by != c->acting))
+    else if (n != NULL && sw_notice_is_lost(e, n) && (asks || c->verdict_by != c->acting))
         sw_notify_owed(e, index, asks ? NOTICE_ASK : NOTICE_HANDOVER, c->acting);
 }
 
@@ -99,55 +160,89 @@ void sw_people_fire(struct sw_engine *e, uint32_t task)
     }
 }
 
-/* ---- texts that have not arrived ---------------------------------------------------------- */
+/* ---- what becomes of the texts ------------------------------------------------------------ */
 
 bool sw_notice_is_unreachable(const struct sw_engine *e, const struct sw_notice *n)
 {
     return n->sent.losses >= e->rules->routing.bad_number_after ||
+           n->sent.losses >= SW_COUNTOF(repeat_minutes) ||
            ((n->to & TEAM_BIT) == 0 && sw_phone_is_bad(e, n->to));
 }
 
-static void note_loss(struct sw_engine *e, struct sw_notice *n, int64_t id)
+void sw_notice_outdate(struct sw_engine *e, struct sw_notice *n)
 {
+    sw_notice_mark_dirty(e, n);
+    n->sent.news = 0;
+    n->sent.losses = 0;
+}
+
+static void note_loss(struct sw_engine *e, struct sw_notice *n)
+{
+    sw_time again;
+
+    sw_notice_mark_dirty(e, n);
     if (n->sent.losses < UINT8_MAX)
         n->sent.losses++;
-    n->has_alert = n->waits != WAIT_FINISHED && !sw_is_prompt(n->kind);
-    sw_handover_at(e, e->now + REPEAT_DELAY);
-    if (n->sent.message != id || n->waits != WAIT_FINISHED)
+    again = owed_from(e, n);
+    sw_handover_at(e, sw_notice_is_unreachable(e, n) ? e->now : again);
+    if (n->waits != WAIT_FINISHED)
         return;
-    if (sw_notice_is_unreachable(e, n)) {
+    if (sw_notice_is_unreachable(e, n))
         sw_case_pass_over(e, n->index, n->to);
-    } else if (n->kind == NOTICE_WITHDRAWN || n->kind == NOTICE_ENDED) {
+    if (again != SW_TIME_NEVER && (n->kind == NOTICE_WITHDRAWN || n->kind == NOTICE_ENDED)) {
         n->sent.knows = KNOWS_ALERT; /* the reader still takes the case to be open */
-        n->has_alert = n->kind == NOTICE_ENDED;
         sw_ending_queue(e, n);
+        if (n->waits != WAIT_FINISHED)
+            sw_notice_wait(e, n, WAIT_GROUP, again, SW_STR(""));
     }
 }
 
-bool sw_is_repeated_if_lost(const struct sw_engine *e, const struct sw_unconfirmed *u)
+/* Gives a lost text its repeats anew. */
+static void renew_attempts(struct sw_engine *e, struct sw_notice *n)
 {
-    static const char *const dispensable[] = {"remind",       "escalate", "overdue",
-                                              "confirmation", "clarify",  NULL};
-
-    return u == NULL || !sw_word_is_among(sw_intern_text(&e->notify->names, u->kind), dispensable);
+    if (n->index == SW_NONE || n->sent.losses == 0)
+        return;
+    sw_notice_mark_dirty(e, n);
+    n->sent.losses = sw_notice_is_lost(e, n) ? 1 : 0;
+    sw_handover_at(e, e->now);
 }
 
 void sw_owed_follow_message(struct sw_engine *e, int64_t id, bool is_lost)
 {
-    const struct sw_sent *s;
+    struct sw_sent *s;
 
-    for (uint32_t i = 0; (s = sw_sent_at(e, id, i)) != NULL; i++) {
+    for (uint32_t i = 0; (s = sw_sent_of(e, id, i)) != NULL; i++) {
         struct sw_notice *n = sw_notice_of_sent(e, s);
 
-        if (n == NULL || (!is_lost && n->sent.losses == 0))
-            continue;
-        sw_notice_mark_dirty(e, n);
-        if (is_lost) {
-            note_loss(e, n, id);
-        } else {
-            n->sent.losses = 0;
-            n->has_alert |= n->sent.message == id;
+        sw_mark_dirty(e, TABLE_SENT, (uint64_t)id);
+        s->lost_at = is_lost ? e->now : 0;
+        if (n != NULL && !is_lost)
+            renew_attempts(e, n);
+        else if (n != NULL && n->sent.news == id && sw_notice_is_lost(e, n))
+            note_loss(e, n);
+    }
+}
+
+void sw_owed_follow_reply(struct sw_engine *e, uint32_t cadre, uint32_t index)
+{
+    const struct sw_notice *n = sw_notice_of(e, cadre, index);
+
+    for (int i = 0; i < 2 && n != NULL; i++) {
+        struct sw_sent *s = sent_about(e, n, i == 0 ? n->sent.news : n->sent.message);
+
+        if (s != NULL) {
+            sw_mark_dirty(e, TABLE_SENT, (uint64_t)s->id);
+            s->is_answered = true;
         }
+    }
+}
+
+void sw_owed_follow_recovery(struct sw_engine *e, uint32_t phone)
+{
+    for (uint32_t cadre = sw_number_cadre(e, phone); cadre != SW_NONE;
+         cadre = e->registry.cadre[cadre].next_same_phone) {
+        for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = sw_notice_get(e, i)->next_to)
+            renew_attempts(e, &e->notify->notices.at[i]);
     }
 }
 
@@ -159,13 +254,10 @@ void sw_notify_new_phone(struct sw_engine *e, uint32_t cadre, uint32_t old_phone
         struct sw_notice *n = &e->notify->notices.at[i];
         const struct sw_case *c = n->index == SW_NONE ? NULL : sw_case_at(e, n->index);
 
-        if (c == NULL || sw_open_case(e, c->subject) != n->index ||
-            (n->waits != WAIT_FINISHED && !sw_is_prompt(n->kind)))
+        if (c == NULL || sw_open_case(e, c->subject) != n->index)
             continue;
-        sw_notice_mark_dirty(e, n);
-        n->has_alert = false;
-        n->sent.losses = 0;
-        if (c->notified == cadre)
+        sw_notice_outdate(e, n);
+        if (c->notified == cadre && owed_from(e, n) == 0)
             sw_case_note_informed(e, n->index, SW_NONE);
         sw_handover_at(e, e->now);
     }

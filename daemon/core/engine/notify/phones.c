@@ -70,7 +70,7 @@ bool sw_phone_is_bad(const struct sw_engine *e, uint32_t cadre)
 static void clear_failures(struct sw_engine *e, struct sw_phone *p)
 {
     if (sw_number_is_bad(e, p))
-        sw_handover_at(e, e->now);
+        sw_owed_follow_recovery(e, p->phone);
     *p = (struct sw_phone){
         .phone = p->phone, .delivered = p->delivered, .answered = p->answered, .reached = true};
 }

@@ -18,7 +18,8 @@ struct fanout {
      * of its number in the register's string table, and a chat group as TEAM_BIT | the team's
      * index. */
     uint32_t notified[RECEIVERS_MAX];
-    size_t n;
+    uint32_t queued[RECEIVERS_MAX]; /* the cadres and chat groups whose notices have the news */
+    size_t n, n_queued;
     bool only_owed; /* leave out those who have a text of the latest alert */
 };
 
@@ -42,10 +43,8 @@ static bool is_new(struct fanout *t, uint32_t receiver)
 static bool is_skipped(const struct fanout *t, uint32_t to)
 {
     const struct sw_case *c = sw_case_at(t->e, t->is.index);
-    const struct sw_notice *n = sw_notice_of(t->e, to, t->is.index);
 
-    return t->only_owed && ((n != NULL && (n->has_alert || (n->sent.losses > 0 &&
-                                                            sw_notice_is_unreachable(t->e, n)))) ||
+    return t->only_owed && (!sw_is_owed(t->e, to, t->is.index, t->is.kind) ||
                             (to == c->acting && sw_awaits_handover(t->e, c)));
 }
 
@@ -56,10 +55,14 @@ static void queue(struct fanout *t, uint32_t to)
     struct sw_notice *n;
 
     sw_notice_queue(t->e, to, &t->is);
-    if (!t->only_owed)
-        return;
+    if (t->n_queued < RECEIVERS_MAX)
+        t->queued[t->n_queued++] = to;
     n = sw_notice_of(t->e, to, t->is.index);
     sw_notice_mark_dirty(t->e, n);
+    if (!t->only_owed) {
+        n->sent.losses = sw_is_alert(t->is.kind) ? 0 : n->sent.losses; /* news has all attempts */
+        return;
+    }
     n->passed_guard = true;
     n->missed = sw_is_preliminary(n->kind) && sw_is_past_digest(t->e);
 }
@@ -167,8 +170,6 @@ static void notify_cadre(struct fanout *t, uint32_t cadre)
             sw_notice_allow_answer(t->e, cadre, t->is.index);
         if (is_new(t, t->e->registry.cadre[cadre].phone))
             queue(t, cadre);
-        else if (!t->e->ctx.backfill) /* the text reaches this phone under another cadre's name */
-            sw_notice_note_addressed(t->e, sw_notice_of(t->e, cadre, t->is.index), t->is.kind);
     }
     n = sw_notice_of(t->e, cadre, t->is.index);
     if (asks && !t->e->ctx.backfill && n != NULL && sw_notice_is_unreachable(t->e, n))
@@ -254,17 +255,18 @@ static bool is_for_owner_alone(const struct sw_engine *e, uint32_t subject)
     return any;
 }
 
-/* Notes that nobody has the alert that is about to be queued for the case. An unsent withdrawal
- * keeps its count of losses, which decides whether the alert may cancel out with it. */
-static void begin_alert(struct sw_engine *e, const struct sw_case *c)
+/* Outdates the texts of those whom a new alert has passed by. */
+static void outdate_others(const struct fanout *t)
 {
-    struct sw_notice *at = e->notify->notices.at;
+    struct sw_notice *at = t->e->notify->notices.at;
 
-    for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
-        sw_notice_mark_dirty(e, &at[i]);
-        at[i].has_alert = false;
-        if (at[i].kind != NOTICE_WITHDRAWN || at[i].waits == WAIT_FINISHED)
-            at[i].sent.losses = 0;
+    for (uint32_t i = sw_case_at(t->e, t->is.index)->notices; i != SW_NONE; i = at[i].next) {
+        size_t k = 0;
+
+        while (k < t->n_queued && t->queued[k] != at[i].to)
+            k++;
+        if (k == t->n_queued)
+            sw_notice_outdate(t->e, &at[i]);
     }
 }
 
@@ -290,9 +292,8 @@ static void notify_route(struct fanout *t)
     struct sw_engine *e = t->e;
     const uint32_t index = t->is.index;
     const struct sw_case *c = sw_case_at(e, index);
+    const bool is_alert = sw_is_alert(t->is.kind) && !sw_is_preliminary(t->is.kind);
 
-    if (sw_is_alert(t->is.kind))
-        begin_alert(e, c);
     sw_case_choose_route(e, index);
     sw_assign_owner(e, index);
     if (e->ctx.backfill && c->owner != SW_NONE)
@@ -309,6 +310,8 @@ static void notify_route(struct fanout *t)
         for (uint8_t i = 0; i < of_level->n; i++)
             notify_role(t, of_level->role[i]);
     }
+    if (is_alert)
+        outdate_others(t);
 }
 
 void sw_notify_owed(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, uint32_t cadre)
@@ -376,12 +379,10 @@ static void notify_again(struct fanout *t)
             continue;
         if (is_still_asking && e->notify->notices.at[i].kind == NOTICE_ADVISORY)
             continue;
-        if ((to & TEAM_BIT) == 0 && !sw_has_charge(e, sw_case_at(e, t->is.index), to)) {
-            sw_notice_mark_dirty(e, &e->notify->notices.at[i]);
-            e->notify->notices.at[i].has_alert = false;
-        } else if ((to & TEAM_BIT) != 0 || is_new(t, e->registry.cadre[to].phone)) {
+        if ((to & TEAM_BIT) == 0 && !sw_has_charge(e, sw_case_at(e, t->is.index), to))
+            sw_notice_outdate(e, &e->notify->notices.at[i]);
+        else if ((to & TEAM_BIT) != 0 || is_new(t, e->registry.cadre[to].phone))
             sw_notice_queue(e, to, &t->is);
-        }
     }
 }
 

@@ -39,7 +39,7 @@ static const struct sw_member notice_columns[] = {
     NOTICE("passed_guard", passed_guard, IS_INT),
     NOTICE("message", sent.message, IS_ORDER),
     NOTICE("losses", sent.losses, IS_INT),
-    NOTICE("has_alert", has_alert, IS_INT),
+    NOTICE("news_message", sent.news, IS_ORDER),
     NOTICE("has_request", has_request, IS_INT),
 };
 
@@ -72,10 +72,16 @@ const struct sw_persisted_table sw_notice_table = {
 
 #define SENT(name, m, is_) COLUMN(name, struct sw_sent, m, is_)
 static const struct sw_member sent_columns[] = {
-    SENT("message", id, IS_ORDER),      WHICH("n", IS_INT),
-    SENT("number", index, IS_CASE),     SENT("phone", phone, IS_TEXT | IN_CLEAR),
-    SENT("day", day, IS_DAY),           SENT("rank", rank, IS_INT),
-    SENT("segments", segments, IS_INT), SENT("needs_number", needs_number, IS_INT),
+    SENT("message", id, IS_ORDER),
+    WHICH("n", IS_INT),
+    SENT("number", index, IS_CASE),
+    SENT("phone", phone, IS_TEXT | IN_CLEAR),
+    SENT("day", day, IS_DAY),
+    SENT("rank", rank, IS_INT),
+    SENT("segments", segments, IS_INT),
+    SENT("needs_number", needs_number, IS_INT),
+    SENT("is_answered", is_answered, IS_INT),
+    SENT("lost_at", lost_at, IS_TIME),
 };
 
 void sw_persist_sent(struct sw_engine *e, uint32_t i, bool deleted)

@@ -252,6 +252,17 @@ static void release_red_cases(struct sw_engine *e)
     }
 }
 
+/* Reschedules the notices whose quiet hours have been shortened by new rules. */
+static void follow_quiet_hours(struct sw_engine *e)
+{
+    struct sw_notice *at = e->notify->notices.at;
+
+    for (uint32_t i = 0; i < e->notify->notices.n; i++) {
+        if (at[i].waits == WAIT_QUIET && sw_quiet_until(e, &at[i], e->now) < at[i].until)
+            sw_notice_renew(e, &at[i]);
+    }
+}
+
 bool sw_notices_flush(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
@@ -261,8 +272,10 @@ bool sw_notices_flush(struct sw_engine *e)
     release_red_cases(e);
     if (e->ctx.outage)
         return true;
-    if (m->recheck && sw_engine_due(e) > e->today)
+    if (m->recheck && sw_engine_due(e) > e->today) {
         sw_storm_recheck(e);
+        follow_quiet_hours(e);
+    }
     sw_tasks_guard(e);
     if (is_any_ready(e)) {
         sw_notices_sort_new(e);

@@ -460,8 +460,7 @@ static void recheck_case(struct sw_engine *e, uint32_t index)
 {
     if (sw_skips_storms(e, index))
         sw_storm_release_early(e, index, "紧急情况");
-    if (sw_storm_drop_obsolete(e, index) && !sw_is_held(e, index))
-        sw_handover_at(e, e->now); /* the receivers may have left, so notify their successors */
+    sw_storm_drop_obsolete(e, index);
 }
 
 void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n)

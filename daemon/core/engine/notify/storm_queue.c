@@ -254,16 +254,14 @@ static void release_answered(struct sw_engine *e, uint32_t index)
     sw_storm_release_case(e, index);
 }
 
-bool sw_storm_drop_obsolete(struct sw_engine *e, uint32_t index)
+void sw_storm_drop_obsolete(struct sw_engine *e, uint32_t index)
 {
     struct sw_notice *at = e->notify->notices.at;
-    bool was_first = false;
 
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits == WAIT_STORM && sw_notice_drop_if_obsolete(e, &at[i]))
-            was_first = was_first || sw_is_first(at[i].kind);
+        if (at[i].waits == WAIT_STORM)
+            sw_notice_drop_if_obsolete(e, &at[i]);
     }
-    return was_first;
 }
 
 /* Checks whether a request for the case's next step waits behind a notice that a storm holds. */

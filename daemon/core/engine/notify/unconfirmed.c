@@ -11,8 +11,6 @@
 /* How long a delivery report can take: up to three days in the outbox, and 72 hours of retries by
  * the carrier. */
 enum { REPORT_WAIT_DAYS = 6 };
-/* A message that leaves within this time still counts as sent when the engine decided on it. */
-#define PROMPT (10 * 60 * SW_SECOND)
 
 static struct sw_unconfirmed *entry_of(const struct sw_engine *e, int64_t id)
 {
@@ -80,17 +78,39 @@ static bool is_overtaken(const struct sw_engine *e, int64_t id, bool must_have_l
     return false;
 }
 
+/* Checks whether the receiver has replied to the message `id`, or has left one of its cases while
+ * it was held up. The other cases of a list are owed again, but a reminder would not be, so that
+ * one leaves as long as any of its cases needs it. */
+static bool is_needless(const struct sw_engine *e, int64_t id, bool may_have_arrived, bool is_late)
+{
+    const struct sw_sent *s;
+    uint32_t needless = 0;
+    uint32_t i = 0;
+
+    for (; (s = sw_sent_at(e, id, i)) != NULL; i++) {
+        const struct sw_notice *n = sw_notice_of_sent(e, s);
+        const bool has_left = is_late && n != NULL && sw_receiver_has_left(e, n);
+
+        if ((may_have_arrived && s->is_answered) || (has_left && n->sent.news == id))
+            return true;
+        needless += has_left;
+    }
+    return needless == i;
+}
+
 enum sw_departure sw_engine_departure(const struct sw_engine *e, const struct sw_message_row *m,
-                                      sw_time now)
+                                      bool may_have_arrived, sw_time now)
 {
     const struct sw_sent *s = sw_sent_at(e, sw_sent_id(m->id), 0);
     const struct sw_notice *n = s == NULL ? NULL : sw_notice_of_sent(e, s);
     const struct sw_notice any = {.index = SW_NONE, .place = SW_NONE};
+    const bool is_late = now - m->created >= PROMPT;
 
-    if (s != NULL && is_overtaken(e, s->id, true))
+    if (s != NULL &&
+        (is_overtaken(e, s->id, true) || is_needless(e, s->id, may_have_arrived, is_late)))
         return SW_DEPART_NEVER;
     /* A webhook that carries no notice goes to a program, which needs no sleep. */
-    if (m->rank == SW_RANK_URGENT || now - m->created < PROMPT || (n == NULL && m->to.n == 0))
+    if (m->rank == SW_RANK_URGENT || !is_late || (n == NULL && m->to.n == 0))
         return SW_DEPART_NOW;
     return sw_quiet_until(e, n != NULL ? n : &any, now) != 0 ? SW_DEPART_LATER : SW_DEPART_NOW;
 }
@@ -115,7 +135,7 @@ bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfir
 
         /* A text about the end of a case is out of date once the case has reopened. */
         if (stage <= u->stage && (stage == CASE_ENDED) == (u->stage == CASE_ENDED) &&
-            (s->phone == SW_NONE || is_in_charge(e, s)))
+            !s->is_answered && (s->phone == SW_NONE || is_in_charge(e, s)))
             return false;
     }
     return true;

@@ -481,11 +481,11 @@ CREATE TABLE notice (
     missed      INTEGER, -- flag: it fell due during an outage
     knows       INTEGER, -- what the receiver has heard: 0 nothing, 1 only a question, 2 an alert
     replied     INTEGER, -- what the confirmation that the receiver is owed has to say; 0 if none
-    has_alert   INTEGER, -- flag: the receiver got the latest alert, or is due to get it
     has_request INTEGER, -- flag: a request for a step follows this notice
     passed_guard INTEGER, -- flag: the storm guard has seen this news
     message     INTEGER, -- the last message that carried it, or 0
-    losses      INTEGER, -- how many of its messages were lost in a row
+    news_message INTEGER, -- the last message that gave the receiver the latest news, or 0
+    losses      INTEGER, -- how many of its messages with news were lost in a row
     PRIMARY KEY (id)
 ) STRICT, WITHOUT ROWID;
 
@@ -571,6 +571,8 @@ CREATE TABLE sent (
     rank     INTEGER,          -- how far its delivery status has advanced; 0 if not yet sent
     segments INTEGER,          -- bit set of the SMS segments that have arrived
     needs_number INTEGER,      -- flag: a reply to it must say which case it means
+    is_answered INTEGER,       -- flag: the receiver has since replied about this case
+    lost_at  INTEGER,          -- when it was lost on its last channel; 0 if it is not lost
     PRIMARY KEY (message, n)
 ) STRICT, WITHOUT ROWID;
 
