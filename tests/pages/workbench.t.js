@@ -115,13 +115,13 @@ await test("one case: its story, an answer, every rule's verdict, the paper", as
   await inspect(page, 'case');
   await tap(page, '信息有误');
   await tap(page, '记下这次走访');
-  await sees(page, '已办结：无风险');
+  await sees(page, '已办结：信息有误');
   await page.getByLabel('研判依据').check();
   await sees(page.locator('pre'), 'H1000');
   await page.getByLabel('完整台账和存证').check();
   await sees(page.locator('pre'), '信息有误');
   await open(`cases?area=${TOWN}&stage=closed`);
-  await sees(row(numbers[0]), '无风险');
+  await sees(row(numbers[0]), '信息有误');
 });
 
 await test('a town sees its own, and gives a household a cadre', async () => {

@@ -205,8 +205,9 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
     else if (m != NULL && c->kind != CASE_ROUTINE)
         return SW_FILL(e, TEXT_HELP, {"which", sw_which_cases(e, &index, 1)}, {"until", step.what},
                        {"measure", m->label}, {"how", m->how});
-    else if (step.form == TEXT_VISIT1)
-        next = sw_arena_printf(&e->arena, "请%.*s入户再答复", SW_STR_ARG(step.what));
+    else if (step.form == TEXT_VISIT1 || step.form == TEXT_VILLAGE)
+        next = sw_arena_printf(&e->arena, "请%.*s%s再答复", SW_STR_ARG(step.what),
+                               step.form == TEXT_VISIT1 ? "入户" : "了解");
     else if (step.form == TEXT_NEXT_STEP && !sw_case_runs_on(e, c) && !has_denied_new_alert(e, c))
         return sw_entry_text(e, &step);
     return receipt(e, cadre, &index, 1, next);

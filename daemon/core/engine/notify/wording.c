@@ -352,6 +352,7 @@ static const char *correction_words(const struct sw_case *c)
 static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
     const char *level = PHRASE("%.*s", SW_STR_ARG(sw_shown_level_label(e, level_of(c, n)))).p;
     const int needy = c->verdict_by == SW_NONE ? (int)sw_vote_count(c, VOTE_NEEDY) : 0;
     const char *left =
@@ -373,7 +374,8 @@ static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
     case NOTICE_COPY: return PHRASE("抄送（%s）", level);
     case NOTICE_HANDOVER: return PHRASE("转您负责（%s）", level);
     case NOTICE_ASK:
-        return c->verdict_by == SW_NONE || e->rules->workflow->state[c->state].asks
+        return c->need_at < n->since || c->verdict_by == SW_NONE || st->asks ||
+                       st->procedure != PROCEDURE_NONE
                    ? SW_STR("待办")
                    : PHRASE("%.*s答需帮扶", SW_STR_ARG(sw_receiver_name(e, c->verdict_by)));
     default:
