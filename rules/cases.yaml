@@ -70,8 +70,8 @@ states:
   closed: {label: 已办结, end: true} # 办结的状态只有这一个，名字不能改
 
 # 结果是 wrong_record 的，触发预警的那几条记录不再算数
-outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, wrong_record: 信息有误, cleared: 风险消除, merged: 并户,
-  withdrawn: 预警撤销, eased: 补录期间消除, copes: 家里扛得住, over: 已自行消除, named: 已指出户,
+outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 无风险, wrong_record: 信息有误, cleared: 风险消除,
+  merged: 并户, withdrawn: 预警撤销, eased: 补录期间消除, copes: 家里扛得住, over: 已自行消除, named: 已指出户,
   moved_away: 已迁往外县, off_roll: 不再监测}
 
 # 手机回复的数字。helped 不用写进 moves：先照 needs_help 办，写了措施的再照 measure 办
@@ -97,8 +97,8 @@ phrases:
   disagreed: [不同意, 不稳定]
   who: [是谁, 谁家, 哪家, 哪户, 是哪家, 是哪户]
   unsure: [不清楚, 不太清楚, 说不准, 不知道]
-  polite: [您好, 你好, 领导好, 编号, 回复, 答复, 回, 答, 选, 是, 加, 和, 还有, 都, 都是, 全部, 属实, 情况属实, 经核实, 已核实,
-           已入户, 已入户核实, 已走访, 去过了, 看过了, 继续关注, 持续关注, 办了, 已办, 已办理, 已落实, 已到账]
+  polite: [您好, 你好, 领导好, 编号, 回复, 答复, 回, 答, 选, 是, 加, 和, 还有, 都, 都是, 全部, 属实, 情况属实,
+           经核实, 已核实, 已入户, 已入户核实, 已走访, 去过了, 看过了, 继续关注, 持续关注, 办了, 已办, 已办理, 已落实, 已到账]
   # 下面两行在句子里找，只会多请人看一眼，从不算答复。
   #   hardship 可能是求助  elsewhere 可能在反映别的户
   hardship: [困难, 难处, 求助, 求救, 救命, 救济, 申请救助, 申请低保, 想申请, 要救助, 需救助, 要帮, 请帮, 求帮, 帮帮,
