@@ -299,11 +299,11 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
     sw_before_change(e, SW_NONE);
     if (e->ctx.replaying && (h->flags & IS_DECISION) != 0)
         return record_id(e, &env);
-    if (h->apply == sw_case_act_apply)
-        sw_exchange_forget_reply(e, e->ctx.author.cadre);
     visited = sw_finding_before_facts(e, &env);
     verdict = (h->flags & IS_ONCE) == IS_ONCE ? apply_once(e, h, &env) : h->apply(e, &env);
     sw_finding_after_facts(e, visited);
+    if (h->apply == sw_case_act_apply && verdict == SW_VERDICT_ACCEPTED)
+        sw_exchange_forget_reply(e, e->ctx.author.cadre);
     return verdict;
 }
 
