@@ -512,7 +512,6 @@ static enum sw_code try_open_service(struct daemon *d, struct sw_err *err)
         .snapshot = d->config->snapshot,
         .marks = d->config->marks,
         .crashes = d->config->crashes,
-        .database_file = d->config->database_file,
         .key_file = d->config->key_file,
         .hooks = {d, now, on_claim, on_message, on_changed, on_published, on_fatal},
         .machine = this_machine(d),

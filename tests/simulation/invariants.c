@@ -108,7 +108,6 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_SERIOUS_STAYS] =
         "no input but a person's act closes a serious case or makes its visit due later",
     [INV_STILL_OWED] = "what was owed stays owed, no later, by somebody who was notified",
-    [INV_SALVAGE] = "a restore keeps applications, calls for help and objections",
     [INV_NOTICE_CONFIRMED] = "a restored notice ends only after a person has confirmed it",
     [INV_RISES] = "a backtest reproduces the rises of levels",
     [INV_CURVE] = "a curve agrees with the backtest at today's value",

@@ -244,8 +244,6 @@ static void play(uint64_t seed, const char *script, struct result *result)
     free(r.checker.cases.at);
     free(r.checker.storms.at);
     free(r.checker.progress.at);
-    free(r.checker.restore.waiting.at);
-    free(r.checker.restore.objected.at);
     free(r.checker.restore.unconfirmed.at);
     free(r.checker.lived.rises.at);
     sw_ruleset_free(r.checker.lived.rules);

@@ -118,7 +118,6 @@ enum invariant {
     INV_CONFIRMED_PHONE,
     INV_APPLICATION_ALONE,
     INV_NUMBERS,
-    INV_SALVAGE,
     INV_STILL_OWED,
     INV_SERIOUS_STAYS,
     INV_NOTICE_CONFIRMED,
@@ -221,8 +220,6 @@ struct waits {
 /* What a restore must account for, as of the last check. */
 struct before_restore {
     struct sw_numbers next;
-    SW_ROWS(uint64_t) waiting;  /* hashes of the waiting applications, calls and objections */
-    SW_ROWS(uint32_t) objected; /* numbers of the cases in which an objection is being examined */
     SW_ROWS(uint32_t) unconfirmed; /* numbers of the cases that were restored during their notice */
 };
 
@@ -481,7 +478,7 @@ bool is_time_stopped(const struct play *p);
 
 /* ---- restores.c --------------------------------------------------------------------------- */
 
-/* Checks that a restore has reused no number, forgotten nobody, and let no notice run out. */
+/* Checks that a restore has reused no number, and let no notice run out. */
 void check_restores(struct checker *c, const struct sw_engine *e, const char *line);
 
 /* ---- backtest.c --------------------------------------------------------------------------- */

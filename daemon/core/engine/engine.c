@@ -89,7 +89,6 @@ static enum sw_verdict (*const apply[SW_INPUTS])(struct sw_engine *e, const stru
     [SW_IN_UPGRADE] = sw_upgrade_apply,
     [SW_IN_FEED_STATE] = sw_feed_state_apply,
     [SW_IN_BATCH] = sw_deferral_apply,
-    [SW_IN_SALVAGED] = sw_salvaged_apply,
     [SW_IN_SET_ASIDE] = sw_set_aside_apply,
     [SW_IN_EMERGENCY] = sw_emergency_apply,
 };

@@ -23,8 +23,7 @@ bool sw_flush_cases(struct sw_engine *e)
 void sw_flush_input(struct sw_engine *e, enum sw_input_kind kind)
 {
     /* These inputs begin a start, and the next may have to set a waiting notice aside. */
-    if (kind == SW_IN_SET_ASIDE || kind == SW_IN_SALVAGED ||
-        (kind == SW_IN_RESTORED && sw_engine_restored(e).holds))
+    if (kind == SW_IN_SET_ASIDE || (kind == SW_IN_RESTORED && sw_engine_restored(e).holds))
         return;
     if (kind != SW_IN_DELIVERY_REPORT || !sw_notices_are_queued(e)) {
         sw_flush_cases(e);

@@ -190,8 +190,6 @@ enum sw_verdict sw_upgrade_apply(struct sw_engine *e, const struct sw_input *in)
 
 /* ---- lifecycle/restore.c --------------------------------------------------------------------- */
 
-/* Applies an SW_IN_SALVAGED input, which is always accepted. */
-enum sw_verdict sw_salvaged_apply(struct sw_engine *e, const struct sw_input *in);
 /* Applies an SW_IN_RESTORED input. It either records that a backup was restored, or releases the
  * messages that were held back since then. */
 enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in);

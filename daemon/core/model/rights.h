@@ -10,9 +10,6 @@
 
 #include <shouwang/model/event.h>
 
-/* The source of the events that a restore repeats. No feed may have one under "shouwang". */
-#define SW_RESTORE_SOURCE "shouwang/restore"
-
 /* Returns the feed with this name, or NULL if the schema has none. */
 const struct sw_feed *sw_schema_feed(const struct sw_schema *s, struct sw_str name);
 /* Checks whether `source` is the feed's `source:` or a path below it. */

@@ -354,24 +354,6 @@ static void queue_closing(struct sw_apply *a, const struct sw_json *event)
     queue_event(a, &text);
 }
 
-/* Queues a heartbeat with the time of the file's first import, which was lost in a restore. The
- * heartbeat reports to the engine that the feed has resent the lost period. The rows cannot show
- * that, because their own times may be older. */
-static void queue_resent(struct sw_apply *a, struct sw_str feed)
-{
-    char time[SW_RFC3339_SIZE];
-    struct sw_buf text = {0};
-    struct sw_jw w = {.out = &text};
-
-    sw_cloudevent_begin(&w, sw_str(sw_rfc3339_format(a->job->first_imported, 0, time)),
-                        sw_arena_printf(&a->arena, SW_TABLE_SOURCE "%.*s", SW_STR_ARG(feed)),
-                        SW_STR(SW_HEARTBEAT),
-                        sw_arena_printf(&a->arena, "feed/%.*s", SW_STR_ARG(feed)));
-    sw_cloudevent_time(&w, "time", a->job->first_imported, 0);
-    sw_cloudevent_end(&w);
-    queue_event(a, &text);
-}
-
 /* Offers the next deferred change, unless another row contradicts it. Returns false if the service
  * cannot take it yet. */
 static bool offer_change(struct sw_apply *a)
@@ -425,7 +407,6 @@ static bool finish_read(struct sw_apply *a)
 static bool refill(struct sw_apply *a)
 {
     const struct sw_json *closing = sw_json_first(a->summary, "closings");
-    struct sw_str feed = sw_json_text(a->summary, "feed");
     struct sw_err err;
 
     a->taken = a->packets.n = 0;
@@ -449,8 +430,6 @@ static bool refill(struct sw_apply *a)
         if (closing->kind == SW_JOBJECT)
             queue_closing(a, closing);
     }
-    if (a->job->first_imported != 0 && feed.n > 0)
-        queue_resent(a, feed);
     return true;
 }
 

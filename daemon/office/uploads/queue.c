@@ -9,9 +9,8 @@
 #include "service/config/config.h"
 #include <stdlib.h>
 
-/* An upload's file is deleted this long after its last change, so it cannot be imported again after
- * the restore of an older backup. */
-#define KEPT SW_RESTORE_REMINDER_PERIOD
+/* An upload's file is deleted this long after its last change. */
+#define KEPT (31 * 86400 * SW_SECOND)
 /* An upload is given up if no bytes arrive, or if nobody confirms it, for this long. */
 #define RECEIVING_PATIENCE (3600 * SW_SECOND)
 #define READY_PATIENCE     (14 * 86400 * SW_SECOND)
@@ -487,10 +486,10 @@ struct sw_upload_job *sw_upload_add(struct sw_uploads *all)
 
 /* ---- starting and stopping ---------------------------------------------------------------- */
 
-/* Queues a finished upload again if the last restore of a backup has lost its rows. An operator's
- * own imports are left out: the operator still has the files, and may have restored the backup in
- * order to undo an import. */
-static void resend_if_lost(struct sw_uploads *all, struct sw_upload_job *job)
+/* Lists a finished upload as failed if the last restore of a backup has lost its rows, and asks its
+ * sender for the file again. An operator's own imports are left out: the operator may have restored
+ * the backup in order to undo one. */
+static void report_if_lost(struct sw_uploads *all, struct sw_upload_job *job)
 {
     const struct sw_engine *engine = sw_service_engine(all->service);
     sw_time restored = sw_engine_restored(engine).at;
@@ -499,22 +498,10 @@ static void resend_if_lost(struct sw_uploads *all, struct sw_upload_job *job)
         (job->caller == SW_CALLER_LOCAL && job->folder.n == 0) || job->changed >= restored ||
         job->changed < sw_engine_resend_from(engine))
         return;
-    if (sw_upload_is_read(job)) {
+    if (sw_upload_is_read(job))
         job->listed = SW_STR(""); /* the next read brings the rows, and lists the refused ones */
-        return;
-    }
-    if (!job->has_file) {
-        sw_log(SW_LOG_WARN, "upload", "a restore lost an import whose file must be sent again",
-               "upload=%lld", (long long)job->id);
+    else
         give_up(all, job, N_("a restore has lost this import; send the file again"));
-        return;
-    }
-    sw_log(SW_LOG_WARN, "upload", "a restore lost an import, which is repeated", "upload=%lld",
-           (long long)job->id);
-    job->first_imported = job->first_imported != 0 ? job->first_imported : job->changed;
-    job->is_reviewed = false; /* the restore may have changed the register */
-    job->starts = 0;
-    job->state = SW_UPLOAD_QUEUED;
 }
 
 /* Queues the uploads that the last run left unfinished; rows that were already stored are detected
@@ -532,7 +519,7 @@ static void resume(struct sw_uploads *all)
             job->is_reviewed = false; /* the uploads before it may change the register */
         if (job->state < SW_UPLOAD_DONE)
             job->state = SW_UPLOAD_QUEUED;
-        resend_if_lost(all, job);
+        report_if_lost(all, job);
     }
     if (suspect != NULL && ++suspect->starts >= STARTS_MAX)
         sw_upload_fail(all, suspect,

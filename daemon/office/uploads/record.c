@@ -124,7 +124,7 @@ static const struct member numbers[] = {
     MEMBER(caller), MEMBER(language), MEMBER(size), MEMBER(received), MEMBER(state), MEMBER(as_of),
     MEMBER(is_backfill), MEMBER(is_confirmed), MEMBER(is_reviewed), MEMBER(register_version),
     MEMBER(created), MEMBER(changed), MEMBER(is_retracted), MEMBER(losses), MEMBER(needs_recheck),
-    MEMBER(first_imported), MEMBER(starts), MEMBER(erasures), MEMBER(has_file), MEMBER(rows),
+    MEMBER(starts), MEMBER(erasures), MEMBER(has_file), MEMBER(rows),
     MEMBER(is_lost), MEMBER(is_posted), MEMBER(since), MEMBER(is_trial), MEMBER(succeeded),
     MEMBER(retracted), MEMBER(missing), MEMBER(is_recent), OUTCOME("unregistered", UNREGISTERED),
     OUTCOME("repeated", REPEATED), OUTCOME("stored", STORED), OUTCOME("pending", PENDING),

@@ -71,13 +71,11 @@ struct sw_upload_job {
     int64_t is_reviewed;      /* the confirmation was given after the dry run */
     int64_t register_version; /* sw_register_version() at the dry run */
     int64_t created, changed; /* when the upload began, and when it last made progress */
-    /* when the file was first imported, if a restore lost that import; otherwise 0 */
-    int64_t first_imported;
     int64_t starts;       /* how often the daemon was started while this file was being worked on */
     int64_t erasures;     /* a digest of the erasures that had been made when the upload began */
     int64_t has_file;     /* the encrypted copy of the file still exists */
     int64_t is_lost;      /* the daemon has dropped it, and has yet to notify its sender */
-    int64_t is_retracted; /* its import was retracted, so no restore may repeat it */
+    int64_t is_retracted; /* its import was retracted, so nobody is asked to repeat it */
     int64_t rows, count[SW_OUTCOMES];
     int64_t outdated;       /* the rows that were left out, because a newer version is stored */
     int64_t similar;        /* the rows that count although they may be stored under another key */

@@ -3,8 +3,8 @@
  * A backup lacks the cases, applications, review items and messages that came after it, whose
  * numbers are already on people's phones. A small file beside the database, which is not part of
  * any backup, therefore records how often the database has been opened, the length of its log at
- * the last clean shutdown, the numbers that may have been used (they are reserved in blocks), the
- * hashes of erased subjects, and the access that was taken away (access_marks.c).
+ * the last clean shutdown, the numbers that may have been used (they are reserved in blocks), and
+ * the hashes of erased subjects.
  *
  * A damaged disk can also lose the newest commits, which SQLite takes for an unfinished write. A
  * second file therefore gets the log's length after each commit, before anything is acknowledged or
@@ -19,7 +19,6 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "core/engine/erase/erase.h"
-#include "service/store/salvage.h"
 #include "service_internal.h"
 #include <fcntl.h>
 #include <limits.h>
@@ -136,16 +135,13 @@ enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err)
     struct marks m;
     enum sw_code rc = SW_OK;
 
-    if (p->pos > 0 && read_marks(p, &m, &text)) {
-        sw_access_marks_read(&p->access, sw_buf_view(&text));
+    if (p->pos > 0 && read_marks(p, &m, &text))
         rc = sw_service_erase_again(p, sw_buf_view(&text), err);
-    }
     sw_buf_clear(&text);
     if (rc == SW_OK && p->pos > 0 && p->conf.backend->is_shared)
         rc = p->conf.backend->read_marks(p->handle, &text, err);
     if (rc == SW_OK && parse_marks(p, &text, &m)) {
         adopt_reserved(p, &m); /* for sw_service_check_marks() */
-        sw_access_marks_read(&p->access, sw_buf_view(&text));
         rc = sw_service_erase_again(p, sw_buf_view(&text), err);
     }
     sw_buf_free(&text);
@@ -156,7 +152,7 @@ enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err)
  * reused after a restore. This may run on the writer thread, so it must read only state that does
  * not change while the writer is working. */
 static void put_marks(const struct sw_service *p, const struct sw_engine *e,
-                      const struct sw_numbers *reserved, struct sw_str access)
+                      const struct sw_numbers *reserved)
 {
     struct sw_buf text = {0};
     struct sw_err err;
@@ -168,7 +164,6 @@ static void put_marks(const struct sw_service *p, const struct sw_engine *e,
     put_numbers(reserved, &text);
     sw_buf_char(&text, '\n');
     put_erased(e, &text);
-    sw_buf_str(&text, access);
     if (p->conf.backend->is_shared)
         p->conf.backend->set_marks(p->handle, sw_buf_view(&text));
     if (sw_file_replace(p->conf.marks, sw_buf_view(&text), &err) != SW_OK)
@@ -193,14 +188,7 @@ static bool reserve(struct sw_service *p)
 
 void sw_service_reserve(struct sw_service *p, struct batch *b)
 {
-    struct sw_buf access = {0};
-
-    b->reserves = sw_service_note_access(p, b);
-    b->reserves |= reserve(p);
-    if (!b->reserves)
-        return;
-    sw_access_marks_put(&p->access, &access);
-    b->access = sw_buf_move(&access, &b->arena);
+    b->reserves = reserve(p);
     b->reserved = p->reserved;
 }
 
@@ -210,7 +198,7 @@ void sw_service_before_commit(void *ctx, void *job)
     const struct batch *b = job;
 
     if (b->reserves)
-        put_marks(p, p->engine, &b->reserved, b->access);
+        put_marks(p, p->engine, &b->reserved);
 }
 
 /* Returns the numbers with which a county continues that was restored at the time `at`.
@@ -233,54 +221,22 @@ static struct sw_numbers first_numbers(const struct sw_service *p, sw_time at)
     return next;
 }
 
-/* Applies the salvaged rows, and stores the values of their pseudonyms. Returns their number. */
-static size_t apply_salvaged(struct sw_service *p, const struct sw_salvage *s)
-{
-    struct sw_new_identity value = {.next = NULL};
-    struct sw_str rest = sw_buf_view(&s->rows);
-    struct sw_str row;
-    size_t n = 0;
-
-    for (uint32_t at = 0; sw_directory_next(s->values, &at, &value.row);)
-        sw_service_keep_identities(p, &(struct sw_offer){.identities = &value});
-    for (; rest.n > 0 && sw_str_split(&rest, '\n', &row); n++)
-        sw_service_apply_own(p, SW_IN_SALVAGED, p->now, row);
-    return n;
-}
-
-/* Logs the restore and the salvaged rows in one batch, so that a crash cannot separate them. */
+/* Logs the restore at the backup's time, so that it precedes the timers that have fallen due since
+ * then. */
 static void log_restore(struct sw_service *p, sw_time at)
 {
     const struct sw_numbers first = first_numbers(p, at);
-    struct sw_salvage s = {.file = p->conf.database_file,
-                           .key_file = p->conf.key_file,
-                           .engine = p->engine,
-                           .id = p->lease.id,
-                           .pos = p->lease.pos,
-                           .until = p->loaded_until,
-                           .values = sw_directory_new()};
     struct sw_buf body = {0};
-    struct sw_err err;
-    size_t salvaged;
     sw_time leap;
 
-    if (s.file != NULL && sw_salvage(&s, &err) != SW_OK)
-        sw_log(SW_LOG_WARN, "store", "applications and answers since the backup may be lost",
-               "error=\"%s\"", err.text);
     sw_buf_printf(&body, "%lld %lld", (long long)at, (long long)p->loaded_until);
     put_numbers(&first, &body);
-    /* Access ends at the backup's time, before the timers that have fallen due since then. */
     sw_service_apply_own(p, SW_IN_RESTORED, p->now, sw_buf_view(&body));
-    sw_service_withdraw_again(p);
     if (p->boot.is_known) /* the uptime vouches for the date, however old the backup is */
         p->now = larger(p->now, sw_service_checked_time(p, &leap));
-    p->now = sw_service_now(p);
-    salvaged = apply_salvaged(p, &s);
     sw_log(SW_LOG_WARN, "store",
            "a backup was restored; nothing is sent until `shouwang message release`",
-           "next_case=%lld salvaged=%zu", (long long)first.of[SW_SERIES_CASE], salvaged);
-    sw_directory_free(s.values);
-    sw_buf_free(&s.rows);
+           "next_case=%lld", (long long)first.of[SW_SERIES_CASE]);
     sw_buf_free(&body);
 }
 
@@ -316,18 +272,13 @@ void sw_service_check_marks(struct sw_service *p)
     if (p->pos > 0 && restored > known)
         log_restore(p, restored);
     reserve(p);
-    sw_service_compare_grants(p);
     sw_service_save_marks(p, p->engine, p->pos);
 }
 
 void sw_service_save_marks(struct sw_service *p, const struct sw_engine *e, int64_t pos)
 {
-    struct sw_buf access = {0};
-
     p->marked_pos = pos;
-    sw_access_marks_put(&p->access, &access);
-    put_marks(p, e, &p->reserved, sw_buf_view(&access));
-    sw_buf_free(&access);
+    put_marks(p, e, &p->reserved);
 }
 
 void sw_service_release(struct sw_service *p)

@@ -205,7 +205,6 @@ static void free_service(struct sw_service *p)
         sw_batch_free(b);
     }
     sw_service_gaps_free(p);
-    sw_access_marks_free(&p->access);
     free(p->feeds.at);
     sw_arena_free(&p->names);
     sw_arena_free(&p->offer);

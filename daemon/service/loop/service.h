@@ -156,8 +156,6 @@ struct sw_service_conf {
     const char *marks;
     /* path of the file that records crashes (crashes.c); NULL leaves signals alone */
     const char *crashes;
-    /* the `file` of struct sw_restore, beside which replaced databases are kept; or NULL */
-    const char *database_file;
     /* path of the file with the pseudonym key; NULL leaves the key in the database (tests) */
     const char *key_file;
     struct sw_service_hooks hooks;

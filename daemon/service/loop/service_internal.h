@@ -65,7 +65,6 @@ struct batch {
      * commit (marks.c). */
     bool reserves;
     struct sw_numbers reserved;
-    struct sw_str access;
 };
 
 /* The sequence numbers that have not arrived from one publisher, that is, a sender that numbers its
@@ -130,23 +129,6 @@ struct sw_boot {
     sw_time noted; /* the uptime then */
 };
 
-struct sw_access_mark {
-    sw_time at;
-    struct sw_str value;
-};
-
-/* The access that has been taken away (access_marks.c). */
-struct sw_access_marks {
-    struct sw_intern subjects;
-    SW_ROWS(struct sw_access_mark) all; /* the newest mark of each subject */
-    struct sw_arena values;
-    bool has_changed;
-    /* The register's grants, its number of cadres and its fingerprints at the last comparison. */
-    struct sw_intern grants;
-    uint32_t cadres;
-    uint64_t staff, assignments;
-};
-
 struct sw_service {
     struct sw_service_conf conf;
     void *handle; /* the backend's handle of the open database */
@@ -173,7 +155,6 @@ struct sw_service {
     int64_t marked_pos;
     /* numbers below these are recorded as used, so that a restore cannot reuse them (marks.c) */
     struct sw_numbers reserved;
-    struct sw_access_marks access;
     sw_time loaded_until; /* the time of the log's last input when the database was opened */
     /* how the system clock compared with the service's time when that was last logged: behind (-1),
      * correct (0) or far ahead (1) */
@@ -368,26 +349,11 @@ struct sw_str sw_key_ids(const struct sw_registry *r, enum sw_input_kind kind,
 /* Passes a stored message to delivery, with values in place of its pseudonyms. */
 void sw_service_hand_over(struct sw_service *p, const struct sw_outbox_row *m, bool claimed);
 
-/* ---- access_marks.c ----------------------------------------------------------------------- */
-
-/* Adds the access marks of a marks file to *m. */
-void sw_access_marks_read(struct sw_access_marks *m, struct sw_str text);
-/* Appends the marks as lines of a marks file. */
-void sw_access_marks_put(const struct sw_access_marks *m, struct sw_buf *text);
-/* Frees the members of *m. */
-void sw_access_marks_free(struct sw_access_marks *m);
-/* Marks the access that the register has lost or regained since the last call. */
-void sw_service_compare_grants(struct sw_service *p);
-/* Marks the access that a batch takes away. Returns true if the marks file must be written. */
-bool sw_service_note_access(struct sw_service *p, const struct batch *b);
-/* Applies events that take away the marked access which a restored database still grants. */
-void sw_service_withdraw_again(struct sw_service *p);
-
 /* ---- marks.c ------------------------------------------------------------------------------ */
 
 /* Detects at a start whether an older database has been restored, by comparing it with the marks
  * file (marks.c). If so, notifies the engine, which skips the numbers that may have been used and
- * holds messages, and salvages what people said. Then rewrites the file. */
+ * holds messages. Then rewrites the file. */
 void sw_service_check_marks(struct sw_service *p);
 /* Writes the log position `pos` and the erasures that `e` knows to the marks file (marks.c), which
  * outlives a restore of the database. The writer thread must have no batch to commit. */

@@ -70,11 +70,8 @@ enum sw_query_id {
      * about messages, votes, owners, deadlines or a falling score. The data of an alert or a rise
      * is large, and is left out. */
     QUERY_STEP_OUTLINES,
-    /* selects the steps after the given log position or time, each with its household and area */
-    QUERY_LOST_STEPS,
-    /* selects the time of the newest input, the county's message offset and the log's length */
-    QUERY_PROGRESS,
-    QUERY_STEP_DATA, /* selects the data of the step at the given position */
+    QUERY_MESSAGE_OFFSET, /* selects the county's message offset, which each restore raises */
+    QUERY_STEP_DATA,      /* selects the data of the step at the given position */
     /* selects the numbers of the cases that were closed as "copes" before the given day */
     QUERY_COPING_CASES,
     QUERY_FIRST_MESSAGE, /* selects the time at which the oldest message was created */

@@ -462,7 +462,7 @@ static enum sw_code check_engine(struct sw_replay *r, int64_t purged)
 static enum sw_code check_restores(struct sw_replay *r)
 {
     int64_t offset;
-    const enum sw_code rc = read_position(r, QUERY_PROGRESS, &offset);
+    const enum sw_code rc = read_position(r, QUERY_MESSAGE_OFFSET, &offset);
 
     if (rc != SW_OK)
         return rc;

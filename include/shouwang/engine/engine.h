@@ -49,9 +49,6 @@ enum sw_input_kind {
      * only recorded. With "evaluate", all households that were put off in this way are evaluated
      * now. Both inputs belong to one commit. */
     SW_IN_BATCH,
-    /* A row was salvaged from the database that a restore has replaced. The body is a JSON object
-     * with its columns and its "table". A replay does not need it, so any erasure redacts it. */
-    SW_IN_SALVAGED,
     /* A piece of work has crashed the daemon twice. The body is its key; see set_aside.h. */
     SW_IN_SET_ASIDE,
     /* A refused event may be an emergency. The body is "KEY SUBJECT CAUSE", of which the first two

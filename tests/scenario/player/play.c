@@ -120,7 +120,6 @@ void load_service(struct play *p)
         .backend = sw_backend_for(p->database),
         .where = p->database,
         .marks = play_path(p, "s.marks", p->marks),
-        .database_file = play_path(p, "s.db", p->database_file),
         .key_file = play_path(p, "s.key", p->key_file),
         .snapshot = is_cached ? p->snapshot : NULL,
         .machine = play_machine(p, play_path(p, "s.boot", p->boot_file)),

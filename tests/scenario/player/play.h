@@ -42,7 +42,7 @@ struct machine {
 
 struct play {
     const char *file, *rules;
-    char folder[64], database[256], marks[PATH_SIZE], database_file[PATH_SIZE], key_file[PATH_SIZE];
+    char folder[64], database[256], marks[PATH_SIZE], key_file[PATH_SIZE];
     char *snapshot;  /* path; NULL: no snapshot is kept, as after kill -9 */
     unsigned starts; /* every third start ignores the snapshot, so the next finds an older one */
     bool is_cached;  /* the service was started with the snapshot */

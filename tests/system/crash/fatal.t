@@ -105,7 +105,6 @@ like "$(shouwang application list --state unconfirmed)" 欧阳雪梅 "the applic
 is "$(items review list --kind help | wc -l)" 1 "and the call for help is heard"
 survives "CAP parser" alert POISON-parser
 
-mkdir "$work/backups" && shouwang db backup "$work/backups" >"$work/backup.log" 2>&1
 curl -s -o /dev/null "$mo?id=later&from=13987654321&text=%E6%B1%82%E5%8A%A9"
 
 # ---- ticks ---------------------------------------------------------------------------------------
@@ -137,10 +136,4 @@ for cadre in C1 C2; do shouwang case act 101 not_true --by $cadre; done >"$work/
 shouwang household erase H100422 --by 王干部 --reason 本人申请 --yes >"$work/erase.log" 2>&1
 is "$? $(files_with POISON-words)" "0 " "an erasure reaches it, in a family whose work is set aside"
 is "$(to_erased | jq .refused) $(files_with POISON-words)" "1 " "the bill is not kept when it is sent again"
-
-stop_daemon
-shouwang db restore --yes "$work/backups" >>"$work/backup.log" 2>&1
-start_daemon
-becomes 2 "work that a restored county sets aside displaces no salvaged call for help" \
-    db "select count(*) from review_item where kind = 'help'"
 done_testing

@@ -99,7 +99,6 @@ like "$(collapse H20004)" "1 stored" "and the county goes on"
 # ---- a restore on the other machine --------------------------------------------------------------
 
 clock_at "2026-11-24 10:00"
-event lost application.add area/610999101201 '{"name":"田老四","kind":"ill"}' | shouwang event publish - >/dev/null
 on b
 like "$(restore "$work/backups")" "is in use" "a restore is refused while a daemon is active"
 halt a
@@ -110,7 +109,6 @@ query "ALTER TABLE task RENAME hidden TO unseen"
 like "$(restore "$work/backups")" "is kept as $work/data-b/shouwang.db." "afterwards it keeps the present county as a file"
 launch b && is_active b
 is "$(case_of H200029)/$(status_of .store.is_holding)" /true "the erasure is repeated, and messages are held"
-is "$(items application list --state unconfirmed | jq -r .name)" 田老四 "a later application is salvaged"
 shouwang message release --yes >/dev/null
 collapse H20002 >/dev/null
 ok $(($(case_of H20002) <= last)) "no case number is used again"

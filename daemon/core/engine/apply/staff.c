@@ -131,9 +131,7 @@ static enum sw_verdict change(struct sw_engine *e, const struct sw_envelope *env
         sw_register_import_record(e, env, changed->undo);
     if (was->entity == SW_ECADRE && was->index != SW_NONE) {
         sw_phones_prune(e);
-        /* A restore only repeats a change, of which the old phone has been notified already. */
-        if (!sw_str_is(env->source, SW_RESTORE_SOURCE))
-            notify_old_phone(e, was->index, &was->cadre);
+        notify_old_phone(e, was->index, &was->cadre);
         sw_notify_new_phone(e, was->index, was->cadre.phone);
     }
     sw_notify_leave(e, env);

@@ -67,12 +67,6 @@ static bool is_about_them(const struct sw_erasure *x, struct sw_str text)
            !sw_identifiers_other_name_is_in(x->identifiers, text);
 }
 
-/* Checks whether a lost answer was a step of the subject's household, all of which are emptied. */
-static bool is_their_lost_answer(const struct sw_erasure *x, const struct sw_review_item *item)
-{
-    return is_their_household(x, item->household) || sw_erasure_names(x, sw_str(item->text));
-}
-
 /* Checks whether a review item is a report from the subject's phone, or one about the subject that
  * has not been assigned to another household. An objection to a neighbour's notice stays its
  * sender's, and so does the report about an officer's changes. */
@@ -82,8 +76,6 @@ static bool is_their_report(const struct sw_erasure *x, const struct sw_review_i
         (item->household != SW_NONE && !is_their_household(x, item->household) &&
          !sw_is_notice_objection(item)))
         return false;
-    if (strcmp(item->kind, LOST_ANSWER) == 0 && is_their_lost_answer(x, item))
-        return true;
     for (uint32_t i = 0; i < x->phones.n; i++) {
         if (sw_text_has(sw_str(item->details), x->phones.at[i]))
             return true;
@@ -469,18 +461,6 @@ static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool i
     return sw_identifiers_may_be_in(x->identifiers, body);
 }
 
-/* Reduces any salvaged row to the key by which retention finds an application.
- * Returns true if that is a change. */
-static bool keep_only_key(struct sw_erasure *x, struct sw_str body, struct sw_buf *out)
-{
-    struct sw_json *row;
-
-    sw_arena_reset(&x->text);
-    if (sw_json_parse(&x->text, body, &row, NULL) == SW_OK)
-        sw_buf_printf(out, "{\"event_key\":%lld}", (long long)sw_json_int(row, "event_key"));
-    return !sw_str_eq(body, sw_buf_view(out));
-}
-
 bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_case,
                       struct sw_buf *out)
 {
@@ -489,8 +469,6 @@ bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_c
     struct sw_err err;
     bool has_changed = false;
 
-    if (in->kind == SW_IN_SALVAGED)
-        return keep_only_key(x, in->body, out);
     if (in->body.n == 0 || !may_be_theirs(x, in->body, in_case || in->kind == SW_IN_REPLY))
         return false;
     sw_arena_reset(&x->text);

@@ -20,8 +20,5 @@ struct sw_numbers {
 
 /* Returns the lowest unused number of each series. */
 struct sw_numbers sw_engine_next_numbers(const struct sw_engine *e);
-/* Checks whether the body of an SW_IN_SALVAGED input holds what a person said, and the engine lacks
- * it. Call it before the SW_IN_RESTORED input is applied. */
-bool sw_engine_wants_salvaged(const struct sw_engine *e, struct sw_str body);
 
 #endif

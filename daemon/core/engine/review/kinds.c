@@ -14,7 +14,6 @@
     KIND(withdrawal) \
     KIND(set_aside) \
     KIND(objection) \
-    KIND(lost_answer) \
     KIND(public_notice) \
     KIND(report) \
     KIND(application) \

@@ -7,7 +7,6 @@
 #include "core/engine/state/review_items.h"
 
 /* The kind of item that lists an answer which a restore has taken out of its case. */
-#define LOST_ANSWER "lost_answer"
 
 /* Checks whether the item needs somebody other than this cadre, whatever their permissions. */
 bool sw_review_excludes(const struct sw_engine *e, const struct sw_review_item *item,

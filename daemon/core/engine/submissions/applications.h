@@ -107,12 +107,6 @@ bool sw_application_from_reply(struct sw_engine *e, struct sw_str phone, struct 
 
 /* Makes `number` the lowest number for new applications. */
 void sw_applications_continue_at(struct sw_engine *e, uint32_t number);
-/* Returns the time of a salvaged row, or that of the restore if a wrong clock has put it later. */
-sw_time sw_salvaged_time(const struct sw_engine *e, const struct sw_json *row);
-/* Checks whether a salvaged row is a form that a restore has lost, or whose code it has lost. */
-bool sw_application_is_lost(const struct sw_engine *e, const struct sw_json *row);
-/* Lets such an application wait again, under its old number and receipt. */
-void sw_application_salvage(struct sw_engine *e, const struct sw_json *row);
 
 /* These apply the events of the same names. */
 enum sw_verdict sw_application_add(struct sw_engine *e, const struct sw_envelope *env);

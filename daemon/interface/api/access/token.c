@@ -144,8 +144,8 @@ enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text,
     call->account = sw_call_subject(call, "token", t.name);
     if (strcmp(t.state, "valid") != 0)
         return sw_call_refuse(call, "token_ended", _("this token is expired or revoked"));
-    /* After a restore, refuse all tokens until messages are released. Later revocations are
-     * repeated from the marks file, but that may have been lost with the machine. */
+    /* After a restore, refuse all tokens until messages are released. The operator
+     * first has to repeat the revocations that the backup lacks. */
     if (sw_engine_restored(sw_call_engine(call)).holds)
         return sw_call_refuse(call, "restored",
                               _("a backup was restored; tokens work again after `shouwang message "

@@ -238,6 +238,26 @@ static void print_settings(const struct restoring *s, FILE *out)
     sw_buf_free(&text);
 }
 
+/* Prints what the operator has to do about the hours after `until`, which the restore has lost. */
+static void print_what_to_repeat(const char *until, FILE *out)
+{
+    fprintf(out, _("Everything after %s is lost. What to do now:\n"), until);
+    fputs(_("  1. systemctl start shouwangd    for a hosted county: shouwangd@CODE\n"), out);
+    fputs(_("  2. Repeat the changes of staff, and every `staff logout` and `totp reset`.\n"
+            "     Until then, a cadre who left in those hours can log in.\n"),
+          out);
+    fputs(_("  3. shouwang token list    revoke again the tokens that were revoked.\n"), out);
+    fputs(_("  4. shouwang message list --waiting    these may have been sent already.\n"
+            "     shouwang message release    nothing is sent before; staff then get a text about "
+            "the lost hours.\n"),
+          out);
+    fputs(_("  5. Ask the departments for their events and tables again (shouwang feed list); "
+            "repeats count once.\n"
+            "     Ask the villages for the applications, objections and calls for help again.\n"),
+          out);
+    fputs(_("  6. shouwang review list    confirm the running public notices again.\n"), out);
+}
+
 static void print_restored(const struct restoring *s, bool lacks_marks, FILE *out)
 {
     const struct sw_restore *r = &s->r;
@@ -247,9 +267,7 @@ static void print_restored(const struct restoring *s, bool lacks_marks, FILE *ou
     fprintf(out, _("%s is the county until %s, from %s\n"),
             s->config->database_url != NULL ? s->config->database_url : r->file, until, s->backup);
     if (s->done.kept)
-        fprintf(out,
-                _("What was there is kept as %s.%s. Start the service on this machine first: it "
-                  "salvages applications and answers from that file. Remove it afterwards.\n"),
+        fprintf(out, _("What was there is kept as %s.%s. Remove it when the county runs again.\n"),
                 r->file, r->suffix);
     if (s->done.kept_key)
         fprintf(out, _("The key that was there is kept as %s.%s.\n"), r->key_file, r->suffix);
@@ -271,21 +289,11 @@ static void print_restored(const struct restoring *s, bool lacks_marks, FILE *ou
                   "are back. Put the file *.erasures of the backup folder beside the backup and "
                   "restore again, or erase those families again.\n"),
                 until);
-    fprintf(out,
-            _("What to do now:\n  1. systemctl start shouwangd    for a hosted county: "
-              "shouwangd@CODE\n  2. shouwang message list "
-              "--waiting    these messages may have been sent already; nothing is sent before:\n   "
-              "  shouwang message release\n  3. Ask the departments to send again what they sent "
-              "after %s; repeated events count once.\n     shouwang feed list shows the "
-              "departments; files from `event import --from` return by themselves.\n"),
-            until);
-    fprintf(out, _("  4. shouwang review list    what people said since then, and the public "
-                   "notices to confirm again.\n     Staff get a text about the lost hours when "
-                   "messages are released.\n"));
+    print_what_to_repeat(until, out);
     if (s->restored != NULL)
         fprintf(
             out,
-            _("  5. systemctl enable --now shouwang-backup.timer    a new machine makes no backups "
+            _("  7. systemctl enable --now shouwang-backup.timer    a new machine makes no backups "
               "until then.\n     Set up Kannel and nginx again, if the county uses them.\n"));
 }
 

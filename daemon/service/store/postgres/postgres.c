@@ -281,7 +281,7 @@ static enum sw_code replace(const char *where, const char *file, const char *suf
             sw_fail_prefix(
                 err, "%s",
                 _("the present county cannot be kept; rename its schema and create an empty one"));
-        if (rc == SW_OK && *kept) /* the daemon salvages from it */
+        if (rc == SW_OK && *kept)
             rc = sw_file_inherit_owner(aside, 0640, file, err);
         if (rc == SW_OK)
             rc = sw_pg_import(&db, scratch, err);

@@ -42,13 +42,11 @@ enum statements {
 #define THEIR_CASES         "(SELECT number FROM cases WHERE household IN " THEIR_IDS ")"
 #define HOUSEHOLD_OF(table) "(SELECT household FROM cases WHERE cases.number = " table ".number)"
 
-_Static_assert(SW_IN_SALVAGED == 12, "the SQL here and in purge.c has this number");
-
 static const char *const statements[STATEMENTS] = {
     [LOG] = "SELECT seq, now, kind, " EVENT_BODY
             ", seq IN (SELECT seq FROM step WHERE number IN " THEIR_CASES
-            /* events, replies, delivery reports and salvaged rows */
-            ") FROM event WHERE kind IN (1, 2, 3, 12) ORDER BY seq",
+            /* events, replies and delivery reports */
+            ") FROM event WHERE kind IN (1, 2, 3) ORDER BY seq",
     [LOG_SET] = "UPDATE event SET body = seal('event.body', ?2, ?1) WHERE seq = ?1",
     [SENT] = "SELECT " STEP_DATA " FROM step WHERE kind = 'message' AND number IN " THEIR_CASES,
     [STEPS] = "SELECT id, " STEP_TEXT ", " STEP_DATA ", number IN " THEIR_CASES

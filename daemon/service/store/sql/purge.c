@@ -55,7 +55,7 @@ static const char *const statements[STATEMENTS] = {
         "SELECT seq, now, kind, " EVENT_BODY ", CASE"
         " WHEN kind = 2 THEN 'reply' WHEN kind = 3 THEN 'delivery_report' WHEN kind = 4 AND seq <>"
         " (SELECT seq FROM event WHERE kind = 4 ORDER BY seq LIMIT 1) THEN 'tick'"
-        " WHEN kind = 7 THEN 'outage' WHEN kind = 11 THEN 'batch' WHEN kind = 12 THEN 'reply'"
+        " WHEN kind = 7 THEN 'outage' WHEN kind = 11 THEN 'batch'"
         " END FROM event WHERE seq > ?1 ORDER BY seq LIMIT ?2",
     [DROP] = "DELETE FROM event WHERE seq = ?1",
     [DROP_APPLICATION] = drop_expired_application,
@@ -164,8 +164,6 @@ static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_er
             if (in.now < w->applications && sw_str_is(type, SW_APPLICATION_ADD))
                 key = (int64_t)sw_event_key(&registry, sw_json_text(event, "source"),
                                             sw_json_text(event, "id"));
-        } else if (in.kind == SW_IN_SALVAGED && in.now < w->applications) {
-            key = sw_json_int(sw_stored_json(in.body, &arena), "event_key");
         }
         if (key != 0)
             rc = drop_application(db, key, &applications, err);

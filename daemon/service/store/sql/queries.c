@@ -99,12 +99,7 @@ static const char *const texts[QUERY_PERSISTED] = {
          " AND kind NOT IN ('voted_copes', 'voted_needy', 'voted_unsure', 'due', 'acknowledged',"
          " 'unreached', 'handed_over', 'fallback', 'nobody_above', 'again', 'came_back')"
          " ORDER BY id"),
-    [QUERY_LOST_STEPS] =
-        ("SELECT " STEP_COLUMNS ", household, area FROM step JOIN cases USING (number)"
-         " WHERE id > coalesce((SELECT id FROM step WHERE seq <= ?1 AND at <= ?2"
-         " ORDER BY id DESC LIMIT 1), 0) ORDER BY id"),
-    [QUERY_PROGRESS] =
-        "SELECT message_offset, pos, (SELECT now FROM event WHERE seq = pos) FROM service, county",
+    [QUERY_MESSAGE_OFFSET] = "SELECT message_offset FROM county",
     [QUERY_STEP_DATA] = "SELECT " STEP_DATA " FROM step WHERE id = ?1",
     [QUERY_COPING_CASES] = "SELECT number FROM cases WHERE outcome = 'copes' AND closed < ?1",
     [QUERY_FIRST_MESSAGE] = "SELECT created FROM message ORDER BY id LIMIT 1",

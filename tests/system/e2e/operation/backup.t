@@ -127,7 +127,6 @@ refused() { # refused SUBSTRING NAME ARGUMENT…
 refused "is in use by process $daemon_pid" "no restore while the service runs" "$first"
 event e2 accident.report household/H100422 '{"person":"P2","outcome":"death"}' | shouwang event publish -
 is "$(db 'select count(*) from cases')" 2 "after the backup there is another case"
-event e3 application.add area/610999101201 '{"name":"田老四","kind":"ill"}' | shouwang event publish -
 stop_daemon KILL
 inputs=$(db 'select count(*) from event')
 head -c -1 "$first" >"$work/cut"
@@ -163,7 +162,7 @@ began=$(date +%s)
 output=$(shouwang db restore --yes --key "$work/kept.key" "$first")
 is $? 0 "with its own key it takes the database's place"
 like "$output" "shouwang message release" "it says what is to be done now"
-like "$output" "to send again what they sent after 20" "and by the departments"
+like "$output" "Ask the departments for their events" "and by the departments"
 owner=$(stat -c %u:%g "$data")
 is "$(cd "$data" && stat -c '%u:%g %a %n' shouwang.db shouwang.key shouwang.db.lock)" \
     "$owner 640 shouwang.db
@@ -176,15 +175,8 @@ is "$(sqlite3 "$(ls "$data"/shouwang.db.20* | head -n 1)" 'select count(*) from 
 marked=$(db "select value from meta where name = 'restored'")
 [ $((marked / 1000000)) -ge "$began" ]
 ok $? "the database knows that it was restored"
-# Damage the replaced database's table of steps, and repeat the restore before the service starts.
-replaced=$(ls "$data"/shouwang.db.20* | head -n 1)
-page=$(sqlite3 "$replaced" "select rootpage from sqlite_schema where name = 'step'")
-dd if=/dev/zero of="$replaced" bs="$(sqlite3 "$replaced" 'pragma page_size')" seek=$((page - 1)) count=1 conv=notrunc status=none
-shouwang db restore --yes "$first" >/dev/null
 start_daemon
 ok $? "the service goes on"
-is "$(items application list --state unconfirmed | jq -r .name)" 田老四 "with the application that the backup lacks"
-like "$(cat "$work/daemon.log")" "since the backup may be lost" "and says that not all could be salvaged"
 is "$(db 'select count(*) from cases')" 1 "where the backup ended"
 stop_daemon
 

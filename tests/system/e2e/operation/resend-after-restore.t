@@ -1,20 +1,20 @@
 #!/bin/bash
 # A restored backup lacks all later events. The daemon gives senders the point from which to resend:
-# the departments' files are imported again, other publishers are informed, and the feed list shows which data is
+# lost imports are listed as failed, publishers are informed, and the feed list shows which data is
 # missing. Resent events count once.
 . "$(dirname "$0")/../lib.sh"
 
 write_config
 small_county
 sed -i 's/^subject: .*/subject: {person: 人员编号}/' "$work/rules/feeds/医保局.yaml"
-bills() { # bills NAME MARK: imports a department's list of old bills
+bills() { # bills NAME MARK: imports a list of old bills as the department
     {
         echo "序号,姓名,人员编号,医疗类别,结算日期,医疗总费用,个人负担,结算单号"
         for n in 1 2 3; do echo "$n,张三,P1,普通住院,2026/3/$n,\"1,200.50\",$n,$2$n"; done
     } >"$work/$1"
-    shouwang event import --from 医保局 "$work/$1" 2>>"$work/inbox.log"
+    shouwang event import --from 医保局 "$work/$1" >>"$work/import.log" 2>&1
 }
-counts() { shouwang upload list --format json | jq -r '[.items[] | select(.upload and .by != "本机管理员") | "\(.stored_count)+\(.repeated_count)"] | reverse | join(" ")'; }
+states() { items upload list | jq -rs '[.[] | select(.upload and .by != "本机管理员") | .state | .name? // .] | reverse | join(" ")'; }
 lost_job() { event "$1" work.lost household/H100422 '{"person":"P2","reason":"cut"}' ",\"time\":\"$2\"" | shouwang event publish - 2>&1; }
 events() { db "select count(*) from event where body like '%$1%'"; }
 has_event() { [ "$(events "$1")" = 1 ]; }
@@ -23,7 +23,7 @@ missing() { status_of '[.feeds[] | select(.lost_at) | .feed] | join(" ")'; }
 start_daemon
 shouwang event import "$work/county"
 bills 医保局1.csv A
-is "$(counts)" 3+0 "a list before the backup"
+is "$(states)" done "a list before the backup"
 like "$(lost_job w1 "$(date -u +%FT%TZ)")" "1 stored, 0 known already" "and an event of another department"
 wait_for_next_second # the times of files and inputs are compared
 mkdir "$work/backups"
@@ -31,7 +31,7 @@ shouwang db backup "$work/backups" >/dev/null
 ok $? "a backup"
 
 bills 医保局1.csv B
-is "$(counts)" "3+0 3+0" "a list after it"
+is "$(states)" "done done" "a list after it"
 bills 医保局2.csv W
 shouwang event retract "$(shouwang upload list --format json | jq -r '.items[0].import')" --by 王芳 --reason 报错了 >/dev/null 2>&1
 ok $? "a wrong list, which is retracted"
@@ -45,22 +45,20 @@ exec 9>"$work/pipe"
 event pipe1 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":1}' >&9
 wait_for has_event '"pipe1"'
 ok $? "and a program that goes on sending"
-is "$(missing)$(grep -h restored "$work/pipe.log" "$work/inbox.log")" "" "no sender is asked to resend yet"
+is "$(missing)$(grep -h restored "$work/pipe.log")" "" "no sender is asked to resend yet"
 is "$(shouwang feed list | grep -c "SEND AGAIN")" 0 "nor is there a column for it"
 
 stop_daemon
 shouwang db restore --yes "$work/backups" >/dev/null
 ok $? "the backup is restored"
 start_daemon
-bills 医保局3.csv C
-ok $? "the next list is imported"
-is "$(counts)" "3+0 3+0 3+0 3+0" "what was lost was taken again, and what the backup has was left alone"
-is "$(events table/医保局%medical.bill)" 9 "each row counts once, and the retracted list stays away"
-is "$(db "select group_concat(substr(json_extract(body, '\$.data.self_paid'), 1, 1), '') from event where body like '%table/医保局%medical.bill%'")" \
-    123123123 "in their order"
-is "$(grep -c "a restore lost an import, which is repeated" "$work/daemon.log")" 1 "the log says so"
+is "$(states)" "done failed done" "the lost list is reported as failed, and the retracted one is not asked for"
+is "$(events table/医保局%medical.bill)" 3 "nothing is imported by itself"
+bills 医保局1.csv B
+bills 医保局0.csv A
+is "$(events table/医保局%medical.bill)" 6 "the lost list can be sent again, and each row counts once"
 
-is "$(missing)" 人社局 "whose data are missing is reported, and not whose files were imported again"
+is "$(missing)" "医保局 人社局" "whose data may be missing is reported"
 like "$(shouwang feed list)" "SEND AGAIN FROM" "in the list, too"
 like "$(shouwang feed list | grep 人社局)" "$(county_date +%F) " "from when on"
 event pipe2 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":1}' >&9
@@ -69,7 +67,7 @@ like "$(cat "$work/pipe.log")" "what was sent after $(county_date +%F) " "a prog
 exec 9>&-
 wait_for_next_second # an event that is dated in the second of the restore would count as a lost one
 lost_job w3 "$(date -u +%FT%TZ)" >/dev/null
-is "$(missing)" 人社局 "news is not what was lost"
+is "$(missing)" "医保局 人社局" "news is not what was lost"
 from() { status_of '.feeds[] | select(.feed == "人社局") | .lost_at'; }
 first=$(from)
 mkdir "$work/later"
