@@ -38,7 +38,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             operation/upgrade-reevaluates \
             privacy/erase privacy/free-text privacy/personal-details privacy/pseudonym-key \
             privacy/retention privacy/stolen-files register/roll-export register/whole-list \
-            reports/case-proof reports/exit-report reports/exports reports/first-report \
+            reports/case-record reports/exit-report reports/exports reports/first-report \
             reports/form-truth reports/office-reports \
             rules/backtest rules/json-schema rules/new-benefit rules/preview rules/rule-versions \
             rules/rules-interrupted rules/settings scoring/benefit-periods \
@@ -46,7 +46,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             storms/month-end-during-storm storms/mistyped-threshold storms/visit-budget
 long_crash := disk emergency endpoints fatal kill kill-shipped-rules
 long_unit := engine_arrival_order engine_deadlines engine_explain engine_notices \
-             engine_rule_pruning engine_ruletests mutants record restart_from_store retention \
+             engine_rule_pruning engine_ruletests mutants restart_from_store retention \
              rules_compare store_commit store_encryption store_faults \
              store_migration year
 suite_long := $(long_e2e:%=tests/system/e2e/%.t) $(long_crash:%=tests/system/crash/%.t) \

@@ -68,11 +68,11 @@ await test('a timeline has what people did, joins reminders, and has no codes', 
   assert.doesNotMatch([...first, ...second].join('\n'), /[A-Za-z]|依据|先问|\d分|回1/);
 });
 
-await test('clerk, print a case: the proof only on request', async () => {
-  assert.doesNotMatch(await page.innerText('main'), /指纹/);
-  await page.getByLabel('完整台账和存证').check();
+await test('clerk, print a case: the full record only on request', async () => {
+  assert.doesNotMatch(await page.innerText('main'), /个案台账/);
+  await page.getByLabel('完整台账').check();
   await page.emulateMedia({ media: 'print' });
-  await sees(page.locator('pre'), '指纹');
+  await sees(page.locator('pre'), '个案台账');
   await page.emulateMedia({ media: null });
 });
 

@@ -118,7 +118,7 @@ await test("one case: its story, an answer, every rule's verdict, the paper", as
   await sees(page, '已办结：信息有误');
   await page.getByLabel('研判依据').check();
   await sees(page.locator('pre'), 'H1000');
-  await page.getByLabel('完整台账和存证').check();
+  await page.getByLabel('完整台账').check();
   await sees(page.locator('pre'), '信息有误');
   await open(`cases?area=${TOWN}&stage=closed`);
   await sees(row(numbers[0]), '信息有误');

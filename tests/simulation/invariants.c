@@ -1224,10 +1224,10 @@ bool check_step(struct checker *c, struct play *p, const char *line)
 bool check_end(struct checker *c, struct play *p)
 {
     c->applied[INV_RECORD]++;
-    /* has_proof() leaves out the replay in these situations. */
+    /* has_sound_record() leaves out the replay in these situations. */
     exempt(c, EX_NO_REPLAY,
            p->is_upgraded || c->applied[INV_ERASURE] > 0 || c->applied[INV_PURGE] > 0);
-    if (!has_proof(p))
+    if (!has_sound_record(p))
         violated(c, INV_RECORD, "see the lines above");
     return c->invariant == NULL && check_backtest(c, p);
 }

@@ -50,7 +50,7 @@ static unsigned restart_every;
 
 void __wrap_sw_random(void *out, size_t n);
 
-/* Replaces the system's random bytes, so that keys and salts are the same in every run. */
+/* Replaces the system's random bytes, so that keys are the same in every run. */
 void __wrap_sw_random(void *out, size_t n)
 {
     static struct tap_random random = {1};

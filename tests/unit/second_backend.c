@@ -3,7 +3,7 @@
 #include "../lib/tap.h"
 #include "arrays.h"
 #include "office/report/statistics.h"
-#include "service/store/record.h"
+#include "service/store/query.h"
 
 #define CASE(number, area, state, at)                                                              \
     {                                                                                              \
@@ -49,7 +49,6 @@ int main(void)
     struct arrays arrays = {answers, SW_COUNTOF(answers)};
     struct sw_query q = {.backend = &arrays_backend, .reader = &arrays, .limit = SW_SECOND};
     struct sw_stats_filter by_town = {.by = SW_GROUP_BY_TOWN, .until = 100, .now = 100};
-    struct sw_record_head head;
     struct sw_buf out = {0};
     struct sw_err err;
 
@@ -60,7 +59,8 @@ int main(void)
     is_int(sw_query_stats(&q, &by_town, see_figures, &out, &err), SW_OK);
     is_str(sw_buf_view(&out),
            "522635101: 1 opened, 1 open, 0 true; 522635102: 1 opened, 0 open, 1 true; ");
-    is_int_named(sw_query_record_head(&q, &head, &err), SW_EBAD, "its errors are reported");
+    is_int_named(sw_query_recorded_case(&q, 8, see_case, &out, &err), SW_EBAD,
+                 "its errors are reported");
     sw_buf_free(&out);
     return done_testing();
 }

@@ -1,8 +1,9 @@
 /* Tests the service while the disk is full. The backlog must stay bounded, and once the disk
  * recovers, all of it must be in a log that can be replayed. Also tests implausible clocks and
  * input from strangers. */
+#include "../lib/replayed_steps.h"
 #include "ruleset_help.h"
-#include "service/store/record.h"
+#include "service/store/query.h"
 #include "service_help.h"
 #include "store_fixture.h"
 #include <ev.h>
@@ -508,12 +509,6 @@ static void test_strangers(void)
     remove_database();
 }
 
-static void count_discrepancy(void *count, const struct sw_discrepancy *d)
-{
-    note("step %lld: %.*s", (long long)d->position, SW_STR_ARG(d->what));
-    ++*(int *)count;
-}
-
 /* A gateway's response that arrives before a due tick is recorded at the engine's time. A rejected
  * input is not in the log, so it must not have moved that time. */
 static void test_rejected_input_keeps_time(void)
@@ -523,7 +518,6 @@ static void test_rejected_input_keeps_time(void)
     struct sw_query *q = NULL;
     struct sw_err err;
     char status[200];
-    int wrong = 0;
 
     push(p, SW_IN_EVENT, "{");
     clock_now = sw_engine_next(sw_service_engine(p));
@@ -531,8 +525,8 @@ static void test_rejected_input_keeps_time(void)
     sw_service_outbox(p, &sent, 0, sw_str(status));
     sw_service_close(p);
     is_int(sw_query_open(&q, db_path, &err), SW_OK);
-    is_int(sw_query_recompute(q, count_discrepancy, &wrong, &err), SW_OK);
-    is_int_named(wrong, 0, "the log reproduces a delivery status that follows a rejected input");
+    is_int_named(check_replayed_steps(q, &err), SW_OK,
+                 "the log reproduces a delivery status that follows a rejected input");
     sw_query_close(q);
     remove_database();
 }

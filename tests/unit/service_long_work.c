@@ -2,7 +2,7 @@
  * crash between them. An erasure leaves the event loop running, and loses nothing if it fails.
  * A large county's change of rules leaves the loop running too. */
 #include "base/clock.h"
-#include "service/store/record.h"
+#include "service/store/query.h"
 #include "service_help.h"
 #include "store_fixture.h"
 #include <ev.h>
@@ -114,9 +114,9 @@ static void make_county_in_setup(void)
     sw_service_close(p);
 }
 
-static void count_if_held(void *count, const struct sw_sealed_step *s)
+static void count_if_held(void *count, const struct sw_step_row *s)
 {
-    *(int *)count += sw_str_is(s->step.kind, "held");
+    *(int *)count += sw_str_is(s->kind, "held");
 }
 
 static int count_held(void)
@@ -126,7 +126,7 @@ static int count_held(void)
     int n = 0;
 
     if (sw_query_open(&q, db_path, &err) != SW_OK ||
-        sw_query_record(q, 0, count_if_held, &n, &err) != SW_OK)
+        sw_query_all_steps(q, count_if_held, &n, &err) != SW_OK)
         bail_out(NULL, err.text);
     sw_query_close(q);
     return n;

@@ -1,7 +1,6 @@
 /* Lists stop at a time limit, but verifying, backing up and loading a county must not. An already
  * expired limit simulates a county that is too large for it. */
 #include "service/store/query_internal.h"
-#include "service/store/record.h"
 #include "service_help.h"
 #include "store_fixture.h"
 
@@ -31,12 +30,6 @@ static void make_county(void)
     sw_diag_free(&diag);
 }
 
-static void count_wrong(void *ctx, const struct sw_discrepancy *wrong)
-{
-    (void)wrong;
-    ++*(int *)ctx;
-}
-
 static void count_case(void *ctx, const struct sw_case_row *c)
 {
     (void)c;
@@ -51,7 +44,6 @@ int main(void)
     struct sw_err err;
     char copy[700];
     int64_t pos;
-    int wrong = 0;
     int cases = 0;
 
     make_folder();
@@ -61,10 +53,8 @@ int main(void)
     is_int(sw_query_cases(q, &all, count_case, &cases, &err), SW_OK);
     is_int(cases, HOUSEHOLDS);
     sw_query_limit(q, -1);
-    is_int_named(sw_query_verify(q, NULL, count_wrong, &wrong, &err), SW_OK,
-                 "verify and the check of a backup read the whole record");
-    is_int_named(sw_query_recompute(q, count_wrong, &wrong, &err), SW_OK, "so does verify --log");
-    is_int(wrong, 0);
+    is_int_named(sw_query_check_sealed(q, &err), SW_OK,
+                 "verify and the check of a backup decrypt every value");
     is_int_named(sw_query_engine(q, NULL, &engine, &pos, &err), SW_OK, "a start loads every table");
     is_int_named(sw_query_cases(q, &all, count_case, &cases, &err), SW_EBUSY,
                  "a list is still stopped afterwards");

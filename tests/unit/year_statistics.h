@@ -3,11 +3,12 @@
 #ifndef TESTS_YEAR_STATISTICS_H
 #define TESTS_YEAR_STATISTICS_H
 
+#include "../lib/replayed_steps.h"
 #include "../lib/stat_names.h"
 #include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
 #include "office/report/statistics.h"
-#include "service/store/record.h"
+#include "service/store/query.h"
 #include "service_help.h"
 #include "store_fixture.h"
 #include <shouwang/base/mem.h>
@@ -158,20 +159,12 @@ static inline void books_compare(void *ctx, const struct sw_stats_row *r)
     }
 }
 
-static inline void books_wrong(void *ctx, const struct sw_discrepancy *w)
-{
-    if ((*(size_t *)ctx)++ == 0)
-        note("step %lld of case %lld: %.*s", (long long)w->position, (long long)w->number,
-             SW_STR_ARG(w->what));
-}
-
 static inline void books_check(struct books *b, const struct sw_engine *e)
 {
     static const enum sw_grouping ways[] = {SW_GROUP_ALL, SW_GROUP_BY_MONTH};
     struct sw_stats_filter f = {.until = INT64_MAX, .zone = e->rules->schema->zone, .now = e->now};
     struct sw_err err = {.code = SW_OK};
     struct sw_query *q;
-    size_t wrong = 0;
 
     sw_backend_sqlite.close(b->handle);
     if (sw_query_open(&q, db_path, &err) != SW_OK)
@@ -183,10 +176,8 @@ static inline void books_check(struct books *b, const struct sw_engine *e)
     }
     ok_named(b->rows > 6, "there are figures of many months");
     is_int_named(b->differs, 0, "they equal what was counted as it happened");
-    if (sw_query_verify(q, NULL, books_wrong, &wrong, &err) != SW_OK ||
-        sw_query_recompute(q, books_wrong, &wrong, &err) != SW_OK)
-        books_fail(&err);
-    is_int_named(wrong, 0, "the record is whole, and the log brings it about again");
+    if (!ok_named(check_replayed_steps(q, &err) == SW_OK, "the log produces the stored steps"))
+        note("%s", err.text);
     sw_query_close(q);
     free(b->at);
 }

@@ -3,7 +3,7 @@
  *
  * The service cannot write to the rule folder. Its changes are therefore stored as one more file of
  * the bundle, tuned.json, which is carried over to each new bundle. This also puts them in the log,
- * in backups and in proofs.
+ * in backups.
  *
  *     {"settings": {"messages.yaml": {"signature": "清岭县防返贫"}, "params": {"ask_line": "15"}},
  *      "replaced": {"messages.yaml": {"signature": "1f0c52a7be93d4e8"}, "params": {…}}}

@@ -1,5 +1,5 @@
 /* steps.h - the kinds of step in a case's history, with their stored names and their Chinese and
- * English labels. The engine, the CLI, proofs, statistics and published events all use this one
+ * English labels. The engine, the CLI, statistics and published events all use this one
  * table.
  * Layer: rules. To add a kind of step, add one line to SW_STEPS. */
 #ifndef RULES_STEPS_H

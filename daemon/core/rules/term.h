@@ -2,7 +2,7 @@
  * Layer: rules.
  *
  * Sources, rule files and stored steps always say SW_USUAL_TERM. It is replaced only where text is
- * presented, so a change of the setting rewrites no record and breaks no proof. */
+ * presented, so a change of the setting rewrites no record. */
 #ifndef RULES_TERM_H
 #define RULES_TERM_H
 

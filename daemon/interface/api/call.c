@@ -329,8 +329,7 @@ void sw_call_seal(struct sw_call *call, enum sw_status status)
         sw_jw_end(&call->w);
     }
     sw_jw_end(&call->w);
-    if (status != SW_STATUS_OK || !call->op->keeps_pseudonyms)
-        sw_call_trace(call);
+    sw_call_trace(call);
 }
 
 void sw_call_respond(struct sw_call *call)

@@ -141,9 +141,6 @@ struct sw_operation {
      * waiting for the disk. Any list that has a subject is an export as CSV or as a workbook. */
     const char *audit;
 
-    /* The result is covered by hashes, so its pseudonyms are not replaced. Instead, the member
-     * "pseudonyms" is added, which maps each pseudonym to its value or mask. */
-    bool keeps_pseudonyms;
     /* The result is only for people to read, so sw_reword() applies to it. Whatever may be
      * verified, edited or imported again keeps the usual term. */
     bool uses_county_term;

@@ -6,7 +6,6 @@
  * name anybody and anything. */
 #include "base/utf8.h"
 #include "base/word_list.h"
-#include "core/rules/steps.h"
 #include "core/rules/term.h"
 #include "interface/api/access/audit.h"
 #include "interface/api/api_internal.h"
@@ -193,22 +192,6 @@ static bool put_revealed(struct sw_call *call, struct sw_str text, struct sw_buf
     return true;
 }
 
-/* Returns `text` with each pseudonym replaced by its value, if the caller may read that, or else by
- * its mask, and records the read in the audit log. sw_call_finish() does this to every result, so a
- * handler needs it only to measure or convert a text. In a child of the daemon it returns `text` as
- * it is. */
-static struct sw_str call_reveal(struct sw_call *call, struct sw_str text)
-{
-    struct sw_buf out = {0};
-
-    /* Only the daemon itself can audit a read, so a child leaves the pseudonyms to its parent. A
-     * local caller's query of the database is audited in any case. */
-    if ((call->is_in_child && (call->api != NULL || call->caller != SW_CALLER_LOCAL)) ||
-        !put_revealed(call, text, &out))
-        return text;
-    return sw_buf_move(&out, &call->arena);
-}
-
 size_t sw_call_revealed_width(void *call, struct sw_str text)
 {
     struct sw_buf out = {0};
@@ -222,53 +205,6 @@ size_t sw_call_revealed_width(void *call, struct sw_str text)
     width = sw_utf8_width(sw_buf_view(&out)) + sw_utf8_width(text);
     sw_buf_free(&out);
     return width;
-}
-
-/* Returns the head's name in a case's proof, and the text and data of the steps that do not record
- * a message. */
-static struct sw_str own_part(struct sw_call *call)
-{
-    const struct sw_json *proof = sw_call_parse(call, sw_buf_view(&call->out));
-    struct sw_buf out = {0};
-
-    sw_buf_str(&out, sw_json_text(sw_json_get(proof, "case"), "name"));
-    for (const struct sw_json *s = sw_json_first(proof, "steps"); s != NULL; s = s->next) {
-        if (sw_step_by_name(sw_json_text(s, "kind")) != STEP_MESSAGE)
-            sw_buf_printf(&out, "%.*s %.*s ", SW_STR_ARG(sw_json_text(s, "text")),
-                          SW_STR_ARG(sw_json_text(s, "data")));
-    }
-    return sw_buf_move(&out, &call->arena);
-}
-
-/* Adds the member "pseudonyms" to a case's proof; see sw_operation.keeps_pseudonyms. A resident
- * who occurs only in messages stays masked, because a digest lists other families too. */
-static void add_glossary(struct sw_call *call)
-{
-    struct sw_str rest = sw_buf_view(&call->out);
-    struct sw_str own = own_part(call);
-    struct sw_intern seen = {.count = 0};
-    struct sw_buf map = {0};
-    struct sw_jw w = {.out = &map};
-    struct sw_pseudonym p;
-
-    sw_jw_object(&w);
-    while (sw_pseudonym_next(&rest, &p)) {
-        uint32_t known = seen.count;
-
-        if (sw_intern_add(&seen, p.token) == known) {
-            bool is_other = p.kind == SW_PERSONAL_NAME &&
-                            (own.n == 0 || memmem(own.p, own.n, p.token.p, p.token.n) == NULL);
-
-            sw_jw_key_str(&w, p.token);
-            sw_jw_str(&w, is_other ? p.hint : call_reveal(call, p.token));
-        }
-    }
-    sw_jw_end(&w);
-    call->out.n--; /* the closing brace */
-    sw_buf_printf(&call->out, ",\"pseudonyms\":%s}", map.p);
-    sw_call_trace(call);
-    sw_buf_free(&map);
-    sw_intern_free(&seen);
 }
 
 void sw_call_reveal_json(struct sw_call *call, struct sw_buf *json)
@@ -292,12 +228,7 @@ void sw_call_reveal_result(struct sw_call *call)
     call->is_revealed = true;
     if (call->batches != NULL && call->status == SW_STATUS_OK)
         sw_batches_reveal(call);
-    if (call->status == SW_STATUS_OK && call->op->keeps_pseudonyms) {
-        withhold_free_text(call, &call->out);
-        add_glossary(call);
-    } else {
-        sw_call_reveal_json(call, &call->out);
-    }
+    sw_call_reveal_json(call, &call->out);
 }
 
 /* ---- text that the CLI prints at once ----------------------------------------------------- */

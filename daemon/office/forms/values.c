@@ -506,9 +506,9 @@ static void put_steps(struct values *v, const struct sw_json *steps)
                                      SW_STR_ARG(sw_json_text(s, "by")), SW_STR_ARG(action_of(s)),
                                      SW_STR_ARG(sw_json_text(s, "text"))));
         else if (n == STEPS_MAX / 2 + 1)
-            put_step(v, SW_STR("……"),
-                     sw_arena_printf(v->arena, "中间%d条从略，见附件“完整台账和存证”",
-                                     total - STEPS_MAX));
+            put_step(
+                v, SW_STR("……"),
+                sw_arena_printf(v->arena, "中间%d条从略，见附件“完整台账”", total - STEPS_MAX));
     }
     sw_jw_end(&v->w);
 }

@@ -1,4 +1,4 @@
-/* phone_mask.h - masks a phone number where no reader may see it, as in a proof. Layer: report. */
+/* phone_mask.h - masks a phone number where no reader may see it. Layer: report. */
 #ifndef REPORT_PHONE_MASK_H
 #define REPORT_PHONE_MASK_H
 

@@ -1,7 +1,7 @@
 /* scan.c - reads all cases and their steps from the database in one pass, and hands them to a
  * report's callbacks. It gives the callbacks a block of working memory for each case. */
 #include "scan_internal.h"
-#include "service/store/record.h"
+#include "service/store/query.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -26,10 +26,9 @@ static void take_case(void *ctx, const struct sw_case_row *c)
         s->states.at[c->number] = state;
 }
 
-static void take_step(void *ctx, const struct sw_sealed_step *sealed)
+static void take_step(void *ctx, const struct sw_step_row *row)
 {
     struct scanner *s = ctx;
-    const struct sw_step_row *row = &sealed->step;
     struct sw_scanned_step step = {.row = row, .kind = sw_step_by_name(row->kind)};
     bool is_message = step.kind == STEP_MESSAGE || step.kind == STEP_RECEIPT;
     struct sw_json *data;
@@ -40,8 +39,7 @@ static void take_step(void *ctx, const struct sw_sealed_step *sealed)
     sw_arena_reset(&s->step_arena);
     if (row->data.n > 0 && (s->scan->reads_messages || !is_message) &&
         sw_json_parse(&s->step_arena, row->data, &data, NULL) == SW_OK)
-        /* Unparsable step data stays NULL without an error; `shouwang db verify` reports such
-         * damage. */
+        /* Unparsable step data stays NULL without an error. */
         step.data = data;
     s->scan->on_step(s->scan->ctx, s->states.at[row->number], &step);
 }
@@ -55,7 +53,7 @@ enum sw_code sw_scan_cases(struct sw_query *q, const struct sw_scan *scan, struc
         return rc;
     rc = sw_query_all_cases(q, take_case, &s, err);
     if (rc == SW_OK)
-        rc = sw_query_record(q, 0, take_step, &s, err);
+        rc = sw_query_all_steps(q, take_step, &s, err);
     for (uint32_t i = 0; rc == SW_OK && scan->on_end != NULL && i < s.states.n; i++) {
         if (s.states.at[i] != NULL)
             scan->on_end(scan->ctx, s.states.at[i], i);

@@ -25,7 +25,7 @@ enum sw_query_id {
     QUERY_CASES,
     QUERY_CASES_OPEN,
     QUERY_CASE, /* selects the case with the given number */
-    /* Selects the same case with the score and causes that its last step vouches for, as
+    /* Selects the same case with the score and causes of its last step, as
      * QUERY_ALL_CASES does. The queries above give today's. */
     QUERY_CASE_RECORDED,
     QUERY_STEPS, /* selects the steps of the case with the given number, oldest first */
@@ -59,13 +59,7 @@ enum sw_query_id {
     QUERY_STATUSES,
     QUERY_WAITING,
     QUERY_TASK_COUNT,
-    /* Selects the steps of all cases in order, with what is needed to detect tampering
-     * (store/record.h). Each row has the step's position, its columns, its hashes in its case's
-     * hash chain and in the chain over all steps, the hash of its content, and its case's salt. */
-    QUERY_RECORD,
-    /* selects the steps of the case with the given number, with their hashes, in the same columns
-     * as QUERY_RECORD */
-    QUERY_RECORD_CASE,
+    QUERY_RECORD, /* selects the steps of all cases in order, each after its position */
     /* Selects the position, case number, time, kind and data of all steps in order, except those
      * about messages, votes, owners, deadlines or a falling score. The data of an alert or a rise
      * is large, and is left out. */
@@ -75,13 +69,11 @@ enum sw_query_id {
     /* selects the numbers of the cases that were closed as "copes" before the given day */
     QUERY_COPING_CASES,
     QUERY_FIRST_MESSAGE, /* selects the time at which the oldest message was created */
-    /* selects the number of stored steps and the last hash of the chain over all of them */
-    QUERY_RECORD_HEAD,
-    QUERY_ALL_CASES, /* selects every case, in order of number */
-    QUERY_MESSAGE,   /* selects the message with the given row id (see sw_message_rowid()) */
-    QUERY_LOG,       /* selects the inputs after the given log position, in order */
-    QUERY_INPUT,     /* selects the input at the given log position */
-    QUERY_EVENTS,    /* selects the events after the given log position, in order */
+    QUERY_ALL_CASES,     /* selects every case, in order of number */
+    QUERY_MESSAGE,       /* selects the message with the given row id (see sw_message_rowid()) */
+    QUERY_LOG,           /* selects the inputs after the given log position, in order */
+    QUERY_INPUT,         /* selects the input at the given log position */
+    QUERY_EVENTS,        /* selects the events after the given log position, in order */
     /* selects the id, key and value of the stored identities after the given id, in order */
     QUERY_IDENTITIES,
     /* selects the position at which the log ended when retention last purged rows; 0 if never */
@@ -206,8 +198,6 @@ enum sw_code sw_cursor_read_meta(struct sw_store_cursor *u, const char *name, vo
 struct sw_store_cursor sw_query_cursor(struct sw_query *q, enum sw_query_id query);
 /* Returns a cursor without a time limit, for reading a whole table. */
 struct sw_store_cursor sw_query_scan(struct sw_query *q, enum sw_query_id query);
-/* Decrypts every encrypted value. Returns SW_EBAD if one was changed. */
-enum sw_code sw_query_check_sealed(struct sw_query *q, struct sw_err *err);
 /* Reads the next columns as a case, from `number` to `due`. */
 struct sw_case_row sw_query_get_case(struct sw_store_cursor *u);
 /* Reads the next columns as a task. */

@@ -2,7 +2,6 @@
  * person. */
 #include "core/engine/erase/erase.h"
 #include "query_internal.h"
-#include "service/store/record.h"
 #include <shouwang/base/json.h>
 
 /* Parses an erasure order into *out. Returns false if the input is not an erasure order. */

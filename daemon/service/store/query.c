@@ -7,7 +7,6 @@
 #include "base/i18n.h"
 #include "keyring.h"
 #include "query_internal.h"
-#include "service/store/record.h"
 #include <fnmatch.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/base/json.h>
@@ -226,26 +225,32 @@ enum sw_code sw_query_recorded_case(struct sw_query *q, int64_t number,
     return read_case(q, QUERY_CASE_RECORDED, number, row, ctx, err);
 }
 
-/* Lists steps for display. The text of one that an erasure has edited ends with "another person's
- * details were removed, so this entry cannot be verified". */
 static enum sw_code list_steps(struct sw_store_cursor *u,
                                void (*row)(void *ctx, const struct sw_step_row *s), void *ctx,
                                struct sw_err *err)
 {
-    struct sw_arena arena = {0};
-
     while (sw_cursor_next(u)) {
-        struct sw_step_row s = sw_get_step(u);
-        const struct sw_json *edited =
-            sw_step_is_blank(&s) ? sw_json_get(sw_stored_json(s.data, &arena), "edited") : NULL;
+        const struct sw_step_row s = sw_get_step(u);
 
-        if (edited != NULL)
-            s.text = sw_arena_printf(&arena, "%.*s（已删去他人信息，本条无法校验）",
-                                     SW_STR_ARG(edited->text));
         row(ctx, &s);
     }
-    sw_arena_free(&arena);
     return sw_cursor_end(u, err);
+}
+
+enum sw_code sw_query_all_steps(struct sw_query *q,
+                                void (*row)(void *ctx, const struct sw_step_row *s), void *ctx,
+                                struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_RECORD);
+
+    while (sw_cursor_next(&u)) {
+        struct sw_step_row s;
+
+        sw_get_int(&u); /* its position */
+        s = sw_get_step(&u);
+        row(ctx, &s);
+    }
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_query_steps(struct sw_query *q, int64_t number,

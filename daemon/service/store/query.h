@@ -49,6 +49,15 @@ enum sw_code sw_query_cases(struct sw_query *q, const struct sw_case_filter *f,
 enum sw_code sw_query_case(struct sw_query *q, int64_t number,
                            void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                            struct sw_err *err);
+/* Reads one case as its last step left it, whereas sw_query_case() gives today's score and causes.
+ * Returns SW_ENOTFOUND if there is no case with this number. */
+enum sw_code sw_query_recorded_case(struct sw_query *q, int64_t number,
+                                    void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
+                                    struct sw_err *err);
+/* Lists the steps of all cases in the order in which they were written, without a time limit. */
+enum sw_code sw_query_all_steps(struct sw_query *q,
+                                void (*row)(void *ctx, const struct sw_step_row *s), void *ctx,
+                                struct sw_err *err);
 /* Lists the steps of case `number`, oldest first. */
 enum sw_code sw_query_steps(struct sw_query *q, int64_t number,
                             void (*row)(void *ctx, const struct sw_step_row *s), void *ctx,
@@ -180,9 +189,25 @@ enum sw_code sw_query_try_start(struct sw_query *q, struct sw_err *err);
  * limit; a province's data for one year takes minutes. */
 enum sw_code sw_query_check(struct sw_query *q, void (*row)(void *ctx, struct sw_str finding),
                             void *ctx, struct sw_err *err);
+/* Decrypts every encrypted value. Returns SW_EBAD if one was changed. */
+enum sw_code sw_query_check_sealed(struct sw_query *q, struct sw_err *err);
 /* Writes a complete, durable copy of the last commit to the file `to`. Returns SW_EINVALID if that
  * file exists. */
 enum sw_code sw_query_backup(struct sw_query *q, const char *to, struct sw_err *err);
+
+/* One erasure on request: its log position and time, the person who ordered it and the reason.
+ * `name` is the placeholder id, such as "~412", by which the erased subject has been known
+ * since. */
+struct sw_erased_row {
+    int64_t seq;
+    sw_time at;
+    struct sw_str by, reason, name;
+    bool household; /* a whole household was erased, not only one person */
+};
+/* Lists the erasures after log position `after`, oldest first. */
+enum sw_code sw_query_erased(struct sw_query *q, int64_t after,
+                             void (*row)(void *ctx, const struct sw_erased_row *r), void *ctx,
+                             struct sw_err *err);
 
 /* Adds the values of all pseudonyms to `d`. *last is the id of the last row that `d` has already,
  * or 0, and is advanced. */

@@ -5,7 +5,6 @@
  * their tables, even if this version would decide differently today. */
 #include "base/i18n.h"
 #include "query_internal.h"
-#include "service/store/record.h"
 #include "service/store/snapshot.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>

@@ -6,20 +6,11 @@
 #include "base/i18n.h"
 #include "query_internal.h"
 #include "service/store/backup.h"
-#include "service/store/record.h"
 #include <errno.h>
 #include <string.h>
 #include <unistd.h>
 
 /* ---- checking a backup -------------------------------------------------------------------- */
-
-static void keep_first_wrong(void *ctx, const struct sw_discrepancy *wrong)
-{
-    struct sw_buf *first = ctx;
-
-    if (first->n == 0)
-        sw_buf_str(first, wrong->what);
-}
 
 static enum sw_code read_until(struct sw_query *q, sw_time *until, struct sw_err *err)
 {
@@ -30,20 +21,16 @@ static enum sw_code read_until(struct sw_query *q, sw_time *until, struct sw_err
 }
 
 /* Checks the backup's pages, and sets *until to the time of its newest input. If `has_key` is set,
- * it also checks the encrypted values and the hash chains of the steps, unless the backup is from
- * an earlier version and has them in that version's format. */
+ * it also checks the encrypted values, unless the backup is from an earlier version and may have
+ * other columns. */
 static enum sw_code check(struct sw_query *q, bool has_key, sw_time *until, struct sw_err *err)
 {
-    struct sw_buf first = {0};
     enum sw_code rc = sw_query_check_pages(q, err);
 
     if (rc == SW_OK && has_key && !q->is_earlier)
-        rc = sw_query_verify(q, NULL, keep_first_wrong, &first, err);
-    if (rc == SW_OK && first.n > 0)
-        rc = sw_fail(err, SW_EBAD, _("%s is damaged: %s"), q->path, first.p);
+        rc = sw_query_check_sealed(q, err);
     if (rc == SW_OK)
         rc = read_until(q, until, err);
-    sw_buf_free(&first);
     return rc;
 }
 

@@ -154,10 +154,6 @@ struct sw_directory;
 struct sw_message_row sw_message_reveal(const struct sw_directory *d,
                                         const struct sw_message_row *m, struct sw_arena *arena);
 
-/* Writes to `out` the SHA-256, in hex, of the stored members of a case's row. The step that records
- * a change of the row contains this digest. */
-void sw_case_row_digest(const struct sw_case_row *row, char out[65]);
-
 /* Empties the effects, and keeps their memory for the next input. */
 void sw_effects_reset(struct sw_effects *fx);
 /* Frees the memory of the effects, and leaves them empty and usable. */

@@ -18,7 +18,6 @@
 #include "office/view/storm.h"
 #include "play.h"
 #include "service/store/query.h"
-#include "service/store/record.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>

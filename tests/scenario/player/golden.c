@@ -5,7 +5,6 @@
 #include "base/file.h"
 #include "core/rules/steps.h"
 #include "service/store/query.h"
-#include "service/store/record.h"
 #include <shouwang/base/json.h>
 #include <sys/stat.h>
 
@@ -70,17 +69,17 @@ static void put_case(void *ctx, const struct sw_case_row *c)
 }
 
 /* Skips steps about messages: they hold message ids, and the messages themselves follow. */
-static void put_step(void *ctx, const struct sw_sealed_step *s)
+static void put_step(void *ctx, const struct sw_step_row *s)
 {
     struct record *r = ctx;
 
-    if (sw_step_by_name(s->step.kind) == STEP_MESSAGE)
+    if (sw_step_by_name(s->kind) == STEP_MESSAGE)
         return;
-    sw_buf_printf(&r->text, "step %lld", (long long)s->step.number);
-    put_time(r, s->step.at);
-    put_word(r, s->step.kind);
-    put_word(r, s->step.actor);
-    put_word(r, s->step.text);
+    sw_buf_printf(&r->text, "step %lld", (long long)s->number);
+    put_time(r, s->at);
+    put_word(r, s->kind);
+    put_word(r, s->actor);
+    put_word(r, s->text);
     sw_buf_cstr(&r->text, "\n");
 }
 
@@ -132,7 +131,7 @@ static void read_database(const char *path, const char *key_file, struct record 
         sw_query_key_file(r->query, key_file);
     if (r->query == NULL || sw_query_identities(r->query, directory, &last, &err) != SW_OK ||
         sw_query_cases(r->query, &all_cases, put_case, r, &err) != SW_OK ||
-        sw_query_record(r->query, 0, put_step, r, &err) != SW_OK ||
+        sw_query_all_steps(r->query, put_step, r, &err) != SW_OK ||
         sw_query_queue(r->query, &all_messages, put_message, r, &err) != SW_OK ||
         sw_query_tasks(r->query, put_task, r, &err) != SW_OK) {
         printf("Bail out! %s\n", err.text);

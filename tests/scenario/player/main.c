@@ -35,7 +35,7 @@ static void play_once(const char *file, const char *rules, long crash_every, boo
         ok_named(golden_matches(&p), "every case, step and message is as before");
     ok_named(!p.is_another, "the log gives the same state again");
     ok_named(!p.is_surprised, "each change of rules came out as its preview");
-    ok_named(has_proof(&p), "the record of cases is whole, and the log gives it again");
+    ok_named(has_sound_record(&p), "the record of cases is whole, and the log gives it again");
     play_end(&p);
 }
 

@@ -1,5 +1,6 @@
 /* play.c - runs the service, splits lines into words and checks the record: see play.h. */
 #include "play.h"
+#include "../../lib/replayed_steps.h"
 #include "../../lib/tap.h"
 #include "../../unit/service_help.h"
 #include "base/form.h"
@@ -7,9 +8,7 @@
 #include "core/explain/preview.h"
 #include "core/rules/rules.h"
 #include "core/rules/texts.h"
-#include "service/store/query.h"
 #include "service/store/query_internal.h"
-#include "service/store/record.h"
 #include <ftw.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/json.h>
@@ -420,15 +419,6 @@ void run_line(struct play *p, char *line)
     report_deliveries(p);
 }
 
-static void on_wrong(void *ctx, const struct sw_discrepancy *w)
-{
-    size_t *n = ctx;
-
-    ++*n;
-    note("step %lld, case %lld: %.*s", (long long)w->position, (long long)w->number,
-         SW_STR_ARG(w->what));
-}
-
 static void on_finding(void *ctx, struct sw_str finding)
 {
     ++*(size_t *)ctx;
@@ -453,9 +443,9 @@ static bool has_forgotten(struct sw_query *q, struct sw_err *err)
            sw_query_erased(q, 0, on_erased, &has, err) == SW_OK && has;
 }
 
-/* Checks that the record verifies and that replaying the log reproduces every step. The replay is
- * waived only if erasure or retention has removed data. */
-bool has_proof(struct play *p)
+/* Checks that the database is intact and that replaying the log reproduces every step. The replay
+ * is waived only after an upgrade, or if erasure or retention has removed data. */
+bool has_sound_record(struct play *p)
 {
     struct sw_query *q;
     struct sw_err err;
@@ -464,10 +454,9 @@ bool has_proof(struct play *p)
 
     if (play_query(p, &q, &err) != SW_OK)
         bail(p, err.text);
-    good = sw_query_verify(q, NULL, on_wrong, &n, &err) == SW_OK &&
-           sw_query_check(q, on_finding, &n, &err) == SW_OK &&
-           sw_query_recompute(q, on_wrong, &n, &err) ==
-               (p->is_upgraded || has_forgotten(q, &err) ? SW_ENOTFOUND : SW_OK);
+    good = sw_query_check(q, on_finding, &n, &err) == SW_OK &&
+           sw_query_check_sealed(q, &err) == SW_OK &&
+           (p->is_upgraded || has_forgotten(q, &err) || check_replayed_steps(q, &err) == SW_OK);
     if (!good)
         note("%s", err.text);
     sw_query_close(q);

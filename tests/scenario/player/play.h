@@ -126,7 +126,7 @@ void load_rules(struct play *p, const char *dir);
 /* Activates `p->ruleset`. Sets `p->is_surprised` if the result differs from its preview. */
 void activate(struct play *p);
 /* Returns true if the stored record verifies and replaying the log reproduces every step. */
-bool has_proof(struct play *p);
+bool has_sound_record(struct play *p);
 /* Removes a folder and everything in it. */
 void remove_folder(const char *path);
 

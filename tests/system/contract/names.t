@@ -6,8 +6,8 @@ import sys
 
 from document import document_text, parse_strictly, result_schemas
 
-# The format of a proof is fixed, because it is hashed, and that of OpenAPI is not ours.
-FIXED_FORMATS = {'case proof', 'schema openapi'}
+# The format of OpenAPI is not ours.
+FIXED_FORMATS = {'schema openapi'}
 
 
 class Survey:

@@ -74,5 +74,5 @@ becomes 1 "and texted" texts "有1件事%地点不详，新报房屋因灾倒塌
 stop_daemon KILL
 start_daemon
 like "$(shouwang review list --kind emergency)" "户编号U0" "it is still pending after a replay"
-like "$(shouwang db verify --log)" "as it was written" "the log explains every step"
+like "$(shouwang db verify)" "is intact" "the database is intact"
 done_testing

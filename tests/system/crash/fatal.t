@@ -126,7 +126,7 @@ is "$deaths $(is_chased 100)" "2 0" "so is the evaluation of a family"
 shouwang review close "$item" --by 王干部 --reason 已修好 2>"$work/close.log"
 stop_daemon && start_daemon
 is "$(is_chased 100) $(listed)" "1 2" "closing an item takes up its work for good"
-like "$(shouwang db verify --log)" "as it was written" "the log explains every step"
+like "$(shouwang db verify)" "is intact" "the database is intact"
 
 with_bug engine abort POISON
 survives "a cadre's answer" curl -s "$mo?id=last&from=13800138001&text=101%201%20POISON-words"

@@ -10,10 +10,11 @@
  *   - cases and messages equal those of the undisturbed run;
  *   - every message reached its gateway, and a repeated message has the same id and text. */
 #include "../../lib/plain_db.h"
+#include "../../lib/replayed_steps.h"
 #include "../../lib/tap.h"
 #include "base/file.h"
 #include "service/intake/publisher.h"
-#include "service/store/record.h"
+#include "service/store/query.h"
 #include <ctype.h>
 #include <dirent.h>
 #include <errno.h>
@@ -630,28 +631,19 @@ static void make_county(const char *build, const char *folder)
         die("rules");
 }
 
-static void on_wrong(void *ctx, const struct sw_discrepancy *w)
-{
-    if (++*(size_t *)ctx <= 5)
-        note("step %lld, case %lld: %.*s", (long long)w->position, (long long)w->number,
-             SW_STR_ARG(w->what));
-}
-
-/* Checks that the steps committed between kills form one hash chain, and that replaying the log
- * reproduces it. */
+/* Checks that replaying the log reproduces the steps that were committed between kills. */
 static void check_record(const struct trial *t)
 {
     struct sw_query *q = NULL;
     struct sw_err err = {.code = SW_OK};
     char path[400];
     char key[400];
-    size_t n = 0;
 
     path_in(path, t, "data/shouwang.db");
     path_in(key, t, "data/shouwang.key");
     if (ok_named(sw_query_open(&q, path, &err) == SW_OK && (sw_query_key_file(q, key), true) &&
-                     sw_query_verify(q, NULL, on_wrong, &n, &err) == SW_OK &&
-                     sw_query_recompute(q, on_wrong, &n, &err) == SW_OK && n == 0,
+                     sw_query_check_sealed(q, &err) == SW_OK &&
+                     check_replayed_steps(q, &err) == SW_OK,
                  "the record of cases is whole, and the log gives it again") == false)
         note("%s", err.text);
     sw_query_close(q);

@@ -130,5 +130,5 @@ done
 is "$(query "SELECT count(*), count(DISTINCT household) FROM cases")" "$((5 + round))|$((5 + round))" \
     "after $round kills, every household has one case"
 becomes 0 "every message is sent" query "SELECT count(*) FROM message WHERE state <> 2"
-like "$(shouwang db verify)" "as it was written" "and the record is whole"
+like "$(shouwang db verify)" "is intact" "and the record is whole"
 done_testing

@@ -4,7 +4,10 @@
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$top/tests/system/postgres/pair.sh"
 
-record() { shouwang db verify | grep "its end" || echo "damaged $RANDOM"; }
+record() { # prints a digest of the first case's steps, if the database is intact
+    shouwang db verify >/dev/null || { echo "damaged $RANDOM" && return; }
+    echo "intact $(shouwang why --case 100 --format json | md5sum)"
+}
 restore() { shouwang db restore --yes "$1" --kit "$work/data-backup/recovery-kit.txt" 2>&1; }
 bill() { # bill ID YUAN [MORE]: of the household that will be erased
     event "$1" medical.bill person/Q29 "{\"kind\":\"inpatient\",\"self_paid\":$2}" "${3:-}" |
@@ -66,7 +69,7 @@ for i in $(seq 1500); do event "b$i" medical.bill person/P2 '{"kind":"outpatient
     shouwang event publish - 2>>"$work/texts.log"
 like "$(shouwang key rotate --yes)" "every standby" "a rotation asks for the key to be copied"
 becomes 2 "the old data key is deleted" query "SELECT id FROM data_key"
-like "$(record)" "its end" "and every value still opens"
+like "$(record)" intact "and every value still opens"
 launch b
 fails b
 like "$(cat "$work/b.log")" "put back the newest" "a standby with the old key file says so"

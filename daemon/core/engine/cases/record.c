@@ -3,7 +3,7 @@
  *
  * However much an input changes a case, its row is written once, at the end. One of the new steps
  * then stores, as JSON in its `data`, the state of the case and the facts, parameters and rules
- * behind it. The store links the steps into a hash chain, which this file does not need to know.
+ * behind it.
  *
  * When only the points move, there is no step. Only the score is stored, in a table of its own,
  * and the causes are put into words when they are shown. */
@@ -108,24 +108,6 @@ static void put_all_evidence(struct sw_engine *e, uint32_t subject, struct sw_jw
     *w = p.w;
 }
 
-void sw_case_row_digest(const struct sw_case_row *row, char out[65])
-{
-    const struct sw_str *const text[] = {&row->household, &row->area,  &row->place,   &row->name,
-                                         &row->state,     &row->level, &row->outcome, &row->owner,
-                                         &row->causes,    &row->rules};
-    struct sw_buf bytes = {0};
-
-    sw_buf_printf(&bytes, "%lld\n%.17g\n%lld\n%lld\n%lld\n", (long long)row->number, row->score,
-                  (long long)row->opened, (long long)row->updated, (long long)row->due);
-    for (size_t i = 0; i < SW_COUNTOF(text); i++) {
-        sw_buf_int(&bytes, (int64_t)text[i]->n);
-        sw_buf_char(&bytes, ':');
-        sw_buf_str(&bytes, *text[i]);
-    }
-    sw_sha256_hex(sw_buf_view(&bytes), out);
-    sw_buf_free(&bytes);
-}
-
 /* Writes the owner's role from people.yaml, if the case has an owner. */
 static void put_role(const struct sw_engine *e, const struct sw_case *c, struct sw_jw *w)
 {
@@ -151,10 +133,7 @@ static void put_row(const struct sw_engine *e, const struct sw_case *c,
                     const struct sw_case_row *row, struct sw_jw *w)
 {
     const struct sw_workflow *life = e->rules->workflow;
-    char digest[65];
 
-    sw_case_row_digest(row, digest);
-    sw_jw_member(w, "row", sw_str(digest));
     sw_jw_member(w, "state", row->state);
     sw_jw_member(w, "state_label", life->state[c->state].label);
     sw_jw_member(w, "level", row->level);
@@ -325,8 +304,8 @@ static struct sw_step_row *evidence_step(struct sw_engine *e, struct sw_change *
 /* Returns the JSON to store with a step: the state of the case and, for a decision of the engine,
  * the rules that hold and the data that they read. A step that only records a change of the row,
  * such as a new deadline, gets the state alone. */
-static struct sw_str proof_of(struct sw_engine *e, const struct sw_change *c,
-                              const struct sw_case_row *row, const struct sw_step_row *step)
+static struct sw_str step_data(struct sw_engine *e, const struct sw_change *c,
+                               const struct sw_case_row *row, const struct sw_step_row *step)
 {
     const struct sw_case *is = &e->cases->at[c->index];
     struct sw_buf out = {0};
@@ -354,7 +333,7 @@ void sw_case_write(struct sw_engine *e, struct sw_change *c)
     sw_case_update_score(e, c->index);
     row = row_of(e, c->index);
     step = evidence_step(e, c);
-    step->data = proof_of(e, c, &row, step);
+    step->data = step_data(e, c, &row, step);
     if (c->row == SW_NONE) {
         c->row = e->ctx.fx->cases.n;
         SW_ADD(e->ctx.fx->cases);

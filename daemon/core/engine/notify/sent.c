@@ -1,6 +1,5 @@
 /* sent.c - records the messages that were created and their delivery status. A message adds a step
  * to each of its cases, and another step each time its status advances. */
-#include "base/crypt.h"
 #include "base/form.h"
 #include "base/scan.h"
 #include "base/utf8.h"
@@ -45,8 +44,7 @@ static struct sw_str masked_phone(struct sw_engine *e, struct sw_str phone)
                                  SW_STR_ARG(sw_utf8_suffix(number, 4)));
 }
 
-/* Adds the step for a new message to a case. The step's data has the SHA-256 of the text, which
- * ties it to the message's row. */
+/* Adds the step for a new message to a case. */
 static void message_step(struct sw_engine *e, uint32_t index, const struct sw_message_row *m)
 {
     const struct sw_registry *r = &e->registry;
@@ -54,10 +52,7 @@ static void message_step(struct sw_engine *e, uint32_t index, const struct sw_me
     struct sw_str to = masked_phone(e, m->to);
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
-    struct sw_buf packed = {0};
-    char digest[65];
 
-    sw_text_pack(m->body, m->form, &packed);
     sw_jw_object(&w);
     sw_jw_member(&w, "message", m->id);
     sw_jw_member_int(&w, "case", m->number);
@@ -66,9 +61,7 @@ static void message_step(struct sw_engine *e, uint32_t index, const struct sw_me
     sw_jw_member(&w, "to", to);
     if (cadre != SW_NONE)
         sw_jw_member(&w, "cadre", sw_intern_text(&r->cadre_id, cadre));
-    sw_jw_member(&w, "sha256", sw_sha256_hex(sw_buf_view(&packed), digest));
     sw_jw_end(&w);
-    sw_buf_free(&packed);
     sw_step_by(
         e, index, STEP_MESSAGE, SW_STR("engine"),
         m->to.n == 0 ? sw_arena_printf(&e->arena, "推送→%.*s", SW_STR_ARG(m->gateway))

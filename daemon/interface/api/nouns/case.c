@@ -5,9 +5,8 @@
 #include "core/engine/review.h"
 #include "interface/api/ids.h"
 #include "interface/api/nouns/pages.h"
-#include "office/report/proof.h"
 
-/* ---- case list, show and proof ------------------------------------------------------------ */
+/* ---- case list and show ------------------------------------------------------------------- */
 
 static enum sw_status case_list(struct sw_call *call)
 {
@@ -26,17 +25,6 @@ static enum sw_status case_list(struct sw_call *call)
 static enum sw_status case_show(struct sw_call *call)
 {
     return sw_case_page_put(call, sw_arg_number(call, "case", 0), true);
-}
-
-static enum sw_status case_proof(struct sw_call *call)
-{
-    struct sw_err err;
-
-    if (sw_call_database(call) == NULL)
-        return SW_STATUS_FAILED;
-    return sw_proof_make(call->query, sw_arg_number(call, "case", 0), &call->w, &err) == SW_OK
-               ? SW_STATUS_OK
-               : sw_call_error(call, &err);
 }
 
 /* ---- case act ----------------------------------------------------------------------------- */
@@ -179,23 +167,6 @@ const struct sw_operation sw_case_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .refuses_tokens = true,
         .handler = case_withdraw,
-    },
-    {
-        .name = "case proof",
-        .summary = N_("Print a case's record, with hashes, for the paper file"),
-        .details = N_("Its last line is the `db verify --head` command that shows later whether "
-                      "the record was altered."),
-        .args = SW_ARGS(CASE),
-        .example = "100",
-        .kind = SW_OP_DOCUMENT,
-        .place = SW_RUNS_ON_DATABASE,
-        .permission = SW_PERMISSION_WORKBENCH,
-        .scope = "case",
-        .audit = "case",
-        .keeps_pseudonyms = true,
-        .handler = case_proof,
-        .result = &sw_proof_type,
-        .render = sw_proof_print,
     },
     {0},
 };

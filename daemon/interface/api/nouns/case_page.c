@@ -6,7 +6,6 @@
 #include "office/view/message.h"
 #include "office/view/notification.h"
 #include "service/store/query.h"
-#include "service/store/record.h"
 #include "workbench_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

@@ -2,7 +2,7 @@
  *
  * Every step by a person is shown. Among the engine's steps, bookkeeping is omitted and repeats are
  * merged. The texts of messages are never shown, because a digest also names other families. The
- * complete record is `case proof`. */
+ * complete record is `why --case`. */
 #include "base/scan.h"
 #include "case_timeline_internal.h"
 #include "core/engine/cases/step_texts.h"

@@ -5,7 +5,7 @@
 #include "interface/api/nouns/application.h"
 #include "office/report/result_table.h"
 #include "service/config/config.h"
-#include "service/store/record.h"
+#include "service/store/query.h"
 #include <glob.h>
 #include <shouwang/model/registry.h>
 

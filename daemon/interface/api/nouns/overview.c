@@ -49,12 +49,18 @@ const struct sw_operation sw_overview_operations[] = {
         .summary = N_("Show every decision about a case or household, and its cause"),
         .details =
             N_("Also shows why nothing was sent: rejected and pending events, and rules that "
-               "are waiting."),
-        .args = SW_ARGS({"id", "ID", N_("a case, message, household, person or area"),
-                         .is_required = true, .is_positional = true}),
+               "are waiting. With --case it prints only that case's record, with every value "
+               "that the rules read, for the paper file."),
+        .args = SW_ARGS(
+            {"id", "ID", N_("a case, message, household, person or area"), .is_positional = true},
+            {"case", "CASE", N_("a case, instead of ID; people and tokens must use this"),
+             SW_ARG_NUMBER, .kind = "case"}),
         .example = "H100421",
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_ON_DATABASE,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "case",
+        .audit = "case",
         .uses_county_term = true,
         .handler = sw_call_why,
         .result = &sw_why_type,

@@ -2,6 +2,8 @@
  * `why` lists past decisions in order of time, each with the input that caused it.
  *
  * `why` reads the past from the database, and asks the daemon, if it runs, for the current state.
+ * With `--case` it prints that case's paper file, from the database alone. People and tokens get
+ * nothing else, because the rest can name other families and is not limited to their areas.
  * Its page is always in Chinese, like the steps that it quotes. */
 #include "base/clock.h"
 #include "base/number.h"
@@ -9,12 +11,13 @@
 #include "core/engine/state/accounts.h"
 #include "core/explain/explain.h"
 #include "core/result/income.h"
+#include "core/rules/steps.h"
 #include "interface/api/api.h"
 #include "interface/api/ids.h"
 #include "office/report/local_time.h"
 #include "office/report/phone_mask.h"
-#include "office/report/proof.h"
 #include "office/report/result_table.h"
+#include "office/report/step_text.h"
 #include "office/view/message.h"
 #include "office/view/notification.h"
 #include "overview_internal.h"
@@ -105,6 +108,8 @@ struct why {
     struct sw_query *q;
     const struct sw_result *out;
     struct sw_buf page;
+    bool is_paper_file;
+    struct sw_str head; /* the pseudonym of the name of the present case's head of household */
     /* the household id or area code that is being explained; empty if it is not known */
     struct sw_str subject;
     int64_t number[CASES_MAX]; /* the cases to show, newest first */
@@ -204,40 +209,54 @@ static bool is_same_score(struct why *y, const struct sw_step_row *s, struct sw_
 }
 
 #define DECISION(FIELD, FIELD_IF)                                                                  \
-    FIELD("at", INSTANT, s->step.at, NULL)                                                         \
-    FIELD("name", TEXT, s->step.kind, .description = "The kind of step, as it is recorded.")       \
-    FIELD_IF(s->step.seq != 0, "input", INTEGER, s->step.seq,                                      \
+    FIELD("at", INSTANT, s->at, NULL)                                                              \
+    FIELD("name", TEXT, s->kind, .description = "The kind of step, as it is recorded.")            \
+    FIELD_IF(s->seq != 0, "input", INTEGER, s->seq,                                                \
              .description = "The position in the log of the input that caused it.")                \
-    FIELD("by", TEXT, s->step.actor, NULL)                                                         \
-    FIELD("text", TEXT, s->step.text, NULL)                                                        \
-    FIELD_IF(s->step.data.n > 0, "evidence", TEXT, s->step.data,                                   \
-             .description = "The recorded JSON.")
+    FIELD("by", TEXT, s->actor, NULL)                                                              \
+    FIELD("text", TEXT, s->text, NULL)                                                             \
+    FIELD_IF(s->data.n > 0, "evidence", TEXT, s->data, .description = "The recorded JSON.")
 static const struct sw_result_type decision_type = {"RecordedDecision", SW_FIELDS(DECISION)};
 
-static void on_step(void *ctx, const struct sw_sealed_step *s)
+/* Masks the names of other families in the text of a message, which may be a digest. */
+static struct sw_str without_others(struct why *y, struct sw_str text)
+{
+    struct sw_buf out = {0};
+    struct sw_pseudonym p;
+
+    while (sw_pseudonym_next(&text, &p)) {
+        sw_buf_str(&out, p.before);
+        sw_buf_str(&out,
+                   p.kind == SW_PERSONAL_NAME && !sw_str_eq(p.token, y->head) ? p.hint : p.token);
+    }
+    sw_buf_str(&out, text);
+    return sw_buf_move(&out, &y->call->arena);
+}
+
+static void on_step(void *ctx, const struct sw_step_row *stored)
 {
     struct why *y = ctx;
     struct sw_arena arena = {0};
-    struct sw_buf text = {0};
-    struct sw_json *step;
-    struct sw_sealed_step shown = *s;
+    struct sw_step_row step = *stored;
+    const struct sw_step_row *s = &step;
     struct sw_err err;
 
-    shown.step.text = sw_step_shown_text(y->call, &s->step);
-    put_cause(y, s->step.seq);
-    if (sw_proof_step_json(y->q, &shown, &(struct sw_jw){.out = &text}, &err) != SW_OK)
-        sw_buf_printf(&y->page, "%s\n", err.text);
+    if (y->is_paper_file && sw_step_by_name(step.kind) == STEP_MESSAGE)
+        step.text = without_others(y, step.text);
     SW_PUT_OBJECT(y->out, DECISION);
-    if (sw_json_parse(&arena, sw_buf_move(&text, &arena), &step, NULL) == SW_OK &&
-        !is_same_score(y, &s->step, &arena))
-        sw_proof_step(step, sw_local_utc_offset(sw_realtime()), true, &arena, &y->page);
+    step.text = sw_step_shown_text(y->call, s);
+    if (!y->is_paper_file)
+        put_cause(y, step.seq);
+    if ((y->is_paper_file || !is_same_score(y, s, &arena)) &&
+        sw_step_text(y->q, s, !y->is_paper_file, &y->page, &err) != SW_OK)
+        sw_buf_printf(&y->page, "%s\n", err.text);
     sw_arena_free(&arena);
 }
 
 static void put_steps(struct why *y, int64_t number)
 {
     if (y->rc == SW_OK)
-        y->rc = sw_query_record(y->q, number, on_step, y, &y->err);
+        y->rc = sw_query_steps(y->q, number, on_step, y, &y->err);
 }
 
 /* Returns the daemon's page of a case, or NULL if it is down. */
@@ -291,20 +310,35 @@ static void put_notifications(struct why *y, const struct sw_json *shown)
 #define HISTORY(FIELD, FIELD_IF) CASE_HEAD(FIELD, FIELD_IF) CASE_STEPS(FIELD, FIELD_IF)
 static const struct sw_result_type history_type = {"CaseHistory", SW_FIELDS(HISTORY)};
 
+static void put_paper_title(struct why *y, const struct sw_case_row *r)
+{
+    char opened[32], now[32];
+
+    sw_buf_printf(&y->page, "防返贫预警个案台账  第%lld号\n\n对象：%.*s %.*s %.*s（区划 %.*s）\n",
+                  (long long)r->number, SW_STR_ARG(r->place), SW_STR_ARG(r->name),
+                  SW_STR_ARG(r->household), SW_STR_ARG(r->area));
+    sw_buf_printf(&y->page, "立案：%s\n打印：%s\n\n", sw_local_time(r->opened, opened),
+                  sw_local_time(sw_realtime(), now));
+}
+
 static void on_case(void *ctx, const struct sw_case_row *r)
 {
     struct why *y = ctx;
 
     SW_PUT_FIELDS(y->out, CASE_HEAD);
-    sw_buf_printf(&y->page, "\n== 个案 %lld  %.*s %.*s %.*s\n", (long long)r->number,
-                  SW_STR_ARG(r->place), SW_STR_ARG(r->name), SW_STR_ARG(r->household));
+    y->head = sw_arena_str(&y->call->arena, r->name);
+    if (y->is_paper_file)
+        put_paper_title(y, r);
+    else
+        sw_buf_printf(&y->page, "\n== 个案 %lld  %.*s %.*s %.*s\n", (long long)r->number,
+                      SW_STR_ARG(r->place), SW_STR_ARG(r->name), SW_STR_ARG(r->household));
 }
 
 /* Writes the cases with their steps, oldest first. */
 static void put_cases(struct why *y)
 {
     for (size_t i = y->n_numbers; i > 0 && y->rc == SW_OK; i--) {
-        const struct sw_json *shown = ask_case(y, y->number[i - 1]);
+        const struct sw_json *shown = y->is_paper_file ? NULL : ask_case(y, y->number[i - 1]);
 
         y->last_input = 0;
         sw_jw_object(y->out->w);
@@ -670,16 +704,26 @@ const struct sw_result_type sw_why_type = {SW_FIELDS(WHY)};
 
 enum sw_status sw_call_why(struct sw_call *call)
 {
-    struct why y = {.call = call, .q = sw_call_database(call)};
+    struct why y = {.call = call, .is_paper_file = sw_arg(call, "case").n > 0};
     const struct sw_json *now;
-    struct sw_named_id named;
 
+    if (!y.is_paper_file && (call->caller != SW_CALLER_LOCAL || sw_arg(call, "id").n == 0))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, "%s",
+                            call->caller == SW_CALLER_LOCAL
+                                ? _("name a household, person, case or area")
+                                : _("the argument \"case\" is required"));
+    y.q = sw_call_database(call);
     if (y.q == NULL)
         return SW_STATUS_FAILED;
     y.out = sw_call_result(call);
-    named = sw_call_named(call, sw_arg(call, "id").p);
-    if (!find_message_or_case(&y, named.kind, named.id))
-        find_subject(&y, named.kind, named.id);
+    if (y.is_paper_file) {
+        y.number[y.n_numbers++] = sw_arg_number(call, "case", 0);
+    } else {
+        const struct sw_named_id named = sw_call_named(call, sw_arg(call, "id").p);
+
+        if (!find_message_or_case(&y, named.kind, named.id))
+            find_subject(&y, named.kind, named.id);
+    }
     if (has_subject(&y))
         find_changes(&y);
     SW_PUT_FIELDS(y.out, FINDINGS);

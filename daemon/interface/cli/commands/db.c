@@ -3,7 +3,7 @@
 #include "db_internal.h"
 #include "office/report/local_time.h"
 #include "service/config/config.h"
-#include "service/store/record.h"
+#include "service/store/query.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -12,35 +12,17 @@ enum { SHOWN_MAX = 20 };
 /* The state of one `db verify`. Its findings are printed as they come, and kept for the result. */
 struct verification {
     struct sw_call *call;
-    SW_ROWS(struct sw_discrepancy) wrong;
+    SW_ROWS(struct sw_str) wrong;
     SW_ROWS(struct sw_erased_row) erased;
 };
 
-static void note_discrepancy(void *ctx, const struct sw_discrepancy *d)
-{
-    struct verification *v = ctx;
-    struct sw_discrepancy *copy = SW_ADD(v->wrong);
-    FILE *out = v->call->text;
-
-    *copy = *d;
-    copy->what = sw_arena_str(&v->call->arena, d->what);
-    if (v->wrong.n > SHOWN_MAX)
-        return;
-    if (d->position > 0 && d->number > 0) {
-        fprintf(out, _("step %lld, case %lld: %.*s\n"), (long long)d->position,
-                (long long)d->number, SW_STR_ARG(d->what));
-    } else if (d->position > 0) {
-        fprintf(out, _("step %lld: %.*s\n"), (long long)d->position, SW_STR_ARG(d->what));
-    } else if (d->number > 0) {
-        fprintf(out, _("case %lld: %.*s\n"), (long long)d->number, SW_STR_ARG(d->what));
-    } else {
-        fprintf(out, "%.*s\n", SW_STR_ARG(d->what));
-    }
-}
-
 static void on_damage(void *ctx, struct sw_str description)
 {
-    note_discrepancy(ctx, &(struct sw_discrepancy){.what = description});
+    struct verification *v = ctx;
+
+    *SW_ADD(v->wrong) = sw_arena_str(&v->call->arena, description);
+    if (v->wrong.n <= SHOWN_MAX)
+        fprintf(v->call->text, "%.*s\n", SW_STR_ARG(description));
 }
 
 /* Prints, in the output of `db verify`, that a person or household was erased on request. Such an
@@ -63,28 +45,15 @@ static void note_erased(void *ctx, const struct sw_erased_row *r)
                                                 .reason = sw_arena_str(arena, r->reason)};
 }
 
-/* Reports a check that could not be made. It counts like a discrepancy, so that success always
- * means that everything was checked. */
-static void not_checked(struct verification *v, const char *why)
-{
-    on_damage(v, sw_arena_printf(&v->call->arena, _("not checked: %s"), why));
-}
-
-/* Runs the checks that need the key: the encrypted values, the hash chains, the log if asked, and
- * whether the daemon could start. */
-static enum sw_code check_contents(struct verification *v, struct sw_query *q,
-                                   const struct sw_record_head *noted, struct sw_err *err)
+/* Runs the checks that need the key: the encrypted values, and whether the daemon could start. */
+static enum sw_code check_contents(struct verification *v, struct sw_query *q, struct sw_err *err)
 {
     struct sw_err why;
-    enum sw_code rc = sw_query_verify(q, noted, note_discrepancy, v, err);
+    enum sw_code rc = sw_query_check_sealed(q, err);
 
     if (rc == SW_OK)
         rc = sw_query_erased(q, 0, note_erased, v, err);
-    if (rc == SW_OK && sw_arg_flag(v->call, "log"))
-        rc = sw_query_recompute(q, note_discrepancy, v, err);
-    if (rc == SW_ENOTFOUND)
-        not_checked(v, err->text);
-    else if (rc != SW_OK)
+    if (rc != SW_OK)
         return rc;
     if (sw_query_try_start(q, &why) != SW_OK)
         on_damage(v, sw_arena_printf(&v->call->arena,
@@ -93,30 +62,22 @@ static enum sw_code check_contents(struct verification *v, struct sw_query *q,
     return SW_OK;
 }
 
-/* Runs all checks of `db verify` on the database at `path`, and reports each discrepancy. `noted`
- * is the end of the hash chain given with --head, or NULL. */
-static enum sw_code check_database(struct verification *v, const char *path,
-                                   const struct sw_record_head *noted, const char *key_file,
+/* Runs all checks of `db verify` on the database at `path`, and reports each discrepancy. */
+static enum sw_code check_database(struct verification *v, const char *path, const char *key_file,
                                    struct sw_err *err)
 {
     struct sw_query *q;
-    struct sw_record_head head = {0};
-    char link[2 * SW_SEAL_SIZE + 1];
     enum sw_code rc = sw_query_open(&q, path, err);
 
     if (rc != SW_OK)
         return rc;
     sw_query_key_file(q, key_file);
     rc = sw_query_check(q, on_damage, v, err);
-    if (rc == SW_OK && (rc = check_contents(v, q, noted, err)) != SW_OK)
-        not_checked(v, _("the rest of the encrypted values and of the record"));
-    if (rc == SW_OK)
-        rc = sw_query_record_head(q, &head, err);
+    if (rc == SW_OK && (rc = check_contents(v, q, err)) != SW_OK)
+        on_damage(v, sw_str(_("the remaining encrypted values were not checked")));
     sw_query_close(q);
-    sw_seal_hex(&head.link, link);
     if (rc == SW_OK && v->wrong.n == 0)
-        fprintf(v->call->text, _("the record is as it was written: %lld steps\nits end: %lld:%s\n"),
-                (long long)head.steps, (long long)head.steps, link);
+        fputs(_("the database is intact\n"), v->call->text);
     return rc;
 }
 
@@ -125,16 +86,13 @@ static bool is_database(const char *path)
     return sw_file_starts_with(path, SW_STR("SQLite format 3\0"));
 }
 
-#define DISCREPANCY(FIELD, FIELD_IF)                                                               \
-    FIELD_IF(d->position > 0, "position", INTEGER, d->position, NULL)                              \
-    FIELD_IF(d->number > 0, "case", INTEGER, d->number, NULL)                                      \
-    FIELD("text", TEXT, d->what, NULL)
+#define DISCREPANCY(FIELD, FIELD_IF) FIELD("text", TEXT, *d, NULL)
 static const struct sw_result_type discrepancy_type = {SW_FIELDS(DISCREPANCY)};
 
 static void put_discrepancies(const struct verification *v)
 {
     for (size_t i = 0; i < v->wrong.n; i++) {
-        const struct sw_discrepancy *d = &v->wrong.at[i];
+        const struct sw_str *d = &v->wrong.at[i];
 
         SW_PUT_OBJECT(sw_call_result(v->call), DISCREPANCY);
     }
@@ -175,16 +133,11 @@ static void finish(struct verification *v, bool is_good)
 static enum sw_status db_verify(struct sw_call *call)
 {
     struct verification v = {.call = call};
-    struct sw_str head = sw_arg(call, "head");
     const char *path = sw_arg(call, "file").p;
     const char *key_file = sw_arg(call, "key_file").p;
-    struct sw_record_head noted;
     struct sw_err err;
     enum sw_code rc;
 
-    if (head.n > 0 && !sw_record_head_read(head, &noted))
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("--head: expected STEPS:LINK as a proof prints it"));
     if (path == NULL || (key_file == NULL && is_database(path))) {
         const struct sw_config *config = sw_call_config(call);
 
@@ -194,13 +147,9 @@ static enum sw_status db_verify(struct sw_call *call)
         key_file = key_file == NULL ? config->key_file : key_file;
     }
     if (sw_backend_for(path)->is_shared || is_database(path))
-        rc = check_database(&v, path, head.n > 0 ? &noted : NULL, key_file, &err);
+        rc = check_database(&v, path, key_file, &err);
     else
-        rc =
-            sw_fail(&err, SW_EINVALID,
-                    _("%s is not a readable database; to check a proof, run the `db verify --head` "
-                      "command at its foot"),
-                    path);
+        rc = sw_fail(&err, SW_EINVALID, _("%s is not a readable database"), path);
     if (rc != SW_OK)
         sw_call_error(call, &err);
     finish(&v, rc == SW_OK && v.wrong.n == 0);
@@ -296,23 +245,16 @@ const struct sw_operation cli_db_commands[] = {
     },
     {
         .name = "db verify",
-        .summary = N_("Check that the record of cases is unaltered"),
-        .details =
-            N_("A database is checked by the checksum of every page, by decrypting every "
-               "value, by its hash chains and by loading it as the daemon would. A check that "
-               "cannot be made counts as a failure. To check a printed proof, give its head, and "
-               "then compare it with a new print."),
-        .args = SW_ARGS(
-            {"file", "FILE", N_("a database; by default the configured one"),
-             .is_positional = true},
-            {"head", "STEPS:LINK",
-             N_("an earlier end of the record, as a proof prints it, that must still be in the "
-                "database"),
-             .type = SW_ARG_TEXT},
-            {"log", NULL, N_("also replay the log and compare the resulting steps"),
-             .type = SW_ARG_FLAG},
-            {"key_file", "FILE", N_("the database's key; by default the configured one"),
-             .type = SW_ARG_TEXT}),
+        .summary = N_("Check the database for damage"),
+        .details = N_(
+            "A database is checked by the checksum of every page, by decrypting every "
+            "value, and by loading it as the daemon would. A check that cannot be made counts "
+            "as a failure. This finds damage, but not rows that somebody has deleted on purpose."),
+        .args =
+            SW_ARGS({"file", "FILE", N_("a database; by default the configured one"),
+                     .is_positional = true},
+                    {"key_file", "FILE", N_("the database's key; by default the configured one"),
+                     .type = SW_ARG_TEXT}),
         .example = "",
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,

@@ -230,6 +230,20 @@ static enum sw_code add_bundle(struct sw_db *db, const struct sw_bundle_row *b, 
     return sw_cursor_run(&u, err);
 }
 
+static enum sw_code add_step(struct sw_db *db, const struct sw_step_row *s, struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_STEP);
+
+    sw_put_int(&u, s->number);
+    sw_put_int(&u, s->at);
+    sw_put_str(&u, s->kind);
+    sw_put_str(&u, s->actor);
+    sw_put_str(&u, s->text);
+    sw_put_int(&u, s->seq);
+    sw_put_str(&u, s->data);
+    return sw_cursor_run(&u, err);
+}
+
 static enum sw_code add_legend(struct sw_db *db, const struct sw_legend_row *l, struct sw_err *err)
 {
     return add_bundle(db, &(struct sw_bundle_row){l->digest, l->text}, err);
@@ -337,8 +351,7 @@ static enum sw_code put_effects(struct sw_db *db, const struct sw_effects *fx, s
 
     /* Write the rows of cases first, because steps and messages refer to them. */
     EACH(rc, db, fx->cases, add_case, err);
-    if (rc == SW_OK)
-        rc = sw_store_add_steps(db, fx->steps.at, fx->steps.n, err);
+    EACH(rc, db, fx->steps, add_step, err);
     EACH(rc, db, fx->legends, add_legend, err);
     EACH(rc, db, fx->messages, add_message, err);
     EACH(rc, db, fx->tasks, add_task, err);

@@ -1,7 +1,5 @@
 /* erase.c - redacts a person or household whose erasure has been ordered. Every table that may
- * mention them is scanned once, in the transaction that logs the order. The hashes of case steps
- * stay, so the hash chains that make tampering evident (store/record.h) remain valid without the
- * content.
+ * mention them is scanned once, in the transaction that logs the order.
  *
  * The subject's own rows are deleted or emptied. Then every encrypted column loses the subject's
  * names, because schema.sql declares it as free text, so a new column needs no change here.
@@ -17,6 +15,7 @@ enum statements {
     SENT,
     STEPS,
     STEP_SET,
+    STEP_EDIT,
     ACTOR_SET,
     MESSAGES,
     MESSAGE_SET,
@@ -24,7 +23,6 @@ enum statements {
     CASES,
     CASE_SET,
     CASE_EDIT,
-    CASE_LAST,
     TASKS,
     TASK_SET,
     REFUSED,
@@ -34,7 +32,6 @@ enum statements {
     NOTICES,
     REPORTS,
     APPLICATIONS,
-    SALTS,
     STATEMENTS
 };
 
@@ -53,6 +50,8 @@ static const char *const statements[STATEMENTS] = {
               ", kind = 'message', unseal('step.actor', actor), " HOUSEHOLD_OF(
                   "step") " FROM step ORDER BY id",
     [STEP_SET] = "UPDATE step SET text = '', data = seal('step.data', ?2) WHERE id = ?1",
+    [STEP_EDIT] = "UPDATE step SET text = seal('step.text', ?2), data = seal('step.data', ?3)"
+                  " WHERE id = ?1",
     [ACTOR_SET] = "UPDATE step SET actor = seal('step.actor', ?2) WHERE id = ?1",
     [MESSAGES] = "SELECT id, unseal('message.body', body), number IN " THEIR_CASES
                  ", " HOUSEHOLD_OF("message") " FROM message",
@@ -64,8 +63,6 @@ static const char *const statements[STATEMENTS] = {
     [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2) WHERE number = ?1",
     [CASE_EDIT] = "UPDATE cases SET causes = seal('cases.causes', ?2), place = seal('cases.place', "
                   "?3) WHERE number = ?1",
-    [CASE_LAST] =
-        "SELECT id, " STEP_TEXT ", " STEP_DATA " FROM step WHERE number = ?1 ORDER BY id DESC",
     [TASKS] = "SELECT id, household, unseal('task.text', text) FROM task",
     [TASK_SET] = "UPDATE task SET household = ?2, text = '', closed = coalesce(closed, opened)"
                  " WHERE id = ?1",
@@ -78,18 +75,14 @@ static const char *const statements[STATEMENTS] = {
         "UPDATE review_item SET text = '', answer = '' WHERE CAST(number AS TEXT) IN " THEIR_IDS,
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
     [APPLICATIONS] = "DELETE FROM application WHERE CAST(number AS TEXT) IN " THEIR_IDS,
-    /* Deletes the salts of the erased households' cases. Without the salt, a step's deleted content
-     * cannot be guessed from its hash. */
-    [SALTS] = "UPDATE cases SET salt = '' WHERE household IN " THEIR_IDS,
 };
 const struct sw_statements sw_erase_statements = {statements, STATEMENTS};
 
 struct eraser {
     struct sw_db db; /* the store's connection, with the SQL statements for an erasure */
     const struct sw_store_erasure *f;
-    struct sw_intern sent;   /* ids of the messages about the erased households' cases */
-    struct sw_intern edited; /* row ids of the other messages that have lost a name */
-    struct sw_arena row;     /* scratch space of one row */
+    struct sw_intern sent; /* ids of the messages about the erased households' cases */
+    struct sw_arena row;   /* scratch space of one row */
     struct sw_buf rest;
     struct sw_err *err;
 };
@@ -123,28 +116,15 @@ static bool scrub(struct eraser *g, struct sw_str household, struct sw_str *text
     return text->p != before;
 }
 
-static struct sw_str bytes_of(const int64_t *id)
-{
-    return (struct sw_str){(const char *)id, sizeof(*id)};
-}
-
-/* Stores what remains of another family's step. Its hash no longer vouches for that, so the step
- * counts as blank, and its text moves into the data (store/record.h). */
+/* Stores what remains of another family's step. */
 static enum sw_code set_edited(struct eraser *g, int64_t id, struct sw_str text, struct sw_str data)
 {
-    const struct sw_json *members = sw_stored_json(data, &g->row);
-    struct sw_jw w = {.out = &g->rest};
+    struct sw_store_cursor u = sw_db_cursor(&g->db, STEP_EDIT);
 
-    if (sw_json_get(members, "erased") != NULL)
-        return set(g, STEP_SET, id, data);
-    sw_buf_clear(&g->rest);
-    sw_jw_object(&w);
-    sw_jw_member_int(&w, "erased", g->f->seq);
-    sw_jw_member(&w, "edited", text);
-    if (members != NULL)
-        sw_jw_members(&w, members);
-    sw_jw_end(&w);
-    return set(g, STEP_SET, id, sw_buf_view(&g->rest));
+    sw_put_int(&u, id);
+    sw_put_str(&u, text);
+    sw_put_str(&u, data);
+    return sw_cursor_run(&u, g->err);
 }
 
 /* ---- redacting single rows ---------------------------------------------------------------- */
@@ -183,8 +163,8 @@ static enum sw_code redact_step(struct eraser *g, struct sw_store_cursor *u)
     const int64_t message_id = sw_message_rowid(message);
     struct sw_str actor = sw_get_str(u);
     struct sw_str household = sw_get_str(u);
-    bool is_edited = scrub(g, household, &actor);
-    enum sw_code rc = is_edited ? set(g, ACTOR_SET, id, actor) : SW_OK;
+    enum sw_code rc = scrub(g, household, &actor) ? set(g, ACTOR_SET, id, actor) : SW_OK;
+    bool is_edited;
 
     theirs |= message.n > 0 && sw_intern_find(&g->sent, message) != SW_NONE;
     if (theirs || g->f->mentions(g->f->ctx, text) || g->f->mentions(g->f->ctx, data)) {
@@ -192,8 +172,7 @@ static enum sw_code redact_step(struct eraser *g, struct sw_store_cursor *u)
             rc = set(g, MESSAGE_SET, message_id, g->f->mark);
         return rc == SW_OK ? set_redacted(g, STEP_SET, id, data) : rc;
     }
-    is_edited |= sw_intern_find(&g->edited, bytes_of(&message_id)) != SW_NONE;
-    is_edited |= scrub(g, household, &text);
+    is_edited = scrub(g, household, &text);
     is_edited |= scrub(g, household, &data);
     return rc == SW_OK && is_edited ? set_edited(g, id, text, data) : rc;
 }
@@ -208,29 +187,7 @@ static enum sw_code redact_message(struct eraser *g, struct sw_store_cursor *u)
         return set(g, MESSAGE_SET, id, g->f->mark);
     if (!scrub(g, sw_get_str(u), &body))
         return SW_OK;
-    sw_intern_add(&g->edited, bytes_of(&id));
     return set(g, MESSAGE_EDIT, id, body);
-}
-
-/* Marks as edited the latest step of case `number` that holds a digest of the case's database row.
- * That row has just been changed, so verification would otherwise report a mismatch. */
-static enum sw_code redact_row_digest(struct eraser *g, int64_t number)
-{
-    struct sw_store_cursor u = sw_db_cursor(&g->db, CASE_LAST);
-    enum sw_code rc = SW_OK;
-
-    sw_put_int(&u, number);
-    while (sw_cursor_next(&u)) {
-        int64_t id = sw_get_int(&u);
-        struct sw_str text = sw_get_str(&u);
-        struct sw_str data = sw_get_str(&u);
-
-        if (sw_str_has(data, "\"row\"")) {
-            rc = set_edited(g, id, text, data);
-            break;
-        }
-    }
-    return sw_cursor_finish(&u, rc, g->err);
 }
 
 static enum sw_code redact_case(struct eraser *g, struct sw_store_cursor *u)
@@ -251,9 +208,7 @@ static enum sw_code redact_case(struct eraser *g, struct sw_store_cursor *u)
         sw_put_str(&edit, place);
         rc = sw_cursor_run(&edit, g->err);
     }
-    if (rc == SW_OK && theirs)
-        rc = set_redacted(g, CASE_SET, number, causes);
-    return rc == SW_OK && (theirs || is_edited) ? redact_row_digest(g, number) : rc;
+    return rc == SW_OK && theirs ? set_redacted(g, CASE_SET, number, causes) : rc;
 }
 
 /* Removes the erased names from a note or address that a pseudonym stands for. The subject's own
@@ -448,7 +403,7 @@ enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, 
     struct eraser g = {.db = sw_db_view(db, statements, STATEMENTS), .f = f, .err = err};
     enum sw_code rc = SW_OK;
 
-    for (int text = NOTICES; rc == SW_OK && text <= SALTS; text++) {
+    for (int text = NOTICES; rc == SW_OK && text <= APPLICATIONS; text++) {
         struct sw_store_cursor u = sw_db_cursor(&g.db, text);
 
         sw_put_str(&u, text == APPLICATIONS ? f->applications
@@ -465,7 +420,6 @@ enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, 
     if (rc == SW_OK && f->check != NULL)
         rc = sw_store_check_erasure(db, f, err);
     sw_intern_free(&g.sent);
-    sw_intern_free(&g.edited);
     sw_arena_free(&g.row);
     sw_db_end_view(&g.db);
     sw_buf_free(&g.rest);

@@ -4,7 +4,7 @@
 
 /* SQL for the id of a new row, which is the highest so far plus one. SQLite gives that id to a
  * NULL, and ../postgres/translate.c reads the comment. A sequence would leave holes, but a step's
- * id is its place in the chain. */
+ * id is its position in the record. */
 #define NEXT_ID(table) "NULL /* next id of " table " */"
 #define NEXT_IDENTITY  NEXT_ID("identity")
 #define NEXT_STEP      NEXT_ID("step")
@@ -63,20 +63,14 @@ static const char *const texts[STORE_TEXTS] = {
         " ON CONFLICT (number) DO UPDATE SET household = ?2, area = ?3, place = excluded.place,"
         " name = excluded.name, level = ?7, outcome = ?8, owner = ?9,"
         " causes = excluded.causes, rules = ?11,"
-        " score = ?12, opened = ?13, updated = ?14, due = ?15",
+        " score = ?12, opened = ?13, updated = ?14, due = ?15, redacted = 0",
     /* This is separate because assigning even an unchanged state rewrites the index of open cases.
      */
     [TEXT_CASE_STATE] = "UPDATE cases SET state = ?2 WHERE number = ?1 AND state <> ?2",
     [TEXT_STEP] =
-        "INSERT INTO step (id, number, at, kind, actor, text, seq, data, content, hash, link)"
+        "INSERT INTO step (id, number, at, kind, actor, text, seq, data)"
         " VALUES (" NEXT_STEP ", ?1, ?2, ?3, seal('step.actor', ?4), seal('step.text', ?5), ?6,"
-        " seal('step.data', ?7), ?8, ?9, ?10)",
-    [TEXT_CHAINS] = "SELECT number, unseal('cases.salt', salt), (SELECT hash FROM step"
-                    " WHERE number = cases.number ORDER BY id DESC LIMIT 1) FROM cases"
-                    " WHERE number IN (SELECT CAST(value AS BIGINT) FROM json_each(?1))",
-    [TEXT_SALT] = "UPDATE cases SET salt = seal('cases.salt', ?2) WHERE number = ?1",
-    [TEXT_HEAD] = "SELECT n_step, head FROM service WHERE id = 0",
-    [TEXT_HEAD_SET] = "UPDATE service SET n_step = ?1, head = ?2 WHERE id = 0",
+        " seal('step.data', ?7))",
     [TEXT_MESSAGE] = "INSERT INTO message (id, number, kind, gateway, receiver, body, created,"
                      " expires, next_at, rank) VALUES (?1, ?2, ?3, ?4,"
                      " seal('message.receiver', ?5), seal('message.body', ?6), ?7, ?8, ?7, ?9)",

@@ -38,7 +38,7 @@ static const char count_purged[] =
  * a message after a long outage. */
 static const char closed_cases[] =
     "SELECT number, " CASE_CAUSES " FROM cases WHERE state = 'closed' AND updated < ?1"
-    " AND length(salt) > 0 AND number NOT IN (SELECT number FROM sent WHERE number IS NOT NULL)"
+    " AND redacted = 0 AND number NOT IN (SELECT number FROM sent WHERE number IS NOT NULL)"
     " ORDER BY number LIMIT ?2";
 /* Deletes expired audit records of access. Other kinds, such as tokens, stay in force. */
 static const char drop_access_records[] =
@@ -65,7 +65,7 @@ static const char *const statements[STATEMENTS] = {
     [DROP_VIEWS] = drop_access_records,
     [COUNT] = count_purged,
     [CASES] = closed_cases,
-    [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2), salt = ''"
+    [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2), redacted = 1"
                  " WHERE number = ?1",
     [STEPS] = "SELECT id, " STEP_DATA " FROM step WHERE number = ?1 ORDER BY id",
     [STEP_SET] = "UPDATE step SET text = '', data = seal('step.data', ?2) WHERE id = ?1",
@@ -194,8 +194,7 @@ static enum sw_code set_redacted(struct sw_db *db, const struct sw_purge *w, enu
     return rc;
 }
 
-/* Deletes the texts of a case's messages and steps. The hashes stay, and so does the data that
- * statistics need. */
+/* Deletes the texts of a case's messages and steps. The data that statistics need stays. */
 static enum sw_code blank_case(struct sw_db *db, const struct sw_purge *w, int64_t number,
                                struct sw_err *err)
 {

@@ -38,10 +38,6 @@
     " FROM audit_record WHERE " which " AND seq < ?3 ORDER BY seq DESC LIMIT ?4"
 #define STEP_COLUMNS "number, at, kind, unseal('step.actor', actor), " STEP_TEXT ", seq, " STEP_DATA
 #define INPUTS       "SELECT seq, now, kind, " EVENT_BODY " FROM event WHERE "
-#define RECORD(which)                                                                              \
-    "SELECT id, " STEP_COLUMNS ", hash, link, content,"                                            \
-    " (SELECT unseal('cases.salt', salt) FROM cases WHERE cases.number = step.number)"             \
-    " FROM step WHERE " which " ORDER BY id"
 
 static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_CASES] = CASES("TRUE"),
@@ -85,8 +81,7 @@ static const char *const texts[QUERY_PERSISTED] = {
          " GROUP BY status ORDER BY status"),
     [QUERY_WAITING] = "SELECT 'messages.waiting', count(*) FROM message WHERE state <> 2",
     [QUERY_TASK_COUNT] = "SELECT 'tasks', count(*) FROM task WHERE closed IS NULL AND unseen = 0",
-    [QUERY_RECORD] = RECORD("TRUE"),
-    [QUERY_RECORD_CASE] = RECORD("number = ?1"),
+    [QUERY_RECORD] = "SELECT id, " STEP_COLUMNS " FROM step ORDER BY id",
     /* The condition includes that of the index step_outline, so the table is read only for data. */
     [QUERY_STEP_OUTLINES] =
         ("SELECT id, number, at, kind, (SELECT " STEP_DATA " FROM step whole"
@@ -103,7 +98,6 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_STEP_DATA] = "SELECT " STEP_DATA " FROM step WHERE id = ?1",
     [QUERY_COPING_CASES] = "SELECT number FROM cases WHERE outcome = 'copes' AND closed < ?1",
     [QUERY_FIRST_MESSAGE] = "SELECT created FROM message ORDER BY id LIMIT 1",
-    [QUERY_RECORD_HEAD] = "SELECT n_step, head FROM service WHERE id = 0",
     [QUERY_ALL_CASES] = CASE_RECORDED " FROM cases ORDER BY number",
     [QUERY_MESSAGE] = MESSAGE_COLUMNS "id = ?1",
     [QUERY_LOG] = INPUTS "seq > ?1 ORDER BY seq",

@@ -40,14 +40,6 @@ enum sw_code sw_store_finish(struct sw_store *s, const struct sw_commit *c, enum
 enum sw_code sw_store_check_erasure(struct sw_db *db, const struct sw_store_erasure *f,
                                     struct sw_err *err);
 
-/* ---- steps.c --------------------------------------------------------------------------------- */
-
-/* Inserts `n` case steps, and extends the two hash chains that make tampering evident: one per case
- * and one over all steps (store/record.h). Stores the new end of the overall chain. Call it inside
- * a transaction. */
-enum sw_code sw_store_add_steps(struct sw_db *db, const struct sw_step_row *at, size_t n,
-                                struct sw_err *err);
-
 /* ---- erase.c --------------------------------------------------------------------------------- */
 
 /* Redacts all rows that mention the erased subject, inside the open transaction.

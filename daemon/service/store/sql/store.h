@@ -6,7 +6,7 @@
 
 #include "db.h"
 #include "service/store/key.h"
-#include "service/store/record.h"
+#include "service/store/query.h"
 #include <shouwang/base/json.h>
 
 /* A database opened for writing by its owner. Only one thread at a time may use it, normally the
@@ -63,10 +63,6 @@ enum sw_store_text {
     TEXT_CASE,
     TEXT_CASE_STATE,
     TEXT_STEP,
-    TEXT_CHAINS,
-    TEXT_SALT,
-    TEXT_HEAD,
-    TEXT_HEAD_SET,
     TEXT_MESSAGE,
     TEXT_TASK,
     TEXT_TASK_END,

@@ -11,7 +11,7 @@
 -- encrypted, and an erasure removes the erased names from it; the comments describe its decrypted
 -- value. sealed.awk lists these columns for the program, and reads two tags after the type:
 --
---   /* hashed */       a hash vouches for the value, so ../sql/erase.c has a rule of its own for it
+--   /* own rule */     ../sql/erase.c has a rule of its own for the value, or leaves it unchanged
 --   /* bound to C */   the value is decrypted with its row's column C, and also has its own rule
 --
 -- Every page has a checksum (page_sums.c), so another program may read this database, but whatever
@@ -37,7 +37,7 @@ CREATE TABLE data_key (
 
 -- A single row with the database's owner and the end of the log. Every commit updates it on the
 -- condition that `epoch` and `pos` have the expected values. This is the fence that stops a former
--- owner from writing. The n_ columns other than `n_step` count the inputs ever accepted, by kind.
+-- owner from writing. The n_ columns count the inputs ever accepted, by kind.
 CREATE TABLE service (
     id                INTEGER PRIMARY KEY,        -- always 0
     epoch             INTEGER NOT NULL,           -- rises each time an owner opens the database
@@ -48,8 +48,6 @@ CREATE TABLE service (
     n_tick            INTEGER NOT NULL DEFAULT 0,
     n_rules           INTEGER NOT NULL DEFAULT 0,
     n_backfill        INTEGER NOT NULL DEFAULT 0, -- starts and ends of backfill
-    n_step            INTEGER NOT NULL DEFAULT 0, -- number of steps in the record
-    head              BLOB NOT NULL DEFAULT x'',  -- `link` of the newest step
     n_outage          INTEGER NOT NULL DEFAULT 0,
     n_restored        INTEGER NOT NULL DEFAULT 0,
     n_upgrade         INTEGER NOT NULL DEFAULT 0, -- program upgrades
@@ -88,7 +86,7 @@ CREATE TABLE purge (
 -- cite for their words are here too (struct sw_legend_row). No row is ever changed or deleted.
 CREATE TABLE bundle (
     digest TEXT PRIMARY KEY,
-    body   ANY /* hashed */ NOT NULL
+    body   ANY /* own rule */ NOT NULL
 ) STRICT;
 
 -- One row for each time that a ruleset became active.
@@ -304,25 +302,24 @@ CREATE UNIQUE INDEX task_open ON task(household, rule) WHERE closed IS NULL;
 -- ---- Cases --------------------------------------------------------------------------------------
 
 -- The current state of every case. The columns up to `due` are for lists and reports. The engine
--- loads those after `salt`, and some of the first group, at a start.
+-- loads those after `redacted`, and some of the first group, at a start.
 CREATE TABLE cases (
     number        INTEGER PRIMARY KEY,        -- the number by which people refer to the case
     household     TEXT NOT NULL,              -- household id; empty for a case about an area
     area          TEXT NOT NULL,              -- area code
-    place         ANY /* hashed */ NOT NULL,  -- name of the place, for lists
-    name          ANY /* hashed */ NOT NULL,  -- pseudonym of the head's name, for lists
+    place         ANY /* own rule */ NOT NULL,  -- name of the place, for lists
+    name          ANY /* own rule */ NOT NULL,  -- pseudonym of the head's name, for lists
     state         TEXT NOT NULL,
     level         TEXT NOT NULL,
     outcome       TEXT NOT NULL,
     owner         TEXT NOT NULL,              -- cadre id; empty if there is no owner
-    causes        ANY /* hashed */ NOT NULL,  -- JSON array of {rule, label, points, text}
+    causes        ANY /* own rule */ NOT NULL,  -- JSON array of {rule, label, points, text}
     rules         TEXT NOT NULL,              -- digest of the ruleset that evaluated it last
     score         REAL NOT NULL,
     opened        INTEGER NOT NULL,
     updated       INTEGER NOT NULL,
     due           INTEGER NOT NULL DEFAULT 0, -- the deadline shown in lists; 0 if there is none
-    -- for the content hashes of its steps; deleted with their content
-    salt          ANY /* hashed */ NOT NULL DEFAULT x'',
+    redacted      INTEGER NOT NULL DEFAULT 0, -- flag: retention has deleted its texts
     subject       TEXT,                       -- household/ID or area/CODE
     deadline      INTEGER,                    -- the engine's own copy of the deadline
     wakes         INTEGER,                    -- next time at which the case's timer fires
@@ -418,20 +415,16 @@ CREATE TABLE case_score_journal (
     number INTEGER, score_now REAL
 ) STRICT;
 
--- The append-only record of decisions in cases, chained by SHA-256 hashes. The hashes are defined
--- in daemon/service/store/record.h.
+-- The append-only record of decisions in cases.
 CREATE TABLE step (
     id      INTEGER PRIMARY KEY,        -- position in the record, from 1
     number  INTEGER NOT NULL REFERENCES cases(number),
     at      INTEGER NOT NULL,
     kind    TEXT NOT NULL,              -- such as raised, risen, eased or replied
-    actor   ANY /* hashed */ NOT NULL,  -- cadre, feed or "engine"
-    text    ANY /* hashed */ NOT NULL,
+    actor   ANY /* own rule */ NOT NULL,  -- cadre, feed or "engine"
+    text    ANY /* own rule */ NOT NULL,
     seq     INTEGER NOT NULL DEFAULT 0, -- the input that caused the step
-    data    ANY /* hashed */ NOT NULL DEFAULT '', -- evidence as a JSON object; may be empty
-    hash    BLOB NOT NULL DEFAULT x'',  -- chains the steps of one case
-    link    BLOB NOT NULL DEFAULT x'',  -- chains all steps
-    content BLOB NOT NULL DEFAULT x''   -- salted hash of actor, text and data
+    data    ANY /* own rule */ NOT NULL DEFAULT '' -- evidence as a JSON object; may be empty
 ) STRICT;
 CREATE INDEX step_case ON step(number);
 -- The steps that the monthly report reads. It grows only at its end, so it is cheap to write.
@@ -539,8 +532,8 @@ CREATE TABLE message (
     number        INTEGER REFERENCES cases(number), -- the first case that it is about, or NULL
     kind          TEXT NOT NULL,             -- such as alert, rise or withdrawn
     gateway       TEXT NOT NULL,
-    receiver      ANY /* hashed */ NOT NULL, -- pseudonym of a phone; empty for a webhook
-    body          ANY /* hashed */ NOT NULL, -- text, or a webhook's JSON; "~N" once redacted
+    receiver      ANY /* own rule */ NOT NULL, -- pseudonym of a phone; empty for a webhook
+    body          ANY /* own rule */ NOT NULL, -- text, or a webhook's JSON; "~N" once redacted
     created       INTEGER NOT NULL,
     expires       INTEGER NOT NULL,
     -- 0 pending, 1 sending, 2 final

@@ -19,7 +19,7 @@ ask() { # ask PATH [CURL OPTION…]: prints the answer
     echo "${answer%???}"
 }
 
-ask 'case/proof?case=0100' >/dev/null
+ask 'why?case=0100' >/dev/null
 ask 'case/show?case=00100' >/dev/null
 is "$(db "select subject from audit_record where kind = 'viewed' and person = 'token/daxi'")" case/100 "leading zeros do not hide a view of a case"
 
@@ -30,7 +30,7 @@ is "$(ask 'case/show?case=100' | jq '.causes[] | has("text")')" true "unlike a s
 is "$({
     ask 'case/list?area=cadre/13800138005'
     ask "case/list?area=$town&owner=13800138005"
-    ask case/proof -G --data-urlencode case=孙干部
+    ask why -G --data-urlencode case=孙干部
 } | grep -c C5)" 0 "no answer reveals whose name or phone number was given"
 is "$(ask case/list -G --data-urlencode area=大溪镇 | jq '.items[].case')" 100 "an area is still found by its name"
 
@@ -41,7 +41,7 @@ is "$(ask cases | jq -r '"\(.status) \(.detail)"')" '404 there is no such operat
 
 cp "$SHOUWANG_CONFIG" "$work/good.yaml"
 echo 'oops: {password: hunter2' >>"$SHOUWANG_CONFIG"
-is "$({ ask "case/proof?case=100" && ask "report/stats?area=$town"; } | jq -r '"\(.status) \(.detail | test("hunter2"))"' | xargs)" \
+is "$({ ask "why?case=100" && ask "report/stats?area=$town"; } | jq -r '"\(.status) \(.detail | test("hunter2"))"' | xargs)" \
     "500 false 500 false" "a mistake in the configuration is not quoted to a token"
 like "$(cat "$work/daemon.log")" "shouwang.yaml:" "but is logged"
 cp "$work/good.yaml" "$SHOUWANG_CONFIG"

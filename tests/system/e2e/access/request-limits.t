@@ -43,6 +43,6 @@ echo "# $evaluations evaluations in $commits commits"
 [ "$evaluations" -gt 0 ] && [ "$evaluations" -le $((30 + 3 * commits)) ]
 ok $? "500 bills of one household are not evaluated one by one"
 is "$(db "select count(*) from cases where household = 'H100422'")" 1 "their case is there when they are acknowledged"
-shouwang db verify --log >/dev/null 2>"$work/said-by-verify"
-is "$? $(cat "$work/said-by-verify")" "0 " "the log gives the same steps again"
+shouwang db verify >/dev/null 2>"$work/said-by-verify"
+is "$? $(cat "$work/said-by-verify")" "0 " "the database is intact"
 done_testing

@@ -27,7 +27,7 @@ publish() { event "forged-$RANDOM" "$@" | shouwang event publish - >/dev/null 2>
 
 # ---- creating ------------------------------------------------------------------------------------
 county=$(create minzheng 平川县 30)
-town=$(create daxi 610999101000 2 --allow 'case list' --allow 'case proof' --allow 'application *')
+town=$(create daxi 610999101000 2 --allow 'case list' --allow why --allow 'application *')
 like "$county" swt_minzheng_ "the token is printed"
 is "$(cat "$work"/data/shouwang.db* "$work/daemon.log" <(shouwang token list) | grep -ac "${county##*_}")" 0 \
     "its secret is in neither the database, the log nor the list"
@@ -50,7 +50,7 @@ is "$(works '') $(works "${county}0") $(works "swt_daxi_${county##*_}") $(works 
 is "$(grep -ciE '^(www-authenticate: Bearer|content-type: application/problem\+json)' "$work/headers")" 2 \
     "as a problem, with a challenge"
 is "$(ask "$town" case/list?area=610999101000) $(answer '[.items[].case]')" "200 [100]" "a township's token sees its cases"
-is "$(ask "$town" case/list) $(answer '[.items[].case]') $(ask "$town" case/list?area=610999) $(ask "$town" case/proof?case=101)" "200 [100] 404 404" \
+is "$(ask "$town" case/list) $(answer '[.items[].case]') $(ask "$town" case/list?area=610999) $(ask "$town" why?case=101)" "200 [100] 404 404" \
     "but not the county's"
 is "$(ask "$town" report/month?area=610999101000) $(ask "$town" db/backup -d '{}') $(ask "$town" schema/openapi)" \
     "403 404 200" "it has only its own operations, and the API's description"
@@ -61,14 +61,15 @@ is "$(ask "$county" application/close -d "$closing")" 403 "by default a token on
 is "$(for _ in 1 2; do ask "$town" application/close -H 'Idempotency-Key: 7' -d "$closing"; done | xargs)" "200 200" \
     "an allowed command can be repeated with its key"
 is "$(db "select json_extract(body, '\$.data.by') from event where body like '%application.close%'")" token/daxi "it took effect once, under the token's own name"
-ask "$town" case/proof?case=100 >/dev/null
+is "$(ask "$county" why?id=H100421)" 400 "only the operator may ask why about a whole household"
+ask "$town" why?case=100 >/dev/null
 is "$(db "select distinct kind, substr(subject, 1, 14) from audit_record where person = 'token/daxi' and kind not in ('refused', 'request_key', 'changed') and subject not like '%openapi' order by seq" | xargs)" \
     "viewed|list/cases command|application/1 viewed|case/100" "reads and commands are audited"
 
 shouwang case act 100 acknowledged --by C1 --reason '张三查出"肺癌"，座机0912-7654321' >/dev/null
 wordy=$(create wordy 平川县 1 --allow free-text)
 wide=$(create wide 平川县 1 --allow '*' --allow 'event rejected')
-secrets() { for path in case/show case/proof; do ask "$1" "$path?case=100" >/dev/null; grep -c '肺癌\|7654321' "$work/answer"; done | xargs; }
+secrets() { for path in case/show why; do ask "$1" "$path?case=100" >/dev/null; grep -c '肺癌\|7654321' "$work/answer"; done | xargs; }
 is "$(secrets "$county") $(secrets "$wide") $(secrets "$wordy")" "0 0 0 0 1 1" "only a token with the grant reads a cadre's words"
 is "$(ask "$county" application/list?number=1) $(answer '.items[].text') $(ask "$wide" event/rejected)" "200 **** 403" \
     "others get asterisks, and no raw input"

@@ -27,8 +27,8 @@ stop_daemon
 out=$(shouwang case show 100)
 like "$(grep ^OWNER <<<"$out")" 王干部 "whose the case is"
 like "$(tr -s " " <<<"$out")" "C2 赵队长" "who acted"
-like "$(shouwang case proof 100)" "（C2 赵队长）" "and on the paper"
-like "$(shouwang case proof 100)" "，责任人 C1 王干部" "whose it was then"
+like "$(shouwang why --case 100)" "（C2 赵队长）" "and on the paper"
+like "$(shouwang why --case 100)" "，责任人 C1 王干部" "whose it was then"
 
 # ---- filters, without the daemon -----------------------------------------------------------------
 refused() { # refused NAME WANT WORD…: expects exit code 1 and a list of the valid values
@@ -90,15 +90,15 @@ opened=$(date +%s -d "$(items case list | jq -r .opened_at)")
 for zone in UTC America/New_York; do
     like "$(TZ=$zone shouwang case list)" "$(TZ=Asia/Shanghai date -d "@$opened" '+%F %T')" \
         "the county's time on a machine in $zone"
-    like "$(TZ=$zone shouwang case proof 100)" "$(TZ=Asia/Shanghai date -d "@$opened" '+%F %T')" \
+    like "$(TZ=$zone shouwang why --case 100)" "$(TZ=Asia/Shanghai date -d "@$opened" '+%F %T')" \
         "and on the paper"
 done
 sed -i 's|^timezone:.*|timezone: "-03:30"|' "$work/rules/schema.yaml"
-like "$(shouwang case proof 100)" "$(TZ=UTC+03:30 date -d "@$opened" '+%F %T')" "of another county"
+like "$(shouwang why --case 100)" "$(TZ=UTC+03:30 date -d "@$opened" '+%F %T')" "of another county"
 mv "$work/rules" "$work/away"
 like "$(TZ=America/New_York shouwang case list)" "$(TZ=Asia/Shanghai date -d "@$opened" '+%F %T')" \
     "a list has the zone of the active rules"
-like "$(TZ=America/New_York shouwang case proof 100)" "$(TZ=America/New_York date -d "@$opened" '+%F %T')" \
+like "$(TZ=America/New_York shouwang why --case 100)" "$(TZ=America/New_York date -d "@$opened" '+%F %T')" \
     "the machine's without rules"
 mv "$work/away" "$work/rules"
 

@@ -61,7 +61,7 @@ while IFS='|' read -r word id command; do
 done <<END
 case|100|case show ID
 case|100|why ID --format json
-case|100|case proof ID --format json | jq -r .household
+case|100|why --case ID --format json
 case|100|message list --case ID
 case|100|explain case/100
 case|100|case act ID nonsense --by C1

@@ -19,7 +19,7 @@ event e1 accident.report household/H100421 '{"person":"P1","outcome":"death"}' |
 backups() { (cd "$work/backups" && ls -A -I "*.erasures"); }
 newest() { echo "$work/backups/$(backups | tail -n 1)"; }
 whole() { shouwang db verify "$1/shouwang.db" 2>&1 | head -n 1 | cut -d: -f1; }
-good="the record is as it was written"
+good="the database is intact"
 
 # ---- a backup ------------------------------------------------------------------------------------
 for n in $(seq 3000); do
@@ -136,9 +136,6 @@ refused "$work/flipped is damaged" "nor of one with a changed bit" "$work/flippe
 cp -r "$plain_copy" "$work/bad"
 sqlite3 "$work/bad/shouwang.db" "update step set text = 'nothing happened' where id = 1"
 refused "does not match its checksum" "none of a backup that was changed" "$work/bad/shouwang.db"
-cp "$plain_copy/shouwang.db" "$work/bad"
-sql write "$work/bad/shouwang.db" "update step set text = 'nothing happened' where id = 1"
-refused "it is not as it was written" "nor of one whose record was forged with the key" "$work/bad/shouwang.db"
 cp "$plain_copy/shouwang.db" "$work/bad"
 sql write "$work/bad/shouwang.db" "delete from meta where name = 'key_fingerprint'"
 refused "meta has no proper key" "nor of one that does not name its key" "$work/bad/shouwang.db"

@@ -33,7 +33,7 @@ like "$(shouwang status)" "rule folder differs" "and status says so"
 collapse H100422 >/dev/null
 is "$(case_of H100421) $(case_of H100422)" "100 101" "case numbers go on"
 like "$(db "select body from message where number = 101")" 清岭县防返贫 "the next alert has the changed signature"
-like "$(shouwang db verify --log)" "as it was written" "the record is whole"
+like "$(shouwang db verify)" "is intact" "the record is whole"
 
 # The server has logged every statement with its parameters, and shows bytes in hexadecimal.
 hex() { printf %s "$1" | od -An -v -tx1 | tr -d ' \n'; }

@@ -26,7 +26,6 @@ stop_daemon
 before=$(decisions)
 old=$(db "pragma user_version")
 new=$((old + 1))
-head=$(db "select id || ':' || lower(hex(link)) from step order by id desc limit 1")
 
 # ---- the next release ----------------------------------------------------------------------------
 
@@ -38,8 +37,8 @@ daemon=$build/tests/system/e2e/next/shouwangd
 start_daemon
 is "$(db "select user_version, sample from pragma_user_version, cases")" "$new|100" "a start migrates the database"
 is "$(decisions)" "$before" "cases and messages are unchanged"
-next db verify --head "$head" >"$work/verify.log"
-ok $? "and so is the record"
+next db verify >"$work/verify.log"
+ok $? "and the database is intact"
 call_in mo "id=r1&from=13800138001&text=100%202"
 becomes needs_help "a reply moves its case" db "select outcome from cases"
 is "$(sqlite3 "$database.v$old" "pragma user_version")" "$old" "the old database is kept"

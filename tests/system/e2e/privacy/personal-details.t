@@ -40,7 +40,7 @@ like "$(page C1 /my)" '"name":"张三"' "a cadre sees the names of the own famil
 like "$(page C2 /api/v1/case/list)" '"name":"张三"' "so does a role with the permission"
 like "$(page C3 /api/v1/case/list)" '"name":"张*"' "a role without it gets masks"
 like "$(page C3 /api/v1/case/list)" '"owner":{"id":"C1","name":"王干部"}' "but the names of colleagues"
-like "$(page C3 '/api/v1/case/proof?case=100')" '~张*":"张*"' "also in a proof"
+like "$(page C3 '/api/v1/why?case=100&format=table')" ' 张* ' "also in a printed record"
 token=$(shouwang token create other-system --area 610999000000 --days 1 2>/dev/null | grep -o 'sw[a-z]*_[^ ]*' | head -1)
 is "$(curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/case/list" | jq -r '.items[0] | .household.name + .owner.name')" \
     "张*王*" "an API token gets only masks"
@@ -65,7 +65,7 @@ for h in 1 2; do event l$h house.lost household/N$h '{"cause":"flood","damage":"
 curl -s -o /dev/null -G "$(in_url mo)" -d id=m3 -d from=13800138001 --data-urlencode "text=101 4，102 4"
 lists_both() { items message list --case 101 | grep -q '诸葛青山.*诸葛绿水'; }
 wait_for lists_both
-for path in '/api/v1/case/proof?case=101' '/api/v1/case/show?case=101'; do
+for path in '/api/v1/why?case=101' '/api/v1/case/show?case=101'; do
     is "$(page C2 "$path" | grep -oE '诸葛(青山|绿水)' | sort -u)" 诸葛青山 "$path names only the case's own family"
 done
 for_server='[has("timeline", "steps", "messages")] | join(" ")'

@@ -26,14 +26,14 @@ places() { # lists the files that hold the key, as bytes or as text
             print "$_ " if index($t, $raw) >= 0 || index($t, $hex) >= 0 }' "$(cat "$key")" "$@"
 }
 is "$(places "$work"/data/shouwang* "$work/daemon.log")" "$key " "nor is it in the WAL or the log"
-shouwang db verify --log >/dev/null
-ok $? "the log is read once more with it"
+shouwang db verify >/dev/null
+ok $? "the database is verified with it"
 shouwang rules preview "$work/rules" >/dev/null
 ok $? "so is what other rules would bring"
 sqlite3 "$base" ".backup $work/copy.db"
-shouwang db verify --log --key-file "$key" "$work/copy.db" >/dev/null
-ok $? "that of a copy, too"
-out=$(shouwang db verify --log --key-file "$work/none" "$work/copy.db" 2>&1)
+shouwang db verify --key-file "$key" "$work/copy.db" >/dev/null
+ok $? "and a copy is verified"
+out=$(shouwang db verify --key-file "$work/none" "$work/copy.db" 2>&1)
 like "$out" "none is missing" "not without it"
 before=$(status_of '.county | del(.evaluation_count)')
 stop_daemon

@@ -98,8 +98,8 @@ shouwang event import old-numbers.csv 2>>import.log
 is "$(numbers)" "$corrections" "an export with the old numbers does not bring them back"
 is "$(items household export | jq -r '.["姓名"]' | grep -c '李四\|唐有福')" 2 "and registers nobody twice"
 stop_daemon
-shouwang db verify --log >>import.log 2>&1
-ok $? "the log gives the same decisions"
+shouwang db verify >>import.log 2>&1
+ok $? "the database is intact"
 rm "$work/data/shouwang.snapshot"
 start_daemon || exit 1
 is "$(numbers)" "$corrections" "and the same list"

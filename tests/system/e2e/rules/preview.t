@@ -28,7 +28,7 @@ is "$(status_of .county.open_case_count)" 0 "forty bills of 3000 yuan are below 
 
 # Prints the state that a preview must not change: log, record, cases, messages, tasks and snapshot.
 state() {
-    db "SELECT count(*) FROM event WHERE kind <> 4 AND body NOT LIKE '%\"page.%'; SELECT n_step, head FROM service;
+    db "SELECT count(*) FROM event WHERE kind <> 4 AND body NOT LIKE '%\"page.%'; SELECT count(*) FROM step;
         SELECT count(*), max(id) FROM message; SELECT count(*) FROM cases;
         SELECT count(*) FROM bundle; SELECT count(*) FROM task;"
     cat "$work/data/shouwang.snapshot" 2>/dev/null | sha256sum

@@ -286,7 +286,7 @@ function Application({ a }) {
 
 /**
  * Shows the printable text of a query unchanged.
- * @param {{path: 'explain' | 'case/proof', args: Args<'explain'>}} props
+ * @param {{path: 'explain' | 'why', args: Args<'explain'>}} props
  */
 const Printout = ({ path, args }) =>
   loaded(
@@ -308,11 +308,11 @@ function Annexes({ number, at, go }) {
     </label>
   `;
   return html`
-    <div class=${!at.why && !at.proof && 'unprinted'}>
+    <div class=${!at.why && !at.record && 'unprinted'}>
       <${Card} title="附件" note="供审计和复核；勾选的才显示和打印">
         <div class="row">
-          ${tick('why', '研判依据')}${tick('proof', '完整台账和存证')}${
-            (at.why || at.proof) && html`<button onClick=${() => print()}>打印附件</button>`
+          ${tick('why', '研判依据')}${tick('record', '完整台账')}${
+            (at.why || at.record) && html`<button onClick=${() => print()}>打印附件</button>`
           }
         </div>
         ${
@@ -329,7 +329,7 @@ function Annexes({ number, at, go }) {
             <${Printout} path="explain" args=${{ case: number, date: at.day, all: true }} />
           `
         }
-        ${at.proof && html`<${Printout} path="case/proof" args=${{ case: number }} />`}
+        ${at.record && html`<${Printout} path="why" args=${{ case: number }} />`}
       <//>
     </div>
   `;

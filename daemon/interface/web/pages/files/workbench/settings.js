@@ -317,7 +317,7 @@ function Term() {
         <span>现在叫“${me.term}”。</span>
         <${Action} label="改叫“${other}”" run=${run} />
       </p>
-      <p class="dim">页面、表格、月报和短信一起换；国家系统的表头和存证不变。</p>
+      <p class="dim">页面、表格、月报和短信一起换；国家系统的表头不变。</p>
     </details>
   `;
 }
