@@ -36,16 +36,11 @@ groups:
         expr: shouwang_store_damaged == 1
         labels: {severity: page}
         annotations: {summary: "数据库里以前的数据有损坏：shouwang db verify 说在哪里，恢复那以前的备份"}
-      - alert: ShouwangBackupTrouble
-        expr: shouwang_backup_trouble == 1
+      - alert: ShouwangBackupOverdue
+        expr: time() - shouwang_backup_timestamp_seconds > 36 * 3600
         for: 1h
         labels: {severity: ticket}
-        annotations: {summary: "备份有问题（{{ $labels.trouble }}）：shouwang db status"}
-      - alert: ShouwangRecoveryKitUnconfirmed
-        expr: shouwang_recovery_kit_confirmed == 0
-        for: 1d
-        labels: {severity: ticket}
-        annotations: {summary: "恢复包没有拷走或已过时，机器坏了备份就打不开：shouwang kit create"}
+        annotations: {summary: "36 小时没有做成备份：journalctl -u shouwang-backup"}
       - alert: ShouwangMessagesHeld
         expr: shouwang_messages_held == 1
         for: 1h

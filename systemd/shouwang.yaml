@@ -8,7 +8,7 @@ data: /var/lib/shouwang # 数据库和快照所在的目录
 #   url: "postgresql://c610999@db1,db2,db3/shouwang?sslmode=verify-full" # 不要把口令写在这里
 #   password_file: secrets/db.password
 #   takeover_seconds: 5 # 主机失去联系这么多秒后由备机接管；各台机器要写成一样
-# 身份证号、电话、姓名代号的密钥，第一次启动时生成；不在备份里，在恢复包里，丢了就启动不了
+# 身份证号、电话、姓名代号的密钥，第一次启动时生成；随备份保存，丢了就启动不了
 # key_file: /etc/shouwang/secrets/shouwang.key # 默认是 data 目录里的 shouwang.key
 rules: /etc/shouwang/rules # 规则文件
 # profiles: /etc/shouwang/rules/gateways # 网关说明文件，默认在规则目录下的 gateways
@@ -67,14 +67,6 @@ pages:
   # phone_idle_hours: 168 # 手机页多少小时不用就要重新登录
   # totp: [export, tune] # 导出、调数字还要输动态口令；不写就不要
   # county_files: [secrets/qingling.link] # 大屏上还要显示的县
-
-# 备份（见手册“备份和密钥”）。改了下一次备份就照新的办；stale_hours 要重启
-backup:
-  folder: /var/backups/shouwang
-  # 异地副本：别的机器上的目录，先挂载好（NFS、SMB、sshfs）。每份备份和删除记录都拷一份过去
-  # offsite: /mnt/nas/shouwang
-  stale_hours: 36 # 这么多小时没有成功的备份，就通知县里
-  # state: /var/lib/shouwang-backup # 备份的公钥和结果；默认是 data 目录的名字加上 -backup
 
 delivery: {}
   # ca_file: /etc/shouwang/county-ca.pem # 网关用本地证书时

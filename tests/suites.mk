@@ -33,7 +33,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             interface/irreversible-commands interface/list-filters interface/manual \
             interface/manual-examples interface/pasted-ids interface/readme-examples \
             monitoring/entry-safeguards operation/backup operation/dead-clock-battery \
-            operation/install operation/lost-hours operation/recovery-kit \
+            operation/install operation/lost-hours \
             operation/resend-after-restore operation/setup operation/standby \
             operation/upgrade-reevaluates \
             privacy/erase privacy/free-text privacy/personal-details privacy/pseudonym-key \

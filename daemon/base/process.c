@@ -27,11 +27,9 @@ static int run_copy(const struct sw_process *p, const int streams[STREAMS], pid_
 {
     sigset_t none;
 
-    if (!p->outlives_parent) {
-        prctl(PR_SET_PDEATHSIG, SIGKILL);
-        if (getppid() != parent) /* it died before that took effect */
-            return EXIT_NOT_STARTED;
-    }
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    if (getppid() != parent) /* it died before that took effect */
+        return EXIT_NOT_STARTED;
     /* Reset all signal handlers, because the inherited ones belong to the parent's event loop. */
     for (int sig = 1; sig < NSIG; sig++)
         signal(sig, SIG_DFL);

@@ -10,10 +10,10 @@
 struct sw_process {
     /* Runs in a forked copy of this process, and returns its exit code. The copy has default signal
      * handling and a low priority. It has only the three standard descriptors, so it cannot hold
-     * the database's lock. It must not wait for a lock that another thread may have held. */
+     * the database's lock. It must not wait for a lock that another thread may have held. It is
+     * killed when this process dies. */
     int (*run)(void *ctx);
     void *ctx;
-    bool outlives_parent; /* otherwise the copy is killed when this process dies */
 
     /* The command line of a program. "shouwangd" is this executable; any other is found in $PATH.
      */

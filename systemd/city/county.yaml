@@ -16,5 +16,3 @@ pages:
   listen: 0.0.0.0:9001
   address: https://610901.sw.example.gov.cn
   trusted_proxies: [10.0.0.11, 10.0.0.12]
-backup:
-  folder: /var/backups/shouwang-610901

@@ -19,11 +19,11 @@ await test('a page of the workbench opens its section, with styles and pictures'
 for (const [where, url] of [['the daemon', '/manual/'], ['disk', `file://${build}/manual/index.html`]]) {
   await test(`Chinese words are found in the manual from ${where}`, async () => {
     const page = await visit(county, null, url);
-    await page.getByLabel('要查的词').fill('恢复包 拷走');
+    await page.getByLabel('要查的词').fill('抄下 口令 备份库');
     await tap(page, '查找');
     await page.locator('dt a').first().click();
     await page.waitForURL(/operation\/backup/);
-    await sees(page, '只有恢复包打得开备份');
+    await sees(page, '只有这个口令打得开备份');
     assert.deepEqual(complaints, []);
   });
 }

@@ -1255,7 +1255,7 @@ static void back_up_or_restore(struct generator *g)
 
 static void report_faults(struct generator *g)
 {
-    static const char *const faults[] = {"backup_failed=-", "backup_stale=- expiring=应急局",
+    static const char *const faults[] = {"backup_stale=-", "backup_stale=- expiring=应急局",
                                          "gateway=sms,spare disk=-", "hours_down=5"};
 
     emit(g, "event faults.found faults/county %s\n", PICK(g, faults));

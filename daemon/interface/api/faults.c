@@ -10,7 +10,6 @@
 #include "core/engine/review/fault.h"
 #include "core/engine/state/state.h"
 #include "interface/api/api_internal.h"
-#include "interface/api/backups.h"
 #include "interface/api/links.h"
 #include "service/config/config.h"
 #include <stdlib.h>
@@ -21,6 +20,7 @@
 /* Refusals of credentials are one fault while they are less than this apart. */
 #define REFUSALS_APART (10 * MINUTE)
 #define FULL_PATIENCE  (5 * MINUTE)
+#define BACKUP_AGE_MAX (36 * HOUR)
 #define NO_NAME        SW_STR("-")
 enum { EXPIRY_WARNING_DAYS = 14, LOW_DISK_BYTES = 500 << 20 };
 
@@ -133,14 +133,31 @@ static void check_credentials(struct sw_fault_watch *w)
         see(w, SW_FAULT_UNAUTHORIZED, NO_NAME);
 }
 
+struct sw_last_backup sw_last_backup(const struct sw_api *api)
+{
+    struct sw_last_backup last = {.is_expected = sw_file_is_folder(api->config->backup_state)};
+    struct sw_buf path = {0};
+    struct sw_buf text = {0};
+    int64_t seconds;
+
+    sw_buf_printf(&path, "%s/done", api->config->backup_state);
+    if (sw_file_read(path.p, 32, &text, NULL) == SW_OK &&
+        sw_str_int(sw_str_trim(sw_buf_view(&text)), &seconds) && seconds > 0 &&
+        seconds <= UINT32_MAX)
+        last.at = seconds * SW_SECOND;
+    last.is_overdue =
+        last.is_expected && llabs(sw_service_now(api->service) - last.at) > BACKUP_AGE_MAX;
+    sw_buf_free(&path);
+    sw_buf_free(&text);
+    return last;
+}
+
 static void check_machine(struct sw_fault_watch *w, const struct sw_service_counts *counts)
 {
-    const enum sw_backup_trouble backup = sw_api_backups(w->api).trouble;
     struct statvfs disk;
 
-    if (backup != SW_BACKUP_FINE)
-        see(w, (enum sw_fault_cause)(SW_FAULT_BACKUP_FAILED + (backup - SW_BACKUP_FAILED)),
-            NO_NAME);
+    if (sw_last_backup(w->api).is_overdue)
+        see(w, SW_FAULT_BACKUP_STALE, NO_NAME);
     if (counts->clock_off != 0 || counts->clock_leap != 0)
         see(w, SW_FAULT_CLOCK, NO_NAME);
     if (statvfs(w->api->config->data, &disk) == 0 &&

@@ -12,4 +12,12 @@ struct sw_fault_watch *sw_fault_watch_start(struct sw_api *api, struct sw_http *
 /* Stops and frees the watch. Call it before the service is closed. Accepts NULL. */
 void sw_fault_watch_stop(struct sw_fault_watch *watch);
 
+struct sw_last_backup {
+    bool is_expected; /* backups are set up on this machine */
+    bool is_overdue;  /* they are, and none has succeeded within 36 hours of the county's time */
+    sw_time at;       /* 0 if none has succeeded */
+};
+/* Reads the stamp that shouwang-backup writes after a run in which every command succeeded. */
+struct sw_last_backup sw_last_backup(const struct sw_api *api);
+
 #endif

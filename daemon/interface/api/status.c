@@ -6,7 +6,7 @@
 #include "core/engine/review.h"
 #include "core/engine/review/fault.h"
 #include "core/rules/settings.h"
-#include "interface/api/backups.h"
+#include "interface/api/faults.h"
 #include "interface/api/links.h"
 #include "interface/api/nouns/gateway.h"
 #include "office/view/feed.h"
@@ -254,6 +254,19 @@ static void put_all(const struct sw_result *out, const struct sw_resource *r, vo
     SW_ASSERT(sw_listing_run(&l) == SW_OK); /* it has no filters and reads no database */
 }
 
+#define BACKUP(FIELD, FIELD_IF)                                                                    \
+    FIELD_IF(last.at != 0, "backup_at", INSTANT, last.at, NULL)                                    \
+    FIELD("is_overdue", BOOLEAN, last.is_overdue,                                                  \
+          .description = "No backup has succeeded for 36 hours.")
+static const struct sw_result_type backup_type = {"BackupStatus", SW_FIELDS(BACKUP)};
+
+static void put_backup(const struct sw_result *out, const struct sw_api *api)
+{
+    const struct sw_last_backup last = sw_last_backup(api);
+
+    SW_PUT_FIELDS(out, BACKUP);
+}
+
 #define STATUS(FIELD, FIELD_IF)                                                                    \
     FIELD("version", TEXT, sw_str(sw_version), NULL)                                               \
     FIELD("uptime", DURATION,                                                                      \
@@ -272,7 +285,8 @@ static void put_all(const struct sw_result *out, const struct sw_resource *r, vo
     FIELD("links", LIST(OBJECT(sw_link_type)), sw_links_put(&out, feeds, NULL), NULL)              \
     FIELD("intake", OBJECT(intake_type), put_intake(&out, api, &counts), NULL)                     \
     FIELD("store", OBJECT(store_type), put_store(&out, api, &counts), NULL)                        \
-    FIELD("backup", OBJECT(sw_backups_type), sw_api_backups_put(api, &out), NULL)                  \
+    FIELD_IF(sw_last_backup(api).is_expected, "backup", OBJECT(backup_type),                       \
+             put_backup(&out, api), NULL)                                                          \
     FIELD("gateways", LIST(OBJECT(sw_gateway_type)),                                               \
           put_all(&out, &sw_gateway_resource, api->outbox), NULL)                                  \
     FIELD("endpoints", MAP(OBJECT(endpoint_type)), put_endpoints(&out, api), NULL)

@@ -35,7 +35,6 @@
     NOUN(screen)                                                                                   \
     NOUN(audit)                                                                                    \
     NOUN(setup)                                                                                    \
-    NOUN(db)                                                                                       \
     NOUN(key)                                                                                      \
     NOUN(totp)                                                                                     \
     NOUN(clock)                                                                                    \

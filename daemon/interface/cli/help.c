@@ -14,7 +14,7 @@ const struct cli_step cli_first_steps[] = {
     {"shouwang config check", N_("Check the configuration and its gateways.")},
     {"shouwang rules preview", N_("Show what edited rule files would change.")},
     {"shouwang rules reload", N_("Activate edited rules, gateways and tokens.")},
-    {"shouwang db backup", N_("Make a backup now.")},
+    {"shouwang-backup run", N_("Make a backup now.")},
     {0},
 };
 

@@ -8,7 +8,6 @@
     NOUN(event)                                                                                    \
     NOUN(feed)                                                                                     \
     NOUN(gateway)                                                                                  \
-    NOUN(kit)                                                                                      \
     NOUN(rules)                                                                                    \
     NOUN(schema)
 
@@ -56,7 +55,6 @@ const struct cli_noun cli_nouns[] = {
     {"config", N_("The daemon's configuration file"), NULL},
     {"db", N_("Backing up, restoring and verifying the database"), NULL},
     {"key", N_("The key that encrypts the database"), NULL},
-    {"kit", N_("The recovery kit that opens the backups"), NULL},
     {"totp", N_("Authenticator apps, the second factor"), NULL},
     {"clock", N_("The machine's clock, after a jump"), NULL},
     {"token", N_("Credentials for other systems"), NULL},

@@ -6,7 +6,7 @@
 #include "core/engine/cases/first_alert.h"
 #include "core/engine/lifecycle/setup.h"
 #include "interface/api/api.h"
-#include "interface/api/backups.h"
+#include "interface/api/faults.h"
 #include "interface/api/links.h"
 #include "interface/api/status.h"
 #include "office/uploads/uploads.h"
@@ -96,18 +96,8 @@ static void put_service(struct page *p, const struct sw_api *api)
 
 static void put_backups(struct page *p, const struct sw_api *api)
 {
-    const struct sw_backup_health h = sw_api_backups(api);
-
     single(p, "shouwang_backup_timestamp_seconds", GAUGE,
-           "Time of the last good backup; 0 if there is none.", h.backup_at / SW_SECOND);
-    single(p, "shouwang_backup_offsite_timestamp_seconds", GAUGE,
-           "Time of the last copy off site; 0 if there is none.", h.offsite_at / SW_SECOND);
-    family(p, "shouwang_backup_trouble", GAUGE, "1 for the most serious problem of the backups.");
-    for (enum sw_backup_trouble t = SW_BACKUP_FAILED; t < SW_BACKUP_TROUBLES; t++)
-        sample(p, "trouble", sw_str(sw_backup_trouble_names[t]), h.trouble == t);
-    single(p, "shouwang_recovery_kit_confirmed", GAUGE,
-           "1 while an up-to-date recovery kit is kept off the machine.",
-           h.kit == SW_KIT_CONFIRMED);
+           "Time of the last good backup; 0 if there is none.", sw_last_backup(api).at / SW_SECOND);
 }
 
 static void put_subscriptions(struct page *p, const struct sw_api *api)

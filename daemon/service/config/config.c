@@ -114,19 +114,6 @@ static const struct sw_key delivery_keys[] = {
 };
 static const struct sw_keys delivery_map = {SW_TABLE("delivery", delivery_keys)};
 
-static const struct sw_key backup_keys[] = {
-    {"folder", N_("folder of the backups; else /var/backups/shouwang"), SW_FILLED},
-    {"offsite", N_("a mounted folder of another machine, which gets a copy of every backup"),
-     SW_FILLED},
-    {"stale_hours", N_("the county is alerted when the newest backup is older than this"),
-     SW_INT(1, 8760), SW_INTO(sw_config, backup.stale_hours), .usual = "36"},
-    {"state",
-     N_("folder of the backups' public key and outcome; else the folder of the database with "
-        "-backup added to its name"),
-     SW_FILLED},
-};
-static const struct sw_keys backup_map = {SW_TABLE("backup", backup_keys)};
-
 static const struct sw_key database_keys[] = {
     {"url", N_("role, servers and database, such as postgresql://c610999@db1,db2/shouwang"),
      SW_FILLED, SW_MUST},
@@ -159,7 +146,6 @@ static const struct sw_key top_keys[] = {
     {"http", N_("the HTTP server"), SW_MAP(http_map)},
     {"pages", N_("the phone page, the workbench and the wall screen"), SW_MAP(pages_map)},
     {"delivery", N_("how messages are sent"), SW_MAP(delivery_map)},
-    {"backup", N_("where backups go, and when they are too old"), SW_MAP(backup_map)},
     {"gateways", N_("who sends messages: the one called sms sends text messages"),
      SW_MAP(sw_gateways_keys), SW_LATER},
 };
@@ -353,19 +339,6 @@ static void read_pages(struct loader *l, const struct sw_yaml *map)
         p->county[n++] = beside(l, y->text);
 }
 
-static void read_backup(struct loader *l, const struct sw_yaml *map)
-{
-    struct sw_config_backup *b = &l->c->backup;
-    struct sw_str data = sw_str(l->c->data);
-
-    while (sw_str_drop_end(&data, "/")) {}
-    b->folder = path_at(l, map, "folder");
-    b->offsite = path_at(l, map, "offsite");
-    b->state = path_at(l, map, "state");
-    if (b->state == NULL)
-        b->state = sw_arena_printf(&l->c->arena, "%.*s-backup", SW_STR_ARG(data)).p;
-}
-
 /* Returns the path of a credential that systemd provides through LoadCredential=, or NULL if there
  * is none. */
 static const char *credential(struct sw_config *c, const char *name)
@@ -436,13 +409,16 @@ static void read_all(struct loader *l, struct sw_yaml *root)
     read_subs(l, sw_yaml_get(intake, "sub"));
     sw_credentials_read(&l->c->credentials, sw_yaml_get(intake, "feeds"), &l->c->arena, l->diag);
     read_pages(l, sw_yaml_get(root, "pages"));
-    read_backup(l, sw_yaml_get(root, "backup"));
     l->c->gateways = gateways;
 }
 
 /* Fills in the paths that are derived from other settings. */
 static void derive(struct sw_config *c)
 {
+    struct sw_str data = sw_str(c->data);
+
+    while (sw_str_drop_end(&data, "/")) {}
+    c->backup_state = sw_arena_printf(&c->arena, "%.*s-backup", SW_STR_ARG(data)).p;
     c->database_file = sw_arena_printf(&c->arena, "%s/shouwang.db", c->data).p;
     if (c->database == NULL)
         c->database = c->database_file;

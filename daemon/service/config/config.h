@@ -21,13 +21,6 @@ struct sw_config_secure {
     const char *listen, *key_file;
 };
 
-struct sw_config_backup {
-    /* the folder of the backups, and a folder on another machine for their copies; may be NULL */
-    const char *folder, *offsite;
-    const char *state;   /* folder of the backups' public key and of the record of their outcome */
-    int64_t stale_hours; /* the age from which the newest backup is too old */
-};
-
 struct sw_config {
     struct sw_arena arena;
     const char *path; /* absolute path of the configuration file */
@@ -65,7 +58,8 @@ struct sw_config {
     /* file of CA certificates to trust for gateways; NULL uses the system's */
     const char *ca_file;
     struct sw_pages_conf pages;
-    struct sw_config_backup backup;
+    /* the folder in which shouwang-backup notes its last success; a trial has none */
+    const char *backup_state;
     const struct sw_yaml *gateways;
 };
 

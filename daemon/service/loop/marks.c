@@ -1,15 +1,15 @@
 /* marks.c - the high-water marks file, which reveals a restore and keeps numbers from being reused.
  *
  * A backup lacks the cases, applications, review items and messages that came after it, whose
- * numbers are already on people's phones. A small file beside the database, which is not part of
- * any backup, therefore records how often the database has been opened, the length of its log at
+ * numbers are already on people's phones. A small file beside the database, which a restore never
+ * turns back, therefore records how often the database has been opened, the length of its log at
  * the last clean shutdown, the numbers that may have been used (they are reserved in blocks), and
  * the hashes of erased subjects.
  *
  * A damaged disk can also lose the newest commits, which SQLite takes for an unfinished write. A
  * second file therefore gets the log's length after each commit, before anything is acknowledged or
  * sent. It is not synced, so it costs no time, and after a power cut it may be half a minute old.
- * It is separate because each change of the marks file is copied to the backup folders.
+ * It is separate because each change of the marks file starts a backup.
  *
  * If either file is ahead of the database, or if the table `meta` says that the database was
  * restored, the engine is notified. Numbers then continue above the reserved ones, and no message
@@ -37,7 +37,8 @@ struct marks {
     /* id of the database whose progress (openings, log length and numbers) this record
      * describes */
     char id[33];
-    /* all 0 if `db restore` has rebuilt the file from the erasure marks of a backup folder */
+    /* The epoch is 0 if `db restore` took the numbers from a backup, so that later ones may be in
+     * use. */
     long long epoch, pos, reserved[SW_SERIES];
 };
 
@@ -203,10 +204,10 @@ void sw_service_before_commit(void *ctx, void *job)
 
 /* Returns the numbers with which a county continues that was restored at the time `at`.
  *
- * If the marks were lost with the machine, five to fifteen blocks are skipped, up to a round
- * number. Messages also skip one number for each millisecond since 2026, since no log grows that
- * fast. */
-static struct sw_numbers first_numbers(const struct sw_service *p, sw_time at)
+ * If the marks were lost with the machine, or `are_old` because they come from a backup, five to
+ * fifteen blocks are skipped, up to a round number. Messages also skip one number for each
+ * millisecond since 2026, since no log grows that fast. */
+static struct sw_numbers first_numbers(const struct sw_service *p, sw_time at, bool are_old)
 {
     const sw_time new_year_2026 = INT64_C(1767225600) * SW_SECOND;
     struct sw_numbers next = sw_engine_next_numbers(p->engine);
@@ -214,8 +215,9 @@ static struct sw_numbers first_numbers(const struct sw_service *p, sw_time at)
     for (size_t i = 0; i < SW_SERIES; i++) {
         const int64_t round = 10 * block[i];
 
-        next.of[i] = p->reserved.of[i] > 0 ? larger(next.of[i], p->reserved.of[i])
-                                           : ((next.of[i] + round / 2) / round + 1) * round;
+        next.of[i] = larger(next.of[i], p->reserved.of[i]);
+        if (are_old || p->reserved.of[i] == 0)
+            next.of[i] = ((next.of[i] + round / 2) / round + 1) * round;
     }
     next.of[SW_SERIES_MESSAGE] = larger(next.of[SW_SERIES_MESSAGE], (at - new_year_2026) / 1000);
     return next;
@@ -223,9 +225,9 @@ static struct sw_numbers first_numbers(const struct sw_service *p, sw_time at)
 
 /* Logs the restore at the backup's time, so that it precedes the timers that have fallen due since
  * then. */
-static void log_restore(struct sw_service *p, sw_time at)
+static void log_restore(struct sw_service *p, sw_time at, bool are_marks_old)
 {
-    const struct sw_numbers first = first_numbers(p, at);
+    const struct sw_numbers first = first_numbers(p, at, are_marks_old);
     struct sw_buf body = {0};
     sw_time leap;
 
@@ -270,7 +272,7 @@ void sw_service_check_marks(struct sw_service *p)
         restored = larger(p->conf.hooks.now(p->conf.hooks.ctx), known + 1);
     }
     if (p->pos > 0 && restored > known)
-        log_restore(p, restored);
+        log_restore(p, restored, has_marks && m.epoch == 0);
     reserve(p);
     sw_service_save_marks(p, p->engine, p->pos);
 }

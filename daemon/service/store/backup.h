@@ -10,19 +10,26 @@
  * Returns SW_EBAD, and writes nothing, if any page of `database` is damaged. */
 enum sw_code sw_backup_copy(const char *database, const char *to, struct sw_err *err) SW_MUST_USE;
 
-enum { SW_DATABASE_ID_SIZE = 33 };
-/* Reads the id that a database shares with all its backups, as 32 hex digits and a NUL. */
-enum sw_code sw_backup_database_id(const char *database, char id[SW_DATABASE_ID_SIZE],
-                                   struct sw_err *err) SW_MUST_USE;
-
-/* Appends the marks (loop/marks.c) that a shared database holds to `out`. Appends nothing if it
- * is not shared or cannot be read. */
-void sw_backup_shared_marks(const char *database, struct sw_buf *out);
-
+struct sw_backup_contents {
+    sw_time until;  /* time of the newest input */
+    bool has_names; /* false for a county into which nobody has been imported */
+};
 /* Checks the checksum of every page, and the structure, of the backup at `path`, which needs no
- * key. Sets *until to the time of its newest input. Returns SW_EBAD, with the first problem in
- * *err, if the backup is damaged. */
-enum sw_code sw_backup_check(const char *path, sw_time *until, struct sw_err *err) SW_MUST_USE;
+ * key. Returns SW_EBAD, with the first problem in *err, if the backup is damaged. */
+enum sw_code sw_backup_check(const char *path, struct sw_backup_contents *out,
+                             struct sw_err *err) SW_MUST_USE;
+
+/* The places of a county's marks (loop/marks.c). A shared database holds them too. */
+struct sw_marks_places {
+    const char *database; /* see sw_backend_for() */
+    const char *file;     /* this machine's marks file, which may be missing */
+    const char *saved;    /* a marks file from a backup, or NULL */
+};
+/* Appends to `out` a marks file for the database file `backup`, with every erasure that any of the
+ * places knows. Sets *is_found to whether any of them has marks of that county. Returns SW_EBAD if
+ * `saved` belongs to another county. */
+enum sw_code sw_backup_marks(const char *backup, struct sw_marks_places places, struct sw_buf *out,
+                             bool *is_found, struct sw_err *err) SW_MUST_USE;
 
 struct sw_restore {
     const char *backup;   /* path of the backup, which is not modified */

@@ -99,8 +99,9 @@ enum sw_query_id {
     /* selects the value with the given name, such as "id" or "key", from `meta`, the table of named
      * values about the database itself */
     QUERY_META,
-    QUERY_END,  /* selects the log position and time of the newest input; 0 if there is none */
-    QUERY_HOLD, /* starts a read transaction, which QUERY_RELEASE ends */
+    QUERY_HAS_NAMES, /* selects 1 if any personal value is stored, and otherwise 0 */
+    QUERY_END,       /* selects the log position and time of the newest input; 0 if there is none */
+    QUERY_HOLD,      /* starts a read transaction, which QUERY_RELEASE ends */
     QUERY_RELEASE,
     /* Checks all pages, rows and foreign keys, and selects one text for each problem found. */
     QUERY_INTEGRITY,

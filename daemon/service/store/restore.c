@@ -34,14 +34,20 @@ static enum sw_code check(struct sw_query *q, bool has_key, sw_time *until, stru
     return rc;
 }
 
-enum sw_code sw_backup_check(const char *path, sw_time *until, struct sw_err *err)
+enum sw_code sw_backup_check(const char *path, struct sw_backup_contents *out, struct sw_err *err)
 {
     struct sw_query *q;
     enum sw_code rc = sw_query_open_any(&q, path, err);
 
     if (rc != SW_OK)
         return rc;
-    rc = check(q, false, until, err);
+    rc = check(q, false, &out->until, err);
+    if (rc == SW_OK) {
+        struct sw_store_cursor u = sw_query_scan(q, QUERY_HAS_NAMES);
+
+        out->has_names = sw_cursor_next(&u) && sw_get_int(&u) > 0;
+        rc = sw_cursor_end(&u, err);
+    }
     sw_query_close(q);
     return rc;
 }

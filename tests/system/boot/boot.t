@@ -61,9 +61,7 @@ like "$output" "条生效" "it runs, and speaks Chinese"
 is "$(inside 'journalctl -b -q --no-pager -p warning _PID=1 UNIT=shouwangd.service')" "" \
     "systemd has nothing to say against the unit"
 [ $failed -eq 0 ] || exit 1 # everything below would only time out
-kit=$machine/var/lib/shouwang-backup/recovery-kit.txt
-is "$(stat -c '%u %a' "$kit")" "0 600" "the installation has made a recovery kit, for root alone"
-like "$output" "恢复包只在这台机器上" "status asks for it to be taken away"
+like "$output" "口令抄下来" "the installation asks for the backups' password to be noted"
 link=$(grep -o 'http://127.0.0.1:7481/setup?key=[0-9a-f]*' <<<"$output")
 open_link() { nsenter -t "$init" -n curl -s "$link"; }
 like "$(open_link)" "启用守望" "the installation has printed the first administrator's link, which opens"
@@ -197,30 +195,29 @@ like "$known" 610999100201-0002 "with what it had just acknowledged"
 
 # ---- backups -------------------------------------------------------------------------------------
 
-mkdir -p "$machine/media/usb" "$machine/mnt/nas" # these stand for a stick and a distant disk
-archives() { (cd "$machine/$1" && ls ./*.tar.zst.age); }
+mkdir -p "$machine/mnt/nas" # this stands for a distant disk
+stamp() { cat "$machine/var/lib/shouwang-backup/done"; }
+has_new_stamp() { [ "$(stamp)" != "$before" ]; }
+is_backup_over() { [ "$(inside 'systemctl show -P ActiveState shouwang-backup')" != activating ]; }
 follow operation/backup 1
-like "$output" "已核对" "a backup is good"
-! output=$(inside "$(block 2 <"$top/daemon/manual/operation/backup.md")") && [ -e "$kit" ]
-passes $? "the recovery kit stays while no stick is mounted" "$output"
-inside 'mount --bind /media/usb /media/usb && mount --bind /mnt/nas /mnt/nas'
-follow operation/backup 2
-[ ! -e "$kit" ] && status_is .backup.kit.name confirmed
-passes $? "the confirmed recovery kit is gone from the machine" "$output"
-follow operation/backup 3
-is "$(archives mnt/nas/shouwang | wc -l) $(archives mnt/nas/shouwang)" "2 $(archives var/backups/shouwang)" \
-    "the nightly unit makes another backup, and copies both off site"
-output=$(inside 'cat "$(ls /mnt/nas/shouwang/*.age | tail -n 1)" | age -d -i /media/usb/恢复包1.txt | tar -t -I zstd')
-like "$output" ./shouwang.db "age and tar open it"
+password=$output
+! output=$(inside "$(block 2 <"$top/daemon/manual/operation/backup.md")") && [ ! -e "$machine/mnt/nas/shouwang" ]
+passes $? "no repository is made while the distant disk is not mounted" "$output"
+inside 'mount --bind /mnt/nas /mnt/nas'
+wait_for is_backup_over
+follow operation/backup "2 3"
+like "$output" "1 snapshots" "a backup is off site"
 mv "$machine"/mnt/nas/{shouwang,away}
-! inside 'systemctl start shouwang-backup' >/dev/null && status_is .backup.trouble.name offsite
-passes $? "status reports a distant disk that is missing" "$(inside 'shouwang status')"
+before=$(stamp)
+! inside 'systemctl start shouwang-backup' >/dev/null && ! has_new_stamp
+passes $? "a backup that misses the distant disk does not count"
 mv "$machine"/mnt/nas/{away,shouwang}
-inside 'systemctl start shouwang-backup' >/dev/null && status_is .backup.trouble.name none
-passes $? "until a backup gets there again" "$(inside 'shouwang status')"
 inside 'systemctl stop shouwangd; mv /var/lib/shouwang/shouwang.key /etc/shouwang/secrets/
     echo "key_file: secrets/shouwang.key" >>/etc/shouwang/shouwang.yaml; systemctl start shouwangd'
 passes $? "the key may be kept apart from the data"
+wait_for has_new_stamp && wait_for is_backup_over
+passes $? "and is backed up from there"
+older=$(inside 'restic -r /var/backups/shouwang -p /etc/shouwang/backup.password snapshots --json' | jq -r '.[-1].id')
 
 # Only the daemon's clock jumps; the host's clock is not touched.
 cp "$build/tests/system/e2e/clock.so" "$machine/usr/local/lib"
@@ -242,8 +239,11 @@ passes $? "a snapshot is written while it runs"
 clock 0
 rm "$machine/etc/systemd/system/shouwangd.service.d/test.conf"
 inside 'systemctl daemon-reload'
-follow operation/restore 1
-like "$output" "接下来" "it says what is to be done after a restore"
+output=$(inside "set -e; { $(block 1 <"$top/daemon/manual/operation/restore.md" | sed "/backup restore/s/\$/ $older/"); } <<<y")
+passes $? "an earlier backup is restored" "$output"
+followed+=$'operation/restore 1\n'
+like "$output" "message release" "it says what is to be done after a restore"
+follow operation/restore 2
 is "$(cases)" "$known" "after a restore the county is what it was"
 
 # ---- upgrade -------------------------------------------------------------------------------------
@@ -281,13 +281,14 @@ inside 'systemctl reset-failed shouwangd; systemctl start shouwangd'
 # A family is erased after the last backup, by an account that cannot reach the backups.
 is_registered() { inside 'shouwang household list --format json' | grep -q LEAVES1; }
 event r1 registry.household household/LEAVES1 '{"area":"610999100201","name":"钱七"}' >"$machine/srv/event"
+wait_for is_backup_over
 output=$(inside 'shouwang event publish /srv/event && systemctl start shouwang-backup') && is_registered
 passes $? "the last backup has one more family" "$output"
+before=$(stamp)
 output=$(as zhang "shouwang household erase --yes LEAVES1 --by 王芳 --reason 户主书面申请")
 passes $? "which is then erased" "$output"
-has_marks() { cat "$machine"/mnt/nas/shouwang/*.erasures | grep -q .; }
-wait_for has_marks
-passes $? "the erasure's marks go off site at once" "$(inside 'systemctl status --no-pager "shouwang-marks.*"')"
+wait_for has_new_stamp && wait_for is_backup_over
+passes $? "a backup follows at once"
 known=$(cases)
 follow operation/upgrade 2
 [ ! -e "$machine/usr/bin/shouwangd" ] && [ -s "$machine/var/lib/shouwang/shouwang.db" ]
@@ -306,16 +307,17 @@ machine=$work/spare home=$work/spare/root
 { make_machine "$package" sqlite3 ca-certificates && cp "$package" "$home" && boot_machine; } >"$work/make.log" 2>&1
 ok $? "another bare Debian boots"
 follow install/debian
-mkdir -p "$machine/media" "$machine/mnt"
-cp -r "$lost/media/usb" "$machine/media"
+mkdir -p "$machine/mnt"
 cp -r "$lost/mnt/nas" "$machine/mnt"
+inside "export RESTIC_PASSWORD=$password"
+answers=y follow operation/restore 3
 follow operation/restore 2
-is "$(cases)" "$known" "from the encrypted backup and the recovery kit it has the county"
+is "$(cases)" "$known" "from the repository and its password it has the county"
 is "$(grep -c '^debt_line:.*value: 18000' "$machine/etc/shouwang/rules/params.yaml")" 1 "with its rules"
 inside 'shouwang household list --format json' | grep -q 610999100201-0001 && ! is_registered
 passes $? "but without the erased family" "$output"
-inside 'systemctl start shouwang-backup' >/dev/null && status_is '.backup | .kit.name + " " + .trouble.name' "confirmed none"
-passes $? "backups go on, for the same recovery kit" "$(inside 'shouwang status')"
+output=$(inside 'shouwang-backup run')
+passes $? "backups go on, with the same password" "$output"
 follow install/sms "1 2"
 cmp -s {"$lost","$machine"}/etc/shouwang/secrets/kannel.password
 ok $? "Kannel is set up again with the restored password"

@@ -117,17 +117,22 @@ becomes H610902-1 "and so does the second" cases 610902
 
 # ---- backups -------------------------------------------------------------------------------------
 
-has_backup() {
-    ls "$machine"/var/backups/shouwang-610901/*.age && inside 'systemctl is-active shouwang-backup@610901' | grep -x inactive
-}
+is_backup_over() { [ "$(inside 'systemctl show -P ActiveState shouwang-backup@610901')" != activating ]; }
+has_backup() { [ -e "$machine/var/lib/shouwang-610901-backup/done" ] && is_backup_over; }
 for name in a b; do
     on $name
+    wait_for is_backup_over
+    rm -f "$machine/var/lib/shouwang-610901-backup/done"
     printf '%s\n' '[Timer]' OnActiveSec=0 RandomizedDelaySec=0 AccuracySec=1 |
         install -D -m 644 /dev/stdin "$machine/etc/systemd/system/shouwang-backup@610901.timer.d/now.conf"
     inside 'systemctl daemon-reload && systemctl try-restart shouwang-backup@610901.timer'
     wait_for has_backup
     passes $? "the timer makes a backup over TLS on machine $name"
+    rm -r "$machine/etc/systemd/system/shouwang-backup@610901.timer.d"
+    inside 'systemctl daemon-reload'
 done
+# A take-over starts a backup, which would be the one that is restored below.
+runs 'systemctl mask --runtime --now shouwang-backup@610901.path' "the backup on the standby stays the newest"
 
 # ---- a take-over, and a restore on the machine that took over ------------------------------------
 
@@ -140,7 +145,6 @@ on a
 becomes "standing by" "the first machine comes back as the standby" state 610901
 inside 'systemctl stop shouwangd@610901'
 on b
-install -D -m 600 "$machine/var/lib/shouwang-610901-backup/recovery-kit.txt" "$machine/media/usb/610901.txt"
 follow city/hosting 5
 is "$(cases 610901)" H610901-1 "the county is what it was at the backup"
 wait_for collapse H610901-3

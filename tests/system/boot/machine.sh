@@ -1,6 +1,6 @@
 # machine.sh - builds a bare Debian and boots it with its own systemd in a container. It uses the
 # host's release, mirror and architecture, and has no network except its own loopback. Sourced by
-# boot.t and city.t.
+# the tests in this folder.
 #
 # The first run builds the root file system and downloads packages into $build/boot; later runs
 # reuse them.
@@ -100,11 +100,13 @@ block() { # block NUMBER: prints that code block of the chapter on standard inpu
 }
 
 followed=""
-follow() { # follow PAGE [BLOCK]: runs the page's commands; $output holds the last output
+# follow PAGE [BLOCK]: runs the page's commands, with $answers as their input. $output holds the last
+# output.
+follow() {
     chapter=$(cat "$top/daemon/manual/$1.md")
     for n in ${2:-$(seq "$(grep -c '^```sh$' <<<"$chapter")")}; do
         commands=$(block "$n" <<<"$chapter")
-        output=$(inside "set -e; $commands")
+        output=$(inside "set -e; exec <<<'${answers:-}'; $commands")
         passes $? "$(sed -n '1s/^# //p' <<<"$chapter"): $(head -n 1 <<<"$commands")" "$output"
         followed="$followed$1 $n"$'\n'
     done

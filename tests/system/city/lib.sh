@@ -33,7 +33,7 @@ start_node() { spawn "$1" run "$build/shouwangd" --config "$work/$1/shouwang.yam
 # own socket of the publisher, and takes the emergency office's events with the token in CODE.token.
 # SETTING is one more line of its configuration.
 add_county() {
-    mkdir -p "$1"/{data,register,backups}
+    mkdir -p "$1"/{data,register}
     port[$1]=$(free_ports 1)
     printf %s "$SRANDOM-$SRANDOM-$SRANDOM" >"$1.token"
     cat >"$1/shouwang.yaml" <<END
@@ -45,7 +45,6 @@ intake:
   sub: [{connect: "ipc://$work/$1.pub", feed: 医保局}]
   feeds: {应急局: [{token_sha256: "$(sha256sum <"$1.token" | cut -c-64)", until: 2027-12-31}]}
 http: {listen: "127.0.0.1:${port[$1]}"}
-backup: {folder: backups}
 gateways:
   sms: {profile: kannel, params: {base: "http://127.0.0.1:$sink_port"}, secrets: {password_file: ../password}}
 ${3:-}

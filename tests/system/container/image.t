@@ -149,8 +149,8 @@ event 1 house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' |
 wait_for grep -q 'case\.alert.*H100421\|H100421.*case\.alert' "$work/webhook.log"
 ok $? "an event reaches the webhook that was configured in the earlier container"
 
-{ shouwang kit create && shouwang db backup --keep 35; } >"$work/backup.log" 2>&1
-is "$? $(find "$volume/service/backups" -name '*.age' | wc -l)" "0 1" "a backup goes into the volume"
+inside shouwang-backup run >"$work/backup.log" 2>&1
+is "$? $(ls "$volume/service/backups/snapshots" | wc -l)" "0 1" "a backup goes into the volume"
 stop
 
 start_service

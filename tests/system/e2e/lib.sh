@@ -218,9 +218,6 @@ files_with() { # files_with REGEX: lists the data files that contain it, also in
 }
 change_db() { sql write "$work/data/shouwang.db" "$1"; }
 
-# unpack BACKUP FOLDER [KIT]: opens a backup with the ordinary tools, by default with the machine's kit.
-unpack() { mkdir -p "$2" && age -d -i "${3:-$work/data-backup/recovery-kit.txt}" "$1" | tar -xm -I zstd -C "$2"; }
-
 start_sink() { # starts a fake gateway on $sink_port that logs requests to $work/sink.jsonl
     : >"$work/sink.jsonl"
     "$build/tests/system/e2e/sink" "$work/sink.jsonl" >"$work/sink.port" 2>"$work/sink.log" &

@@ -8,7 +8,7 @@ record() { # prints a digest of the first case's steps, if the database is intac
     shouwang db verify >/dev/null || { echo "damaged $RANDOM" && return; }
     echo "intact $(shouwang why --case 100 --format json | md5sum)"
 }
-restore() { shouwang db restore --yes "$1" --kit "$work/data-backup/recovery-kit.txt" 2>&1; }
+restore() { shouwang db restore --yes "$1" 2>&1; }
 bill() { # bill ID YUAN [MORE]: of the household that will be erased
     event "$1" medical.bill person/Q29 "{\"kind\":\"inpatient\",\"self_paid\":$2}" "${3:-}" |
         shouwang event publish - 2>>"$work/bills.log"
@@ -77,8 +77,7 @@ copy_key
 
 # ---- an erasure ----------------------------------------------------------------------------------
 
-mkdir "$work/backups" "$work/moves"
-shouwang db backup "$work/backups" >"$work/backup.log" 2>&1
+shouwang db backup "$work/backup.db" >"$work/backup.log" 2>&1
 ok $? "a backup is made while the daemon runs"
 collapse H20001 >/dev/null
 last=$(case_of H20001)
@@ -103,13 +102,13 @@ like "$(collapse H20004)" "1 stored" "and the county goes on"
 
 clock_at "2026-11-24 10:00"
 on b
-like "$(restore "$work/backups")" "is in use" "a restore is refused while a daemon is active"
+like "$(restore "$work/backup.db")" "is in use" "a restore is refused while a daemon is active"
 halt a
 query "ALTER TABLE task RENAME unseen TO hidden"
-like "$(restore "$work/backups")" "the present county cannot be kept" "or if the present county cannot be copied"
+like "$(restore "$work/backup.db")" "the present county cannot be kept" "or if the present county cannot be copied"
 is "$(case_of H20001)" "$last" "which then stays in place"
 query "ALTER TABLE task RENAME hidden TO unseen"
-like "$(restore "$work/backups")" "is kept as $work/data-b/shouwang.db." "afterwards it keeps the present county as a file"
+like "$(restore "$work/backup.db")" "is kept as $work/data-b/shouwang.db." "afterwards it keeps the present county as a file"
 launch b && is_active b
 is "$(case_of H200029)/$(status_of .store.is_holding)" /true "the erasure is repeated, and messages are held"
 shouwang message release --yes >/dev/null
@@ -123,9 +122,9 @@ halt a
 # ---- to SQLite and back --------------------------------------------------------------------------
 
 before=$(record)
-shouwang db backup "$work/moves" >>"$work/backup.log" 2>&1
+shouwang db backup "$work/moved.db" >>"$work/backup.log" 2>&1
 sed -i /^database:/d "$work/a.yaml"
-restore "$work/moves" >>"$work/backup.log"
+restore "$work/moved.db" >>"$work/backup.log"
 is "$(record)" "$before" "the county moves to SQLite with its record"
 launch a && is_active a
 like "$(collapse H20003)" "1 stored" "and runs there"

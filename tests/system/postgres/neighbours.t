@@ -56,8 +56,7 @@ like "$(collapse H20007)" "1 stored" "and takes the event that was not acknowled
 
 halt a 2>/dev/null
 halt b
-mkdir "$work/backups"
-shouwang db backup "$work/backups" >"$work/backup.log" 2>&1
+shouwang db backup "$work/backup.db" >"$work/backup.log" 2>&1
 PGAPPNAME="shouwang waiter" query "BEGIN; LOCK cases" 2>"$work/waiter.log" &
 has_waiter() { waiter=$(backends waiter "wait_event = 'relation'") && [ -n "$waiter" ]; }
 wait_for has_waiter
@@ -65,7 +64,7 @@ is "$(postgres sql -U neighbour -c "SELECT city_locks.end_blockers($waiter)")" 0
     "a county cannot end the readers of another one"
 cut_off waiter
 is_holding auditor &&
-    shouwang db restore --yes "$work/backups" --kit "$work/data-b-backup/recovery-kit.txt" >>"$work/backup.log" 2>&1
+    shouwang db restore --yes "$work/backup.db" >>"$work/backup.log" 2>&1
 ok $? "a reader's open transaction does not block a restore"
 ! is_holding auditor && is_holding neighbour
 ok $? "only its session is ended"

@@ -14,10 +14,7 @@ static const struct {
     [SW_FAULT_EXPIRED] = {"expired", "的令牌或证书", "已经过期，数据报不进来"},
     [SW_FAULT_UNAUTHORIZED] = {"unauthorized", "数据接口", "有部门的令牌一直被拒"},
     [SW_FAULT_EXPIRING] = {"expiring", "的令牌或证书", "两周内到期，到期后数据报不进来"},
-    [SW_FAULT_BACKUP_FAILED] = {"backup_failed", "数据备份", "最近一次没有成功"},
     [SW_FAULT_BACKUP_STALE] = {"backup_stale", "数据备份", "已经很久没有做"},
-    [SW_FAULT_BACKUP_OFFSITE] = {"backup_offsite", "数据备份", "没有拷到异地"},
-    [SW_FAULT_BACKUP_MARKS] = {"backup_marks", "数据备份", "删除记录没有存到备份处"},
 };
 
 const char *sw_fault_cause_name(enum sw_fault_cause cause)

@@ -21,10 +21,7 @@ enum sw_fault_cause {
     SW_FAULT_UNAUTHORIZED,
     /* The remaining causes stop no alert yet, so nobody is woken for them. */
     SW_FAULT_EXPIRING,
-    SW_FAULT_BACKUP_FAILED, /* these four are in the order of enum sw_backup_trouble */
     SW_FAULT_BACKUP_STALE,
-    SW_FAULT_BACKUP_OFFSITE,
-    SW_FAULT_BACKUP_MARKS,
     SW_FAULT_CAUSES
 };
 

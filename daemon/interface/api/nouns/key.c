@@ -13,7 +13,7 @@ static enum sw_status describe_rotation(struct sw_call *call)
         return sw_call_fail(call, SW_STATUS_FAILED, "%s: %s", path, strerror(errno));
     fprintf(call->text,
             _("A new key would be added to %s. Older copies of that file would no longer open the "
-              "database, so the recovery kit and every standby would need the new one.\n"),
+              "database, so every standby would need the new one.\n"),
             path);
     return SW_STATUS_OK;
 }
@@ -27,8 +27,7 @@ static enum sw_status key_rotate(struct sw_call *call)
         return sw_call_error(call, &err);
     sw_audit_add(call, "key_rotated", SW_STR("key/database"), NULL);
     fprintf(call->text, _("the key was rotated, and older copies of the key file no longer open "
-                          "the database\nrun `shouwang kit create` now: later backups need the new "
-                          "key\n"));
+                          "the database\n"));
     if (call->api->lock != NULL)
         fprintf(call->text,
                 _("copy the key file to every standby now: none can take over without it\n"));

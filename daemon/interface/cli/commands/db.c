@@ -186,16 +186,17 @@ static enum sw_status db_check(struct sw_call *call)
 const struct sw_operation cli_db_commands[] = {
     {
         .name = "db backup",
-        .summary = N_("Write a checked, encrypted backup of the database and settings"),
-        .details = N_("The daemon may keep running. The backup contains no key or password, and "
-                      "only the recovery kit opens it. It is also copied to backup: offsite: of "
-                      "the configuration."),
-        .args =
-            SW_ARGS({"folder", "FOLDER", N_("an existing folder; by default the configured one"),
-                     .is_positional = true},
-                    {"keep", "N", N_("delete all but the newest N backups in the folder"),
-                     .type = SW_ARG_NUMBER}),
-        .example = "backups --keep 30",
+        .summary = N_("Write a checked copy of the database"),
+        .details =
+            N_("The daemon may keep running. The command shouwang-backup calls this every night, "
+               "and keeps the copy, the key, the marks and the settings with restic."),
+        .args = SW_ARGS(
+            {"file", "FILE", N_("a new file"), .is_required = true, .is_positional = true},
+            {"key", "FILE", N_("also copy the key, without which the database cannot be read"),
+             .type = SW_ARG_TEXT},
+            {"marks", "FILE", N_("also copy the marks, which record erasures and used numbers"),
+             .type = SW_ARG_TEXT}),
+        .example = "copy.db",
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_db_backup_command,
@@ -204,17 +205,16 @@ const struct sw_operation cli_db_commands[] = {
     {
         .name = "db restore",
         .summary = N_("Replace the database by a backup, while the daemon is stopped"),
+        .details =
+            N_("To restore a nightly backup, run shouwang-backup restore, which calls this."),
         .args = SW_ARGS(
-            {"backup", "BACKUP",
-             N_("a database file, one backup, or a folder of backups, of which the newest is used"),
-             .is_required = true, .is_positional = true},
-            {"kit", "FILE", N_("a recovery kit; after a change of keys, name the earlier ones too"),
-             .is_repeated = true},
-            {"settings", NULL, N_("also restore the configuration and rules, as on a new machine"),
-             .type = SW_ARG_FLAG},
-            {"key", "FILE", N_("the county's key file, for a backup that has no recovery kit"),
+            {"file", "FILE", N_("a copy of the database"), .is_required = true,
+             .is_positional = true},
+            {"key", "FILE", N_("the copy's key, if this machine lacks it"), .type = SW_ARG_TEXT},
+            {"marks", "FILE",
+             N_("the newest marks, if this machine lacks them; later erasures are then repeated"),
              .type = SW_ARG_TEXT}),
-        .example = "backups",
+        .example = "copy.db",
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_db_restore_command,
@@ -232,16 +232,6 @@ const struct sw_operation cli_db_commands[] = {
         .place = SW_RUNS_LOCALLY,
         .handler = db_check,
         .result = SW_RESULT(CHECKED),
-    },
-    {
-        .name = "db copy-marks",
-        .summary = N_("Copy the erasure marks to the backup folders"),
-        .details = N_("A restore repeats later erasures from these marks. This runs by itself "
-                      "after every erasure and every backup."),
-        .example = "",
-        .kind = SW_OP_COMMAND,
-        .place = SW_RUNS_LOCALLY,
-        .handler = sw_db_copy_marks_command,
     },
     {
         .name = "db verify",

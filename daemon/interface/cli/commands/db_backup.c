@@ -1,279 +1,220 @@
-/* db_backup.c - `db backup` and `db copy-marks`.
+/* db_backup.c - `db backup` and `db restore`. The script shouwang-backup keeps the copies with
+ * restic.
  *
- * The database is copied to a scratch folder and checked there, because this machine may not have
- * the key to read the archive again. Only encrypted bytes reach the backup folder. */
+ * A restore changes nothing until the copy, its key and its marks have been checked. It only
+ * renames the database and the key that it replaces, and is completed by a repeat if it was
+ * interrupted. */
 #include "base/clock.h"
+#include "base/file.h"
 #include "db_internal.h"
+#include "interface/api/api.h"
 #include "office/report/local_time.h"
-#include "service/backup/backup.h"
+#include "service/config/config.h"
 #include "service/store/backup.h"
-#include <stdlib.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
-#define DEFAULT_FOLDER "/var/backups/shouwang"
+enum { TIME_SIZE = 32, KEY_FILE_MAX = 1 << 20 };
 
-void sw_db_stamp(sw_time at, char out[SW_DB_STAMP_SIZE])
+static const char *time_or_dash(sw_time at, char out[TIME_SIZE])
 {
-    time_t seconds = (time_t)(at / SW_SECOND) + sw_local_utc_offset(at);
-    struct tm tm;
-
-    gmtime_r(&seconds, &tm);
-    strftime(out, SW_DB_STAMP_SIZE, "%Y-%m-%dT%H%M%S", &tm);
+    return at == 0 ? "-" : sw_local_time(at, out);
 }
 
-const char *sw_db_without_slash(struct sw_call *call, const char *path)
+/* ---- the backup --------------------------------------------------------------------------- */
+
+/* Writes the key and the marks to the files that the call names. They are read after the database,
+ * so they are at least as new as its copy. */
+static enum sw_code copy_key_and_marks(struct sw_call *call, const char *copy, struct sw_err *err)
 {
-    struct sw_str name = sw_str(path);
-
-    while (name.n > 1 && name.p[name.n - 1] == '/')
-        name.n--;
-    return sw_arena_str(&call->arena, name).p;
-}
-
-struct backup {
-    struct sw_call *call;
-    const struct sw_config *config;
-    const char *folder, *path;
-    int64_t keep; /* number of backups to keep in each folder; 0 keeps all */
-    int lock;
-    struct sw_scratch scratch;
-    const char *public_key;
-    sw_time until;       /* time of the backup's newest input */
-    enum sw_code result; /* of the step that is being recorded in the state */
-};
-
-static const char *path_for(const struct backup *b, sw_time at, bool has_seconds, long generation)
-{
-    struct sw_arena *arena = &b->call->arena;
-    char stamp[SW_DB_STAMP_SIZE];
-
-    sw_db_stamp(at, stamp);
-    if (!has_seconds)
-        stamp[strlen("2026-12-18T2015")] = '\0';
-    return sw_arena_printf(arena, "%s/%s%s" SW_BACKUP_SUFFIX, b->folder, stamp,
-                           generation == 0 ? "" : sw_arena_printf(arena, "_%ld", generation).p)
-        .p;
-}
-
-/* Returns a path that makes the backup the newest, here and off site. It has the current minute,
- * and also seconds if that is enough. Otherwise it begins a new generation (backup/folder.c). */
-static const char *choose_path(const struct backup *b)
-{
-    const char *offsite = b->config->backup.offsite;
-    const char *here = sw_backups_newest(b->folder, &b->call->arena);
-    const char *there = offsite == NULL ? NULL : sw_backups_newest(offsite, &b->call->arena);
-    const char *newest = sw_backup_is_newer(there, here) ? there : here;
-    const long generation = newest == NULL ? 0 : sw_backup_generation(newest);
-    const sw_time now = sw_realtime();
-
-    for (int seconds = 0; seconds < 60; seconds++) {
-        const char *path = path_for(b, now + seconds * SW_SECOND, seconds > 0, generation);
-
-        if (sw_backup_is_newer(path, newest))
-            return path;
-    }
-    return path_for(b, now, false, generation + 1);
-}
-
-/* Finds the key to encrypt to. An installation that has just been upgraded may have no recovery kit
- * yet. One is created then, so that its backups go on. */
-static enum sw_code find_public_key(struct backup *b, struct sw_err *err)
-{
-    struct sw_arena *arena = &b->call->arena;
+    const struct sw_config *config = call->config;
+    const struct sw_marks_places places = {config->database, config->marks, NULL};
+    const char *key = sw_arg(call, "key").p;
+    const char *marks = sw_arg(call, "marks").p;
+    struct sw_buf text = {0};
     enum sw_code rc = SW_OK;
-    bool is_new;
+    bool is_found;
 
-    if (sw_backup_state_read(b->config, arena).public_key.n == 0)
-        rc = sw_kit_create(b->config, false, &is_new, arena, err);
-    b->public_key = sw_backup_state_read(b->config, arena).public_key.p;
+    if (key != NULL && (rc = sw_file_read(config->key_file, KEY_FILE_MAX, &text, err)) == SW_OK)
+        rc = sw_file_replace(key, sw_buf_view(&text), err);
+    sw_buf_clear(&text);
+    if (rc == SW_OK && marks != NULL &&
+        (rc = sw_backup_marks(copy, places, &text, &is_found, err)) == SW_OK)
+        rc = sw_file_replace(marks, sw_buf_view(&text), err);
+    sw_buf_free(&text);
     return rc;
 }
 
-static enum sw_code fill_archive(const void *ctx, int fd, struct sw_err *err)
-{
-    const struct backup *b = ctx;
-
-    return sw_archive_pack(b->scratch.path, b->public_key, fd, err);
-}
-
-static enum sw_code write_archive(struct backup *b, struct sw_err *err)
-{
-    struct sw_arena *arena = &b->call->arena;
-    const char *copy = sw_arena_printf(arena, "%s/" SW_BACKUP_DATABASE, b->scratch.path).p;
-    enum sw_code rc = sw_backup_copy(b->config->database, copy, err);
-
-    b->path = choose_path(b);
-    if (rc == SW_OK)
-        rc = sw_backup_check(copy, &b->until, err);
-    if (rc == SW_OK)
-        rc = sw_settings_save(b->config, b->scratch.path, arena, err);
-    return rc == SW_OK ? sw_backups_add(b->path, fill_archive, b, err) : rc;
-}
-
-static enum sw_code make_backup(struct backup *b, struct sw_err *err)
-{
-    enum sw_code rc = sw_scratch_open(&b->scratch, &b->call->arena, err);
-
-    if (rc == SW_OK)
-        rc = sw_backups_lock(b->folder, &b->lock, err);
-    if (rc == SW_OK)
-        rc = find_public_key(b, err);
-    if (rc == SW_OK)
-        rc = write_archive(b, err);
-    sw_scratch_close(&b->scratch);
-    return rc;
-}
-
-static enum sw_code copy_offsite(const struct backup *b, struct sw_err *err)
-{
-    const char *offsite = b->config->backup.offsite;
-    int lock;
-    enum sw_code rc = sw_backups_lock(offsite, &lock, err);
-
-    if (rc == SW_OK)
-        rc = sw_backups_copy(b->folder, offsite, err);
-    if (rc == SW_OK)
-        rc = sw_backups_prune(offsite, b->keep, b->path, err);
-    if (lock >= 0)
-        close(lock);
-    return rc;
-}
-
-/* ---- recording the outcome, for status, metrics and alerts -------------------------------- */
-
-static enum sw_code note_backup(void *ctx, struct sw_backup_state *state, struct sw_err *err)
-{
-    const struct backup *b = ctx;
-    char *folder;
-
-    (void)err;
-    state->failed_at = b->result == SW_OK ? 0 : sw_realtime();
-    if (b->result != SW_OK)
-        return SW_OK;
-    folder = realpath(b->folder, NULL);
-    state->backup_at = sw_realtime();
-    state->folder = sw_arena_str(&b->call->arena, sw_str(folder));
-    if (b->config->backup.offsite == NULL)
-        state->offsite_at = state->offsite_failed_at = 0;
-    free(folder);
-    return SW_OK;
-}
-
-static bool is_same_disk(const char *path, const char *other)
-{
-    struct stat a;
-    struct stat b;
-
-    return stat(path, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev;
-}
-
-static enum sw_code note_offsite(void *ctx, struct sw_backup_state *state, struct sw_err *err)
-{
-    const struct backup *b = ctx;
-
-    (void)err;
-    state->offsite_failed_at = b->result == SW_OK ? 0 : sw_realtime();
-    if (b->result == SW_OK && !is_same_disk(b->config->backup.offsite, b->config->data))
-        state->offsite_at = sw_realtime();
-    return SW_OK;
-}
-
-static void record(struct backup *b,
-                   enum sw_code (*note)(void *ctx, struct sw_backup_state *state, struct sw_err *))
-{
-    struct sw_err err;
-
-    if (sw_backup_state_update(b->config, &b->call->arena, note, b, &err) != SW_OK)
-        sw_call_note(b->call, _("the outcome could not be recorded for shouwang status: %s"),
-                     err.text);
-}
-
-/* ---- the commands ------------------------------------------------------------------------- */
-
-static enum sw_status copy_marks(struct sw_call *call, const char *folder)
-{
-    struct sw_err err;
-
-    if (sw_marks_copy(call->config, folder, &call->arena, &err) == SW_OK)
-        return SW_STATUS_OK;
-    return sw_call_fail(call, SW_STATUS_FAILED,
-                        _("the erasure marks are not in every backup folder: %s"), err.text);
-}
-
-/* Does the work that follows a good backup. Each step is tried even if an earlier one fails. */
-static enum sw_status finish_backup(struct backup *b)
-{
-    struct sw_call *call = b->call;
-    enum sw_status status = copy_marks(call, b->folder);
-    struct sw_err err;
-
-    if (sw_backups_prune(b->folder, b->keep, b->path, &err) != SW_OK)
-        status = sw_call_fail(call, SW_STATUS_FAILED,
-                              _("the backup is good, but older ones could not be removed: %s"),
-                              err.text);
-    if (b->config->backup.offsite == NULL)
-        return status;
-    b->result = copy_offsite(b, &err);
-    record(b, note_offsite);
-    if (b->result != SW_OK)
-        return sw_call_fail(call, SW_STATUS_FAILED,
-                            _("the backup is good, but it was not copied off site: %s"), err.text);
-    fprintf(call->text, _("copied off site to %s\n"), b->config->backup.offsite);
-    if (is_same_disk(b->config->backup.offsite, b->config->data))
-        fprintf(call->text,
-                _("%s IS ON THE SAME DISK AS THE DATA and would be lost with it; is the distant "
-                  "folder mounted?\n"),
-                b->config->backup.offsite);
-    return status;
-}
-
-#define BACKUP(FIELD, FIELD_IF) FIELD("file", TEXT, sw_str(b->path), NULL)
+#define BACKUP(FIELD, FIELD_IF)                                                                    \
+    FIELD("file", TEXT, sw_str(path), NULL)                                                        \
+    FIELD("is_empty", BOOLEAN, !contents.has_names, .description = "Nobody has been imported yet.")
 const struct sw_result_type sw_db_backup_type = {SW_FIELDS(BACKUP)};
-
-static enum sw_status run_backup(struct backup *b)
-{
-    struct sw_call *call = b->call;
-    char until[SW_DB_STAMP_SIZE];
-    struct sw_err err;
-
-    b->result = make_backup(b, &err);
-    /* if the folder was locked, the backup that holds the lock records the outcome */
-    if (b->result != SW_EBUSY || b->path != NULL)
-        record(b, note_backup);
-    if (b->result != SW_OK)
-        return sw_call_fail(call, SW_STATUS_FAILED, _("no backup was made: %s"), err.text);
-    SW_PUT_FIELDS(sw_call_result(call), BACKUP);
-    fprintf(call->text, _("%s: the county until %s and its settings, checked and encrypted\n"),
-            b->path, b->until == 0 ? "-" : sw_local_time(b->until, until));
-    sw_kit_print_advice(call);
-    return finish_backup(b);
-}
 
 enum sw_status sw_db_backup_command(struct sw_call *call)
 {
-    struct backup b = {.call = call,
-                       .config = sw_call_config(call),
-                       .folder = sw_arg(call, "folder").p,
-                       .keep = sw_arg_number(call, "keep", 0),
-                       .lock = -1};
-    enum sw_status status;
+    const struct sw_config *config = sw_call_config(call);
+    const char *path = sw_arg(call, "file").p;
+    struct sw_backup_contents contents;
+    char until[TIME_SIZE];
+    struct sw_err err;
 
-    if (sw_arg_number(call, "keep", 1) < 1)
-        return sw_call_fail(call, SW_STATUS_INVALID, _("--keep: expected a number from 1"));
-    if (b.config == NULL)
+    if (config == NULL)
         return SW_STATUS_FAILED;
-    b.folder = b.folder != NULL ? b.folder : b.config->backup.folder;
-    b.folder = sw_db_without_slash(call, b.folder != NULL ? b.folder : DEFAULT_FOLDER);
     umask(077);
-    status = run_backup(&b);
-    if (b.lock >= 0)
-        close(b.lock);
-    return status;
+    if (sw_backup_copy(config->database, path, &err) != SW_OK)
+        return sw_call_fail(call, SW_STATUS_FAILED, _("no backup was made: %s"), err.text);
+    if (sw_backup_check(path, &contents, &err) != SW_OK ||
+        copy_key_and_marks(call, path, &err) != SW_OK) {
+        unlink(path);
+        return sw_call_fail(call, SW_STATUS_FAILED, _("no backup was made: %s"), err.text);
+    }
+    SW_PUT_FIELDS(sw_call_result(call), BACKUP);
+    fprintf(call->text, _("%s: the county until %s, checked\n"), path,
+            time_or_dash(contents.until, until));
+    return SW_STATUS_OK;
 }
 
-enum sw_status sw_db_copy_marks_command(struct sw_call *call)
+/* ---- the restore -------------------------------------------------------------------------- */
+
+struct restoring {
+    struct sw_call *call;
+    char suffix[TIME_SIZE];
+    struct sw_restore r;
+    struct sw_restore_done done;
+    struct sw_buf marks;
+    bool has_marks;
+};
+
+static bool is_taken(const struct restoring *s, const char *name, const char *extension)
 {
-    return sw_call_config(call) == NULL ? SW_STATUS_FAILED : copy_marks(call, NULL);
+    return access(sw_arena_printf(&s->call->arena, "%s.%s%s", name, s->suffix, extension).p,
+                  F_OK) == 0;
+}
+
+/* Chooses the suffix with which the replaced files are renamed. It is a time that is not in use
+ * yet, such as "2026-12-18T201507", so that repeated restores never overwrite those files. */
+static void choose_suffix(struct restoring *s)
+{
+    time_t seconds = (time_t)(s->r.now / SW_SECOND) + sw_local_utc_offset(s->r.now);
+    struct tm tm;
+
+    do {
+        strftime(s->suffix, sizeof(s->suffix), "%Y-%m-%dT%H%M%S", gmtime_r(&seconds, &tm));
+        seconds++;
+    } while (is_taken(s, s->r.file, "") || is_taken(s, s->r.file, "-wal") ||
+             is_taken(s, s->r.key_file, ""));
+}
+
+/* Prints what the operator has to do about the hours after `until`, which the restore has lost. */
+static void print_what_to_repeat(const char *until, FILE *out)
+{
+    fprintf(out, _("Everything after %s is lost. What to do now:\n"), until);
+    fputs(_("  1. systemctl start shouwangd    for a hosted county: shouwangd@CODE\n"), out);
+    fputs(_("  2. Repeat the changes of staff, and every `staff logout` and `totp reset`.\n"
+            "     Until then, a cadre who left in those hours can log in.\n"),
+          out);
+    fputs(_("  3. shouwang token list    revoke again the tokens that were revoked.\n"), out);
+    fputs(_("  4. shouwang message list --waiting    these may have been sent already.\n"
+            "     shouwang message release    nothing is sent before; staff then get a text about "
+            "the lost hours.\n"),
+          out);
+    fputs(_("  5. Ask the departments for their events and tables again (shouwang feed list); "
+            "repeats count once.\n"
+            "     Ask the villages for the applications, objections and calls for help again.\n"),
+          out);
+    fputs(_("  6. shouwang review list    confirm the running public notices again.\n"), out);
+}
+
+static void print_restored(const struct restoring *s, FILE *out)
+{
+    const struct sw_restore *r = &s->r;
+    const char *url = s->call->config->database_url;
+    char buffer[TIME_SIZE];
+    const char *until = time_or_dash(s->done.until, buffer);
+
+    fprintf(out, _("%s is the county until %s, from %s\n"), url != NULL ? url : r->file, until,
+            r->backup);
+    if (s->done.kept)
+        fprintf(out, _("What was there is kept as %s.%s. Remove it when the county runs again.\n"),
+                r->file, r->suffix);
+    if (s->done.kept_key)
+        fprintf(out, _("The key that was there is kept as %s.%s.\n"), r->key_file, r->suffix);
+    if (s->done.no_key)
+        fprintf(out,
+                _("THE KEY IS MISSING: put the backup's into %s first, the service does not start "
+                  "without it.\n"),
+                r->key_file);
+    if (!s->has_marks)
+        fprintf(out,
+                _("THE ERASURE MARKS ARE MISSING: families that were erased on request after %s "
+                  "are back. Restore again with --marks and the newest shouwang.marks, or erase "
+                  "those families again.\n"),
+                until);
+    print_what_to_repeat(until, out);
+}
+
+static void describe_restore(const struct restoring *s, FILE *out)
+{
+    char until[TIME_SIZE];
+
+    fprintf(out,
+            _("%s is intact. It would replace the database, and the county would lose everything "
+              "after %s.\n"),
+            s->r.backup, time_or_dash(s->done.until, until));
+    if (s->done.no_key)
+        fprintf(out, _("The backup's key is missing, so the service could not start.\n"));
+}
+
+#define RESTORED(FIELD, FIELD_IF) FIELD_IF(!s->has_marks, "is_missing_marks", BOOLEAN, true, NULL)
+const struct sw_result_type sw_db_restore_type = {SW_FIELDS(RESTORED)};
+
+static enum sw_status run_restore(struct restoring *s)
+{
+    struct sw_call *call = s->call;
+    const struct sw_config *config = call->config;
+    const struct sw_marks_places places = {config->database, config->marks,
+                                           sw_arg(call, "marks").p};
+    const bool is_dry_run = sw_call_is_dry_run(call);
+    struct sw_err err;
+
+    if (sw_backup_marks(s->r.backup, places, &s->marks, &s->has_marks, &err) != SW_OK ||
+        (is_dry_run ? sw_restore_check : sw_restore)(&s->r, &s->done, &err) != SW_OK)
+        return sw_call_fail(call, SW_STATUS_FAILED, _("nothing was restored: %s"), err.text);
+    if (is_dry_run) {
+        describe_restore(s, call->text);
+        return sw_daemon_is_up(config, NULL)
+                   ? sw_call_fail(call, SW_STATUS_CONFLICT, _("stop the daemon before a restore"))
+                   : SW_STATUS_OK;
+    }
+    if (s->has_marks && (sw_file_replace(config->marks, sw_buf_view(&s->marks), &err) != SW_OK ||
+                         sw_file_inherit_owner(config->marks, 0640, config->marks, &err) != SW_OK))
+        return sw_call_fail(call, SW_STATUS_FAILED,
+                            _("the restore is incomplete; repeat it before the service starts: %s"),
+                            err.text);
+    SW_PUT_FIELDS(sw_call_result(call), RESTORED);
+    print_restored(s, call->text);
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_db_restore_command(struct sw_call *call)
+{
+    const struct sw_config *config = sw_call_config(call);
+    struct restoring s = {.call = call};
+    enum sw_status status;
+
+    if (config == NULL)
+        return SW_STATUS_FAILED;
+    s.r = (struct sw_restore){.backup = sw_arg(call, "file").p,
+                              .database = config->database,
+                              .file = config->database_file,
+                              .snapshot = config->snapshot,
+                              .key_file = config->key_file,
+                              .key = sw_arg(call, "key").p,
+                              .suffix = s.suffix,
+                              .now = sw_realtime()};
+    choose_suffix(&s);
+    status = run_restore(&s);
+    sw_buf_free(&s.marks);
+    return status;
 }

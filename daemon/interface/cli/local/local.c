@@ -5,10 +5,11 @@ static const struct {
     const char *operation;
     enum sw_status (*run)(struct sw_call *call);
 } parts[] = {
-    {"application erase", cli_erase},     {"event drop", cli_event_select},
-    {"event retract", cli_event_retract}, {"event retry", cli_event_select},
-    {"household erase", cli_erase},       {"household erase-member", cli_erase},
-    {"rules preview", cli_rules_preview}, {"status", cli_status},
+    {"event drop", cli_event_select},
+    {"event retract", cli_event_retract},
+    {"event retry", cli_event_select},
+    {"rules preview", cli_rules_preview},
+    {"status", cli_status},
 };
 
 struct sw_call *cli_call_new(const struct sw_operation *op, const char *config_path)

@@ -21,9 +21,5 @@ enum sw_status cli_rules_rollback(struct sw_call *call);
 /* Runs the CLI's half of `event retract`: replaces a file name by that file's import id, and
  * forwards the call to the daemon. The daemon thus never opens a path that a caller names. */
 enum sw_status cli_event_retract(struct sw_call *call);
-/* Asks the daemon to erase, and then copies the erasure marks to the backup folders, which the
- * daemon's account cannot reach. If this account cannot write the backup state, the systemd unit
- * shouwang-marks.path copies the marks instead. */
-enum sw_status cli_erase(struct sw_call *call);
 
 #endif

@@ -1,5 +1,4 @@
 /* status_text.c - the command `status`: prints the status document (api/status.c) for people. */
-#include "interface/api/backups.h"
 #include "interface/api/nouns/gateway.h"
 #include "interface/cli/local/local.h"
 #include "office/report/local_time.h"
@@ -40,6 +39,17 @@ static void print_holds(const struct sw_json *store, FILE *out)
                 _("restored    a backup of %s: NOTHING IS SENT until shouwang message release. "
                   "Departments must resend their later events\n"),
                 sw_local_time(backup, when));
+}
+
+static void print_backup(const struct sw_json *backup, FILE *out)
+{
+    char when[32];
+    sw_time at;
+
+    if (sw_rfc3339_parse(sw_json_text(backup, "backup_at"), &at))
+        fprintf(out, _("backup      last: %s\n"), sw_local_time(at, when));
+    if (sw_json_is_true(backup, "is_overdue"))
+        fprintf(out, _("backup      NONE FOR 36 HOURS: run shouwang-backup run, which says why\n"));
 }
 
 static void print_activation(void *out, const struct sw_activation *a)
@@ -244,7 +254,7 @@ static void print_status(const struct sw_json *status, const struct sw_config *c
                        "workbench\n"));
     print_county(sw_json_get(status, "county"), out);
     print_store(status, out);
-    sw_api_backups_print(sw_json_get(status, "backup"), out);
+    print_backup(sw_json_get(status, "backup"), out);
     print_sources(status, out);
     print_links(status, out);
     print_unused_gateways(status, out);

@@ -120,6 +120,7 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_META] = "SELECT value FROM meta WHERE name = ?1",
     [QUERY_HOLD] = SQL_HOLD,
     [QUERY_RELEASE] = SQL_RELEASE,
+    [QUERY_HAS_NAMES] = "SELECT count(*) FROM (SELECT 1 FROM identity LIMIT 1) AS first_row",
     [QUERY_END] = "SELECT pos, (SELECT now FROM event WHERE seq = pos) FROM service WHERE id = 0",
 };
 

@@ -93,13 +93,13 @@ is "$(works "$old") $(refused old 平川县 1)" "401 1" "and neither its record 
 # ---- restarts, restores and time -----------------------------------------------------------------
 shouwang household erase --yes H200421 --by 测试 --reason 申请 >/dev/null 2>&1
 late=$(create late 平川县 30)
-mkdir "$work/backups" && shouwang db backup "$work/backups" >/dev/null 2>&1
+shouwang db backup "$work/backup.db" >/dev/null 2>&1
 shouwang token revoke late 2>/dev/null
 stop_daemon KILL
 start_daemon
 is "$(works "$county") $(works "$old") $(works "$late")" "200 401 401" "tokens and revocations survive an erasure and a crash"
 stop_daemon
-shouwang db restore --yes "$work/backups" >/dev/null 2>&1
+shouwang db restore --yes "$work/backup.db" >/dev/null 2>&1
 start_daemon
 is "$(works "$county") $(works "$late")" "503 503" "after a restore, tokens wait for the administrator"
 shouwang token revoke late 2>/dev/null

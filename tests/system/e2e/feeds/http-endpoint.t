@@ -140,13 +140,12 @@ like "$(shouwang event show "$(items event rejected --feed 气象局 --limit 1 |
 last() { curl -s -H 'Authorization: Bearer yibao' "$url/last?source=$1" | jq -rc "$2"; }
 for n in 1 3; do bill s$n outpatient ",\"sequence\":\"$n\""; done | batch | post yibao >/dev/null
 is "$(last yibao '[.restored, .missing]') $(last qixiang .status)" '[null,"2,4-"] 403' "a feed learns what is missing of its own"
-mkdir "$work/backups"
-shouwang db backup "$work/backups" >"$work/backup.log" 2>&1
+shouwang db backup "$work/backup.db" >"$work/backup.log" 2>&1
 bill lost | post yibao >/dev/null
 answered=$(date +%s)
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"
-shouwang db restore --yes "$work/backups" >>"$work/backup.log" 2>&1
+shouwang db restore --yes "$work/backup.db" >>"$work/backup.log" 2>&1
 start_daemon
 [ "$(date -d "$(last yibao .send_again_from)" +%s)" -le "$answered" ]
 ok $? "after a restore it is given a time before what was lost"

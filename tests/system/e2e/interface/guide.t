@@ -1,18 +1,18 @@
 #!/bin/bash
 # Follows the English guide from a new installation on. Its ```sh blocks run in order, as they are
 # printed apart from paths and ports, and a ```text block lists lines that the block before it must
-# print. A function stands in for systemctl.
+# print. A function stands in for systemctl. ../../boot/restore.t follows the page on backups.
 . "$(dirname "$0")/../lib.sh"
 
 install=$top/daemon/guide/install.md configuration=$top/daemon/guide/configuration.md
 events=$top/daemon/guide/events.md rules=$top/daemon/guide/rules.md gateways=$top/daemon/guide/gateways.md
 read -r http_port pages_port pub_port hook_port <<<"$(free_ports 4 | xargs)"
 export SHOUWANG_CONFIG=$work/etc/shouwang/shouwang.yaml no_proxy=127.0.0.1
-mkdir -p "$work"/{etc/shouwang/secrets,var/lib/shouwang,var/backups/shouwang,run/shouwang,media/usb}
+mkdir -p "$work"/{etc/shouwang/secrets,var/lib/shouwang,run/shouwang}
 cd "$work" || exit 1
 
 relocate() {
-    sed -E -e "s,/(etc|var|run|media)/(shouwang|systemd|lib|backups|usb),$work&,g" \
+    sed -E -e "s,/(etc|var|run)/(shouwang|systemd|lib),$work&,g" \
         -e "s/:7480/:$http_port/g; s/:7481/:$pages_port/g; s/:7493/:$pub_port/; s/\b9000\b/$hook_port/" \
         -e "s,profile: wecom-robot,&\, params: {base: \"http://127.0.0.1:$hook_port\"}," \
         -e "s/group: shouwang-intake/group: $(id -gn)/"
@@ -29,8 +29,7 @@ systemctl() {
     [[ $1 != stop && $1 != restart ]] || stop_daemon
     [[ $1 = start || $1 = restart ]] || return 0
     LC_ALL='' LANG=$(sed -n 's/^Environment=LANG=//p' "$top/systemd/shouwangd.service" \
-        etc/systemd/system/shouwangd.service.d/*.conf 2>/dev/null | tail -n 1) start_daemon >/dev/null &&
-        shouwang kit create && cp var/lib/shouwang-backup/recovery-kit.txt media/usb
+        etc/systemd/system/shouwangd.service.d/*.conf 2>/dev/null | tail -n 1) start_daemon >/dev/null
 }
 
 follow() { # follow PAGE FIRST [LAST]: runs these blocks of commands, by default up to the page's end
@@ -102,10 +101,10 @@ printf 'data: data\nrules: rules\nhttp: {listen: "127.0.0.1:1"}\n%s\n' "${exampl
 shouwang --config etc/shouwang/remote.yaml config check >config.log 2>&1
 ok $? "configuration.md: the example for other machines is valid"
 
-# ---- going live, and backups ---------------------------------------------------------------------
+# ---- going live ----------------------------------------------------------------------------------
 
 event old medical.bill person/H2 '{"self_paid":30000}' ",\"time\":\"$(date -d '2 months ago' -Iseconds)\"" >history.jsonl
 follow "$install" 8
 is "$(shouwang explain H1 | cat -s)" "$(shouwang explain H1)" "explain has no double blank line if no rule holds"
-is "$(items case list | jq -r .household.id)" H2 "only the case from the past is open, also after the restore"
+is "$(items case list | jq -r .household.id)" H2 "only the case from the past is open"
 done_testing

@@ -17,7 +17,7 @@ like "$(cat "$work/overview.zh_CN")" "用法" "the Chinese overview is in Chines
 
 mapfile -t commands < <(shouwang help --man | sed -n 's/\\-/-/g; s/^\.SS //p')
 is "$(sed -n '4,13s/^  shouwang \([a-z ]*[a-z]\) .*/\1/p' "$work/overview.en" | grep -cxFf <(printf '%s\n' "${commands[@]}"))" \
-    10 "the overview begins with ten commands that exist"
+    9 "the overview begins with nine commands that exist, and the backup script"
 ok $((${#commands[@]} < 100)) "the manual page has ${#commands[@]} commands"
 is "$(sed -nE 's/^  ([a-z]+) +[A-Z].*/\1/p' "$work/overview.en" | sort)" "$(shouwang help --complete | sort -u)" \
     "the overview describes exactly the nouns that have commands"
@@ -231,8 +231,6 @@ before_match_accept() { use_id_from match list; }
 before_match_decline() { use_id_from match list; }
 before_setup_link() { enter_new_county; }
 after_setup_finish() { leave_new_county; }
-before_db_backup() { mkdir backups; }
-before_kit_confirm() { example=${example/3f9a1c07/$(awk 'END { print $NF }' data-backup/recovery-kit.txt)}; }
 before_db_restore() { stop_daemon; }
 after_db_restore() { up=/-/healthy start_daemon; }
 
@@ -244,7 +242,7 @@ served=$(shouwang schema openapi | jq -r '.paths | to_entries[] | select(.value.
 changes=$(
     echo "$served"
     printf '%s\n' "event publish" "event import" "event end-backfill" "event retract" "gateway test" \
-        "feed keygen" "feed read" "rules rollback" "db backup" "db restore" "db copy-marks" "kit create" "kit confirm"
+        "feed keygen" "feed read" "rules rollback" "db backup" "db restore"
 )
 
 call_hook() { ! declare -F "$1" >/dev/null || "$1"; }

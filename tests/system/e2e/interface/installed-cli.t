@@ -60,11 +60,11 @@ case shwo 100|case shwo; did you mean case show?
 show case 100|show case; did you mean case show?
 cases list|cases list; did you mean case list?
 check rules|check rules; did you mean rules check?
-kit print|kit print; there is kit create, kit confirm
+setup print|setup print; there is setup link, setup show, setup test, setup finish
 backup|backup; did you mean db backup?
 verify|verify; did you mean db verify?
 alert list|alert list
-kit cofnirm|kit cofnirm; did you mean kit confirm?
+clock cofnirm|clock cofnirm; did you mean clock confirm?
 confirm|confirm
 sing|sing
 END

@@ -1,190 +1,153 @@
 #!/bin/bash
-# Tests backup and restore. A backup made while events arrive is either complete or absent, and
-# leaves no unencrypted copy. A restore replaces the database only if the backup and its key are
-# valid, and preserves the previous files. recovery-kit.t tests the loss of the machine.
+# Tests shouwang-backup with the real restic: a county survives the loss of its machine with only a
+# repository and its password, a bad backup replaces nothing, and the county hears when backups stop.
+# ../../boot/restore.t does the like under systemd.
 . "$(dirname "$0")/../lib.sh"
 use_overlay # messages must go out at once, at any hour
 
-write_config
-sed -i 's,^rules: rules$,&/,' "$SHOUWANG_CONFIG" # with a trailing slash, as users often write it
-grep ^applications: "$top/rules/messages.yaml" >>"$work/rules/messages.yaml"
+start_sink
+data=$work/data etc=$work/etc/shouwang state=$work/data-backup here=$work/backups/shouwang there=$work/nas/shouwang
+export SHOUWANG_CONFIG=$etc/shouwang.yaml
+sed "s,/var/backups,$work/backups," "$top/systemd/shouwang-backup" >"$work/shouwang-backup"
+backup() { (PATH=$build:$PATH run bash "$work/shouwang-backup" "$@" 2>&1 </dev/null); }
+restic() { command restic --no-cache --no-lock -q -r "$1" -p "$work/paper" "${@:2}"; } # restic REPOSITORY COMMAND…
+snapshots() { restic "$1" snapshots --json | jq -r '.[].short_id'; }
+install_machine() {
+    mkdir -p "$etc"
+    write_config
+    sed -i -E "s,^(data|rules): ,&$work/," "$SHOUWANG_CONFIG"
+}
+publish() { event "$1" house.lost "household/$2" '{"cause":"flood","damage":"collapsed"}' | shouwang event publish - 2>>"$work/setup.log"; }
+names() { items household list | jq -r '.head_name' | xargs; }
+files() { find "$data" "$etc" -type f ! -name '*-shm' ! -name '*.lock' ! -name '*.audit' -exec cksum {} + | sort; }
+alerts() { jq -r 'select(.to == "13800138003") | .text' "$work/sink.jsonl" | grep -c 数据备份; }
+
+gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: sms.password}}"
+install_machine
+(umask 077 && echo gateway-secret >"$etc/sms.password")
 small_county
-data=$work/data
-export TMPDIR=$work/tmp
-mkdir -p "$TMPDIR" "$work/backups" "$work/secrets" "$work/rules/secrets"
-echo hidden-word | tee "$work/secrets/password" >"$work/rules/secrets/password"
-start_daemon
-shouwang event import "$work/county"
-event e1 accident.report household/H100421 '{"person":"P1","outcome":"death"}' | shouwang event publish -
-backups() { (cd "$work/backups" && ls -A -I "*.erasures"); }
-newest() { echo "$work/backups/$(backups | tail -n 1)"; }
-whole() { shouwang db verify "$1/shouwang.db" 2>&1 | head -n 1 | cut -d: -f1; }
-good="the database is intact"
+echo C3,孙主任,13800138003 >>"$work/county/cadres.csv"
+echo T2,县专班,C3, >>"$work/county/teams.csv"
+echo A4,,610999000000,,T2,2026-01-01, >>"$work/county/assignments.csv"
+clock 0
+start_daemon && shouwang event import "$work/county" 2>>"$work/setup.log" && publish e1 H100422
+ok $? "a county runs"
+[ $failed -eq 0 ] || exit 1
 
-# ---- a backup ------------------------------------------------------------------------------------
-for n in $(seq 3000); do
-    event "b$n" medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":1}'
-done >"$work/bills"
-shouwang event publish "$work/bills" >"$work/bills.log" 2>&1 &
-publisher=$!
-wait_for sh -c "[ \$(sqlite3 -readonly '$data/shouwang.db' 'select count(*) from event') -gt 200 ]"
-output=$(shouwang db backup "$work/backups/")
-is $? 0 "a backup while events come in"
-wait "$publisher"
-is $? 0 "which are all taken"
-first=$(newest)
-like "$output" "$first: the county until 20" "it says what it made"
-like "$output" "The recovery kit is $work/data-backup/recovery-kit.txt" "and that the recovery kit is to be taken away"
-plain_copy=$work/unpacked
-unpack "$first" "$plain_copy"
-is "$(whole "$plain_copy")" "$good" "age and tar open it, and it is whole"
-is "$(ls "$plain_copy" | xargs)" "rules shouwang.db shouwang.yaml" "it has database and settings"
-is "$(diff -r -x secrets "$work/rules" "$plain_copy/rules")" "" "the rules are as they were"
-is "$(grep -r -l -e hidden-word -e "$(head -n 1 "$data/shouwang.key")" "$plain_copy")" "" "no password and no key"
-ok $(($(stat -c %s "$first") >= $(stat -c %s "$plain_copy/shouwang.db"))) "it is compressed, as far as encrypted rows can be"
-is "$(stat -c %a "$first" "$work/data-backup/recovery-kit.txt" | xargs)" "600 600" "backup and kit are for no other account"
+# ---- setting up ----------------------------------------------------------------------------------
 
-for old in 2025-01-01T0200 2025-01-02T0200 2099-01-01T0200; do
-    touch "$work/backups/$old.tar.zst.age"
-done
-mkdir "$work/backups/photos" "$work/backups/2025-01-03T0200"
-touch "$work/backups/2025-01-03T0200/shouwang.db"
-shouwang db backup --keep 3 "$work/backups" >/dev/null
-is "$(backups | grep -c '^20')" 4 "the newest are kept"
-is "$(backups | grep -e 2025 -e 2099 -e photos | tr '\n' ' ')" "2025-01-03T0200 2099-01-01T0200.tar.zst.age photos " \
-    "older ones go, and nothing that is no backup"
-rm -r "$work"/backups/{2099*,2025*,photos}
-mkdir "$work/often"
-for _ in 1 2 3; do shouwang db backup "$work/often/" >/dev/null; done
-is "$(find "$work/often" -name "*.tar.zst.age" | wc -l)" 3 "several within a second have names of their own"
+is "$(shouwang status | grep -c ^backup)" 0 "where backups are not set up, as in a trial, status does not mention them"
+output=$(backup init)
+like "$output" "Write down the password in $etc/backup.password" "set-up asks for the password to be noted"
+like "$output" "Add a copy off site" "and for a copy off site"
+cp "$etc/backup.password" "$work/paper"
+is "$(stat -c %a "$etc/backup.password" "$here" | xargs)" "600 700" "no other account can read either"
+like "$(shouwang status)" "NONE FOR 36 HOURS" "status now misses a backup"
 
-# ---- a wrong clock -------------------------------------------------------------------------------
-mkdir "$work/dates"
-back_up_in() { # back_up_in DAYS: makes a backup with the clock that far off, and prints its path
-    clock $(($1 * 86400))
-    shouwang db backup --keep 2 "$work/dates" --format json | jq -r .file
-    rm "$work/off"
-}
-chosen() { shouwang db restore --dry-run "$work/dates" 2>&1; }
-back_up_in 200 >/dev/null
-becomes stale "a backup from the future does not count as fresh" status_of .backup.trouble.name
-like "$(chosen)" "is dated in the future" "and is restored only by name"
-right=$(back_up_in 0)
-like "$(chosen)" "$right is intact" "a later backup wins over it"
-behind=$(back_up_in -30)
-like "$(chosen)" "$behind is intact" "and so does one whose clock was behind"
-is "$(echo "$work"/dates/*.age)" "$behind $right" "the backup that was made first is deleted first"
+echo "OFFSITE=$there" >"$etc/backup.conf"
+output=$(backup run)
+is "$? $(snapshots "$here" | wc -l)" "1 1" "without the distant disk a backup fails, but is stored locally"
+like "$output" "has failed for $there" "and says so"
+is "$(ls "$state")" lock "it leaves neither a stamp nor a copy"
+wait_for in_time prints 1 alerts
+ok $? "an officer gets a text"
 
-# ---- failed backups ------------------------------------------------------------------------------
-before=$(backups)
-{ (ulimit -c 0 -f 200 && exec "$build/shouwang" db backup --keep 1 "$work/backups"); } >/dev/null 2>&1
-[ $? -gt 128 ]
-ok $? "one is killed while it is written"
-is "$(backups | grep -v unfinished)" "$before" "it does not look like a backup, and older ones stay"
-becomes "" "it leaves no unencrypted copy" ls -A "$TMPDIR"
+backup init >>"$work/setup.log"
+for day in 01 02 03 04; do restic "$there" backup --time "2020-01-$day 02:30:00" --host "lost$day" "$work/paper"; done
+backup run >"$work/run.log"
+is "$? $(ls "$state" | xargs)" "0 done lock" "a backup that reaches both repositories leaves only its stamp"
+is "$(snapshots "$there" | wc -l)" 3 "old backups expire, whichever machine made them"
+is "$(status_of .backup.is_overdue)" false "status is content"
+is "$(curl -fs "http://127.0.0.1:$http_port/metrics" | sed -n 's/^shouwang_backup_timestamp_seconds //p')" \
+    "$(cat "$state/done")" "the metrics have its time"
+is "$(grep -rlaF -e gateway-secret -e "$(head -n 1 "$data/shouwang.key")" -e H100421 "$here" "$there")" "" \
+    "the repositories show no secret, key or household"
+older=$(snapshots "$there" | tail -n 1)
 
-# This age records the scratch folder's contents, and kills the backup while it is being encrypted.
-mkdir "$work/bin"
-printf '#!/bin/sh\nls "$TMPDIR"/* >"%s"\necho partial\nkill -KILL $PPID\n' "$work/scratch" >"$work/bin/age"
-chmod +x "$work/bin/age"
-{ PATH=$work/bin:$PATH shouwang db backup "$work/backups"; } >/dev/null 2>&1
-like "$(cat "$work/scratch")" shouwang.db "one gets SIGKILL while the unencrypted copy exists"
-becomes "" "the copy is removed all the same" ls -A "$TMPDIR"
-like "$(backups)" .unfinished "the remains of the archive say what they are"
-mkdir "$TMPDIR/shouwang-scratch-powercut" && cp "$plain_copy/shouwang.db" "$TMPDIR/shouwang-scratch-powercut"
-output=$(trap '' XFSZ && ulimit -f 200 && shouwang db backup --keep 1 "$work/backups" 2>&1)
-is $? 1 "one fails half-way"
-like "$output" "no backup was made: " "and says why"
-is "$(backups)" "$before" "nothing is left of either"
-is "$(ls -A "$TMPDIR")" "" "nor of one whose cleaner died with it"
-like "$(PATH=$work/nowhere shouwang db backup "$work/backups" 2>&1)" "install the packages age" "a missing program is named"
-sqlite3 "$data/shouwang.db" ".backup $work/changed.db" && mkdir "$work/changed" && mv "$work/changed.db" "$work/changed/shouwang.db"
-sqlite3 "$work/changed/shouwang.db" "update step set text = 'nothing happened' where id = 1"
-sed 's/^data: data/data: changed/' "$SHOUWANG_CONFIG" >"$work/changed.yaml"
-like "$(shouwang --config "$work/changed.yaml" db backup "$work/backups" 2>&1)" "damaged" "a damaged database is not encrypted"
-is "$(backups)" "$before" "and gives no backup"
-if [ "$(id -u)" -eq 0 ] && unshare -m true 2>/dev/null; then
-    mkdir "$work/small"
-    output=$(unshare -m sh -c 'mount -t tmpfs -o size=20k none "$1/small" && "$0" db backup "$1/small"; ls -A "$1/small"' \
-        "$build/shouwang" "$work" 2>&1)
-    like "$output" "space left on device" "a full disk is reported"
-    is "$(echo "$output" | wc -l)" 1 "and has nothing of it"
-fi
-like "$(shouwang db backup "$work/none" 2>&1)" "there is no folder $work/none" "a folder that is not there is not made"
-like "$(flock "$work/backups" "$build/shouwang" db backup "$work/backups" 2>&1)" "another backup is being written" \
-    "one at a time"
+# ---- an erasure, a new key, and then backups stop ------------------------------------------------
 
-# ---- refused restores ----------------------------------------------------------------------------
-refused() { # refused SUBSTRING NAME ARGUMENT…
-    part=$1 name=$2
-    shift 2
-    was=$(cd "$data" && ls -A -i -I shouwang.audit)
-    output=$(shouwang db restore --yes "$@" 2>&1)
-    is $? 1 "$name"
-    like "$output" "$part" "which is reported"
-    is "$(cd "$data" && ls -A -i -I shouwang.audit)" "$was" "and nothing was touched"
-}
-refused "is in use by process $daemon_pid" "no restore while the service runs" "$first"
-event e2 accident.report household/H100422 '{"person":"P2","outcome":"death"}' | shouwang event publish -
-is "$(db 'select count(*) from cases')" 2 "after the backup there is another case"
+shouwang household erase --yes H100421 --by 王芳 --reason 户主书面申请 >>"$work/setup.log" 2>&1 &&
+    shouwang key rotate --yes >>"$work/setup.log" && backup run >>"$work/run.log"
+ok $? "a family is erased, the key is rotated, and another backup is made"
+event h3 registry.household household/H100423 '{"area":"610999101201","name":"王五"}' | shouwang event publish - 2>>"$work/setup.log"
+publish e2 H100423
+lost_case=$(db "select max(number) from cases")
+advance $((36 * 3600))
+wait_for in_time prints 2 alerts
+ok $? "the officer hears that the last backup is 36 hours old"
+like "$(backup restore --yes "$here")" "stop the daemon" "a restore is refused while the service runs"
+like "$(shouwang db backup "$work/paper" 2>&1)" "exists already" "db backup replaces no file"
+shouwang db backup "$work/copy.db" >/dev/null
+! shouwang db backup "$work/half.db" --key "$work/none/key" 2>/dev/null && [ ! -e "$work/half.db" ]
+ok $? "and leaves no copy if it fails"
+
+# ---- the data folder is lost, and the service starts an empty county -----------------------------
+
 stop_daemon KILL
-inputs=$(db 'select count(*) from event')
-head -c -1 "$first" >"$work/cut"
-refused "$work/cut is damaged" "none of an archive that was cut short" "$work/cut"
-perl -0777 -pe 'substr($_, length() / 2, 1) ^= "\1"' "$first" >"$work/flipped"
-refused "$work/flipped is damaged" "nor of one with a changed bit" "$work/flipped"
-cp -r "$plain_copy" "$work/bad"
-sqlite3 "$work/bad/shouwang.db" "update step set text = 'nothing happened' where id = 1"
-refused "does not match its checksum" "none of a backup that was changed" "$work/bad/shouwang.db"
-cp "$plain_copy/shouwang.db" "$work/bad"
-sql write "$work/bad/shouwang.db" "delete from meta where name = 'key_fingerprint'"
-refused "meta has no proper key" "nor of one that does not name its key" "$work/bad/shouwang.db"
-cp "$plain_copy/shouwang.db" "$work/bad"
-dd if=/dev/urandom of="$work/bad/shouwang.db" bs=8192 seek=20 count=30 conv=notrunc status=none
-refused "damaged" "nor of one whose disk was bad" "$work/bad/shouwang.db"
-: >"$work/bad/shouwang.db"
-refused "is empty" "nor of an empty one" "$work/bad/shouwang.db"
-refused "there is no backup in $work/none" "nor of none" "$work/none"
-refused "there is no backup in $plain_copy" "nor of a folder without an archive" "$plain_copy"
-mv "$data/shouwang.key" "$work/kept.key"
-echo 00112233445566778899aabbccddeeff >"$data/shouwang.key"
-chmod 600 "$data/shouwang.key"
-refused "is that of another database; name the backup's own with --key" "nor with another key" "$first"
-
-# ---- a successful restore ------------------------------------------------------------------------
-[ "$(id -u)" -ne 0 ] || chown -R 65534:65534 "$data"
-chmod 750 "$data"
-rm -f "$data/shouwang.db.lock"
-began=$(date +%s)
-output=$(shouwang db restore --yes --key "$work/kept.key" "$first")
-is $? 0 "with its own key it takes the database's place"
-like "$output" "shouwang message release" "it says what is to be done now"
-like "$output" "Ask the departments for their events" "and by the departments"
-owner=$(stat -c %u:%g "$data")
-is "$(cd "$data" && stat -c '%u:%g %a %n' shouwang.db shouwang.key shouwang.db.lock)" \
-    "$owner 640 shouwang.db
-$owner 600 shouwang.key
-$owner 640 shouwang.db.lock" "all of it is the service's own"
-ok $([ ! -e "$data/shouwang.snapshot" ] && [ ! -e "$data/shouwang.db-wal" ]; echo $?) "nothing is left beside it"
-is "$(cat "$data"/shouwang.key.20*)" 00112233445566778899aabbccddeeff "the other key is kept"
-is "$(sqlite3 "$(ls "$data"/shouwang.db.20* | head -n 1)" 'select count(*) from event')" "$inputs" \
-    "so is the database that was there, with what it had acknowledged last"
-marked=$(db "select value from meta where name = 'restored'")
-[ $((marked / 1000000)) -ge "$began" ]
-ok $? "the database knows that it was restored"
-start_daemon
-ok $? "the service goes on"
-is "$(db 'select count(*) from cases')" 1 "where the backup ended"
+rm -r "$data" && mkdir "$data"
+start_daemon && backup run >>"$work/run.log"
+ok $? "an empty county is backed up too"
+shouwang db backup "$work/other.db" --marks "$work/other.marks" >/dev/null
+stop_daemon
+like "$(shouwang db restore --yes "$work/copy.db" --marks "$work/other.marks" 2>&1)" "does not hold the marks of this county" \
+    "another county's marks are refused"
+like "$(shouwang db restore --yes "$work/copy.db" 2>&1)" "is that of another database" "and so is its key"
+output=$(backup restore --yes "$here")
+is "$? $(grep -c 'MISSING\|The settings' <<<"$output")" "0 0" "a restore on the same machine leaves the settings alone"
+up=/-/healthy start_daemon
+is "$(names)" 李四 "and takes the last backup of the real county"
 stop_daemon
 
-# A restore that is killed between two renames leaves no database, and possibly the old one's WAL.
-mv "$data/shouwang.db" "$work/away.db"
-echo "of another" >"$data/shouwang.db-wal"
-output=$(shouwang db restore --yes "$work/backups/")
-like "$output" "from $(newest)" "of a folder of backups the newest is taken"
-is "$(cat "$data"/shouwang.db.20*-wal | tail -n 1) $(db 'select count(*) from cases')" "of another 1" \
-    "also after one that was killed"
-rm "$data/shouwang.key"
-like "$(shouwang db restore --yes "$plain_copy/shouwang.db")" "THE KEY IS MISSING" "a database file restores, and a missing key is reported"
-is "$(ls -A "$TMPDIR")" "" "no restore has left a decrypted copy"
+# ---- the machine is lost -------------------------------------------------------------------------
+
+rm -r "$data" "$state" "$etc" "$here"
+cp -r "$there" "$work/damaged"
+find "$work/damaged/data" -type f -exec chmod u+w {} + -exec perl -0777 -i -pe 'substr($_, length() / 2, 1) ^= "\1"' {} +
+first_port=$http_port gateways=
+install_machine
+backup init >>"$work/setup.log" && start_daemon && stop_daemon
+before=$(files)
+refused() { # refused SUBSTRING NAME PASSWORD ARGUMENT…
+    output=$(RESTIC_PASSWORD=$3 backup restore "${@:4}")
+    is "$? $(files) $(ls "$state")" "1 $before lock" "$2 replaces nothing"
+    like "$output" "Nothing was restored: $1" "and is explained"
+}
+password=$(cat "$work/paper")
+refused "that password does not open $there" "a wrong password" wrong --yes "$there"
+refused "$work/none is not a readable repository" "a wrong folder" "$password" --yes "$work/none"
+refused "$work/damaged is damaged" "a damaged repository" "$password" --yes "$work/damaged"
+refused "answer y" "a restore that nobody confirms" "$password" "$there"
+
+output=$(RESTIC_PASSWORD=$password backup restore --yes "$there" "$older")
+is "$? $(ls "$state")" "0 lock" "the backup from before the erasure is restored on a new machine"
+like "$output" "shouwang message release" "with what is to be done next"
+is "$(cat "$etc/sms.password") $(stat -c %a "$etc/sms.password") $(wc -l <"$data/shouwang.key")" "gateway-secret 600 2" \
+    "the secrets and the newest key are back"
+http_port=$first_port
+up=/-/healthy start_daemon
+is "$(names)/$(items case list | jq -r .household.id)" 李四/H100422 "so are names and cases, but not the erased family"
+is "$(status_of .store.is_holding)" true "messages are held"
+event h4 registry.household household/H100424 '{"area":"610999101201","name":"赵六"}' | shouwang event publish - 2>>"$work/setup.log"
+publish e3 H100424
+ok $(($(db "select max(number) from cases") < lost_case + 5000)) "new cases skip the numbers that the lost machine may have used"
+backup run >>"$work/run.log"
+is "$? $(snapshots "$here" | wc -l)" "0 1" "backups go on, with the password on the paper"
+
+restic "$here" backup --time "$(date -d '200 days' '+%F %T')" "$work/paper"
+like "$(backup run)" "is dated in the future" "a snapshot from a wrong clock is reported"
+stop_daemon
+
+# ---- a damaged copy ------------------------------------------------------------------------------
+
+before=$(files)
+cp "$work/copy.db" "$work/bad.db"
+sqlite3 "$work/bad.db" "update step set text = 'nothing happened' where id = 1"
+like "$(shouwang db restore --yes "$work/bad.db" 2>&1)" "does not match its checksum" "a changed copy is refused"
+: >"$work/bad.db"
+like "$(shouwang db restore --yes "$work/bad.db" 2>&1)" "is empty" "and so is an empty one"
+is "$(files)" "$before" "neither replaces anything"
+rm "$data"/shouwang.{key,marks}
+output=$(shouwang db restore --yes "$work/copy.db")
+like "$output" "THE KEY IS MISSING" "a copy without its key is pointed out"
+like "$output" "THE ERASURE MARKS ARE MISSING" "and one without marks"
 done_testing

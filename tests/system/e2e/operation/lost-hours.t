@@ -15,7 +15,7 @@ two_townships
 publish() { shouwang event publish - >>"$work/publish.log" 2>&1; }
 add_team_leader 6 郑专干 county
 token=$(shouwang token create minzheng --area 平川县 --days 30 2>/dev/null)
-mkdir "$work/backups" && shouwang db backup "$work/backups" >/dev/null 2>&1
+shouwang db backup "$work/backup.db" >/dev/null 2>&1
 
 # ---- access is taken away after the backup ----
 
@@ -31,7 +31,7 @@ take_access
 stop_daemon KILL
 
 clock $((2 * 86400))
-said=$(shouwang db restore --yes "$work/backups" 2>&1)
+said=$(shouwang db restore --yes "$work/backup.db" 2>&1)
 like "$said" "Everything after 2026-" "a restore says which hours are lost"
 like "$said" "Repeat the changes of staff" "that changes of staff must be repeated"
 like "$said" "revoke again the tokens" "and so must revocations"

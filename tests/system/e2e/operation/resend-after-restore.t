@@ -26,8 +26,7 @@ bills 医保局1.csv A
 is "$(states)" done "a list before the backup"
 like "$(lost_job w1 "$(date -u +%FT%TZ)")" "1 stored, 0 known already" "and an event of another department"
 wait_for_next_second # the times of files and inputs are compared
-mkdir "$work/backups"
-shouwang db backup "$work/backups" >/dev/null
+shouwang db backup "$work/backup.db" >/dev/null
 ok $? "a backup"
 
 bills 医保局1.csv B
@@ -49,7 +48,7 @@ is "$(missing)$(grep -h restored "$work/pipe.log")" "" "no sender is asked to re
 is "$(shouwang feed list | grep -c "SEND AGAIN")" 0 "nor is there a column for it"
 
 stop_daemon
-shouwang db restore --yes "$work/backups" >/dev/null
+shouwang db restore --yes "$work/backup.db" >/dev/null
 ok $? "the backup is restored"
 start_daemon
 is "$(states)" "done failed done" "the lost list is reported as failed, and the retracted one is not asked for"
@@ -70,12 +69,11 @@ lost_job w3 "$(date -u +%FT%TZ)" >/dev/null
 is "$(missing)" "医保局 人社局" "news is not what was lost"
 from() { status_of '.feeds[] | select(.feed == "人社局") | .lost_at'; }
 first=$(from)
-mkdir "$work/later"
-shouwang db backup "$work/later" >/dev/null
+shouwang db backup "$work/later.db" >/dev/null
 wait_for_next_second
 between=$(date -u +%FT%TZ)
 stop_daemon
-shouwang db restore --yes "$work/later" >/dev/null
+shouwang db restore --yes "$work/later.db" >/dev/null
 start_daemon
 is "$(from)" "$first" "nor does another restore forget it"
 like "$(lost_job w1 "$late")" "0 stored, 1 known already" "what the backup has is known"

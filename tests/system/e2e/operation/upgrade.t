@@ -30,8 +30,7 @@ new=$((old + 1))
 # ---- the next release ----------------------------------------------------------------------------
 
 like "$(next db verify)" "start the service once" "tables of an earlier version are recognised"
-mkdir "$work/backups"
-next db backup "$work/backups" >"$work/backup.log"
+next db backup "$work/backup.db" >"$work/backup.log"
 ok $? "an upgraded installation is backed up even before the new version has started"
 daemon=$build/tests/system/e2e/next/shouwangd
 start_daemon
@@ -48,7 +47,7 @@ ok $? "until an erasure"
 stop_daemon
 like "$(refusal)" "has version $new, this program knows up to $old" "the earlier program refuses the new database"
 
-next db restore --yes "$work/backups" >"$work/restore.log"
+next db restore --yes "$work/backup.db" >"$work/restore.log"
 is "$? $(db "pragma user_version")" "0 $old" "a backup of the earlier version is restored"
 start_daemon
 is "$(db "select sample, outcome from cases")" "100|" "and migrated at the next start"
@@ -64,24 +63,21 @@ make_old() { # make_old FILE VERSION: leaves the last commit in the WAL, as a ki
 }
 # Leaves out the WAL's index and the lock, which hold no data, and the audit of the operator's commands.
 files() {
-    find "$work/data" "$work/old.tar.zst.age" -type f ! -name '*-shm' ! -name '*.lock' ! -name '*.audit' \
+    find "$work/data" "$work/old.db" -type f ! -name '*-shm' ! -name '*.lock' ! -name '*.audit' \
         -exec sha256sum {} + | sort
 }
 
-unpack "$work"/backups/*.age "$work/old"
-make_old "$work/old/shouwang.db" 3
-sqlite3 "$work/old/shouwang.db" "pragma journal_mode = delete" >/dev/null
-tar -c --format ustar -I zstd -C "$work/old" shouwang.db |
-    age -e -i "$work/data-backup/recovery-kit.txt" >"$work/old.tar.zst.age"
+make_old "$work/old.db" 3
+sqlite3 "$work/old.db" "pragma journal_mode = delete" >/dev/null
 before=$(files)
-like "$(shouwang db restore --yes "$work/old.tar.zst.age" 2>&1)" "$(advice 3)" "a backup of 3.0 is refused"
+like "$(shouwang db restore --yes "$work/old.db" 2>&1)" "$(advice 3)" "a backup of 3.0 is refused"
 is "$(files)" "$before" "and replaces nothing"
 
 for version in 1 2 3; do
     make_old "$database" $version
     before=$(files)
     like "$(refusal)" "$(advice $version)" "the daemon refuses version $version"
-    for command in "case list" "db verify" "db check" "db backup $work/backups"; do
+    for command in "case list" "db verify" "db check" "db backup $work/refused.db"; do
         like "$(shouwang $command 2>&1)" "$(advice $version)" "so does ${command% /*}"
     done
     is "$(files)" "$before" "and the data folder is untouched"

@@ -72,8 +72,7 @@ shouwang db verify >/dev/null
 ok $? "the database is intact"
 perl -e 'open my $f, "+<:raw", shift or die; local $/; my $at = rindex(<$f>, "H100421");
     seek $f, $at + 6, 0; print $f "2"' "$data/shouwang.db"
-mkdir "$work/backups"
-for command in "db verify" "db backup $work/backups"; do
+for command in "db verify" "db backup $work/backup.db"; do
     like "$(shouwang $command 2>&1; echo "exit $?")" "exit 1" "${command%% /*} finds a changed digit"
 done
 like "$(timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>&1)" "damaged" "so does the start"

@@ -77,10 +77,8 @@ like "$(cat "$work/record.txt")" "内容已删除" "the case's record says that 
 shouwang case show 100 >/dev/null && shouwang why 100 >/dev/null && shouwang case list --all >/dev/null
 ok $? "lists and answers go without them"
 like "$(bill b-31415 H100421 P770001 31415.92)" "erased" "what their department sends again is not taken"
-mkdir "$work/backups"
-shouwang db backup "$work/backups" >/dev/null 2>&1
-unpack "$work"/backups/*.age "$work/unpacked"
-is "$(traces; grep -la 'H100421\|欧阳雪梅' "$work/unpacked/shouwang.db" 2>&1)" "" "nor is it in what was refused, or in a new backup"
+shouwang db backup "$work/backup.db" >/dev/null 2>&1
+is "$(traces; grep -la 'H100421\|欧阳雪梅' "$work/backup.db" 2>&1)" "" "nor is it in what was refused, or in a new backup"
 
 stop_daemon
 is "$(traces)" "" "nor when the service has ended"

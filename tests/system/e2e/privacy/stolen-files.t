@@ -47,17 +47,14 @@ shouwang message list --to 13800138001 >/dev/null
 
 # ---- the theft -----------------------------------------------------------------------------------
 loot=$work/loot
-mkdir "$loot" "$loot/backups"
-shouwang db backup "$loot/backups" >/dev/null 2>&1
+mkdir "$loot"
+shouwang db backup "$loot/backup.db" --marks "$loot/backup.marks" >/dev/null 2>&1
 ok $? "a backup"
 curl -s "http://127.0.0.1:$http_port/metrics" >"$loot/metrics"
 cp -r "$work/data" "$loot/running"
 stop_daemon
 cp -r "$work/data" "$loot/stopped"
 cp "$work"/{daemon,inbox}.log "$loot"
-# Even the backup's own key does not help, as long as the county's key is not with it.
-for backup in "$loot"/backups/*.age; do [ ! -e "$backup" ] || unpack "$backup" "$loot/opened"; done
-rm -rf "$loot"/opened/rules "$loot"/backups/*/rules # the public handbooks have the same examples
 find "$loot" \( -name '*.key' -o -type s \) -delete
 test -s "$loot/running/shouwang.db-wal" -a -s "$loot/stopped/shouwang.snapshot"
 ok $? "the thief has a WAL and a snapshot"

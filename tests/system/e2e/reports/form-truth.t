@@ -14,7 +14,7 @@ sed -i '/value: 8700/a\      - {from: 2026-03-05, value: 9000, source: 本省的
 clock_at "2026-03-02 10:00"
 start_daemon || exit 1
 two_townships
-mkdir "$work/papers" "$work/backups"
+mkdir "$work/papers"
 
 # The minutes of the two meetings become lists of all placeholders, with lines such as 户主=张三.
 placeholders=$(grep -oP '^    \{"\K[^"]+' "$top/daemon/office/forms/values.c")
@@ -127,8 +127,8 @@ is "$(page_values C3 '/api/v1/form/print?forms=file&sample=50' "$sheets + .remai
 like "$(shouwang case show "${case[green]}" --format json | jq -c .views)" 周专干 "printing counts as viewing each case"
 
 send registry.area area/610999000000 '{"name":"清岭县"}'
-shouwang db backup "$work/backups" >/dev/null && stop_daemon
-shouwang db restore --yes "$work/backups" >>"$work/acts.log" 2>&1
+shouwang db backup "$work/backup.db" >/dev/null && stop_daemon
+shouwang db restore --yes "$work/backup.db" >>"$work/acts.log" 2>&1
 up=/-/healthy start_daemon
 wait_for keep later restored
 
