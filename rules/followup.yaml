@@ -18,6 +18,7 @@ rules:
   - rule: dibao_taper
     kind: task
     label: 低保渐退快到期
+    sms: 低保快到期
     source: 《社会救助法》的动态管理；渐退期各地自定
     when: >-
       dibao.tapering.ends_within(days(p.taper_days)).count() >= 1 && visit.done.within(days(p.taper_days)).count() == 0

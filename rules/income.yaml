@@ -195,6 +195,7 @@ rules:
   - rule: income_after_exit
     kind: task
     label: 消除风险后该问收入了
+    sms: 该问收入了
     source: 自拟：帮扶停了以后半年、一年各问一次，才知道收入稳不稳
     let:
       asked_after: "today - hh.risk_cleared >= days(365) ? days(365) : days(183)"

@@ -12,37 +12,40 @@ term: 防止返贫致贫对象
 introduction: "这是县里的防返贫监测短信，今后会请您了解、核实困难户的情况，直接回复即可。不收费，不会索要钱款和密码。"
 # 请人入户。news 是“橙色预警”“升为红色预警”“催办”“转您负责”“本周走访”等；
 # 同组同名的，name 后面自动加上他家另一个人的姓名或户号。
-# 同村、同等级、同时限的几户合成一条，每户写成“100 三组张三（看病花销大）”；红色预警一户一条
+# 同村、同等级、同时限的几户合成一条，每户写成“100 三组张三（看病花销大）”；红色预警一户一条。
+# case 是编号，写在回复的例子里；几户一条的，用头一户的。place 只对乡镇、县的人写乡镇名。
+# 连签名不超过70个字算一条短信；一户的通常正好放得下，再加字就多算一条
 visit1: >-
-  {{news}}：{{place}}的{{name}}，{{cause}}，请{{until}}入户。编号{{case}}，回编号加数字：1需帮 2已帮 3无风险 4未遇
+  {{news}}：{{place}}的{{name}}，{{cause}}，请{{until}}入户。需帮回“{{case}} 1”，已帮2，无风险3，未遇4
 visit2: >-
-  {{news}}：{{place}}有2户请{{until}}入户：编号{{family1}}；编号{{family2}}。回编号加数字：1需帮 2已帮 3无风险 4未遇
-visit3: "{{news}}：{{place}}有3户请{{until}}入户：编号{{family1}}；编号{{family2}}；编号{{family3}}。回编号加数字：\
-  1需帮 2已帮 3无风险 4未遇"
+  {{news}}：{{place}}有2户请{{until}}入户：编号{{family1}}；编号{{family2}}。需帮回“{{case}} 1”，已帮2，无风险3，未遇4
+visit3: "{{news}}：{{place}}有3户请{{until}}入户：编号{{family1}}；编号{{family2}}；编号{{family3}}。\
+  需帮回“{{case}} 1”，已帮2，无风险3，未遇4"
 visit4: "{{news}}：{{place}}有4户请{{until}}入户：编号{{family1}}；编号{{family2}}；编号{{family3}}；编号{{family4}}。\
-  回编号加数字：1需帮 2已帮 3无风险 4未遇"
+  需帮回“{{case}} 1”，已帮2，无风险3，未遇4"
 # 先问（只有黄色）。问信息员时不写原因，免得透露谁家有病人；答话里没有提到的户不记票
-question1: "请您了解：{{place}}的{{name}}近来{{cause}}，家里扛得住吗？编号{{case}}，回编号加数字：1需帮 3无风险 0不清楚"
-question2: "请您了解：{{place}}的编号{{family1}}；编号{{family2}}，家里扛得住吗？回编号加数字：1需帮 3无风险 0不清楚"
-question3: "请您了解：{{place}}的编号{{family1}}；编号{{family2}}；编号{{family3}}，家里扛得住吗？回编号加数字：\
-  1需帮 3无风险 0不清楚"
+question1: "请问{{place}}的{{name}}近来{{cause}}，家里扛得住吗？需帮回“{{case}} 1”，无风险3，不清楚0"
+question2: "请问{{place}}的编号{{family1}}；编号{{family2}}，家里扛得住吗？需帮回“{{case}} 1”，无风险3，不清楚0"
+question3: "请问{{place}}的编号{{family1}}；编号{{family2}}；编号{{family3}}，家里扛得住吗？\
+  需帮回“{{case}} 1”，无风险3，不清楚0"
 # 问全村：question 是规则里写的问题
 village: "{{news}}：{{place}}近来{{cause}}，请{{until}}了解：{{question}}请回户主姓名，没有回3。编号{{case}}"
-# 不用回复的：更正、解除、办结、抄送，一次答了几户的回执
-information1: "防返贫通知，{{news}}：{{place}}的{{name}}（{{cause}}），{{what}}。编号{{case}}，无需回复"
-information2: "防返贫通知，{{news}}：{{place}}的编号{{family1}}；编号{{family2}}，{{what}}。无需回复"
-information3: "防返贫通知，{{news}}：{{place}}的编号{{family1}}；编号{{family2}}；编号{{family3}}，{{what}}。无需回复"
+# 只告知的：更正、解除、办结、抄送，一次答了几户的回执
+information1: "防返贫通知，{{news}}：{{place}}的{{name}}（{{cause}}），{{what}}。编号{{case}}"
+information2: "防返贫通知，{{news}}：{{place}}的编号{{family1}}；编号{{family2}}，{{what}}"
+information3: "防返贫通知，{{news}}：{{place}}的编号{{family1}}；编号{{family2}}；编号{{family3}}，{{what}}"
 # 轮到下一个人办：state 现在的状态，choices 这一步怎么答（都在 cases.yaml）
 step: >-
-  {{news}}：{{place}}的{{name}}，{{cause}}，现为{{state}}，请{{until}}办理。编号{{case}}，回复先写编号，{{choices}}
-# 没有按时办，报上一级（什么时候发，见下面的 clocks）。乡镇、县的人一天只收一条
+  {{news}}：{{place}}的{{name}}，{{cause}}，现为{{state}}，请{{until}}办理。回复先写编号{{case}}，{{choices}}
+# 没有按时办，报上一级（什么时候发，见下面的 clocks）。乡镇、县的人一天最多收一条，同一户一周只点一次名
 supervision: >-
-  督办：{{count}}预警没有按时办，最急的是{{place}}的{{name}}，{{cause}}，{{left}}。编号{{case}}，请督促{{who}}办理
+  督办：{{count}}预警超时，其中{{place}}的{{name}}，{{cause}}，{{left}}。编号{{case}}，请督促{{who}}办理
 # 回执：夜里答的早上告诉。confirmations 写 all 都回执，answers 只说“收到”的不回执，none 都不回执。
+# 先问的答话、每周走访的答复不回执，除非已经请他入这一户。
 # help 是答了需帮扶的：measure 最对路的措施，how 怎么办（cases.yaml）
 confirmations: all
-receipt: "已记下您对{{which}}的答复：{{answer}}。{{next}}。答错可重答"
-help: "已记下：{{which}}需帮扶，请{{until}}落实，落实了回编号加5加措施。可以办{{measure}}：{{how}}"
+receipt: "已记下：{{which}}，{{answer}}。{{next}}。答错可重答"
+help: "已记下：{{which}}需帮扶，请{{until}}落实，落实了回“{{case}} 5”加措施。可以办{{measure}}：{{how}}"
 # 答复没有看懂、不受理，或者不知道说的是哪一户；来信要由人来看
 again: "您对{{which}}的答复还没有生效：{{why}}。{{how}}"
 forwarded: "来信已转给县里的工作人员，还没有记入预警，{{next}}。有生命危险请先打120或110"
@@ -102,7 +105,7 @@ budget: {day: 5, digest: "08:00"}
 # families 最多写几户的姓名（收入排队的户都写）。不占上面的条数。只有任务的，每月头一个整周才发。不写这一行就不发。
 # 它不代替催办
 week: {day: 1, families: 3}
-# 同一个村、同一个原因的新个案，这么多分钟之内合成一条；first: now 头一个马上发，waits 头一个也等；红色不等
+# 同一个村、同一个原因的消息（新预警、升级、新情况、更正），这么多分钟之内合成一条；first: now 头一个马上发，waits 头一个也等；红色不等
 # reminder_hours：一个人的催办（红色也一样）合成一条，两条之间至少隔这么多小时，夜里只催紧急的；写 0 就逐件催
 group: {minutes: 30, first: now, reminder_hours: 6}
 # 预警激增：一条规则一天的预警超过平常（近 days 天里有预警的日子，十天有九天不超过的数）的 factor 倍，又超过 least 户，

@@ -11,6 +11,7 @@ rules:
   - rule: report_overdue
     kind: task
     label: 自主申报超期未受理
+    sms: 申报未受理
     source: 农户自主申报是发现困难的渠道之一，应当受理
     let:
       waiting: self.report.within(days(30)).unless(report.accepted).unless(visit.done).older_than(days(p.report_days))
@@ -40,6 +41,7 @@ rules:
   - rule: measure_no_effect
     kind: task
     label: 帮扶后未见成效
+    sms: 帮扶未见效
     source: 自拟：帮扶措施半年一评
     let:
       in_vain: measure.logged.unless(measure.ended).unless(alert.eased).unless(case.cleared)
@@ -71,6 +73,7 @@ rules:
   - rule: referral_overdue
     kind: task
     label: 转介以后没有落实
+    sms: 转介未落实
     source: 自拟：转介要跟到有结果
     when: benefit.referral.within(days(365)).count() > 0 && overdue_referrals > 0
     unknown: "false"
@@ -91,6 +94,7 @@ rules:
   - rule: uninsured
     kind: task
     label: 家里有病人，又有人没参保
+    sms: 有人没参保
     source: 未参保名单逐人动员（莫旗2023年）
     let: {sick: health.chronic.count() + health.severe.count()}
     when: sick >= 1 && insured.status.this_year().where(status != "paid").count() >= 1
@@ -115,6 +119,7 @@ rules:
   - rule: elder_alone
     kind: task
     label: 独居老人没有任何待遇
+    sms: 独居无待遇
     source: 自拟：查漏保
     let:
       old_without_pension: members.exists(m, years_since(m.birth) >= p.elder_age && m.pension == false)
@@ -140,6 +145,7 @@ rules:
   - rule: loan
     kind: task
     label: 小额信贷快到期或已逾期
+    sms: 贷款要还了
     source: 小额信贷到期前三个月提醒（双江镇）
     let:
       due: loan.issued.ends_within(days(p.loan_due_days)).unless(loan.repaid).unless(loan.extended).count()
@@ -172,6 +178,7 @@ rules:
   - rule: no_market
     kind: task
     label: 靠它吃饭的路断了
+    sms: 生计受影响
     source: 农产品价格持续大跌、失业明显增多列入监测（海西州2021年）
     # 部门报的是一个村、一个乡镇的事，这里只列真靠它吃饭的户；家里扛不扛得住，另有花销和申报来说
     let:

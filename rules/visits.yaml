@@ -10,6 +10,7 @@ rules:
   - rule: visit_monitored
     kind: task
     label: 监测对象该走访了
+    sms: 该走访了
     source: 监测对象按季度、已脱贫户按年走访；请换成本县的规定
     # 纳入监测时核实过，从那天算起；没登记哪天纳入的，当作早就纳入了
     let: {long_ago: "!known(hh.monitored_since) || today - hh.monitored_since >= days(p.visit_monitored_days)"}
@@ -38,6 +39,7 @@ rules:
   - rule: visit_former
     kind: task
     label: 已脱贫户该走访了
+    sms: 该走访了
     source: 监测对象按季度、已脱贫户按年走访；请换成本县的规定
     when: >-
       hh.kind == "out" && hh.continued_help.orValue(true) && visit.done.within(days(p.visit_former_days)).count() == 0

@@ -199,7 +199,7 @@ END
 
 from_bill_to_alert() {
     local update="UPDATE setl_d SET psn_pay = 8000 WHERE setl_id = 'JS1'"
-    local alert="【平川县农业农村局】橙色预警：大溪镇石桥村三组的张三，看病花销大，请5个工作日内入户。编号100，回编号加数字：1需帮 2已帮 3无风险 4未遇"
+    local alert="【平川县农业农村局】橙色预警：石桥村三组的张三，看病花销大，请5个工作日内入户。需帮回“100 1”，已帮2，无风险3，未遇4"
 
     step 2026-07-07 09:00 "BILL. Shouwang follows the insurance office's table. Zhang San's bill says 80 yuan." \
         "账单。守望订阅着医保局的结算表。表里张三的住院费是80元，不用预警。"
@@ -222,8 +222,8 @@ from_bill_to_alert() {
         "预警。低于监测线就是橙色，帮扶责任人已经收到短信。"
     quote_sms $cadre_phone 色预警 "$alert" \
         "[Pingchuan County Agriculture Bureau] Orange alert: Zhang San of group 3, Shiqiao village," \
-        "Daxi township, has high medical costs. Visit within 5 working days. Case 100." \
-        "Reply with the number and 1 needs help, 2 helped, 3 no risk, 4 not at home."
+        "has high medical costs. Visit within 5 working days." \
+        "Reply \"100 1\" if they need help; 2 helped, 3 no risk, 4 not at home."
 
     step 2026-07-07 09:32 "TEAM. So is the village work team's leader. The team's chat group gets no name." \
         "工作队。驻村工作队队长也收到了；发到工作群的不写姓名。"
@@ -235,8 +235,8 @@ from_bill_to_alert() {
         "回复。责任人回了“0”，表示收到。"
     "$kannel" reply "$work/kannel" $cadre_phone 0 || exit 1
     quote_sms $cadre_phone 已记 \
-        "【平川县农业农村局】已记下您对编号100 三组张三的答复：已收到。请7月14日前入户再答复。答错可重答" \
-        "Your answer on case 100, Zhang San, is recorded: received. Visit by 14 July and answer" \
+        "【平川县农业农村局】已记下：编号100 三组张三，已收到。请7月14日前入户再答复。答错可重答" \
+        "Recorded: case 100, Zhang San, received. Visit by 14 July and answer" \
         "again. You can correct a wrong answer."
 }
 

@@ -99,7 +99,7 @@ await test('the township picks the family from its namesakes, accepts both, and 
   await sees(page, NEPHEW);
   await accept(2);
   N = county.caseOf(HOUSEHOLD);
-  await gets(phoneOf('cadre'), new RegExp(`自己申报困难.*编号${N}`));
+  await gets(phoneOf('cadre'), new RegExp(`自己申报困难.*回“${N}`));
   assert.equal(county.sql(`select count(*) from message where number = ${N} and kind = 'cause'`), '0', 'the second one sends no text');
   assert.match(await county.tool('form', 'fill', N, 'application'), /申请理由.*老伴住院/);
 }));

@@ -23,7 +23,7 @@ async function record(on, ...choices) {
 await test('message, page, code, tap: the case has moved', async () => {
   const number = await county.collapse('H1000');
   await county.publish(county.bill(1000, 9000));
-  await page.goto(`/c/${(await textTo('cadre', /编号(\d+)/))[1]}`);
+  await page.goto(`/c/${(await textTo('cadre', /回“(\d+)/))[1]}`);
   assert.doesNotMatch(await page.content(), /石桥|张/, 'a link alone shows nothing');
   await inspect(page, 'login');
   await page.getByLabel('手机号').fill('138 0013 8001');

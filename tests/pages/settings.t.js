@@ -35,7 +35,7 @@ await test('edit a text: the signature, then an alert with a preview, and the ph
   await sees(page, /不能保存.*户主.*编号/);
   await tap(page, '编号');
   await wording.fill(`${await wording.inputValue()}${tail}，有劳`);
-  await sees(page, /编号100，.*有劳$/);
+  await sees(page, /回“100.*有劳$/);
   await sees(page, /\d+个字，按\d条短信收费/);
   await save();
   await page.reload();
@@ -60,7 +60,7 @@ await test('two clerks edit the same text: the second is stopped and keeps the d
 
 await test('the other texts have a title and a likely sample, and can be edited', async () => {
   for (const [title, sample] of [
-    ['不用回复的通知：一户', /更正：.*张大山（看病花销大）.*无需回复/],
+    ['不用回复的通知：一户', /更正：.*张大山（看病花销大）.*编号100/],
     ['请人入户：两户', /橙色预警：.*有2户.*100 三组张大山/],
     ['问全村哪些户受了影响', /石桥村近来遭了灾.*哪些户收成没了/],
     ['提醒专干：工作台有事要办', /有2件事等您办理.*农户申报/],

@@ -9,7 +9,7 @@ const county = await new County().open({ households: 100 });
 for (const [household, javaScriptEnabled] of [['H1000', true], ['H1001', false]]) {
   await test(`the card and four more taps record a visit with a measure, ${javaScriptEnabled ? 'with' : 'without'} script`, async () => {
     const number = await county.collapse(household);
-    await until('the alert', () => county.texts.some(t => t.text.includes(`编号${number}`)));
+    await until('the alert', () => county.texts.some(t => t.text.includes(`回“${number} 1”`)));
     const page = await visit(county, 'cadre', '/my', { javaScriptEnabled });
     for (const name of ['去过了', '需帮扶', '住房改造', '记下这次走访']) await tap(page, name);
     await sees(page, '帮扶措施已记下');

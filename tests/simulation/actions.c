@@ -1136,8 +1136,8 @@ static void change_wording(struct generator *g)
         "signature 清岭县防返贫", "signature", "information1",
         "information1 "
         "\"'{{news}}：{{place}}的{{name}}，{{cause}}，{{what}}。编号{{case}}，谢谢您'\"",
-        "question1 \"'{{place}}的{{name}}近来{{cause}}，扛得住吗？编号{{case}}，"
-        "回编号加数字：1需帮 3无风险 0不清楚'\""};
+        "question1 \"'{{place}}的{{name}}近来{{cause}}，扛得住吗？"
+        "需帮回“{{case}} 1”，无风险3，不清楚0'\""};
 
     emit(g, "set messages.yaml %s\n", PICK(g, changes));
 }

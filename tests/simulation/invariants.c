@@ -58,7 +58,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_YELLOW_HEARD] = "cadre and team hear of a yellow case by the next morning",
     [INV_ANSWERED] = "no case ends for lack of an answer",
     [INV_RED_VISITED] = "informants never decide on an orange or red case",
-    [INV_END_NOTICE] = "everybody alerted hears of the end",
+    [INV_END_NOTICE] = "everybody who would still visit hears of the end",
     [INV_OTHER_FAMILY] = "a reply about another family changes no case",
     [INV_REPLY_REFERS] = "a reply changes only a case it refers to",
     [INV_REPLY_MEANT] = "a reply changes only the family its sender means",
@@ -339,12 +339,13 @@ static void check_serious(const struct view *v, const struct case_memory *m,
                  SW_STR_ARG(outcome));
 }
 
-/* ---- 3. Everybody who was alerted about a case is notified when it ends ------------------- */
+/* ---- 3. Everybody who would still visit is notified when a case ends ---------------------- */
 
+/* Checks whether a text asks its reader to act. A copy or a report to a superior does not. */
 static bool is_alert(const struct sent *s)
 {
-    static const char *const kinds[] = {"alert",    "rise",   "cause",    "many", "copy",
-                                        "handover", "remind", "escalate", "ask",  "overdue"};
+    static const char *const kinds[] = {"alert",    "rise",   "cause", "many",
+                                        "handover", "remind", "ask"};
 
     for (size_t i = 0; i < SW_COUNTOF(kinds); i++) {
         if (strcmp(s->kind, kinds[i]) == 0)
@@ -430,6 +431,16 @@ static bool has_successor(const struct sw_engine *e, uint32_t number)
     return false;
 }
 
+/* Checks whether somebody who is not in charge has no visit left to make. */
+static bool is_visit_done(const struct sw_engine *e, const struct sw_case *c, const char *phone)
+{
+    if (c->acting != SW_NONE && sw_str_is(phone_of(e, c->acting), phone))
+        return false;
+    if (c->verdict == VERDICT_TRUE)
+        return c->need_at >= c->news_at;
+    return c->proposer != SW_NONE && sw_str_is(phone_of(e, c->proposer), phone);
+}
+
 /* Checks whether the receiver of an alert may lack the notice that the case has ended. */
 static bool may_lack_end_notice(const struct view *v, const struct case_memory *m,
                                 struct sent *alert)
@@ -446,7 +457,7 @@ static bool may_lack_end_notice(const struct view *v, const struct case_memory *
            exempt(c, EX_NEWER_CASE, has_successor(v->engine, m->number));
 }
 
-static void check_ending(const struct view *v, const struct case_memory *m)
+static void check_ending(const struct view *v, const struct sw_case *c, const struct case_memory *m)
 {
     const struct play *p = v->play;
 
@@ -458,7 +469,9 @@ static void check_ending(const struct view *v, const struct case_memory *m)
         v->checker->applied[INV_END_NOTICE] += !s->is_forgotten && strcmp(s->to, m->closed_by) != 0;
         if (was_called_off(p, i, m->number) || got_message_since(p, m->closed_at, s->to, m->number))
             continue;
-        if (!may_lack_end_notice(v, m, s))
+        if (exempt(v->checker, EX_VISIT_DONE, is_visit_done(v->engine, c, s->to)))
+            s->is_forgotten = true;
+        else if (!may_lack_end_notice(v, m, s))
             violated(v->checker, INV_END_NOTICE,
                      "%s was alerted about case %u, but not notified that it ended (%.*s)", s->to,
                      m->number, SW_STR_ARG(v->engine->rules->workflow->outcome[m->outcome].name));
@@ -982,7 +995,7 @@ static void check_cases(const struct view *v)
         m->verdict = c->verdict;
         memcpy(m->vote, c->vote, sizeof(m->vote));
         if (!m->is_open)
-            check_ending(v, m);
+            check_ending(v, c, m);
     }
 }
 

@@ -5,19 +5,19 @@
 # The README's first example. A hospital bill is most of what a family can raise in a year.
 # Orange asks the family's cadre and the village work team for a visit within five working days.
 03-03 09:00  event medical.bill person/H1 kind=inpatient self_paid=30000
-03-03 09:00  to 王干部,赵队长: 橙色预警：大溪镇石桥村三组的张三，看病花销大，请5个工作日内入户。
-             编号100，回编号加数字：1需帮 2已帮 3无风险 4未遇
+03-03 09:00  to 王干部,赵队长: 橙色预警：石桥村三组的张三，看病花销大，请5个工作日内入户。
+             需帮回“100 1”，已帮2，无风险3，未遇4
 # A group chat gets no names.
 03-03 09:00  to 工作群: 预警（橙色）：大溪镇石桥村看病花销大，涉及1户，请3月10日前办理。编号100
 
 # The cadre has been there, and answers "needs help". The receipt names the help that fits best.
 03-03 15:00  from 王干部: 100 1
-03-03 15:00  to 王干部: 已记下：编号100 三组张三需帮扶，请3月17日前落实，落实了回编号加5加措施。
+03-03 15:00  to 王干部: 已记下：编号100 三组张三需帮扶，请3月17日前落实，落实了回“100 5”加措施。
              可以办医疗救助：低保、防止返贫致贫对象自付高的，找医保局
 
 # Two days later the family has medical aid: "5" records a measure.
 03-05 10:00  from 王干部: 100 5 医疗救助
-03-05 10:00  to 王干部: 已记下您对编号100 三组张三的答复：帮扶中。有事会再通知您。答错可重答
+03-05 10:00  to 王干部: 已记下：编号100 三组张三，帮扶中。有事会再通知您。答错可重答
 03-06 18:00  end
 
 case 100: orange, helping, 王干部, due 08-26 23:59

@@ -5,16 +5,16 @@
 # The new rule makes every job loss orange, and applies to the record that is already there. It has
 # no words of its own, so the text names the kind of event that it reads.
 03-03 10:00  rule {rule: job_lost, label: 刚失业, when: "work.lost.within(days(30)).count() >= 1", level: orange}
-03-03 10:00  to 王干部,赵队长: 橙色预警：大溪镇石桥村二组的王五，务工风险，请5个工作日内入户。
-             编号100，回编号加数字：1需帮 2已帮 3无风险 4未遇
+03-03 10:00  to 王干部,赵队长: 橙色预警：石桥村二组的王五，务工风险，请5个工作日内入户。
+             需帮回“100 1”，已帮2，无风险3，未遇4
 03-03 10:00  to 工作群: 预警（橙色）：大溪镇石桥村务工风险，涉及1户，请3月10日前办理。编号100
 
 # The guide's first rule is a fixed line for bills. A bill that is red by the shipped rules keeps
 # their words.
 03-03 11:00  rule {rule: big_bill, label: 大额, when: "medical.bill.within(days(30)).sum(self_paid) > 5000", level: orange}
 03-03 14:00  event medical.bill person/H2 kind=inpatient self_paid=90000
-03-03 14:00  to 王干部,赵队长: 红色预警：大溪镇石桥村一组的李四，看病花销大，请24小时内入户。
-             编号101，回编号加数字：1需帮 2已帮 3无风险 4未遇
+03-03 14:00  to 王干部,赵队长: 红色预警：石桥村一组的李四，看病花销大，请24小时内入户。
+             需帮回“101 1”，已帮2，无风险3，未遇4
 03-03 14:00  to 工作群: 预警（红色）：大溪镇石桥村看病花销大，涉及1户，请3月4日前办理。编号101
 03-03 18:00  end
 

@@ -1,19 +1,19 @@
 # A storm on a Tuesday night. One house collapses, which is red and wakes people at any hour.
 03-03 23:30  event house.lost household/H2 cause=flood damage=collapsed
-03-03 23:30  to 王干部,赵队长: 红色预警：大溪镇石桥村一组的李四，房屋因灾倒塌，请24小时内入户。
-             编号100，回编号加数字：1需帮 2已帮 3无风险 4未遇
+03-03 23:30  to 王干部,赵队长: 红色预警：石桥村一组的李四，房屋因灾倒塌，请24小时内入户。
+             需帮回“100 1”，已帮2，无风险3，未遇4
 03-03 23:30  to 工作群: 预警（红色）：大溪镇石桥村房屋因灾倒塌，涉及1户，请3月4日前办理。编号100
 
 # Another is badly damaged. That is orange, and waits for the end of the quiet hours. Its five
 # working days count from the day of the report.
 03-03 23:40  event house.lost household/H3 cause=flood damage=severe
-03-04 07:00  to 王干部,赵队长: 橙色预警：大溪镇石桥村二组的王五，房屋因灾受损，请3月10日前入户。
-             编号101，回编号加数字：1需帮 2已帮 3无风险 4未遇
+03-04 07:00  to 王干部,赵队长: 橙色预警：石桥村二组的王五，房屋因灾受损，请3月10日前入户。
+             需帮回“101 1”，已帮2，无风险3，未遇4
 03-04 07:00  to 工作群: 预警（橙色）：大溪镇石桥村房屋因灾受损，涉及1户，请3月10日前办理。编号101
 
 # The cadre goes at once. The answer counts at once, but its receipt waits for the morning.
 03-04 00:30  from 王干部: 100 1
-03-04 07:00  to 王干部: 已记下：编号100 一组李四需帮扶，请3月6日前落实，落实了回编号加5加措施。
+03-04 07:00  to 王干部: 已记下：编号100 一组李四需帮扶，请3月6日前落实，落实了回“100 5”加措施。
              可以办住房改造：唯一住房是危房的，找村委会申请，带户口本
 03-04 18:00  end
 

@@ -8,23 +8,23 @@
 # A file gives each of them a bill with one zero too many. The first alert leaves at once, and the
 # others follow four to a text, a hundred families every half hour.
 03-03 10:00  table events.csv 200 type,subject,person,kind,self_paid medical.bill,household/W%,W%,inpatient,20000
-03-03 10:00  to 王干部,赵队长: 橙色预警：大溪镇石桥村的户1，看病花销大，请5个工作日内入户。编号100，*
+03-03 10:00  to 王干部,赵队长: 橙色预警：石桥村的户1，看病花销大，请5个工作日内入户。需帮回“100 1”，*
 03-03 10:00  to 工作群: 预警（橙色）：大溪镇石桥村看病花销大，涉及1户，请3月10日前办理。编号100
-03-03 10:30  25 to 王干部,赵队长: 橙色预警：大溪镇石桥村有*户请5个工作日内入户：*
-03-03 11:00  25 to 王干部,赵队长: 橙色预警：大溪镇石桥村有*户请5个工作日内入户：*
+03-03 10:30  25 to 王干部,赵队长: 橙色预警：石桥村有*户请5个工作日内入户：*
+03-03 11:00  25 to 王干部,赵队长: 橙色预警：石桥村有*户请5个工作日内入户：*
 03-03 10:30  to 工作群: 预警（橙色）：大溪镇石桥村看病花销大，涉及199户，请3月10日前办理。编号101等
 
 # One of these families has a true trouble.
 03-03 12:00  event house.lost household/W200 cause=wind damage=severe
-03-03 12:00  to 王干部,赵队长: 橙色预警（新情况）：大溪镇石桥村的户200，房屋因灾受损，请5个工作日内入户。编号299，*
+03-03 12:00  to 王干部,赵队长: 橙色预警（新情况）：石桥村的户200，房屋因灾受损，请5个工作日内入户。需帮回“299 1”，*
 03-03 12:00  to 工作群: 新情况（橙色）：大溪镇石桥村房屋因灾受损，涉及1户，请3月10日前办理。编号299
 
 # The file is retracted. Every case stays, and the corrections are bundled like the alerts. Cadre
 # and team have had many texts today, so from now on theirs wait half an hour.
 03-03 14:00  shouwang event retract events.csv --by C5 --reason 金额多了一个零
-03-03 14:30  25 to 王干部,赵队长: 记录已撤销，请核实：大溪镇石桥村有*户请3月10日前入户：*
-03-03 15:00  25 to 王干部,赵队长: 记录已撤销，请核实：大溪镇石桥村有*户请3月10日前入户：*
-03-03 14:00  to 王干部,赵队长: 橙色预警，记录有更正：大溪镇石桥村的户200，房屋因灾受损，请3月10日前入户。编号299，*
+03-03 14:30  25 to 王干部,赵队长: 记录已撤销，请核实：石桥村有*户请3月10日前入户：*
+03-03 15:00  25 to 王干部,赵队长: 记录已撤销，请核实：石桥村有*户请3月10日前入户：*
+03-03 14:00  to 王干部,赵队长: 橙色预警，记录有更正：石桥村的户200，房屋因灾受损，请3月10日前入户。需帮回“299 1”，*
 03-03 14:00  to 工作群: 更正（橙色）：大溪镇石桥村房屋因灾受损，涉及1户，请3月10日前办理。编号299
 03-03 14:00  to 工作群: 更正（橙色）：大溪镇石桥村看病花销大，涉及199户，请3月10日前办理。编号100等
 
@@ -32,8 +32,8 @@
 03-03 15:00  await 199 case list --withdrawable 1
 03-03 15:00  shouwang case withdraw --days 1 --by C5 --reason 医保局的表金额有误
 03-03 16:00  shouwang review approve 2 --by C6
-03-03 16:30  34 to 王干部,赵队长: 防返贫通知，县里撤销预警：大溪镇石桥村的*，不必入户，确有困难请报乡镇。*
-03-03 17:00  33 to 王干部,赵队长: 防返贫通知，县里撤销预警：大溪镇石桥村的*，不必入户，确有困难请报乡镇。*
+03-03 16:30  34 to 王干部,赵队长: 防返贫通知，县里撤销预警：石桥村的*，不必入户，确有困难的回编号加1*
+03-03 17:00  33 to 王干部,赵队长: 防返贫通知，县里撤销预警：石桥村的*，不必入户，确有困难的回编号加1*
 03-03 16:00  to 工作群: 大溪镇石桥村编号100等的预警已解除，不用再管。
 
 # The cadre knows that the first family is in need all the same.

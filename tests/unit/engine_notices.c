@@ -97,11 +97,11 @@ static bool is_red(const struct county *c, const struct sw_message_row *m)
     return sw_str_has(m->body, "红色");
 }
 
-/* Records the case numbers in a message, each of which follows the word for "number". Returns how
- * many there are. */
+/* Records the case numbers in a message, each of which follows the word for "number" or else stands
+ * in the example reply. Returns how many there are. */
 static size_t read_numbers(struct county *c, struct sw_str body, uint32_t cadre)
 {
-    const struct sw_str word = SW_STR("编号");
+    const struct sw_str word = sw_str(sw_str_has(body, "编号") ? "编号" : "回“");
     size_t count = 0;
 
     for (size_t i = 0; i < body.n; i++) {

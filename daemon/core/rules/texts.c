@@ -78,8 +78,8 @@ size_t sw_sms_segments(size_t characters)
 static const struct {
     const char *name, *label, *sample, *longest;
 } fields[] = {
-    {"news", "消息种类", "橙色预警", "黄色预警，2人说扛不住"},
-    {"place", "地点", "大溪镇石桥村", "科克亚尔柯尔克孜族乡库木艾日克村十二组"},
+    {"news", "消息种类", "橙色预警", "橙色预警（新情况）"},
+    {"place", "地点", "石桥村", "科克亚尔柯尔克孜族乡库木艾日克村十二组"},
     {"name", "户主", "张大山", "阿卜杜热合曼·买买提(户号0043)"},
     {"cause", "原因", "看病花销大", "农产品卖不上价"},
     {"until", "时限", "5个工作日内", "10个工作日内"},

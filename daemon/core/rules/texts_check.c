@@ -149,8 +149,9 @@ void sw_message_texts_check(const struct sw_ruleset *rs, struct sw_diag *diag)
  * fixed in cases.yaml, so swapping them in a text would invert the answers. */
 static void check_essentials(struct sw_str now, struct sw_str draft, struct sw_diag *diag)
 {
-    static const char *const essential[] = {"1需帮",   "2已帮",   "3无风险", "4未遇",
-                                            "0不清楚", "没有回3", "加5",     "{{case}}"};
+    static const char *const essential[] = {
+        "需帮回“{{case}} 1”", "已帮2",   "无风险3", "未遇4", "不清楚0", "没有回3",
+        "{{case}} 5",         "{{case}}"};
 
     for (size_t i = 0; i < SW_COUNTOF(essential); i++) {
         if (sw_str_has(now, essential[i]) && !sw_str_has(draft, essential[i]))

@@ -12,8 +12,10 @@
 #define TEXT(which, words)                                                                         \
     SW_TEXT, SW_INTO(sw_ruleset, wording.text[TEXT_##which]), .usual = (words)
 
-#define ANSWERS "回编号加数字：" SW_FOUR_ANSWERS
-#define VOTES   "回编号加数字：" SW_THREE_VOTES
+/* The example says when it applies, so that it recommends no answer. It is the only place of a
+ * single family's number, because providers allow each field once. */
+#define ANSWERS "需帮回“{{case}} 1”，已帮2，无风险3，未遇4"
+#define VOTES   "需帮回“{{case}} 1”，无风险3，不清楚0"
 
 static const char *const confirmations[] = {[CONFIRMATIONS_ALL] = "all",
                                             [CONFIRMATIONS_ANSWERS] = "answers",
@@ -30,8 +32,7 @@ static const struct sw_key messages_file[] = {
     {"introduction", N_("goes ahead of the first SMS to a phone; left out, there is none"),
      TEXT(INTRODUCTION, "")},
     {"visit1", N_("asks for a visit to one family"),
-     TEXT(VISIT1, "{{news}}：{{place}}的{{name}}，{{cause}}，请{{until}}入户。"
-                  "编号{{case}}，" ANSWERS)},
+     TEXT(VISIT1, "{{news}}：{{place}}的{{name}}，{{cause}}，请{{until}}入户。" ANSWERS)},
     {"visit2", N_("asks for visits to two families"),
      TEXT(VISIT2, "{{news}}：{{place}}有2户请{{until}}入户：编号{{family1}}；"
                   "编号{{family2}}。" ANSWERS)},
@@ -42,39 +43,35 @@ static const struct sw_key messages_file[] = {
      TEXT(VISIT4, "{{news}}：{{place}}有4户请{{until}}入户：编号{{family1}}；编号{{family2}}；"
                   "编号{{family3}}；编号{{family4}}。" ANSWERS)},
     {"question1", N_("asks whether one family can cope"),
-     TEXT(QUESTION1,
-          "请您了解：{{place}}的{{name}}近来{{cause}}，家里扛得住吗？编号{{case}}，" VOTES)},
+     TEXT(QUESTION1, "请问{{place}}的{{name}}近来{{cause}}，家里扛得住吗？" VOTES)},
     {"question2", N_("asks whether two families can cope"),
-     TEXT(QUESTION2,
-          "请您了解：{{place}}的编号{{family1}}；编号{{family2}}，家里扛得住吗？" VOTES)},
+     TEXT(QUESTION2, "请问{{place}}的编号{{family1}}；编号{{family2}}，家里扛得住吗？" VOTES)},
     {"question3", N_("asks whether three families can cope"),
-     TEXT(QUESTION3, "请您了解：{{place}}的编号{{family1}}；编号{{family2}}；"
+     TEXT(QUESTION3, "请问{{place}}的编号{{family1}}；编号{{family2}}；"
                      "编号{{family3}}，家里扛得住吗？" VOTES)},
     {"information1", N_("news of one family that needs no answer"),
      TEXT(INFORMATION1, "防返贫通知，{{news}}：{{place}}的{{name}}（{{cause}}），{{what}}。"
-                        "编号{{case}}，无需回复")},
+                        "编号{{case}}")},
     {"information2", N_("news of two families that needs no answer"),
      TEXT(INFORMATION2,
-          "防返贫通知，{{news}}：{{place}}的编号{{family1}}；编号{{family2}}，{{what}}。"
-          "无需回复")},
+          "防返贫通知，{{news}}：{{place}}的编号{{family1}}；编号{{family2}}，{{what}}")},
     {"information3", N_("news of three families that needs no answer"),
      TEXT(INFORMATION3, "防返贫通知，{{news}}：{{place}}的编号{{family1}}；编号{{family2}}；"
-                        "编号{{family3}}，{{what}}。无需回复")},
+                        "编号{{family3}}，{{what}}")},
     {"village", N_("asks which families of a village are affected"),
      TEXT(VILLAGE,
           "{{news}}：{{place}}近来{{cause}}，请{{until}}了解：{{question}}请回户主姓名，没有回3。"
           "编号{{case}}")},
     {"step", N_("asks for the next step of a case, such as an approval"),
      TEXT(NEXT_STEP, "{{news}}：{{place}}的{{name}}，{{cause}}，现为{{state}}，请{{until}}办理。"
-                     "编号{{case}}，回复先写编号，{{choices}}")},
+                     "回复先写编号{{case}}，{{choices}}")},
     {"supervision", N_("reports overdue cases to a superior"),
-     TEXT(SUPERVISION,
-          "督办：{{count}}预警没有按时办，最急的是{{place}}的{{name}}，{{cause}}，{{left}}。"
-          "编号{{case}}，请督促{{who}}办理")},
+     TEXT(SUPERVISION, "督办：{{count}}预警超时，其中{{place}}的{{name}}，{{cause}}，{{left}}。"
+                       "编号{{case}}，请督促{{who}}办理")},
     {"receipt", N_("confirms an answer"),
-     TEXT(RECEIPT, "已记下您对{{which}}的答复：{{answer}}。{{next}}。答错可重答")},
+     TEXT(RECEIPT, "已记下：{{which}}，{{answer}}。{{next}}。答错可重答")},
     {"help", N_("confirms that a family needs help, and suggests a measure"),
-     TEXT(HELP, "已记下：{{which}}需帮扶，请{{until}}落实，落实了回编号加5加措施。"
+     TEXT(HELP, "已记下：{{which}}需帮扶，请{{until}}落实，落实了回“{{case}} 5”加措施。"
                 "可以办{{measure}}：{{how}}")},
     {"again", N_("says why an answer has not taken effect"),
      TEXT(AGAIN, "您对{{which}}的答复还没有生效：{{why}}。{{how}}")},

@@ -205,14 +205,15 @@ static const struct home *home_of(const struct simulation *l, int64_t number)
     return service_case(number, &m) ? county_home(l->county, sw_str(m.household)) : NULL;
 }
 
-/* Collects the case numbers in a text, and returns their count. A visit number begins with 0, and
- * belongs to no case. */
+/* Collects the case numbers in a text, and returns their count. A text about one family may have
+ * its number only in the example reply. A visit number begins with 0, and belongs to no case. */
 static uint32_t listed(const struct sw_message_row *m, int64_t number[LISTED_MAX])
 {
+    const char *before = has(m->body, "编号") ? "编号" : "回“";
     uint32_t n = 0;
 
-    for (const char *p = m->body.p; n < LISTED_MAX && (p = strstr(p, "编号")) != NULL;) {
-        p += strlen("编号");
+    for (const char *p = m->body.p; n < LISTED_MAX && (p = strstr(p, before)) != NULL;) {
+        p += strlen(before);
         if (*p >= '1' && *p <= '9')
             number[n++] = strtoll(p, NULL, 10);
     }

@@ -38,12 +38,14 @@ static bool may_mean(const struct sw_engine *e, const char *text, uint32_t h, co
     return false;
 }
 
-/* Returns how many case numbers, which have three digits here, occur in a text. */
+/* Returns how many case numbers, which have three digits here, occur in a text. The example reply
+ * of a list only repeats one. */
 static size_t count_case_numbers(const char *text)
 {
+    const char *example = strstr(text, "编号") == NULL ? NULL : strstr(text, "回“");
     size_t n = 0;
 
-    for (size_t digits; *text != '\0'; text += digits > 0 ? digits : 1) {
+    for (size_t digits; *text != '\0' && text != example; text += digits > 0 ? digits : 1) {
         digits = strspn(text, "0123456789");
         n += digits == 3;
     }

@@ -67,7 +67,7 @@ open_link() { nsenter -t "$init" -n curl -s "$link"; }
 like "$(open_link)" "启用守望" "the installation has printed the first administrator's link, which opens"
 follow install/sms
 printf '%s\n' "$output" >"$work/inbox"
-has_text 13800138001 "红色预警.*编号100"
+has_text 13800138001 "红色预警.*回“100 1”"
 passes $? "the phone rings" "$output"
 like "$output" 属实待帮扶 "its answer moves the case"
 like "$(open_link)" "本县已经启用" "the link does not open on a county with a register"
@@ -86,10 +86,10 @@ status_is .county.household_count 300
 passes $? "the county is there" "$output"
 collapse 1 610999100201-0001
 red_case_of() { inside 'shouwang case list --level red --format json' | jq -r ".items[] | select(.household.id == \"$1\") | .case" | grep -m1 .; }
-is_alerted() { has_text 1 "红色预警.*编号$(red_case_of "$1")，"; } # is_alerted HOUSEHOLD
+is_alerted() { has_text 1 "红色预警.*回“$(red_case_of "$1") 1”"; } # is_alerted HOUSEHOLD
 wait_for is_alerted 610999100201-0001
 number=$(red_case_of 610999100201-0001)
-phone=$("$kannel" inbox "$work" | sed -n "s/\t.*红色预警.*编号$number，.*//p" | head -1)
+phone=$("$kannel" inbox "$work" | sed -n "s/\t.*红色预警.*回“$number 1”.*//p" | head -1)
 answer "$phone" "$number 1" case_is "$number" 属实待帮扶 # the cadre may have several cases
 passes $? "somebody answers there, too" "$(inside "shouwang case show $number")"
 

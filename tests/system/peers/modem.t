@@ -39,7 +39,7 @@ pids="$pids $!"
 
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' | shouwang event publish -
 becomes 2 "the modem says that both left" db "select count(*) from message where status = 'buffered'"
-like "$(cat "$work/smsd.log")" "橙色预警：大溪镇石桥村的张三，医疗支出超线" "it read the Chinese"
+like "$(cat "$work/smsd.log")" "橙色预警：石桥村的张三，医疗支出超线" "it read the Chinese"
 write() { gammu -c "$work/rc" savesms TEXT -folder 1 -unread -sender "$1" -unicode -len 400 -text "$2" >/dev/null; }
 write +8613800138001 "1 需要帮扶"
 becomes visited "a reply moves the case" db "select state from cases where number = 100"

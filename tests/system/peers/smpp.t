@@ -28,7 +28,7 @@ done | shouwang event publish -
 
 alert() { items message list --to "1390000$1" | jq -r "select(.kind.name == \"alert\") | .$2"; }
 becomes delivered "delivered" alert 8001 status.name
-like "$(grep ^13900008001 "$work/smsc.log")" "橙色预警：大溪镇石桥村的张三(户号8001)" "in Chinese"
+like "$(grep ^13900008001 "$work/smsc.log")" "橙色预警：石桥村的张三(户号8001)" "in Chinese"
 becomes visited "and answered in Chinese" db "select state from cases where number = 100"
 becomes failed "not reached" alert 9999 status.name
 becomes failed "refused by the carrier" alert 1111 status.name

@@ -186,7 +186,9 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
     const struct sw_registry *r = &e->registry;
     const uint32_t phone = r->cadre[cadre].phone;
     const struct sw_workflow_measure *m =
-        wants_measure(e, c) && !has_denied_new_alert(e, c) ? advice(e, index) : NULL;
+        wants_measure(e, c) && c->asked != ON_NOT_TRUE && c->asked != ON_UNREACHED
+            ? advice(e, index)
+            : NULL;
     const struct sw_text_entry step = sw_request_entry(e, index, cadre, SW_STR("已记下"));
     struct sw_str next = SW_STR("有事会再通知您");
 
@@ -204,7 +206,7 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
         next = sw_owner_field(e, c, "接下来由", "办理");
     else if (m != NULL && c->kind != CASE_ROUTINE)
         return SW_FILL(e, TEXT_HELP, {"which", sw_which_cases(e, &index, 1)}, {"until", step.what},
-                       {"measure", m->label}, {"how", m->how});
+                       {"case", step.number}, {"measure", m->label}, {"how", m->how});
     else if (step.form == TEXT_VISIT1 || step.form == TEXT_VILLAGE)
         next = sw_arena_printf(&e->arena, "请%.*s%s再答复", SW_STR_ARG(step.what),
                                step.form == TEXT_VISIT1 ? "入户" : "了解");

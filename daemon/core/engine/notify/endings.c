@@ -1,4 +1,4 @@
-/* endings.c - notifies every receiver that was alerted about a case when the case ends.
+/* endings.c - notifies those who would otherwise still visit that a case has ended.
  *
  * An end notice asks for no action, so it waits for the next morning. All of a person's end notices
  * then go together. An end notice is sent at once only if it may save a visit: the case was
@@ -43,8 +43,6 @@ static bool was_alerted(const struct sw_engine *e, const struct sw_notice *n)
         return e->registry.team[n->to & ~TEAM_BIT].gateway != SW_NONE;
     roles = sw_case_roles(e, n->index, n->to);
     if (roles == SW_IS_INFORMANT && n->kind == NOTICE_QUESTION)
-        /* An informant whose last notice only asked for a vote was never alerted about the case,
-         * and so is not notified of its end. */
         return false;
     return roles != 0 || is_on_duty(e, n->to);
 }
@@ -61,6 +59,25 @@ void sw_ending_queue(struct sw_engine *e, struct sw_notice *n)
     n->by_time = e->ctx.by_time;
     n->waited = n->missed = false;
     sw_notices_relink(e, n->index);
+}
+
+/* Checks whether the receiver would still visit without news of the end. The person in charge
+ * would. Others would if they were sent to the family, have not denied the alert themselves, and no
+ * visit has found need since. A chat group is given no names, and its link shows the end, so it is
+ * notified only in place of a missing leader. */
+static bool would_visit(const struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_case *c = sw_case_at(e, n->index);
+
+    if ((n->to & TEAM_BIT) != 0)
+        return e->registry.team[n->to & ~TEAM_BIT].leader == SW_NONE;
+    if (sw_is_same_person(e, n->to, c->acting))
+        return true;
+    if (n->kind == NOTICE_ESCALATE && n->sent.at == 0 && n->sent.level == 0)
+        return false; /* a superior who has only had reports */
+    if (c->verdict == VERDICT_TRUE)
+        return n->answers && c->need_at < c->news_at;
+    return n->answers && !(c->verdict == VERDICT_FALSE && sw_is_same_person(e, n->to, c->proposer));
 }
 
 static bool reports_end(const struct sw_notice *n)
@@ -102,6 +119,8 @@ void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t)
          * sending, so the others would go out as alerts about a case that has ended. */
         if (is_closed && at[i].waits != WAIT_FINISHED && !at[i].waited && !reports_end(&at[i]))
             sw_notice_finish(e, &at[i], STEP_NOT_SENT, SW_STR("发送前个案已结束，不再发送"));
+        if (!would_visit(e, &at[i]))
+            continue;
         if ((to & TEAM_BIT) != 0
                 ? !reports_end(&at[i])
                 : !sw_is_same_person(e, to, t->to) && !will_be_notified(e, t->index, to))
@@ -159,9 +178,7 @@ static sw_time next_morning(const struct sw_engine *e)
 
 void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n)
 {
-    /* The highest level ignores quiet hours, but a message that a case has ended must always
-     * respect them. They are therefore looked up for a copy of the notice that has no case, and so
-     * no level. */
+    /* An ending respects quiet hours even at red, so look them up for a notice without a level. */
     const struct sw_notice plain = {.to = n->to, .index = SW_NONE, .place = n->place};
     const sw_time quiet = sw_quiet_until(e, &plain, e->now);
     const bool to_group = (n->to & TEAM_BIT) != 0;

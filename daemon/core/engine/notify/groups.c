@@ -1,4 +1,4 @@
-/* groups.c - sends several notices of one receiver together: alerts or corrections with the same
+/* groups.c - sends several notices of one receiver together: news with the same
  * cause and place, cases that a cadre takes over, reminders, and the digest of a busy day's
  * notices. A chat group gets one message, and a person as few texts as the templates allow.
  */
@@ -86,7 +86,8 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
         return false;
     if (sw_is_prompt(first->kind))
         return sw_is_bundled_reminder(e, n) && (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
-    return n->index != SW_NONE && n->kind == first->kind &&
+    /* A red alert at night takes no lesser news along. */
+    return n->index != SW_NONE && n->kind == first->kind && sw_quiet_until(e, n, e->now) == 0 &&
            (n->kind == NOTICE_HANDOVER || (n->place == first->place && n->rule == first->rule)) &&
            (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
 }
@@ -246,8 +247,8 @@ static void send_some(struct sw_engine *e, struct group *g, const struct sw_noti
 static bool may_be_many(const struct sw_engine *e, const struct sw_notice *n)
 {
     return n->kind == NOTICE_HANDOVER || sw_is_bundled_reminder(e, n) ||
-           ((sw_is_correction(n->kind) || (n->kind == NOTICE_ALERT && n->rule != SW_NONE)) &&
-            e->rules->sending.group_minutes > 0 && !sw_is_area(sw_case_at(e, n->index)->subject));
+           (sw_is_bundled_news(n->kind) && e->rules->sending.group_minutes > 0 &&
+            !sw_is_area(sw_case_at(e, n->index)->subject));
 }
 
 void sw_send_group(struct sw_engine *e, struct sw_notice *first)

@@ -162,6 +162,12 @@ static inline bool sw_is_news(uint8_t notice)
            notice == NOTICE_CORRECTED || notice == NOTICE_COPY || notice == NOTICE_HANDOVER;
 }
 
+/* Checks whether notices of this kind wait for similar ones, below red. A hand-over does not. */
+static inline bool sw_is_bundled_news(uint8_t notice)
+{
+    return (sw_is_news(notice) && notice != NOTICE_HANDOVER) || notice == NOTICE_WITHDRAWN;
+}
+
 /* ---- notices.c ---------------------------------------------------------------------------- */
 
 /* Returns the notice for the cadre or chat group `to` about the case, or NULL if there is none.
@@ -300,7 +306,7 @@ bool sw_notice_has_newer_case(const struct sw_engine *e, const struct sw_notice 
 
 /* ---- endings.c ---------------------------------------------------------------------------- */
 
-/* Queues a notice that the case has ended for every receiver that was alerted about it, except the
+/* Queues a notice that the case has ended for those who would otherwise still visit, except the
  * cadre `t->to`. */
 void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t);
 /* Changes `n` into a notice that its case has ended, provided that its receiver was alerted about
@@ -346,6 +352,9 @@ void sw_morning_send(struct sw_engine *e, uint32_t to);
 /* Checks whether a notice is a reminder or escalation to a township or county official about an
  * overdue case. Such notices go into one digest a day. */
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n);
+/* Checks whether a text has named the overdue case to this supervisor too recently to do so again.
+ */
+bool sw_was_reported_lately(const struct sw_engine *e, const struct sw_notice *n);
 /* Sends a supervisor the digest of overdue cases, unless today's has been sent already. */
 void sw_overdue_send(struct sw_engine *e, uint32_t cadre);
 /* Sends one text that counts the overdue cases of `d` and names the first. Finishes the notices

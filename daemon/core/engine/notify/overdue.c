@@ -1,12 +1,14 @@
 /* overdue.c - the daily digest of overdue cases for township and county supervisors.
  *
  * A supervisor looks after thousands of households, so reminders and escalations of overdue cases
- * wait for the digest hour, red ones too. A digest is sent on each day on which at least one of
- * them waits. It counts every case that was reported to this supervisor and is still overdue, and
- * names the most urgent one. A supervisor who handles a case is reminded of it by name, like any
- * other owner. */
+ * wait for the digest hour, red ones too. A digest counts every case that was reported to this
+ * supervisor and is still overdue, and names one that the last week's digests have not named. Red
+ * cases thus take turns, while their owners are reminded of each by name. So is a supervisor who
+ * handles a case. */
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
+
+enum { NAMED_AGAIN_DAYS = 7 };
 
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n)
 {
@@ -15,15 +17,37 @@ bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice 
            (sw_case_roles(e, n->index, n->to) & (SW_IS(ROLE_TOWNSHIP) | SW_IS(ROLE_COUNTY))) != 0;
 }
 
-/* Checks whether a notice belongs in a supervisor's daily digest of overdue cases. If so, sets *key
- * so that the notices sort by highest level first, and then by earliest deadline. */
+/* Returns the last day after the case's deadline on which a text named it to the supervisor's
+ * present phone, or 0. */
+static sw_day last_named(const struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_sent *s = sw_sent_at(e, n->sent.message, 0);
+
+    return s != NULL && s->phone == e->registry.cadre[n->to].phone &&
+                   s->day > sw_local_day(e, sw_case_at(e, n->index)->due)
+               ? s->day
+               : 0;
+}
+
+bool sw_was_reported_lately(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return sw_local_day(e, sw_digest_at(e)) - last_named(e, n) < NAMED_AGAIN_DAYS &&
+           sw_phone_failures(e, n->to) == 0;
+}
+
+/* Selects the notices of a supervisor's digest. Those that wait come first: by level, then by the
+ * day on which they were last named, and then by deadline. */
 static bool select_overdue(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
 {
+    const struct sw_case *c;
+
     (void)ctx;
     if (n->waits != WAIT_OVERDUE && !sw_is_for_overdue_digest(e, n))
         return false;
-    *key = (int64_t)(LEVELS_MAX - sw_case_level(sw_case_at(e, n->index))) << 56 |
-           sw_case_at(e, n->index)->due;
+    c = sw_case_at(e, n->index);
+    *key = (int64_t)(n->waits != WAIT_OVERDUE) << 62 |
+           (int64_t)(LEVELS_MAX - sw_case_level(c)) << 56 | (int64_t)last_named(e, n) << 32 |
+           c->due / (60 * SW_SECOND);
     return true;
 }
 
@@ -74,14 +98,15 @@ void sw_supervision_send(struct sw_engine *e, const struct sw_notice_bundle *d, 
                            : sw_supervision_text(e, &entry, levels_text(e, d)));
     for (size_t i = 0; i < d->n; i++) {
         struct sw_notice *n = sw_bundled_notice(e, d, i);
-        const uint8_t knew = n->sent.knows;
+        const struct sw_notice_history before = n->sent;
 
         if (n->waits != WAIT_FINISHED)
             sw_notice_finish(e, n, STEP_SENT, SW_STR(""));
         /* The supervisor counts as informed only of the case that the text names. The others will
          * need no correction or withdrawal. */
         sw_notice_mark_dirty(e, n);
-        n->sent.knows = i == 0 ? KNOWS_ALERT : knew;
+        if (i > 0)
+            n->sent = before;
     }
 }
 

@@ -5,7 +5,7 @@
  * evaluated. A wrong parameter then shows in the number of alerts, before any message has been
  * sent. Corrections wait likewise, so that those of one retracted file share their texts.
  *
- * The checks are, in order: the storm guard, quiet hours, a similar alert sent a moment ago, and
+ * The checks are, in order: the storm guard, quiet hours, similar news sent a moment ago, and
  * the number of texts that the receiver has had today. One input handles a limited number of
  * notices, the most urgent first. Ticks follow at once for the rest. */
 #include "core/engine/evaluate/emergencies.h"
@@ -23,47 +23,33 @@ bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n)
 
 /* ---- scheduling one notice ---------------------------------------------------------------- */
 
-/* Returns when the recipient of `n` was last sent an alert for the same rule and area as `n`,
- * ignoring withdrawn alerts. Returns 0 if there was none. */
-static sw_time sent_lately(struct sw_engine *e, const struct sw_notice *n)
-{
-    const struct sw_notice *at = e->notify->notices.at;
-    sw_time sent = 0;
-
-    for (uint32_t i = sw_notices_to(e, n->to); i != SW_NONE; i = at[i].next_to) {
-        if (at[i].sent.knows != KNOWS_NOTHING && at[i].place == n->place &&
-            at[i].sent.rule == n->rule && at[i].sent.at > sent)
-            sent = at[i].sent.at;
-    }
-    return sent;
-}
-
-/* Returns when the recipient's last finished correction for the same rule and area as `n` arose, or
- * 0 if there was none. */
-static sw_time corrected_lately(struct sw_engine *e, const struct sw_notice *n)
+/* Returns when the recipient of `n` last had news of the same kind, rule and area, or 0 if there
+ * was none. An alert that was dropped or withdrawn does not count. */
+static sw_time last_similar(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_notice *at = e->notify->notices.at;
     sw_time last = 0;
 
     for (uint32_t i = sw_notices_to(e, n->to); i != SW_NONE; i = at[i].next_to) {
-        if (sw_is_correction(at[i].kind) && at[i].waits == WAIT_FINISHED &&
-            at[i].place == n->place && at[i].rule == n->rule && at[i].since > last)
-            last = at[i].since;
+        const sw_time when = at[i].sent.at > at[i].since ? at[i].sent.at : at[i].since;
+
+        if (at[i].kind == n->kind && at[i].waits == WAIT_FINISHED && at[i].place == n->place &&
+            at[i].rule == n->rule && when > last &&
+            (at[i].sent.knows != KNOWS_NOTHING || sw_is_correction(n->kind)))
+            last = when;
     }
     return last;
 }
 
-/* Returns the time until which an alert or correction waits to be grouped with similar ones. It
- * lies in the past if the notice need not wait. */
+/* Returns the time until which news waits to be grouped with similar news. It lies in the past if
+ * the notice need not wait. */
 static sw_time gathers_until(struct sw_engine *e, const struct sw_notice *n)
 {
     sw_time until;
 
-    if (sw_is_correction(n->kind))
-        return sw_bundling_end(e, n, corrected_lately(e, n));
-    if (n->kind != NOTICE_ALERT || n->rule == SW_NONE)
+    if (!sw_is_bundled_news(n->kind))
         return 0;
-    until = sw_bundling_end(e, n, sent_lately(e, n));
+    until = sw_bundling_end(e, n, last_similar(e, n));
     return until <= e->now && e->rules->sending.group_first_waits ? sw_bundling_end(e, n, n->since)
                                                                   : until;
 }
@@ -124,7 +110,9 @@ static void schedule(struct sw_engine *e, struct sw_notice *n)
         sw_morning_wait(e, n);
         return;
     }
-    if (sw_is_for_overdue_digest(e, n))
+    if (sw_is_for_overdue_digest(e, n) && sw_was_reported_lately(e, n))
+        sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR("一周内已经点名报过，不再重复"));
+    else if (sw_is_for_overdue_digest(e, n))
         delay(e, n, WAIT_OVERDUE, sw_daily_text_at(e, n), "督办每天汇总一次");
     else if ((!urgent || sw_can_wait_for_morning(e, n)) &&
              (until = sw_quiet_until(e, n, e->now)) != 0)

@@ -27,6 +27,7 @@ struct job {
     enum job_kind kind;
     int64_t order; /* the result of visit_order() */
     uint32_t subject, cadre;
+    enum sw_purpose purpose;
 };
 
 struct jobs {
@@ -55,7 +56,7 @@ bool sw_case_runs_on(const struct sw_engine *e, const struct sw_case *c)
 
 /* ---- visits ------------------------------------------------------------------------------- */
 
-/* Returns the label of an open task, or an empty string if there is none. An unknown income does
+/* Returns the words for an open task, or an empty string if there is none. An unknown income does
  * not count, because the income list asks for it in turn. */
 static struct sw_str task_of(const struct sw_engine *e, uint32_t household)
 {
@@ -66,7 +67,7 @@ static struct sw_str task_of(const struct sw_engine *e, uint32_t household)
         const struct sw_rule *rule = &e->rules->rule[hits[i].rule];
 
         if (hits[i].task == TASK_OPEN && !sw_str_is(rule->name, SW_INCOME_UNKNOWN_RULE))
-            return rule->label;
+            return rule->sms.n > 0 ? rule->sms : rule->label;
     }
     return sw_str(e->registry.household[household].needs_head ? "要明确户主" : "");
 }
@@ -122,7 +123,8 @@ static void find_visits(struct part *p, uint32_t area)
     p->n_households += p->ranking.all.n;
     for (uint32_t i = 0; i < p->ranking.all.n; i++) {
         const struct sw_ranked *x = &p->ranking.all.at[i];
-        const struct job job = {visit_kind(p->e, x), visit_order(p->e, x), x->household, SW_NONE};
+        const struct job job = {visit_kind(p->e, x), visit_order(p->e, x), x->household, SW_NONE,
+                                x->purpose};
 
         if (job.kind != JOB_NONE)
             assign(p, job);
@@ -191,21 +193,23 @@ static void keep_named(const struct sw_engine *e, struct jobs *jobs)
     jobs->all.n = kept;
 }
 
-/* Sends the texts that name the families, each under its visit number. */
+/* Sends the texts that name the families, each with its visit number and the reason. */
 static void send_text(struct sw_engine *e, uint32_t cadre, const struct jobs *jobs)
 {
-    const struct sw_str news = sw_arena_printf(&e->arena, "本周走访共%u户", jobs->all.n);
+    static const char *const reasons[] = {[PURPOSE_FELL] = "收入下降",
+                                          [PURPOSE_CLAIM] = "政策未落实",
+                                          [PURPOSE_MISSING] = "情况不详",
+                                          [PURPOSE_LOW] = "收入偏低"};
     size_t n = jobs->all.n;
     struct sw_text_entry *entries = SW_ARENA_ARRAY(&e->arena, struct sw_text_entry, n);
 
     for (size_t i = 0; i < n; i++) {
         const struct job *j = &jobs->all.at[i];
-        const bool is_task = j->kind == JOB_TASK;
+        const struct sw_str why =
+            j->kind == JOB_TASK ? task_of(e, j->subject) : sw_str(reasons[j->purpose]);
 
-        entries[i] = sw_visit_entry(e, j->subject, news, sw_str(is_task ? "核实" : "走访"),
-                                    SW_STR("本周内"));
+        entries[i] = sw_visit_entry(e, j->subject, SW_STR("本周走访"), why, SW_STR("本周内"));
         entries[i].form = TEXT_VISIT1;
-        entries[i].cause = is_task ? task_of(e, j->subject) : SW_STR("了解收入");
     }
     while (n > 0) {
         sw_send_entries(e, cadre, "weekly", &entries, &n);

@@ -36,6 +36,7 @@ void sw_witness_queue(struct sw_engine *e, const struct sw_notice_request *t)
         sw_case_entry(e, t->index, sw_arena_printf(&e->arena, "经%.*s改动", SW_STR_ARG(who)),
                       SW_STR("不再由您负责，如有不对请联系县专班"));
 
+    entry.has_township = sw_is_above_village(sw_case_roles(e, t->index, t->to));
     if (t->event != CASE_EVENTS) {
         sw_notice_allow_answer(e, t->to, t->index);
         entry.form = TEXT_VISIT1;

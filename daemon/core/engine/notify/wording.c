@@ -123,14 +123,18 @@ static struct sw_str due_words(struct sw_engine *e, const struct sw_case *c)
     return sw_until_words(e, sw_clock_is_late(c) ? 0 : sw_case_due_if_running(e, c));
 }
 
-/* Returns township, village and `group`. The township is the first to be left out if that is too
- * long. */
-static struct sw_str place_field(struct sw_engine *e, uint32_t subject, struct sw_str group)
+/* Returns the village and `group`, after the township if the reader needs it and it fits. */
+static struct sw_str place_field(struct sw_engine *e, const struct sw_text_entry *entry,
+                                 struct sw_str group)
 {
+    const uint32_t subject = entry->subject;
+
     if (sw_place_of(e, subject) == SW_NONE)
         return SW_STR("本县");
     return or_shorter(
-        e, PHRASE("%.*s%.*s", SW_STR_ARG(sw_place_name(e, subject, true)), SW_STR_ARG(group)),
+        e,
+        PHRASE("%.*s%.*s", SW_STR_ARG(sw_place_name(e, subject, entry->has_township)),
+               SW_STR_ARG(group)),
         PHRASE("%.*s%.*s", SW_STR_ARG(sw_place_name(e, subject, false)), SW_STR_ARG(group)));
 }
 
@@ -314,9 +318,13 @@ static struct sw_text_entry request(struct sw_engine *e, uint32_t index, uint32_
 struct sw_text_entry sw_request_entry(struct sw_engine *e, uint32_t index, uint32_t cadre,
                                       struct sw_str news)
 {
-    if (sw_vote_of_phone(e, index, e->registry.cadre[cadre].phone) != NULL)
-        return sw_question_entry(e, index, cadre);
-    return request(e, index, cadre, news, sw_case_has_new_alert(e, sw_case_at(e, index)));
+    struct sw_text_entry entry =
+        sw_vote_of_phone(e, index, e->registry.cadre[cadre].phone) != NULL
+            ? sw_question_entry(e, index, cadre)
+            : request(e, index, cadre, news, sw_case_has_new_alert(e, sw_case_at(e, index)));
+
+    entry.has_township = sw_is_above_village(sw_case_roles(e, index, cadre));
+    return entry;
 }
 
 /* ---- notices ------------------------------------------------------------------------------ */
@@ -348,15 +356,29 @@ static const char *correction_words(const struct sw_case *c)
     return c->level == 0 ? "记录已撤销" : "记录有更正";
 }
 
+/* Returns how a reminder or escalation begins: `start`, the time left, and any correction of the
+ * alert. A reminder leaves out the days that are left, since it gives the date. */
+static struct sw_str prompt_news(struct sw_engine *e, const struct sw_notice *n, const char *start)
+{
+    const struct sw_case *c = sw_case_at(e, n->index);
+    struct sw_str news = sw_str(start);
+
+    if (n->kind == NOTICE_ESCALATE || c->due <= e->now ||
+        sw_clock_time_left(e, c).unit == LEFT_HOURS ||
+        sw_clock_time_left(e, c).unit == LEFT_WORKING_HOURS)
+        news = PHRASE("%s，%.*s", start, SW_STR_ARG(sw_clock_left(e, n->index)));
+    if (c->correction == CORRECTION_NONE || !sw_case_is_unanswered(e, c))
+        return news;
+    return or_shorter(e, PHRASE("%s，%s", news.p, correction_words(c)),
+                      PHRASE("%s，%s", start, correction_words(c)));
+}
+
 /* Returns the words with which the notice's text begins. */
 static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
     const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
     const char *level = PHRASE("%.*s", SW_STR_ARG(sw_shown_level_label(e, level_of(c, n)))).p;
-    const int needy = c->verdict_by == SW_NONE ? (int)sw_vote_count(c, VOTE_NEEDY) : 0;
-    const char *left =
-        sw_is_prompt(n->kind) ? PHRASE("%.*s", SW_STR_ARG(sw_clock_left(e, n->index))).p : "";
 
     if (c->correction != CORRECTION_NONE && sw_announces_serious_visit(e, n))
         return PHRASE("%.*s预警，%s", SW_STR_ARG(sw_shown_level_label(e, sw_owed_visit_level(c))),
@@ -369,8 +391,8 @@ static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
             return PHRASE("%s，请核实", correction_words(c));
         return c->level == n->sent.level ? PHRASE("%s预警，%s", level, correction_words(c))
                                          : PHRASE("更正为%s", level);
-    case NOTICE_REMIND: return PHRASE("催办（%s），%s", level, left);
-    case NOTICE_ESCALATE: return PHRASE("%s，%s", level, left);
+    case NOTICE_REMIND: return prompt_news(e, n, PHRASE("%s催办", level).p);
+    case NOTICE_ESCALATE: return prompt_news(e, n, level);
     case NOTICE_COPY: return PHRASE("抄送（%s）", level);
     case NOTICE_HANDOVER: return PHRASE("转您负责（%s）", level);
     case NOTICE_ASK:
@@ -378,9 +400,7 @@ static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
                        st->procedure != PROCEDURE_NONE
                    ? SW_STR("待办")
                    : PHRASE("%.*s答需帮扶", SW_STR_ARG(sw_receiver_name(e, c->verdict_by)));
-    default:
-        return needy > 0 && !sw_is_area(c->subject) ? PHRASE("%s预警，%d人说扛不住", level, needy)
-                                                    : PHRASE("%s预警", level);
+    default: return PHRASE("%s预警", level);
     }
 }
 
@@ -395,7 +415,7 @@ static struct sw_text_entry ending_entry(struct sw_engine *e, const struct sw_no
     set_cause(e, &entry, n->sent.rule);
     if (n->kind == NOTICE_ENDED) {
         entry.news = SW_STR("预警了结");
-        entry.what = SW_STR("有异议请找乡镇");
+        entry.what = SW_STR("不必再入户，有异议请找乡镇");
         entry.cause = entry.brief =
             c->outcome == 0 ? l->state[c->state].label : l->outcome[c->outcome].label;
     } else if (n->kind == NOTICE_WITHDRAWN && c->cleared != SW_DAY_NEVER) {
@@ -404,7 +424,9 @@ static struct sw_text_entry ending_entry(struct sw_engine *e, const struct sw_no
         entry.what = SW_STR("困难已过去，不用再管");
     } else if (n->kind == NOTICE_WITHDRAWN && sw_case_is_serious(e, c)) {
         entry.news = SW_STR("县里撤销预警");
-        entry.what = SW_STR("不必入户，确有困难请报乡镇");
+        entry.what = SW_STR("不必入户，确有困难的回编号加1");
+    } else if (sw_case_is_withdrawn(c) && n->sent.knows == KNOWS_ALERT) {
+        entry.what = SW_STR("原因不成立，不必入户，确有困难回编号加1");
     }
     return entry;
 }
@@ -444,6 +466,7 @@ struct sw_text_entry sw_notice_entry(struct sw_engine *e, const struct sw_notice
     /* After such a correction, help or an exit goes on, but no alert is left to name. */
     const bool leaves_no_alert =
         n->kind == NOTICE_CORRECTED && c->level == 0 && !sw_case_is_unanswered(e, c);
+    const uint8_t roles = sw_case_roles(e, n->index, n->to);
     struct sw_text_entry entry;
 
     if (n->kind == NOTICE_QUESTION)
@@ -454,9 +477,9 @@ struct sw_text_entry sw_notice_entry(struct sw_engine *e, const struct sw_notice
         entry = ending_entry(e, n);
     else
         entry = news_entry(e, n);
-    if (entry.form == TEXT_INFORMATION1 && n->kind != NOTICE_ENDED &&
-        sw_case_roles(e, n->index, n->to) == SW_IS_INFORMANT)
+    if (entry.form == TEXT_INFORMATION1 && n->kind != NOTICE_ENDED && roles == SW_IS_INFORMANT)
         hide_cause(&entry);
+    entry.has_township = sw_is_above_village(roles);
     entry.notice = (uint32_t)(n - e->notify->notices.at);
     return entry;
 }
@@ -472,7 +495,7 @@ static struct sw_str fill_entry(struct sw_engine *e, enum sw_template which,
         {"news", entry->news},
         {"left", entry->news},
         {"count", count},
-        {"place", place_field(e, entry->subject, sw_group_pseudonym(e, entry->subject))},
+        {"place", place_field(e, entry, sw_group_pseudonym(e, entry->subject))},
         {"name", name_field(e, entry->subject)},
         {"cause", entry->cause},
         {"until", entry->what},
@@ -533,9 +556,10 @@ struct sw_str sw_list_text(struct sw_engine *e, struct sw_text_entry *entries, s
 {
     static const char *const names[LIST_MAX] = {"family1", "family2", "family3", "family4"};
     const struct sw_text_entry first = entries[0];
-    enum { SHARED = 4 };
+    enum { SHARED = 5 };
     struct sw_pair pairs[SHARED + LIST_MAX] = {{"news", first.news},
-                                               {"place", place_field(e, first.subject, SW_STR(""))},
+                                               {"place", place_field(e, &first, SW_STR(""))},
+                                               {"case", first.number},
                                                {"until", first.what},
                                                {"what", first.what}};
     size_t count = 0;

@@ -45,8 +45,9 @@ struct sw_text_entry {
     /* the deadline in words, or what a text that needs no answer has to say */
     struct sw_str what;
     struct sw_str
-        choices;   /* the possible answers to TEXT_NEXT_STEP, or the question of TEXT_VILLAGE */
-    bool is_alone; /* it shares no text with other entries */
+        choices;       /* the possible answers to TEXT_NEXT_STEP, or the question of TEXT_VILLAGE */
+    bool has_township; /* the reader works above the village, which may have a namesake */
+    bool is_alone;     /* it shares no text with other entries */
 };
 
 /* Returns an entry that gives the case's number and cause, and asks for no answer. */

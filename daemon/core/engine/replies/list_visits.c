@@ -4,6 +4,7 @@
  * to the case, as it does for every visit. If any visit of a reply is unclear, nothing in the
  * reply is applied. */
 #include "base/utf8.h"
+#include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/evaluate/own_events.h"
 #include "core/engine/replies/findings.h"
 #include "core/engine/replies/replies_internal.h"
@@ -251,7 +252,20 @@ static bool record_visit(const struct sw_visit_reply *r, uint32_t household,
     return is_needy && sw_finding_apply(e, &finding);
 }
 
-/* Returns an entry of the confirmation. It points to a case that the finding has not settled. */
+/* Checks whether the family has a case for which the visitor may take this finding to be the
+ * answer. Any other visit is routine, and gets no receipt. */
+static bool leaves_case_open(const struct sw_engine *e, const struct sw_numbered_visit *v)
+{
+    const uint32_t open = sw_open_case(e, v->household);
+    const struct sw_case *c = open == SW_NONE ? NULL : sw_case_at(e, open);
+
+    if (c == NULL)
+        return false;
+    return sw_awaits_alert_visit(e, v->household) || v->finding == ON_HELPED ||
+           (v->finding == ON_NOT_TRUE && !sw_case_is_helping(e, c) && c->verdict == VERDICT_TRUE);
+}
+
+/* Returns an entry of the receipt, which points to the case that the finding has not settled. */
 static struct sw_text_entry finding_entry(struct sw_engine *e, const struct sw_numbered_visit *v)
 {
     static const char *const labels[] = {[ON_ACKNOWLEDGED] = "待走访",
@@ -260,11 +274,9 @@ static struct sw_text_entry finding_entry(struct sw_engine *e, const struct sw_n
                                          [ON_NOT_TRUE] = "无风险",
                                          [ON_UNREACHED] = "未遇"};
     const uint32_t open = sw_open_case(e, v->household);
-    struct sw_str what = sw_str(v->finding == ON_UNREACHED ? "请改天再去" : "答错的才要重答");
+    const struct sw_str what =
+        sw_arena_printf(&e->arena, "编号%u还在办，要另外答复", sw_case_number(e, open));
 
-    if (open != SW_NONE && (v->finding == ON_NOT_TRUE || v->finding == ON_HELPED ||
-                            sw_awaits_alert_visit(e, v->household)))
-        what = sw_arena_printf(&e->arena, "编号%u还在办，要另外答复", sw_case_number(e, open));
     return sw_visit_entry(e, v->household, SW_STR("已记下"), sw_str(labels[v->finding]), what);
 }
 
@@ -278,7 +290,9 @@ void sw_visit_reply_apply(const struct sw_visit_reply *r)
     for (const struct sw_numbered_visit *v = r->visit; v < r->visit + r->n_visits; v++) {
         const bool is_needy = v->finding == ON_NEEDS_HELP || v->finding == ON_HELPED;
 
-        if (!(is_needy || v->finding == ON_NOT_TRUE) || !record_visit(r, v->household, v->finding))
+        if ((is_needy || v->finding == ON_NOT_TRUE) && record_visit(r, v->household, v->finding))
+            continue;
+        if (leaves_case_open(e, v))
             entries[count++] = finding_entry(e, v);
     }
     if (e->rules->sending.confirmations == CONFIRMATIONS_NONE)

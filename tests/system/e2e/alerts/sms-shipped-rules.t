@@ -45,13 +45,13 @@ ok $? "Kannel and the daemon run with a small county"
 wait_for shouwang case show 101 >/dev/null
 
 bill 1 50000
-all_get 102 红色预警：大溪镇石桥村的张三，看病花销大
+all_get 102 红色预警：石桥村的张三，看病花销大
 ok $? "a bill far above the family's means is red, and reaches cadre, leader and group at once"
 job_lost 5
-all_get 103 橙色预警：大溪镇石桥村的周七，没了工作
+all_get 103 橙色预警：石桥村的周七，没了工作
 ok $? "so does a monitored family's lost job, which is orange"
 publish h7 disaster.loss household/H7 '{"kind":"hail","loss":30000}'
-all_get 104 橙色预警：大溪镇石桥村的郑九，受灾损失大
+all_get 104 橙色预警：石桥村的郑九，受灾损失大
 ok $? "and a heavy loss to hail"
 publish hail disaster.hail area/610999101201 '{"severity":4}'
 wait_for has_text $leader 石桥村近来遭了灾，请5个工作日内了解 && wait_for group_has 105 && wait_for has_text $informant 哪些户
@@ -63,7 +63,7 @@ bill 4 5200
 job_lost 6
 bill 8 3000
 clock_at "2026-12-21 10:10"
-all_get 106 "橙色预警：大溪镇石桥村有2户请5个工作日内入户：编号106 李四（看病花销大）；编号107 王五（看病花销大）"
+all_get 106 "橙色预警：石桥村有2户请5个工作日内入户：编号106 李四（看病花销大）；编号107 王五（看病花销大）"
 ok $? "bills that leave two more families below the line share one text within the hour"
 
 clock_at "2026-12-22 08:01"

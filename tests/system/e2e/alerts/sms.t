@@ -20,12 +20,12 @@ case_is() { [ "$(shouwang case show "$1" --format json | jq -r .state.name)" = "
 
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' |
     shouwang event publish -
-wait_for has_text 13800138001 编号100
+wait_for has_text 13800138001 "回“100 1”"
 ok $? "the cadre's phone gets the alert"
 is "$(inbox 13800138001 | head -1)" \
-    "【平川县农业农村局】橙色预警：大溪镇石桥村的张三，医疗支出超线，请5个工作日内入户。编号100，回编号加数字：1需帮 2已帮 3无风险 4未遇" \
+    "【平川县农业农村局】橙色预警：石桥村的张三，医疗支出超线，请5个工作日内入户。需帮回“100 1”，已帮2，无风险3，未遇4" \
     "in Chinese, to the letter"
-wait_for has_text 13800138002 编号100
+wait_for has_text 13800138002 "回“100 1”"
 ok $? "the team's leader too"
 delivered() { [ "$(db "select count(*) from message where status='delivered'")" -eq 2 ]; }
 wait_for delivered

@@ -48,7 +48,7 @@ answer_by_sms() { # answer_by_sms PROFILE
     shouwang gateway setup >"$work/setup"
     while read -r phone number; do
         curl -fsG "$base/reply?vendor=$1&from=$phone" --data-urlencode "text=$number ${answers[n++ % 5]}" >/dev/null
-    done < <(jq -r 'select(.template == "T_visit1") | .to + " " + (.text | capture("编号(?<n>\\d+)").n)' "$work/sent.jsonl" | tail -20)
+    done < <(jq -r 'select(.template == "T_visit1") | .to + " " + (.text | capture("回“(?<n>\\d+)").n)' "$work/sent.jsonl" | tail -20)
     wait_for grep -q T_receipt "$work/sent.jsonl"
 }
 unsent() { db "select count(*) from message where gateway = 'sms' and state != 2"; }

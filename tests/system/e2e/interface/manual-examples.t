@@ -59,11 +59,9 @@ start_daemon
 at "23 08:01"
 wait_for are_sent question 1
 says 13800138003 "100 3,101 3"
-wait_for are_sent confirmation 1
 at "24 08:01"
 wait_for are_sent question 2
 says 13800138002 "100 3,101 3"
-wait_for are_sent confirmation 2
 wait_for are_asking 0
 
 # ---- the handbook's commands ---------------------------------------------------------------------

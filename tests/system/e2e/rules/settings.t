@@ -46,7 +46,7 @@ visit1|$alert补助5000元|amount|an amount
 visit1|${alert}11010519491231002X|identity number|an identity number
 visit1|$alert$(printf '请务必抓紧%.0s' {1..20})|shorten it|a text of more than three segments
 question1|${question}是不是生病了|illness|illness in a question to an informant
-question1|${question/1需帮 3无风险/3需帮 1无风险}|keep "1需帮"|swapped reply digits
+question1|${question/无风险3，不清楚0/无风险0，不清楚3}|keep "无风险3"|swapped reply digits
 receipt|$(wording receipt)，{{cause}}|needs these fields|the cause in another text that informants get
 again|$(wording again)。残疾回5|illness|illness in another text that informants get
 team|$(wording team){{name}}|only these fields|a name in a group message
