@@ -197,7 +197,7 @@ static void note_loss(struct sw_engine *e, struct sw_notice *n)
     }
 }
 
-/* Gives a lost text its repeats anew. */
+/* Gives a lost text all its repeats again. */
 static void renew_attempts(struct sw_engine *e, struct sw_notice *n)
 {
     if (n->index == SW_NONE || n->sent.losses == 0)
