@@ -76,5 +76,13 @@ start_daemon
 } | shouwang event publish -
 like "$(shouwang case show "$(case_of H100423)")" "医疗" "the case stays open"
 like "$(shouwang report month "$month")" "新增预警3户" "and still counts"
+
+# ---- a wrong record is not "no risk" -------------------------------------------------------------
+third=$(case_of H100423)
+for officer in C2 C3; do shouwang case act "$third" not_true --reason 信息有误 --by $officer >/dev/null 2>&1; done
+is "$(shouwang case show "$third" --format json | jq -r .outcome.label)" 信息有误 "the case has that outcome"
+like "$(shouwang case show "$third" --format json | jq -c .timeline)" 经核查信息有误 "and so has its timeline"
+shouwang report month "$month" --format csv | tr -d '\r' >"$work/report.csv"
+is "$(line 本月和累计 本月 | cut -d, -f5,7)" 1,1 "the report counts each of the two in its own column"
 stop_daemon
 done_testing
