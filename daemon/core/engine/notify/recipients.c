@@ -324,23 +324,12 @@ void sw_notify_owed(struct sw_engine *e, uint32_t index, enum sw_notice_kind kin
         queue(&t, cadre);
 }
 
-static void notify_one(struct fanout *t)
-{
-    notify_cadre(t, t->is.to);
-}
-
 static void notify_unaware(struct fanout *t)
 {
     const struct sw_notice *n = sw_notice_of(t->e, t->is.to, t->is.index);
 
     if (n == NULL || n->waits == WAIT_FINISHED || !sw_is_alert(n->kind))
-        notify_one(t);
-}
-
-static void notify_owner_role(struct fanout *t)
-{
-    notify_cadre(t, t->is.to);
-    notify_role(t, sw_case_at(t->e, t->is.index)->role);
+        notify_cadre(t, t->is.to);
 }
 
 static void notify_area(struct fanout *t)
@@ -386,21 +375,6 @@ static void notify_again(struct fanout *t)
     }
 }
 
-static void notify_alerted(struct fanout *t)
-{
-    sw_endings_queue(t->e, &t->is);
-}
-
-static void notify_witness(struct fanout *t)
-{
-    sw_witness_queue(t->e, &t->is);
-}
-
-static void relink_only(struct fanout *t)
-{
-    sw_notices_relink(t->e, t->is.index);
-}
-
 /* Checks whether entry `i` in the queue of notification requests asks an informant about the same
  * case as the entry before it. Asking several informants about one household counts as one
  * alert. */
@@ -412,22 +386,32 @@ static bool asks_again(const struct sw_engine *e, uint32_t i)
            t[-1].index == t->index;
 }
 
+static void notify_audience(struct fanout *t)
+{
+    switch ((enum sw_audience)t->is.whom) {
+    case NOTIFY_ALL: notify_route(t); break;
+    case NOTIFY_CADRE: notify_cadre(t, t->is.to); break;
+    case NOTIFY_UNAWARE: notify_unaware(t); break;
+    case NOTIFY_ROLE:
+        notify_cadre(t, t->is.to);
+        notify_role(t, sw_case_at(t->e, t->is.index)->role);
+        break;
+    case NOTIFY_AREA: notify_area(t); break;
+    case NOTIFY_PREVIOUS: notify_again(t); break;
+    case NOTIFY_NONE: sw_notices_relink(t->e, t->is.index); break;
+    case NOTIFY_ALERTED: sw_endings_queue(t->e, &t->is); break;
+    case NOTIFY_WITNESS: sw_witness_queue(t->e, &t->is); break;
+    }
+}
+
 static void take_requests(struct sw_engine *e, bool counts)
 {
-    static void (*const handlers[])(struct fanout * t) = {
-        [NOTIFY_ALL] = notify_route,       [NOTIFY_CADRE] = notify_one,
-        [NOTIFY_ROLE] = notify_owner_role, [NOTIFY_AREA] = notify_area,
-        [NOTIFY_PREVIOUS] = notify_again,  [NOTIFY_NONE] = relink_only,
-        [NOTIFY_ALERTED] = notify_alerted, [NOTIFY_WITNESS] = notify_witness,
-        [NOTIFY_UNAWARE] = notify_unaware,
-    };
-
     for (uint32_t i = 0; sw_notice_request_at(e, i) != NULL; i++) {
         struct fanout t = {.e = e, .is = *sw_notice_request_at(e, i)};
 
         if (counts && sw_is_alert(t.is.kind) && t.is.kind != NOTICE_ADVISORY && !asks_again(e, i))
             sw_alerts_count(e, &t.is);
-        handlers[t.is.whom](&t);
+        notify_audience(&t);
     }
     sw_notice_requests_clear(e);
 }
