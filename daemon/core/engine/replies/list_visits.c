@@ -172,13 +172,6 @@ bool sw_visit_reply_read(struct sw_visit_reply *r, struct sw_str text)
 
 /* ---- responding --------------------------------------------------------------------------- */
 
-/* Sends a text after which a bare digit answers no case, since it may be about the visit. */
-static void respond(const struct sw_visit_reply *r, const char *kind, struct sw_str text)
-{
-    sw_send_to_phone(r->e, sw_registry_text(&r->e->registry, r->phone), SW_NONE, kind, text);
-    sw_message_require_number(r->e);
-}
-
 /* Lists the reply for a person to read. */
 static void list_reply(const struct sw_visit_reply *r, uint32_t household,
                        enum sw_unhandled_reason why)
@@ -297,6 +290,9 @@ void sw_visit_reply_apply(const struct sw_visit_reply *r)
     }
     if (e->rules->sending.confirmations == CONFIRMATIONS_NONE)
         return;
-    for (size_t i = 0; i < count; i += listed)
-        respond(r, "confirmation", sw_list_text(e, entries + i, count - i, &listed));
+    for (size_t i = 0; i < count; i += listed) {
+        sw_send_to_phone(e, sw_registry_text(&e->registry, r->phone), SW_NONE, "confirmation",
+                         sw_list_text(e, entries + i, count - i, &listed));
+        sw_message_require_number(e); /* a bare digit may now be about the visit */
+    }
 }

@@ -296,7 +296,6 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
     uint32_t index = text.n == 0 ? SW_NONE : question_to(e, phone, text);
     uint32_t by =
         index == SW_NONE ? SW_NONE : sw_respondent_of_phone(e, sw_case_at(e, index), phone);
-    struct sw_str number = sw_registry_text(&e->registry, phone);
     bool is_unclear;
     uint32_t n;
 
@@ -318,7 +317,7 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
     if (!is_unclear && !has_stranger(e, text)) {
         sw_confirmation_owe(e, by, index);
     } else {
-        sw_unhandled_add(e, number, text, UNHANDLED_UNCLEAR);
+        sw_unhandled_add(e, sw_registry_text(&e->registry, phone), text, UNHANDLED_UNCLEAR);
         sw_reply_respond(
             e, phone, index,
             SW_FILL(e, TEXT_RECEIPT, {"which", sw_which_cases(e, &index, 1)},

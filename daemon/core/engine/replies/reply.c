@@ -147,38 +147,20 @@ static void list_refused(const struct dialogue *t, uint32_t index,
                          const struct sw_reply_answer *answer)
 {
     struct sw_engine *e = t->e;
-    const bool objects = answer->means == ON_DISAGREED && answer->words.n > 0;
+    const struct sw_case *c = sw_case_at(e, index);
     struct sw_review_item *item;
 
-    if (objects && sw_case_is_posted(e, sw_case_at(e, index))) {
-        struct sw_review_item draft = sw_objection_draft(e, sw_case_at(e, index)->subject);
-
-        draft.against = sw_case_at(e, index)->verdict_by;
-        sw_unhandled_add_objection(e, t->from, t->text, &draft, true);
-        return;
-    }
-    if (!objects) {
+    if (answer->means != ON_DISAGREED || answer->words.n == 0) {
         list_reply(t, index);
-        return;
+    } else if (sw_case_is_posted(e, c)) {
+        struct sw_review_item draft = sw_objection_draft(e, c->subject);
+
+        draft.against = c->verdict_by;
+        sw_unhandled_add_objection(e, t->from, t->text, &draft, true);
+    } else if ((item = sw_unhandled_add(e, t->from, t->text, UNHANDLED_OBJECTION)) != NULL) {
+        item->area = sw_place_of(e, c->subject);
+        item->against = c->verdict_by;
     }
-    item = sw_unhandled_add(e, t->from, t->text, UNHANDLED_OBJECTION);
-    if (item == NULL)
-        return;
-    item->area = sw_place_of(e, sw_case_at(e, index)->subject);
-    item->against = sw_case_at(e, index)->verdict_by;
-}
-
-/* Credits "helped already" to the case's cadre if that phone was also asked for a vote. Only the
- * cadre's advisory offers this answer. */
-static void credit_help_to_cadre(const struct dialogue *t, uint32_t index, struct sw_act *a)
-{
-    const struct sw_case *c = sw_case_at(t->e, index);
-
-    if (a->event != ON_HELPED || !sw_case_is_asking(t->e, c) || c->acting == SW_NONE ||
-        c->acting == a->by || t->e->registry.cadre[c->acting].phone != t->phone)
-        return;
-    a->by = c->acting;
-    a->is_vote = false;
 }
 
 static bool is_thanks(const struct sw_reply_answer *answer)
@@ -209,9 +191,10 @@ static struct sw_str unheard_news(struct sw_engine *e, uint32_t index, const str
 static struct sw_act action_of(const struct dialogue *t, uint32_t index,
                                const struct sw_reply_answer *answer)
 {
+    const struct sw_case *c = sw_case_at(t->e, index);
     const struct sw_named_measure measure = sw_measure_named(t->e->rules->workflow, answer->words);
     struct sw_act a = {.event = (enum sw_case_event)answer->means,
-                       .by = sw_respondent_of_phone(t->e, sw_case_at(t->e, index), t->phone),
+                       .by = sw_respondent_of_phone(t->e, c, t->phone),
                        .text = answer->text,
                        .reason = answer->words,
                        .category = answer->words,
@@ -219,7 +202,12 @@ static struct sw_act action_of(const struct dialogue *t, uint32_t index,
                        .is_bulk = answer->to > answer->from,
                        .is_vote = sw_reply_is_vote(t->e, index, t->phone, answer)};
 
-    credit_help_to_cadre(t, index, &a);
+    /* "Helped" is the cadre's answer, if the same phone was also asked in another post. */
+    if (a.event == ON_HELPED && sw_case_is_asking(t->e, c) && c->acting != SW_NONE &&
+        c->acting != a.by && t->e->registry.cadre[c->acting].phone == t->phone) {
+        a.by = c->acting;
+        a.is_vote = false;
+    }
     if (a.event == ON_HELPED ? measure.is_alone : a.event == ON_MEASURE && measure.label.n > 0) {
         a.measure = measure.label;
         a.amount = measure.fen;
