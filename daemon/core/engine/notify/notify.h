@@ -205,7 +205,7 @@ enum sw_replied {
 enum { RESPONSES_PER_DAY = 20 };
 
 /* What a cadre's phone has lately sent (replies/repeats.c). Texts are kept as keyed hashes. */
-struct sw_exchange {
+struct sw_sms_exchange {
     sw_time replied_at;
     uint32_t last_reply; /* 0 if the same words would be a new answer, as after a new request */
     /* for each response on the day of `replied_at`, its reply's hash in hexadecimal and a space */
@@ -213,7 +213,7 @@ struct sw_exchange {
 };
 
 /* Returns the exchange with a cadre, for changing. */
-struct sw_exchange *sw_exchange_edit(struct sw_engine *e, uint32_t cadre);
+struct sw_sms_exchange *sw_exchange_edit(struct sw_engine *e, uint32_t cadre);
 /* Lets the words of the cadre's last reply count as a new answer. `cadre` may be SW_NONE. */
 void sw_exchange_forget_reply(struct sw_engine *e, uint32_t cadre);
 

@@ -20,7 +20,7 @@ struct sw_receiver {
     /* the receiver has been sent the daily digest of overdue cases on `day` */
     bool had_overdue;
     sw_day weekly_on; /* the day of the last weekly text; 0 if there was none */
-    struct sw_exchange exchange;
+    struct sw_sms_exchange exchange;
     /* the index in sw_notify.notices of the first notice in this cadre's or chat group's linked
      * list, or SW_NONE */
     uint32_t first;

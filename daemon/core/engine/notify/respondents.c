@@ -63,7 +63,7 @@ const struct sw_asked *sw_vote_of_phone(const struct sw_engine *e, uint32_t inde
                : NULL;
 }
 
-struct sw_exchange *sw_exchange_edit(struct sw_engine *e, uint32_t cadre)
+struct sw_sms_exchange *sw_exchange_edit(struct sw_engine *e, uint32_t cadre)
 {
     sw_mark_dirty(e, TABLE_RECEIVER, cadre);
     return &sw_receiver_of(e, cadre)->exchange;

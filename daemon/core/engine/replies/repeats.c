@@ -25,7 +25,7 @@ bool sw_reply_id_is_repeated(struct sw_engine *e, const struct sw_json *body)
 
 bool sw_reply_begin(struct sw_engine *e, uint32_t cadre, struct sw_str text)
 {
-    struct sw_exchange *x = sw_exchange_edit(e, cadre);
+    struct sw_sms_exchange *x = sw_exchange_edit(e, cadre);
     const uint32_t hash = (uint32_t)sw_siphash(e->registry.key, text.p, text.n) | 1;
 
     if (x->last_reply == hash && e->now - x->replied_at <= COPY_WITHIN)
@@ -41,7 +41,7 @@ bool sw_reply_begin(struct sw_engine *e, uint32_t cadre, struct sw_str text)
 
 bool sw_reply_respond(struct sw_engine *e, uint32_t phone, uint32_t index, struct sw_str text)
 {
-    struct sw_exchange *x = sw_exchange_edit(e, sw_number_cadre(e, phone));
+    struct sw_sms_exchange *x = sw_exchange_edit(e, sw_number_cadre(e, phone));
     const size_t used = strlen(x->responses);
 
     if (e->replies->had_response || used + 1 == sizeof(x->responses))
