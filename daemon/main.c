@@ -15,6 +15,7 @@
 #include "base/i18n.h"
 #include "base/notify.h"
 #include "base/version.h"
+#include "core/engine/notify/sent.h"
 #include "core/rules/settings.h"
 #include "interface/api/api.h"
 #include "interface/api/faults.h"
@@ -204,6 +205,15 @@ static enum sw_departure departure(void *ctx, const struct sw_message_row *m, bo
     const struct daemon *d = ctx;
 
     return sw_engine_departure(sw_service_engine(d->service), m, may_have_arrived, now);
+}
+
+static struct sw_str cases_of(void *ctx, struct sw_str message, struct sw_arena *arena)
+{
+    const struct daemon *d = ctx;
+
+    return d->service == NULL || sw_service_is_rebuilding(d->service)
+               ? SW_STR("-")
+               : sw_message_cases(sw_service_engine(d->service), message, arena);
 }
 
 static bool on_polled(void *ctx, enum sw_input_kind kind, struct sw_str body)
@@ -627,7 +637,7 @@ static bool open_service(struct daemon *d)
 static bool open_delivery(struct daemon *d)
 {
     struct sw_outbox_sink sink = {d,         on_outbox_change, on_delivery_status, county_clock,
-                                  is_paused, on_polled,        departure};
+                                  is_paused, on_polled,        departure,          cases_of};
     uint64_t seed;
 
     sw_random(&seed, sizeof(seed));

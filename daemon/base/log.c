@@ -147,23 +147,44 @@ void sw_log_left_out(bool is_last)
     sw_buf_free(&lines);
 }
 
-void sw_log(enum sw_log_level level, const char *component, const char *msg, const char *pairs, ...)
+static void write_line(enum sw_log_level level, const char *component, const char *msg,
+                       const char *pairs, va_list ap) SW_PRINTF(4, 0);
+
+static void write_line(enum sw_log_level level, const char *component, const char *msg,
+                       const char *pairs, va_list ap)
 {
     struct sw_buf line = {0};
+
+    begin_line(&line, sw_realtime(), level, component, msg);
+    put_pairs(&line, pairs, ap);
+    sw_buf_char(&line, '\n');
+    fwrite(line.p, 1, line.n, stderr);
+    sw_buf_free(&line);
+}
+
+void sw_log(enum sw_log_level level, const char *component, const char *msg, const char *pairs, ...)
+{
     va_list ap;
 
     if (level < sw_log_level)
         return;
     sw_log_left_out(false);
+    va_start(ap, pairs);
     pthread_mutex_lock(&lock);
-    if (admit(component, msg)) {
-        begin_line(&line, sw_realtime(), level, component, msg);
-        va_start(ap, pairs);
-        put_pairs(&line, pairs, ap);
-        va_end(ap);
-        sw_buf_char(&line, '\n');
-        fwrite(line.p, 1, line.n, stderr);
-    }
+    if (admit(component, msg))
+        write_line(level, component, msg, pairs, ap);
     pthread_mutex_unlock(&lock);
-    sw_buf_free(&line);
+    va_end(ap);
+}
+
+void sw_log_unlimited(enum sw_log_level level, const char *component, const char *msg,
+                      const char *pairs, ...)
+{
+    va_list ap;
+
+    if (level < sw_log_level)
+        return;
+    va_start(ap, pairs);
+    write_line(level, component, msg, pairs, ap);
+    va_end(ap);
 }

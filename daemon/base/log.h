@@ -21,6 +21,10 @@ extern enum sw_log_level sw_log_level; /* minimum level that is logged; info by 
  * value may be quoted; quotes and backslashes inside it are escaped. */
 void sw_log(enum sw_log_level level, const char *component, const char *msg, const char *pairs, ...)
     SW_PRINTF(4, 5);
+/* Logs one line like sw_log(), however many like it came before. This is for lines of which each
+ * alert, message or reply causes only a few, so that a case can be followed through the log. */
+void sw_log_unlimited(enum sw_log_level level, const char *component, const char *msg,
+                      const char *pairs, ...) SW_PRINTF(4, 5);
 /* Logs how many lines the limit has left out, if their minute is over or `is_last` is set. */
 void sw_log_left_out(bool is_last);
 

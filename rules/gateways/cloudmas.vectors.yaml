@@ -21,7 +21,7 @@
               {"mobile":"13800138002","msgGroup":"0927152506001000833076","reportStatus":"CM:0000"}]'
       gives: "200; 13800138000 failed; unread; nobody's delivered"
     - {endpoint: report, body: "[]", gives: "200"}
-    - {endpoint: report, body: '{"msgGroup":"0927152506001000833076","reportStatus":"CM:0000"}', gives: "400"}
+    - {endpoint: report, body: '{"msgGroup":"0927152506001000833076","reportStatus":"CM:0000"}', gives: "200; unread"}
     - {endpoint: mo, body: '{"mobile":"13800138000","smsContent":"1 已转移","sendTime":"2026-11-21 09:40:00"}', gives: "200; 13800138000 1 已转移"}
 
 - name: a template

@@ -28,4 +28,4 @@
     - endpoint: mo
       headers: {timestamp: "1577262236757", sign: "hmPWwU+7lVdm3ZZz0r9tSfx0L4Q26jWOZr9+Gs6EZQM="}
       body: '{"msgtype":"text","text":{"content":"1"},"senderStaffId":"13800138000","msgId":"m"}'
-      gives: "400"
+      gives: "200; unread"

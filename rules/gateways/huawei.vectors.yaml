@@ -20,7 +20,7 @@
   calls:
     - {endpoint: report, body: "sequence=2&total=2&source=2&smsMsgId=a_1&status=DELIVRD", gives: "200; 13800138000 delivered 2/2"}
     - {endpoint: report, body: "sequence=1&total=1&smsMsgId=a_1&status=EXPIRED", gives: "200; 13800138000 failed"}
-    - {endpoint: report, body: "sequence=3&total=2&smsMsgId=a_1&status=DELIVRD", gives: "400"}
+    - {endpoint: report, body: "sequence=3&total=2&smsMsgId=a_1&status=DELIVRD", gives: "200; unread"}
     - {endpoint: mo, body: "from=%2B8613800138000&to=1069&body=1&smsMsgId=u1", gives: "200; 13800138000 1"}
 
 - name: as its prose says

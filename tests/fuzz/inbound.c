@@ -74,6 +74,10 @@ static void check_input(const struct sw_inbound *in, struct sw_arena *arena)
     struct sw_str detail;
 
     SW_ASSERT(sw_json_parse(arena, in->input[0], &v, NULL) == SW_OK);
+    if (sw_json_get(v, "unread") != NULL) {
+        SW_ASSERT(sw_json_text(v, "why").n > 0 && strstr(in->input[0].p, "hunter2") == NULL);
+        return;
+    }
     id = sw_json_text(v, in->kind == SW_INBOUND_DELIVERY ? "message" : "id");
     SW_ASSERT(id.n > 0 && id.n <= 128 && memchr(id.p, '\n', id.n) == NULL);
     detail = sw_json_text(v, "detail");

@@ -27,7 +27,7 @@ static const char *const cloud =
     "  dedup: [$.from, $.time, $.body]\n"
     "  reply: {status: 204}\n";
 
-enum { NONE = SW_INBOUND_NONE, REFUSED = SW_INBOUND_REFUSED };
+enum { REFUSED = SW_INBOUND_REFUSED, UNREAD = -1 /* one input that is listed with a reason */ };
 enum { REPLY = SW_INBOUND_REPLY, STATUS = SW_INBOUND_DELIVERY };
 
 struct row {
@@ -46,9 +46,13 @@ static void knock(const struct sw_gateways *g, const struct row *row)
     struct sw_inbound out;
 
     sw_gateways_inbound(g, &r, &arena, &out);
-    is_int_named(out.kind, row->want, row->query == NULL ? row->body : row->query);
+    is_int_named(out.n == 1 && strstr(out.input[0].p, ",\"unread\":") != NULL &&
+                         strstr(out.input[0].p, "\"why\":\"\"") == NULL
+                     ? UNREAD
+                     : (int)out.kind,
+                 row->want, row->query == NULL ? row->body : row->query);
     is_int_named(out.status, row->status, "status");
-    if (row->input != NULL)
+    if (row->want != UNREAD && row->input != NULL)
         is_str_named(out.n == 0 ? SW_STR("") : out.input[0], row->input, "input");
     if (row->answer != NULL)
         is_str_named(out.body, row->answer, "answer");
@@ -64,31 +68,38 @@ static void test_kannel(void)
 {
     static const struct row rows[] = {
         {"GET", "/in/sms/dlr/t0ken", "id=12-0&type=8&ans=ACK%2F", "", STATUS, 200,
-         "{\"message\":\"12-0\",\"state\":\"accepted\",\"detail\":\"ACK/\"}", ""},
+         "{\"gateway\":\"sms\",\"message\":\"12-0\",\"state\":\"accepted\",\"detail\":\"ACK/\"}",
+         ""},
         {"GET", "/in/sms/dlr/t0ken", "id=12-0&type=1&ans=", "", STATUS, 200,
-         "{\"message\":\"12-0\",\"state\":\"delivered\",\"detail\":\"\"}", NULL},
+         "{\"gateway\":\"sms\",\"message\":\"12-0\",\"state\":\"delivered\",\"detail\":\"\"}",
+         NULL},
         {"GET", "/in/sms/dlr/t0ken", "id=12-0&type=1&ans=", "", STATUS, 200,
-         "{\"message\":\"12-0\",\"state\":\"delivered\",\"detail\":\"\"}", NULL},
+         "{\"gateway\":\"sms\",\"message\":\"12-0\",\"state\":\"delivered\",\"detail\":\"\"}",
+         NULL},
         {"GET", "/in/sms/dlr/t0ken", "id=99999-7&type=2", "", STATUS, 200,
-         "{\"message\":\"99999-7\",\"state\":\"failed\",\"detail\":\"\"}", NULL},
+         "{\"gateway\":\"sms\",\"message\":\"99999-7\",\"state\":\"failed\",\"detail\":\"\"}",
+         NULL},
         {"GET", "/in/sms/dlr/t0ken", "type=16&id=1-0&ans=NACK%2F0x0b%2FInvalid+of+8613800138000",
          "", STATUS, 200,
-         "{\"message\":\"1-0\",\"state\":\"failed\",\"detail\":\"NACK/0x0b/Invalid of <number>\"}",
+         "{\"gateway\":\"sms\",\"message\":\"1-0\",\"state\":\"failed\",\"detail\":\"NACK/0x0b/"
+         "Invalid of <number>\"}",
          NULL},
         {"GET", "/in/sms/dlr/t0ken", "id=1-0&type=1&ans=hunter2", "", STATUS, 200,
-         "{\"message\":\"1-0\",\"state\":\"delivered\",\"detail\":\"<secret>\"}", NULL},
-        {"GET", "/in/sms/dlr/t0ken", "id=12-0&type=64", "", REFUSED, 400, "", NULL},
-        {"GET", "/in/sms/dlr/t0ken", "id=12-0", "", REFUSED, 400, "", NULL},
-        {"GET", "/in/sms/dlr/t0ken", "type=1", "", REFUSED, 400, "", NULL},
-        {"GET", "/in/sms/dlr/t0ken", "id=&type=1", "", REFUSED, 400, "", NULL},
-        {"GET", "/in/sms/dlr/t0ken", "id=a%00b&type=1", "", REFUSED, 400, "", NULL},
-        {"GET", "/in/sms/dlr/t0ken", "id=%22%3E&type=1", "", REFUSED, 400, "", NULL},
+         "{\"gateway\":\"sms\",\"message\":\"1-0\",\"state\":\"delivered\",\"detail\":\"<secret>"
+         "\"}",
+         NULL},
+        {"GET", "/in/sms/dlr/t0ken", "id=12-0&type=64", "", UNREAD, 200, "", NULL},
+        {"GET", "/in/sms/dlr/t0ken", "id=12-0", "", UNREAD, 200, "", NULL},
+        {"GET", "/in/sms/dlr/t0ken", "type=1", "", UNREAD, 200, "", NULL},
+        {"GET", "/in/sms/dlr/t0ken", "id=&type=1", "", UNREAD, 200, "", NULL},
+        {"GET", "/in/sms/dlr/t0ken", "id=a%00b&type=1", "", UNREAD, 200, "", NULL},
+        {"GET", "/in/sms/dlr/t0ken", "id=%22%3E&type=1", "", UNREAD, 200, "", NULL},
         {"GET", "/in/sms/dlr", "id=12-0&type=1", "", REFUSED, 403, "", NULL},
         {"GET", "/in/sms/dlr/", "id=12-0&type=1", "", REFUSED, 403, "", NULL},
         {"GET", "/in/sms/dlr/t0ken/", "id=12-0&type=1", "", REFUSED, 403, "", NULL},
-        {"PUT", "/in/sms/dlr/t0ken", "id=12-0&type=1", "", REFUSED, 405, "", NULL},
-        {"GET", "/in/sms/dlrx", "id=12-0&type=1", "", NONE, 404, "", NULL},
-        {"GET", "/in/other/dlr", "id=12-0&type=1", "", NONE, 404, "", NULL},
+        {"PUT", "/in/sms/dlr/t0ken", "id=12-0&type=1", "", UNREAD, 200, "", NULL},
+        {"GET", "/in/sms/dlrx", "id=12-0&type=1", "", REFUSED, 404, "", NULL},
+        {"GET", "/in/other/dlr", "id=12-0&type=1", "", REFUSED, 404, "", NULL},
         {"GET", "/in/sms/mo/t0ken",
          "from=13800138000&to=10690000&text=1+%E5%B7%B2%E8%BD%AC%E7%A7%BB%EF%BC%8C%E5%AE%89%E5%85%"
          "A8&id=ac2b972d",
@@ -109,11 +120,10 @@ static void test_kannel(void)
         {"GET", "/in/sms/mo/t0ken", "from=13800138000&text=a%00b%0A%22c&id=a", "", REPLY, 200,
          "{\"gateway\":\"sms\",\"id\":\"a\",\"from\":\"13800138000\",\"text\":\"a b\\n\\\"c\"}",
          NULL},
-        {"GET", "/in/sms/mo/t0ken", "from=13800138000&text=%B1%B1&id=a", "", REFUSED, 400, "",
-         NULL},
-        {"GET", "/in/sms/mo/t0ken", "from=13800138000&text=1", "", REFUSED, 400, "", NULL},
-        {"GET", "/in/sms/mo/t0ken", "from=&text=1&id=a", "", REFUSED, 400, "", NULL},
-        {"GET", "/in/sms/mo/t0ken", "from=1&id=a", "", REFUSED, 400, "", NULL},
+        {"GET", "/in/sms/mo/t0ken", "from=13800138000&text=%B1%B1&id=a", "", UNREAD, 200, "", NULL},
+        {"GET", "/in/sms/mo/t0ken", "from=13800138000&text=1", "", UNREAD, 200, "", NULL},
+        {"GET", "/in/sms/mo/t0ken", "from=&text=1&id=a", "", UNREAD, 200, "", NULL},
+        {"GET", "/in/sms/mo/t0ken", "from=1&id=a", "", UNREAD, 200, "", NULL},
         {"GET", "/in/sms/mo", "from=1&text=1&id=a", "", REFUSED, 403, "", NULL},
         {"GET", "/in/sms/mo/t0ke", "from=1&text=1&id=a", "", REFUSED, 403, "", NULL},
     };
@@ -130,20 +140,22 @@ static void test_cloud(void)
 {
     static const struct row rows[] = {
         {"POST", "/in/c/report/s3cret", "", "{\"r\":[{\"out_id\":\"1-0\",\"success\":true}]}",
-         STATUS, 200, "{\"message\":\"1-0\",\"state\":\"delivered\",\"detail\":\"\"}",
+         STATUS, 200,
+         "{\"gateway\":\"c\",\"message\":\"1-0\",\"state\":\"delivered\",\"detail\":\"\"}",
          "{\"code\":0}"},
         {"POST", "/in/c/report/s3cret", "",
          "{\"r\":[{\"out_id\":\"1-0\",\"success\":false,\"err\":\"E:1\"}]}", STATUS, 200,
-         "{\"message\":\"1-0\",\"state\":\"failed\",\"detail\":\"E:1\"}", NULL},
+         "{\"gateway\":\"c\",\"message\":\"1-0\",\"state\":\"failed\",\"detail\":\"E:1\"}", NULL},
         {"POST", "/in/c/report/s3cret", "", "{\"r\":[{\"out_id\":\"1-0\",\"success\":7}]}", STATUS,
-         200, "{\"message\":\"1-0\",\"state\":\"buffered\",\"detail\":\"\"}", NULL},
-        {"POST", "/in/c/report/s3cret", "", "{\"r\":[{\"out_id\":\"1-0\"}]}", REFUSED, 400, "",
+         200, "{\"gateway\":\"c\",\"message\":\"1-0\",\"state\":\"buffered\",\"detail\":\"\"}",
          NULL},
-        {"POST", "/in/c/report/s3cret", "", "{\"r\":[]}", REFUSED, 400, "", NULL},
-        {"POST", "/in/c/report/s3cret", "", "{\"r\":", REFUSED, 400, "", NULL},
-        {"POST", "/in/c/report/s3cret", "", "", REFUSED, 400, "", NULL},
+        {"POST", "/in/c/report/s3cret", "", "{\"r\":[{\"out_id\":\"1-0\"}]}", UNREAD, 200, "",
+         NULL},
+        {"POST", "/in/c/report/s3cret", "", "{\"r\":[]}", UNREAD, 200, "", NULL},
+        {"POST", "/in/c/report/s3cret", "", "{\"r\":", UNREAD, 200, "", NULL},
+        {"POST", "/in/c/report/s3cret", "", "", UNREAD, 200, "", NULL},
         {"GET", "/in/c/report/s3cret", "", "{\"r\":[{\"out_id\":\"1-0\",\"success\":true}]}",
-         REFUSED, 405, "", NULL},
+         UNREAD, 200, "", NULL},
         {"POST", "/in/c/report/s3cre", "", "{}", REFUSED, 403, "", NULL},
         {"POST", "/in/c/report/s3cretX", "", "{}", REFUSED, 403, "", NULL},
         {"POST", "/in/c/report/", "", "{}", REFUSED, 403, "", NULL},
@@ -152,7 +164,7 @@ static void test_cloud(void)
          "{\"gateway\":\"c\",\"id\":\"60d0f55737149272c281726487f259d2\",\"from\":\"13800138000\","
          "\"text\":\"1 好\"}",
          ""},
-        {"POST", "/in/c/mo/s3cret", "", "from=13800138000&body=1", REFUSED, 400, "", NULL},
+        {"POST", "/in/c/mo/s3cret", "", "from=13800138000&body=1", UNREAD, 204, "", NULL},
     };
     struct sw_gateways *g;
     struct sw_buf out = {0};

@@ -87,8 +87,8 @@ static enum sw_departure sink_departure(void *ctx, const struct sw_message_row *
 
 static void begin(double commits_take)
 {
-    const struct sw_outbox_sink sink = {NULL, sink_change, sink_status,   sink_clock,
-                                        NULL, NULL,        sink_departure};
+    const struct sw_outbox_sink sink = {NULL, sink_change, sink_status,    sink_clock,
+                                        NULL, NULL,        sink_departure, NULL};
 
     memset(records, 0, sizeof(records));
     memset(&served, 0, sizeof(served));
@@ -668,7 +668,7 @@ static void test_log(void)
     ok(f != NULL && fread(text, 1, (1 << 20) - 1, f) > 0);
     if (f != NULL)
         fclose(f);
-    ok(strstr(text, "msg=\"message not sent\"") != NULL);
+    ok(strstr(text, " status=rejected ") != NULL && strstr(text, " status=deferred ") != NULL);
     ok(strstr(text, "msg=\"gateway is out of order") != NULL);
     for (size_t i = 0; i < SW_COUNTOF(never); i++)
         ok_named(strstr(text, never[i]) == NULL, never[i]);

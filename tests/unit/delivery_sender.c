@@ -214,15 +214,15 @@ static void test_bad_polls_are_reported(void)
     expect(3,
            "reply{\"gateway\":\"sms\",\"id\":\"],\\\"\",\"from\":\"1\",\"text\":\"],\\\"\"} "
            "reply{\"gateway\":\"sms\",\"id\":\"b\",\"from\":\"2\",\"text\":\"b\"} "
-           "reply{\"gateway\":\"sms\",\"unread\":\"the answer is longer than 1024 KiB: 2 entries "
-           "were read and the rest is lost; ask for fewer at a time\"}",
+           "reply{\"gateway\":\"sms\",\"why\":\"the answer is longer than 1024 KiB: 2 entries "
+           "were read and the rest is lost; ask for fewer at a time\",\"unread\":\"\"}",
            "of an oversized answer the whole entries count, and the loss is recorded");
     sw_buf_cstr(&server.next_poll, "[{\"f\":\"13800138000\",\"t\":a}]");
     expect_ending(1, "\"unread\":\"[{\\\"f\\\":\\\"<number>\\\",\\\"t\\\":a}]\"} ",
                   "an answer that is not JSON is recorded");
     for (int i = 0; i < 130; i++)
         sw_buf_cstr(&server.next_poll, i == 0 ? "[1" : i < 129 ? ",1" : ",1]");
-    expect_ending(101, "\"30 more entries could not be read\"} ",
+    expect_ending(101, "\"30 more entries could not be read\",\"unread\":\"\"} ",
                   "unreadable entries beyond those that are kept are counted");
     use("");
     server.polls = 0;
@@ -234,13 +234,16 @@ static void test_polls(void)
     send_times(&good, 1);
     expect(1, "accepted", "one to ask about");
     use("each");
-    expect(1, "report{\"message\":\"1-0\",\"state\":\"delivered\",\"detail\":\"\"}",
-           "also after a reload");
+    expect(
+        1,
+        "report{\"gateway\":\"sms\",\"message\":\"1-0\",\"state\":\"delivered\",\"detail\":\"\"}",
+        "also after a reload");
     times_full = 13; /* longer than the pause between polls */
     use("all");
     expect(2,
            "reply{\"gateway\":\"sms\",\"id\":\"a\",\"from\":\"1\",\"text\":\"a\"} "
-           "reply{\"gateway\":\"sms\",\"unread\":\"{\\\"f\\\":\\\"<number>\\\"}\"}",
+           "reply{\"gateway\":\"sms\",\"why\":\"id, from or text is missing or "
+           "malformed\",\"unread\":\"{\\\"f\\\":\\\"<number>\\\"}\"}",
            "what was fetched waits for space, good or bad");
     is_int_named(server.polls, 1, "and no more is fetched meanwhile");
     server.polls = 0;

@@ -11,6 +11,7 @@
 #include "interface/api/nouns/gateway.h"
 #include "office/view/feed.h"
 #include "service/store/lock.h"
+#include <stdlib.h>
 #include <time.h>
 
 /* ---- the county --------------------------------------------------------------------------- */
@@ -246,6 +247,36 @@ static void put_faults(const struct sw_result *out)
         SW_PUT_OBJECT(out, FAULT);
 }
 
+/* Checks whether a gateway is down or paused, or is missing while messages wait for it. */
+static bool has_stopped_gateway(const struct sw_api *api, const struct sw_engine *e)
+{
+    size_t n;
+    struct sw_gateway_counts *all = sw_outbox_count(api->outbox, &n);
+    bool has = false;
+
+    for (const struct sw_gateway_counts *g = all; g < SW_ARRAY_END(all, n); g++)
+        has |= !g->is_configured ? g->waiting > 0
+                                 : g->down_since != 0 || sw_engine_paused(e, g->gateway) > 0 ||
+                                       sw_fault_is_listed(e, SW_FAULT_GATEWAY, g->gateway);
+    free(all);
+    return has;
+}
+
+/* Checks whether a feed is disconnected, or has no credential that is still valid. */
+static bool has_stopped_feed(const struct sw_api *api, const struct sw_engine *e,
+                             const struct sw_feed_context *feeds)
+{
+    bool has = false;
+
+    for (size_t i = 0; i < feeds->n_links; i++)
+        has |= feeds->links[i].state > SW_LINK_IDLE;
+    for (const struct sw_subscription_status *s = feeds->subscriptions; s != NULL; s = s->next)
+        has |= s->is_down;
+    for (size_t i = 0; i < api->credentials->n; i++)
+        has |= sw_fault_is_listed(e, SW_FAULT_EXPIRED, api->credentials->at[i].feed);
+    return has;
+}
+
 static void put_all(const struct sw_result *out, const struct sw_resource *r, void *context)
 {
     struct sw_paging all = {.limit = INT32_MAX};
@@ -272,6 +303,10 @@ static void put_backup(const struct sw_result *out, const struct sw_api *api)
     FIELD("uptime", DURATION,                                                                      \
           (time(NULL) - (api->started + sw_service_leap(api->service)) / SW_SECOND) * SW_SECOND,   \
           NULL)                                                                                    \
+    FIELD("can_receive", BOOLEAN, can_write && !has_stopped_feed(api, e, feeds),                   \
+          .description = "Nothing is known to keep any feed's events from coming in.")             \
+    FIELD("can_send", BOOLEAN, can_write && !is_held && !has_stopped_gateway(api, e),              \
+          .description = "Nothing is known to keep messages from leaving by any gateway.")         \
     FIELD("faults", LIST(OBJECT(fault_type)), put_faults(&out), NULL)                              \
     FIELD("county", OBJECT(county_type), put_county(&out, e), NULL)                                \
     FIELD("active_rules", OBJECT(rules_type), put_rules(&out, api), NULL)                          \
@@ -299,12 +334,15 @@ void sw_status_put(const struct sw_api *api, struct sw_jw *w)
     struct sw_result out = sw_result_open(e, NULL, w);
     struct sw_arena arena = {0};
     struct sw_feed_context *feeds = sw_feed_context_of(api, &arena);
+    const bool is_held = sw_engine_in_backfill(e) || sw_engine_restored(e).holds;
     struct sw_service_counts counts;
+    bool can_write;
 
     /* A driver's error may quote an account or a cell, so it is not for the public. */
     for (struct sw_subscription_status *s = feeds->subscriptions; s != NULL; s = s->next)
         s->error = SW_STR("");
     sw_service_count(api->service, &counts);
+    can_write = !counts.store_full && !counts.store_stalled;
     SW_PUT_FIELDS(&out, STATUS);
     sw_arena_free(&arena);
     sw_result_close(&out);

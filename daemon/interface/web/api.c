@@ -6,7 +6,8 @@
  * controls access.
  *
  * A callback is answered only after its inputs are committed, because a gateway repeats a callback
- * until it gets a 2xx status. */
+ * until it gets a 2xx status. It gets one for a refused input too, since that is listed for a
+ * person and would only be refused again. */
 #include "api_internal.h"
 #include "base/clock.h"
 #include "base/log.h"
@@ -31,8 +32,7 @@ struct callback {
     /* how many bytes of the gateway's reports or replies, in `inputs`, have been passed to the
      * service so far */
     size_t offered;
-    /* how many of the request's inputs are not yet acknowledged, and how many were not refused */
-    size_t awaited, taken;
+    size_t awaited; /* how many of the request's inputs are not yet acknowledged */
     /* an input could not be stored for now, so the gateway must repeat its whole request */
     bool is_deferred;
     int status;
@@ -198,8 +198,6 @@ static void count_down(struct sw_api_state *s, struct callback *p)
         return;
     if (p->is_deferred)
         answer_text(p->exchange, 503, "not now\n");
-    else if (p->taken == 0)
-        answer_text(p->exchange, 400, "not understood\n");
     else
         sw_exchange_answer(p->exchange, p->status,
                            sw_str_starts(body, SW_STR("{")) ? "application/json"
@@ -213,9 +211,6 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
     struct sw_api_state *s = ctx;
     struct callback *p = s->callbacks[token];
 
-    /* A fatal input is kept, so the gateway need not send it again. */
-    p->taken +=
-        a->kind != SW_ACK_REFUSED || strcmp(a->reason, sw_refusal_name(SW_REFUSED_FATAL)) == 0;
     p->is_deferred |= a->kind == SW_ACK_LATER;
     count_down(s, p);
 }
@@ -261,7 +256,6 @@ static void push(struct sw_api_state *s, struct sw_exchange *x, const struct sw_
         .exchange = x,
         .kind = inbound->kind == SW_INBOUND_REPLY ? SW_IN_REPLY : SW_IN_DELIVERY_REPORT,
         .awaited = inbound->n,
-        .taken = inbound->n == 0,
         .status = inbound->status,
     };
     sw_buf_str(&p->body, inbound->body);
@@ -275,6 +269,16 @@ static struct sw_str header_of(const void *exchange, const char *name)
     return sw_exchange_get(exchange, name);
 }
 
+/* Answers a callback that is not authorised. Its path is not logged, as it may be nearly right. */
+static void refuse(struct sw_api_state *s, struct sw_exchange *x, int status, struct sw_str gateway,
+                   struct sw_str why)
+{
+    s->api->access.refusals++;
+    sw_log(SW_LOG_WARN, "gateway", "a callback is not authorised", "gateway=%.*s why=\"%.*s\"",
+           SW_STR_ARG(gateway), SW_STR_ARG(sw_str_trim(why)));
+    sw_exchange_answer(x, status, "text/plain; charset=utf-8", why);
+}
+
 static void on_inbound(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
     struct sw_api_state *s = ctx;
@@ -283,24 +287,15 @@ static void on_inbound(void *ctx, struct sw_exchange *x, const struct sw_http_in
                                          sw_realtime(), header_of, x};
     struct sw_inbound inbound;
 
+    sw_gateways_inbound(s->api->gateways, &request, &arena, &inbound);
     /* Refuse a request with a Sec-Fetch-Site or Origin header, which only browsers send. This stops
      * a web page from forging a cadre's SMS reply. */
-    if (sw_exchange_get(x, "Sec-Fetch-Site").p != NULL || sw_exchange_get(x, "Origin").p != NULL) {
-        answer_text(x, 403, "for gateways, not for browsers\n");
-        return;
-    }
-    sw_gateways_inbound(s->api->gateways, &request, &arena, &inbound);
-    switch (inbound.kind) {
-    case SW_INBOUND_NONE: answer_text(x, 404, "no gateway listens here\n"); break;
-    case SW_INBOUND_REFUSED:
-        if (inbound.gateway.n > 0)
-            sw_log(SW_LOG_WARN, "gateway", "its call was refused", "gateway=%.*s why=\"%.*s\"",
-                   SW_STR_ARG(inbound.gateway), SW_STR_ARG(sw_str_trim(inbound.body)));
-        sw_exchange_answer(x, inbound.status, "text/plain; charset=utf-8", inbound.body);
-        break;
-    case SW_INBOUND_REPLY:
-    case SW_INBOUND_DELIVERY: push(s, x, &inbound); break;
-    }
+    if (sw_exchange_get(x, "Sec-Fetch-Site").p != NULL || sw_exchange_get(x, "Origin").p != NULL)
+        refuse(s, x, 403, inbound.gateway, SW_STR("for gateways, not for browsers\n"));
+    else if (inbound.kind == SW_INBOUND_REFUSED)
+        refuse(s, x, inbound.status, inbound.gateway, inbound.body);
+    else
+        push(s, x, &inbound);
     sw_arena_free(&arena);
 }
 

@@ -248,8 +248,12 @@ static void put_response(struct sw_exchange *x, int status, const char *type,
         MHD_add_response_header(x->response, "Cache-Control", "no-store");
 }
 
+/* Builds a response of the server itself, and logs it if an operator may have to act. */
 static void put_text(struct sw_exchange *x, int status, const char *words)
 {
+    if (status == 400 || status == 413 || status == 421)
+        sw_log(SW_LOG_WARN, "httpd", "a request is refused", "status=%d why=\"%.*s\"", status,
+               SW_STR_ARG(sw_str_trim(sw_str(words))));
     put_response(x, status, "text/plain; charset=utf-8", response_of(sw_str(words)));
 }
 
@@ -452,8 +456,9 @@ static enum MHD_Result count_length(void *ctx, enum MHD_ValueKind kind, const ch
 
 /* Checks the request headers before the body is read. A request that gives the body's length twice
  * is rejected, because a proxy and this server might disagree on where it ends (request
- * smuggling). */
-static enum MHD_Result check_headers(struct sw_exchange *x)
+ * smuggling). The host name keeps web pages out, so it is not checked for a gateway's callback,
+ * which has a secret and is refused to browsers. */
+static enum MHD_Result check_headers(struct sw_exchange *x, struct sw_str path)
 {
     struct sw_str host = sw_exchange_get(x, "Host");
     int lengths = 0;
@@ -463,7 +468,8 @@ static enum MHD_Result check_headers(struct sw_exchange *x)
     MHD_get_connection_values(x->connection, MHD_HEADER_KIND, count_length, &lengths);
     if (lengths > 1)
         put_text(x, 400, "the length of the body is given twice\n");
-    else if (host.p != NULL && !sw_is_own_host(host, x->httpd->names))
+    else if (host.p != NULL && !sw_str_starts(path, SW_STR("/in/")) &&
+             !sw_is_own_host(host, x->httpd->names))
         put_text(x, 421,
                  "this name is not one of ours; list it in the configuration, http: names:\n");
     else if (sw_str_int(sw_exchange_get(x, "Content-Length"), &length) &&
@@ -500,7 +506,7 @@ static enum MHD_Result on_request(void *ctx, struct MHD_Connection *connection, 
     if (x->response != NULL)
         return queue_response(x); /* the connection was resumed because its response is ready */
     if (!x->has_begun)
-        return check_headers(x);
+        return check_headers(x, sw_str(url));
     if (got == 0)
         return dispatch(x, url, method);
     *n = 0;

@@ -39,7 +39,7 @@ typedef void (*sw_http_handler)(void *ctx, struct sw_exchange *x,
 enum sw_code sw_httpd_start(struct sw_httpd **out, struct ev_loop *loop, struct sw_str listen,
                             unsigned int connections, struct sw_err *err) SW_MUST_USE;
 /* Sets the host names that are accepted besides numeric addresses and "localhost". Requests for
- * other names get 421. `names` is NULL-terminated and borrowed. */
+ * other names get 421, except under /in/. `names` is NULL-terminated and borrowed. */
 void sw_httpd_names(struct sw_httpd *h, const char *const *names);
 /* Returns the TCP port that the server listens on. */
 uint16_t sw_httpd_port(const struct sw_httpd *h);

@@ -32,17 +32,25 @@ static void put_unquoted(struct sw_str detail, struct sw_str body, struct sw_buf
     }
 }
 
-static void log_outcome(enum sw_log_level level, const char *what, const struct sw_item *it,
-                        const char *status, struct sw_str detail)
+/* Logs the outcome of an attempt, or the end of a message that has waited. Only the lines of
+ * deferrals are limited, since a lasting outage repeats them. */
+static void log_outcome(const struct sw_outbox *o, const struct sw_item *it,
+                        enum sw_delivery_status status, struct sw_str detail)
 {
+    const bool is_deferred = status == SW_DELIVERY_OTHER;
+    struct sw_arena arena = {0};
     struct sw_buf text = {0};
 
-    if (level < sw_log_level)
-        return;
     put_unquoted(detail, it->m.body, &text);
-    sw_log(level, "outbox", what, "message=%.*s gateway=%s status=%s detail=\"%s\"",
-           SW_STR_ARG(it->m.id), it->queue->name, status, text.n > 0 ? text.p : "");
+    (is_deferred ? sw_log : sw_log_unlimited)(
+        is_deferred || sw_delivery_statuses[status].is_lost ? SW_LOG_WARN : SW_LOG_INFO, "outbox",
+        "message", "message=%.*s case=%s gateway=%s kind=%.*s attempt=%u status=%s detail=\"%s\"",
+        SW_STR_ARG(it->m.id),
+        o->sink.cases == NULL ? "-" : o->sink.cases(o->sink.ctx, it->m.id, &arena).p,
+        it->queue->name, SW_STR_ARG(it->m.kind), it->attempts,
+        is_deferred ? "deferred" : sw_delivery_status_names[status], text.n > 0 ? text.p : "");
     sw_buf_free(&text);
+    sw_arena_free(&arena);
 }
 
 /* Reports the final delivery status of a queued message through the outbox's `finish` callback, and
@@ -56,8 +64,7 @@ static void finish(struct sw_outbox *o, struct sw_item *it, enum sw_delivery_sta
         .message = it->m.id, .state = SW_OUT_FINAL, .attempts = it->attempts, .detail = detail};
 
     it->queue->counts.ended[status]++;
-    if (sw_delivery_statuses[status].is_lost)
-        log_outcome(SW_LOG_WARN, "message not sent", it, sw_delivery_status_names[status], detail);
+    log_outcome(o, it, status, detail);
     sw_jw_object(&w);
     sw_jw_member(&w, "message", it->m.id);
     sw_jw_member(&w, "state", sw_str(sw_delivery_status_names[status]));
@@ -129,7 +136,7 @@ static void retry(struct sw_outbox *o, struct sw_item *it, sw_time wait, struct 
         sw_item_free(&o->items, it);
     } else if (!sw_item_expire_if_due(o, it, now.log)) {
         it->queue->counts.retried++;
-        log_outcome(SW_LOG_DEBUG, "message is tried again later", it, "pending", detail);
+        log_outcome(o, it, SW_DELIVERY_OTHER, detail);
         sw_gateway_queue_put(it, now.steady + wait, now.steady);
         o->sink.change(o->sink.ctx, &c, 0);
     }

@@ -111,8 +111,9 @@ bool sw_read_polled(const struct sw_gateway *gw, const struct inbound_endpoint *
                     const struct sw_message_row *about, const struct sw_http_result *answer,
                     struct sw_arena *arena, struct sw_inbound *out);
 /* Wraps `text`, which came from a gateway and could not be understood, in an input that the engine
- * will refuse. Operators then find the text in the list of refused inputs. Returns that input. */
-struct sw_str sw_unread_input(const struct sw_gateway *gw, struct sw_str text,
+ * will refuse. Operators then find the text and `why` in the list of refused inputs. Returns that
+ * input. */
+struct sw_str sw_unread_input(const struct sw_gateway *gw, const char *why, struct sw_str text,
                               struct sw_arena *arena);
 /* Verifies the signature of an HTTP callback from a gateway and decrypts its content, if the
  * gateway's profile requires that. Returns the NUL-terminated payload, or ABSENT if verification

@@ -190,22 +190,19 @@ struct sw_inbound_request {
 };
 
 enum sw_inbound_kind {
-    SW_INBOUND_NONE, /* no gateway listens on this path; respond with 404 */
-    /* the callback has a wrong secret, signature or format; respond with sw_inbound.status */
+    /* the callback has a wrong path, secret or signature; respond with sw_inbound.status */
     SW_INBOUND_REFUSED,
     /* The callback carries replies. Each is an SW_IN_REPLY input with the JSON members gateway, id,
      * from and text. */
     SW_INBOUND_REPLY,
     /* The callback carries delivery reports. Each is an SW_IN_DELIVERY_REPORT input with the JSON
-     * members message or ref, state, detail, part and parts. */
+     * members gateway, message or ref, state, detail, part and parts. */
     SW_INBOUND_DELIVERY
 };
 
 struct sw_inbound {
     enum sw_inbound_kind kind;
-    /* name of the gateway that called back, if the secret in the URL path was right; otherwise
-     * empty */
-    struct sw_str gateway;
+    struct sw_str gateway; /* the gateway whose path was called, or "-" */
     /* the callback's replies or delivery reports, as NUL-terminated JSON texts for the engine */
     struct sw_str *input;
     size_t n; /* number of replies or delivery reports in the array `input`; may be 0 */
@@ -215,8 +212,8 @@ struct sw_inbound {
     struct sw_str body;
 };
 /* Finds the gateway that a callback is addressed to, authenticates the callback, and converts it to
- * engine inputs in *out, allocated in `arena`. Failures are reported in out->kind and
- * out->status. */
+ * engine inputs in *out, allocated in `arena`. Whatever cannot be read in an authentic callback
+ * becomes an input that the engine refuses. */
 void sw_gateways_inbound(const struct sw_gateways *g, const struct sw_inbound_request *r,
                          struct sw_arena *arena, struct sw_inbound *out);
 

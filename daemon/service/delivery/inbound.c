@@ -9,6 +9,7 @@
  * counted and stored like any refused input. */
 #include "base/crypt.h"
 #include "base/i18n.h"
+#include "base/url.h"
 #include "base/utf8.h"
 #include "eval_internal.h"
 #include "load_internal.h"
@@ -45,7 +46,7 @@ struct call {
 static void refuse(struct call *c, int status, const char *why)
 {
     *c->out =
-        (struct sw_inbound){.kind = SW_INBOUND_REFUSED, .status = status, .body = sw_str(why)};
+        (struct sw_inbound){SW_INBOUND_REFUSED, c->gw->name, .status = status, .body = sw_str(why)};
 }
 
 /* Returns the field at `path` of the delivery report or reply that is being read, or ABSENT if it
@@ -120,7 +121,6 @@ static bool put_reply(struct call *c, struct sw_jw *w)
 
     if (!is_plain(id, ID_MAX) || !is_plain(from, FROM_MAX) || text.p == NULL)
         return false;
-    sw_jw_member(w, "gateway", c->gw->name);
     sw_jw_member(w, "id", id);
     sw_jw_member(w, "from", from);
     sw_jw_member(w, "text", clean_text(c, text));
@@ -215,7 +215,7 @@ static bool is_wanted(struct call *c)
     return true;
 }
 
-struct sw_str sw_unread_input(const struct sw_gateway *gw, struct sw_str text,
+struct sw_str sw_unread_input(const struct sw_gateway *gw, const char *why, struct sw_str text,
                               struct sw_arena *arena)
 {
     struct sw_buf json = {0};
@@ -223,15 +223,16 @@ struct sw_str sw_unread_input(const struct sw_gateway *gw, struct sw_str text,
 
     sw_jw_object(&w);
     sw_jw_member(&w, "gateway", gw->name);
+    sw_jw_member(&w, "why", sw_str_trim(sw_str(why)));
     sw_jw_member(&w, "unread", sw_safe_text(gw, arena, text, REPLY_CHARS));
     sw_jw_end(&w);
     return sw_buf_move(&json, arena);
 }
 
-static void add_unread(struct call *c, struct sw_str text)
+static void add_unread(struct call *c, const char *why, struct sw_str text)
 {
     SW_ASSERT(c->out->input != NULL);
-    c->out->input[c->out->n++] = sw_unread_input(c->gw, text, c->arena);
+    c->out->input[c->out->n++] = sw_unread_input(c->gw, why, text, c->arena);
     c->n_unread_inputs++;
 }
 
@@ -244,6 +245,7 @@ static void read_entry(struct call *c)
      * memory. */
     sw_buf_reserve(&json, 1000);
     sw_jw_object(&w);
+    sw_jw_member(&w, "gateway", c->gw->name);
     if (c->out->kind == SW_INBOUND_REPLY ? put_reply(c, &w) : put_receipt(c, &w)) {
         sw_jw_end(&w);
         c->out->input[c->out->n++] = sw_buf_move(&json, c->arena);
@@ -253,7 +255,13 @@ static void read_entry(struct call *c)
         sw_buf_clear(&json);
         if (c->item != NULL)
             sw_jw_value(&(struct sw_jw){.out = &json}, c->item);
-        add_unread(c, c->item == NULL ? c->text : sw_buf_view(&json));
+        else if (!sw_url_decode(&json, c->text))
+            sw_buf_str(&json, c->text);
+        add_unread(c,
+                   c->out->kind == SW_INBOUND_REPLY
+                       ? _("id, from or text is missing or malformed\n")
+                       : _("the message id or the state is missing or unknown\n"),
+                   sw_buf_view(&json));
     }
     sw_buf_free(&json);
 }
@@ -298,8 +306,11 @@ static void read_entries(struct call *c)
             read_entry(c);
     }
     if (c->unread > UNREAD_MAX)
-        add_unread(c, sw_arena_printf(c->arena, _("%zu more entries could not be read"),
-                                      c->unread - UNREAD_MAX));
+        add_unread(c,
+                   sw_arena_printf(c->arena, _("%zu more entries could not be read"),
+                                   c->unread - UNREAD_MAX)
+                       .p,
+                   SW_STR(""));
 }
 
 /* Repairs truncated JSON: returns a complete document that ends with the last complete entry.
@@ -340,10 +351,13 @@ static void read_oversized(struct call *c, struct sw_str head)
         read_entries(c);
     if (c->out->input == NULL)
         begin_inputs(c, 0);
-    add_unread(c, sw_arena_printf(c->arena,
-                                  _("the answer is longer than %zu KiB: %zu entries were read and "
-                                    "the rest is lost; ask for fewer at a time"),
-                                  head.n >> 10, c->out->n - c->n_unread_inputs));
+    add_unread(c,
+               sw_arena_printf(c->arena,
+                               _("the answer is longer than %zu KiB: %zu entries were read and "
+                                 "the rest is lost; ask for fewer at a time"),
+                               head.n >> 10, c->out->n - c->n_unread_inputs)
+                   .p,
+               SW_STR(""));
 }
 
 bool sw_read_polled(const struct sw_gateway *gw, const struct inbound_endpoint *d,
@@ -372,21 +386,24 @@ static void take_call(struct call *c, const struct sw_inbound_request *r)
     bool is_get = sw_str_is(r->method, "GET") && (parse == PARSE_QUERY || parse == PARSE_XML);
 
     c->text = sw_guard_open(&e, c->endpoint);
+    if (c->text.p == NULL) {
+        refuse(c, 403, _("the signature is missing, wrong or more than an hour off\n"));
+        return;
+    }
     if (!is_get && !sw_str_is(r->method, "POST"))
         refuse(c, 405, _("another method is expected\n"));
-    else if (c->text.p == NULL)
-        refuse(c, 403, _("the signature is missing, wrong or more than an hour off\n"));
     /* WeCom, Tencent's workplace chat service, tests a callback URL with an encrypted GET request
      * and expects the decrypted text back. */
     else if (is_get && parse == PARSE_XML)
         *c->out = (struct sw_inbound){SW_INBOUND_REPLY, .status = 200, .body = c->text};
     else
         read_entries(c);
-    if (c->unread > 0 && c->n_unread_inputs == c->out->n)
-        refuse(c, 400,
-               c->out->kind == SW_INBOUND_REPLY
-                   ? _("id, from or text is missing or malformed\n")
-                   : _("the message id or the state is missing or unknown\n"));
+    if (c->out->kind == SW_INBOUND_REFUSED) {
+        const char *why = c->out->body.p;
+
+        begin_inputs(c, 0);
+        add_unread(c, why, c->text.n > 0 ? c->text : r->query);
+    }
     c->out->gateway = c->gw->name;
 }
 
@@ -410,7 +427,8 @@ static bool is_for(struct call *c, struct sw_str path, struct sw_str asked)
 void sw_gateways_inbound(const struct sw_gateways *g, const struct sw_inbound_request *r,
                          struct sw_arena *arena, struct sw_inbound *out)
 {
-    *out = (struct sw_inbound){.kind = SW_INBOUND_NONE, .status = 404};
+    *out = (struct sw_inbound){SW_INBOUND_REFUSED, SW_STR("-"), .status = 404,
+                               .body = SW_STR("no gateway listens here\n")};
     for (size_t i = 0; i < sw_gateways_count(g) * ENDPOINTS; i++) {
         const struct sw_gateway *gw = sw_gateway_at(g, i / ENDPOINTS);
         struct call c = {gw, &gw->profile->endpoint[i % ENDPOINTS], .arena = arena, .out = out};

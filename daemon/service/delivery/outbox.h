@@ -45,6 +45,8 @@ struct sw_outbox_sink {
     /* Decides whether a waiting message may leave at the time `now`. NULL lets all leave. */
     enum sw_departure (*departure)(void *ctx, const struct sw_message_row *m, bool may_have_arrived,
                                    sw_time now);
+    /* Returns the numbers of a message's cases for the log, in `arena`. May be NULL. */
+    struct sw_str (*cases)(void *ctx, struct sw_str message, struct sw_arena *arena);
 };
 
 /* Creates an empty outbox. `http` is borrowed and must outlive it. `gateways` is treated as by

@@ -118,7 +118,8 @@ static void record_garbled(struct poller *p, const struct sw_gateway *gw,
         return;
     p->is_garbled = true;
     p->fetched.input = SW_ARENA_NEW(&p->arena, struct sw_str);
-    p->fetched.input[p->fetched.n++] = sw_unread_input(gw, result->body, &p->arena);
+    p->fetched.input[p->fetched.n++] =
+        sw_unread_input(gw, p->fetched.body.p, result->body, &p->arena);
 }
 
 static void on_answer(struct exchange *t, const struct sw_http_result *result,

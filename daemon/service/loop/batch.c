@@ -208,9 +208,9 @@ static void log_alert(struct sw_str event, struct sw_arena *arena)
     for (const struct sw_json *c = sw_json_first(data, "causes"); c != NULL; c = c->next)
         sw_buf_printf(&causes, "%s%.*s", causes.n > 0 ? "," : "",
                       SW_STR_ARG(sw_json_text(c, "rule")));
-    sw_log(SW_LOG_INFO, "cases", "alert", "case=%lld alert_level=%.*s causes=%.*s",
-           (long long)sw_json_int(data, "case"), SW_STR_ARG(sw_json_text(data, "level")),
-           SW_STR_ARG(sw_buf_view(&causes)));
+    sw_log_unlimited(SW_LOG_INFO, "cases", "alert", "case=%lld alert_level=%.*s causes=%.*s",
+                     (long long)sw_json_int(data, "case"), SW_STR_ARG(sw_json_text(data, "level")),
+                     SW_STR_ARG(sw_buf_view(&causes)));
     sw_buf_free(&causes);
 }
 

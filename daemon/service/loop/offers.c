@@ -30,6 +30,7 @@ static void wait_for_commit(struct sw_service *p, const struct sw_offer *o, enum
         kind == SW_ACK_STORED ? sw_review_of_last_input(p->engine) : NULL;
 
     sw_service_note_verdict(p, o, kind);
+    sw_service_log_callback(p, o, kind, reason);
     if (o->source == NULL || o->source->ack == NULL)
         return;
     *SW_ADD(p->open->waiters) = (struct waiter){
@@ -69,7 +70,7 @@ static bool reject_if_fatal(struct sw_service *p, const struct sw_offer *o, unsi
 
 /* Answers a reply or delivery report without logging it, if it cannot change any state. The log is
  * permanent and a stranger may know the URL for such inputs, so only effective ones may make it
- * grow. The gateway is acknowledged as for a duplicate. Returns true if the offer was answered. */
+ * grow. Returns true if the offer was answered. */
 static bool answer_if_ineffective(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_refused refused = {.why = SW_ACCEPTED};
@@ -79,10 +80,12 @@ static bool answer_if_ineffective(struct sw_service *p, const struct sw_offer *o
     switch (sw_engine_precheck(p->engine, o->kind, o->body, &refused.why, &refused.err)) {
     case SW_VERDICT_ERASES:
     case SW_VERDICT_ACCEPTED: return false;
-    case SW_VERDICT_DUPLICATE: p->counts.duplicates++; break;
-    case SW_VERDICT_REJECTED: sw_service_store_rejected(p, o, &refused); break;
+    case SW_VERDICT_DUPLICATE:
+        p->counts.duplicates++;
+        wait_for_commit(p, o, SW_ACK_REPEATED, "", SW_STR(""));
+        break;
+    case SW_VERDICT_REJECTED: sw_service_reject(p, o, &refused); break;
     }
-    wait_for_commit(p, o, SW_ACK_REPEATED, "", SW_STR(""));
     return true;
 }
 

@@ -323,6 +323,13 @@ void sw_service_report_emergency(struct sw_service *p, const struct sw_offer *o,
  * to normal. The engine must have caught up with `now`. */
 void sw_service_report_reject_rates(struct sw_service *p, sw_time now);
 
+/* ---- callbacks.c -------------------------------------------------------------------------- */
+
+/* Logs what has just become of `o` if it is a reply or a delivery report. `reason` names a refusal.
+ */
+void sw_service_log_callback(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind,
+                             const char *reason);
+
 /* ---- identities.c ------------------------------------------------------------------------- */
 
 /* A value that pseudonymising has taken out of an input, and that the directory lacks. */

@@ -181,10 +181,13 @@ static void test_there_and_back(void)
     is_str(sw_str(detail), "HTTP 202, code 0");
     snprintf(line, sizeof(line), "13800138000\t%s\n", text);
     ok_named(wait_inbox(line), "the phone has the text, byte for byte");
-    ok_named(wait_input("{\"message\":\"12-0\",\"state\":\"accepted\",\"detail\":\"ACK/\"}"),
+    ok_named(wait_input("{\"gateway\":\"sms\",\"message\":\"12-0\",\"state\":\"accepted\","
+                        "\"detail\":\"ACK/\"}"),
              "receipt: accepted by the carrier");
-    ok_named(wait_input("{\"message\":\"12-0\",\"state\":\"delivered\",\"detail\":\"\"}"),
-             "receipt: delivered");
+    ok_named(
+        wait_input(
+            "{\"gateway\":\"sms\",\"message\":\"12-0\",\"state\":\"delivered\",\"detail\":\"\"}"),
+        "receipt: delivered");
     snprintf(command, sizeof(command), SCRIPT " reply %s 8613800138000 '1 已转移，安全'", folder);
     is_int(run(command, out, sizeof(out)), 0);
     ok_named(wait_input("\"from\":\"13800138000\",\"text\":\"1 已转移，安全\"}"),
@@ -233,7 +236,7 @@ static void test_gone_and_back(void)
     is_int(send_text(gateways, "15-0", "13800138000", "还在吗", detail, sizeof(detail)),
            SW_ANSWER_ACCEPTED);
     ok(wait_inbox("13800138000\t还在吗\n"));
-    ok(wait_input("{\"message\":\"15-0\",\"state\":\"delivered\""));
+    ok(wait_input("{\"gateway\":\"sms\",\"message\":\"15-0\",\"state\":\"delivered\""));
 }
 
 int main(void)

@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/sent.h"
 #include <shouwang/base/pseudonym.h>
 
 /* The most reports to keep about gateway ids that match no message yet. A gateway account that is
@@ -205,6 +206,16 @@ enum sw_verdict sw_delivery_report_apply(struct sw_engine *e, const struct sw_in
     else if (is_new(e, &r))
         store_early(e, &r);
     return SW_VERDICT_ACCEPTED;
+}
+
+struct sw_str sw_delivery_report_message(const struct sw_engine *e, const struct sw_json *report,
+                                         struct sw_arena *arena)
+{
+    struct report r;
+
+    if (!read_report(e, report, &r) || is_early(&r))
+        return SW_STR("-");
+    return r.id == 0 ? r.message : sw_sent_name(arena, r.id);
 }
 
 bool sw_delivery_report_is_repeat(const struct sw_engine *e, const struct sw_json *report)

@@ -1,5 +1,6 @@
 /* sent.c - records the messages that were created and their delivery status. A message adds a step
  * to each of its cases, and another step each time its status advances. */
+#include "core/engine/notify/sent.h"
 #include "base/form.h"
 #include "base/scan.h"
 #include "base/utf8.h"
@@ -119,6 +120,18 @@ struct sw_sent *sw_sent_of(const struct sw_engine *e, int64_t id, uint32_t i)
 const struct sw_sent *sw_sent_at(const struct sw_engine *e, int64_t id, uint32_t i)
 {
     return sw_sent_of(e, id, i);
+}
+
+struct sw_str sw_message_cases(const struct sw_engine *e, struct sw_str id, struct sw_arena *arena)
+{
+    struct sw_buf numbers = {0};
+    const struct sw_sent *s;
+
+    for (uint32_t i = 0; (s = sw_sent_at(e, sw_sent_id(id), i)) != NULL; i++) {
+        if (s->index != SW_NONE)
+            sw_buf_printf(&numbers, "%s%u", numbers.n > 0 ? "," : "", sw_case_number(e, s->index));
+    }
+    return numbers.n > 0 ? sw_buf_move(&numbers, arena) : SW_STR("-");
 }
 
 static void status_step(struct sw_engine *e, uint32_t index, const struct sw_delivery_status_row *f,

@@ -46,8 +46,9 @@ static enum sw_verdict refuse_unread(const struct sw_json *input, enum sw_refusa
                                      struct sw_err *err)
 {
     *why = SW_REFUSED_ENVELOPE;
-    sw_fail(err, SW_EINVALID, _("gateway %.*s sent something that could not be read: %.*s"),
-            SW_STR_ARG(sw_json_text(input, "gateway")), SW_STR_ARG(sw_json_text(input, "unread")));
+    sw_fail(err, SW_EINVALID, _("gateway %.*s sent something that could not be read (%.*s): %.*s"),
+            SW_STR_ARG(sw_json_text(input, "gateway")), SW_STR_ARG(sw_json_text(input, "why")),
+            SW_STR_ARG(sw_json_text(input, "unread")));
     return SW_VERDICT_REJECTED;
 }
 

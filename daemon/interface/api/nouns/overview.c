@@ -14,8 +14,9 @@ const struct sw_operation sw_overview_operations[] = {
     {
         .name = "status",
         .summary = N_("Show the state of the daemon and the county"),
-        .details = N_("Lines with words in capitals need attention. While the daemon is down, it "
-                      "prints the counts in the database and exits with 1."),
+        .details = N_(
+            "Lines with words in capitals need attention. Exits with 1 if events cannot come in or "
+            "alerts cannot leave. While the daemon is down, it prints the counts in the database."),
         .example = "",
         .kind = SW_OP_DOCUMENT,
         .handler = put_status,

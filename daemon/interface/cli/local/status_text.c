@@ -245,6 +245,10 @@ static void print_status(const struct sw_json *status, const struct sw_config *c
 {
     fprintf(out, _("shouwangd %.*s, running for %.*s s\n"), WORD(status, "version"),
             WORD(status, "uptime"));
+    if (!sw_json_is_true(status, "can_receive"))
+        fprintf(out, _("EVENTS CANNOT COME IN, from one feed or from all; the reason is below\n"));
+    if (!sw_json_is_true(status, "can_send"))
+        fprintf(out, _("ALERTS CANNOT LEAVE, by one gateway or by all; the reason is below\n"));
     for (const struct sw_json *f = sw_json_first(status, "faults"); f != NULL; f = f->next)
         fprintf(out, _("FAULT       %.*s (since %.*s)\n"), WORD(f, "text"), WORD(f, "at"));
     print_holds(sw_json_get(status, "store"), out);
@@ -300,5 +304,7 @@ enum sw_status cli_status(struct sw_call *call)
     if (call->output == SW_OUTPUT_TABLE)
         print_status(result, call->config, call->text);
     sw_jw_members(&call->w, result);
+    call->exit_code =
+        !sw_json_is_true(result, "can_receive") || !sw_json_is_true(result, "can_send");
     return SW_STATUS_OK;
 }

@@ -32,7 +32,8 @@ is "$(code -H 'Sec-Fetch-Site: cross-site' -H 'Sec-Fetch-Mode: no-cors' -H 'Sec-
     "and if it did, a browser is no gateway"
 is "$(code -H 'Origin: http://evil.example' -X POST "$mo?$reply")" 403 "nor is one that posts"
 is "$(code -H 'Host: evil.example' "$base/api/v1/status")" 421 "a page's own name that points here"
-is "$(code -H "Host: evil.example:$http_port" "$mo?$reply")" 421 "also with the right port"
+is "$(code -H "Host: evil.example:$http_port" "$base/metrics")" 421 "also with the right port"
+is "$(code -H 'Host: evil.example' "$base/in/../metrics" --path-as-is)" 404 "nor through the gateways' folder"
 case_is open
 ok $? "the case is as it was"
 

@@ -109,7 +109,7 @@ is "$(jq -cn '[range(3000) | {msgGroup: ., mobile: "13900018001", reportStatus: 
     200 "3 000 receipts in one call, and one that makes no sense"
 like "$(items event rejected | tee -a "$work/tool.log")" "gateway sms sent something that could not be read" "which is kept"
 for number in $(items event rejected | jq .number); do shouwang event show "$number" --format json; done >>"$work/tool.log"
-is "$(echo '{"mobile":"13900018001"}' | post "$report")" 400 "nothing but that"
+is "$(echo '{"mobile":"13900018001"}' | post "$report")" 200 "nothing but that is kept too"
 is "$(echo '[]' | post "${report}0")" 403 "another secret"
 printf '13900018001,a|b\n13900018002,c\n13900018002,d\n' >"$work/users.csv"
 configure "$(entry wecom-app "users_file: users.csv")" "$(entry wecom-robot)"

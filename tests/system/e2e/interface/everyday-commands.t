@@ -218,7 +218,7 @@ cd /
 SHOUWANG_CONFIG=${work#/}/near.yaml
 out=$(event near visit.done household/H100422 '{}' | shouwang event publish - 2>&1)
 is "$out" "1 stored, 0 known already, 0 refused" "events find its endpoint from another folder"
-shouwang status >/dev/null
+shouwang gateway list >/dev/null
 ok $? "and the tool the daemon"
 SHOUWANG_CONFIG=$whole
 stop_daemon TERM

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Tests that the log shows alerts and ZeroMQ peers of the wrong kind, at a bounded rate and without
-# personal data, and that a plain port takes no events from an HTTP request.
+# Tests that the log shows alerts and ZeroMQ peers of the wrong kind, without personal data, and
+# that a plain port takes no events from an HTTP request.
 . "$(dirname "$0")/../lib.sh"
 . "$top/tests/system/e2e/keys.sh"
 
@@ -23,11 +23,7 @@ stop_daemon KILL
 start_daemon
 for n in $(seq 0 39); do bill "Q$n"; done | shouwang event publish - >/dev/null
 stop_daemon
-# A minute may end meanwhile, which allows ten more lines.
-[ "$(lines 'msg="alert" case=')" -le 21 ]
-ok $? "a flood of alerts does not flood the log"
-is "$(awk -F left_out= '/msg="alert"/ { n += NF > 1 ? $2 : 1 } END { print n }' "$work/daemon.log")" 41 \
-    "the others are counted, and a restart repeats none"
+is "$(lines 'msg="alert" case=')" 41 "each of many alerts has its line, and a restart repeats none"
 is "$(lines '李四\|某某\|H1004\|[=/,"][GQP][0-9]\|138001')" 0 "no line names a person or household"
 
 # ---- peers of the wrong kind ---------------------------------------------------------------------
