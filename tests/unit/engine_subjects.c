@@ -455,7 +455,7 @@ static void test_village(void)
     is_int(state_of(&c, "cluster", place(&c, "610999101202")), HIT_OFF);
     is_int(sw_subject_of(c.e, place(&c, "610999101201"))->level, 2);
     is_int_named((int64_t)c.seen.texts, 2, "one text about the household, one about the village");
-    ok_named(strstr(c.seen.before, "红色预警：石桥村的1户，大病聚集") != NULL,
+    ok_named(strstr(c.seen.before, "红色预警：大溪镇石桥村的1户，大病聚集") != NULL,
              "the higher level goes first");
     is_int_named((int64_t)c.seen.tasks, 1, "a task for the one household that the rule lists");
     c.seen.texts = c.seen.tasks = 0;
