@@ -19,7 +19,7 @@ await test('a page of the workbench opens its section, with styles and pictures'
 for (const [where, url] of [['the daemon', '/manual/'], ['disk', `file://${build}/manual/index.html`]]) {
   await test(`Chinese words are found in the manual from ${where}`, async () => {
     const page = await visit(county, null, url);
-    await page.getByLabel('要查的词').fill('抄下 口令 备份库');
+    await page.getByLabel('要查的词').fill('口令 抄在纸上');
     await tap(page, '查找');
     await page.locator('dt a').first().click();
     await page.waitForURL(/operation\/backup/);

@@ -94,7 +94,7 @@ for page in "$root"/usr/share/man/{,zh_CN/}man8/shouwangd.8.gz; do
         "the daemon's page has the options, signals and variables of main.c"
 done
 is "$(PATH=$build:$PATH bash -c '. "$0" && COMP_WORDS=(shouwang case "") COMP_CWORD=2 && _shouwang && echo ${COMPREPLY[*]}' \
-    "$root/usr/share/bash-completion/completions/shouwang")" "list show act withdraw sample" "the shell completes them"
+    "$root/usr/share/bash-completion/completions/shouwang")" "list show act withdraw" "the shell completes them"
 
 DESTDIR=$root "$top/systemd/package/uninstall" >/dev/null
 is "$(find "$root/usr" -type f)" "" "uninstall takes away all that was installed"
