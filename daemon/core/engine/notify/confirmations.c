@@ -46,44 +46,19 @@ void sw_confirmation_describe(struct sw_engine *e, uint32_t index, const struct 
         n->replied = REPLIED_NO_MEASURE;
 }
 
-/* Finds the cases on which the cadre has replied and has not been sent a confirmation. Stores the
- * lowest `max` of their indexes in `index`, in ascending order, and returns the number of all such
- * cases, which may exceed `max`. */
-static uint32_t collect_unconfirmed(struct sw_engine *e, uint32_t cadre, uint32_t *index,
-                                    uint32_t max)
+/* Selects the notices whose answers have had no confirmation, and sorts them by case. */
+static bool select_unconfirmed(struct sw_engine *e, struct sw_notice *n, const void *ctx,
+                               int64_t *key)
 {
-    struct sw_notice *at = e->notify->notices.at;
-    uint32_t n = 0;
-
-    for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = at[i].next_to) {
-        uint32_t k = n < max ? n : max;
-
-        if (at[i].index == SW_NONE || at[i].replied == REPLIED_NOTHING)
-            continue;
-        for (; k > 0 && index[k - 1] > at[i].index; k--) {
-            if (k < max)
-                index[k] = index[k - 1];
-        }
-        if (k < max)
-            index[k] = at[i].index;
-        n++;
-    }
-    return n;
-}
-
-static void mark_confirmed(struct sw_engine *e, uint32_t cadre, uint32_t index)
-{
-    struct sw_notice *n = sw_notice_of(e, cadre, index);
-
-    sw_notice_mark_dirty(e, n);
-    n->replied = REPLIED_NOTHING;
+    (void)e;
+    (void)ctx;
+    *key = n->index;
+    return n->index != SW_NONE && n->replied != REPLIED_NOTHING;
 }
 
 void sw_confirmation_queue(struct sw_engine *e, uint32_t cadre)
 {
-    uint32_t index;
-
-    if (collect_unconfirmed(e, cadre, &index, 1) > 0)
+    if (sw_notices_collect(e, cadre, select_unconfirmed, NULL).n > 0)
         sw_notice_queue_text(e, cadre, NOTICE_CONFIRMATION, SW_STR("回执"));
 }
 
@@ -231,10 +206,12 @@ static void send_lists(struct sw_engine *e, uint32_t cadre, const uint32_t *inde
 
 void sw_confirmation_send(struct sw_engine *e, uint32_t cadre)
 {
+    const struct sw_notice_bundle b = sw_notices_collect(e, cadre, select_unconfirmed, NULL);
+    const size_t n = b.n < CONFIRMED_CASES_MAX ? b.n : CONFIRMED_CASES_MAX;
     uint32_t index[CONFIRMED_CASES_MAX];
-    uint32_t all = collect_unconfirmed(e, cadre, index, CONFIRMED_CASES_MAX);
-    uint32_t n = all < CONFIRMED_CASES_MAX ? all : CONFIRMED_CASES_MAX;
 
+    for (size_t i = 0; i < n; i++)
+        index[i] = sw_bundled_notice(e, &b, i)->index;
     if (n == 1)
         sw_send_text(e, cadre, index[0], "confirmation", text_of_one(e, cadre, index[0]));
     else if (n > NAMED_CASES_MAX)
@@ -242,6 +219,8 @@ void sw_confirmation_send(struct sw_engine *e, uint32_t cadre)
                      receipt(e, cadre, index, n, SW_STR("问哪件，回它的编号")));
     else if (n > 1)
         send_lists(e, cadre, index, n);
-    for (uint32_t i = 0; i < n; i++)
-        mark_confirmed(e, cadre, index[i]);
+    for (size_t i = 0; i < n; i++) {
+        sw_notice_mark_dirty(e, sw_bundled_notice(e, &b, i));
+        sw_bundled_notice(e, &b, i)->replied = REPLIED_NOTHING;
+    }
 }
