@@ -120,7 +120,7 @@ $(B)/daemon/service/store/sqlite/migrate.o $(B)/daemon/service/store/keyring.o: 
 
 # The shipped cases.yaml is compiled in as the default workflow for rule folders that have none,
 # and so are the default templates of the paper forms.
-$(B)/daemon/core/rules/cases.inc: rules/cases.yaml
+$(B)/daemon/core/rules/cases.inc: rules/system/cases.yaml
 $(B)/daemon/office/forms/templates.inc: daemon/office/forms/templates.txt
 $(B)/daemon/core/rules/cases.inc $(B)/daemon/office/forms/templates.inc:
 	@mkdir -p $(@D)
@@ -157,7 +157,7 @@ $(B)/daemon/interface/web/pages/response.o: ALL_CFLAGS += -I$(B)/daemon/interfac
 
 # The manual's reference comes from the program. With --quiet, MkDocs would not be strict.
 manual := $(B)/manual/sections.js
-$(manual): $(B)/shouwang rules/schema.yaml daemon/interface/web/pages/files/tokens.css \
+$(manual): $(B)/shouwang rules/system/schema.yaml daemon/interface/web/pages/files/tokens.css \
            $(shell find systemd daemon/manual -type f) $(shell find daemon -name '*.md')
 	$(call q,DOC,$(@D)) PYTHONDONTWRITEBYTECODE=1 \
 	    mkdocs build -f daemon/manual/mkdocs/mkdocs.yml -d "$(abspath $(@D))" >$(@D).log 2>&1 || \

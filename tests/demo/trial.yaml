@@ -17,7 +17,7 @@ intake:
     - connect: "ipc://publisher.socket" # bind your own ZeroMQ PUB socket here
   pub: ["ipc://cases.socket"] # the daemon publishes each change of a case here
 
-  # The senders that may post to /events. rules/schema.yaml says which events each feed may send.
+  # The senders that may post to /events. rules/system/schema.yaml says which events each feed may send.
   feeds:
     trial:
       - {token_sha256: "$token_sha256", until: $token_until}

@@ -22,7 +22,7 @@ static inline void open_county(void)
 
     if (schema != NULL)
         return;
-    schema = sw_schema_load("rules/schema.yaml", &diag);
+    schema = sw_schema_load("rules/system/schema.yaml", &diag);
     SW_ASSERT(schema != NULL);
     sw_registry_init(&registry, (struct sw_hash_key){1, 2});
     for (size_t i = 0; i < SW_COUNTOF(areas); i++) {

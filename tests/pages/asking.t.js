@@ -63,7 +63,7 @@ await test('the stage of the visit is reached by an early visit that finds no ri
 });
 
 await test('a cadre who is not asked finds the family, need not go, and can report a visit', async () => {
-  county.edit('rules/people.yaml', 'ask: [village, team, cadre]', 'ask: [team, village]');
+  county.edit('rules/system/people.yaml', 'ask: [village, team, cadre]', 'ask: [team, village]');
   await county.tool('rules', 'reload');
   await county.publish(...county.yellowBill(1012, 5500));
   const number = county.caseOf('H1012');
@@ -86,7 +86,7 @@ await test('a monitored family whose regular visit is due is not one to stay awa
   await cadre.goto(`/c/${number}`);
   await sees(cadre, '该去了');
   assert.doesNotMatch(await wordsOf(cadre), /先不用去/);
-  county.edit('rules/people.yaml', 'ask: [team, village]', 'ask: [village, team, cadre]');
+  county.edit('rules/system/people.yaml', 'ask: [team, village]', 'ask: [village, team, cadre]');
 });
 
 for (const [who, ask, event, tails] of [
@@ -94,7 +94,7 @@ for (const [who, ask, event, tails] of [
   ['who is not asked', '[village]', ['water.outage', `area/${VILLAGE}`, {}, { time: '2026-11-10T09:00:00+08:00' }], ['1023', '1024', '1025']],
 ]) {
   await test(`an orange village: the informant names households, and the names of a leader ${who} end the case`, async () => {
-    county.edit('rules/people.yaml', 'ask: [village, team, cadre]', `ask: ${ask}`);
+    county.edit('rules/system/people.yaml', 'ask: [village, team, cadre]', `ask: ${ask}`);
     await county.tool('rules', 'reload');
     await county.publish(event);
     const number = await until('the alert', () => county.sql("select number from cases where household = '' and state = 'open'"));

@@ -122,7 +122,7 @@ await measure('benefit list, totals', () => get(chief, 'benefit/list?totals=true
 await measure('export of the open cases', () => get(chief, 'case/list?format=xlsx'));
 await measure('export of the roll', () => get(chief, 'household/export?format=csv'));
 county.edit('rules/params.yaml', /(?<=^ask_line:.*value: )12/m, '11'); // a higher line would withdraw cases, which needs a confirmation
-county.edit('rules/cases.yaml', 'retention: 10y', 'retention: 1y'); // gives the purge something to delete
+county.edit('rules/system/cases.yaml', 'retention: 10y', 'retention: 1y'); // gives the purge something to delete
 await measure('preview', () => county.tool('rules', 'preview'));
 await measure('reload', reload);
 county.edit('rules/params.yaml', /(?<=^ask_line:.*value: )11/m, '10');

@@ -236,9 +236,9 @@ await test('a code: once, despite wrong guesses, ten minutes, three an hour; str
 });
 
 await test('people.yaml gives and takes rights', async () => {
-  county.edit('rules/people.yaml', 'of: township}', 'of: township, permissions: [tune]}');
+  county.edit('rules/system/people.yaml', 'of: township}', 'of: township, permissions: [tune]}');
   await assert.rejects(county.tool('rules', 'check'));
-  county.edit('rules/people.yaml', 'permissions: [tune]', 'permissions: [export]');
+  county.edit('rules/system/people.yaml', 'permissions: [tune]', 'permissions: [export]');
   await county.tool('rules', 'reload');
   assert.equal(await status(as.town, api('token/list')), 401, 'a lost permission ends the login');
   as.town = await county.login('town');

@@ -6,6 +6,7 @@
 #include "core/engine/cases/visits.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/replies/replies_internal.h"
+#include "core/rules/folder.h"
 #include "simulation.h"
 #include <shouwang/base/date.h>
 
@@ -1079,7 +1080,7 @@ static struct sw_str active_line(const struct generator *g, const char *file, co
         const char *at = memmem(text.p, text.n, passage, strlen(passage));
         struct sw_str line;
 
-        if (at == NULL || !sw_str_is(bundle->file[i].name, file))
+        if (at == NULL || !sw_str_is(sw_base_name(bundle->file[i].name), file))
             continue;
         text = sw_str_sub(text, (size_t)(at - text.p), text.n);
         sw_str_split(&text, '\n', &line);

@@ -179,7 +179,7 @@ static bool load_registry(struct fold *f, const struct county *c, sw_time now)
                                            "cadre", "team",      "assignment"};
     struct sw_diag diag = {0};
 
-    *f = (struct fold){.schema = sw_schema_load("rules/schema.yaml", &diag)};
+    *f = (struct fold){.schema = sw_schema_load("rules/system/schema.yaml", &diag)};
     sw_diag_print(&diag, stdout);
     sw_diag_free(&diag);
     if (!ok(f->schema != NULL))

@@ -585,7 +585,7 @@ int main(int argc, char **argv)
 {
     struct sw_diag diag = {0};
 
-    schema = sw_schema_load("rules/schema.yaml", &diag);
+    schema = sw_schema_load("rules/system/schema.yaml", &diag);
     ok(sw_layouts_load("rules", schema, &layouts, &diag));
     sw_diag_print(&diag, stdout);
     /* With a sample's name as its argument, the program prints that sample's results. */

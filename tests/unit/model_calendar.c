@@ -16,7 +16,7 @@ static void load_shipped(struct shipped *s)
     struct sw_diag diag = {0};
     struct sw_err err;
 
-    if (sw_file_read("rules/calendar.yaml", 1 << 20, &text, &err) != SW_OK ||
+    if (sw_file_read("rules/system/calendar.yaml", 1 << 20, &text, &err) != SW_OK ||
         sw_zone_load(&s->zone, SW_STR("Asia/Shanghai"), &err) != SW_OK)
         exit(printf("Bail out! %s\n", err.text));
     s->c = sw_calendar_read(

@@ -82,7 +82,7 @@ static bool load_schema(const char *text)
 static bool load_feed(const char *text)
 {
     struct sw_diag diag = {0};
-    struct sw_schema *schema = sw_schema_load("rules/schema.yaml", &diag);
+    struct sw_schema *schema = sw_schema_load("rules/system/schema.yaml", &diag);
     struct sw_layout *l = sw_layout_parse(SW_STR("feed.yaml"), sw_str(text), schema, &diag);
 
     sw_layout_free(l);

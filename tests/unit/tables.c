@@ -819,7 +819,7 @@ static void test_layouts(void)
 static void test_shipped(void)
 {
     struct sw_diag diag = {0};
-    struct sw_schema *real = sw_schema_load("rules/schema.yaml", &diag);
+    struct sw_schema *real = sw_schema_load("rules/system/schema.yaml", &diag);
     struct sw_layouts all;
 
     ok(sw_layouts_load("rules", real, &all, &diag));

@@ -1,4 +1,4 @@
-/* schema.c - loads rules/schema.yaml into a struct sw_schema.
+/* schema.c - loads rules/system/schema.yaml into a struct sw_schema.
  *
  * All names are validated here, so the rest of the program never sees an unknown type, a duplicate
  * field or a stream without an id. */

@@ -2,6 +2,7 @@
 #include "base/crypt.h"
 #include "base/file.h"
 #include "base/i18n.h"
+#include "core/rules/folder.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests.h"
 #include <shouwang/base/json.h>
@@ -10,6 +11,8 @@
 #include <stdlib.h>
 
 enum { FILES_MAX = 200, FILE_BYTES_MAX = 4 << 20 };
+
+static const char *const folders[] = {"", "followup/", "system/"};
 
 static void add_file(struct sw_bundle *b, struct sw_str name, struct sw_str text)
 {
@@ -46,12 +49,28 @@ static enum sw_code check_text(struct sw_str text, struct sw_err *err)
                    _("line %zu holds a NUL byte: this is no text file; save it as UTF-8"), line);
 }
 
-static enum sw_code load_file(struct sw_bundle *b, const char *path, struct sw_err *err)
+static const struct sw_bundle_file *file_named(const struct sw_bundle *b, struct sw_str name)
 {
-    struct sw_str name = sw_str(sw_file_name(path));
+    for (size_t i = 0; i < b->n; i++) {
+        if (sw_str_eq(sw_base_name(b->file[i].name), sw_base_name(name)))
+            return &b->file[i];
+    }
+    return NULL;
+}
+
+/* Adds the file at `path`, which has the path `name` within the rule folder. */
+static enum sw_code load_file(struct sw_bundle *b, const char *path, struct sw_str name,
+                              struct sw_err *err)
+{
+    const struct sw_bundle_file *namesake = file_named(b, name);
     struct sw_buf text = {0};
     enum sw_code rc;
 
+    if (b->n == FILES_MAX)
+        return sw_fail(err, SW_EFULL, _("%s: more than %d rule files"), path, FILES_MAX);
+    if (namesake != NULL)
+        return sw_fail(err, SW_EINVALID, _("%s: there is also %s; keep one of them, or rename one"),
+                       path, namesake->name.p);
     if (!sw_file_is_regular(path))
         return sw_fail(err, SW_EINVALID, _("%s: no ordinary file, but a pipe, socket or device"),
                        path);
@@ -67,51 +86,44 @@ static enum sw_code load_file(struct sw_bundle *b, const char *path, struct sw_e
     return rc;
 }
 
-static enum sw_code load_files(struct sw_bundle *b, char **paths, size_t n, struct sw_err *err)
+static enum sw_code load_folder(struct sw_bundle *b, const char *dir, const char *within,
+                                struct sw_err *err)
 {
-    enum sw_code rc = SW_OK;
+    const char *folder =
+        within[0] == '\0'
+            ? dir
+            : sw_arena_printf(&b->arena, "%s/%.*s", dir, (int)strlen(within) - 1, within).p;
+    char **paths;
+    size_t n;
+    enum sw_code rc = sw_file_list(folder, ".yaml", &paths, &n, err);
 
-    b->file = SW_ARENA_ARRAY(&b->arena, struct sw_bundle_file, n);
     for (size_t i = 0; i < n && rc == SW_OK; i++)
-        rc = load_file(b, paths[i], err);
+        rc = load_file(b, paths[i],
+                       sw_arena_printf(&b->arena, "%s%s", within, sw_file_name(paths[i])), err);
+    sw_file_list_free(paths, n);
     return rc;
 }
 
 bool sw_bundle_reads(const char *path)
 {
-    return sw_str_ends(sw_str(path), SW_STR(".yaml"));
-}
+    const struct sw_str folder = {path, (size_t)(sw_file_name(path) - path)};
+    bool is_read = false;
 
-/* Removes and frees the paths that do not belong in a bundle, preserving the order. Returns the
- * number left. */
-static size_t filter_paths(char **paths, size_t n)
-{
-    size_t kept = 0;
-
-    for (size_t i = 0; i < n; i++) {
-        if (sw_bundle_reads(paths[i]))
-            paths[kept++] = paths[i];
-        else
-            free(paths[i]);
-    }
-    return kept;
+    for (size_t i = 0; i < SW_COUNTOF(folders); i++)
+        is_read |= sw_str_is(folder, folders[i]);
+    return is_read && sw_str_ends(sw_str(path), SW_STR(".yaml"));
 }
 
 struct sw_bundle *sw_bundle_load(const char *dir, struct sw_err *err)
 {
     struct sw_bundle *b = sw_calloc(1, sizeof(*b));
-    char **paths;
-    size_t n;
-    enum sw_code rc = sw_file_list(dir, "", &paths, &n, err);
+    enum sw_code rc = SW_OK;
 
-    n = filter_paths(paths, n);
-    if (rc == SW_OK && n == 0)
+    b->file = SW_ARENA_ARRAY(&b->arena, struct sw_bundle_file, FILES_MAX);
+    for (size_t i = 0; i < SW_COUNTOF(folders) && rc == SW_OK; i++)
+        rc = load_folder(b, dir, folders[i], err);
+    if (rc == SW_OK && b->n == 0)
         rc = sw_fail(err, SW_ENOTFOUND, _("%s: no rule files (*.yaml) here"), dir);
-    if (rc == SW_OK && n > FILES_MAX)
-        rc = sw_fail(err, SW_EFULL, _("%s: more than %d rule files"), dir, FILES_MAX);
-    if (rc == SW_OK)
-        rc = load_files(b, paths, n, err);
-    sw_file_list_free(paths, n);
     if (rc != SW_OK) {
         sw_bundle_free(b);
         return NULL;
@@ -120,13 +132,17 @@ struct sw_bundle *sw_bundle_load(const char *dir, struct sw_err *err)
     return b;
 }
 
-static bool has_file(const struct sw_bundle *b, struct sw_str name)
+struct sw_schema *sw_folder_schema(const char *dir, struct sw_diag *diag)
 {
-    for (size_t i = 0; i < b->n; i++) {
-        if (sw_str_eq(b->file[i].name, name))
-            return true;
-    }
-    return false;
+    struct sw_arena arena = {0};
+    const char *beside = sw_arena_printf(&arena, "%s/schema.yaml", dir).p;
+    struct sw_schema *schema = sw_schema_load(
+        sw_file_is_regular(beside) ? beside
+                                   : sw_arena_printf(&arena, "%s/system/schema.yaml", dir).p,
+        diag);
+
+    sw_arena_free(&arena);
+    return schema;
 }
 
 bool sw_bundle_select(struct sw_bundle *b, const struct sw_str *names, size_t n,
@@ -136,14 +152,14 @@ bool sw_bundle_select(struct sw_bundle *b, const struct sw_str *names, size_t n,
 
     for (size_t i = 0; i < n; i++) {
         *missing = names[i];
-        if (!has_file(b, names[i]))
+        if (file_named(b, names[i]) == NULL)
             return false;
     }
     for (size_t i = 0; i < b->n; i++) {
         bool wanted = sw_bundle_special(b->file[i].name);
 
         for (size_t k = 0; k < n; k++)
-            wanted |= sw_str_eq(b->file[i].name, names[k]);
+            wanted |= sw_str_eq(sw_base_name(b->file[i].name), names[k]);
         if (wanted)
             b->file[kept++] = b->file[i];
     }
@@ -169,7 +185,7 @@ struct sw_bundle *sw_bundle_tune(const struct sw_bundle *b, struct sw_str tuned)
 
         if (sw_str_is(f->name, SW_TUNED) || (is_local && f->text.n == 0))
             continue;
-        /* The files are sorted by name, and schema.yaml always comes after local.yaml. */
+        /* The folder's own files come first, sorted by name, and the schema comes later. */
         if (needs_local && sw_str_cmp(f->name, SW_STR(SW_LOCAL_RULES)) >= 0) {
             needs_local = false;
             if (!is_local)

@@ -7,6 +7,7 @@
 #include "base/word_list.h"
 #include "claim_rules_internal.h"
 #include "core/lang/subexpr.h"
+#include "core/rules/folder.h"
 #include "core/rules/rules_internal.h"
 #include "core/rules/settings.h"
 #include "settings_internal.h"
@@ -26,13 +27,13 @@ static struct sw_str path_of(struct sw_ruleset *rs, struct sw_str name)
 
 bool sw_bundle_special(struct sw_str name)
 {
-    return sw_word_is_among(name, special);
+    return sw_word_is_among(sw_base_name(name), special);
 }
 
 struct sw_bundle_file *sw_rule_file(const struct sw_ruleset *rs, struct sw_str name)
 {
     for (size_t i = 0; i < rs->bundle->n; i++) {
-        if (sw_str_eq(rs->bundle->file[i].name, name))
+        if (sw_str_eq(sw_base_name(rs->bundle->file[i].name), sw_base_name(name)))
             return &rs->bundle->file[i];
     }
     return NULL;
@@ -53,7 +54,8 @@ static bool load_schema(struct sw_ruleset *rs, struct sw_diag *diag)
     if (f != NULL)
         rs->schema = sw_schema_parse(path_of(rs, f->name), f->text, diag);
     if (rs->schema == NULL && diag->errors == 0)
-        sw_diag_add(diag, SW_ERROR, (struct sw_place){.file = path_of(rs, SW_STR("schema.yaml"))},
+        sw_diag_add(diag, SW_ERROR,
+                    (struct sw_place){.file = path_of(rs, SW_STR("system/schema.yaml"))},
                     _("the schema is missing"));
     return rs->schema != NULL;
 }
@@ -63,7 +65,8 @@ static void parse_files(struct sw_ruleset *rs, struct sw_diag *diag)
     for (size_t i = 0; i < rs->bundle->n; i++) {
         struct sw_bundle_file *f = &rs->bundle->file[i];
 
-        if (!sw_str_is(f->name, "schema.yaml") && !sw_str_starts(f->name, SW_STR("params.")))
+        if (!sw_str_is(sw_base_name(f->name), "schema.yaml") &&
+            !sw_str_starts(f->name, SW_STR("params.")))
             f->root = sw_yaml_parse(&rs->arena, path_of(rs, f->name), f->text, diag);
     }
 }

@@ -2,25 +2,21 @@
  * rules, parameters and event types and unknown areas. */
 #include "base/i18n.h"
 #include "core/model/visit_events.h"
+#include "core/rules/folder.h"
 #include "core/rules/rules_internal.h"
 #include <math.h>
 
 /* ---- rule files --------------------------------------------------------------------------- */
-
-static struct sw_str base_name(struct sw_str path)
-{
-    const char *slash = path.n == 0 ? NULL : memrchr(path.p, '/', path.n);
-
-    return slash == NULL ? path : sw_str_sub(path, (size_t)(slash - path.p) + 1, path.n);
-}
 
 void sw_load_rule_file(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     struct sw_rule_file *f = &rs->file[rs->n_files++];
     const struct sw_yaml *effective = sw_yaml_get(root, "effective");
 
-    *f = (struct sw_rule_file){
-        .file = base_name(root->at.file), .from = INT32_MIN, .until = SW_DAY_NEVER, .root = root};
+    *f = (struct sw_rule_file){.file = sw_base_name(root->at.file),
+                               .from = INT32_MIN,
+                               .until = SW_DAY_NEVER,
+                               .root = root};
     if (root->kind == SW_YLIST || sw_yaml_get(root, "rule") != NULL)
         sw_diag_add(
             diag, SW_ERROR, root->at,

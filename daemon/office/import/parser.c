@@ -4,6 +4,7 @@
 #include "base/charset.h"
 #include "base/file.h"
 #include "base/i18n.h"
+#include "core/rules/folder.h"
 #include "office/import/matching.h"
 #include "sandbox_internal.h"
 #include <time.h>
@@ -62,8 +63,7 @@ static void load_rules(struct parser *p)
     struct sw_diag diag = {0};
     struct sw_buf errors = {0};
 
-    p->reading.schema =
-        sw_schema_load(sw_arena_printf(&p->arena, "%s/schema.yaml", folder.p).p, &diag);
+    p->reading.schema = sw_folder_schema(folder.p, &diag);
     if (p->reading.schema != NULL &&
         sw_layouts_load(folder.p, p->reading.schema, &p->layouts, &diag))
         p->reading.layouts = &p->layouts;

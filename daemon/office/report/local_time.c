@@ -1,5 +1,6 @@
 /* local_time.c - shows instants in the time zone of the county's schema.yaml. */
 #include "office/report/local_time.h"
+#include "core/rules/folder.h"
 #include "service/config/config.h"
 #include <shouwang/base/zone.h>
 #include <shouwang/model/schema.h>
@@ -26,8 +27,7 @@ static void load_zone(void)
 
     unread_config = NULL;
     if (config != NULL)
-        schema = sw_schema_load(sw_arena_printf(&config->arena, "%s/schema.yaml", config->rules).p,
-                                &diag);
+        schema = sw_folder_schema(config->rules, &diag);
     if (schema != NULL && sw_zone_load(&county_zone, sw_zone_name(schema->zone), NULL) != SW_OK)
         county_zone = NULL;
     sw_schema_free(schema);

@@ -15,7 +15,7 @@ static void complain(struct sw_diag *diag, const char *path, const char *text)
  * `dir` and its known subfolders. */
 static void warn_unread(const char *dir, const char *within, struct sw_diag *diag)
 {
-    static const char *const folders[] = {"tests", "feeds", "gateways"};
+    static const char *const folders[] = {"followup", "system", "tests", "feeds", "gateways"};
     struct sw_buf folder = {0};
     struct sw_err err;
     char **paths;
@@ -26,9 +26,7 @@ static void warn_unread(const char *dir, const char *within, struct sw_diag *dia
         n = 0;
     for (size_t i = 0; i < n; i++) {
         struct sw_str path = sw_str(paths[i]);
-        bool is_read =
-            sw_str_ends(path, SW_STR(".md")) ||
-            (within == NULL ? sw_bundle_reads(paths[i]) : sw_str_ends(path, SW_STR(".yaml")));
+        bool is_read = sw_str_ends(path, SW_STR(".md")) || sw_str_ends(path, SW_STR(".yaml"));
 
         for (size_t k = 0; k < SW_COUNTOF(folders) && within == NULL; k++)
             is_read |= strcmp(sw_file_name(paths[i]), folders[k]) == 0;

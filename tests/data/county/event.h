@@ -6,7 +6,7 @@
 #include "county.h"
 #include <shouwang/base/buf.h>
 
-/* The event types of rules/schema.yaml, followed by changes to the register. */
+/* The event types of rules/system/schema.yaml, followed by changes to the register. */
 enum type {
     BILL,
     REFUND,

@@ -103,7 +103,7 @@ static double time_alert(struct county *c, uint32_t households)
 {
     double began;
 
-    county_open(c, edited_rules("messages.yaml", "/^# ---- 少打扰/,$d"));
+    county_open(c, edited_rules("system/messages.yaml", "/^# ---- 少打扰/,$d"));
     put_register(c, households);
     began = bench_cpu();
     county_add_event(c, "disaster.hail", "area/" COUNTY_CODE, c->today, "\"severity\":5");

@@ -2,6 +2,7 @@
 #include "base/file.h"
 #include "base/number.h"
 #include "core/engine/feeds/feeds.h"
+#include "core/rules/folder.h"
 #include "office/import/table.h"
 #include "play.h"
 #include "service/intake/posted.h"
@@ -644,7 +645,7 @@ static void do_amend(struct play *p, struct sw_str *word, size_t n)
     for (size_t i = 0; i < active->n; i++) {
         struct sw_bundle_file f = active->file[i];
 
-        if (sw_str_eq(f.name, word[1])) {
+        if (sw_str_eq(sw_base_name(f.name), word[1])) {
             f.text = amended(p, &arena, f.text, word[2], with_lines(&arena, word[3]), all);
             if (n > 6)
                 f.text = amended(p, &arena, f.text, word[5], with_lines(&arena, word[6]), false);

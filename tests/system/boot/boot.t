@@ -16,7 +16,7 @@ kannel=$top/tests/system/e2e/kannel.sh
 pack_earlier() {
     dpkg-deb -R "$package" "$work/earlier" && cd "$work/earlier" || return 1
     sed -i 's/^Version: .*/Version: 0.0.1/' DEBIAN/control
-    for file in params calendar; do echo "# old" >>usr/share/shouwang/rules/$file.yaml; done
+    for file in params system/calendar; do echo "# old" >>usr/share/shouwang/rules/$file.yaml; done
     dpkg-deb --root-owner-group -b . "$home/shouwang_0.0.1.deb"
     cd "$top" || return 1
 }
@@ -138,7 +138,7 @@ sed -i -E 's/^  # (secure:|  - \{listen: "tcp)/  \1/' "$config"
 sed -i '/^intake:/r /dev/stdin' "$config" <<<"  feeds: {医保局: [{key: \"$own_key\"}]}"
 output=$(inside 'shouwang config check && systemctl restart shouwangd')
 passes $? "the secured endpoint opens" "$output"
-yibao_source=$(sed -n 's/^  医保局: {.*source: \([^,}]*\).*/\1/p' "$machine/etc/shouwang/rules/schema.yaml")
+yibao_source=$(sed -n 's/^  医保局: {.*source: \([^,}]*\).*/\1/p' "$machine/etc/shouwang/rules/system/schema.yaml")
 event b2 medical.bill person/P1 '{"kind":"outpatient","self_paid":1}' | cat - "$machine/srv/event" |
     jq -c --arg own "$yibao_source" '.source = $own' >"$machine/srv/bills"
 output=$(as yibao "shouwang event publish --endpoint tcp://127.0.0.1:7412 --key ~yibao/key --server-key '$server_key' /srv/bills")
@@ -258,7 +258,7 @@ ok $? "and prints no link"
 like "$output" "diff -ru" "and how to compare the rules"
 is "$(grep -c '^debt_line:.*value: 18000' "$tuned")" 1 "a tuned file keeps its number"
 is "$(grep -c '^    profile: kannel' "$machine/etc/shouwang/shouwang.yaml")" 1 "so does the gateway"
-grep -q "^# old" "$machine/etc/shouwang/rules/calendar.yaml"
+grep -q "^# old" "$machine/etc/shouwang/rules/system/calendar.yaml"
 ok $? "no rule file is replaced"
 is "$(cases)" "$known" "the cases are the same"
 collapse 4 610999100201-0004

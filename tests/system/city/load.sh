@@ -17,7 +17,7 @@ relay() {
 # alert at once, instead of holding a flood of them for review.
 relay gateway "$sink_port" "mode http" "tcp-response inspect-delay 200ms" "tcp-response content accept if WAIT_END"
 sink_port=${port[gateway]}
-sed -i '/^\(budget\|storm\|visit_budget\):/d' rules/messages.yaml
+sed -i '/^\(budget\|storm\|visit_budget\):/d' rules/system/messages.yaml
 
 # Reports collapsed houses through HAProxy, five at a time, and lists the acknowledged households.
 # Each request is repeated until it is acknowledged.

@@ -135,7 +135,7 @@ inside sh -c 'cat >>/etc/shouwang/shouwang.yaml' <<'CONFIG'
 gateways:
   platform: {profile: http-hmac, params: {url: "http://127.0.0.1:9000/"}, secrets: {secret: testtesttesttest1}}
 CONFIG
-inside sh -c 'echo "webhooks: [platform]" >>/etc/shouwang/rules/people.yaml'
+inside sh -c 'echo "webhooks: [platform]" >>/etc/shouwang/rules/system/people.yaml'
 stop
 ok $? "SIGTERM stops it"
 

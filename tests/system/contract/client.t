@@ -21,7 +21,7 @@ is "$(grep -hvE '^ *(//|/\*)' client.ts | grep -E '\b(as|any)\b|[])a-z]![^=]')$(
 
 write_config
 sed -i '/^feeds:/a\  平台: {source: /platform, types: [case.act], by: C1}' \
-    rules/schema.yaml
+    rules/system/schema.yaml
 digest=$(shouwang feed keygen --token feed.token 2>>setup.log)
 sed -i "s/^intake: {/&feeds: {平台: [{token_sha256: \"$digest\", until: 2027-12-31}]}, /" "$SHOUWANG_CONFIG"
 clock_at "2026-11-23 10:00"

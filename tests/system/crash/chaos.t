@@ -15,8 +15,8 @@ pids="$pids $!"
 { kannel sms "$1"; kannel second "$2"; kannel third "$3"; webhook east "$4"; webhook west "$5"; } >>"$SHOUWANG_CONFIG"
 sed -i 's/timeout_s: [0-9]*/timeout_s: 1/; s/delays_s: \[[^]]*\]/delays_s: [0, 1]/; s/wait_s: [0-9]*/wait_s: 1/' \
     "$work"/rules/gateways/{kannel,standard-webhooks}.yaml
-sed -i 's/^bad_number_after: .*/bad_number_after: 100/' "$work/rules/people.yaml"
-echo 'channels: [{gateway: sms, minutes: 10}, {gateway: second, minutes: 10}, {gateway: third, minutes: 10}]' >>"$work/rules/people.yaml"
+sed -i 's/^bad_number_after: .*/bad_number_after: 100/' "$work/rules/system/people.yaml"
+echo 'channels: [{gateway: sms, minutes: 10}, {gateway: second, minutes: 10}, {gateway: third, minutes: 10}]' >>"$work/rules/system/people.yaml"
 flood $households east west
 start_daemon
 shouwang event import "$work/county"

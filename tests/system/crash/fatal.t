@@ -15,7 +15,7 @@ secure_config "      - $(token yibao)
     气象局: [$(token qixiang)]
   sub: [{connect: \"ipc://bus\", feed: 医保局}]
 pages: {listen: \"$pages\", address: \"http://$pages\"}"
-sed -i '/^  气象局: {/d; s,^feeds:.*,&\n  气象局: {source: qixiang},' "$work/rules/schema.yaml"
+sed -i '/^  气象局: {/d; s,^feeds:.*,&\n  气象局: {source: qixiang},' "$work/rules/system/schema.yaml"
 small_county
 printf 'id,household,name,idno\nP1,H100421,张三,11010519491231002X\nQ0,H100422,李四,\n' >"$work/county/persons.csv"
 households=1

@@ -626,7 +626,7 @@ static void make_county(const char *build, const char *folder)
     if (run(command) != 0)
         die("county");
     /* With the overlay, which has no quiet hours or budgets, every hour is like any other. */
-    snprintf(command, sizeof(command), "cp tests/data/overlay/*.yaml %s/rules", folder);
+    snprintf(command, sizeof(command), "cp -r tests/data/overlay/. %s/rules", folder);
     if (getenv("RULES") == NULL && run(command) != 0)
         die("rules");
 }

@@ -30,7 +30,7 @@ restart
 is "$(db "select count(*) from activation") $(work_on_rules)" "3 compile" "a changed setting is no edit of the folder"
 
 shouwang setting set holidays.2027 '{holidays: [{name: 元旦, from: 2027-01-01, to: 2027-01-02}]}' >>"$work/setting.log" 2>&1
-sed -i 's/to: 2027-01-03/to: 2027-01-04/' "$work/rules/calendar.yaml"
+sed -i 's/to: 2027-01-03/to: 2027-01-04/' "$work/rules/system/calendar.yaml"
 restart
 like "$(grep -o 'level=warn.*' "$work/daemon.log")" 2027 "the log names a setting that an edited file has replaced"
 

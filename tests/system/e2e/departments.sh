@@ -7,8 +7,8 @@ open_to_departments() { # open_to_departments [CONNECTIONS]
     http_port=$(free_ports 1)
     url=http://127.0.0.1:$http_port/events
     cp -r "$top/rules" "$work/rules"
-    sed -i '/^feeds:/,/^$/d' "$work/rules/schema.yaml"
-    cat >>"$work/rules/schema.yaml" <<END
+    sed -i '/^feeds:/,/^$/d' "$work/rules/system/schema.yaml"
+    cat >>"$work/rules/system/schema.yaml" <<END
 feeds:
   医保局: {period: 15d, source: yibao}
   气象局: {source: qixiang}

@@ -8,7 +8,7 @@ secure_config() {
     write_config
     secure=tcp://127.0.0.1:$router_port
     server_key=$(key county)
-    sed -i 's,^  医保局: {.*,  医保局: {period: 15d\, source: /yibao},' "$work/rules/schema.yaml"
+    sed -i 's,^  医保局: {.*,  医保局: {period: 15d\, source: /yibao},' "$work/rules/system/schema.yaml"
     sed -i '/^intake:/d' "$SHOUWANG_CONFIG"
     cat >>"$SHOUWANG_CONFIG" <<END
 intake:

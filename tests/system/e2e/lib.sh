@@ -125,7 +125,7 @@ write_config() {
     http_port=$2
     rm -rf "$work/rules"
     cp -rL "$rule_folder" "$work/rules"
-    [ -z "$overlay" ] || cp "$overlay"/*.yaml "$work/rules"
+    [ -z "$overlay" ] || cp -r "$overlay"/. "$work/rules"
     mkdir -p "$work/data"
     cat >"$SHOUWANG_CONFIG" <<END
 data: data

@@ -21,7 +21,7 @@ bus=tcp://127.0.0.1:$(free_ports 1)
 rm -rf "$work/data"
 secure_config "      - {key: \"$theirs\"}
   sub: [{connect: \"$bus\", feed: 医保局, key: \"$theirs\", key_file: county.key}]"
-sed -i 's,source: /yibao,&\, areas: ["610999101201"],' "$work/rules/schema.yaml"
+sed -i 's,source: /yibao,&\, areas: ["610999101201"],' "$work/rules/system/schema.yaml"
 small_county
 start_daemon && shouwang event import "$work/county"
 node curve.mjs publish "$work/npm.json" "$secure" "$server_key" "$bus" >"$work/curve.tap"

@@ -7,6 +7,7 @@
 #include "base/utf8.h"
 #include "core/engine/review.h"
 #include "core/model/imported.h"
+#include "core/rules/folder.h"
 #include "event.h"
 #include "interface/api/api.h"
 #include "office/import/matching.h"
@@ -232,7 +233,7 @@ static bool load_layouts(struct sw_resubmission *b, struct sw_err *err)
 
     if (b->schema != NULL)
         return true;
-    b->schema = sw_schema_load(sw_arena_printf(&b->call->arena, "%s/schema.yaml", folder).p, &diag);
+    b->schema = sw_folder_schema(folder, &diag);
     if (b->schema != NULL)
         sw_layouts_load(folder, b->schema, &b->layouts, &diag);
     else

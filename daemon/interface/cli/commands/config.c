@@ -2,6 +2,7 @@
 #include "service/config/config.h"
 #include "base/file.h"
 #include "core/model/rights.h"
+#include "core/rules/folder.h"
 #include "core/rules/rules.h"
 #include "office/view/gateway_use.h"
 #include "rules_internal.h"
@@ -36,8 +37,7 @@ static void check_endpoints(struct sw_config *c, struct sw_place at, struct sw_d
 {
     /* errors in schema.yaml are discarded here, because `rules check` reports them */
     struct sw_diag of_schema = {0};
-    struct sw_schema *schema =
-        sw_schema_load(sw_arena_printf(&c->arena, "%s/schema.yaml", c->rules).p, &of_schema);
+    struct sw_schema *schema = sw_folder_schema(c->rules, &of_schema);
     struct sw_err err;
     gid_t gid;
 

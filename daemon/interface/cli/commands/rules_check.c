@@ -5,6 +5,7 @@
  * their `rule_files:`, as they do in promtool. */
 #include "base/clock.h"
 #include "base/file.h"
+#include "core/rules/folder.h"
 #include "interface/api/nouns/rules.h"
 #include "office/import/layout.h"
 #include "rules_internal.h"
@@ -56,12 +57,11 @@ static void print_years(const struct sw_ruleset *rs, FILE *out)
 
 /* Checks the descriptions of departments' tables in the subfolder feeds/, and returns their number.
  */
-static size_t check_feeds(struct sw_call *call, const char *dir, struct sw_diag *diag)
+static size_t check_feeds(const char *dir, struct sw_diag *diag)
 {
     /* errors in schema.yaml are discarded, because compiling the rules has reported them */
     struct sw_diag repeated = {0};
-    struct sw_schema *schema =
-        sw_schema_load(sw_arena_printf(&call->arena, "%s/schema.yaml", dir).p, &repeated);
+    struct sw_schema *schema = sw_folder_schema(dir, &repeated);
     struct sw_layouts all = {0};
     size_t n;
 
@@ -87,7 +87,7 @@ enum sw_status sw_rules_check(struct sw_call *call)
     /* The configured folder is checked with the changes from the workbench, as a reload would. */
     rs = sw_rules_tuned(dir, sw_arg(call, "folder").n == 0 ? sw_call_tuned(call) : SW_STR(""),
                         &diag);
-    feeds = check_feeds(call, dir, &diag);
+    feeds = check_feeds(dir, &diag);
     if (rs == NULL)
         call->exit_code = EXIT_FAILURE;
     if (sw_call_put_diagnostics(call, &diag) && rs != NULL) {

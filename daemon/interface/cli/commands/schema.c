@@ -1,4 +1,5 @@
 /* schema.c - machine-readable descriptions of the files and events that Shouwang accepts. */
+#include "core/rules/folder.h"
 #include "interface/api/nouns/rules.h"
 #include "interface/subscribe/subscribe.h"
 #include "office/import/layout.h"
@@ -45,7 +46,7 @@ static enum sw_status events_schema(struct sw_call *call)
 
     if (folder == NULL)
         return SW_STATUS_FAILED;
-    s = sw_schema_load(sw_arena_printf(&call->arena, "%s/schema.yaml", folder).p, &diag);
+    s = sw_folder_schema(folder, &diag);
     sw_diag_print(&diag, stderr);
     sw_diag_free(&diag);
     if (s == NULL)

@@ -52,29 +52,32 @@ static const struct sw_bundle_file *file_of(const struct sw_bundle *b, struct sw
 
 /* Returns true if an entry of the rule folder can be reused: either it is not a rule file, or
  * it has the same content in the version to restore. */
-static bool is_unchanged(const struct rollback *r, const char *name)
+static bool is_unchanged(const struct rollback *r, const char *path)
 {
-    const struct sw_bundle_file *wanted = file_of(r->wanted, sw_str(name));
-    const struct sw_bundle_file *now = file_of(r->present, sw_str(name));
+    const struct sw_str name = sw_str(path + strlen(r->folder) + 1);
+    const struct sw_bundle_file *wanted = file_of(r->wanted, name);
+    const struct sw_bundle_file *now = file_of(r->present, name);
 
     if (now == NULL || wanted == NULL)
-        return now == NULL && wanted == NULL && !sw_bundle_reads(name);
+        return now == NULL && wanted == NULL && !sw_bundle_reads(name.p);
     return sw_str_eq(now->text, wanted->text);
 }
 
-/* Creates the folder `to` and hard-links the unchanged entries of `from` into it. If `r` is
- * NULL, as for subfolders, every entry is linked. */
+/* Creates the folder `to` and hard-links the unchanged entries of `from` into it. */
 static enum sw_code link_folder(const struct rollback *r, const char *from, const char *to,
                                 struct sw_err *err);
 
-static enum sw_code link_one(const char *from, const char *to, struct sw_err *err)
+static enum sw_code link_one(const struct rollback *r, const char *from, const char *to,
+                             struct sw_err *err)
 {
     struct stat st;
 
+    if (!is_unchanged(r, from))
+        return SW_OK;
     if (lstat(from, &st) != 0)
         return fail_errno(from, err);
     if (S_ISDIR(st.st_mode))
-        return link_folder(NULL, from, to, err);
+        return link_folder(r, from, to, err);
     return linkat(AT_FDCWD, from, AT_FDCWD, to, 0) == 0 ? SW_OK : fail_errno(from, err);
 }
 
@@ -94,17 +97,29 @@ static enum sw_code link_folder(const struct rollback *r, const char *from, cons
         struct sw_buf source = {0};
         struct sw_buf target = {0};
 
-        if (strcmp(e->d_name, ".") == 0 || strcmp(e->d_name, "..") == 0 ||
-            (r != NULL && !is_unchanged(r, e->d_name)))
+        if (strcmp(e->d_name, ".") == 0 || strcmp(e->d_name, "..") == 0)
             continue;
         sw_buf_printf(&source, "%s/%s", from, e->d_name);
         sw_buf_printf(&target, "%s/%s", to, e->d_name);
-        rc = link_one(source.p, target.p, err);
+        rc = link_one(r, source.p, target.p, err);
         sw_buf_free(&source);
         sw_buf_free(&target);
     }
     if (d != NULL)
         closedir(d);
+    return rc;
+}
+
+/* Creates the subfolder that `path` lies in, if it has been removed since. */
+static enum sw_code make_folder_of(const char *path, struct sw_err *err)
+{
+    struct sw_buf folder = {0};
+    enum sw_code rc = SW_OK;
+
+    sw_file_folder(path, &folder);
+    if (mkdir(folder.p, 0700) == 0)
+        rc = sw_file_inherit_owner(folder.p, 0755, folder.p, err);
+    sw_buf_free(&folder);
     return rc;
 }
 
@@ -119,8 +134,10 @@ static enum sw_code write_files(const struct rollback *r, struct sw_err *err)
         struct sw_buf path = {0};
 
         sw_buf_printf(&path, "%s/%.*s", r->staging.p, SW_STR_ARG(f->name));
-        if (sw_bundle_reads(path.p) && access(path.p, F_OK) != 0) {
-            rc = sw_file_replace(path.p, f->text, err);
+        if (sw_bundle_reads(f->name.p) && access(path.p, F_OK) != 0) {
+            rc = make_folder_of(path.p, err);
+            if (rc == SW_OK)
+                rc = sw_file_replace(path.p, f->text, err);
             if (rc == SW_OK)
                 rc = sw_file_inherit_owner(path.p, 0644, path.p, err);
         }

@@ -87,7 +87,7 @@ visit cadre /api/v1/case/list >/dev/null
 becomes C1 "which does not crowd out the records of real accounts" records refused 'select(.subject == "list/cases" and .by == "C1") | .by'
 
 # ---- rule folders from before the auditor's role -------------------------------------------------
-sed -i '/auditor:/d; s/of: county}/of: county, permissions: [workbench, manage, export, resolve, tune, audit]}/' "$work/rules/people.yaml"
+sed -i '/auditor:/d; s/of: county}/of: county, permissions: [workbench, manage, export, resolve, tune, audit]}/' "$work/rules/system/people.yaml"
 shouwang rules reload >/dev/null 2>&1
 sign_in chief 4
 is "$(visit chief /api/v1/audit/list)" 200 "a folder that names the permission for another role keeps working"

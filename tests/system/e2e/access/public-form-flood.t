@@ -8,7 +8,7 @@
 . "$top/tests/system/e2e/login.sh"
 
 login_county || exit 1
-sed -i 's/codes_per_day: 100, answers_per_day: 100/codes_per_day: 20, answers_per_day: 5/' "$work/rules/messages.yaml"
+sed -i 's/codes_per_day: 100, answers_per_day: 100/codes_per_day: 20, answers_per_day: 5/' "$work/rules/system/messages.yaml"
 shouwang rules reload >"$work/reload.log" 2>&1
 
 apply() { # apply NAME [PHONE]: prints the path of the receipt

@@ -12,7 +12,7 @@ secure_config "      - {key: \"$(key next)\", until: $(county_date -d tomorrow +
     残联: [{key: \"$(key early)\"}]"
 second=tcp://127.0.0.1:$(free_ports 1)
 sed -i "/^  secure:/a\\    - {listen: \"$second\", key_file: county2.key}" "$SHOUWANG_CONFIG"
-feed() { sed -i "/^feeds:/a\\  $1" "$work/rules/schema.yaml"; }
+feed() { sed -i "/^feeds:/a\\  $1" "$work/rules/system/schema.yaml"; }
 feed '卫生院: {source: /clinic, types: [medical.bill, disaster.hail, work.hired], areas: ["610999101000"]}'
 feed '平台: {source: /platform, types: [case.act], by: C1}'
 small_county
@@ -35,7 +35,7 @@ like "$(config_with 's,ipc://events,tcp://127.0.0.1:7411,')" "set intake: allow_
 like "$(config_with '$a\  sub: [{connect: "tcp://10.0.0.8:1"}]')" "give feed:, key:" "a subscription in the clear"
 cp -r "$work/rules" "$work/wrong"
 sed -i '/^feeds:/a\  甲: {source: /yibao/x, types: [case.act, person.erase]}\n  乙: {source: table/x, types: [registry.household, registry.cadre], areas: ["1"]}' \
-    "$work/wrong/schema.yaml"
+    "$work/wrong/system/schema.yaml"
 out=$(shouwang rules check "$work/wrong")
 for text in "医保局 has it too" "shouwang has it too" "as which cadre" "person.erase: expected" "registry.cadre: expected" "beyond any area"; do
     like "$out" "$text" "schema: $text"

@@ -7,7 +7,7 @@
 
 pages_config
 # The county limits incomes, so that the engine refuses one which the form accepts.
-sed -i 's/^  income_12m: {type: money,/& max: 1000000,/' "$work/rules/schema.yaml"
+sed -i 's/^  income_12m: {type: money,/& max: 1000000,/' "$work/rules/system/schema.yaml"
 clock_at "2026-03-02 10:00"
 start_daemon || exit 1
 two_townships

@@ -5,7 +5,7 @@
 at() { clock $(($(date -d "$1 10:00 +0800" +%s) - $(date +%s))); }
 write_config
 small_county
-sed -i '/^2026:/,$d' "$work/rules/calendar.yaml" # a county that has not kept its calendar up to date
+sed -i '/^2026:/,$d' "$work/rules/system/calendar.yaml" # a county that has not kept its calendar up to date
 at 2026-03-02
 start_daemon
 shouwang event import "$work/county" >/dev/null 2>&1

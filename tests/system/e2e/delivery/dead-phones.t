@@ -11,7 +11,7 @@ chmod 600 "$work/password" "$work/secret"
 gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}
   team: {profile: standard-webhooks, params: {url: \"http://127.0.0.1:$sink_port/as/team\"}, secrets: {secret_file: secret}}"
 write_config
-sed -i 's/^bad_number_after: .*/bad_number_after: 2/; s/notify: \[cadre, team\]/notify: [cadre]/' "$work/rules/people.yaml"
+sed -i 's/^bad_number_after: .*/bad_number_after: 2/; s/notify: \[cadre, team\]/notify: [cadre]/' "$work/rules/system/people.yaml"
 small_county
 start_daemon
 shouwang event import "$work/county"
@@ -62,7 +62,7 @@ shouwang db verify >/dev/null
 ok $? "the record is whole"
 
 # ---- people.yaml ---------------------------------------------------------------------------------
-sed -i 's/^bad_number_after: .*/bad_number_after: 0/' "$work/rules/people.yaml"
+sed -i 's/^bad_number_after: .*/bad_number_after: 0/' "$work/rules/system/people.yaml"
 out=$(shouwang rules check 2>&1)
 is $? 1 "no failure at all is refused"
 like "$out" "bad_number_after" "and the field named"

@@ -9,8 +9,8 @@ start_sink
 kannel() { echo "  $1: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\", username: $1}, secrets: {password_file: password}}"; }
 gateways=$(kannel sms)
 write_config
-sed -i 's/notify: \[cadre, team\]/notify: [cadre]/' "$work/rules/people.yaml"
-echo 'channels: [{gateway: sms, minutes: 30}, {gateway: spare}]' >>"$work/rules/people.yaml"
+sed -i 's/notify: \[cadre, team\]/notify: [cadre]/' "$work/rules/system/people.yaml"
+echo 'channels: [{gateway: sms, minutes: 30}, {gateway: spare}]' >>"$work/rules/system/people.yaml"
 small_county
 clock 0
 start_daemon

@@ -44,7 +44,7 @@ $(hook forbidden "https://127.0.0.1:$forbidden_port" "$proxy")
 $(hook locked_out "https://127.0.0.1:$tls_port" "${proxy/hunter2/hunter3}")"
 write_config
 echo "delivery: {ca_file: tls.crt}" >>"$SHOUWANG_CONFIG"
-echo "webhooks: [tunnelled]" >>"$work/rules/people.yaml"
+echo "webhooks: [tunnelled]" >>"$work/rules/system/people.yaml"
 proxied() { grep -c "Request .*$1" "$work/tinyproxy.log"; }
 received() { grep -qF "\"path\":\"$1\"" "$work/sink.jsonl"; }
 

@@ -20,7 +20,7 @@ like "$(cat "$work/tencent")" '    {1}：{2}的{3}，' "tencent: they have numbe
 like "$(cat "$work/huawei")" '    ${1}：${2}的${3}，' "huawei: and a dollar sign"
 like "$(cat "$work/cloudmas")" '    {[不定长字符]}：{[不定长字符]}的' "cloudmas: they have a type"
 is "$(grep -c '^    for example: 【平川县农业农村局】[^{}]*$' "$work/aliyun")" 24 "each has a filled-in example"
-sed -i 's/^login: "验证码/login: "登录验证码/' "$work/rules/messages.yaml"
+sed -i 's/^login: "验证码/login: "登录验证码/' "$work/rules/system/messages.yaml"
 like "$(shouwang gateway templates tencent 2>&1)" "登录验证码{1}" "the county's own wording is printed"
 for profile in kannel nobody; do
     like "$(shouwang gateway templates $profile 2>&1)" "$profile is no profile of a provider that takes templates" "$profile has none"

@@ -24,9 +24,9 @@ gateways="  platform: {$(hook platform)}
   robot: {profile: wecom-robot, secrets: {key: k}}"
 write_config
 like "$(shouwang config check 2>&1)" "webhooks: [platform]" "config check gives the missing line"
-echo "webhooks: [robot]" >>"$work/rules/people.yaml"
+echo "webhooks: [robot]" >>"$work/rules/system/people.yaml"
 like "$(shouwang config check 2>&1)" "no gateway robot with a profile that posts events" "a chat robot is no webhook"
-sed -i '$s/robot/platform, signed/' "$work/rules/people.yaml"
+sed -i '$s/robot/platform, signed/' "$work/rules/system/people.yaml"
 start_daemon
 is "$(items gateway list | jq -r 'select(.name == "platform") | .state.name')" works "the webhook is in use without a post"
 small_county

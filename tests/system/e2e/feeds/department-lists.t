@@ -129,7 +129,7 @@ key: [证件号码]
 batch: true
 fields: {self_paid: {header: 年初至今自付}}
 END
-perl -0pi -e 's/\nevents:\n/\nevents:\n  medical.year: {label: 年初至今自付, feed: 医保局, replaces: year, fields: {person: {type: person}, self_paid: {type: money, label: 自付}}}\n/' "$work/rules/schema.yaml"
+perl -0pi -e 's/\nevents:\n/\nevents:\n  medical.year: {label: 年初至今自付, feed: 医保局, replaces: year, fields: {person: {type: person}, self_paid: {type: money, label: 自付}}}\n/' "$work/rules/system/schema.yaml"
 cat >"$work/rules/year.yaml" <<'END'
 rules:
   - rule: year_bills

@@ -29,7 +29,7 @@ is "$(shouwang event show 2 | grep -c $'\e')" 0 "and nothing that a terminal wou
 shouwang event drop --yes --reason all 2>/dev/null
 is $? 2 "nothing means all by being left out"
 
-sed -i 's/^  payer: {\(.*\)}/  payer: {\1, union: 工会互助}/' "$work/rules/schema.yaml"
+sed -i 's/^  payer: {\(.*\)}/  payer: {\1, union: 工会互助}/' "$work/rules/system/schema.yaml"
 shouwang rules reload --by 县 --reason 工会互助 --release >"$work/reload.log" 2>&1
 { event n1 registry.area area/610999101203 '{"name":"新村"}'; event n2 registry.person person/P9 '{"household":"H100422"}'; } | own
 is "$(shouwang event retry --all)" "2 taken, 3 refused again, 1 that only their sender can send again" "schema and registry are fixed"
@@ -125,7 +125,7 @@ shouwang upload confirm "$(items upload list | jq -s '.[0].upload')" >>"$work/im
 becomes "3:不在名单上/是" "a list that came as a table, by the handbook's layout" differ 民政局
 like "$(shouwang feed resolve 残联 aaaaaaaaaaaa --reason x 2>&1)" "no difference" "only what is there is settled"
 cp -r "$work/rules" "$work/wrong"
-sed -i 's/fact: disabled/fact: labor/; s/Extreme: red/Extreme: black/' "$work/wrong/schema.yaml"
+sed -i 's/fact: disabled/fact: labor/; s/Extreme: red/Extreme: black/' "$work/wrong/system/schema.yaml"
 is "$(shouwang rules check "$work/wrong" 2>&1 | grep -c 'must be the same enum\|has no value "black"')" 2 "mistakes in compare: and cap: are found at loading"
 
 stop_daemon

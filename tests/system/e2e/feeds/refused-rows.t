@@ -7,7 +7,7 @@
 . "$top/tests/system/e2e/login.sh"
 
 pages_config
-sed -i 's/^  auditor: /  typist: {label: 录入员, of: county, permissions: [workbench, resolve]}\n&/' "$work/rules/people.yaml"
+sed -i 's/^  auditor: /  typist: {label: 录入员, of: county, permissions: [workbench, resolve]}\n&/' "$work/rules/system/people.yaml"
 sed -i "s/^intake: {/&feeds: {应急局: [{token_sha256: \"$(printf yingji | sha256sum | cut -c-64)\", until: 2099-12-31}]}, /" "$SHOUWANG_CONFIG"
 clock_at "2026-11-23 09:00"
 start_daemon && two_townships

@@ -199,7 +199,7 @@ before_event_pending() { bill b2 person/P404 300 | publish; }
 before_event_drop_pending() { use_id_from event pending; }
 before_event_rejected() { bill b3 person/P3 6000000 | publish; } # above the schema's limit
 before_event_retry() {
-    sed -i '/self_paid: /s/max: 5000000/max: 9000000/' rules/schema.yaml
+    sed -i '/self_paid: /s/max: 5000000/max: 9000000/' rules/system/schema.yaml
     shouwang rules reload >>setup.log 2>&1
 }
 after_event_retry() { bill b4 person/P3 -1 | publish; }

@@ -93,7 +93,7 @@ for zone in UTC America/New_York; do
     like "$(TZ=$zone shouwang why --case 100)" "$(TZ=Asia/Shanghai date -d "@$opened" '+%F %T')" \
         "and on the paper"
 done
-sed -i 's|^timezone:.*|timezone: "-03:30"|' "$work/rules/schema.yaml"
+sed -i 's|^timezone:.*|timezone: "-03:30"|' "$work/rules/system/schema.yaml"
 like "$(shouwang why --case 100)" "$(TZ=UTC+03:30 date -d "@$opened" '+%F %T')" "of another county"
 mv "$work/rules" "$work/away"
 like "$(TZ=America/New_York shouwang case list)" "$(TZ=Asia/Shanghai date -d "@$opened" '+%F %T')" \
@@ -104,7 +104,7 @@ mv "$work/away" "$work/rules"
 
 # ---- the workflow table --------------------------------------------------------------------------
 sed -i 's/{label: 属实待帮扶, role: cadre, deadline: {days: 10, levels/{label: 属实待帮扶, role: cadre, deadline: {work_hours: 6, levels/' \
-    "$work/rules/cases.yaml"
+    "$work/rules/system/cases.yaml"
 out=$(shouwang rules export workflow)
 like "$out" "visited 属实待帮扶（帮扶责任人，黄色6个工作小时、橙色6个工作小时、红色2个工作日）" "roles and times in words"
 like "$out" "clearance 拟解除（提出人以外的人，" "who it is not, too"

@@ -18,7 +18,7 @@ touch "$work/data-b/shouwang.snapshot"
 stand_by b
 is "$? $(ls "$work/data-b")" "0 shouwang.key" "with the key it waits, without a socket or a snapshot"
 
-echo "# edited on one machine" >>"$work/rules/messages.yaml"
+echo "# edited on one machine" >>"$work/rules/system/messages.yaml"
 shouwang rules reload >/dev/null && shouwang setting set text.signature 清岭县防返贫 >/dev/null
 ok $? "rules and settings change on the active machine"
 digest=$(status_of .active_rules.digest)

@@ -12,7 +12,7 @@ chmod 600 "$work/password"
 gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}
   team: {profile: standard-webhooks, params: {url: \"http://127.0.0.1:$sink_port/ok\"}, secrets: {secret: whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw}}"
 write_config
-echo 'storm: {factor: 2, least: 3, days: 28, local: 0.8}' >>"$work/rules/messages.yaml"
+echo 'storm: {factor: 2, least: 3, days: 28, local: 0.8}' >>"$work/rules/system/messages.yaml"
 # The newer program doubles the points, so the levels must depend on them.
 cat >"$work/rules/points.yaml" <<END
 rules:
@@ -117,7 +117,7 @@ stop_daemon
 
 back ordinary
 later 3
-sed -i 's/^storm: {factor: 2/storm: {factor: 3/' "$work/rules/messages.yaml"
+sed -i 's/^storm: {factor: 2/storm: {factor: 3/' "$work/rules/system/messages.yaml"
 start_daemon
 wait_for evaluated
 is "$(db "$days")" "$today|1" "after three days without power, and with other rules: what is new is of today"
@@ -133,7 +133,7 @@ start_daemon
 is "$(db "$statuses" | wc -l)" "$(echo "$sent_since" | wc -l)" "killed and begun again: nobody hears twice"
 stop_daemon
 later 0
-sed -i 's/^storm: {factor: 3/storm: {factor: 2/' "$work/rules/messages.yaml"
+sed -i 's/^storm: {factor: 3/storm: {factor: 2/' "$work/rules/system/messages.yaml"
 
 # ---- casework continues --------------------------------------------------------------------------
 

@@ -13,7 +13,7 @@ echo pw >"$work/password"
 chmod 600 "$work/password"
 gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
 pages_config
-grep ^applications: "$top/rules/messages.yaml" >>"$work/rules/messages.yaml"
+grep ^applications: "$top/rules/system/messages.yaml" >>"$work/rules/system/messages.yaml"
 start_daemon || exit 1
 two_townships
 publish() { shouwang event publish - >>"$work/publish.out" 2>&1; }

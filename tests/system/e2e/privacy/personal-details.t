@@ -11,7 +11,7 @@ start_sink
 gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}
   team: {profile: standard-webhooks, params: {url: \"http://127.0.0.1:$sink_port/as/team\"}, secrets: {secret: whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw}}"
 pages_config
-sed -i 's/^\(  township: {label: 乡镇专干, of: township\)}/\1, permissions: [manage]}/' "$work/rules/people.yaml"
+sed -i 's/^\(  township: {label: 乡镇专干, of: township\)}/\1, permissions: [manage]}/' "$work/rules/system/people.yaml"
 clock_at "2026-11-23 09:00"
 start_daemon
 small_county

@@ -4,7 +4,7 @@
 . "$(dirname "$0")/../lib.sh"
 
 write_config
-retain_for() { perl -0pi -e 's/(  edu\.aid:\n(?:    (?!retention).*\n)*    retention: )\w+/${1}'"$1/" "$work/rules/schema.yaml"; }
+retain_for() { perl -0pi -e 's/(  edu\.aid:\n(?:    (?!retention).*\n)*    retention: )\w+/${1}'"$1/" "$work/rules/system/schema.yaml"; }
 retain_for 1y
 small_county
 rm "$work/county/teams.csv"

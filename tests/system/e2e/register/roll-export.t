@@ -37,11 +37,11 @@ is "$(shouwang household export --monitored --format json | jq -r '.items[]["姓
 classes() { items household export | jq -c '[.["户类型", "监测对象类别", "风险是否已消除", "是否参加城乡居民基本医疗保险"]]'; }
 usual=$(classes)
 sed -i '/^  hh_kind:/s/{.*/{none: 非脱贫户, out: 老户, unstable: 甲类, edge: 乙类, sudden: 丙类}/
-    /^  insured_state:/s/已参保, unpaid: 未参保/已缴费, unpaid: 没有参保/' rules/schema.yaml
+    /^  insured_state:/s/已参保, unpaid: 未参保/已缴费, unpaid: 没有参保/' rules/system/schema.yaml
 shouwang rules reload >>import.log 2>&1
 like "$(items household list)" 甲类 "a county rewords the kinds of household and the states of insurance"
 is "$(classes)" "$usual" "which changes no category of the roll"
-cp "$top/rules/schema.yaml" rules/
+cp "$top/rules/system/schema.yaml" rules/system/
 shouwang rules reload >>import.log 2>&1
 # These places were created by name, so their codes do not begin with that of their parent.
 for area in 平川县:4:3 大溪镇:4:3 石桥村:2:1; do

@@ -5,7 +5,7 @@
 use_overlay # a bill over a fixed line must open a case at once
 
 write_config
-echo 'needs_owner: hh.kind != "none"' >>"$work/rules/people.yaml"
+echo 'needs_owner: hh.kind != "none"' >>"$work/rules/system/people.yaml"
 small_county
 start_daemon
 ok $? "the daemon runs"
@@ -50,7 +50,7 @@ like "$(shouwang case show 100)" "由王干部代办" "the case says who stands 
 is "$(items household list --unowned | jq -r .acting.id)" C1 "and so does the list"
 
 # ---- people.yaml ---------------------------------------------------------------------------------
-sed -i 's/owner: \[cadre/owner: [cader/' "$work/rules/people.yaml"
+sed -i 's/owner: \[cadre/owner: [cader/' "$work/rules/system/people.yaml"
 out=$(shouwang rules check 2>&1)
 is $? 1 "a role that is not there is refused"
 like "$out" "people.yaml:" "with the place"

@@ -114,10 +114,10 @@ load moved/households.csv --dry-run >/dev/null
 moved=$(newest_upload)
 like "$(load rest/households.csv --whole 东沟村)" "gone from the register: H9" "a village's list omits a household"
 rest=$(newest_upload)
-mv "$work/rules/schema.yaml" "$work" && mkfifo "$work/rules/schema.yaml"
+mv "$work/rules/system/schema.yaml" "$work" && mkfifo "$work/rules/system/schema.yaml"
 busy=$(shouwang upload send --key busy --name areas.csv --size 3 --data aWQK --format json | jq .upload)
 for id in "$moved" "$rest"; do shouwang upload confirm "$id" >/dev/null 2>&1; done
-mv "$work/schema.yaml" "$work/rules"
+mv "$work/schema.yaml" "$work/rules/system"
 shouwang upload cancel "$busy" >/dev/null 2>&1
 becomes done "both are imported" eval "shouwang upload show $rest --format json 2>/dev/null | jq -r .state.name"
 is "$(fact H9 .area.code)" 610999101201 "and the household, which the first has moved away, does not end"

@@ -76,13 +76,13 @@ for verb in preview backtest; do
 done
 
 sed -i '/^ask_line:/s/value: 12/values: [{value: 12}, {from: 2026-03-13, value: 13}]/' "$work/rules/params.yaml"
-cp "$work/rules/schema.yaml" "$work/schema.yaml"
-sed -i 's/^  dibao: .*/&\n  goats: {type: int, optional: true, label: 羊}/' "$work/rules/schema.yaml"
+cp "$work/rules/system/schema.yaml" "$work/schema.yaml"
+sed -i 's/^  dibao: .*/&\n  goats: {type: int, optional: true, label: 羊}/' "$work/rules/system/schema.yaml"
 shouwang rules reload >"$work/reload.log" 2>&1
 is "$(backtest '[.trials[].late_count]' --changes "$(change ask_line 20)")$(backtest '[.trials[] | .value, .late_count]' --curve ask_line --values 20)" \
     '[0,1]["13",0,"20",1]' "a value that began yesterday is tested over the whole period"
 send goats registry.household household/H100425 '{"area":"610999101201","name":"赵五","goats":3}'
-cp "$work/schema.yaml" "$work/rules/schema.yaml"
+cp "$work/schema.yaml" "$work/rules/system/schema.yaml"
 is "$(shouwang rules backtest --format json | jq -c '[.household_count, .unreadable_count]')" '[5,0]' "a field that the schema has lost costs no household"
 send merge registry.household household/H100421 '{"into":"H100423"}'
 stop_daemon

@@ -44,7 +44,7 @@ shouwang rules show broken >/dev/null 2>broken.txt
 is $? 1 "rules that do not compile cannot be read"
 like "$(cat broken.txt)" "work.hired" "and the finding says why"
 
-sed -i 's/, label: 种植面积(亩)//' rules/schema.yaml
+sed -i 's/, label: 种植面积(亩)//' rules/system/schema.yaml
 shouwang rules show job_loss rules >bare.txt 2>bare.err
 like "$(cat bare.txt)" '`hh.land_mu`' "what has no label is shown as it is written"
 like "$(cat bare.err)" "backquotes" "and reported"

@@ -7,7 +7,7 @@ use_overlay # the test edits or quotes its rule
 
 write_config
 small_county
-echo 'storm: {factor: 10, least: 30, days: 28}' >>"$work/rules/messages.yaml"
+echo 'storm: {factor: 10, least: 30, days: 28}' >>"$work/rules/system/messages.yaml"
 echo '610999102000,青山镇,610999000000' >>"$work/county/areas.csv"
 echo '610999102201,东沟村,610999102000' >>"$work/county/areas.csv"
 echo 'C9,县专班,13800138009' >>"$work/county/cadres.csv"

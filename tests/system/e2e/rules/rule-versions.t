@@ -4,7 +4,7 @@
 . "$(dirname "$0")/../lib.sh"
 use_overlay # the test edits or quotes its rule
 write_config
-echo 'activation: {households: 10, cases: 10, tasks: 100}' >>"$work/rules/messages.yaml"
+echo 'activation: {households: 10, cases: 10, tasks: 100}' >>"$work/rules/system/messages.yaml"
 small_county
 for n in $(seq 10 49); do # forty households that spent 3000 yuan each
     echo "H1005$n,610999101201,王五,none,3,60000,true" >>"$work/county/households.csv"

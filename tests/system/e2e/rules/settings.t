@@ -13,8 +13,8 @@ gateways='  sms:
     secrets: {access_key_secret_file: secret}
     templates: {forwarded: SMS_1}'
 pages_config
-sed -i 's/ask: \[village, team, cadre\]/ask: []/' "$work/rules/people.yaml" # so that a bill gets a deadline
-sed -i '/^2027:/,$d' "$work/rules/calendar.yaml" # the clerk enters that year
+sed -i 's/ask: \[village, team, cadre\]/ask: []/' "$work/rules/system/people.yaml" # so that a bill gets a deadline
+sed -i '/^2027:/,$d' "$work/rules/system/calendar.yaml" # the clerk enters that year
 clock_at "2026-12-29 10:00"
 start_daemon || exit 1
 like "$(shouwang setting set text.signature 清岭县防返贫 2>&1)" "still empty" "nothing is accepted that could not be stored"
@@ -175,28 +175,28 @@ like "$(owner) $(newest_report .summary)" "假人 吴专干：这户由假人" "
 
 # ---- with the rule folder ------------------------------------------------------------------------
 
-sed -i 's/^signature: .*/signature: 文件里的县/' "$work/rules/messages.yaml"
+sed -i 's/^signature: .*/signature: 文件里的县/' "$work/rules/system/messages.yaml"
 like "$(shouwang rules reload 2>&1)" "signature was changed here" "a later edit of the folder is reported"
 is "$(wording signature) $(wording visit1)" "文件里的县 $alert,谢谢" "it takes precedence, for that text only"
 shouwang setting reset text.visit1 >/dev/null
 is "$(wording visit1) $(wording visit1 .is_edited)" "$alert false" "a text is reset"
 
 word team_over "$(wording team_over)谢谢" >/dev/null
-sed -i '/^team_over:/s/不用再管/不必再管/; s/^release: "[^"]*"/release: later/' "$work"/rules/{messages,schema}.yaml
+sed -i '/^team_over:/s/不用再管/不必再管/; s/^release: "[^"]*"/release: later/' "$work"/rules/system/{messages,schema}.yaml
 shouwang rules reload >/dev/null 2>&1
 like "$(wording team_over)" "不用再管。谢谢" "the files of a later release do not displace a changed text"
-sed -i '/^team_over:/d' "$work/rules/messages.yaml"
+sed -i '/^team_over:/d' "$work/rules/system/messages.yaml"
 like "$(shouwang rules reload 2>&1)" "team_over is no longer in the files" "a text that the files have lost is named"
 
-sed -i 's/^bad_number_after: 3/bad_number_after: 4/' "$work/rules/people.yaml"
+sed -i 's/^bad_number_after: 3/bad_number_after: 4/' "$work/rules/system/people.yaml"
 shouwang rules reload >/dev/null 2>&1
 receipt="$(wording receipt),谢谢"
 word receipt "$receipt" >/dev/null
 shouwang rules rollback --by 王芳 --reason 改错了 >/dev/null 2>&1
-is "$(grep ^bad_number_after "$work/rules/people.yaml") $(wording receipt)" "bad_number_after: 3 $receipt" \
+is "$(grep ^bad_number_after "$work/rules/system/people.yaml") $(wording receipt)" "bad_number_after: 3 $receipt" \
     "a rollback undoes the last change of rules, and not a later change of a text"
 
-sed -i '/^visit1:/,+1s/{{name}}/{{nmae}}/; /^question2:/s/家里/有病人，家里/; /^team:/s/{{place}}/{{tail}}/' "$work/rules/messages.yaml"
+sed -i '/^visit1:/,+1s/{{name}}/{{nmae}}/; /^question2:/s/家里/有病人，家里/; /^team:/s/{{place}}/{{tail}}/' "$work/rules/system/messages.yaml"
 output=$(shouwang rules check 2>&1)
 is "$? $(grep -c 'messages.yaml:[0-9:]* error' <<<"$output")" "1 3" "rules check finds the same faults in the folder"
 stop_daemon KILL

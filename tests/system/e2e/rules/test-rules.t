@@ -8,7 +8,7 @@ cd "$work" || exit 1
 
 # A small rule folder: the county's schema and levels, and one rule with its tests.
 mkdir -p pack/tests apart
-cp rules/schema.yaml pack/
+cp rules/system/schema.yaml pack/
 cat >pack/params.yaml <<END
 params: 1
 line: {label: 自付线, unit: 元, value: 5000, min: 0, max: 100000}

@@ -12,7 +12,7 @@ state() { db "SELECT state || ' ' || due FROM cases"; }
 before=$(state)
 like "$before" "visited" "a case waits for help"
 
-sed -i 's/\bvisited\b/confirmed/g; s/replaces: .helped.//' "$work/rules/cases.yaml"
+sed -i 's/\bvisited\b/confirmed/g; s/replaces: .helped.//' "$work/rules/system/cases.yaml"
 out=$(shouwang rules preview 2>&1)
 is $? 1 "the preview of a state's new name fails"
 like "$out" "H100422" "lists the family"
@@ -23,12 +23,12 @@ stop_daemon
 start_daemon
 is "$(state)" "$before" "nor does a restart"
 
-sed -i 's/^  closed: {/&replaces: [visited], /' "$work/rules/cases.yaml"
+sed -i 's/^  closed: {/&replaces: [visited], /' "$work/rules/system/cases.yaml"
 shouwang rules reload >/dev/null 2>&1
 is "$? $(state)" "1 $before" "a case cannot be closed that way"
-sed -i 's/^  confirmed: {/&replaces: [visited], /' "$work/rules/cases.yaml"
+sed -i 's/^  confirmed: {/&replaces: [visited], /' "$work/rules/system/cases.yaml"
 like "$(shouwang rules check "$work/rules" 2>&1)" "another one replaces it" "two successors are an error"
-sed -i '/^  closed:/s/replaces: .visited., //' "$work/rules/cases.yaml"
+sed -i '/^  closed:/s/replaces: .visited., //' "$work/rules/system/cases.yaml"
 is "$(shouwang rules preview --format json | jq -r '.moved_cases[] | "\(.case) \(.old_state_label) \(.state.name)"')" \
     "100 属实待帮扶 confirmed" "with one, the preview shows the move"
 like "$(shouwang rules reload)" "cases moved by the workflow 1" "the rules become active"

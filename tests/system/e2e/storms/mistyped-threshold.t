@@ -8,7 +8,7 @@ write_config
 small_county
 echo "H100423,610999101201,王五,none,3,60000,true" >>"$work/county/households.csv"
 echo "P3,H100423,王五" >>"$work/county/persons.csv"
-cat >>"$work/rules/messages.yaml" <<END
+cat >>"$work/rules/system/messages.yaml" <<END
 storm: {factor: 10, least: 1, days: 28}
 END
 # Only yellow cases end by themselves, so the rule becomes yellow.
