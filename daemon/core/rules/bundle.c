@@ -9,6 +9,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/rules/ruleset.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 enum { FILES_MAX = 200, FILE_BYTES_MAX = 4 << 20 };
 
@@ -137,8 +138,8 @@ struct sw_schema *sw_folder_schema(const char *dir, struct sw_diag *diag)
     struct sw_arena arena = {0};
     const char *beside = sw_arena_printf(&arena, "%s/schema.yaml", dir).p;
     struct sw_schema *schema = sw_schema_load(
-        sw_file_is_regular(beside) ? beside
-                                   : sw_arena_printf(&arena, "%s/system/schema.yaml", dir).p,
+        access(beside, F_OK) == 0 ? beside
+                                  : sw_arena_printf(&arena, "%s/system/schema.yaml", dir).p,
         diag);
 
     sw_arena_free(&arena);
