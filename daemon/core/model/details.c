@@ -8,6 +8,7 @@
 #include "base/word_list.h"
 #include "event_internal.h"
 #include <shouwang/base/pseudonym.h>
+#include <strings.h>
 
 enum { NAMES_SHOWN = 8, NAME_BYTES = 32, FAULTS_SHOWN = 20 };
 
@@ -104,6 +105,23 @@ static void ignore(struct record *r, struct sw_json *object, struct sw_json **at
     object->count--;
 }
 
+int32_t sw_enum_by_label(const struct sw_enum *e, struct sw_str word)
+{
+    int32_t begun = -1;
+    size_t holders = 0;
+
+    for (size_t i = 0; i < e->n && word.n > 0; i++) {
+        const struct sw_str label = e->items[i].label;
+        const bool begins = label.n >= word.n && strncasecmp(label.p, word.p, word.n) == 0;
+
+        if (begins && label.n == word.n)
+            return (int32_t)i;
+        begun = begins ? (int32_t)i : begun;
+        holders += begins || (label.n > 0 && memmem(label.p, label.n, word.p, word.n) != NULL);
+    }
+    return holders == 1 ? begun : -1;
+}
+
 /* Returns a number or string in the form that its field takes, if its meaning is certain. */
 static struct sw_json converted(const struct sw_field *f, struct sw_json v, struct sw_arena *arena)
 {
@@ -112,10 +130,9 @@ static struct sw_json converted(const struct sw_field *f, struct sw_json v, stru
     int64_t fen;
 
     if (f->type == SW_FENUM) {
-        for (size_t i = 0; i < f->of->n; i++) {
-            if (sw_str_eq(text, f->of->items[i].label))
-                v.text = f->of->items[i].name;
-        }
+        const int32_t item = sw_enum_by_label(f->of, text);
+
+        v.text = item < 0 ? v.text : f->of->items[item].name;
     } else if (f->type == SW_FBOOL) {
         if (sw_str_is(text, "true") || sw_str_is(text, "1") || sw_str_is(text, "是"))
             v.kind = SW_JTRUE;

@@ -12,6 +12,10 @@ static inline bool sw_field_is_essential(const struct sw_field *f)
     return !f->optional || f->is_strict || f->type == SW_FPERSON || f->type == SW_FAREA;
 }
 
+/* Returns the index of the item whose label is `word` or begins with it, such as C级危房 for C级,
+ * or -1. A beginning does not count if another label contains it too. */
+int32_t sw_enum_by_label(const struct sw_enum *e, struct sw_str word);
+
 /* What sw_event_tidy() has done to an event. */
 struct sw_tidied {
     bool has_changed;

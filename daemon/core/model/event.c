@@ -280,7 +280,7 @@ static int32_t item_of(const struct sw_enum *e, struct sw_str word)
         if (sw_str_starts(word, e->items[i].label))
             return (int32_t)i;
     }
-    return sw_enum_fallback(e);
+    return sw_enum_by_label(e, word) >= 0 ? sw_enum_by_label(e, word) : sw_enum_fallback(e);
 }
 
 static enum sw_refusal read_enum(const struct sw_field *f, const struct sw_json *v,

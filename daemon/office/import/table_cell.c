@@ -366,8 +366,8 @@ static struct sw_str find_item(struct sw_arena *arena, const struct sw_enum *e, 
     return (struct sw_str){NULL, 0};
 }
 
-/* Returns the value that a word stands for, or an empty string. Patterns are tried last and in the
- * layout's order, and not on a word for "no value". */
+/* Returns the value that a word stands for, or an empty string. Patterns, in the layout's
+ * order, and then the beginnings of labels are tried last, and not on a word for "no value". */
 static struct sw_str word_of(struct sw_arena *arena, const struct sw_layout *l,
                              const struct sw_layout_column *c, struct sw_str cell)
 {
@@ -378,12 +378,14 @@ static struct sw_str word_of(struct sw_arena *arena, const struct sw_layout *l,
         item = find_item(arena, c->field->of, plain);
     if (item.n == 0 && c->field->type == SW_FBOOL)
         item = find_word(truths, SW_COUNTOF(truths), plain);
-    if (item.n > 0 || c->n_words == 0 || table_is_blank(l, arena, cell) || is_error(plain))
+    if (item.n > 0 || table_is_blank(l, arena, cell) || is_error(plain))
         return item;
     for (size_t i = 0; i < c->n_words && item.n == 0; i++) {
         if (sw_layout_matches(c->word[i].word, plain))
             item = c->word[i].item;
     }
+    if (item.n == 0 && c->field->type == SW_FENUM && sw_enum_by_label(c->field->of, plain) >= 0)
+        item = c->field->of->items[sw_enum_by_label(c->field->of, plain)].name;
     return item;
 }
 
