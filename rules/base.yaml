@@ -44,7 +44,9 @@ macros:
     members.filter(m, known(m.birth)
       && years_since(m.birth) >= working_age_from && years_since(m.birth) < working_age_until).size()
   elders: members.filter(m, known(m.birth) && years_since(m.birth) >= working_age_until).size()
-  income_guessed: p.worker_income * adults + p.elder_income * elders
+  # 连大人的年龄都不知道的，不能当作没有收入：往低里估，每人按一个老人算
+  income_guessed: >-
+    adults + elders > 0 ? p.worker_income * adults + p.elder_income * elders : p.elder_income * family_size
   income: hh.income_12m.orValue(income_guessed.orValue(0))
 
   # 积蓄和能借到的：村级信息员每年估一次，分五档
