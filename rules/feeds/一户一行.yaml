@@ -3,8 +3,8 @@
 # 没有户编号的，按户主的身份证号找这一户；名册里还没有，就给一个临时编号，以后导入国家系统的名单时自动对上。
 feed: 农业农村局
 event: registry.household
-fallback: true # 很多部门的表也有这几列，所以只要有一列不认得，就先问一声
-needs: [[年收入, 家庭年收入, 全家年收入, 家庭总收入, 家庭收入, 人均纯收入, 人均收入, 人均年收入, income, yearly income, yearly_income, annual income, 户类型, 农户类型]]
+# 很多部门的表也有这几列，所以只要有一列不认得，就先问一声。年收入、户类型至少要有一列
+needs: [[年收入, 家庭年收入, 全家年收入, 家庭总收入, 家庭收入, 人均纯收入, 人均收入, 人均年收入, income, yearly income, yearly_income, annual income, annual_income, 户类型, 农户类型]]
 subject: {household: [户编号, 户编码, 户号, 农户编号, 编号, id, household_id, household id, 户主身份证号, 户主证件号码, 身份证号, 身份证号码, 证件号码]}
 member: [户编号, 户编码, 户号, 农户编号, 编号, id, household_id, household id]
 head: [{header: [户主姓名, 户主, 姓名, name, head, head_name, head's name, head of household], is_not: [(空白)]}]
@@ -19,7 +19,7 @@ fields:
   phone: {header: [户联系电话, 户主电话]} # 只写“联系电话”的不读：可能是干部的
   members_n: {header: [家庭人口, 家庭人口数, 家庭人数, 人口, 人口数, 人数, members, household size]}
   income_12m:
-    - {header: [年收入, 家庭年收入, 全家年收入, 家庭总收入, 家庭收入, income, yearly income, yearly_income, annual income], unit: 元}
+    - {header: [年收入, 家庭年收入, 全家年收入, 家庭总收入, 家庭收入, income, yearly income, yearly_income, annual income, annual_income], unit: 元}
     - {header: [人均纯收入, 人均收入, 人均年收入], unit: 元, per_head: true}
   kind:
     header: [户类型, 类型, 农户类型]

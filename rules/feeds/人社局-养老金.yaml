@@ -3,7 +3,7 @@
 # 没有找到公开的样表：所有表头和说法都是假定的。
 feed: 人社局
 event: pension.listed
-needs: [[月养老金, 养老金金额, 基础养老金]]
+recognised_by: [月养老金, 养老金金额, 基础养老金]
 subject: {idno: [身份证号, 身份证号码, 证件号码, 公民身份号码]}
 time: [统计日期, 发放月份, 统计月份]
 undated: true # 表里没有日期的，算导入那天的

@@ -3,7 +3,7 @@
 # 没有找到公开的样表：所有表头和说法都是假定的。
 feed: 住建局
 event: rebuild.listed
-needs: [[改造方式, 改造类型]]
+recognised_by: [改造方式, 改造类型]
 subject: {idno: [户主身份证号, 身份证号, 身份证号码, 证件号码, 公民身份号码]}
 time: [统计日期, 发放月份, 统计月份]
 undated: true # 表里没有日期的，算导入那天的

@@ -4,7 +4,7 @@
 feed: 保险公司
 event: cover.listed
 files: ["*防贫保*", "*防返贫保*"]
-needs: [[防贫保险赔付金额, 防贫保赔付金额, 防贫保险金]]
+recognised_by: [防贫保险赔付金额, 防贫保赔付金额, 防贫保险金]
 subject: {idno: [被保险人身份证号, 身份证号, 身份证号码, 证件号码]}
 time: [统计日期, 统计月份]
 undated: true # 表里没有日期的，算导入那天的

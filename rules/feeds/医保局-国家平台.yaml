@@ -23,10 +23,11 @@ fields:
   total: {header: [医疗费总额, MEDFEE_SUMAMT], unit: 元}
   self_paid: # 第一种算得出来的算数
     - {header: [个人支付金额, PSN_PAY], unit: 元}
+    - {header: [个人负担总金额, PSN_PART_AMT], unit: 元}
     - {header: [医疗费总额, MEDFEE_SUMAMT], subtract: [[基金支付总额, FUND_PAY_SUMAMT]], unit: 元}
-    - {header: [现金支付金额, CASH_PAYAMT], add: [[个人账户支出, ACCT_PAY]], unit: 元}
-  fund: {header: [统筹基金支出, HIFP_PAY], unit: 元}
-  serious: {header: [大病补充医疗保险基金支出, HIFMI_PAY], unit: 元}
+    - {header: [现金支付金额, 个人现金支出, CASH_PAYAMT], add: [[个人账户支出, ACCT_PAY]], unit: 元}
+  fund: {header: [统筹基金支出, 基本医疗保险统筹基金支出, HIFP_PAY], unit: 元}
+  serious: {header: [大病补充医疗保险基金支出, 居民大病保险资金支出, HIFMI_PAY], unit: 元}
   relief: {header: [医疗救助基金支出, MAF_PAY], unit: 元}
   insured: {value: true}
 ignore: ["*"] # 其余各列都不用

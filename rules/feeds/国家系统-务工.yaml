@@ -5,7 +5,7 @@
 feed: 农业农村局
 event: work.listed
 files: ["*已外出务工*"]
-needs: [[是否已务工, 是否已外出务工]]
+recognised_by: [是否已务工, 是否已外出务工]
 subject: {idno: [证件号码, 身份证号]}
 time: [统计日期, 统计月份]
 undated: true # 表里没有日期的，算导入那天的

@@ -9,32 +9,36 @@
 #   xiaoxinllleee/idap-service：自然村、人编号、姓名、人数、务工时间（月）、危房户、人均纯收入、户联系电话、人联系电话、
 #     易返贫致贫户(监测对象)类型、风险是否消除、风险识别时间、风险消除时间
 #   一个县打印信息采集表的程序：人口编号、家庭成员联系电话、是否享受农村居民最低生活保障、是否特困供养人员
-# 假定的表头：乡镇、户编码、户号、人员编号、身份证号（码）、公民身份号码、家庭人口（数）、村民小组、组、家庭住址、四项收入、生产经营性支出。
+#   一个村的人口管理程序：户号、地址、是否死亡、脱贫户或监测户、残疾等级、低保、土地面积
+# 假定的表头：乡镇、户编码、人员编号、身份证号（码）、公民身份号码、家庭人口（数）、村民小组、组、家庭住址、四项收入、生产经营性支出。
 # 表里的说法，有出处的只有“脱贫户”和劳动技能的五种，其余都是假定的。
 feed: 农业农村局
 event: registry.household
 months: true # 202306 是 2023 年 6 月
 needs: [与户主关系]
+recognised_by: [人编号, 人员编号, 监测对象类别, 风险是否已消除, 风险是否消除, 劳动技能, 在校生状况, 脱贫户或监测户]
 subject: {household: [户编号, 户编码, 户号]}
 member: [人编号, 人员编号, 人口编号] # 没有这一列，就按证件号码认人
 head: [{header: 与户主关系, is: [户主, 本人, 户主本人]}]
+skip: [{header: 是否死亡, is: [是, 死亡, 已死亡, "1", √], others: [否, 健在, "0"]}] # 去世的人不算家庭成员
 place: {county: ["县(市、区、旗)", 县], township: ["乡(镇)", 乡, 乡镇], village: [行政村, 村]}
 fields:
   name: {header: 姓名}
   group: {header: [自然村, 村民小组, 组]}
-  address: {header: 家庭住址}
+  address: {header: [家庭住址, 地址]}
   phone: {header: 户联系电话} # 只写“联系电话”的不读：可能是干部的
   members_n: {header: [人数, 家庭人口数, 家庭人口]} # 没有这一列，就数这一户有几行
   kind: # 是监测对象的，按监测对象类别；不是的，按户类型
     - header: [监测对象类别, "易返贫致贫户(监测对象)类型"]
       words: {"*不稳定*": unstable, "*边缘*": edge, "*突发*": sudden}
-    - header: 户类型
+    - header: [户类型, 脱贫户或监测户]
       words: {"*不稳定*": unstable, "*边缘*": edge, "*突发*": sudden, "返贫*": unstable, 非脱贫户: none, "*脱贫*": out, "一般*": none,
-              "*低保*": none, "*五保*": none, "*特困*": none}
+              "监测*": unstable, 否: none, "*低保*": none, "*五保*": none, "*特困*": none}
   lifted: {header: 户类型, words: {非脱贫户: false, "返贫*": true, "*脱贫*": true, "*": false}}
   monitored:
     - {header: [风险是否已消除, 风险是否消除], words: {是: false, 已消除: false, 否: true, 未消除: true}}
     - {header: [监测对象类别, "易返贫致贫户(监测对象)类型"], words: {"*": true}, empty: 否}
+    - {header: 脱贫户或监测户, words: {"*不稳定*": true, "*边缘*": true, "*突发*": true, "监测*": true, "*": false}}
   monitored_since: {header: [识别监测时间, 风险识别时间]}
   risk_cleared: {header: [消除监测时间, 风险消除时间]}
   risk:
@@ -50,12 +54,12 @@ fields:
     - {header: 生产经营性收入, unit: 元}
   property_12m: {header: 财产性收入, unit: 元}
   transfers_12m: {header: 转移性收入, unit: 元} # 全家的，不是人均的
-  land_mu: {header: "耕地面积(亩)"}
+  land_mu: {header: ["耕地面积(亩)", 土地面积]}
   unsafe_house: {header: [是否危房户, 危房户]}
   relocated: {header: [是否易地搬迁户, 是否易地扶贫搬迁户, 是否搬迁户]} # 表头是假定的
   safe_water: {header: 是否解决安全饮用水}
   dibao: # 按人填的：有一个人享受，就是低保户。第一个表头和“农村低保、城市低保、未享受”出自 Gzuwkj/fuping
-    header: [享受低保政策情况, 是否享受低保, 是否享受农村居民最低生活保障]
+    header: [享受低保政策情况, 是否享受低保, 是否享受农村居民最低生活保障, 低保]
     words: {"未*": false, "不享受*": false, "非*": false, "*退出*": false, "*低保*": true, 享受: true, 已享受: true}
     any_member: true
 members:

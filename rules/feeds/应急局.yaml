@@ -4,7 +4,7 @@
 feed: 应急局
 event: disaster.area
 files: ["应急*灾情*.csv", "灾情*.csv"]
-unless: [户主身份证号, 户主身份证号码, 身份证号, 身份证号码, 证件号码] # 一户一行的表
+recognised_by: [灾种, 灾害种类]
 subject: {area: [村编码, 行政区划代码, 区域]}
 place: {township: 隶属区域}
 time: [受灾日期, 发生日期, 灾害发生时间]

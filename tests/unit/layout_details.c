@@ -106,8 +106,8 @@ static bool is_written(const struct sw_layout *l, size_t column)
     }
     if (c->field != NULL)
         return c->n_headers > 0 && !c->is_auxiliary;
-    return (c->required && !c->is_marker) || column == l->time_column ||
-           column == l->stated_column || (l->n_head > 0 && column == l->head->column);
+    return c->required || column == l->time_column || column == l->stated_column ||
+           (l->n_head > 0 && column == l->head->column);
 }
 
 /* Appends one line. A negative `row` is a line of the header. Further terms of a sum are 0. */

@@ -320,8 +320,7 @@ static void test_recognition(void)
         "the nearest layout is 医保局, but the line of titles (1) lacks 个人负担");
     has(import(SW_STR("序号,户主,所属乡镇,所属村,人口,年收入\n"), NULL),
         "the nearest layout is 一户一行, but the line of titles (1) lacks 户编号 (id)");
-    has(import(SW_STR("姓名,联系电话,户编号\n张三,13900000001,H1\n"), NULL),
-        "the nearest layout is");
+    has(import(SW_STR("姓名,联系电话,户编号\n张三,13900000001,H1\n"), NULL), "no line of titles");
     has(import(SW_STR("id,name,phone\nC1,王干部,13900000001\n"), NULL),
         "2 registry.cadre cadre/C1");
     has(import(SW_STR("id,area,car,land_mu\nH1,610999101201,无,-\n"), NULL),
@@ -357,7 +356,7 @@ static void test_lists_with_same_titles(void)
     has(import(person, NULL), ASKS);
     has(import(SW_STR("姓名,性别,出生日期,与户主关系,健康状况,户主身份证号,身份证号,残疾等级\n"),
                NULL),
-        ASKS);
+        "the nearest layout is 国家系统");
     has(import_as("取消低保名单.csv", "民政局", family, NULL), ASKS);
     has(import_as("特困和低保家庭查询.csv", NULL, family, NULL), ASKS);
     has(import_as("低保边缘人员查询.csv", NULL, SW_STR("身份证号,低保类别\n" A ",B\n"), NULL),
@@ -365,6 +364,83 @@ static void test_lists_with_same_titles(void)
     has(import_as("名单", "民政局-护理补贴", person, NULL), "2 nursing.listed");
     has(import_as("名单", "干部名单", SW_STR("姓名,手机号\n张三," FAMILYS "\n"), NULL),
         "lacks 角色");
+}
+
+#define VILLAGERS "户编码,姓名,证件号码,与户主关系,残疾类别,残疾等级,登记日期,是否党员"
+
+static void test_common_titles(void)
+{
+    const struct sw_layouts shipped = layouts;
+    struct sw_str got =
+        import(SW_STR(VILLAGERS "\n7,罗长贵," A ",户主,肢体,一级,2026-03-01,是\n"), NULL);
+
+    has(got, ASKS);
+    has(import(SW_STR("村," VILLAGERS "\n"), NULL), "--feed: 国家系统");
+    has(import(SW_STR("姓名,证件号码,残疾等级,评定时间\n罗长贵," A ",一级,2026-12-01\n"), NULL),
+        "2 disability.listed");
+    has(import(SW_STR("序号,乡镇,村,姓名,身份证号,火化日期\n"), NULL), "no line of titles");
+    has(import(SW_STR("村编码,受灾日期,灾种,户主身份证号,损失\n"), NULL), ASKS);
+    got = import(SW_STR("证件号码,就业时间,就业类型,月工资,失业时间\n" A
+                        ",2025-01-01,县内,3000,2026-11-02\n"),
+                 NULL);
+    has(got, "2 work.lost");
+    layouts = (struct sw_layouts){0};
+    sw_layouts_add_saved(&layouts, schema, SW_STR("失业"),
+                         SW_STR("{feed: 人社局, event: work.lost, subject: {idno: 证件号码}, "
+                                "time: 登记日期}"));
+    got = SW_STR(VILLAGERS "\n7,罗长贵," A ",户主,,,2026-03-01,是\n");
+    has(import(got, NULL), "no line of titles");
+    has(import_as("3月失业.csv", NULL, got, NULL), "2 work.lost");
+    sw_layouts_free(&layouts);
+    layouts = shipped;
+}
+
+static void test_offers(void)
+{
+    struct sw_str got =
+        import_as("刚性支出导出.csv", NULL, SW_STR("户主身份证号,纳入月份\n"), NULL);
+
+    is_str(got, ASKS " Choose it in the workbench, or with --feed: 民政局-刚性支出 民政局-低保 "
+                     "民政局-低保边缘");
+    has(import(SW_STR("身份证号,姓名,失业主要原因,离职那天\n"), NULL),
+        "the nearest layout is 人社局-失业, but");
+    has(import_as("名册", "一户一行", SW_STR("户号,户主,乡镇,村,人口,全年进项\n"), NULL),
+        "lacks 年收入 (income)");
+}
+
+static void test_real_titles(void)
+{
+    struct sw_str got =
+        import(SW_STR("身份证号,失业登记时间,最后一次失业登记时间,失业主要原因,"
+                      "人员状态,有效状态\n" A ",2021-05-06,2026-11-20,企业破产,失业,有效\n" B
+                      ",2026-11-20,2026-11-20,辞退,失业,失效\n"),
+               NULL);
+
+    has(got, "2 work.lost person-idno/" A " 2026-11-20 {\"reason\":\"closed\"}");
+    has(got, "1 rows are skipped, the first in line 3: 有效状态");
+    has(import(SW_STR("身份证号,损毁程度,倒损日期\n" A ",严重,2026-11-20\n"), NULL),
+        "2 house.lost");
+    has(import(SW_STR("结算ID,证件号码,结算时间,个人负担总金额,居民大病保险资金支出\nS1," A
+                      ",2026-03-01,7100,900\n"),
+               NULL),
+        "{\"self_paid\":7100,\"serious\":900,");
+    got = import(SW_STR("村,户号,身份证号,姓名,与户主关系,是否死亡,脱贫户或监测户,低保,社保卡号1\n"
+                        "丙村,7," A ",罗长贵,户主,否,边缘易致贫户,是,\n"
+                        "丙村,7," B ",何秀英,配偶,是,边缘易致贫户,是,\n"),
+                 NULL);
+    has(got, "{\"members_n\":1,\"name\":\"罗长贵\",\"kind\":\"edge\",\"monitored\":true,\"dibao\":"
+             "true,");
+    ok_named(!sw_str_has(got, B), "a dead person is not registered");
+}
+
+static void test_beginnings_of_labels(void)
+{
+    struct sw_str got = import(SW_STR("id,area,house_grade,kind,risk\nH1,610999101201,d级,突发,因\n"
+                                      "H2,610999101201,,脱贫,\n"),
+                               NULL);
+
+    has(got, "\"house_grade\":\"D\",\"kind\":\"sudden\"}");
+    has(got, "\"kind\":\"脱贫\""); /* 已脱贫户 has that word too, so the daemon refuses it */
 }
 
 static void test_saved_list(void)
@@ -502,8 +578,8 @@ static void test_decorated_titles(void)
     for (size_t i = 0; i < layouts.n; i++) {
         const struct sw_str name = layouts.layout[i]->name;
         const struct sw_str want = file("layouts", name, ".txt");
-        /* A fallback reads a table with an unknown column only if it is chosen. */
-        const char *chosen = layouts.layout[i]->is_fallback ? sw_arena_str(&arena, name).p : NULL;
+        /* Nothing sets a plain register apart, so with an unknown column it has to be chosen. */
+        const char *chosen = sw_str_is(name, "一户一行") ? "一户一行" : NULL;
         const long line =
             strtol(strstr(want.p, "titles in line") + strlen("titles in line"), NULL, 10);
 
@@ -554,7 +630,8 @@ static void test_matching(void)
     struct sw_err err;
     struct sw_jw w = {.out = &text};
 
-    sw_table_sample(table, &layouts, &(struct sw_jw){.out = &text});
+    sw_table_sample(table, &(struct sw_table_request){.layouts = &layouts},
+                    &(struct sw_jw){.out = &text});
     has(sw_buf_move(&text, &arena), "\"line\":2,\"titles\":[\"号码\",\"日: "
                                     "#期\",\"现金\",\"账户\",\"单号\"],\"first_rows\":[[\"" A);
     sw_jw_array(&w);
@@ -602,6 +679,10 @@ int main(int argc, char **argv)
         test_whose_phone();
         test_recognition();
         test_lists_with_same_titles();
+        test_common_titles();
+        test_offers();
+        test_real_titles();
+        test_beginnings_of_labels();
         test_saved_list();
         test_disaster_kinds();
         test_patterns();

@@ -5,16 +5,19 @@
 #include "office/import/refused.h"
 #include "office/import/table.h"
 
-/* Opens a table with the only layout `l`. At most one layout is in use at a time. */
+/* Opens a table with the layout `l`, chosen by name. At most one layout is in use at a time. */
 static inline enum sw_code open_with(struct sw_table **out, struct sw_layout *l, sw_time as_of,
                                      struct sw_str bytes, struct sw_err *err)
 {
     static struct sw_layout *one;
     static const struct sw_layouts layouts = {&one, 1};
+    const char *name = sw_arena_str(&l->arena, l->name).p;
 
     one = l;
     return sw_table_choose(
-        out, &(struct sw_table_request){.schema = l->schema, .layouts = &layouts, .as_of = as_of},
+        out,
+        &(struct sw_table_request){
+            .schema = l->schema, .layouts = &layouts, .feed = name, .as_of = as_of},
         bytes, err);
 }
 

@@ -34,6 +34,7 @@ static const char *const terms[][2] = {
     {"cancelled", "算作废的行"},
     {"batch", "一份表就是一整批"},
     {"needs", "还要有的列"},
+    {"recognised_by", "凭哪些表头认"},
     {"idno", "身份证号"},
     {"name", "姓名"},
     {"kind", "种类"},

@@ -369,25 +369,13 @@ static void check_kind(struct layout_loader *r, const struct sw_yaml *root)
     }
 }
 
-/* Reads `needs:` and `unless:`. Except for a fallback, tables of residents and staff cannot do
- * without their `needs:`, which keep a list of families from being read as staff. */
-static void read_markers(struct layout_loader *r, const struct sw_yaml *root)
-{
-    const struct sw_yaml *needs = sw_yaml_get(root, "needs");
-    const size_t foreign = optional_column_of(r, sw_yaml_get(root, "unless"));
-
-    if (foreign != SIZE_MAX)
-        r->l->column[foreign].is_foreign = true;
-    for (const struct sw_yaml *y = needs == NULL ? NULL : needs->first; y != NULL; y = y->next)
-        layout_add_column(r, y)->is_marker = r->l->kind == SW_LAYOUT_EVENTS || r->l->is_fallback;
-}
-
 static void read_all(struct layout_loader *r, const struct sw_yaml *root)
 {
     static void (*const read_kind[])(struct layout_loader *, const struct sw_yaml *) = {
         [SW_LAYOUT_EVENTS] = read_events,
         [SW_LAYOUT_RESIDENTS] = read_residents,
         [SW_LAYOUT_STAFF] = read_staff};
+    const struct sw_yaml *needs = sw_yaml_get(root, "needs");
     struct layout_file file = {.header_rows = 1};
     struct sw_layout *l = r->l;
 
@@ -399,7 +387,6 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
     l->batch = file.batch;
     l->has_refunds = file.refunds;
     l->is_undated = file.undated;
-    l->is_fallback = file.fallback;
     l->has_months = file.months;
     l->kind = sw_str_is(file.event, LAYOUT_RESIDENTS) ? SW_LAYOUT_RESIDENTS
               : sw_str_is(file.event, LAYOUT_STAFF)   ? SW_LAYOUT_STAFF
@@ -414,7 +401,9 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
         l->place_column[i] =
             optional_column_of(r, sw_yaml_get(sw_yaml_get(root, "place"), layout_levels[i]));
     read_kind[l->kind](r, root);
-    read_markers(r, root);
+    for (const struct sw_yaml *y = needs == NULL ? NULL : needs->first; y != NULL; y = y->next)
+        layout_add_column(r, y);
+    l->marker_column = optional_column_of(r, sw_yaml_get(root, "recognised_by"));
     l->skip = read_conditions(r, sw_yaml_get(root, "skip"), &l->n_skip);
     l->ignore = texts_of(r, sw_yaml_get(root, "ignore"), true, &l->n_ignore);
     l->footer = texts_of(r, sw_yaml_get(root, "footer"), true, &l->n_footer);
@@ -443,7 +432,7 @@ static struct layout_loader begin(struct sw_str path, const struct sw_schema *sc
     if (l->name.n > strlen(".yaml"))
         sw_str_drop_end(&l->name, ".yaml");
     l->subject_column = l->time_column = l->reverses_column = l->stated_column = SIZE_MAX;
-    l->member_column = SIZE_MAX;
+    l->member_column = l->marker_column = SIZE_MAX;
     return (struct layout_loader){l, diag};
 }
 
@@ -548,7 +537,7 @@ bool sw_layout_is_for(const struct sw_layout *l, const char *file)
 {
     const char *point = strrchr(file, '.');
     struct sw_buf csv = {0};
-    bool found = l->needs_name && have_same_title(l->name, sw_str(file));
+    bool found = l->is_saved && have_same_title(l->name, sw_str(file));
 
     if (point != NULL && strncasecmp(point, ".xls", 4) == 0)
         sw_buf_printf(&csv, "%.*s.csv", (int)(point - file), file);

@@ -48,9 +48,6 @@ struct sw_layout_column {
      * and is read only as a part of that column. */
     bool is_auxiliary;
     bool is_subtracted;
-    /* The column only helps to recognise a department's table, which must have it (`needs:`) or
-     * lack it (`unless:`). Neither applies if the clerk or the file's name gives the layout. */
-    bool is_marker, is_foreign;
     bool is_file_name; /* the value is the one that `word` gives for the file's name */
     bool is_of_member; /* in a table of residents: the field is a person's, not a household's */
     bool is_of_anyone; /* the household's fact is true if it is true in any member's row */
@@ -125,12 +122,7 @@ struct sw_layout {
     int64_t header_rows;
     /* each file is a complete batch, so a `feed.batch.closed` event is sent after its rows */
     bool batch;
-    /* The layout is a clerk's matching whose required titles many other tables may
-     * have too. Only the clerk or the file's name can choose it. */
-    bool needs_name;
-    /* Unless it is chosen, the layout takes only a table that no other one takes, and of which it
-     * knows every column. */
-    bool is_fallback;
+    bool is_saved;    /* the layout is a clerk's matching, and not a file in the rule folder */
     bool has_refunds; /* a row with negative amounts retracts the row with the opposite amounts */
     bool is_undated;  /* a table may lack the time column; its rows then have the import's day */
     bool has_months;  /* a month, such as 202306, stands for its first day */
@@ -144,6 +136,7 @@ struct sw_layout {
     /* Indexes into the array `column` of a person's name, date of birth and village; SIZE_MAX where
      * the layout has no such column. */
     size_t who_column[SW_WHO_COLUMNS];
+    size_t marker_column; /* the same for the column with a title of `recognised_by:` */
     /* Indexes into `column` of the names of a row's place, of a staff list's columns and of a
      * resident's number; SIZE_MAX where the layout has no such column. */
     size_t place_column[SW_PLACE_LEVELS], staff_column[SW_STAFF_COLUMNS], member_column;
@@ -184,7 +177,7 @@ bool sw_layouts_load(const char *folder, const struct sw_schema *schema, struct 
 void sw_layouts_free(struct sw_layouts *all);
 
 /* Checks whether a file name, without its folder, matches one of the layout's `files:` patterns,
- * or is the name of a layout with `needs_name`, apart from a date. */
+ * or is the name of a saved layout, apart from a date. */
 bool sw_layout_is_for(const struct sw_layout *l, const char *file);
 /* Normalises a title or word for comparison: removes blanks, and maps full-width characters to
  * ASCII and ASCII letters to lower case. The result is in `arena`. */

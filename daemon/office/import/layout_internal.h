@@ -14,7 +14,7 @@ struct layout_field {
 struct layout_file {
     struct sw_str feed, event, owner;
     int64_t header_rows;
-    bool batch, refunds, undated, months, fallback;
+    bool batch, refunds, undated, months;
 };
 
 struct layout_loader {

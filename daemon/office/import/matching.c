@@ -7,6 +7,7 @@
 #include "table_internal.h"
 
 enum { SAMPLE_SHEETS = 4, SAMPLE_ROWS = 5, SAMPLE_COLUMNS = 200, SAMPLE_CELL_BYTES = 90 };
+enum { SAMPLE_WORDS = 30 }; /* a column with more different cells is no choice among words */
 
 /* ---- the sample --------------------------------------------------------------------------- */
 
@@ -49,16 +50,51 @@ static void put_rows(struct sw_jw *w, const struct table_sheet *t, size_t head)
     }
 }
 
-static void put_readers(struct sw_jw *w, struct table_sheet *t)
+/* Writes the different cells of each column, from all rows below the header. */
+static void put_words(struct sw_jw *w, struct table_sheet *t, size_t head)
 {
-    const struct sw_layouts *all = t->file->request.layouts;
+    const size_t width = t->top[head].n < SAMPLE_COLUMNS ? t->top[head].n : SAMPLE_COLUMNS;
+    struct sw_intern *words = SW_ARENA_ARRAY(&t->head_arena, struct sw_intern, width + 1);
+    struct sw_err err;
 
-    for (size_t i = 0; all != NULL && i < all->n; i++) {
-        struct table_match m;
+    for (size_t i = 0; i < width; i++)
+        sw_intern_init(&words[i], (struct sw_hash_key){5, 6});
+    t->head_to = head + 1;
+    for (bool good = table_rewind(t, &err) == SW_OK; good && table_next_row(t);) {
+        for (size_t i = 0; i < width; i++) {
+            const struct sw_str cell = sw_cell_clean(table_at(&t->row, i));
 
-        table_find_header(t, all->layout[i], &m);
-        if (table_is_readable(&m))
-            sw_jw_str(w, m.layout->name);
+            if (cell.n > 0 && cell.n <= SAMPLE_CELL_BYTES && words[i].count <= SAMPLE_WORDS)
+                sw_intern_add(&words[i], cell);
+        }
+    }
+    for (size_t i = 0; i < width; i++) {
+        sw_jw_array(w);
+        for (uint32_t k = 0; words[i].count <= SAMPLE_WORDS && k < words[i].count; k++)
+            sw_jw_str(w, sw_intern_text(&words[i], k));
+        sw_jw_end(w);
+        sw_intern_free(&words[i]);
+    }
+}
+
+#define OFFER(FIELD, FIELD_IF)                                                                     \
+    FIELD("name", TEXT, m[i].layout->name, NULL)                                                   \
+    FIELD_IF(missing.n > 0, "missing_titles", TEXT, sw_buf_view(&missing),                         \
+             .description = "Without these columns, the layout cannot read the sheet.")
+
+static const struct sw_result_type offer_type = {"OfferedLayout", SW_FIELDS(OFFER)};
+
+static void put_offers(struct sw_jw *w, struct table_sheet *t)
+{
+    struct table_match *m;
+    const size_t n = table_rank_layouts(t, false, &m);
+
+    for (size_t i = 0; i < n && i < TABLE_OFFERS; i++) {
+        struct sw_buf missing = {0};
+
+        table_put_missing(&m[i], &missing);
+        SW_PUT_OBJECT(&(struct sw_result){.w = w}, OFFER);
+        sw_buf_free(&missing);
     }
 }
 
@@ -68,8 +104,10 @@ static void put_readers(struct sw_jw *w, struct table_sheet *t)
     FIELD("titles", LIST(TEXT),                                                                    \
           put_cells(w, &t->top[head], t->top[head].n, 3 * SAMPLE_CELL_BYTES), NULL)                \
     FIELD("first_rows", LIST(OBJECT(row_type)), put_rows(w, t, head), NULL)                        \
-    FIELD("layouts", LIST(TEXT), put_readers(w, t),                                                \
-          .description = "The layouts that can read the sheet, if `upload retry` names one.")
+    FIELD("column_words", LIST(OBJECT(row_type)), put_words(w, t, head),                           \
+          .description = "The different cells of each whole column; none if there are over 30.")   \
+    FIELD("nearest_layouts", LIST(OBJECT(offer_type)), put_offers(w, t),                           \
+          .description = "At most three, the nearest first. `upload retry` takes a name.")
 
 const struct sw_result_type sw_sheet_sample_type = {"SheetSample", SW_FIELDS(SHEET)};
 
@@ -80,9 +118,9 @@ static void put_sheet(struct sw_jw *w, struct table_sheet *t)
     SW_PUT_OBJECT(&(struct sw_result){.w = w}, SHEET);
 }
 
-void sw_table_sample(struct sw_str bytes, const struct sw_layouts *layouts, struct sw_jw *w)
+void sw_table_sample(struct sw_str bytes, const struct sw_table_request *request, struct sw_jw *w)
 {
-    struct sw_table file = {.request.layouts = layouts};
+    struct sw_table file = {.request = *request};
     struct sw_err err;
     size_t n =
         sw_grid_open(&file.grid, bytes, &err) == SW_OK ? sw_grid_facts(file.grid)->n_sheets : 0;
@@ -364,22 +402,6 @@ bool sw_layout_only_adds_bad_news(const struct sw_schema *schema, struct sw_str 
     return only_adds;
 }
 
-/* Decides how a saved layout recognises its tables. The columns that it reads are enough for bad
- * news, or if one holds a required value. Any other layout could take a foreign table for good news
- * or for the register. */
-static void choose_recognition(struct sw_layout *l)
-{
-    bool is_distinct = l->stream->is_bad_news ||
-                       (l->subject == SW_BY_AREA && l->stream->replaces != SW_REPLACES_NONE);
-    bool has_markers = false;
-
-    for (const struct sw_layout_column *c = l->column; c < l->column + l->n_columns; c++) {
-        is_distinct |= c->field != NULL && c->required && c->n_headers > 0;
-        has_markers |= c->is_marker;
-    }
-    l->needs_name = !is_distinct && !has_markers;
-}
-
 /* Gives a staff list without `roles:` the titles that another layout has, if any. */
 static void borrow_roles(struct sw_layout *l, const struct sw_layout *other)
 {
@@ -406,7 +428,7 @@ void sw_layouts_add_saved(struct sw_layouts *all, const struct sw_schema *schema
     sw_diag_free(&diag);
     if (l == NULL)
         return;
-    choose_recognition(l);
+    l->is_saved = true;
     l->has_months |= l->kind == SW_LAYOUT_STAFF;
     for (size_t i = 0; i < all->n; i++)
         borrow_roles(l, all->layout[i]);

@@ -4,16 +4,16 @@
 #define IMPORT_MATCHING_H
 
 #include "core/result/result.h"
-#include "office/import/layout.h"
+#include "office/import/table.h"
 #include <shouwang/base/err.h>
 #include <shouwang/base/json.h>
 
 extern const struct sw_result_type sw_sheet_sample_type, sw_layout_target_type;
 
-/* Writes a JSON array with a sample of each visible sheet that has rows: its likely header and up
- * to five rows, and those of `layouts`, which may be NULL, that can read it. The cells are personal
- * data. Writes an empty array if the file cannot be read. */
-void sw_table_sample(struct sw_str bytes, const struct sw_layouts *layouts, struct sw_jw *w);
+/* Writes a JSON array with a sample of each visible sheet that has rows: its likely header, up to
+ * five rows, the words of its columns, and the nearest of the request's layouts. The cells are
+ * personal data. Writes an empty array if the file cannot be read. */
+void sw_table_sample(struct sw_str bytes, const struct sw_table_request *request, struct sw_jw *w);
 
 /* Writes the targets for tables of `event`, an event type, "registry.household" or
  * "registry.cadre", into the open array. If targets have `is_subject`, exactly one of them must be

@@ -36,11 +36,11 @@ static bool is_backfill(const struct reader *r)
 
 /* Emits the columns and first rows of a file that no layout fits, so that a clerk can match them.
  */
-static void emit_sample(const struct reader *r)
+static void emit_sample(const struct reader *r, const struct sw_table_request *request)
 {
     struct sw_buf text = {0};
 
-    sw_table_sample(r->in->bytes, r->in->layouts, &(struct sw_jw){.out = &text});
+    sw_table_sample(r->in->bytes, request, &(struct sw_jw){.out = &text});
     if (text.n < SW_PACKET_MAX / 4)
         emit(r, SW_PACKET_SAMPLE, 0, sw_buf_view(&text));
     sw_buf_free(&text);
@@ -70,7 +70,7 @@ static bool open_table(struct reader *r)
     if (rc == SW_OK)
         return true;
     if (rc == SW_ENOTFOUND)
-        emit_sample(r);
+        emit_sample(r, &request);
     emit(r, SW_PACKET_FAILURE, 0, blames_layouts ? in->layout_errors : sw_str(err.text));
     return false;
 }
@@ -194,6 +194,7 @@ static void summarise_layouts(struct reader *r, struct sw_jw *w)
     struct sw_buf text = {0};
     bool is_register = false;
     bool is_list = false;
+    bool is_bad_news = false;
     uint64_t skipped = 0;
     uint64_t ignored = 0;
 
@@ -205,6 +206,9 @@ static void summarise_layouts(struct reader *r, struct sw_jw *w)
             sw_jw_raw(w, with_import_id(r, closing, &text));
         if (f->layout != NULL)
             sw_buf_printf(&names, "%s%.*s", names.n == 0 ? "" : "、", SW_STR_ARG(f->layout->name));
+        if (f->layout != NULL &&
+            (f->layout->stream->is_bad_news || f->layout->subject == SW_BY_AREA))
+            is_bad_news = true;
         is_register |= f->is_register;
         is_list |= is_list_of_families(f);
         skipped += f->skipped;
@@ -213,6 +217,7 @@ static void summarise_layouts(struct reader *r, struct sw_jw *w)
     sw_jw_end(w);
     sw_jw_flag(w, "is_register", is_register);
     sw_jw_flag(w, "is_list", is_list);
+    sw_jw_flag(w, "is_bad_news", is_bad_news);
     sw_jw_member_int(w, "skipped", (int64_t)skipped);
     sw_jw_member_int(w, "ignored", (int64_t)ignored);
     sw_jw_member(w, "layout", sw_buf_view(&names));

@@ -37,7 +37,7 @@ struct sw_table_request {
     /* If it is NULL, only register tables are read, and all their cells are sent as text. */
     const struct sw_schema *schema;
     const struct sw_layouts *layouts; /* may be NULL */
-    /* The file's name without its folder, or NULL. It only decides between layouts that all fit. */
+    /* The file's name without its folder, or NULL. It can say which layout is meant. */
     const char *name;
     const char *feed;     /* if not NULL, only the layouts of this name or feed are tried */
     struct sw_str sender; /* the account that has sent the file; see sw_layout.owner */
@@ -57,9 +57,8 @@ struct sw_table;
 /* Opens a file and recognises its sheets. `bytes` must outlive the table.
  *
  * On failure sets *out to NULL and puts advice in *err. Returns SW_ENOTFOUND if no layout fits, and
- * then names the nearest one and the missing columns. Returns SW_EINVALID if two layouts fit
- * equally well, or a sheet has conflicting units or rounded key numbers. Other codes are those of
- * grid.h. */
+ * then names the nearest ones or the missing columns. Returns SW_EINVALID if a sheet has
+ * conflicting units or rounded key numbers. Other codes are those of grid.h. */
 enum sw_code sw_table_choose(struct sw_table **out, const struct sw_table_request *request,
                              struct sw_str bytes, struct sw_err *err) SW_MUST_USE;
 /* Frees a table. Accepts NULL. */

@@ -1,14 +1,14 @@
 /* table_choice.c - opens a file, and chooses the layout of each sheet by its column titles.
  *
- * Among the layouts that a sheet's titles identify, one that the clerk or the file's name gives is
- * preferred, and then the one that reads the most columns. Different lists can have the same
- * titles, and then only a name decides. A tie or a contradiction is an error, not a guess. */
+ * A layout is taken if the sheet has its required columns, and either a title or a name sets the
+ * table apart. A tie or a contradiction is put to a person, with the nearest layouts. */
 #include "base/i18n.h"
 #include "core/model/rights.h"
 #include "table_internal.h"
 #include <stdlib.h>
 
 enum { SHEETS_MAX = 1 << (32 - SW_LINE_BITS) };
+enum { RECOGNISED = 16 * SW_LAYOUT_COLUMNS }; /* the lowest score that needs no person's choice */
 
 /* ---- layouts ------------------------------------------------------------------------------ */
 
@@ -29,45 +29,78 @@ static bool is_named(const struct sw_table_request *rq, const struct sw_layout *
     return is_chosen(rq, l) || (rq->name != NULL && sw_layout_is_for(l, rq->name));
 }
 
-static bool fits_by_titles(const struct table_match *m)
+/* Returns how sure it is that the sheet has this layout, or 0 if a person has to say so. Titles
+ * outweigh a name, and bad news outweighs whatever else a table holds. A list of villagers is taken
+ * for a register only if it says nothing more. */
+static size_t certainty_of(const struct sw_table_request *rq, const struct table_match *m)
 {
-    return m->lacks == 0 && !m->has_foreign && !m->layout->needs_name;
+    const struct sw_layout *l = m->layout;
+
+    if (m->lacks > 0)
+        return 0;
+    if (m->is_set_apart)
+        return (is_chosen(rq, l) ? 7U : is_named(rq, l) ? 5U : 3U) + l->stream->is_bad_news;
+    return is_named(rq, l) ? 2 : l->kind == SW_LAYOUT_RESIDENTS && !m->has_unknown;
 }
 
-static bool fits_by_name(const struct sw_table_request *rq, const struct table_match *m)
+/* Returns how near a layout is to a sheet that it does not recognise, or 0 if they share no more
+ * than any two tables of people do. */
+static size_t nearness_of(const struct table_sheet *t, const struct table_match *m)
 {
-    return table_is_readable(m) && is_named(rq, m->layout);
+    const struct sw_table_request *rq = &t->file->request;
+    const char *topic = strrchr(m->layout->name.p, '-');
+    struct sw_str name = m->layout->name;
+    bool is_hinted;
+
+    if (topic != NULL)
+        name = sw_str_sub(name, (size_t)(topic + 1 - name.p), name.n);
+    is_hinted = is_named(rq, m->layout) ||
+                (rq->name != NULL && memmem(rq->name, strlen(rq->name), name.p, name.n) != NULL);
+    if (m->fits == 0 || !(is_hinted || m->telling > 0 || m->fits >= 3 + 2 * m->lacks ||
+                          (m->lacks == 0 && 2 * m->fits >= t->top[m->to - 1].n)))
+        return 0;
+    return 3 * (SW_LAYOUT_COLUMNS - m->lacks) + m->fits + 2 * m->telling + 4 * is_hinted;
 }
 
-/* Returns a number that is higher for a better match. Of the layouts that fit neither by titles nor
- * by name, the nearest has the most columns and lacks the fewest. */
-static size_t score_of(const struct sw_table_request *rq, const struct table_match *m)
+size_t table_rank_layouts(struct table_sheet *t, bool is_for_request, struct table_match **out)
 {
-    const size_t step = 4 * SW_LAYOUT_COLUMNS;
+    const struct sw_table_request *rq = &t->file->request;
+    const size_t n_layouts = rq->layouts == NULL ? 0 : rq->layouts->n;
+    size_t n = 0;
 
-    if (m->layout->is_fallback && !is_named(rq, m->layout) &&
-        (table_is_readable(m) || m->has_foreign))
-        return table_is_readable(m) && (m->lacks == 0 || !m->has_foreign) ? 2 * step : 1;
-    if (fits_by_titles(m))
-        return (is_chosen(rq, m->layout) ? 6 : is_named(rq, m->layout) ? 5 : 4) * step + m->fits;
-    if (fits_by_name(rq, m))
-        return 3 * step + m->fits;
-    if (m->lacks == 0)
-        return 2 * step + m->fits;
-    return m->fits == 0 ? 1 : step + 2 * m->fits - 2 * m->lacks + is_named(rq, m->layout);
+    *out = SW_ARENA_ARRAY(&t->head_arena, struct table_match, n_layouts + 1);
+    for (size_t i = 0; i < n_layouts; i++) {
+        struct table_match m;
+        size_t at = n;
+
+        if (is_for_request && !is_candidate(rq, rq->layouts->layout[i]))
+            continue;
+        table_find_header(t, rq->layouts->layout[i], &m);
+        m.score = certainty_of(rq, &m) * RECOGNISED;
+        m.score += m.score > 0 ? m.fits : nearness_of(t, &m);
+        for (; at > 0 && (*out)[at - 1].score < m.score; at--)
+            (*out)[at] = (*out)[at - 1];
+        (*out)[at] = m;
+        n += m.score > 0;
+    }
+    return n;
 }
 
 static enum sw_code fail_no_feed(const struct sw_table_request *rq, struct sw_err *err)
 {
+    bool is_known = rq->feed == NULL ||
+                    (rq->schema != NULL && sw_schema_feed(rq->schema, sw_str(rq->feed)) != NULL);
     struct sw_buf names = {0};
 
-    for (size_t i = 0; rq->layouts != NULL && i < rq->layouts->n; i++)
+    for (size_t i = 0; rq->layouts != NULL && i < rq->layouts->n; i++) {
+        is_known |= is_candidate(rq, rq->layouts->layout[i]);
         sw_buf_printf(&names, "%s%.*s", i == 0 ? "" : ", ",
                       SW_STR_ARG(rq->layouts->layout[i]->name));
+    }
     if (names.n == 0)
         sw_fail(err, SW_ENOTFOUND,
                 _("no tables of departments are described in the rule folder (feeds/*.yaml)"));
-    else if (rq->feed == NULL || sw_schema_feed(rq->schema, sw_str(rq->feed)) != NULL)
+    else if (is_known)
         sw_fail(err, SW_ENOTFOUND, _("no line of titles is found that a layout in feeds/ knows"));
     else
         sw_fail(err, SW_EINVALID, _("no feed %s; there are %s"), rq->feed, names.p);
@@ -75,100 +108,49 @@ static enum sw_code fail_no_feed(const struct sw_table_request *rq, struct sw_er
     return err->code;
 }
 
-static enum sw_code fail_nearest(const struct table_sheet *t, const struct table_match *m,
-                                 struct sw_err *err)
+/* Says what the nearest layout lacks or, if it can read the sheet, asks which one is meant. */
+static enum sw_code fail_unsure(const struct table_sheet *t, const struct table_match *m, size_t n,
+                                struct sw_err *err)
 {
     struct sw_buf names = {0};
 
-    if (m->fits == 0)
-        return sw_fail(err, SW_ENOTFOUND,
-                       _("no line of titles is found that a layout in feeds/ knows"));
-    table_put_missing(m, &names);
-    sw_fail(
-        err, SW_ENOTFOUND,
-        _("the nearest layout is %.*s, but the line of titles (%u) lacks %s; if they are called "
-          "otherwise here, add the spelling to %.*s"),
-        SW_STR_ARG(m->layout->name), t->top[m->to - 1].line, names.p, SW_STR_ARG(m->layout->path));
+    if (m->lacks > 0) {
+        table_put_missing(m, &names);
+        sw_fail(err, SW_ENOTFOUND,
+                _("the nearest layout is %.*s, but the line of titles (%u) lacks %s; rename the "
+                  "column, or add its spelling to the layout"),
+                SW_STR_ARG(m->layout->name), t->top[m->to - 1].line, names.p);
+    } else {
+        for (size_t i = 0; i < n && i < TABLE_OFFERS; i++) {
+            if (m[i].lacks == 0)
+                sw_buf_printf(&names, "%s%.*s", i == 0 ? "" : " ", SW_STR_ARG(m[i].layout->name));
+        }
+        sw_fail(err, SW_ENOTFOUND,
+                _("which list is this? Choose it in the workbench, or with --feed: %s"), names.p);
+    }
     sw_buf_free(&names);
     return SW_ENOTFOUND;
-}
-
-/* Asks which of the layouts that can read the sheet is the right one. */
-static enum sw_code fail_undecided(struct table_sheet *t, struct sw_err *err)
-{
-    const struct sw_table_request *rq = &t->file->request;
-    struct sw_buf names = {0};
-
-    for (size_t i = 0; i < rq->layouts->n; i++) {
-        struct table_match m;
-
-        table_find_header(t, rq->layouts->layout[i], &m);
-        if (is_candidate(rq, m.layout) && table_is_readable(&m))
-            sw_buf_printf(&names, "%s%.*s", names.n == 0 ? "" : " ", SW_STR_ARG(m.layout->name));
-    }
-    sw_fail(err, SW_ENOTFOUND,
-            _("which list is this? Choose it in the workbench, or with --feed: %s"), names.p);
-    sw_buf_free(&names);
-    return SW_ENOTFOUND;
-}
-
-/* Checks whether the best match is a list, while the file's name also stands for another one. */
-static bool is_contradicted(struct table_sheet *t, const struct table_match *best)
-{
-    const struct sw_table_request *rq = &t->file->request;
-    const struct sw_stream *list = best->layout->stream;
-
-    if (list->replaces == SW_REPLACES_NONE || is_chosen(rq, best->layout) ||
-        (fits_by_titles(best) && is_named(rq, best->layout)))
-        return false;
-    for (size_t i = 0; i < rq->layouts->n; i++) {
-        const struct sw_layout *other = rq->layouts->layout[i];
-        struct table_match m;
-
-        if (other->stream == list || !is_candidate(rq, other) || !is_named(rq, other))
-            continue;
-        table_find_header(t, other, &m);
-        if (table_is_readable(&m))
-            return true;
-    }
-    return false;
 }
 
 /* Gives the sheet the layout that fits it best. Returns SW_ENOTFOUND if none fits, or if a person
- * has to say which list it is. */
+ * has to say which it is: two fit equally well, or the file's name stands for another list. */
 static enum sw_code choose_layout(struct table_sheet *t, struct sw_err *err)
 {
     const struct sw_table_request *rq = &t->file->request;
-    const struct sw_layout *rival = NULL;
-    struct table_match best = {.layout = NULL};
-    size_t most = 0;
+    struct table_match *m;
+    const size_t n = table_rank_layouts(t, true, &m);
+    bool is_sure;
 
-    for (size_t i = 0; rq->layouts != NULL && i < rq->layouts->n; i++) {
-        struct table_match m;
-
-        if (!is_candidate(rq, rq->layouts->layout[i]))
-            continue;
-        table_find_header(t, rq->layouts->layout[i], &m);
-        if (score_of(rq, &m) == most) {
-            rival = m.layout;
-        } else if (score_of(rq, &m) > most) {
-            most = score_of(rq, &m);
-            best = m;
-            rival = NULL;
-        }
-    }
-    if (best.layout == NULL)
+    if (n == 0)
         return fail_no_feed(rq, err);
-    if (!table_is_readable(&best))
-        return fail_nearest(t, &best, err);
-    if (!(fits_by_titles(&best) || fits_by_name(rq, &best)) || is_contradicted(t, &best) ||
-        (rival != NULL && rival->batch && best.layout->batch))
-        return fail_undecided(t, err);
-    if (rival != NULL)
-        return sw_fail(err, SW_ENOTFOUND,
-                       _("both %.*s and %.*s fit this table; name one with --feed"),
-                       SW_STR_ARG(best.layout->name), SW_STR_ARG(rival->name));
-    return table_take_header(t, &best, err);
+    is_sure = m[0].score >= RECOGNISED && (n == 1 || m[1].score < m[0].score);
+    if (m->layout->stream->replaces != SW_REPLACES_NONE && !is_chosen(rq, m->layout) &&
+        !(m->is_set_apart && is_named(rq, m->layout))) {
+        for (size_t i = 1; i < n; i++)
+            is_sure &= m[i].lacks > 0 || m[i].layout->stream == m->layout->stream ||
+                       !is_named(rq, m[i].layout);
+    }
+    return is_sure ? table_take_header(t, m, err) : fail_unsure(t, m, n, err);
 }
 
 /* Recognises a sheet as a register table or by a layout. Returns SW_ENOTFOUND if it is neither. */

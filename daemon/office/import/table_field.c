@@ -112,7 +112,8 @@ bool table_is_detail(const struct sw_layout *l, size_t column)
         if (l->who_column[i] == column)
             return true;
     }
-    return c->is_marker || (c->field != NULL && !c->required && !sw_field_is_essential(c->field));
+    return column == l->marker_column ||
+           (c->field != NULL && !c->required && !sw_field_is_essential(c->field));
 }
 
 static void report_fault(struct table_sheet *t, size_t column, const struct sw_err *why)

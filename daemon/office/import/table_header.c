@@ -94,9 +94,17 @@ static struct sw_str lower_title(const struct sw_layout *l, struct sw_str title)
     return title;
 }
 
+/* Checks whether two titles differ only in the word for "date" at their end. */
+static bool name_same_date(struct sw_str a, struct sw_str b)
+{
+    return (sw_str_drop_end(&a, "日期") || sw_str_drop_end(&a, "时间")) &&
+           (sw_str_drop_end(&b, "日期") || sw_str_drop_end(&b, "时间")) && sw_str_eq(a, b);
+}
+
 /* Scores how well a normalised title matches the layout column `c`; 0 means no match. An exact
- * match beats one that ignores the unit of money, and an earlier spelling in the layout beats a
- * later. Decoration only breaks a tie; `name` is the title without it, and `full` with it. */
+ * match beats one that ignores the unit of money or the word for "date", and an earlier spelling in
+ * the layout beats a later. Decoration only breaks a tie; `name` is the title without it, and
+ * `full` with it. */
 static size_t rank_of(const struct sw_layout_column *c, struct sw_str name, struct sw_str full)
 {
     enum { SPELLINGS = 64 };
@@ -111,6 +119,8 @@ static size_t rank_of(const struct sw_layout_column *c, struct sw_str name, stru
         /* Stripping a unit is slow, so compare the first character beforehand. */
         if (is_money && best == 0 && sw_str_starts(name, sw_utf8_prefix(c->bare[i], 1)) &&
             sw_str_eq(table_without_unit(c->bare[i]), table_without_unit(name)))
+            best = SPELLINGS - i;
+        if (best == 0 && name_same_date(c->bare[i], name))
             best = SPELLINGS - i;
     }
     return best;
@@ -210,15 +220,58 @@ static bool is_ignored(const struct sw_layout *l, struct sw_str name)
     return name.n == 0 || table_is_own_title(name) || sw_str_is(name, SW_EXPORTED_TITLE);
 }
 
-static bool has_unknown_title(const struct table_sheet *t, const struct table_match *m)
+/* Checks whether any list of villagers may have a column with this bare title. */
+static bool is_common(struct sw_str title)
 {
-    const struct table_row *titles = &t->plain[m->to - 1];
+    static const char *const titles[] = {
+        "序号", "编号",     "备注",     "状态",    "类别",     "类型",      "金额",  "日期",
+        "时间", "登记日期", "登记时间", "统计*",   "填*",      "*姓名",     "性别",  "年龄",
+        "民族", "出生*",    "*身份*",   "证件号*", "户*",      "*户主关系", "家庭*", "人口*",
+        "人数", "*收入",    "*电话",    "手机*",   "*地址",    "*住址",     "县*",   "*乡镇",
+        "乡*",  "*村",      "组",       "残疾*",   "健康状况", "低保"};
 
-    for (size_t i = 0; i < titles->n; i++) {
-        if (!is_read(m, i, m->layout->n_columns) && !is_ignored(m->layout, titles->field[i]))
+    for (size_t i = 0; i < SW_COUNTOF(titles); i++) {
+        if (sw_layout_matches(sw_str(titles[i]), title))
             return true;
     }
     return false;
+}
+
+/* Checks whether a layout's column can show what kind of table it is in. Unless the layout names
+ * such titles, that is a required value or the column of a cadre's duty. For bad news it may be the
+ * date or key too, but those must not get a foreign table taken for good news. */
+static bool can_set_apart(const struct sw_layout *l, size_t column)
+{
+    const struct sw_layout_column *c = &l->column[column];
+
+    if (l->marker_column != SIZE_MAX)
+        return column == l->marker_column;
+    if (c->field != NULL)
+        return !c->field->optional;
+    return c->required && column != l->subject_column &&
+           (l->kind == SW_LAYOUT_STAFF ? column != l->staff_column[SW_STAFF_NAME]
+                                       : l->stream->is_bad_news);
+}
+
+/* Finds out what the titles of a match say about the kind of the table. */
+static void weigh_titles(const struct table_sheet *t, struct table_match *m)
+{
+    const struct sw_layout *l = m->layout;
+    bool lists_people = false;
+
+    for (size_t i = 0; m->fits > 0 && i < width_of(t->bare, m->from, m->to); i++) {
+        const struct sw_str lower = table_at(&t->bare[m->to - 1], i);
+        const struct sw_str title = lower.n > 0 ? lower : table_at(&t->bare[m->from], i);
+
+        lists_people |= sw_str_has(title, "身份证") || sw_str_has(title, "证件号");
+        m->has_unknown |= !is_read(m, i, l->n_columns) && !is_ignored(l, title);
+        if (!is_read(m, i, l->n_columns) || is_common(title))
+            continue;
+        m->telling++;
+        for (size_t c = 0; c < l->n_columns; c++)
+            m->is_set_apart |= m->cell[c] == i && can_set_apart(l, c);
+    }
+    m->is_set_apart &= !(lists_people && l->subject == SW_BY_AREA);
 }
 
 /* Locates the layout's columns in the header that *m names, and counts how well they match. */
@@ -233,24 +286,16 @@ static void place_columns(struct table_sheet *t, struct table_match *m)
     if (l->kind == SW_LAYOUT_STAFF && (l->column[phone].n_headers > 1 || twice[phone]))
         find_titles(t, m, phone, twice);
     for (size_t c = 0; c < l->n_columns; c++) {
-        if (l->column[c].is_foreign) {
-            m->has_foreign = m->cell[c] != SIZE_MAX;
-            m->cell[c] = SIZE_MAX;
-            continue;
-        }
         /* A detail with two possible columns is read from neither, and both are listed as unread.
          */
         if (twice[c] && table_is_detail(l, c))
-            m->cell[c] = l->column[c].is_marker ? m->cell[c] : SIZE_MAX;
+            m->cell[c] = c == l->marker_column ? m->cell[c] : SIZE_MAX;
         else if (twice[c])
             m->twice = c + 1;
         m->fits += m->cell[c] != SIZE_MAX && !is_read(m, m->cell[c], c);
     }
-    for (size_t c = 0; c < l->n_columns; c++) {
+    for (size_t c = 0; c < l->n_columns; c++)
         m->lacks += is_lacking(m, c);
-        m->lacks_markers += l->column[c].is_marker && is_lacking(m, c);
-    }
-    m->has_foreign |= l->is_fallback && has_unknown_title(t, m);
 }
 
 void table_find_header(struct table_sheet *t, const struct sw_layout *l, struct table_match *best)
@@ -270,6 +315,7 @@ void table_find_header(struct table_sheet *t, const struct sw_layout *l, struct 
         if (m.lacks == 0 || m.fits > best->fits)
             *best = m;
     }
+    weigh_titles(t, best);
 }
 
 /* Appends the column's name to a list in an error message. If the message is in English, adds the

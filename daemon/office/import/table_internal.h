@@ -11,6 +11,7 @@
 
 enum {
     TABLE_TOP_ROWS = 32, /* the rows at the top of a sheet that are searched for its header */
+    TABLE_OFFERS = 3,    /* the most layouts that are offered for a sheet */
     TABLE_ID_SIZE = 40   /* size of an event's id: "row-", 32 hexadecimal digits and a NUL */
 };
 
@@ -295,16 +296,15 @@ struct table_match {
     /* `fits` counts the sheet's columns that the layout reads, and `lacks` the required ones that
      * are missing. `twice` is 1 + the index of a layout column whose title occurs twice, or 0. */
     size_t fits, lacks, twice;
-    size_t lacks_markers; /* how many of the missing columns are only markers */
-    bool has_foreign;     /* the sheet has a title of the layout's `unless:`, or one unknown to a
-                             fallback */
+    size_t telling;    /* how many of `fits` have a title that a list of villagers would not have */
+    bool is_set_apart; /* the sheet has a title that shows it to be of this layout's kind */
+    bool has_unknown;  /* the sheet has a title that the layout neither reads nor ignores */
+    size_t score;      /* higher for a better match, and 0 if the layout is not worth offering */
 };
 
-/* Checks whether a layout can read the sheet, once it is known to be the right one. */
-static inline bool table_is_readable(const struct table_match *m)
-{
-    return m->lacks == m->lacks_markers;
-}
+/* Stores in *out the layouts that are worth offering for the sheet, the nearest first, and returns
+ * their number. With `is_for_request`, only those that the request allows are tried. */
+size_t table_rank_layouts(struct table_sheet *t, bool is_for_request, struct table_match **out);
 
 /* Strips from a normalised title what does not change its meaning: a number or mark before it, and
  * marks or instructions after it. 3.结算日期(必填)* becomes 结算日期. */

@@ -28,17 +28,29 @@ const isListType = type => type.targets.some(t => t.name === 'key' && t.is_requi
 const columnOf = choice => (/^column /.test(choice) ? Number(choice.slice(7)) : undefined);
 
 /**
- * Returns the words in the sample's column that are not among the target's own values.
+ * Returns the values that a target can have, with their labels. There are none unless it is a choice.
+ * @param {Schema<'LayoutTarget'>} target
+ * @returns {Record<string, string>}
+ */
+const valuesOf = target =>
+  target.kind.name === 'bool' ? { true: '是', false: '否' } : target.value_labels;
+
+/**
+ * Returns the words in a whole column that the daemon would not understand: those that are no
+ * label, nor the beginning of the only label that contains them.
  * @param {Schema<'LayoutTarget'>} target
  * @param {Schema<'SheetSample'>} sheet
  * @param {number | undefined} column
  */
-const strangeWords = (target, sheet, column) =>
-  target.kind.name !== 'enum' || column === undefined
-    ? []
-    : [...new Set(sheet.first_rows.map(row => row[column]))].filter(
-        word => word && !Object.values(target.value_labels).includes(word)
-      );
+function strangeWords(target, sheet, column) {
+  const labels = Object.values(valuesOf(target));
+  if (labels.length === 0 || column === undefined) return [];
+  const words = [...sheet.first_rows.map(row => row[column]), ...sheet.column_words[column]];
+  return [...new Set(words)].filter(word => {
+    const holders = labels.filter(label => label.includes(word));
+    return word && !labels.includes(word) && !(holders.length === 1 && holders[0].startsWith(word));
+  });
+}
 
 /**
  * Returns the argument "matching" of `upload save-layout`. `values` are the form's units and
@@ -79,12 +91,7 @@ function matchingOf(type, sheet, choices, values) {
  */
 function Target({ target, sheet, isList, choice, choose }) {
   const column = columnOf(choice);
-  const constants =
-    target.kind.name === 'enum'
-      ? Object.values(target.value_labels)
-      : target.kind.name === 'bool'
-        ? ['是', '否']
-        : [];
+  const constants = Object.values(valuesOf(target));
   return html`
     <label>
       ${target.name !== 'key' ? target.label : isList ? '靠哪一列认出同一个人或户' : '单号'}${target.is_required || target.is_subject || '（选填）'}
@@ -133,7 +140,7 @@ function Target({ target, sheet, isList, choice, choose }) {
           label="表里的“${word}”是指"
           name="${target.name} ${i}"
           any=${target.is_required ? '说不准，先不收' : '说不准'}
-          options=${options(target.value_labels)}
+          options=${options(valuesOf(target))}
         />
       `
     )}
@@ -256,17 +263,18 @@ async function change(verb, args, isSaved) {
 export const forget = name => change('forget-layout', { name }, false);
 
 /**
- * Offers the layouts that can read a sheet whose titles do not show which list it is.
- * @param {{layouts?: string[], choose: (layout: string) => Promise<void>}} props
+ * Offers the nearest layouts. One that lacks a column is only named, with that column.
+ * @param {{layouts: Schema<'OfferedLayout'>[], choose: (layout: string) => Promise<void>}} props
  */
-const ListChoice = ({ layouts = [], choose }) =>
-  layouts.length > 0 &&
-  html`
-    <p>如果是下面的一种表，点一下就行，不用对应表头：</p>
-    <div class="row">
-      ${layouts.map(name => html`<button onClick=${() => choose(name)}>${name}</button>`)}
-    </div>
-  `;
+const NearestLayouts = ({ layouts, choose }) =>
+  layouts.map(({ name, missing_titles: missing }) =>
+    missing
+      ? html`<p>像“${name}”的表，但是没有“${missing}”列。只是叫法不同的，改一下表头再传。</p>`
+      : html`<p class="row">
+          <button onClick=${() => choose(name)}>${name}</button>
+          <span>是这种表就点一下，不用对应表头。</span>
+        </p>`
+  );
 
 /**
  * Shows the first rows of the upload `record`, which no layout fits, and asks what they mean. Then
@@ -319,7 +327,7 @@ export function Matching({ record, retry }) {
             <summary>表里有${preview.length}列，表头在第${sheet.line}行</summary>
             ${table({ label: '表里的列', rows: preview, columns: { '表头…': 'title', '前几行…': 'cells' } })}
           </details>
-          ${!type && html`<${ListChoice} layouts=${sheet.layouts} choose=${retry} />`}
+          ${!type && html`<${NearestLayouts} layouts=${sheet.nearest_layouts} choose=${retry} />`}
           <${KindChoice}
             types=${types}
             likely=${likelyKinds(types, record.name, sheet.titles)}
