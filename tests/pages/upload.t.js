@@ -77,7 +77,7 @@ await test("clerk: load 医保局's workbook, with a double click", async () => 
   await it.getByText('确认导入').dblclick();
   await sees(it, '已导入');
   assert.equal(await figures(it), '2 0 0');
-  await sees(it, '其中1行的人或户在名册里没有对上');
+  await sees(it, '表里有1行的人或户在名册里没有对上');
   assert.equal(stored('"self_paid":20000'), 1);
   await reload(page);
 });
@@ -91,7 +91,7 @@ await test("clerk: load 民政's and 残联's, both at once", async () => {
 });
 
 await test('clerk: say which list a file is', async () => {
-  const it = await choose(file('导出.csv', '户主身份证号,保障人口', '610999195804120110,2'));
+  const it = await choose(file('刚性支出导出.csv', '户主身份证号,保障人口', '610999195804120110,2'));
   await tap(it, '民政局-刚性支出');
   await sees(it, '认出是民政局-刚性支出');
   assert.equal(await confirm(it), '1 0 0');
@@ -196,6 +196,28 @@ await test('an unknown table is matched once, and is recognised from then on', a
   const next = await choose(file('随便叫什么.csv', titles.replace('患者姓名', '病人'), `${LUO},2026-12-01,留观,0.05,W3`));
   await sees(next, '认出是卫生院');
   assert.equal(await confirm(next), '1 0 0');
+});
+
+await test('the form asks about words far down a column, and one correction serves all their rows', async () => {
+  const grades = [...Array(40).fill('B级'), 'C级', '整栋危险', '局部危险', '局部危险', '局部危险'];
+  const rows = grades.map((grade, i) => `${LUO},2026-${String(1 + (i % 9)).padStart(2, '0')}-${10 + Math.floor(i / 9)},${grade}`);
+  const it = await choose(file('农房排查.csv', '姓名,证件号,排查日期,安全等级', ...rows));
+  await it.getByLabel('这张表记的是').selectOption('房屋鉴定');
+  await it.getByLabel('表里的“整栋危险”是指').selectOption('D级危房');
+  assert.equal(await it.getByLabel(/^表里的“/).count(), 2, 'C级 needs no question');
+  await inspect(page, 'upload-words', [1440]);
+  await tap(it, '记住这种表，预览一下');
+  await sees(it, '有3行报的困难收不下');
+  assert.equal(await confirm(it), '42 0 3');
+  assert.match(await it.locator('fieldset').innerText(), /^有3行报的困难没有收下/);
+  await tap(entry(45), '改这一行');
+  await entry(45).getByLabel('安全等级').fill('C级');
+  await entry(45).getByLabel('都这样改').check();
+  await inspect(page, 'upload-one-word', WIDTHS);
+  await tap(entry(45), '改好了，导入这一行');
+  await sees(it, '没有等着处理的行了');
+  assert.deepEqual([stored('"grade":"C"'), stored('"grade":"D"')], [4, 1]);
+  await reload(page);
 });
 
 await test('the form suggests the kind of a table, and its columns', async () => {

@@ -7,6 +7,7 @@
 #include "core/rules/folder.h"
 #include "office/import/matching.h"
 #include "sandbox_internal.h"
+#include <errno.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -63,9 +64,12 @@ static void load_rules(struct parser *p)
     struct sw_diag diag = {0};
     struct sw_buf errors = {0};
 
-    p->reading.schema = sw_folder_schema(folder.p, &diag);
-    if (p->reading.schema != NULL &&
-        sw_layouts_load(folder.p, p->reading.schema, &p->layouts, &diag))
+    /* A clerk reads these errors, so they name files within the rule folder. */
+    if (chdir(folder.p) == 0)
+        p->reading.schema = sw_folder_schema(".", &diag);
+    else
+        sw_buf_printf(&errors, "schema.yaml: %s", strerror(errno));
+    if (p->reading.schema != NULL && sw_layouts_load(".", p->reading.schema, &p->layouts, &diag))
         p->reading.layouts = &p->layouts;
     for (const struct sw_json *saved = sw_json_first(p->reading.request, "layouts");
          saved != NULL && p->reading.layouts != NULL; saved = saved->next)

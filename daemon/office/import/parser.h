@@ -41,8 +41,8 @@ enum sw_packet_kind {
      * what was recognised, `is_register` is true for a table of the register, `remarks` are lines
      * for the report, `skipped` counts the rows that hold no data, `sheets` names the sheets that
      * are read, `is_list` is true if the file can be a part of a whole list, and `closings` are the
-     * events that end a department's delivery. `columns` is from sw_table_columns(). Each may be
-     * absent. */
+     * events that end a department's delivery. `is_bad_news` is true if the rows report trouble.
+     * `columns` is from sw_table_columns(). Each may be absent. */
     SW_PACKET_SUMMARY,
     SW_PACKET_FAILURE /* why the file as a whole cannot be used */
 };

@@ -37,7 +37,7 @@ static void describe_layout(const struct table_sheet *t, struct sw_buf *out)
     if (t->is_other_unit)
         sw_buf_printf(out,
                       _("amounts are read in the unit that the table names, not in that of %.*s\n"),
-                      SW_STR_ARG(l->path));
+                      SW_STR_ARG(l->name));
     if (t->unused.n > 0)
         sw_buf_printf(out, _("columns not read: %.*s\n"), SW_STR_ARG(t->unused));
     if (l->kind == SW_LAYOUT_RESIDENTS && table_lacks_sizes(t))
@@ -81,6 +81,8 @@ static void describe_unread(const struct table_sheet *t, const struct table_unre
 
 void sw_table_describe(const struct sw_table *t, struct sw_buf *out)
 {
+    for (size_t i = 0; i < t->unread.n; i++)
+        sw_buf_printf(out, "%s\n", t->unread.at[i].p);
     for (size_t i = 0; i < t->sheets.n; i++) {
         const struct table_sheet *sheet = t->sheets.at[i];
 
@@ -101,8 +103,6 @@ void sw_table_describe(const struct sw_table *t, struct sw_buf *out)
         for (size_t k = 0; k < sheet->unread.n; k++)
             describe_unread(sheet, &sheet->unread.at[k], out);
     }
-    for (size_t i = 0; i < t->unread.n; i++)
-        sw_buf_printf(out, "%s\n", t->unread.at[i].p);
 }
 
 /* ---- reasons ------------------------------------------------------------------------------ */
@@ -173,7 +173,7 @@ static struct sw_str explain(struct table_sheet *t, const struct sw_refused_row 
         for (n = 0; at + n < why.n; n++) {
             unsigned char c = (unsigned char)why.p[at + n];
 
-            if (c >= 0x80 || !(isalnum(c) || c == '_' || c == '.' || c == '-'))
+            if (c >= 0x80 || !(isalnum(c) || c == '_' || c == '.' || c == '-' || c == '~'))
                 break;
         }
         if (n == 0) {
@@ -323,6 +323,20 @@ static void key_of(const struct pair *p, size_t n, char key[SW_MATCH_SIZE])
     sw_buf_free(&all);
 }
 
+/* Returns a reason with a mask, such as 吴*, for each pseudonym. The daemon takes no pseudonym from
+ * the parser, and would list it as it is written. The record's cells have the whole values. */
+static struct sw_str masked(struct sw_arena *arena, struct sw_str why)
+{
+    struct sw_buf out = {0};
+    struct sw_pseudonym p;
+
+    while (sw_pseudonym_next(&why, &p))
+        sw_buf_printf(&out, "%.*s%s%.*s", SW_STR_ARG(p.before),
+                      sw_str_has(p.hint, "*") ? "" : "****", SW_STR_ARG(p.hint));
+    sw_buf_str(&out, why);
+    return sw_buf_move(&out, arena);
+}
+
 static void put_record(struct table_sheet *t, struct sw_refused_row *row, struct sw_buf *out)
 {
     const struct sw_table_request *rq = &t->file->request;
@@ -340,7 +354,7 @@ static void put_record(struct table_sheet *t, struct sw_refused_row *row, struct
     sw_jw_member(&w, "code",
                  row->code.n > 0 ? row->code : sw_str(sw_refusal_name(SW_REFUSED_BAD_FIELD)));
     row->why = explain(t, row);
-    sw_jw_member(&w, "why", row->why);
+    sw_jw_member(&w, "why", masked(&t->row_arena, row->why));
     sw_jw_member(&w, "file", sw_str(rq->name));
     if (t->file->sheets.n > 1)
         sw_jw_member(&w, "sheet", t->name);

@@ -41,7 +41,8 @@ enum sw_code sw_sealed_open(struct sw_sealed_file *f, struct sw_uploads *all, in
     f->fd = open(sw_sealed_path(all, id, part, &path),
                  flags | O_CLOEXEC | (flags == O_RDONLY ? 0 : O_CREAT), 0600);
     if (f->fd < 0)
-        rc = sw_fail(err, errno == ENOSPC ? SW_EFULL : SW_EIO, "%s: %s", path.p, strerror(errno));
+        rc = sw_fail(err, errno == ENOSPC ? SW_EFULL : SW_EIO, "%s: %s", sw_file_name(path.p),
+                     strerror(errno));
     else if (flags != O_RDONLY)
         f->at = lseek(f->fd, 0, SEEK_END);
     sw_buf_free(&path);

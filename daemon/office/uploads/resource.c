@@ -102,6 +102,8 @@ static bool is_imported(const struct sw_upload_job *job, const char *import, uin
     FIELD_IF(job->waiting.n > 0 && job->state < SW_UPLOAD_DONE, "waits_for", TEXT, job->waiting,   \
              "等待", "WAITS FOR")                                                                  \
     FIELD("is_register", BOOLEAN, sw_json_is_true(summary, "is_register"), NULL)                   \
+    FIELD_IF(sw_json_is_true(summary, "is_bad_news"), "is_bad_news", BOOLEAN, true,                \
+             .description = "The rows report trouble, so a refused one may be a lost alert.")      \
     FIELD("is_unknown_table", BOOLEAN,                                                             \
           job->state == SW_UPLOAD_FAILED && job->sample.n > strlen("[]"), NULL)                    \
     FIELD("has_saved_layout", BOOLEAN, saved != NULL, NULL)                                        \

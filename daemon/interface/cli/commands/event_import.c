@@ -80,12 +80,36 @@ void sw_transfer_put_preview(struct sw_call *call, const char *path, const struc
         put_family(report, e);
 }
 
-void sw_transfer_put_remarks(struct sw_buf *report, const char *path, const struct sw_json *record)
+static void put_refusals(struct sw_buf *report, const char *path, const struct sw_json *record)
 {
     long long unlisted = sw_json_int(record, "refused_count");
+
+    if (unlisted > 0 && sw_json_is_true(record, "is_bad_news"))
+        sw_buf_printf(report,
+                      _("%s: %lld rows that report trouble are refused, and raise no alert until "
+                        "they are corrected\n"),
+                      path, unlisted);
+    for (const struct sw_json *r = sw_json_first(record, "refusals"); r != NULL; r = r->next) {
+        struct sw_str sheet = sw_json_text(r, "sheet");
+        struct sw_str reason = sw_json_text(r, "reason");
+
+        if (reason.n == 0)
+            reason = sw_str(_("refused; `shouwang upload show` gives the reason"));
+        sw_buf_printf(report, "%s:%.*s%s%lld: %.*s\n", path, SW_STR_ARG(sheet),
+                      sheet.n > 0 ? ":" : "", (long long)sw_json_int(r, "line"),
+                      SW_STR_ARG(reason));
+        unlisted--;
+    }
+    if (unlisted > 0)
+        sw_buf_printf(report, _("%s: … and %zu more\n"), path, (size_t)unlisted);
+}
+
+void sw_transfer_put_remarks(struct sw_buf *report, const char *path, const struct sw_json *record)
+{
     const long long outdated = sw_json_int(record, "outdated_count");
     const long long similar = sw_json_int(record, "similar_count");
 
+    put_refusals(report, path, record);
     if (outdated > 0)
         sw_buf_printf(report,
                       _("%s: %lld rows are older than the stored ones, and are left out; if the "
@@ -100,19 +124,6 @@ void sw_transfer_put_remarks(struct sw_buf *report, const char *path, const stru
         sw_buf_printf(report, "%s: %.*s\n", path, SW_STR_ARG(r->text));
     for (const struct sw_json *r = sw_json_first(record, "example_lines"); r != NULL; r = r->next)
         sw_buf_printf(report, "%.*s\n", SW_STR_ARG(r->text));
-    for (const struct sw_json *r = sw_json_first(record, "refusals"); r != NULL; r = r->next) {
-        struct sw_str sheet = sw_json_text(r, "sheet");
-        struct sw_str reason = sw_json_text(r, "reason");
-
-        if (reason.n == 0)
-            reason = sw_str(_("refused; `shouwang upload show` gives the reason"));
-        sw_buf_printf(report, "%s:%.*s%s%lld: %.*s\n", path, SW_STR_ARG(sheet),
-                      sheet.n > 0 ? ":" : "", (long long)sw_json_int(r, "line"),
-                      SW_STR_ARG(reason));
-        unlisted--;
-    }
-    if (unlisted > 0)
-        sw_buf_printf(report, _("%s: … and %zu more\n"), path, (size_t)unlisted);
 }
 
 static void put_report(struct sw_call *call, const char *path, const struct sw_json *record,
@@ -146,7 +157,8 @@ static void print_notified(const char *path, const struct sw_json *record)
                 _("%s: cases with a new alert so far: %lld; to follow them: shouwang upload show "
                   "%lld\n"),
                 path, cases, (long long)sw_json_int(record, "upload"));
-    else if (notified != NULL && !sw_json_is_true(record, "is_register"))
+    else if (notified != NULL && !sw_json_is_true(record, "is_register") &&
+             sw_json_int(record, "refused_count") == 0)
         fprintf(stderr, _("%s: no new alert, so no cadre was notified\n"), path);
     if (cases > 0)
         sw_text_table_print(sw_result_table(&sw_notification_total_type,

@@ -21,6 +21,7 @@ const usualTitles = {
   'staff.until': /结束|截止/,
   time: /^(?!出生).*(日期|时间)/,
   key: /单号|流水号/,
+  'fields.monthly_wage': /月工资/,
 };
 
 /** @param {string} text */

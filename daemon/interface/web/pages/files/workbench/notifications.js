@@ -50,7 +50,7 @@ export function ImportNotifications({ record }) {
   const { case_count: count, is_evaluating, notification_totals: rows } = data.notified;
   if (count === 0)
     return html`<p>
-      ${is_evaluating ? '正在研判，暂时没有新预警。' : '没有新预警，所以没有通知责任人。'}
+      ${is_evaluating ? '正在研判，暂时没有新预警。' : `${record.refused_count > 0 ? '收下的行里' : ''}没有新预警，所以没有通知责任人。`}
     </p>`;
   return html`
     <h4>通知情况</h4>

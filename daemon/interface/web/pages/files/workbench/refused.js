@@ -1,9 +1,10 @@
 // refused.js - the refused rows of tables and the rejected events of feeds, which a clerk corrects in
 // place, drops or exports.
 import { html, useState } from './view.js';
-import { can, download, me, post, useData } from './data.js';
+import { can, download, get, me, post, useData } from './data.js';
 import { Action, Form, Pager, loaded, pageArgs, table } from './components.js';
 import { minute } from './format.js';
+import { persist } from './sending.js';
 
 /**
  * One row of a department's data that needs a person, whatever is wrong with it.
@@ -29,17 +30,66 @@ export const problemTable = (rows, none) =>
     },
   });
 
+/** @typedef {Item<'event/rejected'>} Row */
+
+/** @param {Row} row */
+const fileOf = row => row.event_id.replace(/:\d+$/, '');
+
 /**
- * Shows the cells that the reason names, and folds the others away.
- * @param {{row: Item<'event/rejected'>, close: () => void, remove: () => void}} props
+ * Checks whether another row of the same file is refused for the same content of this column.
+ * @type {(other: Row, row: Row, cell: Schema<'RefusedCell'>) => boolean}
  */
-function Correction({ row, close, remove }) {
+const sharesFault = (other, row, { title, value }) =>
+  other.number !== row.number &&
+  fileOf(other) === fileOf(row) &&
+  (other.detail || '').includes(title) &&
+  (other.cells || []).some(c => c.title === title && c.value === value);
+
+/**
+ * Gives `value` to all rows that share a row's faulty cell, on whichever page they are listed.
+ * Returns those that are imported, and how many have further faults.
+ * @param {Row} row
+ * @param {Schema<'RefusedCell'>} cell
+ * @param {string} value
+ */
+async function correctOthers(row, cell, value) {
+  const others = [];
+  const imported = [];
+  let cursor;
+  do {
+    /** @type {Result<'event/rejected'>} */
+    const page = await get('event/rejected', { rows: true, feed: row.feed, limit: 500, cursor });
+    others.push(...page.items.filter(other => sharesFault(other, row, cell)));
+    cursor = page.next_cursor;
+  } while (cursor);
+  for (const { number } of others) {
+    const correct = () => post('event/correct', { number, cells: [`${cell.title}=${value}`] });
+    try {
+      await persist(correct, () => {});
+      imported.push(number);
+    } catch (error) {
+      if (![400, 404, 409, 422].includes(/** @type {Failure} */ (error).status || 0)) throw error;
+    }
+  }
+  return { imported, left: others.length - imported.length };
+}
+
+/**
+ * Shows the cells that the reason names, and folds the others away. `listed` are the rows on the
+ * page, and `hasMore` says that there are other pages.
+ * @param {{row: Row, listed: Row[], hasMore: boolean, close: () => void,
+ *   remove: (numbers: number[]) => void}} props
+ */
+function Correction({ row, listed, hasMore, close, remove }) {
   const cells = (row.cells || []).map((cell, i) => ({ ...cell, name: `cell${i}` }));
   const detail = row.detail || '';
   const named = cells.filter(
     c => c.title && (detail.includes(c.title) || (c.value.length > 3 && detail.includes(c.value)))
   );
   const others = cells.filter(c => c.title && !named.includes(c));
+  const shared = named.find(
+    c => c.value && (hasMore || listed.some(other => sharesFault(other, row, c)))
+  );
   /** @param {(typeof cells)[number]} c */
   const field = c => html`
     <label>
@@ -57,12 +107,26 @@ function Correction({ row, close, remove }) {
         ? new Error('这一行刚刚已经有人处理了，你填的没有再存一遍。')
         : error;
     });
-    remove();
-    return '这一行已经导入。';
+    if (!shared || !values.all) {
+      remove([row.number]);
+      return '这一行已经导入。';
+    }
+    const { imported, left } = await correctOthers(row, shared, values[shared.name] || '');
+    remove([row.number, ...imported]);
+    return `已经导入${1 + imported.length}行。${left > 0 ? `另有${left}行还有别的问题，没有改。` : ''}`;
   }
   return html`
     <${Form} label="改好了，导入这一行" run=${run} close=${close}>
       ${(named.length > 0 ? named : others).map(field)}
+      ${
+        shared &&
+        html`
+          <div class="wide">
+            <input type="checkbox" name="all" aria-label="都这样改" />
+            ${` 这份表里“${shared.title}”写着“${shared.value}”的行，都这样改`}
+          </div>
+        `
+      }
       ${
         named.length > 0 &&
         others.length > 0 &&
@@ -86,20 +150,21 @@ function Correction({ row, close, remove }) {
  */
 export function useRefused(args) {
   const { data, ...state } = useData(args && 'event/rejected', args || {}, { live: false });
-  const [done, setDone] = useState(/** @type {Item<'event/rejected'>[]} */ ([]));
+  const [done, setDone] = useState(/** @type {number[]} */ ([]));
   const [opened, open] = useState(0);
   const { items = [], row_count = 0, next_cursor } = data || {};
-  const rows = items.filter(row => !done.includes(row)).reverse();
+  const rows = items.filter(row => !done.includes(row.number)).reverse();
   /** @type {(some: Item<'event/rejected'>[], reason: string) => Promise<string>} */
   async function dropRows(some, reason) {
     const numbers = some.map(row => row.number);
     const { done_count } = await post('event/drop', { numbers, reason });
-    setDone(old => [...old, ...some.slice(0, done_count)]);
+    setDone(old => [...old, ...numbers.slice(0, done_count)]);
     return done_count < some.length ? '系统正忙，剩下的请再点一次。' : '已记下，不再导入。';
   }
   /** @type {(row: Item<'event/rejected'>) => Problem} */
   function problemOf(row) {
-    const remove = () => setDone(old => [...old, row]);
+    /** @param {number[]} numbers */
+    const remove = numbers => setDone(old => [...old, ...numbers]);
     /** @type {(label: string) => Content} */
     const drop = label =>
       html`<${Action} label=${label} asks="原因" run=${reason => dropRows([row], reason)} />`;
@@ -128,7 +193,7 @@ export function useRefused(args) {
       what: html`
         <div translate="no">
           <span class="bad">${row.detail}</span>
-          ${isOpen && html`<${Correction} row=${row} remove=${remove} close=${() => open(0)} />`}
+          ${isOpen && html`<${Correction} row=${row} listed=${rows} hasMore=${row_count > items.length} remove=${remove} close=${() => open(0)} />`}
         </div>
       `,
       actions: !isOpen && [

@@ -35,10 +35,11 @@ const askInTurn = newQueue();
 /**
  * Repeats a request while the network or the daemon is down or busy, and reports each delay to
  * `show`.
- * @param {Ask} ask
+ * @template Answer
+ * @param {() => Promise<Answer>} ask
  * @param {Show} show
  */
-async function persist(ask, show) {
+export async function persist(ask, show) {
   for (let tries = 1; ; tries++) {
     try {
       return await ask();

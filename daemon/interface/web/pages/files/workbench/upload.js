@@ -99,6 +99,18 @@ function SameBills({ record: { similar_count, is_correction }, command }) {
   `;
 }
 
+/**
+ * Warns that reports of trouble are refused, since no cadre hears of them.
+ * @param {{record: Result<'upload/show'>}} props
+ */
+const LostNews = ({ record: { is_bad_news, refused_count, state } }) =>
+  is_bad_news &&
+  refused_count > 0 &&
+  html`<p class="doubts">
+    <b>有${refused_count}行报的困难${state.name === 'done' ? '没有收下' : '收不下'}。</b>
+    改好以前，这些行不会引出预警。
+  </p>`;
+
 /** @param {{record: Result<'upload/show'>, command: Command}} props */
 function DryRun({ record, command }) {
   const doubts = record.register_diff ? record.register_diff.doubts : [];
@@ -106,6 +118,7 @@ function DryRun({ record, command }) {
   const isListed = !!preview && !!preview.consequence_counts;
   const examples = record.example_lines || [];
   return html`
+    <${LostNews} record=${record} />
     ${
       hasNoFile(record)
         ? html`<p>下面是同这份全量名单核对的结果，<b>还没有撤下</b>。</p>`
@@ -123,6 +136,16 @@ function DryRun({ record, command }) {
             </div>
           `
     }
+    ${
+      record.refused_count + record.refusals.length > 0 &&
+      html`
+        <h4>有问题的行</h4>
+        ${isListed ? html`<${PreviewList} upload=${upload} kind="refused" />` : refusalTable(record.refusals.slice(0, REFUSALS_SHOWN))}
+        <p class="dim">
+          ${!isListed && record.refused_count > REFUSALS_SHOWN && `只列出前${REFUSALS_SHOWN}行。`}有问题的行不耽误别的行，导入以后可以当场改。
+        </p>
+      `
+    }
     <${SameBills} ...${{ record, command }} />
     <${Consequences} upload=${upload} preview=${preview} />
     <ul>
@@ -138,16 +161,6 @@ function DryRun({ record, command }) {
             ${examples.map(line => html`<li>${line}</li>`)}
           </ul>
         </details>
-      `
-    }
-    ${
-      record.refused_count + record.refusals.length > 0 &&
-      html`
-        <h4>有问题的行</h4>
-        ${isListed ? html`<${PreviewList} upload=${upload} kind="refused" />` : refusalTable(record.refusals.slice(0, REFUSALS_SHOWN))}
-        <p class="dim">
-          ${!isListed && record.refused_count > REFUSALS_SHOWN && `只列出前${REFUSALS_SHOWN}行。`}有问题的行不耽误别的行，导入以后可以当场改。
-        </p>
       `
     }
     ${
@@ -190,6 +203,17 @@ function DryRun({ record, command }) {
 
 /** @param {{record: Result<'upload/show'>}} props */
 const Outcome = ({ record }) => html`
+  <${LostNews} record=${record} />
+  ${record.refusals.length > 0 && html`<${RefusedRows} of=${record.import} />`}
+  ${
+    record.pending_count > 0 &&
+    html`
+      <p>
+        表里有${record.pending_count}行的人或户在名册里没有对上，先存着，对上以后自动记账：
+        <a href="#differences">去核对</a>
+      </p>
+    `
+  }
   <p role="status">
     <b class="good">已导入</b>
     ，共${record.row_count}行。${record.row_count > 0 && record.repeated_count === record.row_count && '这些行以前都导入过，没有重复计算。'}
@@ -200,16 +224,6 @@ const Outcome = ({ record }) => html`
     <${Figure} n=${record.refused_count} label="没收下" calls />
   </div>
   ${record.notified && !me.is_in_setup && html`<${ImportNotifications} record=${record} />`}
-  ${
-    record.pending_count > 0 &&
-    html`
-      <p>
-        其中${record.pending_count}行的人或户在名册里没有对上，先存着，对上以后自动记账：
-        <a href="#differences">去核对</a>
-      </p>
-    `
-  }
-  ${record.refusals.length > 0 && html`<${RefusedRows} of=${record.import} />`}
 `;
 
 /** @param {{record: Result<'upload/show'>, command: Command}} props */
