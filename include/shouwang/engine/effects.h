@@ -84,7 +84,6 @@ struct sw_task_row {
     struct sw_str household, area, rule, text;
     /* When the task was opened and closed. `closed` is 0 while the task is open. */
     sw_time opened, closed;
-    int64_t id; /* the position in the table; set only by sw_query_tasks() */
     uint32_t n;
     /* True if the task is hidden from lists until the engine has checked that its rule did not
      * create too many tasks at once. */

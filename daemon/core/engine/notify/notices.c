@@ -404,11 +404,11 @@ static void set_content(struct sw_engine *e, struct sw_notice *n, const struct s
     n->place = sw_place_of(e, subject);
     n->rule = t->rule;
     n->by_time = t->by_time;
-    n->as_team = (n->to & TEAM_BIT) != 0 ||
-                 (n->to != sw_case_at(e, n->index)->owner && !looks_after(e, n->to, subject));
     n->by_standard = t->by_standard;
     n->of_disaster = n->rule != SW_NONE && !n->by_standard && sw_is_disaster(e, n->place, n->rule);
-    if (n->of_disaster && n->as_team)
+    /* A team hears of a disaster in one text for all its villages. */
+    if (n->of_disaster && ((n->to & TEAM_BIT) != 0 || (n->to != sw_case_at(e, n->index)->owner &&
+                                                       !looks_after(e, n->to, subject))))
         n->place = area_of_team(e, n->place);
 }
 

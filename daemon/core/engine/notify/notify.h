@@ -104,9 +104,6 @@ struct sw_notice {
     bool by_standard; /* the notice was caused by a change of a rule or of its parameters */
     /* the notice was caused by a recent event about the household's whole area, such as a flood */
     bool of_disaster;
-    /* the notice's receiver is addressed as part of a team: it is a chat group, or is neither the
-     * case's owner nor a cadre of the household */
-    bool as_team;
     bool waited;       /* the notice was delayed, so it may have lost its purpose */
     bool passed_guard; /* the storm guard has seen this news, and does not look at it again */
     /* The time of the shared text in which the notice belongs has passed, for example while the
@@ -313,7 +310,6 @@ struct sw_phone {
     sw_time answered;  /* when this phone last sent a reply; 0 if never */
     uint32_t phone;    /* the phone number, as an id in registry.texts */
     uint32_t failures; /* how many deliveries to this phone have failed in a row */
-    bool reached;      /* this phone has received a message or sent a reply at least once */
     char detail[FAILURE_DETAIL_MAX]; /* the carrier's explanation of the last failure */
 };
 

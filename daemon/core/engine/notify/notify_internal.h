@@ -68,11 +68,10 @@ struct sw_ref {
     char detail[FAILURE_DETAIL_MAX];
 };
 
-/* A gateway that an operator has paused. */
+/* A gateway that an operator has paused. The log has the command's author and reason. */
 struct sw_pause {
     sw_time since;
-    /* the gateway's name, who paused it and why, as ids in the string table registry.texts */
-    uint32_t gateway, by, reason;
+    uint32_t gateway; /* its name, as an id in registry.texts */
 };
 
 struct sw_notify {

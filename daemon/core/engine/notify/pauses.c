@@ -23,7 +23,6 @@ sw_time sw_engine_paused(const struct sw_engine *e, struct sw_str gateway)
 
 enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_intern *texts = &e->registry.texts;
     struct sw_str gateway = env->subject;
     struct sw_pause *p;
 
@@ -41,9 +40,7 @@ enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *en
     if (p != NULL)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("the gateway is paused already"));
     p = SW_ADD(e->notify->pauses);
-    *p = (struct sw_pause){.since = e->now, .gateway = sw_intern_add(texts, gateway)};
-    p->by = sw_intern_add(texts, sw_json_text(env->data, "by"));
-    p->reason = sw_intern_add(texts, sw_json_text(env->data, "reason"));
+    *p = (struct sw_pause){.since = e->now, .gateway = sw_intern_add(&e->registry.texts, gateway)};
     sw_put_row(e, &sw_pause_table, p, 0, false);
     return SW_VERDICT_ACCEPTED;
 }
@@ -52,8 +49,6 @@ enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *en
 static const struct sw_member columns[] = {
     PAUSE("gateway", gateway, IS_TEXT | IN_CLEAR),
     PAUSE("since", since, IS_TIME),
-    PAUSE("by", by, IS_TEXT),
-    PAUSE("reason", reason, IS_TEXT),
 };
 
 static void persist_row(struct sw_engine *e, uint64_t i)

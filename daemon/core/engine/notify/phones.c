@@ -71,8 +71,7 @@ static void clear_failures(struct sw_engine *e, struct sw_phone *p)
 {
     if (sw_number_is_bad(e, p))
         sw_owed_follow_recovery(e, p->phone);
-    *p = (struct sw_phone){
-        .phone = p->phone, .delivered = p->delivered, .answered = p->answered, .reached = true};
+    *p = (struct sw_phone){.phone = p->phone, .delivered = p->delivered, .answered = p->answered};
 }
 
 void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_delivery_status status,
@@ -92,9 +91,8 @@ void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_delivery_st
         clear_failures(e, p);
         return;
     }
-    if (status == SW_DELIVERY_EXPIRED && p->reached)
-        /* A message that expired in the outbox counts as a failure of the phone only if that phone
-         * has never been reached. */
+    /* Expiry in the outbox counts against a phone only if it has never been reached. */
+    if (status == SW_DELIVERY_EXPIRED && (p->delivered != 0 || p->answered != 0))
         return;
     if (p->failures++ == 0)
         p->since = e->now;

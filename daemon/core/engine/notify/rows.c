@@ -31,7 +31,6 @@ static const struct sw_member notice_columns[] = {
     NOTICE("by_time", by_time, IS_INT),
     NOTICE("by_standard", by_standard, IS_INT),
     NOTICE("of_disaster", of_disaster, IS_INT),
-    NOTICE("as_team", as_team, IS_INT),
     NOTICE("waited", waited, IS_INT),
     NOTICE("missed", missed, IS_INT),
     NOTICE("knows", sent.knows, IS_INT),
@@ -149,9 +148,8 @@ const struct sw_persisted_table sw_receiver_table = {
 #define PHONE(name, m, is_) COLUMN(name, struct sw_phone, m, is_)
 static const struct sw_member phone_columns[] = {
     PHONE("phone", phone, IS_TEXT | IN_CLEAR), PHONE("since", since, IS_TIME),
-    PHONE("failures", failures, IS_INT),       PHONE("reached", reached, IS_INT),
-    PHONE("detail", detail, IS_CHARS),         PHONE("delivered", delivered, IS_INT),
-    PHONE("answered", answered, IS_INT),
+    PHONE("failures", failures, IS_INT),       PHONE("detail", detail, IS_CHARS),
+    PHONE("delivered", delivered, IS_INT),     PHONE("answered", answered, IS_INT),
 };
 
 static void persist_phone(struct sw_engine *e, uint64_t phone)

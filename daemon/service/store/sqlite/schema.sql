@@ -469,7 +469,6 @@ CREATE TABLE notice (
     by_time     INTEGER, -- flag: caused by time passing or a rule change, not an event
     by_standard INTEGER, -- flag: caused by a change of parameters
     of_disaster INTEGER, -- flag: caused by an event over an area
-    as_team     INTEGER, -- flag: the receiver is notified as the area's work team
     waited      INTEGER, -- flag: it was delayed, so it may be out of date
     missed      INTEGER, -- flag: it fell due during an outage
     knows       INTEGER, -- what the receiver has heard: 0 nothing, 1 only a question, 2 an alert
@@ -585,8 +584,6 @@ CREATE TABLE message_ref (
 CREATE TABLE gateway_pause (
     gateway TEXT NOT NULL,
     since   INTEGER,
-    by      ANY,
-    reason  ANY,
     PRIMARY KEY (gateway)
 ) STRICT, WITHOUT ROWID;
 
@@ -595,7 +592,6 @@ CREATE TABLE phone (
     phone     TEXT NOT NULL,
     since     INTEGER, -- time of the first of the consecutive failures; 0 if none
     failures  INTEGER, -- consecutive delivery failures
-    reached   INTEGER, -- flag: a message has ever been delivered or answered
     detail    ANY,     -- the carrier's code for the latest failure
     delivered INTEGER, -- time of the latest delivery; 0 if never
     answered  INTEGER, -- time of the latest reply; 0 if never
