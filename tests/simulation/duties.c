@@ -2,7 +2,7 @@
  * is owed after it, no later, by somebody who has been notified.
  *
  * A restore is compared with its backup. Only the gateway's messages show who has been notified. */
-#include "core/engine/notify/notify.h"
+#include "core/engine/notify/notify_internal.h"
 #include "simulation.h"
 
 #define HOUR (3600 * SW_SECOND)
@@ -113,7 +113,7 @@ static bool awaits_text(struct checker *checker, const struct play *p, struct du
 
     if (!has_duty(e, c))
         return false;
-    n = sw_notice_find(e, c->acting, sw_case_find(e, c->number));
+    n = sw_notice_of(e, c->acting, sw_case_find(e, c->number));
     if (is_stopped || c->number != d->number || !sw_str_is(phone_of(e, c->acting), d->phone) ||
         (n != NULL && n->waits == WAIT_STORM))
         d->due = 0;

@@ -646,7 +646,7 @@ static void check_refused_rows(const struct view *v)
 static bool is_due_for_approver(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_notice *n =
-        c->acting == SW_NONE ? NULL : sw_notice_find(e, c->acting, sw_case_find(e, c->number));
+        c->acting == SW_NONE ? NULL : sw_notice_of(e, c->acting, sw_case_find(e, c->number));
 
     return e->rules->workflow->state[c->state].procedure != PROCEDURE_NONE &&
            sw_first_duty(e, c) == &c->duty[DUTY_STEP] && n != NULL && n->waits != WAIT_STORM;

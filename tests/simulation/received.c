@@ -3,7 +3,7 @@
  *
  * The register shows who is in charge, and the gateway's messages and reports show who has a text.
  * A notice is read only to excuse a text that is held, or that has had all its attempts. */
-#include "core/engine/notify/notify.h"
+#include "core/engine/notify/notify_internal.h"
 #include "simulation.h"
 
 #define HOUR (3600 * SW_SECOND)
@@ -88,7 +88,7 @@ static bool is_listed(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 
     for (uint32_t c = sw_number_cadre(e, phone); c != SW_NONE;
          c = e->registry.cadre[c].next_same_phone) {
-        const struct sw_notice *n = sw_notice_find(e, c, index);
+        const struct sw_notice *n = sw_notice_of(e, c, index);
 
         if (n != NULL && n->sent.losses >= ATTEMPTS)
             return true;
@@ -100,7 +100,7 @@ static void check_person(struct view *v, uint32_t index, const struct case_seen 
                          uint32_t cadre)
 {
     const struct sw_engine *e = v->engine;
-    const struct sw_notice *n = sw_notice_find(e, cadre, index);
+    const struct sw_notice *n = sw_notice_of(e, cadre, index);
     const sw_day today = sw_zone_day(v->play->zone, v->time);
     struct lack l = {seen->number, "", sw_zone_midnight(v->play->zone, today + 1) + MORNING * HOUR};
     bool has_alert;

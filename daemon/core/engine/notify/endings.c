@@ -89,11 +89,8 @@ static bool reports_end(const struct sw_notice *n)
  * record with the same phone. */
 static bool will_be_notified(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
-    const struct sw_notice *at = e->notify->notices.at;
-
-    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (reports_end(&at[i]) && (at[i].to & TEAM_BIT) == 0 &&
-            sw_is_same_person(e, at[i].to, cadre))
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
+        if (reports_end(n) && (n->to & TEAM_BIT) == 0 && sw_is_same_person(e, n->to, cadre))
             return true;
     }
     return false;
@@ -101,30 +98,27 @@ static bool will_be_notified(const struct sw_engine *e, uint32_t index, uint32_t
 
 void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t)
 {
-    struct sw_notice *at = e->notify->notices.at;
     const bool is_serious = sw_level_is_serious(e, sw_case_at(e, t->index)->level);
     const bool is_closed = sw_case_at(e, t->index)->closed != SW_DAY_NEVER;
 
-    for (uint32_t i = sw_case_at(e, t->index)->notices; i != SW_NONE; i = at[i].next) {
-        uint32_t to = at[i].to;
-
+    for (struct sw_notice *n = sw_first_notice(e, t->index); n != NULL; n = sw_next_notice(e, n)) {
         /* If a person closes a serious case whose alert still waits, the others must hear of that.
          */
-        if (is_serious && t->to != SW_NONE && at[i].kind == NOTICE_ALERT &&
-            at[i].waits != WAIT_FINISHED) {
-            sw_notice_mark_dirty(e, &at[i]);
-            at[i].sent.knows = KNOWS_ALERT;
+        if (is_serious && t->to != SW_NONE && n->kind == NOTICE_ALERT &&
+            n->waits != WAIT_FINISHED) {
+            sw_notice_mark_dirty(e, n);
+            n->sent.knows = KNOWS_ALERT;
         }
         /* Drop the closed case's unsent notices here. Only delayed notices are checked again before
          * sending, so the others would go out as alerts about a case that has ended. */
-        if (is_closed && at[i].waits != WAIT_FINISHED && !at[i].waited && !reports_end(&at[i]))
-            sw_notice_finish(e, &at[i], STEP_NOT_SENT, SW_STR("发送前个案已结束，不再发送"));
-        if (!would_visit(e, &at[i]))
+        if (is_closed && n->waits != WAIT_FINISHED && !n->waited && !reports_end(n))
+            sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR("发送前个案已结束，不再发送"));
+        if (!would_visit(e, n))
             continue;
-        if ((to & TEAM_BIT) != 0
-                ? !reports_end(&at[i])
-                : !sw_is_same_person(e, to, t->to) && !will_be_notified(e, t->index, to))
-            sw_ending_queue(e, &at[i]);
+        if ((n->to & TEAM_BIT) != 0
+                ? !reports_end(n)
+                : !sw_is_same_person(e, n->to, t->to) && !will_be_notified(e, t->index, n->to))
+            sw_ending_queue(e, n);
     }
 }
 

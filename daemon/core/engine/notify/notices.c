@@ -103,22 +103,32 @@ struct sw_notice *sw_bundled_notice(const struct sw_engine *e, const struct sw_n
     return &e->notify->notices.at[(uint32_t)b->at[i].who];
 }
 
-static void link_to_receiver(struct sw_engine *e, uint32_t i)
+static void link_to_receiver(struct sw_engine *e, struct sw_notice *n)
 {
-    struct sw_notice *n = &e->notify->notices.at[i];
     struct sw_receiver *r = sw_receiver_of(e, n->to);
 
     if (n->next_to != NOT_LINKED)
         return;
     n->next_to = r->first;
-    r->first = i;
+    r->first = (uint32_t)(n - e->notify->notices.at);
+}
+
+struct sw_notice *sw_first_notice(const struct sw_engine *e, uint32_t index)
+{
+    const uint32_t first = sw_case_at(e, index)->notices;
+
+    return first == SW_NONE ? NULL : &e->notify->notices.at[first];
+}
+
+struct sw_notice *sw_next_notice(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return n->next == SW_NONE ? NULL : &e->notify->notices.at[n->next];
 }
 
 void sw_notices_relink(struct sw_engine *e, uint32_t index)
 {
-    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE;
-         i = e->notify->notices.at[i].next)
-        link_to_receiver(e, i);
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n))
+        link_to_receiver(e, n);
 }
 
 /* Links notice `i` into the list of its case and the list of its receiver. */
@@ -128,7 +138,7 @@ static void link_notice(struct sw_engine *e, uint32_t i)
     uint32_t *link = n->index == SW_NONE ? NULL : sw_case_notice_list(e, n->index);
 
     n->next_to = NOT_LINKED;
-    link_to_receiver(e, i);
+    link_to_receiver(e, n);
     n->next = SW_NONE;
     while (link != NULL && *link != SW_NONE)
         link = &e->notify->notices.at[*link].next;
@@ -138,12 +148,11 @@ static void link_notice(struct sw_engine *e, uint32_t i)
 
 struct sw_notice *sw_notice_of(const struct sw_engine *e, uint32_t to, uint32_t index)
 {
-    const struct sw_notify *m = e->notify;
-    uint32_t i = sw_case_at(e, index)->notices;
+    struct sw_notice *n = sw_first_notice(e, index);
 
-    while (i != SW_NONE && m->notices.at[i].to != to)
-        i = m->notices.at[i].next;
-    return i == SW_NONE ? NULL : &m->notices.at[i];
+    while (n != NULL && n->to != to)
+        n = sw_next_notice(e, n);
+    return n;
 }
 
 struct sw_notice *sw_notice_of_sent(const struct sw_engine *e, const struct sw_sent *s)
@@ -160,17 +169,10 @@ struct sw_notice *sw_notice_of_sent(const struct sw_engine *e, const struct sw_s
     return NULL;
 }
 
-const struct sw_notice *sw_notice_find(const struct sw_engine *e, uint32_t to, uint32_t index)
-{
-    return sw_notice_of(e, to, index);
-}
-
 bool sw_is_held(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_notice *at = e->notify->notices.at;
-
-    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits == WAIT_STORM && sw_is_first(at[i].kind))
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
+        if (n->waits == WAIT_STORM && sw_is_first(n->kind))
             return true;
     }
     return false;
@@ -178,12 +180,11 @@ bool sw_is_held(const struct sw_engine *e, uint32_t index)
 
 bool sw_notice_has_held_sibling(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_notice *at = e->notify->notices.at;
-    uint32_t i = sw_case_at(e, n->index)->notices;
+    const struct sw_notice *m = sw_first_notice(e, n->index);
 
-    while (i != SW_NONE && (&at[i] == n || at[i].waits != WAIT_STORM || at[i].holder != n->holder))
-        i = at[i].next;
-    return i != SW_NONE;
+    while (m != NULL && (m == n || m->waits != WAIT_STORM || m->holder != n->holder))
+        m = sw_next_notice(e, m);
+    return m != NULL;
 }
 
 /* ---- changes of state --------------------------------------------------------------------- */
@@ -220,12 +221,11 @@ void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits
 static void recompute_last_alert(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    const struct sw_notice *at = e->notify->notices.at;
 
     sw_case_note_alert(e, index, 0, 0);
-    for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].kind != NOTICE_WITHDRAWN && at[i].sent.at > c->alerted_at)
-            sw_case_note_alert(e, index, at[i].sent.level, at[i].sent.at);
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
+        if (n->kind != NOTICE_WITHDRAWN && n->sent.at > c->alerted_at)
+            sw_case_note_alert(e, index, n->sent.level, n->sent.at);
     }
 }
 
@@ -271,15 +271,14 @@ static void release_request(struct sw_engine *e, struct sw_notice *n)
  * somebody of them, or no other notice is left that could. */
 static bool releases_duties(const struct sw_engine *e, const struct sw_notice *n, bool is_sent)
 {
-    const struct sw_notice *at = e->notify->notices.at;
-    uint32_t i = sw_case_at(e, n->index)->notices;
+    const struct sw_notice *waiting = sw_first_notice(e, n->index);
 
     if (is_sent && n->kind != NOTICE_ADVISORY &&
         (sw_is_alert(n->kind) || n->kind == NOTICE_HANDOVER))
         return true;
-    while (i != SW_NONE && at[i].waits == WAIT_FINISHED)
-        i = at[i].next;
-    return i == SW_NONE && !sw_is_prompt(n->kind);
+    while (waiting != NULL && waiting->waits == WAIT_FINISHED)
+        waiting = sw_next_notice(e, waiting);
+    return waiting == NULL && !sw_is_prompt(n->kind);
 }
 
 /* Returns what the receiver of `n` knows of its case once the notice has been sent. */
@@ -591,7 +590,7 @@ void sw_notice_queue(struct sw_engine *e, uint32_t to, const struct sw_notice_re
     n->since = e->now;
     n->waited = n->passed_guard = n->missed = false;
     sw_notice_renew(e, n);
-    link_to_receiver(e, (uint32_t)(n - e->notify->notices.at));
+    link_to_receiver(e, n);
 }
 
 void sw_notice_queue_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind,

@@ -129,8 +129,6 @@ static inline bool sw_notice_is_delayed(const struct sw_notice *n)
 uint32_t sw_n_notices(const struct sw_engine *e);
 /* Returns notice `i`, which must exist. The pointer is valid until a notice is added. */
 const struct sw_notice *sw_notice_get(const struct sw_engine *e, uint32_t i);
-/* Returns the receiver's notice about the case, or NULL if the receiver never had one. */
-const struct sw_notice *sw_notice_find(const struct sw_engine *e, uint32_t to, uint32_t index);
 /* Returns the index of the first notice addressed to the cadre or chat group `to`, or SW_NONE; the
  * rest follow by `next_to`. The list has the notices that are still waiting, and those of cases
  * that are open or were closed within 183 days. Older notices are unlinked by this call. */

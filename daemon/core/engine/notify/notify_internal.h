@@ -169,6 +169,10 @@ static inline bool sw_is_bundled_news(uint8_t notice)
 
 /* ---- notices.c ---------------------------------------------------------------------------- */
 
+/* Returns the first notice about a case, or NULL. Adding a notice invalidates the pointer. */
+struct sw_notice *sw_first_notice(const struct sw_engine *e, uint32_t index);
+/* Returns the next notice about the same case, or NULL. */
+struct sw_notice *sw_next_notice(const struct sw_engine *e, const struct sw_notice *n);
 /* Returns the notice for the cadre or chat group `to` about the case, or NULL if there is none.
  * Call sw_notice_mark_dirty() before changing it. */
 struct sw_notice *sw_notice_of(const struct sw_engine *e, uint32_t to, uint32_t index);

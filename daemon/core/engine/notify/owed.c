@@ -57,18 +57,16 @@ static sw_time owed_from(const struct sw_engine *e, const struct sw_notice *n)
 bool sw_is_owed(struct sw_engine *e, uint32_t to, uint32_t index, uint8_t kind)
 {
     const struct sw_notice wanted = {.to = to, .index = index, .kind = kind, .waited = true};
-    const struct sw_notice *at = e->notify->notices.at;
     sw_time from = 0;
 
     /* One person may have several records. Any of their texts counts, except for a question. */
-    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
         const bool counts =
-            at[i].to == to ||
-            (((at[i].to | to) & TEAM_BIT) == 0 && sw_is_same_person(e, at[i].to, to) &&
-             kind != NOTICE_QUESTION && at[i].kind != NOTICE_QUESTION);
+            n->to == to || (((n->to | to) & TEAM_BIT) == 0 && sw_is_same_person(e, n->to, to) &&
+                            kind != NOTICE_QUESTION && n->kind != NOTICE_QUESTION);
 
-        if (counts && owed_from(e, &at[i]) > from)
-            from = owed_from(e, &at[i]);
+        if (counts && owed_from(e, n) > from)
+            from = owed_from(e, n);
     }
     if (from > e->now)
         sw_handover_at(e, from);

@@ -258,15 +258,14 @@ static bool is_for_owner_alone(const struct sw_engine *e, uint32_t subject)
 /* Outdates the texts of those whom a new alert has passed by. */
 static void outdate_others(const struct fanout *t)
 {
-    struct sw_notice *at = t->e->notify->notices.at;
-
-    for (uint32_t i = sw_case_at(t->e, t->is.index)->notices; i != SW_NONE; i = at[i].next) {
+    for (struct sw_notice *n = sw_first_notice(t->e, t->is.index); n != NULL;
+         n = sw_next_notice(t->e, n)) {
         size_t k = 0;
 
-        while (k < t->n_queued && t->queued[k] != at[i].to)
+        while (k < t->n_queued && t->queued[k] != n->to)
             k++;
         if (k == t->n_queued)
-            sw_notice_outdate(t->e, &at[i]);
+            sw_notice_outdate(t->e, n);
     }
 }
 
@@ -351,27 +350,25 @@ static void notify_area(struct fanout *t)
 static void notify_again(struct fanout *t)
 {
     struct sw_engine *e = t->e;
-    const bool is_still_asking =
-        t->is.kind == NOTICE_WITHDRAWN && sw_case_is_asking(e, sw_case_at(e, t->is.index));
-    uint32_t next;
+    const uint32_t index = t->is.index;
+    const struct sw_case *c = sw_case_at(e, index);
+    const bool is_still_asking = t->is.kind == NOTICE_WITHDRAWN && sw_case_is_asking(e, c);
 
     if (t->is.kind == NOTICE_WITHDRAWN)
-        sw_alerts_uncount(e, t->is.index);
-    for (uint32_t i = sw_case_at(e, t->is.index)->notices; i != SW_NONE; i = next) {
-        uint32_t to = e->notify->notices.at[i].to;
-        const struct sw_asked *vote = sw_vote_of(sw_case_at(e, t->is.index), to);
+        sw_alerts_uncount(e, index);
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
+        const struct sw_asked *vote = sw_vote_of(c, n->to);
 
-        next = e->notify->notices.at[i].next;
+        /* This informant was not sent on a visit, and has voted or is still to vote. */
         if (vote != NULL && (vote->answer > VOTE_LATE || is_still_asking) &&
-            sw_is_preliminary(e->notify->notices.at[i].kind))
-            /* This informant was not sent on a visit, and has voted or is still to vote. */
+            sw_is_preliminary(n->kind))
             continue;
-        if (is_still_asking && e->notify->notices.at[i].kind == NOTICE_ADVISORY)
+        if (is_still_asking && n->kind == NOTICE_ADVISORY)
             continue;
-        if ((to & TEAM_BIT) == 0 && !sw_has_charge(e, sw_case_at(e, t->is.index), to))
-            sw_notice_outdate(e, &e->notify->notices.at[i]);
-        else if ((to & TEAM_BIT) != 0 || is_new(t, e->registry.cadre[to].phone))
-            sw_notice_queue(e, to, &t->is);
+        if ((n->to & TEAM_BIT) == 0 && !sw_has_charge(e, c, n->to))
+            sw_notice_outdate(e, n);
+        else if ((n->to & TEAM_BIT) != 0 || is_new(t, e->registry.cadre[n->to].phone))
+            sw_notice_queue(e, n->to, &t->is); /* it reuses `n`, so the pointer stays valid */
     }
 }
 

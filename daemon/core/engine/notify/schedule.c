@@ -227,15 +227,14 @@ static void queue_fresh(struct sw_engine *e)
  * that returns to red soon after an earlier red alert, within the cooldown, raises no new alert. */
 static void release_red_cases(struct sw_engine *e)
 {
-    struct sw_notice *at = e->notify->notices.at;
     uint32_t index;
 
     for (uint32_t k = 0; (index = sw_changed_case(e, k)) != SW_NONE; k++) {
         if (!sw_level_is_urgent(e, sw_case_at(e, index)->level))
             continue;
-        for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-            if (sw_is_news(at[i].kind) && sw_notice_is_delayed(&at[i]))
-                sw_notice_renew(e, &at[i]);
+        for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
+            if (sw_is_news(n->kind) && sw_notice_is_delayed(n))
+                sw_notice_renew(e, n);
         }
     }
 }

@@ -311,10 +311,8 @@ static bool passes_case_up(const struct sw_engine *e, const struct sw_notice *n)
  * the storm guard before. */
 static bool has_passed_guard(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_notice *at = e->notify->notices.at;
-
-    for (uint32_t i = sw_case_at(e, n->index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits == WAIT_NOTHING && at[i].passed_guard && sw_is_alert(at[i].kind))
+    for (struct sw_notice *m = sw_first_notice(e, n->index); m != NULL; m = sw_next_notice(e, m)) {
+        if (m->waits == WAIT_NOTHING && m->passed_guard && sw_is_alert(m->kind))
             return true;
     }
     return n->passed_guard;
@@ -479,15 +477,11 @@ void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n)
 
 bool sw_notice_is_first_held(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_notice *at = e->notify->notices.at;
-    uint32_t i;
+    const struct sw_notice *first = n->waits == WAIT_STORM ? sw_first_notice(e, n->index) : NULL;
 
-    if (n->waits != WAIT_STORM)
-        return false;
-    i = sw_case_at(e, n->index)->notices;
-    while (at[i].waits != WAIT_STORM || at[i].holder != n->holder)
-        i = at[i].next;
-    return &at[i] == n;
+    while (first != NULL && (first->waits != WAIT_STORM || first->holder != n->holder))
+        first = sw_next_notice(e, first);
+    return first == n;
 }
 
 void sw_storms_loaded(struct sw_engine *e)

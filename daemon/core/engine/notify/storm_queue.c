@@ -29,11 +29,9 @@ bool sw_skips_storms(const struct sw_engine *e, uint32_t index)
 
 uint32_t sw_storm_holding(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_notice *at = e->notify->notices.at;
-
-    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits == WAIT_STORM)
-            return at[i].holder;
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
+        if (n->waits == WAIT_STORM)
+            return n->holder;
     }
     return SW_NONE;
 }
@@ -144,10 +142,8 @@ struct sw_ranking sw_waiting_ranked(struct sw_engine *e)
 
 static bool holds_alert(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_notice *at = e->notify->notices.at;
-
-    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits == WAIT_STORM && at[i].kind == NOTICE_ALERT)
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
+        if (n->waits == WAIT_STORM && n->kind == NOTICE_ALERT)
             return true;
     }
     return false;
@@ -155,15 +151,12 @@ static bool holds_alert(const struct sw_engine *e, uint32_t index)
 
 void sw_storm_release_case(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_case *c = sw_case_at(e, index);
-    struct sw_notice *at = e->notify->notices.at;
-
     sw_duties_release(e, index);
-    for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits != WAIT_STORM)
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
+        if (n->waits != WAIT_STORM)
             continue;
-        at[i].missed |= sw_is_past_digest(e) && sw_is_preliminary(at[i].kind);
-        sw_notice_make_due(e, &at[i]);
+        n->missed |= sw_is_past_digest(e) && sw_is_preliminary(n->kind);
+        sw_notice_make_due(e, n);
     }
     sw_case_changed(e, index);
     /* People may have changed while the case was held. */
@@ -195,9 +188,7 @@ void sw_alerts_follow_visit(struct sw_engine *e, uint32_t index, uint32_t visito
     const struct sw_case *c = sw_case_at(e, index);
 
     sw_notify_take_requests(e);
-    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
-        struct sw_notice *n = &e->notify->notices.at[i];
-
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
         /* A question or advisory is dropped when it falls due. A copy in its place would give an
          * informant the cause. */
         if (n->waits == WAIT_FINISHED || n->waits == WAIT_STORM || !sw_is_alert(n->kind) ||
@@ -241,14 +232,13 @@ static bool inform_owner(struct sw_engine *e, uint32_t index)
 static void release_answered(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    struct sw_notice *at = e->notify->notices.at;
 
-    for (uint32_t i = c->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits != WAIT_STORM || at[i].kind != NOTICE_ALERT)
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
+        if (n->waits != WAIT_STORM || n->kind != NOTICE_ALERT)
             continue;
-        at[i].kind = kind_without_visit(c, &at[i]);
-        if (at[i].to == c->verdict_by)
-            sw_notice_finish(e, &at[i], STEP_NOT_SENT, SW_STR(""));
+        n->kind = kind_without_visit(c, n);
+        if (n->to == c->verdict_by)
+            sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));
     }
     sw_step(e, index, STEP_RELEASED, "排队期间已有人办理，不再派人入户");
     sw_storm_release_case(e, index);
@@ -256,11 +246,9 @@ static void release_answered(struct sw_engine *e, uint32_t index)
 
 void sw_storm_drop_obsolete(struct sw_engine *e, uint32_t index)
 {
-    struct sw_notice *at = e->notify->notices.at;
-
-    for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits == WAIT_STORM)
-            sw_notice_drop_if_obsolete(e, &at[i]);
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
+        if (n->waits == WAIT_STORM)
+            sw_notice_drop_if_obsolete(e, n);
     }
 }
 
