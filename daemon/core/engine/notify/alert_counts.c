@@ -4,19 +4,35 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* Interns a name in registry.texts and returns its id. Alert counts are keyed by name, so a rule
- * that is removed and added again keeps its counts. */
-static uint32_t name_of(struct sw_engine *e, struct sw_str name)
-{
-    return sw_intern_add(&e->registry.texts, name);
-}
+/* Besides its count in each area, a rule has one of all its alerts and one of the serious ones. */
+#define EVERYWHERE SW_STR("*")
+#define SERIOUS    SW_STR("*serious")
 
+/* Counts are keyed by name, so a rule that is removed and added again keeps them. */
 uint32_t sw_alerts_name(struct sw_engine *e, uint32_t rule)
 {
-    return name_of(e, rule == SW_NONE          ? SW_STR("*")
-                      : rule == OF_CORRECTIONS ? SW_STR("预警撤销")
-                      : rule >= OF_TASKS       ? sw_tasks_name(e, rule - OF_TASKS)
-                                               : e->rules->rule[rule].name);
+    return sw_intern_add(&e->registry.texts,
+                         rule == SW_NONE          ? SW_STR("*")
+                         : rule == OF_CORRECTIONS ? SW_STR("预警撤销")
+                         : rule >= OF_TASKS
+                             ? sw_arena_printf(&e->arena, TASK_PREFIX "%.*s",
+                                               SW_STR_ARG(e->rules->rule[rule - OF_TASKS].name))
+                             : e->rules->rule[rule].name);
+}
+
+/* Returns the key of today's count of a rule's alerts in a place. */
+static struct sw_alerts key_of(struct sw_engine *e, uint32_t rule, struct sw_str place)
+{
+    const uint32_t name = sw_alerts_name(e, rule);
+
+    return (struct sw_alerts){.day = e->notify->alerts_day,
+                              .rule = name,
+                              .place = sw_intern_add(&e->registry.texts, place)};
+}
+
+static struct sw_str code_of(const struct sw_engine *e, uint32_t area)
+{
+    return area == SW_NONE ? SW_STR("") : sw_intern_text(&e->registry.area_code, area);
 }
 
 static int compare(const struct sw_alerts *a, const struct sw_alerts *b)
@@ -69,94 +85,72 @@ static struct sw_alerts *make(struct sw_notify *m, const struct sw_alerts *like)
     return &m->alerts.at[i];
 }
 
-static void mark_dirty(struct sw_engine *e, uint32_t rule, uint32_t place)
+/* Returns today's count of a rule's alerts in a place, for changing. */
+static struct sw_alerts *edit(struct sw_engine *e, uint32_t rule, struct sw_str place)
 {
-    sw_mark_dirty(e, TABLE_ALERTS, (uint64_t)rule << 32 | place);
+    const struct sw_alerts key = key_of(e, rule, place);
+
+    sw_mark_dirty(e, TABLE_ALERTS, (uint64_t)key.rule << 32 | key.place);
+    return make(e->notify, &key);
 }
 
-struct sw_alerts *sw_alerts_of(struct sw_engine *e, uint32_t rule)
+static uint32_t count_of(struct sw_engine *e, uint32_t rule, struct sw_str place)
 {
-    return make(e->notify, &(struct sw_alerts){.day = e->notify->alerts_day,
-                                               .rule = sw_alerts_name(e, rule),
-                                               .place = name_of(e, SW_STR("*"))});
-}
-
-struct sw_alerts *sw_alerts_edit(struct sw_engine *e, uint32_t rule)
-{
-    struct sw_alerts *a = sw_alerts_of(e, rule);
-
-    mark_dirty(e, a->rule, a->place);
-    return a;
-}
-
-/* Returns the key under which today's orange and red alerts of a rule are counted a second time. */
-static struct sw_alerts serious_key(struct sw_engine *e, uint32_t rule)
-{
-    return (struct sw_alerts){.day = e->notify->alerts_day,
-                              .rule = sw_alerts_name(e, rule),
-                              .place = name_of(e, SW_STR("*serious"))};
-}
-
-uint32_t sw_alerts_serious(struct sw_engine *e, uint32_t rule)
-{
-    const struct sw_alerts key = serious_key(e, rule);
+    const struct sw_alerts key = key_of(e, rule, place);
     const struct sw_alerts *a = find(e->notify, &key);
 
     return a == NULL ? 0 : a->n;
 }
 
+struct sw_alerts *sw_alerts_of(struct sw_engine *e, uint32_t rule)
+{
+    const struct sw_alerts key = key_of(e, rule, EVERYWHERE);
+
+    return make(e->notify, &key);
+}
+
+struct sw_alerts *sw_alerts_edit(struct sw_engine *e, uint32_t rule)
+{
+    return edit(e, rule, EVERYWHERE);
+}
+
+uint32_t sw_alerts_serious(struct sw_engine *e, uint32_t rule)
+{
+    return count_of(e, rule, SERIOUS);
+}
+
 void sw_alerts_count(struct sw_engine *e, const struct sw_notice_request *t)
 {
-    uint32_t place = sw_place_of(e, sw_case_at(e, t->index)->subject);
-    struct sw_alerts here = {.day = e->notify->alerts_day};
+    const uint32_t place = sw_place_of(e, sw_case_at(e, t->index)->subject);
 
     if (t->rule == SW_NONE || sw_is_emergency(e, t->index) ||
         (!t->by_standard && sw_is_disaster(e, place, t->rule)))
         return;
-    here.rule = sw_alerts_name(e, t->rule);
-    here.place =
-        name_of(e, place == SW_NONE ? SW_STR("") : sw_intern_text(&e->registry.area_code, place));
-    make(e->notify, &here)->n++;
-    mark_dirty(e, here.rule, here.place);
-    sw_alerts_edit(e, t->rule)->n++;
-    sw_alerts_edit(e, SW_NONE)->n++;
-    if (sw_level_is_serious(e, sw_case_at(e, t->index)->level)) {
-        const struct sw_alerts key = serious_key(e, t->rule);
-
-        make(e->notify, &key)->n++;
-        mark_dirty(e, key.rule, key.place);
-    }
+    edit(e, t->rule, code_of(e, place))->n++;
+    edit(e, t->rule, EVERYWHERE)->n++;
+    edit(e, SW_NONE, EVERYWHERE)->n++;
+    if (sw_level_is_serious(e, sw_case_at(e, t->index)->level))
+        edit(e, t->rule, SERIOUS)->n++;
 }
 
 void sw_alerts_uncount(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_notice *at = e->notify->notices.at;
-    const uint32_t place = sw_place_of(e, sw_case_at(e, index)->subject);
-    uint32_t i = sw_case_at(e, index)->notices;
-    struct sw_alerts here = {.day = e->notify->alerts_day};
-    struct sw_alerts *counted;
+    const struct sw_str place = code_of(e, sw_place_of(e, sw_case_at(e, index)->subject));
+    const struct sw_notice *n = sw_first_notice(e, index);
 
-    while (i != SW_NONE && (at[i].waits == WAIT_FINISHED || !sw_is_alert(at[i].kind)))
-        i = at[i].next;
-    if (i == SW_NONE || at[i].rule == SW_NONE || at[i].of_disaster ||
-        sw_local_day(e, at[i].since) != e->notify->alerts_day)
+    while (n != NULL && (n->waits == WAIT_FINISHED || !sw_is_alert(n->kind)))
+        n = sw_next_notice(e, n);
+    /* If the count is 0, the withdrawn alert was counted under another rule. */
+    if (n == NULL || n->rule == SW_NONE || n->of_disaster ||
+        sw_local_day(e, n->since) != e->notify->alerts_day || count_of(e, n->rule, place) == 0)
         return;
-    here.rule = sw_alerts_name(e, at[i].rule);
-    here.place =
-        name_of(e, place == SW_NONE ? SW_STR("") : sw_intern_text(&e->registry.area_code, place));
-    counted = find(e->notify, &here);
-    if (counted == NULL || counted->n == 0)
-        /* Today's count for this rule and place is zero, so there is nothing to subtract. The
-         * withdrawn alert was counted under another rule. */
-        return;
-    counted->n--;
-    mark_dirty(e, here.rule, here.place);
+    edit(e, n->rule, place)->n--;
     for (int all = 0; all < 2; all++) {
-        struct sw_alerts *a = sw_alerts_edit(e, all ? SW_NONE : at[i].rule);
+        struct sw_alerts *a = sw_alerts_edit(e, all ? SW_NONE : n->rule);
 
         a->n -= a->n > 0;
-        a->held -= a->held > 0 && at[i].waits == WAIT_STORM &&
-                   !sw_storm_is_go_live(e, sw_storm_get(e, at[i].holder));
+        a->held -= a->held > 0 && n->waits == WAIT_STORM &&
+                   !sw_storm_is_go_live(e, sw_storm_get(e, n->holder));
     }
 }
 
@@ -182,7 +176,7 @@ static uint32_t genuine(const struct sw_notify *m, const struct sw_alerts *like)
 
 uint32_t sw_alerts_peak(struct sw_engine *e, uint32_t rule, int32_t days)
 {
-    struct sw_alerts like = {.rule = sw_alerts_name(e, rule), .place = name_of(e, SW_STR("*"))};
+    struct sw_alerts like = key_of(e, rule, EVERYWHERE);
     const sw_day today = e->notify->alerts_day;
     uint32_t peak = 0;
 
@@ -196,7 +190,7 @@ uint32_t sw_alerts_peak(struct sw_engine *e, uint32_t rule, int32_t days)
 
 uint32_t sw_alerts_usual(struct sw_engine *e, uint32_t rule)
 {
-    struct sw_alerts like = {.rule = sw_alerts_name(e, rule), .place = name_of(e, SW_STR("*"))};
+    struct sw_alerts like = key_of(e, rule, EVERYWHERE);
     uint32_t busy[STORM_DAYS_MAX];
     size_t n = 0;
 
@@ -247,7 +241,7 @@ bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule)
 void sw_alerts_pass_day(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
-    uint32_t any = name_of(e, SW_STR("*"));
+    uint32_t any = sw_intern_add(&e->registry.texts, EVERYWHERE);
     uint32_t n_left = 0;
 
     if (e->today <= m->alerts_day)

@@ -30,6 +30,8 @@ struct sw_receiver {
  * OF_CORRECTIONS counts the withdrawals and corrections that a new day or new rules cause, and
  * OF_TASKS + r counts the tasks of rule r. */
 enum { OF_CORRECTIONS = RULES_MAX, OF_TASKS };
+/* A rule's tasks are counted under its name with this prefix, apart from its alerts. */
+#define TASK_PREFIX "task/"
 
 /* The number of alerts of one rule on one day. Today's alerts are also counted by place. */
 struct sw_alerts {
@@ -535,9 +537,6 @@ void sw_tasks_release(struct sw_engine *e, struct sw_storm *s);
 /* Returns the index of the rule that raised the tasks which the storm `s` holds back. Returns
  * SW_NONE if the storm holds alerts instead of tasks, or if the rule no longer exists. */
 uint32_t sw_tasks_rule(const struct sw_engine *e, const struct sw_storm *s);
-/* Returns "task/" followed by the rule's name. The tasks that the rule raises are counted under
- * this name to detect storms, separately from its alerts. */
-struct sw_str sw_tasks_name(struct sw_engine *e, uint32_t rule);
 
 /* ---- sent.c ------------------------------------------------------------------------------- */
 

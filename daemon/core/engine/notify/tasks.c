@@ -8,26 +8,17 @@
 #include "core/engine/notify/notify_internal.h"
 #include <stdlib.h>
 
-#define PREFIX "task/"
-
-struct sw_str sw_tasks_name(struct sw_engine *e, uint32_t rule)
-{
-    return sw_arena_printf(&e->arena, PREFIX "%.*s", SW_STR_ARG(e->rules->rule[rule].name));
-}
-
 bool sw_storm_holds_tasks(const struct sw_engine *e, const struct sw_storm *s)
 {
     return s->rule != SW_NONE &&
-           sw_str_starts(sw_registry_text(&e->registry, s->rule), SW_STR(PREFIX));
+           sw_str_starts(sw_registry_text(&e->registry, s->rule), SW_STR(TASK_PREFIX));
 }
 
 uint32_t sw_tasks_rule(const struct sw_engine *e, const struct sw_storm *s)
 {
     struct sw_str name = s->rule == SW_NONE ? SW_STR("") : sw_registry_text(&e->registry, s->rule);
 
-    return sw_storm_holds_tasks(e, s)
-               ? sw_rule_find(e->rules, sw_str_sub(name, strlen(PREFIX), name.n))
-               : SW_NONE;
+    return sw_str_drop_front(&name, TASK_PREFIX) ? sw_rule_find(e->rules, name) : SW_NONE;
 }
 
 /* Adds a household's tasks to the totals in `n`: n[rule] counts the new tasks, and
