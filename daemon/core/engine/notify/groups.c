@@ -1,7 +1,6 @@
-/* groups.c - sends several notices of one receiver together: news with the same
- * cause and place, cases that a cadre takes over, reminders, and the digest of a busy day's
- * notices. A chat group gets one message, and a person as few texts as the templates allow.
- */
+/* groups.c - sends several notices of one receiver together: news with the same cause and place,
+ * cases that a cadre takes over, reminders, and the digest of a busy day's notices. A chat group
+ * gets one message, and a person as few texts as the templates allow. */
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
@@ -13,19 +12,6 @@
 enum { SENT_AT_ONCE = 100 };
 
 /* ---- choosing the notices of one message -------------------------------------------------- */
-
-/* The notices of one message and the highest level among their cases. In `at`, `when` is the sort
- * key and `who` is the index of the notice. */
-struct group {
-    struct sw_due *at;
-    size_t n;
-    uint8_t level;
-};
-
-static struct sw_notice *member(const struct sw_engine *e, const struct group *g, size_t i)
-{
-    return &e->notify->notices.at[(uint32_t)g->at[i].who];
-}
 
 /* Returns the level under which a digest lists the notice's case. That is the level at
  * which action was requested, even if the risk has gone since. */
@@ -86,8 +72,7 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
         return false;
     if (sw_is_prompt(first->kind))
         return sw_is_bundled_reminder(e, n) && (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
-    /* A red alert at night takes no lesser news along. */
-    return n->index != SW_NONE && n->kind == first->kind && sw_quiet_until(e, n, e->now) == 0 &&
+    return n->index != SW_NONE && n->kind == first->kind &&
            (n->kind == NOTICE_HANDOVER || (n->place == first->place && n->rule == first->rule)) &&
            (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
 }
@@ -95,11 +80,12 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
 /* Returns the notices for the recipient `to` that go into one message with `first`. If `first` is
  * NULL, returns those for a digest, the most urgent first. Obsolete
  * notices are dropped. The array is in the engine's arena. */
-static struct group collect_group(struct sw_engine *e, uint32_t to, const struct sw_notice *first)
+static struct sw_notice_bundle collect_group(struct sw_engine *e, uint32_t to,
+                                             const struct sw_notice *first)
 {
     const struct sw_notice_bundle all = sw_notices_collect(e, to, select_similar, first);
     const bool by_urgency = first == NULL || sw_is_prompt(first->kind);
-    struct group g = {.at = all.at, .level = first == NULL ? 0 : sw_notice_level(e, first)};
+    struct sw_notice_bundle g = {.at = all.at};
 
     for (size_t i = 0; i < all.n; i++) {
         struct sw_notice *m = sw_bundled_notice(e, &all, i);
@@ -110,8 +96,6 @@ static struct group collect_group(struct sw_engine *e, uint32_t to, const struct
         if (by_urgency)
             g.at[g.n].when = place_in_digest(e, m);
         g.n++;
-        if (first != NULL && sw_notice_level(e, m) > g.level)
-            g.level = sw_notice_level(e, m);
     }
     if (by_urgency)
         qsort(g.at, g.n, sizeof(*g.at), sw_due_order);
@@ -120,55 +104,56 @@ static struct group collect_group(struct sw_engine *e, uint32_t to, const struct
 
 /* ---- chat groups -------------------------------------------------------------------------- */
 
-/* Returns the deadline, in words, for a message about several cases. It is that of the case which
- * is due first among those on the highest level in `g`. */
-static struct sw_str deadline_of(struct sw_engine *e, const struct group *g)
+/* Returns the case that is due first among those on the highest level. */
+static const struct sw_case *most_urgent(const struct sw_engine *e,
+                                         const struct sw_notice_bundle *g)
 {
-    const struct sw_case *first = sw_case_at(e, member(e, g, 0)->index);
+    const struct sw_case *first = sw_case_at(e, sw_bundled_notice(e, g, 0)->index);
 
     for (size_t i = 1; i < g->n; i++) {
-        const struct sw_case *c = sw_case_at(e, member(e, g, i)->index);
+        const struct sw_case *c = sw_case_at(e, sw_bundled_notice(e, g, i)->index);
 
-        if (c->level == g->level && (first->level < g->level || c->due < first->due))
+        if (c->level > first->level || (c->level == first->level && c->due < first->due))
             first = c;
     }
-    return sw_deadline_words(e, first, g->level > 0 ? g->level : sw_case_level(first));
+    return first;
 }
 
 /* Returns the "case.many" webhook body, which reports the group's cases to a team's chat group. */
 static struct sw_str many_event(struct sw_engine *e, const struct sw_notice *first,
-                                const struct group *g)
+                                const struct sw_notice_bundle *g)
 {
+    const struct sw_case *c = most_urgent(e, g);
     struct sw_webhook hook;
     struct sw_jw *w = sw_webhook_begin(e, &hook, "case.many");
 
-    sw_jw_member(w, "level", e->rules->level[g->level].name);
+    sw_jw_member(w, "level", e->rules->level[c->level].name);
     sw_jw_member(w, "place", sw_area_name(&e->registry, first->place));
     if (first->rule != SW_NONE)
         sw_jw_member(w, "cause", sw_rule_cause(e, first->rule));
     sw_jw_list(w, "cases");
     for (size_t i = 0; i < g->n; i++)
-        sw_jw_int(w, sw_case_number(e, member(e, g, i)->index));
+        sw_jw_int(w, sw_case_number(e, sw_bundled_notice(e, g, i)->index));
     sw_jw_end(w);
-    sw_jw_member(w, "deadline", deadline_of(e, g));
+    sw_jw_member(w, "deadline", sw_deadline_words(e, c, sw_case_level(c)));
     sw_jw_member(w, "text",
-                 sw_team_text(e, first, g->n, g->level > 0 ? g->level : level_of(e, first)));
+                 sw_team_text(e, first, g->n, c->level > 0 ? c->level : level_of(e, first)));
     return sw_webhook_end(e, &hook);
 }
 
 static void send_to_chat_group(struct sw_engine *e, const struct sw_notice *first,
-                               const struct group *g)
+                               const struct sw_notice_bundle *g)
 {
     const struct sw_str why = sw_arena_printf(&e->arena, "同村同因的%zu户合成一条，发给%.*s", g->n,
                                               SW_STR_ARG(sw_receiver_name(e, first->to)));
 
-    sw_send_text(e, first->to, member(e, g, 0)->index,
+    sw_send_text(e, first->to, sw_bundled_notice(e, g, 0)->index,
                  sw_is_correction(first->kind) ? sw_notice_kinds[first->kind] : "many",
                  many_event(e, first, g));
     for (size_t i = 1; i < g->n; i++)
-        sw_message_add_case(e, member(e, g, i)->index);
+        sw_message_add_case(e, sw_bundled_notice(e, g, i)->index);
     for (size_t i = 0; i < g->n; i++)
-        sw_notice_finish(e, member(e, g, i), STEP_SENT, why);
+        sw_notice_finish(e, sw_bundled_notice(e, g, i), STEP_SENT, why);
 }
 
 /* ---- people ------------------------------------------------------------------------------- */
@@ -231,12 +216,12 @@ void sw_send_bundle(struct sw_engine *e, const struct sw_notice_bundle *b)
 
 /* Sends the first SENT_AT_ONCE notices of `g`, and drops them from it. `due` is among them, unless
  * it is NULL. */
-static void send_some(struct sw_engine *e, struct group *g, const struct sw_notice *due)
+static void send_some(struct sw_engine *e, struct sw_notice_bundle *g, const struct sw_notice *due)
 {
     const struct sw_notice_bundle some = {g->at, g->n < SENT_AT_ONCE ? g->n : SENT_AT_ONCE};
 
     for (size_t i = some.n; i < g->n; i++) {
-        if (member(e, g, i) == due)
+        if (sw_bundled_notice(e, g, i) == due)
             some.at[some.n - 1] = g->at[i];
     }
     sw_send_bundle(e, &some);
@@ -253,8 +238,8 @@ static bool may_be_many(const struct sw_engine *e, const struct sw_notice *n)
 
 void sw_send_group(struct sw_engine *e, struct sw_notice *first)
 {
-    struct group g =
-        may_be_many(e, first) ? collect_group(e, first->to, first) : (struct group){.n = 0};
+    struct sw_notice_bundle g = may_be_many(e, first) ? collect_group(e, first->to, first)
+                                                      : (struct sw_notice_bundle){.n = 0};
 
     if (first->index != SW_NONE && (first->to & TEAM_BIT) == 0 &&
         !(g.n > 1 && first->kind == NOTICE_HANDOVER))
@@ -271,15 +256,15 @@ void sw_send_group(struct sw_engine *e, struct sw_notice *first)
 
 void sw_send_digest(struct sw_engine *e, uint32_t cadre)
 {
-    struct group g = collect_group(e, cadre, NULL);
+    struct sw_notice_bundle g = collect_group(e, cadre, NULL);
 
     if (g.n == 1)
-        sw_send_group(e, member(e, &g, 0));
+        sw_send_group(e, sw_bundled_notice(e, &g, 0));
     if (g.n < 2)
         return;
     sw_budget_spend(e, cadre);
     send_some(e, &g, NULL);
     /* Leave the rest to a later tick, so that one input does a bounded amount of work. */
     for (size_t i = 0; i < g.n; i++)
-        sw_notice_wait(e, member(e, &g, i), WAIT_BUDGET, e->now + SW_SECOND, SW_STR(""));
+        sw_notice_wait(e, sw_bundled_notice(e, &g, i), WAIT_BUDGET, e->now + SW_SECOND, SW_STR(""));
 }

@@ -413,10 +413,6 @@ void sw_notify_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind
 uint32_t sw_notice_cause(const struct sw_engine *e, const struct sw_notice *n);
 /* Returns what a person's text says about the case of the notice `n`. */
 struct sw_text_entry sw_notice_entry(struct sw_engine *e, const struct sw_notice *n);
-/* Returns the text that reports overdue cases to a superior. It names the case of `first`, and
- * `count` is their number in words, such as "3件". */
-struct sw_str sw_supervision_text(struct sw_engine *e, const struct sw_text_entry *first,
-                                  struct sw_str count);
 /* Returns the text that a chat group reads about `cases` cases, of which `n` is the first notice.
  * All members of the group can read it, so it has no names and no household numbers. */
 struct sw_str sw_team_text(struct sw_engine *e, const struct sw_notice *n, size_t cases,

@@ -91,11 +91,13 @@ static struct sw_str levels_text(struct sw_engine *e, const struct sw_notice_bun
 void sw_supervision_send(struct sw_engine *e, const struct sw_notice_bundle *d, const char *kind)
 {
     const struct sw_notice *first = sw_bundled_notice(e, d, 0);
-    const struct sw_text_entry entry = sw_notice_entry(e, first);
+    struct sw_text_entry entry = sw_notice_entry(e, first);
 
-    sw_send_text(e, first->to, first->index, kind,
-                 d->n == 1 ? sw_entry_text(e, &entry)
-                           : sw_supervision_text(e, &entry, levels_text(e, d)));
+    if (d->n > 1) {
+        entry.form = TEXT_SUPERVISION;
+        entry.count = levels_text(e, d);
+    }
+    sw_send_text(e, first->to, first->index, kind, sw_entry_text(e, &entry));
     for (size_t i = 0; i < d->n; i++) {
         struct sw_notice *n = sw_bundled_notice(e, d, i);
         const struct sw_notice_history before = n->sent;

@@ -1,6 +1,7 @@
 /* texts.c - creates the messages: an SMS for a phone, and a webhook event for a team's chat group.
  * recipients.c chooses the receivers, and wording.c words the SMS. */
 #include "base/form.h"
+#include "base/scan.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
@@ -90,14 +91,12 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
  * their case is red. */
 static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw_str kind)
 {
-    static const char *const later[] = {
-        "remind",  "escalate",  "copy",         "handover", "owners",       "feed",     "ended",
-        "overdue", "applicant", "applications", "reviews",  "review_ended", "restored", "weekly"};
+    const struct sw_str later =
+        SW_STR("remind escalate copy handover owners feed ended overdue applicant "
+               "applications reviews review_ended restored weekly");
 
-    for (size_t i = 0; i < SW_COUNTOF(later); i++) {
-        if (sw_str_is(kind, later[i]))
-            return SW_RANK_REMINDER;
-    }
+    if (sw_str_lists(later, ' ', kind))
+        return SW_RANK_REMINDER;
     return index == SW_NONE || sw_level_is_urgent(e, sw_case_at(e, index)->level) ? SW_RANK_URGENT
                                                                                   : SW_RANK_ALERT;
 }
@@ -144,16 +143,16 @@ void sw_send(struct sw_engine *e, struct sw_message_row m, sw_time lifetime)
     sw_channel_begin(e, &m);
 }
 
-static void send(struct sw_engine *e, int64_t number, const char *kind, struct sw_str gateway,
+static void send(struct sw_engine *e, uint32_t index, const char *kind, struct sw_str gateway,
                  struct sw_str to, struct sw_str body, sw_time lifetime)
 {
     const struct sw_message_row m = {
-        .number = number,
+        .number = index == SW_NONE ? 0 : sw_case_number(e, index),
         .kind = sw_str(kind),
         .gateway = gateway,
         .to = to,
         .body = body,
-        .rank = (uint8_t)rank_of(e, sw_case_find(e, number), sw_str(kind)),
+        .rank = (uint8_t)rank_of(e, index, sw_str(kind)),
     };
 
     sw_send(e, m, lifetime);
@@ -162,51 +161,38 @@ static void send(struct sw_engine *e, int64_t number, const char *kind, struct s
 void sw_send_event(struct sw_engine *e, uint32_t index, const char *kind, struct sw_str gateway,
                    struct sw_str body)
 {
-    send(e, sw_case_number(e, index), kind, gateway, SW_STR(""), body, ALERT_LIFETIME);
+    send(e, index, kind, gateway, SW_STR(""), body, ALERT_LIFETIME);
 }
 
-/* Sends a text to a receiver: to a chat group through its gateway, and to a cadre's phone by the
- * first channel. */
-static void send_to(struct sw_engine *e, uint32_t to, int64_t number, const char *kind,
-                    struct sw_str text)
+void sw_send_text(struct sw_engine *e, uint32_t to, uint32_t index, const char *kind,
+                  struct sw_str text)
 {
     const struct sw_registry *r = &e->registry;
 
     if ((to & TEAM_BIT) != 0)
-        send(e, number, kind, sw_registry_text(r, r->team[to & ~TEAM_BIT].gateway), SW_STR(""),
-             text, ALERT_LIFETIME);
+        send(e, index, kind, sw_registry_text(r, r->team[to & ~TEAM_BIT].gateway), SW_STR(""), text,
+             ALERT_LIFETIME);
     else
-        send(e, number, kind, e->rules->routing.channel[0].gateway,
+        send(e, index, kind, e->rules->routing.channel[0].gateway,
              sw_registry_text(r, r->cadre[to].phone), text, ALERT_LIFETIME);
-}
-
-static struct sw_str sms_text(struct sw_engine *e, const struct sw_notice *n)
-{
-    const struct sw_text_entry entry = sw_notice_entry(e, n);
-
-    return sw_entry_text(e, &entry);
 }
 
 void sw_send_notice(struct sw_engine *e, const struct sw_notice *n)
 {
     const char *kind = sw_notice_kinds[n->kind];
 
-    if (n->kind == NOTICE_CONFIRMATION)
+    if (n->kind == NOTICE_CONFIRMATION) {
         sw_confirmation_send(e, n->to);
-    else if (n->kind == NOTICE_STORM)
+    } else if (n->kind == NOTICE_STORM) {
         sw_storm_report_send(e, n);
-    else if (n->index == SW_NONE)
-        send_to(e, n->to, 0, kind, sw_str(n->text));
-    else if ((n->to & TEAM_BIT) != 0)
-        sw_send_text(e, n->to, n->index, kind, event_text(e, n));
-    else
-        sw_send_text(e, n->to, n->index, kind, sms_text(e, n));
-}
+    } else if (n->index == SW_NONE || (n->to & TEAM_BIT) != 0) {
+        sw_send_text(e, n->to, n->index, kind,
+                     n->index == SW_NONE ? sw_str(n->text) : event_text(e, n));
+    } else {
+        const struct sw_text_entry entry = sw_notice_entry(e, n);
 
-void sw_send_text(struct sw_engine *e, uint32_t to, uint32_t index, const char *kind,
-                  struct sw_str text)
-{
-    send_to(e, to, index == SW_NONE ? 0 : sw_case_number(e, index), kind, text);
+        sw_send_text(e, n->to, n->index, kind, sw_entry_text(e, &entry));
+    }
 }
 
 void sw_notify_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind,
@@ -238,8 +224,7 @@ void sw_notify_leader(struct sw_engine *e, uint32_t cadre, enum sw_notice_kind k
 void sw_send_to_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, const char *kind,
                       struct sw_str body)
 {
-    send(e, index == SW_NONE ? 0 : sw_case_number(e, index), kind,
-         e->rules->routing.channel[0].gateway, phone, body, ANSWER_LIFETIME);
+    send(e, index, kind, e->rules->routing.channel[0].gateway, phone, body, ANSWER_LIFETIME);
 }
 
 void sw_send_to_applicant(struct sw_engine *e, struct sw_str phone, uint32_t index,
@@ -247,6 +232,5 @@ void sw_send_to_applicant(struct sw_engine *e, struct sw_str phone, uint32_t ind
 {
     /* Delivery is tracked under the phone's id among the register's texts. */
     sw_intern_add(&e->registry.texts, phone);
-    send(e, index == SW_NONE ? 0 : sw_case_number(e, index), "applicant",
-         e->rules->routing.channel[0].gateway, phone, body, ALERT_LIFETIME);
+    send(e, index, "applicant", e->rules->routing.channel[0].gateway, phone, body, ALERT_LIFETIME);
 }

@@ -99,15 +99,9 @@ struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule)
 
 struct sw_str sw_until_words(struct sw_engine *e, sw_time due)
 {
-    char text[SW_DATE_SIZE];
-    int month = 0;
-    int day = 0;
+    const struct sw_civil date = sw_civil_of(sw_local_day(e, due));
 
-    if (due == 0)
-        return SW_STR("尽快");
-    sw_date_format(sw_local_day(e, due), text);
-    sscanf(text, "%*d-%d-%d", &month, &day);
-    return sw_arena_printf(&e->arena, "%d月%d日前", month, day);
+    return due == 0 ? SW_STR("尽快") : PHRASE("%d月%d日前", date.month, date.day);
 }
 
 struct sw_str sw_deadline_words(struct sw_engine *e, const struct sw_case *c, uint8_t level)
@@ -240,7 +234,9 @@ static void ask_for_names(struct sw_engine *e, struct sw_text_entry *entry)
     }
 }
 
-struct sw_text_entry sw_question_entry(struct sw_engine *e, uint32_t index, uint32_t cadre)
+/* Returns an entry that asks whether a family can cope, or which families of an area cannot. It
+ * gives a family's cause only if the person is responsible for that family. */
+static struct sw_text_entry question_entry(struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
     const uint32_t subject = sw_case_at(e, index)->subject;
     struct sw_text_entry entry = sw_case_entry(e, index, SW_STR("请您帮忙"), SW_STR("尽快"));
@@ -320,7 +316,7 @@ struct sw_text_entry sw_request_entry(struct sw_engine *e, uint32_t index, uint3
 {
     struct sw_text_entry entry =
         sw_vote_of_phone(e, index, e->registry.cadre[cadre].phone) != NULL
-            ? sw_question_entry(e, index, cadre)
+            ? question_entry(e, index, cadre)
             : request(e, index, cadre, news, sw_case_has_new_alert(e, sw_case_at(e, index)));
 
     entry.has_township = sw_is_above_village(sw_case_roles(e, index, cadre));
@@ -470,7 +466,7 @@ struct sw_text_entry sw_notice_entry(struct sw_engine *e, const struct sw_notice
     struct sw_text_entry entry;
 
     if (n->kind == NOTICE_QUESTION)
-        entry = sw_question_entry(e, n->index, n->to);
+        entry = question_entry(e, n->index, n->to);
     else if (n->kind == NOTICE_ADVISORY)
         entry = sw_case_entry(e, n->index, news_of(e, n), SW_STR("正在问村里，要入户另行通知"));
     else if (n->kind == NOTICE_ENDED || n->kind == NOTICE_WITHDRAWN || leaves_no_alert)
@@ -486,15 +482,13 @@ struct sw_text_entry sw_notice_entry(struct sw_engine *e, const struct sw_notice
 
 /* ---- texts about entries ------------------------------------------------------------------ */
 
-/* Fills in a template about one family, which takes the fields that it has. */
-static struct sw_str fill_entry(struct sw_engine *e, enum sw_template which,
-                                const struct sw_text_entry *entry, struct sw_str count)
+struct sw_str sw_entry_text(struct sw_engine *e, const struct sw_text_entry *entry)
 {
     const struct sw_case *c = entry->index == SW_NONE ? NULL : sw_case_at(e, entry->index);
     const struct sw_pair pairs[] = {
         {"news", entry->news},
         {"left", entry->news},
-        {"count", count},
+        {"count", entry->count.n > 0 ? entry->count : SW_STR("1件")},
         {"place", place_field(e, entry, sw_group_pseudonym(e, entry->subject))},
         {"name", name_field(e, entry->subject)},
         {"cause", entry->cause},
@@ -506,18 +500,7 @@ static struct sw_str fill_entry(struct sw_engine *e, enum sw_template which,
         {"state", c == NULL ? SW_STR("") : e->rules->workflow->state[c->state].label},
         {"who", sw_owner_field(e, c, "", "")}};
 
-    return sw_fill(e, which, pairs, SW_COUNTOF(pairs));
-}
-
-struct sw_str sw_entry_text(struct sw_engine *e, const struct sw_text_entry *entry)
-{
-    return fill_entry(e, entry->form, entry, SW_STR("1件"));
-}
-
-struct sw_str sw_supervision_text(struct sw_engine *e, const struct sw_text_entry *first,
-                                  struct sw_str count)
-{
-    return fill_entry(e, TEXT_SUPERVISION, first, count);
+    return sw_fill(e, entry->form, pairs, SW_COUNTOF(pairs));
 }
 
 /* Returns the entry as an item of a list, such as "100 三组张三（看病花销大）", with the shorter
@@ -583,9 +566,11 @@ struct sw_str sw_list_text(struct sw_engine *e, struct sw_text_entry *entries, s
 
 /* ---- responses to a reply, and texts to officers ------------------------------------------ */
 
-struct sw_str sw_which(struct sw_engine *e, uint32_t subject, struct sw_str number)
+/* Returns the number and name of a family for one field, as in "编号100 三组张三". */
+static struct sw_str which_case(struct sw_engine *e, uint32_t index)
 {
-    const struct sw_str bare = PHRASE("编号%.*s", SW_STR_ARG(number));
+    const uint32_t subject = sw_case_at(e, index)->subject;
+    const struct sw_str bare = PHRASE("编号%u", sw_case_number(e, index));
     const struct sw_str name =
         sw_is_area(subject) ? sw_place_name(e, subject, false) : sw_family_name(e, subject);
 
@@ -596,8 +581,7 @@ struct sw_str sw_which(struct sw_engine *e, uint32_t subject, struct sw_str numb
 
 struct sw_str sw_which_cases(struct sw_engine *e, const uint32_t *index, size_t n)
 {
-    struct sw_str which =
-        sw_which(e, sw_case_at(e, index[0])->subject, PHRASE("%u", sw_case_number(e, index[0])));
+    struct sw_str which = which_case(e, index[0]);
     struct sw_str list = SW_STR("编号");
 
     if (n > 1)

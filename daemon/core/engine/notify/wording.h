@@ -44,10 +44,11 @@ struct sw_text_entry {
     struct sw_str cause, brief;
     /* the deadline in words, or what a text that needs no answer has to say */
     struct sw_str what;
-    struct sw_str
-        choices;       /* the possible answers to TEXT_NEXT_STEP, or the question of TEXT_VILLAGE */
-    bool has_township; /* the reader works above the village, which may have a namesake */
-    bool is_alone;     /* it shares no text with other entries */
+    /* the possible answers to TEXT_NEXT_STEP, or the question of TEXT_VILLAGE */
+    struct sw_str choices;
+    struct sw_str count; /* the overdue cases of TEXT_SUPERVISION in words, if there are several */
+    bool has_township;   /* the reader works above the village, which may have a namesake */
+    bool is_alone;       /* it shares no text with other entries */
 };
 
 /* Returns an entry that gives the case's number and cause, and asks for no answer. */
@@ -59,10 +60,7 @@ struct sw_text_entry sw_visit_entry(struct sw_engine *e, uint32_t household, str
 /* Returns an entry that asks the cadre for what the case needs now: a vote, a visit or a step. */
 struct sw_text_entry sw_request_entry(struct sw_engine *e, uint32_t index, uint32_t cadre,
                                       struct sw_str news);
-/* Returns an entry that asks whether a family can cope, or which families of an area cannot. It
- * gives a family's cause only if the person is responsible for that family. */
-struct sw_text_entry sw_question_entry(struct sw_engine *e, uint32_t index, uint32_t cadre);
-/* Returns the text about one entry. */
+/* Returns the text about one entry. Its template takes those of the fields that it has. */
 struct sw_str sw_entry_text(struct sw_engine *e, const struct sw_text_entry *entry);
 /* Returns the text about the first of `n` entries and as many of the others as can share it, which
  * are those with the same template, village, news and deadline. Moves them to the front, and stores
@@ -72,9 +70,7 @@ struct sw_str sw_list_text(struct sw_engine *e, struct sw_text_entry *entries, s
 
 /* ---- responses to a reply ----------------------------------------------------------------- */
 
-/* Returns the number and name of a family for one field, as in "编号100 三组张三". */
-struct sw_str sw_which(struct sw_engine *e, uint32_t subject, struct sw_str number);
-/* Returns that for the first of `n` cases, followed by as many of the others as fit. */
+/* Returns the numbers and names of as many of `n` cases as fit one field. */
 struct sw_str sw_which_cases(struct sw_engine *e, const uint32_t *index, size_t n);
 /* Returns the text that says why an answer about `which` has not taken effect, and what to do. A
  * refusal of two sentences fills both fields, in place of `how`. */
