@@ -9,7 +9,7 @@
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/retraction.h"
 #include "core/engine/notify/faults.h"
-#include "core/engine/notify/weekly.h"
+#include "core/engine/notify/notify.h"
 #include "core/engine/pipeline_internal.h"
 
 /* Towards a tick's limit of work, evaluating one area counts as this many households. */

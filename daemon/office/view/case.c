@@ -5,7 +5,7 @@
 #include "core/engine/cases/team.h"
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/feeds/imports.h"
-#include "core/engine/notify/weekly.h"
+#include "core/engine/notify/notify.h"
 #include "core/engine/review.h"
 #include "office/view/case_internal.h"
 #include "office/view/household.h"

@@ -8,7 +8,6 @@
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/cases/troubles.h"
 #include "core/engine/notify/notify_internal.h"
-#include "core/engine/notify/weekly.h"
 
 /* the most cases that one confirmation covers, and the most that it names one by one */
 enum { CONFIRMED_CASES_MAX = 64, NAMED_CASES_MAX = 9 };

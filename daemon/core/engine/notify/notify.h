@@ -458,6 +458,8 @@ enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *en
 void sw_alerts_pass_day(struct sw_engine *e);
 /* Deletes the records of old messages. Call it at the start of each day. */
 void sw_messages_pass_day(struct sw_engine *e);
+/* Starts the timer if the weekly texts are due today, and gives up those of a past week. */
+void sw_weekly_pass_day(struct sw_engine *e);
 /* Returns the end of the quiet hours for texts about no case, or 0 outside them. */
 sw_time sw_county_quiet_until(const struct sw_engine *e);
 /* Resumes after the daemon was down: restarts the timers of undecided storms, and marks
@@ -491,6 +493,10 @@ sw_time sw_channel_wanted(const struct sw_engine *e, uint32_t index);
 /* Handles the undelivered message whose time limit ends first: sends it again through the next
  * gateway in `channels` of people.yaml, if there is one. */
 void sw_channel_fire(struct sw_engine *e, uint32_t index);
+/* Returns when the next part of the weekly texts is due, or SW_TIME_NEVER. */
+sw_time sw_weekly_wanted(const struct sw_engine *e, uint32_t index);
+/* Sends the weekly texts of the next few villages, or postpones them after downtime. */
+void sw_weekly_fire(struct sw_engine *e, uint32_t index);
 
 /* ---- the module's state, for the engine root (module.c) ----------------------------------- */
 

@@ -4,7 +4,6 @@
  * Ranking a village takes milliseconds, so the county is done in parts, one a second. Each part
  * looks for work in the next few areas. A person who is found to have some gets a text about all
  * of it, including that in other areas. */
-#include "core/engine/notify/weekly.h"
 #include "core/engine/cases/visits.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/notify/notify_internal.h"
@@ -13,21 +12,15 @@
 
 /* A part ends once it has ranked this many households, or sent this many texts. */
 enum { HOUSEHOLDS_PER_PART = 500, TEXTS_PER_PART = 25 };
-/* A case that is being helped is work again this many days before its deadline. */
-enum { SOON_DAYS = 14 };
 
 /* how long to postpone the texts while the engine catches up after downtime */
 #define RETRY (60 * SW_SECOND)
 
-/* The kinds of work, the most urgent first. */
-enum job_kind { JOB_LIST, JOB_TASK, JOB_NONE };
-
 /* One reason for one person to see a household. */
 struct job {
-    enum job_kind kind;
     int64_t order; /* the result of visit_order() */
     uint32_t subject, cadre;
-    enum sw_purpose purpose;
+    enum sw_purpose purpose; /* why it is on the income list, or PURPOSE_NONE for a task */
 };
 
 struct jobs {
@@ -42,17 +35,6 @@ struct part {
     struct jobs visits; /* everybody's jobs in those areas */
     uint32_t n_households, n_texts;
 };
-
-/* ---- cases -------------------------------------------------------------------------------- */
-
-bool sw_case_runs_on(const struct sw_engine *e, const struct sw_case *c)
-{
-    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
-
-    if (sw_case_is_unanswered(e, c) || st->asks)
-        return false;
-    return c->kind == CASE_ROUTINE || st->cleared || sw_local_day(e, c->due) > e->today + SOON_DAYS;
-}
 
 /* ---- visits ------------------------------------------------------------------------------- */
 
@@ -72,15 +54,14 @@ static struct sw_str task_of(const struct sw_engine *e, uint32_t household)
     return sw_str(e->registry.household[household].needs_head ? "要明确户主" : "");
 }
 
-static enum job_kind visit_kind(const struct sw_engine *e, const struct sw_ranked *x)
+/* Checks whether the household needs a visit that no alert orders. */
+static bool needs_visit(const struct sw_engine *e, const struct sw_ranked *x)
 {
     const uint32_t open = sw_open_case(e, x->household);
 
     if (sw_awaits_alert_visit(e, x->household) || (open != SW_NONE && sw_is_held(e, open)))
-        return JOB_NONE;
-    if (x->purpose != PURPOSE_NONE)
-        return JOB_LIST;
-    return task_of(e, x->household).n > 0 ? JOB_TASK : JOB_NONE;
+        return false;
+    return x->purpose != PURPOSE_NONE || task_of(e, x->household).n > 0;
 }
 
 /* Returns the household's rank. The income list is shuffled weekly instead, so that a text
@@ -123,11 +104,9 @@ static void find_visits(struct part *p, uint32_t area)
     p->n_households += p->ranking.all.n;
     for (uint32_t i = 0; i < p->ranking.all.n; i++) {
         const struct sw_ranked *x = &p->ranking.all.at[i];
-        const struct job job = {visit_kind(p->e, x), visit_order(p->e, x), x->household, SW_NONE,
-                                x->purpose};
 
-        if (job.kind != JOB_NONE)
-            assign(p, job);
+        if (needs_visit(p->e, x))
+            assign(p, (struct job){visit_order(p->e, x), x->household, SW_NONE, x->purpose});
     }
 }
 
@@ -155,61 +134,36 @@ static int by_urgency(const void *a, const void *b)
     const struct job *x = a;
     const struct job *y = b;
 
-    if (x->kind != y->kind)
-        return x->kind < y->kind ? -1 : 1;
+    if ((x->purpose == PURPOSE_NONE) != (y->purpose == PURPOSE_NONE))
+        return x->purpose == PURPOSE_NONE ? 1 : -1;
     if (x->order != y->order)
         return x->order < y->order ? -1 : 1;
-    if (x->subject != y->subject)
-        return x->subject < y->subject ? -1 : 1;
-    return (x->cadre > y->cadre) - (x->cadre < y->cadre);
+    return (x->subject > y->subject) - (x->subject < y->subject);
 }
 
-/* Sorts the jobs, and keeps only the most urgent one of each subject. */
-static void sort_jobs(struct jobs *jobs)
-{
-    struct sw_intern seen = {0};
-    uint32_t n = 0;
-
-    qsort(jobs->all.at, jobs->all.n, sizeof(*jobs->all.at), by_urgency);
-    for (const struct job *j = jobs->all.at; j < SW_ARRAY_END(jobs->all.at, jobs->all.n); j++) {
-        if (sw_intern_add(&seen, (struct sw_str){(const char *)&j->subject, sizeof(j->subject)}) ==
-            n)
-            jobs->all.at[n++] = *j;
-    }
-    jobs->all.n = n;
-    sw_intern_free(&seen);
-}
-
-/* Keeps the jobs that the text may name: the first few of the sorted jobs, and the income list,
- * which no other text names. */
-static void keep_named(const struct sw_engine *e, struct jobs *jobs)
-{
-    uint32_t kept = 0;
-
-    for (const struct job *j = jobs->all.at; j < SW_ARRAY_END(jobs->all.at, jobs->all.n); j++) {
-        if (kept < (uint32_t)e->rules->sending.week.families || j->kind == JOB_LIST)
-            jobs->all.at[kept++] = *j;
-    }
-    jobs->all.n = kept;
-}
-
-/* Sends the texts that name the families, each with its visit number and the reason. */
-static void send_text(struct sw_engine *e, uint32_t cadre, const struct jobs *jobs)
+/* Sends the texts that name the families, each with its visit number and the reason. They name the
+ * whole income list, which no other text does, and fill up with the first few tasks. */
+static void send_text(struct sw_engine *e, uint32_t cadre, struct jobs *jobs)
 {
     static const char *const reasons[] = {[PURPOSE_FELL] = "收入下降",
                                           [PURPOSE_CLAIM] = "政策未落实",
                                           [PURPOSE_MISSING] = "情况不详",
                                           [PURPOSE_LOW] = "收入偏低"};
-    size_t n = jobs->all.n;
-    struct sw_text_entry *entries = SW_ARENA_ARRAY(&e->arena, struct sw_text_entry, n);
+    struct sw_text_entry *entries = SW_ARENA_ARRAY(&e->arena, struct sw_text_entry, jobs->all.n);
+    size_t n = 0;
 
-    for (size_t i = 0; i < n; i++) {
-        const struct job *j = &jobs->all.at[i];
-        const struct sw_str why =
-            j->kind == JOB_TASK ? task_of(e, j->subject) : sw_str(reasons[j->purpose]);
+    qsort(jobs->all.at, jobs->all.n, sizeof(*jobs->all.at), by_urgency);
+    for (const struct job *j = jobs->all.at; j < SW_ARRAY_END(jobs->all.at, jobs->all.n); j++) {
+        const bool is_task = j->purpose == PURPOSE_NONE;
 
-        entries[i] = sw_visit_entry(e, j->subject, SW_STR("本周走访"), why, SW_STR("本周内"));
-        entries[i].form = TEXT_VISIT1;
+        /* A person with several posts has a household's job more than once. */
+        if ((n > 0 && entries[n - 1].subject == j->subject) ||
+            (is_task && n >= (size_t)e->rules->sending.week.families))
+            continue;
+        entries[n] = sw_visit_entry(e, j->subject, SW_STR("本周走访"),
+                                    is_task ? task_of(e, j->subject) : sw_str(reasons[j->purpose]),
+                                    SW_STR("本周内"));
+        entries[n++].form = TEXT_VISIT1;
     }
     while (n > 0) {
         sw_send_entries(e, cadre, "weekly", &entries, &n);
@@ -246,8 +200,6 @@ static bool notify(struct part *p, uint32_t cadre)
         sw_receiver_of(e, c)->weekly_on = e->today;
     }
     if (jobs.all.n > 0) {
-        sort_jobs(&jobs);
-        keep_named(e, &jobs);
         send_text(e, cadre, &jobs);
         p->n_texts++;
     }
@@ -259,7 +211,7 @@ static bool notify(struct part *p, uint32_t cadre)
  * first week, since tasks stay open for months. */
 static bool causes_text(const struct sw_engine *e, const struct job *j)
 {
-    return j->kind != JOB_TASK || sw_civil_of(sw_monday(e->today)).day <= 7;
+    return j->purpose != PURPOSE_NONE || sw_civil_of(sw_monday(e->today)).day <= 7;
 }
 
 /* Notifies everybody who has a job in the area. Returns false if some are left for the next part.

@@ -7,13 +7,13 @@
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/cases/visits.h"
 #include "core/engine/notify/notify_internal.h"
-#include "core/engine/notify/weekly.h"
 #include "core/rules/term.h"
 
 /* Returns formatted words in the arena of the engine `e`. */
 #define PHRASE(...) sw_arena_printf(&e->arena, __VA_ARGS__)
 
-enum { LIST_MAX = 4 }; /* the most families in one text */
+enum { LIST_MAX = 4 };   /* the most families in one text */
+enum { SOON_DAYS = 14 }; /* help that is under way is work again this long before its deadline */
 
 /* ---- fields ------------------------------------------------------------------------------- */
 
@@ -252,6 +252,15 @@ static struct sw_text_entry question_entry(struct sw_engine *e, uint32_t index, 
         (sw_case_roles(e, index, cadre) & ~SW_IS_INFORMANT) == 0)
         hide_cause(&entry);
     return entry;
+}
+
+bool sw_case_runs_on(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
+
+    if (sw_case_is_unanswered(e, c) || st->asks)
+        return false;
+    return c->kind == CASE_ROUTINE || st->cleared || sw_local_day(e, c->due) > e->today + SOON_DAYS;
 }
 
 /* Checks whether the case waits for an agreement that the cadre `to` cannot give. The person in

@@ -51,6 +51,9 @@ struct sw_text_entry {
     bool is_alone;       /* it shares no text with other entries */
 };
 
+/* Checks whether an open case asks nothing of anybody for now: it is routine or cleared, or the
+ * family is being helped and the deadline is weeks away. */
+bool sw_case_runs_on(const struct sw_engine *e, const struct sw_case *c);
 /* Returns an entry that gives the case's number and cause, and asks for no answer. */
 struct sw_text_entry sw_case_entry(struct sw_engine *e, uint32_t index, struct sw_str news,
                                    struct sw_str what);
