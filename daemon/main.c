@@ -15,7 +15,7 @@
 #include "base/i18n.h"
 #include "base/notify.h"
 #include "base/version.h"
-#include "core/engine/notify/sent.h"
+#include "core/engine/notify/delivery_status.h"
 #include "core/rules/settings.h"
 #include "interface/api/api.h"
 #include "interface/api/faults.h"

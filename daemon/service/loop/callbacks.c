@@ -4,7 +4,7 @@
  * words. */
 #include "base/log.h"
 #include "base/scan.h"
-#include "core/engine/notify/sent.h"
+#include "core/engine/notify/delivery_status.h"
 #include "core/engine/review.h"
 #include "service_internal.h"
 

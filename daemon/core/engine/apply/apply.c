@@ -10,7 +10,7 @@
 #include "core/engine/feeds/help.h"
 #include "core/engine/feeds/row_versions.h"
 #include "core/engine/pipeline_internal.h"
-#include "core/engine/replies/findings.h"
+#include "core/engine/replies/replies.h"
 #include "core/engine/state/audit_trail.h"
 #include "core/engine/state/change_reports.h"
 #include "core/model/imported.h"

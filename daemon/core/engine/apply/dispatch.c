@@ -9,7 +9,7 @@
 #include "core/engine/feeds/retraction.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/pipeline_internal.h"
-#include "core/engine/replies/findings.h"
+#include "core/engine/replies/replies.h"
 #include "core/engine/review/fault.h"
 #include "core/engine/review/tuning.h"
 #include "core/engine/review/uploads.h"

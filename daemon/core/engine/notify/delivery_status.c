@@ -5,7 +5,6 @@
 #include "base/utf8.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/notify/notify_internal.h"
-#include "core/engine/notify/sent.h"
 #include <shouwang/base/pseudonym.h>
 
 /* The most reports to keep about gateway ids that match no message yet. A gateway account that is

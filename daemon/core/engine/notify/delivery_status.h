@@ -16,7 +16,8 @@
 #ifndef ENGINE_DELIVERY_STATUS_H
 #define ENGINE_DELIVERY_STATUS_H
 
-#include <shouwang/base/str.h>
+#include <shouwang/base/arena.h>
+#include <shouwang/base/json.h>
 
 /* The table of delivery statuses. The columns are the name of the constant, the name in rows and
  * reports, the Chinese label, the rank (which is persisted), and whether the message counts as
@@ -75,6 +76,13 @@ sw_time sw_engine_paused(const struct sw_engine *e, struct sw_str gateway);
 /* Returns the number of dead letters: messages that failed on every channel and have not been
  * retried or dropped. Scans all messages whose delivery is not confirmed. */
 size_t sw_engine_dead_letters(const struct sw_engine *e);
+
+/* Returns the numbers of the cases that the message `id` is about, such as "100,101", or "-". */
+struct sw_str sw_message_cases(const struct sw_engine *e, struct sw_str id, struct sw_arena *arena);
+/* Returns the id of the message that a delivery report is about, or "-" if the report has only the
+ * gateway's own id and that is not known yet. */
+struct sw_str sw_delivery_report_message(const struct sw_engine *e, const struct sw_json *report,
+                                         struct sw_arena *arena);
 
 /* Counts the replies that a person has to read. */
 uint32_t sw_engine_unhandled_replies(const struct sw_engine *e);

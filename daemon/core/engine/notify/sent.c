@@ -1,6 +1,5 @@
 /* sent.c - records the messages that were created and their delivery status. A message adds a step
  * to each of its cases, and another step each time its status advances. */
-#include "core/engine/notify/sent.h"
 #include "base/form.h"
 #include "base/scan.h"
 #include "base/utf8.h"

@@ -6,7 +6,6 @@
 #include "base/utf8.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/evaluate/own_events.h"
-#include "core/engine/replies/findings.h"
 #include "core/engine/replies/replies_internal.h"
 #include <ctype.h>
 

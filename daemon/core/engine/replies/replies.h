@@ -55,6 +55,17 @@ enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *en
 /* Applies SW_VISIT_FORWARD. Refuses it if too many of the visitor's reports are waiting. */
 enum sw_verdict sw_visit_forward(struct sw_engine *e, const struct sw_envelope *env);
 
+/* Applies the finding of a new event, if that is a `visit.done` with the field `needy`. */
+void sw_finding_follow_event(struct sw_engine *e, const struct sw_envelope *env,
+                             const struct sw_event *ev);
+
+/* Returns the household whose facts an event is about to correct, if its author has found need
+ * there today and no alert awaits a visit. Otherwise returns SW_NONE, as for a late form, whose
+ * facts may meet a bill that the visitor has not seen. */
+uint32_t sw_finding_before_facts(struct sw_engine *e, const struct sw_envelope *env);
+/* Confirms any alert that those facts have raised, because the visitor has seen its cause. */
+void sw_finding_after_facts(struct sw_engine *e, uint32_t household);
+
 /* ---- the module's state, for the engine root (module.c) ----------------------------------- */
 
 /* Creates the engine's state for handling replies. Free it with sw_replies_free(). */

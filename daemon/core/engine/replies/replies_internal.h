@@ -6,7 +6,7 @@
 #define ENGINE_REPLIES_INTERNAL_H
 
 #include "core/engine/cases/monitoring/objections.h"
-#include "core/engine/replies/findings.h"
+#include "core/engine/cases/visits.h"
 #include "core/engine/replies/parse_internal.h"
 #include "core/engine/replies/replies.h"
 #include "core/engine/submissions/applications.h"
@@ -264,6 +264,16 @@ void sw_visit_reply_apply(const struct sw_visit_reply *r);
 void sw_visit_reply_refuse(const struct sw_visit_reply *r);
 
 /* ---- findings.c ------------------------------------------------------------------------------ */
+
+/* What one visit has found. The visit itself is already in the household's history. */
+struct sw_finding {
+    uint32_t household;
+    uint32_t visitor;         /* a cadre, or SW_NONE if the record names none */
+    sw_time at;               /* when the visit was made */
+    enum sw_case_event event; /* ON_NEEDS_HELP, ON_HELPED or ON_NOT_TRUE */
+    struct sw_str text;       /* the words for the case's step */
+    bool is_first_hand;       /* the visitor has sent the record, and not a feed or a colleague */
+};
 
 /* Applies a finding to the household's case, and opens one if the need is new. Returns true if a
  * case has taken the finding, in which case the visitor is sent a confirmation. */
