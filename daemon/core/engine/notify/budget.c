@@ -4,17 +4,10 @@
 
 /* ---- quiet hours -------------------------------------------------------------------------- */
 
-/* Returns the index of the county that contains the area which the notice is about, or SW_NONE if
- * the notice has no area. */
-static uint32_t county_of(const struct sw_engine *e, const struct sw_notice *n)
-{
-    return sw_area_county(&e->registry, n->place);
-}
-
 static const struct sw_quiet_hours *hours_of(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_quiet_hours *h = e->rules->sending.quiet;
-    uint32_t county = county_of(e, n);
+    uint32_t county = sw_area_county(&e->registry, n->place);
 
     if ((n->to & TEAM_BIT) != 0)
         return &e->rules->sending.group_quiet;

@@ -59,13 +59,11 @@ static sw_time due_by(const struct sw_engine *e, const struct sw_channel *c)
     return c == NULL || c->minutes == 0 ? SW_TIME_NEVER : e->now + c->minutes * MINUTE;
 }
 
-/* Starts tracking the delivery of a new message, and sets the time at which the next gateway is
- * tried. With no further gateway there is no such time: the message stays in the outbox until it
- * expires. */
 void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m)
 {
     struct sw_unconfirmed *u = sw_unconfirmed_add(e, m);
 
+    /* With no further gateway to try, the message stays in the outbox until it expires. */
     sw_unconfirmed_set(e, u, COURSE_UNDER_WAY,
                        next_of(e, u) == NULL ? SW_TIME_NEVER : due_by(e, channel_of(e, u)));
 }
@@ -199,8 +197,7 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
     } else if (e->ctx.outage || e->notify->restored.holds) {
         sw_unconfirmed_set(e, u, COURSE_UNDER_WAY, held_until(e, u));
     } else {
-        if (next_of(e, u) == NULL && !sw_delivery_statuses[u->status].is_lost &&
-            sw_sent_at(e, u->id, 0)->rank > 0 && !sw_unconfirmed_is_stale(e, u)) {
+        if (next_of(e, u) == NULL && is_with_gateway(e, u) && !sw_unconfirmed_is_stale(e, u)) {
             u->status = SW_DELIVERY_UNKNOWN;
             sw_record_delivery_status(e, u->id, sw_str(sw_delivery_status_names[u->status]),
                                       SW_STR("到时没有回执"), SW_STR("engine"));

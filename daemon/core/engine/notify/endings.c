@@ -143,15 +143,6 @@ static bool select_ending(struct sw_engine *e, struct sw_notice *n, const void *
     return true;
 }
 
-/* Notifies a cadre of all the cases that have ended. */
-static void send_bundle(struct sw_engine *e, uint32_t cadre)
-{
-    const struct sw_notice_bundle b = sw_notices_collect(e, cadre, select_ending, NULL);
-
-    sw_budget_spend(e, cadre);
-    sw_send_bundle(e, &b);
-}
-
 /* ---- when an end notice is sent ----------------------------------------------------------- */
 
 static bool may_save_visit(struct sw_engine *e, const struct sw_notice *n)
@@ -187,6 +178,9 @@ void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n)
         sw_send_notice(e, n);
         sw_notice_finish(e, n, STEP_SENT, SW_STR(""));
     } else {
-        send_bundle(e, n->to);
+        const struct sw_notice_bundle all = sw_notices_collect(e, n->to, select_ending, NULL);
+
+        sw_budget_spend(e, n->to);
+        sw_send_bundle(e, &all);
     }
 }

@@ -143,7 +143,11 @@ void sw_notify_restore_timers(struct sw_engine *e)
 
 void sw_notify_loaded(struct sw_engine *e)
 {
-    sw_storms_loaded(e);
+    for (uint32_t i = 0; i < sw_n_notices(e); i++) {
+        if (sw_notice_is_first_held(e, sw_notice_get(e, i)))
+            e->notify->storms.at[sw_notice_get(e, i)->holder].left++;
+    }
+    sw_tasks_loaded(e);
     sw_send_queue_rebuild(e);
 }
 

@@ -246,9 +246,8 @@ struct sw_notice *sw_bundled_notice(const struct sw_engine *e, const struct sw_n
 
 /* ---- recipients.c ------------------------------------------------------------------------- */
 
-/* Works like sw_notify_take_requests(), but leaves the alerts out of the counts that detect storms.
- */
-void sw_notify_take_uncounted(struct sw_engine *e);
+/* Works like sw_notify_take_requests(). The alerts count towards storms only if `counts`. */
+void sw_notify_take(struct sw_engine *e, bool counts);
 /* Queues a notice for `cadre` or, if that is SW_NONE, for all who are in charge of the case. Leaves
  * out those who have a text of its latest alert. */
 void sw_notify_owed(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, uint32_t cadre);
@@ -474,9 +473,9 @@ void sw_storm_report_send(struct sw_engine *e, const struct sw_notice *n);
 /* Checks whether `n` is the first of its case's notices that its storm holds. This lets callers
  * count each case once. */
 bool sw_notice_is_first_held(const struct sw_engine *e, const struct sw_notice *n);
-/* Puts every notice that a storm holds into the send queue to be checked again, so that those whose
- * cause no longer exists are dropped. */
-void sw_storm_recheck(struct sw_engine *e);
+/* Puts the notices that a storm (SW_NONE: any storm) holds into the send queue. They are then
+ * released or checked again over several ticks, because a storm can hold tens of thousands. */
+void sw_storm_queue_held(struct sw_engine *e, uint32_t number);
 /* Lowers the count of held cases of the storm that holds the notice `n`. Call it before a notice
  * changes state. It does nothing unless `n` is the last notice of its case that the storm holds. */
 void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n);
@@ -485,8 +484,6 @@ void sw_storms_end(struct sw_engine *e);
 /* Handles a notice that a storm holds and that was taken from the send queue. Its case is released
  * if the storm has been; otherwise the case's notices are dropped if they are no longer needed. */
 void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n);
-/* Recounts the cases that each storm holds after loading from the store. */
-void sw_storms_loaded(struct sw_engine *e);
 /* Checks whether the rule's alerts in the area `place` may be due to a disaster such as a flood:
  * that area, or one that contains it, had an event in the last seven days of a type that the rule
  * reads. */

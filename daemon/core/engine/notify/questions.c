@@ -3,11 +3,6 @@
  * The cases of one village share texts, and everything that is due is sent. */
 #include "core/engine/notify/notify_internal.h"
 
-static bool is_about_area(const struct sw_engine *e, const struct sw_notice *n)
-{
-    return sw_is_area(sw_case_at(e, n->index)->subject);
-}
-
 /* Selects the notices of the kind *ctx that are due today, and drops obsolete ones. Households are
  * sorted by village, and areas come last. */
 static bool select_due(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
@@ -17,7 +12,9 @@ static bool select_due(struct sw_engine *e, struct sw_notice *n, const void *ctx
     if (n->kind != *kind || n->waits != WAIT_MORNING ||
         sw_local_day(e, n->until) > sw_local_day(e, e->now) || sw_notice_drop_if_obsolete(e, n))
         return false;
-    *key = is_about_area(e, n) ? INT64_MAX : sw_place_of(e, sw_case_at(e, n->index)->subject);
+    *key = sw_is_area(sw_case_at(e, n->index)->subject)
+               ? INT64_MAX
+               : sw_place_of(e, sw_case_at(e, n->index)->subject);
     return true;
 }
 

@@ -401,7 +401,7 @@ static void notify_audience(struct fanout *t)
     }
 }
 
-static void take_requests(struct sw_engine *e, bool counts)
+void sw_notify_take(struct sw_engine *e, bool counts)
 {
     for (uint32_t i = 0; sw_notice_request_at(e, i) != NULL; i++) {
         struct fanout t = {.e = e, .is = *sw_notice_request_at(e, i)};
@@ -417,12 +417,7 @@ void sw_notify_take_requests(struct sw_engine *e)
 {
     /* Go-live loads a whole year of events in one day, so its alerts are not counted towards the
      * baseline for storm detection. */
-    take_requests(e, !e->ctx.setup);
-}
-
-void sw_notify_take_uncounted(struct sw_engine *e)
-{
-    take_requests(e, false);
+    sw_notify_take(e, !e->ctx.setup);
 }
 
 uint32_t sw_county_cadre(const struct sw_engine *e, uint32_t index)

@@ -212,11 +212,10 @@ static void queue_fresh(struct sw_engine *e)
 
         if (n->waits != WAIT_NOTHING)
             continue;
-        if (!sw_notice_is_ready(e, n)) {
-            m->fresh.at[n_left++] = m->fresh.at[i];
-        } else {
+        if (sw_notice_is_ready(e, n))
             sw_notice_make_due(e, n);
-        }
+        else
+            m->fresh.at[n_left++] = m->fresh.at[i];
     }
     m->fresh.n = n_left;
 }
@@ -260,7 +259,8 @@ bool sw_notices_flush(struct sw_engine *e)
     if (e->ctx.outage)
         return true;
     if (m->recheck && sw_engine_due(e) > e->today) {
-        sw_storm_recheck(e);
+        m->recheck = false;
+        sw_storm_queue_held(e, SW_NONE);
         follow_quiet_hours(e);
     }
     sw_tasks_guard(e);
@@ -319,18 +319,14 @@ void sw_notice_fire(struct sw_engine *e, uint32_t i)
 
     if (n->waits == WAIT_BUDGET && !e->ctx.outage) {
         sw_send_digest(e, n->to);
-        return;
-    }
-    if (n->waits == WAIT_MORNING && !e->ctx.outage) {
+    } else if (n->waits == WAIT_MORNING && !e->ctx.outage) {
         sw_morning_send(e, n->to);
-        return;
-    }
-    if (n->waits == WAIT_OVERDUE && !e->ctx.outage) {
+    } else if (n->waits == WAIT_OVERDUE && !e->ctx.outage) {
         sw_overdue_send(e, n->to);
-        return;
+    } else {
+        n->missed = n->missed || n->waits == WAIT_BUDGET;
+        sw_notice_renew(e, n);
     }
-    n->missed = n->missed || n->waits == WAIT_BUDGET;
-    sw_notice_renew(e, n);
 }
 
 void sw_notices_after_outage(struct sw_engine *e)

@@ -275,7 +275,7 @@ void sw_storm_hold_go_live(struct sw_engine *e)
     struct sw_notify *m = e->notify;
     uint32_t n_others = 0;
 
-    sw_notify_take_uncounted(e);
+    sw_notify_take(e, false);
     sw_notices_sort_new(e);
     for (uint32_t k = 0; k < m->fresh.n; k++) {
         const uint32_t i = m->fresh.at[k];
@@ -413,9 +413,7 @@ void sw_storm_guard(struct sw_engine *e)
 
 /* ---- releasing ---------------------------------------------------------------------------- */
 
-/* Puts the notices that a storm (SW_NONE: any storm) holds into the send queue. They are then
- * handled over several ticks, because a storm at the end of a month can hold tens of thousands. */
-static void queue_held(struct sw_engine *e, uint32_t number)
+void sw_storm_queue_held(struct sw_engine *e, uint32_t number)
 {
     const struct sw_notify *m = e->notify;
 
@@ -424,12 +422,6 @@ static void queue_held(struct sw_engine *e, uint32_t number)
             (number == SW_NONE || m->notices.at[i].holder == number))
             sw_send_queue_push(e, &m->notices.at[i]);
     }
-}
-
-void sw_storm_recheck(struct sw_engine *e)
-{
-    e->notify->recheck = false;
-    queue_held(e, SW_NONE);
 }
 
 void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n)
@@ -484,17 +476,6 @@ bool sw_notice_is_first_held(const struct sw_engine *e, const struct sw_notice *
     return first == n;
 }
 
-void sw_storms_loaded(struct sw_engine *e)
-{
-    struct sw_notify *m = e->notify;
-
-    for (uint32_t i = 0; i < m->notices.n; i++) {
-        if (sw_notice_is_first_held(e, &m->notices.at[i]))
-            m->storms.at[m->notices.at[i].holder].left++;
-    }
-    sw_tasks_loaded(e);
-}
-
 /* Releases everything that a storm holds. */
 static void release(struct sw_engine *e, uint32_t number)
 {
@@ -507,7 +488,7 @@ static void release(struct sw_engine *e, uint32_t number)
     if ((rule != SW_NONE || s->rule == SW_NONE) && sw_local_day(e, s->at) == e->notify->alerts_day)
         sw_alerts_edit(e, rule)->released = true;
     sw_tasks_release(e, s);
-    queue_held(e, number);
+    sw_storm_queue_held(e, number);
 }
 
 enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *env)

@@ -182,17 +182,25 @@ static void record_report(struct sw_engine *e, const struct report *r)
         sw_record_self_report(e, r->household, r->stream, r->kind);
 }
 
-/* Checks whether the report would open a case, or restart one whose risk was declared cleared. The
- * report is recorded and evaluated on a copy of the engine, so a refusal leaves nothing behind. */
-static bool would_open_case(const struct sw_engine *e, const struct report *r)
+/* Records the report, if the household has an active case or the report would give it one. That is
+ * tried on a copy of the engine, so a refusal leaves nothing behind. */
+static bool try_report(struct sw_engine *e, const struct report *r, struct sw_str by,
+                       struct sw_str text)
 {
-    struct sw_engine *copy = sw_dry_run_open(e, r->household);
-    bool opens;
+    bool has_case = has_active_case(e, r->household);
 
-    record_report(copy, r);
-    opens = sw_dry_run_opens_case(copy, r->household);
-    sw_dry_run_close(copy, r->household);
-    return opens;
+    if (!has_case) {
+        struct sw_engine *copy = sw_dry_run_open(e, r->household);
+
+        record_report(copy, r);
+        has_case = sw_dry_run_opens_case(copy, r->household);
+        sw_dry_run_close(copy, r->household);
+    }
+    if (has_case) {
+        record_report(e, r);
+        follow_report(e, r->household, by, text);
+    }
+    return has_case;
 }
 
 /* Turns a reply into an application or a report. Returns false, after refusing the input, if no
@@ -207,7 +215,7 @@ static bool place(struct sw_engine *e, const struct sw_review_item *item,
     if ((sw_unhandled_is_call(why) || why == UNHANDLED_STRANGER) && sw_is_pseudonym(phone) &&
         sw_applications_per_network(e) > 0)
         return sw_application_from_reply(e, phone, text, report->household, report->kind, by);
-    if (!has_active_case(e, report->household) && !would_open_case(e, report)) {
+    if (!try_report(e, report, by, text)) {
         (void)sw_refuse(e, SW_REFUSED_CONFLICT,
                         _("the rules would open no case for household %.*s, for example because "
                           "it was reported recently; the reply stays listed until somebody has "
@@ -215,8 +223,6 @@ static bool place(struct sw_engine *e, const struct sw_review_item *item,
                         SW_STR_ARG(sw_household_id(e, report->household)));
         return false;
     }
-    record_report(e, report);
-    follow_report(e, report->household, by, text);
     return true;
 }
 
@@ -274,12 +280,7 @@ bool sw_lead_record(struct sw_engine *e, uint32_t household, struct sw_str by, s
 {
     const struct report report = {.household = household, .is_lead = true};
 
-    if (e->rules->decision[FAMILY_NAMED] == 0 ||
-        (!has_active_case(e, household) && !would_open_case(e, &report)))
-        return false;
-    record_report(e, &report);
-    follow_report(e, household, by, text);
-    return true;
+    return e->rules->decision[FAMILY_NAMED] != 0 && try_report(e, &report, by, text);
 }
 
 struct sw_str sw_text_with_household(struct sw_engine *e, uint32_t household, struct sw_str text)

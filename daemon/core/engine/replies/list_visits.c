@@ -171,35 +171,27 @@ bool sw_visit_reply_read(struct sw_visit_reply *r, struct sw_str text)
 
 /* ---- responding --------------------------------------------------------------------------- */
 
-/* Lists the reply for a person to read. */
-static void list_reply(const struct sw_visit_reply *r, uint32_t household,
-                       enum sw_unhandled_reason why)
-{
-    struct sw_engine *e = r->e;
-    const struct sw_str phone = sw_registry_text(&e->registry, r->phone);
-    const struct sw_str text =
-        household == SW_NONE ? r->text : sw_text_with_household(e, household, r->text);
-    struct sw_review_item *item = sw_unhandled_add(e, phone, text, why);
-
-    if (item != NULL && household != SW_NONE)
-        item->area = sw_place_of(e, household);
-}
-
 void sw_visit_reply_refuse(const struct sw_visit_reply *r)
 {
     struct sw_engine *e = r->e;
     const struct sw_numbered_visit *v = r->visit;
+    const uint32_t household = r->visit[0].household;
     bool may_report_need = r->has_other;
+    struct sw_review_item *item;
 
     for (size_t i = 0; i < r->n_visits; i++) {
         may_report_need |= r->visit[i].finding == ON_NEEDS_HELP;
         if (r->visit[i].household == SW_NONE)
             v = &r->visit[i];
     }
-    list_reply(r, r->visit[0].household,
-               may_report_need    ? UNHANDLED_OTHER
-               : r->has_free_text ? UNHANDLED_SENTENCE
-                                  : UNHANDLED_UNCLEAR);
+    item = sw_unhandled_add(e, sw_registry_text(&e->registry, r->phone),
+                            household == SW_NONE ? r->text
+                                                 : sw_text_with_household(e, household, r->text),
+                            may_report_need    ? UNHANDLED_OTHER
+                            : r->has_free_text ? UNHANDLED_SENTENCE
+                                               : UNHANDLED_UNCLEAR);
+    if (item != NULL && household != SW_NONE)
+        item->area = sw_place_of(e, household);
     sw_reply_respond_about_other(
         e, r->phone,
         sw_again_text(
@@ -233,8 +225,7 @@ static bool record_visit(const struct sw_visit_reply *r, uint32_t household,
     sw_jw_object(&w);
     sw_jw_member(&w, "kind", sw_str(route));
     sw_jw_member(&w, "visitor", visitor);
-    sw_jw_key(&w, "needy");
-    sw_jw_bool(&w, is_needy);
+    sw_jw_member_bool(&w, "needy", is_needy);
     sw_jw_end(&w);
     sw_record_event(
         e, household, &e->rules->schema->streams[e->rules->visit],

@@ -99,13 +99,16 @@ struct sw_str sw_reply_normalise(struct sw_arena *arena, struct sw_str text)
     return sw_str_trim(sw_buf_move(&out, arena));
 }
 
-struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str s)
+struct sw_reply_text sw_reply_text_of(struct sw_arena *arena, const struct sw_ruleset *rs,
+                                      struct sw_str text)
 {
     const struct sw_str mark = sw_reply_normalise(arena, rs->wording.text[TEXT_SIGNATURE]);
+    struct sw_str s = sw_reply_normalise(arena, sw_utf8_prefix(text, REPLY_CHARACTERS));
     const size_t from = sw_str_find(s, mark);
     const size_t end = from + sw_str_find(sw_str_sub(s, from, s.n), SW_STR("\n"));
 
-    return from == s.n ? s
-                       : sw_arena_printf(arena, "%.*s\n引文%.*s", (int)from, s.p,
-                                         SW_STR_ARG(sw_str_sub(s, end, s.n)));
+    if (from < s.n)
+        s = sw_arena_printf(arena, "%.*s\n引文%.*s", (int)from, s.p,
+                            SW_STR_ARG(sw_str_sub(s, end, s.n)));
+    return (struct sw_reply_text){.workflow = rs->workflow, .s = s};
 }

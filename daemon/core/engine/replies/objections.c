@@ -183,14 +183,10 @@ static bool cites_case(struct sw_str text, const struct sw_case *c)
 
 static size_t count_name(struct sw_str text, struct sw_str name)
 {
-    const char *at;
     size_t n = 0;
 
-    while (sw_utf8_length(name) > 1 && text.n > 0 &&
-           (at = memmem(text.p, text.n, name.p, name.n)) != NULL) {
-        text = sw_str_sub(text, (size_t)(at - text.p) + name.n, text.n);
-        n++;
-    }
+    for (size_t at; sw_utf8_length(name) > 1 && (at = sw_str_find(text, name)) < text.n; n++)
+        text = sw_str_sub(text, at + name.n, text.n);
     return n;
 }
 
@@ -372,15 +368,23 @@ enum sw_verdict sw_public_form_apply(struct sw_engine *e, const struct sw_envelo
 
 /* ---- to the result of an application ------------------------------------------------------ */
 
-enum sw_unhandled_reason sw_classify_words(const struct sw_engine *e, struct sw_str phone,
-                                           struct sw_str text)
+enum sw_unhandled_reason sw_classify_stranger(const struct sw_engine *e, struct sw_arena *arena,
+                                              struct sw_str phone, struct sw_str text)
 {
     const bool asks = sw_has_listed_word(e, text, "plea") || sw_has_listed_word(e, text, "relief");
+    struct sw_reply_answer *answer = SW_ARENA_ARRAY(arena, struct sw_reply_answer, ANSWERS_MAX);
+    struct sw_reply_text r = sw_reply_text_of(arena, e->rules, text);
 
     if (has_objection_word(e, text) &&
         (!asks || objects_plainly(e, text) || sw_phone_got_result(e, phone, SW_NONE)))
         return UNHANDLED_OBJECTION;
-    return asks ? UNHANDLED_HELP : UNHANDLED_STRANGER;
+    if (asks)
+        return UNHANDLED_HELP;
+    sw_reply_parse(arena, &r, answer);
+    /* After a result, anything but thanks may be an objection. */
+    if (answer[0].means != ON_ACKNOWLEDGED && sw_phone_got_result(e, phone, SW_NONE))
+        return UNHANDLED_OBJECTION;
+    return sw_reply_mentions_need(&r) ? UNHANDLED_HELP : UNHANDLED_STRANGER;
 }
 
 bool sw_phone_got_result(const struct sw_engine *e, struct sw_str phone, uint32_t index)

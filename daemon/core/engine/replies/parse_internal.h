@@ -63,9 +63,6 @@ struct sw_named_measure sw_measure_named(const struct sw_workflow *workflow, str
 
 /* ---- tokens.c ----------------------------------------------------------------------------- */
 
-/* Returns the first REPLY_CHARACTERS characters of a reply, ready to be tokenized. */
-struct sw_reply_text sw_reply_text_of(struct sw_arena *arena, const struct sw_ruleset *rs,
-                                      struct sw_str text);
 /* Splits r->s into tokens, which are allocated in `arena` and stored in `r`. */
 void sw_reply_tokenize(struct sw_arena *arena, struct sw_reply_text *r);
 /* Returns the longest phrase of cases.yaml with which the text begins, or NULL. */
@@ -86,8 +83,9 @@ bool sw_has_word(struct sw_str text, const char *words);
 /* Returns the text with full-width characters as ASCII, letters in lower case, every kind of digit
  * as an ASCII digit, and without invisible characters. The result is allocated in `arena`. */
 struct sw_str sw_reply_normalise(struct sw_arena *arena, struct sw_str text);
-/* Replaces a quotation of our own message, from its signature to the end of the line, by a word
- * that is no answer. The result may be allocated in `arena`. */
-struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str s);
+/* Returns the first REPLY_CHARACTERS characters of a reply, ready to be tokenized. A quotation of
+ * our own message, from its signature to the end of the line, becomes a word that is no answer. */
+struct sw_reply_text sw_reply_text_of(struct sw_arena *arena, const struct sw_ruleset *rs,
+                                      struct sw_str text);
 
 #endif

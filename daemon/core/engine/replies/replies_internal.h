@@ -54,6 +54,10 @@ uint32_t sw_notice_objection_read(struct sw_engine *e, uint32_t phone, struct sw
 /* Lists such an objection if it does not say which of the sender's cases it means, so that their
  * notices wait for a person. Returns false if the text is none, or no case is on notice. */
 bool sw_list_unnumbered_objection(struct sw_engine *e, uint32_t phone, struct sw_str text);
+/* Classifies a text from an unknown number as UNHANDLED_HELP, UNHANDLED_OBJECTION or
+ * UNHANDLED_STRANGER. `arena` is used as scratch memory. */
+enum sw_unhandled_reason sw_classify_stranger(const struct sw_engine *e, struct sw_arena *arena,
+                                              struct sw_str phone, struct sw_str text);
 /* Checks whether a stranger's text objects to a public notice. If so, stores a draft with the
  * household or area that it means. `why` is the result of sw_classify_stranger(). */
 bool sw_stranger_objects(const struct sw_engine *e, struct sw_str phone, struct sw_str text,
@@ -73,9 +77,6 @@ bool sw_objection_next(const struct sw_engine *e, struct sw_str text,
                        struct sw_review_item *draft);
 /* Checks whether the text has a word of this list under `objection_words:` in cases.yaml. */
 bool sw_has_listed_word(const struct sw_engine *e, struct sw_str text, const char *list);
-/* Classifies a text as sw_classify_stranger() does, but only by those lists. */
-enum sw_unhandled_reason sw_classify_words(const struct sw_engine *e, struct sw_str phone,
-                                           struct sw_str text);
 /* Checks whether the phone was sent a message about the result of an application: as the family of
  * the case `index`, or in any role if that is SW_NONE. */
 bool sw_phone_got_result(const struct sw_engine *e, struct sw_str phone, uint32_t index);
@@ -97,10 +98,6 @@ static inline bool sw_unhandled_is_call(enum sw_unhandled_reason why)
     return why == UNHANDLED_HELP || why == UNHANDLED_OBJECTION;
 }
 
-/* Classifies a text from an unknown number as UNHANDLED_HELP, UNHANDLED_OBJECTION or
- * UNHANDLED_STRANGER. `arena` is used as scratch memory. */
-enum sw_unhandled_reason sw_classify_stranger(const struct sw_engine *e, struct sw_arena *arena,
-                                              struct sw_str phone, struct sw_str text);
 /* Returns the phone's newest application that has a result, or else its newest, or NULL. */
 const struct sw_application *sw_application_of_phone(const struct sw_engine *e,
                                                      struct sw_str phone);

@@ -345,13 +345,12 @@ static struct sw_str unsigned_text(const struct dialogue *t)
 {
     const struct sw_registry *r = &t->e->registry;
     struct sw_str name = sw_revealed(t->e, sw_registry_text(r, r->cadre[t->cadre].name));
-    const char *at = name.n == 0 ? NULL : memmem(t->text.p, t->text.n, name.p, name.n);
-    size_t before = at == NULL ? t->text.n : (size_t)(at - t->text.p);
-    struct sw_str rest = sw_str_sub(t->text, before + name.n, t->text.n);
+    const size_t at = sw_str_find(t->text, name);
 
-    return at == NULL ? t->text
-                      : sw_arena_printf(&t->e->arena, "%.*s %.*s", (int)before, t->text.p,
-                                        SW_STR_ARG(rest));
+    return at == t->text.n
+               ? t->text
+               : sw_arena_printf(&t->e->arena, "%.*s %.*s", (int)at, t->text.p,
+                                 SW_STR_ARG(sw_str_sub(t->text, at + name.n, t->text.n)));
 }
 
 /* Lists a reply that may be about a family outside the sender's cases. Returns true if it must not

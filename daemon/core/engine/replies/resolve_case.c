@@ -7,14 +7,6 @@
 
 enum { RANGE_MAX = 1000, RECENT_DAYS = 7 };
 
-/* Checks whether the phone was asked a question about the case and has not answered it. */
-static bool owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone)
-{
-    const struct sw_asked *vote = sw_vote_of_phone(e, index, phone);
-
-    return vote != NULL && vote->answer <= VOTE_LATE;
-}
-
 bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone,
                       const struct sw_reply_answer *answer)
 {
@@ -42,10 +34,10 @@ bool sw_phone_was_notified(const struct sw_engine *e, const struct sw_case *c, u
 static bool is_waiting(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
 {
     const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
-    uint32_t index = sw_case_find(e, c->number);
+    const struct sw_asked *vote = sw_vote_of_phone(e, sw_case_find(e, c->number), phone);
 
-    if (sw_case_is_asking(e, c) || sw_vote_of_phone(e, index, phone) != NULL)
-        return owes_vote(e, index, phone);
+    if (sw_case_is_asking(e, c) || vote != NULL)
+        return vote != NULL && vote->answer <= VOTE_LATE; /* it was asked, and has not voted */
     return sw_case_has_new_alert(e, c) ||
            (st->waits && c->state != e->rules->workflow->confirming) ||
            (st->asks && c->acting != SW_NONE && e->registry.cadre[c->acting].phone == phone);

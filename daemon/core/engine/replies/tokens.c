@@ -216,10 +216,3 @@ void sw_reply_tokenize(struct sw_arena *arena, struct sw_reply_text *r)
         at = p.end;
     }
 }
-
-struct sw_reply_text sw_reply_text_of(struct sw_arena *arena, const struct sw_ruleset *rs,
-                                      struct sw_str text)
-{
-    text = sw_reply_normalise(arena, sw_utf8_prefix(text, REPLY_CHARACTERS));
-    return (struct sw_reply_text){.workflow = rs->workflow, .s = sw_unquoted(arena, rs, text)};
-}

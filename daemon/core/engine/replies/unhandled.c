@@ -125,22 +125,6 @@ uint64_t sw_engine_dropped_replies(const struct sw_engine *e)
 
 /* ---- the sender --------------------------------------------------------------------------- */
 
-enum sw_unhandled_reason sw_classify_stranger(const struct sw_engine *e, struct sw_arena *arena,
-                                              struct sw_str phone, struct sw_str text)
-{
-    struct sw_reply_answer *answer = SW_ARENA_ARRAY(arena, struct sw_reply_answer, ANSWERS_MAX);
-    const enum sw_unhandled_reason why = sw_classify_words(e, phone, text);
-    struct sw_reply_text r = sw_reply_text_of(arena, e->rules, text);
-
-    if (why != UNHANDLED_STRANGER)
-        return why;
-    sw_reply_parse(arena, &r, answer);
-    /* After a result, anything but thanks may be an objection. */
-    if (answer[0].means != ON_ACKNOWLEDGED && sw_phone_got_result(e, phone, SW_NONE))
-        return UNHANDLED_OBJECTION;
-    return sw_reply_mentions_need(&r) ? UNHANDLED_HELP : UNHANDLED_STRANGER;
-}
-
 /* Returns the area of the last case in a message to the cadre, or else an area whose team the cadre
  * leads, or SW_NONE. */
 static uint32_t area_of_cadre(const struct sw_engine *e, uint32_t cadre)
