@@ -51,10 +51,13 @@ static struct duties *read_duties(struct sw_engine *e)
 /* Marks the cadres whom messages do not reach, and collects their open cases. */
 static void find_unreachable(struct sw_engine *e, struct duties *all)
 {
-    for (uint32_t i = 0; i < sw_n_phones(e); i++) {
-        if (!sw_number_is_bad(e, sw_phone_get(e, i)))
+    uint32_t n;
+    const struct sw_phone *phones = sw_phone_list(e, &n);
+
+    for (uint32_t i = 0; i < n; i++) {
+        if (!sw_number_is_bad(e, &phones[i]))
             continue;
-        for (uint32_t cadre = sw_number_cadre(e, sw_phone_get(e, i)->phone); cadre != SW_NONE;
+        for (uint32_t cadre = sw_number_cadre(e, phones[i].phone); cadre != SW_NONE;
              cadre = e->registry.cadre[cadre].next_same_phone)
             all[cadre].is_unreachable = true;
     }

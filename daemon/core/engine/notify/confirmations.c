@@ -12,7 +12,20 @@
 /* the most cases that one confirmation covers, and the most that it names one by one */
 enum { CONFIRMED_CASES_MAX = 64, NAMED_CASES_MAX = 9 };
 
-void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
+static enum sw_replied replied_with(const struct sw_engine *e, uint32_t index,
+                                    const struct sw_act *a)
+{
+    const struct sw_workflow_move *moves = e->rules->workflow->move[sw_case_at(e, index)->state];
+
+    if (a->is_vote)
+        return REPLIED_VOTE;
+    if (a->event == ON_HELPED && a->measure.n == 0 && moves[ON_MEASURE].next != WORKFLOW_REFUSED)
+        return REPLIED_NO_MEASURE;
+    return a->event == ON_UNREACHED ? REPLIED_UNREACHED : REPLIED_STATE;
+}
+
+void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index,
+                         const struct sw_act *a)
 {
     struct sw_notice *n;
 
@@ -26,23 +39,7 @@ void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
      * back, because this answer may have reopened such a case. */
     sw_notices_relink(e, index);
     sw_notice_mark_dirty(e, n);
-    n->replied = REPLIED_STATE;
-}
-
-void sw_confirmation_describe(struct sw_engine *e, uint32_t index, const struct sw_act *a)
-{
-    const struct sw_workflow_move *moves = e->rules->workflow->move[sw_case_at(e, index)->state];
-    struct sw_notice *n = sw_notice_of(e, a->by, index);
-
-    if (n == NULL || n->replied == REPLIED_NOTHING)
-        return;
-    if (a->is_vote)
-        n->replied = REPLIED_VOTE;
-    else if (a->event == ON_UNREACHED)
-        n->replied = REPLIED_UNREACHED;
-    else if (a->event == ON_HELPED && a->measure.n == 0 &&
-             moves[ON_MEASURE].next != WORKFLOW_REFUSED)
-        n->replied = REPLIED_NO_MEASURE;
+    n->replied = (uint8_t)(a == NULL ? REPLIED_STATE : replied_with(e, index, a));
 }
 
 /* Selects the notices whose answers have had no confirmation, and sorts them by case. */

@@ -38,29 +38,23 @@ static struct sw_message_row *for_officers(struct sw_engine *e, struct sw_messag
     struct sw_message_row *all = SW_ARENA_ARRAY(&e->arena, struct sw_message_row,
                                                 (routing->n_channels + 1) * r->team_id.count + 1);
     struct sw_message_row post = m;
-    uint32_t team;
+    size_t n_teams;
+    const uint32_t *teams = sw_county_teams(e, &n_teams);
 
     *n = 0;
     post.to = SW_STR("");
     post.body = event_of(e, m.kind.p, m.body);
-    for (uint32_t area = 0; area < r->area_code.count; area++) {
-        uint32_t at = r->area[area].assignment;
+    for (size_t k = 0; k < n_teams; k++) {
+        const struct sw_team *t = &r->team[teams[k]];
 
-        while (r->area[area].parent == SW_NONE &&
-               (team = sw_assigned_next(r, e->today, &at)) != SW_NONE) {
-            const struct sw_team *t = &r->team[team];
-
-            if (!sw_is_usual(e, area, team))
-                continue;
-            for (size_t i = 0; t->leader != SW_NONE && i < routing->n_channels; i++) {
-                m.gateway = routing->channel[i].gateway;
-                m.to = sw_registry_text(r, r->cadre[t->leader].phone);
-                add_once(all, n, m);
-            }
-            if (t->gateway != SW_NONE) {
-                post.gateway = sw_registry_text(r, t->gateway);
-                add_once(all, n, post);
-            }
+        for (size_t i = 0; t->leader != SW_NONE && i < routing->n_channels; i++) {
+            m.gateway = routing->channel[i].gateway;
+            m.to = sw_registry_text(r, r->cadre[t->leader].phone);
+            add_once(all, n, m);
+        }
+        if (t->gateway != SW_NONE) {
+            post.gateway = sw_registry_text(r, t->gateway);
+            add_once(all, n, post);
         }
     }
     return all;

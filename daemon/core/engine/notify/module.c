@@ -214,12 +214,8 @@ const struct sw_unconfirmed *sw_unconfirmed_get(const struct sw_engine *e, uint3
     return &e->notify->unconfirmed.at[i];
 }
 
-uint32_t sw_n_phones(const struct sw_engine *e)
+const struct sw_phone *sw_phone_list(const struct sw_engine *e, uint32_t *n)
 {
-    return e->notify->phones.n;
-}
-
-const struct sw_phone *sw_phone_get(const struct sw_engine *e, uint32_t i)
-{
-    return &e->notify->phones.at[i];
+    *n = e->notify->phones.n;
+    return e->notify->phones.at;
 }

@@ -157,14 +157,12 @@ struct sw_notice *sw_notice_of(const struct sw_engine *e, uint32_t to, uint32_t 
 
 struct sw_notice *sw_notice_of_sent(const struct sw_engine *e, const struct sw_sent *s)
 {
-    struct sw_notice *at = e->notify->notices.at;
+    struct sw_notice *n = s->index == SW_NONE ? NULL : sw_first_notice(e, s->index);
 
-    for (uint32_t i = s->index == SW_NONE ? SW_NONE : sw_case_at(e, s->index)->notices;
-         i != SW_NONE; i = at[i].next) {
-        if (at[i].sent.message == s->id ||
-            (at[i].sent.message > s->id && (at[i].to & TEAM_BIT) == 0 &&
-             e->registry.cadre[at[i].to].phone == s->phone))
-            return &at[i];
+    for (; n != NULL; n = sw_next_notice(e, n)) {
+        if (n->sent.message == s->id || (n->sent.message > s->id && (n->to & TEAM_BIT) == 0 &&
+                                         e->registry.cadre[n->to].phone == s->phone))
+            return n;
     }
     return NULL;
 }

@@ -179,11 +179,10 @@ uint32_t sw_respondent_of_phone(const struct sw_engine *e, const struct sw_case 
 /* Returns the vote, cast or outstanding, of the informant with this phone. Returns NULL if the
  * phone was not asked about the case, or has since been sent to visit the household. */
 const struct sw_asked *sw_vote_of_phone(const struct sw_engine *e, uint32_t index, uint32_t phone);
-/* Records that the cadre is owed an SMS which confirms that an answer on the case was accepted.
- * Does nothing if such confirmations are switched off. */
-void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index);
-/* Makes the confirmation that is owed for `a` name the answer, if the case's state would not. */
-void sw_confirmation_describe(struct sw_engine *e, uint32_t index, const struct sw_act *a);
+/* Records that the cadre is owed a receipt for an answer, unless receipts are switched off. It
+ * names the answer `a`, which may be NULL, where the case's state would not show it. */
+void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index,
+                         const struct sw_act *a);
 /* Queues one SMS that confirms to the cadre the receipt of all answers that have not been confirmed
  * yet, if there are any. */
 void sw_confirmation_queue(struct sw_engine *e, uint32_t cadre);
@@ -311,10 +310,8 @@ struct sw_phone {
     char detail[FAILURE_DETAIL_MAX]; /* the carrier's explanation of the last failure */
 };
 
-/* Returns the number of phones that have a delivery record. */
-uint32_t sw_n_phones(const struct sw_engine *e);
-/* Returns the delivery record of the i-th phone. The records are in ascending order of `phone`. */
-const struct sw_phone *sw_phone_get(const struct sw_engine *e, uint32_t i);
+/* Returns the delivery records in ascending order of `phone`, and stores their number in *n. */
+const struct sw_phone *sw_phone_list(const struct sw_engine *e, uint32_t *n);
 /* Returns the delivery record of a phone, or NULL if it has none. */
 const struct sw_phone *sw_phone_find(const struct sw_engine *e, uint32_t phone);
 /* Checks whether deliveries to the phone `p` have failed `bad_number_after` (people.yaml) times in

@@ -248,6 +248,8 @@ struct sw_notice *sw_bundled_notice(const struct sw_engine *e, const struct sw_n
 
 /* Works like sw_notify_take_requests(). The alerts count towards storms only if `counts`. */
 void sw_notify_take(struct sw_engine *e, bool counts);
+/* Returns the teams of the county's office, in the arena, and stores their number in *n. */
+uint32_t *sw_county_teams(struct sw_engine *e, size_t *n);
 /* Queues a notice for `cadre` or, if that is SW_NONE, for all who are in charge of the case. Leaves
  * out those who have a text of its latest alert. */
 void sw_notify_owed(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, uint32_t cadre);
@@ -403,10 +405,6 @@ void sw_send_text(struct sw_engine *e, uint32_t to, uint32_t index, const char *
  * system through the named gateway. */
 void sw_send_event(struct sw_engine *e, uint32_t index, const char *kind, struct sw_str gateway,
                    struct sw_str body);
-/* Queues a notice that concerns no particular case for a work team. Its leader gets `text`, and its
- * chat group gets the webhook body `event` with that text added. */
-void sw_notify_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind,
-                    struct sw_str text, struct sw_str event);
 /* Returns the rule that a notice names: its own if it brings further news that still holds, and
  * otherwise that of its case. */
 uint32_t sw_notice_cause(const struct sw_engine *e, const struct sw_notice *n);

@@ -57,48 +57,44 @@ bool sw_notice_has_newer_case(const struct sw_engine *e, const struct sw_notice 
 
 /* Returns the reason why a notice is obsolete, as the text of a step, or an empty string if the
  * notice should still be sent. */
-static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_notice *n)
+static const char *why_unwanted(const struct sw_engine *e, const struct sw_notice *n)
 {
-    uint32_t subject = sw_case_at(e, n->index)->subject;
+    const struct sw_case *c = sw_case_at(e, n->index);
 
     if (n->kind == NOTICE_WITHDRAWN)
-        return sw_str(sw_notice_has_newer_case(e, n) ? "发送前又有了新的个案，不再发送" : "");
+        return sw_notice_has_newer_case(e, n) ? "发送前又有了新的个案，不再发送" : "";
     /* A notice that was never delayed can still have waited through an outage. */
     if (!n->waited && (e->now - n->since < PROMPT || !sw_receiver_has_left(e, n)))
-        return SW_STR("");
-    if (sw_open_case(e, subject) != n->index)
-        return SW_STR("发送前个案已结束，不再发送");
+        return "";
+    if (sw_open_case(e, c->subject) != n->index)
+        return "发送前个案已结束，不再发送";
     if (n->kind == NOTICE_QUESTION && sw_receiver_has_left(e, n))
-        return SW_STR("发送前已换人或不在岗，不再问他");
+        return "发送前已换人或不在岗，不再问他";
     if (n->kind == NOTICE_QUESTION)
-        return sw_case_is_asking(e, sw_case_at(e, n->index)) ||
-                       sw_open_question(e, subject) != SW_NONE
-                   ? SW_STR("")
-                   : SW_STR("发送前已有结果，不再问");
-    if (n->kind == NOTICE_ADVISORY && !sw_case_is_asking(e, sw_case_at(e, n->index)))
-        return SW_STR("发送前已有结果，不再告知");
+        return sw_case_is_asking(e, c) || sw_open_question(e, c->subject) != SW_NONE
+                   ? ""
+                   : "发送前已有结果，不再问";
+    if (n->kind == NOTICE_ADVISORY && !sw_case_is_asking(e, c))
+        return "发送前已有结果，不再告知";
     if (n->kind == NOTICE_ASK)
-        return n->to == sw_case_at(e, n->index)->acting
-                   ? SW_STR("")
-                   : SW_STR("发送前已换人负责，不再发给原来的人");
-    if (sw_is_prompt(n->kind) && is_answered(sw_case_at(e, n->index)) &&
-        !sw_notice_is_overdue(e, n))
-        return SW_STR("发送前已有人办理，不再催");
-    if (reports_causes(n->kind) && !sw_has_causes(e, subject) && !outlasts_cause(e, n))
-        return SW_STR("发送前原因已消失，不再发送");
+        return n->to == c->acting ? "" : "发送前已换人负责，不再发给原来的人";
+    if (sw_is_prompt(n->kind) && is_answered(c) && !sw_notice_is_overdue(e, n))
+        return "发送前已有人办理，不再催";
+    if (reports_causes(n->kind) && !sw_has_causes(e, c->subject) && !outlasts_cause(e, n))
+        return "发送前原因已消失，不再发送";
     if (sw_receiver_has_left(e, n))
-        return SW_STR("发送前已换人负责，不再发给原来的人");
-    return SW_STR("");
+        return "发送前已换人负责，不再发给原来的人";
+    return "";
 }
 
 bool sw_notice_is_obsolete(const struct sw_engine *e, const struct sw_notice *n)
 {
-    return why_unwanted(e, n).n > 0;
+    return *why_unwanted(e, n) != '\0';
 }
 
 bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
 {
-    struct sw_str why = n->index == SW_NONE ? SW_STR("") : why_unwanted(e, n);
+    struct sw_str why = sw_str(n->index == SW_NONE ? "" : why_unwanted(e, n));
 
     if (why.n == 0)
         return false;

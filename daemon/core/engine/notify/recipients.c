@@ -437,23 +437,17 @@ uint32_t sw_county_cadre(const struct sw_engine *e, uint32_t index)
     return SW_NONE;
 }
 
-static void notify_teams_of(struct sw_engine *e, uint32_t area, enum sw_notice_kind kind,
-                            struct sw_str text, struct sw_str event)
+uint32_t *sw_county_teams(struct sw_engine *e, size_t *n)
 {
-    uint32_t at = e->registry.area[area].assignment;
-    uint32_t team;
+    const struct sw_registry *r = &e->registry;
+    uint32_t *teams = SW_ARENA_ARRAY(&e->arena, uint32_t, r->assignments + 1);
 
-    while ((team = sw_assigned_next(&e->registry, e->today, &at)) != SW_NONE) {
-        if (sw_is_usual(e, area, team))
-            sw_notify_team(e, team, kind, text, event);
-    }
-}
+    *n = 0;
+    for (uint32_t area = 0; area < r->area_code.count; area++) {
+        uint32_t at = r->area[area].parent == SW_NONE ? r->area[area].assignment : SW_NONE;
 
-void sw_notify_county(struct sw_engine *e, enum sw_notice_kind kind, struct sw_str text,
-                      struct sw_str event)
-{
-    for (uint32_t area = 0; area < e->registry.area_code.count; area++) {
-        if (e->registry.area[area].parent == SW_NONE)
-            notify_teams_of(e, area, kind, text, event);
+        while ((teams[*n] = sw_assigned_next(r, e->today, &at)) != SW_NONE)
+            *n += sw_is_usual(e, area, teams[*n]);
     }
+    return teams;
 }

@@ -445,20 +445,15 @@ void sw_storms_end(struct sw_engine *e)
     }
 }
 
-/* Adapts a held case to new rules, which may have made it red or its notices obsolete. */
-static void recheck_case(struct sw_engine *e, uint32_t index)
-{
-    if (sw_skips_storms(e, index))
-        sw_storm_release_early(e, index, "紧急情况");
-    sw_storm_drop_obsolete(e, index);
-}
-
 void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_storm *s = sw_storm_get(e, n->holder);
 
     if (s->state == STORM_HELD) {
-        recheck_case(e, n->index);
+        /* New rules may have made the case red, or its notices obsolete. */
+        if (sw_skips_storms(e, n->index))
+            sw_storm_release_early(e, n->index, "紧急情况");
+        sw_storm_drop_obsolete(e, n->index);
         return;
     }
     sw_step_by(e, n->index, STEP_RELEASED, sw_registry_text(&e->registry, s->by),

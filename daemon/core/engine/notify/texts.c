@@ -195,8 +195,10 @@ void sw_send_notice(struct sw_engine *e, const struct sw_notice *n)
     }
 }
 
-void sw_notify_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind,
-                    struct sw_str text, struct sw_str event)
+/* Queues a notice that concerns no particular case for a work team. Its leader gets `text`, and its
+ * chat group gets the webhook body `event` with that text added. */
+static void notify_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind,
+                        struct sw_str text, struct sw_str event)
 {
     const struct sw_registry *r = &e->registry;
     const struct sw_team *t = &r->team[team];
@@ -207,6 +209,16 @@ void sw_notify_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind
         sw_notice_queue_text(e, TEAM_BIT | team, kind, sw_webhook_add_text(e, event, text));
 }
 
+void sw_notify_county(struct sw_engine *e, enum sw_notice_kind kind, struct sw_str text,
+                      struct sw_str event)
+{
+    size_t n;
+    const uint32_t *teams = sw_county_teams(e, &n);
+
+    for (size_t i = 0; i < n; i++)
+        notify_team(e, teams[i], kind, text, event);
+}
+
 void sw_notify_leader(struct sw_engine *e, uint32_t cadre, enum sw_notice_kind kind,
                       struct sw_str text, struct sw_str event)
 {
@@ -214,7 +226,7 @@ void sw_notify_leader(struct sw_engine *e, uint32_t cadre, enum sw_notice_kind k
 
     for (uint32_t team = 0; team < r->team_id.count; team++) {
         if (r->team[team].leader == cadre && r->team[team].gateway != SW_NONE) {
-            sw_notify_team(e, team, kind, text, event);
+            notify_team(e, team, kind, text, event);
             return;
         }
     }

@@ -130,7 +130,7 @@ static bool answer(struct sw_engine *e, const struct sw_finding *f, bool is_own_
         return false;
     if (f->event != ON_NOT_TRUE)
         sw_alerts_follow_visit(e, index, is_own_report ? a.by : SW_NONE);
-    sw_confirmation_owe(e, a.by, index);
+    sw_confirmation_owe(e, a.by, index, NULL);
     sw_confirmation_queue(e, a.by);
     return true;
 }

@@ -315,7 +315,7 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
         sw_case_changed(e, index);
     }
     if (!is_unclear && !has_stranger(e, text)) {
-        sw_confirmation_owe(e, by, index);
+        sw_confirmation_owe(e, by, index, NULL);
     } else {
         sw_unhandled_add(e, sw_registry_text(&e->registry, phone), text, UNHANDLED_UNCLEAR);
         sw_reply_respond(

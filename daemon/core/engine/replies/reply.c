@@ -246,10 +246,8 @@ static struct sw_str apply_answer(struct dialogue *t, uint32_t index,
     t->is_accepted = true;
     if (!was_only_asked && (answer->means != ON_ACKNOWLEDGED || a.is_vote ||
                             (sw_case_at(e, index)->state != state &&
-                             e->rules->sending.confirmations == CONFIRMATIONS_ALL))) {
-        sw_confirmation_owe(e, a.by, index);
-        sw_confirmation_describe(e, index, &a);
-    }
+                             e->rules->sending.confirmations == CONFIRMATIONS_ALL)))
+        sw_confirmation_owe(e, a.by, index, &a);
     sw_unhandled_resolve(e, t->from, sw_case_at(e, index)->subject);
     return why;
 }

@@ -21,9 +21,12 @@ const struct sw_review_kind sw_dead_letter_review = {
 
 static void count_bad_phone(const struct sw_engine *e, struct sw_review_item *entry)
 {
-    for (uint32_t i = 0; i < sw_n_phones(e); i++) {
-        if (sw_number_is_bad(e, sw_phone_get(e, i)))
-            sw_queue_count(entry, 1, sw_phone_get(e, i)->since);
+    uint32_t n;
+    const struct sw_phone *phones = sw_phone_list(e, &n);
+
+    for (uint32_t i = 0; i < n; i++) {
+        if (sw_number_is_bad(e, &phones[i]))
+            sw_queue_count(entry, 1, phones[i].since);
     }
 }
 
