@@ -42,8 +42,7 @@ static const struct sw_channel *channel_of(const struct sw_engine *e,
     return NULL;
 }
 
-/* Returns the entry of `channels` in people.yaml to try next for an undelivered message, or NULL.
- */
+/* Returns the entry of `channels` in people.yaml to try next for the message, or NULL. */
 static const struct sw_channel *next_of(const struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     const struct sw_routing *r = &e->rules->routing;

@@ -102,8 +102,7 @@ void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t)
     const bool is_closed = sw_case_at(e, t->index)->closed != SW_DAY_NEVER;
 
     for (struct sw_notice *n = sw_first_notice(e, t->index); n != NULL; n = sw_next_notice(e, n)) {
-        /* If a person closes a serious case whose alert still waits, the others must hear of that.
-         */
+        /* If a person closes a serious case whose alert still waits, the others hear of its end. */
         if (is_serious && t->to != SW_NONE && n->kind == NOTICE_ALERT &&
             n->waits != WAIT_FINISHED) {
             sw_notice_mark_dirty(e, n);

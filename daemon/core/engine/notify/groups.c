@@ -20,8 +20,8 @@ static uint8_t level_of(const struct sw_engine *e, const struct sw_notice *n)
     return sw_case_shown_level(sw_case_at(e, n->index));
 }
 
-/* Returns the key by which a notice is sorted in a digest: the
- * highest level first, then the earliest deadline, with withdrawals of alerts last. */
+/* Returns the key by which a notice is sorted in a digest: the highest level first, then the
+ * earliest deadline, with withdrawals of alerts last. */
 static int64_t place_in_digest(const struct sw_engine *e, const struct sw_notice *n)
 {
     const int64_t latest = (INT64_C(1) << 56) - 1;
@@ -77,9 +77,8 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
            (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
 }
 
-/* Returns the notices for the recipient `to` that go into one message with `first`. If `first` is
- * NULL, returns those for a digest, the most urgent first. Obsolete
- * notices are dropped. The array is in the engine's arena. */
+/* Returns the notices for `to` that go into one message with `first` or, if that is NULL, into a
+ * digest, the most urgent first. Obsolete notices are dropped. The array is in the arena. */
 static struct sw_notice_bundle collect_group(struct sw_engine *e, uint32_t to,
                                              const struct sw_notice *first)
 {

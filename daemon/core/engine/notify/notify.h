@@ -474,8 +474,7 @@ sw_time sw_notice_wanted(const struct sw_engine *e, uint32_t i);
  * message, such as a digest or the morning's questions, sends that message. Otherwise decides again
  * whether the notice can be sent. */
 void sw_notice_fire(struct sw_engine *e, uint32_t i);
-/* Returns when one of two jobs is due: queueing the texts that are owed
- * (PEOPLE_HANDOVER), or counting the households without a responsible cadre (PEOPLE_COUNT). */
+/* Returns when the job `task` is due, which is PEOPLE_HANDOVER or PEOPLE_COUNT. */
 sw_time sw_people_wanted(const struct sw_engine *e, uint32_t task);
 /* Queues the texts that are owed (PEOPLE_HANDOVER), or counts the
  * households without a responsible cadre (PEOPLE_COUNT). */

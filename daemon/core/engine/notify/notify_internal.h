@@ -21,8 +21,7 @@ struct sw_receiver {
     bool had_overdue;
     sw_day weekly_on; /* the day of the last weekly text; 0 if there was none */
     struct sw_sms_exchange exchange;
-    /* the index in sw_notify.notices of the first notice in this cadre's or chat group's linked
-     * list, or SW_NONE */
+    /* the index of the first notice in the receiver's list, or SW_NONE */
     uint32_t first;
 };
 
@@ -117,22 +116,19 @@ struct sw_notify {
     /* The time limits of the messages in `unconfirmed`, as pairs of time and message id. Outdated
      * pairs stay in the heap, but never at its top. */
     struct sw_heap channel_due;
-    /* the table of interned names of message kinds and gateways, to which `kind` and `gateway` of
-     * struct sw_unconfirmed refer */
+    /* the names to which `kind` and `gateway` of struct sw_unconfirmed refer */
     struct sw_intern names;
     SW_ROWS(struct sw_ref) refs;
     /* maps a gateway's own id for a message to its position in `refs` */
     struct sw_intern ref_names;
-    /* how many entries of `refs` have a gateway's message id that matches none of our messages
-     * yet */
+    /* how many entries of `refs` match none of our messages yet */
     uint32_t early_refs;
     SW_ROWS(struct sw_pause) pauses;
     /* the delivery records of cadres' phones, in ascending order of `phone` */
     SW_ROWS(struct sw_phone) phones;
 };
 
-/* Checks whether a kind of notice comes before any visit is requested: a question or an advisory.
- */
+/* Checks whether a kind of notice comes before any order to visit: a question or an advisory. */
 static inline bool sw_is_preliminary(uint8_t notice)
 {
     return notice == NOTICE_QUESTION || notice == NOTICE_ADVISORY;
@@ -267,13 +263,14 @@ static inline bool sw_awaits_handover(const struct sw_engine *e, const struct sw
 bool sw_is_owed(struct sw_engine *e, uint32_t to, uint32_t index, uint8_t kind);
 /* Checks whether the last message with news for the receiver of `n` was lost. */
 bool sw_notice_is_lost(const struct sw_engine *e, const struct sw_notice *n);
-/* Records that the texts which the receiver of `n` has had no longer give the latest news. */
+/* Records that the receiver of `n` lacks the latest news, whatever they were sent before. */
 void sw_notice_outdate(struct sw_engine *e, struct sw_notice *n);
 /* Records that the cadre has replied about the case, which stops further copies of its texts. */
 void sw_owed_follow_reply(struct sw_engine *e, uint32_t cadre, uint32_t index);
 /* Gives the texts that a phone has lost new attempts, because it works again. */
 void sw_owed_follow_recovery(struct sw_engine *e, uint32_t phone);
-/* Records that a message is lost on its last channel, or else that it needs no repeat. */
+/* Records that a message was lost on its last channel or, without `is_lost`, that it has arrived or
+ * a person has dealt with it. Lost news is owed again. */
 void sw_owed_follow_message(struct sw_engine *e, int64_t id, bool is_lost);
 /* Checks whether the receiver's phone, or this notice, has failed `bad_number_after` times in a
  * row. The next responsible person is then notified too. */
@@ -358,8 +355,7 @@ void sw_morning_send(struct sw_engine *e, uint32_t to);
 /* Checks whether a notice is a reminder or escalation to a township or county official about an
  * overdue case. Such notices go into one digest a day. */
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n);
-/* Checks whether a text has named the overdue case to this supervisor too recently to do so again.
- */
+/* Checks whether a text has named the overdue case to this supervisor within the last week. */
 bool sw_was_reported_lately(const struct sw_engine *e, const struct sw_notice *n);
 /* Sends a supervisor the digest of overdue cases, unless today's has been sent already. */
 void sw_overdue_send(struct sw_engine *e, uint32_t cadre);
@@ -448,9 +444,7 @@ bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule);
 /* Adds the alert that `t` requests to today's counts, which are used to detect storms. Alerts
  * caused by an event about a whole area, such as a flood, and emergencies are not counted. */
 void sw_alerts_count(struct sw_engine *e, const struct sw_notice_request *t);
-/* Takes the alert of the case `index` out of today's counts of alerts, which are used to detect
- * storms. It is called when an alert is withdrawn, and does nothing if the alert has already been
- * sent. */
+/* Takes a withdrawn alert out of today's counts, unless it has already been sent. */
 void sw_alerts_uncount(struct sw_engine *e, uint32_t index);
 
 /* ---- storm.c ------------------------------------------------------------------------------ */

@@ -35,8 +35,7 @@ bool sw_notice_is_lost(const struct sw_engine *e, const struct sw_notice *n)
 
     if (s == NULL)
         return n->sent.losses > 0;
-    /* A reply cannot stand for a lost rise or further cause, since it may answer the first alert.
-     */
+    /* A reply does not excuse a lost rise or further cause: it may answer the first alert. */
     return s->lost_at != 0 &&
            (!s->is_answered || n->kind == NOTICE_RISE || n->kind == NOTICE_CAUSE);
 }
@@ -93,9 +92,9 @@ static void queue_for_case(struct sw_engine *e, uint32_t index)
         sw_notify_owed(e, index, asks ? NOTICE_ASK : NOTICE_HANDOVER, c->acting);
 }
 
-/* Hands cases to their cadres. In each element of `t`, `when` is the cadre above eight bits of
- * urgency, and `who` the case. At night all but an unanswered red alert wait for the morning, since
- * they may change hands again. */
+/* Hands cases to their cadres. In each element of `t`, `who` is the case, and `when` sorts by cadre
+ * and then, in its lowest eight bits, by urgency. At night all but an unanswered red alert wait for
+ * the morning, since they may change hands again. */
 static void queue_handovers(struct sw_engine *e, struct sw_due *t, size_t n)
 {
     const sw_time quiet = sw_county_quiet_until(e);

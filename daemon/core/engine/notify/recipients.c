@@ -255,7 +255,7 @@ static bool is_for_owner_alone(const struct sw_engine *e, uint32_t subject)
     return any;
 }
 
-/* Outdates the texts of those whom a new alert has passed by. */
+/* Records that those who did not get this alert lack the case's latest news. */
 static void outdate_others(const struct fanout *t)
 {
     for (struct sw_notice *n = sw_first_notice(t->e, t->is.index); n != NULL;
@@ -269,8 +269,7 @@ static void outdate_others(const struct fanout *t)
     }
 }
 
-/* Notifies everybody who is in charge of the case. Returns false if that is only its owner's role.
- */
+/* Notifies all who are in charge of the case. Returns false if only its owner's role is. */
 static bool notify_in_charge(struct fanout *t)
 {
     const struct sw_case *c = sw_case_at(t->e, t->is.index);

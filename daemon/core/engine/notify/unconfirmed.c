@@ -78,9 +78,9 @@ static bool is_overtaken(const struct sw_engine *e, int64_t id, bool must_have_l
     return false;
 }
 
-/* Checks whether the receiver has replied to the message `id`, or has left one of its cases while
- * it was held up. The other cases of a list are owed again, but a reminder would not be, so that
- * one leaves as long as any of its cases needs it. */
+/* Checks whether the receiver has replied to the message `id`, or is no longer in charge of a case
+ * in a late one. One such case calls off a list of news, whose other cases are then owed again.
+ * Reminders are never owed again, so their list leaves as long as any of its cases needs it. */
 static bool is_needless(const struct sw_engine *e, int64_t id, bool may_have_arrived, bool is_late)
 {
     const struct sw_sent *s;

@@ -214,8 +214,7 @@ static bool causes_text(const struct sw_engine *e, const struct job *j)
     return j->purpose != PURPOSE_NONE || sw_civil_of(sw_monday(e->today)).day <= 7;
 }
 
-/* Notifies everybody who has a job in the area. Returns false if some are left for the next part.
- */
+/* Notifies all who have a job in the area. Returns false if some are left for the next part. */
 static bool notify_area(struct part *p, uint32_t area)
 {
     find_visits(p, area);

@@ -161,13 +161,12 @@ static enum sw_refusal check_kind(struct sw_engine *e, const struct sw_stream *s
     return SW_REFUSED_BAD_FIELD;
 }
 
-/* A report that a household is in difficulty. It is made when a clerk assigns an SMS reply, which
- * the engine could not handle, to that household with the command "reply.place". */
+/* A report that a household is in difficulty. */
 struct report {
     uint32_t household;
     /* true if a cadre reported the family's hardship, and false if the family reported it itself */
     bool is_lead;
-    /* the event type self.report, which records that a family has reported its own hardship */
+    /* the event type self.report */
     const struct sw_stream *stream;
     struct sw_str kind; /* the kind of hardship, if the family has reported it itself */
 };

@@ -108,8 +108,8 @@ static size_t joined_number_length(const struct scan *c, int64_t digits)
     return readings == 1 && sw_case_of_phone(c->e, digits, c->phone) == SW_NONE ? length : 0;
 }
 
-/* Puts the missing space between each such number and its digit. It stops at the first sentence or
- * a list of numbers, where they may be amounts, and passes over one that has a digit already. */
+/* Turns each such "6193" into "619 3". It stops at the first free text, where numbers may be
+ * amounts. A number that is followed by a digit, or is part of a list of numbers, stays whole. */
 static void separate_digits(struct scan *c)
 {
     struct sw_reply_text *r = &c->found.text;
@@ -235,8 +235,7 @@ static uint32_t case_at(struct scan *c, size_t at, size_t *length)
     return c->cases.at[best];
 }
 
-/* Checks whether a "家" (family) at `at` may end a name, as in "老刘家" but not in "他家" (theirs).
- */
+/* Checks whether a "家" (family) at `at` may end a name, as in "老刘家" but not "他家" (theirs). */
 static bool ends_unknown_name(const struct scan *c, size_t at)
 {
     const struct sw_reply_text *r = &c->found.text;

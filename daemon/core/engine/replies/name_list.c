@@ -206,8 +206,7 @@ uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names
     if (!asked->is_open &&
         sw_str_eq(name, sw_revealed(e, sw_registry_text(
                                            r, r->cadre[sw_number_cadre(e, asked->phone)].name)))) {
-        /* This name in the reply is the sender's own, written as a signature, so it is copied
-         * unchanged instead of being replaced by a household's number. */
+        /* The sender's own name is a signature, and names no household. */
         sw_buf_str(out, name);
         return n;
     }
@@ -222,17 +221,14 @@ uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names
      * identifies another household. */
     group_decides = !asked->is_open && group_at_end(e, household, sw_buf_view(out)) > 0 &&
                     has_case_of_namesake(e, asked, household, token);
-    /* Remove the village group from the output if the household is about to be written as a
-     * number. */
+    /* The household is about to be written as a number, which needs no village group. */
     if (n == 1 && (index != SW_NONE || asked->is_open))
         out->n -= group_at_end(e, household, sw_buf_view(out));
     if (group_decides && n == 1 && index == SW_NONE)
         sw_buf_printf(out, "%.*s(" CODE "%.*s)", SW_STR_ARG(head), SW_STR_ARG(tail));
     else if (!asked->is_open && !group_decides && sw_str_eq(head, name) &&
              (n > 1 || index == SW_NONE))
-        /* Copy the name of a head of household unchanged into the reply that will be stored,
-         * encrypted, because mentions.c needs it to find which
-         * household the reply is about. */
+        /* A head's name stays in the stored, encrypted reply, for mentions.c to match. */
         sw_buf_str(out, name);
     else if (n > 1)
         sw_buf_printf(out, "同名的%.*s*", SW_STR_ARG(sw_utf8_prefix(name, 1)));

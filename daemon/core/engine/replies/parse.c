@@ -98,7 +98,7 @@ static bool contradicts(struct span s, const struct sw_reply_token *digit,
 }
 
 /* Checks whether the digit is meant for the answer's case, in spite of free text. That is not
- * certain in "1 赵大娘病了", "不是100 1" or "100 还没去,老刘 1". */
+ * certain without a case, after "不是100" (not 100), or after another name, as in "100 老刘 1". */
 static bool follows_its_case(const struct sw_reply_text *r, struct span s,
                              const struct sw_reply_token *digit)
 {
@@ -114,8 +114,8 @@ static bool follows_its_case(const struct sw_reply_text *r, struct span s,
         p++;
     if (p == digit)
         return true;
-    /* One clause may stand between the two, if it points to no other family and the digit is last.
-     */
+    /* One clause may stand between case and digit, as in "102 门锁着,4" (the door is locked), if it
+     * points to no other family and nothing follows the digit. */
     if (p[-1].kind != SEPARATOR)
         return false;
     for (; p < digit && p->kind != SEPARATOR; p++) {

@@ -41,9 +41,8 @@ struct sw_reply_text {
     size_t n;
 };
 
-/* Tokenizes and parses a reply. Stores at most ANSWERS_MAX answers, one for each case or range, and
- * returns their number, which is at least 1. If it is unclear where one ends, none has a meaning.
- */
+/* Tokenizes and parses a reply. Stores one answer for each case or range, and returns their number,
+ * from 1 to ANSWERS_MAX. If it is unclear where one answer ends, none has a meaning. */
 size_t sw_reply_parse(struct sw_arena *arena, struct sw_reply_text *r,
                       struct sw_reply_answer *answer);
 /* Checks whether a tokenized reply has anything but numbers, names, digits and phrases. */

@@ -60,8 +60,7 @@ enum sw_verdict sw_engine_precheck(const struct sw_engine *e, enum sw_input_kind
     struct sw_json *v;
 
     if (sw_json_parse(&arena, body, &v, err) != SW_OK)
-        /* Invalid JSON passes this check, because applying the input will report the syntax
-         * error. */
+        /* Applying the input will report the syntax error. */
         verdict = SW_VERDICT_ACCEPTED;
     else if (sw_json_get(v, "unread") != NULL)
         verdict = refuse_unread(v, why, err);

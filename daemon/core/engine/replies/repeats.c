@@ -3,7 +3,7 @@
 #include "core/engine/replies/replies_internal.h"
 #include <shouwang/base/json.h>
 
-/* Later than this, the same words report something new, such as a second visit. */
+/* The same text within this time is a copy. Later it is news, such as a second visit. */
 #define COPY_WITHIN (3600 * SW_SECOND)
 
 bool sw_reply_id_is_repeated(struct sw_engine *e, const struct sw_json *body)

@@ -23,8 +23,7 @@ enum sw_unhandled_reason {
      * as a lead */
     UNHANDLED_LEAD,
     UNHANDLED_UNCLEAR,  /* a cadre's reply was asked back or refused; the next answer settles it */
-    UNHANDLED_SENTENCE, /* a cadre's free text, which may be about anybody; only a person closes it
-                         */
+    UNHANDLED_SENTENCE, /* a cadre's free text about anybody, which only a person closes */
     UNHANDLED_STRANGER, /* any other text from a number that belongs to no cadre */
     UNHANDLED_NONE
 };

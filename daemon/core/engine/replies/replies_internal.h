@@ -15,16 +15,14 @@
 enum { REPLIES_REMEMBERED = 4096 };
 
 struct sw_replies {
-    /* how many replies were lost since the daemon started because their quota was full; not
-     * persisted */
+    /* how many replies a full quota has lost since the daemon started */
     uint64_t dropped;
     /* a ring buffer of the hashed gateway ids of recent replies, used to recognise a repeat */
     uint64_t recent[REPLIES_REMEMBERED];
     uint32_t n_recent; /* how many hashes have ever been written to the ring buffer `recent` */
     /* a cache of the households' visit numbers, by index; extended when a reply needs it */
     SW_ROWS(uint32_t) visit_numbers;
-    /* the hash of the text that is being handled, and whether it has had a response earlier today
-     */
+    /* the hash of the reply being handled, and whether the same text has had a response today */
     uint32_t text_hash;
     bool had_response;
 };
@@ -109,9 +107,8 @@ bool sw_unhandled_has_capacity(const struct sw_engine *e, struct sw_str phone,
  * is used up, either drops an older reply or returns NULL. */
 struct sw_review_item *sw_unhandled_add(struct sw_engine *e, struct sw_str phone,
                                         struct sw_str text, enum sw_unhandled_reason why);
-/* Lists the draft of an objection to a notice, and one for each other family on notice that the
- * text names. The first objection of a case is exempt from the quota. Returns false if none fits.
- */
+/* Lists the draft of an objection to a public notice, and one for each other family on notice that
+ * the text names. A case's first objection is always listed. Returns false if none was. */
 bool sw_unhandled_add_objection(struct sw_engine *e, struct sw_str phone, struct sw_str text,
                                 const struct sw_review_item *draft, bool is_from_cadre);
 /* Lists only the objections to those other families. */
@@ -141,11 +138,9 @@ enum { ANSWER_CASES_MAX = 64 };
 /* The open cases that a phone may answer for. Those that wait for its answer come first. Within
  * each of the two groups the newest comes first, because the sender has read about it last. */
 struct sw_answerable {
-    /* the indexes of the open cases that a phone may answer for, first those that wait for its
-     * answer; allocated in the engine's arena */
+    /* the cases' indexes, in the engine's arena */
     uint32_t *index;
-    /* how many of the open cases that a phone may answer for are waiting for its answer, and how
-     * many are not */
+    /* how many of them wait for its answer, and how many do not */
     uint32_t waiting, others;
     /* The cases that the sender may have in mind: the waiting ones, and then all that lately had a
      * text or were settled, even if the phone can no longer answer for them. */
@@ -168,8 +163,7 @@ bool sw_may_answer(const struct sw_engine *e, uint32_t index, uint32_t phone);
 /* Returns the only case that a reply with this meaning, but without a number or name, can be about.
  * Returns SW_NONE if there is none, or more than one. */
 uint32_t sw_only_case(struct sw_engine *e, uint32_t phone, uint8_t event);
-/* Stores in `index` the cases of an answer that the phone may answer for, and returns their number.
- */
+/* Stores in `index` the answer's cases that the phone may answer for, and returns their number. */
 uint32_t sw_resolve_answer(struct sw_engine *e, const struct sw_reply_answer *answer,
                            uint32_t phone, uint32_t *index);
 /* Checks whether a reply is a vote and not the result of a visit. Until a visit is ordered, the
