@@ -79,6 +79,14 @@ static void read_phrases(const struct sw_reply_text *r, struct span s, struct sw
     }
 }
 
+/* Checks whether a case, or any number as long as a case's, stands directly before the token. */
+static bool follows_number(const struct sw_reply_text *r, const struct sw_reply_token *p)
+{
+    const struct sw_reply_token *before = p - 1 - (p[-1].kind == SEPARATOR);
+
+    return before->kind == CASES || (before->end >= 3 && sw_digits_at(r->s, before->end - 3) >= 3);
+}
+
 /* Checks whether the token `p` gives another answer than the digit. A digit or phrase within a
  * sentence, as in "儿子不在家" (the son is away), is only a part of the remark. */
 static bool contradicts(struct span s, const struct sw_reply_token *digit,
@@ -148,7 +156,11 @@ static void read_remark(const struct sw_reply_text *r, struct span s,
         return;
     a->reason = digit->reason;
     for (const struct sw_reply_token *p = s.first; p < s.end; p++) {
-        if (contradicts(s, digit, p))
+        /* After a case and "needs help", only an answer with a number of its own can cast doubt. */
+        const bool is_note = digit->means == ON_NEEDS_HELP && find(s, CASES) < digit && p > digit &&
+                             !follows_number(r, p);
+
+        if (!is_note && contradicts(s, digit, p))
             return;
         if (a->reason == 0 && digit->means == ON_NOT_TRUE && !a->has_unknown_words)
             a->reason = p->reason;

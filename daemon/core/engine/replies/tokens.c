@@ -70,7 +70,7 @@ static bool begins_other_word(const struct sw_reply_text *r, size_t at)
     const struct sw_workflow_keyword *w = sw_phrase_at(r->workflow, rest);
 
     return (w != NULL && w->means < CASE_EVENTS) ||
-           sw_has_word(sw_utf8_prefix(rest, 2), "家里 家中 家庭 户主");
+           sw_has_word(sw_utf8_prefix(rest, 2), "家里 家中 家庭 户主 天天");
 }
 
 /* Checks whether a unit follows the number that ends at `at`: one of `joined` directly, or one of
@@ -111,6 +111,16 @@ static void read_digit(const struct sw_workflow *l, int64_t number, struct sw_re
     p->reason = (uint8_t)(has_reason ? number % 10 : 0);
 }
 
+/* Checks whether the number *p is the digit for need, between a case and a space. It is then an
+ * answer even if the remark begins like a unit, as in "100 1 天天吃药" (takes medicine daily). */
+static bool states_need(const struct sw_reply_text *r, const struct sw_reply_token *p)
+{
+    const size_t before = r->n - (r->n > 0 && r->token[r->n - 1].kind == SEPARATOR);
+
+    return before > 0 && r->token[before - 1].kind == CASES && is_one_of(r, p->at + 1, " ") &&
+           r->workflow->answer[r->s.p[p->at] - '0'] == ON_NEEDS_HELP;
+}
+
 /* Reads a number of one or two digits. It is no answer in "8:30", "3.5", "2,000元" or "3天" (three
  * days). A unit that often begins a remark counts only if no space precedes it. */
 static void read_short_number(const struct sw_reply_text *r, struct sw_reply_token *p)
@@ -120,11 +130,12 @@ static void read_short_number(const struct sw_reply_text *r, struct sw_reply_tok
     if (fraction == 3 ? is_one_of(r, p->end + 4, "元块多")
                       : (fraction == 1 || fraction == 2) && r->s.p[p->end] != ',')
         p->end += 1 + fraction;
-    else if (!has_unit(r, p->end,
-                       "人户家日年百回名位间头只周分队社保多级套层期季份项种条类楼成倍张台胎孩娃"
-                       "处直切般共起样到至wk",
-                       "个口天月号元块万千斤亩次趟点岁组辆笔%") &&
-             !sw_str_starts(sw_str_sub(r->s, p->end, r->s.n), SW_STR("小时")))
+    else if (states_need(r, p) ||
+             (!has_unit(r, p->end,
+                        "人户家日年百回名位间头只周分队社保多级套层期季份项种条类楼成倍张台胎孩娃"
+                        "处直切般共起样到至wk",
+                        "个口天月号元块万千斤亩次趟点岁组辆笔%") &&
+              !sw_str_starts(sw_str_sub(r->s, p->end, r->s.n), SW_STR("小时"))))
         read_digit(r->workflow, sw_number_at(r->s, p->at, p->end - p->at), p);
 }
 
@@ -206,7 +217,7 @@ void sw_reply_tokenize(struct sw_arena *arena, struct sw_reply_text *r)
     for (size_t at = 0; at < r->s.n;) {
         struct sw_reply_token p = token_at(r, at, is_in_sentence);
 
-        if (p.kind == CASES && is_one_of(r, p.end, "号户家") && !begins_other_word(r, p.end))
+        while (p.kind == CASES && is_one_of(r, p.end, "号户家的") && !begins_other_word(r, p.end))
             p.end += strlen("家");
         if (r->n > 0 && p.kind <= OTHER && r->token[r->n - 1].kind == p.kind)
             r->token[r->n - 1].end = p.end;
