@@ -536,6 +536,7 @@ static void admit_voter(struct sw_engine *e, uint32_t index, uint32_t cadre)
 bool sw_case_vote(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     static const enum sw_vote says[CASE_EVENTS] = {[ON_NEEDS_HELP] = VOTE_NEEDY,
+                                                   [ON_HELPED] = VOTE_NEEDY,
                                                    [ON_NOT_TRUE] = VOTE_COPES,
                                                    [ON_ACKNOWLEDGED] = VOTE_UNSURE,
                                                    [ON_UNREACHED] = VOTE_UNSURE};

@@ -224,8 +224,10 @@ static struct sw_str apply_answer(struct dialogue *t, uint32_t index,
     struct sw_engine *e = t->e;
     const struct sw_act a = action_of(t, index, answer);
     const uint8_t state = sw_case_at(e, index)->state;
-    /* A vote gets no receipt, unless its sender has been ordered to visit. */
-    const bool was_only_asked = a.is_vote && sw_vote_of_phone(e, index, t->phone) != NULL;
+    /* A vote gets no receipt, unless its sender has been ordered to visit, or has said "helped",
+     * which is recorded only as need. */
+    const bool is_plain_vote =
+        a.is_vote && a.event != ON_HELPED && sw_vote_of_phone(e, index, t->phone) != NULL;
     struct sw_str why;
 
     if (is_thanks(answer) && (a.is_vote || sw_case_is_asking(e, sw_case_at(e, index)) ||
@@ -244,9 +246,9 @@ static struct sw_str apply_answer(struct dialogue *t, uint32_t index,
         return why;
     }
     t->is_accepted = true;
-    if (!was_only_asked && (answer->means != ON_ACKNOWLEDGED || a.is_vote ||
-                            (sw_case_at(e, index)->state != state &&
-                             e->rules->sending.confirmations == CONFIRMATIONS_ALL)))
+    if (!is_plain_vote && (answer->means != ON_ACKNOWLEDGED || a.is_vote ||
+                           (sw_case_at(e, index)->state != state &&
+                            e->rules->sending.confirmations == CONFIRMATIONS_ALL)))
         sw_confirmation_owe(e, a.by, index, &a);
     sw_unhandled_resolve(e, t->from, sw_case_at(e, index)->subject);
     return why;
