@@ -134,7 +134,9 @@ static struct sw_str result_text(struct sw_engine *e, uint32_t cadre, uint32_t i
     if (replied == REPLIED_UNREACHED)
         return SW_STR("未遇到人");
     if (replied == REPLIED_NO_MEASURE && c->closed == SW_DAY_NEVER)
-        return sw_str(wants_measure(e, c) ? "仍待帮扶，措施还没有记上" : "措施还没有记上");
+        return wants_measure(e, c) ? sw_arena_printf(&e->arena, "措施还没有记上，请%.*s落实",
+                                                     SW_STR_ARG(sw_due_words(e, c)))
+                                   : SW_STR("措施还没有记上");
     if (vote != NULL || c->closed == SW_DAY_NEVER)
         return state_text(e, c);
     return l->outcome[c->outcome].label;

@@ -111,8 +111,7 @@ struct sw_str sw_deadline_words(struct sw_engine *e, const struct sw_case *c, ui
     return due > e->now ? sw_until_words(e, due) : sw_visit_term(e, c->subject, level, NULL)->text;
 }
 
-/* Returns the case's present deadline in words, or "尽快" (soon) if it has passed. */
-static struct sw_str due_words(struct sw_engine *e, const struct sw_case *c)
+struct sw_str sw_due_words(struct sw_engine *e, const struct sw_case *c)
 {
     return sw_until_words(e, sw_clock_is_late(c) ? 0 : sw_case_due_if_running(e, c));
 }
@@ -301,7 +300,7 @@ static struct sw_text_entry request(struct sw_engine *e, uint32_t index, uint32_
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_workflow *l = e->rules->workflow;
     const bool has_menu = l->state[c->state].reply.n > 0;
-    struct sw_text_entry entry = sw_case_entry(e, index, news, due_words(e, c));
+    struct sw_text_entry entry = sw_case_entry(e, index, news, sw_due_words(e, c));
 
     if (sw_case_is_asking(e, c))
         entry.what = SW_STR("正在问村里，要入户另行通知");
