@@ -145,6 +145,39 @@ static void *stay_deaf(void *done)
     return socket;
 }
 
+/* Spends the whole credit on messages of one event, and reads only when the daemon has answered
+ * them all, as happens after a slow commit. */
+static void test_whole_credit(struct ev_loop *loop, const struct sw_router *router)
+{
+    const int one = 1, unlimited = 0;
+    void *socket = zmq_socket(context, ZMQ_DEALER);
+    const time_t end = time(NULL) + TAP_PATIENCE;
+    struct sw_endpoint_counts before, counts;
+    unsigned int in_order = 0;
+    char part[8][64];
+
+    sw_router_count(router, &before);
+    zmq_setsockopt(socket, ZMQ_RCVHWM, &one, sizeof(one));
+    zmq_setsockopt(socket, ZMQ_SNDHWM, &unlimited, sizeof(unlimited));
+    zmq_connect(socket, endpoint);
+    zmq_send(socket, "SW1", 3, ZMQ_SNDMORE);
+    zmq_send(socket, "HELLO", 5, 0);
+    for (unsigned int i = 0; i < CREDIT; i++)
+        send_message(socket, 20 * i);
+    do {
+        ev_run(loop, EVRUN_NOWAIT);
+        sw_router_count(router, &counts);
+    } while ((counts.events < before.events + CREDIT || counts.bytes > 0) && time(NULL) < end);
+    is_int_named(counts.unreachable, before.unreachable, "within the credit no answer is dropped");
+    while (counts.unreachable == before.unreachable && in_order < CREDIT && time(NULL) < end) {
+        ev_run(loop, EVRUN_NOWAIT);
+        if (zmq_poll(&(zmq_pollitem_t){socket, 0, ZMQ_POLLIN, 0}, 1, 1) > 0)
+            in_order += is_answer(part, receive(socket, part), 20 * in_order);
+    }
+    is_int_named(in_order, CREDIT, "and all arrive, in order");
+    zmq_close(socket);
+}
+
 /* Selects the invalid events of a message. Every refusal must be reported, though not every one
  * with its reason. */
 static bool is_bad(int i)
@@ -364,7 +397,7 @@ int main(void)
     if (sw_service_open(&part, &conf, &err) != SW_OK)
         bail_out(NULL, err.text);
     router = sw_router_open(
-        &(struct sw_endpoint_conf){conf.loop, context, part, 64 << 20, CREDIT, NULL});
+        &(struct sw_endpoint_conf){conf.loop, context, part, 16 << 20, CREDIT, NULL});
     if (sw_router_listen(router, any, NULL, endpoint, &err) != SW_OK)
         bail_out(NULL, err.text);
     ev_async_init(&done, on_done);
@@ -413,6 +446,7 @@ int main(void)
     ev_run(conf.loop, 0);
     pthread_join(thread, NULL);
     is_int_named(answered, 5, "a pause longer than our patience is no silence of the daemon");
+    test_whole_credit(conf.loop, router);
     test_nobody_there();
     test_busy_daemon();
     sw_router_drain(router);

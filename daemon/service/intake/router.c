@@ -12,18 +12,21 @@
 #include "curve_internal.h"
 #include "fair_queue_internal.h"
 #include "service/intake/link.h"
+#include <errno.h>
 #include <stdlib.h>
 
 enum {
     EVENTS_MAX = 1000, /* most events in one message */
     TAG_MAX = 64,
     FRAMES_PER_TURN = 200,
-    /* most answers that ZeroMQ queues for one client; further answers are dropped, and the client
-     * then resends those messages */
+    /* most answers that ZeroMQ queues for one client; further ones wait in its backlog */
     SEND_QUEUE_MAX = 250,
     RECEIVE_QUEUE_MAX = 32, /* most messages of one peer that ZeroMQ queues between reads */
     CONNECTIONS_WAITING = 1000
 };
+
+/* seconds between attempts to send the answers in the backlogs */
+#define RETRY_INTERVAL 0.01
 
 /* Positions of the frames in a received message. AT_TAG and AT_EVENTS apply to an EVENTS message;
  * the next enum gives the positions in a HELLO. */
@@ -34,6 +37,18 @@ enum { AT_MODE = AT_TAG, AT_PUBLISHER, AT_OLDEST };
 struct feed_link {
     struct sw_link link;
     uint32_t connections;
+};
+
+/* The answers that ZeroMQ has not taken for one client yet. They wait here because ZeroMQ limits
+ * its queue by messages and not by bytes, and one answer may be a thousand times another's size. */
+struct backlog {
+    struct sw_buf identity;
+    int fd;
+    struct sw_buf frames; /* each is a `struct frame_head`, followed by its bytes */
+};
+
+struct frame_head {
+    uint32_t size : 31, is_last : 1;
 };
 
 struct sw_router {
@@ -50,9 +65,12 @@ struct sw_router {
     struct zframes message; /* the message being handled */
     SW_ROWS(struct sw_str) reply;
     struct sw_arena texts; /* holds the texts of the frames of the reply that is being built */
+    SW_ROWS(struct backlog) backlogs;
+    ev_timer retry;
     struct sw_endpoint_counts counts;
     struct sw_intern awaiting_live; /* the identities of the peers whose END is unanswered */
     struct sw_source backfill_source;
+    struct sw_source unreadable_source; /* lists the messages whose events cannot be taken */
 };
 
 /* ---- the feeds' connections --------------------------------------------------------------- */
@@ -92,8 +110,9 @@ static void on_closed(void *ctx, const struct connection *one)
     struct feed_link *f;
 
     /* A client with the wrong socket type or protocol causes no error event in ZeroMQ. It only
-     * shows as a connection that closes before its first message. */
-    if (!one->has_spoken)
+     * shows as a connection that closes before its first message. A client that sends and closes
+     * at once looks the same until its messages have been read. */
+    if (!one->has_spoken && r->message.n == 0 && (zframe_events(r->socket) & ZMQ_POLLIN) == 0)
         sw_log(SW_LOG_INFO, "intake",
                r->zap != NULL
                    ? "a client left without a message; it needs a DEALER socket, and a key that is "
@@ -156,19 +175,102 @@ static void begin_reply(struct sw_router *r, const char *word)
     put(r, sw_str(word));
 }
 
-static bool send_reply(struct sw_router *r, const struct zframes *to)
+/* Hands answers from a backlog to ZeroMQ until its queue is full. Returns true if none is left to
+ * wait for, which is also the case if the client has gone. */
+static bool send_backlog(struct sw_router *r, struct backlog *b)
 {
+    size_t at = 0;
+
+    while (at < b->frames.n && zframe_send(r->socket, sw_buf_view(&b->identity), true)) {
+        for (struct frame_head head = {0}; !head.is_last; at += sizeof(head) + head.size) {
+            memcpy(&head, b->frames.p + at, sizeof(head));
+            zframe_send(r->socket, (struct sw_str){b->frames.p + at + sizeof(head), head.size},
+                        !head.is_last);
+            connections_gave(&r->connections, b->fd, 1, head.size);
+        }
+    }
+    b->frames.n -= at;
+    if (at > 0)
+        memmove(b->frames.p, b->frames.p + at, b->frames.n);
+    return b->frames.n == 0 || errno != EAGAIN;
+}
+
+/* Frees a backlog, counts the answers that are lost with it, and moves the last one to its place.
+ */
+static void drop_backlog(struct sw_router *r, struct backlog *b)
+{
+    struct frame_head head;
+
+    for (size_t at = 0; at < b->frames.n; at += sizeof(head) + head.size) {
+        memcpy(&head, b->frames.p + at, sizeof(head));
+        r->counts.unreachable += head.is_last;
+    }
+    sw_buf_free(&b->identity);
+    sw_buf_free(&b->frames);
+    *b = r->backlogs.at[--r->backlogs.n];
+}
+
+static void on_retry(struct ev_loop *loop, ev_timer *w, int revents)
+{
+    struct sw_router *r = SW_CONTAINER(w, struct sw_router, retry);
+
+    (void)revents;
+    for (uint32_t i = r->backlogs.n; i-- > 0;) {
+        if (send_backlog(r, &r->backlogs.at[i]))
+            drop_backlog(r, &r->backlogs.at[i]);
+    }
+    if (r->backlogs.n == 0)
+        ev_timer_stop(loop, w);
+}
+
+/* Drops the largest backlog if all of them together exceed half of the endpoint's memory. */
+static void limit_backlogs(struct sw_router *r)
+{
+    struct backlog *largest = r->backlogs.at;
     size_t bytes = 0;
 
-    if (!zframe_send(r->socket, zframes_at(to, AT_IDENTITY), true) ||
-        !zframe_send_all(r->socket, r->reply.at, r->reply.n)) {
-        r->counts.unreachable++;
-        return false;
+    for (struct backlog *b = r->backlogs.at; b < r->backlogs.at + r->backlogs.n; b++) {
+        bytes += b->frames.cap;
+        largest = b->frames.cap > largest->frames.cap ? b : largest;
     }
-    for (uint32_t i = 0; i < r->reply.n; i++)
-        bytes += r->reply.at[i].n;
-    connections_gave(&r->connections, to->fd, r->reply.n, bytes);
-    return true;
+    if (bytes <= r->conf.memory / 2)
+        return;
+    sw_log(SW_LOG_WARN, "intake", "a client does not read its answers, so they are dropped",
+           "endpoint=%s", r->queue.source.name);
+    drop_backlog(r, largest);
+}
+
+/* Sends the reply that was built to the client `identity`, behind its earlier ones. */
+static void send_reply_to(struct sw_router *r, struct sw_str identity, int fd)
+{
+    uint32_t at = 0;
+    struct backlog *b;
+
+    while (at < r->backlogs.n && !sw_str_eq(sw_buf_view(&r->backlogs.at[at].identity), identity))
+        at++;
+    if (at == r->backlogs.n) {
+        *SW_ADD(r->backlogs) = (struct backlog){.fd = fd};
+        sw_buf_str(&r->backlogs.at[at].identity, identity);
+    }
+    b = &r->backlogs.at[at];
+    for (uint32_t i = 0; i < r->reply.n; i++) {
+        const struct frame_head head = {r->reply.at[i].n & INT32_MAX, i + 1 == r->reply.n};
+
+        sw_buf_put(&b->frames, &head, sizeof(head));
+        sw_buf_str(&b->frames, r->reply.at[i]);
+    }
+    if (send_backlog(r, b)) {
+        drop_backlog(r, b);
+        return;
+    }
+    limit_backlogs(r);
+    if (!ev_is_active(&r->retry))
+        ev_timer_again(r->conf.loop, &r->retry);
+}
+
+static void send_reply(struct sw_router *r, const struct zframes *to)
+{
+    send_reply_to(r, zframes_at(to, AT_IDENTITY), to->fd);
 }
 
 /* Sends an ERROR with the text `why` to the client that sent the message `to`. It is also logged,
@@ -189,7 +291,8 @@ static void send_later(struct sw_router *r, const struct zframes *to, const char
     begin_reply(r, "LATER");
     put(r, zframes_at(to, AT_TAG));
     put(r, sw_str(why));
-    r->counts.answers += send_reply(r, to);
+    send_reply(r, to);
+    r->counts.answers++;
 }
 
 /* Sends the ANSWER to a message of events: how many were stored, were repeats and were refused, and
@@ -216,7 +319,8 @@ static void send_answer(struct sw_router *r, const struct queued_message *msg)
     }
     if (msg->waiting > 0)
         put_number(r, msg->waiting);
-    r->counts.answers += send_reply(r, &msg->frames);
+    send_reply(r, &msg->frames);
+    r->counts.answers++;
 }
 
 /* Answers a client's HELLO with CREDIT: how many events it may have unanswered, the times of any
@@ -310,11 +414,8 @@ static void answer_if_live(void *router)
     if (!sw_service_end_backfill(r->conf.service, &r->backfill_source))
         return;
     begin_reply(r, "LIVE");
-    for (uint32_t i = 0; i < r->awaiting_live.count; i++) {
-        if (!zframe_send(r->socket, sw_intern_text(&r->awaiting_live, i), true) ||
-            !zframe_send_all(r->socket, r->reply.at, r->reply.n))
-            r->counts.unreachable++;
-    }
+    for (uint32_t i = 0; i < r->awaiting_live.count; i++)
+        send_reply_to(r, sw_intern_text(&r->awaiting_live, i), -1);
     sw_intern_free(&r->awaiting_live);
 }
 
@@ -331,6 +432,18 @@ static const char *on_end(struct sw_router *r, struct sw_str feed, const struct 
     return NULL;
 }
 
+/* Lists a message whose events cannot be taken among the refused inputs, because its sender may
+ * never read the answer. Its frames are not kept, since names in them could not be found. Returns
+ * `why`. */
+static const char *list_unreadable(struct sw_router *r, struct sw_str feed, const char *why)
+{
+    const struct sw_offer o = {
+        .source = &r->unreadable_source, .kind = SW_IN_EVENT, .body = SW_STR(""), .feed = feed};
+
+    (void)sw_service_refuse(r->conf.service, &o, SW_REFUSED_ENVELOPE, why);
+    return why;
+}
+
 /* Handles an EVENTS message: queues its events, or answers LATER if the feed has no memory left, or
  * WHO if the client must first send HELLO. Returns an error text for the client, or NULL.
  *
@@ -341,7 +454,7 @@ static const char *on_events(struct sw_router *r, struct sw_str feed, const stru
     struct peer *peer = peers_find(&r->peers, zframes_at(m, AT_IDENTITY));
 
     if (m->n <= AT_EVENTS || zframes_at(m, AT_TAG).n > TAG_MAX)
-        return "EVENTS needs a tag of at most 64 bytes and events";
+        return list_unreadable(r, feed, "EVENTS needs a tag of at most 64 bytes and events");
     if (peer != NULL && sw_str_eq(peer->feed, feed) && !fair_queue_has_capacity(&r->queue, feed)) {
         peer->is_deferred = true;
         r->counts.over_quota++;
@@ -352,6 +465,8 @@ static const char *on_events(struct sw_router *r, struct sw_str feed, const stru
         send_reply(r, m);
     } else {
         fair_queue_add(&r->queue, peer, m, (uint32_t)(m->n - AT_EVENTS));
+        if (m->dropped > 0)
+            list_unreadable(r, feed, _("a message carries at most 1000 events"));
     }
     return NULL;
 }
@@ -379,12 +494,12 @@ static const char *dispatch(struct sw_router *r, const struct zframes *m, struct
     if (zframes_at(m, AT_IDENTITY).n > PEER_IDENTITY)
         return "a routing id has at most 255 bytes";
     if (!sw_str_is(zframes_at(m, AT_VERSION), "SW1") || m->n <= AT_COMMAND)
-        return "a message begins with SW1 and a command";
+        return list_unreadable(r, feed, "a message begins with SW1 and a command");
     for (size_t i = 0; i < SW_COUNTOF(commands); i++) {
         if (sw_str_is(zframes_at(m, AT_COMMAND), commands[i].name))
             return commands[i].handle(r, feed, m);
     }
-    return "the commands are HELLO, EVENTS and END";
+    return list_unreadable(r, feed, "the commands are HELLO, EVENTS and END");
 }
 
 static void on_ready(void *ctx)
@@ -446,6 +561,8 @@ struct sw_router *sw_router_open(const struct sw_endpoint_conf *conf)
                                    .answer = on_answer,
                                    .ctx = r};
     fair_queue_start(&r->queue, is_secured ? "zmq-secure" : "zmq-router");
+    r->unreadable_source = (struct sw_source){.name = r->queue.source.name};
+    ev_timer_init(&r->retry, on_retry, 0., RETRY_INTERVAL);
     r->connections = (struct connections){.memory = conf->memory / 2,
                                           .is_secured = is_secured,
                                           .on_event = on_socket_event,
@@ -496,6 +613,10 @@ void sw_router_close(struct sw_router *r)
 {
     if (r == NULL)
         return;
+    ev_timer_stop(r->conf.loop, &r->retry);
+    while (r->backlogs.n > 0)
+        drop_backlog(r, r->backlogs.at);
+    free(r->backlogs.at);
     zwatch_stop(&r->watch);
     connections_stop(&r->connections);
     zmq_close(r->socket);

@@ -3,6 +3,7 @@
  * PUB/SUB loses messages by design: before the subscription is established, when a queue is full,
  * and while the daemon is down. If events are numbered, the service detects the gaps, and the
  * publisher resends the missing events to the ROUTER endpoint. */
+#include "base/i18n.h"
 #include "base/log.h"
 #include "connections_internal.h"
 #include "curve_internal.h"
@@ -11,7 +12,7 @@
 #include "topics_internal.h"
 #include <stdlib.h>
 
-enum { MESSAGES_PER_TURN = 500, RECEIVE_QUEUE_MAX = 200, FRAMES_MAX = 1001 };
+enum { MESSAGES_PER_TURN = 500, RECEIVE_QUEUE_MAX = 200 };
 
 /* Seconds until a reconnection that ZeroMQ does not make by itself: after a connection that had
  * worked, and after a failed handshake. */
@@ -44,11 +45,6 @@ static void take_message(struct sw_sub *s, struct zframes *m)
                    "address=%s", s->to->connect);
         return;
     }
-    if (m->dropped > 0) {
-        s->counts.bad_frames++;
-        sw_log(SW_LOG_ERROR, "intake", "a message has too many frames", "address=%s lost=%zu",
-               s->to->connect, m->dropped);
-    }
     s->link.heard = sw_service_now(s->queue.service);
     fair_queue_add(&s->queue, &s->publisher, m, events);
 }
@@ -59,7 +55,7 @@ static void on_ready(void *ctx)
     struct sw_sub *s = ctx;
     struct zframes *m = &s->message;
 
-    for (int i = 0; i < MESSAGES_PER_TURN && zframes_receive(s->socket, m, FRAMES_MAX); i++) {
+    for (int i = 0; i < MESSAGES_PER_TURN && zframes_receive(s->socket, m, SIZE_MAX); i++) {
         s->counts.messages++;
         connections_took(&s->connections, m);
         take_message(s, m);
@@ -146,6 +142,13 @@ static void on_again(struct ev_loop *loop, ev_timer *w, int revents)
 
     (void)revents;
     if (s->link.state == SW_LINK_CLOSED) {
+        const struct sw_offer lost = {.source = &s->queue.source,
+                                      .kind = SW_IN_EVENT,
+                                      .body = SW_STR(""),
+                                      .feed = s->link.feed};
+
+        (void)sw_service_refuse(s->queue.service, &lost, SW_REFUSED_TOO_LARGE,
+                                _("a frame was malformed or above 1 MiB, and is lost"));
         s->counts.bad_frames++;
         set_state(s, SW_LINK_BAD_FRAME);
     }
