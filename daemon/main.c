@@ -26,6 +26,7 @@
 #include "office/import/parser.h"
 #include "office/report/local_time.h"
 #include "office/report/milestones.h"
+#include "office/view/gateway_use.h"
 #include "service/config/config.h"
 #include "service/loop/activate.h"
 #include "service/loop/crashes.h"
@@ -279,14 +280,34 @@ static void use_credentials(struct sw_config *c, const struct sw_credentials *no
     c->credentials.n = now->n;
 }
 
-/* Reads the configuration again, and applies its credentials and gateways. Returns false if the
- * gateways could not be loaded; the old ones then stay in use. */
-static bool reload_gateways(struct daemon *d, struct sw_diag *diag)
+/* Checks that the gateways `g` can carry what the rule folder routes to them. A folder that does
+ * not compile passes, because the activator reports that. */
+static bool fits_rules(const struct daemon *d, const struct sw_gateways *g, struct sw_diag *diag)
+{
+    struct sw_diag of_rules = {0};
+    struct sw_ruleset *rs = sw_rules_compile(d->config->rules, &of_rules);
+
+    if (rs != NULL)
+        sw_check_gateway_use(
+            rs, g, sw_service_is_rebuilding(d->service) ? NULL : sw_service_engine(d->service),
+            diag);
+    sw_ruleset_free(rs);
+    sw_diag_free(&of_rules);
+    return diag->errors == 0;
+}
+
+/* Reads the configuration again, and applies its credentials and gateways. Adds the faults of the
+ * file itself to `diag`, and what does not fit the running daemon to `misfits`. Returns false if
+ * the gateways are refused; the old ones then stay in use. */
+static bool reload_gateways(struct daemon *d, struct sw_diag *diag, struct sw_diag *misfits)
 {
     struct sw_config *c = sw_config_load(d->path, diag);
     struct sw_gateways *g = c == NULL ? NULL : sw_gateways_load(c->gateways, c->profiles, diag);
-    bool good = g != NULL && !sw_gateways_lack_credentials(g);
+    bool good = g != NULL && !sw_gateways_lack_credentials(g) &&
+                (d->service == NULL || fits_rules(d, g, misfits));
 
+    if (c != NULL)
+        sw_config_compare(d->config, c, misfits);
     /* Apply the feeds' new credentials even if the gateways are invalid, so that a leaked key can
      * always be revoked. */
     if (c != NULL)
@@ -305,13 +326,19 @@ static bool reload_gateways(struct daemon *d, struct sw_diag *diag)
 static void reload(void *ctx, const struct sw_activation_request *request)
 {
     struct daemon *d = ctx;
+    struct sw_activation_request noted = *request;
     struct sw_diag diag = {0};
+    struct sw_diag misfits = {0};
     struct sw_buf why = {0};
-
     /* Read the configuration file again only for a request to reload. Other changes of rules skip
      * it, so that a mistake in that file cannot block a rollback. */
-    if (!sw_str_is(request->origin, "reload") || reload_gateways(d, &diag)) {
-        sw_activator_request(d->activator, request);
+    const bool good = !sw_str_is(request->origin, "reload") || reload_gateways(d, &diag, &misfits);
+
+    sw_diag_format(&misfits, &why);
+    if (good) {
+        noted.warnings = sw_buf_view(&why);
+        sw_log_text(SW_LOG_WARN, noted.warnings);
+        sw_activator_request(d->activator, &noted);
     } else {
         sw_diag_format(&diag, &why);
         sw_buf_cstr(&why, _("the configuration is refused: gateways and rules stay as they are\n"));
@@ -321,6 +348,7 @@ static void reload(void *ctx, const struct sw_activation_request *request)
             request->done(request->ctx, SW_ACTIVATION_REFUSED, sw_buf_view(&why));
     }
     sw_diag_free(&diag);
+    sw_diag_free(&misfits);
     sw_buf_free(&why);
 }
 
@@ -505,7 +533,7 @@ static bool stand_by(struct daemon *d)
     d->api.lock = sw_stand_by(&conf, c->takeover_seconds * SW_SECOND, &warm_pos);
     sw_httpd_stop(monitoring);
     ev_now_update(d->loop);
-    if (d->api.lock != NULL && !reload_gateways(d, &diag))
+    if (d->api.lock != NULL && !reload_gateways(d, &diag, &diag))
         sw_diag_print(&diag, stderr);
     sw_diag_free(&diag);
     return d->api.lock != NULL;

@@ -21,3 +21,7 @@
   secrets: {access_token: t, secret: SECabcdef0123456789}
   now: 1700000000
   holds: ["sign=dV0RXHUD72d0VKcnHrBhJ9jhSbDS3HUiduucxO%2Bizso%3D"]
+
+- name: the whole address, and no signature
+  secrets: {access_token: "https://oapi.dingtalk.com/robot/send?access_token=9f3e"}
+  holds: ["https://oapi.dingtalk.com/robot/send?access_token=9f3e\n"]

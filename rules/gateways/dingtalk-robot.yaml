@@ -1,15 +1,15 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
-# 钉钉自定义机器人，安全设置选“加签”。access_token 在 webhook 地址里，secret 以 SEC 开头。
+# 钉钉自定义机器人。把整个 webhook 地址写作 access_token。安全设置选了“加签”的，再写 secret，它以 SEC 开头。
 profile: dingtalk-robot
 version: 1
 kind: webhook
-secrets: [access_token, secret]
+secrets: {access_token: required, secret: optional}
 params: {base: "https://oapi.dingtalk.com"}
 input: {text: required, link: optional, msg_id: required}
 
 sign:
   - content: {join: ["${text}", "${link}"], sep: "\n"}
-  - ts:      {now: unix_ms}
+  - ts:      {now: unix_ms, when: secret}
   - mac:     {hmac: sha256, key: "${secret}", data: "${ts}\n${secret}", out: base64}
 
 request:

@@ -19,3 +19,7 @@
   secrets: {hook: h-1, secret: feishu-secret-01}
   now: 1700000000
   holds: ["qQJDh0DjcKtraQn8sDRgB4PJYlekJFFEe2kwFVFk3C8="]
+
+- name: the whole address, on another host, and no signature
+  secrets: {hook: "https://open.larksuite.com/open-apis/bot/v2/hook/7c1d-44"}
+  holds: ["https://open.larksuite.com/open-apis/bot/v2/hook/7c1d-44\n", '{"msg_type":"text"']

@@ -1,15 +1,15 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
-# 飞书自定义机器人，安全设置选“签名校验”。hook 是 webhook 地址的最后一段。
+# 飞书自定义机器人。把整个 webhook 地址写作 hook。安全设置选了“签名校验”的，再写 secret。
 profile: feishu-robot
 version: 1
 kind: webhook
-secrets: [hook, secret]
+secrets: {hook: required, secret: optional}
 params: {base: "https://open.feishu.cn"}
 input: {text: required, link: optional}
 
 sign:
   - content: {join: ["${text}", "${link}"], sep: "\n"}
-  - ts:      {now: unix_s}
+  - ts:      {now: unix_s, when: secret}
   - mac:     {hmac: sha256, key: "${ts}\n${secret}", data: "", out: base64}   # 与钉钉相反：这一串是密钥，内容为空
 
 request:

@@ -12,3 +12,7 @@
     - [retry, 200, '{"errcode":-1}']
     - [disabled, 200, '{"errcode":93000,"errmsg":"invalid webhook url"}']
     - [permanent, 200, '{"errcode":40058}']
+
+- name: the whole address
+  secrets: {key: "https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=693a-91f6"}
+  holds: ["https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=693a-91f6\n"]

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
-# 企业微信群机器人。在群里添加机器人，把 webhook 地址里 key= 后面那一串写进 secrets。机器人收不到回复，干部点链接答复。
+# 企业微信群机器人。在群里添加机器人，把整个 webhook 地址写作 key。机器人收不到回复，干部点链接答复。
 profile: wecom-robot
 version: 1
 kind: webhook

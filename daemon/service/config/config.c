@@ -4,6 +4,7 @@
 #include "base/file.h"
 #include "base/i18n.h"
 #include "base/url.h"
+#include "base/word_list.h"
 #include "core/rules/permission.h"
 #include "service/delivery/gateway.h"
 #include "service/intake/endpoints.h"
@@ -410,6 +411,7 @@ static void read_all(struct loader *l, struct sw_yaml *root)
     sw_credentials_read(&l->c->credentials, sw_yaml_get(intake, "feeds"), &l->c->arena, l->diag);
     read_pages(l, sw_yaml_get(root, "pages"));
     l->c->gateways = gateways;
+    l->c->root = root;
 }
 
 /* Fills in the paths that are derived from other settings. */
@@ -464,6 +466,51 @@ struct sw_config *sw_config_load(const char *path, struct sw_diag *diag)
     }
     derive(c);
     return c;
+}
+
+static bool is_same(const struct sw_yaml *a, const struct sw_yaml *b)
+{
+    if (a == NULL || b == NULL || a->kind != b->kind || a->count != b->count)
+        return a == b;
+    for (const struct sw_yaml *x = a->first, *y = b->first; x != NULL; x = x->next, y = y->next) {
+        if (!is_same(x, a->kind == SW_YMAP ? sw_yaml_get(b, x->key.p) : y))
+            return false;
+    }
+    return a->kind != SW_YSCALAR || sw_str_eq(a->text, b->text);
+}
+
+/* Warns if the values `a` and `b` of the key `name` differ. A section, such as `intake`, is
+ * compared key by key. Either value may be NULL. */
+static void compare(struct sw_config *c, const char *name, const struct sw_yaml *a,
+                    const struct sw_yaml *b, struct sw_diag *diag)
+{
+    static const char *const reloaded[] = {"gateways", "profiles", "intake.feeds", NULL};
+    const struct sw_yaml *const both[] = {a, b};
+
+    if (sw_word_is_among(sw_str(name), reloaded) || is_same(a, b))
+        return;
+    if ((a != NULL && a->kind != SW_YMAP) || (b != NULL && b->kind != SW_YMAP)) {
+        sw_diag_add(diag, SW_WARNING, (struct sw_place){.file = sw_str(c->path)},
+                    _("%s has changed, and takes effect only after `systemctl restart shouwangd`"),
+                    name);
+        return;
+    }
+    for (size_t i = 0; i < SW_COUNTOF(both); i++) {
+        for (const struct sw_yaml *y = both[i] == NULL ? NULL : both[i]->first; y != NULL;
+             y = y->next) {
+            if (i == 0 || sw_yaml_get(a, y->key.p) == NULL)
+                compare(
+                    c,
+                    sw_arena_printf(&c->arena, "%s%s%s", name, name[0] == '\0' ? "" : ".", y->key.p)
+                        .p,
+                    sw_yaml_get(a, y->key.p), sw_yaml_get(b, y->key.p), diag);
+        }
+    }
+}
+
+void sw_config_compare(const struct sw_config *running, struct sw_config *now, struct sw_diag *diag)
+{
+    compare(now, "", running->root, now->root, diag);
 }
 
 void sw_config_free(struct sw_config *c)

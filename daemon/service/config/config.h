@@ -61,6 +61,7 @@ struct sw_config {
     /* the folder in which shouwang-backup notes its last success; a trial has none */
     const char *backup_state;
     const struct sw_yaml *gateways;
+    const struct sw_yaml *root; /* the whole file */
 };
 
 /* The definitions of the configuration file's top-level keys, such as their types and help
@@ -71,6 +72,9 @@ extern const struct sw_keys sw_config_keys;
  * the file's folder. Adds errors and warnings to `diag`, and returns NULL if there is an error.
  * Free the result with sw_config_free(). */
 struct sw_config *sw_config_load(const char *path, struct sw_diag *diag);
+/* Adds a warning to `diag` for each key that differs in `now` and that a reload does not apply. */
+void sw_config_compare(const struct sw_config *running, struct sw_config *now,
+                       struct sw_diag *diag);
 /* Frees the configuration and all its strings. `c` may be NULL. */
 void sw_config_free(struct sw_config *c);
 

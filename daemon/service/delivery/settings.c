@@ -90,6 +90,41 @@ static void read_secret(struct profile_loader *l, const struct sw_yaml *map, con
     gw->secrets[s->index] = value;
 }
 
+/* Lets a chat robot's secret `s` be its whole address, as the messenger shows it. The profile's URL
+ * begins with a parameter and a fixed path. What the address has before that path becomes the
+ * parameter, unless `params` sets it. The secret is in the query under its name, or ends the path.
+ */
+static void split_address(struct profile_loader *l, const struct sw_yaml *params,
+                          const struct symbol *s, struct sw_gateway *gw)
+{
+    const struct template_string *url = &gw->profile->request.url;
+    const struct sw_str address = gw->secrets[s->index];
+    const struct symbol *base = url->n > 1 ? url->at[0].symbol : NULL;
+    struct sw_str path, rest;
+    const char *found;
+
+    if (gw->profile->is_sms || base == NULL || base->from != FROM_PARAM ||
+        !sw_str_has(address, "://"))
+        return;
+    path = url->at[1].literal;
+    found = path.n == 0 ? NULL : memmem(address.p, address.n, path.p, path.n);
+    rest = found == NULL ? ABSENT
+                         : sw_str_sub(address, (size_t)(found - address.p) + path.n, address.n);
+    if (sw_str_drop_front(&rest, "?"))
+        rest = sw_query_text(rest, s->name.p, l->keep);
+    if (rest.n == 0) {
+        LOAD_ERROR(
+            l, params->at,
+            _("secrets: %s is not the address of a %s; copy it again, or choose another profile"),
+            s->name.p, gw->profile->name.p);
+        return;
+    }
+    gw->secrets[s->index] = rest;
+    if (sw_yaml_get(params, base->name.p) == NULL)
+        gw->params[base->index] =
+            sw_arena_str(l->keep, sw_str_sub(address, 0, (size_t)(found - address.p)));
+}
+
 void sw_make_path_token(struct sw_gateway *gw, struct sw_str bytes)
 {
     struct sw_buf hex = {0};
@@ -213,6 +248,10 @@ void sw_load_settings(struct profile_loader *l, const struct sw_yaml *entry, str
             read_param(l, &params, &p->symbols[i], gw);
         if (p->symbols[i].from == FROM_SECRET)
             read_secret(l, &secrets, &p->symbols[i], gw);
+    }
+    for (size_t i = 0; i < p->n_symbols; i++) {
+        if (p->symbols[i].from == FROM_SECRET)
+            split_address(l, &params, &p->symbols[i], gw);
     }
     begin_token(l, &secrets, gw);
     gw->proxy = sw_tree_text(entry, "proxy").p;

@@ -535,8 +535,8 @@ static bool is_same_request(const struct sw_activation_request *a,
 {
     return sw_str_eq(a->origin, b->origin) && sw_str_eq(a->by, b->by) &&
            sw_str_eq(a->reason, b->reason) && sw_str_eq(a->tuned, b->tuned) &&
-           a->releases == b->releases && a->after == b->after && a->concerned == b->concerned &&
-           a->review == b->review;
+           sw_str_eq(a->warnings, b->warnings) && a->releases == b->releases &&
+           a->after == b->after && a->concerned == b->concerned && a->review == b->review;
 }
 
 /* Starts processing the oldest queued activation request. Identical requests directly behind it are
@@ -554,6 +554,7 @@ static void on_turn(struct ev_loop *loop, ev_timer *w, int revents)
     while (a->n_current < a->queue.n && is_same_request(r, &a->queue.at[a->n_current].request))
         a->n_current++;
     sw_arena_reset(&a->arena);
+    sw_buf_str(&a->text, r->warnings);
     a->why = (struct sw_activation){.origin = sw_arena_str(&a->arena, r->origin),
                                     .by = sw_arena_str(&a->arena, r->by),
                                     .reason = sw_arena_str(&a->arena, r->reason)};
@@ -583,7 +584,7 @@ void sw_activator_request(struct sw_activator *a, const struct sw_activation_req
 {
     struct queued_request *q = SW_ADD(a->queue);
     struct sw_activation_request *r = &q->request;
-    struct sw_str *const strings[] = {&r->origin, &r->by, &r->reason, &r->tuned};
+    struct sw_str *const strings[] = {&r->origin, &r->by, &r->reason, &r->tuned, &r->warnings};
 
     *q = (struct queued_request){.request = *request};
     for (size_t i = 0; i < SW_COUNTOF(strings); i++)

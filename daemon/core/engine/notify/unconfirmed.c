@@ -98,6 +98,17 @@ static bool is_needless(const struct sw_engine *e, int64_t id, bool may_have_arr
     return needless == i;
 }
 
+/* Checks whether a message is an event for a gateway that `webhooks` no longer lists. */
+static bool is_unsubscribed(const struct sw_engine *e, const struct sw_message_row *m)
+{
+    const struct sw_yaml *list = e->rules->routing.webhooks;
+    const struct sw_yaml *y = list == NULL ? NULL : list->first;
+
+    while (y != NULL && !sw_str_eq(y->text, m->gateway))
+        y = y->next;
+    return y == NULL && sw_str_is(m->kind, "event");
+}
+
 enum sw_departure sw_engine_departure(const struct sw_engine *e, const struct sw_message_row *m,
                                       bool may_have_arrived, sw_time now)
 {
@@ -108,6 +119,8 @@ enum sw_departure sw_engine_departure(const struct sw_engine *e, const struct sw
 
     if (s != NULL &&
         (is_overtaken(e, s->id, true) || is_needless(e, s->id, may_have_arrived, is_late)))
+        return SW_DEPART_NEVER;
+    if (is_unsubscribed(e, m))
         return SW_DEPART_NEVER;
     /* A webhook that carries no notice goes to a program, which needs no sleep. */
     if (m->rank == SW_RANK_URGENT || !is_late || (n == NULL && m->to.n == 0))

@@ -55,21 +55,6 @@ static void check_endpoints(struct sw_config *c, struct sw_place at, struct sw_d
     sw_diag_free(&of_schema);
 }
 
-/* Reports the `webhooks` of people.yaml that cannot be sent an event. */
-static void check_webhooks(const struct sw_yaml *list, const struct sw_gateways *g,
-                           struct sw_diag *diag)
-{
-    for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
-        const struct sw_gateway *gw = sw_gateway_find(g, y->text);
-
-        if (gw == NULL || !sw_gateway_takes_events(gw))
-            sw_diag_add(diag, SW_WARNING, (struct sw_place){.file = SW_STR("people.yaml")},
-                        _("webhooks: the configuration has no gateway %.*s with a profile that "
-                          "posts events, such as standard-webhooks"),
-                        SW_STR_ARG(y->text));
-    }
-}
-
 /* Warns about SMS gateways that the rules do not use. Only the register shows whether a webhook is
  * used, so that gets a hint in `out`. */
 static void check_unused(const struct sw_ruleset *rs, const struct sw_gateways *g,
@@ -99,73 +84,16 @@ static void check_unused(const struct sw_ruleset *rs, const struct sw_gateways *
     }
 }
 
-/* Reports the earlier template that has the same id as the template `name`, whose index is `n`. */
-static void check_unique_id(const struct sw_ruleset *rs, const struct sw_gateway *gw, size_t n,
-                            const char *name, struct sw_diag *diag)
-{
-    const struct sw_str id = sw_gateway_template_id(gw, sw_str(name));
-    struct sw_message_text t;
-
-    for (size_t i = 0; id.n > 0 && i < n && sw_message_text_at(rs, i, &t); i++) {
-        if (sw_str_eq(sw_gateway_template_id(gw, sw_str(t.name)), id)) {
-            sw_diag_add(diag, SW_ERROR, (struct sw_place){0},
-                        _("the gateway %.*s has the same template id for %s and %s; copy each "
-                          "one's own id from the provider's console"),
-                        SW_STR_ARG(sw_gateway_name(gw)), t.name, name);
-            return;
-        }
-    }
-}
-
-/* Reports the templates for which a gateway that needs them has no id of their own. */
-static void check_templates(const struct sw_ruleset *rs, const struct sw_gateway *gw,
-                            struct sw_diag *diag)
-{
-    struct sw_buf missing = {0};
-    struct sw_message_text t;
-
-    for (size_t i = 0; sw_gateway_needs_templates(gw) && sw_message_text_at(rs, i, &t); i++) {
-        if (t.needs_approval && sw_gateway_template_id(gw, sw_str(t.name)).n == 0)
-            sw_buf_printf(&missing, "%s%s", missing.n > 0 ? ", " : "", t.name);
-        check_unique_id(rs, gw, i, t.name, diag);
-    }
-    if (missing.n > 0)
-        sw_diag_add(diag, SW_ERROR, (struct sw_place){0},
-                    _("the gateway %.*s has no template id for %s; `shouwang gateway templates "
-                      "PROFILE` prints the templates to have approved"),
-                    SW_STR_ARG(sw_gateway_name(gw)), missing.p);
-    sw_buf_free(&missing);
-}
-
-/* Warns about each messaging channel in people.yaml whose gateway is not configured, cannot send
- * text messages, or lacks templates or the expected delivery receipts. A missing gateway named
- * "sms" is not reported here, because loading the gateways reports it. */
+/* Checks that the gateways can carry what the rules send them, and that each is used. */
 static void check_channels(const char *rules, const struct sw_gateways *g, struct sw_diag *diag,
                            FILE *out)
 {
-    const struct sw_place at = {.file = SW_STR("people.yaml")};
     /* errors in the rule files are discarded here, because `rules check` reports them */
     struct sw_diag of_rules = {0};
     struct sw_ruleset *rs = sw_rules_compile(rules, &of_rules);
-    const struct sw_channel *c;
 
-    for (size_t i = 0; rs != NULL && (c = sw_ruleset_channel(rs, i)) != NULL; i++) {
-        const struct sw_gateway *gw = sw_gateway_find(g, c->gateway);
-
-        if (gw == NULL ? !sw_str_is(c->gateway, "sms") : !sw_gateway_is_sms(gw))
-            sw_diag_add(diag, SW_WARNING, at,
-                        _("channels: the configuration has no gateway %.*s that writes to people"),
-                        SW_STR_ARG(c->gateway));
-        else if (gw != NULL && c->minutes > 0 && c->has_receipts && !sw_gateway_has_receipts(gw))
-            sw_diag_add(diag, SW_WARNING, at,
-                        _("channels: %.*s gives no receipts, so every text would count as lost; "
-                          "write receipts: false"),
-                        SW_STR_ARG(c->gateway));
-        if (gw != NULL)
-            check_templates(rs, gw, diag);
-    }
     if (rs != NULL) {
-        check_webhooks(rs->routing.webhooks, g, diag);
+        sw_check_gateway_use(rs, g, NULL, diag);
         check_unused(rs, g, diag, out);
     } else {
         sw_diag_add(diag, SW_WARNING, (struct sw_place){.file = sw_str(rules)},

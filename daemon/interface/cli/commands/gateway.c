@@ -52,7 +52,9 @@ static struct sw_str test_body(struct sw_call *call, const struct sw_gateway *ga
 
     if (sw_gateway_is_sms(gateway))
         return text;
-    sw_cloudevent_begin(&w, id, SW_STR("shouwang"), SW_STR("test"), sw_gateway_name(gateway));
+    sw_cloudevent_begin(
+        &w, id, SW_STR("shouwang/test"), SW_STR("test"),
+        sw_arena_printf(&call->arena, "gateway/%.*s", SW_STR_ARG(sw_gateway_name(gateway))));
     sw_cloudevent_time(&w, "time", now, sw_local_utc_offset(now));
     sw_cloudevent_data(&w);
     sw_jw_member(&w, "text", text);

@@ -25,7 +25,7 @@ gateways="  platform: {$(hook platform)}
 write_config
 like "$(shouwang config check 2>&1)" "webhooks: [platform]" "config check gives the missing line"
 echo "webhooks: [robot]" >>"$work/rules/system/people.yaml"
-like "$(shouwang config check 2>&1)" "no gateway robot with a profile that posts events" "a chat robot is no webhook"
+like "$(shouwang config check 2>&1)" "error: webhooks: the configuration has no gateway robot with a profile that posts events" "a chat robot is no webhook"
 sed -i '$s/robot/platform, signed/' "$work/rules/system/people.yaml"
 start_daemon
 is "$(items gateway list | jq -r 'select(.name == "platform") | .state.name')" works "the webhook is in use without a post"
@@ -55,6 +55,9 @@ publish d1 disaster.hail area/610999101201 '{"severity":5}'
 area() { bodies platform | jq -r 'select(.type == "case.alert" and .data.household == null) | .subject'; }
 becomes area/610999101201 "a village's case has no household" area
 
+shouwang gateway test platform >>"$work/test.log" 2>&1
+is "$(bodies platform | jq -r 'select(.type == "test") | .subject')" gateway/platform "gateway test posts an event"
+
 # The schema allows further members, but this test does not, so that none goes undescribed.
 bodies platform | /usr/bin/python3 -c '
 import json, sys, fastjsonschema
@@ -74,5 +77,23 @@ is "$(jq -r '."webhook-signature"' <<<"$request")" "v1,$mac=" "with one, it is t
 has_messages() { [ -n "$(bodies "$1")" ]; }
 wait_for has_messages team
 is "$(bodies team | grep -c H1004)" 0 "the team's chat group gets no household id"
+
+# reload_with WEBHOOKS: lists these under webhooks:, reloads, and prints the report and the status
+reload_with() {
+    sed -i "\$s/.*/webhooks: [$1]/" "$work/rules/system/people.yaml"
+    shouwang rules reload 2>&1 && echo applied
+}
+like "$(reload_with 'platform, team')" "team is a team's chat group" "a reload refuses a team's group as a webhook"
+said=$(reload_with platfrom)
+like "$said" "no gateway platfrom" "and a name that is no gateway"
+like "$said" "gateways and rules stay as they are" "and then changes nothing"
+shouwang gateway pause signed --by 小刘 --reason 检修 >>"$work/pause.log" 2>&1
+publish b4 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":70000}'
+like "$(reload_with platform)" applied "a webhook is taken out while an event waits for it"
+sent=$(requests signed | wc -l)
+shouwang gateway resume signed --by 小刘 --reason 修好了 >>"$work/pause.log" 2>&1
+dropped() { db "select count(*) > 0 from message where gateway = 'signed' and status = 'superseded'"; }
+becomes 1 "the event is dropped" dropped
+is "$(requests signed | wc -l)" "$sent" "and not posted"
 stop_daemon
 done_testing
