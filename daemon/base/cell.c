@@ -1,7 +1,9 @@
-/* cell.c - cleans table cells and parses the many date formats found in them. A date is parsed in
- * three steps: normalise the characters, read the day, and read the optional time. */
+/* cell.c - cleans table cells and parses the many formats of dates and numbers found in them. A
+ * date is parsed in three steps: normalise the characters, read the day, and read the time. */
 #include "base/cell.h"
+#include "base/number.h"
 #include "base/utf8.h"
+#include <stdio.h>
 
 enum { SCRATCH_SIZE = 96 };
 
@@ -461,4 +463,172 @@ bool sw_cell_date(struct sw_str cell, const struct sw_zone *zone, sw_day *day, s
         *of_day = at - sw_zone_midnight(zone, *day);
     }
     return true;
+}
+
+bool sw_cell_instant(struct sw_str cell, const struct sw_zone *zone, sw_time *at)
+{
+    sw_time of_day;
+    sw_day day;
+
+    if (sw_rfc3339_parse(cell, at))
+        return true;
+    if (!sw_cell_date(cell, zone, &day, &of_day))
+        return false;
+    *at = sw_zone_midnight(zone, day) + of_day;
+    return true;
+}
+
+/* ---- numbers ------------------------------------------------------------------------------ */
+
+struct sw_str sw_cell_narrow(struct sw_str s, char *buffer, size_t size)
+{
+    enum { FULL_WIDTH = 0xff01 - '!' };
+    size_t n = 0;
+
+    for (size_t at = 0; at < s.n && n + 4 <= size;) {
+        int32_t c = sw_utf8_next(s, &at);
+
+        if (c >= FULL_WIDTH + '!' && c <= FULL_WIDTH + '~')
+            c -= FULL_WIDTH;
+        n += c < 0 ? 0 : sw_utf8_put(buffer + n, (uint32_t)c);
+    }
+    return (struct sw_str){buffer, n};
+}
+
+struct amount {
+    char *text;
+    size_t n;
+    int64_t shift;
+};
+
+bool sw_cell_is_share(struct sw_str s)
+{
+    return sw_str_ends(s, SW_STR("%")) || sw_str_ends(s, SW_STR("\xef\xbc\x85"));
+}
+
+static bool take_front(struct sw_str *s, const char *what)
+{
+    bool there = sw_str_drop_front(s, what);
+
+    if (there)
+        *s = sw_cell_trim(*s);
+    return there;
+}
+
+static bool take_end(struct sw_str *s, const char *what)
+{
+    bool there = sw_str_drop_end(s, what);
+
+    if (there)
+        *s = sw_cell_trim(*s);
+    return there;
+}
+
+static bool take_mark(struct sw_str *s)
+{
+    return take_front(s, "¥") || take_front(s, "￥") || take_front(s, "人民币") ||
+           take_front(s, "RMB") || take_front(s, "CNY");
+}
+
+/* Removes a unit such as 万元 (10 000 yuan) or % from the end of the amount *s, and stores its
+ * power of ten in *shift. Returns false, changing nothing, if the amount has no unit. */
+static bool take_unit(struct sw_str *s, int64_t *shift)
+{
+    static const struct {
+        const char *word;
+        int64_t shift;
+    } units[] = {{"亿元", 8}, {"万元", 4}, {"千元", 3}, {"百元", 2}, {"亿", 8},
+                 {"万", 4},   {"元整", 0}, {"元", 0},   {"圆", 0},   {"%", -2}};
+
+    for (size_t i = 0; i < SW_COUNTOF(units); i++) {
+        if (take_end(s, units[i].word)) {
+            *shift = units[i].shift;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Strips the sign, currency symbol, brackets and unit from an amount such as ¥-500, -¥500, (¥500),
+ * 500- or 500元, and records sign and unit in *a. Returns the digits, or an empty string if a
+ * bracket is not closed. */
+static struct sw_str bare_digits(struct sw_str s, struct amount *a)
+{
+    bool is_signed = take_front(&s, "-");
+    bool is_open = !is_signed && take_front(&s, "(");
+    bool is_plus;
+    bool has_unit;
+
+    take_mark(&s);
+    is_signed = is_signed || take_front(&s, "-");
+    is_open = is_open || (!is_signed && take_front(&s, "("));
+    is_plus = !is_signed && !is_open && take_front(&s, "+");
+    has_unit = take_unit(&s, &a->shift);
+    if (is_open) {
+        is_signed = true;
+        is_open = !take_end(&s, ")");
+        if (!has_unit)
+            take_unit(&s, &a->shift);
+    }
+    is_signed = is_signed || (!is_plus && take_end(&s, "-"));
+    if (is_signed)
+        a->text[a->n++] = '-';
+    return is_open ? (struct sw_str){NULL, 0} : s;
+}
+
+/* Appends the digits without thousands separators. Returns false if a separator is misplaced, since
+ * 1,23 could mean 1.23 or 123. */
+static bool put_digits(struct sw_str s, struct amount *a)
+{
+    size_t run = 0;
+    bool commas = false;
+    size_t i = 0;
+
+    for (; i < s.n && s.p[i] != '.'; i++) {
+        if (s.p[i] == ',') {
+            if (run == 0 || run > 3 || (commas && run != 3))
+                return false;
+            commas = true;
+            run = 0;
+        } else if (is_digit(s.p[i])) {
+            run++;
+            a->text[a->n++] = s.p[i];
+        } else {
+            return false;
+        }
+    }
+    if (commas && run != 3)
+        return false;
+    for (; i < s.n; i++) {
+        if (s.p[i] == ',')
+            return false;
+        a->text[a->n++] = s.p[i];
+    }
+    return true;
+}
+
+bool sw_cell_is_accounting_zero(struct sw_str cell)
+{
+    struct sw_str s = sw_cell_trim(cell);
+    bool is_padded = s.p > cell.p && s.p + s.n < cell.p + cell.n;
+
+    return (take_mark(&s) || take_front(&s, "$") || is_padded) && sw_str_is(s, "-");
+}
+
+struct sw_str sw_cell_number(struct sw_str cell, int64_t shift, char out[SW_CELL_NUMBER_SIZE])
+{
+    struct amount a = {.text = out, .shift = shift};
+    char buffer[SW_NUMBER_SIZE];
+    struct sw_str s;
+
+    if (cell.n > SW_NUMBER_SIZE - 4)
+        return SW_STR("");
+    s = bare_digits(sw_cell_narrow(cell, buffer, sizeof(buffer)), &a);
+    if (s.n > 0 && s.p[0] == '.')
+        out[a.n++] = '0';
+    if (s.n == 0 || !put_digits(s, &a))
+        return SW_STR("");
+    if (a.shift != 0)
+        a.n += (size_t)snprintf(out + a.n, SW_CELL_NUMBER_SIZE - a.n, "e%d", (int)a.shift);
+    return (struct sw_str){out, a.n};
 }

@@ -165,6 +165,19 @@ enum sw_code sw_charset_utf8(struct sw_str in, struct sw_buf *out, struct sw_err
     return SW_OK;
 }
 
+struct sw_str sw_charset_text(struct sw_str in, struct sw_arena *arena)
+{
+    const char *name = strip_bom(&in);
+    struct sw_buf text = {0};
+
+    if (name == NULL)
+        name = guess_encoding(in);
+    if (strcmp(name, "UTF-8") != 0 && decode(name, in, &text, NULL) == SW_OK)
+        return sw_buf_move(&text, arena);
+    sw_buf_free(&text);
+    return in;
+}
+
 /* ---- tables ------------------------------------------------------------------------------- */
 
 /* Appends `in` to `out`, replacing each invalid byte with U+FFFD. */

@@ -13,6 +13,11 @@
  * lacks a converter. Nothing is appended on failure. */
 enum sw_code sw_charset_utf8(struct sw_str in, struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
 
+/* Returns an event or a gateway's text in UTF-8, without a byte order mark. The encoding is chosen
+ * as for a table. The result points into `in` or `arena`. Input that cannot be decoded keeps its
+ * invalid bytes, so that the caller's parser refuses it. */
+struct sw_str sw_charset_text(struct sw_str in, struct sw_arena *arena);
+
 /* Converts a table like sw_charset_utf8(), but tolerates damaged bytes. The encoding is chosen for
  * the file as a whole, so one bad byte does not turn UTF-8 into GB18030. Each invalid byte becomes
  * U+FFFD (SW_REPLACEMENT_CHAR), which lets the caller reject only the affected rows. Returns the

@@ -17,6 +17,7 @@
 #   changed_by: 享受政策的名单：哪种事件是批准（grant）、停发（stop），它们的 kind 写什么。
 #             名单、批准、停发，哪个新用哪个
 #   good_news: true 表示好消息（报销、就业、修好了）：有不认识或读不懂的字段就整条拒收，免得错消了预警
+#   good_when: 可好可坏的事件，哪个字段取哪些值时是好消息，如 {grade: [A, B]}
 #   help:     true 表示这是得到的帮扶，在一户的页面上单列
 #   end:      哪个日期字段是最后一天，规则里才能用 open()、ends_within()
 #   end_hour: 按地区发生的事件：哪个小数字段是最后一天的几点结束（9.5 是九点半）；没有这个字段就到当天结束
@@ -214,7 +215,7 @@ events:
     feed: 医保局
     retention: 3y
     fields:
-      person: {type: person}
+      person: {type: person, optional: true}
       kind: {type: enum(bill_kind), optional: true}
       total: {type: money, optional: true, label: 医疗费总额}
       self_paid: {type: money, min: 0, max: 5000000, label: 自付费用}
@@ -235,6 +236,7 @@ events:
       amount: {type: money, min: 0, max: 5000000, label: 报销金额}
   insured.status: # 每月报一份名单，一人一年一个状态
     label: 医保参保状态
+    good_when: {status: [paid]}
     feed: 医保局
     while_member: true
     replaces: year
@@ -252,14 +254,14 @@ events:
     bad_news: true
     feed: 卫健局
     while_member: true
-    fields: {person: {type: person}, illness: {type: enum(illness), optional: true, label: 病种大类}}
+    fields: {person: {type: person, optional: true}, illness: {type: enum(illness), optional: true, label: 病种大类}}
     sets: [{fact: health, value: severe}]
   health.chronic:
     label: 认定慢特病
     bad_news: true
     feed: 卫健局
     while_member: true
-    fields: {person: {type: person}}
+    fields: {person: {type: person, optional: true}}
 
   # ---- 因残、赡养
   care.lost:
@@ -267,7 +269,7 @@ events:
     bad_news: true
     feed: 民政局
     while_member: true
-    fields: {person: {type: person}}
+    fields: {person: {type: person, optional: true}}
   care.arranged:
     label: 落实照护
     good_news: true
@@ -280,7 +282,7 @@ events:
     feed: 残联
     while_member: true
     fields:
-      person: {type: person}
+      person: {type: person, optional: true}
       kind: {type: enum(disability), optional: true, label: 残疾类别}
       grade: {type: int, min: 1, max: 4, label: 残疾等级}
     sets: [{fact: disabled, field: grade}, {fact: disability, field: kind}]
@@ -309,9 +311,9 @@ events:
     while_member: true
     retention: 3y
     fields:
-      person: {type: person}
+      person: {type: person, optional: true}
       reason: {type: enum(lost_reason), optional: true}
-      monthly_wage: {type: money, optional: true, min: 0, max: 1000000, strict: true, label: 原来的月工资}
+      monthly_wage: {type: money, optional: true, min: 0, max: 1000000, label: 原来的月工资}
   work.hired:
     label: 就业登记
     good_news: true
@@ -351,6 +353,7 @@ events:
     fields: {kind: {type: enum(income_kind), optional: true}, amount: {type: money, label: 收入金额}}
   income.year:
     label: 年度收入核定
+    good_news: true # 收入高了会消掉预警
     feed: 入户核实
     replaces: year # 重新核定的替换原来的
     coverage: partial
@@ -386,13 +389,13 @@ events:
     feed: 教育局
     while_member: true
     retention: 3y
-    fields: {person: {type: person}, days_absent: {type: int, min: 1, max: 31, label: 缺课天数}}
+    fields: {person: {type: person, optional: true}, days_absent: {type: int, min: 1, max: 31, label: 缺课天数}}
   edu.dropout:
     label: 疑似辍学
     bad_news: true
     feed: 教育局
     while_member: true
-    fields: {person: {type: person}}
+    fields: {person: {type: person, optional: true}}
   edu.back:
     label: 复学
     good_news: true
@@ -408,7 +411,7 @@ events:
     bad_news: true
     feed: 教育局
     retention: 3y
-    fields: {person: {type: person}, self_paid: {type: money, label: 自付学费}}
+    fields: {person: {type: person, optional: true}, self_paid: {type: money, label: 自付学费}}
   edu.aid:
     label: 教育资助
     good_news: true
@@ -421,6 +424,7 @@ events:
   house.inspect:
     label: 房屋鉴定
     bad_news: true
+    good_when: {grade: [A, B]}
     feed: 住建局
     fields: {grade: {type: enum(grade), label: 鉴定等级}}
     sets:
@@ -525,7 +529,7 @@ events:
     feed: 公安局
     retention: 3y
     fields:
-      person: {type: person}
+      person: {type: person, optional: true}
       outcome: {type: enum(outcome), label: 后果}
       kind: {type: enum(accident), optional: true, label: 事故种类}
       main_earner: {type: bool, optional: true, label: 是主要劳动力}
@@ -540,7 +544,7 @@ events:
     bad_news: true
     feed: 公安局
     retention: 3y
-    fields: {person: {type: person}, outcome: {type: enum(outcome), label: 后果},
+    fields: {person: {type: person, optional: true}, outcome: {type: enum(outcome), label: 后果},
       main_earner: {type: bool, optional: true, label: 是主要劳动力}}
   person.death:
     label: 死亡登记
@@ -549,7 +553,7 @@ events:
     fields:
       person: {type: person}
       cause: {type: enum(death_cause), optional: true, label: 死亡原因}
-      main_earner: {type: bool, optional: true, strict: true, label: 是主要劳动力}
+      main_earner: {type: bool, optional: true, label: 是主要劳动力}
 
   person.left: # 出嫁、迁走、服刑、参军；又回来的，撤销这一条
     label: 离开家庭
@@ -770,6 +774,7 @@ events:
     compare: {fact: job, field: kind, denied_by: {fact: labor, is: [false]}}
   house.listed:
     label: 危房名单
+    good_when: {grade: [A, B]}
     feed: 住建局
     replaces: all
     fields: {grade: {type: enum(grade), label: 鉴定等级}}

@@ -120,7 +120,7 @@ static void test_kannel(void)
         {"GET", "/in/sms/mo/t0ken", "from=13800138000&text=a%00b%0A%22c&id=a", "", REPLY, 200,
          "{\"gateway\":\"sms\",\"id\":\"a\",\"from\":\"13800138000\",\"text\":\"a b\\n\\\"c\"}",
          NULL},
-        {"GET", "/in/sms/mo/t0ken", "from=13800138000&text=%B1%B1&id=a", "", UNREAD, 200, "", NULL},
+        {"GET", "/in/sms/mo/t0ken", "from=13800138000&text=%FF%B1&id=a", "", UNREAD, 200, "", NULL},
         {"GET", "/in/sms/mo/t0ken", "from=13800138000&text=1", "", UNREAD, 200, "", NULL},
         {"GET", "/in/sms/mo/t0ken", "from=&text=1&id=a", "", UNREAD, 200, "", NULL},
         {"GET", "/in/sms/mo/t0ken", "from=1&id=a", "", UNREAD, 200, "", NULL},

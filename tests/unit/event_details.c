@@ -141,6 +141,12 @@ static bool check_field(const struct sw_stream *st, unsigned int sample, const s
     const struct outcome spoilt = try_event(st, sample, sample == 0 ? NESTED : SPOILT, f);
     struct outcome omitted;
 
+    /* Bad news about a family counts without the member's name. */
+    if (f->type == SW_FPERSON && st->is_bad_news) {
+        omitted = try_event(st, sample, OMITTED, f);
+        if (!counts_alike(&omitted, plain, 0))
+            return false;
+    }
     if (sw_field_is_essential(f))
         return !spoilt.is_stored && sw_str_starts(sw_str(spoilt.text), f->name) &&
                strstr(spoilt.text, "its fields are") != NULL;
@@ -148,6 +154,9 @@ static bool check_field(const struct sw_stream *st, unsigned int sample, const s
     /* A fire with an unknown loss counts as a large one. */
     if (sw_str_is(st->name, "accident.fire") && omitted.level > plain->level)
         plain = &omitted;
+    /* A lost wage can raise the level. Without it, the lost job must still raise an alert. */
+    if (sw_str_is(f->name, "monthly_wage"))
+        return omitted.level > 0 && counts_alike(&spoilt, &omitted, 1);
     return counts_alike(&spoilt, plain, 1) && counts_alike(&omitted, plain, 0);
 }
 
@@ -158,10 +167,15 @@ static void check_type(const struct sw_stream *st)
     for (unsigned int sample = 0; sample < SAMPLES; sample++) {
         const struct outcome plain = try_event(st, sample, UNCHANGED, NULL);
         const struct outcome added = try_event(st, sample, ADDED, NULL);
+        /* The samples take the values of an enum in turn: the grades A, B and C, or "paid" first.
+         */
+        const bool is_good =
+            st->is_good_news || (sw_str_is(st->name, "insured.status") && sample == 0) ||
+            ((sw_str_is(st->name, "house.inspect") || sw_str_is(st->name, "house.listed")) &&
+             sample < 2);
 
         alerts += plain.level > 0;
-        if (!plain.is_stored ||
-            (st->is_good_news ? added.is_stored : !counts_alike(&added, &plain, 1))) {
+        if (!plain.is_stored || (is_good ? added.is_stored : !counts_alike(&added, &plain, 1))) {
             note("sample %u: %s", sample, added.text);
             is_right = false;
         }

@@ -270,6 +270,9 @@ static bool check_column(const struct sw_layout *l, size_t column, unsigned vari
         return true;
     if (is_essential(l, column))
         return variant > 0 || refuses_one_row(l, (struct change){c->label, "#REF!"});
+    /* A lost wage can raise the level. Without it, the lost job is still yellow. */
+    if (c->field != NULL && sw_str_is(c->field->name, "monthly_wage"))
+        level = 1;
     good = keeps_level(l, variant, (struct change){c->label, "#REF!"}, level);
     if (l->kind ==
         SW_LAYOUT_EVENTS) /* in a register, an empty cell states that a fact is unknown */

@@ -3,6 +3,7 @@
  * An event is tidied before it is logged. The readers of the log can therefore stay strict, and the
  * value of an unknown field, which may be personal data, never gets there. */
 #include "core/model/details.h"
+#include "base/cell.h"
 #include "base/i18n.h"
 #include "base/number.h"
 #include "base/word_list.h"
@@ -17,6 +18,7 @@ struct record {
     struct sw_stream type;
     struct sw_json *data; /* may be NULL */
     struct sw_str subject;
+    const struct sw_zone *zone;
     struct sw_arena *arena;
     struct sw_tidied done;
 };
@@ -122,10 +124,33 @@ int32_t sw_enum_by_label(const struct sw_enum *e, struct sw_str word)
     return holders == 1 ? begun : -1;
 }
 
-/* Returns a number or string in the form that its field takes, if its meaning is certain. */
-static struct sw_json converted(const struct sw_field *f, struct sw_json v, struct sw_arena *arena)
+/* Returns a date, written as in a table, in the form that events take. Returns any other text
+ * unchanged. */
+static struct sw_str plain_date(const struct record *r, struct sw_str text)
 {
-    const struct sw_str text = sw_str_trim(v.text);
+    char date[SW_DATE_SIZE];
+    sw_time of_day;
+    sw_day day;
+
+    return sw_cell_date(text, r->zone, &day, &of_day)
+               ? sw_arena_str(r->arena, sw_str(sw_date_format(day, date)))
+               : text;
+}
+
+/* Returns a number, written as in a table, in the form that JSON takes. Returns any other text
+ * unchanged. That includes a percentage, since a field may count in percent or in fractions. */
+static struct sw_str plain_number(const struct record *r, struct sw_str text)
+{
+    char digits[SW_CELL_NUMBER_SIZE];
+    const struct sw_str number = sw_cell_number(text, 0, digits);
+
+    return number.n == 0 || sw_cell_is_share(text) ? text : sw_arena_str(r->arena, number);
+}
+
+/* Returns a number or string in the form that its field takes, if its meaning is certain. */
+static struct sw_json converted(const struct record *r, const struct sw_field *f, struct sw_json v)
+{
+    const struct sw_str text = sw_cell_clean(v.text);
     char digits[SW_FEN_SIZE];
     int64_t fen;
 
@@ -139,11 +164,16 @@ static struct sw_json converted(const struct sw_field *f, struct sw_json v, stru
         if (sw_str_is(text, "false") || sw_str_is(text, "0") || sw_str_is(text, "否"))
             v.kind = SW_JFALSE;
         v.text = SW_STR("");
+    } else if (f->type == SW_FDATE) {
+        v.kind = SW_JSTRING;
+        v.text = plain_date(r, text);
     } else if (f->type == SW_FNUMBER) {
         v.kind = SW_JNUMBER;
-    } else if (f->type == SW_FMONEY ? sw_fen_round(text, &fen) : sw_fen_parse(text, &fen)) {
+        v.text = plain_number(r, text);
+    } else if (f->type == SW_FMONEY ? sw_fen_round(plain_number(r, text), &fen)
+                                    : sw_fen_parse(plain_number(r, text), &fen)) {
         v.kind = f->type == SW_FMONEY || f->type == SW_FINT ? SW_JNUMBER : SW_JSTRING;
-        v.text = sw_arena_str(arena, sw_str(sw_fen_format(fen, digits)));
+        v.text = sw_arena_str(r->arena, sw_str(sw_fen_format(fen, digits)));
     }
     return v;
 }
@@ -157,7 +187,7 @@ static bool make_readable(struct record *r, const struct sw_field *f, struct sw_
         return true;
     if (v->text.n == 0)
         return false;
-    other = converted(f, *v, r->arena);
+    other = converted(r, f, *v);
     if (!is_readable(r, f, &other, NULL))
         return false;
     *v = other;
@@ -178,12 +208,41 @@ static bool may_be_essential(const struct record *r, struct sw_str name)
     return false;
 }
 
+/* Checks whether the event is good news, by its type or by a value such as a house's grade A. */
+static bool is_good_news(struct record *r)
+{
+    for (const struct sw_yaml *y = r->type.good_when == NULL ? NULL : r->type.good_when->first;
+         y != NULL; y = y->next) {
+        struct sw_json *v = sw_json_get_str(r->data, y->key);
+
+        if (v == NULL || !make_readable(r, sw_stream_field(&r->type, y->key, NULL), v))
+            continue;
+        for (const struct sw_yaml *good = y->first; good != NULL; good = good->next) {
+            if (sw_str_eq(good->text, v->text))
+                return true;
+        }
+    }
+    return r->type.is_good_news;
+}
+
+/* Checks whether a value is the empty text by which bad news says that it does not know the person.
+ */
+static bool names_nobody(const struct record *r, const struct sw_field *f, const struct sw_json *v)
+{
+    return r->type.is_bad_news && f->type == SW_FPERSON && f->optional && v->kind == SW_JSTRING &&
+           sw_cell_trim(v->text).n == 0;
+}
+
 static void tidy_data(struct record *r)
 {
+    const bool is_good = is_good_news(r);
+
     for (struct sw_json **at = &r->data->first; *at != NULL;) {
         const struct sw_field *f = sw_stream_field(&r->type, (*at)->key, NULL);
-        const bool stays = f == NULL ? r->type.is_good_news || may_be_essential(r, (*at)->key)
-                                     : make_readable(r, f, *at) || sw_field_is_essential(f);
+        const bool stays =
+            f == NULL ? is_good || may_be_essential(r, (*at)->key)
+                      : !names_nobody(r, f, *at) &&
+                            (make_readable(r, f, *at) || is_good || sw_field_is_essential(f));
 
         /* Without its last fact, a change of the register would say nothing. */
         if (stays || (r->type.facts && r->data->count == 1))
@@ -228,13 +287,33 @@ static void tidy_attributes(struct record *r, struct sw_json *event)
     }
 }
 
+/* Rewrites the attribute `name` in RFC 3339 if it is a time as a table would have it. */
+static void tidy_time(struct record *r, struct sw_json *event, const char *name)
+{
+    struct sw_json *v = sw_json_get(event, name);
+    char text[SW_RFC3339_SIZE];
+    sw_time at;
+
+    if (v == NULL || sw_rfc3339_parse(v->text, &at) || !sw_cell_instant(v->text, r->zone, &at))
+        return;
+    v->kind = SW_JSTRING;
+    v->text =
+        sw_arena_str(r->arena, sw_str(sw_rfc3339_format(at, sw_zone_offset(r->zone, at), text)));
+    r->done.has_changed = true;
+}
+
 struct sw_tidied sw_event_tidy(const struct sw_schema *schema, struct sw_json *event,
                                struct sw_arena *arena)
 {
-    struct record r = {.arena = arena};
+    struct record r = {.zone = schema->zone, .arena = arena};
+    struct sw_json *birth = sw_json_get(event, "personbirth");
 
+    tidy_time(&r, event, "time");
+    tidy_time(&r, event, "recordedtime");
     if (!open_record(&r, schema, event))
         return r.done;
+    if (birth != NULL)
+        make_readable(&r, &(struct sw_field){.type = SW_FDATE}, birth);
     tidy_attributes(&r, event);
     if (r.data != NULL && r.data->kind == SW_JOBJECT)
         tidy_data(&r);

@@ -26,9 +26,9 @@ struct sw_tidied {
 };
 
 /* Removes the unknown and unreadable details from a report, or from a household's or person's
- * facts. Also rounds amounts, and rewrites values whose meaning is certain, such as "3" for 3. What
- * stays wrong is left for sw_event_read() to refuse, as is every doubtful field of good news.
- * Commands and changes of staff are not touched. */
+ * facts. Also rounds amounts, and rewrites values whose meaning is certain, such as "1.2万元" for
+ * 12000. What stays wrong is left for sw_event_read() to refuse, as is every doubtful field of good
+ * news. Of commands and changes of staff, only the times are rewritten. */
 struct sw_tidied sw_event_tidy(const struct sw_schema *schema, struct sw_json *event,
                                struct sw_arena *arena);
 /* Appends to the reason for a refusal the other faults of the event's data, and then the fields of

@@ -115,14 +115,18 @@ static void read_end_hour(struct sw_stream *st, const struct sw_yaml *y, struct 
                     SW_STR_ARG(st->name));
 }
 
-static void check_review(const struct sw_stream *st, struct sw_diag *diag)
+/* Checks a map from enum fields to lists of their values. `map` may be NULL. */
+static void check_values(const struct sw_stream *st, const struct sw_yaml *map,
+                         struct sw_diag *diag)
 {
-    for (const struct sw_yaml *y = st->review->first; y != NULL; y = y->next) {
+    for (const struct sw_yaml *y = map == NULL ? NULL : map->first; y != NULL; y = y->next) {
         const struct sw_field *f = field_named(st, y->key, y->key_at, NULL, diag);
 
-        if (f != NULL && (f->type != SW_FENUM || st->scope != SW_AREA)) {
+        if (f != NULL && (f->type != SW_FENUM || (map == st->review && st->scope != SW_AREA))) {
             sw_diag_add(diag, SW_ERROR, y->key_at,
-                        _("review: takes enum fields, of a type with scope: area"));
+                        map == st->review
+                            ? _("review: takes enum fields, of a type with scope: area")
+                            : _("good_when: takes enum fields"));
             continue;
         }
         for (const struct sw_yaml *v = y->first; f != NULL && v != NULL; v = v->next)
@@ -301,8 +305,10 @@ void sw_schema_read_links(struct sw_schema *s, const struct sw_yaml *events, str
             read_end_hour(&s->streams[st->id], sw_yaml_get(y, "end_hour"), diag);
         if (st != NULL)
             read_period(s, &s->streams[st->id], y, diag);
-        if (st != NULL && st->review != NULL)
-            check_review(st, diag);
+        if (st != NULL) {
+            check_values(st, st->review, diag);
+            check_values(st, st->good_when, diag);
+        }
         if (st != NULL && st->cap != NULL)
             check_cap(st, diag);
         if (st != NULL && sw_yaml_get(y, "compare") != NULL)

@@ -106,12 +106,10 @@ static sw_time table_time(const struct sw_uploads *all, const struct sw_http_inc
     const struct sw_zone *zone =
         sw_ruleset_schema(sw_engine_rules(sw_service_engine(all->service)))->zone;
     struct sw_buf text = {0};
-    sw_time at = 0, time_of_day;
-    sw_day day;
+    sw_time at = 0;
 
-    if (sw_query_get(in->query, "as_of", &text) &&
-        sw_cell_date(sw_buf_view(&text), zone, &day, &time_of_day))
-        at = sw_zone_midnight(zone, day) + time_of_day;
+    if (sw_query_get(in->query, "as_of", &text))
+        (void)sw_cell_instant(sw_buf_view(&text), zone, &at);
     sw_buf_free(&text);
     return at;
 }

@@ -192,14 +192,10 @@ static struct sw_str to_rfc3339(struct table_sheet *t, struct sw_str cell)
 {
     const struct sw_schema *schema = t->file->request.schema;
     char text[SW_RFC3339_SIZE];
-    sw_time of_day;
     sw_time at;
-    sw_day day;
 
-    if (schema == NULL || cell.n == 0 || sw_rfc3339_parse(cell, &at) ||
-        !sw_cell_date(cell, schema->zone, &day, &of_day))
+    if (schema == NULL || sw_rfc3339_parse(cell, &at) || !sw_cell_instant(cell, schema->zone, &at))
         return cell;
-    at = sw_zone_midnight(schema->zone, day) + of_day;
     return sw_arena_str(&t->row_arena,
                         sw_str(sw_rfc3339_format(at, sw_zone_offset(schema->zone, at), text)));
 }

@@ -56,22 +56,6 @@ static bool fail_rounded(struct sw_err *why, struct sw_str cell)
     return false;
 }
 
-/* Copies `s` into `buffer`, mapping full-width digits, letters and signs to ASCII. */
-static struct sw_str narrow(struct sw_str s, char *buffer, size_t size)
-{
-    enum { FULL_WIDTH = 0xff01 - '!' };
-    size_t n = 0;
-
-    for (size_t at = 0; at < s.n && n + 4 <= size;) {
-        int32_t c = sw_utf8_next(s, &at);
-
-        if (c >= FULL_WIDTH + '!' && c <= FULL_WIDTH + '~')
-            c -= FULL_WIDTH;
-        n += c < 0 ? 0 : sw_utf8_put(buffer + n, (uint32_t)c);
-    }
-    return (struct sw_str){buffer, n};
-}
-
 /* ---- codes -------------------------------------------------------------------------------- */
 
 /* Checks for an 18-digit identity number that a spreadsheet rounded to 15 digits: it ends in 000
@@ -125,7 +109,7 @@ bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str c
                 struct sw_str *out, struct sw_err *why)
 {
     char *buffer = sw_arena_alloc(arena, cell.n + 4);
-    struct sw_str s = narrow(cell, buffer, cell.n + 4);
+    struct sw_str s = sw_cell_narrow(cell, buffer, cell.n + 4);
 
     if (is_error(s))
         return fail_formula_error(why, s);
@@ -144,171 +128,26 @@ bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str c
 
 /* ---- numbers ------------------------------------------------------------------------------ */
 
-struct amount {
-    char text[SW_NUMBER_SIZE + 16];
-    size_t n;
-    int64_t shift;
-};
-
-static bool is_share(struct sw_str s)
-{
-    return sw_str_ends(s, SW_STR("%")) || sw_str_ends(s, SW_STR("\xef\xbc\x85"));
-}
-
-static bool take_front(struct sw_str *s, const char *what)
-{
-    bool there = sw_str_drop_front(s, what);
-
-    if (there)
-        *s = sw_cell_trim(*s);
-    return there;
-}
-
-static bool take_end(struct sw_str *s, const char *what)
-{
-    bool there = sw_str_drop_end(s, what);
-
-    if (there)
-        *s = sw_cell_trim(*s);
-    return there;
-}
-
-static bool take_mark(struct sw_str *s)
-{
-    return take_front(s, "¥") || take_front(s, "￥") || take_front(s, "人民币") ||
-           take_front(s, "RMB") || take_front(s, "CNY");
-}
-
-/* Removes a unit such as 万元 (10 000 yuan) or % from the end of the amount *s, and stores its
- * power of ten in *shift. Returns false, changing nothing, if the amount has no unit. */
-static bool take_unit(struct sw_str *s, int64_t *shift)
-{
-    static const struct {
-        const char *word;
-        int64_t shift;
-    } units[] = {{"亿元", 8}, {"万元", 4}, {"千元", 3}, {"百元", 2}, {"亿", 8},
-                 {"万", 4},   {"元整", 0}, {"元", 0},   {"圆", 0},   {"%", -2}};
-
-    for (size_t i = 0; i < SW_COUNTOF(units); i++) {
-        if (take_end(s, units[i].word)) {
-            *shift = units[i].shift;
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Strips the sign, currency symbol, brackets and unit from an amount such as ¥-500, -¥500, (¥500),
- * 500- or 500元, and records sign and unit in *a. Returns the digits, or an empty string if a
- * bracket is not closed. */
-static struct sw_str bare_digits(struct sw_str s, struct amount *a)
-{
-    bool is_signed = take_front(&s, "-");
-    bool is_open = !is_signed && take_front(&s, "(");
-    bool is_plus;
-    bool has_unit;
-
-    take_mark(&s);
-    is_signed = is_signed || take_front(&s, "-");
-    is_open = is_open || (!is_signed && take_front(&s, "("));
-    is_plus = !is_signed && !is_open && take_front(&s, "+");
-    has_unit = take_unit(&s, &a->shift);
-    if (is_open) {
-        is_signed = true;
-        is_open = !take_end(&s, ")");
-        if (!has_unit)
-            take_unit(&s, &a->shift);
-    }
-    is_signed = is_signed || (!is_plus && take_end(&s, "-"));
-    if (is_signed)
-        a->text[a->n++] = '-';
-    return is_open ? (struct sw_str){NULL, 0} : s;
-}
-
-/* Checks for the dash that Excel's accounting format shows for zero. It has blanks on both sides or
- * follows a currency symbol. A bare dash was typed by a person and may mean "unknown". */
-static bool is_accounting_zero(struct sw_str cell)
-{
-    struct sw_str s = sw_cell_trim(cell);
-    bool is_padded = s.p > cell.p && s.p + s.n < cell.p + cell.n;
-
-    return (take_mark(&s) || take_front(&s, "$") || is_padded) && sw_str_is(s, "-");
-}
-
-/* Appends the digits without thousands separators. Returns false if a separator is misplaced, since
- * 1,23 could mean 1.23 or 123. */
-static bool put_digits(struct sw_str s, struct amount *a)
-{
-    size_t run = 0;
-    bool commas = false;
-    size_t i = 0;
-
-    for (; i < s.n && s.p[i] != '.'; i++) {
-        if (s.p[i] == ',') {
-            if (run == 0 || run > 3 || (commas && run != 3))
-                return false;
-            commas = true;
-            run = 0;
-        } else if (is_digit(s.p[i])) {
-            run++;
-            a->text[a->n++] = s.p[i];
-        } else {
-            return false;
-        }
-    }
-    if (commas && run != 3)
-        return false;
-    for (; i < s.n; i++) {
-        if (s.p[i] == ',')
-            return false;
-        a->text[a->n++] = s.p[i];
-    }
-    return true;
-}
-
-/* Rewrites a cell such as "¥1,234.50", "(500)", "３万元" or "12.5%" as a JSON number in a->text.
- * `shift` is the power of ten by which to scale a cell that has no unit of its own. Returns false
- * if the cell is not a number. */
-static bool read_amount(struct sw_str cell, int64_t shift, struct amount *a)
-{
-    char buffer[SW_NUMBER_SIZE];
-    struct sw_str s;
-
-    *a = (struct amount){.shift = shift};
-    if (cell.n > SW_NUMBER_SIZE - 4)
-        return false;
-    s = bare_digits(narrow(cell, buffer, sizeof(buffer)), a);
-    if (s.n == 0)
-        return false;
-    if (s.p[0] == '.')
-        a->text[a->n++] = '0';
-    if (!put_digits(s, a))
-        return false;
-    if (a->shift != 0)
-        a->n += (size_t)snprintf(a->text + a->n, sizeof(a->text) - a->n, "e%d", (int)a->shift);
-    return true;
-}
-
 bool table_fen(struct sw_str cell, int64_t shift, int64_t *fen, struct sw_err *why)
 {
     /* A bound far above any real amount, so that a sum of columns cannot overflow. */
     const int64_t most = INT64_MAX / 1024;
-    struct amount a;
+    char text[SW_CELL_NUMBER_SIZE];
 
     if (sw_cell_is_scientific(cell))
         return fail_rounded(why, cell);
-    if (is_share(cell) || !read_amount(cell, shift, &a) ||
-        !sw_fen_round((struct sw_str){a.text, a.n}, fen) || *fen > most || *fen < -most)
+    if (sw_cell_is_share(cell) || !sw_fen_round(sw_cell_number(cell, shift, text), fen) ||
+        *fen > most || *fen < -most)
         return fail(why, _("an amount is expected"), cell);
     return true;
 }
 
 bool table_is_whole_fen(struct sw_str cell, int64_t shift)
 {
-    struct amount a;
+    char text[SW_CELL_NUMBER_SIZE];
 
-    return !sw_cell_is_scientific(cell) && read_amount(cell, shift, &a) &&
-           sw_fen_parse((struct sw_str){a.text, a.n}, &(int64_t){0});
+    return !sw_cell_is_scientific(cell) &&
+           sw_fen_parse(sw_cell_number(cell, shift, text), &(int64_t){0});
 }
 
 static bool read_money(struct sw_arena *arena, const struct sw_layout_column *c, struct sw_str cell,
@@ -327,13 +166,14 @@ static bool read_money(struct sw_arena *arena, const struct sw_layout_column *c,
 static bool read_number(struct sw_arena *arena, const struct sw_layout_column *c,
                         struct sw_str cell, struct sw_json *out, struct sw_err *why)
 {
-    struct amount a;
+    char text[SW_CELL_NUMBER_SIZE];
+    const struct sw_str number = sw_cell_number(cell, c->shift, text);
     double d;
 
-    if (!read_amount(cell, c->shift, &a) || !sw_double_parse((struct sw_str){a.text, a.n}, &d))
+    if (!sw_double_parse(number, &d))
         return fail(why, _("a number is expected"), cell);
     out->kind = SW_JNUMBER;
-    out->text = sw_arena_str(arena, (struct sw_str){a.text, a.n});
+    out->text = sw_arena_str(arena, number);
     return true;
 }
 
@@ -501,7 +341,7 @@ bool table_value(struct sw_arena *arena, const struct sw_layout *l,
                   word_of(arena, l, c, cell).n > 0;
 
     *out = (struct sw_json){.kind = SW_JSTRING};
-    cell = is_amount && is_accounting_zero(cell) ? SW_STR("0") : sw_cell_clean(cell);
+    cell = is_amount && sw_cell_is_accounting_zero(cell) ? SW_STR("0") : sw_cell_clean(cell);
     if (!worded && table_is_blank(l, arena, cell)) {
         out->kind = SW_JNULL;
         if (!c->field->optional)

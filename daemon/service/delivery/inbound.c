@@ -7,6 +7,7 @@
  *
  * One bad entry does not affect the others. It becomes an input that the engine refuses, and is
  * counted and stored like any refused input. */
+#include "base/charset.h"
 #include "base/crypt.h"
 #include "base/i18n.h"
 #include "base/url.h"
@@ -50,7 +51,7 @@ static void refuse(struct call *c, int status, const char *why)
 }
 
 /* Returns the field at `path` of the delivery report or reply that is being read, or ABSENT if it
- * is missing or not UTF-8. */
+ * is missing or not text. */
 static struct sw_str field(struct call *c, const struct path *path)
 {
     struct sw_str name = path->at[0].name;
@@ -62,6 +63,7 @@ static struct sw_str field(struct call *c, const struct path *path)
         return ABSENT;
     value = c->endpoint->parse == PARSE_XML ? sw_xml_text(c->text, name, c->arena)
                                             : sw_query_text(c->text, name.p, c->arena);
+    value = sw_charset_text(value, c->arena);
     return sw_utf8_check(value) == value.n ? value : ABSENT;
 }
 
@@ -287,6 +289,7 @@ static void read_entries(struct call *c)
     struct sw_json *tree = NULL;
     size_t n = 1;
 
+    c->text = sw_charset_text(c->text, c->arena);
     if (d->parse == PARSE_JSON && sw_json_parse(c->arena, c->text, &tree, NULL) != SW_OK) {
         refuse(c, 400, _("the body is not JSON\n"));
         return;

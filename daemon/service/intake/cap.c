@@ -5,6 +5,7 @@
  * for each area have the ids NAME-0, NAME-1 and so on. An Update or Cancel need not name any area,
  * so it finds the events to retract by looking for these ids in the areas' histories. The engine
  * looks up references that are spelled differently (engine/warnings.h). */
+#include "base/cell.h"
 #include "base/crypt.h"
 #include "base/i18n.h"
 #include "base/utf8.h"
@@ -60,9 +61,15 @@ static enum sw_refusal bad(struct cap_reader *r, const char *element, const char
 static enum sw_refusal read_time(struct cap_reader *r, const char *element, struct sw_str text,
                                  sw_time *at)
 {
-    return cap_time(text, r->in->schema->zone, at)
-               ? SW_ACCEPTED
-               : bad(r, element, _("a time such as 2026-11-21T09:40:00+08:00"), text);
+    const struct sw_zone *zone = r->in->schema->zone;
+
+    if (!sw_cell_instant(text, zone, at))
+        return bad(r, element, _("a time such as 2026-11-21T09:40:00+08:00"), text);
+    /* A warning that expires on a day, without a time, lasts through that day. */
+    if (strcmp(element, "expires") == 0 && !sw_str_has(text, ":") &&
+        *at == sw_zone_midnight(zone, sw_zone_day(zone, *at)))
+        *at = sw_zone_midnight(zone, sw_zone_day(zone, *at) + 1);
+    return SW_ACCEPTED;
 }
 
 /* Hashes a text, such as the identifier of a CAP alert, to lower-case letters. Stored as it is, an
@@ -163,11 +170,12 @@ static enum sw_refusal put_time(struct cap_reader *r, const struct xml *info, co
 
 /* Checks whether a warning has already expired and the event type has no `end_hour:` field. Such a
  * type stores only the last day, so the warning would wrongly count for the rest of today. */
-static bool is_over_unnoticed(const struct cap_reader *r, const struct xml *info)
+static bool is_over_unnoticed(struct cap_reader *r, const struct xml *info)
 {
     sw_time at;
 
-    return r->st->end_hour == 0 && cap_time(xml_text(info, "expires"), r->in->schema->zone, &at) &&
+    return r->st->end_hour == 0 &&
+           read_time(r, "expires", xml_text(info, "expires"), &at) == SW_ACCEPTED &&
            at <= r->in->now;
 }
 

@@ -4,7 +4,6 @@
 #include "base/utf8.h"
 #include "cap_dialect_internal.h"
 #include <shouwang/base/date.h>
-#include <stdio.h>
 #include <strings.h>
 
 struct synonym {
@@ -62,23 +61,6 @@ struct sw_str cap_title(const struct xml *info)
     while (i + 1 < SW_COUNTOF(titles) && titles[i].n == 0)
         i++;
     return titles[i];
-}
-
-bool cap_time(struct sw_str text, const struct sw_zone *zone, sw_time *at)
-{
-    enum { DATE = 10, LOCAL = 19, LONGEST = 40 };
-    char strict[LONGEST + 2];
-
-    if (text.n < LOCAL || text.n > LONGEST)
-        return false;
-    snprintf(strict, sizeof(strict), "%.*s%s", SW_STR_ARG(text), text.n == LOCAL ? "Z" : "");
-    if (strict[DATE] == ' ')
-        strict[DATE] = 'T';
-    if (!sw_rfc3339_parse(sw_str(strict), at))
-        return false;
-    if (text.n == LOCAL)
-        *at -= sw_zone_offset(zone, *at) * SW_SECOND;
-    return true;
 }
 
 /* ---- references --------------------------------------------------------------------------- */

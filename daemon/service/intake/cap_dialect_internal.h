@@ -13,9 +13,6 @@
 struct sw_str cap_words(struct sw_arena *arena, const struct xml *info, const char *element);
 /* Returns a human-readable name of the alert's hazard. */
 struct sw_str cap_title(const struct xml *info);
-/* Parses an RFC 3339 time, allowing a blank for the T. A time without an offset is local to `zone`.
- * Returns false if the text is malformed. */
-bool cap_time(struct sw_str text, const struct sw_zone *zone, sw_time *at);
 /* Takes the next entry off <references> and returns it without its time: "sender,identifier" or an
  * identifier alone. Empty at the end. */
 struct sw_str cap_next_reference(struct sw_str *rest);

@@ -1,5 +1,6 @@
 /* posted.c - reads the structured, batched and binary modes of the CloudEvents HTTP binding 1.0. */
 #include "service/intake/posted.h"
+#include "base/charset.h"
 #include "base/i18n.h"
 #include "base/url.h"
 #include "base/utf8.h"
@@ -15,20 +16,17 @@ enum sw_refusal sw_posted_add(struct sw_posted *p, struct sw_str event, struct s
     return SW_ACCEPTED;
 }
 
-/* Returns the body without surrounding blanks and without the byte order mark that Windows programs
- * add. */
-static struct sw_str json_of(const struct sw_post *in)
+/* Returns the body in UTF-8 and without surrounding blanks. A batch can be split only then, because
+ * a character of GB18030 may end in the byte of a backslash. */
+static struct sw_str json_of(const struct sw_post *in, struct sw_posted *out)
 {
-    const struct sw_str mark = SW_STR("\xef\xbb\xbf");
-
-    return sw_str_trim(sw_str_starts(in->body, mark) ? sw_str_sub(in->body, mark.n, in->body.n)
-                                                     : in->body);
+    return sw_str_trim(sw_charset_text(in->body, &out->arena));
 }
 
 static enum sw_refusal read_structured(const struct sw_post *in, struct sw_posted *out,
                                        struct sw_err *err)
 {
-    return sw_posted_add(out, json_of(in), err);
+    return sw_posted_add(out, json_of(in, out), err);
 }
 
 /* ---- batches ------------------------------------------------------------------------------ */
@@ -59,7 +57,7 @@ static size_t end_of_value(struct sw_str s, size_t at)
 static enum sw_refusal read_batch(const struct sw_post *in, struct sw_posted *out,
                                   struct sw_err *err)
 {
-    struct sw_str s = json_of(in);
+    struct sw_str s = json_of(in, out);
     size_t at = 0;
 
     while (at < s.n && s.p[at] == (at == 0 ? '[' : ',')) {
@@ -116,7 +114,7 @@ static bool put_attribute(struct sw_jw *w, const char *name, struct sw_str value
 static enum sw_refusal read_binary(const struct sw_post *in, struct sw_posted *out,
                                    struct sw_err *err)
 {
-    struct sw_str data = json_of(in);
+    struct sw_str data = json_of(in, out);
     struct sw_buf event = {0};
     struct sw_jw w = {.out = &event};
     struct sw_json *parsed;
@@ -152,8 +150,8 @@ static enum sw_refusal read_json(const struct sw_post *in, struct sw_posted *out
 {
     if (in->header(in->ctx, "ce-specversion").p != NULL)
         return read_binary(in, out, err);
-    return sw_str_starts(json_of(in), SW_STR("[")) ? read_batch(in, out, err)
-                                                   : read_structured(in, out, err);
+    return sw_str_starts(json_of(in, out), SW_STR("[")) ? read_batch(in, out, err)
+                                                        : read_structured(in, out, err);
 }
 
 static const struct {

@@ -1,6 +1,7 @@
 /* offers.c - takes the inputs that endpoints and the outbox offer, and decides on each one's
  * answer: stored, repeated, refused or to be sent again later. Start reading at sw_service_push().
  */
+#include "base/charset.h"
 #include "base/i18n.h"
 #include "base/log.h"
 #include "base/utf8.h"
@@ -351,7 +352,7 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, unsign
     if (!is_text(o, &pseudonymised)) {
         struct sw_refused refused = {.why = SW_REFUSED_NOT_JSON};
 
-        sw_fail(&refused.err, SW_EINVALID, _("this is not UTF-8 text"));
+        sw_fail(&refused.err, SW_EINVALID, _("this is neither UTF-8 nor GB18030 text"));
         sw_service_reject(p, &pseudonymised, &refused);
         return true;
     }
@@ -419,12 +420,15 @@ bool sw_service_push(struct sw_service *p, const struct sw_offer *o)
     struct sw_input_attempt attempt = {.feed = o->feed,
                                        .text = o->without_id.n > 0 ? o->without_id : o->body,
                                        .stage = o->is_retry ? SW_RETRYING : SW_APPLYING};
+    struct sw_offer decoded = *o;
     bool taken;
 
     if (!has_capacity(p, o))
         return false;
     p->offer = (struct sw_arena){0};
-    taken = process_offer(p, o, sw_attempt_begin(&attempt), &arena);
+    if (o->kind == SW_IN_EVENT && !o->is_row && !o->is_retry && !sw_offer_is_form(o))
+        decoded.body = sw_charset_text(o->body, &arena);
+    taken = process_offer(p, &decoded, sw_attempt_begin(&attempt), &arena);
     sw_attempt_end(&attempt);
     sw_arena_reset(&arena);
     sw_arena_free(&p->offer);

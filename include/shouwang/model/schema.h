@@ -128,6 +128,9 @@ struct sw_stream {
     bool is_bad_news; /* events of this type report trouble, so a new layout for them never waits */
     /* Events of this type can end an alert, so an unknown or unreadable field refuses one. */
     bool is_good_news;
+    /* The `good_when:` map of schema.yaml, or NULL. An event is good news if a field in the map has
+     * one of the values given there. */
+    const struct sw_yaml *good_when;
     bool is_help; /* an event of this type is help that the household has received */
     /* True if only the engine itself produces events of this type (`feed: engine` in
      * schema.yaml). */

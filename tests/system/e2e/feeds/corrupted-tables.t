@@ -28,10 +28,10 @@ cp "$work/persons-utf8.csv" "$work/persons-odd.csv"
 printf 'P89,H100421,\xff赵,1950-01-01\n' >>"$work/persons-odd.csv"
 shouwang event import "$work/persons-odd.csv" 2>"$work/import.txt"
 like "$(cat "$work/import.txt")" "column name: 1 cells are not understood and are read as unknown; lines: 4" "a spoilt name is reported by its line"
-printf '{"specversion":"1.0","id":"x","source":"e2e","type":"registry.person","subject":"person/P99","data":{"household":"H100421","name":"\xd5\xd4\xd2\xbb"}}\n' |
+printf '{"specversion":"1.0","id":"x","source":"e2e","type":"registry.person","subject":"person/P99","data":{"household":"H100421","name":"\xff赵一"}}\n' |
     shouwang event publish - >"$work/publish.txt" 2>&1
-is $? 1 "an event that is no UTF-8 is refused"
-like "$(cat "$work/publish.txt")" "this is not UTF-8 text" "with the reason, though only its name is wrong"
+is $? 1 "an event with a damaged byte is refused"
+like "$(cat "$work/publish.txt")" "neither UTF-8 nor GB18030" "with the reason, though only its name is wrong"
 printf '编号,户,姓名\nP73,H100421,孙三\n' >"$work/persons-zh.csv"
 like "$(shouwang event import "$work/persons-zh.csv" 2>&1)" "the first line names no column id" "a table without the column that says who is reported as a whole"
 
