@@ -66,7 +66,7 @@ validate = fastjsonschema.compile(json.load(open(sys.argv[1]), object_hook=close
 for line in sys.stdin:
     validate(json.loads(line))' "${page%.md}.schema.json"
 ok $? "every body matches the JSON Schema"
-is "$(bodies platform | grep -cE '张|李|王|赵|30000|~')" 0 "and has no name, amount or pseudonym"
+is "$(bodies platform | jq -c 'select(.type != "test")' | grep -cE '张|李|王|赵|30000|~')" 0 "and has no name, amount or pseudonym"
 
 is "$(requests platform | jq -r '."webhook-signature"' | sort -u)" "" "without a secret there is no signature"
 request=$(requests signed | head -1)

@@ -98,6 +98,7 @@ ok $? "rules.md: the conditions and the changed numbers are valid"
 key=$(shouwang feed keygen etc/shouwang/secrets/endpoint.key 2>/dev/null)
 example=$(block "$configuration" yaml 1 | sed "s/THE DIGEST/$(printf %064d 0)/")
 printf 'data: data\nrules: rules\nhttp: {listen: "127.0.0.1:1"}\n%s\n' "${example//THEIR PUBLIC KEY/"$key"}" >etc/shouwang/remote.yaml
+sed -n '/^gateways:/,$p' etc/shouwang/shouwang.yaml >>etc/shouwang/remote.yaml # the rules name its webhook
 shouwang --config etc/shouwang/remote.yaml config check >config.log 2>&1
 ok $? "configuration.md: the example for other machines is valid"
 
