@@ -375,7 +375,7 @@ static void test_common_titles(void)
         import(SW_STR(VILLAGERS "\n7,罗长贵," A ",户主,肢体,一级,2026-03-01,是\n"), NULL);
 
     has(got, ASKS);
-    has(import(SW_STR("村," VILLAGERS "\n"), NULL), "--feed: 国家系统");
+    has(import(SW_STR("村," VILLAGERS ",劳动技能,损失金额\n"), NULL), "--feed: 国家系统");
     has(import(SW_STR("姓名,证件号码,残疾等级,评定时间\n罗长贵," A ",一级,2026-12-01\n"), NULL),
         "2 disability.listed");
     has(import(SW_STR("序号,乡镇,村,姓名,身份证号,火化日期\n"), NULL), "no line of titles");
@@ -424,7 +424,7 @@ static void test_real_titles(void)
                       ",2026-03-01,7100,900\n"),
                NULL),
         "{\"self_paid\":7100,\"serious\":900,");
-    got = import(SW_STR("村,户号,身份证号,姓名,与户主关系,是否死亡,脱贫户或监测户,低保,社保卡号1\n"
+    got = import(SW_STR("村,户号,身份证号,姓名,与户主关系,是否死亡,脱贫户或监测户,低保,备注\n"
                         "丙村,7," A ",罗长贵,户主,否,边缘易致贫户,是,\n"
                         "丙村,7," B ",何秀英,配偶,是,边缘易致贫户,是,\n"),
                  NULL);

@@ -56,10 +56,10 @@ static size_t nearness_of(const struct table_sheet *t, const struct table_match 
         name = sw_str_sub(name, (size_t)(topic + 1 - name.p), name.n);
     is_hinted = is_named(rq, m->layout) ||
                 (rq->name != NULL && memmem(rq->name, strlen(rq->name), name.p, name.n) != NULL);
-    if (m->fits == 0 || !(is_hinted || m->telling > 0 || m->fits >= 3 + 2 * m->lacks ||
+    if (m->fits == 0 || !(is_hinted || m->uncommon > 0 || m->fits >= 3 + 2 * m->lacks ||
                           (m->lacks == 0 && 2 * m->fits >= t->top[m->to - 1].n)))
         return 0;
-    return 3 * (SW_LAYOUT_COLUMNS - m->lacks) + m->fits + 2 * m->telling + 4 * is_hinted;
+    return 3 * (SW_LAYOUT_COLUMNS - m->lacks) + m->fits + 2 * m->uncommon + 4 * is_hinted;
 }
 
 size_t table_rank_layouts(struct table_sheet *t, bool is_for_request, struct table_match **out)

@@ -224,11 +224,11 @@ static bool is_ignored(const struct sw_layout *l, struct sw_str name)
 static bool is_common(struct sw_str title)
 {
     static const char *const titles[] = {
-        "序号", "编号",     "备注",     "状态",    "类别",     "类型",      "金额",  "日期",
-        "时间", "登记日期", "登记时间", "统计*",   "填*",      "*姓名",     "性别",  "年龄",
-        "民族", "出生*",    "*身份*",   "证件号*", "户*",      "*户主关系", "家庭*", "人口*",
-        "人数", "*收入",    "*电话",    "手机*",   "*地址",    "*住址",     "县*",   "*乡镇",
-        "乡*",  "*村",      "组",       "残疾*",   "健康状况", "低保"};
+        "序号",   "编号",     "备注",     "状态",    "类别",  "类型",      "金额",  "日期",
+        "时间",   "登记日期", "登记时间", "统计*",   "填*",   "*姓名",     "性别",  "年龄",
+        "民族",   "出生*",    "*身份*",   "证件号*", "户*",   "*户主关系", "家庭*", "人口",
+        "人口数", "人数",     "*收入",    "*电话",   "手机*", "*地址",     "*住址", "县*",
+        "*乡镇",  "乡*",      "*村",      "组",      "残疾*", "健康状况",  "低保"};
 
     for (size_t i = 0; i < SW_COUNTOF(titles); i++) {
         if (sw_layout_matches(sw_str(titles[i]), title))
@@ -267,7 +267,7 @@ static void weigh_titles(const struct table_sheet *t, struct table_match *m)
         m->has_unknown |= !is_read(m, i, l->n_columns) && !is_ignored(l, title);
         if (!is_read(m, i, l->n_columns) || is_common(title))
             continue;
-        m->telling++;
+        m->uncommon++;
         for (size_t c = 0; c < l->n_columns; c++)
             m->is_set_apart |= m->cell[c] == i && can_set_apart(l, c);
     }

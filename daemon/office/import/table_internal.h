@@ -296,7 +296,7 @@ struct table_match {
     /* `fits` counts the sheet's columns that the layout reads, and `lacks` the required ones that
      * are missing. `twice` is 1 + the index of a layout column whose title occurs twice, or 0. */
     size_t fits, lacks, twice;
-    size_t telling;    /* how many of `fits` have a title that a list of villagers would not have */
+    size_t uncommon;   /* how many of `fits` have a title that a list of villagers would not have */
     bool is_set_apart; /* the sheet has a title that shows it to be of this layout's kind */
     bool has_unknown;  /* the sheet has a title that the layout neither reads nor ignores */
     size_t score;      /* higher for a better match, and 0 if the layout is not worth offering */

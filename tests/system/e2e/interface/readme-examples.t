@@ -64,8 +64,8 @@ listening() {
 # ---- the sample county, on a Saturday night ------------------------------------------------------
 clock_at "2026-12-19 23:00"
 make_run
-is "$(grep -c 'level=\(warn\|error\)\|warning' build/run/daemon.log) $(county status | grep -c silent)" "0 0" \
-    "the trial starts without a warning or a silent feed"
+is "$(grep -c 'level=\(warn\|error\)\|warning\|state=failed' build/run/daemon.log) $(county status | grep -c silent)" "0 0" \
+    "the trial starts without a warning, a failed upload or a silent feed"
 is "$(stat -c %a build/run) $(listening)" "700 $(printf '0100007F:%04X\n' "$HTTP_PORT" "$PAGES_PORT" | sort | xargs)" \
     "its sockets are private, and only the ports with a token or a login are open"
 is "$(for phone in $(grep Workbench "$screen" | grep -oP '\d{11}'); do log_in "$phone"; done)" \
@@ -108,7 +108,7 @@ is "$(grep -c 'holds files that are not' "$screen") $(ls project/data)" "1 mine"
 
 # ---- a bad register, and a restart by day --------------------------------------------------------
 clock_at "2026-12-21 10:00"
-printf '户编号,户主姓名,村\nH1,马有田,上河村\n' >bad.csv
+printf '户编号,户主姓名,村,年收入\nH1,马有田,上河村,30000\n' >bad.csv
 make_run bad.csv
 wait $trial
 is $? 1 "a register without townships is refused"
