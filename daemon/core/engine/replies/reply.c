@@ -169,7 +169,7 @@ static bool is_thanks(const struct sw_reply_answer *answer)
 }
 
 /* Returns why "no risk" cannot be taken, if a text with serious news of the case still waits for
- * the sender. Closing the case would drop that text. Otherwise returns an empty text. */
+ * the sender or the person in charge, since closing the case would drop it. Else returns "". */
 static struct sw_str unheard_news(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -180,9 +180,9 @@ static struct sw_str unheard_news(struct sw_engine *e, uint32_t index, const str
     for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
         const struct sw_notice *n = sw_notice_get(e, i);
 
-        if (n->to == a->by && (n->kind == NOTICE_CAUSE || n->kind == NOTICE_RISE) &&
-            sw_notice_is_delayed(n))
-            return SW_STR("又有新情况，请看过新的预警短信再回");
+        if ((n->to == a->by || n->to == c->acting) && sw_notice_is_delayed(n) &&
+            (n->kind == NOTICE_CAUSE || n->kind == NOTICE_RISE))
+            return SW_STR("又有新情况，等新的预警短信发出后再回");
     }
     return SW_STR("");
 }
