@@ -40,6 +40,8 @@ struct sw_restore {
     const char *key_file; /* path at which the service expects the pseudonym key */
     /* the backup's key file, or NULL. Those of its keys that `key_file` lacks are added there. */
     const char *key;
+    const char *marks_file; /* gets the text `marks` (sw_backup_marks()), unless it is NULL */
+    struct sw_str marks;
     const char *suffix; /* suffix with which the old database and key file are renamed */
     sw_time now;
 };

@@ -152,9 +152,17 @@ static enum sw_code put_key(struct restoring *s, struct sw_err *err)
     return rc == SW_OK ? sw_file_inherit_owner(r->key_file, 0600, r->file, err) : rc;
 }
 
-/* Prepares a restore: checks the backup, copies it to `copy`, deletes the snapshot and installs the
- * backup's pseudonym key. The key comes last, because the daemon cannot start on the current
- * database once its key has been replaced. */
+static enum sw_code put_marks(const struct sw_restore *r, struct sw_err *err)
+{
+    const enum sw_code rc = sw_file_replace(r->marks_file, r->marks, err);
+
+    return rc == SW_OK ? sw_file_inherit_owner(r->marks_file, 0640, r->file, err) : rc;
+}
+
+/* Prepares a restore: checks the backup, copies it to `copy`, writes the marks, deletes the
+ * snapshot and installs the backup's pseudonym key. The marks precede the database, which would
+ * bring erased families back without them. The key comes last, because the daemon cannot start on
+ * the current database once its key has been replaced. */
 static enum sw_code make(void *ctx, const char *copy, struct sw_err *err)
 {
     struct restoring *s = ctx;
@@ -164,6 +172,8 @@ static enum sw_code make(void *ctx, const char *copy, struct sw_err *err)
     if (rc == SW_OK)
         rc = q->backend->copy(q->reader, copy, s->r->now, err);
     sw_query_close(q);
+    if (rc == SW_OK && s->r->marks_file != NULL)
+        rc = put_marks(s->r, err);
     if (rc == SW_OK && unlink(s->r->snapshot) != 0 && errno != ENOENT)
         rc = sw_fail(err, SW_EIO, "%s: %s", s->r->snapshot, strerror(errno));
     return rc == SW_OK ? put_key(s, err) : rc;

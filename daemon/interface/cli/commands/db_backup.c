@@ -177,9 +177,12 @@ static enum sw_status run_restore(struct restoring *s)
                                            sw_arg(call, "marks").p};
     const bool is_dry_run = sw_call_is_dry_run(call);
     struct sw_err err;
+    enum sw_code rc;
 
-    if (sw_backup_marks(s->r.backup, places, &s->marks, &s->has_marks, &err) != SW_OK ||
-        (is_dry_run ? sw_restore_check : sw_restore)(&s->r, &s->done, &err) != SW_OK)
+    rc = sw_backup_marks(s->r.backup, places, &s->marks, &s->has_marks, &err);
+    s->r.marks_file = s->has_marks ? config->marks : NULL;
+    s->r.marks = sw_buf_view(&s->marks);
+    if (rc != SW_OK || (is_dry_run ? sw_restore_check : sw_restore)(&s->r, &s->done, &err) != SW_OK)
         return sw_call_fail(call, SW_STATUS_FAILED, _("nothing was restored: %s"), err.text);
     if (is_dry_run) {
         describe_restore(s, call->text);
@@ -187,11 +190,6 @@ static enum sw_status run_restore(struct restoring *s)
                    ? sw_call_fail(call, SW_STATUS_CONFLICT, _("stop the daemon before a restore"))
                    : SW_STATUS_OK;
     }
-    if (s->has_marks && (sw_file_replace(config->marks, sw_buf_view(&s->marks), &err) != SW_OK ||
-                         sw_file_inherit_owner(config->marks, 0640, config->marks, &err) != SW_OK))
-        return sw_call_fail(call, SW_STATUS_FAILED,
-                            _("the restore is incomplete; repeat it before the service starts: %s"),
-                            err.text);
     SW_PUT_FIELDS(sw_call_result(call), RESTORED);
     print_restored(s, call->text);
     return SW_STATUS_OK;

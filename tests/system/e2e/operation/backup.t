@@ -80,6 +80,11 @@ like "$(shouwang db backup "$work/paper" 2>&1)" "exists already" "db backup repl
 shouwang db backup "$work/copy.db" >/dev/null
 ! shouwang db backup "$work/half.db" --key "$work/none/key" 2>/dev/null && [ ! -e "$work/half.db" ]
 ok $? "and leaves no copy if it fails"
+output=$(trap '' XFSZ && ulimit -f 200 && shouwang db backup "$work/half.db" 2>&1)
+is "$? $(find "$work" -name 'half.db*')" "1 " "not even if the disk takes only a part of it"
+like "$output" "no backup was made: " "which it reports"
+{ (ulimit -c 0 -f 200 && exec "$build/shouwang" db backup "$work/killed.db"); } >/dev/null 2>&1
+ok $(($? <= 128)) "another is killed while it writes"
 
 # ---- the data folder is lost, and the service starts an empty county -----------------------------
 
@@ -145,7 +150,26 @@ sqlite3 "$work/bad.db" "update step set text = 'nothing happened' where id = 1"
 like "$(shouwang db restore --yes "$work/bad.db" 2>&1)" "does not match its checksum" "a changed copy is refused"
 : >"$work/bad.db"
 like "$(shouwang db restore --yes "$work/bad.db" 2>&1)" "is empty" "and so is an empty one"
-is "$(files)" "$before" "neither replaces anything"
+like "$(shouwang db restore --yes "$work/killed.db" 2>&1)" "nothing was restored" "and what a killed backup has left"
+is "$(files)" "$before" "none of them replaces anything"
+
+# ---- an interrupted restore ----------------------------------------------------------------------
+
+mv "$data/shouwang.marks" "$work/newest.marks"
+mkdir "$data/.shouwang.marks.new" # is in the way of the new marks
+before=$(files)
+shouwang db restore --yes "$work/copy.db" --marks "$work/newest.marks" >/dev/null 2>&1
+is "$? $(files)" "1 $before" "no database is put in place without the marks that keep erased families out"
+rmdir "$data/.shouwang.marks.new"
+# A restore that is killed between two renames leaves its copy, no database, and the old one's WAL.
+mv "$data/shouwang.db" "$data/shouwang.db.restoring"
+echo "of another" >"$data/shouwang.db-wal"
+shouwang db restore --yes "$work/copy.db" --marks "$work/newest.marks" >/dev/null
+is "$? $(grep -lx "of another" "$data"/shouwang.db.20*-wal | wc -l)" "0 1" "a killed restore is completed by a repeat"
+up=/-/healthy start_daemon
+is "$(names)" "李四 王五" "and the service starts with the backup's families"
+stop_daemon
+
 rm "$data"/shouwang.{key,marks}
 output=$(shouwang db restore --yes "$work/copy.db")
 like "$output" "THE KEY IS MISSING" "a copy without its key is pointed out"
