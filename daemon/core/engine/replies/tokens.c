@@ -121,12 +121,15 @@ static bool states_need(const struct sw_reply_text *r, const struct sw_reply_tok
            r->workflow->answer[r->s.p[p->at] - '0'] == ON_NEEDS_HELP;
 }
 
-/* Reads a number of one or two digits. It is no answer in "8:30", "3.5", "2,000元" or "3天" (three
- * days). A unit that often begins a remark counts only if no space precedes it. */
+/* Reads a number of one or two digits. It is no answer in "8:30", "3.5", "2,000元", "3万2" or "3天"
+ * (three days). A unit that often begins a remark counts only if no space precedes it. */
 static void read_short_number(const struct sw_reply_text *r, struct sw_reply_token *p)
 {
     const size_t fraction = is_one_of(r, p->end, ".:-/,") ? sw_digits_at(r->s, p->end + 1) : 0;
 
+    if (r->n > 0 && r->token[r->n - 1].kind == OTHER && p->at >= 3 &&
+        is_one_of(r, p->at - 3, "万千百块月点第初高"))
+        return;
     if (fraction == 3 ? is_one_of(r, p->end + 4, "元块多")
                       : (fraction == 1 || fraction == 2) && r->s.p[p->end] != ',')
         p->end += 1 + fraction;
