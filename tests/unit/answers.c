@@ -409,49 +409,80 @@ static void test_other_families(struct sw_bundle *shipped, const char *path)
 
 /* ---- replies after a visit ---------------------------------------------------------------- */
 
-/* Alerts the cadre about 张三 (case 100) and, a day later, about 李四 (case 101). */
-static void begin_two_visits(struct county *c, struct sw_ruleset *rules)
+/* Sends the texts of a situation: an "orange" or a "red" alert, "four" orange alerts, or a
+ * "question" about one family or "questions" about two. */
+static void begin_texts(struct county *c, struct sw_ruleset *rules, struct sw_str situation)
 {
+    static const char *const families[][2] = {{"household/H1", "\"name\":\"马有田\""},
+                                              {"household/H2", "\"name\":\"林建国\""},
+                                              {"household/H0207", "\"name\":\"周桂英\""},
+                                              {"household/H0315", "\"name\":\"吴德贵\""}};
+    const bool asks = sw_str_starts(situation, SW_STR("question"));
+    const size_t n = sw_str_is(situation, "four") ? 4 : sw_str_is(situation, "questions") ? 2 : 1;
+
     begin_village(c, rules);
-    send_event(c, "registry.household", "household/H1", "\"name\":\"张三\"");
-    send_event(c, "registry.household", "household/H2", "\"name\":\"李四\"");
-    send_event(c, "self.report", "household/H1", "\"kind\":\"ill\"");
-    pass(c, 86400 * SW_SECOND);
-    send_event(c, "self.report", "household/H2", "\"kind\":\"ill\"");
-    pass(c, 3600 * SW_SECOND);
+    send_event(c, "registry.cadre", "cadre/C1", "\"name\":\"王干部\",\"phone\":\"13800138001\"");
+    if (asks) { /* Nobody is asked unless there are two people to ask. */
+        send_event(c, "registry.cadre", "cadre/C2", "\"name\":\"孙磊\",\"phone\":\"13800138002\"");
+        send_event(c, "registry.team", "team/T2",
+                   "\"name\":\"信息员\",\"leader\":\"C2\",\"role\":\"village\"");
+        send_event(c, "registry.assignment", "assignment/T2",
+                   "\"area\":\"610999101201\",\"team\":\"T2\"");
+    }
+    for (size_t i = 0; i < n; i++) {
+        send_event(c, "registry.household", families[i][0], families[i][1]);
+        if (sw_str_is(situation, "red"))
+            send_event(c, "house.lost", families[i][0], "\"damage\":\"collapsed\"");
+        else if (asks)
+            send_event(c, "disaster.loss", families[i][0], "\"loss\":4000");
+        else
+            send_event(c, "disaster.loss", families[i][0], "\"loss\":15000");
+    }
+    pass(c, (asks ? 86400 : 3600) * SW_SECOND);
+    SW_ASSERT(sw_case_is_asking(c->e, sw_case_at(c->e, 0)) == asks);
 }
 
-/* Appends the outcome of the last reply, and whether each case calls its record wrong. */
-static void put_record(const struct county *c, struct sw_buf *out)
+/* Writes the state of each case to `out`, with the reason and the vote that the sender gave. */
+static struct sw_str record(const struct county *c, struct sw_buf *out)
 {
-    outcome(c, out);
-    sw_buf_printf(out, " (%d %d)", sw_case_at(c->e, 0)->reason == 1,
-                  sw_case_at(c->e, 1)->reason == 1);
+    sw_buf_clear(out);
+    for (uint32_t number = 100; sw_case_find(c->e, number) != SW_NONE; number++) {
+        const struct sw_case *found = sw_case_at(c->e, sw_case_find(c->e, number));
+        const struct sw_asked *vote = sw_vote_of(found, 0);
+
+        sw_buf_printf(out, "%u: state %d, reason %d, vote %d; ", number, found->state,
+                      found->reason, vote == NULL ? -1 : vote->answer);
+    }
+    return sw_buf_view(out);
 }
 
-/* Checks that the text records the same as the digits `meant`, at once or after one question.
- * Returns true if it was asked back. */
-static bool try_after_visit(struct sw_ruleset *rules, struct sw_str text, struct sw_str meant)
+/* Checks that the text records the same as the digits `meant`, or records nothing and is asked back
+ * once. Returns true if it was asked back. */
+static bool try_after_visit(struct sw_ruleset *rules, struct sw_str situation, struct sw_str text,
+                            struct sw_str meant)
 {
-    struct sw_buf want = {0}, got = {0};
+    struct sw_buf before = {0}, want = {0}, got = {0};
+    const bool is_answer = !sw_str_is(meant, "-");
     struct county c;
-    bool was_asked;
+    bool was_asked, good;
 
-    begin_two_visits(&c, rules);
-    reply(&c, meant);
-    put_record(&c, &want);
+    begin_texts(&c, rules, situation);
+    record(&c, &before);
+    if (is_answer)
+        reply(&c, meant);
+    good = sw_str_eq(record(&c, &want), sw_buf_view(&before)) != is_answer;
     county_close(&c);
 
-    begin_two_visits(&c, rules);
+    begin_texts(&c, rules, situation);
     reply(&c, text);
     was_asked = sw_str_is(outcome(&c, &got), "ask") && c.fx.messages.n == 1;
-    if (was_asked)
+    good &= was_asked ? sw_str_eq(record(&c, &got), sw_buf_view(&before)) : is_answer;
+    if (was_asked && is_answer)
         reply(&c, meant);
-    put_record(&c, &got);
-    if (!ok(sw_str_eq(sw_buf_view(&got), sw_buf_view(&want)) &&
-            sw_str_starts(sw_buf_view(&got), sw_str_sub(meant, 0, 3))))
+    if (!ok(sw_str_eq(record(&c, &got), sw_buf_view(&want)) && good))
         note("%.*s: %s, meant was %s", SW_STR_ARG(text), got.p, want.p);
     county_close(&c);
+    sw_buf_free(&before);
     sw_buf_free(&want);
     sw_buf_free(&got);
     return was_asked;
@@ -463,19 +494,20 @@ static void test_after_visits(void)
     struct sw_diag diag = {0};
     struct sw_ruleset *rules = sw_ruleset_build(sw_bundle_load("rules", &err), "", &diag);
     struct sw_buf file = {0};
-    struct sw_str rest, line, text;
+    struct sw_str rest, line, situation, text;
     size_t n = 0, asked = 0;
 
     SW_ASSERT(sw_file_read("tests/data/answers-after-visits.tsv", 1 << 20, &file, &err) == SW_OK);
     for (rest = sw_buf_view(&file); sw_str_split(&rest, '\n', &line);) {
         if (line.n == 0 || line.p[0] == '#')
             continue;
+        sw_str_split(&line, '\t', &situation);
         sw_str_split(&line, '\t', &text);
-        asked += try_after_visit(rules, text, line);
+        asked += try_after_visit(rules, situation, text, line);
         n++;
     }
     is_int(n, 60);
-    is_int_named(asked, 32, "the replies that are asked back; the others are applied at once");
+    is_int_named(asked, 21, "the replies that are asked back; the others are applied at once");
     sw_buf_free(&file);
     sw_ruleset_free(rules);
     sw_diag_free(&diag);
