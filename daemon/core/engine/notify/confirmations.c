@@ -195,7 +195,7 @@ static void send_lists(struct sw_engine *e, uint32_t cadre, const uint32_t *inde
     for (size_t i = 0; i < n; i++) {
         entries[i] = sw_case_entry(e, index[i], SW_STR("已记下"), SW_STR("答错的才要重答"));
         if (sw_notice_of(e, cadre, index[i])->replied == REPLIED_NO_MEASURE)
-            entries[i].what = SW_STR("已落实的请回编号加5加措施名称");
+            entries[i].what = SW_STR("已落实的请回编号、5和措施名称");
         entries[i].cause = entries[i].brief = result_text(e, cadre, index[i]);
     }
     while (n > 0)

@@ -403,7 +403,7 @@ static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
         return c->need_at < n->since || c->verdict_by == SW_NONE || st->asks ||
                        st->procedure != PROCEDURE_NONE
                    ? SW_STR("待办")
-                   : PHRASE("%.*s答需帮扶", SW_STR_ARG(sw_receiver_name(e, c->verdict_by)));
+                   : PHRASE("%.*s已核实", SW_STR_ARG(sw_receiver_name(e, c->verdict_by)));
     default: return PHRASE("%s预警", level);
     }
 }
