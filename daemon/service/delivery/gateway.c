@@ -320,6 +320,20 @@ void sw_gateways_derive_path_tokens(struct sw_gateways *g, struct sw_str key)
     }
 }
 
+struct sw_str sw_gateway_path_token(const struct sw_gateway *gw)
+{
+    const struct symbol *s = gw->profile->path_token;
+
+    return s == NULL ? SW_STR("") : gw->secrets[s->index];
+}
+
+void sw_gateways_set_path_token(struct sw_gateways *g, const struct sw_gateway *gw,
+                                struct sw_str token)
+{
+    if (gw->profile->path_token != NULL)
+        g->at[gw - g->at].secrets[gw->profile->path_token->index] = sw_arena_str(&g->arena, token);
+}
+
 void sw_gateways_set_base_url(struct sw_gateways *g, struct sw_str pages)
 {
     pages = sw_arena_str(&g->arena, pages);
@@ -401,6 +415,17 @@ bool sw_gateway_takes_events(const struct sw_gateway *gw)
 bool sw_gateway_has_receipts(const struct sw_gateway *gw)
 {
     return gw->profile->endpoint[ENDPOINT_RECEIPTS].last >= STATE_DELIVERED;
+}
+
+bool sw_gateway_reports_unasked(const struct sw_gateway *gw)
+{
+    return sw_gateway_has_receipts(gw) &&
+           gw->profile->endpoint[ENDPOINT_RECEIPTS].how != ENDPOINT_POLLS_EACH;
+}
+
+bool sw_gateway_has_replies(const struct sw_gateway *gw)
+{
+    return gw->profile->endpoint[ENDPOINT_REPLIES].how != ENDPOINT_NONE;
 }
 
 uint32_t sw_gateway_batch(const struct sw_gateway *gw)

@@ -48,6 +48,11 @@ bool sw_gateways_lack_credentials(const struct sw_gateways *g);
  * `path_token` in the configuration takes precedence. Until this call the derived secrets are
  * random, so no callback to such a gateway is accepted. */
 void sw_gateways_derive_path_tokens(struct sw_gateways *g, struct sw_str key);
+/* Returns the secret that ends the gateway's callback paths; it is empty if there are none. */
+struct sw_str sw_gateway_path_token(const struct sw_gateway *gw);
+/* Replaces that secret of `gw`, one of `g`, by a copy of `token`. */
+void sw_gateways_set_path_token(struct sw_gateways *g, const struct sw_gateway *gw,
+                                struct sw_str token);
 /* Sets the base URL of the web pages, without a trailing slash (copied). Until this call, messages
  * carry no link. */
 void sw_gateways_set_base_url(struct sw_gateways *g, struct sw_str pages);
@@ -69,6 +74,10 @@ bool sw_gateway_is_sms(const struct sw_gateway *gw);
 bool sw_gateway_takes_events(const struct sw_gateway *gw);
 /* Checks whether the gateway can report that a message was delivered. */
 bool sw_gateway_has_receipts(const struct sw_gateway *gw);
+/* Checks whether such reports come even for a message that the daemon does not ask about. */
+bool sw_gateway_reports_unasked(const struct sw_gateway *gw);
+/* Checks whether the gateway passes on replies. */
+bool sw_gateway_has_replies(const struct sw_gateway *gw);
 /* Returns the maximum number of requests that may be in flight at once. */
 uint32_t sw_gateway_concurrency(const struct sw_gateway *gw);
 /* Returns the maximum number of recipients in one request, at least 1. */

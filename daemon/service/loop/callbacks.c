@@ -1,12 +1,17 @@
-/* callbacks.c - logs one line for each reply and delivery report that comes from a gateway.
+/* callbacks.c - logs one line for each reply and delivery report that comes from a gateway, and
+ * remembers those that are about a message of `gateway test`.
  *
  * A line has ids, case numbers and the names of steps, and never a phone number or a person's
  * words. */
 #include "base/log.h"
 #include "base/scan.h"
+#include "base/utf8.h"
 #include "core/engine/notify/delivery_status.h"
 #include "core/engine/review.h"
 #include "service_internal.h"
+#include <strings.h>
+
+/* ---- the log ------------------------------------------------------------------------------ */
 
 /* Adds a word to a comma-separated list, unless it is there already. */
 static void add_once(struct sw_str *list, struct sw_str word, struct sw_arena *arena)
@@ -80,6 +85,88 @@ void sw_service_log_callback(struct sw_service *p, const struct sw_offer *o, enu
     else if (kind == SW_ACK_STORED)
         log_reply(p, gateway, arena);
     else
-        sw_log_unlimited(SW_LOG_INFO, "gateway", "reply", "case=- gateway=%.*s result=repeated",
-                         SW_STR_ARG(gateway));
+        sw_log_unlimited(SW_LOG_INFO, "gateway", "reply", "case=- gateway=%.*s result=%s",
+                         SW_STR_ARG(gateway), why.n > 0 ? why.p : "repeated");
+}
+
+/* ---- test messages ------------------------------------------------------------------------ */
+
+#define COPY(to, text)                                                                             \
+    snprintf(to, sizeof(to), "%.*s", SW_STR_ARG(sw_utf8_cut(text, sizeof(to) - 1)))
+
+/* Returns the index of what was heard under `id`, or HEARD_MAX. */
+static size_t find_heard(const struct sw_service *p, struct sw_str id)
+{
+    size_t i = 0;
+
+    while (i < HEARD_MAX && !sw_str_is(id, p->heard[i].id))
+        i++;
+    return i;
+}
+
+struct sw_heard sw_service_heard(const struct sw_service *p, struct sw_str id)
+{
+    const size_t i = find_heard(p, id);
+
+    return i < HEARD_MAX ? p->heard[i] : (struct sw_heard){.id = ""};
+}
+
+/* Returns the entry for `id`. A new one replaces the oldest. */
+static struct sw_heard *heard_of(struct sw_service *p, struct sw_str id)
+{
+    size_t i = find_heard(p, id);
+
+    if (i == HEARD_MAX) {
+        i = p->n_heard++ % HEARD_MAX;
+        p->heard[i] = (struct sw_heard){.id = ""};
+        COPY(p->heard[i].id, id);
+    }
+    return &p->heard[i];
+}
+
+/* Returns the id of the test message that a text such as "TEST 123456" answers, or an empty one. */
+static struct sw_str answered_test(struct sw_str text, struct sw_arena *arena)
+{
+    text = sw_str_trim(text);
+    if (text.n > strlen("test") && strncasecmp(text.p, "test", strlen("test")) == 0)
+        text = sw_str_sub(text, strlen("test"), text.n);
+    else if (!sw_str_drop_front(&text, "测试"))
+        return SW_STR("");
+    text = sw_str_trim(text);
+    if (text.n != strlen("123456") || sw_digits_at(text, 0) != text.n)
+        return SW_STR("");
+    return sw_arena_printf(arena, SW_TEST_PREFIX "%.*s", SW_STR_ARG(text));
+}
+
+static uint8_t rank_of(struct sw_str status)
+{
+    return status.n == 0 ? 0 : sw_delivery_statuses[sw_delivery_status_parse(status)].rank;
+}
+
+bool sw_service_note_test(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena)
+{
+    struct sw_json *body;
+    struct sw_heard *heard;
+    struct sw_str id;
+
+    if (o->kind == SW_IN_EVENT || sw_json_parse(arena, o->body, &body, NULL) != SW_OK)
+        return false;
+    if (o->kind == SW_IN_REPLY) {
+        id = answered_test(sw_json_text(body, "text"), arena);
+        if (id.n == 0)
+            return false;
+        heard = heard_of(p, id);
+        COPY(heard->from, sw_json_text(body, "from"));
+        return true;
+    }
+    /* A report that has only the gateway's reference may be about any message. */
+    id = sw_json_text(body, "message");
+    if (!sw_str_starts(id, SW_STR(SW_TEST_PREFIX)))
+        id = sw_json_text(body, "ref");
+    heard = id.n > 0 ? heard_of(p, id) : NULL;
+    if (heard != NULL && rank_of(sw_json_text(body, "state")) > rank_of(sw_str(heard->status))) {
+        COPY(heard->status, sw_json_text(body, "state"));
+        COPY(heard->detail, sw_json_text(body, "detail"));
+    }
+    return false;
 }

@@ -356,6 +356,10 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, unsign
         sw_service_reject(p, &pseudonymised, &refused);
         return true;
     }
+    if (crashes == 0 && sw_service_note_test(p, o, arena)) {
+        wait_for_commit(p, &pseudonymised, SW_ACK_REPEATED, "test", SW_STR(""));
+        return true;
+    }
     if (o->kind != SW_IN_EVENT && !o->is_retry)
         pseudonymised.body =
             sw_with_keyed_ids(sw_engine_registry(p->engine), o->kind, pseudonymised.body, arena);

@@ -359,4 +359,19 @@ void sw_service_give_up(struct sw_service *p, struct sw_str feed, struct sw_str 
 struct sw_input sw_service_input_of(struct sw_service *p, struct sw_str event, struct sw_str author,
                                     struct sw_arena *arena);
 
+/* ---- what has come back for the messages of `gateway test` -------------------------------- */
+
+/* A test message's id is this prefix and a code of six digits. The reply is "TEST CODE". */
+#define SW_TEST_PREFIX "test-"
+
+struct sw_heard {
+    char id[32];                 /* the test message's id, or the gateway's own reference */
+    char status[16], detail[80]; /* of the most advanced delivery report */
+    char from[40];               /* the sender of the reply */
+};
+
+/* Returns what has come back under `id`; its texts are empty if nothing has. Only the last few ids
+ * are remembered, and only in memory. */
+struct sw_heard sw_service_heard(const struct sw_service *p, struct sw_str id);
+
 #endif

@@ -129,6 +129,8 @@ struct sw_boot {
     sw_time noted; /* the uptime then */
 };
 
+enum { HEARD_MAX = 64 };
+
 struct sw_service {
     struct sw_service_conf conf;
     void *handle; /* the backend's handle of the open database */
@@ -143,6 +145,8 @@ struct sw_service {
     struct sw_arena next_texts;
     struct batch *open, *spare;
     size_t with_writer;
+    struct sw_heard heard[HEARD_MAX]; /* a ring, to which `n_heard` entries have been added */
+    size_t n_heard;
     /* Log positions: of the last input applied in memory, handed to the writer, and on disk. */
     int64_t applied_pos, handed_pos, pos;
     /* the log position at which the end of a backfill is complete; INT64_MAX until that is known */
@@ -329,6 +333,9 @@ void sw_service_report_reject_rates(struct sw_service *p, sw_time now);
  */
 void sw_service_log_callback(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind,
                              const char *reason);
+/* Remembers `o`, which is not pseudonymised, if it is about a test message. Returns true if it is
+ * the reply to one, which must not reach the engine. */
+bool sw_service_note_test(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena);
 
 /* ---- identities.c ------------------------------------------------------------------------- */
 

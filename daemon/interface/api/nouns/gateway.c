@@ -83,7 +83,8 @@ static enum sw_status gateway_list(struct sw_call *call)
 
 #define SETUP(FIELD, FIELD_IF)                                                                     \
     FIELD("name", TEXT, sw_gateway_name(gateway), "网关", "GATEWAY")                               \
-    FIELD("text", TEXT, sw_gateway_setup(gateway, &call->arena), "配置", "SETUP")
+    FIELD("text", TEXT, sw_gateway_setup(gateway, &call->arena), "配置", "SETUP")                  \
+    FIELD("path_token", TEXT, sw_gateway_path_token(gateway), NULL)
 
 static enum sw_status gateway_setup(struct sw_call *call)
 {
@@ -102,6 +103,19 @@ static void print_setup(const struct sw_json *result, FILE *out)
             fprintf(out, "# %.*s\n%.*s\n", SW_STR_ARG(sw_json_text(g, "name")),
                     SW_STR_ARG(sw_json_text(g, "text")));
     }
+}
+
+#define HEARD(FIELD, FIELD_IF)                                                                     \
+    FIELD("status", TEXT, sw_str(heard.status), "状态报告", "REPORT")                              \
+    FIELD("detail", TEXT, sw_str(heard.detail), "原因", "WHY")                                     \
+    FIELD("reply_from", TEXT, sw_str(heard.from), "回复人", "REPLY FROM")
+
+static enum sw_status gateway_heard(struct sw_call *call)
+{
+    const struct sw_heard heard = sw_service_heard(call->api->service, sw_arg(call, "id"));
+
+    SW_PUT_FIELDS(sw_call_result(call), HEARD);
+    return SW_STATUS_OK;
 }
 
 const struct sw_gateway *sw_call_gateway(struct sw_call *call, const struct sw_gateways *all)
@@ -145,6 +159,17 @@ const struct sw_operation sw_gateway_operations[] = {
         .handler = gateway_setup,
         .item = SW_RESULT(SETUP),
         .render = print_setup,
+    },
+    {
+        .name = "gateway heard",
+        .summary = N_("Show the delivery report and the reply to a test message"),
+        .details = N_("`gateway test` asks this while it waits. Use it for what comes later."),
+        .args = SW_ARGS({"id", "ID", N_("the id that `gateway test` has printed"),
+                         .is_required = true, .is_positional = true}),
+        .example = "test-482193",
+        .kind = SW_OP_DOCUMENT,
+        .handler = gateway_heard,
+        .result = SW_RESULT(HEARD),
     },
     {
         .name = "gateway pause",

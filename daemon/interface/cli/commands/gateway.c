@@ -1,6 +1,7 @@
-/* gateway.c - the commands `gateway test`, which sends a message without the daemon, and `gateway
- * templates`. */
+/* gateway.c - the commands `gateway test`, which sends a message itself and asks the daemon what
+ * came back, and `gateway templates`. */
 #include "interface/api/nouns/gateway.h"
+#include "base/clock.h"
 #include "base/form.h"
 #include "core/model/cloudevent.h"
 #include "core/rules/term.h"
@@ -12,14 +13,15 @@
 #include "service/delivery/gateway.h"
 #include "service/delivery/sender.h"
 #include <ev.h>
-#include <time.h>
 
-enum { PHONE_DIGITS = 11, RESPONSE_SHOWN = 200 };
+enum { PHONE_DIGITS = 11, RESPONSE_SHOWN = 200, WAIT_SECONDS = 180 };
 
 struct trial {
     struct sw_call *call;
     const struct sw_gateway *gateway;
-    bool is_done;
+    struct sw_str phone, code, id;
+    struct sw_str ref; /* what the gateway's delivery reports call the message */
+    bool is_done, is_accepted, is_delivered, is_answered;
 };
 
 /* Loads the gateways from the configuration file and prints their diagnostics to stderr. Returns
@@ -40,30 +42,31 @@ static struct sw_gateways *load_gateways(struct sw_call *call)
     return all;
 }
 
-/* Returns the body of the test message: the text for SMS, and a CloudEvent for a webhook. */
-static struct sw_str test_body(struct sw_call *call, const struct sw_gateway *gateway,
-                               struct sw_str id, sw_time now)
+/* Returns the body of the test message: a CloudEvent for a webhook, and for SMS a text that needs
+ * two parts, as an alert does. */
+static struct sw_str test_body(const struct trial *trial, sw_time now)
 {
+    struct sw_call *call = trial->call;
     char when[SW_RFC3339_SIZE];
-    struct sw_str text = sw_arena_printf(&call->arena, "这是守望的测试短信，收到请忽略。%s",
-                                         sw_local_time(now, when));
+    struct sw_str text =
+        sw_arena_printf(&call->arena, "这是守望的测试短信，发于%s。", sw_local_time(now, when));
     struct sw_buf body = {0};
     struct sw_jw w = {.out = &body};
 
-    if (sw_gateway_is_sms(gateway))
-        return text;
+    if (sw_gateway_is_sms(trial->gateway))
+        return sw_arena_printf(
+            &call->arena,
+            "%s它和预警一样长，要分两段发送，手机上应当显示为完整的一条。请回复：测试%s", text.p,
+            trial->code.p);
     sw_cloudevent_begin(
-        &w, id, SW_STR("shouwang/test"), SW_STR("test"),
-        sw_arena_printf(&call->arena, "gateway/%.*s", SW_STR_ARG(sw_gateway_name(gateway))));
+        &w, trial->id, SW_STR("shouwang/test"), SW_STR("test"),
+        sw_arena_printf(&call->arena, "gateway/%.*s", SW_STR_ARG(sw_gateway_name(trial->gateway))));
     sw_cloudevent_time(&w, "time", now, sw_local_utc_offset(now));
     sw_cloudevent_data(&w);
     sw_jw_member(&w, "text", text);
     sw_cloudevent_end(&w);
     return sw_buf_move(&body, &call->arena);
 }
-
-#define TESTED(FIELD, FIELD_IF)                                                                    \
-    FIELD("is_accepted", BOOLEAN, outcome->answer == SW_ANSWER_ACCEPTED, NULL)
 
 static void on_test_done(void *ctx, const struct sw_outcome *outcome)
 {
@@ -83,27 +86,25 @@ static void on_test_done(void *ctx, const struct sw_outcome *outcome)
     struct sw_str response = sw_str_trim(
         sw_safe_text(trial->gateway, &call->arena, outcome->response_body, RESPONSE_SHOWN));
 
-    fprintf(call->text, "%.*s%s%.*s\n%s\n", SW_STR_ARG(outcome->detail), response.n > 0 ? ": " : "",
-            SW_STR_ARG(response), _(meanings[outcome->answer]));
-    SW_PUT_FIELDS(sw_call_result(call), TESTED);
-    call->exit_code = outcome->answer != SW_ANSWER_ACCEPTED;
+    fprintf(call->text, _("sending          %s (%.*s%s%.*s)\n"), _(meanings[outcome->answer]),
+            SW_STR_ARG(outcome->detail), response.n > 0 ? ": " : "", SW_STR_ARG(response));
+    trial->ref = outcome->ref.n > 0 ? sw_arena_str(&call->arena, outcome->ref) : trial->id;
+    trial->is_accepted = outcome->answer == SW_ANSWER_ACCEPTED;
     trial->is_done = true;
 }
 
-static void send_test(struct trial *trial, const struct sw_gateways *all, struct sw_str phone)
+static void send_test(struct trial *trial, const struct sw_gateways *all)
 {
     struct sw_call *call = trial->call;
-    sw_time now = (sw_time)time(NULL) * SW_SECOND;
-    const struct sw_str id =
-        sw_arena_printf(&call->arena, "test-%lld", (long long)(now / SW_SECOND));
+    const sw_time now = sw_realtime() / SW_SECOND * SW_SECOND;
     const struct sw_message_row *message = &(struct sw_message_row){
-        .id = id,
+        .id = trial->id,
         .kind = SW_STR("test"),
         .gateway = sw_gateway_name(trial->gateway),
-        .to = sw_gateway_is_sms(trial->gateway) ? phone : SW_STR(""),
-        .body = test_body(call, trial->gateway, id, now),
+        .to = sw_gateway_is_sms(trial->gateway) ? trial->phone : SW_STR(""),
+        .body = test_body(trial, now),
         /* A provider of templates can send no other text than an approved one. */
-        .form = sw_arena_printf(&call->arena, "login%ccode=000000", SW_FIELD_MARK),
+        .form = sw_arena_printf(&call->arena, "login%ccode=%s", SW_FIELD_MARK, trial->code.p),
         .created = now,
         .expires = now + SW_SECOND};
     struct ev_loop *loop = ev_loop_new(EVFLAG_AUTO);
@@ -119,11 +120,133 @@ static void send_test(struct trial *trial, const struct sw_gateways *all, struct
     ev_loop_destroy(loop);
 }
 
+/* Gives the gateway the daemon's secret for callbacks, which a request may have to carry. Returns
+ * false if the daemon does not answer, or has no such gateway. */
+static bool adopt_path_token(const struct trial *trial, struct sw_gateways *all)
+{
+    struct sw_json *result;
+    struct sw_err err;
+
+    if (sw_call_daemon(trial->call, "gateway setup", NULL, &result, &err) != SW_STATUS_OK)
+        return false;
+    for (const struct sw_json *g = sw_json_first(result, "items"); g != NULL; g = g->next) {
+        if (sw_str_eq(sw_json_text(g, "name"), sw_gateway_name(trial->gateway))) {
+            sw_gateways_set_path_token(all, trial->gateway, sw_json_text(g, "path_token"));
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns the result of `gateway heard`, or NULL while the daemon does not answer. */
+static const struct sw_json *heard(struct sw_call *call, struct sw_str id)
+{
+    const struct sw_json *args =
+        sw_call_parse(call, sw_arena_printf(&call->arena, "{\"id\":\"%s\"}", id.p));
+    struct sw_json *result;
+    struct sw_err err;
+
+    return sw_call_daemon(call, "gateway heard", args, &result, &err) == SW_STATUS_OK ? result
+                                                                                      : NULL;
+}
+
+/* Prints the final delivery report and returns true, if it has come. */
+static bool print_report(struct trial *trial)
+{
+    const struct sw_json *report = heard(trial->call, trial->ref);
+    const struct sw_str status = sw_json_text(report, "status");
+
+    trial->is_delivered = sw_str_is(status, "delivered") || sw_str_is(status, "read");
+    if (trial->is_delivered)
+        fprintf(trial->call->text, _("delivery report  delivered\n"));
+    else if (sw_str_is(status, "failed"))
+        fprintf(trial->call->text, _("delivery report  NOT DELIVERED: %.*s\n"),
+                SW_STR_ARG(sw_json_text(report, "detail")));
+    return trial->is_delivered || sw_str_is(status, "failed");
+}
+
+/* Prints the sender of the reply and returns true, if it has come. */
+static bool print_reply(struct trial *trial)
+{
+    const struct sw_str from = sw_arena_str(
+        &trial->call->arena, sw_json_text(heard(trial->call, trial->id), "reply_from"));
+
+    trial->is_answered = sw_str_eq(from, trial->phone);
+    if (trial->is_answered)
+        fprintf(trial->call->text, _("reply            received from %s\n"), from.p);
+    else if (from.n > 0)
+        fprintf(trial->call->text,
+                _("reply            FROM ANOTHER NUMBER, %s; a cadre would not be recognised\n"),
+                from.p);
+    return from.n > 0;
+}
+
+/* Waits for those of the delivery report and the reply that the gateway can pass on, and prints
+ * each step. Returns true if they all succeed. */
+static bool await_return(struct trial *trial, int64_t seconds)
+{
+    FILE *out = trial->call->text;
+    const bool has_reports = sw_gateway_reports_unasked(trial->gateway);
+    const bool has_replies = sw_gateway_has_replies(trial->gateway);
+    const sw_time start = sw_monotonic();
+    bool awaits_report = has_reports, awaits_reply = has_replies;
+
+    if (!has_reports)
+        fprintf(out, _("delivery report  cannot be tested with this gateway\n"));
+    if (has_replies)
+        fprintf(out, _("                 now reply TEST %s from that phone\n"), trial->code.p);
+    else
+        fprintf(out, _("reply            this gateway passes on none\n"));
+    while ((awaits_report || awaits_reply) && (sw_monotonic() - start) / SW_SECOND < seconds) {
+        fflush(out);
+        ev_sleep(0.2);
+        awaits_report = awaits_report && !print_report(trial);
+        if (has_reports && !awaits_report && !trial->is_delivered)
+            return false;
+        awaits_reply = awaits_reply && !print_reply(trial);
+    }
+    if (awaits_report)
+        fprintf(out,
+                _("delivery report  NONE that is final: check the gateway's line, `our_base` and "
+                  "the daemon's log; later, run shouwang gateway heard %s\n"),
+                trial->ref.p);
+    if (awaits_reply)
+        fprintf(out,
+                _("reply            NONE: check that the gateway has the address from `shouwang "
+                  "gateway setup`; later, run shouwang gateway heard %s\n"),
+                trial->id.p);
+    return has_reports == trial->is_delivered && has_replies == trial->is_answered;
+}
+
+#define TESTED(FIELD, FIELD_IF)                                                                    \
+    FIELD("is_accepted", BOOLEAN, trial->is_accepted, NULL)                                        \
+    FIELD("is_delivered", BOOLEAN, trial->is_delivered, NULL)                                      \
+    FIELD("is_answered", BOOLEAN, trial->is_answered, NULL)
+
+static void run_test(struct trial *trial, struct sw_gateways *all)
+{
+    struct sw_call *call = trial->call;
+    const int64_t seconds =
+        sw_gateway_is_sms(trial->gateway) ? sw_arg_number(call, "wait", WAIT_SECONDS) : 0;
+    const bool is_loaded = adopt_path_token(trial, all);
+
+    /* The code differs each time, so that no earlier test's reply counts. */
+    trial->code = sw_arena_printf(&call->arena, "%06d", (int)(sw_monotonic() % 1000000));
+    trial->id = sw_arena_printf(&call->arena, SW_TEST_PREFIX "%s", trial->code.p);
+    send_test(trial, all);
+    if (trial->is_accepted && seconds > 0 && !is_loaded)
+        fprintf(call->text, _("delivery report  CANNOT COME: start the daemon, or run `shouwang "
+                              "rules reload` if it lacks this gateway\n"));
+    call->exit_code =
+        !trial->is_accepted || (seconds > 0 && !(is_loaded && await_return(trial, seconds)));
+    SW_PUT_FIELDS(sw_call_result(call), TESTED);
+}
+
 static enum sw_status gateway_test(struct sw_call *call)
 {
     struct sw_str phone = sw_str(sw_call_phone(call, sw_arg(call, "phone").p));
     struct sw_gateways *all = load_gateways(call);
-    struct trial trial = {.call = call, .gateway = all == NULL ? NULL : sw_call_gateway(call, all)};
+    struct trial trial = {call, all == NULL ? NULL : sw_call_gateway(call, all), .phone = phone};
     enum sw_status status = SW_STATUS_OK;
 
     if (trial.gateway == NULL)
@@ -133,7 +256,7 @@ static enum sw_status gateway_test(struct sw_call *call)
         status = sw_call_fail(call, SW_STATUS_INVALID,
                               _("to which phone? give an 11-digit number after the gateway"));
     else
-        send_test(&trial, all, phone);
+        run_test(&trial, all);
     sw_gateways_free(all);
     return status;
 }
@@ -223,12 +346,16 @@ const struct sw_operation cli_gateway_commands[] = {
     },
     {
         .name = "gateway test",
-        .summary = N_("Send a test message now and show the gateway's response"),
-        .details = N_("The request is built like that of an alert, but bypasses the daemon and its "
-                      "outbox. Exits with 1 unless the gateway accepts the message."),
-        .args = SW_ARGS(SW_ARG_GATEWAY, {"phone", "PHONE", N_("the recipient, for an SMS gateway"),
-                                         .is_positional = true}),
-        .example = "sms 13800138000",
+        .summary = N_("Send a test message, and wait for its report and a reply"),
+        .details = N_("The request is built like that of an alert, but bypasses the outbox. For an "
+                      "SMS, the daemon must run to receive the delivery report and your reply. "
+                      "Exits with 1 if a step fails."),
+        .args = SW_ARGS(
+            SW_ARG_GATEWAY,
+            {"phone", "PHONE", N_("the recipient, for an SMS gateway"), .is_positional = true},
+            {"wait", "SECONDS", N_("how long to wait (default 180); 0 only sends"),
+             .type = SW_ARG_NUMBER}),
+        .example = "sms 13800138000 --wait 0",
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = gateway_test,

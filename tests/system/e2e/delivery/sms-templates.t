@@ -43,7 +43,7 @@ send() {
         [huawei]="sign: [values: {text: '[\"$3\"]'}]")
     configure "$1" "templates: {login: $2}, change: {${change[$1]}}"
     : >"$work/refused"
-    shouwang gateway test sms 13900018001 >>"$work/tool.log" 2>&1
+    shouwang gateway test sms 13900018001 --wait 0 >>"$work/tool.log" 2>&1
     echo "$? $(cut -d' ' -f3-4 "$work/refused")"
 }
 twenty=一二三四五六七八九十一二三四五六七八九十

@@ -53,7 +53,7 @@ reply() {
     becomes visited "$vendor: a reply moves the case" state
     becomes "" "$vendor: nothing is left waiting" waiting
 }
-try() { shouwang gateway test "$1" 13900018001 2>&1 | tee -a "$work/tool.log"; }
+try() { shouwang gateway test "$1" 13900018001 --wait 0 2>&1 | tee -a "$work/tool.log"; }
 failures() { # failures sms|team PROFILE
     next "$2" busy
     like "$(try "$1")" "would wait a while" "$2: throttled"
