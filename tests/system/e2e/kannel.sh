@@ -1,6 +1,6 @@
 #!/bin/bash
-# Runs a real Kannel (bearerbox and smsbox) with fake phones on free ports of 127.0.0.1, for
-# end-to-end tests and demonstrations.
+# Runs a real Kannel (bearerbox and smsbox) with the shipped kannel.conf and fake phones on free ports
+# of 127.0.0.1, for end-to-end tests and demonstrations.
 #
 #   kannel.sh start DIR              with KANNEL_SMPP=PORT, the carrier is an SMPP server there
 #   kannel.sh setup DIR LINE         adds LINE, as printed by `shouwang gateway setup`, to the
@@ -29,47 +29,23 @@ die() {
 }
 
 is_listening() { (exec 3<>"/dev/tcp/127.0.0.1/$1"); }
-has_lines() { [ "$(grep -a -c "$2" "$1")" -ge "$3" ]; } # has_lines FILE PATTERN N: at least N match
+status_page() { curl -fs --noproxy '*' "$(cat "$dir/status-url")"; }
+has_smsbox() { status_page | grep -q '^ *smsbox:'; }
+replies_received() { status_page | sed -n 's/^SMS: received \([0-9]*\).*/\1/p'; }
 
+# Without KANNEL_SMPP, nothing listens on the carrier's port, and two fake lines stand in for it.
 write_config() {
-    cat >"$dir/kannel.conf" <<END
-group = core
-admin-port = $admin
-admin-interface = "127.0.0.1"
-admin-password = $password
-status-password = $password
-admin-deny-ip = "*.*.*.*"
-admin-allow-ip = "127.0.0.1"
-smsbox-port = $box
-smsbox-interface = "127.0.0.1"
-box-deny-ip = "*.*.*.*"
-box-allow-ip = "127.0.0.1"
-log-file = "$dir/bearerbox.log"
-log-level = 0
-access-log = "$dir/access.log"
-store-type = file
-store-location = "$dir/store/kannel.store"
-dlr-storage = spool
-dlr-spool = "$dir/dlr"
-sms-resend-freq = ${KANNEL_RESEND:-10}
-sms-resend-retry = 3
+    sed -e "s/\b13000\b/$admin/; s/\b13001\b/$box/; s/\b13013\b/$send/; s/\b2775\b/${KANNEL_SMPP:-$unused}/" \
+        -e "s/KANNEL_PASSWORD/$password/; s/CARRIER_HOST/127.0.0.1/; s/CARRIER_PASSWORD/secret/; s,/var/[a-z]*/kannel,$dir," \
+        "$(dirname "$0")/../../../systemd/kannel.conf"
+    echo 'get-url = "http://127.0.0.1:1/nobody-yet"'
+    [ -n "${KANNEL_SMPP:-}" ] || cat <<END
 
 group = smsc
 smsc = fake
 smsc-id = phones
 port = $phones
 connect-allow-ip = 127.0.0.1
-${KANNEL_SMPP:+allowed-smsc-id = nothing-goes-out-here
-
-group = smsc
-smsc = smpp
-smsc-id = carrier
-host = 127.0.0.1
-port = $KANNEL_SMPP
-transceiver-mode = true
-smsc-username = esme
-smsc-password = pw
-system-type = test}
 
 group = smsc
 smsc = fake
@@ -77,39 +53,6 @@ smsc-id = replies
 port = $replies
 connect-allow-ip = 127.0.0.1
 allowed-smsc-id = "nothing-goes-out-here"
-
-group = smsbox
-bearerbox-host = 127.0.0.1
-bearerbox-port = $box
-smsbox-id = box1
-sendsms-port = $send
-sendsms-interface = "127.0.0.1"
-log-file = "$dir/smsbox.log"
-log-level = 0
-access-log = "$dir/smsbox-access.log"
-http-request-retry = 1000
-http-queue-delay = 1
-mo-recode = true
-
-group = sendsms-user
-username = alert
-password = $password
-max-messages = 10
-concatenation = true
-omit-empty = true
-user-allow-ip = "127.0.0.1"
-
-group = sms-service
-keyword = default
-catch-all = true
-get-url = "http://127.0.0.1:1/nobody-yet"
-max-messages = 0
-omit-empty = true
-send-sender = true
-
-group = smsbox-route
-smsbox-id = box1
-smsc-id = "phones;replies;carrier"
 END
 }
 
@@ -118,7 +61,7 @@ start_smsbox() {
     smsbox -v 4 "$dir/kannel.conf" >"$dir/smsbox.out" 2>&1 </dev/null &
     echo $! >"$dir/smsbox.pid"
     echo $! >>"$dir/pids"
-    if ! eventually has_lines "$dir/smsbox.log" 'Connected to bearerbox' 1 || ! eventually is_listening "$send"; then
+    if ! eventually has_smsbox || ! eventually is_listening "$send"; then
         stop "$dir"
         die "smsbox did not start: $(tail -n 5 "$dir/smsbox.log")"
     fi
@@ -132,31 +75,36 @@ setup() {
     old=$(cat "$dir/smsbox.pid")
     kill -KILL "$old"
     eventually has_ended "$old" || die "the old smsbox does not end"
+    has_no_smsbox() { ! has_smsbox; }
+    eventually has_no_smsbox || die "bearerbox keeps the old smsbox"
     sed -i "/^$old\$/d" "$dir/pids"
     start_smsbox
 }
 
 start() {
     dir=$1
-    for tool in bearerbox smsbox "$fakesmsc" perl iconv; do
+    for tool in bearerbox smsbox "$fakesmsc" perl iconv curl; do
         command -v "$tool" >/dev/null || die "$tool is missing; install Debian's kannel and kannel-extras"
     done
     mkdir -p "$dir/store" "$dir/dlr" || die "cannot make $dir"
     dir=$(cd "$dir" && pwd)
     [ ! -e "$dir/pids" ] || die "$dir is in use; stop it first"
-    read -r admin box send phones replies <<<"$("$(dirname "$0")/free-ports" 5 | tr '\n' ' ')"
-    write_config
+    read -r admin box send phones replies unused <<<"$("$(dirname "$0")/free-ports" 6 | tr '\n' ' ')"
+    write_config >"$dir/kannel.conf"
+    echo "http://127.0.0.1:$admin/status.txt?password=$password" >"$dir/status-url"
     : >"$dir/pids"
     bearerbox -v 4 "$dir/kannel.conf" >"$dir/bearerbox.out" 2>&1 </dev/null &
     echo $! >>"$dir/pids"
-    if ! eventually is_listening "$box" || ! eventually is_listening "$phones"; then
+    if ! eventually is_listening "$box" || ! eventually is_listening "$admin"; then
         stop "$dir"
         die "bearerbox did not start: $(tail -n 5 "$dir/bearerbox.log")"
     fi
     start_smsbox
-    # -m 0: only receive. fakesmsc still requires a message argument, which is never sent.
-    "$fakesmsc" -H 127.0.0.1 -r "$phones" -i 1 -m 0 "1 2 text x" >"$dir/inbox" 2>&1 </dev/null &
-    echo $! >>"$dir/pids"
+    if [ -z "${KANNEL_SMPP:-}" ]; then
+        # -m 0: only receive. fakesmsc still requires a message argument, which is never sent.
+        "$fakesmsc" -H 127.0.0.1 -r "$phones" -i 1 -m 0 "1 2 text x" >"$dir/inbox" 2>&1 </dev/null &
+        echo $! >>"$dir/pids"
+    fi
     printf '%s\n' "$replies" >"$dir/reply-port"
     cat <<END
 KANNEL_SEND=http://127.0.0.1:$send
@@ -205,14 +153,15 @@ inbox() {
         print "$to\t$out\n";' "$1/inbox"
 }
 
-# fakesmsc stays connected after its last message. It is ended once bearerbox has logged the reply.
+# fakesmsc stays connected after its last message. It is ended once bearerbox has counted the reply.
 reply() {
-    received='Receive SMS \[SMSC:replies\]'
-    before=$(grep -a -c "$received" "$1/access.log")
+    dir=$1
+    before=$(replies_received)
+    has_reply() { [ "$(replies_received)" -gt "$before" ]; }
     coded=$(printf %s "$3" | iconv -f UTF-8 -t UTF-16BE | perl -0777 -pe 's/(.)/sprintf "%%%02X", ord $1/sge')
     "$fakesmsc" -H 127.0.0.1 -r "$(cat "$1/reply-port")" -i 1 -m 1 "$2 $sender ucs2 $coded" \
         >"$1/reply" 2>&1 </dev/null &
-    eventually has_lines "$1/access.log" "$received" $((before + 1))
+    eventually has_reply
     status=$?
     kill -KILL $!
     wait $! 2>/dev/null

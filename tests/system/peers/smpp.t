@@ -7,7 +7,7 @@ use_overlay # messages must go out at once, at any hour
 node "$top/tests/system/peers/smsc.mjs" >"$work/smsc.log" &
 pids="$pids $!"
 wait_for test -s "$work/smsc.log"
-eval "$(KANNEL_RESEND=1 KANNEL_SMPP=$(cat "$work/smsc.log") "$top/tests/system/e2e/kannel.sh" start "$work/kannel")"
+eval "$(KANNEL_SMPP=$(cat "$work/smsc.log") "$top/tests/system/e2e/kannel.sh" start "$work/kannel")"
 gateways="  sms: {profile: kannel, params: {base: \"$KANNEL_SEND\", our_base: US}, secrets: {password: $KANNEL_PASSWORD}}"
 write_config
 sed -i "s,US},\"http://127.0.0.1:$http_port\"}," "$SHOUWANG_CONFIG"
