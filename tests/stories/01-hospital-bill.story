@@ -28,3 +28,6 @@ case 100: orange, helping, 王干部, due 08-26 23:59
 03-03 15:00  message 王干部
 03-05 10:00  measure by 王干部: 医疗救助，医保部门提供，2026-03-05到户
 03-05 10:00  message 王干部
+
+log reply case=100 gateway=sms result=needs_help
+log reply case=100 gateway=sms result=measure

@@ -37,3 +37,7 @@ case 100: yellow, closed, 王干部
 03-05 15:00  not_true by 王干部: 100 3
 03-05 15:00  message 王干部
 03-06 07:59  message 赵队长
+
+log reply case=100 gateway=sms result=voted_copes
+log reply case=100 gateway=sms result=voted_needy
+log reply case=100 gateway=sms result=not_true

@@ -34,3 +34,5 @@ case 101: orange, open, 王干部, due 03-10 23:59
 03-04 07:00  sent 推迟的消息已发给赵队长
 03-04 07:00  message 工作群
 03-04 07:00  sent 推迟的消息已发给石桥村工作队
+
+log reply case=100 gateway=sms result=needs_help

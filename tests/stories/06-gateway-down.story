@@ -27,3 +27,6 @@ case 100: red, visited, 王干部, due 03-05 23:59
 03-03 09:00  message 王干部,赵队长,工作群
 03-03 11:00  needs_help by 王干部: 100 1
 03-03 11:00  message 王干部
+
+log message gateway=sms status=deferred
+log reply case=100 gateway=sms result=needs_help

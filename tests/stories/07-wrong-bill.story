@@ -29,3 +29,5 @@ case 100: orange, closed, 王干部
 03-03 16:00  not_true by 王干部: 100 3
 03-03 16:00  message 王干部
 03-04 07:59  message 赵队长
+
+log reply case=100 gateway=sms result=not_true

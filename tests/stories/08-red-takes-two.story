@@ -24,3 +24,6 @@ case 100: red, closed, 赵队长
 03-03 11:00  message 赵队长,王干部
 03-03 15:00  not_true by 赵队长: 100 3
 03-03 15:00  message 赵队长
+
+log reply case=100 gateway=sms result=not_true
+log reply case=100 gateway=sms result=not_true

@@ -32,3 +32,6 @@ case 100: orange, closed, 赵队长
 case 101: orange, open, 王干部, due 03-11 23:59
 03-04 09:00  raised 橙色 0分：走访发现或村里指出。依据：防止返贫监测预警规则 2027.1，参数第3版
 03-04 09:00  message 王干部,赵队长,工作群
+
+log reply case=100 gateway=sms result=voted_needy
+log reply case=100 gateway=sms result=not_true

@@ -122,3 +122,15 @@ case 100: orange, cleared, 王干部, due 10-22 09:00
 09-22 09:00  monitored 不再是防止返贫致贫对象
 09-22 09:00  handed_over 由李主任转给王干部（帮扶责任人）
 09-22 09:00  message 李主任
+
+log reply case=100 gateway=sms result=needs_help
+log reply case=100 gateway=sms result=agreed
+log reply case=100 gateway=sms result=agreed
+log reply case=100 gateway=sms result=agreed
+log reply case=100 gateway=sms result=agreed
+log reply case=100 gateway=sms result=agreed
+log reply case=100 gateway=sms result=measure
+log reply case=100 gateway=sms result=proposed
+log reply case=100 gateway=sms result=agreed
+log reply case=100 gateway=sms result=agreed
+log reply case=100 gateway=sms result=agreed

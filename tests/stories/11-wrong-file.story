@@ -44,3 +44,5 @@
 cases 100..100: orange, visited, 王干部, due 03-17 23:59
 cases 101..298: orange, closed, 王干部
 cases 299..299: orange, open, 王干部, due 03-10 23:59
+
+log reply case=100 gateway=sms result=needs_help

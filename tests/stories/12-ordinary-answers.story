@@ -54,3 +54,14 @@ case 100: orange, helping, 王干部, due 08-25 23:59
 03-04 16:30  message 王干部
 
 cases 101..101: orange, closed, 王干部
+
+log reply case=100 gateway=sms result=unclear,listed
+log reply case=101 gateway=sms result=unclear,listed
+log reply case=- gateway=sms result=taken
+log reply case=101 gateway=sms result=unclear,listed
+log reply case=100 gateway=sms result=unreached
+log reply case=- gateway=sms result=taken
+log reply case=100 gateway=sms result=needs_help
+log reply case=100 gateway=sms result=needs_help
+log reply case=100 gateway=sms result=measure
+log reply case=101 gateway=sms result=not_true

@@ -46,3 +46,7 @@ case 101: orange, visited, 王干部, due 03-18 23:59
 03-04 15:00  message 王干部,孙队员
 
 cases 102..102: orange, closed, 王干部
+
+log reply case=100 gateway=sms result=not_true
+log reply case=101 gateway=sms result=needs_help
+log reply case=102 gateway=sms result=not_true

@@ -35,3 +35,10 @@ case 101: red, unreached, 王干部, due 03-04 14:00
 03-03 14:00  receipt 未送达
 03-03 14:05  unreached by 赵队长: 101 4
 03-03 14:05  message 赵队长
+
+# The first failure is that of the introduction, which is about no case.
+log delivery report case=- gateway=sms status=failed
+log delivery report case=100 gateway=sms status=failed
+log delivery report case=100 gateway=sms status=failed
+log delivery report case=101 gateway=sms status=failed
+log reply case=101 gateway=sms result=unreached

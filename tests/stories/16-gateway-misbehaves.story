@@ -31,3 +31,8 @@
 cases 100..100: orange, open, 王干部, due 03-10 23:59
 cases 101..101: red, unreached, 王干部, due 03-04 10:00
 cases 102..102: red, open, 王干部, due 03-04 14:00
+
+log message gateway=sms status=deferred
+log reply case=101 gateway=sms result=unreached
+log message case=101 gateway=sms status=superseded
+log message case=102 gateway=sms status=superseded

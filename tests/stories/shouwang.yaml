@@ -1,6 +1,5 @@
 # The daemon's configuration in every story. `play` fills in the ports and stands in for both gateways.
 data: data
-log: {level: warn}
 rules: rules
 intake:
   router: ["ipc://events.socket"]
