@@ -140,6 +140,13 @@ static inline bool sw_is_first(uint8_t notice)
     return notice == NOTICE_ALERT || sw_is_preliminary(notice);
 }
 
+/* Checks whether a kind of notice reports the causes of a case, and so is useless once they have
+ * gone. Notices about ownership and deadlines stay valid as long as the case is open. */
+static inline bool sw_reports_causes(uint8_t kind)
+{
+    return sw_is_alert(kind) || kind == NOTICE_COPY;
+}
+
 /* Checks whether a kind of notice withdraws or corrects an earlier message. */
 static inline bool sw_is_correction(uint8_t notice)
 {

@@ -1,13 +1,6 @@
 /* obsolete.c - drops notices that have lost their purpose while they were waiting. */
 #include "core/engine/notify/notify_internal.h"
 
-/* Checks whether a kind of notice reports the causes of a case, and so is useless once they have
- * gone. Notices about ownership and deadlines stay valid as long as the case is open. */
-static bool reports_causes(uint8_t kind)
-{
-    return sw_is_alert(kind) || kind == NOTICE_COPY;
-}
-
 /* Checks whether a case's deadline has been stopped or restarted since the last reminder, which
  * means that a person has acted on the case. The caller checks whether it is overdue again. */
 static bool is_answered(const struct sw_case *c)
@@ -80,7 +73,7 @@ static const char *why_unwanted(const struct sw_engine *e, const struct sw_notic
         return n->to == c->acting ? "" : "发送前已换人负责，不再发给原来的人";
     if (sw_is_prompt(n->kind) && is_answered(c) && !sw_notice_is_overdue(e, n))
         return "发送前已有人办理，不再催";
-    if (reports_causes(n->kind) && !sw_has_causes(e, c->subject) && !outlasts_cause(e, n))
+    if (sw_reports_causes(n->kind) && !sw_has_causes(e, c->subject) && !outlasts_cause(e, n))
         return "发送前原因已消失，不再发送";
     if (sw_receiver_has_left(e, n))
         return "发送前已换人负责，不再发给原来的人";

@@ -16,21 +16,14 @@ static bool has_cadre(const struct sw_engine *e, uint32_t household)
     return sw_assigned_next(&e->registry, e->today, &at) != SW_NONE;
 }
 
-/* Checks whether the subject has an open case for which no cadre is responsible. */
-static bool is_ownerless(const struct sw_engine *e, uint32_t subject)
-{
-    uint32_t index = sw_open_case(e, subject);
-
-    return index != SW_NONE && sw_case_at(e, index)->owner == SW_NONE;
-}
-
 bool sw_owner_is_missing(struct sw_engine *e, uint32_t household)
 {
+    const uint32_t open = sw_open_case(e, household);
     struct sw_frame f;
 
     if (e->registry.household[household].merged_into != SW_NONE)
         return false;
-    if (is_ownerless(e, household))
+    if (open != SW_NONE && sw_case_at(e, open)->owner == SW_NONE)
         return true;
     if (e->rules->routing.needs_owner == NULL || sw_subject_has_ended(e, household) ||
         has_cadre(e, household))

@@ -228,15 +228,13 @@ static bool hold_notice(struct sw_engine *e, struct sw_notice *n, uint32_t numbe
  * it, so that they leave together. Returns true if the case is new to the storm. */
 static bool hold_case(struct sw_engine *e, uint32_t first, uint32_t number, struct sw_str why)
 {
-    struct sw_notice *at = e->notify->notices.at;
-    const bool is_new = hold_notice(e, &at[first], number, why);
+    const uint32_t index = sw_notice_get(e, first)->index;
+    const bool is_new = hold_notice(e, &e->notify->notices.at[first], number, why);
 
-    for (uint32_t i = sw_case_at(e, at[first].index)->notices; i != SW_NONE; i = at[i].next) {
-        const bool reports_risk = sw_is_alert(at[i].kind) || at[i].kind == NOTICE_COPY;
-
-        if ((at[i].waits == WAIT_NOTHING && reports_risk) ||
-            (at[i].waits == WAIT_STORM && at[i].holder != number))
-            hold_notice(e, &at[i], number, why);
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
+        if ((n->waits == WAIT_NOTHING && sw_reports_causes(n->kind)) ||
+            (n->waits == WAIT_STORM && n->holder != number))
+            hold_notice(e, n, number, why);
     }
     return is_new;
 }
@@ -471,27 +469,12 @@ bool sw_notice_is_first_held(const struct sw_engine *e, const struct sw_notice *
     return first == n;
 }
 
-/* Releases everything that a storm holds. */
-static void release(struct sw_engine *e, uint32_t number)
-{
-    struct sw_storm *s = &e->notify->storms.at[number];
-    uint32_t rule = sw_rule_by_text(e, s->rule);
-
-    sw_mark_dirty(e, TABLE_STORM, number);
-    s->state = STORM_RELEASED;
-    s->ended = e->now;
-    if ((rule != SW_NONE || s->rule == SW_NONE) && sw_local_day(e, s->at) == e->notify->alerts_day)
-        sw_alerts_edit(e, rule)->released = true;
-    sw_tasks_release(e, s);
-    sw_storm_queue_held(e, number);
-}
-
 enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_storm *s;
     struct sw_str by;
     struct sw_str reason;
-    uint32_t number;
+    uint32_t number, rule;
 
     e->ctx.why = sw_command_read_numbered(env, "storm", e->notify->storms.n, &number, &by, &reason,
                                           e->ctx.err);
@@ -503,6 +486,13 @@ enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *en
                          sw_storm_states[s->state]);
     s->by = sw_intern_add(&e->registry.texts, by);
     s->reason = sw_intern_add(&e->registry.texts, reason);
-    release(e, number);
+    s->state = STORM_RELEASED;
+    s->ended = e->now;
+    sw_mark_dirty(e, TABLE_STORM, number);
+    rule = sw_rule_by_text(e, s->rule);
+    if ((rule != SW_NONE || s->rule == SW_NONE) && sw_local_day(e, s->at) == e->notify->alerts_day)
+        sw_alerts_edit(e, rule)->released = true;
+    sw_tasks_release(e, s);
+    sw_storm_queue_held(e, number);
     return SW_VERDICT_ACCEPTED;
 }
