@@ -180,7 +180,7 @@ static struct sw_str unheard_news(struct sw_engine *e, uint32_t index, const str
     for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
         const struct sw_notice *n = sw_notice_get(e, i);
 
-        if ((n->to == a->by || n->to == c->acting) && sw_notice_is_delayed(n) &&
+        if ((n->to == a->by || n->to == c->acting) && n->waits != WAIT_FINISHED &&
             (n->kind == NOTICE_CAUSE || n->kind == NOTICE_RISE))
             return SW_STR("又有新情况，等新的预警短信发出后再回");
     }
