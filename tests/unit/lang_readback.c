@@ -109,14 +109,8 @@ static const struct {
     {"math.greatest(1, hh.members_n, 3) > 2", "（1、家庭人口与3中最大的）超过2"},
     {"!(hh.dibao && hh.monitored || fired(\"a\"))",
      "并非（（享受低保，并且已纳入监测），或者规则【甲】成立）"},
-    /* a long repeated term is defined once at the end; a short one is written out */
+    /* without the callback `named`, a macro is written out */
     {"twice > 3 && twice < 5", "近30天〔医疗费结算〕次数超过3，并且近30天〔医疗费结算〕次数低于5"},
-    {"spent > 3 && hh.income_12m - spent < 5", "甲超过3元，并且近12个月家庭总收入减甲低于5元；其中"
-                                               "甲＝近365天〔医疗费结算〕自付费用合计加近365天〔"
-                                               "教育支出〕自付学费合计"},
-    {"left < 3 && spent > 4 && left > 2", "甲低于3元，并且乙超过4元，并且甲超过2元；其中甲＝近12个"
-                                          "月家庭总收入的0.3倍减乙；乙＝近365天〔医疗费结算〕"
-                                          "自付费用合计加近365天〔教育支出〕自付学费合计"},
     {"!(hh.members_n >= 3)", "家庭人口低于3"},
 };
 
@@ -174,20 +168,27 @@ static void keep(void *ctx, struct sw_str text)
     sw_buf_char(ctx, ';');
 }
 
-static void check_defaults(struct county *c)
+/* Checks that a sentence stops at names, and that each is defined once. */
+static void check_names(struct county *c)
 {
     struct sw_diag diag = {0};
-    struct sw_buf reported = {0};
+    struct sw_buf defined = {0};
     struct sw_buf out = {0};
-    struct sw_readback_hooks names = {.value = NULL, .defaulted = keep, .ctx = &reported};
-    struct sw_prog *p = sw_lang_compile(
-        c->l, county_text("disaster.hail.max(severity).orValue(0) >= 3 && hh.dibao.orValue(false)"),
-        NULL, &diag);
+    struct sw_readback_hooks names = {.named = keep, .ctx = &defined};
+    struct sw_prog *p =
+        sw_lang_compile(c->l, county_text("left < 3 && !is_frequent && left > 2"), NULL, &diag);
 
+    sw_lang_macro_label(c->l, SW_STR("spent"), SW_STR("花销"));
+    sw_lang_macro_label(c->l, SW_STR("is_frequent"), SW_STR("常看病"));
     sw_prog_describe(p, &names, &out);
-    is_str(sw_buf_view(&reported), "〔冰雹预警(按村)〕最高强度(1-5)不详时取0;享受低保不详时按否;");
+    is_str(sw_buf_view(&out), "left低于3元，并且不满足“常看病”，并且left超过2元");
+    is_str(sw_buf_view(&defined), "left＝近12个月家庭总收入的0.3倍减花销;");
+    sw_buf_clear(&defined);
+    names.defines_labels = true;
+    sw_prog_describe(p, &names, &out);
+    ok(sw_str_has(sw_buf_view(&defined), ";常看病＝twice超过1，并且twice低于9;花销＝近365天"));
     sw_diag_free(&diag);
-    sw_buf_free(&reported);
+    sw_buf_free(&defined);
     sw_buf_free(&out);
 }
 
@@ -226,6 +227,7 @@ int main(void)
                   county_text("medical.bill.within(days(365)).sum(self_paid) + "
                               "edu.fee.within(days(365)).sum(self_paid)"),
                   &diag);
+    sw_lang_macro(c.l, SW_STR("is_frequent"), county_text("twice > 1 && twice < 9"), &diag);
     sw_lang_macro(c.l, SW_STR("left"), county_text("hh.income_12m * 0.3 - spent"), &diag);
     county_declare_rules(&c, &diag);
     sw_lang_rule(c.l, SW_STR("a"), 0);
@@ -234,7 +236,7 @@ int main(void)
         check(&c, conditions[i].text, conditions[i].words, false);
     for (size_t i = 0; i < SW_COUNTOF(points); i++)
         check(&c, points[i].text, points[i].words, true);
-    check_defaults(&c);
+    check_names(&c);
     is_int_named(diag.errors, 0, "the county is declared");
     sw_diag_free(&diag);
     county_end(&c);

@@ -213,9 +213,7 @@ void sw_readback_node(struct readback *t, const struct node *n, enum tightness l
         return;
     }
     t->n_left--;
-    if (sw_readback_abbreviation(t, n))
-        return;
-    n = sw_skip_implicit(n);
+    n = sw_readback_unnamed(t, n);
     brackets = tightness_of(n) < least;
     sw_readback_text(t, brackets ? "（" : "");
     switch ((enum node_kind)n->kind) {
@@ -225,11 +223,11 @@ void sw_readback_node(struct readback *t, const struct node *n, enum tightness l
     case N_CALL: sw_readback_call(t, n); break;
     case N_LIST: sw_readback_list(t, n); break;
     case N_LOOP: sw_readback_loop(t, n, true); break;
+    case N_ALIAS: sw_readback_name(t, n); break;
     case N_HAS:
     case N_MAP:
     case N_STRUCT:
     case N_BAD:
-    case N_ALIAS:
     case N_CONVERT: sw_readback_source(t, n); break;
     }
     sw_readback_text(t, brackets ? "）" : "");
@@ -257,7 +255,7 @@ void sw_readback_inside(struct readback *t, const struct node *n)
  * satisfy) for a name or literal, otherwise 并非（…） (it is not the case that). */
 static void describe_opposite(struct readback *t, const struct node *n)
 {
-    if (n->kind == N_LITERAL || n->kind == N_IDENT || n->kind == N_SELECT) {
+    if (n->kind == N_LITERAL || n->kind == N_IDENT || n->kind == N_SELECT || n->kind == N_ALIAS) {
         sw_readback_text(t, "不满足“");
         sw_readback_node(t, n, TIGHT_WORD);
         sw_readback_text(t, "”");
@@ -270,7 +268,7 @@ static void describe_opposite(struct readback *t, const struct node *n)
 
 void sw_readback_truth(struct readback *t, const struct node *n, bool yes)
 {
-    n = sw_skip_implicit(n);
+    n = sw_readback_unnamed(t, n);
     if (yes)
         sw_readback_node(t, n, TIGHT_CLAUSE);
     else if (n->kind == N_LOOP)

@@ -120,18 +120,6 @@ static void describe_extreme(struct readback *t, const struct node *n)
         sw_readback_text(t, sw_is_call(n, "math.least") ? "中最小的" : "中最大的");
 }
 
-static void note_default(struct readback *t, struct sw_str value, const char *instead)
-{
-    struct sw_buf text = {0};
-
-    if (t->names->defaulted == NULL)
-        return;
-    sw_buf_str(&text, value);
-    sw_buf_cstr(&text, instead);
-    t->names->defaulted(t->names->ctx, sw_buf_view(&text));
-    sw_buf_free(&text);
-}
-
 /* Describes the negation of the condition x.orValue(literal) in Chinese, for example as "x is not
  * met (taken as met if unknown)". Returns false, appending nothing, unless x is a name or field and
  * the default is a literal. */
@@ -139,33 +127,21 @@ static bool describe_opposite_default(struct readback *t, const struct node *n)
 {
     const struct node *value = sw_skip_implicit(n->arg[0]);
     const struct node *literal = sw_skip_implicit(n->arg[1]);
-    size_t from = t->out->n + strlen("不满足“");
-    size_t to;
 
     if ((value->kind != N_IDENT && value->kind != N_SELECT) || literal->kind != N_LITERAL)
         return false;
     sw_readback_text(t, "不满足“");
     sw_readback_node(t, value, TIGHT_WORD);
-    to = t->out->n;
     sw_buf_printf(t->out, "”（不详时按%s）", literal->value.b ? "满足" : "不满足");
-    note_default(t, sw_str_sub(sw_buf_view(t->out), from, to - from),
-                 literal->value.b ? "不详时按是" : "不详时按否");
     return true;
 }
 
 /* Describes x.orValue(y) as x（不详时取y）, meaning "x (y if unknown)". */
 static void describe_default(struct readback *t, const struct node *n)
 {
-    size_t from = t->out->n;
-    struct sw_str whole;
-    size_t split;
-
     sw_readback_node(t, n->arg[0], TIGHT_WORD);
-    split = t->out->n - from;
     sw_buf_printf(t->out, "（不详时%s", sw_is_clause(n) ? "按" : "取");
     sw_readback_side(t, n->arg[1], n->arg[0]->unit);
-    whole = sw_str_sub(sw_buf_view(t->out), from, SIZE_MAX);
-    note_default(t, sw_str_sub(whole, 0, split), whole.p + split + strlen("（"));
     sw_readback_text(t, "）");
 }
 

@@ -41,20 +41,9 @@ enum tightness {
     TIGHT_WORD
 };
 
-/* A named expression (macro or let) that the Chinese description of a rule expression mentions by a
- * short name and defines separately, instead of spelling it out in the sentence. */
-struct abbrev {
-    const struct symbol *symbol;
-    const struct node *node;
-    uint32_t count; /* How often this macro or let is used in the expression being described. */
-    /* The short name that stands for the macro in the Chinese description of an expression: its
-     * label, or a placeholder such as 甲 (A). Empty until first used. */
-    struct sw_str name;
-};
-
 /* A sentence or definition is cut short after SW_DESCRIBED_MAX nodes, which only macros that nest
  * exponentially can reach. */
-enum { SW_ABBREVS_MAX = 128, SW_DESCRIBED_MAX = 1500 };
+enum { SW_NAMES_USED_MAX = 128, SW_DESCRIBED_MAX = 1500 };
 
 /* The state of describing one expression in Chinese. */
 struct readback {
@@ -75,11 +64,8 @@ struct readback {
     bool is_inside;
     bool failed;     /* Part of the expression had no Chinese wording. */
     uint32_t n_left; /* How many more nodes the current sentence or definition may describe. */
-    struct abbrev abbrev[SW_ABBREVS_MAX];
-    size_t n_abbrevs, n_placeholders;
-    /* The macros that the Chinese description of an expression has mentioned by a short name and
-     * must still define, in order of first use. */
-    const struct abbrev *used[SW_ABBREVS_MAX];
+    /* The lets and macros that have been mentioned and must be defined, in order of first use. */
+    const struct node *used[SW_NAMES_USED_MAX];
     size_t n_used;
 };
 
@@ -165,9 +151,10 @@ void sw_readback_field(struct readback *t, const struct sw_field_decl *fields, s
  * that have no Chinese wording. */
 void sw_readback_source(struct readback *t, const struct node *n);
 
-/* If the node uses a named expression (macro or let) that the Chinese description refers to by a
- * short name, appends that name and returns true. Otherwise returns false. */
-bool sw_readback_abbreviation(struct readback *t, const struct node *n);
+/* Like sw_skip_implicit(), but stops at a let or macro that is described by its name. */
+const struct node *sw_readback_unnamed(const struct readback *t, const struct node *n);
+/* Appends the label or name of such a let or macro to t->out. */
+void sw_readback_name(struct readback *t, const struct node *alias);
 
 /* Appends to t->out the Chinese description of a syntax node that applies an operator, such as + or
  * &&. */

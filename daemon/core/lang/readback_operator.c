@@ -111,7 +111,7 @@ static void describe_in(struct readback *t, const struct node *n, bool yes)
 
 static void describe_terms(struct readback *t, const struct node *n, enum op op, bool *is_first)
 {
-    const struct node *term = sw_skip_implicit(n);
+    const struct node *term = sw_readback_unnamed(t, n);
 
     if (term->kind == N_CALL && term->op == op && t->n_left > 0) {
         describe_terms(t, term->arg[0], op, is_first);
@@ -137,7 +137,7 @@ static void describe_choice(struct readback *t, const struct node *n)
         sw_readback_node(t, n->arg[1], clause ? TIGHT_CLAUSE : TIGHT_SUM);
         sw_readback_text(t, "，");
         n = n->arg[2];
-        if (!sw_is_operation(sw_skip_implicit(n), OP_COND))
+        if (!sw_is_operation(sw_readback_unnamed(t, n), OP_COND))
             break;
         n = sw_skip_implicit(n);
     }

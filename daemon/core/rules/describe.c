@@ -7,9 +7,8 @@
  * That is: "[High medical costs in the last 12 months] counts under 'illness' (at most 35 points).
  * When: the costs paid in the last 365 days total at least … Points: from 8, …".
  *
- * The description covers everything that affects the result for a household: parameter values with
- * their dates, durations, the handling of missing data, and the feeds that the rule depends on.
- * There is no English version. */
+ * The description has the rule's own steps, parameter values with their dates, durations, and the
+ * feeds that the rule depends on. It stops at a macro's label. There is no English version. */
 #include "base/number.h"
 #include "base/scan.h"
 #include "core/rules/rules_internal.h"
@@ -21,12 +20,9 @@ struct description {
     const struct sw_ruleset *rs;
     const struct sw_rule *rule;
     struct sw_buf *out;
-    /* the values that the rule assumes for missing data, one per line, such as "…不详时取0" (0 if
-     * unknown) */
-    struct sw_buf defaults;
-    /* the definitions of the named macros that the rule uses, one per line, as
-     * "NAME＝definition" */
-    struct sw_buf named;
+    struct sw_buf
+        named; /* a line "NAME＝definition" for each let or macro that has to be defined */
+    bool defines_labels; /* as in struct sw_readback_hooks */
     bool complete;
 };
 
@@ -96,32 +92,20 @@ static void on_rule(void *ctx, uint32_t index, struct sw_buf *out)
     sw_buf_str(out, r->rs->rule[index].label);
 }
 
-/* Appends `text` as a line of `list` unless it is already there, since a macro can be used several
- * times. */
-static void add_line(struct sw_buf *list, struct sw_str text)
-{
-    if (sw_str_lists(sw_buf_view(list), '\n', text))
-        return;
-    if (list->n > 0)
-        sw_buf_char(list, '\n');
-    sw_buf_str(list, text);
-}
-
-static void on_default(void *ctx, struct sw_str text)
-{
-    add_line(&((struct description *)ctx)->defaults, text);
-}
-
+/* Adds a definition unless it is there, since several expressions can use one name. */
 static void on_named(void *ctx, struct sw_str text)
 {
-    add_line(&((struct description *)ctx)->named, text);
+    struct sw_buf *list = &((struct description *)ctx)->named;
+
+    if (!sw_str_lists(sw_buf_view(list), '\n', text))
+        sw_buf_printf(list, "%.*s\n", SW_STR_ARG(text));
 }
 
 /* ---- expressions -------------------------------------------------------------------------- */
 
 static void put_condition(struct description *r, const char *title, const struct sw_prog *p)
 {
-    const struct sw_readback_hooks names = {on_value, on_rule, on_default, on_named, r};
+    const struct sw_readback_hooks names = {on_value, on_rule, on_named, r->defines_labels, r};
 
     if (p == NULL)
         return;
@@ -132,7 +116,7 @@ static void put_condition(struct description *r, const char *title, const struct
 
 static void put_points(struct description *r)
 {
-    const struct sw_readback_hooks names = {on_value, on_rule, on_default, on_named, r};
+    const struct sw_readback_hooks names = {on_value, on_rule, on_named, r->defines_labels, r};
 
     if (r->rule->score == NULL)
         return;
@@ -175,7 +159,7 @@ static void put_votes(struct description *r, const struct sw_voting *policy)
  * is visited, and when an answer that it can cope expires. */
 static void put_asking(struct description *r)
 {
-    const struct sw_readback_hooks names = {on_value, on_rule, on_default, on_named, r};
+    const struct sw_readback_hooks names = {on_value, on_rule, on_named, r->defines_labels, r};
     const struct sw_voting *policy = r->rs->voting;
 
     if (r->rule->question.n > 0)
@@ -208,29 +192,13 @@ static void put_named(struct description *r)
         sw_buf_printf(r->out, "  其中：%.*s\n", SW_STR_ARG(one));
 }
 
-static void put_defaults(struct description *r)
-{
-    struct sw_str rest = sw_buf_view(&r->defaults);
-    struct sw_str one;
-
-    if (rest.n == 0)
-        return;
-    sw_buf_cstr(r->out, "  按默认值处理：");
-    while (rest.n > 0 && sw_str_split(&rest, '\n', &one)) {
-        sw_buf_str(r->out, one);
-        sw_buf_cstr(r->out, rest.n > 0 ? "；" : "\n");
-    }
-}
-
 void sw_conditions_describe(const struct sw_ruleset *rs, struct sw_buf *out)
 {
-    struct description r = {.rs = rs, .out = out};
+    struct description r = {.rs = rs, .out = out, .defines_labels = true};
 
     for (size_t i = 0; i < rs->workflow->n_conditions; i++)
         put_condition(&r, rs->workflow->condition[i].label.p, rs->workflow->condition[i].when);
     put_named(&r);
-    put_defaults(&r);
-    sw_buf_free(&r.defaults);
     sw_buf_free(&r.named);
 }
 
@@ -461,13 +429,12 @@ static void put_conditions(struct description *r)
         put_benefit(r);
     if (r->rule->office.n > 0)
         sw_buf_printf(r->out, "  受理：%.*s\n", SW_STR_ARG(r->rule->office));
+    put_named(r);
 }
 
 static void put_data(struct description *r)
 {
     put_unknown(r);
-    put_named(r);
-    put_defaults(r);
     put_partial(r);
     put_feeds(r);
 }
@@ -497,7 +464,6 @@ bool sw_rule_describe(const struct sw_ruleset *rs, size_t rule, struct sw_buf *o
     if (source != NULL)
         sw_buf_printf(out, "  依据：%.*s\n", SW_STR_ARG(source->text));
     sw_buf_printf(out, "  测试：%zu个\n", count_tests(rs, rule));
-    sw_buf_free(&r.defaults);
     sw_buf_free(&r.named);
     return r.complete;
 }
@@ -506,7 +472,7 @@ bool sw_rule_describe(const struct sw_ruleset *rs, size_t rule, struct sw_buf *o
 
 static uint64_t fingerprint_of(const struct sw_ruleset *rs, size_t rule, struct sw_buf *text)
 {
-    struct description r = {.rs = rs, .rule = &rs->rule[rule], .out = text, .complete = true};
+    struct description r = {.rs = rs, .rule = &rs->rule[rule], .out = text, .defines_labels = true};
     const struct sw_category *c = &rs->category[r.rule->category];
 
     sw_buf_clear(text);
@@ -515,7 +481,6 @@ static uint64_t fingerprint_of(const struct sw_ruleset *rs, size_t rule, struct 
         sw_buf_printf(text, " %.*s", SW_STR_ARG(c->name));
     put_conditions(&r);
     put_data(&r);
-    sw_buf_free(&r.defaults);
     sw_buf_free(&r.named);
     return sw_siphash((struct sw_hash_key){0, 0}, text->p, text->n);
 }

@@ -273,20 +273,16 @@ struct sw_readback_hooks {
     /* Called while an expression is described in Chinese, for a rule that the expression refers to.
      * Appends the label of the rule with this index to `out`. */
     void (*rule)(void *ctx, uint32_t index, struct sw_buf *out);
-    /* Receives a footnote for each x.orValue(y) while an expression is described in Chinese, such
-     * as "x不详时取y" (use y if x is unknown). The same text may be reported more than once. */
-    void (*defaulted)(void *ctx, struct sw_str text);
-    /* Receives a footnote while an expression is described in Chinese. For each macro (named
-     * expression) that the description mentions only by its label, `text` defines that label, in
-     * the form "label＝definition". The same text may be reported more than once. */
+    /* Receives "name＝definition" for each let, and each macro without a label, that the
+     * description mentions. If it is NULL, they are written out in place. */
     void (*named)(void *ctx, struct sw_str text);
+    bool defines_labels; /* `named` also receives the macros that have a label */
     void *ctx;
 };
 
 /* Appends a Chinese description of the program to `out`, for the officials who approve the rules.
- * Named expressions (macros and lets) without a label are expanded. Returns false if some part has
- * no Chinese wording or no label; that part appears as source text in backquotes. The program must
- * not come from sw_lang_template(). */
+ * Returns false if some part has no Chinese wording or no label; that part appears as source text
+ * in backquotes. The program must not come from sw_lang_template(). */
 bool sw_prog_describe(const struct sw_prog *p, const struct sw_readback_hooks *names,
                       struct sw_buf *out);
 /* Appends a Chinese description of the program to `out` like sw_prog_describe(), but words its
