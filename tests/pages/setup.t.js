@@ -72,17 +72,17 @@ await test('clerk: the last step stays shut until a test message has arrived', a
 
 await test("clerk: enter the county's standards, and the others stay examples", async () => {
   const standards = async () => JSON.parse(await county.tool('tuning', 'show', '--format', 'json')).tunable_parameters
-    .filter(p => /^(dibao_line|margin_ratio|rigid_share|medical_aid_line)$/.test(p.name)).map(p => p.value + (p.is_example ? '?' : '')).join(' ');
+    .filter(p => /^(dibao_line|margin_ratio|bill_line_.*)$/.test(p.name)).map(p => p.value + (p.is_example ? '?' : '')).sort().join(' ');
   await screen('standards', '示例：');
-  assert.equal(await standards(), '7128? 1.5? 0.8? unset');
+  assert.equal(await standards(), '1.5? 7128? unset unset');
+  assert.deepEqual(await page.locator('form input').evaluateAll(all => all.map(e => e.name)), ['income_line', 'dibao_line', 'bill_line_poor', 'bill_line_other']);
   assert.match(await county.tool('status'), /监测线 +还是示例/);
   await page.getByLabel(/^收入监测线/).fill('8500');
   await page.getByLabel(/^低保标准/).fill('6600');
-  await page.getByLabel(/^低保边缘/).fill('1.5');
-  await page.getByLabel(/^医疗救助起付线/).fill('3000');
+  await page.getByLabel(/^一般农户自付医疗费线/).fill('150000');
   await tap(page, '保存，下一步');
   await sees(page, '第4步');
-  assert.equal(await standards(), '6600 1.5 0.8? 3000');
+  assert.equal(await standards(), '1.5? 150000 6600 unset');
   assert.doesNotMatch(await county.tool('status'), /^监测线/m);
 });
 
@@ -92,7 +92,7 @@ await test("clerk: load last year's lists, untick a department, read the checks 
   await screen('lists', '有2户要核查');
   await tap(page, '保存，下一步');
   await screen('finish', '正式启用');
-  for (const check of ['✓ 短信签名', '✓ 区划代码 610999', '%对上了农户', '▲ 县专干', '▲ 本地标准', '✓ 乡镇专干', '✓ 帮扶责任人', '手机页', '1个村没有', '高坪乡柳湾村', '2027年的放假安排']) await sees(page, check);
+  for (const check of ['✓ 短信签名', '✓ 区划代码 610999', '%对上了农户', '▲ 县专干', '✓ 本地标准', '✓ 乡镇专干', '✓ 帮扶责任人', '手机页', '1个村没有', '高坪乡柳湾村', '2027年的放假安排']) await sees(page, check);
   assert.equal(county.texts.length, 1);
   await tap(page, '去添');
   await page.locator('[data-page=staff]').waitFor();

@@ -1,7 +1,6 @@
 // setup.js - the guided go-live: five steps from an empty county to the first alerts. The step is in
 // the address, and what is done follows from `setup show`, so the user can leave and come back.
 import { html, useState } from './view.js';
-import { OPTIONAL_LINES } from './tune.js';
 import { me, post, useData } from './data.js';
 import { Action, Card, Choice, Field, Form, loaded, table } from './components.js';
 import { Levels, RateForm } from './queue.js';
@@ -259,17 +258,24 @@ function Test({ s }) {
   `;
 }
 
+const ASKED = ['income_line', 'dibao_line', 'bill_line_poor', 'bill_line_other'];
+
+/** @type {(tuning: Result<'tuning/show'>) => Schema<'TunableParameter'>[]} */
+const askedOf = tuning =>
+  tuning.tunable_parameters
+    .filter(p => ASKED.includes(p.name))
+    .sort((a, b) => ASKED.indexOf(a.name) - ASKED.indexOf(b.name));
+
 /** @param {Schema<'TunableParameter'>} p */
-const isUndecided = p =>
-  p.is_example || p.is_line_outdated || (p.value === 'unset' && p.group !== OPTIONAL_LINES);
+const isUndecided = p => p.is_example || p.is_line_outdated;
 
 /**
- * Asks for the standards that are examples or unset. Those already entered can be corrected.
+ * Asks for the four standards that a county's documents give. Those entered can be corrected.
  * @param {StepProps} props
  */
 const Standards = ({ step }) =>
-  loaded(useData('tuning/show'), ({ tunable_parameters: all }) => {
-    const asked = all.filter(p => isUndecided(p) || p.default_value);
+  loaded(useData('tuning/show'), tuning => {
+    const asked = askedOf(tuning);
     /** @param {FormValues} values */
     async function save(values) {
       const params = Object.fromEntries(asked.map(p => [p.name, values[p.name]]));
@@ -280,9 +286,10 @@ const Standards = ({ step }) =>
     return html`
       <p>
         <b>收入监测线请填本省${me.today.slice(0, 4)}年的数</b
-        >，审批表上要印。守望按其余的标准提示哪户可能该享受什么政策，请向民政局、医保局问本县的数。金额都按
-        <b>每人每年</b>
-        填，按月的乘12。不知道的先空着，暂按示例算；启用以后再改，要两个人同意。
+        >，审批表上要印。它和低保标准都按<b>每人每年</b>填，按月的乘12；不知道的先空着，暂按示例算。
+      </p>
+      <p>
+        两条医疗费线按<b>全家一年</b>填，本县文件没有定就空着，花销大的户照样预警。启用以后改这些数和别的标准，到“预警标准”，要两个人同意。
       </p>
       <${Form} label="保存，下一步" run=${save}>
         ${asked.map(
@@ -295,7 +302,7 @@ const Standards = ({ step }) =>
               min=${p.min_value}
               max=${p.max_value}
               step=${p.is_whole ? 1 : 'any'}
-              initial=${isUndecided(p) ? '' : p.value}
+              initial=${isUndecided(p) || p.value === 'unset' ? '' : p.value}
               placeholder=${p.is_example ? `示例 ${p.value}` : '未设定'}
               hint=${`单位：${p.unit}。${p.source || ''}`}
             />
@@ -310,11 +317,11 @@ const Standards = ({ step }) =>
  * @type {(tuning?: Result<'tuning/show'>) => Content}
  */
 function undecided(tuning) {
-  const labels = (tuning ? tuning.tunable_parameters : []).filter(isUndecided).map(p => p.label);
+  const labels = (tuning ? askedOf(tuning) : []).filter(isUndecided).map(p => p.label);
   return (
     labels.length > 0 &&
     html`
-      ${labels.join('、')}还是示例或没有设定。
+      ${labels.join('、')}还不是本县今年的数。
       <a href="#setup/3">去设定</a>
     `
   );
@@ -441,7 +448,7 @@ const checks = (s, map, tuning) => [
     '每个村都有',
     lacking(s.without_informant, '个村没有，入户前只能问工作队和责任人。去添：'),
   ],
-  ['本地标准', tuning && '都是本县的数', undecided(tuning)],
+  ['本地标准', tuning && '收入监测线、低保标准是本县的数', undecided(tuning)],
   [
     '节假日',
     '已录入',
