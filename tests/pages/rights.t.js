@@ -50,7 +50,7 @@ const table = [
     'town stranger county': ['token/list'],
     county: ['storm/list', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'feed/compare', 'household/to-enter?area=610999000000', 'message/dead',
       'staff/list', `staff/posts?area=${VILLAGE}`,
-      'setting/list', 'setting/show?name=text.visit1', 'tuning/show', 'tuning/check', 'rules/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
+      'setting/list', 'setting/show?name=text.visit1', 'tuning/show', 'tuning/choices', 'tuning/check', 'rules/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
     '': ['why?id=H1000', 'feed/gaps', 'nothing', 'case/show?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
   ['county', api('setup/show')], ['county', api('storm/summary')], command('county', 'setup/finish', {}), command('', 'setup/link', {}),

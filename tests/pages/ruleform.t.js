@@ -1,8 +1,9 @@
-// Tests twelve changes that counties' documents ask for. A supervisor makes each without typing
-// YAML, and it changes exactly the families that its preview names.
+// Tests seventeen changes that counties' documents ask for, and amendments to shipped rules. A supervisor
+// makes each without typing YAML. It changes exactly the families that its preview names, which are
+// those that were worked out by hand.
 import assert from 'node:assert/strict';
 import { browser, complaints, inspect, sees, settled, tap, visit } from './browser.js';
-import { County, OTHER_TOWN, phoneOf, until } from './county.js';
+import { build, County, OTHER_TOWN, phoneOf, until, VILLAGE } from './county.js';
 import { done, test } from './tap.js';
 
 const county = await Object.assign(new County(), { today: '2027-03-31' }).open({ households: 100 });
@@ -56,13 +57,14 @@ async function approve(kind) {
 
 // Previews and proposes the page's changes, and has them approved. Returns the families of the own
 // town among those that changed.
-async function publish(afterApproval = () => {}) {
+async function publish({ afterPreview = () => {}, afterApproval = () => {} } = {}) {
   const previews = [];
   const collect = response => response.url().includes('rules/preview') && response.ok() && previews.push(response.json());
   page.on('response', collect);
   await tap(page, '测算：影响哪些户');
   await sees(page, '如果现在生效');
   page.off('response', collect);
+  await afterPreview();
   const named = (await previews.at(-1)).affected.map(h => h.household);
   const rows = await page.getByLabel('哪些户').locator('tbody td:first-child').allInnerTexts();
   assert.deepEqual(rows.map(row => row.split(' ').pop()), named.map(h => h.name));
@@ -77,15 +79,21 @@ async function publish(afterApproval = () => {}) {
 
 const open = address => page.goto('about:blank').then(() => page.goto(`/workbench#${address}`));
 
-async function fill(fields) {
+async function enter(fields, within = page) {
   for (const [label, value] of Object.entries(fields)) {
-    const field = page.locator('.fields label', { hasText: new RegExp(`^${label}`) }).locator('input, select');
+    const field = within.locator('label', { hasText: new RegExp(`^\\s*${label}`) }).locator('input, select').first();
     await (await field.evaluate(e => e.localName) === 'select' ? field.selectOption({ label: value }) : field.fill(value));
   }
+}
+
+async function fill(fields, second = {}) {
+  await enter(fields);
+  await enter(second, page.getByRole('group', { name: '并且' }));
   await sees(page, '检查通过');
 }
 
-const write = fields => open('tune?view=form').then(() => fill(fields));
+const write = (...conditions) => open('tune?view=form').then(() => fill(...conditions));
+const openRule = label => open('tune?view=rules').then(() => tap(page, label));
 const BILLS = { 看什么: '医疗费结算', 怎么算: '自付费用合计' };
 // The label of this choice contains the county's term for monitored households.
 const whoIsPoor = async () => (await page.locator('[name=who] [value=poor]').textContent()).trim();
@@ -94,7 +102,7 @@ await test('a new income line applies from 1 April', async () => {
   await open('tune');
   await page.getByLabel('收入监测线').fill('9200');
   await page.getByLabel('从哪天起').fill('2027-04-01');
-  assert.equal(await publish(async () => {
+  assert.equal(await publish({ async afterApproval() {
     await page.close();
     await county.stop();
     county.pass(86400);
@@ -102,7 +110,7 @@ await test('a new income line applies from 1 April', async () => {
     await county.tool('clock', 'confirm', '--yes');
     await county.publish(['registry.household', 'household/H1020', { car: false }]);
     [page, deputy] = await logIn();
-  }), 'H1013');
+  } }), 'H1013');
 });
 
 await test('bill lines of 5 000 and 20 000', async () => {
@@ -123,20 +131,23 @@ await test('a rule is switched off in the list, which has one line for each and 
   await open('tune?view=rules');
   await settled(page);
   const heights = await page.locator('.rule').evaluateAll(rows => rows.map(row => row.offsetHeight));
-  assert.equal(heights.length, JSON.parse(await county.tool('rules', 'list', '--format=json')).items.length);
+  assert.equal(heights.length, (await api('tuning/show')).tunable_rules.length);
   assert.ok(Math.max(...heights) < 50, String(heights));
   await tap(page, '住房大火');
+  await sees(page.locator('.rule details[open]'), /：\d+元/);
+  await inspect(page, 'rules', [360, 1440]);
+  assert.equal(await page.locator('.readback').isVisible(), false);
+  await tap(page, '算法和原文');
   const source = await page.locator('.rule .source').innerText();
   assert.match(source, /^ *- rule: house_fire\n[^]*expect/);
   assert.ok(county.read('rules/serious.yaml').includes(source) && source.match(/- rule:/g).length === 1);
-  await inspect(page, 'rules', [360, 1440]);
   await page.getByLabel('使用住房大火').uncheck();
   assert.equal(await publish(), 'H1015');
 });
 
 await test('脱贫户 from 10 000 are orange, also those who are monitored', async () => {
   await open('tune?view=form');
-  await fill({ 规则名称: '脱贫户看病花钱多', 哪些户: await whoIsPoor(), ...BILLS, 多少: '10000', 预警等级: '橙色', 几个工作日: '2', 原因类别: '因病', 短信里: '看病花钱多' });
+  await fill({ 规则名称: '脱贫户看病花钱多', 哪些户: await whoIsPoor(), ...BILLS, 多少: '10000', 预警等级: '橙色', 几个工作日: '2' });
   await sees(page.locator('.readback'), /橙色[^]*2个工作日/);
   await inspect(page, 'rule-form', [360, 1440]);
   assert.equal(await publish(), 'H1000 H1001');
@@ -172,8 +183,7 @@ await test('a lower line in one township', async () => {
 await test('the form reopens a rule to change or delete it, and leaves the others alone', async () => {
   const before = await localFile();
   const reopen = async () => {
-    await open('tune?view=rules');
-    await tap(page, '低保户看病');
+    await openRule('低保户看病');
     await tap(page, '修改或删除');
   };
   await reopen();
@@ -186,6 +196,90 @@ await test('the form reopens a rule to change or delete it, and leaves the other
   await sees(page.locator('.readback'), /取消.*低保户看病/);
   assert.equal(await publish(), '');
   assert.equal(await localFile(), before.split(/(?= {2}- rule)/).filter(rule => !rule.includes('低保户看病')).join(''));
+});
+
+const offers = async label => {
+  await open('tune?view=form');
+  await page.locator('[name=record]').waitFor();
+  return (await page.locator('[name=record] option').allTextContents()).some(text => text.trim() === label);
+};
+const fee = (n, yuan) => ['edu.fee', `household/H${n}`, { person: `P${n}`, self_paid: yuan }];
+// A new family of one, without a registered income or number of workers.
+const alone = (n, labor) => [
+  ['registry.household', `household/H${n}`, { area: VILLAGE, name: '孙有田', kind: 'none', members_n: 1 }],
+  ['registry.person', `person/P${n}`, { household: `H${n}`, labor }]];
+const on = (day, event) => [...event, { time: `2027-${day}T10:00:00+08:00` }];
+
+await test('a loan is named five months before it is due', async () => {
+  await county.publish(...[[1030, '2027-08-20'], [1031, '2027-09-10']].map(([n, due]) => ['loan.issued', `household/H${n}`, { amount: 30000, due }]));
+  await open('tune?rule=loan');
+  await page.locator('.param input').fill('150');
+  assert.equal(await publish(), 'H1030');
+});
+
+await test('outpatient costs of 500 in one calendar month', async () => {
+  await county.publish(
+    on('02-01', outpatient(1032, 300)), on('02-28', outpatient(1032, 200)), on('02-28', outpatient(1033, 300)), on('03-01', outpatient(1033, 300)),
+    on('02-10', county.bill(1034, 600)));
+  await write({ 规则名称: '门诊一个月五百', 看什么: '医疗费结算', 其中哪一种: '门诊', 哪段时间: '一个自然月里', 怎么算: '自付费用合计', 多少: '500' });
+  assert.equal(await publish(), 'H1004 H1032');
+});
+
+await test('school costs above 10 000 net of aid, which the form offers once the county has such records', async () => {
+  assert.deepEqual([await offers('教育支出'), await offers('因病还欠的债(元)'), await offers('家庭人口')], [false, false, true]);
+  await county.publish(...[[1035, 2999], [1036, 3000]].flatMap(([n, amount]) => [
+    ...family(n, {}), fee(n, 13000), ['edu.aid', `household/H${n}`, { person: `P${n}`, amount }]]));
+  await write({ 规则名称: '上学花钱多', 看什么: '教育支出', 怎么算: '自付学费合计，扣除教育资助', 怎么比: '超过', 多少: '10000' });
+  assert.equal(await publish(), 'H1035');
+});
+
+await test('rigid costs of 60 % of the income, which cannot be decided for a family without one', async () => {
+  await county.publish(
+    ...family(1037, { income_12m: 20000 }, 8000), fee(1037, 4000), ...family(1038, { income_12m: 20000 }, 8000), fee(1038, 3999),
+    ...alone(1060, true), county.bill(1060, 100), ...family(1040, { income_12m: 0 }));
+  await write({ 规则名称: '刚性支出占六成', 看什么: '近12个月刚性支出', 和什么比: '家庭年收入的百分之几', 多少: '60', 预警等级: '橙色' });
+  const afterPreview = () => sees(page, '“刚性支出占六成”有1户缺数据').then(() => inspect(page, 'rule-preview', [1440]));
+  assert.equal(await publish({ afterPreview }), 'H1037');
+});
+
+await test('below 5 000 a head and a risk', async () => {
+  await county.publish(...family(1041, { income_12m: 19996 }, 500), ...family(1042, { income_12m: 19996 }));
+  await write({ 规则名称: '收入低又有风险', 看什么: '人均纯收入', 怎么比: '低于', 多少: '5000', 预警等级: '橙色' }, { 看什么: '有花销或损失（不论多少）' });
+  await inspect(page, 'rule-conditions', [360, 1440]);
+  assert.equal(await publish(), 'H1041');
+});
+
+await test('the workers are counted from the members if the register has no number', async () => {
+  await county.publish(...alone(1061, false), ...alone(1062, true));
+  await write({ 规则名称: '没有劳动力', 哪里: '大溪镇', 看什么: '劳动力人数', 怎么比: '低于', 多少: '1' });
+  assert.equal(await publish(), 'H1061');
+});
+
+const levelOf = async id => (await alerts()).find(line => new RegExp(`^${id} \\w+$`).test(line));
+const amend = label => openRule(label).then(() => tap(page, '加条件或改等级'));
+
+await test('a shipped rule gets a condition, which also ends its alerts, and is restored', async () => {
+  const before = await localFile();
+  await county.publish(...[[1045, 4999], [1046, 5000]].flatMap(([n, yuan]) => family(n, { kind: 'none', income_12m: 48000, cushion: 0 }, yuan)));
+  await amend('花销较大');
+  await fill({ 看什么: '全部花销和损失', 多少: '5000' });
+  await page.screenshot({ path: `${build}/pages/rule-amendment-1440.png` });
+  assert.equal(await publish(), 'H1045');
+  await amend('花销较大');
+  assert.equal(await page.locator('[name=line]').inputValue(), '5000');
+  await tap(page, '恢复成随附的');
+  await sees(page, '检查通过');
+  assert.equal(await publish(), 'H1045');
+  assert.equal(await localFile(), before);
+});
+
+await test('a shipped rule gets another level', async () => {
+  await county.publish(on('03-01', ['edu.dropout', 'household/H1047', { person: 'P1047' }]));
+  assert.equal(await levelOf('H1047'), 'H1047 orange');
+  await amend('疑似辍学');
+  await fill({ 预警等级: '红色' });
+  assert.equal(await publish(), 'H1047');
+  assert.equal(await levelOf('H1047'), 'H1047 red');
 });
 
 // Saves the page's setting, which changes no alert. Its report has `words`.
@@ -230,10 +324,10 @@ await test('the form takes only its own choices, and overwrites no edit made by 
   }
   for (const nothing of [[], 'x', null]) assert.match(await errors(nothing), /record/);
   const exported = await county.tool('rules', 'export', 'local.yaml');
-  const [, edited] = exported.match(/rule: (\w+)/);
-  county.write('rules/local.yaml', exported.replace('value >= 12000', 'value >= 11999'));
+  const [, edited] = exported.match(/rule: (\w+)\n.*大溪镇的线/);
+  county.write('rules/local.yaml', exported.replace('>= 12000', '>= 11999'));
   await county.tool('rules', 'reload');
-  for (const rule of [edited, 'house_fire', 'unknown']) assert.match(await errors({ ...form, rule }), /原文/);
+  for (const rule of [edited, 'loan', 'unknown']) assert.match(await errors({ ...form, rule }), /原文/);
 });
 
 await done(county);

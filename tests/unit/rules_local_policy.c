@@ -273,9 +273,11 @@ static void test_switches(void)
                  rs->rule[sw_rule_find(rs, SW_STR("water"))].enabled,
              "a name and enabled switch a shipped rule off or on");
     check_tests(rs, NULL, "which fails no test");
+    check_advice(local_file("rules: [{rule: absence, level: red, only_if: hh.dibao}]"), 0, 0, NULL);
+    check_advice(local_file("rules: [{rule: absence, only_if: hh.dibau}]"), 1, 0, "local.yaml:1:");
     check_advice(local_file("rules: [{rule: absense, enabled: false}]"), 1, 0, "check the name");
     check_advice(local_file("rules:\n  - {rule: absence, enabled: false}\n" STRICT_RULE("absence")),
-                 1, 0, "add enabled to the rule");
+                 1, 0, "change the rule itself");
 }
 
 static void test_common_mistakes(void)

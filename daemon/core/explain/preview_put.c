@@ -3,6 +3,8 @@
  * the hits of each rule, the level of each household and area, and the resulting cases, tasks and
  * messages. */
 #include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/state/frame.h"
+#include "core/rules/describe.h"
 #include "preview_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -303,6 +305,48 @@ static void put_rules(const struct comparison *c)
     }
 }
 
+/* Returns the number of households for which a rule's condition is unknown. */
+static int64_t count_undecided(struct sw_engine *e, const struct sw_rule *r)
+{
+    int64_t n = 0;
+
+    for (uint32_t h = 0; h < sw_household_count(e); h++) {
+        struct sw_frame frame;
+
+        if (e->registry.household[h].merged_into != SW_NONE || sw_subject_has_ended(e, h))
+            continue;
+        sw_frame_for(e, h, &frame);
+        n += sw_eval(r->when, &frame).kind == SW_KUNKNOWN;
+        sw_arena_reset(&e->arena);
+    }
+    return n;
+}
+
+#define UNDECIDED(FIELD, FIELD_IF)                                                                 \
+    FIELD("rule", RULE, r->name, "规则", "RULE")                                                   \
+    FIELD("household_count", INTEGER, n, "户数", "HOUSEHOLDS")
+
+static const struct sw_result_type undecided_type = {"UndecidedRule", SW_FIELDS(UNDECIDED)};
+
+/* Writes the new or changed alert rules that lack a fact for some households. */
+static void put_undecided(const struct comparison *c)
+{
+    const struct sw_ruleset *old = c->from->rules, *now = c->to->rules;
+    uint64_t before[RULES_MAX], after[RULES_MAX];
+
+    sw_rules_fingerprint(old, before);
+    sw_rules_fingerprint(now, after);
+    for (const struct sw_rule *r = now->rule; r < now->rule + now->n_rules; r++) {
+        const uint32_t same = sw_rule_find(old, r->name);
+        const bool is_changed = same == SW_NONE || before[same] != after[r - now->rule];
+        const bool alerts = r->enabled && !r->task && r->subject == OF_HOUSEHOLD;
+        const int64_t n = is_changed && alerts ? count_undecided(c->to, r) : 0;
+
+        if (n > 0)
+            SW_PUT_OBJECT(c->out, UNDECIDED);
+    }
+}
+
 #define TOWNSHIP_EFFECT(FIELD, FIELD_IF)                                                           \
     FIELD("area", AREA, a, NULL)                                                                   \
     FIELD("up_count", INTEGER, c->town[0][a], NULL)                                                \
@@ -556,6 +600,9 @@ static void put_tasks(const struct sw_result *out, const struct sw_preview_runs 
     FIELD("household_effect", OBJECT(total_type), put_total(c->out, &c->total[0]), NULL)           \
     FIELD("area_effect", OBJECT(total_type), put_total(c->out, &c->total[1]), NULL)                \
     FIELD("rule_effects", LIST(OBJECT(rule_type)), put_rules(c), "规则", "RULES")                  \
+    FIELD("undecided_rules", LIST(OBJECT(undecided_type)), put_undecided(c), "缺数据，判断不了的", \
+          "UNDECIDED FOR LACK OF DATA",                                                            \
+          "The new or changed rules that lack a fact or a parameter.")                             \
     FIELD("claim_effects", LIST(OBJECT(sw_claim_effect_type)),                                     \
           sw_preview_put_claims(c->old, c->out), "政策找人和保障排查", "BENEFITS AND GUARANTEES")  \
     FIELD("township_effects", LIST(OBJECT(town_type)), put_towns(c), NULL)                         \

@@ -11,9 +11,9 @@ enum { ANSWER_DAYS = 60 };
 
 static bool may_have(const struct sw_rule *r, const char *key)
 {
-    static const char *const of_all[] = {"rule",    "label", "kind",  "let",     "when",
-                                         "message", "from",  "until", "enabled", "version",
-                                         "source",  "owner", "tests", NULL};
+    static const char *const of_all[] = {
+        "rule",    "label",   "kind",   "let",   "when",  "message", "from",    "until",
+        "enabled", "version", "source", "owner", "tests", "help",    "only_if", NULL};
     static const char *const of_claims[] = {"each", "office", NULL};
     static const char *const of_benefits[] = {"paid_in",       "receives",     "bring", "measure",
                                               "answer_within", "without_list", NULL};

@@ -1,6 +1,6 @@
 /* replacements.c - lets the county's own rule file, local.yaml, replace the macros, lists and rules
- * of the other files. The parsed files are edited before anything is compiled. params.c does the
- * same for parameters. */
+ * of the other files, or single keys of a rule. The parsed files are edited before anything is
+ * compiled. params.c does the same for parameters. */
 #include "base/i18n.h"
 #include "core/rules/rules_internal.h"
 
@@ -48,24 +48,29 @@ static struct sw_yaml *take_entry(struct sw_yaml *section, struct sw_yaml **link
     return entry;
 }
 
-/* Returns true for a rule that has no other key than its name and `enabled`. */
-static bool is_switch(const struct sw_yaml *rule)
+/* Checks whether an entry of local.yaml only amends a rule, which it does if it has no condition.
+ * One that has a label but no namesake is a new rule that is still incomplete. */
+static bool is_amendment(const struct sw_yaml *rule, bool has_namesake)
 {
-    return rule->count == 2 && sw_yaml_get(rule, "rule") != NULL &&
-           sw_yaml_get(rule, "enabled") != NULL;
+    return sw_yaml_get(rule, "rule") != NULL && sw_yaml_get(rule, "when") == NULL &&
+           (has_namesake || sw_yaml_get(rule, "label") == NULL);
 }
 
-/* Moves the key `enabled` from the switch `own` to the rule `shipped`, in place of any it has. */
-static void switch_rule(struct sw_yaml *shipped, const struct sw_yaml *own)
+/* Moves the keys of the amendment `own` to the rule `shipped`, in place of those that it has. */
+static void amend_rule(struct sw_yaml *shipped, struct sw_yaml *own)
 {
-    struct sw_yaml *enabled = sw_yaml_get(own, "enabled");
-    struct sw_yaml **old = find_entry(shipped, enabled->key);
+    while (own->first != NULL) {
+        struct sw_yaml *key = take_entry(own, &own->first);
+        struct sw_yaml **old = find_entry(shipped, key->key);
 
-    if (old != NULL)
-        take_entry(shipped, old);
-    enabled->next = shipped->first;
-    shipped->first = enabled;
-    shipped->count++;
+        if (sw_str_is(key->key, "rule"))
+            continue;
+        if (old != NULL)
+            take_entry(shipped, old);
+        key->next = shipped->first;
+        shipped->first = key;
+        shipped->count++;
+    }
 }
 
 /* Returns true if both rules have `key`, with the same text. */
@@ -101,15 +106,15 @@ static void replace_section(struct sw_ruleset *rs, struct sw_yaml *own, const ch
         rs->has_replacements |= shipped != NULL;
         if (shipped != NULL && rs->is_as_shipped) {
             take_entry(own, link);
-        } else if (own->kind == SW_YLIST && is_switch(*link)) {
-            const struct sw_yaml *entry = take_entry(own, link);
+        } else if (own->kind == SW_YLIST && is_amendment(*link, shipped != NULL)) {
+            struct sw_yaml *entry = take_entry(own, link);
 
             if (shipped != NULL && find_entry(own, name) == NULL)
-                switch_rule(*shipped, entry);
+                amend_rule(*shipped, entry);
             else
                 sw_diag_add(diag, SW_ERROR, sw_yaml_at(entry, "rule"),
-                            _("%.*s: this switches a rule of another file; check the name, or add "
-                              "enabled to the rule if it is in this file"),
+                            _("%.*s: without when, this amends a rule of another file; check the "
+                              "name, or change the rule itself if it is in this file"),
                             SW_STR_ARG(name));
         } else if (shipped == NULL) {
             link = &(*link)->next;

@@ -205,6 +205,26 @@ static struct sw_prog *compile(struct sw_lang *lang, const struct sw_yaml *y, en
     return p;
 }
 
+/* Narrows a rule by its `only_if`: the rule holds only while that is known to be true. The parts
+ * have been compiled by themselves, so that their errors have a place in the file. */
+static void narrow(struct sw_ruleset *rs, struct sw_rule *r, struct sw_str only_if,
+                   struct sw_diag *diag)
+{
+    struct sw_lang *lang = sw_rule_lang(rs, r);
+    struct sw_text both = {.file = r->source->at.file};
+
+    both.text =
+        sw_arena_printf(&rs->arena, "(%.*s\n) && (%.*s\n)",
+                        SW_STR_ARG(sw_yaml_get(r->source, "when")->text), SW_STR_ARG(only_if));
+    r->when = sw_lang_compile(lang, both, sw_type_of(lang, SW_KBOOL), diag);
+    if (r->clear == NULL)
+        return;
+    both.text =
+        sw_arena_printf(&rs->arena, "(%.*s\n) || !(%.*s\n).orValue(false)",
+                        SW_STR_ARG(sw_yaml_get(r->source, "clear")->text), SW_STR_ARG(only_if));
+    r->clear = sw_lang_compile(lang, both, sw_type_of(lang, SW_KBOOL), diag);
+}
+
 const struct sw_yaml *sw_rule_points(const struct sw_yaml *rule)
 {
     const struct sw_yaml *score = sw_yaml_get(rule, "score");
@@ -220,12 +240,15 @@ void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *d
     const struct sw_yaml *list = sw_yaml_get(y, "list");
     const struct sw_yaml *again = map_of(y, "again");
     const struct sw_yaml *message = sw_yaml_get(y, "message");
+    const struct sw_yaml *only_if = sw_yaml_get(y, "only_if");
 
     sw_lang_begin_rule(lang);
     for (const struct sw_yaml *v = let == NULL ? NULL : let->first; v != NULL; v = v->next)
         sw_lang_let(lang, v->key, sw_text_of(v), diag);
     r->when = compile(lang, sw_yaml_get(y, "when"), SW_KBOOL, diag);
     r->clear = compile(lang, sw_yaml_get(y, "clear"), SW_KBOOL, diag);
+    if (compile(lang, only_if, SW_KBOOL, diag) != NULL && r->when != NULL)
+        narrow(rs, r, only_if->text, diag);
     r->score = compile(lang, sw_rule_points(y), SW_KDOUBLE, diag);
     r->again = compile(lang, again == NULL ? NULL : sw_yaml_get(again, "more"), SW_KDOUBLE, diag);
     r->receives = compile(lang, sw_yaml_get(y, "receives"), SW_KBOOL, diag);
@@ -245,7 +268,8 @@ void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *d
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "question")->key_at,
                     _("cases.yaml has to say where helped leads when households were named"));
     if (r->ask > 0 && r->subject == OF_HOUSEHOLD && r->hard > 0 &&
-        sw_ruleset_is_serious(rs, r->hard))
+        sw_ruleset_is_serious(rs, r->hard) &&
+        sw_str_eq(sw_yaml_at(y, "ask").file, sw_yaml_at(y, "level").file))
         sw_diag_add(diag, SW_WARNING, sw_yaml_get(y, "ask")->key_at,
                     _("%s is ignored and can be deleted: %s"), "ask",
                     _("an orange or red household is visited without asking"));

@@ -71,14 +71,29 @@ static void put_names_read(const struct sw_result *out, const struct sw_rule *r)
     }
 }
 
+/* Checks whether local.yaml gives the rule any of its keys. */
+static bool is_local(const struct sw_rule *r)
+{
+    bool has_local_key = false;
+
+    for (const struct sw_yaml *y = r->source->first; y != NULL; y = y->next)
+        has_local_key |= sw_is_local_file(y->at.file);
+    return has_local_key;
+}
+
 #define TUNABLE_RULE(FIELD, FIELD_IF)                                                              \
     FIELD("name", TEXT, r->name, "规则", "RULE")                                                   \
     FIELD("label", TEXT, r->label, "名称", "LABEL")                                                \
     FIELD("is_enabled", BOOLEAN, r->enabled, "启用", "ENABLED")                                    \
     FIELD("can_switch", BOOLEAN, r->enabled || r->is_tuned,                                        \
           .description = "False for a rule that its own file disables.")                           \
-    FIELD("is_local", BOOLEAN, sw_is_local_file(sw_rule_at(r).file), "本县", "LOCAL",              \
+    FIELD_IF(help != NULL, "summary", TEXT, help->text,                                            \
+             .description = "What the rule finds, in one sentence.")                               \
+    FIELD("is_local", BOOLEAN, is_local(r), "本县", "LOCAL", "The county wrote or amended it.",    \
           .is_rare = true)                                                                         \
+    FIELD("is_shipped", BOOLEAN, !sw_is_local_file(sw_rule_at(r).file), NULL)                      \
+    FIELD("is_alert", BOOLEAN, !r->task, .description = "It gives points or a level.")             \
+    FIELD("is_of_area", BOOLEAN, r->subject != OF_HOUSEHOLD, NULL)                                 \
     FIELD_IF(r->hard > 0, "level", LEVEL, out->rules->level[r->hard].name, "等级", "LEVEL")        \
     FIELD("parameter_names", LIST(TEXT), put_names_read(out, r), NULL)                             \
     FIELD_IF(is_opened, "text", TEXT, sw_buf_view(&words),                                         \
@@ -96,6 +111,7 @@ void sw_tunable_rules_put(const struct sw_result *out, struct sw_str opened)
         const struct sw_rule *r = &out->rules->rule[i];
         const bool is_opened = sw_str_eq(r->name, opened);
         const struct sw_str form = is_opened ? sw_rule_form(out, r) : SW_STR("");
+        const struct sw_yaml *help = sw_yaml_get(r->source, "help");
         struct sw_buf words = {0};
 
         if (is_opened)

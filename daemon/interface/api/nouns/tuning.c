@@ -340,7 +340,6 @@ static void put_local_file(const struct sw_result *out, struct sw_setting_state 
           sw_parameters_put(out, sw_engine_day(out->engine)), "参数", "PARAMETERS")                \
     FIELD("tunable_rules", LIST(OBJECT(sw_tunable_rule_type)),                                     \
           sw_tunable_rules_put(out, sw_arg(call, "rule")), "规则", "RULES")                        \
-    FIELD("form_choices", LIST(OBJECT(sw_form_choice_type)), sw_form_choices_put(out), NULL)       \
     FIELD("local_file", OBJECT(local_file_type),                                                   \
           put_local_file(out, sw_local_file(out->rules, &call->arena)), NULL)                      \
     FIELD("activations", LIST(OBJECT(sw_activation_type)), put_activations(call, newest.number),   \
@@ -352,6 +351,18 @@ static enum sw_status tuning_show(struct sw_call *call)
     const struct newest newest = find_newest(call);
 
     SW_PUT_FIELDS(out, TUNING);
+    return SW_STATUS_OK;
+}
+
+#define CHOICES(FIELD, FIELD_IF)                                                                   \
+    FIELD("form_choices", LIST(OBJECT(sw_form_choice_type)), sw_form_choices_put(out), "选项",     \
+          "CHOICES")
+
+static enum sw_status tuning_choices(struct sw_call *call)
+{
+    const struct sw_result *out = sw_call_result(call);
+
+    SW_PUT_FIELDS(out, CHOICES);
     return SW_STATUS_OK;
 }
 
@@ -370,15 +381,25 @@ const struct sw_operation sw_tuning_operations[] = {
         .result = SW_RESULT(TUNING),
     },
     {
+        .name = "tuning choices",
+        .summary = N_("List the choices of the rule form for which the county has data"),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_PERMISSION_TUNE,
+        .handler = tuning_choices,
+        .result = SW_RESULT(CHOICES),
+    },
+    {
         .name = "tuning check",
         .summary = N_("Check changes of rules, and describe them in Chinese"),
         .details = N_(
             "A new text of local.yaml is given as {\"local\":{\"text\":TEXT,\"version\":VERSION}}, "
             "with the version from `tuning show`. Only the tests in that file are run."),
-        .args = SW_ARGS(
-            SW_ARG_CHANGES,
-            {"form", "JSON",
-             .help = N_("instead of changes, a filled rule form; `tuning show` has its choices")}),
+        .args =
+            SW_ARGS(SW_ARG_CHANGES,
+                    {"form", "JSON",
+                     .help = N_("instead of changes, a filled rule form; see `tuning choices`")}),
         .example = "",
         .kind = SW_OP_DOCUMENT,
         .accepts_post = true,

@@ -47,7 +47,7 @@ for option in sort only; do
     like "$(shouwang case list --help | tr -d ' \n' | tr '()' '||')" "|${values%% *}|" "and so has the help"
 done
 
-is "$(completions tuning "")" "show check" "operations that need a logged-in person are not offered"
+is "$(completions tuning "")" "show choices check" "operations that need a logged-in person are not offered"
 like "$(shouwang tuning propose --help)" "in the workbench" "and their help says where to go"
 
 declare -A help

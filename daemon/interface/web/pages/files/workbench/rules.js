@@ -4,6 +4,7 @@ import { html, useEffect, useState } from './view.js';
 import { link, me, useData } from './data.js';
 import { Checked, useCheck } from './check.js';
 import { Card, Chips, Level, Search, loaded, matches } from './components.js';
+import { suffix } from './format.js';
 import { useFigures } from './reports.js';
 import { RuleForm } from './ruleform.js';
 import { Source } from './source.js';
@@ -24,26 +25,40 @@ export const Views = ({ view = '' }) => html`
   />
 `;
 
+/** @type {(p: Schema<'TunableParameter'>, value: string) => string} */
+export const withUnit = (p, value) => (value === 'unset' ? '未设定' : `${value}${suffix(p)}`);
+
 // ---- the list ----
 
 /**
- * Loads and shows a rule in Chinese and as its file has it.
+ * Loads and shows a rule by one sentence and its numbers. The generated prose and the source are
+ * folded away, unless the county wrote or changed the rule.
  * @param {{name: string}} props
  */
 const RuleText = ({ name }) =>
-  loaded(useData('tuning/show', { rule: name }, { live: false }), ({ tunable_rules }) =>
-    tunable_rules
+  loaded(useData('tuning/show', { rule: name }, { live: false }), all =>
+    all.tunable_rules
       .filter(r => r.name === name)
       .map(
         r => html`
-          <p class="row">
-            ${r.filled_form && html`<a href=${link('tune', { view: 'form', rule: name })}>修改或删除</a>`}
-            ${r.parameter_names.length > 0 && html`<a href=${link('tune', { rule: name })}>改它的数字</a>`}
+          ${r.summary && html`<p>${r.summary}</p>`}
+          <p class="dim">
+            ${all.tunable_parameters
+              .filter(p => r.parameter_names.includes(p.name))
+              .map(p => `${p.label}：${withUnit(p, p.value)}`)
+              .join('；')}
           </p>
-          <div class="beside">
-            <pre class="readback">${r.text}</pre>
-            <div class="source"><pre translate="no">${r.source_text}</pre></div>
-          </div>
+          <p class="row">
+            ${r.parameter_names.length > 0 && html`<a href=${link('tune', { rule: name })}>改它的数字</a>`}
+            ${r.filled_form && html`<a href=${link('tune', { view: 'form', rule: name })}>${r.is_shipped ? '加条件或改等级' : '修改或删除'}</a>`}
+          </p>
+          <details open=${r.is_local}>
+            <summary>算法和原文</summary>
+            <div class="beside">
+              <pre class="readback">${r.text}</pre>
+              <div class="source"><pre translate="no">${r.source_text}</pre></div>
+            </div>
+          </details>
         `
       )
   );
@@ -55,7 +70,7 @@ const RuleText = ({ name }) =>
 export function RuleFold({ name, children }) {
   const [isOpen, setOpen] = useState(false);
   return html`
-    <details onToggle=${() => setOpen(!isOpen)}>
+    <details onToggle=${e => setOpen(e.currentTarget.open)}>
       <summary>${children}</summary>
       ${isOpen && html`<${RuleText} name=${name} />`}
     </details>
@@ -70,7 +85,7 @@ function RuleList({ all, changes, setChanges, children }) {
   const figuresOf = r => (byRule.data || []).find(row => row.key === r.name);
   /** @param {Schema<'TunableRule'>} r */
   const alerts = r => (figuresOf(r) || { opened_count: 0 }).opened_count;
-  // The county's own rules come first, then those that alert most, then the others that alert.
+  // The county's own rules come first, then those that alert most, then the others with a level.
   const rules = all.tunable_rules
     .filter(r => matches(word, r.label, r.level && r.level.label))
     .sort(
@@ -90,33 +105,41 @@ function RuleList({ all, changes, setChanges, children }) {
     const f = figuresOf(r);
     return f && `预警${f.opened_count}次，入户${f.visit_count}次，需帮扶${f.true_count}次`;
   }
+  /** @param {Schema<'TunableRule'>} r */
+  const line = r => html`
+    <div class="rule" key=${r.name}>
+      <${RuleFold} name=${r.name}>
+        <b>${r.label}</b>
+        <${Level} level=${r.level} />
+        ${r.is_local && html`<span class="tag">${r.is_shipped ? '本县改过' : '本县'}</span>`}
+        ${!r.can_switch && html`<span class="tag unknown">在规则文件里停用了</span>`}
+        <span class="dim">${counts(r)}</span>
+      <//>
+      <label class="row">
+        <input
+          type="checkbox"
+          aria-label="使用${r.label}"
+          disabled=${!r.can_switch}
+          checked=${r.is_enabled === (changes.rules[r.name] === undefined)}
+          onChange=${e => turn(r, e.target.checked)}
+        />
+        使用
+      </label>
+    </div>
+  `;
   return html`
-    <${Card} title="全部规则" note="共${all.tunable_rules.length}条，点开看原文；次数是近12个月的">
+    <${Card} title="全部规则" note="点开看说明；次数是近12个月的">
       <${Search} label="查找" value=${word} set=${setWord} />
       ${loaded(byRule, () => null)}
-      ${rules.map(
-        r => html`
-          <div class="rule" key=${r.name}>
-            <${RuleFold} name=${r.name}>
-              <b>${r.label}</b>
-              <${Level} level=${r.level} />
-              ${r.is_local && html`<span class="tag">本县</span>`}
-              ${!r.can_switch && html`<span class="tag unknown">在规则文件里停用了</span>`}
-              <span class="dim">${counts(r)}</span>
-            <//>
-            <label class="row">
-              <input
-                type="checkbox"
-                aria-label="使用${r.label}"
-                disabled=${!r.can_switch}
-                checked=${r.is_enabled === (changes.rules[r.name] === undefined)}
-                onChange=${e => turn(r, e.target.checked)}
-              />
-              使用
-            </label>
-          </div>
-        `
-      )}
+      ${[true, false].map(isAlert => {
+        const part = rules.filter(r => r.is_alert === isAlert);
+        const title = isAlert ? '会预警的规则' : '不发预警的：政策找人、保障排查和工作任务';
+        return (
+          part.length > 0 &&
+          html`<h3>${title}（${part.length}条）</h3>
+            ${part.map(line)}`
+        );
+      })}
       ${rules.length === 0 && html`<p class="dim">没有找到这样的规则，请换个词。</p>`}
       <div class="row stays">${children}</div>
     <//>

@@ -2,10 +2,10 @@
 // or revert.
 import { html, useState } from './view.js';
 import { can, get, post, useData } from './data.js';
-import { date, minute, suffix } from './format.js';
+import { date, minute } from './format.js';
 import { Curve, Missed, placeAndName } from './backtest.js';
 import { MoreResults, Results } from './reports.js';
-import { ProposedRules, RULE_VIEWS, RuleFold, Views } from './rules.js';
+import { ProposedRules, RULE_VIEWS, RuleFold, Views, withUnit } from './rules.js';
 import {
   Action,
   Bar,
@@ -29,7 +29,7 @@ import {
  */
 
 const HOUSEHOLDS_LISTED = 200;
-export const OPTIONAL_LINES = '部门筛查标准'; // the group of the lines that apply only once they are set
+const OPTIONAL_LINES = '部门筛查标准'; // the group of the lines that apply only once they are set
 const OPEN_GROUPS = [OPTIONAL_LINES, '常用'];
 /** @param {Args<'rules/preview'>} args */
 const preview = args => get('rules/preview', { ...args, limit: HOUSEHOLDS_LISTED });
@@ -62,8 +62,6 @@ async function tryOut(changes) {
 
 /** @type {(value?: string) => Scalar} */
 const shown = value => (value === 'unset' ? '未设定' : value);
-/** @type {(p: Schema<'TunableParameter'>, value: string) => string} */
-const withUnit = (p, value) => `${shown(value)}${value === 'unset' ? '' : suffix(p)}`;
 
 /** @type {(changes: string, all: Tunable) => string[]} */
 function listChanges(changes, all) {
@@ -160,6 +158,12 @@ function Preview({ preview }) {
   const most = Math.max(...levels.flatMap(l => [l.before_count, l.after_count]));
   return html`
     <${Totals} preview=${preview} />
+    ${preview.undecided_rules.map(
+      u =>
+        html`<p class="doubts">
+          “${u.rule.label}”有${u.household_count}户缺数据，判断不了，按不符合算。
+        </p>`
+    )}
     ${preview.new_storms.map(
       s => html`
         <p class="bad">
