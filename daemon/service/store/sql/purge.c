@@ -32,13 +32,14 @@ static const char count_purged[] =
     "INSERT INTO purge (month, until, n, pos) VALUES (?1, ?2, ?3, (SELECT pos FROM service))"
     " ON CONFLICT (month) DO UPDATE SET n = purge.n + ?3, pos = excluded.pos,"
     " until = CASE WHEN purge.until > ?2 THEN purge.until ELSE ?2 END";
-/* Selects the closed cases whose retention period has ended and that are not yet redacted. A case
- * is left out while the table `sent` lists a message about it, which is for 60 days, because the
- * outbox and the engine may still hold that text in order to send it. An expired case can have such
- * a message after a long outage. */
+/* Selects the closed cases whose retention period has ended and that have steps which are not yet
+ * redacted. A case is left out while the table `sent` lists a message about it, which is for 60
+ * days, because the outbox and the engine may still hold that text in order to send it. An expired
+ * case can have such a message after a long outage. */
 static const char closed_cases[] =
     "SELECT number, " CASE_CAUSES " FROM cases WHERE state = 'closed' AND updated < ?1"
-    " AND redacted = 0 AND number NOT IN (SELECT number FROM sent WHERE number IS NOT NULL)"
+    " AND redacted < (SELECT max(id) FROM step WHERE step.number = cases.number)"
+    " AND number NOT IN (SELECT number FROM sent WHERE number IS NOT NULL)"
     " ORDER BY number LIMIT ?2";
 /* Deletes expired audit records of access. Other kinds, such as tokens, stay in force. */
 static const char drop_access_records[] =
@@ -65,8 +66,8 @@ static const char *const statements[STATEMENTS] = {
     [DROP_VIEWS] = drop_access_records,
     [COUNT] = count_purged,
     [CASES] = closed_cases,
-    [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2), redacted = 1"
-                 " WHERE number = ?1",
+    [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2),"
+                 " redacted = (SELECT max(id) FROM step WHERE number = ?1) WHERE number = ?1",
     [STEPS] = "SELECT id, " STEP_DATA " FROM step WHERE number = ?1 ORDER BY id",
     [STEP_SET] = "UPDATE step SET text = '', data = seal('step.data', ?2) WHERE id = ?1",
     [MESSAGES_SET] = "UPDATE message SET body = seal('message.body', ?2), detail = ''"

@@ -319,7 +319,7 @@ CREATE TABLE cases (
     opened        INTEGER NOT NULL,
     updated       INTEGER NOT NULL,
     due           INTEGER NOT NULL DEFAULT 0, -- the deadline shown in lists; 0 if there is none
-    redacted      INTEGER NOT NULL DEFAULT 0, -- flag: retention has deleted its texts
+    redacted      INTEGER NOT NULL DEFAULT 0, -- the last step whose text retention has deleted
     subject       TEXT,                       -- household/ID or area/CODE
     deadline      INTEGER,                    -- the engine's own copy of the deadline
     wakes         INTEGER,                    -- next time at which the case's timer fires
