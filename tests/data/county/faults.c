@@ -4,15 +4,13 @@
 
 const struct fault faults[] = {
     {.name = "cut_off", .reason = "not_json", .cut = true},
-    {.name = "other_encoding", /* 石桥村 in GBK */
-     .reason = "not_json",
-     .subject = "household/\xca\xaf\xc7\xc5\xb4\xe5-0001"},
+    {.name = "damaged_byte", .reason = "not_json", .subject = "household/石桥村\xff-0001"},
     {.name = "id_twice", .reason = "not_json", .twice = true},
     {.name = "in_a_list", .reason = "envelope", .array = true},
     {.name = "no_id", .reason = "envelope", .no_id = true},
     {.name = "no_subject", .reason = "envelope", .no_subject = true},
     {.name = "old_version", .reason = "envelope", .version = "0.3"},
-    {.name = "time_with_slashes", .reason = "envelope", .time = "2026/3/5 9:30"},
+    {.name = "ambiguous_date", .reason = "envelope", .time = "3/5/2026 9:30"},
     {.name = "subject_of_wrong_kind",
      .reason = "envelope",
      .needs = NEEDS_HOUSEHOLD,
@@ -34,7 +32,7 @@ const struct fault faults[] = {
      .reason = "bad_field",
      .needs = NEEDS_MONEY,
      .field = NEEDS_MONEY,
-     .raw = "\"1.2万元\""},
+     .raw = "\"一万多\""},
     {.name = "amount_by_spreadsheet",
      .reason = "bad_field",
      .needs = NEEDS_MONEY,
