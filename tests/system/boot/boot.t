@@ -177,7 +177,7 @@ drop_in() { # drop_in LINE…: adds lines to the [Service] section of the unit
     inside 'systemctl daemon-reload; systemctl restart shouwangd'
 }
 main_pid() { inside 'systemctl show -P MainPID shouwangd'; }
-is_new() { [ "$(main_pid)" != "$before" ] && inside 'shouwang status' >/dev/null; }
+is_new() { [ "$(main_pid)" != "$before" ] && inside 'shouwang gateway list' >/dev/null; }
 cases() { inside 'shouwang case list --all --limit 100000 --format json' | jq -c '.items[] | [.case, .household.id]'; }
 
 drop_in WatchdogSec=2 || passes 1 "a drop-in"

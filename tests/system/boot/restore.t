@@ -109,7 +109,7 @@ for store in ${1:-SQLite PostgreSQL}; do
     is "$(cases | jq -c 'map(select(.[1] | tostring | startswith("H1004")))')" "$kept_cases" "$store: so is the other family's case"
 
     use_gateway >>"$work/make.log"
-    runs "shouwang gateway test sms 13900139000" "the gateway works"
+    runs "shouwang gateway test sms 13900139000 --wait 0" "the gateway works"
     before=$(stamp)
     inside 'systemctl restart shouwangd' && wait_for has_new_stamp
     passes $? "$store: backups go on after a restart"

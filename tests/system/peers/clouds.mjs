@@ -61,7 +61,7 @@ for (const [sms, isSigned] of gateways) {
   sms.templates = { login: "T1" };
   writeFileSync(`${folder}/cloud.yaml`, JSON.stringify({ data: folder, rules, gateways: { sms } }));
   got = undefined;
-  await once(execFile(tool, ["--config", `${folder}/cloud.yaml`, "gateway", "test", "sms", "13800138000"]), "close");
+  await once(execFile(tool, ["--config", `${folder}/cloud.yaml`, "gateway", "test", "sms", "13800138000", "--wait", "0"]), "close");
   const good = got && isSigned(got, secret) && !isSigned(got, "another");
   console.log(good ? "ok -" : "not ok -", sms.profile, ...(sms.variants ?? []));
   if (!good) process.exitCode = 1;
