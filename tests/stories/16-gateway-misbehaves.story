@@ -14,6 +14,8 @@
 03-03 10:05  gateway up
 03-03 10:05  to 赵队长: 红色*李四*
 03-03 10:05  to 王干部: 已记下*李四*
+# The daemon sees that the gateway works, so the next outage counts from its own start.
+03-03 12:00  check
 
 # A proxy answers 400 to everything. The alert waits and leaves after the repair, but not for the
 # leader, who has been replaced meanwhile. His successor gets all three unanswered alerts.
