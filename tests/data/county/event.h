@@ -31,9 +31,12 @@ enum type {
     AID,
     REPORT,
     VISIT,
+    RUIN,
+    WARNING,
     SURVEYED,   /* registry.household: a new income */
     LISTED,     /* registry.household: monitored from now on */
     UNLISTED,   /* registry.household: not monitored any more */
+    EXPOSED,    /* registry.household: on the list of hazard sites from now on */
     NEW_PHONE,  /* registry.cadre */
     NEW_LEADER, /* registry.team */
     TYPES
@@ -47,6 +50,8 @@ enum { WAGE, BUSINESS, PROPERTY, TRANSFER, NO_WORD = 255 };
 enum { FOOD, RENT, RIGID, OTHER_SPEND };
 enum { GRADE_A, GRADE_B, GRADE_C, GRADE_D };
 enum { BY_HAIL, BY_FLOOD, BY_DROUGHT, BY_WIND, BY_FROST, BY_QUAKE, BY_FIRE };
+enum { COLLAPSED, SEVERE, SLIGHT };
+enum { WARNING_YELLOW, WARNING_ORANGE, WARNING_RED };
 enum { INJURY, DISABLED, DEATH };
 enum { FOR_ILL, FOR_SCHOOL, FOR_DISABLED, FOR_DISASTER, FOR_JOBLESS, FOR_OTHER };
 

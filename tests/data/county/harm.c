@@ -143,6 +143,41 @@ static void generate_fires(struct year *y)
     }
 }
 
+/* Generates houses that have collapsed or are damaged. Most are rebuilt within months. */
+static void generate_ruins(struct year *y)
+{
+    static const uint8_t season[12] = {5, 5, 10, 20, 40, 80, 100, 90, 50, 10, 5, 5};
+    static const uint16_t damages[] = {30, 35, 35};
+
+    for (uint32_t n = year_count(y, y->c->households, 200); n > 0; n--) {
+        const uint32_t h = year_household(y);
+        const sw_day day = year_day(y, season);
+
+        year_word(y, RUIN, h, NOBODY, day,
+                  (uint8_t)dice_choose(&y->dice, damages, SW_COUNTOF(damages)));
+        year_trouble(y, h);
+        if (dice_chance(&y->dice, 800))
+            year_add(y, REPAIRED, h, NOBODY, day + dice_between(&y->dice, 40, 180));
+    }
+}
+
+/* Lists some households as living at hazard sites, and warns their villages of heavy rain. */
+static void generate_warnings(struct year *y)
+{
+    static const uint8_t season[12] = {0, 0, 0, 10, 40, 80, 100, 90, 40, 10, 0, 0};
+    static const uint16_t levels[] = {55, 35, 10};
+
+    for (uint32_t n = year_count(y, y->c->households, 200); n > 0; n--) {
+        const uint32_t h = dice_below(&y->dice, y->c->households);
+        const sw_day day = year_day(y, season);
+
+        year_add(y, EXPOSED, h, NOBODY, y->first);
+        year_trouble(y, h);
+        year_word(y, WARNING, y->c->household[h].village, NOBODY, day,
+                  (uint8_t)dice_choose(&y->dice, levels, SW_COUNTOF(levels)));
+    }
+}
+
 /* ---- water -------------------------------------------------------------------------------- */
 
 static void dry_up(struct year *y, uint32_t village, sw_day day)
@@ -210,4 +245,6 @@ void harm_generate(struct year *y)
     generate_fires(y);
     generate_houses(y);
     generate_water(y);
+    generate_ruins(y);
+    generate_warnings(y);
 }

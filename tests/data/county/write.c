@@ -19,6 +19,8 @@ static const char *const income_kinds[] = {"wage", "business", "property", "tran
 static const char *const spends[] = {"food", "rent", "rigid", "other"};
 static const char *const grades[] = {"A", "B", "C", "D"};
 static const char *const hazards[] = {"hail", "flood", "drought", "wind", "frost", "quake", "fire"};
+static const char *const damages[] = {"collapsed", "severe", "slight"};
+static const char *const warnings[] = {"yellow", "orange", "red"};
 static const char *const outcomes[] = {"injury", "disabled", "death"};
 static const char *const report_kinds[] = {"ill",      "school",  "disabled",
                                            "disaster", "jobless", "other"};
@@ -30,6 +32,8 @@ struct line {
     struct sw_jw w;
 };
 
+static void put_warning(struct line *l);
+static void put_exposed(struct line *l);
 static void put_listed(struct line *l);
 static void put_unlisted(struct line *l);
 static void put_phone(struct line *l);
@@ -71,12 +75,17 @@ static const struct {
     [REPORT] = {"self.report", HOTLINE, OF_HOUSEHOLD, false, "kind", report_kinds, NULL, NULL,
                 NULL},
     [VISIT] = {"visit.done", XIANGZHEN, OF_HOUSEHOLD, false, NULL, NULL, NULL, NULL, NULL},
+    [RUIN] = {"house.lost", YINGJI, OF_HOUSEHOLD, false, "damage", damages, NULL, NULL, NULL},
+    [WARNING] = {"hazard.warning", QIXIANG, OF_VILLAGE, false, "level", warnings, NULL, NULL,
+                 put_warning},
     [SURVEYED] = {"registry.household", XIANGCUN, OF_HOUSEHOLD, false, NULL, NULL, NULL,
                   "income_12m", NULL},
     [LISTED] = {"registry.household", XIANGCUN, OF_HOUSEHOLD, false, "kind", hh_kind_names, NULL,
                 NULL, put_listed},
     [UNLISTED] = {"registry.household", XIANGCUN, OF_HOUSEHOLD, false, NULL, NULL, NULL, NULL,
                   put_unlisted},
+    [EXPOSED] = {"registry.household", XIANGCUN, OF_HOUSEHOLD, false, NULL, NULL, NULL, NULL,
+                 put_exposed},
     [NEW_PHONE] = {"registry.cadre", XIANGCUN, OF_CADRE, false, NULL, NULL, NULL, NULL, put_phone},
     [NEW_LEADER] = {"registry.team", XIANGCUN, OF_TEAM, false, NULL, NULL, NULL, NULL, put_leader},
 };
@@ -94,7 +103,8 @@ enum source event_source(enum type t)
 uint8_t event_has(enum type t)
 {
     /* The service ignores a fault in a field that decides no alert. */
-    const bool needs_word = t != BILL && t != LOST && t != INCOME && t != LOSS && t != REPORT;
+    const bool needs_word = t != BILL && t != LOST && t != INCOME && t != LOSS && t != REPORT &&
+                            t != RUIN && t != WARNING;
 
     return (uint8_t)((types[t].money != NULL && t != OVERDUE ? NEEDS_MONEY : 0) |
                      (types[t].word != NULL && needs_word ? NEEDS_WORD : 0) |
@@ -143,6 +153,21 @@ static void put_person(struct line *l)
         person = l->c->person[person].household == 0 ? l->c->persons - 1 : 0;
     snprintf(raw, sizeof(raw), "\"%s\"", person_id(l->c, person, id));
     put_field(l, NEEDS_PERSON, "person", raw);
+}
+
+/* Writes the rest of a warning of rain, which lasts until the next day. */
+static void put_warning(struct line *l)
+{
+    char until[SW_DATE_SIZE];
+
+    sw_jw_member(&l->w, "kind", SW_STR("rain"));
+    sw_jw_member(&l->w, "until", sw_str(sw_date_format((sw_day)(l->e->at / 86400) + 1, until)));
+}
+
+static void put_exposed(struct line *l)
+{
+    sw_jw_key(&l->w, "hazard_site");
+    sw_jw_bool(&l->w, true);
 }
 
 static void put_listed(struct line *l)
