@@ -1,12 +1,11 @@
 # Rules that list the families who need further help, or another look after it.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 后续帮扶：低保渐退、易地搬迁、就医负债、群众满意度，赡养、小额信贷、防贫保险。不发短信，不立案。
-# 要用的情况怎么来：走访表会问；部门的表见 feeds/。本县没有的政策，在“预警标准”里停用。
-# 写测试时的数字；县里改参数不影响测试
-test_params: {dibao_line: 6000, margin_ratio: 1.5, income_line: 8000, beyond_aid: 4, debt_line: 20000, taper_days: 30,
-  cover_line: 10000, cover_income: 1.0}
+# 要用的情况怎么来：走访表会问；部门的表见 ../feeds/。本县没有的政策，在“预警标准”里停用。
 
 params:
+  debt_line: {label: 因病欠债多少列入清单, unit: 元, value: 20000, min: 1000, max: 200000, group: 走访和任务,
+    source: 示例：请照本县入户调查的欠债分档}
   taper_days: {label: 低保渐退期满前多少天入户, unit: 天, value: 30, min: 7, max: 180, group: 走访和任务,
     source: 自拟：赶在停发以前核实收入；渐退期多长以民政的名单为准}
   cover_line: {label: 防贫保险起付线, unit: 元, value: 10000, min: 0, max: 100000, group: 救助标准,
@@ -22,28 +21,9 @@ rules:
     source: 《社会救助法》的动态管理；渐退期各地自定
     when: >-
       dibao.tapering.ends_within(days(p.taper_days)).count() >= 1 && visit.done.within(days(p.taper_days)).count() == 0
-    unknown: "false"
     storm: false # 一批人常常同一天到期
     cooldown: 7d
     message: "低保渐退期{{p.taper_days}}天内结束，请入户核实收入；还过不去的，帮着重新申请"
-    tests:
-      - name: 期满前30天列入，入户以后划掉
-        household: {kind: out, members_n: 3}
-        events: [{on: 2026-03-01, dibao.tapering: {person: 张三, until: 2026-08-31}}, {on: 2026-08-10, visit.done: {}}]
-        expect: {2026-07-31: {truth: "false", task: false}, 2026-08-02: {truth: true, task: true},
-          2026-08-10: {truth: "false"}}
-      - name: 整户渐退的，户主去世照样列入
-        household: {kind: out, members_n: 3}
-        members: {张三: {birth: 1950-01-01}, 李四: {birth: 1952-01-01}}
-        events: [{on: 2026-03-01, dibao.tapering: {person: 张三, until: 2026-08-31, covered: 3}},
-                 {on: 2026-04-01, person.death: {person: 张三}}]
-        expect: {2026-08-02: {truth: true, task: true}}
-      - name: 渐退期延长了，照新的日子
-        household: {kind: out, members_n: 3}
-        events:
-          - {on: 2026-03-01, dibao.tapering: {person: 张三, until: 2026-08-31}}
-          - {on: 2026-08-10, dibao.tapering: {person: 张三, until: 2027-02-28}}
-        expect: {2026-08-09: {truth: true}, 2026-08-10: {truth: "false"}, 2027-02-01: {truth: true}}
 
   - rule: standing_relocation
     kind: standing
@@ -55,19 +35,6 @@ rules:
     message: >-
       易地搬迁户{{is_jobless ? "；有劳动力却无人就业" : ""}}{{is_short ? "；收入减刚性支出低于监测线"
       : ""}}{{!known(hh.moved_in) ? "；是否稳定入住还不清楚" : hh.moved_in ? "" : "；还没有稳定入住"}}
-    tests:
-      - name: 只问搬迁户；住不稳、没有就业、收入不够都列入
-        household: {kind: out, members_n: 1, labor_n: 1}
-        members: {张三: {labor: true, job: local}}
-        events:
-          - {on: 2026-08-02, household: {relocated: true}}
-          - {on: 2026-08-03, household: {moved_in: false}}
-          - {on: 2026-08-04, household: {moved_in: true, income_12m: 8000}}
-          - {on: 2026-08-05, household: {income_12m: 7999}}
-          - {on: 2026-08-06, household: {income_12m: 20000}}
-          - {on: 2026-08-07, members: {张三: {job: none}}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2026-08-03: {claim: gap},
-          2026-08-04: {claim: none}, 2026-08-05: {claim: gap}, 2026-08-06: {claim: none}, 2026-08-07: {claim: gap}}
 
   - rule: standing_debt
     kind: standing
@@ -81,20 +48,6 @@ rules:
     message: >-
       {{known(hh.medical_debt) ? "因病还欠" + string(hh.medical_debt) + "元，可以申请医疗救助、临时救助"
       : "近12个月看病自付" + string(paid) + "元，有没有欠债还不清楚"}}
-    tests:
-      - name: 自付多的去问；欠满两万列入，还到线下划掉
-        household: {kind: none, members_n: 4, income_12m: 60000}
-        events:
-          - {on: 2026-08-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 19999.99}}
-          - {on: 2026-08-02, medical.bill: {person: 李四, kind: inpatient, self_paid: 0.01}}
-          - {on: 2026-08-03, household: {medical_debt: 20000}}
-          - {on: 2026-08-04, debt.medical: {amount: 19999.99}}
-        expect:
-          {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2026-08-03: {claim: gap}, 2026-08-04: {claim: none}}
-      - name: 宽裕的人家不问
-        household: {kind: none, members_n: 2, income_12m: 200000}
-        events: [{on: 2026-08-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 50000}}]
-        expect: {2026-08-01: {claim: none}}
 
   - rule: standing_satisfaction
     kind: standing
@@ -109,15 +62,6 @@ rules:
     message: >-
       {{known(hh.satisfaction) ? "这家对帮扶不满意，请问清原因，办好以后再问一次"
       : "一年内消除了风险，还没有问过满意不满意"}}
-    tests:
-      - name: 消除风险一年内没问过的去问；不满意的列入，直到改口
-        household: {kind: out}
-        events:
-          - {on: 2026-08-02, household: {risk_cleared: 2026-08-02}}
-          - {on: 2027-09-01, household: {satisfaction: dissatisfied}}
-          - {on: 2027-09-02, household: {satisfaction: mostly}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: unknown}, 2027-08-02: {claim: none},
-          2027-09-01: {claim: gap}, 2027-09-02: {claim: none}}
 
   - rule: support_mediation
     kind: benefit
@@ -133,23 +77,6 @@ rules:
     office: 乡镇司法所
     bring: 身份证、户口本，子女的姓名和住址
     message: 反映子女不尽赡养义务。可以请司法所调解；调解不成的，帮着申请法律援助
-    tests:
-      - name: 走访问到的、信访反映的都提示；转介以后赡养落实了算办成
-        household: {members_n: 1}
-        members: {张三: {birth: 1950-01-01}}
-        events:
-          - {on: 2026-08-02, household: {unsupported: true}}
-          - {on: 2026-08-03, household: {unsupported: false}}
-          - {on: 2026-08-04, complaint: {kind: support}}
-          - {on: 2026-08-05, benefit.referral: {benefit: support_mediation, outcome: referred}}
-          - {on: 2026-08-06, support.resolved: {}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none},
-          2026-08-05: {claim: gap}, 2026-08-06: {claim: receives}}
-      - name: 老人去世就不再提示
-        household: {members_n: 2, unsupported: true}
-        members: {张三: {birth: 1950-01-01}, 小明: {birth: 2010-01-01}}
-        events: [{on: 2026-08-02, person.death: {person: 张三}}]
-        expect: {2026-08-01: {claim: gap}, 2026-08-02: {claim: none}}
 
   - rule: microcredit
     kind: benefit
@@ -166,20 +93,6 @@ rules:
     bring: 身份证、户口本，想做的产业
     measure: industry
     message: 脱贫户或监测对象，想贷款发展生产。可以申请免担保、免抵押、财政贴息的小额信贷
-    tests:
-      - name: 想贷款的脱贫户才提示；贷到了算已享受，逾期的不再提示
-        household: {kind: out, labor_n: 1}
-        events:
-          - {on: 2026-08-02, household: {wants_loan: true}}
-          - {on: 2026-08-03, loan.issued: {amount: 30000, due: 2027-08-03}}
-          - {on: 2027-08-05, loan.overdue: {amount: 30000}}
-          - {on: 2027-08-06, loan.repaid: {}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: receives},
-          2027-08-05: {claim: none}, 2027-08-06: {claim: gap}}
-      - name: 一般农户、没有劳动力的不提示
-        household: {kind: none, labor_n: 1, wants_loan: true}
-        events: [{on: 2026-08-02, household: {kind: edge}}, {on: 2026-08-03, household: {labor_n: 0}}]
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none}}
 
   - rule: poverty_insurance
     kind: benefit
@@ -202,21 +115,3 @@ rules:
       {{hh.monitored.orValue(false) ? "监测对象" : income_text}}；近12个月{{illness > p.cover_line ? "看病自付"
       + string(illness) : schooling > p.cover_line ? "上学自付" + string(schooling) : "因灾损失"
       + string(harm)}}元，起付线{{p.cover_line}}元
-    tests:
-      - name: 过了起付线、收入不高才算；上了理赔名单算已享受
-        household: {members_n: 2, income_12m: 16000}
-        events:
-          - {on: 2026-08-01, list.whole: {list: cover.listed}}
-          - {on: 2026-08-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 10000}}
-          - {on: 2026-08-02, medical.bill: {person: 张三, kind: inpatient, self_paid: 0.01}}
-          - {on: 2026-08-03, household: {income_12m: 16000.01}}
-          - {on: 2026-08-04, cover.listed: {person: 张三}}
-        expect: {2026-08-01: {claim: none}, 2026-08-02: {claim: gap}, 2026-08-03: {claim: none},
-          2026-08-04: {claim: receives}}
-      - name: 监测对象不看收入；农业保险赔过的要扣掉
-        household: {members_n: 2, income_12m: 30000, monitored: true}
-        events:
-          - {on: 2026-08-01, list.whole: {list: cover.listed}}
-          - {on: 2026-08-01, disaster.loss: {kind: hail, loss: 15000}}
-          - {on: 2026-08-02, insurance.paid: {amount: 5000}}
-        expect: {2026-08-01: {claim: gap}, 2026-08-02: {claim: none}}

@@ -1,24 +1,10 @@
 # Income per head, the ranking by it, and the rules about low or unknown incomes.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 收入排队：主要按人均收入排先后，减去刚性支出和监测线比，找没有大花销、悄悄沉下去的户。
-# 除了脱贫户（former_below_line），只列入每周短信，不立案。
+# 只列入每周短信，不立案。收入监测线和要立案的脱贫户在 ../income.yaml。
 # 看一个村：shouwang income list --area 村的编码。页面按名字找这里的参数、算式和规则，名字不要改。
-# 写测试时的数字；县里改参数不影响测试
-test_params: {elder_age: 65, income_line: 8300, income_visit_days: 365}
 
 params:
-  income_line:
-    label: 收入监测线
-    unit: 元 # 每人每年
-    min: 2000
-    max: 50000
-    group: 常用
-    help: 省里每年公布，每人每年。过了黄色预警线、收入减花销又低于它的户是橙色；收入排队和消除风险也用它
-    values:
-      - {from: 2021-01-01, value: 6000, source: 2021年全国的底线，脱贫标准的1.5倍}
-      - {from: 2022-01-01, value: 6900, source: 示例：湖北十堰2022年的线，请换成本省的数}
-      - {from: 2024-01-01, value: 8300, source: 示例：内蒙古2024年的线，请换成本省的数}
-      - {from: 2025-01-01, value: 8700, source: 示例：云南2025年的线（云农办通〔2025〕1号），请换成本省的数}
   income_near: {label: 不到监测线的几倍算接近, unit: 倍, value: 1.2, min: 1.0, max: 3.0, group: 收入排队,
     source: 自拟：登记的收入有出入，略高于线的也去看看}
   income_week: {label: 每村每周按收入排队最多走访几户, unit: 户, value: 3, min: 0, max: 20, group: 收入排队,
@@ -33,8 +19,6 @@ params:
     source: 自拟：收入这么高的，申请了也难获批准；已认定的救助对象照样提示}
 
 macros:
-  # 一个收入是几个人的，就除以几个人：此后有人去世、迁出，人均不跟着涨，等报来新的收入再按剩下的人算
-  heads: math.greatest(1, hh.members_n.orValue(members.size()) + left_since_income)
   # 收入只认登记的、核定的，哪个新用哪个。都没有就是不详，不估
   income_known: hh.income_12m
 
@@ -50,7 +34,7 @@ macros:
   net_income: (income_known - rigid) / heads
   lacks_income: net_income < p.income_line
 
-  # 排队用估算的数：base.yaml 的全部花销（含损失和少挣的），加上走访时记下的、部门没有报的刚性支出
+  # 排队用估算的数：../means.yaml 的全部花销（含损失和少挣的），加上走访时记下的、部门没有报的刚性支出
   losses: costs + rigid_recorded
   # 只用来排先后，不显示，也不和监测线比
   left: (income_known - losses * p.income_loss_weight) / heads
@@ -75,13 +59,14 @@ macros:
   # 收入没有明显下降的户，符合这一条才列入“本周顺路去看看”。只在接近监测线的和 income_unknown 列出的户里挑
   # 收入不详的户很多，都去要多跑不少（模拟测算），所以只去看病花了钱的
   worth_visit_share: 0.1
-  worth_visit: lacks_income.orValue(health_cost >= p.income_line * worth_visit_share) && !supported
+  worth_visit: >-
+    lacks_income.orValue(rigid_medical >= p.income_line * worth_visit_share
+      || health.severe.including_former().within(days(365)).exists()) && !supported
 
   # 政策找人不提示这样的户
   is_beyond_aid: (income_known > p.income_line * p.beyond_aid * (hh.members_n + left_since_income)).orValue(false)
 
 names:
-  heads: 算人均收入的人数
   income_known: 登记或核定的收入
   rigid_medical: 看病自付的
   rigid_school: 上学自付的
@@ -112,84 +97,9 @@ rules:
       severe: members.exists(m, m.disabled <= 2)
       only_old: members.size() >= family_size && members.all(m, years_since(m.birth) >= p.elder_age)
     when: "!known(income_known) && (no_labor || severe || only_old)"
-    unknown: "false"
     storm: false # 头一天可能有几千户
     cooldown: 180d
     message: "家里没有劳动力、有重度残疾人或只有老人，收入不详。请问清全家近12个月的收入，记在走访里"
-    tests:
-      - name: 没有劳动力又没登记收入的列入，不发预警；填了收入就划掉
-        household: {kind: none, members_n: 2, labor_n: 0}
-        events: [{on: 2024-04-01, household: {income_12m: 9000}}]
-        expect: {2024-03-01: {truth: true, task: true, alert: none, level: none}, 2024-04-01: {truth: "false"}}
-      - name: 独居老人满65岁列入；核定了收入就划掉
-        household: {kind: none, members_n: 1, labor_n: 1}
-        members: {张三: {birth: 1959-03-01}}
-        events: [{on: 2024-12-31, income.year: {amount: 5000}}]
-        expect: {2024-02-29: off, 2024-03-01: on, 2024-12-31: {truth: "false"}}
-      - name: 有二级残疾人的列入
-        household: {kind: none, members_n: 3, labor_n: 2}
-        members: {张三: {disabled: 2}}
-        events: []
-        expect: {2024-03-01: {truth: true, task: true}}
-      - name: 三级残疾的不列；名册里只写了老人、家里还有别人的不列
-        household: {kind: none, members_n: 3}
-        members: {张三: {birth: 1950-03-01, labor: false, disabled: 3}}
-        events: []
-        expect: {2024-03-01: {truth: "false", task: false}}
-      - name: 新评二级残疾的列入，残疾证注销就划掉
-        household: {kind: none, members_n: 3, labor_n: 2}
-        members: {张三: {disabled: 4}}
-        events: [{on: 2024-04-01, disability.granted: {person: 张三, grade: 2}},
-                 {on: 2024-06-01, disability.expired: {person: 张三}}]
-        expect: {2024-03-31: off, 2024-04-01: on, 2024-06-01: off}
-
-  # 没登记是否监测的，户类型是三类监测对象就当作还在监测
-  - rule: former_below_line
-    label: 脱贫户收入低于监测线
-    source: 收入低于监测线的脱贫户应当核实；已有低保、特困供养或正在监测的，已经有人管
-    category: income
-    sms: 收入低
-    let:
-      is_helped: hh.monitored.orValue(hh.kind in ["unstable", "edge", "sudden"]) || is_dibao || is_all_tekun
-    # 不写成 !is_helped：那样民政局没有消息时，这一条会一直等着
-    when: 'is_helped ? false : (is_former || hh.kind == "unstable") && income_known / heads < p.income_line'
-    level: yellow
-    ask: 2
-    again: {after: 365d}
-    unknown: "false"
-    message: "脱贫户，没有低保，也不在监测中；人均收入{{income_known / heads}}元，低于监测线{{p.income_line}}元"
-    tests:
-      - name: 正好到线不算，再少就是黄色；批了低保就过去
-        household: {kind: out, members_n: 3, income_12m: 24900}
-        events: [{on: 2024-04-01, household: {income_12m: 24897}}, {on: 2024-06-01, aid.granted: {kind: dibao}}]
-        expect: {2024-03-31: off, 2024-04-01: {truth: true, level: yellow, alert: yellow}, 2024-06-01: off}
-      - name: 脱贫不稳定户在监测中不算，消除风险以后算
-        household: {kind: unstable, members_n: 2, income_12m: 15000}
-        events: [{on: 2024-04-01, household: {monitored: true}}, {on: 2024-06-01, household: {monitored: false}}]
-        expect: {2024-03-31: off, 2024-04-01: off, 2024-06-01: on}
-      - name: 收入不详的不算；一般农户不算
-        household: {kind: out, members_n: 2}
-        events: [{on: 2024-04-01, household: {kind: none, income_12m: 5000}}]
-        expect: {2024-03-31: off, 2024-04-01: off}
-
-  # 别的农户也先问熟人再入户。会多出不少询问，所以默认不开
-  - rule: income_ask
-    enabled: false
-    label: 收入低，先问熟人
-    source: 自拟：问一句比跑一趟省事
-    category: income
-    sms: 收入低
-    when: lacks_income && !supported && visit.done.within(days(p.income_visit_days)).count() == 0
-    level: yellow
-    ask: 2
-    again: {after: 365d}
-    unknown: "false"
-    message: "人均收入减刚性支出：{{about(net_income, p.income_line)}}，低于监测线{{p.income_line}}元"
-    tests:
-      - name: 低于监测线的问；有人去过就不问
-        household: {kind: none, members_n: 2, income_12m: 16600}
-        events: [{on: 2024-04-01, household: {income_12m: 16000}}, {on: 2024-05-01, visit.done: {}}]
-        expect: {2024-03-31: off, 2024-04-01: {truth: true, level: yellow}, 2024-05-01: {truth: "false"}}
 
   # 户的页面上“收入变化”的后两行：只认那一天前后60天内填的收入
   - rule: income_after_exit
@@ -204,18 +114,6 @@ rules:
       income_visits: visit.done.within(days(61)).where(known(income_12m))
       answered: income_visits.exists() && days(income_visits.days_since()) <= today - due
     when: known(hh.risk_cleared) && !hh.monitored.orValue(false) && is_due && !answered
-    unknown: "false"
     storm: false
     cooldown: 30d
     message: "{{hh.risk_cleared}}消除风险。请问清全家近12个月的收入和其中的转移性收入，没有变也记在走访里"
-    tests:
-      - name: 满半年、满一年各列一次；走访时填了收入或过了60天就划掉
-        household: {kind: edge, members_n: 3, monitored: false, risk_cleared: 2025-01-01}
-        events: [{on: 2025-06-30, visit.done: {income_12m: 30000}}, {on: 2025-07-05, visit.done: {}},
-                 {on: 2025-07-10, visit.done: {income_12m: 0}}]
-        expect: {2025-07-02: off, 2025-07-03: {truth: true, task: true, alert: none}, 2025-07-09: on, 2025-07-10: off,
-          2025-12-31: off, 2026-01-01: on, 2026-03-02: on, 2026-03-03: off}
-      - name: 又纳入监测的不列
-        household: {kind: edge, members_n: 3, monitored: true, risk_cleared: 2025-01-01}
-        events: []
-        expect: {2025-07-03: off}

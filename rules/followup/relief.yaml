@@ -21,6 +21,8 @@ names:
    is_below_dibao: 符合低保的收入条件, is_below_margin: 收入在低保边缘以内,
    is_all_tekun: 全家都是特困人员, has_lost_dibao: 低保已停或享受的人已不在, dibao_covers_all: 低保名单包括全家,
    is_family_dibao: 全家都享受低保,
+   has_benefit_stopped: 近期有待遇停发, own_dibao_stopped: 个人的低保停了, family_dibao_stopped: 全家的低保停了,
+   other_stopped: 别的待遇停了,
    severe_members: 重病、重残的成员, dependent_adults: 成年无业的重度残疾人}
 
 macros:
@@ -61,6 +63,35 @@ macros:
   is_overburdened: >-
     rigid > 0 && (has_large_costs || income_known >= margin_limit)
     && income_known < p.average_income * heads && rigid + living_costs > income_known * p.rigid_share
+
+  # ---- 待遇停发（../income.yaml 的 benefit_stopped）
+  recent_stops: aid.stopped.within(days(p.recent_days))
+  # 写明了是谁的，他本人又批了待遇、又上了这一项的名单才算过去；没写的，要批了同一项
+  own_stops: >-
+    recent_stops.where(known(person)).unless(aid.granted.where(known(person)), person)
+    .unless(aid.granted.where(!known(person)), kind)
+  family_stops: recent_stops.where(!known(person)).unless(aid.granted, kind)
+  # 名单上写着停发的，或者完整的名单上没有了的。低保转成特困供养的、另有一行包括全家的不算
+  dibao_endings: dibao.listed.ended().within(days(p.recent_days))
+  own_dibao_stopped: >-
+    (own_stops.where(kind == "dibao").unless(dibao.listed, person).exists() && own_stops.where(kind == "dibao")
+    .unless(tekun.listed, person).exists())
+    || dibao_endings.where(known(person)).unless(tekun.listed, person).exists()
+  family_dibao_stopped: >-
+    (family_stops.where(kind == "dibao").unless(dibao.listed).exists() || dibao_endings.exists(!known(person)))
+    && !is_all_tekun
+  other_stopped: >-
+    own_stops.exists(!(kind in ["dibao", "tekun", "pension", "living", "care"]))
+    || family_stops.exists(kind != "dibao")
+    || own_stops.where(kind == "tekun").unless(tekun.listed, person).exists()
+    || own_stops.where(kind == "pension").unless(pension.listed, person).exists()
+    || own_stops.where(kind == "living").unless(living.listed, person).exists()
+    || own_stops.where(kind == "care").unless(nursing.listed, person).exists()
+    || tekun.listed.ended().within(days(p.recent_days)).exists()
+    || pension.listed.ended().within(days(p.recent_days)).exists()
+    || living.listed.ended().within(days(p.recent_days)).unless(tekun.listed, person).exists()
+    || nursing.listed.ended().within(days(p.recent_days)).unless(tekun.listed, person).exists()
+  has_benefit_stopped: (own_dibao_stopped && !dibao_covers_all) || family_dibao_stopped || other_stopped
 
   # ---- 提示里的话
   deduction_text: >-

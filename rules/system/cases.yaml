@@ -131,7 +131,7 @@ rechecks: [30d, 90d, 180d]
 # 参照《机关文件材料归档范围和文书档案保管期限规定》的定期10年；纸质档案照县里的规定
 retention: 10y
 
-# 措施和它对应的原因类别（base.yaml 的 categories）；不写 for 的对什么原因都算对应
+# 措施和它对应的原因类别（各规则文件的 categories）；不写 for 的对什么原因都算对应
 # how 谁能办、找哪里、带什么，最多20个字：答了“需帮扶”的回执里写最对路的一条，shouwang rules export measures 打印全部
 # provider 通常由谁提供：记措施时没有另写，就记它  project 月报、年报的“四查”里算作到户项目
 measures:
@@ -163,7 +163,7 @@ conditions:
   unmonitored: {label: 还没有纳入监测, when: "case.is_household && !case.monitored",
     unmet: '{{case.is_household ? "这户已经是监测对象" : "只有农户才能这样办"}}'}
   new_alert: {label: 有新的预警, when: case.new_alert, unmet: 这户没有新的预警}
-  # 消除风险：照芜湖市弋江区（2024年）、枞阳县公布的标准，请换成本县的规定。算式在 income.yaml、standing.yaml
+  # 消除风险：照芜湖市弋江区（2024年）、枞阳县公布的标准，请换成本县的规定。算式在 followup/
   monitored_long: {label: 监测期已满, when: today - case.since >= days(183),
     unmet: "监测期未满。{{case.since + days(183)}}起才能消除风险"}
   measure_done: {label: 落实过帮扶措施, when: case.helped, unmet: 还没有落实帮扶措施，请先记一项}

@@ -63,14 +63,14 @@ login: "验证码{{code}}，10分钟内有效，不要告诉别人。"
 team: "{{news}}（{{level}}）：{{place}}{{cause}}，涉及{{count}}户，请{{until}}办理。编号{{case}}"
 team_over: "{{place}}编号{{case}}的预警已解除，不用再管。"
 
-# 时限：text 是短信里的话；days 按工作日数（当天不算，节假日照 calendar.yaml），hours 按小时数，
+# 时限：短信里的话照数字写。days 按工作日数（当天不算，节假日照 calendar.yaml），hours 按小时数，
 # work_hours 按工作小时数。
 # 规则可以写自己的 deadline，比这里早就按它。
 # 从消息到达那天算起，不从事情发生那天算；只写一句话（yellow: 尽快）也行，那就没有“应于”日期。
 deadline:
-  yellow: {days: 10, text: 10个工作日内}
-  orange: {days: 5, text: 5个工作日内}
-  red: {hours: 24, text: 24小时内}
+  yellow: {days: 10}
+  orange: {days: 5}
+  red: {hours: 24}
 # 催办：时限过了百分之几（at，100就是到期）还没有人答复，就做什么（do）；有人答复就停。
 #   remind 再提醒责任人；escalate 报上一级工作队队长（村、乡镇、县，一级一级往上），责任人不变
 #   nobody 那一级没有人：next 再往上找（不写就是 next），hold 停在那里，等下一次

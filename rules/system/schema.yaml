@@ -153,7 +153,7 @@ household: # 户的当前状态，规则里用 hh. 读取
   others_dropout: {type: bool, optional: true, label: 未登记的成员有失学辍学的}
   others_uninsured: {type: bool, optional: true, label: 未登记的成员有没参加医保的}
   all_jobless: {type: bool, optional: true, label: 全家有劳动力却无人务工务农}
-  # 后续帮扶（followup.yaml）
+  # 后续帮扶（followup/aftercare.yaml）
   satisfaction: {type: enum(satisfaction), optional: true, label: 群众满意度} # 回头看、走访时问
   relocated: {type: bool, optional: true, label: 是易地搬迁户}
   moved_in: {type: bool, optional: true, label: 搬迁后已稳定入住}

@@ -131,7 +131,7 @@ my %needy_share = (red => .7, orange => .4, yellow => .12);
 my %pace = (open => .5, acknowledged => .5, unreached => .6, confirming => .8, visited => .5,
     consent => .8, checking => .7, review => .7, audit => .7, decision => .5, admitted => .5, monitoring => .008,
     exit_review => .4, exit_audit => .4, exit_decision => .4, helping => .008, clearance => .4, recheck => .4);
-my @measures = ([qr/health_cost/, '医疗救助'], [qr/house_/, '住房改造'], [qr/"name":"(school|dropout)/, '教育资助']);
+my @measures = ([qr/hospital_bills/, '医疗救助'], [qr/house_/, '住房改造'], [qr/"name":"(school|dropout)/, '教育资助']);
 my %people;    # by case number: what is true of the household, and what people have done so far
 my %asked;     # by case number: the staff who have yet to answer a question about it
 

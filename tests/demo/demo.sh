@@ -193,7 +193,7 @@ END
         2>"$work/reader.log" &
     reader=$!
     pids="$pids $reader"
-    eventually query '.used_streams[] | select(.count == 1)' explain H1 --rule health_cost ||
+    eventually query '.used_streams[] | select(.count == 1)' explain H1 --rule hospital_bills ||
         die "the table was not read; see $work/reader.log" "没有读到医保局的表，见 $work/reader.log"
 }
 
@@ -211,9 +211,9 @@ from_bill_to_alert() {
     sqlite3 -cmd ".timeout ${patience}000" "$short/insurance.db" "$update" && eventually shouwang case show 100 ||
         die "the correction opened no case" "更正以后没有预警"
     kill "$reader"
-    quote "$(say case 个案)" "$(shouwang case show 100 | grep -o -m 1 '近12个月花销共[^。]*。')" \
-        "近12个月花销共约8000元，是家底（约2万元）的40%。" \
-        "Costs in the last 12 months are about 8 000 yuan, 40% of the family's means (about 20 000)."
+    quote "$(say case 个案)" "$(shouwang case show 100 | grep -o -m 1 '共[0-9]*分，[^＝]*')" \
+        "共40分，到了黄色线12分。1分是家底的1%，家底约2万元" \
+        "40 points, over the yellow line of 12. A point is 1% of the family's means (about 20 000 yuan)."
     quote "$(say case 个案)" "$(shouwang case show 100 | grep -o -m 1 '登记的收入减去花销.*监测线[0-9]*元')" \
         "登记的收入减去花销，人均约8000元，低于监测线8700元" \
         "Registered income less costs is about 8 000 yuan a head, below the income line of 8 700."

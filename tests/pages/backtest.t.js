@@ -8,7 +8,7 @@ const county = await new County().open({ households: 100 });
 const page = await visit(county, 'county', '/workbench#tune', { width: 1440 });
 const plot = label => tap(page.locator('.param', { has: page.getByLabel(label) }), '看曲线');
 
-// Each household has means of 34 000 yuan, so the bills are 14, 16, 18 … % of them, and all below one_line.
+// Each household has means of 34 000 yuan, so the bills are 14, 16, 18 … % of them, and all below orange_line.
 const numbers = [...Array(24).keys()].map(i => 1000 + i);
 // With two members, each stays above the income line, and so is yellow.
 await county.publish(...numbers.map(n => ['registry.household', `household/H${n}`, { members_n: 2 }]));

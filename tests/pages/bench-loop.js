@@ -121,11 +121,11 @@ await measure('benefit list, a rare filter', () => get(chief, 'benefit/list?bene
 await measure('benefit list, totals', () => get(chief, 'benefit/list?totals=true'));
 await measure('export of the open cases', () => get(chief, 'case/list?format=xlsx'));
 await measure('export of the roll', () => get(chief, 'household/export?format=csv'));
-county.edit('rules/params.yaml', /(?<=^ask_line:.*value: )12/m, '11'); // a higher line would withdraw cases, which needs a confirmation
+county.edit('rules/levels.yaml', /(?<=^ +yellow_line:.*value: )12/m, '11'); // a higher line would withdraw cases, which needs a confirmation
 county.edit('rules/system/cases.yaml', 'retention: 10y', 'retention: 1y'); // gives the purge something to delete
 await measure('preview', () => county.tool('rules', 'preview'));
 await measure('reload', reload);
-county.edit('rules/params.yaml', /(?<=^ask_line:.*value: )11/m, '10');
+county.edit('rules/levels.yaml', /(?<=^ +yellow_line:.*value: )11/m, '10');
 await measure('second reload', reload);
 await measure('verify', () => county.tool('db', 'verify'));
 fs.mkdirSync(`${county.work}/backups`);

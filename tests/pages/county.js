@@ -90,7 +90,7 @@ export class County {
     fs.mkdirSync(`${this.work}/data`);
     fs.cpSync(shipped.rules, `${this.work}/rules`, { recursive: true });
     // Tests give their 脱贫户 low incomes to reach the income list and benefits, and count their own cases.
-    this.edit('rules/income.yaml', '- rule: former_below_line\n', '$&    enabled: false\n');
+    this.edit('rules/income.yaml', '- rule: below_income_line\n', '$&    enabled: false\n');
     if (lacksNextYear) this.edit('rules/system/calendar.yaml', /^2027:.*/ms, '');
     this.write('shouwang.yaml', `data: data
 rules: rules

@@ -25,7 +25,7 @@ const family = (n, kind) => [['registry.household', `household/H${n}`, { kind, i
 await county.publish(...family(1000, 'out'), ...family(1001, 'none'));
 
 await test('a dozen numbers are shown, lines in yuan first, and none that no rule reads', async () => {
-  await sees(page, '占家底（年收入的四分之一加积蓄）的百分比');
+  await sees(page, '每占家底（年收入的四分之一加积蓄）的1%是1分');
   const labels = await page.locator('.param b').filter({ visible: true }).allInnerTexts();
   assert.ok(labels.length >= 10 && labels.length <= 14, String(labels));
   assert.equal(labels[0], '脱贫户自付医疗费线');

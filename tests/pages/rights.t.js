@@ -191,7 +191,7 @@ await test('garbage in any field of any path harms nothing', async () => {
     ['case/act', 'case act measure if_state until', { case: N, act: 'papers' }], ['household/assign', 'case cadre', { case: N, cadre: '没有此人' }],
     ['token/create', 'area', { allow: 'screen show' }], ['token/revoke', 'token', {}], ['review/approve', 'review', {}],
     ['tuning/propose', 'changes seal concerned', { changes: '{}', seal: 'x', reason: '试' }]];
-  for (const value of ['', '\0', '--help', '-1', '4294967296', '[{},1,{"subject":"case"}]', '{"params":{"ask_line":[]},"rules":1}', '户'.repeat(60)]) {
+  for (const value of ['', '\0', '--help', '-1', '4294967296', '[{},1,{"subject":"case"}]', '{"params":{"yellow_line":[]},"rules":1}', '户'.repeat(60)]) {
     const all = Object.fromEntries(fields.map(name => [name, value]));
     const requests = [
       ...table.filter(([, url]) => !url.startsWith('/api/')).map(([, url, form]) => [`${url.split('?')[0]}?${new URLSearchParams(all)}&rule=%ff%`, form && { ...form, ...all }]),

@@ -139,8 +139,8 @@ await test('a rule is switched off in the list, which has one line for each and 
   assert.equal(await page.locator('.readback').isVisible(), false);
   await tap(page, '算法和原文');
   const source = await page.locator('.rule .source').innerText();
-  assert.match(source, /^ *- rule: house_fire\n[^]*expect/);
-  assert.ok(county.read('rules/serious.yaml').includes(source) && source.match(/- rule:/g).length === 1);
+  assert.match(source, /^ *- rule: house_fire\n[^]*source:/);
+  assert.ok(county.read('rules/housing.yaml').includes(source) && source.match(/- rule:/g).length === 1);
   await page.getByLabel('使用住房大火').uncheck();
   assert.equal(await publish(), 'H1015');
 });

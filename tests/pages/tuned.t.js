@@ -13,8 +13,8 @@ const all = async () => (await county.ask(first, '/api/v1/tuning/show')).json;
 const items = async () => (await county.ask(first, '/api/v1/review/list?kind=tuning&all=true&sort=new')).json.items;
 const states = async n => (await items()).slice(0, n).map(item => item.state.name);
 const valueOf = async name => (await all()).tunable_parameters.find(p => p.name === name).value;
-const inFolder = (name, value) => county.edit('rules/params.yaml', RegExp(`^(${name}:.*value: )\\d+`, 'm'), `$1${value}`);
-const filed = await valueOf('ask_line'), water = await valueOf('water_days');
+const inFolder = (name, value) => county.edit(`rules/${name === 'water_days' ? 'housing' : 'levels'}.yaml`, RegExp(`^( +${name}:.*value: )\\d+`, 'm'), `$1${value}`);
+const filed = await valueOf('yellow_line'), water = await valueOf('water_days');
 
 async function propose(what, instead = what) {
   const { seal, household_effect, detail } = await previewed(first, { changes: JSON.stringify(what) });
@@ -23,7 +23,7 @@ async function propose(what, instead = what) {
   return status === 200 ? { review: (await items())[0].review } : status;
 }
 const agree = async (proposal, who = second) => (await post(who, 'approve', proposal)).status;
-const line = value => ({ params: { ask_line: value } });
+const line = value => ({ params: { yellow_line: value } });
 
 await test('only what was tried is proposed, only another agrees, and to nothing that was declined', async () => {
   assert.equal(await propose(line('20'), line('5')), 409);
@@ -31,7 +31,7 @@ await test('only what was tried is proposed, only another agrees, and to nothing
   assert.equal(await agree(proposal, first), 409);
   await assert.rejects(county.tool('review', 'approve', String(proposal.review), '--by', 'deputy'));
   await post(second, 'decline', { ...proposal, reason: '不妥' });
-  assert.deepEqual([await agree(proposal), await valueOf('ask_line')], [409, filed]);
+  assert.deepEqual([await agree(proposal), await valueOf('yellow_line')], [409, filed]);
 });
 
 await test('not when it has come to concern others', async () => {
@@ -39,47 +39,47 @@ await test('not when it has come to concern others', async () => {
   await county.publish(...[1000, 1001, 1002].flatMap(n => county.yellowBill(n, 7000)));
   assert.match((await post(second, 'approve', proposal)).text, /影响0户，现在影响3户/);
   assert.deepEqual(await states(2), ['waiting', 'declined']);
-  assert.equal(await valueOf('ask_line'), filed);
+  assert.equal(await valueOf('yellow_line'), filed);
 });
 
 await test('of two at once one holds; what lies unread in the folder does not come with it', async () => {
   const what = { ...line('20'), rules: { absence: false } };
-  const proposals = [await propose(what), await propose({ rules: what.rules, params: { ask_line: '20', ask_more: '9' } })];
+  const proposals = [await propose(what), await propose({ rules: what.rules, params: { yellow_line: '20', again_line: '9' } })];
   inFolder('water_days', 9);
   assert.equal((await Promise.all(proposals.map(p => agree(p)))).filter(status => status === 200).length, 1);
-  assert.deepEqual([await valueOf('ask_line'), await valueOf('water_days')], ['20', water]);
+  assert.deepEqual([await valueOf('yellow_line'), await valueOf('water_days')], ['20', water]);
   assert.deepEqual((await states(3)).sort(), ['approved', 'obsolete', 'obsolete']);
 });
 
 await test('it holds after a reload and a crash, and the tool knows of it', async () => {
-  assert.doesNotMatch(await county.tool('rules', 'diff'), /黄色预警线（ask_line）/);
+  assert.doesNotMatch(await county.tool('rules', 'diff'), /黄色预警线（yellow_line）/);
   await county.tool('rules', 'reload');
   await county.stop('SIGKILL');
   await county.start();
-  assert.deepEqual([await valueOf('ask_line'), await valueOf('water_days')], ['20', '9']);
+  assert.deepEqual([await valueOf('yellow_line'), await valueOf('water_days')], ['20', '9']);
   assert.equal((await all()).tunable_rules.find(r => r.name === 'absence').is_enabled, false);
-  assert.match(await county.tool('rules', 'export', 'params.yaml'), /ask_line:.*value: 20/);
+  assert.match(await county.tool('rules', 'export', 'params.yaml'), /yellow_line:.*value: 20/);
   assert.match(await county.tool('rules', 'history'), /吴晓岚.* +工作台.*周正提出/);
-  assert.match(await county.tool('rules', 'diff', '1', '2'), /黄色预警线（ask_line）[^]*缺课/);
+  assert.match(await county.tool('rules', 'diff', '1', '2'), /黄色预警线（yellow_line）[^]*缺课/);
   assert.equal((await previewed(first, { rules: (await all()).activation - 1 })).status, 409, 'the newest change is not of the pages');
 });
 
 await test('when the folder says another number, it wins, says so, and for good', async () => {
-  inFolder('ask_line', 33);
-  assert.match(await county.tool('rules', 'reload'), /ask_line 在这里改过了/);
-  assert.equal(await valueOf('ask_line'), '33');
-  inFolder('ask_line', filed);
-  county.edit('rules/serious.yaml', 'rule: absence', 'rule: absent');
+  inFolder('yellow_line', 33);
+  assert.match(await county.tool('rules', 'reload'), /yellow_line 在这里改过了/);
+  assert.equal(await valueOf('yellow_line'), '33');
+  inFolder('yellow_line', filed);
+  county.edit('rules/school.yaml', 'rule: absence', 'rule: absent');
   assert.match(await county.tool('rules', 'diff'), /没有 absence 了/);
-  county.edit('rules/serious.yaml', 'rule: absent', 'rule: absence');
+  county.edit('rules/school.yaml', 'rule: absent', 'rule: absence');
   await county.tool('rules', 'reload');
-  assert.equal(await valueOf('ask_line'), filed);
+  assert.equal(await valueOf('yellow_line'), filed);
 });
 
 await test("the tool's rollback brings back what was tuned then, and what was not", async () => {
   for (const [number, value] of [['2', '20'], ['1', filed]]) {
     await county.tool('rules', 'rollback', number, '--by', '管理员', '--reason', '试');
-    assert.equal(await valueOf('ask_line'), value);
+    assert.equal(await valueOf('yellow_line'), value);
     assert.equal(county.sql('select digest from activation order by number desc limit 1'), county.sql(`select digest from activation where number = ${number}`));
   }
 });

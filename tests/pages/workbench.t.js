@@ -162,7 +162,7 @@ await test('a storm shows its queue and the remedy for a wrong file; that file i
   const homes = county.read('county/households.csv').split('\n').slice(1, -61).filter((_, i) => i % 30 === 7);
   await county.publish(...homes.map((h, i) => ['disaster.loss', `household/${h.split(',')[0]}`, { kind: 'flood', loss: i % 4 ? 9000 : 30000 }]));
   const held = level => Number(county.sql(`select count(*) from cases where level = '${level}' and number in
-    (select number from notice where waits = 'storm' and holder + 1 in (select number from storm where rule = 'harm_cost'))`));
+    (select number from notice where waits = 'storm' and holder + 1 in (select number from storm where rule = 'disaster_loss'))`));
   const [orange, yellow] = [held('orange'), held('yellow')];
   assert.ok(orange > 0 && yellow > 0);
   await page.reload(); // the totals are otherwise reloaded only every 30 s

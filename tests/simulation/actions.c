@@ -1094,9 +1094,9 @@ static void tune(struct generator *g)
     static const struct {
         const char *file, *passage;
         unsigned values[3];
-    } lines[] = {{"params.yaml", "黄色预警线, unit: '%', value: ", {8, 12, 30}},
-                 {"params.yaml", "橙色预警线, unit: '%', value: ", {40, 60, 100}},
-                 {"params.yaml", "红色预警线, unit: '%', value: ", {110, 200, 400}},
+    } lines[] = {{"levels.yaml", "黄色预警线, unit: 分, value: ", {8, 12, 30}},
+                 {"levels.yaml", "橙色预警线, unit: 分, value: ", {40, 60, 100}},
+                 {"levels.yaml", "红色预警线, unit: 分, value: ", {110, 200, 400}},
                  {"benefits.yaml", "from: 2025-01-01, value: ", {3000, 7128, 20000}},
                  {"voting.yaml", "outgrown: {times: ", {1, 2, 3}}};
     size_t i = below(g, SW_COUNTOF(lines));
@@ -1111,7 +1111,7 @@ static void tune(struct generator *g)
 static void switch_rule_off(struct generator *g)
 {
     static const char *const rules[][2] = {
-        {"serious.yaml", "house_lost"}, {"serious.yaml", "care_lost"}, {"cost.yaml", "burden_go"}};
+        {"housing.yaml", "house_lost"}, {"family.yaml", "care_lost"}, {"levels.yaml", "red"}};
     const char *const *rule = PICK(g, rules);
     const struct sw_ruleset *active = g->play->ruleset;
 

@@ -26,7 +26,7 @@ enum { FINDING_DAYS = 365, RED_AGAIN_POINTS = 150, LARGE_COST_PERCENT = 25 };
 static const struct {
     const char *rule, *type;
     int32_t wait;
-} trouble_kinds[] = {{"house_bad", "house.inspect", 0},
+} trouble_kinds[] = {{"house_unsafe", "house.inspect", 0},
                      {"care_lost", "care.lost", 0},
                      {"dropout", "edu.dropout", 7}};
 

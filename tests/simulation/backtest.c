@@ -89,7 +89,7 @@ bool check_backtest(struct checker *c, struct play *p)
     if (l->rules == NULL)
         return true;
     if (sw_param_curve_choose(&curve, l->rules,
-                              sw_str(p->line % 2 == 0 ? "ask_line" : "savings_unit"), SW_STR(""),
+                              sw_str(p->line % 2 == 0 ? "yellow_line" : "savings_unit"), SW_STR(""),
                               l->last, &results[1].arena, &err) != SW_OK ||
         play_query(p, &q, &err) != SW_OK || sw_query_log_end(q, &request.key, &last, &err) != SW_OK)
         bail(p, err.text);

@@ -258,7 +258,7 @@ static void check_heavy_event(const struct view *v)
         bool is_heavy = (strcmp(type, "house.lost") == 0 && sw_str_is(rule, "house_lost")) ||
                         (strcmp(type, "care.lost") == 0 && sw_str_is(rule, "care_lost")) ||
                         (bill != NULL && atoi(strchr(bill, '=') + 1) >= 45000 &&
-                         sw_str_is(rule, "health_cost") && hit->score >= 100);
+                         sw_str_is(rule, "hospital_bills") && hit->score >= 100);
 
         v->checker->applied[INV_HEAVY_EVENT] += is_heavy && sw_hit_counts(hit);
         if (is_heavy && (sw_hit_counts(hit) || hit->state == HIT_DENIED) &&

@@ -21,7 +21,7 @@
 # The case is listed at the level at which it asked for a visit.
 case 100: orange, closed, 王干部
 03-03 09:00  raised 橙色 88.24分：看病花销、花销较大、花销很大、收入减花销低于监测线。
-             依据：防止返贫监测预警规则 2027.1，参数第3版
+             依据：防止返贫监测预警规则 2027.1
 03-03 09:00  message 王干部,赵队长,工作群
 03-03 14:00  withdrawn 触发的记录已被撤销
 03-03 14:00  eased 无 8.82分：看病花销

@@ -72,7 +72,7 @@
 
 # The case stays open for three checks, of which the first is due in 30 days.
 case 100: orange, cleared, 王干部, due 10-22 09:00
-03-03 09:00  raised 橙色 0分：房屋因灾严重损坏。依据：防止返贫监测预警规则 2027.1，参数第3版
+03-03 09:00  raised 橙色 0分：房屋因灾严重损坏。依据：防止返贫监测预警规则 2027.1
 03-03 09:00  message 王干部,赵队长,工作群
 03-03 15:00  needs_help by 王干部: 100 1
 03-03 15:00  message 王干部

@@ -417,20 +417,6 @@ static void test_unmet(void)
     sw_buf_free(&text);
 }
 
-static void test_untested(void)
-{
-    static const char one[] = "tests: [{rule: bills, expect: {2024-03-01: off}},\n"
-                              "        {rule: poor, expect: {2024-13-01: off}}]\n";
-    struct sw_buf text = {0};
-    struct sw_ruleset *rs = build(one, strlen(one), &text);
-
-    ok_named(rs == NULL && contains(&text, "warning: jobless has no tests"),
-             "a rule without tests is reported");
-    ok_named(!contains(&text, "bills has no tests"), "one that a test names has some");
-    sw_ruleset_free(rs);
-    sw_buf_free(&text);
-}
-
 /* ---- selecting tests, and separate test files --------------------------------------------- */
 
 static bool only_bills(void *ctx, const struct sw_test_case *test)
@@ -604,7 +590,6 @@ int main(void)
     test_passing();
     test_mistakes();
     test_unmet();
-    test_untested();
     test_choosing();
     test_files();
     test_mutants();

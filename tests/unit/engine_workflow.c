@@ -494,7 +494,7 @@ static void test_files(void)
  * transitions. */
 static struct sw_ruleset *rules_with_states(const char *more, const char *moves)
 {
-    static const char messages[] = "deadline: {yellow: {days: 3, text: 3个工作日内}}\n";
+    static const char messages[] = "deadline: {yellow: {days: 3}}\n";
     const char *states = strstr(good_table, "  closed:");
     struct sw_buf text = {0};
     struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},

@@ -1,6 +1,7 @@
 /* Tests that a county's numbers and rules cannot fail the shipped tests while mistakes still do,
  * that every shipped parameter has an effect, and that values can begin on a date. */
 #include "../lib/tap.h"
+#include "base/file.h"
 #include "core/explain/ruletest.h"
 #include "core/rules/describe_parts.h"
 #include "core/rules/settings.h"
@@ -66,12 +67,41 @@ static struct rule_file edited(const char *name, const char *old, const char *no
     exit(printf("Bail out! %s has no \"%s\"\n", name, old));
 }
 
+static void on_test(void *text, const struct sw_test_case *test, struct sw_str failures)
+{
+    if (failures.n > 0)
+        sw_buf_printf(text, "%.*s: %.*s", SW_STR_ARG(test->rule), SW_STR_ARG(failures));
+}
+
+/* Runs the tests inside `rs` and all shipped test files, as `rules test` does. Returns how many
+ * fail. */
+static size_t run_all_tests(struct sw_ruleset *rs, struct sw_buf *text)
+{
+    struct sw_test_report report = {.ctx = text, .done = on_test};
+    struct sw_diag diag = {0};
+    char **paths;
+    size_t n;
+
+    SW_ASSERT(sw_rules_test_files("rules", &paths, &n, &diag) && n > 0);
+    sw_ruleset_test(rs, &report);
+    for (size_t i = 0; i < n; i++) {
+        struct sw_test_file *f = sw_test_file_load(paths[i], &diag);
+
+        report.failed += f == NULL || !sw_test_file_run(f, rs, &report, &diag);
+        sw_test_file_free(f);
+    }
+    sw_file_list_free(paths, n);
+    sw_diag_format(&diag, text);
+    sw_diag_free(&diag);
+    return report.failed;
+}
+
 /* Runs all tests of the folder, frees `rs`, and checks that they pass or that the named one fails.
  */
 static void check_tests(struct sw_ruleset *rs, const char *failing, const char *what)
 {
     struct sw_buf text = {0};
-    const size_t failed = rs == NULL ? 0 : sw_rules_run_tests("rules", rs, &text);
+    const size_t failed = rs == NULL ? 0 : run_all_tests(rs, &text);
     const bool is_right =
         rs != NULL &&
         (failing == NULL ? failed == 0 : failed > 0 && strstr(text.p, failing) != NULL);
@@ -132,8 +162,8 @@ static void test_limits(void)
 
 static void test_effects(void)
 {
-    const struct rule_file off =
-        edited("village.yaml", "- rule: water\n", "- rule: water\n    enabled: false\n");
+    const struct rule_file off = edited("housing.yaml", "- rule: water_outage\n",
+                                        "- rule: water_outage\n    enabled: false\n");
     struct sw_ruleset *rs = folder_with(&off, 1, NULL);
 
     for (uint32_t i = 0; i < shipped->n_params; i++) {
@@ -149,43 +179,42 @@ static void test_effects(void)
 /* ---- the county's files ---------------------------------------------------------------------- */
 
 #define STRICT_RULE(name)                                                                          \
-    "  - {rule: " name                                                                             \
-    ", label: 严, category: health, score: 5, level: red, unknown: 'false', message: 严,\n"      \
+    "  - {rule: " name ", label: 严, category: health, score: 5, level: red, message: 严,\n"     \
     "     when: 'hh.kind.orValue(\"none\") != \"edge\"'}\n"
 
 static const char local_text[] =
     "params:\n"
-    "  ask_line: {value: 90}\n"
+    "  yellow_line: {value: 90}\n"
     "  income_line: {values: [{from: 2024-02-01, value: 9200}]}\n"
     "  bill_line_poor: 500\n"
     "  dropout_days: {label: 天数, unit: 天, value: 100, min: 1, max: 100}\n"
     "  own_line: {label: 本县的线, unit: 元, value: 10, min: 1, max: 100}\n"
     "lists: {poor_kinds: [none]}\n"
     "macros: {means: p.own_line * 100}\n"
-    "rules:\n" STRICT_RULE("burden_one") "tests:\n"
-                                         "  - {rule: health_cost, household: {kind: none, "
-                                         "income_12m: 40000, cushion: 1},\n"
-                                         "     events: [{on: 2024-03-01, medical.bill: {person: "
-                                         "张三, kind: inpatient, self_paid: 500}}],\n"
-                                         "     expect: {2024-03-01: 50}}\n"
-                                         "  - {rule: line_medical, household: {kind: none},\n"
-                                         "     events: [{on: 2024-03-01, medical.bill: {person: "
-                                         "张三, kind: inpatient, self_paid: 500}}],\n"
-                                         "     expect: {2024-03-01: on}}\n"
-                                         "  - {rule: burden_one, household: {kind: none}, expect: "
-                                         "{2024-03-01: {level: red}}}\n";
+    "rules:\n" STRICT_RULE("orange") "tests:\n"
+                                     "  - {rule: hospital_bills, household: {kind: none, "
+                                     "income_12m: 40000, cushion: 1},\n"
+                                     "     events: [{on: 2024-03-01, medical.bill: {person: "
+                                     "张三, kind: inpatient, self_paid: 500}}],\n"
+                                     "     expect: {2024-03-01: 50}}\n"
+                                     "  - {rule: bills_over_line, household: {kind: none},\n"
+                                     "     events: [{on: 2024-03-01, medical.bill: {person: "
+                                     "张三, kind: inpatient, self_paid: 500}}],\n"
+                                     "     expect: {2024-03-01: on}}\n"
+                                     "  - {rule: orange, household: {kind: none}, expect: "
+                                     "{2024-03-01: {level: red}}}\n";
 
 static void test_local_files(void)
 {
-    const struct rule_file files[] = {{"local.yaml", sw_str(local_text)},
-                                      edited("income.yaml", "enabled: false", "enabled: true"),
-                                      {"more.yaml", SW_STR("rules:\n" STRICT_RULE("strict"))}};
+    const struct rule_file files[] = {
+        {"local.yaml", sw_str(local_text)},
+        edited("school.yaml", "- rule: absence\n", "- rule: absence\n    enabled: false\n")};
     const struct rule_file mistaken[] = {{"local.yaml", SW_STR("rules:\n" STRICT_RULE("strict"))},
-                                         edited("serious.yaml", "level: red", "level: orange")};
+                                         edited("housing.yaml", "level: red", "level: orange")};
     const struct rule_file wrong_formula[] = {
-        files[0], edited("cost.yaml", "total_score >= p.ask_line", "total_score > p.ask_line")};
-    const struct rule_file typo = {"local.yaml",
-                                   SW_STR("params: {ask_lime: {value: 9}, go_line: {value: 9}}")};
+        files[0], edited("levels.yaml", "score() >= p.yellow_line", "score() > p.yellow_line")};
+    const struct rule_file typo = {
+        "local.yaml", SW_STR("params: {yelow_line: {value: 9}, red_line: {value: 9}}")};
     struct sw_ruleset *rs = folder_with(files, SW_COUNTOF(files), NULL);
     struct sw_buf errors = {0};
 
@@ -196,15 +225,15 @@ static void test_local_files(void)
     check_tests(rs, NULL, "shipped tests ignore the county's policy, and its own tests see it");
     check_tests(folder_with(mistaken, 2, NULL), "house_lost",
                 "a stricter local rule hides no wrong level");
-    check_tests(folder_with(wrong_formula, 2, NULL), "burden_ask",
+    check_tests(folder_with(wrong_formula, 2, NULL), "yellow",
                 "a local number hides no wrong formula");
-    ok_named(folder_with(&typo, 1, &errors) == NULL && strstr(errors.p, "ask_line") != NULL &&
+    ok_named(folder_with(&typo, 1, &errors) == NULL && strstr(errors.p, "yellow_line") != NULL &&
                  strstr(errors.p, "outside the range") != NULL,
              "a misspelt name and a value out of range are refused");
     sw_buf_free(&errors);
 }
 
-/* Returns a local.yaml with `head` and a copy of a shipped file's rule, tests included. */
+/* Returns a local.yaml with `head` and a copy of a shipped file's rule. */
 static struct rule_file copied(const char *head, struct rule_file from, const char *rule)
 {
     const char *start = strstr(from.text.p, sw_arena_printf(&arena, "  - rule: %s\n", rule).p);
@@ -239,38 +268,31 @@ static struct rule_file local_file(const char *text)
 
 static void test_copied_rules(void)
 {
-    const struct rule_file lines = edited("lines.yaml", "", "");
-    const struct rule_file plain =
-        copied("params: {bill_line_other: {value: 9000}}", lines, "line_medical");
-    const struct rule_file own =
-        copied("test_params: {bill_line_poor: 3000}", lines, "line_medical");
-    const struct rule_file other = copied("test_params: {ask_line: 20}", lines, "line_medical");
-    const char *old = ">= p.ask_line\n    clear: ";
+    const char *old = ">= p.yellow_line\n    clear: ";
 
-    check_tests(folder_with(&plain, 1, NULL), NULL, "a copy inherits its file's test_params");
-    check_tests(folder_with(&other, 1, NULL), NULL, "also beside those of local.yaml");
-    check_tests(folder_with(&own, 1, NULL), "line_medical", "which take precedence");
-    check_advice(copied("", edited("cost.yaml", old, old), "burden_ask"), 0, 0, NULL);
-    check_advice(copied("", edited("cost.yaml", old, ">= p.ask_line && costs >= 5000\n    clear: "),
-                        "burden_ask"),
-                 0, 1, "but clear was not");
+    check_advice(copied("", edited("levels.yaml", old, old), "yellow"), 0, 0, NULL);
+    check_advice(
+        copied("", edited("levels.yaml", old, ">= p.yellow_line && costs >= 5000\n    clear: "),
+               "yellow"),
+        0, 1, "but clear was not");
     check_advice(copied("",
-                        edited("cost.yaml", old,
-                               ">= p.ask_line && costs >= 5000\n    clear: costs < 5000 || "),
-                        "burden_ask"),
+                        edited("levels.yaml", old,
+                               ">= p.yellow_line && costs >= 5000\n    clear: costs < 5000 || "),
+                        "yellow"),
                  0, 0, NULL);
 }
 
 static void test_switches(void)
 {
     const struct rule_file files[] = {
-        local_file("rules: [{rule: absence, enabled: false}, {enabled: true, rule: water}]"),
-        edited("village.yaml", "- rule: water\n", "- rule: water\n    enabled: false\n")};
+        local_file("rules: [{rule: absence, enabled: false}, {enabled: true, rule: water_outage}]"),
+        edited("housing.yaml", "- rule: water_outage\n",
+               "- rule: water_outage\n    enabled: false\n")};
     struct sw_ruleset *rs = folder_with(files, 2, NULL);
 
     ok_named(rs != NULL && rs->n_rules == shipped->n_rules &&
                  !rs->rule[sw_rule_find(rs, SW_STR("absence"))].enabled &&
-                 rs->rule[sw_rule_find(rs, SW_STR("water"))].enabled,
+                 rs->rule[sw_rule_find(rs, SW_STR("water_outage"))].enabled,
              "a name and enabled switch a shipped rule off or on");
     check_tests(rs, NULL, "which fails no test");
     check_advice(local_file("rules: [{rule: absence, level: red, only_if: hh.dibao}]"), 0, 0, NULL);
@@ -280,10 +302,28 @@ static void test_switches(void)
                  1, 0, "change the rule itself");
 }
 
+static void test_ordinary_edit(void)
+{
+    const struct rule_file edit = edited("school.yaml", "level: orange", "level: red");
+    struct sw_ruleset *rs = folder_with(&edit, 1, NULL);
+    struct sw_buf text = {0};
+
+    ok_named(rs != NULL && sw_rules_run_tests("rules", rs, &text) == 0,
+             "no shipped test stops the reload of an edited rule");
+    check_tests(rs, "dropout", "though `rules test` shows what the edit has changed");
+    sw_buf_free(&text);
+}
+
+static void test_macro_order(void)
+{
+    check_advice(local_file("macros: {wage: later * 2, later: income}"), 0, 0, NULL);
+    check_advice(local_file("macros: {hen: egg + 1, egg: hen + 1}"), 1, 0, "hen");
+}
+
 static void test_common_mistakes(void)
 {
     check_advice(local_file("macros: {big: farm.loss.exists(share >= 30%)}"), 1, 0, "as 0.3");
-    check_advice(local_file("macros: {big: burden >= 30%}"), 1, 0, "as 30");
+    check_advice(local_file("macros: {big: score() >= 30%}"), 1, 0, "as 30");
     check_advice(local_file("params: {bill_line_poor: {value: 4000, from: 2027-02-01}}"), 1, 0,
                  "values: [{from:");
 }
@@ -318,12 +358,12 @@ static void test_start_dates(void)
     const sw_day march = sw_day_of(2027, 3, 1);
     struct sw_ruleset *rs = sw_ruleset_ref(shipped);
 
-    ok_named(tune(&rs, "\"ask_line\": \"20\", \"ask_line@2027-03-01\": \"12\"") &&
-                 has_value(rs, "ask_line", march - 1, "20") &&
-                 has_value(rs, "ask_line", march, "12"),
+    ok_named(tune(&rs, "\"yellow_line\": \"20\", \"yellow_line@2027-03-01\": \"12\"") &&
+                 has_value(rs, "yellow_line", march - 1, "20") &&
+                 has_value(rs, "yellow_line", march, "12"),
              "a later value can return to the folder's");
-    ok_named(tune(&rs, "\"ask_line@2027-03-01\": \"20\"") && tune(&rs, "\"ask_line\": \"12\"") &&
-                 sw_bundle_tuned(rs->bundle).n == 0,
+    ok_named(tune(&rs, "\"yellow_line@2027-03-01\": \"20\"") &&
+                 tune(&rs, "\"yellow_line\": \"12\"") && sw_bundle_tuned(rs->bundle).n == 0,
              "a cancelled value leaves nothing behind");
     ok_named(tune(&rs, "\"loss_line_poor@2027-01-10\": \"3000\"") &&
                  has_value(rs, "loss_line_poor", sw_day_of(2027, 1, 9), "unset") &&
@@ -334,7 +374,8 @@ static void test_start_dates(void)
     ok_named(tune(&rs, "\"loss_line_poor\": \"unset\"") &&
                  has_value(rs, "loss_line_poor", march, "unset"),
              "a line can be taken out of use");
-    ok_named(!tune(&rs, "\"ask_line\": \"unset\"") && !tune(&rs, "\"ask_line@2027-02-30\": \"20\""),
+    ok_named(!tune(&rs, "\"yellow_line\": \"unset\"") &&
+                 !tune(&rs, "\"yellow_line@2027-02-30\": \"20\""),
              "other numbers cannot, and a date must exist");
     sw_ruleset_free(rs);
 }
@@ -344,13 +385,13 @@ static void test_unfixed_values(void)
     const struct rule_file files[] = {
         {"local.yaml",
          SW_STR("tests:\n"
-                "  - {rule: burden_ask, household: {kind: none, income_12m: 40000, cushion: 1},\n"
+                "  - {rule: yellow, household: {kind: none, income_12m: 40000, cushion: 1},\n"
                 "     events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, "
                 "self_paid: 5000}}],\n"
                 "     expect: {2024-03-01: on}}\n")}};
     struct sw_ruleset *rs = folder_with(files, 1, NULL);
 
-    ok_named(rs != NULL && tune(&rs, "\"ask_line\": \"80\""),
+    ok_named(rs != NULL && tune(&rs, "\"yellow_line\": \"80\""),
              "the line is raised in the workbench");
     check_tests(rs, NULL, "a test without test_params does not see that");
 }
@@ -367,6 +408,8 @@ int main(void)
     test_local_files();
     test_copied_rules();
     test_switches();
+    test_ordinary_edit();
+    test_macro_order();
     test_common_mistakes();
     test_start_dates();
     test_unfixed_values();

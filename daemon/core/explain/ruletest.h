@@ -11,7 +11,7 @@
  *     tests:
  *       - name: …
  *         rule: med_oop_12m          # optional: the rule that on, off and points refer to
- *         with: [cost.yaml]          # optional: further rules that take part
+ *         with: [levels.yaml]        # optional: further rules that take part
  *         household: {kind: out}
  *         events: [{on: 2024-03-01, medical.bill: {person: 张三, self_paid: 6000}}]
  *         expect: {2024-03-01: on}

@@ -90,15 +90,15 @@ static void run_trial(struct sw_trial *t, const struct sw_ruleset *rs, struct sw
     sw_arena_free(&t->arena);
 }
 
-/* Adds a rule and those that it refers to. Only the county's own tests add the points of another
- * file to a total, so that a county's points cannot fail a shipped test. */
+/* Adds a rule and those that it refers to. Only the county's own tests add the points of local.yaml
+ * to a total, so that a county's points cannot fail a shipped test. */
 static void add_needed(const struct sw_ruleset *rs, const struct sw_test *test, uint32_t rule,
                        struct sw_rule_set *rules)
 {
     for (uint32_t k = 0; k < rs->n_rules; k++) {
-        const bool is_foreign =
-            (rs->rule[k].is_summand || rs->rule[k].hard > 0) && rs->rule[k].score != NULL &&
-            !sw_str_eq(rs->rule[k].source->at.file, rs->rule[rule].source->at.file);
+        const bool is_foreign = (rs->rule[k].is_summand || rs->rule[k].hard > 0) &&
+                                rs->rule[k].score != NULL && k != rule &&
+                                sw_is_local_file(rs->rule[k].source->at.file);
 
         if (sw_rules_has(&rs->needs[rule], k) && (!is_foreign || sw_is_local_file(test->what.file)))
             sw_rules_add(rules, k);

@@ -119,7 +119,8 @@ struct sw_value sw_fn_score(struct native *c, const struct sw_value *arg, uint32
         if (fired[s->rule] == SW_TRUE && *s->points != NULL)
             total += points_of(*s->points, c->frame);
     }
-    return sw_value_double(total);
+    /* Points that add up to a line exactly must not miss it by an error of rounding. */
+    return sw_value_double(fabs(total) < 1e6 ? round(total * 1e9) / 1e9 : total);
 }
 
 static bool number_of(struct sw_value v, double *out)

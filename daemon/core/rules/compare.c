@@ -494,7 +494,7 @@ unsigned int sw_ruleset_compare(const struct sw_ruleset *old, const struct sw_ru
     return c.found;
 }
 
-/* Returns the first rule file that declares a version, normally base.yaml, or NULL. Its version
+/* Returns the first rule file that declares a version, normally version.yaml, or NULL. Its version
  * stands for that of the whole ruleset. */
 static const struct sw_rule_file *versioned(const struct sw_ruleset *rs)
 {

@@ -8,8 +8,6 @@
 #include "core/rules/rules_internal.h"
 
 static const struct sw_key deadline[] = {
-    {"text", N_("the deadline as shown in messages; by default generated from the number"),
-     SW_FILLED, SW_INTO(sw_term, text)},
     {"days", N_("working days after the day of the alert, by calendar.yaml"),
      SW_INT(1, SW_WORKING_DAYS_MAX), SW_INTO(sw_term, days), SW_ONE_OF},
     {"hours", N_("clock hours after the alert, including days off"), SW_INT(1, HOURS_MAX),
@@ -89,7 +87,7 @@ void sw_term_default_text(struct sw_ruleset *rs, struct sw_term *t)
 {
     struct sw_buf text = {0};
 
-    if (!sw_term_is_set(t) || t->text.n > 0)
+    if (!sw_term_is_set(t))
         return;
     sw_term_put(t, &text);
     t->text = sw_arena_printf(&rs->arena, "%s内", text.p);

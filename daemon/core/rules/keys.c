@@ -38,8 +38,6 @@ static const struct sw_key own_deadline[] = {
      SW_INTO(sw_rule, deadline.hours), SW_ONE_OF},
     {"work_hours", N_("hours of working time after the alert, by calendar.yaml"),
      SW_INT(1, HOURS_MAX), SW_INTO(sw_rule, deadline.work_hours), SW_ONE_OF},
-    {"text", N_("the deadline as shown in messages; by default generated from the number"),
-     SW_FILLED, SW_INTO(sw_rule, deadline.text)},
 };
 static const struct sw_keys own_deadline_keys = {SW_TABLE("rule_deadline", own_deadline)};
 
@@ -94,7 +92,7 @@ static const struct sw_key rule[] = {
     {"unknown",
      N_("handling of missing facts: task opens a task to find them; true or false is used as the "
         "result"),
-     SW_WORD(on_unknown), SW_INTO(sw_rule, unknown)},
+     SW_WORD(on_unknown), SW_INTO(sw_rule, unknown), .usual = "false"},
     {"message",
      N_("the explanation shown to users, by default the label; each {{expression}} is replaced by "
         "its value"),

@@ -91,11 +91,9 @@ static void warn_of_old_clear(const struct sw_yaml *own, const struct sw_yaml *s
                       "add the opposite of any new condition to clear, with ||"));
 }
 
-/* Leaves one definition of each name that both `own` and another file have. A macro or list takes
- * the place of the one that it replaces, because later macros may use it. A rule stays in its file,
- * whose period applies to it, and is added to *replaced. */
+/* Leaves one definition of each name that both `own` and another file have. */
 static void replace_section(struct sw_ruleset *rs, struct sw_yaml *own, const char *key,
-                            const struct sw_replaced_rule **replaced, struct sw_diag *diag)
+                            struct sw_diag *diag)
 {
     for (struct sw_yaml **link = &own->first; *link != NULL;) {
         const struct sw_str name = name_of(own, *link);
@@ -118,63 +116,21 @@ static void replace_section(struct sw_ruleset *rs, struct sw_yaml *own, const ch
                             SW_STR_ARG(name));
         } else if (shipped == NULL) {
             link = &(*link)->next;
-        } else if (own->kind == SW_YLIST) {
-            struct sw_replaced_rule *r = SW_ARENA_NEW(&rs->arena, struct sw_replaced_rule);
-
-            *r = (struct sw_replaced_rule){*replaced, *link, sw_yaml_get(file, "test_params")};
-            *replaced = r;
+        } else {
             warn_of_old_clear(*link, take_entry(section, shipped), diag);
             link = &(*link)->next;
-        } else {
-            struct sw_yaml *entry = take_entry(own, link);
-
-            entry->next = (*shipped)->next;
-            *shipped = entry;
         }
     }
 }
 
-const struct sw_replaced_rule *sw_replace_shipped(struct sw_ruleset *rs,
-                                                  const struct sw_yaml *local, struct sw_diag *diag)
+void sw_replace_shipped(struct sw_ruleset *rs, const struct sw_yaml *local, struct sw_diag *diag)
 {
     static const char *const sections[] = {"lists", "macros", "rules"};
-    const struct sw_replaced_rule *replaced = NULL;
 
     for (size_t i = 0; i < SW_COUNTOF(sections); i++) {
         struct sw_yaml *own = sw_yaml_get(local, sections[i]);
 
         if (own != NULL)
-            replace_section(rs, own, sections[i], &replaced, diag);
-    }
-    return replaced;
-}
-
-/* Returns a map in which sw_yaml_get() finds the entries of `own`, which may be NULL, before those
- * of `inherited`. */
-static const struct sw_yaml *laid_over(struct sw_arena *arena, const struct sw_yaml *own,
-                                       const struct sw_yaml *inherited)
-{
-    struct sw_yaml *map = SW_ARENA_NEW(arena, struct sw_yaml);
-
-    *map = *inherited;
-    for (const struct sw_yaml *y = own == NULL ? NULL : own->first; y != NULL; y = y->next) {
-        struct sw_yaml *copy = SW_ARENA_NEW(arena, struct sw_yaml);
-
-        *copy = *y;
-        copy->next = map->first;
-        map->first = copy;
-        map->count++;
-    }
-    return map;
-}
-
-void sw_inherit_test_params(struct sw_ruleset *rs, const struct sw_replaced_rule *replaced)
-{
-    for (const struct sw_replaced_rule *r = replaced; r != NULL; r = r->next) {
-        for (struct sw_test *test = rs->tests; test != NULL; test = test->next) {
-            if (r->test_params != NULL && test->rule != SW_NONE &&
-                rs->rule[test->rule].source == r->by && sw_is_local_file(test->what.file))
-                test->params = laid_over(&rs->arena, test->params, r->test_params);
-        }
+            replace_section(rs, own, sections[i], diag);
     }
 }

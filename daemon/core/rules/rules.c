@@ -313,8 +313,12 @@ static void load_rule(struct sw_ruleset *rs, const struct sw_yaml *root, const s
 {
     struct sw_rule *r = &rs->rule[rs->n_rules];
 
-    *r = (struct sw_rule){
-        .source = y, .from = INT32_MIN, .until = SW_DAY_NEVER, .enabled = true, .storm = true};
+    *r = (struct sw_rule){.source = y,
+                          .from = INT32_MIN,
+                          .until = SW_DAY_NEVER,
+                          .enabled = true,
+                          .storm = true,
+                          .unknown = SW_UNKNOWN_FALSE};
     sw_keys_read(&sw_rule_keys, y, r, diag);
     if (r->name.n == 0)
         return;

@@ -21,7 +21,7 @@ void sw_load_deadlines(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
 /* Appends the allowed time `t` in Chinese, such as "2个工作日" (2 working days). `t` must have a
  * number of days or hours. */
 void sw_term_put(const struct sw_term *t, struct sw_buf *out);
-/* Gives a deadline that has a number but no text one such as "3个工作日内". */
+/* Gives a deadline that has a number its text, such as "3个工作日内". */
 void sw_term_default_text(struct sw_ruleset *rs, struct sw_term *t);
 
 /* ---- stages.c -------------------------------------------------------------------------------- */
@@ -44,6 +44,11 @@ bool sw_rule_uses_param(const struct sw_rule *rule, uint32_t param);
 /* Appends the conditions in Chinese, each on a line, and the definitions that they use. */
 void sw_conditions_describe(const struct sw_ruleset *rs, struct sw_buf *out);
 
+/* ---- macros.c -------------------------------------------------------------------------------- */
+
+/* Defines the macros of all rule files, whose declarations must be loaded and valid. */
+void sw_load_macros(struct sw_ruleset *rs, struct sw_diag *diag);
+
 /* ---- params.c -------------------------------------------------------------------------------- */
 
 /* Parses "unset" or a number in the parameter's range. Otherwise reports an error and returns
@@ -60,22 +65,10 @@ void sw_load_local_params(struct sw_ruleset *rs, const struct sw_yaml *root, str
 
 /* ---- replacements.c -------------------------------------------------------------------------- */
 
-/* A rule of another file that local.yaml replaces. */
-struct sw_replaced_rule {
-    const struct sw_replaced_rule *next;
-    const struct sw_yaml *by;          /* the rule in local.yaml */
-    const struct sw_yaml *test_params; /* those of the other file, or NULL */
-};
-
 /* Removes from the parsed files the macros, lists and rules that `local`, the tree of local.yaml,
  * defines again. If rs->is_as_shipped, removes those of `local` instead. `local` may be NULL. A
- * rule with only a name and `enabled` switches the other instead. Returns the replaced rules. */
-const struct sw_replaced_rule *sw_replace_shipped(struct sw_ruleset *rs,
-                                                  const struct sw_yaml *local,
-                                                  struct sw_diag *diag);
-/* Gives the tests that local.yaml has for a replaced rule the `test_params` of that rule's file.
- * Those of local.yaml take precedence. The tests must be loaded first. */
-void sw_inherit_test_params(struct sw_ruleset *rs, const struct sw_replaced_rule *replaced);
+ * rule with only a name and `enabled` switches the other instead. */
+void sw_replace_shipped(struct sw_ruleset *rs, const struct sw_yaml *local, struct sw_diag *diag);
 
 /* ---- settings.c ------------------------------------------------------------------------------ */
 
@@ -177,8 +170,6 @@ void sw_check_texts(const struct sw_ruleset *rs, struct sw_diag *diag);
 
 /* Parses the tests of a rule file and appends them to rs->tests. */
 void sw_load_tests(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* Warns about each rule that has no test in the rule files. */
-void sw_check_untested(const struct sw_ruleset *rs, struct sw_diag *diag);
 /* Returns the `score` of a rule's YAML map, or NULL if it is absent or 0. */
 const struct sw_yaml *sw_rule_points(const struct sw_yaml *rule);
 /* Warns if the parameters under a rule file's `rising_params` do not rise in that order. */

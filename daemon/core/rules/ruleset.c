@@ -101,23 +101,6 @@ static void load_params(struct sw_ruleset *rs, struct sw_diag *diag)
     sw_tune_params(rs, tree_of(rs, SW_TUNED), diag);
 }
 
-/* Defines a rule file's macros (named expressions) twice: for household rules and for area rules.
- * Errors from the second definition are ignored, because a macro about households is invalid for
- * areas. An area rule that uses such a macro gets the error instead. */
-static void load_macros(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
-{
-    const struct sw_yaml *map = sw_yaml_get(root, "macros");
-    struct sw_diag ignored = {0};
-
-    if (map == NULL || map->kind != SW_YMAP)
-        return;
-    for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
-        sw_lang_macro(rs->lang, y->key, sw_text_of(y), diag);
-        sw_lang_macro(rs->area_lang, y->key, sw_text_of(y), &ignored);
-    }
-    sw_diag_free(&ignored);
-}
-
 static void load_names(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     const struct sw_yaml *map = sw_yaml_get(root, "names");
@@ -386,13 +369,11 @@ static void load_declarations(struct sw_ruleset *rs, struct sw_diag *diag)
 
 static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
 {
-    const struct sw_replaced_rule *replaced;
-
     if (!load_schema(rs, diag))
         return;
     parse_files(rs, diag);
     sw_settings_apply(rs, diag);
-    replaced = sw_replace_shipped(rs, tree_of(rs, SW_LOCAL_RULES), diag);
+    sw_replace_shipped(rs, tree_of(rs, SW_LOCAL_RULES), diag);
     load_params(rs, diag);
     rs->lang = sw_lang_new(SW_LANG_RULES);
     rs->area_lang = sw_lang_new(SW_LANG_RULES);
@@ -411,7 +392,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
         return;
     rs->voting = &sw_default_voting;
     each_rule_file(rs, sw_load_voting, diag);
-    each_rule_file(rs, load_macros, diag);
+    sw_load_macros(rs, diag);
     each_rule_file(rs, load_names, diag);
     each_rule_file(rs, sw_load_rules, diag);
     check_duplicates(rs, diag);
@@ -421,8 +402,6 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     declare_member(rs);
     sw_load_claims(rs, diag);
     each_rule_file(rs, sw_load_tests, diag);
-    sw_inherit_test_params(rs, replaced);
-    sw_check_untested(rs, diag);
     if (diag->errors > 0)
         return;
     sw_sort_rules(rs, diag);

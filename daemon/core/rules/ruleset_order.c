@@ -136,27 +136,43 @@ static bool reads_slot(const struct sw_rule *r, uint32_t slot)
     return false;
 }
 
-/* Sets r->waits_for to the feeds that are expected to report regularly and whose missing events
- * could make the rule's condition true. */
-static void find_feeds(struct sw_ruleset *rs, struct sw_rule *r)
+/* Appends to the `n` entries of `wait` the feeds that are expected to report regularly, and whose
+ * missing events could make the condition `when` true. Returns the new number of entries. */
+static size_t add_feeds(const struct sw_schema *s, const struct sw_prog *when,
+                        struct sw_awaited *wait, size_t n)
 {
     const uint32_t *pairs = NULL;
-    size_t n = sw_prog_absence_pairs(r->when, &pairs);
-    struct sw_awaited *wait = SW_ARENA_ARRAY(&rs->arena, struct sw_awaited, n + 1);
-    size_t n_waits = 0;
 
-    for (size_t i = 0; i < n; i++) {
-        uint32_t f = rs->schema->streams[pairs[i] & UINT16_MAX].feed_number;
+    for (size_t i = 0, n_pairs = sw_prog_absence_pairs(when, &pairs); i < n_pairs; i++) {
+        uint32_t f = s->streams[pairs[i] & UINT16_MAX].feed_number;
         uint16_t of = (uint16_t)(pairs[i] >> 16);
         size_t k = 0;
 
-        while (k < n_waits && (wait[k].feed != f || wait[k].of != of))
+        while (k < n && (wait[k].feed != f || wait[k].of != of))
             k++;
-        if (k == n_waits && rs->schema->feeds[f].period > 0)
-            wait[n_waits++] = (struct sw_awaited){f, of};
+        if (k == n && s->feeds[f].period > 0)
+            wait[n++] = (struct sw_awaited){f, of};
     }
-    wait[n_waits].feed = SW_NONE;
-    r->waits_for = wait;
+    return n;
+}
+
+/* Sets the feeds that a rule waits for: its own, and those of the rules whose points it adds up. */
+static void find_feeds(struct sw_ruleset *rs, uint32_t rule)
+{
+    struct sw_awaited *wait;
+    const uint32_t *pairs;
+    size_t room = 1, n = 0;
+
+    for (uint32_t k = 0; k < rs->n_rules; k++)
+        room +=
+            sw_rules_has(&rs->needs[rule], k) ? sw_prog_absence_pairs(rs->rule[k].when, &pairs) : 0;
+    wait = SW_ARENA_ARRAY(&rs->arena, struct sw_awaited, room);
+    for (uint32_t k = 0; k < rs->n_rules; k++) {
+        if (k == rule || (sw_rules_has(&rs->needs[rule], k) && rs->rule[k].score != NULL))
+            n = add_feeds(rs->schema, rs->rule[k].when, wait, n);
+    }
+    wait[n].feed = SW_NONE;
+    rs->rule[rule].waits_for = wait;
 }
 
 /* Arranges for a rule that reads a household's list of `members` to be evaluated again after each
@@ -222,7 +238,7 @@ void sw_index_rules(struct sw_ruleset *rs)
                     &rs->askers[i]);
         if (r->daily)
             sw_rules_add(&rs->daily, i);
-        find_feeds(rs, r);
+        find_feeds(rs, i);
         for (uint32_t k = 0; k < rs->n_rules && (r->hard == 0 || r->score == NULL); k++)
             r->is_summand |=
                 r->again == NULL && rs->rule[k].again != NULL && sw_rules_has(&rs->askers[i], k);

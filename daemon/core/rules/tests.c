@@ -1,6 +1,5 @@
 /* tests.c - collects the tests in a file, both those inside a rule and those of the whole
  * ruleset. */
-#include "base/i18n.h"
 #include "core/rules/rules_internal.h"
 
 /* Parses one `tests:` list and links its tests at *end. Returns the new end of the linked list. */
@@ -41,19 +40,4 @@ void sw_read_tests(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_
 void sw_load_tests(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     sw_read_tests(rs, root, &rs->tests, diag);
-}
-
-void sw_check_untested(const struct sw_ruleset *rs, struct sw_diag *diag)
-{
-    struct sw_rule_set tested = {0};
-
-    for (const struct sw_test *test = rs->tests; test != NULL; test = test->next) {
-        if (test->rule != SW_NONE)
-            sw_rules_add(&tested, test->rule);
-    }
-    for (uint32_t i = 0; i < rs->n_rules; i++) {
-        if (!sw_rules_has(&tested, i) && sw_rule_find(rs, rs->rule[i].name) == i)
-            sw_diag_add(diag, SW_WARNING, sw_rule_at(&rs->rule[i]), _("%.*s has no tests"),
-                        SW_STR_ARG(rs->rule[i].name));
-    }
 }

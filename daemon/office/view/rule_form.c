@@ -434,7 +434,6 @@ static void put_own_keys(struct writer *w)
         refuse_field(w, "label");
     put_line(w, "label: ", quoted(value_of(w, "label"), w->c.arena));
     put_line(w, "message: ", quoted(sw_buf_view(&w->message), w->c.arena));
-    put_line(w, "unknown: ", "\"false\"");
     if (w->has_record || w->cause == NULL)
         return;
     put_line(w, "category: ", "income");

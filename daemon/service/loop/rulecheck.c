@@ -3,6 +3,7 @@
 #include "base/file.h"
 #include "base/i18n.h"
 #include "core/rules/settings.h"
+#include "core/rules/tests.h"
 #include <glob.h>
 
 static void complain(struct sw_diag *diag, const char *path, const char *text)
@@ -40,6 +41,46 @@ static void warn_unread(const char *dir, const char *within, struct sw_diag *dia
     sw_buf_free(&folder);
     for (size_t k = 0; k < SW_COUNTOF(folders) && within == NULL; k++)
         warn_unread(dir, folders[k], diag);
+}
+
+/* Adds the rules that the tests of a test file name. */
+static void add_tested(const struct sw_ruleset *rs, const char *path, struct sw_rule_set *tested)
+{
+    struct sw_diag ignored = {0}; /* running the tests reports their faults */
+    struct sw_arena arena = {0};
+    const struct sw_yaml *tests = sw_yaml_get(sw_yaml_load(&arena, path, &ignored), "tests");
+
+    for (const struct sw_yaml *y = tests == NULL ? NULL : tests->first; y != NULL; y = y->next) {
+        const struct sw_yaml *name = sw_yaml_get(y, "rule");
+        const uint32_t rule = name == NULL ? SW_NONE : sw_rule_find(rs, name->text);
+
+        if (rule != SW_NONE)
+            sw_rules_add(tested, rule);
+    }
+    sw_arena_free(&arena);
+    sw_diag_free(&ignored);
+}
+
+void sw_rules_warn_untested(const char *dir, const struct sw_ruleset *rs, struct sw_diag *diag)
+{
+    struct sw_rule_set tested = {0};
+    char **paths;
+    size_t n;
+
+    if (!sw_rules_test_files(dir, &paths, &n, diag))
+        return;
+    for (size_t i = 0; i < n; i++)
+        add_tested(rs, paths[i], &tested);
+    sw_file_list_free(paths, n);
+    for (const struct sw_test *test = rs->tests; test != NULL; test = test->next) {
+        if (test->rule != SW_NONE)
+            sw_rules_add(&tested, test->rule);
+    }
+    for (uint32_t i = 0; i < rs->n_rules; i++) {
+        if (!sw_rules_has(&tested, i))
+            sw_diag_add(diag, SW_WARNING, sw_rule_at(&rs->rule[i]), _("%.*s has no tests"),
+                        SW_STR_ARG(rs->rule[i].name));
+    }
 }
 
 struct sw_ruleset *sw_rules_tuned(const char *dir, struct sw_str tuned, struct sw_diag *diag)
@@ -197,8 +238,8 @@ static void on_test(void *ctx, const struct sw_test_case *test, struct sw_str fa
                       SW_STR_ARG(test->name), SW_STR_ARG(failures));
 }
 
-static void run_files(const char *dir, struct sw_ruleset *rs, struct sw_test_report *report,
-                      struct sw_diag *diag)
+static void run_own_file(const char *dir, struct sw_ruleset *rs, struct sw_test_report *report,
+                         struct sw_diag *diag)
 {
     char **paths;
     size_t n;
@@ -206,7 +247,8 @@ static void run_files(const char *dir, struct sw_ruleset *rs, struct sw_test_rep
     if (!sw_rules_test_files(dir, &paths, &n, diag))
         return;
     for (size_t i = 0; i < n; i++) {
-        struct sw_test_file *f = sw_test_file_load(paths[i], diag);
+        struct sw_test_file *f =
+            sw_is_local_file(sw_str(paths[i])) ? sw_test_file_load(paths[i], diag) : NULL;
 
         if (f != NULL)
             sw_test_file_run(f, rs, report, diag);
@@ -222,7 +264,7 @@ size_t sw_rules_run_tests(const char *dir, struct sw_ruleset *rs, struct sw_buf 
     size_t failed;
 
     sw_ruleset_test(rs, &report);
-    run_files(dir, rs, &report, &diag);
+    run_own_file(dir, rs, &report, &diag);
     sw_diag_format(&diag, text);
     failed = report.failed + diag.errors;
     sw_diag_free(&diag);

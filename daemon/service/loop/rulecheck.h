@@ -1,6 +1,6 @@
 /* rulecheck.h - loads and checks rule files for the daemon and the CLI. The daemon accepts a folder
- * of rules only if it compiles and all its tests pass, both those inside the rule files and those
- * in its subfolder tests/.
+ * of rules only if it compiles and the county's own tests pass: those inside the rule files, and
+ * those in tests/local.yaml. Only `rules test` runs the other files of tests/, which are shipped.
  *
  * The caller owns each ruleset that is returned, and frees it with sw_ruleset_free(). */
 #ifndef SERVICE_RULECHECK_H
@@ -23,8 +23,10 @@ struct sw_ruleset *sw_rules_compile_for(const struct sw_test_file *tests, struct
 /* Lists the files *.yaml in the subfolder tests/ of `dir`, sorted. The caller frees each path and
  * the array. Returns false, with the reason in `diag`, if the folder cannot be read. */
 bool sw_rules_test_files(const char *dir, char ***paths, size_t *n, struct sw_diag *diag);
-/* Runs the tests inside `rs` and the test files of `dir`. Returns the number of tests that fail or
- * cannot be run, and appends a report for people to `text`. */
+/* Warns about each rule that has no test, neither in the rule files nor in tests/ of `dir`. */
+void sw_rules_warn_untested(const char *dir, const struct sw_ruleset *rs, struct sw_diag *diag);
+/* Runs the tests inside `rs` and tests/local.yaml of `dir`. Returns the number of tests that fail
+ * or cannot be run, and appends a report for people to `text`. */
 size_t sw_rules_run_tests(const char *dir, struct sw_ruleset *rs, struct sw_buf *text);
 /* Compiles the rules in `dir` and runs their tests. Returns NULL if there is an error or a test
  * fails. Appends the diagnostics and failures to `text`. */

@@ -134,10 +134,10 @@ static void activate(struct county *c, struct sw_ruleset *rules)
 static double time_reload(struct county *c, uint32_t households)
 {
     struct sw_ruleset *shipped = county_load_rules("rules");
-    struct sw_ruleset *tuned = edited_rules("params.yaml", "/^ask_line:/s/value: [0-9]+/&.5/");
+    struct sw_ruleset *tuned = edited_rules("levels.yaml", "/^  yellow_line:/s/value: [0-9]+/&.5/");
     double began;
 
-    county_open(c, edited_rules("serious.yaml", "s/^    level:.*/&\\n    enabled: false/"));
+    county_open(c, edited_rules("housing.yaml", "s/^    level:.*/&\\n    enabled: false/"));
     put_register(c, households);
     for (uint32_t h = 0; h < households; h += 3)
         report(c, h, "house.inspect", "\"grade\":\"D\"");

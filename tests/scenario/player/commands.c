@@ -646,7 +646,8 @@ static void do_amend(struct play *p, struct sw_str *word, size_t n)
         struct sw_bundle_file f = active->file[i];
 
         if (sw_str_eq(sw_base_name(f.name), word[1])) {
-            f.text = amended(p, &arena, f.text, word[2], with_lines(&arena, word[3]), all);
+            f.text = amended(p, &arena, f.text, with_lines(&arena, word[2]),
+                             with_lines(&arena, word[3]), all);
             if (n > 6)
                 f.text = amended(p, &arena, f.text, word[5], with_lines(&arena, word[6]), false);
             found = true;

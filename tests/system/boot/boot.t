@@ -16,7 +16,7 @@ kannel=$top/tests/system/e2e/kannel.sh
 pack_earlier() {
     dpkg-deb -R "$package" "$work/earlier" && cd "$work/earlier" || return 1
     sed -i 's/^Version: .*/Version: 0.0.1/' DEBIAN/control
-    for file in params system/calendar; do echo "# old" >>usr/share/shouwang/rules/$file.yaml; done
+    for file in followup/aftercare system/calendar; do echo "# old" >>usr/share/shouwang/rules/$file.yaml; done
     dpkg-deb --root-owner-group -b . "$home/shouwang_0.0.1.deb"
     cd "$top" || return 1
 }
@@ -118,9 +118,9 @@ inside 'unset CREDENTIALS_DIRECTORY'
 sed -n '/^```yaml$/,/^```$/{/^`/!p}' "$top/daemon/manual/feeds/subscriptions.md" | sed s/10.0.0.8/127.0.0.1/ \
     >"$machine/etc/shouwang-subscribe/subscriptions.yaml"
 follow feeds/subscriptions "2 3"
-has_bill() { inside 'shouwang explain 610999100201-0001 --rule health_cost --format json' | grep -qF 4321.09; }
+has_bill() { inside 'shouwang explain 610999100201-0001 --rule hospital_bills --format json' | grep -qF 4321.09; }
 wait_for has_bill
-passes $? "its bill arrives, with the driver confined by the unit" "$(inside 'shouwang explain 610999100201-0001 --rule health_cost')"
+passes $? "its bill arrives, with the driver confined by the unit" "$(inside 'shouwang explain 610999100201-0001 --rule hospital_bills')"
 inside 'systemctl disable --now shouwang-subscribe mariadb' >/dev/null
 
 # Other accounts on the machine are given access as the guide describes.
@@ -155,13 +155,13 @@ done
 
 # ---- rules ------------------------------------------------------------------------------------------
 
-tuned=$machine/etc/shouwang/rules/params.yaml
-sed -i '/^debt_line:/s/value: 20000/value: 18000/' "$tuned"
+tuned=$machine/etc/shouwang/rules/followup/aftercare.yaml
+sed -i '/^  debt_line:/s/value: 20000/value: 18000/' "$tuned"
 follow rules/release
-sed -i.good '/^debt_line:/s/value: 18000/value: 18/' "$tuned"
+sed -i.good '/^  debt_line:/s/value: 18000/value: 18/' "$tuned"
 ! output=$(inside 'systemctl reload shouwangd')
 passes $? "a reload with a mistake fails" "$output"
-like "$(inside 'systemctl status --no-pager shouwangd')" "params.yaml:$(grep -n ^debt_line: "$tuned" | cut -d: -f1):" "and says where it is"
+like "$(inside 'systemctl status --no-pager shouwangd')" "aftercare.yaml:$(grep -n debt_line: "$tuned" | cut -d: -f1):" "and says where it is"
 status_is .active_rules.is_last_reload_good false
 passes $? "status reports that the old rules go on" "$(inside 'shouwang status --format json')"
 mv "$tuned.good" "$tuned"
@@ -256,7 +256,7 @@ like "$output" NEWS.md "says where to read what is new"
 ! grep -q 'setup?key=' <<<"$output"
 ok $? "and prints no link"
 like "$output" "diff -ru" "and how to compare the rules"
-is "$(grep -c '^debt_line:.*value: 18000' "$tuned")" 1 "a tuned file keeps its number"
+is "$(grep -c '^  debt_line:.*value: 18000' "$tuned")" 1 "a tuned file keeps its number"
 is "$(grep -c '^    profile: kannel' "$machine/etc/shouwang/shouwang.yaml")" 1 "so does the gateway"
 grep -q "^# old" "$machine/etc/shouwang/rules/system/calendar.yaml"
 ok $? "no rule file is replaced"
@@ -313,7 +313,7 @@ inside "export RESTIC_PASSWORD=$password"
 answers=y follow operation/restore 3
 follow operation/restore 2
 is "$(cases)" "$known" "from the repository and its password it has the county"
-is "$(grep -c '^debt_line:.*value: 18000' "$machine/etc/shouwang/rules/params.yaml")" 1 "with its rules"
+is "$(grep -c '^  debt_line:.*value: 18000' "$machine/etc/shouwang/rules/followup/aftercare.yaml")" 1 "with its rules"
 inside 'shouwang household list --format json' | grep -q 610999100201-0001 && ! is_registered
 passes $? "but without the erased family" "$output"
 output=$(inside 'shouwang-backup run')

@@ -20,7 +20,7 @@ is "$(work_on_rules)" compile "a start after a crash only compiles them"
 restart
 is "$(work_on_rules)" compile "so does a start from a snapshot"
 
-echo "# edited" >>"$work/rules/params.yaml"
+echo "# edited" >>"$work/rules/levels.yaml"
 restart
 like "$(work_on_rules)" test "an edited folder is tested"
 is "$(db "select count(*) from activation")" 2 "and becomes active"

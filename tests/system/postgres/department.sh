@@ -119,7 +119,7 @@ start_county() {
 
 costs() { # costs N…: prints, on one line, the yuan that the rules count for each family
     local n
-    for n; do shouwang explain "H$n" --rule health_cost --format json; done |
+    for n; do shouwang explain "H$n" --rule hospital_bills --format json; done |
         jq '.explained_rules[0].terms[0].left_side.quantity' | xargs
 }
 feed_state() { shouwang feed list --format json | jq -r ".items[].subscriptions[0] // empty | $1"; }

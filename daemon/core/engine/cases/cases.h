@@ -352,8 +352,9 @@ enum sw_notice_kind {
 struct sw_engine *sw_dry_run_open(const struct sw_engine *e, uint32_t household);
 /* Evaluates the household on a copy of the engine from sw_dry_run_open(). Returns true if the
  * result would open a case, or restart an open case whose household had been declared out of
- * risk. */
-bool sw_dry_run_opens_case(struct sw_engine *copy, uint32_t household);
+ * risk. `read_new` is as in struct sw_occasion. */
+bool sw_dry_run_opens_case(struct sw_engine *copy, uint32_t household,
+                           const struct sw_rule_set *read_new);
 /* Frees the copy. `household` is the one that was given to sw_dry_run_open(). */
 void sw_dry_run_close(struct sw_engine *copy, uint32_t household);
 

@@ -50,11 +50,13 @@ struct sw_engine *sw_dry_run_open(const struct sw_engine *e, uint32_t household)
     return copy;
 }
 
-bool sw_dry_run_opens_case(struct sw_engine *copy, uint32_t household)
+bool sw_dry_run_opens_case(struct sw_engine *copy, uint32_t household,
+                           const struct sw_rule_set *read_new)
 {
     struct sw_evaluation found;
 
-    if (!sw_evaluate_subject(copy, household, &(struct sw_occasion){.removal = REMOVAL_NONE},
+    if (!sw_evaluate_subject(copy, household,
+                             &(struct sw_occasion){.removal = REMOVAL_NONE, .read_new = read_new},
                              &found))
         return false;
     return found.new_level || (found.new_cause && (sw_open_case(copy, household) == SW_NONE ||

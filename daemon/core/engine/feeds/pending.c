@@ -61,12 +61,13 @@ bool sw_pending_needs_match(const struct sw_engine *e, const struct sw_pending_e
 
 bool sw_stream_can_raise_red(const struct sw_engine *e, uint32_t stream)
 {
-    for (uint32_t r = 0; r < e->rules->n_rules; r++) {
-        const struct sw_rule *rule = &e->rules->rule[r];
+    const struct sw_ruleset *rs = e->rules;
 
-        if (rule->hard > 0 && rule->hard == e->rules->n_levels &&
-            sw_prog_reads_stream(rule->when, stream))
-            return true;
+    for (uint32_t red = 0; red < rs->n_rules; red++) {
+        for (uint32_t k = 0; k < rs->n_rules && rs->rule[red].hard == rs->n_levels; k++) {
+            if (sw_rules_has(&rs->needs[red], k) && sw_prog_reads_stream(rs->rule[k].when, stream))
+                return true;
+        }
     }
     return false;
 }

@@ -91,10 +91,13 @@ struct sw_str sw_split_field(struct sw_engine *e, struct sw_str *sentence, struc
 struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule)
 {
     const struct sw_rule *r = &e->rules->rule[rule];
+    const struct sw_category *category = &e->rules->category[r->category];
 
-    return r->sms.n > 0 ? r->sms
-                        : sw_arena_printf(&e->arena, "%.*s风险",
-                                          SW_STR_ARG(e->rules->category[r->category].label));
+    if (r->sms.n > 0)
+        return r->sms;
+    return sw_str_is(category->name, "other")
+               ? r->label
+               : sw_arena_printf(&e->arena, "%.*s风险", SW_STR_ARG(category->label));
 }
 
 struct sw_str sw_until_words(struct sw_engine *e, sw_time due)

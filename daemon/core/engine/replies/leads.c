@@ -70,12 +70,12 @@ static bool has_active_case(const struct sw_engine *e, uint32_t household)
 
 /* Evaluates a household after a report about it, and records the report on its open case. Returns
  * false if the household then has no open case, or one whose risk has been declared cleared. */
-static bool follow_report(struct sw_engine *e, uint32_t household, struct sw_str by,
-                          struct sw_str text)
+static bool follow_report(struct sw_engine *e, uint32_t household,
+                          const struct sw_rule_set *read_new, struct sw_str by, struct sw_str text)
 {
     uint32_t index;
 
-    sw_assess(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE});
+    sw_assess(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE, .read_new = read_new});
     index = sw_open_case(e, household);
     if (index != SW_NONE)
         sw_step_by(e, index, STEP_REPORTED, by, text);
@@ -122,7 +122,7 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text)
         m = sw_mentions_find(e, e->registry.cadre[cadre].phone, report);
     if (m.households == 1)
         sw_record_decision(e, m.household, FAMILY_NAMED, 0, SW_STR(""));
-    if (m.households == 1 && follow_report(e, m.household, sw_cadre_id(e, cadre), report)) {
+    if (m.households == 1 && follow_report(e, m.household, NULL, sw_cadre_id(e, cadre), report)) {
         sw_review_remove(e, sw_review_find(e, number));
         index = sw_open_case(e, m.household);
         sw_send_to_phone(e, phone_of(e, cadre), SW_NONE, "clarify",
@@ -186,18 +186,21 @@ static void record_report(struct sw_engine *e, const struct report *r)
 static bool try_report(struct sw_engine *e, const struct report *r, struct sw_str by,
                        struct sw_str text)
 {
+    /* The family's own report is a new event to the rules, as if a department had sent it. */
+    const struct sw_rule_set *read_new =
+        r->is_lead || r->stream == NULL ? NULL : &e->rules->by_stream[r->stream->id];
     bool has_case = has_active_case(e, r->household);
 
     if (!has_case) {
         struct sw_engine *copy = sw_dry_run_open(e, r->household);
 
         record_report(copy, r);
-        has_case = sw_dry_run_opens_case(copy, r->household);
+        has_case = sw_dry_run_opens_case(copy, r->household, read_new);
         sw_dry_run_close(copy, r->household);
     }
     if (has_case) {
         record_report(e, r);
-        follow_report(e, r->household, by, text);
+        follow_report(e, r->household, read_new, by, text);
     }
     return has_case;
 }

@@ -7,7 +7,7 @@ static enum sw_status income_list(struct sw_call *call)
 {
     if (!sw_engine_has_income_line(sw_call_engine(call)))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
-                            _("the rules have no income line yet; copy income.yaml from "
+                            _("the rules have no income line yet; copy followup/ranking.yaml from "
                               "/usr/share/shouwang/rules and run `shouwang rules check`"));
     return sw_call_list(call);
 }

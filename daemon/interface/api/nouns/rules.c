@@ -61,7 +61,7 @@ const struct sw_operation sw_rules_operations[] = {
                       "finds need or the county begins to monitor it. The rules find it if they "
                       "give it a level during its need. Nothing is "
                       "changed or sent, and the daemon need not be running. With --changes, such "
-                      "as {\"params\":{\"ask_line\":\"20\"},\"rules\":{\"health_cost\":false}}, "
+                      "as {\"params\":{\"yellow_line\":\"20\"},\"rules\":{\"hospital_bills\":false}}, "
                       "and over HTTP, it starts from the active rules."),
         .args = SW_ARGS(
             TRIED_RULES,
@@ -72,7 +72,7 @@ const struct sw_operation sw_rules_operations[] = {
             {"rises", NULL,
              N_("list every rise of a household's level (in CSV, instead of the families)"),
              .type = SW_ARG_FLAG}),
-        .example = "--curve ask_line",
+        .example = "--curve yellow_line",
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_ON_DATABASE,
         .is_long = true,

@@ -181,7 +181,7 @@ static bool load_tested(struct run *r)
     if (r->tested != NULL && changes.n > 0 && tests_active_rules(r)) {
         sw_call_fail(call, SW_STATUS_INVALID,
                      _("--changes changes nothing; expected a new value, as in "
-                       "{\"params\":{\"ask_line\":\"20\"}}"));
+                       "{\"params\":{\"yellow_line\":\"20\"}}"));
         return false;
     }
     return r->tested != NULL;

@@ -371,7 +371,7 @@ const struct sw_operation sw_tuning_operations[] = {
         .name = "tuning show",
         .summary = N_("Show the tunable parameters and recent changes"),
         .details = N_("One person proposes a change in the workbench, and a second approves it. On "
-                      "the command line, edit params.yaml and run `rules reload` instead."),
+                      "the command line, edit the rule files and run `rules reload` instead."),
         .args =
             SW_ARGS({"rule", "NAME", .help = N_("add this rule's description, source and form")}),
         .example = "",

@@ -90,6 +90,8 @@ enum sw_status sw_rules_check(struct sw_call *call)
     feeds = check_feeds(dir, &diag);
     if (rs == NULL)
         call->exit_code = EXIT_FAILURE;
+    else
+        sw_rules_warn_untested(dir, rs, &diag);
     if (sw_call_put_diagnostics(call, &diag) && rs != NULL) {
         print_years(rs, call->text);
         if (feeds > 0)

@@ -2,8 +2,8 @@
 # are no quiet hours, budgets or storms. A test that needs one of those keys appends it.
 signature: 平川县农业农村局
 deadline:
-  yellow: {days: 10, text: 10个工作日内}
-  orange: {days: 5, text: 5个工作日内}
-  red: {hours: 24, text: 24小时内}
+  yellow: {days: 10}
+  orange: {days: 5}
+  red: {hours: 24}
 clocks:
   all: [{at: 50, do: remind}, {at: 100, do: remind}, {at: 100, do: escalate}]

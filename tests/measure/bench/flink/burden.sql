@@ -1,5 +1,5 @@
 -- Computes a household's twelve-month burden after each of its costs, and writes those that reach
--- the shipped ask_line. It is a part of the macro `burden` in rules/base.yaml (see ../README.md).
+-- the shipped yellow_line. It is a part of the score of the shipped rules (see ../README.md).
 
 CREATE TABLE household (
     id STRING PRIMARY KEY NOT ENFORCED,

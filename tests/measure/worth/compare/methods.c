@@ -7,7 +7,7 @@ enum {
     DELAY = 3,        /* days from an application or a monthly list to the visit */
     REST = 180,       /* days before the lot or the ranking can choose a household again */
     ROUND = 30,       /* days that it takes to see all households */
-    LINE_POOR = 5000, /* yuan of medical costs in a calendar year, as rules/lines.yaml suggests */
+    LINE_POOR = 5000, /* yuan of medical costs in a calendar year, as rules/health.yaml suggests */
     LINE_OTHER = 20000,
 };
 

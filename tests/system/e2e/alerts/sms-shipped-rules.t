@@ -92,7 +92,7 @@ ok $? "to which the cadre is sent"
 reply $leader "105 钱十"
 becomes open "a family that the village names gets a case" state_of 110
 rises_of_named() { shouwang rules backtest --rises --format json "$@" | jq -c '[.rises[] | select(.household.id == "H8") | .level.name]'; }
-is "$(rises_of_named) $(rises_of_named --changes '{"rules":{"struck":false,"struck_again":false}}')" '["orange"] []' \
+is "$(rises_of_named) $(rises_of_named --changes '{"rules":{"village_struck":false,"village_struck_again":false}}')" '["orange"] []' \
     "in a backtest, it has a level only under rules that ask the village"
 
 becomes 0 "every text has its delivery report" db "select count(*) from message where gateway = 'sms' and status is not 'delivered'"

@@ -20,7 +20,7 @@ declare -A table
 row() { table[$1]="$1,${idno[$2]},${4:-2026-12-08},21,$3,${5:-1},${6:-}"; } # row ID PERSON YUAN [DAY VALID ORIGINAL]
 csv() { echo SETL_ID,CERTNO,SETL_TIME,MED_TYPE,PSN_PAY,VALI_FLAG,INIT_SETL_ID && printf '%s\n' "${table[@]}"; }
 costs() { # costs FAMILY…: prints the yuan that the rules count
-    for n; do shouwang explain "F$((base + n))" --rule health_cost --format json; done |
+    for n; do shouwang explain "F$((base + n))" --rule hospital_bills --format json; done |
         jq '.explained_rules[0].terms[0].left_side.quantity' | xargs
 }
 answer() { jq -rc "$1" answer; }

@@ -28,7 +28,7 @@ subscribe() { # subscribe [LAYOUT] <CSV
         --size "$(stat -c%s read.csv)" --data "$(base64 -w0 read.csv)" --format json | jq .upload)"
 }
 costs() { # costs FAMILY…: prints the yuan that the rules count
-    for n; do shouwang explain "F$n" --rule health_cost --format json; done |
+    for n; do shouwang explain "F$n" --rule hospital_bills --format json; done |
         jq '.explained_rules[0].terms[0].left_side.quantity' | xargs
 }
 listed() { db "select count(*) from rejected where ended = 0"; }

@@ -14,7 +14,7 @@ start_daemon && shouwang event import county 2>import.log && stop_daemon && cp -
 ok $? "two households are registered"
 
 spent() { # spent HOUSEHOLD: prints its medical costs in yuan
-    shouwang explain "$1" --format json | jq '[.explained_rules[] | select(.rule.name == "health_cost") | .terms[0].left_side.quantity][0] // 0'
+    shouwang explain "$1" --format json | jq '[.explained_rules[] | select(.rule.name == "hospital_bills") | .terms[0].left_side.quantity][0] // 0'
 }
 # gives FILE WANT NAME: imports the file into a county without bills, since the samples share their
 # bill numbers. WANT is the exit status and the costs of both households.

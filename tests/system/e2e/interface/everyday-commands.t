@@ -129,7 +129,7 @@ sed -i 's/sum(self_paid)/sum(self_payed)/' "$work/rules/local.yaml"
 out=$(shouwang rules check 2>&1)
 is $? 1 "check finds a misspelt field"
 like "$out" "self_paid" "and suggests the right one"
-rules_before=$(grep -c '^  - rule: ' "$work"/rules/*.yaml | awk -F: '{ n += $2 } END { print n }')
+rules_before=$(grep -c '^  - rule: ' "$work"/rules/{.,followup}/*.yaml | awk -F: '{ n += $2 } END { print n }')
 kill -HUP "$daemon_pid"
 wait_for grep -q 'msg="refused, the old ones stay"' "$work/daemon.log"
 ok $? "SIGHUP refuses bad rules"
@@ -158,7 +158,7 @@ ok $? "at once"
 # ---- exported and edited parameters --------------------------------------------------------------
 shouwang rules export params.yaml >"$work/params.yaml"
 ok $? "the parameters are exported"
-sed -e 's/^params: .*/params: 8/' -e '/^water_days:/s/value: [0-9]*/value: ７/' "$work/params.yaml" >"$work/rules/params.yaml"
+sed -e '1i params: 8' -e '/^water_days:/s/value: [0-9]*/value: ７/' "$work/params.yaml" >"$work/rules/params.yaml"
 printf '名称,数值\nwater_days,9\n' >"$work/rules/params.csv"
 unread="params.csv: warning: this file is not read: names of rule files end in .yaml"
 like "$(shouwang rules check)" "$unread" "a table of parameters is not ignored silently"
@@ -173,7 +173,7 @@ wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | gojq 
 ok $? "its edition is active"
 out=$(shouwang status)
 like "$out" "parameters, edition 8" "status names it"
-like "$out" "$(sed -n 's/^version: //p' "$work/rules/base.yaml") (base.yaml)" "and the edition of the rules"
+like "$out" "$(sed -n 's/^version: //p' "$work/rules/system/version.yaml") (version.yaml)" "and the edition of the rules"
 like "$out" "warning: no area is called 大溪" "and what is odd"
 event b9 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":60000}' |
     shouwang event publish -

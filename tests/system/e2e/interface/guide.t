@@ -81,8 +81,8 @@ is "$(shouwang setup show --format json | jq '.supervisors | length')" 2 "the co
 
 follow "$configuration" 1
 follow "$events" 1
-check "the bill over HTTP raises an alert" has_alert H1 health_cost
-check "and so does the loss from the PUB socket" has_alert H2 harm_cost
+check "the bill over HTTP raises an alert" has_alert H1 hospital_bills
+check "and so does the loss from the PUB socket" has_alert H2 disaster_loss
 is "$(jq -r .source received.log | sort -u | wc -l)" 1 "villages with provisional codes share the county's source"
 follow "$rules" 1
 follow "$gateways" 1

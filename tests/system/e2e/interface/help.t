@@ -140,7 +140,7 @@ before_review_show() { use_call_for_help 2; }
 before_review_close() { use_call_for_help 2; }
 propose() { # propose LETTER VALUE: proposes another threshold, and makes that the example's item
     event "p$1" tuning.propose "tuning/kfhcbdnemoa$1" \
-        "$(jq -cn --arg changes "{\"params\":{\"go_line\":\"$2\"}}" '{by: "X1", reason: "试", concerned: 0, $changes}')" | publish
+        "$(jq -cn --arg changes "{\"params\":{\"red_line\":\"$2\"}}" '{by: "X1", reason: "试", concerned: 0, $changes}')" | publish
     example="$(shouwang review list --kind tuning --format json | jq '.items[-1].review') ${example#* }"
 }
 before_review_approve() {

@@ -129,8 +129,8 @@ perl -e '
     sub catalogue { # the table must list every rule, and only existing rules and parameters
         my ($table) = @_;
         my %named = map { $_ => 1 } $table =~ /`([a-z][a-z0-9_]*)`/g;
-        my %rule = names(qr/^  - rule: ([a-z0-9_]+)/, grep { !/local/ } glob "rules/*.yaml");
-        my %there = (%rule, names(qr/^ *([a-z0-9_]+):/, map {"rules/$_.yaml"} qw(params lines followup income)), main_earner => 1);
+        my %rule = names(qr/^  - rule: ([a-z0-9_]+)/, grep { !/local/ } glob "rules/*.yaml rules/followup/*.yaml");
+        my %there = (%rule, names(qr/^ *([a-z0-9_]+):/, glob "rules/*.yaml rules/followup/*.yaml"), main_earner => 1);
         my @lacks = grep { !$named{$_} } sort keys %rule;
         my @strange = grep { !$there{$_} } sort keys %named;
         $n++;

@@ -113,11 +113,11 @@ make_run bad.csv
 wait $trial
 is $? 1 "a register without townships is refused"
 like "$(cat "$screen")" "bad.csv:2: 上河村 is not in the register; name its township too" "with its line and the remedy"
-echo '# edited' >>build/run/rules/params.yaml
+echo '# edited' >>build/run/rules/levels.yaml
 rm build/run/rules/feeds/残联.yaml
 make_run
 is "$(count household) $(count case)" "20 2" "the earlier county is still there"
-is "$(tail -qn1 build/run/rules/params.yaml; county rules show job_lost | grep -c "^【")" $'# edited\n1' "with the edited rules"
+is "$(tail -qn1 build/run/rules/levels.yaml; county rules show job_lost | grep -c "^【")" $'# edited\n1' "with the edited rules"
 cmp edited.yaml build/run/shouwang.yaml && [ ! -e build/run/rules/feeds/残联.yaml ]
 ok $? "the edited configuration, and without the deleted file"
 type_in "$top/daemon/manual/try/demo.md" 1 bash

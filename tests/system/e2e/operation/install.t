@@ -41,17 +41,17 @@ is "$(grep -rhoP '^# yaml-language-server: \$schema=\K.*' "$etc" | sort -u |
     while read -r schema; do jq -r '."$schema"' "$root$schema" 2>&1; done | sort -u)" \
     https://json-schema.org/draft/2020-12/schema "the schemas that they name for editors are installed"
 
-sed -i '/^debt_line:/s/value: 20000/value: 18000/' "$etc/rules/params.yaml"
+sed -i '/^  debt_line:/s/value: 20000/value: 18000/' "$etc/rules/followup/aftercare.yaml"
 sed -i 's/127.0.0.1:13013/10.1.2.3:80/' "$etc/shouwang.yaml"
 echo 'rules: [] # of this county' >"$etc/rules/local.yaml"
-rm "$etc/rules/visits.yaml"
+rm "$etc/rules/followup/visits.yaml"
 cp -r "$etc" "$work/tuned"
 compare="diff -ru -x local.yaml $etc/rules $root/usr/share/shouwang/rules"
 is "$(install_tree | sed 's/.*To compare them: //')" "$compare" "the same version again only says how to compare the rules"
 is "$(diff -r "$work/tuned" "$etc")" "" "and touches no setting"
 
 cd "$work/tree" || exit 1
-for file in rules/{params,serious,visits}.yaml systemd/shouwang.yaml; do echo '# newer' >>$file; done
+for file in rules/{followup/aftercare,housing,followup/visits}.yaml systemd/shouwang.yaml; do echo '# newer' >>$file; done
 echo '# new' >rules/gateways/new.yaml
 echo '# an example' | tee rules/local.yaml >rules/tests/local.yaml
 output=$(install_tree)
@@ -98,7 +98,7 @@ is "$(PATH=$build:$PATH bash -c '. "$0" && COMP_WORDS=(shouwang case "") COMP_CW
 
 DESTDIR=$root "$top/systemd/package/uninstall" >/dev/null
 is "$(find "$root/usr" -type f)" "" "uninstall takes away all that was installed"
-test -f "$etc/rules/params.yaml"
+test -f "$etc/rules/followup/aftercare.yaml"
 ok $? "but no setting"
 
 DESTDIR=$work/local prefix=/usr/local "$top/systemd/package/install" "$build"

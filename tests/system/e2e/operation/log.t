@@ -18,7 +18,7 @@ bill() { event "$1" medical.bill "person/$1" '{"kind":"inpatient","self_paid":90
 # ---- alerts --------------------------------------------------------------------------------------
 bill P2 | shouwang event publish - >/dev/null
 becomes 1 "an alert is logged with its case, level and causes" \
-    lines 'msg="alert" case=[0-9]* alert_level=orange causes=.*health_cost'
+    lines 'msg="alert" case=[0-9]* alert_level=orange causes=.*hospital_bills'
 stop_daemon KILL
 start_daemon
 for n in $(seq 0 39); do bill "Q$n"; done | shouwang event publish - >/dev/null

@@ -20,8 +20,7 @@ rules:
   - {rule: points_orange, label: 满24分, category: income, level: orange, when: score() >= 24}
   - {rule: points_red, label: 满72分, category: income, level: red, when: score() >= 72}
 END
-# The rules' own tests would fail with the newer program.
-rm -r "$work/rules/tests"
+# The county's own tests would fail with the newer program.
 perl -ni -e '$test = /^ *tests:/ if /^ {0,4}\S/; print unless $test' "$work/rules"/*.yaml
 
 program() { daemon=$build/$1; } # program FILE: selects the daemon to start next

@@ -37,35 +37,35 @@ is "$(backtest '[.rises[] | [.day, .household.id, .level.name]]' --rises)" \
     "a late bill counts from its arrival, and a retracted one until its retraction"
 is "$(backtest '[.confirmed_families[] | [.household.name, .with_active.kind.name, .with_active.lead_days]]')" '[["王老4","missed",null],["张三","in_time",2]]' \
     "a visit or the start of monitoring confirms a family"
-is "$(backtest '[.confirmed_families[] | select(.is_worse) | [.household.name, .with_tested.kind.name]]' --changes "$(change ask_line 20)")" \
+is "$(backtest '[.confirmed_families[] | select(.is_worse) | [.household.name, .with_tested.kind.name]]' --changes "$(change yellow_line 20)")" \
     '[["张三","missed"]]' "a higher line misses a confirmed family"
 levels='[.trials[] | [.alerted_count, .levels_reached[].count]]' # all, red, orange, yellow
-is "$(backtest "$levels" --changes "$(change ask_line 6)")" '[[2,1,0,1],[3,1,0,2]]' "a lower line adds a yellow family"
+is "$(backtest "$levels" --changes "$(change yellow_line 6)")" '[[2,1,0,1],[3,1,0,2]]' "a lower line adds a yellow family"
 is "$(backtest "$levels" --from 2026-03-03)" '[[1,0,0,1]]' "a level counts if it lasts into the period, and not if it ended before"
 
 clock_at "2026-03-14 10:00"
 bill more P1 40000
 cp -r "$work/rules" "$work/new"
-sed -i '/^ask_line:/s/value: 12/value: 20/' "$work/new/params.yaml"
+sed -i '/^  yellow_line:/s/value: 12/value: 20/' "$work/new/levels.yaml"
 text=$(shouwang rules backtest "$work/new")
 like "$text" "alert 10 d after" "a later bill finds the family late"
 like "$text" "red 1, orange 1, yellow 0" "a family counts once, at its highest level"
 like "$text" "Too few families have been confirmed" "too few outcomes are pointed out"
 like "$(shouwang rules backtest "$work/new" --format csv)" "H100421,张三,大溪镇石桥村,=\"610999101201\",2026-03-04" "the families can be exported"
 
-is "$(backtest '[.trials | length, first.value, last.value, (.[] | select(.is_current) | .value)]' --curve ask_line)" \
+is "$(backtest '[.trials | length, first.value, last.value, (.[] | select(.is_current) | .value)]' --curve yellow_line)" \
     '[20,"5","100","12"]' "a curve covers the allowed range and marks today's value"
 # A threshold and a parameter inside a macro take different paths.
-for point in "ask_line 7" "ask_line 31" "savings_unit 1000"; do
+for point in "yellow_line 7" "yellow_line 31" "savings_unit 1000"; do
     set -- $point
     is "$(backtest ".trials[] | select(.value == \"$2\") | del(.value)" --curve "$1")" \
         "$(backtest '.trials[1]' --changes "$(change "$1" "$2")")" "the curve at $point equals a backtest of that value"
 done
 
-is "$(backtest '[.trials[] | .value, .is_current]' --changes "$(change ask_line 25)" --curve 黄色预警线 --values 12)" \
+is "$(backtest '[.trials[] | .value, .is_current]' --changes "$(change yellow_line 25)" --curve 黄色预警线 --values 12)" \
     '["12",false,"25",false]' "a parameter may be given by its label, and a draft's value is not marked as today's"
 like "$(shouwang rules backtest --curve ask_lien 2>&1)" 'no parameter "ask_lien"' "an unknown parameter is refused"
-like "$(shouwang rules backtest --curve ask_line --values 8,400 2>&1)" 100 "a value out of range is refused"
+like "$(shouwang rules backtest --curve yellow_line --values 8,400 2>&1)" 100 "a value out of range is refused"
 like "$(shouwang rules backtest --from 2030-01-01 2>&1)" "ends on 2026-03-14" "a period in the future is refused"
 like "$(shouwang rules backtest --changes "$(change ask_lien 20)" 2>&1)" 'no parameter or rule "ask_lien"' "a misspelt change is refused"
 
@@ -75,11 +75,11 @@ for verb in preview backtest; do
     like "$(control "http://localhost/api/v1/rules/$verb?rules=$work/new")" "on the command line" "no HTTP caller names a folder for a $verb"
 done
 
-sed -i '/^ask_line:/s/value: 12/values: [{value: 12}, {from: 2026-03-13, value: 13}]/' "$work/rules/params.yaml"
+sed -i '/^  yellow_line:/s/value: 12/values: [{value: 12}, {from: 2026-03-13, value: 13}]/' "$work/rules/levels.yaml"
 cp "$work/rules/system/schema.yaml" "$work/schema.yaml"
 sed -i 's/^  dibao: .*/&\n  goats: {type: int, optional: true, label: 羊}/' "$work/rules/system/schema.yaml"
 shouwang rules reload >"$work/reload.log" 2>&1
-is "$(backtest '[.trials[].late_count]' --changes "$(change ask_line 20)")$(backtest '[.trials[] | .value, .late_count]' --curve ask_line --values 20)" \
+is "$(backtest '[.trials[].late_count]' --changes "$(change yellow_line 20)")$(backtest '[.trials[] | .value, .late_count]' --curve yellow_line --values 20)" \
     '[0,1]["13",0,"20",1]' "a value that began yesterday is tested over the whole period"
 send goats registry.household household/H100425 '{"area":"610999101201","name":"赵五","goats":3}'
 cp "$work/schema.yaml" "$work/rules/system/schema.yaml"

@@ -72,8 +72,8 @@ for kind in rules $own feed gateway tests config; do
     is "$(validate $kind $(grep -rlx "# yaml-language-server: .*/$kind.json" rules systemd/shouwang.yaml))" "" \
         "Python: the files that name $kind.json are valid"
 done
-sed 's/label:/labl:/' rules/base.yaml >"$work/base.yaml"
-like "$(validate rules "$work/base.yaml")" "'labl' was unexpected" "Python: a mistyped key is found"
+sed 's/label:/labl:/' rules/levels.yaml >"$work/levels.yaml"
+like "$(validate rules "$work/levels.yaml")" "'labl' was unexpected" "Python: a mistyped key is found"
 
 event='{"specversion":"1.0","id":"1","source":"t","type":"medical.bill","subject":"household/H1"'
 echo "$event,\"data\":{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":5}}" >"$work/good.jsonl"

@@ -20,7 +20,7 @@ is $? 0 "one rule is read back"
 like "$(head -1 one.txt)" "】计入“务农”" "with its heading"
 is "$(cat one.err)" "" "and nothing is left without words"
 shouwang rules show >all.txt
-is "$(grep -c '^【' all.txt)" "$(cat rules/*.yaml | grep -c '  - rule: ')" "without a name all of them are"
+is "$(grep -c '^【' all.txt)" "$(cat rules/{.,followup}/*.yaml | grep -c '  - rule: ')" "without a name all of them are"
 is "$(LANG=zh_CN.UTF-8 LC_ALL= shouwang rules show job_loss)" "$(cat one.txt)" \
     "in the same words whatever the language of the terminal"
 shouwang rules show jobloss rules >/dev/null 2>near.txt

@@ -40,7 +40,7 @@ shown() { jq -r "$1" "$work/preview.json"; }
 before=$(state)
 like "$(preview)" "nothing changes: these rules are in force" "the rules in force bring nothing new"
 cp -r "$work/rules" "$work/other"
-echo "# 只多一行说明" >>"$work/other/params.yaml"
+echo "# 只多一行说明" >>"$work/other/levels.yaml"
 like "$(preview "$work/other")" "nothing changes: no household, no place, no message (42 households)" \
     "nor does a remark"
 

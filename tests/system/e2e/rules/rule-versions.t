@@ -19,7 +19,7 @@ active() { status_of .active_rules.digest; }
 folder() { (cd "$work/rules" && find . -type f -exec sha256sum {} + | sort -k 2 | sha256sum); }
 back() { shouwang rules rollback "$@" --by 李主任 --reason "写错了"; }
 first=$(active)
-edition=$(status_of .active_rules.params_edition)
+edition=$(sed -n 's/^version: //p' "$work/rules/system/version.yaml")
 is "$(history '"\(.activation) \(.origin.name) \(.input) \(.preview_totals)"')" "1 start 1 null" "the first rules of a county just begin"
 cp -r "$work/rules" "$work/first"
 line 2000 # there are no bills yet
@@ -81,7 +81,7 @@ all_evaluated() { [ "$(status_of '"\(.county.open_case_count) \(.county.is_evalu
 wait_for all_evaluated
 ok $? "it comes out as previewed"
 like "$(shouwang status)" "activation 7, by 李主任: 按新标准" "status names them"
-like "$(shouwang case show 100)" "参数第$edition版，第7次启用" "a case says by which activation, the files' own number being as before"
+like "$(shouwang case show 100)" "$edition，第7次启用" "a case says by which activation, the files' own number being as before"
 like "$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN shouwang rules history)" "新增预警户 40、新开个案 40" "in Chinese, too"
 out=$(shouwang rules preview 99 2>&1)
 is "$? $(grep -c "there is no activation 99" <<<"$out")" "1 1" "what never was is reported"

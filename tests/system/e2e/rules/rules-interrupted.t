@@ -47,18 +47,18 @@ reload() {
 }
 release=(--release --by 李主任 --reason 试)
 
-sed -i 's/^params: .*/params: 98/' "$work/rules/params.yaml"
+sed -i 's/^version: .*/version: 2027.98/' "$work/rules/system/version.yaml"
 reload kill_child
 is "$result" "1 0" "rules whose preview was killed are held"
 like "$output" "the preview ended early" "with the reason"
 reload kill_child "${release[@]}"
 is "$result" "0 1" "they can be released"
 
-sed -i 's/^params: .*/params: 99/' "$work/rules/params.yaml"
+sed -i 's/^version: .*/version: 2027.99/' "$work/rules/system/version.yaml"
 reload fire_meanwhile
 is "$result" "0 1" "a stream of red cases does not hold up new rules"
 
-sed -i '/^  - rule: house_fire/a\    enabled: false' "$work/rules/serious.yaml"
+sed -i '/^  - rule: house_fire/a\    enabled: false' "$work/rules/housing.yaml"
 stop_meanwhile() { stop_daemon; true; }
 reload stop_meanwhile "${release[@]}"
 is "$result $daemon_status" "1 0 0" "the daemon stops cleanly during a preview, with the old rules"

@@ -128,35 +128,36 @@ shouwang rules test apart/bare.yaml >bare.txt
 is $? 0 "without rule_files: the configuration's rules are meant"
 
 mkdir -p rules/tests
-printf 'tests: [{name: 不成立, rule: year_of_bills, expect: {2024-03-01: on}}]\n' >rules/tests/mine.yaml
+printf 'tests: [{name: 不成立, rule: year_of_bills, expect: {2024-03-01: on}}]\n' >rules/tests/local.yaml
 timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>start.txt
 is $? 1 "a new county does not start with rules whose test fails"
 like "$(cat start.txt)" "the rule should be on, not off" "and the log has the failure"
-mv rules/tests/mine.yaml apart/
+mv rules/tests/local.yaml apart/
 
 small_county
 start_daemon
 ok $? "the daemon runs"
-mv apart/mine.yaml rules/tests/
-sed -i 's/^params: .*/params: 99/' rules/params.yaml
+mv apart/local.yaml rules/tests/
+echo '# edited' >>rules/levels.yaml
 shouwang rules reload >reload.txt 2>&1
 is $? 1 "a test of the folder that fails keeps the daemon from new rules"
-like "$(cat reload.txt)" "rules/tests/mine.yaml:1: 2024-03-01: the rule should be on, not off" "and says why"
-rm rules/tests/mine.yaml
+like "$(cat reload.txt)" "rules/tests/local.yaml:1: 2024-03-01: the rule should be on, not off" "and says why"
+rm rules/tests/local.yaml
 shouwang rules reload >reload.txt 2>&1
 is $? 0 "without it they are taken"
 stop_daemon TERM
 is $daemon_status 0 "a clean end"
 
-# The rules of village.yaml are about areas, which have no costs.
 cp -r "$top/rules" longer
-more=' \&\& costs >= 5000 \&\& burden > headroom'
-find longer -maxdepth 1 -name '*.yaml' ! -name village.yaml ! -name cases.yaml -exec sed -i -E \
-    -e "s/^(    when: [^\"'>|].*)$/\1$more/" -e "s/^(    when: [\"'].*)([\"'])$/\1$more\2/" \
-    -e "s/^    when: >-$/&\n      true$more \&\&/" {} +
-is "$(grep -c 'costs >= 5000' longer/cost.yaml)" "$(grep -c '^  - rule:' longer/cost.yaml)" \
-    "every condition is made longer"
+sed -i -E 's/^    when: score.*/& \&\& costs >= 5000 \&\& score() > well_off/' longer/levels.yaml
+is "$(grep -c 'costs >= 5000' longer/levels.yaml)" "$(grep -c '^  - rule:' longer/levels.yaml)" \
+    "every line gets a longer condition"
 is "$(shouwang rules check longer 2>&1 | grep error:)" "" "and the shipped rules still load"
+rm longer/tests/work.yaml
+like "$(shouwang rules check longer 2>&1)" "job_loss has no tests" "a rule without tests is reported"
+cp longer/system/people.yaml longer/
+like "$(shouwang rules check longer 2>&1)" "there is also people.yaml" "two files cannot have one name"
+rm longer/people.yaml
 
 while IFS='|' read -r text advice; do
     printf '%b\n' "$text" >longer/local.yaml

@@ -38,7 +38,7 @@ pages=0
 for id in H100421 610999101201 610999101000 610999000000; do
     pages=$((pages + $(shouwang explain $id --format json | jq '.explained_rules | length')))
 done
-claims=$(cat "$work"/rules/*.yaml | grep -cE '^ +kind: (benefit|standing)') # these have a list of their own
+claims=$(cat "$work"/rules/followup/*.yaml | grep -cE '^ +kind: (benefit|standing)') # these have a list of their own
 is $((pages + claims)) "$(echo "$status" | jq -r .active_rules.count)" \
     "every other rule is on the page of the household, its village, township or county"
 is "$(echo "$page" | rule year_of_bills '.truth.name + " " + .hit.state.name')" "true on" "the rule that holds"
