@@ -5,7 +5,7 @@ feed: 医保局
 event: medical.bill
 files: ["医保*结算*.csv", "医保局*.csv", "医保局*.txt"]
 # 身份证号；这一列若是登记表里的人员编号，写成 subject: {person: 人员编号}
-subject: {idno: [身份证号, 身份证号码, 证件号码]}
+subject: {idno: [身份证号, 身份证号码, 证件号码, 公民身份号码]}
 # 表里有出生日期或所在村的，去掉下一行前面的井号和 ignore 里的“姓名”：号码缺了、坏了的行就进不一致清单，不拒收
 # who: {name: 姓名, birth: [出生日期, 出生年月日], area: [所在村, 户籍村]}
 time: [结算日期, 结算时间]
@@ -18,6 +18,6 @@ fields:
     words: {"*住院*": inpatient, "日间*": inpatient, "*慢*": chronic, "*特*病*": chronic, "双通道*": chronic, 门诊单病种: chronic,
             "*门诊*": outpatient, 急诊: outpatient, "*购药": outpatient}
   total: {header: [医疗费总额, 医疗总费用, 费用总额], unit: 元}
-  self_paid: {header: [个人负担, 个人自付, 自付费用, 个人负担金额], unit: 元}
+  self_paid: {header: [个人负担, 个人自付, 自付费用, 个人负担金额, 个人实际负担, 个人自付金额, 个人自付费用], unit: 元}
   insured: {value: true} # 这张表里的都是参保结算
 ignore: [序号, 姓名, 性别, 年龄, 医院名称, 定点医疗机构, 备注]
