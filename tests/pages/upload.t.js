@@ -220,6 +220,18 @@ await test('the form asks about words far down a column, and one correction serv
   await reload(page);
 });
 
+await test('bad news without a date counts from the day of the import, unless it has amounts', async () => {
+  const it = await choose(file('没来上学.csv', '姓名,本人证件号,班主任', `${LUO},高老师`));
+  await it.getByLabel('这张表记的是').selectOption('灾损上报');
+  await sees(it, '损失金额');
+  assert.doesNotMatch(await it.getByLabel(/^发生日期/).textContent(), /导入那天/);
+  await it.getByLabel('这张表记的是').selectOption('疑似辍学');
+  await it.getByLabel(/^发生日期/).selectOption('表里没有，算导入那天');
+  await tap(it, '记住这种表，预览一下');
+  assert.equal(await confirm(it), '1 0 0');
+  await reload(page);
+});
+
 await test('the form suggests the kind of a table, and its columns', async () => {
   for (const [name, kind, titles, label, column] of [
     ['住院', '医疗费结算', '出院日期,患者自付费用(元)', /^自付费用/, '患者自付费用'],

@@ -391,8 +391,23 @@ static void test_common_titles(void)
     got = SW_STR(VILLAGERS "\n7,罗长贵," A ",户主,,,2026-03-01,是\n");
     has(import(got, NULL), "no line of titles");
     has(import_as("3月失业.csv", NULL, got, NULL), "2 work.lost");
+    has(import_as("3月失业.csv", NULL, SW_STR("证件号码,登记日期\n" A ",2026年3月\n"), NULL),
+        "2 work.lost person-idno/" A " 2026-03-01");
     sw_layouts_free(&layouts);
     layouts = shipped;
+}
+
+static void test_tables_of_trouble(void)
+{
+    has(import(SW_STR("学籍号,身份证号,辍学原因\nG1," A ",厌学\n"), NULL), "2 edu.dropout");
+    has(import(SW_STR("身份证号,辍学原因,是否复学\n" A ",厌学,是\n" B ",厌学,否\n"), NULL),
+        "1 rows are skipped, the first in line 2");
+    has(import(SW_STR("户主姓名,身份证号,受灾日期,损毁程度,直接经济损失(元)\n"
+                      "罗长贵," A ",2026-07-10,倒塌,900\n"),
+               NULL),
+        "2 house.lost");
+    has(import(SW_STR("身份证号,鉴定日期,危房等级\n" A ",2026-07-10,B级偏C级\n"), NULL),
+        "{\"grade\":\"C\"}");
 }
 
 static void test_offers(void)
@@ -680,6 +695,7 @@ int main(int argc, char **argv)
         test_recognition();
         test_lists_with_same_titles();
         test_common_titles();
+        test_tables_of_trouble();
         test_offers();
         test_real_titles();
         test_beginnings_of_labels();

@@ -429,7 +429,7 @@ void sw_layouts_add_saved(struct sw_layouts *all, const struct sw_schema *schema
     if (l == NULL)
         return;
     l->is_saved = true;
-    l->has_months |= l->kind == SW_LAYOUT_STAFF;
+    l->has_months |= l->kind == SW_LAYOUT_STAFF || l->stream->is_bad_news;
     for (size_t i = 0; i < all->n; i++)
         borrow_roles(l, all->layout[i]);
     all->layout = sw_realloc(all->layout, (all->n + 1) * sizeof(struct sw_layout *));

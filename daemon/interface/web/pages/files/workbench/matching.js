@@ -16,10 +16,18 @@ import {
 } from './components.js';
 import { guess, likelyKinds } from './guesses.js';
 
-const TODAY = 'today'; // the choice for a list without a date
+const TODAY = 'today'; // the choice for a table without a date
 
 /** @param {{targets: Schema<'LayoutTarget'>[]}} type */
 const isListType = type => type.targets.some(t => t.name === 'key' && t.is_required);
+
+/**
+ * Checks whether a table may do without a date. Amounts need one, or they would count again with
+ * each import.
+ * @param {Schema<'TableKind'>} type
+ */
+const mayBeUndated = type =>
+  isListType(type) || (type.is_bad_news && !type.targets.some(t => t.kind.name === 'money'));
 
 /**
  * A choice is "column N", "value LABEL" for the same value in every row, TODAY, or empty.
@@ -86,10 +94,11 @@ function matchingOf(type, sheet, choices, values) {
 /**
  * The questions about one target: its column, and then the column's unit or the meaning of its
  * words.
- * @param {{target: Schema<'LayoutTarget'>, sheet: Schema<'SheetSample'>, isList: boolean,
+ * @param {{target: Schema<'LayoutTarget'>, sheet: Schema<'SheetSample'>, type: Schema<'TableKind'>,
  *   choice: string, choose: (choice: string) => void}} props
  */
-function Target({ target, sheet, isList, choice, choose }) {
+function Target({ target, sheet, type, choice, choose }) {
+  const isList = isListType(type);
   const column = columnOf(choice);
   const constants = Object.values(valuesOf(target));
   return html`
@@ -108,7 +117,7 @@ function Target({ target, sheet, isList, choice, choose }) {
           label => html`<option value="value ${label}">每一行都是“${label}”</option>`
         )}
         ${
-          isList &&
+          mayBeUndated(type) &&
           target.name === 'time' &&
           html`<option value=${TODAY}>表里没有，算导入那天</option>`
         }
@@ -157,7 +166,6 @@ function Columns({ type, sheet, name, save }) {
   );
   const [choices, setChoices] = useState(guessed);
   const subjects = type.targets.filter(t => t.is_subject);
-  const isList = isListType(type);
   /** @param {Schema<'LayoutTarget'>} t */
   const isUsual = t =>
     t.is_required || t.is_subject || /^(key$|staff|fields.kind$)/.test(t.name) || guessed[t.name];
@@ -166,7 +174,7 @@ function Columns({ type, sheet, name, save }) {
   const question = target => html`
     <${Target}
       key=${target.name}
-      ...${{ target, sheet, isList }}
+      ...${{ target, sheet, type }}
       choice=${choices[target.name]}
       choose=${choice => setChoices({ ...choices, [target.name]: choice })}
     />
