@@ -26,7 +26,7 @@ function linkLine({ is_down, state, changed_at, address = '', filtered_count }) 
   if (is_down)
     return connectionLine(
       `没有连上：${state.label}`,
-      `${minute(changed_at)}起，${address.replace('tcp://', '')}`,
+      `${minute(changed_at)}起，${address.replace('tcp://', '').replace(/^ipc:.*/, '本机')}`,
       'bad'
     );
   return connectionLine(
