@@ -7,6 +7,7 @@ categories:
 rules:
   - rule: disaster_loss
     label: 受灾损失
+    help: 近12个月的灾损、火灾和七成的产业损失，减去赔付，占家底百分之几就加几分。
     category: disaster
     let:
       lost: disaster.loss.within(days(365)).sum(loss) + accident.fire.within(days(365)).where(known(loss)).sum(loss)
@@ -21,6 +22,7 @@ rules:
   # 本县文件定了线的，把下面两个参数的 unset 换成数字才起作用
   - rule: loss_over_line
     label: 因灾损失过监测线
+    help: 近12个月因灾损失减去赔付，到了本县定的线；不看家底，填了线才用。
     category: disaster
     let:
       lost: >-
@@ -35,6 +37,7 @@ rules:
 
   - rule: hazard_site
     label: 灾害预警期内的隐患点农户
+    help: 暴雨、山洪、地质灾害、台风的橙色或红色预警期内，住在隐患点上的户。
     category: disaster
     when: hh.hazard_site && hazard.warning.open().exists(kind in evacuate_kinds && level in ["orange", "red"])
     level: red
@@ -47,6 +50,7 @@ rules:
   # 部门不知道哪几户应付不了，就问村里的人；回答里的名字各自成为一件（reported.yaml 的 named）
   - rule: village_struck
     label: 村里遭灾
+    help: 村里近期报了灾情或下了大冰雹，问哪些户扛不住。
     category: disaster
     subject: village
     when: >-
@@ -61,6 +65,7 @@ rules:
 
   - rule: village_struck_again
     label: 村里再次遭灾
+    help: 村里近期不止一次遭灾，再问哪些户又受了损失。
     category: disaster
     subject: village
     let:

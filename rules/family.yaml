@@ -9,6 +9,7 @@ categories:
 rules:
   - rule: accident
     label: 意外减收
+    help: 近12个月有人受伤、致残或去世，少挣的钱和丧葬费占家底百分之几就加几分。
     category: accident
     let:
       injured: accident.report.within(days(365)).where(outcome == "injury").count()
@@ -32,6 +33,7 @@ rules:
 
   - rule: care_lost
     label: 有人不能自理，还没落实照护
+    help: 有人失去自理能力，还没有落实照护。
     category: disabled
     when: care.lost.unless(care.arranged, person).exists()
     level: orange
@@ -42,6 +44,7 @@ rules:
 
   - rule: newly_disabled
     label: 新评重度残疾
+    help: 近期有人新评为一级或二级残疾。
     category: disabled
     let: # 名单每月重报，所以看证上的日期，不看名单的日期
       cards: disability.listed.where(grade <= 2 && known(since)).unless(disability.expired, person)
@@ -56,6 +59,7 @@ rules:
 
   - rule: left_alone
     label: 亲人去世后只剩老人孩子
+    help: 近期有亲人去世，家里只剩60岁以上的老人和不满16岁的孩子。
     category: support
     when: >-
       person.death.within(days(p.recent_days)).exists()
@@ -68,6 +72,7 @@ rules:
 
   - rule: unsupported
     label: 赡养或生活有困难
+    help: 近期信访反映赡养纠纷或生活困难，还没有解决。
     category: support
     when: complaint.within(days(p.recent_days)).unless(support.resolved).exists(kind in ["support", "living"])
     level: yellow

@@ -7,6 +7,7 @@ categories:
 rules:
   - rule: hospital_bills
     label: 看病花销
+    help: 近12个月看病自付减去报销，确诊大病的加上误工，占家底百分之几就加几分。
     category: health
     let:
       paid: medical.bill.within(days(365)).sum(self_paid) - medical.refund.within(days(365)).sum(amount)
@@ -22,6 +23,7 @@ rules:
   # 本县文件定了线的，不管家底厚薄。把下面两个参数的 unset 换成数字才起作用
   - rule: bills_over_line
     label: 年自付医疗费过监测线
+    help: 今年看病自付减去报销，到了本县定的线；不看家底，填了线才用。
     category: health
     let: {paid: medical.bill.this_year().sum(self_paid) - medical.refund.this_year().sum(amount)}
     when: "paid > 0 && paid >= (hh.kind in poor_kinds ? p.bill_line_poor : p.bill_line_other)"
@@ -34,6 +36,7 @@ rules:
   # 年底的账单第二年才报来，上一条已经从头算了。两条不合成一条，免得去年过了线，挡住今年过线的预警
   - rule: late_bills_over_line
     label: 去年自付医疗费过监测线
+    help: 去年的账单今年才报来，加上它，去年看病自付才到了本县定的线。
     category: health
     let:
       line: "hh.kind in poor_kinds ? p.bill_line_poor : p.bill_line_other"

@@ -7,6 +7,7 @@ categories:
 rules:
   - rule: house_lost
     label: 房屋因灾倒塌
+    help: 房屋因灾倒塌，还没有重建。
     category: housing
     when: house.lost.where(damage == "collapsed").unless(house.repaired).exists()
     level: red # 今晚住哪里，等不得
@@ -18,6 +19,7 @@ rules:
 
   - rule: house_fire
     label: 住房大火
+    help: 一年内住房失火，损失大或还没有查清，又没有修好。
     category: housing
     when: accident.fire.unless(house.repaired).within(days(365)).exists(loss.orValue(p.fire_big) >= p.fire_big)
     level: red
@@ -29,6 +31,7 @@ rules:
 
   - rule: house_broken
     label: 房屋因灾严重损坏
+    help: 房屋因灾严重损坏，还没有修好。
     category: housing
     when: house.lost.where(damage == "severe").unless(house.repaired).exists()
     level: orange
@@ -39,6 +42,7 @@ rules:
 
   - rule: house_unsafe
     label: 住房鉴定为危房
+    help: 住房鉴定为C级或D级，还没有改造，也没有复鉴为安全。
     category: housing
     when: >-
       house.inspect.where(grade in ["C", "D"])
@@ -50,6 +54,7 @@ rules:
 
   - rule: water_outage
     label: 村里停水未恢复
+    help: 村里停水满了规定的天数还没有恢复，问哪些户自己解决不了。
     category: housing
     subject: village
     when: water.outage.within(days(p.recent_days)).unless(water.restored).older_than(days(p.water_days)).exists()
@@ -64,6 +69,7 @@ rules:
   # 告诉管护员（system/people.yaml 的“设施”一条），到期没有回话就报乡镇
   - rule: facility
     label: 公共设施或水质有问题
+    help: 村里的路、电、灌溉、通信坏了很久没有修好，或者水质不达标。
     category: housing
     subject: village
     let:

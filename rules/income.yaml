@@ -9,6 +9,7 @@ rules:
   # 停发的、批了没发到的待遇和分红，算一年少拿多少
   - rule: benefit_loss
     label: 待遇减少
+    help: 待遇或分红停了、没发到，一年少拿的钱占家底百分之几就加几分。
     category: policy
     let:
       cost: >-
@@ -23,6 +24,7 @@ rules:
 
   - rule: benefit_stopped
     label: 待遇停发
+    help: 近期有低保、补贴等待遇停发，又没有转成别的待遇。
     category: policy
     when: has_benefit_stopped # 转成别的待遇的不算，见 followup/relief.yaml
     level: yellow
@@ -33,6 +35,7 @@ rules:
 
   - rule: below_income_line
     label: 脱贫户收入低于监测线
+    help: 脱贫户没有低保、不在监测中，登记的人均收入低于监测线。
     category: income
     let: # 没登记是否监测的，户类型是三类监测对象就当作还在监测
       is_helped: hh.monitored.orValue(hh.kind in ["unstable", "edge", "sudden"]) || is_dibao || is_all_tekun
@@ -47,6 +50,7 @@ rules:
 
   - rule: price_fall
     label: 农产品大跌价或滞销
+    help: 村里的农产品近期大跌价或滞销，问哪些户靠它吃饭又扛不住。
     category: income
     subject: village
     when: >-

@@ -11,6 +11,7 @@ levels: # cooldown：这么多天内同一级不重复通知
 rules:
   - rule: yellow
     label: 花销较大
+    help: 各项花销和损失加起来，分数到了黄色预警线；1分是家底的1%。
     category: income
     when: score() >= p.yellow_line
     clear: score() < p.yellow_line * 0.8
@@ -24,6 +25,7 @@ rules:
 
   - rule: orange
     label: 花销很大
+    help: 分数到了橙色预警线；收入宽裕的户，线按比例抬高。
     category: income
     when: score() >= p.orange_line * well_off
     clear: score() < p.orange_line * well_off * 0.8
@@ -36,6 +38,7 @@ rules:
   # 下面两种户，过了黄色线就算橙色
   - rule: orange_if_monitored
     label: 监测对象花销较大
+    help: 监测对象的分数到了黄色预警线，就算橙色。
     category: income
     when: score() >= p.yellow_line && hh.monitored
     clear: score() < p.yellow_line * 0.8 || !hh.monitored.orValue(false)
@@ -48,6 +51,7 @@ rules:
 
   - rule: orange_if_poor
     label: 收入减花销低于监测线
+    help: 分数到了黄色预警线，收入减去花销以后，人均又低于监测线。
     category: income
     let:
       wages: 'fired("job_loss") ? wages_ahead : 0'
@@ -64,6 +68,7 @@ rules:
 
   - rule: red
     label: 花销远超家底，直接入户
+    help: 分数到了红色预警线；收入宽裕的户，线按比例抬高。
     category: income
     when: score() >= p.red_line * well_off
     clear: score() < p.red_line * well_off * 0.8

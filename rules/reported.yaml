@@ -8,6 +8,7 @@ categories:
 rules:
   - rule: self_report
     label: 农户申报困难
+    help: 农户近期自己申报了困难。
     category: report
     when: self.report.within(days(p.recent_days)).exists()
     level: yellow
@@ -20,6 +21,7 @@ rules:
   # 干部短信上报的户；停水、受灾时问全村，邻居说应付不了的户。不再问第二遍
   - rule: named
     label: 走访发现或村里指出
+    help: 干部走访发现，或者问村里时有人指出这户应付不了。
     category: visit
     when: family.named.within(days(30)).exists() # 系统当场记下，不会迟到
     level: orange

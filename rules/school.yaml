@@ -7,6 +7,7 @@ categories:
 rules:
   - rule: school_fees
     label: 上学花销
+    help: 近12个月学费减去资助，比平常年份多出的部分占家底百分之几就加几分。
     category: school
     let:
       # 升学的学费常常没有人报，所以至少按估的算；高中、中职算大学的四成
@@ -25,6 +26,7 @@ rules:
 
   - rule: dropout
     label: 疑似辍学
+    help: 有孩子疑似辍学满了规定的天数，没有复学，也没有办缓学或转学。
     category: school
     let: # 复学、办了缓学或送教上门、在别处入了学，都不算辍学
       left_school: edu.dropout.within(days(730))
@@ -37,6 +39,7 @@ rules:
 
   - rule: absence
     label: 孩子缺课多
+    help: 近期有30天里，孩子缺课满了规定的天数。
     category: school
     let: # 缺课常常晚一两个月才报来，所以前面的几段30天也看
       most: >-

@@ -8,6 +8,7 @@ rules:
   # 当时算三个月的工资，满90天、180天还没找到各再加三个月。没报月工资的，按一个劳动力的收入估
   - rule: job_loss
     label: 务工减收
+    help: 有人失业还没有再就业，少挣的钱占家底百分之几就加几分；越久算得越多。
     category: work
     let:
       unstated: jobless.including_former().where(monthly_wage.orValue(0) == 0)
@@ -25,6 +26,7 @@ rules:
   # 本县文件定了线的，把下面参数的 unset 换成数字才起作用
   - rule: jobless_over_line
     label: 失业时间过监测线
+    help: 有人失业满了本县定的天数，还没有再就业；填了天数才用。
     category: work
     let:
       waiting: >-

@@ -17,6 +17,7 @@ rules:
   - rule: dibao_taper
     kind: task
     label: 低保渐退快到期
+    help: 低保渐退期快结束，近来又没有人去过，请入户核实收入。
     sms: 低保快到期
     source: 《社会救助法》的动态管理；渐退期各地自定
     when: >-
@@ -28,6 +29,7 @@ rules:
   - rule: standing_relocation
     kind: standing
     label: 易地搬迁后续扶持
+    help: 易地搬迁户还没有稳定入住、无人就业，或者收入低于监测线。
     source: 发改振兴〔2021〕524号：稳得住、有就业、逐步能致富
     let: {is_jobless: lacks_job.orValue(false), is_short: lacks_income.orValue(false)}
     when: hh.relocated.orValue(false) && (is_jobless || is_short || !hh.moved_in)
@@ -39,6 +41,7 @@ rules:
   - rule: standing_debt
     kind: standing
     label: 就医负债
+    help: 因病欠的债到了规定的数；一年自付到了这个数的，走访时问一问。
     source: 入户调查的欠债分档；欠得多的分期分批救助
     let:
       paid: medical.bill.within(days(365)).sum(self_paid) - medical.refund.within(days(365)).sum(amount)
@@ -52,6 +55,7 @@ rules:
   - rule: standing_satisfaction
     kind: standing
     label: 群众不满意
+    help: 对帮扶不满意的户；消除风险一年内还没有问过的，走访时问一问。
     source: 回头看、回头帮；群众满意度
     let:
       was_cleared: >-
@@ -66,6 +70,7 @@ rules:
   - rule: support_mediation
     kind: benefit
     label: 赡养调解和法律援助
+    help: 走访或信访反映子女不赡养老人，可以请司法所调解。
     source: 《老年人权益保障法》：赡养纠纷可以申请调解；《法律援助法》：经济困难的，请求给付赡养费可以申请法律援助
     let:
       may_have_elder: "!is_all_registered || members.exists(m, !known(m.birth) || years_since(m.birth) >= 60)"
@@ -81,6 +86,7 @@ rules:
   - rule: microcredit
     kind: benefit
     label: 小额信贷
+    help: 脱贫户和监测对象想贷款发展生产，有劳动力，也没有逾期。
     source: 银保监发〔2021〕6号（为过渡期所定；现行的对象和额度请问承贷银行）
     from: 2021-03-04
     let:
@@ -97,6 +103,7 @@ rules:
   - rule: poverty_insurance
     kind: benefit
     label: 防贫保险
+    help: 监测对象和收入不高的户，看病、上学或受灾的花销过了起赔的线。
     source: 各县自办，以保险合同为准；条件照魏县：因病、因学、因灾的花销过线，收入又不高
     let:
       illness: medical.bill.within(days(365)).sum(self_paid) - medical.refund.within(days(365)).sum(amount)

@@ -50,6 +50,7 @@ rules:
   - rule: tekun
     kind: benefit
     label: 特困供养
+    help: 全家都是老人、孩子或没有劳动能力的残疾人，收入低于低保标准，又无人供养。
     source: 《社会救助法》；民政部《特困人员认定办法》
     from: 2014-05-01
     each: member
@@ -82,6 +83,7 @@ rules:
   - rule: dibao
     kind: benefit
     label: 低保
+    help: 扣减医疗费以后人均收入低于低保标准，或者有可以单独申请的重病、重残的人。
     source: 《社会救助法》；低保边缘家庭里重病、重残的人可以单独申请
     from: 2014-05-01
     let:
@@ -111,6 +113,7 @@ rules:
   - rule: dibao_member
     kind: benefit
     label: 低保增加保障对象
+    help: 低保按人纳入的户里，同样符合条件、还没有纳入的人。
     source: 《社会救助法》；条件和低保一样
     from: 2014-05-01
     each: member
@@ -137,6 +140,7 @@ rules:
   - rule: dibao_margin
     kind: benefit
     label: 低保边缘家庭
+    help: 人均收入到了低保标准，但不到低保边缘的线。
     source: 《社会救助法》；《关于加强低收入人口动态监测做好分层分类社会救助工作的意见》
     from: 2023-10-19
     let:
@@ -154,6 +158,7 @@ rules:
   - rule: rigid_expense
     kind: benefit
     label: 刚性支出困难家庭
+    help: 人均收入低于上年平均数，刚性支出加生活支出超过收入的规定比例。
     source: 《社会救助法》；《刚性支出困难家庭认定办法》（民发〔2024〕57号）
     from: 2024-10-24
     let:
@@ -171,6 +176,7 @@ rules:
   - rule: living_subsidy
     kind: benefit
     label: 困难残疾人生活补贴
+    help: 低保户里的残疾人，特困人员除外。
     source: 国发〔2015〕52号：低保家庭的残疾人，特困人员除外。本省扩大了范围的，请改条件
     from: 2016-01-01
     each: member
@@ -199,6 +205,7 @@ rules:
   - rule: nursing_subsidy
     kind: benefit
     label: 重度残疾人护理补贴
+    help: 一级、二级残疾人，特困人员除外。
     source: 国发〔2015〕52号：一级、二级残疾，需要长期照护的，特困人员除外；不看收入
     from: 2016-01-01
     each: member
@@ -222,6 +229,7 @@ rules:
   - rule: pension
     kind: benefit
     label: 城乡居民养老金
+    help: 到了领养老金的年龄、还没有领的人。
     source: 国发〔2014〕8号；不看收入
     from: 2014-02-21
     each: member
@@ -243,6 +251,7 @@ rules:
   - rule: premium_aid
     kind: benefit
     label: 医保参保资助
+    help: 特困人员、低保户和监测对象家里，没有别的医保的人。
     source: 《社会救助法》；国办发〔2021〕42号。监测对象是否资助、资助多少，照本省的规定
     from: 2021-10-28
     each: member
@@ -262,6 +271,7 @@ rules:
   - rule: medical_aid
     kind: benefit
     label: 医疗救助
+    help: 住院、慢特病有自付的低保户和特困户，以及自付过了起付线的其他困难户。
     source: 《社会救助法》；国办发〔2021〕42号：低保对象、特困人员原则上不设起付线
     from: 2021-10-28
     let:
@@ -287,6 +297,7 @@ rules:
   - rule: medical_aid_member
     kind: benefit
     label: 医疗救助（特困、单人保）
+    help: 只有本人是特困人员或低保对象的，本人住院、慢特病有自付。
     source: 《社会救助法》；国办发〔2021〕42号：低保对象、特困人员原则上不设起付线
     from: 2021-10-28
     each: member
@@ -310,6 +321,7 @@ rules:
   - rule: student_aid
     kind: benefit
     label: 学生资助
+    help: 救助对象、监测对象、脱贫户和低收入户里的在校学生。
     source: 《社会救助法》；《关于做好家庭经济困难学生认定工作的指导意见》（教财〔2018〕16号）
     from: 2018-10-30
     each: member
@@ -333,6 +345,7 @@ rules:
   - rule: house_rebuild
     kind: benefit
     label: 危房改造
+    help: 救助对象、监测对象、脱贫户和低收入户，唯一的住房是危房。
     source: "住建部等四部门《关于做好农村低收入群体等重点对象住房安全保障工作的实施意见》（2021年，为“十四五”所定；\
       现行范围请问县住建局）"
     from: 2021-04-20
@@ -349,6 +362,7 @@ rules:
   - rule: job_aid
     kind: benefit
     label: 就业救助
+    help: 救助对象和低收入户里，有劳动能力却没有工作的人。
     source: 《社会救助法》；《社会救助暂行办法》第四十二条：救助对象家里有劳动能力、没有工作的人
     from: 2014-05-01
     each: member
@@ -374,6 +388,7 @@ rules:
   - rule: disaster_relief
     kind: benefit
     label: 受灾人员救助
+    help: 住房因灾倒塌、严重损坏的户，以及受了别的灾损的困难户。
     source: 《社会救助法》；《社会救助暂行办法》第二十条：基本生活受到自然灾害严重影响的人
     from: 2014-05-01
     let:
@@ -398,6 +413,7 @@ rules:
   - rule: temporary_relief
     kind: benefit
     label: 临时救助
+    help: 近12个月遇到火灾、意外、大病，或者必需的支出超过了承受能力。
     source: 《社会救助法》；民发〔2018〕23号：急难型和支出型
     from: 2014-05-01
     let:

@@ -91,6 +91,7 @@ rules:
   - rule: income_unknown
     kind: task
     label: 收入不详，请问清楚
+    help: 没有劳动力、有重度残疾人或只有老人的户，收入不详，请去问清楚。
     source: 自拟：最容易悄悄沉下去的户，不能因为没登记收入就没有人看
     let:
       no_labor: "known(hh.labor_n) ? hh.labor_n == 0 : members.size() >= family_size && members.all(m, !m.labor)"
@@ -105,6 +106,7 @@ rules:
   - rule: income_after_exit
     kind: task
     label: 消除风险后该问收入了
+    help: 消除风险满半年、满一年，各问一次收入。
     sms: 该问收入了
     source: 自拟：帮扶停了以后半年、一年各问一次，才知道收入稳不稳
     let:

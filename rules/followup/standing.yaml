@@ -132,6 +132,7 @@ rules:
   - rule: standing_house
     kind: standing
     label: 住房安全
+    help: 住房是危房或因灾损毁，还没有改造。
     source: 住房安全有保障；四个清零之“零危房”
     when: "shows_need ? lacks_house : lacks_house.orValue(false)"
     office: 县住建局
@@ -142,6 +143,7 @@ rules:
   - rule: standing_water
     kind: standing
     label: 饮水安全
+    help: 登记为没有安全饮用水，或者当地水质不达标。
     source: 饮水安全有保障
     when: "shows_need ? lacks_water : lacks_water.orValue(false)"
     office: 县水利局
@@ -152,6 +154,7 @@ rules:
   - rule: standing_school
     kind: standing
     label: 义务教育
+    help: 有适龄孩子不在学或疑似辍学。
     source: 义务教育有保障；四个清零之“零辍学”
     when: "shows_need ? lacks_school : lacks_school.orValue(false)"
     office: 乡镇中心校、县教育局
@@ -162,6 +165,7 @@ rules:
   - rule: standing_insurance
     kind: standing
     label: 基本医保
+    help: 困难户里有人没有任何医保。
     source: 基本医疗有保障；只查困难户是否人人参保
     when: (is_priority || is_low_income) && lacks_insurance
     office: 乡镇医保窗口
@@ -173,6 +177,7 @@ rules:
   - rule: standing_job
     kind: standing
     label: 零就业家庭
+    help: 家里有劳动力，却没有一人务工或务农。
     source: 四个清零之无“零就业”家庭
     when: "shows_need ? lacks_job : lacks_job.orValue(false)"
     office: 乡镇人社所

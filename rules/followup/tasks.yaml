@@ -8,6 +8,7 @@ rules:
   - rule: report_overdue
     kind: task
     label: 自主申报超期未受理
+    help: 农户自主申报以后，乡镇没有按时受理。
     sms: 申报未受理
     source: 农户自主申报是发现困难的渠道之一，应当受理
     let:
@@ -20,6 +21,7 @@ rules:
   - rule: measure_no_effect
     kind: task
     label: 帮扶后未见成效
+    help: 帮扶措施落实了很久，等级还没有回落，请调整措施。
     sms: 帮扶未见效
     source: 自拟：帮扶措施半年一评
     let:
@@ -33,6 +35,7 @@ rules:
   - rule: referral_overdue
     kind: task
     label: 转介以后没有落实
+    help: 转介的政策过了期限还没有结果，请问主管部门。
     sms: 转介未落实
     source: 自拟：转介要跟到有结果
     when: benefit.referral.within(days(365)).count() > 0 && overdue_referrals > 0
@@ -44,6 +47,7 @@ rules:
   - rule: uninsured
     kind: task
     label: 家里有病人，又有人没参保
+    help: 家里有大病或慢病病人，今年又有人没参保。
     sms: 有人没参保
     source: 未参保名单逐人动员（莫旗2023年）
     let: {sick: health.chronic.count() + health.severe.count()}
@@ -55,6 +59,7 @@ rules:
   - rule: elder_alone
     kind: task
     label: 独居老人没有任何待遇
+    help: 独居老人没有养老金、低保和救助，请民政部门核查是否漏保。
     sms: 独居无待遇
     source: 自拟：查漏保
     let:
@@ -68,6 +73,7 @@ rules:
   - rule: loan
     kind: task
     label: 小额信贷快到期或已逾期
+    help: 小额信贷快到期或已经逾期，请提醒还款或办理展期。
     sms: 贷款要还了
     source: 小额信贷到期前三个月提醒（双江镇）
     let:
@@ -83,6 +89,7 @@ rules:
   - rule: no_market
     kind: task
     label: 靠它吃饭的路断了
+    help: 这户靠着的农产品滞销、大跌价或有疫情，或者务工的厂点关停了。
     sms: 生计受影响
     source: 农产品价格持续大跌、失业明显增多列入监测（海西州2021年）
     # 部门报的是一个村、一个乡镇的事，这里只列真靠它吃饭的户；家里扛不扛得住，另有花销和申报来说
@@ -103,6 +110,7 @@ rules:
   - rule: books
     kind: task
     label: 入不敷出
+    help: 近12个月记账的支出比收入多。
     source: 自拟：记账的收支比较
     # 记账的户不多，也记不全，所以只列出来请人帮着算账，不预警
     let:

@@ -8,6 +8,7 @@ rules:
   - rule: visit_monitored
     kind: task
     label: 监测对象该走访了
+    help: 监测对象过了规定的天数没有走访记录。
     sms: 该走访了
     source: 监测对象按季度、已脱贫户按年走访；请换成本县的规定
     # 纳入监测时核实过，从那天算起；没登记哪天纳入的，当作早就纳入了
@@ -20,6 +21,7 @@ rules:
   - rule: visit_former
     kind: task
     label: 已脱贫户该走访了
+    help: 还要继续帮扶的脱贫户，过了规定的天数没有走访记录。
     sms: 该走访了
     source: 监测对象按季度、已脱贫户按年走访；请换成本县的规定
     when: >-
