@@ -134,7 +134,7 @@ await test('a rule is switched off in the list, which has one line for each and 
   assert.equal(heights.length, (await api('tuning/show')).tunable_rules.length);
   assert.ok(Math.max(...heights) < 50, String(heights));
   await tap(page, '住房大火');
-  await sees(page.locator('.rule details[open]'), /：\d+元/);
+  await sees(page.locator('.rule details[open]'), /住房失火[^]*：\d+元/);
   await inspect(page, 'rules', [360, 1440]);
   assert.equal(await page.locator('.readback').isVisible(), false);
   await tap(page, '算法和原文');
@@ -148,7 +148,7 @@ await test('a rule is switched off in the list, which has one line for each and 
 await test('脱贫户 from 10 000 are orange, also those who are monitored', async () => {
   await open('tune?view=form');
   await fill({ 规则名称: '脱贫户看病花钱多', 哪些户: await whoIsPoor(), ...BILLS, 多少: '10000', 预警等级: '橙色', 几个工作日: '2' });
-  await sees(page.locator('.readback'), /橙色[^]*2个工作日/);
+  await sees(page.locator('.readback'), /因病.*橙色[^]*2个工作日/);
   await inspect(page, 'rule-form', [360, 1440]);
   assert.equal(await publish(), 'H1000 H1001');
   assert.match(await county.tool('why', county.caseOf('H1001')), /今年医疗费结算的自付费用合计：10000元/);
@@ -323,6 +323,7 @@ await test('the form takes only its own choices, and overwrites no edit made by 
     assert.match(await errors({ ...form, [field]: value }), new RegExp(field));
   }
   for (const nothing of [[], 'x', null]) assert.match(await errors(nothing), /record/);
+  assert.match((await api('tuning/show')).local_file.version, /^[a-z]+$/, 'the log would take digits for a personal number');
   const exported = await county.tool('rules', 'export', 'local.yaml');
   const [, edited] = exported.match(/rule: (\w+)\n.*大溪镇的线/);
   county.write('rules/local.yaml', exported.replace('>= 12000', '>= 11999'));

@@ -246,11 +246,23 @@ static struct sw_str local_text(const struct sw_ruleset *rs, const struct sw_yam
     return edited == NULL ? filed_local_text(rs) : edited->text;
 }
 
+/* Returns the version of a text of local.yaml, in letters only. A proposal stores it in the log,
+ * which would replace a long run of digits by a pseudonym. */
+static struct sw_str local_version(struct sw_str text, struct sw_arena *arena)
+{
+    char digest[65];
+
+    sw_sha256_hex(text, digest);
+    for (char *c = digest; *c != '\0'; c++)
+        *c = (char)(*c <= '9' ? *c - '0' + 'g' : *c);
+    return sw_arena_str(arena, (struct sw_str){digest, VERSION_DIGITS});
+}
+
 struct sw_setting_state sw_local_file(const struct sw_ruleset *rs, struct sw_arena *arena)
 {
     const struct sw_str text = local_text(rs, tuned_of(rs));
 
-    return (struct sw_setting_state){text, version_of(text, arena),
+    return (struct sw_setting_state){text, local_version(text, arena),
                                      !sw_str_eq(text, filed_local_text(rs))};
 }
 
@@ -383,7 +395,7 @@ static bool override_file(const struct override *o)
         return true;
     }
     if (!sw_str_eq(f->text, o->value->text) &&
-        !sw_str_has(f->text, version_of(o->value->text, arena).p))
+        !sw_str_has(f->text, local_version(o->value->text, arena).p))
         sw_diag_add(
             o->diag, SW_ERROR, (struct sw_place){.file = f->root->at.file},
             _("this file was changed both here and in the workbench; `shouwang rules export "
