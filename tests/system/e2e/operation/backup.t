@@ -99,6 +99,7 @@ like "$(shouwang db restore --yes "$work/copy.db" --marks "$work/other.marks" 2>
 like "$(shouwang db restore --yes "$work/copy.db" 2>&1)" "is that of another database" "and so is its key"
 output=$(backup restore --yes "$here")
 is "$? $(grep -c 'MISSING\|The settings' <<<"$output")" "0 0" "a restore on the same machine leaves the settings alone"
+is "$(grep -c 'nothing was changed' <<<"$output")" 0 "and does not say that nothing was changed"
 up=/-/healthy start_daemon
 is "$(names)" 李四 "and takes the last backup of the real county"
 stop_daemon
