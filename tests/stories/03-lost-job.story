@@ -18,7 +18,7 @@
 # The cadre has skipped the question. He has been ordered to visit, so his "3" answers that order:
 # the family manages. That ends the case, and the team leader hears so on the next morning.
 03-05 15:00  from 王干部: 100 3
-03-05 15:00  to 王干部: 已记下：编号100 二组王五，无风险。已办结，信息有误回31。答错可重答
+03-05 15:00  to 王干部: 已记下：编号100 二组王五，无风险。已办结。如果预警信息有误，请再回复31。答错可重答
 03-06 08:00  to 赵队长: 防返贫通知，预警了结：石桥村二组的王五（无风险），不必再入户，有异议请找乡镇。编号100
 03-06 18:00  end
 

@@ -14,7 +14,7 @@
 # One reply of the family's own cadre ends the case. The team leader was sent there too, and so
 # hears of the end. The group chat does not.
 03-03 16:00  from 王干部: 100 3
-03-03 16:00  to 王干部: 已记下：编号100 三组张三，无风险。已办结，信息有误回31。答错可重答
+03-03 16:00  to 王干部: 已记下：编号100 三组张三，无风险。已办结。如果预警信息有误，请再回复31。答错可重答
 03-04 08:00  to 赵队长: 防返贫通知，预警了结：石桥村三组的张三（无风险），不必再入户，有异议请找乡镇。编号100
 03-06 18:00  end
 

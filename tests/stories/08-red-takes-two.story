@@ -12,7 +12,7 @@
 
 # The leader agrees, and the case ends. The cadre has been there already, so he gets no text.
 03-03 15:00  from 赵队长: 100 3
-03-03 15:00  to 赵队长: 已记下：编号100 一组李四，无风险。已办结，信息有误回31。答错可重答
+03-03 15:00  to 赵队长: 已记下：编号100 一组李四，无风险。已办结。如果预警信息有误，请再回复31。答错可重答
 03-04 18:00  end
 
 case 100: red, closed, 赵队长

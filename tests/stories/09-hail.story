@@ -16,7 +16,7 @@
 
 # The team leader knows of no other family. The village's case ends, and the family's goes on.
 03-04 14:00  from 赵队长: 100 3
-03-04 14:00  to 赵队长: 已记下：编号100 石桥村，无风险。已办结，信息有误回31。答错可重答
+03-04 14:00  to 赵队长: 已记下：编号100 石桥村，无风险。已办结。如果预警信息有误，请再回复31。答错可重答
 03-05 18:00  end
 
 case 100: orange, closed, 赵队长

@@ -35,7 +35,7 @@
 
 # Number and digit without a space can only mean the case that still waits.
 03-04 17:00  from 王干部: 1013
-03-04 17:00  to 王干部: 已记下*编号101 *李四*无风险。已办结，信息有误回31。答错可重答
+03-04 17:00  to 王干部: 已记下*编号101 *李四*无风险。已办结。如果预警信息有误，请再回复31。答错可重答
 03-04 18:00  end
 
 case 100: orange, helping, 王干部, due 08-25 23:59

@@ -507,7 +507,7 @@ static void test_after_visits(void)
         n++;
     }
     is_int(n, 60);
-    is_int_named(asked, 21, "the replies that are asked back; the others are applied at once");
+    is_int_named(asked, 20, "the replies that are asked back; the others are applied at once");
     sw_buf_free(&file);
     sw_ruleset_free(rules);
     sw_diag_free(&diag);

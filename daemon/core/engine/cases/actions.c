@@ -582,6 +582,8 @@ static struct sw_str refuse(struct sw_engine *e, uint32_t index, const struct sw
     return why;
 }
 
+/* Records a vote. A "cannot cope" that leaves the case closed is also returned as a refusal, so
+ * that it is listed and its sender gets a response. */
 static struct sw_str vote(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     if (!sw_case_vote(e, index, a))
@@ -589,6 +591,8 @@ static struct sw_str vote(struct sw_engine *e, uint32_t index, const struct sw_a
                       sw_str(sw_is_area(e->cases->at[index].subject) ? "请回户主姓名"
                                                                      : "请答扛得住还是扛不住"));
     sw_case_changed(e, index);
+    if (verdict_of(a->event) == VERDICT_TRUE && sw_case_at(e, index)->closed != SW_DAY_NEVER)
+        return SW_STR("这户已办结。已转给县里的工作人员再看");
     return SW_STR("");
 }
 

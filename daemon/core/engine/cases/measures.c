@@ -110,17 +110,23 @@ bool sw_case_note_owed_help(struct sw_engine *e, uint32_t index)
     return true;
 }
 
+bool sw_measure_needs_reason(struct sw_engine *e, const struct sw_case *c, struct sw_str measure)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+    const uint32_t i = sw_workflow_measure(l, measure);
+
+    return i != SW_NONE && !sw_measure_fits(e, c->subject, &l->measure[i]);
+}
+
 struct sw_str sw_measure_refusal(struct sw_engine *e, const struct sw_case *c,
                                  const struct sw_act *a)
 {
-    const struct sw_workflow_measure *m = listed(e, a);
-
     if (a->delivered > e->today)
         return SW_STR("到户日期不能晚于今天，请落实以后再记");
     if (a->delivered != 0 && a->delivered < sw_local_day(e, c->opened) - EARLIEST_DAYS)
         return SW_STR("到户日期比预警早了一年多，请核对");
-    if (m == NULL || !e->rules->workflow->move[c->state][a->event].fits ||
-        sw_measure_has_reason(a) || sw_measure_fits(e, c->subject, m))
+    if (!e->rules->workflow->move[c->state][a->event].fits || sw_measure_has_reason(a) ||
+        !sw_measure_needs_reason(e, c, a->measure))
         return SW_STR("");
     return SW_STR("措施和预警的原因不对应。确有需要请写明理由，短信回5加措施和理由");
 }

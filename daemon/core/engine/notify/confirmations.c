@@ -171,8 +171,9 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
              sw_notice_of(e, cadre, index)->replied == REPLIED_NO_MEASURE)
         next = sw_arena_printf(&e->arena, "已落实的请回“%u 5”加措施名称", c->number);
     else if (c->closed != SW_DAY_NEVER)
-        next = sw_str(sw_case_is_fresh(e, c) && !sw_case_is_denied(c) ? "已办结，信息有误回31"
-                                                                      : "已办结");
+        next = sw_str(sw_case_is_fresh(e, c) && !sw_case_is_denied(c)
+                          ? "已办结。如果预警信息有误，请再回复31"
+                          : "已办结");
     else if (c->acting != SW_NONE && r->cadre[c->acting].phone != phone &&
              (m == NULL || c->asked != ON_NEEDS_HELP ||
               sw_is_above_village(sw_case_roles(e, index, cadre))))

@@ -101,7 +101,7 @@ static bool is_new(const struct sw_engine *e, const struct report *r)
 /* ---- applying a report -------------------------------------------------------------------- */
 
 /* Reports an emergency to the offices if the person who handles it has lost its news. A lost
- * correction is none, because the alert has either arrived or been reported as lost itself. */
+ * correction or request for a step is none: the alert has arrived, or was itself reported. */
 static void report_emergency(struct sw_engine *e, const struct sw_sent *s)
 {
     const struct sw_case *c = s->index == SW_NONE ? NULL : sw_case_at(e, s->index);
@@ -109,7 +109,8 @@ static void report_emergency(struct sw_engine *e, const struct sw_sent *s)
 
     if (c != NULL && c->acting != SW_NONE && e->registry.cadre[c->acting].phone == s->phone &&
         n != NULL && n->sent.news == s->id && !sw_is_correction(n->kind) &&
-        sw_notice_is_lost(e, n) && sw_case_is_unanswered(e, c))
+        sw_notice_is_lost(e, n) && sw_case_is_unanswered(e, c) &&
+        sw_notice_entry(e, n).form != TEXT_NEXT_STEP)
         sw_emergency_report_unsent(e, c->subject, OBSTACLE_UNDELIVERED);
 }
 
@@ -186,9 +187,8 @@ enum sw_verdict sw_delivery_report_apply(struct sw_engine *e, const struct sw_in
     struct sw_json *body;
     struct report r;
 
+    /* A replay of the log skips the report, because its results are loaded from the database. */
     if (e->ctx.replaying)
-        /* When the log is replayed, the report is skipped, because its results are loaded from the
-         * database. */
         return SW_VERDICT_ACCEPTED;
     if (sw_json_parse(&e->arena, in->body, &body, e->ctx.err) != SW_OK) {
         e->ctx.why = SW_REFUSED_NOT_JSON;

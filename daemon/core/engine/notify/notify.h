@@ -117,14 +117,6 @@ struct sw_notice {
 /* The names of enum sw_notice_kind in rows and messages, ending with NULL. */
 extern const char *const sw_notice_kinds[];
 
-/* Returns true if sending the notice is postponed, either until the night's quiet hours end or so
- * that it can be combined with other notices into one message. Returns false for every other wait,
- * such as a hold by a storm. */
-static inline bool sw_notice_is_delayed(const struct sw_notice *n)
-{
-    return n->waits == WAIT_QUIET || n->waits == WAIT_GROUP || n->waits == WAIT_BUDGET;
-}
-
 /* Returns the number of notices, including the finished ones. */
 uint32_t sw_n_notices(const struct sw_engine *e);
 /* Returns notice `i`, which must exist. The pointer is valid until a notice is added. */

@@ -51,24 +51,19 @@ static bool select_overdue(struct sw_engine *e, struct sw_notice *n, const void 
     return true;
 }
 
-/* Drops the obsolete notices from `d`, a supervisor's daily summary of overdue cases, and returns
- * how many of the rest have not been sent yet. They are dropped in sorted order, so that the result
- * is the same after a restart. */
-static size_t drop_obsolete(struct sw_engine *e, struct sw_notice_bundle *d)
+/* Drops the obsolete notices from `d`, a supervisor's daily summary of overdue cases. They are
+ * dropped in sorted order, so that the result is the same after a restart. */
+static void drop_obsolete(struct sw_engine *e, struct sw_notice_bundle *d)
 {
-    size_t waiting = 0;
     size_t n_left = 0;
 
     for (size_t i = 0; i < d->n; i++) {
         struct sw_notice *n = sw_bundled_notice(e, d, i);
 
-        if (n->waits == WAIT_OVERDUE && sw_notice_drop_if_obsolete(e, n))
-            continue;
-        waiting += n->waits == WAIT_OVERDUE;
-        d->at[n_left++] = d->at[i];
+        if (n->waits != WAIT_OVERDUE || !sw_notice_drop_if_obsolete(e, n))
+            d->at[n_left++] = d->at[i];
     }
     d->n = n_left;
-    return waiting;
 }
 
 /* Returns the number of overdue cases on each level as text, such as "5件红色、1件橙色" (5 red, 1
@@ -116,7 +111,8 @@ void sw_overdue_send(struct sw_engine *e, uint32_t cadre)
 {
     struct sw_notice_bundle d = sw_notices_collect(e, cadre, select_overdue, NULL);
 
-    if (drop_obsolete(e, &d) == 0)
+    drop_obsolete(e, &d);
+    if (d.n == 0 || sw_bundled_notice(e, &d, 0)->waits != WAIT_OVERDUE)
         return;
     if (!sw_receiver_today(e, cadre)->had_overdue) {
         sw_budget_spend(e, cadre);

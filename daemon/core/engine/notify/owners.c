@@ -9,16 +9,10 @@
 /* the time of day at which the households without a responsible cadre are counted */
 #define COUNTED_AT (9 * 3600 * SW_SECOND)
 
-static bool has_cadre(const struct sw_engine *e, uint32_t household)
-{
-    uint32_t at = e->registry.household[household].assignment;
-
-    return sw_assigned_next(&e->registry, e->today, &at) != SW_NONE;
-}
-
 bool sw_owner_is_missing(struct sw_engine *e, uint32_t household)
 {
     const uint32_t open = sw_open_case(e, household);
+    uint32_t at = e->registry.household[household].assignment;
     struct sw_frame f;
 
     if (e->registry.household[household].merged_into != SW_NONE)
@@ -26,7 +20,7 @@ bool sw_owner_is_missing(struct sw_engine *e, uint32_t household)
     if (open != SW_NONE && sw_case_at(e, open)->owner == SW_NONE)
         return true;
     if (e->rules->routing.needs_owner == NULL || sw_subject_has_ended(e, household) ||
-        has_cadre(e, household))
+        sw_assigned_next(&e->registry, e->today, &at) != SW_NONE)
         return false;
     sw_frame_for(e, household, &f);
     return sw_eval_truth(e->rules->routing.needs_owner, &f, NULL) == SW_TRUE;

@@ -89,7 +89,7 @@ static void record_pass_on(struct fanout *t, uint32_t cadre, const char *then,
                            struct sw_str receiver)
 {
     struct sw_engine *e = t->e;
-    struct sw_str name = sw_registry_text(&e->registry, e->registry.cadre[cadre].name);
+    struct sw_str name = sw_receiver_name(e, cadre);
 
     if (sw_phone_is_bad(e, cadre))
         sw_step(e, t->is.index, STEP_BAD_NUMBER, "%.*s的手机号连续%u次送不到，%s%.*s",

@@ -232,7 +232,8 @@ static void release_red_cases(struct sw_engine *e)
         if (!sw_level_is_urgent(e, sw_case_at(e, index)->level))
             continue;
         for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
-            if (sw_is_news(n->kind) && sw_notice_is_delayed(n))
+            if (sw_is_news(n->kind) &&
+                (n->waits == WAIT_QUIET || n->waits == WAIT_GROUP || n->waits == WAIT_BUDGET))
                 sw_notice_renew(e, n);
         }
     }

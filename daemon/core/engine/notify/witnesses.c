@@ -4,8 +4,7 @@
 
 static struct sw_str name_of(const struct sw_engine *e, uint32_t cadre)
 {
-    return cadre == SW_NONE ? SW_STR("管理员")
-                            : sw_registry_text(&e->registry, e->registry.cadre[cadre].name);
+    return cadre == SW_NONE ? SW_STR("管理员") : sw_receiver_name(e, cadre);
 }
 
 void sw_notify_leave(struct sw_engine *e, const struct sw_envelope *env)

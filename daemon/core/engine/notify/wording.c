@@ -401,7 +401,7 @@ static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
     case NOTICE_REMIND: return prompt_news(e, n, PHRASE("%s催办", level).p);
     case NOTICE_ESCALATE: return prompt_news(e, n, level);
     case NOTICE_COPY: return PHRASE("抄送（%s）", level);
-    case NOTICE_HANDOVER: return PHRASE("转您负责（%s）", level);
+    case NOTICE_HANDOVER: return PHRASE("由您负责（%s）", level);
     case NOTICE_ASK:
         return c->need_at < n->since || c->verdict_by == SW_NONE || st->asks ||
                        st->procedure != PROCEDURE_NONE
@@ -446,7 +446,8 @@ static struct sw_text_entry news_entry(struct sw_engine *e, const struct sw_noti
     const bool is_unanswered = sw_case_is_unanswered(e, c);
     struct sw_text_entry entry =
         request(e, n->index, n->to, news_of(e, n),
-                sw_is_alert(n->kind) || (sw_case_has_new_alert(e, c) && n->kind != NOTICE_ASK));
+                sw_case_has_new_alert(e, c) ? n->kind != NOTICE_ASK
+                                            : n->kind == NOTICE_RISE || n->kind == NOTICE_CAUSE);
 
     if (sw_is_alert(n->kind) && entry.form != TEXT_VILLAGE)
         set_cause(e, &entry, sw_notice_cause(e, n));

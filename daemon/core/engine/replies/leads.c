@@ -217,15 +217,14 @@ static bool place(struct sw_engine *e, const struct sw_review_item *item,
     if ((sw_unhandled_is_call(why) || why == UNHANDLED_STRANGER) && sw_is_pseudonym(phone) &&
         sw_applications_per_network(e) > 0)
         return sw_application_from_reply(e, phone, text, report->household, report->kind, by);
-    if (!try_report(e, report, by, text)) {
-        (void)sw_refuse(e, SW_REFUSED_CONFLICT,
-                        _("the rules would open no case for household %.*s, for example because "
-                          "it was reported recently; the reply stays listed until somebody has "
-                          "looked into it and closes it"),
-                        SW_STR_ARG(sw_household_id(e, report->household)));
-        return false;
-    }
-    return true;
+    if (try_report(e, report, by, text))
+        return true;
+    (void)sw_refuse(e, SW_REFUSED_CONFLICT,
+                    _("the rules would open no case for household %.*s, for example because "
+                      "it was reported recently; the reply stays listed until somebody has "
+                      "looked into it and closes it"),
+                    SW_STR_ARG(sw_household_id(e, report->household)));
+    return false;
 }
 
 void sw_report_if_leaving(struct sw_engine *e, uint32_t household)

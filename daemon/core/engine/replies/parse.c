@@ -184,6 +184,7 @@ static struct sw_reply_answer read_answer(const struct sw_reply_text *r, struct 
 {
     struct sw_reply_answer a = {.means = WORKFLOW_MEANINGS, .digit = NO_DIGIT};
     const bool asks = is_question(r, s);
+    const struct sw_reply_token *word = find(s, WORD);
 
     while (s.end - 1 > s.first && s.end < r->token + r->n &&
            (s.end[-1].kind == SEPARATOR || s.end[-1].means == WORDS_POLITE))
@@ -193,6 +194,9 @@ static struct sw_reply_answer read_answer(const struct sw_reply_text *r, struct 
         read_remark(r, s, find(s, DIGIT), &a);
     else
         read_phrases(r, s, &a);
+    a.begins_with_need = !asks && find(s, DIGIT) == s.end && word + 1 < s.end &&
+                         word->means == ON_NEEDS_HELP && word[1].kind == SEPARATOR &&
+                         !has_free_text((struct span){s.first, word});
     if (asks && a.means != WORDS_WHO)
         a.means = WORKFLOW_MEANINGS;
     return a;

@@ -131,12 +131,18 @@ static void ask_for_digit(const struct dialogue *t, const uint32_t *index, uint3
 static void ask_words(const struct dialogue *t, uint32_t index, const struct sw_act *a)
 {
     struct sw_engine *e = t->e;
+    const struct sw_str state = e->rules->workflow->state[sw_case_at(e, index)->state].label;
 
     sw_step_by(e, index, STEP_WORDS_MISSING, sw_cadre_id(e, a->by), a->text);
     sw_case_note_incomplete_answer(e, index, a->by, (uint8_t)a->event);
-    refuse(t, &index, 1, SW_STR("请写明再回一次"),
-           sw_arena_printf(&e->arena, "回%u %u，后面写几个字", sw_case_number(e, index),
-                           sw_workflow_digit(e->rules->workflow, (uint8_t)a->event)));
+    if (a->event == ON_MEASURE)
+        refuse(t, &index, 1,
+               sw_arena_printf(&e->arena, "措施还没有记上，仍是“%.*s”", SW_STR_ARG(state)),
+               SW_STR("已落实回5加措施名称，或加“其他”和说明"));
+    else
+        refuse(t, &index, 1, SW_STR("请写明再回一次"),
+               sw_arena_printf(&e->arena, "回%u %u，后面写几个字", sw_case_number(e, index),
+                               sw_workflow_digit(e->rules->workflow, (uint8_t)a->event)));
 }
 
 /* ---- applying answers --------------------------------------------------------------------- */
@@ -187,7 +193,8 @@ static struct sw_str unheard_news(struct sw_engine *e, uint32_t index, const str
     return SW_STR("");
 }
 
-/* Returns the action for which an answer stands. After "helped", unknown words are only a note. */
+/* Returns the action for which an answer stands. A measure counts only without unknown words,
+ * unless they are the reason that it needs. */
 static struct sw_act action_of(const struct dialogue *t, uint32_t index,
                                const struct sw_reply_answer *answer)
 {
@@ -208,11 +215,10 @@ static struct sw_act action_of(const struct dialogue *t, uint32_t index,
         a.by = c->acting;
         a.is_vote = false;
     }
-    if (a.event == ON_HELPED ? measure.is_alone : a.event == ON_MEASURE && measure.label.n > 0) {
+    if (a.event == ON_MEASURE ? measure.is_alone || sw_measure_needs_reason(t->e, c, measure.label)
+                              : a.event == ON_HELPED && measure.is_alone) {
         a.measure = measure.label;
         a.amount = measure.fen;
-    } else if (a.event != ON_HELPED) {
-        a.measure = answer->words;
     }
     return a;
 }
@@ -324,6 +330,11 @@ static void handle_answers(struct dialogue *t, const struct sw_reply_answer *ans
                 repeat_case(t, index[i]);
         } else if (is_understood(t->e, index[0], a)) {
             apply_to_all(t, index, n, a);
+        } else if (a->begins_with_need && sw_vote_of_phone(t->e, index[0], t->phone) != NULL) {
+            /* A misread vote costs only a visit. The sentence may still be about somebody else. */
+            apply_to_all(t, index, 1,
+                         &(struct sw_reply_answer){.means = ON_NEEDS_HELP, .text = a->text});
+            list_reply(t, index[0]);
         } else {
             if (n == 1 && !t->e->replies->had_response)
                 sw_step_by(t->e, index[0], STEP_UNCLEAR, sw_cadre_id(t->e, t->cadre), a->text);
@@ -343,8 +354,7 @@ static void handle_answers(struct dialogue *t, const struct sw_reply_answer *ans
  * reason. */
 static struct sw_str unsigned_text(const struct dialogue *t)
 {
-    const struct sw_registry *r = &t->e->registry;
-    struct sw_str name = sw_revealed(t->e, sw_registry_text(r, r->cadre[t->cadre].name));
+    struct sw_str name = sw_revealed(t->e, sw_cadre_name(t->e, sw_cadre_id(t->e, t->cadre)));
     const size_t at = sw_str_find(t->text, name);
 
     return at == t->text.n

@@ -13,7 +13,8 @@ bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone,
 
     return sw_vote_of_phone(e, index, phone) != NULL ||
            ((sw_case_is_asking(e, c) || sw_case_ended_asking(e, c)) &&
-            sw_has_word(answer->text, "扛得住 扛不住 抗得住 抗不住") &&
+            (sw_has_word(answer->text, "扛得住 扛不住 抗得住 抗不住") ||
+             (answer->means == ON_NOT_TRUE && !sw_phone_was_notified(e, c, phone))) &&
             !sw_has_word(answer->text, "去过 去了 看过 看了 入户"));
 }
 

@@ -180,6 +180,17 @@ void sw_witness_request(struct sw_engine *e, uint32_t index, const struct sw_act
     request.to = sw_nearest_other(e, c, denies_red ? OF_TOWNSHIP : OF_HOUSEHOLD, a->by);
     request.by = a->by;
     request.event = (uint8_t)a->event;
-    if (request.to != SW_NONE)
-        *SW_ADD(e->cases->requests) = request;
+    if (request.to == SW_NONE)
+        return;
+    /* The request to check a measure replaces the news of the need that came with it, whose text
+     * would give the long deadline of help that is under way. */
+    for (uint32_t i = 0; a->event == ON_MEASURE && i < e->cases->requests.n; i++) {
+        struct sw_notice_request *news = &e->cases->requests.at[i];
+
+        if (news->index == index && news->whom == NOTIFY_UNAWARE && news->to == request.to) {
+            *news = request;
+            return;
+        }
+    }
+    *SW_ADD(e->cases->requests) = request;
 }
