@@ -35,7 +35,7 @@ rules:
     message: "共{{int(score())}}分，到了这户的橙色线{{int(p.orange_line * well_off)}}分"
     source: 模拟测算；头一个月核对以后按本县结果调
 
-  # 下面两种户，过了黄色线就算橙色
+  # 下面两种户，过了黄色预警线就算橙色
   - rule: orange_if_monitored
     label: 监测对象花销较大
     help: 监测对象的分数到了黄色预警线，就算橙色。

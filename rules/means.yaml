@@ -29,7 +29,7 @@ macros:
   costs: means * (score() / 100)
   # 一个收入是几个人的，就除以几个人：此后有人去世、迁出，人均不跟着涨
   heads: math.greatest(1, hh.members_n.orValue(members.size()) + left_since_income)
-  # 人均收入超过监测线一倍半的户，橙色、红色线按比例抬高，最多四倍。收入或人口不详的不抬
+  # 人均收入超过监测线一倍半的户，橙色、红色预警线按比例抬高，最多四倍。收入或人口不详的不抬
   well_off: >-
     math.least(4.0, math.greatest(1.0,
       (hh.income_12m / (p.income_line * 1.5 * (hh.members_n + left_since_income))).orValue(1.0)))

@@ -8,6 +8,7 @@ test_params: {yellow_line: 12, orange_line: 50, red_line: 200, again_line: 7, wo
 
 tests:
   - name: 家底两万的一户：先是小病，再住院、丢工作，一步步升到橙色；报销、上岗以后回到没有预警
+    with: [levels.yaml, school.yaml, housing.yaml]
     household: {kind: none, members_n: 4, income_12m: 40000, cushion: 1}
     events:
       - {on: 2024-01-10, medical.bill: {person: 张三, kind: outpatient, self_paid: 800}}
@@ -22,11 +23,13 @@ tests:
       2024-07-01: {level: yellow}
       2024-08-01: {level: none}
   - name: 同一场病，家底厚的人家一次也不打扰
+    with: [levels.yaml, school.yaml, housing.yaml]
     household: {kind: none, members_n: 4, income_12m: 120000, cushion: 4, car: true}
     events:
       - {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 9000}}
     expect: {2024-03-01: {level: none, alert: none}, 2024-06-30: {level: none, alert: none}}
   - name: 花钱不多也要问：孩子没去上学，返校就过去；接着房子倒了，直接入户
+    with: [levels.yaml, school.yaml, housing.yaml]
     household: {kind: unstable, members_n: 4, income_12m: 60000, cushion: 2}
     events:
       - {on: 2024-03-01, edu.dropout: {person: 小红}}

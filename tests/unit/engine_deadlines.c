@@ -28,8 +28,7 @@ static const char rules_text[] =
     "  - {rule: much, level: red, label: 医疗费高, category: health, score: 30, message: m,\n"
     "     when: 'bill.within(days(10)).count() >= 3'}\n";
 
-static const char messages_text[] = "deadline: {yellow: {days: 3}, red: {hours: "
-                                    "24, text: 24小时}}\n"
+static const char messages_text[] = "deadline: {yellow: {days: 3}, red: {hours: 24}}\n"
                                     "clocks:\n"
                                     "  all:\n"
                                     "    - {at: 50, do: remind}\n"

@@ -26,7 +26,7 @@ static const char rules_text[] =
     "  - {rule: bills, level: yellow, label: 医疗费, category: health, score: 10, message: m,\n"
     "     when: 'bill.this_year().count() >= 1'}\n"
     "  - {rule: poor, label: 低收入, category: health, score: 1, message: m,\n"
-    "     when: 'hh.income < p.line'}\n";
+    "     unknown: task, when: 'hh.income < p.line'}\n";
 static const char params_text[] = "line: {label: 线, unit: 元, min: 1, max: 9000, values: [{value: "
                                   "100}, {from: 2025-03-01, value: 5000}]}\n";
 

@@ -47,7 +47,7 @@ static const char rules_text[] =
     "     when: hail.within(days(30)).count() >= 1}\n"
     "  - {rule: poor, label: 收入低, category: all, score: 10, for: 3d, message: 收入低,\n"
     "     when: hh.income < 10000}\n"
-    "  - {rule: outlay, label: 支出, category: all, score: 10, message: 支出,\n"
+    "  - {rule: outlay, label: 支出, category: all, score: 10, message: 支出, unknown: task,\n"
     "     when: bill.latest(total) > 100}\n"
     "  - {rule: home, label: 本村, category: all, score: 10, message: \"{{hh.village}}\",\n"
     "     when: hh.village == \"石桥村\"}\n"

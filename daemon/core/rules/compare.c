@@ -318,16 +318,11 @@ static void compare_params(struct changes *c)
 
 /* ---- rules -------------------------------------------------------------------------------- */
 
-/* Writes the Chinese description of a rule to `text`. Returns it without the last line, which gives
- * the number of the rule's tests and is irrelevant when comparing rules. */
+/* Returns the description of a rule, which is kept in `text`. */
 static struct sw_str read_rule(const struct sw_ruleset *rs, size_t rule, struct sw_buf *text)
 {
-    struct sw_str all;
-
     sw_rule_describe(rs, rule, text);
-    all = sw_buf_view(text);
-    all.n = (size_t)((const char *)memmem(all.p, all.n, "  测试：", strlen("  测试：")) - all.p);
-    return all;
+    return sw_buf_view(text);
 }
 
 /* Prints how a rule differs between the old and the new ruleset, given its index in each: the YAML

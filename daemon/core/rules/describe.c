@@ -383,15 +383,6 @@ static void put_partial(struct description *r)
 
 /* ---- the whole rule ----------------------------------------------------------------------- */
 
-static size_t count_tests(const struct sw_ruleset *rs, size_t rule)
-{
-    size_t n = 0;
-
-    for (const struct sw_test *t = rs->tests; t != NULL; t = t->next)
-        n += t->rule == rule;
-    return n;
-}
-
 /* Describes how the receipt of a benefit is known, and what a referral for it does. */
 static void put_benefit(struct description *r)
 {
@@ -463,7 +454,6 @@ bool sw_rule_describe(const struct sw_ruleset *rs, size_t rule, struct sw_buf *o
         sw_buf_cstr(out, "  只告诉帮扶责任人：整村的情况由另一条规则告诉工作队\n");
     if (source != NULL)
         sw_buf_printf(out, "  依据：%.*s\n", SW_STR_ARG(source->text));
-    sw_buf_printf(out, "  测试：%zu个\n", count_tests(rs, rule));
     sw_buf_free(&r.named);
     return r.complete;
 }

@@ -161,12 +161,12 @@ static void find_feeds(struct sw_ruleset *rs, uint32_t rule)
 {
     struct sw_awaited *wait;
     const uint32_t *pairs;
-    size_t room = 1, n = 0;
+    size_t capacity = 1, n = 0;
 
     for (uint32_t k = 0; k < rs->n_rules; k++)
-        room +=
+        capacity +=
             sw_rules_has(&rs->needs[rule], k) ? sw_prog_absence_pairs(rs->rule[k].when, &pairs) : 0;
-    wait = SW_ARENA_ARRAY(&rs->arena, struct sw_awaited, room);
+    wait = SW_ARENA_ARRAY(&rs->arena, struct sw_awaited, capacity);
     for (uint32_t k = 0; k < rs->n_rules; k++) {
         if (k == rule || (sw_rules_has(&rs->needs[rule], k) && rs->rule[k].score != NULL))
             n = add_feeds(rs->schema, rs->rule[k].when, wait, n);
