@@ -23,7 +23,7 @@ shouwang rules show >all.txt
 is "$(grep -c '^【' all.txt)" "$(cat rules/{.,followup}/*.yaml | grep -c '  - rule: ')" "without a name all of them are"
 is "$(LANG=zh_CN.UTF-8 LC_ALL= shouwang rules show landless)" "$(cat one.txt)" \
     "in the same words whatever the language of the terminal"
-shouwang rules show jobloss rules >/dev/null 2>near.txt
+shouwang rules show land_less rules >/dev/null 2>near.txt
 is $? 1 "a rule that is not there is a failure"
 like "$(cat near.txt)" "did you mean landless?" "which suggests the nearest"
 is "$(shouwang rules show --help 2>&1 | head -1)" "usage: shouwang rules show [RULE] [FOLDER] [OPTION…]" \
