@@ -354,7 +354,8 @@ static void handle_answers(struct dialogue *t, const struct sw_reply_answer *ans
  * reason. */
 static struct sw_str unsigned_text(const struct dialogue *t)
 {
-    struct sw_str name = sw_revealed(t->e, sw_cadre_name(t->e, sw_cadre_id(t->e, t->cadre)));
+    const struct sw_registry *r = &t->e->registry;
+    struct sw_str name = sw_revealed(t->e, sw_registry_text(r, r->cadre[t->cadre].name));
     const size_t at = sw_str_find(t->text, name);
 
     return at == t->text.n
