@@ -17,7 +17,7 @@ roles:
   auditor: {label: 审计员, of: county, permissions: [audit]} # 只看审计记录，不看个案；不要由县专干兼任
 
 # routes：自上而下，第一条合适的算数；都不合适就按最后这条。
-#   levels 等级  categories 类别  tags 标签  rules 规则  areas 地方     什么样的预警走这一条
+#   levels 等级  categories 类别  rules 规则  areas 地方     什么样的预警走这一条
 #   owner 谁负责，由近到远，前面的没有人就由后面的负责，最后总是县
 #   notify 通知谁，没有人就通知 owner 里更上一级的
 #   copy  抄送谁，没有人就不送

@@ -26,7 +26,7 @@ static const char rules_text[] =
     "score: 10,\n"
     "     sms: 冰雹, list: hh.poor, message: '{{area.name}}受灾',\n"
     "     when: 'hail.within(days(10)).count() >= 1'}\n"
-    "  - {rule: quiet, level: yellow, subject: village, daily: true, label: 久无灾损, category: "
+    "  - {rule: quiet, level: yellow, subject: village, label: 久无灾损, category: "
     "disaster, score: "
     "10,\n"
     "     sms: 久无, message: '{{area.name}}久无',\n"
@@ -161,7 +161,7 @@ static bool is_quiet(const struct county *c, uint32_t place)
     return false;
 }
 
-static void test_daily(void)
+static void test_quiet_village(void)
 {
     struct county c;
     uint32_t place;
@@ -174,12 +174,8 @@ static void test_daily(void)
     ok_named(!is_quiet(&c, place), "the last one was 59 days ago");
     pass_to_date(&c, "2024-08-30");
     ok_named(is_quiet(&c, place), "60 days, where others were before");
-    c.seen.most = 0;
     send_event(&c, "loss", "household/H1", "\"amount\":1");
-    is_int_named((int64_t)c.seen.most, 1, "an event evaluates its household and not the village");
-    ok(is_quiet(&c, place));
-    pass_to_date(&c, "2024-08-31");
-    ok_named(!is_quiet(&c, place), "the day after it does");
+    ok_named(!is_quiet(&c, place), "a household's event evaluates its village");
     county_close(&c);
 }
 
@@ -237,7 +233,7 @@ int main(void)
 {
     test_recode();
     test_chain();
-    test_daily();
+    test_quiet_village();
     test_storm();
     return done_testing();
 }

@@ -89,8 +89,8 @@ static const char *const atoms[] = {
     "alert.eased.count() >= 1",
     "case.cleared.where(outcome == \"not_true\").count() >= 1",
     "today.getMonth() == 1",
-    "count_fired(\"t\") >= 1",
-    "count_fired(\"t\") == 0",
+    "fired(\"r0\") || fired(\"r1\")",
+    "!fired(\"r1\") && !fired(\"r2\")",
 };
 
 struct twins {
@@ -126,8 +126,8 @@ static void put_condition(struct tap_random *dice, int rule, int depth, struct s
     for (;;) {
         const char *atom = atoms[tap_below(dice, SW_COUNTOF(atoms))];
 
-        /* the first three rules carry the counted tag */
-        if (rule < 3 && strstr(atom, "count_fired") != NULL)
+        /* the first three rules are those that fired() asks about */
+        if (rule < 3 && strstr(atom, "fired") != NULL)
             continue;
         sw_buf_printf(out, "(%s)", atom);
         return;
@@ -148,10 +148,10 @@ static void put_rule(struct tap_random *dice, int rule, struct sw_buf *out)
                                        ", enabled: false"};
 
     sw_buf_printf(out,
-                  "  - {rule: r%d, label: r%d, category: %s, message: '{{bill.count()}}'%s%s, %s,\n"
+                  "  - {rule: r%d, label: r%d, category: %s, message: '{{bill.count()}}'%s, %s,\n"
                   "     when: '",
                   rule, rule, tap_below(dice, 2) == 0 ? "health" : "work",
-                  rule < 3 ? ", tags: [t]" : "", more[tap_below(dice, SW_COUNTOF(more))],
+                  more[tap_below(dice, SW_COUNTOF(more))],
                   rule > 2 && tap_below(dice, 5) == 0 ? "kind: task, cooldown: 7d"
                   : rule % 3 == 0                     ? "score: 12, level: red"
                                                       : "score: 12, level: yellow");

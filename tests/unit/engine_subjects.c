@@ -39,13 +39,12 @@ static const char rules_text[] =
     "levels: {yellow: {label: 黄色}, red: {label: 红色}}\n"
     "macros: {poor: hh.kind == \"poor\"}\n"
     "rules:\n"
-    "  - {rule: minor, label: 有未成年人, category: health, score: 1, message: m, tags: [small],\n"
+    "  - {rule: minor, label: 有未成年人, category: health, score: 1, message: m,\n"
     "     when: 'members.exists(m, years_since(m.birth) < 16)'}\n"
-    "  - {rule: uninsured, label: 有人未参保, category: work, score: 1, message: m, tags: "
-    "[small],\n"
+    "  - {rule: uninsured, label: 有人未参保, category: work, score: 1, message: m,\n"
     "     when: 'members.exists(m, m.insured == \"no\")'}\n"
     "  - {rule: small, label: 小事叠加, category: work, score: 1, message: m,\n"
-    "     when: 'count_fired(\"small\") >= 2'}\n"
+    "     when: 'fired(\"minor\") && fired(\"uninsured\")'}\n"
     "  - {rule: sick, level: yellow, label: 大病, category: health, score: 10, message: m,\n"
     "     when: 'severe.within(days(30)).count() >= 1'}\n"
     "  - {rule: relapse, level: red, label: 回退, category: health, score: 20, message: m,\n"
@@ -228,7 +227,7 @@ static void test_members(void)
     ok(!is_on(&c, "small", "H1"));
     send_event(&c, "registry.person", "person/P1", "\"household\":\"H1\",\"insured\":\"no\"");
     ok_named(is_on(&c, "uninsured", "H1"), "so does what becomes known of another member");
-    ok_named(is_on(&c, "small", "H1"), "count_fired() counts two categories");
+    ok_named(is_on(&c, "small", "H1"), "a rule that asks about both follows");
     pass_to_date(&c, "2024-02-01");
     send_event(&c, "registry.person", "person/P1", "\"household\":\"H1\",\"insured\":\"yes\"");
     ok_named(!is_on(&c, "uninsured", "H1"), "the newest fact holds");
@@ -682,8 +681,6 @@ static void test_findings(void)
 {
     finding("subject: village, when: 'hh.kind == \"poor\"'",
             "hh.kind: nothing of hh. can be used here");
-    finding("daily: true, when: 'hh.kind == \"poor\"'",
-            "daily: is for rules about an area (subject: village, township or county)");
     finding("subject: village, when: poor",
             "when: it uses a name that is wrong or about a household, not an area");
     finding("subject: village, when: 'fired(\"town\")'",
@@ -701,8 +698,7 @@ static void test_findings(void)
     finding("subject: village, when: 'true', list: 'hh.knd', tests: [{expect: {2024-03-01: "
             "{listed: []}}}]",
             "there is no household field knd; did you mean kind?");
-    finding("when: 'count_fired(\"smal\") > 1'", "there is no tag smal; did you mean small?");
-    finding("when: 'count_fired(\"own\") > 1', tags: [own]",
+    finding("when: 'fired(\"x\")'",
             "x asks about itself with fired(), perhaps through other rules");
     schema_finding("  score.daily: {feed: engine, fields: {}}\n",
                    "feed: engine is for alert.raised, alert.eased, case.cleared and "

@@ -1,4 +1,4 @@
-/* Tests versions of rules and parameters: the metadata and effective dates of rule files, the
+/* Tests versions of rules and parameters: the metadata of rule files, the dates of rules, the
  * checks on a whole folder at load time, and the version that a case records. */
 #include "../lib/tap.h"
 #include "core/explain/ruletest.h"
@@ -58,16 +58,8 @@ static const struct {
     const char *rules, *finding;
 } folders[] = {
     {HEADS "rules:\n" RULE("a", USES), ""},
-    {"schema: 3\n" HEADS "rules:\n" RULE("a", USES), ""},
-    {"schema: 2\n" HEADS "rules:\n" RULE("a", USES),
-     "rules.yaml:1:9: error: these rules were written for schema 2 and schema.yaml is 3; see what "
-     "changed there, then write schema: 3 here"},
-    {"effective: {from: 2024-02-01, until: 2024-01-31}\n" HEADS "rules:\n" RULE("a", USES),
-     "rules.yaml:1:38: error: until lies before from"},
-    {"effective: {until: 2023-12-31}\n" HEADS "rules:\n" RULE("a", "from: 2024-01-01, " USES),
-     "rules.yaml:5:12: error: a holds on no day: look at its from and until, and at effective"},
     {HEADS "rules:\n" RULE("a", "from: 2024-01-02, until: 2024-01-01, " USES),
-     "rules.yaml:4:12: error: a holds on no day: look at its from and until, and at effective"},
+     "rules.yaml:4:91: error: until lies before from"},
     /* four keys are a whole rule, but one without a level or points alerts nobody */
     {HEADS "rules:\n  - {rule: a, label: 甲, level: yellow, " USES "}\n", ""},
     {HEADS "rules:\n  - {rule: a, label: 甲, " USES "}\n",
@@ -186,7 +178,7 @@ static void test_unread(void)
     sw_diag_free(&diag);
 }
 
-/* ---- effective ---------------------------------------------------------------------------- */
+/* ---- dates -------------------------------------------------------------------------------- */
 
 static void count_failures(void *ctx, const struct sw_test_case *test, struct sw_str failures)
 {
@@ -196,13 +188,13 @@ static void count_failures(void *ctx, const struct sw_test_case *test, struct sw
         note("%.*s", SW_STR_ARG(failures));
 }
 
-/* A file's rules apply only between its first and last effective day. */
-static void test_effective(void)
+/* A rule applies only between its first and last day. */
+static void test_dates(void)
 {
     static const char rules[] =
-        "ruleset: 医疗\nversion: 1\n"
-        "effective: {from: 2024-02-12, until: 2024-02-20}\n" HEADS "rules:\n"
-        "  - rule: always\n    label: 甲\n    category: health\n    score: 10\n    level: yellow\n "
+        "ruleset: 医疗\nversion: 1\n" HEADS "rules:\n"
+        "  - rule: early\n    from: 2024-02-12\n    until: 2024-02-20\n    label: 甲\n    "
+        "category: health\n    score: 10\n    level: yellow\n "
         "   message: "
         "乙\n"
         "    " USES "\n"
@@ -215,7 +207,7 @@ static void test_effective(void)
         "yellow\n    "
         "message: "
         "乙\n"
-        "    from: 2024-02-15\n    until: 2030-01-01\n"
+        "    from: 2024-02-15\n    until: 2024-02-20\n"
         "    " USES "\n"
         "    tests:\n"
         "      - household: {}\n"
@@ -233,7 +225,7 @@ static void test_effective(void)
     sw_diag_print(&diag, stdout);
     SW_ASSERT(rs != NULL);
     sw_ruleset_test(rs, &report);
-    is_int_named(report.passed, 2, "effective bounds every rule of its file");
+    is_int_named(report.passed, 2, "from and until bound each rule");
     is_int(report.failed, 0);
     is_int(sw_ruleset_files(rs, &file), 1);
     is_str(file->file, "rules.yaml");
@@ -344,7 +336,7 @@ int main(void)
         is_str_named(first_finding(PARAMS, folders[i].rules), folders[i].finding,
                      folders[i].finding[0] == '\0' ? "nothing to say" : folders[i].finding);
     test_unread();
-    test_effective();
+    test_dates();
     test_case();
     return done_testing();
 }

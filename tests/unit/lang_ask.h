@@ -68,10 +68,6 @@ static inline void ask_begin(struct county *c)
     sw_lang_rule(c->l, SW_STR("lit"), 0);
     sw_lang_rule(c->l, SW_STR("dark"), 1);
     sw_lang_rule(c->l, SW_STR("dim"), 2);
-    sw_lang_tag(c->l, SW_STR("small"), 0, 3);
-    sw_lang_tag(c->l, SW_STR("small"), 1, 4);
-    sw_lang_tag(c->l, SW_STR("small"), 2, 5);
-    sw_lang_tag(c->l, SW_STR("none"), 1, 4);
     county_declare_rules(c, &diag);
     SW_ASSERT(diag.errors == 0);
     county_household_is(c, sw_str(ask_household), 0);

@@ -239,7 +239,7 @@ static void test_no_allocation(void)
         "hh.kind in poor_kinds && hh.members_n * 3 > 4 && hh.land_mu * 1.5 < p.hail_land",
         "p.med_line_poor * p.med_ratio + p.med_floor - p.monitor_line / 3 > hh.income_12m",
         "hh.members.exists(m, m.ill && m.age >= 60) || today - hh.monitored_since > days(3)",
-        "ramp(p.med_line_poor, p.med_floor, p.med_full, 8, 25) * 2 + math.least(1, 2.5)",
+        "(p.med_line_poor / p.med_full) * 2 + math.least(1, 2.5)",
     };
     struct sw_arena arena = {.first = NULL};
 

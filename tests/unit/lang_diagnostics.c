@@ -165,10 +165,6 @@ static const struct {
     {"orValue(1)", "1: found no matching overload for 'orValue' applied to '(int)'"},
     {"known()", "1: known() takes 1 arguments, here are 0"},
     {"known(1, 2)", "1: known() takes 1 arguments, here are 2"},
-    {"ramp(1, 2)", "1: ramp() takes 5 arguments, here are 2"},
-    {"ramp(hh.kind, 1, 2, 3, 4)", "1: ramp() compares its first three arguments: enum(hh_kind), "
-                                  "number and number do not go together"},
-    {"ramp(1, 2, 3, \"a\", 4)", "15: ramp() gives points: this must be a number, it is text"},
     {"math.least()", "5: math.least() takes numbers or amounts, not both"},
     {"math.least(1, p.med_full)", "1"},
     {"math.least(\"a\", \"b\")", "5: math.least() takes numbers or amounts, not both"},

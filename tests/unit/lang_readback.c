@@ -87,13 +87,12 @@ static const struct {
     {"[1, 2].exists(x, x > hh.members_n)", "1/2中有该项超过家庭人口的"},
     {"today.getMonth() == 8", "今天的月份（从0数起）等于8"},
     {"duration(\"3h\") > days(1)", "`duration(\"3h\")`超过1天"},
-    /* ends, ages, tags, members */
+    /* ends, ages, members */
     {"loan.issued.open().sum(amount) > 30000", "〔小额信贷〕中仍在有效期内的金额合计超过30000元"},
     {"loan.issued.ends_within(days(30)).exists()", "有〔小额信贷〕中30天内到期的"},
     {"years_since(hh.monitored_since) >= 3 && !(years_since(hh.monitored_since) > 5)",
      "纳入监测日期至今满3年，并且纳入监测日期至今不满6年"},
     {"years_since(hh.monitored_since) == 3", "纳入监测日期至今的整年数等于3"},
-    {"count_fired(\"mild\") >= 2", "规则【甲】【乙】中已成立的类数不低于2"},
     {"members.exists(m, years_since(m.birth) >= 60 && m.ill)",
      "家庭成员中有年满60周岁并且患大病的"},
     {"members.exists(m, years_since(m.birth) < 16 || years_since(m.birth) <= 64)",
@@ -118,8 +117,6 @@ static const struct {
     const char *text, *words;
 } points[] = {
     {"10", "10分"},
-    {"ramp(hh.income_12m, 1000, p.med_full, 8, 25.5)",
-     "从8分起，随近12个月家庭总收入由1000元升到“年自付医疗费满分线”(40000元)按比例升至25.5分"},
     {"math.least(medical.bill.count() * 10, 20)", "〔医疗费结算〕次数乘以10分，最多20分"},
     {"hh.dibao ? 5 : 10 + 5", "享受低保时5分，否则10分，再加5分"},
     {"hh.members_n", "按家庭人口计分"},
@@ -219,8 +216,6 @@ int main(void)
 
     county_begin(&c);
     declare_members(&c);
-    sw_lang_tag(c.l, SW_STR("mild"), 0, 0);
-    sw_lang_tag(c.l, SW_STR("mild"), 1, 1);
     sw_lang_macro(c.l, SW_STR("twice"), county_text("medical.bill.within(days(30)).count()"),
                   &diag);
     sw_lang_macro(c.l, SW_STR("spent"),

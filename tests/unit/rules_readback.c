@@ -147,8 +147,6 @@ static const struct {
      "  当：近7天〔记账〕最高金额（不详时取0元）不低于800元，并且困难户\n"},
     {"hh.poor || hh.income < 3000", "5", "  当：困难户，或者收入低于3000元\n"},
     {"hh.roof in [\"straw\", \"tile\"]", "5", "  当：屋顶是草/瓦\n"},
-    {"hh.poor", "ramp(hh.income, 1000, 4000, 2, 9)",
-     "  加分：从2分起，随收入由1000元升到4000元按比例升至9分\n"},
 };
 
 static void formulas(void)

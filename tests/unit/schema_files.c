@@ -259,9 +259,9 @@ static const struct {
     const char *text;
 } cases[] = {
     {"rules", true, RULE ", tests: []}]\n"},
-    {"rules", true, RULE ", for: 3, keep: 3d, unknown: false, enabled: false, tags: [x, 2]}]\n"},
+    {"rules", true, RULE ", for: 3, keep: 3d, unknown: false, enabled: false}]\n"},
     {"rules", true, "rules: [{rule: a, kind: task, label: l, when: true, message: m}]\n"},
-    {"rules", true, "effective: {from: 2024-02-29}\nlists: {a: [x, 1]}\nmacros: {m: 1 + 1}\n"},
+    {"rules", true, "lists: {a: [x, 1]}\nmacros: {m: 1 + 1}\n"},
     {"rules", false, "ruels: []\n"},
     {"rules", false, "rules: {}\n"},
     {"rules", false, "rules: [a]\n"},
@@ -296,8 +296,8 @@ static const struct {
     {"rules", false, "lists: {a: x}\n"},
     {"rules", false, "lists: {a: [[x]]}\n"},
     {"rules", false, "macros: {a: {b: c}}\n"},
-    {"rules", false, "effective: {form: 2024-01-01}\n"},
-    {"rules", false, "effective: 2024-01-01\n"},
+    {"rules", false, "levels: {red: {lable: a}}\n"},
+    {"rules", false, "levels: 2024-01-01\n"},
     {"rules", false, "schema: three\n"},
     {"rules", false, "test_params: {line: x}\n"},
     {"people", true, "roles: {c: {label: 县, of: county}}\nroutes: []\n"},

@@ -147,7 +147,7 @@ struct node {
     /* The overloads of the called function that match this call's argument types: bit i is set for
      * overload i. */
     uint32_t overloads;
-    /* Depending on the kind of node: the index of the field, rule or rule tag that it names, or the
+    /* Depending on the kind of node: the index of the field or rule that it names, or the
      * constant of enum step that identifies its stream method, such as STEP_WHERE for where(). */
     uint32_t index;
     struct symbol *symbol;

@@ -1,6 +1,5 @@
 /* check_function.c - type checking of the functions that are special in rule mode: known(),
- * fired(), count_fired(), years_since(), ramp(), days(), math.least(), math.greatest() and
- * .orValue().
+ * fired(), score(), years_since(), days(), math.least(), math.greatest() and .orValue().
  *
  * They cannot be described by the overload table in std.c, because they need literal arguments,
  * check units, or accept unknown values. */
@@ -33,28 +32,25 @@ static const struct sw_type *known(struct checker *ck, struct node *n)
     return sw_type_simple(SW_KBOOL);
 }
 
-/* Checks that the argument of fired() or count_fired() is a string literal, and reports the message
- * `what` if it is not. Also rejects the call inside a per-event condition such as where(). Returns
- * false after an error. */
-static bool asks_by_name(struct checker *ck, const struct node *n, const char *what)
+/* Rejects a call of fired() or score() inside a per-event condition such as where(). */
+static bool may_read_rules(struct checker *ck, const struct node *n)
 {
-    if (n->arg[0]->kind != N_LITERAL || n->arg[0]->value.kind != SW_KSTRING) {
-        sw_check_error_at(ck, n->arg[0]->start, "%s", what);
-        return false;
-    }
-    if (sw_event_scope(ck) != NULL) {
+    if (sw_event_scope(ck) != NULL)
         sw_check_error(ck, n, _("conditions on events cannot ask whether a rule has fired"));
-        return false;
-    }
-    return true;
+    return sw_event_scope(ck) == NULL;
 }
 
 static const struct sw_type *fired(struct checker *ck, struct node *n)
 {
     const struct named *rule;
 
-    if (!arguments(ck, n) || !count_is(ck, n, 1) ||
-        !asks_by_name(ck, n, _("fired() takes the name of a rule in quotes")))
+    if (!arguments(ck, n) || !count_is(ck, n, 1))
+        return &sw_error_type;
+    if (n->arg[0]->kind != N_LITERAL || n->arg[0]->value.kind != SW_KSTRING) {
+        sw_check_error_at(ck, n->arg[0]->start, _("fired() takes the name of a rule in quotes"));
+        return &sw_error_type;
+    }
+    if (!may_read_rules(ck, n))
         return &sw_error_type;
     rule = sw_session_rule(ck->l, sw_value_text(n->arg[0]->value));
     if (rule == NULL) {
@@ -63,19 +59,6 @@ static const struct sw_type *fired(struct checker *ck, struct node *n)
     }
     n->index = rule->index;
     return sw_type_simple(SW_KBOOL);
-}
-
-static const struct sw_type *count_fired(struct checker *ck, struct node *n)
-{
-    if (!arguments(ck, n) || !count_is(ck, n, 1) ||
-        !asks_by_name(ck, n, _("count_fired() takes a tag of rules in quotes")))
-        return &sw_error_type;
-    n->index = sw_session_tag(ck->l, sw_value_text(n->arg[0]->value));
-    if (n->index == SW_NONE) {
-        sw_unknown_tag(ck, n->arg[0], sw_value_text(n->arg[0]->value));
-        return &sw_error_type;
-    }
-    return sw_type_simple(SW_KINT);
 }
 
 /* Checks years_since(date), which gives the whole years from a date to today, such as an age. */
@@ -100,40 +83,6 @@ static const struct sw_type *years_since(struct checker *ck, struct node *n)
     return sw_type_simple(SW_KINT);
 }
 
-/* Type-checks ramp(x, lo, hi, a, b), which gives from a to b points as x rises from lo to hi. x, lo
- * and hi must be all money or all numbers. */
-static const struct sw_type *ramp(struct checker *ck, struct node *n)
-{
-    const struct sw_type *t;
-
-    if (!arguments(ck, n) || !count_is(ck, n, 5))
-        return &sw_error_type;
-    t = sw_rules_common(ck, n->arg, 3);
-    if (t == NULL || !(sw_type_is_number(t) || sw_type_is(t, SW_KMONEY))) {
-        sw_check_error(ck, n,
-                       _("ramp() compares its first three arguments: %.*s, %.*s and %.*s "
-                         "do not go together"),
-                       SW_STR_ARG(sw_rules_type_name(ck, n->arg[0])),
-                       SW_STR_ARG(sw_rules_type_name(ck, n->arg[1])),
-                       SW_STR_ARG(sw_rules_type_name(ck, n->arg[2])));
-        return &sw_error_type;
-    }
-    for (uint32_t i = 3; i < 5; i++) {
-        if (!sw_type_is_number(sw_check_type(ck, n->arg[i]))) {
-            sw_check_error_at(ck, n->arg[i]->start,
-                              _("ramp() gives points: this must be a number, "
-                                "it is %.*s"),
-                              SW_STR_ARG(sw_rules_type_name(ck, n->arg[i])));
-            return &sw_error_type;
-        }
-    }
-    for (uint32_t i = 0; i < 5; i++) {
-        if (sw_type_is_number(sw_check_type(ck, n->arg[i])))
-            sw_rules_convert(ck, &n->arg[i], sw_type_simple(SW_KDOUBLE));
-    }
-    return sw_type_simple(SW_KDOUBLE);
-}
-
 static const struct sw_type *days(struct checker *ck, struct node *n)
 {
     const struct node *arg;
@@ -154,19 +103,9 @@ static const struct sw_type *days(struct checker *ck, struct node *n)
 
 static const struct sw_type *score(struct checker *ck, struct node *n)
 {
-    if (!count_is(ck, n, 0))
+    if (!count_is(ck, n, 0) || !may_read_rules(ck, n))
         return &sw_error_type;
-    if (sw_event_scope(ck) != NULL) {
-        sw_check_error(ck, n, _("conditions on events cannot ask whether a rule has fired"));
-        return &sw_error_type;
-    }
-    n->index = SW_NONE;
     return sw_type_simple(SW_KDOUBLE);
-}
-
-static const struct sw_type *score_without(struct checker *ck, struct node *n)
-{
-    return count_fired(ck, n)->form == TYPE_ERROR ? &sw_error_type : sw_type_simple(SW_KDOUBLE);
 }
 
 static const struct {
@@ -174,12 +113,9 @@ static const struct {
     const struct sw_type *(*check)(struct checker *ck, struct node *n);
 } own[] = {{"known", known},
            {"fired", fired},
-           {"count_fired", count_fired},
-           {"ramp", ramp},
            {"days", days},
            {"years_since", years_since},
-           {"score", score},
-           {"score_without", score_without}};
+           {"score", score}};
 
 const struct sw_type *sw_rules_function(struct checker *ck, struct node *n)
 {

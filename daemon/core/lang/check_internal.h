@@ -121,7 +121,7 @@ const struct sw_type *sw_check_call(struct checker *ck, struct node **slot);
  * after reporting an error. */
 bool sw_rules_promote(struct checker *ck, struct node *n);
 /* Checks a call of a function that exists only in rule mode (CEL as extended for rule files), such
- * as known(), fired() or ramp(). Returns NULL if the node calls any other function. */
+ * as known(), fired() or days(). Returns NULL if the node calls any other function. */
 const struct sw_type *sw_rules_function(struct checker *ck, struct node *n);
 /* Checks math.least() or math.greatest() in rule mode (CEL as extended for rule files). The
  * arguments are already checked. */
@@ -177,9 +177,6 @@ void sw_unknown_item(struct checker *ck, struct sw_place at, const struct sw_typ
 /* Reports that the stream method this("name"), which selects the events of the current yearly
  * period, names a period that is not declared. */
 void sw_unknown_period(struct checker *ck, const struct node *n, struct sw_str name);
-/* Reports that count_fired("name"), which counts the true rules that have a tag, names a tag that
- * no rule has. */
-void sw_unknown_tag(struct checker *ck, const struct node *n, struct sw_str name);
 /* Reports an undeclared rule in fired("name"). */
 void sw_unknown_rule(struct checker *ck, const struct node *n, struct sw_str name);
 

@@ -155,24 +155,13 @@ void sw_emit_read(struct emitter *e, const struct node *n, uint8_t r)
     e->names_element = false;
 }
 
-static bool has_tag(const struct sw_lang *l, uint32_t rule, uint32_t tag)
-{
-    for (size_t i = 0; tag != SW_NONE && i < l->tag[tag].n; i++) {
-        if (l->tag[tag].at[i].rule == rule)
-            return true;
-    }
-    return false;
-}
-
-/* Emits the sum of the points of all rules but those with `tag`, which may be SW_NONE. */
-static void emit_score(struct emitter *e, uint32_t tag, uint8_t r)
+/* Emits the sum of the points of all rules. */
+static void emit_score(struct emitter *e, uint8_t r)
 {
     struct sw_list *scorers = sw_list_new(&e->l->arena, (uint32_t)e->l->n_scorers);
     const struct sw_value list = {.kind = SW_KLIST, .list = scorers};
 
     for (size_t i = 0; i < e->l->n_scorers; i++) {
-        if (has_tag(e->l, e->l->scorer[i].rule, tag))
-            continue;
         sw_set_add(&e->uses->rules, e->l->scorer[i].rule);
         sw_list_push(scorers, sw_value_int((int64_t)i));
     }
@@ -192,20 +181,11 @@ static bool emit_own(struct emitter *e, const struct node *n, uint8_t r)
         sw_emit(e, I_KNOWN, r, sw_emit_value(e, n->arg[0]), 0);
     else if (sw_str_is(n->name, "orValue"))
         emit_or_value(e, n, r);
-    else if (sw_str_is(n->name, "ramp"))
-        emit_native(e, n, sw_fn_ramp, r);
-    else if (sw_str_is(n->name, "score") || sw_str_is(n->name, "score_without"))
-        emit_score(e, n->index, r);
+    else if (sw_str_is(n->name, "score"))
+        emit_score(e, r);
     else if (sw_str_is(n->name, "fired")) {
         sw_set_add(&e->uses->rules, n->index);
         sw_emit(e, I_FIRED, r, (uint16_t)n->index, 0);
-    } else if (sw_str_is(n->name, "count_fired")) {
-        const struct tag *t = &e->l->tag[n->index];
-
-        for (size_t i = 0; i < t->n; i++)
-            sw_set_add(&e->uses->rules, t->at[i].rule);
-        sw_emit(e, I_CALL1, r, sw_emit_constant(e, sw_value_int(n->index)), 0)->d =
-            sw_emit_native(e, sw_fn_count_fired);
     } else {
         return false;
     }

@@ -1,5 +1,5 @@
 /* fn_rules.c - implements the functions that rule files have in addition to standard CEL, such as
- * days() and ramp(), and the rendering of {{…}} text templates. */
+ * days() and score(), and the rendering of {{…}} text templates. */
 #include "base/i18n.h"
 #include "core/lang/code_internal.h"
 #include <math.h>
@@ -65,29 +65,6 @@ struct sw_value sw_fn_years_since(struct native *c, const struct sw_value *arg, 
     return sw_value_int(years);
 }
 
-/* Implements count_fired(tag): returns how many of the rules with this tag are true for the
- * subject. Rules that were declared with the same group (see sw_lang_tag()) count only once. The
- * argument is the tag's index. */
-struct sw_value sw_fn_count_fired(struct native *c, const struct sw_value *arg, uint32_t n)
-{
-    const struct tag *t = &c->lang->tag[arg[0].i];
-    const uint8_t *fired = c->frame == NULL ? NULL : c->frame->fired;
-    uint64_t seen[SW_GROUPS_MAX / 64] = {0};
-    int64_t count = 0;
-
-    (void)n;
-    for (size_t i = 0; fired != NULL && i < t->n; i++) {
-        uint64_t bit = UINT64_C(1) << t->at[i].group % 64;
-        uint64_t *word = &seen[t->at[i].group / 64];
-
-        if (fired[t->at[i].rule] != SW_TRUE || (*word & bit) != 0)
-            continue;
-        *word |= bit;
-        count++;
-    }
-    return sw_value_int(count);
-}
-
 /* Evaluates a rule's points in the middle of another program. Points that are unknown or not
  * finite, as after a division by zero, count as none. */
 static double points_of(const struct sw_prog *p, struct sw_frame *f)
@@ -105,7 +82,7 @@ static double points_of(const struct sw_prog *p, struct sw_frame *f)
     return v.kind == SW_KDOUBLE && isfinite(v.d) ? v.d : v.kind == SW_KINT ? (double)v.i : 0;
 }
 
-/* Implements score() and score_without(): returns the points of the true rules.
+/* Implements score(): returns the points of the true rules.
  * The argument lists the indexes in sw_lang.scorer of the rules to add up. */
 struct sw_value sw_fn_score(struct native *c, const struct sw_value *arg, uint32_t n)
 {
@@ -121,35 +98,6 @@ struct sw_value sw_fn_score(struct native *c, const struct sw_value *arg, uint32
     }
     /* Points that add up to a line exactly must not miss it by an error of rounding. */
     return sw_value_double(fabs(total) < 1e6 ? round(total * 1e9) / 1e9 : total);
-}
-
-static bool number_of(struct sw_value v, double *out)
-{
-    if (v.kind == SW_KDOUBLE)
-        *out = v.d;
-    else if (v.kind == SW_KMONEY || v.kind == SW_KINT)
-        *out = (double)v.i;
-    else
-        return false;
-    return true;
-}
-
-/* Implements ramp(x, lo, hi, a, b): returns 0 if x < lo, b if x >= hi, and otherwise interpolates
- * linearly from a at lo to b at hi. */
-struct sw_value sw_fn_ramp(struct native *c, const struct sw_value *arg, uint32_t n)
-{
-    double x[5] = {0};
-
-    (void)c;
-    for (uint32_t i = 0; i < 5 && i < n; i++) {
-        if (!number_of(arg[i], &x[i]) || (i > 0 && i < 3 && arg[i].kind != arg[0].kind))
-            return sw_value_error(sw_no_overload);
-    }
-    if (x[0] < x[1])
-        return sw_value_double(0);
-    if (x[0] >= x[2] || x[2] <= x[1])
-        return sw_value_double(x[4]);
-    return sw_value_double(x[3] + (x[4] - x[3]) * (x[0] - x[1]) / (x[2] - x[1]));
 }
 
 /* Appends one value of a template. Unknown and booleans are always written in Chinese, regardless

@@ -71,11 +71,10 @@ struct sw_value sw_time_add(struct sw_value a, struct sw_value b);
 struct sw_value sw_time_sub(struct sw_value a, struct sw_value b);
 /* Appends a timestamp ("2009-02-13T23:31:30.5Z") or a duration ("1.5s") to `out`. */
 void sw_time_put(struct sw_value v, struct sw_buf *out);
-/* The functions that rule files have in addition to standard CEL: days(), date(), years_since(),
- * ramp() and count_fired(). sw_fn_text_of renders a text template. Defined and documented in
+/* The functions that rule files have in addition to standard CEL: days(), date(), years_since()
+ * and score(). sw_fn_text_of renders a text template. Defined and documented in
  * fn_rules.c. */
-sw_native sw_fn_days, sw_fn_date, sw_fn_years_since, sw_fn_ramp, sw_fn_count_fired, sw_fn_score,
-    sw_fn_text_of;
+sw_native sw_fn_days, sw_fn_date, sw_fn_years_since, sw_fn_score, sw_fn_text_of;
 /* about(), which words an estimate. Defined in fn_text.c. */
 sw_native sw_fn_about;
 /* The functions optional.of(), optional.none(), optional.ofNonZeroValue(), hasValue(), value(),

@@ -1,8 +1,6 @@
 /* readback_call.c - describes function calls and loops over lists in Chinese. */
 #include "core/lang/readback_internal.h"
 
-enum { TAGGED_RULES_SHOWN = 10 };
-
 /* ---- functions ---------------------------------------------------------------------------- */
 
 /* The Chinese wordings of simple functions, for describing expressions to officials. "$0" and "$1"
@@ -59,47 +57,6 @@ static void describe_fired(struct readback *t, const struct node *n, bool yes)
     else
         sw_buf_str(t->out, sw_value_text(n->arg[0]->value));
     sw_readback_text(t, yes ? "】成立" : "】不成立");
-}
-
-/* Describes count_fired(tag), the number of true rules with that tag, in Chinese. The wording is
- * "the number of kinds that hold among the rules A and B" if few rules have the tag, and otherwise
- * names the tag instead of the rules. */
-static void describe_count_fired(struct readback *t, const struct node *n)
-{
-    const struct tag *tag = &t->l->tag[n->index];
-
-    if (t->names->rule == NULL || tag->n > TAGGED_RULES_SHOWN) {
-        sw_buf_printf(t->out, "带“%.*s”标记的规则", SW_STR_ARG(tag->name));
-    } else {
-        sw_readback_text(t, "规则");
-        for (size_t i = 0; i < tag->n; i++) {
-            sw_readback_text(t, "【");
-            t->names->rule(t->names->ctx, tag->at[i].rule, t->out);
-            sw_readback_text(t, "】");
-        }
-    }
-    sw_readback_text(t, "中已成立的类数");
-}
-
-/* Describes the scoring function ramp(x, lo, hi, a, b) in Chinese, as "starting at a points, rising
- * in proportion to b points as x rises from lo to hi". */
-static void describe_ramp(struct readback *t, const struct node *n)
-{
-    struct sw_str outer = t->unit;
-
-    t->unit = (struct sw_str){NULL, 0};
-    sw_readback_text(t, "从");
-    sw_readback_node(t, n->arg[3], TIGHT_WORD);
-    sw_readback_text(t, "分起，随");
-    sw_readback_node(t, n->arg[0], TIGHT_WORD);
-    sw_readback_text(t, "由");
-    sw_readback_node(t, n->arg[1], TIGHT_WORD);
-    sw_readback_text(t, "升到");
-    sw_readback_node(t, n->arg[2], TIGHT_WORD);
-    sw_readback_text(t, "按比例升至");
-    sw_readback_node(t, n->arg[4], TIGHT_WORD);
-    sw_readback_text(t, "分");
-    t->unit = outer;
 }
 
 bool sw_is_extreme(const struct node *n)
@@ -237,12 +194,6 @@ void sw_readback_call(struct readback *t, const struct node *n)
         readback_years(t, n);
     else if (sw_is_call(n, "score"))
         sw_readback_text(t, "总分");
-    else if (sw_is_call(n, "score_without"))
-        sw_buf_printf(t->out, "不带“%.*s”标记的规则加的分", SW_STR_ARG(t->l->tag[n->index].name));
-    else if (sw_is_call(n, "count_fired"))
-        describe_count_fired(t, n);
-    else if (sw_is_call(n, "ramp"))
-        describe_ramp(t, n);
     else if (sw_is_call(n, "size"))
         describe_size(t, n);
     else if (sw_is_call(n, "orValue"))
@@ -310,5 +261,5 @@ enum tightness sw_tightness_of_call(const struct node *n)
         return sw_is_clause(n) ? TIGHT_CLAUSE : TIGHT_WORD;
     if (sw_is_call(n, "fired") || (wording != NULL && wording->no != NULL))
         return TIGHT_CLAUSE;
-    return sw_is_call(n, "ramp") || sw_is_extreme(n) ? TIGHT_NOT : TIGHT_WORD;
+    return sw_is_extreme(n) ? TIGHT_NOT : TIGHT_WORD;
 }

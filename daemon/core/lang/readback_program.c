@@ -78,7 +78,7 @@ static void describe_points(struct readback *t, const struct node *n)
 {
     n = sw_readback_unnamed(t, n);
     t->unit = SW_STR("分");
-    if (n->kind == N_LITERAL || sw_is_call(n, "ramp") || t->n_left == 0) {
+    if (n->kind == N_LITERAL || t->n_left == 0) {
         sw_readback_node(t, n, TIGHT_NOT);
     } else if (n->kind == N_CALL && n->op == OP_COND) {
         sw_readback_node(t, n->arg[0], TIGHT_CLAUSE);

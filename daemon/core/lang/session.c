@@ -30,9 +30,6 @@ void sw_lang_free(struct sw_lang *l)
     free(l->symbol);
     free(l->rule);
     free(l->period);
-    for (size_t i = 0; i < l->n_tags; i++)
-        free(l->tag[i].at);
-    free(l->tag);
     free(l->scorer);
     free(l->source);
     free(l->enums);
@@ -278,31 +275,6 @@ void sw_lang_period(struct sw_lang *l, struct sw_str name, int32_t month, int32_
               (struct named){.name = name, .month = month, .day = day});
 }
 
-uint32_t sw_session_tag(const struct sw_lang *l, struct sw_str name)
-{
-    for (size_t i = 0; i < l->n_tags; i++) {
-        if (sw_str_eq(l->tag[i].name, name))
-            return (uint32_t)i;
-    }
-    return SW_NONE;
-}
-
-void sw_lang_tag(struct sw_lang *l, struct sw_str name, uint32_t rule, uint32_t group)
-{
-    uint32_t i = sw_session_tag(l, name);
-    struct tag *t;
-
-    SW_ASSERT(!l->is_sealed && group < SW_GROUPS_MAX);
-    if (i == SW_NONE) {
-        i = (uint32_t)l->n_tags++;
-        l->tag = sw_grow(l->tag, &l->cap_tags, l->n_tags, sizeof(*l->tag));
-        l->tag[i] = (struct tag){.name = sw_arena_str(&l->arena, name)};
-    }
-    t = &l->tag[i];
-    t->at = sw_grow(t->at, &t->cap, t->n + 1, sizeof(*t->at));
-    t->at[t->n++] = (struct tagged){rule, group};
-}
-
 void sw_lang_points(struct sw_lang *l, uint32_t rule, struct sw_prog *const *points)
 {
     SW_ASSERT(!l->is_sealed);
@@ -390,9 +362,7 @@ static struct sw_place name_place(const struct sw_diag *diag, const struct sw_te
 
 static bool reads_fired(const struct node *n)
 {
-    bool found =
-        n->kind == N_CALL && (sw_str_is(n->name, "fired") || sw_str_is(n->name, "count_fired") ||
-                              sw_str_is(n->name, "score") || sw_str_is(n->name, "score_without"));
+    bool found = n->kind == N_CALL && (sw_str_is(n->name, "fired") || sw_str_is(n->name, "score"));
 
     if (n->kind == N_ALIAS)
         return n->symbol->reads_fired;

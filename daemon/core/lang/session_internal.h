@@ -37,7 +37,7 @@ struct symbol {
     struct tree *tree;
     struct sw_text text;
     bool is_used, is_faulty;
-    /* For a named expression: true if it calls fired() or count_fired(), also through another one.
+    /* For a named expression: true if it calls fired() or score(), also through another one.
      * Its value can then change from one rule to the next. */
     bool reads_fired;
     /* For a named expression: true if it is compiled once and called. Otherwise it is written out
@@ -76,23 +76,13 @@ struct named {
     int32_t month, day; /* For a yearly period: the date on which it starts. */
 };
 
-/* A tag by which count_fired("tag") selects rules, with the index and the group of each rule that
- * has it. Rules of the same group count only once. */
-struct tag {
-    struct sw_str name;
-    struct tagged {
-        uint32_t rule, group;
-    } * at;
-    size_t n, cap;
-};
-
 /* A rule that gives points; see sw_lang_points(). */
 struct scorer {
     uint32_t rule;
     struct sw_prog *const *points;
 };
 
-enum { SW_GROUPS_MAX = 128, SW_STREAM_FIELDS_MAX = 64 };
+enum { SW_STREAM_FIELDS_MAX = 64 };
 
 struct read;
 struct shared_macro;
@@ -117,8 +107,6 @@ struct sw_lang {
     bool has_lets;
     struct named *rule, *period;
     size_t n_rules, cap_rules, n_periods, cap_periods;
-    struct tag *tag;
-    size_t n_tags, cap_tags;
     struct scorer *scorer;
     size_t n_scorers, cap_scorers;
     struct source *source;
@@ -148,8 +136,6 @@ const struct sw_zone *sw_session_zone(const struct sw_lang *l, struct sw_str nam
 const struct named *sw_session_rule(const struct sw_lang *l, struct sw_str name);
 /* Returns the declared period with this name, or NULL. */
 const struct named *sw_session_period(const struct sw_lang *l, struct sw_str name);
-/* Returns the index of a tag in l->tag, or SW_NONE if no rule carries it. */
-uint32_t sw_session_tag(const struct sw_lang *l, struct sw_str name);
 /* Returns the parser options and size limits for `l`, which differ between rule files and plain
  * CEL. `how` holds the compile options and may be NULL. */
 struct parse_options sw_session_syntax(const struct sw_lang *l,

@@ -5,18 +5,16 @@
 #include "claim_rules_internal.h"
 #include "core/rules/rules_internal.h"
 
-enum { ANSWER_DAYS = 60 };
-
 /* ---- keys --------------------------------------------------------------------------------- */
 
 static bool may_have(const struct sw_rule *r, const char *key)
 {
-    static const char *const of_all[] = {
-        "rule",    "label",   "kind",   "let",   "when",  "message", "from",    "until",
-        "enabled", "version", "source", "owner", "tests", "help",    "only_if", NULL};
+    static const char *const of_all[] = {"rule",    "label", "kind",    "let",     "when",
+                                         "message", "from",  "until",   "enabled", "source",
+                                         "tests",   "help",  "only_if", NULL};
     static const char *const of_claims[] = {"each", "office", NULL};
-    static const char *const of_benefits[] = {"paid_in",       "receives",     "bring", "measure",
-                                              "answer_within", "without_list", NULL};
+    static const char *const of_benefits[] = {"paid_in", "receives",     "bring",
+                                              "measure", "without_list", NULL};
 
     if (sw_word_is_among(sw_str(key), of_benefits))
         return r->kind == RULE_BENEFIT;
@@ -86,8 +84,6 @@ static void read_benefit(const struct sw_ruleset *rs, struct sw_rule *r, struct 
         check_measure(rs->workflow, sw_yaml_get(r->source, "measure"), diag);
     else
         r->measure = SW_STR("other");
-    if (sw_yaml_get(r->source, "answer_within") == NULL)
-        r->answer_within = ANSWER_DAYS;
 }
 
 /* ---- expressions -------------------------------------------------------------------------- */

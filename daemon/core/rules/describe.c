@@ -396,7 +396,6 @@ static void put_benefit(struct description *r)
         put_condition(r, "名单没有报全时只提示", rule->without_list);
     }
     put_condition(r, rule->paid_in != 0 ? "名单没有报全时也算已享受" : "已享受", rule->receives);
-    put_days(r, "转介后$天没有结果，列入待办", rule->answer_within);
     for (size_t i = 0; i < l->n_measures; i++) {
         if (sw_str_eq(l->measure[i].name, rule->measure))
             sw_buf_printf(r->out, "  办成后记作措施：%.*s\n", SW_STR_ARG(l->measure[i].label));
@@ -450,8 +449,6 @@ bool sw_rule_describe(const struct sw_ruleset *rs, size_t rule, struct sw_buf *o
         sw_buf_cstr(out, "  紧急：再多也不扣住\n");
     if (r.rule->hard > 0 && !r.rule->blocks_exit)
         sw_buf_cstr(out, "  不拦着消除风险\n");
-    if (r.rule->owner_alone)
-        sw_buf_cstr(out, "  只告诉帮扶责任人：整村的情况由另一条规则告诉工作队\n");
     if (source != NULL)
         sw_buf_printf(out, "  依据：%.*s\n", SW_STR_ARG(source->text));
     sw_buf_free(&r.named);

@@ -26,7 +26,6 @@ const char *const sw_rule_kind_names[] = {"risk", "task", "benefit", "standing",
 static const char *const claimants[] = {"household", "member", NULL};
 const char *const sw_subject_names[SUBJECT_KINDS + 1] = {"household", "village", "township",
                                                          "county"};
-static const char *const receivers[] = {"team", "owner", NULL};
 /* the values of a rule's `unknown:` key, which says what to do if missing facts leave its condition
  * undecided, in the order of enum sw_on_unknown */
 static const char *const on_unknown[] = {"task", "true", "false", NULL};
@@ -99,10 +98,6 @@ static const struct sw_key rule[] = {
      SW_TEXT},
     {"sms", N_("the cause as shown in an SMS; must not contain private details"), SW_TEXT,
      .hi = SMS_CAUSE_MAX, SW_INTO(sw_rule, sms)},
-    {"notify",
-     N_("team: notify the household's cadre and the village team; owner: notify only the cadre, if "
-        "there is one, because a village rule notifies the team"),
-     SW_WORD(receivers), SW_INTO(sw_rule, owner_alone)},
     {"cooldown", N_("days during which this rule causes no further message"), SW_DAYS,
      SW_INTO(sw_rule, cooldown)},
     {"each_time",
@@ -118,21 +113,13 @@ static const struct sw_key rule[] = {
     {"from", N_("first day on which the rule is in force"), SW_DATE, SW_INTO(sw_rule, from)},
     {"until", N_("last day on which the rule is in force"), SW_DATE, SW_INTO(sw_rule, until)},
     {"enabled", N_("false disables the rule"), SW_BOOL, SW_INTO(sw_rule, enabled)},
-    {"version", N_("for your own records"), SW_TEXT},
     {"source", N_("the document or experience that the rule is based on"), SW_TEXT},
-    {"owner", N_("the person or office responsible for this rule"), SW_TEXT},
-    {"tags", N_("tags for grouping rules; count_fired(\"tag\") counts the rules that fired"),
-     SW_LIST(SW_TEXT)},
     {"subject",
      N_("the kind of subject that the rule is evaluated for: household, village, township or "
         "county"),
      SW_WORD(sw_subject_names), SW_INTO(sw_rule, subject)},
     {"list", N_("for an area rule: a household condition that selects the households to list"),
      SW_EXPRESSION},
-    {"daily",
-     N_("true, for area rules with frequent events: evaluate once on the next day instead of after "
-        "each event"),
-     SW_BOOL, SW_INTO(sw_rule, daily)},
     {"each", N_("who has the claim: the household, or each member, whose facts are member.FACT"),
      SW_WORD(claimants), SW_INTO(sw_rule, each_member)},
     {"paid_in", N_("for a benefit: the type of event that lists those who receive it"), SW_FILLED},
@@ -144,9 +131,6 @@ static const struct sw_key rule[] = {
     {"bring", N_("for a benefit: the papers to bring"), SW_TEXT, SW_INTO(sw_rule, bring)},
     {"measure", N_("for a benefit: the measure of cases.yaml that it counts as; by default other"),
      SW_FILLED, SW_INTO(sw_rule, measure)},
-    {"answer_within",
-     N_("for a benefit: days after which an unconfirmed referral is overdue; by default 60"),
-     SW_DAYS, SW_INTO(sw_rule, answer_within)},
     {"tests", N_("tests of this rule: example households, their events and the expected results"),
      SW_LIST(SW_MAP(sw_test_keys)), SW_LATER},
 };
@@ -163,20 +147,11 @@ static const struct sw_keys default_params = {
             SW_OR(SW_MAP(sw_param_value_keys), SW_LATER, .or_else = &bare_value), SW_LATER),
     .names = SW_NAMES_WORDS};
 
-static const struct sw_key period[] = {
-    {"from", N_("first day"), SW_DATE, SW_INTO(sw_rule_file, from)},
-    {"until", N_("last day"), SW_DATE, SW_INTO(sw_rule_file, until)},
-};
-static const struct sw_keys effective = {SW_TABLE("effective", period)};
-
 static const struct sw_key rule_file[] = {
     {"ruleset", N_("the name of this collection of rules; recorded in every case"), SW_TEXT,
      SW_INTO(sw_rule_file, ruleset)},
     {"version", N_("the version of this collection of rules; recorded in every case"), SW_TEXT,
      SW_INTO(sw_rule_file, version)},
-    {"effective", N_("the period in which this file's rules are in force"), SW_MAP(effective)},
-    {"schema", N_("the version of schema.yaml that these rules were written for"),
-     SW_INT(1, 1000000), SW_INTO(sw_rule_file, schema)},
     {"categories", N_("classes of causes"), SW_MAP(categories), SW_LATER},
     {"levels", N_("the alert levels, lowest first; only one file may define them"), SW_MAP(levels),
      SW_LATER},

@@ -32,7 +32,6 @@ static const struct sw_key route[] = {
     {"levels", N_("only for cases on these levels"), SW_LIST(SW_FILLED)},
     {"categories", N_("match only if a rule of one of these categories counts"),
      SW_LIST(SW_FILLED)},
-    {"tags", N_("also match if a rule with one of these tags counts"), SW_LIST(SW_FILLED)},
     {"rules", N_("also match if one of these rules counts"), SW_LIST(SW_FILLED)},
     {"areas", N_("match only within these areas, given by code or name"), SW_LIST(SW_FILLED),
      SW_INTO(sw_route, areas)},
@@ -213,32 +212,6 @@ static void add_category(struct sw_ruleset *rs, const struct sw_yaml *y, struct 
     }
 }
 
-static bool has_tag(const struct sw_rule *r, struct sw_str tag)
-{
-    const struct sw_yaml *list = sw_yaml_get(r->source, "tags");
-
-    for (const struct sw_yaml *t = list == NULL ? NULL : list->first; t != NULL; t = t->next) {
-        if (sw_str_eq(t->text, tag))
-            return true;
-    }
-    return false;
-}
-
-static void add_tag(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_route *r,
-                    struct sw_diag *diag)
-{
-    bool known = false;
-
-    for (uint32_t i = 0; i < rs->n_rules; i++) {
-        if (has_tag(&rs->rule[i], y->text)) {
-            sw_rules_add(r->rules, i);
-            known = true;
-        }
-    }
-    if (!known)
-        sw_diag_add(diag, SW_WARNING, y->at, _("no rule has the tag %.*s"), SW_STR_ARG(y->text));
-}
-
 static void add_rule(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_route *r,
                      struct sw_diag *diag)
 {
@@ -302,7 +275,6 @@ static void load_route(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw
         return;
     load_levels(rs, sw_yaml_get(y, "levels"), r, diag);
     load_causes(rs, sw_yaml_get(y, "categories"), r, add_category, diag);
-    load_causes(rs, sw_yaml_get(y, "tags"), r, add_tag, diag);
     load_causes(rs, sw_yaml_get(y, "rules"), r, add_rule, diag);
     load_role_list(rs, owner, &r->owner, diag);
     load_role_list(rs, notify, &r->notify, diag);

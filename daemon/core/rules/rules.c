@@ -256,9 +256,6 @@ void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *d
     r->message =
         compile(lang, message != NULL ? message : sw_yaml_get(y, "label"), SW_KSTRING, diag);
     sw_lang_end_rule(lang, diag);
-    if (r->daily && r->subject == OF_HOUSEHOLD)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "daily")->key_at,
-                    _("daily: is for rules about an area (subject: village, township or county)"));
     if ((r->question.n > 0) != (r->subject != OF_HOUSEHOLD && r->ask > 0))
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, r->ask > 0 ? "ask" : "question")->key_at,
                     _("an area rule needs both ask and question, or neither; a household rule "
@@ -308,8 +305,7 @@ static bool has_subject(const struct sw_yaml *y, const struct sw_rule *r)
            (subject->kind == SW_YSCALAR && sw_str_is(subject->text, "household"));
 }
 
-static void load_rule(struct sw_ruleset *rs, const struct sw_yaml *root, const struct sw_yaml *y,
-                      struct sw_diag *diag)
+static void load_rule(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_diag *diag)
 {
     struct sw_rule *r = &rs->rule[rs->n_rules];
 
@@ -328,7 +324,8 @@ static void load_rule(struct sw_ruleset *rs, const struct sw_yaml *root, const s
         /* The rule's `subject` is invalid. Stop here, because further checks would assume the wrong
          * subject and give misleading errors. */
         return;
-    sw_clamp_rule_period(rs, root, r, diag);
+    if (r->until < r->from)
+        sw_diag_add(diag, SW_ERROR, sw_yaml_at(y, "until"), _("until lies before from"));
     if (sw_rule_is_claim(r))
         return; /* sw_load_claims() does the rest */
     sw_check_keys_of_kind(r, diag);
@@ -345,5 +342,5 @@ void sw_load_rules(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_
     if (rules == NULL || rules->kind != SW_YLIST)
         return;
     for (const struct sw_yaml *y = rules->first; y != NULL; y = y->next)
-        load_rule(rs, root, y, diag);
+        load_rule(rs, y, diag);
 }

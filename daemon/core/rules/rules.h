@@ -167,9 +167,6 @@ struct sw_rule {
      * monitored households needs that, or it would keep them from ever leaving monitoring. */
     bool blocks_exit;
     bool is_tuned; /* the rule was disabled in the workbench */
-    /* `notify: owner` in the rule file: alerts of this rule go only to the household's cadre and
-     * not to the work team, which a separate village rule notifies. */
-    bool owner_alone;
     /* If set, the rule raises an alert each time it becomes true, even during the pause between
      * repeated alerts of one level. It also alerts if a new event for it arrives after the
      * subject's case was closed. */
@@ -187,15 +184,12 @@ struct sw_rule {
      * since an informant answered that it can cope, the answer expires early. If NULL, the answer
      * expires only after `again_after` days. */
     struct sw_prog *again;
-    /* Area rules only: evaluate on the day after new events instead of after each event. */
-    bool daily;
     enum sw_on_unknown unknown;
     /* In days: how long the condition must hold before a hit starts (`for` in the rule file), how
      * long the hit lasts after the condition becomes false, and how long the rule causes no further
      * message. */
     int32_t wait, keep, cooldown;
-    /* First and last day on which the rule is in force, limited to the `effective` period of its
-     * file. */
+    /* First and last day on which the rule is in force. */
     sw_day from, until;
     /* The time that this rule allows for responding to its alerts, if it sets one. It applies if it
      * ends earlier than the deadline of the alert's level. */
@@ -211,9 +205,8 @@ struct sw_rule {
     const struct sw_yaml *source; /* the rule's YAML map in its file */
 
     /* The rest is only for rules that give claims. */
-    bool each_member;      /* each member has a claim of their own */
-    uint16_t paid_in;      /* the stream of the payer's list, or 0 */
-    int32_t answer_within; /* days after which an unconfirmed referral is overdue */
+    bool each_member; /* each member has a claim of their own */
+    uint16_t paid_in; /* the stream of the payer's list, or 0 */
     /* where to apply, what to bring, and the name of the measure in cases.yaml */
     struct sw_str office, bring, measure;
     struct sw_prog *receives; /* other evidence of receipt than the payer's list; may be NULL */
@@ -390,7 +383,6 @@ struct sw_ruleset {
     /* For each stream id, the area rules to evaluate again after a new event of that stream. */
     struct sw_rule_set *area_by_stream;
     struct sw_rule_set of[SUBJECT_KINDS]; /* the rules for each kind of subject */
-    struct sw_rule_set daily;
     struct sw_rule_set claims; /* the rules that give claims; they are in none of the sets above */
     /* For each enum sw_decision, the id of the event stream in which the engine records that
      * decision, or 0 if schema.yaml does not declare the stream. */

@@ -134,10 +134,6 @@ void sw_load_rules(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_
 
 /* Checks the top-level keys of a rule file and appends its metadata to rs->file. */
 void sw_load_rule_file(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* Narrows the days on which the rule `r` is in force to the `effective` period that its rule file
- * declares. `root` is that file's YAML tree. Reports an error if no day remains. */
-void sw_clamp_rule_period(const struct sw_ruleset *rs, const struct sw_yaml *root,
-                          struct sw_rule *r, struct sw_diag *diag);
 /* Warns about each parameter and each event type that no rule or figure reads. */
 void sw_check_unused(const struct sw_ruleset *rs, struct sw_diag *diag);
 

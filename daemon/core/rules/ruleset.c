@@ -112,26 +112,11 @@ static void load_names(struct sw_ruleset *rs, const struct sw_yaml *root, struct
     }
 }
 
-static uint32_t category_of(const struct sw_ruleset *rs, const struct sw_yaml *rule)
-{
-    const struct sw_yaml *y = sw_yaml_get(rule, "category");
-
-    for (uint32_t i = 0; i < rs->n_categories; i++) {
-        if (sw_str_eq(rs->category[i].name, y == NULL ? SW_STR("other") : y->text))
-            return i;
-    }
-    /* The rule names no declared category. All such rules share one extra category index, after the
-     * real ones. */
-    return CATEGORIES_MAX;
-}
-
 static void declare_rule(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t index)
 {
     const struct sw_yaml *name = sw_yaml_get(y, "rule");
     const struct sw_yaml *subject = sw_yaml_get(y, "subject");
-    const struct sw_yaml *tags = sw_yaml_get(y, "tags");
     const struct sw_yaml *kind = sw_yaml_get(y, "kind");
-    const uint32_t category = category_of(rs, y);
     bool of_area =
         subject != NULL && subject->kind == SW_YSCALAR && !sw_str_is(subject->text, "household");
     struct sw_lang *lang = of_area ? rs->area_lang : rs->lang;
@@ -141,15 +126,10 @@ static void declare_rule(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_
     sw_lang_rule(lang, name->text, index);
     if (sw_rule_points(y) != NULL && (kind == NULL || sw_str_is(kind->text, "risk")))
         sw_lang_points(lang, index, &rs->rule[index].score);
-    for (const struct sw_yaml *t = tags != NULL && tags->kind == SW_YLIST ? tags->first : NULL;
-         t != NULL; t = t->next) {
-        if (t->kind == SW_YSCALAR)
-            sw_lang_tag(lang, t->text, index, category);
-    }
 }
 
-/* Declares the names and tags of all rules to the expression compiler before any rule is compiled,
- * so that an expression can refer to any rule with fired("name") or count_fired("tag"). */
+/* Declares the names of all rules to the expression compiler before any rule is compiled,
+ * so that an expression can refer to any rule with fired("name"). */
 static void declare_rules(struct sw_ruleset *rs, struct sw_diag *diag)
 {
     size_t n = 0;

@@ -236,8 +236,6 @@ void sw_index_rules(struct sw_ruleset *rs)
         sw_rules_add(&rs->of[r->subject], i);
         add_streams(r->subject == OF_HOUSEHOLD ? rs->by_stream : rs->area_by_stream, r,
                     &rs->askers[i]);
-        if (r->daily)
-            sw_rules_add(&rs->daily, i);
         find_feeds(rs, i);
         for (uint32_t k = 0; k < rs->n_rules && (r->hard == 0 || r->score == NULL); k++)
             r->is_summand |=

@@ -1,4 +1,4 @@
-/* versions.c - the names, versions and effective periods of rule files, and warnings about unused
+/* versions.c - the names and versions of rule files, and warnings about unused
  * rules, parameters and event types and unknown areas. */
 #include "base/i18n.h"
 #include "core/model/visit_events.h"
@@ -11,43 +11,14 @@
 void sw_load_rule_file(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     struct sw_rule_file *f = &rs->file[rs->n_files++];
-    const struct sw_yaml *effective = sw_yaml_get(root, "effective");
 
-    *f = (struct sw_rule_file){.file = sw_base_name(root->at.file),
-                               .from = INT32_MIN,
-                               .until = SW_DAY_NEVER,
-                               .root = root};
+    *f = (struct sw_rule_file){.file = sw_base_name(root->at.file), .root = root};
     if (root->kind == SW_YLIST || sw_yaml_get(root, "rule") != NULL)
         sw_diag_add(
             diag, SW_ERROR, root->at,
             _("write the line \"rules:\" above the rules, and begin each with \"- rule:\""));
     else
         sw_keys_read(&sw_rule_file_keys, root, f, diag);
-    if (f->schema != 0 && f->schema != rs->schema->version)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_at(root, "schema"),
-                    _("these rules were written for schema %lld and schema.yaml is %lld; see what "
-                      "changed there, then write schema: %lld here"),
-                    (long long)f->schema, (long long)rs->schema->version,
-                    (long long)rs->schema->version);
-    if (f->until < f->from)
-        sw_diag_add(diag, SW_ERROR, sw_yaml_at(effective, "until"), _("until lies before from"));
-}
-
-void sw_clamp_rule_period(const struct sw_ruleset *rs, const struct sw_yaml *root,
-                          struct sw_rule *r, struct sw_diag *diag)
-{
-    const struct sw_rule_file *f = rs->file;
-
-    while (f->root != root)
-        f++;
-    if (r->from < f->from)
-        r->from = f->from;
-    if (r->until > f->until)
-        r->until = f->until;
-    if (r->until < r->from && f->from <= f->until)
-        sw_diag_add(diag, SW_ERROR, sw_rule_at(r),
-                    _("%.*s holds on no day: look at its from and until, and at effective"),
-                    SW_STR_ARG(r->name));
 }
 
 size_t sw_ruleset_files(const struct sw_ruleset *rs, const struct sw_rule_file **files)

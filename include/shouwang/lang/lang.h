@@ -157,12 +157,8 @@ void sw_lang_macro_label(struct sw_lang *l, struct sw_str name, struct sw_str la
 /* Declares a rule name for use in fired("name"). At run time the answer is read from
  * frame->fired[index]. */
 void sw_lang_rule(struct sw_lang *l, struct sw_str name, uint32_t index);
-/* Declares that the rule with index `rule` has the tag `tag`, for the function count_fired("tag"),
- * which counts the true rules with that tag. Rules with the same `group`, a number below 128, count
- * only once. */
-void sw_lang_tag(struct sw_lang *l, struct sw_str tag, uint32_t rule, uint32_t group);
 struct sw_prog;
-/* Declares that a rule gives points, for the functions score() and score_without("tag"). While the
+/* Declares that a rule gives points, for the function score(). While the
  * rule is true, it adds the value of *points, which may be compiled later. */
 void sw_lang_points(struct sw_lang *l, uint32_t rule, struct sw_prog *const *points);
 /* Declares a yearly period for use in stream.this("name"). Each year's period starts on the given
@@ -244,7 +240,7 @@ bool sw_prog_has_threshold(const struct sw_prog *p, unsigned bank, uint32_t slot
 /* Checks whether the program reads this variable inside a macro or a query over events. A frame
  * caches their results, so such a variable must not change without sw_frame_begin(). */
 bool sw_prog_caches_var(const struct sw_prog *p, unsigned bank, uint32_t slot);
-/* Points *indexes at the rules that the program refers to with fired() or count_fired(), and
+/* Points *indexes at the rules that the program refers to with fired() or score(), and
  * returns their count. The indexes are sorted and unique, and stay valid as long as the program. */
 size_t sw_prog_rules(const struct sw_prog *p, const uint32_t **indexes);
 /* Like sw_prog_streams(), but lists only the streams where an absence of events can make the result

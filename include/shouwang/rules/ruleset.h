@@ -122,8 +122,6 @@ struct sw_rule_file {
     /* the title and version that the rule file declares, such as 防止返贫监测预警规则 ("Rules for
      * warning of a return to poverty") and 2026.1 */
     struct sw_str ruleset, version;
-    int64_t schema;     /* the version of schema.yaml that this rule file expects; 0 if not given */
-    sw_day from, until; /* first and last day on which the file's rules are in force */
     const struct sw_yaml *root;
 };
 /* Sets *files to the ruleset's array of rule files, sorted by name, and returns its length. */

@@ -81,25 +81,14 @@ void sw_assess_due(struct sw_engine *e, uint32_t subject)
         sw_evaluate_lists(e, subject);
 }
 
-/* Evaluates the areas that contain the household, after it had an event of the type `stream`. Rules
- * with `daily: true` are put off until tomorrow, because bills arrive by the thousand and such a
- * rule reads a whole year of them. */
 void sw_assess_around(struct sw_engine *e, uint32_t household, uint32_t stream,
                       enum sw_removal gone)
 {
-    const struct sw_rule_set *all = &e->rules->area_by_stream[stream];
+    const struct sw_occasion why = {.rules = &e->rules->area_by_stream[stream], .removal = gone};
     uint32_t area = e->registry.household[household].area;
-    struct sw_rule_set now;
-    struct sw_rule_set later;
 
-    for (size_t w = 0; w < RULE_WORDS; w++) {
-        now.word[w] = all->word[w] & ~e->rules->daily.word[w];
-        later.word[w] = all->word[w] & e->rules->daily.word[w];
-    }
     for (; area != SW_NONE; area = e->registry.area[area].parent) {
-        if (sw_has_rules(e, area, &now))
-            sw_assess(e, AREA_BIT | area, &(struct sw_occasion){.rules = &now, .removal = gone});
-        if (sw_subject_of(e, AREA_BIT | area)->due > e->today + 1 && sw_has_rules(e, area, &later))
-            sw_set_due(e, AREA_BIT | area, e->today + 1);
+        if (sw_has_rules(e, area, why.rules))
+            sw_assess(e, AREA_BIT | area, &why);
     }
 }

@@ -435,7 +435,7 @@ void sw_assess(struct sw_engine *e, uint32_t subject, const struct sw_occasion *
  * updates its case. */
 void sw_assess_due(struct sw_engine *e, uint32_t subject);
 /* Evaluates the areas that contain the household, for the rules that read events of the type
- * `stream`, and updates their cases. Rules with `daily: true` are put off until tomorrow. */
+ * `stream`, and updates their cases. */
 void sw_assess_around(struct sw_engine *e, uint32_t household, uint32_t stream,
                       enum sw_removal gone);
 

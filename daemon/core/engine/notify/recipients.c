@@ -1,7 +1,6 @@
 /* recipients.c - decides which people and chat groups are notified about a case: its owner, the
  * roles that its route in people.yaml names, and the next person in place of a cadre whose phone is
- * unreachable. If all the rules that caused the case say `notify: owner`, only the owner's role is
- * notified. texts.c supplies the wording. */
+ * unreachable. texts.c supplies the wording. */
 #include "core/engine/cases/team.h"
 #include "core/engine/notify/notify_internal.h"
 
@@ -235,26 +234,6 @@ static void notify_nearest(struct fanout *t, const struct sw_route *r, uint8_t r
     }
 }
 
-/* Checks whether at least one rule is a cause of the subject's alert, and all such rules have
- * `notify: owner`, which limits messages to the role that owns the case. */
-static bool is_for_owner_alone(const struct sw_engine *e, uint32_t subject)
-{
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, subject, &n);
-    bool any = false;
-
-    for (size_t i = 0; i < n; i++) {
-        const struct sw_rule *r = &e->rules->rule[hits[i].rule];
-
-        if (!sw_is_cause(e, &hits[i]))
-            continue;
-        if (!r->owner_alone)
-            return false;
-        any = true;
-    }
-    return any;
-}
-
 /* Records that those who did not get this alert lack the case's latest news. */
 static void outdate_others(const struct fanout *t)
 {
@@ -269,20 +248,15 @@ static void outdate_others(const struct fanout *t)
     }
 }
 
-/* Notifies all who are in charge of the case. Returns false if only its owner's role is. */
-static bool notify_in_charge(struct fanout *t)
+/* Notifies all who are in charge of the case. */
+static void notify_in_charge(struct fanout *t)
 {
     const struct sw_case *c = sw_case_at(t->e, t->is.index);
     const struct sw_route *r = sw_route_of(t->e, c);
 
     notify_cadre(t, c->acting);
-    if (c->owner != SW_NONE && is_for_owner_alone(t->e, c->subject)) {
-        notify_role(t, c->role);
-        return false;
-    }
     for (uint8_t i = 0; i < r->notify.n; i++)
         notify_nearest(t, r, r->notify.role[i]);
-    return true;
 }
 
 static void notify_route(struct fanout *t)
@@ -298,7 +272,8 @@ static void notify_route(struct fanout *t)
         sw_step(e, index, STEP_NOT_SENT, "补录历史数据，未发送");
     if (t->is.kind != NOTICE_ADVISORY)
         sw_case_note_informed(e, index, c->acting);
-    if (notify_in_charge(t) && (t->is.kind == NOTICE_ALERT || t->is.kind == NOTICE_RISE)) {
+    notify_in_charge(t);
+    if (t->is.kind == NOTICE_ALERT || t->is.kind == NOTICE_RISE) {
         const struct sw_role_list *copy = &sw_route_of(e, c)->copy;
         const struct sw_role_list *of_level = &e->rules->routing.copy[c->level];
 
