@@ -139,6 +139,8 @@ void generate_county(struct generator *g, uint64_t seed)
     /* The shipped threshold is for a real county; this one has too few households to reach it. */
     emit(g, "amend messages.yaml \"factor: 10, least: 30\" \"factor: 2, least: 4\"\n");
     emit(g, "gateway delivers\n");
+    if (seed % 5 == 2)
+        emit(g, "amend reported.yaml \"个月, value: unset\" \"个月, value: 1\"\n");
     if (seed % 4 == 0)
         emit(g, "amend messages.yaml \"10, period: day\" \"%u, period: week\"\n", 1 + below(g, 5));
     else if (seed % 4 != 3)
@@ -746,7 +748,9 @@ static void reply(struct generator *g)
 
     if (s == NULL)
         return;
-    if (meant > 0 && (s->number == 0 || one_in(g, 3)))
+    if (s->number > 0 && strstr(s->body, "撑不住") != NULL && !one_in(g, 3))
+        emit(g, "reply %s \"%lld 户号H%u\"\n", s->to, (long long)s->number, any_household(g));
+    else if (meant > 0 && (s->number == 0 || one_in(g, 3)))
         emit(g, "reply %s \"%s\" " MEANS_CASE "%lld\n", s->to, answer, (long long)meant);
     else if (s->number == 0)
         emit(g, "reply %s \"%s\"\n", s->to, answer);

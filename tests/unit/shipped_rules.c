@@ -165,7 +165,7 @@ static void test_late_records(const struct county *c)
                  TEXT("%s counts a late %s", samples[i].rule, samples[i].type));
     }
     for (uint32_t rule = 0; rule < c->rules->n_rules; rule++) {
-        if (!c->rules->rule[rule].task)
+        if (!c->rules->rule[rule].task && !c->rules->rule[rule].is_survey)
             ok_named(sw_rules_has(&sampled, rule),
                      TEXT("%s has a sample", c->rules->rule[rule].name.p));
     }

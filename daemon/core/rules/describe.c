@@ -410,6 +410,7 @@ static void put_conditions(struct description *r)
     put_subject(r);
     put_condition(r, "当", r->rule->when);
     put_condition(r, "解除", r->rule->clear);
+    put_days(r, "入户看过没事的户，$天内再被指出只记下，不再入户", r->rule->visit_after);
     put_days(r, "持续$天才算", r->rule->wait);
     put_days(r, "条件消失后保留$天", r->rule->keep);
     put_points(r);

@@ -45,6 +45,9 @@ static const struct sw_key again[] = {
      SW_EXPRESSION},
     {"after", N_("the answer expires after this many days"), SW_DAYS, SW_INTO(sw_rule, again_after),
      SW_MUST},
+    {"visit_after",
+     N_("for a question: days before its answers send a visitor back to a family that was coping"),
+     SW_DAYS, SW_INTO(sw_rule, visit_after)},
 };
 static const struct sw_keys again_keys = {SW_TABLE("again", again)};
 

@@ -264,6 +264,9 @@ void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *d
         rs->workflow->move[rs->workflow->asking][ON_HELPED].next == WORKFLOW_REFUSED)
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "question")->key_at,
                     _("cases.yaml has to say where helped leads when households were named"));
+    if (r->visit_after > 0 && r->question.n == 0)
+        sw_diag_add(diag, SW_ERROR, sw_yaml_at(again, "visit_after"),
+                    _("visit_after: is for a rule with a question"));
     if (r->ask > 0 && r->subject == OF_HOUSEHOLD && r->hard > 0 &&
         sw_ruleset_is_serious(rs, r->hard) &&
         sw_str_eq(sw_yaml_at(y, "ask").file, sw_yaml_at(y, "level").file))

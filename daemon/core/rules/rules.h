@@ -184,6 +184,10 @@ struct sw_rule {
      * since an informant answered that it can cope, the answer expires early. If NULL, the answer
      * expires only after `again_after` days. */
     struct sw_prog *again;
+    /* For a question: the days after a visit has found a family coping, in which naming it orders
+     * no further visit. */
+    int32_t visit_after;
+    bool is_survey; /* the rule has a question and reads no event, so the calendar raises it */
     enum sw_on_unknown unknown;
     /* In days: how long the condition must hold before a hit starts (`for` in the rule file), how
      * long the hit lasts after the condition becomes false, and how long the rule causes no further

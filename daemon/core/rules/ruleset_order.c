@@ -227,6 +227,7 @@ void sw_index_rules(struct sw_ruleset *rs)
     rs->area_by_stream = SW_ARENA_ARRAY(&rs->arena, struct sw_rule_set, rs->schema->n_streams);
     for (uint32_t i = 0; i < rs->n_rules; i++) {
         struct sw_rule *r = &rs->rule[i];
+        const uint16_t *streams;
 
         if (sw_rule_is_claim(r)) {
             sw_rules_add(&rs->claims, i);
@@ -240,6 +241,7 @@ void sw_index_rules(struct sw_ruleset *rs)
         for (uint32_t k = 0; k < rs->n_rules && (r->hard == 0 || r->score == NULL); k++)
             r->is_summand |=
                 r->again == NULL && rs->rule[k].again != NULL && sw_rules_has(&rs->askers[i], k);
+        r->is_survey = r->question.n > 0 && sw_prog_streams(r->when, &streams) == 0;
         r->needs_events = r->unknown == SW_UNKNOWN_FALSE && sw_prog_needs_events(r->when);
         r->needs_params =
             r->unknown == SW_UNKNOWN_FALSE && sw_prog_needs_bank(r->when, BANK_PARAMS);

@@ -41,7 +41,7 @@ enum post { INFORMANT, TEAM, CADRE, TOWNSHIP, COUNTY_OFFICE, POSTS };
 struct reader {
     uint16_t texts[MONTHS]; /* texts other than confirmations, by month */
     uint32_t village;
-    const char *cause; /* the cause that the village was last asked about */
+    const char *cause; /* the cause that the village was last asked about; NULL for any */
 };
 
 /* What sent the visitor. A find of the income list opens a case, whose visit is the list's too. */

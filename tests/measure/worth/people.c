@@ -264,7 +264,10 @@ static void answer_open(struct simulation *l, uint64_t phone, sw_time wait,
     struct sw_buf b = {0};
 
     if (!by_code)
-        r->cause = has(m->body, "停水") ? "water" : has(m->body, "灾") ? "disaster" : "other";
+        r->cause = has(m->body, "排查")   ? NULL
+                   : has(m->body, "停水") ? "water"
+                   : has(m->body, "灾")   ? "disaster"
+                                          : "other";
     for (uint32_t i = 0; i < l->county->homes.n; i++) {
         const struct home *h = &l->county->homes.at[i];
 

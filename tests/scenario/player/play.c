@@ -147,12 +147,40 @@ void close_service(struct play *p)
     sw_service_close(p->service);
 }
 
+/* Returns the files without the monthly question, which would add a case to every village of every
+ * scenario. One that is about it sets the parameter again. Frees `files`. */
+static struct sw_bundle *without_survey(struct sw_bundle *files)
+{
+    static const char monthly[] = "unit: 个月, value: 1,";
+    struct sw_buf packed = {0};
+
+    for (struct sw_bundle_file *f = files->file; f < SW_ARRAY_END(files->file, files->n); f++) {
+        const char *at = strstr(f->text.p, monthly);
+
+        if (at != NULL && sw_str_is(f->name, "reported.yaml"))
+            f->text = sw_arena_printf(&files->arena, "%.*sunit: 个月, value: unset,%s",
+                                      (int)(at - f->text.p), f->text.p, at + strlen(monthly));
+    }
+    sw_bundle_pack(files, &packed);
+    sw_bundle_free(files);
+    files = sw_bundle_unpack(sw_buf_view(&packed), NULL);
+    sw_buf_free(&packed);
+    return files;
+}
+
 void load_rules(struct play *p, const char *dir)
 {
     struct sw_buf text = {0};
+    struct sw_diag diag = {0};
+    struct sw_err err;
+    struct sw_bundle *files = sw_bundle_load(dir, &err);
 
+    if (files == NULL)
+        bail(p, err.text);
     sw_ruleset_free(p->ruleset);
-    p->ruleset = sw_rules_load(dir, &text);
+    p->ruleset = sw_ruleset_build(without_survey(files), dir, &diag);
+    sw_diag_format(&diag, &text);
+    sw_diag_free(&diag);
     if (p->ruleset == NULL) {
         printf("# %.*s\n", SW_STR_ARG(sw_buf_view(&text)));
         bail(p, "the rules do not load");
@@ -484,7 +512,6 @@ static void make_folder(struct play *p)
 void play_begin(struct play *p, bool with_snapshots)
 {
     struct sw_buf snapshot = {0};
-    struct sw_diag diag = {0};
 
     make_folder(p);
     snprintf(p->database, sizeof(p->database), "%s/s.db", p->folder);
@@ -494,11 +521,7 @@ void play_begin(struct play *p, bool with_snapshots)
         sw_buf_printf(&snapshot, "%s/s.snap", p->folder);
     p->snapshot = snapshot.p;
     /* The rules' own tests would take a fifth of the time, and every daemon of e2e/ runs them. */
-    p->ruleset = sw_rules_compile(p->rules, &diag);
-    sw_diag_free(&diag);
-    if (p->ruleset == NULL)
-        bail(p, "the rules do not compile; run shouwang rules check");
-    p->zone = sw_ruleset_schema(p->ruleset)->zone;
+    load_rules(p, p->rules);
 }
 
 static int remove_entry(const char *path, const struct stat *st, int kind, struct FTW *at)

@@ -501,6 +501,43 @@ static bool names_answer_alert(const struct sw_engine *e, const struct sw_case *
            sw_is_own_visitor(e, c, by) && sw_has_only_questions(e, c->subject);
 }
 
+int32_t sw_days_without_revisit(const struct sw_engine *e, uint32_t index)
+{
+    uint32_t rule = sw_open_question(e, sw_case_at(e, index)->subject);
+    int32_t days;
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, sw_case_at(e, index)->subject, &n);
+
+    if (rule == SW_NONE)
+        rule = sw_case_cause(e, index); /* an answer may come after the rule has ended */
+    days = rule == SW_NONE ? 0 : e->rules->rule[rule].visit_after;
+    for (size_t i = 0; i < n; i++) {
+        const struct sw_rule *r = &e->rules->rule[hits[i].rule];
+
+        if (sw_is_cause(e, &hits[i]) && r->question.n > 0 && r->visit_after < days)
+            days = r->visit_after;
+    }
+    return days;
+}
+
+bool sw_case_spare_visit(struct sw_engine *e, uint32_t index, uint32_t household)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+    const uint32_t last = sw_subject_of(e, household)->newest_case;
+    const struct sw_case *c = last == SW_NONE ? NULL : sw_case_at(e, last);
+    const int32_t days = sw_days_without_revisit(e, index);
+
+    if (c == NULL || c->closed == SW_DAY_NEVER || e->today - c->closed >= days ||
+        c->verdict != VERDICT_FALSE || c->outcome != l->move[l->start][ON_NOT_TRUE].outcome)
+        return false;
+    sw_step(e, last, STEP_QUESTION, "村里排查（个案%u）又指出这户。%d天内入户看过没事，不再入户",
+            sw_case_number(e, index), days);
+    sw_case_changed(e, last);
+    sw_step(e, index, STEP_QUESTION, "有一户%d天内入户看过没事（个案%u），不再入户", days,
+            sw_case_number(e, last));
+    return true;
+}
+
 void sw_case_named(struct sw_engine *e, uint32_t index, uint32_t by, uint32_t n)
 {
     const struct sw_workflow *l = e->rules->workflow;

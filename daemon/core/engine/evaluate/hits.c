@@ -11,6 +11,11 @@ static bool in_force(struct evaluation *j, const struct sw_rule *r)
 
     if (!r->enabled)
         return false;
+    if (r->is_survey && j->e->ctx.backfill) {
+        /* Nobody can be asked yet, and a missed round is not made up for at go-live. */
+        due_by(j, today + 1);
+        return false;
+    }
     if (today < r->from)
         due_by(j, r->from);
     else if (today <= r->until && r->until != SW_DAY_NEVER)

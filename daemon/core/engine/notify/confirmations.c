@@ -124,6 +124,9 @@ static struct sw_str result_text(struct sw_engine *e, uint32_t cadre, uint32_t i
     const struct sw_asked *own = sw_vote_of(c, cadre);
     const uint8_t replied = sw_notice_of(e, cadre, index)->replied;
 
+    if (vote != NULL && vote->answer == VOTE_NEEDY && sw_is_area(c->subject) &&
+        sw_days_without_revisit(e, index) > 0)
+        return SW_STR("您说的户，近期没看过的会有人去看");
     if (vote != NULL && vote->answer > VOTE_LATE)
         return sw_str(labels[vote->answer][sw_is_area(c->subject)]);
     if (replied == REPLIED_VOTE)

@@ -487,7 +487,7 @@ void sw_storms_end(struct sw_engine *e);
 void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n);
 /* Checks whether the rule's alerts in the area `place` may be due to a disaster such as a flood:
  * that area, or one that contains it, had an event in the last seven days of a type that the rule
- * reads. */
+ * reads. A survey of all villages counts as one, since it is no storm either. */
 bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule);
 
 /* ---- visit_budget.c ----------------------------------------------------------------------- */

@@ -79,6 +79,8 @@ bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule)
 {
     const struct sw_schema *schema = e->rules->schema;
 
+    if (e->rules->rule[rule].is_survey)
+        return true; /* it is meant to reach every village on one day */
     for (uint32_t s = 0; s < schema->n_streams; s++) {
         if ((sw_rules_has(&e->rules->by_stream[s], rule) ||
              sw_rules_has(&e->rules->area_by_stream[s], rule)) &&

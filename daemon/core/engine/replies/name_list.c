@@ -241,13 +241,14 @@ uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names
     return n;
 }
 
-/* Records a family.named event for each household of the area that an informant's reply `text`
- * names as needing help. A household is skipped if the words after it say that it is fine. Returns
- * the number of events. Sets *is_unclear if a household number in the text matches no single
- * household. */
-static uint32_t record_named(struct sw_engine *e, uint32_t area, struct sw_str text,
+/* Records a family.named event for each household that an informant's reply `text` to the area's
+ * case `index` names as needing help, unless its visit is spared. A household is skipped if the
+ * words after it say that it is fine. Returns the number of named households. Sets *is_unclear if a
+ * household number in the text matches no single household. */
+static uint32_t record_named(struct sw_engine *e, uint32_t index, struct sw_str text,
                              bool *is_unclear)
 {
+    const uint32_t area = sw_area_of(sw_case_at(e, index)->subject);
     const char *next = memmem(text.p, text.n, CODE, strlen(CODE));
     uint32_t n = 0;
 
@@ -259,7 +260,7 @@ static uint32_t record_named(struct sw_engine *e, uint32_t area, struct sw_str t
         rest = sw_utf8_prefix(sw_str_sub(rest, code_at(rest, 0).n, rest.n), 4);
         if (sw_has_word(rest, "没事 没问题 无风险 扛得住 不用") && !sw_has_word(rest, "其 别"))
             continue;
-        if (household != SW_NONE)
+        if (household != SW_NONE && !sw_case_spare_visit(e, index, household))
             sw_record_decision(e, household, FAMILY_NAMED, 0, SW_STR(""));
         n += household != SW_NONE;
         *is_unclear |= household == SW_NONE;
@@ -301,7 +302,7 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
      * several households. A "*" therefore means that it is unclear which households the reply
      * names. */
     is_unclear = memchr(text.p, '*', text.n) != NULL;
-    n = record_named(e, sw_area_of(sw_case_at(e, index)->subject), text, &is_unclear);
+    n = record_named(e, index, text, &is_unclear);
     if (n == 0 && (!is_unclear || (sw_digits_at(text, 0) == 0 && newest_case(e, phone) != index)))
         /* The reply is no list of households: it names none, or has only a masked name such as
          * "张*", which may be quoted from a later message about another case. */
