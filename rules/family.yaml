@@ -8,7 +8,7 @@ categories:
 
 rules:
   - rule: accident
-    label: 意外减收
+    label: 伤残或去世
     help: 近12个月有人受伤、致残或去世，少挣的钱和丧葬费占家底百分之几就加几分。
     category: accident
     let:
@@ -27,7 +27,7 @@ rules:
       cost: wage * workers_lost + p.funeral * deaths.count()
     when: cost > 0
     score: 100 * (cost / means)
-    sms: 家里出了意外
+    sms: 有人去世或伤残
     message: "家里有人伤残或去世，少挣、多花{{about(cost)}}"
     source: 监测范围里的收入大幅缩减；折算成多少钱是自拟的
 
@@ -58,16 +58,18 @@ rules:
     source: 新增重度残疾按月推送（烟台市）
 
   - rule: left_alone
-    label: 亲人去世后只剩老人孩子
-    help: 近期有亲人去世，家里只剩60岁以上的老人和不满16岁的孩子。
+    label: 亲人去世后可能没人照顾
+    help: 近期有亲人去世，名册上这一户再没有16到59岁的人；名册没有列出成员的也算。
     category: support
     when: >-
       person.death.within(days(p.recent_days)).exists()
       && members.all(m, years_since(m.birth) < 16 || years_since(m.birth) >= 60)
     level: yellow
     ask: 2
-    sms: 家里只剩老小
-    message: "近{{p.recent_days}}天有亲人去世，家里只剩老人或孩子"
+    sms: 家里有人去世
+    message: >-
+      近{{p.recent_days}}天有亲人去世，{{members.size() >= family_size ? "家里只剩老人或孩子"
+      : "名册没有列全成员，不知道家里还有没有劳动力"}}
     source: 自拟：缺人照顾，从花销上看不出来
 
   - rule: unsupported

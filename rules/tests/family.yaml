@@ -66,7 +66,23 @@ tests:
     household: {kind: none, members_n: 3, income_12m: 400000}
     members: {张三: {birth: 1980-05-01}, 老张: {birth: 1950-05-01}, 小张: {birth: 2012-05-01}}
     events: [{on: 2024-03-01, person.death: {person: 张三}}]
-    expect: {2024-02-29: off, 2024-03-01: {truth: true, level: yellow}, 2024-05-29: on, 2024-05-30: off}
+    expect:
+      2024-02-29: off
+      2024-03-01: {truth: true, level: yellow, message: 近90天有亲人去世，家里只剩老人或孩子}
+      2024-05-29: on
+      2024-05-30: off
+  - rule: left_alone
+    name: 名册只列了去世的人，照样问，但不说只剩老小
+    household: {kind: none, members_n: 5, income_12m: 400000}
+    members: {张三: {}}
+    events: [{on: 2024-03-01, person.death: {person: 张三}}]
+    expect: {2024-03-01: {level: yellow, message: 近90天有亲人去世，名册没有列全成员，不知道家里还有没有劳动力}}
+  - rule: left_alone
+    name: 五口人只列了两个，也不说只剩老小
+    household: {kind: none, members_n: 5, income_12m: 400000}
+    members: {张三: {birth: 1980-05-01}, 老张: {birth: 1950-05-01}}
+    events: [{on: 2024-03-01, person.death: {person: 张三}}]
+    expect: {2024-03-01: {level: yellow, message: 近90天有亲人去世，名册没有列全成员，不知道家里还有没有劳动力}}
   - rule: left_alone
     name: 还有大人在，不算
     household: {kind: none, members_n: 3}
