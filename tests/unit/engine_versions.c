@@ -90,7 +90,7 @@ static const struct {
     /* a duplicate name is reported with both positions */
     {HEADS "rules:\n" RULE("a", USES) RULE("a", USES),
      "rules.yaml:4:12: error: two rules are called a, here and in line 5 of rules.yaml; rename the "
-     "newer one"},
+     "newer one, or if its file is a copy, move that out of the folder"},
     /* unused parameters; a use in an event condition, a let or a message counts */
     {HEADS "rules:\n" RULE("a", "when: medical.bill.within(days(p.days)).exists()"),
      "params.yaml:3:1: warning: no rule uses the parameter line"},

@@ -128,10 +128,34 @@ static void declare_rule(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_
         sw_lang_points(lang, index, &rs->rule[index].score);
 }
 
+static void report_duplicate(const struct sw_yaml *here, const struct sw_yaml *there,
+                             struct sw_diag *diag)
+{
+    sw_diag_add(diag, SW_ERROR, here->at,
+                _("two rules are called %.*s, here and in line %u of %.*s; rename the newer one, "
+                  "or if its file is a copy, move that out of the folder"),
+                SW_STR_ARG(here->text), there->at.line, SW_STR_ARG(there->at.file));
+}
+
+/* Reports duplicate rule names at both definitions, since the files do not show which one is
+ * newer. Entries of `names` may be NULL. */
+static void check_duplicates(const struct sw_yaml *const *names, size_t n, struct sw_diag *diag)
+{
+    for (size_t i = 0; i < n; i++) {
+        for (size_t k = 0; k < i && names[i] != NULL && names[i]->text.n > 0; k++) {
+            if (names[k] != NULL && sw_str_eq(names[i]->text, names[k]->text)) {
+                report_duplicate(names[i], names[k], diag);
+                report_duplicate(names[k], names[i], diag);
+            }
+        }
+    }
+}
+
 /* Declares the names of all rules to the expression compiler before any rule is compiled,
  * so that an expression can refer to any rule with fired("name"). */
 static void declare_rules(struct sw_ruleset *rs, struct sw_diag *diag)
 {
+    const struct sw_yaml *names[RULES_MAX];
     size_t n = 0;
 
     rs->rule = SW_ARENA_ARRAY(&rs->arena, struct sw_rule, RULES_MAX + 1);
@@ -141,36 +165,16 @@ static void declare_rules(struct sw_ruleset *rs, struct sw_diag *diag)
         if (rules == NULL || sw_bundle_special(rs->bundle->file[i].name))
             continue;
         for (const struct sw_yaml *y = rules->first; y != NULL; y = y->next, n++) {
-            if (n < RULES_MAX)
+            if (n < RULES_MAX) {
+                names[n] = sw_yaml_get(y, "rule");
                 declare_rule(rs, y, (uint32_t)n);
+            }
         }
     }
     if (n > RULES_MAX)
         sw_diag_add(diag, SW_ERROR, (struct sw_place){0}, _("more than %d rules"), RULES_MAX);
-}
-
-static void report_duplicate(const struct sw_rule *here, const struct sw_rule *there,
-                             struct sw_diag *diag)
-{
-    struct sw_place at = sw_rule_at(there);
-
-    sw_diag_add(diag, SW_ERROR, sw_rule_at(here),
-                _("two rules are called %.*s, here and in line %u of %.*s; rename the newer one"),
-                SW_STR_ARG(here->name), at.line, SW_STR_ARG(at.file));
-}
-
-/* Reports duplicate rule names at both definitions, since the files do not show which one is
- * newer. */
-static void check_duplicates(struct sw_ruleset *rs, struct sw_diag *diag)
-{
-    for (size_t i = 0; i < rs->n_rules; i++) {
-        for (size_t k = 0; k < i; k++) {
-            if (sw_str_eq(rs->rule[i].name, rs->rule[k].name)) {
-                report_duplicate(&rs->rule[i], &rs->rule[k], diag);
-                report_duplicate(&rs->rule[k], &rs->rule[i], diag);
-            }
-        }
-    }
+    else
+        check_duplicates(names, n, diag);
 }
 
 /* ---- declaring names to the compiler ------------------------------------------------------ */
@@ -375,7 +379,6 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     sw_load_macros(rs, diag);
     each_rule_file(rs, load_names, diag);
     each_rule_file(rs, sw_load_rules, diag);
-    check_duplicates(rs, diag);
     sw_tune_rules(rs, tree_of(rs, SW_TUNED), diag);
     sw_load_people(rs, sw_settings_of(rs, SW_PEOPLE_FILE), diag);
     sw_compile_conditions(rs, tree_of(rs, "cases.yaml") == NULL, diag);

@@ -241,7 +241,10 @@ static void print_hit(const struct sw_json *rule, FILE *out)
     struct sw_str since = sw_json_word(hit, "since");
     struct sw_str until = sw_json_word(hit, "until");
 
-    if (is(hit, "state", "on"))
+    if (is(hit, "state", "on") && is(rule, "truth", "false") && !sw_json_is_true(rule, "is_task"))
+        fprintf(out, _("  warning since %.*s, which lasts until the rule's `clear` holds"),
+                SW_STR_ARG(since));
+    else if (is(hit, "state", "on"))
         fprintf(out,
                 sw_json_is_true(rule, "is_task") ? _("  the task is open since %.*s")
                                                  : _("  warning since %.*s"),
