@@ -89,6 +89,16 @@ is $? 1 "the job loss has not been sent"
 type_in "$readme" 5
 check "the new rule makes it orange for cadre and team" are_alerted $cadre 王五
 like "$( (run "$top/tests/demo/trial" build) 2>&1)" "already running" "a second trial is refused"
+cp build/run/rules/work.yaml "build/run/rules/work (2).yaml"
+like "$(county rules reload 2>&1)" "work (2).yaml; rename the newer one, or if its file is a copy" "a stray copy of a file is named"
+rm "build/run/rules/work (2).yaml"
+sed -i '/^  orange_line:/s/value: 60/value: 95/' build/run/rules/levels.yaml
+county rules reload >/dev/null 2>&1
+like "$(county explain H1)" "which lasts until the rule's" "a family just below a raised line is explained"
+county rules rollback --by 王芳 --reason 改错了 >/dev/null 2>&1
+is "$? $(grep -c '^  orange_line:.*value: 60' build/run/rules/levels.yaml)" "0 1" "the rules of a running trial can be rolled back"
+cmp "$top/rules/README.md" build/run/rules/README.md
+ok $? "and their folder has its README"
 press_ctrl_c
 is "$? $(curl -s -o /dev/null -w '%{http_code}' "http://127.0.0.1:$HTTP_PORT/-/healthy")" "0 000" "Ctrl-C stops the daemon too"
 like "$(build/run/reply $cadre 100 1 2>&1)" 'Is `make run` running' "a reply to a stopped trial says so"
