@@ -20,7 +20,7 @@ rules:
       近12个月看病自家花了{{diagnoses > 0 ? about(cost) : string(cost) + "元"}}（报销已扣除，确诊大病的算上误工）
     source: 民发〔2024〕57号的刚性支出口径；和家底比是自拟的
 
-  # 本县文件定了线的，不管家底厚薄。把下面两个参数的 unset 换成数字才起作用
+  # 本县文件定了线的，不管家底厚薄。把文件末尾两个参数的 unset 换成数字（如 value: 5000）才起作用
   - rule: bills_over_line
     label: 年自付医疗费过监测线
     help: 今年看病自付减去报销，到了本县定的线；不看家底，填了线才用。
@@ -28,7 +28,7 @@ rules:
     let: {paid: medical.bill.this_year().sum(self_paid) - medical.refund.this_year().sum(amount)}
     when: "paid > 0 && paid >= (hh.kind in poor_kinds ? p.bill_line_poor : p.bill_line_other)"
     level: yellow
-    ask: 1 # 1 是迹象重，不问就入户；2 是先问
+    ask: 1 # 只用于黄色：1 是迹象重，不问就入户；2 是先问
     sms: 看病自付过线
     message: "今年看病自付{{paid}}元，过了监测线"
     source: 一些县医保部门按月推送的线；请换成本县的文件

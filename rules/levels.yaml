@@ -1,7 +1,9 @@
 # From points to a level: a household's score is the sum of the points of the rules that hold.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 分数定等级。一户的分数，是各条成立的规则的分数之和；1分是家底（means.yaml）的1%。三条线在文件末尾。
-# clear：降到线的八成才算过去，免得在线上来回跳。
+# 橙色有三条规则：orange 看橙色线；orange_if_monitored、orange_if_poor 只看黄色线，抬高橙色线对它们不起作用。
+# well_off：收入宽裕的户，橙色、红色线抬高到这么多倍（1到4，见 means.yaml）。
+# clear：降到线的八成才算过去，免得在线上来回跳。线抬高以后，已经预警的户也要低于新线的八成才降级。
 # again：核实过没事的，再多这么多分或过一年才再预警；个案没办结的橙色、红色户，一笔就多这么多分也再通知。
 levels: # cooldown：这么多天内同一级不重复通知
   yellow: {label: 黄色, cooldown: 30d} # 第二天早上告诉责任人和工作队；去不去，问熟悉他家的人（system/voting.yaml）
