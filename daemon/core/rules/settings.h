@@ -5,8 +5,8 @@
  * the bundle, tuned.json, which is carried over to each new bundle. This also puts them in the log,
  * in backups.
  *
- *     {"settings": {"messages.yaml": {"signature": "清岭县防返贫"}, "params": {"yellow_line": "15"}},
- *      "replaced": {"messages.yaml": {"signature": "1f0c52a7be93d4e8"}, "params": {…}}}
+ *     {"settings": {"messages.yaml": {"signature": "清岭县防返贫"}, "params": {"yellow_line":
+ * "15"}}, "replaced": {"messages.yaml": {"signature": "1f0c52a7be93d4e8"}, "params": {…}}}
  *
  * "messages.yaml", "calendar.yaml" and "people.yaml" replace or add top-level keys of those files.
  * "params" has values of parameters, "rules" the rules that are "off", and "files" the whole text
@@ -52,10 +52,11 @@ struct sw_ruleset *sw_ruleset_tune(const struct sw_bundle *b, struct sw_str tune
 
 /* Appends to `out` a new tuned.json, which combines the workbench changes already in `rs` with
  * `changes`. Appends nothing if the result equals the rule folder. `changes` is NULL or has the
- * form {"params": {"yellow_line": "15"}, "rules": {"water": false}}, and affects the values in force
- * on `today`. A key such as "yellow_line@2027-03-01" gives a value from that day on. Values that are
- * not numbers or are out of range are reported in `diag`. The member "local", {"text": "rules: …",
- * "version": "1f0c52a7be93d4e8"}, replaces the text of local.yaml that has this version. */
+ * form {"params": {"yellow_line": "15"}, "rules": {"water": false}}, and affects the values in
+ * force on `today`. A key such as "yellow_line@2027-03-01" gives a value from that day on. Values
+ * that are not numbers or are out of range are reported in `diag`. The member "local", {"text":
+ * "rules: …", "version": "1f0c52a7be93d4e8"}, replaces the text of local.yaml that has this
+ * version. */
 void sw_tuning_put(const struct sw_ruleset *rs, const struct sw_json *changes, sw_day today,
                    struct sw_buf *out, struct sw_diag *diag);
 /* Checks whether the county has yet to enter this year's income line, because the one in force is

@@ -56,13 +56,14 @@ const struct sw_operation sw_rules_operations[] = {
     {
         .name = "rules backtest",
         .summary = N_("Show the levels that rules would have given, and the families missed"),
-        .details = N_("The rules are run over the stored past, as it was known on each day, and "
-                      "compared with the active ones. A family is confirmed in need when a visit "
-                      "finds need or the county begins to monitor it. The rules find it if they "
-                      "give it a level during its need. Nothing is "
-                      "changed or sent, and the daemon need not be running. With --changes, such "
-                      "as {\"params\":{\"yellow_line\":\"20\"},\"rules\":{\"hospital_bills\":false}}, "
-                      "and over HTTP, it starts from the active rules."),
+        .details =
+            N_("The rules are run over the stored past, as it was known on each day, and "
+               "compared with the active ones. A family is confirmed in need when a visit "
+               "finds need or the county begins to monitor it. The rules find it if they "
+               "give it a level during its need. Nothing is "
+               "changed or sent, and the daemon need not be running. With --changes, such "
+               "as {\"params\":{\"yellow_line\":\"20\"},\"rules\":{\"hospital_bills\":false}}, "
+               "and over HTTP, it starts from the active rules."),
         .args = SW_ARGS(
             TRIED_RULES,
             {"curve", "PARAMETER", .help = N_("try this parameter over its allowed range")},
