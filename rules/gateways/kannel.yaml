@@ -46,7 +46,8 @@ response:
     rate_limited: [{status: [429], wait_s: 60}]  # 前面的代理嫌太快
     # 密码或地址错（答话的不是 Kannel）：停用这个网关并告警，修好后自动恢复
     disabled:  [{status: [3xx, 401, 403, 404, 405, 407, 410, 421]}]
-    permanent: [{status: [400], match: ", rejected"}]  # Kannel 说这一条短信本身有问题，不再发；代理答的 400 照样重发
+    # Kannel 说这一条短信或这个号码有问题：不再发。代理答的 400 照样重发
+    permanent: [{status: [400], match: ", rejected"}, {status: [400], match: "been denied by"}]
     default: retry                      # 不认识的回答：过一会儿再发
 
 limits:

@@ -130,6 +130,8 @@ static void test_kannel(void)
         {429, "", "5", L, 5, "HTTP 429"},
         {521, "", NULL, R, 0, "HTTP 521"},
         {400, "Missing receiver number, rejected", NULL, P, 0, "HTTP 400"},
+        {400, "Number(s) has/have been denied by white- and/or black-lists.", NULL, P, 0,
+         "HTTP 400"},
         {400, "<html>Bad Request</html>", NULL, R, 0, "HTTP 400"},
         {503, "Temporal failure, try again later.", NULL, R, 0, "HTTP 503"},
         {0, "refused", NULL, R, 0, "refused"},
