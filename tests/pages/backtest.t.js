@@ -49,7 +49,7 @@ await test("the curve is drawn, with today's value marked", async () => {
   for (const n of numbers) await county.tool('case', 'act', county.caseOf(`H${n}`), n % 2 ? 'not_true' : 'needs_help', '--by', 'town', '--reason', '看过');
   await plot('黄色预警线');
   await sees(page, '查实的困难户12户');
-  await sees(page, '现在 12%');
+  await sees(page, '现在 12分');
   assert.equal(await page.getByText('查实的户太少').count(), 0);
   await inspect(page, 'curve', [360, 1440]);
   const { data, pointRadius } = await page.evaluate(() => Chart.getChart(document.querySelector('canvas')).data.datasets[0]);
@@ -57,7 +57,7 @@ await test("the curve is drawn, with today's value marked", async () => {
 });
 
 await test('proposer and approver see the missed families beside the fall in alerts', async () => {
-  await tap(page, '改为19%');
+  await tap(page, '改为19分');
   await tap(page, '测算：影响哪些户');
   await sees(page, '漏掉：不会预警');
   await tap(page, '提交审批');

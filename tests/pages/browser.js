@@ -72,10 +72,12 @@ function smallTargets() {
 }
 
 // Runs in the page. Returns English words, missing or unformatted values, and levels without a word.
-// The name EVIL, as the daemon stores it, and the pages' own address are no faults.
+// The name EVIL, as the daemon stores it, and the pages' own address are no faults. Nor is a name that
+// the file in the editor defines with `let`, which the read-back repeats.
 function wrongWords() {
   const code = [...document.querySelectorAll('div.source')].map(e => e.innerText); // a rule file in its editor
-  const text = code.reduce((rest, part) => rest.replace(part.trim(), ''), document.body.innerText).replace(/本机账号 [^\t\n]*|＜\/?script＞(alert)?|https:\/\/127\S+|Excel|[\w-]*\.(xlsx?|csv)/g, '');
+  const names = code.flatMap(file => file.match(/(?<=let: \{)\w+/g) ?? []);
+  const text = [...code, ...names].reduce((rest, part) => rest.replaceAll(part.trim(), ''), document.body.innerText).replace(/本机账号 [^\t\n]*|＜\/?script＞(alert)?|https:\/\/127\S+|Excel|[\w-]*\.(xlsx?|csv)/g, '');
   const markup = document.body.innerHTML.replace(/<script.*?<\/script>/gs, ''); // it also has links, labels and folded sections
   return [
     ...text.match(/.*([a-z]{3}|NaN|\dT\d\d:|没有取到数据).*/g) ?? [],

@@ -183,7 +183,7 @@ gateways:
 
   tool(...words) { // runs the CLI and returns its output
     return new Promise((good, bad) => execFile(`${shipped.programs}/shouwang`, words, { env: this.env, maxBuffer: 1e8 },
-      (error, out, said) => error ? bad(error) : good(out + said)));
+      (error, out, said) => error ? bad(Object.assign(error, { out })) : good(out + said)));
   }
 
   publish(...events) { // each event is [type, subject, data, more]

@@ -23,7 +23,8 @@ const bill = (id, day, self_paid = 20) => JSON.stringify({
 const feed = async name => JSON.parse(await county.tool('feed', 'list', '--format', 'json')).items.find(f => f.feed === name);
 const clerk = await visit(county, 'county', '/workbench#upload', { width: 1440 });
 const row = name => clerk.getByRole('group', { name: '各部门报送情况' }).getByRole('row', { name });
-const isReported = async name => JSON.parse(await county.tool('status', '--format', 'json')).faults.some(f => f.text.includes(name));
+const status = () => county.tool('status', '--format', 'json').catch(error => error.out); // it exits with 1 while a feed is down
+const isReported = async name => JSON.parse(await status()).faults.some(f => f.text.includes(name));
 // The daemon must see a fault before time passes, so time passes in steps.
 const untilReported = name => until('the report', async () => await isReported(name) || void county.pass(60));
 
@@ -40,6 +41,7 @@ await test('a feed that is not connected says so at once, and the county gets a 
   assert.match(await row('应急局').innerText(), new RegExp(`请找系统管理员.*没有连上：对方没有应答.*${new URL(dead).host}\\s+还没有`, 's'));
   await inspect(clerk, 'feeds', [360, 1440]);
   await untilReported('应急局');
+  await assert.rejects(county.tool('status'), { code: 1 });
   county.pass(1800);
   await until('the text', () => county.texts.some(t => t.to === phoneOf('county') && t.text.includes('应急局数据')));
 });

@@ -193,7 +193,7 @@ await test('exit takes the same chain, and the file of a long case has two pages
   assert.match(await print(page, 'file', 2), /产生预警.*条从略.*不再是防止返贫致贫对象/s);
   assert.doesNotMatch(await county.tool('form', 'fill', N, 'approval'), /2027年/, 'the form of the entry keeps its own decisions');
   await tap(page, '附件：完整台账');
-  await sees(page.locator('pre'), '指纹');
+  await sees(page.locator('pre'), '个案台账');
   assert.deepEqual(complaints, []);
 });
 

@@ -28,7 +28,8 @@ await test('a dozen numbers are shown, lines in yuan first, and none that no rul
   await sees(page, '每占家底（年收入的四分之一加积蓄）的1%是1分');
   const labels = await page.locator('.param b').filter({ visible: true }).allInnerTexts();
   assert.ok(labels.length >= 10 && labels.length <= 14, String(labels));
-  assert.equal(labels[0], '脱贫户自付医疗费线');
+  assert.ok(labels.includes('脱贫户自付医疗费线'), String(labels));
+  assert.equal(labels[0], '脱贫户因灾损失线');
   assert.deepEqual(labels.filter(label => label.endsWith('色预警线')), ['黄色预警线', '橙色预警线', '红色预警线']);
   assert.equal(await page.getByText('脱贫户年自付医疗费监测线').count(), 0);
   await inspect(page, 'tune-lines', [360, 1440]);

@@ -16,6 +16,7 @@ await county.open();
 
 // What happens after a house collapses: pairs of the days since then and an action.
 const SATISFACTION = { satisfied: 1, mostly: 1, dissatisfied: 0 };
+const WRONG_RECORDS = ['H1011', 'H1031']; // two of the families whose alert is found untrue
 const stories = [
   [],
   [[7, 'not_true'], [7, 'confirm']], // a second person must confirm that a red alert is untrue
@@ -40,7 +41,8 @@ function eventOf(action, household) {
     measure: { measure: household < 'H1030' ? '临时救助' : '住房改造', ...household.endsWith('3') && { amount: 1200.5 } }, confirm: { act: 'not_true', by: 'deputy' }, agreed: { by: 'deputy' },
     team: { act: 'agreed', by: 'team' }, town: { act: 'agreed', by: 'town' }, admit: { act: 'agreed', by: 'deputy', category: 'sudden' },
   };
-  return ['case.act', `case/${county.caseOf(household)}`, { act: action, by: 'county', reason: '入户看过', ...special[action] }];
+  const reason = WRONG_RECORDS.includes(household) ? '信息有误' : '入户看过';
+  return ['case.act', `case/${county.caseOf(household)}`, { act: action, by: 'county', reason, ...special[action] }];
 }
 
 // Lets two officers withdraw the red cases that a retraction has left without a level.
@@ -87,6 +89,7 @@ const monthsUntil = month => [...Array(12).keys()].map(i => new Date(Date.UTC(mo
 function recount(month) {
   const all = log.map(events => events.filter(e => e.month <= month));
   const first = (h, ...words) => h.find(e => words.includes(e.what)), last = (h, ...words) => h.findLast(e => words.includes(e.what));
+  const untrue = isWrongRecord => h => (first(h, 'not_true')?.data.reason === '信息有误') === isWrongRecord && first(h, 'not_true');
   const finding = h => last(h, 'needs_help', 'helped', 'not_true'), relapse = h => finding(h)?.day > first(h, 'cleared')?.day ? finding(h) : null;
   const thisMonth = event => all.filter(h => event(h)?.month === month).length;
   const found = all.filter(h => first(h, 'collapse')?.month >= monthsUntil(month)[0] && !first(h, 'retract'));
@@ -103,7 +106,7 @@ function recount(month) {
     satisfaction: rated.length ? rounded(100 * rated.filter(e => SATISFACTION[e.data.satisfaction]).length / rated.length) : null,
     households: all.length, monitored: monitored.length, sudden: monitored.filter(h => h.findLast(e => e.kind).kind === 'sudden').length,
     alerts: thisMonth(h => !first(h, 'retract') && first(h, 'collapse')), helped: thisMonth(h => last(h, 'measure')),
-    true: thisMonth(h => !first(h, 'not_true') && first(h, 'needs_help', 'helped')), not_true: thisMonth(h => first(h, 'not_true')),
+    true: thisMonth(h => !first(h, 'not_true') && first(h, 'needs_help', 'helped')), not_true: thisMonth(untrue(false)), wrong_record: thisMonth(untrue(true)),
     entered: thisMonth(h => first(h, 'monitored true')), relapsed: thisMonth(relapse),
     cleared: thisMonth(h => first(h, 'monitored true') && first(h, 'cleared')),
     missed: thisMonth(h => !first(h, 'collapse') && first(h, 'monitored true')),
@@ -112,7 +115,7 @@ function recount(month) {
     up_to_7_days: between(0, 7), up_to_15_days: between(8, 15), up_to_30_days: between(16, 30), over_30_days: between(31, 999),
     mean_days: rounded(days.reduce((a, b) => a + b, 0) / days.length),
     visit_rate: rounded(100 * visited.length / found.length), measure_rate: rounded(100 * days.length / confirmed.length),
-    ...month < '2026-11' && { alerts: null, true: null, not_true: null, helped: null, relapsed: null, missed: null }, // before go-live
+    ...month < '2026-11' && { alerts: null, true: null, not_true: null, wrong_record: null, helped: null, relapsed: null, missed: null }, // before go-live
   };
 }
 
@@ -153,6 +156,7 @@ await test("the CLI's figures for a township are those of the log, also for a pa
     assert.ok(towns.at(-1).with_measure > recount(month).with_measure);
   }
   assert.ok(pick('resolved waiting sudden up_to_7_days up_to_15_days up_to_30_days over_30_days').every(n => n > 0));
+  assert.equal(monthsUntil(MONTH).reduce((sum, month) => sum + recount(month).wrong_record, 0), WRONG_RECORDS.length);
 });
 
 await test("a year's figures are the sums of its months' reports, in every row", async () => {

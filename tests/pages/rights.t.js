@@ -51,7 +51,7 @@ const table = [
     county: ['storm/list', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'feed/compare', 'household/to-enter?area=610999000000', 'message/dead',
       'staff/list', `staff/posts?area=${VILLAGE}`,
       'setting/list', 'setting/show?name=text.visit1', 'tuning/show', 'tuning/choices', 'tuning/check', 'rules/preview', 'case/list?format=csv', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
-    '': ['why?id=H1000', 'feed/gaps', 'nothing', 'case/show?case=99999'],
+    '': ['feed/gaps', 'nothing', 'case/show?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
   ['county', api('setup/show')], ['county', api('storm/summary')], command('county', 'setup/finish', {}), command('', 'setup/link', {}),
   command(HERE, 'case/act', { case: N, act: 'acknowledged' }),
@@ -81,6 +81,13 @@ await test('each role by each path: what is not allowed is refused, and reveals 
   }
   note(`${table.length * ALL.split(' ').length} cells`);
   assert.equal(wrong.join('\n'), '');
+});
+
+await test('nobody may ask why about a whole household', async () => {
+  for (const who of ALL.split(' ')) {
+    const { status } = await county.ask(as[who], api('why?id=H1000'));
+    assert.ok(who === 'county' ? status === 400 : isRefusal(status), `${who}: ${status}`);
+  }
 });
 
 await test('a pass shows one place and no person, until somebody of that place ends it', async () => {

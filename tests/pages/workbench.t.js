@@ -247,7 +247,7 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   await inspect(deputy, 'agree', [1440]);
   await tap(deputy, '同意，马上生效');
   await sees(deputy, '周正提出：');
-  await sees(deputy, '入冬了，早点问；黄色预警线改为9%');
+  await sees(deputy, '入冬了，早点问；黄色预警线改为9分');
   await until('as many cases as were foretold', () => openCases() === before + more);
   await say(deputy, '撤回最近这一次', '问得太多');
   await sees(deputy, '撤销申请');
@@ -325,7 +325,7 @@ await test('a listed reply is assigned to one of two namesakes', async () => {
   await say(form.getByRole('row').filter({ hasText: '1045' }), '就是这户', '打电话问过');
   await sees(page, '办好了1件');
   await form.waitFor({ state: 'detached' });
-  assert.match(await county.tool('case', 'show', county.caseOf('H1045')), /干部排查[^]*周正 +隔壁陈秀英家老伴住院了/);
+  assert.match(await county.tool('case', 'show', county.caseOf('H1045')), /走访发现或村里指出[^]*周正 +隔壁陈秀英家老伴住院了/);
   assert.doesNotMatch(await county.tool('review', 'list'), /老伴住院了/);
 });
 
