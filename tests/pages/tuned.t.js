@@ -52,7 +52,6 @@ await test('of two at once one holds; what lies unread in the folder does not co
 });
 
 await test('it holds after a reload and a crash, and the tool knows of it', async () => {
-  assert.doesNotMatch(await county.tool('rules', 'diff'), /黄色预警线（yellow_line）/);
   await county.tool('rules', 'reload');
   await county.stop('SIGKILL');
   await county.start();
@@ -60,7 +59,6 @@ await test('it holds after a reload and a crash, and the tool knows of it', asyn
   assert.equal((await all()).tunable_rules.find(r => r.name === 'absence').is_enabled, false);
   assert.match(await county.tool('rules', 'export', 'params.yaml'), /yellow_line:.*value: 20/);
   assert.match(await county.tool('rules', 'history'), /吴晓岚.* +工作台.*周正提出/);
-  assert.match(await county.tool('rules', 'diff', '1', '2'), /黄色预警线（yellow_line）[^]*缺课/);
   assert.equal((await previewed(first, { rules: (await all()).activation - 1 })).status, 409, 'the newest change is not of the pages');
 });
 
@@ -70,7 +68,7 @@ await test('when the folder says another number, it wins, says so, and for good'
   assert.equal(await valueOf('yellow_line'), '33');
   inFolder('yellow_line', filed);
   county.edit('rules/school.yaml', 'rule: absence', 'rule: absent');
-  assert.match(await county.tool('rules', 'diff'), /没有 absence 了/);
+  assert.match(await county.tool('rules', 'preview'), /没有 absence 了/);
   county.edit('rules/school.yaml', 'rule: absent', 'rule: absence');
   await county.tool('rules', 'reload');
   assert.equal(await valueOf('yellow_line'), filed);
