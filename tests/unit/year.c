@@ -80,6 +80,7 @@ static const struct {
     bool words;
 } ends[] = {
     {"not_true", "not_true", true},
+    {"wrong_record", "not_true", true},
     {"cleared", "agreed", false},
     {"merged", "merged", true},
     {"eased", "closed", true},

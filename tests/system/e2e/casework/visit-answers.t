@@ -95,9 +95,9 @@ is "$(record V4 | cut -d' ' -f1,2,4)" "helping 40000 1" "and the measure is stil
 like "$(page C1 /h/V4 'needy=false&measure=临时救助&amount=700.5&delivered=2026-02-03')" 帮扶措施已记下 "a family may cope and have a measure"
 like "$(page C1 /h/V3 'needy=false&measure=临时救助&amount=900&delivered=2026-02-04')" 帮扶措施已记下 "even without an open case"
 is "$(record V3 | cut -d' ' -f1)" closed "which opens none"
-newest_measure() {
+measure_with_amount() {
     shouwang household show "$1" --format json |
-        jq -r '.help_events[0].reported_facts[].stated | .choice.name // .amount // .day' | xargs
+        jq -r '.help_events[].reported_facts | select(any(.stated.amount)) | .[].stated | .choice.name // .amount // .day' | xargs
 }
-is "$(newest_measure V4), $(newest_measure V3)" "relief 700.5 2026-02-03, relief 900 2026-02-04" "both keep their kind, amount and day"
+is "$(measure_with_amount V4), $(measure_with_amount V3)" "relief 700.5 2026-02-03, relief 900 2026-02-04" "both keep their kind, amount and day"
 done_testing

@@ -39,7 +39,7 @@ refused() { # refused NAME WANT WORD…: expects exit code 1 and a list of the v
     like "$out" "$want" "$name: and says what there is"
 }
 refused "a state" "state: there is no foo; there is asking (先问), open (待核实), acknowledged" case list --state foo
-refused "an outcome" "outcome: there is no foo; there is needs_help (需帮扶), helped" case list --outcome foo
+refused "an outcome" "outcome: there is no foo; there is wrong_record (信息有误), needs_help (需帮扶), helped" case list --outcome foo
 refused "a level" "level: there is no purple; there is none (无), yellow (黄色), orange (橙色), red" case list --level purple
 refused "nearly a level" "did you mean orange?" case list --level oragne
 refused "an area" "there is no 12x" case list --area 12x
