@@ -79,18 +79,12 @@ static const struct {
     const char *outcome, *step;
     bool words;
 } ends[] = {
-    {"not_true", "not_true", true},
-    {"wrong_record", "not_true", true},
-    {"cleared", "agreed", false},
-    {"merged", "merged", true},
-    {"eased", "closed", true},
-    {"withdrawn", "withdrawn", true},
-    {"withdrawn", "replaced", true},
-    {"withdrawn", "unlisted", true},
-    {"over", "over", true},
-    {"copes", "question", true},
-    {"named", "question", true},
-    {"off_roll", "closed", true},
+    {"not_true", "not_true", true},  {"wrong_record", "not_true", true},
+    {"cleared", "agreed", false},    {"merged", "merged", true},
+    {"eased", "closed", true},       {"withdrawn", "withdrawn", true},
+    {"withdrawn", "replaced", true}, {"withdrawn", "unlisted", true},
+    {"over", "over", true},          {"copes", "question", true},
+    {"named", "question", true},     {"off_roll", "closed", true},
     {"merged", "closed", true}, /* the last two end routine cases */
 };
 
