@@ -24,7 +24,7 @@
 #   review:   按地区发生的事件：这些字段的值都在所列之中的，列入“待核对的预警信号”，并通知县专班
 #   large:    费用类的事件：名册里对不上的人合计到这么多元（按第一个必填的金额），就列入待办，销掉会通报另一位干部
 #   replaces: 每一行替换以前的那一行，不是相加：同一户（同一人、同一地区）之内，按发生日
-#             year 同一年、month 同一月、day 同一天、periods 里的名字（如 school_year）同一期、all 不论哪天。
+#             year 同一年、month 同一月、day 同一天、all 不论哪天。
 #             哪一行算新，看 recordedtime（没有就看 time），不看谁先到；撤回一行，就回到它前面的那一行
 #   key:      与 replaces 一起写：还有哪些字段不同就各算各的，如 [kind]；人不同的总是各算各的
 #   cap:      CAP 1.2 预警报文记成这种事件：每个字段取自 <info> 的哪一项（from），其中有哪个词算哪个值（words），
@@ -47,7 +47,6 @@ release: "3.0" # 随附的文件是哪一版的，不要改。随升级变了的
 schema: 3
 timezone: Asia/Shanghai # 所有“天”按当地日历日，零点换日
 undated_tables: 365d # 没有日期的名册可能有这么旧，不改动这段时间里走访、核定过的内容
-periods: {school_year: 09-01} # 规则里写 this("school_year")：从最近的这一天起
 
 # 有 unknown 这一项的，报来的说法不认识也照收：不知道是什么灾，也是遭了灾
 enums:

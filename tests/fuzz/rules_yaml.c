@@ -17,7 +17,6 @@ enum { TEXT_MAX = 16384, TESTS_MAX = 20 };
 static const char schema[] =
     "schema: 3\n"
     "timezone: Asia/Shanghai\n"
-    "periods: {school_year: 09-01}\n"
     "enums:\n"
     "  hh_kind: {none: 一般农户, out: 已脱贫户}\n"
     "  bill_kind: {inpatient: 住院, chronic: 慢特病}\n"

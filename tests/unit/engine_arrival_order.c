@@ -186,7 +186,7 @@ static void make_rules(struct county *c, struct tap_random *r)
                          "  flag: {type: bool, optional: true, label: x}\n"
                          "  since: {type: date, optional: true, label: x}\n"
                          "  zero: {type: int, optional: true, label: x}\n"
-                         "periods: {season: 03-01}\nevents:\n");
+                         "events:\n");
     for (int i = 0; i < STREAMS; i++)
         put_stream(c, i, &schema);
     sw_buf_cstr(&params, "params: 1\n");
@@ -815,7 +815,7 @@ static void make_county(struct county *c, struct tap_random *r)
 {
     bool fits;
 
-    static const char *const within[] = {"all", "year", "month", "day", "season"};
+    static const char *const within[] = {"all", "year", "month", "day"};
 
     *c = (struct county){.over_village = one_in(r, 2),
                          .replacing = (int)tap_below(r, STREAMS + 1) - 1,

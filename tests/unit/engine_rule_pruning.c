@@ -68,7 +68,7 @@ static const char *const atoms[] = {
     "known(bill.max(paid))",
     "bill.where(paid >= hh.income.orValue(p.line)).count() >= 1",
     "bill.exists(paid >= p.line)",
-    "bill.by(person).exists(count() >= 2)",
+    "bill.by_month(2).exists(count() >= 2)",
     "bill.latest(paid).orValue(p.line) >= p.line",
     "lost.unless(hired, person).older_than(days(8)).count() >= 1",
     "lost.unless(hired, person).count() == 0",

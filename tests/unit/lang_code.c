@@ -309,8 +309,7 @@ static void test_horizon(void)
         {"today.getMonth() == 3", "2024-03-11", "2024-04-01"},
         {"medical.bill.this_year().count()", "2025-01-01", "2024-03-11"},
         {"visit.done.this_year().count()", "2025-01-01", ""},
-        {"edu.absence.this(\"school_year\").count()", "2024-09-01", "2024-09-01"},
-        {"visit.done.by_month(3).count_if(count() > 0)", "2024-06-01", "2024-06-01"},
+        {"visit.done.by_month(3).exists(count() > 0)", "2024-06-01", "2024-06-01"},
         {"disaster.hail.between(days(20), days(40)).count()", "2024-03-11", "2024-03-11"},
         {"farm.loss.within(days(p.visit_days)).sum(amount)", "", ""},
     };

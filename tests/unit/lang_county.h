@@ -254,7 +254,6 @@ static inline void county_begin(struct county *c)
     county_declare_streams(c);
     county_declare_params(c);
     county_declare_household(c);
-    sw_lang_period(c->l, SW_STR("school_year"), 9, 1);
 }
 
 /* Declares the lists and macros that the example rules use. */

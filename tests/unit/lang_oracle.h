@@ -228,7 +228,6 @@ static void world_declare(struct world *w)
         sw_lang_var(w->l, sw_str(p_names[i]), sw_type_of(w->l, p_kinds[i]), 1, i, false, none,
                     i == P_DAYS ? SW_STR("天") : none);
     sw_lang_rule(w->l, SW_STR("other"), 0);
-    sw_lang_period(w->l, SW_STR("season"), 3, 1);
 }
 
 static void world_begin(struct world *w, struct tap_random *r)
@@ -257,7 +256,7 @@ static void world_end(struct world *w)
 
 /* ---- reads -------------------------------------------------------------------------------- */
 
-enum cut { CUT_WITHIN, CUT_OLDER, CUT_BETWEEN, CUT_YEAR, CUT_PERIOD };
+enum cut { CUT_WITHIN, CUT_OLDER, CUT_BETWEEN, CUT_YEAR };
 
 struct cut_spec {
     enum cut cut;
@@ -279,7 +278,7 @@ struct read_spec {
         int stream;
         bool by_person;
     } ending[1];
-    int months; /* by_month(months); 0: by(person) */
+    int months; /* by_month(months) */
 };
 
 static void put(struct sw_buf *out, const char *fmt, long long a, long long b)
@@ -307,7 +306,7 @@ static void put_days(struct sw_buf *out, int64_t n)
 
 static void random_cut(struct tap_random *r, struct cut_spec *c, struct sw_buf *out)
 {
-    *c = (struct cut_spec){.cut = (enum cut)tap_below(r, 5)};
+    *c = (struct cut_spec){.cut = (enum cut)tap_below(r, 4)};
     c->a = one_in(r, 4) ? -1 : between(r, 0, 70);
     c->b = between(r, c->a + 1, 120); /* the compiler rejects an empty literal window */
     switch (c->cut) {
@@ -315,7 +314,6 @@ static void random_cut(struct tap_random *r, struct cut_spec *c, struct sw_buf *
     case CUT_OLDER: sw_buf_cstr(out, ".older_than("); break;
     case CUT_BETWEEN: sw_buf_cstr(out, ".between("); break;
     case CUT_YEAR: sw_buf_cstr(out, ".this_year()"); return;
-    case CUT_PERIOD: sw_buf_cstr(out, ".this(\"season\")"); return;
     }
     put_days(out, c->a);
     if (c->cut == CUT_BETWEEN) {
@@ -390,11 +388,6 @@ static bool in_cut(const struct world *w, const struct cut_spec *c, sw_day day, 
     case CUT_OLDER: return day <= today - a;
     case CUT_BETWEEN: return day > today - c->b && day <= today - a;
     case CUT_YEAR: return then.year == now.year;
-    case CUT_PERIOD: {
-        int32_t season = now.month >= 3 ? now.year : now.year - 1;
-
-        return day >= sw_day_of(season, 3, 1);
-    }
     }
     return false;
 }
@@ -464,7 +457,6 @@ enum expr_kind {
     X_DAYS_SINCE,
     X_EXISTS,
     X_GROUPS_EXIST,
-    X_COUNT_IF,
     X_MONTH /* today.getMonth() */
 };
 
@@ -527,22 +519,17 @@ static struct expr *read_expr(struct world *w, struct tap_random *r, enum expr_k
     return e;
 }
 
-/* Generates .by(person) or .by_month(n), followed by a condition on each group's sum. */
-static struct expr *group_expr(struct world *w, struct tap_random *r, enum expr_kind kind,
-                               struct sw_buf *out)
+/* Generates .by_month(n), followed by a condition on each group's sum. */
+static struct expr *group_expr(struct world *w, struct tap_random *r, struct sw_buf *out)
 {
-    struct expr *e = new_expr(w, kind, kind == X_COUNT_IF ? VAL_INT : VAL_BOOL);
+    struct expr *e = new_expr(w, X_GROUPS_EXIST, VAL_BOOL);
 
     random_read(r, &e->read, out);
-    e->read.months = one_in(r, 2) ? (int)between(r, 1, 4) : 0;
-    if (e->read.months > 0)
-        put(out, ".by_month(%)", e->read.months, 0);
-    else
-        sw_buf_cstr(out, ".by(person)");
+    e->read.months = (int)between(r, 1, 4);
+    put(out, ".by_month(%)", e->read.months, 0);
     e->n = between(r, -10, 60) * 10;
     e->op = (int)tap_below(r, 6);
-    sw_buf_printf(out, ".%s(sum(amount) %s ", kind == X_COUNT_IF ? "count_if" : "exists",
-                  relation_signs[e->op]);
+    sw_buf_printf(out, ".exists(sum(amount) %s ", relation_signs[e->op]);
     put(out, "%)", e->n, 0);
     return e;
 }
@@ -555,7 +542,7 @@ static struct expr *random_bool(struct world *w, struct tap_random *r, struct sw
     case 0: return read_expr(w, r, X_EXISTS, VAL_BOOL, ".exists()", out);
     case 1: sw_buf_cstr(out, hh_names[HH_BOOL]); return new_expr(w, X_HH, VAL_BOOL);
     case 2: sw_buf_cstr(out, "fired(\"other\")"); return new_expr(w, X_FIRED, VAL_BOOL);
-    case 3: return group_expr(w, r, X_GROUPS_EXIST, out);
+    case 3: return group_expr(w, r, out);
     case 4:
         e = new_expr(w, X_DAYS_PASSED, VAL_BOOL);
         e->op = (int)tap_below(r, 6);
@@ -611,8 +598,8 @@ static struct expr *random_int(struct world *w, struct tap_random *r, struct sw_
                             : read_expr(w, r, X_MIN, VAL_INT, ".min(n)", out);
     case 3: return read_expr(w, r, X_DISTINCT, VAL_INT, ".distinct(person)", out);
     case 4:
-    case 5: return read_expr(w, r, X_DAYS_SINCE, VAL_INT, ".days_since()", out);
-    case 6: return group_expr(w, r, X_COUNT_IF, out);
+    case 5:
+    case 6: return read_expr(w, r, X_DAYS_SINCE, VAL_INT, ".days_since()", out);
     case 7: sw_buf_cstr(out, hh_names[HH_INT]); return new_expr(w, X_HH, VAL_INT);
     case 8: sw_buf_cstr(out, p_names[P_INT]); return new_expr(w, X_PARAM, VAL_INT);
     case 9:
@@ -840,16 +827,13 @@ static struct val fold_events(const struct world *w, const struct expr *e, sw_da
     }
 }
 
-/* Returns an event's group: its person, or its age in months minus one. Returns -1 if the event is
- * in no group. */
+/* Returns an event's group: its age in months minus one, or -1 if it is in no group. */
 static int64_t group_number(const struct expr *e, const struct event *event, sw_day today)
 {
     struct sw_civil then = sw_civil_of(event->day);
     struct sw_civil now = sw_civil_of(today);
     int months = (now.year - then.year) * 12 + now.month - then.month - 1;
 
-    if (e->read.months == 0)
-        return event->field[F_PERSON].i;
     return months >= 0 && months < e->read.months ? months : -1;
 }
 
@@ -883,8 +867,6 @@ static struct val groups(const struct world *w, const struct expr *e, sw_day tod
 
         if (c == 0)
             continue;
-        if (e->read.months == 0 && event->field[F_PERSON].kind == VAL_UNKNOWN)
-            return val(VAL_UNKNOWN, 0);
         number = group_number(e, event, today);
         if (number < 0)
             continue;
@@ -907,11 +889,11 @@ static struct val groups(const struct world *w, const struct expr *e, sw_day tod
         else
             n += v.i;
     }
-    if (e->kind == X_GROUPS_EXIST && n > 0)
+    if (n > 0)
         return val(VAL_BOOL, 1);
     if (doubt || (!any && e->read.stream == 2))
         return val(VAL_UNKNOWN, 0);
-    return e->kind == X_COUNT_IF ? val(VAL_INT, n) : val(VAL_BOOL, 0);
+    return val(VAL_BOOL, 0);
 }
 
 static struct val variable(const struct world *w, const struct expr *e, sw_day today)
@@ -970,8 +952,7 @@ static struct val oracle(const struct world *w, const struct expr *e, sw_day tod
     case X_LATEST:
     case X_DAYS_SINCE: return latest(w, e, today);
     case X_DISTINCT: return distinct(w, e, today);
-    case X_GROUPS_EXIST:
-    case X_COUNT_IF: return groups(w, e, today);
+    case X_GROUPS_EXIST: return groups(w, e, today);
     case X_COMPARE:
     case X_ADD:
     case X_SUB:

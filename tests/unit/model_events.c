@@ -241,7 +241,7 @@ static void test_schema_faults(void)
         {"events: {a: {}}\n", "schema is missing (the number"},
         {"schema: 1\n", "events is missing"},
         {"schema: 1\nevents:\n  a:\n    replaces: weak\n",
-         "s.yaml:4:15: error: replaces: is year, month, day, all or a name of periods:, not weak"},
+         "s.yaml:4:15: error: replaces: is year, month, day or all, not weak"},
         {"schema: 1\nevents:\n  a: {replaces: year, key: [x]}\n",
          "s.yaml:3:29: error: a has no field x"},
         {"schema: 1\nevents:\n  a: {replaces: all, key: [x], fields: {x: {type: money}}}\n",

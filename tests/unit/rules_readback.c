@@ -77,7 +77,7 @@ static const char rules[] =
     "  - {rule: call, kind: task, label: 去看看, unknown: \"false\", when: hh.poor, message: m}\n"
     "  - {rule: village, subject: village, label: 一村多户, category: work, score: 10, list: "
     "needy,\n"
-    "     when: 'lost.by(household).count_if(count() >= 2) >= 3', message: m}\n";
+    "     when: 'lost.distinct(household) >= 3', message: m}\n";
 
 static const char *const expected[] = {
     "【失业】计入“务工”，直接不低于红色\n"
@@ -104,7 +104,7 @@ static const char *const expected[] = {
     "  缺数据时：按条件不成立处理\n",
     "【一村多户】计入“务工”\n"
     "  以村为单位，按该村内各户的情况合并判断\n"
-    "  当：〔失业〕（按户）次数不低于2的户数不低于3\n"
+    "  当：〔失业〕户数不低于3\n"
     "  加分：10分\n"
     "  随附名单：needy\n"
     "  其中：needy＝困难户，并且收入低于5000元\n"

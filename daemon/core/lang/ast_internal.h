@@ -86,8 +86,7 @@ enum binding {
     /* The name refers to a field of the event that a stream method is examining. node.index is the
      * number of the field. */
     BIND_FIELD,
-    /* The name refers to a value of one group in a condition on grouped events: the field by which
-     * the events were grouped, or an aggregate such as sum(f). */
+    /* The call is an aggregate of one group, such as sum(f), in a condition on grouped events. */
     BIND_GROUP,
     BIND_TODAY,
     /* The name is undeclared, in an expression compiled without type checking. Evaluating it gives

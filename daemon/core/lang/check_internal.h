@@ -25,8 +25,8 @@ enum scope_kind {
     /* The scope of an argument of a stream method such as where() or sum(), which declares the
      * fields of one event. */
     SCOPE_EVENT,
-    /* The scope of a condition on groups of events, in exists() or count_if(). It declares the
-     * group's key and aggregates such as sum(). */
+    /* The scope of a condition on groups of events, in exists(). It declares aggregates such as
+     * sum(). */
     SCOPE_GROUP
 };
 
@@ -39,9 +39,6 @@ struct scope {
      * SCOPE_GROUP. */
     const struct sw_stream_decl *stream;
     struct sw_str event; /* Name of the event variable, e.g. e in stream.filter(e, …). */
-    /* For a condition on groups of events (SCOPE_GROUP): the index of the field by which the events
-     * are grouped, or -1 if they are grouped by month. */
-    int32_t key;
 };
 
 /* The state of the type checker for one expression. */
@@ -159,7 +156,7 @@ bool sw_is_stream_method(struct sw_str name);
 /* Checks the CEL macros filter(), map() and exists() when they are applied to a stream. */
 const struct sw_type *sw_stream_loop(struct checker *ck, struct node **slot);
 /* Type-checks an aggregate such as sum(f) or count() inside a condition on groups of events, as in
- * by(person).exists(count() > 2), and returns its type. Returns NULL if the node calls any other
+ * by_month(3).exists(count() > 2), and returns its type. Returns NULL if the node calls any other
  * function. */
 const struct sw_type *sw_group_value(struct checker *ck, struct node *n, struct scope *scope);
 
@@ -174,9 +171,6 @@ void sw_unknown_field(struct checker *ck, const struct node *n, const struct sw_
  * show in the message. The caller sets ck->failed. */
 void sw_unknown_item(struct checker *ck, struct sw_place at, const struct sw_type *e,
                      struct sw_str name, struct sw_str owner);
-/* Reports that the stream method this("name"), which selects the events of the current yearly
- * period, names a period that is not declared. */
-void sw_unknown_period(struct checker *ck, const struct node *n, struct sw_str name);
 /* Reports an undeclared rule in fired("name"). */
 void sw_unknown_rule(struct checker *ck, const struct node *n, struct sw_str name);
 

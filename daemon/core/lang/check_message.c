@@ -29,7 +29,6 @@ static const char *const parameter = N_("parameter");
 static const char *const household_field = N_("household field");
 static const char *const event_stream = N_("event stream");
 static const char *const rule = N_("rule");
-static const char *const period = N_("period");
 static const char *const any_name = N_("name");
 
 static void report(struct checker *ck, const struct node *n, const char *thing, struct sw_str name,
@@ -240,13 +239,4 @@ void sw_unknown_rule(struct checker *ck, const struct node *n, struct sw_str nam
         add_name(&list, ck->l->rule[i].name);
     near = nearest(&list, name);
     report(ck, n, rule, name, near);
-}
-
-void sw_unknown_period(struct checker *ck, const struct node *n, struct sw_str name)
-{
-    struct names list = {.n = 0};
-
-    for (size_t i = 0; i < ck->l->n_periods; i++)
-        add_name(&list, ck->l->period[i].name);
-    report(ck, n, period, name, nearest(&list, name));
 }

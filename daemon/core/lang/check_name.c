@@ -64,13 +64,10 @@ static const struct sw_type *find_in_scope(struct checker *ck, struct node *n,
         return sw_record_of(ck, s->stream);
     }
     index = sw_stream_field_index(s->stream, n->name);
-    if (index < 0 || (s->kind == SCOPE_GROUP && index != s->key))
+    if (index < 0 || s->kind == SCOPE_GROUP)
         return NULL;
-    n->bind = s->kind == SCOPE_GROUP ? BIND_GROUP : BIND_FIELD;
-    /* Record where the named event field is found at run time. In a single event, that is the
-     * field's index. In a group of events that a rule made with by(field), only that field is
-     * visible, and it is always the group's first value. */
-    n->index = s->kind == SCOPE_GROUP ? 0 : (uint32_t)index;
+    n->bind = BIND_FIELD;
+    n->index = (uint32_t)index;
     return s->stream->fields[index].type;
 }
 

@@ -113,21 +113,6 @@ static const struct sw_type *same_stream(struct checker *ck, struct node *n)
     return stream_of(n);
 }
 
-static const struct sw_type *this_period(struct checker *ck, struct node *n)
-{
-    const struct node *name = n->arg[1];
-
-    if (name->kind != N_LITERAL || name->value.kind != SW_KSTRING) {
-        sw_check_error_at(ck, name->start, _("this() takes the name of a period in quotes"));
-        return &sw_error_type;
-    }
-    if (sw_session_period(ck->l, sw_value_text(name->value)) == NULL) {
-        sw_unknown_period(ck, name, sw_value_text(name->value));
-        return &sw_error_type;
-    }
-    return stream_of(n);
-}
-
 /* ---- conditions and keys ------------------------------------------------------------------ */
 
 static bool condition(struct checker *ck, struct node **slot, struct scope *scope)
@@ -226,22 +211,6 @@ static bool is_key(const struct sw_type *t)
     return t->form == TYPE_ENUM || sw_type_is(t, SW_KPERSON) || sw_type_is(t, SW_KSTRING) ||
            sw_type_is(t, SW_KINT) || sw_type_is(t, SW_KBOOL) || sw_type_is(t, SW_KDATE) ||
            sw_type_is(t, SW_KMONEY);
-}
-
-static const struct sw_type *by(struct checker *ck, struct node *n)
-{
-    const struct sw_stream_decl *stream = stream_of(n)->stream;
-    int32_t field = key_field(ck, n->arg[1], stream);
-
-    if (field < 0)
-        return &sw_error_type;
-    if (!is_key(stream->fields[field].type)) {
-        sw_check_error(ck, n->arg[1], _("events cannot be grouped by %.*s"),
-                       SW_STR_ARG(n->arg[1]->name));
-        return &sw_error_type;
-    }
-    n->arg[1]->index = (uint32_t)field;
-    return groups(ck, stream);
 }
 
 static const struct sw_type *by_month(struct checker *ck, struct node *n)
@@ -346,16 +315,9 @@ static const struct sw_type *exists(struct checker *ck, struct node *n)
 
 static const struct sw_type *of_groups(struct checker *ck, struct node *n)
 {
-    const struct node *by_node = sw_skip_alias(n->arg[0]);
-    struct scope scope = {.kind = SCOPE_GROUP, .stream = stream_of(n)->stream, .key = -1};
+    struct scope scope = {.kind = SCOPE_GROUP, .stream = stream_of(n)->stream};
 
-    if (n->index == FOLD_GROUPS)
-        return sw_type_simple(SW_KINT);
-    if (by_node->index == STEP_BY)
-        scope.key = (int32_t)by_node->arg[1]->index;
-    if (!condition(ck, &n->arg[1], &scope))
-        return &sw_error_type;
-    return sw_type_simple(n->index == FOLD_COUNT_IF ? SW_KINT : SW_KBOOL);
+    return condition(ck, &n->arg[1], &scope) ? sw_type_simple(SW_KBOOL) : &sw_error_type;
 }
 
 static const struct step_rule steps[] = {
@@ -364,14 +326,12 @@ static const struct step_rule steps[] = {
     {"between", STEP_BETWEEN, 2, 2, false, window},
     {"this_year", STEP_YEAR, 0, 0, false, same_stream},
     {"last_year", STEP_LAST_YEAR, 0, 0, false, same_stream},
-    {"this", STEP_PERIOD, 1, 1, false, this_period},
     {"open", STEP_OPEN, 0, 0, false, by_end},
     {"ends_within", STEP_ENDS, 1, 1, false, by_end},
     {"where", STEP_WHERE, 1, 1, false, where},
     {"unless", STEP_UNLESS, 1, 2, false, unless},
     {"including_former", STEP_WITH_FORMER, 0, 0, false, same_stream},
     {"ended", STEP_ENDED, 0, 0, false, same_stream},
-    {"by", STEP_BY, 1, 1, false, by},
     {"by_month", STEP_BY_MONTH, 1, 1, false, by_month},
     {"count", FOLD_COUNT, 0, 0, false, count},
     {"size", FOLD_COUNT, 0, 0, false, count},
@@ -384,8 +344,6 @@ static const struct step_rule steps[] = {
     {"days_since", FOLD_DAYS_SINCE, 0, 0, false, days_since},
     {"exists", FOLD_EXISTS, 0, 1, false, exists},
     {"exists", FOLD_GROUPS_EXIST, 1, 1, true, of_groups},
-    {"count_if", FOLD_COUNT_IF, 1, 1, true, of_groups},
-    {"count", FOLD_GROUPS, 0, 0, true, of_groups},
 };
 
 static const struct step_rule *find_step(struct sw_str name, bool of_groups)
@@ -414,8 +372,7 @@ static void unknown_step(struct checker *ck, const struct node *n, bool of_group
     }
     near = sw_str_nearest(n->name, names, count_of);
     if (of_groups)
-        sw_check_error(ck, n, _("groups have exists(...) and count_if(...), not %.*s()"),
-                       SW_STR_ARG(n->name));
+        sw_check_error(ck, n, _("groups have exists(...), not %.*s()"), SW_STR_ARG(n->name));
     else if (near.n > 0)
         sw_check_error(ck, n, _("event streams have no %.*s(); did you mean %.*s()?"),
                        SW_STR_ARG(n->name), SW_STR_ARG(near));

@@ -75,9 +75,6 @@ struct window {
      * within() sets `to`, older_than() sets `from`, and between() sets both. For ends_within(),
      * `to` is in days after today. */
     struct amount from, to;
-    /* The month and day on which a yearly period begins, if this time window selects the events of
-     * the current period, as this_year() and this("period") do in a rule. */
-    int32_t month, day;
 };
 
 enum { WINDOWS_MAX = 6, ENDINGS_MAX = 3, WHERES_MAX = 6 };
@@ -121,7 +118,7 @@ struct read {
     uint16_t stream;
     bool partial;
     uint8_t selection; /* an enum sw_read_selection */
-    /* How the events are grouped: STEP_NONE (not at all), STEP_BY (by a field) or STEP_BY_MONTH. */
+    /* How the events are grouped: STEP_NONE (not at all) or STEP_BY_MONTH. */
     uint8_t by;
     uint8_t n_windows, n_wheres, n_endings, n_group;
     /* The stream's index in sw_lang.source. It is added to sw_frame.missing to report the stream as
@@ -134,8 +131,6 @@ struct read {
     /* The index of the field that holds an event's last day, if this query selects events by that
      * day, as open() and ends_within() do. Otherwise -1. */
     int16_t end;
-    /* The index of the event field by which this query groups its events, if it uses by(). */
-    int16_t key;
     struct folding folding;
     struct code *where[WHERES_MAX];
     struct window window[WINDOWS_MAX];
@@ -143,8 +138,8 @@ struct read {
     /* The number of months over which this query groups its events, as given to by_month() in the
      * rule. It is unused if the events are not grouped. */
     struct amount months;
-    /* The aggregates to compute for each group of events. Bytecode addresses group[i] as value i +
-     * 1 of the group; value 0 is the group's key. */
+    /* The aggregates to compute for each group of events. Bytecode addresses group[i] as value i
+     * of the group. */
     struct folding group[GROUP_VALUES_MAX];
     struct code *condition;
     /* Index of this query in sw_lang.read, the table of all distinct queries over events. */

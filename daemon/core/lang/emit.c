@@ -226,7 +226,6 @@ static uint16_t ident_operand(struct emitter *e, const struct node *n)
         too_large(e, _("a condition on events can name a member only by its person"));
         break;
     case BIND_FIELD: return SW_OPERAND(IN_EVENT, n->index);
-    case BIND_GROUP: return SW_OPERAND(IN_GROUP, n->index);
     case BIND_VAR:
         sw_set_add(&e->uses->slots[n->symbol->bank], n->symbol->slot);
         o = SW_OPERAND(n->symbol->bank, n->symbol->slot);
@@ -246,6 +245,7 @@ static uint16_t ident_operand(struct emitter *e, const struct node *n)
     case BIND_EVENT:
         too_large(e, _("the event itself is not a value; use one of its fields"));
         break;
+    case BIND_GROUP:
     case BIND_NONE:
     case BIND_STREAM:
     case BIND_MISSING: break;

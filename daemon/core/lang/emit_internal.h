@@ -134,8 +134,7 @@ enum sw_kind sw_kind_of(const struct node *n);
  * on groups of events, otherwise NULL. Returns NULL after an error. */
 struct code *sw_emit_inner(struct emitter *outer, const struct node *n, struct read *groups);
 /* Adds the aggregate `n`, such as sum(f), to those that the query e->groups computes for each of
- * its groups of events. Returns its index among a group's values (1 or more), or 0 after an
- * error. */
+ * its groups of events. Returns its index among a group's values, or 0 after an error. */
 uint32_t sw_plan_group_value(struct emitter *e, const struct node *n);
 /* Compiles a query over events: the chain of stream methods that ends in the aggregate `fold`, such
  * as sum(f). Returns the query's index in sw_lang.read, where equal queries share one entry, or

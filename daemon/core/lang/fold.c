@@ -7,10 +7,6 @@
 #include "core/lang/reads_internal.h"
 
 struct group {
-    struct sw_value key;
-    /* Whether this group of events certainly exists: the value true once an event definitely
-     * belongs to it, and until then the unknown or error value that leaves this open. */
-    struct sw_value doubt;
     /* One accumulator for each aggregate, such as sum(f), that is computed for this group; NULL if
      * the group has no events. */
     struct gather *of;
@@ -147,17 +143,6 @@ static struct sw_value result(const struct reading *g, const struct folding *f,
 
 /* ---- groups ------------------------------------------------------------------------------- */
 
-static struct group *add_group(struct reading *g, struct sw_value key)
-{
-    struct group *group;
-
-    g->group =
-        sw_arena_extend(&g->reads->arena, g->group, g->n_groups, &g->cap_groups, sizeof(*group));
-    group = &g->group[g->n_groups++];
-    *group = (struct group){.key = key, .doubt = sw_value_bool(true)};
-    return group;
-}
-
 static void begin_group(struct reading *g, struct group *group)
 {
     uint32_t n = g->read->n_group;
@@ -171,35 +156,12 @@ static void begin_group(struct reading *g, struct group *group)
  * group for each of the `months` months, so that months without events have one too. */
 void sw_fold_begin(struct reading *g, uint32_t months)
 {
-    g->doubt = sw_value_bool(true);
     g->all = (struct gather){.doubt = sw_value_bool(true)};
-    if (months > 0) {
+    g->n_groups = months;
+    if (months > 0)
         g->group = SW_ARENA_ARRAY(&g->reads->arena, struct group, months);
-        g->cap_groups = months;
-    }
     for (uint32_t i = 0; i < months; i++)
-        add_group(g, sw_value_int(i));
-}
-
-static struct group *group_of(struct reading *g, const struct sw_cursor *c, struct sw_value doubt)
-{
-    struct sw_value key;
-    struct group *made;
-
-    if (g->read->by == STEP_BY_MONTH)
-        return &g->group[g->month - g->month_then - 1];
-    key = c->field[g->read->key];
-    sw_spend(g->frame, g->n_groups / 16);
-    for (size_t i = 0; i < g->n_groups; i++) {
-        if (!sw_value_equal(g->group[i].key, key))
-            continue;
-        if (doubt.kind == SW_KBOOL)
-            g->group[i].doubt = doubt;
-        return &g->group[i];
-    }
-    made = add_group(g, key);
-    made->doubt = doubt;
-    return made;
+        g->group[i].of = NULL;
 }
 
 void sw_fold_add(struct reading *g, const struct sw_cursor *c, struct sw_value doubt)
@@ -211,91 +173,60 @@ void sw_fold_add(struct reading *g, const struct sw_cursor *c, struct sw_value d
         gather(g, &r->folding, &g->all, c, doubt);
         return;
     }
-    if (r->by == STEP_BY && c->field[r->key].kind == SW_KUNKNOWN) {
-        g->doubt = sw_value_worse(g->doubt, sw_value_unknown(r->source));
-        return;
-    }
-    group = group_of(g, c, doubt);
+    group = &g->group[g->month - g->month_then - 1];
     if (group->of == NULL)
         begin_group(g, group);
     for (uint32_t i = 0; i < r->n_group; i++)
         gather(g, &r->group[i], &group->of[i], c, doubt);
 }
 
-/* Evaluates the condition of exists() or count_if() for one group of events and returns the result.
- * If the condition is true but it is uncertain whether any event belongs to the group, returns the
- * unknown or error value that causes the uncertainty. */
+/* Evaluates the condition of exists() for one group of events and returns the result. */
 static struct sw_value evaluate_group(struct reading *g, const struct group *group)
 {
-    struct sw_value value[GROUP_VALUES_MAX + 1];
+    struct sw_value value[GROUP_VALUES_MAX];
 
-    value[0] = group->key;
     for (uint32_t i = 0; i < g->read->n_group; i++)
-        value[i + 1] = group->of == NULL ? empty_result(g, &g->read->group[i])
-                                         : result(g, &g->read->group[i], &group->of[i]);
+        value[i] = group->of == NULL ? empty_result(g, &g->read->group[i])
+                                     : result(g, &g->read->group[i], &group->of[i]);
     SW_SPACE(g->frame, IN_GROUP) = value;
-    value[0] = sw_vm_run(g->frame, g->read->condition);
-    if (value[0].kind == SW_KBOOL && value[0].b && sw_value_undefined(group->doubt))
-        return group->doubt;
-    return value[0];
+    return sw_vm_run(g->frame, g->read->condition);
 }
 
-static struct sw_value evaluate_groups(struct reading *g, bool counts)
+static struct sw_value evaluate_groups(struct reading *g)
 {
     struct sw_value doubt = sw_value_bool(true);
-    struct sw_value of_none;
-    bool has_none = false;
-    int64_t n = 0;
+    bool has_empty = false;
+    bool holds = false;
 
     for (size_t i = 0; i < g->n_groups; i++) {
         struct sw_value v;
 
-        /* With by_month(), the condition on groups gives the same result for every month without
-         * events, because it cannot refer to the month itself. Evaluate it only for the first such
-         * month. */
-        if (g->group[i].of != NULL || !has_none)
-            v = evaluate_group(g, &g->group[i]);
-        else
-            v = of_none;
-        if (g->group[i].of == NULL) {
-            of_none = v;
-            has_none = true;
-        }
+        /* The condition gives the same result for every month without events, because it cannot
+         * refer to the month itself. Evaluate it only for the first such month. */
+        if (g->group[i].of == NULL && has_empty)
+            continue;
+        has_empty |= g->group[i].of == NULL;
+        v = evaluate_group(g, &g->group[i]);
         if (v.kind != SW_KBOOL)
             doubt =
                 sw_value_worse(doubt, sw_value_undefined(v) ? v : sw_value_error(sw_no_overload));
         else
-            n += v.b;
+            holds |= v.b;
     }
-    if (!counts && n > 0)
+    if (holds)
         return sw_value_bool(true);
     if (sw_value_undefined(doubt))
         return doubt;
     if (g->n_groups == 0 && g->read->partial)
         return sw_value_unknown(g->read->source);
-    return counts ? sw_value_int(n) : sw_value_bool(false);
-}
-
-static struct sw_value count_groups(const struct reading *g)
-{
-    for (size_t i = 0; i < g->n_groups; i++) {
-        if (sw_value_undefined(g->group[i].doubt))
-            return g->group[i].doubt;
-    }
-    if (g->n_groups == 0 && g->read->partial)
-        return sw_value_unknown(g->read->source);
-    return sw_value_int((int64_t)g->n_groups);
+    return sw_value_bool(false);
 }
 
 struct sw_value sw_fold_end(struct reading *g)
 {
     const struct read *r = g->read;
 
-    if (sw_value_undefined(g->doubt))
-        return g->doubt;
-    if (r->folding.fold == FOLD_GROUPS_EXIST || r->folding.fold == FOLD_COUNT_IF)
-        return evaluate_groups(g, r->folding.fold == FOLD_COUNT_IF);
-    if (r->folding.fold == FOLD_GROUPS)
-        return count_groups(g);
+    if (r->folding.fold == FOLD_GROUPS_EXIST)
+        return evaluate_groups(g);
     return result(g, &r->folding, &g->all);
 }

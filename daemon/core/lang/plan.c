@@ -119,7 +119,7 @@ static int32_t days_back(const struct read *r)
     for (uint32_t i = 0; i < r->n_windows; i++) {
         const struct window *w = &r->window[i];
         int32_t back = w->step == STEP_WITHIN || w->step == STEP_BETWEEN ? w->to.value
-                       : w->step == STEP_YEAR || w->step == STEP_PERIOD  ? year
+                       : w->step == STEP_YEAR                            ? year
                        : w->step == STEP_LAST_YEAR                       ? 2 * year
                                                                          : INT32_MAX;
 
@@ -188,7 +188,6 @@ static void add_window(struct emitter *e, const struct node *n, struct read *r)
     }
     w = &r->window[r->n_windows++];
     w->step = (enum step)n->index;
-    w->month = w->day = 1;
     switch ((int)w->step) {
     case STEP_WITHIN: w->to = days_of(e, n->arg[1]); break;
     case STEP_OLDER: w->from = days_of(e, n->arg[1]); break;
@@ -196,13 +195,6 @@ static void add_window(struct emitter *e, const struct node *n, struct read *r)
         w->from = days_of(e, n->arg[1]);
         w->to = days_of(e, n->arg[2]);
         break;
-    case STEP_PERIOD: {
-        const struct named *p = sw_session_period(e->l, sw_value_text(n->arg[1]->value));
-
-        w->month = p->month;
-        w->day = p->day;
-        break;
-    }
     case STEP_ENDS: w->to = days_of(e, n->arg[1]); break;
     default: break;
     }
@@ -235,11 +227,6 @@ static void add_steps(struct emitter *e, const struct node *n, struct read *r,
         case STEP_WITH_FORMER: r->selection = SW_SELECT_WITH_FORMER; break;
         case STEP_ENDED: r->selection = SW_SELECT_ENDED; break;
         case STEP_MAP: *projected = n->arg[1]; break;
-        case STEP_BY:
-            r->by = STEP_BY;
-            r->key = (int16_t)n->arg[1]->index;
-            r->need |= UINT64_C(1) << r->key;
-            break;
         case STEP_BY_MONTH:
             r->by = STEP_BY_MONTH;
             r->months = amount_of(e, n->arg[1]);
@@ -249,7 +236,6 @@ static void add_steps(struct emitter *e, const struct node *n, struct read *r,
         case STEP_BETWEEN:
         case STEP_YEAR:
         case STEP_LAST_YEAR:
-        case STEP_PERIOD:
         case STEP_OPEN:
         case STEP_ENDS: add_window(e, n, r); break;
         case STEP_NONE:
@@ -262,9 +248,7 @@ static void add_steps(struct emitter *e, const struct node *n, struct read *r,
         case FOLD_LATEST:
         case FOLD_DAYS_SINCE:
         case FOLD_EXISTS:
-        case FOLD_GROUPS_EXIST:
-        case FOLD_COUNT_IF:
-        case FOLD_GROUPS: sw_bug(__FILE__, __LINE__, "a fold is the last step of a chain");
+        case FOLD_GROUPS_EXIST: sw_bug(__FILE__, __LINE__, "a fold is the last step of a chain");
         }
     }
     if (!e->failed)
@@ -301,14 +285,14 @@ uint32_t sw_plan_group_value(struct emitter *e, const struct node *n)
     f = folding_of(e, (enum step)n->index, n->n_args > 0 ? n->arg[0] : NULL, &r->need);
     for (uint32_t i = 0; i < r->n_group; i++) {
         if (foldings_equal(&r->group[i], &f))
-            return i + 1;
+            return i;
     }
     if (r->n_group == GROUP_VALUES_MAX) {
         too_many(e, _("values per group"), GROUP_VALUES_MAX);
         return 0;
     }
-    r->group[r->n_group++] = f;
-    return r->n_group;
+    r->group[r->n_group] = f;
+    return r->n_group++;
 }
 
 /* ---- sharing ------------------------------------------------------------------------------ */
@@ -320,8 +304,7 @@ static bool amounts_equal(const struct amount *a, const struct amount *b)
 
 static bool windows_equal(const struct window *a, const struct window *b)
 {
-    return a->step == b->step && a->month == b->month && a->day == b->day &&
-           amounts_equal(&a->from, &b->from) && amounts_equal(&a->to, &b->to);
+    return a->step == b->step && amounts_equal(&a->from, &b->from) && amounts_equal(&a->to, &b->to);
 }
 
 static bool codes_equal(struct code *const *a, struct code *const *b, uint32_t n)
@@ -343,7 +326,7 @@ static bool reads_equal(const struct read *a, const struct read *b)
 {
     if (a->stream != b->stream || a->selection != b->selection || a->n_windows != b->n_windows ||
         a->n_wheres != b->n_wheres || a->n_endings != b->n_endings || a->by != b->by ||
-        a->key != b->key || a->n_group != b->n_group || !amounts_equal(&a->months, &b->months) ||
+        a->n_group != b->n_group || !amounts_equal(&a->months, &b->months) ||
         !foldings_equal(&a->folding, &b->folding))
         return false;
     for (uint32_t i = 0; i < a->n_windows; i++) {
@@ -382,12 +365,12 @@ uint32_t sw_plan_read(struct emitter *e, const struct node *fold)
     enum step step = (enum step)fold->index;
     uint32_t number;
 
-    r->key = r->end = -1;
+    r->end = -1;
     add_steps(e, fold->arg[0], r, &projected);
     if (e->failed)
         return UINT32_MAX;
     r->folding = (struct folding){.fold = step, .kind = SW_KNULL, .field = -1};
-    if (step == FOLD_GROUPS_EXIST || step == FOLD_COUNT_IF)
+    if (step == FOLD_GROUPS_EXIST)
         r->condition = sw_emit_inner(e, argument, r);
     else if (step == FOLD_EXISTS && argument != NULL)
         add_where(e, argument, r->where, &r->n_wheres, &r->need);

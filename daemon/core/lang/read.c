@@ -75,45 +75,32 @@ static sw_day month_start(int32_t number)
     return sw_day_of(year, number - year * 12 + 1, 1);
 }
 
-/* Returns the first day of a yearly period in `year`. If the month is too short for `day`, returns
- * the last day of the month. */
-static sw_day period_start(int32_t year, int32_t month, int32_t day)
-{
-    sw_day next = month_start(year * 12 + month);
-    sw_day start = sw_day_of(year, month, day);
-
-    return start < next ? start : next - 1;
-}
-
 struct span {
     int64_t in, out; /* A span of days runs from `in` up to, but not including, `out`. */
 };
 
-/* Returns the span of the yearly period that contains `day`. */
-static struct span period_of(sw_day day, const struct window *w)
+/* Returns the span of the calendar year that contains `day`. */
+static struct span year_of(sw_day day)
 {
     int32_t year = sw_civil_of(day).year;
-    sw_day start = period_start(year, w->month, w->day);
 
-    if (day < start)
-        return (struct span){period_start(year - 1, w->month, w->day), start};
-    return (struct span){start, period_start(year + 1, w->month, w->day)};
+    return (struct span){sw_day_of(year, 1, 1), sw_day_of(year + 1, 1, 1)};
 }
 
-static bool is_period(const struct window *w)
+static bool is_year(const struct window *w)
 {
-    return w->step == STEP_YEAR || w->step == STEP_LAST_YEAR || w->step == STEP_PERIOD;
+    return w->step == STEP_YEAR || w->step == STEP_LAST_YEAR;
 }
 
 static bool resolve_all(const struct reading *g, const struct read *r, struct limits *l,
                         struct sw_value *fault)
 {
     for (uint32_t i = 0; i < r->n_windows; i++) {
-        if (is_period(&r->window[i])) {
-            struct span s = period_of(g->frame->today, &r->window[i]);
+        if (is_year(&r->window[i])) {
+            struct span s = year_of(g->frame->today);
 
             if (r->window[i].step == STEP_LAST_YEAR)
-                s = period_of((sw_day)s.in - 1, &r->window[i]);
+                s = year_of((sw_day)s.in - 1);
             l->from[i] = s.in;
             l->to[i] = s.out;
         } else if (!resolve(g, &r->window[i].from, SW_WINDOW_DAYS_MAX, &l->from[i], fault) ||
@@ -155,17 +142,16 @@ static struct span span_of(struct reading *g, const struct limits *l, const stru
         case STEP_OPEN: cut(&s, day, end); break;
         case STEP_ENDS: cut(&s, end == SW_DAY_NEVER ? end : end - 1 - l->to[i], end); break;
         case STEP_LAST_YEAR: {
-            const sw_day new_year = (sw_day)period_of(day, &r->window[i]).out;
+            const sw_day new_year = (sw_day)year_of(day).out;
 
-            cut(&s, new_year, period_of(new_year, &r->window[i]).out);
+            cut(&s, new_year, year_of(new_year).out);
             break;
         }
         default:
-            /* In a query over a yearly period, such as this_year(), an event counts until the end
-             * of the period that contains its `day`. If that is not the current period, its end has
-             * to be computed. */
+            /* With this_year(), an event counts until the end of the year that contains its `day`.
+             * If that is not the current year, its end has to be computed. */
             if (day < l->from[i] || day >= l->to[i])
-                cut(&s, day, period_of(day, &r->window[i]).out);
+                cut(&s, day, year_of(day).out);
             else
                 cut(&s, day, l->to[i]);
             break;
@@ -391,7 +377,7 @@ static sw_day first_day(const struct reading *g, const struct limits *l)
 
     for (uint32_t i = 0; i < r->n_windows; i++) {
         bool ends = r->window[i].step == STEP_WITHIN || r->window[i].step == STEP_BETWEEN;
-        int64_t since = is_period(&r->window[i]) ? l->from[i] : ends ? today - l->to[i] + 1 : 0;
+        int64_t since = is_year(&r->window[i]) ? l->from[i] : ends ? today - l->to[i] + 1 : 0;
 
         first = since > first ? since : first;
     }

@@ -86,8 +86,6 @@ static void describe_ident(struct readback *t, const struct node *n)
     case BIND_LOOP: sw_readback_text(t, "该项"); break;
     case BIND_FIELD: sw_readback_field(t, t->stream->fields, t->stream->n_fields, n->index); break;
     case BIND_GROUP:
-        sw_readback_field(t, t->stream->fields, t->stream->n_fields, (size_t)t->key);
-        break;
     case BIND_NONE:
     case BIND_STREAM:
     case BIND_EVENT:

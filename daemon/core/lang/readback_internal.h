@@ -53,9 +53,6 @@ struct readback {
     /* The event stream to which field names belong in the part of the expression that is now being
      * put into Chinese. */
     const struct sw_stream_decl *stream;
-    /* While a condition on groups of events is being put into Chinese: the index of the field by
-     * which the events are grouped, or -1 if they are grouped by month. */
-    int32_t key;
     /* The unit, such as 天 (days), to write after number literals in the part of the expression
      * that is now being put into Chinese. */
     struct sw_str unit;

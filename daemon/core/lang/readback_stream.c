@@ -12,26 +12,6 @@
 
 /* ---- windows ------------------------------------------------------------------------------ */
 
-/* Appends the Chinese prose for a rule's time window this("period"), which means the current yearly
- * period of that name, followed by the period's start date. Periods have no labels, so common names
- * such as school_year have fixed wordings and all others are called 本期 (this period). */
-static void describe_period(struct readback *t, const struct node *n)
-{
-    static const struct {
-        const char *name, *words;
-    } known[] = {
-        {"school_year", "本学年"}, {"heating_season", "本采暖季"}, {"plan_year", "本年度"}};
-    struct sw_str name = sw_value_text(n->arg[1]->value);
-    const struct named *p = sw_session_period(t->l, name);
-    const char *words = "本期";
-
-    for (size_t i = 0; i < SW_COUNTOF(known); i++) {
-        if (sw_str_is(name, known[i].name))
-            words = known[i].words;
-    }
-    sw_buf_printf(t->out, "%s（%d月%d日起）", words, p->month, p->day);
-}
-
 static void describe_months(struct readback *t, const struct node *n)
 {
     const struct node *months = sw_skip_implicit(n->arg[1]);
@@ -60,7 +40,6 @@ static void describe_windows(struct readback *t, const struct node *n)
         break;
     case STEP_YEAR: sw_readback_text(t, "今年"); break;
     case STEP_LAST_YEAR: sw_readback_text(t, "去年"); break;
-    case STEP_PERIOD: describe_period(t, n); break;
     case STEP_BY_MONTH: describe_months(t, n); break;
     default: break;
     }
@@ -93,7 +72,7 @@ static const char *person_noun(const struct sw_field_decl *field)
 }
 
 /* Appends, to the Chinese prose that describes a rule, the name of the stream's field `index`. The
- * rule uses that field to group events, in by(), or to pair them, in unless(). */
+ * rule uses that field to pair events, in unless(). */
 static void describe_by(struct readback *t, const struct sw_stream_decl *stream, size_t index)
 {
     if (sw_type_is(stream->fields[index].type, SW_KPERSON))
@@ -145,13 +124,6 @@ static void describe_unless(struct readback *t, const struct node *n)
         describe_same(t, n->type->stream, n->arg[2]->name);
 }
 
-static void describe_key(struct readback *t, const struct node *n)
-{
-    sw_readback_text(t, "（按");
-    describe_by(t, n->type->stream, n->arg[1]->index);
-    sw_readback_text(t, "）");
-}
-
 static void describe_chosen(struct readback *t, const struct node *n)
 {
     n = sw_skip_implicit(n);
@@ -176,7 +148,6 @@ static void describe_chosen(struct readback *t, const struct node *n)
     case STEP_UNLESS: describe_unless(t, n); break;
     case STEP_WITH_FORMER: sw_readback_text(t, "（连同已故、已迁出成员的）"); break;
     case STEP_ENDED: sw_readback_text(t, "中已停止的"); break;
-    case STEP_BY: describe_key(t, n); break;
     case STEP_BY_MONTH: sw_readback_text(t, "（按月）"); break;
     default: break;
     }
@@ -249,50 +220,17 @@ static void describe_existence(struct readback *t, const struct node *n, bool ye
         describe_condition(t, stream, n->arg[1]);
 }
 
-/* The Chinese words for groups of events that are formed by month, person, household or any other
- * field. `of` is the noun for such a group, `one` means "one such group" and `number` means "the
- * number of groups". */
-static const struct group_words {
-    const char *of, *one, *number;
-} group_words[] = {
-    {"月", "一个月", "月数"}, {"人", "人", "人数"}, {"户", "一户", "户数"}, {"", "一组", "组数"}};
-
-static const struct group_words *words_of(const struct node *by)
-{
-    const struct sw_field_decl *field;
-    const char *of = "月";
-    size_t i = 0;
-
-    if (by->index == STEP_BY) {
-        field = &by->type->stream->fields[by->arg[1]->index];
-        of = sw_type_is(field->type, SW_KPERSON) ? person_noun(field) : "";
-    }
-    while (strcmp(group_words[i].of, of) != 0)
-        i++;
-    return &group_words[i];
-}
-
 static void describe_groups(struct readback *t, const struct node *n, bool yes)
 {
     const struct node *by = sw_skip_implicit(n->arg[0]);
-    const struct group_words *words = words_of(by);
     const struct sw_stream_decl *stream = t->stream;
-    int32_t key = t->key;
 
     describe_windows(t, by);
     describe_chosen(t, by);
-    if (n->index == FOLD_GROUPS_EXIST)
-        sw_buf_printf(t->out, "%s%s", yes ? "有" : "没有", words->one);
+    sw_readback_text(t, yes ? "有一个月" : "没有一个月");
     t->stream = by->type->stream;
-    t->key = by->index == STEP_BY ? (int32_t)by->arg[1]->index : -1;
-    if (n->n_args > 1)
-        sw_readback_inside(t, n->arg[1]);
+    sw_readback_inside(t, n->arg[1]);
     t->stream = stream;
-    t->key = key;
-    if (n->index != FOLD_GROUPS_EXIST && n->n_args > 1)
-        sw_readback_particle(t);
-    if (n->index != FOLD_GROUPS_EXIST)
-        sw_readback_text(t, words->number);
 }
 
 void sw_readback_fold(struct readback *t, const struct node *n, bool yes)

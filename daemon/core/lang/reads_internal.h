@@ -83,11 +83,8 @@ struct reading {
     int32_t month, month_then;
     /* The accumulator for all selected events, used if the query does not group them. */
     struct gather all;
-    struct group *group; /* The groups of events, if the query uses by() or by_month(). */
-    size_t n_groups, cap_groups;
-    /* Says whether the query could put all selected events into groups. It is the value true, or an
-     * unknown value if an event lacks the field by which they are grouped. */
-    struct sw_value doubt;
+    struct group *group; /* The groups of events, if the query uses by_month(). */
+    size_t n_groups;
 };
 
 /* Records that the result of the query being evaluated may change on `day`. Days up to and

@@ -29,7 +29,6 @@ void sw_lang_free(struct sw_lang *l)
     sw_intern_free(&l->names);
     free(l->symbol);
     free(l->rule);
-    free(l->period);
     free(l->scorer);
     free(l->source);
     free(l->enums);
@@ -254,25 +253,11 @@ void sw_lang_list(struct sw_lang *l, struct sw_str name, const struct sw_text *e
     s->n_entries = n;
 }
 
-static void add_named(struct sw_lang *l, struct named **list, size_t *cap, size_t *n,
-                      struct named entry)
-{
-    SW_ASSERT(!l->is_sealed);
-    *list = sw_grow(*list, cap, *n + 1, sizeof(**list));
-    entry.name = sw_arena_str(&l->arena, entry.name);
-    (*list)[(*n)++] = entry;
-}
-
 void sw_lang_rule(struct sw_lang *l, struct sw_str name, uint32_t index)
 {
-    add_named(l, &l->rule, &l->cap_rules, &l->n_rules,
-              (struct named){.name = name, .index = index});
-}
-
-void sw_lang_period(struct sw_lang *l, struct sw_str name, int32_t month, int32_t day)
-{
-    add_named(l, &l->period, &l->cap_periods, &l->n_periods,
-              (struct named){.name = name, .month = month, .day = day});
+    SW_ASSERT(!l->is_sealed);
+    l->rule = sw_grow(l->rule, &l->cap_rules, l->n_rules + 1, sizeof(*l->rule));
+    l->rule[l->n_rules++] = (struct named){.name = sw_arena_str(&l->arena, name), .index = index};
 }
 
 void sw_lang_points(struct sw_lang *l, uint32_t rule, struct sw_prog *const *points)
@@ -282,23 +267,13 @@ void sw_lang_points(struct sw_lang *l, uint32_t rule, struct sw_prog *const *poi
     l->scorer[l->n_scorers++] = (struct scorer){rule, points};
 }
 
-static const struct named *find_named(const struct named *list, size_t n, struct sw_str name)
-{
-    for (size_t i = 0; i < n; i++) {
-        if (sw_str_eq(list[i].name, name))
-            return &list[i];
-    }
-    return NULL;
-}
-
 const struct named *sw_session_rule(const struct sw_lang *l, struct sw_str name)
 {
-    return find_named(l->rule, l->n_rules, name);
-}
-
-const struct named *sw_session_period(const struct sw_lang *l, struct sw_str name)
-{
-    return find_named(l->period, l->n_periods, name);
+    for (size_t i = 0; i < l->n_rules; i++) {
+        if (sw_str_eq(l->rule[i].name, name))
+            return &l->rule[i];
+    }
+    return NULL;
 }
 
 /* ---- limits ------------------------------------------------------------------------------- */

@@ -66,14 +66,11 @@ struct source {
     uint32_t n_fields; /* a list of records is followed by one entry for each field */
 };
 
-/* A name that expressions can give as a string: a rule, as in fired("name"), or a yearly period, as
- * in this("name"). */
+/* A rule, which expressions name in fired("name"). */
 struct named {
     struct sw_str name;
-    /* For a rule: its index in sw_frame.fired, from which fired("name") reads whether the rule
-     * holds. */
+    /* The rule's index in sw_frame.fired, from which fired("name") reads whether it holds. */
     uint32_t index;
-    int32_t month, day; /* For a yearly period: the date on which it starts. */
 };
 
 /* A rule that gives points; see sw_lang_points(). */
@@ -105,8 +102,8 @@ struct sw_lang {
     /* True while a rule's local named expressions (lets) are in scope, which is from
      * sw_lang_begin_rule() to sw_lang_end_rule(). */
     bool has_lets;
-    struct named *rule, *period;
-    size_t n_rules, cap_rules, n_periods, cap_periods;
+    struct named *rule;
+    size_t n_rules, cap_rules;
     struct scorer *scorer;
     size_t n_scorers, cap_scorers;
     struct source *source;
@@ -134,8 +131,6 @@ struct symbol *sw_session_find(const struct sw_lang *l, struct sw_str name);
 const struct sw_zone *sw_session_zone(const struct sw_lang *l, struct sw_str name);
 /* Returns the declared rule with this name, or NULL. */
 const struct named *sw_session_rule(const struct sw_lang *l, struct sw_str name);
-/* Returns the declared period with this name, or NULL. */
-const struct named *sw_session_period(const struct sw_lang *l, struct sw_str name);
 /* Returns the parser options and size limits for `l`, which differ between rule files and plain
  * CEL. `how` holds the compile options and may be NULL. */
 struct parse_options sw_session_syntax(const struct sw_lang *l,

@@ -13,7 +13,6 @@ enum step {
     STEP_BETWEEN,
     STEP_YEAR,
     STEP_LAST_YEAR,
-    STEP_PERIOD,
     STEP_OPEN,
     STEP_ENDS,
     STEP_WHERE,
@@ -23,9 +22,7 @@ enum step {
     /* The stream method map(e, …), which computes from each event the value that a following
      * aggregate, such as sum(), uses. */
     STEP_MAP,
-    /* The method by(field), which groups events by the value of a field. STEP_BY_MONTH groups them
-     * by month. */
-    STEP_BY,
+    /* The method by_month(n), which groups events by calendar month. */
     STEP_BY_MONTH,
     /* The stream method count(), the first of the methods that aggregate events into one value.
      * Those from FOLD_COUNT to FOLD_DISTINCT can also be computed per group of events. */
@@ -39,10 +36,8 @@ enum step {
     FOLD_DAYS_SINCE,
     FOLD_EXISTS,
     /* The method exists(condition) on groups of events, which tests whether any group satisfies the
-     * condition. The next two constants stand for count_if() and count() on groups. */
-    FOLD_GROUPS_EXIST,
-    FOLD_COUNT_IF,
-    FOLD_GROUPS
+     * condition. */
+    FOLD_GROUPS_EXIST
 };
 
 /* The longest time window that a query over events may have, in days: five years. */

@@ -11,15 +11,7 @@
 
 /* ---- periods ------------------------------------------------------------------------------ */
 
-static sw_day period_start(const struct sw_period *p, sw_day day)
-{
-    struct sw_civil c = sw_civil_of(day);
-    sw_day start = sw_day_of(c.year, p->month, p->day);
-
-    return start <= day ? start : sw_day_of(c.year - 1, p->month, p->day);
-}
-
-sw_day sw_period_start(const struct sw_schema *s, const struct sw_stream *st, sw_day day)
+sw_day sw_period_start(const struct sw_stream *st, sw_day day)
 {
     struct sw_civil c = sw_civil_of(day);
 
@@ -29,7 +21,6 @@ sw_day sw_period_start(const struct sw_schema *s, const struct sw_stream *st, sw
     case SW_REPLACES_YEAR: return sw_day_of(c.year, 1, 1);
     case SW_REPLACES_MONTH: return sw_day_of(c.year, c.month, 1);
     case SW_REPLACES_DAY: return day;
-    case SW_REPLACES_PERIOD: return period_start(&s->periods[st->period], day);
     }
     return 0;
 }
@@ -47,8 +38,7 @@ struct statement {
     unsigned char live[RECORD_MAX];
 };
 
-static void read_statement(const struct sw_schema *s, const struct sw_stream *st,
-                           unsigned char *record, struct statement *out)
+static void read_statement(const struct sw_stream *st, unsigned char *record, struct statement *out)
 {
     uint32_t length = sw_length_of(record);
     struct sw_cursor c = {.stream = st->id,
@@ -63,7 +53,7 @@ static void read_statement(const struct sw_schema *s, const struct sw_stream *st
     out->live[AT_LENGTH] &= (unsigned char)~FLAGS;
     SW_ASSERT(sw_history_next(st, &c));
     out->record = record;
-    out->period = sw_period_start(s, st, c.day);
+    out->period = sw_period_start(st, c.day);
     out->stated = sw_stated_of(record);
 }
 
@@ -137,8 +127,8 @@ bool sw_has_statements(const struct sw_history *h, const struct sw_stream *st)
     return next_record(h, st, NULL) != NULL;
 }
 
-sw_day sw_first_statement(const struct sw_schema *s, const struct sw_stream *st,
-                          const struct sw_history *h, uint32_t person, sw_day since)
+sw_day sw_first_statement(const struct sw_stream *st, const struct sw_history *h, uint32_t person,
+                          sw_day since)
 {
     const uint32_t who = person == SW_NONE ? SW_NONE : sw_stream_person(st);
     struct statement one;
@@ -146,7 +136,7 @@ sw_day sw_first_statement(const struct sw_schema *s, const struct sw_stream *st,
     for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
         if (sw_get16(p + AT_DAY) < since || sw_has_flag(p, DEAD) || is_ending(p))
             continue;
-        read_statement(s, st, p, &one);
+        read_statement(st, p, &one);
         if (who == SW_NONE || one.key[who].kind == SW_KUNKNOWN || one.key[who].i == person)
             return sw_get16(p + AT_DAY);
     }
@@ -155,9 +145,8 @@ sw_day sw_first_statement(const struct sw_schema *s, const struct sw_stream *st,
 
 /* Checks whether `one` is the first ending after the last row of its entry. Sets *last to that row,
  * or to NULL if there is none. */
-static bool is_first_ending(const struct sw_schema *s, const struct sw_stream *st,
-                            const struct sw_history *h, const struct statement *one,
-                            const unsigned char **last)
+static bool is_first_ending(const struct sw_stream *st, const struct sw_history *h,
+                            const struct statement *one, const unsigned char **last)
 {
     const unsigned char *previous = NULL;
     struct statement other;
@@ -165,7 +154,7 @@ static bool is_first_ending(const struct sw_schema *s, const struct sw_stream *s
     for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
         if (p == one->record || sw_has_flag(p, DEAD))
             continue;
-        read_statement(s, st, p, &other);
+        read_statement(st, p, &other);
         if (!compete(st, one, &other))
             continue;
         if (is_newer(p, one->record) && !is_ending(p))
@@ -186,8 +175,8 @@ bool sw_next_ending(const struct sw_schema *s, const struct sw_stream *st,
     while ((out->record = next_record(h, st, out->record)) != NULL) {
         if (!is_ending(out->record) || sw_has_flag(out->record, DEAD))
             continue;
-        read_statement(s, st, out->record, &one);
-        if (!is_first_ending(s, st, h, &one, &last))
+        read_statement(st, out->record, &one);
+        if (!is_first_ending(st, h, &one, &last))
             continue;
         /* An entry that a whole list omits is ended one second before that list. */
         out->day = sw_zone_day(s->zone, ((sw_time)one.stated + 1) * SW_SECOND);
@@ -218,16 +207,15 @@ static bool mark(unsigned char *record, bool replaced)
  * replaced by it: the newest that is not reversed. Returns NULL if there is none, or if it is
  * SW_ENDS_ENTRY. Also returns NULL if all of these rows were recorded before `since`, the time of
  * the latest complete full list, because that list then omits them. */
-static unsigned char *find_effective(const struct sw_schema *s, const struct sw_stream *st,
-                                     const struct sw_history *h, const struct statement *one,
-                                     uint32_t since)
+static unsigned char *find_effective(const struct sw_stream *st, const struct sw_history *h,
+                                     const struct statement *one, uint32_t since)
 {
     struct statement other;
     unsigned char *best = NULL;
     bool listed = false;
 
     for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
-        read_statement(s, st, p, &other);
+        read_statement(st, p, &other);
         if (!compete(st, one, &other))
             continue;
         listed |= other.stated >= since;
@@ -240,16 +228,15 @@ static unsigned char *find_effective(const struct sw_schema *s, const struct sw_
 /* Marks as replaced all but the row in effect, out of `one` and the rows that can replace it or be
  * replaced by it. Rows recorded before `since` are treated as in find_effective(). Returns true if
  * any mark changed, and sets *others if that of a row other than `one` changed. */
-static bool resolve(const struct sw_schema *s, const struct sw_stream *st,
-                    const struct sw_history *h, const struct statement *one, uint32_t since,
-                    bool *others)
+static bool resolve(const struct sw_stream *st, const struct sw_history *h,
+                    const struct statement *one, uint32_t since, bool *others)
 {
-    unsigned char *best = find_effective(s, st, h, one, since);
+    unsigned char *best = find_effective(st, h, one, since);
     struct statement other;
     bool changed = false;
 
     for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
-        read_statement(s, st, p, &other);
+        read_statement(st, p, &other);
         if (!compete(st, one, &other) || !mark(p, p != best))
             continue;
         changed = true;
@@ -335,31 +322,31 @@ static uint32_t mark_complete(struct sw_registry *r, uint32_t i)
     return first;
 }
 
-static uint32_t count_rows(const struct sw_schema *s, const struct sw_stream *st,
-                           const struct sw_history *h, sw_day period, uint32_t stated)
+static uint32_t count_rows(const struct sw_stream *st, const struct sw_history *h, sw_day period,
+                           uint32_t stated)
 {
     uint32_t n = 0;
 
     for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p))
         n += !is_ending(p) && sw_stated_of(p) == stated &&
-             sw_period_start(s, st, sw_get16(p + AT_DAY)) == period;
+             sw_period_start(st, sw_get16(p + AT_DAY)) == period;
     return n;
 }
 
-static uint32_t count_all(const struct sw_registry *r, const struct sw_schema *s,
-                          const struct sw_stream *st, sw_day period, uint32_t stated)
+static uint32_t count_all(const struct sw_registry *r, const struct sw_stream *st, sw_day period,
+                          uint32_t stated)
 {
     uint32_t n = 0;
 
     if (st->scope == SW_AREA) {
         for (uint32_t a = 0; a < r->area_code.count; a++)
-            n += count_rows(s, st, &r->area[a].history, period, stated);
+            n += count_rows(st, &r->area[a].history, period, stated);
         return n;
     }
     for (uint32_t h = 0; h < r->household_id.count; h++) {
         if (h + 4 < r->household_id.count)
             sw_history_prefetch(&r->household[h + 4].history);
-        n += count_rows(s, st, &r->household[h].history, period, stated);
+        n += count_rows(st, &r->household[h].history, period, stated);
     }
     return n;
 }
@@ -374,12 +361,11 @@ static void insert_list(struct sw_registry *r, uint32_t i, struct sw_full_list f
     r->full_lists++;
 }
 
-uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
-                            const struct sw_batch_report *batch, uint32_t needed, uint32_t pending,
-                            bool *news)
+uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_batch_report *batch,
+                            uint32_t needed, uint32_t pending, bool *news)
 {
     const struct sw_stream *st = batch->full_list;
-    sw_day period = sw_period_start(s, st, batch->day);
+    sw_day period = sw_period_start(st, batch->day);
     uint32_t series = series_of(st->id, batch->is_part);
     uint32_t i = find_list(r, series, period, batch->stated);
     struct sw_full_list *l;
@@ -397,7 +383,7 @@ uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
                                   .period = period,
                                   .stated = batch->stated,
                                   .needed = UINT32_MAX,
-                                  .arrived = pending + count_all(r, s, st, period, batch->stated)});
+                                  .arrived = pending + count_all(r, st, period, batch->stated)});
     }
     l = &r->full_list[i];
     if (needed >= l->needed)
@@ -410,13 +396,12 @@ uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
     return !l->whole && l->arrived >= needed ? mark_complete(r, i) : SW_NONE;
 }
 
-uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
-                              const struct sw_event *e, bool is_part)
+uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_event *e, bool is_part)
 {
     uint32_t i = SW_NONE;
 
     if (r->full_lists > 0 && e->has_data && e->moment != SW_UNLISTED_MOMENT)
-        i = find_list(r, series_of(e->stream->id, is_part), sw_period_start(s, e->stream, e->day),
+        i = find_list(r, series_of(e->stream->id, is_part), sw_period_start(e->stream, e->day),
                       e->stated);
     if (i == SW_NONE)
         return SW_NONE;
@@ -426,20 +411,19 @@ uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
                : SW_NONE;
 }
 
-uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *s,
-                           const struct sw_batch_report *batch)
+uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_batch_report *batch)
 {
     uint32_t i = find_list(r, series_of(batch->full_list->id, batch->is_part),
-                           sw_period_start(s, batch->full_list, batch->day), batch->stated);
+                           sw_period_start(batch->full_list, batch->day), batch->stated);
 
     return i == SW_NONE ? SW_NONE : r->full_list[i].arrived;
 }
 
-struct sw_full_list sw_full_list_in_force(const struct sw_registry *r, const struct sw_schema *s,
+struct sw_full_list sw_full_list_in_force(const struct sw_registry *r,
                                           const struct sw_batch_report *batch)
 {
     const struct sw_stream *st = batch->full_list;
-    sw_day period = st == NULL ? 0 : sw_period_start(s, st, batch->day);
+    sw_day period = st == NULL ? 0 : sw_period_start(st, batch->day);
 
     if (st == NULL || listed_since(r, series_of(st->id, batch->is_part), period) == 0)
         return (struct sw_full_list){.is_part = batch->is_part};
@@ -474,9 +458,9 @@ bool sw_full_list_apply(const struct sw_schema *s, const struct sw_full_list *fu
     for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
         if (sw_has_flag(p, FLAGS) || sw_stated_of(p) >= full_list->stated)
             continue;
-        read_statement(s, st, p, &one);
+        read_statement(st, p, &one);
         if (one.period == full_list->period &&
-            find_effective(s, st, h, &one, full_list->stated) == NULL)
+            find_effective(st, h, &one, full_list->stated) == NULL)
             changed |= mark(p, true);
     }
     return changed;
@@ -515,8 +499,8 @@ struct sw_replace_result sw_replace_resolve(const struct sw_registry *r, const s
 
         if (st == NULL || st->replaces == SW_REPLACES_NONE)
             continue;
-        read_statement(s, st, record, &one);
-        resolve(s, st, h, &one, listed_since(r, series_of(st->id, false), one.period), &others);
+        read_statement(st, record, &one);
+        resolve(st, h, &one, listed_since(r, series_of(st->id, false), one.period), &others);
         out.replaced |= i == 0 && others;
         if (i == 0 && (others || !sw_has_flag(record, FLAGS)))
             out.silent = false;
@@ -524,8 +508,8 @@ struct sw_replace_result sw_replace_resolve(const struct sw_registry *r, const s
     return out;
 }
 
-bool sw_replace_resolve_stream(const struct sw_registry *r, const struct sw_schema *s,
-                               const struct sw_stream *st, struct sw_history *h)
+bool sw_replace_resolve_stream(const struct sw_registry *r, const struct sw_stream *st,
+                               struct sw_history *h)
 {
     struct statement one;
     bool changed = false;
@@ -534,9 +518,9 @@ bool sw_replace_resolve_stream(const struct sw_registry *r, const struct sw_sche
     if (st->replaces == SW_REPLACES_NONE)
         return false;
     for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
-        read_statement(s, st, p, &one);
+        read_statement(st, p, &one);
         changed |=
-            resolve(s, st, h, &one, listed_since(r, series_of(st->id, false), one.period), &others);
+            resolve(st, h, &one, listed_since(r, series_of(st->id, false), one.period), &others);
     }
     return changed;
 }
@@ -572,10 +556,7 @@ bool sw_replaces_alike(const struct sw_schema *from, const struct sw_schema *to,
 
     if (a->facts || b == NULL || a->replaces != b->replaces || !same_keys(a, b))
         return b != NULL && a->replaces == SW_REPLACES_NONE && b->replaces == SW_REPLACES_NONE;
-    if (a->replaces != SW_REPLACES_PERIOD)
-        return true;
-    return from->periods[a->period].month == to->periods[b->period].month &&
-           from->periods[a->period].day == to->periods[b->period].day;
+    return true;
 }
 
 uint32_t sw_convert_stated(const struct sw_stream *from, const unsigned char *record,
@@ -603,8 +584,8 @@ void sw_history_resolve_converted(struct sw_history *h, const struct sw_schema *
             (before != NULL && sw_replaces_alike(from, to, before->id)))
             continue;
         for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
-            read_statement(to, st, p, &one);
-            resolve(to, st, h, &one, 0, &others);
+            read_statement(st, p, &one);
+            resolve(st, h, &one, 0, &others);
         }
     }
 }

@@ -388,27 +388,6 @@ static void load_feeds(struct loader *l, const struct sw_yaml *y)
     }
 }
 
-static void load_periods(struct loader *l, const struct sw_yaml *y)
-{
-    if (y == NULL)
-        return;
-    l->s->periods = SW_ARENA_ARRAY(&l->s->arena, struct sw_period, y->count);
-    for (const struct sw_yaml *p = y->first; p != NULL; p = p->next) {
-        struct sw_period *period = &l->s->periods[l->s->n_periods];
-        struct sw_buf date = {0};
-        sw_day day;
-
-        sw_buf_printf(&date, "2023-%.*s", SW_STR_ARG(p->text));
-        if (sw_date_parse(sw_buf_view(&date), &day)) {
-            period->name = p->key;
-            period->month = sw_civil_of(day).month;
-            period->day = sw_civil_of(day).day;
-            l->s->n_periods++;
-        }
-        sw_buf_free(&date);
-    }
-}
-
 static void load_zone(struct loader *l, const struct sw_yaml *y)
 {
     struct sw_str name = SW_STR("Asia/Shanghai");
@@ -431,7 +410,6 @@ static void load_all(struct loader *l, const struct sw_yaml *root)
     load_persons(l, map_of(root, "person"));
     list_person_fields(l);
     load_feeds(l, map_of(root, "feeds"));
-    load_periods(l, map_of(root, "periods"));
     sw_schema_read_replaces(l->s, map_of(root, "events"), map_of(root, "feeds"), l->diag);
     sw_schema_check_rights(l->s, map_of(root, "feeds"), l->diag);
 }

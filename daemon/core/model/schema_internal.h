@@ -8,7 +8,7 @@
 extern const struct sw_keys sw_field_keys, sw_stream_keys, sw_feed_keys;
 
 /* Reads the `replaces:` and `key:` settings of all streams, and adds any errors to `diag`. Call it
- * after streams, feeds and periods are loaded. Defined in schema_replaces.c. */
+ * after streams and feeds are loaded. Defined in schema_replaces.c. */
 void sw_schema_read_replaces(struct sw_schema *s, const struct sw_yaml *events,
                              const struct sw_yaml *feeds, struct sw_diag *diag);
 /* Validates the permissions of all feeds, and adds any errors to `diag`. Call it after all streams

@@ -124,8 +124,7 @@ static const struct sw_key stream[] = {
      SW_INTO(sw_stream, is_help)},
     {"replaces",
      N_("each row replaces the older one about the same household, person or area, instead "
-        "of adding to it: within the same year, month or day, the same period of periods:, "
-        "or all"),
+        "of adding to it: within the same year, month or day, or all"),
      SW_TEXT},
     {"key",
      N_("with replaces: further fields that distinguish rows, such as kind; person "
@@ -203,14 +202,6 @@ static const struct sw_keys feeds = {SW_EACH("feeds", SW_MAP(sw_feed_keys), SW_L
 static const struct sw_keys items = {SW_EACH("items", SW_TEXT)};
 static const struct sw_keys enums = {SW_EACH("enums", SW_MAP(items)), .names = SW_NAMES_WORDS};
 
-static const struct sw_keys periods = {
-    SW_EACH(
-        "periods",
-        SW_PATTERN("^((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|"
-                   "02-(0[1-9]|1[0-9]|2[0-8]))$",
-                   N_("a day of the year such as 09-01"))),
-    .names = SW_NAMES_WORDS};
-
 static const char *const unknown_words[] = {"pending", "refuse", NULL};
 
 static const struct sw_key file[] = {
@@ -233,6 +224,5 @@ static const struct sw_key file[] = {
      N_("how often each department reports; rules that silence makes true wait while it "
         "is late"),
      SW_MAP(feeds)},
-    {"periods", N_("parts of a year by their first day, for this(\"NAME\")"), SW_MAP(periods)},
 };
 const struct sw_keys sw_schema_keys = {SW_TABLE("schema", file)};

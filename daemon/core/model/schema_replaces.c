@@ -16,18 +16,11 @@ static const struct sw_yaml *entry_of(const struct sw_yaml *map, struct sw_str n
     return y;
 }
 
-static bool find_period(const struct sw_schema *s, struct sw_str name, struct sw_stream *st)
+static bool find_period(struct sw_str name, struct sw_stream *st)
 {
     for (size_t i = 0; i < SW_COUNTOF(words); i++) {
         if (sw_str_is(name, words[i])) {
             st->replaces = (uint8_t)(SW_REPLACES_ALL + i);
-            return true;
-        }
-    }
-    for (size_t i = 0; i < s->n_periods; i++) {
-        if (sw_str_eq(name, s->periods[i].name)) {
-            st->replaces = SW_REPLACES_PERIOD;
-            st->period = (uint8_t)i;
             return true;
         }
     }
@@ -66,9 +59,9 @@ static void read_stream(struct sw_schema *s, struct sw_stream *st, const struct 
     if (st->of_engine) {
         sw_diag_add(diag, SW_ERROR, replaces->key_at,
                     _("replaces: what the engine decides replaces nothing"));
-    } else if (!find_period(s, replaces->text, st)) {
+    } else if (!find_period(replaces->text, st)) {
         sw_diag_add(diag, SW_ERROR, replaces->at,
-                    _("replaces: is year, month, day, all or a name of periods:, not %.*s"),
+                    _("replaces: is year, month, day or all, not %.*s"),
                     SW_STR_ARG(replaces->text));
     }
     s->any_replaces |= st->replaces != SW_REPLACES_NONE;
@@ -95,7 +88,7 @@ static void check_feed(const struct sw_schema *s, const struct sw_feed *f, uint3
         if (st->feed_number == number && st->replaces == SW_REPLACES_NONE)
             sw_diag_add(diag, SW_ERROR, mode->at,
                         _("mode: cumulative: %.*s does not say what its rows replace; add "
-                          "replaces: year (or month, day, all, a period)"),
+                          "replaces: year (or month, day, all)"),
                         SW_STR_ARG(st->name));
     }
 }

@@ -295,7 +295,7 @@ static void declare_params(struct sw_ruleset *rs, struct sw_lang *l)
 }
 
 /* Declares to the expression compiler the names that household rules and area rules can use: event
- * streams, facts, parameters and periods. Also fills rs->fact with the indexes of the household
+ * streams, facts and parameters. Also fills rs->fact with the indexes of the household
  * facts that the engine itself reads. */
 static void declare_names(struct sw_ruleset *rs)
 {
@@ -322,11 +322,8 @@ static void declare_names(struct sw_ruleset *rs)
                 BANK_HOUSEHOLD, AREA_NAME, false, SW_STR("地区"), SW_STR(""));
     sw_lang_var(rs->area_lang, SW_STR("area.households"), sw_type_of(rs->area_lang, SW_KINT),
                 BANK_HOUSEHOLD, AREA_HOUSEHOLDS, false, SW_STR("户数"), SW_STR("户"));
-    for (size_t l = 0; l < SW_COUNTOF(both); l++) {
+    for (size_t l = 0; l < SW_COUNTOF(both); l++)
         declare_params(rs, both[l]);
-        for (size_t i = 0; i < s->n_periods; i++)
-            sw_lang_period(both[l], s->periods[i].name, s->periods[i].month, s->periods[i].day);
-    }
     rs->fact[FACT_NAME] = fact_named(facts, "name", SW_FSTRING);
     rs->fact[FACT_TOWNSHIP] = fact_named(facts, "township", SW_FSTRING);
     rs->fact[FACT_VILLAGE] = fact_named(facts, "village", SW_FSTRING);

@@ -457,9 +457,8 @@ static void check_list(struct row *r)
         f->stated = r->stated;
         f->one_list = true;
     }
-    f->one_list &=
-        f->stated == r->stated && sw_period_start(s, st, sw_zone_day(s->zone, f->time)) ==
-                                      sw_period_start(s, st, sw_zone_day(s->zone, r->at));
+    f->one_list &= f->stated == r->stated && sw_period_start(st, sw_zone_day(s->zone, f->time)) ==
+                                                 sw_period_start(st, sw_zone_day(s->zone, r->at));
 }
 
 /* ---- the event ---------------------------------------------------------------------------- */

@@ -30,7 +30,7 @@ static struct sw_str identity_of(struct sw_engine *view, const struct entry *x)
     uint64_t hash;
 
     sw_buf_printf(&text, "%.*s %u %d ", SW_STR_ARG(x->stream->name), x->household,
-                  sw_period_start(view->rules->schema, x->stream, x->day));
+                  sw_period_start(x->stream, x->day));
     put_key(&(struct sw_jw){.out = &text}, &view->registry, x);
     hash = sw_siphash(view->registry.key, text.p, text.n);
     sw_buf_free(&text);
@@ -108,10 +108,9 @@ static void add_closing(struct sw_register_diff *d, struct sw_engine *view, cons
 
 /* ---- rows --------------------------------------------------------------------------------- */
 
-static struct sw_diff_list *list_of(struct sw_register_diff *d, const struct sw_schema *s,
-                                    const struct entry *x)
+static struct sw_diff_list *list_of(struct sw_register_diff *d, const struct entry *x)
 {
-    const sw_day period = sw_period_start(s, x->stream, x->day);
+    const sw_day period = sw_period_start(x->stream, x->day);
 
     for (uint32_t i = 0; i < d->lists.n; i++) {
         if (d->lists.at[i].period == period && sw_str_eq(d->lists.at[i].type, x->stream->name))
@@ -148,7 +147,7 @@ void sw_diff_note_entry(struct sw_register_diff *d, struct sw_engine *view,
     if (!d->is_whole)
         return;
     sw_intern_add(&d->entries, identity_of(view, &x));
-    list = list_of(d, s, &x);
+    list = list_of(d, &x);
     list->kinds |= kinds_of(&x);
     list->first = x.stated < list->first ? x.stated : list->first;
     list->last = x.stated > list->last ? x.stated : list->last;
@@ -174,8 +173,8 @@ void sw_diff_search_list(struct sw_register_diff *d, struct sw_engine *view,
     while (sw_history_next_marked(st, &c, &marks)) {
         struct entry x = {st, household, c.day, sw_statement_time(h, marks.key), value};
 
-        if (sw_period_start(view->rules->schema, st, c.day) != list->period ||
-            x.stated > list->last || sw_intern_find(&d->entries, identity_of(view, &x)) != SW_NONE)
+        if (sw_period_start(st, c.day) != list->period || x.stated > list->last ||
+            sw_intern_find(&d->entries, identity_of(view, &x)) != SW_NONE)
             continue;
         if ((kinds_of(&x) & ~list->kinds) != 0) {
             d->outside++;

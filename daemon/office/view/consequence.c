@@ -121,7 +121,7 @@ static const struct statement *statements_of(struct sw_engine *e, const struct s
         while (sw_history_next(st, &c)) {
             struct statement *x = SW_ARENA_ARRAY(arena, struct statement, 1);
 
-            *x = (struct statement){first, st, sw_period_start(s, st, c.day), .person = SW_NONE};
+            *x = (struct statement){first, st, sw_period_start(st, c.day), .person = SW_NONE};
             x->key = values_text(e, &c, st->key, arena);
             x->value = values_text(e, &c, ~st->key, arena);
             for (uint32_t i = 0; i < st->n_fields; i++) {

@@ -47,7 +47,7 @@ static struct side in_list(const struct comparison *c)
     struct side found = {sw_value_unknown(0), 0};
 
     while (sw_records_next(&at)) {
-        if (sw_period_start(c->view->rules->schema, c->st, at.day) == c->list->period &&
+        if (sw_period_start(c->st, at.day) == c->list->period &&
             (c->person == SW_NONE ||
              (values[person].kind != SW_KUNKNOWN && values[person].i == c->person)))
             found = (struct side){field == SW_NONE ? sw_value_bool(true) : values[field], at.day};

@@ -161,9 +161,6 @@ struct sw_prog;
 /* Declares that a rule gives points, for the function score(). While the
  * rule is true, it adds the value of *points, which may be compiled later. */
 void sw_lang_points(struct sw_lang *l, uint32_t rule, struct sw_prog *const *points);
-/* Declares a yearly period for use in stream.this("name"). Each year's period starts on the given
- * month (1-12) and day of the month. */
-void sw_lang_period(struct sw_lang *l, struct sw_str name, int32_t month, int32_t day);
 
 /* Starts compiling one rule. Define its local named expressions with sw_lang_let(), compile its
  * expressions, then call sw_lang_end_rule(). Calls cannot be nested. */

@@ -27,8 +27,8 @@ enum { SW_UNLISTED_MOMENT = UINT16_MAX };
 bool sw_has_statements(const struct sw_history *h, const struct sw_stream *st);
 /* Returns the first day from `since` on of a statement about the person (SW_NONE: anybody), even
  * one that has been replaced, or SW_DAY_NEVER. Reversed statements and endings do not count. */
-sw_day sw_first_statement(const struct sw_schema *s, const struct sw_stream *st,
-                          const struct sw_history *h, uint32_t person, sw_day since);
+sw_day sw_first_statement(const struct sw_stream *st, const struct sw_history *h, uint32_t person,
+                          sw_day since);
 /* An entry that a list has ended, and has not listed again. */
 struct sw_ending {
     unsigned char *record; /* the position of the search; NULL at first */
@@ -47,7 +47,7 @@ uint32_t sw_statement_time(const struct sw_history *h, uint64_t key);
 /* Returns the first day of the period, such as the year or month, that contains `day` and within
  * which newer rows of the stream replace older ones. Returns 0 if the stream's `replaces:` setting
  * in schema.yaml does not divide time into periods. */
-sw_day sw_period_start(const struct sw_schema *s, const struct sw_stream *st, sw_day day);
+sw_day sw_period_start(const struct sw_stream *st, sw_day day);
 
 /* How a newly recorded event affected the rows that it can replace or be replaced by. */
 struct sw_replace_result {
@@ -71,8 +71,8 @@ struct sw_replace_result sw_replace_resolve(const struct sw_registry *r, const s
 
 /* Recomputes which of a stream's rows are replaced by newer ones, after records or full lists were
  * removed. Returns true if any changed. Does nothing for a stream without `replaces:`. */
-bool sw_replace_resolve_stream(const struct sw_registry *r, const struct sw_schema *s,
-                               const struct sw_stream *st, struct sw_history *h);
+bool sw_replace_resolve_stream(const struct sw_registry *r, const struct sw_stream *st,
+                               struct sw_history *h);
 
 /* ---- full lists --------------------------------------------------------------------------- */
 
@@ -81,22 +81,19 @@ bool sw_replace_resolve_stream(const struct sw_registry *r, const struct sw_sche
  * number of its rows that wait for their subject to be registered. Sets *news if the list is new or
  * now needs fewer rows. Returns the list's index in r->full_list if it has just become complete,
  * and SW_NONE otherwise. The index is valid until the lists next change. */
-uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
-                            const struct sw_batch_report *batch, uint32_t needed, uint32_t pending,
-                            bool *news);
+uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_batch_report *batch,
+                            uint32_t needed, uint32_t pending, bool *news);
 /* Counts a newly arrived row towards the full list, or the part, that it belongs to, if the sender
  * has already announced the end of that list. Returns the list's index in r->full_list if enough of
  * its rows have now arrived to make it complete, and SW_NONE otherwise. */
-uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
-                              const struct sw_event *e, bool is_part);
+uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_event *e, bool is_part);
 /* Returns how many rows have arrived of a full list whose end the sender has announced, or SW_NONE
  * if a newer list has superseded it. */
-uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *s,
-                           const struct sw_batch_report *batch);
+uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_batch_report *batch);
 /* Returns a copy of the complete full list (a batch that supersedes older rows) that is in force
  * for the period of a batch. The result is not `whole` if there is none, or if the batch is not a
  * full list. */
-struct sw_full_list sw_full_list_in_force(const struct sw_registry *r, const struct sw_schema *s,
+struct sw_full_list sw_full_list_in_force(const struct sw_registry *r,
                                           const struct sw_batch_report *batch);
 /* Removes a retracted full list from the registry. If it was complete, the list that was in force
  * earlier, `before` (from sw_full_list_in_force()), takes its place. Returns false if the list is

@@ -57,10 +57,7 @@ enum sw_replaces {
     SW_REPLACES_ALL,
     SW_REPLACES_YEAR,
     SW_REPLACES_MONTH,
-    SW_REPLACES_DAY,
-    /* An event of this type replaces older ones with the same subject and key within a custom
-     * period, which schema.yaml declares under `periods:`. */
-    SW_REPLACES_PERIOD
+    SW_REPLACES_DAY
 };
 
 /* A stream's `compare:` setting in schema.yaml. It names the household or person fact in the
@@ -137,9 +134,6 @@ struct sw_stream {
     bool of_engine;
     /* the period within which a new row replaces an older one: an enum sw_replaces */
     uint8_t replaces;
-    /* if `replaces` is SW_REPLACES_PERIOD, the index in sw_schema.periods of the period within
-     * which newer rows replace older ones */
-    uint8_t period;
     /* A bitmask of the event type's fields that must be equal in two events for the newer to
      * replace the older. */
     uint64_t key;
@@ -187,11 +181,6 @@ struct sw_feed {
     const struct sw_yaml *types, *areas;
 };
 
-struct sw_period {
-    struct sw_str name;
-    int32_t month, day;
-};
-
 struct sw_schema {
     struct sw_arena arena;
     int64_t version; /* the schema's version number, from the key `schema:` in schema.yaml */
@@ -211,8 +200,6 @@ struct sw_schema {
     size_t n_streams;
     /* in at least one stream, newer rows replace older ones (`replaces:` in schema.yaml) */
     bool any_replaces;
-    struct sw_period *periods;
-    size_t n_periods;
     /* the feeds: those that an event type names as its sender, and those that schema.yaml allows to
      * send further types (`types:`) */
     struct sw_feed *feeds;

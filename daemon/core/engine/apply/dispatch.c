@@ -55,7 +55,7 @@ static enum sw_verdict apply_batch(struct sw_engine *e, const struct sw_envelope
         sw_batch_read(&e->arena, e->rules->schema, &e->registry, env, e->now, &report, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    before = sw_full_list_in_force(&e->registry, e->rules->schema, &report);
+    before = sw_full_list_in_force(&e->registry, &report);
     if (!sw_batch_close(e, &report))
         return SW_VERDICT_DUPLICATE;
     sw_import_record_batch(e, env, &report, &before);

@@ -150,7 +150,7 @@ static sw_day listed_on(const struct sw_engine *e, const struct entry *referral)
 
     if (list == 0)
         return SW_DAY_NEVER;
-    return sw_first_statement(s, &s->streams[list], &e->registry.household[c->household].history,
+    return sw_first_statement(&s->streams[list], &e->registry.household[c->household].history,
                               c->person, referral->day);
 }
 

@@ -259,7 +259,7 @@ static void check_batch(struct sw_engine *e, uint32_t feed)
 static void count_by_list(const struct sw_engine *e, const struct sw_batch_report *declared,
                           struct sw_batch *b)
 {
-    uint32_t arrived = sw_full_list_rows(&e->registry, e->rules->schema, declared);
+    uint32_t arrived = sw_full_list_rows(&e->registry, declared);
 
     b->has_sum = b->has_sum && b->rows == arrived;
     b->rows = arrived == SW_NONE ? b->declared : arrived;

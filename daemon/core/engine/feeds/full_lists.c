@@ -82,7 +82,7 @@ static void take_effect(struct sw_engine *e, uint32_t number)
 void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev)
 {
     for (int is_part = 0; is_part <= 1 && ev->stream->replaces != SW_REPLACES_NONE; is_part++) {
-        uint32_t whole = sw_full_list_arrived(&e->registry, e->rules->schema, ev, is_part);
+        uint32_t whole = sw_full_list_arrived(&e->registry, ev, is_part);
 
         if (whole != SW_NONE)
             take_effect(e, whole);
@@ -94,7 +94,7 @@ void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev)
 static uint32_t count_pending(struct sw_engine *e, const struct sw_batch_report *declared)
 {
     const struct sw_schema *s = e->rules->schema;
-    sw_day period = sw_period_start(s, declared->full_list, declared->day);
+    sw_day period = sw_period_start(declared->full_list, declared->day);
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
@@ -109,7 +109,7 @@ static uint32_t count_pending(struct sw_engine *e, const struct sw_batch_report 
             continue;
         sw_event_read(&e->arena, s, &e->registry, &env, p->arrived, &ev, &err);
         n += ev.has_data && ev.stated == declared->stated &&
-             sw_period_start(s, declared->full_list, ev.day) == period;
+             sw_period_start(declared->full_list, ev.day) == period;
     }
     return n;
 }
@@ -138,7 +138,7 @@ bool sw_full_list_declare(struct sw_engine *e, const struct sw_batch_report *dec
     uint32_t needed = rows_of_list(&s->feeds[declared->feed], declared->rows);
     uint32_t pending = count_pending(e, declared);
     bool news;
-    uint32_t whole = sw_full_list_close(&e->registry, s, declared, needed, pending, &news);
+    uint32_t whole = sw_full_list_close(&e->registry, declared, needed, pending, &news);
 
     if (whole != SW_NONE)
         take_effect(e, whole);

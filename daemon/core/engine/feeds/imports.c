@@ -191,7 +191,7 @@ void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
     *SW_ADD(m->list) = (struct sw_import_list){
         .file = file,
         .type = sw_intern_add(&e->registry.texts, st->name),
-        .period = sw_period_start(e->rules->schema, st, declared->day),
+        .period = sw_period_start(st, declared->day),
         .stated = declared->stated,
         .before = *before,
     };
@@ -358,7 +358,7 @@ static void undo_record(struct sw_engine *e, const struct sw_import_row *row)
         sw_history_unreverse(h, row->key);
     if (stream == SW_NONE)
         return;
-    sw_replace_resolve_stream(&e->registry, s, &s->streams[stream], h);
+    sw_replace_resolve_stream(&e->registry, &s->streams[stream], h);
     mark_changed(e, subject, &s->streams[stream]);
     sw_retraction_audit(e, subject);
 }
@@ -399,7 +399,7 @@ static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
         !sw_full_list_retract(&e->registry, st, list->period, list->stated, &list->before))
         return;
     for (uint32_t i = 0; i < (kind == 0 ? sw_household_count(e) : sw_area_count(e)); i++) {
-        if (sw_replace_resolve_stream(&e->registry, s, st, sw_history_of(e, kind | i)))
+        if (sw_replace_resolve_stream(&e->registry, st, sw_history_of(e, kind | i)))
             mark_changed(e, kind | i, st);
     }
     if (!e->ctx.backfill)

@@ -131,7 +131,7 @@ static bool is_outdated_by_list(const struct selecting *s, uint32_t person, sw_d
             return true;
     }
     return (whole != SW_DAY_NEVER && whole > day) ||
-           sw_first_statement(s->e->rules->schema, s->stream, h, person, day + 1) != SW_DAY_NEVER;
+           sw_first_statement(s->stream, h, person, day + 1) != SW_DAY_NEVER;
 }
 
 /* Adds a row for each grant that the list does not show yet. */

@@ -11,9 +11,7 @@ enum { WHOLE_LIST_DAYS = 400 }; /* some lists come once a year, and a little lat
 
 static bool is_current(const struct sw_engine *e, const struct sw_stream *st, sw_day day)
 {
-    const struct sw_schema *s = e->rules->schema;
-
-    return day <= e->today && sw_period_start(s, st, day) == sw_period_start(s, st, e->today);
+    return day <= e->today && sw_period_start(st, day) == sw_period_start(st, e->today);
 }
 
 sw_day sw_payer_listed_on(const struct sw_engine *e, struct sw_arena *arena, uint16_t stream,
