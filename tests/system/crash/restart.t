@@ -34,7 +34,7 @@ sed -i 's/to: 2027-01-03/to: 2027-01-04/' "$work/rules/system/calendar.yaml"
 restart
 like "$(grep -o 'level=warn.*' "$work/daemon.log")" 2027 "the log names a setting that an edited file has replaced"
 
-echo "tests: 1" >"$work/rules/tests/broken.yaml"
+echo "tests: 1" >"$work/rules/tests/local.yaml"
 daemon=$build/tests/system/e2e/other/shouwangd # a later release
 restart
 like "$(<"$work/daemon.log")" "tests of these rules fail" "a new program tests the active rules, and reports failures"
