@@ -1,8 +1,8 @@
 # From points to a level: a household's score is the sum of the points of the rules that hold.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/rules.json
 # 分数定等级。一户的分数，是各条成立的规则的分数之和；1分是家底（means.yaml）的1%。三条线在文件末尾。
-# 橙色有三条规则：orange 看橙色线；orange_if_monitored、orange_if_poor 只看黄色线，抬高橙色线对它们不起作用。
-# well_off：收入宽裕的户，橙色、红色线抬高到这么多倍（1到4，见 means.yaml）。
+# 橙色有三条规则：只有 orange 看橙色预警线；orange_if_monitored、orange_if_poor 看的是黄色预警线。
+# well_off：收入宽裕的户，橙色、红色预警线抬高到这么多倍（1到4，见 means.yaml）。
 # clear：降到线的八成才算过去，免得在线上来回跳。线抬高以后，已经预警的户也要低于新线的八成才降级。
 # again：核实过没事的，再多这么多分或过一年才再预警；个案没办结的橙色、红色户，一笔就多这么多分也再通知。
 levels: # cooldown：这么多天内同一级不重复通知
@@ -21,7 +21,7 @@ rules:
     ask: 2
     again: {more: p.again_line, after: 365d}
     sms: 花销大
-    message: "共{{int(score())}}分，到了黄色线{{p.yellow_line}}分。{{means_text}}。\
+    message: "共{{int(score())}}分，到了黄色预警线{{p.yellow_line}}分。{{means_text}}。\
       说过扛得住的，至少再花{{about(means * (p.again_line / 100.0))}}才会再问"
     source: 模拟测算；头一个月核对以后按本县结果调
 
@@ -34,7 +34,7 @@ rules:
     level: orange
     again: {more: p.again_line, after: 365d}
     sms: 花销大
-    message: "共{{int(score())}}分，到了这户的橙色线{{int(p.orange_line * well_off)}}分"
+    message: "共{{int(score())}}分，到了这户的橙色预警线{{int(p.orange_line * well_off)}}分"
     source: 模拟测算；头一个月核对以后按本县结果调
 
   # 下面两种户，过了黄色预警线就算橙色
@@ -48,7 +48,7 @@ rules:
     blocks_exit: false # 消除风险以后这一条就不成立，所以不拦着消除
     again: {more: p.again_line, after: 365d}
     sms: 花销大
-    message: "是监测对象，共{{int(score())}}分，到了黄色线{{p.yellow_line}}分"
+    message: "是监测对象，共{{int(score())}}分，到了黄色预警线{{p.yellow_line}}分"
     source: 自拟：监测对象本来就有返贫风险，过了黄色预警线就入户
 
   - rule: orange_if_poor
@@ -77,7 +77,7 @@ rules:
     level: red
     again: {more: p.red_again_line, after: 365d}
     sms: 花销大
-    message: "共{{int(score())}}分，到了这户的红色线{{int(p.red_line * well_off)}}分"
+    message: "共{{int(score())}}分，到了这户的红色预警线{{int(p.red_line * well_off)}}分"
     source: 模拟测算；头一个月核对以后按本县结果调
 
 params:
