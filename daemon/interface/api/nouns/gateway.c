@@ -1,6 +1,7 @@
 /* gateway.c - operations on gateways, the SMS services and webhooks that carry messages. */
 #include "gateway.h"
 #include "office/view/gateway_use.h"
+#include "office/view/message.h"
 #include <stdlib.h>
 
 /* ---- the list ----------------------------------------------------------------------------- */
@@ -106,7 +107,8 @@ static void print_setup(const struct sw_json *result, FILE *out)
 }
 
 #define HEARD(FIELD, FIELD_IF)                                                                     \
-    FIELD("status", TEXT, sw_str(heard.status), "状态报告", "REPORT")                              \
+    FIELD_IF(heard.status[0] != '\0', "status", ENUM(sw_delivery_status_type),                     \
+             sw_str(heard.status), "状态报告", "REPORT")                                           \
     FIELD("detail", TEXT, sw_str(heard.detail), "原因", "WHY")                                     \
     FIELD("reply_from", TEXT, sw_str(heard.from), "回复人", "REPLY FROM")
 

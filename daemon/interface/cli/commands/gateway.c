@@ -154,7 +154,7 @@ static const struct sw_json *heard(struct sw_call *call, struct sw_str id)
 static bool print_report(struct trial *trial)
 {
     const struct sw_json *report = heard(trial->call, trial->ref);
-    const struct sw_str status = sw_json_text(report, "status");
+    const struct sw_str status = sw_json_text(sw_json_get(report, "status"), "name");
 
     trial->is_delivered = sw_str_is(status, "delivered") || sw_str_is(status, "read");
     if (trial->is_delivered)

@@ -81,7 +81,7 @@ is "$(round_trip "$patience" 1 106913800138001 TEST)" "1 delivery report deliver
 is "$(round_trip 1 8)" "1 delivery report NONE that is final|reply NONE" "earlier tests' replies do not count"
 id=$(grep -m 1 -o 'test-[0-9]*' "$work/steps")
 call_in dlr "id=$id&type=1"
-is "$(shouwang gateway heard "$id" --format json | jq -r .status)" delivered "a late report can be looked up"
+is "$(shouwang gateway heard "$id" --format json | jq -r .status.name)" delivered "a late report can be looked up"
 is "$(grep -c 'msg="reply" case=- gateway=sms result=test' "$work/daemon.log") $(items reply list | wc -l)" "2 0" \
     "the replies are logged, and wait for nobody"
 stop_daemon
