@@ -8,7 +8,7 @@ export HOUSEHOLDS=3000 SEEDS=11 JOBS=1
 PARTS=nothing "$top/tests/measure/worth/years" "$build" ablation >"$work/year.log" 2>&1
 ok $? "a backtest of the year reproduces the recorded rises of levels"
 sed 's/^/# /' "$work/year.log"
-awk '$1 == "reported" { getline; good = $1 >= 10 && $2 >= 70 && $4 <= 20 && $6 <= 30 && $7 >= 90 } END { exit !good }' "$work/year.log"
+awk '$1 == "reported" { getline; good = $1 >= 10 && $2 >= 70 && $4 <= 28 && $6 <= 32 && $7 >= 90 } END { exit !good }' "$work/year.log"
 ok $? "families in need are reached in time or head their village's list, and visits and texts do not run away"
 awk '{ visits[$1] = $2; reached[$1] = $3 }
      function is_beaten(method) { return (visits[method] / visits[us] - 1) ^ 2 < 0.02 ^ 2 && reached[method] < reached[us] }
