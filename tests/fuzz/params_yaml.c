@@ -1,5 +1,5 @@
-/* params_yaml.c - fuzzes params.yaml. Nothing may crash. Parameters that load must print, reload to
- * equal values, and print identically again.
+/* params_yaml.c - fuzzes a rule file's `params:`. Nothing may crash. Parameters that load must
+ * print, reload to equal values, and print identically again.
  *
  * Build with clang -fsanitize=fuzzer -DSW_LIBFUZZER; otherwise main() replays files. */
 #include "../unit/ruleset_help.h"
@@ -17,7 +17,7 @@ static const char rules[] = "categories: {c: {label: 因病}}\n"
                             "level: yellow, score: 10, message: 乙}]\n";
 
 static char folder[] = "/tmp/shouwang-fuzz-XXXXXX";
-static const char *const names[] = {"schema.yaml", "rules.yaml", "params.yaml"};
+static const char *const names[] = {"schema.yaml", "rules.yaml", "numbers.yaml"};
 static bool begun;
 
 static const char *path_of(const char *name)
@@ -55,13 +55,13 @@ static void begin(void)
     write_file(names[1], sw_str(rules));
 }
 
-/* Loads a rule folder with this text as its params.yaml. */
+/* Loads a rule folder with this text as a further rule file. */
 static struct sw_ruleset *load(struct sw_str text, struct sw_diag *diag)
 {
     struct sw_err err = {.code = SW_OK};
     struct sw_bundle *b;
 
-    write_file("params.yaml", text);
+    write_file("numbers.yaml", text);
     b = sw_bundle_load(folder, &err);
     if (b == NULL) {
         SW_ASSERT(err.code != SW_OK && err.text[0] != '\0');
@@ -78,7 +78,7 @@ static bool same_value(struct sw_value a, struct sw_value b)
 
 static void must_be_same(const struct sw_ruleset *a, const struct sw_ruleset *b)
 {
-    SW_ASSERT(a->n_params == b->n_params && a->params_version == b->params_version);
+    SW_ASSERT(a->n_params == b->n_params);
     for (size_t i = 0; i < a->n_params; i++) {
         const struct sw_param *p = &a->param[i];
         const struct sw_param *q = &b->param[i];

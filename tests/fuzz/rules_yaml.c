@@ -1,6 +1,6 @@
 /* rules_yaml.c - fuzzes rule files.
  *
- * Input: rules.yaml, optionally followed by messages.yaml and params.yaml, separated by lines of
+ * Input: rules.yaml, optionally followed by messages.yaml and numbers.yaml, separated by lines of
  * "%%".
  *
  * Building must give either diagnostics or a ruleset, never both or neither. A ruleset must read
@@ -45,15 +45,15 @@ static const char schema[] =
     "{type: number}}}\n"
     "  income.record: {label: 收入记账, coverage: partial, fields: {amount: {type: money}}}\n";
 
-static const char params[] = "params: 7\n"
-                             "days: {label: 多少天, unit: 天, value: 90, min: 30, max: 365}\n"
-                             "share: {unit: 比例, value: 0.5, min: 0.1, max: 1}\n"
-                             "line: {unit: 元, min: 1, max: 9000, values: [{value: 5000}, {from: "
+static const char params[] = "params:\n"
+                             "  days: {label: 多少天, unit: 天, value: 90, min: 30, max: 365}\n"
+                             "  share: {unit: 比例, value: 0.5, min: 0.1, max: 1}\n"
+                             "  line: {unit: 元, min: 1, max: 9000, values: [{value: 5000}, {from: "
                              "2024-03-01, value: 600}]}\n";
 
-static const char *const names[] = {"rules.yaml", "messages.yaml", "params.yaml"};
+static const char *const names[] = {"rules.yaml", "messages.yaml", "numbers.yaml"};
 
-/* Splits the input at lines of "%%". Missing files are omitted, except that params.yaml gets the
+/* Splits the input at lines of "%%". Missing files are omitted, except that numbers.yaml gets the
  * default above. */
 static size_t cut(struct sw_str text, struct rule_file *files)
 {
@@ -70,7 +70,7 @@ static size_t cut(struct sw_str text, struct rule_file *files)
         text = sw_str_sub(text, size + 3, text.n);
     }
     if (n < SW_COUNTOF(names) + 1)
-        files[n++] = (struct rule_file){"params.yaml", sw_str(params)};
+        files[n++] = (struct rule_file){"numbers.yaml", sw_str(params)};
     return n;
 }
 

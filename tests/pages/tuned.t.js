@@ -57,7 +57,7 @@ await test('it holds after a reload and a crash, and the tool knows of it', asyn
   await county.start();
   assert.deepEqual([await valueOf('yellow_line'), await valueOf('water_days')], ['20', '9']);
   assert.equal((await all()).tunable_rules.find(r => r.name === 'absence').is_enabled, false);
-  assert.match(await county.tool('rules', 'export', 'params.yaml'), /yellow_line:.*value: 20/);
+  assert.match(await county.tool('rules', 'export', 'params'), /yellow_line:.*value: 20/);
   assert.match(await county.tool('rules', 'history'), /吴晓岚.* +工作台.*周正提出/);
   assert.equal((await previewed(first, { rules: (await all()).activation - 1 })).status, 409, 'the newest change is not of the pages');
 });

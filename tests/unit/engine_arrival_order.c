@@ -161,7 +161,7 @@ static void put_param(const struct county *c, int number, struct sw_buf *out)
     char date[SW_DATE_SIZE];
 
     sw_buf_printf(out,
-                  "%s: {label: x,%s min: -1000, max: 100000, values: [{from: "
+                  "  %s: {label: x,%s min: -1000, max: 100000, values: [{from: "
                   "2000-01-01, value: ",
                   p_names[number] + 2, units[number]);
     put_number(out, p_kinds[number], d->before.i);
@@ -189,7 +189,7 @@ static void make_rules(struct county *c, struct tap_random *r)
                          "events:\n");
     for (int i = 0; i < STREAMS; i++)
         put_stream(c, i, &schema);
-    sw_buf_cstr(&params, "params: 1\n");
+    sw_buf_cstr(&params, "params:\n");
     for (int i = 0; i < PARAMS; i++)
         put_param(c, i, &params);
     sw_buf_cstr(&rules, "categories: {all: {label: x}}\n"
@@ -198,7 +198,7 @@ static void make_rules(struct county *c, struct tap_random *r)
         put_rule(c, r, i, &rules);
 
     const struct rule_file files[] = {{"schema.yaml", sw_buf_view(&schema)},
-                                      {"params.yaml", sw_buf_view(&params)},
+                                      {"numbers.yaml", sw_buf_view(&params)},
                                       {"rules.yaml", sw_buf_view(&rules)}};
 
     c->rules = build_rules(files, SW_COUNTOF(files), &diag);

@@ -27,8 +27,10 @@ static const char rules_text[] =
     "     when: 'bill.this_year().count() >= 1'}\n"
     "  - {rule: poor, label: 低收入, category: health, score: 1, message: m,\n"
     "     unknown: task, when: 'hh.income < p.line'}\n";
-static const char params_text[] = "line: {label: 线, unit: 元, min: 1, max: 9000, values: [{value: "
-                                  "100}, {from: 2025-03-01, value: 5000}]}\n";
+static const char params_text[] =
+    "params:\n"
+    "  line: {label: 线, unit: 元, min: 1, max: 9000, values: [{value: "
+    "100}, {from: 2025-03-01, value: 5000}]}\n";
 
 struct seen {
     size_t messages, tasks, eased, causes;
@@ -70,7 +72,7 @@ static void send_event(struct county *c, const char *type, const char *subject, 
 static void settle(struct county *c, sw_day day, int households)
 {
     const struct rule_file files[] = {{"schema.yaml", sw_str(schema_text)},
-                                      {"params.yaml", sw_str(params_text)},
+                                      {"numbers.yaml", sw_str(params_text)},
                                       {"rules.yaml", sw_str(rules_text)}};
 
     county_open(c, must_build_rules(files, SW_COUNTOF(files)));

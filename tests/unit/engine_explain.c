@@ -42,7 +42,7 @@ static const char heads_text[] = "categories:\n  health: {label: 因病}\n  work
 
 static struct sw_ruleset *build(const char *schema, const char *params, const char *rules)
 {
-    const struct rule_file files[] = {{"params.yaml", sw_str(params)},
+    const struct rule_file files[] = {{"numbers.yaml", sw_str(params)},
                                       {"rules.yaml", sw_str(rules)},
                                       {"schema.yaml", sw_str(schema)}};
 
@@ -171,10 +171,11 @@ static const struct sw_json *rule_of(const struct sw_json *page, const char *nam
 /* ---- one county in detail ----------------------------------------------------------------- */
 
 static const char plain_params[] =
-    "line: {label: 预警线, unit: 元, values: [{from: 2020-01-01, value: 5000}, "
+    "params:\n"
+    "  line: {label: 预警线, unit: 元, values: [{from: 2020-01-01, value: 5000}, "
     "{from: 2025-04-01, value: 7000}], min: 0, max: 90000}\n"
-    "low: {label: 收入线, unit: 元, value: 8000, min: 0, max: 90000, source: 省文件}\n"
-    "quiet: {label: 走访间隔, unit: 天, value: 60, min: 1, max: 900}\n";
+    "  low: {label: 收入线, unit: 元, value: 8000, min: 0, max: 90000, source: 省文件}\n"
+    "  quiet: {label: 走访间隔, unit: 天, value: 60, min: 1, max: 900}\n";
 
 static const char plain_rules[] =
     "rules:\n"
@@ -407,7 +408,7 @@ static void make_area_county(void)
     struct sw_buf rules = {0};
 
     sw_buf_printf(&rules, "%s%s", heads_text, area_rules);
-    open_county(&c, build(feeding_schema, "params: 1\n", rules.p), day_of("2025-01-01"));
+    open_county(&c, build(feeding_schema, "params: {}\n", rules.p), day_of("2025-01-01"));
     sw_buf_free(&rules);
     send_event(&c, sw_engine_day(c.e), "registry.household", "household/H1",
                "{\"area\":\"610999101201\",\"kind\":\"none\"}");
@@ -533,10 +534,11 @@ static struct sw_ruleset *random_rules(struct tap_random *r)
     struct sw_ruleset *rs;
 
     sw_buf_printf(&params,
-                  "line: {label: 线, unit: 元, values: [{from: 2020-01-01, value: %d}, "
+                  "params:\n"
+                  "  line: {label: 线, unit: 元, values: [{from: 2020-01-01, value: %d}, "
                   "{from: 2025-%02d-01, value: %d}], min: 0, max: 90000}\n"
-                  "low: {label: 低, unit: 元, value: %d, min: 0, max: 90000}\n"
-                  "quiet: {label: 间隔, unit: 天, value: %d, min: 1, max: 900}\n",
+                  "  low: {label: 低, unit: 元, value: %d, min: 0, max: 90000}\n"
+                  "  quiet: {label: 间隔, unit: 天, value: %d, min: 1, max: 900}\n",
                   (int)between(r, 1000, 4000), (int)between(r, 8, 12), (int)between(r, 2000, 9000),
                   (int)between(r, 2000, 9000), (int)between(r, 20, 120));
     sw_buf_printf(&rules, "%srules:\n", heads_text);

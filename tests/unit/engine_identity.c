@@ -302,7 +302,6 @@ int main(void)
     static struct story c;
     struct tap_random r = tap_seed();
     const struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
-                                      {"params.yaml", SW_STR("params: 1\n")},
                                       {"rules.yaml", SW_STR("categories: {all: {label: x}}\n"
                                                             "levels: {yellow: {label: x}}\n"
                                                             "rules: []\n")}};

@@ -53,8 +53,10 @@ static const char rules_text[] = LEVELS
 
 /* The correct threshold, and the same with a digit missing. */
 static const char *const params_text[] = {
-    "line: {label: 线, unit: 元, value: 100, min: 1, max: 10000, source: 试}\n",
-    "line: {label: 线, unit: 元, value: 100, min: 1, max: 10000, source: 试}\n"};
+    "params:\n"
+    "  line: {label: 线, unit: 元, value: 100, min: 1, max: 10000, source: 试}\n",
+    "params:\n"
+    "  line: {label: 线, unit: 元, value: 100, min: 1, max: 10000, source: 试}\n"};
 
 static const char messages_text[] = "quiet: {from: \"21:00\", until: \"07:00\"}\n"
                                     "budget: {day: 2, digest: \"08:00\"}\n"
@@ -200,7 +202,7 @@ static struct sw_ruleset *rules_with(const char *rules, const char *params, cons
 {
     const struct rule_file files[] = {{"schema.yaml", sw_str(schema_text)},
                                       {"rules.yaml", sw_str(rules)},
-                                      {"params.yaml", sw_str(params)},
+                                      {"numbers.yaml", sw_str(params)},
                                       {"messages.yaml", sw_str(messages)}};
 
     return must_build_rules(files, SW_COUNTOF(files));
@@ -564,10 +566,12 @@ static void use_rules(struct county *c, size_t which, struct sw_ruleset *rules)
 
 /* Parameters for bills with two levels. The second set lowers the higher line. */
 static const char *const graded_params[] = {
-    "line: {label: 线, unit: 元, value: 100, min: 1, max: 10000}\n"
-    "high: {label: 高线, unit: 元, value: 1000, min: 1, max: 10000}\n",
-    "line: {label: 线, unit: 元, value: 100, min: 1, max: 10000}\n"
-    "high: {label: 高线, unit: 元, value: 40, min: 1, max: 10000}\n"};
+    "params:\n"
+    "  line: {label: 线, unit: 元, value: 100, min: 1, max: 10000}\n"
+    "  high: {label: 高线, unit: 元, value: 1000, min: 1, max: 10000}\n",
+    "params:\n"
+    "  line: {label: 线, unit: 元, value: 100, min: 1, max: 10000}\n"
+    "  high: {label: 高线, unit: 元, value: 40, min: 1, max: 10000}\n"};
 static const char graded_text[] = LEVELS
     "  - {rule: bill, level: yellow, label: 医疗费, category: all, sms: 住院费用和其他支出线, "
     "message: m,\n"

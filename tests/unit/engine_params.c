@@ -1,4 +1,4 @@
-/* Tests params.yaml: the message and position of each mistake, and that exported parameters load to
+/* Tests parameters: the message and position of each mistake, and that exported parameters load to
  * the same values. */
 #include "../lib/tap.h"
 #include "base/charset.h"
@@ -8,16 +8,17 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#define PARAMS "params:\n"
 #define GOOD                                                                                       \
-    "days: {label: 多少天, unit: 天, value: 90, min: 30, max: 365}\n"                          \
-    "share: {value: 0.5, min: 0.1, max: 1}\n"
-#define LINE "line: {unit: 元, value: 5000, min: 1000, max: 50000}\n"
+    "  days: {label: 多少天, unit: 天, value: 90, min: 30, max: 365}\n"                        \
+    "  share: {value: 0.5, min: 0.1, max: 1}\n"
+#define LINE "  line: {unit: 元, value: 5000, min: 1000, max: 50000}\n"
 
-/* Builds a ruleset with this text as params.yaml. */
+/* Builds a ruleset with this text as a further rule file. */
 static struct sw_ruleset *with(struct sw_str text, struct sw_diag *diag)
 {
     const struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
-                                      {"params.yaml", text},
+                                      {"numbers.yaml", text},
                                       {"rules.yaml", sw_str(small_rules)}};
 
     return build_rules(files, SW_COUNTOF(files), diag);
@@ -28,45 +29,46 @@ static struct sw_ruleset *with(struct sw_str text, struct sw_diag *diag)
 static const struct {
     const char *text, *finding; /* finding: first line of the diagnostics, or "" if it loads */
 } yamls[] = {
-    {GOOD LINE, ""},
-    {GOOD "line: {unit: 元, value: ２００００, min: １０００, max: ５００００．５０}\n", ""},
-    {GOOD "line: {unit: yuan, value: 5000, min: 1000, max: 50000}\n", ""},
-    {"params: 7\n", "rules.yaml:7:37: error: there is no parameter days"},
-    {"days: {value: 90天, min: 30, max: 365}\n",
-     "params.yaml:1:15: error: value: expected a number or unset, got \"90天\"; write digits only, "
+    {PARAMS GOOD LINE, ""},
+    {PARAMS GOOD "  line: {unit: 元, value: ２００００, min: １０００, max: ５００００．５０}\n",
+     ""},
+    {PARAMS GOOD "  line: {unit: yuan, value: 5000, min: 1000, max: 50000}\n", ""},
+    {"params: {}\n", "rules.yaml:7:37: error: there is no parameter days"},
+    {PARAMS "  days: {value: 90天, min: 30, max: 365}\n",
+     "numbers.yaml:2:17: error: value: expected a number or unset, got \"90天\"; write digits "
+     "only, "
      "without "
      "the unit"},
-    {"share: {value: 40%, min: 0.1, max: 1}\n",
-     "params.yaml:1:16: error: value: expected a number or unset, got \"40%\"; write a share as a "
+    {PARAMS "  share: {value: 40%, min: 0.1, max: 1}\n",
+     "numbers.yaml:2:18: error: value: expected a number or unset, got \"40%\"; write a share as a "
      "fraction, "
      "0.4 for 40%"},
-    {"line: {unit: 元, value: 5.125, min: 1, max: 9}\n",
-     "params.yaml:1:24: error: line: \"5.125\" is no amount in yuan; fen are the smallest: two "
+    {PARAMS "  line: {unit: 元, value: 5.125, min: 1, max: 9}\n",
+     "numbers.yaml:2:26: error: line: \"5.125\" is no amount in yuan; fen are the smallest: two "
      "places behind the point at most"},
-    {"days: {value: 15, min: 90, max: 7}\n",
-     "params.yaml:1:24: error: days: min is greater than max; exchange them"},
-    {"days: {value: 90, min: 30}\n",
-     "params.yaml:1:1: error: days: max is missing (the highest allowed value)"},
-    {"params: 七\n",
-     "params.yaml:1:9: error: params: expected a whole number from 1 to 2147483647, got \"七\""},
-    {"line: {min: 1, max: 9, values: [{from: 2024-02-30, value: 2}]}\n",
-     "params.yaml:1:40: error: from: expected a date such as 2024-03-14, got \"2024-02-30\""},
-    {"line: {unit: 元, value: \"20,000\", min: 1, max: 50000}\n",
-     "params.yaml:1:24: error: value: expected a number or unset, got \"20,000\"; write it without "
+    {PARAMS "  days: {value: 15, min: 90, max: 7}\n",
+     "numbers.yaml:2:26: error: days: min is greater than max; exchange them"},
+    {PARAMS "  days: {value: 90, min: 30}\n",
+     "numbers.yaml:2:3: error: days: max is missing (the highest allowed value)"},
+    {PARAMS "  line: {min: 1, max: 9, values: [{from: 2024-02-30, value: 2}]}\n",
+     "numbers.yaml:2:42: error: from: expected a date such as 2024-03-14, got \"2024-02-30\""},
+    {PARAMS "  line: {unit: 元, value: \"20,000\", min: 1, max: 50000}\n",
+     "numbers.yaml:2:26: error: value: expected a number or unset, got \"20,000\"; write it "
+     "without "
      "separators, 20000 for 20,000"},
-    {"line: {unit: 元, value: ２００, min: 1, max: 100}\n",
-     "params.yaml:1:24: error: line: ２００ is outside the range 1 to 100元"},
-    {"line: {unit: 元, min: 1, max: 9, values: []}\n",
-     "params.yaml:1:41: error: line: there is no value in this list"},
-    {"line: {unit: 元, min: 1, max: 9, values: [{value: 1}, {from: 2024-01-01, value: 2}, "
-     "{from: 2024-01-01, value: 3}]}\n",
-     "params.yaml:1:91: error: line: two values begin on the same day"},
-    {"line: {unit: 元, min: 1, max: 9, values: [{from: 2024-01-01}]}\n",
-     "params.yaml:1:42: error: value is missing (the value from that day on)"},
-    {"line: {unit: 元, value: 5, min: 1, max: 9, label: \"a\\0\"}\n",
-     "params.yaml:1:50: error: label: there is a control character in this text"},
-    {"Line: {unit: 元, value: 5, min: 1, max: 9}\n",
-     "params.yaml:1:1: error: Line: a name is made of lower-case letters, digits and _"},
+    {PARAMS "  line: {unit: 元, value: ２００, min: 1, max: 100}\n",
+     "numbers.yaml:2:26: error: line: ２００ is outside the range 1 to 100元"},
+    {PARAMS "  line: {unit: 元, min: 1, max: 9, values: []}\n",
+     "numbers.yaml:2:43: error: line: there is no value in this list"},
+    {PARAMS "  line: {unit: 元, min: 1, max: 9, values: [{value: 1}, {from: 2024-01-01, value: 2}, "
+            "{from: 2024-01-01, value: 3}]}\n",
+     "numbers.yaml:2:93: error: line: two values begin on the same day"},
+    {PARAMS "  line: {unit: 元, min: 1, max: 9, values: [{from: 2024-01-01}]}\n",
+     "numbers.yaml:2:44: error: value is missing (the value from that day on)"},
+    {PARAMS "  line: {unit: 元, value: 5, min: 1, max: 9, label: \"a\\0\"}\n",
+     "numbers.yaml:2:52: error: label: there is a control character in this text"},
+    {PARAMS "  Line: {unit: 元, value: 5, min: 1, max: 9}\n",
+     "numbers.yaml:2:3: error: Line: a name is made of lower-case letters, digits and _"},
 };
 
 static void expect(const char *text, const char *finding)
@@ -94,11 +96,12 @@ static void test_caret(void)
     struct sw_diag diag = {0};
     struct sw_buf out = {0};
 
-    sw_ruleset_free(with(SW_STR("line: {unit: 元, value: 9, min: 10, max: 90}\r\n" GOOD), &diag));
+    sw_ruleset_free(
+        with(SW_STR(PARAMS "  line: {unit: 元, value: 9, min: 10, max: 90}\r\n" GOOD), &diag));
     sw_diag_format(&diag, &out);
-    is_str(sw_buf_view(&out), "params.yaml:1:24: error: line: 9 is outside the range 10 to 90元\n"
-                              "    line: {unit: 元, value: 9, min: 10, max: 90}\n"
-                              "                            ^\n");
+    is_str(sw_buf_view(&out), "numbers.yaml:2:26: error: line: 9 is outside the range 10 to 90元\n"
+                              "      line: {unit: 元, value: 9, min: 10, max: 90}\n"
+                              "                              ^\n");
     sw_diag_free(&diag);
     sw_buf_free(&out);
 }
@@ -106,18 +109,18 @@ static void test_caret(void)
 /* An unreadable parameter file gives one diagnostic, without follow-up errors from other files. */
 static void test_broken(void)
 {
-    static const char *const broken[] = {"line: {unit: 元, value: 5, min: 1, max: 9\n",
-                                         "line: {unit: 元, value: 5, min: 9, max: 1}\n"};
+    static const char *const broken[] = {PARAMS "  line: {unit: 元, value: 5, min: 1, max: 9\n",
+                                         PARAMS "  line: {unit: 元, value: 5, min: 9, max: 1}\n"};
 
     for (size_t i = 0; i < SW_COUNTOF(broken); i++) {
         const struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
-                                          {"params.yaml", sw_str(broken[i])},
+                                          {"numbers.yaml", sw_str(broken[i])},
                                           {"rules.yaml", sw_str(small_rules)}};
         struct sw_diag diag = {0};
 
         ok(build_rules(files, SW_COUNTOF(files), &diag) == NULL);
         is_int_named(diag.errors, 1, "a mistake in the parameters is reported alone");
-        is_str(diag.first->at.file, "params.yaml");
+        is_str(diag.first->at.file, "numbers.yaml");
         sw_diag_free(&diag);
     }
 }
@@ -144,7 +147,7 @@ static bool same_param(const struct sw_param *a, const struct sw_param *b)
 
 static bool same_params(const struct sw_ruleset *a, const struct sw_ruleset *b)
 {
-    bool same = a->n_params == b->n_params && a->params_version == b->params_version;
+    bool same = a->n_params == b->n_params;
 
     for (size_t i = 0; same && i < a->n_params; i++)
         same = same_param(&a->param[i], &b->param[i]);
@@ -177,20 +180,19 @@ static void round_trip(struct sw_str text, const char *what)
     sw_diag_free(&diag);
 }
 
-static const char odd_yaml[] =
-    "params: 12\n"
-    "days: {unit: 天, value: 90, min: 0, max: 2147483648000}\n"
-    "share: {label: \"a, b: \\\"c\\\"\\\\ #d\", value: 2, min: 1.0, max: 3}\n"
-    "line:\n"
-    "  label: '  - 一行\n\n    两行'\n"
-    "  unit: 元\n"
-    "  min: -0.01\n"
-    "  max: 1e6\n"
-    "  source: 专班\n"
-    "  values:\n"
-    "    - {from: 2025-01-01, value: 0.1, source: \"=1+1\\t\\r\\n\\u0085\\u2028\\uFEFFx\"}\n"
-    "    - {value: 3}\n"
-    "    - {from: 0001-01-01, value: 999999.99}\n";
+static const char odd_yaml[] = PARAMS
+    "  days: {unit: 天, value: 90, min: 0, max: 2147483648000}\n"
+    "  share: {label: \"a, b: \\\"c\\\"\\\\ #d\", value: 2, min: 1.0, max: 3}\n"
+    "  line:\n"
+    "    label: '  - 一行\n\n      两行'\n"
+    "    unit: 元\n"
+    "    min: -0.01\n"
+    "    max: 1e6\n"
+    "    source: 专班\n"
+    "    values:\n"
+    "      - {from: 2025-01-01, value: 0.1, source: \"=1+1\\t\\r\\n\\u0085\\u2028\\uFEFFx\"}\n"
+    "      - {value: 3}\n"
+    "      - {from: 0001-01-01, value: 999999.99}\n";
 
 /* ---- from a folder ------------------------------------------------------------------------ */
 
@@ -209,7 +211,7 @@ static void write_file(const char *dir, const char *name, struct sw_str text)
 static void test_folder(void)
 {
     char dir[] = "/tmp/params-XXXXXX";
-    static const char *const names[] = {"schema.yaml", "rules.yaml", "params.yaml", "notes.csv"};
+    static const char *const names[] = {"schema.yaml", "rules.yaml", "numbers.yaml", "notes.csv"};
     struct sw_err err = {.code = SW_OK};
     struct sw_diag diag = {0};
     struct sw_ruleset *rs;
@@ -220,25 +222,25 @@ static void test_folder(void)
     SW_ASSERT(mkdtemp(dir) != NULL);
     write_file(dir, names[0], sw_str(small_schema));
     write_file(dir, names[1], sw_str(small_rules));
-    write_file(dir, names[2], SW_STR(GOOD LINE));
+    write_file(dir, names[2], SW_STR(PARAMS GOOD LINE));
     write_file(dir, names[3], SW_STR("other,table\n"));
     b = sw_bundle_load(dir, &err);
     SW_ASSERT(b != NULL);
     is_int_named(b->n, 3, "only the YAML files are read");
-    is_str_named(b->file[0].name, "params.yaml", "by name");
+    is_str_named(b->file[0].name, "numbers.yaml", "by name");
     memcpy(digest, b->digest, sizeof(digest));
     rs = sw_ruleset_build(b, dir, &diag);
     sw_diag_print(&diag, stdout);
     if (ok_named(rs != NULL, "the folder loads"))
         is_str(rs->param[0].label, "多少天");
     sw_ruleset_free(rs);
-    write_file(dir, names[2], SW_STR("params: 2\n" GOOD LINE));
+    write_file(dir, names[2], SW_STR(PARAMS LINE GOOD));
     b = sw_bundle_load(dir, &err);
     ok_named(strcmp(b->digest, digest) != 0, "the digest covers the parameters");
     sw_bundle_free(b);
-    write_file(dir, names[2], SW_STR("params: 7\n\0\n"));
+    write_file(dir, names[2], SW_STR(PARAMS "\0\n"));
     ok_named(sw_bundle_load(dir, &err) == NULL, "what the log could not give back is refused");
-    ok(strstr(err.text, "/params.yaml: line 2 holds a NUL byte") != NULL);
+    ok(strstr(err.text, "/numbers.yaml: line 2 holds a NUL byte") != NULL);
     snprintf(pipe, sizeof(pipe), "%s/a.yaml", dir);
     SW_ASSERT(mkfifo(pipe, 0600) == 0);
     ok_named(sw_bundle_load(dir, &err) == NULL, "a pipe is refused, not waited for");
@@ -288,7 +290,7 @@ static void test_charset(void)
 static void test_unknown_section_of_settings(void)
 {
     const struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
-                                      {"params.yaml", SW_STR("params: 3\n" LINE GOOD)},
+                                      {"numbers.yaml", SW_STR(PARAMS LINE GOOD)},
                                       {"rules.yaml", sw_str(small_rules)},
                                       {"tuned.json", SW_STR("{\"off\":[\"bill\"]}")}};
     struct sw_diag diag = {0};
@@ -308,13 +310,14 @@ int main(void)
     test_caret();
     test_broken();
     round_trip(sw_str(odd_yaml), "odd texts and numbers");
+    round_trip(SW_STR(PARAMS
+                      "  line: {unit: 元, value: 1, min: 0, max: 2}\n  days: {value: 1, min: "
+                      "0, max: 2}\n  share: {value: 1e-300, min: 0.0, max: 1e22}\n"),
+               "numbers far out");
     round_trip(
-        SW_STR("params: 3\nline: {unit: 元, value: 1, min: 0, max: 2}\ndays: {value: 1, min: "
-               "0, max: 2}\nshare: {value: 1e-300, min: 0.0, max: 1e22}\n"),
-        "numbers far out");
-    round_trip(
-        SW_STR("days: {value: unset, min: 1, max: 9}\nshare: {value: unset, min: 0.1, max: 1}\n"
-               "line: {unit: 元, min: 1, max: 9, values: [{value: unset}, {from: 2025-01-01, "
+        SW_STR(PARAMS
+               "  days: {value: unset, min: 1, max: 9}\n  share: {value: unset, min: 0.1, max: 1}\n"
+               "  line: {unit: 元, min: 1, max: 9, values: [{value: unset}, {from: 2025-01-01, "
                "value: 2}]}\n"),
         "unset values");
     test_folder();

@@ -13,7 +13,8 @@ static const char schema_text[] =
     "  hail: {label: 冰雹, feed: 气象局, scope: area, fields: {grade: {type: int}}}\n"
     "  loss: {label: 灾损, feed: 应急局, fields: {amount: {type: money}}}\n";
 
-static const char params_text[] = "line: {label: 线, unit: 元, value: 1000, min: 0, max: 9999}\n";
+static const char params_text[] = "params:\n"
+                                  "  line: {label: 线, unit: 元, value: 1000, min: 0, max: 9999}\n";
 
 static const char rules_text[] =
     "categories: {disaster: {label: 因灾}}\n"
@@ -62,7 +63,7 @@ static enum sw_verdict send_event(struct county *c, const char *type, const char
 
 static void open_county(struct county *c)
 {
-    county_open(c, must_build_rules((struct rule_file[]){{"params.yaml", sw_str(params_text)},
+    county_open(c, must_build_rules((struct rule_file[]){{"numbers.yaml", sw_str(params_text)},
                                                          {"rules.yaml", sw_str(rules_text)},
                                                          {"schema.yaml", sw_str(schema_text)}},
                                     3));

@@ -39,12 +39,13 @@ static const char schema_text[] =
     "  case.cleared: {label: 结案, feed: engine, fields: {outcome: {type: enum(outcome)}}}\n";
 
 static const char params_text[] =
-    "line: {label: 线, unit: 元, min: 0, max: 999,\n"
-    "  values: [{from: 2024-01-01, value: 100}, {from: 2024-01-20, value: 400}]}\n"
-    "n: {label: 次数, unit: 次, min: 0, max: 9, values: [{from: 2024-01-01, value: 1},\n"
-    "  {from: 2024-01-10, value: 0}, {from: 2024-01-26, value: 1}]}\n"
-    "off: {label: 关, unit: 次, min: 0, max: 9,\n"
-    "  values: [{from: 2024-01-01, value: 9}, {from: 2024-02-01, value: 0}]}\n";
+    "params:\n"
+    "  line: {label: 线, unit: 元, min: 0, max: 999,\n"
+    "    values: [{from: 2024-01-01, value: 100}, {from: 2024-01-20, value: 400}]}\n"
+    "  n: {label: 次数, unit: 次, min: 0, max: 9, values: [{from: 2024-01-01, value: 1},\n"
+    "    {from: 2024-01-10, value: 0}, {from: 2024-01-26, value: 1}]}\n"
+    "  off: {label: 关, unit: 次, min: 0, max: 9,\n"
+    "    values: [{from: 2024-01-01, value: 9}, {from: 2024-02-01, value: 0}]}\n";
 
 static const char heads_text[] =
     "categories: {health: {label: 因病}, work: {label: 务工}}\n"
@@ -174,7 +175,7 @@ static struct sw_ruleset *random_rules(struct tap_random *dice)
     sw_buf_cstr(&text, heads_text);
     for (int i = 0; i < RULES; i++)
         put_rule(dice, i, &text);
-    rs = build_rules((struct rule_file[]){{"params.yaml", sw_str(params_text)},
+    rs = build_rules((struct rule_file[]){{"numbers.yaml", sw_str(params_text)},
                                           {"rules.yaml", sw_buf_view(&text)},
                                           {"schema.yaml", sw_str(schema_text)}},
                      3, &diag);

@@ -29,7 +29,7 @@ static const char schema_text[] =
     "  alert.raised: {label: 预警, feed: engine, fields: {level: {type: enum(levels)}}}\n";
 
 static const char params_text[] =
-    "params: 1\nline: {label: 自付线, unit: 元, value: 5000, min: 0, max: 100000}\n";
+    "params:\n  line: {label: 自付线, unit: 元, value: 5000, min: 0, max: 100000}\n";
 
 static const char rules_text[] =
     "categories: {all: {label: 全部}}\n"
@@ -79,7 +79,7 @@ static struct sw_ruleset *build(const char *tests, size_t n, struct sw_buf *foun
     sw_buf_cstr(&rules, rules_text);
     sw_buf_put(&rules, tests, n);
     sw_jw_object(&w);
-    sw_jw_member(&w, "params.yaml", sw_str(params_text));
+    sw_jw_member(&w, "numbers.yaml", sw_str(params_text));
     sw_jw_member(&w, "rules.yaml", sw_buf_view(&rules));
     sw_jw_member(&w, "schema.yaml", sw_str(schema_text));
     sw_jw_end(&w);

@@ -8,10 +8,10 @@
 #include <shouwang/engine/engine.h>
 
 #define PARAMS                                                                                     \
-    "params: 7\n"                                                                                  \
-    "days: {label: 多少天, unit: 天, value: 90, min: 30, max: 365}\n"                          \
-    "line: {label: 预警线, unit: 元, value: 5000, min: 1000, max: 50000}\n"                    \
-    "share: {unit: 比例, value: 0.5, min: 0.1, max: 1}\n"
+    "params:\n"                                                                                    \
+    "  days: {label: 多少天, unit: 天, value: 90, min: 30, max: 365}\n"                        \
+    "  line: {label: 预警线, unit: 元, value: 5000, min: 1000, max: 50000}\n"                  \
+    "  share: {unit: 比例, value: 0.5, min: 0.1, max: 1}\n"
 #define HEADS                                                                                      \
     "categories: {health: {label: 因病}}\n"                                                      \
     "levels: {yellow: {label: 黄色}}\n"
@@ -33,7 +33,7 @@ static bool is_diagnostic(struct sw_str line)
 static struct sw_str first_finding(const char *params, const char *rules)
 {
     static char text[600];
-    const struct rule_file files[] = {{"params.yaml", sw_str(params)},
+    const struct rule_file files[] = {{"numbers.yaml", sw_str(params)},
                                       {"rules.yaml", sw_str(rules)},
                                       {"schema.yaml", sw_str(small_schema)}};
     struct sw_diag diag = {0};
@@ -71,7 +71,7 @@ static const struct {
     /* lines in the wrong order, and a bare number outside local.yaml */
     {"rising_params: [share, days]\n" HEADS "rules:\n" RULE("a", USES), ""},
     {"rising_params: [days, share]\n" HEADS "rules:\n" RULE("a", USES),
-     "params.yaml:4:1: warning: share (0.5) lies below days (90); these lines are in the wrong "
+     "numbers.yaml:4:3: warning: share (0.5) lies below days (90); these lines are in the wrong "
      "order"},
     {"params: {days: 40}\n" HEADS "rules:\n" RULE("a", USES),
      "rules.yaml:1:10: error: days: a new value for a parameter belongs in local.yaml"},
@@ -93,7 +93,7 @@ static const struct {
      "newer one, or if its file is a copy, move that out of the folder"},
     /* unused parameters; a use in an event condition, a let or a message counts */
     {HEADS "rules:\n" RULE("a", "when: medical.bill.within(days(p.days)).exists()"),
-     "params.yaml:3:1: warning: no rule uses the parameter line"},
+     "numbers.yaml:3:3: warning: no rule uses the parameter line"},
     {HEADS "rules:\n" RULE(
          "a", "when: medical.bill.within(days(p.days)).where(paid > p.line * p.share).exists()"),
      ""},
@@ -214,7 +214,7 @@ static void test_dates(void)
         "        name: 规则自己的日期更晚\n"
         "        events: [{on: 2024-02-10, medical.bill: {person: 张三, paid: 50000}}]\n"
         "        expect: {2024-02-14: off, 2024-02-15: 10, 2024-02-20: 10, 2024-02-21: off}\n";
-    const struct rule_file files[] = {{"params.yaml", sw_str(PARAMS)},
+    const struct rule_file files[] = {{"numbers.yaml", sw_str(PARAMS)},
                                       {"rules.yaml", sw_str(rules)},
                                       {"schema.yaml", sw_str(small_schema)}};
     struct sw_test_report report = {.done = count_failures};
@@ -227,11 +227,10 @@ static void test_dates(void)
     sw_ruleset_test(rs, &report);
     is_int_named(report.passed, 2, "from and until bound each rule");
     is_int(report.failed, 0);
-    is_int(sw_ruleset_files(rs, &file), 1);
-    is_str(file->file, "rules.yaml");
-    is_str(file->ruleset, "医疗");
-    is_str(file->version, "1");
-    is_int(sw_ruleset_params_version(rs), 7);
+    is_int(sw_ruleset_files(rs, &file), 2);
+    is_str(file[1].file, "rules.yaml");
+    is_str(file[1].ruleset, "医疗");
+    is_str(file[1].version, "1");
     sw_ruleset_free(rs);
     sw_diag_free(&diag);
 }
@@ -279,7 +278,7 @@ static struct sw_ruleset *county_rules(void)
         "ruleset: 防返贫\nversion: 2024.3\n" GOOD_RULES
         "  - {rule: b, label: 乙, kind: task, when: 'hh.township == \"青山乡\"'}\n"
         "  - {rule: c, label: 丙, kind: task, when: 'hh.township == \"海洋局\"'}\n";
-    const struct rule_file files[] = {{"params.yaml", SW_STR(PARAMS)},
+    const struct rule_file files[] = {{"numbers.yaml", SW_STR(PARAMS)},
                                       {"rules.yaml", sw_str(rules)},
                                       {"schema.yaml", sw_str(schema)}};
     struct sw_diag diag = {0};
@@ -325,7 +324,7 @@ static void test_case(void)
           CHANGE("f", "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":9000"));
     is_int(w.fx.steps.n > 0, 1);
     is_str(w.fx.steps.at[0].kind, "raised");
-    is_str(w.fx.steps.at[0].text, "黄色 10分：甲。依据：防返贫 2024.3，参数第7版");
+    is_str(w.fx.steps.at[0].text, "黄色 10分：甲。依据：防返贫 2024.3");
     sw_engine_free(w.e);
     sw_effects_free(&w.fx);
 }

@@ -8,10 +8,10 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-static const char params[] = "params: 1\n"
-                             "line: {label: 线, unit: 元, value: 100, min: 1, max: 100000}\n"
-                             "days: {label: 天, unit: 天, value: 30, min: 1, max: 365}\n"
-                             "share: {label: 比, unit: 比例, value: 0.5, min: 0, max: 1}\n";
+static const char params[] = "params:\n"
+                             "  line: {label: 线, unit: 元, value: 100, min: 1, max: 100000}\n"
+                             "  days: {label: 天, unit: 天, value: 30, min: 1, max: 365}\n"
+                             "  share: {label: 比, unit: 比例, value: 0.5, min: 0, max: 1}\n";
 
 /* The expected transitions of the shipped workflow; NULL means refused. The actor is both the cadre
  * and the leader of every team, so nothing is refused for lack of permission. The schema has
@@ -143,7 +143,7 @@ static void open_county(struct county *c)
         "\"household\":\"H2\"",
     };
     struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
-                                {"params.yaml", sw_str(params)},
+                                {"numbers.yaml", sw_str(params)},
                                 {"rules.yaml", sw_str(small_rules)}};
     char subject[32];
     char text[100];
@@ -208,7 +208,7 @@ static struct sw_ruleset *rules_with_red(void)
     const char *end = strstr(small_rules, "}\nrules:");
     struct sw_buf text = {0};
     struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
-                                {"params.yaml", sw_str(params)},
+                                {"numbers.yaml", sw_str(params)},
                                 {"rules.yaml", {NULL, 0}}};
     struct sw_ruleset *rules;
 
@@ -428,7 +428,7 @@ static void load(const char *from, const char *to, const char *says)
 {
     struct sw_buf text = {0};
     struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
-                                {"params.yaml", sw_str(params)},
+                                {"numbers.yaml", sw_str(params)},
                                 {"rules.yaml", sw_str(small_rules)},
                                 {"cases.yaml", {NULL, 0}}};
     struct sw_diag diag = {0};
@@ -498,7 +498,7 @@ static struct sw_ruleset *rules_with_states(const char *more, const char *moves)
     const char *states = strstr(good_table, "  closed:");
     struct sw_buf text = {0};
     struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
-                                {"params.yaml", sw_str(params)},
+                                {"numbers.yaml", sw_str(params)},
                                 {"rules.yaml", sw_str(small_rules)},
                                 {"messages.yaml", sw_str(messages)},
                                 {"cases.yaml", {NULL, 0}}};

@@ -137,7 +137,7 @@ static void test_remarks(const struct sw_ruleset *rs)
 static struct sw_ruleset *small(const char *params, const char *rules)
 {
     struct sw_diag diag = {0};
-    struct sw_ruleset *rs = build_rules((struct rule_file[]){{"params.yaml", sw_str(params)},
+    struct sw_ruleset *rs = build_rules((struct rule_file[]){{"numbers.yaml", sw_str(params)},
                                                              {"rules.yaml", sw_str(rules)},
                                                              {"schema.yaml", sw_str(small_schema)}},
                                         3, &diag);
@@ -149,22 +149,21 @@ static struct sw_ruleset *small(const char *params, const char *rules)
 }
 
 #define REST                                                                                       \
-    "days: {label: 天, unit: 天, value: 30, min: 1, max: 365}\n"                                 \
-    "share: {label: 比, unit: 比例, value: 0.5, min: 0, max: 1}\n"
+    "  days: {label: 天, unit: 天, value: 30, min: 1, max: 365}\n"                               \
+    "  share: {label: 比, unit: 比例, value: 0.5, min: 0, max: 1}\n"
 
 static void test_page(void)
 {
     struct sw_ruleset *old =
-        small("params: 1\nline: {label: 线, unit: 元, value: 5000, min: 1, max: 100000, source: "
+        small("params:\n  line: {label: 线, unit: 元, value: 5000, min: 1, max: 100000, source: "
               "甲}\n" REST,
               small_rules);
     struct sw_ruleset *now =
-        small("params: 1\nline: {label: 线, unit: 元, min: 1, max: 90000, source: 甲, "
+        small("params:\n  line: {label: 线, unit: 元, min: 1, max: 90000, source: 甲, "
               "values: [{value: 3000}, {from: 2027-01-01, value: 4000, source: "
               "乙}]}\n" REST,
               small_rules);
     struct sw_buf page = {0};
-    struct sw_buf stale = {0};
     unsigned int found = sw_ruleset_compare(old, now, &page);
 
     is_int(found, SW_CHANGED_PARAMS);
@@ -172,10 +171,7 @@ static void test_page(void)
                                "  线（line）：5000元 → 3000元；依据没有改：甲\n"
                                "  线（line）：2027-01-01起 （没有） → 4000元；依据：乙\n"
                                "  线（line）；允许的范围：1元至100000元 → 1元至90000元\n");
-    sw_ruleset_stale_versions(old, now, found, &stale);
-    is_str(sw_buf_view(&stale), "参数第1版");
     sw_buf_free(&page);
-    sw_buf_free(&stale);
     sw_ruleset_free(old);
     sw_ruleset_free(now);
 }

@@ -126,7 +126,7 @@ static bool has_value(const struct sw_ruleset *rs, const char *name, sw_day day,
 
 /* ---- every parameter ------------------------------------------------------------------------- */
 
-/* Returns a params.yaml, which overrides the other shipped files, with every parameter at a limit.
+/* Returns a local.yaml with every parameter at a limit.
  * Bit `bit` of a parameter's index chooses the limit, and `flip` reverses the choice. */
 static struct rule_file params_at_limits(unsigned bit, bool flip)
 {
@@ -144,7 +144,7 @@ static struct rule_file params_at_limits(unsigned bit, bool flip)
             (struct sw_dated){.from = INT32_MIN, .value = (i >> bit & 1) == flip ? p->min : p->max};
     }
     sw_ruleset_params_put(&limits, &text);
-    return (struct rule_file){"params.yaml", sw_buf_move(&text, &arena)};
+    return (struct rule_file){"local.yaml", sw_buf_move(&text, &arena)};
 }
 
 /* A failure here usually means that a file's test_params lacks a parameter that its rules read. */

@@ -55,11 +55,11 @@ static const char schema[] =
     "  hired: {label: 就业, feed: 人社局, fields: {person: {type: person}}}\n"
     "  paid: {label: 记账, feed: 乡镇, coverage: partial, fields: {amount: {type: money}}}\n";
 
-static const char params[] =
-    "params: 1\n"
-    "line: {label: 预警线, unit: 元, min: 1, max: 9000, values: [{from: 2023-01-01, value: 100.5}, "
-    "{from: 2024-03-14, value: 200}]}\n"
-    "days: {label: 等几天, unit: 天, value: 30, min: 1, max: 90}\n";
+static const char params[] = "params:\n"
+                             "  line: {label: 预警线, unit: 元, min: 1, max: 9000, values: [{from: "
+                             "2023-01-01, value: 100.5}, "
+                             "{from: 2024-03-14, value: 200}]}\n"
+                             "  days: {label: 等几天, unit: 天, value: 30, min: 1, max: 90}\n";
 
 static const char rules[] =
     "categories: {work: {label: 务工}}\n"
@@ -114,7 +114,7 @@ static const char *const expected[] = {
 static void settings(void)
 {
     const struct rule_file files[] = {{"schema.yaml", sw_str(schema)},
-                                      {"params.yaml", sw_str(params)},
+                                      {"numbers.yaml", sw_str(params)},
                                       {"rules.yaml", sw_str(rules)}};
     struct sw_diag diag = {0};
     struct sw_ruleset *rs = build_rules(files, SW_COUNTOF(files), &diag);

@@ -10,17 +10,18 @@
 #include <dirent.h>
 #include <unistd.h>
 
-static const char small_params[] = "params: 1\n"
-                                   "line: {label: 线, unit: 元, value: 100, min: 1, max: 100000}\n"
-                                   "days: {label: 天, unit: 天, value: 30, min: 1, max: 365}\n"
-                                   "share: {label: 比, unit: 比例, value: 0.5, min: 0, max: 1}\n";
+static const char small_params[] =
+    "params:\n"
+    "  line: {label: 线, unit: 元, value: 100, min: 1, max: 100000}\n"
+    "  days: {label: 天, unit: 天, value: 30, min: 1, max: 365}\n"
+    "  share: {label: 比, unit: 比例, value: 0.5, min: 0, max: 1}\n";
 
 /* ---- the loaders -------------------------------------------------------------------------- */
 
 static bool load_folder(const char *name, const char *text)
 {
     struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
-                                {"params.yaml", sw_str(small_params)},
+                                {"numbers.yaml", sw_str(small_params)},
                                 {"rules.yaml", sw_str(small_rules)},
                                 {name, sw_str(text)}};
     struct sw_diag diag = {0};
@@ -42,11 +43,6 @@ static bool load_folder(const char *name, const char *text)
 static bool load_more_rules(const char *text)
 {
     return load_folder("more.yaml", text);
-}
-
-static bool load_params(const char *text)
-{
-    return load_folder("params.yaml", text);
 }
 
 static bool load_messages(const char *text)
@@ -123,7 +119,7 @@ static bool load_tests(const char *text)
 {
     char path[] = "/tmp/shouwang-tests-XXXXXX";
     struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
-                                {"params.yaml", sw_str(small_params)},
+                                {"numbers.yaml", sw_str(small_params)},
                                 {"rules.yaml", sw_str(small_rules)}};
     struct sw_test_report report = {.ctx = NULL};
     struct sw_diag diag = {0};
@@ -149,11 +145,11 @@ static const struct kind {
     const struct sw_keys *keys;
     bool (*load)(const char *text);
 } kinds[] = {
-    {"rules", &sw_rule_file_keys, load_more_rules}, {"params", &sw_params_keys, load_params},
-    {"messages", &sw_messages_keys, load_messages}, {"calendar", &sw_calendar_keys, load_calendar},
-    {"schema", &sw_schema_keys, load_schema},       {"config", &sw_config_keys, load_config},
-    {"tests", &sw_test_file_keys, load_tests},      {"feed", &sw_layout_keys, load_feed},
-    {"cases", &sw_cases_keys, load_cases},          {"people", &sw_people_keys, load_people},
+    {"rules", &sw_rule_file_keys, load_more_rules}, {"messages", &sw_messages_keys, load_messages},
+    {"calendar", &sw_calendar_keys, load_calendar}, {"schema", &sw_schema_keys, load_schema},
+    {"config", &sw_config_keys, load_config},       {"tests", &sw_test_file_keys, load_tests},
+    {"feed", &sw_layout_keys, load_feed},           {"cases", &sw_cases_keys, load_cases},
+    {"people", &sw_people_keys, load_people},
 };
 
 static const struct kind *find_kind(const char *name)
@@ -214,8 +210,7 @@ static bool ends(const char *name, const char *end)
 /* Checks every file of a folder and returns their number. */
 static size_t check_folder(const char *folder, const char *kind_of_others)
 {
-    static const char *const special[] = {"schema",   "params", "messages",
-                                          "calendar", "cases",  "people"};
+    static const char *const special[] = {"schema", "messages", "calendar", "cases", "people"};
     DIR *dir = opendir(folder);
     size_t n = 0;
 
@@ -318,18 +313,17 @@ static const struct {
     {"people", true, "bad_number_after: 1\n"},
     {"people", false, "bad_number_after: 0\n"},
     {"people", false, "bad_number_after: soon\n"},
-    {"params", true, small_params},
-    {"params", false, "params: 0\n"},
-    {"params", false, "params: 1\nline: 3\n"},
-    {"params", false, "Line: {value: 1, min: 1, max: 2}\n"},
-    {"params", false, "line: {min: 1, max: 2}\n"},
-    {"params", false, "line: {value: 1, values: [{value: 1}], min: 1, max: 2}\n"},
-    {"params", false, "line: {value: 1, max: 2}\n"},
-    {"params", false, "line: {value: one, min: 1, max: 2}\n"},
-    {"params", false, "line: {values: [{from: 2024-1-1, value: 1}], min: 1, max: 2}\n"},
-    {"params", false, "line: {values: [{from: 2024-01-01}], min: 1, max: 2}\n"},
-    {"params", false, "line: {values: {from: 2024-01-01}, min: 1, max: 2}\n"},
-    {"params", false, "line: {value: 1, min: 1, max: 2, lable: x}\n"},
+    {"rules", true, "params: {more: {value: 1, min: 1, max: 2}}\n"},
+    {"rules", false, "params: 1\n"},
+    {"rules", false, "params: {More: {value: 1, min: 1, max: 2}}\n"},
+    {"rules", false, "params: {more: {min: 1, max: 2}}\n"},
+    {"rules", false, "params: {more: {value: 1, values: [{value: 1}], min: 1, max: 2}}\n"},
+    {"rules", false, "params: {more: {value: 1, max: 2}}\n"},
+    {"rules", false, "params: {more: {value: one, min: 1, max: 2}}\n"},
+    {"rules", false, "params: {more: {values: [{from: 2024-1-1, value: 1}], min: 1, max: 2}}\n"},
+    {"rules", false, "params: {more: {values: [{from: 2024-01-01}], min: 1, max: 2}}\n"},
+    {"rules", false, "params: {more: {values: {from: 2024-01-01}, min: 1, max: 2}}\n"},
+    {"rules", false, "params: {more: {value: 1, min: 1, max: 2, lable: x}}\n"},
     {"messages", true, "signature: 平川县\ndeadline: {yellow: 10天内}\n"},
     {"messages", false, "signatur: 平川县\n"},
     {"messages", false, "signature: [平川县]\n"},

@@ -92,12 +92,12 @@ static struct sw_ruleset *rules_with(int line)
     char params[200];
 
     snprintf(params, sizeof(params),
-             "params: 1\n"
-             "line: {label: 线, unit: 元, value: %d, min: 1, max: 100000}\n"
-             "days: {label: 天, unit: 天, value: 30, min: 1, max: 365}\n"
-             "share: {label: 比, unit: 比例, value: 0.5, min: 0, max: 1}\n",
+             "params:\n"
+             "  line: {label: 线, unit: 元, value: %d, min: 1, max: 100000}\n"
+             "  days: {label: 天, unit: 天, value: 30, min: 1, max: 365}\n"
+             "  share: {label: 比, unit: 比例, value: 0.5, min: 0, max: 1}\n",
              line);
-    rules = build_rules((struct rule_file[]){{"params.yaml", sw_str(params)},
+    rules = build_rules((struct rule_file[]){{"numbers.yaml", sw_str(params)},
                                              {"rules.yaml", sw_str(small_rules)},
                                              {"schema.yaml", sw_str(small_schema)}},
                         3, &diag);
@@ -127,8 +127,8 @@ static void check_activations(void)
     ok_named(memmem(seen.p, seen.n, "13800138000", 11) == NULL, "a reason without the phone");
     sw_buf_clear(&seen);
     ok(sw_query_activations(q, 4, 2, see_activation, &seen, &err) == SW_OK);
-    is_str(sw_buf_view(&seen), "3 参数第1版，第3次启用 reload 李主任 3000元\n2 "
-                               "参数第1版，第2次启用 reload 李主任 2000元\n");
+    is_str(sw_buf_view(&seen), "3 第3次启用 reload 李主任 3000元\n2 "
+                               "第2次启用 reload 李主任 2000元\n");
     sw_buf_free(&seen);
     sw_query_close(q);
 }

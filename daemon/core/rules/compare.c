@@ -464,13 +464,10 @@ static void compare_files(struct changes *c)
     const struct sw_bundle *now = c->now->bundle;
 
     c->title = "短信、责任人、时限、个案办理和其他设置";
-    for (size_t i = 0; i < now->n; i++) {
-        if (!sw_str_starts(now->file[i].name, SW_STR("params.")))
-            compare_file(c, now->file[i].name, false);
-    }
+    for (size_t i = 0; i < now->n; i++)
+        compare_file(c, now->file[i].name, false);
     for (size_t i = 0; i < old->n; i++) {
-        if (!sw_str_starts(old->file[i].name, SW_STR("params.")) &&
-            tree_of(c->now, old->file[i].name) == NULL)
+        if (tree_of(c->now, old->file[i].name) == NULL)
             compare_file(c, old->file[i].name, true);
     }
     if (c->title == NULL) /* a change of parameters alone has been listed already */
@@ -509,8 +506,4 @@ void sw_ruleset_stale_versions(const struct sw_ruleset *old, const struct sw_rul
     if ((changed & SW_CHANGED_RULES) != 0 && was != NULL && is != NULL &&
         sw_str_eq(was->version, is->version))
         sw_buf_printf(out, "%.*s %.*s", SW_STR_ARG(is->ruleset), SW_STR_ARG(is->version));
-    if ((changed & SW_CHANGED_PARAMS) != 0 && now->params_version > 0 &&
-        old->params_version == now->params_version)
-        sw_buf_printf(out, "%s参数第%lld版", out->n > 0 ? "、" : "",
-                      (long long)now->params_version);
 }

@@ -30,8 +30,8 @@ enum sw_rules_changed { SW_CHANGED_PARAMS = 1, SW_CHANGED_RULES = 2, SW_CHANGED_
 unsigned int sw_ruleset_compare(const struct sw_ruleset *old, const struct sw_ruleset *now,
                                 struct sw_buf *out);
 
-/* Appends to `out` the version labels that stayed the same although the content changed, such as
- * "参数第2版". `changed` is the result of sw_ruleset_compare(). */
+/* Appends to `out` the name and version of the rules, if they stayed the same although the rules
+ * changed. `changed` is the result of sw_ruleset_compare(). */
 void sw_ruleset_stale_versions(const struct sw_ruleset *old, const struct sw_ruleset *now,
                                unsigned int changed, struct sw_buf *out);
 

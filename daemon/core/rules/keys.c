@@ -1,5 +1,5 @@
-/* keys.c - the key tables that define the format of rule files and params.yaml. The
- * loaders validate against these tables, and `shouwang schema` prints them as JSON Schema. */
+/* keys.c - the key tables that define the format of rule files. The loaders validate against
+ * these tables, and `shouwang schema` prints them as JSON Schema. */
 #include "base/i18n.h"
 #include "core/rules/voting.h"
 #include "tests.h"
@@ -171,12 +171,12 @@ static const struct sw_key rule_file[] = {
      SW_MAP(sw_voting_keys), SW_LATER},
     {"rules", N_("the rules"), SW_LIST(SW_MAP(sw_rule_keys)), SW_LATER},
     {"tests", N_("tests of all rules together"), SW_LIST(SW_MAP(sw_test_keys)), SW_LATER},
-    {"test_params", N_("parameter values for this file's tests, overriding params.yaml"),
+    {"test_params", N_("parameter values for this file's tests, in place of the county's"),
      SW_MAP(sw_test_params_keys)},
 };
 const struct sw_keys sw_rule_file_keys = {SW_TABLE("rules", rule_file)};
 
-/* ---- params.yaml -------------------------------------------------------------------------- */
+/* ---- parameters --------------------------------------------------------------------------- */
 
 const struct sw_keys sw_test_params_keys = {SW_EACH("test_params", NUMBER_OR_UNSET)};
 
@@ -220,12 +220,3 @@ static const struct sw_key param_value[] = {
     {"from", .refused = FROM_ADVICE},
 };
 const struct sw_keys sw_param_value_keys = {SW_TABLE("parameter_value", param_value)};
-
-static const struct sw_key params_file[] = {
-    {"params", N_("the version number of this file"), SW_INT(1, INT32_MAX),
-     SW_INTO(sw_ruleset, params_version)},
-};
-const struct sw_keys sw_params_keys = {
-    SW_TABLE("params", params_file),
-    .other = SW_SHAPE(.help = N_("a parameter"), SW_MAP(sw_param_keys), SW_LATER),
-    .names = SW_NAMES_WORDS};

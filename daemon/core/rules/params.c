@@ -1,6 +1,5 @@
-/* params.c - loads the county's parameters (params.yaml). A rule file may bring parameters of its
- * own, so that an upgrade can add one although the county keeps its edited params.yaml. The
- * parameters of local.yaml replace all others.
+/* params.c - loads the `params:` of the rule files. Each parameter is defined in one file, and
+ * local.yaml may replace its values or its whole definition.
  *
  * A parameter with the unit 元 or yuan is money. Any other parameter is an integer, or a double if
  * any of its numbers has a fraction. A value may have a start date. On a given day the latest value
@@ -86,7 +85,7 @@ bool sw_param_in_range(const struct sw_param *p, struct sw_value v, const struct
     return false;
 }
 
-/* ---- params.yaml -------------------------------------------------------------------------- */
+/* ---- definitions -------------------------------------------------------------------------- */
 
 bool sw_param_read_value(const struct sw_param *p, const struct sw_yaml *y, struct sw_value *out,
                          struct sw_diag *diag)
@@ -227,39 +226,21 @@ static void add_param(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_
 
 void sw_load_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
-    if (root->count > PARAMS_MAX) {
-        sw_diag_add(diag, SW_ERROR, root->at, _("more than %d parameters"), PARAMS_MAX);
-        return;
-    }
-    sw_keys_read(&sw_params_keys, root, rs, diag);
-    for (const struct sw_yaml *y = root->first; y != NULL; y = y->next) {
-        if (y->kind == SW_YMAP)
-            add_param(rs, y, diag);
-    }
-}
-
-void sw_load_default_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
-{
     const struct sw_yaml *map = sw_yaml_get(root, "params");
 
     if (map == NULL || map->kind != SW_YMAP || sw_is_local_file(root->at.file))
         return;
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
-        int64_t known = sw_param_find(rs, y->key);
-        size_t n = rs->n_params;
-
         if (y->kind == SW_YSCALAR)
             sw_diag_add(diag, SW_ERROR, y->key_at,
                         _("%.*s: a new value for a parameter belongs in local.yaml"),
                         SW_STR_ARG(y->key));
-        else if (known >= 0 && rs->param[known].is_default)
+        else if (sw_param_find(rs, y->key) >= 0)
             sw_diag_add(diag, SW_ERROR, y->key_at,
                         _("the parameter %.*s is in another rule file already"),
                         SW_STR_ARG(y->key));
-        else if (known < 0 && y->kind == SW_YMAP)
+        else if (y->kind == SW_YMAP)
             add_param(rs, y, diag);
-        if (rs->n_params > n)
-            rs->param[n].is_default = true;
     }
 }
 

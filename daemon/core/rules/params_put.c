@@ -1,5 +1,5 @@
-/* params_put.c - exports the parameters as YAML. The output loads back to the same values. A
- * double with a whole value is written with ".0", so that it is not loaded as an integer. */
+/* params_put.c - exports the parameters as a rule file's `params:`, which loads back to the same
+ * values. A double with a whole value gets ".0", so that it is not loaded as an integer. */
 #include "base/number.h"
 #include "base/utf8.h"
 #include "core/rules/describe_parts.h"
@@ -94,7 +94,7 @@ static void put_line(const struct sw_param *p, struct sw_buf *out)
     char text[NUMBER_SIZE];
     const char *between = "{";
 
-    sw_buf_printf(out, "%.*s: ", SW_STR_ARG(p->name));
+    sw_buf_printf(out, "  %.*s: ", SW_STR_ARG(p->name));
     put_key(out, between, "label", p->label);
     between = p->label.n > 0 ? ", " : between;
     put_key(out, between, "unit", p->unit);
@@ -108,18 +108,18 @@ static void put_line(const struct sw_param *p, struct sw_buf *out)
 
 static void put_block(const struct sw_param *p, struct sw_buf *out)
 {
-    sw_buf_printf(out, "%.*s:", SW_STR_ARG(p->name));
-    put_key(out, "\n  ", "label", p->label);
-    put_key(out, "\n  ", "unit", p->unit);
-    put_limits(p, "\n  ", out);
-    put_display(p, "\n  ", out);
-    sw_buf_cstr(out, "\n  values:\n");
+    sw_buf_printf(out, "  %.*s:", SW_STR_ARG(p->name));
+    put_key(out, "\n    ", "label", p->label);
+    put_key(out, "\n    ", "unit", p->unit);
+    put_limits(p, "\n    ", out);
+    put_display(p, "\n    ", out);
+    sw_buf_cstr(out, "\n    values:\n");
     for (size_t i = 0; i < p->n; i++) {
         char text[NUMBER_SIZE];
         char from[SW_DATE_SIZE];
         const char *between = p->value[i].from == INT32_MIN ? "{" : ", ";
 
-        sw_buf_cstr(out, "    - ");
+        sw_buf_cstr(out, "      - ");
         put_key(out, "{", "from", day_text(p->value[i].from, from));
         sw_buf_printf(out, "%svalue: %s", between, number(p, p->value[i].value, text).p);
         put_key(out, ", ", "source", p->value[i].source);
@@ -129,8 +129,7 @@ static void put_block(const struct sw_param *p, struct sw_buf *out)
 
 void sw_ruleset_params_put(const struct sw_ruleset *rs, struct sw_buf *out)
 {
-    if (rs->params_version > 0)
-        sw_buf_printf(out, "params: %lld\n\n", (long long)rs->params_version);
+    sw_buf_cstr(out, rs->n_params == 0 ? "params: {}\n" : "params:\n");
     for (size_t i = 0; i < rs->n_params; i++) {
         if (is_dated(&rs->param[i]))
             put_block(&rs->param[i], out);

@@ -105,7 +105,6 @@ struct sw_param {
     /* the parameter's values, sorted by the first day on which each applies */
     struct sw_dated *value;
     size_t n;
-    bool is_default; /* it comes from `params:` of a rule file, as params.yaml does not have it */
 };
 
 struct sw_category {
@@ -350,7 +349,6 @@ struct sw_ruleset {
 
     struct sw_rule_file *file; /* the rule files, sorted by name */
     size_t n_files;
-    int64_t params_version; /* version of the parameter file; 0 if not given */
     /* A number that counts the times that new rules were put into use in this county, as of this
      * ruleset. It is 0 if this ruleset was not put into use. */
     int64_t activation;

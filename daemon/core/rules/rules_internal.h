@@ -55,11 +55,8 @@ void sw_load_macros(struct sw_ruleset *rs, struct sw_diag *diag);
  * false. */
 bool sw_param_read_value(const struct sw_param *p, const struct sw_yaml *y, struct sw_value *out,
                          struct sw_diag *diag);
-/* Loads the parameters from the tree of params.yaml. Errors go to `diag`. */
+/* Loads the `params:` of a rule file other than local.yaml. Errors go to `diag`. */
 void sw_load_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* Loads those of a rule file's `params:` that params.yaml does not have. */
-void sw_load_default_params(struct sw_ruleset *rs, const struct sw_yaml *root,
-                            struct sw_diag *diag);
 /* Loads the `params:` of local.yaml, which take precedence. `root` may be NULL. */
 void sw_load_local_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 
@@ -180,7 +177,7 @@ void sw_check_rising_params(struct sw_ruleset *rs, const struct sw_yaml *root,
 struct sw_test *sw_test_read(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t rule,
                              struct sw_diag *diag);
 /* Checks that each entry of `test_params` names a parameter and has a valid number. Tests fix these
- * values so that tuning params.yaml does not break them. `map` may be NULL. */
+ * values so that tuning a number does not break them. `map` may be NULL. */
 void sw_test_check_params(const struct sw_ruleset *rs, const struct sw_yaml *map,
                           struct sw_diag *diag);
 

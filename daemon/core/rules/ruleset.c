@@ -15,9 +15,8 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-static const char *const special[] = {"schema.yaml",   "params.yaml", "messages.yaml",
-                                      "calendar.yaml", "cases.yaml",  "people.yaml",
-                                      SW_TUNED,        NULL};
+static const char *const special[] = {
+    "schema.yaml", "messages.yaml", "calendar.yaml", "cases.yaml", "people.yaml", SW_TUNED, NULL};
 
 static struct sw_str path_of(struct sw_ruleset *rs, struct sw_str name)
 {
@@ -65,8 +64,7 @@ static void parse_files(struct sw_ruleset *rs, struct sw_diag *diag)
     for (size_t i = 0; i < rs->bundle->n; i++) {
         struct sw_bundle_file *f = &rs->bundle->file[i];
 
-        if (!sw_str_is(sw_base_name(f->name), "schema.yaml") &&
-            !sw_str_starts(f->name, SW_STR("params.")))
+        if (!sw_str_is(sw_base_name(f->name), "schema.yaml"))
             f->root = sw_yaml_parse(&rs->arena, path_of(rs, f->name), f->text, diag);
     }
 }
@@ -83,18 +81,11 @@ static void each_rule_file(struct sw_ruleset *rs,
     }
 }
 
-/* Loads params.yaml and applies the values that were changed in the workbench. */
+/* Loads the parameters and applies the values that were changed in the workbench. */
 static void load_params(struct sw_ruleset *rs, struct sw_diag *diag)
 {
-    const struct sw_bundle_file *yaml = sw_rule_file(rs, SW_STR("params.yaml"));
-    const struct sw_yaml *root = NULL;
-
-    if (yaml != NULL)
-        root = sw_yaml_parse(&rs->arena, path_of(rs, yaml->name), yaml->text, diag);
     rs->param = SW_ARENA_ARRAY(&rs->arena, struct sw_param, PARAMS_MAX);
-    if (root != NULL)
-        sw_load_params(rs, root, diag);
-    each_rule_file(rs, sw_load_default_params, diag);
+    each_rule_file(rs, sw_load_params, diag);
     sw_load_local_params(rs, tree_of(rs, SW_LOCAL_RULES), diag);
     rs->filed_param = memcpy(SW_ARENA_ARRAY(&rs->arena, struct sw_param, rs->n_params + 1),
                              rs->param, rs->n_params * sizeof(*rs->param));

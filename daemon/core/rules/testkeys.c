@@ -89,7 +89,7 @@ static const struct sw_key file[] = {
     {"rule_files",
      N_("the folder of rules to test, or rule files of one folder, from this file's folder"),
      SW_LIST(SW_FILLED)},
-    {"test_params", N_("parameter values for this file's tests, overriding params.yaml"),
+    {"test_params", N_("parameter values for this file's tests, in place of the county's"),
      SW_MAP(sw_test_params_keys)},
     {"tests", N_("tests of rules, and of all rules together"), SW_LIST(SW_MAP(sw_test_keys)),
      SW_LATER, SW_MUST},

@@ -27,11 +27,6 @@ size_t sw_ruleset_files(const struct sw_ruleset *rs, const struct sw_rule_file *
     return rs->n_files;
 }
 
-int64_t sw_ruleset_params_version(const struct sw_ruleset *rs)
-{
-    return rs->params_version;
-}
-
 void sw_ruleset_set_activation(struct sw_ruleset *rs, int64_t activation)
 {
     rs->activation = activation;
@@ -55,9 +50,6 @@ void sw_ruleset_version_put(const struct sw_ruleset *rs, struct sw_buf *out)
                       SW_STR_ARG(f->ruleset.n > 0 ? f->ruleset : f->file),
                       f->version.n > 0 ? " " : "", SW_STR_ARG(f->version));
     }
-    if (rs->params_version > 0)
-        sw_buf_printf(out, "%s参数第%lld版", out->n > before ? "，" : "",
-                      (long long)rs->params_version);
     if (rs->activation > 1)
         sw_buf_printf(out, "%s第%lld次启用", out->n > before ? "，" : "",
                       (long long)rs->activation);

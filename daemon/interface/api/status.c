@@ -99,7 +99,6 @@ static void put_area_warnings(const struct sw_result *out)
     FIELD_IF(api->held.n > 0, "hold_reason", TEXT, api->held,                                      \
              .description = "Why the files on disk wait for a release.")                           \
     FIELD("activation", INTEGER, sw_ruleset_activation(out->rules), NULL)                          \
-    FIELD_IF(edition != 0, "params_edition", INTEGER, edition, NULL)                               \
     FIELD("rulesets", LIST(OBJECT(ruleset_type)), put_rulesets(out), NULL)                         \
     FIELD("area_warnings", LIST(TEXT), put_area_warnings(out),                                     \
           .description = "About names in rules that match no registered area.")
@@ -107,8 +106,6 @@ static const struct sw_result_type rules_type = {"RulesStatus", SW_FIELDS(RULES)
 
 static void put_rules(const struct sw_result *out, const struct sw_api *api)
 {
-    const int64_t edition = sw_ruleset_params_version(out->rules);
-
     SW_PUT_FIELDS(out, RULES);
 }
 

@@ -1,5 +1,5 @@
 /* parameter.c - the parameters and rules that two people can change in the workbench. Their values
- * are decimal texts or "unset", exactly as params.yaml has them and as a change gives them. */
+ * are decimal texts or "unset", exactly as a rule file has them and as a change gives them. */
 #include "office/view/parameter.h"
 #include "base/number.h"
 #include "core/rules/describe.h"

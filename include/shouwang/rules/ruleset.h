@@ -1,8 +1,8 @@
 /* ruleset.h - loads, checks and compiles a county's rule folder.
  * Layer: rules.
  *
- * A bundle is the text of the files in rules/: schema.yaml, params.yaml,
- * messages.yaml, people.yaml, cases.yaml, calendar.yaml and the rule files. A ruleset
+ * A bundle is the text of the files in rules/: schema.yaml, messages.yaml, people.yaml,
+ * cases.yaml, calendar.yaml and the rule files. A ruleset
  * is a compiled bundle. It is immutable; a new bundle compiles to a new ruleset while the old one
  * stays valid. The log stores every bundle that was ever active, so that each case can be explained
  * with the rules that opened it. */
@@ -17,14 +17,14 @@
 
 /* The tables of allowed YAML keys, which define the format of each kind of file in the rule folder.
  * Those of schema.yaml and calendar.yaml are in model/schema.h and model/calendar.h. */
-extern const struct sw_keys sw_rule_file_keys, sw_params_keys, sw_messages_keys, sw_cases_keys,
-    sw_people_keys, sw_test_file_keys;
+extern const struct sw_keys sw_rule_file_keys, sw_messages_keys, sw_cases_keys, sw_people_keys,
+    sw_test_file_keys;
 
 struct sw_bundle_file {
-    struct sw_str name; /* file name without folder, such as "params.yaml" */
+    struct sw_str name; /* file name without folder, such as "health.yaml" */
     struct sw_str text;
     /* The file's parsed YAML, set when a ruleset is built and owned by that ruleset. It stays NULL
-     * for schema.yaml and params.yaml, which are parsed separately. */
+     * for schema.yaml, which is parsed separately. */
     const struct sw_yaml *root;
 };
 
@@ -43,7 +43,7 @@ struct sw_bundle {
 struct sw_bundle *sw_bundle_load(const char *dir, struct sw_err *err);
 /* Returns true if sw_bundle_load() would read a file of this name. */
 bool sw_bundle_reads(const char *path);
-/* Returns true if the file name has a fixed meaning (schema.yaml, params.yaml and so on), and false
+/* Returns true if the file name has a fixed meaning (schema.yaml, cases.yaml and so on), and false
  * for a rule file. */
 bool sw_bundle_special(struct sw_str name);
 /* Removes from the bundle the rule files that are not listed in `names`, and recomputes the digest.
@@ -126,10 +126,8 @@ struct sw_rule_file {
 };
 /* Sets *files to the ruleset's array of rule files, sorted by name, and returns its length. */
 size_t sw_ruleset_files(const struct sw_ruleset *rs, const struct sw_rule_file **files);
-/* Returns the version number of the parameter file, or 0 if it has none. */
-int64_t sw_ruleset_params_version(const struct sw_ruleset *rs);
 /* Appends to `out` a Chinese text that identifies the ruleset: the title and version of each rule
- * file, and the version of the parameters. Authors can forget to raise a version, so unless this is
+ * file. Authors can forget to raise a version, so unless this is
  * the county's first ruleset, the text is made unique by adding that it is the n-th to be put into
  * use (sw_ruleset_activation()). */
 void sw_ruleset_version_put(const struct sw_ruleset *rs, struct sw_buf *out);
@@ -149,7 +147,8 @@ void sw_ruleset_texts_put(const struct sw_ruleset *rs, struct sw_buf *out);
  * addresses and how to apply for it. */
 void sw_ruleset_measures_put(const struct sw_ruleset *rs, struct sw_buf *out);
 
-/* Appends the parameters to `out` as params.yaml. The text loads back to the same values. */
+/* Appends the parameters to `out` as a rule file's `params:`. The text loads back to the same
+ * values. */
 void sw_ruleset_params_put(const struct sw_ruleset *rs, struct sw_buf *out);
 
 /* Identifies one rule test. The strings belong to the ruleset or to the test file. */

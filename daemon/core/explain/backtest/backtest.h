@@ -80,7 +80,7 @@ struct sw_param_curve {
     uint32_t param;
     struct sw_str name; /* the parameter's; belongs to the ruleset */
     struct sw_value value[SW_BACKTEST_VALUES];
-    struct sw_str text[SW_BACKTEST_VALUES]; /* as they would be written in params.yaml */
+    struct sw_str text[SW_BACKTEST_VALUES]; /* as they would be written in a rule file */
     size_t n, current;                      /* their number, and the index of today's value */
 };
 

@@ -85,7 +85,7 @@ enum sw_code sw_param_curve_choose(struct sw_param_curve *c, const struct sw_rul
     if (param < 0)
         return sw_fail(
             err, SW_EINVALID,
-            _("there is no parameter \"%.*s\"; `shouwang rules export params.yaml` lists them"),
+            _("there is no parameter \"%.*s\"; `shouwang rules export params` lists them"),
             SW_STR_ARG(name));
     p = &rs->param[param];
     current = sw_param_on(p, today)->value;

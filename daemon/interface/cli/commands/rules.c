@@ -72,7 +72,7 @@ static enum sw_status rules_show(struct sw_call *call)
     }
     if (!is_complete)
         sw_call_note(call, _("Text in backquotes has no Chinese wording, or no label in "
-                             "schema.yaml or params.yaml."));
+                             "schema.yaml or under params."));
     return put_text(call, &text);
 }
 
@@ -259,15 +259,16 @@ const struct sw_operation cli_rules_commands[] = {
         .name = "rules export",
         .summary = N_("Print the parameters, workflow, message texts or measures"),
         .details = N_(
-            "params.yaml lists every parameter. local.yaml is the county's own rule file as it is "
+            "params lists every parameter, in the form that local.yaml takes. "
+            "local.yaml is the county's own rule file as it is "
             "in force, with the edits from the workbench. "
             "workflow describes cases.yaml in words. texts shows every text message, filled in "
             "with the longest names. measures is a booklet of the help that a household can get."),
         .args = SW_ARGS({"document", "DOCUMENT", N_("the kind of document"),
-                         .choices = "params.yaml|local.yaml|workflow|texts|measures",
+                         .choices = "params|local.yaml|workflow|texts|measures",
                          .is_required = true, .is_positional = true},
                         FOLDER),
-        .example = "params.yaml",
+        .example = "params",
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = rules_export,

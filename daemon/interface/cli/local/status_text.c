@@ -87,8 +87,6 @@ static void print_rules(const struct sw_json *rules, const struct sw_config *con
     for (const struct sw_json *v = sw_json_first(rules, "rulesets"); v != NULL; v = v->next)
         fprintf(out, _("            %.*s %.*s (%.*s)\n"), WORD(v, "name"), WORD(v, "version"),
                 WORD(v, "file"));
-    if (sw_json_int(rules, "params_edition") != 0)
-        fprintf(out, _("            parameters, edition %.*s\n"), WORD(rules, "params_edition"));
     for (const struct sw_json *v = sw_json_first(rules, "area_warnings"); v != NULL; v = v->next)
         fprintf(out, _("            warning: %.*s\n"), SW_STR_ARG(v->text));
 }

@@ -156,9 +156,10 @@ wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | gojq 
 ok $? "at once"
 
 # ---- exported and edited parameters --------------------------------------------------------------
-shouwang rules export params.yaml >"$work/params.yaml"
+shouwang rules export params >"$work/exported.yaml"
 ok $? "the parameters are exported"
-sed -e '1i params: 8' -e '/^water_days:/s/value: [0-9]*/value: ７/' "$work/params.yaml" >"$work/rules/params.yaml"
+sed -n '/^test_params:/,$p' "$work/local.good" >"$work/rules/local.yaml"
+sed '/^  water_days:/s/value: [0-9]*/value: ７/' "$work/exported.yaml" >>"$work/rules/local.yaml"
 printf '名称,数值\nwater_days,9\n' >"$work/rules/params.csv"
 unread="params.csv: warning: this file is not read: names of rule files end in .yaml"
 like "$(shouwang rules check)" "$unread" "a table of parameters is not ignored silently"
@@ -169,15 +170,15 @@ like "$out" "no area is called 大溪, so this changes nothing" "a rule's unknow
 rm "$work/rules/places.yaml"
 like "$out" "$unread" "the reload also warns of the table"
 rm "$work/rules/params.csv"
-wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | gojq -r .active_rules.params_edition)\" = 8 ]"
-ok $? "its edition is active"
+wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | gojq -r .active_rules.activation)\" = 3 ]"
+ok $? "it is active"
+like "$(shouwang rules export params | grep water_days:)" "value: 7," "with the edited number"
 out=$(shouwang status)
-like "$out" "parameters, edition 8" "status names it"
-like "$out" "$(sed -n 's/^version: //p' "$work/rules/system/version.yaml") (version.yaml)" "and the edition of the rules"
+like "$out" "$(sed -n 's/^version: //p' "$work/rules/system/version.yaml") (version.yaml)" "status names the edition of the rules"
 like "$out" "warning: no area is called 大溪" "and what is odd"
 event b9 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":60000}' |
     shouwang event publish -
-like "$(shouwang case show 100)" "参数第8版，第3次启用" "a case remembers by which numbers it came about"
+like "$(shouwang case show 100)" "第3次启用" "a case remembers by which numbers it came about"
 
 # ---- exclusive ownership, clean shutdown, fast start ---------------------------------------------
 out=$("$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>&1)

@@ -7,7 +7,7 @@ shouwang() { "$build/shouwang" "$@"; }
 draft=https://json-schema.org/draft/2020-12/schema
 
 cd "$top"
-own="params messages calendar cases people schema" # kinds with one file of that name in a rule folder
+own="messages calendar cases people schema" # kinds with one file of that name in a rule folder
 for kind in rules $own feed gateway config subscriptions tests events; do
     folder=
     [ $kind = events ] && folder=rules

@@ -9,10 +9,6 @@ cd "$work" || exit 1
 # A small rule folder: the county's schema and levels, and one rule with its tests.
 mkdir -p pack/tests apart
 cp rules/system/schema.yaml pack/
-cat >pack/params.yaml <<END
-params: 1
-line: {label: 自付线, unit: 元, value: 5000, min: 0, max: 100000}
-END
 cat >pack/health.yaml <<END
 categories: {health: {label: 因病}}
 levels: {yellow: {label: 黄色, cooldown: 30}}
@@ -34,6 +30,8 @@ tests:
   - name: 到线即黄
     events: [{on: 2024-03-01, medical.bill: {person: 张三, self_paid: 6000}}]
     expect: {2024-03-01: {score: 20, level: yellow}}
+params:
+  line: {label: 自付线, unit: 元, value: 5000, min: 0, max: 100000}
 END
 cat >pack/tests/village.yaml <<END
 rule_files: [..]
