@@ -415,7 +415,7 @@ static const struct sw_yaml *tree_of(const struct sw_ruleset *rs, struct sw_str 
  * because it is compared separately or concerns only tests. */
 static bool is_skipped(struct sw_str file, struct sw_str key)
 {
-    static const char *const keys[] = {"rules", "tests", "test_params"};
+    static const char *const keys[] = {"rules", "params", "tests", "test_params"};
     bool is = sw_str_is(file, SW_TUNED);
 
     for (size_t i = 0; i < SW_COUNTOF(keys); i++)
