@@ -58,7 +58,7 @@ await test('a line names its families in the preview, and alerts from its start 
 await test("the county's stricter rule loads beside it", async () => {
   county.write('rules/local.yaml', `params: {income_line: {value: 9200}}
 rules:
-  - {rule: local_bills, label: 脱贫户自付5000元, category: health, level: orange, unknown: "false", message: 过了本县的线,
+  - {rule: local_bills, label: 脱贫户自付5000元, category: health, level: orange, message: 过了本县的线,
      when: 'hh.kind == "out" && medical.bill.this_year().sum(self_paid) >= 5000'}
 `);
   await county.tool('rules', 'reload');

@@ -11,10 +11,8 @@
  * some belong to lists that are closed before or after their rows arrive, complete or not.
  *
  * Rules are random expressions over all stream functions. Features that depend on arrival dates by
- * design are left out: `for`, `keep`, `clear`, a level's `hold`, and a hit's start date. Unknown
- * conditions count as false (`unknown: false`), since otherwise the previous day's result would
- * persist. Facts with the same timestamp keep their arrival order, so each gets a distinct
- * timestamp. */
+ * design are left out: `for`, `keep`, `clear`, a level's `hold`, and a hit's start date. Facts with
+ * the same timestamp keep their arrival order, so each gets a distinct timestamp. */
 #include "../lib/tap.h"
 #include "core/engine/state/frame_internal.h"
 
@@ -123,7 +121,7 @@ static void put_rule(struct county *c, struct tap_random *r, int number, struct 
     else
         sw_buf_printf(out, "  - rule: r%d\n", number);
     sw_buf_printf(out,
-                  "    label: x\n    category: all\n    unknown: false\n    when: '%s'\n"
+                  "    label: x\n    category: all\n    when: '%s'\n"
                   "    score: '%s'\n    message: x\n",
                   when.p, score.p);
     sw_buf_free(&when);

@@ -26,14 +26,14 @@ static const char rules_text[] =
     "  - {rule: bills, level: yellow, label: 医疗费, category: health, score: 10, message: m,\n"
     "     when: 'bill.this_year().count() >= 1'}\n"
     "  - {rule: poor, label: 低收入, category: health, score: 1, message: m,\n"
-    "     unknown: task, when: 'hh.income < p.line'}\n";
+    "     when: 'hh.income < p.line'}\n";
 static const char params_text[] =
     "params:\n"
     "  line: {label: 线, unit: 元, min: 1, max: 9000, values: [{value: "
     "100}, {from: 2025-03-01, value: 5000}]}\n";
 
 struct seen {
-    size_t messages, tasks, eased, causes;
+    size_t messages, eased, causes;
 };
 #include "county_fixture.h"
 
@@ -48,7 +48,6 @@ static void observe(struct county *c)
     if (c->verdict != SW_VERDICT_ACCEPTED)
         exit(printf("Bail out! %s\n", c->err.text));
     c->seen.messages += c->fx.messages.n;
-    c->seen.tasks += c->fx.tasks.n;
     for (size_t i = 0; i < c->fx.steps.n; i++) {
         c->seen.eased += sw_str_is(c->fx.steps.at[i].kind, "eased");
         c->seen.causes += sw_str_is(c->fx.steps.at[i].kind, "cause");
@@ -161,23 +160,6 @@ static void test_standard(void)
     county_close(&c);
 }
 
-/* A question about a missing fact is repeated, even if the household has no new events. */
-static void test_question(void)
-{
-    struct county c;
-    sw_day day = sw_day_of(2025, 3, 2);
-
-    settle(&c, day, 0);
-    send_event(&c, "registry.household", "household/H0", "\"area\":\"610999000000\"");
-    is_int_named(c.seen.tasks, 1, "a household without an income is asked about");
-    for (int month = 1; month <= 3; month++) {
-        is_int_named(sw_engine_due(c.e), day + 30 * month, "again when thirty days are over");
-        tick(&c, day + 30 * month);
-        is_int_named(c.seen.tasks, 1 + month, "so it is asked again");
-    }
-    county_close(&c);
-}
-
 static uint64_t registered(const struct county *c)
 {
     struct sw_engine_counts counts;
@@ -257,7 +239,7 @@ static void test_unsaved_points(void)
         "categories: {health: {label: 因病}}\n"
         "levels: {yellow: {label: 黄色}}\n"
         "rules:\n"
-        "  - {rule: costs, label: 医疗费, category: health, message: m, unknown: 'false',\n"
+        "  - {rule: costs, label: 医疗费, category: health, message: m,\n"
         "     when: 'bill.count() > 0', score: 'bill.count()'}\n"
         "  - {rule: large, label: 大额, category: health, message: m, score: 0,\n"
         "     when: 'bill.within(days(2)).sum(paid) > 90',\n"
@@ -296,7 +278,6 @@ int main(void)
 {
     test_new_year();
     test_standard();
-    test_question();
     test_retraction();
     test_unsaved_points();
     return done_testing();

@@ -398,7 +398,7 @@ static const char feeding_schema[] =
 static const char area_rules[] =
     "rules:\n"
     "  - {rule: ill, subject: village, label: 一村多户大病, category: health, score: 10,\n"
-    "     list: 'hh.kind == \"out\"', when: 'bill.within(days(50)).distinct(household) >= 2',\n"
+    "     when: 'bill.within(days(50)).distinct(household) >= 2',\n"
     "     message: '{{area.name}}{{area.households}}户'}\n"
     "  - {rule: jobless, label: 失业, category: work, score: 25, message: m,\n"
     "     when: 'lost.unless(hired, person).older_than(days(10)).count() >= 1'}\n";
@@ -445,8 +445,6 @@ static void test_areas(void)
     is_str_named(at(rule_of(ask(&c, "610999101201", day_of("2025-02-20"), ""), "ill"), "truth"),
                  "false", "when the first bill has dropped out");
     is_str(at(page, "score"), "10");
-    is_str(at(page, "visit_lists.0.count"), "1");
-    is_str(at(page, "visit_lists.0.first_households.0.household.id"), "H2");
     page = ask(&c, "610999101202", SW_DAY_NEVER, "");
     is_str(at(rule_of(page, "ill"), "truth"), "false");
     is_int_named(sw_json_get(ask(&c, "610999000000", SW_DAY_NEVER, ""), "explained_rules")->count,
@@ -504,13 +502,10 @@ static void put_condition(struct tap_random *r, const char *text, struct sw_buf 
 
 static void put_rule(struct tap_random *r, size_t i, struct sw_buf *out)
 {
-    static const char *const unknown[] = {"task", "task", "true", "false"};
-
     sw_buf_printf(out, "  - rule: r%zu\n    label: 规则\n    category: %s\n    when: '", i,
                   i % 2 == 0 ? "health" : "work");
     put_condition(r, conditions[i], out);
-    sw_buf_printf(out, "'\n    score: 7\n    message: 有\n    unknown: %s\n",
-                  unknown[tap_below(r, 4)]);
+    sw_buf_cstr(out, "'\n    score: 7\n    message: 有\n");
     if (tap_below(r, 3) == 0)
         sw_buf_printf(out, "    for: %dd\n", (int)between(r, 1, 40));
     if (tap_below(r, 3) == 0)

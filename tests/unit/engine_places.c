@@ -25,7 +25,7 @@ static const char rules_text[] =
     "       || hh.village == \"新石桥村\" && loss.within(days(400)).exists()'}\n"
     "  - {rule: village, level: yellow, subject: village, label: 村里受灾, category: disaster, "
     "score: 10,\n"
-    "     sms: 冰雹, list: hh.poor, message: '{{area.name}}受灾',\n"
+    "     sms: 冰雹, message: '{{area.name}}受灾',\n"
     "     when: 'hail.within(days(10)).count() >= 1'}\n"
     "  - {rule: quiet, level: yellow, subject: village, label: 久无灾损, category: "
     "disaster, score: "
@@ -220,8 +220,8 @@ static void test_storm(void)
     is_int_named((int64_t)c.seen.most, 0, "the event itself evaluates no household");
     pass_to_date(&c, "2024-07-01");
     is_int_named((int64_t)c.seen.texts, VILLAGES, "one message a village, to its team");
-    is_int_named((int64_t)c.seen.tasks, 2 * VILLAGES * HOUSEHOLDS / POOR_EVERY,
-                 "one task a household by the village's list, one by the rule about households");
+    is_int_named((int64_t)c.seen.tasks, VILLAGES * HOUSEHOLDS / POOR_EVERY,
+                 "one task a poor household");
     is_int_named((int64_t)sw_open_count(c.e), VILLAGES, "one case a village, none for a household");
     ok_named(c.seen.most <= DUE_PER_TICK, "no input evaluates more than its share");
     note("%zu inputs, at most %llu judgements each", c.seen.inputs,

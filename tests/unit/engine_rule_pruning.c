@@ -142,8 +142,6 @@ static void put_rule(struct tap_random *dice, int rule, struct sw_buf *out)
                                        ", for: 4d",
                                        ", keep: 6d",
                                        ", for: 2d, keep: 3d",
-                                       ", unknown: \"true\"",
-                                       ", unknown: \"false\"",
                                        ", from: 2024-01-15",
                                        ", until: 2024-01-18",
                                        ", enabled: false"};

@@ -37,7 +37,7 @@ static const char rules_text[] =
     "  yellow: {label: 黄色, cooldown: 30}\n"
     "  red: {label: 红色, cooldown: 30}\n"
     "rules:\n"
-    "  - {rule: bills, level: yellow, label: 医疗, category: all, score: 20, unknown: \"false\",\n"
+    "  - {rule: bills, level: yellow, label: 医疗, category: all, score: 20,\n"
     "     when: \"bill.within(days(90)).sum(paid) >= p.line\",\n"
     "     message: \"自付{{bill.within(days(90)).sum(paid)}}元\"}\n"
     "  - {rule: jobless, label: 失业, category: all, message: 失业,\n"
@@ -47,7 +47,7 @@ static const char rules_text[] =
     "     when: hail.within(days(30)).count() >= 1}\n"
     "  - {rule: poor, label: 收入低, category: all, score: 10, for: 3d, message: 收入低,\n"
     "     when: hh.income < 10000}\n"
-    "  - {rule: outlay, label: 支出, category: all, score: 10, message: 支出, unknown: task,\n"
+    "  - {rule: outlay, label: 支出, category: all, score: 10, message: 支出,\n"
     "     when: bill.latest(total) > 100}\n"
     "  - {rule: home, label: 本村, category: all, score: 10, message: \"{{hh.village}}\",\n"
     "     when: hh.village == \"石桥村\"}\n"
@@ -61,11 +61,7 @@ static const char rules_text[] =
     "     when: alert.raised.within(days(365)).count() >= 2}\n"
     "  - {rule: many, level: yellow, label: 多户, subject: village, category: all, score: 20,\n"
     "     when: bill.within(days(90)).distinct(household) >= 3,\n"
-    "     message: \"{{bill.within(days(90)).distinct(household)}}户\",\n"
-    "     list: hh.kind == \"out\"}\n"
-    "  - {rule: town, level: yellow, label: 全镇, subject: township, category: all, score: 20, "
-    "message: 全镇,\n"
-    "     when: bill.within(days(90)).distinct(household) >= 4}\n";
+    "     message: \"{{bill.within(days(90)).distinct(household)}}户\"}\n";
 
 /* Builds a ruleset whose rule file ends with `tests`. Diagnostics go to `found`. */
 static struct sw_ruleset *build(const char *tests, size_t n, struct sw_buf *found)
@@ -143,7 +139,7 @@ static const struct {
      3},
     {"fields an event leaves out are not known",
      "tests: [{rule: outlay, events: [{on: 2024-03-01, bill: {person: 张三, paid: 6000}}],\n"
-     "  expect: {2024-03-01: {truth: unknown, task: true}}},\n"
+     "  expect: {2024-03-01: {truth: unknown, task: false}}},\n"
      " {rule: outlay, events: [{on: 2024-03-01, bill: {person: 张三, paid: 1, total: 101}}],\n"
      "  expect: {2024-03-01: on}}]",
      3},
@@ -240,24 +236,17 @@ static const struct {
      "           {on: 2024-03-01, bill: {person: 张三, paid: 6000}}],\n"
      "  expect: {2024-02-29: off, 2024-03-01: on}}]",
      5},
-    {"a rule about a village, the households it lists, other villages",
+    {"a rule about a village, and other villages",
      "tests: [{rule: many, household: {kind: out}, households: {甲户: {kind: out}, 乙户: {kind: "
      "none},\n"
      "                丙户: {kind: out, village: 东沟村}},\n"
      "  events: [{on: 2024-03-01, of: [T0001, 甲户, 丙户], bill: {person: 张三, paid: 1}},\n"
      "           {on: 2024-03-05, of: 乙户, bill: {person: 张三, paid: 1}}],\n"
-     "  expect: {2024-03-04: [off, {listed: []}],\n"
-     "           2024-03-05: [20, {listed: [甲户, T0001], message: 3户, task: true, level: "
-     "yellow},\n"
-     "                        {of: 东沟村, points: 0, listed: []}, {of: 丙户, points: 0}],\n"
+     "  expect: {2024-03-04: off,\n"
+     "           2024-03-05: [20, {message: 3户, task: false, level: yellow},\n"
+     "                        {of: 东沟村, points: 0}, {of: 丙户, points: 0}],\n"
      "           2024-06-03: off}}]",
-     11},
-    {"a rule about a township",
-     "tests: [{rule: town, households: {丙户: {village: 东沟村}},\n"
-     "  events: [{on: 2024-03-01, of: [T0001, 甲户, 乙户], bill: {person: 张三, paid: 1}},\n"
-     "           {on: 2024-03-05, of: 丙户, bill: {person: 张三, paid: 1}}],\n"
-     "  expect: {2024-03-04: off, 2024-03-05: [20, {of: 丙户, score: 20, alert: yellow}]}}]",
-     4},
+     8},
     {"persons with what is known of them",
      "tests: [{rule: jobless, members: {张三: {birth: 1980-01-01, sex: 男}, 李四: {}},\n"
      "  events: [{on: 2024-03-01, lost: {person: 张三}},\n"
@@ -287,7 +276,7 @@ static const struct {
     const char *tests, *message;
 } mistakes[] = {
     {"tests: [{rule: bils, expect: {2024-03-01: off}}]",
-     "rules.yaml:34:16: error: no rule bils; did "
+     "rules.yaml:31:16: error: no rule bils; did "
      "you mean bills?"},
     {"tests: [{nme: x, expect: {2024-03-01: {score: 0}}}]", "unknown key nme; did you mean name?"},
     {"tests: [{rule: bills}]", "expect is missing"},
@@ -334,8 +323,6 @@ static const struct {
     {ONE("stale: {企业: 2024-03-01}"), "企业 has no period in the schema's feeds:"},
     {ONE("stale: {人社局: x}"), "人社局: expected a date"},
     {ONE("events: [{on: 2024-03-01, call: {minutes: 5}}]"), "call happens to a person"},
-    {"tests: [{rule: bills, expect: {2024-03-01: {listed: []}}}]", "bills lists no households"},
-    {"tests: [{rule: many, expect: {2024-03-01: {listed: 甲户}}}]", "listed: expected a list"},
     {ONE("interval: 1d"), "interval: days pass one by one"},
     {ONE("input_series: []"), "input_series: list the input under events:"},
     {"test_params: {lin: 1}", "no parameter lin; did you mean line?"},
@@ -379,30 +366,30 @@ static void test_unmet(void)
         "  - {rule: many, expect: {2024-03-01: on}}\n"
         "  - {rule: bills, expect: {1990-01-01: off}}\n";
     static const char *const message[] = {
-        "rules.yaml:37: 2024-03-01: the rule should be on, not off\n"
+        "rules.yaml:34: 2024-03-01: the rule should be on, not off\n"
         "    that day: condition false; the rule is off, 0 points\n"
         "    its message: 自付4999.99元\n"
         "    the household: score 0, level none, rules on: none\n",
-        "rules.yaml:41: 2024-03-01: the condition should be true, not unknown\n"
+        "rules.yaml:38: 2024-03-01: the condition should be true, not unknown\n"
         "    that day: condition unknown; the rule is off, 0 points\n"
         "    not known: 家庭总收入\n",
-        "rules.yaml:42: 2024-03-02 甲户: the points should be 10, not 0\n"
-        "rules.yaml:42: 2024-03-02 甲户: the level should be red, not none\n"
+        "rules.yaml:39: 2024-03-02 甲户: the points should be 10, not 0\n"
+        "rules.yaml:39: 2024-03-02 甲户: the level should be red, not none\n"
         "    that day: condition true; the rule is waiting for its days (for:), 0 points\n",
-        "rules.yaml:43: 2024-03-01: the score should be 1, not 0\n"
+        "rules.yaml:40: 2024-03-01: the score should be 1, not 0\n"
         "    the household: score 0, level none, rules on: none\n",
-        "rules.yaml:46: 2024-03-01: the rule should be off, not on\n"
+        "rules.yaml:43: 2024-03-01: the rule should be off, not on\n"
         "    that day: condition true; the rule is on, 20 points\n"
         "    its message: 自付6000元\n"
         "    the household: score 20, level yellow, rules on: bills 20\n",
-        "rules.yaml:47: nothing here is called 丙户\n",
-        "rules.yaml:49: 2024-05-01: the rule should be on, not off\n"
+        "rules.yaml:44: nothing here is called 丙户\n",
+        "rules.yaml:46: 2024-05-01: the rule should be on, not off\n"
         "    that day: condition true; the rule is held while a feed is silent, 0 points\n",
-        "rules.yaml:50: 2024-03-01: the rule should be on, not off\n"
+        "rules.yaml:47: 2024-03-01: the rule should be on, not off\n"
         "    that day: condition false; the rule is off, 0 points\n"
         "    its message: 0户\n"
         "    某村: score 0, level none, rules on: none\n",
-        "rules.yaml:51: time: 1989-12-31 is before 1990\n",
+        "rules.yaml:48: time: 1989-12-31 is before 1990\n",
     };
     struct sw_buf text = {0};
     struct sw_test_report report;

@@ -1,5 +1,5 @@
-/* Tests the subjects of rules and the data they can see: members and their ages, villages and
- * counties with their listed households, the engine's own decisions, and silent feeds. Each test
+/* Tests the subjects of rules and the data they can see: members and their ages, villages,
+ * the engine's own decisions, and silent feeds. Each test
  * uses the real engine and reloads it from a snapshot after every step. */
 #include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
@@ -54,23 +54,20 @@ static const char rules_text[] =
     "     when: 'lost.unless(hired, person).older_than(days(20)).count() >= 1'}\n"
     "  - {rule: unvisited, kind: task, label: 没有走访, cooldown: 30d, message: 请走访,\n"
     "     when: 'debt.within(days(60)).count() >= 1 && visit.within(days(60)).count() == 0'}\n"
-    "  - {rule: poor_income, label: 低收入, category: work, score: 1, message: m, unknown: task,\n"
+    "  - {rule: poor_income, label: 低收入, category: work, score: 1, message: m,\n"
     "     when: 'debt.within(days(60)).count() >= 1 && hh.income < 1000'}\n"
     "  - {rule: heavy, label: 自付多, category: health, score: 1, message: m,\n"
     "     when: 'ytd.within(days(365)).max(paid).orValue(0) >= 1000'}\n"
     "  - {rule: cluster, subject: village, label: 一村多户大病, category: health, score: 10,\n"
-    "     level: red, sms: 大病聚集, list: poor, when: "
+    "     level: red, sms: 大病聚集, when: "
     "'severe.within(days(90)).distinct(household) "
     ">= "
     "3',\n"
     "     message: '{{area.name}}{{area.households}}户中有"
     "{{severe.within(days(90)).distinct(household)}}户'}\n"
-    "  - {rule: town, level: yellow, subject: township, label: 全镇失业, category: work, score: "
-    "10, message: m,\n"
-    "     when: 'lost.within(days(30)).count() >= 2'}\n"
     "  - {rule: hailed, level: yellow, subject: village, label: 冰雹, category: work, score: 10, "
     "message: m,\n"
-    "     when: 'hail.within(days(10)).max(grade).orValue(0) >= 3', list: severe.count() >= 1}\n"
+    "     when: 'hail.within(days(10)).max(grade).orValue(0) >= 3'}\n"
     "  - {rule: alarmed, subject: village, label: 多户预警, category: work, score: 1, message: m,\n"
     "     when: 'alert.raised.unless(case.cleared, household).distinct(household) >= 2'}\n"
     "  - {rule: crowded, subject: village, label: 户多, category: work, score: 1, message: m,\n"
@@ -299,18 +296,17 @@ static void test_taken_back(void)
     is_int_named(state_of(&c, "cluster", place(&c, "610999101201")), HIT_OFF,
                  "two, as soon as one is taken back");
     /* with its own data it is a correction, so the rules of both types are evaluated */
-    c.seen.tasks = 0;
+    send_event(&c, "registry.household", "household/H2", "\"income\":800");
     send_more(&c, "debt", "household/H2", "", ",\"reverses\":\"s2\"");
     on_are(&c, "sick", "H3");
-    is_int_named(c.seen.tasks, 1, "the debt asks for the income");
+    on_are(&c, "poor_income", "H2");
     /* facts concern every rule */
     send_more(&c, "registry.household", "household/H3", "\"area\":\"610999101201\",\"income\":900",
               ",\"id\":\"f1\"");
     send_event(&c, "debt", "household/H3", "");
-    on_are(&c, "poor_income", "H3");
-    c.seen.tasks = 0;
+    on_are(&c, "poor_income", "H2 H3");
     send_more(&c, "severe", "household/H3", NULL, ",\"reverses\":\"f1\"");
-    is_int_named(c.seen.tasks, 1, "the income is not known any more");
+    on_are(&c, "poor_income", "H2"); /* an income that is not known counts as false */
     close_county(&c);
 }
 
@@ -454,19 +450,16 @@ static void test_village(void)
     is_int(state_of(&c, "cluster", place(&c, "610999101202")), HIT_OFF);
     is_int(sw_subject_of(c.e, place(&c, "610999101201"))->level, 2);
     is_int_named((int64_t)c.seen.texts, 2, "one text about the household, one about the village");
-    ok_named(strstr(c.seen.before, "红色预警：大溪镇石桥村的1户，大病聚集") != NULL,
+    ok_named(strstr(c.seen.before, "红色预警：大溪镇石桥村的3户，大病聚集") != NULL,
              "the higher level goes first");
-    is_int_named((int64_t)c.seen.tasks, 1, "a task for the one household that the rule lists");
     c.seen.texts = c.seen.tasks = 0;
     send_event(&c, "severe", "person/P1", "");
     is_int_named((int64_t)(c.seen.texts + c.seen.tasks), 0, "the same again is silence");
     pass_to_date(&c, "2024-03-30");
     is_int(state_of(&c, "cluster", place(&c, "610999101201")), HIT_ON);
-    c.seen.settled = 0;
     pass_to_date(&c, "2024-03-31");
     is_int_named(state_of(&c, "cluster", place(&c, "610999101201")), HIT_OFF,
                  "ninety days later it is over by itself");
-    is_int_named((int64_t)c.seen.settled, 1, "and so is the task of the household it listed");
     close_county(&c);
 }
 
@@ -475,12 +468,6 @@ static void test_places(void)
     struct county c;
 
     open_county(&c);
-    send_event(&c, "lost", "person/P1", "");
-    is_int(state_of(&c, "town", place(&c, "610999101000")), HIT_OFF);
-    send_event(&c, "lost", "person/P4", "");
-    is_int_named(state_of(&c, "town", place(&c, "610999101000")), HIT_ON,
-                 "two villages of one township");
-    is_int(state_of(&c, "town", place(&c, "610999101201")), HIT_OFF);
     send_event(&c, "hail", "area/610999101000", "\"grade\":4");
     is_int_named(state_of(&c, "hailed", place(&c, "610999101201")), HIT_ON,
                  "what falls on the township falls on its villages");
@@ -515,8 +502,7 @@ static void test_decisions(void)
     close_county(&c);
 }
 
-/* A rule about a place also reacts to decisions and to households that move in or out. While the
- * rule holds, its list follows every change of a household. */
+/* A rule about a place also reacts to decisions and to households that move in or out. */
 static void test_around(void)
 {
     struct county c;
@@ -543,14 +529,6 @@ static void test_around(void)
     send_event(&c, "registry.household", "household/H5",
                "\"area\":\"610999101201\",\"kind\":\"none\"");
     is_int_named(state_of(&c, "crowded", place(&c, "610999101201")), HIT_ON, "or is new there");
-    send_event(&c, "hail", "area/610999101201", "\"grade\":4");
-    c.seen.tasks = 0;
-    send_event(&c, "registry.person", "person/P5", "\"household\":\"H5\"");
-    is_int((int64_t)c.seen.tasks, 0);
-    send_event(&c, "severe", "person/P5", "");
-    is_int_named((int64_t)c.seen.tasks, 1, "who comes onto the list later is a task then");
-    send_event(&c, "severe", "person/P5", "");
-    is_int_named((int64_t)c.seen.tasks, 1, "once");
     close_county(&c);
 }
 
@@ -589,18 +567,16 @@ static void test_tasks(void)
     open_county(&c);
     c.seen.tasks = c.seen.settled = 0;
     send_event(&c, "debt", "household/H1", "");
-    is_int_named((int64_t)c.seen.tasks, 1, "the income is to be found out");
+    is_int_named((int64_t)c.seen.tasks, 0, "an unknown income opens no task");
     is_int_named(state_of(&c, "unvisited", 0), HIT_HELD,
                  "who was not visited is not known while the townships are silent");
     send_event(&c, "feed.heartbeat", "feed/乡镇", "");
     is_int(state_of(&c, "unvisited", 0), HIT_ON);
-    is_int_named((int64_t)c.seen.tasks, 2, "now a visit is asked for");
+    is_int_named((int64_t)c.seen.tasks, 1, "now a visit is asked for");
     is_int((int64_t)c.seen.settled, 0);
-    send_event(&c, "registry.household", "household/H1", "\"income\":5000");
-    is_int_named((int64_t)c.seen.settled, 1, "what was asked is known");
     send_event(&c, "visit", "household/H1", "");
-    is_int_named((int64_t)c.seen.settled, 2, "what was asked for is done");
-    is_int((int64_t)c.seen.tasks, 2);
+    is_int_named((int64_t)c.seen.settled, 1, "what was asked for is done");
+    is_int((int64_t)c.seen.tasks, 1);
     close_county(&c);
 }
 
@@ -683,21 +659,14 @@ static void test_findings(void)
             "hh.kind: nothing of hh. can be used here");
     finding("subject: village, when: poor",
             "when: it uses a name that is wrong or about a household, not an area");
-    finding("subject: village, when: 'fired(\"town\")'",
-            "x asks about town, which is about another kind of area");
     finding("subject: village, when: 'fired(\"sick\")'", "there is no rule sick");
-    finding("when: 'severe.count() > 0', list: 'true'",
-            "list: is for rules about an area (subject: village, township or county)");
     finding("when: 'severe.distinct(household) > 2'",
             "severe has no field household; there is person");
     finding("when: 'members.exists(m, m.insurd == \"no\")'",
             "a member has no field insurd; did you mean insured?");
     finding("when: 'true', level: 橙色", "no level 橙色; there is yellow (黄色), red (红色)");
-    finding("subject: 村, when: 'n > 3', list: 'true'",
-            "subject: expected one of household, village, township, county, got \"村\"");
-    finding("subject: village, when: 'true', list: 'hh.knd', tests: [{expect: {2024-03-01: "
-            "{listed: []}}}]",
-            "there is no household field knd; did you mean kind?");
+    finding("subject: 村, when: 'n > 3'",
+            "subject: expected one of household, village, got \"村\"");
     finding("when: 'fired(\"x\")'",
             "x asks about itself with fired(), perhaps through other rules");
     schema_finding("  score.daily: {feed: engine, fields: {}}\n",

@@ -101,8 +101,8 @@ static const struct {
            "  - {rule: a, label: 甲, category: health, level: yellow, message: \"{{p.line}}\", "
            "let: {x: p.share > 0.2}, when: medical.bill.count() > p.days && x}\n",
      ""},
-    {HEADS "rules:\n" RULE("a", "subject: village, list: hh.income < p.line * p.share, when: "
-                                "medical.bill.within(days(p.days)).exists()"),
+    {HEADS "rules:\n" RULE("a", "subject: village, when: medical.bill.within(days(p.days))"
+                                ".sum(paid) > p.line * p.share"),
      ""},
     /* cycles through fired(), and unused lets */
     {HEADS "rules:\n" RULE("a", "when: \"fired('b')\"")
@@ -144,20 +144,19 @@ static void test_unread(void)
         "  by.unless: {label: 甲}\n"
         "  by.message: {label: 甲}\n"
         "  by.macro: {label: 甲}\n"
-        "  by.list: {label: 甲}\n"
+        "  by.area: {label: 甲}\n"
         "  by.people: {label: 甲}\n"
         "  by.spare.macro: {label: 甲}\n"
         "  alert.raised: {label: 甲, feed: engine, fields: {level: {type: enum(level)}}}\n"
         "  person.left: {label: 甲, leaves: true, fields: {person: {type: person}}}\n"
         "  by.nobody: {label: 甲}\n"
         "enums: {level: {yellow: 黄色}}\n";
-    static const char rules[] =
-        HEADS "macros: {used: by.macro.count(), spare: by.spare.macro.count()}\n"
-              "rules:\n" RULE("a", "when: by.when.unless(by.unless).exists() && used > 0")
-                  RULE("b", "subject: village, when: by.when.exists(), list: "
-                            "by.list.exists()") "  - {rule: c, label: 甲, kind: task, "
-                                                "when: by.when.exists(), message: "
-                                                "\"{{by.message.count()}}\"}\n";
+    static const char rules[] = HEADS
+        "macros: {used: by.macro.count(), spare: by.spare.macro.count()}\n"
+        "rules:\n" RULE("a", "when: by.when.unless(by.unless).exists() && used > 0") RULE(
+            "b", "subject: village, when: by.area.exists()") "  - {rule: c, label: 甲, kind: task, "
+                                                             "when: by.when.exists(), message: "
+                                                             "\"{{by.message.count()}}\"}\n";
     const struct rule_file files[] = {{"people.yaml", SW_STR("needs_owner: by.people.exists()\n")},
                                       {"rules.yaml", sw_str(rules)},
                                       {"schema.yaml", sw_str(schema)}};

@@ -70,13 +70,12 @@ static const char rules[] =
     "15d,\n"
     "     when: 'lost.unless(hired, person).older_than(days(p.days)).count() >= 1', score: 10,\n"
     "     from: 2024-01-01, until: 2024-12-31, sms: 失业, message: m}\n"
-    "  - {rule: thrift, label: 结余少, category: work, unknown: \"true\", enabled: false, score: "
+    "  - {rule: thrift, label: 结余少, category: work, enabled: false, score: "
     "5,\n"
     "     when: 'paid.within(days(30)).sum(amount).orValue(0) < p.line', clear: 'hh.income > 1',\n"
     "     message: m}\n"
-    "  - {rule: call, kind: task, label: 去看看, unknown: \"false\", when: hh.poor, message: m}\n"
-    "  - {rule: village, subject: village, label: 一村多户, category: work, score: 10, list: "
-    "needy,\n"
+    "  - {rule: call, kind: task, label: 去看看, when: needy, message: m}\n"
+    "  - {rule: village, subject: village, label: 一村多户, category: work, score: 10,\n"
     "     when: 'lost.distinct(household) >= 3', message: m}\n";
 
 static const char *const expected[] = {
@@ -96,18 +95,17 @@ static const char *const expected[] = {
     "当：近30天〔记账〕金额合计（不详时取0元）低于“预警线”(2023-01-01起100.5、2024-03-14起200元)\n"
     "  解除：收入超过1元\n"
     "  加分：5分\n"
-    "  缺数据时：按条件成立处理\n"
+    "  缺数据时：按条件不成立处理\n"
     "  数据不全：〔记账〕没有记录时按不详处理\n"
     "  依赖：乡镇报送〔记账〕，漏报会造成误报\n",
     "【去看看】工作任务，不计分\n"
-    "  当：困难户\n"
+    "  当：needy\n"
+    "  其中：needy＝困难户，并且收入低于5000元\n"
     "  缺数据时：按条件不成立处理\n",
     "【一村多户】计入“务工”\n"
     "  以村为单位，按该村内各户的情况合并判断\n"
     "  当：〔失业〕户数不低于3\n"
     "  加分：10分\n"
-    "  随附名单：needy\n"
-    "  其中：needy＝困难户，并且收入低于5000元\n"
     "  缺数据时：按条件不成立处理\n",
 };
 

@@ -254,7 +254,7 @@ static const struct {
     const char *text;
 } cases[] = {
     {"rules", true, RULE ", tests: []}]\n"},
-    {"rules", true, RULE ", for: 3, keep: 3d, unknown: false, enabled: false}]\n"},
+    {"rules", true, RULE ", for: 3, keep: 3d, enabled: false}]\n"},
     {"rules", true, "rules: [{rule: a, kind: task, label: l, when: true, message: m}]\n"},
     {"rules", true, "lists: {a: [x, 1]}\nmacros: {m: 1 + 1}\n"},
     {"rules", false, "ruels: []\n"},
@@ -264,7 +264,7 @@ static const struct {
     {"rules", false, RULE ", for: 1.5}]\n"},
     {"rules", false, RULE ", keep: 2w}]\n"},
     {"rules", false, RULE ", cooldown: 9999}]\n"},
-    {"rules", false, RULE ", unknown: maybe}]\n"},
+    {"rules", false, RULE ", subject: township}]\n"},
     {"rules", false, RULE ", kind: chore}]\n"},
     {"rules", false, RULE ", enabled: no}]\n"},
     {"rules", false, RULE ", sms: 一二三四五六七八九十一}]\n"},

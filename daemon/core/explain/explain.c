@@ -9,8 +9,6 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-enum { LISTED_MAX = 50 };
-
 /* ---- score and level ---------------------------------------------------------------------- */
 
 /* Adds up the points of the household or area being explained in `sum`, which is indexed by rule
@@ -133,57 +131,10 @@ static void put_subject(struct sw_page *p)
     SW_PUT_FIELDS(RESULT_OF(p), SUBJECT);
 }
 
-/* ---- households listed by area rules ------------------------------------------------------ */
-
-size_t sw_listed_households(struct sw_engine *view, uint32_t area, uint32_t rule,
-                            struct sw_buf *out)
-{
-    sw_day until = SW_DAY_NEVER;
-    uint32_t n;
-    const uint32_t *list = sw_area_list(view, area, rule, &n, &until);
-
-    sw_buf_put(out, list, n * sizeof(*list));
-    return n;
-}
-
-#define LISTED(FIELD, FIELD_IF)                                                                    \
-    FIELD("household", HOUSEHOLD, household[i], NULL)                                              \
-    FIELD("area", AREA, sw_place_of(p->view, household[i]), NULL)
-static const struct sw_result_type listed_type = {SW_FIELDS(LISTED)};
-
-static void put_listed(struct sw_page *p, const uint32_t *household, size_t n)
-{
-    for (size_t i = 0; i < n && i < LISTED_MAX; i++)
-        SW_PUT_OBJECT(RESULT_OF(p), LISTED);
-}
-
-#define VISIT_LIST(FIELD, FIELD_IF)                                                                \
-    FIELD("rule", RULE, r->name, NULL)                                                             \
-    FIELD("count", INTEGER, n, NULL)                                                               \
-    FIELD("first_households", LIST(OBJECT(listed_type)), put_listed(p, (const void *)chosen.p, n), \
-          NULL)
-static const struct sw_result_type visit_list_type = {"VisitList", SW_FIELDS(VISIT_LIST)};
-
-/* Writes, for each true rule about an area, the households that its `list:` condition selects. */
-static void put_lists(struct sw_page *p)
-{
-    for (uint32_t i = 0; i < p->view->rules->n_rules; i++) {
-        const struct sw_rule *r = &p->view->rules->rule[i];
-        struct sw_buf chosen = {0};
-        size_t n;
-
-        if (!sw_is_explained(p, i) || r->list == NULL || !sw_rules_has(&p->holding, i))
-            continue;
-        n = sw_listed_households(p->view, sw_area_of(p->subject), i, &chosen);
-        SW_PUT_OBJECT(RESULT_OF(p), VISIT_LIST);
-        sw_buf_free(&chosen);
-    }
-}
-
 /* ---- the whole explanation ---------------------------------------------------------------- */
 
 /* Evaluates a rule on the explained day. On another day than today the state of its hit is unknown,
- * so it counts if its condition is taken as true. */
+ * so it counts if its condition is true. */
 static void evaluate_rule(struct sw_page *p, uint32_t rule)
 {
     const struct sw_rule *r = &p->view->rules->rule[rule];
@@ -193,7 +144,7 @@ static void evaluate_rule(struct sw_page *p, uint32_t rule)
     v = sw_rule_in_force(r, p->day) ? sw_condition_of(r->when, &p->frame, NULL) : OF_FALSE;
     if (v == OF_TRUE)
         sw_rules_add(&p->holding, rule);
-    if (!p->is_today && (v == OF_TRUE || (v == OF_UNKNOWN && r->unknown == SW_UNKNOWN_TRUE))) {
+    if (!p->is_today && v == OF_TRUE) {
         sw_rules_add(&p->counted, rule);
         sw_frame_set_fired(p->view, rule, true);
     }
@@ -234,7 +185,7 @@ static void put_rules(struct sw_page *p)
     }
 }
 
-/* The income and the lists come last, because they replace p->frame. */
+/* The income comes last, because it replaces p->frame. */
 #define DETAILS(FIELD, FIELD_IF)                                                                   \
     FIELD("is_summary", BOOLEAN, is_summary,                                                       \
           .description = "As text, only the rules that hold are shown.")                           \
@@ -246,9 +197,7 @@ static void put_rules(struct sw_page *p)
     FIELD_IF(!sw_is_area(p->subject), "used_streams", LIST(OBJECT(sw_explained_stream_type)),      \
              sw_explain_streams(p), NULL)                                                          \
     FIELD_IF(sw_has_income(p->view, p->subject), "income", OBJECT(sw_income_type),                 \
-             sw_result_income(RESULT_OF(p), p->subject), NULL)                                     \
-    FIELD_IF(sw_is_area(p->subject), "visit_lists", LIST(OBJECT(visit_list_type)), put_lists(p),   \
-             NULL)
+             sw_result_income(RESULT_OF(p), p->subject), NULL)
 #define EXPLANATION(FIELD, FIELD_IF)                                                               \
     SUBJECT(FIELD, FIELD_IF) SCORE(FIELD, FIELD_IF) DETAILS(FIELD, FIELD_IF)
 const struct sw_result_type sw_explanation_type = {"Explanation", SW_FIELDS(EXPLANATION)};

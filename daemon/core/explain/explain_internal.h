@@ -13,11 +13,6 @@ enum sw_verdict_of { OF_FALSE, OF_TRUE, OF_UNKNOWN, OF_ERROR };
  * when the result is OF_ERROR, and NULL otherwise. */
 enum sw_verdict_of sw_condition_of(const struct sw_prog *condition, struct sw_frame *f,
                                    const char **error);
-/* Appends to `out` the indexes (uint32_t) of the households that a rule about an area selects with
- * its `list:` condition, and returns their number. Any struct sw_frame that was prepared from
- * `view` is invalid afterwards. */
-size_t sw_listed_households(struct sw_engine *view, uint32_t area, uint32_t rule,
-                            struct sw_buf *out);
 
 /* ---- writing an explanation --------------------------------------------------------------- */
 

@@ -281,8 +281,6 @@ static struct sw_str message_of(struct sw_page *p, const struct sw_rule *r)
     FIELD_IF(r->until != SW_DAY_NEVER, "until", DATE, r->until, NULL)                              \
     FIELD("truth", ENUM(truth_type), verdict_name(v), NULL)                                        \
     FIELD_IF(error != NULL, "error", TEXT, sw_str(_(error)), NULL)                                 \
-    FIELD_IF(v == OF_UNKNOWN && r->unknown != SW_UNKNOWN_TASK, "taken_as", ENUM(truth_type),       \
-             verdict_name(r->unknown == SW_UNKNOWN_TRUE ? OF_TRUE : OF_FALSE), NULL)               \
     FIELD("missing_facts", LIST(TEXT), put_missing(p), NULL)                                       \
     FIELD_IF(r->score != NULL && sw_value_as_number(sw_eval(r->score, &p->frame), &points),        \
              "score", NUMBER, sw_hundredths(points),                                               \

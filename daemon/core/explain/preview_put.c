@@ -277,8 +277,7 @@ static const struct sw_result *writer_for(const struct comparison *c, uint32_t r
 }
 
 static const struct sw_result_type subject_type = {
-    "RuleSubject", SW_CHOICES(SW_CHOICE("household", "户"), SW_CHOICE("village", "村"),
-                              SW_CHOICE("township", "乡镇"), SW_CHOICE("county", "县"))};
+    "RuleSubject", SW_CHOICES(SW_CHOICE("household", "户"), SW_CHOICE("village", "村"))};
 
 #define RULE_EFFECT(FIELD, FIELD_IF)                                                               \
     FIELD("rule", RULE, r->rule->name, "规则", "RULE")                                             \

@@ -251,8 +251,7 @@ static void compare_claim(struct target *l, const struct sw_yaml *want)
     sw_arena_reset(&l->t->e->arena);
 }
 
-/* Checks whether the test's rule has opened a task. An area rule opens tasks for the households it
- * lists, so a task for any household counts. */
+/* Compares whether the rule has opened a task for the household. An area has no tasks. */
 static void compare_task(struct target *l, const struct sw_yaml *want)
 {
     bool is_area = sw_is_area(l->subject);
@@ -260,44 +259,9 @@ static void compare_task(struct target *l, const struct sw_yaml *want)
     bool found = false;
 
     for (size_t i = 0; i < l->t->tasks.n; i++)
-        found |= (is_area || sw_str_eq(l->t->tasks.at[i].household, id)) &&
+        found |= sw_str_eq(l->t->tasks.at[i].household, id) &&
                  sw_str_eq(l->t->tasks.at[i].rule, rule_of(l)->name);
     compare_word(l, want, _("a task"), bool_words[found ? 1 : 0]);
-}
-
-static void put_name(struct sw_buf *out, struct sw_str name)
-{
-    sw_buf_printf(out, "%s%.*s", out->n == 0 ? "" : ", ", SW_STR_ARG(name));
-}
-
-static void compare_listed(struct target *l, const struct sw_yaml *want)
-{
-    struct sw_engine *e = l->t->e;
-    struct sw_buf chosen = {0};
-    struct sw_buf names = {0};
-    struct sw_buf wanted = {0};
-    size_t n = hit_of(l) == NULL
-                   ? 0
-                   : sw_listed_households(e, sw_area_of(l->subject), l->t->test->rule, &chosen);
-    size_t expected = 0;
-
-    sw_arena_reset(&e->arena);
-    for (const struct sw_yaml *y = want->first; y != NULL; y = y->next)
-        put_name(&wanted, y->text);
-    for (size_t i = 0; i < n; i++) {
-        uint32_t household = ((const uint32_t *)(const void *)chosen.p)[i];
-        struct sw_str id = sw_household_id(e, household);
-
-        put_name(&names, id);
-        for (const struct sw_yaml *y = want->first; y != NULL; y = y->next)
-            expected += sw_str_eq(y->text, id);
-    }
-    if (n != want->count || expected != want->count)
-        unmet(l, want, _("the households listed should be %s, not %s"),
-              want->count == 0 ? _("none") : wanted.p, n == 0 ? _("none") : names.p);
-    sw_buf_free(&chosen);
-    sw_buf_free(&names);
-    sw_buf_free(&wanted);
 }
 
 static void compare_message(struct target *l, const struct sw_yaml *want)
@@ -315,8 +279,7 @@ static void (*const compare[EXPECTABLE])(struct target *l, const struct sw_yaml 
     [EXPECT_SCORE] = compare_score,     [EXPECT_LEVEL] = compare_level,
     [EXPECT_ALERT] = compare_alert,     [EXPECT_POINTS] = compare_points,
     [EXPECT_TRUTH] = compare_truth,     [EXPECT_TASK] = compare_task,
-    [EXPECT_MESSAGE] = compare_message, [EXPECT_LISTED] = compare_listed,
-    [EXPECT_CLAIM] = compare_claim,
+    [EXPECT_MESSAGE] = compare_message, [EXPECT_CLAIM] = compare_claim,
 };
 
 /* ---- one day ------------------------------------------------------------------------------ */
@@ -332,8 +295,8 @@ static void expect_entry(struct target *l, const struct sw_yaml *want)
 }
 
 /* Sets l->subject to the area against which a test of an area rule is checked. It starts at the
- * area that the expectation names, or else at the household's area, and goes up to the kind of area
- * that the rule is about. Returns false if there is none. */
+ * area that the expectation names, or else at the household's area, and goes up to a village.
+ * Returns false if there is none. */
 static bool find_area(struct target *l, uint32_t household)
 {
     const struct sw_registry *r = &l->t->e->registry;

@@ -229,16 +229,11 @@ static void put_heading(struct description *r)
     sw_buf_char(r->out, '\n');
 }
 
-/* Adds to the description of an area rule whether it evaluates villages, townships or the
- * county. */
+/* Says so if the rule is about a village. */
 static void put_subject(struct description *r)
 {
-    static const char *const units[] = {"户", "村", "乡镇", "县"};
-
-    if (r->rule->subject == OF_HOUSEHOLD)
-        return;
-    sw_buf_printf(r->out, "  以%s为单位，按该%s内各户的情况合并判断\n", units[r->rule->subject],
-                  units[r->rule->subject]);
+    if (r->rule->subject == OF_VILLAGE)
+        sw_buf_cstr(r->out, "  以村为单位，按该村内各户的情况合并判断\n");
 }
 
 /* States whether the rule is disabled, and its period of validity. */
@@ -278,26 +273,19 @@ static void put_days(struct description *r, const char *format, int32_t days)
 
 static void put_unknown(struct description *r)
 {
-    static const char *const words[] = {
-        [SW_UNKNOWN_TASK] = "维持原状，列入待核实",
-        [SW_UNKNOWN_TRUE] = "按条件成立处理",
-        [SW_UNKNOWN_FALSE] = "按条件不成立处理",
-    };
-
     sw_buf_printf(r->out, "  缺数据时：%s\n",
-                  sw_rule_is_claim(r->rule) ? "列为“还要问清”" : words[r->rule->unknown]);
+                  sw_rule_is_claim(r->rule) ? "列为“还要问清”" : "按条件不成立处理");
 }
 
 /* ---- data that a rule depends on ---------------------------------------------------------- */
 
-enum { RULE_PROGS = 7 }; /* the expressions that a rule can have, other than its message */
+enum { RULE_PROGS = 6 }; /* the expressions that a rule can have, other than its message */
 
 /* Returns one of the rule's compiled expressions, or NULL if the rule lacks it. */
 static const struct sw_prog *rule_prog(const struct sw_rule *rule, size_t which)
 {
-    const struct sw_prog *const all[RULE_PROGS] = {rule->when,        rule->clear,    rule->score,
-                                                   rule->again,       rule->receives, rule->list,
-                                                   rule->without_list};
+    const struct sw_prog *const all[RULE_PROGS] = {rule->when,  rule->clear,    rule->score,
+                                                   rule->again, rule->receives, rule->without_list};
 
     return all[which];
 }
@@ -415,7 +403,6 @@ static void put_conditions(struct description *r)
     put_days(r, "条件消失后保留$天", r->rule->keep);
     put_points(r);
     put_asking(r);
-    put_condition(r, "随附名单", r->rule->list);
     if (r->rule->kind == RULE_BENEFIT)
         put_benefit(r);
     if (r->rule->office.n > 0)
@@ -497,8 +484,8 @@ void sw_rules_fingerprint(const struct sw_ruleset *rs, uint64_t *fingerprint)
 bool sw_rule_fields(const struct sw_ruleset *rs, size_t rule, uint16_t stream, uint64_t *fields)
 {
     const struct sw_rule *r = &rs->rule[rule];
-    const struct sw_prog *const prog[] = {r->when, r->clear, r->score,    r->message,
-                                          r->list, r->again, r->receives, r->without_list};
+    const struct sw_prog *const prog[] = {r->when,  r->clear,    r->score,       r->message,
+                                          r->again, r->receives, r->without_list};
     bool looks = r->enabled && r->paid_in != 0 && r->paid_in == stream;
 
     *fields = 0;

@@ -26,9 +26,8 @@ const char *const sw_rule_kind_names[] = {"risk", "task", "benefit", "standing",
 static const char *const claimants[] = {"household", "member", NULL};
 const char *const sw_subject_names[SUBJECT_KINDS + 1] = {"household", "village", "township",
                                                          "county"};
-/* the values of a rule's `unknown:` key, which says what to do if missing facts leave its condition
- * undecided, in the order of enum sw_on_unknown */
-static const char *const on_unknown[] = {"task", "true", "false", NULL};
+/* the values of a rule's `subject:` key, in the order of enum sw_subject_kind */
+static const char *const rule_subjects[] = {"household", "village", NULL};
 
 static const struct sw_key own_deadline[] = {
     {"days", N_("working days after the day of the alert, by calendar.yaml"),
@@ -91,10 +90,6 @@ static const struct sw_key rule[] = {
      SW_FILLED_TO(QUESTION_MAX), SW_INTO(sw_rule, question)},
     {"again", N_("when an informant's answer that the household can cope expires"),
      SW_MAP(again_keys)},
-    {"unknown",
-     N_("handling of missing facts: task opens a task to find them; true or false is used as the "
-        "result"),
-     SW_WORD(on_unknown), SW_INTO(sw_rule, unknown), .usual = "false"},
     {"message",
      N_("the explanation shown to users, by default the label; each {{expression}} is replaced by "
         "its value"),
@@ -117,12 +112,8 @@ static const struct sw_key rule[] = {
     {"until", N_("last day on which the rule is in force"), SW_DATE, SW_INTO(sw_rule, until)},
     {"enabled", N_("false disables the rule"), SW_BOOL, SW_INTO(sw_rule, enabled)},
     {"source", N_("the document or experience that the rule is based on"), SW_TEXT},
-    {"subject",
-     N_("the kind of subject that the rule is evaluated for: household, village, township or "
-        "county"),
-     SW_WORD(sw_subject_names), SW_INTO(sw_rule, subject)},
-    {"list", N_("for an area rule: a household condition that selects the households to list"),
-     SW_EXPRESSION},
+    {"subject", N_("the kind of subject that the rule is evaluated for: household or village"),
+     SW_WORD(rule_subjects), SW_INTO(sw_rule, subject)},
     {"each", N_("who has the claim: the household, or each member, whose facts are member.FACT"),
      SW_WORD(claimants), SW_INTO(sw_rule, each_member)},
     {"paid_in", N_("for a benefit: the type of event that lists those who receive it"), SW_FILLED},

@@ -237,7 +237,6 @@ void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *d
     const struct sw_yaml *y = r->source;
     struct sw_lang *lang = sw_rule_lang(rs, r);
     const struct sw_yaml *let = map_of(y, "let");
-    const struct sw_yaml *list = sw_yaml_get(y, "list");
     const struct sw_yaml *again = map_of(y, "again");
     const struct sw_yaml *message = sw_yaml_get(y, "message");
     const struct sw_yaml *only_if = sw_yaml_get(y, "only_if");
@@ -273,11 +272,6 @@ void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *d
         sw_diag_add(diag, SW_WARNING, sw_yaml_get(y, "ask")->key_at,
                     _("%s is ignored and can be deleted: %s"), "ask",
                     _("an orange or red household is visited without asking"));
-    if (list != NULL && r->subject == OF_HOUSEHOLD)
-        sw_diag_add(diag, SW_ERROR, list->key_at,
-                    _("list: is for rules about an area (subject: village, township or county)"));
-    else
-        r->list = compile(rs->lang, list, SW_KBOOL, diag);
 }
 
 static void warn_of_points(const struct sw_yaml *y, const struct sw_rule *r, struct sw_diag *diag)
@@ -312,12 +306,8 @@ static void load_rule(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_
 {
     struct sw_rule *r = &rs->rule[rs->n_rules];
 
-    *r = (struct sw_rule){.source = y,
-                          .from = INT32_MIN,
-                          .until = SW_DAY_NEVER,
-                          .enabled = true,
-                          .storm = true,
-                          .unknown = SW_UNKNOWN_FALSE};
+    *r = (struct sw_rule){
+        .source = y, .from = INT32_MIN, .until = SW_DAY_NEVER, .enabled = true, .storm = true};
     sw_keys_read(&sw_rule_keys, y, r, diag);
     if (r->name.n == 0)
         return;

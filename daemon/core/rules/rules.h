@@ -118,10 +118,9 @@ struct sw_level {
     int32_t cooldown; /* the days during which an alert of this level is not repeated */
 };
 
-enum sw_on_unknown { SW_UNKNOWN_TASK, SW_UNKNOWN_TRUE, SW_UNKNOWN_FALSE };
-
-/* The kind of subject that a rule is evaluated for. An area's kind follows from its depth in the
- * area tree, where the county is the root. */
+/* The kind of subject that a rule is evaluated for (a household or a village), or that a role is
+ * assigned to. An area's kind follows from its depth in the area tree, where the county is the
+ * root. */
 enum sw_subject_kind { OF_HOUSEHOLD, OF_VILLAGE, OF_TOWNSHIP, OF_COUNTY, SUBJECT_KINDS };
 /* The names of the subject kinds in YAML, terminated by NULL. */
 extern const char *const sw_subject_names[SUBJECT_KINDS + 1];
@@ -187,7 +186,6 @@ struct sw_rule {
      * no further visit. */
     int32_t visit_after;
     bool is_survey; /* the rule has a question and reads no event, so the calendar raises it */
-    enum sw_on_unknown unknown;
     /* In days: how long the condition must hold before a hit starts (`for` in the rule file), how
      * long the hit lasts after the condition becomes false, and how long the rule causes no further
      * message. */
@@ -198,9 +196,6 @@ struct sw_rule {
      * ends earlier than the deadline of the alert's level. */
     struct sw_term deadline;
     struct sw_prog *when, *clear, *score, *message;
-    /* Area rules only: the condition that selects which of the area's households are listed with
-     * the alert. May be NULL. */
-    struct sw_prog *list;
     /* The feeds whose failure to report could make the rule's condition true. The rule starts no
      * new hits while one of them is overdue. The array ends with an entry whose `feed` is
      * SW_NONE. */

@@ -43,10 +43,6 @@ static void place(struct sw_ruleset *rs, uint32_t rule, enum mark *mark, size_t 
     for (uint32_t k = 0; k < rs->n_rules; k++) {
         if (!sw_rules_has(&asked, k))
             continue;
-        if (rs->rule[k].subject != rs->rule[rule].subject)
-            sw_diag_add(diag, SW_ERROR, sw_rule_at(&rs->rule[rule]),
-                        _("%.*s asks about %.*s, which is about another kind of area"),
-                        SW_STR_ARG(rs->rule[rule].name), SW_STR_ARG(rs->rule[k].name));
         if (sw_rule_is_claim(&rs->rule[k]))
             sw_diag_add(diag, SW_ERROR, sw_rule_at(&rs->rule[rule]),
                         _("%.*s asks about %.*s, which gives claims and never fires; let them "
@@ -126,8 +122,8 @@ bool sw_prog_reads_var(const struct sw_prog *p, unsigned bank, uint32_t slot)
 /* Returns true if any household expression of the rule reads this fact, or `members`. */
 static bool reads_slot(const struct sw_rule *r, uint32_t slot)
 {
-    const struct sw_prog *progs[] = {r->list, r->when, r->clear, r->score, r->again, r->message};
-    size_t n_progs = r->subject == OF_HOUSEHOLD ? SW_COUNTOF(progs) : 1;
+    const struct sw_prog *progs[] = {r->when, r->clear, r->score, r->again, r->message};
+    size_t n_progs = r->subject == OF_HOUSEHOLD ? SW_COUNTOF(progs) : 0;
 
     for (size_t p = 0; p < n_progs; p++) {
         if (sw_prog_reads_var(progs[p], BANK_HOUSEHOLD, slot))
@@ -201,7 +197,7 @@ static void index_setters(struct sw_ruleset *rs, uint32_t rule)
 
     for (const struct sw_setter *s = rs->schema->streams[SW_FACTS].setters; s != NULL;
          s = s->next) {
-        if (r->subject != OF_HOUSEHOLD || !reads_slot(r, s->fact))
+        if (!reads_slot(r, s->fact))
             continue;
         sw_rules_add_all(&rs->by_stream[s->events->id], &rs->askers[rule]);
     }
@@ -242,9 +238,8 @@ void sw_index_rules(struct sw_ruleset *rs)
             r->is_summand |=
                 r->again == NULL && rs->rule[k].again != NULL && sw_rules_has(&rs->askers[i], k);
         r->is_survey = r->question.n > 0 && sw_prog_streams(r->when, &streams) == 0;
-        r->needs_events = r->unknown == SW_UNKNOWN_FALSE && sw_prog_needs_events(r->when);
-        r->needs_params =
-            r->unknown == SW_UNKNOWN_FALSE && sw_prog_needs_bank(r->when, BANK_PARAMS);
+        r->needs_events = sw_prog_needs_events(r->when);
+        r->needs_params = sw_prog_needs_bank(r->when, BANK_PARAMS);
         index_setters(rs, i);
         if (reads_slot(r, SLOT_MEMBERS))
             index_members(rs, i);

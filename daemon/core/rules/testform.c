@@ -301,9 +301,9 @@ static void resolve_reversal(const struct sw_test *test, struct sw_test_entry *m
 /* ---- expectations ------------------------------------------------------------------------- */
 
 const char *const sw_expectable[EXPECTABLE] = {
-    [EXPECT_SCORE] = "score",     [EXPECT_LEVEL] = "level",   [EXPECT_ALERT] = "alert",
-    [EXPECT_POINTS] = "points",   [EXPECT_TRUTH] = "truth",   [EXPECT_TASK] = "task",
-    [EXPECT_MESSAGE] = "message", [EXPECT_LISTED] = "listed", [EXPECT_CLAIM] = "claim",
+    [EXPECT_SCORE] = "score",     [EXPECT_LEVEL] = "level", [EXPECT_ALERT] = "alert",
+    [EXPECT_POINTS] = "points",   [EXPECT_TRUTH] = "truth", [EXPECT_TASK] = "task",
+    [EXPECT_MESSAGE] = "message", [EXPECT_CLAIM] = "claim",
 };
 
 static void check_level(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_diag *diag)
@@ -333,9 +333,6 @@ static void check_entry(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t
         else if (i == EXPECT_CLAIM && !sw_rule_is_claim(&rs->rule[rule]))
             sw_diag_add(diag, SW_ERROR, y->key_at,
                         _("claim: is for rules of kind: benefit or standing"));
-        else if (i == EXPECT_LISTED && sw_yaml_get(rs->rule[rule].source, "list") == NULL)
-            sw_diag_add(diag, SW_ERROR, y->key_at, _("%.*s lists no households: it has no list:"),
-                        SW_STR_ARG(rs->rule[rule].name));
     }
 }
 

@@ -39,8 +39,6 @@ static const struct sw_key expectation[] = {
     {"truth", N_("the rule's condition"), SW_WORD(truths)},
     {"task", N_("whether the rule has opened a task"), SW_BOOL},
     {"message", N_("the rule's message, filled in"), SW_TEXT},
-    {"listed", N_("the households that the rule about an area lists, in any order"),
-     SW_LIST(SW_FILLED)},
     {"claim",
      N_("the claim that the rule gives; of several members, the first of gap, unknown, receives"),
      SW_WORD(sw_claim_words)},

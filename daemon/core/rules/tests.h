@@ -91,7 +91,6 @@ enum sw_expectation {
     EXPECT_TRUTH,
     EXPECT_TASK,
     EXPECT_MESSAGE,
-    EXPECT_LISTED,
     EXPECT_CLAIM,
     EXPECTABLE
 };

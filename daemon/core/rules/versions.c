@@ -112,14 +112,13 @@ bool sw_param_is_read(const struct sw_ruleset *rs, uint32_t param, bool only_ena
     return is_read;
 }
 
-/* Checks whether the rule, or one that reads its result, has a level or lists households. A task
- * counts as well. */
+/* Checks whether the rule, or one that reads its result, has a level or opens a task. */
 static bool has_effect(const struct sw_ruleset *rs, uint32_t rule)
 {
     for (uint32_t i = 0; i < rs->n_rules; i++) {
         const struct sw_rule *r = &rs->rule[i];
 
-        if (sw_rules_has(&rs->askers[rule], i) && (r->task || r->hard > 0 || r->list != NULL))
+        if (sw_rules_has(&rs->askers[rule], i) && (r->task || r->hard > 0))
             return true;
     }
     return false;

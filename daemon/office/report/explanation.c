@@ -529,20 +529,6 @@ static void print_events(const struct sw_json *root, FILE *out)
     sw_text_table_print(t, n_streams > 0 ? out : NULL);
 }
 
-/* Prints, in the explanation of an area, the households that its rules have listed for cadres to
- * check. */
-static void print_lists(const struct sw_json *root, FILE *out)
-{
-    for (const struct sw_json *l = sw_json_first(root, "visit_lists"); l != NULL; l = l->next) {
-        fprintf(out, _("\n== %.*s: %.*s households to look at\n"),
-                SW_STR_ARG(called(sw_json_get(l, "rule"))), SW_STR_ARG(sw_json_word(l, "count")));
-        for (const struct sw_json *h = sw_json_first(l, "first_households"); h != NULL; h = h->next)
-            fprintf(out, "%.*s  %.*s %.*s\n", SW_STR_ARG(inner(h, "household", "id")),
-                    SW_STR_ARG(inner(h, "area", "full_name")),
-                    SW_STR_ARG(inner(h, "household", "name")));
-    }
-}
-
 /* ---- the summary -------------------------------------------------------------------------- */
 
 /* Prints the parts of a rule's condition that are true, each comparison with its values. */
@@ -603,6 +589,5 @@ void sw_explanation_print(const struct sw_json *root, FILE *out)
     }
     print_sections(&p, out);
     print_claims(&p, out);
-    print_lists(root, out);
     print_events(root, out);
 }

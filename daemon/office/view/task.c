@@ -53,15 +53,6 @@ static const struct sw_result_type kind_type = {
     .choice_at = kind_at,
 };
 
-/* Checks whether the kind is a rule for alerts, which raises a task only for facts that it lacks.
- */
-static bool needs_facts(const struct sw_engine *e, uint32_t kind)
-{
-    const struct sw_rule *r = kind < OWN_KINDS ? NULL : &e->rules->rule[kind - OWN_KINDS];
-
-    return r != NULL && !r->task && r->list == NULL;
-}
-
 /* ---- open tasks ----------------------------------------------------------------------------- */
 
 struct task {
@@ -115,8 +106,6 @@ static uint32_t cadre_of(const struct sw_engine *e, uint32_t household)
     FIELD("household", HOUSEHOLD, t->household, "户编号", "HOUSEHOLD")                             \
     FIELD_IF(owner != SW_NONE, "owner", CADRE, owner, "责任人", "OWNER")                           \
     FIELD("rule", ENUM(kind_type), kind_name(e, t->kind), "任务", "RULE")                          \
-    FIELD("needs_facts", BOOLEAN, needs_facts(e, t->kind),                                         \
-          .description = "The task asks for facts without which its rule cannot decide.")          \
     FIELD("text", TEXT, text_of(e, t), "内容", "TEXT")                                             \
     FIELD_IF(t->kind == KIND_CASE, "case", INTEGER,                                                \
              sw_case_number(e, sw_open_case(e, t->household)), NULL)                               \
@@ -271,7 +260,6 @@ static void offer_village(struct sw_listing *l, uint32_t area, const uint8_t *pu
 
 #define TOTAL(FIELD, FIELD_IF)                                                                     \
     FIELD("rule", ENUM(kind_type), kind_name(out->engine, kind), NULL)                             \
-    FIELD("needs_facts", BOOLEAN, needs_facts(out->engine, kind), NULL)                            \
     FIELD("count", INTEGER, of_kind[kind].total, NULL)
 
 static const struct sw_result_type total_type = {"TaskTotal", SW_FIELDS(TOTAL)};

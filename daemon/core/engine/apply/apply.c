@@ -122,7 +122,6 @@ static bool evaluate(struct sw_engine *e, const struct sw_unevaluated *u)
         if (!sw_rules_is_empty(&e->rules->area_by_stream[u->stream[i]]))
             sw_assess_around(e, u->household, u->stream[i], u->removal);
     }
-    sw_evaluate_lists(e, u->household);
     return is_read;
 }
 

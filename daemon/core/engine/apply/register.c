@@ -79,12 +79,9 @@ static void assess_changed(struct sw_engine *e, const struct sw_changed *c, bool
     sw_follow_members(e, c->household);
     sw_check_missed(e, c->household, is_new);
     sw_assess(e, c->household, &occasion);
-    if (!c->merged && c->left != SW_NONE) {
+    if (!c->merged && c->left != SW_NONE)
         sw_assess(e, c->left, &occasion);
-        sw_evaluate_lists(e, c->left);
-    }
     evaluate_areas_after_retraction(e, c);
-    sw_evaluate_lists(e, c->household);
 }
 
 enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope *env)

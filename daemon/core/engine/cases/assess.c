@@ -77,8 +77,6 @@ void sw_assess_due(struct sw_engine *e, uint32_t subject)
     sw_subject_mark_dirty(e, subject);
     st->removal = REMOVAL_NONE;
     sw_assess(e, subject, &why);
-    if (why.removal != REMOVAL_NONE && !sw_is_area(subject))
-        sw_evaluate_lists(e, subject);
 }
 
 void sw_assess_around(struct sw_engine *e, uint32_t household, uint32_t stream,

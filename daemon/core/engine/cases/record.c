@@ -151,20 +151,6 @@ static void put_row(const struct sw_engine *e, const struct sw_case *c,
 
 /* ---- the row ------------------------------------------------------------------------------ */
 
-/* Writes the JSON member "households" with the ids of the households in the area that the rule's
- * `list` condition selects. */
-static void put_listed(struct sw_engine *e, uint32_t subject, uint32_t rule, struct sw_jw *w)
-{
-    sw_day until = SW_DAY_NEVER;
-    uint32_t n;
-    const uint32_t *list = sw_area_list(e, sw_area_of(subject), rule, &n, &until);
-
-    sw_jw_list(w, "households");
-    for (uint32_t i = 0; i < n; i++)
-        sw_jw_str(w, sw_household_id(e, list[i]));
-    sw_jw_end(w);
-}
-
 /* Returns the case's causes as JSON: [{"rule":…,"label":…,"points":…,"text":…}]. */
 static struct sw_str causes_json(struct sw_engine *e, const struct sw_case *c,
                                  struct sw_arena *arena)
@@ -191,10 +177,6 @@ static struct sw_str causes_json(struct sw_engine *e, const struct sw_case *c,
         sw_jw_key(&w, "points");
         sw_jw_double(&w, sw_hundredths(hits[i].score));
         sw_jw_member(&w, "text", v.kind == SW_KSTRING ? sw_value_text(v) : r->label);
-        if (r->list != NULL) {
-            put_listed(e, subject, hits[i].rule, &w);
-            sw_frame_for(e, subject, &frame); /* the households' frames have overwritten it */
-        }
         sw_jw_end(&w);
     }
     sw_jw_end(&w);

@@ -37,8 +37,6 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
     due_by(&j, j.frame->horizon);
     sw_note_spent(&j, why, before);
     sw_find_news(&j, why->by_time);
-    if (sw_is_area(subject) && opens_tasks(&j))
-        sw_task_update_lists(&j, why->rules != NULL);
     /* Schedule the subject's next evaluation. If only some rules were evaluated, the day may only
      * move earlier, because the other rules may need the day that is already set. */
     if (why->rules == NULL || j.due < st->due)

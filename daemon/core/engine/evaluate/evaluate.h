@@ -88,7 +88,7 @@ struct sw_page {
     struct sw_jw w;
 };
 
-/* Checks whether the rule is about the kind of subject (household, village, township or county)
+/* Checks whether the rule is about the kind of subject (household or village)
  * that `p` describes. */
 static inline bool sw_on_page(const struct sw_page *p, uint32_t rule)
 {
@@ -196,10 +196,6 @@ uint32_t sw_graver_cause(const struct sw_engine *e, uint32_t subject, uint32_t a
 
 /* ---- tasks.c ------------------------------------------------------------------------------ */
 
-/* Opens or closes the tasks that area rules create for the household. It has such a task while a
- * rule holds for an area that contains it, and that rule's `list` condition selects it. Call this
- * after the household's data has changed. */
-void sw_evaluate_lists(struct sw_engine *e, uint32_t household);
 /* Adds a task row for a household and a rule name to the input's effects. `closed` is 0 to open the
  * task, or the instant at which its open task is closed. Does nothing for an area. */
 void sw_task_put(struct sw_engine *e, uint32_t subject, struct sw_str rule, struct sw_str text,

@@ -58,19 +58,10 @@ void sw_hits_step(struct evaluation *j, enum sw_subject_kind kind, const struct 
 
 /* ---- tasks.c ------------------------------------------------------------------------------ */
 
-/* Creates a task to find out the facts that the rule's condition lacks, and repeats it every
- * ASK_AGAIN_DAYS while they are unknown. */
-void sw_task_ask_for_missing(struct evaluation *j, uint32_t rule);
 /* Opens the task of a rule of `kind: task` that holds, and repeats it after its `cooldown`. */
 void sw_task_raise(struct evaluation *j, uint32_t rule);
-/* Closes the task that the rule has opened for the household, unless it is still needed. It is
- * needed while the condition is unknown, or while a rule of `kind: task` holds. */
-void sw_task_close_if_done(struct evaluation *j, uint32_t rule, enum sw_truth t);
-/* Updates the tasks of the area's rules that have a `list` condition, which selects households.
- * Each selected household has a task while the rule holds. `of_household` means that one
- * household's event caused the evaluation. Rules that held before are then skipped, since
- * sw_evaluate_lists() checks that one household. */
-void sw_task_update_lists(struct evaluation *j, bool of_household);
+/* Closes the task that the rule has opened for the household, unless the rule still holds. */
+void sw_task_close_if_done(struct evaluation *j, uint32_t rule);
 
 /* ---- reports.c ---------------------------------------------------------------------------- */
 

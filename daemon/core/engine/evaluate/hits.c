@@ -1,7 +1,7 @@
 /* hits.c - evaluates each rule's condition for a subject, and turns its hit on or off.
  *
- * A condition is true, false or unknown. Unknown leaves the hit as it is, so it neither raises nor
- * clears an alert; it can create a task to find out the missing facts. */
+ * A condition that is unknown for lack of facts counts as false. One that fails with a run-time
+ * error leaves the hit as it is. */
 #include "core/engine/evaluate/evaluation_internal.h"
 #include <math.h>
 
@@ -65,7 +65,6 @@ static enum sw_truth condition(struct evaluation *j, uint32_t rule)
     if (!in_force(j, r) || is_moot(j, rule) || lacks_params(j, r) ||
         (j->sweep != NULL && j->sweep->excluded != NULL && sw_rules_has(j->sweep->excluded, rule)))
         return SW_FALSE;
-    j->frame->n_missing = 0;
     v = value_of(j, r, EXPRESSION_WHEN, r->when);
     if (v.kind == SW_KBOOL)
         return v.b ? SW_TRUE : SW_FALSE;
@@ -74,11 +73,7 @@ static enum sw_truth condition(struct evaluation *j, uint32_t rule)
         j->e->evaluator->rule_errors++;
         return SW_TRUTH_UNKNOWN;
     }
-    if (r->unknown == SW_UNKNOWN_TASK)
-        sw_task_ask_for_missing(j, rule);
-    return r->unknown == SW_UNKNOWN_TRUE    ? SW_TRUE
-           : r->unknown == SW_UNKNOWN_FALSE ? SW_FALSE
-                                            : SW_TRUTH_UNKNOWN;
+    return SW_FALSE;
 }
 
 /* Computes the hit's points, or leaves them as they are if they are unknown or not finite. */
@@ -91,9 +86,9 @@ static void set_score(struct evaluation *j, struct sw_hit *hit)
     if (v.kind == SW_KDOUBLE ? !isfinite(v.d) : v.kind != SW_KINT)
         return;
     hit->score = v.kind == SW_KDOUBLE ? v.d : (double)v.i;
-    /* A hit stays on with its last points during the rule's `keep` days, or while its condition is
-     * unknown. The points of such a rule cannot always be computed again, so they must be saved. */
-    hit->is_recomputed = r->keep == 0 && r->unknown != SW_UNKNOWN_TASK;
+    /* A hit stays on with its last points during the rule's `keep` days. The points of such a rule
+     * cannot always be computed again, so they must be saved. */
+    hit->is_recomputed = r->keep == 0;
 }
 
 /* Checks whether a record that the rule has just read may be one that makes it hold. `before` is
@@ -267,7 +262,7 @@ static void step_rule(struct evaluation *j, uint32_t rule)
         due_by(j, hit->since + r->wait > j->e->today ? hit->since + r->wait : j->e->today + 1);
     }
     if (hit != NULL && hit->task != TASK_NONE && opens_tasks(j))
-        sw_task_close_if_done(j, rule, t);
+        sw_task_close_if_done(j, rule);
 }
 
 /* Returns the rules to evaluate: those of `rules` (NULL for all) that apply to this kind of

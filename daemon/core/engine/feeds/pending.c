@@ -508,8 +508,6 @@ static void evaluate_late(struct sw_engine *e, const struct retry *u)
             sw_assess_around(e, u->late[i].household, u->late[i].stream->id, u->gone);
         if (u->late[i].also != NULL)
             sw_assess_around(e, u->late[i].household, u->late[i].also->id, u->gone);
-        if (is_first(u, i, false))
-            sw_evaluate_lists(e, u->late[i].household);
         add_late_step(e, u, &u->late[i]);
     }
 }

@@ -46,7 +46,8 @@ struct sw_str sw_team_text(struct sw_engine *e, const struct sw_notice *n, size_
     const struct sw_case *c = sw_case_at(e, n->index);
     uint32_t cause = cases > 1 ? n->rule : sw_notice_cause(e, n);
     sw_time due = sw_case_due_if_running(e, c);
-    const size_t count = sw_is_area(c->subject) ? sw_area_listed(e, sw_area_of(c->subject)) : cases;
+    const size_t count =
+        sw_is_area(c->subject) ? sw_area_households(&e->registry, sw_area_of(c->subject)) : cases;
     const struct sw_pair pairs[] = {
         {"news", news[n->kind] == NULL ? SW_STR("预警") : sw_str(news[n->kind])},
         {"level", sw_shown_level_label(e, level)},
@@ -76,7 +77,8 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
     sw_jw_double(w, sw_score(e, c->subject));
     sw_jw_member(w, "place", sw_place_name(e, c->subject, true));
     if (sw_is_area(c->subject))
-        sw_jw_member_int(w, "households", (int64_t)sw_area_listed(e, sw_area_of(c->subject)));
+        sw_jw_member_int(w, "households",
+                         (int64_t)sw_area_households(&e->registry, sw_area_of(c->subject)));
     put_causes(e, c->subject, w);
     sw_jw_member(w, "deadline", sw_deadline_words(e, c, sw_case_level(c)));
     if (sw_case_due_if_running(e, c) > 0)

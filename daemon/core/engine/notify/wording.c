@@ -134,16 +134,17 @@ static struct sw_str place_field(struct sw_engine *e, const struct sw_text_entry
         PHRASE("%.*s%.*s", SW_STR_ARG(sw_place_name(e, subject, false)), SW_STR_ARG(group)));
 }
 
-/* Returns the family's name without its village group, or for an area the number of households to
- * check. If what distinguishes namesakes is too long, the household's number takes its place. */
+/* Returns the family's name without its village group, or for an area the number of its households.
+ * If what distinguishes namesakes is too long, the household's number takes its place. */
 static struct sw_str name_field(struct sw_engine *e, uint32_t subject)
 {
-    const size_t listed = sw_is_area(subject) ? sw_area_listed(e, sw_area_of(subject)) : 0;
+    const size_t households =
+        sw_is_area(subject) ? sw_area_households(&e->registry, sw_area_of(subject)) : 0;
     const struct sw_str name = sw_family_name(e, subject);
     struct sw_str head, tail;
 
     if (sw_is_area(subject))
-        return listed == 0 ? SW_STR("群众") : PHRASE("%zu户", listed);
+        return households == 0 ? SW_STR("群众") : PHRASE("%zu户", households);
     if (name.n == 0)
         return SW_STR("一户");
     head = sw_head_pseudonym(e, subject);

@@ -1,5 +1,4 @@
-/* areas.c - the streams that rules about a village, township or county read, and the households
- * that such rules list.
+/* areas.c - the streams that rules about a village read.
  *
  * An area rule reads the events of all its households as one stream, with the household as an
  * additional field. It also reads the events of the areas around and inside it. The events stay in
@@ -219,43 +218,6 @@ const struct sw_host *sw_area_host(void)
     return &host;
 }
 
-/* ---- the households a rule lists ---------------------------------------------------------- */
-
-bool sw_area_chooses(struct sw_engine *e, uint32_t rule, uint32_t household, sw_day *until)
-{
-    /* Remember the arena's position, to free the scratch memory below. This function is called for
-     * every household of an area. */
-    const struct sw_arena was = e->arena;
-    struct sw_frame f;
-    bool chosen;
-
-    sw_frame_for(e, household, &f);
-    chosen = sw_eval_truth(e->rules->rule[rule].list, &f, NULL) == SW_TRUE;
-    if (f.horizon < *until)
-        *until = f.horizon;
-    sw_arena_rewind(&e->arena, &was);
-    return chosen;
-}
-
-const uint32_t *sw_area_list(struct sw_engine *e, uint32_t area, uint32_t rule, uint32_t *n,
-                             sw_day *until)
-{
-    const struct sw_registry *r = &e->registry;
-    SW_ROWS(uint32_t) chosen = {0};
-    uint32_t *list;
-
-    for (uint32_t h = sw_area_next(r, area, SW_NONE); h != SW_NONE; h = sw_area_next(r, area, h)) {
-        if (sw_area_chooses(e, rule, h, until))
-            *SW_ADD(chosen) = h;
-    }
-    list = SW_ARENA_ARRAY(&e->arena, uint32_t, chosen.n + 1);
-    if (chosen.n > 0)
-        memcpy(list, chosen.at, chosen.n * sizeof(*list));
-    free(chosen.at);
-    *n = chosen.n;
-    return list;
-}
-
 uint32_t sw_area_households(const struct sw_registry *r, uint32_t area)
 {
     uint32_t n = 0;
@@ -263,24 +225,4 @@ uint32_t sw_area_households(const struct sw_registry *r, uint32_t area)
     for (uint32_t h = sw_area_next(r, area, SW_NONE); h != SW_NONE; h = sw_area_next(r, area, h))
         n++;
     return n;
-}
-
-uint32_t sw_area_listed(struct sw_engine *e, uint32_t area)
-{
-    sw_day until = SW_DAY_NEVER;
-    bool has_list = false;
-    uint32_t most = 0;
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, AREA_BIT | area, &n);
-
-    for (size_t i = 0; i < n; i++) {
-        uint32_t chosen;
-
-        if (!sw_hit_counts(&hits[i]) || e->rules->rule[hits[i].rule].list == NULL)
-            continue;
-        has_list = true;
-        sw_area_list(e, area, hits[i].rule, &chosen, &until);
-        most = chosen > most ? chosen : most;
-    }
-    return has_list ? most : sw_area_households(&e->registry, area);
 }

@@ -41,8 +41,8 @@ struct sw_frames *sw_frames_new(const struct sw_ruleset *rules);
 /* Frees the scratch memory and caches from sw_frames_new(). */
 void sw_frames_free(struct sw_frames *f);
 /* Returns whether the subject is a household, village, township or county. Returns SUBJECT_KINDS
- * for an area below village level and for an additional code of a recoded area; no rules apply to
- * those. */
+ * for an area below village level and for an additional code of a recoded area. Rules apply only to
+ * households and villages. */
 enum sw_subject_kind sw_subject_kind(const struct sw_engine *e, uint32_t subject);
 
 /* ---- areas.c ------------------------------------------------------------------------------ */
@@ -56,19 +56,8 @@ void sw_seen_borrow(struct sw_engine *view, const struct sw_engine *e);
 /* Records that the household has an event of the type `stream`, in the index through which area
  * rules find such households. */
 void sw_seen_add(struct sw_engine *e, uint32_t stream, uint32_t household);
-/* Checks whether the `list` condition of an area rule selects the household. Lowers *until to the
- * first day on which time alone can change the answer. Invalidates the frame from the last
- * sw_frame_for() call. */
-bool sw_area_chooses(struct sw_engine *e, uint32_t rule, uint32_t household, sw_day *until);
-/* Returns the households of the area that the rule's `list` condition selects, in the engine's
- * arena, and sets *n to their number. Lowers *until to the first day on which time alone can change
- * the result. Invalidates the result of the last sw_frame_for() call. */
-const uint32_t *sw_area_list(struct sw_engine *e, uint32_t area, uint32_t rule, uint32_t *n,
-                             sw_day *until);
-/* Returns the number of households that an area's alert concerns. That is the most that the `list`
- * condition of any rule holding for the area selects, or all its households if no such rule has a
- * `list`. */
-uint32_t sw_area_listed(struct sw_engine *e, uint32_t area);
+/* Returns the number of households in the area and in the areas inside it. */
+uint32_t sw_area_households(const struct sw_registry *r, uint32_t area);
 /* Adds the household, for every type of event that it has, to the index through which area rules
  * find households. Call it after the household has received events from another household. */
 void sw_seen_all(struct sw_engine *e, uint32_t household);

@@ -12,8 +12,6 @@ bool sw_reads_example(const struct sw_engine *e, const struct sw_prog *prog);
 
 /* ---- areas.c --------------------------------------------------------------------------------- */
 
-/* Returns the number of households in the area and in the areas inside it. */
-uint32_t sw_area_households(const struct sw_registry *r, uint32_t area);
 /* Returns the callbacks through which rules read an area's streams: the events of all its
  * households, and those of the areas that contain it or lie inside it. */
 const struct sw_host *sw_area_host(void);

@@ -149,6 +149,5 @@ enum sw_verdict sw_correction_add(struct sw_engine *e, const struct sw_envelope 
         return SW_VERDICT_ACCEPTED;
     sw_record_facts(e, household, facts);
     sw_assess(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE});
-    sw_evaluate_lists(e, household);
     return SW_VERDICT_ACCEPTED;
 }

@@ -78,21 +78,13 @@ static bool is_further(const struct reader *r, const struct sw_json *cause)
     return true;
 }
 
-static void put_texts(const struct sw_result *out, const struct sw_json *first)
-{
-    for (const struct sw_json *v = first; v != NULL; v = v->next)
-        SW_PUT(out, TEXT, v->text);
-}
-
 #define CAUSE(FIELD, FIELD_IF)                                                                     \
     FIELD("rule", RULE, sw_json_text(c, "rule"), "规则", "RULE")                                   \
     FIELD("points", NUMBER, strtod(sw_json_word(c, "points").p, NULL), "分数", "POINTS")           \
     FIELD("text", TEXT, text.n > 0 ? text : sw_json_text(c, "label"), "内容", "TEXT")              \
     FIELD("is_leading", BOOLEAN, c == r->leading, .description = "This cause set the level.")      \
     FIELD("is_further", BOOLEAN, is_further(r, c),                                                 \
-          .description = "It is not the leading cause, and does not merely repeat another.")       \
-    FIELD_IF(listed != NULL, "household_ids", LIST(TEXT), put_texts(out, listed),                  \
-             .description = "The households that a rule about an area names.")
+          .description = "It is not the leading cause, and does not merely repeat another.")
 
 static const struct sw_result_type cause_type = {"CaseCause", SW_FIELDS(CAUSE)};
 
@@ -101,7 +93,6 @@ static void put_causes(const struct reader *r, int64_t *n_further)
     const struct sw_result *out = sw_call_result(r->call);
 
     for (const struct sw_json *c = r->causes; c != NULL; c = c->next) {
-        const struct sw_json *listed = sw_json_first(c, "households");
         struct sw_str text = sw_json_text(c, "text");
 
         SW_PUT_OBJECT(out, CAUSE);

@@ -14,7 +14,6 @@ rules:
     sms: 冰雹受灾
     when: disaster.hail.within(days(30)).exists() && hh.land_mu >= 2 && hh.kind != "none"
     level: yellow
-    unknown: "false"
 END
 [ "$households" -lt 50000 ] || ulimit -Sv 1048576 # large runs only; sanitizers need far more
 start_daemon

@@ -22,7 +22,6 @@ rules:
     category: income
     sms: 待核
     when: hh.labor_n >= 0 && hh.land_mu >= 0
-    unknown: "false"
     level: yellow
     message: "{{hh.members_n}}口人"
 END

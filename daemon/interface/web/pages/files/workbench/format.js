@@ -71,9 +71,6 @@ export const placeName = ({ area }) => (area ? area.full_name : '');
 /** @param {{owner?: Schema<'CadreReference'>}} row */
 export const ownerName = ({ owner }) => (owner ? owner.name : '');
 
-/** @param {{rule: Labelled, needs_facts: boolean}} task */
-export const taskLabel = task => `${task.needs_facts ? '补充信息：' : ''}${task.rule.label}`;
-
 /** Checks whether a web address is loopback or private, so that mobile networks cannot reach it. */
 export const isLocalAddress = (address = '') =>
   /^https?:\/\/((127|10|192\.168|172\.(1[6-9]|2\d|3[01]))(\.\d+)+|localhost|\[(::1|f[cd].*)\])([:/]|$)/.test(

@@ -12,7 +12,7 @@ import {
   table,
   toHousehold,
 } from './components.js';
-import { ownerName, placeName, taskLabel } from './format.js';
+import { ownerName, placeName } from './format.js';
 
 /** @param {{task: Item<'task/list'>}} props */
 function Finish({ task: { household, rule, can_close, case: number } }) {
@@ -40,7 +40,7 @@ export function Tasks({ at, go, places }) {
   );
   const kinds = (tasks.data ? tasks.data.task_totals : []).map(t => [
     t.rule.name,
-    `${taskLabel(t)} ${t.count}`,
+    `${t.rule.label} ${t.count}`,
   ]);
   return html`
     <${Card}>
@@ -77,7 +77,7 @@ export function Tasks({ at, go, places }) {
                 <small class="below">${placeName(t)}</small>
               `,
               '为什么去…': t => html`
-                ${taskLabel(t)}
+                ${t.rule.label}
                 <small class="below">${t.text}</small>
               `,
               '责任人': ownerName,

@@ -18,7 +18,7 @@ import {
   table,
   toHousehold,
 } from './components.js';
-import { minute, monthDay, placeName, taskLabel, weekday } from './format.js';
+import { minute, monthDay, placeName, weekday } from './format.js';
 import {
   actOn,
   assign,
@@ -267,7 +267,7 @@ const taskQueue = tasks => ({
   count: tasks ? tasks.total : 0,
   href: '#tasks',
   rows: (tasks ? tasks.task_totals : []).map(t =>
-    summaryRow(`${taskLabel(t)}：${t.count}户`, link('tasks', { rule: t.rule.name }))
+    summaryRow(`${t.rule.label}：${t.count}户`, link('tasks', { rule: t.rule.name }))
   ),
 });
 
