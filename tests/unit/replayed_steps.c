@@ -11,7 +11,7 @@ static struct sw_ruleset *county_rules(void)
     return shipped_rules_with(
         "rules:\n"
         "- {rule: dry, label: 停水, level: orange, when: water.outage.this_year().exists()}\n"
-        "- {rule: water, enabled: false}\n");
+        "- {rule: water_outage, enabled: false}\n");
 }
 
 static struct sw_service *open_service_in(struct ev_loop *loop)
