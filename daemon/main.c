@@ -710,15 +710,14 @@ static bool open_web(struct daemon *d)
  * group, as in a hosted county, the socket keeps the daemon's own group. */
 static bool open_reader(struct daemon *d)
 {
-    const char *path = d->config->reader_socket;
     struct sw_err err;
     gid_t group;
 
-    if (!listen_http(d, &d->reader, sw_str(path)))
+    if (!listen_http(d, &d->reader, sw_str(d->config->reader_socket)))
         return false;
     sw_api_install_reader(d->reader, &d->api);
     if (sw_endpoint_group("shouwang-reader", &group, &err) == SW_OK &&
-        chown(path, (uid_t)-1, group) != 0)
+        chown(d->config->reader_socket, (uid_t)-1, group) != 0)
         sw_log(SW_LOG_INFO, "web", "the daemon's account is not in the group shouwang-reader",
                NULL);
     return true;
