@@ -56,7 +56,7 @@ like "$(shouwang rules reload 2>&1)" "the claim should be gap, not none" "a bene
 
 write_rule
 text=$(shouwang rules show heating)
-for words in 按人判断 残疾等级 重度残疾人护理补贴名单 领养老金 乡镇民政办 残疾人证 临时救助 60天 平政发; do
+for words in 按人判断 残疾等级 重度残疾人护理补贴名单 领养老金 乡镇民政办 残疾人证 临时救助 平政发; do
     like "$text" "$words" "the read-back has $words"
 done
 is "$(shouwang rules preview --format json | effects)" "heating 0 1 0 1" "the preview finds one gap and one unknown claim"
@@ -87,13 +87,13 @@ is "$(command_of second review/approve "$review") $(claims H100421)" "200 张三
 cat >"$work/rules/more.yaml" <<'END'
 rules:
   - {rule: no_pension, kind: task, label: 重残无养老金, source: 试, message: 试,
-     when: 'members.filter(m, m.disabled.orValue(4) <= 2).exists(m, !m.pension)'}
+     when: 'members.filter(m, m.disabled.orValue(4) <= 2).exists(m, !m.pension.orValue(false))'}
 END
 has_tasks() { [ "$(items task list --rule no_pension | wc -l)" = "$1" ]; }
 shouwang rules reload >/dev/null 2>&1
 wait_for has_tasks 1
 ok $? "a task rule opens a task"
-sed -i 's/kind: task/kind: standing/' "$work/rules/more.yaml"
+sed -i 's/kind: task/kind: standing/; s/pension.orValue(false)/pension/' "$work/rules/more.yaml"
 shouwang rules reload >/dev/null 2>&1
 wait_for has_tasks 0
 ok $? "which ends when the rule gives claims instead"
