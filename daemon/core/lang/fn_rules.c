@@ -96,7 +96,8 @@ struct sw_value sw_fn_score(struct native *c, const struct sw_value *arg, uint32
         if (fired[s->rule] == SW_TRUE && *s->points != NULL)
             total += points_of(*s->points, c->frame);
     }
-    /* Points that add up to a line exactly must not miss it by an error of rounding. */
+    /* Round to nine decimals, so that a floating-point error cannot leave a sum that equals a
+     * threshold just below it. */
     return sw_value_double(fabs(total) < 1e6 ? round(total * 1e9) / 1e9 : total);
 }
 

@@ -21,7 +21,7 @@ static void add_once(struct sw_str *list, struct sw_str word, struct sw_arena *a
             sw_arena_printf(arena, "%s%s%.*s", list->p, list->n > 0 ? "," : "", SW_STR_ARG(word));
 }
 
-/* Logs the reply that has just been applied, with the steps that its sender has thereby taken. */
+/* Logs the reply that has just been applied, with the kinds of step that it added to its cases. */
 static void log_reply(const struct sw_service *p, struct sw_str gateway, struct sw_arena *arena)
 {
     const struct sw_effects *fx = &p->open->fx;
@@ -44,8 +44,8 @@ static void log_reply(const struct sw_service *p, struct sw_str gateway, struct 
                      result.n > 0 ? result.p : "taken");
 }
 
-/* Logs a delivery report. A failure comes with the gateway's code, which ends before any Chinese,
- * since that may be quoted from the message. */
+/* Logs a delivery report. For a failure it logs the gateway's detail only up to the first non-ASCII
+ * character, because the rest may quote the message and so name a person. */
 static void log_report(const struct sw_service *p, const struct sw_json *report,
                        struct sw_arena *arena)
 {

@@ -35,7 +35,8 @@ bool sw_notice_is_lost(const struct sw_engine *e, const struct sw_notice *n)
 
     if (s == NULL)
         return n->sent.losses > 0;
-    /* A reply does not excuse a lost rise or further cause: it may answer the first alert. */
+    /* A reply normally shows that the text has arrived. A text about a higher level or a further
+     * cause still counts as lost, because the reply may be to the case's first alert. */
     return s->lost_at != 0 &&
            (!s->is_answered || n->kind == NOTICE_RISE || n->kind == NOTICE_CAUSE);
 }

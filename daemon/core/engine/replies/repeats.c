@@ -3,7 +3,8 @@
 #include "core/engine/replies/replies_internal.h"
 #include <shouwang/base/json.h>
 
-/* The same text within this time is a copy. Later it is news, such as a second visit. */
+/* The same text from the same phone within this time is ignored as a copy. After that it is a new
+ * reply, for example about a second visit. */
 #define COPY_WITHIN (3600 * SW_SECOND)
 
 bool sw_reply_id_is_repeated(struct sw_engine *e, const struct sw_json *body)
