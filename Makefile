@@ -158,9 +158,9 @@ $(B)/daemon/interface/web/pages/response.o: ALL_CFLAGS += -I$(B)/daemon/interfac
 # The manual's reference comes from the program. With --quiet, MkDocs would not be strict.
 manual := $(B)/manual/sections.js
 $(manual): $(B)/shouwang rules/system/schema.yaml daemon/interface/web/pages/files/tokens.css \
-           $(shell find systemd daemon/manual -type f) $(shell find daemon -name '*.md')
+           $(shell find systemd daemon/doc -type f)
 	$(call q,DOC,$(@D)) PYTHONDONTWRITEBYTECODE=1 \
-	    mkdocs build -f daemon/manual/mkdocs/mkdocs.yml -d "$(abspath $(@D))" >$(@D).log 2>&1 || \
+	    mkdocs build -f daemon/doc/manual/mkdocs/mkdocs.yml -d "$(abspath $(@D))" >$(@D).log 2>&1 || \
 	    { cat $(@D).log; rm -rf $(@D); exit 1; }
 
 $(B)/%.o: %.c | $(B)/libraries
@@ -177,7 +177,7 @@ $(B)/libraries: $(own_sqlite)
 	    printf '#include <%s>\n' ev.h service/store/sqlite/driver.h | $(CC) $(ALL_CFLAGS) -x c -E -; \
 	} >/dev/null || { .ci/packages -n; \
 	    echo 'A library is missing or too old. If this system does not offer it, use a container:'; \
-	    echo 'systemd/package/Containerfile builds one, and daemon/guide/other-systems.md explains it.'; \
+	    echo 'systemd/package/Containerfile builds one, and daemon/doc/guide/other-systems.md explains it.'; \
 	    exit 1; } >&2
 	@touch $@
 
@@ -190,7 +190,7 @@ help:
 	@echo 'make test         run tests of every kind (about 6 minutes on two cores)'
 	@echo 'make manual       build the Chinese manual in $(B)/manual/'
 	@echo 'make deb          build a Debian package in $(B)/'
-	@echo 'make install      install into /usr and /etc/shouwang, keeping local edits (daemon/manual/)'
+	@echo 'make install      install into /usr and /etc/shouwang, keeping local edits (daemon/doc/manual/)'
 	@echo 'make clean        remove $(B)/ and $(B)-*/, including the passes that check-all recorded'
 	@echo 'make help-all     also list the other tests, the checks and the benchmarks'
 	@echo 'The run, demo and test targets install missing packages first.'

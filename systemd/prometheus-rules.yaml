@@ -8,7 +8,7 @@
 #
 #       static_configs: [{targets: ["10.0.0.11:8001", "10.0.0.12:8001"], labels: {county: "610901"}}]
 #
-# severity: page 要马上有人看；ticket 当天处理。各指标的意思见 daemon/interface/web/metrics.md，或 /metrics 里的 HELP。
+# severity: page 要马上有人看；ticket 当天处理。各指标的意思见 daemon/doc/reference/metrics.md，或 /metrics 里的 HELP。
 groups:
   - name: shouwang
     rules:

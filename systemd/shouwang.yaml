@@ -42,7 +42,7 @@ intake:
   # 部门自己发布、我们订阅的。路上可能丢；事件编了序号就看得出来：shouwang feed gaps
   # sub:
   #   - {connect: "tcp://10.0.0.8:5556", feed: 医保局, key: "它的公钥", key_file: secrets/endpoint.key, topics: [medical.]}
-  # 别的系统在这里收听个案的进展（daemon/service/intake/protocol.md）
+  # 别的系统在这里收听个案的进展（daemon/doc/reference/protocol.md）
   # pub: ["ipc:///run/shouwang/cases"]
 
 http:
@@ -51,7 +51,7 @@ http:
   connections: 100 # 满了以后，让最久不说话的先走
   # 监控或反向代理不用地址、而用名字访问时，把名字列在这里，否则回答 421
   # names: [shouwang.example.gov.cn]
-  # 部门凭令牌向这个地址的 /events 报送（daemon/service/intake/http.md）。由代理验证部门证书时，代理自己也要有令牌：
+  # 部门凭令牌向这个地址的 /events 报送（daemon/doc/reference/http-events.md）。由代理验证部门证书时，代理自己也要有令牌：
   # proxy_token_sha256: "…" # shouwang feed keygen --token 文件
 
 # 手机页、工作台和大屏，不写就不开。照下面这样只有本机打得开；怎么对外开通见手册“开通网页”

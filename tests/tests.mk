@@ -259,7 +259,7 @@ test-scripts:
 pictures: test-pages
 	cp $(patsubst %,$(B)/pages/tour/%.png,my-360 visit-360 household-1440) $(B)/pages
 	cp $(B)/pages/screen-tiles-1920.png $(B)/pages/screen-1920.png # its county has worked for a year
-	for picture in daemon/manual/pictures/*.png; do cp $(B)/pages/$${picture##*/} $$picture; done
+	for picture in daemon/doc/manual/pictures/*.png; do cp $(B)/pages/$${picture##*/} $$picture; done
 .PHONY: test-pages test-scripts pictures
 
 # Needs root: builds a Debian system and boots it in a container.

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
 # Kannel 短信网关（Debian 软件包 kannel）。它再去连运营商的 SMPP、CMPP 桥或短信猫。
 # 守望向 smsbox 的 sendsms 发短信，Kannel 把状态报告和群众、干部的回复用 HTTP 交回来。
-# Kannel 一侧怎么配，见手册“接上短信”和 systemd/kannel.conf (in English: daemon/guide/kannel.md)。
+# Kannel 一侧怎么配，见手册“接上短信”和 systemd/kannel.conf (in English: daemon/doc/guide/kannel.md)。
 profile: kannel
 version: 1
 kind: sms

@@ -1,6 +1,6 @@
 # The configuration of your trial. `make run` writes this file once and then keeps your changes.
 # The installed service reads the same format from /etc/shouwang/shouwang.yaml, and
-# daemon/guide/configuration.md explains the keys (中文说明见 systemd/shouwang.yaml).
+# daemon/doc/guide/configuration.md explains the keys (中文说明见 systemd/shouwang.yaml).
 #
 # Paths are relative to this file. After a change of `gateways` or `feeds`, run `shouwang rules
 # reload`. After any other change, stop the trial and start it again.

@@ -281,12 +281,11 @@ enum sw_status sw_call_openapi(struct sw_call *call)
     sw_jw_member(w, "title", SW_STR("Shouwang"));
     PUT_JSON(w, "license", {"name" : "Apache-2.0", "identifier" : "Apache-2.0"});
     sw_jw_member(w, "version", sw_str(sw_version));
-    sw_jw_member(
-        w, "description",
-        SW_STR(
-            "See daemon/interface/api/http.md. An operation with an empty x-permission is served "
-            "only on the control socket. x-token says whether a token can be allowed "
-            "an operation by a wildcard, only by its name, or never."));
+    sw_jw_member(w, "description",
+                 SW_STR("See daemon/doc/reference/http-api.md. An operation with an empty "
+                        "x-permission is served "
+                        "only on the control socket. x-token says whether a token can be allowed "
+                        "an operation by a wildcard, only by its name, or never."));
     sw_jw_end(w);
     PUT_JSON(w, "servers", [ {"url" : "/"} ]);
     PUT_JSON(w, "security", [ {"token" : []} ]);

@@ -9,7 +9,7 @@ void sw_openapi_put_intake(struct sw_jw *w)
     PUT_JSON(w, "/events", {"post": {
         "operationId": "eventsSend", "tags": ["intake"], "security": [{"feed": []}],
         "summary": "Send a department's events",
-        "description": "Resending is safe. daemon/service/intake/http.md also describes binary mode.",
+        "description": "Resending is safe. daemon/doc/reference/http-events.md also describes binary mode.",
         "requestBody": {"required": true, "content": {
             "application/cloudevents+json": {"schema": {"$ref": "#/components/schemas/CloudEvent"}},
             "application/cloudevents-batch+json": {"schema": {"type": "array", "maxItems": 1000,
@@ -94,7 +94,7 @@ static void put_literal_schemas(struct sw_jw *w)
             "errors": {"type": "array", "items": {"type": "object", "additionalProperties": false,
                 "required": ["index", "reason", "detail"],
                 "properties": {"index": {"type": "integer"}, "detail": {"type": "string"},
-                    "reason": {"type": "string", "description": "See intake/protocol.md."}}}}}});
+                    "reason": {"type": "string", "description": "See reference/protocol.md."}}}}}});
     PUT_JSON(w, "IntakePosition", {"type": "object", "additionalProperties": false,
         "required": ["feed", "restored", "send_again_from"],
         "properties": {"feed": {"type": "string"}, "source": {"type": "string"},

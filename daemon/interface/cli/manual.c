@@ -105,7 +105,7 @@ void cli_print_manual(FILE *to)
                  "and 3 on warnings with --lint-fatal."),
                to);
     fprintf(to, ".SH %s\nshouwangd(8), %s\n", _("SEE ALSO"),
-            _("/usr/share/doc/shouwang/daemon/guide/README.md"));
+            _("/usr/share/doc/shouwang/daemon/doc/guide/README.md"));
 }
 
 /* Appends the shell completions for `arg` to `out`, each followed by '|': an option's name, or a

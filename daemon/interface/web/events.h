@@ -1,5 +1,5 @@
 /* events.h - the HTTP intake endpoint: POST /events and GET /events/last, as specified in
- * daemon/service/intake/http.md.
+ * daemon/doc/reference/http-events.md.
  * Layer: web. */
 #ifndef WEB_EVENTS_H
 #define WEB_EVENTS_H

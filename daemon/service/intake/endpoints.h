@@ -1,5 +1,5 @@
 /* endpoints.h - the ZeroMQ endpoints: ROUTER and SUB sockets that receive events, and a PUB socket
- * that publishes changes of cases. daemon/service/intake/protocol.md describes the wire protocol.
+ * that publishes changes of cases. daemon/doc/reference/protocol.md describes the wire protocol.
  *
  * Layer: intake. */
 #ifndef INTAKE_ENDPOINTS_H

@@ -6,7 +6,7 @@
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$(dirname "$0")/machine.sh"
 guide=$work/guide.md # every page but those that city.t follows
-find "$top/daemon/manual" -name city -prune -o -name '*.md' -exec cat {} + >"$guide"
+find "$top/daemon/doc/manual" -name city -prune -o -name '*.md' -exec cat {} + >"$guide"
 kannel=$top/tests/system/e2e/kannel.sh
 
 # ---- the machine ----------------------------------------------------------------------------------
@@ -115,7 +115,7 @@ output=$(inside "DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-
 passes $? "a department has a database" "$output"
 follow feeds/subscriptions 1
 inside 'unset CREDENTIALS_DIRECTORY'
-sed -n '/^```yaml$/,/^```$/{/^`/!p}' "$top/daemon/manual/feeds/subscriptions.md" | sed s/10.0.0.8/127.0.0.1/ \
+sed -n '/^```yaml$/,/^```$/{/^`/!p}' "$top/daemon/doc/manual/feeds/subscriptions.md" | sed s/10.0.0.8/127.0.0.1/ \
     >"$machine/etc/shouwang-subscribe/subscriptions.yaml"
 follow feeds/subscriptions "2 3"
 has_bill() { inside 'shouwang explain 610999100201-0001 --rule hospital_bills --format json' | grep -qF 4321.09; }
@@ -201,7 +201,7 @@ has_new_stamp() { [ "$(stamp)" != "$before" ]; }
 is_backup_over() { [ "$(inside 'systemctl show -P ActiveState shouwang-backup')" != activating ]; }
 follow operation/backup 1
 password=$output
-! output=$(inside "$(block 2 <"$top/daemon/manual/operation/backup.md")") && [ ! -e "$machine/mnt/nas/shouwang" ]
+! output=$(inside "$(block 2 <"$top/daemon/doc/manual/operation/backup.md")") && [ ! -e "$machine/mnt/nas/shouwang" ]
 passes $? "no repository is made while the distant disk is not mounted" "$output"
 inside 'mount --bind /mnt/nas /mnt/nas'
 wait_for is_backup_over
@@ -239,7 +239,7 @@ passes $? "a snapshot is written while it runs"
 clock 0
 rm "$machine/etc/systemd/system/shouwangd.service.d/test.conf"
 inside 'systemctl daemon-reload'
-output=$(inside "set -e; { $(block 1 <"$top/daemon/manual/operation/restore.md" | sed "/backup restore/s/\$/ $older/"); } <<<y")
+output=$(inside "set -e; { $(block 1 <"$top/daemon/doc/manual/operation/restore.md" | sed "/backup restore/s/\$/ $older/"); } <<<y")
 passes $? "an earlier backup is restored" "$output"
 followed+=$'operation/restore 1\n'
 like "$output" "message release" "it says what is to be done after a restore"

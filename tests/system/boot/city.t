@@ -5,7 +5,7 @@
 [ "$(id -u)" -eq 0 ] || exec sudo --preserve-env=SHOUWANG_BUILD "$0"
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$(dirname "$0")/machine.sh"
-guide=$top/daemon/manual/city/hosting.md
+guide=$top/daemon/doc/manual/city/hosting.md
 package=$(ls -t "$build"/shouwang_*_"$(dpkg --print-architecture)".deb | head -n 1)
 
 declare -A init_of

@@ -103,7 +103,7 @@ followed=""
 # follow PAGE [BLOCK]: runs the page's commands, with $answers as their input. $output holds the last
 # output.
 follow() {
-    chapter=$(cat "$top/daemon/manual/$1.md")
+    chapter=$(cat "$top/daemon/doc/manual/$1.md")
     for n in ${2:-$(seq "$(grep -c '^```sh$' <<<"$chapter")")}; do
         commands=$(block "$n" <<<"$chapter")
         output=$(inside "set -e; exec <<<'${answers:-}'; $commands")

@@ -6,7 +6,7 @@
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$(dirname "$0")/machine.sh"
 package=$(ls -t "$build"/shouwang_*_"$(dpkg --print-architecture)".deb | head -n 1)
-guide=$top/daemon/guide/backup.md
+guide=$top/daemon/doc/guide/backup.md
 
 typed() { block "$1" <"$guide"; } # typed NUMBER: prints the guide's commands
 runs() { # runs COMMAND NAME

@@ -38,4 +38,4 @@ say "The killed daemon is started again, and becomes the standby"
 start_node 610901
 wait_for prints 3 view "SELECT sum(standbys) FROM city.counties"
 show_counties
-printf '\nTo set this up for a city, read daemon/guide/postgresql.md.\n'
+printf '\nTo set this up for a city, read daemon/doc/guide/postgresql.md.\n'

@@ -6,7 +6,7 @@ from pathlib import Path
 from urllib.parse import unquote
 
 top, build = (Path(path).resolve() for path in sys.argv[2:])
-site, manual = (build / "manual").resolve(), top / "daemon/manual"
+site, manual = (build / "manual").resolve(), top / "daemon/doc/manual"
 pages = {path: path.read_text("utf-8") for path in site.rglob("*.html")}
 sources = {path: path.read_text("utf-8") for path in manual.rglob("*.md")}
 assert pages and sources, "run make manual first"
@@ -27,7 +27,7 @@ def links():
 
 
 def contents():
-    config = (top / "daemon/manual/mkdocs/mkdocs.yml").read_text("utf-8")
+    config = (top / "daemon/doc/manual/mkdocs/mkdocs.yml").read_text("utf-8")
     shell = (top / "daemon/interface/web/pages/files/workbench/shell.js").read_text("utf-8")
     yield from (path for path in sources if f"- {path.relative_to(manual)}\n" not in config)
     yield from set(re.findall(r"(?m)^  (\w+): \[", shell)) ^ {path.stem for path in site.glob("help/*")}

@@ -1,4 +1,4 @@
-// A department that generates its own keys, written from daemon/service/intake/protocol.md with npm's
+// A department that generates its own keys, written from daemon/doc/reference/protocol.md with npm's
 // `zeromq`. Prints TAP.
 //
 //     node curve.mjs keygen FILE

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Tests the HTTP endpoint with third-party clients: npm's cloudevents, and the example clients and
-# proxy of daemon/service/intake/http.md, taken verbatim.
+# proxy of daemon/doc/reference/http-events.md, taken verbatim.
 . "$(dirname "$0")/../e2e/lib.sh"
 use_overlay # a bill over a fixed line must open a case at once
 . "$top/tests/system/e2e/departments.sh"
@@ -10,7 +10,7 @@ open_to_departments || exit 1
 is "$(node "$top/tests/system/peers/post.mjs" "$url" yibao | paste -sd,)" \
     "structured 1 0,binary 1 0,binary 0 1,batch of 3 1 1 1:foreign_source" "npm's cloudevents in three modes"
 
-block() { sed -n "/^\`\`\`$1\$/,/^\`\`\`\$/{/^\`\`\`/!p}" "$top/daemon/service/intake/http.md"; }
+block() { sed -n "/^\`\`\`$1\$/,/^\`\`\`\$/{/^\`\`\`/!p}" "$top/daemon/doc/reference/http-events.md"; }
 clients="sh:sh:send.sh python:python3:send.py java:java:Send.java js:node:send.mjs"
 export URL=$url TOKEN=yibao
 declare -A sender

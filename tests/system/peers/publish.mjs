@@ -1,4 +1,4 @@
-// An independent publisher, written from daemon/service/intake/protocol.md alone. npm's `zeromq` speaks SW1
+// An independent publisher, written from daemon/doc/reference/protocol.md alone. npm's `zeromq` speaks SW1
 // to the real daemon, and npm's `cloudevents` builds the events. Prints TAP.
 //
 //     node publish.mjs ENDPOINT STATUS_URL

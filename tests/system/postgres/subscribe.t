@@ -15,7 +15,7 @@ bill() { # bill ID PERSON YUAN [TIME]: prints the statement
 change() { echo "UPDATE setl_d SET $2 WHERE setl_id = '$1';"; } # change ID ASSIGNMENT
 orange_cases() { items case list --level orange | wc -l; }
 read_twice() { read_table >/dev/null && read_table >/dev/null; }
-manual_block() { sed -n "/^\`\`\`$1/,/^\`\`\`/{/^\`/!p}" "$top/daemon/manual/feeds/subscriptions.md"; }
+manual_block() { sed -n "/^\`\`\`$1/,/^\`\`\`/{/^\`/!p}" "$top/daemon/doc/manual/feeds/subscriptions.md"; }
 
 follow_the_manual() {
     manual_block yaml | sed "1i control: data/control
@@ -136,7 +136,7 @@ dates_in_other_types() {
 
     [ "$dbms" != mariadb ] || stored="CAST(setl_time AS UNSIGNED)" function=DATE_FORMAT
     report=$(subscribe && read_table --recent)
-    subscribe "SELECT * FROM setl_d WHERE $stored >= $(grep -o "$function([^)]*)" "$top/daemon/manual/feeds/subscriptions.md")"
+    subscribe "SELECT * FROM setl_d WHERE $stored >= $(grep -o "$function([^)]*)" "$top/daemon/doc/manual/feeds/subscriptions.md")"
     is "$(read_table --recent)" "$report" "the manual's comparison with a date that is text or a number finds the same rows"
 }
 

@@ -1,4 +1,4 @@
-/* published.c - publishes CloudEvents about cases; service/delivery/webhook.md describes them.
+/* published.c - publishes CloudEvents about cases; doc/reference/webhook.md describes them.
  *
  * Whenever a case's row changes, ZeroMQ subscribers get its new state (best effort), and so do the
  * `webhooks` of people.yaml (through the outbox). The result of a visit also goes to the gateway of

@@ -1,5 +1,5 @@
-/* token.c - API tokens for other systems and wall screens. daemon/interface/api/http.md describes
- * their use.
+/* token.c - API tokens for other systems and wall screens. daemon/doc/reference/http-api.md
+ * describes their use.
  *
  * A token reads "swt_NAME_SECRET". It is stored as an audit record of kind "token" with its area,
  * operations, last day and a keyed hash. The hash covers the secret and all these limits, so a

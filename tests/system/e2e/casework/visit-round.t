@@ -11,7 +11,7 @@ gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\
 pages_config
 {
     echo rules:
-    sed -n '/^  - rule: local_round$/,/^    message:/p' "$top/daemon/manual/rules/examples.md"
+    sed -n '/^  - rule: local_round$/,/^    message:/p' "$top/daemon/doc/manual/rules/examples.md"
 } >"$work/rules/local.yaml"
 clock_at "2027-04-30 10:00"
 start_daemon || exit 1

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Follows daemon/guide/kannel.md to a real Kannel on an SMPP line, with its callbacks through nginx.
+# Follows daemon/doc/guide/kannel.md to a real Kannel on an SMPP line, with its callbacks through nginx.
 # Then kills each of the three while a red alert is under way. The guide's commands and the shipped
 # kannel.conf and nginx-pages.conf are changed only in their paths, ports and host names.
 . "$(dirname "$0")/../lib.sh"
@@ -61,7 +61,7 @@ start_daemon && start_carrier && start_nginx && shouwang event import "$work/cou
 ok $? "a county, a carrier and nginx"
 apt-get() { :; }
 systemctl() { [ "$1" = stop ] || start_kannel; }
-block() { awk -v n="$2" -v fence="\`\`\`$1" '/^```$/ { on = 0 } on; $0 == fence { on = ++seen == n }' "$top/daemon/guide/kannel.md"; }
+block() { awk -v n="$2" -v fence="\`\`\`$1" '/^```$/ { on = 0 } on; $0 == fence { on = ++seen == n }' "$top/daemon/doc/guide/kannel.md"; }
 eval "$(block sh 1 | relocate; block sh 2 | relocate)" >"$work/typed.log" 2>&1
 ok $? "Kannel starts as the guide sets it up"
 

@@ -4,7 +4,7 @@
 . "$(dirname "$0")/../lib.sh"
 
 start_sink
-page=$top/daemon/service/delivery/webhook.md
+page=$top/daemon/doc/reference/webhook.md
 key=MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw
 hook() { echo "profile: standard-webhooks, params: {url: \"http://127.0.0.1:$sink_port/as/$1\"}"; }
 requests() { jq -c "select(.path == \"/as/$1\")" "$work/sink.jsonl"; }

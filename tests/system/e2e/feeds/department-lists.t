@@ -80,7 +80,7 @@ like "$(cat "$work/import.txt")" "no feed 医保; there are " "an unknown feed i
 
 # ---- the example in the manual -------------------------------------------------------------------
 
-block() { awk -v want="$1" '/^```/ { on = on ? 0 : substr($0, 4) == want && !seen[want]++; next } on' "$top/daemon/manual/feeds/layouts.md"; }
+block() { awk -v want="$1" '/^```/ { on = on ? 0 : substr($0, 4) == want && !seen[want]++; next } on' "$top/daemon/doc/manual/feeds/layouts.md"; }
 mkdir "$work/page"
 block csv | iconv -f UTF-8 -t GB18030 >"$work/page/医保局3月.csv"
 cp "$work/rules/feeds/医保局.yaml" "$work/first-layout.yaml"

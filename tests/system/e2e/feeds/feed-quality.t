@@ -117,7 +117,7 @@ list 残联 disability.listed 4 2 person/P1 '{"grade":4}' person/P2 '{"grade":1}
 is "$(differ 残联)" "1P1:4/2" "another value does"
 event regraded disability.granted person/P1 '{"grade":4}' | own
 is "$(differ 残联)" "" "a list is compared with the current value, whatever its source"
-block=$(sed -n '/^    feed: 民政局/,/^$/s/^    //p' "$top/daemon/manual/feeds/lists.md")
+block=$(sed -n '/^    feed: 民政局/,/^$/s/^    //p' "$top/daemon/doc/manual/feeds/lists.md")
 echo "$block" >"$work/rules/feeds/低保.yaml"
 printf '户编号,统计日期\nH100421,%s\n' "$(ago 2)" >"$work/低保名单.csv"
 shouwang event import --quiet "$work/低保名单.csv" --whole 610999000000 >>"$work/import.log" 2>&1

@@ -35,7 +35,7 @@ clerk=$(shouwang token create clerk --area 平川县 --days 1 --allow 'report st
 is "$(token=$clerk code 'report/stats?from=2026-05&until=2026-01') $(jq -r .detail "$work/answer")" \
     "bad_request from 2026-05 is after until 2026-01" "an error names arguments, not options"
 is "$(shouwang schema openapi | jq -r '.components.schemas.ProblemCode.enum[]' |
-    while read -r name; do grep -qF "\`$name\`" "$top/daemon/interface/api/http.md" || echo "$name"; done)" "" \
+    while read -r name; do grep -qF "\`$name\`" "$top/daemon/doc/reference/http-api.md" || echo "$name"; done)" "" \
     "the guide has every code"
 
 # ---- idempotency keys ----------------------------------------------------------------------------

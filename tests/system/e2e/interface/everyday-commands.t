@@ -86,7 +86,7 @@ is "$(awk '/^# TYPE/ { type[$3] = $4; next } /^#/ { next }
       if (!(name in type) && type[base] != "histogram" && (type[base] != "summary" || name ~ /_bucket$/)) print name }
     END { for (t in type) if (type[t] !~ /^(gauge|counter|summary|histogram)$/) print t, type[t] }' "$work/metrics")" "" \
     "which holds to its own rules"
-documented=$(cat "$top/daemon/interface/web/metrics.md")
+documented=$(cat "$top/daemon/doc/reference/metrics.md")
 is "$(sed -n 's/^# TYPE \([^ ]*\) .*/\1/p' "$work/metrics" | while read -r name; do
     case $documented in *"\`$name"[\`{]*) ;; *) echo "$name" ;; esac
 done)" "" "every metric is in the document"

@@ -4,8 +4,8 @@
 # print. A function stands in for systemctl. ../../boot/restore.t follows the page on backups.
 . "$(dirname "$0")/../lib.sh"
 
-install=$top/daemon/guide/install.md configuration=$top/daemon/guide/configuration.md
-events=$top/daemon/guide/events.md rules=$top/daemon/guide/rules.md gateways=$top/daemon/guide/gateways.md
+install=$top/daemon/doc/guide/install.md configuration=$top/daemon/doc/guide/configuration.md
+events=$top/daemon/doc/guide/events.md rules=$top/daemon/doc/guide/rules.md gateways=$top/daemon/doc/guide/gateways.md
 read -r http_port pages_port pub_port hook_port <<<"$(free_ports 4 | xargs)"
 export SHOUWANG_CONFIG=$work/etc/shouwang/shouwang.yaml no_proxy=127.0.0.1
 mkdir -p "$work"/{etc/shouwang/secrets,var/lib/shouwang,run/shouwang}
@@ -65,7 +65,7 @@ is "$(grep -ohP '(`|^    )shouwang \K[a-z]+( [a-z][-a-z]+\b(?![.,]))?' "$install
 
 cp -r "$top/rules" etc/shouwang
 relocate <"$top/systemd/shouwang.yaml" >"$SHOUWANG_CONFIG"
-sed -n '/^from http.server/,/serve_forever/p' "$top/daemon/guide/trial.md" | relocate >receiver.py
+sed -n '/^from http.server/,/serve_forever/p' "$top/daemon/doc/guide/trial.md" | relocate >receiver.py
 /usr/bin/python3 receiver.py >received.log 2>receiver.log &
 pids="$pids $!"
 wait_for curl -s -o /dev/null "http://127.0.0.1:$hook_port"

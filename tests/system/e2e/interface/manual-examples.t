@@ -71,7 +71,7 @@ cd "$work" || exit 1
 
 # The pages in the order of the table of contents. ../feeds/department-lists.t runs the example in
 # feeds/.
-mapfile -t pages < <(sed -n "/- feeds/d; s,^ *- \(.*\.md\)$,$top/daemon/manual/\1,p" "$top/daemon/manual/mkdocs/mkdocs.yml")
+mapfile -t pages < <(sed -n "/- feeds/d; s,^ *- \(.*\.md\)$,$top/daemon/doc/manual/\1,p" "$top/daemon/doc/manual/mkdocs/mkdocs.yml")
 
 perl -e '
     use strict;

@@ -17,7 +17,7 @@ ln -s /bin/false "$work/rpm/rpm"
 ln -s "$(command -v id)" "$work/rpm/id"
 packages=$(PATH=$work/rpm "$top/.ci/packages" -n 2>&1 | sed -n 's/^Missing packages://p')
 is "$(for package in ${packages:-none}; do
-    grep -qF "\`$package\`" "$top/daemon/manual/install/source.md" || echo "$package"
+    grep -qF "\`$package\`" "$top/daemon/doc/manual/install/source.md" || echo "$package"
 done)" "" "the page for openEuler and Kylin names every package of the build"
 
 DESTDIR=$work/staged "$top/systemd/package/install" "$build"
@@ -26,7 +26,7 @@ build=$work/staged/usr/bin start_daemon
 pages_county
 get() { curl -s --path-as-is -o "$work/body" -w '%{http_code} %{content_type}' "$pages/manual/$1"; }
 is "$(get "")" "200 text/html; charset=utf-8" "the manual needs no login"
-is "$(get pictures/my-360.png; cmp "$work/body" "$top/daemon/manual/pictures/my-360.png")" "200 image/png" \
+is "$(get pictures/my-360.png; cmp "$work/body" "$top/daemon/doc/manual/pictures/my-360.png")" "200 image/png" \
     "a picture arrives whole"
 for path in ../shouwang.yaml %2e%2e/shouwang.yaml daily/..%2f..%2fshouwang.yaml /etc/passwd daily x; do
     like "$(get $path)" 404 "$path is not found"

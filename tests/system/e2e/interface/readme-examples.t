@@ -76,7 +76,7 @@ check "the team's text is the alert too" are_alerted $cadre 张三
 type_in "$readme" 2
 check "the cadre's answer is confirmed" has_text $cadre '已记下：编号100.*需帮扶'
 like "$( (run build/run/reply 13900000000 100 3))" "no phone of the staff" "a stranger's answer is pointed out"
-block "$top/daemon/guide/trial.md" sh 1 | sed '1d; $d' >"$work/hook.py"
+block "$top/daemon/doc/guide/trial.md" sh 1 | sed '1d; $d' >"$work/hook.py"
 /usr/bin/python3 "$work/hook.py" >>"$screen" 2>/dev/null &
 pids="$pids $!"
 wait_for curl -s -o /dev/null "127.0.0.1:$hook_port"
@@ -130,7 +130,7 @@ is "$(count household) $(count case)" "20 2" "the earlier county is still there"
 is "$(tail -qn1 build/run/rules/levels.yaml; county rules show job_lost | grep -c "^【")" $'# edited\n1' "with the edited rules"
 cmp edited.yaml build/run/shouwang.yaml && [ ! -e build/run/rules/feeds/残联.yaml ]
 ok $? "the edited configuration, and without the deleted file"
-type_in "$top/daemon/manual/try/demo.md" 1 bash
+type_in "$top/daemon/doc/manual/try/demo.md" 1 bash
 check "the manual's bill reaches cadre and team" are_alerted $cadre 何永发
 check "and so does its hail" are_alerted $cadre 罗玉珍
 press_ctrl_c
@@ -150,7 +150,7 @@ press_ctrl_c
 echo H12,无村户,平川县,高坪乡,,2,20000,, >>my.csv
 make_run my.csv
 is "$(count household) $(count case)" "3 2" "an edited register updates the county, apart from a refused row"
-type_in "$top/daemon/manual/try/demo.md" 1 bash
+type_in "$top/daemon/doc/manual/try/demo.md" 1 bash
 check "a cadre whom the file names is alerted, with the sample team" are_alerted 13900000201 宋小兰
 press_ctrl_c
 done_testing

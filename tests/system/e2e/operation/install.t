@@ -79,8 +79,8 @@ is "$(documents "$root")" "" "units name documents that are there"
 is "$(cd "$root/usr/share/doc/shouwang" && grep -o -r -P --include='*.md' '\]\(\K[^):#]+(?=[)#])' . |
     while IFS=: read -r file link; do [ -e "${file%/*}/$link" ] || echo "$link"; done)" "" \
     "and the documents' links lead somewhere"
-like "$(cat "$root/usr/share/doc/shouwang/README.md")" "](daemon/manual/README.md)" "the link to the manual is kept"
-like "$(cat "$root/usr/share/doc/shouwang/daemon/guide/README.md")" "](install.md)" "the English guide is installed"
+like "$(cat "$root/usr/share/doc/shouwang/README.md")" "](daemon/doc/manual/README.md)" "the link to the manual is kept"
+like "$(cat "$root/usr/share/doc/shouwang/daemon/doc/guide/README.md")" "](install.md)" "the English guide is installed"
 
 manual=$(gzip -dc "$root/usr/share/man/zh_CN/man1/shouwang.1.gz")
 is "$(printf '%s\n' "$manual" | grep '^\.SS ')" "$(shouwang help --man | grep '^\.SS ')" "the manual has every command"
@@ -117,9 +117,9 @@ grep -q __asan_init "$build/shouwangd" ||
 
 # ---- the version ---------------------------------------------------------------------------------
 
-mkdir -p "$work"/source/{systemd/package,daemon/manual} && cd "$work/source" || exit 1
+mkdir -p "$work"/source/{systemd/package,daemon/doc/manual} && cd "$work/source" || exit 1
 cp "$top/.gitattributes" . && cp "$top/systemd/package/version" systemd/package
-printf '## %s\n' 1.2.3 1.2.2 >daemon/manual/NEWS.md
+printf '## %s\n' 1.2.3 1.2.2 >daemon/doc/manual/NEWS.md
 commit() {
     GIT_COMMITTER_DATE=2027-01-02T03:04:00Z git -c user.name=test -c user.email=test@example.org commit -qam test
     snapshot=1.2.3+20270102.0304.$(git log -1 --format=%h)
@@ -130,7 +130,7 @@ versions() { # of the checkout and of its archive
 }
 git init -q && git add . && commit && git tag v1.2.3
 is "$(versions)" "1.2.3 1.2.3" "a tagged release has its number alone"
-echo >>daemon/manual/NEWS.md
+echo >>daemon/doc/manual/NEWS.md
 is "$(systemd/package/version)" "$snapshot.changed" "unless it was edited"
 commit
 is "$(versions)" "$snapshot $snapshot" "a later commit adds its time and hash"

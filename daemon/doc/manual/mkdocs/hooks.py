@@ -12,7 +12,7 @@ from pathlib import Path
 
 from mkdocs.structure.files import File
 
-TOP = Path(__file__).resolve().parents[3]
+TOP = Path(__file__).resolve().parents[4]
 LINK = re.compile(r"\[([^\]]*)\]\((?!\w+:)([^)#]+)(#[^)]*)?\)")
 SECTION = re.compile(r'<h\d id="(.*?)">(.*?)</h\d>(.*?)(?=<h\d|\Z)', re.S)
 TYPES = {"string": "文字", "number": "数", "integer": "整数", "boolean": "是否", "array": "列表"}
