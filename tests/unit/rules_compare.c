@@ -66,7 +66,7 @@ static void change_word(struct walk *w, const struct sw_yaml *y)
     now = build_with(sw_ruleset_bundle(w->rs), w->file->name, sw_buf_view(&other));
     if (now != NULL) {
         w->changed++;
-        if (sw_ruleset_compare(w->rs, now, &page) == 0 || page.n == 0) {
+        if (!sw_ruleset_compare(w->rs, now, &page) || page.n == 0) {
             w->missed++;
             note("not reported: %.*s:%u: %.*s", SW_STR_ARG(w->file->name), y->at.line,
                  SW_STR_ARG(y->text));
@@ -124,7 +124,7 @@ static void test_remarks(const struct sw_ruleset *rs)
         sw_buf_printf(&text, "# 只多一行说明\n\n%.*s\n\n", SW_STR_ARG(b->file[i].text));
         now = build_with(b, b->file[i].name, sw_buf_view(&text));
         SW_ASSERT(now != NULL);
-        reported += sw_ruleset_compare(rs, now, &page) != 0 || page.n > 0;
+        reported += sw_ruleset_compare(rs, now, &page) || page.n > 0;
         sw_ruleset_free(now);
         sw_buf_free(&text);
         sw_buf_free(&page);
@@ -164,9 +164,8 @@ static void test_page(void)
               "乙}]}\n" REST,
               small_rules);
     struct sw_buf page = {0};
-    unsigned int found = sw_ruleset_compare(old, now, &page);
 
-    is_int(found, SW_CHANGED_PARAMS);
+    ok(sw_ruleset_compare(old, now, &page));
     is_str(sw_buf_view(&page), "数字\n"
                                "  线（line）：5000元 → 3000元；依据没有改：甲\n"
                                "  线（line）：2027-01-01起 （没有） → 4000元；依据：乙\n"

@@ -14,8 +14,7 @@ struct changes {
     /* title of the current section of the comparison, until it is printed before the section's
      * first line; otherwise NULL */
     const char *title;
-    /* the kinds of difference found so far, as bits of enum sw_rules_changed */
-    unsigned int found;
+    bool differs; /* a difference has been printed */
 };
 
 /* Starts an indented output line and returns the buffer. Prints the section title first if this is
@@ -23,8 +22,9 @@ struct changes {
 static struct sw_buf *line(struct changes *c)
 {
     if (c->title != NULL)
-        sw_buf_printf(c->out, "%s%s\n", c->found != 0 ? "\n" : "", c->title);
+        sw_buf_printf(c->out, "%s%s\n", c->differs ? "\n" : "", c->title);
     c->title = NULL;
+    c->differs = true;
     sw_buf_cstr(c->out, "  ");
     return c->out;
 }
@@ -313,7 +313,6 @@ static void compare_params(struct changes *c)
         if (sw_param_find(c->now, c->old->param[i].name) < 0)
             compare_param(c, &c->old->param[i], NULL);
     }
-    c->found |= c->title == NULL ? SW_CHANGED_PARAMS : 0;
 }
 
 /* ---- rules -------------------------------------------------------------------------------- */
@@ -399,7 +398,6 @@ static void compare_rules(struct changes *c)
     }
     if (reordered)
         sw_buf_cstr(line(c), "规则的先后次序变了（原因照这个次序写）\n");
-    c->found |= c->title == NULL ? SW_CHANGED_RULES : 0;
 }
 
 /* ---- all other files ---------------------------------------------------------------------- */
@@ -472,38 +470,15 @@ static void compare_files(struct changes *c)
     }
     if (c->title == NULL) /* a change of parameters alone has been listed already */
         compare_conditions(c);
-    c->found |= c->title == NULL ? SW_CHANGED_REST : 0;
 }
 
-unsigned int sw_ruleset_compare(const struct sw_ruleset *old, const struct sw_ruleset *now,
-                                struct sw_buf *out)
+bool sw_ruleset_compare(const struct sw_ruleset *old, const struct sw_ruleset *now,
+                        struct sw_buf *out)
 {
     struct changes c = {.old = old, .now = now, .out = out};
 
     compare_params(&c);
     compare_rules(&c);
     compare_files(&c);
-    return c.found;
-}
-
-/* Returns the first rule file that declares a version, normally version.yaml, or NULL. Its version
- * stands for that of the whole ruleset. */
-static const struct sw_rule_file *versioned(const struct sw_ruleset *rs)
-{
-    for (size_t i = 0; i < rs->n_files; i++) {
-        if (rs->file[i].version.n > 0)
-            return &rs->file[i];
-    }
-    return NULL;
-}
-
-void sw_ruleset_stale_versions(const struct sw_ruleset *old, const struct sw_ruleset *now,
-                               unsigned int changed, struct sw_buf *out)
-{
-    const struct sw_rule_file *was = versioned(old);
-    const struct sw_rule_file *is = versioned(now);
-
-    if ((changed & SW_CHANGED_RULES) != 0 && was != NULL && is != NULL &&
-        sw_str_eq(was->version, is->version))
-        sw_buf_printf(out, "%.*s %.*s", SW_STR_ARG(is->ruleset), SW_STR_ARG(is->version));
+    return c.differs;
 }

@@ -22,17 +22,9 @@ bool sw_rule_describe(const struct sw_ruleset *rs, size_t rule, struct sw_buf *o
  * message do not affect its fingerprint. */
 void sw_rules_fingerprint(const struct sw_ruleset *rs, uint64_t *fingerprint);
 
-/* The kinds of difference between two rulesets, one bit each. */
-enum sw_rules_changed { SW_CHANGED_PARAMS = 1, SW_CHANGED_RULES = 2, SW_CHANGED_REST = 4 };
 /* Appends a Chinese description of the differences between `old` and `now` to `out`, for approval.
- * Every change that affects the daemon's behaviour is included. Returns a set of enum
- * sw_rules_changed bits, or 0 if there is no difference. */
-unsigned int sw_ruleset_compare(const struct sw_ruleset *old, const struct sw_ruleset *now,
-                                struct sw_buf *out);
-
-/* Appends to `out` the name and version of the rules, if they stayed the same although the rules
- * changed. `changed` is the result of sw_ruleset_compare(). */
-void sw_ruleset_stale_versions(const struct sw_ruleset *old, const struct sw_ruleset *now,
-                               unsigned int changed, struct sw_buf *out);
+ * Every change that affects the daemon's behaviour is included. Returns whether there is any. */
+bool sw_ruleset_compare(const struct sw_ruleset *old, const struct sw_ruleset *now,
+                        struct sw_buf *out);
 
 #endif

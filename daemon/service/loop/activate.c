@@ -12,7 +12,6 @@
 #include "base/process.h"
 #include "core/engine/review.h"
 #include "core/explain/preview.h"
-#include "core/rules/describe.h"
 #include "core/rules/settings.h"
 #include "rulecheck.h"
 #include "service/loop/service_internal.h"
@@ -172,24 +171,6 @@ static void end(struct sw_activator *a, bool good)
     answer(a, good ? SW_ACTIVATION_DONE : SW_ACTIVATION_REFUSED);
 }
 
-/* Warns if rules or parameters changed but their declared version did not. Cases cite these
- * versions years later. */
-static void warn_of_versions(struct sw_activator *a, const struct sw_ruleset *rules)
-{
-    struct sw_buf changes = {0};
-    struct sw_buf stale = {0};
-    unsigned int found = sw_ruleset_compare(active_rules(a), rules, &changes);
-
-    sw_ruleset_stale_versions(active_rules(a), rules, found, &stale);
-    if (stale.n > 0)
-        sw_buf_printf(&a->text,
-                      _("%s: the content changed but the version number did not; each case also "
-                        "records the number of its activation\n"),
-                      stale.p);
-    sw_buf_free(&changes);
-    sw_buf_free(&stale);
-}
-
 static void on_stored(void *ctx, uint64_t token, const struct sw_ack *ack)
 {
     (void)token;
@@ -211,8 +192,6 @@ static void activate(struct sw_activator *a, bool waits)
     struct sw_ruleset *rs = a->rs;
 
     a->rs = NULL;
-    if (a->current.after == 0)
-        warn_of_versions(a, rs);
     sw_buf_printf(&a->text, _("%zu rules are active (%.12s)\n"), sw_ruleset_rules(rs),
                   sw_ruleset_digest(rs));
     log_active(rs);

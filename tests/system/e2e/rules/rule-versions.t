@@ -35,8 +35,8 @@ line 19000
 out=$(shouwang rules reload --by 李主任 2>&1)
 is "$? $(active)" "1 $first" "--by requires --reason"
 like "$out" "--by and --reason are both required" "which is reported"
-shouwang rules reload --by 李主任 --reason "县专班第3次会议" >/dev/null
-is "$?" 0 "with both it is done"
+out=$(shouwang rules reload --by 李主任 --reason "县专班第3次会议" 2>&1)
+is "$? $(grep -cF "$edition" <<<"$out")" "0 0" "with both it is done, and nobody has to raise the files' version number"
 is "$(history '"\(.activation) \(.origin.name) \(.by) \(.reason) \(.preview_totals.new_count)"' | head -1)" "4 reload 李主任 县专班第3次会议 0" \
     "and kept, with what the preview said"
 is "$(history .digest | head -1)" "$(active)" "of the rules that are active"
