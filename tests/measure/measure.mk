@@ -3,7 +3,7 @@
 help-all::
 	@echo
 	@echo 'make worth        measure households reached and visits needed in a simulated county'
-	@echo 'make bench-feed   measure events a second, memory and the time to an alert, in a minute or two'
+	@echo 'make bench-feed   measure events a second, the time to an alert, memory, disk and restarts'
 	@echo 'make bench-growth check that no cost of the engine grows quadratically'
 	@echo 'make bench-loop   check that no long operation or upload holds the loop, at HOUSEHOLDS=200000'
 	@echo 'make bench-load   benchmark importing 106 000 households and a month-end list'

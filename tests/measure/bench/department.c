@@ -3,7 +3,8 @@
  *
  * The insurer sends a year of bills at once, over CURVE and by identity number and name. Before
  * and during that flood, another department reports collapsed houses, and each is timed until its
- * first SMS reaches the gateway. README.md says what the figures include. */
+ * first SMS reaches the gateway. The other offices' year follows, and then two restarts. README.md
+ * says what the figures include. */
 #include "bare.h"
 #include "base/file.h"
 #include "receiver.h"
@@ -31,7 +32,6 @@ enum figure {
     BARE_RATE,
     RATE_RATIO,
     PROCESSOR,
-    MEMORY,
     BARE_COMMIT,
     IDLE,
     IDLE_WORST,
@@ -39,6 +39,11 @@ enum figure {
     FLOOD,
     FLOOD_WORST,
     FLOOD_COUNT,
+    INPUTS,
+    MEMORY,
+    DISK,
+    RECOVERY,
+    RESTART,
     FIGURES
 };
 
@@ -53,7 +58,6 @@ static const struct {
     [BARE_RATE] = {"  bare SQLite, 1 000 rows a commit", 0},
     [RATE_RATIO] = {"  ratio", 3},
     [PROCESSOR] = {"processor us an event, loop and writer", 1},
-    [MEMORY] = {"the daemon's peak memory, MB", 0},
     [BARE_COMMIT] = {"bare SQLite commits one event, mean ms", 2},
     [IDLE] = {"event to SMS when idle, median ms", 1},
     [IDLE_WORST] = {"  worst", 1},
@@ -61,6 +65,11 @@ static const struct {
     [FLOOD] = {"event to SMS in the flood, median ms", 1},
     [FLOOD_WORST] = {"  worst", 1},
     [FLOOD_COUNT] = {"  alerts timed", 0},
+    [INPUTS] = {"inputs, with the register and all offices", 0},
+    [MEMORY] = {"  the daemon's peak memory, MB", 0},
+    [DISK] = {"  its data folder, MB", 0},
+    [RECOVERY] = {"  ready after kill -9, seconds", 1},
+    [RESTART] = {"  an orderly stop and start, seconds", 1},
 };
 
 struct county {
@@ -216,7 +225,7 @@ static void time_alerts(struct county *c, struct sw_publisher *p, size_t most, d
     out[2] = (double)n;
 }
 
-static void measure(struct county *c)
+static void measure_flood(struct county *c)
 {
     static const char count_cases[] = "SELECT count(*) FROM cases";
     struct sw_publisher *p = connect_as(c, &c->emergency, 1);
@@ -239,8 +248,31 @@ static void measure(struct county *c)
     figure[RATE_RATIO] = figure[RATE] / figure[BARE_RATE];
     figure[PROCESSOR] =
         (after.loop + after.writer - before.loop - before.writer) / figure[EVENTS] * 1e6;
-    figure[MEMORY] = service_peak_memory(&c->s) / 1e6;
     sw_publisher_close(p);
+}
+
+/* Adds the other offices' events of the year, and measures what the whole year costs to keep. */
+static void measure_whole_year(struct county *c)
+{
+    double *figure = c->figure;
+    double began;
+
+    service_command(&c->s, "event publish others.jsonl");
+    service_wait_idle(&c->s);
+    figure[INPUTS] = service_query(&c->s, "SELECT count(*) FROM event");
+    figure[MEMORY] = service_peak_memory(&c->s) / 1e6;
+    figure[DISK] = service_disk_size(&c->s) / 1e6;
+
+    service_kill(&c->s);
+    began = bench_now();
+    service_start(&c->s);
+    figure[RECOVERY] = bench_now() - began;
+
+    service_wait_idle(&c->s);
+    began = bench_now();
+    service_stop(&c->s);
+    service_start(&c->s);
+    figure[RESTART] = bench_now() - began;
 }
 
 static void run_county(struct county c)
@@ -248,7 +280,8 @@ static void run_county(struct county c)
     fprintf(stderr, "%.0f households\n", c.figure[HOUSEHOLDS]);
     c.receiver = receiver_start();
     open_county(&c);
-    measure(&c);
+    measure_flood(&c);
+    measure_whole_year(&c);
     service_stop(&c.s);
     receiver_stop(c.receiver);
     sw_buf_free(&c.bills);
@@ -270,7 +303,7 @@ int main(int argc, char **argv)
         run_county((struct county){.b = {argv[1], argv[2]}, .figure = table[n++]});
     bench_must(*sizes == '\0', "BENCH_HOUSEHOLDS takes up to %d sizes from 1000", SIZES_MAX);
     for (size_t f = 0; f < FIGURES; f++) {
-        printf("%-40s", figures[f].title);
+        printf("%-42s", figures[f].title);
         for (size_t i = 0; i < n; i++)
             printf(" %10.*f", figures[f].decimals, table[i][f]);
         printf("\n");

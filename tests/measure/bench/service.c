@@ -191,6 +191,13 @@ void service_stop(struct service *s)
     }
 }
 
+void service_kill(struct service *s)
+{
+    kill(s->pid, SIGKILL);
+    waitpid(s->pid, NULL, 0);
+    s->pid = 0;
+}
+
 void service_command(const struct service *s, const char *arguments)
 {
     bench_shell("tool=$(realpath '%s/shouwang') && cd '%s' && SHOUWANG_CONFIG=shouwang.yaml"
@@ -232,6 +239,26 @@ double service_query(const struct service *s, const char *sql)
 double service_peak_memory(const struct service *s)
 {
     return read_counter(s->pid, "status", "VmHWM:") * 1024;
+}
+
+double service_disk_size(const struct service *s)
+{
+    char folder[400];
+    struct dirent *entry;
+    double bytes = 0;
+    DIR *dir;
+
+    service_path(s, "", folder);
+    dir = opendir(folder);
+    bench_must(dir != NULL, "%s", folder);
+    while ((entry = readdir(dir)) != NULL) {
+        struct stat file;
+
+        if (fstatat(dirfd(dir), entry->d_name, &file, 0) == 0 && S_ISREG(file.st_mode))
+            bytes += (double)file.st_size;
+    }
+    closedir(dir);
+    return bytes;
 }
 
 static bool read_line(const char *folder, const char *thread, const char *name, char line[64])

@@ -26,6 +26,8 @@ void service_set_clock(struct service *s, int64_t seconds);
 void service_start(struct service *s);
 /* Sends SIGTERM and waits for the daemon to exit. */
 void service_stop(struct service *s);
+/* Kills the daemon as a crash would, and waits for it to end. */
+void service_kill(struct service *s);
 /* Runs the CLI in the service's folder. It may exit with 1, since a history has faulty lines. */
 void service_command(const struct service *s, const char *arguments);
 /* Waits for the daemon's background work, such as building the search index. */
@@ -34,6 +36,8 @@ void service_wait_idle(const struct service *s);
 double service_query(const struct service *s, const char *sql);
 /* Returns the most resident memory that the daemon has had, in bytes. */
 double service_peak_memory(const struct service *s);
+/* Returns the size of the files in the daemon's data folder, in bytes. */
+double service_disk_size(const struct service *s);
 
 /* CPU seconds so far, by thread. */
 struct service_work {
