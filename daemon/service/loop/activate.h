@@ -1,8 +1,8 @@
 /* activate.h - decides whether new rules become active in the running daemon.
  *
  * The rules are compiled, tested and previewed on a copy of the county. They are held, and the old
- * rules stay active, if they would exceed a limit under `activation:` in messages.yaml or close
- * orange or red cases that no person has approved. */
+ * rules stay active, if they would exceed a limit under `activation:` in messages.yaml, or if the
+ * preview fails. */
 #ifndef SERVICE_ACTIVATE_H
 #define SERVICE_ACTIVATE_H
 
