@@ -225,9 +225,9 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
         hit->ended = counted && gone == REMOVAL_NONE ? j->e->today : 0;
     if (!counted || gone != REMOVAL_NONE || !sw_has_level_or_case(st))
         hit->score = 0;
-    if (gone != REMOVAL_NONE || was_denied)
-        /* The hit was retracted or denied. Forget that people were notified, so that they are
-         * alerted if it returns. */
+    if (gone != REMOVAL_NONE || was_denied || (j->e->ctx.backfill && !hit->is_named))
+        /* The hit was retracted or denied, or has ended before anybody could hear of it. People are
+         * therefore alerted if it returns. */
         hit->noted = 0;
     sw_frame_set_fired(j->e, rule, false);
 }
