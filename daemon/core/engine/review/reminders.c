@@ -31,6 +31,7 @@ struct round {
     struct sw_engine *e;
     struct tally *of_cadre; /* a person's tally is that of the first cadre with their phone */
     uint32_t item;          /* counts the items from 1 */
+    bool ignores_leave;     /* nobody who is at work can decide this item */
 };
 
 static void note_emergency(struct sw_engine *e, struct tally *t, const struct sw_review_item *item)
@@ -88,7 +89,8 @@ static bool count_in_area(struct round *r, uint32_t area, const struct sw_review
             uint32_t cadre = sw_stands_in(e, s.cadre);
 
             /* Nobody is above the county, so leave must not silence its officers. */
-            if (is_top && (cadre == SW_NONE || sw_review_excludes(e, item, cadre)))
+            if ((is_top || r->ignores_leave) &&
+                (cadre == SW_NONE || sw_review_excludes(e, item, cadre)))
                 cadre = s.cadre;
             if (cadre == SW_NONE || sw_review_excludes(e, item, cadre))
                 continue;
@@ -99,22 +101,39 @@ static bool count_in_area(struct round *r, uint32_t area, const struct sw_review
     return has_any;
 }
 
+/* Counts an item for each level that it has reached, from the day `since` on. Returns false if that
+ * is nobody. */
+static bool count_upwards(struct round *r, const struct sw_review_item *item, sw_day since)
+{
+    const struct sw_engine *e = r->e;
+    bool has_any = false;
+
+    for (uint32_t area = sw_review_nearest_area(e, item); area != SW_NONE && since <= e->today;
+         area = e->registry.area[area].parent) {
+        if (!count_in_area(r, area, item, since))
+            continue;
+        since =
+            sw_calendar_add(e->rules->calendar, since, e->rules->sending.review_escalation_days);
+        has_any = true;
+    }
+    return has_any;
+}
+
 static void count_item(void *ctx, const struct sw_review_item *item)
 {
     struct round *r = ctx;
-    const struct sw_engine *e = r->e;
-    const struct sw_calendar *calendar = e->rules->calendar;
     /* The day of the last morning before the item arrived. */
-    const sw_day before = sw_local_day(e, item->at - MORNING);
-    sw_day since =
-        sw_calendar_add(calendar, before, 1 + sw_review_kind_of(item)->remind_after_days);
+    const sw_day before = sw_local_day(r->e, item->at - MORNING);
+    const sw_day since = sw_calendar_add(r->e->rules->calendar, before,
+                                         1 + sw_review_kind_of(item)->remind_after_days);
 
     r->item++;
-    for (uint32_t area = sw_review_nearest_area(e, item); area != SW_NONE && since <= e->today;
-         area = e->registry.area[area].parent) {
-        if (count_in_area(r, area, item, since))
-            since = sw_calendar_add(calendar, since, e->rules->sending.review_escalation_days);
-    }
+    r->ignores_leave = false;
+    if (count_upwards(r, item, since))
+        return;
+    /* The author of a change could otherwise hide its report by entering leave for its readers. */
+    r->ignores_leave = true;
+    count_upwards(r, item, since);
 }
 
 static struct sw_reminder *last_reminder(struct sw_engine *e, uint32_t cadre)
