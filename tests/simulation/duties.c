@@ -43,11 +43,11 @@ static void note_owner(struct duty *d, const struct sw_engine *e, const struct s
     snprintf(d->phone, sizeof(d->phone), "%.*s", SW_STR_ARG(phone_of(e, c->acting)));
 }
 
-/* Returns the deadline of the case's visits, or 0. */
-static sw_time visit_due(const struct sw_engine *e, struct sw_case c)
+/* Returns a copy of the case whose only duties are its visits. */
+static struct sw_case without_step(struct sw_case c)
 {
     c.duty[DUTY_STEP] = (struct sw_duty){0};
-    return sw_case_due(e, &c);
+    return c;
 }
 
 /* Checks whether the owner has given a finding on the case, even if another's has followed it. */
@@ -70,14 +70,16 @@ static void remember(struct duties *all, const struct duties *before, const stru
 
     for (uint32_t i = 0; i < sw_open_count(e) && !e->ctx.setup; i++) {
         const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
-        struct duty d = {.visit_due = visit_due(e, *c)};
+        const struct sw_case visits = without_step(*c);
+        struct duty d = {.visit_due = sw_case_due(e, &visits)};
         const bool is_procedure = e->rules->workflow->state[c->state].procedure != PROCEDURE_NONE;
 
         if (!has_duty(e, c))
             continue;
         /* A step of entry or exit ends with its case. */
         d.due = is_procedure ? d.visit_due : sw_case_due(e, c);
-        d.first = *sw_first_duty(e, c);
+        d.first = *sw_first_duty(e, is_procedure ? &visits : c);
+        d.paused = c->clock.paused;
         d.is_visit = d.due != 0 && c->level >= LEVEL_ORANGE && sw_case_is_unanswered(e, c);
         snprintf(d.household, sizeof(d.household), "%.*s", SW_STR_ARG(subject_id(e, c->subject)));
         d.n_merged = count_merged(e, c->subject);
@@ -137,12 +139,14 @@ static bool awaits_text(struct checker *checker, const struct play *p, struct du
 
 /* ---- the duty remains --------------------------------------------------------------------- */
 
-/* Returns the deadline of one duty by today's calendar, or 0. */
-static sw_time due_today(const struct sw_engine *e, const struct sw_duty *d)
+/* Returns the deadline of the first duty by today's calendar, or 0. If its case was paused, the
+ * pause is taken to end now. */
+static sw_time due_today(const struct sw_engine *e, const struct duty *d)
 {
-    const struct sw_case c = {.closed = SW_DAY_NEVER, .duty[DUTY_STEP] = *d};
+    const struct sw_case c = {
+        .closed = SW_DAY_NEVER, .duty[DUTY_STEP] = d->first, .clock.paused = d->paused};
 
-    return sw_case_due(e, &c);
+    return sw_case_due_if_running(e, &c);
 }
 
 /* Checks one earlier duty, if its household was merged, its owner has a new number, or the line
@@ -160,9 +164,9 @@ static void check_duty(struct checker *checker, const struct sw_engine *e, struc
     if (!affects_all && !is_merged && sw_str_is(phone_of(e, was.owner), was.phone))
         return;
     checker->applied[INV_STILL_OWED]++;
-    /* A restore keeps today's holidays, and the deadline follows them. */
-    if (due_today(e, &was.first) > was.due)
-        was.due = due_today(e, &was.first);
+    /* A restore keeps today's holidays, and a merge may end a pause. The deadline follows both. */
+    if (due_today(e, &was) > was.due)
+        was.due = due_today(e, &was);
     if (was.is_visit && (c == NULL || !sw_case_is_unanswered(e, c)))
         violated(checker, INV_STILL_OWED, "the visit of case %u is gone", was.number);
     else if (was.is_visit && (c->due == 0 || c->due > was.due) &&

@@ -231,6 +231,7 @@ struct duty {
     sw_time due;
     sw_time visit_due;    /* the same without the case's step */
     struct sw_duty first; /* the duty that was due first */
+    sw_time paused;       /* when a person paused the case, or 0 */
     bool has_new_number;
     bool has_answered; /* the owner has given a finding since the last alert */
     bool is_visit;     /* for an orange or red alert; otherwise it is any other step */
