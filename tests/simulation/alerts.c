@@ -41,6 +41,7 @@ struct subject_memory {
     uint32_t open_case, newest_case; /* their numbers, or 0 */
     uint8_t level;
     bool is_asking;
+    bool has_answer; /* an answer that it copes is on record, perhaps of a case before a merge */
     bool is_settled; /* a visit's finding has closed or cleared its newest case */
     sw_day settled_on;
     double points, gained;   /* its weighted score, and what that has gained since the finding */
@@ -807,7 +808,9 @@ static void check_silence(const struct view *v, const struct subject_memory *bef
         strstr(v->line, "reverses=") != NULL)
         return;
     v->checker->applied[INV_ONLY_NEWS]++;
-    if (m->news_at > before->news_at)
+    if (m->news_at > before->news_at &&
+        !exempt(v->checker, EX_FINDING_BESIDE_CASE,
+                is_small && before->has_answer && !before->is_settled))
         violated(v->checker, INV_ONLY_NEWS, "case %u has one", m->open_case);
 }
 
@@ -861,6 +864,7 @@ static void note_news(const struct view *v, uint32_t subject, struct subject_mem
     m->score = sw_score(e, subject);
     m->open_case = c == NULL ? 0 : c->number;
     m->is_asking = c != NULL && sw_case_is_asking(e, c);
+    m->has_answer = sw_answer_holds(e, subject);
     m->news_at = c == NULL ? 0 : c->news_at;
     m->n_causes = 0;
     memset(m->cost, 0, sizeof(m->cost));

@@ -1142,6 +1142,18 @@ static void check_incomes(const struct view *v)
     sw_arena_free(&arena);
 }
 
+/* Checks whether the line is a hand-over in which no household has a serious case. */
+static bool is_routine_hand_over(const struct view *v)
+{
+    const struct sw_registry *r = &v->engine->registry;
+
+    for (uint32_t i = v->checker->assignments; i < r->assignments; i++) {
+        if (r->assignment[i].of_area || sw_has_serious_case(v->engine, r->assignment[i].subject))
+            return false;
+    }
+    return sw_str_starts(sw_str(v->line), SW_STR("call staff hand-over "));
+}
+
 static void check_staff(const struct view *v)
 {
     const struct sw_registry *r = &v->engine->registry;
@@ -1165,10 +1177,12 @@ static void check_staff(const struct view *v)
         if (strstr(v->line, "account/token/") != NULL)
             violated(v->checker, INV_STAFF_REPORTED, "no person has made this change");
         else if (reported <= v->checker->reported &&
-                 !exempt(v->checker, EX_STAFF_BEFORE_GO_LIVE, v->engine->ctx.backfill))
+                 !exempt(v->checker, EX_STAFF_BEFORE_GO_LIVE, v->engine->ctx.backfill) &&
+                 !exempt(v->checker, EX_ROUTINE_HAND_OVER, is_routine_hand_over(v)))
             violated(v->checker, INV_STAFF_REPORTED, "nobody is told");
     }
     v->checker->staff = hash;
+    v->checker->assignments = r->assignments;
     v->checker->reported = reported;
 }
 

@@ -4,6 +4,7 @@
  * The register shows who is in charge, and the gateway's messages and reports show who has a text.
  * A notice is read only to excuse a text that is held, or that has had all its attempts. */
 #include "core/engine/notify/notify_internal.h"
+#include "service/store/query.h"
 #include "simulation.h"
 
 #define HOUR (3600 * SW_SECOND)
@@ -43,7 +44,7 @@ struct view {
     const struct received *before;
     struct received now;
     sw_time time;
-    bool retracts;
+    bool retracts, retries; /* what the line does */
 };
 
 static bool has_kind(const struct sent *s, const char *kinds)
@@ -96,6 +97,29 @@ static bool is_listed(const struct sw_engine *e, uint32_t index, uint32_t cadre)
     return false;
 }
 
+struct actor_search {
+    struct sw_str cadre;
+    bool is_found;
+};
+
+static void note_actor(void *search, const struct sw_step_row *step)
+{
+    struct actor_search *s = search;
+
+    s->is_found |= sw_str_eq(step->actor, s->cadre);
+}
+
+/* Checks whether the case's record has a step of this cadre, who therefore knows of the case. */
+static bool has_acted(const struct view *v, uint32_t number, uint32_t cadre)
+{
+    struct actor_search search = {sw_intern_text(&v->engine->registry.cadre_id, cadre), false};
+    struct sw_err err;
+
+    if (sw_query_steps(play_reader(v->play), number, note_actor, &search, &err) != SW_OK)
+        bail(v->play, err.text);
+    return search.is_found;
+}
+
 static void check_person(struct view *v, uint32_t index, const struct case_seen *seen,
                          uint32_t cadre)
 {
@@ -118,7 +142,8 @@ static void check_person(struct view *v, uint32_t index, const struct case_seen 
         if (old->number == l.number && strcmp(old->phone, l.phone) == 0)
             l.due = old->due;
     }
-    if (v->time > l.due)
+    if (v->time > l.due &&
+        !exempt(v->checker, EX_HAS_ACTED, !has_alert && has_acted(v, l.number, cadre)))
         violated(v->checker, has_alert ? INV_CORRECTED : INV_RECEIVED, "not %s, of case %u",
                  l.phone, l.number);
     *SW_ADD(v->now.lacks) = l;
@@ -181,7 +206,8 @@ static void check_night(const struct view *v, const struct sent *s)
 
         /* The level counts only if it was the same before and after the text. */
         if (index != SW_NONE && sw_case_at(e, index)->level == seen->level &&
-            !sw_level_is_urgent(e, seen->level) && has_number(s->body, seen->number))
+            !sw_level_is_urgent(e, seen->level) && has_number(s->body, seen->number) &&
+            !exempt(v->checker, EX_RETRIED_AT_NIGHT, v->retries))
             violated(v->checker, INV_NIGHT, "%s to %s: %s", s->kind, s->to, s->body);
     }
 }
@@ -250,6 +276,7 @@ void check_received(struct checker *c, struct play *p, const char *line)
     c->received = r;
     v.now.n_before_line = sw_str_is(text, "pass") ? r->n_before_line : r->n_sent;
     v.retracts = sw_str_has(text, "retract ") || sw_str_has(text, "reverses=");
+    v.retries = sw_str_has(text, "message retry ") || sw_str_has(text, "message.retry ");
     if (exempt(c, EX_SERVICE_STOPPED,
                e->ctx.outage || sw_engine_restored(e).holds || sw_service_leap(p->service) > 0 ||
                    sw_str_starts(text, SW_STR("down ")) || sw_str_starts(text, SW_STR("freeze "))))

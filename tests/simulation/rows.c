@@ -220,6 +220,14 @@ static void import_file(struct checker *c, struct trial *t, unsigned round)
     PLAY(t, "pass 1d");
 }
 
+/* Checks whether the cause of a case is the county's own rule from write_rule() in actions.c. */
+static bool has_own_rule_as_cause(const struct sw_engine *e, uint32_t index)
+{
+    const uint32_t rule = sw_rule_find(e->rules, SW_STR("local_bills"));
+
+    return rule != SW_NONE && sw_case_cause(e, index) == rule;
+}
+
 /* Refunds a bill and settles it again in one read, which must be no news for any case. */
 static void settle_again(struct checker *c, struct trial *t, struct bill *b)
 {
@@ -235,7 +243,8 @@ static void settle_again(struct checker *c, struct trial *t, struct bill *b)
     t->resettled = NULL;
     compare(c, t, true);
     for (uint32_t i = 0; i < sw_case_count(e); i++) {
-        if (sw_case_at(e, i)->news_at == e->now || sw_case_at(e, i)->opened == e->now)
+        if ((sw_case_at(e, i)->news_at == e->now || sw_case_at(e, i)->opened == e->now) &&
+            !exempt(c, EX_OWN_RULE_RESETTLED, has_own_rule_as_cause(e, i)))
             violated(c, INV_CHANGING_ROWS, "a bill that was settled again has raised an alert");
     }
 }

@@ -287,6 +287,7 @@ struct checker {
     uint64_t line, roll, roll_before;
     uint64_t unpurged_roll; /* the roll's hash before the engine was rebuilt for a purge, or 0 */
     uint64_t staff;         /* a hash of all cadres, teams, assignments and absences */
+    uint32_t assignments;   /* the number of versions of all assignments */
     uint32_t reported;      /* the number of rows in all reports of changes */
     char imported[32];      /* the file of the last line if that was a `register` line, or empty */
     unsigned restart_every; /* lines between restart checks; 0: none */
