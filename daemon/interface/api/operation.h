@@ -101,6 +101,9 @@ struct sw_operation {
     /* The operation's name as typed on the command line: a noun and a verb, such as "storm
      * release", or a single word. */
     const char *name;
+    /* An operator needs the command, so `shouwang help`, the manual page and completion show it.
+     * The others mostly serve the pages, and are listed by `shouwang help --all`. */
+    bool is_common;
     /* one-line description for help texts, marked for translation with N_() */
     const char *summary;
     const char *details; /* longer help text, marked for translation with N_(); may be NULL */

@@ -2,7 +2,7 @@
 #include "base/utf8.h"
 #include "help_internal.h"
 
-enum { WIDTH = 80, OPTION_WIDTH = 26 };
+enum { WIDTH = 80, NOUN_WIDTH = 14, OPTION_WIDTH = 26 };
 
 const struct cli_step cli_first_steps[] = {
     {"shouwang status", N_("Check that all is well.")},
@@ -104,8 +104,30 @@ static void print_entry(struct sw_str label, size_t indent, struct sw_str text, 
     sw_buf_free(&line);
 }
 
+/* Prints a noun with its common verbs, or with its description if it is a command by itself. */
+static void print_verbs(const struct cli_noun *noun, FILE *to)
+{
+    const struct sw_operation *op;
+    struct sw_buf label = {0};
+    struct sw_buf verbs = {0};
+
+    sw_buf_printf(&label, "  %s", noun->name);
+    for (size_t at = 0; (op = cli_next_command(noun->name, CLI_COMMON, &at)) != NULL;) {
+        const char *space = strchr(op->name, ' ');
+
+        if (space != NULL)
+            sw_buf_printf(&verbs, "%s%s", verbs.n > 0 ? ", " : "", space + 1);
+    }
+    print_entry(sw_buf_view(&label), NOUN_WIDTH,
+                verbs.n > 0 ? sw_buf_view(&verbs) : sw_str(_(noun->description)), to);
+    sw_buf_free(&label);
+    sw_buf_free(&verbs);
+}
+
 void cli_print_overview(FILE *to)
 {
+    const char *section = NULL; /* the heading that is still to be printed */
+
     fprintf(to, "%s\n",
             _("usage: shouwang [--config FILE] COMMAND [--format table|json|csv|xlsx] [--help]"));
     fprintf(to, "\n%s\n", _("Everyday commands"));
@@ -113,23 +135,41 @@ void cli_print_overview(FILE *to)
         fprintf(to, "  %-27s %s\n", step->command, _(step->purpose));
     for (const struct cli_noun *noun = cli_nouns; noun->name != NULL; noun++) {
         if (noun->section != NULL)
-            fprintf(to, "\n%s\n", _(noun->section));
-        fprintf(to, "  %-13s %s\n", noun->name, _(noun->description));
+            section = noun->section;
+        if (!cli_has_commands(noun->name, CLI_COMMON))
+            continue;
+        if (section != NULL)
+            fprintf(to, "\n%s\n", _(section));
+        section = NULL;
+        print_verbs(noun, to);
     }
     fputc('\n', to);
     print_entry(SW_STR(""), 0,
-                sw_str(_("`shouwang NOUN` lists the commands of a noun, `shouwang NOUN VERB "
-                         "--help` explains one, and `man shouwang` begins with an introduction.")),
+                sw_str(_("`shouwang NOUN` describes the commands of a noun, and `shouwang NOUN "
+                         "VERB --help` explains one. `shouwang help --all` also lists the rarer "
+                         "commands, and `man shouwang` begins with an introduction.")),
                 to);
 }
 
-void cli_print_summary(const struct sw_operation *op, FILE *to)
+void cli_print_noun(const char *noun, FILE *to)
 {
+    const struct sw_operation *op;
     struct sw_buf label = {0};
 
-    sw_buf_printf(&label, "  %s", op->name);
-    print_entry(sw_buf_view(&label), OPTION_WIDTH, sw_str(_(op->summary)), to);
+    for (size_t at = 0; (op = cli_next_command(noun, CLI_ALL, &at)) != NULL;) {
+        sw_buf_clear(&label);
+        sw_buf_printf(&label, "  %s", op->name);
+        print_entry(sw_buf_view(&label), OPTION_WIDTH, sw_str(_(op->summary)), to);
+    }
     sw_buf_free(&label);
+}
+
+void cli_print_all_commands(FILE *to)
+{
+    for (const struct cli_noun *noun = cli_nouns; noun->name != NULL; noun++) {
+        fprintf(to, "%s%s\n", noun == cli_nouns ? "" : "\n", _(noun->description));
+        cli_print_noun(noun->name, to);
+    }
 }
 
 void cli_print_usage(const struct sw_operation *op, FILE *to)

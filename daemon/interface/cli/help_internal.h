@@ -25,17 +25,19 @@ void cli_put_arg_help(const struct sw_operation *op, const struct sw_arg *arg, s
 /* Appends a command with its positional and required arguments. */
 void cli_put_synopsis(const struct sw_operation *op, struct sw_buf *out);
 
-/* Prints the first steps, and then the nouns with their descriptions. */
+/* Prints the first steps, and then each noun with its common verbs. */
 void cli_print_overview(FILE *to);
-/* Prints a command's name and summary. */
-void cli_print_summary(const struct sw_operation *op, FILE *to);
+/* Prints the name and summary of every command of a noun, such as "gateway". */
+void cli_print_noun(const char *noun, FILE *to);
+/* Prints every noun with its description and all its commands. */
+void cli_print_all_commands(FILE *to);
 /* Prints a command's synopsis as a line of usage. */
 void cli_print_usage(const struct sw_operation *op, FILE *to);
 /* Prints a command's usage, description, arguments and example. */
 void cli_print_help(const struct sw_operation *op, FILE *to);
 
 /* Prints the manual page shouwang(1) in roff, in the current language. */
-void cli_print_manual(FILE *to);
+void cli_print_manual(enum cli_selection selection, FILE *to);
 /* Prints the words that may follow the `argc` words typed so far, one per line and possibly with
  * repeats. `command` is the operation that those words name, or NULL. */
 void cli_print_completions(const struct sw_operation *command, int argc, char **argv, FILE *to);

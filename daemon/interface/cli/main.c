@@ -115,18 +115,6 @@ static const struct sw_operation *find_command(const struct words *w)
     return best;
 }
 
-/* Prints a summary of each command whose first word is `noun`, such as "gateway" in `gateway list`.
- * Returns false if no command begins with that word. */
-static bool print_noun(const char *noun, FILE *to)
-{
-    const struct sw_operation *op;
-    bool any = false;
-
-    for (size_t at = 0; (op = cli_next_command(noun, &at)) != NULL; any = true)
-        cli_print_summary(op, to);
-    return any;
-}
-
 /* The known command names from which a suggestion is chosen when the user types an unknown
  * command. */
 struct candidates {
@@ -139,7 +127,7 @@ static void collect_candidates(struct candidates *c, const char *noun)
 {
     const struct sw_operation *op;
 
-    for (size_t at = 0; (op = cli_next_command(noun, &at)) != NULL;) {
+    for (size_t at = 0; (op = cli_next_command(noun, CLI_ALL, &at)) != NULL;) {
         SW_ASSERT(c->n < COMMANDS_MAX);
         c->name[c->n++] = sw_str(op->name);
     }
@@ -481,22 +469,25 @@ static int run_command(const struct sw_operation *op, const struct words *w, con
 
 /* Prints the help for a command, for all commands of a noun, or for the whole program, and returns
  * the exit code. With --man it prints the manual page instead, and with --complete the words for
- * shell completion. */
+ * shell completion. --all adds the commands that are not common. */
 static int run_help(struct words *w)
 {
     bool wants_manual = take_flag(w, "--man");
     bool wants_completions = take_flag(w, "--complete");
+    bool wants_all = !wants_completions && take_flag(w, "--all");
     const struct sw_operation *op = find_command(w);
 
     if (wants_manual)
-        cli_print_manual(stdout);
+        cli_print_manual(wants_all ? CLI_ALL : CLI_COMMON, stdout);
     else if (wants_completions)
         cli_print_completions(op, w->argc, w->argv, stdout);
+    else if (w->argc == 0 && wants_all)
+        cli_print_all_commands(stdout);
     else if (w->argc == 0)
         cli_print_overview(stdout);
     else if (w->argc == 1 && (op == NULL || strchr(op->name, ' ') != NULL) &&
-             print_noun(w->argv[0], stdout))
-        return EXIT_SUCCESS;
+             cli_has_commands(w->argv[0], CLI_ALL))
+        cli_print_noun(w->argv[0], stdout);
     else if (op != NULL)
         cli_print_help(op, stdout);
     else
@@ -528,8 +519,12 @@ int main(int argc, char **argv)
         strcmp(w.argv[0], "-V") == 0)
         return printf("shouwang %s\n", sw_version) > 0 ? EXIT_SUCCESS : EXIT_FAILURE;
     op = find_command(&w);
+    if (op == NULL && w.argc == 1 && cli_has_commands(w.argv[0], CLI_ALL)) {
+        cli_print_noun(w.argv[0], stderr);
+        return EXIT_USAGE;
+    }
     if (op == NULL)
-        return w.argc == 1 && print_noun(w.argv[0], stderr) ? EXIT_USAGE : report_unknown(&w);
+        return report_unknown(&w);
     drop_words(&w, 0, match(op, &w));
     return run_command(op, &w, config);
 }

@@ -47,7 +47,7 @@ static void print_manual_command(const struct sw_operation *op, FILE *to)
     sw_buf_free(&line);
 }
 
-static void print_introduction(FILE *to)
+static void print_introduction(enum cli_selection selection, FILE *to)
 {
     static const char *const paragraphs[] = {
         N_("Shouwang warns a county when a rural household is at risk of falling back into "
@@ -79,24 +79,30 @@ static void print_introduction(FILE *to)
     }
     fprintf(to, ".SH %s\n", _("NOUNS"));
     for (const struct cli_noun *noun = cli_nouns; noun->name != NULL; noun++) {
+        if (!cli_has_commands(noun->name, selection))
+            continue;
         print_roff(".TP 14\n.B ", noun->name, to);
         print_roff("", _(noun->description), to);
     }
 }
 
-void cli_print_manual(FILE *to)
+void cli_print_manual(enum cli_selection selection, FILE *to)
 {
     const struct sw_operation *op;
 
     fprintf(to, ".TH SHOUWANG 1 \"\" \"shouwang %s\"\n.SH %s\n", sw_version, _("NAME"));
     print_roff("shouwang \\- ", _("query and control a county's early-warning daemon"), to);
-    print_introduction(to);
+    print_introduction(selection, to);
     fprintf(to, ".SH %s\n", _("COMMON OPTIONS"));
     for (const struct sw_arg *arg = cli_common_options; arg->name != NULL; arg++)
         print_manual_arg(&(struct sw_operation){0}, arg, to);
     fprintf(to, ".SH %s\n", _("COMMANDS"));
+    if (selection == CLI_COMMON)
+        print_roff("",
+                   _("These are the common commands. `shouwang help --all` lists the others too."),
+                   to);
     for (const struct cli_noun *noun = cli_nouns; noun->name != NULL; noun++) {
-        for (size_t at = 0; (op = cli_next_command(noun->name, &at)) != NULL;)
+        for (size_t at = 0; (op = cli_next_command(noun->name, selection, &at)) != NULL;)
             print_manual_command(op, to);
     }
     fprintf(to, ".SH %s\n", _("EXIT STATUS"));
@@ -136,7 +142,7 @@ void cli_print_completions(const struct sw_operation *command, int argc, char **
     struct sw_buf words = {0};
     bool is_done = command == NULL;
 
-    for (size_t at = 0; argc <= 1 && (op = cli_next_command(argv[0], &at)) != NULL;) {
+    for (size_t at = 0; argc <= 1 && (op = cli_next_command(argv[0], CLI_COMMON, &at)) != NULL;) {
         size_t noun_length = strcspn(op->name, " ");
 
         if (argc == 0)

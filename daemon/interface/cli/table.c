@@ -73,15 +73,22 @@ const struct sw_operation *cli_operation_at(size_t i)
     return sw_operation_at(i);
 }
 
-const struct sw_operation *cli_next_command(const char *noun, size_t *position)
+const struct sw_operation *cli_next_command(const char *noun, enum cli_selection selection,
+                                            size_t *position)
 {
     const struct sw_operation *op;
 
     while ((op = cli_operation_at((*position)++)) != NULL) {
         struct sw_str first_word = {op->name, strcspn(op->name, " ")};
 
-        if (!op->needs_person && (noun == NULL || sw_str_is(first_word, noun)))
+        if (!op->needs_person && (op->is_common || selection == CLI_ALL) &&
+            (noun == NULL || sw_str_is(first_word, noun)))
             break;
     }
     return op;
+}
+
+bool cli_has_commands(const char *noun, enum cli_selection selection)
+{
+    return cli_next_command(noun, selection, &(size_t){0}) != NULL;
 }

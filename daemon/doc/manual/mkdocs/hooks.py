@@ -37,7 +37,7 @@ def escape(text):
 
 def commands():
     """Converts the manual page, and groups its commands by noun."""
-    roff = shouwang("help", "--man").replace("\\-", "-").replace("\\&", "").replace("\\\\", "\\")
+    roff = shouwang("help", "--man", "--all").replace("\\-", "-").replace("\\&", "").replace("\\\\", "\\")
     nouns = dict(re.findall(r"^\.TP 14\n\.B (.*)\n(.*)", roff, re.M))
 
     def heading(match):

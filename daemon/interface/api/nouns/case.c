@@ -91,6 +91,7 @@ static enum sw_status case_withdraw(struct sw_call *call)
 const struct sw_operation sw_case_operations[] = {
     {
         .name = "case list",
+        .is_common = true,
         .summary = N_("List the open cases, newest first"),
         .details = N_("With --search, --outcome, --month, or the last stage or state, closed cases "
                       "are listed too."),
@@ -108,6 +109,7 @@ const struct sw_operation sw_case_operations[] = {
     },
     {
         .name = "case show",
+        .is_common = true,
         .summary = N_("Show one case with its causes, its history and the possible answers"),
         .details = N_("Callers on the server also get every step and message."),
         .args = SW_ARGS(CASE),
@@ -124,6 +126,7 @@ const struct sw_operation sw_case_operations[] = {
     },
     {
         .name = "case act",
+        .is_common = true,
         .summary = N_("Record a cadre's answer or action on a case"),
         .details = N_("Common actions are acknowledged, needs_help, helped, not_true, unreached, "
                       "passed_up and measure; cases.yaml defines which a state allows. pause, "
@@ -154,6 +157,7 @@ const struct sw_operation sw_case_operations[] = {
     },
     {
         .name = "case withdraw",
+        .is_common = true,
         .summary = N_("Propose to withdraw the cases that a wrong file or rule has left"),
         .details = N_("These are the recent cases with neither a level nor a finding, at most 1000 "
                       "at a time; `case list --withdrawable DAYS` shows them. Another county "

@@ -59,6 +59,7 @@ static enum sw_status clock_confirm(struct sw_call *call)
 const struct sw_operation sw_clock_operations[] = {
     {
         .name = "clock confirm",
+        .is_common = true,
         .summary = N_("Confirm that the machine's clock is right after a large jump"),
         .details = N_("The county ignores a leap that the machine's uptime contradicts, and its "
                       "time stands still after a boot more than a week ahead. Check `date` first: "

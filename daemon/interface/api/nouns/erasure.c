@@ -199,6 +199,7 @@ static enum sw_status application_erase(struct sw_call *call)
 const struct sw_operation sw_erasure_operations[] = {
     {
         .name = "household erase-member",
+        .is_common = true,
         .summary = N_("Erase one person's data on request"),
         .details = ERASURE,
         .args = SW_ARGS({"person", "PERSON",
@@ -214,6 +215,7 @@ const struct sw_operation sw_erasure_operations[] = {
     },
     {
         .name = "household erase",
+        .is_common = true,
         .summary = N_("Erase a whole household's data on request"),
         .details = ERASURE,
         .args = SW_ARGS({"household", "HOUSEHOLD", N_("the household's id"), .is_required = true,

@@ -109,6 +109,7 @@ static enum sw_status retract(struct sw_call *call)
 const struct sw_operation sw_event_operations[] = {
     {
         .name = "event retract",
+        .is_common = true,
         .summary = N_("Retract a file that was imported by mistake"),
         .details = N_("Orange and red cases stay open; see `case withdraw`."),
         .args = SW_ARGS({"import", "FILE|IMPORT",
@@ -124,6 +125,7 @@ const struct sw_operation sw_event_operations[] = {
     },
     {
         .name = "event pending",
+        .is_common = true,
         .summary = N_("List the events whose household or person is not registered"),
         .details = N_("A pending event takes effect as soon as its household or person is "
                       "registered, or is identified with `match accept`."),
@@ -151,6 +153,7 @@ const struct sw_operation sw_event_operations[] = {
     },
     {
         .name = "event rejected",
+        .is_common = true,
         .summary = N_("List the rejected inputs and the reasons, newest first"),
         .example = "--feed 医保局 --format csv",
         .place = SW_RUNS_ON_DATABASE,
@@ -164,6 +167,7 @@ const struct sw_operation sw_event_operations[] = {
     },
     {
         .name = "event show",
+        .is_common = true,
         .summary = N_("Show a rejected input with the text that was sent"),
         .args = SW_ARGS({"number", "NUMBER", N_("a number in `event rejected`"), SW_ARG_NUMBER,
                          .is_required = true, .is_positional = true}),
@@ -210,6 +214,7 @@ const struct sw_operation sw_event_operations[] = {
     },
     {
         .name = "event retry",
+        .is_common = true,
         .summary = N_("Retry rejected events after fixing the schema or the register"),
         .details =
             N_("An input rejected as `fatal` crashes the service again unless the program "
@@ -224,6 +229,7 @@ const struct sw_operation sw_event_operations[] = {
     },
     {
         .name = "event drop",
+        .is_common = true,
         .summary = N_("Close rejected inputs without retrying them"),
         .args = SW_ARGS(REJECTED_SELECTION, SW_ARG_BY(false), SW_ARG_REASON(true)),
         .example = "2 --reason 已退回部门",

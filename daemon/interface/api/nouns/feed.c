@@ -167,6 +167,7 @@ static enum sw_status feed_forget(struct sw_call *call)
 const struct sw_operation sw_feed_operations[] = {
     {
         .name = "feed list",
+        .is_common = true,
         .summary = N_("List the feeds, and which are silent, late or sending bad data"),
         .example = "",
         .permission = SW_PERMISSION_RESOLVE,
@@ -202,6 +203,7 @@ const struct sw_operation sw_feed_operations[] = {
     },
     {
         .name = "feed gaps",
+        .is_common = true,
         .summary = N_("List the missing sequence numbers of each publisher"),
         .example = "",
         .handler = feed_gaps,

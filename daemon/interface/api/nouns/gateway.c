@@ -147,6 +147,7 @@ static enum sw_status gateway_pause(struct sw_call *call)
 const struct sw_operation sw_gateway_operations[] = {
     {
         .name = "gateway list",
+        .is_common = true,
         .summary = N_("List the gateways with their counts, latency and state"),
         .details = N_("Waiting messages are also counted by age. `gateway resume` ends a pause."),
         .example = "",
@@ -155,6 +156,7 @@ const struct sw_operation sw_gateway_operations[] = {
     },
     {
         .name = "gateway setup",
+        .is_common = true,
         .summary = N_("Print the settings that let each gateway send replies back"),
         .details = N_("Copy them into the gateway's own configuration. They contain secrets."),
         .example = "",

@@ -79,6 +79,7 @@ static enum sw_status household_restore(struct sw_call *call)
 const struct sw_operation sw_household_operations[] = {
     {
         .name = "household list",
+        .is_common = true,
         .summary = N_("List or search the registered households"),
         .details = N_("CSV and workbooks also have a column for each fact of schema.yaml. A search "
                       "includes ended households, has whole matches first, and stops at 500 unless "

@@ -101,6 +101,7 @@ static const struct sw_arg decision_args[] = {
 const struct sw_operation sw_message_operations[] = {
     {
         .name = "message list",
+        .is_common = true,
         .summary = N_("List messages and their delivery status, newest first"),
         .example = "--case 100",
         .place = SW_RUNS_ON_DATABASE,
@@ -110,6 +111,7 @@ const struct sw_operation sw_message_operations[] = {
     },
     {
         .name = "message dead",
+        .is_common = true,
         .summary = N_("List the dead letters: messages that no channel delivered"),
         .details = N_("Each stays listed while it still matters, until `message retry` sends it "
                       "again or `message drop` gives it up."),
@@ -143,6 +145,7 @@ const struct sw_operation sw_message_operations[] = {
     },
     {
         .name = "message release",
+        .is_common = true,
         .summary = N_("Resume sending after a backup was restored"),
         .details = N_("After a restore nothing is sent, because the waiting messages may have been "
                       "sent already. Review them with `message list --waiting`."),

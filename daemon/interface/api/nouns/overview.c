@@ -13,6 +13,7 @@ static enum sw_status put_status(struct sw_call *call)
 const struct sw_operation sw_overview_operations[] = {
     {
         .name = "status",
+        .is_common = true,
         .summary = N_("Show the state of the daemon and the county"),
         .details = N_(
             "Lines with words in capitals need attention. Exits with 1 if events cannot come in or "
@@ -24,6 +25,7 @@ const struct sw_operation sw_overview_operations[] = {
     },
     {
         .name = "explain",
+        .is_common = true,
         .summary = N_("Explain the level of a household or area"),
         .details = N_("Shows the level, the score, the rules that hold and their records. With "
                       "--all it also shows which rules nearly hold, which facts are missing, and "
@@ -47,6 +49,7 @@ const struct sw_operation sw_overview_operations[] = {
     },
     {
         .name = "why",
+        .is_common = true,
         .summary = N_("Show every decision about a case or household, and its cause"),
         .details =
             N_("Also shows why nothing was sent: rejected and pending events, and rules that "

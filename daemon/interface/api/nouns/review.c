@@ -66,6 +66,7 @@ static enum sw_status review_decide(struct sw_call *call)
 const struct sw_operation sw_review_operations[] = {
     {
         .name = "review list",
+        .is_common = true,
         .summary = N_("List everything that waits for a person, the most pressing first"),
         .details = N_("Proposals need a second person, and expire. Reports wait until somebody "
                       "closes them. An entry without a number stands for a queue that has its own "

@@ -35,6 +35,7 @@ static enum sw_status rules_reload(struct sw_call *call)
 const struct sw_operation sw_rules_operations[] = {
     {
         .name = "rules preview",
+        .is_common = true,
         .summary = N_("Show the households that new rules would affect"),
         .details = N_("The rules are tried on a copy of the county. Nothing is changed or sent. "
                       "--changes applies to the active rules, and only that needs the daemon. Over "
@@ -55,6 +56,7 @@ const struct sw_operation sw_rules_operations[] = {
     },
     {
         .name = "rules backtest",
+        .is_common = true,
         .summary = N_("Show the levels that rules would have given, and the families missed"),
         .details =
             N_("The rules are run over the stored past, as it was known on each day, and "
@@ -86,6 +88,7 @@ const struct sw_operation sw_rules_operations[] = {
     },
     {
         .name = "rules history",
+        .is_common = true,
         .summary = N_("List when rules were activated, by whom, why and with what effect"),
         .example = "--limit 5",
         .place = SW_RUNS_ON_DATABASE,
@@ -96,6 +99,7 @@ const struct sw_operation sw_rules_operations[] = {
     },
     {
         .name = "rules reload",
+        .is_common = true,
         .summary = N_("Make the daemon read the rules, gateways and credentials again"),
         .details = N_("The old rules stay active if the new ones do not compile, fail a test or "
                       "exceed a limit. --release needs --by and --reason."),

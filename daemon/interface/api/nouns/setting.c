@@ -392,6 +392,7 @@ static enum sw_status setting_reset(struct sw_call *call)
 const struct sw_operation sw_setting_operations[] = {
     {
         .name = "setting list",
+        .is_common = true,
         .summary = N_("List the texts, holidays, paper forms and other settings"),
         .details = N_("Parameters need a second person's approval; see `tuning show`."),
         .example = "--kind holidays",
@@ -414,6 +415,7 @@ const struct sw_operation sw_setting_operations[] = {
     },
     {
         .name = "setting set",
+        .is_common = true,
         .summary = N_("Change a setting"),
         .details = N_(
             "In the workbench this needs the permission `manage` too, and another officer is "

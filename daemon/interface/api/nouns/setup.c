@@ -273,6 +273,7 @@ static enum sw_status describe_finish(struct sw_call *call)
 const struct sw_operation sw_setup_operations[] = {
     {
         .name = "setup link",
+        .is_common = true,
         .summary = N_("Print the address with which the first administrator sets the county up"),
         .details = N_("It works once, within 24 hours, and never after go-live. Earlier addresses "
                       "and their sessions end."),
@@ -283,6 +284,7 @@ const struct sw_operation sw_setup_operations[] = {
     },
     {
         .name = "setup show",
+        .is_common = true,
         .summary = N_("Check the signature, gateway, officers, informants and calendar"),
         .example = "",
         .kind = SW_OP_DOCUMENT,
@@ -305,6 +307,7 @@ const struct sw_operation sw_setup_operations[] = {
     },
     {
         .name = "setup finish",
+        .is_common = true,
         .summary = N_("Go live: start sending alerts, and end the first administrator's access"),
         .args = SW_ARGS(SW_ARG_BY(false)),
         .example = "",

@@ -610,6 +610,7 @@ static enum sw_status staff_set_posts(struct sw_call *call)
 const struct sw_operation sw_staff_operations[] = {
     {
         .name = "staff list",
+        .is_common = true,
         .summary = N_("List the staff with their phones, posts, households and leave"),
         .details = N_("Without the permission `resolve`, only --unreachable is allowed. It then "
                       "lists those who have an open case in your area."),
@@ -650,6 +651,7 @@ const struct sw_operation sw_staff_operations[] = {
     },
     {
         .name = "staff set-posts",
+        .is_common = true,
         .summary = N_("Set all posts of an area, as when a village's team rotates"),
         .details = N_("Name every post that the area is to have, also those that stay. Posts "
                       "that are left out end. People with new numbers are added to the staff."),

@@ -63,6 +63,7 @@ static enum sw_status staff_logout(struct sw_call *call)
 const struct sw_operation sw_staff_access_operations[] = {
     {
         .name = "staff login-code",
+        .is_common = true,
         .summary = N_("Print a login code for a cadre who receives no text message"),
         .details = N_("The code is valid for 10 minutes, and issuing it is audited. It also "
                       "unlocks a phone number after `staff logout`."),
@@ -74,6 +75,7 @@ const struct sw_operation sw_staff_access_operations[] = {
     },
     {
         .name = "staff logout",
+        .is_common = true,
         .summary = N_("End all sessions of a cadre whose phone is lost"),
         .details = N_("No login code is sent to that phone number until `staff login-code` is "
                       "used for it."),

@@ -13,6 +13,7 @@ static enum sw_status storm_summary(struct sw_call *call)
 const struct sw_operation sw_storm_operations[] = {
     {
         .name = "storm list",
+        .is_common = true,
         .summary = N_("List the storms, newest first, and how many cases each holds"),
         .details = N_(
             "A storm begins when a rule raises far more alerts than usual, and at go-live. "
@@ -28,6 +29,7 @@ const struct sw_operation sw_storm_operations[] = {
     },
     {
         .name = "storm summary",
+        .is_common = true,
         .summary = N_("Count the held cases by level and township"),
         .example = "",
         .kind = SW_OP_DOCUMENT,
@@ -38,6 +40,7 @@ const struct sw_operation sw_storm_operations[] = {
     },
     {
         .name = "storm release",
+        .is_common = true,
         .summary = N_("Send the alerts that a storm holds"),
         .args = SW_ARGS(STORM, SW_ARGS_SIGNED),
         .example = "1 --by 王芳 --reason 雹灾属实",

@@ -252,6 +252,7 @@ static enum sw_status token_revoke(struct sw_call *call)
 const struct sw_operation sw_token_operations[] = {
     {
         .name = "token list",
+        .is_common = true,
         .summary = N_("List the API tokens of other systems and wall screens, newest first"),
         .example = "",
         .permission = SW_PERMISSION_MANAGE,
@@ -262,6 +263,7 @@ const struct sw_operation sw_token_operations[] = {
     },
     {
         .name = "token create",
+        .is_common = true,
         .summary = N_("Create an API token for a system or wall screen, and print it once"),
         .details = N_(
             "No wildcard covers exports, parameters or the county office's own "
@@ -295,6 +297,7 @@ const struct sw_operation sw_token_operations[] = {
     },
     {
         .name = "token revoke",
+        .is_common = true,
         .summary = N_("Revoke an API token, at once and for good"),
         .args = SW_ARGS(
             {"token", "NAME", N_("the token's name"), .is_required = true, .is_positional = true},

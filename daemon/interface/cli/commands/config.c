@@ -161,6 +161,7 @@ static enum sw_status config_check(struct sw_call *call)
 const struct sw_operation cli_config_commands[] = {
     {
         .name = "config check",
+        .is_common = true,
         .summary = N_("Check that the daemon can start with a configuration"),
         .args = SW_ARGS({"file", "FILE",
                          N_("the file to check; by default the one that --config selects"),

@@ -186,6 +186,7 @@ static enum sw_status db_check(struct sw_call *call)
 const struct sw_operation cli_db_commands[] = {
     {
         .name = "db backup",
+        .is_common = true,
         .summary = N_("Write a checked copy of the database"),
         .details =
             N_("The daemon may keep running. The command shouwang-backup calls this every night, "
@@ -204,6 +205,7 @@ const struct sw_operation cli_db_commands[] = {
     },
     {
         .name = "db restore",
+        .is_common = true,
         .summary = N_("Replace the database by a backup, while the daemon is stopped"),
         .details =
             N_("To restore a nightly backup, run shouwang-backup restore, which calls this."),
@@ -223,6 +225,7 @@ const struct sw_operation cli_db_commands[] = {
     },
     {
         .name = "db check",
+        .is_common = true,
         .summary = N_("Check that the daemon can use the configured database"),
         .details = N_(
             "It tries every statement and the key file, and on PostgreSQL also the login, "
@@ -235,6 +238,7 @@ const struct sw_operation cli_db_commands[] = {
     },
     {
         .name = "db verify",
+        .is_common = true,
         .summary = N_("Check the database for damage"),
         .details = N_(
             "A database is checked by the checksum of every page, by decrypting every "

@@ -37,6 +37,7 @@ static enum sw_status describe_end_of_backfill(struct sw_call *call)
 const struct sw_operation cli_event_commands[] = {
     {
         .name = "event publish",
+        .is_common = true,
         .summary = N_("Send CloudEvents from a file or a pipe, one per line"),
         .details = N_("Sending an event twice stores it once. The exit code is 1 if an event was "
                       "refused."),
@@ -56,6 +57,7 @@ const struct sw_operation cli_event_commands[] = {
     },
     {
         .name = "event import",
+        .is_common = true,
         .summary = N_("Import register tables and departments' spreadsheets"),
         .details =
             N_("Register tables are named areas, cadres, teams, households, persons, "
@@ -91,6 +93,7 @@ const struct sw_operation cli_event_commands[] = {
     },
     {
         .name = "event end-backfill",
+        .is_common = true,
         .summary = N_("End the backfill, and start sending alerts"),
         .details = N_("A new county first loads its past data with --backfill, during which "
                       "nothing is sent. Run this once when all past data is loaded."),

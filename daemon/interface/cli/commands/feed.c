@@ -76,6 +76,7 @@ static enum sw_status feed_keygen(struct sw_call *call)
 const struct sw_operation cli_feed_commands[] = {
     {
         .name = "feed keygen",
+        .is_common = true,
         .summary = N_("Create a secret key or token, and print its public half"),
         .details = N_("The secret is written to the file and never printed. If the file exists, it "
                       "is left unchanged and its public half is printed again."),
@@ -90,6 +91,7 @@ const struct sw_operation cli_feed_commands[] = {
     },
     {
         .name = "feed read",
+        .is_common = true,
         .summary = N_("Read the departments' tables to which the county subscribes"),
         .details = N_("New, changed and deleted rows correct the families' records. A read that "
                       "fails or is cut off changes nothing."),

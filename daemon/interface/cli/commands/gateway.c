@@ -334,6 +334,7 @@ static enum sw_status gateway_templates(struct sw_call *call)
 const struct sw_operation cli_gateway_commands[] = {
     {
         .name = "gateway templates",
+        .is_common = true,
         .summary = N_("Print the SMS templates, ready for a provider's console"),
         .details = N_("Aliyun, Tencent, Huawei and others send only templates that they have "
                       "approved. Register each one as printed; no provider has reviewed them."),
@@ -346,6 +347,7 @@ const struct sw_operation cli_gateway_commands[] = {
     },
     {
         .name = "gateway test",
+        .is_common = true,
         .summary = N_("Send a test message, and wait for its report and a reply"),
         .details = N_("The request is built like that of an alert, but bypasses the outbox. For an "
                       "SMS, the daemon must run to receive the delivery report and your reply. "

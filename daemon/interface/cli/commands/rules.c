@@ -188,6 +188,7 @@ static enum sw_status rules_eval(struct sw_call *call)
 const struct sw_operation cli_rules_commands[] = {
     {
         .name = "rules check",
+        .is_common = true,
         .summary = N_("Check that the rule files compile"),
         .args = SW_ARGS(FOLDER, {"lint_fatal", NULL, N_("exit with 3 if there are warnings"),
                                  .type = SW_ARG_FLAG}),
@@ -199,6 +200,7 @@ const struct sw_operation cli_rules_commands[] = {
     },
     {
         .name = "rules rollback",
+        .is_common = true,
         .summary = N_("Restore the rule files of an earlier activation and activate them"),
         .args =
             SW_ARGS({"activation", "NUMBER",
@@ -214,6 +216,7 @@ const struct sw_operation cli_rules_commands[] = {
     },
     {
         .name = "rules test",
+        .is_common = true,
         .summary = N_("Run the tests in the rule files and in separate test files"),
         .args = SW_ARGS(
             {"path", "PATH",
@@ -245,6 +248,7 @@ const struct sw_operation cli_rules_commands[] = {
     },
     {
         .name = "rules show",
+        .is_common = true,
         .summary = N_("Print rules in plain Chinese, for review and signature"),
         .details = N_("`explain HOUSEHOLD --rule RULE` shows the values that a rule reads."),
         .args = SW_ARGS({"rule", "RULE", N_("a rule's name or label; by default all rules"),
@@ -257,6 +261,7 @@ const struct sw_operation cli_rules_commands[] = {
     },
     {
         .name = "rules export",
+        .is_common = true,
         .summary = N_("Print the parameters, workflow, message texts or measures"),
         .details = N_(
             "params lists every parameter, in the form that local.yaml takes. "

@@ -76,6 +76,7 @@ static enum sw_status schema_of_kind(struct sw_call *call)
 const struct sw_operation cli_schema_commands[] = {
     {
         .name = "schema",
+        .is_common = true,
         .summary = N_("Print the JSON Schema of a kind of file, or of the county's events"),
         .args = SW_ARGS({"kind", "KIND", N_("the kind of document"),
                          .choices = "rules|messages|people|cases|calendar|schema|feed|"

@@ -15,12 +15,21 @@ for language in en zh_CN; do
 done
 like "$(cat "$work/overview.zh_CN")" "用法" "the Chinese overview is in Chinese"
 
-mapfile -t commands < <(shouwang help --man | sed -n 's/\\-/-/g; s/^\.SS //p')
-is "$(sed -n '4,13s/^  shouwang \([a-z ]*[a-z]\) .*/\1/p' "$work/overview.en" | grep -cxFf <(printf '%s\n' "${commands[@]}"))" \
-    9 "the overview begins with nine commands that exist, and the backup script"
-ok $((${#commands[@]} < 100)) "the manual page has ${#commands[@]} commands"
-is "$(sed -nE 's/^  ([a-z]+) +[A-Z].*/\1/p' "$work/overview.en" | sort)" "$(shouwang help --complete | sort -u)" \
-    "the overview describes exactly the nouns that have commands"
+in_manual() { shouwang help --man "$@" | sed -n 's/\\-/-/g; s/^\.SS //p'; }
+mapfile -t commands < <(in_manual --all)
+in_manual >"$work/common"
+is "$(sed -n '4,13s/^  shouwang \([a-z ]*[a-z]\) .*/\1/p' "$work/overview.en" | grep -cxFf "$work/common")" \
+    9 "the overview begins with nine common commands, and the backup script"
+common_count=$(wc -l <"$work/common")
+ok $((common_count < 50 || common_count > 70)) "the manual page has about 60 commands: $common_count"
+is "$(tail -n +14 "$work/overview.en" | perl -0777 -ne 's/\n {14}/ /g;
+    while (/^  ([a-z]+) +(.*)/mg) { my ($noun, $verbs) = ($1, $2);
+        print $verbs =~ /^[A-Z]/ ? "$noun\n" : map "$noun $_\n", split ", ", $verbs }')" "$(cat "$work/common")" \
+    "the overview shows the same ones"
+is "$(shouwang help --all | grep -oP '^  \K[a-z]+( [-a-z]+)?')" "$(in_manual --all)" "help --all lists every command"
+like "$(shouwang upload 2>&1)" "upload confirm" "a noun lists its rarer commands too"
+is "$(cat "$top/README.md" "$top"/daemon/doc/guide/*.md | grep -oP '\bshouwang \K[a-z]+( [-a-z]+)?' | sort -u |
+    grep -xFf <(in_manual --all) | grep -vxFf "$work/common")" "" "the README and the guide use only common commands"
 is "$(shouwang help --man | sed -n 's/^\.SH //p' | sed -n 1,3p | xargs)" "NAME SYNOPSIS INTRODUCTION" \
     "the manual page begins with an introduction"
 
@@ -31,9 +40,9 @@ completions() { # completions WORD…: prints what bash offers for the last word
 }
 . "$top/systemd/package/completion"
 is "$(for noun in $(completions ""); do
-    for verb in $(completions "$noun" ""); do [[ $verb == -* ]] || echo "$noun $verb"; done
-done | grep -cxFf <(printf '%s\n' "${commands[@]}"))" "$(printf '%s\n' "${commands[@]}" | grep -c ' ')" \
-    "completion offers every verb of every noun"
+    for verb in $(completions "$noun" ""); do [[ $verb == -* ]] && echo "$noun" || echo "$noun $verb"; done
+done | sort -u | grep -xFf <(in_manual --all))" "$(sort "$work/common")" "completion offers the common commands"
+is "$(completions task close --rea)" --reason "and the options of any other"
 is "$(completions sto)" storm "it completes a noun"
 is "$(completions case list --ow)" --owner "an option"
 is "$(completions case list --format "")" "table json csv xlsx" "and an option's values"
@@ -47,7 +56,7 @@ for option in sort only; do
     like "$(shouwang case list --help | tr -d ' \n' | tr '()' '||')" "|${values%% *}|" "and so has the help"
 done
 
-is "$(completions tuning "")" "show choices check" "operations that need a logged-in person are not offered"
+is "$(shouwang help tuning | grep -oP '^  tuning \K\S+' | xargs)" "show choices check" "operations that need a logged-in person are not offered"
 like "$(shouwang tuning propose --help)" "in the workbench" "and their help says where to go"
 
 declare -A help

@@ -38,7 +38,7 @@ for asked in --help -h help; do
 done
 like "$("$build/shouwangd" -h)" "usage: shouwangd" "shouwangd -h"
 bad=
-commands=$(shouwang help --man | sed -n 's/\\-/-/g; s/^\.SS //p')
+commands=$(shouwang help --man --all | sed -n 's/\\-/-/g; s/^\.SS //p')
 while read -r noun verb; do
     for form in "$noun $verb -h" "help $noun $verb" "$noun $verb --help"; do
         # shellcheck disable=SC2086

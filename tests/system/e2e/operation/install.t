@@ -83,7 +83,7 @@ like "$(cat "$root/usr/share/doc/shouwang/README.md")" "](daemon/doc/manual/READ
 like "$(cat "$root/usr/share/doc/shouwang/daemon/doc/guide/README.md")" "](install.md)" "the English guide is installed"
 
 manual=$(gzip -dc "$root/usr/share/man/zh_CN/man1/shouwang.1.gz")
-is "$(printf '%s\n' "$manual" | grep '^\.SS ')" "$(shouwang help --man | grep '^\.SS ')" "the manual has every command"
+is "$(printf '%s\n' "$manual" | grep '^\.SS ')" "$(shouwang help --man | grep '^\.SS ')" "the manual has every common command"
 like "$manual" ".SH 名称" "in Chinese"
 is "$(for program in $(ls "$root/usr/bin"); do
     zgrep -qs 用法 "$root/usr/share/man/zh_CN"/man?/"$program".?.gz || echo "$program"
