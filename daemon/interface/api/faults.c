@@ -96,7 +96,7 @@ static void check_links(struct sw_fault_watch *w)
     const struct sw_feed_context *c = sw_feed_context_of(w->api, &w->arena);
 
     for (const struct sw_link *link = c->links; link < c->links + c->n_links; link++) {
-        if (link->state > SW_LINK_IDLE)
+        if (sw_link_is_down(link))
             see(w, SW_FAULT_DISCONNECTED, link->feed.n > 0 ? link->feed : NO_NAME);
     }
     for (const struct sw_subscription_status *s = c->subscriptions; s != NULL; s = s->next) {

@@ -266,7 +266,7 @@ static bool has_stopped_feed(const struct sw_api *api, const struct sw_engine *e
     bool has = false;
 
     for (size_t i = 0; i < feeds->n_links; i++)
-        has |= feeds->links[i].state > SW_LINK_IDLE;
+        has |= sw_link_is_down(&feeds->links[i]);
     for (const struct sw_subscription_status *s = feeds->subscriptions; s != NULL; s = s->next)
         has |= s->is_down;
     for (size_t i = 0; i < api->credentials->n; i++)

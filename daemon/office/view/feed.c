@@ -63,7 +63,7 @@ static const struct sw_result_type link_state = {
     FIELD_IF(link->address.n > 0, "address", TEXT, link->address, "地址", "ADDRESS",               \
              "The publisher's. It is absent if the feed connects to the daemon.")                  \
     FIELD("state", CHOICE(link_state), link->state, "状态", "STATE")                               \
-    FIELD("is_down", BOOLEAN, link->state > SW_LINK_IDLE,                                          \
+    FIELD("is_down", BOOLEAN, sw_link_is_down(link),                                               \
           .description = "What is published now is lost.")                                         \
     FIELD("changed_at", INSTANT, link->changed, "起始时间", "SINCE")                               \
     FIELD_IF(link->heard != 0, "heard_at", INSTANT, link->heard, "最近收到", "LAST MESSAGE")       \
@@ -102,11 +102,11 @@ static struct reception reception_of(const struct sw_feed_context *context, stru
     for (size_t i = 0; context != NULL && i < context->n_links; i++) {
         const struct sw_link *link = &context->links[i];
 
-        if (!sw_str_eq(link->feed, feed))
+        if (!sw_str_eq(link->feed, feed) || (link->is_optional && !sw_link_is_down(link)))
             continue;
         r.is_known = true;
         r.is_connected |= link->state == SW_LINK_CONNECTED;
-        r.is_down |= link->state > SW_LINK_IDLE;
+        r.is_down |= sw_link_is_down(link);
         if (link->heard > r.succeeded)
             r.succeeded = link->heard;
     }

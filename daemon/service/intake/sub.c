@@ -90,9 +90,6 @@ static void set_state(struct sw_sub *s, enum sw_link_state state)
         [SW_LINK_BAD_FRAME] = "a frame was malformed or above 1 MiB, and is lost",
     };
     struct sw_link *link = &s->link;
-    /* A subscription without `feed:` is optional, so an absent publisher causes no warning. */
-    bool is_expected =
-        link->feed.n == 0 && (state == SW_LINK_UNREACHABLE || state == SW_LINK_CLOSED);
 
     if (state == link->state)
         return;
@@ -103,8 +100,8 @@ static void set_state(struct sw_sub *s, enum sw_link_state state)
     if (state == SW_LINK_CONNECTED)
         sw_log(SW_LOG_INFO, "intake", "a subscription is connected", "feed=%.*s address=%s",
                SW_STR_ARG(link->feed), s->to->connect);
-    else
-        sw_log(is_expected ? SW_LOG_INFO : SW_LOG_WARN, "intake", "a subscription is not connected",
+    else if (sw_link_is_down(link))
+        sw_log(SW_LOG_WARN, "intake", "a subscription is not connected",
                "feed=%.*s address=%s why=\"%s\"", SW_STR_ARG(link->feed), s->to->connect,
                why[state]);
 }
@@ -197,6 +194,8 @@ enum sw_code sw_sub_open(struct sw_sub **out, const struct sw_endpoint_conf *con
     s->link = (struct sw_link){.feed = s->publisher.feed,
                                .address = sw_str(to->connect),
                                .state = SW_LINK_CONNECTING,
+                               .is_optional = s->publisher.feed.n == 0 &&
+                                              sw_endpoint_is_socket_file(sw_str(to->connect)),
                                .changed = sw_service_now(conf->service)};
     /* ZeroMQ resolves names on its context's I/O thread. In the shared context, a name server that
      * does not answer would stall all other endpoints. */

@@ -64,8 +64,9 @@ listening() {
 # ---- the sample county, on a Saturday night ------------------------------------------------------
 clock_at "2026-12-19 23:00"
 make_run
-is "$(grep -c 'level=\(warn\|error\)\|warning\|state=failed' build/run/daemon.log) $(county status | grep -c silent)" "0 0" \
-    "the trial starts without a warning, a failed upload or a silent feed"
+is "$(grep 'level=\(warn\|error\)\|warning\|state=failed\|refused=[1-9]\|not connected' build/run/daemon.log)" "" \
+    "the trial starts without a warning in its log"
+is "$(warnings_of county)" "" "or in the output of its commands"
 is "$(stat -c %a build/run) $(listening)" "700 $(printf '0100007F:%04X\n' "$HTTP_PORT" "$PAGES_PORT" | sort | xargs)" \
     "its sockets are private, and only the ports with a token or a login are open"
 is "$(for phone in $(grep Workbench "$screen" | grep -oP '\d{11}'); do log_in "$phone"; done)" \
@@ -83,7 +84,9 @@ wait_for curl -s -o /dev/null "127.0.0.1:$hook_port"
 type_in "$readme" 3
 type_in "$readme" 4
 check "the published job loss reaches the user's webhook" is_shown 2
-check "and its texts wait for the morning" grep -q 'Case 101 is yellow. Texts wait (morning)' "$screen"
+county status >/dev/null
+ok $? "a publisher that has come and gone is no fault"
+check "the texts about the job wait for the morning" grep -q 'Case 101 is yellow. Texts wait (morning)' "$screen"
 has_text $cadre 王五
 is $? 1 "the job loss has not been sent"
 type_in "$readme" 5
