@@ -156,7 +156,8 @@ static bool must_resend(const struct sw_engine *e, const struct sw_feed_watch *w
              "The usual time from an event to its arrival; 99 means at least 99.")                 \
     FIELD_IF(refused >= 0, "refused_count", INTEGER, refused, "拒收", "REFUSED",                   \
              "Rows and events that were neither corrected nor dropped.")                           \
-    FIELD("is_stale", BOOLEAN, !is_absent && sw_feed_is_stale(e, i), "过期未报", "STALE")          \
+    FIELD("is_stale", BOOLEAN, !is_absent && is_missed && sw_feed_is_stale(e, i), "过期未报",      \
+          "STALE")                                                                                 \
     FIELD("is_absent", BOOLEAN, is_absent, .description = "The county does not expect its data.")  \
     FIELD("has_batches", BOOLEAN, f->batch, NULL)                                                  \
     FIELD_IF(b->day > 0, "closed_on", DATE, b->day, "最近一批", "LAST BATCH")                      \
@@ -180,6 +181,9 @@ static void put_feed(struct sw_listing *l, const void *item)
     const uint64_t *held = l->shared;
     const sw_day heard = sw_feed_last_heard(e, i);
     const bool is_absent = sw_feed_is_absent(e->rules, f->name, heard);
+    /* A feed that has never reported is missed only once an alert waits for it, or the county has
+     * waited long enough to be notified. */
+    const bool is_missed = heard > 0 || held[i] > 0 || watch->trouble[SW_FEED_SILENT] != 0;
     const struct reception r = reception_of(l->context, f->name);
     const int32_t delay = sw_feed_usual_delay(e, i);
     const int64_t refused = open_refusals(l, f->name);

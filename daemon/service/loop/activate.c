@@ -214,7 +214,7 @@ static void activate(struct sw_activator *a, bool waits)
     TOTAL("moved_case_count", "case_effect", "moved_count", N_("cases moved by the workflow"))     \
     TOTAL("opened_task_count", "task_effect", "opened_count", N_("tasks"))                         \
     TOTAL("closed_task_count", "task_effect", "closed_count", N_("tasks closed"))                  \
-    TOTAL("message_count", "message_effect", "more_count", N_("messages"))                         \
+    TOTAL("message_count", "message_effect", "more_count", N_("additional messages"))              \
     TOTAL("held_count", "message_effect", "held_count", N_("held back"))
 #define TOTAL_KIND(key, object, member, text)  {key, {object, member}, text},
 #define TOTAL_FIELD(key, object, member, text) SW_MEMBER(key, INTEGER, .description = (text)),
@@ -321,6 +321,7 @@ static void decide_files(struct sw_activator *a, const struct sw_json *preview)
         struct sw_json *totals;
 
         if (preview != NULL && sw_json_parse(&a->arena, a->why.preview, &totals, NULL) == SW_OK) {
+            sw_buf_cstr(&a->text, _("effect: "));
             put_totals(totals, &a->text);
             sw_buf_char(&a->text, '\n');
         }

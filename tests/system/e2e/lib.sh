@@ -195,6 +195,15 @@ items() { # items COMMAND…: prints each row of a list as one line of JSON
     shouwang "$@" --format json | jq -c '.items[]'
     return "${PIPESTATUS[0]}"
 }
+# warnings_of COMMAND: runs an operator's checks with that tool, and prints the lines that warn. The
+# calendar is left out, because it ages by itself.
+warnings_of() {
+    local check
+    for check in status "config check" "rules check" "rules reload" "feed list"; do
+        # shellcheck disable=SC2086
+        "$1" $check 2>&1 || echo "$check fails"
+    done | grep -E 'warning|error|fails$|silent|until|example|CANNOT|NOT |NONE|FAULT|UNUSED| yes ' | grep -v calendar.yaml
+}
 status_of() { curl -fs "http://127.0.0.1:$http_port/api/v1/status" | jq -r "$1"; } # status_of .path
 # control CURL-ARGUMENT…: calls the control socket, and asks again while curl prints only the progress
 # of a slow worker. A caller that sends the body elsewhere with -o has to wait by itself.

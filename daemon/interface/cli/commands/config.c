@@ -56,37 +56,23 @@ static void check_endpoints(struct sw_config *c, struct sw_place at, struct sw_d
 }
 
 /* Warns about SMS gateways that the rules do not use. Only the register shows whether a webhook is
- * used, so that gets a hint in `out`. */
+ * used, so that is left to `status`. */
 static void check_unused(const struct sw_ruleset *rs, const struct sw_gateways *g,
-                         struct sw_diag *diag, FILE *out)
+                         struct sw_diag *diag)
 {
     for (size_t i = 0; i < sw_gateways_count(g); i++) {
         const struct sw_str name = sw_gateway_name(sw_gateway_at(g, i));
 
-        if (sw_rules_use_gateway(rs, name))
-            continue;
-        if (sw_gateway_is_sms(sw_gateway_at(g, i)))
+        if (sw_gateway_is_sms(sw_gateway_at(g, i)) && !sw_rules_use_gateway(rs, name))
             sw_diag_add(
                 diag, SW_WARNING, (struct sw_place){.file = SW_STR("people.yaml")},
                 _("channels: the gateway %.*s is configured but not listed, so it sends nothing"),
                 SW_STR_ARG(name));
-        else if (sw_gateway_takes_events(sw_gateway_at(g, i)))
-            fprintf(
-                out,
-                _("  %.*s gets no events about cases until people.yaml says `webhooks: [%.*s]`; "
-                  "a chat group needs none\n"),
-                SW_STR_ARG(name), SW_STR_ARG(name));
-        else
-            fprintf(out,
-                    _("  %.*s gets messages only as the chat group of a post; `shouwang status` "
-                      "shows whether it is one\n"),
-                    SW_STR_ARG(name));
     }
 }
 
 /* Checks that the gateways can carry what the rules send them, and that each is used. */
-static void check_channels(const char *rules, const struct sw_gateways *g, struct sw_diag *diag,
-                           FILE *out)
+static void check_channels(const char *rules, const struct sw_gateways *g, struct sw_diag *diag)
 {
     /* errors in the rule files are discarded here, because `rules check` reports them */
     struct sw_diag of_rules = {0};
@@ -94,7 +80,7 @@ static void check_channels(const char *rules, const struct sw_gateways *g, struc
 
     if (rs != NULL) {
         sw_check_gateway_use(rs, g, NULL, diag);
-        check_unused(rs, g, diag, out);
+        check_unused(rs, g, diag);
     } else {
         sw_diag_add(diag, SW_WARNING, (struct sw_place){.file = sw_str(rules)},
                     _("the rules do not load, so channels and templates were not checked; run "
@@ -149,7 +135,7 @@ static enum sw_status config_check(struct sw_call *call)
         check_secrets(config, &diag);
     }
     if (gateways != NULL)
-        check_channels(config->rules, gateways, &diag, call->text);
+        check_channels(config->rules, gateways, &diag);
     if (sw_call_put_diagnostics(call, &diag))
         fprintf(call->text, _("  SUCCESS: %zu gateways\n"), sw_gateways_count(gateways));
     sw_diag_free(&diag);

@@ -34,13 +34,13 @@ bool sw_call_put_diagnostics(struct sw_call *call, const struct sw_diag *diag)
     return diag->errors == 0;
 }
 
-/* Prints the years whose official holidays are known, and the first year from now on whose
- * holidays are only provisional. */
+/* Prints the years whose official holidays are known, and a year whose holidays are needed
+ * but only provisional. */
 static void print_years(const struct sw_ruleset *rs, FILE *out)
 {
     const struct sw_calendar *c = sw_ruleset_calendar(rs);
     sw_day today = sw_zone_day(sw_ruleset_schema(rs)->zone, sw_realtime());
-    int32_t provisional = sw_civil_of(today).year;
+    int32_t provisional = sw_ruleset_missing_year(rs, today);
     struct sw_buf text = {0};
     const int32_t *years;
     size_t n = sw_calendar_years(c, &years);
@@ -48,8 +48,8 @@ static void print_years(const struct sw_ruleset *rs, FILE *out)
     for (size_t i = 0; i < n; i++)
         fprintf(out, "%s %d%s", i == 0 ? _("  calendar:") : "", (int)years[i],
                 i + 1 == n ? "\n" : "");
-    while (sw_calendar_has(c, provisional))
-        provisional++;
+    if (provisional == 0)
+        return;
     sw_provisional_put(provisional, &text);
     fprintf(out, "  %s\n", text.p);
     sw_buf_free(&text);

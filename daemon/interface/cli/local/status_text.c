@@ -46,8 +46,13 @@ static void print_backup(const struct sw_json *backup, FILE *out)
     char when[32];
     sw_time at;
 
-    if (sw_rfc3339_parse(sw_json_text(backup, "backup_at"), &at))
-        fprintf(out, _("backup      last: %s\n"), sw_local_time(at, when));
+    if (!sw_rfc3339_parse(sw_json_text(backup, "backup_at"), &at)) {
+        /* The first backup may be running. If it fails, a fault is listed after an hour. */
+        if (sw_json_is_true(backup, "is_overdue"))
+            fprintf(out, _("backup      none yet\n"));
+        return;
+    }
+    fprintf(out, _("backup      last: %s\n"), sw_local_time(at, when));
     if (sw_json_is_true(backup, "is_overdue"))
         fprintf(out, _("backup      NONE FOR 36 HOURS: run shouwang-backup run, which says why\n"));
 }
@@ -251,9 +256,6 @@ static void print_status(const struct sw_json *status, const struct sw_config *c
         fprintf(out, _("FAULT       %.*s (since %.*s)\n"), WORD(f, "text"), WORD(f, "at"));
     print_holds(sw_json_get(status, "store"), out);
     print_rules(sw_json_get(status, "active_rules"), config, out);
-    if (sw_json_is_true(status, "is_line_outdated"))
-        fprintf(out, _("income line an example, or from an earlier year: enter this year's in the "
-                       "workbench\n"));
     print_county(sw_json_get(status, "county"), out);
     print_store(status, out);
     print_backup(sw_json_get(status, "backup"), out);

@@ -101,7 +101,7 @@ like "$(bill clinic /clinic new P2)" "(foreign_area)" "of who has moved away not
 like "$(bill clinic /clinic in P2)" "1 known already" "but a repeat"
 like "$(says clinic /clinic back medical.bill person/P2 null ',"reverses":"in"')" "1 stored" "and a taking back"
 like "$(says clinic /clinic job work.hired person/P1 {})" "1 stored" "another's type that one was given"
-is "$(metric 'feed_stale{feed="人社局"}')" 1 "is no sign that the other is there"
+is "$(items feed list | jq 'select(.feed == "人社局") | has("heard_on")')" false "is no sign that the other is there"
 sed -i '/^    平台/d' "$SHOUWANG_CONFIG"
 shouwang rules reload >/dev/null 2>&1
 like "$(bill platform /platform x)" "does not let in the key" "a key that was removed ends with the reload"

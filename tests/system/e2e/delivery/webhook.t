@@ -23,7 +23,9 @@ gateways="  platform: {$(hook platform)}
   team: {$(hook team)}
   robot: {profile: wecom-robot, secrets: {key: k}}"
 write_config
-like "$(shouwang config check 2>&1)" "webhooks: [platform]" "config check gives the missing line"
+start_daemon
+like "$(shouwang status)" "platform is UNUSED" "status names a webhook that people.yaml does not list"
+stop_daemon
 echo "webhooks: [robot]" >>"$work/rules/system/people.yaml"
 like "$(shouwang config check 2>&1)" "error: webhooks: the configuration has no gateway robot with a profile that posts events" "a chat robot is no webhook"
 sed -i '$s/robot/platform, signed/' "$work/rules/system/people.yaml"

@@ -42,7 +42,7 @@ like "$output" "Write down the password in $etc/backup.password" "set-up asks fo
 like "$output" "Add a copy off site" "and for a copy off site"
 cp "$etc/backup.password" "$work/paper"
 is "$(stat -c %a "$etc/backup.password" "$here" | xargs)" "600 700" "no other account can read either"
-like "$(shouwang status)" "NONE FOR 36 HOURS" "status now misses a backup"
+like "$(shouwang status)" "backup      none yet" "status now expects a backup"
 
 echo "OFFSITE=$there" >"$etc/backup.conf"
 output=$(backup run)

@@ -92,7 +92,7 @@ due() { db "select date(due / 1000000 + 8 * 3600, 'unixepoch') from cases where 
 was=$(due)
 shouwang setting set holidays.2027 '{holidays: [{name: 元旦, from: 2027-01-01, to: 2027-01-05}], workdays: [2027-01-09]}' >/dev/null
 is "$(status_of 'if .missing_year then true else null end') $(holidays .is_built_in)" "null false" "the year is entered"
-like "$(shouwang rules check)" "2028 is provisional" "rules check knows it too"
+is "$(shouwang rules check | grep -o '2027$\|provisional')" 2027 "rules check knows it too"
 [[ $(due) > $was ]]
 ok $? "the deadline of an open case has moved from $was to $(due)"
 
