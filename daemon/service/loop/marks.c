@@ -9,7 +9,9 @@
  * A damaged disk can also lose the newest commits, which SQLite takes for an unfinished write. A
  * second file therefore gets the log's length after each commit, before anything is acknowledged or
  * sent. It is not synced, so it costs no time, and after a power cut it may be half a minute old.
- * It is separate because each change of the marks file starts a backup.
+ *
+ * A third file, which is empty, is replaced whenever the numbers or the erasures change. That
+ * starts a backup (systemd/shouwang-backup.path).
  *
  * If either file is ahead of the database, or if the table `meta` says that the database was
  * restored, the engine is notified. Numbers then continue above the reserved ones, and no message
@@ -149,6 +151,34 @@ enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err)
     return rc;
 }
 
+/* Returns the text of a marks file without the epoch and the position, which every start changes.
+ */
+static struct sw_str numbers_and_erasures(struct sw_str text)
+{
+    struct sw_str word;
+
+    for (int i = 0; i < 3; i++)
+        sw_str_split(&text, ' ', &word);
+    return text;
+}
+
+/* Replaces the marks file by `text`, and asks for a backup if that holds anything new. */
+static enum sw_code replace_marks(const struct sw_service *p, struct sw_str text,
+                                  struct sw_err *err)
+{
+    struct sw_buf old = {0};
+    struct marks m;
+    char path[PATH_MAX];
+    const bool is_new =
+        !read_marks(p, &m, &old) ||
+        !sw_str_eq(numbers_and_erasures(sw_buf_view(&old)), numbers_and_erasures(text));
+    const enum sw_code rc = sw_file_replace(p->conf.marks, text, err);
+
+    sw_buf_free(&old);
+    snprintf(path, sizeof(path), "%s-changed", p->conf.marks);
+    return rc == SW_OK && is_new ? sw_file_replace(path, SW_STR(""), err) : rc;
+}
+
 /* Rewrites the marks file, recording that numbers below `reserved` may be in use and must not be
  * reused after a restore. This may run on the writer thread, so it must read only state that does
  * not change while the writer is working. */
@@ -167,7 +197,7 @@ static void put_marks(const struct sw_service *p, const struct sw_engine *e,
     put_erased(e, &text);
     if (p->conf.backend->is_shared)
         p->conf.backend->set_marks(p->handle, sw_buf_view(&text));
-    if (sw_file_replace(p->conf.marks, sw_buf_view(&text), &err) != SW_OK)
+    if (replace_marks(p, sw_buf_view(&text), &err) != SW_OK)
         sw_log(SW_LOG_ERROR, "store", "numbers are not reserved", "error=\"%s\"", err.text);
     sw_buf_free(&text);
 }

@@ -215,7 +215,7 @@ mv "$machine"/mnt/nas/{away,shouwang}
 inside 'systemctl stop shouwangd; mv /var/lib/shouwang/shouwang.key /etc/shouwang/secrets/
     echo "key_file: secrets/shouwang.key" >>/etc/shouwang/shouwang.yaml; systemctl start shouwangd'
 passes $? "the key may be kept apart from the data"
-wait_for has_new_stamp && wait_for is_backup_over
+wait_for is_backup_over && inside 'systemctl start shouwang-backup' && has_new_stamp
 passes $? "and is backed up from there"
 older=$(inside 'restic -r /var/backups/shouwang -p /etc/shouwang/backup.password snapshots --json' | jq -r '.[-1].id')
 

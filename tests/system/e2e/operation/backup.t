@@ -66,9 +66,17 @@ older=$(snapshots "$there" | tail -n 1)
 
 # ---- an erasure, a new key, and then backups stop ------------------------------------------------
 
+asks_for_backup() { [ -e "$data/$(sed -n 's,^PathChanged=.*/,,p' "$top/systemd/shouwang-backup.path")" ]; }
+asks_for_backup
+ok $? "the first start has changed the file that the path unit watches"
+rm "$data/shouwang.marks-changed"
+stop_daemon && start_daemon && ! asks_for_backup
+ok $? "a restart does not"
 shouwang household erase --yes H100421 --by 王芳 --reason 户主书面申请 >>"$work/setup.log" 2>&1 &&
     shouwang key rotate --yes >>"$work/setup.log" && backup run >>"$work/run.log"
 ok $? "a family is erased, the key is rotated, and another backup is made"
+asks_for_backup
+ok $? "the erasure has changed the watched file"
 event h3 registry.household household/H100423 '{"area":"610999101201","name":"王五"}' | shouwang event publish - 2>>"$work/setup.log"
 publish e2 H100423
 lost_case=$(db "select max(number) from cases")
