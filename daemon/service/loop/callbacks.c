@@ -21,6 +21,13 @@ static void add_once(struct sw_str *list, struct sw_str word, struct sw_arena *a
             sw_arena_printf(arena, "%s%s%.*s", list->p, list->n > 0 ? "," : "", SW_STR_ARG(word));
 }
 
+/* Logs a text that has changed no case. Anybody can send those, so their lines are limited. */
+static void log_other_text(struct sw_str gateway, const char *result)
+{
+    sw_log(SW_LOG_INFO, "gateway", "reply", "case=- gateway=%.*s result=%s", SW_STR_ARG(gateway),
+           result);
+}
+
 /* Logs the reply that has just been applied, with the kinds of step that it added to its cases. */
 static void log_reply(const struct sw_service *p, struct sw_str gateway, struct sw_arena *arena)
 {
@@ -39,9 +46,13 @@ static void log_reply(const struct sw_service *p, struct sw_str gateway, struct 
     }
     if (sw_review_of_last_input(p->engine) != NULL)
         add_once(&result, SW_STR("listed"), arena);
-    sw_log_unlimited(SW_LOG_INFO, "gateway", "reply", "case=%s gateway=%.*s result=%s",
-                     cases.n > 0 ? cases.p : "-", SW_STR_ARG(gateway),
-                     result.n > 0 ? result.p : "taken");
+    if (result.n == 0)
+        result = SW_STR("taken");
+    if (cases.n == 0)
+        log_other_text(gateway, result.p);
+    else
+        sw_log_unlimited(SW_LOG_INFO, "gateway", "reply", "case=%s gateway=%.*s result=%s", cases.p,
+                         SW_STR_ARG(gateway), result.p);
 }
 
 /* Logs a delivery report. For a failure it logs the gateway's detail only up to the first non-ASCII
@@ -76,17 +87,15 @@ void sw_service_log_callback(struct sw_service *p, const struct sw_offer *o, enu
     gateway = sw_json_text(body, "gateway");
     why = sw_json_get(body, "why") != NULL ? sw_json_text(body, "why") : sw_str(reason);
     if (kind == SW_ACK_REFUSED)
-        sw_log_unlimited(SW_LOG_WARN, "gateway",
-                         "a callback is refused; see `shouwang event rejected`",
-                         "gateway=%.*s kind=%s why=\"%.*s\"", SW_STR_ARG(gateway),
-                         o->kind == SW_IN_REPLY ? "reply" : "report", SW_STR_ARG(why));
+        sw_log(SW_LOG_WARN, "gateway", "a callback is refused; see `shouwang event rejected`",
+               "gateway=%.*s kind=%s why=\"%.*s\"", SW_STR_ARG(gateway),
+               o->kind == SW_IN_REPLY ? "reply" : "report", SW_STR_ARG(why));
     else if (o->kind == SW_IN_DELIVERY_REPORT)
         log_report(p, body, arena);
     else if (kind == SW_ACK_STORED)
         log_reply(p, gateway, arena);
     else
-        sw_log_unlimited(SW_LOG_INFO, "gateway", "reply", "case=- gateway=%.*s result=%s",
-                         SW_STR_ARG(gateway), why.n > 0 ? why.p : "repeated");
+        log_other_text(gateway, why.n > 0 ? why.p : "repeated");
 }
 
 /* ---- test messages ------------------------------------------------------------------------ */

@@ -63,6 +63,13 @@ logged=$(lines 'not authorised" gateway=sms why="the secret')
 [ "$logged" -ge 1 ] && [ "$logged" -le 20 ] # a minute may end meanwhile
 ok $? "and logged at a bounded rate"
 
+# ---- a flood of texts from strangers -------------------------------------------------------------
+before=$(lines component=gateway)
+for n in $(seq 80); do reply "s$n" 13900139008 "优惠活动第$n期" >/dev/null; done
+reply r4 13800138001 "100 1" >/dev/null
+becomes 1 "a cadre's answer is logged after a flood of texts" lines 'msg="reply" case=100 gateway=sms result=needs_help'
+ok $(($(lines component=gateway) - before > 50)) "of which only a few are" # a minute may end meanwhile
+
 stop_daemon
 is "$(lines "李四\|王干部\|H1004\|138001\|139001\|屋顶\|求助\|pw-of-kannel\|${mo##*/}")" 0 "no line has personal data or a secret"
 done_testing
