@@ -187,6 +187,8 @@ static const struct {
     {"(hh.members_n > 3", "18: syntax error: found the end but expecting ')'"},
     {"hh.members_n > 3)", "17: syntax error: found ) but expecting the end"},
     {"hh.members_n > 3 hh", "18: syntax error: found hh but expecting the end"},
+    {"medical.bill.within(90d).count() > 1",
+     "23: syntax error: a period is written like days(30) here"},
     {"hh.members_n = 3", "14: syntax error: = is written == here"},
     {"hh.members_n === 3", "16: syntax error: = is written == here"},
     {"hh.members_n and 3", "14: syntax error: and is written && here"},

@@ -141,6 +141,12 @@ void sw_parse_bad_token(void *ctx, struct token t)
                     _("syntax error: \"%.*s\" is nothing this language knows"), SW_STR_ARG(text));
 }
 
+/* Checks whether the current token is the "d" of a period such as 30d, which YAML keys accept. */
+static bool is_unit_of_days(const struct parser *p)
+{
+    return sw_str_is(p->now.text, "d") && p->now.at == p->previous_end;
+}
+
 void sw_parse_expected(struct parser *p, const char *wanted)
 {
     struct sw_place at = sw_text_place(p->diag, &p->tree->text, p->now.at);
@@ -151,6 +157,9 @@ void sw_parse_expected(struct parser *p, const char *wanted)
         if (p->now.kind == T_END)
             sw_diag_add(p->diag, SW_ERROR, at, _("syntax error: found the end but expecting %s"),
                         wanted);
+        else if (p->rules->rules_mode && is_unit_of_days(p))
+            sw_diag_add(p->diag, SW_ERROR, at,
+                        _("syntax error: a period is written like days(30) here"));
         else if (sign != NULL)
             sw_diag_add(p->diag, SW_ERROR, at, _("syntax error: %.*s is written %s here"),
                         SW_STR_ARG(p->now.text), sign);
