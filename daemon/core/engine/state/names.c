@@ -8,14 +8,18 @@ struct sw_str sw_place_name(struct sw_engine *e, uint32_t subject, bool with_tow
     const struct sw_registry *r = &e->registry;
     uint32_t area = sw_place_of(e, subject);
     uint32_t town = area == SW_NONE ? SW_NONE : r->area[area].parent;
+    const struct sw_str village = sw_area_name(r, area);
 
     if (town == SW_NONE || r->area[town].parent == SW_NONE)
         /* Do not put the parent area's name before this area's name if there is no parent, or if
          * the parent is the county rather than a township. */
         with_town = false;
-    return sw_arena_printf(&e->arena, "%.*s%.*s",
-                           SW_STR_ARG(with_town ? sw_area_name(r, town) : SW_STR("")),
-                           SW_STR_ARG(sw_area_name(r, area)));
+    if (!with_town)
+        return sw_arena_str(&e->arena, village);
+    /* Names in Latin letters need a space between them. */
+    return sw_arena_printf(&e->arena, "%.*s%s%.*s", SW_STR_ARG(sw_area_name(r, town)),
+                           village.n > 0 && village.p[0] >= 'A' && village.p[0] <= 'z' ? " " : "",
+                           SW_STR_ARG(village));
 }
 
 static struct sw_str string_fact(const struct sw_engine *e, uint32_t subject, uint32_t field)
@@ -141,6 +145,7 @@ static bool drop_end(struct sw_str *s, struct sw_str end)
 bool sw_area_has_name(const struct sw_registry *r, uint32_t area, struct sw_str name)
 {
     for (; area != SW_NONE && drop_end(&name, sw_area_name(r, area)); area = r->area[area].parent) {
+        name = sw_str_trim(name);
         if (name.n == 0)
             return true;
     }

@@ -72,11 +72,13 @@ wait_for curl -s -o /dev/null "http://127.0.0.1:$hook_port"
 systemctl start shouwangd >/dev/null 2>&1
 
 follow "$install" 1 7
-is "$(warnings_of shouwang | grep -v 'sms\|^ALERTS CANNOT LEAVE\|^status fails')" "" "no command warns of anything but the missing SMS gateway"
+is "$(warnings_of shouwang | grep -v 'sms\|^ALERTS CANNOT LEAVE\|^status fails\|big_bill has no tests')" "" \
+    "no command warns of anything but the missing SMS gateway and the user's own rule"
 is "$(grep -a 'level=\(warn\|error\)' daemon.log | grep -av 'sms\|calendar.yaml')" "" "nor does the log"
 check "the webhook gets the alert of the new rule" has_alert H3 big_bill
 is "$(items message list --case 100 | jq -r 'select(.gateway == "sms").phone' | sort | xargs)" "13800138001 13800138002" \
     "texts to the cadre and the team's leader wait for a gateway"
+like "$(shouwang case show 100 --format json)" '"Baishui Xiahe"' "names in Latin letters are kept apart"
 is "$(shouwang setup show --format json | jq '.supervisors | length')" 2 "the county has two officers"
 
 # ---- the other pages -----------------------------------------------------------------------------
