@@ -82,7 +82,8 @@ got = await publish("toomany", ...events, events[0]);
 ok(got.slice(1, 6).join(" ") === "ANSWER toomany 0 1000 1", "the thousand and first is refused");
 
 const state = await (await fetch(status)).json();
-ok(state.intake.rejected_count === 3 && state.intake.repeated_count === 1002, "the daemon counts the same");
+// Three events were bad, one was too many, and three messages violated the protocol.
+ok(state.intake.rejected_count === 7 && state.intake.repeated_count === 1002, "the daemon counts the same");
 
 socket.close();
 console.log(`1..${count}`);
