@@ -128,8 +128,7 @@ await measure('reload', reload);
 county.edit('rules/levels.yaml', /(?<=^ +yellow_line:.*value: )11/m, '10');
 await measure('second reload', reload);
 await measure('verify', () => county.tool('db', 'verify'));
-fs.mkdirSync(`${county.work}/backups`);
-await measure('backup', () => county.tool('db', 'backup', `${county.work}/backups`));
+await measure('backup', () => county.tool('db', 'backup', `${county.work}/backup.db`));
 await measure('erasure', () => county.tool('household', 'erase-member', '--yes', 'P1003', '--by', '周正', '--reason', '本人申请'));
 await measure('midnight with a retention purge', async () => {
   await goTo('2026-10-01T00:01');
