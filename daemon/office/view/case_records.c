@@ -8,7 +8,7 @@
 #include "core/engine/state/records.h"
 #include <stdlib.h>
 
-enum { SHOWN = 5 /* new records, and as many known ones */ };
+enum { SHOWN = 5 /* new records, and as many others */ };
 
 /* What the causes read of one type of event. */
 struct reading {
@@ -36,6 +36,20 @@ struct record {
 
 /* ---- what the causes read ----------------------------------------------------------------- */
 
+static bool is_sum_line(const struct sw_rule *rule)
+{
+    const uint32_t *others;
+
+    return rule->again_after > 0 && sw_prog_rules(rule->when, &others) > 0;
+}
+
+int sw_sum_line_level(const struct sw_engine *e, struct sw_str name)
+{
+    const uint32_t rule = sw_rule_find(e->rules, name);
+
+    return rule != SW_NONE && is_sum_line(&e->rules->rule[rule]) ? e->rules->rule[rule].hard : 0;
+}
+
 static void open_watched(void *ctx, struct sw_cursor *c)
 {
     const struct search *s = ctx;
@@ -61,11 +75,10 @@ static void watch_cause(struct search *s, struct sw_engine *view, uint32_t rule)
     static const struct sw_host watcher = {open_watched, next_watched};
     const struct sw_prog *when = view->rules->rule[rule].when;
     const struct sw_hit *hit = sw_hit_find(view, s->c->subject, rule);
-    const uint32_t *others;
     struct sw_frame watched;
 
     /* A line for a sum reads every kind of cost, but those that count are causes themselves. */
-    if (view->rules->rule[rule].again_after > 0 && sw_prog_rules(when, &others) > 0)
+    if (is_sum_line(&view->rules->rule[rule]))
         return;
     s->is_known_cause = hit == NULL || hit->since <= sw_stamp_day(s->visited);
     sw_frame_for(view, s->c->subject, &s->frame);
@@ -103,6 +116,14 @@ static uint32_t last_visit_stamp(const struct sw_engine *e, uint32_t subject)
     return stamp;
 }
 
+/* Checks whether somebody has visited the family during this case, or before it after an earlier
+ * alert. Until then all records are equally new, and none is marked. */
+static bool follows_visit(const struct search *s)
+{
+    return s->visited != 0 && (s->c->earlier != SW_NONE ||
+                               sw_stamp_day(s->visited) >= sw_local_day(s->e, s->c->opened));
+}
+
 /* Checks whether the last visitor cannot have known an event. A history does not say when an event
  * arrived, so one that was reported late is recognised by its table or its effect: all costs of a
  * new cause are new, and so is its latest other event. */
@@ -110,7 +131,7 @@ static bool is_new(const struct search *s, const struct sw_records *r, bool has_
 {
     struct sw_records later = *r;
 
-    if (s->c->closed != SW_DAY_NEVER)
+    if (s->c->closed != SW_DAY_NEVER || !follows_visit(s))
         return false;
     if (!s->reading[r->stream->id].has_known_cause && (has_amount || !sw_records_next(&later)))
         return true;
@@ -144,7 +165,7 @@ static int by_importance(const void *a, const void *b)
     FIELD_IF(r->event.stream->feed.n > 0, "feed", TEXT, r->event.stream->feed, "部门", "FEED",     \
              "The office that reports this type of event.")                                        \
     FIELD("is_new", BOOLEAN, r->is_new, "新情况", "NEW",                                           \
-          "The case is open, and nobody has visited since this became known.")
+          "It became known after the last visit. A first alert has no such records.")
 
 const struct sw_result_type sw_case_record_type = {"CaseEvent", .base = &sw_household_event_type,
                                                    SW_FIELDS(RECORD)};

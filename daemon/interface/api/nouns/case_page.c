@@ -61,21 +61,22 @@ static void copy_causes(void *ctx, const struct sw_case_row *row)
     reader->rules = sw_arena_str(&call->arena, row->rules);
 }
 
-/* Checks whether a cause says more than the leading one. It does not if it has no points, and its
- * text only begins that of the leading cause, or a longer one. */
+static int line_level(const struct reader *r, const struct sw_json *cause)
+{
+    return sw_sum_line_level(sw_call_engine(r->call), sw_json_text(cause, "rule"));
+}
+
+/* Checks whether a cause adds to the leading one. Of the lines that the sum of points has crossed,
+ * only the first of the highest level does. */
 static bool is_further(const struct reader *r, const struct sw_json *cause)
 {
-    struct sw_str text = sw_json_text(cause, "text");
+    const struct sw_json *highest = r->leading;
 
-    if (text.n == 0 || !sw_str_is(sw_json_word(cause, "points"), "0"))
-        return cause != r->leading;
-    for (const struct sw_json *o = r->causes; o != NULL; o = o->next) {
-        struct sw_str other = sw_json_text(o, "text");
-
-        if (sw_str_starts(other, text) && (o == r->leading || other.n > text.n))
-            return false;
+    for (const struct sw_json *other = r->causes; other != NULL; other = other->next) {
+        if (line_level(r, other) > line_level(r, highest))
+            highest = other;
     }
-    return true;
+    return cause != r->leading && (cause == highest || line_level(r, cause) == 0);
 }
 
 #define CAUSE(FIELD, FIELD_IF)                                                                     \
@@ -84,7 +85,7 @@ static bool is_further(const struct reader *r, const struct sw_json *cause)
     FIELD("text", TEXT, text.n > 0 ? text : sw_json_text(c, "label"), "内容", "TEXT")              \
     FIELD("is_leading", BOOLEAN, c == r->leading, .description = "This cause set the level.")      \
     FIELD("is_further", BOOLEAN, is_further(r, c),                                                 \
-          .description = "It is not the leading cause, and does not merely repeat another.")
+          .description = "It is not the leading cause, and not a second line for the same sum.")
 
 static const struct sw_result_type cause_type = {"CaseCause", SW_FIELDS(CAUSE)};
 

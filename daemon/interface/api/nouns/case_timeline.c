@@ -77,7 +77,7 @@ struct timeline {
     SW_ROWS(struct entry) entries;
     uint32_t joinable;                /* the index of the first entry that later steps may join */
     struct sw_str state, state_label; /* the case's state before the current step */
-    sw_time reached[SW_STAGES]; /* when the case first reached each stage; 0 if it never did */
+    sw_time completed[SW_STAGES];     /* the time of the step that completed each stage, or 0 */
 };
 
 /* ---- texts -------------------------------------------------------------------------------- */
@@ -223,28 +223,66 @@ static void add_entry(struct timeline *t, const struct entry *e)
         t->joinable = t->entries.n;
 }
 
+/* Returns the stage that a step completes, or SW_STAGES. Entering a stage completes nothing. `next`
+ * is the state that the step leads to, and is empty if the state stays. */
+static enum sw_case_stage completed_stage(const struct sw_engine *engine, const struct entry *e,
+                                          struct sw_str next)
+{
+    const struct sw_workflow *l = engine->rules->workflow;
+    const uint8_t state = sw_workflow_state(l, next);
+
+    if (e->kind == STEP_MEASURE)
+        return SW_STAGE_HELP;
+    if (e->kind != SW_STEP_KINDS && e->who.n > 0 &&
+        sw_step_kinds[e->kind].says >= RESPONSE_CONFIRMED)
+        return SW_STAGE_VISIT;
+    if (e->kind != STEP_AGREED || state == WORKFLOW_REFUSED)
+        return SW_STAGES;
+    if (l->state[state].cleared)
+        return SW_STAGE_CLEARANCE;
+    return sw_case_stage_of(engine, e->state) == SW_STAGE_REVIEW &&
+                   sw_case_stage_of(engine, next) == SW_STAGE_HELP
+               ? SW_STAGE_REVIEW
+               : SW_STAGES;
+}
+
+static void complete(struct timeline *t, enum sw_case_stage stage, sw_time at)
+{
+    if (stage != SW_STAGES && t->completed[stage] == 0)
+        t->completed[stage] = at;
+}
+
+/* Notes the stages that a step completes. A relapse begins them all again, and a case that returns
+ * to help has to be cleared and closed again. */
+static void follow_stages(struct timeline *t, const struct entry *e, struct sw_str next)
+{
+    const struct sw_engine *engine = sw_call_engine(t->call);
+    const enum sw_case_stage entered = sw_case_stage_of(engine, next);
+    const bool is_routine = t->entries.n > 0 && t->entries.at[0].kind == STEP_ROUTINE;
+
+    if (e->kind == STEP_RELAPSED)
+        memset(t->completed, 0, sizeof(t->completed));
+    if (entered < SW_STAGE_CLEARANCE)
+        t->completed[SW_STAGE_CLEARANCE] = t->completed[SW_STAGE_CLOSED] = 0;
+    if (!is_routine || e->kind == STEP_RAISED)
+        complete(t, SW_STAGE_ALERT, e->at);
+    complete(t, completed_stage(engine, e, next), e->at);
+    if (entered == SW_STAGE_CLOSED)
+        complete(t, entered, e->at);
+}
+
 static void add_step(struct timeline *t, const struct sw_step_row *step)
 {
     const struct sw_json *data = sw_call_parse(t->call, step->data);
     const struct entry e = entry_of(t, step, data);
-    enum sw_case_stage stage;
+    const struct sw_str label = sw_json_text(data, "state_label");
 
     add_entry(t, &e);
-    if (t->reached[SW_STAGE_ALERT] == 0 &&
-        (t->entries.n == 0 || t->entries.at[0].kind != STEP_ROUTINE))
-        t->reached[SW_STAGE_ALERT] = step->at;
-    /* A cadre may visit while informants are still being asked. The case then skips the states of
-     * the visit stage, so the visit's answer marks that stage as reached. */
-    if (t->reached[SW_STAGE_VISIT] == 0 && e.who.n > 0 && e.kind != SW_STEP_KINDS &&
-        sw_step_kinds[e.kind].says >= RESPONSE_CONFIRMED)
-        t->reached[SW_STAGE_VISIT] = step->at;
-    if (sw_json_text(data, "state_label").n == 0)
+    follow_stages(t, &e, label.n > 0 ? sw_json_text(data, "state") : SW_STR(""));
+    if (label.n == 0)
         return;
     t->state = sw_json_text(data, "state");
-    t->state_label = sw_json_text(data, "state_label");
-    stage = sw_case_stage_of(sw_call_engine(t->call), t->state);
-    if (stage != SW_STAGES && t->reached[stage] == 0)
-        t->reached[stage] = step->at;
+    t->state_label = label;
 }
 
 /* ---- the result --------------------------------------------------------------------------- */
@@ -309,10 +347,10 @@ static void put_proposal(const struct timeline *t)
     }
 }
 
-/* If the case has returned to an earlier stage, its later stages have no date. */
 #define MILESTONE(FIELD, FIELD_IF)                                                                 \
     FIELD("stage", CHOICE(sw_case_stage_type), s, NULL)                                            \
-    FIELD_IF(s <= current && t->reached[s] != 0, "reached_at", INSTANT, t->reached[s], NULL)       \
+    FIELD_IF(t->completed[s] != 0, "completed_at", INSTANT, t->completed[s],                       \
+             .description = "The time of the step that completed it, such as the first measure.")  \
     FIELD("is_current", BOOLEAN, s == current, NULL)
 
 static const struct sw_result_type milestone_type = {"CaseMilestone", SW_FIELDS(MILESTONE)};

@@ -1,5 +1,6 @@
 #!/bin/bash
-# A case lists the records that its causes read, and marks those that no visitor has seen.
+# A case lists the records that its causes read, and marks those that came after a visit. Its stages
+# are dated by recorded steps.
 . "$(dirname "$0")/../lib.sh"
 
 write_config
@@ -24,15 +25,22 @@ days() { shown '.case_events | map(.day[5:] + if .is_new then "*" else "" end) |
     report sound 2026-11-11 house.inspect '{"grade":"A"}'
 } | send
 number=$(items case list | jq .case)
-is "$(days)" "12-01* 12-10*" "the largest bill comes first; an expired one and a sound house are left out"
+is "$(days)" "12-01 12-10" "the largest bill comes first, and a first alert marks none; an expired one and a sound house are left out"
 line=$(shouwang case show "$number" | grep -F medical.bill | head -1)
 for part in 2026-12-01 李四 45000 医保局; do like "$line" "$part" "its line has $part"; done
 
+completed() { shown '[.milestones[] | select(.completed_at) | .stage.name + "@" + .completed_at[5:10]] | join(" ")'; }
+is "$(completed)" alert@12-15 "a visit that is only due has no date"
+
+clock_at "2026-12-16 10:00"
 shouwang case act "$number" needs_help --by C1 >/dev/null
+is "$(completed)" "alert@12-15 visit@12-16" "the visit has its own date, and help has none yet"
 is "$(days)" "12-01 12-10" "after a visit, nothing is new"
 clock_at "2026-12-18 10:00"
 bill late 2026-12-12 30000 | send
 is "$(days)" "12-12* 12-01 12-10" "a large bill that is reported after the visit is new, whatever its day"
+sums=$(shown '.causes[] | select(.is_leading or .is_further).text | select(test("共[0-9]+分"))')
+is "$(wc -l <<<"$sums") $(grep -c 橙色预警线 <<<"$sums")" "1 1" "the sum is stated once, with the highest line that it has crossed"
 bill lower 2026-12-13 200 ',"reverses":"late"' | send
 is "$(days)" "12-13* 12-01 12-10" "a corrected bill is replaced, and is new while its visit is owed"
 
@@ -46,7 +54,10 @@ printf 'SETL_ID,CERTNO,SETL_TIME,MED_TYPE,PSN_PAY\nS1,610999197001010021,2026-12
 shouwang event import --quiet "$work/bills.csv" 2>>"$work/import.log"
 like "$(days)" "12-05*" "even a small and early bill is new if its table came after the visit"
 
+shouwang case act "$number" measure --measure 临时救助 --by C1 >/dev/null
+is "$(completed)" "alert@12-15 visit@12-16 help@12-18" "help is dated by the first measure"
+
 event dry water.outage area/610999101201 '{}' ',"time":"2026-12-08T08:00:00+08:00"' | send
 number=$(items case list | jq 'select(.household | not) | .case')
-is "$(days)" "12-08*" "a village's case has the village's record"
+is "$(days)" "12-08" "a village's case has the village's record"
 done_testing

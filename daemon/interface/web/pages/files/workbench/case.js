@@ -28,9 +28,9 @@ const Stages = ({ stages }) => html`
   <ol class="stages" aria-label="办理阶段">
     ${stages.map(
       s => html`
-        <li class=${s.reached_at && 'reached'} aria-current=${s.is_current ? 'step' : undefined}>
+        <li class=${s.completed_at && 'completed'} aria-current=${s.is_current ? 'step' : undefined}>
           ${s.stage.label}
-          <small>${date(s.reached_at)}</small>
+          <small>${date(s.completed_at)}</small>
         </li>
       `
     )}
@@ -84,7 +84,7 @@ const record = e => html`
 
 /** @param {{c: CaseDetails}} props */
 const Records = ({ c }) => html`
-  <${Card} title="相关记录" note="新情况、金额大的在前">
+  <${Card} title="相关记录" note="要紧的在前">
     <ol class="timeline" aria-label="相关记录">
       ${c.case_events.map(record)}
     </ol>
@@ -216,7 +216,10 @@ const Proposal = ({ c, means }) => html`
         '户类型': means.kind ? means.kind.label : UNKNOWN,
         '家庭人口': means.member_count || UNKNOWN,
         '人均收入': amount(means.income_per_head) || UNKNOWN,
-        '人均刚性支出': amount(means.rigid_costs_per_head) || UNKNOWN,
+        '人均刚性支出':
+          means.rigid_costs_per_head === 0
+            ? '没有记录'
+            : amount(means.rigid_costs_per_head) || UNKNOWN,
         '人均收入减刚性支出': amount(means.net_income) || UNKNOWN,
         ...Object.fromEntries(means.assets.map(a => [a.label, factValue(a.stated) || UNKNOWN])),
       }}
