@@ -24,6 +24,13 @@ const card = name => phone.locator('.claim').filter({ has: phone.getByText(name,
 const row = name => desk.getByRole('row').filter({ has: desk.getByText(name, { exact: true }) });
 const show = household => phone.goto(`/h/${household}`).then(() => unfold(phone));
 const sent = () => sees(phone, '县里已收到');
+async function confirmAssets(household) {
+  await desk.goto(`/workbench#household/${household}`);
+  for (const name of ['记一次走访', '政策找人用的情况']) await tap(desk, name);
+  await desk.getByLabel('家庭财产符合救助规定').selectOption('是');
+  await tap(desk, '记下这次走访');
+  await sees(desk, '记下了');
+}
 
 await test('cadre: see what to ask, and answer it in the visit form', async () => {
   await show('H1000');
@@ -31,11 +38,12 @@ await test('cadre: see what to ask, and answer it in the visit form', async () =
   await sees(card('低保'), '等县里补：低保名单');
   await sees(card('基本医保'), '要问清张德福“医保参保状态”');
   await tap(phone, '去过了');
-  await phone.getByLabel('家庭财产符合救助规定').selectOption('是');
+  assert.equal(await phone.getByLabel('家庭财产符合救助规定').count(), 0, 'the phone asks nothing that only suggests a benefit');
   await phone.getByLabel('张德福：参加职工医保').selectOption('是');
   await inspect(phone, 'benefits-questions', [360]);
   await tap(phone, '记下这次走访');
   await sent();
+  await confirmAssets('H1000');
   await tap(phone, '看最新情况');
   await tap(card('低保'), '可能符合');
   await sees(card('低保'), '可能符合，是否已享受不详');
@@ -108,9 +116,7 @@ await test('clerk: answer what the exit of a monitored family waits for; each fa
   assert.ok((await questionsOf('H1001')).some(q => q.field === 'unsafe_house'), 'a failed test asks again');
   await desk.goto('/workbench#household/H1002');
   await tap(desk, '记一次走访');
-  await tap(desk, '顺便问一问');
-  assert.equal(await desk.locator('[name^="fact."]:visible').count(), 5);
-  await unfold(desk);
+  await tap(desk, '还要问清的');
   await desk.getByLabel('收入已稳定半年以上').selectOption('是');
   await inspect(desk, 'benefits-household', WIDTHS);
   await tap(desk, '记下这次走访');
@@ -128,9 +134,9 @@ await test('cadre: correct the answers that keep a test failing or hide a benefi
   await show('H1003');
   await tap(phone, '去过了');
   for (const name of ['小明', '小红']) await phone.getByLabel(`${name}：在学阶段`).selectOption('primary');
-  await phone.getByLabel('家庭财产符合救助规定').selectOption('是');
   await tap(phone, '记下这次走访');
   await sent();
+  await confirmAssets('H1003');
   assert.deepEqual(await listed(), ['', 'H1003']);
   await phone.goto('/events/H1003');
   await sees(phone, '家庭财产符合救助规定：否改为是');

@@ -282,14 +282,16 @@ static void ask_for_purpose(struct sw_engine *e, struct sw_claims *all)
     all->questions.n = all->questions.n > 0;
 }
 
-/* Asks what the unknown claims lack: first for the likely ones, and then for those that the fewest
- * answers decide. */
-static void ask_for_claims(struct sw_engine *e, struct sw_claims *all)
+/* Asks what the unknown claims of one kind lack: first for the likely ones, and then for those that
+ * the fewest answers decide. */
+static void ask_for_claims(struct sw_engine *e, enum sw_rule_kind kind, struct sw_claims *all)
 {
     struct sw_missing_list *missing = sw_calloc(all->n + 1, sizeof(*missing));
 
-    for (size_t i = 0; i < all->n; i++)
-        missing[i] = missing_of(e, &all->at[i]);
+    for (size_t i = 0; i < all->n; i++) {
+        if (e->rules->rule[all->at[i].rule].kind == kind)
+            missing[i] = missing_of(e, &all->at[i]);
+    }
     for (uint32_t rank = 0; rank <= SW_COUNTOF(missing->at); rank++) {
         for (size_t i = 0; i < all->n; i++) {
             if ((all->at[i].qualifies ? 0 : missing[i].n) == rank)
@@ -297,6 +299,15 @@ static void ask_for_claims(struct sw_engine *e, struct sw_claims *all)
         }
     }
     free(missing);
+}
+
+static void ask_for_obstacles(struct sw_engine *e, uint32_t household, enum sw_rule_kind kind,
+                              struct sw_claims *all)
+{
+    for (uint32_t rule = 0; rule < e->rules->n_rules; rule++) {
+        if (e->rules->rule[rule].kind == kind)
+            ask(e, sw_claim_obstacles(e, household, rule), all);
+    }
 }
 
 struct sw_claims sw_claims_find(struct sw_engine *e, uint32_t household, bool is_purpose)
@@ -308,8 +319,7 @@ struct sw_claims sw_claims_find(struct sw_engine *e, uint32_t household, bool is
         ask_for_purpose(e, &all);
     if (sw_is_monitored(e, household))
         ask_for_exit(e, household, &all);
-    all.n_required = all.questions.n;
-    ask_for_claims(e, &all);
+    ask_for_claims(e, RULE_STANDING, &all);
     for (const struct sw_claim *c = all.at; c < SW_ARRAY_END(all.at, all.n); c++) {
         const struct sw_rule *r = &e->rules->rule[c->rule];
 
@@ -317,8 +327,10 @@ struct sw_claims sw_claims_find(struct sw_engine *e, uint32_t household, bool is
             (r->kind == RULE_BENEFIT || r->each_member))
             ask_again(e, r->kind == RULE_STANDING ? r->when : r->receives, c->person, &all);
     }
-    for (uint32_t rule = 0; rule < e->rules->n_rules; rule++)
-        ask(e, sw_claim_obstacles(e, household, rule), &all);
+    ask_for_obstacles(e, household, RULE_STANDING, &all);
+    all.n_required = all.questions.n;
+    ask_for_claims(e, RULE_BENEFIT, &all);
+    ask_for_obstacles(e, household, RULE_BENEFIT, &all);
     return all;
 }
 

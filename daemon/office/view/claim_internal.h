@@ -8,14 +8,14 @@
 
 extern const struct sw_result_type sw_claim_type, sw_referral_choice_type;
 
-/* One household's claims, and the facts that a visitor should ask for, each once: those that the
- * exit from monitoring waits for, then those that decide a claim, then those that may have changed.
- */
+/* One household's claims, and the facts that a visitor can ask for, each once. */
 struct sw_claims {
     const struct sw_claim *at; /* in the view's arena */
     size_t n;
     SW_ROWS(struct sw_missing) questions;
-    uint32_t n_required; /* how many of the first questions the exit or the visit's purpose needs */
+    /* How many of the first questions serve the visit's purpose, the exit from monitoring, a
+     * standing test or a known gap. The rest only decide whether a benefit is suggested. */
+    uint32_t n_required;
 };
 
 /* Evaluates a household's claims. If a missing fact `is_purpose` of the visit, it is the first

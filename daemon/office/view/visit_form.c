@@ -9,8 +9,6 @@
 #include "office/view/household.h"
 #include "office/view/missing_internal.h"
 
-enum { FIRST_QUESTIONS = 5 };
-
 bool sw_viewer_may_visit(const struct sw_result *out, uint32_t household)
 {
     const struct sw_registry *r = &out->engine->registry;
@@ -73,12 +71,11 @@ struct sw_str sw_family_phone(const struct sw_engine *e, uint32_t household)
     FIELD("referrals", LIST(OBJECT(sw_referral_choice_type)),                                      \
           sw_referral_choices_put(out, claims), NULL)                                              \
     FIELD("questions", LIST(OBJECT(sw_missing_type)),                                              \
-          sw_questions_put(out, claims, 0, FIRST_QUESTIONS), NULL)                                 \
-    FIELD("further_questions", LIST(OBJECT(sw_missing_type)),                                      \
-          sw_questions_put(out, claims, FIRST_QUESTIONS, UINT32_MAX), NULL)                        \
-    FIELD_IF(claims->n_required > FIRST_QUESTIONS, "further_required_count", INTEGER,              \
-             claims->n_required - FIRST_QUESTIONS,                                                 \
-             .description = "How many of the first further questions the exit waits for.")         \
+          sw_questions_put(out, claims, 0, claims->n_required),                                    \
+          .description = "For the visit's purpose, an exit, the standing tests and known gaps.")   \
+    FIELD("benefit_questions", LIST(OBJECT(sw_missing_type)),                                      \
+          sw_questions_put(out, claims, claims->n_required, UINT32_MAX),                           \
+          .description = "They only decide which benefits are suggested. The phone omits them.")   \
     FIELD("savings_choices", LIST(ENUM(sw_savings_type)), sw_savings_choices_put(out), NULL)       \
     FIELD_IF(income.kind == SW_KMONEY, "yearly_income", AMOUNT, income.i, NULL)                    \
     FIELD_IF(confirmed != NULL, "confirmed_phone", PHONE, sw_str(confirmed->phone),                \

@@ -45,7 +45,7 @@ is "$(claim H100422 standing_satisfaction)" none "which takes the family off the
 # ---- facts that the visit form asks for ----------------------------------------------------------
 
 sign_in cadre 1
-asked() { page_values cadre /h/H100422 ".visit_form | ${1:-.questions[], .further_questions[]} | .field"; }
+asked() { page_values cadre /h/H100422 ".visit_form | ${1:-.questions[], .benefit_questions[]} | .field"; }
 answer() { submit cadre /h/H100422 "$1" >/dev/null; }
 publish li registry.person person/P2 "{\"household\":\"H100422\",\"idno\":\"$li\",\"birth\":\"1949-06-15\"}"
 is "$(claim H100422 pension)" none "without the list of pensions, a family in no need gets no suggestion"
@@ -61,16 +61,19 @@ answer fact.unsupported=false
 is "$(claim H100422 support_mediation)" receives "until the children pay"
 
 publish bill medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":25000}'
-like "$(asked '.questions[]')" medical_debt "a large bill makes the debt one of the first questions"
+like "$(asked '.questions[]')" medical_debt "a large bill makes the debt a question of the visit"
 answer fact.medical_debt=21000
 is "$(claim H100422 standing_debt)" gap "a large debt is listed"
 like "$(asked)" medical_debt "and is asked about again"
 
 publish kind registry.household household/H100422 '{"kind":"unstable","monitored":true}'
-is "$(asked '.questions[]' | wc -w) $(page_values cadre /h/H100422 '.visit_form.further_questions | length > 0')" "5 true" "a form begins with five questions"
-like "$(page_values cadre /h/H100422 '.visit_form | (.questions + .further_questions)[:5 + (.further_required_count // 0)][].field')" \
-    income_stable "those for the exit come first, or are marked"
-like "$(asked)" wants_loan "a monitored family can be asked about a loan"
+answer fact.satisfaction=dissatisfied
+visit cadre /h/H100422 >/dev/null
+for field in income_stable safe_water satisfaction; do
+    like "$(cat body)" "name=\"fact.$field\"" "the phone asks for $field, which an exit or a standing test needs"
+done
+is "$(grep -c 'name="fact.wants_loan"' body)" 0 "it has no question that only suggests a benefit"
+like "$(asked '.benefit_questions[]')" wants_loan "the workbench can ask a monitored family about a loan"
 answer fact.wants_loan=true
 is "$(claim H100422 microcredit)" gap "and is then offered one"
 

@@ -114,24 +114,10 @@ const Referrals = ({ form }) =>
     <//>
   `;
 
-/** @param {{form: VisitForm}} props */
-const Questions = ({ form: { questions, further_questions: rest, further_required_count: n } }) =>
+/** @param {{label: string, questions: Schema<'Missing'>[]}} props */
+const Questions = ({ label, questions }) =>
   questions.length > 0 &&
-  html`
-    <${Fold} icon="i-search" label="顺便问一问">
-      ${questionFields(questions)}
-      ${
-        rest.length > 0 &&
-        html`
-          <${Fold}
-            icon="i-search"
-            label="其余${rest.length}个问题${n ? `，前${n}个消除风险要用` : ''}"
-            >${questionFields(rest)}<//
-          >
-        `
-      }
-    <//>
-  `;
+  html`<${Fold} icon="i-search" label=${label}>${questionFields(questions)}<//>`;
 
 /** @param {{form: VisitForm}} props */
 const Phone = ({ form }) => html`
@@ -195,7 +181,8 @@ function Visit({ initial, close }) {
       <${Changes} form=${form} />
       <${Referrals} form=${form} />
       <${Phone} form=${form} />
-      <${Questions} form=${form} />
+      <${Questions} label="还要问清的" questions=${form.questions} />
+      <${Questions} label="政策找人用的情况" questions=${form.benefit_questions} />
     <//>
   `;
 }
