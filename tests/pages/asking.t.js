@@ -12,7 +12,7 @@ const look = (page, name) => inspect(page, `asking-${name}`, [360]);
 const wordsOf = page => page.locator('main').innerText();
 async function stagesOf(number) {
   const { milestones } = JSON.parse(await county.tool('case', 'show', number, '--format', 'json'));
-  return milestones.filter(m => m.reached_at).map(m => m.stage.name);
+  return milestones.filter(m => m.completed_at).map(m => m.stage.name);
 }
 async function cardOf(page, number) {
   await page.goto('/my');
@@ -25,6 +25,22 @@ async function name(page, ...tails) {
   await sees(page, '县里已收到');
   await until('a case each', () => tails.every(tail => county.caseOf(`H${tail}`)));
 }
+
+await test('a visit stands above a question that is due on the same day, and only open cases have colours', async () => {
+  county.edit('rules/system/messages.yaml', 'orange: {days: 5}', 'orange: {days: 3}');
+  await county.tool('rules', 'reload');
+  await county.publish(...county.yellowBill(1003, 5500), ...county.yellowBill(1004, 5500));
+  await county.publish(...county.yellowBill(1005, 30000));
+  await cadre.goto('/my');
+  assert.match(await wordsOf(cadre), /橙色[^]*黄色[^]*黄色/);
+  await look(cadre, 'my');
+  for (const who of ['neighbour', 'team']) await county.reply(who, `${county.caseOf('H1003')} 3`);
+  await cadre.goto('/households');
+  assert.deepEqual(await cadre.locator('.level').allInnerTexts(), ['橙色', '黄色']);
+  await cadre.goto('/h/H1003');
+  await sees(cadre, '结论：家里扛得住');
+  assert.equal(await cadre.locator('.level').count(), 0);
+});
 
 await test('of those who are asked about a yellow family, the leader sees the cause and the informant does not', async () => {
   await county.publish(...county.yellowBill(1010, 5500));
@@ -49,10 +65,12 @@ await test('the visit of a cadre who was asked is a finding, and not a vote', as
   await look(cadre, 'asked-case');
   for (const label of ['去过了', '需帮扶', '记下这次走访']) await tap(cadre, label);
   await until('the finding', () => county.stateOf(number) === 'visited');
+  assert.deepEqual(await stagesOf(number), ['alert', 'visit'], 'help is due, but has no date');
+  await county.reply('cadre', `${number} 5 临时救助`);
   assert.deepEqual(await stagesOf(number), ['alert', 'visit', 'help']);
 });
 
-await test('the stage of the visit is reached by an early visit that finds no risk, but not by votes', async () => {
+await test('the stage of the visit is completed by an early visit that finds no risk, but not by votes', async () => {
   await county.publish(...county.yellowBill(1013, 5500), ...county.yellowBill(1014, 5500));
   const [visited, asked] = ['H1013', 'H1014'].map(id => county.caseOf(id));
   await cadre.goto(`/c/${visited}`);
@@ -99,7 +117,6 @@ for (const [who, ask, event, tails] of [
     await county.publish(event);
     const number = await until('the alert', () => county.sql("select number from cases where household = '' and state = 'open'"));
     const card = await cardOf(informant, number);
-    assert.doesNotMatch(await wordsOf(informant), /都收到了/);
     await tap(card, '去答复');
     await sees(informant, /^哪些户/);
     await look(informant, 'area-informant');

@@ -38,12 +38,12 @@ await test('cadre: see what to ask, and answer it in the visit form', async () =
   await sees(card('低保'), '等县里补：低保名单');
   await sees(card('基本医保'), '要问清张德福“医保参保状态”');
   await tap(phone, '去过了');
-  assert.equal(await phone.getByLabel('家庭财产符合救助规定').count(), 0, 'the phone asks nothing that only suggests a benefit');
+  await sees(phone.locator('#visit .title'), '家庭财产符合救助规定'); // the phone asks it only as the visit's purpose
+  await phone.getByLabel('家庭财产符合救助规定').selectOption('是');
   await phone.getByLabel('张德福：参加职工医保').selectOption('是');
   await inspect(phone, 'benefits-questions', [360]);
   await tap(phone, '记下这次走访');
   await sent();
-  await confirmAssets('H1000');
   await tap(phone, '看最新情况');
   await tap(card('低保'), '可能符合');
   await sees(card('低保'), '可能符合，是否已享受不详');

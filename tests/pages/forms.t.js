@@ -177,7 +177,7 @@ await test('exit takes the same chain, and the file of a long case has two pages
   const phone = await visit(county, 'cadre', '/my');
   await phone.locator(`a[href$="/${N}"]`).click();
   await sees(phone.locator('h1'), HEAD);
-  for (const button of ['去过了', '已帮扶', '临时救助', '记下这次走访']) await tap(phone, button);
+  for (const button of ['去过了', '需帮扶', '临时救助', '记下这次走访']) await tap(phone, button);
   await moveTo('2027-05-26', 'monitoring');
   await assert.rejects(county.tool('form', 'fill', N, 'exit_notice'));
   await county.publish(['house.repaired', household({})[1], {}]);

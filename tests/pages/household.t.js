@@ -27,8 +27,8 @@ await test('cadre: answer an alert, learn which family it is, and telephone or f
   assert.match(page.url(), /\/c\/\d+$/);
   assert.equal(county.stateOf(number), 'acknowledged');
   await page.reload();
-  await sees(page, /减去刚性支出后\s*7750元/);
   await tap(page, '这一户的情况');
+  await sees(page, /减去刚性支出后\s*7750元/);
   await tap(page, '全家的收支和积蓄');
   for (const text of ['三组张德福', '河坝头12号', '低于监测线', '监测线（示例）8700元', '再减转移性收入后7600元', '只扣了民政发放的救助',
     '年收入40000元', '人均收入10000元', '花销、损失约9000元', '长期慢性病']) await sees(page, text);

@@ -63,12 +63,12 @@ await test('in the morning the cadre sees who was notified, and the informant do
   county.setClock('2026-11-19T09:30');
   await until('the messages', () => posted.length > 0 && county.texts.some(t => t.to === '13900000204' && t.text.includes('唐有福')));
   const phone = await visit(county, '13900000201', path);
-  await tap(phone, '通知了谁');
+  for (const name of ['这件事的经过', '通知了谁']) await tap(phone, name);
   await phone.getByText('谢桂芳（询问）').scrollIntoViewIfNeeded();
   await inspect(phone, 'notified-phone', [360]);
   const { text } = await county.ask(await county.login('13900000204'), path);
   assert.match(text, /扛得住/);
-  assert.doesNotMatch(text, /通知了谁|马立新/);
+  assert.doesNotMatch(text, /这件事的经过|马立新/);
   assert.deepEqual(complaints, []);
 });
 

@@ -33,7 +33,8 @@ await test('message, page, code, tap: the case has moved', async () => {
   await page.keyboard.press('Enter');
   await sees(page.locator('h1'), '张德福');
   await sees(page, /倒塌/); // the cause that set the level, though the bill has more points
-  assert.match(await page.locator('.steps li', { hasText: '医保局' }).innerText(), /新情况[^]*9000元/);
+  assert.match(await page.locator('.steps li', { hasText: '医保局' }).innerText(), /9000元/);
+  assert.doesNotMatch(await page.locator('main').innerText(), /新情况/, 'a first alert marks no record');
   await sees(page, '最晚11月19日');
   await inspect(page, 'phone');
   const button = await page.locator('.primary:visible').boundingBox();
@@ -74,12 +75,12 @@ await test('what is undone is not sent', async () => {
   await own.clock.install({ time: 0 }); // a fake clock makes the three-second delay deterministic
   await own.goto(`/c/${number}`);
   await own.clock.pauseAt(3600e3);
-  await record(own, '已帮扶');
+  await record(own, '需帮扶');
   assert.equal(await own.locator('.primary:visible').count(), 0);
   await own.clock.runFor(2900);
   await tap(own, '点错了，撤回');
   await own.clock.runFor(60000);
-  assert.ok(await own.getByRole('radio', { name: '已帮扶' }).isChecked(), 'the form is back with its values');
+  assert.ok(await own.getByRole('radio', { name: '需帮扶' }).isChecked(), 'the form is back with its values');
   for (const name of ['知道了', '未遇到人', '记下这次走访']) await tap(own, name);
   await own.clock.runFor(3000);
   await sees(own, '县里已收到');
@@ -129,7 +130,7 @@ await test('a form works without script; a second submitter is informed', async 
   const old = await visit(county, 'team', `/c/${number}`, { javaScriptEnabled: false });
   await record(old, '需帮扶');
   await sees(old, '县里已收到');
-  await record(page, '已帮扶');
+  await record(page, '需帮扶');
   await sees(page, /已经是“属实待帮扶”/);
   assert.equal(county.stateOf(number), 'visited');
   await old.context().close();
@@ -151,13 +152,19 @@ await test('the texts that pages offer in their place are understood', async () 
   }
 });
 
-await test('received, for all that are new', async () => {
-  const numbers = [await county.collapse('H1004'), await county.collapse('H1005')];
+await test('a card has its number, and one that waits for a second person asks for no visit', async () => {
+  const number = await county.collapse('H1004'), denied = county.caseOf('H1002');
+  const card = (on, n) => on.locator('article').filter({ has: on.locator(`a[href="/c/${n}"]`) });
+  await county.collapse('H1005');
   await page.goto('/');
   await inspect(page, 'my');
-  await tap(page, '新来的2件都收到了');
-  await sees(page, '县里已收到');
-  assert.deepEqual(numbers.map(n => county.stateOf(n)), ['acknowledged', 'acknowledged']);
+  assert.match(await card(page, number).innerText(), RegExp(`编号${number}[^]*去过了`));
+  assert.match(await card(page, denied).textContent(), /等另一个人复核/);
+  assert.doesNotMatch(await card(page, denied).textContent(), /去过了|去复核/);
+  const leader = await visit(county, 'team', '/my');
+  await tap(card(leader, denied), '去复核');
+  await sees(leader, '请再核实一次');
+  await leader.context().close();
 });
 
 await test('a neighbour is asked, without amounts; of a village, with names to tick', async () => {

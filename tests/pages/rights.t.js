@@ -33,7 +33,7 @@ const table = [
   ...['/', '/my', '/me', '/households', '/savings', '/report'].map(url => [PEOPLE, url]),
   [PEOPLE, '/logout', {}],
   [`cadre ${HERE}`, `/c/${N}`], [`cadre ${HERE}`, `/story/${N}`], [`cadre ${HERE}`, `/form/${N}/check`],
-  [`cadre ${HERE}`, `/c/${N}`, { act: 'acknowledged' }], [`cadre ${HERE}`, '/my', { case: `${N}.1.open` }],
+  [`cadre ${HERE}`, `/c/${N}`, { act: 'acknowledged' }],
   [MANAGE, `/c/${N}`, { act: 'remind' }],
   [`cadre ${HERE}`, '/h/H1040'], [`cadre ${HERE}`, '/events/H1040'], [`cadre ${HERE}`, '/h/H1040', { savings: 1 }],
   [`cadre ${HERE}`, '/benefits/H1040', { benefit: 'dibao' }],

@@ -645,12 +645,21 @@ static void each_own_case(struct sw_listing *l)
     }
 }
 
+/* Orders the highest level first, and the rest by the day of the deadline. Within a day, higher
+ * levels come first, and visits before questions. */
 static struct sw_sort_key by_urgency(const struct sw_listing *l, const void *item)
 {
+    const struct sw_engine *e = l->out.engine;
+    const struct sw_case *c = case_of(l, item);
+    const int64_t levels_above = (int64_t)e->rules->n_levels - sw_case_shown_level(c);
+    const int64_t rank = 2 * levels_above + sw_case_is_asking(e, c);
     struct sw_sort_key key = by_deadline(l, item);
 
-    if (case_of(l, item)->level == l->out.rules->n_levels)
-        key.first -= SW_TIME_NEVER; /* before every deadline of a lower level */
+    if (c->level == e->rules->n_levels)
+        return SW_SORT_KEY(key.first - SW_TIME_NEVER, c->number);
+    if (sw_clock_due(c) != 0)
+        key.first = sw_local_day(e, c->due);
+    key.second += rank << 32;
     return key;
 }
 

@@ -42,20 +42,17 @@ struct button {
 };
 
 static const struct button before_a_visit[] = {
-    {ON_ACKNOWLEDGED, "收到，我会去看"},
-    {ON_NEEDS_HELP, "去过了：需帮扶"},
-    {ON_HELPED, "去过了：已帮扶"},
-    {ON_NOT_TRUE, "去过了：无风险"},
-    {ON_UNREACHED, "去过了：未遇到人"},
-    {ON_PASSED_UP, "办不了，交给上级"},
-    {ON_GREEN, "很急：先帮，后补手续"},
-    {ON_APPLIED, "申请纳入监测"},
-    {CASE_EVENTS, NULL},
+    {ON_ACKNOWLEDGED, "收到，我会去看"}, {ON_NEEDS_HELP, "去过了：需帮扶"},
+    {ON_NOT_TRUE, "去过了：无风险"},     {ON_UNREACHED, "去过了：未遇到人"},
+    {ON_PASSED_UP, "办不了，交给上级"},  {ON_GREEN, "很急：先帮，后补手续"},
+    {ON_APPLIED, "申请纳入监测"},        {CASE_EVENTS, NULL},
 };
 static const struct button beside_names[] = {
-    {ON_ACKNOWLEDGED, "收到，我会去看"},   {ON_NOT_TRUE, "去过了：没有这样的户"},
-    {ON_NEEDS_HELP, "去过了：全村都要帮"}, {ON_HELPED, "去过了：已帮扶"},
-    {ON_PASSED_UP, "办不了，交给上级"},    {CASE_EVENTS, NULL},
+    {ON_ACKNOWLEDGED, "收到，我会去看"},
+    {ON_NOT_TRUE, "去过了：没有这样的户"},
+    {ON_NEEDS_HELP, "去过了：全村都要帮"},
+    {ON_PASSED_UP, "办不了，交给上级"},
+    {CASE_EVENTS, NULL},
 };
 static const struct button after_it[] = {
     {ON_AGREED, "同意"},
@@ -71,19 +68,16 @@ static const struct button after_it[] = {
     {CASE_EVENTS, NULL},
 };
 static const struct button of_a_new_alert[] = {
-    {ON_NEEDS_HELP, "去过了：需帮扶"},
-    {ON_HELPED, "去过了：已帮扶"},
-    {ON_NOT_TRUE, "新的预警无风险"},
-    {ON_UNREACHED, "去过了：未遇到人"},
-    {ON_MEASURE, "落实了一项帮扶"},
-    {ON_PASSED_UP, "办不了，交给上级"},
-    {ON_AGREED, "同意"},
-    {ON_DISAGREED, "不同意"},
-    {CASE_EVENTS, NULL},
+    {ON_NEEDS_HELP, "去过了：需帮扶"},  {ON_NOT_TRUE, "新的预警无风险"},
+    {ON_UNREACHED, "去过了：未遇到人"}, {ON_MEASURE, "落实了一项帮扶"},
+    {ON_PASSED_UP, "办不了，交给上级"}, {ON_AGREED, "同意"},
+    {ON_DISAGREED, "不同意"},           {CASE_EVENTS, NULL},
 };
 static const struct button verdicts[] = {
-    {ON_NEEDS_HELP, "需帮扶"},  {ON_HELPED, "已帮扶"}, {ON_NOT_TRUE, "无风险"},
-    {ON_UNREACHED, "未遇到人"}, {CASE_EVENTS, NULL},
+    {ON_NEEDS_HELP, "需帮扶"},
+    {ON_NOT_TRUE, "无风险"},
+    {ON_UNREACHED, "未遇到人"},
+    {CASE_EVENTS, NULL},
 };
 static const struct button of_a_recheck[] = {
     {ON_AGREED, "看过了：稳定"},
@@ -650,7 +644,7 @@ static bool may_call(const struct sw_result *out, uint32_t household)
 
 #define CARD(FIELD, FIELD_IF)                                                                      \
     FIELD_IF(phone.n > 0, "family_phone", PHONE, phone, NULL)                                      \
-    FIELD_IF(awaits_votes, "request", ENUM(request_type), sw_str(request_of(&p).name), NULL)       \
+    FIELD_IF(number != 0, "request", ENUM(request_type), sw_str(request_of(&p).name), NULL)        \
     FIELD_IF(awaits_votes, "instruction", TEXT, request_of(&p).instruction, NULL)                  \
     FIELD_IF(number != 0, "has_new_alert", BOOLEAN, sw_case_has_new_alert(p.e, p.c), NULL)         \
     FIELD_IF(number != 0, "can_visit", BOOLEAN, p.can_visit, NULL)

@@ -98,8 +98,9 @@ static uint8_t rank_of(const struct sw_engine *e, const struct sw_household_filt
     if (!sw_household_is_current(&e->registry.household[h]) ||
         (f->name.n > 0 && (name.n == 0 || memmem(name.p, name.n, f->name.p, f->name.n) == NULL)))
         return 0;
-    return (uint8_t)(1 + (f->set == SW_HOUSEHOLDS_INFORMED ? !is_estimated(e, h)
-                                                           : sw_subject_of(e, h)->level));
+    if (f->set == SW_HOUSEHOLDS_INFORMED)
+        return is_estimated(e, h) ? 1 : 2;
+    return (uint8_t)(1 + (sw_open_case(e, h) == SW_NONE ? 0 : sw_subject_of(e, h)->level));
 }
 
 /* Checks whether all households that live directly in the area belong to the filter's set. */

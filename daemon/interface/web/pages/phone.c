@@ -146,30 +146,3 @@ enum sw_status sw_post_case(struct sw_request *r)
         sw_answer_facts_submit(r->call, sw_number(r->rest), sw_answered_facts(r));
     return confirm(&a);
 }
-
-/* Handles POST /my, with which a cadre acknowledges cases. Each form field "case" holds the case
- * number, the number of steps seen and the state, separated by dots. A case that is named several
- * times is acknowledged once, so that one request cannot fill it with steps. */
-enum sw_status sw_post_my(struct sw_request *r)
-{
-    struct answers a = {.request = r};
-    int64_t answered[ANSWERS_MAX];
-    struct sw_str rest = r->form;
-    struct sw_str state;
-
-    for (size_t n = 0; n < ANSWERS_MAX && (state = sw_field_next(r, &rest, "case")).n > 0; n++) {
-        struct sw_str number;
-        struct sw_str seen = SW_STR("");
-        size_t first = 0;
-
-        sw_str_split(&state, '.', &number);
-        sw_str_split(&state, '.', &seen);
-        answered[n] = sw_number(number);
-        while (answered[first] != answered[n])
-            first++;
-        if (first == n)
-            answer(&a, answered[n],
-                   SW_OBJECT(r->call, {"act", SW_STR("acknowledged")}, {"if_state", state}), seen);
-    }
-    return confirm(&a);
-}

@@ -182,9 +182,8 @@ sw_page_handler sw_get_apply, sw_post_apply, sw_get_receipt, sw_post_receipt, sw
  * user's own tab), /c/NUMBER (one case), /story/NUMBER (its timeline) and /form/NUMBER/NAME (its
  * paper forms). */
 sw_page_handler sw_get_home, sw_get_me, sw_get_case, sw_get_story, sw_get_form;
-/* These handle the forms that cadres post from their phones: /my (acknowledging cases) and
- * /c/NUMBER (answering one case). */
-sw_page_handler sw_post_my, sw_post_case;
+/* Handles POST /c/NUMBER, with which a cadre answers a case. */
+sw_page_handler sw_post_case;
 /* Selects the template of a tab, writes its name as "tab", and returns SW_STATUS_OK. */
 enum sw_status sw_show_tab(struct sw_request *r, const char *name);
 

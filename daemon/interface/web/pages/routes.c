@@ -87,7 +87,6 @@ static const struct route {
 
     {"GET", "/", ANY_LOGIN, 0, sw_get_home},
     {"GET", "/my", ANY_LOGIN, 0, sw_get_my},
-    {"POST", "/my", ANY_LOGIN, 0, sw_post_my},
     {"GET", "/me", ANY_LOGIN, 0, sw_get_me},
     {"GET", "/c/*", ANY_LOGIN, 0, sw_get_case},
     {"POST", "/c/*", ANY_LOGIN, 0, sw_post_case},
@@ -161,10 +160,10 @@ static void read_stored_form(struct sw_request *r, sw_page_handler *handler)
     sw_day opened;
     int64_t age;
 
-    if ((!is_forwardable && handler != sw_post_my) || !sw_str_int(sw_field(r, "age"), &age) ||
+    if (!is_forwardable || !sw_str_int(sw_field(r, "age"), &age) ||
         !sw_date_parse(sw_field(r, "opened"), &opened))
         return;
-    if (r->viewer.id.n == 0 && is_forwardable)
+    if (r->viewer.id.n == 0)
         sw_request_identify_former(r);
     sw_offline_begin(r->call, age, opened);
     r->call->offline.steps_seen = sw_number(sw_field(r, "seen"));

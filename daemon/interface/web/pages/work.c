@@ -25,7 +25,7 @@ static const struct sw_json *take_draft(struct work *work)
 }
 
 struct counts {
-    uint32_t written, left_out, new_cases;
+    uint32_t written, left_out;
     const struct sw_json *rest; /* the first item beyond the limit, or NULL */
 };
 
@@ -50,7 +50,6 @@ static struct counts put_first_cards(struct work *work, const char *key,
             continue;
         }
         counts.written++;
-        counts.new_cases += sw_json_is_true(item, "is_new");
         sw_jw_object(out->w);
         for (const struct sw_json *member = item->first; member != NULL; member = member->next) {
             sw_jw_key_str(out->w, member->key);
@@ -84,7 +83,6 @@ static void put_cases(struct work *work, const char *key, enum sw_own_cases whic
     sw_jw_map(w, key);
     counts = put_cards(work, "items", take_draft(work)->first);
     sw_jw_member_int(w, "total", total - counts.left_out);
-    sw_jw_member_int(w, "new_count", counts.new_cases);
     if (paging.has_more)
         sw_jw_member(w, "next_cursor", sw_buf_view(&paging.cursor));
     sw_jw_end(w);

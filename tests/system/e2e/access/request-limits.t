@@ -1,6 +1,6 @@
 #!/bin/bash
-# One person or one file cannot occupy the service: requests are limited for each person, a request
-# acts on a case once, and many bills of one household are evaluated together.
+# One person or one file cannot occupy the service: requests are limited for each person, a repeated
+# answer counts once, and many bills of one household are evaluated together.
 . "$(dirname "$0")/../lib.sh"
 . "$top/tests/system/e2e/pages.sh"
 
@@ -11,20 +11,18 @@ log_in C1 13800138001
 log_in C2 13800138002
 steps() { db "select count(*) from step where number = 100 and actor = '$1'"; }
 
-stale=$(for seen in $(seq 200); do printf 'case=100.%d.visited&' "$seen"; done)
-like "$(page C1 /my "$stale")" "status=409" "200 stale answers to one case in one request are refused"
-is "$(steps C1)" 1 "and leave one step"
-like "$(page C1 /my case=100.300.visited)" "未受理" "a refused answer says why"
-like "$(page C1 /my case=100.300.visited)" "未受理" "also when it is sent again"
-is "$(steps C1)" 2 "which leaves no further step"
+stale() { page C1 /c/100 "act=acknowledged&if_state=visited&seen=$1"; }
+like "$(stale 300)" "未受理" "a refused answer says why"
+like "$(stale 300)" "未受理" "also when it is sent again"
+is "$(steps C1)" 1 "which leaves no further step"
 
 # A POST counts as five requests, so a minute allows twelve.
 for ((seen = 400; seen < 460; seen++)); do
-    answer=$(page C1 /my "case=100.$seen.visited")
+    answer=$(stale "$seen")
     [[ $answer == *"status=429" ]] && break
 done
 like "$answer" "太频繁" "too many requests of one person are turned away, with a reason"
-is "$(steps C1)" $((2 + seen - 400)) "a request that was turned away changes nothing"
+is "$(steps C1)" $((1 + seen - 400)) "a request that was turned away changes nothing"
 like "$(page C2 /c/100 act=acknowledged)" "status=200" "others are not affected"
 can_read() { [[ $(page C1 /my) == *"status=200" ]]; }
 wait_for can_read

@@ -27,7 +27,7 @@ record() { # record HOUSEHOLD: prints its cases' states, its income, and the num
 is "$(page_values C1 /my '.cases.items[] | select(.case == 102) | .can_visit, .family_phone')" "true 15900000001" "a card offers the visit and a call"
 is "$(page_values C1 /c/102 .family_phone) $(page_values C2 /c/102 .family_phone)" "15900000001 15900000001" "cadre and leader call from the case's page"
 is "$(page_values C2 /my '.cases.items[] | select(.case == 102) | .family_phone')" 15900000001 "the leader calls from the card"
-is "$(page_values C1 /c/102 '.visit_form.verdicts[].act, (.acts | any(.is_primary))')" "needs_help helped not_true unreached false" "the form has the verdicts"
+is "$(page_values C1 /c/102 '.visit_form.verdicts[].act, (.acts | any(.is_primary))')" "needs_help not_true unreached false" "the form has the verdicts"
 is "$(page_values C1 /c/102 .visit_form)" "$(page_values C1 /h/V1 .visit_form)" "the household has the same form"
 
 for wrong in verdict=agreed 'verdict=helped&needy=true' 'verdict=helped&case=103' amount=5 refer=nonsense \
