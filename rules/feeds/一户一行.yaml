@@ -16,7 +16,7 @@ fields:
   name: {header: [户主姓名, 户主, 姓名, name, head, head_name, head's name, head of household]}
   group: {header: [组, 村民小组, 自然村, group]}
   address: {header: [家庭住址, 住址, 地址, address]}
-  phone: {header: [户联系电话, 户主电话]} # 只写“联系电话”的不读：可能是干部的
+  phone: {header: [户联系电话, 户主电话, 联系电话]} # 排在干部那几列后面的“联系电话”不读：可能是干部的
   members_n: {header: [家庭人口, 家庭人口数, 家庭人数, 人口, 人口数, 人数, members, household size]}
   income_12m:
     - {header: [年收入, 家庭年收入, 全家年收入, 家庭总收入, 家庭收入, income, yearly income, yearly_income, annual income, annual_income], unit: 元}

@@ -308,6 +308,25 @@ static void test_whose_phone(void)
         "lacks 帮扶责任人电话");
 }
 
+static void test_family_phone(void)
+{
+    static const char *const lists[] = {
+        "县,乡,村,户编号,姓名,证件号码,与户主关系,联系电话\n甲县,乙镇,丙村,H1,张三," A
+        ",户主," FAMILYS "\n",
+        "县,乡,村,户编号,户主,年收入,联系电话,帮扶责任人,联系电话\n甲县,乙镇,丙村,H1,张三,"
+        "900," FAMILYS ",王干部," CADRES "\n"};
+    struct sw_str got;
+
+    has(import_as("名册", "国家系统", sw_str(lists[0]), NULL), "\"phone\":\"" FAMILYS "\"");
+    has(import_as("名册", "一户一行", sw_str(lists[1]), NULL), "\"phone\":\"" FAMILYS "\"");
+    got = import_as("名册", "一户一行",
+                    SW_STR("县,乡,村,户编号,户主,年收入,包村干部,联系电话\n"
+                           "甲县,乙镇,丙村,H1,张三,900,王干部," CADRES "\n"),
+                    NULL);
+    has(got, "household/H1");
+    ok(!sw_str_has(got, CADRES));
+}
+
 static void test_recognition(void)
 {
     has(import(SW_STR("证件号码,合同号,借款日期,到期日期,贷款余额(元)\n" A
@@ -692,6 +711,7 @@ int main(int argc, char **argv)
         test_heads_without_size();
         test_staff();
         test_whose_phone();
+        test_family_phone();
         test_recognition();
         test_lists_with_same_titles();
         test_common_titles();

@@ -150,6 +150,26 @@ static bool is_read(const struct table_match *m, size_t cell, size_t n_columns)
     return false;
 }
 
+/* Checks whether a title names a phone without saying whose it is. */
+static bool is_anybodys_phone(struct sw_str title)
+{
+    return sw_str_starts(title, SW_STR("联系")) || sw_str_starts(title, SW_STR("电话")) ||
+           sw_str_starts(title, SW_STR("手机"));
+}
+
+/* Checks whether a title is about a cadre. In a register, a phone after it may be that cadre's. */
+static bool names_cadre(struct sw_str title)
+{
+    static const char *const words[] = {"责任人", "帮扶人", "联系人", "负责人", "填报人",
+                                        "干部",   "书记",   "队长",   "队员",   "网格员"};
+
+    for (size_t i = 0; i < SW_COUNTOF(words); i++) {
+        if (sw_str_has(title, words[i]))
+            return true;
+    }
+    return false;
+}
+
 /* Checks whether the phone in column `cell` of a staff list may be the family's. A family must
  * never receive a cadre's alerts or login codes. A title such as 联系电话 (contact phone) does not
  * say whose phone it is. In a list that names households, the phone counts as the cadre's only if
@@ -159,8 +179,7 @@ static bool may_be_familys(const struct table_match *m, size_t cell, struct sw_s
     const size_t *column = m->layout->staff_column;
     size_t name = m->cell[column[SW_STAFF_NAME]];
 
-    if (!sw_str_starts(title, SW_STR("联系")) && !sw_str_starts(title, SW_STR("电话")) &&
-        !sw_str_starts(title, SW_STR("手机")))
+    if (!is_anybodys_phone(title))
         return false;
     for (size_t i = SW_STAFF_HOUSEHOLD; i < SW_STAFF_COLUMNS; i++) {
         size_t family = column[i] == SIZE_MAX ? SIZE_MAX : m->cell[column[i]];
@@ -182,6 +201,7 @@ static void find_titles(struct table_sheet *t, struct table_match *m, size_t pho
     size_t to = phone == SIZE_MAX ? l->n_columns : phone + 1;
     size_t best[SW_LAYOUT_COLUMNS] = {0};
     struct sw_str upper = SW_STR(""), full_upper = SW_STR("");
+    bool follows_cadre = false;
 
     sw_arena_reset(&t->row_arena);
     for (size_t c = from; c < to; c++) {
@@ -194,6 +214,9 @@ static void find_titles(struct table_sheet *t, struct table_match *m, size_t pho
         struct sw_str lower = lower_title(l, name);
 
         if (phone != SIZE_MAX && may_be_familys(m, i, lower.n > 0 ? lower : name))
+            continue;
+        follows_cadre |= l->kind == SW_LAYOUT_RESIDENTS && names_cadre(name);
+        if (follows_cadre && is_anybodys_phone(lower.n > 0 ? lower : name))
             continue;
         for (size_t c = from; c < to && full.n > 0; c++) {
             size_t whole = rank_of(&l->column[c], name, full);

@@ -24,8 +24,8 @@ is "$(counts "$work/（自定义）监测对象信息.csv")" "5 stored, 0 known 
 is "$(logged .household.id)" "5700000101 5700000102 5700000103 " "as three households"
 is "$(counts "$work/人员(1).csv")" "6 stored, 0 known already, 0 refused" "so does the staff list"
 is "$(counts "$work/（自定义）监测对象信息.csv" "$work/人员(1).csv")" "0 stored, 11 known already, 0 refused" "again, both change nothing"
-sed s/户联系电话/联系电话/ "$samples/国家系统.csv" >"$work/typed.csv"
-like "$(take --dry-run "$work/typed.csv" | grep "columns not read")" 联系电话 "a trial names a column that is not read"
+sed s/户联系电话/户联糸电话/ "$samples/国家系统.csv" >"$work/typed.csv"
+like "$(take --dry-run "$work/typed.csv" | grep "columns not read")" 户联糸电话 "a trial names a column that is not read"
 
 titles=结算ID,原结算ID,人员姓名,证件号码,结算时间,医疗类别,医疗费总额,个人支付金额
 for month in 1 2 3 4 5 6 7 8 9 10 11 12; do
