@@ -56,14 +56,14 @@ await test('joined reminders have the time of the one whose text they show', asy
 });
 
 await test('a family no longer waits for help from the month in which it left', async () => {
-  assert.match(await report('2026-12'), /还有1户确有困难、尚待帮扶/);
+  const waitingAtEnd = async month => JSON.parse(await county.tool('report', 'month', month, '--area', TOWN, '--format', 'json')).tables.areas.report_rows.at(-1).by_figure.waiting;
+  assert.equal(await waitingAtEnd('2026-12'), 1);
   await county.tool('household', 'end', 'H1023', '--to', '白水县', '--by', 'county', '--reason', '投亲');
   for (const who of ['county', 'deputy']) {
     if (county.stateOf(leaving) !== 'closed') await county.tool('case', 'act', leaving, 'not_true', '--by', who, '--reason', '已转告白水县');
   }
   await until('the end', () => county.stateOf(leaving) === 'closed');
-  assert.doesNotMatch(await report('2026-12'), /尚待帮扶/);
-  assert.match(await report('2026-11'), /还有1户确有困难、尚待帮扶/);
+  assert.deepEqual([await waitingAtEnd('2026-11'), await waitingAtEnd('2026-12')], [1, 0]);
 });
 
 await test('the file still lists the members after the family has left', async () => {

@@ -94,13 +94,14 @@ function recount(month) {
   const thisMonth = event => all.filter(h => event(h)?.month === month).length;
   const found = all.filter(h => first(h, 'collapse')?.month >= monthsUntil(month)[0] && !first(h, 'retract'));
   const visited = found.filter(finding), confirmed = visited.filter(h => finding(h).what !== 'not_true');
+  const cleared = confirmed.filter(h => first(h, 'cleared'));
   const days = confirmed.map(h => (Date.parse(first(h, 'measure')?.day) - Date.parse(first(h, 'collapse').day)) / DAY).filter(n => n >= 0);
   const between = (low, high) => days.filter(n => n >= low && n <= high).length, rounded = n => Math.round(10 * n) / 10;
   const monitored = all.filter(h => last(h, 'monitored true', 'monitored false')?.what === 'monitored true');
   const measures = all.flat().filter(e => e.what === 'measure' && e.month === month).map(e => e.data), rated = all.map(h => last(h, 'rated')).filter(e => e?.month === month);
   return {
     measures: measures.length, projects: measures.filter(m => m.measure === '住房改造').length, unpriced: measures.filter(m => !m.amount).length,
-    amount: measures.reduce((sum, m) => sum + (m.amount ?? 0), 0), owned: monitored.length,
+    amount: measures.reduce((sum, m) => sum + (m.amount ?? 0), 0) || (measures.length ? null : 0), owned: monitored.length,
     supported: monitored.filter(h => last(h, 'measure')?.month >= monthsUntil(month)[0]).length,
     rated: rated.length, satisfied: rated.filter(e => SATISFACTION[e.data.satisfaction]).length,
     satisfaction: rated.length ? rounded(100 * rated.filter(e => SATISFACTION[e.data.satisfaction]).length / rated.length) : null,
@@ -114,6 +115,8 @@ function recount(month) {
     resolved: confirmed.filter(h => first(h, 'cleared') && !relapse(h)).length,
     up_to_7_days: between(0, 7), up_to_15_days: between(8, 15), up_to_30_days: between(16, 30), over_30_days: between(31, 999),
     mean_days: rounded(days.reduce((a, b) => a + b, 0) / days.length),
+    confirmed_rate: rounded(100 * confirmed.length / visited.length), incidence: rounded(100 * confirmed.length / all.length),
+    no_relapse_rate: rounded(100 * cleared.filter(h => !relapse(h)).length / cleared.length),
     visit_rate: rounded(100 * visited.length / found.length), measure_rate: rounded(100 * days.length / confirmed.length),
     ...month < '2026-11' && { alerts: null, true: null, not_true: null, wrong_record: null, helped: null, relapsed: null, missed: null }, // before go-live
   };
@@ -151,7 +154,7 @@ await test("the CLI's figures for a township are those of the log, also for a pa
   const assertRow = ({ name, ...row }, counts) => assert.deepEqual(row, Object.fromEntries(Object.keys(row).map(key => [key, counts[key]])));
   for (const month of ['2027-03', MONTH]) {
     const { funnel, days, areas, months, checks, satisfaction } = await tablesOf(month, TOWN), towns = (await tablesOf(month, COUNTY)).areas.rows;
-    for (const row of [...funnel.rows, ...days.rows, ...areas.rows, ...checks.rows, ...satisfaction.rows, towns.find(row => row.name === '大溪镇')]) assertRow(row, recount(month));
+    for (const row of [...funnel.rows, ...days.rows, ...areas.rows, ...checks.rows, ...satisfaction?.rows ?? [], towns.find(row => row.name === '大溪镇')]) assertRow(row, recount(month));
     monthsUntil(month).forEach((each, i) => assertRow(months.rows[i], recount(each)));
     assert.ok(towns.at(-1).with_measure > recount(month).with_measure);
   }
@@ -165,7 +168,8 @@ await test("a year's figures are the sums of its months' reports, in every row",
   const states = ['monitored', 'owned', 'supported'];
   for (const table of ['month_by_area', 'causes', 'kinds', 'checks', 'village_checks', 'satisfaction']) {
     for (const { name, satisfaction, ...row } of year[table].rows) {
-      const sum = key => (states.includes(key) ? months.slice(-1) : months).reduce((n, month) => n + (month[table].rows.find(r => r.name === name)?.[key] ?? 0), 0);
+      const sum = key => (states.includes(key) ? months.slice(-1) : months).reduce((n, month) => n + (month[table]?.rows.find(r => r.name === name)?.[key] ?? 0), 0);
+      if (row.amount === null) row.amount = 0; // none of its measures has one
       assert.deepEqual(row, Object.fromEntries(Object.keys(row).map(key => [key, sum(key)])), `${table} ${name}`);
     }
   }
@@ -192,11 +196,12 @@ await test('the workbook and the text have every row of the JSON', async () => {
   for (const lines of [county.workbook(await download.path()), text]) assert.deepEqual(lines.split('\n').filter(line => rows.includes(line)), rows);
 });
 
-await test("the county's report prints on three A4 pages", async () => {
+await test("the county's report prints on three A4 pages, and 43 further waiting families on two more", async () => {
   await page.getByLabel('地点').selectOption(COUNTY);
   await sees(page, /县防止返贫监测帮扶月报/);
+  await sees(page, '其余43户见末尾的续表');
   await inspect(page, 'report');
-  assert.equal(String(await page.pdf({ format: 'A4', path: `${build}/pages/report.pdf` })).match(/\/Type \/Page\b/g).length, 3);
+  assert.equal(String(await page.pdf({ format: 'A4', path: `${build}/pages/report.pdf` })).match(/\/Type \/Page\b/g).length, 5);
 });
 
 await test('the page offers the year, with its workbook and its villages', async () => {
@@ -206,7 +211,7 @@ await test('the page offers the year, with its workbook and its villages', async
   const village = (await tablesOf('2027', COUNTY)).village_checks.rows.find(row => row.name === '大溪镇石桥村');
   assert.ok(county.workbook(await download.path()).includes(Object.values(village).join()));
   await page.getByText('各村明细').click();
-  assert.deepEqual(await numbers(page, 'tr:has-text("大溪镇石桥村") td + td'), Object.values(village).slice(1));
+  assert.deepEqual(await numbers(page, '[aria-label=各村四查] tr:has-text("大溪镇石桥村") td + td'), Object.values(village).slice(1));
   await inspect(page, 'report-year', [1440]);
   await page.pdf({ format: 'A4', path: `${build}/pages/report-year.pdf` });
 });
@@ -288,10 +293,10 @@ await test('a family that informants say can cope counts as asked, but not as vi
   assert.deepEqual([found, asked, visited, confirmed], [expected.found + 3, coping, expected.visited, expected.confirmed]);
 });
 
-await test('the months before go-live are gaps in the charts', async () => {
+await test('the charts begin with go-live', async () => {
   await page.goto(`/workbench#report?month=2026-12&area=${TOWN}`);
   await sees(page, '自11月启用起');
-  assert.deepEqual((await page.locator('.trend b').allInnerTexts()).slice(9, 11), ['—', String(recount('2026-11').alerts)]);
+  assert.deepEqual(await numbers(page, '.trend b'), ['alerts', 'helped', 'monitored'].flatMap(key => ['2026-11', '2026-12'].map(month => recount(month)[key])));
 });
 
 await test("an erasure leaves the county's funnel as it was", async () => {

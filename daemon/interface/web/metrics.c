@@ -390,10 +390,10 @@ static void put_alert_histogram(struct page *p, const struct sw_engine *e, size_
     const struct sw_str name = sw_ruleset_level(sw_engine_rules(e), level);
     const struct sw_first_alert *alert;
     uint32_t within[SW_COUNTOF(bounds)] = {0};
-    uint32_t position = 0, count = 0, area;
+    uint32_t position = 0, count = 0;
     double sum = 0;
 
-    while ((alert = sw_first_alert_next(e, &position, &area)) != NULL) {
+    while ((alert = sw_first_alert_next(e, &position)) != NULL) {
         const sw_time end = to_delivery ? alert->delivered : alert->accepted;
         const double seconds = (double)(end - alert->raised) / 1e6;
 

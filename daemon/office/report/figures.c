@@ -63,10 +63,9 @@ const struct sw_figure_definition sw_figures[SW_FIGURES] = {
                             "已登记措施的户中，办完解除手续、没有反弹的户，不限于监测对象。",
                             .scale = 0},
     [SW_FIGURE_WAITING] = {"waiting", "待帮扶", "户",
-                           "确有困难的户中，还没有登记措施的户。已销户的不计。", .scale = 0},
+                           "确有困难的户中，到月末还没有登记措施的户。已销户的不计。", .scale = 0},
     [SW_FIGURE_ASKED] = {"asked", "只问了知情人", "户",
                          "发现风险的户中，没有入户结论，凭知情人说扛得住就办结的户。", .scale = 0},
-    [SW_FIGURE_IN_NEED] = {"in_need", .scale = 0},
     [SW_FIGURE_ONCE_RESOLVED] = {"once_resolved", .scale = 0},
 
     [SW_FIGURE_UP_TO_7_DAYS] = {"up_to_7_days", "7天以内", "户",
@@ -88,7 +87,8 @@ const struct sw_figure_definition sw_figures[SW_FIGURES] = {
                             .scale = 0},
     [SW_FIGURE_UNPRICED] = {"unpriced", "没记金额", "项", "到户措施中，没有登记金额的。",
                             .scale = 0},
-    [SW_FIGURE_AMOUNT] = {"amount", "到户资金", "元", "到户措施登记的金额之和，不是财政拨付数。",
+    [SW_FIGURE_AMOUNT] = {"amount", "到户资金", "元",
+                          "到户措施登记的金额之和，不是财政拨付数。都没记金额的写作“—”。",
                           .scale = 0},
 
     [SW_FIGURE_MEAN_DAYS] = {"mean_days", "平均用时", "天",
@@ -106,20 +106,11 @@ const struct sw_figure_definition sw_figures[SW_FIGURES] = {
                                 SW_FIGURE_WITH_MEASURE, SW_FIGURE_CONFIRMED, 100},
     [SW_FIGURE_CONFIRMED_RATE] = {"confirmed_rate", "入户需帮率", "%", "确有困难÷已入户核实。",
                                   SW_FIGURE_CONFIRMED, SW_FIGURE_VISITED, 100},
-    [SW_FIGURE_WARNED_RATE] = {"warned_rate", "已知困难户中有预警的比例", "%",
-                               "确有困难÷近12个月确有困难或纳入前没有预警的户（启用前纳入的不计）。"
-                               "走访、排查发现的和自己申报的也算有预警，没有人发现的不在其中。",
-                               SW_FIGURE_CONFIRMED, SW_FIGURE_IN_NEED, 100},
     [SW_FIGURE_NO_RELAPSE_RATE] = {"no_relapse_rate", "消除后未再预警的比例", "%",
                                    "帮扶后解除÷已登记措施的户中办过解除的户。", SW_FIGURE_RESOLVED,
                                    SW_FIGURE_ONCE_RESOLVED, 100},
     [SW_FIGURE_INCIDENCE] = {"incidence", "风险发生率", "%", "确有困难÷在册农户。",
                              SW_FIGURE_CONFIRMED, SW_FIGURE_HOUSEHOLDS, 100},
-    [SW_FIGURE_MONITORED_RATE] = {"monitored_rate", "监测对象占比", "%", "监测对象÷在册农户。",
-                                  SW_FIGURE_MONITORED, SW_FIGURE_HOUSEHOLDS, 100},
-    [SW_FIGURE_OWNED_RATE] = {"owned_rate", "责任落实率", "%",
-                              "制表时有责任人（含代管）的监测对象÷监测对象。", SW_FIGURE_OWNED,
-                              SW_FIGURE_MONITORED, 100},
 };
 
 struct sw_str sw_figure_text(const struct sw_tally *t, enum sw_figure figure,
@@ -132,6 +123,8 @@ struct sw_str sw_figure_text(const struct sw_tally *t, enum sw_figure figure,
 
     if (figure < SW_COUNTS)
         return sw_arena_printf(arena, "%u", t->count[figure]);
+    if (figure == SW_FIGURE_AMOUNT && t->fen == 0 && t->count[SW_FIGURE_UNPRICED] > 0)
+        return SW_STR("");
     if (figure == SW_FIGURE_AMOUNT)
         return sw_arena_str(arena, sw_str(sw_fen_format((int64_t)t->fen, yuan)));
     if (denominator == 0)

@@ -37,7 +37,6 @@ enum sw_figure {
     SW_FIGURE_RESOLVED,
     SW_FIGURE_WAITING,       /* confirmed, but without a measure */
     SW_FIGURE_ASKED,         /* found, and closed by informants without a visit */
-    SW_FIGURE_IN_NEED,       /* confirmed or missed */
     SW_FIGURE_ONCE_RESOLVED, /* resolved, including those that have relapsed */
 
     /* The households with a measure by their days to help, and the sum of those days. */
@@ -60,11 +59,8 @@ enum sw_figure {
     SW_FIGURE_VISIT_RATE,
     SW_FIGURE_MEASURE_RATE,
     SW_FIGURE_CONFIRMED_RATE,
-    SW_FIGURE_WARNED_RATE,
     SW_FIGURE_NO_RELAPSE_RATE,
     SW_FIGURE_INCIDENCE,
-    SW_FIGURE_MONITORED_RATE,
-    SW_FIGURE_OWNED_RATE,
     SW_FIGURES
 };
 
@@ -88,7 +84,7 @@ struct sw_tally {
 };
 
 /* Returns a figure in decimal, allocated in `arena`. A quotient is rounded half up to one decimal
- * place, and is empty if its denominator is 0. */
+ * place, and is empty if its denominator is 0. So is the amount of measures that all lack one. */
 struct sw_str sw_figure_text(const struct sw_tally *t, enum sw_figure figure,
                              struct sw_arena *arena);
 

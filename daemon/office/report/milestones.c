@@ -256,7 +256,7 @@ static uint32_t funnel_of(const struct case_progress *c)
     /* A later false alarm does not undo the help for a household that had been cleared. */
     if (c->finding != SW_FIGURE_BIT(TRUE) && !c->was_cleared)
         return stages;
-    stages |= SW_FIGURE_BIT(CONFIRMED) | SW_FIGURE_BIT(IN_NEED);
+    stages |= SW_FIGURE_BIT(CONFIRMED);
     if (!c->is_helped)
         return stages;
     return stages | SW_FIGURE_BIT(WITH_MEASURE) | (c->is_cleared ? SW_FIGURE_BIT(RESOLVED) : 0) |
@@ -306,7 +306,6 @@ static void take_missed(void *ctx, const struct sw_task_row *task)
     if (p < 0 || p >= SW_MONTHS)
         return;
     row.reached.period[p] = SW_FIGURE_BIT(MISSED);
-    row.reached.funnel = task->opened >= r->first_message ? SW_FIGURE_BIT(IN_NEED) : 0;
     pass_on(r, &row);
 }
 

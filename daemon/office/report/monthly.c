@@ -2,7 +2,7 @@
  * workbook and the page are all made from that JSON. It is an official paper, so it is in Chinese
  * in every locale. */
 #include "base/csv.h"
-#include "core/engine/cases/cases.h"
+#include "core/engine/cases/awaited.h"
 #include "core/rules/workflow.h"
 #include "office/report/text_table.h"
 #include "office/report/xlsx.h"
@@ -15,16 +15,15 @@ enum { COLUMNS_MAX = 32 };
  * column is one figure. */
 struct table {
     const char *key, *title, *first_heading;
-    const enum sw_figure *figures; /* ends with SW_FIGURES; NULL for texts, incomes or times */
+    const enum sw_figure *figures; /* ends with SW_FIGURES; NULL for texts or incomes */
     bool has_persons;              /* each figure has a second column, KEY_persons */
 };
 
 struct row {
     struct sw_str name, text;
-    const struct sw_tally *tally; /* NULL in a table of texts, incomes or times */
+    const struct sw_tally *tally; /* NULL in a table of texts or incomes */
     int period;                   /* that of the tally */
     const struct sw_follow_up *incomes;
-    const struct sw_alert_times *times;
 };
 
 struct writer {
@@ -54,15 +53,6 @@ static const char *persons_key(struct writer *r, enum sw_figure figure)
     COLUMN("without_transfers_count", "可扣转移性收入(户)", true, f->own.households)               \
     COLUMN("before_without_transfers", "扣除后纳入时(元)", f->own.has_medians, f->own.before)      \
     COLUMN("after_without_transfers", "扣除后该时点(元)", f->own.has_medians, f->own.after)
-/* Gives the same for the table of delivery times. */
-#define TIME_COLUMNS(COLUMN)                                                                       \
-    COLUMN("raised_count", "首次预警(件)", true, t->raised)                                        \
-    COLUMN("unsent_count", "未发出(件)", true, t->raised - t->accepted.count)                      \
-    COLUMN("accepted_median", "发出中位数(分钟)", t->accepted.count > 0, t->accepted.median)       \
-    COLUMN("accepted_longest", "发出最长(分钟)", t->accepted.count > 0, t->accepted.longest)       \
-    COLUMN("delivered_count", "有送达回执(件)", true, t->delivered.count)                          \
-    COLUMN("delivered_median", "送达中位数(分钟)", t->delivered.count > 0, t->delivered.median)    \
-    COLUMN("delivered_longest", "送达最长(分钟)", t->delivered.count > 0, t->delivered.longest)
 #define PUT_HEADING(key, heading, is_known, value) sw_jw_member(w, key, SW_STR(heading));
 #define PUT_CELL(key, heading, is_known, value)                                                    \
     if (is_known)                                                                                  \
@@ -73,11 +63,6 @@ static void put_incomes(const struct sw_follow_up *f, struct sw_jw *w)
     INCOME_COLUMNS(PUT_CELL)
 }
 
-static void put_times(const struct sw_alert_times *t, struct sw_jw *w)
-{
-    TIME_COLUMNS(PUT_CELL)
-}
-
 static void put_headings(struct writer *r)
 {
     struct sw_jw *w = r->out->w;
@@ -85,10 +70,6 @@ static void put_headings(struct writer *r)
     sw_jw_member(w, "name", sw_str(r->table.first_heading));
     if (r->rows.n > 0 && r->rows.at[0].incomes != NULL) {
         INCOME_COLUMNS(PUT_HEADING)
-        return;
-    }
-    if (r->rows.n > 0 && r->rows.at[0].times != NULL) {
-        TIME_COLUMNS(PUT_HEADING)
         return;
     }
     if (r->table.figures == NULL) {
@@ -122,8 +103,6 @@ static void put_figures(struct writer *r, const struct row *row)
 
     if (row->incomes != NULL)
         put_incomes(row->incomes, r->out->w);
-    if (row->times != NULL && r->p->span.last >= r->p->live_month)
-        put_times(row->times, r->out->w);
     for (const enum sw_figure *f = r->table.figures; f != NULL && *f != SW_FIGURES; f++) {
         struct sw_str value = sw_figure_text(t, *f, &r->arena);
 
@@ -223,6 +202,12 @@ static const struct sw_labelled_tally **ranked(struct writer *r, const struct sw
 
 /* ---- the written summary ------------------------------------------------------------------ */
 
+/* Checks whether the county was not yet live when the reported month or year began. */
+static bool begins_before_go_live(const struct sw_progress *p)
+{
+    return p->span.last - SW_THIS_MONTH + sw_span_first(p->span) <= p->live_month;
+}
+
 /* Appends the month's entries and exits, and the net change to which they add up. Households also
  * join or leave the roll without either, for example when they end. */
 static void append_change(const struct writer *r, struct sw_buf *out)
@@ -235,8 +220,7 @@ static void append_change(const struct writer *r, struct sw_buf *out)
     sw_buf_printf(out, "。%s新纳入监测%u户，风险消除%u户", r->when, n[SW_FIGURE_ENTERED],
                   n[SW_FIGURE_CLEARED]);
     /* Households without dates would look like a rise in the month of their import. */
-    if (r->p->span.last - SW_THIS_MONTH + sw_span_first(r->p->span) <= r->p->live_month &&
-        n[SW_FIGURE_UNDATED] > 0)
+    if (begins_before_go_live(r->p) && n[SW_FIGURE_UNDATED] > 0)
         return;
     if (other != 0)
         sw_buf_printf(out, "，销户、补登等名册变动%s%d户", other > 0 ? "增加" : "减少", abs(other));
@@ -246,15 +230,18 @@ static void append_change(const struct writer *r, struct sw_buf *out)
         sw_buf_printf(out, "，比%s%s%d户", before, net > 0 ? "净增" : "净减", abs(net));
 }
 
-/* Appends the three groups with the highest counts. */
-static void append_largest(struct writer *r, const struct sw_breakdown *b, enum sw_figure figure,
-                           struct sw_buf *out)
+/* Appends the three causes with the most alerts. */
+static void append_main_causes(struct writer *r, struct sw_buf *out)
 {
-    const struct sw_labelled_tally **order = ranked(r, b, figure);
+    const struct sw_labelled_tally **order = ranked(r, &r->p->causes, SW_FIGURE_ALERTS);
 
-    for (uint32_t i = 0; i < 3 && i < b->groups.n && order[i]->tally.count[figure] > 0; i++)
-        sw_buf_printf(out, "%s%.*s%u%s", i == 0 ? "，其中" : "、", SW_STR_ARG(order[i]->label),
-                      order[i]->tally.count[figure], figure == SW_FIGURE_ALERTS ? r->unit : "户");
+    for (uint32_t i = 0; i < 3 && i < r->p->causes.groups.n; i++) {
+        const uint32_t alerts = order[i]->tally.count[SW_FIGURE_ALERTS];
+
+        if (alerts > 0)
+            sw_buf_printf(out, "%s%.*s%u%s", i == 0 ? "，其中" : "、", SW_STR_ARG(order[i]->label),
+                          alerts, r->unit);
+    }
 }
 
 static struct sw_str describe_monitoring(struct writer *r)
@@ -266,7 +253,7 @@ static struct sw_str describe_monitoring(struct writer *r)
                   n[SW_FIGURE_MONITORED], r->total->persons[SW_FIGURE_MONITORED]);
     append_change(r, &out);
     sw_buf_cstr(&out, "。");
-    if (r->p->span.last - SW_THIS_MONTH < r->p->live_month) {
+    if (begins_before_go_live(r->p)) {
         sw_buf_cstr(&out, "启用前的数按名册里的日期推算，不含此前已不在册的户");
         if (n[SW_FIGURE_UNDATED] > 0)
             sw_buf_printf(&out, "和日期不全的%u户", n[SW_FIGURE_UNDATED]);
@@ -281,9 +268,13 @@ static struct sw_str describe_month(struct writer *r)
     struct sw_buf out = {0};
 
     sw_buf_printf(&out, "新增预警%u%s", n[SW_FIGURE_ALERTS], r->unit);
-    append_largest(r, &r->p->causes, SW_FIGURE_ALERTS, &out);
+    append_main_causes(r, &out);
     sw_buf_printf(&out, "。连同以前的预警，%s核实需帮扶%u%s，登记措施%u%s。", r->when,
                   n[SW_FIGURE_TRUE], r->unit, n[SW_FIGURE_HELPED], r->unit);
+    if (n[SW_FIGURE_RELAPSED] > 0)
+        sw_buf_printf(&out, "风险反弹%u%s。", n[SW_FIGURE_RELAPSED], r->unit);
+    if (n[SW_FIGURE_MISSED] > 0)
+        sw_buf_printf(&out, "%u户未经预警就纳入监测。", n[SW_FIGURE_MISSED]);
     if (n[SW_FIGURE_RATED] > 0)
         sw_buf_printf(&out, "问了%u%s的满意度，满意或基本满意的占%s%%。", n[SW_FIGURE_RATED],
                       r->unit, sw_figure_text(r->total, SW_FIGURE_SATISFACTION, &r->arena).p);
@@ -309,44 +300,49 @@ static struct sw_str describe_funnel(struct writer *r)
     return sw_buf_move(&out, &r->arena);
 }
 
-/* Counts the reported area's families whose case is overdue now. */
-static uint32_t count_overdue(const struct sw_progress *p)
+/* The families of the reported area that wait for somebody now. */
+struct concerns {
+    uint32_t awaiting[AWAITS_NEITHER + 1];
+    uint32_t overdue, overdue_highest; /* the second are those at the highest level */
+};
+
+static struct concerns count_concerns(const struct sw_progress *p, const struct sw_engine *e)
 {
-    uint32_t n = 0;
+    struct concerns n = {0};
 
-    for (uint32_t i = 0; i < sw_open_count(p->engine); i++) {
-        const struct sw_case *c = sw_case_at(p->engine, sw_open_index(p->engine, i));
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
 
-        if (!sw_is_area(c->subject) && sw_clock_is_late(c) &&
-            (p->is_whole ||
-             sw_area_within(p->registry, sw_place_of(p->engine, c->subject), p->area)))
-            n++;
+        if (sw_is_area(c->subject) ||
+            !(p->is_whole || sw_area_within(p->registry, sw_place_of(e, c->subject), p->area)))
+            continue;
+        n.awaiting[sw_family_awaits(e, c)]++;
+        if (sw_case_is_overdue(e, c)) {
+            n.overdue++;
+            n.overdue_highest += sw_case_gravity(c) == e->rules->n_levels;
+        }
     }
     return n;
 }
 
-static struct sw_str describe_concerns(struct writer *r, const struct sw_breakdown *areas)
+/* Describes today, also in the report of a past month, because that is what its reader can change.
+ */
+static struct sw_str describe_concerns(struct writer *r)
 {
-    const uint32_t *n = r->total->count;
-    /* The report of a past month must not change with today's work. */
-    const uint32_t overdue = r->p->span.last < sw_month_of(r->p->today) ? 0 : count_overdue(r->p);
+    const struct sw_ruleset *rules = r->out->rules;
+    const struct sw_str highest = rules->level[rules->n_levels].label;
+    const struct concerns n = count_concerns(r->p, r->out->engine);
+    const struct sw_civil today = sw_civil_of(r->p->today);
     struct sw_buf out = {0};
 
-    if (overdue > 0)
-        sw_buf_printf(&out, "现有%u户逾期未办。", overdue);
-    if (n[SW_FIGURE_WAITING] > 0) {
-        sw_buf_printf(&out, "还有%u户确有困难、尚待帮扶", n[SW_FIGURE_WAITING]);
-        append_largest(r, areas, SW_FIGURE_WAITING, &out);
-        sw_buf_cstr(&out, "。");
-    }
-    if (n[SW_FIGURE_FOUND] > n[SW_FIGURE_VISITED] + n[SW_FIGURE_ASKED])
-        sw_buf_printf(&out, "%u户没有核查结论。",
-                      n[SW_FIGURE_FOUND] - n[SW_FIGURE_VISITED] - n[SW_FIGURE_ASKED]);
-    if (n[SW_FIGURE_RELAPSED] > 0)
-        sw_buf_printf(&out, "%s风险反弹%u%s。", r->when, n[SW_FIGURE_RELAPSED], r->unit);
-    if (n[SW_FIGURE_MISSED] > 0)
-        sw_buf_printf(&out, "%s%u户未经预警就纳入监测。", r->when, n[SW_FIGURE_MISSED]);
-    return out.n > 0 ? sw_buf_move(&out, &r->arena) : SW_STR("没有待核查、待帮扶的户。");
+    sw_buf_printf(&out, "到%d年%d月%d日制表时，%.*s预警待核实%u户，困难户待帮扶%u户。", today.year,
+                  today.month, today.day, SW_STR_ARG(highest), n.awaiting[AWAITS_FINDING],
+                  n.awaiting[AWAITS_HELP]);
+    sw_buf_printf(&out, "所有在办的户中，逾期未办%u户", n.overdue);
+    if (n.overdue_highest > 0)
+        sw_buf_printf(&out, "，其中%.*s%u户", SW_STR_ARG(highest), n.overdue_highest);
+    sw_buf_cstr(&out, "。");
+    return sw_buf_move(&out, &r->arena);
 }
 
 /* ---- the report --------------------------------------------------------------------------- */
@@ -360,8 +356,9 @@ static const enum sw_figure period_figures[] = {PERIOD_FIGURES, SW_FIGURES};
 static const enum sw_figure trend_figures[] = {PERIOD_FIGURES, SW_FIGURE_MONITORED, SW_FIGURES};
 static const enum sw_figure category_figures[] = {SW_FIGURE_MONITORED, SW_FIGURES};
 static const enum sw_figure funnel_figures[] = {
-    SW_FIGURE_FOUND,        SW_FIGURE_ASKED,    SW_FIGURE_VISITED, SW_FIGURE_CONFIRMED,
-    SW_FIGURE_WITH_MEASURE, SW_FIGURE_RESOLVED, SW_FIGURES};
+    SW_FIGURE_FOUND,        SW_FIGURE_ASKED,    SW_FIGURE_VISITED,        SW_FIGURE_CONFIRMED,
+    SW_FIGURE_WITH_MEASURE, SW_FIGURE_RESOLVED, SW_FIGURE_CONFIRMED_RATE, SW_FIGURE_NO_RELAPSE_RATE,
+    SW_FIGURE_INCIDENCE,    SW_FIGURES};
 static const enum sw_figure days_figures[] = {SW_FIGURE_UP_TO_7_DAYS,  SW_FIGURE_UP_TO_15_DAYS,
                                               SW_FIGURE_UP_TO_30_DAYS, SW_FIGURE_OVER_30_DAYS,
                                               SW_FIGURE_MEAN_DAYS,     SW_FIGURES};
@@ -374,13 +371,6 @@ static const enum sw_figure check_figures[] = {
     SW_FIGURE_PROJECTS,  SW_FIGURE_AMOUNT, SW_FIGURE_UNPRICED,  SW_FIGURES};
 static const enum sw_figure satisfaction_figures[] = {SW_FIGURE_RATED, SW_FIGURE_SATISFIED,
                                                       SW_FIGURE_SATISFACTION, SW_FIGURES};
-static const enum sw_figure indicator_figures[] = {SW_FIGURE_CONFIRMED_RATE,
-                                                   SW_FIGURE_WARNED_RATE,
-                                                   SW_FIGURE_NO_RELAPSE_RATE,
-                                                   SW_FIGURE_INCIDENCE,
-                                                   SW_FIGURE_MONITORED_RATE,
-                                                   SW_FIGURE_OWNED_RATE,
-                                                   SW_FIGURES};
 
 /* Returns the areas directly inside the reported one, in the register's order. The caller frees the
  * array of groups. */
@@ -493,35 +483,23 @@ static void put_periods(struct writer *r)
     end_table(r);
 }
 
+/* Writes the table of incomes, unless no household has left monitoring yet. */
 static void put_follow_up(struct writer *r)
 {
     static const char *const names[SW_INCOME_POINTS] = {
         [SW_AT_EXIT] = "消除风险时", "半年后", "一年后"};
     struct sw_follow_up *at = SW_ARENA_ARRAY(&r->arena, struct sw_follow_up, SW_INCOME_POINTS);
+    uint32_t households = 0;
 
     begin_table(r, (struct table){"income_follow_up", "收入跟踪（前后对比，不能说明是帮扶的效果）",
                                   "时点", NULL, false});
     for (enum sw_income_point point = SW_AT_EXIT; point < SW_INCOME_POINTS; point++) {
         at[point] = sw_follow_up_at(r->p, point);
         *SW_ADD(r->rows) = (struct row){sw_str(names[point]), .incomes = &at[point]};
+        households += at[point].all.households + at[point].unknown;
     }
-    end_table(r);
-}
-
-static void put_alert_times(struct writer *r)
-{
-    const struct sw_ruleset *rules = sw_engine_rules(r->p->engine);
-
-    begin_table(r, (struct table){"alert_times", titled(r, "通知用时"), "等级", NULL, false});
-    for (size_t level = sw_ruleset_levels(rules); level > 0; level--) {
-        struct sw_alert_times *times = SW_ARENA_NEW(&r->arena, struct sw_alert_times);
-        struct sw_str label =
-            sw_result_label(r->out, &sw_level_type, sw_ruleset_level(rules, level));
-
-        *times = sw_alert_times_of(r->p, level);
-        *SW_ADD(r->rows) = (struct row){label, .times = times};
-    }
-    end_table(r);
+    if (households > 0)
+        end_table(r);
 }
 
 static void put_definitions(struct writer *r)
@@ -534,13 +512,16 @@ static void put_definitions(struct writer *r)
     add_text(r, "收入跟踪",
              SW_STR("已消除风险的户的人均年收入中位数，不含又被纳入的户。"
                     "只比较纳入时和该时点各有一次填报的同一批户，不足5户的不列。"));
-    add_text(r, "通知用时",
-             SW_STR("从收到引起预警的数据，到给责任人或工作队长的第一条短信发出（网关受理）、送达，"
-                    "含免打扰、排队等时间，算到月末。未发出的、没有回执的不计入相应用时。"));
+    add_text(r, "需要关注",
+             SW_STR("是制表时的情况，不是月末的，不论预警在哪个月。待核实含无风险待复核的；"
+                    "待帮扶含以前帮过、又有新困难的，所以可能和表里近12个月的数不同。"
+                    "名单只给能看姓名的人，不在导出的表格里。"));
     add_text(r, "全年的数",
              SW_STR("是各月之和，一户在几个月里都有的，每月各计一次（户次）。"
                     "在册农户、监测对象和近12个月的数是最后一个月末的。"));
-    add_text(r, "启用前", SW_STR("系统里没有启用前的工作记录，写作“—”，不是0。"));
+    add_text(r, "启用前",
+             SW_STR("系统里没有启用前的工作记录，写作“—”，不是0。"
+                    "名册的数按其中的日期推算，不含启用前已不在册的和日期不全的户。"));
     add_text(r, "缺数据的指标",
              SW_STR("识别精准率、退出精准率要有上级抽查的结果；"
                     "贫困发生率2021年起不再统计。"));
@@ -560,8 +541,8 @@ static void put_tables(struct writer *r)
     } else {
         add_text(r, titled(r, "工作"), describe_month(r));
         add_text(r, "帮扶进展", describe_funnel(r));
-        add_text(r, "需要关注", describe_concerns(r, &areas));
     }
+    add_text(r, "需要关注", describe_concerns(r));
     end_table(r);
     put_groups(r, (struct table){"categories", "监测对象分类", "户类型", category_figures, true},
                &p->total->kinds);
@@ -581,13 +562,12 @@ static void put_tables(struct writer *r)
     if (villages.groups.n > 0)
         put_areas(r, (struct table){"village_checks", "各村四查", "村", check_figures, false},
                   &villages);
-    put_areas(r,
-              (struct table){"satisfaction", titled(r, "群众满意度"), "地区", satisfaction_figures,
-                             false},
-              &areas);
-    put_total(r, "indicators", "其他指标", indicator_figures);
+    if (r->total->count[SW_FIGURE_RATED] > 0)
+        put_areas(r,
+                  (struct table){"satisfaction", titled(r, "群众满意度"), "地区",
+                                 satisfaction_figures, false},
+                  &areas);
     put_follow_up(r);
-    put_alert_times(r);
     put_definitions(r);
     free(areas.groups.at);
     free(villages.groups.at);
@@ -663,14 +643,19 @@ static void print_table(const struct sw_json *table, struct sw_arena *arena, FIL
     sw_text_table_print(t, out);
 }
 
-void sw_monthly_print(const struct sw_json *report, FILE *out)
+void sw_monthly_print(const struct sw_json *report, struct sw_text_table *families, FILE *out)
 {
     struct sw_arena arena = {0};
 
     fprintf(out, "%.*s\n%.*s\n", SW_STR_ARG(sw_json_text(report, "title")),
             SW_STR_ARG(sw_json_text(report, "subtitle")));
-    for (const struct sw_json *t = sw_json_first(report, "tables"); t != NULL; t = t->next)
+    for (const struct sw_json *t = sw_json_first(report, "tables"); t != NULL; t = t->next) {
         print_table(t, &arena, out);
+        if (families != NULL && sw_str_is(t->key, "summary")) {
+            fputs("\n【制表时还在等的户】\n", out);
+            sw_text_table_print(families, out);
+        }
+    }
     sw_arena_free(&arena);
 }
 

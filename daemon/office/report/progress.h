@@ -17,6 +17,7 @@
 #include <stdio.h>
 
 struct sw_progress;
+struct sw_text_table;
 
 /* Starts a count for `area`, an index in the register, or for all households with SW_NONE. The
  * engine is borrowed and must not change. Takes 48 bytes per household and 4 kB per area. */
@@ -38,8 +39,8 @@ extern const struct sw_result_type sw_progress_type, sw_monthly_type;
 void sw_progress_put(const struct sw_result *out, const struct sw_progress *p);
 /* Writes the members of the monthly or annual report. All its texts are in Chinese. */
 void sw_monthly_put(const struct sw_result *out, const struct sw_progress *p);
-/* Prints that JSON as text. */
-void sw_monthly_print(const struct sw_json *report, FILE *out);
+/* Prints that JSON as text. Prints and frees `families`, unless it is NULL, after the summary. */
+void sw_monthly_print(const struct sw_json *report, struct sw_text_table *families, FILE *out);
 /* Prints that JSON as CSV, in which each table starts a sheet for sw_xlsx_from_csv(). */
 void sw_monthly_print_csv(const struct sw_json *report, FILE *out);
 

@@ -70,19 +70,4 @@ struct sw_follow_up {
 /* Compares the incomes of the households that had reached `point` by the end of the month. */
 struct sw_follow_up sw_follow_up_at(const struct sw_progress *p, enum sw_income_point point);
 
-/* The durations of the alerts that have reached one stage of delivery, in minutes rounded up. */
-struct sw_alert_minutes {
-    uint32_t count;
-    int64_t median, longest; /* valid if `count` is not 0 */
-};
-
-struct sw_alert_times {
-    uint32_t raised;
-    struct sw_alert_minutes accepted, delivered;
-};
-
-/* Times the first alerts of one level that were raised in the span, each up to the end of its
- * month. */
-struct sw_alert_times sw_alert_times_of(const struct sw_progress *p, size_t level);
-
 #endif

@@ -1,6 +1,7 @@
 /* case.c - cases. An item is the index of a case; the engine keeps closed ones for ever. */
 #include "office/view/case.h"
 #include "base/utf8.h"
+#include "core/engine/cases/awaited.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/cases/team.h"
 #include "core/engine/feeds/import_subjects.h"
@@ -448,12 +449,13 @@ static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const 
             sw_case_is_unanswered(e, c) && sw_has_charge(e, c, notice->to));
 }
 
-enum group { LATE, UNVERIFIED, OWNERLESS, HELD, MINE, APPROVAL };
+enum group { LATE, UNVERIFIED, OWNERLESS, HELD, MINE, APPROVAL, WAITING };
 
 static const struct sw_result_type group_type = {SW_CHOICES(
     [LATE] = SW_CHOICE("late", "已逾期"), [UNVERIFIED] = SW_CHOICE("unverified", "未核查"),
     [OWNERLESS] = SW_CHOICE("ownerless", "无人负责"), [HELD] = SW_CHOICE("held", "等待发送"),
-    [MINE] = SW_CHOICE("mine", "我负责的"), [APPROVAL] = SW_CHOICE("approval", "待我审批"))};
+    [MINE] = SW_CHOICE("mine", "我负责的"), [APPROVAL] = SW_CHOICE("approval", "待我审批"),
+    [WAITING] = SW_CHOICE("waiting", "红色待核实、困难户待帮扶"))};
 
 static bool is_in_group(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
 {
@@ -461,13 +463,13 @@ static bool is_in_group(const struct sw_listing *l, const void *item, struct sw_
     const struct sw_case *c = case_of(l, item);
 
     switch ((enum group)wanted.number) {
-    /* While the daemon is down, deadlines pass without the cases being marked. */
-    case LATE: return sw_clock_is_late(c) || (sw_clock_due(c) != 0 && c->due < e->now);
+    case LATE: return sw_case_is_overdue(e, c);
     case UNVERIFIED: return sw_case_waits(e, c);
     case OWNERLESS: return c->owner == SW_NONE;
     case HELD: return sw_alert_delay(e, sw_item_index(item)).n > 0;
     case MINE: return is_mine(e, l->out.viewer, c);
     case APPROVAL: return sw_viewer_approves(e, l->out.viewer, sw_item_index(item));
+    case WAITING: return sw_family_awaits(e, c) != AWAITS_NEITHER;
     }
     return false;
 }
@@ -676,4 +678,82 @@ uint32_t sw_own_cases_put(const struct sw_result *out, enum sw_own_cases which,
 
     SW_ASSERT(sw_listing_run(&l) == SW_OK);
     return l.total;
+}
+
+/* ---- the families that the report names --------------------------------------------------- */
+
+static const struct sw_result_type awaited_type = {
+    "Awaited",
+    SW_CHOICES([AWAITS_FINDING] = SW_CHOICE("finding", "待核实"), [AWAITS_HELP] =
+                                                                      SW_CHOICE("help", "待帮扶"))};
+
+#define WAITING_FAMILY(FIELD, FIELD_IF)                                                            \
+    FIELD("case", INTEGER, c->number, "编号", "CASE")                                              \
+    FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE")                                 \
+    FIELD("household", HOUSEHOLD, c->subject, "户编号", "HOUSEHOLD")                               \
+    FIELD("level", LEVEL, e->rules->level[level].name, "等级", "LEVEL",                            \
+          "The highest level at which the case has asked for a visit.")                            \
+    FIELD_IF(cause.n > 0, "cause", TEXT, cause, "原因", "CAUSE")                                   \
+    FIELD("awaited", CHOICE(awaited_type), sw_family_awaits(e, c), "情况", "AWAITS")               \
+    FIELD_IF(c->acting != SW_NONE, "cadre", CADRE, c->acting, "责任人", "RESPONSIBLE",             \
+             "Who handles the case today: its owner, or a stand-in.")                              \
+    FIELD_IF(sw_clock_due(c) != 0, "due", INSTANT, c->due, "办理时限", "DUE")                      \
+    FIELD("is_late", BOOLEAN, sw_case_is_overdue(e, c), "逾期", "LATE")
+
+const struct sw_result_type sw_waiting_family_type = {"WaitingFamily", SW_FIELDS(WAITING_FAMILY)};
+
+static void put_waiting_family(struct sw_listing *l, const void *item)
+{
+    struct sw_engine *e = l->out.engine;
+    const struct sw_case *c = case_of(l, item);
+    const uint32_t area = area_of(l, item);
+    const uint8_t level = sw_case_gravity(c) > 0 ? sw_case_gravity(c) : sw_case_shown_level(c);
+    const struct sw_str cause = cause_of(e, sw_item_index(item));
+
+    SW_PUT_FIELDS(&l->out, WAITING_FAMILY);
+}
+
+/* Checks whether a place lies in an area. A household without a place belongs to the county. */
+static bool lies_in(const struct sw_registry *r, uint32_t place, uint32_t area)
+{
+    return area == SW_NONE ||
+           (place == SW_NONE ? r->area[area].parent == SW_NONE : sw_area_within(r, place, area));
+}
+
+static void each_waiting_family(struct sw_listing *l)
+{
+    const struct sw_engine *e = l->out.engine;
+    const uint32_t *area = l->context;
+
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        const uint32_t index = sw_open_index(e, i);
+
+        if (sw_family_awaits(e, sw_case_at(e, index)) != AWAITS_NEITHER &&
+            lies_in(&e->registry, area_of(l, &index), *area))
+            sw_listing_offer(l, &index);
+    }
+}
+
+static struct sw_sort_key gravest_first(const struct sw_listing *l, const void *item)
+{
+    struct sw_sort_key key = by_deadline(l, item);
+
+    if (sw_case_gravity(case_of(l, item)) == l->out.rules->n_levels)
+        key.first -= SW_TIME_NEVER; /* before every deadline of a lower level */
+    return key;
+}
+
+void sw_waiting_families_put(const struct sw_result *out, uint32_t area)
+{
+    const struct sw_resource waiting = {
+        .put = put_waiting_family,
+        .each = each_waiting_family,
+        .item_size = sizeof(uint32_t),
+        SW_ORDERS({"urgency", .key = gravest_first}),
+    };
+    struct sw_paging all = {.limit = sw_open_count(out->engine) + 1};
+    struct sw_listing l = {.resource = &waiting, .out = *out, .paging = &all, .context = &area};
+
+    SW_ASSERT(sw_listing_run(&l) == SW_OK);
+    sw_buf_free(&all.cursor);
 }

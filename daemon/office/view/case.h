@@ -41,6 +41,12 @@ enum sw_own_cases {
 uint32_t sw_own_cases_put(const struct sw_result *out, enum sw_own_cases which,
                           struct sw_paging *paging);
 
+extern const struct sw_result_type sw_waiting_family_type;
+/* Writes to the open array every family that sw_family_awaits() something, in an area or, with
+ * SW_NONE, anywhere. The highest level comes first, and then the earliest deadline. The caller has
+ * checked the reader's permission. */
+void sw_waiting_families_put(const struct sw_result *out, uint32_t area);
+
 /* The stages into which the workflow's states are grouped for people, in their usual order. A case
  * may skip stages, or return to an earlier one. */
 enum sw_case_stage {

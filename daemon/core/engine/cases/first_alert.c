@@ -1,5 +1,5 @@
-/* first_alert.c - times the first alert of each case, for the metrics and the monthly report. No
- * decision depends on these times. */
+/* first_alert.c - times the first alert of each case, for the metrics. No decision depends
+ * on these times. */
 #include "core/engine/cases/cases_internal.h"
 
 void sw_first_alert_start(struct sw_engine *e, uint32_t index)
@@ -50,16 +50,13 @@ void sw_first_alert_note_status(struct sw_engine *e, uint32_t index, uint32_t ph
         sw_case_edit(e, index)->first_alert.delivered = e->now;
 }
 
-const struct sw_first_alert *sw_first_alert_next(const struct sw_engine *e, uint32_t *position,
-                                                 uint32_t *area)
+const struct sw_first_alert *sw_first_alert_next(const struct sw_engine *e, uint32_t *position)
 {
     while (*position < sw_case_count(e)) {
         const struct sw_case *c = sw_case_at(e, (*position)++);
 
-        if (c->first_alert.raised != 0) {
-            *area = sw_place_of(e, c->subject);
+        if (c->first_alert.raised != 0)
             return &c->first_alert;
-        }
     }
     return NULL;
 }

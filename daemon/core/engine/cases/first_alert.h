@@ -16,9 +16,8 @@ struct sw_first_alert {
     uint8_t level;     /* the case's level at `raised` */
 };
 
-/* Iterates over the cases that have had an alert; *position starts at 0. Stores the case's area in
- * *area, and returns NULL after the last case. The result is valid until the next input. */
-const struct sw_first_alert *sw_first_alert_next(const struct sw_engine *e, uint32_t *position,
-                                                 uint32_t *area);
+/* Iterates over the cases that have had an alert; *position starts at 0. Returns NULL after the
+ * last case. The result is valid until the next input. */
+const struct sw_first_alert *sw_first_alert_next(const struct sw_engine *e, uint32_t *position);
 
 #endif

@@ -45,17 +45,6 @@ void sw_case_owe_help(struct sw_engine *e, uint32_t household, uint32_t by)
     sw_case_changed(e, index);
 }
 
-/* Checks whether the case has no measure at all, or none since a trouble that awaits help arose. */
-static bool lacks_help(const struct sw_engine *e, const struct sw_case *c)
-{
-    const struct sw_trouble t = sw_unhelped_trouble(e, c);
-
-    /* A recorded measure that does not fit may have come with a reason. A payer's list has none. */
-    return !sw_has_measure(e, c->subject, sw_local_day(e, c->opened)) ||
-           (t.rule != SW_NONE &&
-            sw_first_record_day(e, c->subject, e->rules->measure, t.since) > e->today);
-}
-
 void sw_case_follow_lost_help(struct sw_engine *e, uint32_t subject)
 {
     const struct sw_workflow *l = e->rules->workflow;
@@ -64,7 +53,7 @@ void sw_case_follow_lost_help(struct sw_engine *e, uint32_t subject)
     sw_time due;
 
     if (c == NULL || sw_is_area(subject) || e->rules->measure == 0 || !sw_case_is_helping(e, c) ||
-        c->outcome != l->move[l->start][ON_NEEDS_HELP].outcome || !lacks_help(e, c))
+        c->outcome != l->move[l->start][ON_NEEDS_HELP].outcome || !sw_case_lacks_help(e, c))
         return;
     due = c->help_due;
     sw_step(e, index, STEP_DUE_MOVED, "撤回记录以后，这件个案没有已落实的帮扶措施");

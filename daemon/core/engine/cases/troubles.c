@@ -2,6 +2,7 @@
 #include "core/engine/cases/troubles.h"
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/state/records.h"
 
 /* Checks whether a rule says what kind of help is needed. One that adds up all costs does not, and
@@ -131,4 +132,14 @@ struct sw_trouble sw_unhelped_trouble(const struct sw_engine *e, const struct sw
             keep_gravest(e, c, t, &gravest);
     }
     return gravest;
+}
+
+bool sw_case_lacks_help(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_trouble t = sw_unhelped_trouble(e, c);
+
+    /* A recorded measure that does not fit may have come with a reason. A payer's list has none. */
+    return !sw_has_measure(e, c->subject, sw_local_day(e, c->opened)) ||
+           (t.rule != SW_NONE &&
+            sw_first_record_day(e, c->subject, e->rules->measure, t.since) > e->today);
 }

@@ -15,5 +15,7 @@ struct sw_trouble {
 /* Returns an orange or red trouble that has had no fitting measure. Only the gravest of those that
  * were without help when need was last found are considered. */
 struct sw_trouble sw_unhelped_trouble(const struct sw_engine *e, const struct sw_case *c);
+/* Checks whether the case has no measure at all, or none since a trouble that awaits help arose. */
+bool sw_case_lacks_help(const struct sw_engine *e, const struct sw_case *c);
 
 #endif

@@ -282,10 +282,11 @@ const struct sw_operation sw_report_operations[] = {
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "area",
+        .audit = "list/report month",
         .uses_county_term = true,
         .handler = sw_report_month,
-        .result = &sw_monthly_type,
-        .render = sw_monthly_print,
+        .result = &sw_report_month_type,
+        .render = sw_report_month_print,
         .render_csv = sw_monthly_print_csv,
     },
     {

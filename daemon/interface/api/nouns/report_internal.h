@@ -6,8 +6,12 @@
 #include "interface/api/call.h"
 #include "office/report/progress.h"
 
+extern const struct sw_result_type sw_report_month_type;
+
 /* Handles `report month`. */
 enum sw_status sw_report_month(struct sw_call *call);
+/* Prints its result as text, with the waiting families after the summary. */
+void sw_report_month_print(const struct sw_json *report, FILE *out);
 /* Returns the current month in the county's time zone. */
 int32_t sw_call_current_month(struct sw_call *call);
 /* Counts the figures of an area and span (sw_progress_new()), and writes them with `put`.

@@ -1,4 +1,6 @@
 /* report_month.c - counts the figures for a call, and handles `report month`. */
+#include "office/report/result_table.h"
+#include "office/view/case.h"
 #include "office/view/measure.h"
 #include "report_internal.h"
 #include "service/config/config.h"
@@ -71,6 +73,36 @@ static int32_t read_month(struct sw_call *call)
     return sw_call_current_month(call) - 1;
 }
 
+#define NAMES(FIELD, FIELD_IF)                                                                     \
+    FIELD_IF(has_names, "waiting_families", LIST(OBJECT(sw_waiting_family_type)),                  \
+             sw_waiting_families_put(sw_call_result(call), area),                                  \
+             .description = "All that wait now, whatever the month. Only for a person with the "   \
+                            "permission `details` in the area, and never in a spreadsheet.")
+const struct sw_result_type sw_report_month_type = {SW_FIELDS(NAMES), .base = &sw_monthly_type};
+
+/* Writes the waiting families if the caller may read names. Other callers do not even get masked
+ * rows, because a surname and a village can identify a family. A spreadsheet has none, so that it
+ * is no export, and can be passed on. */
+static void put_names(struct sw_call *call, uint32_t area)
+{
+    const bool has_names = call->output != SW_OUTPUT_CSV &&
+                           (call->caller == SW_CALLER_LOCAL ||
+                            sw_reader_may(sw_call_result(call), SW_PERMISSION_DETAILS, area));
+
+    SW_PUT_FIELDS(sw_call_result(call), NAMES);
+}
+
+void sw_report_month_print(const struct sw_json *report, FILE *out)
+{
+    const struct sw_json *families = sw_json_get(report, "waiting_families");
+
+    sw_monthly_print(report,
+                     families == NULL || families->count == 0
+                         ? NULL
+                         : sw_result_table(&sw_waiting_family_type, families, false),
+                     out);
+}
+
 enum sw_status sw_report_month(struct sw_call *call)
 {
     struct sw_str code = sw_arg(call, "area");
@@ -89,5 +121,6 @@ enum sw_status sw_report_month(struct sw_call *call)
     if (code.n > 0 && area == SW_NONE)
         return sw_call_fail(call, SW_STATUS_INVALID, _("%s: \"%.*s\" is not registered"), "--area",
                             SW_STR_ARG(code));
+    put_names(call, area);
     return sw_call_put_progress(call, area, span, sw_monthly_put);
 }

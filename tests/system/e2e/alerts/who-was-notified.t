@@ -62,8 +62,6 @@ like "$(import_bill 罗长贵,610999195804120110 30)" "no new alert" "nor does a
 yellow=$(case_of 5700000102)
 like "$(shouwang why "$yellow")" "准备问谢桂芳" "its informant is only about to be asked"
 is "$(items case list --only held | jq -r .delay.name | sort | xargs)" "morning quiet_hours" "the filter lists both"
-times() { shouwang report month 2026-12 --format json | jq -c ".tables.alert_times.report_rows[1].by_figure | $1"; }
-is "$(times .)" '{"delivered_count":0,"raised_count":1,"unsent_count":1}' "the report has no time for an unsent alert"
 
 # ---- the morning ---------------------------------------------------------------------------------
 
@@ -84,7 +82,6 @@ stop_daemon KILL
 start_daemon
 is "$(metric 'delivered_seconds_bucket{level="orange"' | xargs)" "0 0 0 0 0 1 1 1 1" "the histogram includes the night, after a restart too"
 is "$(metric 'delivered_seconds_count{level="yellow"')" 0 "a question to an informant does not count"
-is "$(times '[.unsent_count, .delivered_count, (.delivered_median / 30 | round)]')" "[0,1,21]" "the report says ten and a half hours"
 
 event f1 farm.loss household/5700000102 '{"amount":30000,"insured":false}' >"$work/loss.jsonl"
 shouwang event publish "$work/loss.jsonl" >>"$work/import.log" 2>&1

@@ -46,8 +46,8 @@ is "$(line 本月按地区 大溪镇)" 2,7,1,4,1,3,0,0,1,4,1,0,0,0,0,0,1,0 "by t
 is "$(line 本月按户类型 脱贫不稳定户)" 1,4,1,4,0,0,0,0,1,4,0,0,0,0,0,0,0,0 "by kind of household"
 is "$(line 本月和累计 上月)" —,—,—,—,—,—,—,—,—,—,0,0,0,0,—,—,—,— "the work before go-live is unknown"
 like "$(line 从发现到消除 时段)" "已登记措施(户),帮扶后解除(户)" "the last stage has a name of its own"
-is "$(line 从发现到消除 近12个月)" 2,0,2,1,1,0 "the funnel"
-is "$(line 其他指标 近12个月 | cut -d, -f1-4)" 50.0,50.0,—,25.0 "what offices ask for"
+is "$(line 从发现到消除 近12个月)" 2,0,2,1,1,0,50.0,—,25.0 "the funnel, with the rates that offices ask for"
+is "$(grep -c '【.*\(满意度\|收入跟踪\)' "$work/report.csv")" 0 "the tables without any data are left out"
 like "$(shouwang report month --area 610999777000 2>&1)" "is not registered" "an unknown area is not an empty one"
 page=$(shouwang report month "$month" --area 610999101)
 like "$page" "新增预警2户，其中因病2户" "the written summary"

@@ -1,7 +1,7 @@
 // monthly.js - lays out the monthly or annual report. All its numbers and sentences come from `report month`.
 import { html } from './view.js';
 import { can, download, me, useData } from './data.js';
-import { Action, Card, Choice, loaded, table } from './components.js';
+import { Action, Card, Choice, caseLevel, loaded, table } from './components.js';
 import {
   Bars,
   DAYS,
@@ -13,9 +13,12 @@ import {
   Trend,
   format,
 } from './charts.js';
+import { date, monthDay, placeName } from './format.js';
 import { monthsAgo } from './reports.js';
 
 const CAUSES = 5; // the number of causes in the chart
+const NAMED_FIRST = 15; // the number of waiting families that fit the first printed page
+const RATES = ['confirmed_rate', 'no_relapse_rate', 'incidence'];
 
 /** @param {{title: string, note?: string, children: Content}} props */
 const Section = ({ title, note, children }) => html`
@@ -26,6 +29,35 @@ const Section = ({ title, note, children }) => html`
     </h3>
     ${children}
   </section>
+`;
+
+/** @type {(figure?: Schema<'Figure'>, n?: number) => string} */
+const cellText = (figure, n) =>
+  n === undefined ? '—' : figure && figure.quotient ? `${format(figure, n)}${figure.unit}` : `${n}`;
+
+/** Names the year only if it is not this one. */
+const dayOf = (at = '') => (at.startsWith(me.today.slice(0, 4)) ? monthDay(at) : date(at));
+
+/** @param {{title: string, note: string, rows: Schema<'WaitingFamily'>[]}} props */
+const Families = ({ title, note, rows }) => html`
+  <div class="families">
+    <${Section} title=${title} note=${note}>
+      ${table({
+        label: title,
+        rows,
+        id: 'case',
+        columns: {
+          '编号': f => html`<a href="#case/${f.case}">${f.case}</a>`,
+          '地点…': placeName,
+          '户主…': f => f.household.name,
+          '情况': f => html`${caseLevel(f)}${' '}${f.awaited.label}`,
+          '原因…': 'cause',
+          '责任人': f => (f.cadre ? f.cadre.name : html`<b>无人负责</b>`),
+          '时限': f => (f.is_late ? html`<b>${dayOf(f.due)}逾期</b>` : dayOf(f.due) || '未计时'),
+        },
+      })}
+    <//>
+  </div>
 `;
 
 /**
@@ -39,11 +71,7 @@ function Counts({ table: { title, headings, report_rows: rows }, figures, note }
   const cell =
     key =>
     ({ by_figure: { [key]: n } }) =>
-      n === undefined
-        ? '—'
-        : figures[key] && figures[key].quotient
-          ? `${format(figures[key], n)}${figures[key].unit}`
-          : String(n);
+      cellText(figures[key], n);
   const counts = Object.keys(headings)
     .filter(key => key !== 'name' && !key.endsWith('_persons'))
     .map(key => [figures[key] ? figures[key].title : headings[key], cell(key)]);
@@ -55,10 +83,11 @@ function Counts({ table: { title, headings, report_rows: rows }, figures, note }
 }
 
 /** @param {Result<'report/month'>} report */
-function Paper({ title, subtitle, figures, tables }) {
+function Paper({ title, subtitle, figures, tables, waiting_families: families = [] }) {
+  const further = families.slice(NAMED_FIRST);
   const when = tables.periods.report_rows[0].name.slice(0, 2); // 本月 or 本年
   const unit = when === '本年' ? '户次' : '户';
-  const months = tables.months.report_rows;
+  const months = tables.months.report_rows.filter(row => 'alerts' in row.by_figure); // since go-live
   const total = {
     ...tables.funnel.report_rows[0].by_figure,
     ...tables.days.report_rows[0].by_figure,
@@ -96,6 +125,15 @@ function Paper({ title, subtitle, figures, tables }) {
           ([key, when]) => html`<${Headline} figure=${figures[key]} n=${total[key]} when=${when} />`
         )}
       </div>
+      ${
+        families.length > 0 &&
+        html` <${Families}
+          title="制表时还在等的户"
+          note="共${families.length}户，最急的在前${further.length > 0 ? `；其余${further.length}户见末尾的续表` : ''}"
+          rows=${families.slice(0, NAMED_FIRST)}
+        />`
+      }
+      <${Counts} table=${tables.areas} figures=${figures} note="户；从“发现风险”起为近12个月" />
       <div class="pairs">
         <${Section} title=${tables.funnel.title} note="近12个月，户">${bars(FUNNEL)}<//>
         <${Section} title="${when}预警的主要原因" note=${unit}>
@@ -106,29 +144,29 @@ function Paper({ title, subtitle, figures, tables }) {
           <${Bars} rows=${groups(tables.categories, 'monitored')} />
         <//>
       </div>
-      ${TRENDS.map(
-        key => html`
-          <div class="strip">
-            <${Section} title=${figures[key].title} note="逐月，户">
-              <${Trend}
-                months=${months.map(row => row.name)}
-                counts=${months.map(row => row.by_figure[key])}
-              />
-            <//>
-          </div>
-        `
-      )}
-      <div class="annex">
-        <${Counts} table=${tables.areas} figures=${figures} note="户；从“发现风险”起为近12个月" />
-        <${Counts} table=${tables.periods} figures=${figures} note=${unit} />
-        <${Counts} table=${tables.alert_times} figures=${figures} note="从收到数据算起" />
-        <${Counts} table=${tables.indicators} figures=${figures} />
-        <${Counts} table=${tables.income_follow_up} figures=${figures} note="人均年收入的中位数" />
-      </div>
-      <div class="annex">
-        <${Counts} table=${tables.satisfaction} figures=${figures} note=${unit} />
-        <${Counts} table=${tables.checks} figures=${{}} />
-      </div>
+      <p>
+        <b>近12个月：</b>
+        ${RATES.map(key => `${figures[key].title}${' '}${cellText(figures[key], total[key])}`).join('，')}。
+      </p>
+      ${
+        months.length > 1 &&
+        TRENDS.map(
+          key => html`
+            <div class="strip">
+              <${Section} title=${figures[key].title} note="逐月，户">
+                <${Trend}
+                  months=${months.map(row => row.name)}
+                  counts=${months.map(row => row.by_figure[key])}
+                />
+              <//>
+            </div>
+          `
+        )
+      }
+      <${Counts} table=${tables.periods} figures=${figures} note=${unit} />
+      <${Counts} table=${tables.checks} figures=${{}} />
+      ${tables.satisfaction && html`<${Counts} table=${tables.satisfaction} figures=${figures} note=${unit} />`}
+      ${tables.income_follow_up && html`<${Counts} table=${tables.income_follow_up} figures=${figures} note="人均年收入的中位数" />`}
       ${
         tables.village_checks &&
         html`
@@ -139,6 +177,16 @@ function Paper({ title, subtitle, figures, tables }) {
         `
       }
       <${Definitions} rows=${tables.definitions.report_rows} />
+      ${
+        further.length > 0 &&
+        html` <div class="annex">
+          <${Families}
+            title="制表时还在等的户（续表）"
+            note="其余${further.length}户"
+            rows=${further}
+          />
+        </div>`
+      }
     </article>
   `;
 }
@@ -164,6 +212,12 @@ export function Report({ at, go, places }) {
   const args = month.includes('-') ? { month, area } : { year: Number(month), area };
   const report = useData('report/month', args, { live: false });
   const title = report.data && report.data.title;
+  const saveFamilies = () =>
+    download(`还在等的户-${me.name}-${me.today}`, 'case/list', {
+      only: 'waiting',
+      sort: 'due',
+      area,
+    }).then(() => '导出了，已记下是你导出的。');
   return html`
     <${Card}>
       <div class="row filters">
@@ -180,6 +234,7 @@ export function Report({ at, go, places }) {
           disabled=${!report.data || report.isLoading}
           run=${() => download(`${title} ${month}`, 'report/month', args).then(() => '')}
         />
+        ${can('export') && report.data && (report.data.waiting_families || []).length > 0 && html`<${Action} label="导出名单" run=${saveFamilies} />`}
         <${WallButton} />
       </div>
       ${loaded(report, Paper)}
