@@ -251,8 +251,8 @@ from_visit_to_help() {
         "政策找人。照这个收入，这一户的页面提示了一项政策。"
     quote_claim '.benefit.label, .text' "低保 可能符合，是否已享受不详" \
         "Minimum living allowance: may qualify; not known whether they already receive it."
-    quote_claim '.reason | sub("、.*"; "……）")' \
-        "全家4人，近12个月收入24000元，人均6000元，可以扣减医疗费8000元，低保标准7128元；家庭财产还没有核对（暂按示例，不是本县的数：低保标准……）" \
+    quote_claim .reason \
+        "全家4人，近12个月收入24000元，人均6000元，可以扣减医疗费8000元，低保标准7128元；家庭财产还没有核对" \
         "Four people had 24 000 yuan in the last 12 months, 6 000 each, and may deduct 8 000 of" \
         "medical costs. The allowance's line is 7 128 (an example, not this county's figure)." \
         "Their assets have not been checked yet."

@@ -45,7 +45,11 @@ await test('cadre: see what to ask, and answer it in the visit form', async () =
   await tap(phone, '记下这次走访');
   await sent();
   await tap(phone, '看最新情况');
+  await phone.getByText('其他政策和保障').waitFor();
+  assert.ok(!await card('低保').isVisible(), 'a claim whose receipt is unknown is folded away');
+  await tap(phone, '其他政策和保障');
   await tap(card('低保'), '可能符合');
+  await sees(card('低保'), '（标准是示例）');
   await sees(card('低保'), '可能符合，是否已享受不详');
   assert.deepEqual((await questionsOf('H1000')).filter(q => /assets_ok|other_insurance/.test(q.name)), []);
 });
@@ -79,6 +83,9 @@ await test('clerk: go from the totals to a village and a family; a refusal needs
   await tap(desk, /^合计/);
   await sees(desk.locator('.figure').filter({ hasText: '住房安全' }), /另有[1-9]\d*户不详/);
   assert.match(await desk.locator('.figure').first().innerText(), /^1\s+住房安全|^住房安全[^]*\s1$/, 'gaps come first');
+  await sees(desk.locator('.figure').filter({ hasText: '饮水安全' }), /^不详$/);
+  assert.equal(await row('重度残疾人护理补贴').locator('[data-title="可能符合，尚未享受"]').innerText(), '不详', 'its list is missing');
+  assert.doesNotMatch(await desk.innerText('main'), /是否已享受不详|暂按示例/);
   await inspect(desk, 'benefits', WIDTHS);
   assert.equal(await desk.getByLabel('情况').inputValue(), 'gap');
   await desk.getByRole('link', { name: '重度残疾人护理补贴' }).click();

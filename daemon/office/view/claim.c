@@ -5,6 +5,7 @@
 #include "core/engine/cases/cases.h"
 #include "core/engine/cases/monitoring/conditions.h"
 #include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/state/examples.h"
 #include "core/engine/state/payers.h"
 #include "core/engine/state/records.h"
 #include "core/model/members.h"
@@ -109,6 +110,9 @@ static void put_referral(const struct sw_result *out, const struct sw_referral *
     FIELD("is_likely", BOOLEAN, c->qualifies, .description = "The rule's condition is true.")      \
     FIELD("text", TEXT, sw_str(verdict_of(r, c)), "情况（以主管部门认定为准）", "STATUS")          \
     FIELD("reason", TEXT, reason, "理由", "REASON")                                                \
+    FIELD("is_by_example", BOOLEAN, sw_reads_example(out->engine, r->message), "按示例标准",       \
+          "BY EXAMPLE", "The reason quotes a standard that is not yet the county's own.",          \
+          .is_rare = true)                                                                         \
     FIELD("missing", LIST(OBJECT(sw_missing_type)), sw_missing_put(out, &missing), "还缺",         \
           "MISSING", .is_rare = true)                                                              \
     FIELD_IF(r->office.n > 0, "office", TEXT, r->office, "办理部门", "OFFICE", .is_wide = true)    \
@@ -195,7 +199,8 @@ static void put_referral_choice(const struct sw_result *out, struct entry x)
             sw_arena_printf(arena, "%.*s（%.*s）", SW_STR_ARG(label),
                             SW_STR_ARG(sw_registry_text(reg, reg->person[x.claim.person].shown)));
     }
-    sw_buf_cstr(&text, verdict_of(r, &x.claim));
+    sw_buf_cstr(&text,
+                urgency_of(&x.claim) == URGENCY_LIKELY ? "可能符合" : verdict_of(r, &x.claim));
     if (r->office.n > 0)
         sw_buf_printf(&text, "。找%.*s", SW_STR_ARG(r->office));
     if (r->bring.n > 0)

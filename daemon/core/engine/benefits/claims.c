@@ -8,7 +8,6 @@
  * While the payer's list is missing, `without_list` can narrow `when`.
  */
 #include "core/engine/benefits/claims.h"
-#include "core/engine/state/examples.h"
 #include "core/engine/state/payers.h"
 
 /* ---- members ------------------------------------------------------------------------------ */
@@ -156,7 +155,7 @@ struct sw_str sw_claim_reason(struct sw_engine *e, const struct sw_claim *c,
     sw_frame_for(e, c->household, &f);
     sw_claim_evaluate(e, &f, &again, missing);
     text = sw_eval(message, &f);
-    return text.kind == SW_KSTRING ? sw_note_examples(e, message, sw_value_text(text)) : SW_STR("");
+    return text.kind == SW_KSTRING ? sw_arena_str(&e->arena, sw_value_text(text)) : SW_STR("");
 }
 
 struct sw_missing_list sw_claim_obstacles(struct sw_engine *e, uint32_t household, uint32_t rule)

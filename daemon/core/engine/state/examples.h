@@ -5,6 +5,8 @@
 
 #include "core/engine/state/state.h"
 
+/* Checks whether `prog` reads a parameter whose value is an example today. */
+bool sw_reads_example(const struct sw_engine *e, const struct sw_prog *prog);
 /* Returns `text`, followed by a note that names those parameters, in e->arena. */
 struct sw_str sw_note_examples(struct sw_engine *e, const struct sw_prog *prog, struct sw_str text);
 

@@ -5,11 +5,6 @@
 #include "core/engine/state/examples.h"
 #include "core/engine/state/review_items.h"
 
-/* ---- examples.c ------------------------------------------------------------------------------ */
-
-/* Checks whether `prog` reads a parameter whose value is an example today. */
-bool sw_reads_example(const struct sw_engine *e, const struct sw_prog *prog);
-
 /* ---- areas.c --------------------------------------------------------------------------------- */
 
 /* Returns the callbacks through which rules read an area's streams: the events of all its

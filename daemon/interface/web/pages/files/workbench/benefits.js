@@ -75,6 +75,8 @@ function Referral({ claim: { household, benefit, member, referral, can_refer, ca
  */
 function ClaimRows({ rows, withHouseholds }) {
   const lacking = [...new Set(rows.flatMap(c => c.missing.filter(isForCounty).map(missingText)))];
+  if (rows.some(c => c.is_by_example && c.status.name !== 'receives'))
+    lacking.push('本县的救助标准（下面写的还有示例数）');
   /** @param {Schema<'Claim'>} c */
   const toAsk = c =>
     factNames(
@@ -102,7 +104,7 @@ function ClaimRows({ rows, withHouseholds }) {
           html`<span class="benefit" title=${c.source}>${c.benefit.label}</span
             >${below(c.member && c.member.name)}`,
         '情况…': c => html`
-          ${tag(c.text, c.status.name === 'unknown' && c.is_likely ? '' : TONES[c.status.name])}
+          ${tag(c.text, TONES[c.status.name])}
           ${c.status.name !== 'receives' && below(c.reason)}${below(toAsk(c) && `要问清：${toAsk(c)}`)}
         `,
         '到哪里办…': c =>
@@ -114,11 +116,11 @@ function ClaimRows({ rows, withHouseholds }) {
 }
 
 /**
- * Shows a household's claims. Those for which nothing speaks yet are folded.
+ * Shows a household's claims. Those that are unknown are folded, unless somebody has referred them.
  * @param {{claims: Schema<'Claim'>[]}} props
  */
 export function Claims({ claims }) {
-  const vague = claims.filter(c => c.status.name === 'unknown' && !c.is_likely && !c.referral);
+  const vague = claims.filter(c => c.status.name === 'unknown' && !c.referral);
   const shown = claims.filter(c => !vague.includes(c));
   return html`
     <${Card} title="政策和保障" note=${CAVEAT}>
@@ -127,7 +129,7 @@ export function Claims({ claims }) {
         vague.length > 0 &&
         html`
           <details class="fold">
-            <summary>有${vague.length}项要问清才知道</summary>
+            <summary>有${vague.length}项还不能确定</summary>
             <${ClaimRows} rows=${vague} />
           </details>
         `
@@ -169,8 +171,16 @@ export function withFacts(values) {
 
 /** @type {(t: Schema<'ClaimTotal'>, n: number) => string} */
 const counted = (t, n) => `${n}${t.is_per_member ? '人' : '户'}`;
+/**
+ * Words a count to which the unknown claims may add.
+ * @type {(t: Schema<'ClaimTotal'>, n: number) => string}
+ */
+const atLeast = (t, n) =>
+  t.unknown_count === 0 ? counted(t, n) : n === 0 ? '不详' : `至少${counted(t, n)}`;
+/** @type {(t: Schema<'ClaimTotal'>) => boolean} */
+const isUnknown = t => t.gap_count === 0 && t.unknown_count > 0;
 /** @type {(a: Schema<'ClaimTotal'>, b: Schema<'ClaimTotal'>) => number} */
-const byGaps = (a, b) => b.gap_count - a.gap_count;
+const byGaps = (a, b) => b.gap_count - a.gap_count || b.unknown_count - a.unknown_count;
 /** @type {(t: Schema<'ClaimTotal'>, area?: string) => string} */
 const linkTo = (t, area = '') =>
   `#benefits?benefit=${t.benefit.name}&area=${t.area ? t.area.code : area}`;
@@ -190,16 +200,14 @@ function TotalRows({ title, rows, area }) {
       columns: {
         '名称…': t =>
           html`<a href=${linkTo(t, area)}>${t.area ? t.area.full_name : t.benefit.label}</a>`,
-        [isPaid ? '可能符合，尚未享受' : '未解决']: t => counted(t, t.gap_count),
-        '可能符合，是否已享受不详': unlessEmpty(t => t.likely_count),
+        [isPaid ? '可能符合，尚未享受' : '未解决']: t => atLeast(t, t.gap_count),
         '还要问清': unlessEmpty(t => t.unknown_count - t.likely_count),
         '其中已转介': unlessEmpty(t => t.referred_count),
         '未获批准': unlessEmpty(t => t.refused_count),
-        '已享受': isPaid && unlessEmpty(t => t.receives_count),
+        '已享受': isPaid && (t => atLeast(t, t.receives_count)),
       },
     })}
     <${Pager} page=${page} trail=${trail} go=${go} />
-    ${isPaid && html`<p class="dim">没有部门的全量名单时，“尚未享受”是0不等于没有遗漏。</p>`}
   `;
 }
 
@@ -221,8 +229,8 @@ function Totals({ totals: { benefits = [], villages = [] }, at }) {
           t => html`
             <${Figure}
               calls
-              n=${t.gap_count + t.unknown_count === 0 ? '未发现' : t.gap_count}
-              label=${html`${t.benefit.label}${below(t.unknown_count > 0 && `另有${counted(t, t.unknown_count)}不详`)}`}
+              n=${isUnknown(t) ? '不详' : t.gap_count || '未发现'}
+              label=${html`${t.benefit.label}${below(t.unknown_count > 0 && (isUnknown(t) ? `${counted(t, t.unknown_count)}还没有问清` : `另有${counted(t, t.unknown_count)}不详`))}`}
               href=${linkTo(t, at.area)}
             />
           `
