@@ -136,7 +136,7 @@ retention: 10y
 # provider 通常由谁提供：记措施时没有另写，就记它  project 月报、年报的“四查”里算作到户项目
 measures:
   relief: {label: 临时救助, provider: 民政部门, how: "遇到急难的户，找乡镇申请，带身份证、票据"}
-  medical: {label: 医疗救助, provider: 医保部门, how: "低保、监测对象自付高的，找医保局",
+  medical: {label: 医疗救助, provider: 医保部门, how: "看病负担不起的，带结算单找乡镇医保窗口",
     for: [health, disabled, accident, income]}
   school: {label: 教育资助, provider: 教育部门, how: "家里有在校学生的，找学校申请，带户口本", for: [school, income]}
   job: {label: 就业帮扶, provider: 人社部门, how: "想找工作的劳动力，找乡镇人社所，带身份证", for: [work, income]}

@@ -13,7 +13,7 @@
 # The cadre has been there, and answers "needs help". The receipt names the help that fits best.
 03-03 15:00  from 王干部: 100 1
 03-03 15:00  to 王干部: 已记下：编号100 三组张三需帮扶，请3月17日前落实，落实了回“100 5”加措施。
-             可以办医疗救助：低保、防止返贫致贫对象自付高的，找医保局
+             可以办医疗救助：看病负担不起的，带结算单找乡镇医保窗口
 
 # Two days later the family has medical aid: "5" records a measure.
 03-05 10:00  from 王干部: 100 5 医疗救助

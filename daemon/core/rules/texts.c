@@ -121,7 +121,7 @@ static const struct {
     {TEXT_VILLAGE, "cause", "遭了灾"},
     {TEXT_NEXT_STEP, "news", "待办"},
     {TEXT_SUPERVISION, "count", "2件橙色"},
-    {TEXT_HELP, "how", "低保户自付高的，找医保局"},
+    {TEXT_HELP, "how", "看病负担不起的，找医保窗口"},
     {TEXT_FORWARDED, "next", "看过以后会处理"},
     {TEXT_OFFICE, "news", "待办"},
     {TEXT_OFFICE, "what", "“农户申报”"},
