@@ -26,15 +26,16 @@ rules:
 
   - rule: dropout
     label: 疑似辍学
-    help: 有孩子疑似辍学满了规定的天数，没有复学，也没有办缓学或转学。
+    help: 有孩子疑似辍学满了规定的天数，或者学籍上写着辍学，没有复学，也没有办缓学或转学。
     category: school
     let: # 复学、办了缓学或送教上门、在别处入了学，都不算辍学
       left_school: edu.dropout.within(days(730))
       still_out: left_school.unless(edu.back, person).unless(edu.exempt, person).unless(edu.enrolled, person)
-    when: still_out.older_than(days(p.dropout_days)).exists()
+    when: still_out.older_than(days(p.dropout_days)).exists() || roll_dropouts.exists()
     level: orange
     sms: 孩子没去上学
-    message: "有孩子疑似辍学满{{p.dropout_days}}天，没有返校"
+    message: >-
+      有孩子{{roll_dropouts.exists() ? "在学籍名单上写着辍学" : "疑似辍学满" + string(p.dropout_days) + "天"}}，没有返校
     source: 义务教育有保障；控辍保学台账（教育部办公厅2024年4月）
 
   - rule: absence
@@ -56,6 +57,13 @@ rules:
     sms: 孩子缺课多
     message: "30天里缺课满{{p.absent_days}}天"
     source: 义务教育有保障；控辍保学台账（教育部办公厅2024年4月）
+
+macros:
+  # 最新的学籍名单上写着辍学的。学校已经认定，所以不再等几天
+  roll_dropouts: >-
+    edu.listed.where(dropped_out.orValue(false)).within(days(730))
+    .unless(edu.back, person).unless(edu.exempt, person).unless(edu.enrolled, person)
+names: {roll_dropouts: 学籍名单上辍学的孩子}
 
 params:
   school_usual: {label: 平常一年的学费, unit: 元, value: 1500, min: 0, max: 20000, group: 花销估算,

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/feed.json
-# 教育局的在校学生名单。一张表就是一份全量名单，只同台账比对（shouwang feed compare 教育局）。
+# 教育局的在校学生名单。一张表就是一份全量名单，同台账比对（shouwang feed compare 教育局）；写着辍学、退学的预警。
 # 有出处的表头（读这种表的公开程序）：学生姓名、身份证件号、学校名称、年级、班级、全国学籍号。其余表头和所有说法都是假定的。
 feed: 教育局
 event: edu.listed
@@ -11,13 +11,16 @@ months: true
 key: [身份证件号]
 batch: true
 skip:
-  - {header: 学籍状态, is: ["*辍学*", "*退学*"]} # 在报告里单列。这些行不预警，要另存一张表，按“教育局-辍学”导入
-  - {header: 学籍状态, is: ["*毕业*", "*转出*", "*注销*"]}
+  - {header: 学籍状态, is: ["*毕业*", "*转出*", "*死亡*", 注销, 已注销, 学籍注销]}
 fields:
+  dropped_out:
+    header: 学籍状态
+    words: {"*已复学*": false, "未辍学": false, "*辍学*": true, "*退学*": true, "*": false}
   stage:
     - header: [学段, 教育阶段]
       words: {"学前*": none, "幼儿*": none, "小学*": primary, "初中*": primary, "*高中*": senior, "中职*": senior, "*专*": college, "本科*": college}
     - header: 年级 # 如“小学2021级”“七年级”“高一”；只写“一年级”的算小学
       words: {"*学前*": none, "*幼儿*": none, 小班: none, 中班: none, 大班: none, "*高职*": college, "*高*": senior, "*中职*": senior, "*中专*": senior,
               "*小学*": primary, "*初*": primary, "*年级*": primary}
+    - {header: 学籍状态, words: {"*辍学*": none, "*退学*": none}} # 辍学的可以不写年级
 ignore: [序号, 学籍号, 姓名, 学生姓名, 性别, 学校, 学校名称, 年级, 班级, 备注]

@@ -40,7 +40,7 @@ macros:
 
   dropouts: >-
     edu.dropout.within(days(730)).unless(edu.back, person).unless(edu.exempt, person).unless(edu.enrolled, person)
-    .distinct(person)
+    .distinct(person) + roll_dropouts.count()
   # 七到十五周岁：六岁的可能还没到入学的时候。一年内报了缓学、复学、入学的孩子，不照名册算
   pupils: >-
     members.filter(m, (known(m.birth) ? years_since(m.birth) >= 7 && years_since(m.birth) < 16

@@ -42,6 +42,15 @@ tests:
       - {on: 2024-03-06, edu.enrolled: {person: 小明, stage: primary}}
     expect: {2024-03-08: off}
   - rule: dropout
+    name: 学籍上写着辍学的当天预警，下一份名单写在读就过去
+    household: {kind: none, members_n: 4}
+    events:
+      - {on: 2024-02-01, edu.listed: {person: 小红, stage: primary}}
+      - {on: 2024-03-01, edu.listed: {person: 小红, stage: primary, dropped_out: true}}
+      - {on: 2024-04-01, edu.listed: {person: 小红, stage: primary, dropped_out: true}}
+      - {on: 2024-05-01, edu.listed: {person: 小红, stage: primary, dropped_out: false}}
+    expect: {2024-02-29: off, 2024-03-01: {truth: true, alert: orange}, 2024-04-01: on, 2024-05-01: off}
+  - rule: dropout
     name: 孩子迁走了就不再找；迁出撤销了接着找
     household: {kind: none, members_n: 4}
     members: {张三: {labor: true}, 小红: {birth: 2012-01-01}}
