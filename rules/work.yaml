@@ -20,7 +20,8 @@ rules:
     when: cost > 0
     score: 100 * (cost / means)
     sms: 没了工作
-    message: "有人没了工作，少挣{{about(cost)}}"
+    message: >-
+      有人没了工作，少挣{{about(cost)}}{{unstated.exists() ? "（月工资不详，是估的，请问清）" : ""}}
     source: 监测范围里的收入大幅缩减；折算成多少钱是自拟的
 
   # 本县文件定了线的，把下面参数的 unset 换成数字才起作用

@@ -244,6 +244,7 @@ events:
     compare: {fact: insured, field: status, all: [paid]}
   debt.medical:
     label: 因病欠债
+    good_when: {amount: [0]}
     feed: 入户核实
     replaces: all
     fields: {amount: {type: money, min: 0, max: 5000000, label: 尚欠金额}} # 每次报现在还欠多少，还清报 0
@@ -454,6 +455,7 @@ events:
     scope: area
   water.quality:
     label: 水质检测
+    good_when: {safe: [true]}
     feed: 水利局
     scope: area
     fields: {safe: {type: bool, label: 达标}}

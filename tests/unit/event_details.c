@@ -171,6 +171,7 @@ static void check_type(const struct sw_stream *st)
          */
         const bool is_good =
             st->is_good_news || (sw_str_is(st->name, "insured.status") && sample == 0) ||
+            (sw_str_is(st->name, "water.quality") && sample == 1) ||
             ((sw_str_is(st->name, "house.inspect") || sw_str_is(st->name, "house.listed")) &&
              sample < 2);
 

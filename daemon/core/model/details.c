@@ -209,16 +209,19 @@ static bool may_be_essential(const struct record *r, struct sw_str name)
 }
 
 /* Checks whether the event is good news, by its type or by a value such as a house's grade A. */
-static bool is_good_news(struct record *r)
+static bool is_good_news(const struct record *r)
 {
     for (const struct sw_yaml *y = r->type.good_when == NULL ? NULL : r->type.good_when->first;
          y != NULL; y = y->next) {
-        struct sw_json *v = sw_json_get_str(r->data, y->key);
+        const struct sw_field *f = sw_stream_field(&r->type, y->key, NULL);
+        const struct sw_json *v = sw_json_get_str(r->data, y->key);
 
-        if (v == NULL || !make_readable(r, sw_stream_field(&r->type, y->key, NULL), v))
-            continue;
-        for (const struct sw_yaml *good = y->first; good != NULL; good = good->next) {
-            if (sw_str_eq(good->text, v->text))
+        for (const struct sw_yaml *w = y->first; w != NULL && v != NULL; w = w->next) {
+            const struct sw_json given = converted(r, f, *v);
+            const struct sw_json good =
+                converted(r, f, (struct sw_json){.kind = SW_JSTRING, .text = w->text});
+
+            if (given.kind == good.kind && sw_str_eq(given.text, good.text))
                 return true;
         }
     }
@@ -229,7 +232,7 @@ static bool is_good_news(struct record *r)
  */
 static bool names_nobody(const struct record *r, const struct sw_field *f, const struct sw_json *v)
 {
-    return r->type.is_bad_news && f->type == SW_FPERSON && f->optional && v->kind == SW_JSTRING &&
+    return sw_person_is_detail(&r->type, f) && v->kind == SW_JSTRING &&
            sw_cell_trim(v->text).n == 0;
 }
 

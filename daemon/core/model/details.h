@@ -12,6 +12,12 @@ static inline bool sw_field_is_essential(const struct sw_field *f)
     return !f->optional || f->is_strict || f->type == SW_FPERSON || f->type == SW_FAREA;
 }
 
+/* Checks whether events of the type `st` count for their household without the person in `f`. */
+static inline bool sw_person_is_detail(const struct sw_stream *st, const struct sw_field *f)
+{
+    return st->is_bad_news && f->type == SW_FPERSON && f->optional;
+}
+
 /* Returns the index of the item whose label is `word` or begins with it, such as C级危房 for C级,
  * or -1. A beginning does not count if another label contains it too. */
 int32_t sw_enum_by_label(const struct sw_enum *e, struct sw_str word);

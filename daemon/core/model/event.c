@@ -421,7 +421,8 @@ enum sw_refusal sw_event_read_fields(struct sw_arena *arena, const struct sw_str
         if (f == NULL || (m->kind == SW_JNULL && f->optional))
             continue;
         r = sw_field_read(arena, f, registry, m, &value[i], err);
-        if (r != SW_ACCEPTED && skips && f->type != SW_FPERSON && f->type != SW_FAREA)
+        if ((r == SW_REFUSED_UNKNOWN_SUBJECT && sw_person_is_detail(st, f)) ||
+            (r != SW_ACCEPTED && skips && f->type != SW_FPERSON && f->type != SW_FAREA))
             value[i] = sw_value_unknown(i);
         else if (r != SW_ACCEPTED)
             return r;

@@ -118,7 +118,7 @@ static const struct sw_key stream[] = {
      SW_BOOL, SW_INTO(sw_stream, is_bad_news)},
     {"good_news", N_("true: it can end an alert, so an unknown or unreadable field refuses it"),
      SW_BOOL, SW_INTO(sw_stream, is_good_news)},
-    {"good_when", N_("enum fields, and the values with which an event counts as good_news"),
+    {"good_when", N_("fields, and the values with which an event counts as good_news"),
      SW_MAP(review_keys), SW_INTO(sw_stream, good_when)},
     {"help", N_("true: the household's page lists it as help received"), SW_BOOL,
      SW_INTO(sw_stream, is_help)},

@@ -40,8 +40,8 @@ static bool is_discrete(const struct sw_field *f)
     return f->type == SW_FENUM || f->type == SW_FINT || f->type == SW_FBOOL;
 }
 
-/* Converts a value of an enum, bool or int field to an integer from 0 to end - 1. If the value is
- * invalid, adds an error and returns 0. */
+/* Converts a value of an enum, bool, int or money field to an integer from 0 to end - 1. If the
+ * value is invalid, adds an error and returns 0. */
 static int64_t value_named(const struct sw_field *f, const struct sw_yaml *y, int64_t end,
                            struct sw_diag *diag)
 {
@@ -51,7 +51,7 @@ static int64_t value_named(const struct sw_field *f, const struct sw_yaml *y, in
         i = sw_enum_find(f->of, y->text);
     else if (f->type == SW_FBOOL && (sw_str_is(y->text, "true") || sw_str_is(y->text, "false")))
         i = sw_str_is(y->text, "true");
-    else if (f->type == SW_FINT)
+    else if (f->type == SW_FINT || f->type == SW_FMONEY)
         sw_str_int(y->text, &i);
     if (i >= 0 && i < end)
         return i;
@@ -115,18 +115,16 @@ static void read_end_hour(struct sw_stream *st, const struct sw_yaml *y, struct 
                     SW_STR_ARG(st->name));
 }
 
-/* Checks a map from enum fields to lists of their values. `map` may be NULL. */
+/* Checks a map from fields to lists of their values. `map` may be NULL. */
 static void check_values(const struct sw_stream *st, const struct sw_yaml *map,
                          struct sw_diag *diag)
 {
     for (const struct sw_yaml *y = map == NULL ? NULL : map->first; y != NULL; y = y->next) {
         const struct sw_field *f = field_named(st, y->key, y->key_at, NULL, diag);
 
-        if (f != NULL && (f->type != SW_FENUM || (map == st->review && st->scope != SW_AREA))) {
+        if (f != NULL && map == st->review && (f->type != SW_FENUM || st->scope != SW_AREA)) {
             sw_diag_add(diag, SW_ERROR, y->key_at,
-                        map == st->review
-                            ? _("review: takes enum fields, of a type with scope: area")
-                            : _("good_when: takes enum fields"));
+                        _("review: takes enum fields, of a type with scope: area"));
             continue;
         }
         for (const struct sw_yaml *v = y->first; f != NULL && v != NULL; v = v->next)

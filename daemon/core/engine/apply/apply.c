@@ -13,6 +13,7 @@
 #include "core/engine/replies/replies.h"
 #include "core/engine/state/audit_trail.h"
 #include "core/engine/state/change_reports.h"
+#include "core/model/details.h"
 #include "core/model/imported.h"
 #include "core/model/rights.h"
 #include <shouwang/base/json.h>
@@ -322,6 +323,19 @@ static void update_earlier_data(struct sw_engine *e, struct sw_history *history,
     follow_register(e, ev, a->retracted);
 }
 
+/* Adds an event to a history. One that has counted without its person, who was registered only
+ * later, is recognised as a repeat. */
+static enum sw_recorded add_to_history(struct sw_history *history, struct sw_event *ev)
+{
+    const enum sw_recorded was = sw_history_add(history, ev);
+    const uint32_t i = was == SW_RECORDED_REUSED ? sw_stream_person(ev->stream) : SW_NONE;
+
+    if (i == SW_NONE || !sw_person_is_detail(ev->stream, &ev->stream->fields[i]))
+        return was;
+    ev->value[i] = sw_value_unknown(i);
+    return sw_history_add(history, ev);
+}
+
 /* Adds the event to its subject's history. Returns false, with a verdict, if it is a repeat or is
  * refused. */
 static bool record(struct sw_engine *e, struct arrival *a)
@@ -334,7 +348,7 @@ static bool record(struct sw_engine *e, struct arrival *a)
         __builtin_prefetch(sw_subject_of(e, ev->subject));
     ev->is_row = sw_str_starts(a->env->source, SW_STR(SW_TABLE_SOURCE));
     a->help = sw_help_before_event(e, ev);
-    switch (sw_history_add(history, ev)) {
+    switch (add_to_history(history, ev)) {
     case SW_RECORDED_REPEAT: a->verdict = SW_VERDICT_DUPLICATE; return false;
     case SW_RECORDED_REUSED:
         e->ctx.why = sw_event_reused(a->env, e->ctx.err);
