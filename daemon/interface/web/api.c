@@ -284,7 +284,7 @@ static void on_inbound(void *ctx, struct sw_exchange *x, const struct sw_http_in
     struct sw_api_state *s = ctx;
     struct sw_arena arena = {0};
     struct sw_inbound_request request = {in->method,    in->path,  in->query, in->body,
-                                         sw_realtime(), header_of, x};
+                                         sw_realtime(), header_of, x,         in->is_too_large};
     struct sw_inbound inbound;
 
     sw_gateways_inbound(s->api->gateways, &request, &arena, &inbound);

@@ -168,7 +168,7 @@ static int status_of(enum sw_refusal why)
 {
     if (why == SW_REFUSED_UNKNOWN_TYPE)
         return 415;
-    return why == SW_REFUSED_TOO_MANY ? 413 : 400;
+    return why == SW_REFUSED_TOO_MANY || why == SW_REFUSED_TOO_LARGE ? 413 : 400;
 }
 
 /* Counts the acknowledgement of one event. The service may call this from inside sw_service_push(),
@@ -403,17 +403,28 @@ static struct sw_str header_of(const void *x, const char *name)
     return sw_exchange_get(x, name);
 }
 
-static void read_events(struct request *r, const struct sw_feed *feed, struct sw_str body)
+static enum sw_refusal refuse_oversized(const struct sw_post *post, struct sw_posted *out,
+                                        struct sw_err *err)
+{
+    (void)post;
+    (void)out;
+    sw_fail(err, SW_EINVALID,
+            _("the body is larger than 256 KiB, and nothing of it is stored; send less at once"));
+    return SW_REFUSED_TOO_LARGE;
+}
+
+static void read_events(struct request *r, const struct sw_feed *feed,
+                        const struct sw_http_incoming *in)
 {
     struct sw_arena *arena = &r->posted.arena;
 
-    r->post = (struct sw_post){.body = sw_arena_str(arena, body),
+    r->post = (struct sw_post){.body = sw_arena_str(arena, in->body),
                                .header = header_of,
                                .ctx = r->x,
                                .feed = sw_arena_str(arena, feed->name),
                                .source = sw_arena_str(arena, feed->source)};
-    read_body(r, sw_post_read);
-    r->is_small = body.n <= SMALL || r->posted.is_alert;
+    read_body(r, in->is_too_large ? refuse_oversized : sw_post_read);
+    r->is_small = in->body.n <= SMALL || r->posted.is_alert;
 }
 
 static void on_events(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
@@ -425,7 +436,7 @@ static void on_events(void *ctx, struct sw_exchange *x, const struct sw_http_inc
 
     if (feed == NULL)
         return;
-    if (sw_is_posted_table(x)) {
+    if (sw_is_posted_table(x) && !in->is_too_large) {
         sw_posted_rows_take(endpoint->conf.uploads, x, feed->name, in);
         return;
     }
@@ -443,7 +454,7 @@ static void on_events(void *ctx, struct sw_exchange *x, const struct sw_http_inc
     ev_timer_init(&r->deadline, on_deadline, WAIT_SECONDS, 0.);
     r->deadline.data = endpoint;
     ev_timer_start(endpoint->conf.loop, &r->deadline);
-    read_events(r, feed, in->body);
+    read_events(r, feed, in);
     turn_soon(endpoint);
 }
 

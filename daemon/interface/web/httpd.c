@@ -406,7 +406,12 @@ static const struct route *find_route(const struct sw_httpd *h, struct sw_str pa
     return best;
 }
 
-static const char too_large[] = "the body is too large\n";
+/* Checks whether the route's handler refuses an oversized body itself. Those for inputs do, because
+ * they count and list what they refuse. `r` may be NULL. */
+static bool takes_inputs(const struct route *r)
+{
+    return r != NULL && (sw_str_is(r->path, "/events") || sw_str_is(r->path, "/in/"));
+}
 
 /* Passes a complete request to its handler. Queues the response, or suspends the connection if the
  * handler will respond later. */
@@ -416,13 +421,14 @@ static enum MHD_Result dispatch(struct sw_exchange *x, const char *url, const ch
         .method = sw_str(method),
         .path = sw_str(url),
         .query = sw_str(x->query),
-        .body = sw_buf_view(&x->body),
+        .body = x->dropped > 0 ? SW_STR("") : sw_buf_view(&x->body),
         .content_type = sw_exchange_get(x, "Content-Type"),
+        .is_too_large = x->dropped > 0,
     };
     const struct route *r = find_route(x->httpd, in.path);
 
-    if (x->dropped > 0) {
-        put_text(x, 413, too_large);
+    if (in.is_too_large && (!takes_inputs(r) || x->httpd->is_holding)) {
+        put_text(x, 413, "the body is too large\n");
     } else if (x->httpd->is_stopping) {
         put_text(x, 503, "shutting down\n");
     } else if (r == NULL) {
@@ -458,7 +464,7 @@ static enum MHD_Result count_length(void *ctx, enum MHD_ValueKind kind, const ch
  * is rejected, because a proxy and this server might disagree on where it ends (request
  * smuggling). The host name keeps web pages out, so it is not checked for a gateway's callback,
  * which has a secret and is refused to browsers. */
-static enum MHD_Result check_headers(struct sw_exchange *x, struct sw_str path)
+static enum MHD_Result check_headers(struct sw_exchange *x, const char *url, const char *method)
 {
     struct sw_str host = sw_exchange_get(x, "Host");
     int lengths = 0;
@@ -468,17 +474,21 @@ static enum MHD_Result check_headers(struct sw_exchange *x, struct sw_str path)
     MHD_get_connection_values(x->connection, MHD_HEADER_KIND, count_length, &lengths);
     if (lengths > 1)
         put_text(x, 400, "the length of the body is given twice\n");
-    else if (host.p != NULL && !sw_str_starts(path, SW_STR("/in/")) &&
+    else if (host.p != NULL && !sw_str_starts(sw_str(url), SW_STR("/in/")) &&
              !sw_is_own_host(host, x->httpd->names))
         put_text(x, 421,
                  "this name is not one of ours; list it in the configuration, http: names:\n");
     else if (sw_str_int(sw_exchange_get(x, "Content-Length"), &length) &&
              length > SW_HTTPD_BODY_MAX)
-        put_text(x, 413, too_large);
+        x->dropped = (size_t)length;
     else
         return MHD_YES;
     /* Close the connection after the error response, because the request's body has not been
      * read. */
+    if (x->dropped > 0) {
+        sw_exchange_set(x, "Connection", "close");
+        return dispatch(x, url, method);
+    }
     MHD_add_response_header(x->response, "Connection", "close");
     return queue_response(x);
 }
@@ -506,7 +516,7 @@ static enum MHD_Result on_request(void *ctx, struct MHD_Connection *connection, 
     if (x->response != NULL)
         return queue_response(x); /* the connection was resumed because its response is ready */
     if (!x->has_begun)
-        return check_headers(x, sw_str(url));
+        return check_headers(x, url, method);
     if (got == 0)
         return dispatch(x, url, method);
     *n = 0;

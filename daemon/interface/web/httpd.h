@@ -21,6 +21,7 @@ struct sw_http_incoming {
     /* `path` is percent-decoded; `query` is raw and lacks the '?' */
     struct sw_str method, path, query, body;
     struct sw_str content_type;
+    bool is_too_large; /* the body is left out; only /events and /in/ are given such a request */
 };
 
 typedef void (*sw_http_handler)(void *ctx, struct sw_exchange *x,

@@ -196,6 +196,7 @@ struct sw_inbound_request {
      * has no headers. */
     struct sw_str (*header)(const void *ctx, const char *name);
     const void *ctx;
+    bool is_too_large; /* the body is left out */
 };
 
 enum sw_inbound_kind {

@@ -388,12 +388,16 @@ static void take_call(struct call *c, const struct sw_inbound_request *r)
     enum parse parse = c->endpoint->parse;
     bool is_get = sw_str_is(r->method, "GET") && (parse == PARSE_QUERY || parse == PARSE_XML);
 
-    c->text = sw_guard_open(&e, c->endpoint);
+    c->text = r->is_too_large ? SW_STR("") : sw_guard_open(&e, c->endpoint);
     if (c->text.p == NULL) {
         refuse(c, 403, _("the signature is missing, wrong or more than an hour off\n"));
         return;
     }
-    if (!is_get && !sw_str_is(r->method, "POST"))
+    if (r->is_too_large)
+        refuse(
+            c, 413,
+            _("the body is larger than 256 KiB, and nothing of it is stored; send less at once"));
+    else if (!is_get && !sw_str_is(r->method, "POST"))
         refuse(c, 405, _("another method is expected\n"));
     /* WeCom, Tencent's workplace chat service, tests a callback URL with an encrypted GET request
      * and expects the decrypted text back. */
@@ -402,10 +406,14 @@ static void take_call(struct call *c, const struct sw_inbound_request *r)
     else
         read_entries(c);
     if (c->out->kind == SW_INBOUND_REFUSED) {
-        const char *why = c->out->body.p;
+        const struct sw_inbound refusal = *c->out;
 
         begin_inputs(c, 0);
-        add_unread(c, why, c->text.n > 0 ? c->text : r->query);
+        add_unread(c, refusal.body.p, c->text.n > 0 ? c->text : r->query);
+        if (r->is_too_large) { /* nothing of it is kept, so the gateway is not told otherwise */
+            c->out->status = refusal.status;
+            c->out->body = refusal.body;
+        }
     }
     c->out->gateway = c->gw->name;
 }

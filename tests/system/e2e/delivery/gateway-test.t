@@ -82,7 +82,9 @@ is "$(round_trip 1 8)" "1 delivery report NONE that is final|reply NONE" "earlie
 id=$(grep -m 1 -o 'test-[0-9]*' "$work/steps")
 call_in dlr "id=$id&type=1"
 is "$(shouwang gateway heard "$id" --format json | jq -r .status.name)" delivered "a late report can be looked up"
-is "$(grep -c 'msg="reply" case=- gateway=sms result=test' "$work/daemon.log") $(items reply list | wc -l)" "2 0" \
+is "$(head -c 300000 /dev/zero | curl -s -o /dev/null -w '%{http_code}' --data-binary @- "$(in_url mo)")" 413 "an oversized callback"
+like "$(items event rejected)" "larger than 256 KiB" "is listed"
+is "$(grep -c 'msg="reply" case=- gateway=sms result=test' "$work/daemon.log") $(items review list --kind unread | wc -l)" "2 0" \
     "the replies are logged, and wait for nobody"
 stop_daemon
 done_testing
