@@ -20,7 +20,8 @@ recognised_by: [人编号, 人员编号, 人口编号, 监测对象类别, 风�
 subject: {household: [户编号, 户编码, 户号]}
 member: [人编号, 人员编号, 人口编号] # 没有这一列，就按证件号码认人
 head: [{header: 与户主关系, is: [户主, 本人, 户主本人]}]
-skip: [{header: 是否死亡, is: [是, 死亡, 已死亡, "1", √], others: [否, 健在, "0"]}] # 去世的人不算家庭成员
+# 去世的人不登记，已经登记的不再算家庭成员
+cancelled: [{header: 是否死亡, is: [是, 死亡, 已死亡, "1", √], others: [否, 健在, "0"]}]
 place: {county: ["县(市、区、旗)", 县], township: ["乡(镇)", 乡, 乡镇], village: [行政村, 村]}
 fields:
   name: {header: 姓名}

@@ -464,7 +464,7 @@ static void test_real_titles(void)
                  NULL);
     has(got, "{\"members_n\":1,\"name\":\"罗长贵\",\"kind\":\"edge\",\"monitored\":true,\"dibao\":"
              "true,");
-    ok_named(!sw_str_has(got, B), "a dead person is not registered");
+    has(got, "\"idno\":\"" B "\",\"ended\":true");
 }
 
 static void test_beginnings_of_labels(void)

@@ -267,6 +267,8 @@ static bool resolve_person(struct rewrite *w)
                                         idno.n == 0 && sw_str_eq(w->id, number));
     if (person != SW_NONE && sw_registry_person(w->r, w->id) == SW_NONE)
         w->id = sw_intern_text(&w->r->person_id, person);
+    if (sw_json_is_true(w->data, "ended") && sw_registry_person(w->r, w->id) == SW_NONE)
+        w->id = SW_STR(""); /* there is nobody to end */
     return true;
 }
 

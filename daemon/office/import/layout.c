@@ -309,7 +309,6 @@ static void read_events(struct layout_loader *r, const struct sw_yaml *root)
     layout_read_fields(r, sw_yaml_get(root, "fields"), l->stream->fields, l->stream->n_fields);
     read_key(r, sw_yaml_get(root, "key"));
     l->reverses_column = optional_column_of(r, sw_yaml_get(root, "reverses"));
-    l->cancelled = read_conditions(r, sw_yaml_get(root, "cancelled"), &l->n_cancelled);
     check_retracting(r, sw_yaml_get(root, "reverses"));
     check_retracting(r, sw_yaml_get(root, "cancelled"));
     check_retracting(r, l->has_refunds ? sw_yaml_get(root, "refunds") : NULL);
@@ -356,8 +355,7 @@ static void check_kind(struct layout_loader *r, const struct sw_yaml *root)
 {
     static const char *const foreign[] = {
         [SW_LAYOUT_EVENTS] = " member members head staff roles ",
-        [SW_LAYOUT_RESIDENTS] = " who time undated stated key reverses refunds cancelled batch "
-                                "staff roles ",
+        [SW_LAYOUT_RESIDENTS] = " who time undated stated key reverses refunds batch staff roles ",
         [SW_LAYOUT_STAFF] = " subject who time undated stated key reverses refunds cancelled "
                             "batch fields member members head "};
 
@@ -404,6 +402,7 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
     for (const struct sw_yaml *y = needs == NULL ? NULL : needs->first; y != NULL; y = y->next)
         layout_add_column(r, y);
     l->marker_column = optional_column_of(r, sw_yaml_get(root, "recognised_by"));
+    l->cancelled = read_conditions(r, sw_yaml_get(root, "cancelled"), &l->n_cancelled);
     l->skip = read_conditions(r, sw_yaml_get(root, "skip"), &l->n_skip);
     l->ignore = texts_of(r, sw_yaml_get(root, "ignore"), true, &l->n_ignore);
     l->footer = texts_of(r, sw_yaml_get(root, "footer"), true, &l->n_footer);

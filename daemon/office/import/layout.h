@@ -141,8 +141,8 @@ struct sw_layout {
      * resident's number; SIZE_MAX where the layout has no such column. */
     size_t place_column[SW_PLACE_LEVELS], staff_column[SW_STAFF_COLUMNS], member_column;
     /* Rows that meet a condition of `skip` are not imported. Nor are those that meet one of
-     * `cancelled`, but they also retract an earlier table's row with the same key. `head` marks the
-     * row of a household's head. */
+     * `cancelled`, but they also retract an earlier table's row with the same key, or end a
+     * resident. `head` marks the row of a household's head. */
     struct sw_layout_condition *skip, *cancelled, *head;
     struct sw_layout_role *role;
     size_t n_skip, n_cancelled, n_head, n_roles;

@@ -49,6 +49,12 @@ static bool is_head(struct table_sheet *t)
     return !has_members(l) || table_meets(t, l->head, l->n_head) != NULL;
 }
 
+/* Checks whether the row's person is no longer a member, as after a death. */
+static bool has_ended(struct table_sheet *t)
+{
+    return table_meets(t, t->layout->cancelled, t->layout->n_cancelled) != NULL;
+}
+
 /* Returns the layout column that fills a field of the household or person, or SIZE_MAX. */
 static size_t column_of(const struct sw_layout *l, const char *field, bool is_of_member)
 {
@@ -298,7 +304,8 @@ void table_survey_resident(struct table_sheet *t)
     struct household *h;
     bool is_same;
 
-    if (number.n == 0 || table_seen(t, member_key(t, number), SW_STR(""), &is_same) != 0)
+    if (number.n == 0 || has_ended(t) ||
+        table_seen(t, member_key(t, number), SW_STR(""), &is_same) != 0)
         return;
     h = table_group(t, number, sizeof(*h));
     if (h->line != 0 && (h->second_head != 0 || is_elsewhere(t, h)))
@@ -434,6 +441,7 @@ static void emit_person(struct table_sheet *t, struct sw_str number)
     sw_jw_member(&w, "household", number);
     if (idno.n > 0)
         sw_jw_member(&w, "idno", idno);
+    sw_jw_flag(&w, "ended", has_ended(t));
     put_fields(t, &w, true, "idno");
     put_implied(t, &w, idno);
     if (idno.n > 0)
@@ -462,6 +470,10 @@ void table_convert_resident(struct table_sheet *t)
 
     if (number.n == 0)
         return;
+    if (has_ended(t)) {
+        emit_person(t, number);
+        return;
+    }
     h = table_group(t, number, sizeof(*h));
     if (is_elsewhere(t, h) || (h->second_head != 0 && line >= h->second_head)) {
         table_refuse(t, column,
