@@ -3,32 +3,47 @@
 # 意外、去世、残疾和没有人照顾。
 categories:
   accident: {label: 意外, risk: accident}
+  death: {label: 家人去世, risk: other}
   disabled: {label: 因残, risk: disabled}
   support: {label: 赡养}
 
 rules:
   - rule: accident
     label: 伤残或去世
-    help: 近12个月有人受伤、致残或去世，少挣的钱和丧葬费占家底百分之几就加几分。
+    help: 近12个月有人受伤、致残或因意外去世，少挣的钱和丧葬费占家底百分之几就加几分。
     category: accident
     let:
       injured: accident.report.within(days(365)).where(outcome == "injury").count()
-      maimed: >-
-        accident.report.within(days(365)).where(outcome != "injury").count()
-        + crime.victim.within(days(365)).where(outcome != "injury").count()
+      # 报过致残、致死的事故，这一年的死亡登记都算在这里
       deaths: person.death.within(days(365))
+      sudden: deaths.where(cause.orValue("other") == "accident")
+      dead: "maimed > 0 ? deaths.count() : sudden.count()"
+      dead_earners: >-
+        maimed > 0 ? deaths.where(main_earner.orValue(false)).count() : sudden.where(main_earner.orValue(false)).count()
       new_cards: >-
         disability.granted.where(grade <= 2).unless(disability.expired, person).including_former()
         .within(days(365)).count()
       # 折成少了几个劳动力；事故和随后的死亡登记、残疾评定是一件事，算多的那个
       workers_lost: >-
-        0.25 * injured
-        + math.greatest(0.8 * maimed, 0.8 * deaths.where(main_earner.orValue(false)).count() + 0.4 * new_cards)
-      cost: wage * workers_lost + p.funeral * deaths.count()
+        0.25 * injured + math.greatest(0.8 * maimed, 0.8 * dead_earners + 0.4 * new_cards)
+      cost: wage * workers_lost + p.funeral * dead
     when: cost > 0
     score: 100 * (cost / means)
     sms: 有人去世或伤残
     message: "家里有人伤残或去世，少挣、多花{{about(cost)}}"
+    source: 监测范围里的收入大幅缩减；折算成多少钱是自拟的
+
+  - rule: death
+    label: 家人去世
+    help: 近12个月有人去世，没有说是意外；少挣的钱和丧葬费占家底百分之几就加几分。
+    category: death
+    let:
+      deaths: person.death.within(days(365)).where(cause.orValue("other") != "accident")
+      cost: wage * (0.8 * deaths.where(main_earner.orValue(false)).count()) + p.funeral * deaths.count()
+    when: cost > 0 && maimed == 0
+    score: 100 * (cost / means)
+    sms: 家里有人去世
+    message: "家里有人去世，少挣、多花{{about(cost)}}"
     source: 监测范围里的收入大幅缩减；折算成多少钱是自拟的
 
   - rule: care_lost
@@ -82,6 +97,12 @@ rules:
     sms: 反映生活困难
     message: "近{{p.recent_days}}天信访反映赡养纠纷或生活困难"
     source: 自拟：缺人照顾，从花销上看不出来
+
+macros:
+  maimed: >-
+    accident.report.within(days(365)).where(outcome != "injury").count()
+    + crime.victim.within(days(365)).where(outcome != "injury").count()
+names: {maimed: 近12个月因事故、案件致残或致死的人数}
 
 params:
   funeral: {label: 办一场丧事的花费, unit: 元, value: 6000, min: 0, max: 100000, group: 花销估算,

@@ -145,7 +145,7 @@ measures:
   housing: {label: 住房改造, project: true, provider: 住建部门, how: "唯一住房是危房的，找村委会申请，带户口本",
     for: [housing, disaster]}
   dibao: {label: 低保兜底, provider: 民政部门, how: "收入低于低保标准的，找乡镇申请，带户口本",
-    for: [income, disabled, support, health, accident]}
+    for: [income, disabled, support, health, accident, death]}
   insurance: {label: 防贫保险, provider: 承保公司, how: "自付或损失过线的，找村委会报案，带票据",
     for: [health, disaster, accident]}
   other: {label: 其他, for: []}

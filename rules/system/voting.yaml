@@ -12,7 +12,7 @@
 voting:
   again: 2 # 同样几个人，隔不久再问，答的还是一样
   outgrown: {times: 2, points: 20}
-  weights: {work: 0.3, disaster: 0.3, accident: 0.6} # 少挣的、损失的是估的，不像账单那样马上要掏钱
+  weights: {work: 0.3, disaster: 0.3, accident: 0.6, death: 0.6} # 少挣的、损失的是估的，不像账单那样马上要掏钱
   votes:
     - {after: visit, visit: 2} # 只有入户看过，下一次才更难去；谁说过扛得住都不算
     - {rule_ask: 1, visit: 0} # 自己申报、孩子常缺课：问了也得去

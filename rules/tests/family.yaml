@@ -13,14 +13,14 @@ tests:
       - {on: 2024-04-01, crime.victim: {person: 李四, outcome: disabled}}
     expect: {2024-03-01: 25, 2024-04-01: 105, 2025-03-01: 80, 2025-04-01: off}
   - rule: accident
-    name: 谁去世都要办丧事，主要劳动力去世才算减收；残疾证注销就不算
+    name: 因意外去世的要办丧事，主要劳动力去世才算减收；残疾证注销就不算
     household: {kind: none, income_12m: 40000, cushion: 1}
     members: {张三: {birth: 1980-05-01}, 李四: {birth: 1940-05-01}, 王五: {birth: 1985-05-01}}
     events:
-      - {on: 2024-03-01, person.death: {person: 李四}}
+      - {on: 2024-03-01, person.death: {person: 李四, cause: accident}}
       - {on: 2024-04-01, disability.granted: {person: 王五, grade: 2}}
       - {on: 2024-05-01, disability.expired: {person: 王五}}
-      - {on: 2024-06-01, person.death: {person: 张三, main_earner: true}}
+      - {on: 2024-06-01, person.death: {person: 张三, cause: accident, main_earner: true}}
     expect: {2024-02-29: off, 2024-03-01: 30, 2024-04-01: 70, 2024-05-01: 30, 2024-06-01: 140}
   - rule: accident
     name: 事故和死亡登记说的是一个人，少挣的只算一次
@@ -29,6 +29,23 @@ tests:
       - {on: 2024-03-01, accident.report: {person: 张三, outcome: death}}
       - {on: 2024-03-09, person.death: {person: 张三, main_earner: true}}
     expect: {2024-03-01: 80, 2024-03-09: 110}
+  - rule: accident
+    name: 病故和没写原因的不算意外
+    household: {kind: none, income_12m: 40000, cushion: 1}
+    events:
+      - {on: 2024-03-01, person.death: {person: 张三, cause: ill}}
+      - {on: 2024-03-02, person.death: {person: 李四}}
+    expect: {2024-03-02: off}
+
+  - rule: death
+    name: 谁去世都要办丧事，主要劳动力去世才算减收；后来报了事故，就改算意外
+    household: {kind: none, income_12m: 40000, cushion: 1}
+    members: {张三: {birth: 1980-05-01}, 李四: {birth: 1940-05-01}, 王五: {birth: 1985-05-01}}
+    events:
+      - {on: 2024-03-01, person.death: {person: 李四, cause: ill}}
+      - {on: 2024-06-01, person.death: {person: 张三, main_earner: true}}
+      - {on: 2024-06-05, accident.report: {person: 张三, outcome: death}}
+    expect: {2024-02-29: off, 2024-03-01: 30, 2024-06-01: 140, 2024-06-05: off}
 
   - rule: care_lost
     name: 当天橙色，落实照护后过去，落实的是别人不算

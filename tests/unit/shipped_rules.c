@@ -49,6 +49,7 @@ static const struct sample {
     {"facility", "water.quality", .data = "\"safe\":false"},
     {"facility", "infra.fault", .data = "\"kind\":\"road\""},
     {"accident", "accident.report", .data = "\"outcome\":\"injury\""},
+    {"death", "person.death", .data = ""},
     {"care_lost", "care.lost", .data = ""},
     {"newly_disabled", "disability.granted", .data = "\"grade\":1"},
     {"left_alone", "person.death", .data = ""},
