@@ -117,7 +117,7 @@ struct sw_str sw_measure_refusal(struct sw_engine *e, const struct sw_case *c,
     if (!e->rules->workflow->move[c->state][a->event].fits || sw_measure_has_reason(a) ||
         !sw_measure_needs_reason(e, c, a->measure))
         return SW_STR("");
-    return SW_STR("措施和预警的原因不对应。确有需要请写明理由，短信回5加措施和理由");
+    return SW_STR("措施和预警的原因不对应。确有需要请写明理由，措施后写“因为”");
 }
 
 struct sw_str sw_measure_text(struct sw_engine *e, const struct sw_case *c, const struct sw_act *a)

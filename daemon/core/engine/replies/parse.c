@@ -311,6 +311,8 @@ struct sw_named_measure sw_measure_named(const struct sw_workflow *workflow, str
     rest = sw_str_sub(words, end + digits, words.n);
     if (digits < 8 && (sw_str_drop_front(&rest, "元") || sw_str_drop_front(&rest, "块")))
         found.fen = 100 * sw_number_at(words, end, digits);
-    found.is_alone = !sw_has_content(skip_courtesies(workflow, rest));
+    rest = skip_courtesies(workflow, rest);
+    found.is_alone = !sw_has_content(rest);
+    found.has_reason = sw_str_drop_front(&rest, "因为") && sw_has_content(rest);
     return found;
 }

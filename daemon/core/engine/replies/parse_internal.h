@@ -56,6 +56,7 @@ struct sw_named_measure {
     struct sw_str label; /* empty if there is none */
     int64_t fen;         /* the amount that follows it, or 0 */
     bool is_alone;       /* no unknown words follow, which could say that it is still awaited */
+    bool has_reason;     /* the words that follow begin with 因为 (because) */
 };
 
 /* Finds the measure of cases.yaml with which the remark begins. */

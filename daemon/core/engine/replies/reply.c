@@ -138,7 +138,7 @@ static void ask_words(const struct dialogue *t, uint32_t index, const struct sw_
     if (a->event == ON_MEASURE)
         refuse(t, &index, 1,
                sw_arena_printf(&e->arena, "措施还没有记上，仍是“%.*s”", SW_STR_ARG(state)),
-               SW_STR("已落实回5加措施名称，或加“其他”和说明"));
+               SW_STR("已落实回5加措施，或“其他 因为”加说明"));
     else
         refuse(t, &index, 1, SW_STR("请写明再回一次"),
                sw_arena_printf(&e->arena, "回%u %u，后面写几个字", sw_case_number(e, index),
@@ -194,7 +194,7 @@ static struct sw_str unheard_news(struct sw_engine *e, uint32_t index, const str
 }
 
 /* Returns the action for which an answer stands. A measure counts only without unknown words,
- * unless they are the reason that it needs. */
+ * unless they are stated as the reason that it needs. */
 static struct sw_act action_of(const struct dialogue *t, uint32_t index,
                                const struct sw_reply_answer *answer)
 {
@@ -215,8 +215,11 @@ static struct sw_act action_of(const struct dialogue *t, uint32_t index,
         a.by = c->acting;
         a.is_vote = false;
     }
-    if (a.event == ON_MEASURE ? measure.is_alone || sw_measure_needs_reason(t->e, c, measure.label)
-                              : a.event == ON_HELPED && measure.is_alone) {
+    if (a.event == ON_MEASURE && measure.is_alone)
+        a.reason = SW_STR(""); /* an amount or a courtesy is no reason */
+    if (measure.is_alone ? a.event == ON_MEASURE || a.event == ON_HELPED
+                         : a.event == ON_MEASURE && measure.has_reason &&
+                               sw_measure_needs_reason(t->e, c, measure.label)) {
         a.measure = measure.label;
         a.amount = measure.fen;
     }
