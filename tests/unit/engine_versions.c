@@ -85,6 +85,10 @@ static const struct {
      "rules.yaml:4:49: warning: score: a task gives no points and no level; take this out"},
     {HEADS "rules:\n  - {rule: a, label: 甲, kind: task, message: 乙, level: yellow, " USES "}\n",
      "rules.yaml:4:49: warning: level: a task gives no points and no level; take this out"},
+    {HEADS "rules:\n  - {rule: a, label: 甲, kind: task, message: 乙, subject: village, " USES
+           "}\n",
+     "rules.yaml:4:49: error: a task is about a household; for a village, ask a question: or set a "
+     "level:"},
     {HEADS "rules:\n" RULE("a", "storm: false, " USES),
      "rules.yaml:4:66: error: storm: false is for tasks (kind: task)"},
     /* a duplicate name is reported with both positions */

@@ -288,6 +288,10 @@ static void warn_of_points(const struct sw_yaml *y, const struct sw_rule *r, str
     if (r->task && sw_term_is_set(&r->deadline))
         sw_diag_add(diag, SW_WARNING, sw_yaml_get(y, "deadline")->key_at,
                     _("deadline: a task is no alert and has none; take this out"));
+    if (r->task && r->subject != OF_HOUSEHOLD)
+        sw_diag_add(
+            diag, SW_ERROR, sw_yaml_get(y, "subject")->key_at,
+            _("a task is about a household; for a village, ask a question: or set a level:"));
     if (!r->task && !r->storm)
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "storm")->key_at,
                     _("storm: false is for tasks (kind: task)"));
