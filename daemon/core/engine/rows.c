@@ -202,7 +202,8 @@ size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
     static const enum sw_cell_kind kinds[MEMBER_KINDS] = {[IS_REAL] = SW_CELL_REAL,
                                                           [IS_STR] = SW_CELL_TEXT,
                                                           [IS_CHARS] = SW_CELL_TEXT,
-                                                          [IS_TEXT_OF] = SW_CELL_TEXT};
+                                                          [IS_TEXT_OF] = SW_CELL_TEXT,
+                                                          [IS_HASHES] = SW_CELL_TEXT};
     const struct sw_persisted_table *t = table < PERSISTED_TABLES ? tables[table] : NULL;
 
     if (t == NULL)

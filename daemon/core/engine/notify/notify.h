@@ -188,14 +188,16 @@ enum sw_replied {
     REPLIED_NO_MEASURE
 };
 
+/* The most responses that a phone gets in a day to replies that were not applied. This only stops
+ * an automatic reply whose text varies; it holds back no alert and no receipt. */
 enum { RESPONSES_PER_DAY = 20 };
 
 /* What a cadre's phone has lately sent (replies/repeats.c). Texts are kept as keyed hashes. */
 struct sw_sms_exchange {
     sw_time replied_at;
     uint32_t last_reply; /* 0 if the same words would be a new answer, as after a new request */
-    /* for each response on the day of `replied_at`, its reply's hash in hexadecimal and a space */
-    char responses[9 * RESPONSES_PER_DAY + 1];
+    /* for each response on the day of `replied_at`, the hash of its reply; the rest are 0 */
+    uint32_t responses[RESPONSES_PER_DAY];
 };
 
 /* Returns the exchange with a cadre, for changing. */

@@ -13,7 +13,10 @@
  * cadre gets this many of them a day, the most urgent first. */
 enum { NEW_A_DAY = 4 };
 
-/* The minutes after which a text is sent again, by the number of times that it was lost. */
+/* The minutes after which a text is sent again, by the number of times that it was lost. The waits
+ * outlast a lost signal and then a flat battery. This is no setting, because the case does not wait
+ * for them: `bad_number_after` of the rules says after how many losses it passes to somebody else.
+ */
 static const int repeat_minutes[] = {0, 10, 60, 360};
 
 /* ---- the comparison ----------------------------------------------------------------------- */

@@ -117,7 +117,7 @@ static const struct sw_member receiver_columns[] = {
     RECEIVER("weekly_on", weekly_on, IS_DAY),
     RECEIVER("replied_at", exchange.replied_at, IS_TIME),
     RECEIVER("last_reply", exchange.last_reply, IS_INT),
-    RECEIVER("responses", exchange.responses, IS_CHARS | IN_CLEAR),
+    RECEIVER("responses", exchange.responses, IS_HASHES | IN_CLEAR),
     RECEIVER("reminded_at", reminded_at, IS_TIME),
 };
 

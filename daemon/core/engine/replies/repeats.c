@@ -3,8 +3,9 @@
 #include "core/engine/replies/replies_internal.h"
 #include <shouwang/base/json.h>
 
-/* The same text from the same phone within this time is ignored as a copy. After that it is a new
- * reply, for example about a second visit. */
+/* The same text from the same phone within this time is ignored as a copy, made by the network or
+ * by a second press of the button. After that it is a new reply, for example about a second visit.
+ * This depends on phones and carriers, and not on the county, so it is no setting. */
 #define COPY_WITHIN (3600 * SW_SECOND)
 
 bool sw_reply_id_is_repeated(struct sw_engine *e, const struct sw_json *body)
@@ -24,6 +25,17 @@ bool sw_reply_id_is_repeated(struct sw_engine *e, const struct sw_json *body)
     return false;
 }
 
+/* Returns the index of `hash` among the day's responses, or RESPONSES_PER_DAY. 0 finds a free one.
+ */
+static size_t find_response(const struct sw_sms_exchange *x, uint32_t hash)
+{
+    size_t i = 0;
+
+    while (i < RESPONSES_PER_DAY && x->responses[i] != hash)
+        i++;
+    return i;
+}
+
 bool sw_reply_begin(struct sw_engine *e, uint32_t cadre, struct sw_str text)
 {
     struct sw_sms_exchange *x = sw_exchange_edit(e, cadre);
@@ -35,19 +47,18 @@ bool sw_reply_begin(struct sw_engine *e, uint32_t cadre, struct sw_str text)
         memset(x->responses, 0, sizeof(x->responses));
     x->last_reply = e->replies->text_hash = hash;
     x->replied_at = e->now;
-    e->replies->had_response =
-        strstr(x->responses, sw_arena_printf(&e->arena, "%08x ", hash).p) != NULL;
+    e->replies->had_response = find_response(x, hash) < RESPONSES_PER_DAY;
     return true;
 }
 
 bool sw_reply_respond(struct sw_engine *e, uint32_t phone, uint32_t index, struct sw_str text)
 {
     struct sw_sms_exchange *x = sw_exchange_edit(e, sw_number_cadre(e, phone));
-    const size_t used = strlen(x->responses);
+    const size_t used = find_response(x, 0);
 
-    if (e->replies->had_response || used + 1 == sizeof(x->responses))
+    if (e->replies->had_response || used == RESPONSES_PER_DAY)
         return false;
-    snprintf(x->responses + used, sizeof(x->responses) - used, "%08x ", e->replies->text_hash);
+    x->responses[used] = e->replies->text_hash;
     sw_send_to_phone(e, sw_registry_text(&e->registry, phone), index, "clarify", text);
     return true;
 }

@@ -261,6 +261,15 @@ static struct sw_cell text_cell(struct sw_str s)
     return (struct sw_cell){.kind = SW_CELL_TEXT, .s = s};
 }
 
+static struct sw_cell hashes_cell(const uint32_t *hash, size_t n, struct sw_arena *arena)
+{
+    struct sw_str text = SW_STR("");
+
+    for (size_t i = 0; i < n && hash[i] != 0; i++)
+        text = sw_arena_printf(arena, "%s%08x ", text.p, hash[i]);
+    return text_cell(text);
+}
+
 struct sw_cell sw_cell_of(const struct sw_engine *e, const struct sw_member *c, const void *object,
                           uint64_t which, struct sw_arena *arena)
 {
@@ -276,6 +285,8 @@ struct sw_cell sw_cell_of(const struct sw_engine *e, const struct sw_member *c, 
         return text_cell(sw_str(p));
     if (c->is == IS_TEXT_OF)
         return text_cell(sw_str(text == NULL ? "" : text));
+    if (c->is == IS_HASHES)
+        return hashes_cell(p, c->size / sizeof(uint32_t), arena);
     i = read_int(c, object, which);
     if (!is_number(c) && i == null_value(c))
         return (struct sw_cell){.kind = SW_CELL_NULL};
@@ -305,6 +316,11 @@ void sw_cell_load(struct sw_engine *e, const struct sw_member *c, void *object, 
         sw_utf8_copy(p, c->size, cell->s);
     } else if (c->is == IS_TEXT_OF) {
         *(char **)p = cell->s.n == 0 ? NULL : sw_str_dup(cell->s);
+    } else if (c->is == IS_HASHES) {
+        struct sw_str rest = cell->s, hex;
+
+        for (size_t k = 0; k < c->size / sizeof(uint32_t) && sw_str_split(&rest, ' ', &hex); k++)
+            ((uint32_t *)p)[k] = (uint32_t)strtoul(sw_arena_str(&e->arena, hex).p, NULL, 16);
     } else {
         if (c->is >= IS_NAMED)
             i = (int32_t)index_of(e, c, cell->s);

@@ -56,6 +56,7 @@ enum sw_member_type {
     IS_CHARS,
     /* The member to be saved in the database is a malloc'ed char *. NULL is stored as "". */
     IS_TEXT_OF,
+    IS_HASHES, /* an array of uint32_t, stored in hexadecimal up to its first 0 */
     /* The member to be saved in the database is an index, which is stored as an integer. For this
      * and all later types of member, SW_NONE is stored as NULL. */
     IS_INDEX,
