@@ -52,6 +52,8 @@ struct sw_tidied sw_service_prepare(struct sw_service *p, struct sw_offer *o,
     if (o->tree != NULL && (tidied.has_changed || sw_plain_json_length(o->tree) != o->body.n))
         o->body = sw_event_text(o->tree, arena);
     sw_service_pseudonymise_offer(p, o, arena);
+    if (o->kind != SW_IN_EVENT && sw_json_parse(arena, o->body, &o->callback, NULL) != SW_OK)
+        o->callback = NULL;
     if (o->tree != NULL)
         o->body = sw_key_ids(sw_engine_registry(p->engine), o->kind, o->tree, o->body, arena);
     read_envelope(o);

@@ -79,10 +79,10 @@ void sw_service_log_callback(struct sw_service *p, const struct sw_offer *o, enu
                              const char *reason)
 {
     struct sw_arena *arena = &p->open->arena;
+    const struct sw_json *body = o->callback;
     struct sw_str gateway, why;
-    struct sw_json *body;
 
-    if (o->kind == SW_IN_EVENT || sw_json_parse(arena, o->body, &body, NULL) != SW_OK)
+    if (body == NULL)
         return;
     gateway = sw_json_text(body, "gateway");
     why = sw_json_get(body, "why") != NULL ? sw_json_text(body, "why") : sw_str(reason);
@@ -100,8 +100,7 @@ void sw_service_log_callback(struct sw_service *p, const struct sw_offer *o, enu
 
 /* ---- test messages ------------------------------------------------------------------------ */
 
-#define COPY(to, text)                                                                             \
-    snprintf(to, sizeof(to), "%.*s", SW_STR_ARG(sw_utf8_cut(text, sizeof(to) - 1)))
+#define COPY(to, text) sw_utf8_copy(to, sizeof(to), text)
 
 /* Returns the index of what was heard under `id`, or HEARD_MAX. */
 static size_t find_heard(const struct sw_service *p, struct sw_str id)
@@ -116,8 +115,18 @@ static size_t find_heard(const struct sw_service *p, struct sw_str id)
 struct sw_heard sw_service_heard(const struct sw_service *p, struct sw_str id)
 {
     const size_t i = find_heard(p, id);
+    struct sw_heard heard = {.id = ""};
+    struct sw_buf ref = {0};
+    struct sw_str detail;
 
-    return i < HEARD_MAX ? p->heard[i] : (struct sw_heard){.id = ""};
+    if (i < HEARD_MAX)
+        return p->heard[i];
+    /* The engine keeps the reports that have only a reference, in case their message follows. */
+    sw_put_keyed_ref(sw_engine_registry(p->engine)->key, id, &ref);
+    COPY(heard.status, sw_unmatched_status(p->engine, sw_buf_view(&ref), &detail));
+    COPY(heard.detail, detail);
+    sw_buf_free(&ref);
+    return heard;
 }
 
 /* Returns the entry for `id`. A new one replaces the oldest. */
@@ -152,30 +161,24 @@ static uint8_t rank_of(struct sw_str status)
     return status.n == 0 ? 0 : sw_delivery_statuses[sw_delivery_status_parse(status)].rank;
 }
 
-bool sw_service_note_test(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena)
+bool sw_service_note_test(struct sw_service *p, const struct sw_offer *o, struct sw_str original,
+                          struct sw_arena *arena)
 {
+    const struct sw_str id = o->kind == SW_IN_REPLY
+                                 ? answered_test(sw_json_text(o->callback, "text"), arena)
+                                 : sw_json_text(o->callback, "message");
     struct sw_json *body;
     struct sw_heard *heard;
-    struct sw_str id;
 
-    if (o->kind == SW_IN_EVENT || sw_json_parse(arena, o->body, &body, NULL) != SW_OK)
+    if (!sw_str_starts(id, SW_STR(SW_TEST_PREFIX)) ||
+        sw_json_parse(arena, original, &body, NULL) != SW_OK)
         return false;
+    heard = heard_of(p, id);
     if (o->kind == SW_IN_REPLY) {
-        id = answered_test(sw_json_text(body, "text"), arena);
-        if (id.n == 0)
-            return false;
-        heard = heard_of(p, id);
         COPY(heard->from, sw_json_text(body, "from"));
-        return true;
-    }
-    /* A report that has only the gateway's reference may be about any message. */
-    id = sw_json_text(body, "message");
-    if (!sw_str_starts(id, SW_STR(SW_TEST_PREFIX)))
-        id = sw_json_text(body, "ref");
-    heard = id.n > 0 ? heard_of(p, id) : NULL;
-    if (heard != NULL && rank_of(sw_json_text(body, "state")) > rank_of(sw_str(heard->status))) {
+    } else if (rank_of(sw_json_text(body, "state")) > rank_of(sw_str(heard->status))) {
         COPY(heard->status, sw_json_text(body, "state"));
         COPY(heard->detail, sw_json_text(body, "detail"));
     }
-    return false;
+    return o->kind == SW_IN_REPLY;
 }

@@ -77,8 +77,7 @@ static bool is_hashed_id(enum sw_input_kind kind, struct sw_str id)
            id.n >= HASH_DIGITS;
 }
 
-/* Appends the keyed form of the hash by which delivery reports refer to a message. */
-static void put_keyed_ref(struct sw_hash_key key, struct sw_str ref, struct sw_buf *out)
+void sw_put_keyed_ref(struct sw_hash_key key, struct sw_str ref, struct sw_buf *out)
 {
     unsigned char mac[SW_DIGEST_MAX];
     struct sw_buf text = {0};
@@ -115,7 +114,7 @@ static bool put_keyed(const struct sw_registry *r, enum sw_input_kind kind, stru
 {
     if (kind == SW_IN_DELIVERY_REPORT) {
         if (sw_str_is(m->key, "ref") && m->text.n >= HASH_DIGITS)
-            put_keyed_ref(r->key, m->text, out);
+            sw_put_keyed_ref(r->key, m->text, out);
         return out->n > 0;
     }
     if (sw_str_is(m->key, SW_IMPORT_ID) || sw_str_is(m->key, "subject"))

@@ -356,13 +356,13 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, unsign
         sw_service_reject(p, &pseudonymised, &refused);
         return true;
     }
-    if (crashes == 0 && sw_service_note_test(p, o, arena)) {
+    if (crashes == 0 && sw_service_note_test(p, &pseudonymised, o->body, arena)) {
         wait_for_commit(p, &pseudonymised, SW_ACK_REPEATED, "test", SW_STR(""));
         return true;
     }
-    if (o->kind != SW_IN_EVENT && !o->is_retry)
-        pseudonymised.body =
-            sw_with_keyed_ids(sw_engine_registry(p->engine), o->kind, pseudonymised.body, arena);
+    if (pseudonymised.callback != NULL && !o->is_retry)
+        pseudonymised.body = sw_key_ids(sw_engine_registry(p->engine), o->kind,
+                                        pseudonymised.callback, pseudonymised.body, arena);
     if (o->kind == SW_IN_REPLY && !o->is_retry)
         pseudonymised.body = sw_service_replace_names(p, pseudonymised.body, arena);
     if (resolve_names(p, &pseudonymised, arena) && sw_service_admits(p, &pseudonymised, arena) &&

@@ -100,6 +100,7 @@ struct sw_offer {
     struct sw_json *tree;
     struct sw_envelope event;
     bool is_valid;
+    struct sw_json *callback; /* private to the service: the tree of a reply or a delivery report */
     /* The feed that the endpoint has authenticated. The event is accepted only if the schema
      * permits this feed to send it (model/rights.h). Empty means the county itself, which may send
      * any event. */
@@ -365,13 +366,13 @@ struct sw_input sw_service_input_of(struct sw_service *p, struct sw_str event, s
 #define SW_TEST_PREFIX "test-"
 
 struct sw_heard {
-    char id[32];                 /* the test message's id, or the gateway's own reference */
+    char id[32];                 /* the test message's id */
     char status[16], detail[80]; /* of the most advanced delivery report */
     char from[40];               /* the sender of the reply */
 };
 
-/* Returns what has come back under `id`; its texts are empty if nothing has. Only the last few ids
- * are remembered, and only in memory. */
+/* Returns what has come back under `id`, which may be the gateway's own reference; its texts are
+ * empty if nothing has. Only the last few test messages are remembered, and only in memory. */
 struct sw_heard sw_service_heard(const struct sw_service *p, struct sw_str id);
 
 #endif

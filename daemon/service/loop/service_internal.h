@@ -129,7 +129,7 @@ struct sw_boot {
     sw_time noted; /* the uptime then */
 };
 
-enum { HEARD_MAX = 64 };
+enum { HEARD_MAX = 16 };
 
 struct sw_service {
     struct sw_service_conf conf;
@@ -333,9 +333,10 @@ void sw_service_report_reject_rates(struct sw_service *p, sw_time now);
  */
 void sw_service_log_callback(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind,
                              const char *reason);
-/* Remembers `o`, which is not pseudonymised, if it is about a test message. Returns true if it is
- * the reply to one, which must not reach the engine. */
-bool sw_service_note_test(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena);
+/* Remembers `o` if it is about a test message. `original` is its body without pseudonyms. Returns
+ * true if it is the reply to one, which must not reach the engine. */
+bool sw_service_note_test(struct sw_service *p, const struct sw_offer *o, struct sw_str original,
+                          struct sw_arena *arena);
 
 /* ---- identities.c ------------------------------------------------------------------------- */
 
@@ -360,6 +361,8 @@ struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind 
 /* Does the same for a body that has been parsed, and also changes its tree `input`. */
 struct sw_str sw_key_ids(const struct sw_registry *r, enum sw_input_kind kind,
                          struct sw_json *input, struct sw_str body, struct sw_arena *arena);
+/* Appends the keyed form of the hash by which delivery reports refer to a message. */
+void sw_put_keyed_ref(struct sw_hash_key key, struct sw_str ref, struct sw_buf *out);
 /* Passes a stored message to delivery, with values in place of its pseudonyms. */
 void sw_service_hand_over(struct sw_service *p, const struct sw_outbox_row *m, bool claimed);
 

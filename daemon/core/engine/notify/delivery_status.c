@@ -217,6 +217,15 @@ struct sw_str sw_delivery_report_message(const struct sw_engine *e, const struct
     return r.id == 0 ? r.message : sw_sent_name(arena, r.id);
 }
 
+struct sw_str sw_unmatched_status(const struct sw_engine *e, struct sw_str ref,
+                                  struct sw_str *detail)
+{
+    const struct sw_ref *r = sw_ref_find(e, ref);
+
+    *detail = sw_str(r == NULL ? "" : r->detail);
+    return sw_str(r == NULL || r->message != 0 ? "" : sw_delivery_status_names[r->status]);
+}
+
 bool sw_delivery_report_is_repeat(const struct sw_engine *e, const struct sw_json *report)
 {
     struct report r;

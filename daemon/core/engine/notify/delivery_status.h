@@ -83,6 +83,10 @@ struct sw_str sw_message_cases(const struct sw_engine *e, struct sw_str id, stru
  * gateway's own id and that is not known yet. */
 struct sw_str sw_delivery_report_message(const struct sw_engine *e, const struct sw_json *report,
                                          struct sw_arena *arena);
+/* Returns the status of the reports that have this `ref` and match no message, and sets *detail.
+ * The status is empty if there are none. */
+struct sw_str sw_unmatched_status(const struct sw_engine *e, struct sw_str ref,
+                                  struct sw_str *detail);
 
 /* Counts the replies that a person has to read. */
 uint32_t sw_engine_unhandled_replies(const struct sw_engine *e);

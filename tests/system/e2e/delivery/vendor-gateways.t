@@ -105,8 +105,12 @@ alert cloudmas "$(approve cloudmas), variants: template, change: {retry: {delays
 
 report=$(grep -o 'http.*/report/.*' "$work/setup")
 post() { curl -s -o /dev/null -w '%{http_code}' --data-binary @- "$1"; }
+# The reference by which `gateway test` would ask for this report (sw_message_ref()).
+ref=$(printf '%s\0' sms trial7 13900018001 | sha256sum | cut -c1-32 | sed 's/.\(.\)/\1/g' | tr 0-9a-f a-p)
+echo '[{"msgGroup":"trial7","mobile":"13900018001","reportStatus":"DELIVRD"}]' | post "$report" >/dev/null
 is "$(jq -cn '[range(3000) | {msgGroup: ., mobile: "13900018001", reportStatus: "x"}] + [{mobile: "13900018001"}]' | post "$report")" \
     200 "3 000 receipts in one call, and one that makes no sense"
+is "$(shouwang gateway heard "$ref" --format json | jq -r .status.name)" delivered "they do not push out the report on a test message"
 like "$(items event rejected | tee -a "$work/tool.log")" "gateway sms sent something that could not be read" "which is kept"
 for number in $(items event rejected | jq .number); do shouwang event show "$number" --format json; done >>"$work/tool.log"
 is "$(echo '{"mobile":"13900018001"}' | post "$report")" 200 "nothing but that is kept too"
