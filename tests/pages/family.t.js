@@ -160,6 +160,9 @@ await test('three follow-up checks close the case', async () => {
   assert.equal((await county.ask({}, receipt)).status, 404);
   await as('town', `/workbench#case/${N}`, async page => {
     await sees(page, '受理1号申报');
+    const dateOf = async step => (await page.getByLabel('办理经过').locator('li', { hasText: step }).last().innerText()).match(/\d{4}-\d\d-\d\d/)[0];
+    const steps = ['产生预警', '经核查需帮扶', '县级审定：同意', '落实措施', '消除审定：同意', '回头看：'];
+    assert.deepEqual(await page.locator('.stages .completed small').allInnerTexts(), await Promise.all(steps.map(dateOf)), 'each stage has the date of its step');
     await inspect(page, 'family', [1440]);
   });
 });
