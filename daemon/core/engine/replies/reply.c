@@ -2,8 +2,8 @@
  * file applies the answers to the cases that the phone was notified of.
  *
  * If the answer or its case is not certain, the sender is asked and the reply is listed for the
- * county. A sentence is also noted on its case. A text from a number that belongs to no cadre is
- * listed, and answered only if it calls for help. */
+ * county, unless it is plain good news. A sentence is also noted on its case. A text from a number
+ * that belongs to no cadre is listed, and answered only if it calls for help. */
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/replies/replies_internal.h"
@@ -22,6 +22,7 @@ struct dialogue {
     struct sw_str from;                 /* the pseudonym of that number */
     struct sw_str text;                 /* the reply as it arrived, not normalised */
     enum sw_unhandled_reason listed_as; /* in case it cannot be applied */
+    bool is_good_news;                  /* see is_plain_good_news() */
     bool is_accepted, is_refused;       /* what the cases have made of its answers */
 };
 
@@ -56,14 +57,14 @@ static void repeat_case(const struct dialogue *t, uint32_t index)
     sw_reply_respond(t->e, t->phone, index, sw_entry_text(t->e, &entry));
 }
 
-/* Lists the reply for a person, once. `index` is its case, or SW_NONE. Returns false if the list is
- * full. */
+/* Lists the reply for a person, once, unless it is plain good news. `index` is its case, or
+ * SW_NONE. Returns false if the list is full. */
 static bool list_reply(const struct dialogue *t, uint32_t index)
 {
     const uint32_t subject = index == SW_NONE ? SW_NONE : sw_case_at(t->e, index)->subject;
     struct sw_review_item *item;
 
-    if (sw_unhandled_is_listed(t->e, t->from, t->text))
+    if (t->is_good_news || sw_unhandled_is_listed(t->e, t->from, t->text))
         return true;
     item = sw_unhandled_add(t->e, t->from, t->text, t->listed_as);
     if (item != NULL && subject != SW_NONE) {
@@ -403,6 +404,20 @@ static enum sw_unhandled_reason reason_to_list(const struct sw_engine *e,
     return m->text.n_own > 0 && !m->has_own_name ? UNHANDLED_UNCLEAR : UNHANDLED_SENTENCE;
 }
 
+/* Checks whether the `n` answers of a reply only say "no risk", "agreed" or "received", without
+ * any other words. If such a reply comes late, twice or at the wrong step, its sender is told so,
+ * and no family is worse off for it. So nobody else has to read it. */
+static bool is_plain_good_news(const struct sw_mentions *m, const struct sw_reply_answer *answers,
+                               size_t n)
+{
+    for (const struct sw_reply_answer *a = answers; a < answers + n; a++) {
+        if (a->means != ON_NOT_TRUE && a->means != ON_AGREED && a->means != ON_ACKNOWLEDGED)
+            return false;
+    }
+    return !m->has_other && !m->has_mismatch && !sw_reply_has_free_text(&m->text) &&
+           !sw_reply_mentions_need(&m->text);
+}
+
 /* Applies a reply that objects to a public notice, and also lists it if it may mention another
  * family. `parsed` holds the `n` answers that the general parser found. Returns false, changing
  * nothing, if the reply is no such objection or may be meant for another case. */
@@ -509,6 +524,7 @@ static void handle(struct dialogue *t)
         return;
     n = sw_reply_parse(&t->e->arena, &m.text, answer);
     t->listed_as = reason_to_list(t->e, &m, answer, n);
+    t->is_good_news = is_plain_good_news(&m, answer, n);
     if (object_to_notice(t, &m, answer, n) || list_objection(t, &m, answer) ||
         keep_from_cases(t, &m, answer))
         return;
