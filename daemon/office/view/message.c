@@ -32,7 +32,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"ask", "轮到办理"},
         {"many", "多户合一"},
         {"weekly", "每周待办"},
-        {"storm", "预警激增"},
+        {"storm", "预警排队待发"},
         {"fault", "系统异常"},
         {"alive", "每周报平安"},
         {"witness", "告知本人"},

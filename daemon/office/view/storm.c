@@ -12,6 +12,8 @@ static const struct sw_result_type storm_state = {
     FIELD_IF(s->rule != SW_NONE && !sw_storm_is_go_live(e, s), "rule", RULE,                       \
              sw_registry_text(r, s->rule), NULL)                                                   \
     FIELD("label", TEXT, sw_storm_label(e, s), "规则", "RULE", "The storm's name in messages.")    \
+    FIELD("is_go_live", BOOLEAN, sw_storm_is_go_live(e, s),                                        \
+          .description = "It holds the alerts that the county started with.")                      \
     FIELD("held_count", INTEGER, is_held ? s->left : s->held, "扣住", "HELD")                      \
     FIELD("usual_count", INTEGER, s->usual, "平常", "USUAL")                                       \
     FIELD("threshold_count", INTEGER, s->bound, NULL)                                              \

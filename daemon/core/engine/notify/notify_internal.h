@@ -469,6 +469,8 @@ bool sw_storm_is_too_much(struct sw_engine *e, uint32_t rule);
  * county is then notified: at once if the count `is_complete`, and otherwise after a few minutes.
  * That invalidates pointers to notices. */
 uint32_t sw_storm_of(struct sw_engine *e, uint32_t rule, bool is_complete);
+/* Returns what the steps of cases call the storm with index `number`. */
+struct sw_str sw_storm_title(struct sw_engine *e, uint32_t number);
 /* Sends the county's notice of a storm with the present counts, unless the storm has ended. */
 void sw_storm_report_send(struct sw_engine *e, const struct sw_notice *n);
 /* Checks whether `n` is the first of its case's notices that its storm holds. This lets callers

@@ -95,9 +95,12 @@ bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule)
 static struct sw_str report_text(struct sw_engine *e, uint32_t number)
 {
     const struct sw_storm *s = &e->notify->storms.at[number];
-    /* The storms of tasks, of corrections and of go-live are not named after a rule. */
+    /* The storms of tasks and of corrections are not named after a rule. */
     const bool has_new_alerts = s->rule == SW_NONE || sw_rule_by_text(e, s->rule) != SW_NONE;
 
+    if (sw_storm_is_go_live(e, s))
+        return sw_office_text(e, SW_STR("预警排队待发"), s->left, sw_storm_label(e, s),
+                              SW_STR("每天早上发一批，也可以核对后全部放行"));
     return sw_office_text(e, sw_arena_printf(&e->arena, "预警激增（激增号%u）", number + 1),
                           s->left, sw_storm_label(e, s),
                           has_new_alerts ? SW_STR("预警暂扣未发，导错请撤回文件并撤销个案")
@@ -164,6 +167,14 @@ struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s)
     return s->rule == SW_NONE ? SW_STR("全县")
            : rule == SW_NONE  ? sw_registry_text(&e->registry, s->rule)
                               : e->rules->rule[rule].label;
+}
+
+struct sw_str sw_storm_title(struct sw_engine *e, uint32_t number)
+{
+    const struct sw_storm *s = sw_storm_get(e, number);
+
+    return sw_storm_is_go_live(e, s) ? sw_storm_label(e, s)
+                                     : sw_arena_printf(&e->arena, "预警激增%u", number + 1);
 }
 
 /* Returns the index of today's undecided storm with this rule name, or SW_NONE. */
@@ -457,7 +468,7 @@ void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n)
         return;
     }
     sw_step_by(e, n->index, STEP_RELEASED, sw_registry_text(&e->registry, s->by),
-               sw_arena_printf(&e->arena, "预警激增%u放行：%.*s", n->holder + 1,
+               sw_arena_printf(&e->arena, "%s放行：%.*s", sw_storm_title(e, n->holder).p,
                                SW_STR_ARG(sw_registry_text(&e->registry, s->reason))));
     sw_storm_release_case(e, n->index);
 }

@@ -329,7 +329,7 @@ void sw_storm_drain_fire(struct sw_engine *e, uint32_t number)
     for (const struct sw_waiting *w = r.at; w < SW_ARRAY_END(r.at, r.n); w++) {
         if (w->storm != number || w->rank > sw_visits_per_day(e))
             continue;
-        sw_step(e, w->index, STEP_RELEASED, "预警激增%u：排队轮到这一户", number + 1);
+        sw_step(e, w->index, STEP_RELEASED, "%s：排队轮到这一户", sw_storm_title(e, number).p);
         sw_storm_release_case(e, w->index);
     }
     sw_storm_plan_drain(e, number, morning_of(e, sw_local_day(e, e->now) + 1));

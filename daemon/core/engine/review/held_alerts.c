@@ -16,15 +16,19 @@ static void each_storm(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
 
 static struct sw_str describe_storm(struct sw_engine *e, const struct sw_review_item *item)
 {
-    const struct sw_str label = sw_storm_label(e, sw_storm_get(e, (uint32_t)item->key));
+    const struct sw_storm *s = sw_storm_get(e, (uint32_t)item->key);
+    const struct sw_str label = sw_storm_label(e, s);
 
+    if (sw_storm_is_go_live(e, s))
+        return sw_arena_printf(&e->arena, "%.*s还有%u户在排队，每天早上发一批", SW_STR_ARG(label),
+                               item->count);
     return sw_arena_printf(&e->arena, "%u号激增（%.*s）还有%u户扣着未发", (uint32_t)item->key + 1,
                            SW_STR_ARG(label), item->count);
 }
 
 const struct sw_review_kind sw_storm_review = {
     .name = "storm",
-    .label = "预警激增",
+    .label = "预警排队待发",
     .permission = SW_PERMISSION_RESOLVE,
     .is_urgent = true,
     .describe = describe_storm,

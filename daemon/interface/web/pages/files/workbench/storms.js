@@ -17,9 +17,14 @@ function HeldStorm({ storm: s }) {
     s.review_at && `不放行就按入户名额分批发，下一批${minute(s.review_at).slice(5)}`,
   ];
   return html`
-    <section class="card storm" aria-label="${s.storm}号激增：${s.label}">
+    <section
+      class="card storm"
+      aria-label=${s.is_go_live ? s.label : `${s.storm}号激增：${s.label}`}
+    >
       <div class="heading">
-        <h2 class="i-warning">预警激增：${s.label}</h2>
+        <h2 class=${!s.is_go_live && 'i-warning'}>
+          ${s.is_go_live ? s.label : `预警激增：${s.label}`}
+        </h2>
         <div class="row">
           <a href=${link('cases', { storm: s.storm })}>${s.held_count}户等待发送，看名单</a>
           <${Action}
@@ -31,13 +36,16 @@ function HeldStorm({ storm: s }) {
         </div>
       </div>
       <p class="dim">${facts.filter(Boolean).join('；')}</p>
-      <p>
-        是导错了文件？先到
-        <a href="#upload">导入表格</a>
-        页撤回那份文件；是写错了数字，就改回来。黄色的个案随即了结，橙色、红色的还要
-        <a href="#cases?withdrawable=${WITHDRAWAL_DAYS}">撤销个案</a>
-        ，由另一位县专干确认。
-      </p>
+      ${
+        !s.is_go_live &&
+        html`<p>
+          是导错了文件？先到
+          <a href="#upload">导入表格</a>
+          页撤回那份文件；是写错了数字，就改回来。黄色的个案随即了结，橙色、红色的还要
+          <a href="#cases?withdrawable=${WITHDRAWAL_DAYS}">撤销个案</a>
+          ，由另一位县专干确认。
+        </p>`
+      }
     </section>
   `;
 }
