@@ -270,12 +270,11 @@ static void choose_successor(struct sw_registry *r, const struct sw_schema *sche
             best = claim;
         }
     }
-    h->needs_head = best != CLAIM_REGISTERED;
 }
 
 /* ---- all together ------------------------------------------------------------------------- */
 
-/* Sets `is_empty`, `successor` and `needs_head` of a household that has former members.
+/* Sets `is_empty` and `successor` of a household that has former members.
  * `has_departures` says that an event, and not only the register, has removed one of them. */
 static void follow_losses(struct sw_registry *r, const struct sw_schema *schema, uint32_t household,
                           bool has_departures)
@@ -313,7 +312,7 @@ void sw_members_update(struct sw_registry *r, const struct sw_schema *schema, ui
     bool has_departures = false;
 
     h->successor = SW_NONE;
-    h->has_former_members = h->needs_head = h->is_empty = false;
+    h->has_former_members = h->is_empty = false;
     for (uint32_t p = h->first_person; p != SW_NONE; p = r->person[p].next_in_household)
         r->person[p].left_at = 0;
     for (size_t i = 1; i < schema->n_streams && h->first_person != SW_NONE; i++) {
@@ -328,7 +327,6 @@ void sw_members_update(struct sw_registry *r, const struct sw_schema *schema, ui
         follow_losses(r, schema, household, has_departures);
     set_left_out(&h->standing, h->is_empty || h->standing.ended != SW_END_NONE,
                  &r->ended_households);
-    h->needs_head &= !sw_household_has_ended(h);
     for (uint32_t p = h->first_person; p != SW_NONE; p = r->person[p].next_in_household)
         set_left_out(&r->person[p].standing,
                      sw_household_has_ended(h) || !sw_person_is_member(&r->person[p]),

@@ -10,14 +10,13 @@
 
 /* ---- kinds ---------------------------------------------------------------------------------- */
 
-/* The tasks that no rule raises. They end when the case moves on, the register is corrected or a
- * visit is recorded. A task's kind is its index here, or OWN_KINDS plus the index of its rule. */
-enum { KIND_CASE, KIND_HEAD, KIND_INCOME, OWN_KINDS };
+/* The tasks that no rule raises. They end when the case moves on or a visit is recorded. A task's
+ * kind is its index here, or OWN_KINDS plus the index of its rule. */
+enum { KIND_CASE, KIND_INCOME, OWN_KINDS };
 static const struct {
     const char *name, *label, *text;
 } own_kinds[OWN_KINDS] = {
     {"ended_household", "核实去向", "这户已不在名册里，预警还没有办结。请核实去向后在预警里办理"},
-    {"new_head", "登记新户主", "户主已去世或迁出，请核实家里还有谁，并在名册里登记新户主"},
     {"income_visit", "本周走访", ""},
 };
 
@@ -48,8 +47,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
 static const struct sw_result_type kind_type = {
     .name = "TaskKind",
     .kind = SW_RESULT_ENUM,
-    .description = "The rule that raised a task, or \"ended_household\", \"new_head\" or "
-                   "\"income_visit\".",
+    .description = "The rule that raised a task, or \"ended_household\" or \"income_visit\".",
     .choice_at = kind_at,
 };
 
@@ -73,8 +71,6 @@ static void add_tasks_of(const struct sw_engine *e, uint32_t household, struct t
 
     if (open != SW_NONE && sw_case_at(e, open)->has_task)
         *SW_ADD(list->all) = (struct task){.household = household, .kind = KIND_CASE};
-    if (e->registry.household[household].needs_head)
-        *SW_ADD(list->all) = (struct task){.household = household, .kind = KIND_HEAD};
     for (const struct sw_hit *h = hits; n > 0; n--, h++) {
         if (h->task == TASK_OPEN)
             *SW_ADD(list->all) = (struct task){.since = sw_hit_counts(h) ? h->since : h->asked,

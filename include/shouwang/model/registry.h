@@ -48,7 +48,6 @@ struct sw_household {
     /* The following fields are derived by sw_members_update(). `successor` is the person who stands
      * in for a head who has died or left, and otherwise SW_NONE. */
     uint32_t successor;
-    bool needs_head;         /* the head has died or left, and the register names no new one */
     bool has_former_members; /* some of its persons no longer count */
     bool is_empty;           /* all its members have died or left */
     uint8_t pad;

@@ -1,4 +1,4 @@
-/* ended_households.c - updates cases and tasks when a household ends, comes back or loses its head.
+/* ended_households.c - updates cases and tasks when a household ends or comes back.
  *
  * An ended household is excluded from lists and statistics, but its alert rules are still
  * evaluated. Its open case is withdrawn only if it is at the lowest level and no person has
@@ -12,7 +12,6 @@
 #include "core/engine/state/search_index.h"
 #include "core/model/members.h"
 
-#define HEAD_TASK  "new_head"
 #define ENDED_TASK "ended_household"
 
 const char *sw_why_ended(struct sw_engine *e, uint32_t household)
@@ -128,11 +127,6 @@ void sw_follow_undone_members(struct sw_engine *e, uint32_t household, sw_time i
     sw_search_index_invalidate(e->search, household);
     if (e->ctx.replaying)
         return;
-    if (h->needs_head && !was.needs_head)
-        sw_task_put(e, household, SW_STR(HEAD_TASK),
-                    SW_STR("户主已去世或迁出，请核实家里还有谁，并在名册里登记新户主"), 0);
-    else if (was.needs_head && !h->needs_head)
-        sw_task_end(e, household, SW_STR(HEAD_TASK));
     if (sw_household_has_ended(h) == sw_household_has_ended(&was) && h->is_empty == was.is_empty)
         return;
     if (sw_household_has_ended(h))

@@ -51,7 +51,7 @@ static struct sw_str task_of(const struct sw_engine *e, uint32_t household)
         if (hits[i].task == TASK_OPEN && !sw_str_is(rule->name, SW_INCOME_UNKNOWN_RULE))
             return rule->sms.n > 0 ? rule->sms : rule->label;
     }
-    return sw_str(e->registry.household[household].needs_head ? "要明确户主" : "");
+    return SW_STR("");
 }
 
 /* Checks whether the household needs a visit that no alert orders. */

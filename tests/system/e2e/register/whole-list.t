@@ -73,7 +73,6 @@ is "$(roll .household.id)" "H1 H2 H3" "a person can bring it back"
 { event d1 person.death person/P1 '{}'; event d2 person.death person/P2 '{}'; } | shouwang event publish - 2>/dev/null
 is "$(fact H1 '.person_count, .facts.members_n.integer, .head_name')" "1 1 刘小梅" "the widow is the household"
 is "$(shouwang household list --format csv | awk -F, '$1 == "H1" { print $7 }')" 1 "as the roll's 家庭人口 says"
-like "$(shouwang task list)" "登记新户主" "and a new head is asked for"
 is "$(roll 'select(.household.id == "H2") | (.person_count | tostring) + .level.label + .end_reason.label' --ended)" "0成员都已去世或迁出" \
     "a household without members has ended, without an alert"
 
