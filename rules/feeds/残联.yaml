@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/feed.json
-# 残联的持证残疾人名单。一张表就是一份全量名单，同台账比对（shouwang feed compare 残联）。
+# 残联的持证残疾人名单。表上的人同台账比对（shouwang feed compare 残联）。
 # 近60天评定或发证的一级、二级残疾会预警；表里没有这个日期，就看不出谁是新评的。
 # 没有找到公开的样表：所有表头和说法都是假定的。
 feed: 残联

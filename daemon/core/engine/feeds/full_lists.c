@@ -7,7 +7,6 @@
 #include "base/i18n.h"
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/feeds/feeds_internal.h"
-#include "core/engine/state/review_items.h"
 
 sw_day sw_event_case_day(const struct sw_engine *e, const struct sw_event *ev)
 {
@@ -24,24 +23,6 @@ static void household_lost(struct sw_engine *e, uint32_t household, uint32_t str
     sw_due_today(e, household, REMOVAL_UNLISTED);
     if (place != SW_NONE)
         sw_around_due(e, place, &e->rules->area_by_stream[stream], REMOVAL_UNLISTED);
-}
-
-/* Asks the county to compare a feed's lists with the register, unless it has yet to do so. */
-static void request_comparison(struct sw_engine *e, struct sw_str feed)
-{
-    struct sw_review_item draft = sw_review_draft(e, "full_list");
-    const struct sw_review_item *last;
-    struct sw_buf details = {0};
-    struct sw_jw w = {.out = &details};
-
-    draft.key = sw_siphash(e->registry.key, feed.p, feed.n) & SW_KEY_MASK;
-    last = sw_review_find_key(e, draft.kind, draft.key);
-    if (last != NULL && last->state == SW_REVIEW_WAITING)
-        return;
-    sw_jw_object(&w);
-    sw_jw_member(&w, "feed", feed);
-    sw_jw_end(&w);
-    sw_review_add(e, draft, sw_buf_move(&details, &e->arena), SW_STR(""));
 }
 
 static void end_omitted(struct sw_engine *e, const struct sw_full_list *full_list)
@@ -75,8 +56,6 @@ static void take_effect(struct sw_engine *e, uint32_t number)
         end_omitted(e, full_list);
     if (!e->ctx.backfill)
         sw_feed_check_short(e, st->feed_number);
-    if (st->compare.facts != NULL && !e->ctx.backfill && !e->ctx.replaying)
-        request_comparison(e, s->feeds[st->feed_number].name);
 }
 
 void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev)

@@ -136,21 +136,3 @@ const struct sw_review_kind sw_feed_review = {
     .describe = describe_feed,
     .each = each_feed,
 };
-
-static struct sw_str describe_full_list(struct sw_engine *e, const struct sw_review_item *item)
-{
-    const struct sw_str feed = sw_json_text(sw_review_details(e, item->details), "feed");
-
-    return sw_arena_printf(&e->arena, "%.*s报来了新的全量名单，请导出同台账不一致的，逐户核对",
-                           SW_STR_ARG(feed));
-}
-
-/* Asks a person to compare a department's full list with the register. Counting the differences is
- * slow, so feeds/full_lists.c adds one item for the whole list. */
-const struct sw_review_kind sw_full_list_review = {
-    .name = "full_list",
-    .label = "名单比对",
-    .permission = SW_PERMISSION_RESOLVE,
-    .remind_after_days = 4,
-    .describe = describe_full_list,
-};

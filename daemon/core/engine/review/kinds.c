@@ -34,7 +34,6 @@
     KIND(gap) \
     KIND(unowned_household) \
     KIND(feed) \
-    KIND(full_list) \
     KIND(unread)
 
 // clang-format on

@@ -1,6 +1,6 @@
 // reviews.js - review items: their rows on the to-do page, and the page of one proposal or report.
 import { html } from './view.js';
-import { act, download, submit, useData } from './data.js';
+import { act, submit, useData } from './data.js';
 import { Action, Card, Pager, Phone, loaded, pageArgs, table, toHousehold } from './components.js';
 import { date, minute, monthDay, placeName } from './format.js';
 
@@ -41,11 +41,6 @@ const moreActions = {
   objection: assign,
   report: assign,
   unread: assign,
-  full_list: ({ feed = '' }) =>
-    html`<${Action}
-      label="导出不一致的"
-      run=${() => download(`${feed}名单比对`, 'feed/compare', { feed }).then(() => '')}
-    />`,
 };
 
 /** @param {{household?: Schema<'HouseholdReference'>}} row */
