@@ -62,6 +62,8 @@ enum sw_status sw_call_list_with_totals(struct sw_call *call)
 {
     struct sw_result totals = *sw_call_result(call);
 
+    if (sw_call_needs_child(call))
+        return sw_call_in_child(call, sw_call_list_with_totals);
     return sw_call_list_from(call, &totals);
 }
 

@@ -143,6 +143,24 @@ static void put_item(struct sw_listing *l, const void *item)
     put_entry(&l->out, item, sw_listing_filter(l, "former").text.n > 0);
 }
 
+static bool has_transfers(const struct sw_engine *e)
+{
+    struct sw_facts facts;
+
+    for (uint32_t h = 0; h < sw_household_count(e); h++) {
+        sw_facts_of_household(e, h, &facts);
+        if (sw_fact_named(&facts, "transfers_12m").value.kind != SW_KUNKNOWN)
+            return true;
+    }
+    return false;
+}
+
+#define TOTALS(FIELD, FIELD_IF)                                                                    \
+    FIELD("has_transfers", BOOLEAN, has_transfers(l->out.engine),                                  \
+          .description = "The transfer income of some household in the county is known.")
+
+const struct sw_result_type sw_income_totals_type = {SW_FIELDS(TOTALS)};
+
 static void each_entry(struct sw_listing *l)
 {
     struct village *villages = villages_of(l->out.engine);
@@ -159,6 +177,8 @@ static void each_entry(struct sw_listing *l)
     }
     free(r.all.at);
     free(villages);
+    if (l->context != NULL)
+        SW_PUT_FIELDS(l->context, TOTALS);
 }
 
 static uint32_t household_of(const struct sw_listing *l, const void *item)

@@ -8,6 +8,8 @@
 
 /* Listing takes several microseconds per household, which is too slow for the daemon's loop. */
 extern const struct sw_resource sw_income_resource;
+/* The members that the list writes to its context, if it has one. That is a struct sw_result. */
+extern const struct sw_result_type sw_income_totals_type;
 
 /* Adds this week's work from the income list, among the viewer's own households, to the open
  * object. "low_incomes" has the rows of those to visit. To stay quick it stops after the village in

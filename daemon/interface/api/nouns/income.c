@@ -9,7 +9,7 @@ static enum sw_status income_list(struct sw_call *call)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("the rules have no income line yet; copy followup/ranking.yaml from "
                               "/usr/share/shouwang/rules and run `shouwang rules check`"));
-    return sw_call_list(call);
+    return sw_call_list_with_totals(call);
 }
 
 const struct sw_operation sw_income_operations[] = {
@@ -28,6 +28,7 @@ const struct sw_operation sw_income_operations[] = {
         .audit = "list/incomes",
         .handler = income_list,
         .resource = &sw_income_resource,
+        .result = &sw_income_totals_type,
         .omits_empty_columns = true,
     },
     {0},

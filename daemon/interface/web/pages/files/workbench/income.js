@@ -80,11 +80,7 @@ export function Incomes({ at, go, places }) {
       area: at.area || me.places[0].name,
     }).then(() => '导出了，已记下是你导出的。');
   return html`
-    <${Chips}
-      labels=${{ '': '按收入', true: '脱贫户分类' }}
-      value=${at.former || ''}
-      set=${former => go({ former })}
-    />
+    ${(at.former || (list.data && list.data.has_transfers)) && html`<${Chips} labels=${{ '': '按收入', true: '脱贫户分类' }} value=${at.former || ''} set=${former => go({ former })} />`}
     <${Card}>
       <div class="row filters">
         <${Choice}
