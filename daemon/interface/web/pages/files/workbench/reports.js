@@ -27,19 +27,12 @@ export function useFigures(by, months, area) {
 }
 
 /**
- * Returns the visits needed to find one household in need, with the 90 % Wilson interval as in
- * base/share.c.
+ * Returns the visits needed to find one household in need.
  * @param {Yield} counts
  */
 function visitsPerTrue({ visit_count: n, true_count: found }) {
   if (!n || !found) return n ? `入户${n}次，还没有查实的` : '还没有入户';
-  const z = 1.645;
-  const p = Math.min(1, found / n);
-  const middle = p + (z * z) / (2 * n);
-  const half = z * Math.sqrt((p * (1 - p)) / n + (z * z) / (4 * n * n));
-  /** @param {number} part */
-  const visits = part => ((1 + (z * z) / n) / part).toFixed(1);
-  return `${(1 / p).toFixed(1)}次（${visits(middle + half)}～${visits(middle - half)}${n < 30 ? '，样本少' : ''}）`;
+  return `${Math.max(1, n / found).toFixed(1)}次${n < 30 ? '（样本少）' : ''}`;
 }
 
 /**

@@ -94,6 +94,8 @@ function RuleList({ all, changes, setChanges, children }) {
         alerts(b) - alerts(a) ||
         Number(!a.level) - Number(!b.level)
     );
+  const alerting = rules.filter(r => r.is_alert);
+  const others = rules.filter(r => !r.is_alert);
   /** @type {(r: Schema<'TunableRule'>, isOn: boolean) => void} */
   const turn = (r, isOn) =>
     setChanges({
@@ -131,15 +133,18 @@ function RuleList({ all, changes, setChanges, children }) {
     <${Card} title="全部规则" note="点开看说明；次数是近12个月的">
       <${Search} label="查找" value=${word} set=${setWord} />
       ${loaded(byRule, () => null)}
-      ${[true, false].map(isAlert => {
-        const part = rules.filter(r => r.is_alert === isAlert);
-        const title = isAlert ? '会预警的规则' : '不发预警的：政策找人、保障排查和工作任务';
-        return (
-          part.length > 0 &&
-          html`<h3>${title}（${part.length}条）</h3>
-            ${part.map(line)}`
-        );
-      })}
+      ${
+        alerting.length > 0 &&
+        html`<h3>会预警的规则（${alerting.length}条）</h3>
+          ${alerting.map(line)}`
+      }
+      ${
+        others.length > 0 &&
+        html`<details open=${word !== '' || others.some(r => r.is_local)}>
+          <summary>不发预警的：政策找人、保障排查和工作任务（${others.length}条）</summary>
+          ${others.map(line)}
+        </details>`
+      }
       ${rules.length === 0 && html`<p class="dim">没有找到这样的规则，请换个词。</p>`}
       <div class="row stays">${children}</div>
     <//>

@@ -29,8 +29,9 @@ import {
  */
 
 const HOUSEHOLDS_LISTED = 200;
+const FIRST_LINE = 'income_line'; // the number that every county has to set
 const OPTIONAL_LINES = '部门筛查标准'; // the group of the lines that apply only once they are set
-const OPEN_GROUPS = [OPTIONAL_LINES, '常用'];
+const OPEN_GROUPS = ['常用', OPTIONAL_LINES];
 /** @param {Args<'rules/preview'>} args */
 const preview = args => get('rules/preview', { ...args, limit: HOUSEHOLDS_LISTED });
 
@@ -218,7 +219,9 @@ const groupOf = p => p.group || '其他';
 /** @param {Schema<'TunableParameter'>} p */
 const canBeUnset = p => (p.default_value || p.value) === 'unset';
 /** @type {(a: Schema<'TunableParameter'>, b: Schema<'TunableParameter'>) => number} */
-const yuanFirst = (a, b) => Number(b.unit === '元') - Number(a.unit === '元');
+const byImportance = (a, b) =>
+  Number(b.name === FIRST_LINE) - Number(a.name === FIRST_LINE) ||
+  Number(b.unit === '元') - Number(a.unit === '元');
 
 /** @param {Schema<'TunableParameter'>} p */
 const remarksOn = p =>
@@ -283,7 +286,7 @@ const Param = ({ p, value, set, plot, children }) => html`
  */
 function Form({ all, rule, changes, setChanges, plot, children }) {
   const [word, setWord] = useState('');
-  const used = all.tunable_parameters.filter(p => p.is_used).sort(yuanFirst);
+  const used = all.tunable_parameters.filter(p => p.is_used).sort(byImportance);
   const folded = [...new Set(used.map(groupOf))].filter(name => !OPEN_GROUPS.includes(name));
   /** @type {(key: keyof Changes, name: string, value: Scalar, was: Scalar) => void} */
   const change = (key, name, value, was) =>
