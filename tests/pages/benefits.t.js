@@ -109,9 +109,8 @@ await test('clerk: go from the totals to a village and a family; a refusal needs
   assert.deepEqual([items, total.unknown_count, total.referred_count, total.refused_count], [[], 0, 0, 1]);
 });
 
-await test('county: the missing lists are one task, which says whom to ask', async () => {
-  const page = await visit(county, 'county', '/workbench', { width: 1440 });
-  await tap(page, /^部门名单还没有报全 \d+$/);
+await test('county: the missing lists are named with whom to ask', async () => {
+  const page = await visit(county, 'county', '/workbench#benefits', { width: 1440 });
   await page.getByText(/份部门名单没有报全/).click();
   await sees(page, /人社局：.*养老金领取名单（缺\d+个村）/);
   await page.context().close();

@@ -199,7 +199,7 @@ await test('lowering a red level is reported to another officer, also across a r
   const reports = async who => (await api(who, 'review/list?kind=change&mine=true')).json.items;
   for (const [who, waiting] of [['team', 0], ['stranger', 0], ['town', 1]]) assert.equal((await reports(who)).length, waiting);
   await workbench.goto('/workbench?');
-  await tap(workbench, '重要改动通报 1');
+  await tap(workbench, '待我审批、核对 1');
   await sees(workbench, '严重预警降级');
   await inspect(workbench, 'reports', WIDTHS);
 });

@@ -41,7 +41,7 @@ await test('former households are ranked by income without transfers, and a visi
     [['H3006', 0, 'continues'], ['H3002', 8699, 'continues'], ['H3001', 8700, 'ends'], ['H3003', 14000, 'unknown'], ['H3004', undefined, 'continues']]);
   const unowned = () => county.tool('household', 'list', '--unowned', '--limit', '1000');
   assert.match(await unowned(), /H3002/);
-  await page.goto('/workbench#tasks');
+  await page.goto('/workbench#incomes');
   await tap(page, '脱贫户分类');
   const row = page.getByRole('row').filter({ hasText: '王3002' });
   await sees(row, '建议：继续帮扶');

@@ -45,7 +45,7 @@ await test('an approval waits for one level at a time, and never for the person 
 
 await test('township, 评议 审核 审定: from the first screen to the approval', async () => {
   await page.goto('/');
-  for (const label of ['待我审批', '红色预警待核查', '逾期未办']) await chip(page, 1, label).waitFor();
+  for (const label of ['待我审批、核对', '红色预警待核查', '逾期未办']) await chip(page, 1, label).waitFor();
   assert.equal(await page.getByRole('row', { name: `编号${ignored} ` }).count(), 1, 'a case that is both red and late has one row');
   assert.doesNotMatch(await page.innerText('main'), /待看的短信/);
   await inspect(page, 'todo-town', [360, 1440]);
@@ -102,7 +102,10 @@ await test("the county also sees unhandled replies and imports; another township
   county.write('医保局.csv', '结算单号,身份证号,结算日期,医疗类别,个人负担\nJS1,11010519491231002X,2026-10-20,普通住院,12x\nJS2,11010519491231002X,2026-10-20,普通住院,12\n');
   for (const option of [[], ['--dry-run']]) await county.tool('event', 'import', ...option, `${county.work}/医保局.csv`).catch(() => 'one row is refused');
   const office = await visit(county, 'county', '/workbench', { width: 1440 });
-  for (const label of ['表格没有导入', '待我审批', '待看的短信', '没收下的行']) await chip(office, 1, label).waitFor();
+  for (const label of ['表格没有导入', '待我审批、核对', '待看的短信', '没收下的行']) await chip(office, 1, label).waitFor();
+  await settled(office);
+  assert.doesNotMatch(await office.innerText('main'), /走访和任务|没有报全/);
+  assert.equal(await office.getByRole('row', { name: '农户没有责任人' }).count(), 1);
   assert.match(await office.locator('tbody tr').first().innerText(), /^红色预警待核查/);
   for (const only of ['approval', 'mine', 'unverified', 'late']) assert.deepEqual(await listed('stranger', only), []);
   assert.equal((await ask('stranger', `task/list?area=${TOWN}`)).status, 404);
@@ -153,7 +156,6 @@ await test('a deadline that is counted in hours shows them', async () => {
 async function lengthOfList(on) {
   const next = on.getByRole('button', { name: '下一页' });
   await settled(on);
-  if (on.url().endsWith('#benefits')) return (await on.locator('.doubts ul').textContent()).match(/（缺/g).length;
   const rows = await on.locator('main tbody tr, main .upload').count();
   if (await next.count() === 0) return rows;
   await after(on, () => next.click());
@@ -203,12 +205,13 @@ await test('every count on the first screen is the length of the list that it op
   for (const self_paid of ['很多', '不详']) await county.publish(['medical.bill', 'household/H1032', { kind: 'inpatient', self_paid }]).catch(() => 'refused');
   for (const name of ['张长贵', '乱填', '也是乱填']) await county.ask({}, '/apply', { village: VILLAGE, name, kind: 'other' });
   for (let n = 0; n < 6; n++) await county.reply(`1390013901${n}`, '你们是哪个单位');
+  await county.ask(await county.login('deputy'), '/api/v1/setting/set', { name: 'term', value: '监测对象' }); // the other officer has to check it
   await until('a dead letter', async () => (await county.tool('message', 'dead')).includes('程敬堂'));
-  const common = ['红色预警待核查', '农户没有责任人', '走访和任务'];
+  const common = ['红色预警待核查', '农户没有责任人'];
   const expected = {
-    county: [...common, '短信未送达', '未验证手机的申报', '表格没有导入', '没收下的行', '没收下的部门数据', '人员身份待核对', '部门数据查无此户', '大额费用查无此人'],
-    town: [...common, '未验证手机的申报', '逾期未办'],
-    team: common,
+    county: [...common, '待我审批、核对', '短信未送达', '未验证手机的申报', '表格没有导入', '没收下的行', '没收下的部门数据', '人员身份待核对', '部门数据查无此户', '大额费用查无此人'],
+    town: [...common, '走访和任务', '未验证手机的申报', '逾期未办'],
+    team: [...common, '走访和任务'],
   };
   for (const [who, labels] of Object.entries(expected)) {
     const desk = await visit(county, who, '/workbench#todo', { width: 1440 });

@@ -17,11 +17,6 @@ await test('every page of routes.c and shell.js has a stop', async () => {
   assert.deepEqual([...paths, ...pages].filter(path => !isVisited(path)), []);
 });
 
-await test('even with every permission, the menu has at most 15 pages', async () => {
-  const inMenu = find('files/workbench/shell.js', /^ {2}(\w+): \[(?:\s*'[^']*',){3}\s*'/gm).filter(name => name !== 'setup'); // the guide replaces the menu
-  assert.ok(inMenu.includes('todo') && inMenu.includes('audit') && inMenu.length <= 15, inMenu.join());
-});
-
 function widthsOf(url) {
   if (url.startsWith('/screen')) return [360, 768, 1366, 1920];
   return url.startsWith('/form') ? [768, 1440] : [360, 768, 1440]; // a phone zooms out to show an A4 form

@@ -187,7 +187,7 @@ await test('an unknown table is matched once, and is recognised from then on', a
   await tap(entry(3), '改好了，导入这一行');
   await sees(it, '没有等着处理的行了');
 
-  await other.goto('/workbench#todo?kind=change');
+  await other.goto('/workbench#todo?kind=approval');
   await sees(other, '保存表格格式');
 
   await county.stop();
@@ -339,7 +339,7 @@ await test('clerk: end a family that leaves the county, and print its file', asy
   await inspect(page, 'move-away', [1440]);
   await tap(page, '登记迁出');
   await sees(page, '已销户');
-  await other.goto('/workbench#todo?kind=change');
+  await other.goto('/workbench#todo?kind=approval');
   await sees(other, '销户');
   await until('the end', async () => /H1040.*青山县/.test(await county.tool('household', 'list', '--ended')));
   await reload(page);

@@ -26,11 +26,11 @@ await test('a year without a holiday notice is marked provisional', async () => 
   await inspect(page, 'todo');
 });
 
-await test("one menu has all pages, fits a small laptop, and marks the list above a case", async () => {
+await test("the menu has nine items, fits a small laptop, and marks the list above a case", async () => {
   const laptop = await visit(county, 'county', null, { viewport: { width: 1366, height: 650 } }); // 768 px less the browser's bars
   const menu = laptop.getByRole('navigation', { name: '菜单' });
   await open(`case/${numbers[0]}`, laptop);
-  assert.match(await menu.innerText(), /^总览\s+我的待办\s+月报\s+预警办理\s+预警列表[^]*政策找人[^]*导入表格[^]*设置/);
+  assert.equal((await menu.locator('li').allInnerTexts()).join(' '), '我的待办 预警列表 农户名册 政策找人 导入表格 待录国家系统 月报 预警标准 人员');
   assert.equal(await menu.locator('[aria-current=page]').innerText(), '预警列表');
   await laptop.locator('footer').scrollIntoViewIfNeeded();
   for (const link of await menu.getByRole('link').all()) {
@@ -38,6 +38,37 @@ await test("one menu has all pages, fits a small laptop, and marks the list abov
     assert.ok(y >= 0 && y + height <= 650, await link.innerText());
   }
   await laptop.context().close();
+});
+
+await test('the other pages are tabs of a menu item, for those who may open them', async () => {
+  const reached = async who => {
+    const desk = await visit(county, who, '/workbench', { width: 1440 }), items = desk.locator('header nav li'), found = [];
+    await items.first().waitFor();
+    for (const item of await items.allInnerTexts()) {
+      await tap(items, item);
+      await sees(desk.locator('h1'), item);
+      for (const tab of await desk.locator('nav.tabs a').allInnerTexts()) {
+        await tap(desk.locator('nav.tabs'), tab);
+        await sees(desk.locator('h1'), tab);
+        found.push(`${await items.locator('[aria-current]').innerText()}/${tab}`);
+      }
+    }
+    const first = await items.first().innerText();
+    await desk.context().close();
+    return [first, ...found];
+  };
+  const common = ['我的待办', '我的待办/农户申报', '农户名册/走访和任务', '农户名册/各户收入'];
+  assert.deepEqual(await reached('team'), common);
+  assert.deepEqual(await reached('county'), [...common, '导入表格/名单比对', '预警标准/设置']);
+  assert.deepEqual(await reached('auditor'), ['审计记录']);
+});
+
+await test('the first standard is the income line, and 脱贫户分类 waits for a transfer income', async () => {
+  await open('tune');
+  assert.equal(await page.locator('.param b').first().innerText(), '收入监测线');
+  await open('incomes');
+  await sees(page, '金额是每人每年的');
+  assert.equal(await page.getByText('脱贫户分类').count(), 0);
 });
 
 await test('a narrow screen folds the menu, and the keyboard opens, closes and skips it', async () => {
@@ -127,7 +158,7 @@ await test("one case: its story, an answer, every rule's verdict, the paper", as
 await test('a town sees its own, and gives a household a cadre', async () => {
   const town = await visit(county, 'town', '/workbench#settings', { width: 1440 });
   await sees(town, '您没有查看这一页的权限');
-  assert.doesNotMatch(await town.innerText('header nav'), /部门数据|导入表格|设置/);
+  assert.doesNotMatch(await town.innerText('header nav'), /导入表格|人员/);
   await open('tune', town);
   await sees(town, '核查成效');
   assert.equal(await town.getByText('测算').count(), 0);
@@ -226,7 +257,7 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   }
   await open('tune');
   await tap(page, '各种走访的成效，信息员看得准不准');
-  await sees(page, '4.0次（1.6～17.3，样本少）');
+  await sees(page, '4.0次（样本少）');
   await sees(page, '后来抽查入户的0户');
   await inspect(page, 'statistics');
   await page.getByRole('group', { name: '核查成效' }).getByRole('link').first().click();

@@ -5,55 +5,60 @@ import { LogIn, loaded } from './components.js';
 import { minute } from './format.js';
 
 /**
- * Each page has a title, the permissions of which it needs one, its component as FILE.EXPORT, and its
- * section of the menu. A page without a section is reached only by links.
+ * Each page has a title, the permissions of which it needs one, and its component as FILE.EXPORT.
  * @type {Record<string, string[]>}
  */
 const pages = {
-  todo: ['我的待办', 'workbench', 'todo.Todo', '总览'],
+  todo: ['我的待办', 'workbench', 'todo.Todo'],
   review: ['核对', 'workbench', 'reviews.Review'],
   assign: ['记到一户', 'manage', 'assign.AssignReply'],
-  report: ['月报', 'workbench manage', 'monthly.Report', '总览'],
-  passes: ['大屏', 'manage', 'passes.Passes'],
-
-  cases: ['预警列表', 'workbench', 'cases.Cases', '预警办理'],
-  case: ['办理详情', 'workbench', 'case.Case'],
-  tasks: ['走访和任务', 'workbench', 'tasks.Tasks', '预警办理'],
-  incomes: ['各户收入', 'workbench', 'income.Incomes'],
-  applications: ['农户申报', 'workbench', 'applications.Applications', '预警办理'],
+  applications: ['农户申报', 'workbench', 'applications.Applications'],
   posters: ['申报海报', 'workbench', 'applications.Posters'],
 
-  households: ['农户名册', 'workbench', 'households.Households', '农户帮扶'],
+  cases: ['预警列表', 'workbench', 'cases.Cases'],
+  case: ['办理详情', 'workbench', 'case.Case'],
+
+  households: ['农户名册', 'workbench', 'households.Households'],
   household: ['农户详情', 'workbench', 'household.Household'],
-  benefits: ['政策找人', 'workbench', 'benefits.Benefits', '农户帮扶'],
-  national: ['待录国家系统', 'export', 'books.ToEnter', '农户帮扶'],
+  tasks: ['走访和任务', 'workbench', 'tasks.Tasks'],
+  incomes: ['各户收入', 'workbench', 'income.Incomes'],
+  benefits: ['政策找人', 'workbench', 'benefits.Benefits'],
 
-  upload: ['导入表格', 'resolve', 'upload.Import', '部门数据'],
-  differences: ['名单比对', 'resolve', 'differences.Differences', '部门数据'],
+  upload: ['导入表格', 'resolve', 'upload.Import'],
+  differences: ['名单比对', 'resolve', 'differences.Differences'],
+  national: ['待录国家系统', 'export', 'books.ToEnter'],
 
-  tune: ['预警标准', 'workbench tune', 'tune.Tune', '管理'],
-  staff: ['人员', 'resolve', 'staff.Staff', '管理'],
+  report: ['月报', 'workbench manage', 'monthly.Report'],
+  passes: ['大屏', 'manage', 'passes.Passes'],
+
+  tune: ['预警标准', 'workbench tune', 'tune.Tune'],
+  settings: ['设置', 'tune', 'settings.Settings'],
+  staff: ['人员', 'resolve', 'staff.Staff'],
   cards: ['干部扫码卡', 'resolve', 'cards.Cards'],
-  settings: ['设置', 'tune', 'settings.Settings', '管理'],
-  audit: ['审计记录', 'audit', 'audit.Audit', '管理'],
+  audit: ['审计记录', 'audit', 'audit.Audit'],
 
-  setup: ['启用守望', 'resolve', 'setup.Setup', '启用向导'],
+  setup: ['启用守望', 'resolve', 'setup.Setup'],
 };
 
-/** @type {Record<string, string>} */
-const SECTION_ICONS = {
-  '总览': 'i-chart',
-  '预警办理': 'i-alert',
-  '农户帮扶': 'i-home',
-  '部门数据': 'i-table',
-  '管理': 'i-settings',
-};
+// Each line is one item of the menu, which opens the first of its pages that the user may see. The
+// others are tabs beside that page's title.
+const MENU = [
+  ['todo', 'applications'],
+  ['cases'],
+  ['households', 'tasks', 'incomes'],
+  ['benefits'],
+  ['upload', 'differences'],
+  ['national'],
+  ['report'],
+  ['tune', 'settings'],
+  ['staff', 'audit'],
+];
 
 // The page that quotes the names and columns of imported files, which must not be reworded.
 const QUOTING = 'upload';
 
 /**
- * The page that the menu marks, and the breadcrumb leads to, on a page without a section.
+ * The page to which the breadcrumb leads, on a page that is reached only by links.
  * @type {Record<string, string>}
  */
 const parents = {
@@ -61,7 +66,6 @@ const parents = {
   household: 'households',
   review: 'todo',
   assign: 'todo',
-  incomes: 'tasks',
   posters: 'applications',
   passes: 'report',
   cards: 'staff',
@@ -71,15 +75,10 @@ const parents = {
 const mayOpen = name => pages[name][1].split(' ').some(can);
 // Until go-live is finished, the menu of those who set the county up has only the guide.
 const isSettingUp = () => me.is_in_setup && can('resolve');
-/** @param {string} section */
-const permitted = section =>
-  Object.keys(pages).filter(
-    name => pages[name][3] === section && mayOpen(name) && (name === 'setup') === isSettingUp()
-  );
-const sections = () =>
-  [...new Set(Object.values(pages).map(page => page[3]))].filter(
-    section => section && permitted(section).length > 0
-  );
+const menuItems = () =>
+  (isSettingUp() ? [['setup']] : MENU)
+    .map(tabs => tabs.filter(mayOpen))
+    .filter(tabs => tabs.length > 0);
 
 /**
  * Draws a page's component. Its file is fetched on first use, so that the first screen stays small.
@@ -108,11 +107,25 @@ const Breadcrumb = ({ name }) => html`
   </nav>
 `;
 
+/**
+ * Draws a page's title, among links to the other pages of its menu item.
+ * @param {{name: string}} props
+ */
+function Title({ name }) {
+  const title = html`<h1>${pages[name][0]}</h1>`;
+  const tabs = menuItems().find(item => item.includes(name)) || [];
+  /** @param {string} page */
+  const tab = page => (page === name ? title : html`<a href="#${page}">${pages[page][0]}</a>`);
+  return tabs.length > 1
+    ? html`<nav class="tabs" aria-label="相关页面">${tabs.map(tab)}</nav>`
+    : title;
+}
+
 // Lets the keyboard continue in the page, and not in the rest of the menu.
 const focusPage = () => /** @type {HTMLElement} */ (document.querySelector('main')).focus();
 
 /**
- * Draws the menu of all pages that the user may open. A narrow screen folds it behind a button.
+ * Draws the items of the menu that the user may open. A narrow screen folds it behind a button.
  * @param {{current: string, help: Content}} props
  */
 function SideMenu({ current, help }) {
@@ -128,11 +141,15 @@ function SideMenu({ current, help }) {
     event.currentTarget.querySelector('[aria-expanded]').focus();
     setOpen(false);
   }
-  /** @param {string} page */
-  const item = page => html`
+  /** @param {string[]} tabs */
+  const item = tabs => html`
     <li>
-      <a href="#${page}" aria-current=${page === current ? 'page' : undefined} onClick=${choose}>
-        ${pages[page][0]}
+      <a
+        href="#${tabs[0]}"
+        aria-current=${tabs.includes(current) ? 'page' : undefined}
+        onClick=${choose}
+      >
+        ${pages[tabs[0]][0]}
       </a>
     </li>
   `;
@@ -149,16 +166,7 @@ function SideMenu({ current, help }) {
       <button aria-expanded=${isOpen} onClick=${() => setOpen(!isOpen)}>菜单</button>
       <nav aria-label="菜单">
         <ul>
-          ${sections().map(
-            section => html`
-              <li>
-                <small class=${SECTION_ICONS[section]}>${section}</small>
-                <ul>
-                  ${permitted(section).map(item)}
-                </ul>
-              </li>
-            `
-          )}
+          ${menuItems().map(item)}
         </ul>
         <p><span>${me.title} ${me.name}</span>${help}</p>
       </nav>
@@ -205,7 +213,7 @@ function Shell() {
     <${SideMenu} current=${parents[name] || name} help=${help} />
     <main data-page=${name} tabindex="-1" translate=${name === QUOTING && 'no'}>
       ${parents[name] && html`<${Breadcrumb} name=${name} />`}
-      <h1>${title}</h1>
+      <${Title} name=${name} />
       ${isSettingUp() && name !== 'setup' && html`<p><a href="#setup">← 办完了，接着启用</a></p>`}
       ${
         mayOpen(name)

@@ -1,6 +1,6 @@
 // tasks.js - one list of the visits to make and the other work that raises no alert.
 import { html } from './view.js';
-import { act, link, useData } from './data.js';
+import { act, useData } from './data.js';
 import {
   Action,
   Card,
@@ -26,9 +26,7 @@ function Finish({ task: { household, rule, can_close, case: number } }) {
       />
     `;
   if (number) return html`<a href="#case/${number}">到预警里办理</a>`;
-  return html`<a href="#household/${encodeURIComponent(household.id)}"
-    >${rule.name === 'new_head' ? '去改名册' : '去记走访'}</a
-  >`;
+  return html`<a href="#household/${encodeURIComponent(household.id)}">去记走访</a>`;
 }
 
 /** @param {PageProps} props */
@@ -52,8 +50,6 @@ export function Tasks({ at, go, places }) {
           value=${at.area}
           set=${area => go({ area })}
         />
-        <a class="button last" href=${link('incomes', { area: at.area })}>各户收入</a>
-        <a class="button" href=${link('incomes', { area: at.area, former: true })}>脱贫户分类</a>
       </div>
       <${Chips}
         labels=${{ '': '全部', ...Object.fromEntries(kinds) }}

@@ -34,7 +34,7 @@ import { reviewRow, workPages } from './reviews.js';
 /**
  * @typedef {object} Row
  * @property {string} key
- * @property {string} [label] the name of its queue
+ * @property {string} [label] the name of its kind, by default that of its queue
  * @property {Content} [place]
  * @property {Content} what
  * @property {Content} [when]
@@ -47,8 +47,10 @@ import { reviewRow, workPages } from './reviews.js';
  * @property {string} label
  * @property {number} count
  * @property {Row[]} rows
- * @property {string} [href] the page that lists it, if this page has only a summary
+ * @property {boolean} [isSummary] its rows are not the things that it counts, but stand for them
+ * @property {string} [href] the page that lists it, if this page does not
  * @property {Loading<{total?: number, next_cursor?: string}>} [source]
+ * @property {Loading<unknown>[]} [otherSources]
  * @property {Content} [hint] is shown while the queue is chosen
  */
 
@@ -65,6 +67,9 @@ const SUMMARISED = [
   'match',
   'pending',
 ];
+
+// The kinds of review item that share a queue with the approvals of cases.
+const SECOND_PERSON = ['withdrawal', 'tuning', 'change'];
 
 // ---- rows ----
 
@@ -175,6 +180,71 @@ const useCases = (at, name, label, filter) =>
   });
 
 /**
+ * Loads the one queue of all that this user has to approve or check as the second person. Its
+ * pages are those of the cases, and the first has all review items too.
+ * @param {PageProps['at']} at
+ * @param {Schema<'ReviewTotal'>[]} totals
+ * @returns {Queue}
+ */
+function useApprovals(at, totals) {
+  const cases = useCases(at, 'approval', '待我审批', { only: 'approval' });
+  const isChosen = at.kind === cases.name;
+  const lists = SECOND_PERSON.map(kind => {
+    const isWanted = totals.some(t => t.kind.name === kind);
+    const limit = isChosen ? 1000 : ROWS_SHOWN;
+    const source = useData(isWanted && 'review/list', { mine: true, kind, limit });
+    return isWanted ? [source] : [];
+  }).flat();
+  const pages = lists.flatMap(list => list.data || []);
+  const items = isChosen && at.trail ? [] : pages.flatMap(page => page.items);
+  /** @param {boolean} isProposal */
+  const rowsOf = isProposal =>
+    items
+      .filter(item => item.is_proposal === isProposal)
+      .map(item => ({ ...reviewRow(item), label: item.kind.label }));
+  return {
+    ...cases,
+    label: '待我审批、核对',
+    count: pages.reduce((count, page) => count + page.total, cases.count),
+    rows: [
+      ...rowsOf(true),
+      ...cases.rows.map(row => ({ ...row, label: cases.label })),
+      ...rowsOf(false),
+    ],
+    hint: cases.count > 0 && cases.hint,
+    otherSources: lists,
+  };
+}
+
+/**
+ * Counts the households without a cadre. Listing them is slow, so that waits until they are chosen.
+ * @param {PageProps['at']} at
+ * @param {number} count
+ * @returns {Queue}
+ */
+function useUnowned(at, count) {
+  const name = 'unowned_household';
+  const queue = useQueue(at, {
+    name,
+    label: '农户没有责任人',
+    operation: at.kind === name && 'household/list',
+    args: { unowned: true },
+    row: unownedRow,
+    hint:
+      can('resolve') &&
+      html`户数多，就在干部名单里写上“结对户主”或“结对户编号”，<a href="#upload">整张导入</a>。`,
+  });
+  return at.kind === name
+    ? queue
+    : {
+        ...queue,
+        count,
+        rows: [summaryRow(`${count}户要指定帮扶责任人`, hrefOf(queue))],
+        isSummary: true,
+      };
+}
+
+/**
  * Returns a queue for each kind of review item that waits. The server leaves out those that are not
  * for this user.
  * @param {PageProps['at']} at
@@ -189,7 +259,8 @@ const reviewQueues = (at, totals, source) =>
     const queue = { name, label, isPressing: is_urgent || is_proposal, source };
     if (SUMMARISED.includes(name)) {
       const what = entry_count === 1 && own.length === 1 ? own[0].summary : `共${count}件`;
-      return { ...queue, count, href: workPages[name], rows: [summaryRow(what, workPages[name])] };
+      const href = workPages[name];
+      return { ...queue, count, href, rows: [summaryRow(what, href)], isSummary: true };
     }
     const isListed = at.kind === name && !source.isLoading;
     return {
@@ -205,12 +276,12 @@ const reviewQueues = (at, totals, source) =>
  * @param {Partial<Result<'workbench/map'>>} totals
  * @returns {Queue[]}
  */
-function useQueues(at, { review_totals = [], area_totals = [], missing_lists = [] }) {
+function useQueues(at, { review_totals = [], area_totals = [] }) {
   const { name: level, label: red } = me.levels[0];
   const first = [
     useCases(at, 'red', `${red}预警待核查`, { only: 'unverified', level }),
     useCases(at, 'late', '逾期未办', { only: 'late' }),
-    useCases(at, 'approval', '待我审批', { only: 'approval' }),
+    useApprovals(at, review_totals),
   ];
   const second = [
     useCases(at, 'unowned_case', '预警无人负责', { only: 'ownerless' }),
@@ -228,19 +299,11 @@ function useQueues(at, { review_totals = [], area_totals = [], missing_lists = [
       args: { unreachable: true },
       row: unreachableRow,
     }),
-    useQueue(at, {
-      name: 'unowned_household',
-      label: '农户没有责任人',
-      operation: sum(outermost(area_totals), 'ownerless_count') > 0 && 'household/list', // a slow query
-      args: { unowned: true },
-      row: unownedRow,
-      hint:
-        can('resolve') &&
-        html`户数多，就在干部名单里写上“结对户主”或“结对户编号”，<a href="#upload">整张导入</a>。`,
-    }),
+    useUnowned(at, sum(outermost(area_totals), 'ownerless_count')),
   ];
-  // Some kinds of review item only remind people of one of those queues.
-  const others = review_totals.filter(t => !second.some(queue => queue.name === t.kind.name));
+  // Some kinds of review item are in one of those queues, or only remind people of it.
+  const covered = [...SECOND_PERSON, ...second.map(queue => queue.name)];
+  const others = review_totals.filter(t => !covered.includes(t.kind.name));
   const kind = others.some(t => t.kind.name === at.kind) && at.kind;
   const list = useData('review/list', { mine: true, kind, ...pageArgs(kind ? at.trail : '') });
   const reviews = reviewQueues(at, others, list);
@@ -250,13 +313,6 @@ function useQueues(at, { review_totals = [], area_totals = [], missing_lists = [
     ...reviews.filter(queue => queue.isPressing && queue.name !== 'emergency'),
     ...second,
     ...reviews.filter(queue => !queue.isPressing),
-    {
-      name: 'missing_lists',
-      label: '部门名单还没有报全',
-      count: missing_lists.length,
-      href: '#benefits',
-      rows: [summaryRow(`${missing_lists.length}份名单要请部门报来`, '#benefits')],
-    },
   ];
 }
 
@@ -266,6 +322,7 @@ const taskQueue = tasks => ({
   label: '走访和任务',
   count: tasks ? tasks.total : 0,
   href: '#tasks',
+  isSummary: true,
   rows: (tasks ? tasks.task_totals : []).map(t =>
     summaryRow(`${t.rule.label}：${t.count}户`, link('tasks', { rule: t.rule.name }))
   ),
@@ -280,12 +337,12 @@ const hrefOf = queue => queue.href || link('todo', { kind: queue.name });
  */
 function joined(queues) {
   const rows = queues.flatMap(queue => {
-    const { name, label, count, href } = queue;
-    const shown = href ? queue.rows : queue.rows.slice(0, ROWS_SHOWN);
+    const { name, label, count, isSummary } = queue;
+    const shown = isSummary ? queue.rows : queue.rows.slice(0, ROWS_SHOWN);
     const rest = { key: name, what: html`<a href=${hrefOf(queue)}>看全部${count}件</a>` };
-    return [...shown, ...(!href && count > shown.length ? [rest] : [])].map(row => ({
-      ...row,
+    return [...shown, ...(!isSummary && count > shown.length ? [rest] : [])].map(row => ({
       label,
+      ...row,
     }));
   });
   return rows.filter((row, i) => rows.findIndex(other => other.key === row.key) === i);
@@ -312,10 +369,12 @@ const rowTable = (rows, none) =>
 /** @param {Pick<PageProps, 'at' | 'go' | 'map'>} props */
 function Waiting({ at, go, map }) {
   const queues = useQueues(at, map.data || {});
-  // The visits take longest to plan, so the list does not wait for them.
-  const tasks = useData('task/list', { visits: true, limit: 1 }, { seconds: 300 });
+  // The visits take longest to plan, so the list does not wait for them. They are the work of
+  // villages and townships, so the county's officers do not get them.
+  const hasTasks = !can('resolve');
+  const tasks = useData(hasTasks && 'task/list', { visits: true, limit: 1 }, { seconds: 300 });
   /** @type {Loading<unknown>[]} */
-  const sources = [map, ...queues.flatMap(queue => queue.source || [])];
+  const sources = [map, ...queues.flatMap(q => [q.source || [], q.otherSources || []].flat())];
   const waiting = [...queues, taskQueue(tasks.data)].filter(queue => queue.count > 0);
   const chosen = queues.find(queue => queue.name === at.kind);
   const labels = Object.fromEntries(waiting.map(q => [q.name, `${q.label} ${q.count}`]));
@@ -328,8 +387,9 @@ function Waiting({ at, go, map }) {
       ...[...sources, tasks].find(source => source.error),
       // A number that has not arrived must not read as "nothing waits".
       data:
-        (sources.every(source => source.data) && (waiting.length > 0 || tasks.data)) || undefined,
-      isLoading: [...sources, tasks].some(source => source.isLoading),
+        (sources.every(source => source.data) && (waiting.length > 0 || !hasTasks || tasks.data)) ||
+        undefined,
+      isLoading: sources.some(source => source.isLoading) || (hasTasks && tasks.isLoading),
     },
     () => html`
       <div role="group" aria-label="待办类别">
