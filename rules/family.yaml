@@ -14,6 +14,9 @@ rules:
     category: accident
     let:
       injured: accident.report.within(days(365)).where(outcome == "injury").count()
+      maimed: >-
+        accident.report.within(days(365)).where(outcome != "injury").count()
+        + crime.victim.within(days(365)).where(outcome != "injury").count()
       # 报过致残、致死的事故，这一年的死亡登记都算在这里
       deaths: person.death.within(days(365))
       sudden: deaths.where(cause.orValue("other") == "accident")
@@ -37,7 +40,10 @@ rules:
     label: 家人去世
     help: 近12个月有人去世，没有说是意外；少挣的钱和丧葬费占家底百分之几就加几分。
     category: death
-    let:
+    let: # 报过致残、致死的事故，就算在 accident 里
+      maimed: >-
+        accident.report.within(days(365)).where(outcome != "injury").count()
+        + crime.victim.within(days(365)).where(outcome != "injury").count()
       deaths: person.death.within(days(365)).where(cause.orValue("other") != "accident")
       cost: wage * (0.8 * deaths.where(main_earner.orValue(false)).count()) + p.funeral * deaths.count()
     when: cost > 0 && maimed == 0
@@ -97,12 +103,6 @@ rules:
     sms: 反映生活困难
     message: "近{{p.recent_days}}天信访反映赡养纠纷或生活困难"
     source: 自拟：缺人照顾，从花销上看不出来
-
-macros:
-  maimed: >-
-    accident.report.within(days(365)).where(outcome != "injury").count()
-    + crime.victim.within(days(365)).where(outcome != "injury").count()
-names: {maimed: 近12个月因事故、案件致残或致死的人数}
 
 params:
   funeral: {label: 办一场丧事的花费, unit: 元, value: 6000, min: 0, max: 100000, group: 花销估算,
