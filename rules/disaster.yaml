@@ -89,6 +89,8 @@ rules:
 lists:
   evacuate_kinds: [rain, flood, slide, typhoon] # 哪些灾种要转移；灾种见 system/schema.yaml 的 danger
 
+names: {lost: 灾损, farm_lost: 产业损失, cost: 赔付后的损失, earlier: 此前还遭过灾}
+
 params:
   hail_severity: {label: 冰雹几级就问村里, unit: 级, value: 3, min: 1, max: 5, group: 村级风险,
     source: 示例：请照本县气象局的分级}

@@ -104,6 +104,9 @@ rules:
     message: "近{{p.recent_days}}天信访反映赡养纠纷或生活困难"
     source: 自拟：缺人照顾，从花销上看不出来
 
+names: {maimed: 致残或致死的事故和案件数, injured: 受伤的次数, new_cards: 新评重度残疾的次数,
+  dead: 因此去世的人数, dead_earners: 其中的主要劳动力, workers_lost: 少了的劳动力, cost: 少挣多花的钱}
+
 params:
   funeral: {label: 办一场丧事的花费, unit: 元, value: 6000, min: 0, max: 100000, group: 花销估算,
     source: 没有部门报这笔钱，估的；请换成本县的数}

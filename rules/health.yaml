@@ -55,6 +55,9 @@ rules:
     message: "加上迟报的账单，去年看病自付{{paid}}元，过了监测线"
     source: 同“年自付医疗费过监测线”
 
+names: {paid: 看病自付, diagnoses: 确诊大病的次数, cost: 自付加误工, line: 这户的线, unseen: 还没有看过的自付,
+  is_over: 去年过了线}
+
 params:
   bill_line_poor: {label: 脱贫户自付医疗费线, unit: 元, value: unset, min: 500, max: 100000, group: 部门筛查标准,
     help: 脱贫户、监测对象全家今年看病自付（报销后）到这个数就预警, source: 照本县的文件填，有的县是5000元}

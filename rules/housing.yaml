@@ -83,6 +83,8 @@ rules:
       {{area.name}}有{{broken}}处道路、供电、灌溉或通信故障满{{p.fault_days}}天没有修好，近期{{unsafe}}次水质不达标
     source: 自拟：设施有人管护，修不好有人过问
 
+names: {broken: 没修好的故障, unsafe: 水质不达标的次数}
+
 params:
   fire_big: {label: 房子烧掉多少算大火, unit: 元, value: 20000, min: 1000, max: 500000, group: 重点风险,
     source: 自拟：请按本县情况调整}

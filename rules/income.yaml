@@ -63,6 +63,8 @@ rules:
     message: "{{area.name}}近{{p.recent_days}}天有农产品大跌价或滞销"
     source: 农产品价格持续大跌、失业明显增多列入监测（海西州2021年）
 
+names: {cost: 少领的钱, is_helped: 已有人帮扶}
+
 params:
   income_line:
     label: 收入监测线

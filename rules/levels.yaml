@@ -64,7 +64,8 @@ rules:
     again: {more: p.again_line, after: 365d}
     sms: 花销大
     message: >-
-      登记的收入减去花销{{wages > 0 ? "和没了的全年工资" : ""}}，人均{{remaining < 0 ? "不到0元"
+      登记的收入减去花销{{fired("accident") || fired("death") ? "（含估算的伤亡损失）" : ""}}{{wages > 0
+      ? "和没了的全年工资" : ""}}，人均{{remaining < 0 ? "不到0元"
       : about(remaining, p.income_line)}}，低于监测线{{p.income_line}}元
     source: 模拟测算：只用登记的收入；连估算的也用，要多跑不少，找到的并不多
 
@@ -79,6 +80,8 @@ rules:
     sms: 花销大
     message: "共{{int(score())}}分，到了这户的红色预警线{{int(p.red_line * well_off)}}分"
     source: 模拟测算；头一个月核对以后按本县结果调
+
+names: {wages: 没了的工资, remaining: 减去花销和损失后的人均收入}
 
 params:
   yellow_line: {label: 黄色预警线, unit: 分, value: 12, min: 5, max: 100, group: 常用,

@@ -63,7 +63,8 @@ macros:
   roll_dropouts: >-
     edu.listed.where(dropped_out.orValue(false)).within(days(730))
     .unless(edu.back, person).unless(edu.exempt, person).unless(edu.enrolled, person)
-names: {roll_dropouts: 学籍名单上辍学的孩子}
+names: {roll_dropouts: 学籍名单上辍学的孩子, estimated: 估算的学费, fees: 学费, cost: 比平常多花的钱,
+  most: 一个月里最多缺课的天数}
 
 params:
   school_usual: {label: 平常一年的学费, unit: 元, value: 1500, min: 0, max: 20000, group: 花销估算,

@@ -48,7 +48,7 @@ macros:
   wages_ahead: >-
     3 * (stated_jobs.sum(monthly_wage) + stated_jobs.within(days(90)).sum(monthly_wage)
       + stated_jobs.within(days(180)).sum(monthly_wage))
-names: {wages_ahead: 这一年还要少挣的工资}
+names: {wages_ahead: 这一年还要少挣的工资, cost: 少挣的工资}
 
 params:
   jobless_line: {label: 失业时长线, unit: 天, value: unset, min: 30, max: 365, group: 部门筛查标准,

@@ -122,3 +122,7 @@ rules:
       {{hh.monitored.orValue(false) ? "监测对象" : income_text}}；近12个月{{illness > p.cover_line ? "看病自付"
       + string(illness) : schooling > p.cover_line ? "上学自付" + string(schooling) : "因灾损失"
       + string(harm)}}元，起付线{{p.cover_line}}元
+
+names: {is_jobless: 无人就业, is_short: 收入不够, paid: 看病自付, was_cleared: 一年内消除过风险,
+  may_have_elder: 可能有老人, has_complaint: 有赡养纠纷, was_referred: 已经转介过, is_overdue: 有贷款逾期,
+  illness: 看病自付, schooling: 上学自付, harm: 赔付后的灾损}

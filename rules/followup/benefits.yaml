@@ -444,3 +444,17 @@ rules:
     message: >-
       {{had_emergency ? "近12个月遇到火灾、意外或大病"
       : "必需的支出超过了承受能力"}}；{{income_text}}，有记录的刚性支出{{rigid}}元。基本生活暂时有严重困难的可以申请
+
+names: {all_unable: 全家都没有劳动能力, pensioners: 领养老金的人数, pensions: 基础养老金合计,
+  lacks_means: 没有生活来源, has_severe: 有重病或重残的人, qualifies_by_family: 按全家收入符合,
+  qualifies_by_own_income: 按本人收入符合, is_registered_tekun: 名册上全家是特困人员, is_listed: 在低保名单上,
+  is_covered: 已有低保或特困供养, may_be_covered: 可能已由户主代领, is_severe: 本人重病或重残,
+  is_dependent: 是成年无业的重度残疾人, own_income: 本人的收入, is_marginal: 收入在低保线和边缘线之间,
+  worth_asking: 值得问清, has_other_status: 已有别的救助身份, has_card: 残联有办证记录, may_have_card: 可能有残疾证,
+  is_disabled: 是持证残疾人, is_left_out: 不在家里的单人保之内, card_grade: 证上的残疾等级,
+  was_stopped: 养老金停发过, was_aided: 得到过医疗救助, has_no_deductible: 不设起付线, deductible: 起付线,
+  is_needy: 家庭困难, is_entitled: 本人是救助对象, paid: 本人看病自付, is_enrolled: 在校, is_of_age: 在上学的年龄,
+  is_assisted: 是救助对象, may_be_assisted: 可能是救助对象, can_work: 有劳动能力, has_post: 已安排岗位,
+  was_hired: 一年内已就业, is_jobless: 没有工作, is_homeless: 住房因灾不能住, is_hard_hit: 受灾后生活困难,
+  days_since_emergency: 遇到急难以来的天数, days_since_relief: 上次救助以来的天数, had_emergency: 一年内遇到过急难,
+  cannot_bear_costs: 支出承受不了, harm: 赔付后的损失, left_over: 减去支出和损失后的收入, can_cope: 自己扛得住}

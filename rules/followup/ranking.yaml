@@ -73,6 +73,7 @@ names:
   rigid_recorded: 走访记下的必要支出
   rigid: 刚性支出
   net_income: 人均收入减刚性支出
+  lacks_income: 收入低于监测线
   losses: 估算的支出和损失
   left: 排先后用的数
   transfers: 转移性收入
@@ -85,6 +86,13 @@ names:
   worth_visit_share: 看病花销值得走访的比例
   worth_visit: 没有变化也值得走访
   is_beyond_aid: 人均收入远在救助范围以上
+  no_labor: 没有劳动力
+  severe: 有重度残疾人
+  only_old: 只有老人
+  due: 该问的日子
+  is_due: 到了该问的时候
+  answered: 已经问到收入
+  asked_after: 隔多久问
 
 rules:
   # 收入不详的比不了。没有劳动力、重度残疾、只有老人的，列给工作队去问清楚

@@ -100,9 +100,9 @@ rules:
         .older_than(days(p.unsold_days)).count()
       price_falls: market.price.within(days(90)).where(product == hh.product && change <= p.price_drop * -1)
       cheap: price_falls.unless(market.price.where(change > p.price_drop * -1), product).count()
-      sick: farm.epidemic.within(days(180)).unless(farm.controlled).count()
+      epidemics: farm.epidemic.within(days(180)).unless(farm.controlled).count()
       closed: work.closed.within(days(60)).count()
-    when: (lives_off_it && unsold + cheap + sick >= 1) || (closed >= 1 && jobless.count() >= 1)
+    when: (lives_off_it && unsold + cheap + epidemics >= 1) || (closed >= 1 && jobless.count() >= 1)
     storm: false
     cooldown: 90d
     message: "当地农产品滞销、大跌价、有疫情，或厂点关停后没找到工作，请帮着找销路、找岗位"
@@ -120,6 +120,11 @@ rules:
     storm: false
     cooldown: 180d
     message: "近12个月记账支出比收入多，请帮着算一算账"
+
+names: {helped: 早已落实的措施, troubled: 还没解除的预警, sick: 大病和慢病的记录,
+  old_without_pension: 有老人没领养老金, no_recent_aid: 近来没领过救助, due: 快到期的贷款,
+  due_again: 展期后快到期的贷款, late: 逾期的贷款, lives_off_it: 靠这项产品吃饭, unsold: 滞销的记录,
+  cheap: 大跌价的记录, epidemics: 没控制住的疫情, closed: 关停的厂点, spent: 记账的支出, earned: 记账的收入}
 
 params:
   report_days: {label: 自主申报几天内受理, unit: 天, value: 2, min: 1, max: 15, group: 走访和任务,

@@ -30,6 +30,8 @@ rules:
     cooldown: 30d
     message: "已脱贫户，系统里没有近{{p.visit_former_days}}天的走访记录"
 
+names: {long_ago: 纳入监测已久}
+
 params:
   visit_monitored_days: {label: 监测对象多少天没有走访就列入清单, unit: 天, value: 90, min: 15, max: 365,
     group: 走访和任务, source: 监测对象每季度走访}

@@ -101,6 +101,11 @@ tests:
     events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 50000}}]
     expect: {2024-03-01: {message: 登记的收入减去花销，人均不到0元，低于监测线8000元}}
   - rule: orange_if_poor
+    name: 有人去世的，说明减掉了估算的损失，免得和人均收入混起来
+    household: {kind: out, members_n: 4, income_12m: 40000, cushion: 1}
+    events: [{on: 2024-03-01, person.death: {person: 张三, main_earner: true}}]
+    expect: {2024-03-01: {message: 登记的收入减去花销（含估算的伤亡损失），人均约4500元，低于监测线8000元}}
+  - rule: orange_if_poor
     name: 本来就低于线的，小账单不预警，没了工作就预警
     household: {kind: out, members_n: 4, income_12m: 24000, cushion: 1}
     events:

@@ -1,8 +1,9 @@
 /* readback_program.c - the Chinese read-back of whole programs.
  *
  * A sentence stops at names. A macro that has a label appears under it, and a constant's value
- * follows its label, as for a parameter. A let or another macro appears under its own name, and its
- * definition goes to the `named` callback. Without that callback it is written out in place. */
+ * follows its label, as for a parameter. A let or another macro appears under its name, for a let
+ * the one in `names:` if there is one, and its definition goes to the `named` callback. Without
+ * that callback it is written out in place. */
 #include "core/lang/code_internal.h"
 #include "core/lang/readback_internal.h"
 #include <shouwang/base/mem.h>
@@ -32,7 +33,10 @@ void sw_readback_name(struct readback *t, const struct node *alias)
         sw_readback_text(t, ")");
         return;
     }
-    sw_buf_str(t->out, alias->symbol->label.n > 0 ? alias->symbol->label : alias->symbol->name);
+    if (alias->symbol->let_label.n > 0)
+        sw_buf_printf(t->out, "“%.*s”", SW_STR_ARG(alias->symbol->let_label));
+    else
+        sw_buf_str(t->out, alias->symbol->label.n > 0 ? alias->symbol->label : alias->symbol->name);
     for (size_t i = 0; i < t->n_used; i++)
         is_defined |= t->used[i]->symbol == alias->symbol;
     if (!is_defined)

@@ -404,7 +404,9 @@ void sw_lang_macro_label(struct sw_lang *l, struct sw_str name, struct sw_str wo
 {
     struct symbol *s = sw_session_find(l, name);
 
-    if (s != NULL && s->kind == SYM_MACRO)
+    if (s != NULL && sw_intern_find(&l->names, name) == SW_NONE)
+        s->let_label = words;
+    else if (s != NULL && s->kind == SYM_MACRO)
         s->label = words;
 }
 

@@ -36,6 +36,9 @@ struct symbol {
      * syntax tree. */
     struct tree *tree;
     struct sw_text text;
+    /* For a let: the word for it in descriptions. Unlike a label, it does not hide the definition.
+     */
+    struct sw_str let_label;
     bool is_used, is_faulty;
     /* For a named expression: true if it calls fired() or score(), also through another one.
      * Its value can then change from one rule to the next. */

@@ -232,6 +232,23 @@ const struct sw_yaml *sw_rule_points(const struct sw_yaml *rule)
     return score == NULL || sw_str_is(score->text, "0") ? NULL : score;
 }
 
+/* Defines a let, with its label from `names:` in the same file. Other files may mean something else
+ * by that name. */
+static void define_let(const struct sw_ruleset *rs, struct sw_lang *lang, const struct sw_yaml *let,
+                       struct sw_diag *diag)
+{
+    sw_lang_let(lang, let->key, sw_text_of(let), diag);
+    for (size_t i = 0; i < rs->n_files; i++) {
+        const struct sw_yaml *names = map_of(rs->file[i].root, "names");
+
+        for (const struct sw_yaml *y = names == NULL ? NULL : names->first; y != NULL;
+             y = y->next) {
+            if (sw_str_eq(y->key, let->key) && sw_str_eq(y->at.file, let->at.file))
+                sw_lang_macro_label(lang, y->key, y->text);
+        }
+    }
+}
+
 void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *diag)
 {
     const struct sw_yaml *y = r->source;
@@ -243,7 +260,7 @@ void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *d
 
     sw_lang_begin_rule(lang);
     for (const struct sw_yaml *v = let == NULL ? NULL : let->first; v != NULL; v = v->next)
-        sw_lang_let(lang, v->key, sw_text_of(v), diag);
+        define_let(rs, lang, v, diag);
     r->when = compile(lang, sw_yaml_get(y, "when"), SW_KBOOL, diag);
     r->clear = compile(lang, sw_yaml_get(y, "clear"), SW_KBOOL, diag);
     if (compile(lang, only_if, SW_KBOOL, diag) != NULL && r->when != NULL)
