@@ -15,7 +15,7 @@ static enum sw_code fail_errno(struct sw_err *err, const char *path)
 {
     enum sw_code code = errno == ENOENT ? SW_ENOTFOUND : SW_EIO;
 
-    return sw_fail(err, code, "%s: %s", path, strerror(errno));
+    return sw_fail(err, code, "%s: %s", path, _(strerror(errno)));
 }
 
 static enum sw_code read_fd(int fd, const char *path, size_t max, struct sw_buf *out,
@@ -108,7 +108,8 @@ enum sw_code sw_file_write_all(int fd, const void *bytes, size_t n, struct sw_er
         if (put < 0 && errno == EINTR)
             continue;
         if (put < 0)
-            return sw_fail(err, errno == ENOSPC ? SW_EFULL : SW_EIO, "write: %s", strerror(errno));
+            return sw_fail(err, errno == ENOSPC ? SW_EFULL : SW_EIO, "write: %s",
+                           _(strerror(errno)));
         p += put;
         n -= (size_t)put;
     }

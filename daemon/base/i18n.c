@@ -20,6 +20,15 @@ enum header_field { TEXT_COUNT = 8, ENGLISH_TABLE = 12, CHINESE_TABLE = 16 };
 /* Each table entry is two 32-bit numbers: a string's length, and its offset in `catalogue`. */
 enum { ENTRY_SIZE = 8, ENTRY_POSITION = 4 };
 
+/* Puts the C library's commonest errors into the catalogue, for _(strerror(errno)). */
+__attribute__((unused)) static const char *const system_errors[] = {
+    N_("No such file or directory"), N_("Permission denied"),
+    N_("Operation not permitted"),   N_("Is a directory"),
+    N_("Not a directory"),           N_("File exists"),
+    N_("No space left on device"),   N_("Read-only file system"),
+    N_("Input/output error"),        N_("Connection refused"),
+    N_("Address already in use"),    N_("Cannot assign requested address")};
+
 static bool is_chinese_by_default;
 static _Thread_local enum sw_language current;
 

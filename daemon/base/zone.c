@@ -3,6 +3,7 @@
  * Reads the 64-bit data block of a TZif file (RFC 8536) and ignores the POSIX rule in its footer.
  * Debian's files list every transition up to 2037; after that the last offset applies. */
 #include "base/file.h"
+#include "base/i18n.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/zone.h>
 #include <stdlib.h>
@@ -138,16 +139,16 @@ enum sw_code sw_zone_load(struct sw_zone **out, struct sw_str name, struct sw_er
         goto out;
     if (!is_zone_name(name)) {
         rc = sw_fail(err, SW_EINVALID,
-                     "\"%.*s\" is no time zone; write a name such as "
-                     "Asia/Shanghai or an offset such as +08:00",
+                     _("\"%.*s\" is no time zone; write a name such as Asia/Shanghai or an offset "
+                       "such as +08:00"),
                      SW_STR_ARG(name));
         goto out;
     }
     sw_buf_printf(&path, "%s/%s", dir == NULL ? "/usr/share/zoneinfo" : dir, z->name);
     if (sw_file_read(path.p, 1 << 20, &file, err) != SW_OK)
-        rc = sw_fail(err, SW_ENOTFOUND, "no time zone %s (looked for %s)", z->name, path.p);
+        rc = sw_fail(err, SW_ENOTFOUND, _("no time zone %s (looked for %s)"), z->name, path.p);
     else if (!read_tzif(z, sw_buf_view(&file)))
-        rc = sw_fail(err, SW_EBAD, "%s is no TZif file of version 2 or later", path.p);
+        rc = sw_fail(err, SW_EBAD, _("%s is no TZif file of version 2 or later"), path.p);
 out:
     sw_buf_free(&path);
     sw_buf_free(&file);

@@ -283,7 +283,7 @@ static void test_unknown_and_waiting(void)
     const struct sw_json *r = rule_of(page, "poor");
 
     is_str(at(r, "truth"), "unknown");
-    is_str(at(r, "missing_facts.0"), "家庭总收入");
+    is_str(at(r, "missing_facts.0"), "hh.income");
     is_str(at(r, "terms.0.kind"), "all");
     is_str(at(r, "terms.1.truth"), "true");
     is_str(at(r, "terms.1.left_side.text"), "已脱贫户");
@@ -301,7 +301,7 @@ static void test_unknown_and_waiting(void)
     is_str(at(rule_of(page, "rich"), "terms.0.left_side.missing_fact"), "家庭总收入");
     r = rule_of(page, "alone");
     is_str_named(at(r, "truth"), "unknown", "never visited");
-    is_str(at(r, "missing_facts.0"), "走访");
+    is_str(at(r, "missing_facts.0"), "visit");
     is_str_named(at(r, "used_facts.0"), "(absent)", "a name is no fact to show");
     r = rule_of(page, "old");
     is_str(at(r, "is_in_force"), "false");

@@ -127,8 +127,8 @@ static void check_activations(void)
     ok_named(memmem(seen.p, seen.n, "13800138000", 11) == NULL, "a reason without the phone");
     sw_buf_clear(&seen);
     ok(sw_query_activations(q, 4, 2, see_activation, &seen, &err) == SW_OK);
-    is_str(sw_buf_view(&seen), "3 第3次启用 reload 李主任 3000元\n2 "
-                               "第2次启用 reload 李主任 2000元\n");
+    is_str(sw_buf_view(&seen), "3  reload 李主任 3000元\n2 "
+                               " reload 李主任 2000元\n");
     sw_buf_free(&seen);
     sw_query_close(q);
 }

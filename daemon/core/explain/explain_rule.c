@@ -220,7 +220,9 @@ static void put_missing(struct sw_page *p)
         for (uint32_t k = 0; k < i; k++)
             again |= p->frame.missing[k] == p->frame.missing[i];
         if (!again)
-            sw_jw_str(&p->w, sw_lang_source_name(sw_page_lang(p), p->frame.missing[i]));
+            sw_jw_str(&p->w, sw_speaks_chinese()
+                                 ? sw_lang_source_name(sw_page_lang(p), p->frame.missing[i])
+                                 : sw_lang_source_id(sw_page_lang(p), p->frame.missing[i]));
     }
 }
 
@@ -261,11 +263,15 @@ static void put_hit(struct sw_page *p, uint32_t rule)
 
 static struct sw_str message_of(struct sw_page *p, const struct sw_rule *r)
 {
-    struct sw_value message = sw_eval(r->message, &p->frame);
+    const struct sw_value message = sw_eval(r->message, &p->frame);
+    const struct sw_str examples = sw_examples_read(p->view, r->message);
 
-    return message.kind == SW_KSTRING
-               ? sw_note_examples(p->view, r->message, sw_value_text(message))
-               : SW_STR("");
+    if (message.kind != SW_KSTRING)
+        return SW_STR("");
+    if (examples.n == 0)
+        return sw_value_text(message);
+    return sw_arena_printf(&p->view->arena, _("%.*s (examples, not the county's figures: %.*s)"),
+                           SW_STR_ARG(sw_value_text(message)), SW_STR_ARG(examples));
 }
 
 /* The missing facts come before any other evaluation, which would add to them. */

@@ -25,8 +25,9 @@ bool sw_value_as_number(struct sw_value v, double *out)
                  "The value as people read it, without its unit; missing if it is unknown.")       \
     FIELD_IF(is_number, "quantity", NUMBER, sw_hundredths(number),                                 \
              .description = "The value, if it is a number or an amount in yuan.")                  \
-    FIELD_IF(item != NULL, "value", TEXT, item->name,                                              \
-             .description = "The name of an enumeration's value.")                                 \
+    FIELD_IF(item != NULL || v.kind == SW_KBOOL, "value", TEXT,                                    \
+             item != NULL ? item->name : sw_str(v.b ? "true" : "false"),                           \
+             .description = "The name of an enumeration's value, or true or false.")               \
     FIELD_IF(v.kind == SW_KERROR, "error", TEXT, sw_str(_(v.s)), NULL)                             \
     FIELD_IF(missing.n > 0, "missing_fact", TEXT, missing, NULL)
 const struct sw_result_type sw_explained_value_type = {"ExplainedValue", SW_FIELDS(VALUE)};

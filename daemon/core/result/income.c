@@ -1,5 +1,6 @@
 /* income.c - the type of a household's income. */
 #include "core/result/income.h"
+#include "base/i18n.h"
 
 static void income_cell(const struct sw_json *income, struct sw_buf *out)
 {
@@ -9,19 +10,20 @@ static void income_cell(const struct sw_json *income, struct sw_buf *out)
     const struct sw_json *remark = sw_json_get(income, "remark");
 
     if (net != NULL)
-        sw_buf_printf(out, "人均收入减刚性支出%.*s元", SW_STR_ARG(net->text));
+        sw_buf_printf(out, _("%.*s yuan a head after recorded rigid costs"), SW_STR_ARG(net->text));
     else
-        sw_buf_cstr(out, "人均收入不详");
+        sw_buf_cstr(out, _("income per head unknown"));
     if (line != NULL)
-        sw_buf_printf(
-            out, "，%s监测线%.*s元%s", sw_json_is_true(income, "is_below_line") ? "低于" : "",
-            SW_STR_ARG(line->text), sw_json_is_true(income, "is_line_example") ? "（示例）" : "");
+        sw_buf_printf(out, _(", %sincome line %.*s%s"),
+                      sw_json_is_true(income, "is_below_line") ? _("below the ") : "",
+                      SW_STR_ARG(line->text),
+                      sw_json_is_true(income, "is_line_example") ? _(" (an example)") : "");
     if (own != NULL)
-        sw_buf_printf(out, "；不算转移性收入是%.*s元", SW_STR_ARG(own->text));
+        sw_buf_printf(out, _("; %.*s without transfers"), SW_STR_ARG(own->text));
     else if (net != NULL)
-        sw_buf_cstr(out, "；转移性收入不详");
+        sw_buf_cstr(out, _("; transfers unknown"));
     if (remark != NULL)
-        sw_buf_printf(out, "（%.*s）", SW_STR_ARG(remark->text));
+        sw_buf_printf(out, _(" (%.*s)"), SW_STR_ARG(remark->text));
 }
 
 const struct sw_result_type sw_income_type = {"Income", SW_FIELDS(SW_INCOME_FIELDS),

@@ -151,7 +151,7 @@ static const struct sw_key rule_file[] = {
      SW_LATER},
     {"lists", N_("named lists of values, for `in`"), SW_MAP(lists)},
     {"macros", N_("named expressions that every rule may use"), SW_MAP(macros)},
-    {"names", N_("display names of macros, used in rule descriptions and explanations"),
+    {"names", N_("display names of macros and of this file's lets, used in rule descriptions"),
      SW_MAP(names), SW_LATER},
     {"params", N_("parameters; in local.yaml also new values for those of other files"),
      SW_MAP(default_params)},

@@ -50,9 +50,6 @@ void sw_ruleset_version_put(const struct sw_ruleset *rs, struct sw_buf *out)
                       SW_STR_ARG(f->ruleset.n > 0 ? f->ruleset : f->file),
                       f->version.n > 0 ? " " : "", SW_STR_ARG(f->version));
     }
-    if (rs->activation > 1)
-        sw_buf_printf(out, "%s第%lld次启用", out->n > before ? "，" : "",
-                      (long long)rs->activation);
 }
 
 /* ---- unused parameters and event types ---------------------------------------------------- */

@@ -65,6 +65,7 @@ enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_reque
     w->call = call;
     ev_timer_init(&w->timeout, on_timeout, WAIT_SECONDS, 0.);
     ev_timer_start(call->api->loop, &w->timeout);
+    request.language = call->language;
     request.done = on_decided;
     request.ctx = w;
     call->api->reload(call->api->ctx, &request);

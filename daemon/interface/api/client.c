@@ -1,4 +1,5 @@
 /* client.c - sends a call to the daemon as an HTTP request on its control socket. */
+#include "base/i18n.h"
 #include "base/url.h"
 #include "interface/api/api_internal.h"
 #include "service/config/config.h"
@@ -43,7 +44,7 @@ bool sw_daemon_is_up(const struct sw_config *config, struct sw_err *err)
                   "-u shouwang"),
                 config->control);
     else if (error != 0)
-        sw_fail(err, SW_EIO, "%s: %s", config->control, strerror(error));
+        sw_fail(err, SW_EIO, "%s: %s", config->control, _(strerror(error)));
     return error == 0;
 }
 

@@ -232,7 +232,7 @@ static void put_endpoints(const struct sw_result *out, const struct sw_api *api)
 /* ---- the document ------------------------------------------------------------------------- */
 
 #define FAULT(FIELD, FIELD_IF)                                                                     \
-    FIELD("text", TEXT, sw_review_kind_of(item)->describe(out->engine, item), NULL)                \
+    FIELD("text", TEXT, sw_fault_describe(out->engine, item), NULL)                                \
     FIELD("at", INSTANT, item->at, NULL)
 static const struct sw_result_type fault_type = {"Fault", SW_FIELDS(FAULT)};
 

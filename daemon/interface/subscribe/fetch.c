@@ -41,13 +41,13 @@ enum sw_code sw_fetch_start(struct sw_fetch *f, const struct sw_table_query *que
                            .since = sw_zone_day(query->zone, sw_realtime()) - days,
                            .deadline = sw_monotonic() + query->timeout};
     if (shared == MAP_FAILED)
-        return sw_fail(err, SW_EIO, "%s", strerror(errno));
+        return sw_fail(err, SW_EIO, "%s", _(strerror(errno)));
     f->outcome = shared;
     /* This outcome stays unless the child reaches its end. */
     sw_fail(f->outcome, SW_EIO, _("the ODBC driver crashed, or was killed for lack of memory"));
     child = sw_process_start_piped((struct sw_process){.run = run_child, .ctx = f}, &f->pipe);
     if (child < 0)
-        return sw_fail(err, SW_EIO, "%s", strerror(errno));
+        return sw_fail(err, SW_EIO, "%s", _(strerror(errno)));
     f->child = child;
     return SW_OK;
 }
@@ -67,7 +67,7 @@ enum sw_code sw_fetch_next(struct sw_fetch *f, size_t size, struct sw_err *err)
             continue;
         n = read(f->pipe, f->piece.p + f->piece.n, size - f->piece.n);
         if (n < 0)
-            return sw_fail(err, SW_EIO, "%s", strerror(errno));
+            return sw_fail(err, SW_EIO, "%s", _(strerror(errno)));
         if (n == 0 && f->outcome->code != SW_OK)
             return sw_fail(err, SW_EIO, "%s", f->outcome->text);
         f->piece.n += (size_t)n;

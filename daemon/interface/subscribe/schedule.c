@@ -56,7 +56,7 @@ enum sw_code sw_reader_run(const struct sw_reader_config *config, sw_table_reade
         struct schedule s = {&config->queries[i], read_table, ctx};
 
         if (sw_process_start((struct sw_process){.run = follow, .ctx = &s}) < 0)
-            return sw_fail(err, SW_EIO, "%s", strerror(errno));
+            return sw_fail(err, SW_EIO, "%s", _(strerror(errno)));
     }
     while (wait(NULL) < 0 && errno == EINTR) {}
     return sw_fail(err, SW_EIO, _("the process of a subscription has died"));

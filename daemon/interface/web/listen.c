@@ -54,7 +54,7 @@ static bool parse_host(struct sw_str host, bool is_v6, union address *out)
 static enum sw_code fail(struct sw_err *err, struct sw_str where)
 {
     return sw_fail(err, errno == EADDRINUSE ? SW_EBUSY : SW_EIO, _("cannot listen on %.*s: %s"),
-                   SW_STR_ARG(where), strerror(errno));
+                   SW_STR_ARG(where), _(strerror(errno)));
 }
 
 /* Binds a TCP socket and listens on it. The caller closes `fd` if this fails. */

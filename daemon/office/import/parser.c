@@ -68,7 +68,7 @@ static void load_rules(struct parser *p)
     if (chdir(folder.p) == 0)
         p->reading.schema = sw_folder_schema(".", &diag);
     else
-        sw_buf_printf(&errors, "schema.yaml: %s", strerror(errno));
+        sw_buf_printf(&errors, "schema.yaml: %s", _(strerror(errno)));
     if (p->reading.schema != NULL && sw_layouts_load(".", p->reading.schema, &p->layouts, &diag))
         p->reading.layouts = &p->layouts;
     for (const struct sw_json *saved = sw_json_first(p->reading.request, "layouts");

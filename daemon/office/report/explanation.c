@@ -64,14 +64,20 @@ static const char *mark_of(struct sw_str holds)
                                          : "!";
 }
 
+/* Returns the unit to print after a number. Units are Chinese, and 比例 ("ratio") is none. */
+static struct sw_str unit_of(const struct sw_json *v)
+{
+    const struct sw_str unit = sw_json_word(v, "unit");
+
+    return sw_speaks_chinese() && !sw_str_is(unit, "比例") ? unit : SW_STR("");
+}
+
 /* Appends a value with its unit, or the word for "unknown" or "error". */
 static void put_value(const struct sw_json *v, struct sw_str unit, struct sw_buf *out)
 {
-    struct sw_str text = sw_json_word(v, "text");
+    const bool has_name = !sw_speaks_chinese() && sw_json_get(v, "value") != NULL;
+    const struct sw_str text = sw_json_word(v, has_name ? "value" : "text");
 
-    /* Omit the unit 比例 ("ratio"), which is not printed after a number. */
-    if (sw_str_is(unit, "比例"))
-        unit.n = 0;
     if (text.n > 0)
         sw_buf_printf(out, "%.*s%.*s", SW_STR_ARG(text), SW_STR_ARG(unit));
     else
@@ -98,7 +104,7 @@ static void gap_cell(struct sw_text_table *t, const struct sw_json *expr)
 
     if (gap.n > 0 && number_of(expr, "gap") != 0) {
         sw_buf_printf(&with_unit, "%.*s%.*s", SW_STR_ARG(sw_str_sub(gap, over, gap.n - over)),
-                      SW_STR_ARG(sw_json_word(expr, "unit")));
+                      SW_STR_ARG(unit_of(expr)));
         sw_buf_printf(&text, over ? _("%s over") : _("%s short"), with_unit.p);
     }
     sw_text_table_add(t, sw_buf_view(&text));
@@ -133,7 +139,7 @@ static void add_subexpression(struct sw_text_table *t, const struct sw_json *exp
     sw_buf_printf(&cell, "    %s", mark_of(inner(expr, "truth", "name")));
     sw_text_table_add(t, sw_buf_view(&cell));
     if (is(expr, "kind", "relation")) {
-        struct sw_str unit = sw_json_word(expr, "unit");
+        struct sw_str unit = unit_of(expr);
 
         /* For a test of membership in a list, the operator and the right side stay empty, because
          * the last column names the list. */
@@ -209,7 +215,7 @@ static void print_params(const struct sw_json *rule, FILE *out)
         struct sw_str changes = sw_json_word(v, "changes_on");
         struct sw_buf value = {0};
 
-        put_value(v, sw_json_word(v, "unit"), &value);
+        put_value(v, unit_of(v), &value);
         fprintf(out, _("  number  %.*s %s"), SW_STR_ARG(called(v)), value.p);
         if (changes.n > 0)
             fprintf(out, _(", another one from %.*s"), SW_STR_ARG(changes));
@@ -228,7 +234,7 @@ static void print_facts(const struct sw_json *rule, FILE *out)
     for (const char *between = ""; v != NULL; v = v->next, between = _(", ")) {
         struct sw_buf value = {0};
 
-        put_value(v, sw_json_word(v, "unit"), &value);
+        put_value(v, unit_of(v), &value);
         fprintf(out, "%s%.*s %s", between, SW_STR_ARG(called(v)), value.p);
         sw_buf_free(&value);
     }
@@ -258,13 +264,22 @@ static void print_hit(const struct sw_json *rule, FILE *out)
     else if (is(hit, "state", "denied"))
         fprintf(out, _("  holds since %.*s, but its records were found wrong"), SW_STR_ARG(since));
     else if (is(hit, "state", "kept"))
-        fprintf(out, _("  warning since %.*s, does not hold any more, kept until %.*s"),
-                SW_STR_ARG(since), SW_STR_ARG(until));
+        fprintf(out, _("  warning since %.*s, which is kept until %.*s"), SW_STR_ARG(since),
+                SW_STR_ARG(until));
     else
         return;
     if (sw_json_word(hit, "score").n > 0)
         fprintf(out, _(", %.*s points"), SW_STR_ARG(sw_json_word(hit, "score")));
     fputc('\n', out);
+}
+
+/* Checks whether a rule counts although its condition is not true now, as `clear` and `keep` allow.
+ */
+static bool still_counts(const struct sw_json *rule)
+{
+    const struct sw_json *hit = sw_json_get(rule, "hit");
+
+    return !is(rule, "truth", "true") && (is(hit, "state", "on") || is(hit, "state", "kept"));
 }
 
 static const char *verdict_word(const struct sw_json *rule)
@@ -278,6 +293,8 @@ static const char *verdict_word(const struct sw_json *rule)
 
     if (!sw_json_is_true(rule, "is_in_force"))
         return _("not in force");
+    if (still_counts(rule))
+        return _("still counts");
     for (size_t i = 0; i < SW_COUNTOF(of); i++) {
         if (is(rule, "truth", of[i].truth))
             return _(of[i].word);
@@ -288,16 +305,16 @@ static const char *verdict_word(const struct sw_json *rule)
 /* Prints a rule's name, verdict and points on one line. */
 static void print_verdict(const struct sw_json *rule, FILE *out)
 {
-    const bool holds = is(rule, "truth", "true");
+    const bool is_lasting = still_counts(rule); /* print_hit() then has the points that count */
 
-    fprintf(out, "%s %.*s  %s", mark_of(inner(rule, "truth", "name")),
+    fprintf(out, "%s %.*s  %s", mark_of(is_lasting ? SW_STR("true") : inner(rule, "truth", "name")),
             SW_STR_ARG(called(sw_json_get(rule, "rule"))), verdict_word(rule));
     if (sw_json_get(rule, "category") != NULL)
         fprintf(out, _(", %.*s"), SW_STR_ARG(called(sw_json_get(rule, "category"))));
     if (sw_json_get(rule, "level") != NULL)
         fprintf(out, _(", %.*s"), SW_STR_ARG(called(sw_json_get(rule, "level"))));
-    if (number_of(rule, "score") != 0)
-        fprintf(out, holds ? _(", %.*s points") : _(", would be %.*s points"),
+    if (number_of(rule, "score") != 0 && !is_lasting)
+        fprintf(out, is(rule, "truth", "true") ? _(", %.*s points") : _(", would be %.*s points"),
                 SW_STR_ARG(sw_json_word(rule, "score")));
     if (sw_json_is_true(rule, "is_task"))
         fputs(_(", a task"), out);
@@ -355,7 +372,7 @@ static void print_head(const struct explanation_page *p, FILE *out)
                 SW_STR_ARG(sw_json_word(p->root, "today")));
     print_level(p, out);
     sw_result_cell(&sw_income_type, sw_json_get(h, "income"), &income);
-    if (income.n > 0 && (sw_speaks_chinese() || !sw_json_is_true(h, "is_summary")))
+    if (income.n > 0)
         fprintf(out, "%s\n", income.p);
     sw_buf_free(&income);
     if (sw_json_get(h, "case") != NULL)
@@ -571,6 +588,15 @@ static void print_summary(const struct explanation_page *p, FILE *out)
         else
             print_true_terms(rule, out);
     }
+}
+
+void sw_explanation_print_state(const struct sw_json *root, FILE *out)
+{
+    struct explanation_page p = {.root = root};
+
+    sort_rules(&p);
+    print_head(&p, out);
+    print_summary(&p, out);
 }
 
 void sw_explanation_print(const struct sw_json *root, FILE *out)

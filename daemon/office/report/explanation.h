@@ -10,5 +10,7 @@
  * how close they are to holding, and those far from it get one line each. If the JSON has only one
  * rule, that rule is printed in full. A summary has only the rules that hold. */
 void sw_explanation_print(const struct sw_json *root, FILE *out);
+/* Prints only the level, the open case and the rules that hold. */
+void sw_explanation_print_state(const struct sw_json *root, FILE *out);
 
 #endif

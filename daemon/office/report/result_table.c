@@ -7,6 +7,12 @@
 
 /* ---- cells -------------------------------------------------------------------------------- */
 
+/* Returns a field's title in the current language. A field without one is not shown in it. */
+static const char *title_of(const struct sw_result_field *f)
+{
+    return sw_speaks_chinese() ? f->chinese : f->english;
+}
+
 static struct sw_str choice_text(const struct sw_result_type *type, const struct sw_json *value)
 {
     struct sw_str name = sw_json_text(value, "name");
@@ -41,7 +47,7 @@ static void put_members(const struct sw_result_type *type, const struct sw_json 
     for (size_t i = 0; (f = sw_result_field_at(type, i)) != NULL; i++) {
         const struct sw_json *value = sw_json_get(object, f->key);
 
-        if (f->chinese == NULL || f->is_wide || value == NULL)
+        if (title_of(f) == NULL || f->is_wide || value == NULL)
             continue;
         if (out->n > start)
             sw_buf_char(out, ' ');
@@ -81,11 +87,6 @@ struct layout {
     SW_ROWS(struct sw_heading) headings;
 };
 
-static const char *title_of(const struct sw_result_field *f)
-{
-    return sw_speaks_chinese() ? f->chinese : f->english;
-}
-
 static const struct sw_json *value_in(const struct sw_json *row, struct column c)
 {
     return sw_json_get(c.outer == NULL ? row : sw_json_get(row, c.outer->key), c.field->key);
@@ -124,7 +125,7 @@ static bool is_shown(const struct layout *l, struct column c)
         if (l->empty.at[i].outer == c.outer && l->empty.at[i].field == c.field)
             return false;
     }
-    return c.field->chinese != NULL && (l->is_spreadsheet || !c.field->is_wide);
+    return title_of(c.field) != NULL && (l->is_spreadsheet || !c.field->is_wide);
 }
 
 static void add_column(struct layout *l, struct column c, const char *title)
@@ -381,7 +382,7 @@ static bool is_section(const struct sw_result_field *f)
     if (f->type->kind != SW_RESULT_OBJECT || f->type->cell != NULL)
         return false;
     for (size_t i = 0; (inner = sw_result_field_at(f->type, i)) != NULL; i++) {
-        if (inner->chinese != NULL && is_table(inner))
+        if (title_of(inner) != NULL && is_table(inner))
             return true;
     }
     return false;
@@ -396,7 +397,8 @@ static void print_lines(const struct sw_result_type *type, const struct sw_json 
     for (size_t i = 0; (f = sw_result_field_at(type, i)) != NULL; i++) {
         const struct sw_json *value = sw_json_get(object, f->key);
 
-        if (f->chinese == NULL || is_table(f) || is_section(f) || (f->is_rare && !has_value(value)))
+        if (title_of(f) == NULL || is_table(f) || is_section(f) ||
+            (f->is_rare && !has_value(value)))
             continue;
         sw_buf_clear(&text);
         sw_result_cell(f->type, value, &text);
@@ -417,7 +419,7 @@ void sw_result_print(const struct sw_result_type *type, const struct sw_json *ob
     for (size_t i = 0; (f = sw_result_field_at(type, i)) != NULL; i++) {
         const struct sw_json *rows = sw_json_get(object, f->key);
 
-        if (f->chinese == NULL || !(is_table(f) || is_section(f)) || !has_value(rows))
+        if (title_of(f) == NULL || !(is_table(f) || is_section(f)) || !has_value(rows))
             continue;
         fprintf(to, "\n%s\n", title_of(f));
         if (is_section(f))

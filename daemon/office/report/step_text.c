@@ -1,9 +1,12 @@
 /* step_text.c - puts a recorded step into words, for `why` and the paper file of a case.
  *
- * The text is in Chinese in every locale, because county offices read it. */
+ * The engine records its sentences in Chinese, for the county's offices. English is made from a
+ * step's kind and data instead, and has the names of the rule files in place of their labels. */
 #include "office/report/step_text.h"
 #include "base/clock.h"
-#include "core/engine/notify/delivery_status.h"
+#include "base/i18n.h"
+#include "base/scan.h"
+#include "core/engine/state/accounts.h"
 #include "core/rules/steps.h"
 #include "office/report/local_time.h"
 #include <shouwang/base/json.h>
@@ -11,27 +14,33 @@
 
 /* ---- words -------------------------------------------------------------------------------- */
 
-static const struct {
-    const char *word, *label;
-} labels[] = {
-    {"engine", "系统"},
-    {"gateway", "网关"},
-};
-
-/* Returns the Chinese label of a step kind, delivery status or actor, or else the word itself. */
-static struct sw_str label_of(struct sw_str word)
+/* Returns the member of recorded data that has the label in Chinese, and otherwise the name. */
+static struct sw_str word_of(const struct sw_json *data, const char *label, const char *name)
 {
-    enum sw_step step = sw_step_by_name(word);
+    return sw_json_word(data, sw_speaks_chinese() ? label : name);
+}
 
-    if (step < SW_STEP_KINDS)
-        return sw_str(sw_step_kinds[step].chinese);
-    if (sw_delivery_status_parse(word) < SW_DELIVERY_OTHER)
-        return sw_str(sw_delivery_statuses[sw_delivery_status_parse(word)].chinese);
-    for (size_t i = 0; i < SW_COUNTOF(labels); i++) {
-        if (sw_str_is(word, labels[i].word))
-            return sw_str(labels[i].label);
-    }
-    return word;
+static struct sw_str kind_of(const struct sw_step_row *step)
+{
+    const enum sw_step kind = sw_step_by_name(step->kind);
+
+    if (kind == SW_STEP_KINDS)
+        return step->kind;
+    return sw_str(sw_speaks_chinese() ? sw_step_kinds[kind].chinese : sw_step_kinds[kind].english);
+}
+
+struct sw_str sw_step_english(const struct sw_step_row *step, const struct sw_json *data,
+                              struct sw_arena *arena)
+{
+    const enum sw_step kind = sw_step_by_name(step->kind);
+
+    if (kind ==
+        STEP_MESSAGE) /* the arrow is followed by the receiver, and the text that was sent */
+        return sw_str_sub(step->text, sw_str_find(step->text, SW_STR("→")), step->text.n);
+    if (kind == STEP_RECEIPT)
+        return sw_arena_printf(arena, "%.*s %.*s", SW_STR_ARG(sw_json_word(data, "message")),
+                               SW_STR_ARG(sw_json_word(data, "state")));
+    return sw_str_is(step->actor, "engine") ? SW_STR("") : step->text;
 }
 
 /* Appends a time as "2026-03-01 09:00:00". */
@@ -48,7 +57,8 @@ static void put_when(struct sw_buf *out, sw_time at)
 
 static const char indent[] = "       ";
 
-/* Appends a parameter or fact. `words` has its label and unit, and `v` its origin. */
+/* Appends a parameter or fact, which only the paper file has. `words` has its label and unit,
+ * and `v` its origin. */
 static void put_value(struct sw_buf *out, const char *what, const struct sw_json *words,
                       struct sw_str text, const struct sw_json *v)
 {
@@ -60,13 +70,13 @@ static void put_value(struct sw_buf *out, const char *what, const struct sw_json
     sw_buf_char(out, '\n');
 }
 
-/* Appends the number in the JSON member `key` of `v` as a score, followed by "分" (points). */
+/* Appends the number in the JSON member `key` of `v` as a score. */
 static void put_points(struct sw_buf *out, const struct sw_json *v, const char *key)
 {
     char text[64];
 
     snprintf(text, sizeof(text), "%.*s", SW_STR_ARG(sw_json_word(v, key)));
-    sw_buf_printf(out, "%.4g分", strtod(text, NULL));
+    sw_buf_printf(out, _("%.4g points"), strtod(text, NULL));
 }
 
 /* Appends the parameters or facts that a legend lists under `key`, with the step's `values`. */
@@ -87,12 +97,12 @@ static void put_values(struct sw_buf *out, const char *what, const char *key,
     }
 }
 
-/* Returns a field's recorded value, with true and false in Chinese. */
+/* Returns a field's recorded value, with true and false in words. */
 static struct sw_str in_words(struct sw_str value)
 {
     if (sw_str_is(value, "true"))
-        return SW_STR("：是");
-    return sw_str_is(value, "false") ? SW_STR("：否") : value;
+        return sw_str(_(": yes"));
+    return sw_str_is(value, "false") ? sw_str(_(": no")) : value;
 }
 
 /* Appends an event from its day and field values, with the words of its `stream` in a legend. */
@@ -102,16 +112,16 @@ static void put_event(struct sw_buf *out, const struct sw_json *stream, const st
     const struct sw_json *field = sw_json_first(stream, "fields");
     const char *between = "";
 
-    sw_buf_printf(out, "%s事实：%.*s %.*s ", indent, SW_STR_ARG(day->text),
-                  SW_STR_ARG(sw_json_word(stream, "label")));
+    sw_buf_printf(out, _("%srecord: %.*s %.*s "), indent, SW_STR_ARG(day->text),
+                  SW_STR_ARG(word_of(stream, "label", "stream")));
     for (const struct sw_json *v = day->next; v != NULL && field != NULL;
          v = v->next, field = field->next) {
         if (v->kind == SW_JNULL)
             continue;
         sw_buf_printf(out, "%s%.*s%.*s%.*s", between, SW_STR_ARG(sw_json_word(field, "label")),
                       SW_STR_ARG(in_brief ? in_words(v->text) : v->text),
-                      SW_STR_ARG(sw_json_word(field, "unit")));
-        between = "，";
+                      SW_STR_ARG(word_of(field, "unit", "")));
+        between = sw_speaks_chinese() ? "，" : ", ";
     }
     sw_buf_char(out, '\n');
 }
@@ -150,10 +160,10 @@ static enum sw_code put_causes(struct sw_query *q, const struct sw_json *data, b
         struct sw_buf text = {0};
         struct sw_json *legend;
 
-        sw_buf_printf(out, "     原因：%.*s（规则 %.*s，", SW_STR_ARG(sw_json_word(c, "label")),
+        sw_buf_printf(out, _("     cause: %.*s (rule %.*s, "), SW_STR_ARG(sw_json_word(c, "label")),
                       SW_STR_ARG(sw_json_word(c, "rule")));
         put_points(out, c, "points");
-        sw_buf_printf(out, "）%.*s\n", SW_STR_ARG(sw_json_word(c, "text")));
+        sw_buf_printf(out, _(") %.*s\n"), SW_STR_ARG(sw_json_word(c, "text")));
         if (digest == NULL)
             continue;
         rc = sw_query_bundle(q, digest->text, &text, err);
@@ -182,19 +192,21 @@ static void put_state(struct sw_buf *out, const struct sw_json *data, bool in_br
         /* Append nothing for a step that does not record the case's state, such as one about a
          * message. */
         return;
-    sw_buf_printf(out, "     此后：%.*s，%.*s ", SW_STR_ARG(sw_json_word(data, "state_label")),
-                  SW_STR_ARG(sw_json_word(data, "level_label")));
+    sw_buf_printf(out, _("     then: %.*s, %.*s "),
+                  SW_STR_ARG(word_of(data, "state_label", "state")),
+                  SW_STR_ARG(word_of(data, "level_label", "level")));
     put_points(out, data, "score");
     if (sw_json_word(data, "outcome").n > 0)
-        sw_buf_printf(out, "，结果：%.*s", SW_STR_ARG(sw_json_word(data, "outcome_label")));
+        sw_buf_printf(out, _(", outcome %.*s"),
+                      SW_STR_ARG(word_of(data, "outcome_label", "outcome")));
     if (sw_json_word(data, "owner").n > 0)
-        put_person(out, "，责任人 ", sw_json_word(data, "owner"), sw_json_word(data, "owner_name"),
-                   in_brief);
+        put_person(out, _(", owner "), sw_json_word(data, "owner"),
+                   sw_json_word(data, "owner_name"), in_brief);
     if (sw_json_int(data, "due_us") > 0) {
-        sw_buf_cstr(out, "，期限 ");
+        sw_buf_cstr(out, _(", due "));
         put_when(out, sw_json_int(data, "due_us"));
     }
-    sw_buf_printf(out, "；规则集 %.*s\n", 12, sw_json_word(data, "rules").p);
+    sw_buf_printf(out, _("; rules %.12s\n"), sw_json_word(data, "rules").p);
 }
 
 enum sw_code sw_step_text(struct sw_query *q, const struct sw_step_row *step, bool in_brief,
@@ -207,12 +219,16 @@ enum sw_code sw_step_text(struct sw_query *q, const struct sw_step_row *step, bo
     if (step->data.n == 0 || sw_json_parse(&arena, step->data, &data, NULL) != SW_OK)
         data = NULL;
     put_when(out, step->at);
-    sw_buf_printf(out, "  %.*s（", SW_STR_ARG(label_of(step->kind)));
+    sw_buf_printf(out, _("  %.*s ("), SW_STR_ARG(kind_of(step)));
     if (sw_json_get(data, "erased") != NULL) {
-        sw_buf_cstr(out, "内容已删除）\n");
+        sw_buf_cstr(out, _("erased)\n"));
     } else {
-        put_person(out, "", label_of(step->actor), sw_json_word(data, "actor_name"), in_brief);
-        sw_buf_printf(out, "）%.*s\n", SW_STR_ARG(step->text));
+        const struct sw_str text =
+            sw_speaks_chinese() ? step->text : sw_step_english(step, data, &arena);
+
+        put_person(out, "", sw_account_label(NULL, step->actor, &arena),
+                   sw_json_word(data, "actor_name"), in_brief);
+        sw_buf_printf(out, _(") %.*s\n"), SW_STR_ARG(text));
         rc = put_causes(q, data, in_brief, out, err);
         put_state(out, data, in_brief);
     }

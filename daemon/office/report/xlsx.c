@@ -235,7 +235,7 @@ enum sw_code sw_xlsx_from_csv(struct sw_str csv, const enum sw_xlsx_cell *kinds,
     enum sw_code rc;
 
     if (fd < 0)
-        return sw_fail(err, SW_EIO, "memfd_create: %s", strerror(errno));
+        return sw_fail(err, SW_EIO, "memfd_create: %s", _(strerror(errno)));
     snprintf(path, sizeof(path), "/proc/self/fd/%d", fd);
     written = write_workbook(path, csv, kinds);
     if (written == LXW_NO_ERROR)

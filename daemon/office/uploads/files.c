@@ -5,6 +5,7 @@
  * writing one does not hold up the loop. */
 #include "base/clock.h"
 #include "base/file.h"
+#include "base/i18n.h"
 #include "office/uploads/uploads_internal.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -42,7 +43,7 @@ enum sw_code sw_sealed_open(struct sw_sealed_file *f, struct sw_uploads *all, in
                  flags | O_CLOEXEC | (flags == O_RDONLY ? 0 : O_CREAT), 0600);
     if (f->fd < 0)
         rc = sw_fail(err, errno == ENOSPC ? SW_EFULL : SW_EIO, "%s: %s", sw_file_name(path.p),
-                     strerror(errno));
+                     _(strerror(errno)));
     else if (flags != O_RDONLY)
         f->at = lseek(f->fd, 0, SEEK_END);
     sw_buf_free(&path);

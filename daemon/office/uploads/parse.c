@@ -2,6 +2,7 @@
  *
  * The process is a new program and not a fork, so it inherits none of the daemon's memory. A
  * malicious file may have compromised the parser, so its output is bounded and checked. */
+#include "base/i18n.h"
 #include "base/log.h"
 #include "base/process.h"
 #include "base/utf8.h"
@@ -366,7 +367,7 @@ static enum sw_code spawn(struct sw_parsing *p, struct sw_err *err)
     close(to[0]);
     if (pid < 0) {
         close(to[1]);
-        return sw_fail(err, SW_EIO, "shouwangd --parser: %s", strerror(error));
+        return sw_fail(err, SW_EIO, "shouwangd --parser: %s", _(strerror(error)));
     }
     fcntl(to[1], F_SETFL, O_NONBLOCK);
     fcntl(output, F_SETFL, O_NONBLOCK);

@@ -26,17 +26,22 @@ static void count_held(struct sw_engine *e, uint32_t subject, uint64_t *held)
 
 static const struct sw_result_type trouble_kind = {
     "FeedTroubleKind",
-    SW_CHOICES(SW_CHOICE("silent", "没有消息"), SW_CHOICE("late", "迟报"),
-               SW_CHOICE("short", "缺行"), SW_CHOICE("long", "多行"), SW_CHOICE("sum", "合计不符"),
-               SW_CHOICE("many", "条数太多"), SW_CHOICE("few", "条数太少"),
-               SW_CHOICE("amounts", "金额异常"), SW_CHOICE("refused", "拒收太多"))};
+    SW_CHOICES(SW_CHOICE("silent", "没有消息"),
+               SW_CHOICE("late", "迟报", "no complete batch in time"),
+               SW_CHOICE("short", "缺行", "fewer rows than declared"),
+               SW_CHOICE("long", "多行", "more rows than declared"),
+               SW_CHOICE("sum", "合计不符", "the total differs from the rows"),
+               SW_CHOICE("many", "条数太多", "unusually many rows"),
+               SW_CHOICE("few", "条数太少", "unusually few rows"),
+               SW_CHOICE("amounts", "金额异常", "unusual amounts, perhaps in a wrong unit"),
+               SW_CHOICE("refused", "拒收太多", "over a quarter of the events refused"))};
 
 #define TROUBLE(FIELD, FIELD_IF)                                                                   \
-    FIELD("kind", ENUM(trouble_kind), sw_str(sw_feed_trouble_name(t)), NULL)                       \
+    FIELD("kind", ENUM(trouble_kind), sw_str(sw_feed_trouble_name(t)), NULL, "PROBLEM")            \
     FIELD("since", DATE, since[t], NULL)                                                           \
-    FIELD("text", TEXT, sw_feed_trouble_text(e, feed, t, &e->arena), "问题", "PROBLEM")
+    FIELD("text", TEXT, sw_feed_trouble_text(e, feed, t, &e->arena), "问题", NULL)
 
-static const struct sw_result_type trouble_type = {"FeedTrouble", SW_FIELDS(TROUBLE)};
+const struct sw_result_type sw_feed_trouble_type = {"FeedTrouble", SW_FIELDS(TROUBLE)};
 
 static void put_troubles(const struct sw_result *out, uint32_t feed)
 {
@@ -50,7 +55,7 @@ static void put_troubles(const struct sw_result *out, uint32_t feed)
 }
 
 /* In the order of enum sw_link_state. */
-static const struct sw_result_type link_state = {
+const struct sw_result_type sw_link_state_type = {
     "LinkState",
     SW_CHOICES(SW_CHOICE("connected", "已连接"), SW_CHOICE("idle", "现在没有连接"),
                SW_CHOICE("connecting", "正在连接"), SW_CHOICE("closed", "连接断了"),
@@ -62,7 +67,7 @@ static const struct sw_result_type link_state = {
     FIELD_IF(link->feed.n > 0, "feed", TEXT, link->feed, NULL)                                     \
     FIELD_IF(link->address.n > 0, "address", TEXT, link->address, "地址", "ADDRESS",               \
              "The publisher's. It is absent if the feed connects to the daemon.")                  \
-    FIELD("state", CHOICE(link_state), link->state, "状态", "STATE")                               \
+    FIELD("state", CHOICE(sw_link_state_type), link->state, "状态", "STATE")                       \
     FIELD("is_down", BOOLEAN, sw_link_is_down(link),                                               \
           .description = "What is published now is lost.")                                         \
     FIELD("changed_at", INSTANT, link->changed, "起始时间", "SINCE")                               \
@@ -167,7 +172,8 @@ static bool must_resend(const struct sw_engine *e, const struct sw_feed_watch *w
     FIELD("held_count", INTEGER, held[i], "扣住", "HELD", "The alerts that wait for this feed.")   \
     FIELD_IF(must_resend(e, watch), "lost_at", INSTANT, watch->again, "补报起点",                  \
              "SEND AGAIN FROM", "A restore lost what was sent after this time.", .is_rare = true)  \
-    FIELD("troubles", LIST(OBJECT(trouble_type)), put_troubles(&l->out, i), "问题", "PROBLEMS")
+    FIELD("troubles", LIST(OBJECT(sw_feed_trouble_type)), put_troubles(&l->out, i), "问题",        \
+          "PROBLEMS")
 
 const struct sw_result_type sw_feed_type = {"Feed", SW_FIELDS(FEED)};
 

@@ -16,7 +16,8 @@ struct sw_feed_context {
 /* The feeds. The listing's context is a struct sw_feed_context, or NULL. Refusals are counted if
  * the listing has a database. */
 extern const struct sw_resource sw_feed_resource;
-extern const struct sw_result_type sw_feed_type, sw_link_type;
+extern const struct sw_result_type sw_feed_type, sw_link_type, sw_link_state_type,
+    sw_feed_trouble_type;
 /* Writes the links of a feed, or all links if `feed` is NULL, into the open array. */
 void sw_links_put(const struct sw_result *out, const struct sw_feed_context *context,
                   const struct sw_str *feed);

@@ -42,6 +42,7 @@ enum sw_code sw_endpoint_admit(const char *endpoint, const char *group, struct s
     if (chown(path, (uid_t)-1, gid) != 0)
         return sw_fail(err, SW_EIO,
                        _("%s cannot be given to group %s (%s); the service's user must be in it"),
-                       path, group, strerror(errno));
-    return chmod(path, MODE) == 0 ? SW_OK : sw_fail(err, SW_EIO, "%s: %s", path, strerror(errno));
+                       path, group, _(strerror(errno)));
+    return chmod(path, MODE) == 0 ? SW_OK
+                                  : sw_fail(err, SW_EIO, "%s: %s", path, _(strerror(errno)));
 }

@@ -360,8 +360,11 @@ static void decide(struct sw_activator *a)
 
 static void use_preview(struct sw_activator *a)
 {
+    const enum sw_language language = sw_language_use(a->current.language);
+
     if (!sw_service_postpones(a->conf.service, &a->source))
         decide(a);
+    sw_language_use(language);
 }
 
 static void on_readable(struct ev_loop *loop, ev_io *w, int revents)
@@ -516,7 +519,8 @@ static bool is_same_request(const struct sw_activation_request *a,
     return sw_str_eq(a->origin, b->origin) && sw_str_eq(a->by, b->by) &&
            sw_str_eq(a->reason, b->reason) && sw_str_eq(a->tuned, b->tuned) &&
            sw_str_eq(a->warnings, b->warnings) && a->releases == b->releases &&
-           a->after == b->after && a->concerned == b->concerned && a->review == b->review;
+           a->after == b->after && a->concerned == b->concerned && a->review == b->review &&
+           a->language == b->language;
 }
 
 /* Starts processing the oldest queued activation request. Identical requests directly behind it are
@@ -525,6 +529,7 @@ static void on_turn(struct ev_loop *loop, ev_timer *w, int revents)
 {
     struct sw_activator *a = w->data;
     const struct sw_activation_request *r = &a->current;
+    enum sw_language language;
 
     (void)loop;
     (void)revents;
@@ -541,12 +546,14 @@ static void on_turn(struct ev_loop *loop, ev_timer *w, int revents)
     a->tuned = r->after != 0 || sw_str_is(r->origin, "rollback")
                    ? r->tuned
                    : sw_bundle_tuned(sw_ruleset_bundle(active_rules(a)));
+    language = sw_language_use(r->language);
     if (r->after != 0)
         apply_tuned(a);
     else if (is_plain_restart(a))
         keep_active_rules(a);
     else
         load_folder(a);
+    sw_language_use(language);
 }
 
 /* Continues the work that a rebuild of the engine has postponed. */

@@ -6,6 +6,7 @@
 #ifndef SERVICE_ACTIVATE_H
 #define SERVICE_ACTIVATE_H
 
+#include "base/i18n.h"
 #include "service/loop/service.h"
 #include <shouwang/base/json.h>
 
@@ -34,7 +35,8 @@ struct sw_activation_request {
     struct sw_str origin;
     /* the person responsible and the reason, stored with the activation; may be empty */
     struct sw_str by, reason;
-    struct sw_str warnings; /* lines about the configuration, with which the report begins */
+    struct sw_str warnings;    /* lines about the configuration, with which the report begins */
+    enum sw_language language; /* of the report */
     /* activate the new rules even if they exceed the `activation:` limits of messages.yaml */
     bool releases;
     /* Parameter values that override the rule files (rules/settings.h). They are used only if

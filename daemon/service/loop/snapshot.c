@@ -2,6 +2,7 @@
  * only when the log on disk has reached its position, so a snapshot is never ahead of the log. */
 #include "base/clock.h"
 #include "base/file.h"
+#include "base/i18n.h"
 #include "base/log.h"
 #include "service_internal.h"
 #include <errno.h>
@@ -130,7 +131,7 @@ enum sw_code sw_service_snapshot_delete(const struct sw_service *p, struct sw_er
            (unlink(p->conf.snapshot) == 0 || errno == ENOENT);
     sw_buf_free(&unfinished);
     return gone ? sw_file_sync_folder(p->conf.snapshot, err)
-                : sw_fail(err, SW_EIO, "%s: %s", p->conf.snapshot, strerror(errno));
+                : sw_fail(err, SW_EIO, "%s: %s", p->conf.snapshot, _(strerror(errno)));
 }
 
 void sw_service_snapshot_end(struct sw_service *p)

@@ -115,7 +115,7 @@ enum sw_code sw_key_read(const char *file, const char fingerprint[SW_FINGERPRINT
 static enum sw_code fail_errno(const char *path, struct sw_err *err)
 {
     return sw_fail(err, errno == ENOSPC || errno == EDQUOT ? SW_EFULL : SW_EIO,
-                   _("key file %s: %s"), path, strerror(errno));
+                   _("key file %s: %s"), path, _(strerror(errno)));
 }
 
 static enum sw_code write_file(const char *path, struct sw_str text, struct sw_err *err)

@@ -175,7 +175,7 @@ static enum sw_code make(void *ctx, const char *copy, struct sw_err *err)
     if (rc == SW_OK && s->r->marks_file != NULL)
         rc = put_marks(s->r, err);
     if (rc == SW_OK && unlink(s->r->snapshot) != 0 && errno != ENOENT)
-        rc = sw_fail(err, SW_EIO, "%s: %s", s->r->snapshot, strerror(errno));
+        rc = sw_fail(err, SW_EIO, "%s: %s", s->r->snapshot, _(strerror(errno)));
     return rc == SW_OK ? put_key(s, err) : rc;
 }
 

@@ -72,7 +72,7 @@ static enum sw_code fail_errno(const char *path, struct sw_err *err)
      * held the C library's locale lock at the fork. */
     if (err == NULL)
         return code;
-    return sw_fail(err, code, _("snapshot %s: %s"), path, strerror(errno));
+    return sw_fail(err, code, _("snapshot %s: %s"), path, _(strerror(errno)));
 }
 
 /* ---- writing ------------------------------------------------------------------------------ */
@@ -225,7 +225,7 @@ pid_t sw_snapshot_fork(const char *path, const struct sw_engine *e, int64_t seq,
         make_head(&b.head, e, seq, lease);
         child = sw_process_start((struct sw_process){write_to_stdout, &b, .out = b.sink.fd});
         if (child < 0)
-            sw_fail(err, SW_EIO, _("no process for a snapshot: %s"), strerror(errno));
+            sw_fail(err, SW_EIO, _("no process for a snapshot: %s"), _(strerror(errno)));
         close_sink(&b.sink);
     }
     free(tmp);

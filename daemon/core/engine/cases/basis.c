@@ -8,9 +8,12 @@ enum { SPLIT_NOTE_DAYS = 183 };
  * parameters. The text is in the engine's arena. */
 static struct sw_str versions_of(struct sw_engine *e)
 {
+    const long long activation = sw_ruleset_activation(e->rules);
     struct sw_buf out = {0};
 
     sw_ruleset_version_put(e->rules, &out);
+    if (activation > 1)
+        sw_buf_printf(&out, "%s第%lld次启用", out.n > 0 ? "，" : "", activation);
     return sw_buf_move(&out, &e->arena);
 }
 

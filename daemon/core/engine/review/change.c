@@ -1,4 +1,5 @@
 /* change.c - the report of what one account has changed; see state/change_reports.h. */
+#include "base/i18n.h"
 #include "core/engine/review/review.h"
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/change_reports.h"
@@ -22,11 +23,13 @@ static const struct sw_review_row *rows_of(struct sw_engine *e, const struct sw_
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
 {
+    const enum sw_language language = sw_language_use(SW_LANGUAGE_CHINESE); /* as the sentence is */
     const struct sw_str who =
         sw_account_label(e, sw_registry_text(&e->registry, item->author.name), &e->arena);
     size_t n;
     const struct sw_reported_change *rows = sw_changes_of(e, item, &n);
 
+    sw_language_use(language);
     if (n == 0)
         return sw_arena_printf(&e->arena, "%.*s的改动，涉及的户已经删除", SW_STR_ARG(who));
     if (n == 1)

@@ -1,20 +1,28 @@
 /* fault.c - keeps one review item for each fault that the daemon reports (api/faults.c). The
  * county's officers get one text about the new ones, and an item ends by itself with its fault. */
 #include "core/engine/review/fault.h"
+#include "base/i18n.h"
 #include "core/engine/review/review.h"
 
-/* A fault's part is its name followed by `part`. */
+/* A fault's part is its name followed by `part`. Texts and pages have the Chinese. */
 static const struct {
-    const char *name, *part, *trouble;
+    const char *name, *part, *trouble, *english;
 } causes[SW_FAULT_CAUSES] = {
-    [SW_FAULT_GATEWAY] = {"gateway", "通道", "发不出消息，可能欠费、断网或证书过期"},
-    [SW_FAULT_DISK] = {"disk", "服务器磁盘", "快满了，满了就收不下数据"},
-    [SW_FAULT_CLOCK] = {"clock", "服务器时钟", "可能不准，核对以前时限和催办也不准"},
-    [SW_FAULT_DISCONNECTED] = {"disconnected", "数据", "连接中断或读取停止，收不到新数据"},
-    [SW_FAULT_EXPIRED] = {"expired", "的令牌或证书", "已经过期，数据报不进来"},
-    [SW_FAULT_UNAUTHORIZED] = {"unauthorized", "数据接口", "有部门的令牌一直被拒"},
-    [SW_FAULT_EXPIRING] = {"expiring", "的令牌或证书", "两周内到期，到期后数据报不进来"},
-    [SW_FAULT_BACKUP_STALE] = {"backup_stale", "数据备份", "已经很久没有做"},
+    [SW_FAULT_GATEWAY] = {"gateway", "通道", "发不出消息，可能欠费、断网或证书过期",
+                          "the gateway has taken no message for half an hour"},
+    [SW_FAULT_DISK] = {"disk", "服务器磁盘", "快满了，满了就收不下数据", "the disk is nearly full"},
+    [SW_FAULT_CLOCK] = {"clock", "服务器时钟", "可能不准，核对以前时限和催办也不准",
+                        "the clock may be wrong, and with it deadlines and reminders"},
+    [SW_FAULT_DISCONNECTED] = {"disconnected", "数据", "连接中断或读取停止，收不到新数据",
+                               "the feed is disconnected, or its table is not read"},
+    [SW_FAULT_EXPIRED] = {"expired", "的令牌或证书", "已经过期，数据报不进来",
+                          "the token or certificate has expired"},
+    [SW_FAULT_UNAUTHORIZED] = {"unauthorized", "数据接口", "有部门的令牌一直被拒",
+                               "a department's token is refused again and again"},
+    [SW_FAULT_EXPIRING] = {"expiring", "的令牌或证书", "两周内到期，到期后数据报不进来",
+                           "the token or certificate expires within two weeks"},
+    [SW_FAULT_BACKUP_STALE] = {"backup_stale", "数据备份", "已经很久没有做",
+                               "no backup has succeeded for 36 hours"},
 };
 
 const char *sw_fault_cause_name(enum sw_fault_cause cause)
@@ -69,6 +77,8 @@ static struct sw_fault add_item(struct sw_engine *e, enum sw_fault_cause cause, 
 
     item.key = key_of(cause, name);
     sw_jw_object(&w);
+    sw_jw_member(&w, "cause", sw_str(causes[cause].name));
+    sw_jw_member(&w, "name", name);
     sw_jw_member(&w, "part", fault.part);
     sw_jw_member(&w, "trouble", fault.trouble);
     sw_jw_end(&w);
@@ -133,6 +143,21 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *
     return sw_arena_printf(&e->arena, "%.*s：%.*s。请联系管理员，排除后自动办结",
                            SW_STR_ARG(sw_json_text(details, "part")),
                            SW_STR_ARG(sw_json_text(details, "trouble")));
+}
+
+struct sw_str sw_fault_describe(struct sw_engine *e, const struct sw_review_item *item)
+{
+    const struct sw_json *details = sw_review_details(e, item->details);
+    const struct sw_str name = sw_json_text(details, "name");
+
+    for (size_t i = 0; i < SW_COUNTOF(causes) && !sw_speaks_chinese(); i++) {
+        if (!sw_str_is(sw_json_text(details, "cause"), causes[i].name))
+            continue;
+        if (sw_str_is(name, "-"))
+            return sw_str(causes[i].english);
+        return sw_arena_printf(&e->arena, "%.*s: %s", SW_STR_ARG(name), causes[i].english);
+    }
+    return describe(e, item);
 }
 
 const struct sw_review_kind sw_fault_review = {

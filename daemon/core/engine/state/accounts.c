@@ -1,5 +1,6 @@
 /* accounts.c - the labels of accounts, and the hashed subjects of audit records. */
 #include "core/engine/state/accounts.h"
+#include "base/i18n.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/review.h"
 #include "core/engine/state/state.h"
@@ -8,13 +9,15 @@
 static const struct {
     const char *account, *label;
 } others[] = {
-    {SW_OPERATOR, "本机管理员"},
-    {"unix/", "本机账号 "},
-    {"token/", "对接系统 "},
-    {"inbox/", "收件目录 "},
-    {"feed/", "部门报送 "},
-    {"anonymous", "未登录"},
-    {SW_FIRST_ADMINISTRATOR, "首位管理员"},
+    {SW_OPERATOR, N_("administrator")},
+    {"unix/", N_("local account ")},
+    {"token/", N_("token ")},
+    {"inbox/", N_("inbox ")},
+    {"feed/", N_("feed ")},
+    {"engine", N_("system")},
+    {"gateway", N_("gateway")},
+    {"anonymous", N_("not logged in")},
+    {SW_FIRST_ADMINISTRATOR, N_("first administrator")},
 };
 
 /* Checks whether another person has the cadre's name. Cadres who have left count too, because
@@ -53,7 +56,7 @@ struct sw_str sw_account_label(const struct sw_engine *e, struct sw_str account,
         struct sw_str name = account;
 
         if (sw_str_drop_front(&name, others[i].account) && (name.n == 0 || name.p[-1] == '/'))
-            return sw_arena_printf(arena, "%s%.*s", others[i].label, SW_STR_ARG(name));
+            return sw_arena_printf(arena, "%s%.*s", _(others[i].label), SW_STR_ARG(name));
     }
     return account;
 }

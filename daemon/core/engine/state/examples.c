@@ -18,22 +18,27 @@ bool sw_reads_example(const struct sw_engine *e, const struct sw_prog *prog)
     return false;
 }
 
-struct sw_str sw_note_examples(struct sw_engine *e, const struct sw_prog *prog, struct sw_str text)
+struct sw_str sw_examples_read(struct sw_engine *e, const struct sw_prog *prog)
 {
     const uint32_t *param = NULL;
     const size_t n = prog == NULL ? 0 : sw_prog_vars(prog, BANK_PARAMS, &param);
     struct sw_buf out = {0};
 
-    sw_buf_str(&out, text);
     for (size_t i = 0; i < n; i++) {
         const struct sw_param *p = &e->rules->param[param[i]];
 
-        if (!is_example(e, param[i]))
-            continue;
-        sw_buf_cstr(&out, out.n == text.n ? "（暂按示例，不是本县的数：" : "、");
-        sw_buf_str(&out, SW_LABEL_OR_NAME(p));
+        if (is_example(e, param[i]))
+            sw_buf_printf(&out, "%s%.*s", out.n > 0 ? "、" : "", SW_STR_ARG(SW_LABEL_OR_NAME(p)));
     }
-    if (out.n > text.n)
-        sw_buf_cstr(&out, "）");
     return sw_buf_move(&out, &e->arena);
+}
+
+struct sw_str sw_note_examples(struct sw_engine *e, const struct sw_prog *prog, struct sw_str text)
+{
+    const struct sw_str labels = sw_examples_read(e, prog);
+
+    if (labels.n == 0)
+        return sw_arena_str(&e->arena, text);
+    return sw_arena_printf(&e->arena, "%.*s（暂按示例，不是本县的数：%.*s）", SW_STR_ARG(text),
+                           SW_STR_ARG(labels));
 }

@@ -7,7 +7,9 @@
 
 /* Checks whether `prog` reads a parameter whose value is an example today. */
 bool sw_reads_example(const struct sw_engine *e, const struct sw_prog *prog);
-/* Returns `text`, followed by a note that names those parameters, in e->arena. */
+/* Returns the labels of the parameters with an example value that `prog` reads, in e->arena. */
+struct sw_str sw_examples_read(struct sw_engine *e, const struct sw_prog *prog);
+/* Returns `text`, followed by a Chinese note that names those parameters, in e->arena. */
 struct sw_str sw_note_examples(struct sw_engine *e, const struct sw_prog *prog, struct sw_str text);
 
 #endif

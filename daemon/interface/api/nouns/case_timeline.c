@@ -8,6 +8,7 @@
 #include "core/engine/cases/step_texts.h"
 #include "core/engine/state/accounts.h"
 #include "core/rules/steps.h"
+#include "office/report/step_text.h"
 #include "office/view/case.h"
 #include "workbench_internal.h"
 #include <shouwang/base/mem.h>
@@ -366,17 +367,23 @@ static void put_milestones(const struct timeline *t, struct sw_str state)
 #define STEP(FIELD, FIELD_IF)                                                                      \
     FIELD("at", INSTANT, s->at, "时间", "TIME")                                                    \
     FIELD("kind", ENUM(step_kind), s->kind, "步骤", "STEP")                                        \
-    FIELD_IF(!sw_str_is(s->actor, "engine"), "by", TEXT, s->actor, "操作人", "BY")                 \
-    FIELD_IF(name.n > 0 && !sw_str_eq(name, s->actor), "name", TEXT, name, "姓名", "NAME",         \
-             .is_rare = true)                                                                      \
-    FIELD("text", TEXT, sw_step_shown_text(call, s), "内容", "TEXT")
+    FIELD_IF(name.n > 0, "by", TEXT, s->actor, NULL)                                               \
+    FIELD_IF(name.n > 0, "name", TEXT, name, "操作人", "BY")                                       \
+    FIELD_IF(level.n > 0, "level", LEVEL, level, NULL, "LEVEL", "After the step.")                 \
+    FIELD_IF(level.n > 0, "state", CASE_STATE, sw_json_text(data, "state"), NULL, "STATE",         \
+             "After the step.")                                                                    \
+    FIELD("text", TEXT, sw_step_shown_text(call, s), "内容", NULL)                                 \
+    FIELD("detail", TEXT, sw_step_english(s, data, &call->arena), NULL, "TEXT",                    \
+          "The text without the engine's own Chinese words.")
 
 static const struct sw_result_type step_type = {"CaseStep", SW_FIELDS(STEP)};
 
 static void put_steps(struct sw_call *call, const struct sw_step_row *steps)
 {
     for (const struct sw_step_row *s = steps; s->number != 0; s++) {
-        struct sw_str name = author_of(call, s);
+        const struct sw_json *data = sw_call_parse(call, s->data);
+        const struct sw_str level = sw_json_text(data, "level");
+        const struct sw_str name = author_of(call, s);
 
         SW_PUT_OBJECT(sw_call_result(call), STEP);
     }

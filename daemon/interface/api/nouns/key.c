@@ -1,4 +1,5 @@
 /* key.c - rotates the key that encrypts the database and the kept uploads. */
+#include "base/i18n.h"
 #include "interface/api/access/audit.h"
 #include "service/config/config.h"
 #include "upload_internal.h"
@@ -10,7 +11,7 @@ static enum sw_status describe_rotation(struct sw_call *call)
     const char *path = call->api->config->key_file;
 
     if (access(path, R_OK) != 0)
-        return sw_call_fail(call, SW_STATUS_FAILED, "%s: %s", path, strerror(errno));
+        return sw_call_fail(call, SW_STATUS_FAILED, "%s: %s", path, _(strerror(errno)));
     fprintf(call->text,
             _("A new key would be added to %s. Older copies of that file would no longer open the "
               "database, so every standby would need the new one.\n"),

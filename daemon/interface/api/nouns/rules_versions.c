@@ -21,18 +21,18 @@ struct found {
 };
 
 /* Stores an activation's number, digest and title in the struct found at `ctx`. The title gives its
- * number, time, author and reason in Chinese, as in "第3次启用（2026-12-22
- * 10:00:00，李主任：按第3次会议）". */
+ * number, time, author and reason. */
 static void on_found(void *ctx, const struct sw_activation *a)
 {
     struct found *f = ctx;
     struct sw_buf title = {0};
     char when[32];
 
-    sw_buf_printf(&title, "第%lld次启用（%s", (long long)a->number, sw_local_time(a->at, when));
+    sw_buf_printf(&title, _("activation %lld (%s"), (long long)a->number,
+                  sw_local_time(a->at, when));
     if (a->by.n > 0)
-        sw_buf_printf(&title, "，%.*s：%.*s", SW_STR_ARG(a->by), SW_STR_ARG(a->reason));
-    sw_buf_cstr(&title, "）");
+        sw_buf_printf(&title, _(", %.*s: %.*s"), SW_STR_ARG(a->by), SW_STR_ARG(a->reason));
+    sw_buf_cstr(&title, _(")"));
     f->title = sw_buf_move(&title, f->arena);
     f->digest = sw_arena_str(f->arena, a->digest);
     f->number = a->number;

@@ -4,16 +4,16 @@
  * `why` reads the past from the database, and asks the daemon, if it runs, for the current state.
  * With `--case` it prints that case's paper file, from the database alone. People and tokens get
  * nothing else, because the rest can name other families and is not limited to their areas.
- * Its page is always in Chinese, like the steps that it quotes. */
+ * The paper file is a printed form, and so in Chinese for every caller. */
 #include "base/clock.h"
 #include "base/number.h"
 #include "case_timeline_internal.h"
 #include "core/engine/state/accounts.h"
 #include "core/explain/explain.h"
-#include "core/result/income.h"
 #include "core/rules/steps.h"
 #include "interface/api/api.h"
 #include "interface/api/ids.h"
+#include "office/report/explanation.h"
 #include "office/report/local_time.h"
 #include "office/report/phone_mask.h"
 #include "office/report/result_table.h"
@@ -107,7 +107,7 @@ struct why {
     struct sw_call *call;
     struct sw_query *q;
     const struct sw_result *out;
-    struct sw_buf page;
+    FILE *page;
     bool is_paper_file;
     struct sw_str head; /* the pseudonym of the name of the present case's head of household */
     /* the household id or area code that is being explained; empty if it is not known */
@@ -143,11 +143,11 @@ static void put_event(struct why *y, struct sw_str body)
     if (sw_json_parse(&arena, body, &e, &err) == SW_OK) {
         struct sw_str author = label_of(y, sw_json_text(e, SW_AUTHOR));
 
-        sw_buf_printf(&y->page, "%.*s %.*s（来源 %.*s，编号 %.*s）",
-                      SW_STR_ARG(sw_json_word(e, "type")), SW_STR_ARG(sw_json_word(e, "subject")),
-                      SW_STR_ARG(sw_json_word(e, "source")), SW_STR_ARG(sw_json_word(e, "id")));
+        fprintf(y->page, _("%.*s %.*s (source %.*s, id %.*s)"), SW_STR_ARG(sw_json_word(e, "type")),
+                SW_STR_ARG(sw_json_word(e, "subject")), SW_STR_ARG(sw_json_word(e, "source")),
+                SW_STR_ARG(sw_json_word(e, "id")));
         if (author.n > 0)
-            sw_buf_printf(&y->page, "，由 %.*s 提交", SW_STR_ARG(author));
+            fprintf(y->page, _(", submitted by %.*s"), SW_STR_ARG(author));
     }
     sw_arena_free(&arena);
 }
@@ -155,30 +155,30 @@ static void put_event(struct why *y, struct sw_str body)
 static void on_input(void *ctx, const struct sw_input *in)
 {
     static const char *const kinds[] = {
-        [SW_IN_EVENT] = "收到 ",
-        [SW_IN_REPLY] = "短信答复",
-        [SW_IN_DELIVERY_REPORT] = "网关的话",
-        [SW_IN_TICK] = "时间推进到 ",
-        [SW_IN_RULES] = "规则集 ",
-        [SW_IN_BACKFILL] = "补录历史 ",
-        [SW_IN_OUTAGE] = "停机（开始、结束或重新启动）",
-        [SW_IN_RESTORED] = "恢复备份 ",
-        [SW_IN_UPGRADE] = "换用程序 ",
-        [SW_IN_FEED_STATE] = "部门数据的拒收或连接情况 ",
-        [SW_IN_BATCH] = "同一批里这一户的多条数据，合在一起判断",
+        [SW_IN_EVENT] = N_("received "),
+        [SW_IN_REPLY] = N_("a reply by SMS"),
+        [SW_IN_DELIVERY_REPORT] = N_("a gateway's report"),
+        [SW_IN_TICK] = N_("time has reached "),
+        [SW_IN_RULES] = N_("new rules "),
+        [SW_IN_BACKFILL] = N_("backfill "),
+        [SW_IN_OUTAGE] = N_("the daemon has stopped or started"),
+        [SW_IN_RESTORED] = N_("restore of a backup "),
+        [SW_IN_UPGRADE] = N_("new program "),
+        [SW_IN_FEED_STATE] = N_("state of a feed "),
+        [SW_IN_BATCH] = N_("several records of one batch, evaluated together"),
     };
     struct why *y = ctx;
 
     if ((size_t)in->kind >= SW_COUNTOF(kinds) || kinds[in->kind] == NULL)
         return;
-    sw_buf_cstr(&y->page, kinds[in->kind]);
+    fputs(_(kinds[in->kind]), y->page);
     if (in->kind == SW_IN_EVENT)
         put_event(y, in->body);
     else if (in->kind == SW_IN_RULES)
-        sw_buf_printf(&y->page, "%.12s 生效", in->body.p);
+        fprintf(y->page, "%.12s", in->body.p);
     else if (in->kind != SW_IN_REPLY && in->kind != SW_IN_DELIVERY_REPORT &&
              in->kind != SW_IN_BATCH)
-        sw_buf_str(&y->page, in->body);
+        fprintf(y->page, "%.*s", SW_STR_ARG(in->body));
 }
 
 static void put_cause(struct why *y, int64_t seq)
@@ -188,10 +188,10 @@ static void put_cause(struct why *y, int64_t seq)
     if (seq == 0 || seq == y->last_input)
         return;
     y->last_input = seq;
-    sw_buf_printf(&y->page, "← 第%lld条输入：", (long long)seq);
+    fprintf(y->page, _("← input %lld: "), (long long)seq);
     if (sw_query_input(y->q, seq, on_input, y, &err) != SW_OK)
-        sw_buf_cstr(&y->page, err.text);
-    sw_buf_char(&y->page, '\n');
+        fputs(err.text, y->page);
+    fputc('\n', y->page);
 }
 
 /* ---- why: the cases ----------------------------------------------------------------------- */
@@ -239,6 +239,7 @@ static void on_step(void *ctx, const struct sw_step_row *stored)
     struct sw_arena arena = {0};
     struct sw_step_row step = *stored;
     const struct sw_step_row *s = &step;
+    struct sw_buf text = {0};
     struct sw_err err;
 
     if (y->is_paper_file && sw_step_by_name(step.kind) == STEP_MESSAGE)
@@ -248,8 +249,10 @@ static void on_step(void *ctx, const struct sw_step_row *stored)
     if (!y->is_paper_file)
         put_cause(y, step.seq);
     if ((y->is_paper_file || !is_same_score(y, s, &arena)) &&
-        sw_step_text(y->q, s, !y->is_paper_file, &y->page, &err) != SW_OK)
-        sw_buf_printf(&y->page, "%s\n", err.text);
+        sw_step_text(y->q, s, !y->is_paper_file, &text, &err) != SW_OK)
+        sw_buf_printf(&text, "%s\n", err.text);
+    fprintf(y->page, "%.*s", SW_STR_ARG(sw_buf_view(&text)));
+    sw_buf_free(&text);
     sw_arena_free(&arena);
 }
 
@@ -271,32 +274,19 @@ static const struct sw_json *ask_case(struct why *y, int64_t number)
                                                                                      : NULL;
 }
 
-static void put_time(struct why *y, const char *label, struct sw_str instant)
-{
-    char when[32];
-    sw_time at;
-
-    if (sw_rfc3339_parse(instant, &at))
-        sw_buf_printf(&y->page, "；%s %s", label, sw_local_time(at, when));
-}
-
 /* Copies the notifications from the result of `case show`. */
 static void put_notifications(struct why *y, const struct sw_json *shown)
 {
-    if (!sw_json_is_true(shown, "is_alert") && sw_json_first(shown, "notifications") == NULL)
+    const struct sw_json *all = sw_json_get(shown, "notifications");
+
+    if (sw_json_is_true(shown, "is_alert") && !sw_json_is_true(shown, "has_notified"))
+        fputs(_("\nNobody has been notified yet.\n"), y->page);
+    if (all == NULL || all->first == NULL)
         return;
-    sw_buf_printf(&y->page, "\n-- 通知情况%s\n",
-                  sw_json_is_true(shown, "has_notified") ? "" : "：还没有通知到任何人");
-    for (const struct sw_json *n = sw_json_first(shown, "notifications"); n != NULL; n = n->next) {
+    for (const struct sw_json *n = all->first; n != NULL; n = n->next)
         sw_jw_value(y->out->w, n);
-        sw_buf_printf(&y->page, "   %.*s（%.*s）%.*s", SW_STR_ARG(sw_json_text(n, "name")),
-                      SW_STR_ARG(sw_json_text(sw_json_get(n, "kind"), "label")),
-                      SW_STR_ARG(sw_json_text(sw_json_get(n, "state"), "label")));
-        put_time(y, "生成于", sw_json_text(n, "at"));
-        put_time(y, "送达于", sw_json_text(n, "delivered_at"));
-        put_time(y, "预计", sw_json_text(n, "expected_at"));
-        sw_buf_char(&y->page, '\n');
-    }
+    fputc('\n', y->page);
+    sw_text_table_print(sw_result_table(&sw_notification_type, all, false), y->page);
 }
 
 #define CASE_HEAD(FIELD, FIELD_IF)                                                                 \
@@ -314,11 +304,11 @@ static void put_paper_title(struct why *y, const struct sw_case_row *r)
 {
     char opened[32], now[32];
 
-    sw_buf_printf(&y->page, "防返贫预警个案台账  第%lld号\n\n对象：%.*s %.*s %.*s（区划 %.*s）\n",
-                  (long long)r->number, SW_STR_ARG(r->place), SW_STR_ARG(r->name),
-                  SW_STR_ARG(r->household), SW_STR_ARG(r->area));
-    sw_buf_printf(&y->page, "立案：%s\n打印：%s\n\n", sw_local_time(r->opened, opened),
-                  sw_local_time(sw_realtime(), now));
+    fprintf(y->page, "防返贫预警个案台账  第%lld号\n\n对象：%.*s %.*s %.*s（区划 %.*s）\n",
+            (long long)r->number, SW_STR_ARG(r->place), SW_STR_ARG(r->name),
+            SW_STR_ARG(r->household), SW_STR_ARG(r->area));
+    fprintf(y->page, "立案：%s\n打印：%s\n\n", sw_local_time(r->opened, opened),
+            sw_local_time(sw_realtime(), now));
 }
 
 static void on_case(void *ctx, const struct sw_case_row *r)
@@ -330,8 +320,8 @@ static void on_case(void *ctx, const struct sw_case_row *r)
     if (y->is_paper_file)
         put_paper_title(y, r);
     else
-        sw_buf_printf(&y->page, "\n== 个案 %lld  %.*s %.*s %.*s\n", (long long)r->number,
-                      SW_STR_ARG(r->place), SW_STR_ARG(r->name), SW_STR_ARG(r->household));
+        fprintf(y->page, _("\n== case %lld  %.*s %.*s %.*s\n"), (long long)r->number,
+                SW_STR_ARG(r->place), SW_STR_ARG(r->name), SW_STR_ARG(r->household));
 }
 
 /* Writes the cases with their steps, oldest first. */
@@ -347,8 +337,8 @@ static void put_cases(struct why *y)
         sw_jw_end(y->out->w);
     }
     if (y->n_numbers == 0)
-        sw_buf_cstr(&y->page,
-                    "\n没有个案：没有这个编号，或者从未达到预警等级，因此没有通知任何人。\n");
+        fputs(_("\nNo case: the id is unknown or has never had a level, so nobody was notified.\n"),
+              y->page);
 }
 
 /* ---- why: who has changed the household --------------------------------------------------- */
@@ -369,54 +359,25 @@ static void find_changes(struct why *y)
 /* Lists the changes other than the steps of cases. They may explain why there was no alert. */
 static void put_changes(struct why *y)
 {
-    const char *title = "\n== 谁改过这一户（新的在前）\n";
+    const char *title = _("\n== who has changed this household, newest first\n");
 
     for (const struct sw_json *r = y->changes; r != NULL; r = r->next) {
         const struct sw_json *data = sw_json_get(r, "attributes");
         struct sw_str import = sw_json_text(data, "import");
         struct sw_str by = label_of(y, sw_json_text(r, "by"));
+        struct sw_str what = sw_speaks_chinese() ? sw_json_text(data, "what") : SW_STR("");
         char when[32];
         sw_time at;
 
         if (sw_json_get(data, "case") != NULL || !sw_rfc3339_parse(sw_json_text(r, "at"), &at))
             continue;
-        sw_buf_printf(&y->page, "%s%s  %.*s %.*s%s%.*s\n", title, sw_local_time(at, when),
-                      SW_STR_ARG(by), SW_STR_ARG(sw_json_text(data, "what")),
-                      import.n > 0 ? "，导入 " : "", SW_STR_ARG(import));
+        fprintf(y->page, "%s%s  %.*s %.*s%s%.*s\n", title, sw_local_time(at, when), SW_STR_ARG(by),
+                SW_STR_ARG(what), import.n > 0 ? _(", import ") : "", SW_STR_ARG(import));
         title = "";
     }
 }
 
 /* ---- why: the current state --------------------------------------------------------------- */
-
-/* Adds a line to the output of `why` with the state of one rule for the subject. The rule may be
- * true and counting toward the score, no longer true but still retained, true but not yet for long
- * enough, or suspended because a feed has stopped sending. */
-static void put_hit(struct why *y, const struct sw_json *rule)
-{
-    static const struct {
-        const char *state, *text;
-    } states[] = {{"on", "成立，计"},
-                  {"kept", "已不成立，仍保留"},
-                  {"denied", "核实有误，不算数"},
-                  {"waiting", "成立，尚在等待"},
-                  {"held", "成立，但相关部门数据中断，暂不预警"}};
-    const struct sw_json *hit = sw_json_get(rule, "hit");
-
-    for (size_t i = 0; i < SW_COUNTOF(states); i++) {
-        if (!sw_str_is(sw_json_word(sw_json_get(hit, "state"), "name"), states[i].state))
-            continue;
-        sw_buf_printf(&y->page, "   %.*s：%s",
-                      SW_STR_ARG(sw_json_word(sw_json_get(rule, "rule"), "label")), states[i].text);
-        if (sw_json_word(hit, "score").n > 0)
-            sw_buf_printf(&y->page, "%.*s分", SW_STR_ARG(sw_json_word(hit, "score")));
-        if (sw_json_word(hit, "until").n > 0)
-            sw_buf_printf(&y->page, "，到 %.*s", SW_STR_ARG(sw_json_word(hit, "until")));
-        if (sw_json_word(hit, "feed").n > 0)
-            sw_buf_printf(&y->page, "（%.*s）", SW_STR_ARG(sw_json_word(hit, "feed")));
-        sw_buf_char(&y->page, '\n');
-    }
-}
 
 /* Returns the daemon's explanation of a subject, or NULL if it is down or does not know the id. */
 static const struct sw_json *ask_explain(struct why *y, struct sw_str id)
@@ -433,26 +394,16 @@ static const struct sw_json *ask_explain(struct why *y, struct sw_str id)
 static const struct sw_json *describe_present(struct why *y)
 {
     const struct sw_json *now = ask_explain(y, y->subject);
-    const struct sw_json *income = sw_json_get(now, "income");
 
     if (now == NULL) {
-        sw_buf_cstr(&y->page, sw_daemon_is_up(y->call->config, NULL)
-                                  ? "\n== 现在：没有登记过这个编号\n"
-                                  : "\n== 现在：服务没有运行，所以没有列出当前的等级\n");
+        fputs(sw_daemon_is_up(y->call->config, NULL)
+                  ? _("\n== now: this id is not registered\n")
+                  : _("\n== now: the daemon does not run, so the level is not shown\n"),
+              y->page);
         return NULL;
     }
-    sw_buf_printf(&y->page, "\n== 现在（%.*s）：%.*s %.*s分", SW_STR_ARG(sw_json_word(now, "day")),
-                  SW_STR_ARG(sw_json_word(sw_json_get(now, "level"), "label")),
-                  SW_STR_ARG(sw_json_word(now, "score")));
-    sw_buf_printf(&y->page, "；%s\n",
-                  sw_json_get(now, "case") != NULL ? "有在办个案" : "没有在办个案");
-    if (income != NULL) {
-        sw_buf_cstr(&y->page, "   ");
-        sw_result_cell(&sw_income_type, income, &y->page);
-        sw_buf_char(&y->page, '\n');
-    }
-    for (const struct sw_json *r = sw_json_first(now, "explained_rules"); r != NULL; r = r->next)
-        put_hit(y, r);
+    fputs(_("\n== now\n"), y->page);
+    sw_explanation_print_state(now, y->page);
     return now;
 }
 
@@ -492,8 +443,8 @@ static void on_rejected(void *ctx, const struct sw_rejected_row *r)
         y->n_rejected++ >= REJECTED_SHOWN)
         return;
     SW_PUT_OBJECT(y->out, REJECTION);
-    sw_buf_printf(&y->page, "%s%s  %.*s：%.*s\n", y->n_rejected == 1 ? "\n== 没有受理的输入\n" : "",
-                  sw_local_time(r->at, when), SW_STR_ARG(r->reason), SW_STR_ARG(r->text));
+    fprintf(y->page, "%s%s  %.*s  %.*s\n", y->n_rejected == 1 ? _("\n== refused inputs\n") : "",
+            sw_local_time(r->at, when), SW_STR_ARG(r->reason), SW_STR_ARG(r->text));
 }
 
 static void put_rejected(struct why *y)
@@ -504,7 +455,7 @@ static void put_rejected(struct why *y)
 
 static void put_pending(struct why *y)
 {
-    const char *title = "\n== 等候登记、尚未起作用的事件\n";
+    const char *title = _("\n== pending events, which do not count yet\n");
     struct sw_json *list;
     struct sw_err err;
 
@@ -513,9 +464,10 @@ static void put_pending(struct why *y)
         if (!names_subject(sw_json_word(p, "subject"), y->subject) &&
             !names_subject(sw_json_word(p, "waits_for"), y->subject))
             continue;
-        sw_buf_printf(&y->page, "%s%.*s  %.*s 等 %.*s\n", title, SW_STR_ARG(sw_json_word(p, "at")),
-                      SW_STR_ARG(sw_json_text(sw_json_get(p, "event_type"), "name")),
-                      SW_STR_ARG(sw_json_word(p, "waits_for")));
+        fprintf(y->page, _("%s%.*s  %.*s waits for %.*s\n"), title,
+                SW_STR_ARG(sw_json_word(p, "at")),
+                SW_STR_ARG(sw_json_text(sw_json_get(p, "event_type"), "name")),
+                SW_STR_ARG(sw_json_word(p, "waits_for")));
         title = "";
     }
 }
@@ -525,6 +477,11 @@ static void put_pending(struct why *y)
 #define MESSAGE(FIELD, FIELD_IF)                                                                   \
     FIELD_IF(true, "found_message", OBJECT(sw_message_type), sw_message_put(y->out, r),            \
              .description = "Only if the id is a message's.")
+
+static struct sw_str word_of(struct why *y, const struct sw_result_type *type, struct sw_str name)
+{
+    return sw_speaks_chinese() ? sw_result_label(y->out, type, name) : name;
+}
 
 static void on_message(void *ctx, const struct sw_queue_row *r)
 {
@@ -537,13 +494,12 @@ static void on_message(void *ctx, const struct sw_queue_row *r)
         y->number[y->n_numbers++] = m->number;
     sw_mask_phone(m->to, to);
     SW_PUT_FIELDS(y->out, MESSAGE);
-    sw_buf_printf(
-        &y->page, "消息 %.*s（%.*s，%.*s %s，%s）\n   %.*s\n   %.*s %.*s（试发%u次）\n",
-        SW_STR_ARG(m->id), SW_STR_ARG(sw_result_label(y->out, &sw_message_kind_type, m->kind)),
-        SW_STR_ARG(m->gateway), to, sw_local_time(m->created, when), SW_STR_ARG(m->body),
-        SW_STR_ARG(r->status.n > 0 ? sw_result_label(y->out, &sw_delivery_status_type, r->status)
-                                   : SW_STR("尚无回执")),
-        SW_STR_ARG(r->detail), r->out.attempts);
+    fprintf(y->page, _("message %.*s (%.*s, %.*s %s, %s)\n   %.*s\n   %.*s %.*s (tries: %u)\n"),
+            SW_STR_ARG(m->id), SW_STR_ARG(word_of(y, &sw_message_kind_type, m->kind)),
+            SW_STR_ARG(m->gateway), to, sw_local_time(m->created, when), SW_STR_ARG(m->body),
+            SW_STR_ARG(r->status.n > 0 ? word_of(y, &sw_delivery_status_type, r->status)
+                                       : sw_str(_("no report yet"))),
+            SW_STR_ARG(r->detail), r->out.attempts);
 }
 
 static void add_case(void *ctx, const struct sw_case_row *r)
@@ -706,6 +662,9 @@ enum sw_status sw_call_why(struct sw_call *call)
 {
     struct why y = {.call = call, .is_paper_file = sw_arg(call, "case").n > 0};
     const struct sw_json *now;
+    enum sw_language language;
+    char *page;
+    size_t size;
 
     if (!y.is_paper_file && (call->caller != SW_CALLER_LOCAL || sw_arg(call, "id").n == 0))
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, "%s",
@@ -716,6 +675,10 @@ enum sw_status sw_call_why(struct sw_call *call)
     if (y.q == NULL)
         return SW_STATUS_FAILED;
     y.out = sw_call_result(call);
+    y.page = open_memstream(&page, &size);
+    SW_ASSERT(y.page != NULL);
+    language = sw_language_use(y.is_paper_file || sw_speaks_chinese() ? SW_LANGUAGE_CHINESE
+                                                                      : SW_LANGUAGE_ENGLISH);
     if (y.is_paper_file) {
         y.number[y.n_numbers++] = sw_arg_number(call, "case", 0);
     } else {
@@ -730,8 +693,13 @@ enum sw_status sw_call_why(struct sw_call *call)
     put_changes(&y);
     if (has_subject(&y))
         put_pending(&y);
+    if (y.n_numbers > 0 && !sw_speaks_chinese())
+        fputs("\nThe case's file has more on each step, in Chinese: shouwang why --case NUMBER\n",
+              y.page);
+    sw_language_use(language);
+    fclose(y.page);
     if (y.rc == SW_OK && call->output == SW_OUTPUT_TABLE)
-        fprintf(call->text, "%.*s", SW_STR_ARG(sw_buf_view(&y.page)));
-    sw_buf_free(&y.page);
+        fwrite(page, 1, size, call->text);
+    free(page);
     return y.rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &y.err);
 }

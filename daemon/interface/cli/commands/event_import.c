@@ -3,6 +3,7 @@
 #include "base/charset.h"
 #include "base/crypt.h"
 #include "base/file.h"
+#include "base/i18n.h"
 #include "event_import_internal.h"
 #include "event_upload_internal.h"
 #include "office/import/parser.h"
@@ -212,8 +213,9 @@ static enum sw_code open_file(const char *path, struct sw_transfer *t)
         rc = sw_file_write_all(t->fd, bytes.p, bytes.n, &t->err);
     sw_buf_free(&bytes);
     if (t->fd < 0 || fstat(t->fd, &t->st) != 0)
-        return sw_fail(&t->err, SW_EIO, "%s: %s", path, strerror(errno));
-    return S_ISDIR(t->st.st_mode) ? sw_fail(&t->err, SW_EIO, "%s: %s", path, strerror(EISDIR)) : rc;
+        return sw_fail(&t->err, SW_EIO, "%s: %s", path, _(strerror(errno)));
+    return S_ISDIR(t->st.st_mode) ? sw_fail(&t->err, SW_EIO, "%s: %s", path, _(strerror(EISDIR)))
+                                  : rc;
 }
 
 /* Opens a file that a department has put into its folder. A link is refused, because it could lead
@@ -222,7 +224,7 @@ static enum sw_code open_dropped_file(const char *path, struct sw_transfer *t)
 {
     t->fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
     if (t->fd < 0 ? errno != ELOOP : fstat(t->fd, &t->st) != 0)
-        return sw_fail(&t->err, SW_EIO, "%s: %s", path, strerror(errno));
+        return sw_fail(&t->err, SW_EIO, "%s: %s", path, _(strerror(errno)));
     if (t->fd < 0 || !S_ISREG(t->st.st_mode) || t->st.st_nlink != 1)
         return sw_fail(&t->err, SW_EINVALID,
                        _("%s: --from reads no links, folders or special files"), path);

@@ -1,6 +1,7 @@
 /* event_publish.c - `event publish` sends the events of a file or a pipe, one JSON text per line.
  * `event end-backfill` uses the same ZeroMQ protocol. */
 #include "base/file.h"
+#include "base/i18n.h"
 #include "core/model/import_id.h"
 #include "event_upload_internal.h"
 #include "service/intake/endpoints.h"
@@ -41,7 +42,7 @@ static enum sw_code read_more(struct line_reader *in, struct sw_err *err)
         n = read(in->fd, in->text.p + in->text.n, READ_SIZE);
     while (n < 0 && errno == EINTR);
     if (n < 0)
-        return sw_fail(err, SW_EIO, "%s: %s", in->name, strerror(errno));
+        return sw_fail(err, SW_EIO, "%s: %s", in->name, _(strerror(errno)));
     in->text.n += (size_t)n;
     in->has_ended = n == 0;
     return SW_OK;
@@ -141,7 +142,7 @@ static enum sw_code open_files(struct sw_call *call, struct line_reader *in,
     if (strcmp(in->name, "-") == 0)
         in->name = "stdin";
     else if ((in->fd = open(in->name, O_RDONLY | O_CLOEXEC)) < 0)
-        return sw_fail(err, SW_EIO, "%s: %s", in->name, strerror(errno));
+        return sw_fail(err, SW_EIO, "%s: %s", in->name, _(strerror(errno)));
     if (conf->server_key != NULL) {
         if (!sw_curve_is_key(sw_str(conf->server_key)))
             return sw_fail(err, SW_EINVALID,

@@ -16,7 +16,7 @@ static enum sw_code write_new(const char *path, const char *secret, struct sw_er
     enum sw_code rc = SW_OK;
 
     if (fd < 0 || dprintf(fd, "%s\n", secret) < 0 || fsync(fd) != 0)
-        rc = sw_fail(err, SW_EIO, "%s: %s", path, strerror(errno));
+        rc = sw_fail(err, SW_EIO, "%s: %s", path, _(strerror(errno)));
     if (fd >= 0)
         close(fd);
     if (fd >= 0 && rc != SW_OK)

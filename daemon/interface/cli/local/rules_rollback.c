@@ -5,6 +5,7 @@
  * folders are exchanged atomically. If the daemon refuses the rules, the folders are exchanged
  * again. */
 #include "base/file.h"
+#include "base/i18n.h"
 #include "core/rules/settings.h"
 #include "interface/api/access/audit.h"
 #include "interface/api/nouns/rules.h"
@@ -35,8 +36,8 @@ struct rollback {
 static enum sw_code fail_errno(const char *path, struct sw_err *err)
 {
     return errno == EACCES || errno == EPERM
-               ? sw_fail(err, SW_EIO, _("%s: %s; run this as root"), path, strerror(errno))
-               : sw_fail(err, SW_EIO, "%s: %s", path, strerror(errno));
+               ? sw_fail(err, SW_EIO, _("%s: %s; run this as root"), path, _(strerror(errno)))
+               : sw_fail(err, SW_EIO, "%s: %s", path, _(strerror(errno)));
 }
 
 /* ---- the staging folder ------------------------------------------------------------------- */
@@ -166,7 +167,7 @@ static enum sw_code swap(const struct rollback *r, struct sw_err *err)
     return sw_fail(err, SW_EIO,
                    _("%s and %s cannot be exchanged on this file system (%s): copy the files by "
                      "hand, then run `shouwang rules reload`"),
-                   r->folder, r->staging.p, strerror(errno));
+                   r->folder, r->staging.p, _(strerror(errno)));
 }
 
 /* ---- checks before replacing the folder --------------------------------------------------- */

@@ -3,6 +3,7 @@
 #include "interface/cli/local/local.h"
 #include "office/report/local_time.h"
 #include "office/report/result_table.h"
+#include "office/view/feed.h"
 #include "service/config/config.h"
 #include "service/store/query.h"
 #include <shouwang/model/calendar.h>
@@ -10,6 +11,15 @@
 /* Expands to the two printf() arguments for "%.*s" that print the string or number under `key` in a
  * JSON object. */
 #define WORD(object, key) SW_STR_ARG(sw_json_word(object, key))
+
+/* Replaces `text` by the words for a typed value in the current language, and returns them. */
+static const char *words_for(const struct sw_result_type *type, const struct sw_json *value,
+                             struct sw_buf *text)
+{
+    sw_buf_clear(text);
+    sw_result_cell(type, value, text);
+    return text->n > 0 ? text->p : "";
+}
 
 /* Prints what waits for the operator: a clock that is not trusted, or a restore. */
 static void print_holds(const struct sw_json *store, FILE *out)
@@ -186,7 +196,6 @@ static void print_sources(const struct sw_json *status, FILE *out)
     if (year != 0) {
         sw_provisional_put((int32_t)year, &text);
         fprintf(out, _("calendar    %s\n"), text.p);
-        sw_buf_free(&text);
     }
     for (const struct sw_json *f = sw_json_first(status, "feeds"); f != NULL; f = f->next) {
         struct sw_str heard = sw_json_text(f, "heard_on");
@@ -204,8 +213,8 @@ static void print_sources(const struct sw_json *status, FILE *out)
         }
         for (const struct sw_json *t = sw_json_first(f, "troubles"); t != NULL; t = t->next) {
             if (!sw_str_is(sw_json_text(sw_json_get(t, "kind"), "name"), "silent"))
-                fprintf(out, _("feed        %.*s: %.*s (since %.*s)\n"), WORD(f, "feed"),
-                        WORD(t, "text"), WORD(t, "since"));
+                fprintf(out, _("feed        %.*s: %s (since %.*s)\n"), WORD(f, "feed"),
+                        words_for(&sw_feed_trouble_type, t, &text), WORD(t, "since"));
         }
     }
     if (sw_json_int(gaps, "missing_count") > 0 || sw_json_int(gaps, "lost_count") > 0)
@@ -213,17 +222,20 @@ static void print_sources(const struct sw_json *status, FILE *out)
                 _("gaps        %.*s numbered events have not come, %.*s are lost: shouwang feed "
                   "gaps\n"),
                 WORD(gaps, "missing_count"), WORD(gaps, "lost_count"));
+    sw_buf_free(&text);
 }
 
 static void print_links(const struct sw_json *status, FILE *out)
 {
+    struct sw_buf text = {0};
+
     for (const struct sw_json *l = sw_json_first(status, "links"); l != NULL; l = l->next) {
         const struct sw_json *state = sw_json_get(l, "state");
 
         if (sw_json_is_true(l, "is_down"))
-            fprintf(out, _("link        %.*s %.*s is NOT CONNECTED since %.*s: %.*s (%.*s)\n"),
+            fprintf(out, _("link        %.*s %.*s is NOT CONNECTED since %.*s: %s\n"),
                     WORD(l, "feed"), WORD(l, "address"), WORD(l, "changed_at"),
-                    WORD(state, "label"), WORD(state, "name"));
+                    words_for(&sw_link_state_type, state, &text));
         else if (sw_str_is(sw_json_text(state, "name"), "connected"))
             fprintf(out, _("link        %.*s %.*s is connected since %.*s\n"), WORD(l, "feed"),
                     WORD(l, "address"), WORD(l, "changed_at"));
@@ -231,6 +243,7 @@ static void print_links(const struct sw_json *status, FILE *out)
             fprintf(out, _("            %.*s messages were outside its topics\n"),
                     WORD(l, "filtered_count"));
     }
+    sw_buf_free(&text);
 }
 
 static void print_unused_gateways(const struct sw_json *status, FILE *out)

@@ -8,7 +8,7 @@
 
 static enum sw_code fail_errno(const char *path, struct sw_err *err)
 {
-    return sw_fail(err, errno == ENOSPC ? SW_EFULL : SW_EIO, "%s: %s", path, strerror(errno));
+    return sw_fail(err, errno == ENOSPC ? SW_EFULL : SW_EIO, "%s: %s", path, _(strerror(errno)));
 }
 
 static enum sw_code copy_into(struct sw_db *db, const char *to, struct sw_err *err)

@@ -43,7 +43,7 @@ static enum sw_code sync_directory(const char *dir, bool refuse_remote, struct s
 
     if (fd < 0)
         return sw_fail(err, SW_EIO, _("directory %s: %s; create it and let this user write to it"),
-                       dir, strerror(errno));
+                       dir, _(strerror(errno)));
     if (refuse_remote && is_remote(fd))
         rc = sw_fail(err, SW_EIO,
                      _("directory %s is on a network file system; the database needs a local disk"),
@@ -51,7 +51,7 @@ static enum sw_code sync_directory(const char *dir, bool refuse_remote, struct s
     else if (fsync(fd) != 0)
         rc = sw_fail(err, SW_EIO,
                      _("directory %s cannot be synced to disk (%s); use one on a local disk"), dir,
-                     strerror(errno));
+                     _(strerror(errno)));
     close(fd);
     return rc;
 }
@@ -124,11 +124,11 @@ enum sw_code sw_directory_lock(const char *path, int *lock, struct sw_err *err)
     fd = open(name.p, O_RDWR | O_CREAT | O_CLOEXEC, 0640);
     if (fd < 0)
         rc = sw_fail(err, SW_EIO, _("%s: %s; let this user write to the directory"), name.p,
-                     strerror(errno));
+                     _(strerror(errno)));
     else if (flock(fd, LOCK_EX | LOCK_NB) != 0)
         rc = errno == EWOULDBLOCK
                  ? fail_locked(fd, path, err)
-                 : sw_fail(err, SW_EIO, _("%s cannot be locked: %s"), name.p, strerror(errno));
+                 : sw_fail(err, SW_EIO, _("%s cannot be locked: %s"), name.p, _(strerror(errno)));
     sw_buf_free(&name);
     if (rc == SW_OK) {
         write_owner(fd);

@@ -3,6 +3,7 @@
  * The old files are only renamed. A crash between two renames leaves no database. The service does
  * not mistake that for an empty county (loop/open.c), and repeating the restore completes it. */
 #include "base/file.h"
+#include "base/i18n.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <errno.h>
 #include <shouwang/base/buf.h>
@@ -54,7 +55,7 @@ static enum sw_code put(const char *copy, const char *where, const char *suffix,
     if (rc == SW_OK)
         rc = set_aside(where, suffix, "-wal", &has_log, err);
     if (rc == SW_OK && ((unlink(shm.p) != 0 && errno != ENOENT) || rename(copy, where) != 0))
-        rc = sw_fail(err, SW_EIO, "%s: %s", where, strerror(errno));
+        rc = sw_fail(err, SW_EIO, "%s: %s", where, _(strerror(errno)));
     sw_buf_free(&shm);
     return rc == SW_OK ? sw_directory_sync(where, err) : rc;
 }

@@ -49,7 +49,7 @@ is "$(read_as chief household/show?household=H9 '[.other_events[] | .by, (.repor
 event member registry.person person/P9 '{"household":"H9","idno":"11010519491231002X"}' | shouwang event publish - 2>/dev/null
 import_as_chief 医保局.csv "结算单号,身份证号,结算日期,医疗类别,医疗费总额,个人负担
 JS1,11010519491231002X,$(county_date +%F),普通住院,60000,45000"
-like "$(shouwang why H9 | grep 'medical.bill.*医保局')" "由 吴专干 提交" "why names the uploader of a department's table"
+like "$(shouwang why H9 | grep 'medical.bill.*医保局')" "submitted by 吴专干" "why names the uploader of a department's table"
 command_of chief household/visit '{"household":"H9","income":9000000,"savings":4}' >/dev/null
 is "$(read_as chief household/show?household=H9 '[.other_events[] | select(.fact_changes != []) | .by] | join(" ")')" \
     "吴专干 吴专干" "and who made a correction that lowers a level"

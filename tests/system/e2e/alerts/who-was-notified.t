@@ -53,14 +53,14 @@ like "$(grep 'quiet hours' <<<"$result" | grep 马立新)" "2026-12-16 07:00" "a
 upload=$(items upload list | jq -s 'map(.upload) | max')
 orange=$(case_of 5700000101)
 is "$(notified "$orange")" "false 林海:quiet_hours 柳湾村委会驻村工作队的工作群:quiet_hours 马立新:quiet_hours" "so does the case"
-like "$(shouwang why "$orange")" "还没有通知到任何人" "why says that nobody was notified"
-like "$(shouwang why "$orange")" "责任人 马立新" "names the cadre without an id"
-like "$(shouwang why "$orange")" "待发：免打扰时段；预计 2026-12-16 07:00" "and gives reason and time"
+like "$(LANGUAGE=zh_CN shouwang why "$orange")" "还没有通知到任何人" "why says that nobody was notified"
+like "$(LANGUAGE=zh_CN shouwang why "$orange")" "责任人 马立新" "names the cadre without an id"
+like "$(LANGUAGE=zh_CN shouwang why "$orange" | tr -s " ")" "待发：免打扰时段 2026-12-16 07:00" "and gives reason and time"
 like "$(import_bill 唐有福,610999197011080154 5500)" "morning's text" "a yellow family waits for the morning"
 is "$(shouwang upload show "$small" --format json | jq .notified.case_count)" 0 "its earlier file does not gain that alert"
 like "$(import_bill 罗长贵,610999195804120110 30)" "no new alert" "nor does a later file gain one that still waits"
 yellow=$(case_of 5700000102)
-like "$(shouwang why "$yellow")" "准备问谢桂芳" "its informant is only about to be asked"
+like "$(LANGUAGE=zh_CN shouwang why "$yellow")" "准备问谢桂芳" "its informant is only about to be asked"
 is "$(items case list --only held | jq -r .delay.name | sort | xargs)" "morning quiet_hours" "the filter lists both"
 
 # ---- the morning ---------------------------------------------------------------------------------
@@ -85,6 +85,6 @@ is "$(metric 'delivered_seconds_count{level="yellow"')" 0 "a question to an info
 
 event f1 farm.loss household/5700000102 '{"amount":30000,"insured":false}' >"$work/loss.jsonl"
 shouwang event publish "$work/loss.jsonl" >>"$work/import.log" 2>&1
-like "$(shouwang why "$yellow")" "已投保：否" "why gives yes and no in words"
+like "$(LANGUAGE=zh_CN shouwang why "$yellow")" "已投保：否" "why gives yes and no in words"
 
 done_testing

@@ -39,7 +39,7 @@ is "$(record V1)" "open 40000 0 0" "and records nothing"
 form='case=102&if_state=open&once=a&seen=2&verdict=needs_help&reason=信息有误&measure=住房改造&amount=3000&income=6000'
 like "$(page C1 /h/V1 "$form")" 帮扶措施已记下 "one form takes a verdict, a measure and an income"
 is "$(record V1)" "helping 6000 1 1" "and is one visit"
-is "$(shouwang case show 102 | grep -c 信息有误)" 0 "a reason that stayed ticked is ignored"
+is "$(LANGUAGE=zh_CN shouwang case show 102 | grep -c 信息有误)" 0 "a reason that stayed ticked is ignored"
 is "$(page_values C1 /my '[.cases, .later | any(.items[]; .case == 102)][]')" "false true" "the case moves down the list"
 like "$(page C1 /h/V1 "$form")" 帮扶措施已记下 "a repeat has the same outcome"
 is "$(record V1)" "helping 6000 1 1" "and changes nothing"

@@ -43,7 +43,7 @@ clock_at "2026-12-16 02:01"
 becomes "101 201" "and at night the long one" costs 1 2
 kill_reader
 becomes 0 "no process outlives the reader" pgrep -cf "$subscriptions"
-table_faults() { status_of '.faults[].text' | grep -c 医保局.*读取停止; }
+table_faults() { status_of '.faults[].text' | grep -c '医保局.*not read'; }
 clock_at "2026-12-16 06:00"
 wait_for in_time prints 1 table_faults
 ok $? "a table whose read is overdue is a fault"

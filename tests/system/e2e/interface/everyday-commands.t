@@ -178,7 +178,7 @@ like "$out" "$(sed -n 's/^version: //p' "$work/rules/system/version.yaml") (vers
 like "$out" "warning: no area is called 大溪" "and what is odd"
 event b9 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":60000}' |
     shouwang event publish -
-like "$(shouwang case show 100)" "第3次启用" "a case remembers by which numbers it came about"
+like "$(LANGUAGE=zh_CN shouwang case show 100)" "第3次启用" "a case remembers by which numbers it came about"
 
 # ---- exclusive ownership, clean shutdown, fast start ---------------------------------------------
 out=$("$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>&1)

@@ -26,7 +26,7 @@ stop_daemon
 # ---- persons by id and name, without the daemon --------------------------------------------------
 out=$(shouwang case show 100)
 like "$(grep ^OWNER <<<"$out")" 王干部 "whose the case is"
-like "$(tr -s " " <<<"$out")" "C2 赵队长" "who acted"
+like "$(tr -s " " <<<"$out")" "needs help 赵队长" "who acted"
 like "$(shouwang why --case 100)" "（C2 赵队长）" "and on the paper"
 like "$(shouwang why --case 100)" "，责任人 C1 王干部" "whose it was then"
 

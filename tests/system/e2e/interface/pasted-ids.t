@@ -102,11 +102,11 @@ is "$(shouwang rules show "$label")" "$(shouwang rules show year_of_bills)" "a r
 is "$(shouwang explain H100421 --rule "$label")" "$(shouwang explain H100421 --rule year_of_bills)" "also on a page"
 
 # ---- ids that look alike -------------------------------------------------------------------------
-like "$(shouwang why 610999110207-0002)" "== 现在" "a household called like a message"
+like "$(shouwang why 610999110207-0002)" "== now" "a household called like a message"
 out=$(shouwang why 101 2>&1 >"$work/page")
-like "$(cat "$work/page")" "个案 101" "a number is a case first"
+like "$(cat "$work/page")" "case 101" "a number is a case first"
 is "$out" "101 is taken as a case; for the household: shouwang why household/101" "and it is said that a household has it, too"
-like "$(shouwang why household/101 2>&1)" "没有个案" "which the word in front asks for"
+like "$(shouwang why household/101 2>&1)" "No case" "which the word in front asks for"
 out=$(shouwang why 999999-3 2>&1)
 is "$?$out" "1shouwang: there is no message 999999-3" "a message that is not there"
 

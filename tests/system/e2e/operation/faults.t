@@ -33,7 +33,7 @@ wait_for has_failed
 is "$(faults group)" 0 "a gateway that has just failed alarms nobody"
 wait_for in_time prints 1 texts group通道
 ok $? "one that goes on failing is reported by another channel"
-like "$(shouwang status)" "FAULT       group通道" "status shows it"
+like "$(shouwang status)" "FAULT       group: the gateway" "status shows it"
 is "$(items review list | jq -r 'select(.kind.name == "fault") | .review' | wc -l)" 2 "and so does the to-do list"
 
 # ---- downtime ------------------------------------------------------------------------------------
@@ -63,14 +63,14 @@ touch "$work/low"
 wait_for in_time prints 1 texts 服务器磁盘，快满了
 ok $? "a disk that is nearly full is reported"
 rm "$work/low"
-becomes 0 "until it has room again" faults 磁盘
+becomes 0 "until it has room again" faults disk
 
 # ---- the clock -----------------------------------------------------------------------------------
 leap 86400
 wait_for in_time prints 1 texts 服务器时钟
 ok $? "a leap of the clock is reported"
 leap 0
-becomes 0 "until it comes back" faults 时钟
+becomes 0 "until it comes back" faults clock
 stop_daemon
 is "$daemon_status" 0 "the daemon ends cleanly"
 done_testing

@@ -14,7 +14,7 @@ bills() { # bills NAME MARK: imports a list of old bills as the department
     } >"$work/$1"
     shouwang event import --from 医保局 "$work/$1" >>"$work/import.log" 2>&1
 }
-states() { items upload list | jq -rs '[.[] | select(.upload and .by != "本机管理员") | .state | .name? // .] | reverse | join(" ")'; }
+states() { items upload list | jq -rs '[.[] | select(.upload and .by != "administrator") | .state | .name? // .] | reverse | join(" ")'; }
 lost_job() { event "$1" work.lost household/H100422 '{"person":"P2","reason":"cut"}' ",\"time\":\"$2\"" | shouwang event publish - 2>&1; }
 events() { db "select count(*) from event where body like '%$1%'"; }
 has_event() { [ "$(events "$1")" = 1 ]; }

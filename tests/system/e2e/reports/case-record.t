@@ -58,16 +58,16 @@ like "$(shouwang db verify "$work/file.txt" 2>&1)" "not a readable database" "a 
 # ---- why -----------------------------------------------------------------------------------------
 out=$(shouwang why H100421)
 ok $? "why, of a household"
-like "$out" "== 个案 100" "its case"
-like "$out" "medical.bill household/H100421（来源 e2e，编号 b1）" "what brought it about"
-like "$out" "== 没有受理的输入" "what was refused"
-like "$out" "短信答复" "the answer"
-like "$out" "有在办个案" "where it stands now"
-like "$(shouwang why "$first")" "消息 $first" "why, of a message"
-like "$(shouwang why 100)" "== 个案 100" "why, of a case"
+like "$out" "== case 100" "its case"
+like "$out" "medical.bill household/H100421 (source e2e, id b1)" "what brought it about"
+like "$out" "== refused inputs" "what was refused"
+like "$out" "a reply by SMS" "the answer"
+like "${out##*== now}" "case 100" "where it stands now"
+like "$(shouwang why "$first")" "message $first" "why, of a message"
+like "$(shouwang why 100)" "== case 100" "why, of a case"
 out=$(shouwang why H100422)
-like "$out" "没有个案" "why nothing was sent"
-like "$out" "没有在办个案" "and where it stands"
+like "$out" "No case" "why nothing was sent"
+like "$out" "no open case" "and where it stands"
 is "$(shouwang why H100421 --format json | jq -r '.case_histories[0].recorded_steps[0].name + " " + .present.household.id + " \(.rejected_mentions | length)"')" \
     "raised H100421 1" "for programs"
 shouwang why H999 >/dev/null
@@ -88,7 +88,7 @@ is "$(db "select count(*) from step where data like '%\"unit\"%'")" 0 "no step r
 
 # ---- without the daemon --------------------------------------------------------------------------
 stop_daemon
-like "$(shouwang why H100422)" "服务没有运行" "without the daemon it says so"
+like "$(shouwang why H100422)" "the daemon does not run" "without the daemon it says so"
 like "$(shouwang why --case 100)" "需帮扶" "and still prints a case's file"
 cp "$work/data/shouwang.db" "$work/copy.db"
 is "$(shouwang db verify --format json "$work/copy.db" | jq -c '[.discrepancies, .is_good]')" '[[],true]' "a copy is intact"

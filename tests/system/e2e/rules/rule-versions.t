@@ -81,7 +81,7 @@ all_evaluated() { [ "$(status_of '"\(.county.open_case_count) \(.county.is_evalu
 wait_for all_evaluated
 ok $? "it comes out as previewed"
 like "$(shouwang status)" "activation 7, by 李主任: 按新标准" "status names them"
-like "$(shouwang case show 100)" "$edition，第7次启用" "a case says by which activation, the files' own number being as before"
+like "$(LANGUAGE=zh_CN shouwang case show 100)" "$edition，第7次启用" "a case says by which activation, the files' own number being as before"
 like "$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN shouwang rules history)" "新增预警户 40、新开个案 40" "in Chinese, too"
 out=$(shouwang rules preview 99 2>&1)
 is "$? $(grep -c "there is no activation 99" <<<"$out")" "1 1" "what never was is reported"
@@ -105,7 +105,7 @@ is "$(jq -r '.affected[] | select(.household) | .household.id' "$work/preview.js
     "$(jq '.affected | length' "$work/preview.json") households stand where their preview said"
 is "$(status_of '.county.households_by_level | map({(.level.name): .count}) | add | "\(.red) \(.orange) \(.yellow) \(.none)"')" \
     "$(jq -r '[.household_effect.level_effects[].after_count | tostring] | join(" ")' "$work/preview.json")" "and all others where they stood"
-like "$(cat "$work/out")" "the rule files are as in: 第6次启用（" "which they say"
+like "$(cat "$work/out")" "the rule files are as in: activation 6 (" "which they say"
 is "$(history '"\(.activation) \(.origin.name) \(.by)"' | head -1)" "8 rollback 李主任" "it is an activation like any other"
 is "$(history .digest | sed -n 1p)" "$(history .digest | sed -n 3p)" "of the same rules"
 like "$(cat "$work/rules/local.yaml")" "value: 17000," "the files are as they were"

@@ -68,7 +68,7 @@ version=$(wording signature .version)
 is "$(word signature 清岭县防返贫 "$version") $(word signature 清岭县防返贫 "$version")" "done done" "a repeated change succeeds"
 like "$(word signature 别的县 "$version")" "changed this meanwhile" "another change from the same version is refused"
 is "$(($(activations) - before)) $(wording signature '[.edits[] | .by, .value] | join(" ")')" \
-    "1 本机账号 $(id -un) 清岭县防返贫" "there is one activation and one audit record, with the real account"
+    "1 local account $(id -un) 清岭县防返贫" "there is one activation and one audit record, with the real account"
 like "$(wording visit1 .sample_sms.text)" "【清岭县防返贫】橙色预警：" "previews have the new signature"
 
 # ---- holidays ------------------------------------------------------------------------------------

@@ -54,11 +54,11 @@ text=$(shouwang explain H100421)
 like "$text" "✓ year_of_bills  holds" "the summary names the rule that holds"
 like "$text" "(6000 >= 5000)" "with the values of its expression"
 like "$text" "medical.bill  kind: inpatient, self_paid: 6000" "and its record"
-is "$(($(wc -l <<<"$text") <= 24)) $(tail -n +5 <<<"$text" | LC_ALL=C.UTF-8 grep -cP '[\x{4e00}-\x{9fff}]')" "1 0" "in one screen, and in English"
+is "$(($(wc -l <<<"$text") <= 24)) $(tail -n +6 <<<"$text" | LC_ALL=C.UTF-8 grep -cP '[\x{4e00}-\x{9fff}]')" "1 0" "in one screen, and in English"
 like "$(LANGUAGE=zh_CN shouwang explain H100421)" "✓ 近12个月自付医疗费过高  成立" "Chinese has the labels"
 text=$(shouwang explain H100421 --all)
 like "$text" "✓ year_of_bills  holds" "--all gives the whole page"
-like "$text" "6000元  >=  5000元  1000元 over" "with the values side by side"
+like "$text" "6000  >=  5000  1000 over" "with the values side by side"
 is "$(echo "$page" | jq -r '.used_streams[] | select(.name == "medical.bill") | .newest_events[0] | .day + " " + .text')" \
     "$today 住院，自付费用6000元" "the bill itself"
 like "$text" "== newest events" "and the newest events at the end"
@@ -71,7 +71,7 @@ is "$(shouwang explain H100421 --rule year_of_bills --format json | jq '.explain
 is "$(inputs)" "$before" "looking leaves nothing in the log but its audit record"
 
 # ---- a household with unknown income -------------------------------------------------------------
-page=$(shouwang explain H100422 --format json)
+page=$(LANGUAGE=zh_CN shouwang explain H100422 --format json)
 is "$(echo "$page" | rule half_of_income '.truth.name + " " + .missing_facts[0]')" "unknown 近12个月家庭总收入" \
     "what is missing, by its label"
 like "$(shouwang explain H100422 --all)" "missing 近12个月家庭总收入" "also for people"
@@ -121,4 +121,13 @@ wait_for sh -c "[ \"\$(curl -s --unix-socket '$work/data/control' '$url?househol
     \"$(echo "$page" | jq -r .digest)\" ]"
 is "$(shouwang explain H100421 --format json | rule year_of_bills '.terms[0].right_side.quantity')" 5500 \
     "after a reload the page is made with the new numbers"
+
+# ---- a rule that outlasts its condition ----------------------------------------------------------
+sed -i '/rule: half_of_income/i\  - {rule: lasting, label: 还没过去, category: health, level: orange, clear: paid < 100, when: paid > 8000,\n    let: {paid: medical.bill.within(days(30)).sum(self_paid) - medical.refund.within(days(30)).sum(amount)}}' \
+    "$work/rules/local.yaml"
+shouwang rules reload >/dev/null
+event r1 medical.refund household/H100422 '{"person":"P2","payer":"relief","amount":2000}' | shouwang event publish -
+text=$(shouwang explain H100422 | grep -A1 lasting)
+like "$text" "✓ lasting  still counts" "a warning that waits for its rule's clear is not said to be false"
+like "$text" "lasts until the rule's \`clear\` holds" "and the next line says why"
 done_testing
