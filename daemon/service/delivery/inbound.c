@@ -410,7 +410,7 @@ static void take_call(struct call *c, const struct sw_inbound_request *r)
 
         begin_inputs(c, 0);
         add_unread(c, refusal.body.p, c->text.n > 0 ? c->text : r->query);
-        if (r->is_too_large) { /* nothing of it is kept, so the gateway is not told otherwise */
+        if (r->is_too_large) { /* nothing of it is kept, so the response must be a failure */
             c->out->status = refusal.status;
             c->out->body = refusal.body;
         }
