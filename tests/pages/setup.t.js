@@ -11,6 +11,7 @@ const [link] = (await county.tool('setup', 'link')).match(/https\S+/);
 const page = await visit(county, null, link, { width: 1440 });
 const SUPERVISOR = '13900000206';
 const newest = to => county.texts.findLast(t => t.to.endsWith(to));
+const isLineOutdated = async () => JSON.parse(await county.tool('status', '--format', 'json')).is_line_outdated;
 let screens = 0;
 
 async function screen(name, text) {
@@ -76,14 +77,14 @@ await test("clerk: enter the county's standards, and the others stay examples", 
   await screen('standards', '示例：');
   assert.equal(await standards(), '1.5? 7128? unset unset');
   assert.deepEqual(await page.locator('form input').evaluateAll(all => all.map(e => e.name)), ['income_line', 'dibao_line', 'bill_line_poor', 'bill_line_other']);
-  assert.match(await county.tool('status'), /监测线 +还是示例/);
+  assert.ok(await isLineOutdated());
   await page.getByLabel(/^收入监测线/).fill('8500');
   await page.getByLabel(/^低保标准/).fill('6600');
   await page.getByLabel(/^一般农户自付医疗费线/).fill('150000');
   await tap(page, '保存，下一步');
   await sees(page, '第4步');
   assert.equal(await standards(), '1.5? 150000 6600 unset');
-  assert.doesNotMatch(await county.tool('status'), /^监测线/m);
+  assert.equal(await isLineOutdated(), false);
 });
 
 await test("clerk: load last year's lists, untick a department, read the checks and go live", async () => {
@@ -176,7 +177,7 @@ await test('supervisor: only a department that has sent nothing can be switched 
 await test('supervisor: in the next year the income line is asked for again', async () => {
   county.setClock('2027-01-14T10:00');
   await county.tool('clock', 'confirm', '--yes').catch(() => 'the clock has not jumped yet');
-  await until('the warning', async () => /监测线 +还是示例或往年/.test(await county.tool('status')));
+  await until('the warning', isLineOutdated);
 });
 
 await test('only the ticked departments are reported as silent', async () => {
