@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/feed.json
-# 教育局的在校学生名单。一张表就是一份全量名单，同台账比对（shouwang feed compare 教育局）；写着辍学、退学的预警。
+# 教育局的在校学生名单。表上的人同台账比对（shouwang feed compare 教育局）；写着辍学、退学的预警。
 # 有出处的表头（读这种表的公开程序）：学生姓名、身份证件号、学校名称、年级、班级、全国学籍号。其余表头和所有说法都是假定的。
 feed: 教育局
 event: edu.listed

@@ -405,8 +405,8 @@ static enum sw_unhandled_reason reason_to_list(const struct sw_engine *e,
 }
 
 /* Checks whether the `n` answers of a reply only say "no risk", "agreed" or "received", without
- * any other words. If such a reply comes late, twice or at the wrong step, its sender is told so,
- * and no family is worse off for it. So nobody else has to read it. */
+ * any other words. If such a reply comes late, twice or at the wrong step, its sender gets a
+ * response, and no family is worse off. So nobody else has to read it. */
 static bool is_plain_good_news(const struct sw_mentions *m, const struct sw_reply_answer *answers,
                                size_t n)
 {
