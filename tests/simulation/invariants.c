@@ -262,7 +262,10 @@ static void check_heavy_event(const struct view *v)
 
         v->checker->applied[INV_HEAVY_EVENT] += is_heavy && sw_hit_counts(hit);
         if (is_heavy && (sw_hit_counts(hit) || hit->state == HIT_DENIED) &&
-            sw_open_case(e, h) == SW_NONE)
+            sw_open_case(e, h) == SW_NONE &&
+            !exempt(v->checker, EX_ENDED_AT_YELLOW,
+                    bill != NULL && sw_subject_has_ended(e, h) &&
+                        sw_subject_of(e, h)->level < LEVEL_ORANGE))
             violated(v->checker, INV_HEAVY_EVENT, "%s has none", id);
     }
 }
