@@ -486,7 +486,7 @@ struct sw_text_entry sw_notice_entry(struct sw_engine *e, const struct sw_notice
         entry = ending_entry(e, n);
     else
         entry = news_entry(e, n);
-    if (entry.form == TEXT_INFORMATION1 && n->kind != NOTICE_ENDED && roles == SW_IS_INFORMANT)
+    if (n->kind != NOTICE_ENDED && roles == SW_IS_INFORMANT)
         hide_cause(&entry);
     entry.has_township = sw_is_above_village(roles);
     entry.notice = (uint32_t)(n - e->notify->notices.at);
