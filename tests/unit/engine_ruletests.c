@@ -372,7 +372,7 @@ static void test_unmet(void)
         "    the household: score 0, level none, rules on: none\n",
         "rules.yaml:38: 2024-03-01: the condition should be true, not unknown\n"
         "    that day: condition unknown; the rule is off, 0 points\n"
-        "    not known: 家庭总收入\n",
+        "    not known: hh.income\n",
         "rules.yaml:39: 2024-03-02 甲户: the points should be 10, not 0\n"
         "rules.yaml:39: 2024-03-02 甲户: the level should be red, not none\n"
         "    that day: condition true; the rule is waiting for its days (for:), 0 points\n",

@@ -277,9 +277,11 @@ static void test_staff(void)
                "辛,13900000008,帮扶责任人,丙村,\n辛,13900000008,工作队员,丙村,张三\n"),
         NULL);
 
-    has(got, "2 refused: column 角色: \"会计\" is none of the roles: 驻村工作队员, 帮扶责任人,");
+    has(got,
+        "2 refused: column 角色: \"会计\" is none of the roles: team member, cadre, team leader, "
+        "informant, keeper, township officer, county officer");
     has(got, "3 refused: column 手机号: a mobile number");
-    has(got, "4 refused: column 村: the cell is empty");
+    has(got, "4 refused: column 村: the cell is empty, and the role informant needs a place");
     has(got, "5 refused: column 手机号: line 4 has the same number");
     has(got, "6 refused: column 户主姓名: a household is found by its head only");
     has(got, "8 registry.team team/@-村级信息员-2 2026-12-21 (*/丙村)");
@@ -627,7 +629,7 @@ static void test_decorated_titles(void)
                NULL),
         "\"self_paid\":20000,");
     has(import(SW_STR("结算单号,身份证号（监护人）,结算日期,个人负担（必填，万元/人）\n"), NULL),
-        "lacks 身份证号、个人负担");
+        "lacks 身份证号, 个人负担");
 }
 
 static void test_place_names(void)

@@ -82,15 +82,16 @@ static void message_now(const struct target *l, struct sw_buf *out)
 
 static enum sw_truth truth_now(const struct target *l, const char **error, struct sw_buf *missing)
 {
+    const struct sw_lang *lang = sw_rule_lang(l->t->e->rules, rule_of(l));
     struct sw_frame f;
     enum sw_truth truth;
 
     frame_now(l, &f);
     truth = sw_eval_truth(rule_of(l)->when, &f, error);
     for (uint32_t i = 0; missing != NULL && truth == SW_TRUTH_UNKNOWN && i < f.n_missing; i++)
-        sw_buf_printf(missing, "%s%.*s", i == 0 ? "" : "、",
-                      SW_STR_ARG(sw_lang_source_name(sw_rule_lang(l->t->e->rules, rule_of(l)),
-                                                     f.missing[i])));
+        sw_buf_printf(missing, "%s%.*s", i == 0 ? "" : _(", "),
+                      SW_STR_ARG(sw_speaks_chinese() ? sw_lang_source_name(lang, f.missing[i])
+                                                     : sw_lang_source_id(lang, f.missing[i])));
     sw_arena_reset(&l->t->e->arena);
     return truth;
 }

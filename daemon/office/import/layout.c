@@ -208,7 +208,11 @@ static void read_roles(struct layout_loader *r, const struct sw_yaml *list)
         struct sw_layout_role *role = &l->role[l->n_roles++];
 
         role->titles = read_condition(r, y, optional_column_of(r, sw_yaml_get(y, "header")));
-        role->role = sw_yaml_get(y, "role")->text;
+        role->english = role->role = sw_yaml_get(y, "role")->text;
+        for (const struct sw_yaml *w = sw_yaml_get(y, "is")->first; w != NULL; w = w->next) {
+            if (w->text.n > 0 && w->text.p[0] >= 'a' && w->text.p[0] <= 'z')
+                role->english = w->text;
+        }
         while (!sw_str_is(sw_yaml_get(y, "of")->text, layout_levels[role->level]))
             role->level++;
     }

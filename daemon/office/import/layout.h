@@ -76,6 +76,7 @@ enum { SW_PLACE_LEVELS = SW_AT_HOUSEHOLD };
 struct sw_layout_role {
     struct sw_layout_condition titles;
     struct sw_str role;
+    struct sw_str english; /* the last title in Latin letters, as it is written, or else `role` */
     enum sw_layout_level level;
 };
 

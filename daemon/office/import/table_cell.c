@@ -244,12 +244,12 @@ static bool fail_unknown_word(struct sw_arena *arena, const struct sw_layout_col
 
     sw_buf_cstr(&text, _("one of these is expected: "));
     for (size_t i = 0; c->field->type == SW_FENUM && i < c->field->of->n && i < 12; i++)
-        sw_buf_printf(&text, "%s%.*s", i == 0 ? "" : "、",
+        sw_buf_printf(&text, "%s%.*s", i == 0 ? "" : _(", "),
                       SW_STR_ARG(c->field->of->items[i].label));
     for (size_t i = 0; i < c->n_words && i < 12; i++) {
         if (c->field->type == SW_FENUM && sw_str_has(c->word[i].word, "*"))
             continue;
-        sw_buf_cstr(&text, i == 0 && c->field->type != SW_FENUM ? "" : "、");
+        sw_buf_cstr(&text, i == 0 && c->field->type != SW_FENUM ? "" : _(", "));
         table_put_word(&text, c->word[i].word);
     }
     if (c->field->type == SW_FBOOL)

@@ -345,7 +345,7 @@ void table_find_header(struct table_sheet *t, const struct sw_layout *l, struct 
  * column's first English title in parentheses. */
 static void put_column_name(const struct sw_layout_column *column, struct sw_buf *out)
 {
-    sw_buf_printf(out, "%s%.*s", out->n == 0 ? "" : "、", SW_STR_ARG(column->label));
+    sw_buf_printf(out, "%s%.*s", out->n == 0 ? "" : _(", "), SW_STR_ARG(column->label));
     for (size_t i = 1; i < column->n_headers && !sw_speaks_chinese(); i++) {
         const struct sw_str title = column->header[i];
 
@@ -453,7 +453,7 @@ enum sw_code table_take_header(struct table_sheet *t, const struct table_match *
         if (!is_read(m, i, l->n_columns) && !is_ignored(l, name) &&
             !is_ignored(l, table_bare_title(name)) && i != t->person.name &&
             i != t->person.township && i != t->person.village)
-            sw_buf_printf(&unused, "%s%.*s", unused.n == 0 ? "" : "、", SW_STR_ARG(name));
+            sw_buf_printf(&unused, "%s%.*s", unused.n == 0 ? "" : _(", "), SW_STR_ARG(name));
     }
     t->unused = sw_buf_move(&unused, &t->head_arena);
     return SW_OK;

@@ -58,7 +58,7 @@ static void describe_skipped(const struct table_sheet *t, const struct table_ski
         sw_buf_printf(out, c->is_negated ? _("%.*s is not ") : _("%.*s is "),
                       SW_STR_ARG(table_title(t, c->column)));
     for (size_t i = 0; c != NULL && i < c->n_words; i++) {
-        sw_buf_cstr(out, i == 0 ? "" : "、");
+        sw_buf_cstr(out, i == 0 ? "" : _(", "));
         table_put_word(out, c->word[i]);
     }
     sw_buf_char(out, '\n');
@@ -145,7 +145,7 @@ static void put_reused(const struct table_sheet *t, struct sw_buf *out)
     struct sw_buf key = {0};
 
     for (size_t i = 0; i < t->layout->n_keys; i++)
-        sw_buf_printf(&key, "%s%.*s", i == 0 ? "" : "、",
+        sw_buf_printf(&key, "%s%.*s", i == 0 ? "" : _(", "),
                       SW_STR_ARG(table_title(t, t->layout->key_column[i])));
     sw_buf_printf(out,
                   _("a row with the same %.*s came in an earlier list and said something else; a "

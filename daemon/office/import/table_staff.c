@@ -157,6 +157,12 @@ static void emit_post(struct table_sheet *t, const struct sw_layout_role *role, 
         SW_STR(""), place);
 }
 
+/* Returns a title that gives the role, in the language of the messages. */
+static struct sw_str role_title(const struct sw_layout_role *role)
+{
+    return sw_speaks_chinese() ? role->role : role->english;
+}
+
 /* Emits the posts of a role: one for each place that the row names at the role's level. */
 static void emit_posts(struct table_sheet *t, const struct sw_layout_role *role,
                        const struct duty *d)
@@ -170,8 +176,8 @@ static void emit_posts(struct table_sheet *t, const struct sw_layout_role *role,
         return;
     }
     if (rest.n == 0)
-        table_refuse(t, column, _("the cell is empty, and a %.*s needs a place"),
-                     SW_STR_ARG(role->role));
+        table_refuse(t, column, _("the cell is empty, and the role %.*s needs a place"),
+                     SW_STR_ARG(role_title(role)));
     while (next_item(&rest, false, &name))
         emit_post(t, role, name, d);
 }
@@ -246,7 +252,7 @@ static const char *role_names(struct table_sheet *t)
     for (size_t i = 0; i < t->layout->n_roles; i++) {
         if (t->layout->role[i].titles.column == SIZE_MAX)
             sw_buf_printf(&names, "%s%.*s", names.n > 0 ? ", " : "",
-                          SW_STR_ARG(t->layout->role[i].role));
+                          SW_STR_ARG(role_title(&t->layout->role[i])));
     }
     return sw_buf_move(&names, &t->row_arena).p;
 }

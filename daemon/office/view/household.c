@@ -82,7 +82,7 @@ static const struct sw_case *resolving_case(const struct sw_engine *e, uint32_t 
              "The cadre who owns the open case, or would own a new one.")                          \
     FIELD_IF(charge.owner != SW_NONE, "role", ROLE, sw_role_at(e, charge.role)->name, "角色",      \
              "ROLE")                                                                               \
-    FIELD_IF(charge.acting != SW_NONE, "acting", CADRE, charge.acting, "眼下", "FOR NOW")          \
+    FIELD_IF(charge.acting != SW_NONE, "acting", CADRE, charge.acting, "眼下", "ACTING")           \
     FIELD("has_ended", BOOLEAN, !sw_household_is_current(h), NULL)                                 \
     FIELD_IF(!sw_household_is_current(h), "end_reason", ENUM(end_reason), why_ended(h),            \
              "销户原因", "ENDED", .is_rare = true)                                                 \

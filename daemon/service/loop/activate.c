@@ -464,7 +464,10 @@ static void load_folder(struct sw_activator *a)
         /* Point out that a reload found no change: the operator may have edited a copy of the
          * folder by mistake. */
         sw_str_is(a->why.origin, "reload"))
-        sw_buf_printf(&a->text, _("the rules in %s are as they were\n"), a->conf.folder);
+        sw_buf_printf(
+            &a->text,
+            _("gateways and credentials were read again; the rules in %s are as they were\n"),
+            a->conf.folder);
     /* No preview is needed for unchanged rules, or while no alert can be sent because the county is
      * empty or in backfill. */
     if (is_active(a, a->rs) || sw_engine_day(e) == SW_DAY_NEVER || sw_engine_in_backfill(e))

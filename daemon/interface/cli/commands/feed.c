@@ -65,11 +65,12 @@ static enum sw_status feed_keygen(struct sw_call *call)
 
     if ((is_token ? print_digest : print_key)(path, is_new, call->text, &err) != SW_OK)
         return sw_call_error(call, &err);
-    sw_call_note(call,
-                 is_new
-                     ? _("the secret is in %s; give the line above to the other side (%s)")
-                     : _("%s exists and is unchanged; give the line above to the other side (%s)"),
-                 path, is_token ? "token_sha256:" : "key:, --server-key");
+    sw_call_note(
+        call,
+        is_new
+            ? _("the secret is in %s; the line above is for the side that checks it (%s)")
+            : _("%s exists and is unchanged; the line above is for the side that checks it (%s)"),
+        path, is_token ? "token_sha256:" : "key:, --server-key");
     return SW_STATUS_OK;
 }
 
