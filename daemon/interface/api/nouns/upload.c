@@ -701,6 +701,7 @@ static enum sw_status upload_forget_layout(struct sw_call *call)
 const struct sw_operation sw_upload_operations[] = {
     {
         .name = "upload list",
+        .is_common = true,
         .summary = N_("List the files that were sent for import, newest first"),
         .details =
             N_("Files are listed for 31 days, and their imports for the 90 days in which they can "
@@ -791,6 +792,7 @@ const struct sw_operation sw_upload_operations[] = {
     },
     {
         .name = "upload confirm",
+        .is_common = true,
         .summary = N_("Store the rows of an upload after its dry run"),
         .args = SW_ARGS(UPLOAD,
                         {"version", "NUMBER", N_("confirm only the dry run with this `version`"),
@@ -803,6 +805,7 @@ const struct sw_operation sw_upload_operations[] = {
     },
     {
         .name = "upload cancel",
+        .is_common = true,
         .summary = N_("Discard an upload whose rows are not stored yet"),
         .args = SW_ARGS(UPLOAD),
         .example = "1",
