@@ -515,6 +515,15 @@ static bool is_worse(const struct row *r)
            !sw_event_amount(&r->ev, &fen) || fen > current_amount(r);
 }
 
+/* Checks whether the row's current version is about another member. One that has counted without
+ * its person is about nobody else. */
+static bool has_other_person(const struct row *r)
+{
+    const uint32_t person = sw_version_at(r->e, r->current.index)->person;
+
+    return person != SW_NONE && person != r->place.person;
+}
+
 static void plan_change(struct row *r)
 {
     const bool is_live = r->current.state == SW_RECORD_LIVE;
@@ -544,8 +553,7 @@ static void plan_change(struct row *r)
     if (r->current.state != SW_RECORD_ABSENT && skip_if_older(r, r->current.index, is_worse(r)))
         return;
     /* Within a household too, a correction stays with one person, who may move or be erased. */
-    if (is_live && !r->plan.is_unregistered && has_same_holder(r) &&
-        sw_version_at(r->e, r->current.index)->person == r->place.person)
+    if (is_live && !r->plan.is_unregistered && has_same_holder(r) && !has_other_person(r))
         corrected = r->current.key;
     /* The new version comes first, so that a case does not end in between. */
     if (!r->plan.is_unregistered)
