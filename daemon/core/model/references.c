@@ -267,7 +267,13 @@ static bool resolve_person(struct rewrite *w)
                                         idno.n == 0 && sw_str_eq(w->id, number));
     if (person != SW_NONE && sw_registry_person(w->r, w->id) == SW_NONE)
         w->id = sw_intern_text(&w->r->person_id, person);
-    if (sw_json_is_true(w->data, "ended") && sw_registry_person(w->r, w->id) == SW_NONE)
+    if (!sw_json_is_true(w->data, "ended"))
+        return true;
+    /* A row that ends a person must not move them, because their bills would leave the family. */
+    person = sw_registry_person(w->r, w->id);
+    if (person != SW_NONE)
+        set(w, "household", sw_intern_text(&w->r->household_id, w->r->person[person].household));
+    else
         w->id = SW_STR(""); /* there is nobody to end */
     return true;
 }
