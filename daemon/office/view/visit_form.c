@@ -43,9 +43,12 @@ struct sw_case sw_case_after_visit(const struct sw_engine *e, uint32_t household
 struct sw_str sw_family_phone(const struct sw_engine *e, uint32_t household)
 {
     const struct sw_registry *r = &e->registry;
-    struct sw_str phone = sw_household_text(e, household, "phone");
+    const struct sw_application *confirmed = sw_confirmed_phone(e, household);
+    struct sw_str phone = confirmed != NULL ? sw_str(confirmed->phone) : SW_STR("");
     struct sw_facts facts;
 
+    if (phone.n == 0)
+        phone = sw_household_text(e, household, "phone");
     for (uint32_t p = r->household[household].first_person; p != SW_NONE && phone.n == 0;
          p = r->person[p].next_in_household) {
         struct sw_value own;

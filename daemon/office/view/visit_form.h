@@ -20,8 +20,8 @@ uint32_t sw_current_case(const struct sw_engine *e, uint32_t household);
 /* Returns the subject, opening time and state that the household's case will have once a visit has
  * found need. A measure is checked against these. */
 struct sw_case sw_case_after_visit(const struct sw_engine *e, uint32_t household);
-/* Returns the pseudonym of the household's phone number, or else of a member's, or an empty text.
- */
+/* Returns the pseudonym of the number to call: the one that a visitor has confirmed, or else the
+ * register's for the household or a member. Returns an empty text if there is none. */
 struct sw_str sw_family_phone(const struct sw_engine *e, uint32_t household);
 /* Adds "family_phone" and, unless `number` is 0, that case's "can_visit" to an item of the viewer's
  * list of work. `household` is SW_NONE if the case is about an area. */

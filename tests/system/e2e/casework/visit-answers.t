@@ -100,4 +100,10 @@ measure_with_amount() {
         jq -r '.help_events[].reported_facts | select(any(.stated.amount)) | .[].stated | .choice.name // .amount // .day' | xargs
 }
 is "$(measure_with_amount V4), $(measure_with_amount V3)" "relief 700.5 2026-02-03, relief 900 2026-02-04" "both keep their kind, amount and day"
+house_lost V5
+page C1 /h/V5 'needy=true&phone=15900007777' >/dev/null
+number=$(page_values C1 /h/V5 '.recent_cases[0].case')
+is "$(page_values C1 "/c/$number" .family_phone)" 15900007777 "the number that a visitor confirms is called, not the register's"
+called() { curl -s -b "$work/C1.cookies" "$pages/h/$1" | grep -o 'tel:[0-9]*' | xargs; }
+is "$(called V5) $(called V6)" "tel:15900007777 tel:15900000006" "also from the household's page"
 done_testing
