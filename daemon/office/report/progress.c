@@ -505,7 +505,7 @@ static void put_trends(const struct sw_progress *p, const struct sw_area_progres
     for (size_t i = 0; i < SW_COUNTOF(trends); i++) {
         sw_jw_list(w, sw_figures[trends[i]].key);
         for (int m = 0; m < SW_MONTHS; m++) {
-            if (sw_progress_knows(p, m, trends[i]))
+            if (sw_progress_knows(p, m, SW_FIGURE_ALERTS)) /* since go-live */
                 sw_jw_int(w, a->period[m].count[trends[i]]);
         }
         sw_jw_end(w);

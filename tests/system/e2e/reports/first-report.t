@@ -38,7 +38,7 @@ is "$(rows periods '.by_figure | [.alerts, .cleared]')" "[[0,0],[null,0],[0,8]]"
 like "$(rows periods .name)" "自11月启用起" "as the year's row says"
 is "$(rows funnel .by_figure 2026-10)" "[{}]" "an earlier month has no funnel"
 like "$(rows summary .text 2026-10)" "还没有启用" "and says why"
-is "$(control http://localhost/api/v1/screen/show | jq -c '.area_progress[0].trends | map(length)')" "[1,1,12]" "the wall knows the same months"
+is "$(control http://localhost/api/v1/screen/show | jq -c '.area_progress[0].trends | map(length)')" "[1,1,1]" "the wall's charts begin with go-live"
 is "$(rows income_follow_up '[.by_figure[]]')" "[[12500,10500,3500,2500,6,2,6],[1,6,0],[0,0,0]]" \
     "incomes are compared for the same households, if there are enough"
 stop_daemon
