@@ -42,7 +42,7 @@ enum sw_step_response {
     STEP(RELAPSED, "relapsed", "反弹", "relapsed", RESPONSE_NONE)                                  \
     STEP(DUE, "due", "到期", "due", RESPONSE_NONE)                                                 \
     STEP(MERGED, "merged", "并入他案", "merged", RESPONSE_NONE)                                    \
-    STEP(WITHDRAWN, "withdrawn", "预警撤销", "alert withdrawn", RESPONSE_NONE)                     \
+    STEP(WITHDRAWN, "withdrawn", "预警依据撤回", "grounds withdrawn", RESPONSE_NONE)               \
     STEP(PAST, "past", "风险已消除", "risk is over", RESPONSE_NONE)                                \
     STEP(OVER, "over", "已自行消除", "over by itself", RESPONSE_NONE)                              \
     STEP(MOVED_AWAY, "moved_away", "迁往外县", "moved to another county", RESPONSE_NONE)
