@@ -151,6 +151,21 @@ static void put_row(const struct sw_engine *e, const struct sw_case *c,
 
 /* ---- the row ------------------------------------------------------------------------------ */
 
+/* Words a cause with today's figures. If those no longer meet the rule's condition, its message
+ * would be false, so only its label is given. That happens while `clear` or `keep` holds a cause,
+ * and when a merge has taken the household's records. A survey's condition only says when it
+ * begins. */
+static struct sw_str cause_text(struct sw_engine *e, const struct sw_rule *r,
+                                struct sw_frame *frame)
+{
+    struct sw_value message;
+
+    if (!r->is_survey && !sw_value_is_true(sw_eval(r->when, frame)))
+        return sw_arena_printf(&e->arena, "%.*s（按此前的情况）", SW_STR_ARG(r->label));
+    message = sw_eval(r->message, frame);
+    return message.kind == SW_KSTRING ? sw_value_text(message) : r->label;
+}
+
 /* Returns the case's causes as JSON: [{"rule":…,"label":…,"points":…,"text":…}]. */
 static struct sw_str causes_json(struct sw_engine *e, const struct sw_case *c,
                                  struct sw_arena *arena)
@@ -166,17 +181,15 @@ static struct sw_str causes_json(struct sw_engine *e, const struct sw_case *c,
     sw_jw_array(&w);
     for (size_t i = 0; i < n; i++) {
         const struct sw_rule *r = &e->rules->rule[hits[i].rule];
-        struct sw_value v;
 
         if (!sw_is_cause(e, &hits[i]) && !sw_case_denied_hit(c, &hits[i]))
             continue;
-        v = sw_eval(r->message, &frame);
         sw_jw_object(&w);
         sw_jw_member(&w, "rule", r->name);
         sw_jw_member(&w, "label", r->label);
         sw_jw_key(&w, "points");
         sw_jw_double(&w, sw_hundredths(hits[i].score));
-        sw_jw_member(&w, "text", v.kind == SW_KSTRING ? sw_value_text(v) : r->label);
+        sw_jw_member(&w, "text", cause_text(e, r, &frame));
         sw_jw_end(&w);
     }
     sw_jw_end(&w);
