@@ -39,8 +39,9 @@ is "$(days)" "12-01 12-10" "after a visit, nothing is new"
 clock_at "2026-12-18 10:00"
 bill late 2026-12-12 30000 | send
 is "$(days)" "12-12* 12-01 12-10" "a large bill that is reported after the visit is new, whatever its day"
-sums=$(shown '.causes[] | select(.is_leading or .is_further).text | select(test("共[0-9]+分"))')
-is "$(wc -l <<<"$sums") $(grep -c 橙色预警线 <<<"$sums")" "1 1" "the sum is stated once, with the highest line that it has crossed"
+lines=$(shown '.causes[] | select(.is_leading or .is_further).text | select(test("预警线|监测线"))')
+is "$(wc -l <<<"$lines") $(grep -c '橙色预警线\|低于监测线' <<<"$lines")" "1 1" \
+    "of the three lines that the family has crossed, one that makes it orange is stated"
 bill lower 2026-12-13 200 ',"reverses":"late"' | send
 is "$(days)" "12-13* 12-01 12-10" "a corrected bill is replaced, and is new while its visit is owed"
 
