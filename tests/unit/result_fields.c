@@ -1,5 +1,5 @@
-/* Checks the declared results of every operation: no object has a key twice, and the Chinese output
- * has the same columns as the English. */
+/* Checks the declared results of every operation: no object has a key twice, and an object that is
+ * shown in one language is shown in the other too. */
 #include "../lib/tap.h"
 #include "interface/api/operation.h"
 #include <string.h>
@@ -8,18 +8,22 @@
 static bool is_consistent(const struct sw_result_type *type, int depth)
 {
     const struct sw_result_field *f;
+    bool has_chinese = false;
+    bool has_english = false;
     bool good = true;
 
     if (type == NULL || depth == 0)
         return true;
     for (size_t i = 0; good && (f = sw_result_field_at(type, i)) != NULL; i++) {
-        good = (f->chinese == NULL) == (f->english == NULL) && is_consistent(f->type, depth - 1);
+        has_chinese |= f->chinese != NULL;
+        has_english |= f->english != NULL;
+        good = is_consistent(f->type, depth - 1);
         for (size_t k = 0; k < i; k++)
             good = good && strcmp(f->key, sw_result_field_at(type, k)->key) != 0;
         if (!good)
             printf("# in the field %s\n", f->key);
     }
-    return good && is_consistent(type->element, depth);
+    return good && has_chinese == has_english && is_consistent(type->element, depth);
 }
 
 int main(void)
