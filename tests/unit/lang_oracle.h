@@ -419,9 +419,9 @@ static int counts(const struct world *w, const struct read_spec *s, const struct
 
         if (t->stream != s->ending[0].stream || t->day < e->day || t->day > today)
             continue;
-        if (s->ending[0].by_person && (a.kind == VAL_UNKNOWN || b.kind == VAL_UNKNOWN))
+        if (s->ending[0].by_person && b.kind == VAL_UNKNOWN)
             result = -1;
-        else if (!s->ending[0].by_person || a.i == b.i)
+        else if (!s->ending[0].by_person || (a.kind != VAL_UNKNOWN && a.i == b.i))
             return 0;
     }
     return result;

@@ -270,9 +270,11 @@ static void apply_ends(struct reading *g, const struct ending *e, const struct e
     sw_spend(g->frame, ends->n / 16);
     for (size_t i = 0; i < ends->n && ends->at[i].day < s->out; i++) {
         const struct end *end = &ends->at[i];
-        bool unknown = key.kind == SW_KUNKNOWN || end->key.kind == SW_KUNKNOWN;
+        const bool unknown = end->key.kind == SW_KUNKNOWN;
 
-        if (end->day < c->day || (!unknown && !sw_value_equal(key, end->key)))
+        /* Good news of one person does not cancel an event that names nobody. */
+        if (end->day < c->day ||
+            (!unknown && (key.kind == SW_KUNKNOWN || !sw_value_equal(key, end->key))))
             continue;
         if (!unknown && end->doubt.kind == SW_KBOOL) {
             cut(s, s->in, end->day);
