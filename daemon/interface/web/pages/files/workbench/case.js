@@ -28,7 +28,10 @@ const Stages = ({ stages }) => html`
   <ol class="stages" aria-label="办理阶段">
     ${stages.map(
       s => html`
-        <li class=${s.completed_at && 'completed'} aria-current=${s.is_current ? 'step' : undefined}>
+        <li
+          class=${s.completed_at && 'completed'}
+          aria-current=${s.is_current ? 'step' : undefined}
+        >
           ${s.stage.label}
           <small>${date(s.completed_at)}</small>
         </li>
