@@ -42,7 +42,7 @@ def markup():
 
 
 def commands():
-    roff = subprocess.check_output([build / "shouwang", "help", "--man"], encoding="utf-8")
+    roff = subprocess.check_output([build / "shouwang", "help", "--man", "--all"], encoding="utf-8")
     common, *sections = roff.replace("\\-", "-").split("\n.SS ")
     known = {
         section.split("\n")[0]: {"--help", *re.findall(r"(?m)^\.B (?:-\w, )?(--[\w-]+)", common + section)}

@@ -10,7 +10,7 @@ export DPKG_DEB_COMPRESSOR_LEVEL=0 # the size of the package does not matter her
 # A copy of the files that the installer reads, so that the test can change the defaults.
 mkdir -p "$work/tree/daemon"
 cp -r "$top/systemd" "$top/rules" "$top/README.md" "$top/LICENSE" "$work/tree"
-(cd "$top" && cp -r --parents daemon/{guide,manual} daemon/interface/{api,web} daemon/service/{intake,delivery} "$work/tree")
+(cd "$top" && cp -r --parents daemon/doc "$work/tree")
 install_tree() { DESTDIR=$root "$work/tree/systemd/package/install" "$build" 2>&1; }
 
 # ---- an empty machine ----------------------------------------------------------------------------
