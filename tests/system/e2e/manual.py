@@ -49,7 +49,7 @@ def commands():
         for section in sections
     }
     yield from (name for name in known if f">{name}</h3>" not in pages[site / "reference/commands.html"])
-    known["version"] = set()
+    known |= {"version": set(), "help": {"--all"}}
     del sources[manual / "NEWS.md"]  # It also names commands that have been removed.
     for path, text in sources.items():
         for line in re.findall(r"(?m)(?:^ *|[`(]|[$|] )(?:sudo -u shouwang )?shouwang ([a-z][^`|#)\n]*)", text):
