@@ -11,6 +11,7 @@ enum { NESTING_MAX = 200 }; /* deeper than the compiler accepts */
 struct macros {
     struct sw_ruleset *rs;
     struct sw_diag *diag;
+    struct sw_diag ignored; /* of the definitions for area rules */
     struct sw_intern names;
     SW_ROWS(const struct sw_yaml *) waiting; /* by the id of its name; NULL once it is begun */
 };
@@ -20,11 +21,8 @@ struct macros {
  * macro gets the error instead. */
 static void define(struct macros *m, const struct sw_yaml *y)
 {
-    struct sw_diag ignored = {0};
-
     sw_lang_macro(m->rs->lang, y->key, sw_text_of(y), m->diag);
-    sw_lang_macro(m->rs->area_lang, y->key, sw_text_of(y), &ignored);
-    sw_diag_free(&ignored);
+    sw_lang_macro(m->rs->area_lang, y->key, sw_text_of(y), &m->ignored);
 }
 
 /* Defines the macro with this id after those that it names, unless that has been begun. A word
@@ -68,5 +66,6 @@ void sw_load_macros(struct sw_ruleset *rs, struct sw_diag *diag)
         define(&m, repeated.at[i]); /* which reports that the name is taken */
     free(repeated.at);
     free(m.waiting.at);
+    sw_diag_free(&m.ignored);
     sw_intern_free(&m.names);
 }
