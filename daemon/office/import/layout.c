@@ -360,8 +360,8 @@ static void check_kind(struct layout_loader *r, const struct sw_yaml *root)
     static const char *const foreign[] = {
         [SW_LAYOUT_EVENTS] = " member members head staff roles ",
         [SW_LAYOUT_RESIDENTS] = " who time undated stated key reverses refunds batch staff roles ",
-        [SW_LAYOUT_STAFF] = " subject who time undated stated key reverses refunds cancelled "
-                            "batch fields member members head "};
+        [SW_LAYOUT_STAFF] = (" subject who time undated stated key reverses refunds cancelled "
+                             "batch fields member members head ")};
 
     for (const struct sw_yaml *y = root->first; y != NULL; y = y->next) {
         if (strstr(foreign[r->l->kind],
