@@ -24,12 +24,12 @@ async function approve(button) {
 const family = (n, kind) => [['registry.household', `household/H${n}`, { kind, income_12m: 120000, cushion: 4 }], county.bill(n, 5200)];
 await county.publish(...family(1000, 'out'), ...family(1001, 'none'));
 
-await test('a dozen numbers are shown, lines in yuan first, and none that no rule reads', async () => {
+await test('a dozen numbers are shown, the income line first, and none that no rule reads', async () => {
   await sees(page, '每占家底（年收入的四分之一加积蓄）的1%是1分');
   const labels = await page.locator('.param b').filter({ visible: true }).allInnerTexts();
   assert.ok(labels.length >= 10 && labels.length <= 14, String(labels));
   assert.ok(labels.includes('脱贫户自付医疗费线'), String(labels));
-  assert.equal(labels[0], '脱贫户因灾损失线');
+  assert.deepEqual(labels.slice(0, 2), ['收入监测线', '低保标准']);
   assert.deepEqual(labels.filter(label => label.endsWith('色预警线')), ['黄色预警线', '橙色预警线', '红色预警线']);
   assert.equal(await page.getByText('脱贫户年自付医疗费监测线').count(), 0);
   await inspect(page, 'tune-lines', [360, 1440]);
