@@ -91,6 +91,7 @@ has_text $cadre 王五
 is $? 1 "the job loss has not been sent"
 type_in "$readme" 5
 check "the new rule makes it orange for cadre and team" are_alerted $cadre 王五
+check "in the words that the README shows" is_shown 3
 like "$( (run "$top/tests/demo/trial" build) 2>&1)" "already running" "a second trial is refused"
 cp build/run/rules/work.yaml "build/run/rules/work (2).yaml"
 like "$(county rules reload 2>&1)" "work (2).yaml; rename the newer one, or if its file is a copy" "a stray copy of a file is named"
