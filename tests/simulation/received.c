@@ -70,17 +70,18 @@ static bool has_text(const struct view *v, const struct lack *l, sw_time since)
     return false;
 }
 
-/* Checks whether the last news that the phone has received gave a retracted level. */
-static bool has_wrong_level(const struct view *v, const struct lack *l, const struct case_seen *c)
+/* Returns the last news that the phone has received if it gave a retracted level, or else NULL. */
+static const struct sent *wrong_news(const struct view *v, const struct lack *l,
+                                     const struct case_seen *c)
 {
     for (size_t i = v->play->n_sent; c->wrong_until > 0 && i-- > c->wrong_from;) {
         const struct sent *s = &v->play->sent[i];
 
         if (is_received(s, l) &&
             has_kind(s, " alert rise cause many digest handover copy corrected withdrawn "))
-            return i < c->wrong_until;
+            return i < c->wrong_until ? s : NULL;
     }
-    return false;
+    return NULL;
 }
 
 static bool is_listed(const struct sw_engine *e, uint32_t index, uint32_t cadre)
@@ -127,13 +128,15 @@ static void check_person(struct view *v, uint32_t index, const struct case_seen 
     const struct sw_notice *n = sw_notice_of(e, cadre, index);
     const sw_day today = sw_zone_day(v->play->zone, v->time);
     struct lack l = {seen->number, "", sw_zone_midnight(v->play->zone, today + 1) + MORNING * HOUR};
+    const struct sent *wrong;
     bool has_alert;
 
     snprintf(l.phone, sizeof(l.phone), "%.*s", SW_STR_ARG(phone_of(e, cadre)));
     v->checker->applied[INV_RECEIVED]++;
     v->checker->applied[INV_CORRECTED] += seen->wrong_until > 0;
     has_alert = has_text(v, &l, 0);
-    if ((has_alert && !has_wrong_level(v, &l, seen)) || (n != NULL && n->waits == WAIT_STORM) ||
+    wrong = wrong_news(v, &l, seen);
+    if ((has_alert && wrong == NULL) || (n != NULL && n->waits == WAIT_STORM) ||
         exempt(v->checker, EX_UNREACHABLE, is_listed(e, index, cadre)))
         return;
     for (size_t i = 0; i < v->before->lacks.n; i++) {
@@ -143,7 +146,8 @@ static void check_person(struct view *v, uint32_t index, const struct case_seen 
             l.due = old->due;
     }
     if (v->time > l.due &&
-        !exempt(v->checker, EX_HAS_ACTED, !has_alert && has_acted(v, l.number, cadre)))
+        !exempt(v->checker, EX_HAS_ACTED, !has_alert && has_acted(v, l.number, cadre)) &&
+        !exempt(v->checker, EX_COPY_NOT_CORRECTED, wrong != NULL && has_kind(wrong, " copy ")))
         violated(v->checker, has_alert ? INV_CORRECTED : INV_RECEIVED, "not %s, of case %u",
                  l.phone, l.number);
     *SW_ADD(v->now.lacks) = l;
