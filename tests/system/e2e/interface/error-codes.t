@@ -45,13 +45,14 @@ stop_daemon KILL
 start_daemon
 is "$(report a other) $(report a ill) $(db "select count(*) from event where body like '%self.report%'")" "key_reused ok 1" "also after a crash"
 is "$(token=$(create other) report a other)" ok "each caller has its own keys"
-is "$({ for n in 1 2 3 4 5 6; do dismiss b "原因$n" & done; } | sort | uniq -c | xargs)" "5 key_reused 1 ok" \
+# jq writes a result and its newline separately, so echo joins them for the simultaneous requests.
+is "$({ for n in 1 2 3 4 5 6; do echo "$(dismiss b "原因$n")" & done; } | sort | uniq -c | xargs)" "5 key_reused 1 ok" \
     "of simultaneous requests with one key, one runs"
 sign() { # sign KEY TEXT
     control -H "Idempotency-Key: $1" -d '{"name":"text.signature","value":"'"$2"'"}' \
         http://localhost/api/v1/setting/set | jq -r '.code // "ok"'
 }
-is "$({ for text in 甲县 乙县 丙县 丁县; do sign c $text & done; } | sort | uniq -c | xargs)" "3 key_reused 1 ok" \
+is "$({ for text in 甲县 乙县 丙县 丁县; do echo "$(sign c $text)" & done; } | sort | uniq -c | xargs)" "3 key_reused 1 ok" \
     "also while the first waits for its rules"
 is "$(sign d '{{lost}}') $(sign d 戊县)" "invalid ok" "a request that was refused at once frees its key"
 
