@@ -34,8 +34,8 @@ struct sw_str sw_step_english(const struct sw_step_row *step, const struct sw_js
 {
     const enum sw_step kind = sw_step_by_name(step->kind);
 
-    if (kind ==
-        STEP_MESSAGE) /* the arrow is followed by the receiver, and the text that was sent */
+    /* In a message's step, an arrow is followed by the receiver and the text that was sent. */
+    if (kind == STEP_MESSAGE)
         return sw_str_sub(step->text, sw_str_find(step->text, SW_STR("→")), step->text.n);
     if (kind == STEP_RECEIPT)
         return sw_arena_printf(arena, "%.*s %.*s", SW_STR_ARG(sw_json_word(data, "message")),
