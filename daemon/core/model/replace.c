@@ -122,6 +122,24 @@ static unsigned char *next_record(const struct sw_history *h, const struct sw_st
     return NULL;
 }
 
+uint64_t sw_tied_statement(const struct sw_history *h, const struct sw_event *e)
+{
+    const struct sw_stream *st = e->stream;
+    struct statement one = {.period = sw_period_start(st, e->day)};
+    struct statement other;
+
+    memcpy(one.key, e->value, st->n_fields * sizeof(*e->value));
+    for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
+        if (sw_has_flag(p, FLAGS) || sw_stated_of(p) != e->stated ||
+            when_of(p) != sw_stamp(e->day, e->moment))
+            continue;
+        read_statement(st, p, &other);
+        if (compete(st, &one, &other))
+            return sw_key_of(p);
+    }
+    return 0;
+}
+
 bool sw_has_statements(const struct sw_history *h, const struct sw_stream *st)
 {
     return next_record(h, st, NULL) != NULL;

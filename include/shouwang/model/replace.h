@@ -23,6 +23,9 @@
 /* The `moment` that marks such a statement. It is later than any time of day. */
 enum { SW_UNLISTED_MOMENT = UINT16_MAX };
 
+/* Returns the key of the statement in effect that competes with `e` and has the same dates, so that
+ * only their keys would decide between them. Returns 0 if there is none. `e` must have data. */
+uint64_t sw_tied_statement(const struct sw_history *h, const struct sw_event *e);
 /* Checks whether a history has any statement of a stream, even one that is not in effect. */
 bool sw_has_statements(const struct sw_history *h, const struct sw_stream *st);
 /* Returns the first day from `since` on of a statement about the person (SW_NONE: anybody), even

@@ -612,12 +612,24 @@ static bool is_listed(const struct row *r)
     return false;
 }
 
+/* Returns the key of the statement that a new row corrects, or 0. Tables are dated only by the day
+ * or month, so a corrected one often has the date of the first. The later import then counts. */
+static uint64_t corrected_statement(const struct row *r)
+{
+    const struct sw_history *history =
+        r->place.holder == SW_NONE ? NULL : sw_history_of(r->e, r->place.holder);
+
+    if (history == NULL || !r->ev.has_data || knows(history, r->key))
+        return 0;
+    return sw_tied_statement(history, &r->ev);
+}
+
 /* Plans an entry of a list (`replaces:`), in which newer statements supersede older ones. */
 static void plan_statement(struct row *r)
 {
     r->plan.is_unregistered = is_slight_and_unregistered(r);
     if (r->origin == ROW_OF_FILE || !r->ev.has_data || (!r->plan.is_unregistered && !is_listed(r)))
-        add(r, r->text);
+        add_version(r, r->key, corrected_statement(r));
 }
 
 /* Separates a new settlement from its reference to the bill that it replaces. Returns false for any
