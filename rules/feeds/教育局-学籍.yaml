@@ -15,12 +15,12 @@ skip:
 fields:
   dropped_out:
     header: 学籍状态
-    words: {"*已复学*": false, "未辍学": false, "*辍学*": true, "*退学*": true, "*": false}
+    words: {"*辍学*未*": true, "*已复学*": false, "*已返校*": false, "*已劝返*": false, 辍学复学: false, 未辍学: false,
+            "*辍学*": true, "*退学*": true, "*失学*": true, "*长期离校*": true, "*": false}
   stage:
     - header: [学段, 教育阶段]
       words: {"学前*": none, "幼儿*": none, "小学*": primary, "初中*": primary, "*高中*": senior, "中职*": senior, "*专*": college, "本科*": college}
     - header: 年级 # 如“小学2021级”“七年级”“高一”；只写“一年级”的算小学
       words: {"*学前*": none, "*幼儿*": none, 小班: none, 中班: none, 大班: none, "*高职*": college, "*高*": senior, "*中职*": senior, "*中专*": senior,
               "*小学*": primary, "*初*": primary, "*年级*": primary}
-    - {header: 学籍状态, words: {"*辍学*": none, "*退学*": none}} # 辍学的可以不写年级
 ignore: [序号, 学籍号, 姓名, 学生姓名, 性别, 学校, 学校名称, 年级, 班级, 备注]

@@ -765,7 +765,7 @@ events:
     replaces: all
     fields:
       person: {type: person}
-      stage: {type: enum(student), label: 在学阶段}
+      stage: {type: enum(student), optional: true, label: 在学阶段}
       dropped_out: {type: bool, optional: true, strict: true, label: 已辍学}
     compare: {fact: student, field: stage, all: [primary, senior]} # 大学生的学籍不在县里
   work.listed:
