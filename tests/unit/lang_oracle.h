@@ -770,7 +770,7 @@ static struct val latest(const struct world *w, const struct expr *e, sw_day tod
 static struct val distinct(const struct world *w, const struct expr *e, sw_day today)
 {
     bool seen[8] = {false};
-    bool any = false;
+    bool doubt = false;
     int64_t n = 0;
 
     for (int i = 0; i < w->n_events; i++) {
@@ -779,13 +779,14 @@ static struct val distinct(const struct world *w, const struct expr *e, sw_day t
 
         if (c == 0)
             continue;
-        if (c < 0 || person.kind == VAL_UNKNOWN)
-            return val(VAL_UNKNOWN, 0);
-        any = true;
+        if (c < 0 || person.kind == VAL_UNKNOWN) {
+            doubt = true;
+            continue;
+        }
         n += !seen[person.i];
         seen[person.i] = true;
     }
-    return !any && e->read.stream == 2 ? val(VAL_UNKNOWN, 0) : val(VAL_INT, n);
+    return n == 0 && (doubt || e->read.stream == 2) ? val(VAL_UNKNOWN, 0) : val(VAL_INT, n);
 }
 
 static struct val fold_events(const struct world *w, const struct expr *e, sw_day today)
@@ -814,8 +815,8 @@ static struct val fold_events(const struct world *w, const struct expr *e, sw_da
     }
     if (e->kind == X_EXISTS && n > 0)
         return val(VAL_BOOL, 1);
-    if (doubt || (n == 0 && (e->read.stream == 2 || e->kind == X_MAX || e->kind == X_MIN ||
-                             e->kind == X_AVG)))
+    if (n == 0 &&
+        (doubt || e->read.stream == 2 || e->kind == X_MAX || e->kind == X_MIN || e->kind == X_AVG))
         return val(VAL_UNKNOWN, 0);
     switch ((int)e->kind) {
     case X_EXISTS: return val(VAL_BOOL, 0);
@@ -846,7 +847,7 @@ static struct val evaluate_group(const struct expr *e, const struct group_sum *g
 {
     bool partial = e->read.stream == 2;
 
-    if (g->doubt || (g->n == 0 && partial))
+    if (g->n == 0 && (g->doubt || partial))
         return val(VAL_UNKNOWN, 0);
     return val(VAL_BOOL, related(e->op, g->sum, e->n * 100));
 }

@@ -3,7 +3,11 @@
  * Ints and money are summed exactly in 64 bits; doubles are added in order of day. If there are no
  * events, count() and sum() are 0 and exists() is false. On a stream with partial coverage they are
  * unknown instead, because events may have gone unrecorded. max(), min(), avg(), latest() and
- * days_since() of no events are always unknown. */
+ * days_since() of no events are always unknown.
+ *
+ * An event is doubtful if missing data leaves open whether it counts, or what it adds. Such events
+ * are left out, so that one incomplete record cannot silence a rule that the others make true. The
+ * result is unknown only if all events are doubtful or, for latest() and days_since(), the last. */
 #include "core/lang/reads_internal.h"
 
 struct group {
@@ -126,9 +130,12 @@ static struct sw_value empty_result(const struct reading *g, const struct foldin
 static struct sw_value result(const struct reading *g, const struct folding *f,
                               const struct gather *a)
 {
+    const bool skips_doubtful =
+        a->n > 0 && a->doubt.kind == SW_KUNKNOWN && !only_the_last_counts(f->fold);
+
     if (f->fold == FOLD_EXISTS && a->n > 0)
         return sw_value_bool(true);
-    if (sw_value_undefined(a->doubt))
+    if (sw_value_undefined(a->doubt) && !skips_doubtful)
         return a->doubt;
     if (a->n == 0)
         return empty_result(g, f);

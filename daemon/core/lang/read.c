@@ -3,11 +3,7 @@
  * An event that satisfies the conditions counts during one span of days, which may be open-ended.
  * Windows, unless() and by_month() each narrow that span. One pass over the events therefore gives
  * both today's value and the first day on which the value can change, which is the nearest future
- * start or end of any span.
- *
- * If an event's condition is unknown, the event may or may not count, so the result is unknown. The
- * exceptions are cases where the event cannot matter: exists() when another event counts, and
- * latest() or days_since() when a later event counts. */
+ * start or end of any span. */
 #include "base/i18n.h"
 #include "core/lang/reads_internal.h"
 #include <math.h>
