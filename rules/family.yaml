@@ -54,9 +54,11 @@ rules:
 
   - rule: care_lost
     label: 有人不能自理，还没落实照护
-    help: 有人失去自理能力，还没有落实照护。
+    help: 有人失去自理能力，还没有落实照护。不知道是谁的，对不上落实照护的记录，算一年。
     category: disabled
-    when: care.lost.unless(care.arranged, person).exists()
+    when: >-
+      care.lost.where(known(person)).unless(care.arranged, person).exists()
+      || care.lost.within(days(365)).where(!known(person)).exists()
     level: orange
     each_time: true
     sms: 家里缺人照顾

@@ -56,6 +56,14 @@ tests:
       - {on: 2024-04-01, care.arranged: {person: 张三}}
     expect:
       {2024-02-29: off, 2024-03-01: {truth: true, level: orange, alert: orange}, 2024-03-31: on, 2024-04-01: off}
+  - rule: care_lost
+    name: 没写是谁的算一年，写了的一直算到落实照护
+    household: {kind: none, members_n: 3}
+    events:
+      - {on: 2024-03-01, care.lost: {}}
+      - {on: 2024-03-10, care.arranged: {person: 李四}}
+      - {on: 2025-04-01, care.lost: {person: 张三}}
+    expect: {2024-03-01: {truth: true, alert: orange}, 2025-02-28: on, 2025-03-01: off, 2026-06-01: on}
 
   - rule: newly_disabled
     name: 二级算，三级不算；残疾证注销就过去；满90天移出
