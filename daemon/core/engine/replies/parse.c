@@ -299,6 +299,7 @@ struct sw_named_measure sw_measure_named(const struct sw_workflow *workflow, str
     words = skip_courtesies(workflow, words);
     while (end < words.n && !sw_is_separator(words.p[end]) && sw_digits_at(words, end) == 0)
         end++;
+    end = sw_str_find(sw_str_sub(words, 0, end), SW_STR("因为"));
     name = sw_str_sub(words, 0, end);
     for (size_t i = 0; i < workflow->n_measures && sw_utf8_length(name) > 1; i++) {
         if (sw_str_starts(workflow->measure[i].label, name) && matches++ == 0)
