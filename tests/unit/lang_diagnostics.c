@@ -16,6 +16,8 @@ static const struct {
      "18: medical.bill has no field selfpaid; did you mean self_paid?"},
     {"medical.bill.where(knd == \"x\").count()",
      "20: medical.bill has no field knd; did you mean kind?"},
+    {"medical.bill.sum(med_paid_12)", "18: medical.bill has no field med_paid_12; there is person, "
+                                      "kind, total, self_paid (自付费用)"},
     {"foo", "1: there is no name foo"},
     {"foo.bar", "4: there is no name foo.bar"},
     {"household.kind", "10: there is no name household.kind; did you mean hh.kind?"},

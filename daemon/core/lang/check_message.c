@@ -152,23 +152,14 @@ static bool report_stream(struct checker *ck, const struct node *n, struct sw_st
     return true;
 }
 
-/* Reports an undeclared identifier inside a condition on events or groups. Suggests a field of the
- * event if one is similar, and otherwise a global name. */
+/* Reports an undeclared identifier inside a condition on events or groups. A field is the
+ * likeliest intention there, so no other name is suggested. */
 static void report_in_event(struct checker *ck, const struct node *n, const struct scope *scope,
                             struct sw_str name)
 {
     const struct sw_type *record = sw_record_of(ck, scope->stream);
-    struct names list = {.n = 0};
-    struct sw_str near;
 
-    collect(ck->l, (struct sw_str){NULL, 0}, false, &list);
-    near = nearest(&list, name);
-    list.n = 0;
-    for (size_t i = 0; i < record->n; i++)
-        add_name(&list, record->fields[i].name);
-    if (near.n > 0 && nearest(&list, name).n == 0)
-        report(ck, n, any_name, name, near);
-    else if (scope->kind == SCOPE_GROUP && sw_type_field(record, name) >= 0)
+    if (scope->kind == SCOPE_GROUP && sw_type_field(record, name) >= 0)
         sw_check_error(ck, n, _("a group has many %.*s: write sum(%.*s), max(%.*s) or the like"),
                        SW_STR_ARG(name), SW_STR_ARG(name), SW_STR_ARG(name));
     else
