@@ -10,7 +10,7 @@ static void income_cell(const struct sw_json *income, struct sw_buf *out)
     const struct sw_json *remark = sw_json_get(income, "remark");
 
     if (net != NULL)
-        sw_buf_printf(out, _("%.*s yuan a head after recorded unavoidable costs"),
+        sw_buf_printf(out, _("%.*s yuan a head after unavoidable costs and before losses"),
                       SW_STR_ARG(net->text));
     else
         sw_buf_cstr(out, _("income per head unknown"));

@@ -22,7 +22,7 @@ static const struct {
     [SW_FAULT_EXPIRING] = {"expiring", "的令牌或证书", "两周内到期，到期后数据报不进来",
                            "the token or certificate expires within two weeks"},
     [SW_FAULT_BACKUP_STALE] = {"backup_stale", "数据备份", "已经很久没有做",
-                               "no backup has succeeded for 36 hours"},
+                               "there is no backup from the last 36 hours"},
 };
 
 const char *sw_fault_cause_name(enum sw_fault_cause cause)
