@@ -36,8 +36,8 @@ struct symbol {
      * syntax tree. */
     struct tree *tree;
     struct sw_text text;
-    /* For a let: the word for it in descriptions. Unlike a label, it does not hide the definition.
-     */
+    /* For a let: its name in descriptions of the rule. They still give its definition, which they
+     * do not for a symbol with a `label`. */
     struct sw_str let_label;
     bool is_used, is_faulty;
     /* For a named expression: true if it calls fired() or score(), also through another one.

@@ -283,9 +283,9 @@ enum sw_status sw_call_openapi(struct sw_call *call)
     sw_jw_member(w, "version", sw_str(sw_version));
     sw_jw_member(w, "description",
                  SW_STR("See daemon/doc/reference/http-api.md. An operation with an empty "
-                        "x-permission is served "
-                        "only on the control socket. x-token says whether a token can be allowed "
-                        "an operation by a wildcard, only by its name, or never."));
+                        "x-permission is served only on the control socket. x-token says whether "
+                        "a token can be allowed an operation by a wildcard, only by its name, or "
+                        "never."));
     sw_jw_end(w);
     PUT_JSON(w, "servers", [ {"url" : "/"} ]);
     PUT_JSON(w, "security", [ {"token" : []} ]);

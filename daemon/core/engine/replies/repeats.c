@@ -25,8 +25,8 @@ bool sw_reply_id_is_repeated(struct sw_engine *e, const struct sw_json *body)
     return false;
 }
 
-/* Returns the index of `hash` among the day's responses, or RESPONSES_PER_DAY. 0 finds a free one.
- */
+/* Returns the index of `hash` among the day's responses, or RESPONSES_PER_DAY if it is absent. No
+ * reply has the hash 0, so that finds the first free place. */
 static size_t find_response(const struct sw_sms_exchange *x, uint32_t hash)
 {
     size_t i = 0;
