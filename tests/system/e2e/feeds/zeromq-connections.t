@@ -72,6 +72,7 @@ arrives() { bills big-after 1 >&7 && prints "4 4" logged big; }
 wait_for arrives
 is "$(logged big) $(of_bus disconnections_total)" "4 4 2" "the events around it arrive"
 becomes 0 "the right key ends the fault" faults 应急局
+becomes 0 "and so does a publisher's return" faults 医保局
 
 echo '{"type":"accident.fire"}' | shouwang event publish - 2>>"$work/publish.log"
 like "$(items review list)" 火灾 "an emergency is listed even if only its type can be read"
