@@ -3,6 +3,7 @@
  *
  * Input: lines NAME:VALUE, an empty line, then the body. */
 #include "service/intake/posted.h"
+#include "base/charset.h"
 #include "county.h"
 #include "replay.h"
 
@@ -20,17 +21,19 @@ static struct sw_str header(const void *ctx, const char *name)
 }
 
 /* Also tries the body as a batch regardless of its headers, since the fuzzer would soon mutate away
- * the one header that selects batches. */
+ * the one header that selects batches. The parser gets the body in UTF-8, as the endpoint reads it:
+ * some bytes are valid in both UTF-8 and GB18030. */
 static void check_as_batch(struct sw_post in)
 {
     const struct sw_str headers = SW_STR("Content-Type:application/cloudevents-batch+json");
     struct sw_posted out = {.n = 0};
+    struct sw_str text = sw_charset_text(in.body, &out.arena);
     struct sw_json *all;
     struct sw_json *one;
     size_t i = 0;
 
     in.ctx = &headers;
-    if (sw_json_parse(&out.arena, in.body, &all, NULL) == SW_OK && all->kind == SW_JARRAY &&
+    if (sw_json_parse(&out.arena, text, &all, NULL) == SW_OK && all->kind == SW_JARRAY &&
         all->count <= SW_POSTED_MAX) {
         SW_ASSERT(sw_post_read(&in, &out, NULL) == SW_ACCEPTED && out.n == all->count);
         for (const struct sw_json *v = all->first; v != NULL; v = v->next) {
