@@ -143,9 +143,15 @@ static void mark_healthy(struct sw_gateway_queue *queue, sw_time now)
         queue->window++;
 }
 
+/* Checks whether an attempt has failed, and no later one has shown that the fault is over. */
+static bool has_error(const struct sw_gateway_queue *queue)
+{
+    return queue->is_disabled || queue->failures > 0 || queue->refusals > 0;
+}
+
 static void record_error(struct sw_gateway_queue *queue, sw_time now, struct sw_str detail)
 {
-    if (queue->failures == 0 && queue->refusals == 0 && !queue->is_disabled)
+    if (!has_error(queue))
         queue->failing_since = now;
     snprintf(queue->why, sizeof(queue->why), "%.*s",
              SW_STR_ARG(sw_utf8_prefix(detail, sizeof(queue->why) / 4)));
@@ -214,9 +220,9 @@ void sw_gateway_queue_count(const struct sw_gateway_queue *queue, sw_time ahead,
     out->waiting = queue->waiting;
     out->in_flight = queue->in_flight;
     out->taken = &queue->taken;
-    if (!queue->is_disabled && queue->failures <= FAILURES_ALLOWED &&
-        queue->refusals <= REFUSALS_ALLOWED)
-        return;
-    out->down_since = queue->failing_since + ahead;
-    out->why = sw_str(queue->why);
+    if (has_error(queue))
+        out->why = sw_str(queue->why);
+    if (queue->is_disabled || queue->failures > FAILURES_ALLOWED ||
+        queue->refusals > REFUSALS_ALLOWED)
+        out->down_since = queue->failing_since + ahead;
 }

@@ -117,7 +117,8 @@ struct sw_gateway_counts { /* statistics of one gateway since start-up */
         uint64_t n;
     } answers[SW_ANSWER_CLASSES];
     sw_time down_since; /* time since which the gateway has been failing; 0 if it works */
-    /* the last error of a failing gateway; valid until the next loop iteration */
+    /* the last error, even before the gateway counts as down, or empty after a success; valid until
+     * the next loop iteration */
     struct sw_str why;
     /* latency from the creation of a message to its acceptance by the gateway */
     const struct sw_hist *taken;

@@ -8,6 +8,7 @@
 
 static const struct sw_result_type state_type = {
     "GatewayState", SW_CHOICES(SW_CHOICE("works", "正常"), SW_CHOICE("paused", "已暂停", "PAUSED"),
+                               SW_CHOICE("failing", "上一条没发出", "LAST ATTEMPT FAILED"),
                                SW_CHOICE("down", "不收消息", "TAKES NO MESSAGES"),
                                SW_CHOICE("unused", "没有人用", "UNUSED"),
                                SW_CHOICE("unconfigured", "没有配置", "not configured"))};
@@ -40,7 +41,7 @@ static const struct sw_result_type state_type = {
     FIELD("latency_p99", DURATION, sw_hist_quantile(q->taken, 0.99), "P99 秒", "P99 S")            \
     FIELD("state", ENUM(state_type), sw_str(state), "状态", "STATE")                               \
     FIELD_IF(stopped > 0, "stopped_at", INSTANT, stopped, "开始时间", "SINCE", .is_rare = true)    \
-    FIELD_IF(q->down_since > 0, "detail", TEXT, q->why, "原因", "WHY", .is_rare = true)
+    FIELD_IF(q->why.n > 0, "detail", TEXT, q->why, "原因", "WHY", .is_rare = true)
 const struct sw_result_type sw_gateway_type = {"Gateway", SW_FIELDS(GATEWAY_QUEUE)};
 _Static_assert(SW_AGES == 7, "each of sw_age_minutes has a field");
 
@@ -53,6 +54,7 @@ static void put_queue(struct sw_listing *l, const void *item)
     const char *state = !q->is_configured ? "unconfigured"
                         : paused > 0      ? "paused"
                         : stopped > 0     ? "down"
+                        : q->why.n > 0    ? "failing"
                         : is_used         ? "works"
                                           : "unused";
 

@@ -93,4 +93,15 @@ repeats=$(cat "$work/sink.jsonl" "$work/dead.jsonl" | jq -r '."webhook-id" + " "
 is "$repeats" 180 "a message sent again carries the same id and the same text"
 stop_daemon TERM
 is $daemon_status 0 "a clean end"
+
+# One failed attempt is no outage, but the gateway is not said to work.
+sed -i 's/delays_s: \[[^]]*\]/delays_s: [0, 3600]/' "$work/rules/gateways/standard-webhooks.yaml"
+sink_mode error error
+start_daemon
+event late medical.bill household/H3-1 '{"person":"P3-1","kind":"inpatient","self_paid":90000}' |
+    shouwang event publish - >>"$work/publish.log" 2>&1
+becomes "failing true" "the first failure shows, with its reason" \
+    status_of '.gateways[] | select(.name == "error") | "\(.state.name) \(.detail != null)"'
+is "$(status_of .can_send)" true "and raises no alarm"
+stop_daemon TERM
 done_testing
