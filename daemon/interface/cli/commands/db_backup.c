@@ -17,9 +17,18 @@
 
 enum { TIME_SIZE = 32, KEY_FILE_MAX = 1 << 20 };
 
+/* Writes the county's time with its offset from UTC, as in "2026-11-21 08:30:00 +0800". The reader
+ * compares it with restic's list, which is in the machine's zone. */
 static const char *time_or_dash(sw_time at, char out[TIME_SIZE])
 {
-    return at == 0 ? "-" : sw_local_time(at, out);
+    const int minutes = sw_local_utc_offset(at) / 60;
+    size_t n;
+
+    if (at == 0)
+        return "-";
+    n = strlen(sw_local_time(at, out));
+    snprintf(out + n, TIME_SIZE - n, " %+05d", minutes / 60 * 100 + minutes % 60);
+    return out;
 }
 
 /* ---- the backup --------------------------------------------------------------------------- */

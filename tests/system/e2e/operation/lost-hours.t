@@ -33,6 +33,7 @@ stop_daemon KILL
 clock $((2 * 86400))
 said=$(shouwang db restore --yes "$work/backup.db" 2>&1)
 like "$said" "Everything after 2026-" "a restore says which hours are lost"
+like "$said" " +0800 is lost" "with the zone, because restic lists backups in the machine's"
 like "$said" "Repeat the changes of staff" "that changes of staff must be repeated"
 like "$said" "revoke again the tokens" "and so must revocations"
 start_daemon || exit 1
