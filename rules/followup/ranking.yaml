@@ -62,6 +62,9 @@ macros:
   worth_visit: >-
     lacks_income.orValue(rigid_medical >= p.income_line * worth_visit_share
       || health.severe.including_former().within(days(365)).exists()) && !supported
+      && has_members
+  # 名册里的人都已去世的户，不用再去
+  has_members: hh.members_n.orValue(1) > 0
 
   # 政策找人不提示这样的户
   is_beyond_aid: (income_known > p.income_line * p.beyond_aid * (hh.members_n + left_since_income)).orValue(false)
@@ -85,6 +88,7 @@ names:
   supported: 已有帮扶
   worth_visit_share: 看病花销值得走访的比例
   worth_visit: 没有变化也值得走访
+  has_members: 家里还有人
   is_beyond_aid: 人均收入远在救助范围以上
   no_labor: 没有劳动力
   severe: 有重度残疾人
