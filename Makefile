@@ -23,7 +23,7 @@ ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 # The source folders. The pure ones form libshouwang.a and do no I/O of their own. The others form
 # libedge.a, apart from the command-line tool.
 pure = base core
-edge = service office interface
+edge = service api office interface
 
 # The libraries, by their names in pkg-config. libev has none. $(B)/libraries reports missing ones.
 PKG_CONFIG ?= pkg-config
@@ -39,7 +39,7 @@ LIBS_store := $(own_sqlite) $(call libs_of,$(modules_store)) -lev -lm -lpthread 
 LIBS := $(own_sqlite) $(call libs_of,$(modules)) -lev -lm -lpthread -ldl
 # Only one file gets the flags of xlsxwriter, because they may bring minizip's zip.h before libzip's.
 library_cflags := $(call cflags_of,$(filter-out xlsxwriter,$(modules)))
-$(B)/daemon/office/report/xlsx.o: ALL_CFLAGS += $(call cflags_of,xlsxwriter)
+$(B)/daemon/api/output/xlsx.o: ALL_CFLAGS += $(call cflags_of,xlsxwriter)
 
 src = $(sort $(shell find $(addprefix daemon/,$(1)) -name '*.c'))
 obj = $(patsubst %.c,$(B)/%.o,$(1))
@@ -97,12 +97,12 @@ $(B)/shouwang: $(B)/version.o $(wipe) $(cli_obj) $(B)/libedge.a $(B)/libshouwang
 
 # The Chinese messages are compiled in, as the bytes of gettext's catalogue.
 as_c_bytes = od -An -v -tu1 $(1) | sed 's/[0-9][0-9]*/&,/g'
-$(B)/daemon/base/zh_CN.inc: daemon/po/zh_CN.po | $(B)/libraries
+$(B)/daemon/base/text/zh_CN.inc: daemon/po/zh_CN.po | $(B)/libraries
 	@mkdir -p $(@D)
 	$(call q,PO,$@) msgfmt --check-format --no-hash --endianness=little -o $@.mo $<
 	@$(call as_c_bytes,$@.mo) >$@
-$(B)/daemon/base/i18n.o: $(B)/daemon/base/zh_CN.inc
-$(B)/daemon/base/i18n.o: ALL_CFLAGS += -I$(B)/daemon/base
+$(B)/daemon/base/text/i18n.o: $(B)/daemon/base/text/zh_CN.inc
+$(B)/daemon/base/text/i18n.o: ALL_CFLAGS += -I$(B)/daemon/base/text
 
 # A migration becomes one C string per line (a single literal could be longer than C allows).
 migrations := $(B)/daemon/service/store/sqlite/schema.inc
@@ -120,14 +120,14 @@ $(B)/daemon/service/store/sqlite/migrate.o $(B)/daemon/service/store/keyring.o: 
 
 # The shipped cases.yaml is compiled in as the default workflow for rule folders that have none,
 # and so are the default templates of the paper forms.
-$(B)/daemon/core/rules/cases.inc: rules/system/cases.yaml
+$(B)/daemon/core/rules/workflow/cases.inc: rules/system/cases.yaml
 $(B)/daemon/office/forms/templates.inc: daemon/office/forms/templates.txt
-$(B)/daemon/core/rules/cases.inc $(B)/daemon/office/forms/templates.inc:
+$(B)/daemon/core/rules/workflow/cases.inc $(B)/daemon/office/forms/templates.inc:
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n",/' $< >$@
 
-$(B)/daemon/core/rules/workflow.o: $(B)/daemon/core/rules/cases.inc
-$(B)/daemon/core/rules/workflow.o: ALL_CFLAGS += -I$(B)/daemon/core/rules
+$(B)/daemon/core/rules/workflow/workflow.o: $(B)/daemon/core/rules/workflow/cases.inc
+$(B)/daemon/core/rules/workflow/workflow.o: ALL_CFLAGS += -I$(B)/daemon/core/rules/workflow
 $(B)/daemon/office/forms/templates.o: $(B)/daemon/office/forms/templates.inc
 $(B)/daemon/office/forms/templates.o: ALL_CFLAGS += -I$(B)/daemon/office/forms
 

@@ -68,7 +68,7 @@ $(B)/tests/measure/bench/turns.so: $(B)/%.so: %.c
 # A pretend next release, for upgrade tests: scores count double, and it evaluates fewer households
 # per tick. Like the crash-test daemon below, it links the fault-injecting disk.
 other := $(B)/tests/system/e2e/other
-$(other)/fn_rules.c: daemon/core/lang/fn_rules.c
+$(other)/fn_rules.c: daemon/core/lang/run/fn_rules.c
 $(other)/ticks.c: daemon/core/engine/ticks.c
 $(other)/fn_rules.c $(other)/ticks.c:
 	@mkdir -p $(@D)
@@ -117,7 +117,7 @@ $(B)/tests/system/crash/flaky_gateways: $(B)/tests/system/crash/flaky_gateways.o
 	$(link) $(LIBS)
 
 # The store is tested with a stub engine and a fault-injecting disk.
-$(B)/libstore.a: $(call obj,$(call src,base core/model service/store office/report))
+$(B)/libstore.a: $(call obj,$(call src,base core/model service/store api/output office/reports))
 	$(call q,AR,$@) rm -f $@ && ar rcs $@ $^
 
 $(B)/tests/unit/store_%: LIBS := $(LIBS_store)

@@ -1,7 +1,7 @@
 /* diag.c - collects, sorts and prints diagnostics about hand-written files. */
-#include "base/i18n.h"
-#include "base/log.h"
-#include "base/utf8.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include <shouwang/base/diag.h>
 #include <stdlib.h>
 

@@ -1,5 +1,5 @@
 /* err.c - fills in struct sw_err. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include <shouwang/base/err.h>
 #include <stdio.h>
 #include <string.h>

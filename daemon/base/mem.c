@@ -1,5 +1,5 @@
 /* mem.c - memory allocation that aborts the process on failure, and small array helpers. */
-#include "base/log.h"
+#include "base/os/log.h"
 #include <shouwang/base/mem.h>
 #include <stdio.h>
 #include <stdlib.h>

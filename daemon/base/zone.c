@@ -2,8 +2,8 @@
  *
  * Reads the 64-bit data block of a TZif file (RFC 8536) and ignores the POSIX rule in its footer.
  * Debian's files list every transition up to 2037; after that the last offset applies. */
-#include "base/file.h"
-#include "base/i18n.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/zone.h>
 #include <stdlib.h>

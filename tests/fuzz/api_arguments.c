@@ -8,9 +8,9 @@
  * CALLER is a user of daemon.h, "local" for the control socket, or "cli" for the command line while
  * the daemon is down. Only the last shows the fuzzer the coverage of slow queries, which the daemon
  * runs in child processes. Any other word is a stranger. */
-#include "base/url.h"
+#include "api/api.h"
+#include "base/text/url.h"
 #include "daemon.h"
-#include "interface/api/api.h"
 
 static const struct sw_operation *choose_operation(struct sw_str name)
 {

@@ -15,7 +15,7 @@ int daemon_main(int argc, char **argv);
 #include "main.c" /* NOLINT(bugprone-suspicious-include) */
 #undef main
 
-#include "base/file.h"
+#include "base/os/file.h"
 #include "replay.h"
 #include <errno.h>
 #include <stdlib.h>
@@ -49,7 +49,7 @@ static struct {
 
 #define TEXT(...) sw_arena_printf(&county.arena, __VA_ARGS__)
 
-/* These two replace base/clock.c, so that every county begins on the same morning. */
+/* These two replace base/os/clock.c, so that every county begins on the same morning. */
 sw_time sw_monotonic(void)
 {
     struct timespec ts;

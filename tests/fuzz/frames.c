@@ -4,7 +4,7 @@
  * on a loopback port. */
 #include "../unit/ruleset_help.h"
 #include "../unit/service_help.h"
-#include "base/log.h"
+#include "base/os/log.h"
 #include "replay.h"
 #include "service/intake/curve_internal.h"
 #include "service/intake/zframe_internal.h"

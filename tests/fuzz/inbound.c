@@ -3,7 +3,7 @@
  *
  * Input: one byte (path, method), the query, a newline, then the body. Build with clang
  * -fsanitize=fuzzer -DSW_LIBFUZZER; otherwise main() replays files. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "replay.h"
 #include "service/delivery/gateway.h"
 #include <shouwang/base/mem.h>

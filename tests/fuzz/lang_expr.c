@@ -12,7 +12,7 @@
  *
  * Build with clang -fsanitize=fuzzer -DSW_LIBFUZZER; otherwise main() replays files. */
 #include "../unit/lang_county.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "replay.h"
 #include <stdio.h>
 

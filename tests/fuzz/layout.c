@@ -1,8 +1,8 @@
 /* layout.c - fuzzes layout files, and the matching of columns from which a page writes one. The
  * input is a layout or a matching in JSON, then perhaps a form feed and a table. Without a table,
  * one is made from the layout's own titles. */
-#include "base/csv.h"
-#include "office/import/matching.h"
+#include "base/text/csv.h"
+#include "office/tables/layout/matching.h"
 #include "read_table.h"
 #include "replay.h"
 

@@ -3,7 +3,7 @@
  *
  * Input: lines NAME:VALUE, an empty line, then the body. */
 #include "service/intake/posted.h"
-#include "base/charset.h"
+#include "base/text/charset.h"
 #include "county.h"
 #include "replay.h"
 

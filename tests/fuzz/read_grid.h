@@ -2,8 +2,8 @@
 #ifndef TESTS_FUZZ_READ_GRID_H
 #define TESTS_FUZZ_READ_GRID_H
 
-#include "base/utf8.h"
-#include "office/import/grid/grid.h"
+#include "base/text/utf8.h"
+#include "office/tables/grid/grid.h"
 #include <math.h>
 #include <shouwang/base/mem.h>
 

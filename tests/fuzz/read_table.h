@@ -1,11 +1,12 @@
-/* read_table.h - reads a file as the parser process does, and checks what import/parser.h promises.
+/* read_table.h - reads a file as the parser process does, and checks what office/tables/parser.h
+ * promises.
  */
 #ifndef TESTS_FUZZ_READ_TABLE_H
 #define TESTS_FUZZ_READ_TABLE_H
 
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "county.h"
-#include "office/import/parser.h"
+#include "office/tables/parser.h"
 
 /* What one reading has emitted so far. */
 struct emitted {

@@ -8,7 +8,7 @@
  * Build with clang -fsanitize=fuzzer -DSW_LIBFUZZER; otherwise main() replays files. */
 #include "../unit/ruleset_help.h"
 #include "core/explain/ruletest.h"
-#include "core/rules/describe.h"
+#include "core/rules/describe/describe.h"
 #include "replay.h"
 #include <shouwang/base/mem.h>
 

@@ -2,9 +2,9 @@
 #ifndef TESTS_LISTING_H
 #define TESTS_LISTING_H
 
+#include "api/resource.h"
 #include "core/engine/state/state.h"
 #include "core/engine/viewer/viewer.h"
-#include "office/view/resource.h"
 
 /* Returns the items that match `args`, a JSON object of strings, as an array in `arena`. */
 static inline const struct sw_json *read_listing(const struct sw_resource *r,

@@ -2,7 +2,7 @@
 #ifndef TESTS_STAT_NAMES_H
 #define TESTS_STAT_NAMES_H
 
-#include "office/report/statistics.h"
+#include "office/reports/statistics.h"
 
 static const char *const stat_names[SW_STATS] = {
     [SW_STAT_OPENED] = "opened",

@@ -8,7 +8,7 @@
  * The hours and amounts below repeat the shipped rules, so that a change of those is noticed. */
 #include "core/engine/evaluate/reports.h"
 #include "core/engine/notify/notify.h"
-#include "core/engine/state/entries.h"
+#include "core/engine/state/frame/entries.h"
 #include "core/engine/state/records.h"
 #include "service/store/query.h"
 #include "simulation.h"

@@ -3,7 +3,7 @@
  *
  * Rises are collected until the rules or the stored past change. Other runs only compare the curve,
  * which also shows that any log can be backtested. */
-#include "office/report/backtest.h"
+#include "office/rules/backtest.h"
 #include "service/store/replay.h"
 #include "simulation.h"
 #include <errno.h>

@@ -9,12 +9,12 @@
  * the `changes` that replace local.yaml by that text, in which a plus sign is a space.
  *
  * The event loop never runs, so that no real timer can change the course of a seed. */
+#include "api/api.h"
 #include "core/rules/settings.h"
-#include "interface/api/api.h"
-#include "interface/api/nouns/offline.h"
-#include "interface/api/nouns/rules.h"
+#include "office/cases/household/offline.h"
+#include "office/rules/rules.h"
 #include "service/config/config.h"
-#include "service/loop/activate.h"
+#include "service/loop/reload/activate.h"
 #include "simulation.h"
 #include <stdlib.h>
 

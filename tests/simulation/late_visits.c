@@ -3,7 +3,7 @@
 #include "core/engine/cases/visits.h"
 #include "core/engine/review.h"
 #include "core/engine/state/records.h"
-#include "core/model/facts.h"
+#include "core/model/register/facts.h"
 #include "simulation.h"
 
 /* Returns the record from which the household's income is taken. */

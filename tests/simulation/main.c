@@ -3,9 +3,9 @@
  *     simulate [FIRST LAST]    the seeds from FIRST to LAST; by default 1 to 10; $JOBS at a time
  *     simulate --print SEED    the lines of one seed
  *     simulate FILE            replays a sequence, such as a shortened one, with all checks */
-#include "base/file.h"
-#include "base/i18n.h"
-#include "base/utf8.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "service/store/query.h"
 #include "simulation.h"
 #include <stdatomic.h>

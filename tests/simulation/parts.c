@@ -4,10 +4,10 @@
  * 低保. One county imports each as a single file. The other gets the rows dealt out to several
  * files at random, on different days. The second month's lists are declared whole. The files pass
  * through the real reader, layouts and comparison with the register. */
-#include "core/model/members.h"
-#include "core/model/references.h"
-#include "office/import/parser.h"
-#include "office/uploads/register_diff.h"
+#include "core/model/register/members.h"
+#include "core/model/register/references.h"
+#include "office/feeds/uploads/register_diff.h"
+#include "office/tables/parser.h"
 #include "simulation.h"
 #include <sys/stat.h>
 
@@ -26,7 +26,7 @@ struct file {
     sw_time received;
 };
 
-/* One upload, in the steps of uploads/register.c. */
+/* One upload, in the steps of uploads/register_check.c. */
 struct upload {
     struct play *play;
     struct sw_arena arena;

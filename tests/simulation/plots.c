@@ -1,13 +1,13 @@
 /* plots.c - turns the paragraphs of plots.txt into the lines of a dishonest actor. Each line is
  * filled in when its turn comes, because it may refer to what the one before has caused. */
 #include "../lib/listing.h"
-#include "base/file.h"
+#include "api/operation.h"
+#include "base/os/file.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/submissions/applications.h"
-#include "interface/api/operation.h"
-#include "office/view/event.h"
-#include "office/view/household.h"
-#include "office/view/match.h"
+#include "office/feeds/event.h"
+#include "office/register/household.h"
+#include "office/register/match.h"
 #include "simulation.h"
 #include <ctype.h>
 #include <shouwang/base/date.h>

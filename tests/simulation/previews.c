@@ -1,8 +1,8 @@
 /* previews.c - rehearses each import in a child process, as an upload's preview does, and compares
  * the result with that of the import itself. */
-#include "base/file.h"
-#include "base/process.h"
-#include "office/view/consequence.h"
+#include "base/os/file.h"
+#include "base/os/process.h"
+#include "office/feeds/uploads/consequence.h"
 #include "service/loop/rehearsal.h"
 #include "simulation.h"
 #include <unistd.h>

@@ -2,7 +2,7 @@
  * written out here, so that a mistake in cases.yaml is found too. */
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/monitoring/objections.h"
-#include "core/model/members.h"
+#include "core/model/register/members.h"
 #include "simulation.h"
 
 enum { NOTICE_DAYS = 5 };

@@ -4,8 +4,8 @@
  * some of which are retracted, and then by subscription. Old files come again, the table
  * regenerates its keys, persons move or get new identity numbers, and the service crashes. */
 #include "core/engine/feeds/row_versions.h"
-#include "office/import/table.h"
-#include "office/uploads/absence.h"
+#include "office/feeds/uploads/absence.h"
+#include "office/tables/rows/table.h"
 #include "simulation.h"
 
 enum { PERSONS = 3, ROWS = 5, FILES = 10, READS = 10 };

@@ -9,7 +9,7 @@
 #include "core/engine/replies/replies.h"
 #include "core/engine/review.h"
 #include "core/engine/viewer/viewer.h"
-#include "core/model/staff.h"
+#include "core/model/register/staff.h"
 #include "service/store/replay.h"
 
 enum { LEVEL_ORANGE = 2, LEVEL_RED };

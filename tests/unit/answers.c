@@ -4,9 +4,9 @@
  * answers-after-visits.tsv must be settled by at most one more text. A line of other-families.txt
  * must stay listed, whatever follows it. */
 #include "../lib/tap.h"
-#include "base/file.h"
+#include "base/os/file.h"
 #include "core/engine/cases/cases.h"
-#include "core/engine/notify/delivery_status.h"
+#include "core/engine/notify/tracking/delivery_status.h"
 
 enum { FIRST = 5155, HOUSEHOLDS = 3, WRITTEN_MAX = 4000 };
 

@@ -1,6 +1,6 @@
 /* Tests the JSON, YAML and CSV parsers: accepted input, rejected input and error positions. */
 #include "../lib/tap.h"
-#include "base/csv.h"
+#include "base/text/csv.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/yaml_keys.h>

@@ -1,6 +1,6 @@
 /* base_i18n.c - tests translation in the locale "C", as on a machine that has no other. */
 #include "../lib/tap.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include <pthread.h>
 
 static void *note_language(void *is_chinese)

@@ -1,7 +1,7 @@
 /* base_log.c - tests the log lines on stderr, in logfmt and in the journal's format. */
 #include "../lib/tap.h"
-#include "base/file.h"
-#include "base/log.h"
+#include "base/os/file.h"
+#include "base/os/log.h"
 #include <shouwang/base/diag.h>
 #include <sys/stat.h>
 #include <time.h>

@@ -1,7 +1,7 @@
 /* base_process.c - checks that a forked child can allocate memory, whatever another thread of its
  * parent was doing. Under AddressSanitizer that depends on ../tools/asan/fork_lock.c. */
 #include "../lib/tap.h"
-#include "base/process.h"
+#include "base/os/process.h"
 #include <pthread.h>
 #include <shouwang/base/mem.h>
 #include <stdatomic.h>

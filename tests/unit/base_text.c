@@ -1,9 +1,9 @@
 /* Tests the parsing and formatting of strings, UTF-8, numbers and dates. */
 #include "../lib/tap.h"
-#include "base/crypt.h"
-#include "base/number.h"
+#include "base/crypto/crypt.h"
 #include "base/share.h"
-#include "base/utf8.h"
+#include "base/text/number.h"
+#include "base/text/utf8.h"
 #include <math.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/base/date.h>

@@ -3,8 +3,8 @@
  * The generator is run as a user would run it. Its files are parsed with the project's own readers
  * and applied to a register, so that its expected counts can be compared with the model's. */
 #include "../lib/tap.h"
-#include "base/file.h"
-#include "base/utf8.h"
+#include "base/os/file.h"
+#include "base/text/utf8.h"
 #include "county_help.h"
 #include <shouwang/base/json.h>
 #include <shouwang/model/registry.h>

@@ -3,7 +3,7 @@
 #ifndef TESTS_COUNTY_HELP_H
 #define TESTS_COUNTY_HELP_H
 
-#include "base/csv.h"
+#include "base/text/csv.h"
 #include <shouwang/base/json.h>
 #include <stdio.h>
 #include <sys/wait.h>

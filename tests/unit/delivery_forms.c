@@ -1,6 +1,6 @@
 /* Tests how a message's form reaches a provider of templates, and what an SMS costs. The expected
  * segment counts come from npm's sms-segments-calculator. */
-#include "base/url.h"
+#include "base/text/url.h"
 #include "delivery_help.h"
 #include "service/delivery/eval_internal.h"
 

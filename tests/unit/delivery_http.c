@@ -1,6 +1,6 @@
 /* Tests the HTTP client against good and misbehaving servers. The way a request ends (answered, not
  * sent or unknown) decides whether a message may be sent again. */
-#include "base/url.h"
+#include "base/text/url.h"
 #include "delivery_help.h"
 #include "virtual_time.h"
 #include <arpa/inet.h>

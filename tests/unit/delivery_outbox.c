@@ -1,6 +1,6 @@
 /* Tests the outbox scheduler on a real event loop, against a server that is fast, slow, failing,
  * hanging or dead, and a store that commits after a delay. */
-#include "base/log.h"
+#include "base/os/log.h"
 #include "delivery_double.h"
 #include "virtual_time.h"
 

@@ -1,6 +1,6 @@
 /* Tests gateway profiles: diagnostics and their positions, each primitive of `sign`, and request
  * bodies. The expected signatures come from RFC 4231, GB/T 32905, GM/T 0042 and openssl. */
-#include "base/crypt.h"
+#include "base/crypto/crypt.h"
 #include "delivery_help.h"
 
 /* The fixed start of the test profiles. */

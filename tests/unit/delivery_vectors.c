@@ -11,9 +11,9 @@
  *                                                 inputs; reports refer to the first of `answers`
  *
  * No expected signature was computed by this program. */
-#include "base/crypt.h"
-#include "base/file.h"
-#include "base/form.h"
+#include "base/crypto/crypt.h"
+#include "base/os/file.h"
+#include "base/text/message_form.h"
 #include "delivery_help.h"
 #include "service/delivery/load_internal.h"
 #include <math.h>

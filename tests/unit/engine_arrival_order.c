@@ -14,14 +14,14 @@
  * design are left out: `for`, `keep`, `clear`, a level's `hold`, and a hit's start date. Facts with
  * the same timestamp keep their arrival order, so each gets a distinct timestamp. */
 #include "../lib/tap.h"
-#include "core/engine/state/frame_internal.h"
+#include "core/engine/state/frame/frame_internal.h"
 
 static bool forgets_drops;
 
 /* This test's private copy of read.c can be made to ignore the days on which events leave a
  * window. */
 #define SW_DROPS_OUT_ON(day) (forgets_drops ? 0 : (day))
-#include "core/lang/read.c"
+#include "core/lang/run/read.c"
 
 /* the oracle's world generator is not used here */
 #pragma GCC diagnostic ignored "-Wunused-function"

@@ -4,7 +4,7 @@
  * computes again are not saved. */
 #include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
-#include "core/engine/state/persist.h"
+#include "core/engine/state/saving/persist.h"
 #include "core/engine/state/schedule.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>

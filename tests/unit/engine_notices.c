@@ -6,7 +6,7 @@
  *     records why not;
  *   - the state survives a snapshot. */
 #include "../lib/tap.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
 #include <shouwang/base/mem.h>

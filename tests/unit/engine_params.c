@@ -1,7 +1,7 @@
 /* Tests parameters: the message and position of each mistake, and that exported parameters load to
  * the same values. */
 #include "../lib/tap.h"
-#include "base/charset.h"
+#include "base/text/charset.h"
 #include "core/engine/cases/cases.h"
 #include "ruleset_help.h"
 #include <shouwang/base/mem.h>

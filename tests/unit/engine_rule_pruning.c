@@ -4,7 +4,7 @@
  * snapshot and must equal the first byte for byte. SEED=n repeats a run. */
 #include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
-#include "core/engine/state/frame_internal.h"
+#include "core/engine/state/frame/frame_internal.h"
 #include "ruleset_help.h"
 #include "snapshot_help.h"
 #include <shouwang/base/mem.h>

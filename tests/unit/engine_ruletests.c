@@ -2,7 +2,7 @@
  * households and places in one test, messages for unmet expectations, and separate test files.
  * Mutated tests must never crash it or be rejected without a diagnostic. */
 #include "../lib/tap.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/explain/ruletest.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>

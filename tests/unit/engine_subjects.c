@@ -3,8 +3,8 @@
  * uses the real engine and reloads it from a snapshot after every step. */
 #include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
-#include "office/view/event.h"
-#include "office/view/feed.h"
+#include "office/feeds/event.h"
+#include "office/feeds/feed.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -1,9 +1,9 @@
 /* No detail of an event decides its family's level. For every shipped event type, this adds a field
  * and omits and spoils each field in turn. Every event goes to a new family in a new village. Good
  * news has no details: an added or spoilt field refuses it. */
-#include "base/log.h"
+#include "base/os/log.h"
 #include "core/engine/state/subjects.h"
-#include "core/model/details.h"
+#include "core/model/events/details.h"
 #include "service_help.h"
 #include "store_fixture.h"
 

@@ -1,8 +1,8 @@
 /* Tests reading files as grids. Each cell yields its stored value, whatever program wrote it, and
  * damaged or hostile files are refused with advice. */
-#include "office/import/grid/grid.h"
+#include "office/tables/grid/grid.h"
 #include "../lib/tap.h"
-#include "base/file.h"
+#include "base/os/file.h"
 #include "compound_fixture.h"
 #include "zip_fixture.h"
 #include <shouwang/base/mem.h>

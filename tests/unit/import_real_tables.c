@@ -1,8 +1,8 @@
 /* Tests tables as offices really send them. Each is either read as intended or rejected with a
  * reason. */
-#include "base/charset.h"
+#include "base/text/charset.h"
 #include "model_help.h"
-#include "office/import/table_internal.h"
+#include "office/tables/table_internal.h"
 #include "table_help.h"
 #include <iconv.h>
 

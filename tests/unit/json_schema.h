@@ -7,8 +7,8 @@
 #define TESTS_JSON_SCHEMA_H
 
 #include "../lib/tap.h"
-#include "base/number.h"
-#include "base/utf8.h"
+#include "base/text/number.h"
+#include "base/text/utf8.h"
 #include <math.h>
 #include <regex.h>
 #include <shouwang/base/json.h>

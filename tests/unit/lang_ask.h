@@ -4,7 +4,7 @@
 #ifndef TESTS_LANG_ASK_H
 #define TESTS_LANG_ASK_H
 
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "lang_county.h"
 #include <shouwang/base/buf.h>
 

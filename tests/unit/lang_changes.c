@@ -12,7 +12,7 @@ static bool plants_fault;
 /* This test's private copy of read.c can be made to ignore the days on which events leave a
  * window. */
 #define SW_DROPS_OUT_ON(day) (plants_fault ? 0 : (day))
-#include "core/lang/read.c"
+#include "core/lang/run/read.c"
 
 #include "lang_oracle.h"
 

@@ -5,9 +5,9 @@
  * expect and type. Values are written as {"int":"-1"}, {"list":[…]}, {"map":[[k,v],…]} and so on.
  * If a case expects an error, any error passes. Skipped cases are counted by extension. */
 #include "../lib/tap.h"
-#include "base/crypt.h"
-#include "base/file.h"
-#include "base/number.h"
+#include "base/crypto/crypt.h"
+#include "base/os/file.h"
+#include "base/text/number.h"
 #include "lang_data.h"
 #include <math.h>
 #include <shouwang/base/date.h>

@@ -8,7 +8,7 @@
 #ifndef TESTS_LANG_COUNTY_H
 #define TESTS_LANG_COUNTY_H
 
-#include "base/number.h"
+#include "base/text/number.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/lang/lang.h>

@@ -3,7 +3,7 @@
 #ifndef TESTS_LANG_DATA_H
 #define TESTS_LANG_DATA_H
 
-#include "base/file.h"
+#include "base/os/file.h"
 #include <shouwang/base/arena.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>

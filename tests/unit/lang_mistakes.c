@@ -1,6 +1,6 @@
 /* Mistakes are found when the files are loaded, at the right place, with the right suggestion. */
 #include "../lib/tap.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "lang_county.h"
 #include <shouwang/base/buf.h>
 

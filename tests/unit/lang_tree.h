@@ -6,7 +6,7 @@
 #ifndef TESTS_LANG_TREE_H
 #define TESTS_LANG_TREE_H
 
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/lang/check_internal.h"
 #include <inttypes.h>
 #include <shouwang/base/buf.h>

@@ -2,8 +2,8 @@
  * turn. An inessential one changes no level under the shipped rules. An essential one refuses its
  * own row only, with the column's title in the reason. */
 #include "core/engine/cases/cases.h"
-#include "core/model/details.h"
-#include "office/import/table.h"
+#include "core/model/events/details.h"
+#include "office/tables/rows/table.h"
 
 struct seen {
     bool is_refused;

@@ -1,11 +1,11 @@
 /* Tests the shipped layouts on their samples, and what a layout can do beyond mapping one column to
  * one field: sums, skipped rows, refunds, households, staff, and the cells of workbooks. */
 #include "../lib/tap.h"
-#include "base/file.h"
-#include "base/name.h"
-#include "office/import/matching.h"
-#include "office/import/refused.h"
-#include "office/import/table.h"
+#include "base/os/file.h"
+#include "base/personal/name.h"
+#include "office/tables/layout/matching.h"
+#include "office/tables/refused.h"
+#include "office/tables/rows/table.h"
 #include "table_help.h"
 
 #define A "610999195001010014"

@@ -1,7 +1,7 @@
 /* Tests working days: the shipped calendar against times computed by hand from the official
  * notices, and the diagnostics for invalid calendars. */
 #include "../lib/tap.h"
-#include "base/file.h"
+#include "base/os/file.h"
 #include <shouwang/model/calendar.h>
 
 struct shipped {

@@ -3,8 +3,8 @@
  * message must be answered, every refusal must have a reason, and valid input must still be
  * accepted. MUTANTS=n changes the count. */
 #include "../lib/tap.h"
-#include "base/utf8.h"
-#include "core/rules/describe.h"
+#include "base/text/utf8.h"
+#include "core/rules/describe/describe.h"
 #include "service/intake/endpoints.h"
 #include "service_help.h"
 #include <ev.h>

@@ -1,7 +1,7 @@
 /* Loads a county read-only beside the running service: from a snapshot and the rest of the log,
  * from the log alone, and with a snapshot that is damaged, foreign or ahead of the log. The result
  * must always equal the service's state, and the files must not change. */
-#include "base/file.h"
+#include "base/os/file.h"
 #include "core/explain/preview.h"
 #include "service_help.h"
 #include "store_fixture.h"

@@ -1,7 +1,7 @@
 /* Checks the declared results of every operation: no object has a key twice, and an object that is
  * shown in one language is shown in the other too. */
 #include "../lib/tap.h"
-#include "interface/api/operation.h"
+#include "api/operation.h"
 #include <string.h>
 
 /* Checks a type and those inside it, down to `depth`, since a type may contain itself. */

@@ -1,7 +1,7 @@
 /* Tests the comparison of two rulesets that is shown for approval. It must list every change that
  * affects behaviour, and nothing else. */
 #include "../lib/tap.h"
-#include "core/rules/describe.h"
+#include "core/rules/describe/describe.h"
 #include "ruleset_help.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

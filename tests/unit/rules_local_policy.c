@@ -1,12 +1,12 @@
 /* Tests that a county's numbers and rules cannot fail the shipped tests while mistakes still do,
  * that every shipped parameter has an effect, and that values can begin on a date. */
 #include "../lib/tap.h"
-#include "base/file.h"
+#include "base/os/file.h"
 #include "core/explain/ruletest.h"
 #include "core/rules/describe_parts.h"
 #include "core/rules/settings.h"
 #include "ruleset_help.h"
-#include "service/loop/rulecheck.h"
+#include "service/loop/reload/rulecheck.h"
 #include <shouwang/base/mem.h>
 
 enum { FILES = 64 };

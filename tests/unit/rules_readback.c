@@ -1,7 +1,7 @@
 /* Tests the Chinese read-back of whole rules. The shipped rules must be rendered entirely in words,
  * so that the approving official never sees an expression. */
 #include "../lib/tap.h"
-#include "core/rules/describe.h"
+#include "core/rules/describe/describe.h"
 #include "core/rules/rules.h"
 #include "ruleset_help.h"
 

@@ -1,10 +1,10 @@
 /* sandbox.c - what the parser process can and cannot do once it has confined itself. Each attempt
  * runs in a child of its own. */
 #include "../lib/tap.h"
-#include "base/charset.h"
-#include "base/file.h"
-#include "office/import/grid/grid.h"
-#include "office/import/sandbox_internal.h"
+#include "base/os/file.h"
+#include "base/text/charset.h"
+#include "office/tables/grid/grid.h"
+#include "office/tables/sandbox_internal.h"
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/mman.h>

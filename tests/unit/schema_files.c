@@ -1,9 +1,9 @@
 /* Checks that the printed JSON Schemas accept and reject the same files as the loaders: the shipped
  * files, a list of mistakes, and every key. */
-#include "base/file.h"
+#include "base/os/file.h"
 #include "core/explain/ruletest.h"
 #include "json_schema.h"
-#include "office/import/layout.h"
+#include "office/tables/layout/layout.h"
 #include "ruleset_help.h"
 #include "service/config/config.h"
 #include "service/delivery/gateway.h"

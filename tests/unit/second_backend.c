@@ -2,7 +2,7 @@
  * code that reads stores works with it unchanged. */
 #include "../lib/tap.h"
 #include "arrays.h"
-#include "office/report/statistics.h"
+#include "office/reports/statistics.h"
 #include "service/store/query.h"
 
 #define CASE(number, area, state, at)                                                              \

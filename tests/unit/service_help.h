@@ -3,7 +3,7 @@
 #ifndef TESTS_SERVICE_HELP_H
 #define TESTS_SERVICE_HELP_H
 
-#include "service/loop/rulecheck.h"
+#include "service/loop/reload/rulecheck.h"
 #include "service/loop/service.h"
 #include <shouwang/base/json.h>
 #include <stdio.h>

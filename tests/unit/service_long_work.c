@@ -1,7 +1,7 @@
 /* Tests work that grows with the county. The end of a backfill proceeds in slices and survives a
  * crash between them. An erasure leaves the event loop running, and loses nothing if it fails.
  * A large county's change of rules leaves the loop running too. */
-#include "base/clock.h"
+#include "base/os/clock.h"
 #include "service/store/query.h"
 #include "service_help.h"
 #include "store_fixture.h"

@@ -2,7 +2,7 @@
  * removes exactly its points and alerts. */
 #include "core/engine/cases/cases.h"
 #include "core/engine/state/subjects.h"
-#include "service/loop/rulecheck.h"
+#include "service/loop/reload/rulecheck.h"
 #include <math.h>
 
 struct seen {

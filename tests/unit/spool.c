@@ -1,5 +1,5 @@
 /* A spool returns what was put into it, and its file holds nothing in clear. */
-#include "interface/api/spool.h"
+#include "api/output/spool.h"
 #include "../lib/tap.h"
 #include <fcntl.h>
 #include <stdlib.h>

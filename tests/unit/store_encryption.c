@@ -1,7 +1,7 @@
 /* store_encryption.c - tests encryption at rest, key rotation and the detection of changed bytes.
  */
 #include "../lib/plain_db.h"
-#include "base/file.h"
+#include "base/os/file.h"
 #include "service/store/backup.h"
 #include "store_fixture.h"
 #include <sys/stat.h>

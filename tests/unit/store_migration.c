@@ -3,8 +3,8 @@
  * the migration. This program is linked with the migration of ../lib/sample_migration.h. */
 #include "../lib/plain_db.h"
 #include "../system/crash/fault_vfs.h"
-#include "base/file.h"
-#include "base/log.h"
+#include "base/os/file.h"
+#include "base/os/log.h"
 #include "store_fixture.h"
 #include <signal.h>
 #include <sys/wait.h>

@@ -2,8 +2,8 @@
 #ifndef TESTS_UNIT_TABLE_HELP_H
 #define TESTS_UNIT_TABLE_HELP_H
 
-#include "office/import/refused.h"
-#include "office/import/table.h"
+#include "office/tables/refused.h"
+#include "office/tables/rows/table.h"
 
 /* Opens a table with the layout `l`, chosen by name. At most one layout is in use at a time. */
 static inline enum sw_code open_with(struct sw_table **out, struct sw_layout *l, sw_time as_of,

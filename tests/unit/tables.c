@@ -1,10 +1,10 @@
 /* Tests the import of departments' tables: layout detection, cell conversion, and the messages for
  * bad rows. Mutated tables must not crash it or lose a row silently. */
-#include "base/cell.h"
-#include "base/charset.h"
-#include "base/number.h"
+#include "base/text/cell.h"
+#include "base/text/charset.h"
+#include "base/text/number.h"
 #include "model_help.h"
-#include "office/import/table_internal.h"
+#include "office/tables/table_internal.h"
 #include "table_help.h"
 #include <iconv.h>
 

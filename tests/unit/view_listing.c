@@ -1,7 +1,7 @@
 /* Pages through a resource whose items come and go between the requests. Every item that stays must
  * be listed exactly once and in order, however the listing selects its page. */
 #include "../lib/tap.h"
-#include "office/view/resource.h"
+#include "api/resource.h"
 #include <shouwang/base/mem.h>
 
 enum { ITEMS = 3000, RANKS = 7 };

@@ -2,7 +2,7 @@
 #include "../lib/stat_names.h"
 #include "../lib/tap.h"
 #include "arrays.h"
-#include "office/report/statistics.h"
+#include "office/reports/statistics.h"
 
 #define VILLAGE "522635101201"
 

@@ -1,5 +1,5 @@
 /* A table that does not fit a workbook is refused, and never cut. */
-#include "office/report/xlsx.h"
+#include "api/output/xlsx.h"
 #include "../lib/tap.h"
 
 /* Converts a heading, n times `piece`, and a last letter. */

@@ -5,7 +5,7 @@
  * SEED=n repeats a run, and HOUSEHOLDS=n sets the size of the county. */
 #include "../lib/replica.h"
 #include "../lib/tap.h"
-#include "base/file.h"
+#include "base/os/file.h"
 #include "core/engine/notify/notify_internal.h"
 #include "county_help.h"
 #include "snapshot_help.h"

@@ -7,7 +7,7 @@
 #include "../lib/stat_names.h"
 #include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
-#include "office/report/statistics.h"
+#include "office/reports/statistics.h"
 #include "service/store/query.h"
 #include "service_help.h"
 #include "store_fixture.h"

@@ -8,7 +8,7 @@
 #include "core/engine/review/review.h"
 #include "core/engine/submissions/submissions.h"
 #include "core/engine/viewer/viewer.h"
-#include "core/model/staff.h"
+#include "core/model/register/staff.h"
 
 /* The events of one household that are recorded but not yet evaluated. See apply.c. */
 struct sw_unevaluated {

@@ -5,10 +5,10 @@
  * often ticks came nor how long the machine was down. At one instant, a new day comes first, then
  * the subjects due on it, and then the timers. A tick does a bounded amount of work, and
  * sw_engine_next() asks for another tick for the rest. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/retraction.h"
-#include "core/engine/notify/faults.h"
+#include "core/engine/notify/kinds/faults.h"
 #include "core/engine/notify/notify.h"
 #include "core/engine/pipeline_internal.h"
 

@@ -1,9 +1,9 @@
 /* explain.c - builds the explanation of a household or area: its identity, its score and level, and
  * every rule that applies to it. Works on a read-only view of the engine. */
 #include "core/explain/explain.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/result/income.h"
-#include "core/rules/describe.h"
+#include "core/rules/describe/describe.h"
 #include "explain_internal.h"
 #include <math.h>
 #include <shouwang/base/mem.h>

@@ -3,7 +3,7 @@
 #ifndef EXPLAIN_EXPLAIN_INTERNAL_H
 #define EXPLAIN_EXPLAIN_INTERNAL_H
 
-#include "base/number.h"
+#include "base/text/number.h"
 #include "core/engine/cases/cases.h"
 #include "core/result/result.h"
 

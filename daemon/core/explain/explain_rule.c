@@ -3,9 +3,9 @@
  * Each subexpression of the condition is evaluated separately. The results give the rule's nearness
  * to being true, from 0 to 1. A conjunction takes the lowest nearness of its operands and a
  * disjunction the highest. A comparison of amounts takes the ratio of the smaller to the larger. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/benefits/claims.h"
-#include "core/engine/state/examples.h"
+#include "core/engine/state/frame/examples.h"
 #include "core/lang/subexpr.h"
 #include "explain_internal.h"
 #include <math.h>

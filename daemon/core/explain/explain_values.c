@@ -1,6 +1,6 @@
 /* explain_values.c - writes the values that a rule read, with their words: parameters, facts and
  * the newest events. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/evaluate/evidence.h"
 #include "explain_internal.h"
 #include <math.h>

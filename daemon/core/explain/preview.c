@@ -5,7 +5,7 @@
  * then receive the same clock ticks as the service would send, in the same order. The second copy
  * therefore reaches exactly the state that the real engine has after the activation.
  * tests/scenario/player/play.c checks this at every change of rules. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/rules/describe_parts.h"
 #include "preview_internal.h"
 #include <shouwang/base/mem.h>

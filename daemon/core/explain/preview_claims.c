@@ -1,7 +1,7 @@
 /* preview_claims.c - counts the claims before and after a change of rules. Claims are not stored,
  * so every household is evaluated twice, but only for the rules that the change can affect. */
 #include "core/engine/benefits/referrals.h"
-#include "core/rules/describe.h"
+#include "core/rules/describe/describe.h"
 #include "preview_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

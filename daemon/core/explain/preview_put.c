@@ -3,8 +3,8 @@
  * the hits of each rule, the level of each household and area, and the resulting cases, tasks and
  * messages. */
 #include "core/engine/cases/monitoring/routine.h"
-#include "core/engine/state/frame.h"
-#include "core/rules/describe.h"
+#include "core/engine/state/frame/frame.h"
+#include "core/rules/describe/describe.h"
 #include "preview_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

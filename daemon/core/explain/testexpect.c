@@ -5,8 +5,8 @@
  *     2024-03-01: {points: 12.5, level: orange, of: 甲户}   several values of one subject
  *     2024-03-01: [{score: 20}, {of: 甲户, score: 0}]       a list of expectations
  */
-#include "base/i18n.h"
-#include "base/number.h"
+#include "base/text/i18n.h"
+#include "base/text/number.h"
 #include "core/engine/benefits/claims.h"
 #include "explain_internal.h"
 #include "testrun_internal.h"

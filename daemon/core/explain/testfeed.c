@@ -5,7 +5,7 @@
  * A household's id is its name in the test. A member of the main household has the name used in the
  * event as id. In any other household the household's name is appended, so that equal names remain
  * different persons. */
-#include "core/model/cloudevent.h"
+#include "core/model/events/cloudevent.h"
 #include "testrun_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>

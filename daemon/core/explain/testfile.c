@@ -1,6 +1,6 @@
 /* testfile.c - loads and runs separate test files. Their keys follow promtool's where possible;
- * promtool keys that do not apply are rejected with a hint (rules/testkeys.c). */
-#include "base/i18n.h"
+ * promtool keys that do not apply are rejected with a hint (rules/tests/testkeys.c). */
+#include "base/text/i18n.h"
 #include "testrun_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

@@ -9,7 +9,7 @@
 
 #include "core/engine/cases/cases.h"
 #include "core/explain/ruletest.h"
-#include "core/rules/tests.h"
+#include "core/rules/tests/tests.h"
 
 /* The state of one running rule test. */
 struct sw_trial {

@@ -1,6 +1,6 @@
 /* compile.c - the compiler's entry points, which run the parser, the type checker and the emitter
  * on an expression or a template. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/lang/emit_internal.h"
 #include <shouwang/base/mem.h>
 

@@ -5,7 +5,7 @@
  * records are borrowed, because callers already hold them in a schema. Declaring a name twice is a
  * bug in the caller, except for named expressions (macros and lets): rule authors write those, so a
  * duplicate is reported as an error. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/lang/check_internal.h"
 #include "core/lang/session_internal.h"
 #include <shouwang/base/mem.h>

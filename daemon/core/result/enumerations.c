@@ -1,7 +1,7 @@
 /* enumerations.c - writes names with their labels, and has the enumerations of the rule files. */
 #include "core/result/result.h"
 #include "core/rules/rules.h"
-#include "core/rules/workflow.h"
+#include "core/rules/workflow/workflow.h"
 
 struct sw_str sw_result_label(const struct sw_result *out, const struct sw_result_type *type,
                               struct sw_str wanted)

@@ -1,6 +1,6 @@
 /* income.c - the type of a household's income. */
 #include "core/result/income.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 
 static void income_cell(const struct sw_json *income, struct sw_buf *out)
 {

@@ -3,7 +3,7 @@
 #ifndef RESULT_INCOME_H
 #define RESULT_INCOME_H
 
-#include "core/engine/state/income.h"
+#include "core/engine/state/frame/income.h"
 #include "core/result/result.h"
 
 /* The fields of a struct sw_income that is named `income`. */

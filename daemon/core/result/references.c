@@ -25,7 +25,8 @@ void sw_result_area(const struct sw_result *out, struct sw_area_reference area)
     SW_PUT_OBJECT(out, AREA_REFERENCE);
 }
 
-/* The id must come first, because api/reveal.c recognises it by that and does not mask it. */
+/* The id must come first, because api/output/reveal.c recognises it by that and does not mask it.
+ */
 #define HOUSEHOLD_REFERENCE(FIELD, FIELD_IF)                                                       \
     FIELD("id", TEXT, household.id, "户编号", "HOUSEHOLD")                                         \
     FIELD("name", TEXT, household.name, "户主", "NAME",                                            \

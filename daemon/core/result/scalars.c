@@ -1,7 +1,7 @@
 /* scalars.c - the types whose values are a single string, number or boolean. */
-#include "base/i18n.h"
-#include "base/number.h"
-#include "base/utf8.h"
+#include "base/text/i18n.h"
+#include "base/text/number.h"
+#include "base/text/utf8.h"
 #include "core/result/result.h"
 #include <float.h>
 #include <shouwang/base/pseudonym.h>

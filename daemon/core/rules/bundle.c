@@ -1,10 +1,10 @@
 /* bundle.c - reads the files of a rule folder into a bundle and computes its digest. */
-#include "base/crypt.h"
-#include "base/file.h"
-#include "base/i18n.h"
+#include "base/crypto/crypt.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
 #include "core/rules/folder.h"
 #include "core/rules/settings.h"
-#include "core/rules/tests.h"
+#include "core/rules/tests/tests.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/rules/ruleset.h>

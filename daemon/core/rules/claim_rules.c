@@ -1,7 +1,7 @@
 /* claim_rules.c - checks and compiles the rules that give claims. They have no hits, so they cannot
  * use anything that depends on one. engine/benefits/claims.c evaluates them. */
-#include "base/i18n.h"
-#include "base/word_list.h"
+#include "base/text/i18n.h"
+#include "base/text/word_list.h"
 #include "claim_rules_internal.h"
 #include "core/rules/rules_internal.h"
 

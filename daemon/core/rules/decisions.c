@@ -8,7 +8,7 @@
  *     family.named   a neighbour names it as needing help
  * No other source may send these events. They allow ordinary rules to express "came back within a
  * year" or "no better half a year after help began". */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/rules/rules_internal.h"
 
 static const char *const decisions[DECISIONS] = {[ALERT_RAISED] = "alert.raised",

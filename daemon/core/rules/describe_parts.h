@@ -2,9 +2,9 @@
 #ifndef RULES_DESCRIBE_PARTS_H
 #define RULES_DESCRIBE_PARTS_H
 
-#include "base/number.h"
+#include "base/text/number.h"
 
-#include "core/rules/describe.h"
+#include "core/rules/describe/describe.h"
 #include "core/rules/rules.h"
 
 /* Formats a parameter value without its unit into `out`, and returns that text. */

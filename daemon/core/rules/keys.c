@@ -1,8 +1,8 @@
 /* keys.c - the key tables that define the format of rule files. The loaders validate against
  * these tables, and `shouwang schema` prints them as JSON Schema. */
-#include "base/i18n.h"
-#include "core/rules/voting.h"
-#include "tests.h"
+#include "base/text/i18n.h"
+#include "core/rules/tests/tests.h"
+#include "core/rules/workflow/voting.h"
 
 #define NUMBER_OR_UNSET SW_ANY_NUMBER, SW_OR(SW_PATTERN("^unset$", "unset"))
 

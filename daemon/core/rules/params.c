@@ -4,8 +4,8 @@
  * A parameter with the unit 元 or yuan is money. Any other parameter is an integer, or a double if
  * any of its numbers has a fraction. A value may have a start date. On a given day the latest value
  * that has started applies. Rules read the value `unset` as unknown. */
-#include "base/i18n.h"
-#include "base/number.h"
+#include "base/text/i18n.h"
+#include "base/text/number.h"
 #include "core/rules/rules_internal.h"
 
 /* ---- parsing one value -------------------------------------------------------------------- */

@@ -1,7 +1,7 @@
 /* replacements.c - lets the county's own rule file, local.yaml, replace the macros, lists and rules
  * of the other files, or single keys of a rule. The parsed files are edited before anything is
  * compiled. params.c does the same for parameters. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/rules/rules_internal.h"
 
 /* Returns the name that an entry defines: its key in a map, or the `rule:` of a list item. */

@@ -1,6 +1,6 @@
 /* rules.c - loads the categories, levels, lists and rules of a rule file. ruleset.c defines the
  * loading order. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "claim_rules_internal.h"
 #include "core/rules/rules_internal.h"
 #include <math.h>

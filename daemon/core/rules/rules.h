@@ -2,9 +2,9 @@
 #ifndef RULES_RULES_H
 #define RULES_RULES_H
 
-#include "core/rules/deadlines.h"
-#include "core/rules/sending.h"
-#include "core/rules/texts.h"
+#include "core/rules/messages/sending.h"
+#include "core/rules/messages/texts.h"
+#include "core/rules/workflow/deadlines.h"
 #include <shouwang/base/yaml_keys.h>
 #include <shouwang/lang/lang.h>
 #include <shouwang/model/registry.h>

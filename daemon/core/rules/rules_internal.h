@@ -2,11 +2,11 @@
 #ifndef RULES_RULES_INTERNAL_H
 #define RULES_RULES_INTERNAL_H
 
-#include "core/rules/deadlines.h"
 #include "core/rules/describe_parts.h"
-#include "core/rules/tests.h"
-#include "core/rules/voting.h"
-#include "core/rules/workflow.h"
+#include "core/rules/tests/tests.h"
+#include "core/rules/workflow/deadlines.h"
+#include "core/rules/workflow/voting.h"
+#include "core/rules/workflow/workflow.h"
 
 /* Returns the rule file with this name, or NULL. */
 struct sw_bundle_file *sw_rule_file(const struct sw_ruleset *rs, struct sw_str name);

@@ -3,8 +3,8 @@
  * build() loads the schema and the parameters first. It then loads the categories, levels and lists
  * of all rule files, then all macros, and then the rules, so a rule can use declarations from any
  * file. Finally the rules are sorted and indexed (ruleset_order.c). */
-#include "base/i18n.h"
-#include "base/word_list.h"
+#include "base/text/i18n.h"
+#include "base/text/word_list.h"
 #include "claim_rules_internal.h"
 #include "core/lang/subexpr.h"
 #include "core/rules/folder.h"

@@ -1,7 +1,7 @@
 /* ruleset_order.c - sorts the rules so that each comes after those it refers to with fired(), and
  * builds the index from streams to rules. */
-#include "base/i18n.h"
-#include "core/model/facts.h"
+#include "base/text/i18n.h"
+#include "core/model/register/facts.h"
 #include "core/rules/rules_internal.h"
 
 enum mark { UNSEEN, UNDER_WAY, PLACED };

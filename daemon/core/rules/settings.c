@@ -1,11 +1,11 @@
 /* settings.c - overrides the rule files with the settings from the workbench, validates changes,
  * and writes the settings into tuned.json. */
-#include "base/crypt.h"
-#include "base/i18n.h"
-#include "base/number.h"
-#include "base/utf8.h"
+#include "base/crypto/crypt.h"
+#include "base/text/i18n.h"
+#include "base/text/number.h"
+#include "base/text/utf8.h"
 #include "core/rules/rules_internal.h"
-#include "core/rules/tests.h"
+#include "core/rules/tests/tests.h"
 #include "settings_internal.h"
 #include <shouwang/base/hash.h>
 #include <shouwang/base/mem.h>

@@ -20,7 +20,7 @@
 #ifndef RULES_SETTINGS_H
 #define RULES_SETTINGS_H
 
-#include "core/rules/texts.h"
+#include "core/rules/messages/texts.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/yaml.h>
 #include <shouwang/model/registry.h>

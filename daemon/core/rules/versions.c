@@ -1,7 +1,7 @@
 /* versions.c - the names and versions of rule files, and warnings about unused
  * rules, parameters and event types and unknown areas. */
-#include "base/i18n.h"
-#include "core/model/visit_events.h"
+#include "base/text/i18n.h"
+#include "core/model/events/visit_events.h"
 #include "core/rules/folder.h"
 #include "core/rules/rules_internal.h"
 #include <math.h>

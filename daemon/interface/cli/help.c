@@ -1,5 +1,5 @@
 /* help.c - generates the help texts of `shouwang` from the operation table. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "help_internal.h"
 
 enum { WIDTH = 80, NOUN_WIDTH = 14, OPTION_WIDTH = 26 };

@@ -1,11 +1,11 @@
 /* main.c - the command-line tool `shouwang`. It finds the command in the operation table, parses
  * the arguments that the table declares, runs the call and prints its result. */
+#include "api/call.h"
+#include "api/output/local_time.h"
+#include "api/output/spool.h"
 #include "base/version.h"
 #include "help_internal.h"
-#include "interface/api/call.h"
-#include "interface/api/spool.h"
 #include "interface/cli/local/local.h"
-#include "office/report/local_time.h"
 #include "service/config/config.h"
 #include <getopt.h>
 #include <pwd.h>

@@ -2,7 +2,7 @@
 #ifndef CLI_TABLE_INTERNAL_H
 #define CLI_TABLE_INTERNAL_H
 
-#include "interface/api/operation.h"
+#include "api/operation.h"
 
 /* The first word of a command, such as "case". The texts are marked with N_(). */
 struct cli_noun {

@@ -9,9 +9,9 @@
  * until it gets a 2xx status. It gets one for a refused input too, since that is listed for a
  * person and would only be refused again. */
 #include "api_internal.h"
-#include "base/clock.h"
-#include "base/log.h"
-#include "interface/api/status.h"
+#include "base/os/clock.h"
+#include "base/os/log.h"
+#include "office/admin/status.h"
 #include "service/store/lock.h"
 #include <ev.h>
 #include <shouwang/base/mem.h>

@@ -5,8 +5,8 @@
 #ifndef WEB_API_H
 #define WEB_API_H
 
-#include "interface/api/call.h"
-#include "interface/api/daemon.h"
+#include "api/call.h"
+#include "api/daemon.h"
 #include "interface/web/httpd.h"
 
 struct sw_api_state;

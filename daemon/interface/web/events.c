@@ -6,17 +6,17 @@
  * therefore never waits behind a month-end batch. Resending is always safe, so a request that
  * cannot be completed gets "try again later", even if some of its events were stored. */
 #include "interface/web/events.h"
-#include "base/clock.h"
-#include "base/crypt.h"
-#include "base/i18n.h"
-#include "base/log.h"
-#include "base/url.h"
-#include "core/model/rights.h"
-#include "interface/api/problem.h"
-#include "interface/api/response_log.h"
+#include "api/problem.h"
+#include "api/response_log.h"
+#include "base/crypto/crypt.h"
+#include "base/os/clock.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
+#include "base/text/url.h"
+#include "core/model/schema/rights.h"
 #include "interface/web/posted_rows_internal.h"
 #include "service/intake/posted.h"
-#include "service/loop/crashes.h"
+#include "service/loop/recovery/crashes.h"
 #include <ev.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>

@@ -11,9 +11,9 @@
  * An exchange has two owners: the library until on_completed(), and the handler until it responds.
  * The exchange is freed when both have released it, in either order. */
 #include "interface/web/httpd.h"
-#include "base/i18n.h"
-#include "base/log.h"
-#include "interface/api/spool.h"
+#include "api/output/spool.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
 #include "listen_internal.h"
 #include <ev.h>
 #include <fcntl.h>

@@ -1,5 +1,5 @@
 /* listen.c - opens listening sockets and checks Host headers. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "listen_internal.h"
 #include <arpa/inet.h>
 #include <errno.h>

@@ -1,17 +1,17 @@
 /* metrics.c - writes the daemon's metrics for Prometheus, in OpenMetrics or in the older text
  * format 0.0.4. The formats differ in the name of a family: OpenMetrics omits the suffix, such as
  * "_total", that the type adds to the name of each sample. metrics.md lists all metrics. */
+#include "api/api.h"
 #include "api_internal.h"
 #include "base/version.h"
-#include "core/engine/cases/first_alert.h"
+#include "core/engine/cases/deadlines/first_alert.h"
 #include "core/engine/lifecycle/setup.h"
-#include "interface/api/api.h"
-#include "interface/api/faults.h"
-#include "interface/api/links.h"
-#include "interface/api/status.h"
-#include "office/uploads/uploads.h"
-#include "office/view/feed.h"
-#include "office/view/subscription.h"
+#include "office/admin/faults.h"
+#include "office/admin/status.h"
+#include "office/feeds/feed.h"
+#include "office/feeds/links.h"
+#include "office/feeds/subscription.h"
+#include "office/feeds/uploads/uploads.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>

@@ -1,6 +1,6 @@
 /* no_space.c - answers HTTP requests while the daemon cannot start because the disk is full. */
 #include "interface/web/no_space.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "interface/web/httpd.h"
 
 static void on_request(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)

@@ -3,12 +3,12 @@
  * A query takes its arguments from the query string, and a command from a JSON body. Errors are
  * RFC 9457 problems. The parameter "format" selects JSON (the default), CSV, a workbook or a text
  * table. */
+#include "api/access/audit.h"
+#include "api/access/token.h"
+#include "api/output/xlsx.h"
+#include "api/response_log.h"
 #include "api_internal.h"
-#include "base/url.h"
-#include "interface/api/access/audit.h"
-#include "interface/api/access/token.h"
-#include "interface/api/response_log.h"
-#include "office/report/xlsx.h"
+#include "base/text/url.h"
 #include <stdlib.h>
 
 /* Returns the API operation that an HTTP request's path names, or NULL. */

@@ -1,11 +1,11 @@
 /* posted_rows.c - makes an upload of the rows that a program posts, as if they were a file in its
  * feed's drop folder. */
-#include "base/cell.h"
-#include "base/clock.h"
-#include "base/url.h"
-#include "base/utf8.h"
+#include "base/os/clock.h"
+#include "base/text/cell.h"
+#include "base/text/url.h"
+#include "base/text/utf8.h"
 #include "interface/web/posted_rows_internal.h"
-#include "office/uploads/uploads.h"
+#include "office/feeds/uploads/uploads.h"
 #include <fcntl.h>
 #include <stdlib.h>
 #include <strings.h>

@@ -2,7 +2,7 @@
 #ifndef FORMS_FORMS_H
 #define FORMS_FORMS_H
 
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/viewer/viewer.h"
 #include "core/result/result.h"
 

@@ -1,6 +1,6 @@
 /* job.c - chooses the cases of a print job: those that were named, or a random sample. */
 #include "job.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include <shouwang/base/hash.h>
 

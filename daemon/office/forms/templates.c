@@ -1,8 +1,8 @@
 /* templates.c - the list of paper forms, and the checking and filling of their templates. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
+#include "core/rules/messages/texts.h"
 #include "core/rules/settings.h"
 #include "core/rules/term.h"
-#include "core/rules/texts.h"
 #include "forms.h"
 
 enum { TEMPLATE_BYTES_MAX = 6000, LABEL_SHOWN = 30 };

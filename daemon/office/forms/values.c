@@ -1,11 +1,11 @@
 /* values.c - the placeholders of the paper forms, and their values for one case. */
-#include "base/number.h"
+#include "base/text/number.h"
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/cases/cases.h"
 #include "core/result/fact.h"
-#include "office/view/answer_facts.h"
-#include "office/view/case.h"
-#include "office/view/measure.h"
+#include "office/cases/case.h"
+#include "office/register/answer_facts.h"
+#include "office/register/measure.h"
 #include "steps_internal.h"
 
 /* The most steps and measures that a form lists, so that a case of many years fits its pages. */

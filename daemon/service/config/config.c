@@ -1,10 +1,10 @@
 /* config.c - reads and validates the configuration file. Each YAML mapping has a table of keys,
  * which gives every key's type, help text and destination. */
 #include "config.h"
-#include "base/file.h"
-#include "base/i18n.h"
-#include "base/url.h"
-#include "base/word_list.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
+#include "base/text/url.h"
+#include "base/text/word_list.h"
 #include "core/rules/permission.h"
 #include "service/delivery/gateway.h"
 #include "service/intake/endpoints.h"

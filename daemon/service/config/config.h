@@ -5,7 +5,7 @@
 #ifndef CONFIG_CONFIG_H
 #define CONFIG_CONFIG_H
 
-#include "base/log.h"
+#include "base/os/log.h"
 #include "service/config/pages.h"
 #include "service/intake/endpoints.h"
 #include <shouwang/base/yaml_keys.h>

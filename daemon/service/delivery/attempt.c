@@ -2,9 +2,9 @@
  *
  * Retry jitter is computed from the message id and the attempt number, so it needs no stored
  * state. */
-#include "base/i18n.h"
-#include "base/log.h"
-#include "base/utf8.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "outbox_internal.h"
 #include <shouwang/base/json.h>
 #include <stdlib.h>

@@ -5,10 +5,10 @@
  * 2. If the fetch fails, all waiting exchanges end with that failure. Otherwise each is sent.
  * 3. If the gateway rejects the token or the timestamp, the exchange starts again, once for each.
  */
-#include "base/clock.h"
-#include "base/crypt.h"
-#include "base/file.h"
-#include "base/i18n.h"
+#include "base/crypto/crypt.h"
+#include "base/os/clock.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
 #include "exchange_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

@@ -4,10 +4,10 @@
  * and a line of this map may hold a secret. An unmodified profile is loaded once and shared by all
  * its gateways. Finally each gateway builds a trial request, so that a wrong address or a malformed
  * secret is found before the first alert. */
-#include "base/crypt.h"
-#include "base/file.h"
-#include "base/i18n.h"
-#include "base/number.h"
+#include "base/crypto/crypt.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
+#include "base/text/number.h"
 #include "eval_internal.h"
 #include "load_internal.h"
 #include <shouwang/base/mem.h>

@@ -4,8 +4,8 @@
  * minute, and only one request is tried after each pause. A dead gateway therefore costs an
  * occasional attempt of one message instead of all attempts of all messages. A gateway that reports
  * being out of order is probed every five minutes, so it resumes by itself once it is fixed. */
-#include "base/log.h"
-#include "base/utf8.h"
+#include "base/os/log.h"
+#include "base/text/utf8.h"
 #include "gateway_queue_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdio.h>

@@ -12,8 +12,8 @@
  * Requests are never cancelled, but left to time out. Removing one early may make curl wait for a
  * resolver thread and stall the loop (curl issue 4852). */
 #include "service/delivery/http.h"
-#include "base/i18n.h"
-#include "base/log.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
 #include "eval_internal.h"
 #include <curl/curl.h>
 #include <ev.h>

@@ -7,11 +7,11 @@
  *
  * One bad entry does not affect the others. It becomes an input that the engine refuses, and is
  * counted and stored like any refused input. */
-#include "base/charset.h"
-#include "base/crypt.h"
-#include "base/i18n.h"
-#include "base/url.h"
-#include "base/utf8.h"
+#include "base/crypto/crypt.h"
+#include "base/text/charset.h"
+#include "base/text/i18n.h"
+#include "base/text/url.h"
+#include "base/text/utf8.h"
 #include "eval_internal.h"
 #include "load_internal.h"
 

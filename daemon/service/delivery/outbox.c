@@ -7,7 +7,7 @@
  * Delays are measured on the monotonic clock, while creation and expiry use the service's clock.
  * The timer never sleeps longer than TICK, so that it notices when a gateway is resumed or the
  * clock is confirmed. */
-#include "base/clock.h"
+#include "base/os/clock.h"
 #include "outbox_internal.h"
 #include <stdlib.h>
 

@@ -15,7 +15,7 @@
 #define DELIVERY_OUTBOX_H
 
 #include "base/hist.h"
-#include "core/engine/notify/delivery_status.h"
+#include "core/engine/notify/tracking/delivery_status.h"
 #include "service/delivery/sender.h"
 
 struct sw_outbox;

@@ -5,9 +5,9 @@
  * only itself. A poller refers to its gateway by name and therefore survives a reload. Gateways
  * return each report only once, so a poller fetches nothing more until its previous results have
  * been taken. */
-#include "base/clock.h"
 #include "base/heap.h"
-#include "base/log.h"
+#include "base/os/clock.h"
+#include "base/os/log.h"
 #include "exchange_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

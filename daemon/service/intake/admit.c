@@ -1,6 +1,6 @@
 /* admit.c - lets one Unix group connect to an ipc:// socket. ZeroMQ creates the socket file with
  * the process's umask, which denies other users the write permission that connecting needs. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "service/intake/endpoints.h"
 #include <errno.h>
 #include <grp.h>

@@ -5,12 +5,12 @@
  * for each area have the ids NAME-0, NAME-1 and so on. An Update or Cancel need not name any area,
  * so it finds the events to retract by looking for these ids in the areas' histories. The engine
  * looks up references that are spelled differently (engine/warnings.h). */
-#include "base/cell.h"
-#include "base/crypt.h"
-#include "base/i18n.h"
-#include "base/utf8.h"
+#include "base/crypto/crypt.h"
+#include "base/text/cell.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "cap_dialect_internal.h"
-#include "core/model/cloudevent.h"
+#include "core/model/events/cloudevent.h"
 #include "service/intake/posted.h"
 #include <shouwang/base/date.h>
 #include <stdio.h>
@@ -255,7 +255,7 @@ static bool has_code(const struct sw_registry *reg, uint32_t area, struct sw_str
 
 /* Checks whether an area code from a CAP alert is well-formed and belongs to another county.
  * Returns false for a malformed code, and while the county's own code is provisional
- * (model/references.h), so that an alert that may be ours is not ignored silently. */
+ * (model/register/references.h), so that an alert that may be ours is not ignored silently. */
 static bool is_foreign(const struct sw_registry *reg, struct sw_str code)
 {
     enum { COUNTY = 6, TOWNSHIP = 9, VILLAGE = 12 };

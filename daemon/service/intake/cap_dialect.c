@@ -1,7 +1,7 @@
 /* cap_dialect.c - handles the ways in which real senders depart from CAP 1.2. The national warning
  * system (国家突发事件预警信息发布系统) writes codes for events and colours for severities. Other
  * senders put commas and blanks where CAP forbids them. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "cap_dialect_internal.h"
 #include <shouwang/base/date.h>
 #include <strings.h>

@@ -1,7 +1,7 @@
 /* connections.c - limits a socket's connections and their memory. Descriptors come from the
  * socket's monitor and byte counts from TCP_INFO. Connections are closed with shutdown(). */
-#include "base/crypt.h"
-#include "base/log.h"
+#include "base/crypto/crypt.h"
+#include "base/os/log.h"
 #include "connections_internal.h"
 #include <fcntl.h>
 #include <linux/tcp.h>

@@ -1,10 +1,10 @@
 /* credentials.c - loads the feeds' keys, tokens and certificate subjects, and authenticates clients
  * by them. */
 #include "service/intake/credentials.h"
-#include "base/crypt.h"
-#include "base/i18n.h"
-#include "base/log.h"
-#include "base/utf8.h"
+#include "base/crypto/crypt.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 
 static const struct sw_key credential[] = {
     [SW_CURVE_KEY] = {"key", N_("a public key, as shouwang feed keygen prints it"), SW_TEXT,

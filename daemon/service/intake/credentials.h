@@ -1,5 +1,5 @@
 /* credentials.h - authenticates feeds by the credentials under `intake: feeds:` in the
- * configuration. The schema then decides which events a feed may send (model/rights.h).
+ * configuration. The schema then decides which events a feed may send (model/schema/rights.h).
  *
  * Layer: intake. The configured credentials are not secret: they are public keys, digests of tokens
  * and certificate subjects. */

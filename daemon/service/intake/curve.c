@@ -1,8 +1,8 @@
 /* curve.c - secures ZeroMQ sockets with CURVE, ZeroMQ's public-key encryption. It handles the keys
  * and socket options, and admits clients by their public key through ZAP, the ZeroMQ Authentication
  * Protocol. */
-#include "base/file.h"
-#include "base/i18n.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
 #include "curve_internal.h"
 #include "zframe_internal.h"
 #include <shouwang/base/mem.h>

@@ -1,6 +1,6 @@
 /* fair_queue.c - submits events in round-robin order over feeds and their connections, one round
  * per iteration of the event loop. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/state/hint.h"
 #include "fair_queue_internal.h"
 #include <stdlib.h>

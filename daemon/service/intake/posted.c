@@ -1,9 +1,9 @@
 /* posted.c - reads the structured, batched and binary modes of the CloudEvents HTTP binding 1.0. */
 #include "service/intake/posted.h"
-#include "base/charset.h"
-#include "base/i18n.h"
-#include "base/url.h"
-#include "base/utf8.h"
+#include "base/text/charset.h"
+#include "base/text/i18n.h"
+#include "base/text/url.h"
+#include "base/text/utf8.h"
 #include <strings.h>
 
 enum sw_refusal sw_posted_add(struct sw_posted *p, struct sw_str event, struct sw_err *err)

@@ -6,9 +6,9 @@
  * HELLO, but at first not to a resend, since the daemon may only be busy. Nothing is queued while
  * the connection is down (ZMQ_IMMEDIATE), since old batches could otherwise overtake each other. */
 #include "service/intake/publisher.h"
-#include "base/clock.h"
-#include "base/i18n.h"
+#include "base/os/clock.h"
 #include "base/ranges.h"
+#include "base/text/i18n.h"
 #include "curve_internal.h"
 #include "service/intake/endpoints.h"
 #include "zframe_internal.h"

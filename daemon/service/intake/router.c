@@ -5,9 +5,9 @@
  * one feed's messages would block all others. A message waits in fair_queue.c or is answered with
  * LATER. Answers to disconnected peers are dropped; those peers resend, and the events count as
  * repeats. */
-#include "base/crypt.h"
-#include "base/i18n.h"
-#include "base/log.h"
+#include "base/crypto/crypt.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
 #include "connections_internal.h"
 #include "curve_internal.h"
 #include "fair_queue_internal.h"

@@ -3,8 +3,8 @@
  * PUB/SUB loses messages by design: before the subscription is established, when a queue is full,
  * and while the daemon is down. If events are numbered, the service detects the gaps, and the
  * publisher resends the missing events to the ROUTER endpoint. */
-#include "base/i18n.h"
-#include "base/log.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
 #include "connections_internal.h"
 #include "curve_internal.h"
 #include "fair_queue_internal.h"

@@ -1,7 +1,7 @@
 /* xml.c - builds a tree from Expat's callbacks. Workbooks are too large for a tree, so
- * import/grid/xml.c parses them as a stream instead. */
-#include "base/charset.h"
-#include "base/i18n.h"
+ * office/tables/grid/xml.c parses them as a stream instead. */
+#include "base/text/charset.h"
+#include "base/text/i18n.h"
 #include "xml_internal.h"
 #include <expat.h>
 #include <shouwang/base/mem.h>

@@ -1,6 +1,6 @@
 /* zframe.c - sends and receives ZeroMQ frames, retrying calls that a signal interrupts. */
-#include "base/crypt.h"
-#include "base/i18n.h"
+#include "base/crypto/crypt.h"
+#include "base/text/i18n.h"
 #include "zframe_internal.h"
 #include <errno.h>
 #include <shouwang/base/mem.h>

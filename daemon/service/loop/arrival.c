@@ -2,7 +2,7 @@
  *
  * All later steps, and the engine, ask the tree. The text is written again when the tree changes,
  * and parsed again when the text changes, so a replay of the log sees what the engine saw. */
-#include "core/model/event_tree.h"
+#include "core/model/events/event_tree.h"
 #include "service_internal.h"
 
 static void read_envelope(struct sw_offer *o)

@@ -6,7 +6,7 @@
  * offers are turned away, so no input is lost and none is acknowledged. It is harmless that memory
  * is ahead of the disk meanwhile, because acknowledgements and messages leave only after the
  * commit. */
-#include "base/log.h"
+#include "base/os/log.h"
 #include "service_internal.h"
 #include <malloc.h>
 #include <shouwang/base/mem.h>

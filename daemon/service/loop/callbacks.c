@@ -3,10 +3,10 @@
  *
  * A line has ids, case numbers and the names of steps, and never a phone number or a person's
  * words. */
-#include "base/log.h"
-#include "base/scan.h"
-#include "base/utf8.h"
-#include "core/engine/notify/delivery_status.h"
+#include "base/os/log.h"
+#include "base/text/scan.h"
+#include "base/text/utf8.h"
+#include "core/engine/notify/tracking/delivery_status.h"
 #include "core/engine/review.h"
 #include "service_internal.h"
 #include <strings.h>

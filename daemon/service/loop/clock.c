@@ -11,8 +11,8 @@
  *
  * If the engine has missed more than GAP, an outage is logged first. Notifications that fell due
  * during the outage are sent when it ends. */
-#include "base/i18n.h"
-#include "base/log.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
 #include "service_internal.h"
 
 #define HOUR (3600 * SW_SECOND)

@@ -1,10 +1,10 @@
 /* feeds.c - checks which events each feed may send, guarantees each feed some space in every batch,
  * and counts its events. Events from every endpoint pass through here, so no endpoint needs checks
  * of its own. */
-#include "base/i18n.h"
-#include "base/log.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
 #include "core/engine/apply/dispatch.h"
-#include "core/model/rights.h"
+#include "core/model/schema/rights.h"
 #include "service_internal.h"
 #include <shouwang/base/mem.h>
 

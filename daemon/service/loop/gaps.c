@@ -4,8 +4,8 @@
  * Duplicates and rejected events also use up numbers but are not in the log, so the gaps cannot be
  * derived from the log. Each publisher has a row instead, which is committed with the events that
  * changed it. */
-#include "base/log.h"
-#include "base/utf8.h"
+#include "base/os/log.h"
+#include "base/text/utf8.h"
 #include "service_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

@@ -4,8 +4,8 @@
  * clock has leapt, and the county goes on by the uptime until the clock comes back or is confirmed.
  * Small steps add up, because each is compared with the same time of boot. A file carries that time
  * across restarts of the daemon. */
-#include "base/file.h"
-#include "base/log.h"
+#include "base/os/file.h"
+#include "base/os/log.h"
 #include "service_internal.h"
 #include <stdio.h>
 #include <stdlib.h>

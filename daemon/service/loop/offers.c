@@ -1,19 +1,19 @@
 /* offers.c - takes the inputs that endpoints and the outbox offer, and decides on each one's
  * answer: stored, repeated, refused or to be sent again later. Start reading at sw_service_push().
  */
-#include "base/charset.h"
-#include "base/i18n.h"
-#include "base/log.h"
-#include "base/utf8.h"
+#include "base/os/log.h"
+#include "base/text/charset.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "core/engine/erase/erase.h"
 #include "core/engine/feeds/row_versions.h"
-#include "core/engine/notify/delivery_status.h"
+#include "core/engine/notify/tracking/delivery_status.h"
 #include "core/engine/review.h"
-#include "core/model/cloudevent.h"
-#include "core/model/imported.h"
-#include "core/model/references.h"
-#include "core/rules/steps.h"
-#include "crashes.h"
+#include "core/model/events/cloudevent.h"
+#include "core/model/events/imported.h"
+#include "core/model/register/references.h"
+#include "core/rules/workflow/steps.h"
+#include "service/loop/recovery/crashes.h"
 #include "service_internal.h"
 #include <shouwang/base/mem.h>
 

@@ -1,10 +1,10 @@
 /* open.c - opens the service (takes over the database and loads the engine) and shuts it down. */
-#include "base/i18n.h"
-#include "base/log.h"
-#include "base/number.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
+#include "base/text/number.h"
 #include "base/version.h"
-#include "crashes.h"
-#include "rulecheck.h"
+#include "service/loop/recovery/crashes.h"
+#include "service/loop/reload/rulecheck.h"
 #include "service/store/replay.h"
 #include "service_internal.h"
 #include <shouwang/base/mem.h>

@@ -4,15 +4,15 @@
  * Rejected inputs are not in the log, so the engine cannot count them. Instead, one
  * SW_IN_FEED_STATE input is logged when a feed's rate jumps, and another when it returns to normal.
  */
-#include "base/i18n.h"
-#include "base/log.h"
-#include "base/utf8.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "core/engine/apply/dispatch.h"
 #include "core/engine/erase/erase.h"
 #include "core/engine/evaluate/emergency.h"
-#include "core/model/imported.h"
-#include "core/model/rights.h"
-#include "crashes.h"
+#include "core/model/events/imported.h"
+#include "core/model/schema/rights.h"
+#include "service/loop/recovery/crashes.h"
 #include "service_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* service.c - applies one input to the engine, and reports the state of the service. Inputs from
  * outside arrive through offers.c, and batch.c commits their effects. */
-#include "base/clock.h"
+#include "base/os/clock.h"
 #include "core/engine/apply/dispatch.h"
-#include "crashes.h"
+#include "service/loop/recovery/crashes.h"
 #include "service/loop/rehearsal.h"
 #include "service_internal.h"
 #include <shouwang/base/mem.h>

@@ -102,8 +102,8 @@ struct sw_offer {
     bool is_valid;
     struct sw_json *callback; /* private to the service: the tree of a reply or a delivery report */
     /* The feed that the endpoint has authenticated. The event is accepted only if the schema
-     * permits this feed to send it (model/rights.h). Empty means the county itself, which may send
-     * any event. */
+     * permits this feed to send it (model/schema/rights.h). Empty means the county itself, which
+     * may send any event. */
     struct sw_str feed;
     /* Who has sent the event, for its attribute SW_AUTHOR. Endpoints leave it empty. */
     struct sw_str author;
@@ -201,9 +201,10 @@ bool sw_service_refuse(struct sw_service *p, const struct sw_offer *offer, enum 
  * `offer->body` names the person who decided this and the reason. Returns false if the service is
  * too busy, as sw_service_push() does. */
 bool sw_service_drop(struct sw_service *p, const struct sw_offer *offer);
-/* Updates the list of rejected inputs from a notice about a row of a table (model/imported.h),
- * which is o->body: adds a refused row unless it is listed already, or closes the entry of a
- * resubmitted row. Returns false, like sw_service_push(), if there is no capacity. */
+/* Updates the list of rejected inputs from a notice about a row of a table
+ * (model/events/imported.h), which is o->body: adds a refused row unless it is listed already, or
+ * closes the entry of a resubmitted row. Returns false, like sw_service_push(), if there is no
+ * capacity. */
 bool sw_service_note_row(struct sw_service *p, const struct sw_offer *o);
 /* Reports a suspected emergency, once for each `id`, if a feed that reports emergencies has sent a
  * table which fits no layout. Does nothing while the service takes no inputs. */
@@ -336,7 +337,7 @@ struct sw_feed_counts {
 /* Adds one to the feed's counter of inputs that had to wait. An endpoint calls this when it has no
  * capacity for the feed's events. */
 void sw_service_count_wait(struct sw_service *p, struct sw_str feed);
-/* Adds `n` to the feed's counter of fields and cells that were ignored (model/details.h). */
+/* Adds `n` to the feed's counter of fields and cells that were ignored (model/events/details.h). */
 void sw_service_count_ignored(struct sw_service *p, struct sw_str feed, uint64_t n);
 /* Returns the counters of all feeds seen so far, and sets *n to their number. The array is valid
  * until the next offer. */

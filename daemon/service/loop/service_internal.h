@@ -5,8 +5,8 @@
 
 #include "base/ranges.h"
 #include "core/engine/lifecycle/restore.h"
-#include "core/model/details.h"
-#include "service/loop/crashes.h"
+#include "core/model/events/details.h"
+#include "service/loop/recovery/crashes.h"
 #include "service/loop/service.h"
 #include <ev.h>
 #include <shouwang/base/pseudonym.h>

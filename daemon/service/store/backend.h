@@ -11,7 +11,7 @@
 #ifndef STORE_BACKEND_H
 #define STORE_BACKEND_H
 
-#include "base/seal.h"
+#include "base/crypto/seal.h"
 #include <shouwang/base/hash.h>
 #include <shouwang/engine/engine.h>
 
@@ -307,9 +307,9 @@ struct sw_backend {
      * none. */
     enum sw_code (*read_bundle)(void *handle, struct sw_str digest, struct sw_buf *out,
                                 struct sw_err *err);
-    /* Copies the text of the marks file (loop/marks.c), which the next commit stores for the
-     * other machines, where no backup or restore touches it. Any thread may call it. NULL unless
-     * `is_shared`. */
+    /* Copies the text of the marks file (loop/recovery/marks.c), which the next commit stores for
+     * the other machines, where no backup or restore touches it. Any thread may call it. NULL
+     * unless `is_shared`. */
     void (*set_marks)(void *handle, struct sw_str text);
     /* Appends that text to `out`. `connection` is a handle or a reader. NULL unless `is_shared`. */
     enum sw_code (*read_marks)(void *connection, struct sw_buf *out, struct sw_err *err);

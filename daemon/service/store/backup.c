@@ -1,8 +1,8 @@
 /* backup.c - copies a database for a backup, and collects its marks. Neither needs the key, and
  * both accept earlier database versions, so backups go on between an upgrade and the next start. */
 #include "service/store/backup.h"
-#include "base/file.h"
-#include "base/i18n.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
 #include "core/engine/lifecycle/restore.h"
 #include "query_internal.h"
 #include <shouwang/base/intern.h>

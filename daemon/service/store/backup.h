@@ -19,7 +19,7 @@ struct sw_backup_contents {
 enum sw_code sw_backup_check(const char *path, struct sw_backup_contents *out,
                              struct sw_err *err) SW_MUST_USE;
 
-/* The places of a county's marks (loop/marks.c). A shared database holds them too. */
+/* The places of a county's marks (loop/recovery/marks.c). A shared database holds them too. */
 struct sw_marks_places {
     const char *database; /* see sw_backend_for() */
     const char *file;     /* this machine's marks file, which may be missing */

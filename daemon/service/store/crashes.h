@@ -1,6 +1,6 @@
 /* crashes.h - the crashes of a county's daemons, which they exchange through a shared database.
  *
- * Layer: store. loop/crashes.c makes and uses these records. */
+ * Layer: store. loop/recovery/crashes.c makes and uses these records. */
 #ifndef STORE_CRASHES_H
 #define STORE_CRASHES_H
 

@@ -1,8 +1,8 @@
 /* cursor.c - binds parameters, reads columns, and decodes the rows that several files need. */
 #include "service/store/cursor.h"
-#include "base/form.h"
-#include "base/i18n.h"
-#include "base/utf8.h"
+#include "base/text/i18n.h"
+#include "base/text/message_form.h"
+#include "base/text/utf8.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* file_keys.c - the data keys for files beside the database. Their file is a series of entries,
  * each an id of two bytes (big-endian) and a wrapped key. */
 #include "service/store/file_keys.h"
-#include "base/file.h"
-#include "base/i18n.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
 #include "keyring.h"
 #include <stdlib.h>
 

@@ -27,8 +27,8 @@ void sw_file_keys_free(struct sw_file_keys *k);
  * the key file cannot be read or `path` cannot be written, returns that error and keeps the keys as
  * they were. */
 enum sw_code sw_file_keys_renew(struct sw_file_keys *k, struct sw_err *err) SW_MUST_USE;
-/* Encrypts `text` and appends the result to `out`; `context` is as in base/seal.h. Creates the
- * first data key if there is none, which can fail like sw_file_keys_renew(). */
+/* Encrypts `text` and appends the result to `out`; `context` is as in base/crypto/seal.h. Creates
+ * the first data key if there is none, which can fail like sw_file_keys_renew(). */
 enum sw_code sw_file_keys_seal(struct sw_file_keys *k, struct sw_str context, struct sw_str text,
                                struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
 /* Decrypts `sealed` and appends the text to `out`. Returns false and appends nothing if it was

@@ -3,9 +3,9 @@
  * The database holds only a fingerprint of the county key: an HMAC of a fixed text, which does not
  * reveal the key. Keys are never removed from the file, because older backups need them. */
 #include "key.h"
-#include "base/crypt.h"
-#include "base/file.h"
-#include "base/i18n.h"
+#include "base/crypto/crypt.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
 #include "service/store/backend.h"
 #include <errno.h>
 #include <fcntl.h>

@@ -6,7 +6,7 @@
 #ifndef STORE_KEY_H
 #define STORE_KEY_H
 
-#include "base/seal.h"
+#include "base/crypto/seal.h"
 #include <shouwang/base/err.h>
 #include <shouwang/base/hash.h>
 #include <shouwang/base/mem.h>

@@ -1,6 +1,6 @@
 /* keyring.c - the encrypted columns, and the data keys that encrypt them. */
 #include "keyring.h"
-#include "base/crypt.h"
+#include "base/crypto/crypt.h"
 #include <stdlib.h>
 
 /* The columns that sqlite/schema.sql declares as encrypted. */

@@ -2,8 +2,8 @@
  *
  *     key file: key-encryption keys ──wrap──► database: data keys ──seal──► values of columns
  *
- * A stored value is the id of its data key (two bytes, big-endian) and a sealed text (base/seal.h),
- * whose context names the column. */
+ * A stored value is the id of its data key (two bytes, big-endian) and a sealed text
+ * (base/crypto/seal.h), whose context names the column. */
 #ifndef STORE_KEYRING_H
 #define STORE_KEYRING_H
 

@@ -3,8 +3,8 @@
  * Each query sees one consistent state of the database and never blocks the writer. However, the
  * backend must retain replaced data for as long as a query runs, so queries are limited in rows and
  * in time. */
-#include "base/clock.h"
-#include "base/i18n.h"
+#include "base/os/clock.h"
+#include "base/text/i18n.h"
 #include "keyring.h"
 #include "query_internal.h"
 #include <fnmatch.h>

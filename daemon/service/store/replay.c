@@ -3,7 +3,7 @@
  *
  * Facts are replayed from the log, for which the snapshot is a cache. Decisions are loaded from
  * their tables, even if this version would decide differently today. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "query_internal.h"
 #include "service/store/snapshot.h"
 #include <shouwang/base/mem.h>

@@ -2,8 +2,8 @@
  *
  * All checks come before the first change, and the old database and key are only renamed, never
  * deleted. */
-#include "base/file.h"
-#include "base/i18n.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
 #include "query_internal.h"
 #include "service/store/backup.h"
 #include <errno.h>

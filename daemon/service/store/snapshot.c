@@ -2,15 +2,15 @@
  *
  *     header | block | block | …       each block seals BLOCK bytes; the last is shorter
  *
- * A block's context (base/seal.h) is the header's random id and the block's offset, so blocks from
- * another snapshot or in another order cannot be unsealed. The header is written last and holds the
- * length. A block fits in the CPU's cache, so decrypting it right after reading it needs no extra
- * memory access. */
+ * A block's context (base/crypto/seal.h) is the header's random id and the block's offset, so
+ * blocks from another snapshot or in another order cannot be unsealed. The header is written last
+ * and holds the length. A block fits in the CPU's cache, so decrypting it right after reading it
+ * needs no extra memory access. */
 #include "service/store/snapshot.h"
-#include "base/crypt.h"
-#include "base/file.h"
-#include "base/i18n.h"
-#include "base/process.h"
+#include "base/crypto/crypt.h"
+#include "base/os/file.h"
+#include "base/os/process.h"
+#include "base/text/i18n.h"
 #include "checksum.h"
 #include <errno.h>
 #include <fcntl.h>

@@ -5,7 +5,7 @@
  * `committed`. `lock` guards all three, and is never held while the backend works or a callback
  * runs. In synchronous mode the same steps run inside sw_writer_submit(). */
 #include "service/store/writer.h"
-#include "base/clock.h"
+#include "base/os/clock.h"
 #include <errno.h>
 #include <ev.h>
 #include <pthread.h>

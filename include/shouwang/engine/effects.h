@@ -33,13 +33,14 @@ struct sw_case_row {
 struct sw_step_row {
     int64_t number; /* the case's number */
     sw_time at;
-    /* The kind of step, as named in rules/steps.h, such as "raised" (an alert was raised) or
-     * "eased" (there is no alert level any more). */
+    /* The kind of step, as named in rules/workflow/steps.h, such as "raised" (an alert was raised)
+     * or "eased" (there is no alert level any more). */
     struct sw_str kind;
     struct sw_str actor; /* Who took the step: a cadre's id, "engine" or another source. */
     struct sw_str text;
     int64_t seq; /* the log number of the input that caused the step */
-    /* The step's evidence as a JSON object, or empty. See cases/record.c and notify/sent.c. */
+    /* The step's evidence as a JSON object, or empty. See cases/record.c and
+     * notify/tracking/sent.c. */
     struct sw_str data;
 };
 
@@ -68,7 +69,7 @@ struct sw_message_row {
     struct sw_str body;
     sw_time created, expires;
     uint8_t rank; /* the message's priority in the outbox, an enum sw_rank */
-    /* the template and fields of an SMS (daemon/base/form.h); empty for a webhook */
+    /* the template and fields of an SMS (daemon/base/text/message_form.h); empty for a webhook */
     struct sw_str form;
 };
 

@@ -1,7 +1,7 @@
 /* files.c - writes the six register files and the two event files. */
 #include "files.h"
-#include "base/csv.h"
-#include "base/file.h"
+#include "base/os/file.h"
+#include "base/text/csv.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>

@@ -3,7 +3,7 @@
  *     county --seed 7 --start 2026-11-21 --households 18490 OUTDIR
  *
  * README.md describes the files in OUTDIR. */
-#include "base/number.h"
+#include "base/text/number.h"
 #include "files.h"
 #include <errno.h>
 #include <getopt.h>

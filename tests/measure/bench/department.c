@@ -6,7 +6,7 @@
  * first SMS reaches the gateway. The other offices' year follows, and then two restarts. README.md
  * says what the figures include. */
 #include "bare.h"
-#include "base/file.h"
+#include "base/os/file.h"
 #include "receiver.h"
 #include "service.h"
 #include "service/intake/endpoints.h"

@@ -1,6 +1,6 @@
 /* county.c - reads a simulated county's files; see county.h. */
 #include "county.h"
-#include "base/file.h"
+#include "base/os/file.h"
 #include <shouwang/base/buf.h>
 #include <stdio.h>
 #include <stdlib.h>

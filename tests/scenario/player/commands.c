@@ -1,9 +1,9 @@
 /* commands.c - the scenario lines that send inputs, move the clock or change the rules. */
-#include "base/file.h"
-#include "base/number.h"
+#include "base/os/file.h"
+#include "base/text/number.h"
 #include "core/engine/feeds/feeds.h"
 #include "core/rules/folder.h"
-#include "office/import/table.h"
+#include "office/tables/rows/table.h"
 #include "play.h"
 #include "service/intake/posted.h"
 #include "warning.h"

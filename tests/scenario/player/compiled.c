@@ -1,7 +1,7 @@
 /* compiled.c - caches compiled rules and their fingerprints. The service is started again after
  * every line, and compiling the same rules each time would take half of a test's time. The linker
  * puts these functions in front of the real ones. */
-#include "core/rules/describe.h"
+#include "core/rules/describe/describe.h"
 #include "core/rules/rules.h"
 #include <shouwang/base/mem.h>
 #include <string.h>

@@ -1,9 +1,9 @@
 /* golden.c - writes and compares golden records; see golden.h. */
 #include "golden.h"
 #include "../../lib/tap.h"
-#include "base/crypt.h"
-#include "base/file.h"
-#include "core/rules/steps.h"
+#include "base/crypto/crypt.h"
+#include "base/os/file.h"
+#include "core/rules/workflow/steps.h"
 #include "service/store/query.h"
 #include <shouwang/base/json.h>
 #include <sys/stat.h>

@@ -1,7 +1,7 @@
 /* identified.c - the scenario line `expect identified`, which reads messages as a villager would.
  */
 #include "../../lib/tap.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/state/state.h"
 #include "play.h"

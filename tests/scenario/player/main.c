@@ -1,7 +1,7 @@
 /* main.c - plays one .scn file without interruption, and again with restarts between its lines.
  * Every `expect` line is one TAP check. */
 #include "../../lib/tap.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "golden.h"
 #include "play.h"
 

@@ -3,11 +3,11 @@
 #include "../../lib/replayed_steps.h"
 #include "../../lib/tap.h"
 #include "../../unit/service_help.h"
-#include "base/form.h"
-#include "base/utf8.h"
+#include "base/text/message_form.h"
+#include "base/text/utf8.h"
 #include "core/explain/preview.h"
+#include "core/rules/messages/texts.h"
 #include "core/rules/rules.h"
-#include "core/rules/texts.h"
 #include "service/store/query_internal.h"
 #include <ftw.h>
 #include <shouwang/base/date.h>

@@ -4,7 +4,7 @@
 #ifndef TESTS_SCENARIO_PLAY_H
 #define TESTS_SCENARIO_PLAY_H
 
-#include "office/import/table.h"
+#include "office/tables/rows/table.h"
 #include "service/loop/service.h"
 #include "service/store/query.h"
 

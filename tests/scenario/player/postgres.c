@@ -1,6 +1,6 @@
 /* postgres.c - plays scenarios on PostgreSQL. TEST_POSTGRES names the folder of a server from
  * tests/system/postgres/server.sh, in which each run gets a schema. */
-#include "base/file.h"
+#include "base/os/file.h"
 #include "play.h"
 #include "service/store/postgres/connection_internal.h"
 #include <signal.h>

@@ -1,9 +1,9 @@
 /* refused_lines.c - the refused rows of imported tables: lists them as an upload does, and plays
  * the scenario line `correct` through the daemon's own code for `event correct`. */
-#include "interface/api/daemon.h"
-#include "interface/api/nouns/event.h"
-#include "office/import/refused.h"
-#include "office/import/table.h"
+#include "api/daemon.h"
+#include "office/feeds/event_operations.h"
+#include "office/tables/refused.h"
+#include "office/tables/rows/table.h"
 #include "play.h"
 #include "service/config/config.h"
 #include <shouwang/model/registry.h>

@@ -2,10 +2,10 @@
  * steps that an upload takes, and `expect register`, which checks its dry run. */
 #include "../../lib/listing.h"
 #include "../../lib/tap.h"
-#include "core/model/cloudevent.h"
-#include "core/model/imported.h"
-#include "office/uploads/register_diff.h"
-#include "office/view/household.h"
+#include "core/model/events/cloudevent.h"
+#include "core/model/events/imported.h"
+#include "office/feeds/uploads/register_diff.h"
+#include "office/register/household.h"
 #include "play.h"
 #include <shouwang/model/registry.h>
 #include <stdlib.h>

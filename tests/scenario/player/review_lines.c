@@ -1,7 +1,7 @@
 /* review_lines.c - the scenario lines about review items. */
 #include "core/engine/state/review_items.h"
 #include "play.h"
-#include "service/loop/crashes.h"
+#include "service/loop/recovery/crashes.h"
 #include <stdio.h>
 
 /* Returns the newest waiting item of a kind, or else its newest of all, or NULL. An empty `kind`

@@ -6,7 +6,7 @@
  * Each answers a GET like Kannel and a POST like a webhook. The program prints a line for every
  * request (gateway, id, hash of the content, mood, 1 if accepted) and for every delivery report
  * that the daemon acknowledged ("receipt", id, type). */
-#include "base/url.h"
+#include "base/text/url.h"
 #include <arpa/inet.h>
 #include <poll.h>
 #include <pthread.h>

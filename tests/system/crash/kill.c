@@ -12,7 +12,7 @@
 #include "../../lib/plain_db.h"
 #include "../../lib/replayed_steps.h"
 #include "../../lib/tap.h"
-#include "base/file.h"
+#include "base/os/file.h"
 #include "service/intake/publisher.h"
 #include "service/store/query.h"
 #include <ctype.h>

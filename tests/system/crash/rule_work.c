@@ -1,5 +1,5 @@
 /* rule_work.c - makes the crash tests' daemon log each time that it compiles or tests rules. */
-#include "base/log.h"
+#include "base/os/log.h"
 #include "core/explain/ruletest.h"
 
 __typeof__(sw_ruleset_build) __real_sw_ruleset_build, __wrap_sw_ruleset_build;

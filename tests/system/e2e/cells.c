@@ -1,9 +1,9 @@
 /* cells FILE - prints each row of a spreadsheet file as a line of JSON: the sheet's number, the
  * row's number, and then its cells. A number is a JSON number with its stored value, an empty or
  * merged cell is null, and any other cell is a string. */
-#include "base/file.h"
-#include "base/number.h"
-#include "office/import/grid/grid.h"
+#include "base/os/file.h"
+#include "base/text/number.h"
+#include "office/tables/grid/grid.h"
 #include <shouwang/base/json.h>
 #include <stdio.h>
 

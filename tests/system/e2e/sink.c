@@ -5,7 +5,7 @@
  * Paths: /ok answers 200, /slow 200 after 2 s, /error 500, /hang never, /busy 429 with Retry-After:
  * 1, /gone 410, and /cgi-bin/sendsms answers like Kannel. /as/NAME behaves according to the current
  * mode of NAME, which `GET /mode?name=NAME&mode=ok` changes, so that a gateway can recover. */
-#include "base/url.h"
+#include "base/text/url.h"
 #include "interface/web/httpd.h"
 #include <ev.h>
 #include <shouwang/base/json.h>

@@ -3,19 +3,19 @@
  * An event is added to a history, and the subjects that it affects are then evaluated. An area
  * event can affect many households, so it only makes them due. Ticks then evaluate a bounded number
  * each, and no single input takes long. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/benefits/referrals.h"
-#include "core/engine/cases/corrections.h"
+#include "core/engine/cases/changes/corrections.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/help.h"
 #include "core/engine/feeds/row_versions.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/replies/replies.h"
-#include "core/engine/state/audit_trail.h"
 #include "core/engine/state/change_reports.h"
-#include "core/model/details.h"
-#include "core/model/imported.h"
-#include "core/model/rights.h"
+#include "core/engine/state/saving/audit_trail.h"
+#include "core/model/events/details.h"
+#include "core/model/events/imported.h"
+#include "core/model/schema/rights.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 

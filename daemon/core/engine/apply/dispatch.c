@@ -3,7 +3,7 @@
  * The table `handlers` lists the commands and the other types that the engine handles itself. Every
  * other event is a department's report, and goes to apply.c. */
 #include "core/engine/apply/dispatch.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/erase/erase.h"
 #include "core/engine/evaluate/tasks.h"
 #include "core/engine/feeds/retraction.h"

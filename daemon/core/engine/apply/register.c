@@ -1,8 +1,8 @@
 /* register.c - applies a change of the register, and evaluates the households that it affects. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/pipeline_internal.h"
-#include "core/engine/state/audit_trail.h"
 #include "core/engine/state/change_reports.h"
+#include "core/engine/state/saving/audit_trail.h"
 
 void sw_grow_registered(struct sw_engine *e)
 {

@@ -1,10 +1,11 @@
 /* register_reports.c - recognises the changes of the register that are reported to an officer.
  *
  * They change who is monitored, whose the departments' records are, or who looks after a serious
- * case. The end of a household is reported where it is noticed, in cases/ended_households.c. */
+ * case. The end of a household is reported where it is noticed, in
+ * cases/changes/ended_households.c. */
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/change_reports.h"
-#include "core/model/members.h"
+#include "core/model/register/members.h"
 
 /* Checks whether an identity number is or was that of a registered person. */
 static bool is_taken(const struct sw_registry *r, struct sw_str number)

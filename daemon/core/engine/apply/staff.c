@@ -4,12 +4,12 @@
  * endpoint, only a person with the permission `manage` may send them. The report names the cadre
  * who has gained a phone or a post, because it may be the author under another name; see
  * sw_counts_as_one(). */
-#include "base/i18n.h"
-#include "base/utf8.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/viewer/viewer.h"
-#include "core/model/rights.h"
+#include "core/model/schema/rights.h"
 #include <stdlib.h>
 
 enum { PHONE_TAIL = 4 };

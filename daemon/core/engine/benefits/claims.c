@@ -8,7 +8,7 @@
  * While the payer's list is missing, `without_list` can narrow `when`.
  */
 #include "core/engine/benefits/claims.h"
-#include "core/engine/state/payers.h"
+#include "core/engine/state/frame/payers.h"
 
 /* ---- members ------------------------------------------------------------------------------ */
 

@@ -3,7 +3,7 @@
 #ifndef ENGINE_BENEFITS_CLAIMS_H
 #define ENGINE_BENEFITS_CLAIMS_H
 
-#include "core/engine/state/frame.h"
+#include "core/engine/state/frame/frame.h"
 
 /* ---- missing.c ---------------------------------------------------------------------------- */
 

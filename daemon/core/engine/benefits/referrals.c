@@ -1,7 +1,7 @@
 /* referrals.c - derives the state of referrals from a household's history. A household has only a
  * few, so they are simply read again for each question. */
 #include "core/engine/benefits/referrals.h"
-#include "core/engine/state/payers.h"
+#include "core/engine/state/frame/payers.h"
 #include "core/engine/state/records.h"
 #include <shouwang/model/replace.h>
 

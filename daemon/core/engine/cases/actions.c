@@ -5,8 +5,8 @@
  * nothing, but leaves a step with the reason. If two people who look after a household disagree on
  * whether the alert is true, the second answer is treated as a contradiction, and the next higher
  * area decides. */
-#include "base/i18n.h"
-#include "base/scan.h"
+#include "base/text/i18n.h"
+#include "base/text/scan.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/monitoring/conditions.h"
 #include "core/engine/evaluate/own_events.h"

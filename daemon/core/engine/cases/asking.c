@@ -2,7 +2,7 @@
  *
  * An office knows the size of a shock, and a neighbour often knows whether this family can absorb
  * it. A rule with `ask` therefore opens its case in the asking state, unless the county's voting
- * policy (rules/voting.h) sends somebody at once.
+ * policy (rules/workflow/voting.h) sends somebody at once.
  *
  * There is one round with one deadline, in which up to four people are asked at once. The policy
  * says how many "needs help" votes lead to a visit. Two "can cope" votes close the case, and that
@@ -11,7 +11,7 @@
  * A case that too few people have answered becomes a visit. An orange or red case is never voted
  * on, although the informants of such an area are still asked to name its households. */
 #include "core/engine/cases/cases_internal.h"
-#include "core/rules/voting.h"
+#include "core/rules/workflow/voting.h"
 
 enum {
     VOTES_TO_END = 2, /* the fewest votes that end a case */

@@ -3,13 +3,13 @@
 #ifndef ENGINE_CASES_H
 #define ENGINE_CASES_H
 
-#include "core/engine/cases/duties.h"
-#include "core/engine/cases/first_alert.h"
-#include "core/engine/cases/owner.h"
+#include "core/engine/cases/deadlines/duties.h"
+#include "core/engine/cases/deadlines/first_alert.h"
+#include "core/engine/cases/owners/owner.h"
 #include "core/engine/evaluate/evaluate.h"
-#include "core/engine/notify/delivery_status.h"
-#include "core/rules/steps.h"
-#include "core/rules/workflow.h"
+#include "core/engine/notify/tracking/delivery_status.h"
+#include "core/rules/workflow/steps.h"
+#include "core/rules/workflow/workflow.h"
 
 enum { FIRST_CASE = 100, DUE_PER_TICK = 500 };
 /* A tick also stops evaluating, firing timers or sending once that has added this many steps,
@@ -330,7 +330,7 @@ enum sw_notice_kind {
     /* A notice that reports a storm. This kind of notice and all later ones in the enum are not
      * about a single case. */
     NOTICE_STORM,
-    NOTICE_WITNESS, /* see notify/witnesses.c */
+    NOTICE_WITNESS, /* see notify/kinds/witnesses.c */
     NOTICE_OWNERS,
     NOTICE_APPLICATIONS, /* asks a cadre to speak to a family whose application was closed */
     NOTICE_FEED,
@@ -341,7 +341,8 @@ enum sw_notice_kind {
      * hours. */
     NOTICE_WARNING,
     NOTICE_EMERGENCY, /* to officers, at any hour: an emergency has raised no alert */
-    /* A notice that confirms to a cadre that an answer has arrived; see notify/confirmations.c. */
+    /* A notice that confirms to a cadre that an answer has arrived; see
+       notify/kinds/confirmations.c. */
     NOTICE_CONFIRMATION
 };
 

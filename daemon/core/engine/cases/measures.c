@@ -1,6 +1,6 @@
 /* measures.c - checks and records the measures of help that people report on a case. */
-#include "base/number.h"
-#include "base/utf8.h"
+#include "base/text/number.h"
+#include "base/text/utf8.h"
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/troubles.h"

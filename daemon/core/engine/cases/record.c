@@ -7,10 +7,10 @@
  *
  * When only the points move, there is no step. Only the score is stored, in a table of its own,
  * and the causes are put into words when they are shown. */
-#include "base/crypt.h"
-#include "base/number.h"
+#include "base/crypto/crypt.h"
+#include "base/text/number.h"
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/state/audit_trail.h"
+#include "core/engine/state/saving/audit_trail.h"
 #include "core/engine/state/work.h"
 #include <shouwang/base/mem.h>
 

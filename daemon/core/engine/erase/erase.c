@@ -1,10 +1,10 @@
 /* erase.c - checks a request to erase a household, person or applicant, and collects what belongs
  * to that subject. erase_texts.c computes what is left of each text. See engine/erase/erase.h.
  */
-#include "base/i18n.h"
-#include "base/utf8.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "core/engine/erase/erase_internal.h"
-#include "core/model/cloudevent.h"
+#include "core/model/events/cloudevent.h"
 #include <shouwang/base/directory.h>
 #include <stdlib.h>
 

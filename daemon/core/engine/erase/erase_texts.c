@@ -7,13 +7,13 @@
  *
  * Every string of an event is free text, unless is_free_text() knows better from its declaration.
  * A new field, or a new argument of a command, therefore needs no change here. */
-#include "base/utf8.h"
-#include "base/word_list.h"
+#include "base/text/utf8.h"
+#include "base/text/word_list.h"
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/erase/erase_internal.h"
 #include "core/engine/review.h"
-#include "core/model/cloudevent.h"
-#include "core/model/imported.h"
+#include "core/model/events/cloudevent.h"
+#include "core/model/events/imported.h"
 #include <shouwang/base/directory.h>
 #include <stdlib.h>
 

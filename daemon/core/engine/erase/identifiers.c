@@ -1,6 +1,6 @@
 /* identifiers.c - finds and removes what identifies an erased family in free text; see
  * identifiers_internal.h. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/erase/identifiers_internal.h"
 #include "core/engine/state/state.h"
 #include <ctype.h>

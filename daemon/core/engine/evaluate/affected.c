@@ -3,7 +3,7 @@
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/state/change_reports.h"
-#include "core/model/members.h"
+#include "core/model/register/members.h"
 
 bool sw_has_rules(const struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules)
 {

@@ -1,8 +1,8 @@
 /* emergencies.c - recognises emergencies that cannot become alerts. Whatever the obstacle is,
  * report() adds the review item for it. */
 #include "core/engine/evaluate/emergencies.h"
-#include "base/name.h"
-#include "base/scan.h"
+#include "base/personal/name.h"
+#include "base/text/scan.h"
 #include "core/engine/evaluate/emergency.h"
 #include "core/engine/evaluate/evaluate.h"
 

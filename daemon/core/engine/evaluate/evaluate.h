@@ -3,7 +3,7 @@
 #ifndef ENGINE_EVALUATE_H
 #define ENGINE_EVALUATE_H
 
-#include "core/engine/state/persist.h"
+#include "core/engine/state/saving/persist.h"
 
 enum { IMPORT_DAYS = 90 }; /* an imported file can be retracted for this many days */
 

@@ -7,7 +7,7 @@
  * goes on counting. */
 #include "core/engine/evaluate/evaluate_internal.h"
 #include "core/engine/state/records.h"
-#include "core/model/rights.h"
+#include "core/model/schema/rights.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -1,8 +1,8 @@
 /* income_course.c - reads a household's income at entry, at exit, and 6 and 12 months later. */
 #include "core/engine/evaluate/income_course.h"
 #include "core/engine/evaluate/evaluate.h"
-#include "core/engine/state/income.h"
-#include "core/model/facts.h"
+#include "core/engine/state/frame/income.h"
+#include "core/model/register/facts.h"
 #include <math.h>
 
 /* The rule income_after_exit asks for the visits on the same days. */

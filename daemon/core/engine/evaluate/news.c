@@ -2,7 +2,7 @@
  * chooses the cause to name. ../README.md has the definition. */
 #include "core/engine/evaluate/evaluation_internal.h"
 #include "core/rules/causes.h"
-#include "core/rules/voting.h"
+#include "core/rules/workflow/voting.h"
 #include <math.h>
 
 /* Checks whether a change of rules, or of the program, may have caused this evaluation. */

@@ -7,9 +7,9 @@
  * decision to monitor a household becomes a fact of the household, as if the register had reported
  * it. */
 #include "core/engine/evaluate/own_events.h"
-#include "base/number.h"
+#include "base/text/number.h"
 #include "core/engine/evaluate/evaluate_internal.h"
-#include "core/engine/state/audit_trail.h"
+#include "core/engine/state/saving/audit_trail.h"
 
 /* ---- recording ---------------------------------------------------------------------------- */
 

@@ -1,6 +1,6 @@
 /* tasks.c - opens and closes the tasks that rules of `kind: task` raise. */
 #include "core/engine/evaluate/tasks.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/evaluate/evaluation_internal.h"
 
 enum { ASK_AGAIN_DAYS = 30, NEVER_ASKED = 0 };

@@ -8,8 +8,8 @@
  *
  * Refused events are not recorded in the state, so they count as rows that did not arrive. */
 #include "core/engine/feeds/feeds_internal.h"
-#include "core/engine/notify/faults.h"
-#include "core/model/rights.h"
+#include "core/engine/notify/kinds/faults.h"
+#include "core/model/schema/rights.h"
 #include "core/rules/settings.h"
 #include <stdlib.h>
 

@@ -12,9 +12,9 @@
 
 #include "core/engine/cases/cases.h"
 #include "core/engine/feeds/warnings.h"
-#include "core/engine/state/persist.h"
-#include "core/engine/state/walk.h"
-#include "core/model/register_rows.h"
+#include "core/engine/state/saving/persist.h"
+#include "core/engine/state/saving/walk.h"
+#include "core/model/register/register_rows.h"
 
 struct sw_feeds;
 
@@ -150,8 +150,8 @@ bool sw_replace(struct sw_engine *e, const struct sw_event *ev, struct sw_histor
  * cease to apply. */
 void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev);
 /* Applies the command "difference.resolve", which takes an entry off the list of differences
- * between an office's data and the register (view/difference.c). Returns SW_VERDICT_DUPLICATE if
- * the entry was resolved before. */
+ * between an office's data and the register (office/feeds/difference.c). Returns
+ * SW_VERDICT_DUPLICATE if the entry was resolved before. */
 enum sw_verdict sw_difference_resolve(struct sw_engine *e, const struct sw_envelope *env);
 /* Checks whether the command "difference.resolve" has resolved the difference between an office's
  * data and the register that has this key. */

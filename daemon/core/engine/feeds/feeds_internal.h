@@ -99,7 +99,7 @@ struct sw_feeds {
     struct pending_position *by_number;
     /* The keys of the pending events that an operator has dropped, of the commands that dropped
      * them, and of the differences between an office's data and the register that were marked as
-     * resolved (view/difference.c). They stop such an event or difference from being listed
+     * resolved (office/feeds/difference.c). They stop such an event or difference from being listed
      * again. */
     struct sw_history dropped;
 

@@ -4,7 +4,7 @@
  *
  * When a list becomes complete, it is compared with every history at once. A subject that loses a
  * row is only marked as due, and is evaluated by the ticks that follow. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/feeds/feeds_internal.h"
 

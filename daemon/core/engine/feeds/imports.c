@@ -9,14 +9,14 @@
  * bounded number of rows, and each following tick undoes as many more. No other event is applied
  * and no rule is evaluated until all are undone. */
 #include "core/engine/feeds/imports.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/feeds/feeds_internal.h"
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/feeds/retraction.h"
 #include "core/engine/review.h"
-#include "core/engine/state/audit_trail.h"
 #include "core/engine/state/change_reports.h"
-#include "core/model/staff.h"
+#include "core/engine/state/saving/audit_trail.h"
+#include "core/model/register/staff.h"
 #include <shouwang/base/json.h>
 
 enum {

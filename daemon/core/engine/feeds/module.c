@@ -1,8 +1,8 @@
 /* module.c - creates, frees, saves and loads the state of the feeds module, and gives the rest of
  * the engine read access to its rows. */
 #include "core/engine/feeds/feeds_internal.h"
-#include "core/engine/state/walk.h"
-#include "core/model/rights.h"
+#include "core/engine/state/saving/walk.h"
+#include "core/model/schema/rights.h"
 #include <stdlib.h>
 
 struct sw_feeds *sw_feeds_new(const struct sw_schema *schema)

@@ -7,16 +7,16 @@
  *
  * Pending events never expire. One that turns out to be invalid stays listed with the reason, until
  * a person drops it. Events with a doubtful identity also wait here, for the county's decision
- * (view/match.c). */
-#include "base/i18n.h"
-#include "base/utf8.h"
+ * (office/register/match.c). */
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/feeds_internal.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/state/review_items.h"
-#include "core/model/imported.h"
-#include "core/model/members.h"
-#include "core/model/rights.h"
+#include "core/model/events/imported.h"
+#include "core/model/register/members.h"
+#include "core/model/schema/rights.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>

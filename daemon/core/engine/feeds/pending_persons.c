@@ -1,6 +1,6 @@
 /* pending_persons.c - groups the pending events by person, and adds up each person's bills. The
  * sums are computed on request, so they follow every registration, refund and erasure. */
-#include "base/number.h"
+#include "base/text/number.h"
 #include "core/engine/feeds/feeds_internal.h"
 #include <shouwang/base/pseudonym.h>
 

@@ -1,10 +1,10 @@
 /* row_plan.c - turns a table's row into the events that bring the county's records up to date with
  * it. Only those events are logged, so a replay compares nothing. Start at sw_row_plan(). */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/feeds/feeds_internal.h"
-#include "core/model/cloudevent.h"
-#include "core/model/imported.h"
-#include "core/model/references.h"
+#include "core/model/events/cloudevent.h"
+#include "core/model/events/imported.h"
+#include "core/model/register/references.h"
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/model/replace.h>
 

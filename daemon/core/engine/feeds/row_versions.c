@@ -2,7 +2,7 @@
  * from the log, so erasure, retention and restores need nothing from it. */
 #include "core/engine/feeds/feeds_internal.h"
 #include "core/engine/state/accounts.h"
-#include "core/model/imported.h"
+#include "core/model/events/imported.h"
 
 struct sighting {
     uint32_t subscription, version;

@@ -4,7 +4,7 @@
 
 #include "core/engine/feeds/feeds.h"
 #include "core/engine/feeds/row_versions.h"
-#include "core/model/history_lookup.h"
+#include "core/model/events/history_lookup.h"
 
 #define BYTES_OF(x) ((struct sw_str){(const char *)&(x), sizeof(x)})
 

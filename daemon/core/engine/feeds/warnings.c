@@ -3,10 +3,10 @@
  * an update or cancellation that does not refer to exactly one warning.
  *
  * The warnings are derived from the log. review/warning.c describes their review items. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/feeds/feeds_internal.h"
 #include "core/engine/state/review_items.h"
-#include "core/model/rights.h"
+#include "core/model/schema/rights.h"
 
 enum {
     WARNINGS_MAX = 5000,

@@ -5,7 +5,7 @@
  * village has as many places a week as the alerts leave it (visit_capacity.c). A suggested visit
  * that was made keeps its place until Monday, so that the work shortens as it is done. */
 #include "core/engine/income_list/visit_list.h"
-#include "core/engine/state/income.h"
+#include "core/engine/state/frame/income.h"
 #include <stdlib.h>
 
 /* For this many days after its income has fallen, a household is suggested before all others. */

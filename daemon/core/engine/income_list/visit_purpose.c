@@ -1,8 +1,8 @@
 /* visit_purpose.c - the reasons for which the income list sends somebody to a household. */
-#include "base/number.h"
+#include "base/text/number.h"
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/income_list/visit_list.h"
-#include "core/engine/state/income.h"
+#include "core/engine/state/frame/income.h"
 #include <math.h>
 
 enum { FALL_DAYS = 180 };

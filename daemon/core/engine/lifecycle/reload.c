@@ -1,8 +1,8 @@
 /* reload.c - activates a new ruleset. All state that refers to a rule, level, workflow state or
  * role is converted by name, and every subject then becomes due. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/pipeline_internal.h"
-#include "core/rules/describe.h"
+#include "core/rules/describe/describe.h"
 
 /* Renumbers a subject's hits, and drops those of deleted rules. `now` maps each old rule's index to
  * the new one, or to SW_NONE. */

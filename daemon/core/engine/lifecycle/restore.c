@@ -3,10 +3,10 @@
  * Nothing from the lost hours is brought back. Departments are asked to send their events again,
  * and staff to repeat their answers. A public notice is held, since an objection may be lost. */
 #include "core/engine/lifecycle/restore.h"
-#include "base/i18n.h"
-#include "base/scan.h"
+#include "base/text/i18n.h"
+#include "base/text/scan.h"
 #include "core/engine/cases/monitoring/procedure.h"
-#include "core/engine/notify/faults.h"
+#include "core/engine/notify/kinds/faults.h"
 #include "core/engine/pipeline_internal.h"
 
 struct sw_numbers sw_engine_next_numbers(const struct sw_engine *e)

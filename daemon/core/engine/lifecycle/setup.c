@@ -4,7 +4,7 @@
  * is asked and no deadline runs. Unlike a backfill it happens at the present time, so the service
  * takes logins, audit records and changes of rules as usual. */
 #include "core/engine/lifecycle/setup.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/viewer/viewer_cases.h"
 

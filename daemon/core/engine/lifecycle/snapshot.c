@@ -1,11 +1,11 @@
 /* snapshot.c - saves the engine's state as bytes and loads it again, and computes the digest of its
  * facts.
  *
- * Each module walks its own state (state/walk.h). Arrays are copied as they lie in memory, so a
- * snapshot is tied to this machine's byte order. It is also tied to the ruleset and to the program,
- * since another version may read the same facts differently. It is discarded if any of these
- * differs. The store protects the bytes with a checksum. */
-#include "base/i18n.h"
+ * Each module walks its own state (state/saving/walk.h). Arrays are copied as they lie in memory,
+ * so a snapshot is tied to this machine's byte order. It is also tied to the ruleset and to the
+ * program, since another version may read the same facts differently. It is discarded if any of
+ * these differs. The store protects the bytes with a checksum. */
+#include "base/text/i18n.h"
 #include "base/version.h"
 #include "core/engine/pipeline_internal.h"
 

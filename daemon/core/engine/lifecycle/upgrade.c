@@ -5,7 +5,7 @@
  * resulting steps mention the upgrade. The re-evaluation waits until the days on which the machine
  * was off have been processed, so that no deadline begins before people can know of it. A program
  * with the same fingerprint reads and evaluates facts identically, and re-evaluates nothing. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "base/version.h"
 #include "core/engine/pipeline_internal.h"
 

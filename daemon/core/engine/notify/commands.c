@@ -1,6 +1,6 @@
 /* commands.c - parses the commands that supervisors give about storms, messages and gateways.
  * A command is a CloudEvent like any other, so the log records its author and reason. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 

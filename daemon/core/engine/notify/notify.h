@@ -15,10 +15,10 @@
 #define ENGINE_NOTIFY_H
 
 #include "core/engine/cases/cases.h"
-#include "core/engine/notify/delivery_status.h"
+#include "core/engine/notify/tracking/delivery_status.h"
 #include "core/engine/notify/wording.h"
-#include "core/engine/state/persist.h"
-#include "core/engine/state/walk.h"
+#include "core/engine/state/saving/persist.h"
+#include "core/engine/state/saving/walk.h"
 
 struct sw_notify;
 

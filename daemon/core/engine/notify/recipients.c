@@ -1,7 +1,7 @@
 /* recipients.c - decides which people and chat groups are notified about a case: its owner, the
  * roles that its route in people.yaml names, and the next person in place of a cadre whose phone is
  * unreachable. texts.c supplies the wording. */
-#include "core/engine/cases/team.h"
+#include "core/engine/cases/owners/team.h"
 #include "core/engine/notify/notify_internal.h"
 
 /* ---- handling one request ----------------------------------------------------------------- */

@@ -2,7 +2,7 @@
  *
  * Several cadres can share one phone, and one person can be both an informant and the owner of a
  * case. The notices record which messages each of them was sent, and that decides. */
-#include "core/engine/cases/team.h"
+#include "core/engine/cases/owners/team.h"
 #include "core/engine/notify/notify_internal.h"
 
 /* Returns the cadre with this phone who may decide on the case without having been notified, as on

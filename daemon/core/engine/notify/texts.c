@@ -1,7 +1,7 @@
 /* texts.c - creates the messages: an SMS for a phone, and a webhook event for a team's chat group.
  * recipients.c chooses the receivers, and wording.c words the SMS. */
-#include "base/form.h"
-#include "base/scan.h"
+#include "base/text/message_form.h"
+#include "base/text/scan.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>

@@ -1,7 +1,7 @@
 /* wording.c - chooses the template and the fields of each text. An entry says what there is to say
  * about one family, and entries that agree in everything but the family share a list. */
-#include "base/scan.h"
-#include "base/utf8.h"
+#include "base/text/scan.h"
+#include "base/text/utf8.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/cases/second_person/safeguards.h"

@@ -1,7 +1,8 @@
-/* wording.h - words the texts that people get, by filling in the templates of core/rules/texts.h.
+/* wording.h - words the texts that people get, by filling in the templates of
+ * core/rules/messages/texts.h.
  *
- * Every function here that returns a whole text returns it packed (daemon/base/form.h). The
- * conventions of notify.h apply. */
+ * Every function here that returns a whole text returns it packed
+ * (daemon/base/text/message_form.h). The conventions of notify.h apply. */
 #ifndef ENGINE_NOTIFY_WORDING_H
 #define ENGINE_NOTIFY_WORDING_H
 

@@ -8,7 +8,7 @@
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/replies/replies_internal.h"
 #include "core/engine/state/records.h"
-#include "core/model/register_rows.h"
+#include "core/model/register/register_rows.h"
 
 enum {
     NEED_DAYS = 90, /* an older visit says too little about today's need */

@@ -1,7 +1,7 @@
 /* forwarded.c - passes a visit that can no longer be applied to the family's present cadre. It is
  * listed as a cadre's report, so the officers are reminded of it until one has closed it. */
-#include "base/i18n.h"
-#include "base/utf8.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "core/engine/cases/household.h"
 #include "core/engine/cases/visits.h"
 #include "core/engine/replies/replies_internal.h"

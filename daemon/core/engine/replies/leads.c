@@ -8,8 +8,8 @@
  * an open case, so a confirmation that never comes loses nothing. The listed reply is the only
  * state: its household is looked up again on confirmation, after any merger, erasure or change of
  * staff. A digit never confirms, because digits are answers on cases. */
-#include "base/i18n.h"
-#include "base/utf8.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "core/engine/cases/household.h"
 #include "core/engine/replies/replies_internal.h"
 #include <shouwang/base/json.h>

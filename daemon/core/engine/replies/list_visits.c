@@ -3,7 +3,7 @@
  * Such a family has no case, so the answer gives its visit number: "0482913 3". findings.c takes it
  * to the case, as it does for every visit. If any visit of a reply is unclear, nothing in the
  * reply is applied. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/evaluate/own_events.h"
 #include "core/engine/replies/replies_internal.h"

@@ -1,6 +1,6 @@
 /* mentions.c - finds the families that a reply names: the sender's own cases, and other registered
  * households. Only a case number, a head's full name or a household number names a family. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/replies/replies_internal.h"
 #include <ctype.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* module.c - creates, frees, saves and loads the state of the replies module. */
 #include "core/engine/replies/replies_internal.h"
-#include "core/engine/state/walk.h"
+#include "core/engine/state/saving/walk.h"
 #include <stdlib.h>
 
 struct sw_replies *sw_replies_new(void)

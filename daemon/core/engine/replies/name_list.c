@@ -3,9 +3,9 @@
  * gets a family.named event, for which the rules order a visit.
  *
  * Before the reply is logged, the service replaces each name with the end of the household's number
- * (loop/names.c), using the two sw_engine_* functions in this file. The names of household
+ * (loop/privacy/names.c), using the two sw_engine_* functions in this file. The names of household
  * members are therefore never stored. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/replies/replies_internal.h"
 #include <ctype.h>
 

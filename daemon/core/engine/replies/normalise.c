@@ -1,7 +1,7 @@
 /* normalise.c - converts a reply from any keyboard to plain characters. It also removes quotations
  * of our own messages. */
-#include "base/scan.h"
-#include "base/utf8.h"
+#include "base/text/scan.h"
+#include "base/text/utf8.h"
 #include "core/engine/replies/parse_internal.h"
 
 /* Maps the code points from `first` to `last` to the ASCII character `to`; '\0' deletes them. If

@@ -4,7 +4,7 @@
  * An objection to a notice quotes neighbours, hearsay and figures, so the general parser would
  * doubt it or take it for a report about another family. Meanwhile the notice would run out. Only
  * the beginning of such a reply is therefore parsed, and the rest is taken as its reason. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/replies/replies_internal.h"
 

@@ -6,7 +6,7 @@
  *
  * A number and a digit decide, and the remark is a note. Only "no risk" is not taken beside unknown
  * words, because they may say the opposite. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/replies/parse_internal.h"
 
 /* The tokens of one answer. */

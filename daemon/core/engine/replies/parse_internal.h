@@ -3,8 +3,8 @@
 #ifndef ENGINE_REPLIES_PARSE_INTERNAL_H
 #define ENGINE_REPLIES_PARSE_INTERNAL_H
 
-#include "base/scan.h"
-#include "core/rules/workflow.h"
+#include "base/text/scan.h"
+#include "core/rules/workflow/workflow.h"
 
 enum { ANSWERS_MAX = 64, REPLY_CHARACTERS = 500, NO_DIGIT = 10 };
 

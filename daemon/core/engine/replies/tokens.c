@@ -1,6 +1,6 @@
 /* tokens.c - splits a normalised reply into tokens: case numbers, answer digits, words from the
  * table in cases.yaml (longest match first), separators, and other text. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/replies/parse_internal.h"
 
 bool sw_is_separator(char c)

@@ -4,8 +4,8 @@
  * An item's details have the sender's `phone`. Anyone can write to a gateway, so each reason has a
  * quota and cannot push out another. Reports, objections and calls for help are never dropped.
  */
-#include "base/i18n.h"
-#include "base/utf8.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/replies/replies_internal.h"
 

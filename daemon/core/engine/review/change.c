@@ -1,5 +1,5 @@
 /* change.c - the report of what one account has changed; see state/change_reports.h. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/review/review.h"
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/change_reports.h"

@@ -3,8 +3,8 @@
  * All proposals share one second-person rule: two people agree to a proposal, of whom its
  * author is the first. A token, feed or folder is not a person, since any officer may be behind it.
  */
-#include "base/i18n.h"
-#include "base/utf8.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "core/engine/review/review_internal.h"
 
 enum { ENDED_KEPT_DAYS = 31, ANSWER_CHARACTERS = 200 };

@@ -1,7 +1,8 @@
-/* fault.c - keeps one review item for each fault that the daemon reports (api/faults.c). The
- * county's officers get one text about the new ones, and an item ends by itself with its fault. */
+/* fault.c - keeps one review item for each fault that the daemon reports (office/admin/faults.c).
+ * The county's officers get one text about the new ones, and an item ends by itself with its fault.
+ */
 #include "core/engine/review/fault.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/review/review.h"
 
 /* A fault's part is its name followed by `part`. Texts and pages have the Chinese. */

@@ -3,7 +3,7 @@
 #ifndef ENGINE_REVIEW_FAULT_H
 #define ENGINE_REVIEW_FAULT_H
 
-#include "core/engine/notify/faults.h"
+#include "core/engine/notify/kinds/faults.h"
 
 /* The event that lists all present faults. For each cause, its data may have the comma-separated
  * names of the parts that are affected, or "-" if the cause concerns no named part. It may also

@@ -1,5 +1,5 @@
 /* lost_upload.c - the open uploads, and the report that one has to be sent again. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/review/review.h"
 #include "core/engine/review/uploads.h"
 

@@ -1,4 +1,5 @@
-/* outside_queues.c - uploads, refused inputs and missing events, which api/queues.c counts. */
+/* outside_queues.c - uploads, refused inputs and missing events, which office/admin/queues.c
+ * counts. */
 #include "core/engine/review/review_internal.h"
 
 const char *const sw_outside_queue_names[] = {"upload", "refused_row", "rejected_event", "gap"};

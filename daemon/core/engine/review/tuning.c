@@ -1,9 +1,9 @@
 /* tuning.c - the review item for a change of parameters or rules.
  *
  * The engine cannot activate rules, so an approval only notes who gave it. The daemon then previews
- * and activates the change (api/nouns/tuning.c), and that activation ends the item. */
+ * and activates the change (office/rules/tuning.c), and that activation ends the item. */
 #include "core/engine/review/tuning.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/review/review_internal.h"
 #include "core/rules/settings.h"
 

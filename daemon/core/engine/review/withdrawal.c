@@ -4,7 +4,7 @@
  * The item's details list the cases, as {"cases":[100,101]}. The approval ends only those, and only
  * if they have had no news and no answer since the proposal, and their family has not applied
  * for help. A restore makes the item obsolete, because it may have lost such an answer. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/review/review_internal.h"
 #include "core/engine/submissions/applications.h"
 

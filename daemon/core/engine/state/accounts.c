@@ -1,6 +1,6 @@
 /* accounts.c - the labels of accounts, and the hashed subjects of audit records. */
 #include "core/engine/state/accounts.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/review.h"
 #include "core/engine/state/state.h"

@@ -1,7 +1,7 @@
 /* author.c - identifies the account and the person who sent the current input. */
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/review_items.h"
-#include "core/model/imported.h"
+#include "core/model/events/imported.h"
 
 /* Returns the cadre with this id, or SW_NONE. The id of a token has a slash, and never counts as a
  * person, even if a cadre is registered under it. */

@@ -1,6 +1,6 @@
 /* change_reports.c - the rows of the reports about one account's changes. */
 #include "core/engine/state/change_reports.h"
-#include "core/engine/state/audit_trail.h"
+#include "core/engine/state/saving/audit_trail.h"
 #include <stdlib.h>
 
 /* The longest time that the events of one form or list are taken to need. */

@@ -1,7 +1,7 @@
 /* family.c - builds the text that identifies a family in a message to one person: the village group
  * and the head's full name, plus a distinguishing detail if another household in the village has
  * the same group and name. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/state/state_internal.h"
 #include <stdlib.h>
 

@@ -1,7 +1,7 @@
 /* hits.c - finds and adds the hits of a subject, and computes from them its score.
  * Most subjects have no hits. */
-#include "base/number.h"
-#include "core/engine/state/persist.h"
+#include "base/text/number.h"
+#include "core/engine/state/saving/persist.h"
 #include <shouwang/base/mem.h>
 
 struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule)

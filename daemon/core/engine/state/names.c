@@ -1,6 +1,6 @@
 /* names.c - the names of places and households as they appear in texts, and the lookup of ids by
  * name. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/state/state.h"
 
 struct sw_str sw_place_name(struct sw_engine *e, uint32_t subject, bool with_town)

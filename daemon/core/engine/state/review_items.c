@@ -1,6 +1,6 @@
 /* review_items.c - the table of review items, in memory and as database rows. */
 #include "core/engine/state/review_items.h"
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/state/state_internal.h"
 #include <stdlib.h>

@@ -7,7 +7,7 @@
 
 #include "core/engine/review.h"
 #include "core/engine/review/outside_queues.h"
-#include "core/engine/state/persist.h"
+#include "core/engine/state/saving/persist.h"
 #include "core/engine/state/work.h"
 
 /* One row of the report about an account's act; see change_reports.h. */

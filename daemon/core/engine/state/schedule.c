@@ -3,7 +3,7 @@
  *
  * Entries are never removed from the middle of a queue. The subject, or the module that owns a
  * timer, stores the day or instant itself, and an entry that no longer matches it is skipped. */
-#include "core/engine/state/persist.h"
+#include "core/engine/state/saving/persist.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -4,7 +4,7 @@
 #ifndef ENGINE_STATE_H
 #define ENGINE_STATE_H
 
-#include "core/engine/state/frame.h"
+#include "core/engine/state/frame/frame.h"
 #include "core/engine/state/schedule.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>

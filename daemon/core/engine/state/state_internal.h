@@ -2,7 +2,7 @@
 #ifndef ENGINE_STATE_STATE_INTERNAL_H
 #define ENGINE_STATE_STATE_INTERNAL_H
 
-#include "core/engine/state/examples.h"
+#include "core/engine/state/frame/examples.h"
 #include "core/engine/state/review_items.h"
 
 /* ---- areas.c --------------------------------------------------------------------------------- */

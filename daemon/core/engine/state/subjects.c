@@ -1,5 +1,5 @@
 /* subjects.c - the evaluation state of every household and area. */
-#include "core/engine/state/persist.h"
+#include "core/engine/state/saving/persist.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

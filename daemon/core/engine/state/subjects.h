@@ -6,7 +6,7 @@
 #define ENGINE_STATE_SUBJECTS_H
 
 #include "core/engine/engine_struct.h"
-#include "core/engine/state/walk.h"
+#include "core/engine/state/saving/walk.h"
 
 #define AREA_BIT UINT32_C(0x80000000)
 
@@ -35,7 +35,7 @@ static inline uint32_t sw_named_household(const struct sw_engine *e, struct sw_s
                                                      : SW_NONE;
 }
 
-/* Checks whether a subject is a household that has ended (model/members.h). */
+/* Checks whether a subject is a household that has ended (model/register/members.h). */
 static inline bool sw_subject_has_ended(const struct sw_engine *e, uint32_t subject)
 {
     return !sw_is_area(subject) && sw_household_has_ended(&e->registry.household[subject]);

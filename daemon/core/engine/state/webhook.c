@@ -1,5 +1,5 @@
 /* webhook.c - builds the JSON body of messages to webhooks and to the group chats of teams. */
-#include "base/form.h"
+#include "base/text/message_form.h"
 #include "core/engine/state/state.h"
 
 void sw_put_time(const struct sw_engine *e, struct sw_jw *w, const char *key, sw_time at)

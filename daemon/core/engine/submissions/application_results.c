@@ -3,7 +3,7 @@
  *
  * Results are sent in the morning. That spares the family a text at night, and gives the visitor
  * time to confirm the phone or to correct a slip. */
-#include "base/utf8.h"
+#include "base/text/utf8.h"
 #include "core/engine/submissions/submissions_internal.h"
 
 #define MORNING (9 * 3600 * SW_SECOND)

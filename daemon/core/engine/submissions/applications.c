@@ -3,8 +3,8 @@
  * Anybody can send an application, so by itself it changes no household and alerts no cadre. It
  * waits until a person accepts it for a household, which orders a visit. application_results.c then
  * follows the case. */
-#include "base/i18n.h"
-#include "base/utf8.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "core/engine/submissions/submissions_internal.h"
 
 enum { CODES_PER_PHONE = 2 /* in 24 hours */ };

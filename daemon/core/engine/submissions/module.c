@@ -1,5 +1,5 @@
 /* module.c - creates, frees, saves and loads the state of the submissions module. */
-#include "core/engine/state/walk.h"
+#include "core/engine/state/saving/walk.h"
 #include "core/engine/submissions/submissions_internal.h"
 #include <stdlib.h>
 

@@ -49,7 +49,8 @@ unsigned int sw_viewer_permissions(const struct sw_engine *e, const struct sw_vi
                                    struct sw_str subject);
 /* Returns the borrowed name of the cadre with this id, or an empty string if there is none. */
 struct sw_str sw_cadre_name(const struct sw_engine *e, struct sw_str id);
-/* Appends the packed text (daemon/base/form.h) of the SMS that carries a login code to `out`. */
+/* Appends the packed text (daemon/base/text/message_form.h) of the SMS that carries a login code to
+ * `out`. */
 void sw_login_text(const struct sw_engine *e, struct sw_str code, struct sw_buf *out);
 
 /* ---- one case ----------------------------------------------------------------------------- */

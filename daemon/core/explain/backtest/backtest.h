@@ -2,7 +2,7 @@
  * families that reach each level, and finds those in need that the rules would have missed.
  *
  * The caller collects the recorded steps into a struct sw_outcomes, and then passes every logged
- * input to a backtest. report/backtest.h does both for a database.
+ * input to a backtest. office/rules/backtest.h does both for a database.
  * daemon/core/explain/backtest/README.md describes the method and its limits. Layer: explain. */
 #ifndef EXPLAIN_BACKTEST_BACKTEST_H
 #define EXPLAIN_BACKTEST_BACKTEST_H

@@ -1,5 +1,5 @@
 /* curve.c - chooses the values at which a parameter is tried. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/explain/backtest/backtest.h"
 #include "core/rules/describe_parts.h"
 #include <math.h>

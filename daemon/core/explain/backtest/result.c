@@ -1,5 +1,5 @@
 /* result.c - declares and writes the result of a backtest. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "core/engine/evaluate/evaluate.h"
 #include "core/explain/backtest/backtest.h"
 #include <stdlib.h>

@@ -1,14 +1,14 @@
 /* config.c - operations on the daemon's configuration file. */
 #include "service/config/config.h"
-#include "base/file.h"
-#include "core/model/rights.h"
+#include "base/os/file.h"
+#include "core/model/schema/rights.h"
 #include "core/rules/folder.h"
 #include "core/rules/rules.h"
-#include "office/view/gateway_use.h"
+#include "office/messages/gateway_use.h"
 #include "rules_internal.h"
 #include "service/delivery/gateway.h"
 #include "service/intake/endpoints.h"
-#include "service/loop/rulecheck.h"
+#include "service/loop/reload/rulecheck.h"
 #include <sys/stat.h>
 
 static void check_key(const char *file, struct sw_place at, struct sw_diag *diag)

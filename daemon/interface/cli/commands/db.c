@@ -1,7 +1,7 @@
 /* db.c - operations on the database file. They run in the CLI, so they have no time limit. */
-#include "base/file.h"
+#include "api/output/local_time.h"
+#include "base/os/file.h"
 #include "db_internal.h"
-#include "office/report/local_time.h"
 #include "service/config/config.h"
 #include "service/store/query.h"
 #include <shouwang/base/mem.h>

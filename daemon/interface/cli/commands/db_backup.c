@@ -4,11 +4,11 @@
  * A restore changes nothing until the copy, its key and its marks have been checked. It only
  * renames the database and the key that it replaces, and is completed by a repeat if it was
  * interrupted. */
-#include "base/clock.h"
-#include "base/file.h"
+#include "api/api.h"
+#include "api/output/local_time.h"
+#include "base/os/clock.h"
+#include "base/os/file.h"
 #include "db_internal.h"
-#include "interface/api/api.h"
-#include "office/report/local_time.h"
 #include "service/config/config.h"
 #include "service/store/backup.h"
 #include <sys/stat.h>

@@ -2,7 +2,7 @@
 #ifndef CLI_COMMANDS_DB_INTERNAL_H
 #define CLI_COMMANDS_DB_INTERNAL_H
 
-#include "interface/api/call.h"
+#include "api/call.h"
 
 extern const struct sw_result_type sw_db_backup_type, sw_db_restore_type;
 

@@ -1,15 +1,15 @@
 /* event_import.c - `event import`: sends the files that are named to the daemon, and prints what
  * became of their rows. */
-#include "base/charset.h"
-#include "base/crypt.h"
-#include "base/file.h"
-#include "base/i18n.h"
+#include "api/output/result_table.h"
+#include "base/crypto/crypt.h"
+#include "base/os/file.h"
+#include "base/text/charset.h"
+#include "base/text/i18n.h"
 #include "event_import_internal.h"
 #include "event_upload_internal.h"
-#include "office/import/parser.h"
-#include "office/import/table.h"
-#include "office/report/result_table.h"
-#include "office/view/notification.h"
+#include "office/messages/notification.h"
+#include "office/tables/parser.h"
+#include "office/tables/rows/table.h"
 #include "service/config/config.h"
 #include <errno.h>
 #include <fcntl.h>

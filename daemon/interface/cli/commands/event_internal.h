@@ -2,8 +2,8 @@
 #ifndef CLI_COMMANDS_EVENT_INTERNAL_H
 #define CLI_COMMANDS_EVENT_INTERNAL_H
 
-#include "interface/api/call.h"
-#include "office/import/layout.h"
+#include "api/call.h"
+#include "office/tables/layout/layout.h"
 
 /* The result of `event publish` and `event import`. */
 extern const struct sw_result_type sw_sent_events_type;

@@ -1,8 +1,8 @@
 /* event_publish.c - `event publish` sends the events of a file or a pipe, one JSON text per line.
  * `event end-backfill` uses the same ZeroMQ protocol. */
-#include "base/file.h"
-#include "base/i18n.h"
-#include "core/model/import_id.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
+#include "core/model/events/import_id.h"
 #include "event_upload_internal.h"
 #include "service/intake/endpoints.h"
 #include <errno.h>

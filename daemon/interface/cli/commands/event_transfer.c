@@ -1,7 +1,7 @@
 /* event_transfer.c - sends one file to the daemon with `upload send`, and waits for the outcome. */
-#include "base/clock.h"
-#include "base/crypt.h"
-#include "base/file.h"
+#include "base/crypto/crypt.h"
+#include "base/os/clock.h"
+#include "base/os/file.h"
 #include "event_import_internal.h"
 #include "event_upload_internal.h"
 #include <unistd.h>

@@ -1,9 +1,9 @@
 /* event_upload.c - sends many events to the daemon, with a progress bar and a summary. */
-#include "base/clock.h"
-#include "base/log.h"
+#include "api/output/local_time.h"
+#include "base/os/clock.h"
+#include "base/os/log.h"
 #include "event_internal.h"
 #include "event_upload_internal.h"
-#include "office/report/local_time.h"
 #include "service/config/config.h"
 #include <shouwang/engine/engine.h>
 #include <unistd.h>

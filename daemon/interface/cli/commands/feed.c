@@ -1,9 +1,9 @@
 /* feed.c - creates a key pair for a secured ZeroMQ endpoint, or a token for HTTP. The secret
  * is written to a file. Only the public key, or the token's SHA-256 digest, is printed. */
-#include "base/crypt.h"
-#include "base/file.h"
+#include "api/call.h"
+#include "base/crypto/crypt.h"
+#include "base/os/file.h"
 #include "event_import_internal.h"
-#include "interface/api/call.h"
 #include "service/intake/credentials.h"
 #include <errno.h>
 #include <fcntl.h>

@@ -1,9 +1,9 @@
 /* feed_read.c - `feed read`: passes the tables that subscribe/ reads to the daemon. */
-#include "base/crypt.h"
-#include "base/log.h"
+#include "base/crypto/crypt.h"
+#include "base/os/log.h"
 #include "event_import_internal.h"
-#include "interface/subscribe/subscribe.h"
-#include "office/import/parser.h"
+#include "office/feeds/subscribe/subscribe.h"
+#include "office/tables/parser.h"
 #include "service/config/config.h"
 
 enum { PATIENCE_SECONDS = 30, KEY_BYTES = 16 };

@@ -1,13 +1,13 @@
 /* rules.c - the commands that check, test and print rule files. */
-#include "interface/api/nouns/rules.h"
-#include "base/file.h"
-#include "core/rules/describe.h"
+#include "office/rules/rules.h"
+#include "api/ids.h"
+#include "base/os/file.h"
+#include "core/rules/describe/describe.h"
 #include "core/rules/settings.h"
-#include "core/rules/tests.h"
-#include "interface/api/ids.h"
+#include "core/rules/tests/tests.h"
 #include "interface/cli/local/local.h"
 #include "rules_internal.h"
-#include "service/loop/rulecheck.h"
+#include "service/loop/reload/rulecheck.h"
 #include <shouwang/lang/lang.h>
 
 const struct sw_ruleset *sw_call_compile(struct sw_call *call, const char *folder)

@@ -3,13 +3,13 @@
  * Testing a folder runs the tests inside its rule files, those in its subfolder tests/, and any
  * test files named with it. Test files that are named without a folder run against the rules in
  * their `rule_files:`, as they do in promtool. */
-#include "base/clock.h"
-#include "base/file.h"
+#include "base/os/clock.h"
+#include "base/os/file.h"
 #include "core/rules/folder.h"
-#include "interface/api/nouns/rules.h"
-#include "office/import/layout.h"
+#include "office/rules/rules.h"
+#include "office/tables/layout/layout.h"
 #include "rules_internal.h"
-#include "service/loop/rulecheck.h"
+#include "service/loop/reload/rulecheck.h"
 #include <stdlib.h>
 #include <sys/stat.h>
 

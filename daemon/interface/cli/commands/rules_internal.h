@@ -2,7 +2,7 @@
 #ifndef CLI_COMMANDS_RULES_INTERNAL_H
 #define CLI_COMMANDS_RULES_INTERNAL_H
 
-#include "interface/api/call.h"
+#include "api/call.h"
 #include <shouwang/base/diag.h>
 
 /* Compiles the rule files in `folder`. If that is NULL, compiles the configured rule folder with

@@ -1,5 +1,5 @@
 /* event_retract.c - lets `event retract` name an import by its file. */
-#include "base/file.h"
+#include "base/os/file.h"
 #include "interface/cli/local/local.h"
 #include <shouwang/model/registry.h>
 

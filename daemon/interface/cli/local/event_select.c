@@ -1,8 +1,8 @@
 /* event_select.c - selects the rejected inputs for `event retry` and `event drop`, which may
  * require reading the whole log. */
-#include "base/crypt.h"
-#include "interface/api/nouns/event.h"
+#include "base/crypto/crypt.h"
 #include "interface/cli/local/local.h"
+#include "office/feeds/event_operations.h"
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

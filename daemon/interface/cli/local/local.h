@@ -2,7 +2,7 @@
 #ifndef CLI_LOCAL_LOCAL_H
 #define CLI_LOCAL_LOCAL_H
 
-#include "interface/api/call.h"
+#include "api/call.h"
 
 /* Creates a call from the console, with the operation's local part if it has one. */
 struct sw_call *cli_call_new(const struct sw_operation *op, const char *config_path);

@@ -1,11 +1,11 @@
 /* rules_preview.c - previews a rule folder or an earlier activation. It loads the county from the
  * database and its snapshot, so the daemon need not be running. */
-#include "base/clock.h"
+#include "api/access/audit.h"
+#include "base/os/clock.h"
 #include "core/explain/preview.h"
-#include "interface/api/access/audit.h"
-#include "interface/api/nouns/rules.h"
 #include "interface/cli/local/local.h"
-#include "service/loop/rulecheck.h"
+#include "office/rules/rules.h"
+#include "service/loop/reload/rulecheck.h"
 #include <stdlib.h>
 #include <unistd.h>
 

@@ -4,12 +4,12 @@
  * staging folder next to it, all other files are hard-linked into that folder, and the two
  * folders are exchanged atomically. If the daemon refuses the rules, the folders are exchanged
  * again. */
-#include "base/file.h"
-#include "base/i18n.h"
+#include "api/access/audit.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
 #include "core/rules/settings.h"
-#include "interface/api/access/audit.h"
-#include "interface/api/nouns/rules.h"
 #include "interface/cli/local/local.h"
+#include "office/rules/rules.h"
 #include "service/config/config.h"
 #include "service/store/query.h"
 #include <dirent.h>

@@ -1,9 +1,10 @@
-/* status_text.c - the command `status`: prints the status document (api/status.c) for people. */
-#include "interface/api/nouns/gateway.h"
+/* status_text.c - the command `status`: prints the status document (office/admin/status.c) for
+ * people. */
+#include "api/output/local_time.h"
+#include "api/output/result_table.h"
 #include "interface/cli/local/local.h"
-#include "office/report/local_time.h"
-#include "office/report/result_table.h"
-#include "office/view/feed.h"
+#include "office/feeds/feed.h"
+#include "office/messages/gateway.h"
 #include "service/config/config.h"
 #include "service/store/query.h"
 #include <shouwang/model/calendar.h>

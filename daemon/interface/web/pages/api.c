@@ -1,6 +1,6 @@
 /* api.c - admits requests to the operation table under /api/v1. This file establishes the caller's
  * identity, and api/ then decides which operations that caller may run. */
-#include "base/crypt.h"
+#include "base/crypto/crypt.h"
 #include "request_internal.h"
 
 /* Identifies the logged-in user who makes an API call, and fails the call if there is none or the

@@ -6,11 +6,11 @@
  * A code that an administrator issues works in any browser, so a stranger could use up any number
  * of guesses. It has twelve digits and no such limit. Guessing 10 000 times a second for its whole
  * life succeeds about as rarely as five guesses at six digits. */
-#include "base/clock.h"
-#include "base/crypt.h"
-#include "base/form.h"
-#include "base/log.h"
-#include "base/number.h"
+#include "base/crypto/crypt.h"
+#include "base/os/clock.h"
+#include "base/os/log.h"
+#include "base/text/message_form.h"
+#include "base/text/number.h"
 #include "request_internal.h"
 #include "service/delivery/sender.h"
 #include <stdio.h>

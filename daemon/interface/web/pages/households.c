@@ -1,9 +1,9 @@
 /* households.c - the phone pages about households: the user's own, one of them with its visit form,
  * an informant's estimates of savings, and the form that reports a family. The
- * rules for all of these are in api/nouns/household_page.c. */
-#include "interface/api/nouns/household.h"
-#include "interface/api/nouns/offline.h"
-#include "interface/api/nouns/referral.h"
+ * rules for all of these are in office/cases/household/household_page_operations.c. */
+#include "office/benefits/referral.h"
+#include "office/cases/household/household.h"
+#include "office/cases/household/offline.h"
 #include "request_internal.h"
 
 enum { PER_PAGE = 30 };

@@ -7,7 +7,7 @@
  *
  * An unregistered number gets the same response as a registered one. No GET request uses up a code,
  * because link previews and virus scanners open every link before the user does. */
-#include "base/log.h"
+#include "base/os/log.h"
 #include "request_internal.h"
 #include <shouwang/model/registry.h>
 

@@ -1,9 +1,9 @@
 /* request.c - creates a request and reads its client's address, its cookies and its form fields. */
-#include "base/crypt.h"
-#include "base/log.h"
-#include "base/number.h"
-#include "base/url.h"
-#include "base/utf8.h"
+#include "base/crypto/crypt.h"
+#include "base/os/log.h"
+#include "base/text/number.h"
+#include "base/text/url.h"
+#include "base/text/utf8.h"
 #include "request_internal.h"
 #include <arpa/inet.h>
 

@@ -4,13 +4,13 @@
 #ifndef WEB_PAGES_REQUEST_INTERNAL_H
 #define WEB_PAGES_REQUEST_INTERNAL_H
 
-#include "interface/api/access/audit.h"
-#include "interface/api/access/limit.h"
-#include "interface/api/access/session.h"
-#include "interface/api/nouns/pages.h"
+#include "api/access/audit.h"
+#include "api/access/limit.h"
+#include "api/access/session.h"
 #include "interface/web/api.h"
 #include "interface/web/pages/pages.h"
-#include "office/view/case.h"
+#include "office/cases/case.h"
+#include "office/cases/pages.h"
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 

@@ -1,8 +1,8 @@
 /* response.c - sends the response for a web page: the result of the API call behind it, either
  * filled into an HTML template or as JSON. It also serves the static files that are compiled in
  * from files/, and the manual. Compression is left to the reverse proxy. */
-#include "base/crypt.h"
-#include "base/file.h"
+#include "base/crypto/crypt.h"
+#include "base/os/file.h"
 #include "core/rules/term.h"
 #include "interface/web/no_space.h"
 #include "request_internal.h"

@@ -1,9 +1,9 @@
 /* routes.c - the paths of the pages' server, and the checks that every request passes. Paths under
  * /api/v1 that are not listed here belong to the operation table. */
-#include "base/crypt.h"
-#include "base/file.h"
-#include "base/log.h"
-#include "interface/api/nouns/offline.h"
+#include "base/crypto/crypt.h"
+#include "base/os/file.h"
+#include "base/os/log.h"
+#include "office/cases/household/offline.h"
 #include "request_internal.h"
 #include "service/delivery/sender.h"
 #include <stdlib.h>

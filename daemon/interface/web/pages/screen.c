@@ -1,7 +1,7 @@
 /* screen.c - fetches the totals of other counties for a municipality's wall screen, with tokens
  * that those counties have issued. */
-#include "base/file.h"
-#include "base/utf8.h"
+#include "base/os/file.h"
+#include "base/text/utf8.h"
 #include "request_internal.h"
 #include <stdlib.h>
 

@@ -1,7 +1,7 @@
 /* template.c - fills the {{…}} tags of a web page's template with JSON values, in one pass. A
  * section ({{#name}}…{{/name}}) that is not shown is still parsed, but writes nothing. */
-#include "base/number.h"
-#include "base/scan.h"
+#include "base/text/number.h"
+#include "base/text/scan.h"
 #include "template_internal.h"
 #include <shouwang/base/date.h>
 

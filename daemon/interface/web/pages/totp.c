@@ -1,6 +1,6 @@
 /* totp.c - the page /totp: setting up an authenticator app, entering its code, and resetting the
  * app of a colleague. The rules are in api/access/totp.c. */
-#include "interface/api/access/totp.h"
+#include "api/access/totp.h"
 #include "request_internal.h"
 
 static enum sw_status show_form(struct sw_request *r, struct sw_str says)

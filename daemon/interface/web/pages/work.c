@@ -1,8 +1,8 @@
 /* work.c - GET /my, a cadre's one list of work. It joins lists of view/, and shows a household only
  * in the most urgent list that has it. */
-#include "office/view/income.h"
-#include "office/view/task.h"
-#include "office/view/visit_form.h"
+#include "office/cases/household/task.h"
+#include "office/cases/household/visit_form.h"
+#include "office/register/income.h"
 #include "request_internal.h"
 #include <shouwang/model/registry.h>
 

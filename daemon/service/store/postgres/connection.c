@@ -2,8 +2,8 @@
  *
  * A batch of a thousand rows thus costs a few round trips. libpq before version 14 has no pipeline,
  * and takes one for each statement. */
-#include "base/clock.h"
-#include "base/i18n.h"
+#include "base/os/clock.h"
+#include "base/text/i18n.h"
 #include "connection_internal.h"
 #include <poll.h>
 

@@ -1,6 +1,6 @@
 /* crashes.c - the table `crash`, the only one that a daemon writes without owning the county. */
 #include "service/store/crashes.h"
-#include "base/clock.h"
+#include "base/os/clock.h"
 #include "postgres_internal.h"
 #include <stdlib.h>
 

@@ -2,9 +2,9 @@
  *
  * The server and libpq both translate their messages, so no decision here depends on their words.
  */
-#include "base/clock.h"
-#include "base/file.h"
-#include "base/i18n.h"
+#include "base/os/clock.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
 #include "connection_internal.h"
 
 enum { OLDEST_SERVER = 120000, SETTINGS_MAX = 20, POOLER_TRIALS = 12 };

@@ -2,7 +2,7 @@
  *
  * Values are encrypted and decrypted here, in the client. A scan uses a cursor of the server, so
  * that the log never has to fit in memory and other statements can run between its rows. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "connection_internal.h"
 #include "service/store/sql/sealed.h"
 #include <endian.h>

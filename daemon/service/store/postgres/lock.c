@@ -9,8 +9,8 @@
  * writer for longer than a standby waits. The thread's queries are the holder's heartbeat: the
  * server notes their time, so only its clock counts and nothing is written. */
 #include "service/store/lock.h"
-#include "base/clock.h"
-#include "base/i18n.h"
+#include "base/os/clock.h"
+#include "base/text/i18n.h"
 #include "postgres_internal.h"
 #include <poll.h>
 #include <pthread.h>

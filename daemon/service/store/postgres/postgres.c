@@ -2,10 +2,10 @@
  *
  * The writer never connects again. After a lost connection it is unknown whether the last commit
  * arrived, so the daemon exits and its successor reads what is there. */
-#include "base/clock.h"
-#include "base/file.h"
-#include "base/i18n.h"
-#include "base/log.h"
+#include "base/os/clock.h"
+#include "base/os/file.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
 #include "postgres_internal.h"
 #include <stdatomic.h>
 #include <stdlib.h>

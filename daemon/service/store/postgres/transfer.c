@@ -8,7 +8,7 @@
  *     upgrade      PostgreSQL ──► temporary SQLite file ──► migrations ──► PostgreSQL
  *
  * An upgrade thus takes as long as a backup and a restore, but no migration is written twice. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "postgres_internal.h"
 #include "service/store/sqlite/sqlite.h"
 

@@ -4,8 +4,8 @@
  * Any failure rolls the transaction back. The store remains usable after a full disk, another
  * process's lock or a failed erasure check. After any other error it is unknown which data would
  * survive a power cut, so the handle refuses to write until the database is reopened. */
-#include "base/form.h"
-#include "base/i18n.h"
+#include "base/text/i18n.h"
+#include "base/text/message_form.h"
 #include "service/store/keyring.h"
 #include "service/store/sql/sql_internal.h"
 

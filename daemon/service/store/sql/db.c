@@ -1,5 +1,5 @@
 /* db.c - the parts of a connection that do not depend on its driver. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "service/store/sql/sql_internal.h"
 #include <stdlib.h>
 

@@ -1,5 +1,5 @@
 /* owner.c - the statements of the writing connection, and how a process becomes the owner. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "service/store/sql/sql_internal.h"
 
 /* SQL for the id of a new row, which is the highest so far plus one. SQLite gives that id to a

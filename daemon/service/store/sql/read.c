@@ -1,6 +1,6 @@
 /* read.c - the queries that a starting daemon runs on its writing connection: the end of the log,
  * cases, unsent messages, missing sequence numbers and stored rule files. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "store.h"
 
 static enum sw_code fail_gap(const struct sw_db *db, int64_t found, int64_t wanted,

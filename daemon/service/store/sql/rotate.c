@@ -5,7 +5,7 @@
  * gets a new data key, and all data keys are wrapped with the new key, so an older copy of the key
  * file no longer opens it. Older values are encrypted again in slices, and then their data keys are
  * deleted. */
-#include "base/log.h"
+#include "base/os/log.h"
 #include "service/store/sql/sql_internal.h"
 
 enum { SLICE_ROWS = 1000 }; /* values that one slice of a rotation looks at */

@@ -7,7 +7,7 @@
  * `row` is the value of sw_sealed_column.row. NULL stays NULL, and without a `row` an empty text
  * stays empty. A connection loads its keys at the first call, and again when it meets a value of a
  * newer data key, so a reader follows a rotation by itself. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "service/store/sql/sql_internal.h"
 #include <stdlib.h>
 

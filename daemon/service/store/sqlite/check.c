@@ -5,7 +5,7 @@
  * tables, that the log ends at the position stored in the table `service`, and that its newest rows
  * have no gaps. Replay finds damage in the rows that it reads, and the CLI can check the whole file
  * at any time (QUERY_INTEGRITY). */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <shouwang/base/buf.h>
 

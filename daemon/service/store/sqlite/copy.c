@@ -1,6 +1,6 @@
 /* copy.c - makes a complete copy of the last commit while the database stays in use. The copy holds
  * personal data, so only its owner may read it. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <errno.h>
 #include <fcntl.h>

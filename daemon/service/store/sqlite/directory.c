@@ -4,8 +4,8 @@
  * local, because WAL mode needs shared memory, which network file systems do not provide. The lock
  * is flock() on a separate file. It is released however the process dies, and unlike SQLite's
  * exclusive mode it does not block readers. */
-#include "base/file.h"
-#include "base/i18n.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <errno.h>
 #include <fcntl.h>

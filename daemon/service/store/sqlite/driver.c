@@ -1,7 +1,7 @@
 /* driver.c - a thin wrapper around SQLite: connections, cached statements, parameters, columns and
  * error codes. */
-#include "base/i18n.h"
-#include "base/number.h"
+#include "base/text/i18n.h"
+#include "base/text/number.h"
 #include "service/store/sql/sealed.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <errno.h>

@@ -7,7 +7,7 @@
  * If the check fails, the WAL is checkpointed into the open file, so that a file that was merely
  * moved is complete. The WAL must not stay beside a different database, because the next start
  * would apply its pages to that one. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <stdio.h>
 #include <sys/stat.h>

@@ -4,9 +4,9 @@
  * Once a version has been released, do not change schema.sql or its migrations; add a new one. A
  * file that is newer than the program is refused, because the program could corrupt data that it
  * does not know about. So is one that is older than schema.sql. */
-#include "base/crypt.h"
-#include "base/i18n.h"
-#include "base/log.h"
+#include "base/crypto/crypt.h"
+#include "base/os/log.h"
+#include "base/text/i18n.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <unistd.h>
 

@@ -2,8 +2,8 @@
  *
  * WAL mode gives each query a consistent view without blocking the writer, but the writer cannot
  * reuse the WAL while a view is open. */
-#include "base/clock.h"
-#include "base/i18n.h"
+#include "base/os/clock.h"
+#include "base/text/i18n.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <errno.h>
 #include <shouwang/base/buf.h>

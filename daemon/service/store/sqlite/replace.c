@@ -2,8 +2,8 @@
  *
  * The old files are only renamed. A crash between two renames leaves no database. The service does
  * not mistake that for an empty county (loop/open.c), and repeating the restore completes it. */
-#include "base/file.h"
-#include "base/i18n.h"
+#include "base/os/file.h"
+#include "base/text/i18n.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <errno.h>
 #include <shouwang/base/buf.h>

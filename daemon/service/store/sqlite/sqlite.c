@@ -8,7 +8,7 @@
  * The WAL is limited to 16 MiB because all inputs wait during a checkpoint. With 40 MB,
  * checkpoints caused the slowest 1% of acknowledgements under heavy load. With 4 MB, the pages of
  * small indexes were copied again after every few commits. */
-#include "base/i18n.h"
+#include "base/text/i18n.h"
 #include "service/store/sql/sealed.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <fcntl.h>

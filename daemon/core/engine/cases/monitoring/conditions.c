@@ -1,7 +1,7 @@
 /* conditions.c - evaluates the conditions of cases.yaml, on the household's frame and `case.…`. */
 #include "core/engine/cases/monitoring/conditions.h"
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/state/examples.h"
+#include "core/engine/state/frame/examples.h"
 
 /* ---- what a condition reads --------------------------------------------------------------- */
 

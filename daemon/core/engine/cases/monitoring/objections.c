@@ -5,7 +5,7 @@
  * which therefore have neither the objector's phone nor words. */
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/state/audit_trail.h"
+#include "core/engine/state/saving/audit_trail.h"
 
 /* ---- which cases an objection holds ------------------------------------------------------- */
 

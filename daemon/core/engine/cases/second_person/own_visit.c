@@ -5,7 +5,7 @@
  * the household. The register and the case record who did that, and that person is an outsider. So
  * is anybody who has got a post or a phone, until another officer has closed the report of it. */
 #include "core/engine/cases/cases_internal.h"
-#include "core/engine/cases/team.h"
+#include "core/engine/cases/owners/team.h"
 #include "core/engine/state/change_reports.h"
 
 /* Checks whether `cadre` has entered the leave of `holder`, or that of a stand-in in between. */

@@ -6,7 +6,7 @@ import { Card, Field, loaded } from './components.js';
 import { Checked, useCheck } from './check.js';
 
 /**
- * @typedef {Record<string, string>} Filled the fields of office/view/rule_form.h
+ * @typedef {Record<string, string>} Filled the fields of office/rules/rule_form.h
  * @typedef {import('./rules.js').ViewProps} ViewProps
  */
 

@@ -1,0 +1,14 @@
+/* lookup.h - finds areas and staff by name. Layer: view. */
+#ifndef VIEW_REGISTER_H
+#define VIEW_REGISTER_H
+
+#include "core/result/result.h"
+
+/* The "kind" and "id" of an area, cadre or team. */
+extern const struct sw_result_type sw_register_entry_type;
+
+/* Writes the areas, cadres and teams with this name, and the cadres with this phone number, into
+ * the open array. An area's name may begin with those of the areas around it. */
+void sw_register_find(const struct sw_engine *e, struct sw_str name, struct sw_jw *w);
+
+#endif

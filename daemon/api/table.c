@@ -1,0 +1,136 @@
+/* table.c - the list of nouns, and lookups in the operation table. */
+#include "api/api_internal.h"
+
+/* The files of nouns/ that define an array sw_NOUN_operations, which ends with an empty row. */
+#define NOUNS(NOUN)                                                                                \
+    NOUN(overview)                                                                                 \
+    NOUN(report)                                                                                   \
+    NOUN(income)                                                                                   \
+    NOUN(benefit)                                                                                  \
+    NOUN(case)                                                                                     \
+    NOUN(review)                                                                                   \
+    NOUN(reply)                                                                                    \
+    NOUN(household_page)                                                                           \
+    NOUN(family)                                                                                   \
+    NOUN(household)                                                                                \
+    NOUN(form)                                                                                     \
+    NOUN(referral)                                                                                 \
+    NOUN(task)                                                                                     \
+    NOUN(application)                                                                              \
+    NOUN(erasure)                                                                                  \
+    NOUN(staff)                                                                                    \
+    NOUN(staff_access)                                                                             \
+    NOUN(match)                                                                                    \
+    NOUN(storm)                                                                                    \
+    NOUN(message)                                                                                  \
+    NOUN(gateway)                                                                                  \
+    NOUN(event)                                                                                    \
+    NOUN(upload)                                                                                   \
+    NOUN(register)                                                                                 \
+    NOUN(feed)                                                                                     \
+    NOUN(rules)                                                                                    \
+    NOUN(tuning)                                                                                   \
+    NOUN(setting)                                                                                  \
+    NOUN(workbench)                                                                                \
+    NOUN(screen)                                                                                   \
+    NOUN(audit)                                                                                    \
+    NOUN(setup)                                                                                    \
+    NOUN(key)                                                                                      \
+    NOUN(totp)                                                                                     \
+    NOUN(clock)                                                                                    \
+    NOUN(token)                                                                                    \
+    NOUN(schema)
+
+#define DECLARE(noun) extern const struct sw_operation sw_##noun##_operations[];
+#define ROW(noun)     sw_##noun##_operations,
+NOUNS(DECLARE)
+static const struct sw_operation *const nouns[] = {NOUNS(ROW)};
+
+static const struct sw_arg dry_run = {
+    "dry_run", NULL, N_("only check the command and describe its effect"), .type = SW_ARG_FLAG};
+static const struct sw_arg paging[] = {
+    {"limit", "N", N_("return at most this many rows"), .type = SW_ARG_NUMBER},
+    {"cursor", "CURSOR", N_("continue after an earlier page, from its next_cursor"),
+     .type = SW_ARG_TEXT},
+};
+
+const struct sw_operation *sw_operation_at(size_t i)
+{
+    for (size_t k = 0; k < SW_COUNTOF(nouns); k++) {
+        for (const struct sw_operation *op = nouns[k]; op->name != NULL; op++) {
+            if (i-- == 0)
+                return op;
+        }
+    }
+    return NULL;
+}
+
+const struct sw_operation *sw_operation_find(struct sw_str name)
+{
+    const struct sw_operation *op;
+
+    for (size_t i = 0; (op = sw_operation_at(i)) != NULL && !sw_str_is(name, op->name); i++) {}
+    return op;
+}
+
+const struct sw_arg *sw_operation_arg(const struct sw_operation *op, size_t i)
+{
+    size_t own = 0;
+
+    while (op->args != NULL && op->args[own].name != NULL)
+        own++;
+    if (i < own)
+        return &op->args[i];
+    i -= own;
+    if (op->dry_run != NULL)
+        return i == 0 ? &dry_run : NULL;
+    for (size_t k = 0; op->resource != NULL && sw_resource_arg(op->resource, k) != NULL; k++) {
+        if (i-- == 0)
+            return sw_resource_arg(op->resource, k);
+    }
+    return op->kind == SW_OP_LIST && i < SW_COUNTOF(paging) ? &paging[i] : NULL;
+}
+
+bool sw_operation_choices(const struct sw_operation *op, const struct sw_arg *arg,
+                          struct sw_buf *out)
+{
+    const struct sw_resource *r = op->resource;
+    const size_t start = out->n;
+    struct sw_str name, label;
+
+    if (arg->choices != NULL)
+        sw_buf_cstr(out, arg->choices);
+    if (arg->choices != NULL || r == NULL)
+        return out->n > start;
+    for (size_t i = 0; strcmp(arg->name, "sort") == 0 && r->orders[i].name != NULL; i++)
+        sw_buf_printf(out, "%s%s", i > 0 ? "|" : "", r->orders[i].name);
+    for (const struct sw_filter *f = r->filters; f != NULL && f->arg.name != NULL; f++) {
+        if (&f->arg != arg || f->values == NULL)
+            continue;
+        for (size_t i = 0; sw_result_choice_at(f->values, NULL, i, &name, &label); i++)
+            sw_buf_printf(out, "%s%.*s", i > 0 ? "|" : "", SW_STR_ARG(name));
+    }
+    return out->n > start;
+}
+
+const struct sw_result_type *sw_operation_item(const struct sw_operation *op)
+{
+    return op->resource != NULL ? op->resource->type : op->item;
+}
+
+void sw_operation_path(const struct sw_operation *op, struct sw_buf *out)
+{
+    sw_buf_cstr(out, "/api/v1/");
+    for (const char *p = op->name; *p != '\0'; p++)
+        sw_buf_char(out, (char)(*p == ' ' ? '/' : *p));
+}
+
+bool sw_operation_is_export(const struct sw_operation *op)
+{
+    return sw_str_starts(sw_str(op->audit), SW_STR("export/"));
+}
+
+const char *sw_operation_method(const struct sw_operation *op)
+{
+    return op->kind == SW_OP_COMMAND ? "POST" : "GET";
+}

@@ -1,0 +1,75 @@
+/* imported.h - the markers that the importer of tables puts into its output for the daemon.
+ * Layer: model. */
+#ifndef MODEL_IMPORTED_H
+#define MODEL_IMPORTED_H
+
+#include <shouwang/base/str.h>
+
+/* A boolean attribute of an event: the event refers to places, cadres and households by name
+ * instead of by id (references.h). */
+#define SW_BY_NAMES "bynames"
+/* An attribute of such an event about a household: its members' identity numbers, separated by
+ * commas. It is not logged. */
+#define SW_MEMBER_IDNOS "personnumbers"
+/* The field of a household's row that gives a locally numbered household its national number. */
+#define SW_NATIONAL_ID "national_id"
+/* A boolean attribute of a reversal: the event that it reverses should have arrived before. If it
+ * has not, the reversal is stored all the same, and is also listed with the refused rows. */
+#define SW_NEEDS_ORIGINAL "needsoriginal"
+/* An attribute of a register row whose `time` is only that of its import: the earliest time at
+ * which the table may have been drawn up. The row does not replace what others have stated since.
+ */
+#define SW_NOT_BEFORE "notbefore"
+/* An attribute of a register row: the names, separated by spaces, of the facts for which the table
+ * has no column of their own. */
+#define SW_INFERRED "inferred"
+/* A boolean attribute of a register row from this county's own export, which is recognised by the
+ * column SW_EXPORTED_TITLE. What the row changes counts as edited here, and not as imported. */
+#define SW_EDITED         "edited"
+#define SW_EXPORTED_TITLE "守望导出时间(勿删)"
+
+/* An attribute of a row's later versions and of their retractions: the id of its first version. */
+#define SW_ROW_ID "rowid"
+/* A boolean attribute of a reversal: the row was voided, moved or deleted. Unlike a refunded row,
+ * it counts again when a table lists it as valid. */
+#define SW_ROW_VOID "rowvoid"
+/* A boolean attribute of a row whose key a spreadsheet may have rounded. Other rows may have the
+ * same key, so it corrects none. */
+#define SW_ROW_ROUNDED "rowrounded"
+/* A boolean attribute of a row whose layout has no key, so that its id changes with its content. */
+#define SW_ROW_KEYLESS "rowkeyless"
+/* An attribute of a file's row: when its table was drawn up. Midnight stands for the whole day. */
+#define SW_TABLE_TIME "tabletime"
+/* An attribute of the events of a subscription: a hash of its name. */
+#define SW_SUBSCRIPTION "subscription"
+/* A boolean attribute of a subscribed row that another row of the same read refunds. */
+#define SW_ROW_REFUNDED "rowrefunded"
+/* A boolean attribute of a subscribed row. It is true if this person's rows in the same read
+ * together reach the amount that schema.yaml sets with `large:`. */
+#define SW_ROW_LARGE "rowlarge"
+/* An attribute of a refund whose bill is not in its table: the whole yuan that it pays back. */
+#define SW_ROW_REFUND_YUAN "refundyuan"
+/* An attribute of a bill that may be the new settlement of the one in `reverses`. Its value says
+ * how the same table ends that bill: "refund" or "void". sw_row_plan() decides whether it is one.
+ */
+#define SW_ROW_RESETTLES "resettles"
+/* The first key of an object that gives the `id` of a subscribed row which cannot be read. */
+#define SW_ROW_UNREAD "unreadrow"
+
+/* The first keys of two JSON objects that are not events. One is the record of a refused row
+ * (office/tables/refused.h). The other says that the row with this key has been submitted again. */
+#define SW_ROW_REFUSED_KEY "refusedrow"
+#define SW_ROW_RESUBMITTED "resubmittedrow"
+/* The key of a cell in such a record that holds an address or a similar personal detail. */
+#define SW_ROW_DETAIL_KEY "persontext"
+/* An attribute that is true if the identity number alone decides whom an event is about. Its name
+ * and place only describe somebody who is not registered, so a misspelt name delays no bill. */
+#define SW_BY_NUMBER "bynumber"
+
+/* Checks whether `text` is a JSON object that begins with `key`, such as SW_ROW_REFUSED_KEY. */
+static inline bool sw_is_row_notice(struct sw_str text, const char *key)
+{
+    return sw_str_drop_front(&text, "{\"") && sw_str_starts(text, sw_str(key));
+}
+
+#endif

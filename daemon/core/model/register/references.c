@@ -1,0 +1,492 @@
+/* references.c - finds places, cadres, households and persons by the names that offices use. */
+#include "core/model/register/references.h"
+#include "base/personal/name.h"
+#include "base/text/i18n.h"
+#include "core/model/events/imported.h"
+#include "core/model/register/members.h"
+#include "registry_internal.h"
+
+enum { POSITION_DIGITS = 3 }; /* the most digits of a position among the holders of a post */
+
+/* ---- places ------------------------------------------------------------------------------- */
+
+/* Checks whether an area beside `entry` has exactly this name. */
+static bool has_neighbour(const struct sw_registry *r, uint32_t entry, struct sw_str name)
+{
+    const uint32_t text = sw_intern_find(&r->texts, name);
+
+    for (uint32_t a = 0; text != SW_NONE && a < r->area_code.count; a++) {
+        if (r->area[a].name == text &&
+            r->area[r->area[a].is].parent == r->area[r->area[entry].is].parent)
+            return true;
+    }
+    return false;
+}
+
+/* Checks whether `name`, which follows `path`, is a spelling of an entry's name. A bare stem may be
+ * a township, so it stands for a village only if the path has named the township. */
+static bool is_spelt(const struct sw_registry *r, uint32_t entry, struct sw_str path,
+                     struct sw_str name)
+{
+    const struct sw_str own = sw_registry_text(r, r->area[entry].name);
+    const size_t stem = sw_place_stem(name).n;
+
+    if (sw_str_eq(own, name))
+        return true;
+    return sw_place_is_same(own, name) && !has_neighbour(r, entry, name) &&
+           ((name.n > stem && own.n > stem) || sw_str_has(path, "/"));
+}
+
+/* Removes the last name from a path and returns it. */
+static struct sw_str take_last(struct sw_str *path)
+{
+    const char *slash = path->n == 0 ? NULL : memrchr(path->p, '/', path->n);
+    size_t at = slash == NULL ? 0 : (size_t)(slash - path->p) + 1;
+    struct sw_str last = sw_str_sub(*path, at, path->n);
+
+    path->n = at == 0 ? 0 : at - 1;
+    return last;
+}
+
+bool sw_path_has_township(struct sw_str path)
+{
+    take_last(&path);
+    return sw_str_has(path, "/");
+}
+
+/* Checks whether each name of a path is that of an area around `area`, in order. */
+static bool lies_in(const struct sw_registry *r, uint32_t area, struct sw_str path)
+{
+    while (path.n > 0 && !sw_str_is(path, "*")) {
+        struct sw_str name = take_last(&path);
+
+        do
+            area = r->area[area].parent;
+        while (area != SW_NONE && !sw_area_is_called(r, area, name));
+        if (area == SW_NONE)
+            return false;
+    }
+    return true;
+}
+
+/* Returns an area that a path fits, or SW_NONE, and sets *is_ambiguous if there are several. */
+static uint32_t find_place(const struct sw_registry *r, struct sw_str path, bool *is_ambiguous)
+{
+    bool is_county = sw_str_is(path, "*");
+    const struct sw_str name = take_last(&path);
+    const struct sw_str stem = sw_place_stem(name);
+    uint32_t found = SW_NONE;
+
+    *is_ambiguous = false;
+    for (uint32_t a = 0; a < r->area_code.count; a++) {
+        uint32_t area = r->area[a].is;
+
+        if (is_county ? r->area[area].parent != SW_NONE
+                      : r->area[a].name == SW_NONE ||
+                            !sw_str_starts(sw_registry_text(r, r->area[a].name), stem) ||
+                            !is_spelt(r, a, path, name) || !lies_in(r, area, path))
+            continue;
+        /* If a village was merged into another with the same name, the name refers to the merged
+         * village. */
+        if (found != SW_NONE && sw_area_within(r, area, found))
+            continue;
+        *is_ambiguous |= found != SW_NONE && !sw_area_within(r, found, area);
+        found = area;
+    }
+    return found;
+}
+
+uint32_t sw_registry_place(const struct sw_registry *r, struct sw_str path)
+{
+    bool is_ambiguous;
+    uint32_t area = find_place(r, path, &is_ambiguous);
+
+    return is_ambiguous ? SW_NONE : area;
+}
+
+/* ---- rewriting an event ------------------------------------------------------------------- */
+
+struct rewrite {
+    const struct sw_registry *r;
+    struct sw_arena *arena;
+    const struct sw_schema *schema;
+    const struct sw_envelope *in;
+    struct sw_json *data; /* the event's data, which may be changed */
+    struct sw_str id;     /* the id in the event's subject */
+    struct sw_err *err;
+};
+
+static void set(struct rewrite *w, const char *key, struct sw_str text)
+{
+    struct sw_json *m = sw_json_get(w->data, key);
+
+    if (m == NULL) {
+        m = SW_ARENA_NEW(w->arena, struct sw_json);
+        *m = (struct sw_json){.key = sw_str(key), .next = w->data->first};
+        w->data->first = m;
+        w->data->count++;
+    }
+    m->kind = SW_JSTRING;
+    m->text = sw_arena_str(w->arena, text);
+}
+
+static bool fail_place(struct rewrite *w, struct sw_str path, bool is_ambiguous)
+{
+    sw_str_drop_front(&path, "*/");
+    if (sw_str_is(path, "*"))
+        sw_fail(w->err, SW_ENOTFOUND,
+                _("the table does not name the county, and the register has none or several; add "
+                  "a column \"county\" with its name"));
+    else if (is_ambiguous)
+        sw_fail(w->err, SW_ENOTFOUND, _("several places are called %.*s; name the township too"),
+                SW_STR_ARG(path));
+    else
+        sw_fail(w->err, SW_ENOTFOUND, _("no place in the register is called %.*s"),
+                SW_STR_ARG(path));
+    return false;
+}
+
+/* Stores the code of a place in *code, which is provisional if the place is new and `may_be_new`.
+ */
+static bool code_of(struct rewrite *w, struct sw_str path, bool may_be_new, struct sw_str *code)
+{
+    bool is_ambiguous;
+    uint32_t area = find_place(w->r, path, &is_ambiguous);
+    uint64_t hash = sw_siphash((struct sw_hash_key){1, 2}, path.p, path.n);
+
+    if (is_ambiguous || (area == SW_NONE && (!may_be_new || sw_str_is(path, "*"))))
+        return fail_place(w, path, is_ambiguous);
+    /* The last digit is never 0, because zeros at the end of a code mean a higher level. */
+    *code = area != SW_NONE
+                ? sw_area_code(w->r, area)
+                : sw_arena_printf(w->arena, "99%09u%u", (unsigned int)(hash % 1000000000),
+                                  (unsigned int)(hash >> 32) % 9 + 1);
+    return true;
+}
+
+static bool resolve_area(struct rewrite *w)
+{
+    struct sw_str parent = w->id;
+    uint32_t area = sw_registry_place(w->r, w->id);
+
+    take_last(&parent);
+    if (area != SW_NONE) {
+        set(w, "name", sw_area_name(w->r, area));
+        if (w->r->area[area].parent != SW_NONE)
+            set(w, "parent", sw_area_code(w->r, w->r->area[area].parent));
+    } else if (parent.n > 0) {
+        if (!code_of(w, parent, true, &parent))
+            return false;
+        set(w, "parent", parent);
+    }
+    return code_of(w, w->id, true, &w->id);
+}
+
+/* Replaces a reference "@IDNO@ID" by the id of that person's household. Returns false if there is
+ * no such person. Leaves a household's own number unchanged. */
+static bool find_by_member(const struct sw_registry *r, struct sw_str *household)
+{
+    struct sw_str id = *household;
+    struct sw_str idno;
+    uint32_t person;
+
+    if (!sw_str_drop_front(&id, "@") || !sw_str_split(&id, '@', &idno))
+        return true;
+    person = sw_registry_idno(r, idno, &(uint32_t){0});
+    if (person == SW_NONE && id.n > 0)
+        person = sw_registry_person(r, id);
+    if (person != SW_NONE)
+        *household = sw_intern_text(&r->household_id, r->person[person].household);
+    return person != SW_NONE;
+}
+
+/* Returns the id of a household that may be given by its head. If the head is not registered, that
+ * is a local number which depends only on the reference. */
+static struct sw_str household_of(struct rewrite *w, struct sw_str reference)
+{
+    if (find_by_member(w->r, &reference))
+        return reference;
+    return sw_arena_printf(w->arena, SW_LOCAL_PREFIX "%014llu",
+                           (unsigned long long)sw_siphash(w->r->key, reference.p, reference.n) %
+                               100000000000000);
+}
+
+static bool resolve_household(struct rewrite *w)
+{
+    struct sw_str area = sw_json_text(w->data, "area");
+    bool is_ambiguous;
+    uint32_t local;
+
+    w->id = household_of(w, w->id);
+    local = sw_local_household_of(w->r, w->id, sw_json_text(w->in->whole, SW_MEMBER_IDNOS));
+    if (local != SW_NONE) {
+        set(w, SW_NATIONAL_ID, w->id);
+        w->id = sw_intern_text(&w->r->household_id, local);
+    }
+    if (area.n == 0 || !sw_str_has(area, "/"))
+        return true;
+    if (!sw_path_has_township(area) && find_place(w->r, area, &is_ambiguous) == SW_NONE) {
+        const struct sw_str village = take_last(&area);
+
+        sw_fail(w->err, SW_ENOTFOUND, _("%.*s is not in the register; name its township too"),
+                SW_STR_ARG(village));
+        return false;
+    }
+    if (!code_of(w, area, true, &area))
+        return false;
+    set(w, "area", area);
+    return true;
+}
+
+/* Returns the member of a household who was last imported with this identity number, or SW_NONE. */
+static uint32_t member_listed_as(const struct sw_registry *r, uint32_t household,
+                                 struct sw_str idno)
+{
+    uint32_t p = r->household[household].first_person;
+
+    while (p != SW_NONE && !sw_is_listed_idno(r, &r->person[p], idno))
+        p = r->person[p].next_in_household;
+    return p;
+}
+
+static bool resolve_person(struct rewrite *w)
+{
+    const struct sw_str idno = sw_json_text(w->data, "idno");
+    uint32_t n;
+    uint32_t person = sw_registry_idno(w->r, idno, &n);
+    const struct sw_str number = household_of(w, sw_json_text(w->data, "household"));
+    uint32_t household = sw_registry_household(w->r, number);
+
+    if (number.n > 0)
+        set(w, "household", number);
+    if (n == 0 && household != SW_NONE)
+        person = member_listed_as(w->r, household, idno);
+    if (n == 0 && household != SW_NONE && person == SW_NONE)
+        person = sw_local_member_called(w->r, household,
+                                        sw_name_hash(w->r, sw_json_text(w->data, "name")),
+                                        idno.n == 0 && sw_str_eq(w->id, number));
+    if (person != SW_NONE && sw_registry_person(w->r, w->id) == SW_NONE)
+        w->id = sw_intern_text(&w->r->person_id, person);
+    if (!sw_json_is_true(w->data, "ended"))
+        return true;
+    /* A row that ends a person must not move them, because their bills would leave the family. */
+    person = sw_registry_person(w->r, w->id);
+    if (person != SW_NONE)
+        set(w, "household", sw_intern_text(&w->r->household_id, w->r->person[person].household));
+    else
+        w->id = SW_STR(""); /* there is nobody to end */
+    return true;
+}
+
+/* Returns the id of the cadre with this phone, or the id that a new cadre with it gets. That is a
+ * hash of the phone, unless a cadre who now has another number was registered under it. */
+static struct sw_str cadre_of(struct rewrite *w, struct sw_str phone)
+{
+    uint32_t cadre = sw_registry_phone(w->r, phone);
+    uint64_t hash = sw_siphash(w->r->key, phone.p, phone.n);
+    char id[SW_MATCH_SIZE];
+
+    if (cadre != SW_NONE)
+        return sw_intern_text(&w->r->cadre_id, cadre);
+    do {
+        sw_match_id_format(hash++ & SW_KEY_MASK, id);
+        cadre = sw_intern_find(&w->r->cadre_id, sw_str(id));
+    } while (cadre != SW_NONE &&
+             !sw_str_eq(sw_registry_text(w->r, w->r->cadre[cadre].phone), phone));
+    return sw_arena_str(w->arena, sw_str(id));
+}
+
+static bool resolve_cadre(struct rewrite *w)
+{
+    w->id = cadre_of(w, w->id);
+    return true;
+}
+
+/* Resolves the subject of a department's event about an area. */
+static bool resolve_event(struct rewrite *w)
+{
+    return code_of(w, w->id, false, &w->id);
+}
+
+/* Checks whether a household is registered under the name with this pseudonym. */
+static bool has_head(const struct rewrite *w, uint32_t household, struct sw_str name, uint32_t text)
+{
+    const struct sw_stream *facts = &w->schema->streams[SW_FACTS];
+    const struct sw_household *h = &w->r->household[household];
+    struct sw_value value[SW_FIELDS_MAX];
+    sw_day until[SW_FIELDS_MAX];
+    uint32_t person = h->first_person;
+    uint32_t field;
+
+    /* Reading the facts is slow, so first look for a member of that name. */
+    while (person != SW_NONE && w->r->person[person].shown != text &&
+           w->r->person[person].listed_name != text)
+        person = w->r->person[person].next_in_household;
+    if ((h->first_person != SW_NONE && person == SW_NONE) ||
+        sw_stream_field(facts, SW_STR("name"), &field) == NULL)
+        return false;
+    sw_history_facts(&h->history, facts, SW_DAY_NEVER - 1, value, until);
+    return value[field].kind != SW_KUNKNOWN && sw_str_eq(sw_value_text(value[field]), name);
+}
+
+/* Stores in *id the number of the only household in the area `code` with the event's head. */
+static bool find_head(struct rewrite *w, struct sw_str code, struct sw_str *id)
+{
+    const struct sw_registry *r = w->r;
+    uint32_t area = sw_registry_area(r, code);
+    uint32_t text = sw_intern_find(&r->texts, w->in->who.name);
+    uint32_t n = 0;
+
+    for (uint32_t h = sw_area_next(r, area, SW_NONE); h != SW_NONE; h = sw_area_next(r, area, h)) {
+        if (has_head(w, h, w->in->who.name, text)) {
+            *id = sw_intern_text(&r->household_id, h);
+            n++;
+        }
+    }
+    if (n != 1)
+        sw_fail(
+            w->err, SW_ENOTFOUND,
+            n == 0
+                ? _("no household in %.*s has the head %.*s")
+                : _("several households in %.*s have the head %.*s; give the household's number"),
+            SW_STR_ARG(sw_area_name(r, area)), SW_STR_ARG(w->in->who.name));
+    return n == 1;
+}
+
+/* Returns the cadre who holds the post or the assignment to a household with this id, or SW_NONE.
+ */
+static uint32_t holder_of(const struct sw_registry *r, struct sw_str id)
+{
+    uint32_t team = sw_intern_find(&r->team_id, id);
+    uint32_t entry = sw_intern_find(&r->assignment_id, id);
+    const struct sw_assignment *a =
+        entry == SW_NONE ? NULL : &r->assignment[r->current_assignment[entry]];
+
+    if (team != SW_NONE)
+        return r->team[team].is_retracted ? SW_NONE : r->team[team].leader;
+    return a == NULL || a->ended || a->of_area ? SW_NONE : a->who;
+}
+
+/* Replaces N?PHONE, N>PHONE or N!PHONE at the end of the event's id by a position, or empties the
+ * id if there is no duty to end. Leaves any other id unchanged. The id must end with a NUL. */
+static void choose_position(struct rewrite *w)
+{
+    const char *dash = strrchr(w->id.p, '-');
+    const char *sign = dash == NULL ? NULL : strpbrk(dash, "?>!");
+    struct sw_str stem;
+    uint32_t cadre;
+    int64_t least;
+
+    if (sign == NULL || sign - dash > POSITION_DIGITS + 1 ||
+        !sw_str_int((struct sw_str){dash + 1, (size_t)(sign - dash) - 1}, &least))
+        return;
+    stem = sw_str_sub(w->id, 0, (size_t)(dash - w->id.p));
+    cadre = sw_registry_phone(w->r, sw_str(sign + 1));
+    for (int position = *sign == '?' ? 1 : (int)least;; position++) {
+        uint32_t holder;
+
+        w->id = sw_arena_printf(w->arena, "%.*s-%d", SW_STR_ARG(stem), position);
+        holder = holder_of(w->r, w->id);
+        if (holder == SW_NONE && *sign == '!')
+            w->id = SW_STR("");
+        if (holder == SW_NONE ? position >= least : holder == cadre)
+            return;
+    }
+}
+
+/* Adds a team's present chat group to its row, because staff lists have no column for it. */
+static void keep_chat_group(struct rewrite *w)
+{
+    const uint32_t team = sw_intern_find(&w->r->team_id, w->id);
+
+    if (team != SW_NONE && w->r->team[team].gateway != SW_NONE &&
+        sw_json_get(w->data, "gateway") == NULL)
+        set(w, "gateway", sw_registry_text(w->r, w->r->team[team].gateway));
+}
+
+/* Resolves a team or an assignment. */
+static bool resolve_post(struct rewrite *w)
+{
+    static const char *const cadres[] = {"cadre", "leader"};
+    struct sw_str subject = sw_json_text(w->data, "household");
+
+    if (!find_by_member(w->r, &subject)) {
+        sw_fail(w->err, SW_ENOTFOUND,
+                _("the head's number belongs to nobody in the register, or to several people"));
+        return false;
+    }
+    if (subject.n > 0)
+        set(w, "household", subject);
+    if (subject.n == 0 && !code_of(w, w->in->who.area, false, &subject))
+        return false;
+    if (w->in->who.name.n > 0 && sw_json_get(w->data, "household") == NULL) {
+        if (!find_head(w, subject, &subject))
+            return false;
+        set(w, "household", subject);
+    }
+    if (sw_str_drop_front(&w->id, "@")) {
+        w->id = sw_arena_printf(w->arena, "%.*s%.*s", SW_STR_ARG(subject), SW_STR_ARG(w->id));
+        choose_position(w);
+    }
+    if (sw_str_is(w->in->type, "registry.team"))
+        keep_chat_group(w);
+    if (sw_json_get(w->data, "team") != NULL) {
+        set(w, "team", w->id);
+        set(w, "area", subject);
+    }
+    for (size_t i = 0; i < SW_COUNTOF(cadres); i++) {
+        if (sw_json_get(w->data, cadres[i]) != NULL)
+            set(w, cadres[i], cadre_of(w, sw_json_text(w->data, cadres[i])));
+    }
+    return true;
+}
+
+/* Returns the text of the event with the id that was found, and without the names. */
+static struct sw_str rewritten(const struct rewrite *w, struct sw_str kind)
+{
+    struct sw_buf text = {0};
+    struct sw_jw out = {.out = &text};
+
+    sw_jw_object(&out);
+    for (const struct sw_json *m = w->in->whole->first; m != NULL; m = m->next) {
+        if (sw_str_is(m->key, SW_BY_NAMES) || sw_str_starts(m->key, SW_STR("person")))
+            continue;
+        sw_jw_key_str(&out, m->key);
+        if (sw_str_is(m->key, "subject"))
+            sw_jw_str(&out,
+                      sw_arena_printf(w->arena, "%.*s/%.*s", SW_STR_ARG(kind), SW_STR_ARG(w->id)));
+        else
+            sw_jw_value(&out, m);
+    }
+    sw_jw_end(&out);
+    return sw_buf_move(&text, w->arena);
+}
+
+enum sw_refusal sw_registry_resolve(const struct sw_registry *r, struct sw_arena *arena,
+                                    const struct sw_schema *schema, struct sw_str *event,
+                                    struct sw_err *err)
+{
+    static bool (*const resolve[SW_ENTITIES])(struct rewrite *) = {
+        [SW_EAREA] = resolve_area,     [SW_EHOUSEHOLD] = resolve_household,
+        [SW_EPERSON] = resolve_person, [SW_ECADRE] = resolve_cadre,
+        [SW_ETEAM] = resolve_post,     [SW_EASSIGNMENT] = resolve_post};
+    struct sw_envelope in;
+    struct rewrite w = {.r = r, .arena = arena, .schema = schema, .in = &in, .err = err};
+    struct sw_str kind;
+
+    /* An event that cannot be read is left to the engine, which reports why. */
+    if (!sw_str_has(*event, "\"" SW_BY_NAMES "\":true") ||
+        sw_envelope_read(arena, *event, &in, err) != SW_ACCEPTED)
+        return SW_ACCEPTED;
+    w.data = in.data != NULL ? sw_json_get(in.whole, "data") : SW_ARENA_NEW(arena, struct sw_json);
+    w.id = in.subject;
+    sw_str_split(&w.id, '/', &kind);
+    for (size_t e = 0; e < SW_ENTITIES && w.id.n > 0; e++) {
+        if (resolve[e] == NULL || !sw_str_is(kind, sw_entity_name((enum sw_entity)e)))
+            continue;
+        if (!(sw_str_starts(in.type, SW_STR("registry.")) ? resolve[e] : resolve_event)(&w))
+            return SW_REFUSED_UNKNOWN_SUBJECT;
+        *event = w.id.n == 0 ? SW_STR("") : rewritten(&w, kind);
+    }
+    return SW_ACCEPTED;
+}

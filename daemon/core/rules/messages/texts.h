@@ -1,0 +1,91 @@
+/* texts.h - the templates of messages.yaml. Layer: rules.
+ *
+ * SMS providers approve each template by hand, so there are few. A template has fixed wording and
+ * named fields, written {{place}}. A county may change the wording, but not the fields or their
+ * order. A field is never empty, and has at most SW_FIELD_CHARACTERS characters. */
+#ifndef RULES_TEXTS_H
+#define RULES_TEXTS_H
+
+#include <shouwang/rules/ruleset.h>
+
+/* wording.c describes each template. The lengths of one list follow each other. */
+enum sw_template {
+    TEXT_SIGNATURE, /* not a template, but the beginning of every text */
+    TEXT_INTRODUCTION,
+    TEXT_VISIT1,
+    TEXT_VISIT2,
+    TEXT_VISIT3,
+    TEXT_VISIT4,
+    TEXT_QUESTION1,
+    TEXT_QUESTION2,
+    TEXT_QUESTION3,
+    TEXT_INFORMATION1,
+    TEXT_INFORMATION2,
+    TEXT_INFORMATION3,
+    TEXT_VILLAGE,
+    TEXT_NEXT_STEP,
+    TEXT_SUPERVISION,
+    TEXT_RECEIPT,
+    TEXT_HELP,
+    TEXT_AGAIN,
+    TEXT_FORWARDED,
+    TEXT_OFFICE,
+    TEXT_FAULT,
+    TEXT_ALIVE,
+    TEXT_ACCOUNT,
+    TEXT_FAMILY,
+    TEXT_LOGIN,
+    TEXT_TEAM, /* This and the next go to chat groups, and need no approval. */
+    TEXT_TEAM_OVER,
+    TEXTS
+};
+
+enum { SW_FIELD_CHARACTERS = 20 };
+
+/* The digits with which a visitor answers, and those of a person who is asked first. */
+#define SW_FOUR_ANSWERS "1需帮 2已帮 3无风险 4未遇"
+#define SW_THREE_VOTES  "1需帮 3无风险 0不清楚"
+
+/* The value of a field. */
+struct sw_pair {
+    const char *name;
+    struct sw_str value;
+};
+
+/* Takes the next field from the wording *rest. Stores the fixed words before it in *fixed, and its
+ * name in *field. Returns false, with the remaining words in *fixed, if there is no further field.
+ */
+bool sw_wording_next(struct sw_str *rest, struct sw_str *fixed, struct sw_str *field);
+/* Appends a packed text (daemon/base/text/message_form.h): the signature and the filled-in
+ * template, and then its form. Pairs that are no fields of the template are ignored. */
+void sw_text_put(const struct sw_ruleset *rs, enum sw_template which, const struct sw_pair *pairs,
+                 size_t n, struct sw_buf *out);
+/* Returns the number of SMS segments that a text of this length needs. */
+size_t sw_sms_segments(size_t characters);
+
+/* ---- for those who edit or register the templates ----------------------------------------- */
+
+/* A template or the signature. */
+struct sw_message_text {
+    const char *name;    /* its key in messages.yaml */
+    struct sw_str title; /* when it is sent, in the current language */
+    struct sw_str text;  /* the wording in force, with its {{fields}} */
+    struct sw_str usual; /* the wording that applies if messages.yaml has none */
+    bool needs_approval; /* it is sent as an SMS, so a provider must have approved it */
+};
+
+/* Stores the i-th text in *out. Returns false after the last. The strings live as long as `rs`. */
+bool sw_message_text_at(const struct sw_ruleset *rs, size_t i, struct sw_message_text *out);
+/* Appends a text as it would read if the wording of `name` were `draft`. Fields get ordinary sample
+ * values, and with `is_longest` very long names. The signature is shown in an alert. */
+void sw_message_text_sample(const struct sw_ruleset *rs, const char *name, struct sw_str draft,
+                            bool is_longest, struct sw_buf *out);
+/* Returns the name of the n-th field of the text `name`, and stores its Chinese label. Returns NULL
+ * after the last. */
+const char *sw_message_placeholder_at(const char *name, size_t n, const char **label);
+/* Adds an error to `diag` for each wording with the wrong fields, a link, an amount or an identity
+ * number, and for each one to informants that speaks of illness or disability. This is not part of
+ * compiling, because rulesets that were active in the past must still compile. */
+void sw_message_texts_check(const struct sw_ruleset *rs, struct sw_diag *diag);
+
+#endif

@@ -1,0 +1,95 @@
+/* stages.c - loads `clocks` from messages.yaml: the percentages of a deadline's time at which the
+ * owner is reminded or the case is escalated. */
+#include "base/text/i18n.h"
+#include "core/rules/rules_internal.h"
+
+enum { AT_MAX = 1000 };
+
+/* the values of a stage's `do:` key, in the order of enum sw_stage_action */
+static const char *const doings[] = {"remind", "escalate", NULL};
+/* The values of a stage's `nobody:` key, which says how to escalate if the next higher area has no
+ * staff. They are in the order of enum sw_stage_vacant. */
+static const char *const vacant[] = {"next", "hold", NULL};
+
+static const struct sw_key stage[] = {
+    {"at", N_("when the stage is due, in percent of the allowed time; 100 is the deadline"),
+     SW_INT(1, AT_MAX), SW_INTO(sw_stage, at), SW_MUST},
+    {"do", N_("remind: notify the owner again; escalate: notify the team of the next higher area"),
+     SW_WORD(doings), SW_INTO(sw_stage, does), SW_MUST},
+    {"nobody",
+     N_("if the next higher area has no staff: next (the default) escalates further up; hold waits "
+        "for the following stage"),
+     SW_WORD(vacant), SW_INTO(sw_stage, vacant)},
+    {"every", N_("repeat the stage at this interval, in percent, until there is an answer"),
+     SW_INT(10, AT_MAX), SW_INTO(sw_stage, every)},
+};
+static const struct sw_keys stage_keys = {SW_TABLE("stage", stage)};
+const struct sw_keys sw_clocks_keys = {
+    SW_EACH("clocks", SW_LIST(SW_MAP(stage_keys), SW_LATER), SW_LATER)};
+
+/* Reads from `y` one stage of a case's deadline, that is, a point at which a reminder is sent or
+ * the case is escalated. If it is valid, appends it to the array of stages that starts at
+ * `first`. */
+static void load_stage(struct sw_stage *first, const struct sw_yaml *y, struct sw_diag *diag)
+{
+    struct sw_stage *s = first;
+    struct sw_stage it = {.at = 0};
+
+    while (s->at > 0)
+        s++;
+    if (!sw_keys_read(&stage_keys, y, &it, diag))
+        return;
+    if (s == first + STAGES_MAX)
+        sw_diag_add(diag, SW_ERROR, y->at, _("more than %d stages"), STAGES_MAX);
+    else if (s > first && it.at < s[-1].at)
+        sw_diag_add(diag, SW_ERROR, y->at, _("stages go from the earliest on: %d comes after %d"),
+                    (int)it.at, (int)s[-1].at);
+    else
+        *s = it;
+}
+
+static void load_stages(struct sw_stage *first, const struct sw_yaml *list, struct sw_diag *diag)
+{
+    memset(first, 0, (STAGES_MAX + 1) * sizeof(*first));
+    for (const struct sw_yaml *y = list->kind == SW_YLIST ? list->first : NULL; y != NULL;
+         y = y->next)
+        load_stage(first, y, diag);
+}
+
+void sw_load_clocks(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
+{
+    const struct sw_yaml *all = map == NULL ? NULL : sw_yaml_get(map, "all");
+
+    if (map == NULL || map->kind != SW_YMAP)
+        return;
+    if (all != NULL)
+        load_stages(rs->wording.stage[0], all, diag);
+    for (size_t l = 1; l <= LEVELS_MAX; l++)
+        memcpy(rs->wording.stage[l], rs->wording.stage[0], sizeof(rs->wording.stage[0]));
+    for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
+        uint32_t level = y == all ? 0 : sw_level_named(rs, y->key, y->key_at, diag);
+
+        if (level > 0)
+            load_stages(rs->wording.stage[level], y, diag);
+    }
+}
+
+int32_t sw_stage_next(const struct sw_stage *s, int32_t done)
+{
+    if (s->at > done)
+        return s->at;
+    return s->every == 0 ? 0 : s->at + ((done - s->at) / s->every + 1) * s->every;
+}
+
+int32_t sw_stages_next(const struct sw_stage *s, int32_t done)
+{
+    int32_t first = 0;
+
+    for (; s->at > 0; s++) {
+        const int32_t next = sw_stage_next(s, done);
+
+        if (next > 0 && (first == 0 || next < first))
+            first = next;
+    }
+    return first;
+}

@@ -1,0 +1,177 @@
+/* case_operations.c - operations on cases: the follow-up of an alert, from the first message to the
+ * outcome.
+ */
+#include "api/ids.h"
+#include "case_timeline_internal.h"
+#include "core/engine/review.h"
+#include "office/cases/case.h"
+#include "office/cases/pages.h"
+
+/* ---- case list and show ------------------------------------------------------------------- */
+
+static enum sw_status case_list(struct sw_call *call)
+{
+    enum sw_status status;
+
+    /* A search examines every household that matches, which is too slow for the loop. */
+    if (call->api != NULL && !call->is_in_child && sw_arg(call, "search").n > 0)
+        return sw_call_in_child(call, case_list);
+    status = sw_call_list(call);
+    /* Explain an empty list, because the cadre may have been mistyped. */
+    if (call->paging.taken == 0 && call->caller == SW_CALLER_LOCAL && sw_arg(call, "owner").n > 0)
+        sw_call_note(call, _("no such case of an owner %s"), sw_arg(call, "owner").p);
+    return status;
+}
+
+static enum sw_status case_show(struct sw_call *call)
+{
+    return sw_case_page_put(call, sw_arg_number(call, "case", 0), true);
+}
+
+/* ---- case act ----------------------------------------------------------------------------- */
+
+#define NEW_STATE(FIELD, FIELD_IF)                                                                 \
+    FIELD("case", INTEGER, row.number, "编号", "CASE")                                             \
+    FIELD("state", CASE_STATE, row.state, "状态", "STATE")
+
+static enum sw_status finish_act(struct sw_call *call)
+{
+    struct sw_case_row row;
+
+    sw_engine_case(sw_call_engine(call), sw_arg_number(call, "case", 0), &row);
+    SW_PUT_FIELDS(sw_call_result(call), NEW_STATE);
+    return SW_STATUS_OK;
+}
+
+static enum sw_status case_act(struct sw_call *call)
+{
+    int64_t number = sw_arg_number(call, "case", 0);
+    struct sw_str id = sw_arg(call, "case");
+    struct sw_str subject = sw_arena_printf(&call->arena, "case/%lld", (long long)number);
+    const char *action = sw_filter_case_action(call, sw_arg(call, "act").p);
+    struct sw_str if_state = sw_arg(call, "if_state");
+    struct sw_str facts = sw_arg(call, "facts");
+    struct sw_answer_fields answer;
+    enum sw_status status = SW_STATUS_OK;
+
+    if (action == NULL || !sw_filter_choice(call, "--if-state", &sw_case_state_type, &if_state))
+        return SW_STATUS_INVALID;
+    answer = (struct sw_answer_fields){sw_str(action), sw_arg(call, "reason"), if_state};
+    if (sw_answer_facts_describe(call, facts, &answer) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
+    if (facts.n > 0)
+        sw_arg_set(call, "reason", answer.reason);
+    sw_arg_set(call, "act", answer.act);
+    sw_arg_set(call, "if_state", answer.if_state);
+    /* Remove two of the call's arguments, so that the rest can serve as the event's data. */
+    sw_arg_set(call, "facts", SW_STR(""));
+    sw_arg_set(call, "case", SW_STR(""));
+    if (call->caller == SW_CALLER_LOCAL) {
+        sw_call_submit(call, SW_CASE_ACT, subject, &call->args);
+    } else {
+        sw_arg_set(call, "by", SW_STR(""));
+        status = sw_case_answer(call, number, &call->args);
+    }
+    sw_arg_set(call, "case", id);
+    sw_arg_set(call, "facts", facts);
+    sw_answer_facts_submit(call, number, facts);
+    sw_call_then(call, finish_act);
+    return status;
+}
+
+/* ---- case withdraw ------------------------------------------------------------------------ */
+
+static enum sw_status case_withdraw(struct sw_call *call)
+{
+    sw_call_submit(call, SW_CASES_WITHDRAW, SW_STR("withdrawal/county"), &call->args);
+    return SW_STATUS_OK;
+}
+
+#define CASE SW_ARG_NUMERIC_ID("case", "CASE", N_("the case's number"))
+
+const struct sw_operation sw_case_operations[] = {
+    {
+        .name = "case list",
+        .is_common = true,
+        .summary = N_("List the open cases, newest first"),
+        .details = N_("With --search, --outcome, --month, or the last stage or state, closed cases "
+                      "are listed too."),
+        .example = "--level orange --area 610999101",
+        .place = SW_RUNS_ON_ENGINE,
+        .is_quick = true,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "area",
+        .filters_by_area = true,
+        .audit = "list/cases",
+        .uses_county_term = true,
+        .handler = case_list,
+        .resource = &sw_case_resource,
+        .default_limit = 50,
+    },
+    {
+        .name = "case show",
+        .is_common = true,
+        .summary = N_("Show one case with its causes, its history and the possible answers"),
+        .details = N_("Callers on the server also get every step and message."),
+        .args = SW_ARGS(CASE),
+        .example = "100",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_ENGINE,
+        .is_quick = true,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "case",
+        .audit = "case",
+        .uses_county_term = true,
+        .handler = case_show,
+        .result = &sw_case_page_type,
+    },
+    {
+        .name = "case act",
+        .is_common = true,
+        .summary = N_("Record a cadre's answer or action on a case"),
+        .details = N_("Common actions are acknowledged, needs_help, helped, not_true, unreached, "
+                      "passed_up and measure; cases.yaml defines which a state allows. pause, "
+                      "resume and remind affect only the deadline."),
+        .args = SW_ARGS(
+            CASE,
+            {"act", "ACTION", N_("the action, by its name or Chinese label"), .is_required = true,
+             .is_positional = true},
+            {"by", "CADRE", N_("the cadre who acts"), .kind = "cadre", .is_required = true},
+            SW_ARG_REASON(false), {"measure", "NAME", .help = N_("the help that was given")},
+            {"provider", "NAME", .help = N_("who provided the help")},
+            {"amount", "YUAN", N_("the value of the help"), .type = SW_ARG_AMOUNT},
+            {"delivered", "DATE", N_("when the help arrived; by default today"),
+             .type = SW_ARG_DATE},
+            {"category", "KIND",
+             .help = N_("the category in which the household is to be monitored")},
+            {"facts", "FACTS",
+             .help = N_("what was found, as car=false,town_house=true or satisfaction=satisfied")},
+            {"until", "DATE", .help = N_("the day on which a pause ends")},
+            {"if_state", "STATE", .help = N_("act only if the case is still in this state")}),
+        .example = "100 acknowledged --by C1",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "case",
+        .refuses_tokens = true,
+        .handler = case_act,
+        .result = SW_RESULT(NEW_STATE),
+    },
+    {
+        .name = "case withdraw",
+        .is_common = true,
+        .summary = N_("Propose to withdraw the cases that a wrong file or rule has left"),
+        .details = N_("These are the recent cases with neither a level nor a finding, at most 1000 "
+                      "at a time; `case list --withdrawable DAYS` shows them. Another county "
+                      "officer confirms once for all with `review approve`. A case that has had "
+                      "news or an answer by then is kept."),
+        .args = SW_ARGS({"days", "N", N_("only cases with an alert in the last N days"),
+                         .type = SW_ARG_NUMBER, .is_required = true},
+                        SW_ARGS_SIGNED),
+        .example = "--days 7 --by X1 --reason 医保局的表金额有误",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .refuses_tokens = true,
+        .handler = case_withdraw,
+    },
+    {0},
+};

@@ -1,0 +1,654 @@
+/* household_page_operations.c - the page of one household, visits and reports, which the phone and
+ * the workbench share. */
+#include "base/text/number.h"
+#include "base/text/utf8.h"
+#include "core/engine/state/accounts.h"
+#include "core/engine/state/saving/audit_trail.h"
+#include "core/engine/submissions/application_queries.h"
+#include "core/engine/submissions/fact_corrections.h"
+#include "core/model/events/visit_events.h"
+#include "core/model/register/members.h"
+#include "office/benefits/referral.h"
+#include "office/cases/household/household.h"
+#include "office/cases/household/offline.h"
+#include "office/cases/household/visits.h"
+#include "workbench_internal.h"
+
+enum { NOTE_CHARACTERS = 100, NAME_CHARACTERS = 20, REPORT_CHARACTERS = 40, PHONE_CHARACTERS = 20 };
+enum { CHANGES_SEARCHED = 500 };
+enum { INCOME_MAX = 10000000, MEMBERS_MAX = 40, SAVINGS_MAX = 4, REFERRALS_MAX = 50 };
+
+/* ---- the page ----------------------------------------------------------------------------- */
+
+/* Returns the register's entry of the household *id, and replaces *id by the form in which the
+ * register has it. Records an error and returns NULL if the caller has less access than `least`. */
+static const struct sw_household *find_household(struct sw_call *call, struct sw_str *id,
+                                                 enum sw_household_access least)
+{
+    const struct sw_registry *r = sw_call_registry(call);
+    uint32_t household;
+
+    *id = sw_service_pseudonymise_household(call->api->service, *id, &call->arena);
+    if (sw_viewer_access(sw_call_engine(call), sw_call_viewer(call), *id) < least) {
+        sw_call_fail(call, SW_STATUS_NOT_FOUND, _("this household does not exist or is not yours"));
+        return NULL;
+    }
+    household = sw_registry_household(r, *id);
+    *id = sw_arena_str(&call->arena, sw_intern_text(&r->household_id, household));
+    return &r->household[household];
+}
+
+static uint32_t index_of(struct sw_call *call, struct sw_str id)
+{
+    return sw_registry_household(sw_call_registry(call), id);
+}
+
+/* Checks whether schema.yaml has the event type and fields in which a visit is recorded. */
+static bool can_record_visits(struct sw_call *call)
+{
+    const struct sw_stream *visit = sw_schema_stream(sw_call_schema(call), SW_STR("visit.done"));
+
+    return visit != NULL && sw_stream_field(visit, SW_STR("note"), NULL) != NULL &&
+           sw_stream_field(visit, SW_STR("income_12m"), NULL) != NULL &&
+           sw_stream_field(visit, SW_STR("kind"), NULL) != NULL &&
+           sw_stream_field(visit, SW_STR("needy"), NULL) != NULL &&
+           sw_stream_field(visit, SW_STR("visitor"), NULL) != NULL;
+}
+
+const struct sw_record_author *sw_household_authors(struct sw_call *call, struct sw_str id)
+{
+    struct sw_record_author *authors =
+        SW_ARENA_ARRAY(&call->arena, struct sw_record_author, CHANGES_SEARCHED + 1);
+    struct sw_str subject =
+        sw_hashed_subject(sw_call_engine(call), SW_STR("household"), id, &call->arena);
+    size_t n = 0;
+
+    for (const struct sw_audit_row *r =
+             sw_audit_find(call, SW_AUDIT_CHANGED, subject, 0, CHANGES_SEARCHED);
+         r->seq != 0; r++) {
+        uint64_t key;
+
+        if (sw_match_id_parse(sw_json_text(sw_call_parse(call, r->data), "record"), &key))
+            authors[n++] = (struct sw_record_author){key, r->by};
+    }
+    return authors;
+}
+
+enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id)
+{
+    if (find_household(call, &id, SW_ACCESS_STAFF) == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (call->caller != SW_CALLER_LOCAL && call->op->audit == NULL)
+        sw_audit_view(call, sw_call_subject(call, "household", id));
+    call->is_responsible = sw_viewer_is_cadre_of(sw_call_engine(call), call->viewer, id) ||
+                           sw_call_may(call, SW_PERMISSION_DETAILS, "household", id);
+    sw_household_document_put(sw_call_result(call), index_of(call, id),
+                              sw_household_authors(call, id));
+    return SW_STATUS_OK;
+}
+
+/* ---- visits and estimates ----------------------------------------------------------------- */
+
+/* Normalises a typed whole number in *text. Returns false unless it is empty or within bounds. */
+static bool read_number(struct sw_call *call, struct sw_str *text, int64_t least, int64_t most)
+{
+    char scratch[SW_NUMBER_SIZE];
+    int64_t n;
+
+    if (text->n == 0)
+        return true;
+    if (!sw_str_int(sw_number_normalise(*text, scratch), &n) || n < least || n > most)
+        return false;
+    *text = sw_arena_printf(&call->arena, "%lld", (long long)n);
+    return true;
+}
+
+/* Normalises a typed mobile number in *text. Returns false unless it is one, or 0, or empty. */
+static bool read_phone(struct sw_call *call, struct sw_str *text)
+{
+    char scratch[SW_NUMBER_SIZE], digits[SW_PHONE_SIZE];
+
+    if (text->n == 0 || sw_str_is(*text, "0"))
+        return true;
+    if (!sw_phone_read(sw_digits_normalise(*text, scratch), digits))
+        return false;
+    *text = sw_arena_str(&call->arena, sw_str(digits));
+    return true;
+}
+
+static size_t count_items(struct sw_str list)
+{
+    struct sw_str one;
+    size_t n = 0;
+
+    while (list.n > 0 && sw_str_split(&list, ',', &one))
+        n++;
+    return n;
+}
+
+static enum sw_status check_visit(struct sw_call *call, struct sw_typed_visit *v)
+{
+    if (!read_number(call, &v->income, 0, INCOME_MAX))
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("write the income in whole yuan, such as 12000"));
+    if (!read_number(call, &v->spent, 0, INCOME_MAX))
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("write the spending in whole yuan, such as 3000"));
+    if (!read_number(call, &v->members, 1, MEMBERS_MAX))
+        return sw_call_fail(call, SW_STATUS_INVALID, _("a household has 1 to %d members"),
+                            MEMBERS_MAX);
+    if (!read_number(call, &v->savings, 0, SAVINGS_MAX))
+        return sw_call_fail(call, SW_STATUS_INVALID, _("choose one of the estimates of savings"));
+    if (v->needy.n > 0 && !sw_str_is(v->needy, "true") && !sw_str_is(v->needy, "false") &&
+        !sw_str_is(v->needy, "unreached"))
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("say whether the family is in need: true, false or unreached"));
+    if (!read_phone(call, &v->phone))
+        return sw_call_fail(
+            call, SW_STATUS_INVALID,
+            _("write the family's mobile number in 11 digits, or 0 if it has none"));
+    if (count_items(v->refer) > REFERRALS_MAX)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("a visit has at most %d referrals"),
+                            REFERRALS_MAX);
+    if (sw_utf8_length(v->note) > NOTE_CHARACTERS || sw_utf8_length(v->reason) > NOTE_CHARACTERS)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("a note has at most %d characters"),
+                            NOTE_CHARACTERS);
+    return SW_STATUS_OK;
+}
+
+/* Adds a fact that the visitor typed to an event's `data`. `facts` is NULL if the schema has no
+ * such facts. */
+static enum sw_status add_fact(struct sw_call *call, const struct sw_stream *facts,
+                               struct sw_str name, struct sw_str value, struct sw_json *data)
+{
+    const struct sw_field *f = facts == NULL ? NULL : sw_stream_field(facts, name, NULL);
+    char scratch[SW_NUMBER_SIZE];
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    struct sw_json *fact;
+    struct sw_err err;
+
+    if (f == NULL || !sw_fact_is_correctable(f))
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("a visit cannot enter \"%.*s\"; write facts as "
+                              "safe_water=true,disabled@MEMBER=2"),
+                            SW_STR_ARG(name));
+    if (sw_json_get_str(data, name) != NULL)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("give the fact %.*s only once"),
+                            SW_STR_ARG(name));
+    if (f->type == SW_FMONEY || f->type == SW_FINT || f->type == SW_FNUMBER)
+        value = sw_number_normalise(value, scratch);
+    sw_jw_object(&w);
+    (void)sw_typed_fact_put(&w, f, sw_arena_str(&call->arena, value), &err);
+    sw_jw_end(&w);
+    fact = sw_call_parse(call, sw_buf_move(&text, &call->arena))->first;
+    if (fact == NULL)
+        return sw_call_fail(call, SW_STATUS_INVALID, "%s", err.text);
+    fact->next = data->first;
+    data->first = fact;
+    data->count++;
+    return SW_STATUS_OK;
+}
+
+/* Adds to `data` those of the typed facts that concern the member `person` or, if that is
+ * SW_NONE, the household. Adds their number to *n. */
+static enum sw_status add_facts(struct sw_call *call, struct sw_str typed, uint32_t person,
+                                struct sw_json *data, size_t *n)
+{
+    const struct sw_schema *schema = sw_call_schema(call);
+    const struct sw_registry *r = sw_call_registry(call);
+    struct sw_str value, member, name;
+
+    while (typed.n > 0 && sw_str_split(&typed, ',', &value)) {
+        sw_str_split(&value, '=', &member);
+        sw_str_split(&member, '@', &name);
+        if (!sw_member_is_named(r, person, member))
+            continue;
+        if (add_fact(call, person != SW_NONE ? schema->persons : &schema->streams[SW_FACTS],
+                     sw_str_trim(name), value.n > 0 ? value : SW_STR(""), data) != SW_STATUS_OK)
+            return SW_STATUS_INVALID;
+        ++*n;
+    }
+    return SW_STATUS_OK;
+}
+
+/* Notes whether one of the facts in `data` was stated again while the form waited on a phone. */
+static void note_superseded(struct sw_call *call, struct sw_str id, uint32_t person,
+                            const struct sw_json *data)
+{
+    const struct sw_schema *schema = sw_call_schema(call);
+    const struct sw_stream *facts =
+        person == SW_NONE ? &schema->streams[SW_FACTS] : schema->persons;
+
+    for (uint64_t newer = sw_facts_stated_since(sw_call_engine(call), index_of(call, id), person,
+                                                call->offline.made_at);
+         newer != 0; newer &= newer - 1)
+        call->offline.is_superseded |=
+            sw_json_get_str(data, facts->fields[__builtin_ctzll(newer)].name) != NULL;
+}
+
+/* Queues the correction of the household's facts, if any, and a change of the register for each
+ * member about whom the visitor found something. A refusal fails the call if `refusal` is NULL. */
+static enum sw_status submit_facts(struct sw_call *call, struct sw_str id,
+                                   const struct sw_typed_visit *v, struct sw_str reason,
+                                   struct sw_str *refusal)
+{
+    const struct sw_registry *r = sw_call_registry(call);
+    const struct sw_str by =
+        call->caller == SW_CALLER_LOCAL ? sw_arg(call, "by") : call->viewer->id;
+    struct sw_json *data =
+        SW_OBJECT(call, {"by", by}, {"reason", reason}, {"income_12m", v->income},
+                  {"members_n", v->members}, {"cushion", v->savings});
+    size_t n = 0;
+
+    if (add_facts(call, v->facts, SW_NONE, data, &n) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
+    if (n + v->income.n + v->members.n + v->savings.n > 0) {
+        note_superseded(call, id, SW_NONE, data);
+        sw_call_submit(call, SW_CORRECTION_ADD, sw_call_subject(call, "household", id), data);
+        sw_call_catch_refusal(call, refusal);
+    }
+    for (uint32_t p = r->household[index_of(call, id)].first_person; p != SW_NONE;
+         p = r->person[p].next_in_household) {
+        const struct sw_str person = sw_intern_text(&r->person_id, p);
+
+        data = SW_OBJECT(call, {"household", id});
+        if (sw_person_is_member(&r->person[p]) &&
+            add_facts(call, v->facts, p, data, &n) != SW_STATUS_OK)
+            return SW_STATUS_INVALID;
+        if (data->count > 1) {
+            note_superseded(call, id, p, data);
+            sw_call_submit_part(call, "registry.person", sw_call_subject(call, "person", person),
+                                data);
+            sw_call_catch_refusal(call, refusal);
+        }
+    }
+    if (n < count_items(v->facts))
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("this person is not, or no longer, a member of this household"));
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_household_facts_submit(struct sw_call *call, struct sw_str id,
+                                         struct sw_str facts, struct sw_str reason)
+{
+    if (index_of(call, id) == SW_NONE)
+        return sw_call_fail(call, SW_STATUS_CONFLICT, _("this household has left the register"));
+    return submit_facts(call, id, &(struct sw_typed_visit){.facts = facts}, reason, NULL);
+}
+
+/* Queues the referrals. One whose claim has ended since the form was opened gives only a note. */
+static enum sw_status submit_referrals(struct sw_call *call, struct sw_str id, struct sw_str list)
+{
+    struct sw_str member, benefit;
+    unsigned int n_ended = 0;
+
+    while (list.n > 0 && sw_str_split(&list, ',', &member)) {
+        enum sw_status status;
+
+        sw_str_split(&member, '@', &benefit);
+        status = sw_benefit_refer(call, id, benefit, member, SW_STR(""));
+        if (status != SW_STATUS_OK && status != SW_STATUS_CONFLICT)
+            return status;
+        n_ended += status == SW_STATUS_CONFLICT;
+        sw_buf_clear(&call->detail);
+    }
+    if (n_ended > 0)
+        sw_call_note(call,
+                     _("%u of the referrals were not recorded: the benefit is received already, or "
+                       "is not suggested."),
+                     n_ended);
+    return SW_STATUS_OK;
+}
+
+static struct sw_json *visit_data(struct sw_call *call, const struct sw_typed_visit *v,
+                                  struct sw_str route)
+{
+    struct sw_json *data = SW_OBJECT(call, {"kind", route}, {"note", v->note},
+                                     {"income_12m", v->income}, {"visitor", call->viewer->id});
+
+    if (v->needy.n > 0)
+        sw_call_add_bool(call, data, "needy", sw_str_is(v->needy, "true"));
+    return data;
+}
+
+/* Returns the route with which an earlier request has recorded this visit, or an empty text. */
+static struct sw_str recorded_route(struct sw_call *call, struct sw_str id,
+                                    const struct sw_typed_visit *v)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const uint32_t household = index_of(call, id);
+
+    for (const struct sw_choice *route = sw_visit_route_type.choices; route->name != NULL;
+         route++) {
+        const struct sw_json *data = visit_data(call, v, sw_str(route->name));
+
+        if (sw_history_has(&sw_engine_registry(e)->household[household].history,
+                           sw_call_event_key(call, "visit.done",
+                                             sw_call_subject(call, "household", id), data)))
+            return sw_str(route->name);
+    }
+    return SW_STR("");
+}
+
+/* Queues the visit itself, or the attempt if nobody was met. A repeat keeps its first route, so
+ * that its event is recognised although the alert has been answered since. */
+static void submit_visit(struct sw_call *call, struct sw_str id, const struct sw_typed_visit *v)
+{
+    const struct sw_str subject = sw_call_subject(call, "household", id);
+    struct sw_str route = recorded_route(call, id, v);
+
+    if (route.n == 0)
+        route = sw_visit_route_now(sw_call_engine(call), index_of(call, id));
+    if (!sw_visit_is_unreached(v))
+        sw_call_submit(call, "visit.done", subject, visit_data(call, v, route));
+    else if (v->needy.n > 0)
+        sw_call_submit(call, SW_VISIT_UNREACHED, subject,
+                       SW_OBJECT(call, {"visitor", call->viewer->id}, {"note", v->note}));
+    if (v->phone.n > 0)
+        sw_call_submit(call, SW_APPLICATION_CONFIRM, subject,
+                       SW_OBJECT(call, {"by", call->viewer->id}, {"reason", SW_STR("入户核实")},
+                                 {"phone", sw_str_is(v->phone, "0") ? SW_STR("") : v->phone}));
+}
+
+struct sw_typed_visit sw_typed_visit_read(struct sw_str (*get)(void *from, const char *name),
+                                          void *from)
+{
+    return (struct sw_typed_visit){
+        .income = get(from, "income"),
+        .spent = get(from, "spent"),
+        .members = get(from, "members"),
+        .savings = get(from, "savings"),
+        .note = get(from, "note"),
+        .revision = get(from, "revision"),
+        .facts = get(from, "facts"),
+        .needy = get(from, "needy"),
+        .phone = get(from, "phone"),
+        .refer = get(from, "refer"),
+        .number = get(from, "case"),
+        .if_state = get(from, "if_state"),
+        .verdict = get(from, "verdict"),
+        .reason = get(from, "reason"),
+        .measure = get(from, "measure"),
+        .amount = get(from, "amount"),
+        .provider = get(from, "provider"),
+        .delivered = get(from, "delivered"),
+    };
+}
+
+/* Checks whether the visit denies an earlier alert than the case's newest. It then says nothing
+ * about the family's need. */
+static bool is_outdated_denial(struct sw_call *call, struct sw_str id,
+                               const struct sw_typed_visit *v)
+{
+    int64_t number;
+
+    return sw_str_is(v->verdict, "not_true") && sw_str_int(v->number, &number) &&
+           recorded_route(call, id, v).n == 0 && sw_offline_is_overtaken(call, number, v->verdict);
+}
+
+static enum sw_status apply_visit(struct sw_call *call, struct sw_str id,
+                                  struct sw_typed_visit visit)
+{
+    const struct sw_household *h = find_household(call, &id, SW_ACCESS_STAFF);
+    enum sw_status status;
+    struct sw_str *refusal;
+    int64_t revision;
+
+    if (h == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (sw_household_has_ended(h))
+        return sw_call_fail(call, SW_STATUS_CONFLICT, _("this household has left the register"));
+    if (check_visit(call, &visit) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
+    if (!can_record_visits(call))
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("the administrator has to update visit.done in schema.yaml"));
+    if (sw_str_is(visit.needy, "unreached") &&
+        sw_schema_stream(sw_call_schema(call), SW_STR(SW_VISIT_UNREACHED)) == NULL)
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("the administrator has to add visit.unreached to schema.yaml"));
+    status = sw_visit_answers_check(call, index_of(call, id), &visit);
+    if (status != SW_STATUS_OK)
+        return status;
+    if (is_outdated_denial(call, id, &visit))
+        visit.needy = SW_STR("");
+    /* The finding goes first, because a corrected income can end a case that has none. */
+    refusal = sw_visit_answers_submit(call, id, &visit, recorded_route(call, id, &visit).n > 0);
+    submit_visit(call, id, &visit);
+    if (visit.income.n + visit.members.n + visit.savings.n + visit.facts.n > 0) {
+        /* A form may have been queued offline for days, so a stale revision gives a note and not an
+         * error. */
+        if (sw_str_int(visit.revision, &revision) &&
+            revision != sw_household_revision(sw_call_engine(call), index_of(call, id)))
+            sw_call_note(call, _("The household's figures have changed since you opened the page. "
+                                 "Every change is listed there; please check them."));
+        if (submit_facts(call, id, &visit, SW_STR("入户核实"), refusal) != SW_STATUS_OK)
+            return SW_STATUS_INVALID;
+    }
+    if (visit.spent.n > 0 && !sw_str_is(visit.spent, "0")) {
+        sw_call_submit(
+            call, "spend.record", sw_call_subject(call, "household", id),
+            sw_call_parse(call, sw_arena_printf(&call->arena, "{\"kind\":\"rigid\",\"amount\":%s}",
+                                                visit.spent.p)));
+        sw_call_catch_refusal(call, refusal);
+    }
+    return submit_referrals(call, id, visit.refer);
+}
+
+/* Checks whether the household `id` has been merged into another. A national number that stands for
+ * a local one is no merge. */
+static bool was_absorbed(struct sw_call *call, struct sw_str id)
+{
+    const struct sw_registry *r = sw_call_registry(call);
+    uint32_t h = sw_intern_find(&r->household_id, id);
+
+    if (h != SW_NONE && r->household[h].alias == h)
+        h = r->household[h].merged_into;
+    return h != SW_NONE && r->household[h].merged_into != SW_NONE;
+}
+
+/* Checks whether another household was merged into the household `id` while the form waited. */
+static bool has_absorbed(struct sw_call *call, struct sw_str id)
+{
+    const struct sw_str subject = sw_audit_subject(call, sw_call_subject(call, "household", id));
+
+    if (call->offline.made_at == 0)
+        return false;
+    for (const struct sw_audit_row *r =
+             sw_audit_find(call, SW_AUDIT_CHANGED, subject, 0, CHANGES_SEARCHED);
+         r->at > call->offline.made_at; r++) {
+        if (sw_str_is(sw_json_text(sw_call_parse(call, r->data), "what"), AUDIT_ABSORBED))
+            return true;
+    }
+    return false;
+}
+
+/* Checks whether a stored form no longer describes the household `id`. */
+static bool is_obsolete(struct sw_call *call, struct sw_str id)
+{
+    return call->offline.is_stored &&
+           (sw_offline_has_expired(call) || was_absorbed(call, id) || has_absorbed(call, id));
+}
+
+/* Checks whether an earlier request has recorded the visit, even if its author has no access now.
+ */
+static bool is_repeat(struct sw_call *call, struct sw_str id, struct sw_typed_visit v)
+{
+    if (index_of(call, id) == SW_NONE || !read_number(call, &v.income, 0, INCOME_MAX))
+        return false;
+    if (recorded_route(call, id, &v).n > 0)
+        return true;
+    /* A verdict or measure may have implied the finding. */
+    v.needy = sw_str(sw_str_is(v.verdict, "not_true") ? "false" : "true");
+    return v.verdict.n + v.measure.n > 0 && recorded_route(call, id, &v).n > 0;
+}
+
+enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
+                                  struct sw_typed_visit visit)
+{
+    const struct sw_str known_as =
+        sw_service_pseudonymise_household(call->api->service, id, &call->arena);
+    struct sw_typed_visit *as_typed = SW_ARENA_NEW(&call->arena, struct sw_typed_visit);
+    const bool repeats = call->offline.is_stored && is_repeat(call, known_as, visit);
+    enum sw_status status;
+
+    *as_typed = visit;
+    visit.as_typed = as_typed;
+    status = is_obsolete(call, known_as) ? SW_STATUS_CONFLICT : apply_visit(call, id, visit);
+    if (repeats)
+        call->offline.is_superseded = false; /* its own first copy may look newer */
+    /* A visitor who has only just typed a bad value can still correct it. */
+    if (status == SW_STATUS_OK || !call->offline.is_stored ||
+        (status == SW_STATUS_INVALID && call->offline.made_at == 0))
+        return status;
+    call->submission = NULL; /* drops the parts that were queued before the failure */
+    sw_buf_clear(&call->notes);
+    return repeats ? SW_STATUS_OK : sw_offline_forward(call, known_as, as_typed);
+}
+
+enum sw_status sw_household_estimate(struct sw_call *call, struct sw_str id, struct sw_str savings)
+{
+    const struct sw_str known_as =
+        sw_service_pseudonymise_household(call->api->service, id, &call->arena);
+    const struct sw_household *h = find_household(call, &id, SW_ACCESS_INFORMANT);
+    struct sw_typed_visit estimate = {.savings = savings};
+
+    if (is_obsolete(call, known_as) || (h == NULL && call->offline.is_stored))
+        return sw_offline_forward(call, known_as, &estimate);
+    if (h == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (check_visit(call, &estimate) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
+    /* Skip an ended household without an error, so that the form's other estimates are still
+     * saved. */
+    if (sw_household_has_ended(h))
+        return SW_STATUS_OK;
+    return submit_facts(call, id, &estimate, SW_STR("信息员估计"), NULL);
+}
+
+/* ---- reports ------------------------------------------------------------------------------ */
+
+/* Returns the name of the village with this code, or an empty text if it is not the caller's. */
+static struct sw_str own_village(struct sw_call *call, struct sw_str code)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    struct sw_result out = *sw_call_result(call);
+    const struct sw_json *village;
+
+    out.w = &w;
+    sw_jw_array(&w);
+    sw_viewer_villages(&out);
+    sw_jw_end(&w);
+    village = sw_json_find(sw_call_parse(call, sw_buf_view(&text))->first, "code", code);
+    sw_buf_free(&text);
+    return village == NULL ? SW_STR("") : sw_json_text(village, "full_name");
+}
+
+enum sw_status sw_household_report(struct sw_call *call, struct sw_family_report r)
+{
+    struct sw_str village = own_village(call, r.village);
+    struct sw_str id = SW_STR("");
+
+    /* The county office places the late report of a person who no longer has the village. */
+    if (village.n == 0 && call->offline.made_at != 0 &&
+        sw_registry_area(sw_call_registry(call), r.village) != SW_NONE) {
+        village = SW_STR("原来负责的村的");
+        r.is_unlisted = true;
+    }
+    if (village.n == 0)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("choose one of your own villages"));
+    if (r.name.n == 0 || r.text.n == 0 || sw_utf8_length(r.name) > NAME_CHARACTERS ||
+        sw_utf8_length(r.text) > REPORT_CHARACTERS || sw_utf8_length(r.phone) > PHONE_CHARACTERS)
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("give the head's name, and the difficulty in at most %d characters"),
+                            REPORT_CHARACTERS);
+    if (!r.is_unlisted)
+        id = sw_household_of_head(sw_call_engine(call), r.village, r.name);
+    if (r.phone.n > 0)
+        r.text = sw_arena_printf(&call->arena, "%s，电话%s", r.text.p, r.phone.p);
+    if (id.n == 0)
+        r.text =
+            sw_arena_printf(&call->arena, "%.*s%s：%s", SW_STR_ARG(village), r.name.p, r.text.p);
+    sw_call_submit(call, SW_LEAD_REPORT,
+                   id.n > 0 ? sw_call_subject(call, "household", id)
+                            : sw_call_subject(call, "area", r.village),
+                   SW_OBJECT(call, {"by", call->viewer->id}, {"reason", r.text}));
+    return SW_STATUS_OK;
+}
+
+/* ---- operations --------------------------------------------------------------------------- */
+
+static enum sw_status household_show(struct sw_call *call)
+{
+    return sw_household_page_put(call, sw_arg(call, "household"));
+}
+
+static struct sw_str argument(void *call, const char *name)
+{
+    return sw_arg(call, name);
+}
+
+static enum sw_status household_visit(struct sw_call *call)
+{
+    return sw_household_visit(call, sw_arg(call, "household"), sw_typed_visit_read(argument, call));
+}
+
+const struct sw_operation sw_household_page_operations[] = {
+    {
+        .name = "household show",
+        .summary = N_("Show a household with its members, events, cases, help and tasks"),
+        .args = SW_ARGS(SW_ARG_HOUSEHOLD),
+        .example = "H100421",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "household",
+        .audit = "case",
+        .uses_county_term = true,
+        .handler = household_show,
+        .result = &sw_household_page_type,
+    },
+    {
+        .name = "household visit",
+        .summary = N_("Record a visit, and correct what it found"),
+        .details = N_("An officer is notified if a correction lowers an orange or red level."),
+        .args = SW_ARGS(
+            SW_ARG_HOUSEHOLD,
+            {"needy", "ANSWER",
+             N_("whether the family is in need, or was not at home; true also reports it"),
+             .choices = "true|false|unreached"},
+            {"phone", "PHONE",
+             N_("the family's own mobile, for texts on entry and exit; 0 for none"),
+             .is_confidential = true},
+            {"case", "CASE", N_("the case that the verdict answers"), .type = SW_ARG_NUMBER},
+            {"verdict", "ACTION", N_("what the visit found; it takes the place of needy"),
+             .choices = "needs_help|helped|not_true|unreached"},
+            {"reason", "TEXT", .help = N_("why there is no risk; by default the note")},
+            {"if_state", "STATE",
+             .help = N_("give the verdict only if the case is still in this state")},
+            {"measure", "NAME", .help = N_("the help that was given")},
+            {"provider", "NAME", .help = N_("who provided the help")},
+            {"amount", "YUAN", N_("the value of the help"), .type = SW_ARG_AMOUNT},
+            {"delivered", "DATE", N_("when the help arrived; by default today"),
+             .type = SW_ARG_DATE},
+            {"refer", "LIST", N_("referrals, each as BENEFIT or BENEFIT@MEMBER"),
+             .is_confidential = true},
+            {"income", "YUAN", N_("the income of the last 12 months"), .type = SW_ARG_NUMBER},
+            {"spent", "YUAN", N_("necessary spending that is not yet on record"),
+             .type = SW_ARG_NUMBER},
+            {"members", "N", N_("the number of members"), .type = SW_ARG_NUMBER},
+            {"savings", "N", N_("the estimate of savings, from 0 to 4"), .type = SW_ARG_NUMBER},
+            {"facts", "LIST", N_("other facts, such as safe_water=true,disabled@MEMBER=2"),
+             .is_confidential = true},
+            {"note", "TEXT", .help = N_("a note on the visit")},
+            {"revision", "N", N_("the revision that `household show` gave"),
+             .type = SW_ARG_NUMBER}),
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "household",
+        .needs_person = true,
+        .handler = household_visit,
+    },
+    {0},
+};

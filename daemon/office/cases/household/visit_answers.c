@@ -1,0 +1,287 @@
+/* visit_answers.c - the parts of a visit that go to the household's case.
+ *
+ *     verdict, and the rest of the visit ─► measure ─► notes
+ *
+ * The engine itself takes the visit's `needy` to the case (engine/replies/findings.c).
+ *
+ * Each step waits for the commit of the one before, and runs even if the client has gone. A form
+ * may be days old, so a refusal by the case becomes a note and does not stop the other parts. */
+#include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/cases/second_person/safeguards.h"
+#include "core/engine/cases/visits.h"
+#include "office/cases/household/household.h"
+#include "office/cases/household/offline.h"
+#include "office/cases/household/visit_form.h"
+#include "workbench_internal.h"
+
+struct answers {
+    struct sw_str household;
+    struct sw_typed_visit visit;
+    bool was_waiting; /* an alert awaited a verdict before the visit */
+    bool is_stale;    /* that alert is orange or red, and the visitor may not have seen it */
+    int64_t answered; /* the number of the case that was answered last, or 0 */
+    struct sw_str verdict_refusal, measure_refusal, facts_refusal;
+};
+
+/* Returns the household's index, or SW_NONE if it was erased between two steps. */
+static uint32_t household_of(struct sw_call *call, const struct answers *a)
+{
+    return sw_registry_household(sw_call_registry(call), a->household);
+}
+
+/* Returns the household's open or routine case, or NULL. */
+static const struct sw_case *case_of(struct sw_call *call, const struct answers *a)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const uint32_t household = household_of(call, a);
+    const uint32_t index = household == SW_NONE ? SW_NONE : sw_current_case(e, household);
+
+    return index == SW_NONE ? NULL : sw_case_at(e, index);
+}
+
+static bool awaits_verdict(const struct sw_engine *e, const struct sw_case *c)
+{
+    return c != NULL && sw_case_awaits_visit(e, c) && !sw_case_is_asking(e, c);
+}
+
+static struct sw_json *measure_data(struct sw_call *call, const struct sw_typed_visit *v)
+{
+    return SW_OBJECT(call, {"act", SW_STR("measure")}, {"measure", v->measure},
+                     {"amount", v->amount}, {"provider", v->provider}, {"delivered", v->delivered},
+                     {"reason", v->note});
+}
+
+/* ---- checks ------------------------------------------------------------------------------- */
+
+static enum sw_status check_case(struct sw_call *call, uint32_t household, struct sw_str typed)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    struct sw_case_row row;
+    struct sw_str owner;
+    int64_t number = 0;
+
+    if (sw_str_int(typed, &number) && sw_engine_case(e, number, &row) &&
+        sw_registry_household(&e->registry, row.household) == household)
+        return SW_STATUS_OK;
+    if (number != 0 &&
+        sw_viewer_visibility(e, sw_call_viewer(call), number, &owner) == SW_SEES_NOTHING)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("this case does not exist or is not yours"));
+    return sw_call_fail(call, SW_STATUS_INVALID, _("give the number of this household's case"));
+}
+
+/* Checks a verdict, and sets the visit's `needy` and `reason` from it. */
+static enum sw_status read_verdict(struct sw_call *call, struct sw_typed_visit *v)
+{
+    const uint8_t event = sw_workflow_event(v->verdict);
+
+    if (v->needy.n > 0)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("give either a verdict or needy"));
+    if (event == ON_NOT_TRUE) {
+        v->needy = SW_STR("false");
+        v->reason = sw_str_trim(v->reason.n > 0 ? v->reason : v->note);
+        return SW_STATUS_OK;
+    }
+    if (event != ON_NEEDS_HELP && event != ON_HELPED && event != ON_UNREACHED)
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("the verdict must be needs_help, helped, not_true or unreached"));
+    v->needy = sw_str(event == ON_UNREACHED ? "" : "true");
+    v->reason = v->note; /* a reason may have stayed ticked when the visitor changed the verdict */
+    return SW_STATUS_OK;
+}
+
+/* Checks a measure as the case will check it, and takes it for a finding of need if the visit has
+ * none. */
+static enum sw_status read_measure(struct sw_call *call, uint32_t household,
+                                   struct sw_typed_visit *v)
+{
+    struct sw_engine *view = sw_call_result(call)->engine;
+    const struct sw_case c = sw_case_after_visit(view, household);
+    struct sw_json *data = SW_OBJECT(call, {"by", call->viewer->id});
+    const struct sw_envelope event = {.type = SW_STR(SW_CASE_ACT),
+                                      .subject = SW_STR("case/0"),
+                                      .source = SW_STR(""),
+                                      .id = SW_STR(""),
+                                      .data = data};
+    struct sw_case_act_event read;
+    struct sw_str refusal;
+    struct sw_err err;
+
+    if (v->measure.n == 0)
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("choose the measure to which the amount, provider or date belongs"));
+    if (sw_visit_is_unreached(v))
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("record a measure only for a family that was met"));
+    data->first->next = measure_data(call, v)->first;
+    if (sw_case_act_read(&call->arena, &view->registry, &event, &read, &err) != SW_ACCEPTED)
+        return sw_call_fail(
+            call, SW_STATUS_INVALID,
+            _("write the amount of help in yuan, such as 3000, and its date as 2027-01-31"));
+    refusal = sw_measure_refusal(view, &c,
+                                 &(struct sw_act){.event = ON_MEASURE,
+                                                  .measure = read.measure,
+                                                  .reason = read.reason,
+                                                  .delivered = read.delivered});
+    if (refusal.n > 0)
+        return sw_call_fail(call, SW_STATUS_INVALID, "%.*s", SW_STR_ARG(refusal));
+    if (v->needy.n == 0)
+        v->needy = SW_STR("true");
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_visit_answers_check(struct sw_call *call, uint32_t household,
+                                      struct sw_typed_visit *v)
+{
+    enum sw_status status = SW_STATUS_OK;
+
+    if (v->verdict.n + v->number.n > 0)
+        status = check_case(call, household, v->number);
+    if (status == SW_STATUS_OK && v->verdict.n > 0)
+        status = read_verdict(call, v);
+    if (status == SW_STATUS_OK && v->measure.n + v->amount.n + v->provider.n + v->delivered.n > 0)
+        status = read_measure(call, household, v);
+    return status;
+}
+
+/* ---- the steps, from the last to the first ------------------------------------------------ */
+
+static void answer(struct sw_call *call, struct answers *a, int64_t number,
+                   const struct sw_json *data, struct sw_str *refusal)
+{
+    if (sw_case_answer(call, number, data) == SW_STATUS_OK) {
+        sw_call_catch_refusal(call, refusal);
+        a->answered = number;
+    } else {
+        *refusal = sw_str_trim(sw_buf_move(&call->detail, &call->arena));
+    }
+}
+
+static void confirm_need(struct sw_call *call, struct answers *a, const struct sw_case *c)
+{
+    a->verdict_refusal = SW_STR("");
+    answer(call, a, c->number,
+           SW_OBJECT(call, {"act", SW_STR("needs_help")}, {"basis", SW_STR("visit")},
+                     {"reason", a->visit.note}),
+           &a->verdict_refusal);
+}
+
+static void note_state(struct sw_call *call, int64_t number)
+{
+    struct sw_engine *view = sw_call_result(call)->engine;
+    const struct sw_workflow *l = view->rules->workflow;
+    const struct sw_case *c = sw_case_at(view, sw_case_find(view, number));
+
+    if (c->state == l->confirming)
+        sw_call_note(call, _("Case %u waits for a second person."), c->number);
+    else
+        sw_call_note(call, _("Case %u is now in the state %.*s."), c->number,
+                     SW_STR_ARG(l->state[c->state].label));
+}
+
+/* Checks whether a part of a late visit is neither applied nor known in another way. */
+static bool has_lost_part(struct sw_call *call, const struct answers *a, const struct sw_case *c)
+{
+    int64_t number = c != NULL ? c->number : 0;
+
+    sw_str_int(a->visit.number, &number);
+    return call->offline.is_superseded || a->facts_refusal.n + a->measure_refusal.n > 0 ||
+           (a->verdict_refusal.n > 0 && !sw_offline_is_on_record(call, number, a->visit.verdict));
+}
+
+static enum sw_status note_outcome(struct sw_call *call)
+{
+    const struct answers *a = call->context;
+    const struct sw_case *c = case_of(call, a);
+
+    if (call->offline.made_at != 0 && has_lost_part(call, a, c))
+        sw_offline_forward(call, a->household, a->visit.as_typed);
+    if (a->facts_refusal.n > 0)
+        sw_call_note(call, _("Not all figures and facts were recorded: %.*s."),
+                     SW_STR_ARG(a->facts_refusal));
+    if (a->verdict_refusal.n > 0)
+        sw_call_note(call, _("The verdict was not recorded: %.*s."),
+                     SW_STR_ARG(a->verdict_refusal));
+    if (a->measure_refusal.n > 0)
+        sw_call_note(call, _("The measure was not recorded: %.*s."),
+                     SW_STR_ARG(a->measure_refusal));
+    else if (a->visit.measure.n > 0)
+        sw_call_note(call, _("The measure is recorded."));
+    if (a->answered != 0 && !a->is_stale)
+        note_state(call, a->answered);
+    else if (awaits_verdict(sw_call_engine(call), c))
+        sw_call_note(call, _("Case %u still waits for a verdict."), c->number);
+    else if (c != NULL && c->kind != CASE_ROUTINE && a->visit.needy.n > 0)
+        note_state(call, c->number);
+    return SW_STATUS_OK;
+}
+
+static bool takes_measure(const struct sw_engine *e, const struct sw_case *c)
+{
+    return c != NULL && e->rules->workflow->move[c->state][ON_MEASURE].action == DO_MEASURE;
+}
+
+/* Adds the measure to the history of a family that can cope, and so gets no case for it. */
+static void log_measure(struct sw_call *call, struct answers *a)
+{
+    const struct sw_workflow *l = sw_call_engine(call)->rules->workflow;
+    const uint32_t kind = sw_workflow_measure(l, a->visit.measure);
+
+    sw_call_submit(call, "measure.logged", sw_call_subject(call, "household", a->household),
+                   SW_OBJECT(call,
+                             {"kind", kind == SW_NONE ? SW_STR("other") : l->measure[kind].name},
+                             {"amount", a->visit.amount}, {"delivered", a->visit.delivered}));
+    sw_call_catch_refusal(call, &a->measure_refusal);
+}
+
+/* Records the measure, now that the visit has opened or answered the case. */
+static enum sw_status record_measure(struct sw_call *call)
+{
+    struct answers *a = call->context;
+    const struct sw_case *c = case_of(call, a);
+
+    if (sw_str_is(a->visit.needy, "false") && !takes_measure(sw_call_engine(call), c))
+        log_measure(call, a);
+    else if (c != NULL)
+        answer(call, a, c->number, measure_data(call, &a->visit), &a->measure_refusal);
+    else
+        a->measure_refusal = sw_str(_("the household has no case"));
+    sw_call_then(call, note_outcome);
+    return SW_STATUS_OK;
+}
+
+struct sw_str *sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
+                                       const struct sw_typed_visit *visit, bool is_repeat)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    struct answers *a = SW_ARENA_NEW(&call->arena, struct answers);
+    const struct sw_case *c;
+    const bool is_needy = sw_str_is(visit->needy, "true");
+    bool is_further_help;
+    int64_t number = 0;
+    /* A form states its revision, and the case that it showed, if any. */
+    const bool is_form = sw_str_int(visit->number, &number) || visit->revision.n > 0;
+
+    *a = (struct answers){.household = id, .visit = *visit};
+    call->context = a;
+    c = case_of(call, a);
+    is_further_help =
+        visit->measure.n > 0 && c != NULL && sw_need_is_known(e, c->subject) && is_needy;
+    a->was_waiting = awaits_verdict(e, c);
+    a->is_stale = a->was_waiting && sw_level_is_serious(e, c->level) &&
+                  (is_repeat || (is_form && number != c->number));
+    /* A new alert shares its number with the earlier trouble, so only a verdict answers it. */
+    a->is_stale |= a->was_waiting && sw_case_has_new_alert(e, c) && visit->verdict.n == 0;
+    if (visit->verdict.n > 0)
+        answer(call, a, number,
+               SW_OBJECT(call, {"act", visit->verdict}, {"reason", visit->reason},
+                         {"if_state", visit->if_state}, {"basis", SW_STR("visit")}),
+               &a->verdict_refusal);
+    else if (a->was_waiting && !a->is_stale && visit->measure.n > 0 && is_needy)
+        confirm_need(call, a, c);
+    /* Further help goes before the visit, whose finding of need then raises no new alert. */
+    if (is_further_help)
+        answer(call, a, c->number, measure_data(call, visit), &a->measure_refusal);
+    sw_call_then(call, visit->measure.n > 0 && !is_further_help ? record_measure : note_outcome);
+    return &a->facts_refusal;
+}

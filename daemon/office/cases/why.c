@@ -1,0 +1,705 @@
+/* why.c - the two operations that explain a subject. `explain` evaluates the rules for one day.
+ * `why` lists past decisions in order of time, each with the input that caused it.
+ *
+ * `why` reads the past from the database, and asks the daemon, if it runs, for the current state.
+ * With `--case` it prints that case's paper file, from the database alone. People and tokens get
+ * nothing else, because the rest can name other families and is not limited to their areas.
+ * The paper file is a printed form, and so in Chinese for every caller. */
+#include "api/api.h"
+#include "api/ids.h"
+#include "api/output/local_time.h"
+#include "api/output/phone_mask.h"
+#include "api/output/result_table.h"
+#include "base/os/clock.h"
+#include "base/text/number.h"
+#include "case_timeline_internal.h"
+#include "core/engine/state/accounts.h"
+#include "core/explain/explain.h"
+#include "core/rules/workflow/steps.h"
+#include "office/cases/explanation.h"
+#include "office/cases/step_text.h"
+#include "office/messages/message.h"
+#include "office/messages/notification.h"
+#include "overview_internal.h"
+#include <shouwang/model/registry.h>
+#include <stdlib.h>
+
+enum { CASES_MAX = 50, REJECTED_SEARCHED = 100000, REJECTED_SHOWN = 20 };
+
+/* ---- explain ------------------------------------------------------------------------------ */
+
+/* Returns the active rules, compiled again with the subexpressions that an explanation needs. The
+ * result is cached until the rules change. Returns NULL if they do not compile. */
+static struct sw_ruleset *explained_rules(struct sw_call *call)
+{
+    const struct sw_ruleset *active = sw_call_rules(call);
+    struct sw_ruleset **cached = &call->api->calls->explained;
+
+    if (*cached == NULL || strcmp(sw_ruleset_digest(*cached), sw_ruleset_digest(active)) != 0) {
+        sw_ruleset_free(*cached);
+        *cached = sw_ruleset_explained(active);
+    }
+    return *cached;
+}
+
+/* Appends to `out` the JSON that explains how the rules evaluate for the named subject. An id
+ * without a kind is tried as a household, person or area first, and then as a case number. */
+static enum sw_code explain(struct sw_call *call, struct sw_named_id named, struct sw_buf *out,
+                            struct sw_err *err)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    struct sw_ruleset *rules = explained_rules(call);
+    struct sw_explain_request ask = {
+        .household =
+            sw_service_pseudonymise_household(call->api->service, sw_str(named.id), &call->arena),
+        .rule = sw_str(sw_call_rule(call, rules, sw_arg(call, "rule").p)),
+        .is_summary = !sw_arg_flag(call, "all") && sw_arg(call, "rule").n == 0};
+    bool is_case = strcmp(named.kind, "case") == 0;
+    struct sw_case_row row;
+    int64_t number;
+    enum sw_code rc;
+
+    if (rules == NULL)
+        return sw_fail(err, SW_EBAD, _("the active rules do not build a second time"));
+    if (!sw_date_parse(sw_arg(call, "date"), &ask.day))
+        ask.day = SW_DAY_NEVER;
+    rc = is_case ? sw_fail(err, SW_ENOTFOUND, _("there is no %.*s"),
+                           SW_STR_ARG(sw_arena_printf(&call->arena, "case/%s", named.id)))
+                 : sw_engine_explain(e, rules, &ask, out, err);
+    if (rc != SW_ENOTFOUND || (!is_case && named.kind[0] != '\0') ||
+        !sw_str_int(sw_str(named.id), &number) || !sw_engine_case(e, number, &row))
+        return rc;
+    ask.household = row.household.n > 0 ? row.household : row.area;
+    return sw_engine_explain(e, rules, &ask, out, err);
+}
+
+enum sw_status sw_call_explain(struct sw_call *call)
+{
+    struct sw_named_id named = {"case", sw_arg(call, "case").p};
+    struct sw_buf text = {0};
+    struct sw_json *result;
+    struct sw_err err;
+    enum sw_code rc;
+
+    /* Only a local caller may name any household. Others must name a case, because staff may see
+     * the details only of households that have one. */
+    if (named.id == NULL && call->caller == SW_CALLER_LOCAL && sw_arg(call, "household").n > 0)
+        named = sw_call_named(call, sw_arg(call, "household").p);
+    if (named.id == NULL)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, "%s",
+                            call->caller == SW_CALLER_LOCAL
+                                ? _("name a household, person, case or area")
+                                : _("the argument \"case\" is required"));
+    rc = explain(call, named, &text, &err);
+    if (rc == SW_OK)
+        rc = sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &result, &err);
+    sw_buf_free(&text);
+    if (rc != SW_OK)
+        return sw_call_error(call, &err);
+    sw_jw_members(&call->w, result);
+    return SW_STATUS_OK;
+}
+
+/* ---- why: the input behind a step --------------------------------------------------------- */
+
+/* The state of one run of the command `why`. Its text page and its JSON are written together. */
+struct why {
+    struct sw_call *call;
+    struct sw_query *q;
+    const struct sw_result *out;
+    FILE *page;
+    bool is_paper_file;
+    struct sw_str head; /* the pseudonym of the name of the present case's head of household */
+    /* the household id or area code that is being explained; empty if it is not known */
+    struct sw_str subject;
+    int64_t number[CASES_MAX]; /* the cases to show, newest first */
+    size_t n_numbers, n_rejected;
+    int64_t last_input; /* the log position of the input that was printed last */
+    /* The case's score after the previous step of its history, remembered to detect whether the
+     * next step changed it. */
+    double score;
+    const struct sw_json *changes; /* the household's audit records of changes, newest first */
+    struct sw_err err;
+    enum sw_code rc;
+};
+
+/* Returns an account's label. Only the daemon knows the cadres' names, and has put them into the
+ * household's audit records. */
+static struct sw_str label_of(struct why *y, struct sw_str account)
+{
+    struct sw_str name;
+
+    sw_str_drop_front(&account, "account/");
+    name = sw_json_text(sw_json_find(y->changes, "by", account), "name");
+    return name.n > 0 ? name : sw_account_label(NULL, account, &y->call->arena);
+}
+
+static void put_event(struct why *y, struct sw_str body)
+{
+    struct sw_arena arena = {0};
+    struct sw_json *e = NULL;
+    struct sw_err err;
+
+    if (sw_json_parse(&arena, body, &e, &err) == SW_OK) {
+        struct sw_str author = label_of(y, sw_json_text(e, SW_AUTHOR));
+
+        fprintf(y->page, _("%.*s %.*s (source %.*s, id %.*s)"), SW_STR_ARG(sw_json_word(e, "type")),
+                SW_STR_ARG(sw_json_word(e, "subject")), SW_STR_ARG(sw_json_word(e, "source")),
+                SW_STR_ARG(sw_json_word(e, "id")));
+        if (author.n > 0)
+            fprintf(y->page, _(", submitted by %.*s"), SW_STR_ARG(author));
+    }
+    sw_arena_free(&arena);
+}
+
+static void on_input(void *ctx, const struct sw_input *in)
+{
+    static const char *const kinds[] = {
+        [SW_IN_EVENT] = N_("received "),
+        [SW_IN_REPLY] = N_("a reply by SMS"),
+        [SW_IN_DELIVERY_REPORT] = N_("a gateway's report"),
+        [SW_IN_TICK] = N_("time has reached "),
+        [SW_IN_RULES] = N_("new rules "),
+        [SW_IN_BACKFILL] = N_("backfill "),
+        [SW_IN_OUTAGE] = N_("the daemon has stopped or started"),
+        [SW_IN_RESTORED] = N_("restore of a backup "),
+        [SW_IN_UPGRADE] = N_("new program "),
+        [SW_IN_FEED_STATE] = N_("state of a feed "),
+        [SW_IN_BATCH] = N_("several records of one batch, evaluated together"),
+    };
+    struct why *y = ctx;
+
+    if ((size_t)in->kind >= SW_COUNTOF(kinds) || kinds[in->kind] == NULL)
+        return;
+    fputs(_(kinds[in->kind]), y->page);
+    if (in->kind == SW_IN_EVENT)
+        put_event(y, in->body);
+    else if (in->kind == SW_IN_RULES)
+        fprintf(y->page, "%.12s", in->body.p);
+    else if (in->kind != SW_IN_REPLY && in->kind != SW_IN_DELIVERY_REPORT &&
+             in->kind != SW_IN_BATCH)
+        fprintf(y->page, "%.*s", SW_STR_ARG(in->body));
+}
+
+static void put_cause(struct why *y, int64_t seq)
+{
+    struct sw_err err;
+
+    if (seq == 0 || seq == y->last_input)
+        return;
+    y->last_input = seq;
+    fprintf(y->page, _("← input %lld: "), (long long)seq);
+    if (sw_query_input(y->q, seq, on_input, y, &err) != SW_OK)
+        fputs(err.text, y->page);
+    fputc('\n', y->page);
+}
+
+/* ---- why: the cases ----------------------------------------------------------------------- */
+
+/* Checks whether a step of the kind "changed" left the score as it was, and so only recorded a
+ * change of some other field. */
+static bool is_same_score(struct why *y, const struct sw_step_row *s, struct sw_arena *arena)
+{
+    struct sw_json *data;
+    double before = y->score;
+
+    return s->data.n > 0 && sw_json_parse(arena, s->data, &data, NULL) == SW_OK &&
+           sw_double_parse(sw_json_word(data, "score"), &y->score) && y->score == before &&
+           sw_str_is(s->kind, "changed");
+}
+
+#define DECISION(FIELD, FIELD_IF)                                                                  \
+    FIELD("at", INSTANT, s->at, NULL)                                                              \
+    FIELD("name", TEXT, s->kind, .description = "The kind of step, as it is recorded.")            \
+    FIELD_IF(s->seq != 0, "input", INTEGER, s->seq,                                                \
+             .description = "The position in the log of the input that caused it.")                \
+    FIELD("by", TEXT, s->actor, NULL)                                                              \
+    FIELD("text", TEXT, s->text, NULL)                                                             \
+    FIELD_IF(s->data.n > 0, "evidence", TEXT, s->data, .description = "The recorded JSON.")
+static const struct sw_result_type decision_type = {"RecordedDecision", SW_FIELDS(DECISION)};
+
+/* Masks the names of other families in the text of a message, which may be a digest. */
+static struct sw_str without_others(struct why *y, struct sw_str text)
+{
+    struct sw_buf out = {0};
+    struct sw_pseudonym p;
+
+    while (sw_pseudonym_next(&text, &p)) {
+        sw_buf_str(&out, p.before);
+        sw_buf_str(&out,
+                   p.kind == SW_PERSONAL_NAME && !sw_str_eq(p.token, y->head) ? p.hint : p.token);
+    }
+    sw_buf_str(&out, text);
+    return sw_buf_move(&out, &y->call->arena);
+}
+
+static void on_step(void *ctx, const struct sw_step_row *stored)
+{
+    struct why *y = ctx;
+    struct sw_arena arena = {0};
+    struct sw_step_row step = *stored;
+    const struct sw_step_row *s = &step;
+    struct sw_buf text = {0};
+    struct sw_err err;
+
+    if (y->is_paper_file && sw_step_by_name(step.kind) == STEP_MESSAGE)
+        step.text = without_others(y, step.text);
+    SW_PUT_OBJECT(y->out, DECISION);
+    step.text = sw_step_shown_text(y->call, s);
+    if (!y->is_paper_file)
+        put_cause(y, step.seq);
+    if ((y->is_paper_file || !is_same_score(y, s, &arena)) &&
+        sw_step_text(y->q, s, !y->is_paper_file, &text, &err) != SW_OK)
+        sw_buf_printf(&text, "%s\n", err.text);
+    fprintf(y->page, "%.*s", SW_STR_ARG(sw_buf_view(&text)));
+    sw_buf_free(&text);
+    sw_arena_free(&arena);
+}
+
+static void put_steps(struct why *y, int64_t number)
+{
+    if (y->rc == SW_OK)
+        y->rc = sw_query_steps(y->q, number, on_step, y, &y->err);
+}
+
+/* Returns the daemon's page of a case, or NULL if it is down. */
+static const struct sw_json *ask_case(struct why *y, int64_t number)
+{
+    const struct sw_str id = sw_arena_printf(&y->call->arena, "%lld", (long long)number);
+    const struct sw_json *args = SW_OBJECT(y->call, {"case", id});
+    struct sw_json *result;
+    struct sw_err err;
+
+    return sw_call_daemon(y->call, "case show", args, &result, &err) == SW_STATUS_OK ? result
+                                                                                     : NULL;
+}
+
+/* Copies the notifications from the result of `case show`. */
+static void put_notifications(struct why *y, const struct sw_json *shown)
+{
+    const struct sw_json *all = sw_json_get(shown, "notifications");
+
+    if (sw_json_is_true(shown, "is_alert") && !sw_json_is_true(shown, "has_notified"))
+        fputs(_("\nNobody has been notified yet.\n"), y->page);
+    if (all == NULL || all->first == NULL)
+        return;
+    for (const struct sw_json *n = all->first; n != NULL; n = n->next)
+        sw_jw_value(y->out->w, n);
+    fputc('\n', y->page);
+    sw_text_table_print(sw_result_table(&sw_notification_type, all, false), y->page);
+}
+
+#define CASE_HEAD(FIELD, FIELD_IF)                                                                 \
+    FIELD("case", INTEGER, r->number, NULL)                                                        \
+    FIELD("subject", TEXT, r->household.n > 0 ? r->household : r->area,                            \
+          .description = "The household's id, or the area's code.")
+#define CASE_STEPS(FIELD, FIELD_IF)                                                                \
+    FIELD("recorded_steps", LIST(OBJECT(decision_type)), put_steps(y, y->number[i - 1]), NULL)     \
+    FIELD_IF(shown != NULL, "notifications", LIST(OBJECT(sw_notification_type)),                   \
+             put_notifications(y, shown), .description = "Only while the daemon runs.")
+#define HISTORY(FIELD, FIELD_IF) CASE_HEAD(FIELD, FIELD_IF) CASE_STEPS(FIELD, FIELD_IF)
+static const struct sw_result_type history_type = {"CaseHistory", SW_FIELDS(HISTORY)};
+
+static void put_paper_title(struct why *y, const struct sw_case_row *r)
+{
+    char opened[32], now[32];
+
+    fprintf(y->page, "防返贫预警个案台账  第%lld号\n\n对象：%.*s %.*s %.*s（区划 %.*s）\n",
+            (long long)r->number, SW_STR_ARG(r->place), SW_STR_ARG(r->name),
+            SW_STR_ARG(r->household), SW_STR_ARG(r->area));
+    fprintf(y->page, "立案：%s\n打印：%s\n\n", sw_local_time(r->opened, opened),
+            sw_local_time(sw_realtime(), now));
+}
+
+static void on_case(void *ctx, const struct sw_case_row *r)
+{
+    struct why *y = ctx;
+
+    SW_PUT_FIELDS(y->out, CASE_HEAD);
+    y->head = sw_arena_str(&y->call->arena, r->name);
+    if (y->is_paper_file)
+        put_paper_title(y, r);
+    else
+        fprintf(y->page, _("\n== case %lld  %.*s %.*s %.*s\n"), (long long)r->number,
+                SW_STR_ARG(r->place), SW_STR_ARG(r->name), SW_STR_ARG(r->household));
+}
+
+/* Writes the cases with their steps, oldest first. */
+static void put_cases(struct why *y)
+{
+    for (size_t i = y->n_numbers; i > 0 && y->rc == SW_OK; i--) {
+        const struct sw_json *shown = y->is_paper_file ? NULL : ask_case(y, y->number[i - 1]);
+
+        y->last_input = 0;
+        sw_jw_object(y->out->w);
+        y->rc = sw_query_case(y->q, y->number[i - 1], on_case, y, &y->err);
+        SW_PUT_FIELDS(y->out, CASE_STEPS);
+        sw_jw_end(y->out->w);
+    }
+    if (y->n_numbers == 0)
+        fputs(_("\nNo case: the id is unknown or has never had a level, so nobody was notified.\n"),
+              y->page);
+}
+
+/* ---- why: who has changed the household --------------------------------------------------- */
+
+static void find_changes(struct why *y)
+{
+    struct sw_str subject = sw_call_subject(y->call, "household", y->subject);
+    struct sw_json *list;
+    struct sw_err err;
+
+    sw_call_daemon(y->call, "audit list",
+                   SW_OBJECT(y->call, {"kind", SW_STR(SW_AUDIT_CHANGED)}, {"subject", subject},
+                             {"limit", SW_STR("100")}),
+                   &list, &err);
+    y->changes = sw_json_first(list, "items");
+}
+
+/* Lists the changes other than the steps of cases. They may explain why there was no alert. */
+static void put_changes(struct why *y)
+{
+    const char *title = _("\n== who has changed this household, newest first\n");
+
+    for (const struct sw_json *r = y->changes; r != NULL; r = r->next) {
+        const struct sw_json *data = sw_json_get(r, "attributes");
+        struct sw_str import = sw_json_text(data, "import");
+        struct sw_str by = label_of(y, sw_json_text(r, "by"));
+        struct sw_str what = sw_speaks_chinese() ? sw_json_text(data, "what") : SW_STR("");
+        char when[32];
+        sw_time at;
+
+        if (sw_json_get(data, "case") != NULL || !sw_rfc3339_parse(sw_json_text(r, "at"), &at))
+            continue;
+        fprintf(y->page, "%s%s  %.*s %.*s%s%.*s\n", title, sw_local_time(at, when), SW_STR_ARG(by),
+                SW_STR_ARG(what), import.n > 0 ? _(", import ") : "", SW_STR_ARG(import));
+        title = "";
+    }
+}
+
+/* ---- why: the current state --------------------------------------------------------------- */
+
+/* Returns the daemon's explanation of a subject, or NULL if it is down or does not know the id. */
+static const struct sw_json *ask_explain(struct why *y, struct sw_str id)
+{
+    struct sw_str subject = sw_call_subject(y->call, "household", id);
+    const struct sw_json *args = SW_OBJECT(y->call, {"household", subject});
+    struct sw_json *result;
+    struct sw_err err;
+
+    return sw_call_daemon(y->call, "explain", args, &result, &err) == SW_STATUS_OK ? result : NULL;
+}
+
+/* Adds the subject's present state to the page, and returns its explanation or NULL. */
+static const struct sw_json *describe_present(struct why *y)
+{
+    const struct sw_json *now = ask_explain(y, y->subject);
+
+    if (now == NULL) {
+        fputs(sw_daemon_is_up(y->call->config, NULL)
+                  ? _("\n== now: this id is not registered\n")
+                  : _("\n== now: the daemon does not run, so the level is not shown\n"),
+              y->page);
+        return NULL;
+    }
+    fputs(_("\n== now\n"), y->page);
+    sw_explanation_print_state(now, y->page);
+    return now;
+}
+
+/* ---- why: events that never reached the rules --------------------------------------------- */
+
+/* Checks whether `body` contains the id as a whole word: "household/H1", but not "H12". */
+static bool names_subject(struct sw_str body, struct sw_str subject)
+{
+    const char *at = body.p;
+    const char *end = body.n == 0 ? body.p : body.p + body.n;
+
+    while (at != NULL && subject.n > 0 && at < end &&
+           (at = memmem(at, (size_t)(end - at), subject.p, subject.n)) != NULL) {
+        bool begins = at == body.p || at[-1] == '/' || at[-1] == '"';
+        bool ends = at + subject.n == end || at[subject.n] == '"';
+
+        if (begins && ends)
+            return true;
+        at++;
+    }
+    return false;
+}
+
+#define REJECTION(FIELD, FIELD_IF)                                                                 \
+    FIELD("at", INSTANT, r->at, NULL)                                                              \
+    FIELD("code", TEXT, r->reason, NULL)                                                           \
+    FIELD("text", TEXT, r->text, NULL)
+static const struct sw_result_type rejection_type = {SW_FIELDS(REJECTION)};
+
+static void on_rejected(void *ctx, const struct sw_rejected_row *r)
+{
+    struct why *y = ctx;
+    bool was_accepted_later = r->ended != 0 && r->note.n == 0;
+    char when[32];
+
+    if (was_accepted_later || !names_subject(r->body, y->subject) ||
+        y->n_rejected++ >= REJECTED_SHOWN)
+        return;
+    SW_PUT_OBJECT(y->out, REJECTION);
+    fprintf(y->page, "%s%s  %.*s  %.*s\n", y->n_rejected == 1 ? _("\n== refused inputs\n") : "",
+            sw_local_time(r->at, when), SW_STR_ARG(r->reason), SW_STR_ARG(r->text));
+}
+
+static void put_rejected(struct why *y)
+{
+    y->rc = sw_query_rejected(y->q, &(struct sw_rejected_filter){.limit = REJECTED_SEARCHED},
+                              on_rejected, y, &y->err);
+}
+
+static void put_pending(struct why *y)
+{
+    const char *title = _("\n== pending events, which do not count yet\n");
+    struct sw_json *list;
+    struct sw_err err;
+
+    sw_call_daemon(y->call, "event pending", NULL, &list, &err);
+    for (const struct sw_json *p = sw_json_first(list, "items"); p != NULL; p = p->next) {
+        if (!names_subject(sw_json_word(p, "subject"), y->subject) &&
+            !names_subject(sw_json_word(p, "waits_for"), y->subject))
+            continue;
+        fprintf(y->page, _("%s%.*s  %.*s waits for %.*s\n"), title,
+                SW_STR_ARG(sw_json_word(p, "at")),
+                SW_STR_ARG(sw_json_text(sw_json_get(p, "event_type"), "name")),
+                SW_STR_ARG(sw_json_word(p, "waits_for")));
+        title = "";
+    }
+}
+
+/* ---- why: finding the object that an id names --------------------------------------------- */
+
+#define MESSAGE(FIELD, FIELD_IF)                                                                   \
+    FIELD_IF(true, "found_message", OBJECT(sw_message_type), sw_message_put(y->out, r),            \
+             .description = "Only if the id is a message's.")
+
+static struct sw_str word_of(struct why *y, const struct sw_result_type *type, struct sw_str name)
+{
+    return sw_speaks_chinese() ? sw_result_label(y->out, type, name) : name;
+}
+
+static void on_message(void *ctx, const struct sw_queue_row *r)
+{
+    struct why *y = ctx;
+    const struct sw_message_row *m = &r->out.message;
+    char when[32];
+    char to[16];
+
+    if (m->number != 0)
+        y->number[y->n_numbers++] = m->number;
+    sw_mask_phone(m->to, to);
+    SW_PUT_FIELDS(y->out, MESSAGE);
+    fprintf(y->page, _("message %.*s (%.*s, %.*s %s, %s)\n   %.*s\n   %.*s %.*s (tries: %u)\n"),
+            SW_STR_ARG(m->id), SW_STR_ARG(word_of(y, &sw_message_kind_type, m->kind)),
+            SW_STR_ARG(m->gateway), to, sw_local_time(m->created, when), SW_STR_ARG(m->body),
+            SW_STR_ARG(r->status.n > 0 ? word_of(y, &sw_delivery_status_type, r->status)
+                                       : sw_str(_("no report yet"))),
+            SW_STR_ARG(r->detail), r->out.attempts);
+}
+
+static void add_case(void *ctx, const struct sw_case_row *r)
+{
+    struct why *y = ctx;
+
+    if (y->n_numbers < CASES_MAX)
+        y->number[y->n_numbers++] = r->number;
+    if (y->subject.n == 0)
+        y->subject = sw_arena_str(&y->call->arena, r->household.n > 0 ? r->household : r->area);
+}
+
+/* Checks whether `id` has the form of a message id, such as "17-0". */
+static bool is_message(struct sw_str id)
+{
+    struct sw_str first;
+    int64_t n;
+
+    return sw_str_split(&id, '-', &first) && id.n > 0 && sw_str_int(first, &n) &&
+           sw_str_int(id, &n);
+}
+
+/* Returns the id of the registered household or area that has this id or a member with this id.
+ * The result is empty if there is none, or if the daemon is down. */
+static struct sw_str registered(struct why *y, const char *id)
+{
+    const struct sw_json *now = ask_explain(y, sw_str(id));
+    const struct sw_json *household = sw_json_get(now, "household");
+
+    return household != NULL ? sw_json_word(household, "id")
+                             : sw_json_word(sw_json_get(now, "area"), "code");
+}
+
+/* Guesses what an id given to the command `why` refers to, if it names no case, household or area.
+ * Returns "rule", "pending" (a pending event), "phone" or "cadre", or "" if none fits. */
+static const char *guess_kind(struct why *y, const char *id)
+{
+    const struct sw_ruleset *rs = sw_call_rules(y->call);
+    struct sw_case_filter f = {.owner = sw_str(id), .limit = 1};
+
+    if (rs != NULL && sw_rule_find(rs, sw_str(sw_call_rule(y->call, rs, id))) != SW_NONE)
+        return "rule";
+    if (strspn(id, "abcdefghijklmnop") == 12 && id[12] == '\0')
+        return "pending";
+    if (strlen(id) == 11 && strspn(id, "0123456789*") == 11)
+        return "phone";
+    y->rc = sw_query_cases(y->q, &f, add_case, y, &y->err);
+    return y->n_numbers > 0 ? "cadre" : "";
+}
+
+/* Records an error that points to the command for objects of this kind, such as `storm list`,
+ * because `why` cannot explain them. Does nothing if there is no such command. */
+static void suggest_command(struct why *y, const char *kind, const char *id)
+{
+    static const struct {
+        const char *kind, *command;
+        bool takes_id;
+    } of[] = {
+        {"rule", "rules show", true},
+        {"cadre", "message list --to", true},
+        {"phone", "message list --to", true},
+        {"gateway", "message list --gateway", true},
+        {"pending", "event pending", false},
+        {"match", "match list", false},
+        {"storm", "storm list", false},
+        {"feed", "feed list", false},
+        {"team", "status", false},
+    };
+
+    for (size_t i = 0; i < SW_COUNTOF(of) && y->rc == SW_OK; i++) {
+        if (strcmp(kind, of[i].kind) == 0)
+            y->rc = sw_fail(&y->err, SW_ENOTFOUND,
+                            _("%s is no case, message, household or area; see shouwang %s%s%s"), id,
+                            of[i].command, of[i].takes_id ? " " : "", of[i].takes_id ? id : "");
+    }
+}
+
+/* Finds the cases that are stored under the pseudonym of y->subject, as they are if a household's
+ * id is its head's identity or phone number. */
+static void find_pseudonymous(struct why *y)
+{
+    struct sw_case_filter f = {.limit = CASES_MAX};
+    struct sw_buf token = {0};
+
+    y->rc = sw_query_pseudonym(y->q, y->subject, &token, &y->err);
+    f.subject = sw_buf_move(&token, &y->call->arena);
+    if (y->rc == SW_OK)
+        y->rc = sw_query_cases(y->q, &f, add_case, y, &y->err);
+    if (y->n_numbers > 0)
+        y->subject = f.subject;
+}
+
+/* Finds the cases of an area, or of a household that is given by its id or a member's. */
+static void find_subject(struct why *y, const char *kind, const char *id)
+{
+    struct sw_case_filter f = {.limit = CASES_MAX};
+    struct sw_str found;
+
+    if (kind[0] != '\0' && strcmp(kind, "household") != 0 && strcmp(kind, "person") != 0 &&
+        strcmp(kind, "area") != 0) {
+        suggest_command(y, kind, id);
+        return;
+    }
+    found = registered(y, id);
+    f.subject = y->subject = found.n > 0 ? found : sw_str(id);
+    y->rc = sw_query_cases(y->q, &f, add_case, y, &y->err);
+    if (y->rc == SW_OK && y->n_numbers == 0 && y->subject.n >= SW_PHONE_SIZE - 1)
+        find_pseudonymous(y);
+    if (y->rc != SW_OK || y->n_numbers > 0 || found.n > 0)
+        return;
+    if (is_message(sw_str(id)))
+        y->rc =
+            sw_fail(&y->err, SW_ENOTFOUND, _("there is no message %.*s"), SW_STR_ARG(sw_str(id)));
+    else if (kind[0] == '\0')
+        suggest_command(y, guess_kind(y, id), id);
+}
+
+/* Looks up `id` as a message id or a case number, and collects what it finds in *y. `kind` is the
+ * word that the user wrote before the id, or "". Returns true if the search is over: the id was
+ * found, or `kind` says that it is a message or case. */
+static bool find_message_or_case(struct why *y, const char *kind, const char *id)
+{
+    bool any = kind[0] == '\0';
+    int64_t number;
+
+    if (is_message(sw_str(id)) && (any || strcmp(kind, "message") == 0)) {
+        y->rc = sw_query_message(y->q, sw_str(id), on_message, y, &y->err);
+        if (y->rc == SW_OK)
+            put_cause(y, strtoll(id, NULL, 10));
+        kind = "message";
+    } else if (sw_str_int(sw_str(id), &number) && (any || strcmp(kind, "case") == 0)) {
+        y->rc = sw_query_case(y->q, number, add_case, y, &y->err);
+        kind = "case";
+    } else {
+        return false;
+    }
+    if (any && y->rc == SW_OK && registered(y, id).n > 0)
+        sw_call_note(y->call,
+                     _("%s is taken as a %s; for the household: shouwang why household/%s"), id,
+                     strcmp(kind, "case") == 0 ? _("case") : _("message"), id);
+    return y->rc == SW_OK || !any;
+}
+
+static bool has_subject(const struct why *y)
+{
+    return y->rc == SW_OK && y->subject.n > 0;
+}
+
+#define FINDINGS(FIELD, FIELD_IF)                                                                  \
+    FIELD_IF(has_subject(&y) || y.n_numbers > 0, "case_histories", LIST(OBJECT(history_type)),     \
+             put_cases(&y), NULL)                                                                  \
+    FIELD_IF(has_subject(&y) && (now = describe_present(&y)) != NULL, "present",                   \
+             OBJECT(sw_explanation_type), sw_jw_members(y.out->w, now), NULL)                      \
+    FIELD_IF(has_subject(&y), "rejected_mentions", LIST(OBJECT(rejection_type)), put_rejected(&y), \
+             NULL)
+#define WHY(FIELD, FIELD_IF) MESSAGE(FIELD, FIELD_IF) FINDINGS(FIELD, FIELD_IF)
+const struct sw_result_type sw_why_type = {SW_FIELDS(WHY)};
+
+enum sw_status sw_call_why(struct sw_call *call)
+{
+    struct why y = {.call = call, .is_paper_file = sw_arg(call, "case").n > 0};
+    const struct sw_json *now;
+    enum sw_language language;
+    char *page;
+    size_t size;
+
+    if (!y.is_paper_file && (call->caller != SW_CALLER_LOCAL || sw_arg(call, "id").n == 0))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, "%s",
+                            call->caller == SW_CALLER_LOCAL
+                                ? _("name a household, person, case or area")
+                                : _("the argument \"case\" is required"));
+    y.q = sw_call_database(call);
+    if (y.q == NULL)
+        return SW_STATUS_FAILED;
+    y.out = sw_call_result(call);
+    y.page = open_memstream(&page, &size);
+    SW_ASSERT(y.page != NULL);
+    language = sw_language_use(y.is_paper_file || sw_speaks_chinese() ? SW_LANGUAGE_CHINESE
+                                                                      : SW_LANGUAGE_ENGLISH);
+    if (y.is_paper_file) {
+        y.number[y.n_numbers++] = sw_arg_number(call, "case", 0);
+    } else {
+        const struct sw_named_id named = sw_call_named(call, sw_arg(call, "id").p);
+
+        if (!find_message_or_case(&y, named.kind, named.id))
+            find_subject(&y, named.kind, named.id);
+    }
+    if (has_subject(&y))
+        find_changes(&y);
+    SW_PUT_FIELDS(y.out, FINDINGS);
+    put_changes(&y);
+    if (has_subject(&y))
+        put_pending(&y);
+    if (y.n_numbers > 0 && !sw_speaks_chinese())
+        fputs("\nThe case's file has more on each step, in Chinese: shouwang why --case NUMBER\n",
+              y.page);
+    sw_language_use(language);
+    fclose(y.page);
+    if (y.rc == SW_OK && call->output == SW_OUTPUT_TABLE)
+        fwrite(page, 1, size, call->text);
+    free(page);
+    return y.rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &y.err);
+}

@@ -1,0 +1,245 @@
+/* event_operations.c - operations on events that are pending, were rejected or were imported by
+ * mistake. */
+#include "event_operations.h"
+#include "api/staff.h"
+#include "core/engine/feeds/feeds.h"
+#include "office/feeds/event.h"
+#include <shouwang/engine/engine.h>
+#include <shouwang/model/event.h>
+#include <shouwang/model/registry.h>
+
+/* Discards the pending events with the given ids. If any id is unknown, the call fails and nothing
+ * is discarded. An id that is given twice is used once, because the engine would refuse the second
+ * request. */
+static enum sw_status drop_pending(struct sw_call *call)
+{
+    for (const struct sw_json *id = sw_arg_values(call, "ids"); id != NULL; id = id->next) {
+        struct sw_str subject = sw_call_subject(call, "pending", id->text);
+        const struct sw_json *first = sw_arg_values(call, "ids");
+
+        while (!sw_str_eq(first->text, id->text))
+            first = first->next;
+        if (first != id)
+            continue;
+        if (!sw_is_pending(sw_call_engine(call), id->text))
+            return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%.*s: no such event waits"),
+                                SW_STR_ARG(id->text));
+        sw_call_submit(
+            call, SW_PENDING_DROP, subject,
+            SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")}));
+        sw_call_note(call, _("%s is dropped"), id->text.p);
+    }
+    return SW_STATUS_OK;
+}
+
+#define RETRACTED(FIELD, FIELD_IF)                                                                 \
+    FIELD_IF(file != NULL, "imported", OBJECT(sw_import_type),                                     \
+             sw_import_put(sw_call_result(call), file), "已撤回", "RETRACTED")
+
+/* Says what `event retract` has done, with a note on each later import of the same type, which may
+ * have to be imported again. */
+static enum sw_status report_retraction(struct sw_call *call)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const struct sw_import *file = NULL;
+    uint32_t i = sw_n_imports(e);
+    char id[SW_MATCH_SIZE];
+
+    while (file == NULL && i > 0) {
+        sw_match_id_format(sw_import_get(e, --i)->id, id);
+        if (sw_str_is(sw_arg(call, "import"), id))
+            file = sw_import_get(e, i);
+    }
+    SW_PUT_FIELDS(sw_call_result(call), RETRACTED);
+    if (file == NULL)
+        return SW_STATUS_OK;
+    sw_call_note(call,
+                 _("import %s is retracted: %u events no longer count\n"
+                   "Orange and red cases stay open. The corrected file can be imported now.\n"
+                   "Please check the cases that stay open: shouwang case list --retracted %s"),
+                 id, file->events, id);
+    if (file->permanent > 0)
+        sw_call_note(call, _("%u rows merged households or gave areas new codes; that stays"),
+                     file->permanent);
+    while (++i < sw_n_imports(e)) {
+        const struct sw_import *later = sw_import_get(e, i);
+
+        sw_match_id_format(later->id, id);
+        if (later->retracted == 0 && later->type == file->type)
+            sw_call_note(call,
+                         _("import %.*s came later: if it repeats rows of the retracted file, "
+                           "import it again"),
+                         SW_STR_ARG(sw_str(id)));
+    }
+    return SW_STATUS_OK;
+}
+
+static enum sw_status retract(struct sw_call *call)
+{
+    char id[SW_MATCH_SIZE];
+    uint64_t number;
+
+    if (sw_match_id_parse(sw_arg(call, "import"), &number)) {
+        sw_match_id_format(number, id);
+        sw_import_id_key(sw_call_registry(call), id);
+        sw_arg_set(call, "import", sw_str(id));
+    }
+    /* Retracting a staff list brings back earlier phones and posts, and with them permissions. */
+    if (!sw_call_acts_alone(call) && sw_match_id_parse(sw_arg(call, "import"), &number) &&
+        sw_import_has_changed_staff(sw_call_engine(call), number))
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN,
+                            _("only the operator can retract a list of staff"));
+    sw_call_submit(call, SW_IMPORT_RETRACT, sw_call_subject(call, "import", sw_arg(call, "import")),
+                   SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")}));
+    sw_call_then(call, report_retraction);
+    return SW_STATUS_OK;
+}
+
+/* clang-format off */
+#define REJECTED_FILTER                                                                            \
+    {"feed", "FEED", N_("only inputs of this feed"), .kind = "feed"},                              \
+    {"for", "REASON", N_("only inputs rejected for this reason, such as bad_field"),               \
+     .type = SW_ARG_TEXT}
+#define REJECTED_SELECTION                                                                         \
+    {"numbers", "NUMBER", N_("numbers in `event rejected`"), SW_ARG_NUMBER,                        \
+     .is_positional = true, .is_repeated = true},                                                  \
+    REJECTED_FILTER,                                                                               \
+    {"all", NULL, N_("all open rejected inputs"), .type = SW_ARG_FLAG}
+/* clang-format on */
+
+const struct sw_operation sw_event_operations[] = {
+    {
+        .name = "event retract",
+        .is_common = true,
+        .summary = N_("Retract a file that was imported by mistake"),
+        .details = N_("Orange and red cases stay open; see `case withdraw`."),
+        .args = SW_ARGS({"import", "FILE|IMPORT",
+                         N_("the id in `upload list` or, on the command line, the unchanged file"),
+                         .is_required = true, .is_positional = true},
+                        SW_ARGS_SIGNED),
+        .example = "医保局10月.csv --by 王芳 --reason 金额单位是分",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .needs_fresh_login = true,
+        .handler = retract,
+        .result = SW_RESULT(RETRACTED),
+    },
+    {
+        .name = "event pending",
+        .is_common = true,
+        .summary = N_("List the events whose household or person is not registered"),
+        .details = N_("A pending event takes effect as soon as its household or person is "
+                      "registered, or is identified with `match accept`."),
+        .example = "",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_PERMISSION_RESOLVE,
+        .audit = "list/pending",
+        .handler = sw_call_list,
+        .resource = &sw_pending_event_resource,
+    },
+    {
+        .name = "event drop-pending",
+        .summary = N_("Discard pending events"),
+        .args = SW_ARGS({"ids", "ID",
+                         N_("an id in `event pending`, or one in `match list` for all events about "
+                            "that person"),
+                         .kind = "pending", .is_required = true, .is_positional = true,
+                         .is_repeated = true},
+                        SW_ARG_BY(false), SW_ARG_REASON(true)),
+        .example = "kfhcbdnemoap --reason 重复报送",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = drop_pending,
+        .dry_run = sw_call_rehearse,
+    },
+    {
+        .name = "event rejected",
+        .is_common = true,
+        .summary = N_("List the rejected inputs and the reasons, newest first"),
+        .example = "--feed 医保局 --format csv",
+        .place = SW_RUNS_ON_DATABASE,
+        .permission = SW_PERMISSION_RESOLVE,
+        .needs_fresh_login = true,
+        .audit = "export/rejected",
+        .handler = sw_event_list_rejected,
+        .resource = &sw_rejected_input_resource,
+        .result = &sw_rejected_list_type,
+        .default_limit = 50,
+    },
+    {
+        .name = "event show",
+        .is_common = true,
+        .summary = N_("Show a rejected input with the text that was sent"),
+        .args = SW_ARGS({"number", "NUMBER", N_("a number in `event rejected`"), SW_ARG_NUMBER,
+                         .is_required = true, .is_positional = true}),
+        .example = "1",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_DATABASE,
+        .handler = sw_event_show_rejected,
+        .result = &sw_rejected_document_type,
+    },
+    {
+        .name = "event refused-rows",
+        .is_common = true,
+        .summary = N_("Export refused rows of tables, to be corrected and imported again"),
+        .details =
+            N_("The rows have their original titles. One export holds the open rows of one kind "
+               "of table: that of the given number, or else of the newest row."),
+        .args = SW_ARGS({"number", "NUMBER", N_("a number in `event rejected`"), SW_ARG_NUMBER,
+                         .is_positional = true},
+                        {"feed", "FEED", N_("only inputs of this feed"), .kind = "feed"}),
+        .example = "--feed 医保局",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_DATABASE,
+        .permission = SW_PERMISSION_RESOLVE,
+        .needs_fresh_login = true,
+        .audit = "export/rejected",
+        .refuses_tokens = true,
+        .handler = sw_event_export_rows,
+        .render_csv = sw_print_text,
+    },
+    {
+        .name = "event correct",
+        .summary = N_("Correct cells of a refused row of a table, and import it"),
+        .details =
+            N_("If the row is refused again, the error gives the reason and nothing changes."),
+        .args = SW_ARGS({"number", "NUMBER", N_("a number in `event rejected`"), SW_ARG_NUMBER,
+                         .is_required = true, .is_positional = true},
+                        {"cells", "TITLE=VALUE", N_("a column's title and the cell's new value"),
+                         .is_positional = true, .is_repeated = true}),
+        .example = "3 个人负担=120",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .needs_fresh_login = true,
+        .refuses_tokens = true,
+        .handler = sw_event_correct_row,
+    },
+    {
+        .name = "event retry",
+        .is_common = true,
+        .summary = N_("Retry rejected events after fixing the schema or the register"),
+        .details =
+            N_("An input rejected as `fatal` crashes the service again unless the program "
+               "was fixed. Commands rejected for other reasons are never retried. An event that "
+               "its sender has corrected since is retried only by its number. The HTTP API takes "
+               "numbers only, at most 200 per call, and returns how many of them are done."),
+        .args = SW_ARGS(REJECTED_SELECTION),
+        .example = "--feed 医保局 --for bad_field",
+        .kind = SW_OP_COMMAND,
+        .handler = sw_event_submit_rejected,
+        .result = &sw_retry_totals_type,
+    },
+    {
+        .name = "event drop",
+        .is_common = true,
+        .summary = N_("Close rejected inputs without retrying them"),
+        .args = SW_ARGS(REJECTED_SELECTION, SW_ARG_BY(false), SW_ARG_REASON(true)),
+        .example = "2 --reason 已退回部门",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = sw_event_submit_rejected,
+        .dry_run = sw_event_describe_drop,
+        .result = &sw_retry_totals_type,
+    },
+    {0},
+};

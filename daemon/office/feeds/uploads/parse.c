@@ -1,0 +1,425 @@
+/* parse.c - starts the parser process, feeds it a file and collects what it returns.
+ *
+ * The process is a new program and not a fork, so it inherits none of the daemon's memory. A
+ * malicious file may have compromised the parser, so its output is bounded and checked. */
+#include "base/os/log.h"
+#include "base/os/process.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
+#include "core/rules/settings.h"
+#include "office/feeds/uploads/uploads_internal.h"
+#include "service/config/config.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum {
+    PIECE = 64 << 10,
+    /* The parser may return OUTPUT_BASE bytes plus OUTPUT_PER_BYTE for each byte of the file, up to
+     * OUTPUT_MAX. */
+    OUTPUT_BASE = 32 << 20,
+    OUTPUT_PER_BYTE = 100,
+    OUTPUT_MAX = 1 << 30,
+    REFUSED_MAX = 64 << 20, /* bytes of reasons for refused rows, which stay in memory */
+    REASON_MAX = 4000,      /* bytes of one such reason */
+    /* Wall-clock timeout for a parser that is blocked. A busy parser reaches its CPU limit much
+     * earlier. */
+    WAIT_SECONDS = 1800
+};
+
+struct sw_parsing {
+    struct sw_uploads *all;
+    struct sw_upload_job *job;
+    void (*done)(struct sw_uploads *all, struct sw_str error);
+    struct sw_sealed_file input, output;
+    struct sw_buf unsent; /* packets for the parser, of which `sent` bytes have been written */
+    size_t sent;
+    struct sw_buf unread;        /* bytes from the parser that do not form a whole packet yet */
+    int64_t allowance;           /* how many more bytes the parser may return */
+    uint32_t line, refused_line; /* the lines of the last row, and of the last refused row */
+    bool is_dry_run;             /* otherwise the parser returns the records of refused rows */
+    bool has_summary;
+    struct sw_str error;
+    ev_io writer, reader;
+    ev_child reaper;
+    ev_timer deadline;
+};
+
+static void close_pipe(struct ev_loop *loop, ev_io *w)
+{
+    if (!ev_is_active(w))
+        return;
+    ev_io_stop(loop, w);
+    close(w->fd);
+}
+
+void sw_parsing_stop(struct sw_uploads *all)
+{
+    struct sw_parsing *p = all->parse;
+
+    if (p == NULL)
+        return;
+    if (ev_is_active(&p->reaper) && !ev_is_pending(&p->reaper))
+        kill(p->reaper.pid, SIGKILL);
+    close_pipe(all->loop, &p->writer);
+    close_pipe(all->loop, &p->reader);
+    ev_child_stop(all->loop, &p->reaper);
+    ev_timer_stop(all->loop, &p->deadline);
+    sw_sealed_close(&p->input);
+    sw_sealed_close(&p->output);
+    sw_buf_free(&p->unsent);
+    sw_buf_free(&p->unread);
+    free(p);
+    all->parse = NULL;
+}
+
+/* Returns the reason that is given for a file on which the parser died or exceeded a limit. */
+static struct sw_str too_much(const struct sw_parsing *p)
+{
+    enum sw_language before = sw_language_use((enum sw_language)p->job->language);
+    const char *text = _("the file is damaged, or needs more memory or time than a table of its "
+                         "size may take; open it in WPS or Excel, save it as a new file or in "
+                         "parts, and send that");
+
+    sw_language_use(before);
+    return sw_str(text);
+}
+
+/* Ends the parser process and reports the outcome; `error` is empty after a success. */
+static void finish(struct sw_parsing *p, struct sw_str error)
+{
+    void (*done)(struct sw_uploads *, struct sw_str) = p->done;
+    struct sw_uploads *all = p->all;
+
+    error = sw_arena_str(&p->job->arena, error);
+    sw_parsing_stop(all);
+    done(all, error);
+}
+
+static void finish_if_ended(struct sw_parsing *p)
+{
+    int status = p->reaper.rstatus;
+    int code = WIFEXITED(status) ? WEXITSTATUS(status) : -WTERMSIG(status);
+
+    if (ev_is_active(&p->reader) || ev_is_active(&p->reaper))
+        return;
+    if (code == SW_PARSER_UNCONFINED && !SW_ASAN)
+        sw_log(SW_LOG_WARN, "upload", "the kernel cannot filter the parser's system calls", NULL);
+    if ((code == 0 || code == SW_PARSER_UNCONFINED) && (p->has_summary || p->error.n > 0)) {
+        finish(p, p->error);
+        return;
+    }
+    sw_log(SW_LOG_WARN, "upload", "the parser died, and the file is set aside",
+           "upload=%lld exit=%d", (long long)p->job->id, code);
+    finish(p, too_much(p));
+}
+
+/* ---- from the parser ---------------------------------------------------------------------- */
+
+/* Returns a copy of an untrusted text, in valid UTF-8 and of bounded length. */
+static struct sw_str clean(struct sw_str text, char out[REASON_MAX])
+{
+    size_t n = text.n < REASON_MAX ? text.n : REASON_MAX;
+
+    memcpy(out, text.p, n);
+    sw_utf8_repair(out, n);
+    return (struct sw_str){out, n};
+}
+
+static void count_row(struct sw_parsing *p, struct sw_packet packet)
+{
+    struct sw_upload_job *job = p->job;
+    char reason[REASON_MAX];
+
+    if (packet.line == 0)
+        return;
+    if (packet.line != p->line) {
+        job->rows++;
+        p->refused_line = 0;
+    }
+    p->line = packet.line;
+    if (packet.kind != SW_PACKET_REFUSED || p->refused_line == packet.line)
+        return;
+    p->refused_line = packet.line;
+    job->count[SW_OUTCOME_REFUSED]++;
+    packet.text = clean(packet.text, reason);
+    sw_packet_put(&job->refused, packet);
+}
+
+static bool is_json(struct sw_str text, enum sw_json_kind kind)
+{
+    struct sw_arena arena = {0};
+    struct sw_json *value;
+    bool good = sw_json_parse(&arena, text, &value, NULL) == SW_OK && value->kind == kind;
+
+    sw_arena_free(&arena);
+    return good;
+}
+
+/* Stores the record or the reworded reason of a refused row. Records beyond the limit are not
+ * listed as rejected inputs; the upload still counts their rows as refused. */
+static bool take_record(struct sw_upload_job *job, struct sw_packet packet)
+{
+    char reason[REASON_MAX];
+
+    if (packet.kind == SW_PACKET_REFUSED) {
+        packet.text = clean(packet.text, reason);
+        sw_packet_put(&job->refused, packet);
+    } else if (job->records.n <= REFUSED_MAX) {
+        packet.line = 0;
+        sw_packet_put(&job->records, packet);
+    }
+    return job->refused.n <= 2 * REFUSED_MAX;
+}
+
+/* Processes one packet from the parser, and appends to `keep` the bytes that belong in the output
+ * file. Returns false if the parser has broken the protocol or a limit. */
+static bool take_packet(struct sw_parsing *p, struct sw_packet packet, struct sw_buf *keep)
+{
+    char reason[REASON_MAX];
+
+    if (p->has_summary || p->error.n > 0)
+        return false;
+    switch (packet.kind) {
+    case SW_PACKET_EVENT:
+    case SW_PACKET_REFUSED:
+        if (!p->is_dry_run)
+            return take_record(p->job, packet);
+        packet = sw_comparing_add(p->all, packet);
+        count_row(p, packet);
+        sw_packet_put(keep, packet);
+        return p->job->refused.n <= REFUSED_MAX;
+    case SW_PACKET_SAMPLE:
+        if (p->job->sample.n > 0 || !is_json(packet.text, SW_JARRAY))
+            return false;
+        p->job->sample = sw_arena_str(&p->job->arena, packet.text);
+        return true;
+    case SW_PACKET_SUMMARY:
+        p->has_summary = packet.text.n < SW_PACKET_MAX / 4 && is_json(packet.text, SW_JOBJECT);
+        if (p->has_summary && p->is_dry_run)
+            p->job->summary = sw_arena_str(&p->job->arena, packet.text);
+        return p->has_summary;
+    case SW_PACKET_FAILURE:
+        p->error = sw_arena_str(&p->job->arena, clean(packet.text, reason));
+        return true;
+    case SW_PACKET_REQUEST:
+    case SW_PACKET_BYTES: break;
+    }
+    return false;
+}
+
+static void take_packets(struct sw_parsing *p)
+{
+    struct sw_str rest = sw_buf_view(&p->unread);
+    struct sw_buf keep = {0};
+    struct sw_packet packet;
+    struct sw_err err;
+    enum sw_code rc;
+
+    while ((rc = sw_packet_take(&rest, &packet)) == SW_OK && take_packet(p, packet, &keep)) {}
+    memmove(p->unread.p, rest.p, rest.n);
+    p->unread.n = rest.n;
+    if (rc != SW_ENOTFOUND || p->allowance < 0)
+        finish(p, too_much(p));
+    else if (keep.n > 0 && p->output.fd >= 0 &&
+             sw_sealed_append(&p->output, sw_buf_view(&keep), &err) != SW_OK)
+        finish(p, sw_str(err.text));
+    sw_buf_free(&keep);
+}
+
+static void on_readable(struct ev_loop *loop, ev_io *w, int events)
+{
+    struct sw_parsing *p = SW_CONTAINER(w, struct sw_parsing, reader);
+    ssize_t n;
+
+    (void)events;
+    sw_buf_reserve(&p->unread, PIECE);
+    n = read(w->fd, p->unread.p + p->unread.n, PIECE);
+    if (n > 0) {
+        p->unread.n += (size_t)n;
+        p->allowance -= n;
+        take_packets(p);
+    } else if (n == 0 || (errno != EAGAIN && errno != EINTR)) {
+        close_pipe(loop, w);
+        finish_if_ended(p);
+    }
+}
+
+static void on_exited(struct ev_loop *loop, ev_child *w, int events)
+{
+    (void)events;
+    ev_child_stop(loop, w);
+    finish_if_ended(SW_CONTAINER(w, struct sw_parsing, reaper));
+}
+
+static void on_deadline(struct ev_loop *loop, ev_timer *w, int events)
+{
+    struct sw_parsing *p = SW_CONTAINER(w, struct sw_parsing, deadline);
+
+    (void)loop;
+    (void)events;
+    finish(p, p->error.n > 0 ? p->error : too_much(p));
+}
+
+/* ---- to the parser ------------------------------------------------------------------------ */
+
+static void on_writable(struct ev_loop *loop, ev_io *w, int events)
+{
+    struct sw_parsing *p = SW_CONTAINER(w, struct sw_parsing, writer);
+    struct sw_buf piece = {0};
+    enum sw_code rc = SW_OK;
+    struct sw_err err;
+    ssize_t n;
+
+    (void)events;
+    if (p->sent == p->unsent.n) {
+        rc = sw_sealed_read(&p->input, &piece, &err);
+        p->sent = p->unsent.n = 0;
+        sw_packet_put(&p->unsent, (struct sw_packet){SW_PACKET_BYTES, 0, sw_buf_view(&piece)});
+        sw_buf_free(&piece);
+    }
+    if (rc == SW_EBAD) {
+        finish(p, sw_str(err.text));
+        return;
+    }
+    n = rc == SW_OK ? write(w->fd, p->unsent.p + p->sent, p->unsent.n - p->sent) : 0;
+    if (n > 0)
+        p->sent += (size_t)n;
+    else if (n == 0 || (errno != EAGAIN && errno != EINTR))
+        close_pipe(loop, w);
+}
+
+const struct sw_yaml *sw_saved_layouts(struct sw_service *service)
+{
+    const struct sw_yaml *all =
+        sw_settings_of(sw_engine_rules(sw_service_engine(service)), SW_SAVED_LAYOUTS);
+
+    return all == NULL ? NULL : all->first;
+}
+
+static void put_request(struct sw_parsing *p)
+{
+    const struct sw_upload_job *job = p->job;
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+
+    sw_jw_object(&w);
+    sw_jw_member(&w, "rules", sw_str(p->all->config->rules));
+    sw_jw_member(&w, "name", job->name);
+    sw_jw_member(&w, "feed", job->feed);
+    sw_jw_member(&w, "sender", job->sender);
+    sw_jw_member_int(&w, "size", job->size);
+    sw_jw_member_int(&w, "language", job->language);
+    sw_jw_member_int(&w, "backfill", job->is_backfill);
+    sw_jw_member_int(&w, "as_of", job->as_of);
+    sw_jw_member_int(&w, "received", job->created);
+    sw_jw_flag(&w, "subscribed", sw_upload_is_read(job));
+    sw_jw_map(&w, "layouts");
+    for (const struct sw_yaml *y = sw_saved_layouts(p->all->service); y != NULL; y = y->next) {
+        sw_jw_key_str(&w, y->key);
+        sw_jw_str(&w, y->text);
+    }
+    sw_jw_end(&w);
+    sw_jw_end(&w);
+    sw_packet_put(&p->unsent, (struct sw_packet){SW_PACKET_REQUEST, 0, sw_buf_view(&text)});
+    sw_buf_str(&p->unsent, sw_buf_view(&job->refused));
+    sw_buf_free(&text);
+}
+
+/* Starts the parser like sw_process_start_piped(). Of the environment, which may hold secrets, it
+ * gets only what it needs to run. */
+static pid_t execute(int in, int *output)
+{
+    static const char *const passed[] = {
+        "LANG=", "LANGUAGE=", "LC_ALL=", "LOCPATH=", "TZDIR=", "LD_LIBRARY_PATH=", "ASAN_OPTIONS="};
+    char *variables[SW_COUNTOF(passed) + 1] = {0};
+    int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
+    size_t n = 0;
+    pid_t pid;
+
+    if (nowhere < 0)
+        return -1;
+    for (char **v = environ; *v != NULL; v++) {
+        for (size_t i = 0; i < SW_COUNTOF(passed) && n < SW_COUNTOF(passed); i++) {
+            if (sw_str_starts(sw_str(*v), sw_str(passed[i])))
+                variables[n++] = *v;
+        }
+    }
+    pid = sw_process_start_piped((struct sw_process){.argv = SW_ARGV("shouwangd", "--parser"),
+                                                     .environment = variables,
+                                                     .in = in,
+                                                     .errors = SW_ASAN ? 0 : nowhere},
+                                 output);
+    close(nowhere);
+    return pid;
+}
+
+static enum sw_code spawn(struct sw_parsing *p, struct sw_err *err)
+{
+    struct ev_loop *loop = p->all->loop;
+    int to[2] = {-1, -1};
+    int output = -1;
+    pid_t pid = pipe2(to, O_CLOEXEC) == 0 ? execute(to[0], &output) : -1;
+    int error = errno;
+
+    close(to[0]);
+    if (pid < 0) {
+        close(to[1]);
+        return sw_fail(err, SW_EIO, "shouwangd --parser: %s", _(strerror(error)));
+    }
+    fcntl(to[1], F_SETFL, O_NONBLOCK);
+    fcntl(output, F_SETFL, O_NONBLOCK);
+    ev_io_init(&p->writer, on_writable, to[1], EV_WRITE);
+    ev_io_init(&p->reader, on_readable, output, EV_READ);
+    ev_child_init(&p->reaper, on_exited, pid, 0);
+    ev_io_start(loop, &p->writer);
+    ev_io_start(loop, &p->reader);
+    ev_child_start(loop, &p->reaper);
+    return SW_OK;
+}
+
+static void start(struct sw_uploads *all, struct sw_upload_job *job, bool is_dry_run,
+                  void (*done)(struct sw_uploads *all, struct sw_str error))
+{
+    struct sw_parsing *p = sw_calloc(1, sizeof(*p));
+    int64_t allowance = OUTPUT_BASE + OUTPUT_PER_BYTE * job->size;
+    struct sw_err err;
+
+    *p = (struct sw_parsing){.all = all,
+                             .job = job,
+                             .done = done,
+                             .is_dry_run = is_dry_run,
+                             .output = {.fd = -1},
+                             .allowance = allowance < OUTPUT_MAX ? allowance : OUTPUT_MAX};
+    all->parse = p;
+    put_request(p);
+    sw_buf_clear(&job->refused);
+    if (sw_sealed_open(&p->input, all, job->id, SW_PART_FILE, O_RDONLY, &err) != SW_OK ||
+        (is_dry_run && job == all->current &&
+         sw_sealed_open(&p->output, all, job->id, SW_PART_ROWS, O_WRONLY | O_TRUNC, &err) !=
+             SW_OK) ||
+        spawn(p, &err) != SW_OK)
+        p->error = sw_arena_str(&job->arena, sw_str(err.text));
+    ev_timer_init(&p->deadline, on_deadline, p->error.n > 0 ? 0 : WAIT_SECONDS, 0.);
+    ev_timer_start(all->loop, &p->deadline);
+}
+
+void sw_parsing_start(struct sw_uploads *all,
+                      void (*done)(struct sw_uploads *all, struct sw_str error))
+{
+    start(all, all->current, true, done);
+}
+
+void sw_parsing_start_records(struct sw_uploads *all,
+                              void (*done)(struct sw_uploads *all, struct sw_str error))
+{
+    start(all, all->current, false, done);
+}
+
+void sw_parsing_start_part(struct sw_uploads *all, struct sw_upload_job *copy,
+                           void (*done)(struct sw_uploads *all, struct sw_str error))
+{
+    start(all, copy, true, done);
+}

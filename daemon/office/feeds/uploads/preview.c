@@ -1,0 +1,213 @@
+/* preview.c - finds what an upload will do, by importing it in a forked child process.
+ *
+ * The child writes the file SW_PART_PREVIEW. Its first piece is the summary, its second the first
+ * refused rows, and the others hold the entries of office/feeds/uploads/consequence.h. */
+#include "base/os/log.h"
+#include "base/os/process.h"
+#include "office/feeds/uploads/consequence.h"
+#include "office/feeds/uploads/uploads_internal.h"
+#include "service/loop/rehearsal.h"
+#include <fcntl.h>
+#include <shouwang/base/directory.h>
+#include <unistd.h>
+
+enum {
+    RUN_SECONDS = 900,
+    HEAD_PIECES = 2,
+    LOSSES_MAX = 1 << 29 /* keeps an upload's version a small number */
+};
+
+/* ---- in the child ------------------------------------------------------------------------- */
+
+#define KIND_COUNT(FIELD, FIELD_IF)                                                                \
+    FIELD("kind", CHOICE(sw_consequence_kind_type), k, "变化", "CONSEQUENCE")                      \
+    FIELD("count", INTEGER, found->count[k], "数量", "COUNT")
+
+static const struct sw_result_type count_type = {"ConsequenceCount", SW_FIELDS(KIND_COUNT)};
+
+static void put_counts(const struct sw_result *out, const struct sw_consequences *found)
+{
+    for (size_t k = 0; k < SW_CONSEQUENCE_KINDS; k++) {
+        if (found->count[k] > 0)
+            SW_PUT_OBJECT(out, KIND_COUNT);
+    }
+}
+
+#define COUNT(outcome) job->count[SW_OUTCOME_##outcome]
+
+#define PREVIEW(FIELD, FIELD_IF)                                                                   \
+    FIELD("stored_count", INTEGER, COUNT(STORED) + COUNT(PENDING), NULL)                           \
+    FIELD("repeated_count", INTEGER, COUNT(REPEATED), NULL)                                        \
+    FIELD("refused_count", INTEGER, COUNT(REFUSED), NULL)                                          \
+    FIELD("pending_count", INTEGER, COUNT(PENDING), NULL)                                          \
+    FIELD_IF(true, "consequence_counts", LIST(OBJECT(count_type)), put_counts(&out, found),        \
+             .description = "Only for a caller who may use `upload preview`.")
+
+const struct sw_result_type sw_upload_preview_type = {"UploadPreview", SW_FIELDS(PREVIEW)};
+
+static struct sw_str summarise(struct sw_upload_job *job, const struct sw_consequences *found)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    const struct sw_result out = {.w = &w};
+
+    sw_jw_object(&w);
+    sw_jw_member_int(&w, "losses",
+                     found->losses == 0 ? 0 : 1 + (int64_t)(found->losses % LOSSES_MAX));
+    sw_jw_member_int(&w, "outdated", job->outdated);
+    sw_jw_member_int(&w, "similar", job->similar);
+    sw_jw_key(&w, "counts");
+    SW_PUT_OBJECT(&out, PREVIEW);
+    sw_jw_end(&w);
+    return sw_buf_move(&text, &job->arena);
+}
+
+static bool add_refusal(void *found, struct sw_str row)
+{
+    sw_consequences_add_refusal(found, row);
+    return true;
+}
+
+/* Imports the current upload and writes its preview to stdout. Returns the exit code. */
+static int rehearse(void *uploads)
+{
+    struct sw_uploads *all = uploads;
+    struct sw_upload_job *job = all->current;
+    struct sw_sealed_file file = {all, job->id, SW_PART_PREVIEW, STDOUT_FILENO, 0};
+    const struct sw_engine *e = sw_service_engine(all->service);
+    struct sw_consequences found;
+    struct sw_family_states *before;
+    struct sw_str entries;
+    struct sw_err err;
+    bool good;
+
+    alarm(RUN_SECONDS);
+    sw_log_level = SW_LOG_ERROR;
+    sw_language_use((enum sw_language)job->language);
+    sw_service_rehearse(all->service);
+    before = sw_families_record(e);
+    good = sw_apply_at_once(all);
+    sw_service_pass_time(all->service);
+    found = sw_families_compare(before, e);
+    sw_upload_each_refusal(job, SIZE_MAX, add_refusal, &found);
+    sw_upload_list_refusals(job);
+    /* Only this process knows the names of the people whom the file adds. */
+    entries = sw_directory_reveal(sw_engine_directory(e), SW_SHOWN_ALL, sw_buf_view(&found.entries),
+                                  &job->arena);
+    good = good && sw_sealed_append(&file, summarise(job, &found), &err) == SW_OK &&
+           sw_sealed_append(&file, job->refusals, &err) == SW_OK;
+    for (size_t at = 0; good && at < entries.n; at += SW_PACKET_MAX)
+        good = sw_sealed_append(&file, sw_str_sub(entries, at, SW_PACKET_MAX), &err) == SW_OK;
+    sw_buf_free(&found.entries);
+    return good ? 0 : 1;
+}
+
+/* ---- in the daemon ------------------------------------------------------------------------ */
+
+/* Opens an upload's preview and reads its first pieces into `arena`. Returns false on failure. The
+ * caller closes the file in either case. */
+static bool read_head(struct sw_uploads *all, int64_t id, struct sw_sealed_file *file,
+                      struct sw_str head[HEAD_PIECES], struct sw_arena *arena)
+{
+    bool good = sw_sealed_open(file, all, id, SW_PART_PREVIEW, O_RDONLY, NULL) == SW_OK;
+
+    for (int i = 0; i < HEAD_PIECES; i++) {
+        struct sw_buf piece = {0};
+
+        good = good && sw_sealed_read(file, &piece, NULL) == SW_OK;
+        head[i] = sw_buf_move(&piece, arena);
+    }
+    return good;
+}
+
+/* Copies the child's result into the upload. Withdraws a confirmation that was given for other
+ * losses. Rises need no new one, so that bad news is not delayed. */
+static void take_result(struct sw_uploads *all, struct sw_upload_job *job)
+{
+    const int64_t seen = job->losses;
+    struct sw_str head[HEAD_PIECES];
+    struct sw_sealed_file file;
+    struct sw_json *summary;
+
+    if (read_head(all, job->id, &file, head, &job->arena) &&
+        sw_json_parse(&job->arena, head[0], &summary, NULL) == SW_OK) {
+        job->preview = head[0];
+        job->refusals = head[1];
+        job->losses = sw_json_int(summary, "losses");
+        job->outdated = sw_json_int(summary, "outdated");
+        job->similar = sw_json_int(summary, "similar");
+        COUNT(REFUSED) = sw_json_int(sw_json_get(summary, "counts"), "refused_count");
+    }
+    sw_sealed_close(&file);
+    if (job->is_confirmed && job->losses != seen && job->losses != 0) {
+        enum sw_language before = sw_language_use((enum sw_language)job->language);
+
+        job->is_confirmed = job->is_reviewed = false;
+        job->waiting = sw_str(_("the dry run was repeated; look at its new result first"));
+        sw_language_use(before);
+    }
+}
+
+/* Makes the upload ready, even without a preview: the import may succeed where a second process
+ * lacks the memory, and it sets aside a row that crashes. */
+static void finish(struct sw_uploads *all, int status)
+{
+    struct sw_upload_job *job = all->current;
+
+    if (status == 0)
+        take_result(all, job);
+    else
+        sw_log(SW_LOG_WARN, "upload", "the preview failed", "upload=%lld status=%d",
+               (long long)job->id, status);
+    job->needs_recheck = !job->is_confirmed;
+    sw_upload_move(all, job, SW_UPLOAD_READY);
+}
+
+static void on_exited(struct ev_loop *loop, ev_child *w, int events)
+{
+    (void)events;
+    ev_child_stop(loop, w);
+    finish(SW_CONTAINER(w, struct sw_uploads, previewer), w->rstatus);
+}
+
+void sw_previewing_start(struct sw_uploads *all)
+{
+    struct sw_upload_job *job = all->current;
+    struct sw_sealed_file file;
+    pid_t pid = -1;
+
+    job->preview = SW_STR("");
+    job->waiting = SW_STR("");
+    /* A child that was killed may still be writing to the old file. */
+    sw_sealed_delete(all, job->id, SW_PART_PREVIEW);
+    if (sw_sealed_open(&file, all, job->id, SW_PART_PREVIEW, O_WRONLY | O_TRUNC, NULL) == SW_OK)
+        pid = sw_process_start((struct sw_process){.run = rehearse, .ctx = all, .out = file.fd});
+    sw_sealed_close(&file);
+    if (pid < 0) {
+        finish(all, -1);
+        return;
+    }
+    ev_child_init(&all->previewer, on_exited, pid, 0);
+    ev_child_start(all->loop, &all->previewer);
+}
+
+void sw_previewing_stop(struct sw_uploads *all)
+{
+    if (ev_is_active(&all->previewer) && !ev_is_pending(&all->previewer))
+        kill(all->previewer.pid, SIGKILL);
+    ev_child_stop(all->loop, &all->previewer);
+}
+
+bool sw_upload_read_preview(struct sw_uploads *all, int64_t id, struct sw_buf *entries)
+{
+    struct sw_arena arena = {0};
+    struct sw_str head[HEAD_PIECES];
+    struct sw_sealed_file file;
+    enum sw_code rc = read_head(all, id, &file, head, &arena) ? SW_OK : SW_EBAD;
+
+    while (rc == SW_OK)
+        rc = sw_sealed_read(&file, entries, NULL);
+    sw_sealed_close(&file);
+    sw_arena_free(&arena);
+    return rc == SW_ENOTFOUND;
+}

@@ -1,0 +1,133 @@
+/* register_diff_sizes.c - keeps a household's size right when a file has only some of its members.
+ *
+ * If a table has no column for the size, the parser counts the household's rows, and multiplies
+ * amounts per head by that number. The model never lowers a size for that
+ * (model/register/derived.c). Here the members whom other files have brought are added in a closing
+ * event. Only a whole list makes that size exact, so that it may also fall. */
+#include "base/text/number.h"
+#include "base/text/scan.h"
+#include "core/model/events/cloudevent.h"
+#include "core/model/events/imported.h"
+#include "register_diff_internal.h"
+
+enum { MEMBERS_MAX = 1000 };
+
+/* Checks whether a member of the event's data is the counted size, or was multiplied by it. */
+static bool is_counted(const struct sw_json *event, const struct sw_json *m)
+{
+    return m != NULL && m->kind == SW_JNUMBER &&
+           sw_str_lists(sw_json_text(event, SW_INFERRED), ' ', m->key);
+}
+
+/* Changes the counted members of the event's data to fit a household of `size` persons. */
+static void resize(struct sw_arena *arena, const struct sw_json *event, uint32_t size)
+{
+    const struct sw_json *data = sw_json_get(event, "data");
+    const int64_t counted = sw_json_int(data, "members_n");
+    char text[SW_FEN_SIZE];
+    int64_t fen;
+
+    for (struct sw_json *m = counted > 0 ? data->first : NULL; m != NULL; m = m->next) {
+        if (sw_str_is(m->key, "members_n"))
+            m->text = sw_arena_printf(arena, "%u", size);
+        else if (is_counted(event, m) && sw_fen_parse(m->text, &fen) &&
+                 !__builtin_mul_overflow(fen / counted, (int64_t)size, &fen))
+            m->text = sw_arena_str(arena, sw_str(sw_fen_format(fen, text)));
+    }
+}
+
+/* Counts the members whom imports have put into a household, and who stay without a row. */
+static uint32_t count_others(struct sw_register_diff *d, const struct sw_registry *r,
+                             uint32_t household)
+{
+    uint32_t n = 0;
+
+    for (uint32_t p = r->household[household].first_person; p != SW_NONE;
+         p = r->person[p].next_in_household)
+        n += sw_person_is_member(&r->person[p]) && r->person[p].standing.listed == SW_LISTED &&
+             r->person[p].listed_in == household &&
+             (*DIFF_ELEMENT(d->person_mark, p) & (MARK_SEEN | MARK_GONE)) == 0;
+    return n;
+}
+
+/* Keeps what a closing event needs of a household's row. A row without amounts, as a part without
+ * the head may have, does not replace one that has them. */
+static void keep_row(struct sw_register_diff *d, struct sw_diff_size *size,
+                     const struct sw_envelope *env)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    uint32_t n = 0;
+
+    sw_jw_object(&w);
+    sw_jw_member(&w, SW_INFERRED, sw_json_text(env->whole, SW_INFERRED));
+    sw_jw_flag(&w, SW_EDITED, sw_json_is_true(env->whole, SW_EDITED));
+    if (sw_json_get(env->whole, SW_NOT_BEFORE) != NULL)
+        sw_jw_member(&w, SW_NOT_BEFORE, sw_json_text(env->whole, SW_NOT_BEFORE));
+    sw_jw_map(&w, "data");
+    for (const struct sw_json *m = env->data->first; m != NULL; m = m->next) {
+        if (is_counted(env->whole, m)) {
+            sw_jw_key_str(&w, m->key);
+            sw_jw_value(&w, m);
+            n++;
+        }
+    }
+    sw_jw_end(&w);
+    sw_jw_end(&w);
+    if (n > size->fields || (n == size->fields && env->time >= size->time)) {
+        size->row = sw_arena_str(&d->arena, sw_buf_view(&text));
+        size->fields = n;
+    }
+    size->time = env->time > size->time ? env->time : size->time;
+    sw_buf_free(&text);
+}
+
+void sw_diff_note_size(struct sw_register_diff *d, struct sw_engine *view,
+                       const struct sw_envelope *env)
+{
+    const struct sw_registry *r = &view->registry;
+    const int64_t counted = sw_json_int(env->data, "members_n");
+    struct sw_str id = env->subject;
+    struct sw_diff_size *size;
+    uint32_t household;
+
+    if (counted < 1 || counted > MEMBERS_MAX || !sw_str_drop_front(&id, "household/") ||
+        !is_counted(env->whole, sw_json_get(env->data, "members_n")))
+        return;
+    household = sw_registry_household(r, id);
+    if (household == SW_NONE ||
+        (d->is_other_part && !sw_household_is_current(&r->household[household])))
+        return;
+    size = DIFF_ELEMENT(d->size, household);
+    size->counted = counted > size->counted ? (uint32_t)counted : size->counted;
+    keep_row(d, size, env);
+}
+
+void sw_diff_correct_size(struct sw_register_diff *d, struct sw_engine *view, uint32_t household)
+{
+    const struct sw_diff_size *size = &d->size.at[household];
+    const struct sw_str id = sw_household_id(view, household);
+    uint32_t n = size->persons + count_others(d, &view->registry, household);
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    struct sw_json *row;
+
+    n = n > size->counted ? n : size->counted; /* the parser has counted refused rows too */
+    if (size->row.n == 0 || (n == size->counted && !d->is_whole) ||
+        sw_json_parse(&view->arena, size->row, &row, NULL) != SW_OK)
+        return;
+    resize(&view->arena, row, n);
+    sw_cloudevent_begin(&w, SW_STR("size"), SW_STR(SW_REGISTER_SOURCE),
+                        SW_STR("registry.household"),
+                        sw_arena_printf(&view->arena, "household/%.*s", SW_STR_ARG(id)));
+    sw_cloudevent_time(&w, "time", size->time, 0);
+    sw_cloudevent_time(&w, "recordedtime", size->time, 0);
+    for (const struct sw_json *m = row->first; m != NULL; m = m->next) {
+        if (d->is_whole && sw_str_is(m->key, SW_INFERRED))
+            continue;
+        sw_jw_key_str(&w, m->key);
+        sw_jw_value(&w, m);
+    }
+    sw_jw_end(&w);
+    *SW_ADD(d->closings) = sw_buf_move(&text, &d->arena);
+}

@@ -1,0 +1,87 @@
+/* facts.c - reads today's facts of a household or person by name. */
+#include "office/register/facts.h"
+#include "core/model/register/members.h"
+#include "office/register/household.h"
+
+void sw_facts_of_household(const struct sw_engine *e, uint32_t household, struct sw_facts *out)
+{
+    sw_day until[SW_FIELDS_MAX];
+
+    out->stream = &e->rules->schema->streams[SW_FACTS];
+    sw_household_facts(&e->registry, e->rules->schema, household, e->today, out->value, until);
+}
+
+void sw_facts_of_person(const struct sw_engine *e, uint32_t person, struct sw_facts *out)
+{
+    const struct sw_registry *r = &e->registry;
+    struct sw_fact_filter filter = {.person = person, .last = sw_stamp(e->today, UINT16_MAX)};
+
+    out->stream = e->rules->schema->persons;
+    if (out->stream != NULL)
+        sw_history_stated(&r->household[r->person[person].household].history, out->stream, filter,
+                          out->value);
+}
+
+struct sw_named_fact sw_fact_named(const struct sw_facts *all, const char *name)
+{
+    uint32_t i = 0;
+    const struct sw_field *f =
+        all->stream == NULL ? NULL : sw_stream_field(all->stream, sw_str(name), &i);
+
+    return (struct sw_named_fact){f, f == NULL ? sw_value_unknown(0) : all->value[i]};
+}
+
+int64_t sw_member_count(const struct sw_engine *e, uint32_t household, const struct sw_facts *all)
+{
+    struct sw_value stated = sw_fact_named(all, "members_n").value;
+
+    return stated.kind == SW_KINT ? stated.i : sw_members_count(&e->registry, household);
+}
+
+const struct sw_choice *sw_savings_of(struct sw_named_fact fact)
+{
+    if (fact.value.kind != SW_KINT || !sw_str_is(fact.field->name, "cushion"))
+        return NULL;
+    for (int64_t i = 0; sw_savings_type.choices[i].name != NULL; i++) {
+        if (i == fact.value.i)
+            return &sw_savings_type.choices[i];
+    }
+    return NULL;
+}
+
+struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct sw_value v)
+{
+    struct sw_buf out = {0};
+    char day[SW_DATE_SIZE];
+
+    if (v.kind == SW_KUNKNOWN)
+        return SW_STR("");
+    if (v.kind == SW_KBOOL)
+        return v.b ? SW_STR("是") : SW_STR("否");
+    if (v.kind == SW_KDATE)
+        return sw_arena_str(&e->arena, sw_str(sw_date_format((sw_day)v.i, day)));
+    if (v.kind == SW_KENUM && f->type == SW_FENUM) {
+        const struct sw_enum_item *item = &f->of->items[v.i];
+
+        return SW_LABEL_OR_NAME(item);
+    }
+    sw_value_put(e->rules->lang, v, &out);
+    return sw_buf_move(&out, &e->arena);
+}
+
+struct sw_str sw_field_label(const struct sw_field *f)
+{
+    static const char *const labels[][2] = {
+        {"area", "所在地"},     {"household", "户号"}, {"name", "姓名或名称"},
+        {"idno", "证件号码"},   {"phone", "电话"},     {"parent", "上级"},
+        {"leader", "队长"},     {"role", "角色"},      {"gateway", "群"},
+        {"cadre", "干部"},      {"team", "工作队"},    {"from", "开始"},
+        {"until", "结束"},      {"into", "并入"},      {"replaces", "原代码"},
+        {"stand_in", "代办人"}, {"birth", "出生日期"}, {"cancelled", "取消"}};
+
+    for (size_t i = 0; i < SW_COUNTOF(labels) && f->label.n == 0; i++) {
+        if (sw_str_is(f->name, labels[i][0]))
+            return sw_str(labels[i][1]);
+    }
+    return SW_LABEL_OR_NAME(f);
+}

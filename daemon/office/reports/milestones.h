@@ -1,0 +1,65 @@
+/* milestones.h - reads from the stored steps in which figures (figures.h) each case counts.
+ * Layer: report. A month is a number: year * 12 + month, with January as 0. */
+#ifndef REPORT_MILESTONES_H
+#define REPORT_MILESTONES_H
+
+#include "office/reports/figures.h"
+#include "service/store/query.h"
+#include <shouwang/base/zone.h>
+
+/* The periods of a report: twelve months, the oldest first, and the calendar year so far. */
+enum { SW_MONTHS = 12, SW_THIS_MONTH = SW_MONTHS - 1, SW_THIS_YEAR, SW_PERIODS };
+
+/* What a report covers: one month, or the months of a calendar year from January to `last`. */
+struct sw_report_span {
+    int32_t last;
+    bool is_year;
+};
+
+/* Returns the period of the span's first month. */
+static inline int sw_span_first(struct sw_report_span span)
+{
+    return SW_THIS_MONTH - (span.is_year ? span.last % SW_MONTHS : 0);
+}
+/* Returns the month of a day. */
+int32_t sw_month_of(sw_day day);
+/* Returns the first day of a month. */
+sw_day sw_month_start(int32_t month);
+
+/* The figures in which a case or household counts, as sets of SW_FIGURE_BIT(). */
+struct sw_milestones {
+    uint32_t funnel;
+    uint16_t days_to_help;      /* valid with SW_FIGURE_WITH_MEASURE */
+    uint16_t period[SW_MONTHS]; /* the figures up to SW_FIGURE_MISSED */
+};
+
+struct sw_milestone_row {
+    int64_t number; /* the case; 0 for a household that the alerts missed */
+    /* A missed household's id. For a case with a milestone in `period`, the rules that held when it
+     * had last risen or gained a cause by then, joined by commas; the one with the most points is
+     * first. Otherwise empty. */
+    struct sw_str name;
+    int period; /* a case has one row for each month of the span in which it has a milestone */
+    struct sw_milestones reached;
+};
+
+/* Receives a row, whose name is valid during the call. */
+typedef void sw_milestone_fn(void *ctx, const struct sw_milestone_row *row);
+
+/* Passes to `each` the cases that count in the report on `span`, in order of number, and then the
+ * missed households. Steps after the span are ignored. Takes about 2 µs per alert, and more per
+ * answer. Returns the database's error if that fails. */
+enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone,
+                                 struct sw_report_span span, sw_milestone_fn *each, void *ctx,
+                                 struct sw_err *err);
+
+/* Runs sw_query_milestones() in the process `shouwangd --milestones`, for a forked copy of the
+ * daemon, which must not use the database itself. Returns SW_EIO if that process fails. */
+enum sw_code sw_milestone_worker_run(const char *database, const char *key_file,
+                                     const struct sw_zone *zone, struct sw_report_span span,
+                                     sw_milestone_fn *each, void *ctx, struct sw_err *err);
+/* Runs `shouwangd --milestones`, and returns its exit status. */
+int sw_milestone_worker_main(const char *database, const char *key_file, const char *zone_name,
+                             const char *span);
+
+#endif

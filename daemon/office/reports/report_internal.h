@@ -1,0 +1,23 @@
+/* report_internal.h - the functions of report_month.c, for the monthly report and the wall screen.
+ * Private to api/nouns/. */
+#ifndef API_NOUNS_REPORT_INTERNAL_H
+#define API_NOUNS_REPORT_INTERNAL_H
+
+#include "api/call.h"
+#include "office/reports/progress.h"
+
+extern const struct sw_result_type sw_report_month_type;
+
+/* Handles `report month`. */
+enum sw_status sw_report_month(struct sw_call *call);
+/* Prints its result as text, with the waiting families after the summary. */
+void sw_report_month_print(const struct sw_json *report, FILE *out);
+/* Returns the current month in the county's time zone. */
+int32_t sw_call_current_month(struct sw_call *call);
+/* Counts the figures of an area and span (sw_progress_new()), and writes them with `put`.
+ * Records an error if the database fails. Only in the CLI or in a child of the daemon. */
+enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, struct sw_report_span span,
+                                    void (*put)(const struct sw_result *out,
+                                                const struct sw_progress *p));
+
+#endif

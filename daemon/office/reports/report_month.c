@@ -1,0 +1,126 @@
+/* report_month.c - counts the figures for a call, and handles `report month`. */
+#include "api/output/result_table.h"
+#include "office/cases/case.h"
+#include "office/register/measure.h"
+#include "report_internal.h"
+#include "service/config/config.h"
+#include <shouwang/model/registry.h>
+
+enum { FIRST_YEAR = 2000 };
+
+static const struct sw_zone *zone_of(struct sw_call *call)
+{
+    return sw_ruleset_schema(sw_engine_rules(sw_call_engine(call)))->zone;
+}
+
+static sw_day today_of(struct sw_call *call)
+{
+    return sw_zone_day(zone_of(call), sw_call_time(call));
+}
+
+int32_t sw_call_current_month(struct sw_call *call)
+{
+    return sw_month_of(today_of(call));
+}
+
+static void add_measure(void *progress, const struct sw_delivered_measure *m)
+{
+    sw_progress_add_measure(progress, m->household, m->day, m->kind, m->amount);
+}
+
+static void add_measures(const struct sw_engine *e, struct sw_progress *p)
+{
+    const struct sw_registry *r = sw_engine_registry(e);
+
+    for (uint32_t h = 0; h < r->household_id.count; h++) {
+        if (r->household[h].merged_into == SW_NONE)
+            sw_delivered_measures(e, h, add_measure, p);
+    }
+}
+
+enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, struct sw_report_span span,
+                                    void (*put)(const struct sw_result *out,
+                                                const struct sw_progress *p))
+{
+    struct sw_progress *p = sw_progress_new(sw_call_engine(call), area, span, today_of(call));
+    const struct sw_config *config = sw_call_config(call);
+    struct sw_err err;
+    enum sw_code rc;
+
+    if (call->api != NULL)
+        rc = sw_milestone_worker_run(config->database, config->key_file, zone_of(call), span,
+                                     sw_progress_add, p, &err);
+    else
+        rc = sw_query_milestones(call->query, zone_of(call), span, sw_progress_add, p, &err);
+    if (rc == SW_OK) {
+        if (put == sw_monthly_put) /* the wall screen shows no measures */
+            add_measures(sw_call_result(call)->engine, p);
+        sw_progress_count(p);
+        put(sw_call_result(call), p);
+    }
+    sw_progress_free(p);
+    return rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
+}
+
+/* Returns the requested month or, if there is none, the previous one. */
+static int32_t read_month(struct sw_call *call)
+{
+    struct sw_str typed = sw_arg(call, "month");
+    sw_day first;
+
+    if (sw_date_parse(sw_arena_printf(&call->arena, "%.*s-01", SW_STR_ARG(typed)), &first))
+        return sw_month_of(first);
+    return sw_call_current_month(call) - 1;
+}
+
+#define NAMES(FIELD, FIELD_IF)                                                                     \
+    FIELD_IF(has_names, "waiting_families", LIST(OBJECT(sw_waiting_family_type)),                  \
+             sw_waiting_families_put(sw_call_result(call), area),                                  \
+             .description = "All that wait now, whatever the month. Only for a person with the "   \
+                            "permission `details` in the area, and never in a spreadsheet.")
+const struct sw_result_type sw_report_month_type = {SW_FIELDS(NAMES), .base = &sw_monthly_type};
+
+/* Writes the waiting families if the caller may read names. Other callers do not even get masked
+ * rows, because a surname and a village can identify a family. A spreadsheet has none, so that it
+ * is no export, and can be passed on. */
+static void put_names(struct sw_call *call, uint32_t area)
+{
+    const bool has_names = call->output != SW_OUTPUT_CSV &&
+                           (call->caller == SW_CALLER_LOCAL ||
+                            sw_reader_may(sw_call_result(call), SW_PERMISSION_DETAILS, area));
+
+    SW_PUT_FIELDS(sw_call_result(call), NAMES);
+}
+
+void sw_report_month_print(const struct sw_json *report, FILE *out)
+{
+    const struct sw_json *families = sw_json_get(report, "waiting_families");
+
+    sw_monthly_print(report,
+                     families == NULL || families->count == 0
+                         ? NULL
+                         : sw_result_table(&sw_waiting_family_type, families, false),
+                     out);
+}
+
+enum sw_status sw_report_month(struct sw_call *call)
+{
+    struct sw_str code = sw_arg(call, "area");
+    uint32_t area = code.n == 0 ? SW_NONE : sw_area_of_typed_code(sw_call_engine(call), code);
+    const int32_t now = sw_call_current_month(call);
+    const int64_t year = sw_arg_number(call, "year", 0);
+    struct sw_report_span span = {read_month(call), sw_arg(call, "year").n > 0};
+
+    if (span.is_year &&
+        (sw_arg(call, "month").n > 0 || year < FIRST_YEAR || year > now / SW_MONTHS))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("give either a month, or a year from %d to %d"), FIRST_YEAR,
+                            now / SW_MONTHS);
+    if (span.is_year)
+        span.last = year == now / SW_MONTHS ? now : (int32_t)year * SW_MONTHS + SW_MONTHS - 1;
+    if (code.n > 0 && area == SW_NONE)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("%s: \"%.*s\" is not registered"), "--area",
+                            SW_STR_ARG(code));
+    put_names(call, area);
+    return sw_call_put_progress(call, area, span, sw_monthly_put);
+}

@@ -1,0 +1,73 @@
+/* activation_wait.c - lets a command that changes the rules wait until loop/reload/activate.c has
+ * activated or refused them. */
+#include "api/call.h"
+#include "api/daemon.h"
+#include "service/loop/reload/activate.h"
+#include <ev.h>
+#include <shouwang/base/mem.h>
+#include <stdlib.h>
+
+/* How long a command waits for a change of rules to be decided. It must be less than PATIENCE in
+ * web/httpd.c, after which the HTTP request would fail. */
+enum { WAIT_SECONDS = 25 };
+
+struct waiting {
+    /* the command that waits for the rules; NULL once it has timed out and was answered as
+     * unfinished */
+    struct sw_call *call;
+    ev_timer timeout;
+};
+
+static void on_timeout(struct ev_loop *loop, ev_timer *timer, int events)
+{
+    struct waiting *w = SW_CONTAINER(timer, struct waiting, timeout);
+    enum sw_language previous;
+
+    (void)events;
+    if (sw_service_is_rebuilding(w->call->api->service)) {
+        ev_timer_set(timer, 1., 0.);
+        ev_timer_start(loop, timer);
+        return;
+    }
+    previous = sw_language_use(w->call->language);
+    fputs(_("The daemon is still trying the rules. `shouwang rules history` will list them once "
+            "they are active, or `shouwang status` will say why they are held.\n"),
+          w->call->text);
+    sw_language_use(previous);
+    w->call->is_unfinished = true;
+    sw_call_finish(w->call, SW_STATUS_OK);
+    w->call = NULL;
+}
+
+static void on_decided(void *ctx, enum sw_activation_result result, struct sw_str text)
+{
+    struct waiting *w = ctx;
+    enum sw_status status = result == SW_ACTIVATION_DONE      ? SW_STATUS_OK
+                            : result == SW_ACTIVATION_REFUSED ? SW_STATUS_INVALID
+                                                              : SW_STATUS_UNAVAILABLE;
+
+    if (w->call != NULL) {
+        ev_timer_stop(w->call->api->loop, &w->timeout);
+        if (status == SW_STATUS_OK)
+            fprintf(w->call->text, "%.*s", SW_STR_ARG(text));
+        else
+            sw_call_fail(w->call, status, "%.*s", SW_STR_ARG(text));
+        sw_call_finish(w->call, status);
+    }
+    free(w);
+}
+
+enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_request request)
+{
+    struct waiting *w = sw_calloc(1, sizeof(*w));
+
+    sw_result_close(&call->result);
+    w->call = call;
+    ev_timer_init(&w->timeout, on_timeout, WAIT_SECONDS, 0.);
+    ev_timer_start(call->api->loop, &w->timeout);
+    request.language = call->language;
+    request.done = on_decided;
+    request.ctx = w;
+    call->api->reload(call->api->ctx, &request);
+    return SW_STATUS_PENDING;
+}

@@ -1,0 +1,96 @@
+/* parser.h - the process that turns an untrusted file into events, and the packets in which the
+ * daemon talks to it.
+ *
+ *     to the parser     REQUEST, REFUSED…, BYTES…, then the end of the input
+ *     from the parser   EVENT or REFUSED for each row, then SUMMARY
+ *                       or, if the request came with REFUSED packets: EVENT with each row's record
+ *                       (refused.h), REFUSED with the reason reworded, then SUMMARY
+ *                       or, at any point: FAILURE, which a SAMPLE may precede
+ *
+ * The parser holds no key, database or socket, and cannot open any. The daemon does not trust what
+ * it returns. Layer: import. */
+#ifndef IMPORT_PARSER_H
+#define IMPORT_PARSER_H
+
+#include "office/tables/layout/layout.h"
+#include <shouwang/base/json.h>
+
+enum {
+    SW_IMPORT_FILE_MAX = 512 << 20, /* size in bytes of the largest file that can be imported */
+    SW_PACKET_MAX = 1 << 20,        /* size in bytes of the largest text in a packet */
+    /* the exit code of a parser that did its work, but whose kernel cannot filter system calls */
+    SW_PARSER_UNCONFINED = 3
+};
+
+enum sw_packet_kind {
+    /* A JSON object. `rules` is the rule folder, `name` and `size` describe the file, and
+     * `language` is an enum sw_language. `feed` limits the layouts that are tried, and `backfill`
+     * is 1 for past data. `as_of` is when the table was drawn up, or 0; `received` dates register
+     * rows in that case. Times are in microseconds. `layouts` maps the name of each saved layout to
+     * its text. `subscribed` is true for a read of a subscription. */
+    SW_PACKET_REQUEST,
+    SW_PACKET_BYTES, /* the next piece of the file */
+    /* A CloudEvent that was made from the row `line`. The packets of one row are consecutive. An
+     * event with line 0 belongs to no row. */
+    SW_PACKET_EVENT,
+    /* Why the row `line` is refused. The daemon's refusal code may precede the reason,
+     * enclosed in tabs. */
+    SW_PACKET_REFUSED,
+    SW_PACKET_SAMPLE, /* the result of sw_table_sample() for a file that no layout fits */
+    /* A JSON object. `import` is the id by which the file can be retracted, `layout` and `feed` say
+     * what was recognised, `is_register` is true for a table of the register, `remarks` are lines
+     * for the report, `skipped` counts the rows that hold no data, `sheets` names the sheets that
+     * are read, `is_list` is true if the file can be a part of a whole list, and `closings` are the
+     * events that end a department's delivery. `is_bad_news` is true if the rows report trouble.
+     * `columns` is from sw_table_columns(). Each may be absent. */
+    SW_PACKET_SUMMARY,
+    SW_PACKET_FAILURE /* why the file as a whole cannot be used */
+};
+
+struct sw_packet {
+    enum sw_packet_kind kind;
+    uint32_t line; /* line number in the table, from 1; 0 if the packet is not about a row */
+    struct sw_str text;
+};
+
+/* Appends a packet to `out`. */
+void sw_packet_put(struct sw_buf *out, struct sw_packet packet);
+/* Removes the first packet from *rest and stores it in *out; its text points into *rest. Returns
+ * SW_ENOTFOUND if *rest holds no whole packet yet, and SW_EINVALID if it starts with no packet. */
+enum sw_code sw_packet_take(struct sw_str *rest, struct sw_packet *out);
+
+/* Removes the daemon's code from the text of a SW_PACKET_REFUSED and returns it; empty if it has
+ * none. */
+static inline struct sw_str sw_packet_take_code(struct sw_packet *packet)
+{
+    struct sw_str code = SW_STR("");
+
+    if (sw_str_drop_front(&packet->text, "\t"))
+        sw_str_split(&packet->text, '\t', &code);
+    return code;
+}
+
+/* A file to be read, and the receiver of the resulting packets. Everything is borrowed. */
+struct sw_reading {
+    const struct sw_json *request; /* see SW_PACKET_REQUEST */
+    struct sw_str bytes;
+    /* SW_PACKET_REFUSED packets. If there are any, the parser produces the records of these refused
+     * rows instead of events. */
+    struct sw_str refused;
+    const struct sw_schema *schema;
+    /* NULL if the layouts have errors; only register tables can be read then */
+    const struct sw_layouts *layouts;
+    /* the errors in the layouts; reported as the failure if the file is not a register table */
+    struct sw_str layout_errors;
+    void (*emit)(void *ctx, struct sw_packet packet);
+    void *ctx;
+};
+
+/* Reads a file and emits its packets, of which the last is a summary or a failure. Pure. */
+void sw_read_table(const struct sw_reading *reading);
+
+/* Runs the parser process, which the daemon starts as `shouwangd --parser`. Reads packets from
+ * stdin, writes packets to stdout and returns the exit code. */
+int sw_parser_main(void);
+
+#endif

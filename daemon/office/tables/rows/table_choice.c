@@ -1,0 +1,370 @@
+/* table_choice.c - opens a file, and chooses the layout of each sheet by its column titles.
+ *
+ * A layout is taken if the sheet has its required columns, and either a title or a name sets the
+ * table apart. A tie or a contradiction is put to a person, with the nearest layouts. */
+#include "base/text/i18n.h"
+#include "core/model/schema/rights.h"
+#include "office/tables/table_internal.h"
+#include <stdlib.h>
+
+enum { SHEETS_MAX = 1 << (32 - SW_LINE_BITS) };
+enum { RECOGNISED = 16 * SW_LAYOUT_COLUMNS }; /* the lowest score that needs no person's choice */
+
+/* ---- layouts ------------------------------------------------------------------------------ */
+
+static bool is_chosen(const struct sw_table_request *rq, const struct sw_layout *l)
+{
+    return rq->feed != NULL && sw_str_is(l->name, rq->feed);
+}
+
+static bool is_candidate(const struct sw_table_request *rq, const struct sw_layout *l)
+{
+    if (l->owner.n > 0 && !sw_str_eq(l->owner, rq->sender))
+        return is_chosen(rq, l) && !rq->is_subscribed;
+    return rq->feed == NULL || sw_str_is(l->name, rq->feed) || sw_str_is(l->feed, rq->feed);
+}
+
+static bool is_named(const struct sw_table_request *rq, const struct sw_layout *l)
+{
+    return is_chosen(rq, l) || (rq->name != NULL && sw_layout_is_for(l, rq->name));
+}
+
+/* Returns how sure it is that the sheet has this layout, or 0 if a person has to say so. Titles
+ * outweigh a name, and bad news outweighs whatever else a table holds. A list of villagers is taken
+ * for a register only if it says nothing more. */
+static size_t certainty_of(const struct sw_table_request *rq, const struct table_match *m)
+{
+    const struct sw_layout *l = m->layout;
+
+    if (m->lacks > 0)
+        return 0;
+    if (m->is_set_apart)
+        return (is_chosen(rq, l) ? 7U : is_named(rq, l) ? 5U : 3U) + l->stream->is_bad_news;
+    return is_named(rq, l) ? 2 : l->kind == SW_LAYOUT_RESIDENTS && !m->has_unknown;
+}
+
+/* Returns how near a layout is to a sheet that it does not recognise, or 0 if they share no more
+ * than any two tables of people do. */
+static size_t nearness_of(const struct table_sheet *t, const struct table_match *m)
+{
+    const struct sw_table_request *rq = &t->file->request;
+    const char *topic = strrchr(m->layout->name.p, '-');
+    struct sw_str name = m->layout->name;
+    bool is_hinted;
+
+    if (topic != NULL)
+        name = sw_str_sub(name, (size_t)(topic + 1 - name.p), name.n);
+    is_hinted = is_named(rq, m->layout) ||
+                (rq->name != NULL && memmem(rq->name, strlen(rq->name), name.p, name.n) != NULL);
+    if (m->fits == 0 || !(is_hinted || m->uncommon > 0 || m->fits >= 3 + 2 * m->lacks ||
+                          (m->lacks == 0 && 2 * m->fits >= t->top[m->to - 1].n)))
+        return 0;
+    return 3 * (SW_LAYOUT_COLUMNS - m->lacks) + m->fits + 2 * m->uncommon + 4 * is_hinted;
+}
+
+size_t table_rank_layouts(struct table_sheet *t, bool is_for_request, struct table_match **out)
+{
+    const struct sw_table_request *rq = &t->file->request;
+    const size_t n_layouts = rq->layouts == NULL ? 0 : rq->layouts->n;
+    size_t n = 0;
+
+    *out = SW_ARENA_ARRAY(&t->head_arena, struct table_match, n_layouts + 1);
+    for (size_t i = 0; i < n_layouts; i++) {
+        struct table_match m;
+        size_t at = n;
+
+        if (is_for_request && !is_candidate(rq, rq->layouts->layout[i]))
+            continue;
+        table_find_header(t, rq->layouts->layout[i], &m);
+        m.score = certainty_of(rq, &m) * RECOGNISED;
+        m.score += m.score > 0 ? m.fits : nearness_of(t, &m);
+        for (; at > 0 && (*out)[at - 1].score < m.score; at--)
+            (*out)[at] = (*out)[at - 1];
+        (*out)[at] = m;
+        n += m.score > 0;
+    }
+    return n;
+}
+
+static enum sw_code fail_no_feed(const struct sw_table_request *rq, struct sw_err *err)
+{
+    bool is_known = rq->feed == NULL ||
+                    (rq->schema != NULL && sw_schema_feed(rq->schema, sw_str(rq->feed)) != NULL);
+    struct sw_buf names = {0};
+
+    for (size_t i = 0; rq->layouts != NULL && i < rq->layouts->n; i++) {
+        is_known |= is_candidate(rq, rq->layouts->layout[i]);
+        sw_buf_printf(&names, "%s%.*s", i == 0 ? "" : ", ",
+                      SW_STR_ARG(rq->layouts->layout[i]->name));
+    }
+    if (names.n == 0)
+        sw_fail(err, SW_ENOTFOUND,
+                _("no tables of departments are described in the rule folder (feeds/*.yaml)"));
+    else if (is_known)
+        sw_fail(err, SW_ENOTFOUND, _("no line of titles is found that a layout in feeds/ knows"));
+    else
+        sw_fail(err, SW_EINVALID, _("no feed %s; there are %s"), rq->feed, names.p);
+    sw_buf_free(&names);
+    return err->code;
+}
+
+/* Says what the nearest layout lacks or, if it can read the sheet, asks which one is meant. */
+static enum sw_code fail_unsure(const struct table_sheet *t, const struct table_match *m, size_t n,
+                                struct sw_err *err)
+{
+    struct sw_buf names = {0};
+
+    if (m->lacks > 0) {
+        table_put_missing(m, &names);
+        sw_fail(err, SW_ENOTFOUND,
+                _("the nearest layout is %.*s, but the line of titles (%u) lacks %s; rename the "
+                  "column, or add its spelling to the layout"),
+                SW_STR_ARG(m->layout->name), t->top[m->to - 1].line, names.p);
+    } else {
+        for (size_t i = 0; i < n && i < TABLE_OFFERS; i++) {
+            if (m[i].lacks == 0)
+                sw_buf_printf(&names, "%s%.*s", i == 0 ? "" : " ", SW_STR_ARG(m[i].layout->name));
+        }
+        sw_fail(err, SW_ENOTFOUND,
+                _("which list is this? Choose it in the workbench, or with --feed: %s"), names.p);
+    }
+    sw_buf_free(&names);
+    return SW_ENOTFOUND;
+}
+
+/* Gives the sheet the layout that fits it best. Returns SW_ENOTFOUND if none fits, or if a person
+ * has to say which it is: two fit equally well, or the file's name stands for another list. */
+static enum sw_code choose_layout(struct table_sheet *t, struct sw_err *err)
+{
+    const struct sw_table_request *rq = &t->file->request;
+    struct table_match *m;
+    const size_t n = table_rank_layouts(t, true, &m);
+    bool is_sure;
+
+    if (n == 0)
+        return fail_no_feed(rq, err);
+    is_sure = m[0].score >= RECOGNISED && (n == 1 || m[1].score < m[0].score);
+    if (m->layout->stream->replaces != SW_REPLACES_NONE && !is_chosen(rq, m->layout) &&
+        !(m->is_set_apart && is_named(rq, m->layout))) {
+        for (size_t i = 1; i < n; i++)
+            is_sure &= m[i].lacks > 0 || m[i].layout->stream == m->layout->stream ||
+                       !is_named(rq, m[i].layout);
+    }
+    return is_sure ? table_take_header(t, m, err) : fail_unsure(t, m, n, err);
+}
+
+/* Recognises a sheet as a register table or by a layout. Returns SW_ENOTFOUND if it is neither. */
+static enum sw_code recognise(struct table_sheet *t, struct sw_err *err)
+{
+    const struct sw_table_request *rq = &t->file->request;
+    int named =
+        rq->feed == NULL && rq->name != NULL ? sw_register_kind(rq->name) : SW_REGISTER_KINDS;
+    const char *lacks = named == SW_REGISTER_KINDS ? NULL : table_register_lacks(t, named);
+    enum sw_code rc;
+
+    t->kind = named;
+    if (named == SW_REGISTER_KINDS || lacks != NULL) {
+        rc = choose_layout(t, err);
+        if (rc != SW_ENOTFOUND)
+            return rc == SW_OK ? table_find_units(t, err) : rc;
+        if (lacks != NULL)
+            return sw_fail(err, rc, _("the first line names no column %s"), lacks);
+        t->kind = rq->feed == NULL ? table_register_kind(t) : SW_REGISTER_KINDS;
+        if (t->kind == SW_REGISTER_KINDS)
+            return rc;
+    }
+    t->head_to = 1;
+    table_read_titles(t);
+    return SW_OK;
+}
+
+/* ---- sheets ------------------------------------------------------------------------------- */
+
+static void free_sheet(struct table_sheet *t)
+{
+    sw_arena_free(&t->head_arena);
+    sw_arena_free(&t->row_arena);
+    free(t->skipped.at);
+    free(t->unread.at);
+    free(t);
+}
+
+static struct table_part *add_part(struct sw_table *file, const struct table_sheet *t)
+{
+    struct table_part *p = SW_ARENA_NEW(&file->arena, struct table_part);
+    const struct sw_layout *l = t->layout;
+
+    p->facts = (struct sw_table_facts){.layout = l,
+                                       .kind = t->kind,
+                                       .is_register = l == NULL ? t->kind != SW_REGISTER_EVENTS
+                                                                : l->kind != SW_LAYOUT_EVENTS,
+                                       .encoding = sw_grid_facts(file->grid)->format,
+                                       .sheet = t->name,
+                                       .header_line = t->top[t->head_to - 1].line,
+                                       .unused = t->unused};
+    sw_intern_init(&p->names, (struct sw_hash_key){5, 6});
+    sw_intern_init(&p->places, (struct sw_hash_key){5, 6});
+    if (file->parts.n > 0)
+        file->parts.at[file->parts.n - 1]->facts.next = &p->facts;
+    *SW_ADD(file->parts) = p;
+    return p;
+}
+
+static void add_sheet(struct sw_table *file, struct table_sheet *t)
+{
+    for (size_t i = 0; i < file->parts.n; i++) {
+        const struct sw_table_facts *f = &file->parts.at[i]->facts;
+
+        if (f->layout == t->layout && (t->layout != NULL || f->kind == t->kind))
+            t->part = file->parts.at[i];
+    }
+    if (t->part == NULL)
+        t->part = add_part(file, t);
+    t->part->facts.is_rest |= t->is_rest;
+    t->part->facts.is_other_unit |= t->is_other_unit;
+    t->base = file->sheets.n << SW_LINE_BITS;
+    table_find_date(t);
+    *SW_ADD(file->sheets) = t;
+}
+
+/* Opens one sheet of the grid, and adds it to the file if it is recognised. Returns SW_ENOTFOUND
+ * with the reason if it is not, and SW_OK also for an empty sheet. */
+static enum sw_code open_sheet(struct sw_table *file, size_t index, struct sw_err *err)
+{
+    const struct sw_grid_sheet *sheet = &sw_grid_facts(file->grid)->sheets[index];
+    struct table_sheet *t;
+    enum sw_code rc;
+
+    if (sheet->is_hidden)
+        return sw_fail(err, SW_ENOTFOUND, _("it is hidden"));
+    if (file->sheets.n == SHEETS_MAX)
+        return sw_fail(err, SW_EFULL, _("the workbook has too many sheets; split it"));
+    t = sw_calloc(1, sizeof(*t));
+    t->file = file;
+    t->index = index;
+    t->name = sheet->name;
+    rc = table_read_top(t, err);
+    if (rc == SW_OK && t->n_top > 0)
+        rc = recognise(t, err);
+    if (rc == SW_OK && t->n_top > 0)
+        rc = table_check_codes(t, err);
+    if (rc == SW_OK && t->n_top > 0)
+        add_sheet(file, t);
+    else
+        free_sheet(t);
+    return rc;
+}
+
+static enum sw_code open_sheets(struct sw_table *t, struct sw_err *err)
+{
+    const struct sw_grid_facts *grid = sw_grid_facts(t->grid);
+    struct sw_buf reasons = {0};
+    enum sw_code rc = SW_OK;
+
+    for (size_t i = 0; i < grid->n_sheets && (rc == SW_OK || rc == SW_ENOTFOUND); i++) {
+        struct sw_str name = grid->sheets[i].name;
+        struct sw_str why;
+
+        rc = open_sheet(t, i, err);
+        if (rc == SW_OK)
+            continue;
+        why = grid->n_sheets == 1 ? sw_arena_str(&t->arena, sw_str(err->text))
+                                  : sw_arena_printf(&t->arena, _("sheet %.*s is not read: %s"),
+                                                    SW_STR_ARG(name), err->text);
+        *SW_ADD(t->unread) = why;
+        if (rc != SW_ENOTFOUND)
+            sw_buf_clear(&reasons);
+        sw_buf_printf(&reasons, "%s%s", reasons.n > 0 ? "; " : "", why.p);
+    }
+    if (rc == SW_OK || rc == SW_ENOTFOUND)
+        rc = t->sheets.n > 0 ? SW_OK : reasons.n > 0 ? SW_ENOTFOUND : SW_EINVALID;
+    if (rc != SW_OK)
+        sw_fail(err, rc, "%s", reasons.n > 0 ? reasons.p : _("it is empty"));
+    sw_buf_free(&reasons);
+    return rc;
+}
+
+/* ---- the survey --------------------------------------------------------------------------- */
+
+/* Checks whether the meaning of a row can depend on other rows of its table. */
+static bool needs_survey(const struct table_sheet *t)
+{
+    const struct sw_layout *l = t->layout;
+
+    if (l == NULL)
+        return t->kind == SW_REGISTER_EVENTS && t->file->request.puts_reversed_last;
+    return l->kind != SW_LAYOUT_EVENTS || l->has_refunds || l->n_cancelled > 0 ||
+           l->reverses_column != SIZE_MAX ||
+           (t->file->request.is_subscribed && l->stream != NULL && l->stream->large != 0);
+}
+
+static enum sw_code survey(struct table_sheet *t, struct sw_err *err)
+{
+    static void (*const survey_row[])(struct table_sheet *) = {
+        [SW_LAYOUT_EVENTS] = table_survey_event,
+        [SW_LAYOUT_RESIDENTS] = table_survey_resident,
+        [SW_LAYOUT_STAFF] = table_survey_staff};
+    const struct sw_layout *l = t->layout;
+    enum sw_code rc = table_rewind(t, err);
+
+    while (rc == SW_OK && table_next_row(t)) {
+        if (table_why_no_data(t) != NULL || table_shape_fault(t) != NULL)
+            continue;
+        if (l == NULL)
+            table_survey_listed_event(t);
+        else if (table_meets(t, l->skip, l->n_skip) == NULL)
+            survey_row[l->kind](t);
+    }
+    return rc == SW_OK ? sw_grid_status(t->file->grid, err) : rc;
+}
+
+enum sw_code sw_table_choose(struct sw_table **out, const struct sw_table_request *request,
+                             struct sw_str bytes, struct sw_err *err)
+{
+    struct sw_table *t = sw_calloc(1, sizeof(*t));
+    enum sw_code rc = sw_grid_open(&t->grid, bytes, err);
+
+    t->request = *request;
+    if (rc == SW_OK)
+        rc = open_sheets(t, err);
+    for (size_t i = 0; rc == SW_OK && i < t->sheets.n; i++)
+        rc = needs_survey(t->sheets.at[i]) ? survey(t->sheets.at[i], err) : SW_OK;
+    for (size_t i = 0; rc == SW_OK && i < t->parts.n; i++)
+        table_pair_refunds(t->parts.at[i], &t->reversed);
+    if (rc == SW_OK)
+        rc = sw_table_status(t, err);
+    *out = rc == SW_OK ? t : NULL;
+    if (rc != SW_OK)
+        sw_table_close(t);
+    return rc;
+}
+
+void sw_table_close(struct sw_table *t)
+{
+    if (t == NULL)
+        return;
+    for (size_t i = 0; i < t->sheets.n; i++)
+        free_sheet(t->sheets.at[i]);
+    for (size_t i = 0; i < t->parts.n; i++) {
+        struct table_part *p = t->parts.at[i];
+
+        free(p->seen);
+        free(p->groups);
+        sw_intern_free(&p->names);
+        sw_intern_free(&p->places);
+        table_refunds_free(p->refunds);
+    }
+    free(t->sheets.at);
+    free(t->parts.at);
+    free(t->unread.at);
+    free(t->results.at);
+    free(t->late_refunds.at);
+    free(t->postponed.at);
+    sw_intern_free(&t->reversed);
+    sw_buf_free(&t->why);
+    sw_buf_free(&t->data);
+    sw_buf_free(&t->text);
+    sw_arena_free(&t->arena);
+    sw_grid_close(t->grid);
+    free(t);
+}

@@ -1,0 +1,233 @@
+/* message.c - derives from a message the values that a gateway profile can use, such as text, phone
+ * number and link, and checks that the gateway can carry the message. */
+#include "base/text/i18n.h"
+#include "base/text/message_form.h"
+#include "base/text/utf8.h"
+#include "service/delivery/eval_internal.h"
+
+/* ---- recipients --------------------------------------------------------------------------- */
+
+static bool has_users(const struct sw_gateway *gw)
+{
+    return gw->profile->input[INPUT_USER] != NULL;
+}
+
+static struct sw_str look_up(const struct sw_intern *from, const struct sw_intern *to,
+                             struct sw_str s)
+{
+    uint32_t i = sw_intern_find(from, s);
+
+    return i == SW_NONE ? ABSENT : sw_intern_text(to, i);
+}
+
+/* Returns the gateway's user id for a phone number, or ABSENT if `users_file` has none. For a
+ * gateway without user ids, returns the phone number. */
+static struct sw_str user_of_phone(const struct sw_gateway *gw, struct sw_str phone)
+{
+    return has_users(gw) ? look_up(&gw->phones, &gw->users, phone) : phone;
+}
+
+struct sw_str sw_phone_of_user(const struct sw_gateway *gw, struct sw_str receiver)
+{
+    return has_users(gw) ? look_up(&gw->users, &gw->phones, receiver) : sw_phone_plain(receiver);
+}
+
+const char *sw_recipient_error(const struct sw_gateway *gw, const struct sw_message_row *m)
+{
+    if (!gw->profile->is_sms)
+        return NULL;
+    if (!sw_is_mobile(m->to))
+        return _("the receiver is no mobile number of 11 digits");
+    if (user_of_phone(gw, m->to).p == NULL)
+        return _("the receiver's phone is not in this gateway's users_file");
+    return NULL;
+}
+
+static void give_receivers(struct eval *e)
+{
+    const struct sw_attempt *a = e->attempt;
+    struct sw_buf all = {0};
+
+    for (size_t i = 0; i < a->n; i++) {
+        const char *fault = sw_recipient_error(e->gw, a->m[i]);
+
+        if (fault != NULL)
+            sw_eval_fail(e, "%s", fault);
+        sw_list_add(&all, a->m[i]->to);
+    }
+    e->input[INPUT_MOBILES] = sw_buf_move(&all, e->arena);
+    e->input[INPUT_MOBILE] = a->m[0]->to;
+    e->input[INPUT_USER] = user_of_phone(e->gw, a->m[0]->to);
+}
+
+/* ---- the text ----------------------------------------------------------------------------- */
+
+/* Returns the number of SMS segments of a text in UCS-2: one for up to 70 code units, otherwise 67
+ * units each. A surrogate pair is never split. */
+static size_t count_segments(struct sw_str text)
+{
+    size_t units = 0;
+    size_t parts = 1;
+    size_t in_part = 0;
+    int32_t cp;
+
+    for (size_t at = 0; (cp = sw_utf8_next(text, &at)) >= 0;) {
+        size_t width = cp > 0xffff ? 2 : 1;
+
+        units += width;
+        if (in_part + width > 67) {
+            parts++;
+            in_part = 0;
+        }
+        in_part += width;
+    }
+    return units <= 70 ? 1 : parts;
+}
+
+static struct sw_str without_signature(struct sw_str text)
+{
+    const struct sw_str end = SW_STR("】");
+    const char *at =
+        sw_str_starts(text, SW_STR("【")) ? memmem(text.p, text.n, end.p, end.n) : NULL;
+
+    return at == NULL ? text : sw_str_sub(text, (size_t)(at - text.p) + end.n, text.n);
+}
+
+struct sw_str sw_gateway_template_id(const struct sw_gateway *gw, struct sw_str name)
+{
+    for (const struct sw_yaml *y = gw->templates == NULL ? NULL : gw->templates->first; y != NULL;
+         y = y->next) {
+        if (sw_str_eq(y->key, name))
+            return y->text;
+    }
+    return SW_STR("");
+}
+
+bool sw_gateway_needs_templates(const struct sw_gateway *gw)
+{
+    return gw->profile->input[INPUT_TEMPLATE_ID] != NULL;
+}
+
+/* Sets the provider's id of the message's template, and its fields by name and as a list. */
+static void give_form(struct eval *e, struct sw_str form)
+{
+    struct sw_buf by_name = {0}, list = {0};
+    struct sw_jw w = {.out = &by_name};
+    struct sw_str name, value;
+
+    if (form.n == 0) {
+        sw_eval_fail(e, _("this gateway takes only templates, and the message has none"));
+        return;
+    }
+    sw_str_split(&form, SW_FIELD_MARK, &name);
+    e->input[INPUT_TEMPLATE_ID] = sw_gateway_template_id(e->gw, name);
+    if (e->input[INPUT_TEMPLATE_ID].n == 0)
+        sw_eval_fail(e, _("the gateway's templates give no id for %.*s"), SW_STR_ARG(name));
+    sw_jw_object(&w);
+    while (sw_str_split(&form, SW_FIELD_MARK, &value)) {
+        sw_str_split(&value, '=', &name);
+        if (sw_utf8_length(value) > e->gw->limits.max_variable)
+            sw_eval_fail(e, _("the field %.*s has %zu characters; this gateway takes %zu"),
+                         SW_STR_ARG(name), sw_utf8_length(value), e->gw->limits.max_variable);
+        sw_jw_key_str(&w, name);
+        sw_jw_str(&w, value);
+        sw_list_add(&list, value);
+    }
+    sw_jw_end(&w);
+    e->input[INPUT_TEMPLATE_VARS] = sw_buf_move(&by_name, e->arena);
+    e->input[INPUT_TEMPLATE_PARAMS] = sw_buf_move(&list, e->arena);
+}
+
+static void give_text(struct eval *e, const struct sw_message_row *m)
+{
+    const struct sw_str signature = sw_eval_string(e, &e->gw->profile->signature);
+    const bool has_templates = sw_gateway_needs_templates(e->gw);
+    const struct sw_str text =
+        signature.p != NULL || has_templates ? without_signature(m->body) : m->body;
+
+    if (has_templates)
+        give_form(e, m->form);
+    if (text.n == 0)
+        return;
+    e->input[INPUT_TEXT] = e->shown = text;
+    if (signature.p != NULL)
+        e->shown =
+            sw_arena_printf(e->arena, "【%.*s】%.*s", SW_STR_ARG(signature), SW_STR_ARG(text));
+    e->segments = has_users(e->gw) ? 0 : count_segments(e->shown);
+}
+
+/* Sets the profile's ${event} and ${text} from the body of a webhook message, which is an event in
+ * JSON. The text is the event's `data.text`. */
+static void give_event(struct eval *e, struct sw_str body)
+{
+    struct sw_json *event;
+
+    if (sw_json_parse(e->arena, body, &event, NULL) != SW_OK) {
+        sw_eval_fail(e, _("the event is not JSON"));
+        return;
+    }
+    e->event = event;
+    e->input[INPUT_EVENT] = body;
+    e->input[INPUT_TEXT] = sw_scalar_text(sw_json_get(sw_json_get(event, "data"), "text"));
+    e->shown = e->gw->profile->input[INPUT_TEXT] != NULL ? e->input[INPUT_TEXT] : body;
+}
+
+/* Sets the link to the page of the message's case. A message about several cases links to the
+ * recipient's case list instead. */
+static void give_link(struct eval *e, const struct sw_message_row *m)
+{
+    struct sw_str pages = e->gw->pages;
+
+    if (pages.n == 0 || m->number == 0 || e->gw->profile->input[INPUT_LINK] == NULL)
+        return;
+    e->input[INPUT_LINK] =
+        sw_str_is(m->kind, "many")
+            ? sw_arena_printf(e->arena, "%.*s/my", SW_STR_ARG(pages))
+            : sw_arena_printf(e->arena, "%.*s/c/%lld", SW_STR_ARG(pages), (long long)m->number);
+}
+
+static void check_limits(struct eval *e)
+{
+    const struct limits *most = &e->gw->limits;
+    struct sw_str text = e->shown;
+
+    if (text.n > most->max_bytes)
+        sw_eval_fail(e, _("the text has %zu bytes; this gateway takes %zu"), text.n,
+                     most->max_bytes);
+    if (text.n > most->max_chars && sw_utf8_length(text) > most->max_chars)
+        sw_eval_fail(e, _("the text has %zu characters; this gateway takes %zu"),
+                     sw_utf8_length(text), most->max_chars);
+    if (e->segments > most->max_segments)
+        sw_eval_fail(e, _("the text needs %zu short messages; this gateway takes %zu"), e->segments,
+                     most->max_segments);
+}
+
+void sw_eval_inputs(struct eval *e)
+{
+    const struct profile *p = e->gw->profile;
+    const struct sw_message_row *m;
+
+    e->input[INPUT_TOKEN] = e->attempt->token;
+    e->input[INPUT_GATEWAY_ID] = e->attempt->gateway_id;
+    if (e->attempt->n == 0)
+        return;
+    m = e->attempt->m[0];
+    e->input[INPUT_MSG_ID] = m->id;
+    if (p->is_sms)
+        give_receivers(e);
+    /* Only the request that sends the message needs its text; a poll for its status does not. */
+    if (e->request != &p->request)
+        return;
+    if (sw_utf8_check(m->body) < m->body.n)
+        sw_eval_fail(e, _("the text is not UTF-8"));
+    else if (p->is_sms)
+        give_text(e, m);
+    else
+        give_event(e, m->body);
+    give_link(e, m);
+    for (size_t i = 0; i < INPUTS; i++) {
+        if (p->input[i] != NULL && !p->input[i]->is_optional && e->input[i].p == NULL)
+            sw_eval_fail(e, _("the message has no %.*s"), SW_STR_ARG(p->input[i]->name));
+    }
+    check_limits(e);
+}

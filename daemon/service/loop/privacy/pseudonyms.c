@@ -1,0 +1,346 @@
+/* pseudonyms.c - replaces identity numbers, phone numbers, names and addresses in inputs.
+ *
+ * Every text from outside passes through here before any other code reads it. The engine, the log
+ * and all data derived from them (snapshot, cases, outbox, rejected inputs, acknowledgements, log
+ * lines) therefore contain only pseudonyms (base/pseudonym.h), and replaying the log does not have
+ * to pseudonymise again. identities.c stores the values. */
+#include "base/crypto/crypt.h"
+#include "core/engine/submissions/application_queries.h"
+#include "core/model/events/imported.h"
+#include "service/loop/service_internal.h"
+
+/* One text that is being pseudonymised. */
+struct scan {
+    struct sw_service *service;
+    enum sw_text_kind what;
+    struct sw_str text;
+    struct sw_str type; /* of an event that has been parsed; otherwise empty */
+    struct sw_arena *arena;
+    const struct sw_field *field[SW_FIELDS_MAX]; /* the personal fields that the text may have */
+    size_t n_fields;
+    const struct sw_new_identity *identities;
+};
+
+/* ---- household numbers -------------------------------------------------------------------- */
+
+static sw_day latest_birth(const struct sw_service *p)
+{
+    sw_time leap;
+
+    /* Add one day, because the local date may be ahead of UTC and clocks can be wrong. */
+    return (sw_day)sw_floor_div(sw_service_checked_time(p, &leap), 86400 * SW_SECOND) + 1;
+}
+
+/* Checks whether a long number is somebody's identity number, perhaps mistyped or followed by the
+ * two digits of a disability card. A village's code and a serial number can look like one, but not
+ * like one with a valid check digit. */
+static bool is_identity_number(const struct scan *s, struct sw_str number)
+{
+    enum { AREA_CODE = 12, OLD_FORM = 15, NEW_FORM = 18, CARD = 20 };
+    char digits[SW_IDNO_SIZE];
+    enum sw_idno_fault fault =
+        sw_idno_read(number.n == CARD ? sw_str_sub(number, 0, NEW_FORM) : number,
+                     latest_birth(s->service), digits);
+
+    if (fault == SW_IDNO_GOOD && number.n != OLD_FORM)
+        return true;
+    return (fault == SW_IDNO_GOOD || fault == SW_IDNO_CHECK) &&
+           sw_registry_area(sw_engine_registry(s->service->engine),
+                            sw_str_sub(number, 0, AREA_CODE)) == SW_NONE;
+}
+
+/* Checks whether an 11-digit number is a phone's. A household number of that length begins with the
+ * county's code, so it looks like one where that code begins with 13 to 19, as in Hebei or Shanxi.
+ */
+static bool is_phone_number(const struct scan *s, struct sw_str number)
+{
+    return !sw_engine_is_own_code(s->service->engine, sw_str_sub(number, 0, 6)) ||
+           sw_str_has(s->text, sw_arena_printf(s->arena, "\"phone\":\"%.*s", SW_STR_ARG(number)).p);
+}
+
+/* Checks whether a household is registered, or was erased, under the pseudonym of this number. */
+static bool has_pseudonymous_household(const struct scan *s, struct sw_str number)
+{
+    const struct sw_pseudonymiser plain = {.key = s->service->lease.key,
+                                           .today = latest_birth(s->service)};
+    const struct sw_registry *r = sw_engine_registry(s->service->engine);
+    struct sw_buf quoted = {0};
+    struct sw_str token;
+
+    sw_pseudonymise(&plain, number, &quoted);
+    token = sw_buf_move(&quoted, s->arena);
+    return sw_str_drop_front(&token, "\"") && sw_str_drop_end(&token, "\"") &&
+           (sw_intern_find(&r->household_id, token) != SW_NONE ||
+            sw_registry_erased(r, sw_event_key(r, SW_STR("household"), token)) != 0);
+}
+
+/* Returns true if a number is in a position where a household id is expected, and is not an
+ * identity or phone number. A registered household keeps the form in which it was first stored. */
+static bool is_household_id(const struct scan *s, const struct sw_phone_candidate *f)
+{
+    static const char *const keys[] = {"household", "from", "into", SW_NATIONAL_ID};
+    bool is_id_field = s->what == SW_TEXT_HOUSEHOLD_ID && f->before.p == NULL && f->key.n == 0;
+
+    if (f->before.p != NULL && sw_str_is(f->key, "subject"))
+        is_id_field = sw_str_is(f->before, "household/");
+    for (size_t i = 0; i < SW_COUNTOF(keys) && f->before.p != NULL && f->before.n == 0; i++)
+        is_id_field |= sw_str_is(f->key, keys[i]);
+    if (!is_id_field || !f->is_bare || !f->is_last)
+        return false;
+    if (sw_intern_find(&sw_engine_registry(s->service->engine)->household_id, f->phone) != SW_NONE)
+        return true;
+    return !(f->phone.n == SW_PHONE_SIZE - 1 ? is_phone_number : is_identity_number)(s, f->phone) &&
+           !has_pseudonymous_household(s, f->phone);
+}
+
+static bool may_stay(void *ctx, const struct sw_phone_candidate *f)
+{
+    const struct scan *s = ctx;
+
+    return (s->what == SW_TEXT_EVENT || s->what == SW_TEXT_HOUSEHOLD_ID) && is_household_id(s, f);
+}
+
+/* ---- personal fields ---------------------------------------------------------------------- */
+
+/* Checks whether a text contains `word` in double quotes, which is how an event's type appears. A
+ * plain search is used because the text may be malformed JSON. */
+static bool has_quoted(struct sw_str text, struct sw_str word)
+{
+    while (sw_text_has(text, word)) {
+        const char *p = memmem(text.p, text.n, word.p, word.n);
+        bool is_opened = p > text.p && p[-1] == '"';
+
+        text = sw_str_sub(text, (size_t)(p - text.p) + word.n, text.n);
+        if (is_opened && text.n > 0 && text.p[0] == '"')
+            return true;
+    }
+    return false;
+}
+
+static bool may_have_type(const struct scan *s, struct sw_str type)
+{
+    return s->type.n > 0 ? sw_str_eq(s->type, type) : has_quoted(s->text, type);
+}
+
+static void add_fields(struct scan *s, struct sw_str type, const struct sw_field *f, size_t n)
+{
+    if (!may_have_type(s, type))
+        return;
+    for (size_t i = 0; i < n && s->n_fields < SW_COUNTOF(s->field); i++) {
+        if (f[i].personal != SW_PERSONAL_NONE)
+            s->field[s->n_fields++] = &f[i];
+    }
+}
+
+/* Fills p->personal_types for this schema, unless that has been done. */
+static void list_personal_types(struct sw_service *p, const struct sw_schema *schema)
+{
+    if (p->personal_types.digest == schema->digest && schema->digest != 0)
+        return;
+    p->personal_types.digest = schema->digest;
+    p->personal_types.n = 0;
+    for (size_t i = 0; i < schema->n_streams; i++) {
+        const struct sw_stream *st = &schema->streams[i];
+        bool is_personal = false;
+
+        for (uint32_t k = 0; k < st->n_fields; k++)
+            is_personal |= st->fields[k].personal != SW_PERSONAL_NONE;
+        if (is_personal && !st->facts)
+            p->personal_types.id[p->personal_types.n++] = (uint16_t)i;
+    }
+}
+
+/* Lists the personal fields of the type of event that the text is, according to the schema that
+ * will be active when it is applied. */
+static void find_fields(struct scan *s)
+{
+    static const struct sw_field sender = {.name = {"from", 4}, .personal = SW_PERSONAL_PHONE};
+    static const struct sw_field staff[] = {{.name = {"name", 4}, .personal = SW_PERSONAL_STAFF},
+                                            {.name = {"phone", 5}, .personal = SW_PERSONAL_PHONE}};
+    static const struct sw_field form[] = {{.name = {"name", 4}, .personal = SW_PERSONAL_NAME},
+                                           {.name = {"phone", 5}, .personal = SW_PERSONAL_PHONE},
+                                           {.name = {"text", 4}, .personal = SW_PERSONAL_TEXT}};
+    static const struct sw_field cell = {.name = {SW_ROW_DETAIL_KEY, sizeof(SW_ROW_DETAIL_KEY) - 1},
+                                         .personal = SW_PERSONAL_TEXT};
+    struct sw_service *p = s->service;
+    const struct sw_schema *schema =
+        sw_ruleset_schema(p->next_rules != NULL ? p->next_rules : sw_engine_rules(p->engine));
+
+    if (s->what == SW_TEXT_REPLY) {
+        s->field[s->n_fields++] = &sender;
+        return;
+    }
+    if (sw_is_row_notice(s->text, SW_ROW_REFUSED_KEY)) {
+        s->field[s->n_fields++] = &cell;
+        return;
+    }
+    add_fields(s, SW_STR(SW_APPLICATION_ADD), form, SW_COUNTOF(form));
+    add_fields(s, SW_STR(SW_APPLICATION_CONFIRM), &form[1], 1);
+    if (s->type.n > 0 || sw_str_has(s->text, "\"registry.")) {
+        add_fields(s, SW_STR("registry.cadre"), staff, SW_COUNTOF(staff));
+        add_fields(s, SW_STR("registry.household"), schema->household_fields,
+                   schema->n_household_fields);
+        add_fields(s, SW_STR("registry.person"), schema->person_fields, schema->n_person_fields);
+    }
+    list_personal_types(p, schema);
+    for (size_t i = 0; i < p->personal_types.n; i++) {
+        const struct sw_stream *st = &schema->streams[p->personal_types.id[i]];
+
+        add_fields(s, st->name, st->fields, st->n_fields);
+    }
+}
+
+static enum sw_personal kind_of_field(void *ctx, struct sw_str key, struct sw_str value)
+{
+    const struct scan *s = ctx;
+    char phone[SW_PHONE_SIZE];
+    size_t i = 0;
+
+    while (i < s->n_fields && !sw_str_eq(s->field[i]->name, key))
+        i++;
+    if (i == s->n_fields)
+        return SW_PERSONAL_NONE;
+    if (s->field[i]->personal != SW_PERSONAL_PHONE || sw_phone_read(value, phone))
+        return (enum sw_personal)s->field[i]->personal;
+    /* A landline number or a list of numbers is pseudonymised as free text. In a reply, a sender
+     * that is not a mobile number is left unchanged, since it is a carrier's service number. */
+    return s->what == SW_TEXT_REPLY ? SW_PERSONAL_NONE : SW_PERSONAL_TEXT;
+}
+
+/* ---- texts -------------------------------------------------------------------------------- */
+
+static void note_value(void *ctx, struct sw_str token, struct sw_str value)
+{
+    struct scan *s = ctx;
+    struct sw_new_identity *entry;
+    struct sw_pseudonym found;
+
+    if (!sw_pseudonym_next(&token, &found) ||
+        sw_directory_find(sw_engine_directory(s->service->engine), &found).n > 0)
+        return;
+    entry = SW_ARENA_NEW(s->arena, struct sw_new_identity);
+    entry->row.key = sw_arena_str(s->arena, (struct sw_str){found.key, sizeof(found.key)});
+    entry->row.value = sw_arena_str(s->arena, value);
+    entry->next = s->identities;
+    s->identities = entry;
+}
+
+/* Returns the pseudonymised text, and lists the values that are new in s->identities. */
+static struct sw_str pseudonymise(struct scan *s)
+{
+    const struct sw_service *p = s->service;
+    struct sw_pseudonymiser options = {
+        .key = p->lease.key, .spare = may_stay, .ctx = s, .replaced = note_value};
+    struct sw_buf out = {0};
+
+    options.today = latest_birth(p);
+    find_fields(s);
+    options.field = s->n_fields > 0 ? kind_of_field : NULL;
+    return sw_pseudonymise(&options, s->text, &out) ? sw_buf_move(&out, s->arena) : s->text;
+}
+
+struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind what,
+                                         struct sw_str text, struct sw_arena *arena)
+{
+    return pseudonymise(&(struct scan){.service = p, .what = what, .text = text, .arena = arena});
+}
+
+/* Checks whether a pseudonym in an external input may be left intact instead of being invalidated.
+ * Three kinds may: a staff member's name, which all staff may read; the identity
+ * number in a registry.match event; and the id of a registered household, person or cadre in a
+ * field that holds ids. */
+static bool is_harmless(void *ctx, const struct sw_pseudonym *found)
+{
+    static const char *const id_places[] = {"\"subject\":\"household/",
+                                            "\"subject\":\"person/",
+                                            "\"subject\":\"cadre/",
+                                            "\"household\":\"",
+                                            "\"person\":\"",
+                                            "\"cadre\":\"",
+                                            "\"by\":\"account/",
+                                            "\"by\":\"",
+                                            "\"author\":\"",
+                                            "\"visitor\":\"",
+                                            "\"recorder\":\"",
+                                            "\"member\":\"",
+                                            "\"from\":\"",
+                                            "\"into\":\""};
+    const struct scan *s = ctx;
+    const struct sw_registry *r = sw_engine_registry(s->service->engine);
+    bool is_id = false;
+
+    if (s->what != SW_TEXT_EVENT)
+        return false;
+    if (found->kind == SW_PERSONAL_STAFF || (sw_str_ends(found->before, SW_STR("\"idno\":\"")) &&
+                                             may_have_type(s, SW_STR("registry.match"))))
+        return true;
+    for (size_t i = 0; i < SW_COUNTOF(id_places); i++)
+        is_id |= sw_str_ends(found->before, sw_str(id_places[i]));
+    return is_id && (sw_intern_find(&r->household_id, found->token) != SW_NONE ||
+                     sw_intern_find(&r->person_id, found->token) != SW_NONE ||
+                     sw_intern_find(&r->cadre_id, found->token) != SW_NONE);
+}
+
+/* Returns the pseudonymised text of an offer, and adds the new values to o->identities. */
+static struct sw_str pseudonymise_body(struct sw_service *p, struct sw_offer *o,
+                                       struct sw_arena *arena)
+{
+    struct scan s = {.service = p,
+                     .what = o->kind == SW_IN_REPLY ? SW_TEXT_REPLY : SW_TEXT_EVENT,
+                     .text = o->body,
+                     .type = sw_json_text(o->tree, "type"),
+                     .arena = arena,
+                     .identities = o->identities};
+    struct sw_buf disarmed = {0};
+
+    if (!o->has_pseudonyms && o->rejected == 0 &&
+        sw_pseudonyms_disarm(o->body, is_harmless, &s, &disarmed))
+        s.text = sw_buf_move(&disarmed, arena);
+    s.text = pseudonymise(&s);
+    o->identities = s.identities;
+    return s.text;
+}
+
+void sw_service_pseudonymise_offer(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
+{
+    sw_offer_set_body(o, pseudonymise_body(p, o, arena), arena);
+    o->has_pseudonyms = true;
+}
+
+struct sw_str sw_service_pseudonymise_event(struct sw_service *p, struct sw_str event,
+                                            struct sw_arena *arena)
+{
+    struct sw_offer o = {.kind = SW_IN_EVENT, .body = event};
+
+    return pseudonymise_body(p, &o, arena);
+}
+
+struct sw_str sw_service_pseudonymise(struct sw_service *p, struct sw_str text,
+                                      struct sw_arena *arena)
+{
+    return sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, text, arena);
+}
+
+struct sw_str sw_service_pseudonymise_household(struct sw_service *p, struct sw_str id,
+                                                struct sw_arena *arena)
+{
+    struct sw_str known = sw_service_pseudonymise_as(p, SW_TEXT_HOUSEHOLD_ID, id, arena);
+
+    /* The pseudonymiser treats a bare number as a JSON value and quotes its pseudonym, so remove
+     * the quotes. */
+    if (known.p != id.p && sw_str_drop_front(&known, "\"") && sw_str_drop_end(&known, "\""))
+        known = sw_arena_str(arena, known);
+    return known;
+}
+
+void sw_service_secret(const struct sw_service *p, const char *purpose, char out[65])
+{
+    unsigned char mac[SW_DIGEST_MAX];
+    struct sw_str key = {(const char *)&p->lease.key, sizeof(p->lease.key)};
+    size_t n = sw_hmac("sha256", key, sw_str(purpose), mac);
+    struct sw_buf hex = {0};
+
+    sw_hex_put(&hex, (struct sw_str){(const char *)mac, n});
+    memcpy(out, hex.p, 65);
+    sw_buf_free(&hex);
+}
