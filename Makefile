@@ -30,7 +30,7 @@ PKG_CONFIG ?= pkg-config
 modules_pure = yaml-0.1 yajl libcrypto
 modules_store = $(if $(SQLITE),,sqlite3) libpq $(modules_pure)
 modules = libzmq libcurl libmicrohttpd libseccomp libqrencode expat libzip libxml-2.0 xlsxwriter \
-          $(modules_store)
+          libsystemd $(modules_store)
 libs_of = $(shell $(PKG_CONFIG) --libs $(1) 2>/dev/null)
 cflags_of = $(patsubst -I%,-isystem %,$(shell $(PKG_CONFIG) --cflags $(1) 2>/dev/null))
 own_sqlite := $(if $(SQLITE),$(B)/sqlite3.o)

@@ -14,7 +14,6 @@
 #include "base/crypto/crypt.h"
 #include "base/os/clock.h"
 #include "base/os/file.h"
-#include "base/os/notify.h"
 #include "base/text/i18n.h"
 #include "base/version.h"
 #include "core/engine/notify/tracking/delivery_status.h"
@@ -32,6 +31,7 @@
 #include "service/loop/recovery/standby.h"
 #include "service/loop/reload/activate.h"
 #include "service/loop/reload/rulecheck.h"
+#include "service/loop/systemd.h"
 #include <ev.h>
 #include <malloc.h>
 #include <signal.h>

@@ -7,8 +7,8 @@
 #include "standby.h"
 #include "base/os/clock.h"
 #include "base/os/log.h"
-#include "base/os/notify.h"
 #include "service/loop/service_internal.h"
+#include "service/loop/systemd.h"
 #include <malloc.h>
 #include <unistd.h>
 

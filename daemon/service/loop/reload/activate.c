@@ -7,7 +7,6 @@
 #include "activate.h"
 #include "base/os/file.h"
 #include "base/os/log.h"
-#include "base/os/notify.h"
 #include "base/os/process.h"
 #include "base/text/i18n.h"
 #include "core/engine/review.h"
@@ -15,6 +14,7 @@
 #include "core/rules/settings.h"
 #include "rulecheck.h"
 #include "service/loop/service_internal.h"
+#include "service/loop/systemd.h"
 #include <errno.h>
 #include <ev.h>
 #include <fcntl.h>

@@ -1,8 +1,6 @@
-/* notify.h - reports the daemon's state to systemd, using the sd_notify(3) protocol without
- * libsystemd.
- * Layer: base. */
-#ifndef BASE_NOTIFY_H
-#define BASE_NOTIFY_H
+/* systemd.h - reports the daemon's state to systemd (sd_notify(3)). */
+#ifndef LOOP_SYSTEMD_H
+#define LOOP_SYSTEMD_H
 
 #include <shouwang/base/def.h>
 
