@@ -5,7 +5,9 @@
 stories := $(wildcard tests/stories/*.story)
 scenarios := $(wildcard tests/scenario/*/*.scn)
 sequences := $(wildcard tests/simulation/found/*/*.sim)
-scripts := $(wildcard tests/system/crash/*.t tests/system/e2e/*/*.t) $(B)/tests/system/e2e/kannel
+linters_test := tests/system/e2e/harness/linters.t # needs the linters, so `make test-linters` runs it
+scripts := $(filter-out $(linters_test),$(wildcard tests/system/crash/*.t tests/system/e2e/*/*.t)) \
+           $(B)/tests/system/e2e/kannel
 
 # $(call longest_first,TESTS) moves the longest tests to the front, so that none of them runs alone
 # at the end.

@@ -18,7 +18,9 @@ help-all::
 	@echo 'make soak         run the random and crash tests at full size, for hours; PARTS="kills province"'
 	@echo 'make simulate     check the invariants in SEEDS=300 random runs of a small county'
 	@echo 'make unit         run only the unit tests'
-	@echo 'make lint         check layers, purity, sizes, texts, words, scenarios, shell scripts and format'
+	@echo 'make lint         check layers, purity, sizes, texts, words, scenarios, scripts and format'
+	@echo 'make lint-new     run only the linters and type checkers, on the files added since 4.0'
+	@echo 'make test-linters test that the linters reject new files and spare old ones'
 	@echo 'make format       format the C sources as make lint expects'
 	@echo 'make tidy         run clang-tidy'
 	@echo 'make cppcheck     run cppcheck'
@@ -255,6 +257,7 @@ test-scripts:
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all
 	@$(MAKE) -s --no-print-directory $(node_modules)
 	tests/pages/check-scripts
+	tests/tools/lint/linters javascript
 # Regenerates the manual's screenshots after a visible change.
 pictures: test-pages
 	cp $(patsubst %,$(B)/pages/tour/%.png,my-360 visit-360 household-1440) $(B)/pages
@@ -307,8 +310,17 @@ lint:
 	tests/tools/lint/scenarios
 	tests/tools/lint/folders
 	tests/tools/lint/links
-	shellcheck --severity=warning $$(git grep -lE '^#!/bin/(ba)?sh' systemd .ci)
+	tests/tools/lint/linters shell python perl
 	@clang-format --dry-run -Werror $(sources)
+
+lint-new: linters
+	tests/tools/lint/linters
+test-linters: linters
+	tests/prove 1 $(linters_test)
+linters:
+	@.ci/packages lint scripts
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(node_modules)
+.PHONY: lint-new test-linters linters
 
 format:
 	@.ci/packages lint

@@ -1,20 +1,36 @@
-// eslint.config.js - ESLint's rules for the browser code. Paths start at the top of the repository.
+// eslint.config.js - ESLint's rules. Paths start at the top of the repository.
 import js from '@eslint/js';
+import globals from 'globals';
 
 export default [
   js.configs.recommended,
   {
     linterOptions: { reportUnusedDisableDirectives: 'error' },
     rules: {
-      'no-undef': 'off', // tsc checks this, and knows the browser's globals
       'no-unused-vars': ['error', { ignoreRestSiblings: true, caughtErrors: 'none' }],
       'no-irregular-whitespace': ['error', { skipTemplates: true }],
       'array-callback-return': 'error',
       'eqeqeq': 'error',
       'no-duplicate-imports': 'error',
       'no-eval': 'error',
-      'one-var': ['error', { initialized: 'never' }],
       'prefer-const': 'error',
+    },
+  },
+  {
+    ignores: ['daemon/**'],
+    languageOptions: { globals: globals.node },
+  },
+  {
+    // The tests of the pages pass functions to the browser.
+    files: ['tests/pages/**/*.js'],
+    languageOptions: { globals: globals.browser },
+  },
+  {
+    // The browser code.
+    files: ['daemon/**/*.{js,mjs}'],
+    rules: {
+      'no-undef': 'off', // tsc checks this, and knows the browser's globals
+      'one-var': ['error', { initialized: 'never' }],
       'no-restricted-syntax': [
         'error',
         {
@@ -35,7 +51,7 @@ export default [
     languageOptions: { ecmaVersion: 2020 },
   },
   {
-    files: ['**/phone.js', '**/paper.js'],
+    files: ['daemon/**/phone.js', 'daemon/**/paper.js'],
     languageOptions: { ecmaVersion: 5, sourceType: 'script' },
   },
 ];
