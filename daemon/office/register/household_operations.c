@@ -1,8 +1,8 @@
 /* household_operations.c - operations on registered households: listing and ending them. */
 #include "core/engine/cases/cases.h"
 #include "core/engine/cases/monitoring/routine.h"
+#include "office/cases/household/workbench_internal.h"
 #include "office/register/household.h"
-#include "workbench_internal.h"
 #include <shouwang/model/registry.h>
 
 static enum sw_status household_list(struct sw_call *call)
