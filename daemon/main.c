@@ -18,11 +18,13 @@
 #include "base/version.h"
 #include "core/engine/notify/tracking/delivery_status.h"
 #include "core/rules/settings.h"
+#include "interface/operations.h"
 #include "interface/web/api.h"
 #include "interface/web/events.h"
 #include "interface/web/no_space.h"
 #include "interface/web/pages/pages.h"
 #include "office/admin/faults.h"
+#include "office/admin/office.h"
 #include "office/messages/gateway_use.h"
 #include "office/reports/milestones.h"
 #include "office/tables/parser.h"
@@ -62,6 +64,7 @@ struct daemon {
     struct sw_replay followed; /* the county as a standby has it, until the service takes it */
     struct sw_httpd *control, *reader, *httpd, *pages_httpd;
     struct sw_pages *pages;
+    struct sw_office *office;
     struct sw_api api;
     struct sw_activator *activator;
     /* why the edited rule files need an operator's approval before they become active; empty if
@@ -241,7 +244,7 @@ static void on_rebuilding(void *ctx, bool is_rebuilding)
 
     for (size_t i = 0; i < SW_COUNTOF(servers); i++)
         sw_httpd_hold(servers[i], is_rebuilding);
-    sw_calls_follow_rebuild(&d->api);
+    sw_office_follow_rebuild(d->office);
 }
 
 /* Runs the event loop until the engine is no longer being rebuilt. */
@@ -654,7 +657,7 @@ static bool open_service(struct daemon *d)
     d->api.config = d->config;
     d->api.loop = d->loop;
     d->api.service = d->service;
-    sw_calls_start(&d->api);
+    d->office = sw_office_start(&d->api);
     d->activator = sw_activator_new(
         &(struct sw_activator_conf){d->loop, d->service, d->config->rules, on_folder_tried, d});
     begin_rules(d);
@@ -696,7 +699,7 @@ static bool open_web(struct daemon *d)
     d->events = sw_events_open(d->httpd,
                                &(struct sw_events_conf){.loop = d->loop,
                                                         .service = d->service,
-                                                        .uploads = d->api.calls->uploads,
+                                                        .uploads = d->api.uploads,
                                                         .credentials = &d->config->credentials,
                                                         .proxy_token = d->config->proxy_token,
                                                         .connections = most_connections(d->config),
@@ -776,14 +779,14 @@ static void shut_down(struct daemon *d)
     sw_fault_watch_stop(d->fault_watch);
     sw_pages_stop(d->pages);
     sw_activator_stop(d->activator);
-    sw_calls_stop(&d->api);
+    sw_office_stop(d->office);
     /* Close the service before the endpoints, because they must still send its last
      * acknowledgements. */
     sw_service_close(d->service);
     d->service = NULL;
     sw_activator_free(d->activator);
     sw_buf_free(&d->held);
-    sw_calls_free(&d->api);
+    sw_office_free(d->office);
     sw_httpd_stop(d->pages_httpd);
     sw_httpd_stop(d->httpd);
     sw_httpd_stop(d->reader);
@@ -849,6 +852,7 @@ int main(int argc, char **argv)
     int status = 1;
 
     sw_i18n_init();
+    sw_operations_use(sw_all_operations);
     if (argc == 2 && strcmp(argv[1], "--worker") == 0)
         return sw_worker_main();
     if (argc == 2 && strcmp(argv[1], "--parser") == 0)

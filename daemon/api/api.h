@@ -1,10 +1,10 @@
-/* api.h - functions shared by the files that run calls. Private to api/. */
+/* api.h - the state of the running calls, and the functions that run them. Most handlers need only
+ * call.h. */
 #ifndef API_API_H
 #define API_API_H
 
 #include "api/call.h"
 #include "api/daemon.h"
-#include "core/engine/review/outside_queues.h"
 #include <ev.h>
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
@@ -26,7 +26,6 @@ struct sw_calls {
     /* timer that answers the clients of uncommitted commands while the disk is full, so that their
      * requests do not time out */
     ev_timer full_disk;
-    ev_timer indexer; /* timer that keeps the search index of households up to date */
     /* read-only database connection for all handlers in the daemon; opened on first use */
     struct sw_query *query;
     char key[65]; /* secret key with which sw_call_sign() signs texts */
@@ -41,10 +40,6 @@ struct sw_calls {
     /* audit records that wait to be submitted, one per line, and the timer that submits them */
     struct sw_buf records;
     ev_timer flush;
-    struct sw_uploads *uploads; /* the files that are being imported, or were recently */
-    /* the timer of queues.c, and the time of the reminders for which it has last counted */
-    ev_timer queues;
-    sw_time queues_counted_for;
     struct sw_outside_counts queue_counts; /* for the children of operations with `counts_queues` */
     bool is_stopping;
 };
@@ -72,6 +67,8 @@ enum sw_status sw_call_openapi(struct sw_call *call);
 void sw_openapi_print(const struct sw_json *document, FILE *out);
 /* Returns whether the daemon accepts connections on its control socket. If not, *err says why. */
 bool sw_daemon_is_up(const struct sw_config *config, struct sw_err *err);
+/* Returns the daemon's read-only database connection, or NULL with *err set. */
+struct sw_query *sw_api_database(struct sw_api *api, struct sw_err *err);
 /* Frees the memory of a table of allowances. */
 void sw_allowances_free(struct sw_allowances *table);
 /* Returns the JSON text of a CloudEvent from the call's caller, and stores its id in *id unless

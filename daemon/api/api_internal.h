@@ -17,8 +17,6 @@ void sw_call_seal(struct sw_call *call, enum sw_status status);
 /* Passes a finished call, with the JSON result that sw_call_seal() has built, to the client that
  * made the request, if that client is still waiting. */
 void sw_call_respond(struct sw_call *call);
-/* Returns the daemon's read-only database connection, or NULL with *err set. */
-struct sw_query *sw_api_database(struct sw_api *api, struct sw_err *err);
 
 /* ---- problem.c ------------------------------------------------------------------------------- */
 
@@ -64,17 +62,6 @@ void sw_children_fail(struct sw_calls *calls);
 void sw_children_cancel_outdated(struct sw_calls *calls);
 /* Finishes the queries whose results have waited for a rebuild of the engine. */
 void sw_children_resume(struct sw_calls *calls);
-
-/* ---- queues.c -------------------------------------------------------------------------------- */
-
-/* Counts the queues outside the engine. If the database cannot be read, its queues keep the counts
- * that the engine has. */
-struct sw_outside_counts sw_queues_count(struct sw_api *api);
-/* Starts the timer that reports those counts to the engine. */
-void sw_queues_start(struct sw_api *api);
-/* Submits the daemon's own event about "NOUN/county", with the JSON object `data`. Returns false if
- * the service cannot take it now. */
-bool sw_api_report(struct sw_api *api, const char *type, const char *noun, struct sw_str data);
 
 /* ---- export.c -------------------------------------------------------------------------------- */
 

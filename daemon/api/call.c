@@ -187,6 +187,15 @@ sw_time sw_call_time(const struct sw_call *call)
     return sw_realtime() - (call->api == NULL ? 0 : sw_service_leap(call->api->service));
 }
 
+struct sw_str sw_call_local_date(struct sw_call *call, sw_time at)
+{
+    const struct sw_zone *zone = sw_ruleset_schema(sw_engine_rules(sw_call_engine(call)))->zone;
+    char text[SW_RFC3339_SIZE];
+
+    sw_rfc3339_format(at, sw_zone_offset(zone, at), text);
+    return sw_arena_printf(&call->arena, "%.10s", text);
+}
+
 const struct sw_viewer *sw_call_viewer(struct sw_call *call)
 {
     if (call->viewer == NULL) {

@@ -11,7 +11,6 @@
 #include "api/operation.h"
 #include "core/engine/viewer/viewer.h"
 
-struct sw_activation_request;
 struct sw_api;
 struct sw_config;
 struct sw_query;
@@ -197,6 +196,8 @@ const struct sw_schema *sw_call_schema(struct sw_call *call);
 const struct sw_viewer *sw_call_viewer(struct sw_call *call);
 /* Returns the system time, without any leap that the daemon has not followed. */
 sw_time sw_call_time(const struct sw_call *call);
+/* Returns the county's local date at an instant, such as "2026-12-19". */
+struct sw_str sw_call_local_date(struct sw_call *call, sw_time at);
 /* Returns the caller as the author of events (SW_AUTHOR), in the call's arena. */
 struct sw_str sw_call_author(struct sw_call *call);
 /* Returns the subject of an event or audit record, such as "household/H1". */
@@ -318,12 +319,6 @@ uint64_t sw_call_event_key(struct sw_call *call, const char *type, struct sw_str
  * committed and accepted, and may queue further events and stages. It runs even if the client has
  * gone, so it must not use call->client. */
 void sw_call_then(struct sw_call *call, enum sw_status (*run)(struct sw_call *call));
-
-/* Requests a change of rules (loop/reload/activate.h) and returns SW_STATUS_PENDING. The
- * activator's report becomes the result's text, or the detail of the problem. If the decision takes
- * longer than an HTTP client may wait, the call succeeds with "is_done": false. Only in the daemon.
- */
-enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_request request);
 
 /* Handles the dry run of a command whose handler has no effect but to submit events. Applies them
  * to a copy of the engine in a child process, and describes what has changed there. */

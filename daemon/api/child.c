@@ -433,7 +433,7 @@ static enum sw_status start(struct sw_call *call, bool only_formats)
 enum sw_status sw_child_start(struct sw_call *call)
 {
     if (call->op->counts_queues && sw_call_may(call, SW_PERMISSION_RESOLVE, "area", SW_STR("")))
-        call->api->calls->queue_counts = sw_queues_count(call->api);
+        call->api->calls->queue_counts = call->api->count_queues(call->api);
     return start(call, false);
 }
 

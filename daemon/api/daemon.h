@@ -3,6 +3,7 @@
 #ifndef API_DAEMON_H
 #define API_DAEMON_H
 
+#include "core/engine/review/outside_queues.h"
 #include "service/delivery/outbox.h"
 #include "service/intake/endpoints.h"
 #include "service/loop/service.h"
@@ -11,6 +12,7 @@ struct sw_activation_request;
 struct sw_calls;
 struct sw_config;
 struct sw_pages;
+struct sw_uploads;
 
 enum sw_login_limit { SW_LIMIT_PHONE, SW_LIMIT_ADDRESS, SW_LIMIT_COUNTY, SW_LOGIN_LIMITS };
 
@@ -48,6 +50,11 @@ struct sw_api {
     struct sw_str held;
 
     struct sw_access_counts access;
+
+    /* sw_office_start() sets these two. */
+    struct sw_uploads *uploads; /* the files that are being imported, or were recently */
+    /* Counts the queues that wait for a person outside the engine. */
+    struct sw_outside_counts (*count_queues)(struct sw_api *api);
 
     /* the web pages, which hold the login codes; NULL if they are not configured */
     struct sw_pages *pages;

@@ -1,4 +1,4 @@
-/* list.c - connects a call with the typed results and the resources of view/. */
+/* list.c - connects a call with the typed results and the resources of office/. */
 #include "api/api_internal.h"
 
 const struct sw_result *sw_call_result(struct sw_call *call)

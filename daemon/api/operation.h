@@ -2,7 +2,7 @@
  *
  * The command line and its help, the manual page, completion, the HTTP routes, the permission
  * checks and the OpenAPI document are all generated from these rows. The rows of one noun and their
- * handlers are in one file of daemon/interface/api/nouns/. Those that run locally are in
+ * handlers are in their subject's folder of daemon/office/. Those that run locally are in
  * daemon/interface/cli/commands/, and the daemon does not know them.
  * Layer: api. Everything here is constant and lives as long as the program. */
 #ifndef API_OPERATION_H
@@ -190,6 +190,9 @@ struct sw_operation {
 /* Gives a type without a name, for the result of a single operation. */
 #define SW_RESULT(FIELDS) (&(const struct sw_result_type){SW_FIELDS(FIELDS)})
 
+/* Sets the operations that the daemon serves: a list that ends with NULL, of arrays that end with
+ * an empty row. A program calls this first, because this layer knows no subject. */
+void sw_operations_use(const struct sw_operation *const *all);
 /* Returns the i-th operation that the daemon serves, or NULL after the last. */
 const struct sw_operation *sw_operation_at(size_t i);
 /* Returns the operation with exactly this name, or NULL. */

@@ -1,6 +1,6 @@
 /* resource.h - a resource is a kind of thing that can be listed, such as cases or storms.
  *
- * Its file in daemon/office/view/ declares its fields, filters, orders and visibility once. From
+ * Its file in daemon/office/ declares its fields, filters, orders and visibility once. From
  * that, sw_listing_run() produces every page and export. An item is whatever the resource uses to
  * refer to one thing, such as an index or a stored row; it is always passed by pointer. Layer:
  * view. Arrays of filters and orders end with an entry whose name is NULL. */

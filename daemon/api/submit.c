@@ -5,8 +5,6 @@
 #include "api/staff.h"
 #include "base/crypto/crypt.h"
 #include "core/engine/state/change_reports.h"
-#include "office/feeds/uploads/uploads.h"
-#include "office/register/household.h"
 #include "service/store/query.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -541,20 +539,6 @@ static void on_full_disk_timer(struct ev_loop *loop, ev_timer *w, int revents)
     }
 }
 
-/* Indexes changed households for the search, a few milliseconds at a time. */
-static void on_indexer_timer(struct ev_loop *loop, ev_timer *w, int revents)
-{
-    enum { HOUSEHOLDS_PER_STEP = 500 };
-    const struct sw_api *api = w->data;
-    uint32_t left =
-        sw_engine_index_households(sw_service_engine(api->service), HOUSEHOLDS_PER_STEP);
-
-    (void)revents;
-    w->repeat = left > 0 ? 0.01 : 1.;
-    ev_now_update(loop);
-    ev_timer_again(loop, w);
-}
-
 void sw_calls_start(struct sw_api *api)
 {
     struct sw_calls *calls = sw_calloc(1, sizeof(*calls));
@@ -565,23 +549,15 @@ void sw_calls_start(struct sw_api *api)
     ev_timer_init(&calls->full_disk, on_full_disk_timer, 1., 1.);
     calls->full_disk.data = api;
     ev_timer_start(api->loop, &calls->full_disk);
-    ev_timer_init(&calls->indexer, on_indexer_timer, 1., 1.);
-    calls->indexer.data = api;
-    ev_timer_start(api->loop, &calls->indexer);
     sw_audit_queue_start(api);
-    calls->uploads = sw_uploads_start(api->config, api->loop, api->service);
-    sw_queues_start(api);
 }
 
 void sw_calls_follow_rebuild(struct sw_api *api)
 {
-    if (sw_service_is_rebuilding(api->service)) {
-        sw_uploads_repeat_dry_run(api->calls->uploads);
-        if (sw_service_is_reading_log(api->service))
-            sw_children_cancel_outdated(api->calls);
-    } else {
+    if (!sw_service_is_rebuilding(api->service))
         sw_children_resume(api->calls);
-    }
+    else if (sw_service_is_reading_log(api->service))
+        sw_children_cancel_outdated(api->calls);
 }
 
 void sw_calls_stop(struct sw_api *api)
@@ -590,11 +566,8 @@ void sw_calls_stop(struct sw_api *api)
         return;
     api->calls->is_stopping = true;
     ev_timer_stop(api->loop, &api->calls->full_disk);
-    ev_timer_stop(api->loop, &api->calls->indexer);
-    ev_timer_stop(api->loop, &api->calls->queues);
     sw_audit_queue_stop(api);
     sw_children_fail(api->calls);
-    sw_uploads_stop(api->calls->uploads);
     resume(api);
     sw_query_close(api->calls->query);
     api->calls->query = NULL;
@@ -604,7 +577,6 @@ void sw_calls_free(struct sw_api *api)
 {
     if (api->calls == NULL)
         return;
-    sw_uploads_free(api->calls->uploads);
     sw_ruleset_free(api->calls->explained);
     sw_allowances_free(&api->calls->requests);
     sw_allowances_free(&api->calls->limits);

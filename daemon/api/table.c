@@ -1,50 +1,7 @@
-/* table.c - the list of nouns, and lookups in the operation table. */
+/* table.c - lookups in the table of operations. */
 #include "api/api_internal.h"
 
-/* The files of nouns/ that define an array sw_NOUN_operations, which ends with an empty row. */
-#define NOUNS(NOUN)                                                                                \
-    NOUN(overview)                                                                                 \
-    NOUN(report)                                                                                   \
-    NOUN(income)                                                                                   \
-    NOUN(benefit)                                                                                  \
-    NOUN(case)                                                                                     \
-    NOUN(review)                                                                                   \
-    NOUN(reply)                                                                                    \
-    NOUN(household_page)                                                                           \
-    NOUN(family)                                                                                   \
-    NOUN(household)                                                                                \
-    NOUN(form)                                                                                     \
-    NOUN(referral)                                                                                 \
-    NOUN(task)                                                                                     \
-    NOUN(application)                                                                              \
-    NOUN(erasure)                                                                                  \
-    NOUN(staff)                                                                                    \
-    NOUN(staff_access)                                                                             \
-    NOUN(match)                                                                                    \
-    NOUN(storm)                                                                                    \
-    NOUN(message)                                                                                  \
-    NOUN(gateway)                                                                                  \
-    NOUN(event)                                                                                    \
-    NOUN(upload)                                                                                   \
-    NOUN(register)                                                                                 \
-    NOUN(feed)                                                                                     \
-    NOUN(rules)                                                                                    \
-    NOUN(tuning)                                                                                   \
-    NOUN(setting)                                                                                  \
-    NOUN(workbench)                                                                                \
-    NOUN(screen)                                                                                   \
-    NOUN(audit)                                                                                    \
-    NOUN(setup)                                                                                    \
-    NOUN(key)                                                                                      \
-    NOUN(totp)                                                                                     \
-    NOUN(clock)                                                                                    \
-    NOUN(token)                                                                                    \
-    NOUN(schema)
-
-#define DECLARE(noun) extern const struct sw_operation sw_##noun##_operations[];
-#define ROW(noun)     sw_##noun##_operations,
-NOUNS(DECLARE)
-static const struct sw_operation *const nouns[] = {NOUNS(ROW)};
+static const struct sw_operation *const *nouns;
 
 static const struct sw_arg dry_run = {
     "dry_run", NULL, N_("only check the command and describe its effect"), .type = SW_ARG_FLAG};
@@ -54,9 +11,14 @@ static const struct sw_arg paging[] = {
      .type = SW_ARG_TEXT},
 };
 
+void sw_operations_use(const struct sw_operation *const *all)
+{
+    nouns = all;
+}
+
 const struct sw_operation *sw_operation_at(size_t i)
 {
-    for (size_t k = 0; k < SW_COUNTOF(nouns); k++) {
+    for (size_t k = 0; nouns[k] != NULL; k++) {
         for (const struct sw_operation *op = nouns[k]; op->name != NULL; op++) {
             if (i-- == 0)
                 return op;

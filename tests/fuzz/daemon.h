@@ -75,6 +75,7 @@ int LLVMFuzzerInitialize(int *argc, char ***argv)
         exit(daemon_main(*argc, *argv));
     signal(SIGPIPE, SIG_IGN);
     sw_i18n_init();
+    sw_operations_use(sw_all_operations);
     return 0;
 }
 

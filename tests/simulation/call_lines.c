@@ -11,6 +11,7 @@
  * The event loop never runs, so that no real timer can change the course of a seed. */
 #include "api/api.h"
 #include "core/rules/settings.h"
+#include "office/admin/office.h"
 #include "office/cases/household/offline.h"
 #include "office/rules/rules.h"
 #include "service/config/config.h"
@@ -134,11 +135,12 @@ static void run_call(struct play *p, const struct sw_viewer *person, struct sw_s
                          .service = p->service,
                          .reload = on_reload,
                          .ctx = p};
+    struct sw_office *office;
     struct sw_call *call;
 
     call_time = person->now;
     p->ack.kind = SW_ACK_LATER;
-    sw_calls_start(&api);
+    office = sw_office_start(&api);
     call = new_call(p, &api, person, words);
     if (is_from_phone) {
         enum sw_status status = sw_call_check_args(call);
@@ -150,8 +152,8 @@ static void run_call(struct play *p, const struct sw_viewer *person, struct sw_s
     while (sw_service_pass_time(p->service)) {}
     if (p->ack.kind == SW_ACK_LATER)
         bail(p, "the call waits for the event loop");
-    sw_calls_stop(&api);
-    sw_calls_free(&api);
+    sw_office_stop(office);
+    sw_office_free(office);
     ev_loop_destroy(api.loop);
     sw_gateways_free(none);
     call_time = 0;

@@ -6,6 +6,7 @@
 #include "base/os/file.h"
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
+#include "interface/operations.h"
 #include "service/store/query.h"
 #include "simulation.h"
 #include <stdatomic.h>
@@ -552,6 +553,7 @@ int main(int argc, char **argv)
     struct result *shared = shared_memory(sizeof(*shared));
 
     sw_i18n_init();
+    sw_operations_use(sw_all_operations);
     plan_restarts(1);
     if (argc == 3 && strcmp(argv[1], "--print") == 0) {
         struct sw_buf output = {0};

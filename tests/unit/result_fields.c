@@ -2,6 +2,7 @@
  * shown in one language is shown in the other too. */
 #include "../lib/tap.h"
 #include "api/operation.h"
+#include "interface/operations.h"
 #include <string.h>
 
 /* Checks a type and those inside it, down to `depth`, since a type may contain itself. */
@@ -31,6 +32,7 @@ int main(void)
     enum { DEPTH = 8 };
     const struct sw_operation *op;
 
+    sw_operations_use(sw_all_operations);
     for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
         const struct sw_result_type *item = sw_operation_item(op);
 

@@ -262,3 +262,10 @@ void sw_session_read(struct sw_login *l)
     }
     l->call->has_fresh_login = l->viewer->id.n > 0 && l->age <= FRESH_LOGIN;
 }
+
+struct sw_str sw_call_csrf_token(struct sw_call *call)
+{
+    return call->caller != SW_CALLER_PERSON || call->viewer->id.n == 0
+               ? SW_STR("")
+               : sw_call_sign(call, "form %s %s", call->viewer->phone.p, call->viewer->id.p);
+}

@@ -63,4 +63,9 @@ struct sw_str sw_user_sign(struct sw_call *call, const struct sw_viewer *user, c
  * a lost phone. */
 bool sw_phone_is_lost(struct sw_call *call, const struct sw_viewer *user);
 
+/* Returns the token that a person's forms and commands must carry, against cross-site request
+ * forgery. It depends on the person and not on the login, so that an answer stored in an offline
+ * phone stays valid after the next login. Returns an empty string if no person is logged in. */
+struct sw_str sw_call_csrf_token(struct sw_call *call);
+
 #endif

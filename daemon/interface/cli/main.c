@@ -6,6 +6,7 @@
 #include "base/version.h"
 #include "help_internal.h"
 #include "interface/cli/local/local.h"
+#include "interface/operations.h"
 #include "service/config/config.h"
 #include <getopt.h>
 #include <pwd.h>
@@ -503,6 +504,7 @@ int main(int argc, char **argv)
     const struct sw_operation *op;
 
     sw_i18n_init();
+    sw_operations_use(sw_all_operations);
     sw_local_time_configure(config);
     if (w.argc > 0 && strcmp(w.argv[0], "help") == 0) {
         drop_words(&w, 0, 1);

@@ -103,8 +103,7 @@ static void put_backups(struct page *p, const struct sw_api *api)
 static void put_subscriptions(struct page *p, const struct sw_api *api)
 {
     struct sw_arena arena = {0};
-    const struct sw_subscription_status *first =
-        sw_subscription_statuses(api->calls->uploads, &arena);
+    const struct sw_subscription_status *first = sw_subscription_statuses(api->uploads, &arena);
 
     family(p, "shouwang_subscription_up", GAUGE, "1 if the last read of a table succeeded.");
     for (const struct sw_subscription_status *s = first; s != NULL; s = s->next)

@@ -3,13 +3,14 @@
  *
  * Durations are measured by the uptime, because the clock may itself be the fault. */
 #include "office/admin/faults.h"
-#include "api/api_internal.h"
+#include "api/api.h"
 #include "base/crypto/crypt.h"
 #include "base/os/clock.h"
 #include "base/os/file.h"
 #include "base/os/log.h"
 #include "core/engine/review/fault.h"
 #include "core/engine/state/state.h"
+#include "office/admin/queues.h"
 #include "office/feeds/links.h"
 #include "service/config/config.h"
 #include <stdlib.h>

@@ -2,7 +2,8 @@
  *
  * A list counts them afresh. The engine needs them only for its reminders, so they are reported to
  * it shortly before those, and the log gets at most one such event a day. */
-#include "api/api_internal.h"
+#include "office/admin/queues.h"
+#include "api/api.h"
 #include "base/crypto/crypt.h"
 #include "office/feeds/uploads/uploads.h"
 #include "service/store/query.h"
@@ -23,7 +24,7 @@ struct sw_outside_counts sw_queues_count(struct sw_api *api)
     int64_t rows, events;
 
     n.of[SW_QUEUE_UPLOADS] = n.of[SW_QUEUE_GAPS] = 0;
-    for (const struct sw_upload_job *job = api->calls->uploads->first; job != NULL; job = job->next)
+    for (const struct sw_upload_job *job = api->uploads->first; job != NULL; job = job->next)
         n.of[SW_QUEUE_UPLOADS] += sw_upload_waits(job);
     for (size_t i = 0; (gaps = sw_service_gaps(api->service, i)) != NULL; i++)
         n.of[SW_QUEUE_GAPS] = clamped((int64_t)n.of[SW_QUEUE_GAPS] + clamped(gaps->open));
@@ -67,7 +68,8 @@ static bool submit(struct sw_api *api, const struct sw_outside_counts *n)
 
 static void on_timer(struct ev_loop *loop, ev_timer *w, int revents)
 {
-    struct sw_api *api = w->data;
+    struct sw_queue_reporter *r = w->data;
+    struct sw_api *api = r->api;
     struct sw_outside_counts known, present;
     sw_time due, now, off;
 
@@ -77,17 +79,18 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int revents)
         return;
     now = sw_service_clock(api->service, &off);
     due = sw_reminders_due(sw_service_engine(api->service));
-    if (off != 0 || due - now > BEFORE_REMINDERS || due == api->calls->queues_counted_for)
+    if (off != 0 || due - now > BEFORE_REMINDERS || due == r->counted_for)
         return;
     known = sw_outside_counts(sw_service_engine(api->service));
     present = sw_queues_count(api);
     if (memcmp(&known, &present, sizeof(known)) == 0 || submit(api, &present))
-        api->calls->queues_counted_for = due;
+        r->counted_for = due;
 }
 
-void sw_queues_start(struct sw_api *api)
+void sw_queue_reporter_start(struct sw_queue_reporter *r, struct sw_api *api)
 {
-    ev_timer_init(&api->calls->queues, on_timer, 1., 1.);
-    api->calls->queues.data = api;
-    ev_timer_start(api->loop, &api->calls->queues);
+    r->api = api;
+    ev_timer_init(&r->timer, on_timer, 1., 1.);
+    r->timer.data = r;
+    ev_timer_start(api->loop, &r->timer);
 }

@@ -1,6 +1,7 @@
 /* status.c - builds the status document. It is public on the monitoring port, so it holds totals
  * only, and nothing about a household or a person. */
 #include "office/admin/status.h"
+#include "api/call.h"
 #include "base/version.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/review.h"
@@ -344,3 +345,25 @@ void sw_status_put(const struct sw_api *api, struct sw_jw *w)
     sw_arena_free(&arena);
     sw_result_close(&out);
 }
+
+static enum sw_status put_status(struct sw_call *call)
+{
+    sw_status_put(call->api, &call->w);
+    return SW_STATUS_OK;
+}
+
+const struct sw_operation sw_status_operations[] = {
+    {
+        .name = "status",
+        .is_common = true,
+        .summary = N_("Show the state of the daemon and the county"),
+        .details = N_(
+            "Lines with words in capitals need attention. Exits with 1 if events cannot come in or "
+            "alerts cannot leave. While the daemon is down, it prints the counts in the database."),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .handler = put_status,
+        .result = &sw_status_type,
+    },
+    {0},
+};

@@ -1,26 +1,10 @@
 /* workbench.c - the session and the totals that every page of the workbench needs. */
+#include "api/access/session.h"
 #include "api/daemon.h"
 #include "office/admin/review.h"
 #include "office/admin/session.h"
 #include "office/benefits/benefit.h"
-#include "office/cases/household/workbench_internal.h"
 #include "office/reports/area_totals.h"
-
-struct sw_str sw_call_local_date(struct sw_call *call, sw_time at)
-{
-    const struct sw_zone *zone = sw_ruleset_schema(sw_engine_rules(sw_call_engine(call)))->zone;
-    char text[SW_RFC3339_SIZE];
-
-    sw_rfc3339_format(at, sw_zone_offset(zone, at), text);
-    return sw_arena_printf(&call->arena, "%.10s", text);
-}
-
-struct sw_str sw_call_csrf_token(struct sw_call *call)
-{
-    return call->caller != SW_CALLER_PERSON || call->viewer->id.n == 0
-               ? SW_STR("")
-               : sw_call_sign(call, "form %s %s", call->viewer->phone.p, call->viewer->id.p);
-}
 
 static enum sw_status workbench_session(struct sw_call *call)
 {

@@ -1,5 +1,4 @@
-/* case_answer.c - the commands of a logged-in person on a case: answering it, and assigning its
- * household to another cadre. The server sets the author; a client never names one. */
+/* case_answer.c - a logged-in person's answer to a case, and the facts that go with it. */
 #include "core/rules/rules.h"
 #include "core/rules/workflow/steps.h"
 #include "core/rules/workflow/workflow.h"
@@ -217,56 +216,3 @@ void sw_answer_facts_submit(struct sw_call *call, int64_t number, struct sw_str 
 }
 
 /* ---- assignment --------------------------------------------------------------------------- */
-
-/* Returns the id of the household's assignment that is in force today, and stores its last day if
- * it has one. Returns a new id if there is no such assignment. */
-static struct sw_str assignment_id(struct sw_call *call, struct sw_str household,
-                                   char until[SW_DATE_SIZE])
-{
-    const struct sw_registry *reg = sw_call_registry(call);
-    const struct sw_assignment *all = reg->assignment;
-    uint32_t h = sw_registry_household(reg, household);
-    uint32_t at = h == SW_NONE ? SW_NONE : reg->household[h].assignment;
-    sw_day today = sw_engine_day(sw_call_engine(call));
-
-    while (at != SW_NONE && (all[at].ended || all[at].from > today || all[at].until < today))
-        at = all[at].older;
-    if (at != SW_NONE && all[at].until != SW_DAY_NEVER)
-        sw_date_format(all[at].until, until);
-    for (uint32_t id = 0; at != SW_NONE && id < reg->assignment_id.count; id++) {
-        if (reg->current_assignment[id] == at)
-            return sw_arena_str(&call->arena, sw_intern_text(&reg->assignment_id, id));
-    }
-    return sw_call_sign(call, "assignment %.*s", SW_STR_ARG(household));
-}
-
-/* Handles `household assign`: assigns a household to another cadre by changing its current
- * assignment, so the previous cadre loses it. */
-enum sw_status sw_household_assign(struct sw_call *call)
-{
-    struct sw_str cadre = sw_arg(call, "cadre");
-    struct sw_case_row row = {.household = sw_arg(call, "household")};
-    bool is_case = sw_arg(call, "case").n > 0;
-    char until[SW_DATE_SIZE] = "";
-    const struct sw_json *data;
-    struct sw_str id;
-
-    if (is_case == (row.household.n > 0))
-        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("name either a household or a case"));
-    if (!sw_call_may(call, SW_PERMISSION_MANAGE, is_case ? "case" : "household",
-                     is_case ? sw_arg(call, "case") : row.household) ||
-        (is_case && !sw_engine_case(sw_call_engine(call), sw_arg_number(call, "case", 0), &row)))
-        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
-                            _("this case does not exist or is not yours"));
-    if (sw_cadre_name(sw_call_engine(call), cadre).n == 0)
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("no cadre or more than one has this name; give the phone number"));
-    if (row.household.n == 0)
-        return sw_call_fail(call, SW_STATUS_CONFLICT,
-                            _("this case is about an area, whose work team is responsible"));
-    id = sw_call_subject(call, "assignment", assignment_id(call, row.household, until));
-    data =
-        SW_OBJECT(call, {"household", row.household}, {"cadre", cadre}, {"until", sw_str(until)});
-    sw_call_submit(call, "registry.assignment", id, data);
-    return SW_STATUS_OK;
-}

@@ -12,13 +12,6 @@
  * screen's access token follows the '#'. */
 #define SW_SCREEN_LINK "/screen#"
 
-/* Returns the county's local date at an instant, such as "2026-12-19". */
-struct sw_str sw_call_local_date(struct sw_call *call, sw_time at);
-/* Returns the token that a person's forms and commands must carry, against cross-site request
- * forgery. It depends on the person and not on the login, so that an answer stored in an offline
- * phone stays valid after the next login. Returns an empty string if no person is logged in. */
-struct sw_str sw_call_csrf_token(struct sw_call *call);
-
 /* Writes as much of a case as the caller may see, and queues the audit record of that view. With
  * `with_timeline` it adds the case's timeline and who viewed it recently; the
  * caller must then be allowed to see the whole case. Returns SW_STATUS_NOT_FOUND if the case does

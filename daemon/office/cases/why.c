@@ -20,7 +20,6 @@
 #include "office/cases/step_text.h"
 #include "office/messages/message.h"
 #include "office/messages/notification.h"
-#include "overview_internal.h"
 #include <shouwang/model/registry.h>
 #include <stdlib.h>
 
@@ -73,7 +72,8 @@ static enum sw_code explain(struct sw_call *call, struct sw_named_id named, stru
     return sw_engine_explain(e, rules, &ask, out, err);
 }
 
-enum sw_status sw_call_explain(struct sw_call *call)
+/* Handles `explain`, which runs only in the daemon. */
+static enum sw_status call_explain(struct sw_call *call)
 {
     struct sw_named_id named = {"case", sw_arg(call, "case").p};
     struct sw_buf text = {0};
@@ -656,9 +656,9 @@ static bool has_subject(const struct why *y)
     FIELD_IF(has_subject(&y), "rejected_mentions", LIST(OBJECT(rejection_type)), put_rejected(&y), \
              NULL)
 #define WHY(FIELD, FIELD_IF) MESSAGE(FIELD, FIELD_IF) FINDINGS(FIELD, FIELD_IF)
-const struct sw_result_type sw_why_type = {SW_FIELDS(WHY)};
+static const struct sw_result_type why_type = {SW_FIELDS(WHY)};
 
-enum sw_status sw_call_why(struct sw_call *call)
+static enum sw_status call_why(struct sw_call *call)
 {
     struct why y = {.call = call, .is_paper_file = sw_arg(call, "case").n > 0};
     const struct sw_json *now;
@@ -703,3 +703,53 @@ enum sw_status sw_call_why(struct sw_call *call)
     free(page);
     return y.rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &y.err);
 }
+
+const struct sw_operation sw_why_operations[] = {
+    {
+        .name = "explain",
+        .is_common = true,
+        .summary = N_("Explain the level of a household or area"),
+        .details = N_("Shows the level, the score, the rules that hold and their records. With "
+                      "--all it also shows which rules nearly hold, which facts are missing, and "
+                      "the benefits. A later --date shows what holds if no new event arrives."),
+        .args = SW_ARGS(
+            {"household", "ID", N_("a household, person, case or area"), .is_positional = true},
+            {"case", "CASE", N_("a case, instead of ID; people and tokens must use this"),
+             SW_ARG_NUMBER, .kind = "case"},
+            {"date", "DATE", N_("the day to explain; by default today"), .type = SW_ARG_DATE},
+            {"rule", "RULE", .help = N_("only this rule, by its name or label")},
+            {"all", NULL, N_("every rule and benefit, with each condition"), .type = SW_ARG_FLAG}),
+        .example = "H100421",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "case",
+        .audit = "case",
+        .uses_county_term = true,
+        .handler = call_explain,
+        .result = &sw_explanation_type,
+        .render = sw_explanation_print,
+    },
+    {
+        .name = "why",
+        .is_common = true,
+        .summary = N_("Show every decision about a case or household, and its cause"),
+        .details =
+            N_("Also shows why nothing was sent: rejected and pending events, and rules that "
+               "are waiting. With --case it prints only that case's record, with every value "
+               "that the rules read, for the paper file."),
+        .args = SW_ARGS(
+            {"id", "ID", N_("a case, message, household, person or area"), .is_positional = true},
+            {"case", "CASE", N_("a case, instead of ID; people and tokens must use this"),
+             SW_ARG_NUMBER, .kind = "case"}),
+        .example = "H100421",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_DATABASE,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "case",
+        .audit = "case",
+        .uses_county_term = true,
+        .handler = call_why,
+        .result = &why_type,
+    },
+    {0},
+};

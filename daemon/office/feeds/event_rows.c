@@ -305,7 +305,7 @@ struct correction {
 
 static void finish_correction(struct correction *c)
 {
-    struct sw_uploads *all = c->batch.call->api->calls->uploads;
+    struct sw_uploads *all = c->batch.call->api->uploads;
 
     if (--c->awaited > 0)
         return;
@@ -345,7 +345,7 @@ enum sw_status sw_event_correct_row(struct sw_call *call)
     struct sw_rejected_filter filter = {
         .id = sw_arg_number(call, "number", 0), .open_only = true, .limit = 1};
     struct correction *c = SW_ARENA_NEW(&call->arena, struct correction);
-    struct sw_uploads *all = call->api->calls->uploads;
+    struct sw_uploads *all = call->api->uploads;
     enum sw_status status = SW_STATUS_OK;
 
     if (!sw_call_may_read_rows(call))

@@ -153,7 +153,7 @@ static enum sw_status feed_forget(struct sw_call *call)
 {
     const struct sw_str name = sw_arg(call, "subscription");
 
-    if (!sw_subscription_forget(call->api->calls->uploads, name))
+    if (!sw_subscription_forget(call->api->uploads, name))
         return sw_call_fail(call, SW_STATUS_NOT_FOUND,
                             _("no subscription of that name has been read; see `shouwang status`"));
     sw_audit_about(call, "subscription", name);

@@ -16,7 +16,7 @@ struct sw_feed_context *sw_feed_context_of(const struct sw_api *api, struct sw_a
         links[i] = i < api->n_subs ? *sw_sub_link(api->subs[i])
                                    : *sw_router_link(api->secure, i - api->n_subs);
     *context = (struct sw_feed_context){.links = links, .n_links = n};
-    context->subscriptions = sw_subscription_statuses(api->calls->uploads, arena);
+    context->subscriptions = sw_subscription_statuses(api->uploads, arena);
     for (struct sw_subscription_status *s = context->subscriptions; s != NULL; s = s->next)
         s->is_down = s->error.n > 0 || sw_service_now(api->service) > s->overdue_at;
     return context;

@@ -1,5 +1,7 @@
-/* storm.c - rules that raised far more alerts than usual. An item is the index of a storm. */
+/* storm.c - lists storms, releases and discards them. A storm is a rule that has raised far more
+ * alerts than usual. An item is the index of a storm. */
 #include "office/messages/storm.h"
+#include "api/call.h"
 #include "core/engine/notify/notify.h"
 
 static const struct sw_result_type storm_state = {
@@ -49,4 +51,56 @@ const struct sw_resource sw_storm_resource = {
     .each = each_storm,
     .item_size = sizeof(uint32_t),
     SW_ORDERS({"new", .key = sw_highest_index_first}),
+};
+
+/* ---- operations ----------------------------------------------------------------------------- */
+
+static enum sw_status storm_summary(struct sw_call *call)
+{
+    sw_storm_summary_put(sw_call_result(call));
+    return SW_STATUS_OK;
+}
+
+#define STORM_ARG SW_ARG_NUMERIC_ID("storm", "STORM", N_("the storm's number in `storm list`"))
+
+const struct sw_operation sw_storm_operations[] = {
+    {
+        .name = "storm list",
+        .is_common = true,
+        .summary = N_("List the storms, newest first, and how many cases each holds"),
+        .details = N_(
+            "A storm begins when a rule raises far more alerts than usual, and at go-live. "
+            "Unless a supervisor releases it, each township gets one day's visits from it every "
+            "morning, the most serious first. It never holds an emergency. If a wrong file caused "
+            "it, use `event retract`, and then `case withdraw` for the cases that remain."),
+        .example = "",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_PERMISSION_RESOLVE,
+        .audit = "list/storms",
+        .handler = sw_call_list,
+        .resource = &sw_storm_resource,
+    },
+    {
+        .name = "storm summary",
+        .is_common = true,
+        .summary = N_("Count the held cases by level and township"),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = storm_summary,
+        .result = &sw_storm_summary_type,
+    },
+    {
+        .name = "storm release",
+        .is_common = true,
+        .summary = N_("Send the alerts that a storm holds"),
+        .args = SW_ARGS(STORM_ARG, SW_ARGS_SIGNED),
+        .example = "1 --by 王芳 --reason 雹灾属实",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = sw_call_event_command,
+        .event = "storm.release",
+    },
+    {0},
 };

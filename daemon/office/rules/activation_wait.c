@@ -2,6 +2,7 @@
  * activated or refused them. */
 #include "api/call.h"
 #include "api/daemon.h"
+#include "office/rules/rules.h"
 #include "service/loop/reload/activate.h"
 #include <ev.h>
 #include <shouwang/base/mem.h>

@@ -7,6 +7,8 @@
 #include "core/engine/review/tuning.h"
 #include <shouwang/rules/ruleset.h>
 
+struct sw_activation_request;
+
 /* Special values for the number of a ruleset activation: the newest one, and the one before the
  * newest that changed more than settings. */
 enum { SW_ACTIVATION_NEWEST = 0, SW_ACTIVATION_PREVIOUS = -1 };
@@ -56,6 +58,12 @@ struct sw_ruleset *sw_call_changed_rules(struct sw_call *call, const struct sw_r
 enum sw_status sw_call_take_errors(struct sw_call *call, struct sw_diag *diag);
 /* Sets *tuned to the present settings with the tuning of the activation `number`. */
 enum sw_status sw_call_restored_tuning(struct sw_call *call, int64_t number, struct sw_str *tuned);
+
+/* Requests a change of rules (loop/reload/activate.h) and returns SW_STATUS_PENDING. The
+ * activator's report becomes the result's text, or the detail of the problem. If the decision takes
+ * longer than an HTTP client may wait, the call succeeds with "is_done": false. Only in the daemon.
+ */
+enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_request request);
 
 /* clang-format off */
 /* Arguments that several operations on rules share. */

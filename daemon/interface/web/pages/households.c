@@ -1,6 +1,6 @@
 /* households.c - the phone pages about households: the user's own, one of them with its visit form,
  * an informant's estimates of savings, and the form that reports a family. The
- * rules for all of these are in office/cases/household/household_page_operations.c. */
+ * rules for all of these are in office/cases/household/visit.c. */
 #include "office/benefits/referral.h"
 #include "office/cases/household/household.h"
 #include "office/cases/household/offline.h"

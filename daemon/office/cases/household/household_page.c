@@ -4,14 +4,17 @@
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/records.h"
+#include "core/engine/state/saving/audit_trail.h"
 #include "core/engine/submissions/fact_corrections.h"
 #include "core/model/register/facts.h"
 #include "core/model/register/members.h"
 #include "office/benefits/claim_internal.h"
 #include "office/cases/case.h"
 #include "office/cases/case_plan_internal.h"
+#include "office/cases/household/household.h"
 #include "office/cases/household/task.h"
 #include "office/cases/household/visit_form.h"
+#include "office/cases/household/workbench_internal.h"
 #include "office/cases/requirement_internal.h"
 #include "office/register/correction.h"
 #include "office/register/facts.h"
@@ -417,3 +420,76 @@ void sw_household_document_put(const struct sw_result *out, uint32_t household,
     SW_PUT_FIELDS(out, PAGE);
     free(claims.questions.at);
 }
+
+/* ---- the operation -------------------------------------------------------------------------- */
+
+const struct sw_household *sw_call_find_household(struct sw_call *call, struct sw_str *id,
+                                                  enum sw_household_access least)
+{
+    const struct sw_registry *r = sw_call_registry(call);
+    uint32_t household;
+
+    *id = sw_service_pseudonymise_household(call->api->service, *id, &call->arena);
+    if (sw_viewer_access(sw_call_engine(call), sw_call_viewer(call), *id) < least) {
+        sw_call_fail(call, SW_STATUS_NOT_FOUND, _("this household does not exist or is not yours"));
+        return NULL;
+    }
+    household = sw_registry_household(r, *id);
+    *id = sw_arena_str(&call->arena, sw_intern_text(&r->household_id, household));
+    return &r->household[household];
+}
+
+const struct sw_record_author *sw_household_authors(struct sw_call *call, struct sw_str id)
+{
+    struct sw_record_author *authors =
+        SW_ARENA_ARRAY(&call->arena, struct sw_record_author, SW_CHANGES_SEARCHED + 1);
+    struct sw_str subject =
+        sw_hashed_subject(sw_call_engine(call), SW_STR("household"), id, &call->arena);
+    size_t n = 0;
+
+    for (const struct sw_audit_row *r =
+             sw_audit_find(call, SW_AUDIT_CHANGED, subject, 0, SW_CHANGES_SEARCHED);
+         r->seq != 0; r++) {
+        uint64_t key;
+
+        if (sw_match_id_parse(sw_json_text(sw_call_parse(call, r->data), "record"), &key))
+            authors[n++] = (struct sw_record_author){key, r->by};
+    }
+    return authors;
+}
+
+enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id)
+{
+    if (sw_call_find_household(call, &id, SW_ACCESS_STAFF) == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (call->caller != SW_CALLER_LOCAL && call->op->audit == NULL)
+        sw_audit_view(call, sw_call_subject(call, "household", id));
+    call->is_responsible = sw_viewer_is_cadre_of(sw_call_engine(call), call->viewer, id) ||
+                           sw_call_may(call, SW_PERMISSION_DETAILS, "household", id);
+    sw_household_document_put(sw_call_result(call),
+                              sw_registry_household(sw_call_registry(call), id),
+                              sw_household_authors(call, id));
+    return SW_STATUS_OK;
+}
+
+static enum sw_status household_show(struct sw_call *call)
+{
+    return sw_household_page_put(call, sw_arg(call, "household"));
+}
+
+const struct sw_operation sw_household_page_operations[] = {
+    {
+        .name = "household show",
+        .summary = N_("Show a household with its members, events, cases, help and tasks"),
+        .args = SW_ARGS(SW_ARG_HOUSEHOLD),
+        .example = "H100421",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "household",
+        .audit = "case",
+        .uses_county_term = true,
+        .handler = household_show,
+        .result = &sw_household_page_type,
+    },
+    {0},
+};

@@ -30,8 +30,8 @@ enum { LAYOUTS_MAX = 50, LAYOUT_BYTES = 8000, NAME_BYTES = 90 };
 
 struct sw_uploads *sw_call_uploads(struct sw_call *call)
 {
-    sw_uploads_sweep(call->api->calls->uploads);
-    return call->api->calls->uploads;
+    sw_uploads_sweep(call->api->uploads);
+    return call->api->uploads;
 }
 
 /* Returns the identity of the caller as a sender of files, such as "inbox/医保局". */
@@ -69,7 +69,7 @@ static void put_upload(struct sw_call *call, const struct sw_upload_job *job)
     /* Examples show what the register holds now, so having sent the file is not enough. */
     if (may_read_cells(call, job))
         detail = sw_call_may_read_rows(call) ? SW_UPLOAD_EXAMPLES : SW_UPLOAD_REASONS;
-    sw_upload_put(sw_call_result(call), call->api->calls->uploads, job, detail, &call->arena);
+    sw_upload_put(sw_call_result(call), call->api->uploads, job, detail, &call->arena);
 }
 
 static void on_waited(void *call, const struct sw_upload_job *job)
@@ -84,7 +84,7 @@ static enum sw_status answer(struct sw_call *call, struct sw_upload_job *job, bo
 {
     const struct sw_upload_waiter waiter = {on_waited, call, job, .is_due = !waits};
 
-    if (sw_upload_wait(call->api->calls->uploads, waiter))
+    if (sw_upload_wait(call->api->uploads, waiter))
         return SW_STATUS_PENDING;
     put_upload(call, job);
     return SW_STATUS_OK;
@@ -172,7 +172,7 @@ static enum sw_status check_whole(struct sw_call *call)
     if (rest.n > PARTS_BYTES)
         return sw_call_fail(call, SW_STATUS_INVALID, _("the list has too many parts"));
     for (struct sw_str number; good && rest.n > 0 && sw_str_split(&rest, ',', &number);)
-        good = sw_upload_as_part(call->api->calls->uploads, number, &err) != NULL;
+        good = sw_upload_as_part(call->api->uploads, number, &err) != NULL;
     return good ? SW_STATUS_OK : sw_call_fail(call, SW_STATUS_INVALID, "%s", err.text);
 }
 
@@ -373,8 +373,7 @@ static enum sw_status list_consequences(struct sw_call *call)
 {
     struct sw_buf entries = {0};
     enum sw_status status =
-        sw_upload_read_preview(call->api->calls->uploads, sw_arg_number(call, "upload", 0),
-                               &entries)
+        sw_upload_read_preview(call->api->uploads, sw_arg_number(call, "upload", 0), &entries)
             ? sw_call_list_from(call, &entries)
             : sw_call_fail(call, SW_STATUS_NOT_FOUND, _("this upload has no preview"));
 
@@ -400,8 +399,7 @@ static enum sw_status upload_list(struct sw_call *call)
     if (call->api == NULL)
         return sw_call_list(call);
     /* Only the daemon itself may delete what has expired. */
-    return sw_call_list_from(call,
-                             call->is_in_child ? call->api->calls->uploads : sw_call_uploads(call));
+    return sw_call_list_from(call, call->is_in_child ? call->api->uploads : sw_call_uploads(call));
 }
 
 /* Restricts the upload to the permissions of a remote caller. A person or token has fewer
@@ -433,13 +431,13 @@ static enum sw_status upload_confirm(struct sw_call *call)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("the dry run was repeated; look at its new result first"));
     if (!job->is_confirmed) {
-        if (sw_upload_is_stale(call->api->calls->uploads, job))
+        if (sw_upload_is_stale(call->api->uploads, job))
             sw_call_note(call, _("the register has changed since the dry run, which is repeated"));
         job->is_confirmed = job->is_reviewed = true;
-        sw_upload_import_id(call->api->calls->uploads, job, import);
+        sw_upload_import_id(call->api->uploads, job, import);
         sw_audit_about(call, "import", sw_str(import));
         take_over(call, job);
-        sw_upload_move(call->api->calls->uploads, job, SW_UPLOAD_READY);
+        sw_upload_move(call->api->uploads, job, SW_UPLOAD_READY);
     }
     return answer(call, job, true);
 }
@@ -454,7 +452,7 @@ static enum sw_status upload_cancel(struct sw_call *call)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("rows of this file are stored already; retract the import instead"));
     if (job->state != SW_UPLOAD_CANCELLED)
-        sw_upload_move(call->api->calls->uploads, job, SW_UPLOAD_CANCELLED);
+        sw_upload_move(call->api->uploads, job, SW_UPLOAD_CANCELLED);
     return answer(call, job, false);
 }
 
@@ -479,7 +477,7 @@ static enum sw_status upload_retry(struct sw_call *call)
     job->is_reviewed = false;
     job->error = SW_STR("");
     job->starts = 0;
-    sw_upload_move(call->api->calls->uploads, job, SW_UPLOAD_QUEUED);
+    sw_upload_move(call->api->uploads, job, SW_UPLOAD_QUEUED);
     return answer(call, job, true);
 }
 

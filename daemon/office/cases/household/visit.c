@@ -1,5 +1,5 @@
-/* household_page_operations.c - the page of one household, visits and reports, which the phone and
- * the workbench share. */
+/* visit.c - records what a visitor found at a household, and an informant's estimate of its
+ * savings. The phone and the workbench share it. */
 #include "base/text/number.h"
 #include "base/text/utf8.h"
 #include "core/engine/state/accounts.h"
@@ -14,29 +14,8 @@
 #include "office/cases/household/visits.h"
 #include "workbench_internal.h"
 
-enum { NOTE_CHARACTERS = 100, NAME_CHARACTERS = 20, REPORT_CHARACTERS = 40, PHONE_CHARACTERS = 20 };
-enum { CHANGES_SEARCHED = 500 };
+enum { NOTE_CHARACTERS = 100 };
 enum { INCOME_MAX = 10000000, MEMBERS_MAX = 40, SAVINGS_MAX = 4, REFERRALS_MAX = 50 };
-
-/* ---- the page ----------------------------------------------------------------------------- */
-
-/* Returns the register's entry of the household *id, and replaces *id by the form in which the
- * register has it. Records an error and returns NULL if the caller has less access than `least`. */
-static const struct sw_household *find_household(struct sw_call *call, struct sw_str *id,
-                                                 enum sw_household_access least)
-{
-    const struct sw_registry *r = sw_call_registry(call);
-    uint32_t household;
-
-    *id = sw_service_pseudonymise_household(call->api->service, *id, &call->arena);
-    if (sw_viewer_access(sw_call_engine(call), sw_call_viewer(call), *id) < least) {
-        sw_call_fail(call, SW_STATUS_NOT_FOUND, _("this household does not exist or is not yours"));
-        return NULL;
-    }
-    household = sw_registry_household(r, *id);
-    *id = sw_arena_str(&call->arena, sw_intern_text(&r->household_id, household));
-    return &r->household[household];
-}
 
 static uint32_t index_of(struct sw_call *call, struct sw_str id)
 {
@@ -54,40 +33,6 @@ static bool can_record_visits(struct sw_call *call)
            sw_stream_field(visit, SW_STR("needy"), NULL) != NULL &&
            sw_stream_field(visit, SW_STR("visitor"), NULL) != NULL;
 }
-
-const struct sw_record_author *sw_household_authors(struct sw_call *call, struct sw_str id)
-{
-    struct sw_record_author *authors =
-        SW_ARENA_ARRAY(&call->arena, struct sw_record_author, CHANGES_SEARCHED + 1);
-    struct sw_str subject =
-        sw_hashed_subject(sw_call_engine(call), SW_STR("household"), id, &call->arena);
-    size_t n = 0;
-
-    for (const struct sw_audit_row *r =
-             sw_audit_find(call, SW_AUDIT_CHANGED, subject, 0, CHANGES_SEARCHED);
-         r->seq != 0; r++) {
-        uint64_t key;
-
-        if (sw_match_id_parse(sw_json_text(sw_call_parse(call, r->data), "record"), &key))
-            authors[n++] = (struct sw_record_author){key, r->by};
-    }
-    return authors;
-}
-
-enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id)
-{
-    if (find_household(call, &id, SW_ACCESS_STAFF) == NULL)
-        return SW_STATUS_NOT_FOUND;
-    if (call->caller != SW_CALLER_LOCAL && call->op->audit == NULL)
-        sw_audit_view(call, sw_call_subject(call, "household", id));
-    call->is_responsible = sw_viewer_is_cadre_of(sw_call_engine(call), call->viewer, id) ||
-                           sw_call_may(call, SW_PERMISSION_DETAILS, "household", id);
-    sw_household_document_put(sw_call_result(call), index_of(call, id),
-                              sw_household_authors(call, id));
-    return SW_STATUS_OK;
-}
-
-/* ---- visits and estimates ----------------------------------------------------------------- */
 
 /* Normalises a typed whole number in *text. Returns false unless it is empty or within bounds. */
 static bool read_number(struct sw_call *call, struct sw_str *text, int64_t least, int64_t most)
@@ -390,7 +335,7 @@ static bool is_outdated_denial(struct sw_call *call, struct sw_str id,
 static enum sw_status apply_visit(struct sw_call *call, struct sw_str id,
                                   struct sw_typed_visit visit)
 {
-    const struct sw_household *h = find_household(call, &id, SW_ACCESS_STAFF);
+    const struct sw_household *h = sw_call_find_household(call, &id, SW_ACCESS_STAFF);
     enum sw_status status;
     struct sw_str *refusal;
     int64_t revision;
@@ -456,7 +401,7 @@ static bool has_absorbed(struct sw_call *call, struct sw_str id)
     if (call->offline.made_at == 0)
         return false;
     for (const struct sw_audit_row *r =
-             sw_audit_find(call, SW_AUDIT_CHANGED, subject, 0, CHANGES_SEARCHED);
+             sw_audit_find(call, SW_AUDIT_CHANGED, subject, 0, SW_CHANGES_SEARCHED);
          r->at > call->offline.made_at; r++) {
         if (sw_str_is(sw_json_text(sw_call_parse(call, r->data), "what"), AUDIT_ABSORBED))
             return true;
@@ -511,7 +456,7 @@ enum sw_status sw_household_estimate(struct sw_call *call, struct sw_str id, str
 {
     const struct sw_str known_as =
         sw_service_pseudonymise_household(call->api->service, id, &call->arena);
-    const struct sw_household *h = find_household(call, &id, SW_ACCESS_INFORMANT);
+    const struct sw_household *h = sw_call_find_household(call, &id, SW_ACCESS_INFORMANT);
     struct sw_typed_visit estimate = {.savings = savings};
 
     if (is_obsolete(call, known_as) || (h == NULL && call->offline.is_stored))
@@ -527,64 +472,6 @@ enum sw_status sw_household_estimate(struct sw_call *call, struct sw_str id, str
     return submit_facts(call, id, &estimate, SW_STR("信息员估计"), NULL);
 }
 
-/* ---- reports ------------------------------------------------------------------------------ */
-
-/* Returns the name of the village with this code, or an empty text if it is not the caller's. */
-static struct sw_str own_village(struct sw_call *call, struct sw_str code)
-{
-    struct sw_buf text = {0};
-    struct sw_jw w = {.out = &text};
-    struct sw_result out = *sw_call_result(call);
-    const struct sw_json *village;
-
-    out.w = &w;
-    sw_jw_array(&w);
-    sw_viewer_villages(&out);
-    sw_jw_end(&w);
-    village = sw_json_find(sw_call_parse(call, sw_buf_view(&text))->first, "code", code);
-    sw_buf_free(&text);
-    return village == NULL ? SW_STR("") : sw_json_text(village, "full_name");
-}
-
-enum sw_status sw_household_report(struct sw_call *call, struct sw_family_report r)
-{
-    struct sw_str village = own_village(call, r.village);
-    struct sw_str id = SW_STR("");
-
-    /* The county office places the late report of a person who no longer has the village. */
-    if (village.n == 0 && call->offline.made_at != 0 &&
-        sw_registry_area(sw_call_registry(call), r.village) != SW_NONE) {
-        village = SW_STR("原来负责的村的");
-        r.is_unlisted = true;
-    }
-    if (village.n == 0)
-        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("choose one of your own villages"));
-    if (r.name.n == 0 || r.text.n == 0 || sw_utf8_length(r.name) > NAME_CHARACTERS ||
-        sw_utf8_length(r.text) > REPORT_CHARACTERS || sw_utf8_length(r.phone) > PHONE_CHARACTERS)
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("give the head's name, and the difficulty in at most %d characters"),
-                            REPORT_CHARACTERS);
-    if (!r.is_unlisted)
-        id = sw_household_of_head(sw_call_engine(call), r.village, r.name);
-    if (r.phone.n > 0)
-        r.text = sw_arena_printf(&call->arena, "%s，电话%s", r.text.p, r.phone.p);
-    if (id.n == 0)
-        r.text =
-            sw_arena_printf(&call->arena, "%.*s%s：%s", SW_STR_ARG(village), r.name.p, r.text.p);
-    sw_call_submit(call, SW_LEAD_REPORT,
-                   id.n > 0 ? sw_call_subject(call, "household", id)
-                            : sw_call_subject(call, "area", r.village),
-                   SW_OBJECT(call, {"by", call->viewer->id}, {"reason", r.text}));
-    return SW_STATUS_OK;
-}
-
-/* ---- operations --------------------------------------------------------------------------- */
-
-static enum sw_status household_show(struct sw_call *call)
-{
-    return sw_household_page_put(call, sw_arg(call, "household"));
-}
-
 static struct sw_str argument(void *call, const char *name)
 {
     return sw_arg(call, name);
@@ -595,20 +482,7 @@ static enum sw_status household_visit(struct sw_call *call)
     return sw_household_visit(call, sw_arg(call, "household"), sw_typed_visit_read(argument, call));
 }
 
-const struct sw_operation sw_household_page_operations[] = {
-    {
-        .name = "household show",
-        .summary = N_("Show a household with its members, events, cases, help and tasks"),
-        .args = SW_ARGS(SW_ARG_HOUSEHOLD),
-        .example = "H100421",
-        .kind = SW_OP_DOCUMENT,
-        .permission = SW_PERMISSION_WORKBENCH,
-        .scope = "household",
-        .audit = "case",
-        .uses_county_term = true,
-        .handler = household_show,
-        .result = &sw_household_page_type,
-    },
+const struct sw_operation sw_visit_operations[] = {
     {
         .name = "household visit",
         .summary = N_("Record a visit, and correct what it found"),

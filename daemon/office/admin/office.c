@@ -1,0 +1,69 @@
+/* office.c - starts and stops what the office does by itself: it works on uploads, keeps the search
+ * index up to date, and reports its queues to the engine. */
+#include "office/admin/office.h"
+#include "api/call.h"
+#include "office/admin/queues.h"
+#include "office/feeds/uploads/uploads.h"
+#include "office/register/household.h"
+#include <stdlib.h>
+
+struct sw_office {
+    struct sw_api *api;
+    ev_timer indexer;
+    struct sw_queue_reporter queues;
+};
+
+/* Indexes changed households for the search, a few milliseconds at a time. */
+static void on_indexer_timer(struct ev_loop *loop, ev_timer *w, int revents)
+{
+    enum { HOUSEHOLDS_PER_STEP = 500 };
+    const struct sw_api *api = w->data;
+    uint32_t left =
+        sw_engine_index_households(sw_service_engine(api->service), HOUSEHOLDS_PER_STEP);
+
+    (void)revents;
+    w->repeat = left > 0 ? 0.01 : 1.;
+    ev_now_update(loop);
+    ev_timer_again(loop, w);
+}
+
+struct sw_office *sw_office_start(struct sw_api *api)
+{
+    struct sw_office *office = sw_calloc(1, sizeof(*office));
+
+    office->api = api;
+    sw_calls_start(api);
+    ev_timer_init(&office->indexer, on_indexer_timer, 1., 1.);
+    office->indexer.data = api;
+    ev_timer_start(api->loop, &office->indexer);
+    api->uploads = sw_uploads_start(api->config, api->loop, api->service);
+    api->count_queues = sw_queues_count;
+    sw_queue_reporter_start(&office->queues, api);
+    return office;
+}
+
+void sw_office_follow_rebuild(struct sw_office *office)
+{
+    if (sw_service_is_rebuilding(office->api->service))
+        sw_uploads_repeat_dry_run(office->api->uploads);
+    sw_calls_follow_rebuild(office->api);
+}
+
+void sw_office_stop(struct sw_office *office)
+{
+    if (office == NULL)
+        return;
+    ev_timer_stop(office->api->loop, &office->indexer);
+    ev_timer_stop(office->api->loop, &office->queues.timer);
+    sw_uploads_stop(office->api->uploads);
+    sw_calls_stop(office->api);
+}
+
+void sw_office_free(struct sw_office *office)
+{
+    if (office == NULL)
+        return;
+    sw_uploads_free(office->api->uploads);
+    sw_calls_free(office->api);
+    free(office);
+}
