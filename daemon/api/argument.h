@@ -1,7 +1,6 @@
-/* argument.h - declares the arguments of operations, which include the filters of resources.
- * Layer: view. */
-#ifndef VIEW_ARGUMENT_H
-#define VIEW_ARGUMENT_H
+/* argument.h - declares the arguments of operations, which include the filters of resources. */
+#ifndef API_ARGUMENT_H
+#define API_ARGUMENT_H
 
 #include <stdbool.h>
 

@@ -1,6 +1,6 @@
-/* caller.h - the kinds of account that call operations and send files. Layer: view. */
-#ifndef VIEW_CALLER_H
-#define VIEW_CALLER_H
+/* caller.h - the kinds of account that call operations and send files. */
+#ifndef API_CALLER_H
+#define API_CALLER_H
 
 enum sw_caller_kind {
     /* a local user with access to the control socket or the database, who may do everything */

@@ -1,6 +1,6 @@
-/* lookup.h - finds areas and staff by name. Layer: view. */
-#ifndef VIEW_REGISTER_H
-#define VIEW_REGISTER_H
+/* lookup.h - finds areas and staff by name. */
+#ifndef API_LOOKUP_H
+#define API_LOOKUP_H
 
 #include "core/result/result.h"
 

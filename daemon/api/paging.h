@@ -1,10 +1,9 @@
 /* paging.h - selects one page of a list by the keys of its rows.
  *
  * A cursor is the key of a page's last row, and the next page begins after it. Rows that are added
- * or removed in between therefore shift no other row.
- * Layer: view. */
-#ifndef VIEW_PAGING_H
-#define VIEW_PAGING_H
+ * or removed in between therefore shift no other row. */
+#ifndef API_PAGING_H
+#define API_PAGING_H
 
 #include <shouwang/base/arena.h>
 #include <shouwang/base/buf.h>

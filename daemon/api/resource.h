@@ -2,10 +2,10 @@
  *
  * Its file in daemon/office/ declares its fields, filters, orders and visibility once. From
  * that, sw_listing_run() produces every page and export. An item is whatever the resource uses to
- * refer to one thing, such as an index or a stored row; it is always passed by pointer. Layer:
- * view. Arrays of filters and orders end with an entry whose name is NULL. */
-#ifndef VIEW_RESOURCE_H
-#define VIEW_RESOURCE_H
+ * refer to one thing, such as an index or a stored row; it is always passed by pointer. Arrays of
+ * filters and orders end with an entry whose name is NULL. */
+#ifndef API_RESOURCE_H
+#define API_RESOURCE_H
 
 #include "api/argument.h"
 #include "api/paging.h"

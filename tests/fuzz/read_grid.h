@@ -1,4 +1,4 @@
-/* read_grid.h - reads every cell of a file and checks what import/grid.h promises. */
+/* read_grid.h - reads every cell of a file and checks what grid/grid.h promises. */
 #ifndef TESTS_FUZZ_READ_GRID_H
 #define TESTS_FUZZ_READ_GRID_H
 

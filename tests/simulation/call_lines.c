@@ -11,9 +11,9 @@
  * The event loop never runs, so that no real timer can change the course of a seed. */
 #include "api/api.h"
 #include "core/rules/settings.h"
-#include "office/admin/office.h"
-#include "office/cases/household/offline.h"
-#include "office/rules/rules.h"
+#include "office/admin/admin.h"
+#include "office/cases/cases.h"
+#include "office/rules/rules_internal.h"
 #include "service/config/config.h"
 #include "service/loop/reload/activate.h"
 #include "simulation.h"

@@ -5,9 +5,8 @@
 #include "base/os/file.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/submissions/applications.h"
-#include "office/feeds/event.h"
-#include "office/register/household.h"
-#include "office/register/match.h"
+#include "office/feeds/feeds_internal.h"
+#include "office/register/register_internal.h"
 #include "simulation.h"
 #include <ctype.h>
 #include <shouwang/base/date.h>

@@ -5,7 +5,7 @@
 #include "../lib/listing.h"
 #include "../lib/tap.h"
 #include "core/engine/notify/notify.h"
-#include "office/register/household.h"
+#include "office/register/register_internal.h"
 #include <shouwang/base/mem.h>
 
 static const char schema_text[] = "schema: 1\n"

@@ -3,8 +3,7 @@
  * uses the real engine and reloads it from a snapshot after every step. */
 #include "../lib/tap.h"
 #include "core/engine/cases/cases.h"
-#include "office/feeds/event.h"
-#include "office/feeds/feed.h"
+#include "office/feeds/feeds_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

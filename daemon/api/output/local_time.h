@@ -1,7 +1,7 @@
 /* local_time.h - shows instants in the county's time zone, wherever the program runs.
- * Layer: report. The zone is a setting of the process; use these functions from one thread only. */
-#ifndef REPORT_LOCAL_TIME_H
-#define REPORT_LOCAL_TIME_H
+ * The zone is a setting of the process; use these functions from one thread only. */
+#ifndef OUTPUT_LOCAL_TIME_H
+#define OUTPUT_LOCAL_TIME_H
 
 #include <shouwang/base/date.h>
 

@@ -1,6 +1,6 @@
-/* phone_mask.h - masks a phone number where no reader may see it. Layer: report. */
-#ifndef REPORT_PHONE_MASK_H
-#define REPORT_PHONE_MASK_H
+/* phone_mask.h - masks a phone number where no reader may see it. */
+#ifndef OUTPUT_PHONE_MASK_H
+#define OUTPUT_PHONE_MASK_H
 
 #include <shouwang/base/str.h>
 

@@ -1,7 +1,7 @@
 /* qr.h - draws QR codes.
- * Layer: report. qr.c is the only file that uses libqrencode. */
-#ifndef REPORT_QR_H
-#define REPORT_QR_H
+ * qr.c is the only file that uses libqrencode. */
+#ifndef OUTPUT_QR_H
+#define OUTPUT_QR_H
 
 #include <shouwang/base/buf.h>
 

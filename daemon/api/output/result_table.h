@@ -1,7 +1,7 @@
 /* result_table.h - shows typed results to people, in the current language.
- * Layer: report. These functions read only JSON and its type, so a client needs no engine. */
-#ifndef REPORT_RESULT_TABLE_H
-#define REPORT_RESULT_TABLE_H
+ * These functions read only JSON and its type, so a client needs no engine. */
+#ifndef OUTPUT_RESULT_TABLE_H
+#define OUTPUT_RESULT_TABLE_H
 
 #include "api/output/text_table.h"
 #include "api/output/xlsx.h"

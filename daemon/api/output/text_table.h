@@ -1,8 +1,7 @@
 /* text_table.h - tables for terminals and spreadsheets.
- * Columns are aligned by display width, in which a Chinese character counts as two.
- * Layer: report. */
-#ifndef REPORT_TEXT_TABLE_H
-#define REPORT_TEXT_TABLE_H
+ * Columns are aligned by display width, in which a Chinese character counts as two. */
+#ifndef OUTPUT_TEXT_TABLE_H
+#define OUTPUT_TEXT_TABLE_H
 
 #include <shouwang/base/buf.h>
 #include <stdio.h>

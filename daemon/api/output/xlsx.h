@@ -1,7 +1,7 @@
 /* xlsx.h - writes a table as a workbook in Office Open XML (.xlsx).
- * Layer: report. xlsx.c is the only file that uses libxlsxwriter. */
-#ifndef REPORT_XLSX_H
-#define REPORT_XLSX_H
+ * xlsx.c is the only file that uses libxlsxwriter. */
+#ifndef OUTPUT_XLSX_H
+#define OUTPUT_XLSX_H
 
 #include <shouwang/base/buf.h>
 #include <shouwang/base/err.h>

@@ -11,7 +11,7 @@
 #include "api_internal.h"
 #include "base/os/clock.h"
 #include "base/os/log.h"
-#include "office/admin/status.h"
+#include "office/admin/admin.h"
 #include "service/store/lock.h"
 #include <ev.h>
 #include <shouwang/base/mem.h>

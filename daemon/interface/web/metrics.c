@@ -6,12 +6,8 @@
 #include "base/version.h"
 #include "core/engine/cases/deadlines/first_alert.h"
 #include "core/engine/lifecycle/setup.h"
-#include "office/admin/faults.h"
-#include "office/admin/status.h"
-#include "office/feeds/feed.h"
-#include "office/feeds/links.h"
-#include "office/feeds/subscription.h"
-#include "office/feeds/uploads/uploads.h"
+#include "office/admin/admin.h"
+#include "office/feeds/feeds.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>

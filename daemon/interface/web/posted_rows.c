@@ -5,7 +5,7 @@
 #include "base/text/url.h"
 #include "base/text/utf8.h"
 #include "interface/web/posted_rows_internal.h"
-#include "office/feeds/uploads/uploads.h"
+#include "office/feeds/feeds.h"
 #include <fcntl.h>
 #include <stdlib.h>
 #include <strings.h>

@@ -2,7 +2,6 @@
  * whenever it changes (engine/review/fault.c).
  *
  * Durations are measured by the uptime, because the clock may itself be the fault. */
-#include "office/admin/faults.h"
 #include "api/api.h"
 #include "base/crypto/crypt.h"
 #include "base/os/clock.h"
@@ -10,8 +9,8 @@
 #include "base/os/log.h"
 #include "core/engine/review/fault.h"
 #include "core/engine/state/state.h"
-#include "office/admin/queues.h"
-#include "office/feeds/links.h"
+#include "office/admin/admin_internal.h"
+#include "office/feeds/feeds.h"
 #include "service/config/config.h"
 #include <stdlib.h>
 #include <sys/statvfs.h>

@@ -1,7 +1,7 @@
 /* key.c - rotates the key that encrypts the database and the kept uploads. */
 #include "api/access/audit.h"
 #include "base/text/i18n.h"
-#include "office/feeds/uploads/upload_internal.h"
+#include "office/feeds/feeds.h"
 #include "service/config/config.h"
 #include <errno.h>
 #include <unistd.h>

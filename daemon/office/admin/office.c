@@ -1,10 +1,9 @@
 /* office.c - starts and stops what the office does by itself: it works on uploads, keeps the search
  * index up to date, and reports its queues to the engine. */
-#include "office/admin/office.h"
 #include "api/call.h"
-#include "office/admin/queues.h"
-#include "office/feeds/uploads/uploads.h"
-#include "office/register/household.h"
+#include "office/admin/admin_internal.h"
+#include "office/feeds/feeds.h"
+#include "office/register/register.h"
 #include <stdlib.h>
 
 struct sw_office {

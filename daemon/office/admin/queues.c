@@ -2,10 +2,10 @@
  *
  * A list counts them afresh. The engine needs them only for its reminders, so they are reported to
  * it shortly before those, and the log gets at most one such event a day. */
-#include "office/admin/queues.h"
 #include "api/api.h"
 #include "base/crypto/crypt.h"
-#include "office/feeds/uploads/uploads.h"
+#include "office/admin/admin_internal.h"
+#include "office/feeds/feeds.h"
 #include "service/store/query.h"
 
 #define BEFORE_REMINDERS (600 * SW_SECOND)

@@ -1,6 +1,6 @@
 /* reply.c - records hardship that was reported in a text message or by telephone. */
 #include "api/call.h"
-#include "office/admin/review.h"
+#include "office/admin/admin_internal.h"
 #include <shouwang/model/registry.h>
 
 static enum sw_status reply_assign(struct sw_call *call)

@@ -3,7 +3,7 @@
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/review/tuning.h"
 #include "core/engine/viewer/viewer_cases.h"
-#include "office/admin/review.h"
+#include "office/admin/admin_internal.h"
 
 static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
                     struct sw_str *label)

@@ -1,7 +1,7 @@
 /* review_operations.c - operations on everything that waits for a person. The engine decides whose
  * approval counts. */
 #include "api/output/result_table.h"
-#include "office/admin/review.h"
+#include "office/admin/admin_internal.h"
 #include "office/rules/rules.h"
 
 /* Returns the item that the argument names, or NULL after recording the error. */

@@ -1,13 +1,13 @@
 /* session.c - what the workbench needs to know before it draws any page. */
-#include "office/admin/session.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/submissions/application_queries.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "core/result/fact.h"
 #include "core/rules/settings.h"
 #include "core/rules/term.h"
-#include "office/cases/case.h"
-#include "office/messages/gateway_use.h"
+#include "office/admin/admin_internal.h"
+#include "office/cases/cases.h"
+#include "office/messages/messages.h"
 
 static void put_permissions(const struct sw_result *out)
 {

@@ -3,7 +3,7 @@
 #include "base/text/utf8.h"
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/feeds/feeds.h"
-#include "office/admin/setup.h"
+#include "office/admin/admin_internal.h"
 
 enum { AREAS_NAMED = 30 };
 

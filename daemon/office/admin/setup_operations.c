@@ -1,6 +1,5 @@
 /* setup_operations.c - operations of the guided go-live: the first administrator's link, the
  * checks, the test message and the finish. */
-#include "office/admin/setup_operations.h"
 #include "api/access/audit.h"
 #include "api/access/limit.h"
 #include "api/daemon.h"
@@ -8,7 +7,7 @@
 #include "base/crypto/crypt.h"
 #include "base/os/file.h"
 #include "core/engine/lifecycle/setup.h"
-#include "office/admin/setup.h"
+#include "office/admin/admin_internal.h"
 #include "service/config/config.h"
 
 #define LINK_LIFETIME SW_DAY

@@ -1,16 +1,14 @@
 /* status.c - builds the status document. It is public on the monitoring port, so it holds totals
  * only, and nothing about a household or a person. */
-#include "office/admin/status.h"
 #include "api/call.h"
 #include "base/version.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/review.h"
 #include "core/engine/review/fault.h"
 #include "core/rules/settings.h"
-#include "office/admin/faults.h"
-#include "office/feeds/feed.h"
-#include "office/feeds/links.h"
-#include "office/messages/gateway.h"
+#include "office/admin/admin_internal.h"
+#include "office/feeds/feeds.h"
+#include "office/messages/messages.h"
 #include "service/store/lock.h"
 #include <stdlib.h>
 #include <time.h>

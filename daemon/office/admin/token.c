@@ -8,7 +8,7 @@
 #include "api/daemon.h"
 #include "base/crypto/crypt.h"
 #include "base/text/utf8.h"
-#include "office/cases/pages.h"
+#include "office/reports/reports.h"
 #include "service/config/config.h"
 
 #define SCREEN "screen show"

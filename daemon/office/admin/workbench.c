@@ -1,10 +1,9 @@
 /* workbench.c - the session and the totals that every page of the workbench needs. */
 #include "api/access/session.h"
 #include "api/daemon.h"
-#include "office/admin/review.h"
-#include "office/admin/session.h"
-#include "office/benefits/benefit.h"
-#include "office/reports/area_totals.h"
+#include "office/admin/admin_internal.h"
+#include "office/benefits/benefits.h"
+#include "office/reports/reports.h"
 
 static enum sw_status workbench_session(struct sw_call *call)
 {

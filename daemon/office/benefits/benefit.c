@@ -1,6 +1,6 @@
 /* benefit.c - the list of what households could get and do not have. */
-#include "office/benefits/benefit.h"
 #include "api/call.h"
+#include "office/benefits/benefits_internal.h"
 
 const struct sw_operation sw_benefit_operations[] = {
     {

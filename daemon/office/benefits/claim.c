@@ -9,9 +9,8 @@
 #include "core/engine/state/frame/payers.h"
 #include "core/engine/state/records.h"
 #include "core/model/register/members.h"
-#include "office/benefits/benefit.h"
-#include "office/benefits/claim_internal.h"
-#include "office/register/missing_internal.h"
+#include "office/benefits/benefits_internal.h"
+#include "office/register/register.h"
 #include <stdlib.h>
 
 /* ---- one claim ------------------------------------------------------------------------------ */

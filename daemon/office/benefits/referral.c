@@ -1,11 +1,11 @@
 /* referral.c - records that a family was referred to the office that grants a benefit, or that the
  * office has refused. */
-#include "office/benefits/referral.h"
+#include "api/daemon.h"
 #include "base/text/utf8.h"
 #include "core/engine/benefits/referrals.h"
 #include "core/model/register/members.h"
-#include "office/cases/household/workbench_internal.h"
-#include "office/register/household.h"
+#include "office/benefits/benefits.h"
+#include "office/register/register.h"
 
 enum { REASON_CHARACTERS = 100 };
 

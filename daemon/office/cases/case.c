@@ -1,5 +1,4 @@
 /* case.c - cases. An item is the index of a case; the engine keeps closed ones for ever. */
-#include "office/cases/case.h"
 #include "base/text/utf8.h"
 #include "core/engine/cases/awaited.h"
 #include "core/engine/cases/monitoring/routine.h"
@@ -8,9 +7,9 @@
 #include "core/engine/feeds/imports.h"
 #include "core/engine/notify/notify.h"
 #include "core/engine/review.h"
-#include "office/cases/case_internal.h"
-#include "office/messages/notification.h"
-#include "office/register/household.h"
+#include "office/cases/cases_internal.h"
+#include "office/messages/messages.h"
+#include "office/register/register.h"
 #include <stdlib.h>
 
 /* ---- fields ------------------------------------------------------------------------------- */

@@ -2,10 +2,8 @@
 #include "core/rules/rules.h"
 #include "core/rules/workflow/steps.h"
 #include "core/rules/workflow/workflow.h"
-#include "office/cases/household/offline.h"
-#include "office/cases/household/workbench_internal.h"
-#include "office/register/answer_facts.h"
-#include "office/register/household.h"
+#include "office/cases/cases_internal.h"
+#include "office/register/register.h"
 #include "service/store/query.h"
 #include <shouwang/model/registry.h>
 

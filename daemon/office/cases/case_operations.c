@@ -2,10 +2,8 @@
  * outcome.
  */
 #include "api/ids.h"
-#include "case_timeline_internal.h"
 #include "core/engine/review.h"
-#include "office/cases/case.h"
-#include "office/cases/pages.h"
+#include "office/cases/cases_internal.h"
 
 /* ---- case list and show ------------------------------------------------------------------- */
 

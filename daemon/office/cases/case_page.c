@@ -1,11 +1,8 @@
 /* case_page.c - the page of one case: its current state from the engine, and its causes and
  * timeline from the database. The phone page and the workbench show the same document. */
-#include "case_timeline_internal.h"
-#include "office/cases/case.h"
-#include "office/cases/case_records.h"
-#include "office/cases/household/workbench_internal.h"
-#include "office/messages/message.h"
-#include "office/messages/notification.h"
+#include "office/cases/cases_internal.h"
+#include "office/messages/messages.h"
+#include "office/register/register.h"
 #include "service/store/query.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

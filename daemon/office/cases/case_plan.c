@@ -2,9 +2,8 @@
  * requires. All is read from the household's history, so each of its cases shows the same plan. */
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/income_list/visit_list.h"
-#include "office/cases/case_plan_internal.h"
-#include "office/cases/requirement_internal.h"
-#include "office/register/measure.h"
+#include "office/cases/cases_internal.h"
+#include "office/register/register.h"
 
 enum { INTERVAL_DAYS_MAX = 3650 };
 

@@ -1,11 +1,11 @@
 /* case_records.c - finds the reported events behind a case, by watching which types and days the
  * conditions of its causes read. Nothing is stored, so a retracted event disappears at once. */
-#include "office/cases/case_records.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/feeds/feeds.h"
 #include "core/engine/feeds/row_versions.h"
 #include "core/engine/state/records.h"
+#include "office/cases/cases_internal.h"
 #include <stdlib.h>
 
 enum { SHOWN = 5 /* new records, and as many others */ };

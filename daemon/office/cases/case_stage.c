@@ -1,6 +1,6 @@
 /* case_stage.c - the stages and labels by which people follow the course of a case. */
 #include "core/engine/cases/cases.h"
-#include "office/cases/case.h"
+#include "office/cases/cases_internal.h"
 
 const struct sw_result_type sw_case_stage_type = {
     "CaseStage", SW_CHOICES([SW_STAGE_ALERT] = SW_CHOICE("alert", "发现预警"),

@@ -4,13 +4,10 @@
  * merged. The texts of messages are never shown, because a digest also names other families. The
  * complete record is `why --case`. */
 #include "base/text/scan.h"
-#include "case_timeline_internal.h"
 #include "core/engine/cases/step_texts.h"
 #include "core/engine/state/accounts.h"
 #include "core/rules/workflow/steps.h"
-#include "office/cases/case.h"
-#include "office/cases/household/workbench_internal.h"
-#include "office/cases/step_text.h"
+#include "office/cases/cases_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -5,16 +5,9 @@
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/result/fact.h"
 #include "core/result/income.h"
-#include "office/benefits/claim_internal.h"
-#include "office/cases/applications/application.h"
-#include "office/cases/case.h"
-#include "office/cases/case_internal.h"
-#include "office/cases/case_plan_internal.h"
-#include "office/cases/household/visit_form.h"
-#include "office/cases/requirement_internal.h"
-#include "office/register/answer_facts.h"
-#include "office/register/household.h"
-#include "office/register/income_course_internal.h"
+#include "office/benefits/benefits.h"
+#include "office/cases/cases_internal.h"
+#include "office/register/register.h"
 #include <stdlib.h>
 
 enum { SUGGESTED_MEASURES = 4 };

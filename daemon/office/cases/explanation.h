@@ -1,7 +1,6 @@
-/* explanation.h - prints, as readable text, why a household or area has its score and level. Layer:
- * report. */
-#ifndef REPORT_EXPLANATION_H
-#define REPORT_EXPLANATION_H
+/* explanation.h - prints, as readable text, why a household or area has its score and level. */
+#ifndef CASES_EXPLANATION_H
+#define CASES_EXPLANATION_H
 
 #include <shouwang/base/json.h>
 #include <stdio.h>

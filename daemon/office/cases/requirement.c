@@ -1,6 +1,6 @@
 /* requirement.c - shows each condition of a step as met, unmet or unknown. */
-#include "office/cases/requirement_internal.h"
-#include "office/register/missing_internal.h"
+#include "office/cases/cases_internal.h"
+#include "office/register/register.h"
 
 /* In the order of enum sw_truth. */
 static const struct sw_result_type status_type = {

@@ -2,13 +2,13 @@
  *
  * The engine records its sentences in Chinese, for the county's offices. English is made from a
  * step's kind and data instead, and has the names of the rule files in place of their labels. */
-#include "office/cases/step_text.h"
 #include "api/output/local_time.h"
 #include "base/os/clock.h"
 #include "base/text/i18n.h"
 #include "base/text/scan.h"
 #include "core/engine/state/accounts.h"
 #include "core/rules/workflow/steps.h"
+#include "office/cases/cases_internal.h"
 #include <shouwang/base/json.h>
 #include <stdlib.h>
 

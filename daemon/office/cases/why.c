@@ -12,14 +12,12 @@
 #include "api/output/result_table.h"
 #include "base/os/clock.h"
 #include "base/text/number.h"
-#include "case_timeline_internal.h"
 #include "core/engine/state/accounts.h"
 #include "core/explain/explain.h"
 #include "core/rules/workflow/steps.h"
+#include "office/cases/cases_internal.h"
 #include "office/cases/explanation.h"
-#include "office/cases/step_text.h"
-#include "office/messages/message.h"
-#include "office/messages/notification.h"
+#include "office/messages/messages.h"
 #include <shouwang/model/registry.h>
 #include <stdlib.h>
 

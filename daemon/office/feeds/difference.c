@@ -7,9 +7,8 @@
 #include "core/engine/feeds/feeds.h"
 #include "core/engine/state/records.h"
 #include "core/model/register/facts.h"
-#include "office/feeds/event.h"
-#include "office/feeds/feed.h"
-#include "office/register/facts.h"
+#include "office/feeds/feeds_internal.h"
+#include "office/register/register.h"
 
 /* The value that the department's list, or the register, has for a household or person. */
 struct side {

@@ -1,9 +1,8 @@
 /* event_operations.c - operations on events that are pending, were rejected or were imported by
  * mistake. */
-#include "event_operations.h"
 #include "api/staff.h"
 #include "core/engine/feeds/feeds.h"
-#include "office/feeds/event.h"
+#include "office/feeds/feeds_internal.h"
 #include <shouwang/engine/engine.h>
 #include <shouwang/model/event.h>
 #include <shouwang/model/registry.h>

@@ -7,9 +7,7 @@
 #include "base/text/utf8.h"
 #include "core/model/events/cloudevent.h"
 #include "core/model/events/imported.h"
-#include "event_operations.h"
-#include "office/feeds/event.h"
-#include "office/feeds/uploads/upload_internal.h"
+#include "office/feeds/feeds_internal.h"
 #include "service/store/query.h"
 #include <shouwang/model/registry.h>
 

@@ -9,11 +9,8 @@
 #include "core/engine/review.h"
 #include "core/model/events/imported.h"
 #include "core/rules/folder.h"
-#include "event_operations.h"
-#include "office/feeds/uploads/upload_internal.h"
-#include "office/tables/layout/matching.h"
-#include "office/tables/refused.h"
-#include "office/tables/rows/table.h"
+#include "office/feeds/feeds_internal.h"
+#include "office/tables/tables.h"
 #include "service/config/config.h"
 #include "service/store/query.h"
 #include <shouwang/base/directory.h>

@@ -1,9 +1,9 @@
 /* feed.c - lists the feeds with their latest input, their latest batch and their current
  * problems. */
-#include "office/feeds/feed.h"
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/feeds/feeds.h"
 #include "core/rules/settings.h"
+#include "office/feeds/feeds_internal.h"
 #include "service/store/query.h"
 
 /* Counts the subject's hits that are held back because a feed which could disprove them has gone

@@ -6,8 +6,7 @@
 #include "api/ids.h"
 #include "base/ranges.h"
 #include "core/engine/state/state.h"
-#include "office/feeds/feed.h"
-#include "office/feeds/links.h"
+#include "office/feeds/feeds_internal.h"
 #include "office/feeds/uploads/uploads.h"
 #include <shouwang/engine/engine.h>
 #include <shouwang/model/event.h>

@@ -1,6 +1,6 @@
 /* links.c - collects the state of the feeds' connections and subscribed tables. */
-#include "office/feeds/links.h"
 #include "api/api.h"
+#include "office/feeds/feeds.h"
 #include "office/feeds/uploads/uploads.h"
 
 struct sw_feed_context *sw_feed_context_of(const struct sw_api *api, struct sw_arena *arena)

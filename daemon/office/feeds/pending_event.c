@@ -2,7 +2,7 @@
  * household or person is not registered, or while the county has not decided which person it is
  * about. */
 #include "core/engine/feeds/feeds.h"
-#include "office/feeds/event.h"
+#include "office/feeds/feeds_internal.h"
 #include <shouwang/base/pseudonym.h>
 
 static const struct sw_result_type pending_state = {

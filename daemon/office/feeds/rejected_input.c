@@ -1,7 +1,7 @@
 /* rejected_input.c - the events and rows of tables that were refused. An item is a stored row. */
 #include "core/model/events/imported.h"
-#include "office/feeds/event.h"
-#include "office/tables/refused.h"
+#include "office/feeds/feeds_internal.h"
+#include "office/tables/tables.h"
 #include "service/store/query.h"
 #include <shouwang/rules/ruleset.h>
 

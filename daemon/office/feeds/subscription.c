@@ -1,5 +1,5 @@
 /* subscription.c - a subscription as the API shows it. */
-#include "office/feeds/subscription.h"
+#include "office/feeds/feeds_internal.h"
 
 #define SUBSCRIPTION(FIELD, FIELD_IF)                                                              \
     FIELD("subscription", TEXT, s->name, "订阅", "SUBSCRIPTION")                                   \

@@ -1,10 +1,10 @@
 /* form_operations.c - fills paper forms, for one case or as a print job for several. */
 #include "base/crypto/crypt.h"
 #include "core/result/fact.h"
-#include "office/cases/household/workbench_internal.h"
+#include "office/cases/cases.h"
 #include "office/forms/forms.h"
 #include "office/forms/job.h"
-#include "office/register/household.h"
+#include "office/register/register.h"
 
 /* Returns the form with this name or label, or records an error and returns NULL. */
 static const struct sw_form *find_form(struct sw_call *call, struct sw_str name)

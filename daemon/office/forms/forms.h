@@ -2,6 +2,7 @@
 #ifndef FORMS_FORMS_H
 #define FORMS_FORMS_H
 
+#include "api/call.h"
 #include "base/text/i18n.h"
 #include "core/engine/viewer/viewer.h"
 #include "core/result/result.h"
@@ -47,5 +48,10 @@ struct sw_json *sw_form_values(const struct sw_result *out, struct sw_arena *are
 /* Adds another family's values to those of a public notice, by linking them through `next`. Returns
  * false, and changes nothing, unless both were posted in the same village for the same days. */
 bool sw_form_join(struct sw_json *notice, struct sw_json *values);
+
+/* Writes the paper form `name`, filled in for a case, as `form fill` does. Fails as
+ * sw_case_page_put() does, with SW_STATUS_NOT_FOUND for an unknown form, and with
+ * SW_STATUS_CONFLICT if the case has not reached the form's step. */
+enum sw_status sw_case_form_put(struct sw_call *call, int64_t number, struct sw_str name);
 
 #endif

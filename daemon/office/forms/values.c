@@ -3,9 +3,8 @@
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/cases/cases.h"
 #include "core/result/fact.h"
-#include "office/cases/case.h"
-#include "office/register/answer_facts.h"
-#include "office/register/measure.h"
+#include "office/cases/cases.h"
+#include "office/register/register.h"
 #include "steps_internal.h"
 
 /* The most steps and measures that a form lists, so that a case of many years fits its pages. */

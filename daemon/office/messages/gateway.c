@@ -1,7 +1,5 @@
 /* gateway.c - operations on gateways, the SMS services and webhooks that carry messages. */
-#include "gateway.h"
-#include "office/messages/gateway_use.h"
-#include "office/messages/message.h"
+#include "office/messages/messages.h"
 #include <stdlib.h>
 
 /* ---- the list ----------------------------------------------------------------------------- */

@@ -1,8 +1,8 @@
 /* gateway_use.c - finds the gateways that get no message, or cannot carry those that they get. */
-#include "office/messages/gateway_use.h"
 #include "base/text/i18n.h"
 #include "core/engine/state/state.h"
 #include "core/engine/viewer/viewer.h"
+#include "office/messages/messages.h"
 #include "service/delivery/gateway.h"
 
 bool sw_rules_use_gateway(const struct sw_ruleset *rules, struct sw_str gateway)

@@ -1,11 +1,11 @@
 /* message.c - the stored messages with their delivery status, and the operations on them and on
  * dead letters. An item is a struct sw_queue_row. */
-#include "office/messages/message.h"
 #include "api/call.h"
 #include "api/daemon.h"
 #include "api/ids.h"
 #include "api/output/phone_mask.h"
 #include "core/engine/notify/tracking/delivery_status.h"
+#include "office/messages/messages_internal.h"
 
 static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
                     struct sw_str *label)
@@ -160,7 +160,9 @@ static void each_message(struct sw_listing *l)
         sw_query_queue(l->query, &filter, offer, l, &l->err);
 }
 
-const struct sw_resource sw_message_resource = {
+/* The stored messages. The listing's context points to the struct sw_str that the filter "to"
+ * stands for: a cadre's id, or the pseudonym of a name or phone. */
+static const struct sw_resource message_resource = {
     .type = &sw_message_type,
     .put = put_message,
     .each = each_message,
@@ -280,7 +282,7 @@ const struct sw_operation sw_message_operations[] = {
         .example = "--case 100",
         .place = SW_RUNS_ON_DATABASE,
         .handler = message_list,
-        .resource = &sw_message_resource,
+        .resource = &message_resource,
         .default_limit = 50,
     },
     {

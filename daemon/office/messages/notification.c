@@ -1,11 +1,10 @@
 /* notification.c - the people who have been notified, and those who will be. Future messages are
  * read from the notices that still wait. Past ones are read from the records of messages, so a
  * person counts as notified only if a message to them really exists. */
-#include "office/messages/notification.h"
 #include "base/text/word_list.h"
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/notify/notify.h"
-#include "office/messages/message.h"
+#include "office/messages/messages.h"
 #include <stdlib.h>
 
 enum { NAMES_SHOWN = 8 };

@@ -1,8 +1,8 @@
 /* storm.c - lists storms, releases and discards them. A storm is a rule that has raised far more
  * alerts than usual. An item is the index of a storm. */
-#include "office/messages/storm.h"
 #include "api/call.h"
 #include "core/engine/notify/notify.h"
+#include "office/messages/messages_internal.h"
 
 static const struct sw_result_type storm_state = {
     "StormState", SW_CHOICES(SW_CHOICE("held", "排队待发"), SW_CHOICE("released", "已放行"),

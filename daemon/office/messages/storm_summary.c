@@ -1,6 +1,6 @@
 /* storm_summary.c - the cases that all storms hold, by level and township. */
 #include "core/engine/notify/notify.h"
-#include "office/messages/storm.h"
+#include "office/messages/messages_internal.h"
 #include <stdlib.h>
 
 struct township {

@@ -1,6 +1,5 @@
 /* correction.c - writes a change of one of a household's facts. */
-#include "office/register/correction.h"
-#include "office/register/facts.h"
+#include "office/register/register_internal.h"
 
 /* Writes a fact's value. An estimate of savings is a choice, because its number means nothing. */
 static void put_value(const struct sw_result *out, const struct sw_field *f, struct sw_value v)

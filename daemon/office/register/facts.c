@@ -1,7 +1,6 @@
 /* facts.c - reads today's facts of a household or person by name. */
-#include "office/register/facts.h"
 #include "core/model/register/members.h"
-#include "office/register/household.h"
+#include "office/register/register_internal.h"
 
 void sw_facts_of_household(const struct sw_engine *e, uint32_t household, struct sw_facts *out)
 {

@@ -9,7 +9,7 @@
 #include "base/text/utf8.h"
 #include "core/engine/state/records.h"
 #include "core/model/register/members.h"
-#include "office/register/facts.h"
+#include "office/register/register.h"
 #include <shouwang/base/pseudonym.h>
 
 #define HEAD "户主"

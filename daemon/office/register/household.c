@@ -1,11 +1,10 @@
 /* household.c - the households of the register: their fields, filters and orders.
  *
  * An item is a struct sw_found. The list is ordered by its rank, and then by registration. */
-#include "office/register/household.h"
 #include "core/engine/notify/notify.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "core/model/register/members.h"
-#include "office/register/facts.h"
+#include "office/register/register_internal.h"
 #include <stdlib.h>
 
 /* The most matches of a search that is not asked for all of them at once. */

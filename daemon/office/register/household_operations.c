@@ -4,7 +4,7 @@
 #include "api/call.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/cases/monitoring/routine.h"
-#include "office/register/household.h"
+#include "office/register/register_internal.h"
 #include <shouwang/model/registry.h>
 
 static enum sw_status household_list(struct sw_call *call)

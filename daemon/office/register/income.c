@@ -4,9 +4,7 @@
 #include "api/call.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/viewer/viewer_cases.h"
-#include "office/register/facts.h"
-#include "office/register/household.h"
-#include "office/register/income.h"
+#include "office/register/register_internal.h"
 #include <math.h>
 #include <stdlib.h>
 
@@ -160,7 +158,8 @@ static bool has_transfers(const struct sw_engine *e)
     FIELD("has_transfers", BOOLEAN, has_transfers(l->out.engine),                                  \
           .description = "The transfer income of some household in the county is known.")
 
-const struct sw_result_type sw_income_totals_type = {SW_FIELDS(TOTALS)};
+/* The members that the list writes to its context, if it has one. That is a struct sw_result. */
+static const struct sw_result_type income_totals_type = {SW_FIELDS(TOTALS)};
 
 static void each_entry(struct sw_listing *l)
 {
@@ -314,7 +313,7 @@ const struct sw_operation sw_income_operations[] = {
         .audit = "list/incomes",
         .handler = income_list,
         .resource = &sw_income_resource,
-        .result = &sw_income_totals_type,
+        .result = &income_totals_type,
         .omits_empty_columns = true,
     },
     {0},

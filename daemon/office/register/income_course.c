@@ -1,7 +1,7 @@
 /* income_course.c - writes a household's income as stated over time, and around its monitoring. */
 #include "core/engine/evaluate/income_course.h"
 #include "core/engine/state/state.h"
-#include "office/register/income_course_internal.h"
+#include "office/register/register.h"
 #include <math.h>
 
 static const struct sw_result_type point_type = {

@@ -4,10 +4,10 @@
  * The list is computed on each request from the pending events, the register and the county's
  * decisions, and is never stored. All events that describe a person in the same way form one entry.
  * Names are compared by their hashes. */
-#include "office/register/match.h"
 #include "api/call.h"
 #include "api/daemon.h"
 #include "core/engine/feeds/feeds.h"
+#include "office/register/register_internal.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/engine/engine.h>
@@ -249,9 +249,10 @@ static void find_candidates(struct list *l)
              sw_pseudonym_last_digits(sw_intern_text(&r->idno, p->idno)), "证件尾号", "ENDS IN")   \
     FIELD("household", HOUSEHOLD, p->household, "户编号", "HOUSEHOLD", .is_wide = true)
 
-const struct sw_result_type sw_registered_person_type = {"RegisteredPerson", SW_FIELDS(PERSON)};
+static const struct sw_result_type registered_person_type = {"RegisteredPerson", SW_FIELDS(PERSON)};
 
-void sw_registered_person_put(const struct sw_result *out, uint32_t person)
+/* Writes the fields of the person with this index in the register. */
+static void registered_person_put(const struct sw_result *out, uint32_t person)
 {
     const struct sw_registry *r = &out->engine->registry;
     const struct sw_person *p = &r->person[person];
@@ -271,7 +272,7 @@ static bool is_compared(enum sw_fit fit)
     FIELD_IF(is_compared(area), "has_same_area", BOOLEAN, area == SW_FITS, NULL)
 
 static const struct sw_result_type candidate_type = {
-    "MatchCandidate", .base = &sw_registered_person_type, SW_FIELDS(CANDIDATE)};
+    "MatchCandidate", .base = &registered_person_type, SW_FIELDS(CANDIDATE)};
 
 static void put_candidates(const struct sw_result *out, const struct entry *t)
 {
@@ -283,7 +284,7 @@ static void put_candidates(const struct sw_result *out, const struct entry *t)
         enum sw_fit area = sw_area_fits(r, t->candidate[i], &t->who);
 
         sw_jw_object(out->w);
-        sw_registered_person_put(out, t->candidate[i]);
+        registered_person_put(out, t->candidate[i]);
         SW_PUT_FIELDS(out, CANDIDATE);
         sw_jw_end(out->w);
     }
@@ -474,7 +475,9 @@ const struct sw_resource sw_match_resource = {
     SW_ORDERS({"old", .key = by_arrival}),
 };
 
-bool sw_match_is_listed(struct sw_engine *view, struct sw_str id, struct sw_str *idno)
+/* Checks whether `id` is listed. If so, stores the identity number that accepting it assigns, which
+ * lies in the view. That is empty if the number belongs to exactly one person already. */
+static bool match_is_listed(struct sw_engine *view, struct sw_str id, struct sw_str *idno)
 {
     struct list all = find_all(view);
     uint64_t identity;
@@ -501,14 +504,14 @@ static enum sw_status put_person(struct sw_call *call)
 
     if (person == SW_NONE)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no person %s is registered"), id.p);
-    sw_registered_person_put(sw_call_result(call), person);
+    registered_person_put(sw_call_result(call), person);
     return SW_STATUS_OK;
 }
 
-/* Finds the entry that the call names, like sw_match_is_listed(). */
+/* Finds the entry that the call names, like match_is_listed(). */
 static enum sw_status find_match(struct sw_call *call, struct sw_str *idno)
 {
-    if (sw_match_is_listed(sw_call_result(call)->engine, sw_arg(call, "match"), idno))
+    if (match_is_listed(sw_call_result(call)->engine, sw_arg(call, "match"), idno))
         return SW_STATUS_OK;
     return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no mismatch %s; see `shouwang match list`"),
                         sw_arg(call, "match").p);
@@ -571,7 +574,7 @@ const struct sw_operation sw_match_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = match_accept,
-        .result = &sw_registered_person_type,
+        .result = &registered_person_type,
     },
     {
         .name = "match decline",

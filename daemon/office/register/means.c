@@ -4,9 +4,7 @@
 #include "core/engine/state/records.h"
 #include "core/model/register/members.h"
 #include "core/result/income.h"
-#include "office/register/answer_facts.h"
-#include "office/register/facts.h"
-#include "office/register/household.h"
+#include "office/register/register_internal.h"
 #include <math.h>
 
 const struct sw_result_type sw_savings_type = {

@@ -1,7 +1,7 @@
 /* measure.c - reads a household's measures of help from its history. */
-#include "office/register/measure.h"
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/state/records.h"
+#include "office/register/register.h"
 
 /* Returns the values of a stream's field "kind", or NULL if that is not an enumeration. */
 static const struct sw_enum *kinds_of(const struct sw_stream *st, uint32_t *index)

@@ -2,7 +2,7 @@
  * for it. */
 #include "core/model/register/members.h"
 #include "core/result/fact.h"
-#include "office/register/missing_internal.h"
+#include "office/register/register.h"
 
 #define MEMBER_REFERENCE(FIELD, FIELD_IF)                                                          \
     FIELD("id", TEXT, sw_member_key(r, person, key), NULL)                                         \

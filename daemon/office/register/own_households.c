@@ -2,7 +2,7 @@
  * and those whose savings an informant estimates. */
 #include "core/engine/submissions/fact_corrections.h"
 #include "core/engine/viewer/viewer_cases.h"
-#include "office/register/household.h"
+#include "office/register/register_internal.h"
 #include <stdlib.h>
 
 /* ---- access ------------------------------------------------------------------------------- */

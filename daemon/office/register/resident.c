@@ -3,9 +3,7 @@
 #include "core/engine/notify/notify.h"
 #include "core/model/events/imported.h"
 #include "core/model/register/members.h"
-#include "office/register/household.h"
-#include "office/register/measure.h"
-#include "office/register/resident_internal.h"
+#include "office/register/register_internal.h"
 
 struct resident {
     uint32_t household;

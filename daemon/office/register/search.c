@@ -10,7 +10,7 @@
 #include "core/engine/state/state.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "core/model/register/members.h"
-#include "office/register/household.h"
+#include "office/register/register.h"
 
 enum { TAIL_MIN = 4 /* bytes */, FORMS = 2 };
 

@@ -6,8 +6,7 @@
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/state/records.h"
 #include "core/model/register/members.h"
-#include "office/register/household.h"
-#include "office/register/resident_internal.h"
+#include "office/register/register_internal.h"
 
 enum kind {
     ENTRY,

@@ -1,6 +1,7 @@
 /* area_totals.c - the totals per area, for the workbench's map and the wall screen. */
-#include "office/reports/area_totals.h"
-#include "office/cases/case_internal.h"
+#include "core/engine/viewer/viewer_cases.h"
+#include "office/cases/cases.h"
+#include "office/reports/reports.h"
 #include <stdlib.h>
 
 enum { HOUSEHOLDS, MONITORED, OWNERLESS, OPEN, HELPED, HIGHEST, LATE, SUMS };

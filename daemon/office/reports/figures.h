@@ -1,7 +1,7 @@
 /* figures.h - the figures of the monthly report and the wall screen, each with its one definition.
- * Layer: report. The definitions in figures.c are the texts that users are shown. */
-#ifndef REPORT_FIGURES_H
-#define REPORT_FIGURES_H
+ * The definitions in figures.c are the texts that users are shown. */
+#ifndef REPORTS_FIGURES_H
+#define REPORTS_FIGURES_H
 
 #include "core/result/result.h"
 

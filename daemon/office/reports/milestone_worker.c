@@ -6,6 +6,7 @@
 #include "base/os/process.h"
 #include "base/text/i18n.h"
 #include "office/reports/milestones.h"
+#include "office/reports/reports.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>

@@ -6,7 +6,7 @@
 #include "office/reports/milestones.h"
 #include "base/text/scan.h"
 #include "core/rules/workflow/steps.h"
-#include "scan_internal.h"
+#include "office/reports/reports_internal.h"
 #include "service/store/cursor.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* milestones.h - reads from the stored steps in which figures (figures.h) each case counts.
- * Layer: report. A month is a number: year * 12 + month, with January as 0. */
-#ifndef REPORT_MILESTONES_H
-#define REPORT_MILESTONES_H
+ * A month is a number: year * 12 + month, with January as 0. */
+#ifndef REPORTS_MILESTONES_H
+#define REPORTS_MILESTONES_H
 
 #include "office/reports/figures.h"
 #include "service/store/query.h"
@@ -58,8 +58,5 @@ enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone,
 enum sw_code sw_milestone_worker_run(const char *database, const char *key_file,
                                      const struct sw_zone *zone, struct sw_report_span span,
                                      sw_milestone_fn *each, void *ctx, struct sw_err *err);
-/* Runs `shouwangd --milestones`, and returns its exit status. */
-int sw_milestone_worker_main(const char *database, const char *key_file, const char *zone_name,
-                             const char *span);
 
 #endif

@@ -1,6 +1,5 @@
 /* progress.h - counts the figures of figures.h for a month or year in every area. The report and
  * the wall screen are two views of this count.
- * Layer: report.
  *
  *     p = sw_progress_new(engine, area, span, today);
  *     sw_query_milestones(q, zone, span, sw_progress_add, p, err);
@@ -9,8 +8,8 @@
  *     sw_monthly_put(out, p);
  *     sw_progress_free(p);
  */
-#ifndef REPORT_PROGRESS_H
-#define REPORT_PROGRESS_H
+#ifndef REPORTS_PROGRESS_H
+#define REPORTS_PROGRESS_H
 
 #include "office/reports/milestones.h"
 #include <shouwang/engine/engine.h>

@@ -1,7 +1,7 @@
 /* progress_internal.h - the tallies that progress.c counts and monthly.c writes. Private to
- * report/. */
-#ifndef REPORT_PROGRESS_INTERNAL_H
-#define REPORT_PROGRESS_INTERNAL_H
+ * reports/. */
+#ifndef REPORTS_PROGRESS_INTERNAL_H
+#define REPORTS_PROGRESS_INTERNAL_H
 
 #include "core/engine/evaluate/income_course.h"
 #include "office/reports/progress.h"

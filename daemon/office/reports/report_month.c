@@ -1,8 +1,8 @@
 /* report_month.c - counts the figures for a call, and handles `report month`. */
 #include "api/output/result_table.h"
-#include "office/cases/case.h"
-#include "office/register/measure.h"
-#include "report_internal.h"
+#include "office/cases/cases.h"
+#include "office/register/register.h"
+#include "office/reports/reports_internal.h"
 #include "service/config/config.h"
 #include <shouwang/model/registry.h>
 

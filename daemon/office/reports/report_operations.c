@@ -2,9 +2,9 @@
 #include "api/ids.h"
 #include "api/output/result_table.h"
 #include "base/share.h"
-#include "office/cases/household/visits.h"
+#include "office/cases/cases.h"
+#include "office/reports/reports_internal.h"
 #include "office/reports/statistics.h"
-#include "report_internal.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/model/registry.h>
 #include <stdlib.h>

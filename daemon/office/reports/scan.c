@@ -1,6 +1,6 @@
 /* scan.c - reads all cases and their steps from the database in one pass, and hands them to a
  * report's callbacks. It gives the callbacks a block of working memory for each case. */
-#include "scan_internal.h"
+#include "office/reports/reports.h"
 #include "service/store/query.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

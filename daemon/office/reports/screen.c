@@ -1,8 +1,7 @@
 /* screen.c - `screen show`: all that a wall screen shows. It includes no personal data. */
+#include "api/daemon.h"
 #include "core/rules/term.h"
-#include "office/cases/household/workbench_internal.h"
-#include "office/reports/area_totals.h"
-#include "report_internal.h"
+#include "office/reports/reports_internal.h"
 
 #define COUNTY(FIELD, FIELD_IF)                                                                    \
     FIELD("text", TEXT, totals,                                                                    \

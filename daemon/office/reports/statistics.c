@@ -3,7 +3,7 @@
 #include "office/reports/statistics.h"
 #include "base/text/utf8.h"
 #include "core/engine/notify/tracking/delivery_status.h"
-#include "scan_internal.h"
+#include "office/reports/reports_internal.h"
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

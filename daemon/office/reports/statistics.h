@@ -1,13 +1,12 @@
 /* statistics.h - counts what became of alerts: answers, visits, findings and messages.
- * Layer: report.
  *
  * Every query counts the stored cases and steps again, at about 10 µs per step, so no stored total
  * can be out of date. A case counts in the month in which it opened. A missed household counts in
  * the month in which it was found, and under no rule, level or role. Grouping by person is left out
  * on purpose: the statistics are for finding noisy rules and areas without help, not for ranking
  * staff. */
-#ifndef REPORT_STATISTICS_H
-#define REPORT_STATISTICS_H
+#ifndef REPORTS_STATISTICS_H
+#define REPORTS_STATISTICS_H
 
 #include "service/store/query.h"
 #include <shouwang/base/zone.h>

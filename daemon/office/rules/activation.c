@@ -1,5 +1,5 @@
 /* activation.c - the past activations of rules. An item is a struct sw_activation. */
-#include "office/rules/activation.h"
+#include "office/rules/rules_internal.h"
 #include "service/loop/reload/activate.h"
 #include "service/store/query.h"
 

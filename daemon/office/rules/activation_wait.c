@@ -2,7 +2,7 @@
  * activated or refused them. */
 #include "api/call.h"
 #include "api/daemon.h"
-#include "office/rules/rules.h"
+#include "office/rules/rules_internal.h"
 #include "service/loop/reload/activate.h"
 #include <ev.h>
 #include <shouwang/base/mem.h>

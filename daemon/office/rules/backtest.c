@@ -4,7 +4,7 @@
  * thread each, and a single one is split by household. */
 #include "office/rules/backtest.h"
 #include "core/rules/settings.h"
-#include "office/reports/scan_internal.h"
+#include "office/reports/reports.h"
 #include "service/store/replay.h"
 #include <pthread.h>
 

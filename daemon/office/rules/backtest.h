@@ -1,7 +1,6 @@
-/* backtest.h - runs backtests (explain/backtest.h) over a database, on two threads.
- * Layer: report. */
-#ifndef REPORT_BACKTEST_H
-#define REPORT_BACKTEST_H
+/* backtest.h - runs backtests (explain/backtest.h) over a database, on two threads. */
+#ifndef RULES_BACKTEST_H
+#define RULES_BACKTEST_H
 
 #include "core/explain/backtest/backtest.h"
 #include "service/store/query.h"

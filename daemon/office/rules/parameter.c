@@ -1,12 +1,12 @@
 /* parameter.c - the parameters and rules that two people can change in the workbench. Their values
  * are decimal texts or "unset", exactly as a rule file has them and as a change gives them. */
-#include "office/rules/parameter.h"
 #include "base/text/number.h"
 #include "core/rules/describe/describe.h"
 #include "core/rules/describe_parts.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests/tests.h"
 #include "office/rules/rule_form.h"
+#include "office/rules/rules_internal.h"
 
 #define LATER_VALUE(FIELD, FIELD_IF)                                                               \
     FIELD("since", DATE, d->from, NULL)                                                            \

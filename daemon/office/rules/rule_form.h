@@ -1,5 +1,4 @@
 /* rule_form.h - the form that writes a common rule into local.yaml, and the source text of a rule.
- * Layer: view.
  *
  * A filled form is a JSON object of strings:
  *
@@ -14,8 +13,8 @@
  *
  * The result is an ordinary rule, with the form in a comment. It can be reopened for as long as
  * that form gives the same text, so the form never hides or overwrites an edit made by hand. */
-#ifndef VIEW_RULE_FORM_H
-#define VIEW_RULE_FORM_H
+#ifndef RULES_RULE_FORM_H
+#define RULES_RULE_FORM_H
 
 #include "core/result/result.h"
 #include "core/rules/rules.h"

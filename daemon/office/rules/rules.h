@@ -1,13 +1,15 @@
-/* rules.h - the handlers of the noun "rules" that have files of their own, and the functions that
- * find a version of the rules for a call. */
-#ifndef API_NOUNS_RULES_H
-#define API_NOUNS_RULES_H
+/* rules.h - the county's rules and settings: finding a version, previewing and changing it. */
+#ifndef OFFICE_RULES_H
+#define OFFICE_RULES_H
 
 #include "api/call.h"
 #include "core/engine/review/tuning.h"
+#include "core/rules/settings.h"
 #include <shouwang/rules/ruleset.h>
 
-struct sw_activation_request;
+struct sw_preview;
+
+/* ---- versions of the rules, previews and tuning ---------------------------------------------- */
 
 /* Special values for the number of a ruleset activation: the newest one, and the one before the
  * newest that changed more than settings. */
@@ -47,23 +49,6 @@ bool sw_is_activation_number(const char *typed, int64_t *number);
  * after reporting the error. Do not call it in the daemon's own process. */
 struct sw_ruleset *sw_call_named_rules(struct sw_call *call, const char *typed, bool newest,
                                        const char **title);
-/* Compiles `rules` with changes in the format of sw_tuning_put(), and runs the tests in a new text
- * of local.yaml. The caller frees the result, which is NULL if there are errors in `diag`. */
-struct sw_ruleset *sw_changed_rules(const struct sw_ruleset *rules, const struct sw_json *changes,
-                                    sw_day today, struct sw_diag *diag);
-/* Does the same for a JSON text, and records the errors in the call. */
-struct sw_ruleset *sw_call_changed_rules(struct sw_call *call, const struct sw_ruleset *rules,
-                                         struct sw_str changes, sw_day today);
-/* Records the errors in `diag` and frees it. Returns SW_STATUS_INVALID if there was one. */
-enum sw_status sw_call_take_errors(struct sw_call *call, struct sw_diag *diag);
-/* Sets *tuned to the present settings with the tuning of the activation `number`. */
-enum sw_status sw_call_restored_tuning(struct sw_call *call, int64_t number, struct sw_str *tuned);
-
-/* Requests a change of rules (loop/reload/activate.h) and returns SW_STATUS_PENDING. The
- * activator's report becomes the result's text, or the detail of the problem. If the decision takes
- * longer than an HTTP client may wait, the call succeeds with "is_done": false. Only in the daemon.
- */
-enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_request request);
 
 /* clang-format off */
 /* Arguments that several operations on rules share. */
@@ -77,31 +62,25 @@ enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_reque
 /* how many days in the future the date of a preview may be */
 enum { SW_PREVIEW_DAYS = 366 };
 
-struct sw_preview;
-
-extern const struct sw_result_type sw_rules_preview_type;
-/* Handles `rules preview` in the daemon, for changes or for the rollback of the newest change. */
-enum sw_status sw_rules_preview(struct sw_call *call);
 /* Runs a preview and writes it as the call's result. `source` says where the rules come from. */
 enum sw_status sw_call_put_preview(struct sw_call *call, const struct sw_preview *settings,
                                    const char *source);
 /* Returns how many affected households the call wants listed, up to `most`. */
 uint32_t sw_preview_limit(const struct sw_call *call, uint32_t most);
-/* Prints a preview as sentences and tables. */
-void sw_preview_render(const struct sw_json *root, FILE *out);
-/* Handles `rules backtest`: runs a version of the rules over the stored past. */
-enum sw_status sw_rules_backtest(struct sw_call *call);
-/* Prints a backtest's tables with the reasons for caution. */
-void sw_backtest_render(const struct sw_json *result, FILE *out);
-
-/* ---- tuning.c -------------------------------------------------------------------------------- */
 
 /* Handles `review approve` and `review decline` for a change of parameters. */
 enum sw_status sw_tuning_decide(struct sw_call *call);
-/* Acts like sw_call_restored_tuning(), but only for the activation before the newest change, and
- * only if that was approved in the workbench within a week, or if its rollback is proposed. */
-enum sw_status sw_tuning_previous(struct sw_call *call, int64_t number, struct sw_str *tuned);
-/* Returns a signature that proves that a preview had the result that `p` states. */
-struct sw_str sw_tuning_seal(struct sw_call *call, struct sw_tuning_proposal p);
+
+/* ---- settings (core/rules/settings.h) -------------------------------------------------------- */
+
+/* Changes a setting by an activation of the rules, and leaves an audit record. If `is_reported`, it
+ * needs the permission `manage`, and another officer is notified, unless the operator makes it.
+ * `what` describes the change in Chinese. The handler must return the result, which is
+ * SW_STATUS_INVALID for a bad value, and SW_STATUS_CONFLICT for an outdated version or an empty
+ * log. A value that is in force already succeeds without an activation. Only in the daemon. */
+enum sw_status sw_call_change_setting(struct sw_call *call, const struct sw_setting *change,
+                                      struct sw_str what, bool is_reported);
+/* Returns `text` as a JSON string, for the value of a setting. */
+struct sw_str sw_call_json_string(struct sw_call *call, struct sw_str text);
 
 #endif

@@ -4,7 +4,7 @@
  * It only reads the database, in the CLI or in a worker process, at a low priority. */
 #include "api/output/result_table.h"
 #include "office/rules/backtest.h"
-#include "rules.h"
+#include "office/rules/rules_internal.h"
 #include "service/config/config.h"
 #include "service/store/replay.h"
 #include <sys/resource.h>

@@ -2,8 +2,7 @@
 #include "api/access/audit.h"
 #include "api/api.h"
 #include "core/explain/backtest/backtest.h"
-#include "office/rules/activation.h"
-#include "rules.h"
+#include "office/rules/rules_internal.h"
 #include "service/loop/reload/activate.h"
 
 static enum sw_status rules_reload(struct sw_call *call)

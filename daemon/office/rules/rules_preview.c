@@ -6,7 +6,7 @@
 #include "api/output/result_table.h"
 #include "core/explain/preview.h"
 #include "core/rules/settings.h"
-#include "rules.h"
+#include "office/rules/rules_internal.h"
 #include "service/config/config.h"
 #include "service/loop/reload/activate.h"
 #include "service/loop/reload/rulecheck.h"

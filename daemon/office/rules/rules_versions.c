@@ -3,7 +3,7 @@
 #include "api/output/local_time.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests/tests.h"
-#include "rules.h"
+#include "office/rules/rules_internal.h"
 #include "service/config/config.h"
 #include "service/loop/reload/activate.h"
 #include "service/loop/reload/rulecheck.h"

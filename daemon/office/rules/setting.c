@@ -3,12 +3,11 @@
  *
  * A change counts at once, and another officer is notified. The audit records are also a setting's
  * history, so any earlier value can be set again. */
+#include "api/access/audit.h"
 #include "api/output/result_table.h"
 #include "core/rules/term.h"
-#include "office/cases/household/workbench_internal.h"
-#include "rules.h"
+#include "office/rules/rules_internal.h"
 #include "service/loop/reload/activate.h"
-#include "setting_internal.h"
 #include <shouwang/base/pseudonym.h>
 
 enum {

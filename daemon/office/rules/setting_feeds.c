@@ -2,7 +2,7 @@
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/model/schema/rights.h"
-#include "setting_internal.h"
+#include "office/rules/rules_internal.h"
 
 /* Checks an entry, and returns false if it names no feed. No user can hide that a working feed has
  * stopped. */

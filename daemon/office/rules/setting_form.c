@@ -1,6 +1,6 @@
 /* setting_form.c - the templates of paper forms as settings. */
 #include "office/forms/forms.h"
-#include "setting_internal.h"
+#include "office/rules/rules_internal.h"
 
 static bool describe(struct sw_named_setting *s)
 {

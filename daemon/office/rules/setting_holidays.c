@@ -1,6 +1,6 @@
 /* setting_holidays.c - the holidays of last year, this year and next year as settings. */
 #include "base/text/utf8.h"
-#include "setting_internal.h"
+#include "office/rules/rules_internal.h"
 #include <shouwang/base/date.h>
 #include <shouwang/model/calendar.h>
 

@@ -1,7 +1,7 @@
 /* setting_text.c - the texts of messages as settings, with samples of how they arrive. */
 #include "api/daemon.h"
 #include "base/text/utf8.h"
-#include "setting_internal.h"
+#include "office/rules/rules_internal.h"
 
 /* Returns a sample SMS in which the text is `draft`; see sw_message_text_sample(). */
 static struct sw_str sample_of(const struct sw_named_setting *s, struct sw_str draft,

@@ -6,18 +6,17 @@
  * A preview runs the rule tests and signs its result, and only a signed change can be proposed. The
  * proposal is a review item (engine/review/tuning.c), which any other activation makes obsolete.
  * Changes of texts and holidays do not count as activations here. */
+#include "api/access/audit.h"
 #include "api/access/totp.h"
+#include "api/daemon.h"
 #include "base/crypto/crypt.h"
 #include "base/text/utf8.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/rules/describe/describe.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests/tests.h"
-#include "office/cases/household/workbench_internal.h"
-#include "office/rules/activation.h"
-#include "office/rules/parameter.h"
 #include "office/rules/rule_form.h"
-#include "rules.h"
+#include "office/rules/rules_internal.h"
 #include "service/config/config.h"
 #include "service/loop/reload/activate.h"
 #include "service/store/query.h"

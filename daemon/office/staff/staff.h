@@ -1,6 +1,6 @@
-/* staff.h - the cadres with their duties, and whether messages reach them. Layer: view. */
-#ifndef VIEW_STAFF_H
-#define VIEW_STAFF_H
+/* staff.h - the cadres with their duties, and whether messages reach them. */
+#ifndef OFFICE_STAFF_H
+#define OFFICE_STAFF_H
 
 #include "api/resource.h"
 

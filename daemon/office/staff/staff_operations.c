@@ -8,7 +8,7 @@
 #include "base/text/number.h"
 #include "base/text/utf8.h"
 #include "core/engine/review.h"
-#include "office/messages/gateway_use.h"
+#include "office/messages/messages.h"
 #include "office/staff/staff.h"
 #include <shouwang/base/directory.h>
 #include <shouwang/base/pseudonym.h>

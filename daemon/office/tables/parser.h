@@ -8,9 +8,9 @@
  *                       or, at any point: FAILURE, which a SAMPLE may precede
  *
  * The parser holds no key, database or socket, and cannot open any. The daemon does not trust what
- * it returns. Layer: import. */
-#ifndef IMPORT_PARSER_H
-#define IMPORT_PARSER_H
+ * it returns. */
+#ifndef TABLES_PARSER_H
+#define TABLES_PARSER_H
 
 #include "office/tables/layout/layout.h"
 #include <shouwang/base/json.h>

@@ -14,9 +14,9 @@
  * If the parser refused a department's row, the second member is "event": a text with the readable
  * parts of the row as a CloudEvent. The service checks it for an emergency, and does not store it.
  *
- * Layer: import. Pure. */
-#ifndef IMPORT_REFUSED_H
-#define IMPORT_REFUSED_H
+ * Pure. */
+#ifndef TABLES_REFUSED_H
+#define TABLES_REFUSED_H
 
 #include <shouwang/base/json.h>
 

@@ -1,7 +1,7 @@
 /* sandbox_internal.h - removes the privileges and resources that the parser process does not need.
- * Private to import/. */
-#ifndef IMPORT_SANDBOX_INTERNAL_H
-#define IMPORT_SANDBOX_INTERNAL_H
+ * Private to tables/. */
+#ifndef TABLES_SANDBOX_INTERNAL_H
+#define TABLES_SANDBOX_INTERNAL_H
 
 #include <stdbool.h>
 #include <stddef.h>

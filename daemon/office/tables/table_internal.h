@@ -1,6 +1,6 @@
-/* table_internal.h - the declarations shared by the table*.c files. Private to import/. */
-#ifndef IMPORT_TABLE_INTERNAL_H
-#define IMPORT_TABLE_INTERNAL_H
+/* table_internal.h - the declarations shared by the table*.c files. Private to tables/. */
+#ifndef TABLES_TABLE_INTERNAL_H
+#define TABLES_TABLE_INTERNAL_H
 
 #include "base/text/cell.h"
 #include "core/model/events/details.h"

@@ -1,7 +1,7 @@
 /* income_lines.c - the scenario lines that check the income list and the week's work from it. */
 #include "../../lib/listing.h"
 #include "../../lib/tap.h"
-#include "office/register/income.h"
+#include "office/register/register_internal.h"
 #include "play.h"
 
 /* Compares a result with the words of a line from the fourth on, and frees it. */

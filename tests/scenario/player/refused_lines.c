@@ -1,7 +1,7 @@
 /* refused_lines.c - the refused rows of imported tables: lists them as an upload does, and plays
  * the scenario line `correct` through the daemon's own code for `event correct`. */
 #include "api/daemon.h"
-#include "office/feeds/event_operations.h"
+#include "office/feeds/feeds_internal.h"
 #include "office/tables/refused.h"
 #include "office/tables/rows/table.h"
 #include "play.h"

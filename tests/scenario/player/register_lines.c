@@ -5,7 +5,7 @@
 #include "core/model/events/cloudevent.h"
 #include "core/model/events/imported.h"
 #include "office/feeds/uploads/register_diff.h"
-#include "office/register/household.h"
+#include "office/register/register_internal.h"
 #include "play.h"
 #include <shouwang/model/registry.h>
 #include <stdlib.h>

@@ -4,7 +4,7 @@
 #include "core/model/schema/rights.h"
 #include "core/rules/folder.h"
 #include "core/rules/rules.h"
-#include "office/messages/gateway_use.h"
+#include "office/messages/messages.h"
 #include "rules_internal.h"
 #include "service/delivery/gateway.h"
 #include "service/intake/endpoints.h"

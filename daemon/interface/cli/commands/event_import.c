@@ -7,9 +7,8 @@
 #include "base/text/i18n.h"
 #include "event_import_internal.h"
 #include "event_upload_internal.h"
-#include "office/messages/notification.h"
-#include "office/tables/parser.h"
-#include "office/tables/rows/table.h"
+#include "office/messages/messages.h"
+#include "office/tables/tables.h"
 #include "service/config/config.h"
 #include <errno.h>
 #include <fcntl.h>

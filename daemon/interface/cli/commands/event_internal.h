@@ -3,7 +3,7 @@
 #define CLI_COMMANDS_EVENT_INTERNAL_H
 
 #include "api/call.h"
-#include "office/tables/layout/layout.h"
+#include "office/tables/tables.h"
 
 /* The result of `event publish` and `event import`. */
 extern const struct sw_result_type sw_sent_events_type;

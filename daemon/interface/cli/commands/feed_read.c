@@ -2,8 +2,8 @@
 #include "base/crypto/crypt.h"
 #include "base/os/log.h"
 #include "event_import_internal.h"
-#include "office/feeds/subscribe/subscribe.h"
-#include "office/tables/parser.h"
+#include "office/feeds/feeds.h"
+#include "office/tables/tables.h"
 #include "service/config/config.h"
 
 enum { PATIENCE_SECONDS = 30, KEY_BYTES = 16 };

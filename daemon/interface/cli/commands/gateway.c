@@ -1,6 +1,6 @@
 /* gateway.c - the commands `gateway test`, which sends a message itself and asks the daemon what
  * came back, and `gateway templates`. */
-#include "office/messages/gateway.h"
+#include "service/delivery/gateway.h"
 #include "api/ids.h"
 #include "api/output/local_time.h"
 #include "base/os/clock.h"
@@ -8,9 +8,9 @@
 #include "core/model/events/cloudevent.h"
 #include "core/rules/messages/texts.h"
 #include "core/rules/term.h"
+#include "office/messages/messages.h"
 #include "rules_internal.h"
 #include "service/config/config.h"
-#include "service/delivery/gateway.h"
 #include "service/delivery/sender.h"
 #include <ev.h>
 

@@ -7,7 +7,7 @@
 #include "base/os/file.h"
 #include "core/rules/folder.h"
 #include "office/rules/rules.h"
-#include "office/tables/layout/layout.h"
+#include "office/tables/tables.h"
 #include "rules_internal.h"
 #include "service/loop/reload/rulecheck.h"
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 /* schema.c - machine-readable descriptions of the files and events that Shouwang accepts. */
 #include "core/rules/folder.h"
-#include "office/feeds/subscribe/subscribe.h"
+#include "office/feeds/feeds.h"
 #include "office/rules/rules.h"
-#include "office/tables/layout/layout.h"
+#include "office/tables/tables.h"
 #include "service/config/config.h"
 #include "service/delivery/gateway.h"
 #include <shouwang/model/event.h>

@@ -2,7 +2,7 @@
  * require reading the whole log. */
 #include "base/crypto/crypt.h"
 #include "interface/cli/local/local.h"
-#include "office/feeds/event_operations.h"
+#include "office/feeds/feeds.h"
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

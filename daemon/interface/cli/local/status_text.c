@@ -3,8 +3,8 @@
 #include "api/output/local_time.h"
 #include "api/output/result_table.h"
 #include "interface/cli/local/local.h"
-#include "office/feeds/feed.h"
-#include "office/messages/gateway.h"
+#include "office/feeds/feeds.h"
+#include "office/messages/messages.h"
 #include "service/config/config.h"
 #include "service/store/query.h"
 #include <shouwang/model/calendar.h>

@@ -4,7 +4,7 @@
  * An application is stored before its code is sent, so it is not lost if the code never arrives.
  * Its receipt is at /apply/TICKET, where the ticket is the secret id of its event. The receipt
  * never shows how the application is handled, because that would reveal who is registered. */
-#include "office/cases/applications/application_operations.h"
+#include "office/cases/cases.h"
 #include "request_internal.h"
 
 /* This is shorter than the retention of dismissed applications. Otherwise the disappearance of a

@@ -1,9 +1,9 @@
 /* households.c - the phone pages about households: the user's own, one of them with its visit form,
  * an informant's estimates of savings, and the form that reports a family. The
  * rules for all of these are in office/cases/household/visit.c. */
-#include "office/benefits/referral.h"
-#include "office/cases/household/household.h"
-#include "office/cases/household/offline.h"
+#include "office/benefits/benefits.h"
+#include "office/cases/cases.h"
+#include "office/register/register.h"
 #include "request_internal.h"
 
 enum { PER_PAGE = 30 };

@@ -9,8 +9,7 @@
 #include "api/access/session.h"
 #include "interface/web/api.h"
 #include "interface/web/pages/pages.h"
-#include "office/cases/case.h"
-#include "office/cases/pages.h"
+#include "office/cases/cases.h"
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 

@@ -3,7 +3,7 @@
 #include "base/crypto/crypt.h"
 #include "base/os/file.h"
 #include "base/os/log.h"
-#include "office/cases/household/offline.h"
+#include "office/cases/cases.h"
 #include "request_internal.h"
 #include "service/delivery/sender.h"
 #include <stdlib.h>

@@ -2,6 +2,7 @@
  * that those counties have issued. */
 #include "base/os/file.h"
 #include "base/text/utf8.h"
+#include "office/reports/reports.h"
 #include "request_internal.h"
 #include <stdlib.h>
 

@@ -1,7 +1,7 @@
 /* setup.c - the page behind the installer's link, which logs the first administrator in. Only its
  * button uses the link up, because link previews open every link before the user does. */
 #include "core/engine/lifecycle/setup.h"
-#include "office/admin/setup_operations.h"
+#include "office/admin/admin.h"
 #include "request_internal.h"
 
 /* Shows the page: with the button if `is_valid`, and otherwise with what to do instead. */

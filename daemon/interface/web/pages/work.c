@@ -1,8 +1,7 @@
-/* work.c - GET /my, a cadre's one list of work. It joins lists of view/, and shows a household only
- * in the most urgent list that has it. */
-#include "office/cases/household/task.h"
-#include "office/cases/household/visit_form.h"
-#include "office/register/income.h"
+/* work.c - GET /my, a cadre's one list of work. It joins lists of office/, and shows a household
+ * only in the most urgent list that has it. */
+#include "office/cases/cases.h"
+#include "office/register/register.h"
 #include "request_internal.h"
 #include <shouwang/model/registry.h>
 

@@ -1,8 +1,8 @@
 /* application.c - families' own applications, and the villages that the public form offers. */
-#include "office/cases/applications/application.h"
 #include "core/engine/submissions/applications.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "core/result/fact.h"
+#include "office/cases/cases_internal.h"
 
 /* ---- fields --------------------------------------------------------------------------------- */
 

@@ -1,9 +1,9 @@
 /* application_operations.c - operations on families' own applications for help, and the checks of
  * the public form. */
-#include "office/cases/applications/application_operations.h"
 #include "api/access/limit.h"
 #include "api/output/qr.h"
 #include "base/text/utf8.h"
+#include "office/cases/cases_internal.h"
 #include "service/config/config.h"
 #include <shouwang/model/registry.h>
 

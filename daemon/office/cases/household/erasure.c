@@ -3,7 +3,7 @@
 #include "api/ids.h"
 #include "api/output/result_table.h"
 #include "core/engine/erase/erase.h"
-#include "office/cases/applications/application_operations.h"
+#include "office/cases/cases_internal.h"
 #include "service/config/config.h"
 #include "service/store/query.h"
 #include <glob.h>

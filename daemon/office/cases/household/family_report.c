@@ -1,6 +1,7 @@
 /* family_report.c - a logged-in person's report that a family is in difficulty. */
 #include "base/text/utf8.h"
-#include "office/cases/household/household.h"
+#include "office/cases/cases.h"
+#include "office/register/register.h"
 
 enum { NAME_CHARACTERS = 20, REPORT_CHARACTERS = 40, PHONE_CHARACTERS = 20 };
 

@@ -8,19 +8,9 @@
 #include "core/engine/submissions/fact_corrections.h"
 #include "core/model/register/facts.h"
 #include "core/model/register/members.h"
-#include "office/benefits/claim_internal.h"
-#include "office/cases/case.h"
-#include "office/cases/case_plan_internal.h"
-#include "office/cases/household/household.h"
-#include "office/cases/household/task.h"
-#include "office/cases/household/visit_form.h"
-#include "office/cases/household/workbench_internal.h"
-#include "office/cases/requirement_internal.h"
-#include "office/register/correction.h"
-#include "office/register/facts.h"
-#include "office/register/household.h"
-#include "office/register/income_course_internal.h"
-#include "office/register/missing_internal.h"
+#include "office/benefits/benefits.h"
+#include "office/cases/cases_internal.h"
+#include "office/register/register.h"
 #include <stdlib.h>
 
 enum { EVENTS_SHOWN = 50, CASES_SHOWN = 10 };
@@ -406,11 +396,14 @@ static void put_forwarded(const struct sw_result *out, uint32_t household)
           put_events(out, household, false, authors, &n_older), "发生过的事", "EVENTS")            \
     FIELD("older_event_count", INTEGER, n_older, NULL)
 
-const struct sw_result_type sw_household_page_type = {
+/* Extends sw_household_record_type by the means, cases, tasks, corrections and events. */
+static const struct sw_result_type household_page_type = {
     "HouseholdPage", .base = &sw_household_record_type, SW_FIELDS(PAGE)};
 
-void sw_household_document_put(const struct sw_result *out, uint32_t household,
-                               const struct sw_record_author *authors)
+/* Writes the fields of that page into the open object. The caller checks that the viewer has
+ * SW_ACCESS_STAFF. `authors` ends with an entry whose key is 0. */
+static void household_document_put(const struct sw_result *out, uint32_t household,
+                                   const struct sw_record_author *authors)
 {
     const enum sw_purpose purpose = sw_suggested_purpose(out->engine, household);
     struct sw_claims claims = sw_claims_find(out->engine, household, purpose == PURPOSE_MISSING);
@@ -466,9 +459,8 @@ enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id)
         sw_audit_view(call, sw_call_subject(call, "household", id));
     call->is_responsible = sw_viewer_is_cadre_of(sw_call_engine(call), call->viewer, id) ||
                            sw_call_may(call, SW_PERMISSION_DETAILS, "household", id);
-    sw_household_document_put(sw_call_result(call),
-                              sw_registry_household(sw_call_registry(call), id),
-                              sw_household_authors(call, id));
+    household_document_put(sw_call_result(call), sw_registry_household(sw_call_registry(call), id),
+                           sw_household_authors(call, id));
     return SW_STATUS_OK;
 }
 
@@ -489,7 +481,7 @@ const struct sw_operation sw_household_page_operations[] = {
         .audit = "case",
         .uses_county_term = true,
         .handler = household_show,
-        .result = &sw_household_page_type,
+        .result = &household_page_type,
     },
     {0},
 };

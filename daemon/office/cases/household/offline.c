@@ -1,12 +1,11 @@
 /* offline.c - dates the forms that have waited on a phone, and forwards those that are out of date.
  */
-#include "office/cases/household/offline.h"
 #include "api/access/limit.h"
 #include "base/text/utf8.h"
 #include "core/engine/benefits/claims.h"
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/viewer/viewer_cases.h"
-#include "workbench_internal.h"
+#include "office/cases/cases_internal.h"
 
 enum {
     PROMPT_SECONDS = 60, /* a form that arrives sooner counts from its arrival */

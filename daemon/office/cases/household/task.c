@@ -1,6 +1,5 @@
 /* task.c - the open tasks of households, as lists and totals, and the operations on them. A task is
  * something to find out or do for a household, which raises no alert. */
-#include "office/cases/household/task.h"
 #include "api/ids.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/cases/household.h"
@@ -8,7 +7,8 @@
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/state/frame/income.h"
 #include "core/engine/viewer/viewer_cases.h"
-#include "office/register/household.h"
+#include "office/cases/cases_internal.h"
+#include "office/register/register.h"
 #include <stdlib.h>
 
 /* ---- kinds ---------------------------------------------------------------------------------- */
@@ -276,7 +276,7 @@ static void put_totals(const struct sw_result *out, const struct tally *of_kind)
           .description =                                                                           \
               "The open tasks of each kind in the area, whatever the other filters are.")
 
-const struct sw_result_type sw_task_totals_type = {SW_FIELDS(TOTALS)};
+static const struct sw_result_type task_totals_type = {SW_FIELDS(TOTALS)};
 
 static void each_task(struct sw_listing *l)
 {
@@ -324,7 +324,9 @@ static struct sw_sort_key oldest_first(const struct sw_listing *l, const void *i
     return SW_SORT_KEY(t->since, 0, {text, id.n + 1 + kind.n});
 }
 
-const struct sw_resource sw_task_resource = {
+/* The open tasks. A listing needs a viewer, and its `context` is a struct sw_result that receives
+ * the members of task_totals_type. */
+static const struct sw_resource task_resource = {
     .type = &(const struct sw_result_type){"ListedTask", .base = &sw_task_type, SW_FIELDS(LISTED)},
     .put = put_item,
     .each = each_task,
@@ -362,8 +364,8 @@ const struct sw_operation sw_task_operations[] = {
         .audit = "list/tasks",
         .uses_county_term = true,
         .handler = sw_call_list_with_totals,
-        .resource = &sw_task_resource,
-        .result = &sw_task_totals_type,
+        .resource = &task_resource,
+        .result = &task_totals_type,
         .default_limit = 50,
     },
     {

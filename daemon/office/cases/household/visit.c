@@ -8,11 +8,8 @@
 #include "core/engine/submissions/fact_corrections.h"
 #include "core/model/events/visit_events.h"
 #include "core/model/register/members.h"
-#include "office/benefits/referral.h"
-#include "office/cases/household/household.h"
-#include "office/cases/household/offline.h"
-#include "office/cases/household/visits.h"
-#include "workbench_internal.h"
+#include "office/benefits/benefits.h"
+#include "office/cases/cases_internal.h"
 
 enum { NOTE_CHARACTERS = 100 };
 enum { INCOME_MAX = 10000000, MEMBERS_MAX = 40, SAVINGS_MAX = 4, REFERRALS_MAX = 50 };

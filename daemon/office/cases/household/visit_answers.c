@@ -9,10 +9,7 @@
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/cases/visits.h"
-#include "office/cases/household/household.h"
-#include "office/cases/household/offline.h"
-#include "office/cases/household/visit_form.h"
-#include "workbench_internal.h"
+#include "office/cases/cases_internal.h"
 
 struct answers {
     struct sw_str household;

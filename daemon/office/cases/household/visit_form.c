@@ -1,13 +1,10 @@
 /* visit_form.c - what a visitor can record at one household. The pages of the case and of the
  * household have the same form. */
-#include "office/cases/household/visit_form.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/submissions/applications.h"
-#include "office/benefits/claim_internal.h"
-#include "office/cases/case_internal.h"
-#include "office/register/facts.h"
-#include "office/register/household.h"
-#include "office/register/missing_internal.h"
+#include "office/benefits/benefits.h"
+#include "office/cases/cases_internal.h"
+#include "office/register/register.h"
 
 bool sw_viewer_may_visit(const struct sw_result *out, uint32_t household)
 {

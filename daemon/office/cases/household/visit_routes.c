@@ -1,6 +1,6 @@
 /* visit_routes.c - reports the visits of each route, and the families that they have found. */
 #include "core/engine/income_list/visit_list.h"
-#include "office/cases/household/visits.h"
+#include "office/cases/cases_internal.h"
 
 /* A case that opens within this many days after a visit found need is that visit's find. */
 enum { FIND_DAYS = 30 };

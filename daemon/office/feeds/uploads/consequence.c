@@ -2,7 +2,7 @@
  * is one line: the bits of its kinds as a number, a space, and its JSON. */
 #include "office/feeds/uploads/consequence.h"
 #include "core/engine/review/review.h"
-#include "office/register/facts.h"
+#include "office/register/register.h"
 #include <shouwang/model/replace.h>
 #include <stdlib.h>
 

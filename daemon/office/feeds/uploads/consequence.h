@@ -1,7 +1,7 @@
 /* consequence.h - what an import does to each family, found by comparing the families before and
- * after its rows. Layer: view. The work grows with the county, so it belongs in a child process. */
-#ifndef VIEW_CONSEQUENCE_H
-#define VIEW_CONSEQUENCE_H
+ * after its rows. The work grows with the county, so it belongs in a child process. */
+#ifndef UPLOADS_CONSEQUENCE_H
+#define UPLOADS_CONSEQUENCE_H
 
 #include "api/resource.h"
 

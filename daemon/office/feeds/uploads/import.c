@@ -1,7 +1,7 @@
 /* import.c - what the engine knows about a recently imported file. */
 #include "core/engine/feeds/feeds.h"
 #include "core/model/register/staff.h"
-#include "office/feeds/event.h"
+#include "office/feeds/feeds_internal.h"
 
 const struct sw_result_type sw_entity_type = {
     "RegisterEntity", SW_CHOICES(SW_CHOICE("area", "区划"), SW_CHOICE("household", "户"),

@@ -1,7 +1,7 @@
 /* reads.c - the uploads that are reads of a subscription. A subscription has no state but the
  * records of its last read and its last successful one; all older reads are deleted. */
 #include "core/model/events/imported.h"
-#include "office/feeds/subscription.h"
+#include "office/feeds/feeds.h"
 #include "office/feeds/uploads/uploads_internal.h"
 #include <shouwang/base/intern.h>
 

@@ -5,7 +5,7 @@
 #include "base/os/file.h"
 #include "base/os/log.h"
 #include "office/feeds/uploads/uploads_internal.h"
-#include "office/tables/rows/table.h"
+#include "office/tables/tables.h"
 #include <shouwang/model/registry.h>
 #include <stdlib.h>
 #include <unistd.h>

@@ -4,7 +4,7 @@
 #include "base/text/utf8.h"
 #include "core/model/register/references.h"
 #include "office/feeds/uploads/uploads_internal.h"
-#include "office/tables/rows/table.h"
+#include "office/tables/tables.h"
 #include <fcntl.h>
 #include <shouwang/model/registry.h>
 #include <stdlib.h>

@@ -7,7 +7,7 @@
 #include "core/model/register/members.h"
 #include "core/model/register/references.h"
 #include "office/feeds/uploads/uploads_internal.h"
-#include "office/register/facts.h"
+#include "office/register/register.h"
 #include "register_diff_internal.h"
 #include <stdlib.h>
 

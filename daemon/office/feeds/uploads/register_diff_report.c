@@ -1,6 +1,6 @@
 /* register_diff_report.c - decides whether a table changes the register suspiciously much, and
  * writes the comparison as JSON and as text. */
-#include "office/feeds/event.h"
+#include "office/feeds/feeds_internal.h"
 #include "office/feeds/uploads/uploads_internal.h"
 #include "register_diff_internal.h"
 

@@ -1,8 +1,8 @@
 /* resource.c - an upload as the API shows it, and the list of uploads and imports. */
 #include "core/engine/feeds/feeds.h"
-#include "office/feeds/event.h"
+#include "office/feeds/feeds_internal.h"
 #include "office/feeds/uploads/register_diff.h"
-#include "office/messages/notification.h"
+#include "office/messages/messages.h"
 #include "uploads.h"
 #include <stdlib.h>
 

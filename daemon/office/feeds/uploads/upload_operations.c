@@ -10,14 +10,12 @@
 #include "core/engine/lifecycle/setup.h"
 #include "core/model/schema/rights.h"
 #include "core/rules/describe/layout_terms.h"
-#include "office/feeds/event_operations.h"
+#include "office/feeds/feeds_internal.h"
 #include "office/feeds/uploads/consequence.h"
 #include "office/feeds/uploads/register_diff.h"
-#include "office/rules/setting_internal.h"
-#include "office/tables/layout/matching.h"
-#include "office/tables/rows/table.h"
+#include "office/rules/rules.h"
+#include "office/tables/tables.h"
 #include "service/config/config.h"
-#include "upload_internal.h"
 #include <fcntl.h>
 #include <unistd.h>
 

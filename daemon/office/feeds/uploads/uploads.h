@@ -10,7 +10,7 @@
 #include "api/caller.h"
 #include "api/resource.h"
 #include "base/text/i18n.h"
-#include "office/tables/parser.h"
+#include "office/tables/tables.h"
 #include "service/config/config.h"
 #include "service/loop/service.h"
 #include "service/store/file_keys.h"

@@ -1,6 +1,6 @@
 /* grid.h - reads the bytes of a spreadsheet file as sheets, rows and typed cells.
  *
- * Layer: import. The format is recognised by content, never by the file's name: Office Open XML
+ * The format is recognised by content, never by the file's name: Office Open XML
  * (.xlsx, ECMA-376), the binary format of Excel 95 to 2003 (.xls), Excel 2003 XML, an HTML table,
  * or delimited text in UTF-8, GB18030 or UTF-16.
  *
@@ -14,8 +14,8 @@
  * Files are untrusted. All unpacked bytes, cells and texts of a file are charged to one budget,
  * which grows with the size of the file, so a small file cannot cause much work. Reading a sheet
  * again is not charged twice. Error messages are translated and say what to do. */
-#ifndef IMPORT_GRID_GRID_H
-#define IMPORT_GRID_GRID_H
+#ifndef GRID_GRID_H
+#define GRID_GRID_H
 
 #include <shouwang/base/err.h>
 #include <shouwang/base/str.h>

@@ -1,9 +1,9 @@
-/* grid_internal.h - what the readers of the file formats share. Private to import/grid/.
+/* grid_internal.h - what the readers of the file formats share. Private to grid/.
  *
  * A function that returns false has failed and has put the reason in the grid's `err`, unless its
  * comment says otherwise. Columns are counted from 0 and lines from 1. */
-#ifndef IMPORT_GRID_INTERNAL_H
-#define IMPORT_GRID_INTERNAL_H
+#ifndef GRID_GRID_INTERNAL_H
+#define GRID_GRID_INTERNAL_H
 
 #include "base/text/i18n.h"
 #include "office/tables/grid/grid.h"

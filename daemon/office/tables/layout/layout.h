@@ -1,10 +1,10 @@
 /* layout.h - layouts, which map the columns of a table to events. Each kind of table
  * has one layout file, rules/feeds/NAME.yaml.
  *
- * Layer: import. A layout is immutable after loading, and borrows the schema that it was checked
+ * A layout is immutable after loading, and borrows the schema that it was checked
  * against. */
-#ifndef IMPORT_LAYOUT_H
-#define IMPORT_LAYOUT_H
+#ifndef LAYOUT_LAYOUT_H
+#define LAYOUT_LAYOUT_H
 
 #include <shouwang/model/schema.h>
 

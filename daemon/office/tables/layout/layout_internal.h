@@ -1,6 +1,6 @@
-/* layout_internal.h - the declarations shared by the layout*.c files. Private to import/. */
-#ifndef IMPORT_LAYOUT_INTERNAL_H
-#define IMPORT_LAYOUT_INTERNAL_H
+/* layout_internal.h - the declarations shared by the layout*.c files. Private to layout/. */
+#ifndef LAYOUT_LAYOUT_INTERNAL_H
+#define LAYOUT_LAYOUT_INTERNAL_H
 
 #include "office/tables/layout/layout.h"
 

@@ -1,7 +1,7 @@
 /* matching.h - helps a clerk to describe an unknown table: shows its columns, lists the targets
- * that a column can fill, and turns the clerk's choices into a layout file. Layer: import. Pure. */
-#ifndef IMPORT_MATCHING_H
-#define IMPORT_MATCHING_H
+ * that a column can fill, and turns the clerk's choices into a layout file. Pure. */
+#ifndef LAYOUT_MATCHING_H
+#define LAYOUT_MATCHING_H
 
 #include "core/result/result.h"
 #include "office/tables/rows/table.h"

@@ -9,9 +9,9 @@
  *     rc = sw_table_status(t, err);
  *     sw_table_close(t);
  *
- * Layer: import. Pure: the caller reads the file and sends the events. Messages are translated. */
-#ifndef IMPORT_TABLE_H
-#define IMPORT_TABLE_H
+ * Pure: the caller reads the file and sends the events. Messages are translated. */
+#ifndef ROWS_TABLE_H
+#define ROWS_TABLE_H
 
 #include "office/tables/layout/layout.h"
 #include <shouwang/base/err.h>

@@ -1,10 +1,21 @@
-/* report_internal.h - the functions of report_month.c, for the monthly report and the wall screen.
- * Private to api/nouns/. */
-#ifndef API_NOUNS_REPORT_INTERNAL_H
-#define API_NOUNS_REPORT_INTERNAL_H
+/* reports_internal.h - what only the files of this subject share. */
+#ifndef OFFICE_REPORTS_INTERNAL_H
+#define OFFICE_REPORTS_INTERNAL_H
 
 #include "api/call.h"
 #include "office/reports/progress.h"
+#include "office/reports/reports.h"
+
+/* ---- one pass over all cases and steps ------------------------------------------------------- */
+
+/* Checks whether a step, after which the case has this outcome, brings an alert to a case that
+ * began as routine. A further cause alone alerts nobody once the risk is cleared. */
+static inline bool sw_step_ends_routine(enum sw_step kind, struct sw_str outcome)
+{
+    return kind == STEP_RISEN || (kind == STEP_CAUSE && !sw_str_is(outcome, "cleared"));
+}
+
+/* ---- the monthly report and the wall screen -------------------------------------------------- */
 
 extern const struct sw_result_type sw_report_month_type;
 

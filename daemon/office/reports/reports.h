@@ -1,11 +1,21 @@
-/* scan_internal.h - the one pass over all cases and steps from which statistics and samples are
- * computed. Private to report/. */
-#ifndef REPORT_SCAN_INTERNAL_H
-#define REPORT_SCAN_INTERNAL_H
+/* reports.h - counts what has happened in the county, for its reports, statistics and screens. */
+#ifndef OFFICE_REPORTS_H
+#define OFFICE_REPORTS_H
 
+#include "core/result/result.h"
 #include "core/rules/workflow/steps.h"
 #include "service/store/query.h"
 #include <shouwang/base/json.h>
+
+/* ---- totals by area -------------------------------------------------------------------------- */
+
+extern const struct sw_result_type sw_area_totals_type;
+
+/* Writes one element for each area. No personal data is included. This evaluates every household
+ * that has no cadre, so it is too slow for the event loop. */
+void sw_area_totals_put(const struct sw_result *out);
+
+/* ---- one pass over all cases and steps ------------------------------------------------------- */
 
 /* A case's step as sw_scan_cases() passes it to the callback on_step(), with its kind and data
  * decoded. Its strings are valid only during that call. */
@@ -17,13 +27,6 @@ struct sw_scanned_step {
     /* the step's parsed JSON data; NULL if it is absent, unreadable or was not requested */
     const struct sw_json *data;
 };
-
-/* Checks whether a step, after which the case has this outcome, brings an alert to a case that
- * began as routine. A further cause alone alerts nobody once the risk is cleared. */
-static inline bool sw_step_ends_routine(enum sw_step kind, struct sw_str outcome)
-{
-    return kind == STEP_RISEN || (kind == STEP_CAUSE && !sw_str_is(outcome, "cleared"));
-}
 
 /* The callbacks for one pass over all cases and their steps. Their argument `state` is a block of
  * `state_size` bytes for each case, initially zero. */
@@ -49,5 +52,15 @@ struct sw_scan {
 /* Runs the scan inside one read transaction, at about 10 µs per step. Returns the error of the
  * first query that fails. */
 enum sw_code sw_scan_cases(struct sw_query *q, const struct sw_scan *scan, struct sw_err *err);
+
+/* ---- the monthly report and the wall screen -------------------------------------------------- */
+
+/* The path of the link that opens a wall screen, a page that displays one area's totals. The
+ * screen's access token follows the '#'. */
+#define SW_SCREEN_LINK "/screen#"
+
+/* Runs `shouwangd --milestones`, and returns its exit status. */
+int sw_milestone_worker_main(const char *database, const char *key_file, const char *zone_name,
+                             const char *span);
 
 #endif

@@ -1,10 +1,20 @@
-/* claim_internal.h - what one household could get, and what to ask it. Private to view/. */
-#ifndef VIEW_CLAIM_INTERNAL_H
-#define VIEW_CLAIM_INTERNAL_H
+/* benefits.h - claims: the benefits that households probably qualify for and the standing tests
+ * that they fail, and the referrals to the offices that grant them. */
+#ifndef OFFICE_BENEFITS_H
+#define OFFICE_BENEFITS_H
 
+#include "api/call.h"
 #include "core/engine/benefits/claims.h"
-#include "core/result/result.h"
 #include <shouwang/base/mem.h>
+
+/* ---- the claims of all households ------------------------------------------------------------ */
+
+extern const struct sw_result_type sw_claim_totals_type, sw_missing_list_type;
+
+/* Writes the payers' lists that are not whole for the entire county into the open array. */
+void sw_missing_lists_put(const struct sw_result *out);
+
+/* ---- the claims of one household, and what to ask it ----------------------------------------- */
 
 extern const struct sw_result_type sw_claim_type, sw_referral_choice_type;
 
@@ -28,5 +38,14 @@ void sw_referral_choices_put(const struct sw_result *out, const struct sw_claims
 /* Writes at most `most` questions from the index `from` on into the open array. */
 void sw_questions_put(const struct sw_result *out, const struct sw_claims *all, uint32_t from,
                       uint32_t most);
+
+/* ---- referrals ------------------------------------------------------------------------------- */
+
+/* Queues a logged-in person's referral of a household for the rule `benefit` or, if `refusal` is
+ * not empty, the report that the office has refused for that reason. `member` is a member's id if
+ * the benefit is per person, and otherwise empty. A repeated referral adds nothing. Returns
+ * SW_STATUS_CONFLICT if there is no open claim, or no referral that could have been refused. */
+enum sw_status sw_benefit_refer(struct sw_call *call, struct sw_str household,
+                                struct sw_str benefit, struct sw_str member, struct sw_str refusal);
 
 #endif

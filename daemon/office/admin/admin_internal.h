@@ -1,0 +1,61 @@
+/* admin_internal.h - what only the files of this subject share. */
+#ifndef OFFICE_ADMIN_INTERNAL_H
+#define OFFICE_ADMIN_INTERNAL_H
+
+#include "core/engine/review.h"
+#include "office/admin/admin.h"
+#include "service/delivery/gateway.h"
+#include <ev.h>
+
+/* ---- the status ------------------------------------------------------------------------------ */
+
+extern const struct sw_result_type sw_status_type;
+
+/* ---- queues that wait for a person ----------------------------------------------------------- */
+
+extern const struct sw_result_type sw_review_type, sw_review_total_type;
+/* Everything that waits for a person, and the items that ended within the last month. */
+extern const struct sw_resource sw_review_resource;
+/* The rows of one item. The listing's context points to a pointer to that item. */
+extern const struct sw_resource sw_review_row_resource;
+
+/* Checks whether the viewer has the permission for an item in its area, or is its author. */
+bool sw_review_is_visible(const struct sw_engine *e, const struct sw_viewer *v,
+                          const struct sw_review_item *item);
+/* Writes the fields of sw_review_type. */
+void sw_review_put(const struct sw_result *out, const struct sw_review_item *item);
+/* Writes an object of sw_review_total_type for each kind of which something waits for the viewer.
+ */
+void sw_review_totals_put(const struct sw_result *out);
+
+struct sw_queue_reporter {
+    struct sw_api *api;
+    ev_timer timer;
+    sw_time counted_for; /* the time of the reminders for which it has last counted */
+};
+
+/* Counts the queues outside the engine. If the database cannot be read, its queues keep the counts
+ * that the engine has. */
+struct sw_outside_counts sw_queues_count(struct sw_api *api);
+/* Starts the timer that reports those counts to the engine. */
+void sw_queue_reporter_start(struct sw_queue_reporter *r, struct sw_api *api);
+/* Submits the daemon's own event about "NOUN/county", with the JSON object `data`. Returns false if
+ * the service cannot take it now. */
+bool sw_api_report(struct sw_api *api, const char *type, const char *noun, struct sw_str data);
+
+/* ---- the workbench's session ----------------------------------------------------------------- */
+
+extern const struct sw_result_type sw_session_type;
+
+/* Writes the members of the viewer's session. */
+void sw_session_put(const struct sw_result *out, struct sw_str csrf_token,
+                    const struct sw_gateways *gateways);
+
+/* ---- setting a county up --------------------------------------------------------------------- */
+
+extern const struct sw_result_type sw_setup_type;
+
+/* Writes what has been loaded so far, and what the county still lacks. */
+void sw_setup_put(const struct sw_result *out);
+
+#endif
