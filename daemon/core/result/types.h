@@ -14,7 +14,7 @@ extern const struct sw_result_type sw_text_type, sw_integer_type, sw_number_type
 /* A struct sw_str. Pseudonyms in it are revealed or masked for the reader. */
 #define SW_TYPE_TEXT                (&sw_text_type)
 #define SW_WRITE_TEXT(out, type, v) sw_jw_str((out)->w, v)
-/* A stored author (engine/accounts.h), written as the text that people read. */
+/* A stored author (engine/state/accounts.h), written as the text that people read. */
 #define SW_TYPE_ACCOUNT                (&sw_text_type)
 #define SW_WRITE_ACCOUNT(out, type, v) sw_result_account(out, v)
 /* A whole number, such as a count. */

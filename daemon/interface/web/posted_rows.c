@@ -1,5 +1,5 @@
-/* posted_rows.c - makes an upload of the rows that a program posts, as if they were a file in its
- * feed's drop folder. */
+/* posted_rows.c - makes an upload of the rows that a program posts, as if its feed had sent them
+ * as a file. */
 #include "base/os/clock.h"
 #include "base/text/cell.h"
 #include "base/text/url.h"

@@ -4,7 +4,7 @@
  * An alert is identified by its sender and identifier, whose digest is the alert's NAME. Its events
  * for each area have the ids NAME-0, NAME-1 and so on. An Update or Cancel need not name any area,
  * so it finds the events to retract by looking for these ids in the areas' histories. The engine
- * looks up references that are spelled differently (engine/warnings.h). */
+ * looks up references that are spelled differently (engine/feeds/warnings.h). */
 #include "base/crypto/crypt.h"
 #include "base/text/cell.h"
 #include "base/text/i18n.h"

@@ -125,9 +125,9 @@ struct sw_retention_limit {
     sw_time before;
 };
 
-/* Describes the erasure of a person or a household (see engine/erase.h). In the transaction of the
- * batch, the backend redacts every text that mentions them, and leaves no byte of the old text in
- * the file. A server's files are rewritten the next night. */
+/* Describes the erasure of a person or a household (see engine/erase/erase.h). In the transaction
+ * of the batch, the backend redacts every text that mentions them, and leaves no byte of the old
+ * text in the file. A server's files are rewritten the next night. */
 struct sw_store_erasure {
     void *ctx;
     int64_t seq; /* the input that orders the erasure */

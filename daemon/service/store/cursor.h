@@ -17,8 +17,7 @@
 
 /* The queries that a backend must answer. In the comments below, "case", "step", "message", "task"
  * and "input" stand for the groups of columns that sw_query_get_case(), sw_get_step(),
- * sw_query_get_message(), sw_query_get_task() and sw_get_input() read. A hash has SW_SEAL_SIZE
- * bytes. */
+ * sw_query_get_message(), sw_query_get_task() and sw_get_input() read. */
 enum sw_query_id {
     /* Selects the matching cases, newest first. The parameters are these members of struct
      * sw_case_filter: before, owner, subject, limit. QUERY_CASES_OPEN leaves out closed cases. */

@@ -1,7 +1,7 @@
 /* writer.h - the thread that commits batches, in order.
  *
  * Layer: store. The event loop's thread submits a batch, the writer thread calls the backend, and
- * an ev_async brings the result back to the loop. No other code in the program takes locks.
+ * an ev_async brings the result back to the loop.
  *
  * In synchronous mode (no loop: tests, backtests, import into a database that no daemon has open),
  * sw_writer_submit() runs the same code and commits before it returns. */

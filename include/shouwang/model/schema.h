@@ -1,5 +1,5 @@
-/* schema.h - the event schema from rules/schema.yaml: event types (streams), their fields, enums
- * and feeds.
+/* schema.h - the event schema from rules/system/schema.yaml: event types (streams), their fields,
+ * enums and feeds.
  * Layer: model. A schema is immutable after loading and owns everything it points to. */
 #ifndef SHOUWANG_MODEL_SCHEMA_H
 #define SHOUWANG_MODEL_SCHEMA_H

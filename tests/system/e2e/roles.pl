@@ -31,7 +31,7 @@ my $HUMAN = qr{^case/(act|answer|withdraw)|^tuning/propose|^token/
     |^staff/(set|leave|end-leave|hand-over)
     |^setting/(set|reset)|^setup/|^application/(confirm|erase)
     |^review/(approve|decline|close)|^reply/assign|^upload/preview|^benefit/refer}x;
-# These need a code from an authenticator app first, which login.t covers.
+# These need a code from an authenticator app first, which access/totp.t covers.
 my $TOTP = qr{^totp/reset};
 sub is_sensitive { $_[0]{permission} =~ /export|tune|resolve/ || $_[0]{'x-fresh-login'} }
 

@@ -75,8 +75,7 @@ static struct sw_str describe_large_bills(struct sw_engine *e, const struct sw_r
                                               SW_STR_ARG(newest));
 }
 
-/* Counts a person until they are registered or identified, or two people drop the bills (roll.c).
- */
+/* Counts a person until they are registered or identified, or the bills are dropped. */
 const struct sw_review_kind sw_large_bill_review = {
     .name = "large_bill",
     .label = "大额费用查无此人",

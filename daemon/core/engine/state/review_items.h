@@ -29,7 +29,7 @@ struct sw_reminder {
     sw_time oldest;   /* when the oldest of them arrived */
 };
 
-/* An upload that is unfinished; see engine/uploads.h. */
+/* An upload that is unfinished; see engine/review/uploads.h. */
 struct sw_open_upload {
     uint32_t number;
     struct sw_account sender;

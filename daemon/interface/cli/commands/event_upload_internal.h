@@ -32,8 +32,8 @@ struct sw_upload {
     } bar;
 };
 
-/* Initialises the upload *u and connects it to the daemon, at the address that sw_upload_endpoint()
- * returns. The endpoint and callbacks in `conf` are ignored. */
+/* Initialises the upload *u and connects it to the daemon, at the argument "endpoint" or else the
+ * configuration's first ROUTER address. The endpoint and callbacks in `conf` are ignored. */
 bool sw_upload_open(struct sw_upload *u, struct sw_call *call, struct sw_publisher_conf conf);
 /* Queues one event for sending to the daemon. `line` is its line number in the input, which is
  * reported if the daemon refuses it. */

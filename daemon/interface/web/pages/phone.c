@@ -1,5 +1,5 @@
 /* phone.c - the cadres' phone pages: one case, its timeline, and answers to cases. The rules for
- * viewing and answering a case are in api/, where the workbench shares them. */
+ * viewing and answering a case are in office/cases/, where the workbench shares them. */
 #include "office/cases/cases.h"
 #include "office/forms/forms.h"
 #include "request_internal.h"
