@@ -1,5 +1,11 @@
 /* emergencies.c - recognises emergencies that cannot become alerts. Whatever the obstacle is,
- * report() adds the review item for it. */
+ * report() adds the review item for it.
+ *
+ * Nobody is texted at once about a file that waits for confirmation or cannot be opened, an input
+ * without a readable type and subject or that its feed may not send, an event about an erased
+ * person or from before go-live, or a form that shows its user the error. Nor about an event that
+ * satisfies only a rule about an area, or a rule that needs other events too, or about a case
+ * without an owner. */
 #include "core/engine/evaluate/emergencies.h"
 #include "base/personal/name.h"
 #include "base/text/scan.h"

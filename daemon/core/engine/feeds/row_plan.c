@@ -1,5 +1,14 @@
 /* row_plan.c - turns a table's row into the events that bring the county's records up to date with
- * it. Only those events are logged, so a replay compares nothing. Start at sw_row_plan(). */
+ * it. Only those events are logged, so a replay compares nothing. Start at sw_row_plan().
+ *
+ * A row is older than the current version if its table has an earlier date, or if it equals a
+ * superseded version and its table is not dated later. Where a date is missing, content that was
+ * never seen counts as newer. An unchanged row is not logged, so it renews no date.
+ *
+ * Known limits: if a pending row's file is retracted between two others, two versions count until
+ * the row comes again. Of two different rows with one new key, the first counts. A file that reuses
+ * a pending row's key replaces that row. Retracting a file brings an earlier version back only if
+ * no later one exists. */
 #include "base/text/i18n.h"
 #include "core/engine/feeds/feeds_internal.h"
 #include "core/model/events/cloudevent.h"

@@ -1,5 +1,13 @@
 /* row_twins.c - finds the stored row that a table's row stands for although their keys differ.
- * README.md in this folder lists the cases. Start at sw_twin_find(). */
+ * Start at sw_twin_find().
+ *
+ * A new row's twin is a stored row that is in effect, has the same type, person and day, and is not
+ * in the new row's table. The row reverses its twin, like any correction. If assess() is not
+ * certain, the row counts as a second bill, unless the upload says `corrects`.
+ *
+ * Known limits: rows that come as events or through `event correct` are recognised only by key. A
+ * changed day is not recognised, nor is a void under a key that was never valid here. If a bill has
+ * had three keys, and the second file is retracted, it counts twice. */
 #include "core/engine/feeds/feeds_internal.h"
 #include <stdlib.h>
 

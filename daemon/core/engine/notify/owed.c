@@ -5,7 +5,11 @@
  * A change of staff, a new number, a lost message and an erasure only record their fact and start
  * a timer, which compares all open cases with their notices. An import of three hundred changes of
  * staff therefore gives each newcomer one text. What is owed is worded when it leaves, and obeys
- * quiet hours like any other notice. */
+ * quiet hours like any other notice.
+ *
+ * Where a gateway gives no reports, accepted counts as delivered. A lost reminder or escalation is
+ * not repeated, since the next one comes anyway. Nor is a text about no case, the response to a
+ * reply, or the weekly text. These become dead letters at once. */
 #include "core/engine/notify/notify_internal.h"
 #include <stdlib.h>
 

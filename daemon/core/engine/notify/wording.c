@@ -1,5 +1,8 @@
 /* wording.c - chooses the template and the fields of each text. An entry says what there is to say
- * about one family, and entries that agree in everything but the family share a list. */
+ * about one family, and entries that agree in everything but the family share a list.
+ *
+ * Fields are short, so the township and the cause are shortened before a name. Providers allow each
+ * field once, so an order's case number stands only in its example reply. */
 #include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include "core/engine/cases/monitoring/procedure.h"

@@ -3,7 +3,10 @@
  *
  * If the answer or its case is not certain, the sender is asked and the reply is listed for the
  * county, unless it is plain good news. A sentence is also noted on its case. A text from a number
- * that belongs to no cadre is listed, and answered only if it calls for help. */
+ * that belongs to no cadre is listed, and answered only if it calls for help.
+ *
+ * A known limit: "no risk" is refused while a text with further news waits for its sender, but not
+ * if a storm holds that text. */
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/replies/replies_internal.h"

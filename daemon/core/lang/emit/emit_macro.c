@@ -1,7 +1,10 @@
 /* emit_macro.c - compiles a macro or let once, and emits calls of it.
  *
  * The code is generated when the first program needs it, so an unused macro adds no stream reads.
- * A caller depends on everything that the macro depends on. */
+ * A caller depends on everything that the macro depends on.
+ *
+ * A macro that gives events, a string or a list is written out instead. So is one that calls
+ * fired() or score(), whose value changes from rule to rule. */
 #include "core/lang/emit_internal.h"
 #include <shouwang/base/mem.h>
 

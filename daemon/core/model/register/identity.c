@@ -3,7 +3,11 @@
  *
  * Persons that share a number are linked in a list, in order of arrival. Such a conflict is left
  * for the county to resolve. A replaced number stays an alias of its holder, because departments
- * go on using it for years. */
+ * go on using it for years.
+ *
+ * There is no alias if the number was a mistake, or while the register or a match decision gives it
+ * to somebody else. Records that have reached a family stay there when their number changes hands.
+ */
 #include "base/text/i18n.h"
 #include "registry_internal.h"
 #include <shouwang/base/mem.h>

@@ -2,7 +2,13 @@
  *
  * The facts of households and persons, a person's household, name and identity number, and whether
  * an entry is listed are compared with what was last imported. Everything else is compared with
- * what is in force. */
+ * what is in force.
+ *
+ * A table with a later date confirms the values that it repeats, so that an older table can no
+ * longer change them. Visits and events ignore such confirmations, because an export also repeats
+ * values that nobody has checked. A name or number may be corrected back to a former one. An older
+ * table would show that value too, so only a table dated from that day on proves that the national
+ * system has adopted the correction. */
 #include "core/model/events/imported.h"
 #include "core/model/register/facts.h"
 #include "core/model/register/members.h"

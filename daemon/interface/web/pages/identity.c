@@ -1,4 +1,7 @@
-/* identity.c - passes a request's cookie to api/access/session.c, which checks it. */
+/* identity.c - passes a request's cookie to api/access/session.c, which checks it.
+ *
+ * A request that a page makes by itself carries the header X-Background. It does not count as
+ * activity, so that an unused login still expires. */
 #include "request_internal.h"
 
 #define SESSION_COOKIE "sw"

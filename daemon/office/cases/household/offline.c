@@ -1,5 +1,8 @@
 /* offline.c - dates the forms that have waited on a phone, and forwards those that are out of date.
- */
+ *
+ * Known limits: if the phone's clock is put back by less than the wait, the form looks that much
+ * newer. A cadre who has left can hand in forms only within 30 days of logging in, and while the
+ * phone is still registered. */
 #include "api/access/limit.h"
 #include "base/text/utf8.h"
 #include "core/engine/benefits/claims.h"

@@ -1,4 +1,7 @@
-/* absence.c - finds the rows that a complete read of a subscription no longer has. */
+/* absence.c - finds the rows that a complete read of a subscription no longer has.
+ *
+ * A read with a refused row whose key is unreadable retracts nothing, and a pending row is never
+ * absent. */
 #include "office/feeds/uploads/absence.h"
 #include "base/text/scan.h"
 #include "core/engine/feeds/row_versions.h"

@@ -1,5 +1,8 @@
 /* register_diff_lists.c - finds the entries that a department's whole list omits, and writes the
- * statements that end them (SW_ENDS_ENTRY in model/replace.h). */
+ * statements that end them (SW_ENDS_ENTRY in model/replace.h).
+ *
+ * Only entries in the named areas end, and only those of a `kind` that occurs in the files; a table
+ * without kinds covers all. An entry that is newer than every part of the list stays. */
 #include "core/model/events/cloudevent.h"
 #include "register_diff_internal.h"
 

@@ -1,6 +1,8 @@
 /* takeover.c - keeps the engine's list of open uploads in step with this machine's, so that a
  * take-over neither loses an upload silently nor uses its number again. An upload that this
- * machine gives up is reported as lost in the same way. */
+ * machine gives up is reported as lost in the same way.
+ *
+ * The operator's backfill, and the first file of an empty county, are not covered. */
 #include "base/os/clock.h"
 #include "core/engine/review/uploads.h"
 #include "core/model/events/cloudevent.h"

@@ -6,7 +6,12 @@
  * taken, because the refund's own may lie before the window.
  *
  * A hospital corrects a bill by refunding or voiding it and settling it again. No column links the
- * new bill to the old one, so the likeliest is chosen. A wrong choice changes no final sum. */
+ * new bill to the old one, so the likeliest is chosen. A wrong choice changes no final sum.
+ *
+ * Known limits: a bill is retracted whole or not at all, so a partial refund is refused and the
+ * bill counts in full. A refund that arrives in an earlier table than its bill is not compared with
+ * it. A family can get an alert too many if a refund and its new settlement come in different
+ * tables, if one bill becomes several, or if the wrong bill is chosen. */
 #include "office/tables/table_internal.h"
 #include <stdlib.h>
 

@@ -2,7 +2,10 @@
  *
  * When the risk is gone, the engine records that in a step and waits for a person. It ends a case
  * by itself only if it is not serious, no person has examined it yet and its cause was resolved or
- * retracted, or during backfill, when people could not answer. */
+ * retracted, or during backfill, when people could not answer.
+ *
+ * A known limit: a yellow case can end although a true cause has only aged, if a later cause is
+ * resolved or retracted. */
 #include "core/engine/cases/cases_internal.h"
 
 static bool only_time_has_passed(const struct sw_engine *e)

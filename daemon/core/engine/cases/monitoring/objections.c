@@ -2,7 +2,11 @@
  *
  * Whether a case is held is derived from the waiting review items. Its steps record only the first
  * arrival and the last answer, so a flood of texts adds none. The family's cadre reads the steps,
- * which therefore have neither the objector's phone nor words. */
+ * which therefore have neither the objector's phone nor words.
+ *
+ * Nobody may block a family for ever. Once the notice has ended, only an objection that names the
+ * household delays the approvals, and only until one such objection has been closed. A phone whose
+ * objection has been answered cannot delay the same notice again. */
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/state/saving/audit_trail.h"
