@@ -43,7 +43,7 @@ bool sw_register_diff_add(struct sw_register_diff *d, const struct sw_engine *e,
 bool sw_register_diff_finish(struct sw_register_diff *d, const struct sw_engine *e,
                              uint32_t unread);
 
-/* Writes the result as one JSON object, which daemon/office/feeds/uploads/README.md describes. */
+/* Writes the result as one JSON object, whose fields register_diff_report.c declares. */
 void sw_register_diff_put(const struct sw_register_diff *d, struct sw_jw *w);
 
 /* Replaces the contents of `out` by the event to send before the rows of the table with this import
