@@ -12,7 +12,6 @@
  * If the engine has missed more than GAP, an outage is logged first. Notifications that fell due
  * during the outage are sent when it ends. */
 #include "base/os/log.h"
-#include "base/text/i18n.h"
 #include "service_internal.h"
 
 #define HOUR (3600 * SW_SECOND)
@@ -77,12 +76,9 @@ sw_time sw_service_leap(const struct sw_service *p)
     return leap;
 }
 
-/* Returns true if the event confirms a clock that is far ahead: its time, which comes from a
- * department's independent clock, is within about a day of the system time. Only a feed confirms a
- * leap, because other senders may read this machine's clock. */
-static bool confirms_clock(const struct sw_service *p, const struct sw_offer *o,
-                           const struct sw_envelope *env)
+bool sw_service_confirms_clock(const struct sw_service *p, const struct sw_offer *o)
 {
+    const struct sw_envelope *env = &o->event;
     sw_time off;
     sw_time wall = sw_service_clock(p, &off) + off;
 
@@ -106,6 +102,11 @@ static bool may_be_now(const struct sw_service *p, const struct sw_envelope *env
     if (sw_service_leap(p) > 0)
         off += sw_service_leap(p);
     return off != 0 && event_time < log + (off > 0 ? off + DAY : YEAR);
+}
+
+bool sw_service_is_ahead(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why)
+{
+    return why == SW_REFUSED_NOT_YET && o->is_valid && may_be_now(p, &o->event);
 }
 
 /* Logs the state of the clock whenever it changes. */
@@ -234,71 +235,4 @@ bool sw_service_end_backfill(struct sw_service *p, const struct sw_source *sourc
     if (is_running)
         sw_service_more_to_do(p);
     return false;
-}
-
-/* ---- the time of an offer ----------------------------------------------------------------- */
-
-/* Sets *now to the county's time. If the system clock is distrusted for being far ahead, an offered
- * event with a matching time first confirms it. Returns false, after asking the sender to retry
- * later, if the log is still empty and the system date is implausible. */
-static bool ask_clock(struct sw_service *p, const struct sw_offer *o, sw_time *now)
-{
-    sw_time off;
-
-    *now = sw_service_clock(p, &off);
-    if (off != 0 && p->now == 0) {
-        sw_service_later(p, o,
-                         _("this machine's clock is wrong; the county can begin when it is set"));
-        return false;
-    }
-    if ((off > 0 || p->boot.leap > 0) && o->is_valid && confirms_clock(p, o, &o->event)) {
-        sw_service_confirm_clock(p);
-        *now = sw_service_now(p);
-    }
-    return true;
-}
-
-bool sw_service_is_ahead(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why)
-{
-    return why == SW_REFUSED_NOT_YET && o->is_valid && may_be_now(p, &o->event);
-}
-
-bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time *now)
-{
-    struct sw_refused refused;
-    sw_time clock;
-
-    if (!o->backfill && sw_engine_in_backfill(p->engine)) {
-        sw_service_later(p, o,
-                         _("backfill is in progress; live inputs are accepted when it has ended"));
-        return false;
-    }
-    if (!ask_clock(p, o, now))
-        return false;
-    if (!o->backfill)
-        return true;
-    if (!sw_engine_in_backfill(p->engine) && sw_engine_day(p->engine) != SW_DAY_NEVER) {
-        sw_service_later(p, o, _("backfill is possible only before the county has gone live"));
-        return false;
-    }
-    clock = p->conf.hooks.now(p->conf.hooks.ctx);
-    if (!o->is_valid) {
-        /* A backfill event is applied at its own time, unless that has passed. The service's time
-         * also does for one that cannot be parsed, since the engine will reject it. */
-        *now = p->now;
-        return true;
-    }
-    *now = o->event.has_known ? o->event.known : o->event.has_time ? o->event.time : p->now;
-    if (*now > clock) {
-        /* Reject a backfill event that is dated in the future, because it would move the county's
-         * time forward permanently. */
-        refused.why = SW_REFUSED_BAD_DATE;
-        sw_fail(&refused.err, SW_EINVALID,
-                _("backfill events must lie in the past, but recordedtime is in the future"));
-        sw_service_reject(p, o, &refused);
-        return false;
-    }
-    if (*now < p->now)
-        *now = p->now;
-    return true;
 }

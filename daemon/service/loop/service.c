@@ -1,5 +1,5 @@
 /* service.c - applies one input to the engine, and reports the state of the service. Inputs from
- * outside arrive through offers.c, and batch.c commits their effects. */
+ * outside arrive through entrance/, and batch.c commits their effects. */
 #include "base/os/clock.h"
 #include "core/engine/apply/dispatch.h"
 #include "service/loop/recovery/crashes.h"

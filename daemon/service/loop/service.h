@@ -95,7 +95,7 @@ struct sw_offer {
     bool is_retry; /* a person submits a rejected input or a refused row again */
     /* private to the service: the values that pseudonymising has taken out of the body */
     const struct sw_new_identity *identities;
-    /* Private to the service, which keeps them in step with `body` (arrival.c): the event's tree,
+    /* Private to the service, which keeps them in step with `body` (entrance/): the event's tree,
      * or NULL if there is none; its valid attributes; and whether all of them are valid. */
     struct sw_json *tree;
     struct sw_envelope event;

@@ -3,9 +3,7 @@
 #ifndef SERVICE_INTERNAL_H
 #define SERVICE_INTERNAL_H
 
-#include "base/ranges.h"
 #include "core/engine/lifecycle/restore.h"
-#include "core/model/events/details.h"
 #include "service/loop/recovery/crashes.h"
 #include "service/loop/service.h"
 #include <ev.h>
@@ -24,7 +22,10 @@ struct waiter {
 /* The contents of one database transaction. A batch first collects rows (it is "open"), is then
  * committed by the writer thread, and finally waits in a list of spare batches for reuse. It
  * belongs to the event loop's thread; the writer thread only reads `commit` and the data it points
- * to. */
+ * to.
+ *
+ * A new kind of row also goes into struct sw_commit, sw_service_flush(), recycle_batch() and
+ * sw_batch_free(). */
 struct batch {
     struct sw_service *service;
     struct batch *next; /* next batch in the list of spare batches */
@@ -65,32 +66,6 @@ struct batch {
      * commit (marks.c). */
     bool reserves;
     struct sw_numbers reserved;
-};
-
-/* The sequence numbers that have not arrived from one publisher, that is, a sender that numbers its
- * events. */
-struct gaps {
-    /* the database row with the sequence numbers that are missing from a sender's events, as last
-     * committed; `row.missing` points into `text` */
-    struct sw_gaps_row row;
-    struct sw_buf text;
-    /* the sequence numbers of the sender's events that have not arrived, including changes not yet
-     * committed */
-    struct sw_ranges missing;
-    int64_t lost;
-    /* true if the set of missing event sequence numbers has changed and must be stored with the
-     * next commit */
-    bool is_changed;
-};
-
-/* Tracks how many of a feed's recent events were rejected. */
-struct reject_rate {
-    struct sw_str feed;
-    uint64_t events;
-    /* one bit for each of the feed's last 64 events, set if it was rejected */
-    uint64_t refused;
-    /* the feed's recent rejections have reached the alarm threshold since they were last checked */
-    bool has_jumped;
 };
 
 /* The arguments of a call of sw_service_outbox() that waits for the end of a rebuild. */
@@ -230,10 +205,10 @@ struct sw_refused {
 
 /* ---- clock.c ------------------------------------------------------------------------------ */
 
-/* Sets *now to the time at which the offered input is to be applied: the county's time, or the
- * event's own time during backfill. Returns false, after rejecting the input or asking its sender
- * to retry later, if it cannot be applied now. */
-bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time *now);
+/* Returns true if the valid event `o` confirms a clock that is far ahead: its time, which comes
+ * from a department's independent clock, is within about a day of the system time. Only a feed
+ * confirms a leap, because other senders may read this machine's clock. */
+bool sw_service_confirms_clock(const struct sw_service *p, const struct sw_offer *o);
 /* Returns true if an event was rejected (`why`) only because it is dated in the future, while the
  * system clock is distrusted and the event's time may be the true one. Its sender should then be
  * asked to retry later. */
@@ -258,44 +233,15 @@ void sw_service_watch_leaps(struct sw_service *p);
 /* Forgets the time of boot, and with it any leap. */
 void sw_service_forget_boot(struct sw_service *p);
 
-/* ---- feeds.c ------------------------------------------------------------------------------ */
+/* ---- entrance/ ---------------------------------------------------------------------------- */
 
-/* Returns the counters of the feed `name`, adding them if needed. The pointer is valid until
- * another feed is added. */
-struct sw_feed_counts *sw_service_feed(struct sw_service *p, struct sw_str name);
-/* Returns true if the feed has added fewer inputs to the current batch (the next database
- * transaction) than every feed is guaranteed, so that it may add another even if the batch is
- * full. */
-bool sw_service_has_share(const struct sw_feed_counts *f);
+/* Replaces an offer's text. Parses it if it is an event, unless that has been done. */
+void sw_offer_set_body(struct sw_offer *o, struct sw_str body, struct sw_arena *arena);
+/* Adds `s`, which may be NULL, to the sources that sw_service_resume_sources() will call. */
+void sw_service_turn_away(struct sw_service *p, const struct sw_source *s);
 /* Resets each feed's count of the inputs that it has added to the current batch (the next database
  * transaction). Called when a new batch is started. */
 void sw_service_reset_shares(struct sw_service *p);
-/* Checks that the feed from which the incoming event `o` came is permitted to send it. If not,
- * rejects the event and returns false; if the rules do not declare that feed, the sender is asked
- * to try again later instead. An event without a feed is admitted. o->body may be replaced by a
- * copy in `arena` (see sw_feed_set_actor()). */
-bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena);
-
-/* ---- arrival.c ---------------------------------------------------------------------------- */
-
-/* Pseudonymises an offer. An event is also parsed, and gets one spelling and keyed ids. Unless a
- * form or the importer has written it, it is tidied first; returns what that has done. */
-struct sw_tidied sw_service_prepare(struct sw_service *p, struct sw_offer *o,
-                                    struct sw_arena *arena);
-/* Checks whether an offer comes from a form or command, whose user sees a refusal at once. */
-bool sw_offer_is_form(const struct sw_offer *o);
-/* Replaces an offer's text. Parses it if it is an event, unless that has been done. */
-void sw_offer_set_body(struct sw_offer *o, struct sw_str body, struct sw_arena *arena);
-/* Makes o->author the author of a parsed event, whatever its sender wrote. */
-void sw_offer_stamp(struct sw_offer *o, struct sw_arena *arena);
-
-/* ---- gaps.c ------------------------------------------------------------------------------- */
-
-/* Marks the event's sequence number, if it has one, as received, so that it no longer counts as
- * missing. Call it once the event's acceptance or rejection is in the batch to be committed.
- * `event` is the parsed, pseudonymised body. */
-void sw_service_gaps_note(struct sw_service *p, const struct sw_offer *o,
-                          const struct sw_json *event);
 /* Adds a row to the batch for each sender of numbered events whose set of missing sequence numbers
  * has changed. Call it just before the batch goes to the writer thread. */
 void sw_service_gaps_put(struct sw_service *p, struct batch *b);
@@ -307,36 +253,9 @@ void sw_service_gaps_committed(struct sw_service *p, const struct batch *b);
 void sw_service_gaps_load(void *service, const struct sw_gaps_row *row);
 /* Frees the lists of the sequence numbers that have not arrived from senders of numbered events. */
 void sw_service_gaps_free(struct sw_service *p);
-
-/* ---- rejected.c --------------------------------------------------------------------------- */
-
-/* Counts the input `o` as rejected, and adds a row for it to the batch that will be committed next.
- * Returns the pseudonymised text that explains the rejection, which belongs to that batch. */
-struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_offer *o,
-                                        const struct sw_refused *refused);
-/* Adds the change that sw_service_note_row() describes to the open batch. */
-void sw_service_store_row(struct sw_service *p, const struct sw_offer *o);
-/* Records whether the input `o` was finally accepted or rejected. If it was a successful retry, the
- * stored rejected input is closed, and so are the refused rows of a file that it retracts. An event
- * that has just arrived from a feed updates that feed's rejection rate. */
-void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind);
-/* Logs an SW_IN_EMERGENCY input if a rejected event may be an emergency. */
-void sw_service_report_emergency(struct sw_service *p, const struct sw_offer *o,
-                                 enum sw_refusal why);
 /* Logs an SW_IN_FEED_STATE input for each feed whose rejection rate has become high or has returned
  * to normal. The engine must have caught up with `now`. */
 void sw_service_report_reject_rates(struct sw_service *p, sw_time now);
-
-/* ---- callbacks.c -------------------------------------------------------------------------- */
-
-/* Logs what has just become of `o` if it is a reply or a delivery report. `reason` names a refusal.
- */
-void sw_service_log_callback(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind,
-                             const char *reason);
-/* Remembers `o` if it is about a test message. `original` is its body without pseudonyms. Returns
- * true if it is the reply to one, which must not reach the engine. */
-bool sw_service_note_test(struct sw_service *p, const struct sw_offer *o, struct sw_str original,
-                          struct sw_arena *arena);
 
 /* ---- identities.c ------------------------------------------------------------------------- */
 
@@ -484,19 +403,6 @@ bool sw_service_has_open(const struct sw_service *p);
  * their households (see names.c). The result is `reply` itself or is allocated in `arena`. */
 struct sw_str sw_service_replace_names(struct sw_service *p, struct sw_str reply,
                                        struct sw_arena *arena);
-
-/* ---- offers.c ----------------------------------------------------------------------------- */
-
-/* Rejects the input `o` permanently: stores it in the table of rejected inputs, and informs its
- * sender after the commit. */
-void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
-                       const struct sw_refused *refused);
-/* Asks the sender of the input `o` to send it again later (SW_ACK_LATER), with the explanation
- * `why`. If the sender cannot be answered, it would never resend the event, so the event is stored
- * as a rejected input instead. */
-void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char *why);
-/* Adds `s`, which may be NULL, to the sources that sw_service_resume_sources() will call. */
-void sw_service_turn_away(struct sw_service *p, const struct sw_source *s);
 
 /* ---- open.c ------------------------------------------------------------------------------- */
 

@@ -93,6 +93,7 @@ static bool is_household_id(const struct scan *s, const struct sw_phone_candidat
            !has_pseudonymous_household(s, f->phone);
 }
 
+/* Checks whether a number is exempt from pseudonymising. */
 static bool may_stay(void *ctx, const struct sw_phone_candidate *f)
 {
     const struct scan *s = ctx;

@@ -1,15 +1,53 @@
-/* callbacks.c - logs one line for each reply and delivery report that comes from a gateway, and
- * remembers those that are about a message of `gateway test`.
+/* callbacks.c - the stages that only the replies and delivery reports of gateways pass.
  *
- * A line has ids, case numbers and the names of steps, and never a phone number or a person's
- * words. */
+ * Each of them gets one line in the daemon's log. A line has ids, case numbers and the names of
+ * steps, and never a phone number or a person's words. */
 #include "base/os/log.h"
 #include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include "core/engine/notify/tracking/delivery_status.h"
 #include "core/engine/review.h"
-#include "service_internal.h"
+#include "entrance_internal.h"
 #include <strings.h>
+
+enum stage_result sw_entrance_parse_callback(struct incoming *in)
+{
+    if (sw_json_parse(in->arena, in->offer.body, &in->offer.callback, NULL) != SW_OK)
+        in->offer.callback = NULL;
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_replace_names(struct incoming *in)
+{
+    in->offer.body = sw_service_replace_names(in->service, in->offer.body, in->arena);
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_skip_ineffective(struct incoming *in)
+{
+    struct sw_service *p = in->service;
+    const struct sw_offer *o = &in->offer;
+    struct sw_refused refused = {.why = SW_ACCEPTED};
+
+    switch (sw_engine_precheck(p->engine, o->kind, o->body, &refused.why, &refused.err)) {
+    case SW_VERDICT_ERASES:
+    case SW_VERDICT_ACCEPTED: break;
+    case SW_VERDICT_DUPLICATE: p->counts.duplicates++; return sw_incoming_ignore(in, "");
+    case SW_VERDICT_REJECTED: sw_service_reject(p, o, &refused); return STAGE_ANSWERED;
+    }
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_pseudonymise_result(struct incoming *in)
+{
+    struct sw_service *p = in->service;
+    struct sw_offer *o = &in->offer;
+
+    o->body = sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, o->body, in->arena);
+    o->body = sw_with_keyed_ids(sw_engine_registry(p->engine), o->kind, o->body, in->arena);
+    o->has_pseudonyms = true;
+    return STAGE_GO_ON;
+}
 
 /* ---- the log ------------------------------------------------------------------------------ */
 
@@ -161,24 +199,45 @@ static uint8_t rank_of(struct sw_str status)
     return status.n == 0 ? 0 : sw_delivery_statuses[sw_delivery_status_parse(status)].rank;
 }
 
-bool sw_service_note_test(struct sw_service *p, const struct sw_offer *o, struct sw_str original,
-                          struct sw_arena *arena)
+/* Returns the callback's tree without pseudonyms if `id` is that of a test message, and otherwise
+ * NULL. */
+static const struct sw_json *read_if_test(const struct incoming *in, struct sw_str id)
 {
-    const struct sw_str id = o->kind == SW_IN_REPLY
-                                 ? answered_test(sw_json_text(o->callback, "text"), arena)
-                                 : sw_json_text(o->callback, "message");
     struct sw_json *body;
-    struct sw_heard *heard;
 
     if (!sw_str_starts(id, SW_STR(SW_TEST_PREFIX)) ||
-        sw_json_parse(arena, original, &body, NULL) != SW_OK)
-        return false;
-    heard = heard_of(p, id);
-    if (o->kind == SW_IN_REPLY) {
-        COPY(heard->from, sw_json_text(body, "from"));
-    } else if (rank_of(sw_json_text(body, "state")) > rank_of(sw_str(heard->status))) {
+        sw_json_parse(in->arena, in->original, &body, NULL) != SW_OK)
+        return NULL;
+    return body;
+}
+
+enum stage_result sw_entrance_take_test_reply(struct incoming *in)
+{
+    const struct sw_str id =
+        in->crashes > 0 ? SW_STR("")
+                        : answered_test(sw_json_text(in->offer.callback, "text"), in->arena);
+    const struct sw_json *body = read_if_test(in, id);
+    struct sw_heard *heard;
+
+    if (body == NULL)
+        return STAGE_GO_ON;
+    heard = heard_of(in->service, id);
+    COPY(heard->from, sw_json_text(body, "from"));
+    return sw_incoming_ignore(in, "test");
+}
+
+enum stage_result sw_entrance_note_test_report(struct incoming *in)
+{
+    const struct sw_str id = sw_json_text(in->offer.callback, "message");
+    const struct sw_json *body = in->crashes > 0 ? NULL : read_if_test(in, id);
+    struct sw_heard *heard;
+
+    if (body == NULL)
+        return STAGE_GO_ON;
+    heard = heard_of(in->service, id);
+    if (rank_of(sw_json_text(body, "state")) > rank_of(sw_str(heard->status))) {
         COPY(heard->status, sw_json_text(body, "state"));
         COPY(heard->detail, sw_json_text(body, "detail"));
     }
-    return o->kind == SW_IN_REPLY;
+    return STAGE_GO_ON;
 }

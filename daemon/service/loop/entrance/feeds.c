@@ -5,7 +5,7 @@
 #include "base/text/i18n.h"
 #include "core/engine/apply/dispatch.h"
 #include "core/model/schema/rights.h"
-#include "service_internal.h"
+#include "entrance_internal.h"
 #include <shouwang/base/mem.h>
 
 /* The number of inputs that each feed may add to a batch, even if other feeds have filled it. */
@@ -62,21 +62,24 @@ static void defer_undeclared(struct sw_service *p, const struct sw_offer *o)
     sw_service_later(p, o, err.text);
 }
 
-bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
+enum stage_result sw_entrance_authorise(struct incoming *in)
 {
+    struct sw_service *p = in->service;
+    struct sw_offer *o = &in->offer;
+    struct sw_arena *arena = in->arena;
     const struct sw_schema *schema = sw_ruleset_schema(sw_engine_rules(p->engine));
     const struct sw_feed *feed = sw_schema_feed(schema, o->feed);
     struct sw_envelope *env = &o->event;
     enum sw_refusal why;
     struct sw_err err;
 
-    if (o->kind != SW_IN_EVENT || o->feed.n == 0)
-        return true;
+    if (o->feed.n == 0)
+        return STAGE_GO_ON;
     why = o->is_valid ? SW_ACCEPTED : sw_envelope_read(arena, o->body, env, &err);
     if (feed == NULL || (feed->source.n == 0 &&
                          (why != SW_ACCEPTED || !sw_feed_has_table_source(feed, env->source)))) {
         defer_undeclared(p, o);
-        return false;
+        return STAGE_ANSWERED;
     }
     if (why == SW_ACCEPTED)
         why = sw_feed_authorise(schema, sw_engine_registry(p->engine), feed, env, &err);
@@ -84,10 +87,10 @@ bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_arena
         sw_offer_set_body(o, sw_feed_set_actor(arena, feed, env, o->body), arena);
         if (o->author.n == 0 && feed->types != NULL && sw_is_built_in_type(env->type))
             o->author = sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(o->feed));
-        return true;
+        return STAGE_GO_ON;
     }
     if (why == SW_REFUSED_FOREIGN_TYPE && !sw_engine_knows_type(p->engine, env->type))
         why = sw_refuse_type(schema, env->type, &err);
     sw_service_reject(p, o, &(struct sw_refused){why, err});
-    return false;
+    return STAGE_ANSWERED;
 }

@@ -5,8 +5,9 @@
  * derived from the log. Each publisher has a row instead, which is committed with the events that
  * changed it. */
 #include "base/os/log.h"
+#include "base/ranges.h"
 #include "base/text/utf8.h"
-#include "service_internal.h"
+#include "entrance_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -20,6 +21,22 @@ enum {
 
 /* The largest sequence number. Eleven digits could be a phone number, which must not be stored. */
 #define NUMBER_MAX INT64_C(9999999999)
+
+/* The sequence numbers that have not arrived from one publisher, that is, a sender that numbers its
+ * events. */
+struct gaps {
+    /* the database row with the sequence numbers that are missing from a sender's events, as last
+     * committed; `row.missing` points into `text` */
+    struct sw_gaps_row row;
+    struct sw_buf text;
+    /* the sequence numbers of the sender's events that have not arrived, including changes not yet
+     * committed */
+    struct sw_ranges missing;
+    int64_t lost;
+    /* true if the set of missing event sequence numbers has changed and must be stored with the
+     * next commit */
+    bool is_changed;
+};
 
 static struct gaps *find(const struct sw_service *p, struct sw_str feed, struct sw_str publisher)
 {
@@ -111,11 +128,10 @@ static int64_t number_of(const struct sw_json *pseudonymised, struct sw_str orig
     return n > 0 && n <= NUMBER_MAX ? n : 0;
 }
 
-void sw_service_gaps_note(struct sw_service *p, const struct sw_offer *o,
-                          const struct sw_json *event)
+/* Removes the number `n` from those that are missing from the publisher of `event`. */
+static void mark_received(struct sw_service *p, struct sw_str feed, const struct sw_json *event,
+                          int64_t n)
 {
-    const struct sw_str feed = o->feed;
-    int64_t n = number_of(event, o->body);
     const struct sw_range *r;
     struct sw_str name;
     struct gaps *g;
@@ -134,6 +150,16 @@ void sw_service_gaps_note(struct sw_service *p, const struct sw_offer *o,
     }
     sw_ranges_remove(&g->missing, n, n);
     g->is_changed = p->open->has_gaps = true;
+}
+
+enum stage_result sw_entrance_note_sequence(struct incoming *in)
+{
+    const struct sw_offer *o = &in->offer;
+
+    if (in->is_text && o->tree != NULL &&
+        sw_service_count_unresolved(in->service, o) == in->unresolved)
+        mark_received(in->service, o->feed, o->tree, number_of(o->tree, in->original));
+    return STAGE_GO_ON;
 }
 
 void sw_service_give_up(struct sw_service *p, struct sw_str feed, struct sw_str publisher,

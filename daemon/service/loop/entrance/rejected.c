@@ -12,8 +12,7 @@
 #include "core/engine/evaluate/emergency.h"
 #include "core/model/events/imported.h"
 #include "core/model/schema/rights.h"
-#include "service/loop/recovery/crashes.h"
-#include "service_internal.h"
+#include "entrance_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdio.h>
 
@@ -318,6 +317,16 @@ void sw_service_report_emergency(struct sw_service *p, const struct sw_offer *o,
 }
 
 /* ---- rejection rates ---------------------------------------------------------------------- */
+
+/* Tracks how many of a feed's recent events were rejected. */
+struct reject_rate {
+    struct sw_str feed;
+    uint64_t events;
+    /* one bit for each of the feed's last 64 events, set if it was rejected */
+    uint64_t refused;
+    /* the feed's recent rejections have reached the alarm threshold since they were last checked */
+    bool has_jumped;
+};
 
 static struct reject_rate *reject_rate_of(struct sw_service *p, struct sw_str feed)
 {

@@ -1,0 +1,147 @@
+/* apply.c - the stages that give an input its time, and apply it to the engine. */
+#include "base/os/log.h"
+#include "base/text/i18n.h"
+#include "core/engine/erase/erase.h"
+#include "core/engine/feeds/row_versions.h"
+#include "core/engine/notify/tracking/delivery_status.h"
+#include "core/model/events/imported.h"
+#include "entrance_internal.h"
+
+/* ---- time --------------------------------------------------------------------------------- */
+
+static enum stage_result ask_to_resend(struct incoming *in, const char *why)
+{
+    sw_service_later(in->service, &in->offer, why);
+    return STAGE_ANSWERED;
+}
+
+enum stage_result sw_entrance_set_time(struct incoming *in)
+{
+    struct sw_service *p = in->service;
+    const struct sw_offer *o = &in->offer;
+    sw_time off;
+
+    if (!o->backfill && sw_engine_in_backfill(p->engine))
+        return ask_to_resend(
+            in, _("backfill is in progress; live inputs are accepted when it has ended"));
+    in->now = sw_service_clock(p, &off);
+    if (off != 0 && p->now == 0)
+        return ask_to_resend(
+            in, _("this machine's clock is wrong; the county can begin when it is set"));
+    if ((off > 0 || p->boot.leap > 0) && o->is_valid && sw_service_confirms_clock(p, o)) {
+        sw_service_confirm_clock(p);
+        in->now = sw_service_now(p);
+    }
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_backdate(struct incoming *in)
+{
+    struct sw_service *p = in->service;
+    const struct sw_envelope *event = &in->offer.event;
+
+    if (!in->offer.backfill)
+        return STAGE_GO_ON;
+    if (!sw_engine_in_backfill(p->engine) && sw_engine_day(p->engine) != SW_DAY_NEVER)
+        return ask_to_resend(in, _("backfill is possible only before the county has gone live"));
+    if (!in->offer.is_valid) {
+        /* Any time does, since the engine will reject the event. */
+        in->now = p->now;
+        return STAGE_GO_ON;
+    }
+    in->now = event->has_known ? event->known : event->has_time ? event->time : p->now;
+    /* A date in the future would move the county's time forward permanently. */
+    if (in->now > p->conf.hooks.now(p->conf.hooks.ctx))
+        return sw_incoming_reject(
+            in, SW_REFUSED_BAD_DATE,
+            _("backfill events must lie in the past, but recordedtime is in the future"));
+    if (in->now < p->now)
+        in->now = p->now;
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_catch_up(struct incoming *in)
+{
+    struct sw_service *p = in->service;
+
+    if (sw_engine_day(p->engine) == SW_DAY_NEVER)
+        /* This is the county's first input. Activate the initial ruleset before it, because a log
+         * must begin with one. */
+        sw_service_activate_waiting(p, in->now);
+    if (in->offer.backfill && !sw_engine_in_backfill(p->engine))
+        sw_service_apply_own(p, SW_IN_BACKFILL, in->now, SW_STR("begin"));
+    if (sw_service_catch_up(p, in->now))
+        return STAGE_GO_ON;
+    sw_service_turn_away(p, in->offer.source);
+    sw_service_more_to_do(p);
+    return STAGE_LATER;
+}
+
+/* ---- the engine --------------------------------------------------------------------------- */
+
+/* Applies an offered input like sw_service_apply(), and stores the values of its pseudonyms. They
+ * are stored for a duplicate too, so that sending an input again brings back a missing value. */
+static enum sw_verdict apply_offer(struct sw_service *p, const struct sw_offer *o, sw_time now,
+                                   struct sw_refused *refused)
+{
+    const uint64_t dropped = sw_engine_dropped_replies(p->engine);
+    const uint32_t identities = p->open->identities.n;
+    enum sw_verdict verdict;
+
+    sw_service_keep_identities(p, o);
+    verdict = sw_service_apply(p, o, now, refused);
+    if (verdict == SW_VERDICT_REJECTED || verdict == SW_VERDICT_ERASES)
+        sw_service_drop_identities(p, identities);
+    if (dropped % 100 == 0 && sw_engine_dropped_replies(p->engine) > dropped)
+        sw_log(SW_LOG_WARN, "store", "the list of replies to read is full, one was dropped",
+               "dropped=%llu", (unsigned long long)dropped + 1);
+    return verdict;
+}
+
+enum stage_result sw_entrance_apply(struct incoming *in)
+{
+    in->verdict = apply_offer(in->service, &in->offer, in->now, &in->refused);
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_apply_row(struct incoming *in)
+{
+    struct sw_service *p = in->service;
+    const struct sw_offer *o = &in->offer;
+    const struct sw_row_plan plan =
+        sw_row_plan(p->engine, o->table, o->body, in->now, sw_is_about_erased, in->arena);
+
+    in->is_unregistered = plan.is_unregistered;
+    if (plan.conflict != NULL)
+        return sw_incoming_reject(in, SW_REFUSED_CONFLICT, plan.conflict);
+    in->verdict = SW_VERDICT_DUPLICATE;
+    for (size_t i = 0; i < plan.n && in->verdict != SW_VERDICT_REJECTED; i++) {
+        struct sw_refused outcome = {.why = SW_ACCEPTED};
+        struct sw_offer step = *o;
+        enum sw_verdict result;
+
+        sw_offer_set_body(&step, plan.event[i], in->arena);
+        if (step.body.p != o->body.p)
+            sw_offer_prune_identities(&step, in->arena);
+        result = apply_offer(p, &step, in->now, &outcome);
+        if (in->verdict == SW_VERDICT_DUPLICATE || result == SW_VERDICT_REJECTED) {
+            in->verdict = result;
+            in->refused = outcome;
+        }
+    }
+    return STAGE_GO_ON;
+}
+
+bool sw_offer_is_table_row(const struct sw_offer *o)
+{
+    /* A voided row counts as skipped, so its reversal is offered without a line. A feed may
+     * also send rows as events, under the source of its tables. */
+    return o->is_row || sw_json_get(o->tree, SW_ROW_VOID) != NULL ||
+           (o->feed.n > 0 && o->rejected == 0 &&
+            sw_str_starts(o->event.source, SW_STR(SW_TABLE_SOURCE)));
+}
+
+enum stage_result sw_entrance_apply_event(struct incoming *in)
+{
+    return sw_offer_is_table_row(&in->offer) ? sw_entrance_apply_row(in) : sw_entrance_apply(in);
+}

@@ -1,0 +1,118 @@
+/* arrival.c - the stages that give an input the form in which it is logged.
+ *
+ * All later stages, and the engine, ask an event's tree. The text is written again when the tree
+ * changes, and parsed again when the text changes, so a replay of the log sees what the engine
+ * saw. */
+#include "base/text/charset.h"
+#include "base/text/i18n.h"
+#include "base/text/utf8.h"
+#include "core/model/events/event_tree.h"
+#include "core/model/events/imported.h"
+#include "core/model/register/references.h"
+#include "entrance_internal.h"
+
+static void read_envelope(struct sw_offer *o)
+{
+    o->event = (struct sw_envelope){0};
+    o->is_valid = o->tree != NULL && sw_envelope_of(o->tree, &o->event, NULL) == SW_ACCEPTED &&
+                  o->body.n <= SW_EVENT_BYTES_MAX;
+}
+
+void sw_offer_set_body(struct sw_offer *o, struct sw_str body, struct sw_arena *arena)
+{
+    const bool is_parsed = o->tree != NULL && body.p == o->body.p;
+
+    o->body = body;
+    if (is_parsed || o->kind != SW_IN_EVENT)
+        return;
+    (void)sw_event_parse(arena, body, &o->tree, NULL);
+    read_envelope(o);
+}
+
+enum stage_result sw_entrance_decode(struct incoming *in)
+{
+    in->offer.body = in->original = sw_charset_text(in->offer.body, in->arena);
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_parse(struct incoming *in)
+{
+    (void)sw_event_parse(in->arena, in->offer.body, &in->offer.tree, NULL);
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_tidy(struct incoming *in)
+{
+    const struct sw_service *p = in->service;
+    const struct sw_ruleset *rules =
+        p->next_rules != NULL ? p->next_rules : sw_engine_rules(p->engine);
+
+    if (in->offer.tree != NULL)
+        in->tidied = sw_event_tidy(sw_ruleset_schema(rules), in->offer.tree, in->arena);
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_pseudonymise(struct incoming *in)
+{
+    struct sw_offer *o = &in->offer;
+
+    /* Pseudonyms are put into the text, which must therefore have one spelling. */
+    if (o->tree != NULL && (in->tidied.has_changed || sw_plain_json_length(o->tree) != o->body.n))
+        o->body = sw_event_text(o->tree, in->arena);
+    sw_service_pseudonymise_offer(in->service, o, in->arena);
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_key_ids(struct incoming *in)
+{
+    struct sw_offer *o = &in->offer;
+    struct sw_json *tree = o->tree != NULL ? o->tree : o->callback;
+
+    if (tree != NULL)
+        o->body =
+            sw_key_ids(sw_engine_registry(in->service->engine), o->kind, tree, o->body, in->arena);
+    read_envelope(o);
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_check_text(struct incoming *in)
+{
+    in->is_text =
+        in->offer.body.p == in->original.p || sw_utf8_check(in->original) == in->original.n;
+    if (in->is_text)
+        return STAGE_GO_ON;
+    return sw_incoming_reject(in, SW_REFUSED_NOT_JSON, _("this is neither UTF-8 nor GB18030 text"));
+}
+
+enum stage_result sw_entrance_resolve_names(struct incoming *in)
+{
+    const struct sw_engine *e = in->service->engine;
+    struct sw_offer *o = &in->offer;
+    const bool has_members = sw_json_get(o->tree, SW_MEMBER_IDNOS) != NULL;
+    struct sw_refused refused = {.why = SW_ACCEPTED};
+    struct sw_str body = o->body;
+
+    refused.why = sw_registry_resolve(sw_engine_registry(e), in->arena,
+                                      sw_ruleset_schema(sw_engine_rules(e)), &body, &refused.err);
+    if (body.n == 0 && o->body.n > 0)
+        return sw_incoming_ignore(in, "");
+    sw_offer_set_body(o, body, in->arena);
+    if (refused.why != SW_ACCEPTED) {
+        sw_service_reject(in->service, o, &refused);
+        return STAGE_ANSWERED;
+    }
+    if (has_members) /* their own rows may yet be refused, as after an erasure */
+        sw_offer_prune_identities(o, in->arena);
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_stamp_author(struct incoming *in)
+{
+    struct sw_offer *o = &in->offer;
+
+    if (o->tree != NULL && sw_event_set_author(o->tree, o->author, in->arena)) {
+        o->body = sw_event_text(o->tree, in->arena);
+        read_envelope(o);
+    }
+    return STAGE_GO_ON;
+}

@@ -1,0 +1,188 @@
+/* offers.c - the calls through which inputs reach the service. Each checks the capacity, and hands
+ * the input to its stages (stages.c) or to the list of rejected inputs. */
+#include "core/model/events/cloudevent.h"
+#include "entrance_internal.h"
+#include <shouwang/base/mem.h>
+
+/* The longest time, in seconds, that a batch waits for the inputs that sw_offer.more announces. */
+#define FILL_TIME 0.5
+
+void sw_service_turn_away(struct sw_service *p, const struct sw_source *s)
+{
+    for (size_t i = 0; i < p->turned_away.n; i++) {
+        if (p->turned_away.at[i] == s)
+            return;
+    }
+    if (s != NULL)
+        *SW_ADD(p->turned_away) = s;
+}
+
+struct sw_input sw_service_input_of(struct sw_service *p, struct sw_str event, struct sw_str author,
+                                    struct sw_arena *arena)
+{
+    struct incoming in = {.service = p,
+                          .offer = {.kind = SW_IN_EVENT, .body = event, .author = author},
+                          .arena = arena};
+
+    sw_entrance_run_dry(&in);
+    return (struct sw_input){p->applied_pos + 1, sw_engine_now(p->engine), SW_IN_EVENT,
+                             in.offer.body};
+}
+
+static bool has_capacity(struct sw_service *p, const struct sw_offer *o)
+{
+    struct sw_feed_counts *feed = sw_service_feed(p, o->feed);
+
+    if (p->closing || p->dead || sw_service_awaits_rebuild(p) ||
+        (sw_batch_is_full(p->open) && p->with_writer >= PIPELINE && !sw_service_has_share(feed))) {
+        feed->waits++;
+        sw_service_turn_away(p, o->source);
+        return false;
+    }
+    feed->in_batch++;
+    return true;
+}
+
+static void end_offer(struct sw_service *p, const struct sw_offer *o)
+{
+    if (!o->more || p->conf.loop == NULL)
+        p->open->fills_until = -1;
+    else if (p->open->fills_until == 0)
+        p->open->fills_until = ev_now(p->conf.loop) + FILL_TIME;
+    if (sw_batch_is_full(p->open))
+        sw_service_flush(p);
+    if (o->more)
+        return;
+    sw_service_flush_if_sync(p);
+    if (p->conf.loop == NULL)
+        sw_service_rebuild_if_due(p);
+}
+
+bool sw_service_push(struct sw_service *p, const struct sw_offer *o)
+{
+    /* Take the scratch arena out of the service while it is in use, because a callback may call
+     * this function again. */
+    struct sw_arena arena = p->offer;
+    struct sw_input_attempt attempt = {.feed = o->feed,
+                                       .text = o->without_id.n > 0 ? o->without_id : o->body,
+                                       .stage = o->is_retry ? SW_RETRYING : SW_APPLYING};
+    struct incoming in = {.service = p, .offer = *o, .original = o->body, .arena = &arena};
+    bool taken;
+
+    if (!has_capacity(p, o))
+        return false;
+    p->offer = (struct sw_arena){0};
+    in.unresolved = sw_service_count_unresolved(p, o);
+    in.crashes = sw_attempt_begin(&attempt);
+    taken = sw_entrance_run_offer(&in) != STAGE_LATER;
+    sw_attempt_end(&attempt);
+    sw_arena_reset(&arena);
+    sw_arena_free(&p->offer);
+    p->offer = arena;
+    end_offer(p, o);
+    return taken;
+}
+
+bool sw_service_refuse(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why,
+                       const char *text)
+{
+    struct sw_refused refused = {.why = why};
+    struct sw_offer kept = *o;
+
+    if (!has_capacity(p, o))
+        return false;
+    sw_offer_set_body(&kept, o->body, &p->open->arena);
+    sw_fail(&refused.err, SW_EINVALID, "%s", text);
+    sw_service_reject(p, &kept, &refused);
+    end_offer(p, o);
+    return true;
+}
+
+bool sw_service_drop(struct sw_service *p, const struct sw_offer *o)
+{
+    struct sw_arena *arena = &p->open->arena;
+
+    if (!has_capacity(p, o))
+        return false;
+    *SW_ADD(p->open->rejected) = (struct sw_rejected_row){
+        .id = o->rejected,
+        .ended = sw_service_now(p),
+        .note = sw_arena_str(arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, o->body, arena))};
+    *SW_ADD(p->open->waiters) =
+        (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR(""), 0}};
+    end_offer(p, o);
+    return true;
+}
+
+void sw_service_note_unknown_table(struct sw_service *p, struct sw_str feed, struct sw_str id)
+{
+    const struct sw_schema *schema = sw_ruleset_schema(sw_engine_rules(p->engine));
+    struct sw_offer o = {.kind = SW_IN_EVENT, .has_pseudonyms = true};
+
+    if (!has_capacity(p, &o))
+        return;
+    for (uint32_t i = 0; i < schema->n_streams; i++) {
+        struct sw_buf event = {0};
+        struct sw_jw w = {.out = &event};
+
+        if (!sw_str_eq(schema->streams[i].feed, feed))
+            continue;
+        sw_cloudevent_begin(&w, id, feed, schema->streams[i].name, SW_STR("household/unknown"));
+        sw_cloudevent_end(&w);
+        o.body = sw_buf_move(&event, &p->open->arena);
+        sw_service_report_emergency(p, &o, SW_REFUSED_BAD_FIELD);
+    }
+    end_offer(p, &o);
+}
+
+bool sw_service_note_row(struct sw_service *p, const struct sw_offer *o)
+{
+    if (!has_capacity(p, o))
+        return false;
+    sw_service_store_row(p, o);
+    *SW_ADD(p->open->waiters) =
+        (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR(""), 0}};
+    end_offer(p, o);
+    return true;
+}
+
+/* Applies the outbox's own result for a message. A crash is blamed on the message's id, because the
+ * gateway's answer differs each time that it is sent. */
+static void apply_status(struct sw_service *p, struct sw_str message, struct sw_str status)
+{
+    static const struct sw_source source = {.name = "outbox"};
+    struct sw_input_attempt attempt = {.text = message};
+    struct incoming in = {
+        .service = p,
+        .offer = {.source = &source, .kind = SW_IN_DELIVERY_REPORT, .body = status},
+        .arena = &p->open->arena,
+        .now = sw_service_now(p)};
+
+    in.crashes = sw_attempt_begin(&attempt);
+    sw_entrance_run_send_result(&in);
+    sw_attempt_end(&attempt);
+}
+
+void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, uint64_t token,
+                       struct sw_str status)
+{
+    struct batch *b = p->open;
+    struct sw_outbox_change *row;
+
+    if (p->rebuild != NULL) {
+        sw_rebuild_postpone_change(p->rebuild, c, token, status);
+        return;
+    }
+    if (status.n > 0 && !p->dead) {
+        apply_status(p, c->message, status);
+        b = p->open;
+    }
+    row = SW_ADD(b->outbox);
+    *row = *c;
+    row->message = sw_arena_str(&b->arena, c->message);
+    row->detail =
+        sw_arena_str(&b->arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, c->detail, &b->arena));
+    if (token != 0)
+        *SW_ADD(b->tokens) = token;
+    sw_service_flush_if_sync(p);
+}
