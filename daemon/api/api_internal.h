@@ -41,13 +41,13 @@ void sw_submission_start(struct sw_submission *s);
 
 /* ---- reveal.c -------------------------------------------------------------------------------- */
 
-/* Replaces the pseudonyms in the call's final JSON, once; see sw_call_reveal(). */
+/* Replaces the pseudonyms in the call's final JSON, once. */
 void sw_call_reveal_result(struct sw_call *call);
 /* Replaces the pseudonyms in a part of the result. */
 void sw_call_reveal_json(struct sw_call *call, struct sw_buf *json);
 /* Returns the display width of `text` as the caller of `call`, a struct sw_call, will see it. */
 size_t sw_call_revealed_width(void *call, struct sw_str text);
-/* Opens a stream that writes to stdout, with pseudonyms replaced as by sw_call_reveal(). */
+/* Opens a stream that writes to stdout, with pseudonyms replaced as in the result. */
 FILE *sw_call_open_console(struct sw_call *call);
 
 /* ---- child.c --------------------------------------------------------------------------------- */

@@ -5,6 +5,7 @@
 #define TESTS_REPLICA_H
 
 #include "core/engine/notify/notify.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "tap.h"
 
 struct replica {

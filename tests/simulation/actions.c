@@ -2,9 +2,11 @@
  *
  * To add an input or a command to the simulation, write a function that emits its line and add a
  * row to `actions` at the end of this file. */
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/cases/visits.h"
 #include "core/engine/lifecycle/setup.h"
+#include "core/engine/notify/storms/storms.h"
 #include "core/engine/replies/replies_internal.h"
 #include "core/rules/folder.h"
 #include "simulation.h"

@@ -6,8 +6,11 @@
  * levels show what is new, the register shows who must hear of it, and the gateway's messages show
  * who has. A notice is read only for the reason that it gives for a delay, which is then verified.
  * The hours and amounts below repeat the shipped rules, so that a change of those is noticed. */
+#include "core/engine/cases/asking.h"
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/evaluate/reports.h"
 #include "core/engine/notify/notify.h"
+#include "core/engine/notify/storms/storms.h"
 #include "core/engine/state/frame/entries.h"
 #include "core/engine/state/records.h"
 #include "service/store/query.h"

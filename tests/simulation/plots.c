@@ -4,6 +4,7 @@
 #include "api/operation.h"
 #include "base/os/file.h"
 #include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/notify/storms/storms.h"
 #include "core/engine/submissions/applications.h"
 #include "office/feeds/feeds_internal.h"
 #include "office/register/register_internal.h"

@@ -4,6 +4,7 @@
  * `meanwhile LINE` goes to both. So whatever differs between the two, at once or weeks later, is
  * the actor's doing, and the check needs no knowledge of the engine's safeguards. Any other line
  * ends the comparison. */
+#include "core/engine/cases/asking.h"
 #include "core/engine/feeds/feeds.h"
 #include "core/engine/state/change_reports.h"
 #include "simulation.h"

@@ -1,5 +1,6 @@
 /* weekly.c - checks that no phone gets two weekly texts in one week. */
 #include "core/engine/notify/notify.h"
+#include "core/engine/notify/storms/storms.h"
 #include "simulation.h"
 
 /* Returns the Monday of a weekly text's week, and 0 for any other message. */

@@ -5,6 +5,7 @@
  * must stay listed, whatever follows it. */
 #include "../lib/tap.h"
 #include "base/os/file.h"
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/notify/tracking/delivery_status.h"
 

@@ -5,6 +5,7 @@
  * Each random sequence of inputs runs on five engines that are ticked differently. */
 #include "../lib/tap.h"
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/deadlines/clocks.h"
 #include "ruleset_help.h"
 #include "snapshot_help.h"
 #include <shouwang/base/mem.h>

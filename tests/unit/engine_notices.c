@@ -9,6 +9,8 @@
 #include "base/text/utf8.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/storms_internal.h"
+#include "core/engine/notify/tracking_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

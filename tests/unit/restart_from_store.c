@@ -3,6 +3,7 @@
  * SEED=n repeats a run, and INPUTS=n makes it longer. */
 #include "../lib/tap.h"
 #include "core/engine/notify/notify.h"
+#include "core/engine/notify/storms/storms.h"
 #include "year_restart.h"
 #include <shouwang/base/mem.h>
 #include <stdarg.h>

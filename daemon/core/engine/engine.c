@@ -1,7 +1,10 @@
 /* engine.c - creates and frees the engine, applies or replays one input, and answers simple
  * queries. */
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/erase/erase.h"
 #include "core/engine/evaluate/emergencies.h"
+#include "core/engine/notify/storms/storms.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/search_index.h"
 #include <shouwang/base/mem.h>

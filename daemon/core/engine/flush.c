@@ -3,6 +3,7 @@
  *
  * Time passes within a tick, so a tick also flushes before each advance. Cases are published to
  * other systems only at the very end of an input. */
+#include "core/engine/notify/storms/storms.h"
 #include "core/engine/pipeline_internal.h"
 
 /* Turns the queued notice requests into messages and writes the changed cases. It loops because

@@ -6,10 +6,14 @@
  * the subjects due on it, and then the timers. A tick does a bounded amount of work, and
  * sw_engine_next() asks for another tick for the rest. */
 #include "base/text/i18n.h"
+#include "core/engine/cases/changes/changes.h"
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/retraction.h"
 #include "core/engine/notify/kinds/faults.h"
 #include "core/engine/notify/notify.h"
+#include "core/engine/notify/storms/storms.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/pipeline_internal.h"
 
 /* Towards a tick's limit of work, evaluating one area counts as this many households. */

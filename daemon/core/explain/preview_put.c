@@ -2,7 +2,9 @@
  * engine once with the active rules and once with the new ones. This file writes the differences:
  * the hits of each rule, the level of each household and area, and the resulting cases, tasks and
  * messages. */
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/notify/storms/storms.h"
 #include "core/engine/state/frame/frame.h"
 #include "core/rules/describe/describe.h"
 #include "preview_internal.h"

@@ -1,5 +1,7 @@
 /* case_work.c - the page of one case for one user: its subject, the request to that user, and the
  * possible answers. */
+#include "core/engine/cases/asking.h"
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/second_person/safeguards.h"

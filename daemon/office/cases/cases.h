@@ -1,4 +1,4 @@
-/* cases.h - cases, and the work that people do on them and at a household's door.
+/* cases.h - cases, and the work that people do on them and on their households.
  *
  * A case is named by its index or its `number`, and a household by its index or its `id`. A
  * function that takes a call works only in the daemon. It checks the caller's access itself and

@@ -1,6 +1,7 @@
 /* dead_letter.c - messages that no channel delivered and that still matter. Their owner is the head
  * of the county's team. An item is the index of an unconfirmed message. */
 #include "core/engine/notify/notify.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "office/messages/messages_internal.h"
 
 static void put_cases(const struct sw_result *out, int64_t id)

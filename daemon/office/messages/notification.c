@@ -2,8 +2,11 @@
  * read from the notices that still wait. Past ones are read from the records of messages, so a
  * person counts as notified only if a message to them really exists. */
 #include "base/text/word_list.h"
+#include "core/engine/cases/asking.h"
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/notify/notify.h"
+#include "core/engine/notify/storms/storms.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "office/messages/messages.h"
 #include <stdlib.h>
 

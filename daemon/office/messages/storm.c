@@ -2,6 +2,7 @@
  * alerts than usual. An item is the index of a storm. */
 #include "api/call.h"
 #include "core/engine/notify/notify.h"
+#include "core/engine/notify/storms/storms.h"
 #include "office/messages/messages_internal.h"
 
 static const struct sw_result_type storm_state = {

@@ -1,5 +1,7 @@
 /* storm_summary.c - the cases that all storms hold, by level and township. */
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/notify/notify.h"
+#include "core/engine/notify/storms/storms.h"
 #include "office/messages/messages_internal.h"
 #include <stdlib.h>
 

@@ -1,6 +1,7 @@
 /* household.c - the households of the register: their fields, filters and orders.
  *
  * An item is a struct sw_found. The list is ordered by its rank, and then by registration. */
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/notify/notify.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "core/model/register/members.h"

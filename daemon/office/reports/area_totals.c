@@ -1,4 +1,5 @@
 /* area_totals.c - the totals per area, for the workbench's map and the wall screen. */
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "office/cases/cases.h"
 #include "office/reports/reports.h"

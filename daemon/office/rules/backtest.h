@@ -1,4 +1,4 @@
-/* backtest.h - runs backtests (explain/backtest.h) over a database, on two threads. */
+/* backtest.h - runs backtests (core/explain/backtest/) over a database, on two threads. */
 #ifndef RULES_BACKTEST_H
 #define RULES_BACKTEST_H
 

@@ -2,6 +2,7 @@
  * a cadre. Without the permission `resolve`, a viewer gets neither duties nor leave. */
 #include "core/model/register/staff.h"
 #include "core/engine/notify/notify.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/viewer/viewer.h"
 #include "office/staff/staff.h"
 

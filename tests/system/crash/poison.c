@@ -3,6 +3,7 @@
  * The file $SW_POISON is read at the start, and holds "PLACE HOW TEXT". The daemon dies when the
  * function for PLACE meets TEXT in its input, or in the id of its household. */
 #include "core/engine/cases/cases.h"
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/state/set_aside.h"
 #include "service/intake/posted.h"
 #include <signal.h>

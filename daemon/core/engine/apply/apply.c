@@ -5,6 +5,7 @@
  * each, and no single input takes long. */
 #include "base/text/i18n.h"
 #include "core/engine/benefits/referrals.h"
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/changes/corrections.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/help.h"

@@ -8,6 +8,8 @@
 #include "core/engine/evaluate/tasks.h"
 #include "core/engine/feeds/retraction.h"
 #include "core/engine/lifecycle/setup.h"
+#include "core/engine/notify/storms/storms.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/replies/replies.h"
 #include "core/engine/review/fault.h"

@@ -1,5 +1,6 @@
 /* register.c - applies a change of the register, and evaluates the households that it affects. */
 #include "base/text/i18n.h"
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/state/saving/audit_trail.h"

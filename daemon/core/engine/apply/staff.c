@@ -6,6 +6,7 @@
  * sw_counts_as_one(). */
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/viewer/viewer.h"

@@ -7,7 +7,9 @@
  * area decides. */
 #include "base/text/i18n.h"
 #include "base/text/scan.h"
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/monitoring/conditions.h"
 #include "core/engine/evaluate/own_events.h"
 #include "core/engine/state/records.h"

@@ -10,6 +10,7 @@
  *
  * A case that too few people have answered becomes a visit. An orange or red case is never voted
  * on, although the informants of such an area are still asked to name its households. */
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/rules/workflow/voting.h"
 

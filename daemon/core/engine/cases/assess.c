@@ -1,4 +1,5 @@
 /* assess.c - evaluates a household or area and then updates its case. */
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/state/change_reports.h"
 

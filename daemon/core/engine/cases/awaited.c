@@ -1,6 +1,7 @@
 /* awaited.c - derives from the present state of a case what its family still waits for. */
 #include "core/engine/cases/awaited.h"
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/troubles.h"
 

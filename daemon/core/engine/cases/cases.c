@@ -1,5 +1,7 @@
 /* cases.c - opens, closes and reopens cases. A household or area has at most one open case. */
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/changes/changes.h"
 #include <shouwang/base/mem.h>
 
 void sw_case_list(struct sw_engine *e, uint32_t index)

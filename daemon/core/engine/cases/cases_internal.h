@@ -3,11 +3,14 @@
 #ifndef ENGINE_CASES_INTERNAL_H
 #define ENGINE_CASES_INTERNAL_H
 
+#include "core/engine/cases/actions.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/cases/monitoring/conditions.h"
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/cases/record.h"
+#include "core/engine/cases/requests.h"
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/cases/step_texts.h"
 #include "core/engine/cases/visits.h"

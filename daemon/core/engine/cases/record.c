@@ -10,6 +10,7 @@
 #include "base/crypto/crypt.h"
 #include "base/text/number.h"
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/state/saving/audit_trail.h"
 #include "core/engine/state/work.h"
 #include <shouwang/base/mem.h>

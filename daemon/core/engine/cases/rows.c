@@ -1,5 +1,6 @@
 /* rows.c - declares the database columns in which a case is saved, and loads cases from them. */
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/changes/changes.h"
 #include <shouwang/base/mem.h>
 
 static const char *const paces[] = {"days", "wall", "work", NULL};

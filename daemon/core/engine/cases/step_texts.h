@@ -3,6 +3,7 @@
 #define ENGINE_CASES_STEP_TEXTS_H
 
 #include "core/engine/cases/cases.h"
+#include "core/engine/cases/record.h"
 
 /* The start of the text of a step that asks one informant; the Chinese for "ask". */
 #define SW_ASKED_PREFIX "问"

@@ -1,6 +1,7 @@
 /* troubles.c - matches measures of help with the causes of a case. */
 #include "core/engine/cases/troubles.h"
 #include "core/engine/benefits/referrals.h"
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/state/records.h"

@@ -1,6 +1,7 @@
 /* help.c - takes the help that an office reports to the household's case, so that the case file has
  * it and the cadre is not asked for it again. */
 #include "core/engine/feeds/help.h"
+#include "core/engine/cases/actions.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/state/records.h"
 

@@ -10,6 +10,7 @@
  * and no rule is evaluated until all are undone. */
 #include "core/engine/feeds/imports.h"
 #include "base/text/i18n.h"
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/feeds/feeds_internal.h"
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/feeds/retraction.h"

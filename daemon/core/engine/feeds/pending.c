@@ -10,6 +10,7 @@
  * (office/register/match.c). */
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/feeds_internal.h"
 #include "core/engine/state/change_reports.h"

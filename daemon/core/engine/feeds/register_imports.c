@@ -4,7 +4,9 @@
  * A row that changes nothing is not logged, so the log does not show that a later table relies on
  * the values of an earlier one. A table can therefore be retracted only while no later one has
  * changed any of the same entries. */
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/feeds/feeds_internal.h"
+#include "core/engine/notify/tracking/tracking.h"
 
 /* ---- recording ---------------------------------------------------------------------------- */
 

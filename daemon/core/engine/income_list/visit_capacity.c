@@ -1,6 +1,7 @@
 /* visit_capacity.c - reads the visit.done events, and computes what they leave of this week's
  * budget. Nothing is stored or charged, so the income list can never delay an alert. */
 #include "core/engine/income_list/visit_list.h"
+#include "core/engine/notify/storms/storms.h"
 
 /* The visits of one township. This week's alerts include those that are still to be visited. */
 struct workload {

@@ -5,6 +5,7 @@
  * village has as many places a week as the alerts leave it (visit_capacity.c). A suggested visit
  * that was made keeps its place until Monday, so that the work shortens as it is done. */
 #include "core/engine/income_list/visit_list.h"
+#include "core/engine/notify/storms/storms.h"
 #include "core/engine/state/frame/income.h"
 #include <stdlib.h>
 

@@ -1,6 +1,8 @@
 /* reload.c - activates a new ruleset. All state that refers to a rule, level, workflow state or
  * role is converted by name, and every subject then becomes due. */
 #include "base/text/i18n.h"
+#include "core/engine/cases/changes/changes.h"
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/rules/describe/describe.h"
 

@@ -7,6 +7,7 @@
 #include "base/text/scan.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/notify/kinds/faults.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/pipeline_internal.h"
 
 struct sw_numbers sw_engine_next_numbers(const struct sw_engine *e)

@@ -5,6 +5,8 @@
  * takes logins, audit records and changes of rules as usual. */
 #include "core/engine/lifecycle/setup.h"
 #include "base/text/i18n.h"
+#include "core/engine/cases/deadlines/clocks.h"
+#include "core/engine/notify/storms/storms.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/viewer/viewer_cases.h"
 

@@ -7,6 +7,8 @@
  * these differs. The store protects the bytes with a checksum. */
 #include "base/text/i18n.h"
 #include "base/version.h"
+#include "core/engine/notify/storms/storms.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/pipeline_internal.h"
 
 enum { HEADER_SIZE = 112 };

@@ -1,8 +1,10 @@
 /* groups.c - sends several notices of one receiver together: news with the same cause and place,
  * cases that a cadre takes over, reminders, and the digest of a busy day's notices. A chat group
  * gets one message, and a person as few texts as the templates allow. */
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <stdlib.h>

@@ -1,6 +1,7 @@
 /* module.c - creates, frees, saves and loads the state of the notify module, and gives the rest of
  * the engine read access to its rows. */
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/storms_internal.h"
 #include "core/engine/state/saving/walk.h"
 #include <stdlib.h>
 

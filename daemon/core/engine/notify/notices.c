@@ -3,7 +3,10 @@
  *
  * News for a receiver is merged into a notice that has not been sent yet. A withdrawal cancels such
  * a notice, and neither message is sent. schedule.c decides when a notice is sent. */
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/storms_internal.h"
+#include "core/engine/notify/tracking_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -2,7 +2,8 @@
  *
  * The module decides which people are notified about a case, when, and in which words. It also
  * follows each message until it has arrived. Its state is private (notify_internal.h); the row
- * types below can be read through const accessors. See README.md in this folder.
+ * types below can be read through const accessors. See README.md in this folder. storms/ and
+ * tracking/ have headers of their own.
  *
  * Conventions of this module and of replies/:
  *
@@ -14,7 +15,10 @@
 #ifndef ENGINE_NOTIFY_H
 #define ENGINE_NOTIFY_H
 
+#include "core/engine/cases/actions.h"
 #include "core/engine/cases/cases.h"
+#include "core/engine/cases/record.h"
+#include "core/engine/cases/requests.h"
 #include "core/engine/notify/tracking/delivery_status.h"
 #include "core/engine/notify/wording.h"
 #include "core/engine/state/saving/persist.h"
@@ -205,120 +209,18 @@ struct sw_sms_exchange *sw_exchange_edit(struct sw_engine *e, uint32_t cadre);
 /* Lets the words of the cadre's last reply count as a new answer. `cadre` may be SW_NONE. */
 void sw_exchange_forget_reply(struct sw_engine *e, uint32_t cadre);
 
-/* ---- messages ----------------------------------------------------------------------------- */
-
-/* Links a message to one of its cases. A message about several cases has one entry for each, in
- * adjacent positions. Entries are deleted after 60 days. */
-struct sw_sent {
-    int64_t id;     /* the message's id, whose text form is "seq-n", packed as seq << 20 | n */
-    uint32_t index; /* the index of the case that the message is about, or SW_NONE */
-    /* the recipient's phone number as an id in registry.texts; SW_NONE for a webhook or an unknown
-     * number */
-    uint32_t phone;
-    sw_day day; /* the day on which the message was created */
-    /* How far the message's delivery has got, as the rank of its delivery status in
-     * sw_delivery_statuses[]. It is 0 until a gateway has reported on the message. */
-    uint8_t rank;
-    /* a reply must say which case it means; set only in the first sw_sent of a message */
-    bool needs_number;
-    /* one bit for each SMS segment that was delivered; set only in the first sw_sent of a
-     * message */
-    uint16_t segments;
-    bool is_answered; /* the receiver has since replied about this case */
-    sw_time lost_at;  /* when the message was lost on its last channel; 0 if it is not lost */
-};
-
-/* A message that is not known to have arrived, and so may have to be sent again. Its cases and its
- * phone are in the sw_sent entries with the same id. */
-struct sw_unconfirmed {
-    int64_t id;
-    sw_time made;
-    /* when to stop waiting for the current gateway and try the next; SW_TIME_NEVER to wait until it
-     * fails */
-    sw_time due;
-    /* the message's packed text, owned by this entry; NULL once it can no longer be sent again */
-    char *body;
-    /* The kind of the message and the name of its gateway, as ids in the string table that
-     * sw_message_names() returns. */
-    uint32_t kind, gateway;
-    uint8_t rank; /* the message's priority in the outbox (enum sw_rank) */
-    /* whether the message is under way, a dead letter or finished (enum sw_course) */
-    uint8_t course;
-    /* whether the message's case was unanswered, answered or ended when the message was created
-     * (enum sw_case_stage) */
-    uint8_t stage;
-    /* the delivery status with which the message failed; SW_DELIVERY_ACCEPTED if it has not
-     * failed */
-    uint8_t status;
-};
+/* ---- texts to one phone ---------------------------------------------------------------------- */
 
 /* Sends `body` to a phone number at once, by the first gateway in `channels` of people.yaml,
  * regardless of quiet hours and message limits. It is meant for responses to a reply, and expires
  * after a day. `index` is the case concerned, or SW_NONE. */
 void sw_send_to_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, const char *kind,
                       struct sw_str body);
-/* Records that a reply to the message created last must say which case it means. */
-void sw_message_require_number(struct sw_engine *e);
 /* Sends a text at once to a member of the public, whose `phone` is a pseudonym. The message is
  * recorded on the case `index`, unless that is SW_NONE. */
 void sw_send_to_applicant(struct sw_engine *e, struct sw_str phone, uint32_t index,
                           struct sw_str body);
-/* Records that the message created last is also about this case. */
-void sw_message_add_case(struct sw_engine *e, uint32_t index);
-/* Returns the records of the messages of the last 60 days, in ascending order of id, and stores
- * their number in *n. The array is valid until the next message is created. */
-const struct sw_sent *sw_sent_list(const struct sw_engine *e, uint32_t *n);
-/* Returns the record that links the message `id` to its i-th case, or NULL if there is none. The
- * pointer is valid until the next message is created. */
-const struct sw_sent *sw_sent_at(const struct sw_engine *e, int64_t id, uint32_t i);
-/* Returns the text form "seq-n" of a message id, allocated in `arena`. */
-struct sw_str sw_sent_name(struct sw_arena *arena, int64_t id);
-/* Returns the number of entries in the table of messages that are not known to have arrived. */
-uint32_t sw_n_unconfirmed(const struct sw_engine *e);
-/* Returns entry `i` of the table of messages that are not known to have arrived, which is in
- * ascending order of message id. */
-const struct sw_unconfirmed *sw_unconfirmed_get(const struct sw_engine *e, uint32_t i);
-/* Returns the table of interned strings that holds the kinds and gateway names of the messages not
- * known to have arrived (struct sw_unconfirmed). */
-const struct sw_intern *sw_message_names(const struct sw_engine *e);
-/* Checks whether every channel has failed for a message that is still worth sending. */
-bool sw_is_dead_letter(const struct sw_engine *e, const struct sw_unconfirmed *u);
-/* Applies a delivery report (SW_IN_DELIVERY_REPORT). Refuses a report that is malformed. */
-enum sw_verdict sw_delivery_report_apply(struct sw_engine *e, const struct sw_input *in);
-/* Checks whether a delivery report is well formed but would change nothing. */
-bool sw_delivery_report_is_repeat(const struct sw_engine *e, const struct sw_json *report);
 
-/* ---- phones ------------------------------------------------------------------------------- */
-
-enum { FAILURE_DETAIL_MAX = 47 };
-
-/* The delivery record of a cadre's phone number. It is created by the county's introduction, the
- * first final delivery report or the first reply. */
-struct sw_phone {
-    /* when the current run of failed deliveries to this phone began; 0 if there is none */
-    sw_time since;
-    sw_time delivered; /* when a message was last delivered to this phone; 0 if never */
-    sw_time answered;  /* when this phone last sent a reply; 0 if never */
-    uint32_t phone;    /* the phone number, as an id in registry.texts */
-    uint32_t failures; /* how many deliveries to this phone have failed in a row */
-    char detail[FAILURE_DETAIL_MAX]; /* the carrier's explanation of the last failure */
-};
-
-/* Returns the delivery records in ascending order of `phone`, and stores their number in *n. */
-const struct sw_phone *sw_phone_list(const struct sw_engine *e, uint32_t *n);
-/* Returns the delivery record of a phone, or NULL if it has none. */
-const struct sw_phone *sw_phone_find(const struct sw_engine *e, uint32_t phone);
-/* Checks whether deliveries to the phone `p` have failed `bad_number_after` (people.yaml) times in
- * a row. `p` may be NULL. */
-bool sw_number_is_bad(const struct sw_engine *e, const struct sw_phone *p);
-/* Returns the number of consecutive failed deliveries to the cadre's phone. */
-uint32_t sw_phone_failures(const struct sw_engine *e, uint32_t cadre);
-/* Returns the first cadre that has this phone, or SW_NONE. */
-uint32_t sw_number_cadre(const struct sw_engine *e, uint32_t phone);
-/* Records that a reply has come from the phone, and resets its count of failed deliveries. */
-void sw_phone_answered(struct sw_engine *e, uint32_t phone);
-/* Deletes the records of numbers that no cadre has any more. Call it after a cadre has changed. */
-void sw_phones_prune(struct sw_engine *e);
 /* Notifies a cadre again of the open cases, unless the phone number is still `old_phone`. */
 void sw_notify_new_phone(struct sw_engine *e, uint32_t cadre, uint32_t old_phone);
 
@@ -340,84 +242,6 @@ uint32_t sw_n_ownerless(const struct sw_engine *e);
 /* Returns since when that number has been above 0. */
 sw_time sw_ownerless_since(const struct sw_engine *e);
 
-/* ---- storms ------------------------------------------------------------------------------- */
-
-enum sw_storm_state { STORM_HELD, STORM_RELEASED, STORM_OVER, STORM_STATES };
-
-/* The names of enum sw_storm_state in rows and lists, ending with NULL. */
-extern const char *const sw_storm_states[];
-
-/* An unusual number of alerts or tasks on one day, or the cases that go-live leaves. People refer
- * to a storm by its index plus one. */
-struct sw_storm {
-    sw_time at, ended;
-    sw_time drain_at; /* when the next cases leave, unless a supervisor releases them all */
-    /* the name of the rule that caused the storm, as an id in registry.texts; SW_NONE if the storm
-     * is in the total of all rules */
-    uint32_t rule;
-    /* who released the storm, and why, as ids in registry.texts; or SW_NONE */
-    uint32_t by, reason;
-    /* how many alerts the storm's rule, or the whole county, raises on a usual day */
-    uint32_t usual;
-    uint32_t bound; /* the number of alerts up to which there would have been no storm */
-    uint32_t held;  /* how many cases or tasks the storm has held in total */
-    uint32_t left;  /* how many cases or tasks the storm still holds */
-    uint8_t state;  /* enum sw_storm_state */
-};
-
-/* Returns the number of storms, including those that have ended. */
-uint32_t sw_n_storms(const struct sw_engine *e);
-/* Returns storm `i`, which must exist. Storms are in the order in which they began. */
-const struct sw_storm *sw_storm_get(const struct sw_engine *e, uint32_t i);
-/* Returns the label of the rule that caused the storm, or "全县" (whole county) if the storm is in
- * the total of all rules. */
-struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s);
-/* Holds the first messages about cases that have just been requested in the storm of go-live. Call
- * it after each sw_clocks_end_backfill(). */
-void sw_storm_hold_go_live(struct sw_engine *e);
-/* Checks whether a storm is that of go-live, which has no rule. */
-bool sw_storm_is_go_live(const struct sw_engine *e, const struct sw_storm *s);
-/* Returns the index of the storm that holds a notice about the case, or SW_NONE. */
-uint32_t sw_storm_holding(const struct sw_engine *e, uint32_t index);
-/* Rewords the unsent alerts of a case that a visitor has just raised and answered, so that nobody
- * is sent to the family again. The caller owes the visitor a confirmation. */
-void sw_alerts_follow_visit(struct sw_engine *e, uint32_t index, uint32_t visitor);
-
-/* Returns a township's visits for a whole week. */
-uint32_t sw_visits_per_week(const struct sw_engine *e);
-/* Returns the Monday of the week that contains `day`. */
-sw_day sw_monday(sw_day day);
-/* Checks whether a rule with `emergency` is a cause of the case. No storm holds such a case. */
-bool sw_is_emergency(const struct sw_engine *e, uint32_t index);
-
-/* A case that waits for its turn in its township. */
-struct sw_waiting {
-    double score;
-    sw_time expected; /* when its turn comes at this rank; 0 if that is not known */
-    uint32_t index;
-    uint32_t storm;    /* the index of the storm that holds it */
-    uint32_t township; /* the result of sw_township_of() */
-    uint32_t rank;     /* the position among the storm's cases in the township, from 1 */
-    int32_t days;      /* the working days that it has waited */
-    uint8_t level;
-    /* a rule sets the level by itself without points, or sets a deadline of its own */
-    bool has_hard_cause;
-};
-
-/* Waiting cases, sorted by storm, township and rank. */
-struct sw_ranking {
-    struct sw_waiting *at;
-    size_t n;
-};
-
-/* Returns the cases that storms hold. The highest level ranks first. Within a level come those with
- * a hard cause, and then the highest score. The array is in the engine's arena. It may scan all
- * notices. */
-struct sw_ranking sw_waiting_ranked(struct sw_engine *e);
-/* Updates the unsent notices of the cases that the input has changed. A held case leaves its storm
- * if it has ended, has been answered or has become an emergency; otherwise its deadline is held. */
-void sw_storms_follow(struct sw_engine *e);
-
 /* ---- commands ----------------------------------------------------------------------------- */
 
 /* The event type of the command that releases a storm. */
@@ -432,23 +256,12 @@ enum sw_refusal sw_command_read_author(const struct sw_envelope *env, struct sw_
 enum sw_refusal sw_command_read_numbered(const struct sw_envelope *env, const char *kind,
                                          uint32_t n, uint32_t *number, struct sw_str *by,
                                          struct sw_str *reason, struct sw_err *err);
-/* Applies "storm.release". Refuses to release a storm that is not held. */
-enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies the command "message.retry" or "message.drop" to the message that the subject message/ID
- * names, or to all dead letters if the subject is message/dead. Refuses to retry a message that is
- * out of date because its case has progressed or passed to another person, and to drop one that a
- * gateway has accepted. */
-enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies "gateway.pause" or "gateway.resume". Refuses a command that would change nothing. */
-enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *env);
 
 /* ---- days and timers ---------------------------------------------------------------------- */
 
 /* Starts counting the alerts of a new day for the detection of storms, and deletes the daily counts
  * that are no longer needed. */
 void sw_alerts_pass_day(struct sw_engine *e);
-/* Deletes the records of old messages. Call it at the start of each day. */
-void sw_messages_pass_day(struct sw_engine *e);
 /* Starts the timer if the weekly texts are due today, and gives up those of a past week. */
 void sw_weekly_pass_day(struct sw_engine *e);
 /* Returns the end of the quiet hours for texts about no case, or 0 outside them. */
@@ -473,16 +286,6 @@ sw_time sw_people_wanted(const struct sw_engine *e, uint32_t task);
 /* Queues the texts that are owed (PEOPLE_HANDOVER), or counts the
  * households without a responsible cadre (PEOPLE_COUNT). */
 void sw_people_fire(struct sw_engine *e, uint32_t task);
-/* Returns when the storm with index `number` drains next, or SW_TIME_NEVER. */
-sw_time sw_storm_drain_wanted(const struct sw_engine *e, uint32_t number);
-/* Releases one day's visits of each township from the storm with index `number`. */
-void sw_storm_drain_fire(struct sw_engine *e, uint32_t number);
-/* Returns the earliest time at which a message that has not arrived is due to be sent through the
- * next gateway. */
-sw_time sw_channel_wanted(const struct sw_engine *e, uint32_t index);
-/* Handles the undelivered message whose time limit ends first: sends it again through the next
- * gateway in `channels` of people.yaml, if there is one. */
-void sw_channel_fire(struct sw_engine *e, uint32_t index);
 /* Returns when the next part of the weekly texts is due, or SW_TIME_NEVER. */
 sw_time sw_weekly_wanted(const struct sw_engine *e, uint32_t index);
 /* Sends the weekly texts of the next few villages, or postpones them after downtime. */

@@ -4,7 +4,10 @@
 #ifndef ENGINE_NOTIFY_INTERNAL_H
 #define ENGINE_NOTIFY_INTERNAL_H
 
+#include "core/engine/cases/asking.h"
 #include "core/engine/notify/notify.h"
+#include "core/engine/notify/storms/storms.h"
+#include "core/engine/notify/tracking/tracking.h"
 
 /* The value of sw_notice.next_to for a notice that is not in its receiver's list. */
 #define NOT_LINKED (SW_NONE - 1)
@@ -314,19 +317,6 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n);
  * the old case would then be taken to call off the new visit. */
 bool sw_notice_has_newer_case(const struct sw_engine *e, const struct sw_notice *n);
 
-/* ---- endings.c ---------------------------------------------------------------------------- */
-
-/* Queues a notice that the case has ended for those who would otherwise still visit, except the
- * cadre `t->to`. */
-void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t);
-/* Changes `n` into a notice that its case has ended, provided that its receiver was alerted about
- * the case. */
-void sw_ending_queue(struct sw_engine *e, struct sw_notice *n);
-/* Sends or delays the notice `n`, which informs a cadre or chat group that a case has ended. It is
- * delayed during quiet hours, and until the morning if it is not urgent. Otherwise it is sent now,
- * in one message with the same person's other notices of this kind. */
-void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n);
-
 /* ---- budget.c ----------------------------------------------------------------------------- */
 
 /* Returns the end of the quiet hours that apply to the notice at `now`, or 0 if none apply. */
@@ -351,26 +341,6 @@ struct sw_receiver *sw_receiver_today(struct sw_engine *e, uint32_t cadre);
 bool sw_budget_allows(struct sw_engine *e, uint32_t cadre);
 /* Counts one more text to the cadre today. */
 void sw_budget_spend(struct sw_engine *e, uint32_t cadre);
-
-/* ---- questions.c, overdue.c, confirmations.c ---------------------------------------------- */
-
-/* Delays a question or an advisory until the next morning. The time for voting is paused until a
- * question has been sent. */
-void sw_morning_wait(struct sw_engine *e, struct sw_notice *n);
-/* Sends a person or chat group all the advisories and questions that are due today. */
-void sw_morning_send(struct sw_engine *e, uint32_t to);
-/* Checks whether a notice is a reminder or escalation to a township or county official about an
- * overdue case. Such notices go into one digest a day. */
-bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n);
-/* Checks whether a text has named the overdue case to this supervisor within the last week. */
-bool sw_was_reported_lately(const struct sw_engine *e, const struct sw_notice *n);
-/* Sends a supervisor the digest of overdue cases, unless today's has been sent already. */
-void sw_overdue_send(struct sw_engine *e, uint32_t cadre);
-/* Sends one text that counts the overdue cases of `d` and names the first. Finishes the notices
- * that are still waiting. */
-void sw_supervision_send(struct sw_engine *e, const struct sw_notice_bundle *d, const char *kind);
-/* Sends the cadre one confirmation of the answers that have not been confirmed yet. */
-void sw_confirmation_send(struct sw_engine *e, uint32_t cadre);
 
 /* ---- groups.c ----------------------------------------------------------------------------- */
 
@@ -425,190 +395,13 @@ struct sw_str sw_due_words(struct sw_engine *e, const struct sw_case *c);
  * has kept an earlier deadline that is still ahead, returns that one's date instead. */
 struct sw_str sw_deadline_words(struct sw_engine *e, const struct sw_case *c, uint8_t level);
 
-/* ---- alert_counts.c ----------------------------------------------------------------------- */
-
-/* In the functions sw_alerts_*() and sw_storm_*() below, `rule` is the index of a rule,
- * OF_CORRECTIONS, OF_TASKS plus the index of a rule, or SW_NONE for all alerts of the county. */
-
-/* Returns the name under which a rule's alerts are counted per day to detect storms, as an id in
- * the string table registry.texts. It is "*" if `rule` is SW_NONE, which stands for all rules. */
-uint32_t sw_alerts_name(struct sw_engine *e, uint32_t rule);
-/* Returns the record that counts today's alerts of the rule, creating it if needed. That may
- * invalidate pointers to other such records. */
-struct sw_alerts *sw_alerts_of(struct sw_engine *e, uint32_t rule);
-/* Returns the record that counts today's alerts of the rule, like sw_alerts_of(), and marks it to
- * be written to the database. Use it to change the record. */
-struct sw_alerts *sw_alerts_edit(struct sw_engine *e, uint32_t rule);
-/* Returns how many alerts the rule usually raises in a day: the 90th percentile of the recent days
- * that had alerts, or 0 if there were none. Alerts that a storm held and never released are left
- * out. */
-uint32_t sw_alerts_usual(struct sw_engine *e, uint32_t rule);
-/* Returns the most alerts that the rule raised on one of the last `days` days, without those that a
- * storm held and never released. */
-uint32_t sw_alerts_peak(struct sw_engine *e, uint32_t rule, int32_t days);
-/* Returns how many of today's alerts of the rule were orange or red. */
-uint32_t sw_alerts_serious(struct sw_engine *e, uint32_t rule);
-/* Checks whether nearly all of today's alerts of the rule lie in one village or township. */
-bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule);
-/* Adds the alert that `t` requests to today's counts, which are used to detect storms. Alerts
- * caused by an event about a whole area, such as a flood, and emergencies are not counted. */
-void sw_alerts_count(struct sw_engine *e, const struct sw_notice_request *t);
-/* Takes a withdrawn alert out of today's counts, unless it has already been sent. */
-void sw_alerts_uncount(struct sw_engine *e, uint32_t index);
-
-/* ---- storm.c ------------------------------------------------------------------------------ */
-
-/* Detects storms: holds the new notices of rules that have raised far more alerts today than usual,
- * and notifies the county of each new storm. */
-void sw_storm_guard(struct sw_engine *e);
-/* Checks whether the rule has raised enough alerts today for a storm, and no supervisor has
- * released them. If `rule` is SW_NONE, checks the total of all rules, without the alerts that are
- * held already. */
-bool sw_storm_is_too_much(struct sw_engine *e, uint32_t rule);
-/* Returns the index of the storm that holds today's alerts of the rule, starting one if needed. The
- * county is then notified: at once if the count `is_complete`, and otherwise after a few minutes.
- * That invalidates pointers to notices. */
-uint32_t sw_storm_of(struct sw_engine *e, uint32_t rule, bool is_complete);
-/* Returns what the steps of cases call the storm with index `number`. */
-struct sw_str sw_storm_title(struct sw_engine *e, uint32_t number);
-/* Sends the county's notice of a storm with the present counts, unless the storm has ended. */
-void sw_storm_report_send(struct sw_engine *e, const struct sw_notice *n);
-/* Checks whether `n` is the first of its case's notices that its storm holds. This lets callers
- * count each case once. */
-bool sw_notice_is_first_held(const struct sw_engine *e, const struct sw_notice *n);
-/* Puts the notices that a storm (SW_NONE: any storm) holds into the send queue. They are then
- * released or checked again over several ticks, because a storm can hold tens of thousands. */
-void sw_storm_queue_held(struct sw_engine *e, uint32_t number);
-/* Lowers the count of held cases of the storm that holds the notice `n`. Call it before a notice
- * changes state. It does nothing unless `n` is the last notice of its case that the storm holds. */
-void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n);
-/* Ends the storms that no longer hold back any case. */
-void sw_storms_end(struct sw_engine *e);
-/* Handles a notice that a storm holds and that was taken from the send queue. Its case is released
- * if the storm has been; otherwise the case's notices are dropped if they are no longer needed. */
-void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n);
-/* Checks whether the rule's alerts in the area `place` may be due to a disaster such as a flood:
- * that area, or one that contains it, had an event in the last seven days of a type that the rule
- * reads. A survey of all villages counts as one, since it is no storm either. */
-bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule);
-
 /* ---- visit_budget.c ----------------------------------------------------------------------- */
 
 /* Returns a township's visits for one day; a fifth of a week's, rounded up. */
 uint32_t sw_visits_per_day(const struct sw_engine *e);
 
-/* ---- storm_queue.c ------------------------------------------------------------------------ */
+/* ---- owners.c -------------------------------------------------------------------------------- */
 
-/* Checks whether the case is red or an emergency, so that no storm may hold it. */
-bool sw_skips_storms(const struct sw_engine *e, uint32_t index);
-/* Releases all held notices of one case. If the first message about the case is among them, its
- * deadline starts now. */
-void sw_storm_release_case(struct sw_engine *e, uint32_t index);
-/* Releases a case from its storm before its turn, and adds a step that says `why`. Does nothing if
- * no storm holds the case. */
-void sw_storm_release_early(struct sw_engine *e, uint32_t index, const char *why);
-/* Drops a case's held notices that are obsolete. */
-void sw_storm_drop_obsolete(struct sw_engine *e, uint32_t index);
-/* Returns the next time of day at which storms drain. */
-sw_time sw_storm_next_morning(const struct sw_engine *e);
-/* Sets the time at which the storm with index `number` drains next. */
-void sw_storm_plan_drain(struct sw_engine *e, uint32_t number, sw_time at);
-/* Queues the timer of every undecided storm. */
-void sw_storms_restore_timers(struct sw_engine *e);
-
-/* ---- tasks.c ------------------------------------------------------------------------------ */
-
-/* Checks whether a storm holds tasks instead of alerts. Held alerts are released automatically,
- * some each day, but held tasks are not. */
-bool sw_storm_holds_tasks(const struct sw_engine *e, const struct sw_storm *s);
-/* Puts the tasks that a new day or new rules have raised on the task list, or holds them as a storm
- * if a rule has raised too many. Does nothing until every subject that is due today has been
- * evaluated. */
-void sw_tasks_guard(struct sw_engine *e);
-/* Recounts how many tasks each storm holds back, after the engine's state has been loaded from the
- * database. */
-void sw_tasks_loaded(struct sw_engine *e);
-/* Puts the tasks that a storm holds on the task list. Does nothing for a storm of alerts. */
-void sw_tasks_release(struct sw_engine *e, struct sw_storm *s);
-/* Returns the index of the rule that raised the tasks which the storm `s` holds back. Returns
- * SW_NONE if the storm holds alerts instead of tasks, or if the rule no longer exists. */
-uint32_t sw_tasks_rule(const struct sw_engine *e, const struct sw_storm *s);
-
-/* ---- sent.c ------------------------------------------------------------------------------- */
-
-/* Records a new message in the table of sent messages. Unless `index` is SW_NONE, also adds a step
- * about the message to that case. */
-void sw_record_message(struct sw_engine *e, uint32_t index, const struct sw_message_row *m);
-/* Sets the delivery status of a message to `state`, even if it had a more final one, and adds a
- * step with the author `by` to each of its cases. */
-void sw_record_delivery_status(struct sw_engine *e, int64_t id, struct sw_str state,
-                               struct sw_str detail, struct sw_str by);
-/* Returns the record that links the message `id` to its i-th case, or NULL. A caller that changes
- * it must call sw_mark_dirty(). */
-struct sw_sent *sw_sent_of(const struct sw_engine *e, int64_t id, uint32_t i);
-/* Returns the id of the message created last, or 0. */
-int64_t sw_newest_message(const struct sw_engine *e);
-/* Returns the position of the first record of a sent message with this id or a higher one. If there
- * is none, returns the number of records. */
-uint32_t sw_sent_find(const struct sw_engine *e, int64_t id);
-/* Converts a message id from its text form, two numbers joined by a hyphen such as "1234-0", to the
- * single integer that the engine uses. Returns 0 if the text does not have that form. */
-int64_t sw_sent_id(struct sw_str id);
-/* Returns the first part of the id "seq-n" of the messages that the current input creates. It is
- * the input's position in the log, plus an offset after a restore from a backup. */
-int64_t sw_message_number(const struct sw_engine *e);
-
-/* ---- gateway_refs.c ----------------------------------------------------------------------- */
-
-/* Returns the entry for a gateway's message id, or NULL if the id is unknown. */
-struct sw_ref *sw_ref_find(const struct sw_engine *e, struct sw_str name);
-/* Returns the entry for a gateway's own id of a message, creating it if needed, and marks it to be
- * written to the database. `name` must be shorter than REF_SIZE. */
-struct sw_ref *sw_ref_of(struct sw_engine *e, struct sw_str name);
-/* Deletes the expired entries from the table that maps gateways' own message ids to ours. */
-void sw_refs_pass_day(struct sw_engine *e);
-
-/* ---- unconfirmed.c ------------------------------------------------------------------------ */
-
-/* Adds a new message to the table of those not known to have arrived. The returned pointer is valid
- * until the next message is created. */
-struct sw_unconfirmed *sw_unconfirmed_add(struct sw_engine *e, const struct sw_message_row *m);
-/* Returns a message's entry in the table of those not known to have arrived, or NULL if it has none
- * or is finished (COURSE_FINISHED). The pointer is valid until the next message is created. */
-struct sw_unconfirmed *sw_unconfirmed_find(const struct sw_engine *e, int64_t id);
-/* Sets the state of an undelivered message and the time `due` at which the next gateway is tried,
- * and updates the timer. COURSE_FINISHED frees the message's text. */
-void sw_unconfirmed_set(struct sw_engine *e, struct sw_unconfirmed *u, enum sw_course course,
-                        sw_time due);
-/* Checks whether another copy of the message would only confuse its reader. That is so if a newer
- * text has overtaken it, if all its cases have moved on or passed to other people, or if only the
- * delivery report is missing for a message that needs no answer and the phone has replied since. */
-bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfirmed *u);
-/* Cleans up the table of messages that are not known to have arrived. Removes finished entries, and
- * gives up dead letters that are out of date, messages from before the day `oldest`, and messages
- * for which no delivery report can be expected any more. */
-void sw_unconfirmed_pass_day(struct sw_engine *e, sw_day oldest);
-
-/* ---- channels.c --------------------------------------------------------------------------- */
-
-/* Starts tracking the delivery of a message that has just been created, so that it can be sent
- * through another gateway if it does not arrive. */
-void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m);
-/* Reacts to a new delivery status of a message. Returns false if the message was lost but another
- * channel will be tried, so that its receiver may still be reached. */
-bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_status status);
-
-/* ---- phones.c, owners.c ------------------------------------------------------------------- */
-
-/* Updates the delivery record of a cadre's phone with a new delivery status; `detail` is the
- * carrier's explanation. */
-void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_delivery_status status,
-                        struct sw_str detail);
-/* Returns the delivery record of a phone, creating it if needed. That may invalidate pointers to
- * the records of other phones. */
-struct sw_phone *sw_phone_of(struct sw_engine *e, uint32_t phone);
-/* Checks whether the cadre's phone has failed `bad_number_after` times in a row. */
-bool sw_phone_is_bad(const struct sw_engine *e, uint32_t cadre);
 /* Counts the households that lack a responsible cadre, and notifies the county if the number has
  * risen and is not 0. */
 void sw_owners_count(struct sw_engine *e);
@@ -618,10 +411,5 @@ void sw_owners_count(struct sw_engine *e);
 /* Adds to the current input's effects the database row for entry `i` of the table of sent messages
  * (sw_notify.sent), or the deletion of that row if `deleted` is set. */
 void sw_persist_sent(struct sw_engine *e, uint32_t i, bool deleted);
-
-/* ---- witnesses.c ----------------------------------------------------------------------------- */
-
-/* Queues the message for a request with the audience NOTIFY_WITNESS. */
-void sw_witness_queue(struct sw_engine *e, const struct sw_notice_request *t);
 
 #endif

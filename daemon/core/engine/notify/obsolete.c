@@ -1,4 +1,5 @@
 /* obsolete.c - drops notices that have lost their purpose while they were waiting. */
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/notify/notify_internal.h"
 
 /* Checks whether a case's deadline has been stopped or restarted since the last reminder, which

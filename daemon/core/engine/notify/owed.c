@@ -10,7 +10,9 @@
  * Where a gateway gives no reports, accepted counts as delivered. A lost reminder or escalation is
  * not repeated, since the next one comes anyway. Nor is a text about no case, the response to a
  * reply, or the weekly text. These become dead letters at once. */
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/tracking_internal.h"
 #include <stdlib.h>
 
 /* Cases that were answered during a backfill have had no message, and their clocks wait for one. A

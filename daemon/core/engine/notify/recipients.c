@@ -2,7 +2,10 @@
  * roles that its route in people.yaml names, and the next person in place of a cadre whose phone is
  * unreachable. texts.c supplies the wording. */
 #include "core/engine/cases/owners/team.h"
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/storms_internal.h"
+#include "core/engine/notify/tracking_internal.h"
 
 /* ---- handling one request ----------------------------------------------------------------- */
 

@@ -1,5 +1,6 @@
 /* rows.c - the persisted tables of notices, sent messages, receivers, phones and storms. */
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/tracking_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -9,7 +9,9 @@
  * the number of texts that the receiver has had today. One input handles a limited number of
  * notices, the most urgent first. Ticks follow at once for the rest. */
 #include "core/engine/evaluate/emergencies.h"
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/storms_internal.h"
 #include "core/engine/state/work.h"
 
 enum { DECIDED_AT_ONCE = 500 };

@@ -2,8 +2,12 @@
  * recipients.c chooses the receivers, and wording.c words the SMS. */
 #include "base/text/message_form.h"
 #include "base/text/scan.h"
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/storms_internal.h"
+#include "core/engine/notify/tracking_internal.h"
 #include <shouwang/base/json.h>
 
 #define ANSWER_LIFETIME (86400 * SW_SECOND)

@@ -5,6 +5,8 @@
  * field once, so an order's case number stands only in its example reply. */
 #include "base/text/scan.h"
 #include "base/text/utf8.h"
+#include "core/engine/cases/changes/changes.h"
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/cases/second_person/safeguards.h"

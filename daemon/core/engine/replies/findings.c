@@ -6,6 +6,7 @@
 #include "core/engine/cases/household.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/second_person/safeguards.h"
+#include "core/engine/notify/storms/storms.h"
 #include "core/engine/replies/replies_internal.h"
 #include "core/engine/state/records.h"
 #include "core/model/register/register_rows.h"

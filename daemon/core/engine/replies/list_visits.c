@@ -6,6 +6,7 @@
 #include "base/text/utf8.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/evaluate/own_events.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/replies/replies_internal.h"
 #include <ctype.h>
 

@@ -6,6 +6,8 @@
  * (loop/privacy/names.c), using the two sw_engine_* functions in this file. The names of household
  * members are therefore never stored. */
 #include "base/text/utf8.h"
+#include "core/engine/cases/asking.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/replies/replies_internal.h"
 #include <ctype.h>
 

@@ -6,6 +6,7 @@
  * the beginning of such a reply is therefore parsed, and the rest is taken as its reason. */
 #include "base/text/utf8.h"
 #include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/replies/replies_internal.h"
 
 /* ---- the county's words ------------------------------------------------------------------- */

@@ -3,6 +3,7 @@
  * Anyone can send a text to a gateway, and gateways repeat their reports. Inputs that would change
  * nothing are turned away here, so that they cannot fill the log. */
 #include "base/text/i18n.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/replies/replies_internal.h"
 #include <shouwang/base/pseudonym.h>
 

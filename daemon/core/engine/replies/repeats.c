@@ -1,5 +1,6 @@
 /* repeats.c - recognises a reply that arrives twice, and limits the responses to a phone, so that
  * an automatic reply cannot keep an exchange going. */
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/replies/replies_internal.h"
 #include <shouwang/base/json.h>
 

@@ -7,8 +7,10 @@
  *
  * A known limit: "no risk" is refused while a text with further news waits for its sender, but not
  * if a storm holds that text. */
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/income_list/visit_list.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/replies/replies_internal.h"
 #include <shouwang/base/json.h>
 

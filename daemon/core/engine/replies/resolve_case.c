@@ -1,7 +1,9 @@
 /* resolve_case.c - finds the cases that a reply refers to: those that it names, or else the only
  * one that the sender can mean. The order of our messages decides nothing. A phone answers only for
  * cases that it was notified of, or on which its holder acts as an officer or team member. */
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/owners/team.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/replies/replies_internal.h"
 
 enum { RANGE_MAX = 1000, RECENT_DAYS = 7 };

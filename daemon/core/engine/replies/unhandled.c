@@ -7,6 +7,7 @@
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
 #include "core/engine/cases/second_person/safeguards.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/replies/replies_internal.h"
 
 enum {

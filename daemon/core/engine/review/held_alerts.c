@@ -1,4 +1,5 @@
 /* held_alerts.c - alerts that a storm or a restore holds back. */
+#include "core/engine/notify/storms/storms.h"
 #include "core/engine/review/review_internal.h"
 
 static void each_storm(struct sw_engine *e, sw_review_visitor *visit, void *ctx)

@@ -1,4 +1,5 @@
 /* lost_hours.c - the public notices that a person has to confirm again after a restore. */
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/review/review.h"
 

@@ -6,6 +6,7 @@
  *
  * An emergency that has raised no alert is also texted at once, to all levels together. */
 #include "core/engine/evaluate/emergencies.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/review/review_internal.h"
 
 #define MORNING (9 * 3600 * SW_SECOND)

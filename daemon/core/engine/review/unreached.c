@@ -1,4 +1,5 @@
 /* unreached.c - messages that reached nobody, and households that have nobody to notify. */
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/review/review_internal.h"
 
 static void count_dead_letter(const struct sw_engine *e, struct sw_review_item *entry)

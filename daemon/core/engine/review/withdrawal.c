@@ -5,6 +5,7 @@
  * if they have had no news and no answer since the proposal, and their family has not applied
  * for help. A restore makes the item obsolete, because it may have lost such an answer. */
 #include "base/text/i18n.h"
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/review/review_internal.h"
 #include "core/engine/submissions/applications.h"
 

@@ -3,6 +3,7 @@
  * Who may correct a household depends on the rules, so a correction is a decision. It is stored as
  * one of the engine's own events, and the command itself is not replayed. */
 #include "base/text/i18n.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/submissions/submissions_internal.h"
 #include "core/model/events/cloudevent.h"
 #include "core/model/register/facts.h"

@@ -1,4 +1,6 @@
 /* viewer.c - identifies a user from today's register, and finds that user's permissions. */
+#include "core/engine/cases/asking.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/review.h"
 #include "core/engine/submissions/applications.h"
 #include "core/engine/viewer/viewer_cases.h"

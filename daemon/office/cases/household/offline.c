@@ -7,6 +7,7 @@
 #include "base/text/utf8.h"
 #include "core/engine/benefits/claims.h"
 #include "core/engine/benefits/referrals.h"
+#include "core/engine/cases/asking.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "office/cases/cases_internal.h"
 

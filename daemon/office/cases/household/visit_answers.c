@@ -6,6 +6,7 @@
  *
  * Each step waits for the commit of the one before, and runs even if the client has gone. A form
  * may be days old, so a refusal by the case becomes a note and does not stop the other parts. */
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/cases/visits.h"

@@ -1,6 +1,7 @@
 /* register_diff.c - compares the rows of a table with the register, and finds the households and
  * persons that a whole list omits. See uploads/register_diff.h. */
 #include "base/text/i18n.h"
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/feeds/retraction.h"
 #include "core/model/events/cloudevent.h"
 #include "core/model/events/imported.h"

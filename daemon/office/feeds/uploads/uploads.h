@@ -205,7 +205,7 @@ void sw_read_supersede(struct sw_uploads *all, const struct sw_upload_job *job);
 /* Removes a subscription from the status, until it is read again. Returns false if it is unknown.
  */
 bool sw_subscription_forget(struct sw_uploads *all, struct sw_str name);
-/* Returns the list of subscriptions (office/feeds/subscription.h). Its texts belong to the uploads.
+/* Returns the list of subscriptions (office/feeds/feeds.h). Its texts belong to the uploads.
  */
 struct sw_subscription_status *sw_subscription_statuses(const struct sw_uploads *all,
                                                         struct sw_arena *arena);

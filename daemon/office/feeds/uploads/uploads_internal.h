@@ -142,8 +142,8 @@ struct sw_source sw_apply_source(struct sw_uploads *all);
 void sw_apply_records(struct sw_uploads *all);
 /* Starts storing the rows of the current upload. sw_upload_applied() is called at the end. */
 void sw_apply_start(struct sw_uploads *all);
-/* Offers all rows of the current upload to a service that rehearses (service/rehearsal.h). Returns
- * false if it cannot take them now. */
+/* Offers all rows of the current upload to a service that rehearses (service/loop/rehearsal.h).
+ * Returns false if it cannot take them now. */
 bool sw_apply_at_once(struct sw_uploads *all);
 /* Stops storing rows, if that is in progress. Later acknowledgements are ignored. */
 void sw_apply_stop(struct sw_uploads *all);

@@ -158,8 +158,8 @@ struct sw_layout {
 /* The YAML keys that are allowed at the top level of a layout file. */
 extern const struct sw_keys sw_layout_keys;
 
-/* Works like sw_layout_load(), but reads the YAML from `text`. `file` gives the layout its name and
- * appears in diagnostics. */
+/* Reads a layout from the YAML in `text`, or returns NULL after adding its errors to `diag`. `file`
+ * gives the layout its name and appears in diagnostics. */
 struct sw_layout *sw_layout_parse(struct sw_str file, struct sw_str text,
                                   const struct sw_schema *schema, struct sw_diag *diag);
 /* Frees a layout. Accepts NULL. */

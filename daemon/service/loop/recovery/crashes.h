@@ -35,7 +35,7 @@ void sw_crashes_report(const char *path, const char *where);
 
 /* Returns the explanation for the sender of an input that is rejected as fatal. */
 const char *sw_fatal_text(void);
-/* Makes the engine skip and list the piece of work with this key (engine/set_aside.h). */
+/* Makes the engine skip and list the piece of work with this key (engine/state/set_aside.h). */
 void sw_service_set_aside(struct sw_service *p, uint64_t work);
 
 #endif

@@ -5,7 +5,9 @@
  * withdraw it (../../review/withdrawal.c). Either way, each person who was notified gets one
  * correction. */
 #include "core/engine/cases/changes/corrections.h"
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/changes/changes.h"
 
 static void forget_notified(struct sw_engine *e, uint32_t index, bool keeps_causes)
 {

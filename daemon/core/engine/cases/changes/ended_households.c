@@ -7,7 +7,9 @@
  * may have been wrong.
  *
  * Ending a household with a destination closes its case, unless that is serious. */
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/state/search_index.h"
 #include "core/model/register/members.h"

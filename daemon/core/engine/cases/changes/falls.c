@@ -6,6 +6,7 @@
  *
  * A known limit: a yellow case can end although a true cause has only aged, if a later cause is
  * resolved or retracted. */
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
 
 static bool only_time_has_passed(const struct sw_engine *e)

@@ -4,7 +4,9 @@
  * The histories have already been moved (model/register/households.c). A household that is merged
  * into another loses its hits and level. Its open case moves to the other household, and if that
  * household has one too, the case that has got further absorbs the other. */
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/changes/changes.h"
 #include "core/model/register/members.h"
 #include <stdlib.h>
 

@@ -1,6 +1,7 @@
 /* new_rules.c - adapts the cases to a new ruleset, whose workflow may have other states. */
 #include "base/text/i18n.h"
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/changes/changes.h"
 
 bool sw_engine_check_workflow(const struct sw_engine *e, const struct sw_ruleset *rules,
                               struct sw_buf *why)

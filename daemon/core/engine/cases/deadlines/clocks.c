@@ -15,7 +15,9 @@
  * No wait is unbounded. If the stages set no timer (a duty is held until a message leaves, the
  * state has no deadline, or the last stage is over), the case has a *last day* instead. A person is
  * notified on that day, and again at the same interval for as long as the wait lasts. */
+#include "core/engine/cases/deadlines/clocks.h"
 #include "base/text/i18n.h"
+#include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/state/review_items.h"

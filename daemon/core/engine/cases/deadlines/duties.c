@@ -1,5 +1,6 @@
 /* duties.c - adds and ends the duties of a case, and computes their deadlines. */
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/deadlines/clocks.h"
 
 #define HOUR (3600 * SW_SECOND)
 

@@ -5,6 +5,7 @@
  * the county can learn from the miss. A household that is already monitored when it is registered
  * is not a miss. */
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/state/records.h"
 
 enum { CASE_WITHIN_DAYS = 365 };

@@ -1,6 +1,7 @@
 /* procedure.c - the conditions, categories and dates of entry into monitoring and exit from it. */
 #include "base/text/utf8.h"
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/cases/monitoring/conditions.h"
 
 /* ---- conditions --------------------------------------------------------------------------- */

@@ -6,6 +6,7 @@
 #ifndef ENGINE_CASES_PROCEDURE_H
 #define ENGINE_CASES_PROCEDURE_H
 
+#include "core/engine/cases/actions.h"
 #include "core/engine/cases/cases.h"
 
 /* ---- procedure.c -------------------------------------------------------------------------- */

@@ -3,6 +3,7 @@
  * The case follows the register and decides nothing. Its end therefore needs no second person, and
  * rules see no "case.cleared". */
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/deadlines/clocks.h"
 
 /* ---- the list ----------------------------------------------------------------------------- */
 

@@ -7,6 +7,7 @@
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/cases/troubles.h"
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
 
 /* the most cases that one confirmation covers, and the most that it names one by one */

@@ -4,6 +4,8 @@
  * then go together. An end notice is sent at once only if it may save a visit: the case was
  * red, or the receiver was due to make the visit. Quiet hours always apply. No storm holds an end
  * notice, and it is dropped only if the case has opened again or a newer one is open. */
+#include "core/engine/cases/deadlines/clocks.h"
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
 
 /* The morning's messages about ended cases are sent this long before the questions to informants,

@@ -5,7 +5,9 @@
  * supervisor and is still overdue, and names one that the last week's digests have not named. Red
  * cases thus take turns, while their owners are reminded of each by name. So is a supervisor who
  * handles a case. */
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
 
 enum { NAMED_AGAIN_DAYS = 7 };

@@ -5,6 +5,7 @@
  * each department that supplied data behind the case, which learns which of its rows were true. */
 #include "base/text/utf8.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/tracking_internal.h"
 #include "core/model/events/cloudevent.h"
 #include <shouwang/base/json.h>
 

@@ -1,6 +1,7 @@
 /* questions.c - the morning's texts about yellow cases. A question asks an informant whether a
  * household can cope. An advisory gives its name and cause to a cadre or team that is not asked.
  * The cases of one village share texts, and everything that is due is sent. */
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
 
 /* Selects the notices of the kind *ctx that are due today, and drops obsolete ones. Households are

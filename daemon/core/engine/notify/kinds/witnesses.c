@@ -1,5 +1,6 @@
 /* witnesses.c - notifies a cadre of what another person has done in that cadre's place: entered
  * their leave, taken a serious case from them, or answered it. The message exposes an abuse. */
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
 
 static struct sw_str name_of(const struct sw_engine *e, uint32_t cadre)

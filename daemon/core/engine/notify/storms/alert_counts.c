@@ -1,6 +1,7 @@
 /* alert_counts.c - counts the alerts of each rule by day and place. The storm guard (storm.c)
  * compares today's count with the usual one. */
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/storms_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

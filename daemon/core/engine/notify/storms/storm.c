@@ -14,6 +14,7 @@
  * one case, so many such alerts mean many affected households. */
 #include "base/text/i18n.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/storms_internal.h"
 #include "core/engine/state/records.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>

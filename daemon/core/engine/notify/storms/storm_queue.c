@@ -3,8 +3,10 @@
  * Each morning, on holidays too, a storm *drains*: it releases one day's visits of each township,
  * the most serious first. A storm takes in cases on one day only and drains independently of other
  * storms, so every wait has a bound. */
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/storms_internal.h"
 #include <stdlib.h>
 
 /* Storms drain this many minutes before the morning's texts, so that their questions join those. */

@@ -6,6 +6,7 @@
  * than usual. The bound is the same as for alerts. A rule that is meant to list many households,
  * such as those due for a visit, opts out with `storm: false`. */
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/storms_internal.h"
 #include <stdlib.h>
 
 bool sw_storm_holds_tasks(const struct sw_engine *e, const struct sw_storm *s)

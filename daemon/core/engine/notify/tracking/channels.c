@@ -8,6 +8,7 @@
 #include "base/text/i18n.h"
 #include "core/engine/notify/kinds/faults.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/tracking_internal.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/state/review_items.h"
 

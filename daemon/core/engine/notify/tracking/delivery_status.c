@@ -5,6 +5,7 @@
 #include "base/text/utf8.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/tracking_internal.h"
 #include <shouwang/base/pseudonym.h>
 
 /* The most reports to keep about gateway ids that match no message yet. A gateway account that is

@@ -1,6 +1,7 @@
 /* gateway_refs.c - maps gateways' own message ids to ours. Most gateways give only their own id in
  * a delivery report. */
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/tracking_internal.h"
 #include <shouwang/base/mem.h>
 
 /* A gateway's id is kept for REF_DAYS, because carriers retry for 72 hours and people read later

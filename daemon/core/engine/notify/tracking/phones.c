@@ -9,6 +9,7 @@
  * off. */
 #include "base/text/utf8.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/tracking_internal.h"
 #include <shouwang/base/mem.h>
 
 /* ---- the record of a number --------------------------------------------------------------- */

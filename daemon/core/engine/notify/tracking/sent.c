@@ -4,6 +4,7 @@
 #include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/tracking_internal.h"
 #include <shouwang/base/mem.h>
 
 enum { SENT_RETENTION_DAYS = 60, SENT_ID_BITS = 20 };

@@ -5,6 +5,7 @@
  * and erasing a person from that row erases the person here too. */
 #include "base/text/message_form.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/tracking_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -1,0 +1,191 @@
+/* case.h - what a case consists of, and the questions that its members answer. Only the files of
+ * cases/ may write one. */
+#ifndef ENGINE_CASES_CASE_H
+#define ENGINE_CASES_CASE_H
+
+#include "core/engine/cases/deadlines/duties.h"
+#include "core/engine/cases/deadlines/first_alert.h"
+#include "core/engine/cases/owners/owner.h"
+#include "core/engine/evaluate/evaluate.h"
+#include "core/engine/notify/tracking/delivery_status.h"
+#include "core/rules/workflow/steps.h"
+#include "core/rules/workflow/workflow.h"
+
+/* What all duties of a case have in common. See clocks.c. */
+struct sw_clock {
+    sw_time paused, until; /* the start and end of a person's pause; both 0 without one */
+    /* The area to whose team the overdue case was last escalated, or SW_NONE. */
+    uint32_t escalated_to;
+    bool late; /* a step has recorded that the case is overdue */
+};
+
+/* The finding of a visit: whether the alert was true. */
+enum sw_visit_finding { VERDICT_NONE, VERDICT_TRUE, VERDICT_FALSE };
+
+/* An informant's answer to the question whether a household can cope. VOTE_NONE means that the
+ * answer is still awaited. VOTE_LATE means that the case no longer waits for it, but the
+ * informant may still answer. */
+enum sw_vote { VOTE_NONE, VOTE_LATE, VOTE_NEEDY, VOTE_COPES, VOTE_UNSURE };
+
+/* The number of days after a case has closed during which an informant's vote still counts. */
+enum { VOTE_DAYS = 14 };
+
+struct sw_asked {
+    /* the informant who was asked whether the household can cope, or SW_NONE if this slot is
+     * empty */
+    uint32_t cadre;
+    uint8_t answer; /* the informant's answer, an enum sw_vote */
+    uint8_t pad[3];
+};
+
+/* What one person has proposed in a case, and others have yet to agree to. */
+enum sw_case_proposal { PROPOSAL_NONE, PROPOSAL_DENIAL, PROPOSAL_ENTRY, PROPOSAL_RELEASE };
+
+/* What has taken a cause from a case that stays open: a retracted or replaced record, a change of
+ * rules, or a new record such as a refund. */
+enum sw_correction { CORRECTION_NONE, CORRECTION_RECORD, CORRECTION_RULES, CORRECTION_RESOLVED };
+
+/* Why a case exists. */
+enum sw_case_kind {
+    CASE_ALERT,
+    CASE_ROUTINE, /* the household is monitored */
+    CASE_EXIT     /* it was routine until its exit was proposed */
+};
+
+struct sw_case {
+    sw_time opened;
+    sw_time due;  /* the result of sw_case_due(); only sw_clock_update() sets it */
+    sw_time wake; /* when the case's timer fires next, or SW_TIME_NEVER */
+    /* When the public notice of the newest entry or exit began and ends; 0 without one. */
+    sw_time posted_at, posted_until;
+    struct sw_duty duty[DUTY_KINDS]; /* a closed case keeps them, in case it is reopened */
+    sw_time need_at;                 /* when a visit last found need, or 0 */
+    sw_time help_due; /* the deadline that a measure has met, in case it is retracted; or 0 */
+    struct sw_clock clock;
+    struct sw_first_alert first_alert;
+    /* The subject's score when the case's row or points were last written to the database. */
+    double score;
+    sw_time news_at; /* when the case last had news */
+    /* If that was only one large cost, the key of its event, else 0. */
+    uint64_t cost_event;
+    uint32_t number; /* the number by which people refer to the case; ascending */
+    uint32_t subject;
+    uint32_t cause; /* the rule of its gravest news, or SW_NONE; read it with sw_case_cause() */
+    uint32_t owner; /* the responsible cadre, or SW_NONE */
+    /* The cadre who handles the case today: its owner, or a stand-in while the owner is absent. It
+     * is SW_NONE if the case has no owner. */
+    uint32_t acting;
+    /* When people were last alerted about the case or a rise of its level; 0 if they never were, or
+     * if the alert was withdrawn. */
+    sw_time alerted_at;
+    /* The cadre who was last notified of being in charge of the case, or SW_NONE. If `acting`
+     * differs, a handover message is due. */
+    uint32_t notified;
+    uint32_t notices; /* the index of the case's first notice, or SW_NONE */
+    uint32_t steps;   /* the number of steps in the case's record */
+    uint32_t earlier; /* the subject's previous case if it closed within a year, or SW_NONE */
+    /* The cadre who made the case's last proposal, and those who have given the approvals of the
+     * present one, by sw_workflow_state.approval. Each may be SW_NONE. */
+    uint32_t proposer, approver[WORKFLOW_APPROVALS];
+    uint32_t checked_by; /* the cadre who checked the assets for the last entry, or SW_NONE */
+    uint32_t moved_by;   /* the cadre who last moved or merged the household, or SW_NONE */
+    uint32_t verdict_by;
+    int32_t seen_points; /* the weighted score, in hundredths, when a visit last gave its finding */
+    /* The cadre who was asked to complete an answer with a reason or a measure of help, or
+     * SW_NONE. */
+    uint32_t asked_of;
+    /* The day on which the household was declared out of risk or the case ended. It is SW_DAY_NEVER
+     * before that, and for a case that was withdrawn. */
+    sw_day cleared;
+    sw_day closed;
+    /* The last day allowed for the entry procedure, and the last day of a public notice. Each is
+     * SW_DAY_NEVER unless the case is in that procedure or notice. */
+    sw_day entry_due, notice_ends;
+    /* `state` and `outcome` are indexes into the workflow's states and outcomes. `level` is the
+     * subject's alert level, and `alerted_level` is the level that people were last alerted
+     * about. */
+    uint8_t state, outcome, level, alerted_level;
+    /* `reason` is the number of the reason given for the last answer, in the workflow's list.
+     * `verdict` is an enum sw_visit_finding. `checks` counts the follow-up checks passed since the
+     * household was declared out of risk. */
+    uint8_t reason, verdict, checks;
+    /* The last answer on this case (an enum sw_case_event). The cadre `asked_of`, if any, was asked
+     * to confirm it, or to complete it with a reason or a measure of help. */
+    uint8_t asked;
+    uint8_t proposal; /* an enum sw_case_proposal */
+    uint8_t kind;     /* an enum sw_case_kind */
+    /* True while a task is open to find out where the case's ended household has gone. */
+    bool has_task;
+    /* The highest level at which a visit has been owed, or 0 once the household has been declared
+     * out of risk. No data lowers it. See sw_case_gravity(). */
+    uint8_t peak_level;
+    uint8_t correction; /* the last enum sw_correction since the case's last alert */
+    /* `route` is the index of the entry in people.yaml that says which roles own the case and are
+     * notified of it. `role` is the index of the owner's role in that file. */
+    uint8_t route, role;
+    /* An enum sw_subject_kind: the lowest administrative level whose roles may own the case. It is
+     * raised when the case is passed up, or its state needs a higher role. */
+    uint8_t nearest;
+    /* True once the engine has tried to find an owner for the case, even if it found none. */
+    bool is_assigned;
+    bool has_objection; /* a STEP_OBJECTION about the notice awaits its STEP_OBJECTION_CLOSED */
+    bool heard_late;    /* an objection that came after the notice has been dealt with */
+    /* The informants who were asked whether the household can cope, in order, with their
+     * answers. */
+    struct sw_asked vote[ASKED_MAX];
+    /* 1 plus the case's position in the list of cases that the current input has changed, or 0 if
+     * it is not in that list. */
+    uint32_t change;
+};
+
+/* Returns the role of people.yaml with this index. */
+static inline const struct sw_role *sw_role_at(const struct sw_engine *e, uint8_t role)
+{
+    return &e->rules->routing.role[role];
+}
+
+/* Returns the case's route: the entry of people.yaml that says which roles own the case and which
+ * are notified of it. */
+static inline const struct sw_route *sw_route_of(const struct sw_engine *e, const struct sw_case *c)
+{
+    return &e->rules->routing.route[c->route];
+}
+
+/* Returns the level that decides who may end the case: its present level, or a higher one at which
+ * it has asked for a visit. */
+static inline uint8_t sw_case_gravity(const struct sw_case *c)
+{
+    return c->peak_level > c->level ? c->peak_level : c->level;
+}
+
+/* Checks whether the case's state still awaits an answer on whether the alert is true. */
+static inline bool sw_case_waits(const struct sw_engine *e, const struct sw_case *c)
+{
+    return e->rules->workflow->state[c->state].waits;
+}
+
+/* Checks whether the case has had a finding, and owes a visit for a later alert. */
+static inline bool sw_case_has_new_alert(const struct sw_engine *e, const struct sw_case *c)
+{
+    return !sw_case_waits(e, c) && sw_visit_owed_since(c) != 0;
+}
+
+/* Checks whether a person has yet to say if the case's first alert, or a later one, is true. */
+static inline bool sw_case_is_unanswered(const struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_case_waits(e, c) || sw_case_has_new_alert(e, c);
+}
+
+/* Checks whether people have closed the case because its records are wrong. */
+static inline bool sw_case_is_denied(const struct sw_case *c)
+{
+    return c->closed != SW_DAY_NEVER && c->outcome == OUTCOME_WRONG_RECORD;
+}
+
+/* Checks whether a hit no longer counts because this case was closed as "wrong record". */
+static inline bool sw_case_denied_hit(const struct sw_case *c, const struct sw_hit *h)
+{
+    return h->state == HIT_DENIED && h->ended == c->closed && sw_case_is_denied(c);
+}
+
+#endif

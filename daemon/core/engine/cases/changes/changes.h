@@ -1,0 +1,60 @@
+/* changes.h - keeps cases true when what lies behind them changes: a record, the rules, or the
+ * household itself. */
+#ifndef ENGINE_CASES_CHANGES_H
+#define ENGINE_CASES_CHANGES_H
+
+#include "core/engine/cases/case.h"
+
+/* ---- new_rules.c -------------------------------------------------------------------------- */
+
+/* Adapts every case to a new ruleset: its levels, workflow state and outcome, which are indexes
+ * into the previous ruleset `old`, are looked up again by name. */
+void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old);
+
+/* ---- corrections.c ------------------------------------------------------------------------ */
+
+/* Makes the case and its subject's hits count as never alerted. If the risk returns, it is then a
+ * new alert rather than a repeat. */
+void sw_case_forget_notified(struct sw_engine *e, uint32_t index);
+/* Makes a withdrawn case count as never alerted, once people have been notified of the withdrawal.
+ * Causes that an earlier case has dealt with, and that still give a level, raise no new alert. */
+void sw_case_note_withdrawal_sent(struct sw_engine *e, uint32_t index);
+/* Checks whether the case is open and can be withdrawn: it has no level, and nobody has given a
+ * finding or said that the family cannot cope. */
+bool sw_case_can_withdraw(const struct sw_engine *e, const struct sw_case *c);
+/* Checks whether the case was opened, or last had news, at most this many days ago. */
+bool sw_case_is_recent(const struct sw_engine *e, const struct sw_case *c, int64_t days);
+/* Closes a case for which sw_case_can_withdraw() holds, and notifies the people who were alerted.
+ * `why` is written into the case's record. */
+void sw_case_withdraw(struct sw_engine *e, uint32_t index, struct sw_str why);
+/* Checks whether the case was closed as withdrawn, because its causes were retracted. */
+bool sw_case_is_withdrawn(const struct sw_case *c);
+
+/* ---- moves.c ------------------------------------------------------------------------------ */
+
+/* Updates subjects, cases and the surrounding areas after a person or household has moved, or two
+ * households have merged. */
+void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c);
+/* Updates the household's members, area and case's owner after registered facts, a death or a
+ * departure have been retracted. `also` is the type of the retracted event; nothing is done if it
+ * is NULL or any other type. Call it before the household is evaluated. */
+void sw_follow_retraction(struct sw_engine *e, uint32_t household, const struct sw_stream *also);
+/* Updates the engine after an area's code, name or parent has changed: drops cached parameter
+ * values, schedules the affected subjects for evaluation, and adds a step to the area's open
+ * cases. */
+void sw_follow_recode(struct sw_engine *e, uint32_t area);
+
+/* ---- ended_households.c ------------------------------------------------------------------- */
+
+/* Recomputes the household's members, and updates its case and tasks if the household has ended,
+ * come back or lost its head. Call it before the household is evaluated. */
+void sw_follow_members(struct sw_engine *e, uint32_t household);
+/* Does the same when a file that came at `imported` is retracted. An older alert stays open. */
+void sw_follow_undone_members(struct sw_engine *e, uint32_t household, sw_time imported);
+/* Closes the open case of a household that has just been ended with a destination, unless the case
+ * is serious. */
+void sw_case_end_by_departure(struct sw_engine *e, uint32_t household);
+/* Checks whether an open case would stay open, and wait for a person, if its household ended. */
+bool sw_case_outlasts_household(const struct sw_engine *e, uint32_t index);
+
+#endif

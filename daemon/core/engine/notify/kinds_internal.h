@@ -1,0 +1,45 @@
+/* kinds_internal.h - the functions by which notify/ sends each special kind of text. */
+#ifndef ENGINE_NOTIFY_KINDS_INTERNAL_H
+#define ENGINE_NOTIFY_KINDS_INTERNAL_H
+
+#include "core/engine/notify/notify_internal.h"
+
+/* ---- endings.c ---------------------------------------------------------------------------- */
+
+/* Queues a notice that the case has ended for those who would otherwise still visit, except the
+ * cadre `t->to`. */
+void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t);
+/* Changes `n` into a notice that its case has ended, provided that its receiver was alerted about
+ * the case. */
+void sw_ending_queue(struct sw_engine *e, struct sw_notice *n);
+/* Sends or delays the notice `n`, which informs a cadre or chat group that a case has ended. It is
+ * delayed during quiet hours, and until the morning if it is not urgent. Otherwise it is sent now,
+ * in one message with the same person's other notices of this kind. */
+void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n);
+
+/* ---- questions.c, overdue.c, confirmations.c ---------------------------------------------- */
+
+/* Delays a question or an advisory until the next morning. The time for voting is paused until a
+ * question has been sent. */
+void sw_morning_wait(struct sw_engine *e, struct sw_notice *n);
+/* Sends a person or chat group all the advisories and questions that are due today. */
+void sw_morning_send(struct sw_engine *e, uint32_t to);
+/* Checks whether a notice is a reminder or escalation to a township or county official about an
+ * overdue case. Such notices go into one digest a day. */
+bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n);
+/* Checks whether a text has named the overdue case to this supervisor within the last week. */
+bool sw_was_reported_lately(const struct sw_engine *e, const struct sw_notice *n);
+/* Sends a supervisor the digest of overdue cases, unless today's has been sent already. */
+void sw_overdue_send(struct sw_engine *e, uint32_t cadre);
+/* Sends one text that counts the overdue cases of `d` and names the first. Finishes the notices
+ * that are still waiting. */
+void sw_supervision_send(struct sw_engine *e, const struct sw_notice_bundle *d, const char *kind);
+/* Sends the cadre one confirmation of the answers that have not been confirmed yet. */
+void sw_confirmation_send(struct sw_engine *e, uint32_t cadre);
+
+/* ---- witnesses.c ----------------------------------------------------------------------------- */
+
+/* Queues the message for a request with the audience NOTIFY_WITNESS. */
+void sw_witness_queue(struct sw_engine *e, const struct sw_notice_request *t);
+
+#endif
