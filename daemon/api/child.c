@@ -16,11 +16,9 @@
 #include "api/output/local_time.h"
 #include "base/os/file.h"
 #include "base/os/log.h"
-#include "base/os/process.h"
-#include <errno.h>
-#include <fcntl.h>
+#include "service/subprocess/subprocess.h"
+#include <signal.h>
 #include <sys/mman.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 enum {
@@ -29,7 +27,7 @@ enum {
     RUNNING_MAX = 2,
     QUEUE_MAX = 128,
     PER_CALLER_MAX = 12,
-    /* a child process is killed after running a query for this many seconds */
+    /* a child process is killed after running a query for this many seconds without progress */
     RUN_SECONDS = 300,
     ANSWER_SECONDS = 5,
     RETURN_SECONDS = 15,
@@ -44,10 +42,8 @@ struct sw_child {
     /* The call has its result already, and the child converts that to CSV or a workbook. */
     bool only_formats;
     bool is_cancelled; /* it was started before an erasure or purge, so its result is not sent */
-    pid_t pid;         /* the child's process id; 0 while the call is still queued */
-    struct sw_buf output;
-    ev_io reader;
-    ev_child reaper;
+    bool is_started;   /* otherwise the call is still queued */
+    struct sw_subprocess process;
     ev_timer timer;
 };
 
@@ -87,8 +83,8 @@ void sw_call_progress(void *ctx, uint64_t done, uint64_t total)
     while (call->percent < 100 && (call->percent + 1) * total <= 100 * done) {
         call->percent++;
         if (call->is_in_child) {
-            if (sw_file_write_all(STDOUT_FILENO, ".", 1, NULL) == SW_OK)
-                alarm(RUN_SECONDS);
+            if (sw_file_write_all(STDOUT_FILENO, ".", 1, NULL) != SW_OK)
+                _exit(1); /* the result could not be sent either */
         } else if (isatty(STDERR_FILENO) != 0) {
             sw_draw_progress_bar(sw_str(call->op->name), done, total);
             fputs(call->percent == 100 ? "\n" : "", stderr);
@@ -188,7 +184,6 @@ static int run_child(void *ctx)
     struct sw_child *c = ctx;
     int input;
 
-    alarm(RUN_SECONDS);
     sw_language_use(c->call->language);
     if (writes_body(c))
         return write_body(c);
@@ -211,19 +206,11 @@ static void finish(struct sw_child *c, const char *error)
 {
     struct sw_call *call = c->call;
     struct sw_child **link = &call->api->calls->children;
-    struct ev_loop *loop = call->api->loop;
     enum sw_language before = sw_language_use(call->language);
-    struct sw_str output = sw_buf_view(&c->output);
+    struct sw_str output = sw_buf_view(&c->process.output);
     int64_t status = SW_STATUS_UNAVAILABLE;
 
-    if (ev_is_active(&c->reaper) && !ev_is_pending(&c->reaper))
-        kill(c->pid, SIGKILL);
-    if (ev_is_active(&c->reader)) {
-        ev_io_stop(loop, &c->reader);
-        close(c->reader.fd);
-    }
-    ev_child_stop(loop, &c->reaper);
-    ev_timer_stop(loop, &c->timer);
+    ev_timer_stop(call->api->loop, &c->timer);
     while (*link != c)
         link = &(*link)->next;
     *link = c->next;
@@ -237,7 +224,7 @@ static void finish(struct sw_child *c, const char *error)
     if (c->only_formats && error != NULL)
         sw_call_seal(call, SW_STATUS_UNAVAILABLE);
     sw_language_use(before);
-    sw_buf_free(&c->output);
+    sw_subprocess_stop(&c->process);
     if (c->only_formats) {
         sw_call_respond(call);
         sw_call_free(call);
@@ -248,14 +235,14 @@ static void finish(struct sw_child *c, const char *error)
 
 /* Finishes the call that a child process ran, provided that the child has closed its output pipe
  * and exited, and that a client is waiting for the result. */
-static void finish_if_done(struct sw_child *c)
+static void finish_if_done(void *child)
 {
+    struct sw_child *c = child;
     struct sw_calls *calls = c->call->api->calls;
-    int code = WIFEXITED(c->reaper.rstatus) ? WEXITSTATUS(c->reaper.rstatus)
-                                            : -WTERMSIG(c->reaper.rstatus);
+    int code = sw_subprocess_exit_code(&c->process);
 
-    if (c->call->client == NULL || c->pid == 0 || ev_is_active(&c->reader) ||
-        ev_is_active(&c->reaper) || sw_service_is_rebuilding(c->call->api->service))
+    if (c->call->client == NULL || !c->is_started || sw_subprocess_is_running(&c->process) ||
+        sw_service_is_rebuilding(c->call->api->service))
         return;
     if (code != 0 && !c->is_cancelled)
         sw_log(SW_LOG_WARN, "api", "a child process gave no result", "operation=\"%s\" exit=%d",
@@ -267,57 +254,39 @@ static void finish_if_done(struct sw_child *c)
     start_queued(calls);
 }
 
-/* Moves what has arrived of a successful export's body into the call's spool. */
-static void spool_body(struct sw_child *c)
+/* Counts the dots of progress, and moves what has arrived of a successful export's body into the
+ * call's spool. */
+static void on_output(void *child)
 {
-    if (c->call->body == NULL || !sw_str_starts(sw_buf_view(&c->output), SW_STR("200")))
-        return;
-    sw_spool_put(c->call->body, sw_str_sub(sw_buf_view(&c->output), STATUS_DIGITS, c->output.n));
-    c->output.n = STATUS_DIGITS;
-}
+    struct sw_child *c = child;
+    struct sw_buf *output = &c->process.output;
+    struct sw_str rest = sw_buf_view(output);
 
-static void on_readable(struct ev_loop *loop, ev_io *w, int events)
-{
-    struct sw_child *c = SW_CONTAINER(w, struct sw_child, reader);
-    char chunk[65536];
-    ssize_t n = read(w->fd, chunk, sizeof(chunk));
-    struct sw_str received = {chunk, n > 0 ? (size_t)n : 0};
-
-    (void)events;
-    while (c->output.n == 0 && sw_str_drop_front(&received, "."))
+    while (sw_str_drop_front(&rest, "."))
         c->call->percent++;
-    sw_buf_str(&c->output, received);
-    spool_body(c);
-    if (n > 0 || (n < 0 && (errno == EAGAIN || errno == EINTR)))
+    if (rest.n < output->n) {
+        sw_subprocess_renew(&c->process);
+        memmove(output->p, rest.p, rest.n);
+        output->n = rest.n;
+    }
+    if (c->call->body == NULL || !sw_str_starts(sw_buf_view(output), SW_STR("200")))
         return;
-    ev_io_stop(loop, w);
-    close(w->fd);
-    finish_if_done(c);
-}
-
-static void on_exited(struct ev_loop *loop, ev_child *w, int events)
-{
-    (void)events;
-    ev_child_stop(loop, w);
-    finish_if_done(SW_CONTAINER(w, struct sw_child, reaper));
+    sw_spool_put(c->call->body, sw_str_sub(sw_buf_view(output), STATUS_DIGITS, output->n));
+    output->n = STATUS_DIGITS;
 }
 
 static bool spawn(struct sw_child *c)
 {
-    struct ev_loop *loop = c->call->api->loop;
-    int output;
-
-    c->pid = sw_process_start_piped((struct sw_process){.run = run_child, .ctx = c}, &output);
-    if (c->pid < 0)
-        return false;
-    if (writes_body(c))
+    c->process = (struct sw_subprocess){.loop = c->call->api->loop,
+                                        .seconds = RUN_SECONDS,
+                                        .received = on_output,
+                                        .done = finish_if_done,
+                                        .ctx = c};
+    c->is_started =
+        sw_subprocess_start(&c->process, (struct sw_process){.run = run_child, .ctx = c});
+    if (c->is_started && writes_body(c))
         c->call->body = sw_spool_new();
-    fcntl(output, F_SETFL, O_NONBLOCK);
-    ev_io_init(&c->reader, on_readable, output, EV_READ);
-    ev_child_init(&c->reaper, on_exited, c->pid, 0);
-    ev_io_start(loop, &c->reader);
-    ev_child_start(loop, &c->reaper);
-    return true;
+    return c->is_started;
 }
 
 static void start_queued(struct sw_calls *calls)
@@ -329,7 +298,7 @@ static void start_queued(struct sw_calls *calls)
         next = c->next;
         if (free_slots[c->call->op->is_long] == 0)
             continue;
-        if (c->pid != 0 || spawn(c))
+        if (c->is_started || spawn(c))
             free_slots[c->call->op->is_long]--;
         else
             finish(c, N_("the daemon is busy; try again in a moment"));
@@ -348,10 +317,11 @@ static void on_timeout(struct ev_loop *loop, ev_timer *w, int events)
     struct sw_calls *calls = c->call->api->calls;
 
     (void)loop;
-    (void)events;
     if (sw_service_is_rebuilding(c->call->api->service))
         return;
-    if (c->call->client != NULL) {
+    if (events == EV_CUSTOM) { /* from sw_children_resume() */
+        finish_if_done(c);
+    } else if (c->call->client != NULL) {
         c->call->status = SW_STATUS_STILL_RUNNING;
         sw_call_respond(c->call);
         restart_timer(c);
@@ -461,19 +431,18 @@ void sw_children_cancel_outdated(struct sw_calls *calls)
 {
     for (struct sw_child *c = calls->children; c != NULL; c = c->next) {
         c->is_cancelled =
-            c->only_formats || (c->pid != 0 && (writes_body(c) || c->call->op->is_long));
-        if (c->is_cancelled && ev_is_active(&c->reaper) && !ev_is_pending(&c->reaper))
-            kill(c->pid, SIGKILL);
+            c->only_formats || (c->is_started && (writes_body(c) || c->call->op->is_long));
+        if (c->is_cancelled)
+            sw_subprocess_kill(&c->process);
     }
 }
 
 void sw_children_resume(struct sw_calls *calls)
 {
-    /* A child that has exited is finished by on_exited(), in the loop's next iteration. */
+    /* A child that has exited is finished by on_timeout(), in the loop's next iteration. */
     for (struct sw_child *c = calls->children; c != NULL; c = c->next) {
         restart_timer(c);
-        if (c->pid != 0 && !ev_is_active(&c->reaper))
-            ev_feed_event(c->call->api->loop, &c->reaper, EV_CHILD);
+        ev_feed_event(c->call->api->loop, &c->timer, EV_CUSTOM);
     }
 }
 

@@ -5,7 +5,6 @@
 #include "store_fixture.h"
 #include <fcntl.h>
 #include <shouwang/base/mem.h>
-#include <signal.h>
 #include <sys/file.h>
 #include <sys/wait.h>
 
@@ -196,7 +195,9 @@ static void test_belonging(struct tap_random *r)
     e->never_ends = false;
     is_int(sw_snapshot_write(path, e, 800, &lease, &err), SW_EBAD);
     is_int(sw_snapshot_write("/nonexistent/snapshot", e, 800, &lease, &err), SW_ENOTFOUND);
-    ok(sw_snapshot_fork("/nonexistent/snapshot", e, 800, &lease, &err) == -1);
+    is_int(
+        sw_snapshot_fork(&(struct sw_subprocess){0}, "/nonexistent/snapshot", e, 800, &lease, &err),
+        SW_ENOTFOUND);
     free_engine(e);
 }
 
@@ -276,6 +277,11 @@ static void test_mixed(struct tap_random *r)
     free_engine(e);
 }
 
+static void leave_loop(void *loop)
+{
+    ev_break(loop, EVBREAK_ALL);
+}
+
 /* The child writes the state as of the fork, holds none of the parent's locks, and exits with 0. */
 static void test_fork(struct tap_random *r)
 {
@@ -283,11 +289,11 @@ static void test_fork(struct tap_random *r)
     struct sw_engine *was = sw_calloc(1, sizeof(*was));
     struct sw_err err = {0};
     char lock_path[700];
-    int status = -1;
     int locked;
     int again;
     int free_again = -1;
-    pid_t child;
+    struct ev_loop *loop = ev_default_loop(0);
+    struct sw_subprocess child = {.loop = loop, .done = leave_loop, .ctx = loop};
 
     *was = *e;
     was->bytes = sw_malloc(e->n);
@@ -295,31 +301,29 @@ static void test_fork(struct tap_random *r)
     snprintf(lock_path, sizeof(lock_path), "%s/lock", folder);
     locked = open(lock_path, O_RDWR | O_CREAT, 0600);
     flock(locked, LOCK_EX);
-    child = sw_snapshot_fork(path, e, 500, &lease, &err);
-    ok(child > 0);
+    is_int(sw_snapshot_fork(&child, path, e, 500, &lease, &err), SW_OK);
     memset(e->bytes, 0, e->n);
-    is_int(waitpid(child, &status, 0), child);
-    is_int(status, 0);
+    ev_run(loop, 0);
+    is_int(child.status, 0);
     is_int(sw_snapshot_publish(path, &err), SW_OK);
     ok_named(loads_same(was, 500), "as it was at the fork");
 
     e->never_ends = true;
-    child = sw_snapshot_fork(path, e, 500, &lease, &err);
+    is_int(sw_snapshot_fork(&child, path, e, 500, &lease, &err), SW_OK);
     close(locked);
     again = open(lock_path, O_RDWR);
     for (int i = 0; i < TAP_PATIENCE * 1000 && (free_again = flock(again, LOCK_EX | LOCK_NB)) != 0;
          i++)
         usleep(1000);
-    ok_named(free_again == 0 && waitpid(child, &status, WNOHANG) == 0,
-             "a child does not keep our locks");
-    kill(child, SIGKILL);
-    waitpid(child, &status, 0);
+    ok_named(free_again == 0 && waitpid(-1, NULL, WNOHANG) == 0, "a child does not keep our locks");
+    sw_subprocess_stop_and_wait(&child);
     close(again);
     e->refuses = true;
     e->never_ends = false;
-    child = sw_snapshot_fork(path, e, 500, &lease, &err);
-    waitpid(child, &status, 0);
-    is_int_named(WEXITSTATUS(status), SW_EBAD, "a failure is its status");
+    is_int(sw_snapshot_fork(&child, path, e, 500, &lease, &err), SW_OK);
+    ev_run(loop, 0);
+    is_int_named(sw_subprocess_exit_code(&child), SW_EBAD, "a failure is its status");
+    ev_loop_destroy(loop);
     free_engine(e);
     free_engine(was);
 }

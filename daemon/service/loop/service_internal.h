@@ -6,6 +6,7 @@
 #include "core/engine/lifecycle/restore.h"
 #include "service/loop/recovery/crashes.h"
 #include "service/loop/service.h"
+#include "service/subprocess/subprocess.h"
 #include <ev.h>
 #include <shouwang/base/pseudonym.h>
 #include <stdatomic.h>
@@ -176,7 +177,7 @@ struct sw_service {
         uint16_t id[SW_STREAMS_MAX];
     } personal_types;
 
-    int child; /* pid of the process that is writing a snapshot, or 0 */
+    struct sw_subprocess child; /* the process that writes a snapshot */
     int64_t child_pos, snapshot_pos;
     /* the child process has finished writing a snapshot, which replaces the old one once the
      * committed log reaches position `child_pos` */
@@ -191,7 +192,6 @@ struct sw_service {
     ev_timer second; /* advances the county's time once a second */
     /* idle watcher that stops the event loop from sleeping while the service has work to do */
     ev_idle busy;
-    ev_child reaper;
     /* how many households may still be searched, in this second, for what reversals have missed */
     struct {
         int64_t second, left;

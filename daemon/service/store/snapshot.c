@@ -9,7 +9,6 @@
 #include "service/store/snapshot.h"
 #include "base/crypto/crypt.h"
 #include "base/os/file.h"
-#include "base/os/process.h"
 #include "base/text/i18n.h"
 #include "checksum.h"
 #include <errno.h>
@@ -214,22 +213,22 @@ static int write_to_stdout(void *ctx)
     return (int)write_to(&b->sink, &b->head, b->engine);
 }
 
-pid_t sw_snapshot_fork(const char *path, const struct sw_engine *e, int64_t seq,
-                       const struct sw_lease *lease, struct sw_err *err)
+enum sw_code sw_snapshot_fork(struct sw_subprocess *child, const char *path,
+                              const struct sw_engine *e, int64_t seq, const struct sw_lease *lease,
+                              struct sw_err *err)
 {
     char *tmp = temporary(path);
     struct background_write b = {.engine = e};
-    pid_t child = -1;
+    enum sw_code rc = open_sink(&b.sink, tmp, lease, err);
 
-    if (open_sink(&b.sink, tmp, lease, err) == SW_OK) {
+    if (rc == SW_OK) {
         make_head(&b.head, e, seq, lease);
-        child = sw_process_start((struct sw_process){write_to_stdout, &b, .out = b.sink.fd});
-        if (child < 0)
-            sw_fail(err, SW_EIO, _("no process for a snapshot: %s"), _(strerror(errno)));
+        if (!sw_subprocess_start(child, (struct sw_process){write_to_stdout, &b, .out = b.sink.fd}))
+            rc = sw_fail(err, SW_EIO, _("no process for a snapshot: %s"), _(strerror(errno)));
         close_sink(&b.sink);
     }
     free(tmp);
-    return child;
+    return rc;
 }
 
 enum sw_code sw_snapshot_publish(const char *path, struct sw_err *err)

@@ -13,14 +13,15 @@
 #define STORE_SNAPSHOT_H
 
 #include "service/store/backend.h"
-#include <sys/types.h>
+#include "service/subprocess/subprocess.h"
 
 /* Starts a child process that writes the engine, which is at log position `seq`, to "<path>.tmp".
- * Returns the child's pid, or -1 with *err set. The child exits with status 0 once the file is
- * complete and durable, and with an enum sw_code otherwise. It holds none of this process's
+ * The caller has given `child` its loop and callback. The child exits with status 0 once the file
+ * is complete and durable, and with an enum sw_code otherwise. It holds none of this process's
  * descriptors, and is killed when the thread that forked it ends. */
-pid_t sw_snapshot_fork(const char *path, const struct sw_engine *e, int64_t seq,
-                       const struct sw_lease *lease, struct sw_err *err);
+enum sw_code sw_snapshot_fork(struct sw_subprocess *child, const char *path,
+                              const struct sw_engine *e, int64_t seq, const struct sw_lease *lease,
+                              struct sw_err *err);
 /* Writes "<path>.tmp" like sw_snapshot_fork(), but in this process. Used at shutdown and in tests.
  * Returns SW_EFULL if the disk is full, or another code for other I/O errors. */
 enum sw_code sw_snapshot_write(const char *path, const struct sw_engine *e, int64_t seq,

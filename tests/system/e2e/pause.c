@@ -1,20 +1,23 @@
 /* pause.c - an LD_PRELOAD library that stops the daemon's child processes before they do their
  * work.
  *
- * A child that previews rules first sets its time limit with alarm(). While the file named by
- * PAUSE_WHILE exists, it stops there until the test continues or kills it. */
+ * A forked child first lowers its priority. While the file named by PAUSE_WHILE exists, a child
+ * that answers through a pipe, such as the preview of rules, stops there until the test continues
+ * or kills it. */
 #include <signal.h>
 #include <stdlib.h>
-#include <sys/time.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
-unsigned int alarm(unsigned int seconds)
+int setpriority(__priority_which_t which, id_t who, int priority)
 {
     const char *path = getenv("PAUSE_WHILE");
-    struct itimerval old = {0};
+    struct stat out;
 
-    if (path != NULL && access(path, F_OK) == 0)
+    if (path != NULL && access(path, F_OK) == 0 && fstat(STDOUT_FILENO, &out) == 0 &&
+        S_ISFIFO(out.st_mode))
         raise(SIGSTOP);
-    setitimer(ITIMER_REAL, &(struct itimerval){.it_value.tv_sec = seconds}, &old);
-    return (unsigned int)old.it_value.tv_sec;
+    return (int)syscall(SYS_setpriority, which, who, priority);
 }

@@ -3,20 +3,19 @@
  * The process is a new program and not a fork, so it inherits none of the daemon's memory. A
  * malicious file may have compromised the parser, so its output is bounded and checked. */
 #include "base/os/log.h"
-#include "base/os/process.h"
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
 #include "core/rules/settings.h"
 #include "office/feeds/uploads/uploads_internal.h"
 #include "service/config/config.h"
+#include "service/subprocess/subprocess.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <stdlib.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 enum {
-    PIECE = 64 << 10,
     /* The parser may return OUTPUT_BASE bytes plus OUTPUT_PER_BYTE for each byte of the file, up to
      * OUTPUT_MAX. */
     OUTPUT_BASE = 32 << 20,
@@ -34,26 +33,15 @@ struct sw_parsing {
     struct sw_upload_job *job;
     void (*done)(struct sw_uploads *all, struct sw_str error);
     struct sw_sealed_file input, output;
-    struct sw_buf unsent; /* packets for the parser, of which `sent` bytes have been written */
-    size_t sent;
-    struct sw_buf unread;        /* bytes from the parser that do not form a whole packet yet */
+    struct sw_subprocess parser; /* its input and output are packets */
+    size_t unread;               /* bytes of that output which did not form a whole packet yet */
     int64_t allowance;           /* how many more bytes the parser may return */
     uint32_t line, refused_line; /* the lines of the last row, and of the last refused row */
     bool is_dry_run;             /* otherwise the parser returns the records of refused rows */
     bool has_summary;
     struct sw_str error;
-    ev_io writer, reader;
-    ev_child reaper;
-    ev_timer deadline;
+    ev_timer not_started; /* reports a failure to start in the next turn of the loop */
 };
-
-static void close_pipe(struct ev_loop *loop, ev_io *w)
-{
-    if (!ev_is_active(w))
-        return;
-    ev_io_stop(loop, w);
-    close(w->fd);
-}
 
 void sw_parsing_stop(struct sw_uploads *all)
 {
@@ -61,16 +49,10 @@ void sw_parsing_stop(struct sw_uploads *all)
 
     if (p == NULL)
         return;
-    if (ev_is_active(&p->reaper) && !ev_is_pending(&p->reaper))
-        kill(p->reaper.pid, SIGKILL);
-    close_pipe(all->loop, &p->writer);
-    close_pipe(all->loop, &p->reader);
-    ev_child_stop(all->loop, &p->reaper);
-    ev_timer_stop(all->loop, &p->deadline);
+    sw_subprocess_stop(&p->parser);
+    ev_timer_stop(all->loop, &p->not_started);
     sw_sealed_close(&p->input);
     sw_sealed_close(&p->output);
-    sw_buf_free(&p->unsent);
-    sw_buf_free(&p->unread);
     free(p);
     all->parse = NULL;
 }
@@ -98,13 +80,15 @@ static void finish(struct sw_parsing *p, struct sw_str error)
     done(all, error);
 }
 
-static void finish_if_ended(struct sw_parsing *p)
+static void on_ended(void *parsing)
 {
-    int status = p->reaper.rstatus;
-    int code = WIFEXITED(status) ? WEXITSTATUS(status) : -WTERMSIG(status);
+    struct sw_parsing *p = parsing;
+    int code = sw_subprocess_exit_code(&p->parser);
 
-    if (ev_is_active(&p->reader) || ev_is_active(&p->reaper))
+    if (code == -SIGALRM) {
+        finish(p, p->error.n > 0 ? p->error : too_much(p));
         return;
+    }
     if (code == SW_PARSER_UNCONFINED && !SW_ASAN)
         sw_log(SW_LOG_WARN, "upload", "the kernel cannot filter the parser's system calls", NULL);
     if ((code == 0 || code == SW_PARSER_UNCONFINED) && (p->has_summary || p->error.n > 0)) {
@@ -210,17 +194,20 @@ static bool take_packet(struct sw_parsing *p, struct sw_packet packet, struct sw
     return false;
 }
 
-static void take_packets(struct sw_parsing *p)
+static void take_packets(void *parsing)
 {
-    struct sw_str rest = sw_buf_view(&p->unread);
+    struct sw_parsing *p = parsing;
+    struct sw_buf *received = &p->parser.output;
+    struct sw_str rest = sw_buf_view(received);
     struct sw_buf keep = {0};
     struct sw_packet packet;
     struct sw_err err;
     enum sw_code rc;
 
+    p->allowance -= (int64_t)(received->n - p->unread);
     while ((rc = sw_packet_take(&rest, &packet)) == SW_OK && take_packet(p, packet, &keep)) {}
-    memmove(p->unread.p, rest.p, rest.n);
-    p->unread.n = rest.n;
+    memmove(received->p, rest.p, rest.n);
+    p->unread = received->n = rest.n;
     if (rc != SW_ENOTFOUND || p->allowance < 0)
         finish(p, too_much(p));
     else if (keep.n > 0 && p->output.fd >= 0 &&
@@ -229,66 +216,21 @@ static void take_packets(struct sw_parsing *p)
     sw_buf_free(&keep);
 }
 
-static void on_readable(struct ev_loop *loop, ev_io *w, int events)
-{
-    struct sw_parsing *p = SW_CONTAINER(w, struct sw_parsing, reader);
-    ssize_t n;
-
-    (void)events;
-    sw_buf_reserve(&p->unread, PIECE);
-    n = read(w->fd, p->unread.p + p->unread.n, PIECE);
-    if (n > 0) {
-        p->unread.n += (size_t)n;
-        p->allowance -= n;
-        take_packets(p);
-    } else if (n == 0 || (errno != EAGAIN && errno != EINTR)) {
-        close_pipe(loop, w);
-        finish_if_ended(p);
-    }
-}
-
-static void on_exited(struct ev_loop *loop, ev_child *w, int events)
-{
-    (void)events;
-    ev_child_stop(loop, w);
-    finish_if_ended(SW_CONTAINER(w, struct sw_parsing, reaper));
-}
-
-static void on_deadline(struct ev_loop *loop, ev_timer *w, int events)
-{
-    struct sw_parsing *p = SW_CONTAINER(w, struct sw_parsing, deadline);
-
-    (void)loop;
-    (void)events;
-    finish(p, p->error.n > 0 ? p->error : too_much(p));
-}
-
 /* ---- to the parser ------------------------------------------------------------------------ */
 
-static void on_writable(struct ev_loop *loop, ev_io *w, int events)
+static void put_next_piece(void *parsing)
 {
-    struct sw_parsing *p = SW_CONTAINER(w, struct sw_parsing, writer);
+    struct sw_parsing *p = parsing;
     struct sw_buf piece = {0};
-    enum sw_code rc = SW_OK;
     struct sw_err err;
-    ssize_t n;
+    enum sw_code rc = sw_sealed_read(&p->input, &piece, &err);
 
-    (void)events;
-    if (p->sent == p->unsent.n) {
-        rc = sw_sealed_read(&p->input, &piece, &err);
-        p->sent = p->unsent.n = 0;
-        sw_packet_put(&p->unsent, (struct sw_packet){SW_PACKET_BYTES, 0, sw_buf_view(&piece)});
-        sw_buf_free(&piece);
-    }
-    if (rc == SW_EBAD) {
+    if (rc == SW_OK)
+        sw_packet_put(&p->parser.input,
+                      (struct sw_packet){SW_PACKET_BYTES, 0, sw_buf_view(&piece)});
+    else if (rc == SW_EBAD)
         finish(p, sw_str(err.text));
-        return;
-    }
-    n = rc == SW_OK ? write(w->fd, p->unsent.p + p->sent, p->unsent.n - p->sent) : 0;
-    if (n > 0)
-        p->sent += (size_t)n;
-    else if (n == 0 || (errno != EAGAIN && errno != EINTR))
-        close_pipe(loop, w);
+    sw_buf_free(&piece);
 }
 
 const struct sw_yaml *sw_saved_layouts(struct sw_service *service)
@@ -323,61 +265,45 @@ static void put_request(struct sw_parsing *p)
     }
     sw_jw_end(&w);
     sw_jw_end(&w);
-    sw_packet_put(&p->unsent, (struct sw_packet){SW_PACKET_REQUEST, 0, sw_buf_view(&text)});
-    sw_buf_str(&p->unsent, sw_buf_view(&job->refused));
+    sw_packet_put(&p->parser.input, (struct sw_packet){SW_PACKET_REQUEST, 0, sw_buf_view(&text)});
+    sw_buf_str(&p->parser.input, sw_buf_view(&job->refused));
     sw_buf_free(&text);
 }
 
-/* Starts the parser like sw_process_start_piped(). Of the environment, which may hold secrets, it
- * gets only what it needs to run. */
-static pid_t execute(int in, int *output)
+/* Starts the parser. Of the environment, which may hold secrets, it gets only what it needs to run.
+ */
+static enum sw_code spawn(struct sw_parsing *p, struct sw_err *err)
 {
     static const char *const passed[] = {
         "LANG=", "LANGUAGE=", "LC_ALL=", "LOCPATH=", "TZDIR=", "LD_LIBRARY_PATH=", "ASAN_OPTIONS="};
     char *variables[SW_COUNTOF(passed) + 1] = {0};
     int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
+    const struct sw_process process = {.argv = SW_ARGV("shouwangd", "--parser"),
+                                       .environment = variables,
+                                       .errors = SW_ASAN ? 0 : nowhere};
+    enum sw_code rc = SW_OK;
     size_t n = 0;
-    pid_t pid;
 
-    if (nowhere < 0)
-        return -1;
     for (char **v = environ; *v != NULL; v++) {
         for (size_t i = 0; i < SW_COUNTOF(passed) && n < SW_COUNTOF(passed); i++) {
             if (sw_str_starts(sw_str(*v), sw_str(passed[i])))
                 variables[n++] = *v;
         }
     }
-    pid = sw_process_start_piped((struct sw_process){.argv = SW_ARGV("shouwangd", "--parser"),
-                                                     .environment = variables,
-                                                     .in = in,
-                                                     .errors = SW_ASAN ? 0 : nowhere},
-                                 output);
-    close(nowhere);
-    return pid;
+    if (nowhere < 0 || !sw_subprocess_start(&p->parser, process))
+        rc = sw_fail(err, SW_EIO, "shouwangd --parser: %s", _(strerror(errno)));
+    if (nowhere >= 0)
+        close(nowhere);
+    return rc;
 }
 
-static enum sw_code spawn(struct sw_parsing *p, struct sw_err *err)
+static void on_not_started(struct ev_loop *loop, ev_timer *w, int events)
 {
-    struct ev_loop *loop = p->all->loop;
-    int to[2] = {-1, -1};
-    int output = -1;
-    pid_t pid = pipe2(to, O_CLOEXEC) == 0 ? execute(to[0], &output) : -1;
-    int error = errno;
+    struct sw_parsing *p = SW_CONTAINER(w, struct sw_parsing, not_started);
 
-    close(to[0]);
-    if (pid < 0) {
-        close(to[1]);
-        return sw_fail(err, SW_EIO, "shouwangd --parser: %s", _(strerror(error)));
-    }
-    fcntl(to[1], F_SETFL, O_NONBLOCK);
-    fcntl(output, F_SETFL, O_NONBLOCK);
-    ev_io_init(&p->writer, on_writable, to[1], EV_WRITE);
-    ev_io_init(&p->reader, on_readable, output, EV_READ);
-    ev_child_init(&p->reaper, on_exited, pid, 0);
-    ev_io_start(loop, &p->writer);
-    ev_io_start(loop, &p->reader);
-    ev_child_start(loop, &p->reaper);
-    return SW_OK;
+    (void)loop;
+    (void)events;
+    finish(p, p->error);
 }
 
 static void start(struct sw_uploads *all, struct sw_upload_job *job, bool is_dry_run,
@@ -393,6 +319,12 @@ static void start(struct sw_uploads *all, struct sw_upload_job *job, bool is_dry
                              .is_dry_run = is_dry_run,
                              .output = {.fd = -1},
                              .allowance = allowance < OUTPUT_MAX ? allowance : OUTPUT_MAX};
+    p->parser = (struct sw_subprocess){.loop = all->loop,
+                                       .seconds = WAIT_SECONDS,
+                                       .refill = put_next_piece,
+                                       .received = take_packets,
+                                       .done = on_ended,
+                                       .ctx = p};
     all->parse = p;
     put_request(p);
     sw_buf_clear(&job->refused);
@@ -400,10 +332,11 @@ static void start(struct sw_uploads *all, struct sw_upload_job *job, bool is_dry
         (is_dry_run && job == all->current &&
          sw_sealed_open(&p->output, all, job->id, SW_PART_ROWS, O_WRONLY | O_TRUNC, &err) !=
              SW_OK) ||
-        spawn(p, &err) != SW_OK)
+        spawn(p, &err) != SW_OK) {
         p->error = sw_arena_str(&job->arena, sw_str(err.text));
-    ev_timer_init(&p->deadline, on_deadline, p->error.n > 0 ? 0 : WAIT_SECONDS, 0.);
-    ev_timer_start(all->loop, &p->deadline);
+        ev_timer_init(&p->not_started, on_not_started, 0., 0.);
+        ev_timer_start(all->loop, &p->not_started);
+    }
 }
 
 void sw_parsing_start(struct sw_uploads *all,

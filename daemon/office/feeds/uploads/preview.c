@@ -3,7 +3,6 @@
  * The child writes the file SW_PART_PREVIEW. Its first piece is the summary, its second the first
  * refused rows, and the others hold the entries of office/feeds/uploads/consequence.h. */
 #include "base/os/log.h"
-#include "base/os/process.h"
 #include "office/feeds/uploads/consequence.h"
 #include "office/feeds/uploads/uploads_internal.h"
 #include "service/loop/rehearsal.h"
@@ -81,7 +80,6 @@ static int rehearse(void *uploads)
     struct sw_err err;
     bool good;
 
-    alarm(RUN_SECONDS);
     sw_log_level = SW_LOG_ERROR;
     sw_language_use((enum sw_language)job->language);
     sw_service_rehearse(all->service);
@@ -163,39 +161,36 @@ static void finish(struct sw_uploads *all, int status)
     sw_upload_move(all, job, SW_UPLOAD_READY);
 }
 
-static void on_exited(struct ev_loop *loop, ev_child *w, int events)
+static void on_ended(void *uploads)
 {
-    (void)events;
-    ev_child_stop(loop, w);
-    finish(SW_CONTAINER(w, struct sw_uploads, previewer), w->rstatus);
+    struct sw_uploads *all = uploads;
+
+    finish(all, all->previewer.status);
 }
 
 void sw_previewing_start(struct sw_uploads *all)
 {
     struct sw_upload_job *job = all->current;
     struct sw_sealed_file file;
-    pid_t pid = -1;
+    bool is_started = false;
 
     job->preview = SW_STR("");
     job->waiting = SW_STR("");
+    all->previewer = (struct sw_subprocess){
+        .loop = all->loop, .seconds = RUN_SECONDS, .done = on_ended, .ctx = all};
     /* A child that was killed may still be writing to the old file. */
     sw_sealed_delete(all, job->id, SW_PART_PREVIEW);
     if (sw_sealed_open(&file, all, job->id, SW_PART_PREVIEW, O_WRONLY | O_TRUNC, NULL) == SW_OK)
-        pid = sw_process_start((struct sw_process){.run = rehearse, .ctx = all, .out = file.fd});
+        is_started = sw_subprocess_start(
+            &all->previewer, (struct sw_process){.run = rehearse, .ctx = all, .out = file.fd});
     sw_sealed_close(&file);
-    if (pid < 0) {
+    if (!is_started)
         finish(all, -1);
-        return;
-    }
-    ev_child_init(&all->previewer, on_exited, pid, 0);
-    ev_child_start(all->loop, &all->previewer);
 }
 
 void sw_previewing_stop(struct sw_uploads *all)
 {
-    if (ev_is_active(&all->previewer) && !ev_is_pending(&all->previewer))
-        kill(all->previewer.pid, SIGKILL);
-    ev_child_stop(all->loop, &all->previewer);
+    sw_subprocess_stop(&all->previewer);
 }
 
 bool sw_upload_read_preview(struct sw_uploads *all, int64_t id, struct sw_buf *entries)

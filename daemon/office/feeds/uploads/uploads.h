@@ -14,6 +14,7 @@
 #include "service/config/config.h"
 #include "service/loop/service.h"
 #include "service/store/file_keys.h"
+#include "service/subprocess/subprocess.h"
 #include <ev.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/yaml.h>
@@ -149,7 +150,7 @@ struct sw_uploads {
     struct sw_source source;
     SW_ROWS(struct sw_upload_waiter) waiters;
     SW_ROWS(int64_t) correcting; /* the numbers of the refused rows that are being corrected now */
-    ev_child previewer; /* active while a child process makes the current upload's preview */
+    struct sw_subprocess previewer; /* makes the current upload's preview */
     ev_timer tick;
     bool is_stopping;
 };

@@ -6,8 +6,6 @@
 #include "base/text/i18n.h"
 #include "service/loop/service_internal.h"
 #include <errno.h>
-#include <signal.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 /* The number of inputs between snapshots. This limits replay after a crash to ten seconds (3.5 µs
@@ -46,16 +44,13 @@ void sw_service_snapshot_published(struct sw_service *p)
     p->child_done = p->is_publishing = false;
 }
 
-static void on_child(struct ev_loop *loop, ev_child *w, int revents)
+static void on_child(void *service)
 {
-    struct sw_service *p = w->data;
+    struct sw_service *p = service;
 
-    (void)revents;
-    ev_child_stop(loop, w);
-    p->child = 0;
-    p->child_done = WIFEXITED(w->rstatus) && WEXITSTATUS(w->rstatus) == 0;
+    p->child_done = p->child.status == 0;
     if (!p->child_done)
-        sw_log(SW_LOG_WARN, "store", "snapshot not written", "status=%d", w->rstatus);
+        sw_log(SW_LOG_WARN, "store", "snapshot not written", "status=%d", p->child.status);
     sw_service_snapshot_step(p);
 }
 
@@ -66,15 +61,10 @@ static void start(struct sw_service *p)
     p->snapshot_at = p->now;
     p->snapshot_began = sw_monotonic() / SW_SECOND;
     p->child_pos = p->applied_pos;
-    p->child = sw_snapshot_fork(p->conf.snapshot, p->engine, p->applied_pos, &p->lease, &err);
-    if (p->child < 0) {
-        p->child = 0;
+    p->child = (struct sw_subprocess){.loop = p->conf.loop, .done = on_child, .ctx = p};
+    if (sw_snapshot_fork(&p->child, p->conf.snapshot, p->engine, p->applied_pos, &p->lease, &err) !=
+        SW_OK)
         sw_log(SW_LOG_WARN, "store", "snapshot not started", "error=\"%s\"", err.text);
-        return;
-    }
-    ev_child_init(&p->reaper, on_child, p->child, 0);
-    p->reaper.data = p;
-    ev_child_start(p->conf.loop, &p->reaper);
 }
 
 void sw_service_snapshot_step(struct sw_service *p)
@@ -89,7 +79,7 @@ void sw_service_snapshot_step(struct sw_service *p)
         p->with_writer++;
         sw_writer_run(p->writer, publish, p);
     }
-    if (p->child != 0 || p->child_done || p->closing)
+    if (sw_subprocess_is_running(&p->child) || p->child_done || p->closing)
         return;
     if (p->snapshot_at == 0)
         p->snapshot_at = p->now;
@@ -98,22 +88,9 @@ void sw_service_snapshot_step(struct sw_service *p)
         start(p);
 }
 
-/* Kills the process that is writing a snapshot. Returns its id, or 0 if there is none. */
-static int kill_child(struct sw_service *p)
-{
-    int child = p->child;
-
-    if (child != 0) {
-        ev_child_stop(p->conf.loop, &p->reaper);
-        kill(child, SIGKILL);
-    }
-    p->child = 0;
-    return child;
-}
-
 void sw_service_snapshot_cancel(struct sw_service *p)
 {
-    kill_child(p); /* libev reaps it */
+    sw_subprocess_stop(&p->child);
     p->child_done = false;
     p->snapshot_pos = 0;
 }
@@ -140,8 +117,7 @@ void sw_service_snapshot_end(struct sw_service *p)
 
     if (p->conf.snapshot == NULL)
         return;
-    if (p->child != 0)
-        waitpid(kill_child(p), NULL, 0);
+    sw_subprocess_stop_and_wait(&p->child); /* it writes to the same temporary file */
     if (p->dead || p->purged_rows > 0 || p->pos != p->applied_pos || p->pos == p->snapshot_pos)
         return;
     if (sw_snapshot_write(p->conf.snapshot, p->engine, p->pos, &p->lease, &err) != SW_OK ||

@@ -7,7 +7,6 @@
 #include "activate.h"
 #include "base/os/file.h"
 #include "base/os/log.h"
-#include "base/os/process.h"
 #include "base/text/i18n.h"
 #include "core/engine/review.h"
 #include "core/explain/preview.h"
@@ -15,9 +14,8 @@
 #include "rulecheck.h"
 #include "service/loop/service_internal.h"
 #include "service/loop/systemd.h"
-#include <errno.h>
+#include "service/subprocess/subprocess.h"
 #include <ev.h>
-#include <fcntl.h>
 #include <malloc.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -27,8 +25,7 @@
 enum {
     CALENDAR_SECONDS = 3600,
     /* a child process that previews new rules is killed after this many seconds */
-    PREVIEW_SECONDS = 600,
-    PIECE = 65536
+    PREVIEW_SECONDS = 600
 };
 
 struct queued_request {
@@ -56,9 +53,8 @@ struct sw_activator {
     struct sw_buf text;
     /* the reasons why the new rules need an operator's approval before they become active */
     struct sw_buf held;
-    /* JSON from the child process that previews the effect of the new rules */
-    struct sw_buf preview;
-    ev_io reads;
+    /* the child process that previews the effect of the new rules; its output is JSON */
+    struct sw_subprocess preview;
     ev_timer turn, calendar;
     int32_t year_missed; /* the year last logged as missing from calendar.yaml, or 0 */
 };
@@ -343,7 +339,7 @@ static void decide(struct sw_activator *a)
     struct sw_json *preview;
     struct sw_err err;
 
-    if (sw_json_parse(&arena, sw_buf_view(&a->preview), &preview, &err) == SW_OK)
+    if (sw_json_parse(&arena, sw_buf_view(&a->preview.output), &preview, &err) == SW_OK)
         a->why.preview = totals_of(a, preview);
     else
         preview = NULL;
@@ -358,30 +354,14 @@ static void decide(struct sw_activator *a)
 
 /* ---- the preview in a child process ------------------------------------------------------- */
 
-static void use_preview(struct sw_activator *a)
+static void use_preview(void *ctx)
 {
+    struct sw_activator *a = ctx;
     const enum sw_language language = sw_language_use(a->current.language);
 
     if (!sw_service_postpones(a->conf.service, &a->source))
         decide(a);
     sw_language_use(language);
-}
-
-static void on_readable(struct ev_loop *loop, ev_io *w, int revents)
-{
-    struct sw_activator *a = w->data;
-    char piece[PIECE];
-    ssize_t n = read(w->fd, piece, sizeof(piece));
-
-    (void)revents;
-    if (n > 0)
-        sw_buf_put(&a->preview, piece, (size_t)n);
-    if (n > 0 || (n < 0 && (errno == EAGAIN || errno == EINTR)))
-        return;
-    /* The preview process has closed its pipe. No waitpid() is needed, because libev reaps it. */
-    ev_io_stop(loop, w);
-    close(w->fd);
-    use_preview(a);
 }
 
 /* Computes the effect that the new rules would have, and writes it to stdout as JSON. This runs in
@@ -393,7 +373,6 @@ static int write_preview(void *ctx)
     struct sw_buf out = {0};
     struct sw_err err;
 
-    alarm(PREVIEW_SECONDS);
     return sw_engine_preview(sw_service_engine(a->conf.service), &settings, &out, NULL, &err) !=
                SW_OK ||
            sw_file_write_all(STDOUT_FILENO, out.p, out.n, &err) != SW_OK;
@@ -401,16 +380,8 @@ static int write_preview(void *ctx)
 
 static void try_rules(struct sw_activator *a)
 {
-    int output;
-
-    sw_buf_clear(&a->preview);
-    if (sw_process_start_piped((struct sw_process){.run = write_preview, .ctx = a}, &output) < 0) {
+    if (!sw_subprocess_start(&a->preview, (struct sw_process){.run = write_preview, .ctx = a}))
         decide(a);
-        return;
-    }
-    fcntl(output, F_SETFL, O_NONBLOCK);
-    ev_io_set(&a->reads, output, EV_READ);
-    ev_io_start(a->conf.loop, &a->reads);
 }
 
 /* ---- loading the rules -------------------------------------------------------------------- */
@@ -600,12 +571,13 @@ struct sw_activator *sw_activator_new(const struct sw_activator_conf *conf)
 
     a->conf = *conf;
     a->source = (struct sw_source){"rules", a, on_stored, on_resume};
-    ev_init(&a->reads, on_readable);
+    a->preview = (struct sw_subprocess){
+        .loop = conf->loop, .seconds = PREVIEW_SECONDS, .done = use_preview, .ctx = a};
     /* This timer starts the next activation request. Although it has no delay, the event loop
      * serves other work first. */
     ev_timer_init(&a->turn, on_turn, 0., 0.);
     ev_timer_init(&a->calendar, on_calendar, CALENDAR_SECONDS, CALENDAR_SECONDS);
-    a->reads.data = a->turn.data = a->calendar.data = a;
+    a->turn.data = a->calendar.data = a;
     ev_timer_start(conf->loop, &a->calendar);
     return a;
 }
@@ -616,10 +588,7 @@ void sw_activator_stop(struct sw_activator *a)
         return;
     ev_timer_stop(a->conf.loop, &a->turn);
     ev_timer_stop(a->conf.loop, &a->calendar);
-    if (ev_is_active(&a->reads)) {
-        ev_io_stop(a->conf.loop, &a->reads);
-        close(a->reads.fd);
-    }
+    sw_subprocess_stop(&a->preview);
     sw_buf_clear(&a->text);
     sw_buf_cstr(&a->text, _("the daemon is stopping"));
     a->n_current = a->queue.n;
@@ -635,6 +604,5 @@ void sw_activator_free(struct sw_activator *a)
     sw_arena_free(&a->arena);
     sw_buf_free(&a->text);
     sw_buf_free(&a->held);
-    sw_buf_free(&a->preview);
     free(a);
 }
