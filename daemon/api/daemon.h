@@ -1,5 +1,5 @@
 /* daemon.h - the components of the running daemon that operations work on.
- * Layer: api. main.c owns all of them, and they outlive every call. */
+ * Layer: api. The daemon owns all of them, and they outlive every call. */
 #ifndef API_DAEMON_H
 #define API_DAEMON_H
 

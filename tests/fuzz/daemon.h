@@ -15,6 +15,7 @@ int daemon_main(int argc, char **argv);
 #include "main.c" /* NOLINT(bugprone-suspicious-include) */
 #undef main
 
+#include "base/os/clock.h"
 #include "base/os/file.h"
 #include "replay.h"
 #include <errno.h>
@@ -38,7 +39,7 @@ struct response {
 };
 
 static struct {
-    struct daemon daemon;
+    struct sw_daemon daemon;
     char folder[64], config[96];
     sw_time opened;
     unsigned inputs;
@@ -119,7 +120,7 @@ static struct sw_str exchange(const char *socket_name, struct sw_str text)
     while (ev_is_active(&reader))
         ev_run(county.daemon.loop, EVRUN_ONCE);
     close(fd);
-    wait_for_engine(&county.daemon);
+    sw_daemon_wait_for_engine(&county.daemon);
     SW_ASSERT(!county.daemon.failed);
     return sw_buf_move(&received, &county.arena);
 }
@@ -296,7 +297,7 @@ static const char *write_config(const char *control)
 
 static void open_county(void)
 {
-    struct daemon *d = &county.daemon;
+    struct sw_daemon *d = &county.daemon;
 
     snprintf(county.folder, sizeof(county.folder), "%s/shouwang-fuzz-XXXXXX",
              access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp");
@@ -307,8 +308,9 @@ static void open_county(void)
     county.opened = sw_monotonic();
     sw_local_time_configure(county.config);
     d->loop = ev_default_loop(EVFLAG_AUTO);
-    SW_ASSERT(load_config(d, county.config) && open_delivery(d) && open_service(d) && open_web(d) &&
-              open_pages(d));
+    SW_ASSERT(sw_daemon_load_config(d, county.config));
+    sw_daemon_open_delivery(d);
+    SW_ASSERT(sw_daemon_open_county(d) && sw_daemon_open_web(d) && sw_daemon_open_pages(d));
     ev_child_init(&county.reaper, on_child_ended, 0, 0);
     ev_child_start(d->loop, &county.reaper);
     load_county();

@@ -375,7 +375,7 @@ static void test_calls_from_callbacks(void)
 
 /* ---- failing to start --------------------------------------------------------------------- */
 
-/* The limit leaves room for no pipe, or for one of the two. */
+/* The limit allows no pipe, or only one of the two. */
 static void test_too_few_descriptors(int spare)
 {
     const int lowest = dup(STDOUT_FILENO);

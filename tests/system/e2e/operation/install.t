@@ -89,9 +89,9 @@ is "$(for program in $(ls "$root/usr/bin"); do
     zgrep -qs 用法 "$root/usr/share/man/zh_CN"/man?/"$program".?.gz || echo "$program"
 done)" "" "every program has a page"
 for page in "$root"/usr/share/man/{,zh_CN/}man8/shouwangd.8.gz; do
-    is "$(grep -ohP 'strcmp\(argv\[.\], "\K[-\w]+|watch_signal\(.*, \KSIG\w+|getenv\("\K\w+' "$top/daemon/main.c" |
+    is "$(grep -ohP 'strcmp\(argv\[.\], "\K[-\w]+|watch_signal\(.*, \KSIG\w+|getenv\("\K\w+' "$top"/daemon/{main,interface/shouwangd/*}.c |
         while read -r word; do gzip -dc "$page" | tr -d '\\' | grep -qF -e "$word" || echo "$word"; done)" "" \
-        "the daemon's page has the options, signals and variables of main.c"
+        "the daemon's page has the options, signals and variables of its sources"
 done
 is "$(PATH=$build:$PATH bash -c '. "$0" && COMP_WORDS=(shouwang case "") COMP_CWORD=2 && _shouwang && echo ${COMPREPLY[*]}' \
     "$root/usr/share/bash-completion/completions/shouwang")" "list show act withdraw" "the shell completes them"
