@@ -57,7 +57,7 @@ limits:
 retry: {delays_s: [0, 5, 15, 45, 120, 300, 600, 900], jitter: 0.2}
 
 # 写进 Kannel 自己的配置（group = sms-service）；运行 shouwang gateway setup 会打印出填好的这一行。
-setup: 'get-url = "${our_base}/in/${gateway}/mo/${path_token}?from=%p&to=%P&text=%a&id=%I"'
+setup: 'get-url = "${our_base}/in/${gateway}/mo/${path_token}?from=%p&to=%P&text=%a&id=%I&coding=%c"'
 
 # 下面两个地址的最后一段都是口令（path_token），守望自动生成，不知道它的人冒充不了手机和网关。
 # 状态报告：可能重复，也可能先到“送达”后到“已接受”，由守望自己理顺。
@@ -75,5 +75,7 @@ inbound:
   parse: query
   from: "$.from"
   text: "$.text"
+  # 普通短信由 Kannel 转成 UTF-8（mo-recode）。CMPP 桥的 GBK 短信算“二进制”（coding=1），Kannel 原样转来。
+  charset: {from: "$.coding", GB18030: ["1"]}
   dedup: ["$.id"]                     # Kannel 给每条回复的编号，同一编号只算一次
   reply: {status: 200, body: ""}

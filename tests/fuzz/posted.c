@@ -27,7 +27,7 @@ static void check_as_batch(struct sw_post in)
 {
     const struct sw_str headers = SW_STR("Content-Type:application/cloudevents-batch+json");
     struct sw_posted out = {.n = 0};
-    struct sw_str text = sw_charset_text(in.body, &out.arena);
+    struct sw_str text = sw_charset_text(in.body, in.charset, &out.arena);
     struct sw_json *all;
     struct sw_json *one;
     size_t i = 0;

@@ -30,7 +30,7 @@ static void read_grid(struct sw_str bytes)
     struct sw_err err = {.code = SW_OK};
     struct sw_grid *g;
 
-    if (sw_grid_open(&g, bytes, &err) != SW_OK) {
+    if (sw_grid_open(&g, bytes, SW_CHARSET_NONE, &err) != SW_OK) {
         SW_ASSERT(g == NULL && err.text[0] != '\0');
         return;
     }

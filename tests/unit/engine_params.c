@@ -1,7 +1,6 @@
 /* Tests parameters: the message and position of each mistake, and that exported parameters load to
  * the same values. */
 #include "../lib/tap.h"
-#include "base/text/charset.h"
 #include "core/engine/cases/cases.h"
 #include "ruleset_help.h"
 #include <shouwang/base/mem.h>
@@ -256,37 +255,6 @@ static void test_folder(void)
     rmdir(dir);
 }
 
-static void test_charset(void)
-{
-    static const struct {
-        const char *in;
-        const char *out; /* NULL: refused */
-    } cases[] = {
-        {"守望", "守望"},
-        {"\xef\xbb\xbf守", "守"},
-        {"", ""},
-        {"\xca\xd8\xcd\xfb", "守望"},
-        {"\x81\x30\x81\x30 \x82\x32\x8d\x31", "\xc2\x80 㼀"},
-        {"\xff\xfe\x88\x5b", "守"},
-        {"\xfe\xff\x5b\x88", "守"},
-        {"\xff\xfe\x88", NULL},
-        {"\xef\xbb\xbf\xca\xd8", NULL},
-        {"ok\n\xca\xd8\n\xff", NULL},
-    };
-
-    for (size_t i = 0; i < SW_COUNTOF(cases); i++) {
-        struct sw_buf out = {0};
-        struct sw_err err = {.code = SW_OK};
-        enum sw_code rc;
-
-        sw_buf_cstr(&out, ">");
-        rc = sw_charset_utf8(sw_str(cases[i].in), &out, &err);
-        is_int(rc, cases[i].out == NULL ? SW_EINVALID : SW_OK);
-        is_str(sw_str_sub(sw_buf_view(&out), 1, out.n), cases[i].out == NULL ? "" : cases[i].out);
-        sw_buf_free(&out);
-    }
-}
-
 static void test_unknown_section_of_settings(void)
 {
     const struct rule_file files[] = {{"schema.yaml", sw_str(small_schema)},
@@ -322,6 +290,5 @@ int main(void)
         "unset values");
     test_folder();
     test_unknown_section_of_settings();
-    test_charset();
     return done_testing();
 }

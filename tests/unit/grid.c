@@ -43,7 +43,7 @@ static struct sw_str dump(struct sw_str bytes)
 {
     struct sw_err err;
     struct sw_grid *g;
-    enum sw_code rc = sw_grid_open(&g, bytes, &err);
+    enum sw_code rc = sw_grid_open(&g, bytes, SW_CHARSET_NONE, &err);
 
     sw_buf_clear(&out);
     for (size_t i = 0; rc == SW_OK && i < sw_grid_facts(g)->n_sheets; i++) {
@@ -212,7 +212,7 @@ static void test_restart(void)
          "<row><c><v>1</v></c><c><v>2</v></c><c><v>3</v></c></row><row><c><v>4</v></c></row>"
          "<row><c r='B3'><v>5</v></c></row><mergeCell ref='B3:C3'/>",
          "0");
-    SW_ASSERT(sw_grid_open(&g, sw_buf_view(&a.files), NULL) == SW_OK);
+    SW_ASSERT(sw_grid_open(&g, sw_buf_view(&a.files), SW_CHARSET_NONE, NULL) == SW_OK);
     sw_buf_clear(&out);
     is_int(sw_grid_start(g, 0, NULL), SW_OK);
     put_rows(g);
@@ -264,7 +264,7 @@ static void test_budget(void)
     make_repetitive(&a, 2000);
     check_archive(&a, TOO_LARGE, "one text in many cells");
     make_repetitive(&a, 500);
-    SW_ASSERT(sw_grid_open(&g, sw_buf_view(&a.files), NULL) == SW_OK);
+    SW_ASSERT(sw_grid_open(&g, sw_buf_view(&a.files), SW_CHARSET_NONE, NULL) == SW_OK);
     for (int i = 0; i < 4 && sw_grid_start(g, 0, NULL) == SW_OK; i++) {
         while (sw_grid_next(g) != NULL)
             rows++;

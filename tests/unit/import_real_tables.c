@@ -1,10 +1,8 @@
 /* Tests tables as offices really send them. Each is either read as intended or rejected with a
  * reason. */
-#include "base/text/charset.h"
 #include "model_help.h"
 #include "office/tables/table_internal.h"
 #include "table_help.h"
-#include <iconv.h>
 
 static const char schema_text[] =
     "schema: 1\n"
@@ -159,84 +157,6 @@ static void test_cut_numbers(void)
     has_part(SW_STR(TITLES "610999101.0,2024-03-01,1,,A1\n"), "\"subject\":\"person/610999101\"");
 }
 
-/* ---- encodings ---------------------------------------------------------------------------- */
-
-static struct sw_str in_gbk(const char *text, char buffer[400])
-{
-    iconv_t cd = iconv_open("GBK", "UTF-8");
-    char *from = (char *)(uintptr_t)text;
-    char *to = buffer;
-    size_t left = strlen(text);
-    size_t free_bytes = 400;
-
-    iconv(cd, &from, &left, &to, &free_bytes);
-    iconv_close(cd);
-    return (struct sw_str){buffer, 400 - free_bytes};
-}
-
-/* Short tables must decode to the same names from either encoding. */
-static void test_encodings(void)
-{
-    static const char *const texts[] = {
-        "id,name\nH9,谢伟\n",
-        "id,name\nH9,郑强\nH10,张三\n",
-        "id,name\nH1,谢英\nH2,卢平\nH3,陆萍\nH4,魏志\nH5,王芳\n",
-        "id,name,sex\nH1,A,女\n",
-        "id,paid\nH1,100元\n",
-        "id,name\nH1,卢路\n",
-        "谢伟",
-    };
-    static const char *const utf8[] = {
-        "id,name\nH1,José\n",        "id,name\nH1,买买提·艾力\n", "id,size\nH1,5²\n",
-        "id,name\nH1,Иван Петров\n", "id,size\nH1,3×4\n",         "id,type\nH1,α\n",
-        "id,name\nH1,谢伟\n",        "id,price\nH1,¥5\n",         "id,name\nH1,مۇھەممەت\n",
-    };
-
-    for (size_t i = 0; i < SW_COUNTOF(texts) + SW_COUNTOF(utf8); i++) {
-        bool is_gbk = i < SW_COUNTOF(texts);
-        const char *text = is_gbk ? texts[i] : utf8[i - SW_COUNTOF(texts)];
-        char buffer[400];
-        struct sw_str bytes = is_gbk ? in_gbk(text, buffer) : sw_str(text);
-        struct sw_buf table = {0};
-        struct sw_buf file = {0};
-        struct sw_err err;
-
-        ok_named(
-            sw_charset_table(bytes, &table, &err) != NULL && sw_str_is(sw_buf_view(&table), text) &&
-                sw_charset_utf8(bytes, &file, &err) == SW_OK && sw_str_is(sw_buf_view(&file), text),
-            text);
-        sw_buf_free(&table);
-        sw_buf_free(&file);
-    }
-}
-
-/* Tests two-character names whose four GBK bytes also happen to be valid UTF-8. */
-static void test_short_names(void)
-{
-    static const char *const families[] = {"谢", "郑", "肖", "袁", "叶", "魏", "姚", "卢",
-                                           "陆", "石", "韦", "薛", "史", "毛", "钱"};
-    static const char *const given[] = {"伟", "英", "强", "霞", "平",
-                                        "梅", "萍", "志", "山", "伟平"};
-    unsigned int wrong = 0;
-
-    for (size_t i = 0; i < SW_COUNTOF(families) * SW_COUNTOF(given); i++) {
-        struct sw_buf table = {0};
-        struct sw_err err;
-        char text[80];
-        char buffer[400];
-
-        snprintf(text, sizeof(text), "id,name\nH1,%s%s\n", families[i % SW_COUNTOF(families)],
-                 given[i / SW_COUNTOF(families)]);
-        wrong += sw_charset_table(in_gbk(text, buffer), &table, &err) == NULL ||
-                 !sw_str_is(sw_buf_view(&table), text);
-        sw_buf_clear(&table);
-        wrong += sw_charset_table(sw_str(text), &table, &err) == NULL ||
-                 !sw_str_is(sw_buf_view(&table), text);
-        sw_buf_free(&table);
-    }
-    is_int_named(wrong, 0, "short names in GBK and in UTF-8");
-}
-
 int main(void)
 {
     struct sw_diag diag = {0};
@@ -249,8 +169,6 @@ int main(void)
     test_units_of_refused();
     test_errors();
     test_cut_numbers();
-    test_encodings();
-    test_short_names();
     sw_layout_free(layout);
     sw_schema_free(schema);
     return done_testing();

@@ -47,7 +47,7 @@ static bool decode_gb18030(void)
 {
     struct sw_buf text = {0};
 
-    return sw_charset_utf8(SW_STR("\xca\xd8\xcd\xfb"), &text, NULL) == SW_OK &&
+    return sw_charset_utf8(SW_STR("\xca\xd8\xcd\xfb"), SW_CHARSET_NONE, &text, NULL) == SW_OK &&
            sw_str_is(sw_buf_view(&text), "守望");
 }
 
@@ -56,7 +56,7 @@ static bool read_old_workbook(void)
     struct sw_grid *g;
     struct sw_err err;
 
-    return sw_grid_open(&g, sw_buf_view(&workbook), &err) == SW_OK &&
+    return sw_grid_open(&g, sw_buf_view(&workbook), SW_CHARSET_NONE, &err) == SW_OK &&
            sw_grid_start(g, 0, &err) == SW_OK && sw_grid_next(g) != NULL;
 }
 
@@ -67,7 +67,6 @@ static int run(bool (*attempt)(void), bool is_confined)
     int status = 0;
 
     if (child == 0) {
-        sw_charset_preload();
         if (is_confined && !sw_sandbox_enter(workbook.n))
             _exit(NO_FILTER);
         _exit(attempt() ? SUCCEEDED : FAILED);

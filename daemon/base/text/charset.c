@@ -1,247 +1,215 @@
-/* charset.c - detects the encoding of a text file and converts it to UTF-8.
- *
- * The user is never asked for the encoding. A byte order mark decides if there is one; otherwise
- * the more likely of UTF-8 and GB18030 is chosen. Validity alone is not enough. A long GB18030 text
- * is never valid UTF-8 by chance, but a short name can be: the four bytes of 谢伟 are also valid
- * UTF-8 for a Cyrillic and a Greek letter. */
+/* charset.c - chooses the encoding of a text and converts it to UTF-8, using ICU. */
 #include "base/text/charset.h"
 #include "base/os/file.h"
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
-#include <errno.h>
-#include <iconv.h>
+#include <shouwang/base/arena.h>
+#include <shouwang/base/mem.h>
+#include <unicode/ucnv.h>
+#include <unicode/ucsdet.h>
+
+enum { SAMPLE_BYTES = 16384, HEADER_BYTES = 1024, NAME_BYTES = 16 };
 
 static const struct {
-    struct sw_str mark;
     const char *name;
-} marks[] = {
-    {{"\xef\xbb\xbf", 3}, "UTF-8"},
-    {{"\xff\xfe", 2}, "UTF-16LE"},
-    {{"\xfe\xff", 2}, "UTF-16BE"},
+    struct sw_str bom;
+    size_t unit; /* bytes */
+} charsets[] = {
+    [SW_CHARSET_NONE] = {"", {"", 0}, 1},
+    [SW_CHARSET_UTF8] = {"UTF-8", {"\xef\xbb\xbf", 3}, 1},
+    [SW_CHARSET_GB18030] = {"GB18030", {"\x84\x31\x95\x33", 4}, 1},
+    [SW_CHARSET_UTF16LE] = {"UTF-16LE", {"\xff\xfe", 2}, 2},
+    [SW_CHARSET_UTF16BE] = {"UTF-16BE", {"\xfe\xff", 2}, 2},
 };
 
-static enum sw_code fail_encoding(struct sw_str in, size_t at, struct sw_err *err)
+/* ---- names -------------------------------------------------------------------------------- */
+
+enum sw_charset sw_charset_named(struct sw_str word)
 {
-    size_t line = 1;
+    const char *const *words = SW_CHARSET_WORDS;
+    char name[NAME_BYTES];
 
-    for (size_t i = 0; i < at; i++)
-        line += in.p[i] == '\n';
-    return sw_fail(err, SW_EINVALID,
-                   _("line %zu is neither UTF-8 nor GB18030; save the file as UTF-8"), line);
-}
-
-/* Converts `in` with `cd` and appends the result to `out`. Returns the offset of the first byte
- * that cannot be converted, or in.n on success. */
-static size_t convert(iconv_t cd, struct sw_str in, struct sw_buf *out)
-{
-    char *from = (char *)(uintptr_t)in.p; /* iconv() takes a non-const pointer but only reads */
-    size_t left = in.n;
-
-    while (left > 0) {
-        char piece[4096];
-        char *to = piece;
-        size_t capacity = sizeof(piece);
-        size_t rc = iconv(cd, &from, &left, &to, &capacity);
-
-        sw_buf_put(out, piece, sizeof(piece) - capacity);
-        if (rc == (size_t)-1 && errno != E2BIG)
-            break;
+    if (word.n == 0)
+        return SW_CHARSET_NONE;
+    sw_utf8_copy(name, sizeof(name), word);
+    for (size_t i = 0; words[i] != NULL; i++) {
+        if (ucnv_compareNames(name, words[i]) == 0)
+            return i == 0 ? SW_CHARSET_UTF8 : SW_CHARSET_GB18030;
     }
-    return in.n - left;
+    return SW_CHARSET_NONE;
 }
 
-static enum sw_code decode(const char *name, struct sw_str in, struct sw_buf *out,
-                           struct sw_err *err)
+enum sw_charset sw_charset_of_key(const struct sw_yaml *map)
 {
-    iconv_t cd = iconv_open("UTF-8", name);
-    size_t before = out->n;
-    size_t at;
+    const struct sw_yaml *y = sw_yaml_get(map, "charset");
 
-    if (cd == (iconv_t)-1)
-        return sw_fail(err, SW_EIO, _("this system cannot read %s; save the file as UTF-8"), name);
-    at = convert(cd, in, out);
-    iconv_close(cd);
-    if (at == in.n)
-        return SW_OK;
-    out->n = before;
-    return fail_encoding(in, at, err);
+    return y == NULL ? SW_CHARSET_NONE : sw_charset_named(y->text);
 }
 
-/* Removes a byte order mark from *in and returns the name of its encoding, or NULL if there is no
- * mark. */
-static const char *strip_bom(struct sw_str *in)
+enum sw_charset sw_charset_declared(struct sw_str header, enum sw_charset otherwise)
 {
-    for (size_t i = 0; i < SW_COUNTOF(marks); i++) {
-        if (sw_str_starts(*in, marks[i].mark)) {
-            *in = sw_str_sub(*in, marks[i].mark.n, in->n);
-            return marks[i].name;
+    char text[HEADER_BYTES];
+    const char *at;
+    enum sw_charset named;
+
+    sw_utf8_copy(text, sizeof(text), header);
+    at = strcasestr(text, sw_str_starts(header, SW_STR("<?xml")) ? "encoding=" : "charset=");
+    if (at == NULL)
+        return otherwise;
+    at += strcspn(at, "=");
+    at += strspn(at, "=\"' ");
+    named = sw_charset_named((struct sw_str){at, strcspn(at, "\"'; />")});
+    return named == SW_CHARSET_NONE ? otherwise : named;
+}
+
+const char *sw_charset_name(enum sw_charset charset)
+{
+    return charsets[charset].name;
+}
+
+/* ---- text that is not valid UTF-8 --------------------------------------------------------- */
+
+/* Checks whether intact Chinese characters of UTF-8 outnumber the damaged places. ICU cannot tell:
+ * a name that has lost a byte is often valid GB18030, and would be stored garbled. */
+static bool is_damaged_utf8(struct sw_str sample)
+{
+    size_t intact = 0;
+    size_t damaged = 0;
+    int32_t before = 0;
+
+    for (size_t at = 0; at < sample.n;) {
+        const int32_t c = sw_utf8_next(sample, &at);
+
+        intact += c >= 0x800; /* shorter sequences are common in GB18030 */
+        damaged += c < 0 && before >= 0;
+        before = c;
+    }
+    return intact > damaged;
+}
+
+/* Returns whichever of UTF-8 and GB18030 ICU ranks higher, or GB18030 if it ranks neither. */
+static enum sw_charset detect(struct sw_str sample)
+{
+    UErrorCode status = U_ZERO_ERROR;
+    UCharsetDetector *detector = ucsdet_open(&status);
+    enum sw_charset found = SW_CHARSET_NONE;
+    const UCharsetMatch **ranking;
+    struct sw_buf text = {0};
+    int32_t n = 0;
+
+    /* The detector takes overlong forms and a cut-off end for sound UTF-8. A rare character of
+     * GB18030 tells it what we know: the text is not. */
+    sw_buf_str(&text, sample);
+    sw_buf_cstr(&text, " \xfd\x40");
+    ucsdet_setText(detector, text.p, (int32_t)text.n, &status);
+    ranking = ucsdet_detectAll(detector, &n, &status);
+    for (int32_t i = 0; i < n && found == SW_CHARSET_NONE; i++)
+        found = sw_charset_named(sw_str(ucsdet_getName(ranking[i], &status)));
+    ucsdet_close(detector);
+    sw_buf_free(&text);
+    return found == SW_CHARSET_NONE ? SW_CHARSET_GB18030 : found;
+}
+
+static enum sw_charset choose(struct sw_str in)
+{
+    size_t at = 0;
+
+    while (at < in.n && (in.p[at] & 0x80) == 0)
+        at++;
+    in = sw_str_sub(in, at, SAMPLE_BYTES);
+    return is_damaged_utf8(in) ? SW_CHARSET_UTF8 : detect(in);
+}
+
+/* ---- decoding ----------------------------------------------------------------------------- */
+
+/* Converts `in` into the empty buffer `out`, and returns the offset of the first `mark`, or out->n.
+ * After a bad byte it goes on with the next, which may be a separator or a quote. */
+static size_t convert(struct sw_str in, enum sw_charset from, const char *mark, struct sw_buf *out)
+{
+    UErrorCode status = U_ZERO_ERROR;
+    UConverter *converter = ucnv_open(charsets[from].name, &status);
+    size_t first_bad = SIZE_MAX;
+
+    ucnv_setToUCallBack(converter, UCNV_TO_U_CALLBACK_STOP, NULL, NULL, NULL, &status);
+    SW_ASSERT(U_SUCCESS(status));
+    sw_buf_put(out, "", 0);
+    for (size_t at = 0; at < in.n;) {
+        const char *next = in.p + at;
+        const UChar32 c = ucnv_getNextUChar(converter, &next, in.p + in.n, &status);
+        char bytes[4];
+
+        if (U_SUCCESS(status)) {
+            sw_buf_put(out, bytes, sw_utf8_put(bytes, (uint32_t)c));
+            at = (size_t)(next - in.p);
+            continue;
+        }
+        first_bad = first_bad < out->n ? first_bad : out->n;
+        sw_buf_cstr(out, mark);
+        at += charsets[from].unit;
+        status = U_ZERO_ERROR;
+        ucnv_reset(converter);
+    }
+    ucnv_close(converter);
+    return first_bad < out->n ? first_bad : out->n;
+}
+
+struct sw_decoded sw_charset_decode(struct sw_str in, enum sw_charset declared, const char *mark,
+                                    struct sw_buf *storage)
+{
+    struct sw_decoded d;
+
+    for (enum sw_charset c = SW_CHARSET_UTF8; c < SW_COUNTOF(charsets); c++) {
+        if (sw_str_starts(in, charsets[c].bom)) {
+            in = sw_str_sub(in, charsets[c].bom.n, in.n);
+            declared = c;
+            break;
         }
     }
-    return NULL;
+    d = (struct sw_decoded){in, SW_CHARSET_UTF8, declared != SW_CHARSET_NONE, in.n};
+    if ((!d.is_declared || declared == SW_CHARSET_UTF8) && sw_utf8_check(in) == in.n)
+        return d;
+    d.charset = d.is_declared ? declared : choose(in);
+    sw_buf_clear(storage);
+    d.first_bad = convert(in, d.charset, mark, storage);
+    d.text = sw_buf_view(storage);
+    return d;
 }
 
-/* ---- choosing between UTF-8 and GB18030 --------------------------------------------------- */
-
-static bool is_letter(struct sw_str in, size_t at)
+struct sw_str sw_charset_text(struct sw_str in, enum sw_charset declared, struct sw_arena *arena)
 {
-    return at < in.n && ((in.p[at] | 0x20) >= 'a' && (in.p[at] | 0x20) <= 'z');
+    struct sw_buf storage = {0};
+    const struct sw_decoded d = sw_charset_decode(in, declared, "\xff", &storage);
+
+    return storage.p == NULL ? d.text : sw_buf_move(&storage, arena);
 }
 
-/* Checks whether the two bytes at offset `at` encode one of the 3755 common characters of GB
- * 2312. */
-static bool is_common_hanzi(struct sw_str in, size_t at)
+enum sw_code sw_charset_utf8(struct sw_str in, enum sw_charset declared, struct sw_buf *out,
+                             struct sw_err *err)
 {
-    unsigned char lead = (unsigned char)in.p[at];
-    unsigned char trail = (unsigned char)in.p[at + 1];
+    struct sw_buf storage = {0};
+    const struct sw_decoded d = sw_charset_decode(in, declared, SW_REPLACEMENT_CHAR, &storage);
+    enum sw_code rc = SW_OK;
+    size_t line = 1;
 
-    return lead >= 0xb0 && lead <= 0xd7 && trail >= 0xa1;
-}
-
-/* Checks whether a character can plausibly occur alone in a text of any language: symbols such as ·
- * and ², and Greek letters. */
-static bool is_symbol(int32_t c)
-{
-    return c < 0xc0 || c == 0xd7 || c == 0xf7 || (c >= 0x391 && c <= 0x3c9);
-}
-
-/* Examines the run of non-ASCII bytes at *at and advances past it. Adds the number of characters
- * that suggest UTF-8 to *good, and the number that suggest GB18030 to *bad. */
-static void weigh_run(struct sw_str in, size_t *at, size_t *good, size_t *bad)
-{
-    size_t begin = *at;
-    size_t chars = 0;
-    size_t spoilt = 0;
-    bool usual = true;
-    bool short_ones = true;
-    int32_t c = 0;
-
-    while (*at < in.n && (in.p[*at] & 0x80) != 0) {
-        size_t from = *at;
-
-        c = sw_utf8_next(in, at);
-        spoilt += c < 0;
-        chars += c > 0;
-        short_ones &= c > 0 && *at - from == 2;
-        usual &= short_ones && is_common_hanzi(in, from);
+    if (d.first_bad == d.text.n) {
+        sw_buf_str(out, d.text);
+    } else {
+        for (size_t i = 0; i < d.first_bad; i++)
+            line += d.text.p[i] == '\n';
+        rc = sw_fail(err, SW_EINVALID,
+                     _("line %zu is neither UTF-8 nor GB18030; save the file as UTF-8"), line);
     }
-    /* A single two-byte character is ambiguous. It counts as UTF-8 if it is a symbol, as in 5², or
-     * next to a letter, as in José. Otherwise it may be a Chinese character in GB18030, such as
-     * 女. */
-    if (chars == 1 && short_ones)
-        usual &= !is_symbol(c) && !is_letter(in, begin - 1) && !is_letter(in, *at);
-    *good += usual ? 0 : chars;
-    *bad += usual ? chars : spoilt;
-}
-
-/* Returns "UTF-8" or "GB18030", whichever is more likely. GB18030 text rarely forms valid UTF-8
- * characters, and those are letters of other scripts. In contrast, one damaged byte in UTF-8 leaves
- * all other characters valid. */
-static const char *guess_encoding(struct sw_str in)
-{
-    size_t good = 0;
-    size_t bad = 0;
-
-    for (size_t at = 0; at < in.n;) {
-        if ((in.p[at] & 0x80) == 0)
-            at++;
-        else
-            weigh_run(in, &at, &good, &bad);
-    }
-    return bad <= good ? "UTF-8" : "GB18030";
-}
-
-enum sw_code sw_charset_utf8(struct sw_str in, struct sw_buf *out, struct sw_err *err)
-{
-    const char *name = strip_bom(&in);
-    size_t bad = sw_utf8_check(in);
-
-    if (name == NULL)
-        name = bad == in.n ? guess_encoding(in) : "GB18030";
-    if (strcmp(name, "UTF-8") != 0)
-        return decode(name, in, out, err);
-    if (bad < in.n)
-        return fail_encoding(in, bad, err);
-    sw_buf_str(out, in);
-    return SW_OK;
-}
-
-struct sw_str sw_charset_text(struct sw_str in, struct sw_arena *arena)
-{
-    const char *name = strip_bom(&in);
-    struct sw_buf text = {0};
-
-    if (name == NULL)
-        name = guess_encoding(in);
-    if (strcmp(name, "UTF-8") != 0 && decode(name, in, &text, NULL) == SW_OK)
-        return sw_buf_move(&text, arena);
-    sw_buf_free(&text);
-    return in;
-}
-
-/* ---- tables ------------------------------------------------------------------------------- */
-
-/* Appends `in` to `out`, replacing each invalid byte with U+FFFD. */
-static void repair_utf8(struct sw_str in, struct sw_buf *out)
-{
-    for (;;) {
-        size_t good = sw_utf8_check(in);
-
-        sw_buf_put(out, in.p, good);
-        if (good == in.n)
-            return;
-        sw_buf_cstr(out, SW_REPLACEMENT_CHAR);
-        in = sw_str_sub(in, good + 1, in.n);
-    }
-}
-
-const char *sw_charset_table(struct sw_str in, struct sw_buf *out, struct sw_err *err)
-{
-    const char *name = strip_bom(&in);
-    iconv_t cd;
-
-    if (name == NULL)
-        name = guess_encoding(in);
-    if (strcmp(name, "UTF-8") == 0) {
-        repair_utf8(in, out);
-        return name;
-    }
-    cd = iconv_open("UTF-8", name);
-    if (cd == (iconv_t)-1) {
-        sw_fail(err, SW_EIO, _("this system cannot read %s; save the file as UTF-8"), name);
-        return NULL;
-    }
-    while (in.n > 0) {
-        size_t good = convert(cd, in, out);
-
-        if (good == in.n)
-            break;
-        sw_buf_cstr(out, SW_REPLACEMENT_CHAR);
-        iconv(cd, NULL, NULL, NULL, NULL);
-        in = sw_str_sub(in, good + (strncmp(name, "UTF-16", 6) == 0 ? 2 : 1), in.n);
-    }
-    iconv_close(cd);
-    return name;
-}
-
-void sw_charset_preload(void)
-{
-    static const char *const names[] = {"GB18030", "UTF-16LE", "UTF-16BE"};
-    static iconv_t kept[SW_COUNTOF(names)];
-
-    for (size_t i = 0; i < SW_COUNTOF(names); i++) {
-        if (kept[i] == NULL)
-            kept[i] = iconv_open("UTF-8", names[i]);
-    }
+    sw_buf_free(&storage);
+    return rc;
 }
 
 struct sw_str sw_charset_file_name(const char *path, struct sw_arena *arena)
 {
-    struct sw_str name = sw_str(sw_file_name(path));
-    struct sw_buf text = {0};
+    struct sw_buf storage = {0};
+    const struct sw_decoded d =
+        sw_charset_decode(sw_str(sw_file_name(path)), SW_CHARSET_NONE, "?", &storage);
+    const struct sw_str name = sw_arena_str(arena, d.text);
 
-    if (sw_utf8_check(name) == name.n || sw_charset_utf8(name, &text, NULL) != SW_OK) {
-        sw_buf_str(&text, name);
-        sw_utf8_repair(text.p, text.n);
-    }
-    return sw_buf_move(&text, arena);
+    sw_buf_free(&storage);
+    return name;
 }

@@ -1,34 +1,61 @@
-/* charset.h - detects the encoding of a file saved by an office program and converts it to UTF-8.
- * Layer: base. charset.c is the only file that uses iconv. */
+/* charset.h - turns the bytes of a table, an event or a gateway's text into UTF-8. */
 #ifndef BASE_CHARSET_H
 #define BASE_CHARSET_H
 
 #include <shouwang/base/buf.h>
 #include <shouwang/base/err.h>
+#include <shouwang/base/yaml.h>
 
-/* Converts `in` to UTF-8 without a byte order mark and appends it to `out`. A byte order mark
- * selects UTF-8 or UTF-16. Otherwise the input is taken as UTF-8 if it is valid and plausible as
- * such, and else as GB18030, the default of Chinese spreadsheets (it includes GBK and GB2312).
- * Returns SW_EINVALID, naming the line, if the input cannot be decoded, or SW_EIO if the system
- * lacks a converter. Nothing is appended on failure. */
-enum sw_code sw_charset_utf8(struct sw_str in, struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
+/* The numbers are stored with uploads, so new charsets go at the end. */
+enum sw_charset {
+    SW_CHARSET_NONE, /* none is declared */
+    SW_CHARSET_UTF8,
+    SW_CHARSET_GB18030, /* includes GBK and GB2312 */
+    SW_CHARSET_UTF16LE,
+    SW_CHARSET_UTF16BE
+};
 
-/* Returns an event or a gateway's text in UTF-8, without a byte order mark. The encoding is chosen
- * as for a table. The result points into `in` or `arena`. Input that cannot be decoded keeps its
- * invalid bytes, so that the caller's parser refuses it. */
-struct sw_str sw_charset_text(struct sw_str in, struct sw_arena *arena);
+/* The values of the key `charset` in rule files and the configuration, for SW_WORD(). It is a macro
+ * so that a program that only loads rules links without ICU. */
+#define SW_CHARSET_WORDS                                                                           \
+    ((const char *const[]){"UTF-8", "GB18030", "GBK", "GB2312", "utf-8", "gb18030", "gbk",         \
+                           "gb2312", NULL})
 
-/* Converts a table like sw_charset_utf8(), but tolerates damaged bytes. The encoding is chosen for
- * the file as a whole, so one bad byte does not turn UTF-8 into GB18030. Each invalid byte becomes
- * U+FFFD (SW_REPLACEMENT_CHAR), which lets the caller reject only the affected rows. Returns the
- * name of the encoding as a static string, or NULL with *err set if the system lacks a converter.
- */
-const char *sw_charset_table(struct sw_str in, struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
+/* Returns the charset that one of SW_CHARSET_WORDS stands for, ignoring case and punctuation.
+ * Returns SW_CHARSET_NONE for any other word. */
+enum sw_charset sw_charset_named(struct sw_str word);
+/* Returns the charset under the key `charset` of a map, or SW_CHARSET_NONE if it has none. */
+enum sw_charset sw_charset_of_key(const struct sw_yaml *map);
+/* Returns the charset that a Content-Type or the beginning of an HTML or XML document declares, or
+ * else `otherwise`. A name that sw_charset_named() does not know declares nothing, because HTTP
+ * libraries write ISO-8859-1 by default. */
+enum sw_charset sw_charset_declared(struct sw_str header, enum sw_charset otherwise);
+/* Returns the standard name of a charset, such as "GB18030". */
+const char *sw_charset_name(enum sw_charset charset);
+
 #define SW_REPLACEMENT_CHAR "\xef\xbf\xbd"
 
-/* Loads the iconv converters that tables and old workbooks need, and keeps them until the process
- * ends. A process calls this before it gives up the right to open files. */
-void sw_charset_preload(void);
+struct sw_decoded {
+    struct sw_str text; /* without a byte order mark */
+    enum sw_charset charset;
+    bool is_declared; /* by the caller or by a byte order mark */
+    size_t first_bad; /* the offset of the first `mark` in `text`, or text.n if there is none */
+};
+
+/* Decodes `in`. A byte order mark decides, and then `declared`. Otherwise valid UTF-8 is UTF-8, and
+ * other text is GB18030 or damaged UTF-8, whichever is more likely. Each byte that does not fit
+ * becomes `mark`. The text points into `in`, or into `storage`, whose contents it replaces. Takes
+ * linear time and opens no file. */
+struct sw_decoded sw_charset_decode(struct sw_str in, enum sw_charset declared, const char *mark,
+                                    struct sw_buf *storage);
+
+/* Returns the text of sw_charset_decode(), which points into `in` or `arena`. Bad bytes stay
+ * invalid UTF-8, so that the caller's parser refuses them. */
+struct sw_str sw_charset_text(struct sw_str in, enum sw_charset declared, struct sw_arena *arena);
+/* Appends the text of sw_charset_decode() to `out`. If a byte is bad, appends nothing and returns
+ * SW_EINVALID, naming the line. */
+enum sw_code sw_charset_utf8(struct sw_str in, enum sw_charset declared, struct sw_buf *out,
+                             struct sw_err *err) SW_MUST_USE;
 /* Returns the last part of `path` in UTF-8. Files from Windows often have names in GB18030. */
 struct sw_str sw_charset_file_name(const char *path, struct sw_arena *arena);
 

@@ -264,6 +264,7 @@ static void offer_some(struct sw_events *endpoint, struct request *r)
                              .token = r->number * SW_POSTED_MAX + r->offered,
                              .kind = SW_IN_EVENT,
                              .body = r->posted.event[r->offered],
+                             .charset = SW_CHARSET_UTF8, /* the whole body has been decoded */
                              .feed = r->post.feed};
 
         if (r->why == SW_ACCEPTED
@@ -422,7 +423,9 @@ static void read_events(struct request *r, const struct sw_feed *feed,
                                .header = header_of,
                                .ctx = r->x,
                                .feed = sw_arena_str(arena, feed->name),
-                               .source = sw_arena_str(arena, feed->source)};
+                               .source = sw_arena_str(arena, feed->source),
+                               .charset = sw_charset_declared(sw_exchange_get(r->x, "Content-Type"),
+                                                              sw_charset_named(feed->charset))};
     read_body(r, in->is_too_large ? refuse_oversized : sw_post_read);
     r->is_small = in->body.n <= SMALL || r->posted.is_alert;
 }
@@ -437,7 +440,7 @@ static void on_events(void *ctx, struct sw_exchange *x, const struct sw_http_inc
     if (feed == NULL)
         return;
     if (sw_is_posted_table(x) && !in->is_too_large) {
-        sw_posted_rows_take(endpoint->conf.uploads, x, feed->name, in);
+        sw_posted_rows_take(endpoint->conf.uploads, x, feed, in);
         return;
     }
     if (!has_capacity(endpoint, feed->name, in->body.n)) {

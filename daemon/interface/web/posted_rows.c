@@ -2,6 +2,7 @@
  * as a file. */
 #include "base/os/clock.h"
 #include "base/text/cell.h"
+#include "base/text/charset.h"
 #include "base/text/url.h"
 #include "base/text/utf8.h"
 #include "interface/web/posted_rows_internal.h"
@@ -148,7 +149,7 @@ static enum sw_code write_file(struct sw_uploads *all, int64_t id, struct sw_str
     return rc;
 }
 
-void sw_posted_rows_take(struct sw_uploads *all, struct sw_exchange *x, struct sw_str feed,
+void sw_posted_rows_take(struct sw_uploads *all, struct sw_exchange *x, const struct sw_feed *feed,
                          const struct sw_http_incoming *in)
 {
     struct sw_upload_job *job;
@@ -156,11 +157,13 @@ void sw_posted_rows_take(struct sw_uploads *all, struct sw_exchange *x, struct s
     struct post *p;
 
     if (all->is_stopping || sw_service_is_rebuilding(all->service) ||
-        count_unfinished(all, feed) >= UNFINISHED_MAX) {
+        count_unfinished(all, feed->name) >= UNFINISHED_MAX) {
         sw_events_send_problem(x, 429, _(overloaded));
         return;
     }
-    job = add_upload(all, feed, in);
+    job = add_upload(all, feed->name, in);
+    job->charset =
+        sw_charset_declared(sw_exchange_get(x, "Content-Type"), sw_charset_named(feed->charset));
     if (write_file(all, job->id, in->body, &err) != SW_OK) {
         sw_upload_fail(all, job, sw_str(err.text));
         sw_events_send_problem(x, 503, _(overloaded));

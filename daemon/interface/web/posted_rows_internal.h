@@ -7,7 +7,7 @@
 /* Checks whether a request's body is text/csv. */
 bool sw_is_posted_table(const struct sw_exchange *x);
 /* Imports the body as an upload with the rights of `feed`, and responds after its commit. */
-void sw_posted_rows_take(struct sw_uploads *all, struct sw_exchange *x, struct sw_str feed,
+void sw_posted_rows_take(struct sw_uploads *all, struct sw_exchange *x, const struct sw_feed *feed,
                          const struct sw_http_incoming *in);
 
 #endif

@@ -2,7 +2,6 @@
  * its sandbox, and only then reads the untrusted file. */
 #include "office/tables/parser.h"
 #include "base/os/file.h"
-#include "base/text/charset.h"
 #include "base/text/i18n.h"
 #include "core/rules/folder.h"
 #include "office/tables/layout/matching.h"
@@ -79,13 +78,6 @@ static void load_rules(struct parser *p)
     sw_diag_free(&diag);
 }
 
-/* Makes the C library load the files that it would otherwise open on first use. */
-static void load_libraries(void)
-{
-    sw_charset_preload();
-    tzset();
-}
-
 int sw_parser_main(void)
 {
     static struct parser p = {.reading = {.emit = write_packet, .ctx = &p}};
@@ -101,7 +93,7 @@ int sw_parser_main(void)
     p.reading.request = request;
     size = (size_t)sw_json_int(request, "size");
     sw_language_use((enum sw_language)sw_json_int(request, "language"));
-    load_libraries();
+    tzset(); /* opens its file now, which the sandbox would forbid */
     load_rules(&p);
     is_confined = sw_sandbox_enter(size);
     sw_buf_reserve(&p.bytes, size);

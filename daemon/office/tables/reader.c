@@ -57,6 +57,7 @@ static bool open_table(struct reader *r)
         .name = sw_arena_str(&r->arena, sw_json_text(in->request, "name")).p,
         .feed = feed.n > 0 ? feed.p : NULL,
         .sender = sw_json_text(in->request, "sender"),
+        .charset = (enum sw_charset)sw_json_int(in->request, "charset"),
         .as_of = sw_json_int(in->request, "as_of"),
         .now = sw_json_int(in->request, "received") / SW_SECOND * SW_SECOND,
         .puts_reversed_last = !is_backfill(r),

@@ -126,6 +126,9 @@ bool sw_guard_has_key(struct eval *e, const struct inbound_endpoint *d);
  * if there is none. Handles CDATA but no entities. */
 struct sw_str sw_xml_text(struct sw_str xml, struct sw_str name, struct sw_arena *arena);
 
+/* Returns the body of a gateway's response in UTF-8, NUL-terminated and in `arena`. */
+struct sw_str sw_response_text(const struct sw_gateway *gw, const struct sw_http_result *result,
+                               struct sw_arena *arena);
 /* Returns the JSON value at `path` below `root`, or NULL if it does not exist. */
 const struct sw_json *sw_path_json(const struct path *path, const struct sw_json *root);
 /* Returns a JSON string, number or boolean as text. Returns ABSENT for other values and NULL. */

@@ -174,7 +174,7 @@ static struct sw_str read_token(struct exchange *t, const struct sw_http_result 
     struct sw_str value;
 
     if (result == NULL || result->status / 100 != 2 ||
-        sw_json_parse(&t->arena, result->body, &tree, NULL) != SW_OK)
+        sw_json_parse(&t->arena, sw_response_text(t->gw, result, &t->arena), &tree, NULL) != SW_OK)
         return ABSENT;
     value = sw_scalar_text(sw_path_json(&p->token_value, tree));
     if (value.n == 0)

@@ -232,6 +232,8 @@ static const struct sw_key keys[] = {
     {"users_file",
      N_("a CSV file of phone numbers and user ids, if the gateway addresses people by user id"),
      SW_TEXT},
+    {"charset", N_("the encoding of what the gateway sends, unless its Content-Type names one"),
+     SW_WORD(SW_CHARSET_WORDS)},
     {"proxy", N_("the HTTP proxy through which the gateway is reached: http://HOST:PORT"), SW_TEXT},
     {"concurrency", N_("most requests under way at once"), SW_INT(1, 1000)},
     {"rate", N_("rate limits that replace the profile's"),

@@ -140,10 +140,13 @@ static void finish(struct sw_http *h, struct transfer *t, CURLcode code)
     struct sw_http_result r = {
         .end = SW_HTTP_ANSWERED, .body = sw_buf_view(&t->answer), .is_cut = t->is_cut};
     char retry_after[24];
+    const char *type = NULL;
     long status = 0;
 
     curl_easy_getinfo(t->easy, CURLINFO_RESPONSE_CODE, &status);
+    curl_easy_getinfo(t->easy, CURLINFO_CONTENT_TYPE, &type);
     r.status = (int)status;
+    r.content_type = sw_str(type == NULL ? "" : type);
     r.retry_after = read_retry_after(t->easy, retry_after, sizeof(retry_after));
     if (t->is_malformed) {
         r = (struct sw_http_result){.end = SW_HTTP_NOT_SENT,

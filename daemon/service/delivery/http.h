@@ -49,7 +49,8 @@ enum sw_http_end {
 struct sw_http_result {
     enum sw_http_end end;
     int status;
-    struct sw_str body; /* the first `answer_max` bytes of the response body */
+    struct sw_str body;         /* the first `answer_max` bytes of the response body */
+    struct sw_str content_type; /* empty if absent */
     /* true if the response body was cut off, because it was longer than the request's
      * `answer_max` */
     bool is_cut;

@@ -34,6 +34,8 @@ struct call {
     struct sw_arena *arena;
     struct sw_inbound *out;
     struct sw_str text; /* the whole payload of the callback or poll response, NUL-terminated */
+    /* the encoding of the fields of a query or form; other payloads are decoded as a whole */
+    enum sw_charset charset;
     /* the delivery report or reply that is being read, if the payload is JSON */
     const struct sw_json *item;
     /* number of delivery reports or replies in the payload that could not be read */
@@ -63,7 +65,7 @@ static struct sw_str field(struct call *c, const struct path *path)
         return ABSENT;
     value = c->endpoint->parse == PARSE_XML ? sw_xml_text(c->text, name, c->arena)
                                             : sw_query_text(c->text, name.p, c->arena);
-    value = sw_charset_text(value, c->arena);
+    value = sw_charset_text(value, c->charset, c->arena);
     return sw_utf8_check(value) == value.n ? value : ABSENT;
 }
 
@@ -283,13 +285,27 @@ static void begin_inputs(struct call *c, size_t n)
     };
 }
 
+/* Sets c->text to a NUL-terminated payload in c->charset. A query or form is percent-encoded, so
+ * field() decodes each of its values instead. */
+static void set_payload(struct call *c, struct sw_str bytes)
+{
+    const struct inbound_endpoint *d = c->endpoint;
+
+    c->text = bytes;
+    if (d->parse == PARSE_JSON || d->parse == PARSE_XML) {
+        c->text = sw_charset_text(bytes, c->charset, c->arena);
+        c->charset = SW_CHARSET_UTF8;
+    } else if (sw_scalars_have_text(&d->gb18030, field(c, &d->coding))) {
+        c->charset = SW_CHARSET_GB18030;
+    }
+}
+
 static void read_entries(struct call *c)
 {
     const struct inbound_endpoint *d = c->endpoint;
     struct sw_json *tree = NULL;
     size_t n = 1;
 
-    c->text = sw_charset_text(c->text, c->arena);
     if (d->parse == PARSE_JSON && sw_json_parse(c->arena, c->text, &tree, NULL) != SW_OK) {
         refuse(c, 400, _("the body is not JSON\n"));
         return;
@@ -347,9 +363,9 @@ static struct sw_str complete_entries(struct sw_str s, size_t depth, struct sw_a
 
 /* Reads the complete entries of a truncated response and records that the rest is lost, since the
  * gateway may not return them again. */
-static void read_oversized(struct call *c, struct sw_str head)
+static void read_oversized(struct call *c, size_t bytes)
 {
-    c->text = complete_entries(head, c->endpoint->items.n + 1U, c->arena);
+    c->text = complete_entries(c->text, c->endpoint->items.n + 1U, c->arena);
     if (c->endpoint->parse == PARSE_JSON)
         read_entries(c);
     if (c->out->input == NULL)
@@ -358,7 +374,7 @@ static void read_oversized(struct call *c, struct sw_str head)
                sw_arena_printf(c->arena,
                                _("the answer is longer than %zu KiB: %zu entries were read and "
                                  "the rest is lost; ask for fewer at a time"),
-                               head.n >> 10, c->out->n - c->n_unread_inputs)
+                               bytes >> 10, c->out->n - c->n_unread_inputs)
                    .p,
                SW_STR(""));
 }
@@ -367,19 +383,29 @@ bool sw_read_polled(const struct sw_gateway *gw, const struct inbound_endpoint *
                     const struct sw_message_row *about, const struct sw_http_result *answer,
                     struct sw_arena *arena, struct sw_inbound *out)
 {
-    struct call c = {gw, d, about, .arena = arena, .out = out};
+    struct call c = {gw,         d,
+                     about,      .arena = arena,
+                     .out = out, .charset = sw_charset_declared(answer->content_type, gw->charset)};
 
     *out = (struct sw_inbound){.kind = SW_INBOUND_REFUSED};
-    if (answer->is_cut) {
-        read_oversized(&c, answer->body);
-    } else {
-        c.text = sw_arena_str(arena, answer->body);
+    set_payload(&c, sw_arena_str(arena, answer->body));
+    if (answer->is_cut)
+        read_oversized(&c, answer->body.n);
+    else
         read_entries(&c);
-    }
     return c.is_final;
 }
 
 /* ---- callbacks ---------------------------------------------------------------------------- */
+
+static void read_call(struct call *c, const struct sw_inbound_request *r)
+{
+    c->charset = c->gw->charset;
+    if (r->header != NULL && c->endpoint->parse != PARSE_QUERY)
+        c->charset = sw_charset_declared(r->header(r->ctx, "Content-Type"), c->charset);
+    set_payload(c, c->text);
+    read_entries(c);
+}
 
 static void take_call(struct call *c, const struct sw_inbound_request *r)
 {
@@ -404,7 +430,7 @@ static void take_call(struct call *c, const struct sw_inbound_request *r)
     else if (is_get && parse == PARSE_XML)
         *c->out = (struct sw_inbound){SW_INBOUND_REPLY, .status = 200, .body = c->text};
     else
-        read_entries(c);
+        read_call(c, r);
     if (c->out->kind == SW_INBOUND_REFUSED) {
         const struct sw_inbound refusal = *c->out;
 

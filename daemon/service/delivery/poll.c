@@ -119,7 +119,7 @@ static void record_garbled(struct poller *p, const struct sw_gateway *gw,
     p->is_garbled = true;
     p->fetched.input = SW_ARENA_NEW(&p->arena, struct sw_str);
     p->fetched.input[p->fetched.n++] =
-        sw_unread_input(gw, p->fetched.body.p, result->body, &p->arena);
+        sw_unread_input(gw, p->fetched.body.p, sw_response_text(gw, result, &p->arena), &p->arena);
 }
 
 static void on_answer(struct exchange *t, const struct sw_http_result *result,

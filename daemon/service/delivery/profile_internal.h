@@ -9,6 +9,7 @@
 #ifndef DELIVERY_PROFILE_INTERNAL_H
 #define DELIVERY_PROFILE_INTERNAL_H
 
+#include "base/text/charset.h"
 #include "service/delivery/gateway.h"
 #include <regex.h>
 #include <shouwang/base/intern.h>
@@ -277,12 +278,16 @@ struct inbound_endpoint {
     enum state last;        /* the most advanced delivery state that this gateway can report */
     struct path from, text; /* paths of the sender and the text of a reply */
     struct paths dedup;
+    /* A reply whose field `coding` has one of the values `gb18030` is in GB18030. */
+    struct path coding;
+    struct scalars gb18030;
 };
 
 struct profile {
     struct profile *next;
     struct sw_str name;
     bool is_broken, is_sms;
+    enum sw_charset charset;
     struct symbol symbols[SYMBOLS_MAX];
     size_t n_symbols;
     /* how many parameters, secrets, inputs and steps the profile declares, indexed by enum
@@ -321,7 +326,8 @@ struct sw_gateway {
     /* the values of the gateway's parameters and secrets, indexed by symbol.index; ABSENT where
      * none is configured */
     struct sw_str *params, *secrets;
-    struct limits limits; /* the profile's limits, with overrides from the configuration */
+    struct limits limits;    /* the profile's limits, with overrides from the configuration */
+    enum sw_charset charset; /* of what the gateway sends: the configuration's, or the profile's */
     struct sw_str account, pages;
     const char *proxy;               /* NULL if the gateway is reached directly */
     const struct sw_yaml *templates; /* the provider's ids by name; NULL if it needs none */

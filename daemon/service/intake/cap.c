@@ -561,7 +561,7 @@ enum sw_refusal sw_cap_read(const struct sw_post *in, struct sw_posted *out, str
         sw_fail(err, SW_EINVALID, _("CAP: no event type has cap: in the county's schema.yaml"));
         return SW_REFUSED_UNKNOWN_TYPE;
     }
-    r.alert = xml_read(&out->arena, in->body, NAMESPACE, err);
+    r.alert = xml_read(&out->arena, in->body, in->charset, NAMESPACE, err);
     if (r.alert == NULL || read_head(&r) != SW_ACCEPTED)
         return SW_REFUSED_ENVELOPE;
     kind = xml_text(r.alert, "msgType");

@@ -2,6 +2,7 @@
  * per iteration of the event loop. */
 #include "base/text/i18n.h"
 #include "core/engine/state/hint.h"
+#include "core/model/schema/rights.h"
 #include "fair_queue_internal.h"
 #include <stdlib.h>
 
@@ -109,6 +110,38 @@ static struct sw_str event_at(const struct queued_message *msg, uint32_t index)
     return zframes_at(&msg->frames, msg->frames.n - msg->events + index);
 }
 
+static struct sw_str source_of(struct sw_str event, struct sw_arena *arena)
+{
+    struct sw_json *json;
+
+    if (sw_json_parse(arena, sw_charset_text(event, SW_CHARSET_NONE, arena), &json, NULL) != SW_OK)
+        return SW_STR("");
+    return sw_json_text(json, "source");
+}
+
+/* Returns the charset that the feed `sender` declares. A sender without credentials has no name,
+ * and then the feed that owns the event's `source` counts. */
+static enum sw_charset charset_of(const struct sw_schema *s, struct sw_str sender,
+                                  struct sw_str event)
+{
+    struct sw_arena arena = {0};
+    struct sw_str source = {0};
+    struct sw_str name = {0};
+
+    for (size_t i = 0; i < s->n_feeds && name.n == 0; i++) {
+        const struct sw_feed *f = &s->feeds[i];
+
+        if (f->charset.n == 0)
+            continue;
+        if (sender.n == 0 && source.p == NULL)
+            source = source_of(event, &arena);
+        if (sender.n > 0 ? sw_str_eq(f->name, sender) : sw_feed_has_source(f, source))
+            name = f->charset;
+    }
+    sw_arena_free(&arena);
+    return sw_charset_named(name);
+}
+
 /* Submits the next `n` events of a message. Returns false if the service had no capacity for all of
  * them. The engine gets hints about the following events, so that it can prefetch their households'
  * memory. */
@@ -131,6 +164,7 @@ static bool offer(struct fair_queue *q, struct queued_message *msg, uint32_t n)
             sw_hint_step(e, &hint[k]);
         o.token = (uint64_t)msg->number << INDEX_BITS | msg->offered;
         o.body = event_at(msg, msg->offered);
+        o.charset = charset_of(sw_ruleset_schema(sw_engine_rules(e)), o.feed, o.body);
         o.more = msg->offered + 1 < msg->events || (msg->next != NULL && msg->next->events > 0);
         if (!sw_service_push(q->service, &o))
             return false;

@@ -20,7 +20,7 @@ enum sw_refusal sw_posted_add(struct sw_posted *p, struct sw_str event, struct s
  * a character of GB18030 may end in the byte of a backslash. */
 static struct sw_str json_of(const struct sw_post *in, struct sw_posted *out)
 {
-    return sw_str_trim(sw_charset_text(in->body, &out->arena));
+    return sw_str_trim(sw_charset_text(in->body, in->charset, &out->arena));
 }
 
 static enum sw_refusal read_structured(const struct sw_post *in, struct sw_posted *out,

@@ -6,6 +6,7 @@
 #ifndef INTAKE_POSTED_H
 #define INTAKE_POSTED_H
 
+#include "base/text/charset.h"
 #include "core/engine/feeds/warnings.h"
 #include <shouwang/model/registry.h>
 
@@ -37,6 +38,7 @@ struct sw_post {
      * NULL, only exact references are resolved. */
     const struct sw_engine *engine;
     sw_time now;
+    enum sw_charset charset; /* of any body, as the request or its feed declares it */
 };
 
 /* Splits a request into events according to its Content-Type: the structured, batched or binary

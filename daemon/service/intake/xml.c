@@ -87,13 +87,13 @@ static void XMLCALL on_doctype(void *ctx, const XML_Char *name, const XML_Char *
     XML_StopParser(r->parser, XML_FALSE);
 }
 
-const struct xml *xml_read(struct sw_arena *arena, struct sw_str bytes, const char *space,
-                           struct sw_err *err)
+const struct xml *xml_read(struct sw_arena *arena, struct sw_str bytes, enum sw_charset declared,
+                           const char *space, struct sw_err *err)
 {
     struct xml *document = SW_ARENA_ARRAY(arena, struct xml, 1);
     struct xml_reader r = {.arena = arena, .space = space, .open = document};
     struct sw_buf text = {0};
-    enum sw_code rc = sw_charset_utf8(bytes, &text, err);
+    enum sw_code rc = sw_charset_utf8(bytes, declared, &text, err);
 
     r.parser = XML_ParserCreate("UTF-8");
     SW_ASSERT(r.parser != NULL);

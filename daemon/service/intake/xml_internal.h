@@ -3,6 +3,7 @@
 #ifndef INTAKE_XML_INTERNAL_H
 #define INTAKE_XML_INTERNAL_H
 
+#include "base/text/charset.h"
 #include <shouwang/base/arena.h>
 #include <shouwang/base/err.h>
 
@@ -14,13 +15,13 @@ struct xml {
 };
 
 /* Parses a document and returns its root, allocated in `arena`. `space` is the expected namespace
- * of the root. The encoding (UTF-8, UTF-16 or GB18030) is detected, and any declared encoding is
- * ignored.
+ * of the root. The bytes are decoded by sw_charset_decode(). The XML declaration is ignored,
+ * because a relay may recode a document without changing it.
  *
  * Returns NULL with *err if the document is not well-formed or has a DOCTYPE, which could define
  * entities. */
-const struct xml *xml_read(struct sw_arena *arena, struct sw_str bytes, const char *space,
-                           struct sw_err *err);
+const struct xml *xml_read(struct sw_arena *arena, struct sw_str bytes, enum sw_charset declared,
+                           const char *space, struct sw_err *err);
 /* Returns the first element called `name` among `x` and its later siblings, or NULL. */
 const struct xml *xml_find(const struct xml *x, const char *name);
 /* Returns the text of the first child called `name`, or an empty string if there is none. */

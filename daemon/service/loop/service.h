@@ -18,6 +18,7 @@
 #ifndef LOOP_SERVICE_H
 #define LOOP_SERVICE_H
 
+#include "base/text/charset.h"
 #include "service/store/snapshot.h"
 #include "service/store/writer.h"
 
@@ -75,6 +76,7 @@ struct sw_offer {
     uint64_t token;
     enum sw_input_kind kind; /* SW_IN_EVENT, SW_IN_REPLY or SW_IN_DELIVERY_REPORT */
     struct sw_str body;      /* the text of the input; the service copies it */
+    enum sw_charset charset; /* the declared encoding of an event's body */
     /* the input is a past event loaded during backfill, so it is applied at its own time instead of
      * the current time */
     bool backfill;

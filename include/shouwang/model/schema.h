@@ -179,6 +179,7 @@ struct sw_feed {
     /* The event types that the feed may send in addition to its own, and the codes of the areas
      * that it may report on. NULL means no additional types, and all areas, respectively. */
     const struct sw_yaml *types, *areas;
+    struct sw_str charset; /* the name of the encoding in which it sends, or empty if undeclared */
 };
 
 struct sw_schema {

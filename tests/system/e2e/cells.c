@@ -38,7 +38,7 @@ int main(int argc, char **argv)
 
     rc = sw_file_read(argv[argc - 1], SIZE_MAX / 2, &bytes, &err);
     if (rc == SW_OK)
-        rc = sw_grid_open(&g, sw_buf_view(&bytes), &err);
+        rc = sw_grid_open(&g, sw_buf_view(&bytes), SW_CHARSET_NONE, &err);
     for (size_t sheet = 0; rc == SW_OK && sheet < sw_grid_facts(g)->n_sheets; sheet++) {
         rc = sw_grid_start(g, sheet, &err);
         for (const struct sw_grid_row *row; rc == SW_OK && (row = sw_grid_next(g)) != NULL;)

@@ -370,7 +370,10 @@ static void load_persons(struct loader *l, const struct sw_yaml *y)
 static void load_feed(struct loader *l, const struct sw_yaml *y)
 {
     struct sw_feed *f = &l->s->feeds[feed_number(l->s, y->key)];
+    const struct sw_yaml *charset = sw_yaml_get(y, "charset");
 
+    if (charset != NULL)
+        f->charset = charset->text;
     if (sw_keys_read(&sw_feed_keys, y, f, l->diag) && f->batch && sw_yaml_get(y, "period") == NULL)
         sw_diag_add(l->diag, SW_ERROR, y->at, _("batch: say with period: how often one is due"));
 }

@@ -1,5 +1,6 @@
 /* schema_keys.c - the key tables of schema.yaml, which drive both validation and its JSON
  * Schema. */
+#include "base/text/charset.h"
 #include "base/text/i18n.h"
 #include "schema_internal.h"
 
@@ -171,6 +172,8 @@ static const struct sw_key feed[] = {
      SW_DAYS, SW_INTO(sw_feed, period)},
     {"source", N_("the source of its events, such as /yibao; what lies under it is its own too"),
      SW_FILLED, SW_INTO(sw_feed, source)},
+    {"charset", N_("the encoding of the events and rows that it sends, unless a request names one"),
+     SW_WORD(SW_CHARSET_WORDS)},
     {"types", N_("what it may report beside the types that name it as their feed"),
      SW_LIST(SW_FILLED), SW_INTO(sw_feed, types)},
     {"areas", N_("codes of the places that it may report about; without this key, all"),

@@ -255,6 +255,7 @@ static void put_request(struct sw_parsing *p)
     sw_jw_member_int(&w, "size", job->size);
     sw_jw_member_int(&w, "language", job->language);
     sw_jw_member_int(&w, "backfill", job->is_backfill);
+    sw_jw_member_int(&w, "charset", job->charset);
     sw_jw_member_int(&w, "as_of", job->as_of);
     sw_jw_member_int(&w, "received", job->created);
     sw_jw_flag(&w, "subscribed", sw_upload_is_read(job));

@@ -129,7 +129,7 @@ static const struct member numbers[] = {
     MEMBER(retracted), MEMBER(missing), MEMBER(is_recent), OUTCOME("unregistered", UNREGISTERED),
     OUTCOME("repeated", REPEATED), OUTCOME("stored", STORED), OUTCOME("pending", PENDING),
     OUTCOME("refused", REFUSED),
-    MEMBER(outdated), MEMBER(similar), MEMBER(corrects), MEMBER(next_within),
+    MEMBER(outdated), MEMBER(similar), MEMBER(corrects), MEMBER(next_within), MEMBER(charset),
 };
 /* clang-format on */
 

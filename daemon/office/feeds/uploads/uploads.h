@@ -62,6 +62,7 @@ struct sw_upload_job {
     int64_t state;            /* an enum sw_upload_state */
     int64_t as_of;            /* when the table was drawn up; 0 if the sender did not say */
     int64_t is_backfill;
+    int64_t charset;   /* the enum sw_charset that the sender has declared */
     int64_t is_posted; /* a program has posted the file to /events, and gets the outcome */
     /* comma-separated codes or names of the areas for which the file is the whole list */
     struct sw_str whole;

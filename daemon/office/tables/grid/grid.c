@@ -222,7 +222,8 @@ const struct sw_grid_cell *sw_grid_at(const struct sw_grid_row *row, size_t colu
 
 /* ---- the file ----------------------------------------------------------------------------- */
 
-enum sw_code sw_grid_open(struct sw_grid **out, struct sw_str bytes, struct sw_err *err)
+enum sw_code sw_grid_open(struct sw_grid **out, struct sw_str bytes, enum sw_charset declared,
+                          struct sw_err *err)
 {
     struct sw_grid *g = sw_calloc(1, sizeof(*g));
     uint64_t limit = WORK_FREE + (uint64_t)bytes.n * WORK_PER_BYTE;
@@ -230,7 +231,7 @@ enum sw_code sw_grid_open(struct sw_grid **out, struct sw_str bytes, struct sw_e
 
     g->bytes = bytes;
     g->work_limit = limit < WORK_MAX ? limit : WORK_MAX;
-    if (grid_choose_reader(g) && g->reader->open(g) && g->sheets.n == 0)
+    if (grid_choose_reader(g, declared) && g->reader->open(g) && g->sheets.n == 0)
         grid_fail(g, SW_EINVALID,
                   N_("the file holds no table; open it in WPS or Excel and save it as .xlsx"));
     g->facts.n_sheets = g->names.n;

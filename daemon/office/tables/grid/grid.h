@@ -4,7 +4,7 @@
  * (.xlsx, ECMA-376), the binary format of Excel 95 to 2003 (.xls), Excel 2003 XML, an HTML table,
  * or delimited text in UTF-8, GB18030 or UTF-16.
  *
- *     sw_grid_open(&grid, bytes, err);
+ *     sw_grid_open(&grid, bytes, SW_CHARSET_NONE, err);
  *     sw_grid_start(grid, 0, err);
  *     while ((row = sw_grid_next(grid)) != NULL)
  *         use(sw_grid_at(row, 2)->text);
@@ -17,6 +17,7 @@
 #ifndef GRID_GRID_H
 #define GRID_GRID_H
 
+#include "base/text/charset.h"
 #include <shouwang/base/err.h>
 #include <shouwang/base/str.h>
 
@@ -73,6 +74,8 @@ struct sw_grid_facts {
     /* "XLSX", "XLS", "XML" or "HTML", or the encoding of delimited text, such as "GB18030". In
      * texts, bytes that do not fit the encoding become SW_REPLACEMENT_CHAR (charset.h). */
     const char *format;
+    /* The encoding of a text file that declares none; otherwise SW_CHARSET_NONE. */
+    enum sw_charset assumed;
     char separator; /* of delimited text: a comma, tab, semicolon or |. Otherwise 0. */
     size_t n_sheets;
     const struct sw_grid_sheet *sheets; /* in HTML, one for each table */
@@ -80,10 +83,12 @@ struct sw_grid_facts {
 
 struct sw_grid;
 
-/* Opens a file. `bytes` must outlive the grid. On failure sets *out to NULL and returns SW_EINVALID
- * (empty, not a table, or protected by a password), SW_EBAD (damaged), SW_EFULL (over the budget)
- * or SW_EIO (the system lacks a character set). */
-enum sw_code sw_grid_open(struct sw_grid **out, struct sw_str bytes,
+/* Opens a file. `bytes` must outlive the grid. A text file is in the encoding of its byte order
+ * mark, or else `declared`, or else that of its own HTML or XML declaration.
+ *
+ * On failure sets *out to NULL and returns SW_EINVALID (empty, not a table, or protected by a
+ * password), SW_EBAD (damaged) or SW_EFULL (over the budget). */
+enum sw_code sw_grid_open(struct sw_grid **out, struct sw_str bytes, enum sw_charset declared,
                           struct sw_err *err) SW_MUST_USE;
 /* Frees a grid. Accepts NULL. */
 void sw_grid_close(struct sw_grid *g);

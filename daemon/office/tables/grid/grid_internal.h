@@ -132,7 +132,7 @@ struct sw_grid_cell *grid_cell(struct sw_grid *g, size_t column);
 /* ---- recognising the format (kind.c) ------------------------------------------------------- */
 
 /* Sets g->reader by the file's content and, for a text file, fills g->text. */
-bool grid_choose_reader(struct sw_grid *g);
+bool grid_choose_reader(struct sw_grid *g, enum sw_charset declared);
 /* Records that the file is a Word document. Returns false. */
 bool grid_is_document(struct sw_grid *g);
 

@@ -64,7 +64,23 @@ static bool is_binary(struct sw_str text)
     return count > 1 + text.n / 100;
 }
 
-bool grid_choose_reader(struct sw_grid *g)
+/* Decodes a text file into g->text, and returns that. */
+static struct sw_str decode(struct sw_grid *g, enum sw_charset declared)
+{
+    const struct sw_str start = sw_str_trim(g->bytes);
+    struct sw_decoded d;
+
+    if (declared == SW_CHARSET_NONE && sw_str_starts(start, SW_STR("<")))
+        declared = sw_charset_declared(start, SW_CHARSET_NONE);
+    d = sw_charset_decode(g->bytes, declared, SW_REPLACEMENT_CHAR, &g->text);
+    if (g->text.p == NULL)
+        sw_buf_str(&g->text, d.text);
+    g->facts.format = sw_charset_name(d.charset);
+    g->facts.assumed = d.is_declared ? SW_CHARSET_NONE : d.charset;
+    return sw_buf_view(&g->text);
+}
+
+bool grid_choose_reader(struct sw_grid *g, enum sw_charset declared)
 {
     struct sw_str text;
 
@@ -74,10 +90,7 @@ bool grid_choose_reader(struct sw_grid *g)
         g->reader = signatures[i].reader;
         return g->reader != NULL || grid_fail(g, SW_EINVALID, signatures[i].advice);
     }
-    g->facts.format = g->bytes.n == 0 ? "" : sw_charset_table(g->bytes, &g->text, &g->err);
-    text = sw_buf_view(&g->text);
-    if (g->facts.format == NULL)
-        return false;
+    text = decode(g, declared);
     if (sw_str_trim(text).n == 0)
         return grid_fail(g, SW_EINVALID, N_("it is empty"));
     if (is_binary(text))

@@ -138,11 +138,12 @@ static struct sw_str take_text(struct xls *x, size_t at, size_t size)
     extra += (flags & TEXT_HAS_PHONETICS) != 0 ? take(x, 4) : 0;
     take_characters(x, length, (flags & TEXT_IS_WIDE) != 0);
     skip(x, extra);
-    sw_buf_clear(&x->text);
-    if (x->g->err.code != SW_OK ||
-        sw_charset_table(sw_buf_view(&x->raw), &x->text, &x->g->err) == NULL)
+    if (x->g->err.code != SW_OK || x->raw.n == 0)
         return SW_STR("");
-    return sw_buf_view(&x->text);
+    /* Excel 97's texts have a byte order mark by now. */
+    return sw_charset_decode(sw_buf_view(&x->raw), SW_CHARSET_GB18030, SW_REPLACEMENT_CHAR,
+                             &x->text)
+        .text;
 }
 
 /* Reads the table of the texts that cells refer to by their position. */

@@ -386,6 +386,7 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
     l->feed = file.feed;
     l->owner = file.owner;
     l->header_rows = file.header_rows;
+    l->charset = sw_charset_of_key(root);
     l->batch = file.batch;
     l->has_refunds = file.refunds;
     l->is_undated = file.undated;

@@ -6,6 +6,7 @@
 #ifndef LAYOUT_LAYOUT_H
 #define LAYOUT_LAYOUT_H
 
+#include "base/text/charset.h"
 #include <shouwang/model/schema.h>
 
 #define SW_LAYOUT_COLUMNS 128
@@ -121,6 +122,7 @@ struct sw_layout {
      * reads the files of other senders only if they choose it, and never a subscription. */
     struct sw_str owner;
     int64_t header_rows;
+    enum sw_charset charset; /* of text files that declare none themselves */
     /* each file is a complete batch, so a `feed.batch.closed` event is sent after its rows */
     bool batch;
     bool is_saved;    /* the layout is a clerk's matching, and not a file in the rule folder */

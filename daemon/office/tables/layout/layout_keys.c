@@ -124,6 +124,8 @@ static const struct sw_key file[] = {
      HEADERS},
     {"header_rows", N_("2: two header lines, with cells merged; titles are 医疗费用/总额 then"),
      SW_INT(1, 2), SW_INTO(layout_file, header_rows)},
+    {"charset", N_("the encoding of text files that have these titles and declare none themselves"),
+     SW_WORD(SW_CHARSET_WORDS)},
     {"subject", N_("the column that identifies a row's subject"), SW_MAP(subject_map),
      SW_MUST_UNLESS("event", LAYOUT_STAFF)},
     {"place", N_("the columns that name a row's place"), SW_MAP(place_map)},

@@ -122,8 +122,9 @@ void sw_table_sample(struct sw_str bytes, const struct sw_table_request *request
 {
     struct sw_table file = {.request = *request};
     struct sw_err err;
-    size_t n =
-        sw_grid_open(&file.grid, bytes, &err) == SW_OK ? sw_grid_facts(file.grid)->n_sheets : 0;
+    size_t n = sw_grid_open(&file.grid, bytes, request->charset, &err) == SW_OK
+                   ? sw_grid_facts(file.grid)->n_sheets
+                   : 0;
 
     sw_jw_array(w);
     for (size_t i = 0, shown = 0; i < n && shown < SAMPLE_SHEETS; i++) {

@@ -39,8 +39,9 @@ struct sw_table_request {
     const struct sw_layouts *layouts; /* may be NULL */
     /* The file's name without its folder, or NULL. It can say which layout is meant. */
     const char *name;
-    const char *feed;     /* if not NULL, only the layouts of this name or feed are tried */
-    struct sw_str sender; /* the account that has sent the file; see sw_layout.owner */
+    const char *feed;        /* if not NULL, only the layouts of this name or feed are tried */
+    struct sw_str sender;    /* the account that has sent the file; see sw_layout.owner */
+    enum sw_charset charset; /* what the sender has declared; it overrides the layout's */
     /* When the table was drawn up, or 0. It overrides the layout's `stated:` column. */
     sw_time as_of;
     sw_time now;   /* the time of rows that have none, unless `as_of` is set */

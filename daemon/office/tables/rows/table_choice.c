@@ -318,15 +318,68 @@ static enum sw_code survey(struct table_sheet *t, struct sw_err *err)
     return rc == SW_OK ? sw_grid_status(t->file->grid, err) : rc;
 }
 
+/* ---- the file ----------------------------------------------------------------------------- */
+
+/* Opens a file and recognises its sheets. Sets *out also on failure. */
+static enum sw_code open_file(struct sw_table **out, const struct sw_table_request *request,
+                              struct sw_str bytes, enum sw_charset charset, struct sw_err *err)
+{
+    struct sw_table *t = sw_calloc(1, sizeof(*t));
+    const enum sw_code rc = sw_grid_open(&t->grid, bytes, charset, err);
+
+    t->request = *request;
+    *out = t;
+    return rc == SW_OK ? open_sheets(t, err) : rc;
+}
+
+/* Returns the charset that the layout of an open file declares. */
+static enum sw_charset charset_of(const struct sw_table *t)
+{
+    const struct sw_layout *l = t->sheets.at[0]->layout;
+
+    return l == NULL ? SW_CHARSET_NONE : l->charset;
+}
+
+static bool is_declared(const struct sw_layouts *all, enum sw_charset charset)
+{
+    for (size_t i = 0; all != NULL && i < all->n; i++) {
+        if (all->layout[i]->charset == charset)
+            return true;
+    }
+    return false;
+}
+
+/* Works like open_file(), with the charset of the file's layout. The layout is known only once the
+ * titles are decoded. So a layout's charset counts if the file, read in it, has that layout's
+ * titles; a clerk may still save a table with Chinese titles in the other encoding. */
+static enum sw_code open_as_declared(struct sw_table **out, const struct sw_table_request *request,
+                                     struct sw_str bytes, struct sw_err *err)
+{
+    const enum sw_code rc = open_file(out, request, bytes, request->charset, err);
+    const enum sw_charset assumed =
+        (*out)->grid == NULL ? SW_CHARSET_NONE : sw_grid_facts((*out)->grid)->assumed;
+    const enum sw_charset other = assumed == SW_CHARSET_UTF8 ? SW_CHARSET_GB18030 : SW_CHARSET_UTF8;
+    struct sw_table *again;
+    struct sw_err ignored;
+
+    if (assumed == SW_CHARSET_NONE ||
+        (rc == SW_OK ? charset_of(*out) != other : !is_declared(request->layouts, other)))
+        return rc;
+    if (open_file(&again, request, bytes, other, &ignored) != SW_OK || charset_of(again) != other) {
+        sw_table_close(again);
+        return rc;
+    }
+    sw_table_close(*out);
+    *out = again;
+    return SW_OK;
+}
+
 enum sw_code sw_table_choose(struct sw_table **out, const struct sw_table_request *request,
                              struct sw_str bytes, struct sw_err *err)
 {
-    struct sw_table *t = sw_calloc(1, sizeof(*t));
-    enum sw_code rc = sw_grid_open(&t->grid, bytes, err);
+    struct sw_table *t;
+    enum sw_code rc = open_as_declared(&t, request, bytes, err);
 
-    t->request = *request;
-    if (rc == SW_OK)
-        rc = open_sheets(t, err);
     for (size_t i = 0; rc == SW_OK && i < t->sheets.n; i++)
         rc = needs_survey(t->sheets.at[i]) ? survey(t->sheets.at[i], err) : SW_OK;
     for (size_t i = 0; rc == SW_OK && i < t->parts.n; i++)

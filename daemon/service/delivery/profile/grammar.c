@@ -278,9 +278,15 @@ static const struct sw_key state_rows[] = {
 TABLE(state);
 static const struct sw_keys lists = {"lists", state_rows, .n = STATES};
 
+static const struct sw_key coding_rows[] = {
+    {"from", N_("path of the value to test"), PATH, SW_MUST},
+    {"GB18030", N_("the value must be one of these"), ONE_OR_MORE(SW_SCALAR), SW_MUST},
+};
+TABLE(coding);
+
 /* The sizes of the three consecutive groups of rows in `endpoint_rows`: keys that only a profile's
  * `receipts` block accepts, keys of both `receipts` and `inbound`, and keys of `inbound` alone. */
-enum { RECEIPT_ROWS = 4, ENDPOINT_ROWS = 8, REPLY_ROWS = 3 };
+enum { RECEIPT_ROWS = 4, ENDPOINT_ROWS = 8, REPLY_ROWS = 4 };
 static const struct sw_key endpoint_rows[RECEIPT_ROWS + ENDPOINT_ROWS + REPLY_ROWS] = {
     {"match", N_("the fields that identify the message"), SW_MAP(match)},
     {"state", N_("which word means which state"), SW_MAP(state)},
@@ -299,6 +305,8 @@ static const struct sw_key endpoint_rows[RECEIPT_ROWS + ENDPOINT_ROWS + REPLY_RO
     {"from", N_("path of the sender"), PATH, SW_MUST},
     {"text", N_("path of the reply's text"), PATH, SW_MUST},
     {"dedup", N_("paths that together name a reply"), ONE_OR_MORE(PATH), SW_MUST},
+    {"charset", N_("a field of a query or form tells which replies are in GB18030"),
+     SW_MAP(coding)},
 };
 static const struct sw_keys receipts = {"receipts", endpoint_rows,
                                         .n = RECEIPT_ROWS + ENDPOINT_ROWS};
@@ -314,6 +322,8 @@ static const struct sw_key profile_rows[] = {
     {"version", N_("the version of the profile format"), SW_INT(1, 1), SW_MUST},
     {"kind", N_("sms: texts for persons; webhook: events for groups and systems"),
      WORDS("sms", "webhook"), SW_MUST},
+    {"charset", N_("the encoding of what the gateway sends, unless its Content-Type names one"),
+     SW_WORD(SW_CHARSET_WORDS)},
     {"secrets", N_("names of the secrets, which are never shown"), SW_LIST(SW_TEXT),
      SW_OR(SW_MAP(needs))},
     {"params", N_("the parameters that each county sets, with their defaults"), SW_MAP(params)},

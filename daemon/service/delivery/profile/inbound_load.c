@@ -127,6 +127,7 @@ void sw_load_inbound(struct profile_loader *l, const struct sw_yaml *root)
 {
     const struct sw_yaml *receipts = sw_yaml_get(root, "receipts");
     const struct sw_yaml *inbound = sw_yaml_get(root, "inbound");
+    const struct sw_yaml *charset = sw_yaml_get(inbound, "charset");
     struct inbound_endpoint *replies = &l->p->endpoint[ENDPOINT_REPLIES];
 
     if (load_endpoint(l, receipts, &l->p->endpoint[ENDPOINT_RECEIPTS]))
@@ -136,4 +137,8 @@ void sw_load_inbound(struct profile_loader *l, const struct sw_yaml *root)
     sw_load_path(l, sw_yaml_get(inbound, "from"), &replies->from);
     sw_load_path(l, sw_yaml_get(inbound, "text"), &replies->text);
     sw_load_paths(l, sw_yaml_get(inbound, "dedup"), &replies->dedup);
+    sw_load_path(l, sw_yaml_get(charset, "from"), &replies->coding);
+    sw_load_scalars(l, sw_yaml_get(charset, "GB18030"), &replies->gb18030);
+    if (charset != NULL && replies->parse != PARSE_QUERY && replies->parse != PARSE_FORM)
+        LOAD_ERROR(l, charset->at, _("charset: only with parse: query or form"));
 }

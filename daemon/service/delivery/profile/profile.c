@@ -274,6 +274,7 @@ static void load_blocks(struct profile_loader *l, const struct sw_yaml *root)
                    SW_STR_ARG(p->name));
     p->is_sms = sw_tree_is(root, "kind", "sms");
     load_names(l, root);
+    p->charset = sw_charset_of_key(root);
     sw_load_constant(l, sw_yaml_get(root, "signature"), &p->signature);
     sw_load_constant(l, sw_yaml_get(root, "setup"), &p->setup);
     load_token(l, sw_yaml_get(root, "token"));

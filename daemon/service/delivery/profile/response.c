@@ -143,7 +143,7 @@ struct answer {
     const struct sw_http_result *result;
     /* the parsed response body; NULL if the body is not JSON or the profile does not parse it */
     struct sw_json *tree;
-    const char *text;       /* the body, NUL-terminated */
+    struct sw_str body;     /* in UTF-8, NUL-terminated */
     struct sw_str code, id; /* the gateway's result code and message id; empty if missing */
 };
 
@@ -152,8 +152,9 @@ static struct sw_str pick(const struct pick *p, const struct answer *a)
     struct sw_str value = ABSENT;
     regmatch_t group[2];
 
-    if (p->match != NULL && regexec(p->match, a->text, 2, group, 0) == 0 && group[1].rm_so >= 0)
-        return (struct sw_str){a->text + group[1].rm_so, (size_t)(group[1].rm_eo - group[1].rm_so)};
+    if (p->match != NULL && regexec(p->match, a->body.p, 2, group, 0) == 0 && group[1].rm_so >= 0)
+        return (struct sw_str){a->body.p + group[1].rm_so,
+                               (size_t)(group[1].rm_eo - group[1].rm_so)};
     for (size_t i = 0; i < p->paths.n && value.n == 0; i++) {
         const struct sw_json *v = sw_path_json(&p->paths.at[i], a->tree);
 
@@ -163,16 +164,23 @@ static struct sw_str pick(const struct pick *p, const struct answer *a)
     return value;
 }
 
+struct sw_str sw_response_text(const struct sw_gateway *gw, const struct sw_http_result *result,
+                               struct sw_arena *arena)
+{
+    return sw_charset_text(sw_arena_str(arena, result->body),
+                           sw_charset_declared(result->content_type, gw->charset), arena);
+}
+
 static struct answer read_answer(const struct sw_gateway *gw, const struct sw_http_result *result,
                                  struct sw_arena *arena)
 {
     const struct response *r = &gw->profile->response;
-    struct answer a = {.gw = gw, .result = result, .text = ""};
+    struct answer a = {.gw = gw, .result = result, .body = SW_STR("")};
 
     if (result->end != SW_HTTP_ANSWERED)
         return a;
-    a.text = sw_arena_str(arena, result->body).p;
-    if (r->parse == PARSE_JSON && sw_json_parse(arena, result->body, &a.tree, NULL) != SW_OK)
+    a.body = sw_response_text(gw, result, arena);
+    if (r->parse == PARSE_JSON && sw_json_parse(arena, a.body, &a.tree, NULL) != SW_OK)
         a.tree = NULL;
     a.code = pick(&r->code, &a);
     a.id = pick(&r->id, &a);
@@ -191,7 +199,7 @@ static bool has_status(const struct scalars *list, int status)
 
 static bool holds(const struct condition *c, const struct answer *a)
 {
-    return sw_condition_holds(c, sw_path_json(&c->path, a->tree), a->text);
+    return sw_condition_holds(c, sw_path_json(&c->path, a->tree), a->body.p);
 }
 
 static size_t count_holding(const struct conditions *list, const struct answer *a)
@@ -275,7 +283,7 @@ static struct sw_outcome outcome(const struct answer *a, enum sw_answer answer, 
                                a->result->end,
                                .took = a->result->took,
                                .detail = describe(a, arena),
-                               .response_body = a->result->body};
+                               .response_body = a->body};
 }
 
 static struct sw_outcome failure(const struct answer *a, struct sw_arena *arena)

@@ -196,7 +196,7 @@ static void read_users(struct profile_loader *l, const struct sw_yaml *y, struct
         return;
     sw_file_resolve(y->at.file.p, y->text, &path);
     if (sw_file_read(path.p, 16 << 20, &bytes, &err) != SW_OK ||
-        sw_charset_utf8(sw_buf_view(&bytes), &text, &err) != SW_OK)
+        sw_charset_utf8(sw_buf_view(&bytes), SW_CHARSET_NONE, &text, &err) != SW_OK)
         LOAD_ERROR(l, y->at, "%s", err.text);
     for (struct sw_csv csv = {.rest = sw_buf_view(&text)}; sw_csv_next(&csv, l->keep, &row);)
         add_user(l, (struct sw_place){.file = sw_buf_view(&path), .column = 1}, &row, gw);
@@ -254,6 +254,7 @@ void sw_load_settings(struct profile_loader *l, const struct sw_yaml *entry, str
             split_address(l, &params, &p->symbols[i], gw);
     }
     begin_token(l, &secrets, gw);
+    gw->charset = sw_yaml_get(entry, "charset") == NULL ? p->charset : sw_charset_of_key(entry);
     gw->proxy = sw_tree_text(entry, "proxy").p;
     if (gw->proxy != NULL && !sw_http_is_proxy(gw->proxy))
         LOAD_ERROR(l, sw_yaml_at(entry, "proxy"),

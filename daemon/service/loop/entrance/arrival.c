@@ -31,7 +31,7 @@ void sw_offer_set_body(struct sw_offer *o, struct sw_str body, struct sw_arena *
 
 enum stage_result sw_entrance_decode(struct incoming *in)
 {
-    in->offer.body = in->original = sw_charset_text(in->offer.body, in->arena);
+    in->offer.body = in->original = sw_charset_text(in->offer.body, in->offer.charset, in->arena);
     return STAGE_GO_ON;
 }
 
@@ -81,7 +81,9 @@ enum stage_result sw_entrance_check_text(struct incoming *in)
         in->offer.body.p == in->original.p || sw_utf8_check(in->original) == in->original.n;
     if (in->is_text)
         return STAGE_GO_ON;
-    return sw_incoming_reject(in, SW_REFUSED_NOT_JSON, _("this is neither UTF-8 nor GB18030 text"));
+    return sw_incoming_reject(
+        in, SW_REFUSED_NOT_JSON,
+        _("this is neither UTF-8 nor GB18030 text, or not in the declared charset"));
 }
 
 enum stage_result sw_entrance_resolve_names(struct incoming *in)

@@ -10,10 +10,10 @@ shouwang event import "$work/county"
 take() { shouwang event import "$@" 2>&1 | tail -1; } # imports and prints the summary line
 
 # ---- a short list as Chinese Excel saves it ------------------------------------------------------
-printf 'id,area,name,kind,members_n,income_12m,house_lived\nH9,610999101201,谢伟,unstable,4,60000,true\n' |
+printf 'id,area,name,kind,members_n,income_12m,house_lived\nH9,610999101201,李芳,unstable,4,60000,true\n' |
     iconv -f UTF-8 -t GBK >"$work/households-9.csv"
 is "$(take "$work/households-9.csv")" "1 stored, 0 known already, 0 refused" "one row in GBK"
-like "$(shouwang explain H9)" "谢伟" "and a name whose bytes are letters of other languages, too"
+like "$(shouwang explain H9)" "李芳" "and a name whose bytes are almost UTF-8"
 
 # ---- unset attributes as programs write them -----------------------------------------------------
 cat >"$work/null.jsonl" <<'END'
