@@ -1,0 +1,172 @@
+# shellcheck shell=bash disable=SC2154 # It shares its variables with lib.sh.
+# released_checks.sh - what today's programs must do with the county of a release, on either
+# database. tests/data/releases/county.sh says what each household stands for. Source after
+# released.sh.
+
+# lacks_nothing LOST NAME ADVICE: passes if LOST is empty, and otherwise prints its first lines.
+lacks_nothing() {
+    [ -z "$1" ]
+    ok $? "$2"
+    [ -z "$1" ] || { head -20 <<<"$1" && printf '%s\n' "($(wc -l <<<"$1") in all)" "${@:3}"; } | sed 's/^/# /'
+}
+
+start_or_bail_out() { # start_or_bail_out NAME
+    start_daemon
+    ok $? "$1"
+    ! has_ended "$daemon_pid" || { echo "Bail out! the daemon does not start" && exit 1; }
+}
+
+# shows_everything NAME [EXCEPT]: compares with the release's facts, but not those that match EXCEPT.
+shows_everything() {
+    local query
+    grep -vE "${2:-^$}" "$release/$database-facts.jsonl" >facts.jsonl
+    lacks_nothing "$(for query in $(jq -r 'keys[]' facts.jsonl | uniq); do ask "$query"; done |
+        "$top/tests/system/contract/facts.py" compare facts.jsonl 2>&1)" "$1" \
+        "Stored data has to open whole. Only a value that was computed, and is now computed" \
+        "differently on purpose, may be deleted from ${release#"$top/"}/$database-facts.jsonl."
+}
+
+sent() { jq -r --arg to "${1:-}" 'select($to == "" or .to == $to) | .text // .body' sink.jsonl; } # sent [PHONE]
+has_sent() { sent "$1" | grep -qE "$2"; } # has_sent PHONE REGEX
+ask_with_token() { # ask_with_token NAME: prints the status
+    curl -s -o /dev/null -w '%{http_code}' -H "Authorization: Bearer $(<"secrets/$1.token")" \
+        "http://127.0.0.1:$http_port/api/v1/case/list"
+}
+is_intact() { shouwang db verify >>commands.log 2>&1; ok $? "$1"; }
+
+# Prints how often the sink has received each message that the release left in the outbox.
+count_waiting_messages() {
+    jq -rn --slurpfile got sink.jsonl '[inputs | .["message/list?limit=1000"].items[]?
+        | select(.state.name == "pending") as $message
+        | $got | map(select((.text // .body) == $message.text and .to == $message.phone)) | length]
+        | join(" ")' "$release/$database-facts.jsonl"
+}
+
+stays_erased() { # stays_erased NAME
+    is "$(items household list --all | grep -c '"H5"') $(sql dump "$store" | grep -ac 欧阳除名)" "0 0" "$1"
+    like "$(bill again P5 777)" erased "and a new record about it is refused"
+}
+
+# ---- the stages ----------------------------------------------------------------------------------
+
+check_opening() {
+    unpack "$release" "$database"
+    { shouwang config check && (run "$build/shouwangd" --config shouwang.yaml --check-config); } >>commands.log 2>&1
+    ok $? "$name: its configuration and rule folder are accepted"
+    start_or_bail_out "the daemon opens its database"
+    shows_everything "and shows every fact that the release showed"
+    lacks_nothing "$(list_filled_columns | comm -13 - "$release/$database-columns.txt")" \
+        "no column has lost its values" "If a migration moves them to another place, delete these lines" \
+        "from ${release#"$top/"}/$database-columns.txt."
+    is_intact "the database is intact"
+}
+
+check_credentials() {
+    is "$(ask_with_token api) $(ask_with_token revoked)" "200 401" "a token works, and a revoked one does not"
+    is "$(post_bill 2 12) $(items feed gaps | jq .open_count)" "202 0" "a feed's token works, and fills its gap"
+    like "$(page C1 /my)" status=200 "a cadre is still logged in"
+    like "$(command_as C4 totp/verify "{\"code\":\"$(totp_code)\"}")" '"is_done":true' \
+        "an officer's authenticator app is still known"
+}
+
+check_messages() {
+    is "$(sent)" "" "paused gateways have sent nothing"
+    resume_gateways
+    wait_for is_all_sent
+    is "$(count_waiting_messages)" "1 1 1" "the waiting messages leave as they were written"
+    reply 13800138001 "$(case_of H7) 1"
+    becomes visited "a reply answers an open case" state_of H7
+}
+
+check_waiting_work() {
+    local last proposal
+    last=$(items case list --all | jq -s 'map(.case) | max')
+    bill new P9 777 >>commands.log
+    is "$(latest_case H9 '"\(.case) \(.level.name)"')" "$((last + 1)) orange" \
+        "a new bill raises an alert by local.yaml, with the next case number"
+    event lost-again house.lost household/H3 '{"damage":"collapsed"}' | shouwang event publish - 2>>commands.log
+    wait_for has_sent 13800138001 '【清岭县防返贫】.*王五，住房垮塌'
+    ok $? "a text follows the changed setting and the edited shipped file"
+    like "$(bill b7 P7 777)" "1 known" "an old event is recognised as a repeat"
+
+    event p17 registry.person person/P17 "{\"household\":\"H10\",\"idno\":\"$(idno 17)\"}" |
+        shouwang event publish - 2>>commands.log
+    becomes orange "the pending row counts when its person is registered" latest_case H10 .level.name
+    shouwang upload confirm "$(items upload list | jq 'select(.state.name == "ready").upload')" >>commands.log 2>&1
+    becomes orange "the waiting upload is confirmed" latest_case H8 .level.name
+    shouwang event retry --for not_yet >>commands.log 2>&1
+    shouwang event correct "$(items event rejected --rows | jq .number)" 个人负担=70 >>commands.log 2>&1
+    is "$(items event rejected --rows)$(ask household/show?household=H9 | jq -c '[.. | objects
+        | select(.name == "self_paid").stated.amount] | unique')" "[70,230,777]" \
+        "one refused row is retried, and one is corrected"
+
+    proposal=$(items review list --kind tuning | jq -c '{review}')
+    log_in C6 13800138006
+    command_as C6 review/approve "$proposal" >>commands.log
+    is "$(ask tuning/show | jq -r '.[].tunable_parameters[] | select(.name == "water_days").value')" 9 \
+        "the proposal is approved"
+    stays_erased "the erased family is absent"
+}
+
+check_next_day() {
+    local red
+    red=$(case_of H1)
+    wait_for is_all_sent
+    stop_daemon
+    start_or_bail_out "the daemon restarts"
+    has_escalated() { items message list --case "$red" | jq -r .kind.name | grep -qE 'escalate|overdue'; }
+    ! has_sent 13800138002 孙七 && ! has_escalated
+    ok $? "what is scheduled for tomorrow still waits"
+    clock_at "2026-12-16 10:00"
+    wait_for has_sent 13800138002 孙七
+    ok $? "the scheduled text leaves the next morning"
+    wait_for has_escalated
+    ok $? "the red case's deadline fires"
+    wait_for is_all_sent
+    is "$(count_waiting_messages) $(state_of H7)" "1 1 1 visited" "nothing was sent twice or forgotten"
+    is_intact "the database is still intact"
+    stop_daemon
+}
+
+check_without_snapshot() {
+    unpack "$release" "$database"
+    rm data/shouwang.snapshot
+    start_or_bail_out "the county also opens without its snapshot"
+    shows_everything "and shows the same"
+    stop_daemon
+}
+
+# As on a new machine, which has only the settings and the backup.
+check_backup() {
+    unpack "$release" "$database"
+    rm -r data
+    mkdir data
+    [ "$database" = sqlite ] || postgres sql -c 'SET client_min_messages = warning' \
+        -c 'DROP SCHEMA county CASCADE; CREATE SCHEMA AUTHORIZATION county'
+    shouwang db restore --yes backup/shouwang.db --key backup/shouwang.key --marks backup/shouwang.marks >>commands.log 2>&1
+    ok $? "the release's backup is restored"
+    start_or_bail_out "the daemon opens it"
+    # A backup lacks its own audit record and the uploads, which include a subscription and its fault.
+    shows_everything "and shows the same" '^\{"(upload|feed)/list|"kind":\{"name":"fault"|command/db backup'
+    shouwang message release --yes >>commands.log 2>&1
+    resume_gateways
+    becomes "1 1 1" "its waiting messages leave when they are released" count_waiting_messages
+    bill new P9 777 >>commands.log
+    is "$(state_of H9)" open "a new bill raises an alert"
+    stays_erased "the erased family is still absent"
+    is_intact "and the database is intact"
+    stop_daemon
+}
+
+# check_county RELEASE DATABASE [COMMAND]: also runs the command, once messages have been sent.
+check_county() {
+    local release=$1 database=$2 name="${1##*/} on $2"
+    check_opening
+    check_credentials
+    check_messages
+    "${@:3}"
+    check_waiting_work
+    check_next_day
+    check_without_snapshot
+    check_backup
+}
