@@ -27,9 +27,9 @@ edge = service api office interface
 
 # The libraries, by their names in pkg-config. libev has none. $(B)/libraries reports missing ones.
 PKG_CONFIG ?= pkg-config
-modules_pure = yaml-0.1 yajl libcrypto icu-uc icu-i18n
+modules_pure = yaml-0.1 yajl libcrypto expat icu-uc icu-i18n
 modules_store = $(if $(SQLITE),,sqlite3) libpq $(modules_pure)
-modules = libzmq libcurl libmicrohttpd libseccomp libqrencode expat libzip libxml-2.0 xlsxwriter \
+modules = libzmq libcurl libmicrohttpd libseccomp libqrencode libzip libxml-2.0 xlsxwriter \
           libsystemd $(modules_store)
 libs_of = $(shell $(PKG_CONFIG) --libs $(1) 2>/dev/null)
 cflags_of = $(patsubst -I%,-isystem %,$(shell $(PKG_CONFIG) --cflags $(1) 2>/dev/null))

@@ -3,6 +3,7 @@
 #ifndef DELIVERY_EVAL_INTERNAL_H
 #define DELIVERY_EVAL_INTERNAL_H
 
+#include "base/text/xml.h"
 #include "profile_internal.h"
 
 /* The cached value of a request's body or of one step in computing its signature. The value is
@@ -122,9 +123,9 @@ struct sw_str sw_guard_open(struct eval *e, const struct inbound_endpoint *d);
 /* Checks that a gateway whose callbacks are encrypted has the token and the AES key that are needed
  * to verify and decrypt them. Returns true if its callbacks are not encrypted. */
 bool sw_guard_has_key(struct eval *e, const struct inbound_endpoint *d);
-/* Returns the text of the first XML element called `name`, which must have no children, or ABSENT
- * if there is none. Handles CDATA but no entities. */
-struct sw_str sw_xml_text(struct sw_str xml, struct sw_str name, struct sw_arena *arena);
+/* Returns the text of the first XML element called `name`, at any depth, or ABSENT if there is
+ * none. `root` may be NULL. */
+struct sw_str sw_element_text(const struct sw_xml *root, struct sw_str name);
 
 /* Returns the body of a gateway's response in UTF-8, NUL-terminated and in `arena`. */
 struct sw_str sw_response_text(const struct sw_gateway *gw, const struct sw_http_result *result,

@@ -38,6 +38,7 @@ struct call {
     enum sw_charset charset;
     /* the delivery report or reply that is being read, if the payload is JSON */
     const struct sw_json *item;
+    const struct sw_xml *xml; /* the root element, if the payload is XML */
     /* number of delivery reports or replies in the payload that could not be read */
     size_t unread;
     /* number of unreadable delivery reports or replies that were passed to the engine anyway, so
@@ -63,7 +64,7 @@ static struct sw_str field(struct call *c, const struct path *path)
         return sw_scalar_text(sw_path_json(path, c->item));
     if (name.p == NULL)
         return ABSENT;
-    value = c->endpoint->parse == PARSE_XML ? sw_xml_text(c->text, name, c->arena)
+    value = c->endpoint->parse == PARSE_XML ? sw_element_text(c->xml, name)
                                             : sw_query_text(c->text, name.p, c->arena);
     value = sw_charset_text(value, c->charset, c->arena);
     return sw_utf8_check(value) == value.n ? value : ABSENT;
@@ -304,11 +305,19 @@ static void read_entries(struct call *c)
 {
     const struct inbound_endpoint *d = c->endpoint;
     struct sw_json *tree = NULL;
+    struct sw_err err;
     size_t n = 1;
 
     if (d->parse == PARSE_JSON && sw_json_parse(c->arena, c->text, &tree, NULL) != SW_OK) {
         refuse(c, 400, _("the body is not JSON\n"));
         return;
+    }
+    if (d->parse == PARSE_XML) {
+        c->xml = sw_xml_read(c->arena, c->text, c->charset, "", &err);
+        if (c->xml == NULL) {
+            refuse(c, 400, sw_arena_printf(c->arena, "%s\n", err.text).p);
+            return;
+        }
     }
     c->item = d->items.is_given ? sw_path_json(&d->items, tree) : tree;
     if (tree != NULL && c->item == NULL) {

@@ -34,7 +34,7 @@ struct cap_reader {
     const struct sw_post *in;
     struct sw_posted *out;
     struct sw_err *err;
-    const struct xml *alert;
+    const struct sw_xml *alert;
     const struct sw_stream *st;
     sw_time sent;
     /* `has_foreign` is set if the alert has area codes of other counties, and `has_other` if it has
@@ -45,7 +45,7 @@ struct cap_reader {
     struct {
         uint32_t events;
         /* the last <info> block of the CAP alert being read that named this registered area */
-        const struct xml *info;
+        const struct sw_xml *info;
         /* the state of each registered area while this alert is read, indexed by area number */
     } * area;
 };
@@ -95,7 +95,7 @@ static void plain_digest_of(struct sw_str text, char out[NAME_LETTERS + 1])
 
 static struct sw_str with_sender(const struct cap_reader *r, struct sw_str identifier)
 {
-    return sw_arena_printf(&r->out->arena, "%.*s,%.*s", SW_STR_ARG(xml_text(r->alert, "sender")),
+    return sw_arena_printf(&r->out->arena, "%.*s,%.*s", SW_STR_ARG(sw_xml_text(r->alert, "sender")),
                            SW_STR_ARG(identifier));
 }
 
@@ -110,7 +110,7 @@ static void begin_event(struct cap_reader *r, struct sw_jw *w, struct sw_str id,
 {
     sw_cloudevent_begin(w, id, r->in->source, type, subject);
     sw_cloudevent_time(w, "time", r->sent, 0);
-    sw_jw_member(w, "capidentifier", sw_utf8_prefix(xml_text(r->alert, "identifier"), ID_SIZE));
+    sw_jw_member(w, "capidentifier", sw_utf8_prefix(sw_xml_text(r->alert, "identifier"), ID_SIZE));
 }
 
 static enum sw_refusal end_event(struct cap_reader *r, struct sw_jw *w)
@@ -122,7 +122,7 @@ static enum sw_refusal end_event(struct cap_reader *r, struct sw_jw *w)
 /* Adds an event with this id about `area` to the output. It is a warning with `json` as its data
  * or, if `info` is NULL, the retraction of the event whose id is in `json`. */
 static enum sw_refusal put_event(struct cap_reader *r, uint32_t area, struct sw_str id,
-                                 const struct xml *info, struct sw_str json)
+                                 const struct sw_xml *info, struct sw_str json)
 {
     struct sw_str code = sw_area_code(r->in->registry, area);
     struct sw_buf event = {0};
@@ -145,11 +145,11 @@ static enum sw_refusal put_event(struct cap_reader *r, uint32_t area, struct sw_
 
 /* Writes the value of the event field `f` from a time element of a CAP alert, such as <expires>:
  * the local date for a date field, and otherwise the time of day in hours. */
-static enum sw_refusal put_time(struct cap_reader *r, const struct xml *info, const char *element,
-                                const struct sw_field *f, struct sw_jw *w)
+static enum sw_refusal put_time(struct cap_reader *r, const struct sw_xml *info,
+                                const char *element, const struct sw_field *f, struct sw_jw *w)
 {
     const struct sw_zone *zone = r->in->schema->zone;
-    struct sw_str text = xml_text(info, element);
+    struct sw_str text = sw_xml_text(info, element);
     bool is_end = strcmp(element, "expires") == 0;
     sw_time at = r->sent + (is_end ? DEFAULT_VALIDITY : 0);
     enum sw_refusal why = text.n == 0 ? SW_ACCEPTED : read_time(r, element, text, &at);
@@ -170,19 +170,19 @@ static enum sw_refusal put_time(struct cap_reader *r, const struct xml *info, co
 
 /* Checks whether a warning has already expired and the event type has no `end_hour:` field. Such a
  * type stores only the last day, so the warning would wrongly count for the rest of today. */
-static bool is_over_unnoticed(struct cap_reader *r, const struct xml *info)
+static bool is_over_unnoticed(struct cap_reader *r, const struct sw_xml *info)
 {
     sw_time at;
 
     return r->st->end_hour == 0 &&
-           read_time(r, "expires", xml_text(info, "expires"), &at) == SW_ACCEPTED &&
+           read_time(r, "expires", sw_xml_text(info, "expires"), &at) == SW_ACCEPTED &&
            at <= r->in->now;
 }
 
 /* Writes one data field of the event that is made from the <info> block of a CAP alert. `how` is
  * the field's entry under `cap:` in schema.yaml, which names the XML element to read and maps its
  * words to values. */
-static enum sw_refusal put_field(struct cap_reader *r, const struct xml *info,
+static enum sw_refusal put_field(struct cap_reader *r, const struct sw_xml *info,
                                  const struct sw_yaml *how, struct sw_jw *w)
 {
     const struct sw_field *f = sw_stream_field(r->st, how->key, NULL);
@@ -206,10 +206,11 @@ static enum sw_refusal put_field(struct cap_reader *r, const struct xml *info,
     else
         sw_jw_raw(w, value == NULL ? SW_STR("null") : value->text);
     return value != NULL || f->optional ? SW_ACCEPTED
-                                        : bad(r, element, wanted.p, xml_text(info, element));
+                                        : bad(r, element, wanted.p, sw_xml_text(info, element));
 }
 
-static enum sw_refusal read_data(struct cap_reader *r, const struct xml *info, struct sw_str *data)
+static enum sw_refusal read_data(struct cap_reader *r, const struct sw_xml *info,
+                                 struct sw_str *data)
 {
     enum sw_refusal why = SW_ACCEPTED;
     struct sw_buf out = {0};
@@ -288,7 +289,7 @@ static uint32_t area_called(const struct sw_registry *reg, struct sw_str name)
     return n == 1 ? found : SW_NONE;
 }
 
-static void mark_code(struct cap_reader *r, const struct xml *info, struct sw_str code)
+static void mark_code(struct cap_reader *r, const struct sw_xml *info, struct sw_str code)
 {
     const struct sw_registry *reg = r->in->registry;
     struct sw_str stem = stem_of(code);
@@ -307,39 +308,42 @@ static void mark_code(struct cap_reader *r, const struct xml *info, struct sw_st
  * in r->area to `info`. Unknown codes are skipped, as they belong to neighbouring counties. An
  * element without codes might mean this county, so it is refused unless its name matches exactly
  * one area. */
-static enum sw_refusal mark_areas(struct cap_reader *r, const struct xml *info,
-                                  const struct xml *area)
+static enum sw_refusal mark_areas(struct cap_reader *r, const struct sw_xml *info,
+                                  const struct sw_xml *area)
 {
     const struct sw_registry *reg = r->in->registry;
     uint32_t called;
 
     /* China's national warning system puts the codes directly in <geocode>, without <value>. */
-    XML_EACH(geocode, area, "geocode") {
-        struct sw_str codes = geocode->first == NULL ? geocode->text : xml_text(geocode, "value");
+    SW_XML_EACH(geocode, area, "geocode")
+    {
+        struct sw_str codes =
+            geocode->first == NULL ? geocode->text : sw_xml_text(geocode, "value");
         struct sw_str code;
 
         while (sw_str_split(&codes, ',', &code))
             mark_code(r, info, sw_str_trim(code));
     }
-    if (xml_find(area->first, "geocode") != NULL)
+    if (sw_xml_find(area->first, "geocode") != NULL)
         return SW_ACCEPTED;
-    called = area_called(reg, xml_text(area, "areaDesc"));
+    called = area_called(reg, sw_xml_text(area, "areaDesc"));
     if (called == SW_NONE)
         return bad(r, "area", _("given by <geocode>, or by a name that one registered place has"),
-                   xml_text(area, "areaDesc"));
+                   sw_xml_text(area, "areaDesc"));
     r->area[called].info = info;
     return SW_ACCEPTED;
 }
 
 /* Adds one warning event for each registered area that an <info> block of a CAP alert names. If the
  * alert is a cancellation (`cancels`), adds no events and only counts them for each area. */
-static enum sw_refusal read_info(struct cap_reader *r, const struct xml *info, bool cancels)
+static enum sw_refusal read_info(struct cap_reader *r, const struct sw_xml *info, bool cancels)
 {
     enum sw_refusal why = SW_ACCEPTED;
     struct sw_str data = {NULL, 0};
     char id[ID_SIZE];
 
-    XML_EACH(area, info, "area") {
+    SW_XML_EACH(area, info, "area")
+    {
         if (mark_areas(r, info, area) != SW_ACCEPTED && !cancels)
             return SW_REFUSED_UNKNOWN_SUBJECT;
     }
@@ -366,15 +370,17 @@ static enum sw_refusal read_infos(struct cap_reader *r, bool cancels)
     struct sw_str language = {NULL, 0};
     enum sw_refusal why = SW_ACCEPTED;
 
-    XML_EACH(info, r->alert, "info") {
-        struct sw_str its = xml_text(info, "language");
+    SW_XML_EACH(info, r->alert, "info")
+    {
+        struct sw_str its = sw_xml_text(info, "language");
 
         if (language.p == NULL ||
             (sw_str_starts(its, SW_STR("zh")) && !sw_str_starts(language, SW_STR("zh"))))
             language = its;
     }
-    XML_EACH(info, r->alert, "info") {
-        if (why == SW_ACCEPTED && sw_str_eq(xml_text(info, "language"), language))
+    SW_XML_EACH(info, r->alert, "info")
+    {
+        if (why == SW_ACCEPTED && sw_str_eq(sw_xml_text(info, "language"), language))
             why = read_info(r, info, cancels);
     }
     return why;
@@ -444,22 +450,22 @@ static size_t resolve(const struct cap_reader *r, struct sw_str reference,
 
 static enum sw_refusal put_unmatched(struct cap_reader *r, bool is_ambiguous)
 {
-    const struct xml *info = xml_find(r->alert->first, "info");
+    const struct sw_xml *info = sw_xml_find(r->alert->first, "info");
     struct sw_arena *arena = &r->out->arena;
     struct sw_str text = info == NULL ? SW_STR("") : cap_title(info);
     struct sw_buf event = {0};
     struct sw_jw w = {.out = &event};
 
     text = sw_arena_printf(arena, "%.*s %.*s", SW_STR_ARG(sw_utf8_prefix(text, TITLE_MAX)),
-                           SW_STR_ARG(sw_utf8_prefix(xml_text(r->alert, "sender"), TITLE_MAX)));
+                           SW_STR_ARG(sw_utf8_prefix(sw_xml_text(r->alert, "sender"), TITLE_MAX)));
     begin_event(r, &w, sw_arena_printf(arena, "%s-unmatched", r->name),
                 SW_STR(SW_WARNING_UNMATCHED),
                 sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(r->in->feed)));
     sw_cloudevent_data(&w);
     sw_jw_member(&w, "text", sw_str_trim(text));
     sw_jw_member(&w, "references",
-                 sw_utf8_prefix(xml_text(r->alert, "references"), REFERENCES_STORED));
-    sw_jw_member_bool(&w, "cancels", sw_str_is(xml_text(r->alert, "msgType"), "Cancel"));
+                 sw_utf8_prefix(sw_xml_text(r->alert, "references"), REFERENCES_STORED));
+    sw_jw_member_bool(&w, "cancels", sw_str_is(sw_xml_text(r->alert, "msgType"), "Cancel"));
     sw_jw_member_bool(&w, "ambiguous", is_ambiguous);
     return end_event(r, &w);
 }
@@ -468,7 +474,7 @@ static enum sw_refusal put_unmatched(struct cap_reader *r, bool is_ambiguous)
  * no known warning or several, adds an event that lists the alert for a person to review. */
 static enum sw_refusal read_references(struct cap_reader *r)
 {
-    struct sw_str rest = xml_text(r->alert, "references");
+    struct sw_str rest = sw_xml_text(r->alert, "references");
     enum sw_refusal why = SW_ACCEPTED;
     bool is_ambiguous = false;
     size_t matched = 0;
@@ -518,13 +524,13 @@ static enum sw_refusal read_head(struct cap_reader *r)
                  {"sender", NULL},
                  {"status", "Actual|Exercise|System|Test|Draft"},
                  {"msgType", "Alert|Update|Cancel|Ack|Error"}};
-    const char *sent = xml_find(r->alert->first, "sendTime") != NULL ? "sendTime" : "sent";
-    struct sw_str identifier = xml_text(r->alert, "identifier");
+    const char *sent = sw_xml_find(r->alert->first, "sendTime") != NULL ? "sendTime" : "sent";
+    struct sw_str identifier = sw_xml_text(r->alert, "identifier");
 
     if (!sw_str_is(r->alert->name, "alert"))
         return bad(r, "alert xmlns", NAMESPACE, r->alert->name);
     for (size_t i = 0; i < SW_COUNTOF(musts); i++) {
-        struct sw_str text = xml_text(r->alert, musts[i].element);
+        struct sw_str text = sw_xml_text(r->alert, musts[i].element);
 
         if (musts[i].words == NULL ? text.n == 0 : !is_one_of(text, musts[i].words))
             return bad(r, musts[i].element,
@@ -534,7 +540,7 @@ static enum sw_refusal read_head(struct cap_reader *r)
     digest_of(with_sender(r, identifier), r->name);
     plain_digest_of(with_sender(r, identifier), r->full);
     plain_digest_of(identifier, r->identifier);
-    return read_time(r, sent, xml_text(r->alert, sent), &r->sent);
+    return read_time(r, sent, sw_xml_text(r->alert, sent), &r->sent);
 }
 
 /* Returns the event type for CAP alerts, preferring one that belongs to `feed`, or NULL if there is
@@ -561,11 +567,11 @@ enum sw_refusal sw_cap_read(const struct sw_post *in, struct sw_posted *out, str
         sw_fail(err, SW_EINVALID, _("CAP: no event type has cap: in the county's schema.yaml"));
         return SW_REFUSED_UNKNOWN_TYPE;
     }
-    r.alert = xml_read(&out->arena, in->body, in->charset, NAMESPACE, err);
+    r.alert = sw_xml_read(&out->arena, in->body, in->charset, NAMESPACE, err);
     if (r.alert == NULL || read_head(&r) != SW_ACCEPTED)
         return SW_REFUSED_ENVELOPE;
-    kind = xml_text(r.alert, "msgType");
-    if (!sw_str_is(xml_text(r.alert, "status"), "Actual") || is_one_of(kind, "Ack|Error"))
+    kind = sw_xml_text(r.alert, "msgType");
+    if (!sw_str_is(sw_xml_text(r.alert, "status"), "Actual") || is_one_of(kind, "Ack|Error"))
         return SW_ACCEPTED;
     r.area = sw_arena_zalloc(&out->arena, (in->registry->area_code.count + 1) * sizeof(*r.area));
     /* Add new warnings before retracting old ones, so that no alert level drops in between. */

@@ -32,17 +32,17 @@ static struct sw_str translate(const struct synonym *s, struct sw_str text)
     return sw_str(s->theirs == NULL ? "" : s->ours);
 }
 
-static struct sw_str value_of(const struct xml *x)
+static struct sw_str value_of(const struct sw_xml *x)
 {
-    return x->first == NULL ? x->text : xml_text(x, "value");
+    return x->first == NULL ? x->text : sw_xml_text(x, "value");
 }
 
-struct sw_str cap_words(struct sw_arena *arena, const struct xml *info, const char *element)
+struct sw_str cap_words(struct sw_arena *arena, const struct sw_xml *info, const char *element)
 {
     bool is_event = strcmp(element, "event") == 0;
     struct sw_buf words = {0};
 
-    for (const struct xml *x = info->first; x != NULL; x = x->next) {
+    for (const struct sw_xml *x = info->first; x != NULL; x = x->next) {
         if (sw_str_is(x->name, element) ||
             (is_event && (sw_str_is(x->name, "eventType") || sw_str_is(x->name, "eventCode"))))
             sw_buf_printf(&words, "%.*s %.*s ", SW_STR_ARG(value_of(x)),
@@ -51,11 +51,11 @@ struct sw_str cap_words(struct sw_arena *arena, const struct xml *info, const ch
     return sw_buf_move(&words, arena);
 }
 
-struct sw_str cap_title(const struct xml *info)
+struct sw_str cap_title(const struct sw_xml *info)
 {
-    const struct sw_str titles[] = {xml_text(info, "event"),
-                                    translate(events, xml_text(info, "eventType")),
-                                    xml_text(info, "headline"), xml_text(info, "eventType")};
+    const struct sw_str titles[] = {sw_xml_text(info, "event"),
+                                    translate(events, sw_xml_text(info, "eventType")),
+                                    sw_xml_text(info, "headline"), sw_xml_text(info, "eventType")};
     size_t i = 0;
 
     while (i + 1 < SW_COUNTOF(titles) && titles[i].n == 0)

@@ -3,16 +3,16 @@
 #ifndef INTAKE_CAP_DIALECT_INTERNAL_H
 #define INTAKE_CAP_DIALECT_INTERNAL_H
 
-#include "xml_internal.h"
+#include "base/text/xml.h"
 #include <shouwang/base/buf.h>
 #include <shouwang/base/zone.h>
 
 /* Returns the value of the element called `element`, such as "event", in a CAP alert's <info>
  * block, allocated in `arena`. An event code or colour of China's national warning system is
  * followed by the standard word for it. Returns an empty string if the element is missing. */
-struct sw_str cap_words(struct sw_arena *arena, const struct xml *info, const char *element);
+struct sw_str cap_words(struct sw_arena *arena, const struct sw_xml *info, const char *element);
 /* Returns a human-readable name of the alert's hazard. */
-struct sw_str cap_title(const struct xml *info);
+struct sw_str cap_title(const struct sw_xml *info);
 /* Takes the next entry off <references> and returns it without its time: "sender,identifier" or an
  * identifier alone. Empty at the end. */
 struct sw_str cap_next_reference(struct sw_str *rest);

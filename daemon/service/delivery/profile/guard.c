@@ -35,40 +35,28 @@ static bool is_signed(struct eval *e, const struct inbound_endpoint *d)
 
 /* ---- WeCom's encrypted envelope ----------------------------------------------------------- */
 
-/* Returns the text before the first `end` in *rest, and advances *rest past `end`. If `end` does
- * not occur, both become absent. */
-static struct sw_str until(struct sw_str *rest, const char *end)
+struct sw_str sw_element_text(const struct sw_xml *root, struct sw_str name)
 {
-    const char *at = rest->n == 0 ? NULL : memmem(rest->p, rest->n, end, strlen(end));
-    struct sw_str before = at == NULL ? ABSENT : (struct sw_str){rest->p, (size_t)(at - rest->p)};
+    const struct sw_xml *x = root;
 
-    *rest = at == NULL ? ABSENT : sw_str_sub(*rest, before.n + strlen(end), rest->n);
-    return before;
+    while (x != NULL && !sw_str_eq(x->name, name)) {
+        if (x->first != NULL) {
+            x = x->first;
+            continue;
+        }
+        while (x != NULL && x->next == NULL)
+            x = x->parent;
+        x = x == NULL ? NULL : x->next;
+    }
+    return x == NULL ? ABSENT : x->text;
 }
 
-/* Returns the text of the first XML element called `name`, or ABSENT if there is none. Entities are
- * not decoded, because the WeCom messenger puts strings in CDATA sections and writes numbers
- * bare. */
-struct sw_str sw_xml_text(struct sw_str xml, struct sw_str name, struct sw_arena *arena)
+static struct sw_str cipher_of(struct eval *e)
 {
-    const struct sw_str cdata = SW_STR("<![CDATA[");
-
-    while (until(&xml, "<").p != NULL) {
-        bool is_it = sw_str_eq(until(&xml, ">"), name);
-        struct sw_buf text = {0};
-
-        if (is_it && !sw_str_starts(xml, cdata))
-            return until(&xml, "<");
-        /* skip CDATA, so that a user's text is never read as a tag */
-        while (sw_str_starts(xml, cdata)) {
-            xml = sw_str_sub(xml, cdata.n, xml.n);
-            sw_buf_str(&text, until(&xml, "]]>"));
-        }
-        if (is_it)
-            return sw_buf_move(&text, arena);
-        sw_buf_free(&text);
-    }
-    return ABSENT;
+    if (sw_str_is(e->call->method, "GET"))
+        return sw_query_text(e->call->query, "echostr", e->arena);
+    return sw_element_text(sw_xml_read(e->arena, e->call->body, SW_CHARSET_NONE, "", NULL),
+                           SW_STR("Encrypt"));
 }
 
 static struct sw_str from_base64(struct sw_str text, struct sw_arena *arena)
@@ -106,9 +94,7 @@ static bool is_sealed(struct eval *e, const struct inbound_endpoint *d, struct s
 
 static struct sw_str open_envelope(struct eval *e, const struct inbound_endpoint *d)
 {
-    struct sw_str cipher = sw_str_is(e->call->method, "GET")
-                               ? sw_query_text(e->call->query, "echostr", e->arena)
-                               : sw_xml_text(e->call->body, SW_STR("Encrypt"), e->arena);
+    struct sw_str cipher = cipher_of(e);
     struct sw_str key = from_base64(sw_eval_string(e, &d->key), e->arena);
     struct sw_str receiver = sw_eval_string(e, &d->receiver);
     unsigned char *plain;

@@ -1,8 +1,8 @@
 /* xml.c - builds a tree from Expat's callbacks. Workbooks are too large for a tree, so
  * office/tables/grid/xml.c parses them as a stream instead. */
+#include "base/text/xml.h"
 #include "base/text/charset.h"
 #include "base/text/i18n.h"
-#include "xml_internal.h"
 #include <expat.h>
 #include <shouwang/base/mem.h>
 
@@ -16,7 +16,7 @@ struct xml_reader {
     struct sw_arena *arena;
     const char *space;
     struct sw_str prefix; /* namespace prefix of the root element, including the colon */
-    struct xml *open;
+    struct sw_xml *open;
     struct sw_buf text;
     bool has_doctype;
 };
@@ -43,7 +43,7 @@ static struct sw_str root_name(struct xml_reader *r, struct sw_str name,
 static void XMLCALL on_start(void *ctx, const XML_Char *name, const XML_Char **attributes)
 {
     struct xml_reader *r = ctx;
-    struct xml *x = SW_ARENA_ARRAY(r->arena, struct xml, 1);
+    struct sw_xml *x = SW_ARENA_ARRAY(r->arena, struct sw_xml, 1);
 
     x->name = sw_arena_str(r->arena, sw_str(name));
     if (r->open->parent == NULL)
@@ -87,10 +87,10 @@ static void XMLCALL on_doctype(void *ctx, const XML_Char *name, const XML_Char *
     XML_StopParser(r->parser, XML_FALSE);
 }
 
-const struct xml *xml_read(struct sw_arena *arena, struct sw_str bytes, enum sw_charset declared,
-                           const char *space, struct sw_err *err)
+const struct sw_xml *sw_xml_read(struct sw_arena *arena, struct sw_str bytes,
+                                 enum sw_charset declared, const char *space, struct sw_err *err)
 {
-    struct xml *document = SW_ARENA_ARRAY(arena, struct xml, 1);
+    struct sw_xml *document = SW_ARENA_ARRAY(arena, struct sw_xml, 1);
     struct xml_reader r = {.arena = arena, .space = space, .open = document};
     struct sw_buf text = {0};
     enum sw_code rc = sw_charset_utf8(bytes, declared, &text, err);
@@ -112,15 +112,15 @@ const struct xml *xml_read(struct sw_arena *arena, struct sw_str bytes, enum sw_
     return rc == SW_OK ? document->first : NULL;
 }
 
-const struct xml *xml_find(const struct xml *x, const char *name)
+const struct sw_xml *sw_xml_find(const struct sw_xml *x, const char *name)
 {
     while (x != NULL && !sw_str_is(x->name, name))
         x = x->next;
     return x;
 }
 
-struct sw_str xml_text(const struct xml *x, const char *name)
+struct sw_str sw_xml_text(const struct sw_xml *x, const char *name)
 {
-    x = xml_find(x->first, name);
+    x = sw_xml_find(x->first, name);
     return x == NULL ? SW_STR("") : x->text;
 }
