@@ -48,7 +48,6 @@ pure_obj := $(call obj,$(call src,$(pure)))
 evaluator_sources := $(sort $(shell find $(pure:%=daemon/%) include -name '*.[ch]'))
 cli_obj := $(call obj,$(call src,interface/cli))
 edge_obj := $(filter-out $(cli_obj),$(call obj,$(call src,$(edge))))
-wipe := $(B)/daemon/wipe.o # replaces free(), so it must not be in a library
 programs := $(B)/shouwangd $(B)/shouwang
 
 # If the system's SQLite is too old, SQLITE=folder compiles and links that folder's sqlite3.c.
@@ -89,10 +88,10 @@ $(B)/libshouwang.a: $(pure_obj) | $(B)/version.o
 $(B)/libedge.a: $(edge_obj)
 	$(call q,AR,$@) rm -f $@ && ar rcs $@ $^
 
-$(B)/shouwangd: $(B)/version.o $(wipe) $(B)/daemon/main.o $(B)/libedge.a $(B)/libshouwang.a
+$(B)/shouwangd: $(B)/version.o $(B)/daemon/main.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-$(B)/shouwang: $(B)/version.o $(wipe) $(cli_obj) $(B)/libedge.a $(B)/libshouwang.a
+$(B)/shouwang: $(B)/version.o $(cli_obj) $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
 # The Chinese messages are compiled in, as the bytes of gettext's catalogue.

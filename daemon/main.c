@@ -12,6 +12,7 @@
 #include "api/api.h"
 #include "api/output/local_time.h"
 #include "base/os/log.h"
+#include "base/os/process.h"
 #include "base/text/i18n.h"
 #include "base/version.h"
 #include "interface/operations.h"
@@ -185,6 +186,7 @@ int main(int argc, char **argv)
     bool check_only = false;
     int status = 1;
 
+    sw_process_forbid_core_dumps();
     sw_i18n_init();
     sw_operations_use(sw_all_operations);
     if (argc == 2 && strcmp(argv[1], "--worker") == 0)

@@ -92,46 +92,6 @@ static void test_hist(struct tap_random *r)
     ok(sw_hist_quantile(&h, 1) >= INT64_C(1) << 40);
 }
 
-/* Checks whether the contents of a freed block reappear in the next allocation of that size. */
-static bool shows_again(size_t size)
-{
-    void *(*volatile take)(size_t) = malloc; /* volatile, so the calls are not optimised away */
-    char *next = take(size);
-    bool shows = memmem(next, size, "13800138000", 11) != NULL;
-
-    free(next);
-    return shows;
-}
-
-static void test_wiped(void)
-{
-    void (*volatile give_back)(void *) = free;
-    void *(*volatile resize)(void *, size_t) = realloc;
-    int freed = 0, moved = 0, spoilt = 0;
-
-    for (size_t size = 40; size < 1 << 20; size += size / 4) {
-        char *p = sw_calloc(1, size), *neighbour = sw_calloc(1, size);
-
-        strcpy(p + size - 12, "13800138000");
-        give_back(p);
-        freed += shows_again(size);
-
-        p = sw_calloc(1, size);
-        strcpy(p + size - 12, "13800138000");
-        p = resize(p, 8 * size);
-        moved += shows_again(size);
-        p = resize(p, size);
-        spoilt += strcmp(p + size - 12, "13800138000") != 0;
-        give_back(p);
-        free(neighbour);
-    }
-    is_int_named(spoilt, 0, "a block that grows and shrinks keeps what it holds");
-    if (SW_ASAN) /* ASan has its own allocator */
-        return;
-    is_int_named(freed, 0, "nothing stays in a block that is freed");
-    is_int_named(moved, 0, "nor in one that realloc() has left");
-}
-
 static void test_intern_growth(void)
 {
     struct sw_intern t = {.count = 0};
@@ -189,7 +149,6 @@ int main(void)
     test_arena();
     test_packed_row();
     test_hist(&r);
-    test_wiped();
     test_intern_growth();
     return done_testing();
 }

@@ -246,9 +246,6 @@ static void read_entry(struct call *c)
     struct sw_buf json = {0};
     struct sw_jw w = {.out = &json};
 
-    /* Reserve space first, because growing the buffer would leave copies of personal data in
-     * memory. */
-    sw_buf_reserve(&json, 1000);
     sw_jw_object(&w);
     sw_jw_member(&w, "gateway", c->gw->name);
     if (c->out->kind == SW_INBOUND_REPLY ? put_reply(c, &w) : put_receipt(c, &w)) {

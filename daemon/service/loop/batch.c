@@ -98,8 +98,7 @@ void sw_service_flush_if_sync(struct sw_service *p)
 
 static void recycle_batch(struct sw_service *p, struct batch *b)
 {
-    /* Freeing erases the names and numbers that a reset would leave in memory. */
-    (b->identities.n > 0 ? sw_arena_free : sw_arena_reset)(&b->arena);
+    sw_arena_reset(&b->arena);
     if (b->fx.arena.used > LARGE_BATCH_BYTES) {
         sw_effects_free(&b->fx);
         malloc_trim(0);

@@ -1,11 +1,7 @@
 /* mem.h - memory allocation that aborts the process on failure, and small array helpers.
  * Layer: base. Callers never check for NULL, and release memory with free(). A daemon that runs out
  * of memory cannot finish its uncommitted work reliably, so it stops and rebuilds its state from
- * the log. Postfix's mymalloc has the same contract.
- *
- * The library leaves free() and realloc() to the C library. shouwangd and shouwang replace them
- * with versions that erase released memory (daemon/wipe.c), so that no identity number stays in the
- * heap. Another program that handles personal data should do the same. */
+ * the log. Postfix's mymalloc has the same contract. */
 #ifndef SHOUWANG_BASE_MEM_H
 #define SHOUWANG_BASE_MEM_H
 

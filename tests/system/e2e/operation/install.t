@@ -111,9 +111,6 @@ is "$(grep -h -o '^ExecStart=[^ ]*/shouwang' "$work"/local/usr/local/lib/systemd
 
 allocator() { nm -g --defined-only "$1" | awk '$3 ~ /^(free|realloc|malloc|calloc)$/ { print $3 }' | xargs; }
 is "$(allocator "$build/libshouwang.a")" "" "the library leaves the allocator of other programs alone"
-grep -q __asan_init "$build/shouwangd" ||
-    is "$(allocator "$build/shouwangd"), $(allocator "$build/shouwang")" "free realloc, free realloc" \
-        "both programs wipe what they free"
 
 # ---- the version ---------------------------------------------------------------------------------
 

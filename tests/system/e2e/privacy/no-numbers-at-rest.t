@@ -2,7 +2,7 @@
 # Sends identity numbers and households' phone numbers, valid and invalid, through every endpoint
 # and in every field of accepted, rejected and truncated events. Afterwards none may appear in the
 # database, its WAL, the snapshot, the log, or any answer to a sender, to monitoring or to an API token.
-# Only the table `identity` may have them, and in the daemon's memory only its copy of that table.
+# Only the table `identity` may have them.
 . "$(dirname "$0")/../lib.sh"
 use_overlay # messages must go out at once, at any hour
 . "$top/tests/system/e2e/departments.sh"
@@ -139,20 +139,6 @@ done >"$work/statuses"
 is "$(cat "$work/statuses")$(none_in "$work"/list-*)" "200 200 200 200 0" "nothing in the lists that a token gets"
 
 is "$(awk '/core file/ { print $5 }' "/proc/$daemon_pid/limits")" 0 "a crash leaves no core dump"
-# Skipped under AddressSanitizer, whose core dump is tens of gigabytes and retains freed memory.
-if ! grep -q __asan_init "${daemon:-$build/shouwangd}" && command -v gcore >/dev/null &&
-    gcore -o "$work/core" "$daemon_pid" >/dev/null 2>&1; then
-    numbers_in() { LC_ALL=C tr -cs '0-9X' '\n' | LC_ALL=C grep -oF -f "$work/secret.txt" | LC_ALL=C sort; }
-    numbers_in <"$work/core.$daemon_pid" >"$work/in-memory"
-    # In memory the values follow each other without a gap, which may form further numbers.
-    db 'select value from identity' | tr -d '\n' | numbers_in >"$work/in-table"
-    is "$(LC_ALL=C comm -23 <(uniq "$work/in-memory") "$work/in-table" | head -5)" "" "a forced one has only numbers of the table identity"
-    # Scratch memory may still have those of the last few inputs.
-    ok $(($(LC_ALL=C comm -23 "$work/in-memory" "$work/in-table" | wc -l) > 20)) "and no second copy of them"
-    rm -f "$work/core.$daemon_pid"
-else
-    ok 0 "core dump # SKIP no gcore, not allowed, or an ASan build"
-fi
 
 # ---- matching by identity number still works -----------------------------------------------------
 idno=$(head -1 "$work/numbers" | cut -d' ' -f1)
