@@ -37,6 +37,8 @@ unit_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*.c))
 $(B)/tests/unit/%: $(B)/tests/unit/%.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
+$(B)/tests/unit/delivery_outbox: ALL_LDFLAGS += -Wl,--wrap=sw_http_send
+
 # The scenario runner and the simulation share one player, which defines its own sw_code_fingerprint so that
 # it can simulate upgrades.
 scenario := $(B)/tests/scenario/run

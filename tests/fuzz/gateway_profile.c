@@ -3,6 +3,7 @@
  *
  * Input: the map `gateways:` with every profile named "p", a line "%%", then the text of p.yaml.
  * Build with clang -fsanitize=fuzzer -DSW_LIBFUZZER; otherwise main() replays files. */
+#include "../lib/gateway_request.h"
 #include "replay.h"
 #include "service/delivery/gateway.h"
 #include <shouwang/base/mem.h>
@@ -60,7 +61,7 @@ static void use_gateway(const struct sw_gateways *g, const struct sw_gateway *gw
     struct sw_inbound in;
     struct sw_outcome o;
 
-    if (sw_gateway_request(gw, &attempt, &arena, &request, NULL) == SW_OK)
+    if (gateway_request(gw, &attempt, &arena, &request, NULL) == SW_OK)
         SW_ASSERT(sw_str_starts(request.url, SW_STR("http")) || request.url.p[0] == '/');
     for (size_t i = 0; i < SW_COUNTOF(results); i++) {
         sw_gateway_classify(gw, &attempt, &results[i], &arena, &o);

@@ -8,7 +8,7 @@
  * The hours and amounts below repeat the shipped rules, so that a change of those is noticed. */
 #include "core/engine/cases/asking.h"
 #include "core/engine/cases/deadlines/clocks.h"
-#include "core/engine/evaluate/reports.h"
+#include "core/engine/evaluate/evaluation_internal.h"
 #include "core/engine/notify/notify.h"
 #include "core/engine/notify/storms/storms.h"
 #include "core/engine/state/frame/entries.h"
@@ -729,9 +729,14 @@ bool has_record_since(const struct sw_engine *e, uint32_t subject, const struct 
                       sw_day day)
 {
     struct sw_engine *view = sw_view_open(e, e->rules, e->today);
-    const struct sw_reports reports = sw_reports_of(view, subject, h->rule);
-    const bool has_one = reports.n > 0 && reports.at[0].day >= day && reports.at[0].day <= h->since;
+    struct sw_frame frame;
+    struct evaluation j = {.e = view, .subject = subject, .frame = &frame};
+    struct sw_reports reports;
+    bool has_one;
 
+    sw_frame_for(view, subject, &frame);
+    reports = sw_find_reports(&j, &view->rules->rule[h->rule]);
+    has_one = reports.n > 0 && reports.at[0].day >= day && reports.at[0].day <= h->since;
     sw_view_close(view);
     return has_one;
 }

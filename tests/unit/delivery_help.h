@@ -3,6 +3,7 @@
 #ifndef TESTS_UNIT_DELIVERY_HELP_H
 #define TESTS_UNIT_DELIVERY_HELP_H
 
+#include "../lib/gateway_request.h"
 #include "../lib/tap.h"
 #include "interface/web/httpd.h"
 #include "service/delivery/gateway.h"
@@ -75,7 +76,7 @@ static inline enum sw_code help_request(const struct sw_gateway *gw, const struc
 {
     attempt.m = &m;
     attempt.n = 1;
-    return sw_gateway_request(gw, &attempt, arena, out, err);
+    return gateway_request(gw, &attempt, arena, out, err);
 }
 
 /* Classifies a gateway's response to one message. */

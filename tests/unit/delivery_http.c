@@ -337,8 +337,8 @@ static void test_free(void)
         sw_http_send(other, &r, count_unknown, &unknown);
     r.url = SW_STR("http://x\n");
     sw_http_send(other, &r, count_unknown, &unknown);
-    is_int(sw_http_active(other), 6);
     help_rest(loop, 0.1);
+    is_int_named(unknown, 0, "requests that hang have not ended");
     sw_http_free(other);
     is_int_named(unknown, 5, "requests under way end as unknown, the malformed one as not sent");
 }

@@ -98,6 +98,35 @@ static void begin(double commits_take)
     outbox = sw_outbox_new(loop, http, gateways, sink, 42);
 }
 
+/* The linker sends the outbox's requests through here, so that those in flight can be counted. */
+static size_t in_flight;
+
+struct flight {
+    sw_http_done done;
+    void *ctx;
+};
+
+static void land(void *ctx, const struct sw_http_result *result)
+{
+    const struct flight f = *(struct flight *)ctx;
+
+    free(ctx);
+    in_flight--;
+    f.done(f.ctx, result);
+}
+
+__typeof__(sw_http_send) __real_sw_http_send, __wrap_sw_http_send;
+
+void __wrap_sw_http_send(struct sw_http *h, const struct sw_http_request *r, sw_http_done done,
+                         void *ctx)
+{
+    struct flight *f = sw_malloc(sizeof(*f));
+
+    *f = (struct flight){done, ctx};
+    in_flight++;
+    __real_sw_http_send(h, r, land, f);
+}
+
 /* Waits for all requests to finish, so that none leaks into the next test. */
 static void end(void)
 {
@@ -108,7 +137,7 @@ static void end(void)
     outbox = NULL;
     for (size_t i = 0; i < served.n_hanging; i++)
         sw_exchange_answer(served.hanging[i], 200, "text/plain", SW_STR(""));
-    while (sw_http_active(http) > 0 && ev_time() < until)
+    while (in_flight > 0 && ev_time() < until)
         help_run(loop, &never, 0.02);
     help_rest(loop, 0.05);
     sw_gateways_free(gateways);
@@ -544,9 +573,9 @@ static void test_gone(void)
     add("late", 5);
     add("dead", 2);
     help_rest(loop, 0.02);
-    ok(sw_http_active(http) > 0);
+    ok(in_flight > 0);
     end();
-    is_int(sw_http_active(http), 0);
+    is_int(in_flight, 0);
 }
 
 /* With a random mix of gateways and commit delays, each message finishes once and none is sent

@@ -118,7 +118,7 @@ static void check_request(struct run *r)
     struct sw_buf wire = {0};
     struct sw_err err = {0};
 
-    sw_gateway_request(sw_gateway_at(r->g, 0), &r->attempt, &arena, &got, &err);
+    gateway_request(sw_gateway_at(r->g, 0), &r->attempt, &arena, &got, &err);
     is_str(sw_str(err.text), "");
     if (sw_yaml_get(r->vector, "request") != NULL)
         compare(&got, sw_yaml_get(r->vector, "request"));

@@ -4,6 +4,7 @@
 #define TESTS_STORE_FIXTURE_H
 
 #include "../lib/tap.h"
+#include "../lib/task_rows.h"
 #include "service/store/query.h"
 #include "service/store/query_internal.h"
 #include <shouwang/base/err.h>
@@ -368,7 +369,7 @@ static inline void census_query(struct census *n, int64_t batches)
     n->wrong |= sw_query_queue(q, &every_message, census_message, n, &err) != SW_OK;
     n->wrong |= sw_query_rejected(q, &(struct sw_rejected_filter){.limit = 100000}, census_rejected,
                                   n, &err) != SW_OK;
-    n->wrong |= sw_query_tasks(q, census_task, n, &err) != SW_OK;
+    n->wrong |= each_task(q, census_task, n, &err) != SW_OK;
     n->wrong |= sw_query_check(q, census_finding, n, &err) != SW_OK;
     if (uses_stub())
         census_kept(n, q, batches);

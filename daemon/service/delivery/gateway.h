@@ -112,15 +112,6 @@ struct sw_attempt {
     struct sw_str token, gateway_id;
 };
 
-/* Builds the HTTP request for an attempt, without sending it (see sender.h). The strings in *out
- * are allocated in `arena` or borrowed from the message or the gateway.
- *
- * Returns SW_EINVALID if the gateway cannot carry the message, for example because it has no phone
- * number, has no approved template or is too long. *err never contains secrets, phone numbers or
- * the text. */
-enum sw_code sw_gateway_request(const struct sw_gateway *gw, const struct sw_attempt *attempt,
-                                struct sw_arena *arena, struct sw_http_request *out,
-                                struct sw_err *err);
 /* Checks whether the gateway's provider sends only templates that it has approved. */
 bool sw_gateway_needs_templates(const struct sw_gateway *gw);
 /* Returns the provider's id for a template of messages.yaml, or an empty string if the

@@ -511,11 +511,6 @@ bool sw_http_is_proxy(const char *url)
     return is_valid && sw_str_starts(sw_str(url), SW_STR("http://"));
 }
 
-size_t sw_http_active(const struct sw_http *h)
-{
-    return h->n_active;
-}
-
 /* ---- creating and freeing ----------------------------------------------------------------- */
 
 struct sw_http *sw_http_new(struct ev_loop *loop, const char *ca_file)

@@ -74,8 +74,6 @@ void sw_http_send(struct sw_http *h, const struct sw_http_request *r, sw_http_do
 /* Checks whether `url` has the form http://[USER:PASSWORD@]HOST[:PORT]. curl's own error about a
  * malformed proxy would quote the password. */
 bool sw_http_is_proxy(const char *url);
-/* Returns the number of requests whose callback has not been called yet. */
-size_t sw_http_active(const struct sw_http *h);
 /* Frees the client. Accepts NULL. Requests in flight end as SW_HTTP_UNKNOWN; their callbacks run
  * inside this call and must not send. Must not be called from a callback. */
 void sw_http_free(struct sw_http *h);

@@ -414,15 +414,6 @@ static void send_filling(struct sw_publisher *p)
         start_over(p);
 }
 
-enum sw_code sw_publisher_greet(struct sw_publisher *p, struct sw_err *err)
-{
-    enum sw_code rc = SW_OK;
-
-    while (rc == SW_OK && !p->greeted)
-        rc = turn(p, SW_SECOND / 50, err);
-    return rc;
-}
-
 /* Checks whether the daemon's limit on unanswered events allows another batch. */
 static bool has_credit(const struct sw_publisher *p)
 {

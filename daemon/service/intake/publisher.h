@@ -49,10 +49,6 @@ struct sw_publisher_conf {
  * or this user may not connect to it. */
 enum sw_code sw_publisher_open(struct sw_publisher **out, const struct sw_publisher_conf *conf,
                                struct sw_err *err) SW_MUST_USE;
-/* Waits until the daemon has answered the publisher's greeting. If the daemon's database was
- * restored from a backup, the `restored` callback has been called by then. Fails like
- * sw_publish(). */
-enum sw_code sw_publisher_greet(struct sw_publisher *p, struct sw_err *err) SW_MUST_USE;
 /* Queues a copy of one event. When a batch is full, sends it, first waiting if the daemon's limit
  * on unanswered events would be exceeded. `mark` identifies the event in the callbacks.
  *

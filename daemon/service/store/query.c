@@ -550,19 +550,6 @@ struct sw_task_row sw_query_get_task(struct sw_store_cursor *u)
     return t;
 }
 
-enum sw_code sw_query_tasks(struct sw_query *q, void (*row)(void *ctx, const struct sw_task_row *t),
-                            void *ctx, struct sw_err *err)
-{
-    struct sw_store_cursor u = sw_query_cursor(q, QUERY_TASKS);
-
-    while (sw_cursor_next(&u)) {
-        struct sw_task_row t = sw_query_get_task(&u);
-
-        row(ctx, &t);
-    }
-    return sw_cursor_end(&u, err);
-}
-
 enum sw_code sw_query_counts(struct sw_query *q,
                              void (*row)(void *ctx, struct sw_str name, int64_t count), void *ctx,
                              struct sw_err *err)

@@ -123,10 +123,6 @@ enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filt
                                void (*row)(void *ctx, const struct sw_rejected_row *r), void *ctx,
                                struct sw_err *err);
 
-/* Lists the open and closed tasks, newest first. */
-enum sw_code sw_query_tasks(struct sw_query *q, void (*row)(void *ctx, const struct sw_task_row *t),
-                            void *ctx, struct sw_err *err);
-
 /* Lists named totals, for `shouwang status` and the demo's summary:
  *     inputs.KIND       inputs ever accepted, such as "inputs.event"
  *     rejected.REASON   inputs ever rejected, such as "rejected.bad_field"

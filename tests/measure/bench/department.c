@@ -160,8 +160,7 @@ static struct sw_publisher *connect_as(const struct county *c, const struct sw_c
     struct sw_publisher *p;
     struct sw_err err = {0};
 
-    bench_must(sw_publisher_open(&p, &conf, &err) == SW_OK && sw_publisher_greet(p, &err) == SW_OK,
-               "%s", err.text);
+    bench_must(sw_publisher_open(&p, &conf, &err) == SW_OK, "%s", err.text);
     return p;
 }
 
@@ -236,6 +235,7 @@ static void measure_flood(struct county *c)
 
     figure[BARE_RATE] = bare_rate(&c->b, sw_buf_view(&c->bills), 1000);
     figure[BARE_COMMIT] = 1e3 / bare_rate(&c->b, sw_buf_view(&c->bills), 1);
+    (void)time_alert(c, p); /* the first one includes the handshake */
     time_alerts(c, p, getenv("BENCH_SMOKE") != NULL ? 3 : 30, &figure[IDLE]);
     bench_wait_quiet(&c->b);
     figure[CASES] = -service_query(&c->s, count_cases);

@@ -75,9 +75,7 @@ static void open_publisher(bool history)
         .silence = 20 * SW_SECOND,
     };
 
-    must(sw_publisher_open(&s.publisher, &conf, &s.err) == SW_OK &&
-             sw_publisher_greet(s.publisher, &s.err) == SW_OK,
-         "greeting the daemon");
+    must(sw_publisher_open(&s.publisher, &conf, &s.err) == SW_OK, "connecting to the daemon");
 }
 
 void service_go_live(void)

@@ -1,6 +1,7 @@
 /* golden.c - writes and compares golden records; see golden.h. */
 #include "golden.h"
 #include "../../lib/tap.h"
+#include "../../lib/task_rows.h"
 #include "base/crypto/crypt.h"
 #include "base/os/file.h"
 #include "core/rules/workflow/steps.h"
@@ -133,7 +134,7 @@ static void read_database(const char *path, const char *key_file, struct record 
         sw_query_cases(r->query, &all_cases, put_case, r, &err) != SW_OK ||
         sw_query_all_steps(r->query, put_step, r, &err) != SW_OK ||
         sw_query_queue(r->query, &all_messages, put_message, r, &err) != SW_OK ||
-        sw_query_tasks(r->query, put_task, r, &err) != SW_OK) {
+        each_task(r->query, put_task, r, &err) != SW_OK) {
         printf("Bail out! %s\n", err.text);
         exit(1);
     }

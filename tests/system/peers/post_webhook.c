@@ -3,6 +3,7 @@
  *     post_webhook URL ID SECRET [OLD_SECRET] <body       prints the class of the response
  *
  * $WEBHOOK_TIME (seconds since 1970) replaces the clock. */
+#include "../../lib/gateway_request.h"
 #include "service/delivery/gateway.h"
 #include <ev.h>
 #include <stdio.h>
@@ -70,7 +71,7 @@ int main(int argc, char **argv)
     attempt.now = now();
     m.body.p = body;
     m.body.n = fread(body, 1, sizeof(body), stdin);
-    if (sw_gateway_request(sw_gateway_at(g, 0), &attempt, &arena, &r, &err) != SW_OK) {
+    if (gateway_request(sw_gateway_at(g, 0), &attempt, &arena, &r, &err) != SW_OK) {
         fprintf(stderr, "%s\n", err.text);
         return 1;
     }

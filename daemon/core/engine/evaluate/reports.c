@@ -165,12 +165,3 @@ struct sw_reports sw_find_reports(struct evaluation *j, const struct sw_rule *r)
     free(s.records.at);
     return found;
 }
-
-struct sw_reports sw_reports_of(struct sw_engine *e, uint32_t household, uint32_t rule)
-{
-    struct sw_frame frame;
-    struct evaluation j = {.e = e, .subject = household, .frame = &frame};
-
-    sw_frame_for(e, household, &frame);
-    return sw_find_reports(&j, &e->rules->rule[rule]);
-}

@@ -21,8 +21,4 @@ struct sw_reports {
     size_t n;
 };
 
-/* Returns the reports behind a rule that holds for the household, in the engine's arena.
- * Invalidates the result of the last sw_frame_for() call. */
-struct sw_reports sw_reports_of(struct sw_engine *e, uint32_t household, uint32_t rule);
-
 #endif

@@ -337,15 +337,3 @@ bool sw_eval_request(struct eval *e, struct sw_http_request *out)
     eval_headers(e, &r->headers, out);
     return e->err.code == SW_OK;
 }
-
-enum sw_code sw_gateway_request(const struct sw_gateway *gw, const struct sw_attempt *attempt,
-                                struct sw_arena *arena, struct sw_http_request *out,
-                                struct sw_err *err)
-{
-    struct eval e = {
-        .gw = gw, .attempt = attempt, .request = &gw->profile->request, .arena = arena};
-
-    if (!sw_eval_request(&e, out))
-        return sw_fail(err, SW_EINVALID, "%s", e.err.text);
-    return SW_OK;
-}
