@@ -1,53 +1,22 @@
-/* utf8.c - UTF-8 validation, decoding, truncation and display width. */
+/* utf8.c - UTF-8 validation, decoding, truncation and display width. It uses only macros of ICU, so
+ * a program that evaluates rules need not link that library. */
 #include "base/text/utf8.h"
+#include <unicode/utf8.h>
 
-/* Returns the length of the multi-byte sequence that starts with `lead`, or 0 if none can. Stores
- * the byte's payload in *bits and the smallest code point allowed at that length in *lowest. */
-static size_t sequence(unsigned char lead, uint32_t *bits, uint32_t *lowest)
+/* Decodes the character at offset `at` into *cp. Returns its length, or 0 if it is invalid. */
+static size_t decode(struct sw_str s, size_t at, UChar32 *cp)
 {
-    if (lead >= 0xc2 && lead <= 0xdf) {
-        *bits = lead & 0x1fU;
-        *lowest = 0x80;
-        return 2;
-    }
-    if ((lead & 0xf0) == 0xe0) {
-        *bits = lead & 0x0fU;
-        *lowest = 0x800;
-        return 3;
-    }
-    if (lead >= 0xf0 && lead <= 0xf4) {
-        *bits = lead & 0x07U;
-        *lowest = 0x10000;
-        return 4;
-    }
-    return 0;
-}
+    const uint8_t *bytes = (const uint8_t *)s.p + at;
+    size_t n = 0;
 
-/* Decodes the multi-byte character at offset `at` into *cp. Returns its length, or 0 if it is
- * invalid. */
-static size_t decode(struct sw_str s, size_t at, uint32_t *cp)
-{
-    uint32_t lowest;
-    size_t n = sequence((unsigned char)s.p[at], cp, &lowest);
-
-    if (n == 0 || s.n - at < n)
-        return 0;
-    for (size_t i = 1; i < n; i++) {
-        unsigned char c = (unsigned char)s.p[at + i];
-
-        if ((c & 0xc0) != 0x80)
-            return 0;
-        *cp = *cp << 6 | (c & 0x3fU);
-    }
-    if (*cp < lowest || *cp > 0x10ffff || (*cp >= 0xd800 && *cp <= 0xdfff))
-        return 0;
-    return n;
+    U8_NEXT(bytes, n, s.n - at, *cp);
+    return *cp < 0 ? 0 : n;
 }
 
 size_t sw_utf8_check(struct sw_str s)
 {
     size_t at = 0;
-    uint32_t cp;
+    UChar32 cp;
 
     while (at < s.n) {
         uint64_t eight;
@@ -74,7 +43,7 @@ size_t sw_utf8_check(struct sw_str s)
 
 int32_t sw_utf8_next(struct sw_str s, size_t *at)
 {
-    uint32_t cp;
+    UChar32 cp;
     size_t n;
 
     if (*at >= s.n)
@@ -87,7 +56,7 @@ int32_t sw_utf8_next(struct sw_str s, size_t *at)
         return -1;
     }
     *at += n;
-    return (int32_t)cp;
+    return cp;
 }
 
 bool sw_utf8_is_blank(int32_t c)
@@ -100,19 +69,12 @@ bool sw_utf8_is_blank(int32_t c)
 
 size_t sw_utf8_put(char *out, uint32_t cp)
 {
-    size_t n = cp < 0x80 ? 1 : cp < 0x800 ? 2 : cp < 0x10000 ? 3 : 4;
+    uint8_t *bytes = (uint8_t *)out;
+    size_t n = 0;
 
-    if (cp > 0x10ffff || (cp >= 0xd800 && cp <= 0xdfff))
+    if (cp > 0x10ffff || U_IS_SURROGATE(cp))
         return 0;
-    if (n == 1) {
-        out[0] = (char)cp;
-        return 1;
-    }
-    for (size_t i = n - 1; i > 0; i--) {
-        out[i] = (char)(0x80 | (cp & 0x3f));
-        cp >>= 6;
-    }
-    out[0] = (char)((n == 2 ? 0xc0 : n == 3 ? 0xe0 : 0xf0) | cp);
+    U8_APPEND_UNSAFE(bytes, n, cp);
     return n;
 }
 
