@@ -35,14 +35,19 @@ static void load_zone(void)
     sw_diag_free(&diag);
 }
 
+const struct sw_zone *sw_local_zone(void)
+{
+    if (unread_config != NULL)
+        load_zone();
+    return county_zone;
+}
+
 int32_t sw_local_utc_offset(sw_time at)
 {
     time_t seconds = (time_t)sw_floor_div(at, SW_SECOND);
     struct tm tm;
 
-    if (unread_config != NULL)
-        load_zone();
-    if (county_zone != NULL)
+    if (sw_local_zone() != NULL)
         return sw_zone_offset(county_zone, at);
     localtime_r(&seconds, &tm);
     return (int32_t)tm.tm_gmtoff;

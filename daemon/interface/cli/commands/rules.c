@@ -1,6 +1,8 @@
 /* rules.c - the commands that check, test and print rule files. */
 #include "office/rules/rules.h"
 #include "api/ids.h"
+#include "api/output/local_time.h"
+#include "base/os/clock.h"
 #include "base/os/file.h"
 #include "core/rules/describe/describe.h"
 #include "core/rules/settings.h"
@@ -131,8 +133,12 @@ static const struct sw_zone *find_zone(void *ctx, struct sw_str name)
 
 static enum sw_status evaluate(struct sw_call *call, struct sw_lang *l, const struct sw_prog *p)
 {
-    struct sw_frame frame = {
-        .arena = &call->arena, .budget = EVAL_BUDGET, .reads = sw_reads_new(l)};
+    const sw_time now = sw_realtime();
+    struct sw_frame frame = {.zone = sw_local_zone(),
+                             .today = sw_zone_day(NULL, now + sw_local_utc_offset(now) * SW_SECOND),
+                             .arena = &call->arena,
+                             .budget = EVAL_BUDGET,
+                             .reads = sw_reads_new(l)};
     struct sw_buf text = {0};
     struct sw_value value;
 
@@ -144,7 +150,8 @@ static enum sw_status evaluate(struct sw_call *call, struct sw_lang *l, const st
         sw_type_put(sw_prog_type(p), &text);
         sw_buf_char(&text, '\n');
     }
-    sw_value_put(l, value, &text);
+    /* The rule language would round a fraction, as for a message. */
+    sw_value_put(value.kind == SW_KDOUBLE ? NULL : l, value, &text);
     if (value.kind == SW_KERROR)
         return sw_call_fail(call, SW_STATUS_INVALID, "%s", sw_buf_move(&text, &call->arena).p);
     sw_buf_char(&text, '\n');
@@ -154,7 +161,7 @@ static enum sw_status evaluate(struct sw_call *call, struct sw_lang *l, const st
 static enum sw_status rules_eval(struct sw_call *call)
 {
     struct sw_text source = {.text = sw_arg(call, "expression"), .file = SW_STR("expression")};
-    struct sw_lang *l = sw_lang_new(SW_LANG_CEL);
+    struct sw_lang *l = sw_lang_new(SW_LANG_RULES);
     struct zones zones = {.n = 0};
     struct sw_diag diag = {0};
     const struct sw_prog *p;
@@ -162,14 +169,15 @@ static enum sw_status rules_eval(struct sw_call *call)
 
     sw_lang_zones(l, find_zone, &zones);
     p = sw_lang_compile_as(l, source, &(struct sw_compile_options){.unchecked = false}, &diag);
-    sw_diag_print(&diag, stderr);
-    if (p != NULL)
+    if (p != NULL) {
         status = evaluate(call, l, p);
-    else
+    } else {
+        sw_diag_print(&diag, stderr);
         status = sw_call_fail(
             call, SW_STATUS_INVALID,
-            _("eval knows only numbers, texts, lists and dates; to try hh., p., events, days() or "
-              "today, write a rule with tests: and run `shouwang rules test`"));
+            _("eval knows no household; to try hh., p. or events, write a rule with tests: and "
+              "run `shouwang rules test`"));
+    }
     sw_diag_free(&diag);
     sw_lang_free(l);
     for (size_t i = 0; i < zones.n; i++)
@@ -236,11 +244,11 @@ const struct sw_operation cli_rules_commands[] = {
     {
         .name = "rules eval",
         .summary = N_("Evaluate one expression of the rule language"),
-        .args =
-            SW_ARGS({"expression", "EXPRESSION",
-                     N_("a CEL expression; write -- before one that begins with a minus sign"),
-                     .is_required = true, .is_positional = true},
-                    {"code", NULL, N_("also print its byte code and type"), .type = SW_ARG_FLAG}),
+        .args = SW_ARGS(
+            {"expression", "EXPRESSION",
+             N_("such as days(90) or 0.5 * 3; write -- before one that begins with a minus sign"),
+             .is_required = true, .is_positional = true},
+            {"code", NULL, N_("also print its byte code and type"), .type = SW_ARG_FLAG}),
         .example = "'20000 / 4 < 8700'",
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
