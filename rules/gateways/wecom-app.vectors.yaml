@@ -30,6 +30,14 @@
       body: "<xml><Encrypt><![CDATA[sKqRbbiSUnDhFHOvPjtUMcd0IK3TEq5resdaNRQie5MsgRnEK6DP50Enf3u5GvGmaRsdHV9TW7oYIVHyjygpBVKsQ2UphbqBVFBdajUeJNnhkqCm1O/tSHmmJOObpg8Q]]></Encrypt></xml>"
       gives: "200" # 不是文字消息
     - endpoint: mo
+      query: "timestamp=1409659589&nonce=1&msg_signature=18fdf2044d914a63f442be80897196b9fcc48276"
+      body: "<xml><Encrypt><![CDATA[sKqRbbiSUnDhFHOvPjtUMQ9oy4Sus25/S/pMcMSnWs2+2hJUVgn7eeLJsgGXjAxfLEeKkMFbcS2GCwtgpNraKCSgBKvA4W9ZYVjuPfPKw5WryTCidkxgii7AjmCfiGtOY8nBMYgs1kRMjED7shBac7cJ9WcP4CoFIjS3pE+W5vE/KNiovyg/P0w4UvpV02qydSCOBjC3qQkB9F9jNOBmXxUeOZ+G6bN1WMXbswghnoVAKQ03Gz7NcizwAjV5JDp9]]></Encrypt></xml>"
+      gives: "200; 13800138000 1 <好>" # 不在 CDATA 里的文字
+    - endpoint: mo
+      query: "timestamp=1409659589&nonce=1&msg_signature=63781c2c1db6eb34e48452b45120cae295069c38"
+      body: "<xml><Encrypt><![CDATA[sKqRbbiSUnDhFHOvPjtUMUx1WY/GhhRc8Pv92BQizNYscz7Nb66R7B7SYw4q7Psyjb+KuAkqioloW5mMpw5CDa2OLp1Tn6HwJJeOX862VBJVNBHOptb95Z3IPisPZgEoshZRfS7O+0tejMptHm5hDNHmb273a1B5vHQHufSP/MkI7YN8xWLfGIXWsPLx+Tz+b9wb2oklJLMcYg+oC/XRrQ==]]></Encrypt></xml>"
+      gives: "200; unread" # 不是完整的 XML，留给人看
+    - endpoint: mo
       query: "timestamp=1409659589&nonce=1&msg_signature=12ea5a6ecb31c2543b505efd44f723215ea0eafa"
       body: "<xml><Encrypt><![CDATA[sKqRbbiSUnDhFHOvPjtUMZXAF56yu3DRAQ3V8lfLgMy5KhLqOXbFZ2NseI6T/g5lQBX/Qj3gZijbTIAhTtfd8w==]]></Encrypt></xml>"
       gives: "403" # 里面写的长度不对

@@ -192,11 +192,70 @@ static void test_cloud(void)
     help_remove("fixed.yaml");
 }
 
+static struct sw_str content_type(const void *value, const char *name)
+{
+    return sw_str(strcmp(name, "Content-Type") == 0 ? value : "");
+}
+
+/* Returns the text of a reply that is posted to a gateway, or "" if it is not read. */
+static struct sw_str posted_text(const struct sw_gateways *g, const char *gateway, const char *type,
+                                 const char *text, struct sw_arena *arena)
+{
+    const struct sw_inbound_request r = {
+        .method = SW_STR("POST"),
+        .path = sw_arena_printf(arena, "/in/%s/t0ken", gateway),
+        .body = sw_arena_printf(arena, "{\"f\":\"13800138000\",\"t\":\"%s\"}", text),
+        .header = content_type,
+        .ctx = type};
+    struct sw_inbound out;
+    struct sw_json *input;
+
+    sw_gateways_inbound(g, &r, arena, &out);
+    if (out.n != 1 || sw_json_parse(arena, out.input[0], &input, NULL) != SW_OK)
+        return SW_STR("");
+    return sw_json_text(input, "text");
+}
+
+/* In GBK, 谢谢 and 住院 are also valid UTF-8. */
+static void test_charset(void)
+{
+    const struct sw_http_result response = {
+        .end = SW_HTTP_ANSWERED, .status = 200, .body = SW_STR("{\"r\":\"\xd0\xbb\xd0\xbb\"}")};
+    struct sw_arena arena = {0};
+    struct sw_buf errors = {0};
+    struct sw_gateways *g;
+
+    help_write("old.yaml",
+               "profile: old\nversion: 1\nkind: sms\ncharset: GBK\ninput: {text: required}\n"
+               "request: {method: GET, url: \"http://127.0.0.1:9\"}\n"
+               "response: {success: {status: 200, all: [{path: $.r, eq: 谢谢}]},\n"
+               "           classes: {default: retry}}\n"
+               "receipts: none\n"
+               "inbound: {path: \"/in/${gateway}\", from: $.f, text: $.t, dedup: [$.f]}\n",
+               0644);
+    g = help_gateways("a: {profile: old, secrets: {path_token: t0ken}}\n"
+                      "b: {profile: old, secrets: {path_token: t0ken}, charset: UTF-8}\n",
+                      help_folder, NULL);
+    is_str(posted_text(g, "a", "application/json", "\xd7\xa1\xd4\xba", &arena), "住院");
+    is_str(posted_text(g, "a", "application/json; charset=utf-8", "住院", &arena), "住院");
+    is_str(posted_text(g, "b", "application/json", "住院", &arena), "住院");
+    is_str(posted_text(g, "b", "application/json", "\xca\xd8\xcd\xfb", &arena), "");
+    is_int(help_classify(sw_gateway_at(g, 0), &response, &arena).answer, SW_ANSWER_ACCEPTED);
+    ok(help_classify(sw_gateway_at(g, 1), &response, &arena).answer != SW_ANSWER_ACCEPTED);
+    sw_gateways_free(g);
+    ok(help_gateways("a: {profile: old, charset: Big5}\n", help_folder, &errors) == NULL &&
+       strstr(errors.p, "shouwang.yaml:1:28: ") != NULL);
+    help_remove("old.yaml");
+    sw_buf_free(&errors);
+    sw_arena_free(&arena);
+}
+
 int main(void)
 {
     help_begin();
     test_kannel();
     test_cloud();
+    test_charset();
     help_end();
     return done_testing();
 }
