@@ -11,8 +11,8 @@
  * `kill -9` is safe at any point. It only makes the next start slower. */
 #include "api/api.h"
 #include "api/output/local_time.h"
+#include "base/os/core_dumps.h"
 #include "base/os/log.h"
-#include "base/os/process.h"
 #include "base/text/i18n.h"
 #include "base/version.h"
 #include "interface/operations.h"
@@ -186,7 +186,7 @@ int main(int argc, char **argv)
     bool check_only = false;
     int status = 1;
 
-    sw_process_forbid_core_dumps();
+    sw_forbid_core_dumps();
     sw_i18n_init();
     sw_operations_use(sw_all_operations);
     if (argc == 2 && strcmp(argv[1], "--worker") == 0)

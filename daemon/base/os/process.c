@@ -101,11 +101,3 @@ int sw_process_wait(pid_t pid)
     while (waitpid(pid, &status, 0) < 0 && errno == EINTR) {}
     return status;
 }
-
-void sw_process_forbid_core_dumps(void)
-{
-    struct rlimit limit;
-
-    if (getrlimit(RLIMIT_CORE, &limit) == 0)
-        setrlimit(RLIMIT_CORE, &(struct rlimit){0, limit.rlim_max});
-}

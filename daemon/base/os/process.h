@@ -31,9 +31,4 @@ pid_t sw_process_start(struct sw_process p);
 pid_t sw_process_start_piped(struct sw_process p, int *output);
 /* Waits for a child to end. Returns its status as waitpid() gives it, or -1. */
 int sw_process_wait(pid_t pid);
-/* Turns core dumps off for this process and its children, because its memory holds the keys and
- * every name. To debug a crash, root can turn them on again with `prlimit --core=unlimited: --pid
- * PID`. */
-void sw_process_forbid_core_dumps(void);
-
 #endif

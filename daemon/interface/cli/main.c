@@ -3,7 +3,7 @@
 #include "api/call.h"
 #include "api/output/local_time.h"
 #include "api/output/spool.h"
-#include "base/os/process.h"
+#include "base/os/core_dumps.h"
 #include "base/version.h"
 #include "help_internal.h"
 #include "interface/cli/local/local.h"
@@ -504,7 +504,7 @@ int main(int argc, char **argv)
     bool wants_help = take_flag(&w, "--help") || take_flag(&w, "-h");
     const struct sw_operation *op;
 
-    sw_process_forbid_core_dumps();
+    sw_forbid_core_dumps();
     sw_i18n_init();
     sw_operations_use(sw_all_operations);
     sw_local_time_configure(config);
