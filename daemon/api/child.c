@@ -245,8 +245,8 @@ static void finish_if_done(void *child)
         sw_service_is_rebuilding(c->call->api->service))
         return;
     if (code != 0 && !c->is_cancelled)
-        sw_log(SW_LOG_WARN, "api", "a child process gave no result", "operation=\"%s\" exit=%d",
-               c->call->op->name, code);
+        sw_log(SW_LOG_WARN, "api", "a child process gave no result", "exit=%d operation=\"%s\"",
+               code, c->call->op->name);
     finish(c, c->is_cancelled    ? N_("the daemon is busy; try again in a moment")
               : code == 0        ? NULL
               : code == -SIGALRM ? N_("the query took too long and was stopped; try again later")

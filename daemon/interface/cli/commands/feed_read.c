@@ -43,7 +43,7 @@ static bool produce(struct sw_transfer *t, int64_t offset, struct sw_str *piece,
         sw_fail(&t->err, SW_EIO, _("the daemon was restarted during the read"));
         return false;
     }
-    *piece = sw_buf_view(&f->piece);
+    *piece = f->piece;
     *is_last = f->is_complete;
     return true;
 }
@@ -147,7 +147,7 @@ static bool deliver(struct reading *r)
         send_error(r);
         return false;
     }
-    rest = sw_buf_view(&r->fetch.piece);
+    rest = r->fetch.piece;
     if (r->is_dry_run && sw_str_split(&rest, '\n', &columns))
         sw_buf_printf(&r->report, _("%s: a dry run, which stores nothing. The columns: %.*s\n"),
                       r->query->name.p, SW_STR_ARG(columns));

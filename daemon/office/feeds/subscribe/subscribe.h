@@ -1,11 +1,11 @@
 /* subscribe.h - reads departments' tables over ODBC, on a schedule.
- * Layer: subscribe. Only the command `feed read` uses it; the daemon does not link it. */
+ * Only the command `feed read` uses it; the daemon does not link it. */
 #ifndef SUBSCRIBE_SUBSCRIBE_H
 #define SUBSCRIBE_SUBSCRIBE_H
 
+#include "service/subprocess/subprocess.h"
 #include <shouwang/base/yaml_keys.h>
 #include <shouwang/base/zone.h>
-#include <sys/types.h>
 
 /* ---- config.c ----------------------------------------------------------------------------- */
 
@@ -40,13 +40,11 @@ void sw_reader_config_free(struct sw_reader_config *config);
 struct sw_fetch {
     const struct sw_table_query *query;
     sw_day since;        /* the window's first day */
-    struct sw_buf piece; /* the current piece of the CSV */
+    struct sw_str piece; /* the current piece of the CSV */
     int64_t offset;      /* where that piece starts */
     bool is_complete;    /* the piece is the last, and the whole query has succeeded */
 
-    pid_t child; /* 0 if there is none */
-    int pipe;
-    sw_time deadline;
+    struct sw_subprocess child;
     struct sw_err *outcome; /* in memory that is shared with the child */
 };
 
