@@ -7,7 +7,7 @@
 lacks_nothing() {
     [ -z "$1" ]
     ok $? "$2"
-    [ -z "$1" ] || { head -20 <<<"$1" && printf '%s\n' "($(wc -l <<<"$1") in all)" "${@:3}"; } | sed 's/^/# /'
+    [ -z "$1" ] || { head -60 <<<"$1" && printf '%s\n' "($(wc -l <<<"$1") in all)" "${@:3}"; } | sed 's/^/# /'
 }
 
 start_or_bail_out() { # start_or_bail_out NAME

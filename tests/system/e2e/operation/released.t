@@ -16,7 +16,7 @@ check_interface() {
 }
 
 # An old database retains a column that only the code has lost, so the columns are read from a new one.
-write_config
+TEST_POSTGRES='' write_config
 start_or_bail_out "a new county starts"
 list_columns | sed 's/^/column /' >new-columns.txt
 stop_daemon
