@@ -1,7 +1,6 @@
 /* client.c - sends a call to the daemon as an HTTP request on its control socket. */
 #include "api/api_internal.h"
 #include "base/text/i18n.h"
-#include "base/text/url.h"
 #include "service/config/config.h"
 #include "service/delivery/http.h"
 #include <errno.h>

@@ -9,8 +9,8 @@
  * the daemon is down. Only the last shows the fuzzer the coverage of slow queries, which the daemon
  * runs in child processes. Any other word is a stranger. */
 #include "api/api.h"
-#include "base/text/url.h"
 #include "daemon.h"
+#include "service/delivery/http.h"
 
 static const struct sw_operation *choose_operation(struct sw_str name)
 {

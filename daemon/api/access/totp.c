@@ -11,7 +11,7 @@
 #include "base/crypto/crypt.h"
 #include "base/crypto/seal.h"
 #include "base/text/number.h"
-#include "base/text/url.h"
+#include "service/delivery/http.h"
 
 #define STEP     (30 * SW_SECOND)
 #define VERIFIED (15 * SW_MINUTE) /* how long an accepted code counts for its session */

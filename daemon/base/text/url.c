@@ -1,28 +1,5 @@
-/* url.c - percent encoding and form-encoded queries. */
+/* url.c - decodes percent-encoded text and form-encoded queries. */
 #include "base/text/url.h"
-
-static bool is_unreserved(char c)
-{
-    return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' ||
-           c == '.' || c == '_' || c == '~';
-}
-
-void sw_url_encode(struct sw_buf *out, struct sw_str s)
-{
-    static const char digits[] = "0123456789ABCDEF";
-
-    for (size_t i = 0; i < s.n; i++) {
-        unsigned char c = (unsigned char)s.p[i];
-
-        if (is_unreserved(s.p[i])) {
-            sw_buf_char(out, s.p[i]);
-            continue;
-        }
-        sw_buf_char(out, '%');
-        sw_buf_char(out, digits[c >> 4]);
-        sw_buf_char(out, digits[c & 0x0f]);
-    }
-}
 
 static int hex_digit(char c)
 {

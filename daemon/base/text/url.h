@@ -1,12 +1,10 @@
-/* url.h - percent-encoding (RFC 3986) and form-encoded query strings.
+/* url.h - decodes percent-encoding (RFC 3986) and form-encoded query strings.
  * Layer: base. */
 #ifndef BASE_URL_H
 #define BASE_URL_H
 
 #include <shouwang/base/buf.h>
 
-/* Appends `s` with every byte except A-Z a-z 0-9 - . _ ~ encoded as upper-case %XX. */
-void sw_url_encode(struct sw_buf *out, struct sw_str s);
 /* Decodes %XX escapes, and '+' as a space, and appends the result to `out`. Returns false and
  * appends nothing if an escape is malformed. */
 bool sw_url_decode(struct sw_buf *out, struct sw_str s);

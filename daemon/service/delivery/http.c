@@ -31,6 +31,7 @@ enum {
     IDLE_HANDLES = 64,
     IDLE_CONNECTIONS = 64, /* most idle connections that curl leaves open for reuse */
     DNS_CACHE = 300,       /* seconds for which curl caches the result of a DNS lookup */
+    ESCAPE_BYTES = 65536,
 };
 
 struct transfer {
@@ -500,6 +501,19 @@ void sw_http_send(struct sw_http *h, const struct sw_http_request *r, sw_http_do
         curl_easy_setopt(t->easy, CURLOPT_URL, NULL);
     curl_easy_setopt(t->easy, CURLOPT_PRIVATE, t);
     SW_ASSERT(curl_multi_add_handle(h->multi, t->easy) == CURLM_OK);
+}
+
+void sw_url_encode(struct sw_buf *out, struct sw_str s)
+{
+    /* libcurl limits the length of its input, and takes a length of 0 to mean strlen(). */
+    for (size_t at = 0; at < s.n; at += ESCAPE_BYTES) {
+        const struct sw_str part = sw_str_sub(s, at, ESCAPE_BYTES);
+        char *coded = curl_easy_escape(NULL, part.p, (int)part.n);
+
+        SW_ASSERT(coded != NULL);
+        sw_buf_cstr(out, coded);
+        curl_free(coded);
+    }
 }
 
 bool sw_http_is_proxy(const char *url)

@@ -71,6 +71,8 @@ struct sw_http *sw_http_new(struct ev_loop *loop, const char *ca_file);
  * Only http and https are allowed. Redirects are not followed, proxy settings in the environment
  * are ignored, and connections are reused. */
 void sw_http_send(struct sw_http *h, const struct sw_http_request *r, sw_http_done done, void *ctx);
+/* Appends `s` with every byte except A-Z a-z 0-9 - . _ ~ encoded as upper-case %XX. */
+void sw_url_encode(struct sw_buf *out, struct sw_str s);
 /* Checks whether `url` has the form http://[USER:PASSWORD@]HOST[:PORT]. curl's own error about a
  * malformed proxy would quote the password. */
 bool sw_http_is_proxy(const char *url);

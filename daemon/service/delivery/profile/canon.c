@@ -3,8 +3,8 @@
  * They are derived from the request being built. So the signed values are the ones sent, and one
  * list of steps can sign every request of a profile. */
 #include "base/text/i18n.h"
-#include "base/text/url.h"
 #include "service/delivery/eval_internal.h"
+#include "service/delivery/http.h"
 #include <stdlib.h>
 #include <strings.h>
 

@@ -6,9 +6,9 @@
 #include "base/crypto/crypt.h"
 #include "base/text/i18n.h"
 #include "base/text/number.h"
-#include "base/text/url.h"
 #include "base/text/utf8.h"
 #include "service/delivery/eval_internal.h"
+#include "service/delivery/http.h"
 #include "service/delivery/load_internal.h"
 
 /* ---- loading ------------------------------------------------------------------------------ */

@@ -6,8 +6,8 @@
  * date and a timestamp can never disagree. */
 #include "base/crypto/crypt.h"
 #include "base/text/i18n.h"
-#include "base/text/url.h"
 #include "service/delivery/eval_internal.h"
+#include "service/delivery/http.h"
 #include "service/delivery/load_internal.h"
 #include <shouwang/base/date.h>
 #include <time.h>
