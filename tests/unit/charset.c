@@ -149,6 +149,7 @@ static void test_lost_byte(uint32_t names, uint32_t characters, size_t rounds)
 
         for (size_t k = 0; k < names; k++)
             sw_buf_printf(&text, "%s,\n", random_name(characters).p);
+        SW_ASSERT(text.p != NULL);
         at = tap_below(&dice, names) * (3 * characters + 2) + tap_below(&dice, 3 * characters);
         memmove(text.p + at, text.p + at + 1, text.n - at);
         text.n--;

@@ -69,8 +69,8 @@ const char *sw_charset_name(enum sw_charset charset)
 
 /* ---- text that is not valid UTF-8 --------------------------------------------------------- */
 
-/* Checks whether intact Chinese characters of UTF-8 outnumber the damaged places. ICU cannot tell:
- * a name that has lost a byte is often valid GB18030, and would be stored garbled. */
+/* Checks whether intact Chinese characters of UTF-8 outnumber the damaged places. ICU overlooks
+ * that: a name that has lost a byte is often valid GB18030, and would be stored garbled. */
 static bool is_damaged_utf8(struct sw_str sample)
 {
     size_t intact = 0;
@@ -98,7 +98,7 @@ static enum sw_charset detect(struct sw_str sample)
     int32_t n = 0;
 
     /* The detector takes overlong forms and a cut-off end for sound UTF-8. A rare character of
-     * GB18030 tells it what we know: the text is not. */
+     * GB18030 makes the damage plain to it. */
     sw_buf_str(&text, sample);
     sw_buf_cstr(&text, " \xfd\x40");
     ucsdet_setText(detector, text.p, (int32_t)text.n, &status);

@@ -305,7 +305,7 @@ static const struct sw_key endpoint_rows[RECEIPT_ROWS + ENDPOINT_ROWS + REPLY_RO
     {"from", N_("path of the sender"), PATH, SW_MUST},
     {"text", N_("path of the reply's text"), PATH, SW_MUST},
     {"dedup", N_("paths that together name a reply"), ONE_OR_MORE(PATH), SW_MUST},
-    {"charset", N_("a field of a query or form tells which replies are in GB18030"),
+    {"charset", N_("a field of a query or form shows which replies are in GB18030"),
      SW_MAP(coding)},
 };
 static const struct sw_keys receipts = {"receipts", endpoint_rows,
