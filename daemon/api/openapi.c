@@ -224,7 +224,7 @@ static void put_responses(struct sw_result_schemas *schemas, const struct sw_ope
 
 /* ---- the document ------------------------------------------------------------------------- */
 
-/* Returns the name in camel case: "staff login-code" becomes "cadreLoginCode". */
+/* Returns the name in camel case: "staff login-code" becomes "staffLoginCode". */
 static struct sw_str operation_id(struct sw_arena *arena, const char *name)
 {
     struct sw_buf id = {0};

@@ -4,6 +4,7 @@
 #include "api/api_internal.h"
 #include "api/staff.h"
 #include "base/crypto/crypt.h"
+#include "core/engine/review.h"
 #include "core/engine/state/change_reports.h"
 #include "service/store/query.h"
 #include <shouwang/base/mem.h>
@@ -257,6 +258,11 @@ static struct sw_str form_key(struct sw_call *call)
     if (call->idempotency_key.n == 0)
         call->idempotency_key = event_id(call, SW_STR(""));
     return event_id(call, request_text(call));
+}
+
+bool sw_call_acts_alone(struct sw_call *call)
+{
+    return sw_is_administrator(sw_call_engine(call), sw_call_author(call));
 }
 
 bool sw_call_is_reported(struct sw_call *call)

@@ -1,4 +1,4 @@
-/* storm.c - lists storms, releases and discards them. A storm is a rule that has raised far more
+/* storm.c - lists and releases storms. A storm is a rule that has raised far more
  * alerts than usual. An item is the index of a storm. */
 #include "api/call.h"
 #include "core/engine/notify/notify.h"

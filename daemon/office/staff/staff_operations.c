@@ -74,11 +74,6 @@ static enum sw_status staff_list(struct sw_call *call)
 
 /* ---- submitting --------------------------------------------------------------------------- */
 
-bool sw_call_acts_alone(struct sw_call *call)
-{
-    return sw_is_administrator(sw_call_engine(call), sw_call_author(call));
-}
-
 /* One command that is being turned into events. After its first error it adds no more. */
 struct form {
     struct sw_call *call;

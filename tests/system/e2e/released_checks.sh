@@ -22,8 +22,8 @@ shows_everything() {
     grep -vE "${2:-^$}" "$release/$database-facts.jsonl" >facts.jsonl
     lacks_nothing "$(for query in $(jq -r 'keys[]' facts.jsonl | uniq); do ask "$query"; done |
         "$top/tests/system/contract/facts.py" compare facts.jsonl 2>&1)" "$1" \
-        "Stored data has to open whole. Only a value that was computed, and is now computed" \
-        "differently on purpose, may be deleted from ${release#"$top/"}/$database-facts.jsonl."
+        "Stored data has to open whole. tests/data/releases/README.md says when a value may be" \
+        "deleted from ${release#"$top/"}/*-facts.jsonl."
 }
 
 sent() { jq -r --arg to "${1:-}" 'select($to == "" or .to == $to) | .text // .body' sink.jsonl; } # sent [PHONE]

@@ -1,7 +1,7 @@
 /* register_diff.h - compares an imported table with the register before anything is stored: what
  * it adds, changes and no longer lists, which numbers it has twice, and whether a person should
  * look at it first.
- * Layer: uploads. The engine is only read. It may apply other inputs between two calls, and no call
+ * The engine is only read. It may apply other inputs between two calls, and no call
  * takes longer than a few milliseconds, so a large table can be compared on the event loop.
  *
  *     call order: new, [cover…], add per row, [other_parts, add per row],
