@@ -60,8 +60,7 @@ static void test_decode(void)
         {"ok\n\xca\xd8\n\xff", SW_CHARSET_NONE, "ok\n守\n?"},
         {"\xca\xd8\xb0\x35,\xb0\"", SW_CHARSET_NONE, "守?5,?\""},
         {"\xff赵一", SW_CHARSET_NONE, "?赵一"},
-        {"Иван Петров, Пётр Иванович, Мария Петровна\xd0 ", SW_CHARSET_NONE,
-         "Иван Петров, Пётр Иванович, Мария Петровна? "},
+        {"Иван Петрович\xd0 ", SW_CHARSET_NONE, "Иван Петрович? "},
     };
 
     for (size_t i = 0; i < SW_COUNTOF(cases); i++) {
@@ -99,6 +98,8 @@ static void test_declarations(void)
         {"text/csv; charset=\"GBK\"; header=present", SW_CHARSET_GB18030},
         {"<html><meta content='text/html; charset=gb2312'>", SW_CHARSET_GB18030},
         {"<?xml version='1.0' encoding='GB18030'?>", SW_CHARSET_GB18030},
+        {"application/json; charset=cp936", SW_CHARSET_GB18030},
+        {"application/json; charset=MS936", SW_CHARSET_GB18030},
         {"application/json; charset=ISO-8859-1", SW_CHARSET_NONE},
         {"application/json; charset=", SW_CHARSET_NONE},
         {"", SW_CHARSET_NONE},
@@ -138,6 +139,26 @@ static void test_short_names(void)
     is_int_named(wrong, 0, "a name in GBK needs a declaration only if it is valid UTF-8");
 }
 
+/* In GBK, 住院 and 谢伟 are valid UTF-8, but 门诊 and 李芳 are not. */
+static void test_repeated_word(const char *usual, const char *other)
+{
+    unsigned int wrong = 0;
+
+    for (size_t rows = 1; rows < 10000; rows *= 3) {
+        for (size_t place = 0; place <= 2; place++) {
+            struct sw_buf table = {0};
+
+            for (size_t i = 0; i <= rows; i++)
+                sw_buf_printf(&table, "%zu,%s\n", i, i == rows * place / 2 ? other : usual);
+            wrong +=
+                !sw_str_eq(sw_charset_text(in_gbk(sw_buf_view(&table)), SW_CHARSET_NONE, &arena),
+                           sw_buf_view(&table));
+            sw_buf_free(&table);
+        }
+    }
+    is_int_named(wrong, 0, "one word that is not UTF-8 shows that a whole table is in GBK");
+}
+
 /* With three characters or with 500 names of two, what is left is mostly valid GB18030. */
 static void test_lost_byte(uint32_t names, uint32_t characters, size_t rounds)
 {
@@ -168,6 +189,8 @@ int main(void)
     test_line_of_bad_byte();
     test_declarations();
     test_short_names();
+    test_repeated_word("住院", "门诊");
+    test_repeated_word("谢伟", "李芳");
     test_lost_byte(1, 3, 1000);
     test_lost_byte(500, 2, 50);
     sw_arena_free(&arena);

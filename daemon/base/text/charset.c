@@ -27,13 +27,16 @@ static const struct {
 enum sw_charset sw_charset_named(struct sw_str word)
 {
     const char *const *words = SW_CHARSET_WORDS;
+    UErrorCode status = U_ZERO_ERROR;
     char name[NAME_BYTES];
+    const char *standard;
 
     if (word.n == 0)
         return SW_CHARSET_NONE;
     sw_utf8_copy(name, sizeof(name), word);
-    for (size_t i = 0; words[i] != NULL; i++) {
-        if (ucnv_compareNames(name, words[i]) == 0)
+    standard = ucnv_getStandardName(name, "IANA", &status);
+    for (size_t i = 0; standard != NULL && words[i] != NULL; i++) {
+        if (ucnv_compareNames(standard, words[i]) == 0)
             return i == 0 ? SW_CHARSET_UTF8 : SW_CHARSET_GB18030;
     }
     return SW_CHARSET_NONE;
@@ -87,27 +90,23 @@ static bool is_damaged_utf8(struct sw_str sample)
     return intact > damaged;
 }
 
-/* Returns whichever of UTF-8 and GB18030 ICU ranks higher, or GB18030 if it ranks neither. */
+/* Returns GB18030, unless ICU rules that out and recognises UTF-8. The order of its matches does
+ * not count: it ranks UTF-8 first in a GB18030 table that repeats a word such as 住院. */
 static enum sw_charset detect(struct sw_str sample)
 {
     UErrorCode status = U_ZERO_ERROR;
     UCharsetDetector *detector = ucsdet_open(&status);
-    enum sw_charset found = SW_CHARSET_NONE;
-    const UCharsetMatch **ranking;
-    struct sw_buf text = {0};
+    bool is_possible[SW_COUNTOF(charsets)] = {false};
+    const UCharsetMatch **matches;
     int32_t n = 0;
 
-    /* The detector takes overlong forms and a cut-off end for sound UTF-8. A rare character of
-     * GB18030 makes the damage plain to it. */
-    sw_buf_str(&text, sample);
-    sw_buf_cstr(&text, " \xfd\x40");
-    ucsdet_setText(detector, text.p, (int32_t)text.n, &status);
-    ranking = ucsdet_detectAll(detector, &n, &status);
-    for (int32_t i = 0; i < n && found == SW_CHARSET_NONE; i++)
-        found = sw_charset_named(sw_str(ucsdet_getName(ranking[i], &status)));
+    ucsdet_setText(detector, sample.p, (int32_t)sample.n, &status);
+    matches = ucsdet_detectAll(detector, &n, &status);
+    for (int32_t i = 0; i < n; i++)
+        is_possible[sw_charset_named(sw_str(ucsdet_getName(matches[i], &status)))] = true;
     ucsdet_close(detector);
-    sw_buf_free(&text);
-    return found == SW_CHARSET_NONE ? SW_CHARSET_GB18030 : found;
+    return is_possible[SW_CHARSET_UTF8] && !is_possible[SW_CHARSET_GB18030] ? SW_CHARSET_UTF8
+                                                                            : SW_CHARSET_GB18030;
 }
 
 static enum sw_charset choose(struct sw_str in)

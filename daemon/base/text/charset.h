@@ -21,7 +21,7 @@ enum sw_charset {
     ((const char *const[]){"UTF-8", "GB18030", "GBK", "GB2312", "utf-8", "gb18030", "gbk",         \
                            "gb2312", NULL})
 
-/* Returns the charset that one of SW_CHARSET_WORDS stands for, ignoring case and punctuation.
+/* Returns the charset that one of SW_CHARSET_WORDS stands for, or an alias such as cp936.
  * Returns SW_CHARSET_NONE for any other word. */
 enum sw_charset sw_charset_named(struct sw_str word);
 /* Returns the charset under the key `charset` of a map, or SW_CHARSET_NONE if it has none. */

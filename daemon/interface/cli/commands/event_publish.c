@@ -19,8 +19,9 @@ struct line_reader {
     int fd;
     bool has_ended;
     struct sw_buf text;
-    size_t at;       /* the offset of the first unread byte in `text` */
-    uint64_t number; /* line number of the line that was returned last, from 1 */
+    size_t at;            /* the offset of the first unread byte in `text` */
+    uint64_t number;      /* line number of the line that was returned last, from 1 */
+    struct sw_buf marked; /* that line, after the byte order mark with which the input began */
 };
 
 /* Returns whether read_more() would return without blocking. */
@@ -65,6 +66,20 @@ static bool next_line(struct line_reader *in, struct sw_str *line)
             return true;
     }
     return false;
+}
+
+/* Repeats the input's byte order mark before `line`, because the daemon decodes each event alone.
+ */
+static struct sw_str with_mark(struct line_reader *in, struct sw_str line)
+{
+    const bool has_mark = sw_str_drop_front(&line, "\xef\xbb\xbf");
+
+    if (!has_mark && in->marked.n == 0)
+        return line;
+    sw_buf_clear(&in->marked);
+    sw_buf_cstr(&in->marked, "\xef\xbb\xbf");
+    sw_buf_str(&in->marked, line);
+    return sw_buf_view(&in->marked);
 }
 
 /* Prepares to send the events in the file `path`. Derives from its contents the import id, by which
@@ -112,10 +127,11 @@ static bool publish_lines(struct sw_upload *u, struct line_reader *in, bool back
         if (!good)
             sw_call_error(u->call, &err);
         while (good && next_line(in, &line))
-            good = sw_upload_send(u, line, in->number);
+            good = sw_upload_send(u, with_mark(in, line), in->number);
         if (good && (in->has_ended || !is_ready(in)))
             good = sw_upload_flush(u);
     }
+    sw_buf_free(&in->marked);
     sw_upload_end_bar(u, good);
     return good;
 }

@@ -76,6 +76,8 @@ struct sw_grid_facts {
     const char *format;
     /* The encoding of a text file that declares none; otherwise SW_CHARSET_NONE. */
     enum sw_charset assumed;
+    /* The encoding that a text file declares, if it has bytes that do not fit it. */
+    enum sw_charset doubtful;
     char separator; /* of delimited text: a comma, tab, semicolon or |. Otherwise 0. */
     size_t n_sheets;
     const struct sw_grid_sheet *sheets; /* in HTML, one for each table */

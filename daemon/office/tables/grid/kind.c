@@ -77,6 +77,7 @@ static struct sw_str decode(struct sw_grid *g, enum sw_charset declared)
         sw_buf_str(&g->text, d.text);
     g->facts.format = sw_charset_name(d.charset);
     g->facts.assumed = d.is_declared ? SW_CHARSET_NONE : d.charset;
+    g->facts.doubtful = d.is_declared && d.first_bad < d.text.n ? d.charset : SW_CHARSET_NONE;
     return sw_buf_view(&g->text);
 }
 

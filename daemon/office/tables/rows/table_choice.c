@@ -351,7 +351,8 @@ static bool is_declared(const struct sw_layouts *all, enum sw_charset charset)
 
 /* Works like open_file(), with the charset of the file's layout. The layout is known only once the
  * titles are decoded. So a layout's charset counts if the file, read in it, has that layout's
- * titles; a clerk may still save a table with Chinese titles in the other encoding. */
+ * titles; a clerk may still save a table with Chinese titles in the other encoding. The
+ * rows of a subscription are in the encoding of their driver, and not in that of the files. */
 static enum sw_code open_as_declared(struct sw_table **out, const struct sw_table_request *request,
                                      struct sw_str bytes, struct sw_err *err)
 {
@@ -362,7 +363,7 @@ static enum sw_code open_as_declared(struct sw_table **out, const struct sw_tabl
     struct sw_table *again;
     struct sw_err ignored;
 
-    if (assumed == SW_CHARSET_NONE ||
+    if (assumed == SW_CHARSET_NONE || request->is_subscribed ||
         (rc == SW_OK ? charset_of(*out) != other : !is_declared(request->layouts, other)))
         return rc;
     if (open_file(&again, request, bytes, other, &ignored) != SW_OK || charset_of(again) != other) {
@@ -374,12 +375,26 @@ static enum sw_code open_as_declared(struct sw_table **out, const struct sw_tabl
     return SW_OK;
 }
 
+/* Adds a likely cause to the error of a table that was not recognised. */
+static void blame_charset(const struct sw_table *t, struct sw_err *err)
+{
+    const enum sw_charset doubtful = sw_grid_facts(t->grid)->doubtful;
+    const struct sw_err first = *err;
+
+    if (doubtful != SW_CHARSET_NONE)
+        sw_fail(err, first.code,
+                _("%s; the table is declared to be %s, but has bytes of another encoding"),
+                first.text, sw_charset_name(doubtful));
+}
+
 enum sw_code sw_table_choose(struct sw_table **out, const struct sw_table_request *request,
                              struct sw_str bytes, struct sw_err *err)
 {
     struct sw_table *t;
     enum sw_code rc = open_as_declared(&t, request, bytes, err);
 
+    if (rc != SW_OK && t->grid != NULL && err != NULL)
+        blame_charset(t, err);
     for (size_t i = 0; rc == SW_OK && i < t->sheets.n; i++)
         rc = needs_survey(t->sheets.at[i]) ? survey(t->sheets.at[i], err) : SW_OK;
     for (size_t i = 0; rc == SW_OK && i < t->parts.n; i++)

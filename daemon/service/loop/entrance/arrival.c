@@ -77,8 +77,9 @@ enum stage_result sw_entrance_key_ids(struct incoming *in)
 
 enum stage_result sw_entrance_check_text(struct incoming *in)
 {
-    in->is_text =
-        in->offer.body.p == in->original.p || sw_utf8_check(in->original) == in->original.n;
+    /* The parser has checked a text that has a tree. */
+    in->is_text = (in->offer.tree != NULL && in->offer.body.p == in->original.p) ||
+                  sw_utf8_check(in->original) == in->original.n;
     if (in->is_text)
         return STAGE_GO_ON;
     return sw_incoming_reject(

@@ -43,6 +43,8 @@ is $? 1 "UTF-8 that has lost a byte is refused, although it is valid GB18030"
 loss 104 谢伟 | gbk | post a 'application/json; charset=gbk' >/dev/null
 is "$(words 104)" 谢伟 "Content-Type declares a charset"
 is "$(loss 105 李芳 | gbk | post a 'application/json; charset=utf-8')" 422 "and text in another is refused"
+loss 109 王小明 | post a 'application/json; charset=gbk' >/dev/null
+like "$(<"$work/answer")" "not in the declared charset" "with the cause"
 loss 106 火灾 | post a 'application/json; charset=ISO-8859-1' >/dev/null
 is "$(words 106)" 火灾 "but the default of HTTP libraries declares nothing"
 echo "[$(loss 107 $'\xff'),$(loss 108 急診 | gbk)]" | post a 'application/json; charset=gbk' >/dev/null
@@ -59,6 +61,8 @@ bill 203 | post b 'application/json; charset=utf-8' >/dev/null
 is "$(bill_kind 203)" inpatient "Content-Type overrides it"
 { printf '\xef\xbb\xbf' && bill 204; } | publish
 is "$(bill_kind 204)" inpatient "and so does a byte order mark"
+{ printf '\xef\xbb\xbf' && bill 205 && bill 206; } | publish
+is "$(bill_kind 206)" inpatient "for every line of a file"
 
 # ---- tables --------------------------------------------------------------------------------------
 row() { printf '%s\nH100421,2026-12-01,%s,谢伟\n' "${2:-hh,day,lost,what}" "$1"; }
@@ -70,11 +74,31 @@ row 303 户,日子,丢了,什么 | import c.csv
 is "$(words 303)" 谢伟 "and so do Chinese titles that fit only in the other encoding"
 row 304 | post a 'text/csv; charset=utf-8' >/dev/null
 is "$(words 304)" 谢伟 "and the Content-Type of posted rows"
+row 307 户,日子,丢了的,什么 | post a 'text/csv; charset=gbk' >/dev/null
+like "$(<"$work/answer")" "declared to be GB18030" "a table in another charset is refused with the cause"
+row 308 | sqlite3 "$work/losses.db" '.import --csv /dev/stdin losses'
+cat >"$work/subscriptions.yaml" <<END
+control: data/control
+subscriptions:
+  losses: {layout: latin, odbc: "Driver=SQLite3;Database=$work/losses.db", query: SELECT * FROM losses}
+END
+shouwang feed read --subscriptions "$work/subscriptions.yaml" >>"$work/import.log" 2>&1
+is "$(words 308)" 谢伟 "a layout's charset is not that of a database's driver"
 sed -i /^charset/d "$work/rules/feeds/latin.yaml"
 row 305 | gbk | post a 'text/csv; charset=gb2312' >/dev/null
 is "$(words 305)" 谢伟 "which needs no declaration in the layout"
 row 306 | sed 's|,|<td>|g; s|^|<tr><td>|; 1s|^|<meta charset="gbk"><table>|; $s|$|</table>|' | gbk | import d.xls
 is "$(words 306)" 谢伟 "nor does a web page that names its own"
+
+# The upgrade notes' repair: a stored file comes again while its charset is not declared.
+sed -i '$a key: [lost]' "$work/rules/feeds/latin.yaml"
+row 309 | gbk | post a 'text/csv; charset=gbk' >/dev/null
+row 309 | gbk | import e.csv
+shouwang event retract "$work/e.csv" --by 王芳 --reason 乱码 >>"$work/import.log" 2>&1
+is "$? $(words 309 | xargs)" "0 谢伟 лΰ" "a misread file can be retracted"
+sed -i '$a charset: GBK' "$work/rules/feeds/latin.yaml"
+like "$(shouwang event import "$work/e.csv" 2>&1)" "1 stored, 0 known already" "and imported again"
+is "$(words 309 | tail -1)" 谢伟 "in its charset"
 
 # ---- replies -------------------------------------------------------------------------------------
 reply() { call_in mo "id=$1&from=13700137000&text=$(od -An -tx1 | tr ' ' %)${2:-}"; }
