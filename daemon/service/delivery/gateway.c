@@ -300,7 +300,7 @@ struct sw_gateways *sw_gateways_load(const struct sw_yaml *config, const char *p
         g->at = SW_ARENA_ARRAY(&g->arena, struct sw_gateway, config->count);
         for (const struct sw_yaml *entry = config->first; entry != NULL; entry = entry->next)
             load_gateway(&b, entry);
-        if (config->first != NULL && sw_gateway_find(g, SW_STR("sms")) == NULL)
+        if (config->first != NULL && sw_yaml_get(config, "sms") == NULL)
             sw_diag_add(diag, SW_WARNING, config->first->key_at,
                         _("no gateway is called sms, so text messages wait; give that name to the "
                           "gateway that sends them"));

@@ -66,6 +66,13 @@ configure aliyun 'templates: [{id: SMS_1, any: true, text: "提醒：${a}，${b}
 said=$(check)
 like "$said" "error: templates: expected each template's name and the provider's id" "a list in place of the map is an error"
 like "$said" "exit 1" "which fails the check"
+is "$(grep -c 'no gateway is called sms' <<<"$said")" 0 "the faulty gateway is not also reported as missing"
+configure aliyun 'concurrency: many'
+said=$(check)
+is "$(grep -c 'error: concurrency' <<<"$said") $(grep -c 'no gateway is called sms' <<<"$said")" "1 0" "nor is one with a bad value"
+configure aliyun "$ids"
+sed -i 's/^  sms:/  texts:/' "$SHOUWANG_CONFIG"
+like "$(check)" "no gateway is called sms" "one with another name is"
 configure aliyun "$(sed -E 's/"(visit1|village)":"\w+"/"\1":"SMS_1"/g' <<<"$ids")"
 like "$(check)" "error: the gateway sms has the same template id for visit1 and village" "an id that was pasted twice"
 configure aliyun "$(sed -E 's/"(visit1|village)":"\w+",//g' <<<"$ids")"
