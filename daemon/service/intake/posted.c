@@ -186,6 +186,6 @@ enum sw_refusal sw_post_read(const struct sw_post *in, struct sw_posted *out, st
     sw_fail(
         err, SW_EINVALID,
         _("Content-Type must be application/cloudevents+json, application/cloudevents-batch+json, "
-          "application/json or application/cap+xml, and the body not compressed"));
+          "application/json, application/cap+xml or text/csv, and the body not compressed"));
     return SW_REFUSED_UNKNOWN_TYPE;
 }

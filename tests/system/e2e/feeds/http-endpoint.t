@@ -43,6 +43,7 @@ is "$(mixed) $(counts)" "422 [0,2,2]" "a request sent again counts once"
 is "$(echo ' [ ] ' | post yibao) $(counts)" "202 [0,0,0]" "an empty batch"
 is "$(echo "[$(bill cut),{" | post yibao) $(logged '"cut"')" "400 0" "of one that breaks off nothing is stored"
 is "$(yes {} | head -1001 | batch | post yibao) $(echo 欧阳雪梅,1 | post yibao csv)" "413 415" "too many; no events"
+like "$(cat "$work/answer")" text/csv "the refusal names the type for rows"
 oversized() { head -c 300000 /dev/zero | post "$@"; }
 is "$(oversized yibao) $(oversized yibao json -H 'Transfer-Encoding: chunked')" "413 413" "too large"
 is "$(items event rejected | jq -r 'select(.kind.name == "too_large") | .feed' | sort -u)" 医保局 "which is listed under its feed"
