@@ -79,7 +79,8 @@ void sw_daemon_wait_for_engine(struct sw_daemon *d);
 bool sw_daemon_listen(struct sw_daemon *d, struct sw_httpd **out, struct sw_str where);
 /* Opens the ZeroMQ endpoints. */
 bool sw_daemon_open_endpoints(struct sw_daemon *d);
-/* Opens the control socket, and the HTTP server for events and the API if it is configured. */
+/* Opens the control socket. Also opens the HTTP server for events and the API, if the configuration
+ * gives it an address. */
 bool sw_daemon_open_web(struct sw_daemon *d);
 /* Opens the socket of `feed read` for the group shouwang-reader. If the daemon is not in that
  * group, as in a hosted county, the socket keeps the daemon's own group. */

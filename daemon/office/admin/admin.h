@@ -11,13 +11,15 @@ struct sw_office;
 
 /* ---- start and stop -------------------------------------------------------------------------- */
 
-/* Prepares `api` for running calls, and starts the office's background work. */
+/* Prepares `api` for running calls, and starts the background work: processing uploads, indexing
+ * households for the search, and counting the queues for the engine. */
 struct sw_office *sw_office_start(struct sw_api *api);
-/* Suspends or resumes that work. Call it when a rebuild of the engine begins or ends. */
+/* Suspends or resumes calls and uploads. Call it when a rebuild of the engine begins or ends. */
 void sw_office_follow_rebuild(struct sw_office *office);
-/* Stops it, and fails the unfinished calls. Call it before the service is closed. Accepts NULL. */
+/* Stops the background work, and fails the unfinished calls. Call it before sw_service_close().
+ * Accepts NULL. */
 void sw_office_stop(struct sw_office *office);
-/* Frees the office, after the service has been closed. Accepts NULL. */
+/* Frees what sw_office_start() has allocated. Call it after sw_service_close(). Accepts NULL. */
 void sw_office_free(struct sw_office *office);
 
 /* ---- the status: totals only, with nothing about a household or a person --------------------- */

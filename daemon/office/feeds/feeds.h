@@ -76,7 +76,7 @@ void sw_rejected_print_drop(struct sw_call *call, size_t n);
 
 /* ---- uploads --------------------------------------------------------------------------------- */
 
-/* Returns the daemon's uploads, after deleting what has expired or was erased. */
+/* Deletes the uploaded data that has expired or was erased, and returns the list of uploads. */
 struct sw_uploads *sw_call_uploads(struct sw_call *call);
 
 #endif

@@ -53,7 +53,7 @@ struct sw_national_row {
     bool has_listed_idno; /* the row has the imported identity number, and not the one in force */
 };
 
-/* Writes the row into the open object, with the columns' titles as keys. */
+/* Writes the row into the JSON object that is open in `out`, with the column titles as keys. */
 void sw_national_row_put(const struct sw_result *out, const struct sw_national_row *row);
 
 #endif

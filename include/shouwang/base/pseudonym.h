@@ -7,12 +7,12 @@
  *     110101199003078515  id~kfojmhcbaadpnglmebkiohcd~8515   valid; ends in its last four digits
  *     110101199003078516  no-check~bfcgjoamdihpklenfabcolgj  invalid; the prefix names the fault
  *     13800138000         tel~clnmabohgfedpkijbmacgond~8000
- *     阿卜杜拉·买买提     name~bhdoapmkfcnjgeilmbdpahco~阿*  normalised first
- * (base/personal/name.h) 王芳                staff~ofcbjmhaalpdnegkmibkcohd~王* the name of a
- * member of staff 三组                text~gpaibdmkcnofjehlabmdkcop      an address, village group
- * or the like
+ *     阿卜杜拉·买买提     name~bhdoapmkfcnjgeilmbdpahco~阿*  a name
+ *     王芳                staff~ofcbjmhaalpdnegkmibkcohd~王* the name of a member of staff
+ *     三组                text~gpaibdmkcnofjehlabmdkcop      an address, village group or the like
  *
- * A token never has more than four digits in a row, so pseudonymising twice changes nothing. */
+ * A name is normalised first (base/personal/name.h). A token never has more than four digits in a
+ * row, so pseudonymising twice changes nothing. */
 #ifndef SHOUWANG_BASE_PSEUDONYM_H
 #define SHOUWANG_BASE_PSEUDONYM_H
 

@@ -10,7 +10,8 @@ enum stage_result {
     STAGE_GO_ON,
     /* The input has its answer, or will get it after the commit. That may be SW_ACK_LATER. */
     STAGE_ANSWERED,
-    /* The service cannot take the input yet. Its source gets no answer, and is called back. */
+    /* The service cannot take the input yet, and sends no acknowledgement. It calls the source's
+     * resume() when the input should be pushed again. */
     STAGE_LATER
 };
 
@@ -47,7 +48,7 @@ bool sw_offer_is_form(const struct sw_offer *o);
 
 /* ---- arrival.c ---------------------------------------------------------------------------- */
 
-/* Converts the body to UTF-8. Bytes that cannot be decoded stay. */
+/* Converts the body to UTF-8. A byte that cannot be decoded leaves the text invalid. */
 entrance_stage sw_entrance_decode;
 /* Parses an event. One that is not JSON goes on without a tree, and is rejected when it has its
  * pseudonyms. */

@@ -34,7 +34,7 @@ static const struct stage event[] = {
     {sw_entrance_catch_up, IN_TURN},           /* midnights and timers up to then */
     {sw_entrance_apply_event, IN_TURN},        /* the engine decides */
     {sw_entrance_answer, IN_TURN},             /* stored, repeated or refused */
-    {sw_entrance_note_sequence, AFTER_ANSWER}, /* its number is no longer missing */
+    {sw_entrance_note_sequence, AFTER_ANSWER}, /* mark its sequence number received */
     {0},
 };
 

@@ -1,8 +1,8 @@
 /* clocks.c - the timer of a case: reminders and escalation when a duty is not done in time.
  *
  *      since ────50────────100 = due────────150──────►    percent of the time allowed
- *              remind    late, remind,     escalate       (rules/workflow/stages.c defines the
- * stages escalate          further up      of each level)
+ *              remind    late, remind,     escalate       (rules/workflow/stages.c defines
+ *                        escalate          further up      the stages of each level)
  *
  * A deadline in working days or hours is counted in working time. Nights, weekends and holidays do
  * not bring it nearer, and the stages after it fall in working hours too. A deadline in plain hours
