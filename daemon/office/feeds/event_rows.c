@@ -10,6 +10,7 @@
 #include "core/model/events/imported.h"
 #include "core/rules/folder.h"
 #include "office/feeds/feeds_internal.h"
+#include "office/feeds/whole_rows.h"
 #include "office/tables/tables.h"
 #include "service/config/config.h"
 #include "service/store/query.h"
@@ -152,6 +153,26 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
     finish(a);
 }
 
+/* Refuses the row if one of its entries of the register would be refused. */
+static void try_events(struct attempt *a, const struct sw_str *event, uint32_t n,
+                       struct sw_str author)
+{
+    struct sw_call *call = a->batch->call;
+    struct sw_row_trial trial = {0};
+    struct sw_err err;
+
+    for (uint32_t i = 0; i < n && a->why.n == 0; i++) {
+        const enum sw_refusal why =
+            sw_try_entry(call->api->service, &trial, event[i], author, &call->arena, &err);
+
+        if (why == SW_ACCEPTED)
+            continue;
+        a->why = sw_arena_str(&call->arena, sw_str(err.text));
+        a->code = sw_str(sw_refusal_name(why));
+    }
+    sw_intern_free(&trial.added);
+}
+
 /* Offers the events of the open table, unless its row is refused. */
 static void offer_events(struct attempt *a, const struct sw_rejected_row *r, struct sw_str import)
 {
@@ -188,6 +209,7 @@ static void offer_events(struct attempt *a, const struct sw_rejected_row *r, str
     }
     if (a->line == 0 && events.n == 0)
         a->why = sw_str(_("this row would be skipped; drop it instead"));
+    try_events(a, events.at, events.n, offer.author);
     for (uint32_t i = 0; i < events.n && a->why.n == 0 && !a->is_abandoned; i++) {
         offer.body = events.at[i];
         a->awaited++;

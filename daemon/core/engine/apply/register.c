@@ -1,9 +1,15 @@
 /* register.c - applies a change of the register, and evaluates the households that it affects. */
+#include "core/engine/apply/register.h"
 #include "base/text/i18n.h"
 #include "core/engine/cases/changes/changes.h"
+#include "core/engine/erase/erase.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/state/saving/audit_trail.h"
+#include "core/model/events/imported.h"
+#include "core/model/register/references.h"
+
+#define NEEDS_MANAGE N_("only a person with the permission manage can enter an identity number")
 
 void sw_grow_registered(struct sw_engine *e)
 {
@@ -94,9 +100,7 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
     struct sw_changed changed;
 
     if (is_typed_number(e, env) && lacks_permission(e, env))
-        return sw_refuse(
-            e, SW_REFUSED_CONFLICT,
-            _("only a person with the permission manage can enter an identity number"));
+        return sw_refuse(e, SW_REFUSED_CONFLICT, _(NEEDS_MANAGE));
     e->ctx.why = sw_registry_apply(&e->registry, &e->arena, e->rules->schema, env, e->now, &changed,
                                    e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
@@ -130,4 +134,79 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
                          SW_STR("登记了一位成员的身份证号，部门按这个号报来的记录都算作这户的"));
     sw_pending_retry(e, env, idno);
     return SW_VERDICT_ACCEPTED;
+}
+
+/* ---- trying a row ------------------------------------------------------------------------- */
+
+/* Checks whether the row's sender may not enter the identity number of this person's event. */
+static bool lacks_row_permission(const struct sw_engine *e, const struct sw_row_trial *trial,
+                                 const struct sw_envelope *env)
+{
+    const struct sw_registry *r = &e->registry;
+    const uint32_t h = sw_registry_household(r, sw_json_word(env->data, "household"));
+    const uint32_t area = trial->area.n > 0 ? sw_registry_area(r, trial->area)
+                          : h == SW_NONE    ? SW_NONE
+                                            : sw_place_of(e, h);
+    struct sw_str author = sw_json_text(env->whole, SW_AUTHOR);
+    uint32_t cadre;
+
+    if (!is_typed_number(e, env) || !sw_str_drop_front(&author, "account/"))
+        return false;
+    cadre = sw_intern_find(&r->cadre_id, author);
+    return cadre != SW_NONE && !sw_has_permission(e, cadre, SW_PERMISSION_MANAGE, area);
+}
+
+static bool is_added(const struct sw_row_trial *trial, struct sw_str id)
+{
+    return id.n > 0 && sw_intern_find(&trial->added, id) != SW_NONE;
+}
+
+/* Notes what an event registers, for the later events of its row. */
+static void note_added(struct sw_row_trial *trial, const struct sw_envelope *env)
+{
+    struct sw_str id = env->subject;
+    struct sw_str kind;
+
+    sw_str_split(&id, '/', &kind);
+    sw_intern_add(&trial->added, id);
+    if (!sw_str_is(kind, "household"))
+        return;
+    sw_intern_add(&trial->added, sw_json_text(env->data, SW_NATIONAL_ID));
+    trial->area = sw_json_text(env->data, "area");
+}
+
+enum sw_refusal sw_register_try(const struct sw_engine *e, struct sw_row_trial *trial,
+                                struct sw_str event, struct sw_arena *arena, struct sw_err *err)
+{
+    const struct sw_schema *schema = e->rules->schema;
+    enum sw_refusal rc = sw_registry_resolve(&e->registry, arena, schema, &event, err);
+    struct sw_json *household;
+    struct sw_envelope env;
+    struct sw_str unknown;
+
+    if (rc != SW_ACCEPTED || event.n == 0)
+        return rc;
+    rc = sw_envelope_read(arena, event, &env, err);
+    if (rc != SW_ACCEPTED || !sw_is_register_row(&env))
+        return rc;
+    /* All events of a row have one time, so that cannot tell them apart. */
+    rc = sw_row_try(&e->registry, arena, schema, &env, env.time > e->now ? env.time : e->now,
+                    &unknown, err);
+    if (rc != SW_ACCEPTED && !is_added(trial, unknown))
+        return rc;
+    if (lacks_row_permission(e, trial, &env)) {
+        sw_fail(err, SW_EINVALID, "%s", _(NEEDS_MANAGE));
+        return SW_REFUSED_CONFLICT;
+    }
+    household = sw_json_get(env.data, "household");
+    if (household != NULL && is_added(trial, household->text))
+        household->text = SW_STR(""); /* the row may register an erased household again */
+    if (sw_is_about_erased(e, &env)) {
+        sw_fail(err, SW_EINVALID,
+                _("this event is about a person who was erased on request; to admit the "
+                  "person again, register them with today's date"));
+        return SW_REFUSED_ERASED;
+    }
+    note_added(trial, &env);
+    return SW_ACCEPTED;
 }

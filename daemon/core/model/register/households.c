@@ -251,11 +251,13 @@ enum sw_refusal sw_apply_person(struct sw_registry_change *c)
 
     if (!is_named && (is_new || (ended_of(c).kind == SW_KUNKNOWN && !c->is_row)))
         return sw_change_missing(c, "household");
-    if (is_named && household == SW_NONE)
-        return sw_change_unknown_id(c, "household", sw_change_text(c, PERSON_HOUSEHOLD));
     rc = sw_change_idno(c, &idno);
     if (rc != SW_ACCEPTED)
         return rc;
+    if (is_named && household == SW_NONE)
+        return sw_change_unknown_id(c, "household", sw_change_text(c, PERSON_HOUSEHOLD));
+    if (c->is_trial)
+        return SW_ACCEPTED;
     now = is_new ? household : r->person[person].household;
     was = record_person(c, now, is_new ? r->person_id.count : person);
     if (sw_change_repeats(c, was))
@@ -402,6 +404,8 @@ enum sw_refusal sw_apply_household(struct sw_registry_change *c)
             c, _("only facts of households can be taken back; send the right values"));
     if (sw_local_check_join(c, h) != SW_ACCEPTED)
         return SW_REFUSED_CONFLICT;
+    if (c->is_trial)
+        return SW_ACCEPTED;
     if (h == SW_NONE)
         h = sw_add_household(r, c->id);
     facts.stream = &c->schema->streams[SW_FACTS];

@@ -59,6 +59,12 @@ enum sw_refusal sw_row_compare(const struct sw_registry *r, struct sw_arena *are
                                const struct sw_schema *schema, const struct sw_envelope *in,
                                sw_time now, struct sw_row_change *out, struct sw_err *err);
 
+/* Checks whether a row would be refused, without changing anything. If it names an entry that is
+ * not registered, *unknown is that id; this is checked last for whatever the same row may add. */
+enum sw_refusal sw_row_try(const struct sw_registry *r, struct sw_arena *arena,
+                           const struct sw_schema *schema, const struct sw_envelope *in,
+                           sw_time now, struct sw_str *unknown, struct sw_err *err);
+
 /* The state of one entry, apart from the facts in its history. */
 union sw_entry_state {
     struct sw_standing household;

@@ -28,6 +28,7 @@ enum sw_refusal sw_change_unknown_id(struct sw_registry_change *c, const char *f
                                      struct sw_str id)
 {
     sw_fail(c->err, SW_ENOTFOUND, _("%s: \"%.*s\" is not registered"), field, SW_STR_ARG(id));
+    c->unknown = id;
     return SW_REFUSED_UNKNOWN_SUBJECT;
 }
 
@@ -40,7 +41,8 @@ bool sw_change_repeats(struct sw_registry_change *c, enum sw_recorded was)
 
 bool sw_change_seen(struct sw_registry_change *c, struct sw_history *h)
 {
-    return !c->is_row && sw_change_repeats(c, sw_history_note(h, c->event.key, c->event.content));
+    return c->is_trial ||
+           (!c->is_row && sw_change_repeats(c, sw_history_note(h, c->event.key, c->event.content)));
 }
 
 uint32_t sw_change_text_number(struct sw_registry_change *c, uint32_t field)
@@ -232,15 +234,15 @@ static enum sw_refusal apply_assignment(struct sw_registry_change *c)
         sw_change_given(c, OF_AREA) != sw_change_given(c, BY_TEAM))
         return sw_change_conflict(
             c, _("an assignment is a household with a cadre or an area with a team"));
-    a.who = find_staff(c, a.of_area ? SW_ETEAM : SW_ECADRE, who_field);
-    if (a.who == SW_NONE)
-        return sw_change_unknown_id(c, a.of_area ? "team" : "cadre", sw_change_text(c, who_field));
     a.subject = a.of_area ? (uint32_t)c->event.value[OF_AREA].i
                           : sw_registry_household(r, sw_change_text(c, OF_HOUSEHOLD));
     if (a.subject == SW_NONE)
         return sw_change_unknown_id(c, "household", sw_change_text(c, OF_HOUSEHOLD));
     if (a.until < a.from)
         return sw_change_conflict(c, _("until lies before from"));
+    a.who = find_staff(c, a.of_area ? SW_ETEAM : SW_ECADRE, who_field);
+    if (a.who == SW_NONE)
+        return sw_change_unknown_id(c, a.of_area ? "team" : "cadre", sw_change_text(c, who_field));
     if (sw_change_seen(c,
                        a.of_area ? &r->area[a.subject].history : &r->household[a.subject].history))
         return SW_ACCEPTED;
@@ -455,5 +457,29 @@ enum sw_refusal sw_registry_apply(struct sw_registry *r, struct sw_arena *arena,
     if (rc == SW_ACCEPTED && c.changed.reused)
         rc = sw_event_reused(in, err);
     *changed = c.changed;
+    return rc;
+}
+
+enum sw_refusal sw_row_try(const struct sw_registry *r, struct sw_arena *arena,
+                           const struct sw_schema *schema, const struct sw_envelope *in,
+                           sw_time now, struct sw_str *unknown, struct sw_err *err)
+{
+    struct sw_registry copy = *r; /* a trial only reads it */
+    struct sw_registry_change c = {.r = &copy,
+                                   .arena = arena,
+                                   .schema = schema,
+                                   .in = in,
+                                   .now = now,
+                                   .is_row = true,
+                                   .is_trial = true,
+                                   .err = err};
+    enum sw_refusal rc = sw_change_read(&c);
+
+    if (rc == SW_REFUSED_UNKNOWN_SUBJECT)
+        c.unknown = sw_json_text(in->data, c.entity == SW_EAREA ? "parent" : "area");
+    if (rc == SW_ACCEPTED && c.entity != SW_EAREA && c.entity != SW_EMATCH &&
+        !sw_change_is_permanent(&c))
+        rc = entities[c.entity].apply(&c);
+    *unknown = c.unknown;
     return rc;
 }

@@ -23,6 +23,8 @@ struct sw_registry_change {
     /* Set only with `is_row`. `has_no_facts`: the row has no new facts. `keeps_household`: the row
      * leaves the person in the current household. */
     bool has_no_facts, keeps_household;
+    bool is_trial;         /* the handler stops before its first change */
+    struct sw_str unknown; /* the id that sw_change_unknown_id() has reported */
     /* the registry event with its data parsed into typed values; event.stream describes the
      * fields */
     struct sw_event event;

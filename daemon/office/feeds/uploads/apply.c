@@ -9,6 +9,7 @@
 #include "core/rules/rules.h"
 #include "office/feeds/uploads/absence.h"
 #include "office/feeds/uploads/uploads_internal.h"
+#include "office/feeds/whole_rows.h"
 #include <fcntl.h>
 #include <shouwang/model/event.h>
 #include <shouwang/model/replace.h>
@@ -24,6 +25,7 @@ struct sw_apply {
     struct sw_sealed_file rows;
     struct sw_buf packets; /* buffered packets, of which `taken` bytes have been offered */
     size_t taken;
+    struct sw_whole_rows whole; /* the packets that were taken last, as far as they are to come */
     uint32_t row, line; /* the number, from 1, and the line of the last row that was offered */
     uint8_t *outcome;   /* each row's enum sw_row_outcome so far, by its number */
     /* The rows before this one are certain to be followed at once by another event, so they are
@@ -163,6 +165,8 @@ static bool push(struct sw_apply *a, const struct sw_offer *o)
     bool is_local = a->job->caller == SW_CALLER_LOCAL;
     const char *why;
 
+    if (a->whole.why != SW_ACCEPTED)
+        return sw_service_refuse(service, o, a->whole.why, a->whole.err.text);
     if (sw_is_row_notice(o->body, SW_ROW_RESUBMITTED) ||
         (a->lists_records && sw_is_row_notice(o->body, SW_ROW_REFUSED_KEY)))
         return sw_service_note_row(service, o);
@@ -409,7 +413,10 @@ static bool refill(struct sw_apply *a)
     const struct sw_json *closing = sw_json_first(a->summary, "closings");
     struct sw_err err;
 
-    a->taken = a->packets.n = 0;
+    if (a->taken > 0) /* a row may continue in the next piece */
+        memmove(a->packets.p, a->packets.p + a->taken, a->packets.n - a->taken);
+    a->packets.n = a->has_read_rows ? 0 : a->packets.n - a->taken;
+    a->taken = 0;
     if (!a->has_read_rows) {
         enum sw_code rc = sw_sealed_read(&a->rows, &a->packets, &err);
 
@@ -433,6 +440,17 @@ static bool refill(struct sw_apply *a)
     return true;
 }
 
+/* Takes the packets of the next row from the buffer. Returns false if it holds no complete row. */
+static bool take_row(struct sw_apply *a)
+{
+    const struct sw_str rest = sw_str_sub(sw_buf_view(&a->packets), a->taken, a->packets.n);
+    const struct sw_str row = sw_first_row(rest, a->has_read_rows);
+
+    a->taken += row.n;
+    sw_whole_rows_take(&a->whole, a->all->service, row, a->job->author, &a->scratch);
+    return row.n > 0;
+}
+
 /* Offers packets to the service for at most SLICE microseconds. Returns true if nothing is left to
  * offer. */
 static bool offer_slice(struct sw_apply *a)
@@ -440,7 +458,7 @@ static bool offer_slice(struct sw_apply *a)
     sw_time end = sw_monotonic() + SLICE;
 
     while (a->later.n == 0) {
-        struct sw_str rest = sw_str_sub(sw_buf_view(&a->packets), a->taken, a->packets.n);
+        struct sw_str rest = a->whole.packets;
         struct sw_packet packet;
 
         if (sw_monotonic() >= end) {
@@ -448,13 +466,14 @@ static bool offer_slice(struct sw_apply *a)
             return false;
         }
         sw_arena_reset(&a->scratch);
-        if (sw_packet_take(&rest, &packet) != SW_OK) {
-            if (!refill(a))
-                return a->has_queued_closing;
-        } else if (offer(a, packet)) {
-            a->taken = a->packets.n - rest.n;
-        } else {
+        if (sw_packet_take(&rest, &packet) == SW_OK) {
+            if (!offer(a, packet))
+                return false;
+            a->whole.packets = rest;
+        } else if (sw_service_postpones(a->all->service, &a->all->source)) {
             return false;
+        } else if (!take_row(a) && !refill(a)) {
+            return a->has_queued_closing;
         }
     }
     return true;
@@ -556,6 +575,7 @@ void sw_apply_stop(struct sw_uploads *all)
     ev_timer_stop(all->loop, &a->slice);
     sw_sealed_close(&a->rows);
     sw_buf_free(&a->packets);
+    sw_whole_rows_free(&a->whole);
     sw_arena_free(&a->arena);
     sw_arena_free(&a->scratch);
     sw_absence_free(&a->absence);

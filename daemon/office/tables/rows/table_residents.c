@@ -434,6 +434,8 @@ static void emit_person(struct table_sheet *t, struct sw_str number)
     bool is_same = true;
     uint32_t before = 0;
 
+    if (id.n == 0 && is_head(t) && !has_ended(t))
+        return; /* the row stands for the household alone, as in the county's own export */
     if (id.n == 0 && t->file->why.n == 0)
         table_refuse(t, SIZE_MAX, _("the person has neither a number nor an identity number"));
     sw_buf_clear(w.out);
