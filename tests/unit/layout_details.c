@@ -74,6 +74,8 @@ static const char *valid_cell(const struct sw_layout *l, size_t column, unsigned
         return "户主";
     if (f == NULL || sw_str_is(f->name, "idno"))
         return row == 0 ? "610999195001010014" : "610999194803120026";
+    if (sw_str_is(f->name, "phone"))
+        return "13900000009";
     if (l->kind == SW_LAYOUT_RESIDENTS && sw_str_is(f->name, "labor"))
         return "普通劳动力"; /* the same column gives the skill */
     if (sw_str_ends(f->name, SW_STR("_12m")) && !sw_str_is(f->name, "income_12m") &&

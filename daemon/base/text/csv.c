@@ -85,14 +85,71 @@ static bool is_guarded(struct sw_str field)
            (const char *)memchr(field.p + 2, '"', field.n - 2) == field.p + field.n - 1;
 }
 
+static bool at_end_of_field(const struct sw_csv *c)
+{
+    return c->rest.n == 0 || c->rest.p[0] == separator(c) || at_newline(c);
+}
+
+/* Consumes the rest of a line, and returns the number of its fields if quotes mean nothing. */
+static size_t skip_fields(struct sw_csv *c)
+{
+    size_t n = 1;
+
+    for (; c->rest.n > 0 && !at_newline(c); skip(c, 1))
+        n += c->rest.p[0] == separator(c);
+    if (c->rest.n > 0)
+        skip_newline(c);
+    return n;
+}
+
+/* Checks whether the quoted field from `c` to `end`, which follows `before` fields, swallows rows:
+ * the line in which it begins is a whole row, and so is a later one. */
+static bool swallows_rows(struct sw_csv c, const char *end, size_t before)
+{
+    const size_t n = (size_t)(end - c.rest.p);
+
+    if (c.widest < 3 || (memchr(c.rest.p, '\n', n) == NULL && memchr(c.rest.p, '\r', n) == NULL) ||
+        before + skip_fields(&c) < c.widest)
+        return false;
+    while (c.rest.n > 0 && c.rest.p < end) {
+        if (skip_fields(&c) >= c.widest)
+            return true;
+    }
+    return false;
+}
+
+/* Reads a field that starts with a quote, which may be a part of its text. A quote that is still
+ * open in a last line without an ending is a fault, because the file may have been cut off. */
+static struct sw_str lenient_field(struct sw_csv *c, struct sw_arena *arena, struct sw_csv_row *row)
+{
+    const struct sw_csv start = *c;
+    const char *fault = NULL;
+    struct sw_str field = quoted_field(c, arena, &fault);
+
+    if (fault != NULL && c->line == start.line) {
+        row->fault = fault;
+        return field;
+    }
+    if (fault == NULL && at_end_of_field(c)) {
+        if (!swallows_rows(start, c->rest.p, row->n))
+            return field;
+        row->has_stray_quote = true;
+    }
+    *c = start;
+    return plain_field(c);
+}
+
 static void read_field(struct sw_csv *c, struct sw_arena *arena, struct sw_csv_row *row)
 {
+    const bool is_quoted = c->rest.n > 0 && c->rest.p[0] == '"';
     const char *at = c->rest.p;
     struct sw_str field;
 
-    if (c->rest.n > 0 && c->rest.p[0] == '"') {
+    if (c->is_lenient) {
+        field = is_quoted ? lenient_field(c, arena, row) : plain_field(c);
+    } else if (is_quoted) {
         field = quoted_field(c, arena, &row->fault);
-        if (c->rest.n > 0 && c->rest.p[0] != separator(c) && !at_newline(c)) {
+        if (!at_end_of_field(c)) {
             row->fault = N_("text behind a closing quote");
             plain_field(c);
         }
@@ -132,10 +189,7 @@ static void resume_at_next_line(struct sw_csv *c, struct sw_str begin, const str
 {
     c->rest = begin;
     c->line = row->line - 1;
-    while (c->rest.n > 0 && !at_newline(c))
-        skip(c, 1);
-    if (c->rest.n > 0)
-        skip_newline(c);
+    skip_fields(c);
 }
 
 bool sw_csv_next(struct sw_csv *c, struct sw_arena *arena, struct sw_csv_row *row)
@@ -151,10 +205,13 @@ bool sw_csv_next(struct sw_csv *c, struct sw_arena *arena, struct sw_csv_row *ro
     row->line = c->line + 1;
     row->n = 0;
     row->fault = NULL;
+    row->has_stray_quote = false;
     begin = c->rest;
     read_record(c, arena, row);
     if (row->fault != NULL)
         resume_at_next_line(c, begin, row);
+    else if (row->n > c->widest)
+        c->widest = row->n;
     return true;
 }
 

@@ -19,6 +19,10 @@ struct sw_csv {
     /* Accept fields of the form ="…", which spreadsheets use to treat digits as text. Such a field
      * is returned unchanged, including the = and the quotes. */
     bool guarded;
+    /* Accept what people type, and programs that only join their fields: a quote that does not
+     * enclose a field is text. So is one that would enclose whole rows. */
+    bool is_lenient;
+    size_t widest; /* the most fields that a record has had so far */
 };
 
 struct sw_csv_row {
@@ -30,6 +34,8 @@ struct sw_csv_row {
     /* NULL for a good record; otherwise an untranslated error message, to be passed to _(). After
      * an error the reader resumes at the next line, even if a quote was left open. */
     const char *fault;
+    /* By RFC 4180, a quote in this record would enclose later rows. It was taken for text. */
+    bool has_stray_quote;
 };
 
 /* Reads the next record into *row, skipping blank lines. Returns false at the end of the input.

@@ -196,8 +196,10 @@ struct sw_yaml *sw_yaml_parse(struct sw_arena *arena, struct sw_str file, struct
 {
     struct reader r = {.arena = arena, .diag = diag};
     struct sw_yaml *root;
-    size_t bad = sw_utf8_check(text);
+    size_t bad;
 
+    sw_str_drop_front(&text, "\xef\xbb\xbf"); /* Notepad's byte order mark */
+    bad = sw_utf8_check(text);
     r.whole.file = sw_arena_str(arena, file);
     r.whole.text = sw_arena_str(arena, text);
     if (bad < text.n) {

@@ -126,9 +126,10 @@ static void put_input(struct sw_listing *l, const void *item)
 static bool is_row_of(const struct sw_rejected_row *r, struct sw_str import)
 {
     struct sw_arena arena = {0};
-    const struct sw_json *record = sw_refused_parse(&arena, r->body);
-    bool is =
-        record != NULL && (import.n == 0 || sw_str_eq(sw_json_text(record, SW_IMPORT_ID), import));
+    struct sw_json *record;
+    bool is = sw_is_row_notice(r->body, SW_ROW_REFUSED_KEY) &&
+              sw_json_parse(&arena, r->body, &record, NULL) == SW_OK &&
+              (import.n == 0 || sw_str_eq(sw_json_text(record, SW_IMPORT_ID), import));
 
     sw_arena_free(&arena);
     return is;

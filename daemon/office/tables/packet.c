@@ -21,7 +21,7 @@ enum sw_code sw_packet_take(struct sw_str *rest, struct sw_packet *out)
     if (rest->n < sizeof(h))
         return SW_ENOTFOUND;
     memcpy(&h, rest->p, sizeof(h));
-    if (h.kind > SW_PACKET_FAILURE || h.size > SW_PACKET_MAX)
+    if (h.kind > SW_PACKET_DOUBT || h.size > SW_PACKET_MAX)
         return SW_EINVALID;
     if (rest->n - sizeof(h) < h.size)
         return SW_ENOTFOUND;

@@ -36,15 +36,19 @@ enum sw_packet_kind {
     /* Why the row `line` is refused. The daemon's refusal code may precede the reason,
      * enclosed in tabs. */
     SW_PACKET_REFUSED,
-    SW_PACKET_SAMPLE, /* the result of sw_table_sample() for a file that no layout fits */
+    SW_PACKET_SAMPLE, /* the result of sw_table_sample() or sw_table_sample_unread() */
     /* A JSON object. `import` is the id by which the file can be retracted, `layout` and `feed` say
      * what was recognised, `is_register` is true for a table of the register, `remarks` are lines
      * for the report, `skipped` counts the rows that hold no data, `sheets` names the sheets that
      * are read, `is_list` is true if the file can be a part of a whole list, and `closings` are the
      * events that end a department's delivery. `is_bad_news` is true if the rows report trouble.
-     * `columns` is from sw_table_columns(). Each may be absent. */
+     * `columns` is from sw_table_columns(), `doubts` from sw_table_describe_doubts(), and
+     * `doubt_count` counts the SW_PACKET_DOUBT. Each may be absent. */
     SW_PACKET_SUMMARY,
-    SW_PACKET_FAILURE /* why the file as a whole cannot be used */
+    SW_PACKET_FAILURE, /* why the file as a whole cannot be used */
+    /* Why the row `line` needs a person although it counts, or why the table there is not read. It
+     * has the form of SW_PACKET_REFUSED, with the code SW_ROW_DOUBT, and follows all rows. */
+    SW_PACKET_DOUBT
 };
 
 struct sw_packet {

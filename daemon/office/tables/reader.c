@@ -102,6 +102,29 @@ static void emit_rows(struct reader *r)
     sw_buf_free(&marked);
 }
 
+/* Emits what needs a person although the file is read, with a sample of what a clerk can match. */
+static void emit_doubts(struct reader *r)
+{
+    struct sw_buf text = {0};
+    struct sw_str rest, notice;
+    size_t n;
+    const struct sw_refused_row *doubts = sw_table_doubts(r->table, &n);
+
+    sw_table_close_gaps(r->table, &text);
+    for (rest = sw_buf_view(&text); rest.n > 0 && sw_str_split(&rest, '\n', &notice);)
+        emit(r, SW_PACKET_EVENT, 0, notice);
+    for (size_t i = 0; i < n; i++) {
+        sw_buf_clear(&text);
+        sw_buf_printf(&text, "\t" SW_ROW_DOUBT "\t%.*s", SW_STR_ARG(doubts[i].why));
+        emit(r, SW_PACKET_DOUBT, doubts[i].line, sw_buf_view(&text));
+    }
+    sw_buf_clear(&text);
+    if (sw_table_sample_unread(r->table, &(struct sw_jw){.out = &text}) > 0 &&
+        text.n < SW_PACKET_MAX / 4)
+        emit(r, SW_PACKET_SAMPLE, 0, sw_buf_view(&text));
+    sw_buf_free(&text);
+}
+
 /* Emits the rows that the request lists as refused: the record of each with its reason in the
  * table's own words. */
 static void emit_records(struct reader *r)
@@ -235,9 +258,15 @@ static void emit_summary(struct reader *r)
 {
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
+    size_t doubts;
 
     sw_jw_object(&w);
     sw_jw_member(&w, "import", sw_str(r->import));
+    sw_table_doubts(r->table, &doubts);
+    sw_jw_member_int(&w, "doubt_count", (int64_t)doubts);
+    sw_table_describe_doubts(r->table, &r->remarks);
+    sw_jw_member(&w, "doubts", sw_buf_view(&r->remarks));
+    sw_buf_clear(&r->remarks);
     sw_table_describe(r->table, &r->remarks);
     summarise_layouts(r, &w);
     sw_jw_list(&w, "sheets");
@@ -256,10 +285,12 @@ void sw_read_table(const struct sw_reading *reading)
     struct sw_err err;
 
     if (open_table(&r)) {
-        if (reading->refused.n > 0)
+        if (reading->refused.n > 0) {
             emit_records(&r);
-        else
+        } else {
             emit_rows(&r);
+            emit_doubts(&r);
+        }
         if (sw_table_status(r.table, &err) == SW_OK)
             emit_summary(&r);
         else

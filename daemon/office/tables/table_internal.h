@@ -12,7 +12,8 @@
 enum {
     TABLE_TOP_ROWS = 32, /* the rows at the top of a sheet that are searched for its header */
     TABLE_OFFERS = 3,    /* the most layouts that are offered for a sheet */
-    TABLE_ID_SIZE = 40   /* size of an event's id: "row-", 32 hexadecimal digits and a NUL */
+    TABLE_SHEETS = 1 << (32 - SW_LINE_BITS), /* the most tables in a file */
+    TABLE_ID_SIZE = 40 /* size of an event's id: "row-", 32 hexadecimal digits and a NUL */
 };
 
 /* ---- cells (table_cell.c) ----------------------------------------------------------------- */
@@ -20,9 +21,11 @@ enum {
 /* Checks whether a cell is empty or holds a word for "no value", such as "-", "无" or one of the
  * layout's `blank:` words. */
 bool table_is_blank(const struct sw_layout *l, struct sw_arena *arena, struct sw_str cell);
+/* Checks whether a cell is a word for yes, such as 是. */
+bool table_is_yes(struct sw_str cell);
 /* Normalises the number of a person, household or area to the form used in the register. Returns
- * false with *why if the cell holds a spreadsheet error, a rounded number or more than 200
- * bytes. */
+ * false with *why if the cell holds a spreadsheet error, a rounded number, a stray quote or
+ * more than 200 bytes. */
 bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str cell,
                 struct sw_str *out, struct sw_err *why);
 /* Converts a cell to the JSON value of the column's field. A blank cell of an optional field yields
@@ -30,9 +33,10 @@ bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str c
 bool table_value(struct sw_arena *arena, const struct sw_layout *l,
                  const struct sw_layout_column *c, struct sw_str cell, struct sw_json *out,
                  struct sw_err *why);
-/* Rounds a cell to fen, with any sign and size; `shift` is as in struct sw_layout_column. Returns
- * false with the reason in *why. */
-bool table_fen(struct sw_str cell, int64_t shift, int64_t *fen, struct sw_err *why);
+/* Rounds a cell for the field `f` to fen, with any sign and size; `shift` is as in struct
+ * sw_layout_column. Returns false with the reason in *why. */
+bool table_fen(const struct sw_field *f, struct sw_str cell, int64_t shift, int64_t *fen,
+               struct sw_err *why);
 /* Checks whether table_fen() would read a cell without rounding. */
 bool table_is_whole_fen(struct sw_str cell, int64_t shift);
 /* Parses a date like sw_cell_date(), and also a month if the layout allows that. */
@@ -89,6 +93,40 @@ struct table_unread {
     uint32_t line[20]; /* of the first ones */
 };
 
+/* The lines from `from` up to, but not including, `to`. */
+struct table_lines {
+    uint32_t from, to;
+};
+
+/* The part of a sheet that one table takes. All zeros stand for the whole sheet. */
+struct table_span {
+    struct table_lines lines; /* `to` is 0 in the sheet's last table */
+    /* The elements of the file's `repeats` that lie in this table. */
+    size_t first_repeat, n_repeats;
+    bool has_records; /* it is more than headings, notes and instructions */
+    bool has_idnos;
+};
+
+struct table_spans {
+    struct table_span *at;
+    size_t cap;
+    uint32_t n;
+};
+
+/* A table with records that is not read. */
+struct table_gap {
+    size_t sheet; /* its sheet's number in the grid */
+    struct table_span span;
+    struct sw_str why;
+};
+
+/* The number of a sheet's rows that are doubtful for one reason. */
+struct table_doubt {
+    struct sw_str what;
+    uint32_t rows, first;
+};
+
+/* One table. It is usually a whole sheet, and is called so. */
 struct table_sheet {
     struct sw_table *file;
     struct table_part *part;
@@ -97,6 +135,7 @@ struct table_sheet {
     size_t index;                   /* the sheet's number in the grid */
     uint32_t base;                  /* added to a row's number, it gives the row's line */
     struct sw_str name;
+    struct table_span span;
     struct sw_arena head_arena, row_arena;
     /* The first rows, with long cells cut, and the same rows normalised for comparison, with and
      * without the decoration of titles. */
@@ -137,6 +176,9 @@ struct table_sheet {
     uint32_t first_hidden;
     SW_ROWS(struct table_skipped) skipped;
     SW_ROWS(struct table_unread) unread;
+    SW_ROWS(struct table_doubt) doubts;
+    size_t lost_cell;    /* 1 + the position of an unreadable number in the current row, or 0 */
+    bool needs_matching; /* a column that is not read has a word of `watch:` */
 };
 
 /* One result of sw_table_next(). */
@@ -152,10 +194,16 @@ struct sw_table {
     struct sw_arena arena;
     SW_ROWS(struct table_sheet *) sheets; /* the sheets that are read */
     SW_ROWS(struct table_part *) parts;
-    SW_ROWS(struct sw_str) unread;        /* for each other sheet, a sentence that says why */
-    size_t current;                       /* index in `sheets` of the sheet that is being read */
-    bool has_started;                     /* the grid is positioned in that sheet */
-    SW_ROWS(struct table_result) results; /* of the current row; the texts are in its arena */
+    SW_ROWS(struct table_gap) gaps;
+    SW_ROWS(struct sw_str) unread; /* for each sheet without records, why it is not read */
+    SW_ROWS(struct sw_refused_row) doubtful; /* the gaps, and the doubtful rows so far */
+    SW_ROWS(struct table_lines) repeats;     /* captions and headings in the middle of a table */
+    struct sw_intern titles, subject_titles; /* of all layouts, without decoration and units */
+    char import[TABLE_ID_SIZE];              /* a hash of the file */
+    bool has_several;                        /* the file has more than one sheet or table */
+    size_t current;                          /* index in `sheets` of the sheet that is being read */
+    bool has_started;                        /* the grid is positioned in that sheet */
+    SW_ROWS(struct table_result) results;    /* of the current row; the texts are in its arena */
     size_t next_result;
     struct sw_intern reversed; /* the ids of the events that rows of this file reverse */
     bool pays_help;            /* a row of events.csv pays help */
@@ -167,6 +215,27 @@ struct sw_table {
     struct sw_buf text;    /* scratch space for an event */
     struct sw_err err;
 };
+
+/* ---- the tables of a sheet (table_split.c) ------------------------------------------------ */
+
+/* Appends the tables of a sheet to *out: at least one, which may be empty. */
+enum sw_code table_split(struct sw_table *file, size_t sheet, struct table_spans *out,
+                         struct sw_err *err);
+/* Checks whether the current row belongs to a caption and headings that repeat its table's own. */
+bool table_is_repeated_head(const struct table_sheet *t);
+
+/* ---- what is not read (table_doubt.c) ----------------------------------------------------- */
+
+/* Works like table_note_unread() for a value of the field `f`. A lost number can decide the level,
+ * and makes the row doubtful. */
+void table_note_lost_value(struct table_sheet *t, size_t cell, const struct sw_field *f);
+/* Lists the current row, which is converted and not refused, if it is doubtful. */
+void table_check_doubts(struct table_sheet *t);
+/* Lists the gaps, once all sheets are open. Their lines are numbered as if they followed those. */
+void table_list_gaps(struct sw_table *t);
+/* Appends the record of a listed gap. It has no cells, since nothing says which are personal. */
+void table_put_gap_record(const struct sw_table *t, const struct sw_refused_row *row,
+                          struct sw_buf *out);
 
 /* ---- rows (table_row.c) ------------------------------------------------------------------- */
 
@@ -182,6 +251,10 @@ bool table_next_row(struct table_sheet *t);
  * that has fractions of a fen or a unit of its own is converted to yuan and rounded. */
 struct sw_str table_money_text(struct sw_arena *arena, const struct sw_grid_cell *cell,
                                int64_t shift);
+/* Returns the first cell of a row that is not empty, or an empty string. */
+struct sw_str table_first_cell(const struct table_row *row);
+/* Checks whether a cell begins a row below the data, such as a total or a signature. */
+bool table_is_footer_word(struct table_sheet *t, struct sw_str cell);
 /* Returns why the current row is not a data row (for example, it is a total), as an untranslated
  * text, or NULL if it is a data row. */
 const char *table_why_no_data(struct table_sheet *t);
@@ -198,6 +271,16 @@ static inline struct sw_str table_at(const struct table_row *row, size_t i)
 static inline bool table_has(const struct table_sheet *t, size_t column)
 {
     return column != SIZE_MAX && t->cell[column] != SIZE_MAX;
+}
+
+/* Checks whether the layout takes a value from the column at this position. */
+static inline bool table_reads(const struct table_sheet *t, size_t cell)
+{
+    for (size_t i = 0; t->layout != NULL && i < t->layout->n_columns; i++) {
+        if (t->cell[i] == cell && i != t->layout->marker_column)
+            return true;
+    }
+    return t->layout == NULL;
 }
 
 /* Returns the current row's cleaned cell in a column of the layout; empty if there is none. */
@@ -323,6 +406,11 @@ bool table_is_own_title(struct sw_str title);
 /* Determines the unit of each money column. Must follow table_take_header(). Returns SW_EINVALID if
  * the sheet declares two different units or a foreign currency. */
 enum sw_code table_find_units(struct table_sheet *t, struct sw_err *err);
+/* Sets t->unit if a row above or below the table names one. Fails like table_find_units(). */
+enum sw_code table_read_note(struct table_sheet *t, const struct table_row *row,
+                             struct sw_err *err);
+/* Checks whether a row has a cell that is only a unit of money, and has no digits. */
+bool table_has_only_units(struct table_sheet *t, const struct table_row *row);
 /* Strips the unit from a normalised column title: 个人负担(万元) (own share, in 10 000 yuan)
  * becomes 个人负担 (own share). Titles without a unit are returned unchanged. */
 struct sw_str table_without_unit(struct sw_str title);

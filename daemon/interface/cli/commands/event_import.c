@@ -21,6 +21,7 @@ struct importer {
     struct sw_call *call;
     struct sw_publisher_counts total;
     struct sw_str parts; /* the numbers of the uploads so far, with commas */
+    bool has_doubts;     /* a part of some file is not read */
     bool is_whole;       /* the next upload completes the whole list */
 };
 
@@ -109,6 +110,13 @@ void sw_transfer_put_remarks(struct sw_buf *report, const char *path, const stru
     const long long outdated = sw_json_int(record, "outdated_count");
     const long long similar = sw_json_int(record, "similar_count");
 
+    for (const struct sw_json *d = sw_json_first(record, "doubts"); d != NULL; d = d->next)
+        sw_buf_printf(report, "%s: %.*s\n", path, SW_STR_ARG(d->text));
+    if (sw_json_is_true(record, "can_be_matched"))
+        sw_buf_printf(report,
+                      _("%s: to have that read, rename its titles, or match its columns on the "
+                        "workbench's upload page\n"),
+                      path);
     put_refusals(report, path, record);
     if (outdated > 0)
         sw_buf_printf(report,
@@ -158,7 +166,7 @@ static void print_notified(const char *path, const struct sw_json *record)
                   "%lld\n"),
                 path, cases, (long long)sw_json_int(record, "upload"));
     else if (notified != NULL && !sw_json_is_true(record, "is_register") &&
-             sw_json_int(record, "refused_count") == 0)
+             sw_json_int(record, "refused_count") + sw_json_int(record, "doubt_count") == 0)
         fprintf(stderr, _("%s: no new alert, so no cadre was notified\n"), path);
     if (cases > 0)
         sw_text_table_print(sw_result_table(&sw_notification_total_type,
@@ -179,7 +187,7 @@ static bool report(struct importer *im, const char *path, const struct sw_json *
         put_report(call, path, record, &text);
     else
         sw_buf_printf(&text, "%s: %.*s\n", path, SW_STR_ARG(error.n > 0 ? error : state));
-    if (!is_done || !sw_arg_flag(call, "quiet"))
+    if (!is_done || !sw_arg_flag(call, "quiet") || sw_json_int(record, "doubt_count") > 0)
         fwrite(text.p, 1, text.n, stderr);
     if (!sw_arg_flag(call, "quiet"))
         print_notified(path, record);
@@ -192,6 +200,7 @@ static bool report(struct importer *im, const char *path, const struct sw_json *
         sw_arena_printf(&call->arena, "%.*s%s%lld", SW_STR_ARG(im->parts),
                         im->parts.n > 0 ? "," : "", (long long)sw_json_int(record, "upload"));
     is_done |= sw_str_is(state, "ready") && sw_arg_flag(call, "dry_run");
+    im->has_doubts |= sw_json_int(record, "doubt_count") > 0;
     if (!is_done)
         call->exit_code = 1;
     return is_done;
@@ -340,5 +349,7 @@ enum sw_status sw_event_import(struct sw_call *call)
     if (good && !im.is_whole && sw_arg(call, "whole").n > 0)
         good = close_list(&im);
     sw_upload_summarise(call, &im.total);
+    if (im.has_doubts)
+        call->exit_code = 1;
     return good ? SW_STATUS_OK : SW_STATUS_FAILED;
 }

@@ -175,8 +175,12 @@ static bool take_packet(struct sw_parsing *p, struct sw_packet packet, struct sw
         count_row(p, packet);
         sw_packet_put(keep, packet);
         return p->job->refused.n <= REFUSED_MAX;
+    case SW_PACKET_DOUBT: /* it is listed like a refusal, but is no outcome of its row */
+        sw_packet_put(&p->job->refused, (struct sw_packet){SW_PACKET_REFUSED, packet.line,
+                                                           clean(packet.text, reason)});
+        return p->job->refused.n <= REFUSED_MAX;
     case SW_PACKET_SAMPLE:
-        if (p->job->sample.n > 0 || !is_json(packet.text, SW_JARRAY))
+        if (!is_json(packet.text, SW_JARRAY))
             return false;
         p->job->sample = sw_arena_str(&p->job->arena, packet.text);
         return true;

@@ -9,7 +9,8 @@ struct delimited {
 
 static struct sw_csv reader_at_top(const struct sw_grid *g, char separator)
 {
-    return (struct sw_csv){.rest = sw_buf_view(&g->text), .separator = separator, .guarded = true};
+    return (struct sw_csv){
+        .rest = sw_buf_view(&g->text), .separator = separator, .guarded = true, .is_lenient = true};
 }
 
 /* Counts the values that a separator splits off in the first lines. Blank fields do not count,
@@ -76,6 +77,7 @@ static bool next_delimited(struct sw_grid *g)
     } while (!has_value(record));
     g->row.line = record->line;
     g->row.fault = record->fault;
+    g->row.has_stray_quote = record->has_stray_quote;
     if (record->fault != NULL) {
         /* Charge what the reader may have scanned for a closing quote before it went back. */
         const struct sw_str last = record->field[record->n - 1];

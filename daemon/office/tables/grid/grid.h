@@ -63,6 +63,7 @@ struct sw_grid_row {
     /* NULL, or why a line of delimited text cannot be split: an untranslated message, to be passed
      * to _(). The only cell then holds the whole line. */
     const char *fault;
+    bool has_stray_quote; /* as in struct sw_csv_row */
 };
 
 struct sw_grid_sheet {

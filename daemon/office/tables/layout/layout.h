@@ -155,6 +155,10 @@ struct sw_layout {
     size_t n_keys;
     struct sw_str *ignore, *footer, *blank, *file;
     size_t n_ignore, n_footer, n_blank, n_files;
+    /* Words of trouble to look for in the columns that are not read, and patterns of cells in which
+     * they mean none. */
+    struct sw_str *watch, *watch_unless;
+    size_t n_watch, n_watch_unless;
 };
 
 /* The YAML keys that are allowed at the top level of a layout file. */

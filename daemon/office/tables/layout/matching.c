@@ -118,6 +118,36 @@ static void put_sheet(struct sw_jw *w, struct table_sheet *t)
     SW_PUT_OBJECT(&(struct sw_result){.w = w}, SHEET);
 }
 
+/* Writes the sample of one table. Returns false if it is hidden or empty. */
+static bool put_table(struct sw_jw *w, struct sw_table *file, size_t index, struct table_span span)
+{
+    const struct sw_grid_sheet *sheet = &sw_grid_facts(file->grid)->sheets[index];
+    struct table_sheet t = {.file = file, .index = index, .name = sheet->name, .span = span};
+    struct sw_err err;
+    const bool has_rows = !sheet->is_hidden && table_read_top(&t, &err) == SW_OK && t.n_top > 0;
+
+    if (has_rows)
+        put_sheet(w, &t);
+    sw_arena_free(&t.head_arena);
+    sw_arena_free(&t.row_arena);
+    return has_rows;
+}
+
+size_t sw_table_sample_unread(struct sw_table *t, struct sw_jw *w)
+{
+    size_t shown = 0;
+
+    sw_jw_array(w);
+    for (size_t i = 0; i < t->gaps.n && shown < SAMPLE_SHEETS; i++)
+        shown += put_table(w, t, t->gaps.at[i].sheet, t->gaps.at[i].span);
+    for (size_t i = 0; i < t->sheets.n && shown < SAMPLE_SHEETS; i++) {
+        if (t->sheets.at[i]->needs_matching)
+            shown += put_table(w, t, t->sheets.at[i]->index, t->sheets.at[i]->span);
+    }
+    sw_jw_end(w);
+    return shown;
+}
+
 void sw_table_sample(struct sw_str bytes, const struct sw_table_request *request, struct sw_jw *w)
 {
     struct sw_table file = {.request = *request};
@@ -127,17 +157,8 @@ void sw_table_sample(struct sw_str bytes, const struct sw_table_request *request
                    : 0;
 
     sw_jw_array(w);
-    for (size_t i = 0, shown = 0; i < n && shown < SAMPLE_SHEETS; i++) {
-        const struct sw_grid_sheet *sheet = &sw_grid_facts(file.grid)->sheets[i];
-        struct table_sheet t = {.file = &file, .index = i, .name = sheet->name};
-
-        if (!sheet->is_hidden && table_read_top(&t, &err) == SW_OK && t.n_top > 0) {
-            put_sheet(w, &t);
-            shown++;
-        }
-        sw_arena_free(&t.head_arena);
-        sw_arena_free(&t.row_arena);
-    }
+    for (size_t i = 0, shown = 0; i < n && shown < SAMPLE_SHEETS; i++)
+        shown += put_table(w, &file, i, (struct table_span){0});
     sw_jw_end(w);
     sw_grid_close(file.grid);
 }

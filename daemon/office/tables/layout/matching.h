@@ -14,6 +14,9 @@ extern const struct sw_result_type sw_sheet_sample_type, sw_layout_target_type;
  * five rows, the words of its columns, and the nearest of the request's layouts. The cells are
  * personal data. Writes an empty array if the file cannot be read. */
 void sw_table_sample(struct sw_str bytes, const struct sw_table_request *request, struct sw_jw *w);
+/* Writes such an array for a file that has been read to its end: of the tables that were not read,
+ * and of those with trouble in an unread column. Returns their number. */
+size_t sw_table_sample_unread(struct sw_table *t, struct sw_jw *w);
 
 /* Writes the targets for tables of `event`, an event type, "registry.household" or
  * "registry.cadre", into the open array. If targets have `is_subject`, exactly one of them must be

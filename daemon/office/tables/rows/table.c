@@ -12,12 +12,14 @@ const struct sw_table_facts *sw_table_facts(const struct sw_table *t)
 
 size_t sw_table_sheets(const struct sw_table *t)
 {
-    return t->sheets.n;
+    return t->sheets.n + t->gaps.n;
 }
 
 struct sw_str sw_table_sheet_name(const struct sw_table *t, size_t index)
 {
-    return t->sheets.at[index]->name;
+    return index < t->sheets.n
+               ? t->sheets.at[index]->name
+               : sw_grid_facts(t->grid)->sheets[t->gaps.at[index - t->sheets.n].sheet].name;
 }
 
 void sw_table_columns(const struct sw_table *t, struct sw_buf *out)
@@ -107,7 +109,7 @@ const char *table_line_text(struct table_sheet *t, uint32_t line)
 {
     const struct table_sheet *other = t->file->sheets.at[SW_LINE_SHEET(line)];
 
-    if (other == t)
+    if (other->index == t->index)
         return sw_arena_printf(&t->row_arena, "%u", SW_LINE_ROW(line)).p;
     return sw_arena_printf(&t->row_arena, "%u (%.*s)", SW_LINE_ROW(line), SW_STR_ARG(other->name))
         .p;
@@ -253,6 +255,8 @@ static void take_row(struct table_sheet *t)
             t->first_hidden = t->row.line;
         if (t->file->why.n > 0)
             add_result(t, SW_ROW_REFUSED, true, &t->file->why);
+        else
+            table_check_doubts(t);
     }
     close_refusal(t);
 }

@@ -1,7 +1,7 @@
 /* table.h - converts a spreadsheet file, row by row, into CloudEvents or refusals.
  *
- * Each visible sheet is recognised by its column titles, either through a layout (layout.h) or as a
- * register table whose titles are field names, such as households.csv.
+ * Each table of a visible sheet is recognised by its column titles, either through a layout
+ * (layout.h) or as a register table whose titles are field names, such as households.csv.
  *
  *     sw_table_choose(&t, &request, bytes, err);
  *     while ((row = sw_table_next(t, &line, &text)) != SW_ROW_END)
@@ -18,7 +18,7 @@
 #include <shouwang/base/json.h>
 
 /* A `line` identifies a row of a file: the row's number in the low 24 bits, and above them the
- * index of its sheet among those that are read. */
+ * index of its table: see sw_table_sheets(). */
 #define SW_LINE_BITS        24
 #define SW_LINE_ROW(line)   ((line) & ((UINT32_C(1) << SW_LINE_BITS) - 1))
 #define SW_LINE_SHEET(line) ((line) >> SW_LINE_BITS)
@@ -104,9 +104,9 @@ struct sw_table_facts {
 };
 /* Returns the facts of the file's first layout, which are valid until the table is closed. */
 const struct sw_table_facts *sw_table_facts(const struct sw_table *t);
-/* Returns the number of sheets that are read. */
+/* Returns the number of tables: those that are read, and then those with records that are not. */
 size_t sw_table_sheets(const struct sw_table *t);
-/* Returns the name of one of those sheets, by its SW_LINE_SHEET(). */
+/* Returns the name of the sheet of one of those tables, by its SW_LINE_SHEET(). */
 struct sw_str sw_table_sheet_name(const struct sw_table *t, size_t index);
 /* Appends one line for each column of the first sheet that the layout reads. The line has the
  * column's title as the layout spells it. Inessential columns are always listed, so that a
@@ -125,6 +125,17 @@ struct sw_refused_row {
      */
     struct sw_str code;
 };
+
+/* The code of a row that is listed although it counts, and of a table that is not read. */
+#define SW_ROW_DOUBT "doubt"
+
+/* Returns the tables that are not read and the doubtful rows so far, and their number in *n. */
+const struct sw_refused_row *sw_table_doubts(const struct sw_table *t, size_t *n);
+/* Appends a line for each unread table and each reason for doubt. They head the report. */
+void sw_table_describe_doubts(const struct sw_table *t, struct sw_buf *out);
+/* Appends a line for each table of a file with several: the notice that closes the entry which it
+ * got if an earlier import of this file could not read it. */
+void sw_table_close_gaps(const struct sw_table *t, struct sw_buf *out);
 
 /* Reads the refused rows again and appends one line for each to `out`: its record, as described in
  * refused.h. Rewrites each `why` with the table's own titles in place of field names; the new text

@@ -5,10 +5,12 @@
 #include "base/text/i18n.h"
 #include "base/text/number.h"
 #include "base/text/scan.h"
+#include "base/text/typed.h"
 #include "base/text/utf8.h"
 #include "base/text/word_list.h"
 #include "office/tables/table_internal.h"
 #include <shouwang/base/idno.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/model/event.h>
 
 static bool is_digit(char c)
@@ -118,7 +120,7 @@ bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str c
         s.n -= 2;
     if (sw_cell_is_scientific(s) || (type == SW_FPERSON && is_rounded_id(s)))
         return fail_rounded(why, s);
-    if (s.n > 200)
+    if (s.n > 200 || (type == SW_FPERSON ? sw_str_has(s, "\"") : sw_str_starts(s, SW_STR("\""))))
         return fail(why, _("a number or code is expected"), cell);
     if (type == SW_FPERSON)
         s = joined(s, buffer);
@@ -128,7 +130,8 @@ bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str c
 
 /* ---- numbers ------------------------------------------------------------------------------ */
 
-bool table_fen(struct sw_str cell, int64_t shift, int64_t *fen, struct sw_err *why)
+bool table_fen(const struct sw_field *f, struct sw_str cell, int64_t shift, int64_t *fen,
+               struct sw_err *why)
 {
     /* A bound far above any real amount, so that a sum of columns cannot overflow. */
     const int64_t most = INT64_MAX / 1024;
@@ -136,8 +139,9 @@ bool table_fen(struct sw_str cell, int64_t shift, int64_t *fen, struct sw_err *w
 
     if (sw_cell_is_scientific(cell))
         return fail_rounded(why, cell);
-    if (sw_cell_is_share(cell) || !sw_fen_round(sw_cell_number(cell, shift, text), fen) ||
-        *fen > most || *fen < -most)
+    if (sw_cell_is_share(cell) ||
+        !sw_fen_round(sw_typed_number(cell, f->label, shift, text), fen) || *fen > most ||
+        *fen < -most)
         return fail(why, _("an amount is expected"), cell);
     return true;
 }
@@ -156,7 +160,7 @@ static bool read_money(struct sw_arena *arena, const struct sw_layout_column *c,
     char text[SW_FEN_SIZE];
     int64_t fen = 0;
 
-    if (!table_fen(cell, c->shift, &fen, why))
+    if (!table_fen(c->field, cell, c->shift, &fen, why))
         return false;
     out->kind = SW_JNUMBER;
     out->text = sw_arena_str(arena, sw_str(sw_fen_format(fen, text)));
@@ -167,13 +171,33 @@ static bool read_number(struct sw_arena *arena, const struct sw_layout_column *c
                         struct sw_str cell, struct sw_json *out, struct sw_err *why)
 {
     char text[SW_CELL_NUMBER_SIZE];
-    const struct sw_str number = sw_cell_number(cell, c->shift, text);
+    const struct sw_str number = c->field->type == SW_FINT && c->shift == 0
+                                     ? sw_typed_count(cell, c->field->label, text)
+                                     : sw_typed_number(cell, c->field->label, c->shift, text);
     double d;
 
     if (!sw_double_parse(number, &d))
         return fail(why, _("a number is expected"), cell);
     out->kind = SW_JNUMBER;
     out->text = sw_arena_str(arena, number);
+    return true;
+}
+
+/* Reads a phone: the first mobile number without any note, or else another number as it is written.
+ */
+static bool read_phone(struct sw_arena *arena, struct sw_str cell, struct sw_json *out,
+                       struct sw_err *why)
+{
+    enum { SHORTEST = 7 };
+    char mobile[SW_TYPED_PHONE_SIZE];
+    size_t digits = 0;
+
+    for (size_t i = 0; i < cell.n; i++)
+        digits += is_digit(cell.p[i]);
+    if (sw_typed_phone(cell, mobile))
+        out->text = sw_arena_str(arena, sw_str(mobile));
+    else if (digits < SHORTEST)
+        return fail(why, _("a phone number is expected"), cell);
     return true;
 }
 
@@ -193,6 +217,11 @@ static struct sw_str find_word(const struct sw_layout_word *w, size_t n, struct 
             return w[i].item;
     }
     return (struct sw_str){NULL, 0};
+}
+
+bool table_is_yes(struct sw_str cell)
+{
+    return sw_str_is(find_word(truths, SW_COUNTOF(truths), cell), "true");
 }
 
 /* Returns the name of the enum item whose name or label matches `plain`, or an empty string. */
@@ -324,7 +353,9 @@ static bool convert(struct sw_arena *arena, const struct sw_layout *l,
     if (is_error(cell))
         return fail_formula_error(why, cell);
     out->text = cell;
-    return !sw_cell_is_scientific(cell) || fail_rounded(why, cell);
+    if (sw_cell_is_scientific(cell))
+        return fail_rounded(why, cell);
+    return c->field->personal != SW_PERSONAL_PHONE || read_phone(arena, cell, out, why);
 }
 
 bool table_value(struct sw_arena *arena, const struct sw_layout *l,

@@ -5,9 +5,9 @@
 #include "base/text/i18n.h"
 #include "core/model/schema/rights.h"
 #include "office/tables/table_internal.h"
+#include <shouwang/model/registry.h>
 #include <stdlib.h>
 
-enum { SHEETS_MAX = 1 << (32 - SW_LINE_BITS) };
 enum { RECOGNISED = 16 * SW_LAYOUT_COLUMNS }; /* the lowest score that needs no person's choice */
 
 /* ---- layouts ------------------------------------------------------------------------------ */
@@ -186,6 +186,7 @@ static void free_sheet(struct table_sheet *t)
     sw_arena_free(&t->row_arena);
     free(t->skipped.at);
     free(t->unread.at);
+    free(t->doubts.at);
     free(t);
 }
 
@@ -227,22 +228,24 @@ static void add_sheet(struct sw_table *file, struct table_sheet *t)
     *SW_ADD(file->sheets) = t;
 }
 
-/* Opens one sheet of the grid, and adds it to the file if it is recognised. Returns SW_ENOTFOUND
+/* Opens one table of a sheet, and adds it to the file if it is recognised. Returns SW_ENOTFOUND
  * with the reason if it is not, and SW_OK also for an empty sheet. */
-static enum sw_code open_sheet(struct sw_table *file, size_t index, struct sw_err *err)
+static enum sw_code open_table(struct sw_table *file, size_t index, const struct table_span *span,
+                               struct sw_err *err)
 {
     const struct sw_grid_sheet *sheet = &sw_grid_facts(file->grid)->sheets[index];
     struct table_sheet *t;
     enum sw_code rc;
 
+    if (sw_table_sheets(file) == TABLE_SHEETS)
+        return sw_fail(err, SW_EFULL, _("the workbook has too many sheets; split it"));
     if (sheet->is_hidden)
         return sw_fail(err, SW_ENOTFOUND, _("it is hidden"));
-    if (file->sheets.n == SHEETS_MAX)
-        return sw_fail(err, SW_EFULL, _("the workbook has too many sheets; split it"));
     t = sw_calloc(1, sizeof(*t));
     t->file = file;
     t->index = index;
     t->name = sheet->name;
+    t->span = *span;
     rc = table_read_top(t, err);
     if (rc == SW_OK && t->n_top > 0)
         rc = recognise(t, err);
@@ -255,27 +258,56 @@ static enum sw_code open_sheet(struct sw_table *file, size_t index, struct sw_er
     return rc;
 }
 
+/* Notes why a table is not read, and adds that to the reasons for which the file may fail. */
+static void note_unread(struct sw_table *t, size_t index, const struct table_span *span,
+                        const struct sw_err *err, struct sw_buf *reasons)
+{
+    const struct sw_grid_facts *grid = sw_grid_facts(t->grid);
+    const struct sw_grid_sheet *sheet = &grid->sheets[index];
+    struct sw_str why = sw_arena_str(&t->arena, sw_str(err->text));
+
+    if (span->lines.from > 0 || span->lines.to > 0) {
+        why = sw_arena_printf(&t->arena, _("the table from line %u on is not read: %s"),
+                              span->lines.from > 0 ? span->lines.from : 1, why.p);
+        if (grid->n_sheets > 1)
+            why = sw_arena_printf(
+                &t->arena, "%s%s",
+                sw_arena_printf(&t->arena, _("sheet %.*s: "), SW_STR_ARG(sheet->name)).p, why.p);
+    } else if (grid->n_sheets > 1) {
+        why = sw_arena_printf(&t->arena, _("sheet %.*s is not read: %s"), SW_STR_ARG(sheet->name),
+                              why.p);
+    }
+    /* Templates keep their lists of words and codes in hidden sheets. */
+    if (sheet->is_hidden ? span->has_idnos : span->has_records)
+        *SW_ADD(t->gaps) = (struct table_gap){index, *span, why};
+    else
+        *SW_ADD(t->unread) = why;
+    if (err->code != SW_ENOTFOUND)
+        sw_buf_clear(reasons);
+    sw_buf_printf(reasons, "%s%s", reasons->n > 0 ? "; " : "", why.p);
+}
+
 static enum sw_code open_sheets(struct sw_table *t, struct sw_err *err)
 {
     const struct sw_grid_facts *grid = sw_grid_facts(t->grid);
+    struct table_spans spans = {0};
     struct sw_buf reasons = {0};
     enum sw_code rc = SW_OK;
 
     for (size_t i = 0; i < grid->n_sheets && (rc == SW_OK || rc == SW_ENOTFOUND); i++) {
-        struct sw_str name = grid->sheets[i].name;
-        struct sw_str why;
-
-        rc = open_sheet(t, i, err);
-        if (rc == SW_OK)
-            continue;
-        why = grid->n_sheets == 1 ? sw_arena_str(&t->arena, sw_str(err->text))
-                                  : sw_arena_printf(&t->arena, _("sheet %.*s is not read: %s"),
-                                                    SW_STR_ARG(name), err->text);
-        *SW_ADD(t->unread) = why;
-        if (rc != SW_ENOTFOUND)
-            sw_buf_clear(&reasons);
-        sw_buf_printf(&reasons, "%s%s", reasons.n > 0 ? "; " : "", why.p);
+        spans.n = 0;
+        rc = table_split(t, i, &spans, err);
+        if (rc != SW_OK)
+            note_unread(t, i, &(struct table_span){0}, err, &reasons);
+        t->has_several = grid->n_sheets > 1 || spans.n > 1;
+        for (size_t k = 0; k < spans.n && (rc == SW_OK || rc == SW_ENOTFOUND); k++) {
+            rc = open_table(t, i, &spans.at[k], err);
+            if (rc != SW_OK)
+                note_unread(t, i, &spans.at[k], err, &reasons);
+        }
     }
+    free(spans.at);
+    table_list_gaps(t);
     if (rc == SW_OK || rc == SW_ENOTFOUND)
         rc = t->sheets.n > 0 ? SW_OK : reasons.n > 0 ? SW_ENOTFOUND : SW_EINVALID;
     if (rc != SW_OK)
@@ -328,6 +360,7 @@ static enum sw_code open_file(struct sw_table **out, const struct sw_table_reque
     const enum sw_code rc = sw_grid_open(&t->grid, bytes, charset, err);
 
     t->request = *request;
+    sw_import_id(bytes, t->import);
     *out = t;
     return rc == SW_OK ? open_sheets(t, err) : rc;
 }
@@ -425,6 +458,11 @@ void sw_table_close(struct sw_table *t)
     free(t->sheets.at);
     free(t->parts.at);
     free(t->unread.at);
+    free(t->gaps.at);
+    free(t->doubtful.at);
+    free(t->repeats.at);
+    sw_intern_free(&t->titles);
+    sw_intern_free(&t->subject_titles);
     free(t->results.at);
     free(t->late_refunds.at);
     free(t->postponed.at);

@@ -121,7 +121,7 @@ static void report_fault(struct table_sheet *t, size_t column, const struct sw_e
     if (sw_field_is_essential(t->layout->column[column].field))
         table_refuse(t, column, "%s", why->text);
     else if (table_has(t, column))
-        table_note_unread(t, t->cell[column]);
+        table_note_lost_value(t, t->cell[column], t->layout->column[column].field);
 }
 
 bool table_is_complete(const struct sw_layout *l, const size_t *cell, size_t column)
@@ -174,7 +174,7 @@ bool table_sum(struct table_sheet *t, size_t column, int64_t *fen)
         /* A formula that failed (#N/A) has an unknown amount, which must not count as 0. */
         if (table_filled(t, i).n == 0 && !sw_str_starts(cell, SW_STR("#")))
             continue;
-        if (table_fen(cell, t->shift[i], &term, &why)) {
+        if (table_fen(t->layout->column[column].field, cell, t->shift[i], &term, &why)) {
             *fen += t->layout->column[i].is_subtracted ? -term : term;
         } else {
             report_fault(t, i, &why);

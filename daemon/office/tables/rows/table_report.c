@@ -155,6 +155,11 @@ static void put_reused(const struct table_sheet *t, struct sw_buf *out)
     sw_buf_free(&key);
 }
 
+static bool is_doubt(const struct sw_refused_row *row)
+{
+    return sw_str_is(row->code, SW_ROW_DOUBT);
+}
+
 /* Returns the reason for a refusal in the table's own words. In a Chinese reason, every word in
  * Latin letters is a field or type name and is replaced by own_words(). An English reason is left
  * unchanged, since many field names are common words. */
@@ -167,7 +172,7 @@ static struct sw_str explain(struct table_sheet *t, const struct sw_refused_row 
     if (t->layout != NULL && t->layout->n_keys > 0 &&
         sw_str_is(row->code, sw_refusal_name(SW_REFUSED_REUSED_ID)))
         put_reused(t, &out);
-    else if (t->layout == NULL || is_english || row->code.n == 0)
+    else if (t->layout == NULL || is_english || row->code.n == 0 || is_doubt(row))
         sw_buf_str(&out, why);
     for (size_t at = out.n > 0 ? why.n : 0, n; at < why.n; at += n) {
         for (n = 0; at + n < why.n; n++) {
@@ -270,7 +275,7 @@ static const char *personal_key(const struct table_sheet *t, size_t cell)
  * header are appended to the last one, so that none is lost. */
 static struct pair *pairs_of(struct table_sheet *t, size_t *n)
 {
-    struct pair *p = SW_ARENA_ARRAY(&t->row_arena, struct pair, t->width + 2);
+    struct pair *p = SW_ARENA_ARRAY(&t->row_arena, struct pair, t->width + 3);
     struct sw_buf last = {0};
 
     *n = 0;
@@ -287,6 +292,29 @@ static struct pair *pairs_of(struct table_sheet *t, size_t *n)
     p[*n - 1].cell = sw_buf_move(&last, &t->row_arena);
     *n += find_implied(t, &p[*n]);
     return p;
+}
+
+/* Adds an empty cell for the column that decides the alert, if the sheet lacks it, so that a clerk
+ * can enter there what an unread column says. */
+static void add_deciding_column(const struct table_sheet *t, struct pair *p, size_t *n)
+{
+    for (size_t i = 0; t->layout != NULL && i < t->layout->n_columns; i++) {
+        const struct sw_layout_column *c = &t->layout->column[i];
+
+        if (t->layout->kind == SW_LAYOUT_EVENTS && c->field != NULL && c->field->is_strict &&
+            c->n_headers > 0 && !c->is_auxiliary && !table_has(t, i)) {
+            p[(*n)++] = (struct pair){c->label, SW_STR(""), NULL};
+            return;
+        }
+    }
+}
+
+/* Checks whether a row that is submitted again takes the place of the stored one. Without a key, a
+ * changed row would count a second time. */
+static bool can_be_replaced(const struct sw_layout *l)
+{
+    return l == NULL || l->kind != SW_LAYOUT_EVENTS || l->n_keys > 0 ||
+           l->stream->replaces != SW_REPLACES_NONE;
 }
 
 static void put_pairs(struct sw_jw *w, const struct pair *p, size_t n)
@@ -343,10 +371,12 @@ static void put_record(struct table_sheet *t, struct sw_refused_row *row, struct
     const struct sw_layout *l = t->layout;
     struct sw_jw w = {.out = out};
     size_t n;
-    const struct pair *p = pairs_of(t, &n);
+    struct pair *p = pairs_of(t, &n);
     char key[SW_MATCH_SIZE];
 
     key_of(p, n, key);
+    if (is_doubt(row))
+        add_deciding_column(t, p, &n);
     sw_jw_object(&w);
     sw_jw_member(&w, SW_ROW_REFUSED_KEY, sw_str(key));
     if (l != NULL && l->kind == SW_LAYOUT_EVENTS && row->code.n == 0)
@@ -367,17 +397,20 @@ static void put_record(struct table_sheet *t, struct sw_refused_row *row, struct
         sw_jw_member(&w, "type", l->stream->name);
     if (t->as_of != 0)
         sw_jw_member_int(&w, "asof", t->as_of / SW_SECOND);
-    put_pairs(&w, p, n);
+    if (!is_doubt(row) || can_be_replaced(l))
+        put_pairs(&w, p, n);
     sw_jw_end(&w);
     sw_buf_char(out, '\n');
 }
 
+/* Orders rows by line. A row's refusal precedes a doubt about it, since only the first is recorded.
+ */
 static int by_line(const void *a, const void *b)
 {
     uint32_t x = ((const struct sw_refused_row *)a)->line;
     uint32_t y = ((const struct sw_refused_row *)b)->line;
 
-    return (x > y) - (x < y);
+    return x != y ? (x > y) - (x < y) : is_doubt(a) - is_doubt(b);
 }
 
 void sw_table_records(struct sw_table *t, struct sw_refused_row *rows, size_t n, struct sw_buf *out)
@@ -399,5 +432,11 @@ void sw_table_records(struct sw_table *t, struct sw_refused_row *rows, size_t n,
             while (i < n && rows[i].line <= sheet->base + sheet->row.line)
                 i++;
         }
+    }
+    for (; i < n; i++) {
+        const size_t table = SW_LINE_SHEET(rows[i].line);
+
+        if (table >= t->sheets.n && table < sw_table_sheets(t))
+            table_put_gap_record(t, &rows[i], out);
     }
 }

@@ -6,6 +6,7 @@
 #include "base/text/charset.h"
 #include "base/text/i18n.h"
 #include "base/text/number.h"
+#include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include "office/tables/table_internal.h"
 #include <math.h>
@@ -70,13 +71,25 @@ static void read_amounts(struct table_sheet *t)
 
 /* ---- reading rows ------------------------------------------------------------------------- */
 
+/* Returns the grid's next row within the table, or NULL. */
+static const struct sw_grid_row *next_in_span(const struct table_sheet *t)
+{
+    const struct table_lines *lines = &t->span.lines;
+    const struct sw_grid_row *g;
+
+    do
+        g = sw_grid_next(t->file->grid);
+    while (g != NULL && g->line < lines->from);
+    return g != NULL && lines->to != 0 && g->line >= lines->to ? NULL : g;
+}
+
 enum sw_code table_read_top(struct table_sheet *t, struct sw_err *err)
 {
     enum sw_code rc = sw_grid_start(t->file->grid, t->index, err);
     struct sw_arena *arena = &t->head_arena;
     const struct sw_grid_row *g;
 
-    while (rc == SW_OK && t->n_top < TABLE_TOP_ROWS && (g = sw_grid_next(t->file->grid)) != NULL) {
+    while (rc == SW_OK && t->n_top < TABLE_TOP_ROWS && (g = next_in_span(t)) != NULL) {
         struct table_row *row = &t->top[t->n_top];
         struct table_row *bare = &t->bare[t->n_top];
         struct table_row *plain = &t->plain[t->n_top++];
@@ -104,7 +117,7 @@ enum sw_code table_rewind(struct table_sheet *t, struct sw_err *err)
     enum sw_code rc = sw_grid_start(t->file->grid, t->index, err);
 
     for (size_t i = 0; rc == SW_OK && i < t->head_to + t->has_units; i++)
-        sw_grid_next(t->file->grid);
+        next_in_span(t);
     return rc;
 }
 
@@ -117,11 +130,17 @@ static size_t first_filled(const struct table_row *row)
     return i;
 }
 
+struct sw_str table_first_cell(const struct table_row *row)
+{
+    return sw_cell_clean(table_at(row, first_filled(row)));
+}
+
 bool table_next_row(struct table_sheet *t)
 {
+    t->lost_cell = 0;
     sw_buf_clear(&t->file->why);
     do {
-        const struct sw_grid_row *g = t->typed = sw_grid_next(t->file->grid);
+        const struct sw_grid_row *g = t->typed = next_in_span(t);
 
         if (g == NULL)
             return false;
@@ -142,7 +161,7 @@ bool table_next_row(struct table_sheet *t)
 
 /* ---- rows that are no data ---------------------------------------------------------------- */
 
-static bool is_footer_word(struct table_sheet *t, struct sw_str cell)
+bool table_is_footer_word(struct table_sheet *t, struct sw_str cell)
 {
     static const char *const words[] = {
         "合计",   "总计",       "小计",     "制表",     "填表",       "审核",  "复核",  "经办",
@@ -153,7 +172,7 @@ static bool is_footer_word(struct table_sheet *t, struct sw_str cell)
         if (sw_str_starts(plain, sw_str(words[i])))
             return true;
     }
-    for (size_t i = 0; i < t->layout->n_footer; i++) {
+    for (size_t i = 0; t->layout != NULL && i < t->layout->n_footer; i++) {
         if (sw_str_starts(plain, t->layout->footer[i]))
             return true;
     }
@@ -176,12 +195,65 @@ static bool is_continuation(const struct table_sheet *t)
     return is_merged;
 }
 
+/* Checks whether the current row is a template's example: it is called so, or is in XX村. */
+static bool is_example(struct table_sheet *t)
+{
+    static const char *const marks[] = {"示例*", "样例*", "范例*", "*(示例)", "填*示例*",
+                                        "例",    "例:*",  "例如*", "举例*",   "例1"};
+    static const char *const places[] = {"xx镇", "xx乡", "xx村", "××镇", "××乡", "××村", "某某村"};
+
+    for (size_t i = 0; i < t->row.n; i++) {
+        const struct sw_str plain = sw_layout_normalise(&t->row_arena, t->row.field[i]);
+
+        for (size_t k = 0; i == first_filled(&t->row) && k < SW_COUNTOF(marks); k++) {
+            if (sw_layout_matches(sw_str(marks[k]), plain))
+                return true;
+        }
+        for (size_t k = 0; k < SW_COUNTOF(places); k++) {
+            if (sw_str_ends(plain, sw_str(places[k])))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* Checks whether the current row says how to fill in the columns, and is about nobody. */
+static bool is_instruction(const struct table_sheet *t, struct sw_str subject)
+{
+    static const char *const words[] = {"必填", "选填", "填写", "请填", "格式", "下拉", "18位"};
+    size_t hints = 0;
+
+    for (size_t i = 0; i < t->row.n; i++) {
+        bool is_hint = false;
+
+        if (sw_digits_at(sw_cell_clean(t->row.field[i]), 0) >= 11)
+            return false;
+        for (size_t k = 0; k < SW_COUNTOF(words); k++)
+            is_hint |= sw_str_has(t->row.field[i], words[k]);
+        hints += is_hint && !sw_str_has(t->row.field[i], "未填");
+    }
+    return hints > 1 ||
+           (hints == 1 && (subject.n == 0 || (unsigned char)subject.p[subject.n - 1] >= 0x80) &&
+            sw_digits_at(table_first_cell(&t->row), 0) == 0);
+}
+
+/* Checks whether the current row is one of the first below the header, where a template has its
+ * instructions and examples. */
+static bool is_near_header(const struct table_sheet *t)
+{
+    enum { ROWS = 4 };
+
+    return t->head_to + ROWS >= t->n_top || t->row.line < t->top[t->head_to + ROWS].line;
+}
+
 const char *table_why_no_data(struct table_sheet *t)
 {
     size_t first = first_filled(&t->row);
     struct sw_str about;
     size_t subject;
 
+    if (table_is_repeated_head(t))
+        return N_("the titles again");
     if (t->layout == NULL || t->row.fault != NULL)
         return NULL;
     subject = t->cell[t->layout->subject_column];
@@ -190,8 +262,10 @@ const char *table_why_no_data(struct table_sheet *t)
         if (sw_str_eq(about, table_at(&t->top[i], subject)))
             return N_("the titles again");
     }
-    if ((about.n == 0 || first == subject) && is_footer_word(t, table_at(&t->row, first)))
+    if ((about.n == 0 || first == subject) && table_is_footer_word(t, table_at(&t->row, first)))
         return N_("a total, signature or note");
+    if (is_near_header(t) && (is_example(t) || is_instruction(t, about)))
+        return N_("a template's example or instructions");
     return is_continuation(t) ? N_("merged with the row above") : NULL;
 }
 
@@ -200,6 +274,29 @@ static bool is_needed(const struct table_sheet *t, size_t cell)
 {
     for (size_t i = 0; t->layout != NULL && i < t->layout->n_columns; i++) {
         if (t->cell[i] == cell && !table_is_detail(t->layout, i))
+            return true;
+    }
+    return false;
+}
+
+/* Checks whether a row with an empty field too many has a number such as 30,000 that its comma has
+ * split. Some programs end every row with a separator, and 900,300 may then be two amounts. */
+static bool has_split_number(const struct table_sheet *t)
+{
+    bool has_shorter = false;
+
+    if (t->row.n <= t->top[t->head_to - 1].n || sw_grid_facts(t->file->grid)->separator != ',')
+        return false;
+    for (size_t i = t->head_to; i < t->n_top; i++)
+        has_shorter |= t->top[i].n >= t->width && t->top[i].n < t->row.n;
+    for (size_t i = 1; i < t->row.n; i++) {
+        struct sw_str left = t->row.field[i - 1];
+        const struct sw_str right = t->row.field[i];
+
+        sw_str_drop_front(&left, "-");
+        if (left.n > 0 && left.n <= 3 && sw_digits_at(left, 0) == left.n &&
+            sw_digits_at(right, 0) == 3 && (right.n == 3 || right.p[3] == '.') &&
+            (has_shorter || right.p[0] == '0' || (i + 1 == t->width && !table_reads(t, i))))
             return true;
     }
     return false;
@@ -218,6 +315,8 @@ const char *table_shape_fault(const struct table_sheet *t)
         if (sw_cell_clean(t->row.field[i]).n > 0 || (t->layout == NULL && i >= t->top[0].n))
             return _("more cells than the header has titles");
     }
+    if (has_split_number(t))
+        return _("more cells than the header has titles");
     for (size_t i = 0; i < t->row.n; i++) {
         struct sw_str cell = t->row.field[i];
 

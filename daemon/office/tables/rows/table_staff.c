@@ -5,6 +5,7 @@
  * next list replaces their holders. A row whose duty has ended or not begun replaces nobody. */
 #include "base/personal/name.h"
 #include "base/text/i18n.h"
+#include "base/text/typed.h"
 #include "base/text/utf8.h"
 #include "office/tables/table_internal.h"
 #include <shouwang/model/registry.h>
@@ -361,7 +362,7 @@ static void emit_row(struct table_sheet *t, struct duty d)
 
     /* Refuse an empty name, and a failed formula such as #REF!. */
     (void)table_number(t, column[SW_STAFF_NAME], SW_FSTRING);
-    if (written.n > 0 && !sw_phone_read(written, digits))
+    if (written.n > 0 && !sw_typed_phone(written, digits))
         table_refuse(t, column[SW_STAFF_PHONE], _("a mobile number of 11 digits is expected"));
     if (!names_households(t) && !names_post(t))
         table_refuse(t, SIZE_MAX,

@@ -142,8 +142,7 @@ const char *table_unit_name(int64_t shift)
 
 /* ---- notes and lines of units ------------------------------------------------------------- */
 
-static enum sw_code read_note(struct table_sheet *t, const struct table_row *row,
-                              struct sw_err *err)
+enum sw_code table_read_note(struct table_sheet *t, const struct table_row *row, struct sw_err *err)
 {
     /* True if the previous word, possibly in the previous cell, was 单位 (unit), so that a unit
      * follows. */
@@ -206,17 +205,14 @@ static enum sw_code read_notes_below(struct table_sheet *t, struct sw_err *err)
         rc = sw_grid_status(t->file->grid, err);
     for (size_t n = 0; n < ROWS; n++) {
         if (rc == SW_OK)
-            rc = read_note(t, &last[n], err);
+            rc = table_read_note(t, &last[n], err);
         sw_arena_free(&arena[n]);
     }
     return rc;
 }
 
-/* Checks whether the row below the header is a line of units: it has no digits, no subject, and at
- * least one unit of money. */
-static bool is_line_of_units(struct table_sheet *t, const struct table_row *row)
+bool table_has_only_units(struct table_sheet *t, const struct table_row *row)
 {
-    size_t subject = t->cell[t->layout->subject_column];
     bool any = false;
 
     for (size_t i = 0; i < row->n; i++) {
@@ -228,7 +224,14 @@ static bool is_line_of_units(struct table_sheet *t, const struct table_row *row)
                 return false;
         }
     }
-    return any && (subject >= row->n || sw_cell_clean(row->field[subject]).n == 0);
+    return any;
+}
+
+/* Checks whether the row below the header is a line of units, which has no subject. */
+static bool is_line_of_units(struct table_sheet *t, const struct table_row *row)
+{
+    return table_has_only_units(t, row) &&
+           sw_cell_clean(table_at(row, t->cell[t->layout->subject_column])).n == 0;
 }
 
 static int64_t shift_of(const struct table_sheet *t, size_t column)
@@ -268,7 +271,7 @@ enum sw_code table_find_units(struct table_sheet *t, struct sw_err *err)
     }
     t->has_units = t->head_to < t->n_top && is_line_of_units(t, &t->top[t->head_to]);
     for (size_t i = 0; rc == SW_OK && has_amounts && i < t->head_from; i++)
-        rc = read_note(t, &t->top[i], err);
+        rc = table_read_note(t, &t->top[i], err);
     /* An export of the register has no notes below, and is too long to be read once more for them.
      */
     if (rc == SW_OK && has_amounts && l->kind == SW_LAYOUT_EVENTS)
