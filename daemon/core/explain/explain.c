@@ -2,6 +2,7 @@
  * every rule that applies to it. Works on a read-only view of the engine. */
 #include "core/explain/explain.h"
 #include "base/text/i18n.h"
+#include "core/model/register/retraction.h"
 #include "core/result/income.h"
 #include "core/rules/describe/describe.h"
 #include "explain_internal.h"
@@ -236,7 +237,8 @@ static uint32_t area_named(const struct sw_registry *r, struct sw_str name)
     uint32_t found = SW_NONE;
 
     for (uint32_t a = 0; a < r->area_code.count; a++) {
-        if (r->area[a].name == SW_NONE || !sw_str_eq(sw_area_name(r, a), name))
+        if (r->area[a].name == SW_NONE || sw_area_is_removed(r, a) ||
+            !sw_str_eq(sw_area_name(r, a), name))
             continue;
         if (found != SW_NONE)
             return SW_NONE;

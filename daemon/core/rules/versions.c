@@ -2,6 +2,7 @@
  * rules, parameters and event types and unknown areas. */
 #include "base/text/i18n.h"
 #include "core/model/events/visit_events.h"
+#include "core/model/register/retraction.h"
 #include "core/rules/folder.h"
 #include "core/rules/rules_internal.h"
 #include <math.h>
@@ -157,7 +158,7 @@ static void check_area_name(void *ctx, struct sw_str name)
     bool is_known = false;
 
     for (uint32_t a = 0; a < r->area_code.count; a++) {
-        names[a] = sw_area_name(r, r->area[a].is);
+        names[a] = sw_area_is_removed(r, a) ? SW_STR("") : sw_area_name(r, r->area[a].is);
         is_known |= sw_str_eq(names[a], name);
     }
     near = sw_str_nearest(name, names, r->area_code.count);

@@ -110,7 +110,8 @@ void sw_setup_put(const struct sw_result *out)
     struct sw_engine_counts counts;
     uint32_t county = 0;
 
-    while (county < sw_area_count(e) && e->registry.area[county].parent != SW_NONE)
+    while (county < sw_area_count(e) &&
+           (e->registry.area[county].parent != SW_NONE || e->registry.area[county].is != county))
         county++;
     sw_engine_count(e, &counts);
     SW_PUT_FIELDS(out, CHECKS);

@@ -11,6 +11,7 @@
 #include "base/text/utf8.h"
 #include "cap_dialect_internal.h"
 #include "core/model/events/cloudevent.h"
+#include "core/model/register/retraction.h"
 #include "service/intake/posted.h"
 #include <shouwang/base/date.h>
 #include <stdio.h>
@@ -250,7 +251,7 @@ static bool has_code(const struct sw_registry *reg, uint32_t area, struct sw_str
 {
     struct sw_str own = sw_intern_text(&reg->area_code, area);
 
-    return stem.n >= 2 && sw_str_starts(own, stem) &&
+    return !sw_area_is_removed(reg, area) && stem.n >= 2 && sw_str_starts(own, stem) &&
            (reg->area[reg->area[area].is].parent == SW_NONE || stem_of(own).n == stem.n);
 }
 
@@ -266,7 +267,7 @@ static bool is_foreign(const struct sw_registry *reg, struct sw_str code)
         struct sw_str own = sw_intern_text(&reg->area_code, a);
         bool is_county = reg->area[a].is == a && reg->area[a].parent == SW_NONE;
 
-        if (sw_str_starts(own, sw_str_sub(code, 0, COUNTY)) ||
+        if ((!sw_area_is_removed(reg, a) && sw_str_starts(own, sw_str_sub(code, 0, COUNTY))) ||
             (is_county && sw_str_starts(sw_area_code(reg, a), SW_STR("99"))))
             return false;
     }

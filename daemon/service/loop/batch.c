@@ -138,6 +138,7 @@ void sw_service_flush(struct sw_service *p)
 
     if (p->with_writer >= PIPELINE || p->dead)
         return;
+    sw_service_log_holds(p);
     if (!has_rows(b)) {
         /* The batch holds only duplicates. Their originals are certain to be on disk only when the
          * writer is idle. */

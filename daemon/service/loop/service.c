@@ -2,6 +2,7 @@
  * outside arrive through entrance/, and batch.c commits their effects. */
 #include "base/os/clock.h"
 #include "core/engine/apply/dispatch.h"
+#include "core/engine/feeds/holds.h"
 #include "service/loop/recovery/crashes.h"
 #include "service/loop/rehearsal.h"
 #include "service_internal.h"
@@ -44,6 +45,10 @@ enum sw_verdict sw_service_apply(struct sw_service *p, const struct sw_offer *o,
     struct sw_input in = {.now = now, .kind = o->kind, .body = o->body};
     enum sw_verdict verdict;
 
+    /* A retraction must know all holders, and no event should come between the ticks of one job. */
+    if (o->kind == SW_IN_EVENT ? o->is_valid && sw_str_is(o->event.type, SW_IMPORT_RETRACT)
+                               : o->kind != SW_IN_BATCH)
+        sw_service_log_holds(p);
     if (o->kind != SW_IN_EVENT && o->kind != SW_IN_BATCH)
         /* Evaluate the households that were put off until the end of the batch, because inputs
          * other than events depend on their current state. */
@@ -67,6 +72,15 @@ void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time
     sw_attempt_begin(&attempt);
     SW_ASSERT(sw_service_apply(p, &own, now, &refused) == SW_VERDICT_ACCEPTED);
     sw_attempt_end(&attempt);
+}
+
+void sw_service_log_holds(struct sw_service *p)
+{
+    struct sw_arena arena = {0};
+
+    while (sw_holds_are_waiting(p->engine))
+        sw_service_apply_own(p, SW_IN_EVENT, p->now, sw_holds_take(p->engine, &arena));
+    sw_arena_free(&arena);
 }
 
 /* ---- many events of one household --------------------------------------------------------- */

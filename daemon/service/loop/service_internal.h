@@ -468,6 +468,8 @@ void sw_service_defer_if_repeated(struct sw_service *p);
 /* Evaluates the rules for the households that got several events in the current batch, and whose
  * evaluation was therefore postponed until the batch ends. */
 void sw_service_evaluate_deferred(struct sw_service *p);
+/* Logs which stored records the files of the open batch have repeated. */
+void sw_service_log_holds(struct sw_service *p);
 /* Applies an input that the service itself has generated. Aborts if the engine does not accept
  * it. */
 void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time now,

@@ -9,6 +9,7 @@
 #include "core/engine/cases/changes/corrections.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/help.h"
+#include "core/engine/feeds/holds.h"
 #include "core/engine/feeds/row_versions.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/replies/replies.h"
@@ -350,7 +351,10 @@ static bool record(struct sw_engine *e, struct arrival *a)
     ev->is_row = sw_str_starts(a->env->source, SW_STR(SW_TABLE_SOURCE));
     a->help = sw_help_before_event(e, ev);
     switch (add_to_history(history, ev)) {
-    case SW_RECORDED_REPEAT: a->verdict = SW_VERDICT_DUPLICATE; return false;
+    case SW_RECORDED_REPEAT:
+        sw_hold_event(e, a->env, ev->key);
+        a->verdict = SW_VERDICT_DUPLICATE;
+        return false;
     case SW_RECORDED_REUSED:
         e->ctx.why = sw_event_reused(a->env, e->ctx.err);
         a->verdict = SW_VERDICT_REJECTED;

@@ -6,6 +6,7 @@
 #include "base/text/i18n.h"
 #include "core/engine/erase/erase.h"
 #include "core/engine/evaluate/tasks.h"
+#include "core/engine/feeds/holds.h"
 #include "core/engine/feeds/retraction.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/notify/storms/storms.h"
@@ -58,6 +59,7 @@ static enum sw_verdict apply_batch(struct sw_engine *e, const struct sw_envelope
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     before = sw_full_list_in_force(&e->registry, &report);
+    sw_hold_list(e, env, &report);
     if (!sw_batch_close(e, &report))
         return SW_VERDICT_DUPLICATE;
     sw_import_record_batch(e, env, &report, &before);
@@ -197,6 +199,7 @@ static const struct handler {
     {TYPE(SW_WARNING_UNMATCHED), sw_warning_apply, 0},
     {TYPE(SW_QUEUES_COUNTED), sw_outside_counts_apply, 0},
     {TYPE(SW_IMPORT_BEGIN), sw_import_begin, 0},
+    {TYPE(SW_IMPORT_HOLD), sw_holds_apply, 0},
     {TYPE(SW_IMPORT_RETRACT), apply_retraction, IS_ACT},
     {TYPE(SW_UPLOAD_OPENED), sw_open_uploads_apply, 0},
     {TYPE(SW_UPLOAD_CLOSED), sw_open_uploads_apply, 0},

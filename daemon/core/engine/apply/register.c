@@ -3,6 +3,7 @@
 #include "base/text/i18n.h"
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/erase/erase.h"
+#include "core/engine/feeds/holds.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/state/saving/audit_trail.h"
@@ -105,6 +106,8 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
                                    e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
+    if (changed.repeat)
+        sw_hold_entry(e, env, changed.undo);
     if (changed.repeat)
         /* An erasure can leave a logged row with nothing to change. */
         return e->ctx.replaying && sw_is_register_row(env) ? SW_VERDICT_ACCEPTED

@@ -6,6 +6,7 @@
  * sw_counts_as_one(). */
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
+#include "core/engine/feeds/holds.h"
 #include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/change_reports.h"
@@ -124,6 +125,8 @@ static enum sw_verdict change(struct sw_engine *e, const struct sw_envelope *env
                                    e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
+    if (changed->repeat)
+        sw_hold_entry(e, env, changed->undo);
     if (changed->repeat)
         /* An erasure can leave a logged row with nothing to change. */
         return e->ctx.replaying && sw_is_register_row(env) ? SW_VERDICT_ACCEPTED

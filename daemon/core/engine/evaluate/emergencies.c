@@ -11,6 +11,7 @@
 #include "base/text/scan.h"
 #include "core/engine/evaluate/emergency.h"
 #include "core/engine/evaluate/evaluate.h"
+#include "core/model/register/retraction.h"
 
 enum { COUNTY_CODE_DIGITS = 6 };
 
@@ -122,7 +123,8 @@ static bool is_elsewhere(const struct sw_engine *e, struct sw_str subject)
         !sw_str_int(subject, &code))
         return false;
     for (uint32_t area = 0; area < sw_area_count(e); area++) {
-        if (sw_str_starts(sw_intern_text(&e->registry.area_code, area),
+        if (!sw_area_is_removed(&e->registry, area) &&
+            sw_str_starts(sw_intern_text(&e->registry.area_code, area),
                           sw_str_sub(subject, 0, COUNTY_CODE_DIGITS)))
             return false;
     }

@@ -5,6 +5,7 @@
 #define ENGINE_FEEDS_INTERNAL_H
 
 #include "core/engine/feeds/feeds.h"
+#include "core/engine/feeds/holds.h"
 #include "core/engine/feeds/retraction.h"
 #include "core/engine/feeds/row_versions_internal.h"
 #include "core/engine/notify/notify.h"
@@ -22,8 +23,14 @@ struct sw_amounts {
 };
 
 /* The kinds of change that an imported file can make, in the order in which retracting the file
- * undoes them. A retracted file has only rows of the last kind, which name its subjects. */
-enum sw_import_effect { IMPORT_ADDED, IMPORT_REVERSED, IMPORT_CLOSED_BATCH, IMPORT_UNDONE };
+ * undoes them. A retracted file has only rows of the last two kinds, which name its subjects. */
+enum sw_import_effect {
+    IMPORT_ADDED,
+    IMPORT_REVERSED, /* follows the row of the event that did so */
+    IMPORT_CLOSED_BATCH,
+    IMPORT_UNDONE,
+    IMPORT_KEPT /* a record has stayed; `key` is the import id of the file that holds it */
+};
 
 /* One change that an imported file made, with what is needed to undo it. `key` identifies the event
  * that was added or reversed, or that reported a batch as complete. A year's backfill has millions
@@ -64,6 +71,27 @@ struct sw_entry_change {
     union sw_entry_state before, after;
 };
 
+/* A file's claim to a record that another file brought first. */
+struct __attribute__((packed)) sw_import_hold {
+    uint64_t key : 48; /* an event's key, or that from one of the functions sw_*_hold_key() */
+    uint16_t file;     /* an index into sw_imports.file */
+    uint32_t facts;    /* sw_row_undo.repeated, as an id in sw_imports.held_facts */
+};
+
+/* A hold that is not logged yet. Its texts are ids in sw_feeds.hold_texts. */
+struct sw_new_hold {
+    uint64_t import, key;
+    uint32_t type, facts;
+};
+
+/* A cache that tells which repeats of one file have to be logged. */
+struct sw_hold_filter {
+    uint64_t import;      /* the file, or 0 */
+    struct sw_intern own; /* the keys that it has brought or holds */
+    uint8_t *removable;   /* a bit for each key of the other files, shared by several keys */
+    uint32_t rows, entries, lists, holds; /* how much of sw_imports has been read */
+};
+
 /* The progress of a file's retraction. It is all zero if no retraction is in progress. */
 struct sw_retraction {
     uint32_t slices; /* the number of slices that have begun */
@@ -72,6 +100,7 @@ struct sw_retraction {
     uint32_t effect, row;
     /* how many elements of sw_imports.entry and .change are left; they are undone from the end */
     uint32_t entries, changes;
+    uint32_t has_places; /* the event has SW_WITH_PLACES */
 };
 
 /* The recently imported files, with the details that are needed to retract them. */
@@ -82,6 +111,11 @@ struct sw_imports {
     SW_ROWS(struct sw_import_entry) entry; /* in order of arrival */
     /* one for each element of `entry` with ENTRY_CHANGED, in the same order */
     SW_ROWS(struct sw_entry_change) change;
+    SW_ROWS(struct sw_import_hold) hold;
+    struct sw_intern held_facts;
+    /* The areas that retracted files have added, and that go as soon as a retraction finds them
+     * unused. */
+    SW_ROWS(uint32_t) place;
     struct sw_retraction retraction;
 };
 
@@ -105,6 +139,10 @@ struct sw_feeds {
 
     struct sw_imports imports;
     struct sw_row_index rows;
+    /* These three are no facts, and so in no snapshot. */
+    SW_ROWS(struct sw_new_hold) new_holds;
+    struct sw_intern hold_texts;
+    struct sw_hold_filter hold_filter;
 
     SW_ROWS(struct sw_warning) warnings; /* the recent hazard warnings, the oldest first */
 };
@@ -124,13 +162,42 @@ bool sw_full_list_declare(struct sw_engine *e, const struct sw_batch_report *dec
  * setting `missing` is the fraction that may be absent. */
 uint32_t sw_rows_needed(const struct sw_feed *f, uint32_t declared);
 
+/* ---- holds.c ------------------------------------------------------------------------------ */
+
+/* Returns the key by which a file holds the reversal of the event with this key. */
+uint64_t sw_reversal_hold_key(uint64_t key);
+/* Returns the key by which a file holds an entry of the register. */
+uint64_t sw_entry_hold_key(const struct sw_engine *e, enum sw_entity entity, uint32_t entry);
+/* Returns the key by which a file holds a full list. */
+uint64_t sw_list_hold_key(const struct sw_engine *e, const struct sw_import_list *list);
+/* Notes that `env` repeats a pending event, like sw_hold_event(). */
+void sw_hold_pending(struct sw_engine *e, const struct sw_envelope *env,
+                     const struct sw_pending_event *p);
+/* Records a hold that follows from a logged event. */
+void sw_hold_add(struct sw_imports *m, uint32_t file, uint64_t key, struct sw_str facts);
+/* Empties the cache. Call this when rows of sw_imports are moved or pass to another file. */
+void sw_hold_filter_clear(struct sw_hold_filter *f);
+/* Deletes holds, as sw_register_imports_delete() deletes rows. The others keep their order. */
+void sw_holds_delete(struct sw_imports *m, uint32_t from, uint32_t to, uint32_t shift);
+/* Sorts the holds. The next two functions need that, and work until another hold is added. */
+void sw_holds_sort(struct sw_imports *m);
+/* A range of indexes into sw_imports.hold, without `to`. */
+struct sw_holders {
+    uint32_t from, to;
+};
+/* Returns the holds on a key of the files from the index `first_file` on, the oldest first. */
+struct sw_holders sw_holders_of(const struct sw_imports *m, uint64_t key, uint32_t first_file);
+/* Returns the oldest file that holds a key and is not being retracted, or SW_NONE. */
+uint32_t sw_heir_of(const struct sw_imports *m, uint64_t key);
+
 /* ---- pending.c ---------------------------------------------------------------------------- */
 
 enum { PENDING_EVENTS_MAX = 10000, PENDING_EVENT_BYTES_MAX = 16 << 20 };
 
 /* Checks whether a rule that puts a household on the highest level by itself reads this type. */
 bool sw_stream_can_raise_red(const struct sw_engine *e, uint32_t stream);
-/* Removes the pending events that came in the file with this import id. */
+/* Removes the pending events that came in the file with this import id, which is being retracted.
+ * One that another file holds passes to that file. */
 void sw_pending_retract(struct sw_engine *e, struct sw_str import);
 
 /* ---- register_imports.c ------------------------------------------------------------------- */
@@ -138,9 +205,11 @@ void sw_pending_retract(struct sw_engine *e, struct sw_str import);
 /* Deletes the register rows of the imported files with indexes from `from` to `to` - 1, and lowers
  * the file index in the remaining ones by `shift`. */
 void sw_register_imports_delete(struct sw_imports *m, uint32_t from, uint32_t to, uint32_t shift);
-/* Returns the newest later file that changed an entry of the register which this file changed too,
- * or SW_NONE. */
-uint32_t sw_register_import_obstacle(struct sw_engine *e, uint32_t file);
+/* Passes each register row of the file that is being retracted to the first later file that lists
+ * the same entry. Only the facts that a later file repeats stay in force. */
+void sw_register_import_hand_over(struct sw_engine *e);
+/* Removes the places of retracted files that nothing uses or holds. */
+void sw_places_prune(struct sw_engine *e);
 /* Returns the household that this one has become part of, or else the household itself. */
 uint32_t sw_household_after_merges(const struct sw_registry *r, uint32_t household);
 /* Undoes at most `most` register rows of the file that is being retracted, and makes the affected
@@ -156,6 +225,14 @@ void sw_persist_pending(struct sw_engine *e, const struct sw_pending_event *p, b
 
 /* ---- imports.c ------------------------------------------------------------------------------- */
 
+/* Returns the import id of the file that an event came from, or 0 if it has none. */
+uint64_t sw_import_id_of(const struct sw_envelope *env);
+/* Returns the index of the file with this import id. The file is added, with events of this type,
+ * if it is new or its earlier import is retracted or complete. Returns SW_NONE for the id 0. */
+uint32_t sw_import_open(struct sw_engine *e, uint64_t id, struct sw_str type);
+/* Counts a record that passes from the file that is being retracted to the file `heir`. `subject`
+ * may be SW_NONE. */
+void sw_retraction_keep(struct sw_engine *e, uint32_t heir, uint32_t subject);
 /* Remembers that the running retraction has changed the subject. */
 void sw_retraction_reach(struct sw_engine *e, uint32_t subject);
 

@@ -25,6 +25,15 @@ struct sw_import_subjects {
 struct sw_import_subjects sw_import_subjects_of(struct sw_engine *e, uint64_t id);
 /* Finds the subjects that the retraction of this file has changed. The file must be retracted. */
 struct sw_import_times sw_retracted_subjects_of(struct sw_engine *e, uint64_t id);
+
+/* A record that a retraction has left, because another file holds it. */
+struct sw_kept_record {
+    uint64_t holder;    /* the import id of that file */
+    uint32_t household; /* or SW_NONE */
+};
+
+/* Returns the records that the retraction of this file has left, in the engine's arena. */
+const struct sw_kept_record *sw_kept_records_of(struct sw_engine *e, uint64_t id, uint32_t *n);
 /* Returns when the first of the files reached the subject, or 0 if none did. */
 sw_time sw_import_reached_at(const struct sw_engine *e, const struct sw_import_times *times,
                              uint32_t subject);

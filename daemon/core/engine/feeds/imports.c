@@ -1,9 +1,10 @@
 /* imports.c - remembers which file each event came in, so that a wrong file can be retracted.
  *
  * `shouwang event import` and `shouwang event publish` mark the events of a file with its import id
- * (SW_IMPORT_ID). Only events that were new are recorded here: a row that an earlier file had
- * already brought belongs to that file. A retraction removes the records from the histories instead
- * of marking them as reversed, so the same ids can be imported again.
+ * (SW_IMPORT_ID). The file that brings an event first has what is needed to undo it. Later files
+ * only hold it (holds.c), and one of them takes it over if the first is retracted. A retraction
+ * removes the other records from the histories instead of marking them as reversed, so the same ids
+ * can be imported again.
  *
  * All of this is derived from the log. The retraction is an event of the log as well. It undoes a
  * bounded number of rows, and each following tick undoes as many more. No other event is applied
@@ -33,9 +34,7 @@ enum {
 
 /* ---- recording ---------------------------------------------------------------------------- */
 
-/* Returns the id of the imported file that an event came from, which is in the event's attribute
- * SW_IMPORT_ID, or 0 if it has none. */
-static uint64_t import_id(const struct sw_envelope *env)
+uint64_t sw_import_id_of(const struct sw_envelope *env)
 {
     uint64_t id;
 
@@ -68,14 +67,15 @@ static uint32_t find(const struct sw_imports *m, uint64_t id)
 
 /* Deletes the undo records of the imported files with indexes from `from` to `to` - 1, and lowers
  * the file index in the remaining records by `shift`. If that is 0, the files stay in the list, and
- * so do their rows of the kind IMPORT_UNDONE. */
-static void delete_details(struct sw_imports *m, uint32_t from, uint32_t to, uint32_t shift)
+ * so do their rows of the kinds IMPORT_UNDONE and IMPORT_KEPT. */
+static void delete_details(struct sw_engine *e, uint32_t from, uint32_t to, uint32_t shift)
 {
+    struct sw_imports *m = &e->feeds->imports;
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < m->row.n; i++) {
         if (m->row.at[i].file >= from && m->row.at[i].file < to &&
-            (shift > 0 || m->row.at[i].effect != IMPORT_UNDONE))
+            (shift > 0 || m->row.at[i].effect < IMPORT_UNDONE))
             continue;
         m->row.at[n] = m->row.at[i];
         m->row.at[n++].file = (m->row.at[i].file - shift) % IMPORTS_MAX;
@@ -90,6 +90,8 @@ static void delete_details(struct sw_imports *m, uint32_t from, uint32_t to, uin
     }
     m->list.n = n;
     sw_register_imports_delete(m, from, to, shift);
+    sw_holds_delete(m, from, to, shift);
+    sw_hold_filter_clear(&e->feeds->hold_filter);
 }
 
 /* Forgets the imported files that are too old to be retracted. If the list of imported files has
@@ -104,22 +106,19 @@ static void expire(struct sw_engine *e)
         n++;
     if (n == 0)
         return;
-    delete_details(m, 0, n, n);
+    delete_details(e, 0, n, n);
     /* A register or a year of backfill leaves tens of megabytes unused. */
     SHRINK(m->row);
     SHRINK(m->entry);
     SHRINK(m->change);
+    SHRINK(m->hold);
     m->file.n -= n;
     memmove(m->file.at, m->file.at + n, m->file.n * sizeof(*m->file.at));
 }
 
-/* Returns the index, in the list of imported files, of the file that an event came from. The file
- * is added if it is new or its earlier import is retracted or complete. Returns SW_NONE if the
- * event did not come from a file. */
-static uint32_t file_of(struct sw_engine *e, const struct sw_envelope *env)
+uint32_t sw_import_open(struct sw_engine *e, uint64_t id, struct sw_str type)
 {
     struct sw_imports *m = &e->feeds->imports;
-    uint64_t id = import_id(env);
     uint32_t i = find(m, id);
 
     if (id == 0 || (i != SW_NONE && m->file.at[i].retracted == 0 && !m->file.at[i].is_complete))
@@ -127,7 +126,7 @@ static uint32_t file_of(struct sw_engine *e, const struct sw_envelope *env)
     expire(e);
     *SW_ADD(m->file) = (struct sw_import){.id = id,
                                           .at = e->ctx.received,
-                                          .type = sw_intern_add(&e->registry.texts, env->type),
+                                          .type = sw_intern_add(&e->registry.texts, type),
                                           .by = SW_NONE,
                                           .reason = SW_NONE};
     return m->file.n - 1;
@@ -142,7 +141,7 @@ static void add_row(struct sw_imports *m, uint32_t file, enum sw_import_effect e
 
 uint32_t sw_import_count(struct sw_engine *e, const struct sw_envelope *env)
 {
-    uint32_t file = file_of(e, env);
+    uint32_t file = sw_import_open(e, sw_import_id_of(env), env->type);
 
     if (file != SW_NONE)
         e->feeds->imports.file.at[file].events++;
@@ -167,7 +166,7 @@ enum sw_verdict sw_import_begin(struct sw_engine *e, const struct sw_envelope *e
 void sw_import_record(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev)
 {
     uint32_t subject = sw_event_subject(ev);
-    uint32_t file = find(&e->feeds->imports, import_id(env));
+    uint32_t file = find(&e->feeds->imports, sw_import_id_of(env));
 
     if (file == SW_NONE)
         return;
@@ -182,7 +181,7 @@ void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
 {
     struct sw_imports *m = &e->feeds->imports;
     const struct sw_stream *st = declared->full_list;
-    uint32_t file = find(m, import_id(env));
+    uint32_t file = find(m, sw_import_id_of(env));
 
     if (file == SW_NONE || m->file.at[file].retracted != 0)
         return;
@@ -238,6 +237,7 @@ static struct sw_import_times times_of(struct sw_engine *e, uint32_t from, uint3
 
     for (uint32_t i = 0; i < m->row.n; i++) {
         if (m->row.at[i].file >= from && m->row.at[i].file < to &&
+            m->row.at[i].effect != IMPORT_KEPT &&
             (m->row.at[i].effect == IMPORT_UNDONE) == retracted)
             mark_subject(e, &times, m->row.at[i].file, m->row.at[i].subject);
     }
@@ -272,6 +272,30 @@ struct sw_import_times sw_retracted_subjects_of(struct sw_engine *e, uint64_t id
     return times_of(e, index, index + 1, true);
 }
 
+const struct sw_kept_record *sw_kept_records_of(struct sw_engine *e, uint64_t id, uint32_t *n)
+{
+    const struct sw_imports *m = &e->feeds->imports;
+    const uint32_t file = find(m, id);
+    struct sw_kept_record *all;
+
+    *n = 0;
+    for (uint32_t i = 0; i < m->row.n; i++)
+        *n += m->row.at[i].file == file && m->row.at[i].effect == IMPORT_KEPT;
+    all = SW_ARENA_ARRAY(&e->arena, struct sw_kept_record, *n + 1);
+    for (uint32_t i = 0, k = 0; k < *n; i++) {
+        const struct sw_import_row row = m->row.at[i];
+
+        if (row.file != file || row.effect != IMPORT_KEPT)
+            continue;
+        all[k++] = (struct sw_kept_record){
+            .holder = row.key,
+            .household = row.subject == SW_NONE || sw_is_area(row.subject)
+                             ? SW_NONE
+                             : sw_household_after_merges(&e->registry, row.subject)};
+    }
+    return all;
+}
+
 sw_time sw_import_reached_at(const struct sw_engine *e, const struct sw_import_times *times,
                              uint32_t subject)
 {
@@ -299,6 +323,44 @@ bool sw_import_raised(const struct sw_engine *e, const struct sw_import_subjects
 void sw_retraction_reach(struct sw_engine *e, uint32_t subject)
 {
     add_row(&e->feeds->imports, e->feeds->imports.retraction.file, IMPORT_UNDONE, subject, 0);
+}
+
+void sw_retraction_keep(struct sw_engine *e, uint32_t heir, uint32_t subject)
+{
+    struct sw_imports *m = &e->feeds->imports;
+
+    m->file.at[m->retraction.file].events--;
+    m->file.at[heir].events++;
+    add_row(m, m->retraction.file, IMPORT_KEPT, subject, m->file.at[heir].id);
+}
+
+/* Passes the events and lists that other files hold to those files. A reversal or correction takes
+ * with it what it did to the earlier event. */
+static void hand_over_events(struct sw_engine *e)
+{
+    struct sw_imports *m = &e->feeds->imports;
+
+    for (uint32_t i = 0, n = m->row.n; i < n; i++) {
+        const struct sw_import_row row = m->row.at[i];
+        const bool reverses = i + 1 < n && m->row.at[i + 1].effect == IMPORT_REVERSED;
+        uint32_t heir;
+
+        if (row.file != m->retraction.file || row.effect != IMPORT_ADDED)
+            continue;
+        heir = sw_heir_of(m, row.key);
+        if (heir == SW_NONE && reverses)
+            heir = sw_heir_of(m, sw_reversal_hold_key(m->row.at[i + 1].key));
+        if (heir == SW_NONE)
+            continue;
+        m->row.at[i].file = m->row.at[i + reverses].file = heir % IMPORTS_MAX;
+        sw_retraction_keep(e, heir, row.subject);
+    }
+    for (uint32_t i = 0; i < m->list.n; i++) {
+        const uint32_t heir = sw_heir_of(m, sw_list_hold_key(e, &m->list.at[i]));
+
+        if (m->list.at[i].file == m->retraction.file && heir != SW_NONE)
+            m->list.at[i].file = heir;
+    }
 }
 
 /* Marks a subject that has lost an event of the type `st`, and the enclosing areas whose rules read
@@ -447,8 +509,10 @@ static void undo_slice(struct sw_engine *e, uint32_t budget)
     m->retraction.slices++;
     if (!undo_events(e, &budget) || !sw_register_import_undo(e, budget))
         return;
+    delete_details(e, file, file + 1, 0);
+    if (m->retraction.has_places != 0)
+        sw_places_prune(e);
     m->retraction = (struct sw_retraction){0};
-    delete_details(m, file, file + 1, 0);
     if (!e->ctx.replaying)
         /* A hazard warning that the retracted file had cancelled is in force again, so the timers
          * for expiry are set again. */
@@ -487,8 +551,7 @@ static enum sw_verdict check_retraction(struct sw_engine *e, const struct sw_env
 {
     const struct sw_imports *m = &e->feeds->imports;
     const struct sw_str author = sw_json_text(env->whole, SW_AUTHOR);
-    uint32_t i = find(m, retracted_file(env));
-    char later[SW_MATCH_SIZE];
+    const uint32_t i = find(m, retracted_file(env));
 
     if (i == SW_NONE)
         return sw_refuse(
@@ -502,14 +565,7 @@ static enum sw_verdict check_retraction(struct sw_engine *e, const struct sw_env
         !sw_is_administrator(e, author))
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("only the operator can retract a list of staff"));
-    i = sw_register_import_obstacle(e, i);
-    if (i == SW_NONE)
-        return SW_VERDICT_ACCEPTED;
-    sw_match_id_format(m->file.at[i].id, later);
-    return sw_refuse(e, SW_REFUSED_CONFLICT,
-                     _("the later import %s has changed some of the same entries of the register: "
-                       "retract it first, or import the right table, which then wins"),
-                     later);
+    return SW_VERDICT_ACCEPTED;
 }
 
 static void report_retraction(struct sw_engine *e, const struct sw_import *file)
@@ -545,10 +601,16 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     file->retracted = e->ctx.received;
     file->by = sw_intern_add(&e->registry.texts, by);
     file->reason = sw_intern_add(&e->registry.texts, reason);
+    m->retraction =
+        (struct sw_retraction){.file = i,
+                               .entries = m->entry.n,
+                               .changes = m->change.n,
+                               .has_places = sw_json_is_true(env->whole, SW_WITH_PLACES)};
+    sw_holds_sort(m);
+    hand_over_events(e);
+    sw_register_import_hand_over(e);
     sw_pending_retract(e, sw_str_sub(env->subject, strlen("import/"), env->subject.n));
     report_retraction(e, file);
-    m->retraction =
-        (struct sw_retraction){.file = i, .entries = m->entry.n, .changes = m->change.n};
     undo_slice(e, UNDONE_PER_INPUT);
     return SW_VERDICT_ACCEPTED;
 }

@@ -27,6 +27,12 @@ void sw_feeds_free(struct sw_feeds *m)
     free(m->imports.list.at);
     free(m->imports.entry.at);
     free(m->imports.change.at);
+    free(m->imports.hold.at);
+    sw_intern_free(&m->imports.held_facts);
+    free(m->imports.place.at);
+    free(m->new_holds.at);
+    sw_intern_free(&m->hold_texts);
+    sw_hold_filter_clear(&m->hold_filter);
     sw_intern_free(&m->rows.keys);
     sw_intern_free(&m->rows.sightings);
     free(m->rows.versions.at);
@@ -87,6 +93,9 @@ void sw_feeds_walk(struct sw_walk *w, struct sw_feeds *m, const struct sw_schema
     WALK_ROWS(w, m->imports.list);
     WALK_ROWS(w, m->imports.entry);
     WALK_ROWS(w, m->imports.change);
+    WALK_ROWS(w, m->imports.hold);
+    sw_walk_intern(w, &m->imports.held_facts);
+    WALK_ROWS(w, m->imports.place);
     WALK_FIELD(w, m->imports.retraction);
     sw_walk_intern(w, &m->rows.keys);
     sw_walk_intern(w, &m->rows.sightings);
@@ -105,6 +114,10 @@ static void fold_imports(uint64_t *digest, const struct sw_registry *r, const st
         FOLD(digest, m->row.at, m->row.n);
     if (m->entry.n > 0)
         FOLD(digest, m->entry.at, m->entry.n);
+    if (m->hold.n > 0)
+        FOLD(digest, m->hold.at, m->hold.n);
+    if (m->place.n > 0)
+        FOLD(digest, m->place.at, m->place.n);
     for (uint32_t i = 0; i < m->list.n; i++)
         FOLD(digest, &m->list.at[i].before, 1);
 }

@@ -310,6 +310,8 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
         e->ctx.why = sw_event_reused(env, e->ctx.err);
         return SW_VERDICT_REJECTED;
     }
+    if (p != NULL)
+        sw_hold_pending(e, env, p);
     if (p != NULL || was_dropped(e, ev->key, subject))
         return SW_VERDICT_DUPLICATE;
     if (!has_space(e, env, ev, body.n))
@@ -555,6 +557,22 @@ void sw_pending_retry_match(struct sw_engine *e, const struct sw_changed *change
     evaluate_late(e, &u);
 }
 
+/* Passes a pending event to another file that holds it, by changing the import id in its text.
+ * Returns false if there is no such file. */
+static bool hand_over(struct sw_engine *e, struct sw_pending_event *p, struct sw_str import)
+{
+    const uint32_t heir = sw_heir_of(&e->feeds->imports, p->key);
+    char *letters = memmem(p->body, p->n, import.p, import.n);
+    char id[SW_MATCH_SIZE];
+
+    if (heir == SW_NONE || letters == NULL)
+        return false;
+    sw_match_id_format(sw_import_get(e, heir)->id, id);
+    memcpy(letters, id, import.n);
+    sw_retraction_keep(e, heir, SW_NONE);
+    return true;
+}
+
 void sw_pending_retract(struct sw_engine *e, struct sw_str import)
 {
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
@@ -563,7 +581,7 @@ void sw_pending_retract(struct sw_engine *e, struct sw_str import)
         struct sw_envelope env;
 
         if (!sw_pending_read(e, p, &env) ||
-            !sw_str_eq(sw_json_text(env.whole, SW_IMPORT_ID), import))
+            !sw_str_eq(sw_json_text(env.whole, SW_IMPORT_ID), import) || hand_over(e, p, import))
             continue;
         if (env.reverses.n > 0)
             reversed = find(e, sw_event_key(&e->registry, env.source, env.reverses), p->subject);

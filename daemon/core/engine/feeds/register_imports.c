@@ -1,12 +1,13 @@
 /* register_imports.c - remembers what the rows of a register or staff table did, and undoes it when
  * the table is retracted. imports.c keeps the list of files.
  *
- * A row that changes nothing is not logged, so the log does not show that a later table relies on
- * the values of an earlier one. A table can therefore be retracted only while no later one has
- * changed any of the same entries. */
+ * A row states only what differs from earlier tables, so a later table relies on the earlier rows
+ * about its entries. Those rows pass to it when their own table is retracted, and are undone when
+ * the last table that lists the entry is. */
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/feeds/feeds_internal.h"
 #include "core/engine/notify/tracking/tracking.h"
+#include "core/model/register/retraction.h"
 
 /* ---- recording ---------------------------------------------------------------------------- */
 
@@ -31,6 +32,8 @@ void sw_register_import_record(struct sw_engine *e, const struct sw_envelope *en
                                                  .what = undo->is_added    ? ENTRY_ADDED
                                                          : undo->has_state ? ENTRY_CHANGED
                                                                            : ENTRY_GOT_FACTS};
+    if (!undo->is_added)
+        sw_hold_add(m, file, sw_entry_hold_key(e, undo->entity, undo->entry), undo->repeated);
     if (undo->has_state)
         *SW_ADD(m->change) = (struct sw_entry_change){undo->before, undo->after};
 }
@@ -58,27 +61,6 @@ void sw_register_imports_delete(struct sw_imports *m, uint32_t from, uint32_t to
 
 /* ---- retracting --------------------------------------------------------------------------- */
 
-uint32_t sw_register_import_obstacle(struct sw_engine *e, uint32_t file)
-{
-    const struct sw_imports *m = &e->feeds->imports;
-    uint32_t most = 0;
-    uint32_t newest = SW_NONE;
-    uint8_t *touched; /* for each index, one bit for each kind of entry that the file changed */
-
-    for (uint32_t i = 0; i < m->entry.n; i++)
-        most = m->entry.at[i].entry > most ? m->entry.at[i].entry : most;
-    touched = SW_ARENA_ARRAY(&e->arena, uint8_t, (size_t)most + 1);
-    for (uint32_t i = 0; i < m->entry.n; i++) {
-        const struct sw_import_entry *entry = &m->entry.at[i];
-
-        if (entry->file == file)
-            touched[entry->entry] |= (uint8_t)(1U << entry->entity);
-        else if ((touched[entry->entry] >> entry->entity & 1) != 0 && entry->file > file)
-            newest = entry->file;
-    }
-    return newest;
-}
-
 static void follow_household(struct sw_engine *e, uint32_t household, sw_time imported)
 {
     if (household == SW_NONE)
@@ -87,6 +69,89 @@ static void follow_household(struct sw_engine *e, uint32_t household, sw_time im
     sw_follow_undone_members(e, household, imported);
     sw_check_missed(e, household, true);
     sw_due_today(e, household, REMOVAL_RETRACTED);
+}
+
+/* Follows what the running retraction has changed in the register. */
+static void follow(struct sw_engine *e, const struct sw_changed *changed)
+{
+    const struct sw_imports *m = &e->feeds->imports;
+
+    sw_retraction_audit(e, changed->household);
+    sw_follow_moves(e, changed);
+    follow_household(e, changed->left, m->file.at[m->retraction.file].at);
+    follow_household(e, changed->household, m->file.at[m->retraction.file].at);
+}
+
+static void hand_over(struct sw_engine *e, struct sw_import_entry *entry, struct sw_holders later)
+{
+    struct sw_imports *m = &e->feeds->imports;
+    const struct sw_row_undo row = {.entity = entry->entity,
+                                    .entry = entry->entry,
+                                    .key = entry->key,
+                                    .is_added = entry->what == ENTRY_ADDED};
+    struct sw_buf repeated = {0};
+    struct sw_changed changed;
+
+    for (uint32_t i = later.from; i < later.to; i++)
+        sw_buf_str(&repeated, sw_intern_text(&m->held_facts, m->hold.at[i].facts));
+    if (sw_row_keep(&e->registry, e->rules->schema, &row, sw_buf_view(&repeated),
+                    m->file.at[entry->file].retracted, &changed))
+        follow(e, &changed);
+    sw_buf_free(&repeated);
+    entry->file = m->hold.at[later.from].file;
+    m->file.at[entry->file].entities |= (uint8_t)(1U << entry->entity);
+    sw_retraction_keep(e, entry->file,
+                       row.entity == SW_EHOUSEHOLD ? row.entry
+                       : row.entity == SW_EPERSON  ? e->registry.person[row.entry].household
+                                                   : SW_NONE);
+}
+
+void sw_register_import_hand_over(struct sw_engine *e)
+{
+    struct sw_imports *m = &e->feeds->imports;
+
+    for (uint32_t i = 0; i < m->entry.n; i++) {
+        struct sw_import_entry *entry = &m->entry.at[i];
+        struct sw_holders later;
+
+        if (entry->file != m->retraction.file)
+            continue;
+        later =
+            sw_holders_of(m, sw_entry_hold_key(e, entry->entity, entry->entry), entry->file + 1U);
+        if (later.from < later.to)
+            hand_over(e, entry, later);
+    }
+}
+
+/* Undoes a row that added an area or gave the county a code. The area waits for sw_places_prune().
+ */
+static void give_up_place(struct sw_engine *e, uint32_t entry)
+{
+    if (e->registry.area[entry].is == entry)
+        *SW_ADD(e->feeds->imports.place) = entry;
+    else
+        sw_area_remove(&e->registry, entry);
+}
+
+void sw_places_prune(struct sw_engine *e)
+{
+    struct sw_imports *m = &e->feeds->imports;
+    uint32_t before;
+
+    /* Removing an area may leave the one around it unused. */
+    do {
+        before = m->place.n;
+        m->place.n = 0;
+        for (uint32_t i = 0; i < before; i++) {
+            const uint32_t area = m->place.at[i];
+
+            if (sw_area_is_used(&e->registry, e->rules->schema, area) ||
+                sw_heir_of(m, sw_entry_hold_key(e, SW_EAREA, area)) != SW_NONE)
+                m->place.at[m->place.n++] = area;
+            else
+                sw_area_remove(&e->registry, area);
+        }
+    } while (m->place.n < before);
 }
 
 static void undo(struct sw_engine *e, const struct sw_import_entry *entry,
@@ -108,10 +173,9 @@ static void undo(struct sw_engine *e, const struct sw_import_entry *entry,
     sw_row_undo(&e->registry, e->rules->schema, &row, m->file.at[entry->file].retracted, &changed);
     if (phone != SW_NONE)
         sw_notify_new_phone(e, row.entry, phone);
-    sw_retraction_audit(e, changed.household);
-    sw_follow_moves(e, &changed);
-    follow_household(e, changed.left, m->file.at[entry->file].at);
-    follow_household(e, changed.household, m->file.at[entry->file].at);
+    if (row.entity == SW_EAREA && row.is_added && m->retraction.has_places != 0)
+        give_up_place(e, row.entry);
+    follow(e, &changed);
 }
 
 bool sw_register_import_undo(struct sw_engine *e, uint32_t most)

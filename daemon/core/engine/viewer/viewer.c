@@ -127,7 +127,7 @@ void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_v
     for (uint32_t a = 0; a < sw_area_count(e) && out->n_places < SW_VIEWER_PLACES; a++) {
         out->place[out->n_places].area = a;
         out->place[out->n_places].permissions = SW_PERMISSION_ALL;
-        out->n_places += e->registry.area[a].parent == SW_NONE;
+        out->n_places += e->registry.area[a].parent == SW_NONE && e->registry.area[a].is == a;
     }
 }
 

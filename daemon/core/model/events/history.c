@@ -476,6 +476,44 @@ void sw_history_retract(struct sw_history *h, uint64_t key)
         reverse(h, key);
 }
 
+bool sw_history_keep_facts(struct sw_history *h, const struct sw_stream *facts, uint64_t key,
+                           uint64_t kept)
+{
+    unsigned char *old = sw_history_find(h, key);
+    unsigned char record[RECORD_MAX];
+    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_cursor c = {.stream = facts->id, .need = UINT64_MAX, .buffer = value, .at = old};
+    struct sw_event e = {.stream = facts, .key = key, .value = value};
+    struct sw_record_marks marks;
+    uint32_t at, length;
+    bool has_lost;
+
+    if (old == NULL || old[AT_STREAM] != facts->id)
+        return false;
+    c.field = value;
+    c.to = old + sw_length_of(old);
+    e.confirmed = sw_history_peek_confirmed(facts, &c) & kept;
+    if (!sw_history_next_marked(facts, &c, &marks))
+        return false;
+    has_lost = (marks.cleared & ~kept) != 0;
+    for (uint32_t i = 0; i < facts->n_fields; i++) {
+        if ((kept >> i & 1) != 0)
+            continue;
+        has_lost |= value[i].kind != SW_KUNKNOWN;
+        value[i] = sw_value_unknown(i);
+    }
+    e.day = c.day;
+    e.moment = sw_get16(old + AT_MOMENT);
+    e.cleared = marks.cleared & kept;
+    e.is_imported = marks.is_imported;
+    e.is_undated = marks.is_undated;
+    length = pack(record, &e);
+    at = (uint32_t)(old - sw_records_of(h));
+    sw_history_remove(h, old);
+    insert_at(h, at, record, length);
+    return has_lost;
+}
+
 void sw_history_unreverse(struct sw_history *h, uint64_t key)
 {
     unsigned char *record = sw_history_find(h, key);

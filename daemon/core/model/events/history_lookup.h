@@ -1,4 +1,4 @@
-/* history_lookup.h - compares an event with the records of a history, without changing it.
+/* history_lookup.h - compares an event with the records of a history, and edits one of them.
  * Layer: model. */
 #ifndef MODEL_HISTORY_LOOKUP_H
 #define MODEL_HISTORY_LOOKUP_H
@@ -17,5 +17,9 @@ enum sw_record_state {
 enum sw_record_state sw_history_state(const struct sw_history *h, uint64_t key, sw_day *day);
 /* Checks whether the record with this key has the type, day and fields of `e`. */
 bool sw_history_says(const struct sw_history *h, uint64_t key, const struct sw_event *e);
+/* Reduces the record of `facts` with this key to the fields whose bits are set in `kept`. The
+ * record keeps its place. Returns false if that changes no value. */
+bool sw_history_keep_facts(struct sw_history *h, const struct sw_stream *facts, uint64_t key,
+                           uint64_t kept);
 
 #endif

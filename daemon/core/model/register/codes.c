@@ -10,9 +10,11 @@
  *     households count towards the new area and are affected by the new area's events. An event
  * that still uses the old code affects only those households.
  *
- * A code can be replaced only once. If an area is split, the households that moved must be
- * registered again. */
+ * A code can be replaced only once. A new code of the county that is valid from no later day than
+ * the one it replaces corrects that one, which is removed. If an area is split, the households that
+ * moved must be registered again. */
 #include "base/text/i18n.h"
+#include "core/model/register/retraction.h"
 #include "core/model/register/staff.h"
 #include "registry_internal.h"
 #include <shouwang/base/mem.h>
@@ -91,11 +93,17 @@ static void leave_parent(struct sw_registry *r, uint32_t area)
 }
 
 /* Appends an entry to r->area for a new area code and returns its index. The entry starts as a
- * separate area without a parent. */
+ * separate area without a parent. A removed entry is used again, with the retracted households
+ * and ended posts that it still has. */
 static uint32_t add_entry(struct sw_registry *r, struct sw_str code)
 {
-    uint32_t n = sw_intern_add(&r->area_code, code);
+    const uint32_t count = r->area_code.count;
+    const uint32_t n = sw_intern_add(&r->area_code, code);
+    const uint32_t first_household = n < count ? r->area[n].first_household : SW_NONE;
+    const uint32_t assignment = n < count ? r->area[n].assignment : SW_NONE;
 
+    if (n < count)
+        sw_history_free(&r->area[n].history);
     r->area = sw_grow(r->area, &r->area_cap, n + 1, sizeof(*r->area));
     r->area[n] = (struct sw_area){.history = SW_HISTORY_NONE,
                                   .name = SW_NONE,
@@ -107,8 +115,8 @@ static uint32_t add_entry(struct sw_registry *r, struct sw_str code)
                                   .parent = SW_NONE,
                                   .first_child = SW_NONE,
                                   .next_sibling = SW_NONE,
-                                  .first_household = SW_NONE,
-                                  .assignment = SW_NONE};
+                                  .first_household = first_household,
+                                  .assignment = assignment};
     return n;
 }
 
@@ -174,6 +182,65 @@ uint32_t sw_registry_recode(struct sw_registry *r, sw_day day)
     return SW_NONE;
 }
 
+/* ---- removing ----------------------------------------------------------------------------- */
+
+bool sw_area_is_used(const struct sw_registry *r, const struct sw_schema *schema, uint32_t area)
+{
+    const struct sw_area *a = &r->area[area];
+
+    for (uint32_t h = a->first_household; h != SW_NONE; h = r->household[h].next_in_area) {
+        if (r->household[h].standing.ended != SW_END_RETRACTED)
+            return true;
+    }
+    for (uint32_t i = a->assignment; i != SW_NONE; i = r->assignment[i].older) {
+        if (!r->assignment[i].ended)
+            return true;
+    }
+    for (uint32_t other = 0; r->recodes > 0 && other < r->area_code.count; other++) {
+        if (r->area[other].next_parent == area)
+            return true;
+    }
+    return a->first_child != SW_NONE || sw_history_count(&a->history, schema, SW_NONE) > 0;
+}
+
+/* Takes an additional code from its area, which then has the one that it had before. */
+static void remove_code(struct sw_registry *r, uint32_t entry)
+{
+    const uint32_t place = r->area[entry].is;
+    uint32_t *link = &r->area[place].next_code;
+
+    while (*link != entry)
+        link = &r->area[*link].next_code;
+    *link = r->area[entry].next_code;
+    if (r->area[place].shown == entry)
+        r->area[place].shown = code_on(r, place, r->area[entry].from);
+}
+
+void sw_area_remove(struct sw_registry *r, uint32_t entry)
+{
+    struct sw_area *a = &r->area[entry];
+
+    if (sw_area_is_removed(r, entry))
+        return;
+    if (a->is != entry) {
+        remove_code(r, entry);
+    } else {
+        while (a->next_code != SW_NONE)
+            sw_area_remove(r, a->next_code);
+        leave_parent(r, entry);
+    }
+    a->is = a->next_code = a->next_parent = SW_NONE;
+    a->from = INT32_MIN;
+}
+
+/* Returns the entry with this code, or SW_NONE if there is none or it is removed. */
+static uint32_t find_code(const struct sw_registry *r, struct sw_str code)
+{
+    const uint32_t entry = sw_intern_find(&r->area_code, code);
+
+    return entry == SW_NONE || sw_area_is_removed(r, entry) ? SW_NONE : entry;
+}
+
 /* ---- registry.area ------------------------------------------------------------------------ */
 
 static uint32_t parent_of(const struct sw_registry_change *c)
@@ -212,7 +279,9 @@ static enum sw_refusal add_code(struct sw_registry_change *c, uint32_t place)
         depth_of(r, parent) < depth_of(r, r->area[place].parent))
         return sw_change_conflict(
             c, _("parent: only the operator can move an area to a higher level"));
-    if (rc != SW_ACCEPTED || sw_change_seen(c, &r->area[place].history))
+    /* A row that brings a new code is no repeat, although its table may have been retracted. */
+    if (rc != SW_ACCEPTED ||
+        (!sw_is_register_row(c->in) && sw_change_seen(c, &r->area[place].history)))
         return rc;
     n = add_entry(r, c->id);
     r->area[n].is = place;
@@ -283,7 +352,7 @@ static bool is_replaced(const struct sw_registry *r, uint32_t old)
 static enum sw_refusal apply_replacing(struct sw_registry_change *c, uint32_t entry)
 {
     struct sw_registry *r = c->r;
-    uint32_t old = sw_intern_find(&r->area_code, sw_change_text(c, AREA_REPLACES));
+    uint32_t old = find_code(r, sw_change_text(c, AREA_REPLACES));
     sw_day today = sw_zone_day(c->schema->zone, c->now);
     enum sw_refusal rc = SW_ACCEPTED;
     uint32_t place;
@@ -298,7 +367,11 @@ static enum sw_refusal apply_replacing(struct sw_registry_change *c, uint32_t en
         if (!sw_change_seen(c, &r->area[place].history))
             r->area[entry].name = sw_change_text_number(c, AREA_NAME);
     } else if (r->area[old].is != old && from_of(c) <= r->area[old].from) {
-        return sw_change_conflict(c, _("from: lies before the date of the code it replaces"));
+        if (entry != SW_NONE || r->area[place].parent != SW_NONE)
+            return sw_change_conflict(c, _("from: lies before the date of the code it replaces"));
+        rc = add_code(c, place);
+        if (rc == SW_ACCEPTED && !c->changed.repeat)
+            sw_area_remove(r, old);
     } else if (is_replaced(r, old) &&
                !(entry != SW_NONE && sw_area_is_joining(r, place, r->area[entry].is))) {
         return sw_change_conflict(
@@ -318,7 +391,7 @@ static enum sw_refusal apply_replacing(struct sw_registry_change *c, uint32_t en
 enum sw_refusal sw_apply_area(struct sw_registry_change *c)
 {
     struct sw_registry *r = c->r;
-    uint32_t entry = sw_intern_find(&r->area_code, c->id);
+    uint32_t entry = find_code(r, c->id);
     uint32_t parent = parent_of(c);
 
     if (!sw_change_given(c, AREA_NAME))

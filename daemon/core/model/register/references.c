@@ -4,6 +4,7 @@
 #include "base/text/i18n.h"
 #include "core/model/events/imported.h"
 #include "core/model/register/members.h"
+#include "core/model/register/retraction.h"
 #include "registry_internal.h"
 
 enum { POSITION_DIGITS = 3 }; /* the most digits of a position among the holders of a post */
@@ -16,7 +17,7 @@ static bool has_neighbour(const struct sw_registry *r, uint32_t entry, struct sw
     const uint32_t text = sw_intern_find(&r->texts, name);
 
     for (uint32_t a = 0; text != SW_NONE && a < r->area_code.count; a++) {
-        if (r->area[a].name == text &&
+        if (r->area[a].name == text && !sw_area_is_removed(r, a) &&
             r->area[r->area[a].is].parent == r->area[r->area[entry].is].parent)
             return true;
     }
@@ -81,6 +82,8 @@ static uint32_t find_place(const struct sw_registry *r, struct sw_str path, bool
     for (uint32_t a = 0; a < r->area_code.count; a++) {
         uint32_t area = r->area[a].is;
 
+        if (sw_area_is_removed(r, a))
+            continue;
         if (is_county ? r->area[area].parent != SW_NONE
                       : r->area[a].name == SW_NONE ||
                             !sw_str_starts(sw_registry_text(r, r->area[a].name), stem) ||

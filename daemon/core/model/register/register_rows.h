@@ -86,11 +86,14 @@ struct sw_row_undo {
     bool is_added;  /* the row added the entry */
     bool has_state; /* the row changed the state of an existing entry from `before` to `after` */
     union sw_entry_state before, after;
+    /* The facts that the row states as they were imported before, each name after a space. Of a row
+     * that changes nothing, only this, `entity` and `entry` are set. */
+    struct sw_str repeated;
 };
 
 /* Undoes a row. Undo a table's rows from last to first, then call sw_rows_undone(). A value that
  * another source has changed since stays. An added household or person ends as SW_END_RETRACTED,
- * and an added area stays. Describes the effects in *changed. */
+ * and an added area is left to sw_area_remove(). Describes the effects in *changed. */
 void sw_row_undo(struct sw_registry *r, const struct sw_schema *schema,
                  const struct sw_row_undo *undo, sw_time now, struct sw_changed *changed);
 /* Finishes the undoing of a table that added cadres or teams: takes them out of service, unless

@@ -3,6 +3,8 @@
  * A row is reduced to the facts that are new, and then goes to the same handler as any registry
  * event. Its facts are undone by removing their record from the history. The rest of an entry is
  * undone from copies of its state before and after. */
+#include "core/model/events/history_lookup.h"
+#include "core/model/register/retraction.h"
 #include "registry_internal.h"
 
 static union sw_entry_state state_of(const struct sw_registry *r, enum sw_entity entity,
@@ -42,6 +44,25 @@ static bool has_facts(enum sw_entity entity)
     return entity == SW_EHOUSEHOLD || entity == SW_EPERSON;
 }
 
+struct sw_str sw_entry_id(const struct sw_registry *r, enum sw_entity entity, uint32_t entry)
+{
+    const struct sw_intern *ids[SW_ENTITIES] = {
+        [SW_EAREA] = &r->area_code,    [SW_EHOUSEHOLD] = &r->household_id,
+        [SW_EPERSON] = &r->person_id,  [SW_ECADRE] = &r->cadre_id,
+        [SW_ETEAM] = &r->team_id,      [SW_EASSIGNMENT] = &r->assignment_id,
+        [SW_EABSENCE] = &r->absence_id};
+
+    return sw_intern_text(ids[entity], entry);
+}
+
+/* Returns the stream with the facts of this kind of entry, or NULL if it has none. */
+static const struct sw_stream *facts_of(const struct sw_schema *schema, enum sw_entity entity)
+{
+    return entity == SW_EHOUSEHOLD ? &schema->streams[SW_FACTS]
+           : entity == SW_EPERSON  ? schema->persons
+                                   : NULL;
+}
+
 /* ---- applying ----------------------------------------------------------------------------- */
 
 /* Removes from the event the facts that were imported before, and gives it a key that the entry's
@@ -74,6 +95,39 @@ static void reduce(struct sw_registry_change *c, const struct sw_row_change *d)
     }
 }
 
+/* Returns sw_row_undo.repeated for a row that has not been reduced yet. */
+static struct sw_str repeated_facts(const struct sw_registry_change *c,
+                                    const struct sw_row_change *d)
+{
+    const struct sw_stream *facts = facts_of(c->schema, c->entity);
+    struct sw_buf names = {0};
+
+    for (uint32_t i = 0; facts != NULL && d->entry != SW_NONE && i < facts->n_fields; i++) {
+        if ((!sw_change_given(c, i) && (c->event.cleared >> i & 1) == 0) ||
+            sw_field_is_recorded(d->field[i]))
+            continue;
+        sw_buf_cstr(&names, " ");
+        sw_buf_str(&names, facts->fields[i].name);
+    }
+    return sw_buf_move(&names, c->arena);
+}
+
+/* Applies a row that merges or recodes. Only a new code of the county can be undone. */
+static enum sw_refusal apply_permanent(struct sw_registry_change *c, struct sw_row_undo *undo,
+                                       enum sw_refusal (*apply)(struct sw_registry_change *c))
+{
+    const bool is_new_code = c->entity == SW_EAREA && undo->entry == SW_NONE;
+    const enum sw_refusal rc = apply(c);
+    const uint32_t area = is_new_code ? sw_registry_area(c->r, c->id) : SW_NONE;
+
+    if (rc == SW_ACCEPTED && area != SW_NONE && c->r->area[area].parent == SW_NONE) {
+        undo->entry = sw_entry_find(c->r, SW_EAREA, c->id);
+        undo->is_added = true;
+        c->changed.undo = undo;
+    }
+    return rc;
+}
+
 enum sw_refusal sw_row_apply(struct sw_registry_change *c,
                              enum sw_refusal (*apply)(struct sw_registry_change *c))
 {
@@ -83,10 +137,14 @@ enum sw_refusal sw_row_apply(struct sw_registry_change *c,
 
     sw_change_compare(c, &d);
     c->changed.repeat = !d.is_news && d.confirmed == 0;
-    if (c->changed.repeat)
+    *undo = (struct sw_row_undo){
+        .entity = c->entity, .entry = d.entry, .repeated = repeated_facts(c, &d)};
+    if (c->changed.repeat) {
+        c->changed.undo = undo;
         return SW_ACCEPTED;
+    }
     if (sw_change_is_permanent(c))
-        return apply(c);
+        return apply_permanent(c, undo, apply);
     c->is_row = true;
     if (has_facts(c->entity))
         reduce(c, &d);
@@ -95,7 +153,6 @@ enum sw_refusal sw_row_apply(struct sw_registry_change *c,
     rc = apply(c);
     if (rc != SW_ACCEPTED || c->changed.repeat)
         return rc;
-    undo->entity = c->entity;
     undo->entry = sw_entry_find(c->r, c->entity, c->id);
     undo->key = has_facts(c->entity) && !c->has_no_facts ? c->event.key : 0;
     undo->after = state_of(c->r, c->entity, undo->entry);
@@ -267,6 +324,39 @@ void sw_row_undo(struct sw_registry *r, const struct sw_schema *schema, const st
         restore(r, schema, u, changed);
     if (u->entity == SW_EHOUSEHOLD)
         sw_registry_update_area(r, schema, u->entry, now, changed);
+}
+
+static bool is_named(struct sw_str names, struct sw_str name)
+{
+    struct sw_str word;
+
+    while (names.n > 0 && sw_str_split(&names, ' ', &word)) {
+        if (sw_str_eq(word, name))
+            return true;
+    }
+    return false;
+}
+
+bool sw_row_keep(struct sw_registry *r, const struct sw_schema *schema, const struct sw_row_undo *u,
+                 struct sw_str repeated, sw_time now, struct sw_changed *changed)
+{
+    const struct sw_stream *facts = facts_of(schema, u->entity);
+    uint64_t kept = u->entity == SW_EPERSON ? UINT64_C(1) << SW_FACT_PERSON
+                                            : (uint64_t)u->is_added << SW_FACT_AREA;
+
+    if (facts == NULL || u->key == 0 ||
+        (u->entity == SW_EHOUSEHOLD && r->household[u->entry].merged_into != SW_NONE))
+        return false;
+    for (uint32_t i = 0; i < facts->n_fields; i++)
+        kept |= (uint64_t)is_named(repeated, facts->fields[i].name) << i;
+    if (!sw_history_keep_facts(history_of(r, u->entity, u->entry), facts, u->key, kept))
+        return false;
+    *changed = sw_no_change;
+    if (u->entity == SW_EPERSON)
+        changed->household = r->person[u->entry].household;
+    else
+        sw_registry_update_area(r, schema, u->entry, now, changed);
+    return true;
 }
 
 void sw_rows_undone(struct sw_registry *r)

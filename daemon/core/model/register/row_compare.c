@@ -12,6 +12,7 @@
 #include "core/model/events/imported.h"
 #include "core/model/register/facts.h"
 #include "core/model/register/members.h"
+#include "core/model/register/retraction.h"
 #include "registry_internal.h"
 
 bool sw_is_register_row(const struct sw_envelope *in)
@@ -397,8 +398,10 @@ uint32_t sw_entry_find(const struct sw_registry *r, enum sw_entity entity, struc
         [SW_EAREA] = &r->area_code,           [SW_EPERSON] = &r->person_id,
         [SW_ECADRE] = &r->cadre_id,           [SW_ETEAM] = &r->team_id,
         [SW_EASSIGNMENT] = &r->assignment_id, [SW_EABSENCE] = &r->absence_id};
+    const uint32_t entry =
+        entity == SW_EHOUSEHOLD ? sw_registry_household(r, id) : sw_intern_find(ids[entity], id);
 
-    return entity == SW_EHOUSEHOLD ? sw_registry_household(r, id) : sw_intern_find(ids[entity], id);
+    return entity == SW_EAREA && entry != SW_NONE && sw_area_is_removed(r, entry) ? SW_NONE : entry;
 }
 
 void sw_change_compare(const struct sw_registry_change *c, struct sw_row_change *d)

@@ -6,6 +6,7 @@
 #include "base/text/charset.h"
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
+#include "core/engine/feeds/holds.h"
 #include "core/model/events/event_tree.h"
 #include "core/model/events/imported.h"
 #include "core/model/register/references.h"
@@ -117,5 +118,22 @@ enum stage_result sw_entrance_stamp_author(struct incoming *in)
         o->body = sw_event_text(o->tree, in->arena);
         read_envelope(o);
     }
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_mark_retraction(struct incoming *in)
+{
+    struct sw_offer *o = &in->offer;
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+
+    if (!o->is_valid || !sw_str_is(o->event.type, SW_IMPORT_RETRACT) ||
+        sw_json_get(o->event.whole, SW_WITH_PLACES) != NULL)
+        return STAGE_GO_ON;
+    sw_jw_object(&w);
+    sw_jw_members(&w, o->event.whole);
+    sw_jw_flag(&w, SW_WITH_PLACES, true);
+    sw_jw_end(&w);
+    sw_offer_set_body(o, sw_buf_move(&text, in->arena), in->arena);
     return STAGE_GO_ON;
 }

@@ -68,6 +68,8 @@ entrance_stage sw_entrance_check_text;
 entrance_stage sw_entrance_resolve_names;
 /* Makes offer.author the author of an event, whatever its sender wrote. */
 entrance_stage sw_entrance_stamp_author;
+/* Adds SW_WITH_PLACES to the retraction of a file. */
+entrance_stage sw_entrance_mark_retraction;
 
 /* ---- callbacks.c -------------------------------------------------------------------------- */
 

@@ -29,6 +29,7 @@ static const struct stage event[] = {
     {sw_entrance_authorise, IN_TURN},          /* may its feed send it? */
     {sw_entrance_reject_fatal, IN_TURN},       /* has crashed the daemon twice */
     {sw_entrance_stamp_author, IN_TURN},       /* who sent it */
+    {sw_entrance_mark_retraction, IN_TURN},    /* a retracted file takes its places along */
     {sw_entrance_set_time, IN_TURN},           /* the county's time */
     {sw_entrance_backdate, IN_TURN},           /* in backfill, its own time */
     {sw_entrance_catch_up, IN_TURN},           /* midnights and timers up to then */
@@ -41,19 +42,13 @@ static const struct stage event[] = {
 /* An event that the API has written for a form or a command. It has no feed, and it is not tidied,
  * because its user sees a refusal and can correct it. */
 static const struct stage command[] = {
-    {sw_entrance_reject_unreadable, IN_TURN},
-    {sw_entrance_parse, IN_TURN},
-    {sw_entrance_pseudonymise, IN_TURN},
-    {sw_entrance_key_ids, IN_TURN},
-    {sw_entrance_check_text, IN_TURN},
-    {sw_entrance_reject_fatal, IN_TURN},
-    {sw_entrance_stamp_author, IN_TURN},
-    {sw_entrance_set_time, IN_TURN},
-    {sw_entrance_catch_up, IN_TURN},
-    {sw_entrance_apply_event, IN_TURN},
-    {sw_entrance_answer, IN_TURN},
-    {sw_entrance_note_sequence, AFTER_ANSWER},
-    {0},
+    {sw_entrance_reject_unreadable, IN_TURN},  {sw_entrance_parse, IN_TURN},
+    {sw_entrance_pseudonymise, IN_TURN},       {sw_entrance_key_ids, IN_TURN},
+    {sw_entrance_check_text, IN_TURN},         {sw_entrance_reject_fatal, IN_TURN},
+    {sw_entrance_stamp_author, IN_TURN},       {sw_entrance_mark_retraction, IN_TURN},
+    {sw_entrance_set_time, IN_TURN},           {sw_entrance_catch_up, IN_TURN},
+    {sw_entrance_apply_event, IN_TURN},        {sw_entrance_answer, IN_TURN},
+    {sw_entrance_note_sequence, AFTER_ANSWER}, {0},
 };
 
 /* The event that the importer has written for a row of a table. It is parsed only once it has its
@@ -125,6 +120,7 @@ static const struct stage dry_run[] = {
     {sw_entrance_pseudonymise, IN_TURN},
     {sw_entrance_key_ids, IN_TURN},
     {sw_entrance_stamp_author, IN_TURN},
+    {sw_entrance_mark_retraction, IN_TURN},
     {0},
 };
 

@@ -82,7 +82,7 @@ static struct sw_str source_of(struct sw_engine *e, struct sw_str code)
 {
     const struct sw_registry *r = &e->registry;
 
-    if (sw_str_starts(code, SW_STR("99")))
+    if (sw_str_starts(code, SW_STR("99")) && sw_registry_area(r, code) != SW_NONE)
         code = sw_area_code(r, sw_area_county(r, sw_registry_area(r, code)));
     return sw_arena_printf(&e->arena, "shouwang/%.*s", SW_STR_ARG(sw_utf8_prefix(code, 6)));
 }

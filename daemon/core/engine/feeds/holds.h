@@ -1,0 +1,38 @@
+/* holds.h - lets a file hold the records that it repeats, so that they outlast the retraction of
+ * the file that brought them first. README.md in this folder explains the design. Layer: engine. */
+#ifndef ENGINE_FEEDS_HOLDS_H
+#define ENGINE_FEEDS_HOLDS_H
+
+#include <shouwang/engine/engine.h>
+#include <shouwang/model/event.h>
+
+struct sw_batch_report;
+struct sw_row_undo;
+
+/* The type of the event that logs which stored records a file has repeated. */
+#define SW_IMPORT_HOLD "import.hold"
+/* A boolean attribute of "import.retract": the places and the county code of the file go too. The
+ * service adds it to every retraction. Those that version 4.0 logged lack it, and later events of
+ * such a log may use the places that stayed. */
+#define SW_WITH_PLACES "withplaces"
+
+/* Notes that the event `env` stands for the stored or pending event with this key. Like the next
+ * three functions, it does nothing unless `env` came in a file, and changes no fact by itself. */
+void sw_hold_event(struct sw_engine *e, const struct sw_envelope *env, uint64_t key);
+/* Notes that `env` would have reversed the event with this key, which is reversed already. */
+void sw_hold_reversal(struct sw_engine *e, const struct sw_envelope *env, uint64_t key);
+/* Notes that `env` declares a full list, which another file may have declared before. */
+void sw_hold_list(struct sw_engine *e, const struct sw_envelope *env,
+                  const struct sw_batch_report *declared);
+/* Notes that `env` is a row of a register table which changes nothing. `row` may be NULL. */
+void sw_hold_entry(struct sw_engine *e, const struct sw_envelope *env,
+                   const struct sw_row_undo *row);
+
+/* Checks whether holds have been noted that sw_holds_take() has not returned yet. */
+bool sw_holds_are_waiting(const struct sw_engine *e);
+/* Returns an SW_IMPORT_HOLD event for some of those, in `arena`. The caller applies and logs it. */
+struct sw_str sw_holds_take(struct sw_engine *e, struct sw_arena *arena);
+/* Applies an SW_IMPORT_HOLD event. */
+enum sw_verdict sw_holds_apply(struct sw_engine *e, const struct sw_envelope *env);
+
+#endif
