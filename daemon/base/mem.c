@@ -71,6 +71,16 @@ void *sw_grow(void *p, size_t *cap, size_t need, size_t size)
     return sw_realloc(p, more * size);
 }
 
+void *sw_extend(void *at, size_t *cap, uint32_t *n, uint32_t i, size_t size)
+{
+    if (i < *n)
+        return at;
+    at = sw_grow(at, cap, (size_t)i + 1, size);
+    memset((char *)at + *n * size, 0, (i + 1 - *n) * size);
+    *n = i + 1;
+    return at;
+}
+
 static uint64_t number_at(const void *p, size_t width)
 {
     return width == sizeof(uint32_t) ? *(const uint32_t *)p : *(const uint64_t *)p;

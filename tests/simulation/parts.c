@@ -6,7 +6,7 @@
  * through the real reader, layouts and comparison with the register. */
 #include "core/model/register/members.h"
 #include "core/model/register/references.h"
-#include "office/feeds/uploads/register_diff.h"
+#include "office/feeds/uploads/plan/plan.h"
 #include "office/tables/parser.h"
 #include "simulation.h"
 #include <sys/stat.h>
@@ -30,7 +30,7 @@ struct file {
 struct upload {
     struct play *play;
     struct sw_arena arena;
-    struct sw_register_diff *diff;
+    struct sw_table_plan *plan;
     SW_ROWS(struct sw_str) events;
 };
 
@@ -123,7 +123,7 @@ static void on_packet(void *ctx, struct sw_packet packet)
     event = sw_service_pseudonymise_event(u->play->service, text, &u->arena);
     if (sw_registry_resolve(&e->registry, &u->arena, e->rules->schema, &event, &err) !=
             SW_ACCEPTED ||
-        !sw_register_diff_add(u->diff, e, event, packet.line, &err))
+        !sw_table_plan_add(u->plan, e, event, packet.line, &err))
         bail(u->play, err.text);
     *SW_ADD(u->events) = text;
 }
@@ -149,22 +149,22 @@ static void import(const struct trial *t, struct play *p, const struct file *fil
                    const struct file *parts, size_t n)
 {
     const struct sw_engine *e = sw_service_engine(p->service);
-    struct upload u = {.play = p, .diff = sw_register_diff_new()};
+    struct upload u = {.play = p, .plan = sw_table_plan_new()};
     struct sw_buf text = {0};
     struct sw_err err;
     uint32_t own;
 
-    if (area != NULL && !sw_register_diff_cover(u.diff, e, sw_str(area), &err))
+    if (area != NULL && !sw_table_plan_cover(u.plan, e, sw_str(area), &err))
         bail(p, err.text);
     if (file != NULL)
         read_file(t, &u, *file);
     own = u.events.n;
-    sw_register_diff_other_parts(u.diff);
+    sw_table_plan_other_parts(u.plan);
     for (size_t i = 0; i < n; i++)
         read_file(t, &u, parts[i]);
     u.events.n = own;
-    while (sw_register_diff_finish(u.diff, e, 0)) {}
-    for (uint32_t i = 0; sw_register_diff_closing(u.diff, e, i, 0, &text); i++)
+    while (sw_table_plan_finish(u.plan, e, 0)) {}
+    for (uint32_t i = 0; sw_table_plan_closing(u.plan, e, i, 0, &text); i++)
         *SW_ADD(u.events) = sw_buf_move(&text, &u.arena);
     for (uint32_t i = 0; i < u.events.n; i++) {
         p->in_batch = i + 1 < u.events.n;
@@ -174,7 +174,7 @@ static void import(const struct trial *t, struct play *p, const struct file *fil
     p->is_row = false;
     sw_service_flush(p->service);
     free(u.events.at);
-    sw_register_diff_free(u.diff);
+    sw_table_plan_free(u.plan);
     sw_arena_free(&u.arena);
 }
 

@@ -2,7 +2,7 @@
  * the result with that of the import itself. */
 #include "base/os/file.h"
 #include "base/os/process.h"
-#include "office/feeds/uploads/consequence.h"
+#include "office/feeds/uploads/preview/consequence.h"
 #include "service/loop/rehearsal.h"
 #include "simulation.h"
 #include <unistd.h>

@@ -69,6 +69,15 @@ struct sw_source {
     void (*resume)(void *ctx);
 };
 
+struct sw_offer;
+
+/* Is shown each event of an offer as the engine gets it: with pseudonyms, and with ids for names.
+ */
+struct sw_watcher {
+    void (*before)(struct sw_watcher *w, const struct sw_offer *o, sw_time now);
+    void (*after)(struct sw_watcher *w, bool is_accepted);
+};
+
 /* An input that a source offers to the service. `token` is passed back with the answer. */
 struct sw_offer {
     /* receives the acknowledgement, and must stay valid until then; may be NULL */
@@ -85,6 +94,7 @@ struct sw_offer {
      * sw_service_note_row(). */
     bool is_row;
     struct sw_table_match *table; /* the rest of that table (row_versions.h), or NULL */
+    struct sw_watcher *watcher;   /* may be NULL */
     /* more inputs follow at once, so the commit may wait for them */
     bool more;
     /* The body is already pseudonymised, so its pseudonyms are left intact. This is implied for a

@@ -41,6 +41,12 @@ void *sw_grow(void *p, size_t *cap, size_t need, size_t size);
 #define SW_ADD(list)                                                                               \
     ((list).at = sw_grow((list).at, &(list).cap, (size_t)(list).n + 1, sizeof(*(list).at)),        \
      &(list).at[(list).n++])
+/* Returns a pointer to element `i` of such a list, first extending the list with zeros if needed.
+ */
+#define SW_ELEMENT(list, i)                                                                        \
+    ((list).at = sw_extend((list).at, &(list).cap, &(list).n, i, sizeof(*(list).at)), &(list).at[i])
+/* Implements SW_ELEMENT(), and returns the array's new address. Use the macro instead. */
+void *sw_extend(void *at, size_t *cap, uint32_t *n, uint32_t i, size_t size);
 
 /* Searches an array sorted by `member` and returns the index of the first element with member >=
  * key, or `n` if there is none. The member must be a non-negative integer of 4 or 8 bytes. */

@@ -221,6 +221,7 @@ void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
 {
     static struct sw_source source = {"scenario", NULL, on_ack, NULL};
     struct sw_offer o = {.source = &source,
+                         .watcher = p->watcher,
                          .kind = kind,
                          .body = body,
                          .author = p->author,

@@ -1,19 +1,20 @@
 /* register_lines.c - the scenario line `register`, which imports a table of the register in the
- * steps that an upload takes, and `expect register`, which checks its dry run. */
+ * steps that an upload takes, and `expect register`, which checks its findings. */
 #include "../../lib/listing.h"
 #include "../../lib/tap.h"
 #include "core/model/events/cloudevent.h"
 #include "core/model/events/imported.h"
-#include "office/feeds/uploads/register_diff.h"
+#include "office/feeds/uploads/preview/findings.h"
 #include "office/register/register_internal.h"
 #include "play.h"
+#include <shouwang/base/directory.h>
 #include <shouwang/model/registry.h>
 #include <stdlib.h>
 
 struct table {
     struct play *play;
     struct sw_arena arena;
-    struct sw_register_diff *diff;
+    struct sw_table_plan *plan;
     char import[SW_MATCH_SIZE];
     sw_time time;
     bool is_undated;
@@ -74,7 +75,7 @@ static void refuse(struct play *p, size_t row, const char *why)
     sw_buf_printf(&p->bad_rows, "%zu: %s\n", row, why);
 }
 
-/* Reads the options, headings and rows of the line, and compares each row with the register. */
+/* Reads the options, headings and rows of the line, and adds each row to the plan. */
 static void dry_run(struct table *t, struct sw_str *word, size_t n)
 {
     struct play *p = t->play;
@@ -98,9 +99,9 @@ static void dry_run(struct table *t, struct sw_str *word, size_t n)
             struct sw_str event = event_of(t, entity, head, value);
 
             t->event[t->n++] = event;
-            if (sw_register_diff_add(t->diff, e,
-                                     sw_service_pseudonymise_event(p->service, event, &t->arena),
-                                     (uint32_t)t->n, &err))
+            if (sw_table_plan_add(t->plan, e,
+                                  sw_service_pseudonymise_event(p->service, event, &t->arena),
+                                  (uint32_t)t->n, &err))
                 continue;
             t->event[t->n - 1].n = 0;
             refuse(p, t->n, err.text);
@@ -111,11 +112,11 @@ static void dry_run(struct table *t, struct sw_str *word, size_t n)
         } else if (sw_str_drop_front(&value, "on=") && sw_date_parse(value, &day)) {
             t->time = sw_zone_midnight(p->zone, day);
         } else if (!(sw_str_drop_front(&value, "whole=") || sw_str_drop_front(&value, "whole")) ||
-                   !sw_register_diff_cover(t->diff, e, value, &err)) {
+                   !sw_table_plan_cover(t->plan, e, value, &err)) {
             bail(p, "register FILE [whole|whole=AREA] [on=DATE] KIND,FIELD,… ROW …");
         }
     }
-    while (sw_register_diff_finish(t->diff, e, 0)) {}
+    while (sw_table_plan_finish(t->plan, e, 0)) {}
 }
 
 static void send(struct table *t, struct sw_str event)
@@ -130,16 +131,18 @@ static void send(struct table *t, struct sw_str event)
 void do_register_table(struct play *p, struct sw_str *word, size_t n)
 {
     sw_time now = sw_engine_now(sw_service_engine(p->service));
-    struct table t = {
-        .play = p, .diff = sw_register_diff_new(), .time = p->now > now ? p->now : now};
+    struct table t = {.play = p, .plan = sw_table_plan_new(), .time = p->now > now ? p->now : now};
+    struct sw_table_plan_totals totals;
+    struct sw_findings *findings;
     struct sw_buf text = {0};
 
     memset(p->rows, 0, sizeof(p->rows));
     sw_buf_clear(&p->bad_rows);
     sw_import_id(word[1], t.import);
     dry_run(&t, word + 2, n - 2);
-    sw_buf_clear(&p->register_diff);
-    sw_register_diff_put(t.diff, &(struct sw_jw){.out = &p->register_diff});
+    totals = sw_table_plan_totals(t.plan, &t.arena);
+    findings = sw_findings_new(p->service, &totals, false);
+    p->watcher = sw_findings_watcher(findings);
     sw_register_opening(t.import, &text);
     send(&t, sw_buf_view(&text));
     for (size_t i = 0; i < t.n; i++) {
@@ -151,11 +154,16 @@ void do_register_table(struct play *p, struct sw_str *word, size_t n)
         else
             p->rows[p->ack.kind]++;
     }
-    for (uint32_t i = 0;
-         sw_register_diff_closing(t.diff, sw_service_engine(p->service), i, 0, &text); i++)
+    for (uint32_t i = 0; sw_table_plan_closing(t.plan, sw_service_engine(p->service), i, 0, &text);
+         i++)
         send(&t, sw_buf_view(&text));
+    p->watcher = NULL;
+    sw_findings_conclude(findings);
+    sw_buf_clear(&p->register_diff);
+    sw_findings_put(findings, &(struct sw_jw){.out = &p->register_diff});
+    sw_findings_free(findings);
     sw_buf_free(&text);
-    sw_register_diff_free(t.diff);
+    sw_table_plan_free(t.plan);
     sw_arena_free(&t.arena);
 }
 
@@ -167,7 +175,9 @@ static bool diff_has(const struct play *p, const struct sw_json *diff, struct sw
     int64_t number;
 
     if (!sw_str_has(want, "="))
-        return sw_str_has(sw_buf_view(&p->register_diff), sw_arena_str(arena, want).p);
+        return sw_str_has(sw_directory_reveal(sw_engine_directory(sw_service_engine(p->service)),
+                                              SW_SHOWN_ALL, sw_buf_view(&p->register_diff), arena),
+                          sw_arena_str(arena, want).p);
     sw_str_split(&want, '=', &key);
     if (sw_str_has(key, "."))
         diff = sw_json_get(diff, "finding_counts");

@@ -259,6 +259,14 @@ inbox() { "$top/tests/system/e2e/kannel.sh" inbox "$work/kannel" | grep "^$1" | 
 # has_text PHONE SUBSTRING
 has_text() { inbox "$1" | grep -q -F "$2"; }
 
+# Confirms the newest upload, and waits until it is imported.
+confirm_upload() {
+    local upload
+    upload=$(items upload list | jq -r .upload | head -1)
+    shouwang upload confirm "$upload" >/dev/null 2>&1 && wait_for prints "done" upload_state "$upload"
+}
+upload_state() { shouwang upload show "$1" --format json | jq -r .state.name; }
+
 # Creates a tiny county: two households, two cadres, and a team with a group chat.
 small_county() {
     mkdir -p "$work/county"

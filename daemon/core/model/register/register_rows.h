@@ -50,6 +50,8 @@ struct sw_row_change {
     uint64_t confirmed; /* as in struct sw_event; this alone is not news */
 };
 
+/* Returns the index of the entry of this kind and id, following merges, or SW_NONE. */
+uint32_t sw_entry_find(const struct sw_registry *r, enum sw_entity entity, struct sw_str id);
 /* Checks whether the event is a row of an imported register or staff table. */
 bool sw_is_register_row(const struct sw_envelope *in);
 /* Finds out what a row would change, without changing anything. The result lies in `arena` and in

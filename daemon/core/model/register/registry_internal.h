@@ -176,8 +176,6 @@ void sw_local_before_merge(struct sw_registry_change *c, uint32_t from, uint32_t
 
 /* ---- row_compare.c and row_apply.c -------------------------------------------------------- */
 
-/* Returns the index of the entry of this kind and id, following merges, or SW_NONE. */
-uint32_t sw_entry_find(const struct sw_registry *r, enum sw_entity entity, struct sw_str id);
 /* Takes a person out of the register as if never added. `at` is from sw_stamp(). */
 void sw_person_retract(struct sw_registry *r, uint32_t person, uint32_t at);
 /* Compares the imported row in *c with the registry. */

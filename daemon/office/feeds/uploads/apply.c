@@ -36,6 +36,7 @@ struct sw_apply {
     bool lists_records;  /* the packets are the records of refused rows, not events */
     struct sw_str later; /* why the service cannot take the events now; empty while it can */
     struct sw_table_match table;
+    struct sw_watcher *watcher; /* that of a rehearsal, or NULL */
     /* The rows that wait for a later round of `table`, how many of them have been offered again,
      * and where the present round ends. */
     SW_ROWS(struct sw_offer) postponed;
@@ -209,7 +210,7 @@ static void defer_if_change(struct sw_apply *a, struct sw_offer *o)
  * early. Losing a benefit is bad news, so only a list that omits many has to do so twice. */
 static struct sw_str adapt_ending(struct sw_apply *a, struct sw_str ending)
 {
-    if (a->job->omits_many &&
+    if (sw_read_omits_many(a->job) &&
         !sw_absence_lacks_entry(&a->absence, sw_service_engine(a->all->service), ending,
                                 &a->scratch))
         return SW_STR("");
@@ -234,7 +235,7 @@ static bool adapt_to_read(struct sw_apply *a, struct sw_offer *o, bool is_ending
         return true;
     o->feed = SW_STR(""); /* the county declares it */
     if (job->retracted == 0 &&
-        (job->omits_many || job->count[SW_OUTCOME_STORED] + a->rewritten == 0))
+        (sw_read_omits_many(job) || job->count[SW_OUTCOME_STORED] + a->rewritten == 0))
         o->body = SW_STR("");
     return a->unanswered == 0;
 }
@@ -270,6 +271,7 @@ static bool submit(struct sw_apply *a, const struct sw_offer *o)
     struct sw_offer row = *o;
 
     row.table = &a->table;
+    row.watcher = a->watcher;
     a->table.remark = SW_REMARK_NONE;
     a->unanswered++;
     if (!push(a, &row)) {
@@ -527,7 +529,7 @@ void sw_apply_start(struct sw_uploads *all)
                                   sw_read_missed(all, job), &a->arena);
     a->absence.is_recent = job->is_recent != 0;
     job->retracted = job->missing = 0;
-    if (job->changes.n > 0 && !job->is_backfill) {
+    if (sw_upload_changes_register(job) && !job->is_backfill) {
         struct sw_buf opening = {0};
 
         sw_register_opening(sw_arena_str(&a->arena, sw_json_text(summary, "import")).p, &opening);
@@ -538,10 +540,11 @@ void sw_apply_start(struct sw_uploads *all)
     schedule(a);
 }
 
-bool sw_apply_at_once(struct sw_uploads *all)
+bool sw_apply_at_once(struct sw_uploads *all, struct sw_watcher *watcher)
 {
     sw_apply_start(all);
     all->apply->last_announced = 0;
+    all->apply->watcher = watcher;
     while (!offer_slice(all->apply)) {}
     return all->apply->later.n == 0;
 }

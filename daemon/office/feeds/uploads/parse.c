@@ -171,7 +171,7 @@ static bool take_packet(struct sw_parsing *p, struct sw_packet packet, struct sw
     case SW_PACKET_REFUSED:
         if (!p->is_dry_run)
             return take_record(p->job, packet);
-        packet = sw_comparing_add(p->all, packet);
+        packet = sw_planning_add(p->all, packet);
         count_row(p, packet);
         sw_packet_put(keep, packet);
         return p->job->refused.n <= REFUSED_MAX;

@@ -71,7 +71,7 @@ void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_u
     job->changed = time_of(all);
     if (all->current == job) {
         sw_parsing_stop(all);
-        sw_comparing_stop(all);
+        sw_planning_stop(all);
         sw_previewing_stop(all);
         all->current = NULL;
     }
@@ -144,7 +144,7 @@ static void on_dry_run_done(struct sw_uploads *all, struct sw_str error)
     if (sw_upload_is_read(job))
         sw_read_follow_last(all, job);
     sw_upload_list_refusals(job);
-    if (job->is_confirmed)
+    if (job->is_confirmed && !sw_upload_changes_register(job))
         sw_upload_move(all, job, SW_UPLOAD_READY);
     else
         sw_previewing_start(all);
@@ -155,7 +155,7 @@ static void on_rows_read(struct sw_uploads *all, struct sw_str error)
     if (error.n > 0)
         on_dry_run_done(all, error);
     else
-        sw_comparing_finish(all, on_dry_run_done);
+        sw_planning_finish(all, on_dry_run_done);
 }
 
 /* Starts the parser, unless the upload only declares earlier ones to be a whole list. That gets an
@@ -240,7 +240,7 @@ void sw_upload_conclude(struct sw_uploads *all)
 
 bool sw_upload_is_stale(const struct sw_uploads *all, const struct sw_upload_job *job)
 {
-    return job->changes.n > 0 &&
+    return sw_upload_changes_register(job) &&
            job->register_version != sw_register_version(sw_service_engine(all->service));
 }
 
@@ -267,7 +267,7 @@ static void advance(struct sw_uploads *all)
             job->state = SW_UPLOAD_READING;
             job->sample = job->summary = SW_STR("");
             forget_rows(job);
-            sw_comparing_start(all);
+            sw_planning_start(all);
             read_rows(all, job);
         } else if (is_due && job->needs_recheck) {
             all->current = job;
@@ -507,7 +507,7 @@ static void report_if_lost(struct sw_uploads *all, struct sw_upload_job *job)
 /* Queues the uploads that the last run left unfinished; rows that were already stored are detected
  * as duplicates. The upload that was in progress fails after STARTS_MAX restarts, because it may be
  * what crashes the daemon. The service sets single rows aside, but not a file full of them, nor one
- * that crashes its comparison with the register. */
+ * that crashes its plan. */
 static void resume(struct sw_uploads *all)
 {
     struct sw_upload_job *suspect = NULL;
@@ -579,7 +579,7 @@ void sw_uploads_stop(struct sw_uploads *all)
     all->is_stopping = true;
     ev_timer_stop(all->loop, &all->tick);
     sw_parsing_stop(all);
-    sw_comparing_stop(all);
+    sw_planning_stop(all);
     sw_previewing_stop(all);
     sw_apply_stop(all);
     note_retractions(all);

@@ -1,7 +1,7 @@
 /* resource.c - an upload as the API shows it, and the list of uploads and imports. */
 #include "core/engine/feeds/feeds.h"
 #include "office/feeds/feeds_internal.h"
-#include "office/feeds/uploads/register_diff.h"
+#include "office/feeds/uploads/preview/findings.h"
 #include "office/messages/messages.h"
 #include "uploads.h"
 #include <stdlib.h>
@@ -114,8 +114,8 @@ static bool is_imported(const struct sw_upload_job *job, const char *import, uin
              put_members(out->w, sw_json_first(changes, "register"), has_examples), NULL)          \
     FIELD_IF(preview != NULL, "preview", OBJECT(sw_upload_preview_type),                           \
              put_members(out->w, sw_json_first(preview, "counts"), has_examples),                  \
-             .description =                                                                        \
-                 "What the import will do. A file that is confirmed in advance has none.")         \
+             .description = "What the import will do. A file that is confirmed in advance has "    \
+                            "none, unless it changes the register.")                               \
     FIELD_IF(has_examples &&is_imported(job, import, &id), "notified",                             \
              OBJECT(sw_import_notifications_type), sw_import_notifications_put(out, id), "通知",   \
              "NOTIFIED")                                                                           \

@@ -11,8 +11,7 @@
 #include "core/model/schema/rights.h"
 #include "core/rules/describe/layout_terms.h"
 #include "office/feeds/feeds_internal.h"
-#include "office/feeds/uploads/consequence.h"
-#include "office/feeds/uploads/register_diff.h"
+#include "office/feeds/uploads/preview/consequence.h"
 #include "office/rules/rules.h"
 #include "office/tables/tables.h"
 #include "service/config/config.h"
@@ -154,15 +153,15 @@ static enum sw_status check_new_file(struct sw_call *call)
  * parts can be read. */
 static enum sw_status check_whole(struct sw_call *call)
 {
-    struct sw_register_diff *trial = sw_register_diff_new();
+    struct sw_table_plan *trial = sw_table_plan_new();
     struct sw_str rest = sw_arg(call, "whole");
     struct sw_str area;
     struct sw_err err;
     bool good = true;
 
     while (good && rest.n > 0 && sw_str_split(&rest, ',', &area))
-        good = sw_register_diff_cover(trial, sw_call_engine(call), area, &err);
-    sw_register_diff_free(trial);
+        good = sw_table_plan_cover(trial, sw_call_engine(call), area, &err);
+    sw_table_plan_free(trial);
     rest = sw_arg(call, "with");
     if (sw_arg(call, "whole").n > 0 ? sw_arg(call, "folder").n > 0 : rest.n > 0)
         return sw_call_fail(call, SW_STATUS_INVALID,

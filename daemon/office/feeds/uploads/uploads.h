@@ -10,6 +10,7 @@
 #include "api/caller.h"
 #include "api/resource.h"
 #include "base/text/i18n.h"
+#include "office/feeds/uploads/plan/plan.h"
 #include "office/tables/tables.h"
 #include "service/config/config.h"
 #include "service/loop/service.h"
@@ -86,12 +87,12 @@ struct sw_upload_job {
     struct sw_str summary;  /* JSON, as in SW_PACKET_SUMMARY; empty before the dry run */
     struct sw_str refusals; /* JSON array of the first refused rows, with `line` and `reason` */
     struct sw_str sample;   /* JSON, as in SW_PACKET_SAMPLE, if no layout fits the file */
-    /* JSON with the members `remarks`, `examples` and `register`: what the file changes in the
-     * register. Empty if it has no rows of the register. */
+    /* JSON with the members `remarks`, `examples` and `register`: what the file has changed in the
+     * register when it was rehearsed. Empty unless sw_upload_changes_register() holds. */
     struct sw_str changes;
     /* JSON whose member `counts` is an sw_upload_preview_type; empty if there is no preview */
     struct sw_str preview;
-    int64_t losses; /* a hash of the families that fall, end or move in the preview, or 0 */
+    int64_t losses; /* a hash of what the preview has shown beside additions, or 0 */
     int64_t
         needs_recheck; /* the preview was made before the confirmation, and may be out of date */
     /* The next members are those of a subscription's read (reads.c). */
@@ -106,7 +107,7 @@ struct sw_upload_job {
     int64_t retracted, missing; /* rows that were retracted, and that one long read has lacked */
     struct sw_str missing_keys; /* hashes of the latter; see absence.h */
     /* The remaining members are not stored. */
-    bool omits_many;    /* a subscribed list lacks suspiciously many entries */
+    struct sw_table_plan_totals plan;
     bool is_unreadable; /* the stored record could not be read, so the sender is unknown */
     uint64_t import;    /* the keyed import id of a finished upload; 0 until it is needed */
     /* SW_PACKET_EVENT packets with the records of refused rows, until they are listed as rejected
@@ -134,6 +135,20 @@ static inline bool sw_upload_is_read(const struct sw_upload_job *job)
     return job->subscription.n > 0;
 }
 
+/* Checks whether a file has rows of the register, or is a whole list. Its rows are rehearsed even
+ * if it is confirmed in advance. */
+static inline bool sw_upload_changes_register(const struct sw_upload_job *job)
+{
+    return !sw_upload_is_read(job) && (job->plan.has_register || job->plan.has_lists);
+}
+
+/* Checks whether a subscribed list lacks suspiciously many entries. */
+static inline bool sw_read_omits_many(const struct sw_upload_job *job)
+{
+    return sw_table_plan_omits_many_entries(&job->plan, job->plan.omitted_entries) ||
+           (job->plan.unread > 0 && job->plan.omitted_entries > 0);
+}
+
 struct sw_uploads {
     const struct sw_config *config;
     struct ev_loop *loop;
@@ -145,7 +160,7 @@ struct sw_uploads {
     /* the upload that is being read or applied; one at a time, so that files keep their order */
     struct sw_upload_job *current;
     struct sw_parsing *parse;     /* the running parser process, or NULL */
-    struct sw_comparing *compare; /* the dry run's comparison with the register, or NULL */
+    struct sw_planning *planning; /* the plan that the dry run is making, or NULL */
     struct sw_apply *apply;       /* the progress of storing the current upload's rows, or NULL */
     struct sw_saving *saving;     /* the records that are being written, or NULL */
     struct sw_source source;
@@ -191,7 +206,7 @@ void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_u
 /* Ends an upload as failed, with a copy of `why` as the reason. */
 void sw_upload_fail(struct sw_uploads *all, struct sw_upload_job *job, struct sw_str why);
 /* Checks whether a table of the register was imported or retracted since an upload's dry run began,
- * so that its comparison with the register is out of date. */
+ * so that its plan is out of date. */
 bool sw_upload_is_stale(const struct sw_uploads *all, const struct sw_upload_job *job);
 /* Adds a waiter, which is answered later. Returns false instead if it has nothing to wait for. */
 bool sw_upload_wait(struct sw_uploads *all, struct sw_upload_waiter waiter);
@@ -277,7 +292,7 @@ enum sw_code sw_sealed_read_all(struct sw_uploads *all, int64_t id, enum sw_uplo
 /* Returns the first saved layout, or NULL. Its `key` is the name, and its `text` the YAML. */
 const struct sw_yaml *sw_saved_layouts(struct sw_service *service);
 
-/* ---- register.c --------------------------------------------------------------------------- */
+/* ---- plan/planning.c ---------------------------------------------------------------------- */
 
 /* Returns the upload with this number if it can be a part of a whole list: it is imported, and its
  * file is still kept. Otherwise returns NULL and sets *err. */
@@ -291,12 +306,13 @@ const struct sw_upload_job *sw_upload_as_part(const struct sw_uploads *all, stru
 const char *sw_apply_objection(const struct sw_engine *engine, bool is_operator,
                                struct sw_str event, struct sw_arena *arena);
 
-/* ---- preview.c ---------------------------------------------------------------------------- */
+/* ---- preview/preview.c -------------------------------------------------------------------- */
 
 extern const struct sw_result_type sw_upload_preview_type;
 
-/* Appends the entries of an upload's preview (office/feeds/uploads/consequence.h), with names in
- * clear. Returns false if they cannot be read. They may be many, so call it in a child process. */
+/* Appends the entries of an upload's preview (office/feeds/uploads/preview/consequence.h), with
+ * names in clear. Returns false if they cannot be read. They may be many, so call it in a child
+ * process. */
 bool sw_upload_read_preview(struct sw_uploads *all, int64_t id, struct sw_buf *entries);
 
 #endif

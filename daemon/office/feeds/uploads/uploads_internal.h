@@ -2,25 +2,15 @@
 #ifndef UPLOADS_UPLOADS_INTERNAL_H
 #define UPLOADS_UPLOADS_INTERNAL_H
 
-#include "office/feeds/uploads/register_diff.h"
 #include "office/feeds/uploads/uploads.h"
 
-/* ---- register_diff.c ------------------------------------------------------------------------- */
+/* ---- plan/plan.c ----------------------------------------------------------------------------- */
 
 /* Checks cheaply whether an event may be a row of the register or of a department's list. */
-bool sw_register_diff_wants(struct sw_str event);
+bool sw_table_plan_wants(struct sw_str event);
 /* Returns a number that changes whenever a table of the register is imported or retracted, after
- * which an earlier comparison is out of date. */
+ * which an earlier plan is out of date. */
 int64_t sw_register_version(const struct sw_engine *e);
-
-/* ---- register_diff_report.c ------------------------------------------------------------------ */
-
-/* Checks whether the change is so large, or so risky, that a person has to confirm it. */
-bool sw_register_diff_is_suspicious(const struct sw_register_diff *d);
-/* Appends a report to `out` in the current language. If `examples` is false, the report has the
- * counts and warnings, without personal data. Otherwise it has sample rows, which contain personal
- * data. Appends nothing if the table had no register rows. */
-void sw_register_diff_describe(const struct sw_register_diff *d, bool examples, struct sw_buf *out);
 
 /* ---- queue.c --------------------------------------------------------------------------------- */
 
@@ -114,25 +104,25 @@ void sw_parsing_start(struct sw_uploads *all,
 void sw_parsing_start_records(struct sw_uploads *all,
                               void (*done)(struct sw_uploads *all, struct sw_str error));
 /* Starts the parser process for a copy of an earlier upload, whose rows only go to
- * sw_comparing_add(). Counts them in the copy, and calls `done` like sw_parsing_start(). */
+ * sw_planning_add(). Counts them in the copy, and calls `done` like sw_parsing_start(). */
 void sw_parsing_start_part(struct sw_uploads *all, struct sw_upload_job *copy,
                            void (*done)(struct sw_uploads *all, struct sw_str error));
 /* Kills the parser process, if there is one, without calling `done`. */
 void sw_parsing_stop(struct sw_uploads *all);
 
-/* ---- register.c ------------------------------------------------------------------------------ */
+/* ---- plan/planning.c ------------------------------------------------------------------------- */
 
-/* Starts comparing the current upload with the register, as part of its dry run. */
-void sw_comparing_start(struct sw_uploads *all);
-/* Compares one packet from the parser. Returns it, or a refusal in its place that is valid until
- * the next call. */
-struct sw_packet sw_comparing_add(struct sw_uploads *all, struct sw_packet packet);
-/* Reads the list's other parts after the last packet, and completes the comparison in short slices
+/* Starts the plan of the current upload, as part of its dry run. */
+void sw_planning_start(struct sw_uploads *all);
+/* Adds one packet from the parser to the plan. Returns it, or a refusal in its place that is valid
+ * until the next call. */
+struct sw_packet sw_planning_add(struct sw_uploads *all, struct sw_packet packet);
+/* Reads the list's other parts after the last packet, and completes the plan in short slices
  * of the loop. Then calls `done` with the reason of a failure, or with an empty text. */
-void sw_comparing_finish(struct sw_uploads *all,
-                         void (*done)(struct sw_uploads *all, struct sw_str error));
-/* Abandons the comparison, if there is one, without calling `done`. */
-void sw_comparing_stop(struct sw_uploads *all);
+void sw_planning_finish(struct sw_uploads *all,
+                        void (*done)(struct sw_uploads *all, struct sw_str error));
+/* Abandons the plan, if there is one, without calling `done`. */
+void sw_planning_stop(struct sw_uploads *all);
 
 /* ---- apply.c --------------------------------------------------------------------------------- */
 
@@ -144,11 +134,11 @@ void sw_apply_records(struct sw_uploads *all);
 void sw_apply_start(struct sw_uploads *all);
 /* Offers all rows of the current upload to a service that rehearses (service/loop/rehearsal.h).
  * Returns false if it cannot take them now. */
-bool sw_apply_at_once(struct sw_uploads *all);
+bool sw_apply_at_once(struct sw_uploads *all, struct sw_watcher *watcher);
 /* Stops storing rows, if that is in progress. Later acknowledgements are ignored. */
 void sw_apply_stop(struct sw_uploads *all);
 
-/* ---- preview.c ------------------------------------------------------------------------------- */
+/* ---- preview/preview.c ----------------------------------------------------------------------- */
 
 /* Starts the preview of the current upload, whose rows have been read. It is ready afterwards. */
 void sw_previewing_start(struct sw_uploads *all);

@@ -89,7 +89,11 @@ static enum sw_verdict apply_offer(struct sw_service *p, const struct sw_offer *
     enum sw_verdict verdict;
 
     sw_service_keep_identities(p, o);
+    if (o->watcher != NULL)
+        o->watcher->before(o->watcher, o, now);
     verdict = sw_service_apply(p, o, now, refused);
+    if (o->watcher != NULL)
+        o->watcher->after(o->watcher, verdict != SW_VERDICT_REJECTED);
     if (verdict == SW_VERDICT_REJECTED || verdict == SW_VERDICT_ERASES)
         sw_service_drop_identities(p, identities);
     if (dropped % 100 == 0 && sw_engine_dropped_replies(p->engine) > dropped)

@@ -80,12 +80,12 @@ like "$out" ":2: several places are called 柳湾村" "a place is not guessed"
 like "$out" ":3: no place in the register is called 无此村" "nor does a staff list create one"
 
 # A later staff list lacks somebody. Staff of other roles and of other townships are not missed.
-omitted() { take "$1" | sed -n 's/.*still responsible: [^ ]*  //p; s/.* \([0-9]*\) staff are not in this table.*/\1/p' | xargs; }
+omitted() { take "$1" | sed -n 's/.*still responsible: //p; s/.* \([0-9]*\) staff are not in this table.*/\1/p' | xargs; }
 IFS=, read -r town village < <(items household list | jq -r 'select(.household.id == "5700000101") | .township_name + "," + .area.name')
 printf '姓名,手机号,角色,乡镇,村\n丙,13900000303,管护员,%s\n丁,13900000304,管护员,%s\n' "$town,$village" "$town,$village" >"$work/管护员.csv"
 take "$work/管护员.csv" >/dev/null
 sed -i '$d' "$work/管护员.csv"
-is "$(omitted "$work/管护员.csv")" "1 丁，$village" "staff who vanish from a list are named"
+is "$(omitted "$work/管护员.csv")" "1 丁（13900000304） $village" "staff who vanish from a list are named"
 grep -v 马立新 "$samples/干部名单.csv" >"$work/少一人.csv"
 is "$(omitted "$samples/干部名单.csv")|$(omitted "$work/少一人.csv" | cut -d' ' -f1)" "|1" "also a cadre who has only households"
 
@@ -96,7 +96,7 @@ shouwang staff set 13900000303 --phone 13900000305 >/dev/null 2>&1
 keepers 丙,13900000305 戊,13900000303 >"$work/换号.csv"
 is "$(counts "$work/换号.csv"), $(phones 丙戊)" "1 stored, 1 known already, 0 refused, 丙305 戊303" "a number's next holder is another person"
 keepers 己,13900000305 >"$work/换人.csv"
-like "$(take "$work/换人.csv")" "1 registered phones are listed under another name" "a known number under a new name is pointed out"
+like "$(take "$work/换人.csv")" "姓名或名称：丙 → 己" "a known number under a new name is pointed out"
 is "$(phones 丙己)" 丙305 "and waits for confirmation"
 
 # Each list has one good row, and two whose corrections must replace neither it nor each other.
@@ -124,6 +124,7 @@ typed() { printf '%s\n' "$@" >"$work/手填.csv" && take "$work/手填.csv"; }
 places() { shouwang workbench map --format json | jq ".area_totals | length"; }
 before=$(places)
 typed 乡镇,村,户编号,姓名,身份证号码,与户主关系 白水镇,新桥村,T1,冯德福,610999195503040010,户主 >/dev/null
+confirm_upload # its village is new
 like "$(typed 姓名,手机号,职务,乡镇,村,结对户 王建国,13900000901,帮扶责任人,白水镇,新桥村,冯德福)" \
     "1 stored, 0 known already, 0 refused" "everyday titles name a township and a cadre's households"
 out=$(typed 村,户编号,姓名,证件号码,与户主关系 新桥村,T2,冯建军,610999195603040034,户主 \
@@ -151,6 +152,8 @@ like "$(typed 户主证件号码,姓名,联系人电话,帮扶开始时间,帮�
 small_county
 printf 'id,household,name,idno\nP1,H100421,张三,610999195001010014\nP2,H100422,李四,610999194803120026\n' >"$work/county/persons.csv"
 printf 'P10,H100422,王小军,61099920000101001844\nP11,H100422,王小兰,61099920010101002344B1\n' >>"$work/county/persons.csv"
+take "$work/county/areas.csv" >/dev/null
+confirm_upload # it brings a second county
 like "$(counts "$work/county")" ", 0 refused" "the numbers of disability cards are taken"
 cp "$top/tests/data/workbooks/national-register.xlsx" "$work/监测对象信息.xlsx"
 is "$(counts "$work/监测对象信息.xlsx")" "2 stored, 0 known already, 0 refused" "the national export as a workbook"

@@ -98,8 +98,9 @@ is "$(items staff list | jq -r .household_count | xargs)" "2 1" "a new cadre rep
 # The national export ends nobody unless it is said to be a whole list.
 cp "$top/tests/data/layouts/国家系统.csv" "$work/一月.csv"
 load 一月.csv >/dev/null
+confirm_upload # it is of another county
 grep -v 5700001013 "$work/一月.csv" >"$work/二月.csv"
-like "$(load 二月.csv --whole villages)" "gone from the register: 5700001013" "a member whom the next export omits is gone"
+like "$(load 二月.csv --whole villages)" "gone from the register: 白水镇柳湾村罗长贵家的罗小雨" "a member whom the next export omits is gone"
 shouwang upload confirm "$(newest_upload)" >/dev/null 2>&1
 becomes "2 2" "and stops counting" fact 5700000101 '.person_count, .facts.members_n.integer'
 is "$(fact H1 .person_count)" 1 "while other villages stay as they are"

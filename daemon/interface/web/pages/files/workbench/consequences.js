@@ -53,6 +53,48 @@ export function PreviewList({ upload, kind }) {
   );
 }
 
+/** @param {Schema<'RegisterExample'>[]} rows */
+const sideEffectTable = rows =>
+  table({
+    label: '要核对的行',
+    rows,
+    columns: {
+      '位置': r => r.line && `第${r.line}行`,
+      '是谁': 'name',
+      '变化': r => r.kind.label,
+      '详情…': 'detail',
+    },
+  });
+
+/**
+ * Names what an upload will do beside adding and updating its own rows.
+ * @param {{record: Result<'upload/show'>}} props
+ */
+export function SideEffects({ record: { upload, preview, register_diff: diff } }) {
+  const doubts = diff ? diff.doubts : [];
+  // The doubts name the places themselves.
+  const rows = ((diff && diff.example_rows) || []).filter(
+    r => r.is_side_effect && r.entity.name !== 'area'
+  );
+  const removed = ((preview && preview.consequence_counts) || []).find(
+    c => c.kind.name === 'removed'
+  );
+  if (doubts.length === 0 && !removed) return null;
+  return html`
+    <div role="alert" class="doubts">
+      <b>请先核对：</b>
+      ${doubts.map(line => html`<p>${line}</p>`)} ${rows.length > 0 && sideEffectTable(rows)}
+      ${
+        removed &&
+        html`
+          <p>有${removed.count}户以前的记录要撤销</p>
+          <${PreviewList} upload=${upload} kind="removed" />
+        `
+      }
+    </div>
+  `;
+}
+
 /** @param {{upload: number, preview?: Schema<'UploadPreview'>}} props */
 export function Consequences({ upload, preview }) {
   const [kind, set] = useState('');

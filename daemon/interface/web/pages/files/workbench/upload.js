@@ -14,7 +14,7 @@ import {
   pageOf,
   table,
 } from './components.js';
-import { Consequences, PreviewList, refusalTable } from './consequences.js';
+import { Consequences, PreviewList, SideEffects, refusalTable } from './consequences.js';
 import { Departments } from './feeds.js';
 import { minute } from './format.js';
 import { Matching, SavedLayouts, forget } from './matching.js';
@@ -119,6 +119,7 @@ function DryRun({ record, command }) {
   const examples = record.example_lines || [];
   return html`
     <${LostNews} record=${record} />
+    <${SideEffects} record=${record} />
     ${
       hasNoFile(record)
         ? html`<p>下面是同这份全量名单核对的结果，<b>还没有撤下</b>。</p>`
@@ -161,15 +162,6 @@ function DryRun({ record, command }) {
             ${examples.map(line => html`<li>${line}</li>`)}
           </ul>
         </details>
-      `
-    }
-    ${
-      doubts.length > 0 &&
-      html`
-        <div role="alert" class="doubts">
-          <b>请先核对：</b>
-          ${doubts.map(line => html`<p>${line}</p>`)}
-        </div>
       `
     }
     <div class="row">

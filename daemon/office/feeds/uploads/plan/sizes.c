@@ -1,4 +1,4 @@
-/* register_diff_sizes.c - keeps a household's size right when a file has only some of its members.
+/* sizes.c - keeps a household's size right when a file has only some of its members.
  *
  * If a table has no column for the size, the parser counts the household's rows, and multiplies
  * amounts per head by that number. The model never lowers a size for that
@@ -8,7 +8,7 @@
 #include "base/text/scan.h"
 #include "core/model/events/cloudevent.h"
 #include "core/model/events/imported.h"
-#include "register_diff_internal.h"
+#include "plan_internal.h"
 
 enum { MEMBERS_MAX = 1000 };
 
@@ -37,7 +37,7 @@ static void resize(struct sw_arena *arena, const struct sw_json *event, uint32_t
 }
 
 /* Counts the members whom imports have put into a household, and who stay without a row. */
-static uint32_t count_others(struct sw_register_diff *d, const struct sw_registry *r,
+static uint32_t count_others(struct sw_table_plan *plan, const struct sw_registry *r,
                              uint32_t household)
 {
     uint32_t n = 0;
@@ -46,13 +46,13 @@ static uint32_t count_others(struct sw_register_diff *d, const struct sw_registr
          p = r->person[p].next_in_household)
         n += sw_person_is_member(&r->person[p]) && r->person[p].standing.listed == SW_LISTED &&
              r->person[p].listed_in == household &&
-             (*DIFF_ELEMENT(d->person_mark, p) & (MARK_SEEN | MARK_GONE)) == 0;
+             (*SW_ELEMENT(plan->person_mark, p) & (MARK_SEEN | MARK_GONE)) == 0;
     return n;
 }
 
 /* Keeps what a closing event needs of a household's row. A row without amounts, as a part without
  * the head may have, does not replace one that has them. */
-static void keep_row(struct sw_register_diff *d, struct sw_diff_size *size,
+static void keep_row(struct sw_table_plan *plan, struct sw_plan_size *size,
                      const struct sw_envelope *env)
 {
     struct sw_buf text = {0};
@@ -75,20 +75,20 @@ static void keep_row(struct sw_register_diff *d, struct sw_diff_size *size,
     sw_jw_end(&w);
     sw_jw_end(&w);
     if (n > size->fields || (n == size->fields && env->time >= size->time)) {
-        size->row = sw_arena_str(&d->arena, sw_buf_view(&text));
+        size->row = sw_arena_str(&plan->arena, sw_buf_view(&text));
         size->fields = n;
     }
     size->time = env->time > size->time ? env->time : size->time;
     sw_buf_free(&text);
 }
 
-void sw_diff_note_size(struct sw_register_diff *d, struct sw_engine *view,
+void sw_plan_note_size(struct sw_table_plan *plan, struct sw_engine *view,
                        const struct sw_envelope *env)
 {
     const struct sw_registry *r = &view->registry;
     const int64_t counted = sw_json_int(env->data, "members_n");
     struct sw_str id = env->subject;
-    struct sw_diff_size *size;
+    struct sw_plan_size *size;
     uint32_t household;
 
     if (counted < 1 || counted > MEMBERS_MAX || !sw_str_drop_front(&id, "household/") ||
@@ -96,38 +96,38 @@ void sw_diff_note_size(struct sw_register_diff *d, struct sw_engine *view,
         return;
     household = sw_registry_household(r, id);
     if (household == SW_NONE ||
-        (d->is_other_part && !sw_household_is_current(&r->household[household])))
+        (plan->is_other_part && !sw_household_is_current(&r->household[household])))
         return;
-    size = DIFF_ELEMENT(d->size, household);
+    size = SW_ELEMENT(plan->size, household);
     size->counted = counted > size->counted ? (uint32_t)counted : size->counted;
-    keep_row(d, size, env);
+    keep_row(plan, size, env);
 }
 
-void sw_diff_correct_size(struct sw_register_diff *d, struct sw_engine *view, uint32_t household)
+void sw_plan_correct_size(struct sw_table_plan *plan, struct sw_engine *view, uint32_t household)
 {
-    const struct sw_diff_size *size = &d->size.at[household];
+    const struct sw_plan_size *size = &plan->size.at[household];
     const struct sw_str id = sw_household_id(view, household);
-    uint32_t n = size->persons + count_others(d, &view->registry, household);
+    uint32_t n = size->persons + count_others(plan, &view->registry, household);
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
     struct sw_json *row;
 
     n = n > size->counted ? n : size->counted; /* the parser has counted refused rows too */
-    if (size->row.n == 0 || (n == size->counted && !d->is_whole) ||
+    if (size->row.n == 0 || (n == size->counted && !plan->is_whole) ||
         sw_json_parse(&view->arena, size->row, &row, NULL) != SW_OK)
         return;
     resize(&view->arena, row, n);
-    sw_cloudevent_begin(&w, SW_STR("size"), SW_STR(SW_REGISTER_SOURCE),
+    sw_cloudevent_begin(&w, SW_STR(SW_SIZE_EVENT), SW_STR(SW_REGISTER_SOURCE),
                         SW_STR("registry.household"),
                         sw_arena_printf(&view->arena, "household/%.*s", SW_STR_ARG(id)));
     sw_cloudevent_time(&w, "time", size->time, 0);
     sw_cloudevent_time(&w, "recordedtime", size->time, 0);
     for (const struct sw_json *m = row->first; m != NULL; m = m->next) {
-        if (d->is_whole && sw_str_is(m->key, SW_INFERRED))
+        if (plan->is_whole && sw_str_is(m->key, SW_INFERRED))
             continue;
         sw_jw_key_str(&w, m->key);
         sw_jw_value(&w, m);
     }
     sw_jw_end(&w);
-    *SW_ADD(d->closings) = sw_buf_move(&text, &d->arena);
+    *SW_ADD(plan->closings) = sw_buf_move(&text, &plan->arena);
 }

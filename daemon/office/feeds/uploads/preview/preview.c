@@ -1,9 +1,11 @@
 /* preview.c - finds what an upload will do, by importing it in a forked child process.
  *
  * The child writes the file SW_PART_PREVIEW. Its first piece is the summary, its second the first
- * refused rows, and the others hold the entries of office/feeds/uploads/consequence.h. */
+ * refused rows, its third the changes of the register, and the others hold the entries of
+ * consequence.h. */
 #include "base/os/log.h"
-#include "office/feeds/uploads/consequence.h"
+#include "office/feeds/uploads/preview/consequence.h"
+#include "office/feeds/uploads/preview/findings.h"
 #include "office/feeds/uploads/uploads_internal.h"
 #include "service/loop/rehearsal.h"
 #include <fcntl.h>
@@ -12,7 +14,7 @@
 
 enum {
     RUN_SECONDS = 900,
-    HEAD_PIECES = 2,
+    HEAD_PIECES = 3,
     LOSSES_MAX = 1 << 29 /* keeps an upload's version a small number */
 };
 
@@ -44,21 +46,60 @@ static void put_counts(const struct sw_result *out, const struct sw_consequences
 
 const struct sw_result_type sw_upload_preview_type = {"UploadPreview", SW_FIELDS(PREVIEW)};
 
-static struct sw_str summarise(struct sw_upload_job *job, const struct sw_consequences *found)
+static struct sw_str summarise(struct sw_upload_job *job, const struct sw_consequences *found,
+                               uint64_t doubts)
 {
+    const uint64_t losses = found->losses + doubts;
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
     const struct sw_result out = {.w = &w};
 
     sw_jw_object(&w);
-    sw_jw_member_int(&w, "losses",
-                     found->losses == 0 ? 0 : 1 + (int64_t)(found->losses % LOSSES_MAX));
+    sw_jw_member_int(&w, "losses", losses == 0 ? 0 : 1 + (int64_t)(losses % LOSSES_MAX));
+    sw_jw_flag(&w, "has_doubts", doubts != 0);
     sw_jw_member_int(&w, "outdated", job->outdated);
     sw_jw_member_int(&w, "similar", job->similar);
     sw_jw_key(&w, "counts");
     SW_PUT_OBJECT(&out, PREVIEW);
     sw_jw_end(&w);
     return sw_buf_move(&text, &job->arena);
+}
+
+/* Returns the upload's member `changes`, with pseudonyms. */
+static struct sw_str describe_changes(struct sw_upload_job *job, const struct sw_findings *findings)
+{
+    struct sw_buf text = {0};
+    struct sw_buf lines = {0};
+    struct sw_jw w = {.out = &text};
+
+    if (!sw_upload_changes_register(job))
+        return SW_STR("");
+    sw_jw_object(&w);
+    sw_findings_summarise(findings, &lines);
+    sw_jw_member(&w, "remarks", sw_buf_view(&lines));
+    sw_buf_clear(&lines);
+    sw_findings_illustrate(findings, &lines);
+    sw_jw_member(&w, "examples", sw_buf_view(&lines));
+    sw_jw_key(&w, "register");
+    sw_findings_put(findings, &w);
+    sw_jw_end(&w);
+    sw_buf_free(&lines);
+    return sw_buf_move(&text, &job->arena);
+}
+
+static bool is_read_by_layout(struct sw_upload_job *job)
+{
+    struct sw_json *summary;
+
+    return sw_json_parse(&job->arena, job->summary, &summary, NULL) == SW_OK &&
+           sw_json_text(summary, "layout").n > 0;
+}
+
+/* Only this process knows the names of the people whom the file adds. */
+static struct sw_str with_names(struct sw_uploads *all, struct sw_str text)
+{
+    return sw_directory_reveal(sw_engine_directory(sw_service_engine(all->service)), SW_SHOWN_ALL,
+                               text, &all->current->arena);
 }
 
 static bool add_refusal(void *found, struct sw_str row)
@@ -76,24 +117,29 @@ static int rehearse(void *uploads)
     const struct sw_engine *e = sw_service_engine(all->service);
     struct sw_consequences found;
     struct sw_family_states *before;
+    struct sw_findings *findings;
     struct sw_str entries;
     struct sw_err err;
+    uint64_t doubts;
     bool good;
 
     sw_log_level = SW_LOG_ERROR;
     sw_language_use((enum sw_language)job->language);
     sw_service_rehearse(all->service);
     before = sw_families_record(e);
-    good = sw_apply_at_once(all);
+    findings = sw_findings_new(all->service, &job->plan, is_read_by_layout(job));
+    good = sw_apply_at_once(all, sw_findings_watcher(findings));
+    sw_findings_conclude(findings);
+    doubts = sw_upload_changes_register(job) ? sw_findings_doubts(findings) : 0;
     sw_service_pass_time(all->service);
     found = sw_families_compare(before, e);
     sw_upload_each_refusal(job, SIZE_MAX, add_refusal, &found);
     sw_upload_list_refusals(job);
-    /* Only this process knows the names of the people whom the file adds. */
-    entries = sw_directory_reveal(sw_engine_directory(e), SW_SHOWN_ALL, sw_buf_view(&found.entries),
-                                  &job->arena);
-    good = good && sw_sealed_append(&file, summarise(job, &found), &err) == SW_OK &&
-           sw_sealed_append(&file, job->refusals, &err) == SW_OK;
+    entries = with_names(all, sw_buf_view(&found.entries));
+    good = good && sw_sealed_append(&file, summarise(job, &found, doubts), &err) == SW_OK &&
+           sw_sealed_append(&file, job->refusals, &err) == SW_OK &&
+           sw_sealed_append(&file, with_names(all, describe_changes(job, findings)), &err) == SW_OK;
+    sw_findings_free(findings);
     for (size_t at = 0; good && at < entries.n; at += SW_PACKET_MAX)
         good = sw_sealed_append(&file, sw_str_sub(entries, at, SW_PACKET_MAX), &err) == SW_OK;
     sw_buf_free(&found.entries);
@@ -118,46 +164,53 @@ static bool read_head(struct sw_uploads *all, int64_t id, struct sw_sealed_file 
     return good;
 }
 
-/* Copies the child's result into the upload. Withdraws a confirmation that was given for other
- * losses. Rises need no new one, so that bad news is not delayed. */
-static void take_result(struct sw_uploads *all, struct sw_upload_job *job)
+/* Copies the child's result into the upload. Returns false if it cannot be read, and otherwise sets
+ * *has_doubts if a person should see it. */
+static bool take_result(struct sw_uploads *all, struct sw_upload_job *job, bool *has_doubts)
 {
-    const int64_t seen = job->losses;
     struct sw_str head[HEAD_PIECES];
     struct sw_sealed_file file;
     struct sw_json *summary;
+    const bool good = read_head(all, job->id, &file, head, &job->arena) &&
+                      sw_json_parse(&job->arena, head[0], &summary, NULL) == SW_OK;
 
-    if (read_head(all, job->id, &file, head, &job->arena) &&
-        sw_json_parse(&job->arena, head[0], &summary, NULL) == SW_OK) {
-        job->preview = head[0];
-        job->refusals = head[1];
-        job->losses = sw_json_int(summary, "losses");
-        job->outdated = sw_json_int(summary, "outdated");
-        job->similar = sw_json_int(summary, "similar");
-        COUNT(REFUSED) = sw_json_int(sw_json_get(summary, "counts"), "refused_count");
-    }
     sw_sealed_close(&file);
-    if (job->is_confirmed && job->losses != seen && job->losses != 0) {
-        enum sw_language before = sw_language_use((enum sw_language)job->language);
-
-        job->is_confirmed = job->is_reviewed = false;
-        job->waiting = sw_str(_("the dry run was repeated; look at its new result first"));
-        sw_language_use(before);
-    }
+    if (!good)
+        return false;
+    job->preview = head[0];
+    job->refusals = head[1];
+    job->changes = head[2];
+    job->losses = sw_json_int(summary, "losses");
+    job->outdated = sw_json_int(summary, "outdated");
+    job->similar = sw_json_int(summary, "similar");
+    COUNT(REFUSED) = sw_json_int(sw_json_get(summary, "counts"), "refused_count");
+    *has_doubts = sw_json_is_true(summary, "has_doubts");
+    return true;
 }
 
-/* Makes the upload ready, even without a preview: the import may succeed where a second process
+/* Makes the upload ready. A confirmation is withdrawn if it was given for other losses, or in
+ * advance of doubts. Rises need no new one, so that bad news is not delayed.
+ *
+ * A person may confirm a file without a preview: the import may succeed where a second process
  * lacks the memory, and it sets aside a row that crashes. */
 static void finish(struct sw_uploads *all, int status)
 {
     struct sw_upload_job *job = all->current;
+    const enum sw_language before = sw_language_use((enum sw_language)job->language);
+    const int64_t seen = job->losses;
+    bool has_doubts = sw_upload_changes_register(job);
 
-    if (status == 0)
-        take_result(all, job);
-    else
+    if (status != 0 || !take_result(all, job, &has_doubts))
         sw_log(SW_LOG_WARN, "upload", "the preview failed", "upload=%lld status=%d",
                (long long)job->id, status);
+    if (job->is_confirmed && job->needs_recheck && job->losses != seen && job->losses != 0) {
+        job->is_confirmed = job->is_reviewed = false;
+        job->waiting = sw_str(_("the dry run was repeated; look at its new result first"));
+    }
+    if (has_doubts && !job->is_reviewed)
+        job->is_confirmed = false;
     job->needs_recheck = !job->is_confirmed;
+    sw_language_use(before);
     sw_upload_move(all, job, SW_UPLOAD_READY);
 }
 

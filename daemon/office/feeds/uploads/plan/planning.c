@@ -1,6 +1,5 @@
-/* register_check.c - the part of a dry run that compares a table with the register. It refuses
- * duplicate ids, adds events that end what a whole list omits, and makes a suspicious change wait
- * for a person's confirmation. */
+/* planning.c - the part of an upload's dry run that makes its plan: passes it the parser's rows and
+ * those of the list's other files, and appends its closing events to the rows. */
 #include "base/text/utf8.h"
 #include "core/model/register/references.h"
 #include "office/feeds/uploads/uploads_internal.h"
@@ -11,13 +10,13 @@
 
 enum { CLOSING_SLICE = 300 /* events that are appended in one turn of the loop */ };
 
-struct sw_comparing {
+struct sw_planning {
     struct sw_uploads *all;
     struct sw_upload_job *job;
-    struct sw_register_diff *diff;
+    struct sw_table_plan *plan;
     struct sw_arena scratch;
     struct sw_err refusal;
-    uint32_t duplicates;       /* rows that the comparison itself has refused */
+    uint32_t duplicates;       /* rows that the plan itself has refused */
     struct sw_str parts;       /* the numbers of the other parts that have yet to be read */
     struct sw_upload_job part; /* a copy of the one that is being read */
     int64_t unread;            /* refused rows of those that were read */
@@ -27,70 +26,71 @@ struct sw_comparing {
     ev_timer slice;
 };
 
-static const struct sw_engine *engine_of(const struct sw_comparing *c)
+static const struct sw_engine *engine_of(const struct sw_planning *c)
 {
     return sw_service_engine(c->all->service);
 }
 
-void sw_comparing_start(struct sw_uploads *all)
+void sw_planning_start(struct sw_uploads *all)
 {
     struct sw_upload_job *job = all->current;
-    struct sw_comparing *c;
+    struct sw_planning *c;
     struct sw_str area;
 
     job->changes = SW_STR("");
+    job->plan = (struct sw_table_plan_totals){0};
     /* A department may not change the register, and must not learn what is in it. Only a
-     * subscription's whole list is compared. */
+     * subscription's whole list has a plan. */
     if (job->whole.n == 0 && job->folder.n > 0)
         return;
-    all->compare = c = sw_calloc(1, sizeof(*c));
-    *c = (struct sw_comparing){.all = all, .job = job, .parts = job->parts};
-    c->diff = sw_register_diff_new();
+    all->planning = c = sw_calloc(1, sizeof(*c));
+    *c = (struct sw_planning){.all = all, .job = job, .parts = job->parts};
+    c->plan = sw_table_plan_new();
     job->register_version = sw_register_version(engine_of(c));
     for (struct sw_str rest = job->whole; rest.n > 0 && sw_str_split(&rest, ',', &area);)
-        sw_register_diff_cover(c->diff, engine_of(c), area, &c->refusal);
+        sw_table_plan_cover(c->plan, engine_of(c), area, &c->refusal);
 }
 
-static void forget_part(struct sw_comparing *c)
+static void forget_part(struct sw_planning *c)
 {
     sw_arena_free(&c->part.arena);
     sw_buf_free(&c->part.refused);
     c->part = (struct sw_upload_job){0};
 }
 
-void sw_comparing_stop(struct sw_uploads *all)
+void sw_planning_stop(struct sw_uploads *all)
 {
-    struct sw_comparing *c = all->compare;
+    struct sw_planning *c = all->planning;
 
     if (c == NULL)
         return;
     ev_timer_stop(all->loop, &c->slice);
-    sw_register_diff_free(c->diff);
+    sw_table_plan_free(c->plan);
     sw_arena_free(&c->scratch);
     forget_part(c);
     free(c);
-    all->compare = NULL;
+    all->planning = NULL;
 }
 
-struct sw_packet sw_comparing_add(struct sw_uploads *all, struct sw_packet packet)
+struct sw_packet sw_planning_add(struct sw_uploads *all, struct sw_packet packet)
 {
-    struct sw_comparing *c = all->compare;
+    struct sw_planning *c = all->planning;
     enum sw_language before;
     struct sw_str event;
     bool has_id;
 
-    if (c == NULL || packet.kind != SW_PACKET_EVENT || !sw_register_diff_wants(packet.text))
+    if (c == NULL || packet.kind != SW_PACKET_EVENT || !sw_table_plan_wants(packet.text))
         return packet;
     before = sw_language_use((enum sw_language)c->job->language);
     event = sw_service_pseudonymise_event(all->service, packet.text, &c->scratch);
-    /* A household with an unknown place is still compared, so that it does not count as omitted. A
+    /* A household with an unknown place is still noted, so that it does not count as omitted. A
      * post or an assignment has no id without its place, and is left for the service to refuse. */
     has_id = sw_registry_resolve(sw_engine_registry(engine_of(c)), &c->scratch,
                                  sw_ruleset_schema(sw_engine_rules(engine_of(c))), &event,
                                  &c->refusal) == SW_ACCEPTED ||
              sw_str_has(event, "\"registry.household\"");
-    if (has_id && !sw_register_diff_add(c->diff, engine_of(c), event, SW_LINE_ROW(packet.line),
-                                        &c->refusal)) {
+    if (has_id &&
+        !sw_table_plan_add(c->plan, engine_of(c), event, SW_LINE_ROW(packet.line), &c->refusal)) {
         packet = (struct sw_packet){SW_PACKET_REFUSED, packet.line, sw_str(c->refusal.text)};
         c->duplicates++;
     }
@@ -102,7 +102,7 @@ struct sw_packet sw_comparing_add(struct sw_uploads *all, struct sw_packet packe
 /* ---- after the last row ------------------------------------------------------------------- */
 
 /* Appends the next closing events to the upload's rows, and sets *is_done if they were the last. */
-static enum sw_code append_closing(struct sw_comparing *c, bool *is_done, struct sw_err *err)
+static enum sw_code append_closing(struct sw_planning *c, bool *is_done, struct sw_err *err)
 {
     const struct sw_upload_job *job = c->job;
     sw_time time = job->as_of != 0 || !job->is_backfill ? job->as_of : job->created;
@@ -113,7 +113,7 @@ static enum sw_code append_closing(struct sw_comparing *c, bool *is_done, struct
     enum sw_code rc;
 
     for (int n = 0; n < CLOSING_SLICE && !*is_done; n++) {
-        *is_done = !sw_register_diff_closing(c->diff, engine_of(c), c->closed++, time, &event);
+        *is_done = !sw_table_plan_closing(c->plan, engine_of(c), c->closed++, time, &event);
         if (!*is_done)
             sw_packet_put(&packets, (struct sw_packet){
                                         SW_PACKET_EVENT, 0,
@@ -129,59 +129,26 @@ static enum sw_code append_closing(struct sw_comparing *c, bool *is_done, struct
     return rc;
 }
 
-/* Stores the result in the upload, and withdraws a confirmation that was given before anybody could
- * see a suspicious result. */
-static void conclude(struct sw_comparing *c)
-{
-    struct sw_upload_job *job = c->job;
-    struct sw_buf text = {0};
-    struct sw_buf lines = {0};
-    struct sw_jw w = {.out = &text};
-
-    if (sw_upload_is_read(job)) {
-        job->omits_many = sw_register_diff_is_suspicious(c->diff);
-        return;
-    }
-    sw_register_diff_describe(c->diff, false, &lines);
-    if (lines.n == 0)
-        return;
-    sw_jw_object(&w);
-    sw_jw_member(&w, "remarks", sw_buf_view(&lines));
-    sw_buf_clear(&lines);
-    sw_register_diff_describe(c->diff, true, &lines);
-    sw_jw_member(&w, "examples", sw_buf_view(&lines));
-    sw_jw_key(&w, "register");
-    sw_register_diff_put(c->diff, &w);
-    sw_jw_end(&w);
-    job->changes = sw_buf_move(&text, &job->arena);
-    sw_buf_free(&lines);
-    if (sw_register_diff_is_suspicious(c->diff) && !job->is_reviewed)
-        job->is_confirmed = false;
-}
-
 static void on_slice(struct ev_loop *loop, ev_timer *w, int events)
 {
-    struct sw_comparing *c = SW_CONTAINER(w, struct sw_comparing, slice);
+    struct sw_planning *c = SW_CONTAINER(w, struct sw_planning, slice);
     void (*done)(struct sw_uploads *, struct sw_str) = c->done;
     int64_t unread = c->job->count[SW_OUTCOME_REFUSED] - c->duplicates + c->unread;
     struct sw_uploads *all = c->all;
-    enum sw_language before;
     enum sw_code rc = SW_OK;
     bool is_done = false;
     struct sw_err err;
 
     (void)events;
-    if (!sw_register_diff_finish(c->diff, engine_of(c), unread > 0 ? (uint32_t)unread : 0))
+    if (!sw_table_plan_finish(c->plan, engine_of(c), unread > 0 ? (uint32_t)unread : 0))
         rc = append_closing(c, &is_done, &err);
     if (rc == SW_OK && !is_done) {
         ev_timer_set(w, 0., 0.);
         ev_timer_start(loop, w);
         return;
     }
-    before = sw_language_use((enum sw_language)c->job->language);
-    conclude(c);
-    sw_language_use(before);
-    sw_comparing_stop(all);
+    c->job->plan = sw_table_plan_totals(c->plan, &c->job->arena);
+    sw_planning_stop(all);
     done(all, rc == SW_OK ? SW_STR("") : sw_str(err.text));
 }
 
@@ -204,7 +171,7 @@ const struct sw_upload_job *sw_upload_as_part(const struct sw_uploads *all, stru
  * `error` says why the previous part could not be read. */
 static void read_next_part(struct sw_uploads *all, struct sw_str error)
 {
-    struct sw_comparing *c = all->compare;
+    struct sw_planning *c = all->planning;
     const struct sw_upload_job *part;
     enum sw_language before;
     struct sw_str number;
@@ -234,14 +201,14 @@ static void read_next_part(struct sw_uploads *all, struct sw_str error)
                                      .created = part->created,
                                      .is_backfill = part->is_backfill,
                                      .language = c->job->language};
-    sw_register_diff_other_parts(c->diff);
+    sw_table_plan_other_parts(c->plan);
     sw_parsing_start_part(all, &c->part, read_next_part);
 }
 
-void sw_comparing_finish(struct sw_uploads *all,
-                         void (*done)(struct sw_uploads *all, struct sw_str error))
+void sw_planning_finish(struct sw_uploads *all,
+                        void (*done)(struct sw_uploads *all, struct sw_str error))
 {
-    struct sw_comparing *c = all->compare;
+    struct sw_planning *c = all->planning;
     struct sw_json *summary = NULL;
 
     if (c == NULL) {

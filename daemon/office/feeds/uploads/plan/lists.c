@@ -1,10 +1,10 @@
-/* register_diff_lists.c - finds the entries that a department's whole list omits, and writes the
+/* lists.c - finds the entries that a department's whole list omits, and writes the
  * statements that end them (SW_ENDS_ENTRY in model/replace.h).
  *
  * Only entries in the named areas end, and only those of a `kind` that occurs in the files; a table
  * without kinds covers all. An entry that is newer than every part of the list stays. */
 #include "core/model/events/cloudevent.h"
-#include "register_diff_internal.h"
+#include "plan_internal.h"
 
 /* One entry of a list, as a row or a stored record gives it. */
 struct entry {
@@ -85,7 +85,7 @@ static struct sw_str ending_id(struct sw_engine *view, const struct entry *x)
 }
 
 /* Adds the closing event that ends an entry, or the one that reverses its end. */
-static void add_closing(struct sw_register_diff *d, struct sw_engine *view, const struct entry *x,
+static void add_closing(struct sw_table_plan *plan, struct sw_engine *view, const struct entry *x,
                         bool is_reversal)
 {
     const struct sw_str household = sw_household_id(view, x->household);
@@ -106,30 +106,31 @@ static void add_closing(struct sw_register_diff *d, struct sw_engine *view, cons
         put_key(&w, &view->registry, x);
     }
     sw_jw_end(&w);
-    *SW_ADD(d->closings) = sw_buf_move(&text, &d->arena);
+    *SW_ADD(plan->closings) = sw_buf_move(&text, &plan->arena);
 }
 
 /* ---- rows --------------------------------------------------------------------------------- */
 
-static struct sw_diff_list *list_of(struct sw_register_diff *d, const struct entry *x)
+static struct sw_plan_list *list_of(struct sw_table_plan *plan, const struct entry *x)
 {
     const sw_day period = sw_period_start(x->stream, x->day);
 
-    for (uint32_t i = 0; i < d->lists.n; i++) {
-        if (d->lists.at[i].period == period && sw_str_eq(d->lists.at[i].type, x->stream->name))
-            return &d->lists.at[i];
+    for (uint32_t i = 0; i < plan->lists.n; i++) {
+        if (plan->lists.at[i].period == period &&
+            sw_str_eq(plan->lists.at[i].type, x->stream->name))
+            return &plan->lists.at[i];
     }
-    *SW_ADD(d->lists) = (struct sw_diff_list){
-        .type = sw_arena_str(&d->arena, x->stream->name), .period = period, .first = x->stated};
-    return &d->lists.at[d->lists.n - 1];
+    *SW_ADD(plan->lists) = (struct sw_plan_list){
+        .type = sw_arena_str(&plan->arena, x->stream->name), .period = period, .first = x->stated};
+    return &plan->lists.at[plan->lists.n - 1];
 }
 
-void sw_diff_note_entry(struct sw_register_diff *d, struct sw_engine *view,
+void sw_plan_note_entry(struct sw_table_plan *plan, struct sw_engine *view,
                         const struct sw_envelope *env)
 {
     const struct sw_schema *s = view->rules->schema;
     const struct sw_stream *st = sw_schema_stream(s, env->type);
-    struct sw_diff_list *list;
+    struct sw_plan_list *list;
     struct sw_event ev;
     struct sw_err err;
     struct entry x;
@@ -138,7 +139,7 @@ void sw_diff_note_entry(struct sw_register_diff *d, struct sw_engine *view,
         return;
     if (sw_event_read(&view->arena, s, &view->registry, env,
                       env->known > view->now ? env->known : view->now, &ev, &err) != SW_ACCEPTED) {
-        d->unread_entries += ev.missing.n == 0;
+        plan->unread_entries += ev.missing.n == 0;
         return;
     }
     if (ev.moment == SW_UNLISTED_MOMENT)
@@ -146,22 +147,22 @@ void sw_diff_note_entry(struct sw_register_diff *d, struct sw_engine *view,
     x = (struct entry){st, ev.subject, ev.day, ev.stated, ev.value};
     /* A row prevails by itself only over an ending of an earlier date. */
     if (is_stored(view, &x, ending_id(view, &x)))
-        add_closing(d, view, &x, true);
-    if (!d->is_whole)
+        add_closing(plan, view, &x, true);
+    if (!plan->is_whole)
         return;
-    sw_intern_add(&d->entries, identity_of(view, &x));
-    list = list_of(d, &x);
+    sw_intern_add(&plan->entries, identity_of(view, &x));
+    list = list_of(plan, &x);
     list->kinds |= kinds_of(&x);
     list->first = x.stated < list->first ? x.stated : list->first;
     list->last = x.stated > list->last ? x.stated : list->last;
     if (sw_place_of(view, x.household) != SW_NONE)
-        DIFF_ELEMENT(d->area, sw_place_of(view, x.household))->is_in_list = true;
+        SW_ELEMENT(plan->area, sw_place_of(view, x.household))->is_in_list = true;
 }
 
 /* ---- what the list omits ------------------------------------------------------------------ */
 
-void sw_diff_search_list(struct sw_register_diff *d, struct sw_engine *view,
-                         const struct sw_diff_list *list, uint32_t household)
+void sw_plan_search_list(struct sw_table_plan *plan, struct sw_engine *view,
+                         const struct sw_plan_list *list, uint32_t household)
 {
     const struct sw_history *h = &view->registry.household[household].history;
     const struct sw_stream *st = sw_schema_stream(view->rules->schema, list->type);
@@ -177,16 +178,16 @@ void sw_diff_search_list(struct sw_register_diff *d, struct sw_engine *view,
         struct entry x = {st, household, c.day, sw_statement_time(h, marks.key), value};
 
         if (sw_period_start(st, c.day) != list->period || x.stated > list->last ||
-            sw_intern_find(&d->entries, identity_of(view, &x)) != SW_NONE)
+            sw_intern_find(&plan->entries, identity_of(view, &x)) != SW_NONE)
             continue;
         if ((kinds_of(&x) & ~list->kinds) != 0) {
-            d->outside++;
+            plan->totals.outside++;
             continue;
         }
         /* End it just before the list, so that a part which was forgotten can still be added. */
         x.stated = x.stated < list->first ? list->first - 1 : x.stated;
-        add_closing(d, view, &x, false);
-        sw_diff_add_household(d, view, FINDING_UNLISTED, household, 0);
+        add_closing(plan, view, &x, false);
+        plan->totals.omitted_entries++;
     }
 }
 
@@ -202,8 +203,8 @@ static bool is_payers_list(const struct sw_ruleset *rs, const struct sw_stream *
 }
 
 /* Adds the event for one area. The list is only as recent as its oldest part. */
-static void add_declaration(struct sw_register_diff *d, struct sw_engine *view,
-                            const struct sw_diff_list *list, const struct sw_stream *st,
+static void add_declaration(struct sw_table_plan *plan, struct sw_engine *view,
+                            const struct sw_plan_list *list, const struct sw_stream *st,
                             uint32_t area)
 {
     const struct sw_str code = sw_intern_text(&view->registry.area_code, area);
@@ -221,23 +222,23 @@ static void add_declaration(struct sw_register_diff *d, struct sw_engine *view,
     sw_cloudevent_data(&w);
     sw_jw_member(&w, "list", st->name);
     sw_cloudevent_end(&w);
-    *SW_ADD(d->closings) = sw_buf_move(&text, &d->arena);
+    *SW_ADD(plan->closings) = sw_buf_move(&text, &plan->arena);
 }
 
-void sw_diff_declare_whole(struct sw_register_diff *d, struct sw_engine *view)
+void sw_plan_declare_whole(struct sw_table_plan *plan, struct sw_engine *view)
 {
-    for (uint32_t i = 0; i < d->lists.n && view->rules->whole_list != 0; i++) {
-        const struct sw_diff_list *list = &d->lists.at[i];
+    for (uint32_t i = 0; i < plan->lists.n && view->rules->whole_list != 0; i++) {
+        const struct sw_plan_list *list = &plan->lists.at[i];
         const struct sw_stream *st = sw_schema_stream(view->rules->schema, list->type);
 
         /* The first kind is the one that registered families get: rural 低保, and not urban. */
         if (st == NULL || !is_payers_list(view->rules, st) || (list->kinds & 1) == 0)
             continue;
-        for (uint32_t k = 0; k < d->covered.n; k++)
-            add_declaration(d, view, list, st, d->covered.at[k]);
-        for (uint32_t area = 0; d->covered.n == 0 && area < d->area.n; area++) {
-            if (d->area.at[area].is_in_list)
-                add_declaration(d, view, list, st, area);
+        for (uint32_t k = 0; k < plan->covered.n; k++)
+            add_declaration(plan, view, list, st, plan->covered.at[k]);
+        for (uint32_t area = 0; plan->covered.n == 0 && area < plan->area.n; area++) {
+            if (plan->area.at[area].is_in_list)
+                add_declaration(plan, view, list, st, area);
         }
     }
 }

@@ -1,6 +1,6 @@
 /* consequence.c - compares the families before and after an import, and lists the result. An entry
  * is one line: the bits of its kinds as a number, a space, and its JSON. */
-#include "office/feeds/uploads/consequence.h"
+#include "office/feeds/uploads/preview/consequence.h"
 #include "core/engine/review/review.h"
 #include "office/register/register.h"
 #include <shouwang/model/replace.h>
@@ -11,10 +11,12 @@
 const struct sw_result_type sw_consequence_kind_type = {
     "ConsequenceKind",
     SW_CHOICES(SW_CHOICE("rises", "预警升级"), SW_CHOICE("falls", "预警降级"),
-               SW_CHOICE("ended", "销户"), SW_CHOICE("unlisted", "移出部门名单"),
-               SW_CHOICE("moved", "迁移"), SW_CHOICE("members", "成员增减"),
-               SW_CHOICE("added", "新增"), SW_CHOICE("listed", "列入部门名单"),
-               SW_CHOICE("changed", "其他变化"), SW_CHOICE("refused", "有问题的行"))};
+               SW_CHOICE("ended", "销户"), SW_CHOICE("removed", "撤销记录"),
+               SW_CHOICE("unlisted", "移出部门名单"), SW_CHOICE("moved", "迁移"),
+               SW_CHOICE("members", "成员增减"), SW_CHOICE("cadre", "帮扶责任人变动"),
+               SW_CHOICE("corrected", "更正记录"), SW_CHOICE("added", "新增"),
+               SW_CHOICE("listed", "列入部门名单"), SW_CHOICE("changed", "其他变化"),
+               SW_CHOICE("refused", "有问题的行"))};
 
 /* ---- one moment --------------------------------------------------------------------------- */
 
@@ -31,7 +33,9 @@ struct family {
     const struct statement *statements;
     /* The text of each fact, and then that of the causes. Each ends with a NUL. */
     struct sw_str texts;
-    uint32_t *members; /* indexes of persons, ending with SW_NONE */
+    struct sw_str cadres;      /* their names and phones, each after a space */
+    struct sw_history history; /* owned only by the earlier of two moments */
+    uint32_t *members;         /* indexes of persons, ending with SW_NONE */
     uint32_t area, parent_area;
     uint8_t level;
     bool is_current;
@@ -87,6 +91,26 @@ static uint32_t *members_of(const struct sw_registry *r, uint32_t household, str
     return members;
 }
 
+static struct sw_str cadres_of(struct sw_engine *e, uint32_t household, struct sw_arena *arena)
+{
+    uint32_t at = e->registry.household[household].assignment;
+    struct sw_buf text = {0};
+
+    for (uint32_t c; (c = sw_assigned_next(&e->registry, e->today, &at)) != SW_NONE;)
+        sw_buf_printf(&text, " %s", sw_cadre_with_phone(e, c).p);
+    return sw_buf_move(&text, arena);
+}
+
+/* Returns the person whom the cursor's record is about, or SW_NONE. */
+static uint32_t person_in(const struct sw_stream *st, const struct sw_cursor *c)
+{
+    for (uint32_t i = 0; i < st->n_fields; i++) {
+        if (st->fields[i].type == SW_FPERSON && c->buffer[i].kind != SW_KUNKNOWN)
+            return (uint32_t)c->buffer[i].i;
+    }
+    return SW_NONE;
+}
+
 /* Returns the known values of the `fields` as text, apart from persons. */
 static struct sw_str values_text(struct sw_engine *e, const struct sw_cursor *c, uint64_t fields,
                                  struct sw_arena *arena)
@@ -121,13 +145,10 @@ static const struct statement *statements_of(struct sw_engine *e, const struct s
         while (sw_history_next(st, &c)) {
             struct statement *x = SW_ARENA_ARRAY(arena, struct statement, 1);
 
-            *x = (struct statement){first, st, sw_period_start(st, c.day), .person = SW_NONE};
+            *x = (struct statement){first, st, sw_period_start(st, c.day),
+                                    .person = person_in(st, &c)};
             x->key = values_text(e, &c, st->key, arena);
             x->value = values_text(e, &c, ~st->key, arena);
-            for (uint32_t i = 0; i < st->n_fields; i++) {
-                if (st->fields[i].type == SW_FPERSON && value[i].kind != SW_KUNKNOWN)
-                    x->person = (uint32_t)value[i].i;
-            }
             first = x;
         }
     }
@@ -142,6 +163,8 @@ static struct family family_of(struct sw_engine *e, uint32_t household, struct s
     return (struct family){
         .statements = statements_of(e, &h->history, arena),
         .texts = texts_of(e, household, arena),
+        .cadres = cadres_of(e, household, arena),
+        .history = h->history,
         .members = members_of(&e->registry, household, arena),
         .area = h->area,
         .parent_area = h->area == SW_NONE ? SW_NONE : e->registry.area[h->area].parent,
@@ -156,7 +179,10 @@ struct sw_family_states *sw_families_record(const struct sw_engine *e)
     struct sw_engine *view = sw_view_open(e, e->rules, e->today);
 
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
-        *SW_ADD(f->all) = family_of(view, h, &f->arena);
+        struct family family = family_of(view, h, &f->arena);
+
+        family.history = sw_history_copy(&family.history);
+        *SW_ADD(f->all) = family;
         sw_arena_reset(&view->arena);
     }
     sw_view_close(view);
@@ -222,14 +248,19 @@ static void describe_statement(struct change *c, const struct statement *x, cons
              SW_STR_ARG(x->key), SW_STR_ARG(x->value));
 }
 
+/* Checks whether a record about this person is still the family's. A member who moves to another
+ * family takes records and entries along. */
+static bool stays_here(const struct change *c, uint32_t person)
+{
+    return person == SW_NONE || c->e->registry.person[person].household == c->household;
+}
+
 static void compare_lists(struct change *c)
 {
     for (const struct statement *x = c->before.statements; x != NULL; x = x->next) {
         const struct statement *now = find_statement(c->after.statements, x);
 
-        /* A member who moves to another family takes the entries along. */
-        if (now == NULL &&
-            (x->person == SW_NONE || c->e->registry.person[x->person].household == c->household)) {
+        if (now == NULL && stays_here(c, x->person)) {
             describe_statement(c, x, "移出");
             c->kinds |= KIND(UNLISTED);
         } else if (now != NULL && !sw_str_eq(now->value, x->value)) {
@@ -243,6 +274,108 @@ static void compare_lists(struct change *c)
             c->kinds |= KIND(LISTED);
         }
     }
+}
+
+/* A record that counts at only one of the two moments. */
+struct record {
+    struct record *next;
+    uint32_t person;
+    struct sw_str text; /* its day and values */
+};
+
+/* Lists the records of a stream that count in `h`, but not in `other`. */
+static struct record *records_only_in(struct sw_engine *e, const struct sw_stream *st,
+                                      const struct sw_history *h, const struct sw_history *other)
+{
+    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_cursor c = {.stream = st->id, .buffer = value, .need = UINT64_MAX};
+    struct sw_intern keys = {.key = e->registry.key};
+    struct sw_record_marks marks;
+    const struct sw_str key = {(const char *)&marks.key, sizeof(marks.key)};
+    struct record *first = NULL, **end = &first;
+    char date[SW_DATE_SIZE];
+
+    for (sw_history_open(other, &c); sw_history_next_marked(st, &c, &marks);)
+        sw_intern_add(&keys, key);
+    for (sw_history_open(h, &c); sw_history_next_marked(st, &c, &marks);) {
+        if (sw_intern_find(&keys, key) != SW_NONE)
+            continue;
+        *end = SW_ARENA_NEW(&e->arena, struct record);
+        (*end)->person = person_in(st, &c);
+        (*end)->text = sw_arena_printf(&e->arena, "%s%.*s", sw_date_format(c.day, date),
+                                       SW_STR_ARG(values_text(e, &c, UINT64_MAX, &e->arena)));
+        end = &(*end)->next;
+    }
+    sw_intern_free(&keys);
+    return first;
+}
+
+/* Unlinks and returns the record that most likely stands in for `lost`, or returns NULL. */
+static const struct record *take_successor(struct record **gained, const struct record *lost)
+{
+    struct record **best = NULL;
+    struct record *taken;
+
+    for (struct record **link = gained; *link != NULL; link = &(*link)->next) {
+        if ((*link)->person == lost->person &&
+            (best == NULL || memcmp((*link)->text.p, lost->text.p, SW_DATE_SIZE - 1) == 0))
+            best = link;
+    }
+    if (best == NULL)
+        return NULL;
+    taken = *best;
+    *best = taken->next;
+    return taken;
+}
+
+static void compare_records(struct change *c, const struct sw_stream *st)
+{
+    const struct record *lost = records_only_in(c->e, st, &c->before.history, &c->after.history);
+    struct record *gained =
+        lost == NULL ? NULL : records_only_in(c->e, st, &c->after.history, &c->before.history);
+
+    for (; lost != NULL; lost = lost->next) {
+        const struct record *next = take_successor(&gained, lost);
+        const struct sw_str who =
+            lost->person == SW_NONE ? SW_STR("") : name_of(&c->e->registry, lost->person);
+
+        if (!stays_here(c, lost->person) || (next != NULL && sw_str_eq(next->text, lost->text)))
+            continue;
+        DESCRIBE(c, "%s%.*s%s“%.*s”%s", next == NULL ? "撤销" : "更正", SW_STR_ARG(who),
+                 who.n > 0 ? "的" : "", SW_STR_ARG(st->label), lost->text.p);
+        if (next != NULL)
+            sw_buf_printf(&c->detail, " → %s", next->text.p);
+        c->kinds |= next == NULL ? KIND(REMOVED) : KIND(CORRECTED);
+    }
+}
+
+static struct sw_str bytes_of(const struct sw_history *h)
+{
+    return (struct sw_str){(const char *)sw_history_records(h), sw_history_length(h)};
+}
+
+static void compare_histories(struct change *c)
+{
+    const struct sw_schema *s = c->e->rules->schema;
+
+    if (sw_str_eq(bytes_of(&c->before.history), bytes_of(&c->after.history)))
+        return;
+    for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
+        if (!st->facts && !st->of_engine && st->replaces == SW_REPLACES_NONE)
+            compare_records(c, st);
+    }
+}
+
+static void compare_cadres(struct change *c)
+{
+    const struct sw_str before = c->before.cadres, after = c->after.cadres;
+
+    if (sw_str_eq(before, after))
+        return;
+    DESCRIBE(c, "帮扶责任人：%s → %s", before.n > 0 ? before.p + 1 : "无",
+             after.n > 0 ? after.p + 1 : "无");
+    if (before.n > 0 && !sw_str_has(after, before.p))
+        c->kinds |= KIND(CADRE);
 }
 
 /* Names the `members` who are not among the `others`. */
@@ -281,6 +414,8 @@ static void compare_register(struct change *c)
     if (c->before.members == NULL)
         return;
     compare_members(c, c->before.members, c->after.members, "减少成员");
+    compare_histories(c);
+    compare_cadres(c);
     compare_texts(c);
     if (c->before.area != c->after.area || c->before.parent_area != c->after.parent_area)
         c->kinds |= KIND(MOVED);
@@ -329,7 +464,7 @@ struct ranked {
     struct sw_str entry;
 };
 
-/* Returns a change as an entry in `arena`. Changes of levels and ends rank first, by the
+/* Returns a change as an entry in `arena`. Changes of levels, ends and removals rank first, by the
  * highest level concerned; the others follow by kind. */
 static struct ranked entry_of(const struct change *c, struct sw_arena *arena)
 {
@@ -345,7 +480,7 @@ static struct ranked entry_of(const struct change *c, struct sw_arena *arena)
     sw_buf_printf(&text, "%u ", c->kinds);
     SW_PUT_OBJECT(out, FAMILY);
     sw_buf_char(&text, '\n');
-    return (struct ranked){{kind <= SW_CONSEQUENCE_ENDED ? 0 : kind,
+    return (struct ranked){{kind <= SW_CONSEQUENCE_REMOVED ? 0 : kind,
                             kind - level * SW_CONSEQUENCE_KINDS,
                             sw_household_id(c->e, c->household)},
                            sw_buf_move(&text, arena)};
@@ -358,8 +493,8 @@ static int by_rank(const void *a, const void *b)
 
 static void count(struct sw_consequences *all, const struct change *c)
 {
-    const unsigned int losses =
-        c->kinds & (KIND(FALLS) | KIND(ENDED) | KIND(UNLISTED) | KIND(MOVED));
+    const unsigned int losses = c->kinds & (KIND(FALLS) | KIND(ENDED) | KIND(REMOVED) |
+                                            KIND(UNLISTED) | KIND(MOVED) | KIND(CADRE));
     const struct sw_str id = sw_household_id(c->e, c->household);
 
     for (size_t k = 0; k < SW_CONSEQUENCE_KINDS; k++)
@@ -397,6 +532,8 @@ struct sw_consequences sw_families_compare(struct sw_family_states *before,
     free(found.at);
     sw_view_close(view);
     sw_arena_free(&before->arena);
+    for (uint32_t h = 0; h < before->all.n; h++)
+        sw_history_free(&before->all.at[h].history);
     free(before->all.at);
     free(before);
     return all;

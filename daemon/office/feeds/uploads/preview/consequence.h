@@ -1,7 +1,7 @@
 /* consequence.h - what an import does to each family, found by comparing the families before and
  * after its rows. The work grows with the county, so it belongs in a child process. */
-#ifndef UPLOADS_CONSEQUENCE_H
-#define UPLOADS_CONSEQUENCE_H
+#ifndef PREVIEW_CONSEQUENCE_H
+#define PREVIEW_CONSEQUENCE_H
 
 #include "api/resource.h"
 
@@ -10,13 +10,16 @@ enum sw_consequence_kind {
     SW_CONSEQUENCE_RISES,
     SW_CONSEQUENCE_FALLS,
     SW_CONSEQUENCE_ENDED,    /* or merged into another family */
+    SW_CONSEQUENCE_REMOVED,  /* a record, such as a bill, no longer counts */
     SW_CONSEQUENCE_UNLISTED, /* an entry in a department's list ends */
     SW_CONSEQUENCE_MOVED,
     SW_CONSEQUENCE_MEMBERS,
-    SW_CONSEQUENCE_ADDED,   /* or back in the register */
-    SW_CONSEQUENCE_LISTED,  /* an entry in a department's list begins */
-    SW_CONSEQUENCE_CHANGED, /* only facts, listed values or causes change */
-    SW_CONSEQUENCE_REFUSED, /* this entry is a row of the file, and not a family */
+    SW_CONSEQUENCE_CADRE,     /* its alerts no longer go to a cadre or phone that got them */
+    SW_CONSEQUENCE_CORRECTED, /* a record is replaced by another about the same person */
+    SW_CONSEQUENCE_ADDED,     /* or back in the register */
+    SW_CONSEQUENCE_LISTED,    /* an entry in a department's list begins */
+    SW_CONSEQUENCE_CHANGED,   /* only facts, listed values or causes change */
+    SW_CONSEQUENCE_REFUSED,   /* this entry is a row of the file, and not a family */
     SW_CONSEQUENCE_KINDS
 };
 /* The kinds in the API; its choices are indexed by enum sw_consequence_kind. */
@@ -28,7 +31,8 @@ struct sw_family_states;
 struct sw_consequences {
     struct sw_buf entries; /* the worst first, one per line, with pseudonyms */
     uint32_t count[SW_CONSEQUENCE_KINDS];
-    /* A hash of the families that fall, end, move or leave a list; 0 if there are none. */
+    /* A hash of the families that fall, end, move, or lose a record, entry or cadre; 0 if there are
+     * none. */
     uint64_t losses;
 };
 
@@ -40,6 +44,9 @@ struct sw_consequences sw_families_compare(struct sw_family_states *before,
                                            const struct sw_engine *e);
 /* Appends a refused row, given as a JSON object with `line`, `reason` and perhaps `sheet`. */
 void sw_consequences_add_refusal(struct sw_consequences *all, struct sw_str row);
+
+/* Returns a cadre's name and phone, in the view's arena. */
+struct sw_str sw_cadre_with_phone(struct sw_engine *view, uint32_t cadre);
 
 /* The listing's context is a struct sw_buf with the `entries`. */
 extern const struct sw_resource sw_consequence_resource;

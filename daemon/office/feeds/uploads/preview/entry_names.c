@@ -1,0 +1,78 @@
+/* entry_names.c - the names by which a preview refers to entries of the register, whose ids mean
+ * nothing to a clerk. */
+#include "core/engine/viewer/viewer.h"
+#include "findings_internal.h"
+#include "office/feeds/uploads/preview/consequence.h"
+#include "office/register/register.h"
+
+struct sw_str sw_cadre_with_phone(struct sw_engine *view, uint32_t cadre)
+{
+    const struct sw_registry *r = &view->registry;
+
+    return sw_arena_printf(&view->arena, "%.*s（%.*s）",
+                           SW_STR_ARG(sw_registry_text(r, r->cadre[cadre].name)),
+                           SW_STR_ARG(sw_registry_text(r, r->cadre[cadre].phone)));
+}
+
+static struct sw_str household_name(struct sw_engine *view, uint32_t household)
+{
+    return sw_arena_printf(&view->arena, "%.*s%.*s",
+                           SW_STR_ARG(sw_place_name(view, household, true)),
+                           SW_STR_ARG(sw_head_pseudonym(view, household)));
+}
+
+static struct sw_str assignment_name(struct sw_engine *view, const struct sw_assignment *a)
+{
+    const struct sw_registry *r = &view->registry;
+
+    if (!a->of_area)
+        return household_name(view, a->subject);
+    return sw_arena_printf(
+        &view->arena, "%.*s的%.*s", SW_STR_ARG(sw_place_name(view, AREA_BIT | a->subject, true)),
+        SW_STR_ARG(sw_post_label(view, a->subject, sw_registry_text(r, r->team[a->who].role))));
+}
+
+struct sw_str sw_entry_name(struct sw_engine *view, enum sw_entity entity, struct sw_str id)
+{
+    const struct sw_registry *r = &view->registry;
+    const uint32_t i = sw_entry_find(r, entity, id);
+
+    if (i == SW_NONE)
+        return id;
+    if (entity == SW_EAREA)
+        return sw_place_name(view, AREA_BIT | r->area[i].is, true);
+    if (entity == SW_EHOUSEHOLD)
+        return household_name(view, i);
+    if (entity == SW_EPERSON)
+        return sw_arena_printf(
+            &view->arena, "%.*s家的%.*s", SW_STR_ARG(household_name(view, r->person[i].household)),
+            SW_STR_ARG(r->person[i].shown == SW_NONE ? id
+                                                     : sw_registry_text(r, r->person[i].shown)));
+    if (entity == SW_ETEAM)
+        return sw_registry_text(r, r->team[i].name);
+    if (entity == SW_EASSIGNMENT)
+        return assignment_name(view, &r->assignment[r->current_assignment[i]]);
+    return sw_cadre_with_phone(view,
+                               entity == SW_ECADRE ? i : r->absence[r->current_absence[i]].cadre);
+}
+
+struct sw_str sw_row_value_text(struct sw_engine *view, const struct sw_field *f, struct sw_value v)
+{
+    static const struct {
+        const char *field;
+        enum sw_entity entity;
+    } references[] = {{"household", SW_EHOUSEHOLD}, {"into", SW_EHOUSEHOLD}, {"cadre", SW_ECADRE},
+                      {"leader", SW_ECADRE},        {"stand_in", SW_ECADRE}, {"team", SW_ETEAM}};
+
+    if (v.kind == SW_KUNKNOWN)
+        return SW_STR("不详");
+    if (f->type == SW_FAREA)
+        return sw_area_name(&view->registry, (uint32_t)v.i);
+    if (v.kind != SW_KSTRING)
+        return sw_fact_text(view, f, v);
+    for (size_t i = 0; i < SW_COUNTOF(references); i++) {
+        if (sw_str_is(f->name, references[i].field))
+            return sw_entry_name(view, references[i].entity, sw_value_text(v));
+    }
+    return sw_value_text(v);
+}
