@@ -159,6 +159,8 @@ household: # 户的当前状态，规则里用 hh. 读取
   medical_debt: {type: money, min: 0, max: 5000000, optional: true, label: 因病还欠的债(元)}
   unsupported: {type: bool, optional: true, label: 老人的子女不尽赡养义务}
   wants_loan: {type: bool, optional: true, label: 想贷款发展生产}
+  # 名册只给了人均收入时记在这里；家庭人口问清以后，全家收入由它算出
+  income_per_head: {type: money, optional: true, label: 名册上的人均纯收入}
 
 person: # 户里每个人的情况，规则里用 members 读取，如 members.exists(m, m.labor)；没登记就是不详
   birth: {type: date, label: 出生日期}

@@ -239,12 +239,17 @@ static void test_residents(void)
     has(got, "3 refused: column 户编号: line 2 has the same number, but another village");
     has(got, "4 refused: column 证件号码: line 2 has the same number");
     has(got, "household/H3 2026-12-21 "
-             "{\"members_n\":2,\"name\":\"赵六\",\"income_12m\":200,");
-    has(got, "5 refused: the person has neither");
+             "{\"members_n\":2,\"name\":\"赵六\",\"income_per_head\":100,\"income_12m\":200,");
+    has(import(SW_STR("村,户编号,证件号码,与户主关系\n丙村,H3,,之子\n"), NULL),
+        "2 refused: the person has neither");
     has(got, "household/H4 2026-12-21 {\"members_n\":2,\"name\":\"孙九\",\"area\"");
     /* The head's row comes back alone, and must not make a household of one. */
-    has(import(rest, NULL), "household/H3 2026-12-21 "
-                            "{\"name\":\"赵六\",\"members_n\":2,\"income_12m\":200,");
+    import(SW_STR("县,乡,村,户编号,姓名,证件号码,与户主关系,人均纯收入\n"
+                  "甲县,乙镇,丙村,H3,赵六,6.1E+17,户主,100\n甲县,乙镇,丙村,H3,赵七," B ",之子,\n"),
+           &rest);
+    has(import(rest, NULL),
+        "household/H3 2026-12-21 "
+        "{\"name\":\"赵六\",\"members_n\":2,\"income_per_head\":100,\"income_12m\":200,");
 }
 
 /* A size of one would make a large family look rich, and raise its line for an orange alert. */
@@ -264,7 +269,7 @@ static void test_heads_without_size(void)
            &rest);
     has(import(rest, NULL), "{\"name\":\"林建国\",\"income_12m\":2,");
     has(import(SW_STR("户编号,户主,乡镇,村,人均收入\nH1,马有田,乙镇,丙村,7000\n"), NULL),
-        "{\"members_n\":1,\"name\":\"马有田\",\"income_12m\":7000,");
+        "{\"name\":\"马有田\",\"income_per_head\":7000,\"area\"");
 }
 
 static void test_staff(void)
@@ -344,7 +349,7 @@ static void test_recognition(void)
     has(import(SW_STR("姓名,联系电话,户编号\n张三,13900000001,H1\n"), NULL), "no line of titles");
     has(import(SW_STR("id,name,phone\nC1,王干部,13900000001\n"), NULL),
         "2 registry.cadre cadre/C1");
-    has(import(SW_STR("id,area,car,land_mu\nH1,610999101201,无,-\n"), NULL),
+    has(import(SW_STR("id,area,car,land_mu,labor_n\nH1,610999101201,无,无,-\n"), NULL),
         "\"car\":false,\"land_mu\":null}");
     has(import(SW_STR("乡镇,村编码,受灾日期,报送日期,灾种\n乙镇,丙村,2026-07-10,2026-07-10,洪灾\n"),
                NULL),
@@ -538,7 +543,7 @@ static void test_unknown_words(void)
 {
     struct sw_str got =
         import(SW_STR("村,户编号,证件号码,与户主关系,危房户,人均纯收入,风险是否消除\n"
-                      "丙村,H1," A ",户主,鉴定中,待核,否\n"
+                      "丙村,H1," A ",户主,鉴定中,在算,否\n"
                       "丙村,H2," B ",户主,否,9000,部分\n"
                       "丙村,H3," B ",户主,否,9o00,否\n"),
                NULL);
@@ -571,8 +576,12 @@ static void test_unreadable_details(void)
                         ",配偶,,\n"),
                  NULL);
     has(got, "\"birth\":\"1950-01-01\"");
-    has(got, "not \"部分\"; column 证件号码: Excel");
-    has(got, "4 refused: the household's facts in line 3 are refused");
+    has(got, "3 refused: column 证件号码: Excel");
+    has(got, "4 registry.person");
+    has(import(SW_STR("村,户编号,证件号码,与户主关系,风险是否消除\n丙村,H2," A
+                      ",户主,部分\n丙村,H2," B ",配偶,\n"),
+               NULL),
+        "3 refused: the household's facts in line 2 are refused");
     got = import(
         SW_STR("id,area,phone,land_mu\nH1,610999101201,1.39E+10,3亩半\n5.7E+09,6.1E+11,,\n"), NULL);
     has(got, "household/H1 2026-12-21 {\"area\":\"610999101201\"}");

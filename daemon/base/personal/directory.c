@@ -53,6 +53,13 @@ static uint32_t id_of(const struct sw_directory *d, const struct sw_pseudonym *p
     return sw_intern_find(&d->keys, (struct sw_str){p->key, sizeof(p->key)});
 }
 
+/* Checks for a control character, or one that changes the direction of the text around it. */
+static bool is_control(int32_t c)
+{
+    return c < ' ' || (c >= 0x7f && c < 0xa0) || c == 0x061c || c == 0x200e || c == 0x200f ||
+           (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x206f) || c == 0xfeff;
+}
+
 /* Appends a value in the form that is safe inside JSON, CSV and HTML. */
 static void put_safely(struct sw_str value, struct sw_buf *out)
 {
@@ -62,7 +69,7 @@ static void put_safely(struct sw_str value, struct sw_buf *out)
     for (size_t at = 0, n = 0; at < value.n && n < VALUE_CHARACTERS; n++) {
         int32_t c = sw_utf8_next(value, &at);
 
-        if (c < ' ' || (c >= 0x7f && c < 0xa0))
+        if (is_control(c))
             continue;
         if (c < 0x7f && strchr(out->n == first ? "\"\\,<>&'~=+-@" : "\"\\,<>&'~", c) != NULL)
             c += FULL_WIDTH;

@@ -33,8 +33,23 @@ struct sw_named_fact sw_fact_named(const struct sw_facts *all, const char *name)
 int64_t sw_member_count(const struct sw_engine *e, uint32_t household, const struct sw_facts *all)
 {
     struct sw_value stated = sw_fact_named(all, "members_n").value;
+    uint32_t listed;
 
-    return stated.kind == SW_KINT ? stated.i : sw_members_count(&e->registry, household);
+    if (stated.kind == SW_KINT)
+        return stated.i;
+    listed = sw_members_count(&e->registry, household);
+    return listed + sw_left_since_income(&e->registry, e->rules->schema, household, e->today) > 1
+               ? (int64_t)listed
+               : -1;
+}
+
+int64_t sw_income_heads(const struct sw_engine *e, uint32_t household, const struct sw_facts *all)
+{
+    const int64_t size = sw_member_count(e, household, all);
+
+    return size < 0
+               ? -1
+               : size + sw_left_since_income(&e->registry, e->rules->schema, household, e->today);
 }
 
 const struct sw_choice *sw_savings_of(struct sw_named_fact fact)

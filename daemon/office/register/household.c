@@ -63,7 +63,9 @@ static const struct sw_case *resolving_case(const struct sw_engine *e, uint32_t 
              "TOWNSHIP", .is_wide = true)                                                          \
     FIELD("head_name", TEXT, sw_head_pseudonym(e, household), "现任户主", "HEAD",                  \
           "The head, or the member who stands in for one who has died or left.", .is_wide = true)  \
-    FIELD("member_count", INTEGER, sw_member_count(e, household, &facts), "人口", "MEMBERS")       \
+    FIELD_IF(sw_member_count(e, household, &facts) >= 0, "member_count", INTEGER,                  \
+             sw_member_count(e, household, &facts), "人口", "MEMBERS",                             \
+             "Absent if the size is unknown.")                                                     \
     FIELD("person_count", INTEGER, sw_members_count(r, household),                                 \
           .description = "The members who are registered by name.")                                \
     FIELD_IF(kind.value.kind == SW_KENUM, "kind", OBJECT(sw_labelled_type),                        \

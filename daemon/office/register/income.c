@@ -106,7 +106,7 @@ static struct village *villages_of(const struct sw_engine *e)
     FIELD("household_count", INTEGER, x->of, .description = "The households of the village.")      \
     FIELD("income_group", CHOICE(group_type), x->group, "分组", "GROUP")                           \
     FIELD("household", HOUSEHOLD, x->household, "户编号", "HOUSEHOLD")                             \
-    FIELD_IF(income.heads > 0, "member_count", INTEGER, income.heads, "人口", "MEMBERS")           \
+    FIELD_IF(size >= 0, "member_count", INTEGER, size, "人口", "MEMBERS")                          \
     SW_INCOME_FIELDS(FIELD, FIELD_IF)                                                              \
     FIELD_IF(is_former && x->part == PART_OWN, "per_head_without_transfers", AMOUNT,               \
              x->amount * 100, "不含转移性收入的人均收入", "OWN INCOME", .is_rare = true)           \
@@ -133,7 +133,11 @@ static void put_entry(const struct sw_result *out, const struct sw_ranked *x, bo
     const uint32_t open = sw_open_case(e, x->household);
     const sw_day visited = sw_last_visit(e, x->household);
     const bool is_due = x->purpose != PURPOSE_NONE;
+    struct sw_facts facts;
+    int64_t size;
 
+    sw_facts_of_household(e, x->household, &facts);
+    size = sw_member_count(e, x->household, &facts);
     SW_PUT_FIELDS(out, INCOME);
 }
 

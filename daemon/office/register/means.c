@@ -139,7 +139,8 @@ static int64_t rigid_per_head(double income, double rigid, double heads)
 #define MEANS(FIELD, FIELD_IF)                                                                     \
     FIELD_IF(kind.value.kind == SW_KENUM, "kind", OBJECT(sw_labelled_type),                        \
              sw_enum_item_put(out, kind.field->of, kind.value.i), NULL)                            \
-    FIELD("member_count", INTEGER, heads, NULL)                                                    \
+    FIELD_IF(size >= 0, "member_count", INTEGER, size,                                             \
+             .description = "Absent if the size is unknown.")                                      \
     FIELD_IF(sw_figure_is_known(income), "yearly_income", AMOUNT, rounded(income), "年收入",       \
              "YEARLY INCOME")                                                                      \
     FIELD_IF(sw_figure_is_known(income) && heads > 0, "income_per_head", AMOUNT,                   \
@@ -175,15 +176,17 @@ void sw_means_put(const struct sw_result *out, uint32_t household, bool with_idn
     double heads, income, costs, rigid, net;
     struct sw_frame frame;
     struct sw_facts all;
+    int64_t size;
 
     sw_facts_of_household(e, household, &all);
     kind = sw_fact_named(&all, "kind");
     savings = sw_savings_of(sw_fact_named(&all, "cushion"));
-    heads = (double)sw_member_count(e, household, &all);
+    size = sw_member_count(e, household, &all);
     sw_frame_for(e, household, &frame);
+    heads = sw_figure(e, FIGURE_HEADS, &frame);
     costs = sw_figure(e, FIGURE_COSTS, &frame);
     income = sw_figure(e, FIGURE_INCOME, &frame);
     rigid = sw_figure(e, FIGURE_RIGID, &frame);
-    net = (income - rigid) / sw_figure(e, FIGURE_HEADS, &frame);
+    net = (income - rigid) / heads;
     SW_PUT_FIELDS(out, MEANS);
 }

@@ -89,9 +89,17 @@ static struct sw_str insurance(struct sw_engine *e, const struct sw_facts *own)
     return has_value(own, "insured", "unpaid") ? SW_STR("否") : text_of(e, own, "insured");
 }
 
-static int64_t per_head(int64_t fen, int64_t members)
+/* Stores the row's income per head in *v, and checks whether it is known. */
+static bool has_per_head(const struct sw_engine *e, const struct sw_national_row *row,
+                         struct sw_value *v)
 {
-    return members > 1 ? (fen + (fen < 0 ? -members : members) / 2) / members : fen;
+    const int64_t heads =
+        row->heads != 0 ? row->heads : sw_income_heads(e, row->household, &row->family);
+
+    if (heads < 1 || !has(&row->family, "income_12m", SW_KMONEY, v))
+        return has(&row->family, SW_INCOME_PER_HEAD, SW_KMONEY, v);
+    v->i = (v->i + (v->i < 0 ? -heads : heads) / 2) / heads;
+    return true;
 }
 
 /* ---- measures ------------------------------------------------------------------------------- */
@@ -149,8 +157,7 @@ static void put_id(const struct sw_result *out, struct sw_str id)
 }
 
 /* The national title is a column's key, and its title in every language. Most columns are omitted
- * if no row has a value, because an empty column would clear its field when the roll is imported.
- */
+ * if no row has a value. */
 #define ALWAYS(FIELD, title, value) FIELD(title, TEXT, value, title, title)
 #define IF_ANY(FIELD_IF, title, condition, type, value)                                            \
     FIELD_IF(condition, title, type, value, title, title, .is_rare = true)
@@ -199,8 +206,7 @@ static void put_id(const struct sw_result *out, struct sw_str id)
     TEXT_IF_ANY(FIELD_IF, "是否危房户", text_of(e, &family, "unsafe_house"))                       \
     TEXT_IF_ANY(FIELD_IF, "是否解决安全饮用水", text_of(e, &family, "safe_water"))                 \
     IF_ANY(FIELD_IF, "耕地面积(亩)", has(&family, "land_mu", SW_KDOUBLE, &v), NUMBER, v.d)         \
-    IF_ANY(FIELD_IF, "人均纯收入", has(&family, "income_12m", SW_KMONEY, &v), AMOUNT,              \
-           per_head(v.i, sw_member_count(e, h, &family)))                                          \
+    IF_ANY(FIELD_IF, "人均纯收入", has_per_head(e, row, &v), AMOUNT, v.i)                          \
     IF_ANY(FIELD_IF, "近12个月家庭总收入", has(&family, "income_12m", SW_KMONEY, &v), AMOUNT, v.i) \
     IF_ANY(FIELD_IF, "工资性收入", has(&family, "wages_12m", SW_KMONEY, &v), AMOUNT, v.i)          \
     IF_ANY(FIELD_IF, "生产经营性收入", has(&family, "business_12m", SW_KMONEY, &v), AMOUNT, v.i)   \

@@ -258,9 +258,11 @@ static enum kind household_change(const struct sw_result *out, struct item *it)
     struct sw_engine *e = out->engine;
     struct sw_national_row *was = &it->imported;
     struct sw_named_fact head;
-    struct sw_value monitored;
+    struct sw_value monitored, size;
 
     read_imported(e, was->household, SW_NONE, &was->family);
+    size = sw_fact_named(&was->family, "members_n").value;
+    was->heads = size.kind == SW_KINT ? size.i : 0;
     head = sw_fact_named(&was->family, "name");
     was->name = head.value.kind == SW_KSTRING ? sw_value_text(head.value) : SW_STR("");
     if (was->family.value[SW_FACT_AREA].kind != SW_KUNKNOWN)

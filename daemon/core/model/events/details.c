@@ -8,6 +8,7 @@
 #include "base/text/number.h"
 #include "base/text/word_list.h"
 #include "core/model/event_internal.h"
+#include "core/model/events/imported.h"
 #include <shouwang/base/pseudonym.h>
 #include <strings.h>
 
@@ -290,6 +291,48 @@ static void tidy_attributes(struct record *r, struct sw_json *event)
     }
 }
 
+bool sw_is_unknown_word(struct sw_str text)
+{
+    static const char *const words[] = {
+        "不详", "未知",   "不明", "不清楚", "不知道", "不确定", "待核实", "待核", "待查",    "待定",
+        "待补", "待补充", "未填", "未填写", "未提供", "未采集", "?",      "？",   "unknown", NULL};
+
+    return sw_word_is_among(sw_cell_trim(text), words);
+}
+
+bool sw_is_masked(struct sw_str text)
+{
+    return sw_str_has(text, "*") || sw_str_has(text, "＊") || sw_str_has(text, "××") ||
+           sw_str_has(text, "xx") || sw_str_has(text, "XX") || sw_str_ends(text, SW_STR("×")) ||
+           sw_str_ends(text, SW_STR("某"));
+}
+
+/* Marks the personal facts that are unknown or masked, so that they replace no known one. */
+static void mark_gap_fillers(struct record *r, struct sw_json *event)
+{
+    struct sw_json **end = &event->first;
+    struct sw_buf names = {0};
+
+    if (!r->type.facts || sw_json_get(event, SW_INFERRED) != NULL)
+        return;
+    for (const struct sw_json *m = r->data->first; m != NULL; m = m->next) {
+        const struct sw_field *f = sw_stream_field(&r->type, m->key, NULL);
+
+        if (f != NULL && f->personal != SW_PERSONAL_NONE && m->kind == SW_JSTRING &&
+            !sw_is_pseudonym(m->text) && (sw_is_masked(m->text) || sw_is_unknown_word(m->text)))
+            sw_buf_printf(&names, "%s?%.*s", names.n > 0 ? " " : "", SW_STR_ARG(m->key));
+    }
+    if (names.n == 0)
+        return;
+    while (*end != NULL)
+        end = &(*end)->next;
+    *end = SW_ARENA_NEW(r->arena, struct sw_json);
+    **end = (struct sw_json){
+        .kind = SW_JSTRING, .key = SW_STR(SW_INFERRED), .text = sw_buf_move(&names, r->arena)};
+    event->count++;
+    r->done.has_changed = true;
+}
+
 /* Rewrites the attribute `name` in RFC 3339 if it is a time as a table would have it. */
 static void tidy_time(struct record *r, struct sw_json *event, const char *name)
 {
@@ -318,8 +361,10 @@ struct sw_tidied sw_event_tidy(const struct sw_schema *schema, struct sw_json *e
     if (birth != NULL)
         make_readable(&r, &(struct sw_field){.type = SW_FDATE}, birth);
     tidy_attributes(&r, event);
-    if (r.data != NULL && r.data->kind == SW_JOBJECT)
+    if (r.data != NULL && r.data->kind == SW_JOBJECT) {
         tidy_data(&r);
+        mark_gap_fillers(&r, event);
+    }
     return r.done;
 }
 

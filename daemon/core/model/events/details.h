@@ -22,6 +22,11 @@ static inline bool sw_person_is_detail(const struct sw_stream *st, const struct 
  * or -1. A beginning does not count if another label contains it too. */
 int32_t sw_enum_by_label(const struct sw_enum *e, struct sw_str word);
 
+/* Checks for a word such as 不详, by which a source says that it does not know a value. */
+bool sw_is_unknown_word(struct sw_str text);
+/* Checks whether part of a name, number or address is hidden, as in 张*, 张某 or 138xxxx8001. */
+bool sw_is_masked(struct sw_str text);
+
 /* What sw_event_tidy() has done to an event. */
 struct sw_tidied {
     bool has_changed;

@@ -21,8 +21,12 @@
  */
 #define SW_NOT_BEFORE "notbefore"
 /* An attribute of a register row: the names, separated by spaces, of the facts for which the table
- * has no column of their own. */
+ * has no column of their own. A name after a question mark is that of a value which only fills a
+ * gap, such as a masked one. Any event about a household or person may have those. */
 #define SW_INFERRED "inferred"
+/* The fact that holds a stated income per head. It stands in for the total while a household's size
+ * is unknown, and tells how many share the total after members have gone. */
+#define SW_INCOME_PER_HEAD "income_per_head"
 /* A boolean attribute of a register row from this county's own export, which is recognised by the
  * column SW_EXPORTED_TITLE. What the row changes counts as edited here, and not as imported. */
 #define SW_EDITED         "edited"

@@ -47,7 +47,18 @@ static bool is_inferred(const struct sw_registry_change *c, uint32_t i)
 {
     const struct sw_str names = sw_json_text(c->in->whole, SW_INFERRED);
 
-    return i != SW_NONE && sw_str_lists(names, ' ', c->event.stream->fields[i].name);
+    return i != SW_NONE && sw_is_register_row(c->in) &&
+           sw_str_lists(names, ' ', c->event.stream->fields[i].name);
+}
+
+static bool only_fills_gap(const struct sw_registry_change *c, uint32_t i)
+{
+    const struct sw_str names = sw_json_text(c->in->whole, SW_INFERRED);
+
+    return i != SW_NONE && sw_str_has(names, "?") &&
+           sw_str_lists(
+               names, ' ',
+               sw_arena_printf(c->arena, "?%.*s", SW_STR_ARG(c->event.stream->fields[i].name)));
 }
 
 static void drop(struct sw_registry_change *c, uint32_t i)
@@ -107,7 +118,75 @@ static void settle_size(struct sw_registry_change *c, uint32_t household,
     drop(c, size);
 }
 
-/* Keeps a known date of birth and sex, unless they are inferred from a new identity number. */
+/* Multiplies a new income per head by the known size, if the event has neither size nor total. */
+static void multiply_per_head(struct sw_registry_change *c, uint32_t household,
+                              const struct sw_value *known, uint32_t per_head)
+{
+    const struct sw_stream *facts = &c->schema->streams[SW_FACTS];
+    struct sw_value stated[SW_FIELDS_MAX];
+    uint32_t size, total;
+    int64_t fen;
+
+    if (sw_stream_field(facts, SW_STR("members_n"), &size) == NULL ||
+        sw_stream_field(facts, SW_STR("income_12m"), &total) == NULL)
+        return;
+    sw_history_stated(&c->r->household[household].history, facts,
+                      (struct sw_fact_filter){SW_NONE, UINT32_MAX, c->event.is_imported}, stated);
+    known = sw_change_given(c, size) ? c->event.value : known;
+    if (known[size].kind == SW_KINT && known[size].i > 0 &&
+        !sw_is_same_fact(stated[per_head], c->event.value[per_head]) &&
+        !__builtin_mul_overflow(c->event.value[per_head].i, known[size].i, &fen))
+        c->event.value[total] = sw_value_money(fen);
+}
+
+/* Checks whether the income per head that comes with a total and a size is needed to tell who
+ * shares that total. It is if members have gone, or if the size leaves out some who may yet go. */
+static bool tells_sharers(const struct sw_registry_change *c, uint32_t household,
+                          const struct sw_value *known, uint32_t per_head)
+{
+    const struct sw_value *value = c->event.value;
+    const uint32_t total = given(c, "income_12m");
+    uint32_t size;
+    int64_t heads;
+
+    if (household == SW_NONE ||
+        sw_stream_field(c->event.stream, SW_STR("members_n"), &size) == NULL ||
+        known[size].kind != SW_KINT)
+        return false;
+    heads = known[size].i + sw_left_since_income(c->r, c->schema, household, UINT16_MAX);
+    if (heads > 0 && sw_is_same_fact(known[total], value[total]) &&
+        value[total].i / heads == value[per_head].i)
+        return false;
+    return c->r->household[household].has_former_members ||
+           (sw_change_given(c, size) && value[size].i < sw_members_count(c->r, household));
+}
+
+/* Keeps an income per head only where the total cannot stand for it. */
+static void settle_per_head(struct sw_registry_change *c, uint32_t household,
+                            const struct sw_value *known)
+{
+    const uint32_t per_head = given(c, SW_INCOME_PER_HEAD);
+
+    if (per_head == SW_NONE || c->event.value[per_head].kind != SW_KMONEY)
+        return;
+    if (given(c, "income_12m") == SW_NONE && household != SW_NONE)
+        multiply_per_head(c, household, known, per_head);
+    else if (given(c, "income_12m") != SW_NONE && !tells_sharers(c, household, known, per_head))
+        drop(c, per_head);
+}
+
+/* Drops the values that only fill a gap, where another is known. The first `n` fields are facts. */
+static void keep_known(struct sw_registry_change *c, const struct sw_value *known, uint32_t n)
+{
+    for (uint32_t i = 1; i < n; i++) {
+        if (sw_change_given(c, i) && known[i].kind != SW_KUNKNOWN && only_fills_gap(c, i) &&
+            !sw_is_same_fact(known[i], c->event.value[i]))
+            drop(c, i);
+    }
+}
+
+/* Keeps a known name against a masked one. Keeps a known date of birth and sex, unless they are
+ * inferred from a new identity number. */
 static void settle_person(struct sw_registry_change *c, uint32_t person)
 {
     const struct sw_person *p = &c->r->person[person];
@@ -115,13 +194,17 @@ static void settle_person(struct sw_registry_change *c, uint32_t person)
     const uint32_t idno = given(c, "idno");
     struct sw_value known[SW_FIELDS_MAX];
 
-    if (c->schema->persons == NULL ||
-        (idno != SW_NONE && p->idno != SW_NONE &&
-         !sw_is_listed_idno(c->r, p, sw_change_text(c, idno)) &&
-         !sw_str_eq(sw_change_text(c, idno), sw_intern_text(&c->r->idno, p->idno))))
+    if (p->shown != SW_NONE && only_fills_gap(c, given(c, "name")))
+        drop(c, given(c, "name"));
+    if (c->schema->persons == NULL)
         return;
     sw_history_stated(&c->r->household[p->household].history, c->schema->persons,
                       (struct sw_fact_filter){.person = person, .last = UINT32_MAX}, known);
+    keep_known(c, known, sw_person_fact_count(c->schema));
+    if (idno != SW_NONE && p->idno != SW_NONE &&
+        !sw_is_listed_idno(c->r, p, sw_change_text(c, idno)) &&
+        !sw_str_eq(sw_change_text(c, idno), sw_intern_text(&c->r->idno, p->idno)))
+        return;
     for (size_t k = 0; k < SW_COUNTOF(implied); k++) {
         const uint32_t i = implied[k];
 
@@ -137,7 +220,7 @@ void sw_change_derive(struct sw_registry_change *c)
     sw_day until[SW_FIELDS_MAX];
     uint32_t entry = SW_NONE;
 
-    if (sw_is_register_row(c->in) && sw_json_text(c->in->whole, SW_INFERRED).n > 0)
+    if (sw_json_text(c->in->whole, SW_INFERRED).n > 0 || given(c, SW_INCOME_PER_HEAD) != SW_NONE)
         entry = sw_entry_find(c->r, c->entity, c->id);
     if (entry != SW_NONE && c->entity == SW_EPERSON)
         settle_person(c, entry);
@@ -145,8 +228,10 @@ void sw_change_derive(struct sw_registry_change *c)
         return;
     if (entry != SW_NONE) {
         sw_household_facts(c->r, c->schema, entry, UINT16_MAX, known, until);
+        keep_known(c, known, c->schema->streams[SW_FACTS].n_fields);
         settle_monitoring(c, known);
         settle_size(c, entry, known);
     }
+    settle_per_head(c, entry, known);
     add_up_income(c);
 }

@@ -3,6 +3,7 @@
  * Many registers state a household's size (`members_n`) but list only some of its persons. A
  * household therefore ends by itself only if that size is known and has fallen to zero. */
 #include "core/model/register/members.h"
+#include "core/model/events/imported.h"
 #include "core/model/register/facts.h"
 #include "registry_internal.h"
 
@@ -115,8 +116,9 @@ bool sw_size_is_newer(const struct sw_registry *r, const struct sw_schema *schem
     return size.is_imported && size.at > sw_stamp(p->since, p->moment);
 }
 
-bool sw_registered_facts(const struct sw_registry *r, const struct sw_schema *schema,
-                         uint32_t household, sw_day day, struct sw_value *value, sw_day *until)
+/* Computes the stated facts, with the size lowered by those who have gone since. */
+static bool lowered_facts(const struct sw_registry *r, const struct sw_schema *schema,
+                          uint32_t household, sw_day day, struct sw_value *value, sw_day *until)
 {
     const struct sw_stream *facts = &schema->streams[SW_FACTS];
     const struct sw_household *h = &r->household[household];
@@ -141,12 +143,40 @@ bool sw_registered_facts(const struct sw_registry *r, const struct sw_schema *sc
     return changes;
 }
 
+/* Replaces a stated income per head by the total, as soon as the size is known. */
+static void use_total_income(const struct sw_stream *facts, struct sw_value *value, sw_day *until)
+{
+    uint32_t per_head, size, total;
+    int64_t fen;
+
+    if (sw_stream_field(facts, SW_STR(SW_INCOME_PER_HEAD), &per_head) == NULL ||
+        value[per_head].kind != SW_KMONEY || size_field(facts, &size) == NULL ||
+        value[size].kind != SW_KINT || sw_stream_field(facts, SW_STR("income_12m"), &total) == NULL)
+        return;
+    if (value[total].kind == SW_KUNKNOWN &&
+        !__builtin_mul_overflow(value[per_head].i, value[size].i, &fen)) {
+        value[total] = sw_value_money(fen);
+        until[total] = until[per_head] < until[total] ? until[per_head] : until[total];
+        until[total] = until[size] < until[total] ? until[size] : until[total];
+    }
+    value[per_head] = sw_value_unknown(per_head);
+}
+
+bool sw_registered_facts(const struct sw_registry *r, const struct sw_schema *schema,
+                         uint32_t household, sw_day day, struct sw_value *value, sw_day *until)
+{
+    const bool changes = lowered_facts(r, schema, household, day, value, until);
+
+    use_total_income(&schema->streams[SW_FACTS], value, until);
+    return changes;
+}
+
 bool sw_household_facts(const struct sw_registry *r, const struct sw_schema *schema,
                         uint32_t household, sw_day day, struct sw_value *value, sw_day *until)
 {
     const struct sw_stream *facts = &schema->streams[SW_FACTS];
     const struct sw_fact_filter filter = {.person = SW_NONE, .last = sw_stamp(day, UINT16_MAX)};
-    const bool changes = sw_registered_facts(r, schema, household, day, value, until);
+    const bool changes = lowered_facts(r, schema, household, day, value, until);
     struct sw_fact_source source[SW_FIELDS_MAX];
     struct sw_value newest[SW_FIELDS_MAX];
     const sw_day next =
@@ -156,6 +186,7 @@ bool sw_household_facts(const struct sw_registry *r, const struct sw_schema *sch
         value[s->fact] = newest[s->fact];
         until[s->fact] = next < until[s->fact] ? next : until[s->fact];
     }
+    use_total_income(facts, value, until);
     return changes || next != SW_DAY_NEVER;
 }
 
@@ -182,6 +213,29 @@ static uint32_t last_changed(const struct sw_history *h, const struct sw_stream 
     return changed;
 }
 
+/* Returns how many of `n` former members share the income in the fact `total`. A table that lists a
+ * death may have left that member out of the income already, which its income per head shows. */
+static uint32_t sharing(const struct sw_registry *r, const struct sw_schema *schema,
+                        uint32_t household, sw_day day, uint32_t total, uint32_t n)
+{
+    const struct sw_stream *facts = &schema->streams[SW_FACTS];
+    struct sw_value value[SW_FIELDS_MAX];
+    sw_day until[SW_FIELDS_MAX];
+    uint32_t per_head, size;
+    int64_t others;
+
+    if (n == 0 || sw_stream_field(facts, SW_STR(SW_INCOME_PER_HEAD), &per_head) == NULL ||
+        size_field(facts, &size) == NULL)
+        return n;
+    lowered_facts(r, schema, household, day, value, until);
+    if (value[per_head].kind != SW_KMONEY || value[per_head].i <= 0 ||
+        value[size].kind != SW_KINT || value[total].kind != SW_KMONEY ||
+        value[total].i % value[per_head].i != 0)
+        return n;
+    others = value[total].i / value[per_head].i - value[size].i;
+    return others >= 0 && others < n ? (uint32_t)others : n;
+}
+
 uint32_t sw_left_since_income(const struct sw_registry *r, const struct sw_schema *schema,
                               uint32_t household, sw_day day)
 {
@@ -197,7 +251,7 @@ uint32_t sw_left_since_income(const struct sw_registry *r, const struct sw_schem
     for (uint32_t p = h->first_person; p != SW_NONE && stated != 0;
          p = r->person[p].next_in_household)
         n += !sw_person_is_member(&r->person[p]) && is_included(&r->person[p], stated, day);
-    return n;
+    return sharing(r, schema, household, day, field, n);
 }
 
 /* ---- the head ----------------------------------------------------------------------------- */

@@ -8,8 +8,9 @@
 #include "base/text/i18n.h"
 #include "base/text/word_list.h"
 #include "core/model/events/cloudevent.h"
+#include "core/model/events/details.h"
 #include "core/model/events/imported.h"
-#include "office/tables/table_internal.h"
+#include "office/tables/rows/register_cells.h"
 #include <assert.h>
 
 static const struct register_kind {
@@ -136,13 +137,25 @@ int table_register_kind(const struct table_sheet *t)
 
 /* ---- cells -------------------------------------------------------------------------------- */
 
-struct sw_json table_cleared(const struct sw_field *f, struct sw_str cell)
+bool table_states_none(const struct sw_field *f, struct sw_str cell, struct sw_json *out)
 {
-    if (f->type == SW_FBOOL && sw_str_is(cell, "无"))
-        return (struct sw_json){.kind = SW_JFALSE};
-    if (f->type == SW_FENUM && sw_str_is(cell, "无") && sw_enum_find(f->of, SW_STR("none")) >= 0)
-        return (struct sw_json){.kind = SW_JSTRING, .text = SW_STR("none")};
-    return (struct sw_json){.kind = SW_JNULL};
+    const bool is_none = sw_str_is(cell, "无");
+
+    *out = (struct sw_json){.kind = SW_JNULL};
+    if (f->type == SW_FBOOL && is_none)
+        out->kind = SW_JFALSE;
+    if (f->type == SW_FENUM && is_none && sw_enum_find(f->of, SW_STR("none")) >= 0)
+        *out = (struct sw_json){.kind = SW_JSTRING, .text = SW_STR("none")};
+    if (f->personal == SW_PERSONAL_PHONE || f->personal == SW_PERSONAL_TEXT)
+        return is_none || sw_str_is(cell, "-");
+    return is_none && f->personal != SW_PERSONAL_NAME && !sw_str_is(f->name, "members_n");
+}
+
+void table_note_inferred(struct table_sheet *t, struct sw_str field, bool only_fills_gap)
+{
+    t->inferred =
+        sw_arena_printf(&t->row_arena, "%.*s%s%s%.*s", SW_STR_ARG(t->inferred),
+                        t->inferred.n > 0 ? " " : "", only_fills_gap ? "?" : "", SW_STR_ARG(field));
 }
 
 /* Checks whether a row counts without its cell `i`, whose field `f` may be NULL. Every cell about
@@ -168,6 +181,9 @@ static void put_cell(struct table_sheet *t, struct sw_jw *w, const struct sw_fie
     bool is_typed = f != NULL && f->type != SW_FSTRING && f->type != SW_FPERSON;
     bool is_read;
 
+    if (has_facts && (sw_is_unknown_word(text.text) ||
+                      (sw_str_is(t->top[0].field[i], "idno") && sw_is_masked(text.text))))
+        return;
     if (f != NULL && f->type == SW_FMONEY)
         cell = t->row.field[i] = table_money_text(&t->row_arena, sw_grid_at(t->typed, i), 0);
     is_read = is_typed && table_value(&t->row_arena, bare, &(struct sw_layout_column){.field = f},
@@ -175,11 +191,12 @@ static void put_cell(struct table_sheet *t, struct sw_jw *w, const struct sw_fie
     if (!is_read)
         v = text;
     if (f != NULL && has_facts && (!is_read || v.kind == SW_JNULL) &&
-        table_is_blank(bare, &t->row_arena, text.text))
-        v = table_cleared(f, text.text);
-    else if (v.kind == SW_JNULL)
+        table_is_blank(bare, &t->row_arena, text.text)) {
+        if (!table_states_none(f, text.text, &v))
+            return;
+    } else if (v.kind == SW_JNULL) {
         return;
-    else if (!is_read && is_typed && is_detail(t, f, i)) {
+    } else if (!is_read && is_typed && is_detail(t, f, i)) {
         table_note_unread(t, i);
         return;
     }
@@ -236,6 +253,9 @@ static void begin_entry(struct table_sheet *t, struct sw_jw *w, const char *even
     sw_jw_flag(w, SW_EDITED, t->exported_cell != SIZE_MAX);
     if (may_be_older)
         sw_cloudevent_time(w, SW_NOT_BEFORE, t->not_before, 0);
+    if (t->inferred.n > 0)
+        sw_jw_member(w, SW_INFERRED, t->inferred);
+    t->inferred = SW_STR("");
 }
 
 void table_emit_entry(struct table_sheet *t, const char *entity, struct sw_str id,
@@ -252,9 +272,6 @@ void table_emit_entry(struct table_sheet *t, const char *entity, struct sw_str i
     sw_jw_member_bool(&w, SW_BY_NAMES, true);
     if (who.n > 0)
         sw_jw_member(&w, strcmp(entity, "household") == 0 ? SW_MEMBER_IDNOS : "personname", who);
-    if (t->inferred.n > 0)
-        sw_jw_member(&w, SW_INFERRED, t->inferred);
-    t->inferred = SW_STR("");
     if (village.n > 0)
         sw_jw_member(&w, "personarea", village);
     sw_jw_key(&w, "data");
@@ -269,6 +286,15 @@ static void begin_register_event(struct table_sheet *t, struct sw_jw *w)
     char now[SW_RFC3339_SIZE];
     char id[TABLE_ID_SIZE];
 
+    for (size_t i = 0; table_has_residents(t) && i < t->top[0].n; i++) {
+        const struct sw_field *f =
+            sw_is_masked(table_at(&t->row, i))
+                ? field_of(t->file->request.schema, t->kind, SW_STR(""), t->top[0].field[i])
+                : NULL;
+
+        if (f != NULL && f->personal != SW_PERSONAL_NONE)
+            table_note_inferred(t, f->name, true);
+    }
     row_id(t, sw_str_sub(sw_str(sw_rfc3339_format(table_time(t), 0, now)), 0, 10), id);
     begin_entry(t, w, id, sw_entity_name(kind->entity), column(t, &t->row, kind->id),
                 to_rfc3339(t, column(t, &t->row, "time")));

@@ -74,7 +74,8 @@ export function Income({ income }) {
   const line = amount(income.income_line);
   const isOverspent = (income.net_income || 0) < 0; // then the transfers make no difference
   const text = [
-    net ? `减刚性支出：${net}` : '不详',
+    net ? amount(income.income_per_head) : '不详',
+    net && income.net_income !== income.income_per_head && `，减刚性支出后${net}`,
     line &&
       `，${income.is_below_line ? '低于' : ''}监测线${line}${income.is_line_example ? '（示例）' : ''}`,
     !isOverspent && (own ? `；不算转移性收入：${own}` : net && '；转移性收入不详'),

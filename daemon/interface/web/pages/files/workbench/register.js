@@ -107,7 +107,7 @@ const Details = ({ any }) => html`
  * @param {{h: {household: {id: string}, member_count?: number}, known?: Known, close: () => void,
  *   added?: (household: string) => Promise<string>}} props
  */
-function AddMember({ h: { household, member_count = 0 }, known, added, close }) {
+function AddMember({ h: { household, member_count }, known, added, close }) {
   /** @param {FormValues} values */
   async function run(values) {
     const result = await post('household/set-member', { household: household.id, ...values });
@@ -117,7 +117,10 @@ function AddMember({ h: { household, member_count = 0 }, known, added, close }) 
     <${Form} label="添加成员" run=${run} close=${close}>
       <${Identity} label="姓名" required known=${known} />
       <${Details} any="不详" />
-      <${Size} initial=${member_count + 1} hint="添加以后的。原来是${member_count}人" />
+      <${Size}
+        initial=${member_count === undefined ? undefined : member_count + 1}
+        hint="添加以后的。原来${member_count === undefined ? '不详' : `是${member_count}人`}"
+      />
     <//>
   `;
 }
