@@ -167,6 +167,10 @@ static void check_duty(struct checker *checker, const struct sw_engine *e, struc
     /* A restore keeps today's holidays, and a merge may end a pause. The deadline follows both. */
     if (due_today(e, &was) > was.due)
         was.due = due_today(e, &was);
+    /* An erasure or a restore may lower the level, and the visit then has that level's time. */
+    if (affects_all && c != NULL && c->level > 0 && c->level < was.first.level &&
+        sw_owed_visit_level(c) == c->level && c->due > was.due)
+        was.due = c->due;
     if (was.is_visit && (c == NULL || !sw_case_is_unanswered(e, c)))
         violated(checker, INV_STILL_OWED, "the visit of case %u is gone", was.number);
     else if (was.is_visit && (c->due == 0 || c->due > was.due) &&

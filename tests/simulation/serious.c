@@ -1,5 +1,5 @@
 /* serious.c - checks that no input but a person's act closes a serious case, or makes its visit due
- * later.
+ * later than its level allows.
  *
  * The check does not ask the engine which cases are serious. A case counts from the first line
  * after which it is orange or red, until it ends or a person acts. */
@@ -45,6 +45,25 @@ static sw_time first_due(const struct sw_engine *e, const struct sw_duty *duty,
     return sw_case_due(e, &visits);
 }
 
+/* Checks whether a visit of this kind or a graver one has taken the time of a lower level, which is
+ * no lower than the case's, or has made way for a new alert after that. */
+static bool has_followed_level(const struct sw_case *c, const struct serious_case *was,
+                               enum sw_duty_kind least)
+{
+    for (enum sw_duty_kind kind = least; kind < DUTY_KINDS; kind++) {
+        const struct sw_duty *d = &c->duty[kind];
+        const uint8_t own = kind == DUTY_RED ? LEVEL_RED : LEVEL_ORANGE;
+
+        if (d->raised == 0 || was->duty[kind].raised == 0)
+            continue;
+        if (d->raised == was->duty[kind].raised
+                ? d->level < was->duty[kind].level && d->level >= c->level
+                : was->duty[kind].level < own)
+            return true;
+    }
+    return false;
+}
+
 static void check_case(struct checker *checker, const struct sw_engine *e,
                        const struct serious_case *was)
 {
@@ -60,7 +79,7 @@ static void check_case(struct checker *checker, const struct sw_engine *e,
         const sw_time now = first_due(e, c->duty, kind);
 
         /* A visit whose alert has yet to leave may still be held. */
-        if (before != 0 &&
+        if (before != 0 && !has_followed_level(c, was, kind) &&
             (now == 0 ? sw_owed_visit_level(c) < was->duty[kind].level : now > before))
             violated(checker, INV_SERIOUS_STAYS,
                      "the visit of case %u is due at %lld instead of %lld", was->number,

@@ -164,6 +164,8 @@ const struct sw_operation sw_case_operations[] = {
                       "news or an answer by then is kept."),
         .args = SW_ARGS({"days", "N", N_("only cases with an alert in the last N days"),
                          .type = SW_ARG_NUMBER, .is_required = true},
+                        {"retracted", "IMPORT",
+                         .help = N_("only cases of the families in this retracted import")},
                         SW_ARGS_SIGNED),
         .example = "--days 7 --by X1 --reason 医保局的表金额有误",
         .kind = SW_OP_COMMAND,

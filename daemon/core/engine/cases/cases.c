@@ -136,10 +136,14 @@ void sw_case_follow_level(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
     const uint8_t level = sw_subject_of(e, c->subject)->level;
+    const bool falls = level < c->level;
 
     if (level > c->level && sw_level_is_serious(e, level))
         sw_duties_resume(e, index);
     c->level = level;
+    /* After a merge, one family's income may only seem to ease the other's trouble. */
+    if (falls && !sw_change_of(e, index)->has_merged)
+        sw_visits_follow_level(e, index);
 }
 
 bool sw_has_causes(const struct sw_engine *e, uint32_t subject)

@@ -453,7 +453,7 @@ static void cancel_out(struct sw_engine *e, struct sw_notice *n, const char *why
 bool sw_announces_serious_visit(const struct sw_engine *e, const struct sw_notice *n)
 {
     return sw_is_alert(n->kind) && !sw_is_preliminary(n->kind) &&
-           sw_level_is_serious(e, sw_owed_visit_level(sw_case_at(e, n->index)));
+           sw_level_is_serious(e, sw_asked_visit_level(e, sw_case_at(e, n->index)));
 }
 
 /* Drops the unsent notice `n` if the correction `t` makes it needless. Returns as merge() does. */

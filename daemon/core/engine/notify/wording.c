@@ -352,11 +352,14 @@ uint32_t sw_notice_cause(const struct sw_engine *e, const struct sw_notice *n)
 }
 
 /* Returns the level that a notice names. A reminder or escalation names the level that people were
- * last alerted about, because the deadline was set for that one. */
+ * last alerted about, or the lower one whose deadline the visit has now. */
 static uint8_t level_of(const struct sw_case *c, const struct sw_notice *n)
 {
-    return sw_is_prompt(n->kind) && c->alerted_level > 0 ? c->alerted_level
-                                                         : sw_case_shown_level(c);
+    const uint8_t owed = sw_owed_visit_level(c);
+
+    if (!sw_is_prompt(n->kind) || c->alerted_level == 0)
+        return sw_case_shown_level(c);
+    return owed > 0 && owed < c->alerted_level ? owed : c->alerted_level;
 }
 
 /* Returns the words for a case that has lost a cause since its last alert. */

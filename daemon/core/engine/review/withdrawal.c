@@ -6,6 +6,8 @@
  * for help. A restore makes the item obsolete, because it may have lost such an answer. */
 #include "base/text/i18n.h"
 #include "core/engine/cases/changes/changes.h"
+#include "core/engine/feeds/import_subjects.h"
+#include "core/engine/feeds/imports.h"
 #include "core/engine/review/review_internal.h"
 #include "core/engine/submissions/applications.h"
 
@@ -63,8 +65,10 @@ static bool would_end(const struct sw_engine *e, const struct sw_review_item *it
     return sw_case_at(e, index)->news_at <= item->at && may_withdraw(e, index);
 }
 
-/* Returns the details that list the cases of the last `days` days, and sets *count. */
-static struct sw_str list_cases(struct sw_engine *e, int64_t days, uint32_t *count)
+/* Returns the details that list the cases of the last `days` days, and sets *count. Unless `file`
+ * is NULL, only the cases of its subjects are listed. */
+static struct sw_str list_cases(struct sw_engine *e, int64_t days,
+                                const struct sw_import_times *file, uint32_t *count)
 {
     struct sw_buf details = {0};
     struct sw_jw w = {.out = &details};
@@ -73,8 +77,11 @@ static struct sw_str list_cases(struct sw_engine *e, int64_t days, uint32_t *cou
     sw_jw_object(&w);
     sw_jw_list(&w, "cases");
     for (uint32_t i = 0; i < sw_open_count(e) && *count < CASES_MAX; i++) {
-        if (sw_withdrawal_would_list(e, sw_open_index(e, i), days)) {
-            sw_jw_int(&w, sw_case_number(e, sw_open_index(e, i)));
+        const uint32_t index = sw_open_index(e, i);
+
+        if (sw_withdrawal_would_list(e, index, days) &&
+            (file == NULL || sw_import_reached_at(e, file, sw_case_at(e, index)->subject) != 0)) {
+            sw_jw_int(&w, sw_case_number(e, index));
             ++*count;
         }
     }
@@ -87,7 +94,10 @@ enum sw_verdict sw_withdrawal_propose(struct sw_engine *e, const struct sw_envel
 {
     struct sw_review_item draft = sw_review_draft(e, SW_WITHDRAWAL_REVIEW);
     const struct sw_account author = sw_author_account(e);
+    const struct sw_str retracted = sw_json_text(env->data, "retracted");
+    struct sw_import_times file;
     struct sw_str details;
+    uint64_t import;
     int64_t days;
 
     if (!sw_str_int(sw_json_word(env->data, "days"), &days) || days < 0)
@@ -97,7 +107,15 @@ enum sw_verdict sw_withdrawal_propose(struct sw_engine *e, const struct sw_envel
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("only a county officer can propose this; on the command line, give that "
                            "person's id with --by"));
-    details = list_cases(e, days, &draft.count);
+    if (retracted.n > 0) {
+        if (!sw_match_id_parse(retracted, &import) ||
+            sw_import_standing(e, import) != SW_IMPORT_RETRACTED)
+            return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT,
+                             _("%.*s is not the id of a retracted import in `upload list`"),
+                             SW_STR_ARG(retracted));
+        file = sw_retracted_subjects_of(e, import);
+    }
+    details = list_cases(e, days, retracted.n > 0 ? &file : NULL, &draft.count);
     if (draft.count == 0)
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("no case of these days is without a level and a finding"));

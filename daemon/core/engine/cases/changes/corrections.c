@@ -1,9 +1,9 @@
 /* corrections.c - updates a case when a record, rule or parameter value behind it is retracted.
  *
  * A yellow case that has no level left and that nobody has examined ends as withdrawn. Any other
- * case stays as it is, with its visits and their deadlines, until a person ends it or two officers
- * withdraw it (../../review/withdrawal.c). Either way, each person who was notified gets one
- * correction. */
+ * case keeps its visits, with the deadline of the level that is left, until a person ends it or two
+ * officers withdraw it (../../review/withdrawal.c). Either way, each person who was notified gets
+ * one correction. */
 #include "core/engine/cases/changes/corrections.h"
 #include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
@@ -127,7 +127,7 @@ void sw_case_follow_removal(struct sw_engine *e, uint32_t index, enum sw_removal
         withdraw(e, index);
         return;
     }
-    if (c->level == 0 && !sw_level_is_serious(e, sw_owed_visit_level(c)))
+    if (c->level == 0 && !sw_level_is_serious(e, sw_asked_visit_level(e, c)))
         sw_new_alert_end(e, index);
     if (!was_unanswered &&
         (c->level == 0 || c->alerted_level <= c->level || l->state[c->state].cleared))

@@ -38,7 +38,7 @@ static void announce_fall(struct sw_engine *e, uint32_t index, const struct sw_e
     const struct sw_case *c = sw_case_at(e, index);
 
     if (sw_cause_was_retracted(f) || only_time_has_passed(e) ||
-        !sw_level_is_serious(e, sw_owed_visit_level(c)))
+        !sw_level_is_serious(e, sw_asked_visit_level(e, c)))
         return;
     sw_case_edit(e, index)->correction =
         c->level == 0 && f->removal == REMOVAL_NONE ? CORRECTION_RESOLVED : CORRECTION_RECORD;
@@ -53,6 +53,8 @@ void sw_case_follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_
     struct sw_case *c = sw_case_edit(e, index);
 
     sw_case_follow_level(e, index);
+    if (st->level > f->level_before) /* a level has come back without an alert */
+        sw_visits_follow_level(e, index);
     if (sw_cause_was_retracted(f))
         sw_case_follow_removal(e, index, f->removal);
     else if (st->level < f->level_before)

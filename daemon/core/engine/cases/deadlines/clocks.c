@@ -98,6 +98,17 @@ static sw_time moment_of(const struct sw_engine *e, const struct period *p, int3
 
 /* ---- setting the deadline and the timer --------------------------------------------------- */
 
+/* Checks whether a visit has been lowered to a level whose own visit is due no later. */
+static bool is_redundant(const struct sw_engine *e, const struct sw_case *c,
+                         const struct sw_duty *d)
+{
+    for (const struct sw_duty *lower = &c->duty[DUTY_YELLOW]; lower < d; lower++) {
+        if (lower->level == d->level && sw_duty_due(e, lower) <= sw_duty_due(e, d))
+            return true;
+    }
+    return false;
+}
+
 /* Returns when the duty `d` next causes a reminder, an escalation or a move, or SW_TIME_NEVER. It
  * needs no reminders of its own if a graver duty is due no later, or is overdue by then. */
 static sw_time next_stage(const struct sw_engine *e, const struct sw_case *c,
@@ -109,10 +120,12 @@ static sw_time next_stage(const struct sw_engine *e, const struct sw_case *c,
 
     if (due == SW_TIME_NEVER || sw_duty_passes_by_itself(e, c, d))
         return d->stages_done < 100 ? due : SW_TIME_NEVER;
+    if (is_redundant(e, c, d))
+        return SW_TIME_NEVER;
     p = period_of(e, d);
     at = moment_of(e, &p, sw_stages_next(p.stages, d->stages_done));
     for (const struct sw_duty *graver = d + 1; graver < c->duty + DUTY_KINDS; graver++) {
-        if (sw_duty_due(e, graver) <= (at > due ? at : due))
+        if (sw_duty_due(e, graver) <= (at > due ? at : due) && !is_redundant(e, c, graver))
             return SW_TIME_NEVER;
     }
     return at;

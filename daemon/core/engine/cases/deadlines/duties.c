@@ -230,6 +230,23 @@ uint8_t sw_owed_visit_level(const struct sw_case *c)
     return c->closed == SW_DAY_NEVER ? level : 0;
 }
 
+bool sw_visit_is_lowered(const struct sw_engine *e, const struct sw_case *c, enum sw_duty_kind kind)
+{
+    return c->duty[kind].raised != 0 && visit_kind(e, c->duty[kind].level) < kind;
+}
+
+uint8_t sw_asked_visit_level(const struct sw_engine *e, const struct sw_case *c)
+{
+    uint8_t level = sw_owed_visit_level(c);
+
+    for (enum sw_duty_kind kind = DUTY_ORANGE; kind < DUTY_KINDS && level > 0; kind++) {
+        while (c->duty[kind].raised != 0 && visit_kind(e, level) < kind &&
+               level < e->rules->n_levels)
+            level++;
+    }
+    return level;
+}
+
 sw_time sw_earlier_visit_due(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_term *term = sw_visit_term(e, c->subject, sw_case_level(c), NULL);
@@ -265,11 +282,51 @@ static void suspend_blocked_step(struct sw_engine *e, uint32_t index)
         sw_step_begin(e, index);
 }
 
+void sw_visits_follow_level(struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+
+    if (c->level == 0)
+        return;
+    for (enum sw_duty_kind kind = visit_kind(e, c->level); kind < DUTY_KINDS; kind++) {
+        const struct sw_duty old = c->duty[kind];
+        struct sw_duty d;
+
+        if (old.raised == 0 || old.level == c->level ||
+            (old.level < c->level && !sw_visit_is_lowered(e, c, kind)))
+            continue;
+        d = new_visit(e, c, c->level);
+        d.raised = old.raised;
+        d.since = old.since;
+        d.paused = d.pace == old.pace ? old.paused : 0;
+        d.is_announced = old.is_announced;
+        /* Only a visit that has time left again starts its reminders afresh. */
+        d.stages_done = sw_duty_due(e, &d) > e->now ? 0 : old.stages_done;
+        put(e, index, kind, d);
+        sw_clock_update(e, index);
+    }
+}
+
+/* Frees the place of a lowered visit for a new alert. The visit goes on at the level that it has.
+ */
+static void make_room(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_duty old = c->duty[kind];
+
+    if (!sw_visit_is_lowered(e, c, kind))
+        return;
+    put(e, index, kind, no_duty);
+    if (is_earlier(e, c, visit_kind(e, old.level), &old))
+        put(e, index, visit_kind(e, old.level), old);
+}
+
 bool sw_visit_add(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
     const uint8_t level = sw_case_level(c);
 
+    make_room(e, index, visit_kind(e, level));
     if (!put_if_earlier(e, index, visit_kind(e, level), new_visit(e, c, level)))
         return false;
     suspend_blocked_step(e, index);
@@ -297,13 +354,14 @@ static void release_visit(struct sw_engine *e, uint32_t index, enum sw_duty_kind
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_duty old = c->duty[kind];
     const uint8_t level = old.level > c->level ? old.level : sw_case_level(c);
+    const enum sw_duty_kind to = visit_kind(e, level) > kind ? visit_kind(e, level) : kind;
     struct sw_duty d = new_visit(e, c, level);
 
     d.raised = old.raised;
     d.is_announced = old.is_announced;
     put(e, index, kind, no_duty);
-    if (is_earlier(e, c, visit_kind(e, level), &d))
-        put(e, index, visit_kind(e, level), d);
+    if (is_earlier(e, c, to, &d))
+        put(e, index, to, d);
 }
 
 /* ---- steps -------------------------------------------------------------------------------- */

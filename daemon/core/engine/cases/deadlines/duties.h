@@ -49,6 +49,16 @@ const struct sw_term *sw_visit_term(const struct sw_engine *e, uint32_t subject,
 sw_time sw_visit_owed_since(const struct sw_case *c);
 /* Returns the highest level of an open case's visits, or 0 if none is owed. */
 uint8_t sw_owed_visit_level(const struct sw_case *c);
+/* Returns the level of the gravest alert whose visit is owed, even if the level has fallen since,
+ * or 0. It decides who may end the visit. */
+uint8_t sw_asked_visit_level(const struct sw_engine *e, const struct sw_case *c);
+/* Checks whether the case has a visit of this kind that runs on the time of a lower level. */
+bool sw_visit_is_lowered(const struct sw_engine *e, const struct sw_case *c,
+                         enum sw_duty_kind kind);
+/* Gives the visits of graver alerts the time and reminders of the case's level, counted from their
+ * own start, and a lowered visit those of a level that has come back. At level 0 nothing changes.
+ */
+void sw_visits_follow_level(struct sw_engine *e, uint32_t index);
 /* Returns the deadline of the first visit if that is more than an hour earlier than a new alert's
  * would be, and else 0. */
 sw_time sw_earlier_visit_due(const struct sw_engine *e, const struct sw_case *c);

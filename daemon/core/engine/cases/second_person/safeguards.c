@@ -16,8 +16,9 @@ static uint8_t level_at_stake(const struct sw_engine *e, const struct sw_case *c
                               enum sw_case_event event)
 {
     const uint8_t now = sw_subject_of(e, c->subject)->level;
-    const uint8_t asked = sw_move_effect(e, c, event) == MOVE_DENIES_ALERT ? sw_owed_visit_level(c)
-                                                                           : sw_case_gravity(c);
+    const uint8_t asked = sw_move_effect(e, c, event) == MOVE_DENIES_ALERT
+                              ? sw_asked_visit_level(e, c)
+                              : sw_case_gravity(c);
 
     return asked > now ? asked : now;
 }
