@@ -57,7 +57,7 @@ rules:
     category: income
     let:
       wages: 'fired("job_loss") ? wages_ahead : 0'
-      remaining: (hh.income_12m - costs - wages) / heads
+      remaining: (income_stated - costs - wages) / likely_heads
     when: score() >= p.yellow_line && remaining < p.income_line
     clear: score() < p.yellow_line * 0.8 || !known(remaining) || remaining >= p.income_line
     level: orange
@@ -65,7 +65,7 @@ rules:
     sms: 花销大
     message: >-
       登记的收入减去花销{{fired("accident") || fired("death") ? "（含估算的伤亡损失）" : ""}}{{wages > 0
-      ? "和没了的全年工资" : ""}}，人均{{remaining < 0 ? "不到0元"
+      ? "和没了的全年工资" : ""}}，{{known(heads) ? "" : "人口不详，按" + string(likely_heads) + "人估，"}}人均{{remaining < 0 ? "不到0元"
       : about(remaining, p.income_line)}}，低于监测线{{p.income_line}}元
     source: 模拟测算：只用登记的收入；连估算的也用，要多跑不少，找到的并不多
 

@@ -114,6 +114,18 @@ rules:
     cooldown: 180d
     message: "家里没有劳动力、有重度残疾人或只有老人，收入不详。请问清全家近12个月的收入，记在走访里"
 
+  - rule: size_unknown
+    kind: task
+    label: 家庭人口不详，请问清楚
+    help: 名册里没有家庭人口，算不出人均收入或全家收入，请问清楚。
+    sms: 人口不详
+    source: 自拟：人口不详的户只能估着预警，也排不了队
+    # 收入也不详、又没有花销的，问了人口也用不上，不多跑一趟
+    when: "known(hh.income_per_head) || (!known(family_size) && (known(income_known) || rigid > 0))"
+    storm: false # 一份名册可能都没有这一列
+    cooldown: 180d
+    message: "家庭人口不详。请问清家里有几口人，记在走访里，或者请县里补进名册"
+
   # 户的页面上“收入变化”的后两行：只认那一天前后60天内填的收入
   - rule: income_after_exit
     kind: task

@@ -101,8 +101,8 @@ macros:
     || (known(members) && members.exists(m, m.disabled.orValue(4) <= 2 || (known(m.health) && m.health == "severe")))
   # 低于低保边缘的线；收入或标准不详的不算
   is_low_income: >-
-    known(income_known) && known(p.dibao_line) && known(p.margin_ratio) && income_known < p.dibao_line * p.margin_ratio
-    * heads
+    known(income_known) && known(heads) && known(p.dibao_line) && known(p.margin_ratio)
+    && income_known < p.dibao_line * p.margin_ratio * heads
   # 缺了哪一项，只向这样的户问；不然全县每户都是“还要问清”
   shows_need: >-
     is_priority || is_low_income || (!(known(income_known) && is_beyond_aid) && (has_severe_member

@@ -44,6 +44,7 @@ tests:
     name: 几类花销合起来到家底的一半，橙色；差一分还是黄色
     with: [levels.yaml]
     household: {kind: none, income_12m: 40000, cushion: 1}
+    members: {张三: {}, 李四: {}, 王五: {}}
     events:
       - {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 6000}}
       - {on: 2024-03-10, disaster.loss: {kind: hail, loss: 3999.99}}
@@ -127,3 +128,10 @@ tests:
     household: {kind: none, members_n: 4}
     events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 1000}}]
     expect: {2024-03-01: off}
+  - rule: orange_if_poor
+    name: 人口不详的按人多估；问清只有两口人就不再是橙色
+    household: {kind: none, income_12m: 42000, cushion: 1}
+    events:
+      - {on: 2024-03-02, disaster.loss: {kind: hail, loss: 5000}}
+      - {on: 2024-03-05, household: {members_n: 2}}
+    expect: {2024-03-02: {truth: true, level: orange}, 2024-03-05: {truth: "false"}}

@@ -47,3 +47,9 @@ tests:
     household: {kind: edge, members_n: 3, monitored: true, risk_cleared: 2025-01-01}
     events: []
     expect: {2025-07-03: off}
+  - rule: size_unknown
+    name: 只登记了户主的户列入，不发预警；填了人口就划掉
+    household: {kind: none, income_12m: 30000}
+    members: {张三: {birth: 1970-03-01}}
+    events: [{on: 2024-04-01, household: {members_n: 4}}]
+    expect: {2024-03-01: {truth: true, task: true, alert: none, level: none}, 2024-04-01: {truth: "false"}}

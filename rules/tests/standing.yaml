@@ -87,7 +87,7 @@ tests:
     expect: {2026-08-01: {claim: gap}, 2026-08-02: {claim: none}}
   - rule: standing_school
     name: 名册写着在学，教育局报了辍学也列入
-    household: {kind: out}
+    household: {kind: out, members_n: 1}
     members: {小明: {birth: 2014-01-01}}
     events:
       - {on: 2026-08-02, members: {小明: {student: primary}}}
@@ -98,7 +98,7 @@ tests:
 
   - rule: standing_insurance
     name: 问清没有别的医保才列入；医保局新报的状态算数
-    household: {kind: out}
+    household: {kind: out, members_n: 1}
     members: {张三: {insured: unpaid}}
     events:
       - {on: 2026-08-02, members: {张三: {other_insurance: false}}}
