@@ -27,6 +27,16 @@ static struct sw_str file(const char *folder, struct sw_str name, const char *ex
     return sw_buf_move(&bytes, &arena);
 }
 
+/* Appends an event's data, without what a staff list adds about its other rows. */
+static void put_data(struct sw_json *data, struct sw_buf *out)
+{
+    for (struct sw_json *m = data->first; m != NULL; m = m->next) {
+        if (m->next != NULL && sw_str_is(m->next->key, "listed"))
+            m->next = NULL;
+    }
+    sw_jw_value(&(struct sw_jw){.out = out}, data);
+}
+
 /* Appends an event as "TYPE SUBJECT DAY DATA". A reversal shows the line of its bill instead of
  * data, or "earlier" if the table lacks the bill, or "cancelled" if the bill was skipped. */
 static void put_event(struct sw_str text, uint32_t line, struct sw_str ids[100], struct sw_buf *out)
@@ -48,7 +58,7 @@ static void put_event(struct sw_str text, uint32_t line, struct sw_str ids[100],
     if (sw_json_is_true(e, "unlisted"))
         sw_buf_cstr(out, "ends");
     else if (sw_json_get(e, "data") != NULL)
-        sw_jw_value(&(struct sw_jw){.out = out}, sw_json_get(e, "data"));
+        put_data(sw_json_get(e, "data"), out);
     else if (bill < 100)
         sw_buf_printf(out, "reverses %u", bill);
     else
@@ -289,11 +299,11 @@ static void test_staff(void)
     has(got, "4 refused: column 村: the cell is empty, and the role informant needs a place");
     has(got, "5 refused: column 手机号: line 4 has the same number");
     has(got, "6 refused: column 户主姓名: a household is found by its head only");
-    has(got, "8 registry.team team/@-村级信息员-2 2026-12-21 (*/丙村)");
+    has(got, "8 registry.team team/@ 2026-12-21 (*/丙村)");
     has(got, "9 refused: this person would have neither a post nor a household");
     has(got, "10 registry.cadre");
-    has(got, "10 registry.team team/@-驻村工作队员-1");
-    has(got, "10 registry.assignment assignment/@-1");
+    has(got, "10 registry.team team/@");
+    has(got, "10 registry.assignment assignment/@");
 }
 
 #define FAMILYS "13900000101"

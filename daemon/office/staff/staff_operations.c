@@ -1,7 +1,8 @@
-/* staff_operations.c - the forms for staff: names and phones, the posts of an area, leave, and
- * handing over households. Each command turns its arguments into registry events that count as one
- * act. A form passes back the `version` that it has shown, and is refused if the entry has
- * changed since. The engine refuses the events of a person who lacks the permission `manage`. */
+/* staff_operations.c - the forms for staff: names and phones, the posts of an area, leave,
+ * handing over households, and removal. Each command turns its arguments into registry events that
+ * count as one act. A form passes back the `version` that it has shown, and is refused if the entry
+ * has changed since. The engine refuses the events of a person who lacks the permission `manage`.
+ */
 #include "api/access/audit.h"
 #include "api/daemon.h"
 #include "api/staff.h"
@@ -79,7 +80,8 @@ struct form {
     struct sw_call *call;
     const struct sw_registry *r;
     enum sw_status status;
-    struct sw_intern subjects; /* of the events so far */
+    struct sw_intern subjects;   /* of the events so far */
+    struct sw_intern new_phones; /* each as "CADRE PHONE", for a person with several posts */
 };
 
 #define FAIL(f, code, ...)                                                                         \
@@ -99,9 +101,11 @@ static enum sw_status run_form(struct sw_call *call, void (*fill)(struct form *f
     struct form f = {.call = call, .r = sw_call_registry(call), .status = SW_STATUS_OK};
 
     sw_intern_init(&f.subjects, f.r->key);
+    sw_intern_init(&f.new_phones, f.r->key);
     if (!sw_call_is_reported(call))
         fill(&f);
     sw_intern_free(&f.subjects);
+    sw_intern_free(&f.new_phones);
     sw_call_then(call, note_success);
     return f.status;
 }
@@ -188,11 +192,29 @@ static void refuse_taken_phone(struct form *f, uint32_t holder)
          SW_STR_ARG(sw_registry_text(f->r, f->r->cadre[holder].name)));
 }
 
+/* Returns the id of the removed cadre with this name and phone, or else an unused one. */
+static struct sw_str id_to_add(struct form *f, struct sw_str name, struct sw_str phone)
+{
+    struct sw_str id = phone;
+
+    for (uint32_t i = 0; i < f->r->cadre_id.count; i++) {
+        const struct sw_cadre *c = &f->r->cadre[i];
+
+        if (c->is_removed && sw_str_eq(value_of(f->call, c->name), name) &&
+            sw_str_eq(value_of(f->call, c->phone), phone))
+            return sw_intern_text(&f->r->cadre_id, i);
+    }
+    do
+        id = sw_str_sub(sw_call_sign(f->call, "cadre %.*s", SW_STR_ARG(id)), 0, SW_MATCH_SIZE - 1);
+    while (sw_intern_find(&f->r->cadre_id, id) != SW_NONE);
+    return id;
+}
+
 /* Returns the id of the person with this name and phone, who is added if necessary. */
 static struct sw_str find_or_add(struct form *f, struct sw_str name, struct sw_str phone)
 {
     uint32_t cadre = holder_of(f, phone);
-    struct sw_str id = phone;
+    struct sw_str id;
 
     for (uint32_t i = cadre; i != SW_NONE; i = f->r->cadre[i].next_same_phone) {
         if (sw_str_eq(value_of(f->call, f->r->cadre[i].name), name))
@@ -200,9 +222,7 @@ static struct sw_str find_or_add(struct form *f, struct sw_str name, struct sw_s
     }
     if (cadre != SW_NONE)
         refuse_taken_phone(f, cadre);
-    do
-        id = sw_str_sub(sw_call_sign(f->call, "cadre %.*s", SW_STR_ARG(id)), 0, SW_MATCH_SIZE - 1);
-    while (sw_intern_find(&f->r->cadre_id, id) != SW_NONE);
+    id = id_to_add(f, name, phone);
     if (!is_submitted(f, SW_ECADRE, id))
         submit(f, SW_ECADRE, id, SW_OBJECT(f->call, {"name", name}, {"phone", phone}));
     return id;
@@ -287,13 +307,11 @@ static enum sw_status staff_end_leave(struct sw_call *call)
     return run_form(call, fill_return);
 }
 
-static void fill_hand_over(struct form *f)
+/* Gives the cadre's present and future households to the cadre in the argument `to`. */
+static void hand_over(struct form *f, uint32_t cadre)
 {
-    uint32_t cadre = open_cadre(f);
     sw_day day = today(f->call);
 
-    if (find_cadre(f, "to") == cadre)
-        return;
     for (uint32_t id = 0; id < f->r->assignment_id.count && f->status == SW_STATUS_OK; id++) {
         const struct sw_assignment *a = assignment_of(f->call, id);
 
@@ -307,9 +325,83 @@ static void fill_hand_over(struct form *f)
     }
 }
 
+static void fill_hand_over(struct form *f)
+{
+    uint32_t cadre = open_cadre(f);
+
+    if (find_cadre(f, "to") != cadre)
+        hand_over(f, cadre);
+}
+
 static enum sw_status staff_hand_over(struct sw_call *call)
 {
     return run_form(call, fill_hand_over);
+}
+
+/* ---- removal ------------------------------------------------------------------------------ */
+
+/* Checks whether somebody else has the role of a post in its area today. */
+static bool has_colleague(struct form *f, const struct sw_assignment *post)
+{
+    const struct sw_registry *r = f->r;
+
+    for (uint32_t i = r->area[post->subject].assignment; i != SW_NONE; i = r->assignment[i].older) {
+        const struct sw_assignment *a = &r->assignment[i];
+        const uint32_t holder = sw_assignment_holder(r, a);
+
+        if (sw_assignment_in_force(a, today(f->call)) && holder != SW_NONE &&
+            holder != sw_assignment_holder(r, post) &&
+            sw_str_eq(role_of(f->call, a), role_of(f->call, post)))
+            return true;
+    }
+    return false;
+}
+
+/* Refuses a removal that would leave work with nobody. The cases of a vacant post go to the level
+ * above it, which the county does not have. */
+static void check_succession(struct form *f, uint32_t cadre)
+{
+    const struct sw_registry *r = f->r;
+    const struct sw_str name = sw_registry_text(r, r->cadre[cadre].name);
+
+    for (uint32_t id = 0; id < r->assignment_id.count; id++) {
+        const struct sw_assignment *a = assignment_of(f->call, id);
+
+        if (a == NULL || sw_assignment_holder(r, a) != cadre)
+            continue;
+        if (!a->of_area && sw_arg(f->call, "to").n == 0 &&
+            sw_household_is_current(&r->household[a->subject]))
+            FAIL(f, SW_STATUS_CONFLICT, _("%.*s still has households; say who takes them over"),
+                 SW_STR_ARG(name));
+        if (a->of_area && r->area[a->subject].parent == SW_NONE && !has_colleague(f, a))
+            FAIL(f, SW_STATUS_CONFLICT,
+                 _("%.*s is the county's only %.*s; give the post to a successor first"),
+                 SW_STR_ARG(name), SW_STR_ARG(role_of(f->call, a)));
+    }
+}
+
+static void fill_removal(struct form *f)
+{
+    const uint32_t cadre = open_cadre(f);
+    struct sw_json *data;
+
+    if (cadre == SW_NONE)
+        return;
+    check_succession(f, cadre);
+    if (sw_arg(f->call, "to").n > 0) {
+        if (find_cadre(f, "to") == cadre)
+            FAIL(f, SW_STATUS_INVALID, _("the successor must be somebody else"));
+        hand_over(f, cadre);
+    }
+    data = SW_OBJECT(f->call, {"name", value_of(f->call, f->r->cadre[cadre].name)},
+                     {"phone", value_of(f->call, f->r->cadre[cadre].phone)});
+    sw_call_add_bool(f->call, data, "removed", true);
+    submit(f, SW_ECADRE, sw_arg(f->call, "cadre"), data);
+}
+
+static enum sw_status staff_remove(struct sw_call *call)
+{
+    return run_form(call, fill_removal);
 }
 
 /* ---- the posts of an area ----------------------------------------------------------------- */
@@ -446,6 +538,46 @@ static void check_chat_group(struct form *f, const struct posts *old, const stru
              SW_STR_ARG(p->role));
 }
 
+/* Checks whether the form has a post with this phone. */
+static bool is_in_form(struct form *f, struct sw_str phone)
+{
+    for (const struct sw_json *v = sw_arg_values(f->call, "posts"); v != NULL; v = v->next) {
+        struct sw_str rest = v->text, cell = SW_STR("");
+        char digits[SW_PHONE_SIZE];
+        char scratch[SW_NUMBER_SIZE];
+
+        while (sw_str_split(&rest, ',', &cell)) {
+            if (sw_phone_read(sw_digits_normalise(cell, scratch), digits) &&
+                sw_str_is(phone, digits))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* Returns the id of a post's holder, like find_or_add(). If one of the area's people has this name
+ * and the form drops their number, it is that person with a new phone. */
+static struct sw_str find_holder(struct form *f, const struct posts *old, struct sw_str name,
+                                 struct sw_str phone)
+{
+    for (size_t i = 0; i < old->n && holder_of(f, phone) == SW_NONE; i++) {
+        const struct sw_str id = old->at[i].holder;
+        const uint32_t cadre = sw_intern_find(&f->r->cadre_id, id);
+        const struct sw_str change = sw_arena_printf(&f->call->arena, "%u %s", cadre, phone.p);
+
+        if (cadre == SW_NONE || !sw_str_eq(value_of(f->call, f->r->cadre[cadre].name), name) ||
+            is_in_form(f, value_of(f->call, f->r->cadre[cadre].phone)))
+            continue;
+        if (!is_submitted(f, SW_ECADRE, id)) {
+            submit(f, SW_ECADRE, id, SW_OBJECT(f->call, {"name", name}, {"phone", phone}));
+            sw_intern_add(&f->new_phones, change);
+        }
+        if (sw_intern_find(&f->new_phones, change) != SW_NONE)
+            return id;
+    }
+    return find_or_add(f, name, phone);
+}
+
 /* Reads a post that is given as ROLE,NAME,PHONE[,GROUP]. A role alone is a vacant post. */
 static struct post read_post(struct form *f, const struct posts *old, struct sw_str text)
 {
@@ -464,7 +596,7 @@ static struct post read_post(struct form *f, const struct posts *old, struct sw_
     if (p.gateway.n > 0)
         check_chat_group(f, old, &p);
     if (name.n + phone.n > 0)
-        p.holder = find_or_add(f, name, read_person(f, name, phone));
+        p.holder = find_holder(f, old, name, read_person(f, name, phone));
     return p;
 }
 
@@ -648,8 +780,10 @@ const struct sw_operation sw_staff_operations[] = {
         .name = "staff set-posts",
         .is_common = true,
         .summary = N_("Set all posts of an area, as when a village's team rotates"),
-        .details = N_("Name every post that the area is to have, also those that stay. Posts "
-                      "that are left out end. People with new numbers are added to the staff."),
+        .details =
+            N_("Name every post that the area is to have, also those that stay. Posts "
+               "that are left out end. A holder's name with a new number changes that person's "
+               "phone. Other people with new numbers are added to the staff."),
         .args = SW_ARGS(AREA,
                         {"posts", "ROLE,NAME,PHONE",
                          N_("a role in people.yaml and its holder; a fourth value sets the gateway "
@@ -697,6 +831,21 @@ const struct sw_operation sw_staff_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .refuses_tokens = true,
         .handler = staff_hand_over,
+    },
+    {
+        .name = "staff remove",
+        .summary = N_("Remove a member of staff"),
+        .details = N_("The person's households go to a successor, and their posts become vacant. "
+                      "They get no more messages and cannot log in. Records keep their name."),
+        .args = SW_ARGS(
+            SW_ARG_CADRE,
+            {"to", "CADRE", N_("the successor, if the person has households"), .kind = "cadre"},
+            VERSION),
+        .example = "孙晓梅 --to C1",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .refuses_tokens = true,
+        .handler = staff_remove,
     },
     {0},
 };

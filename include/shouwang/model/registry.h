@@ -167,9 +167,25 @@ struct sw_cadre {
     uint32_t name, phone;     /* the cadre's name and phone number, as ids in sw_registry.texts */
     uint32_t next_same_phone; /* next cadre with the same phone number, or SW_NONE */
     uint32_t absence;         /* index of the cadre's newest absence, or SW_NONE */
-    /* The import that added the cadre was retracted, so a lookup by phone skips this cadre. */
+    uint32_t former;          /* index of the cadre's newest struct sw_former, or SW_NONE */
+    /* The cadre is out of service, so a lookup by phone skips them: the import that added them was
+     * retracted, or they have been removed. */
     bool is_retracted;
-    uint8_t pad[3];
+    bool is_removed;
+    bool has_had_duty; /* a household or a team, at any time */
+    uint8_t pad;
+};
+
+enum sw_former_kind { SW_FORMER_NAME, SW_FORMER_PHONE, SW_FORMER_HOUSEHOLD, SW_FORMER_TEAM };
+
+/* Something that a cadre once had. A staff list that still gives it is about the same person. */
+struct sw_former {
+    uint32_t value;  /* an id in sw_registry.texts, or the index of the household or team */
+    uint32_t older;  /* the cadre's previous record, or SW_NONE */
+    sw_day day;      /* the day of the loss or, if that is later, on which the duty was to begin */
+    uint8_t kind;    /* an enum sw_former_kind */
+    bool is_by_hand; /* a form or an event took it away, and no table */
+    uint8_t pad[2];
 };
 
 struct sw_team {
@@ -181,7 +197,8 @@ struct sw_team {
      * default role */
     uint32_t role;
     bool is_retracted; /* the import that added the team was retracted */
-    uint8_t pad[3];
+    bool is_by_hand;   /* a form or an event chose the leader, and no table */
+    uint8_t pad[2];
 };
 
 /* Makes a cadre responsible for a household, or a team for an area, for a range of days. */
@@ -197,10 +214,12 @@ struct sw_assignment {
     uint32_t older;
     /* first and last day of the assignment; `until` is SW_DAY_NEVER if open-ended */
     sw_day from, until;
-    uint32_t entered_by; /* the cadre whose account sent the assignment, or SW_NONE */
+    uint32_t entered_by;   /* the cadre whose account sent the assignment, or SW_NONE */
+    uint32_t first_holder; /* the cadre who held it then; a team's leader may have changed since */
     bool of_area;
-    bool ended; /* superseded by a newer version of the same assignment */
-    uint8_t pad[2];
+    bool ended;      /* superseded by a newer version of the same assignment */
+    bool is_by_hand; /* it comes from a form or an event, and from no table */
+    uint8_t pad;
 };
 
 /* Checks whether the assignment covers `day` and has not been replaced by a newer version. */
@@ -266,6 +285,9 @@ struct sw_registry {
     struct sw_absence *absence;
     /* for each id in absence_id, the index of that absence's newest version */
     uint32_t *current_absence;
+    struct sw_former *former; /* of all cadres, in order of arrival */
+    size_t former_cap;
+    uint32_t formers;
     /* for each phone number's id in `texts`, the first cadre with that number, or SW_NONE */
     uint32_t *cadre_of_phone;
     /* for each identity number's id in `idno`, the first person with that number, or SW_NONE */

@@ -154,6 +154,8 @@ static uint32_t gainer_of(const struct sw_engine *e, const struct sw_staff_entry
     if (was->entity == SW_ECADRE) {
         const uint32_t cadre = sw_intern_find(&r->cadre_id, was->id);
 
+        if (r->cadre[cadre].is_removed)
+            return SW_NONE;
         return is_new || was->cadre.is_retracted || was->cadre.phone != r->cadre[cadre].phone
                    ? cadre
                    : SW_NONE;
@@ -170,9 +172,11 @@ static uint32_t gainer_of(const struct sw_engine *e, const struct sw_staff_entry
     return was->entity == SW_EABSENCE ? r->absence[r->absences - 1].stand_in : SW_NONE;
 }
 
-/* Returns the cadre who held the post that the change is about, or SW_NONE. */
+/* Returns the cadre who held the post that the change is about or has been removed, or SW_NONE. */
 static uint32_t former_holder(const struct sw_engine *e, const struct sw_staff_entry *was)
 {
+    if (was->index != SW_NONE && was->entity == SW_ECADRE)
+        return e->registry.cadre[was->index].is_removed ? was->index : SW_NONE;
     if (was->index != SW_NONE && was->entity == SW_ETEAM)
         return was->team.leader;
     return was->index != SW_NONE && was->entity == SW_EASSIGNMENT && was->assignment.of_area

@@ -66,6 +66,10 @@ static void put_cadre(struct sw_engine *e, const struct sw_staff_entry *was, str
         return;
     }
     now = &r->cadre[was->index];
+    if (now->is_removed || old->is_removed) {
+        sw_buf_printf(out, "%s%s", now->is_removed ? "删除" : "重新加入", name_and_phone(e, now));
+        return;
+    }
     if (old->name == now->name && old->phone != now->phone)
         sw_buf_printf(out, "把%.*s的手机号从“%.*s”改为“%.*s”",
                       SW_STR_ARG(sw_registry_text(r, now->name)),

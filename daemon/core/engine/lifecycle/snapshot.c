@@ -37,6 +37,8 @@ static void walk_registry(struct sw_walk *w, struct sw_registry *r)
     WALK_ARRAY(w, r->current_assignment, r->assignment_id.count, r->current_cap);
     WALK_ARRAY(w, r->absence, r->absences, r->absence_cap);
     WALK_ARRAY(w, r->current_absence, r->absence_id.count, r->current_absence_cap);
+    WALK_FIELD(w, r->formers);
+    WALK_ARRAY(w, r->former, r->formers, r->former_cap);
     WALK_ARRAY(w, r->cadre_of_phone, r->phones, r->phone_cap);
     WALK_ARRAY(w, r->person_of_idno, r->idno.count, r->idno_cap);
     WALK_ARRAY(w, r->former_holder, r->idno.count, r->former_holder_cap);
@@ -188,8 +190,10 @@ static void fold_people(uint64_t *digest, const struct sw_registry *r)
 {
     for (uint32_t i = 0; i < r->cadre_id.count; i++) {
         const struct sw_cadre *c = &r->cadre[i];
-        const uint32_t numbers[] = {c->next_same_phone, c->absence, c->is_retracted,
-                                    c->phone == SW_NONE ? SW_NONE : r->cadre_of_phone[c->phone]};
+        const uint32_t numbers[] = {
+            c->next_same_phone, c->absence,
+            c->former,          c->is_retracted,
+            c->is_removed,      c->phone == SW_NONE ? SW_NONE : r->cadre_of_phone[c->phone]};
 
         sw_fold_text(digest, r, c->name);
         sw_fold_text(digest, r, c->phone);

@@ -5,9 +5,8 @@
 #include "core/model/events/imported.h"
 #include "core/model/register/members.h"
 #include "core/model/register/retraction.h"
+#include "references_internal.h"
 #include "registry_internal.h"
-
-enum { POSITION_DIGITS = 3 }; /* the most digits of a position among the holders of a post */
 
 /* ---- places ------------------------------------------------------------------------------- */
 
@@ -109,17 +108,7 @@ uint32_t sw_registry_place(const struct sw_registry *r, struct sw_str path)
 
 /* ---- rewriting an event ------------------------------------------------------------------- */
 
-struct rewrite {
-    const struct sw_registry *r;
-    struct sw_arena *arena;
-    const struct sw_schema *schema;
-    const struct sw_envelope *in;
-    struct sw_json *data; /* the event's data, which may be changed */
-    struct sw_str id;     /* the id in the event's subject */
-    struct sw_err *err;
-};
-
-static void set(struct rewrite *w, const char *key, struct sw_str text)
+void sw_rewrite_set(struct rewrite *w, const char *key, struct sw_str text)
 {
     struct sw_json *m = sw_json_get(w->data, key);
 
@@ -174,13 +163,13 @@ static bool resolve_area(struct rewrite *w)
 
     take_last(&parent);
     if (area != SW_NONE) {
-        set(w, "name", sw_area_name(w->r, area));
+        sw_rewrite_set(w, "name", sw_area_name(w->r, area));
         if (w->r->area[area].parent != SW_NONE)
-            set(w, "parent", sw_area_code(w->r, w->r->area[area].parent));
+            sw_rewrite_set(w, "parent", sw_area_code(w->r, w->r->area[area].parent));
     } else if (parent.n > 0) {
         if (!code_of(w, parent, true, &parent))
             return false;
-        set(w, "parent", parent);
+        sw_rewrite_set(w, "parent", parent);
     }
     return code_of(w, w->id, true, &w->id);
 }
@@ -223,7 +212,7 @@ static bool resolve_household(struct rewrite *w)
     w->id = household_of(w, w->id);
     local = sw_local_household_of(w->r, w->id, sw_json_text(w->in->whole, SW_MEMBER_IDNOS));
     if (local != SW_NONE) {
-        set(w, SW_NATIONAL_ID, w->id);
+        sw_rewrite_set(w, SW_NATIONAL_ID, w->id);
         w->id = sw_intern_text(&w->r->household_id, local);
     }
     if (area.n == 0 || !sw_str_has(area, "/"))
@@ -237,7 +226,7 @@ static bool resolve_household(struct rewrite *w)
     }
     if (!code_of(w, area, true, &area))
         return false;
-    set(w, "area", area);
+    sw_rewrite_set(w, "area", area);
     return true;
 }
 
@@ -261,7 +250,7 @@ static bool resolve_person(struct rewrite *w)
     uint32_t household = sw_registry_household(w->r, number);
 
     if (number.n > 0)
-        set(w, "household", number);
+        sw_rewrite_set(w, "household", number);
     if (n == 0 && household != SW_NONE)
         person = member_listed_as(w->r, household, idno);
     if (n == 0 && household != SW_NONE && person == SW_NONE)
@@ -275,33 +264,10 @@ static bool resolve_person(struct rewrite *w)
     /* A row that ends a person must not move them, because their bills would leave the family. */
     person = sw_registry_person(w->r, w->id);
     if (person != SW_NONE)
-        set(w, "household", sw_intern_text(&w->r->household_id, w->r->person[person].household));
+        sw_rewrite_set(w, "household",
+                       sw_intern_text(&w->r->household_id, w->r->person[person].household));
     else
         w->id = SW_STR(""); /* there is nobody to end */
-    return true;
-}
-
-/* Returns the id of the cadre with this phone, or the id that a new cadre with it gets. That is a
- * hash of the phone, unless a cadre who now has another number was registered under it. */
-static struct sw_str cadre_of(struct rewrite *w, struct sw_str phone)
-{
-    uint32_t cadre = sw_registry_phone(w->r, phone);
-    uint64_t hash = sw_siphash(w->r->key, phone.p, phone.n);
-    char id[SW_MATCH_SIZE];
-
-    if (cadre != SW_NONE)
-        return sw_intern_text(&w->r->cadre_id, cadre);
-    do {
-        sw_match_id_format(hash++ & SW_KEY_MASK, id);
-        cadre = sw_intern_find(&w->r->cadre_id, sw_str(id));
-    } while (cadre != SW_NONE &&
-             !sw_str_eq(sw_registry_text(w->r, w->r->cadre[cadre].phone), phone));
-    return sw_arena_str(w->arena, sw_str(id));
-}
-
-static bool resolve_cadre(struct rewrite *w)
-{
-    w->id = cadre_of(w, w->id);
     return true;
 }
 
@@ -332,16 +298,16 @@ static bool has_head(const struct rewrite *w, uint32_t household, struct sw_str 
     return value[field].kind != SW_KUNKNOWN && sw_str_eq(sw_value_text(value[field]), name);
 }
 
-/* Stores in *id the number of the only household in the area `code` with the event's head. */
-static bool find_head(struct rewrite *w, struct sw_str code, struct sw_str *id)
+/* Stores in *id the number of the only household in the area `code` with this head. */
+static bool find_head(struct rewrite *w, struct sw_str code, struct sw_str head, struct sw_str *id)
 {
     const struct sw_registry *r = w->r;
     uint32_t area = sw_registry_area(r, code);
-    uint32_t text = sw_intern_find(&r->texts, w->in->who.name);
+    uint32_t text = sw_intern_find(&r->texts, head);
     uint32_t n = 0;
 
     for (uint32_t h = sw_area_next(r, area, SW_NONE); h != SW_NONE; h = sw_area_next(r, area, h)) {
-        if (has_head(w, h, w->in->who.name, text)) {
+        if (has_head(w, h, head, text)) {
             *id = sw_intern_text(&r->household_id, h);
             n++;
         }
@@ -352,96 +318,39 @@ static bool find_head(struct rewrite *w, struct sw_str code, struct sw_str *id)
             n == 0
                 ? _("no household in %.*s has the head %.*s")
                 : _("several households in %.*s have the head %.*s; give the household's number"),
-            SW_STR_ARG(sw_area_name(r, area)), SW_STR_ARG(w->in->who.name));
+            SW_STR_ARG(sw_area_name(r, area)), SW_STR_ARG(head));
     return n == 1;
 }
 
-/* Returns the cadre who holds the post or the assignment to a household with this id, or SW_NONE.
- */
-static uint32_t holder_of(const struct sw_registry *r, struct sw_str id)
+bool sw_rewrite_subject(struct rewrite *w, struct sw_str household, const struct sw_json *names,
+                        struct sw_str *id)
 {
-    uint32_t team = sw_intern_find(&r->team_id, id);
-    uint32_t entry = sw_intern_find(&r->assignment_id, id);
-    const struct sw_assignment *a =
-        entry == SW_NONE ? NULL : &r->assignment[r->current_assignment[entry]];
+    const struct sw_str head = sw_json_text(names, "personname");
 
-    if (team != SW_NONE)
-        return r->team[team].is_retracted ? SW_NONE : r->team[team].leader;
-    return a == NULL || a->ended || a->of_area ? SW_NONE : a->who;
+    *id = household;
+    if (household.n == 0)
+        return code_of(w, sw_json_text(names, "personarea"), false, id) &&
+               (head.n == 0 || find_head(w, *id, head, id));
+    if (find_by_member(w->r, id))
+        return true;
+    sw_fail(w->err, SW_ENOTFOUND,
+            _("the head's number belongs to nobody in the register, or to several people"));
+    return false;
 }
 
-/* Replaces N?PHONE, N>PHONE or N!PHONE at the end of the event's id by a position, or empties the
- * id if there is no duty to end. Leaves any other id unchanged. The id must end with a NUL. */
-static void choose_position(struct rewrite *w)
+/* Removes a member from an object and returns it, or returns NULL. */
+static const struct sw_json *take_member(struct sw_json *object, const char *key)
 {
-    const char *dash = strrchr(w->id.p, '-');
-    const char *sign = dash == NULL ? NULL : strpbrk(dash, "?>!");
-    struct sw_str stem;
-    uint32_t cadre;
-    int64_t least;
+    for (struct sw_json **link = &object->first; *link != NULL; link = &(*link)->next) {
+        const struct sw_json *m = *link;
 
-    if (sign == NULL || sign - dash > POSITION_DIGITS + 1 ||
-        !sw_str_int((struct sw_str){dash + 1, (size_t)(sign - dash) - 1}, &least))
-        return;
-    stem = sw_str_sub(w->id, 0, (size_t)(dash - w->id.p));
-    cadre = sw_registry_phone(w->r, sw_str(sign + 1));
-    for (int position = *sign == '?' ? 1 : (int)least;; position++) {
-        uint32_t holder;
-
-        w->id = sw_arena_printf(w->arena, "%.*s-%d", SW_STR_ARG(stem), position);
-        holder = holder_of(w->r, w->id);
-        if (holder == SW_NONE && *sign == '!')
-            w->id = SW_STR("");
-        if (holder == SW_NONE ? position >= least : holder == cadre)
-            return;
+        if (sw_str_is(m->key, key)) {
+            *link = m->next;
+            object->count--;
+            return m;
+        }
     }
-}
-
-/* Adds a team's present chat group to its row, because staff lists have no column for it. */
-static void keep_chat_group(struct rewrite *w)
-{
-    const uint32_t team = sw_intern_find(&w->r->team_id, w->id);
-
-    if (team != SW_NONE && w->r->team[team].gateway != SW_NONE &&
-        sw_json_get(w->data, "gateway") == NULL)
-        set(w, "gateway", sw_registry_text(w->r, w->r->team[team].gateway));
-}
-
-/* Resolves a team or an assignment. */
-static bool resolve_post(struct rewrite *w)
-{
-    static const char *const cadres[] = {"cadre", "leader"};
-    struct sw_str subject = sw_json_text(w->data, "household");
-
-    if (!find_by_member(w->r, &subject)) {
-        sw_fail(w->err, SW_ENOTFOUND,
-                _("the head's number belongs to nobody in the register, or to several people"));
-        return false;
-    }
-    if (subject.n > 0)
-        set(w, "household", subject);
-    if (subject.n == 0 && !code_of(w, w->in->who.area, false, &subject))
-        return false;
-    if (w->in->who.name.n > 0 && sw_json_get(w->data, "household") == NULL) {
-        if (!find_head(w, subject, &subject))
-            return false;
-        set(w, "household", subject);
-    }
-    if (sw_str_drop_front(&w->id, "@")) {
-        w->id = sw_arena_printf(w->arena, "%.*s%.*s", SW_STR_ARG(subject), SW_STR_ARG(w->id));
-        choose_position(w);
-    }
-    if (sw_str_is(w->in->type, "registry.team"))
-        keep_chat_group(w);
-    if (sw_json_get(w->data, "team") != NULL) {
-        set(w, "team", w->id);
-        set(w, "area", subject);
-    }
-    for (size_t i = 0; i < SW_COUNTOF(cadres); i++) {
-        if (sw_json_get(w->data, cadres[i]) != NULL)
-            set(w, cadres[i], cadre_of(w, sw_json_text(w->data, cadres[i])));
-    }
-    return true;
+    return NULL;
 }
 
 /* Returns the text of the event with the id that was found, and without the names. */
@@ -471,8 +380,8 @@ enum sw_refusal sw_registry_resolve(const struct sw_registry *r, struct sw_arena
 {
     static bool (*const resolve[SW_ENTITIES])(struct rewrite *) = {
         [SW_EAREA] = resolve_area,     [SW_EHOUSEHOLD] = resolve_household,
-        [SW_EPERSON] = resolve_person, [SW_ECADRE] = resolve_cadre,
-        [SW_ETEAM] = resolve_post,     [SW_EASSIGNMENT] = resolve_post};
+        [SW_EPERSON] = resolve_person, [SW_ECADRE] = sw_resolve_cadre,
+        [SW_ETEAM] = sw_resolve_duty,  [SW_EASSIGNMENT] = sw_resolve_duty};
     struct sw_envelope in;
     struct rewrite w = {.r = r, .arena = arena, .schema = schema, .in = &in, .err = err};
     struct sw_str kind;
@@ -482,6 +391,7 @@ enum sw_refusal sw_registry_resolve(const struct sw_registry *r, struct sw_arena
         sw_envelope_read(arena, *event, &in, err) != SW_ACCEPTED)
         return SW_ACCEPTED;
     w.data = in.data != NULL ? sw_json_get(in.whole, "data") : SW_ARENA_NEW(arena, struct sw_json);
+    w.listed = take_member(w.data, SW_STAFF_ROW);
     w.id = in.subject;
     sw_str_split(&w.id, '/', &kind);
     for (size_t e = 0; e < SW_ENTITIES && w.id.n > 0; e++) {

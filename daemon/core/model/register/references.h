@@ -5,16 +5,13 @@
  * in events that are marked SW_BY_NAMES (imported.h):
  *
  *     place      a path of names, such as 平川县/大溪镇/石桥村; * stands for the only county
- *     cadre      the mobile number
+ *     cadre      name and mobile number, in the field SW_STAFF_ROW
  *     household  the attributes `personname` and `personarea`, in an assignment without `household`
  *                or SW_MEMBER_IDNOS, if its number is new and the county has numbered it itself
  *     person     `idno`, if the id in the subject is not registered; or, within the household, the
  *                number last imported, or the name if the person was added by hand without one
- *     @          in the id of a team or assignment: the id of its place or household
- *     N?PHONE    at the end of such an id, after a dash: the position that this cadre holds, or
- *                else the first vacant one from N on
- *     N>PHONE    the same for a duty that begins later, but never a position before N
- *     N!PHONE    for a duty that has ended: the position from N on that this cadre holds
+ *     @          as the id of a team or assignment: a position among the holders of the duty that
+ *                SW_STAFF_ROW describes (staff_list.c)
  *     @IDNO@ID   in place of a household's number: the household of the person with this identity
  *                number, or else with this id; a new household gets a local number
  *
@@ -23,6 +20,19 @@
 #define MODEL_REFERENCES_H
 
 #include <shouwang/model/registry.h>
+
+/* A field in the events of a staff list: an object with what the list says about the row's person
+ * and duty. It is not logged. A person is SW_STAFF_NAME_KEY and `phone`.
+ *
+ *     namesakes    the people of this name, if the list has several
+ *     duties       of the person: each a `household`, or `personarea` with `personname` or `role`
+ *     role         of a post; empty for the care of a household
+ *     from, until  the duty's period, with `is_open_ended` if the row says that it has no end
+ *     holders      the people who have the duty today, from the list's last row to its first
+ *     successors   likewise, those whose duty begins later
+ *     is_partial   the list may omit some holders */
+#define SW_STAFF_ROW      "listed"
+#define SW_STAFF_NAME_KEY "staffname"
 
 /* Returns the index of the only area that a name or a path of names fits, or SW_NONE. A path may
  * leave out levels, and 石桥村 also fits 石桥村委会 and the like. */
@@ -35,7 +45,8 @@ bool sw_path_has_township(struct sw_str path);
  * The log thus holds only ids. A text that is not marked SW_BY_NAMES is left unchanged. A new cadre
  * gets an unused id, and a new place a provisional code that begins with 99 and depends on its
  * name. Returns SW_REFUSED_UNKNOWN_SUBJECT with *err if a place or a head is ambiguous, or must
- * exist and does not. Empties the text if it ends a duty that its cadre does not have. */
+ * exist and does not. Empties the text if it ends a duty that its cadre does not have, or
+ * would undo a change of staff that was made by hand. */
 enum sw_refusal sw_registry_resolve(const struct sw_registry *r, struct sw_arena *arena,
                                     const struct sw_schema *schema, struct sw_str *event,
                                     struct sw_err *err);

@@ -46,6 +46,7 @@ void sw_registry_free(struct sw_registry *r)
     free(r->current_assignment);
     free(r->absence);
     free(r->current_absence);
+    free(r->former);
     free(r->cadre_of_phone);
     free(r->person_of_idno);
     free(r->former_holder);

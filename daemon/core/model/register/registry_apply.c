@@ -7,6 +7,7 @@
 #include "base/text/i18n.h"
 #include "core/model/event_internal.h"
 #include "core/model/events/imported.h"
+#include "core/model/register/former.h"
 #include "core/model/register/staff.h"
 #include "registry_internal.h"
 #include <shouwang/base/mem.h>
@@ -59,11 +60,31 @@ static uint32_t find_staff(struct sw_registry_change *c, enum sw_entity entity, 
     return sw_entry_find(c->r, entity, sw_change_text(c, field));
 }
 
-enum { CADRE_NAME, CADRE_PHONE };
+/* Remembers that the event takes something from a cadre, who had it from the day `since`. */
+static void note_loss(struct sw_registry_change *c, uint32_t cadre, enum sw_former_kind kind,
+                      uint32_t value, sw_day since)
+{
+    sw_former_add(c->r, cadre,
+                  (struct sw_former){.value = value,
+                                     .day = since > c->event.day ? since : c->event.day,
+                                     .kind = (uint8_t)kind,
+                                     .is_by_hand = !c->is_row});
+}
+
+static void note_lost_duty(struct sw_registry_change *c, const struct sw_assignment *a)
+{
+    if (!a->ended && a->until >= c->event.day)
+        note_loss(c, sw_assignment_holder(c->r, a),
+                  a->of_area ? SW_FORMER_TEAM : SW_FORMER_HOUSEHOLD,
+                  a->of_area ? a->who : a->subject, a->from);
+}
+
+enum { CADRE_NAME, CADRE_PHONE, CADRE_REMOVED };
 
 static const struct sw_field cadre_fields[] = {
     {.name = {"name", 4}, .type = SW_FSTRING},
     {.name = {"phone", 5}, .type = SW_FSTRING},
+    {.name = {"removed", 7}, .type = SW_FBOOL, .optional = true},
 };
 
 static void leave_phone(struct sw_registry *r, uint32_t cadre)
@@ -90,16 +111,20 @@ void sw_cadre_set_phone(struct sw_registry *r, uint32_t cadre, uint32_t phone, b
 {
     if (!r->cadre[cadre].is_retracted)
         leave_phone(r, cadre);
-    r->cadre[cadre].is_retracted = is_retracted;
+    r->cadre[cadre].is_retracted = is_retracted || r->cadre[cadre].is_removed;
     r->cadre[cadre].phone = phone;
     r->cadre[cadre].next_same_phone = SW_NONE;
-    if (!is_retracted)
+    if (!r->cadre[cadre].is_retracted)
         take_phone(r, cadre, phone);
 }
 
 static void reinstate_cadre(struct sw_registry *r, uint32_t cadre)
 {
-    if (cadre != SW_NONE && r->cadre[cadre].is_retracted)
+    if (cadre == SW_NONE)
+        return;
+    r->cadre[cadre].is_removed = false;
+    r->cadre[cadre].has_had_duty = true;
+    if (r->cadre[cadre].is_retracted)
         sw_cadre_set_phone(r, cadre, r->cadre[cadre].phone, false);
 }
 
@@ -108,6 +133,45 @@ void sw_staff_reinstate(struct sw_registry *r, const struct sw_assignment *a)
     if (a->of_area)
         r->team[a->who].is_retracted = false;
     reinstate_cadre(r, sw_assignment_holder(r, a));
+}
+
+/* Takes all work from a cadre who is being removed. Posts stay, but are vacant. */
+static void release_duties(struct sw_registry_change *c, uint32_t cadre)
+{
+    struct sw_registry *r = c->r;
+
+    for (uint32_t i = 0; i < r->assignments; i++) {
+        if (sw_assignment_holder(r, &r->assignment[i]) != cadre)
+            continue;
+        note_lost_duty(c, &r->assignment[i]);
+        r->assignment[i].ended |= !r->assignment[i].of_area;
+    }
+    for (uint32_t i = 0; i < r->team_id.count; i++) {
+        if (r->team[i].leader == cadre)
+            r->team[i].leader = SW_NONE;
+    }
+    for (uint32_t i = 0; i < r->absences; i++) {
+        if (r->absence[i].stand_in == cadre)
+            r->absence[i].stand_in = SW_NONE;
+    }
+    c->changed.people = true;
+}
+
+/* Gives a registered cadre the event's name, and this phone, an id in sw_registry.texts. */
+static void update_cadre(struct sw_registry_change *c, uint32_t cadre, uint32_t phone)
+{
+    struct sw_cadre *now = &c->r->cadre[cadre];
+    const struct sw_cadre was = *now;
+
+    now->name = sw_change_text_number(c, CADRE_NAME);
+    now->is_removed = sw_change_given(c, CADRE_REMOVED) && c->event.value[CADRE_REMOVED].b;
+    sw_cadre_set_phone(c->r, cadre, phone, false);
+    if (!was.is_retracted && was.name != now->name)
+        note_loss(c, cadre, SW_FORMER_NAME, was.name, 0);
+    if (!was.is_retracted && was.phone != now->phone)
+        note_loss(c, cadre, SW_FORMER_PHONE, was.phone, 0);
+    if (now->is_removed)
+        release_duties(c, cadre);
 }
 
 static enum sw_refusal apply_cadre(struct sw_registry_change *c)
@@ -128,14 +192,16 @@ static enum sw_refusal apply_cadre(struct sw_registry_change *c)
         sw_fail(c->err, SW_EINVALID, _("phone must be a mobile number of 11 digits"));
         return SW_REFUSED_BAD_FIELD;
     }
+    if (c->is_row && sw_change_given(c, CADRE_REMOVED))
+        return sw_change_conflict(c, _("a table cannot remove a member of staff"));
     if (sw_change_seen(c, &r->keys))
         return SW_ACCEPTED;
     cadre = sw_intern_add(&r->cadre_id, c->id);
     r->cadre = sw_grow(r->cadre, &r->cadre_cap, cadre + 1, sizeof(*r->cadre));
     if (is_new) /* Like a retracted cadre, a new one is not yet listed under any phone number. */
-        r->cadre[cadre] = (struct sw_cadre){.absence = SW_NONE, .is_retracted = true};
-    r->cadre[cadre].name = sw_change_text_number(c, CADRE_NAME);
-    sw_cadre_set_phone(r, cadre, sw_intern_add(&r->texts, phone), false);
+        r->cadre[cadre] =
+            (struct sw_cadre){.absence = SW_NONE, .former = SW_NONE, .is_retracted = true};
+    update_cadre(c, cadre, sw_intern_add(&r->texts, phone));
     return SW_ACCEPTED;
 }
 
@@ -152,7 +218,8 @@ static enum sw_refusal apply_team(struct sw_registry_change *c)
 {
     struct sw_registry *r = c->r;
     uint32_t leader = find_staff(c, SW_ECADRE, TEAM_LEADER);
-    uint32_t team;
+    uint32_t team = sw_intern_find(&r->team_id, c->id);
+    bool is_by_hand = !c->is_row;
 
     if (!sw_change_given(c, TEAM_NAME))
         return sw_change_missing(c, "name");
@@ -160,12 +227,17 @@ static enum sw_refusal apply_team(struct sw_registry_change *c)
         return sw_change_unknown_id(c, "leader", sw_change_text(c, TEAM_LEADER));
     if (sw_change_seen(c, &r->keys))
         return SW_ACCEPTED;
+    if (team != SW_NONE && r->team[team].leader == leader)
+        is_by_hand &= r->team[team].is_by_hand;
+    else if (team != SW_NONE && !r->team[team].is_retracted)
+        note_loss(c, r->team[team].leader, SW_FORMER_TEAM, team, 0);
     team = sw_intern_add(&r->team_id, c->id);
     r->team = sw_grow(r->team, &r->team_cap, team + 1, sizeof(*r->team));
     r->team[team] = (struct sw_team){.name = sw_change_text_number(c, TEAM_NAME),
                                      .leader = leader,
                                      .gateway = sw_change_text_number(c, TEAM_GATEWAY),
-                                     .role = sw_change_text_number(c, TEAM_ROLE)};
+                                     .role = sw_change_text_number(c, TEAM_ROLE),
+                                     .is_by_hand = is_by_hand};
     reinstate_cadre(r, leader);
     c->changed.people = true;
     return SW_ACCEPTED;
@@ -205,10 +277,14 @@ static void add_assignment(struct sw_registry_change *c, struct sw_assignment a,
     if (id != SW_NONE) {
         struct sw_assignment *old = &r->assignment[r->current_assignment[id]];
 
+        if (old->who != a.who || old->subject != a.subject || a.until < old->until)
+            note_lost_duty(c, old);
         old->ended = true;
         c->changed.people |= old->subject != a.subject || old->of_area != a.of_area;
     }
     a.older = *newest;
+    a.first_holder = sw_assignment_holder(r, &a);
+    a.is_by_hand = !c->is_row;
     r->assignment[n] = a;
     sw_staff_reinstate(r, &a);
     *newest = n;

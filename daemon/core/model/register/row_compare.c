@@ -337,6 +337,7 @@ static void compare_cadre(const struct sw_registry_change *c, struct sw_row_chan
         d->after[field] = sw_value_str(sw_arena_str(c->arena, sw_str(phone)));
     compare_field(d, "name", text_value(&c->r->texts, cadre->name));
     compare_field(d, "phone", text_value(&c->r->texts, cadre->phone));
+    compare_given(d, "removed", sw_value_bool(cadre->is_removed));
     if (cadre->is_retracted)
         d->effect = SW_ROW_ADDS;
 }

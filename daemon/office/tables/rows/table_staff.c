@@ -1,14 +1,18 @@
 /* table_staff.c - converts a staff list into cadres, their posts and their assigned households.
  *
- * A cadre is identified by mobile number. A post, such as the second informant of a village, is a
- * team of one person. Posts and assignments are numbered within their place or household, so the
- * next list replaces their holders. A row whose duty has ended or not begun replaces nobody. */
+ * A post, such as the second informant of a village, is a team of one person. The list has no ids,
+ * so the daemon finds each row's person and position (model/register/staff_list.c). For that, the
+ * survey collects each person's duties, each duty's holders and the people of each name. */
 #include "base/personal/name.h"
 #include "base/text/i18n.h"
 #include "base/text/typed.h"
 #include "base/text/utf8.h"
+#include "core/model/register/references.h"
 #include "office/tables/table_internal.h"
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/model/registry.h>
+
+enum { SET_MAX = 100 }; /* the most duties, holders or namesakes that an event names */
 
 /* Moves the first item of a list such as "张三、李四" from *rest to *item. Returns false at the
  * end. */
@@ -31,13 +35,15 @@ static bool next_item(struct sw_str *rest, bool splits_at_blank, struct sw_str *
     return item->n > 0;
 }
 
-/* ---- periods and positions ---------------------------------------------------------------- */
+/* ---- periods ------------------------------------------------------------------------------ */
 
 /* The cadre of the current row, and the period of all duties that the row gives. */
 struct duty {
-    struct sw_str phone;
+    struct sw_str name, phone;
     struct sw_str from, until; /* dates; empty if they are unknown */
     bool has_ended, is_future;
+    bool is_open_ended; /* the row says so, as by 长期, and does not just leave the cell blank */
+    bool is_surveyed;   /* the row is only being surveyed */
 };
 
 /* Returns the first or last day of the row's duty, or SW_DAY_NEVER if it is unknown. A duty that
@@ -65,6 +71,19 @@ static struct sw_str date_text(struct table_sheet *t, sw_day day)
                                : sw_arena_str(&t->row_arena, sw_str(sw_date_format(day, date)));
 }
 
+static bool says_no_end(struct table_sheet *t)
+{
+    const struct sw_layout *l = t->layout;
+    const struct sw_str word =
+        sw_layout_normalise(&t->row_arena, table_cell(t, l->staff_column[SW_STAFF_UNTIL]));
+
+    for (size_t i = 0; i < l->n_blank; i++) {
+        if (sw_str_eq(word, l->blank[i]))
+            return true;
+    }
+    return false;
+}
+
 static struct duty read_period(struct table_sheet *t)
 {
     const sw_day today = sw_zone_day(t->layout->schema->zone, table_time(t));
@@ -75,42 +94,11 @@ static struct duty read_period(struct table_sheet *t)
     return (struct duty){.from = date_text(t, from == SW_DAY_NEVER && until < today ? until : from),
                          .until = date_text(t, until),
                          .has_ended = until < today,
-                         .is_future = from != SW_DAY_NEVER && from > today};
+                         .is_future = from != SW_DAY_NEVER && from > today,
+                         .is_open_ended = says_no_end(t)};
 }
 
-/* The element of the part's `groups` for a post or household, or for one of its holders. */
-struct positions {
-    uint32_t current, future; /* the number of such holders, or the holder's own number */
-};
-
-static struct positions *positions_of(struct table_sheet *t, struct sw_str key)
-{
-    return table_group(t, key, sizeof(struct positions));
-}
-
-/* Returns the position, from 1, of the row's cadre among those that the list names for `subject`.
- * The survey has given the first positions to today's holders. For other holders, and for a
- * corrected row, which comes without its list, the daemon chooses (model/register/references.h). */
-static struct sw_str position_of(struct table_sheet *t, struct sw_str subject, const struct duty *d)
-{
-    struct sw_arena *arena = &t->row_arena;
-    const struct sw_str pair = sw_arena_printf(arena, "%.*s\n%s", SW_STR_ARG(subject), d->phone.p);
-    struct positions own = *positions_of(t, pair);
-    struct positions *all = positions_of(t, subject);
-    const uint32_t taken = all->current;
-
-    if (d->has_ended)
-        return sw_arena_printf(arena, "%u!%s", taken + 1, d->phone.p);
-    if (d->is_future && own.future == 0)
-        own.future = ++all->future;
-    if (!d->is_future && own.current == 0)
-        own.current = ++all->current;
-    *positions_of(t, pair) = own;
-    if (d->is_future)
-        return sw_arena_printf(arena, "%u>%s", taken + own.future, d->phone.p);
-    return t->is_rest ? sw_arena_printf(arena, "%u?%s", own.current, d->phone.p)
-                      : sw_arena_printf(arena, "%u", own.current);
-}
+/* ---- what the rest of the list says ------------------------------------------------------- */
 
 struct member {
     const char *key;
@@ -129,10 +117,100 @@ static struct sw_str object_of(struct table_sheet *t, const struct member *m)
             sw_jw_member(&w, m->key, m->text);
     }
     sw_jw_end(&w);
-    return sw_buf_view(w.out);
+    return sw_arena_str(&t->row_arena, sw_buf_view(w.out));
 }
 
 #define OBJECT(t, ...) object_of(t, (const struct member[]){__VA_ARGS__, {.key = NULL}})
+
+/* The element of the part's `groups` for a set of JSON objects, or for one of its members. A
+ * member's key is that of its set, followed by the object. */
+struct link {
+    uint32_t next; /* 1 + the index of the first or next member, or 0 */
+    uint32_t size; /* of a set; 1 for a member */
+};
+
+static struct link *link_of(struct table_sheet *t, struct sw_str key)
+{
+    return table_group(t, key, sizeof(struct link));
+}
+
+/* Returns the key of the set of namesakes, duties or holders that belongs to `owner`. */
+static struct sw_str set_of(struct table_sheet *t, const char *kind, struct sw_str owner)
+{
+    return sw_arena_printf(&t->row_arena, "%s %.*s\n", kind, SW_STR_ARG(owner));
+}
+
+static void add_to_set(struct table_sheet *t, struct sw_str set, struct sw_str object)
+{
+    const struct sw_str key =
+        sw_arena_printf(&t->row_arena, "%.*s%.*s", SW_STR_ARG(set), SW_STR_ARG(object));
+    const struct link head = *link_of(t, set);
+
+    if (link_of(t, key)->size > 0)
+        return;
+    *link_of(t, key) = (struct link){head.next, 1};
+    *link_of(t, set) = (struct link){sw_intern_find(&t->part->names, key) + 1, head.size + 1};
+}
+
+/* Writes at most SET_MAX members of a set, as the array `kind`. */
+static void put_set(struct table_sheet *t, const char *kind, struct sw_str owner, struct sw_jw *w)
+{
+    const struct sw_str set = set_of(t, kind, owner);
+    uint32_t next = link_of(t, set)->next;
+
+    sw_jw_list(w, kind);
+    for (uint32_t n = 0; next != 0 && n < SET_MAX; n++) {
+        const struct sw_str key = sw_intern_text(&t->part->names, next - 1);
+
+        sw_jw_raw(w, sw_str_sub(key, set.n, key.n));
+        next = ((const struct link *)t->part->groups)[next - 1].next;
+    }
+    sw_jw_end(w);
+}
+
+static struct sw_str person_of(struct table_sheet *t, const struct duty *d)
+{
+    return OBJECT(t, {SW_STAFF_NAME_KEY, d->name}, {"phone", d->phone});
+}
+
+/* Returns the object `data` with the field SW_STAFF_ROW. That is about the row's person if
+ * `subject` is empty, and otherwise about the duty whose holders are collected under that text. */
+static struct sw_str described(struct table_sheet *t, const struct duty *d, struct sw_str subject,
+                               struct sw_str role, struct sw_str data)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+
+    sw_jw_object(&w);
+    sw_jw_member(&w, SW_STAFF_NAME_KEY, d->name);
+    sw_jw_member(&w, "phone", d->phone);
+    if (link_of(t, set_of(t, "namesakes", d->name))->size > 1)
+        put_set(t, "namesakes", d->name, &w);
+    if (subject.n == 0) {
+        put_set(t, "duties", d->phone, &w);
+    } else {
+        sw_jw_member(&w, "role", role);
+        sw_jw_member(&w, "from", d->from);
+        sw_jw_member(&w, "until", d->until);
+        sw_jw_flag(&w, "is_open_ended", d->is_open_ended);
+        /* A corrected row comes without the rest of its list. */
+        sw_jw_flag(&w, "is_partial",
+                   t->is_rest || link_of(t, set_of(t, "holders", subject))->size > SET_MAX);
+        put_set(t, "holders", subject, &w);
+        put_set(t, "successors", subject, &w);
+    }
+    sw_jw_end(&w);
+    return sw_arena_printf(&t->row_arena, "%.*s,\"" SW_STAFF_ROW "\":%s}", (int)data.n - 1, data.p,
+                           sw_buf_move(&text, &t->row_arena).p);
+}
+
+/* Notes in the survey that the row's person has a duty, which `object` describes. */
+static void survey_duty(struct table_sheet *t, const struct duty *d, struct sw_str subject,
+                        struct sw_str object)
+{
+    add_to_set(t, set_of(t, "duties", d->phone), object);
+    add_to_set(t, set_of(t, d->is_future ? "successors" : "holders", subject), person_of(t, d));
+}
 
 /* ---- posts -------------------------------------------------------------------------------- */
 
@@ -145,17 +223,22 @@ static void emit_post(struct table_sheet *t, const struct sw_layout_role *role, 
                                          SW_STR_ARG(role->role));
     struct sw_str title =
         sw_arena_printf(arena, "%.*s%.*s", SW_STR_ARG(name), SW_STR_ARG(role->role));
-    struct sw_str id =
-        sw_arena_printf(arena, "@-%.*s-%s", SW_STR_ARG(role->role), position_of(t, post, d).p);
 
+    if (d->is_surveyed) {
+        survey_duty(t, d, post, OBJECT(t, {"personarea", place}, {"role", role->role}));
+        return;
+    }
     if (!d->has_ended)
-        table_emit_entry(t, "team", id,
-                         OBJECT(t, {"name", title}, {"leader", d->phone}, {"role", role->role}),
-                         SW_STR(""), place);
-    table_emit_entry(
-        t, "assignment", id,
-        OBJECT(t, {"area", place}, {"team", id}, {"from", d->from}, {"until", d->until}),
-        SW_STR(""), place);
+        table_emit_entry(
+            t, "team", SW_STR("@"),
+            described(t, d, post, role->role,
+                      OBJECT(t, {"name", title}, {"leader", d->phone}, {"role", role->role})),
+            SW_STR(""), place);
+    table_emit_entry(t, "assignment", SW_STR("@"),
+                     described(t, d, post, role->role,
+                               OBJECT(t, {"area", place}, {"team", SW_STR("@")}, {"from", d->from},
+                                      {"until", d->until})),
+                     SW_STR(""), place);
 }
 
 /* Returns a title that gives the role, in the language of the messages. */
@@ -288,11 +371,16 @@ static void emit_assignment(struct table_sheet *t, const struct duty *d, struct 
 {
     struct sw_str household = sw_arena_printf(&t->row_arena, "%.*s %.*s %.*s", SW_STR_ARG(number),
                                               SW_STR_ARG(head), SW_STR_ARG(sw_place_stem(village)));
-    struct sw_str id = sw_arena_printf(&t->row_arena, "@-%s", position_of(t, household, d).p);
 
-    table_emit_entry(t, "assignment", id,
-                     OBJECT(t, {"household", number}, {"cadre", d->phone}, {"from", d->from},
-                            {"until", d->until}),
+    if (d->is_surveyed) {
+        survey_duty(t, d, household,
+                    OBJECT(t, {"household", number}, {"personarea", village}, {SW_NAME_KEY, head}));
+        return;
+    }
+    table_emit_entry(t, "assignment", SW_STR("@"),
+                     described(t, d, household, SW_STR(""),
+                               OBJECT(t, {"household", number}, {"cadre", d->phone},
+                                      {"from", d->from}, {"until", d->until})),
                      head, village);
 }
 
@@ -340,23 +428,28 @@ static void emit_households(struct table_sheet *t, const struct duty *d)
 /* ---- rows --------------------------------------------------------------------------------- */
 
 /* Registers the row's cadre. Refuses the row if another name of the list has the same phone. */
-static void emit_cadre(struct table_sheet *t, struct sw_str name, struct sw_str phone)
+static void emit_cadre(struct table_sheet *t, const struct duty *d)
 {
     bool is_same;
-    const uint32_t first = table_seen(t, phone, sw_layout_normalise(&t->row_arena, name), &is_same);
+    const uint32_t first =
+        table_seen(t, d->phone, sw_layout_normalise(&t->row_arena, d->name), &is_same);
 
-    if (!is_same)
+    if (!is_same) {
         table_refuse(t, t->layout->staff_column[SW_STAFF_PHONE], _("line %s has the same number"),
                      table_line_text(t, first));
-    else if (first == 0 || first >= t->base + t->row.line || !names_households(t))
-        table_emit_entry(t, "cadre", phone, OBJECT(t, {"name", name}, {"phone", phone}), SW_STR(""),
-                         SW_STR(""));
+    } else if (d->is_surveyed) {
+        add_to_set(t, set_of(t, "namesakes", d->name), person_of(t, d));
+    } else if (link_of(t, d->phone)->size == 0 || !names_households(t)) {
+        table_emit_entry(t, "cadre", d->phone,
+                         described(t, d, SW_STR(""), SW_STR(""),
+                                   OBJECT(t, {"name", d->name}, {"phone", d->phone})),
+                         SW_STR(""), SW_STR(""));
+    }
 }
 
 static void emit_row(struct table_sheet *t, struct duty d)
 {
     const size_t *column = t->layout->staff_column;
-    struct sw_str name = table_filled(t, column[SW_STAFF_NAME]);
     struct sw_str written = table_number(t, column[SW_STAFF_PHONE], SW_FSTRING);
     char digits[SW_PHONE_SIZE] = "";
 
@@ -368,22 +461,27 @@ static void emit_row(struct table_sheet *t, struct duty d)
         table_refuse(t, SIZE_MAX,
                      _("this person would have neither a post nor a household, and could not log "
                        "in; add a role or the assigned households"));
+    d.name = table_filled(t, column[SW_STAFF_NAME]);
     d.phone = sw_str(digits);
     if (t->file->why.n == 0 && !d.has_ended)
-        emit_cadre(t, name, d.phone);
+        emit_cadre(t, &d);
     if (t->file->why.n > 0)
         return;
     emit_roles(t, &d);
     emit_households(t, &d);
+    /* The group of a phone counts the rows that have registered its person. */
+    if (t->file->why.n == 0 && !d.has_ended && !d.is_surveyed)
+        link_of(t, d.phone)->size++;
 }
 
 void table_survey_staff(struct table_sheet *t)
 {
-    const struct duty d = read_period(t);
+    struct duty d = read_period(t);
 
-    if (!d.has_ended && !d.is_future)
+    d.is_surveyed = true;
+    if (!d.has_ended)
         emit_row(t, d);
-    t->file->results.n = 0; /* only the positions are kept */
+    t->file->results.n = 0; /* a refusal is reported when the row is converted */
 }
 
 void table_convert_staff(struct table_sheet *t)

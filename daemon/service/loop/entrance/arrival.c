@@ -92,7 +92,8 @@ enum stage_result sw_entrance_resolve_names(struct incoming *in)
 {
     const struct sw_engine *e = in->service->engine;
     struct sw_offer *o = &in->offer;
-    const bool has_members = sw_json_get(o->tree, SW_MEMBER_IDNOS) != NULL;
+    const bool names_others = sw_json_get(o->tree, SW_MEMBER_IDNOS) != NULL ||
+                              sw_json_get(sw_json_get(o->tree, "data"), SW_STAFF_ROW) != NULL;
     struct sw_refused refused = {.why = SW_ACCEPTED};
     struct sw_str body = o->body;
 
@@ -105,7 +106,7 @@ enum stage_result sw_entrance_resolve_names(struct incoming *in)
         sw_service_reject(in->service, o, &refused);
         return STAGE_ANSWERED;
     }
-    if (has_members) /* their own rows may yet be refused, as after an erasure */
+    if (names_others) /* their own rows may yet be refused, as after an erasure */
         sw_offer_prune_identities(o, in->arena);
     return STAGE_GO_ON;
 }

@@ -7,6 +7,7 @@
 #include "base/crypto/crypt.h"
 #include "core/engine/submissions/application_queries.h"
 #include "core/model/events/imported.h"
+#include "core/model/register/references.h"
 #include "service/loop/service_internal.h"
 
 /* One text that is being pseudonymised. */
@@ -158,6 +159,8 @@ static void find_fields(struct scan *s)
     static const struct sw_field sender = {.name = {"from", 4}, .personal = SW_PERSONAL_PHONE};
     static const struct sw_field staff[] = {{.name = {"name", 4}, .personal = SW_PERSONAL_STAFF},
                                             {.name = {"phone", 5}, .personal = SW_PERSONAL_PHONE}};
+    static const struct sw_field listed = {
+        .name = {SW_STAFF_NAME_KEY, sizeof(SW_STAFF_NAME_KEY) - 1}, .personal = SW_PERSONAL_STAFF};
     static const struct sw_field form[] = {{.name = {"name", 4}, .personal = SW_PERSONAL_NAME},
                                            {.name = {"phone", 5}, .personal = SW_PERSONAL_PHONE},
                                            {.name = {"text", 4}, .personal = SW_PERSONAL_TEXT}};
@@ -179,6 +182,9 @@ static void find_fields(struct scan *s)
     add_fields(s, SW_STR(SW_APPLICATION_CONFIRM), &form[1], 1);
     if (s->type.n > 0 || sw_str_has(s->text, "\"registry.")) {
         add_fields(s, SW_STR("registry.cadre"), staff, SW_COUNTOF(staff));
+        add_fields(s, SW_STR("registry.cadre"), &listed, 1);
+        add_fields(s, SW_STR("registry.team"), &listed, 1);
+        add_fields(s, SW_STR("registry.assignment"), &listed, 1);
         add_fields(s, SW_STR("registry.household"), schema->household_fields,
                    schema->n_household_fields);
         add_fields(s, SW_STR("registry.person"), schema->person_fields, schema->n_person_fields);

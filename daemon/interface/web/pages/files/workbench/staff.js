@@ -62,9 +62,12 @@ const Leave = () => html`
 const Successor = () =>
   html`<${Field} label="交给谁" name="to" required hint="姓名或手机号；新来的人请先新增" />`;
 
+/** @param {{person?: Partial<Person>}} props */
+const Heir = ({ person = {} }) => !!person.household_count && html`<${Successor} />`;
+
 /**
  * Each form has a title, its operation, its fields and a note.
- * @type {Record<string, [string, `staff/${'set' | 'leave' | 'hand-over'}`, Function, string]>}
+ * @type {Record<string, [string, `staff/${'set' | 'leave' | 'hand-over' | 'remove'}`, Function, string]>}
  */
 const forms = {
   add: ['新增人员', 'staff/set', Contact, '新增以后，再给他安排岗位或转交帮扶户。'],
@@ -75,6 +78,12 @@ const forms = {
     'staff/hand-over',
     Successor,
     `他的全部帮扶户和在办的预警都交给这个人。${IS_REPORTED}`,
+  ],
+  remove: [
+    '删除',
+    'staff/remove',
+    Heir,
+    `他不再收到短信，也不能登录。帮扶户交给接手的人；岗位空缺，在办的预警由同岗位的人或上一级接手。${IS_REPORTED}`,
   ],
 };
 
@@ -170,6 +179,7 @@ function People({ at: { text, trail }, go, open }) {
                 />
               `
             }
+            ${button('remove', p)}
           `,
         },
       })}
@@ -219,7 +229,7 @@ function PostsEditor({ area, shown, close }) {
     });
   return html`
     <p class="dim">
-      换人就改那一行的姓名和手机号，新来的人会自动登记。在办的预警跟着岗位走。${me.title && IS_REPORTED}
+      换人就改那一行的姓名和手机号，新来的人会自动登记；只改手机号，算本人换号。在办的预警跟着岗位走。${me.title && IS_REPORTED}
     </p>
     <${Form} label="提交" run=${run} close=${close}>
       ${rows.map(
