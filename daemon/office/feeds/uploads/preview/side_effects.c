@@ -4,13 +4,14 @@
  */
 #include "core/model/events/imported.h"
 #include "core/model/register/facts.h"
+#include "core/model/register/retraction.h"
 #include "findings_internal.h"
 #include "office/feeds/uploads/preview/consequence.h"
 #include <stdlib.h>
 
 static bool is_in_use(const struct sw_registry *r, uint32_t area)
 {
-    return r->area[area].is == area;
+    return r->area[area].is == area && !sw_area_is_removed(r, area);
 }
 
 void sw_side_effects_begin(struct sw_findings *f)
