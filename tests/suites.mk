@@ -30,7 +30,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             feeds/changing-rows \
             feeds/corrupted-tables feeds/county-files feeds/department-lists feeds/feed-quality \
             feeds/inbox feeds/list-parts feeds/outdated-sources feeds/real-tables \
-            feeds/refused-rows feeds/sequence-gaps feeds/subscribe \
+            feeds/refused-rows feeds/sequence-gaps feeds/subscribe feeds/table-properties \
             feeds/upload-preview feeds/workbooks feeds/zeromq-connections harness/check-all \
             interface/error-codes interface/guide interface/help interface/installed-cli \
             interface/irreversible-commands interface/list-filters interface/manual \

@@ -742,7 +742,8 @@ const struct sw_operation sw_upload_operations[] = {
              N_("load past data: each event counts at its own time, nothing is sent"),
              .type = SW_ARG_FLAG},
             {"confirm", NULL,
-             N_("store the rows right after the dry run, unless the register changes suspiciously"),
+             N_("store the rows right after the dry run, unless they have side effects on the "
+                "register"),
              .type = SW_ARG_FLAG},
             {"subscription", "NAME", N_("the file is a complete read of this subscription"),
              .type = SW_ARG_TEXT},

@@ -20,7 +20,7 @@ load() {
 }
 
 levels() { items household list | jq -r '"\(.household.id) \(.level.name // "none")"' | sort; }
-places() { shouwang workbench map --format json | jq -r '.area_totals[].area.full_name' | sort; }
+places() { shouwang workbench map --format json | jq -r '.area_totals[] | "\(.name) \(.household_count)"' | sort; }
 # Everything but the ids that the daemon invents, and the times and order of arrival.
 county() {
     levels
