@@ -87,6 +87,13 @@ static int64_t spoken(struct sw_str s)
 
 /* ---- amounts ------------------------------------------------------------------------------ */
 
+/* Works like sw_cell_number(), which does not check what follows a decimal point. */
+static struct sw_str number_of(struct sw_str s, int64_t shift, char out[SW_CELL_NUMBER_SIZE])
+{
+    s = sw_cell_number(s, shift, out);
+    return sw_double_parse(s, &(double){0}) ? s : SW_STR("");
+}
+
 /* Removes a period or a measure, if it is that of `meaning`. */
 static void take_measure(struct sw_str *s, struct sw_str meaning)
 {
@@ -97,7 +104,7 @@ static void take_measure(struct sw_str *s, struct sw_str meaning)
         take_front(s, WORDS("每年", "一年", "全年", "年"));
         take_end(s, WORDS("/年", "每年", "一年"));
     } else if (sw_str_has(meaning, "月")) {
-        take_front(s, WORDS("每月", "每个月", "一个月", "月薪", "月"));
+        take_front(s, WORDS("每月", "每个月", "月薪", "月"));
         take_end(s, WORDS("/月", "每月", "每个月"));
         if (sw_str_ends(*s, SW_STR("一个月")) && s->n > strlen("十一个月"))
             sw_str_drop_end(s, "一个月");
@@ -136,7 +143,7 @@ static struct sw_str put_whole(int64_t value, char out[SW_CELL_NUMBER_SIZE])
 struct sw_str sw_typed_number(struct sw_str cell, struct sw_str meaning, int64_t shift,
                               char out[SW_CELL_NUMBER_SIZE])
 {
-    struct sw_str s = sw_cell_number(cell, shift, out);
+    struct sw_str s = number_of(cell, shift, out);
     char buffer[CELL_BYTES], digits[SW_CELL_NUMBER_SIZE];
     struct sw_str rest;
 
@@ -148,16 +155,16 @@ struct sw_str sw_typed_number(struct sw_str cell, struct sw_str meaning, int64_t
     take_vagueness(&s);
     rest = s;
     if (take_end(&rest, WORDS("千", "k", "K")) && !sw_str_has(rest, "万") &&
-        sw_cell_number(rest, 3, out).n > 0)
-        return sw_cell_number(rest, 3, out);
+        number_of(rest, 3, out).n > 0)
+        return number_of(rest, 3, out);
     if (take_end(&s, WORDS("w", "W")))
-        return sw_cell_number(s, 4, out);
-    rest = sw_cell_number(s, shift, out);
+        return number_of(s, 4, out);
+    rest = number_of(s, shift, out);
     if (rest.n > 0)
         return rest;
     if (sw_str_has(s, "万") || sw_str_has(s, "千") || sw_str_has(s, "百"))
         shift = 0;
-    return sw_cell_number(put_whole(spoken(s), digits), shift, out);
+    return number_of(put_whole(spoken(s), digits), shift, out);
 }
 
 /* ---- counts ------------------------------------------------------------------------------- */

@@ -286,10 +286,12 @@ const NearestLayouts = ({ layouts, choose }) =>
 
 /**
  * Shows the first rows of the upload `record`, which no layout fits, and asks what they mean. Then
- * calls `retry` with the layout that the clerk has chosen or saved.
- * @param {{record: Result<'upload/show'>, retry: (layout: string) => Promise<void>}} props
+ * calls `retry` with the layout that the clerk has chosen or saved. With `isPart`, the rest of the
+ * file is read, and with `isImported` it is stored already.
+ * @param {{record: Result<'upload/show'>, retry: (layout: string) => Promise<void>,
+ *   isPart?: boolean, isImported?: boolean}} props
  */
-export function Matching({ record, retry }) {
+export function Matching({ record, retry, isPart, isImported }) {
   const [sheetNumber, setSheet] = useState('0');
   const [event, setEvent] = useState('');
   const sample = useData('upload/columns', { upload: record.upload }, { live: false });
@@ -302,9 +304,9 @@ export function Matching({ record, retry }) {
   }
   return html`
     <p role="status">
-      <b>还不认得这种表，所以没有导入。</b>
+      ${!isPart && html`<b>还不认得这种表，所以没有导入。</b>`}
       说一次每一列是什么，以后同样的表就自动认得了。
-      <${Action} label="再读一次" run=${() => retry('').then(() => '')} />
+      ${!isPart && html`<${Action} label="再读一次" run=${() => retry('').then(() => '')} />`}
     </p>
     ${loaded(sample, ({ sheets }) =>
       loaded(kinds, ({ table_kinds: types }) => {
@@ -327,7 +329,7 @@ export function Matching({ record, retry }) {
                 label="哪张工作表"
                 value=${sheetNumber}
                 set=${setSheet}
-                options=${sheets.map((s, i) => ({ name: String(i), label: s.sheet }))}
+                options=${sheets.map((s, i) => ({ name: String(i), label: isPart ? `${s.sheet} 第${s.line}行起` : s.sheet }))}
               />
             `
           }
@@ -335,7 +337,7 @@ export function Matching({ record, retry }) {
             <summary>表里有${preview.length}列，表头在第${sheet.line}行</summary>
             ${table({ label: '表里的列', rows: preview, columns: { '表头…': 'title', '前几行…': 'cells' } })}
           </details>
-          ${!type && html`<${NearestLayouts} layouts=${sheet.nearest_layouts} choose=${retry} />`}
+          ${!type && !isImported && html`<${NearestLayouts} layouts=${sheet.nearest_layouts} choose=${retry} />`}
           <${KindChoice}
             types=${types}
             likely=${likelyKinds(types, record.name, sheet.titles)}

@@ -169,6 +169,19 @@ export function useRefused(args) {
     const drop = label =>
       html`<${Action} label=${label} asks="原因" run=${reason => dropRows([row], reason)} />`;
     const id = `refused ${row.number}`;
+    const [, file, line] = row.event_id.match(/(.*):(\d+)$/) || [];
+    if (!row.cells && row.endpoint === 'upload' && row.detail && file)
+      return {
+        id,
+        who: html`第${line}行<small class="below" translate="no">${file}</small>`,
+        what: html`
+          <span class="bad" translate="no">${row.detail}</span>
+          <small class="below">
+            没有读的表，请到<a href="#upload">上传</a>页查看这份文件，对应表头；已经存入的行要改，请撤回这份文件，改好再传。
+          </small>
+        `,
+        actions: drop('不用再管'),
+      };
     if (!row.cells)
       return {
         id,
@@ -182,7 +195,6 @@ export function useRefused(args) {
         `,
         actions: drop('不要这一条'),
       };
-    const [, file, line] = row.event_id.match(/(.*):(\d+)$/) || [];
     const person = row.cells.find(c => /姓名|申请人/.test(c.title));
     const isOpen = opened === row.number;
     return {
