@@ -12,6 +12,7 @@
 #include "core/model/events/imported.h"
 #include "office/tables/rows/register_cells.h"
 #include <assert.h>
+#include <shouwang/base/pseudonym.h>
 
 static const struct register_kind {
     const char *name;
@@ -178,7 +179,8 @@ static void put_cell(struct table_sheet *t, struct sw_jw *w, const struct sw_fie
     struct sw_json v = text;
     struct sw_err why;
     bool has_facts = entity == SW_EHOUSEHOLD || entity == SW_EPERSON;
-    bool is_typed = f != NULL && f->type != SW_FSTRING && f->type != SW_FPERSON;
+    bool is_typed = f != NULL && f->type != SW_FPERSON &&
+                    (f->type != SW_FSTRING || f->personal == SW_PERSONAL_PHONE);
     bool is_read;
 
     if (has_facts && (sw_is_unknown_word(text.text) ||
@@ -197,7 +199,7 @@ static void put_cell(struct table_sheet *t, struct sw_jw *w, const struct sw_fie
     } else if (v.kind == SW_JNULL) {
         return;
     } else if (!is_read && is_typed && is_detail(t, f, i)) {
-        table_note_unread(t, i);
+        table_note_lost_value(t, i, f);
         return;
     }
     sw_jw_key_str(w, t->top[0].field[i]);

@@ -59,7 +59,7 @@ is "$(open_rows .event_id | wc -w)" 4 "the same file again adds no entries"
 is "$(cat "$work"/data/shouwang.db* | grep -a -c "${tang%4}5")" 0 "the database holds no cell in the clear" 
 
 number() { items event rejected | jq -r "select(.event_id == \"补报.csv:$1\") | .number"; }
-like "$(shouwang event correct "$(number 4)" 个人支付金额=十 2>&1)" "column 个人支付金额: an amount is expected" "a wrong correction is refused"
+like "$(shouwang event correct "$(number 4)" 个人支付金额=十几 2>&1)" "column 个人支付金额: an amount is expected" "a wrong correction is refused"
 like "$(shouwang event correct "$(number 3)" 医疗费总额=31 2>&1)" "check digit" "also by the daemon"
 shouwang event correct "$(number 4)" 个人支付金额=10 2>/dev/null
 ok $? "one row is corrected in place"
