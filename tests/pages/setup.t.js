@@ -47,6 +47,12 @@ await test('clerk: name the county, and load the national export and the cadre l
   await upload('国家系统');
   await screen('register', '清岭县的2个乡镇、2个村、3户');
   await page.getByText('填上本县的区划代码').click();
+  await page.getByLabel(/^区划代码/).fill('610990');
+  await tap(page, '保存代码');
+  await confirm('areas');
+  await sees(page, '区划代码是610990');
+  await page.reload();
+  await page.getByText('填错了可以改').click();
   await page.getByLabel(/^区划代码/).fill('610999');
   await tap(page, '保存代码');
   await confirm('areas');

@@ -303,8 +303,11 @@ await test('an import is retracted, and its file can be imported again', async (
   await reload(page);
   const rows = page.getByRole('row').filter({ hasText: '十二月.csv' });
   await tap(rows, '撤回这份文件');
-  await rows.getByLabel('原因').fill('月份不对');
-  await rows.getByLabel('原因').press('Enter');
+  const preview = page.getByLabel('撤回以前先看');
+  await sees(preview, '去掉1条记录');
+  await tap(preview, '确认撤回');
+  await preview.getByLabel('原因').fill('月份不对');
+  await preview.getByLabel('原因').press('Enter');
   await sees(page, '已撤回');
   await reload(page);
   await sees(rows, '已撤回：周正 月份不对');

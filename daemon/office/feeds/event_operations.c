@@ -31,69 +31,6 @@ static enum sw_status drop_pending(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-#define RETRACTED(FIELD, FIELD_IF)                                                                 \
-    FIELD_IF(file != NULL, "imported", OBJECT(sw_import_type),                                     \
-             sw_import_put(sw_call_result(call), file), "已撤回", "RETRACTED")
-
-/* Says what `event retract` has done, with a note on each later import of the same type, which may
- * have to be imported again. */
-static enum sw_status report_retraction(struct sw_call *call)
-{
-    const struct sw_engine *e = sw_call_engine(call);
-    const struct sw_import *file = NULL;
-    uint32_t i = sw_n_imports(e);
-    char id[SW_MATCH_SIZE];
-
-    while (file == NULL && i > 0) {
-        sw_match_id_format(sw_import_get(e, --i)->id, id);
-        if (sw_str_is(sw_arg(call, "import"), id))
-            file = sw_import_get(e, i);
-    }
-    SW_PUT_FIELDS(sw_call_result(call), RETRACTED);
-    if (file == NULL)
-        return SW_STATUS_OK;
-    sw_call_note(call,
-                 _("import %s is retracted: %u events no longer count\n"
-                   "Orange and red cases stay open. The corrected file can be imported now.\n"
-                   "Please check the cases that stay open: shouwang case list --retracted %s"),
-                 id, file->events, id);
-    if (file->permanent > 0)
-        sw_call_note(call, _("%u rows merged households or gave areas new codes; that stays"),
-                     file->permanent);
-    while (++i < sw_n_imports(e)) {
-        const struct sw_import *later = sw_import_get(e, i);
-
-        sw_match_id_format(later->id, id);
-        if (later->retracted == 0 && later->type == file->type)
-            sw_call_note(call,
-                         _("import %.*s came later: if it repeats rows of the retracted file, "
-                           "import it again"),
-                         SW_STR_ARG(sw_str(id)));
-    }
-    return SW_STATUS_OK;
-}
-
-static enum sw_status retract(struct sw_call *call)
-{
-    char id[SW_MATCH_SIZE];
-    uint64_t number;
-
-    if (sw_match_id_parse(sw_arg(call, "import"), &number)) {
-        sw_match_id_format(number, id);
-        sw_import_id_key(sw_call_registry(call), id);
-        sw_arg_set(call, "import", sw_str(id));
-    }
-    /* Retracting a staff list brings back earlier phones and posts, and with them permissions. */
-    if (!sw_call_acts_alone(call) && sw_match_id_parse(sw_arg(call, "import"), &number) &&
-        sw_import_has_changed_staff(sw_call_engine(call), number))
-        return sw_call_fail(call, SW_STATUS_FORBIDDEN,
-                            _("only the operator can retract a list of staff"));
-    sw_call_submit(call, SW_IMPORT_RETRACT, sw_call_subject(call, "import", sw_arg(call, "import")),
-                   SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")}));
-    sw_call_then(call, report_retraction);
-    return SW_STATUS_OK;
-}
-
 /* clang-format off */
 #define REJECTED_FILTER                                                                            \
     {"feed", "FEED", N_("only inputs of this feed"), .kind = "feed"},                              \
@@ -115,13 +52,16 @@ const struct sw_operation sw_event_operations[] = {
         .args = SW_ARGS({"import", "FILE|IMPORT",
                          N_("the id in `upload list` or, on the command line, the unchanged file"),
                          .is_required = true, .is_positional = true},
-                        SW_ARGS_SIGNED),
+                        SW_ARGS_SIGNED,
+                        {"dry_run", NULL, N_("only check the command and describe its effect"),
+                         .type = SW_ARG_FLAG}),
         .example = "医保局10月.csv --by 王芳 --reason 金额单位是分",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .needs_fresh_login = true,
-        .handler = retract,
-        .result = SW_RESULT(RETRACTED),
+        .audit = "list/imports",
+        .handler = sw_event_retract,
+        .result = &sw_retraction_type,
     },
     {
         .name = "event pending",

@@ -52,6 +52,9 @@ extern const struct sw_result_type sw_entity_type;
 extern const struct sw_result_type sw_import_type;
 /* Writes what the engine knows about an imported file. */
 void sw_import_put(const struct sw_result *out, const struct sw_import *f);
+/* Handles `event retract` and its dry run, whose result has the type sw_retraction_type. */
+enum sw_status sw_event_retract(struct sw_call *call);
+extern const struct sw_result_type sw_retraction_type;
 /* Checks whether a file that is not retracted changed staff, teams, assignments or leave. */
 bool sw_import_has_changed_staff(const struct sw_engine *e, uint64_t id);
 

@@ -445,15 +445,15 @@ static void put_kinds(const struct sw_result *out, unsigned int kinds)
     FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE", .is_rare = true)                \
     FIELD_IF(true, "consequences", LIST(CHOICE(sw_consequence_kind_type)),                         \
              put_kinds(out, c->kinds), "变化", "CONSEQUENCES", .is_rare = true)                    \
-    FIELD_IF(has_level, "level_before", LEVEL, out->rules->level[c->before.level].name, "导入前",  \
+    FIELD_IF(has_level, "level_before", LEVEL, out->rules->level[c->before.level].name, "原来",    \
              "BEFORE", .is_rare = true)                                                            \
-    FIELD_IF(has_level, "level", LEVEL, out->rules->level[c->after.level].name, "导入后", "AFTER", \
+    FIELD_IF(has_level, "level", LEVEL, out->rules->level[c->after.level].name, "以后", "AFTER",   \
              .is_rare = true)                                                                      \
     FIELD_IF(c->detail.n > 0, "detail", TEXT, sw_buf_view(&c->detail), "详情", "DETAIL",           \
              .is_rare = true)
 
 static const struct sw_result_type family_type = {SW_FIELDS(FAMILY)};
-static const struct sw_result_type entry_type = {
+const struct sw_result_type sw_consequence_type = {
     "Consequence", .base = &family_type,
     SW_MEMBERS(SW_MEMBER_IF_ANY("sheet", TEXT, "工作表", "SHEET", .is_rare = true),
                SW_MEMBER_IF_ANY("line", INTEGER, "行", "LINE", .is_rare = true),
@@ -578,7 +578,7 @@ static void each_entry(struct sw_listing *l)
 }
 
 const struct sw_resource sw_consequence_resource = {
-    .type = &entry_type,
+    .type = &sw_consequence_type,
     .put = put_entry,
     .each = each_entry,
     SW_FILTERS({{"kind", "KIND",

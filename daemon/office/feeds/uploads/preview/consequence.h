@@ -48,6 +48,8 @@ void sw_consequences_add_refusal(struct sw_consequences *all, struct sw_str row)
 /* Returns a cadre's name and phone, in the view's arena. */
 struct sw_str sw_cadre_with_phone(struct sw_engine *view, uint32_t cadre);
 
+/* The type of the items of sw_consequence_resource. */
+extern const struct sw_result_type sw_consequence_type;
 /* The listing's context is a struct sw_buf with the `entries`. */
 extern const struct sw_resource sw_consequence_resource;
 

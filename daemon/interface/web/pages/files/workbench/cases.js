@@ -60,6 +60,7 @@ const filtersOf = ({
   only,
   storm,
   withdrawable,
+  retracted,
   sort,
 }) => ({
   search,
@@ -70,6 +71,7 @@ const filtersOf = ({
   role,
   only,
   withdrawable,
+  retracted,
   storm,
   sort: sort || (only === 'held' || storm ? 'rank' : undefined),
 });
@@ -165,11 +167,16 @@ async function save(filter) {
 }
 
 /**
- * Counts the cases that a wrong file or rule has left. Above their list, it offers to withdraw them.
- * @param {{days?: string, go: PageProps['go']}} props
+ * Counts the cases that a wrong file or rule has left. Above their list, it offers to withdraw them,
+ * or only those of the families in the import `retracted`.
+ * @param {{days?: string, retracted?: string, go: PageProps['go']}} props
  */
-function Withdrawal({ days, go }) {
-  const { data } = useData('case/list', { withdrawable: days || WITHDRAWAL_DAYS, limit: 1 });
+function Withdrawal({ days, retracted, go }) {
+  const { data } = useData('case/list', {
+    withdrawable: days || WITHDRAWAL_DAYS,
+    retracted,
+    limit: 1,
+  });
   const count = data ? data.total : 0;
   if (!days)
     return (
@@ -191,13 +198,16 @@ function Withdrawal({ days, go }) {
         set=${withdrawable => go({ withdrawable })}
       />
       <p>下面的个案，预警的原因已经不在，也还没有人核实。有不该撤的，先答复那一件。</p>
+      <p class="dim">
+        ${retracted ? '只列撤回的那份文件涉及的户。' : html`只撤一份文件的，到<a href="#upload">导入表格</a>点它的“要核对的个案”。`}
+      </p>
       <div class="row">
         <${Action}
           main
-          label="提请撤销全县这${count}件"
+          label="提请撤销${retracted ? '这份文件的' : '全县这'}${count}件"
           disabled=${count === 0}
           asks="原因"
-          run=${reason => submit('case/withdraw', { days: Number(days), reason })}
+          run=${reason => submit('case/withdraw', { days: Number(days), retracted, reason })}
         />
         <a href="#cases">看全部</a>
       </div>
@@ -245,7 +255,7 @@ export function Cases({ at, go, map }) {
   const stages = Object.fromEntries(me.stages.map(s => [s.name, s.label]));
   return html`
     ${can('resolve') && html`<${HeldStorms} />`}
-    ${can('resolve') && html`<${Withdrawal} days=${at.withdrawable} go=${change} />`}
+    ${can('resolve') && html`<${Withdrawal} days=${at.withdrawable} retracted=${at.retracted} go=${change} />`}
     ${loaded(map, ({ area_totals }) => html`<${Distribution} areas=${area_totals} at=${at} go=${change} />`)}
     <${Card}>
       <form

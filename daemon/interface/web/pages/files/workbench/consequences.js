@@ -21,7 +21,7 @@ const levelOf = level =>
   level && (level.name === 'none' ? level.label : html`<${Level} level=${level} />`);
 
 /** @param {Item<'upload/preview'>[]} rows */
-const familyTable = rows =>
+export const familyTable = rows =>
   table({
     label: '有变化的户',
     rows,

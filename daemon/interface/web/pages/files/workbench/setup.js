@@ -93,7 +93,8 @@ function Files({ title, prompt, loaded, remedy, rest, more, children }) {
 const hasProvisionalCode = s => countyOf(s).code.startsWith('99');
 
 /**
- * Asks for the county's real code, and imports it as a table of areas with one row.
+ * Asks for the county's real code, and imports it as a table of areas with one row. Every code gets
+ * the same early date, so that it corrects one that was mistyped.
  * @param {{s: Checks, add: AddFiles}} props
  */
 function CountyCode({ s, add }) {
@@ -101,13 +102,17 @@ function CountyCode({ s, add }) {
   const save = async ({ code }) =>
     add([
       new File(
-        [`code,name,replaces\n${code}000000,${countyOf(s).name},${countyOf(s).code}\n`],
+        [
+          `code,name,replaces,from\n${code}000000,${countyOf(s).name},${countyOf(s).code},2000-01-01\n`,
+        ],
         'areas.csv'
       ),
     ]);
   return html`
     <details>
-      <summary>填上本县的区划代码，才收得到气象预警</summary>
+      <summary>
+        ${hasProvisionalCode(s) ? '填上本县的区划代码，才收得到气象预警' : `本县的区划代码是${countyOf(s).code.slice(0, 6)}，填错了可以改`}
+      </summary>
       <${Form} label="保存代码" run=${save}>
         <${Field}
           label="区划代码"
@@ -128,7 +133,7 @@ const Register = ({ s, step }) => html`
     title="农户名册"
     prompt="把导出的人员名单拖到这里"
     rest=${s.household_count > 0 && html`<${Name} s=${s} step=${step} />`}
-    more=${add => hasProvisionalCode(s) && html`<${CountyCode} s=${s} add=${add} />`}
+    more=${add => s.area && html`<${CountyCode} s=${s} add=${add} />`}
     loaded=${s.household_count > 0 && `名册里现有${countyOf(s).name}的${s.township_count}个乡镇、${s.village_count}个村、${s.household_count}户。`}
   >
     <p>

@@ -10,7 +10,6 @@ import {
   Pager,
   Progress,
   loaded,
-  pageArgs,
   pageOf,
   table,
 } from './components.js';
@@ -20,6 +19,7 @@ import { minute } from './format.js';
 import { Matching, SavedLayouts, forget } from './matching.js';
 import { ImportNotifications } from './notifications.js';
 import { RefusedRows } from './refused.js';
+import { CasesToCheck, Retraction, RetractionPreview } from './retraction.js';
 import { awaitsConfirmation, follow, isFinal, send } from './sending.js';
 import { WholeList } from './whole.js';
 
@@ -531,56 +531,21 @@ export function Uploader({
 const contentOf = ({ event_type, entities }) =>
   entities.length > 0 ? `名册：${entities.map(e => e.label).join('、')}` : event_type.label;
 
-/** @param {{imported: Schema<'Import'>}} props */
-function Retraction({ imported: f }) {
-  /** @param {string} reason */
-  const run = reason =>
-    post('event/retract', { import: f.import, reason }).then(
-      () =>
-        '已撤回。橙色、红色的个案留着，可以在“预警列表”里成批撤销。这些户还没办结的个案见“要核对的个案”。请导入改好的文件；后来的文件里有相同行的，也请再导一次。'
-    );
-  return f.retracted_at
-    ? `${minute(f.retracted_at)} 已撤回：${f.by} ${f.reason}`
-    : f.has_changed_staff
-      ? '干部名单不能在这里撤回，请导入改好的名单'
-      : html`<${Action} label="撤回这份文件" asks="原因" run=${run} />`;
-}
-
-/** @param {HTMLElement | null} heading */
-const reveal = heading => void (heading && heading.scrollIntoView({ block: 'center' }));
-
-/** @param {{upload: Item<'upload/list'>}} props */
-function CasesToCheck({ upload }) {
-  const [trail, go] = useState('');
-  const args = { retracted: upload.import, ...pageArgs(trail) };
-  return html`
-    <h3 ref=${reveal}>撤回“${titleOf(upload) || minute(upload.at)}”后要核对的个案</h3>
-    <p>预警的原因已经不在的橙色、红色个案，可以<a href="#cases?withdrawable=90">成批撤销</a>。</p>
-    ${loaded(
-      useData('case/list', args, { seconds: 5 }),
-      page => html`
-        ${table({
-          label: '要核对的个案',
-          rows: page.items,
-          none: '这份文件涉及的户没有未办结的个案。',
-          columns: {
-            '编号': c => html`<a href="#case/${c.case}">${c.case}</a>`,
-            '农户': c => `${c.area ? c.area.name : ''} ${c.household ? c.household.name : ''}`,
-            '现在': c => `${c.level.label} ${c.state.label}`,
-          },
-        })}
-        <${Pager} page=${page} trail=${trail} go=${go} />
-      `
-    )}
-  `;
-}
-
 /** @param {{uploads: Uploads, open: Open}} props */
 function History({ uploads, open }) {
   const [retracted, show] = useState(/** @type {Item<'upload/list'> | undefined} */ (undefined));
   const [trail, go] = useState('');
+  const [rehearsed, rehearse] = useState(
+    /** @type {{id: string, preview: Schema<'RetractionPreview'>} | undefined} */ (undefined)
+  );
+  /** @param {string | undefined} id */
+  const nameOf = id => {
+    const u = uploads.data && uploads.data.items.find(other => other.import === id);
+    return u ? titleOf(u) || minute(u.at) : '另一份文件';
+  };
   return html`
-    ${retracted && html`<${CasesToCheck} key=${retracted.import} upload=${retracted} />`}
+    ${rehearsed && html`<${RetractionPreview} key=${rehearsed.id} ...${rehearsed} nameOf=${nameOf} close=${() => rehearse(undefined)} />`}
+    ${retracted && html`<${CasesToCheck} key=${retracted.import} upload=${retracted} title=${nameOf(retracted.import)} />`}
     <h3>
       导入过的文件${' '}
       <small>导错了就撤回，90天内都可以</small>
@@ -610,7 +575,11 @@ function History({ uploads, open }) {
               }
               ${
                 u.imported &&
-                html`<${Retraction} key=${u.imported.import} imported=${u.imported} />`
+                html`<${Retraction}
+                  key=${u.imported.import}
+                  imported=${u.imported}
+                  show=${preview => rehearse({ id: u.import || '', preview })}
+                />`
               }
               ${
                 u.imported &&
