@@ -58,6 +58,27 @@ static bool fail_rounded(struct sw_err *why, struct sw_str cell)
     return false;
 }
 
+/* Writes out a number such as 1.25005E+04, which has an exponent but has lost no digit before the
+ * decimal point. Returns any other cell unchanged. */
+static struct sw_str without_exponent(struct sw_str cell, char out[SW_CELL_NUMBER_SIZE])
+{
+    enum { KEPT_DIGITS = 15 };
+    const size_t decimals = cell.n > 2 && cell.p[1] == '.' ? sw_digits_at(cell, 2) : 0;
+    const char *point;
+    size_t power = 0;
+
+    if (decimals == 0 || decimals >= KEPT_DIGITS || !sw_cell_is_scientific(cell))
+        return cell;
+    for (size_t i = 2 + decimals; i < cell.n && power <= decimals; i++)
+        power = is_digit(cell.p[i]) ? 10 * power + (size_t)(cell.p[i] - '0') : power;
+    if (power > decimals)
+        return cell;
+    point = cell.p + 2 + power;
+    snprintf(out, SW_CELL_NUMBER_SIZE, "%c%.*s%s%.*s", cell.p[0], (int)power, cell.p + 2,
+             power < decimals ? "." : "", (int)(decimals - power), point);
+    return sw_str(out);
+}
+
 /* ---- codes -------------------------------------------------------------------------------- */
 
 /* Checks for an 18-digit identity number that a spreadsheet rounded to 15 digits: it ends in 000
@@ -115,6 +136,8 @@ bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str c
 
     if (is_error(s))
         return fail_formula_error(why, s);
+    if (sw_cell_is_scientific(s) && type == SW_FSTRING)
+        s = without_exponent(s, sw_arena_alloc(arena, SW_CELL_NUMBER_SIZE));
     /* Strip the ".0" from a code that was exported as a float, such as 610999101201.0. */
     if (is_decimal(s))
         s.n -= 2;
@@ -135,8 +158,9 @@ bool table_fen(const struct sw_field *f, struct sw_str cell, int64_t shift, int6
 {
     /* A bound far above any real amount, so that a sum of columns cannot overflow. */
     const int64_t most = INT64_MAX / 1024;
-    char text[SW_CELL_NUMBER_SIZE];
+    char text[SW_CELL_NUMBER_SIZE], plain[SW_CELL_NUMBER_SIZE];
 
+    cell = without_exponent(cell, plain);
     if (sw_cell_is_scientific(cell))
         return fail_rounded(why, cell);
     if (sw_cell_is_share(cell) ||
@@ -353,6 +377,8 @@ static bool convert(struct sw_arena *arena, const struct sw_layout *l,
     if (is_error(cell))
         return fail_formula_error(why, cell);
     out->text = cell;
+    if (sw_cell_is_scientific(cell))
+        out->text = cell = without_exponent(cell, sw_arena_alloc(arena, SW_CELL_NUMBER_SIZE));
     if (sw_cell_is_scientific(cell))
         return fail_rounded(why, cell);
     return c->field->personal != SW_PERSONAL_PHONE || read_phone(arena, cell, out, why);

@@ -30,10 +30,15 @@ static void add_reason(struct sw_buf *why, struct sw_str reason)
     sw_buf_printf(why, "%s%.*s", why->n > 0 ? "; " : "", SW_STR_ARG(reason));
 }
 
+static bool is_number(const struct sw_field *f)
+{
+    return f->type == SW_FMONEY || f->type == SW_FINT || f->type == SW_FNUMBER;
+}
+
 void table_note_lost_value(struct table_sheet *t, size_t cell, const struct sw_field *f)
 {
     table_note_unread(t, cell);
-    if (f->type == SW_FMONEY || f->type == SW_FINT || f->type == SW_FNUMBER)
+    if (is_number(f))
         t->lost_cell = cell + 1;
 }
 
@@ -111,6 +116,25 @@ static void check_watched(struct table_sheet *t, struct sw_buf *why)
     }
 }
 
+/* Reads the numbers of a head's row again, because the household's facts come from the survey. */
+static void recheck_household(struct table_sheet *t)
+{
+    const struct sw_layout *l = t->layout;
+
+    if (l->n_head > 0 && table_has(t, l->head->column) &&
+        table_meets(t, l->head, l->n_head) == NULL)
+        return;
+    for (size_t i = 0; i < l->n_columns; i++) {
+        const struct sw_layout_column *c = &l->column[i];
+        const bool is_own = c->field != NULL && is_number(c->field) && !c->is_auxiliary &&
+                            !c->is_of_member && !sw_field_is_essential(c->field);
+        const size_t source = is_own ? table_source(t, i) : SIZE_MAX;
+
+        if (source != SIZE_MAX)
+            table_field(t, source, &(struct sw_json){0});
+    }
+}
+
 void table_check_doubts(struct table_sheet *t)
 {
     struct sw_buf why = {0};
@@ -121,6 +145,8 @@ void table_check_doubts(struct table_sheet *t)
         count_under(t, what);
         add_reason(&why, what);
     }
+    if (t->layout != NULL && t->layout->kind == SW_LAYOUT_RESIDENTS)
+        recheck_household(t);
     if (t->lost_cell > 0) {
         what = sw_arena_printf(&t->row_arena,
                                _("column %.*s is not understood; the row counts without it, so its "

@@ -21,6 +21,7 @@ import { ImportNotifications } from './notifications.js';
 import { RefusedRows } from './refused.js';
 import { CasesToCheck, Retraction, RetractionPreview } from './retraction.js';
 import { awaitsConfirmation, follow, isFinal, send } from './sending.js';
+import { Unread } from './unread.js';
 import { WholeList } from './whole.js';
 
 /** @typedef {(verb: 'confirm' | 'retry' | 'cancel', more?: {version?: number, feed?: string, corrects?: boolean}) => Promise<void>} Command */
@@ -118,6 +119,7 @@ function DryRun({ record, command }) {
   const isListed = !!preview && !!preview.consequence_counts;
   const examples = record.example_lines || [];
   return html`
+    <${Unread} record=${record} retry=${(feed = '') => command('retry', { feed })} />
     <${LostNews} record=${record} />
     <${SideEffects} record=${record} />
     ${
@@ -133,7 +135,7 @@ function DryRun({ record, command }) {
             </p>
             <div class="figures">
               ${preview && html`<${Figure} n=${preview.stored_count} label="将存入" /><${Figure} n=${preview.repeated_count} label="已经有" />`}
-              <${Figure} n=${record.refused_count} label="有问题" calls />
+              <${Figure} n=${record.refused_count + (record.doubt_count || 0)} label="有问题" calls />
             </div>
           `
     }
@@ -195,6 +197,7 @@ function DryRun({ record, command }) {
 
 /** @param {{record: Result<'upload/show'>}} props */
 const Outcome = ({ record }) => html`
+  <${Unread} record=${record} />
   <${LostNews} record=${record} />
   ${record.refusals.length > 0 && html`<${RefusedRows} of=${record.import} />`}
   ${
@@ -214,6 +217,7 @@ const Outcome = ({ record }) => html`
     <${Figure} n=${record.stored_count} label="新存入" />
     <${Figure} n=${record.repeated_count} label="已经有" />
     <${Figure} n=${record.refused_count} label="没收下" calls />
+    ${record.doubt_count && html`<${Figure} n=${record.doubt_count} label="没读全" calls />`}
   </div>
   ${record.notified && !me.is_in_setup && html`<${ImportNotifications} record=${record} />`}
 `;
