@@ -55,7 +55,8 @@ static unsigned draw(struct trial *t, unsigned n)
     return (unsigned)tap_below(&t->random, n);
 }
 
-/* Changes one row. Files can neither delete a row nor take back a refund. */
+/* Changes one row. Files can neither delete a row nor take back a refund, and in them a row
+ * with another person is another bill. */
 static void change(struct trial *t, bool is_subscribed)
 {
     const unsigned row = draw(t, ROWS);
@@ -66,7 +67,7 @@ static void change(struct trial *t, bool is_subscribed)
     case 1: b->standing = is_subscribed ? REFUNDED : VOIDED; break;
     case 2: b->day = 1 + draw(t, 2); break;
     case 3:
-    case 4: b->person = draw(t, PERSONS + 1); break;
+    case 4: b->person = is_subscribed ? draw(t, PERSONS + 1) : b->person; break;
     case 5:
     case 6: b->yuan = 6000 * (1 + draw(t, 3)) + row; break;
     default: b->standing = VALID; break;
@@ -167,7 +168,6 @@ static void compare(struct checker *c, const struct trial *t, bool is_current)
     const struct sw_stream *st = sw_schema_stream(e->rules->schema, SW_STR("medical.bill"));
     struct sw_value value[SW_FIELDS_MAX];
     unsigned count[ROWS] = {0};
-    bool is_refused[ROWS] = {0};
     uint32_t paid;
 
     c->applied[INV_CHANGING_ROWS]++;
@@ -183,20 +183,15 @@ static void compare(struct checker *c, const struct trial *t, bool is_current)
                                     ((int)b->day != sw_civil_of(at.day).day);
 
             count[yuan % 10]++;
-            if (!is_current || differences == 0)
-                continue;
-            is_refused[yuan % 10] = exempt(
-                c, EX_KEY_REUSED, differences == 3 && !t->is_subscribed && b->standing == VALID);
-            if (!is_refused[yuan % 10])
+            if (is_current && differences > 0)
                 violated(c, INV_CHANGING_ROWS, "an old version of row %u counts", yuan % 10);
         }
     }
     for (unsigned row = 0; row < ROWS; row++) {
         const struct bill *b = &t->table[row];
 
-        if (is_current && !is_refused[row]
-                ? count[row] != (b->standing == VALID && b->person < PERSONS)
-                : count[row] > 1)
+        if (is_current ? count[row] != (b->standing == VALID && b->person < PERSONS)
+                       : count[row] > 1)
             violated(c, INV_CHANGING_ROWS, "row %u counts %u times", row, count[row]);
     }
 }

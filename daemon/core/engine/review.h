@@ -97,6 +97,10 @@ struct sw_review_kind {
     /* The proposal is carried out outside the engine, which can fail. It therefore keeps waiting
      * when `approve` is called, until its kind ends it. */
     bool ends_itself;
+    /* The proposal is the program's own question, which one person answers. */
+    bool is_question;
+    /* If set, checks whether later data has left nothing to decide. */
+    bool (*is_obsolete)(struct sw_engine *e, const struct sw_review_item *item);
 
     /* Returns one line of Chinese about the item, in the engine's arena. May hold pseudonyms. */
     struct sw_str (*describe)(struct sw_engine *e, const struct sw_review_item *item);
@@ -136,6 +140,8 @@ const struct sw_review_item *sw_review_find_key(const struct sw_engine *e, const
                                                 uint64_t key);
 /* Returns the item that the last input has added or given a first approval, or NULL. */
 const struct sw_review_item *sw_review_of_last_input(const struct sw_engine *e);
+/* Checks whether later data has made a waiting item pointless. It then ends at midnight. */
+bool sw_review_is_obsolete(struct sw_engine *e, const struct sw_review_item *item);
 /* Visits everything that waits: the stored items, and the entries of the queues. */
 void sw_review_each(struct sw_engine *e, sw_review_visitor *visit, void *ctx);
 /* Returns the index of the area that an item belongs to today, or SW_NONE for the whole county. */

@@ -6,6 +6,7 @@
  */
 #include "api/api.h"
 #include "base/text/utf8.h"
+#include "core/engine/feeds/row_versions.h"
 #include "core/engine/review.h"
 #include "core/model/events/imported.h"
 #include "core/rules/folder.h"
@@ -178,7 +179,9 @@ static void offer_events(struct attempt *a, const struct sw_rejected_row *r, str
 {
     static const struct sw_source source = {.name = "retry", .ack = on_ack};
     struct sw_call *call = a->batch->call;
+    struct sw_table_match table = {.round = SW_UNLIKE, .is_retry = true};
     struct sw_offer offer = {.source = &source,
+                             .table = &table,
                              .token = (uintptr_t)a,
                              .kind = SW_IN_EVENT,
                              .feed = r->sender,
@@ -216,6 +219,7 @@ static void offer_events(struct attempt *a, const struct sw_rejected_row *r, str
         a->is_abandoned = !sw_service_push(call->api->service, &offer);
         a->awaited -= a->is_abandoned;
     }
+    sw_table_match_free(&table);
     free(events.at);
     sw_buf_free(&marked);
     sw_buf_free(&text);

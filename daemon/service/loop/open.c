@@ -210,6 +210,7 @@ static void free_service(struct sw_service *p)
     sw_arena_free(&p->offer);
     free(p->turned_away.at);
     free(p->reject_rates.at);
+    sw_service_awaited_free(p);
     free(p->erase_order);
     if (p->rebuild != NULL) {
         sw_engine_free(p->rebuild->engine);

@@ -163,6 +163,7 @@ struct sw_service {
     SW_ROWS(const struct sw_source *) turned_away;
     struct sw_service_counts counts;
     SW_ROWS(struct reject_rate) reject_rates;
+    struct awaited_rows *awaited; /* see entrance/awaited.c; NULL until it is needed */
     SW_ROWS(struct sw_feed_counts) feeds;
     SW_ROWS(struct gaps) gaps;
     /* holds the name strings of the feeds and event senders for which the service keeps statistics
@@ -253,6 +254,8 @@ void sw_service_gaps_committed(struct sw_service *p, const struct batch *b);
 void sw_service_gaps_load(void *service, const struct sw_gaps_row *row);
 /* Frees the lists of the sequence numbers that have not arrived from senders of numbered events. */
 void sw_service_gaps_free(struct sw_service *p);
+/* Frees the fingerprints of the refused rows. */
+void sw_service_awaited_free(struct sw_service *p);
 /* Logs an SW_IN_FEED_STATE input for each feed whose rejection rate has become high or has returned
  * to normal. The engine must have caught up with `now`. */
 void sw_service_report_reject_rates(struct sw_service *p, sw_time now);

@@ -36,6 +36,12 @@ void sw_feeds_free(struct sw_feeds *m)
     sw_intern_free(&m->rows.keys);
     sw_intern_free(&m->rows.sightings);
     free(m->rows.versions.at);
+    sw_intern_free(&m->rows.subscriptions);
+    sw_intern_free(&m->rows.numbers);
+    free(m->rows.namesakes.at);
+    sw_intern_free(&m->rows.refunded);
+    free(m->rows.refunds.at);
+    sw_intern_free(&m->rows.amounts);
     free(m->warnings.at);
     free(m->watch);
     free(m->amounts);
@@ -100,6 +106,12 @@ void sw_feeds_walk(struct sw_walk *w, struct sw_feeds *m, const struct sw_schema
     sw_walk_intern(w, &m->rows.keys);
     sw_walk_intern(w, &m->rows.sightings);
     WALK_ROWS(w, m->rows.versions);
+    sw_walk_intern(w, &m->rows.subscriptions);
+    sw_walk_intern(w, &m->rows.numbers);
+    WALK_ROWS(w, m->rows.namesakes);
+    sw_walk_intern(w, &m->rows.refunded);
+    WALK_ROWS(w, m->rows.refunds);
+    sw_walk_intern(w, &m->rows.amounts);
     WALK_ROWS(w, m->warnings);
 }
 

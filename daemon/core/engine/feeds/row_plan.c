@@ -6,36 +6,14 @@
  * never seen counts as newer. An unchanged row is not logged, so it renews no date.
  *
  * Known limits: if a pending row's file is retracted between two others, two versions count until
- * the row comes again. Of two different rows with one new key, the first counts. A file that reuses
- * a pending row's key replaces that row. Retracting a file brings an earlier version back only if
- * no later one exists. */
+ * the row comes again. Of two different rows with one new key, the first counts. Retracting a file
+ * brings an earlier version back only if no later one exists. */
 #include "base/text/i18n.h"
-#include "core/engine/feeds/feeds_internal.h"
+#include "core/engine/feeds/row_plan_internal.h"
 #include "core/model/events/cloudevent.h"
-#include "core/model/events/imported.h"
 #include "core/model/register/references.h"
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/model/replace.h>
-
-struct row {
-    const struct sw_engine *e;
-    struct sw_arena *arena;
-    sw_erasure_test *is_erased;
-    struct sw_str text;
-    struct sw_envelope env;
-    struct sw_event ev;
-    /* The event as the parser wrote it, if that has SW_ROW_RESETTLES. `env` is the bill alone. */
-    struct sw_envelope offered;
-    struct sw_str resettles;     /* the value of that attribute, once the bill is taken as such */
-    struct sw_row_version place; /* whom the row is about now */
-    uint32_t origin;             /* from sw_row_origin() */
-    uint64_t key;    /* of the first version of the row, or of the row that it reverses */
-    uint32_t newest; /* the index of that row's newest version, or SW_NONE */
-    struct sw_found_version current; /* the newest version that is not absent, if there is one */
-    bool is_subscribed;
-    struct sw_table_match *table; /* or NULL */
-    struct sw_row_plan plan;
-};
 
 /* ---- writing events ----------------------------------------------------------------------- */
 
@@ -52,6 +30,57 @@ static struct sw_str id_of(const struct row *r, uint64_t key)
     return sw_buf_move(&id, r->arena);
 }
 
+/* Reads r->env into r->ev. Returns false unless it is valid, or lacks only a registration. */
+static bool read_event(struct row *r)
+{
+    struct sw_err err;
+
+    return sw_event_read(r->arena, r->e->rules->schema, &r->e->registry, &r->env, r->now, &r->ev,
+                         &err) == SW_ACCEPTED ||
+           r->ev.missing.n > 0;
+}
+
+void sw_row_set(struct row *r, const char *attribute, struct sw_str json)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    struct row changed = *r;
+    struct sw_err err;
+
+    sw_jw_object(&w);
+    for (const struct sw_json *m = r->env.whole->first; m != NULL; m = m->next) {
+        if (sw_str_is(m->key, attribute))
+            continue;
+        sw_jw_key_str(&w, m->key);
+        sw_jw_value(&w, m);
+    }
+    if (json.n > 0) {
+        sw_jw_key(&w, attribute);
+        sw_jw_raw(&w, json);
+    }
+    sw_jw_end(&w);
+    changed.text = sw_buf_move(&text, r->arena);
+    if (sw_envelope_read(r->arena, changed.text, &changed.env, &err) != SW_ACCEPTED ||
+        !read_event(&changed))
+        return;
+    changed.place = sw_version_of_event(r->e, &changed.env, &changed.ev);
+    *r = changed;
+}
+
+void sw_row_set_id(struct row *r, const char *attribute, uint64_t key)
+{
+    const struct sw_str id = id_of(r, key);
+
+    sw_row_set(r, attribute, sw_arena_printf(r->arena, "\"%.*s\"", SW_STR_ARG(id)));
+}
+
+uint64_t sw_row_series_key(const struct row *r, const char *series, uint64_t base, uint32_t n)
+{
+    return sw_event_key(
+        &r->e->registry, r->env.source,
+        sw_arena_printf(r->arena, "%s %llx %u", series, (unsigned long long)base, n));
+}
+
 /* Checks whether a history, which may be NULL, has any trace of an event. */
 static bool knows(const struct sw_history *history, uint64_t key)
 {
@@ -65,9 +94,7 @@ static uint64_t unused_key(const struct row *r, const char *series, uint64_t bas
                            const struct sw_history *history)
 {
     for (uint32_t n = 2;; n++) {
-        const uint64_t key = sw_event_key(
-            &r->e->registry, r->env.source,
-            sw_arena_printf(r->arena, "%s %llx %u", series, (unsigned long long)base, n));
+        const uint64_t key = sw_row_series_key(r, series, base, n);
 
         if (sw_version_index(r->e, key) == SW_NONE && !knows(history, key))
             return key;
@@ -145,8 +172,8 @@ static struct sw_str retraction_of(const struct row *r, const struct sw_found_ve
                                    bool is_refund)
 {
     static const char *const of_person[] = {SW_NAME_KEY, "personbirth", "personarea", SW_BY_NUMBER};
-    static const char *const of_sender[] = {SW_SUBSCRIPTION, SW_IMPORT_ID, SW_AUTHOR,
-                                            SW_TABLE_TIME};
+    static const char *const of_sender[] = {SW_SUBSCRIPTION, SW_IMPORT_ID,     SW_AUTHOR,
+                                            SW_TABLE_TIME,   SW_ROW_REFUND_ID, SW_ROW_REFUND};
     const struct sw_envelope old = address_of(r, f);
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
@@ -160,6 +187,8 @@ static struct sw_str retraction_of(const struct row *r, const struct sw_found_ve
         copy_attribute(&w, &old, of_person[i]);
     for (size_t i = 0; i < SW_COUNTOF(of_sender); i++)
         copy_attribute(&w, &r->env, of_sender[i]);
+    if (is_refund && r->env.subject.n > 0)
+        sw_jw_member(&w, SW_ROW_REFUND_SUBJECT, r->env.subject);
     sw_jw_end(&w);
     return sw_buf_move(&text, r->arena);
 }
@@ -180,8 +209,8 @@ static void retract_others(struct row *r, uint64_t spared, bool is_refund)
     }
 }
 
-struct sw_str sw_row_retraction(const struct sw_engine *e, struct sw_str source, uint64_t version,
-                                struct sw_arena *arena)
+struct sw_str sw_row_removal(const struct sw_engine *e, struct sw_str source, uint64_t version,
+                             bool is_final, struct sw_arena *arena)
 {
     const uint32_t i = sw_version_index(e, version);
     struct row r = {.e = e, .arena = arena, .env.source = source};
@@ -190,25 +219,47 @@ struct sw_str sw_row_retraction(const struct sw_engine *e, struct sw_str source,
         return SW_STR("");
     r.key = sw_version_key(e, sw_version_at(e, i)->first);
     r.current = sw_version_find(e, i, SW_NONE);
-    return r.current.state == SW_RECORD_LIVE ? retraction_of(&r, &r.current, false) : SW_STR("");
+    return r.current.state == SW_RECORD_LIVE ? retraction_of(&r, &r.current, is_final) : SW_STR("");
+}
+
+struct sw_str sw_row_retraction(const struct sw_engine *e, struct sw_str source, uint64_t version,
+                                struct sw_arena *arena)
+{
+    return sw_row_removal(e, source, version, false, arena);
 }
 
 /* ---- comparing ---------------------------------------------------------------------------- */
 
-static void find_versions(struct row *r)
+struct row sw_row_against(const struct row *r, uint64_t key)
 {
-    r->key = r->ev.has_data ? r->ev.key : r->ev.reverses;
-    r->newest = sw_version_newest(r->e, sw_version_index(r->e, r->key));
-    for (uint32_t i = r->newest; i != SW_NONE; i = sw_version_before(r->e, i)) {
-        r->is_subscribed |= sw_version_at(r->e, i)->is_subscribed;
-        if (r->current.state == SW_RECORD_ABSENT)
-            r->current = sw_version_find(r->e, i, r->place.holder);
+    struct row out = *r;
+
+    out.key = key;
+    out.newest = sw_version_newest(r->e, sw_version_index(r->e, key));
+    out.current = (struct sw_found_version){0};
+    out.is_subscribed = false;
+    for (uint32_t i = out.newest; i != SW_NONE; i = sw_version_before(r->e, i)) {
+        out.is_subscribed |= sw_version_at(r->e, i)->is_subscribed;
+        if (out.current.state == SW_RECORD_ABSENT)
+            out.current = sw_version_find(r->e, i, r->place.holder);
     }
+    return out;
 }
 
 static bool has_same_subject(const struct row *r)
 {
     return sw_version_at(r->e, r->current.index)->subject == r->place.subject;
+}
+
+bool sw_row_has_same_person(const struct row *r)
+{
+    const uint32_t person = sw_version_at(r->e, r->current.index)->person;
+
+    if (has_same_subject(r))
+        return true;
+    if (person != SW_NONE && r->place.person != SW_NONE)
+        return person == r->place.person;
+    return r->place.holder != SW_NONE && r->current.holder == r->place.holder;
 }
 
 /* Checks whether the row's event would go where its current version is. */
@@ -225,9 +276,9 @@ static bool has_data_of(const struct row *r, const struct sw_envelope *old)
                sw_json_digest(r->e->registry.key, r->env.data);
 }
 
-/* Checks whether the row says what its current version says. A change of the register, such as a
- * corrected identity number, is no change of the row and must not take a bill from its family. */
-static bool is_unchanged(const struct row *r)
+/* A change of the register, such as a corrected identity number, is no change of the row and must
+ * not take a bill from its family. */
+bool sw_row_is_unchanged(const struct row *r)
 {
     const uint32_t field = sw_stream_person(r->ev.stream);
     struct sw_value value[SW_FIELDS_MAX];
@@ -253,11 +304,10 @@ static bool equals_version(const struct row *r, uint32_t index)
     struct row other = *r;
 
     other.current = sw_version_find(r->e, index, r->place.holder);
-    return is_unchanged(&other);
+    return sw_row_is_unchanged(&other);
 }
 
-/* Checks whether a table has said the same of this row before, and was superseded. */
-static bool was_superseded(const struct row *r)
+bool sw_row_was_superseded(const struct row *r)
 {
     for (uint32_t i = r->newest; i != SW_NONE; i = sw_version_before(r->e, i)) {
         const enum sw_record_state state = sw_version_find(r->e, i, r->place.holder).state;
@@ -282,36 +332,12 @@ static bool is_older_than(const struct row *r, uint32_t index)
     if (r->place.is_dated && v->is_dated && r->place.stated < v->stated &&
         stated != sw_zone_midnight(r->e->rules->schema->zone, day))
         return true;
-    return was_superseded(r);
+    return sw_row_was_superseded(r);
 }
 
-/* Returns by how many fen the row exceeds its current version, which is in a history. A missing
- * amount counts as 0. */
-static int64_t amount_change(const struct row *r)
+bool sw_row_is_outdated(const struct row *r)
 {
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {.buffer = value, .stream = r->ev.stream->id, .need = UINT64_MAX};
-    const struct sw_event old = {.stream = r->ev.stream, .value = value, .has_data = true};
-    struct sw_record_marks marks;
-    int64_t before = 0, after = 0;
-
-    sw_history_open(r->current.history, &c);
-    while (sw_history_next_marked(old.stream, &c, &marks)) {
-        if (marks.key == r->current.key)
-            (void)sw_event_amount(&old, &before);
-    }
-    (void)sw_event_amount(&r->ev, &after);
-    return after - before;
-}
-
-/* Checks whether the row shares only its key with a family's record, as when two hospitals number
- * their bills alike. */
-static bool reuses_key(const struct row *r)
-{
-    int64_t fen;
-
-    return r->current.history != NULL && !has_same_subject(r) && r->ev.day != r->current.day &&
-           (!sw_event_amount(&r->ev, &fen) || amount_change(r) != 0);
+    return is_older_than(r, r->current.index);
 }
 
 /* Checks whether a subscribed row is only counted. A later read brings it again, once its person
@@ -333,13 +359,20 @@ static bool is_slight_and_unregistered(const struct row *r)
     return !sw_stream_can_raise_red(r->e, st->id);
 }
 
+/* Checks whether all that is stored of the row is a refund, which has now been deducted. */
+static bool follows_partial_refund(const struct row *r)
+{
+    return r->is_reduced && r->current.state == SW_RECORD_REVERSED_AHEAD;
+}
+
 /* Checks whether a refund stands against the row. A subscription's table overrules a file's refund,
  * and one that it no longer has itself. */
 static bool is_refunded(const struct row *r)
 {
     uint32_t by;
 
-    if (r->current.state == SW_RECORD_ABSENT || r->current.state == SW_RECORD_LIVE)
+    if (r->current.state == SW_RECORD_ABSENT || r->current.state == SW_RECORD_LIVE ||
+        follows_partial_refund(r))
         return false;
     by = sw_version_at(r->e, r->current.index)->refunded_by;
     return by != 0 && (r->origin == ROW_OF_FILE || (by != ROW_OF_FILE && by != r->origin));
@@ -360,7 +393,7 @@ static bool skip_if_older(const struct row *r, uint32_t index, bool is_worse)
         return false;
     /* One account could otherwise hide a department's bill behind a small one with a later date. */
     if (is_worse && r->place.is_of_department && !sw_version_at(r->e, index)->is_of_department &&
-        !was_superseded(r))
+        !sw_row_was_superseded(r))
         return false;
     remark(r, is_worse ? SW_REMARK_OUTDATED_WORSE : SW_REMARK_OUTDATED);
     return true;
@@ -386,20 +419,12 @@ static bool reverses_as_written(const struct row *r)
 /* Returns the amount, in fen, of the current version, which counts. Returns 0 if it has none. */
 static int64_t current_amount(const struct row *r)
 {
-    struct sw_value value[SW_FIELDS_MAX];
-    struct sw_cursor c = {.buffer = value, .need = UINT64_MAX, .stream = r->ev.stream->id};
-    const struct sw_event bill = {.stream = r->ev.stream, .has_data = true, .value = value};
-    struct sw_record_marks marks;
-    int64_t fen;
+    struct sw_event bill;
+    int64_t fen = 0;
 
-    if (r->current.pending != NULL)
-        return r->current.pending->amount;
-    sw_history_open(r->current.history, &c);
-    while (sw_history_next_marked(bill.stream, &c, &marks)) {
-        if (marks.key == r->current.key && sw_event_amount(&bill, &fen))
-            return fen;
-    }
-    return 0;
+    if (sw_version_read(r->e, &r->current, r->ev.stream, r->arena, &bill))
+        (void)sw_event_amount(&bill, &fen);
+    return fen;
 }
 
 static bool is_partial_refund(const struct row *r)
@@ -408,19 +433,40 @@ static bool is_partial_refund(const struct row *r)
 
     return r->current.state == SW_RECORD_LIVE &&
            sw_str_int(sw_json_text(r->env.whole, SW_ROW_REFUND_YUAN), &yuan) &&
-           yuan < current_amount(r) / 100;
+           (yuan < current_amount(r) / 100 || sw_row_has_refund(r, yuan));
+}
+
+/* Refuses a row that takes something from a record which its department has sent itself, if it is
+ * in another sender's file that nobody has reviewed. Returns true if it does. */
+static bool refuse_if_anothers(struct row *r)
+{
+    if (r->origin == ROW_OF_FILE && !r->place.is_of_department && r->current.history != NULL &&
+        sw_version_at(r->e, r->current.index)->is_of_department &&
+        (r->table == NULL || !r->table->is_reviewed))
+        r->plan.conflict = _("this would lower or remove a record that the department has sent "
+                             "itself; import the table in the workbench, and confirm its preview");
+    return r->plan.conflict != NULL;
+}
+
+/* Refuses a refund that is less than the bill of somebody else that it names. */
+static bool refuse_if_partial(struct row *r)
+{
+    int64_t fen;
+
+    if (sw_refund_kind_of(&r->env) != SW_REFUND_NONE && sw_row_stated_amount(r, &fen) &&
+        fen < current_amount(r))
+        r->plan.conflict = _("this refund is less than its bill, which still counts in full");
+    return r->plan.conflict != NULL;
 }
 
 static void plan_reversal(struct row *r)
 {
-    if (is_partial_refund(r)) {
-        r->plan.conflict = _("this refund is less than its bill, which still counts in full");
+    if (sw_row_plan_refund(r))
         return;
-    }
-    if (r->current.state == SW_RECORD_LIVE && refuse_if_subscribed(r))
+    if (r->current.state == SW_RECORD_LIVE && (refuse_if_subscribed(r) || refuse_if_partial(r)))
         return;
     if (r->current.state == SW_RECORD_LIVE && sw_json_is_true(r->env.whole, SW_ROW_VOID) &&
-        skip_if_older(r, r->current.index, false))
+        (skip_if_older(r, r->current.index, false) || refuse_if_anothers(r)))
         return;
     if (r->origin == ROW_OF_FILE && !r->is_subscribed && reverses_as_written(r))
         add(r, r->text);
@@ -439,15 +485,17 @@ static void plan_repeat(struct row *r)
         retract_others(r, r->current.key, false);
 }
 
-/* Returns the key for a new version. That of a dropped or retracted one is used again, unless a
- * moving person has left a trace of it in the household. */
-static uint64_t next_version_key(const struct row *r)
+/* The key of a dropped or retracted version is used again, unless a moving person has left a trace
+ * of it in the household, or a pending refund would reverse it. */
+uint64_t sw_row_next_key(const struct row *r)
 {
     const struct sw_history *history =
         r->place.holder == SW_NONE ? NULL : sw_history_of(r->e, r->place.holder);
     const bool is_first = r->current.state == SW_RECORD_ABSENT;
     const uint64_t key = is_first ? r->key : sw_version_key(r->e, r->newest);
 
+    if (r->is_reduced && is_first && r->newest != SW_NONE)
+        return unused_key(r, "version", r->key, history);
     if (r->newest == SW_NONE ||
         ((is_first || r->current.index != r->newest) && !knows(history, key)))
         return key;
@@ -484,8 +532,9 @@ static bool plan_twin(struct row *r)
         return false;
     }
     sw_table_note_twin(r->e, r->table, &twin);
-    if (!twin_stays(r, &twin))
-        add_version(r, next_version_key(r), sw_version_key(r->e, twin.index));
+    r->replaces = !twin_stays(r, &twin);
+    if (r->replaces)
+        add_version(r, sw_row_next_key(r), sw_version_key(r->e, twin.index));
     return true;
 }
 
@@ -501,18 +550,37 @@ static bool plan_resettlement(struct row *r)
         return false;
     how = sw_json_text(r->offered.whole, SW_ROW_RESETTLES);
     refund.ev.stream = r->ev.stream;
-    refund.ev.reverses = sw_event_key(&r->e->registry, r->env.source, r->offered.reverses);
-    find_versions(&refund);
+    refund.number = sw_event_key(&r->e->registry, r->env.source, r->offered.reverses);
+    refund = sw_row_against(&refund, sw_row_own_key(r, refund.number));
     if (refund.current.state != SW_RECORD_LIVE || !has_same_holder(&refund) ||
         sw_version_at(r->e, refund.current.index)->person != r->place.person ||
         refund.current.day > r->ev.day)
         return false;
+    /* A partial refund leaves both bills, and has to be deducted before this one adds to them. */
+    if (is_partial_refund(&refund) && r->table != NULL && r->table->round == 0) {
+        remark(r, SW_REMARK_POSTPONED);
+        return true;
+    }
     if (is_partial_refund(&refund) || refuse_if_subscribed(&refund) ||
         (sw_str_is(how, "void") && is_older_than(&refund, refund.current.index)))
         return false;
     r->resettles = how;
-    add_version(r, next_version_key(r), refund.current.key);
+    add_version(r, sw_row_next_key(r), refund.current.key);
     return true;
+}
+
+/* Has a person asked about a new row that looks like a stay from another table. The preview asks by
+ * itself about those of the same day. */
+static void ask_if_same_stay(struct row *r)
+{
+    uint64_t other;
+
+    if ((r->table->remark != SW_REMARK_NONE && r->table->is_reviewed) ||
+        sw_json_get(r->env.whole, SW_ROW_MAY_BE) != NULL)
+        return;
+    other = sw_same_stay_find(r->e, r->table, &r->env, &r->ev, r->arena);
+    if (other != 0)
+        sw_row_set_id(r, SW_ROW_MAY_BE, other);
 }
 
 /* Checks whether the row would give a family a record, or a higher amount. */
@@ -522,6 +590,13 @@ static bool is_worse(const struct row *r)
 
     return r->current.state != SW_RECORD_LIVE || !has_same_holder(r) ||
            !sw_event_amount(&r->ev, &fen) || fen > current_amount(r);
+}
+
+static bool lowers_amount(const struct row *r)
+{
+    int64_t fen;
+
+    return !r->is_reduced && sw_event_amount(&r->ev, &fen) && fen < current_amount(r);
 }
 
 /* Checks whether the row's current version is about another member. One that has counted without
@@ -549,24 +624,25 @@ static void plan_change(struct row *r)
                              "earlier version still counts");
         return;
     }
-    if (is_live && r->origin == ROW_OF_FILE && reuses_key(r)) {
-        r->plan.conflict = _("a row with another person, date and amount has this number already; "
-                             "correct the number, or void that row first");
-        return;
-    }
     r->plan.is_unregistered = is_slight_and_unregistered(r);
     if (r->current.state == SW_RECORD_ABSENT && !r->plan.is_unregistered && plan_resettlement(r))
         return;
     if (!is_live && !r->plan.is_unregistered && r->table != NULL && plan_twin(r))
         return;
-    if (r->current.state != SW_RECORD_ABSENT && skip_if_older(r, r->current.index, is_worse(r)))
+    if (r->current.state != SW_RECORD_ABSENT && !follows_partial_refund(r) &&
+        skip_if_older(r, r->current.index, is_worse(r)))
         return;
+    if (is_live && lowers_amount(r) && refuse_if_anothers(r))
+        return;
+    if (r->current.state == SW_RECORD_ABSENT && r->table != NULL)
+        ask_if_same_stay(r);
+    r->replaces = is_live && r->current.history != NULL;
     /* Within a household too, a correction stays with one person, who may move or be erased. */
     if (is_live && !r->plan.is_unregistered && has_same_holder(r) && !has_other_person(r))
         corrected = r->current.key;
     /* The new version comes first, so that a case does not end in between. */
     if (!r->plan.is_unregistered)
-        add_version(r, next_version_key(r), corrected);
+        add_version(r, sw_row_next_key(r), corrected);
     retract_others(r, corrected, false);
 }
 
@@ -574,13 +650,14 @@ static void plan_report(struct row *r)
 {
     if (r->origin != ROW_OF_FILE && sw_json_is_true(r->env.whole, SW_ROW_REFUNDED))
         return;
+    sw_row_deduct_refunds(r);
     if (!is_refunded(r)) {
-        if (r->current.state == SW_RECORD_LIVE && is_unchanged(r))
+        if (r->current.state == SW_RECORD_LIVE && sw_row_is_unchanged(r))
             plan_repeat(r);
         else
             plan_change(r);
     } else if (r->current.state == SW_RECORD_REVERSED_AHEAD ? has_same_holder(r)
-                                                            : is_unchanged(r)) {
+                                                            : sw_row_is_unchanged(r)) {
         plan_repeat(r);
     } else {
         r->plan.conflict = _("this row's number was refunded with another person, date or amount");
@@ -636,9 +713,14 @@ static uint64_t corrected_statement(const struct row *r)
 /* Plans an entry of a list (`replaces:`), in which newer statements supersede older ones. */
 static void plan_statement(struct row *r)
 {
+    uint64_t corrected;
+
     r->plan.is_unregistered = is_slight_and_unregistered(r);
-    if (r->origin == ROW_OF_FILE || !r->ev.has_data || (!r->plan.is_unregistered && !is_listed(r)))
-        add_version(r, r->key, corrected_statement(r));
+    if (r->origin != ROW_OF_FILE && r->ev.has_data && (r->plan.is_unregistered || is_listed(r)))
+        return;
+    corrected = corrected_statement(r);
+    r->replaces = corrected != 0;
+    add_version(r, r->key, corrected);
 }
 
 /* Separates a new settlement from its reference to the bill that it replaces. Returns false for any
@@ -666,7 +748,7 @@ static bool separate_bill(struct row *r)
 }
 
 /* Reads the event. Returns false unless it is a valid row that has not been planned yet. */
-static bool read_row(struct row *r, sw_time now)
+static bool read_row(struct row *r)
 {
     struct sw_err err;
 
@@ -674,25 +756,36 @@ static bool read_row(struct row *r, sw_time now)
            sw_envelope_read(r->arena, r->text, &r->env, &err) == SW_ACCEPTED &&
            sw_str_starts(r->env.source, SW_STR(SW_TABLE_SOURCE)) &&
            sw_json_get(r->env.whole, SW_ROW_ID) == NULL &&
-           (r->env.data == NULL || r->env.reverses.n == 0 || separate_bill(r)) &&
-           (sw_event_read(r->arena, r->e->rules->schema, &r->e->registry, &r->env, now, &r->ev,
-                          &err) == SW_ACCEPTED ||
-            r->ev.missing.n > 0);
+           (r->env.data == NULL || r->env.reverses.n == 0 || separate_bill(r)) && read_event(r);
+}
+
+/* Finds whom a row that has been read is about, and its versions. Returns true if its name and its
+ * identity number are two people's. */
+static bool place_row(struct row *r)
+{
+    bool is_misnamed;
+
+    r->origin = sw_row_origin(r->e, &r->env);
+    r->place = sw_version_of_event(r->e, &r->env, &r->ev);
+    r->number = r->ev.has_data ? r->ev.key : r->ev.reverses;
+    is_misnamed = sw_row_check_name(r);
+    *r = sw_row_identify(r);
+    return is_misnamed;
 }
 
 struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_table_match *table,
                                struct sw_str event, sw_time now, sw_erasure_test *is_erased,
                                struct sw_arena *arena)
 {
-    struct row r = {.e = e, .arena = arena, .is_erased = is_erased, .table = table, .text = event};
+    struct row r = {
+        .e = e, .arena = arena, .is_erased = is_erased, .now = now, .table = table, .text = event};
+    bool is_misnamed;
 
-    if (!read_row(&r, now)) {
+    if (!read_row(&r)) {
         add(&r, r.text);
         return r.plan;
     }
-    r.origin = sw_row_origin(e, &r.env);
-    r.place = sw_version_of_event(e, &r.env, &r.ev);
-    find_versions(&r);
+    is_misnamed = place_row(&r);
     if (table != NULL)
         sw_table_note_row(e, table, r.key);
     if (r.ev.stream->replaces != SW_REPLACES_NONE)
@@ -701,6 +794,12 @@ struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_table_match 
         plan_report(&r);
     else
         plan_reversal(&r);
+    if (r.replaces && table != NULL && table->is_retry)
+        return (struct sw_row_plan){
+            .conflict = _("this row has come in since, with other values; drop it here or, to "
+                          "replace the stored record, import it as a table")};
+    if (is_misnamed && r.plan.n > 0)
+        remark(&r, SW_REMARK_MISNAMED);
     return r.plan;
 }
 
@@ -733,19 +832,21 @@ static bool contradicts_stored(const struct row *r)
 enum sw_row_impact sw_row_impact_of(const struct sw_engine *e, struct sw_table_match *table,
                                     struct sw_str event, sw_time now, struct sw_arena *arena)
 {
-    struct row r = {.e = e, .arena = arena, .text = event};
+    struct row r = {.e = e, .arena = arena, .now = now, .table = table, .text = event};
     struct sw_err err;
 
     if (sw_registry_resolve(&e->registry, arena, e->rules->schema, &r.text, &err) != SW_ACCEPTED ||
-        !read_row(&r, now) || sw_json_is_true(r.env.whole, SW_ROW_REFUNDED) ||
+        !read_row(&r) || sw_json_is_true(r.env.whole, SW_ROW_REFUNDED) ||
         sw_json_is_true(r.env.whole, SW_ENDS_ENTRY))
         return SW_IMPACT_NONE;
     r.place = sw_version_of_event(e, &r.env, &r.ev);
-    find_versions(&r);
+    r.number = r.ev.has_data ? r.ev.key : r.ev.reverses;
+    r = sw_row_against(&r, r.number);
     sw_table_note_row(e, table, r.key);
+    sw_row_deduct_refunds(&r);
     if (r.current.state != SW_RECORD_LIVE)
         return contradicts_stored(&r) ? SW_IMPACT_CHANGE : SW_IMPACT_NONE;
-    if (r.ev.has_data && is_unchanged(&r))
+    if (r.ev.has_data && sw_row_is_unchanged(&r))
         return SW_IMPACT_NONE;
     return r.ev.has_data ? SW_IMPACT_CHANGE : SW_IMPACT_REVERSAL;
 }

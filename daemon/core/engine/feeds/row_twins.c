@@ -5,13 +5,21 @@
  * in the new row's table. The row reverses its twin, like any correction. If assess() is not
  * certain, the row counts as a second bill, unless the upload says `corrects`.
  *
+ * Another department dates the same stay differently. That is never certain, so both count and a
+ * person is asked (sw_same_stay_find()).
+ *
  * Known limits: rows that come as events or through `event correct` are recognised only by key. A
- * changed day is not recognised, nor is a void under a key that was never valid here. If a bill has
+ * void under a key that was never valid here is not recognised. If a bill has
  * had three keys, and the second file is retracted, it counts twice. */
 #include "core/engine/feeds/feeds_internal.h"
 #include <stdlib.h>
 
-enum { MOMENTS_PER_MINUTE = 30 };
+enum {
+    MOMENTS_PER_MINUTE = 30,
+    STAY_DAYS = 15, /* the most between a stay's end and its settlement */
+    /* Bills below this fraction of the type's `large:` repeat by themselves, as dialysis does. */
+    STAY_SHARE = 10
+};
 
 struct search {
     const struct sw_engine *e;
@@ -61,6 +69,7 @@ void sw_table_match_free(struct sw_table_match *table)
     sw_intern_free(&table->listed);
     sw_intern_free(&table->repeated);
     sw_intern_free(&table->renumbered);
+    sw_intern_free(&table->names);
 }
 
 /* ---- comparing two records of one person and day ------------------------------------------ */
@@ -75,15 +84,19 @@ static bool differ_in_kind(const struct sw_event *a, const struct sw_event *b)
     return false;
 }
 
-/* Compares the type's first amount, which for a bill is its total before any reimbursement. */
-static bool have_same_total(const struct sw_event *a, const struct sw_event *b)
+/* Returns the type's first amount, which for a bill is its total before any reimbursement, or 0. */
+static int64_t total_of(const struct sw_event *ev)
 {
     uint32_t i = 0;
 
-    while (a->stream->fields[i].type != SW_FMONEY)
+    while (ev->stream->fields[i].type != SW_FMONEY)
         i++;
-    return a->value[i].kind != SW_KUNKNOWN && b->value[i].kind != SW_KUNKNOWN &&
-           a->value[i].i > 0 && a->value[i].i == b->value[i].i;
+    return ev->value[i].kind == SW_KUNKNOWN ? 0 : ev->value[i].i;
+}
+
+static bool have_same_total(const struct sw_event *a, const struct sw_event *b)
+{
+    return total_of(a) > 0 && total_of(a) == total_of(b);
 }
 
 static enum sw_likeness likeness_of(const struct sw_event *a, const struct sw_event *b,
@@ -118,8 +131,9 @@ static bool assess(const struct search *s, const struct sw_row_version *old, str
 }
 
 /* Makes a record that counts s->best, if it is the closest so far. */
-static void consider(struct search *s, const struct sw_event *old)
+static void consider(void *ctx, const struct sw_event *old)
 {
+    struct search *s = ctx;
     struct sw_twin twin = {.index = sw_version_index(s->e, old->key)};
     int64_t fen;
 
@@ -137,41 +151,45 @@ static void consider(struct search *s, const struct sw_event *old)
 
 /* ---- searching ---------------------------------------------------------------------------- */
 
-static void search_history(struct search *s)
+static void search_history(const struct sw_history *history, const struct sw_stream *st,
+                           const struct sw_record_search *s)
 {
     struct sw_value value[SW_FIELDS_MAX];
-    struct sw_event old = {.stream = s->ev->stream, .value = value, .has_data = true};
-    struct sw_cursor c = {
-        .buffer = value, .stream = old.stream->id, .need = UINT64_MAX, .since = s->ev->day};
+    struct sw_event old = {.stream = st, .value = value, .has_data = true};
+    struct sw_cursor c = {.buffer = value, .stream = st->id, .need = UINT64_MAX, .since = s->first};
     struct sw_record_marks marks;
 
-    sw_history_open(sw_history_of(s->e, s->row.holder), &c);
-    while (sw_history_next_marked(old.stream, &c, &marks) && c.day == s->ev->day) {
+    sw_history_open(history, &c);
+    while (sw_history_next_marked(st, &c, &marks) && c.day <= s->last) {
         old.key = marks.key;
+        old.day = c.day;
         old.moment = (uint16_t)(marks.at - sw_stamp(c.day, 0));
-        consider(s, &old);
+        s->visit(s->ctx, &old);
     }
 }
 
-static void search_pending(struct search *s, struct sw_str subject, struct sw_arena *arena)
+void sw_records_visit(const struct sw_engine *e, const struct sw_envelope *env,
+                      const struct sw_event *ev, const struct sw_record_search *search,
+                      struct sw_arena *arena)
 {
-    const struct sw_engine *e = s->e;
-    const uint64_t hash = sw_siphash(e->registry.key, subject.p, subject.n);
+    uint64_t subject;
 
+    if (ev->missing.n == 0) {
+        search_history(sw_history_of(e, sw_event_subject(ev)), ev->stream, search);
+        return;
+    }
+    subject = sw_siphash(e->registry.key, env->subject.p, env->subject.n);
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         const struct sw_pending_event *p = &e->feeds->pending.at[i];
-        struct sw_envelope env;
+        const struct sw_found_version f = {.state = SW_RECORD_LIVE, .pending = p};
         struct sw_event old;
-        struct sw_err err;
 
-        if (p->subject != hash || p->withdrawn || p->stream != s->ev->stream->id ||
-            has(&s->table->listed, p->key) ||
-            sw_envelope_read(arena, (struct sw_str){p->body, p->n}, &env, &err) != SW_ACCEPTED)
-            continue;
-        (void)sw_event_read(arena, e->rules->schema, &e->registry, &env, e->now, &old, &err);
-        if (old.missing.n > 0 && old.day == s->ev->day &&
-            (old.doubt <= SW_DOUBT_UNKNOWN || old.identity_hash == s->ev->identity_hash))
-            consider(s, &old);
+        if (p->subject == subject && !p->withdrawn && p->stream == ev->stream->id &&
+            (search->listed == NULL || !has(search->listed, p->key)) &&
+            sw_version_read(e, &f, ev->stream, arena, &old) && old.day >= search->first &&
+            old.day <= search->last &&
+            (old.doubt <= SW_DOUBT_UNKNOWN || old.identity_hash == ev->identity_hash))
+            search->visit(search->ctx, &old);
     }
 }
 
@@ -184,9 +202,66 @@ struct sw_twin sw_twin_find(const struct sw_engine *e, const struct sw_table_mat
     if (ev->is_area || !sw_event_amount(ev, &s.fen))
         return s.best;
     s.row.is_subscribed = sw_row_origin(e, env) != ROW_OF_FILE;
-    if (s.row.holder != SW_NONE)
-        search_history(&s);
-    else
-        search_pending(&s, env->subject, arena);
+    sw_records_visit(e, env, ev,
+                     &(struct sw_record_search){ev->day, ev->day, consider, &s, &table->listed},
+                     arena);
     return s.best;
+}
+
+/* ---- one stay in two tables --------------------------------------------------------------- */
+
+struct stay_search {
+    struct search of;
+    uint64_t found;
+    sw_day distance;
+};
+
+/* Checks whether a stored bill is from elsewhere, and one of the two is a file's row. */
+static bool is_from_elsewhere(const struct search *s, uint64_t key)
+{
+    const uint32_t i = sw_version_index(s->e, key);
+
+    if (i == SW_NONE)
+        return !s->row.is_subscribed;
+    return sw_version_at(s->e, i)->table != s->row.table &&
+           !(sw_version_at(s->e, i)->is_subscribed && s->row.is_subscribed) &&
+           !has(&s->table->listed, row_key(s->e, i));
+}
+
+static void consider_stay(void *ctx, const struct sw_event *old)
+{
+    struct stay_search *stay = ctx;
+    const struct search *s = &stay->of;
+    const uint32_t person = sw_stream_person(old->stream);
+    const bool has_totals = total_of(old) > 0 && total_of(s->ev) > 0;
+    const sw_day distance = abs(old->day - s->ev->day);
+    int64_t fen;
+
+    if (person == SW_NONE || old->value[person].kind != SW_KPERSON ||
+        old->value[person].i != s->row.person || !sw_event_amount(old, &fen) ||
+        (has_totals ? !have_same_total(old, s->ev) : fen != s->fen) ||
+        (has_totals ? total_of(old) : fen) / 100 < (int64_t)old->stream->large / STAY_SHARE ||
+        !is_from_elsewhere(s, old->key) || (stay->found != 0 && distance >= stay->distance))
+        return;
+    stay->found = old->key;
+    stay->distance = distance;
+}
+
+uint64_t sw_same_stay_find(const struct sw_engine *e, const struct sw_table_match *table,
+                           const struct sw_envelope *env, const struct sw_event *ev,
+                           struct sw_arena *arena)
+{
+    struct stay_search stay = {.of = {.e = e, .table = table, .ev = ev}};
+    const struct sw_record_search days = {ev->day - STAY_DAYS, ev->day + STAY_DAYS, consider_stay,
+                                          &stay, NULL};
+
+    if (ev->is_area || ev->missing.n > 0 || ev->stream->large == 0 ||
+        !sw_event_amount(ev, &stay.of.fen) ||
+        (total_of(ev) > 0 ? total_of(ev) : stay.of.fen) / 100 <
+            (int64_t)ev->stream->large / STAY_SHARE)
+        return 0;
+    stay.of.row = sw_version_of_event(e, env, ev);
+    stay.of.row.is_subscribed = sw_row_origin(e, env) != ROW_OF_FILE;
+    sw_records_visit(e, env, ev, &days, arena);
+    return stay.found;
 }

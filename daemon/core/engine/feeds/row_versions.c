@@ -40,8 +40,7 @@ uint32_t sw_version_before(const struct sw_engine *e, uint32_t index)
     return v->first == index ? SW_NONE : v->previous;
 }
 
-/* Returns the subject whose history has an event now, after merges and moves of persons. */
-static uint32_t present_holder(const struct sw_engine *e, uint32_t holder, uint64_t key)
+uint32_t sw_present_holder(const struct sw_engine *e, uint32_t holder, uint64_t key)
 {
     uint32_t person;
 
@@ -55,7 +54,7 @@ static uint32_t present_holder(const struct sw_engine *e, uint32_t holder, uint6
     return person == SW_NONE ? holder : e->registry.person[person].household;
 }
 
-static const struct sw_pending_event *find_pending(const struct sw_engine *e, uint64_t key)
+const struct sw_pending_event *sw_pending_row(const struct sw_engine *e, uint64_t key)
 {
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         if (e->feeds->pending.at[i].key == key)
@@ -69,14 +68,46 @@ struct sw_found_version sw_version_find(const struct sw_engine *e, uint32_t inde
     struct sw_found_version f = {.index = index, .key = sw_version_key(e, index), .holder = likely};
 
     if (likely == SW_NONE || sw_history_stream_of(sw_history_of(e, likely), f.key) == SW_NONE)
-        f.holder = present_holder(e, sw_version_at(e, index)->holder, f.key);
+        f.holder = sw_present_holder(e, sw_version_at(e, index)->holder, f.key);
     if (f.holder != SW_NONE) {
         f.history = sw_history_of(e, f.holder);
         f.state = sw_history_state(f.history, f.key, &f.day);
-    } else if ((f.pending = find_pending(e, f.key)) != NULL) {
+    } else if ((f.pending = sw_pending_row(e, f.key)) != NULL) {
         f.state = f.pending->withdrawn ? SW_RECORD_REVERSED : SW_RECORD_LIVE;
     }
     return f;
+}
+
+bool sw_version_read(const struct sw_engine *e, const struct sw_found_version *f,
+                     const struct sw_stream *st, struct sw_arena *arena, struct sw_event *out)
+{
+    struct sw_cursor c = {.stream = st->id, .need = UINT64_MAX};
+    struct sw_record_marks marks;
+    struct sw_envelope env;
+    struct sw_err err;
+
+    if (f->state != SW_RECORD_LIVE)
+        return false;
+    if (f->pending != NULL) {
+        *out = (struct sw_event){0};
+        if (sw_envelope_read(arena, (struct sw_str){f->pending->body, f->pending->n}, &env, &err) ==
+            SW_ACCEPTED)
+            (void)sw_event_read(arena, e->rules->schema, &e->registry, &env, e->now, out, &err);
+        return out->missing.n > 0 && out->stream == st;
+    }
+    c.buffer = SW_ARENA_ARRAY(arena, struct sw_value, SW_FIELDS_MAX);
+    for (sw_history_open(f->history, &c); sw_history_next_marked(st, &c, &marks);) {
+        if (marks.key != f->key)
+            continue;
+        *out = (struct sw_event){.stream = st,
+                                 .has_data = true,
+                                 .value = c.buffer,
+                                 .key = marks.key,
+                                 .day = c.day,
+                                 .moment = (uint16_t)(marks.at - sw_stamp(c.day, 0))};
+        return true;
+    }
+    return false;
 }
 
 sw_day sw_row_table_day(const struct sw_engine *e, uint64_t key)
@@ -117,12 +148,29 @@ static void add_sighting(struct sw_engine *e, uint32_t index, uint32_t origin)
     if (origin == ROW_OF_FILE)
         return;
     sw_intern_add(&e->feeds->rows.sightings, BYTES_OF(s));
+    sw_intern_add(&e->feeds->rows.subscriptions, BYTES_OF(origin));
     sw_version_at(e, index)->is_subscribed = true;
 }
 
 uint32_t sw_sighting_count(const struct sw_engine *e)
 {
     return e->feeds->rows.sightings.count;
+}
+
+/* Checks whether another subscription has come to see a version after its i-th sighting. */
+static bool has_moved_on(const struct sw_row_index *rows, uint32_t version, uint32_t i)
+{
+    for (uint32_t k = 0; k < rows->subscriptions.count; k++) {
+        struct sighting other = {.version = version};
+        uint32_t later;
+
+        memcpy(&other.subscription, sw_intern_text(&rows->subscriptions, k).p,
+               sizeof(other.subscription));
+        later = sw_intern_find(&rows->sightings, BYTES_OF(other));
+        if (later != SW_NONE && later > i)
+            return true;
+    }
+    return false;
 }
 
 bool sw_subscribed_row_at(const struct sw_engine *e, uint32_t subscription, uint32_t i,
@@ -132,7 +180,7 @@ bool sw_subscribed_row_at(const struct sw_engine *e, uint32_t subscription, uint
     struct sighting s;
 
     memcpy(&s, sw_intern_text(&e->feeds->rows.sightings, i).p, sizeof(s));
-    if (s.subscription != subscription)
+    if (s.subscription != subscription || has_moved_on(&e->feeds->rows, s.version, i))
         return false;
     f = sw_version_find(e, s.version, SW_NONE);
     *out = (struct sw_subscribed_row){.row = sw_version_key(e, sw_version_at(e, s.version)->first),
@@ -150,6 +198,8 @@ static bool is_of_table(const struct sw_envelope *env)
 
 bool sw_is_batch_row(const struct sw_envelope *env)
 {
+    if (env->data != NULL && sw_json_get(env->whole, SW_ROW_REFUND_OF) != NULL)
+        return false; /* its refund is the row */
     return !is_of_table(env) || (sw_json_get(env->whole, SW_SUBSCRIPTION) == NULL &&
                                  (sw_json_get(env->whole, SW_ROW_ID) == NULL ||
                                   !sw_json_is_true(env->whole, SW_ROW_VOID)));
@@ -237,6 +287,8 @@ void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struc
         v->person = place.person;
         v->subject = place.subject;
     }
+    sw_namesake_note(e, env, v->first);
+    sw_refund_note(e, env, ev, &place);
     if (!ev->has_data) {
         note_end(e, i, env, &place);
         return;
@@ -247,6 +299,7 @@ void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struc
     v->table = place.table;
     v->is_keyless = place.is_keyless;
     add_sighting(e, i, sw_row_origin(e, env));
+    sw_question_note(e, env, ev, &place);
     if (ev->reverses != 0 && sw_json_get(env->whole, SW_ROW_RESETTLES) != NULL)
         note_end(e, find_or_add(e, ev->reverses, SW_NONE), env, &place);
 }
@@ -266,8 +319,7 @@ bool sw_row_note_sighting(struct sw_engine *e, const struct sw_envelope *env,
 
 /* ---- retracting a file -------------------------------------------------------------------- */
 
-/* Returns the newest version of a row that has left any trace, or else its first. */
-static struct sw_found_version last_word(const struct sw_engine *e, uint32_t index)
+struct sw_found_version sw_version_last_word(const struct sw_engine *e, uint32_t index)
 {
     struct sw_found_version f = sw_version_find(e, sw_version_newest(e, index), SW_NONE);
 
@@ -284,13 +336,13 @@ bool sw_version_release(struct sw_engine *e, uint64_t key, bool was_added)
     if (i == SW_NONE)
         return true;
     v = sw_version_at(e, i);
-    v->holder = present_holder(e, v->holder, key); /* the forwarding record is about to go */
+    v->holder = sw_present_holder(e, v->holder, key); /* the forwarding record is about to go */
     if (was_added)
         return !v->is_subscribed;
     if (v->is_voided || v->refunded_by != 0)
         v->is_dated = v->is_voided = false;
     v->refunded_by = 0;
-    v->is_overruled = last_word(e, i).index > i;
+    v->is_overruled = sw_version_last_word(e, i).index > i;
     return !v->is_overruled;
 }
 
@@ -300,7 +352,7 @@ bool sw_version_take_overruled(struct sw_engine *e, uint64_t key, struct sw_foun
 
     if (i == SW_NONE)
         return false;
-    *out = last_word(e, i);
+    *out = sw_version_last_word(e, i);
     if (!sw_version_at(e, out->index)->is_overruled || out->history == NULL)
         return false;
     sw_version_at(e, out->index)->is_overruled = false;
@@ -324,7 +376,7 @@ bool sw_reversal_has_missed(const struct sw_engine *e, struct sw_str event, int6
         ev.is_area ||
         (ev.missing.n == 0 && sw_history_has(sw_history_of(e, ev.subject), ev.reverses)))
         return false;
-    pending = find_pending(e, ev.reverses);
+    pending = sw_pending_row(e, ev.reverses);
     if (pending != NULL)
         return !pending->withdrawn;
     if (*budget <= 0)

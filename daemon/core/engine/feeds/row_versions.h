@@ -23,7 +23,8 @@ enum sw_row_remark {
     SW_REMARK_OUTDATED,       /* a newer version stays */
     SW_REMARK_OUTDATED_WORSE, /* the same, but the row would have added or raised a record */
     SW_REMARK_MAY_REPEAT,     /* it counts, but may be a stored row under another number */
-    SW_REMARK_MAY_CORRECT     /* it counts, but may be a stored row with another amount */
+    SW_REMARK_MAY_CORRECT,    /* it counts, but may be a stored row with another amount */
+    SW_REMARK_MISNAMED        /* it waits, because its name and its number are two people's */
 };
 
 /* One table, while its rows are offered. Round 0 has all rows, and each further round those that
@@ -32,7 +33,10 @@ struct sw_table_match {
     struct sw_intern listed; /* the keys of the rows that the table has, or has been matched with */
     /* the earlier tables of which it repeats a row under the same key, and under another key */
     struct sw_intern repeated, renumbered;
+    struct sw_intern names; /* those of all registered persons, once a row has needed them */
     uint32_t round;
+    bool is_reviewed;          /* a person has seen what the table does, or is being shown it */
+    bool is_retry;             /* it is one refused row, corrected without a preview */
     bool corrects;             /* a person has said that doubtful rows are the stored ones */
     enum sw_row_remark remark; /* about the last row; the caller resets it */
 };
@@ -84,14 +88,19 @@ struct sw_subscribed_row {
 uint32_t sw_subscription_number(const struct sw_engine *e, struct sw_str source, struct sw_str id);
 /* Returns how many versions all subscriptions together have seen. */
 uint32_t sw_sighting_count(const struct sw_engine *e);
-/* Fills *out from the i-th of those. Returns false if it is another subscription's, no longer
- * counts, or is pending and thus left to a person. */
+/* Fills *out from the i-th of those. Returns false if it is another subscription's, has turned up
+ * in another one's table since, no longer counts, or is pending and thus left to a person. */
 bool sw_subscribed_row_at(const struct sw_engine *e, uint32_t subscription, uint32_t i,
                           struct sw_subscribed_row *out);
 /* Returns the pseudonymised event that retracts a version, or an empty text if it does not count.
  */
 struct sw_str sw_row_retraction(const struct sw_engine *e, struct sw_str source, uint64_t version,
                                 struct sw_arena *arena);
+
+/* Returns the pseudonymised event that an applied SW_REVIEW_APPROVE entails if its item has asked
+ * whether two records are one. Otherwise returns an empty text. */
+struct sw_str sw_question_outcome(const struct sw_engine *e, const struct sw_envelope *approval,
+                                  struct sw_arena *arena);
 
 /* Checks whether an event that was just applied has left the event that it reverses in force,
  * under another subject. Takes the households that it searches from *budget. Once that is used up,

@@ -5,6 +5,7 @@
 #include "core/engine/feeds/feeds.h"
 #include "core/engine/feeds/row_versions.h"
 #include "core/model/events/history_lookup.h"
+#include "core/model/events/row_marks.h"
 
 #define BYTES_OF(x) ((struct sw_str){(const char *)&(x), sizeof(x)})
 
@@ -31,10 +32,28 @@ struct sw_row_version {
     bool is_of_department; /* a department sent that table itself */
 };
 
+/* A logged refund. All of its numbers are event keys. */
+struct sw_row_refund {
+    uint64_t event, id; /* see SW_ROW_REFUND_ID */
+    uint64_t bill;      /* the number or row that it names; its own number if it names none */
+    uint64_t taken_by;  /* the row from which an unnamed one is deducted, or 0 */
+    uint32_t holder;    /* SW_NONE while it is pending */
+    uint32_t table;     /* as in struct sw_row_version */
+    uint32_t amounts;   /* an id in sw_row_index.amounts */
+    sw_day day;
+    uint32_t kind; /* an enum sw_refund_kind; SW_REFUND_PAIRED if it has reversed a whole bill */
+};
+
 struct sw_row_index {
     struct sw_intern keys; /* the versions' event keys; their ids index `versions` */
     SW_ROWS(struct sw_row_version) versions;
-    struct sw_intern sightings; /* pairs of a subscription's number and a version's index */
+    struct sw_intern sightings;     /* pairs of a subscription's number and a version's index */
+    struct sw_intern subscriptions; /* the numbers of those that have seen any */
+    struct sw_intern numbers;    /* pairs of a number and a position; their ids index `namesakes` */
+    SW_ROWS(uint32_t) namesakes; /* the first versions of rows that share a number */
+    struct sw_intern refunded;   /* pairs of a subject and a position; their ids index `refunds` */
+    SW_ROWS(struct sw_row_refund) refunds;
+    struct sw_intern amounts; /* texts of SW_ROW_AMOUNTS */
 };
 
 /* A version as it stands now. */
@@ -60,6 +79,16 @@ uint32_t sw_version_newest(const struct sw_engine *e, uint32_t index);
 uint32_t sw_version_before(const struct sw_engine *e, uint32_t index);
 /* Looks a version up, first in the history of the subject `likely` unless that is SW_NONE. */
 struct sw_found_version sw_version_find(const struct sw_engine *e, uint32_t index, uint32_t likely);
+/* Returns the newest version of a row that has left any trace, or else its first. */
+struct sw_found_version sw_version_last_word(const struct sw_engine *e, uint32_t index);
+/* Reads a version of this type into *out, with its values in `arena`. Returns false unless it
+ * counts. */
+bool sw_version_read(const struct sw_engine *e, const struct sw_found_version *f,
+                     const struct sw_stream *st, struct sw_arena *arena, struct sw_event *out);
+/* Returns the subject whose history has an event now, after merges and moves of persons. */
+uint32_t sw_present_holder(const struct sw_engine *e, uint32_t holder, uint64_t key);
+/* Returns the pending event with this key, or NULL. */
+const struct sw_pending_event *sw_pending_row(const struct sw_engine *e, uint64_t key);
 /* Checks whether a subscription has seen a version. */
 bool sw_version_is_seen(const struct sw_engine *e, uint32_t index, uint32_t subscription);
 /* Returns the members of a version that follow from its event alone. */
@@ -67,6 +96,36 @@ struct sw_row_version sw_version_of_event(const struct sw_engine *e, const struc
                                           const struct sw_event *ev);
 /* Returns the number of the subscription that has read an event, or ROW_OF_FILE. */
 uint32_t sw_row_origin(const struct sw_engine *e, const struct sw_envelope *env);
+
+/* Returns the event that takes a version out for good if `is_final`, and otherwise until a table
+ * lists it again. Returns an empty text if it does not count. */
+struct sw_str sw_row_removal(const struct sw_engine *e, struct sw_str source, uint64_t version,
+                             bool is_final, struct sw_arena *arena);
+
+/* Returns the value of an event's attribute SW_ROW_REFUND. */
+enum sw_refund_kind sw_refund_kind_of(const struct sw_envelope *env);
+/* Lists the row that begins with the version `first` under its SW_ROW_NUMBER, if it has one. */
+void sw_namesake_note(struct sw_engine *e, const struct sw_envelope *env, uint32_t first);
+/* Indexes a refund, or notes the refunds that a bill has taken. */
+void sw_refund_note(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev,
+                    const struct sw_row_version *place);
+/* Adds the review item that a row with SW_ROW_MAY_BE asks for. */
+void sw_question_note(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev,
+                      const struct sw_row_version *place);
+
+/* A search for the records of some days. */
+struct sw_record_search {
+    sw_day first, last;
+    void (*visit)(void *ctx, const struct sw_event *record);
+    void *ctx;
+    const struct sw_intern *listed; /* keys of pending events that need not be read, or NULL */
+};
+
+/* Visits the records that count and have the type of an event, in its household's history or, if it
+ * is pending, among its person's pending events. */
+void sw_records_visit(const struct sw_engine *e, const struct sw_envelope *env,
+                      const struct sw_event *ev, const struct sw_record_search *search,
+                      struct sw_arena *arena);
 
 /* A stored row that a new one with another key may stand for. */
 struct sw_twin {
@@ -86,6 +145,11 @@ void sw_table_note_twin(const struct sw_engine *e, struct sw_table_match *table,
 struct sw_twin sw_twin_find(const struct sw_engine *e, const struct sw_table_match *table,
                             const struct sw_envelope *env, const struct sw_event *ev,
                             struct sw_arena *arena);
+
+/* Returns the key of a bill from elsewhere that seems to be the same stay as a new row, or 0. */
+uint64_t sw_same_stay_find(const struct sw_engine *e, const struct sw_table_match *table,
+                           const struct sw_envelope *env, const struct sw_event *ev,
+                           struct sw_arena *arena);
 
 /* Notes that a retracted file had added or reversed the event with this key. Returns false if that
  * must stay, because a subscription has seen the event or its row has a later version. */

@@ -62,7 +62,8 @@ static bool is_administrator(const struct sw_engine *e, struct sw_account accoun
 uint32_t sw_review_lacks(const struct sw_engine *e, const struct sw_review_item *item)
 {
     const bool has_first = item->author.cadre != SW_NONE || item->approver.cadre != SW_NONE ||
-                           is_administrator(e, item->author);
+                           is_administrator(e, item->author) ||
+                           sw_review_kind_of(item)->is_question;
 
     return has_first ? 1 : 2;
 }
@@ -181,7 +182,7 @@ enum sw_verdict sw_review_decide(struct sw_engine *e, const struct sw_envelope *
         item = sw_review_find(e, number);
     if (item == NULL)
         return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no such review item"));
-    if (item->state != SW_REVIEW_WAITING)
+    if (item->state != SW_REVIEW_WAITING || sw_review_is_obsolete(e, item))
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this item no longer waits for a decision"));
     if (closes != (sw_review_kind_of(item)->approve == NULL))
         return sw_refuse(e, SW_REFUSED_CONFLICT, "%s",
@@ -208,7 +209,9 @@ void sw_reviews_pass_day(struct sw_engine *e)
         const struct sw_review_item *item = sw_review_at(e, i);
 
         if (item->state == SW_REVIEW_WAITING) {
-            if (e->today > sw_review_last_day(e, item))
+            if (sw_review_is_obsolete(e, item))
+                sw_review_end(e, item, SW_REVIEW_OBSOLETE, SW_STR(""));
+            else if (e->today > sw_review_last_day(e, item))
                 conclude(e, item, SW_REVIEW_EXPIRED, SW_STR(""));
         } else if (e->today - sw_local_day(e, item->decided) > ENDED_KEPT_DAYS) {
             sw_review_remove(e, item);

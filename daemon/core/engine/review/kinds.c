@@ -27,6 +27,7 @@
     KIND(upload) \
     KIND(bad_phone) \
     KIND(dead_letter) \
+    KIND(same_record) \
     KIND(match) \
     KIND(pending) \
     KIND(refused_row) \
@@ -76,12 +77,19 @@ const struct sw_review_kind *sw_review_kind_of(const struct sw_review_item *item
     return kind != NULL ? kind : &unknown;
 }
 
+bool sw_review_is_obsolete(struct sw_engine *e, const struct sw_review_item *item)
+{
+    const struct sw_review_kind *kind = sw_review_kind_of(item);
+
+    return kind->is_obsolete != NULL && kind->is_obsolete(e, item);
+}
+
 void sw_review_each(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
 {
     const struct sw_review_item *item;
 
     for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
-        if (item->state == SW_REVIEW_WAITING)
+        if (item->state == SW_REVIEW_WAITING && !sw_review_is_obsolete(e, item))
             visit(ctx, item);
     }
     for (size_t i = 0; i < SW_COUNTOF(kinds); i++) {

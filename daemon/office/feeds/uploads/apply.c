@@ -248,6 +248,7 @@ static void count_remark(struct sw_apply *a, uint32_t line, enum sw_row_remark r
 
     job->outdated += remark == SW_REMARK_OUTDATED || remark == SW_REMARK_OUTDATED_WORSE;
     job->similar += remark == SW_REMARK_MAY_REPEAT || remark == SW_REMARK_MAY_CORRECT;
+    job->misnamed += remark == SW_REMARK_MISNAMED;
     if (job->is_reviewed) /* the preview has listed it */
         return;
     if (remark == SW_REMARK_OUTDATED_WORSE)
@@ -258,6 +259,10 @@ static void count_remark(struct sw_apply *a, uint32_t line, enum sw_row_remark r
         note_refusal(a, line, code,
                      sw_str(_("an earlier table has another amount for this person and day; both "
                               "count, unless this table is imported as a correction")));
+    else if (remark == SW_REMARK_MISNAMED && !job->is_confirmed)
+        note_refusal(a, line, code,
+                     sw_str(_("the name is one registered person's, and the identity number "
+                              "another's; the row will wait until you say who is meant")));
     else if (remark == SW_REMARK_MAY_REPEAT && !job->is_confirmed)
         note_refusal(
             a, line, code,
@@ -524,7 +529,8 @@ void sw_apply_start(struct sw_uploads *all)
         a->later = sw_arena_str(&a->arena, sw_str(err.text));
     a->summary = summary;
     a->table.corrects = job->corrects != 0;
-    job->outdated = job->similar = 0;
+    a->table.is_reviewed = job->is_reviewed != 0;
+    job->outdated = job->similar = job->misnamed = 0;
     a->absence = sw_absence_begin(job->folder, job->subscription, (sw_day)job->since,
                                   sw_read_missed(all, job), &a->arena);
     a->absence.is_recent = job->is_recent != 0;
@@ -544,6 +550,7 @@ bool sw_apply_at_once(struct sw_uploads *all, struct sw_watcher *watcher)
 {
     sw_apply_start(all);
     all->apply->last_announced = 0;
+    all->apply->table.is_reviewed = true; /* as the import will be, once this is confirmed */
     all->apply->watcher = watcher;
     while (!offer_slice(all->apply)) {}
     return all->apply->later.n == 0;

@@ -130,6 +130,7 @@ static const struct member numbers[] = {
     OUTCOME("repeated", REPEATED), OUTCOME("stored", STORED), OUTCOME("pending", PENDING),
     OUTCOME("refused", REFUSED),
     MEMBER(outdated), MEMBER(similar), MEMBER(corrects), MEMBER(next_within), MEMBER(charset),
+    MEMBER(misnamed),
 };
 /* clang-format on */
 

@@ -95,6 +95,9 @@ static bool is_imported(const struct sw_upload_job *job, const char *import, uin
              "Rows that are left out, because a newer version is stored.")                         \
     FIELD_IF(job->similar > 0, "similar_count", INTEGER, job->similar, "可能重复的行", "SIMILAR",  \
              "Rows that count, but would replace a stored row with `corrects`.")                   \
+    FIELD_IF(job->misnamed > 0, "misnamed_count", INTEGER, job->misnamed, "姓名和号码不是一个人",  \
+             "MISNAMED",                                                                           \
+             "Rows that wait in `match list`, because name and number are two people's.")          \
     FIELD_IF(job->corrects != 0, "is_correction", BOOLEAN, true, NULL)                             \
     FIELD("skipped_count", INTEGER, sw_json_int(summary, "skipped"), NULL)                         \
     FIELD("size_bytes", INTEGER, job->size, NULL)                                                  \

@@ -82,6 +82,7 @@ struct sw_upload_job {
     int64_t rows, count[SW_OUTCOMES];
     int64_t outdated;       /* the rows that were left out, because a newer version is stored */
     int64_t similar;        /* the rows that count although they may be stored under another key */
+    int64_t misnamed;       /* the rows that wait because name and number are two people's */
     int64_t corrects;       /* a person has said that such rows replace the stored ones */
     struct sw_str error;    /* why the upload failed */
     struct sw_str summary;  /* JSON, as in SW_PACKET_SUMMARY; empty before the dry run */

@@ -11,7 +11,7 @@
 #include "base/text/utf8.h"
 #include "core/model/events/cloudevent.h"
 #include "core/model/events/imported.h"
-#include "office/tables/table_internal.h"
+#include "office/tables/rows/table_refund.h"
 #include <shouwang/base/hash.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/model/replace.h>
@@ -25,6 +25,7 @@ struct row {
     /* the person's identity number is missing or damaged, so `subject` holds the person's name */
     bool by_name;
     bool lacks_key;
+    bool is_partial;              /* the event has the readable parts of a refused row */
     bool is_ending;               /* see SW_ENDS_ENTRY */
     bool is_void, is_key_rounded; /* see SW_ROW_VOID and SW_ROW_ROUNDED */
     char time[SW_RFC3339_SIZE], recorded[SW_RFC3339_SIZE];
@@ -33,8 +34,11 @@ struct row {
     sw_time at, stated;
     char key[TABLE_ID_SIZE], id[TABLE_ID_SIZE], reverses[TABLE_ID_SIZE];
     char resettles[TABLE_ID_SIZE]; /* the bill that a row with positive amounts names */
-    int64_t refund;                /* the fen that a refund pays back, or 0 */
-    struct sw_buf *why;            /* collects the reasons for refusal, separated by semicolons */
+    uint64_t person;               /* a hash of whom the row is about */
+    struct sw_str amounts;         /* see SW_ROW_AMOUNTS */
+    enum sw_refund_kind refund;
+    char refund_id[TABLE_ID_SIZE];
+    struct sw_buf *why; /* collects the reasons for refusal, separated by semicolons */
 };
 
 /* ---- subject and time --------------------------------------------------------------------- */
@@ -338,6 +342,12 @@ static void read_key(struct row *r)
 
 /* ---- retractions -------------------------------------------------------------------------- */
 
+/* Returns the name of the bill that the row's person has under this id. */
+static const char *bill_name(const struct row *r, const char *id)
+{
+    return table_bill_name(r->t, id, r->person);
+}
+
 /* Reads the cell in which a row may name the key of an earlier row that it retracts (the layout's
  * `reverses:` column), and stores that earlier row's event id in r->reverses. */
 static void read_reverses(struct row *r)
@@ -358,12 +368,12 @@ static void read_reverses(struct row *r)
 static void read_amounts(struct row *r, struct table_bill *b)
 {
     size_t reasons = r->why->n;
-    struct sw_buf all = {0};
+    struct sw_buf all = {0}, amounts = {0};
     const struct sw_field *first = NULL;
     bool is_positive = false;
 
     put_person(r, &all);
-    b->person = sw_siphash((struct sw_hash_key){5, 6}, all.p, all.n);
+    r->person = b->person = sw_siphash((struct sw_hash_key){5, 6}, all.p, all.n);
     for (size_t i = 0; (r->l->has_refunds || r->l->stream->large != 0) && i < r->l->n_columns;
          i++) {
         const struct sw_layout_column *c = &r->l->column[i];
@@ -382,26 +392,57 @@ static void read_amounts(struct row *r, struct table_bill *b)
         b->is_refund |= r->l->has_refunds && fen < 0;
         fen = fen < 0 ? -fen : fen;
         sw_buf_put(&all, &fen, sizeof(fen));
+        if (fen > 0)
+            sw_buf_printf(&amounts, "%s%.*s=%lld", amounts.n > 0 ? " " : "",
+                          SW_STR_ARG(c->field->name), (long long)fen);
     }
+    r->amounts = sw_buf_move(&amounts, &r->t->row_arena);
     b->is_refund &= !is_positive;
     b->amounts = sw_siphash((struct sw_hash_key){5, 6}, all.p, all.n);
     r->why->n = reasons;
     sw_buf_free(&all);
 }
 
-/* Makes a refund retract the bill with which the survey paired it. Without one, it retracts the row
- * of an earlier table that has its own key. */
+/* Sets a refund's own id. Several refunds may have the number of their bill, so the time counts. */
+static void identify_refund(struct row *r)
+{
+    struct sw_buf text = {0};
+
+    read_key(r);
+    sw_buf_printf(&text, "refund %s %s %llx ", r->key, r->time, (unsigned long long)r->person);
+    if (r->l->n_keys == 0)
+        sw_buf_str(&text, r->amounts);
+    put_id(r, sw_buf_view(&text), r->refund_id);
+    sw_buf_free(&text);
+}
+
+/* Makes a refund that names no bill retract the one with which the survey paired it. Without one,
+ * it names the row that has its own key, and the engine looks further. */
 static void follow_refund(struct row *r)
 {
     struct sw_str bill = table_refunded_bill(r->t);
     bool is_valid;
 
-    read_key(r);
-    if (bill.n == 0 && r->why->n == 0 && table_has_bill(r->t, r->key, &is_valid))
+    r->refund = table_unnamed_refund_kind(r->t);
+    if (r->refund != SW_REFUND_PAIRED && r->refund != SW_REFUND_PART && r->why->n == 0 &&
+        table_has_bill(r->t, bill_name(r, r->key), &is_valid))
         table_refuse(r->t, SIZE_MAX,
                      _("this refund has the key of a bill, but not the opposite amounts"));
     snprintf(r->reverses, sizeof(r->reverses), "%.*s",
              SW_STR_ARG(bill.n > 0 ? bill : sw_str(r->key)));
+}
+
+static void read_refund(struct row *r, const struct table_bill *b)
+{
+    struct table_bill named = *b;
+
+    identify_refund(r);
+    if (b->original == NULL) {
+        follow_refund(r);
+        return;
+    }
+    named.original = bill_name(r, b->original);
+    r->refund = table_is_partial_refund(r->t, &named) ? SW_REFUND_PART : SW_REFUND_NAMED;
 }
 
 /* Refuses a row that names a bill, unless it is clear what becomes of that bill. */
@@ -409,9 +450,10 @@ static void check_original(struct row *r, const struct table_bill *b)
 {
     bool is_valid;
     const char *id = b->original != NULL ? b->original : r->resettles;
+    const char *name = id[0] == '\0' ? NULL : bill_name(r, id);
 
-    if (id[0] == '\0' || sw_intern_find(&r->t->file->reversed, sw_str(id)) != SW_NONE ||
-        (table_has_bill(r->t, id, &is_valid) && !is_valid))
+    if (name == NULL || sw_intern_find(&r->t->file->reversed, sw_str(name)) != SW_NONE ||
+        (table_has_bill(r->t, name, &is_valid) && !is_valid))
         return;
     if (b->original == NULL && strcmp(id, r->key) != 0)
         table_refuse(r->t, SIZE_MAX,
@@ -419,15 +461,22 @@ static void check_original(struct row *r, const struct table_bill *b)
                        "bill still counts"));
     else if (b->original != NULL && b->is_cancelled)
         table_refuse(r->t, SIZE_MAX, _("this refund is marked as void, so it retracts nothing"));
-    else if (b->original != NULL && table_is_partial_refund(r->t, b))
-        table_refuse(r->t, SIZE_MAX,
-                     _("this refund is less than its bill, which still counts in full"));
 }
 
 /* ---- rows with the same key --------------------------------------------------------------- */
 
-/* Refuses a row that has the key of an earlier row but different content. Both would get the same
- * id, and the second row's content would be lost. */
+/* Returns what only one row of a table may have. In a file, two people's rows may share a key. */
+static struct sw_str identity_of(const struct row *r)
+{
+    if (r->refund != SW_REFUND_NONE)
+        return sw_str(r->refund_id);
+    if (r->t->file->request.is_subscribed || r->is_key_rounded ||
+        r->l->stream->replaces != SW_REPLACES_NONE)
+        return sw_str(r->key);
+    return sw_arena_printf(&r->t->row_arena, "%s%llx", r->key, (unsigned long long)r->person);
+}
+
+/* Refuses a row that is the same record as an earlier row, but has different content. */
 static void check_seen(struct row *r)
 {
     struct sw_buf content = {0};
@@ -435,7 +484,9 @@ static void check_seen(struct row *r)
     bool is_same;
 
     put_content(r, &content);
-    before = table_seen(r->t, sw_str(r->key), sw_buf_view(&content), &is_same);
+    if (r->refund != SW_REFUND_NONE)
+        sw_buf_str(&content, r->amounts);
+    before = table_seen(r->t, identity_of(r), sw_buf_view(&content), &is_same);
     sw_buf_free(&content);
     if (!is_same)
         table_refuse(r->t, SIZE_MAX, _("line %s has the same key and says something else"),
@@ -497,22 +548,42 @@ static void put_description(struct table_sheet *t, struct sw_jw *w)
             sw_arena_printf(&t->row_arena, "%.*s%.*s", SW_STR_ARG(township), SW_STR_ARG(village)));
 }
 
-static void put_refund(struct table_sheet *t, int64_t fen, struct sw_jw *w)
-{
-    if (fen > 0)
-        sw_jw_member(w, SW_ROW_REFUND_YUAN,
-                     sw_arena_printf(&t->row_arena, "%lld", (long long)(fen / 100)));
-}
-
 static void put_resettled(const struct row *r, struct sw_jw *w)
 {
-    const struct table_resettled old = table_resettled_by(r->t, r->key);
+    const struct table_resettled old = table_resettled_by(r->t, bill_name(r, r->key));
 
     if (old.id.n == 0)
         return;
     sw_jw_member(w, SW_ROW_RESETTLES, sw_str(old.is_void ? "void" : "refund"));
     sw_jw_member(w, "reverses", old.id);
-    put_refund(r->t, old.refund, w);
+    if (old.refund > 0)
+        sw_jw_member(w, SW_ROW_REFUND_YUAN,
+                     sw_arena_printf(&r->t->row_arena, "%lld", (long long)(old.refund / 100)));
+}
+
+static void put_reversal(const struct row *r, struct sw_jw *w)
+{
+    static const char *const kinds[] = SW_REFUND_KIND_NAMES;
+    bool is_valid;
+
+    sw_jw_flag(w, SW_NEEDS_ORIGINAL, !table_has_bill(r->t, bill_name(r, r->reverses), &is_valid));
+    if (r->refund != SW_REFUND_NONE) {
+        sw_jw_member(w, SW_ROW_REFUND, sw_str(kinds[r->refund]));
+        sw_jw_member(w, SW_ROW_REFUND_ID, sw_str(r->refund_id));
+    }
+    if (r->amounts.n > 0 && (r->is_void || r->refund != SW_REFUND_NONE))
+        sw_jw_member(w, SW_ROW_AMOUNTS, r->amounts);
+    sw_jw_flag(w, SW_ROW_VOID, r->is_void);
+    sw_jw_member(w, "reverses", sw_str(r->reverses));
+}
+
+/* Checks whether the layout's key is one number, which no other cell's correction changes. */
+static bool has_own_number(const struct row *r)
+{
+    const struct sw_layout *l = r->l;
+
+    return l->n_keys == 1 && l->stream->replaces == SW_REPLACES_NONE &&
+           r->t->cell[l->key_column[0]] != r->t->cell[l->subject_column];
 }
 
 static void put_event(const struct row *r, struct sw_buf *out)
@@ -527,6 +598,9 @@ static void put_event(const struct row *r, struct sw_buf *out)
                         SW_STR_ARG(r->subject));
 
     sw_cloudevent_begin(&w, sw_str(r->id), source, r->l->stream->name, subject);
+    if (r->is_partial && !r->lacks_key && has_own_number(r))
+        sw_jw_member(&w, SW_ROW_ID, sw_str(r->key));
+    sw_jw_flag(&w, SW_ROW_UNDATED, r->is_partial && r->at == 0);
     put_who(r, &w);
     put_description(r->t, &w);
     sw_jw_flag(&w, SW_BY_NAMES, r->l->subject == SW_BY_AREA && sw_str_has(r->subject, "/"));
@@ -536,13 +610,7 @@ static void put_event(const struct row *r, struct sw_buf *out)
     else if (r->t->as_of != 0 && !r->t->file->request.is_subscribed)
         sw_cloudevent_time(&w, SW_TABLE_TIME, r->t->as_of, 0);
     if (r->reverses[0] != '\0') {
-        bool is_valid;
-        const bool has_bill = table_has_bill(r->t, r->reverses, &is_valid);
-
-        sw_jw_flag(&w, SW_NEEDS_ORIGINAL, !has_bill);
-        put_refund(r->t, has_bill ? 0 : r->refund, &w);
-        sw_jw_flag(&w, SW_ROW_VOID, r->is_void);
-        sw_jw_member(&w, "reverses", sw_str(r->reverses));
+        put_reversal(r, &w);
     } else {
         sw_jw_flag(&w, SW_ROW_REFUNDED,
                    r->t->file->request.is_subscribed &&
@@ -553,6 +621,7 @@ static void put_event(const struct row *r, struct sw_buf *out)
         sw_jw_flag(&w, SW_ENDS_ENTRY, r->is_ending);
         sw_jw_flag(&w, SW_ROW_ROUNDED, r->is_key_rounded);
         sw_jw_flag(&w, SW_ROW_KEYLESS, r->l->n_keys == 0);
+        sw_jw_flag(&w, SW_ROW_SHARED, table_is_shared_id(r->t, r->key));
         put_resettled(r, &w);
         sw_jw_key(&w, "data");
         sw_jw_raw(&w, sw_buf_view(&r->t->file->data));
@@ -577,7 +646,6 @@ static void begin_row(struct row *r, struct table_sheet *t, struct table_bill *b
         memcpy(r->resettles, r->reverses, sizeof(r->reverses));
         r->reverses[0] = '\0';
     }
-    r->refund = b->is_refund ? -b->fen : 0;
     b->original = r->reverses[0] != '\0' ? r->reverses : NULL;
     b->at = t->file->request.is_subscribed ? r->at : 0;
     /* A table that cannot name the original may mark its refunds themselves as cancelled. */
@@ -608,13 +676,13 @@ static void cancel(struct row *r)
 
     table_skip(r->t, table_meets(r->t, r->l->cancelled, r->l->n_cancelled), NULL);
     read_key(r);
-    if (r->why->n > 0 || !table_has_bill(r->t, r->key, &is_valid) || is_valid)
+    if (r->why->n > 0 || !table_has_bill(r->t, bill_name(r, r->key), &is_valid) || is_valid)
         return;
     r->is_void = true;
     memcpy(r->reverses, r->key, sizeof(r->key));
     read_key(r);
     put_event(r, &r->t->file->text);
-    table_emit_refund(r->t, r->reverses, false);
+    table_emit_refund(r->t, bill_name(r, r->reverses), false);
 }
 
 /* Converts a list's cancelled row, such as a benefit that has stopped, into the end of its entry.
@@ -662,9 +730,24 @@ struct sw_str table_partial_event(struct table_sheet *t, const char *id)
         r.subject = SW_STR("unknown");
     if (r.at == 0)
         sw_rfc3339_format(table_time(t), 0, r.time);
+    read_key(&r);
+    r.is_partial = true;
     snprintf(r.id, sizeof(r.id), "%s", id);
     put_event(&r, &t->file->text);
     return sw_buf_move(&t->file->text, &t->row_arena);
+}
+
+/* Emits the row's event in an order in which no bill counts before its refund. */
+static void emit(const struct row *r)
+{
+    if (r->refund == SW_REFUND_UNNAMED_PART)
+        table_emit(r->t, true);
+    else if (r->reverses[0] != '\0')
+        table_emit_refund(r->t, bill_name(r, r->reverses), true);
+    else if (r->t->file->request.puts_reversed_last && table_bill_comes_last(r->t, r->id))
+        table_postpone(r->t);
+    else
+        table_emit_reversible(r->t, sw_str(bill_name(r, r->id)));
 }
 
 bool table_convert_event(struct table_sheet *t)
@@ -679,8 +762,8 @@ bool table_convert_event(struct table_sheet *t)
         cancel(&r);
         return false;
     }
-    if (b.is_refund && b.original == NULL)
-        follow_refund(&r);
+    if (b.is_refund)
+        read_refund(&r, &b);
     else if (r.reverses[0] == '\0')
         read_fields(&r);
     if (!b.is_refund || r.why->n == 0)
@@ -696,9 +779,6 @@ bool table_convert_event(struct table_sheet *t)
     if (r.l->stream->replaces != SW_REPLACES_NONE)
         check_list(&r);
     put_event(&r, &t->file->text);
-    if (r.reverses[0] != '\0')
-        table_emit_refund(t, r.reverses, true);
-    else
-        table_emit_reversible(t, sw_str(r.id));
+    emit(&r);
     return true;
 }

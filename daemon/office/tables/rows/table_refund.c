@@ -8,11 +8,11 @@
  * A hospital corrects a bill by refunding or voiding it and settling it again. No column links the
  * new bill to the old one, so the likeliest is chosen. A wrong choice changes no final sum.
  *
- * Known limits: a bill is retracted whole or not at all, so a partial refund is refused and the
- * bill counts in full. A refund that arrives in an earlier table than its bill is not compared with
- * it. A family can get an alert too many if a refund and its new settlement come in different
- * tables, if one bill becomes several, or if the wrong bill is chosen. */
-#include "office/tables/table_internal.h"
+ * A refund that is less than a bill is put before that bill, and the engine deducts it.
+ *
+ * Known limits: a family can get an alert too many if a refund and its new settlement come in
+ * different tables, if one bill becomes several, or if the wrong bill is chosen. */
+#include "office/tables/rows/table_refund.h"
 #include <stdlib.h>
 
 /* A noted row. Its id is an index into the part's `names`. */
@@ -24,6 +24,7 @@ struct entry {
     uint32_t line, id;
     uint32_t bill; /* of a refund: the id of its bill, or SW_NONE */
     bool is_refund, is_taken;
+    bool has_larger_bill; /* of an unpaired refund: it may be a part of one of the table's bills */
 };
 
 /* A row that refunds or voids a bill. */
@@ -35,8 +36,12 @@ struct ending {
     bool is_void;
 };
 
-/* The element of the part's `groups` for one id. */
+/* The element of the part's `groups` for one name of a bill. */
 struct key {
+    uint64_t person;
+    /* These two are about all bills with the id, and are kept under that. */
+    uint32_t valid_bills;
+    bool comes_last;
     bool has_bill, has_valid_bill;
     int64_t fen, person_total; /* of the valid bill */
     int64_t refunded;          /* the most that a row which names this bill pays back */
@@ -59,14 +64,48 @@ static int64_t refunded_by(const struct table_bill *b)
     return b->is_refund ? -b->fen : INT64_MAX;
 }
 
+static struct key key_of(const struct table_sheet *t, const char *name)
+{
+    uint32_t i = sw_intern_find(&t->part->names, sw_str(name));
+    const struct key *keys = t->part->groups;
+
+    return i == SW_NONE ? (struct key){0} : keys[i];
+}
+
+const char *table_bill_name(struct table_sheet *t, const char *id, uint64_t person)
+{
+    const uint64_t first = key_of(t, id).person;
+
+    if (first == 0 || first == person || t->file->request.is_subscribed ||
+        t->layout->stream->replaces != SW_REPLACES_NONE)
+        return id;
+    return sw_arena_printf(&t->row_arena, "%s/%llx", id, (unsigned long long)person).p;
+}
+
+struct sw_str table_bill_id(struct sw_str name)
+{
+    struct sw_str id = name;
+
+    (void)sw_str_split(&name, '/', &id);
+    return id;
+}
+
+/* Returns what is kept about all bills that have the id of the one with this name. */
+static struct key *shared_key(const struct table_part *p, uint32_t name)
+{
+    return (struct key *)p->groups +
+           sw_intern_find(&p->names, table_bill_id(sw_intern_text(&p->names, name)));
+}
+
 void table_note_bill(struct table_sheet *t, const struct table_bill *b)
 {
     struct table_part *p = t->part;
-    struct key *key =
-        table_group(t, sw_str(b->original != NULL ? b->original : b->id), sizeof(*key));
+    const char *name = table_bill_name(t, b->original != NULL ? b->original : b->id, b->person);
+    struct key *key = table_group(t, sw_str(name), sizeof(*key));
     const uint32_t id = (uint32_t)(key - (struct key *)p->groups);
     const uint32_t line = t->base + t->row.line;
 
+    key->person = b->person;
     if (p->refunds == NULL)
         p->refunds = sw_calloc(1, sizeof(*p->refunds));
     p->refunds->may_resettle = t->layout->has_refunds && t->file->request.puts_reversed_last &&
@@ -80,8 +119,10 @@ void table_note_bill(struct table_sheet *t, const struct table_bill *b)
             key->refunded = refunded_by(b);
         return;
     }
-    if (!b->is_refund && !b->is_cancelled)
+    if (!b->is_refund && !b->is_cancelled) {
         key->fen = b->fen;
+        shared_key(p, id)->valid_bills += !key->has_valid_bill;
+    }
     if (!b->is_refund)
         key->day = b->day;
     key->has_bill |= !b->is_refund;
@@ -272,6 +313,40 @@ static void find_settlements(struct table_part *p, const struct sw_intern *rever
     }
 }
 
+/* Puts the bills of which an unpaired refund may be a part after it. Its person's rows are the `n`
+ * from `e` on. A bill that settles another one again keeps its place before that one's refund. */
+static void find_larger_bills(struct table_part *p, const struct sw_intern *reversed,
+                              struct entry *refund, const struct entry *e, size_t n)
+{
+    const struct key *keys = p->groups;
+
+    for (const struct entry *bill = e; bill < e + n; bill++) {
+        const struct ending *resettles = keys[bill->id].resettles;
+
+        if (bill->is_refund || bill->fen <= -refund->fen || !stands(p, reversed, bill->id) ||
+            (bill->id != refund->id &&
+             (bill->day > refund->day || (resettles != NULL && resettles->line != refund->line))))
+            continue;
+        refund->has_larger_bill = true;
+        shared_key(p, bill->id)->comes_last = true;
+    }
+}
+
+/* Does that for all unpaired refunds. The rows are sorted by person. */
+static void order_partial_refunds(struct table_part *p, const struct sw_intern *reversed)
+{
+    struct entry *e = p->refunds->rows.at;
+
+    for (size_t from = 0, to = 0; from < p->refunds->rows.n; from = to) {
+        while (to < p->refunds->rows.n && e[to].person == e[from].person)
+            to++;
+        for (size_t i = from; i < to; i++) {
+            if (e[i].is_refund && e[i].bill == SW_NONE)
+                find_larger_bills(p, reversed, &e[i], e + from, to - from);
+        }
+    }
+}
+
 void table_pair_refunds(struct table_part *p, struct sw_intern *reversed)
 {
     struct entry *e = p->refunds == NULL ? NULL : p->refunds->rows.at;
@@ -281,6 +356,7 @@ void table_pair_refunds(struct table_part *p, struct sw_intern *reversed)
         const uint32_t id = p->refunds->named.at[i];
         const struct key *key = (struct key *)p->groups + id;
 
+        shared_key(p, id)->comes_last = true;
         if (key->refunded >= key->fen)
             sw_intern_add(reversed, sw_intern_text(&p->names, id));
     }
@@ -299,6 +375,7 @@ void table_pair_refunds(struct table_part *p, struct sw_intern *reversed)
     }
     if (p->refunds->may_resettle)
         find_settlements(p, reversed);
+    order_partial_refunds(p, reversed);
     for (size_t i = 0; i < p->refunds->rows.n; i++) {
         if (e[i].is_refund)
             e[n++] = e[i];
@@ -317,12 +394,14 @@ void table_refunds_free(struct table_refunds *r)
     free(r);
 }
 
-static struct key key_of(const struct table_sheet *t, const char *id)
+bool table_is_shared_id(const struct table_sheet *t, const char *id)
 {
-    uint32_t i = sw_intern_find(&t->part->names, sw_str(id));
-    const struct key *keys = t->part->groups;
+    return key_of(t, id).valid_bills > 1;
+}
 
-    return i == SW_NONE ? (struct key){0} : keys[i];
+bool table_bill_comes_last(const struct table_sheet *t, const char *id)
+{
+    return key_of(t, id).comes_last;
 }
 
 bool table_has_bill(const struct table_sheet *t, const char *id, bool *is_valid)
@@ -345,7 +424,7 @@ struct table_resettled table_resettled_by(const struct table_sheet *t, const cha
 
     if (end == NULL)
         return (struct table_resettled){0};
-    return (struct table_resettled){sw_intern_text(&t->part->names, end->bill),
+    return (struct table_resettled){table_bill_id(sw_intern_text(&t->part->names, end->bill)),
                                     keys[end->bill].has_bill ? 0 : end->fen, end->is_void};
 }
 
@@ -359,12 +438,32 @@ int64_t table_person_total(const struct table_sheet *t, const char *id)
     return key_of(t, id).person_total;
 }
 
-struct sw_str table_refunded_bill(const struct table_sheet *t)
+/* Returns the current row, if the survey has noted it as a refund that names no bill, or NULL. */
+static const struct entry *current_refund(const struct table_sheet *t)
 {
     const struct table_refunds *r = t->part->refunds;
     const struct entry wanted = {.line = t->base + t->row.line};
-    const struct entry *e =
-        r == NULL ? NULL : bsearch(&wanted, r->rows.at, r->rows.n, sizeof(wanted), by_line);
 
-    return e == NULL || e->bill == SW_NONE ? SW_STR("") : sw_intern_text(&t->part->names, e->bill);
+    return r == NULL ? NULL : bsearch(&wanted, r->rows.at, r->rows.n, sizeof(wanted), by_line);
+}
+
+enum sw_refund_kind table_unnamed_refund_kind(const struct table_sheet *t)
+{
+    const struct entry *e = current_refund(t);
+    const struct key *keys = t->part->groups;
+
+    if (e != NULL && e->bill != SW_NONE)
+        return SW_REFUND_PAIRED;
+    if (e == NULL || !e->has_larger_bill)
+        return SW_REFUND_UNNAMED;
+    return keys[e->id].fen > -e->fen ? SW_REFUND_PART : SW_REFUND_UNNAMED_PART;
+}
+
+struct sw_str table_refunded_bill(const struct table_sheet *t)
+{
+    const struct entry *e = current_refund(t);
+
+    return e == NULL || e->bill == SW_NONE
+               ? SW_STR("")
+               : table_bill_id(sw_intern_text(&t->part->names, e->bill));
 }

@@ -1,7 +1,9 @@
 /* table_report.c - describes how a file was read, and writes the records of its refused rows. */
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
+#include "core/model/events/cloudevent.h"
 #include "core/model/events/imported.h"
+#include "core/model/events/row_marks.h"
 #include "office/tables/table_internal.h"
 #include <ctype.h>
 #include <shouwang/base/pseudonym.h>
@@ -365,6 +367,36 @@ static struct sw_str masked(struct sw_arena *arena, struct sw_str why)
     return sw_buf_move(&out, arena);
 }
 
+/* Returns an event with the id and the identity number of a register's row, as far as it has them.
+ */
+static struct sw_str entry_parts(struct table_sheet *t, const struct pair *p, size_t n,
+                                 const char *key)
+{
+    const struct sw_layout *l = t->layout;
+    struct sw_str id = l == NULL ? SW_STR("") : table_cell(t, l->subject_column);
+    struct sw_str idno = SW_STR("");
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+
+    for (size_t i = 0; l == NULL && i < n; i++)
+        id = sw_str_is(p[i].title, "id") ? p[i].cell : id;
+    for (size_t i = 0; l != NULL && i < l->n_columns; i++) {
+        if (l->column[i].field != NULL && sw_str_is(l->column[i].field->name, "idno") &&
+            table_has(t, i))
+            idno = table_cell(t, i);
+    }
+    if (id.n + idno.n == 0)
+        return SW_STR("");
+    sw_cloudevent_begin(
+        &w, sw_str(key), SW_STR(SW_REGISTER_SOURCE), SW_STR("registry.person"),
+        sw_arena_printf(&t->row_arena, SW_ENTRY_SUBJECT "%.*s", SW_STR_ARG(id.n > 0 ? id : idno)));
+    sw_cloudevent_data(&w);
+    if (idno.n > 0)
+        sw_jw_member(&w, "idno", idno);
+    sw_cloudevent_end(&w);
+    return sw_buf_move(&text, &t->row_arena);
+}
+
 static void put_record(struct table_sheet *t, struct sw_refused_row *row, struct sw_buf *out)
 {
     const struct sw_table_request *rq = &t->file->request;
@@ -379,8 +411,10 @@ static void put_record(struct table_sheet *t, struct sw_refused_row *row, struct
         add_deciding_column(t, p, &n);
     sw_jw_object(&w);
     sw_jw_member(&w, SW_ROW_REFUSED_KEY, sw_str(key));
-    if (l != NULL && l->kind == SW_LAYOUT_EVENTS && row->code.n == 0)
-        sw_jw_member(&w, "event", table_partial_event(t, key));
+    if (l != NULL && l->kind == SW_LAYOUT_EVENTS)
+        sw_jw_member(&w, row->code.n == 0 ? "event" : "parts", table_partial_event(t, key));
+    else if (l == NULL || l->kind == SW_LAYOUT_RESIDENTS)
+        sw_jw_member(&w, "parts", entry_parts(t, p, n, key));
     sw_jw_member(&w, "code",
                  row->code.n > 0 ? row->code : sw_str(sw_refusal_name(SW_REFUSED_BAD_FIELD)));
     row->why = explain(t, row);

@@ -166,6 +166,20 @@ static struct sw_str warn_of_ignored(struct sw_service *p, const struct sw_offer
                            SW_STR_ARG(tidied->names));
 }
 
+/* Logs what the answer to a question about two records entails, in the answer's own commit. */
+static void follow_approval(struct incoming *in)
+{
+    struct sw_service *p = in->service;
+    const struct sw_offer *o = &in->offer;
+    const struct sw_str removal = sw_str_is(o->event.type, SW_REVIEW_APPROVE)
+                                      ? sw_question_outcome(p->engine, &o->event, in->arena)
+                                      : SW_STR("");
+
+    if (removal.n > 0)
+        sw_service_apply_own(p, SW_IN_EVENT, in->now,
+                             sw_event_stamp(removal, o->author, in->arena));
+}
+
 static void answer_accepted(struct incoming *in)
 {
     struct sw_service *p = in->service;
@@ -177,6 +191,7 @@ static void answer_accepted(struct incoming *in)
     wait_for_commit(p, o, SW_ACK_STORED, pending == SW_ACCEPTED ? "" : sw_refusal_name(pending),
                     in->tidied.ignored > 0 ? warn_of_ignored(p, o, &in->tidied, in->arena)
                                            : action_refusal(p));
+    follow_approval(in);
     list_if_missed(p, o, in->arena);
     if (in->tidied.lacks_size)
         list_unknown_size(p, o);

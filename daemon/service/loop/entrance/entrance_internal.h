@@ -182,4 +182,18 @@ void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enu
 void sw_service_report_emergency(struct sw_service *p, const struct sw_offer *o,
                                  enum sw_refusal why);
 
+/* ---- awaited.c ---------------------------------------------------------------------------- */
+
+/* Returns the number under which the row of a record or notice is listed (rejected.c). */
+int64_t sw_refused_row_key(const struct sw_service *p, const struct sw_json *notice);
+/* Writes the member of a refused row's record by which its correction is recognised. `row` has the
+ * readable parts of that row, pseudonymised, and `was_offered` says that it has passed the parser.
+ */
+void sw_awaited_put(const struct sw_service *p, const struct sw_envelope *row, bool was_offered,
+                    struct sw_jw *w);
+/* Begins to wait for the row of a record that is being stored. */
+void sw_awaited_add(struct sw_service *p, const struct sw_json *record);
+/* Closes the refused rows for which a stored or, unless `is_new`, repeated row stands. */
+void sw_awaited_close(struct sw_service *p, const struct sw_offer *o, bool is_new);
+
 #endif

@@ -175,9 +175,8 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
     return row->text;
 }
 
-/* Returns the number under which a table's row is listed. The key in a notice is an unkeyed hash of
- * the row's cells, from which they could be guessed. */
-static int64_t row_key(const struct sw_service *p, const struct sw_json *notice)
+/* The key in a notice is an unkeyed hash of the row's cells, from which they could be guessed. */
+int64_t sw_refused_row_key(const struct sw_service *p, const struct sw_json *notice)
 {
     return (int64_t)(sw_siphash(p->lease.key, notice->first->text.p, notice->first->text.n) >> 1 |
                      1);
@@ -206,25 +205,36 @@ static void close_retracted(struct sw_service *p, const struct sw_offer *o)
                                 SW_STR_ARG(sw_json_text(env.data, "reason")))};
 }
 
-/* Reports the "event" of a refused row's record if it may be an emergency, and returns the record
- * without it. */
+/* Returns a refused row's record with fingerprints in place of its readable parts. Reports those if
+ * they may be an emergency that the service has not seen. */
 static struct sw_str take_partial_event(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_arena *arena = &p->open->arena;
     struct sw_offer partial = {.kind = SW_IN_EVENT, .feed = o->feed};
     struct sw_buf rest = {0};
+    struct sw_jw w = {.out = &rest};
     struct sw_json *record, *event;
+    struct sw_envelope row;
+    struct sw_err err;
 
-    if (sw_json_parse(arena, o->body, &record, NULL) != SW_OK ||
-        (event = sw_json_get(record, "event")) == NULL || record->first->next != event)
+    if (sw_json_parse(arena, o->body, &record, NULL) != SW_OK || record->first == NULL ||
+        (event = record->first->next) == NULL ||
+        !(sw_str_is(event->key, "event") || sw_str_is(event->key, "parts")))
         return o->body;
-    partial.body = sw_json_text(record, "event");
+    partial.body = sw_json_text(record, sw_str_is(event->key, "event") ? "event" : "parts");
     record->first->next = event->next;
-    sw_jw_value(&(struct sw_jw){.out = &rest}, record);
+    sw_jw_object(&w);
+    sw_jw_members(&w, record);
     if (partial.body.n > 0) {
         sw_service_pseudonymise_offer(p, &partial, arena);
-        sw_service_report_emergency(p, &partial, SW_REFUSED_BAD_FIELD);
+        partial.body =
+            sw_with_keyed_ids(sw_engine_registry(p->engine), SW_IN_EVENT, partial.body, arena);
+        if (sw_envelope_read(arena, partial.body, &row, &err) == SW_ACCEPTED)
+            sw_awaited_put(p, &row, sw_str_is(event->key, "parts"), &w);
+        if (sw_str_is(event->key, "event"))
+            sw_service_report_emergency(p, &partial, SW_REFUSED_BAD_FIELD);
     }
+    sw_jw_end(&w);
     return sw_buf_move(&rest, &p->open->arena);
 }
 
@@ -242,11 +252,13 @@ void sw_service_store_row(struct sw_service *p, const struct sw_offer *o)
     if (sw_json_parse(arena, kept.body, &notice, NULL) != SW_OK || notice->first == NULL)
         return;
     row = SW_ADD(p->open->rejected);
-    *row = (struct sw_rejected_row){.row_key = row_key(p, notice), .ended = sw_service_now(p)};
+    *row = (struct sw_rejected_row){.row_key = sw_refused_row_key(p, notice),
+                                    .ended = sw_service_now(p)};
     if (sw_is_row_notice(o->body, SW_ROW_RESUBMITTED))
         return;
     for (enum sw_refusal r = SW_ACCEPTED + 1; r < SW_REFUSALS; r++)
         why = sw_str_is(sw_json_text(notice, "code"), sw_refusal_name(r)) ? r : why;
+    sw_awaited_add(p, notice);
     row->ended = 0;
     row->import = import_number(sw_json_text(notice, SW_IMPORT_ID));
     row->at = sw_service_now(p);
@@ -345,6 +357,8 @@ void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enu
 
     if (kind == SW_ACK_STORED)
         close_retracted(p, o);
+    if (kind == SW_ACK_STORED || kind == SW_ACK_REPEATED)
+        sw_awaited_close(p, o, kind == SW_ACK_STORED);
     if (o->rejected != 0 && !is_refused)
         *SW_ADD(p->open->rejected) =
             (struct sw_rejected_row){.id = o->rejected, .ended = sw_service_now(p)};

@@ -59,7 +59,8 @@ for route in file post read; do
     unset "table[${route}deleted]"
     by_$route
     [ $route = read ] && by_read && deleted=0 || deleted=18000 # only a read is known to be complete
-    is "$(costs {1..12})" "18000 0 0 18000 1800 18000 $deleted 0 0 18000 18000 18000" "$route: changed rows correct the records"
+    # An unconfirmed file leaves a moved bill with its first family too, until a person answers.
+    is "$(costs {1..12})" "18000 0 0 18000 1800 18000 $deleted 0 $deleted 18000 18000 18000" "$route: changed rows correct the records"
     restart
     bill again 8 18000 && bill raised 4 180 && bill refund2 1 -1800 "" 1 ${route}lowered
     wait_for_next_second && dated=2026-12-16 by_$route
@@ -72,7 +73,7 @@ base=0
 # ---- reads ---------------------------------------------------------------------------------------
 open_rows() { db "select count(*) from rejected where ended = 0"; }
 metric() { curl -s "http://127.0.0.1:$http_port/metrics" | sed -n "s/^shouwang_$1.* //p"; }
-row readnew 25 约两万 && by_read
+row readnew 25 待查 && by_read
 is "$(costs 25) $(open_rows)" "18000 1" "a row that becomes unreadable is listed, and is not taken for deleted"
 before="$(logged) $(metric 'inputs_total{result="rejected"')"
 by_read && by_read
@@ -183,7 +184,7 @@ is "$(costs 40)" 100 "and retracting that too brings back the first"
 row thrice 41 100 && by_file && retract $files
 is "$(costs 40 41)" "100 0" "a retracted move is undone for both families"
 row thrice 41 65 2026-12-03 && by_file
-is "$(costs 40 41) $(grep -c 'has this number already' import.log)" "100 0 1" "another bill with a known key is refused"
+is "$(costs 40 41)" "100 65" "another bill with a known key counts too"
 table=()
 row crossed 42 900 && row crossed-refund 43 -900 "" 1 crossed && by_post
 is "$(cat status) $(answer .refused) $(costs 42)" "422 1 0" "a bill whose refund names somebody else is listed"
@@ -201,10 +202,10 @@ for n in 1 2 3 4; do row whole$n 14 $((10 ** (n - 1) * 2)); done
 row voided 14 -2 "" 0 whole1 && row part 14 -5 "" 1 whole2 && row unclear 14 150 "" 1 whole3
 row back 14 -2000 "" 1 whole4 && row anew 14 3000 "" 1 whole4
 row voided2 15 -700 "" 0 && row own 15 700 "" 1 own && row zero 15 80 "" 1 0 && by_post
-is "$(costs 2 3) $(answer .refused)" "3222 780 3" "only a valid and full refund retracts the bill that it names"
+is "$(costs 2 3) $(answer .refused)" "3217 780 2" "only a valid refund takes from the bill that it names"
 table=()
 row part 15 -30 "" 1 own && row full 15 -80 "" 1 zero && by_post
-is "$(costs 3) $(answer .refused)" "700 1" "also if the bill came in an earlier table"
+is "$(costs 3) $(answer .refused)" "670 0" "also if the bill came in an earlier table"
 
 table=() base=0
 row early 2 640 2026-11-11 && row unnamed 2 -640 2026-12-04 && row rebilled 2 640 2026-12-06

@@ -58,11 +58,28 @@ function stateOf({ state, decided_by, approved_by, reason, lacking_count, expire
   return parts.filter(Boolean).join('，');
 }
 
+/**
+ * The two answers to the question whether two records are one.
+ * @param {{item: ReviewItem}} props
+ */
+const SameRecord = ({ item: { review = 0, revision } }) => html`
+  <${Action}
+    main
+    label="是同一笔，去掉前一笔"
+    run=${() => act('review/approve', { review, revision })}
+  />${' '}
+  <${Action}
+    label="是两笔，都算"
+    run=${() => act('review/decline', { review, reason: '是两笔' })}
+  />
+`;
+
 /** @param {ReviewItem} item */
 function actionsOf(item) {
   const { review, kind, is_proposal, can_decide } = item;
   const more = moreActions[kind.name];
   if (can_decide && workPages[kind.name]) return html`<a href=${workPages[kind.name]}>去办理</a>`;
+  if (kind.name === 'same_record' && can_decide) return html`<${SameRecord} item=${item} />`;
   if (is_proposal) return html`<a href="#review/${review}">${can_decide ? '去审批' : '查看'}</a>`;
   if (kind.name === 'change')
     return html`<a href="#review/${review}">${can_decide ? '去核对' : '查看'}</a>`;

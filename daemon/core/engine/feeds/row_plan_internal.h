@@ -1,0 +1,78 @@
+/* row_plan_internal.h - a row while it is planned, for the files that sw_row_plan() calls. */
+#ifndef ENGINE_FEEDS_ROW_PLAN_INTERNAL_H
+#define ENGINE_FEEDS_ROW_PLAN_INTERNAL_H
+
+#include "core/engine/feeds/feeds_internal.h"
+#include "core/model/events/imported.h"
+
+struct row {
+    const struct sw_engine *e;
+    struct sw_arena *arena;
+    sw_erasure_test *is_erased;
+    sw_time now;
+    struct sw_str text;
+    struct sw_envelope env;
+    struct sw_event ev;
+    /* The event as the parser wrote it, if that has SW_ROW_RESETTLES. `env` is the bill alone. */
+    struct sw_envelope offered;
+    struct sw_str resettles;     /* the value of that attribute, once the bill is taken as such */
+    struct sw_row_version place; /* whom the row is about now */
+    uint32_t origin;             /* from sw_row_origin() */
+    uint64_t number; /* the key that the table gives the row, or the row that it reverses */
+    uint64_t key;    /* of that row's first version; not `number` if other people's rows have it */
+    uint32_t newest; /* the index of that row's newest version, or SW_NONE */
+    struct sw_found_version current; /* the newest version that is not absent, if there is one */
+    bool is_subscribed;
+    bool replaces;                /* its plan puts it in the place of a record that counts */
+    bool is_reduced;              /* refunds have been deducted from its amounts */
+    struct sw_table_match *table; /* or NULL */
+    struct sw_row_plan plan;
+};
+
+/* ---- row_plan.c --------------------------------------------------------------------------- */
+
+/* Returns the n-th key of a named series that derives from `base`. */
+uint64_t sw_row_series_key(const struct row *r, const char *series, uint64_t base, uint32_t n);
+/* Replaces an attribute of the row's event by a JSON text, or removes it if that is empty. */
+void sw_row_set(struct row *r, const char *attribute, struct sw_str json);
+/* Sets an attribute of the row's event to the id of an event key. */
+void sw_row_set_id(struct row *r, const char *attribute, uint64_t key);
+/* Returns the row as it compares with the versions of the row that begins with this key. */
+struct row sw_row_against(const struct row *r, uint64_t key);
+/* Checks whether the row's current version, which must exist, is about the same person. */
+bool sw_row_has_same_person(const struct row *r);
+/* Checks whether the row says what its current version says. */
+bool sw_row_is_unchanged(const struct row *r);
+/* Checks whether the row is older than its current version, which must exist. */
+bool sw_row_is_outdated(const struct row *r);
+/* Checks whether a table has said the same of this row before, and was superseded. */
+bool sw_row_was_superseded(const struct row *r);
+/* Returns the key for a new version of the row. */
+uint64_t sw_row_next_key(const struct row *r);
+
+/* ---- row_numbers.c ------------------------------------------------------------------------ */
+
+/* Returns the row as it compares with the stored row that has its number and is the same record. If
+ * its number is only other people's, it becomes a new row. Its event may be rewritten. */
+struct row sw_row_identify(const struct row *r);
+/* Returns the key of the stored row that the row's person has under a number, or else the number.
+ */
+uint64_t sw_row_own_key(const struct row *r, uint64_t number);
+/* Decides whether the row's name makes its identity number doubtful, and rewrites its event to say
+ * so. Returns true if the name is that of somebody in another household. */
+bool sw_row_check_name(struct row *r);
+
+/* ---- row_refunds.c ------------------------------------------------------------------------ */
+
+/* Stores in *fen the amount that a reversal states of its row. Returns false if it states none. */
+bool sw_row_stated_amount(const struct row *r, int64_t *fen);
+/* Checks whether somebody's refund of this amount waits for the row, which has not arrived. */
+bool sw_row_is_awaited(const struct row *r, int64_t fen);
+/* Checks whether a partial refund of these whole yuan is stored for the row. */
+bool sw_row_has_refund(const struct row *r, int64_t yuan);
+/* Deducts from a bill's amounts the partial refunds that belong to it. */
+void sw_row_deduct_refunds(struct row *r);
+/* Plans a refund. Returns false if it is to reverse the row that it names, as a whole. */
+bool sw_row_plan_refund(struct row *r);
+
+#endif
