@@ -1,7 +1,9 @@
 /* refused.c - turns the records of refused rows back into a table. */
 #include "office/tables/refused.h"
 #include "base/text/csv.h"
+#include "base/text/i18n.h"
 #include "core/model/events/imported.h"
+#include <ctype.h>
 #include <shouwang/base/pseudonym.h>
 
 struct sw_json *sw_refused_cell(struct sw_json *cell)
@@ -72,4 +74,49 @@ void sw_refused_put_row(const struct sw_json *record, struct sw_str why, struct 
     sw_csv_put_text(out, sw_json_text(record, SW_ROW_REFUSED_KEY), false);
     sw_buf_cstr(out, "\r\n");
     sw_buf_free(&line);
+}
+
+static struct sw_str office_word(struct sw_str name)
+{
+    static const char *const words[][2] = {{"household", "户"},
+                                           {"person", "人员"},
+                                           {"area", "地区"},
+                                           {"cadre", "干部"},
+                                           {"leader", "负责人"},
+                                           {"team", "岗位"},
+                                           {"idno", "身份证号"},
+                                           {"time", "日期"},
+                                           {"recordedtime", "报送日期"},
+                                           {"subject", "对象"},
+                                           {"person-idno", "身份证号"},
+                                           {"phone", "电话"}};
+
+    for (size_t i = 0; i < SW_COUNTOF(words); i++) {
+        if (sw_str_is(name, words[i][0]))
+            return sw_str(words[i][1]);
+    }
+    return name;
+}
+
+void sw_refused_reword(struct sw_str why, struct sw_str (*title_of)(const void *, struct sw_str),
+                       const void *ctx, struct sw_buf *out)
+{
+    if (!sw_speaks_chinese()) {
+        sw_buf_str(out, why);
+        return;
+    }
+    for (size_t at = 0, n; at < why.n; at += n) {
+        for (n = 0; at + n < why.n; n++) {
+            unsigned char c = (unsigned char)why.p[at + n];
+
+            if (c >= 0x80 || !(isalnum(c) || c == '_' || c == '.' || c == '-' || c == '~'))
+                break;
+        }
+        if (n == 0) {
+            sw_buf_char(out, why.p[at]);
+            n = 1;
+        } else {
+            sw_buf_str(out, office_word(title_of(ctx, sw_str_sub(why, at, n))));
+        }
+    }
 }

@@ -32,6 +32,12 @@ struct sw_json *sw_refused_cell(struct sw_json *cell);
 /* Checks whether two records come from tables with the same layout and titles. */
 bool sw_refused_are_alike(const struct sw_json *a, const struct sw_json *b);
 
+/* Appends the daemon's reason for a refusal in a clerk's words. In a Chinese reason, each word in
+ * Latin letters is a field or type name. `title_of` gives its column's title, or the name itself.
+ * An English reason is left unchanged, since many field names are common words. */
+void sw_refused_reword(struct sw_str why, struct sw_str (*title_of)(const void *, struct sw_str),
+                       const void *ctx, struct sw_buf *out);
+
 /* Appends the header of a CSV table of refused rows that are like `record`. */
 void sw_refused_put_header(const struct sw_json *record, struct sw_buf *out);
 /* Appends a record as a row of that table, with `why` as its reason. */

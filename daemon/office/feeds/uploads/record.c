@@ -45,6 +45,27 @@ static void put_line(struct sw_jw *w, const struct sw_json *sheet, uint32_t line
     sw_jw_member_int(w, "line", SW_LINE_ROW(line));
 }
 
+static struct sw_str title_of(const void *summary, struct sw_str field)
+{
+    const struct sw_json *title = sw_json_get_str(sw_json_get(summary, "titles"), field);
+
+    return title == NULL ? field : title->text;
+}
+
+/* Writes a row's reason. The daemon's own names fields, until the parser has reworded it. */
+static void put_reason(struct sw_jw *w, const struct sw_json *summary, struct sw_packet row)
+{
+    const struct sw_str code = sw_packet_take_code(&row);
+    struct sw_buf reason = {0};
+
+    if (code.n == 0 || sw_str_is(code, SW_ROW_DOUBT) || sw_json_text(summary, "layout").n == 0)
+        sw_buf_str(&reason, row.text);
+    else
+        sw_refused_reword(row.text, title_of, summary, &reason);
+    sw_jw_member(w, "reason", sw_buf_view(&reason));
+    sw_buf_free(&reason);
+}
+
 void sw_upload_each_refusal(const struct sw_upload_job *job, size_t most,
                             bool (*take)(void *ctx, struct sw_str row), void *ctx)
 {
@@ -67,9 +88,8 @@ void sw_upload_each_refusal(const struct sw_upload_job *job, size_t most,
 
         sw_buf_clear(&text);
         sw_jw_object(&w);
-        sw_packet_take_code(&rows.at[i]);
         put_line(&w, sheets, rows.at[i].line);
-        sw_jw_member(&w, "reason", rows.at[i].text);
+        put_reason(&w, summary, rows.at[i]);
         sw_jw_end(&w);
         if (!take(ctx, sw_buf_view(&text)))
             break;

@@ -107,8 +107,15 @@ static bool is_imported(const struct sw_upload_job *job, const char *import, uin
     FIELD("is_register", BOOLEAN, sw_json_is_true(summary, "is_register"), NULL)                   \
     FIELD_IF(sw_json_is_true(summary, "is_bad_news"), "is_bad_news", BOOLEAN, true,                \
              .description = "The rows report trouble, so a refused one may be a lost alert.")      \
+    FIELD_IF(doubts > 0, "doubt_count", INTEGER, doubts, "没读全", "DOUBTS",                       \
+             "The tables that are not read, and the rows that count although a part is not. "      \
+             "They are among `refusals`.")                                                         \
+    FIELD_IF(doubts > 0, "doubts", LIST(TEXT), put_lines(out->w, sw_json_text(summary, "doubts")), \
+             "没读的内容", "NOT READ")                                                             \
+    FIELD_IF(doubts > 0, "can_be_matched", BOOLEAN, job->sample.n > 0,                             \
+             .description = "`upload columns` shows the tables that are not read in full.")        \
     FIELD("is_unknown_table", BOOLEAN,                                                             \
-          job->state == SW_UPLOAD_FAILED && job->sample.n > strlen("[]"), NULL)                    \
+          job->state == SW_UPLOAD_FAILED && doubts == 0 && job->sample.n > strlen("[]"), NULL)     \
     FIELD("has_saved_layout", BOOLEAN, saved != NULL, NULL)                                        \
     FIELD("remarks", LIST(TEXT), put_remarks(out->w, summary, changes), "说明", "REMARKS")         \
     FIELD_IF(changes != NULL || preview != NULL, "register_version", INTEGER,                      \
@@ -146,6 +153,7 @@ void sw_upload_put(const struct sw_result *out, const struct sw_uploads *all,
     const struct sw_json *preview = parse(arena, job->preview);
     const struct sw_json *refusals = parse(arena, job->refusals);
     const struct sw_yaml *saved = sw_saved_layouts(all->service);
+    const int64_t doubts = sw_json_int(summary, "doubt_count");
     const bool has_examples = detail == SW_UPLOAD_EXAMPLES;
     char import[SW_MATCH_SIZE];
     uint64_t id;

@@ -4,8 +4,8 @@
 #include "core/model/events/cloudevent.h"
 #include "core/model/events/imported.h"
 #include "core/model/events/row_marks.h"
+#include "office/tables/refused.h"
 #include "office/tables/table_internal.h"
-#include <ctype.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/model/event.h>
 #include <shouwang/model/registry.h>
@@ -111,30 +111,15 @@ void sw_table_describe(const struct sw_table *t, struct sw_buf *out)
 
 /* Translates a field or type name of the schema or register into the table's column title or a
  * Chinese label. Returns `name` itself if there is neither. */
-static struct sw_str own_words(struct table_sheet *t, struct sw_str name)
+static struct sw_str own_words(const void *sheet, struct sw_str name)
 {
-    static const char *const words[][2] = {{"household", "户"},
-                                           {"person", "人员"},
-                                           {"area", "地区"},
-                                           {"cadre", "干部"},
-                                           {"leader", "负责人"},
-                                           {"team", "岗位"},
-                                           {"idno", "身份证号"},
-                                           {"time", "日期"},
-                                           {"recordedtime", "报送日期"},
-                                           {"subject", "对象"},
-                                           {"person-idno", "身份证号"},
-                                           {"phone", "电话"}};
+    const struct table_sheet *t = sheet;
     const struct sw_layout *l = t->layout;
 
     for (size_t i = 0; i < l->n_columns; i++) {
         if (l->column[i].field != NULL && sw_str_eq(l->column[i].field->name, name) &&
             table_has(t, i))
             return table_title(t, i);
-    }
-    for (size_t i = 0; i < SW_COUNTOF(words); i++) {
-        if (sw_str_is(name, words[i][0]))
-            return sw_str(words[i][1]);
     }
     return sw_str_eq(name, l->stream->name) && l->stream->label.n > 0 ? l->stream->label
            : sw_str_starts(name, SW_STR("registry."))                 ? l->name
@@ -162,34 +147,18 @@ static bool is_doubt(const struct sw_refused_row *row)
     return sw_str_is(row->code, SW_ROW_DOUBT);
 }
 
-/* Returns the reason for a refusal in the table's own words. In a Chinese reason, every word in
- * Latin letters is a field or type name and is replaced by own_words(). An English reason is left
- * unchanged, since many field names are common words. */
+/* Returns the reason for a refusal in the table's own words. */
 static struct sw_str explain(struct table_sheet *t, const struct sw_refused_row *row)
 {
-    bool is_english = sw_str_is(sw_str(_("the cell is empty")), "the cell is empty");
-    struct sw_str why = row->why;
     struct sw_buf out = {0};
 
     if (t->layout != NULL && t->layout->n_keys > 0 &&
         sw_str_is(row->code, sw_refusal_name(SW_REFUSED_REUSED_ID)))
         put_reused(t, &out);
-    else if (t->layout == NULL || is_english || row->code.n == 0 || is_doubt(row))
-        sw_buf_str(&out, why);
-    for (size_t at = out.n > 0 ? why.n : 0, n; at < why.n; at += n) {
-        for (n = 0; at + n < why.n; n++) {
-            unsigned char c = (unsigned char)why.p[at + n];
-
-            if (c >= 0x80 || !(isalnum(c) || c == '_' || c == '.' || c == '-' || c == '~'))
-                break;
-        }
-        if (n == 0) {
-            sw_buf_char(&out, why.p[at]);
-            n = 1;
-        } else {
-            sw_buf_str(&out, own_words(t, sw_str_sub(why, at, n)));
-        }
-    }
+    else if (t->layout == NULL || row->code.n == 0 || is_doubt(row))
+        sw_buf_str(&out, row->why);
+    else
+        sw_refused_reword(row->why, own_words, t, &out);
     return sw_buf_move(&out, &t->file->arena);
 }
 

@@ -8,6 +8,7 @@
 #include "base/text/number.h"
 #include "base/text/scan.h"
 #include "base/text/utf8.h"
+#include "base/text/word_list.h"
 #include "office/tables/table_internal.h"
 #include <math.h>
 
@@ -195,6 +196,24 @@ static bool is_continuation(const struct table_sheet *t)
     return is_merged;
 }
 
+/* Checks for the label of a total, whose row may have the sum of the subjects' numbers too. */
+static bool is_total(struct table_sheet *t, struct sw_str first)
+{
+    return first.n < 16 &&
+           sw_word_is_among(sw_layout_normalise(&t->row_arena, first),
+                            (const char *const[]){"合计", "总计", "小计", "total", NULL});
+}
+
+/* Checks whether the current row has only words for "no value", such as dashes. */
+static bool has_no_value(struct table_sheet *t)
+{
+    for (size_t i = 0; i < t->row.n; i++) {
+        if (!table_is_blank(t->layout, &t->row_arena, sw_cell_clean(t->row.field[i])))
+            return false;
+    }
+    return true;
+}
+
 /* Checks whether the current row is a template's example: it is called so, or is in XX村. */
 static bool is_example(struct table_sheet *t)
 {
@@ -263,6 +282,8 @@ const char *table_why_no_data(struct table_sheet *t)
             return N_("the titles again");
     }
     if ((about.n == 0 || first == subject) && table_is_footer_word(t, table_at(&t->row, first)))
+        return N_("a total, signature or note");
+    if (is_total(t, table_at(&t->row, first)) || has_no_value(t))
         return N_("a total, signature or note");
     if (is_near_header(t) && (is_example(t) || is_instruction(t, about)))
         return N_("a template's example or instructions");
