@@ -175,11 +175,15 @@ static void try_events(struct attempt *a, const struct sw_str *event, uint32_t n
 }
 
 /* Offers the events of the open table, unless its row is refused. */
-static void offer_events(struct attempt *a, const struct sw_rejected_row *r, struct sw_str import)
+static void offer_events(struct attempt *a, const struct sw_rejected_row *r,
+                         const struct sw_json *record)
 {
     static const struct sw_source source = {.name = "retry", .ack = on_ack};
     struct sw_call *call = a->batch->call;
-    struct sw_table_match table = {.round = SW_UNLIKE, .is_retry = true};
+    const struct sw_str import = sw_arena_str(&call->arena, sw_json_text(record, SW_IMPORT_ID));
+    /* A doubtful row is stored already, so its correction is meant to replace that. */
+    struct sw_table_match table = {
+        .round = SW_UNLIKE, .is_retry = !sw_str_is(sw_json_text(record, "code"), SW_ROW_DOUBT)};
     struct sw_offer offer = {.source = &source,
                              .table = &table,
                              .token = (uintptr_t)a,
@@ -302,7 +306,7 @@ bool sw_event_resubmit(struct sw_resubmission *b, const struct sw_rejected_row *
     sw_fail(&err, SW_ENOTFOUND, _("there is no such refused row of a table"));
     if (record != NULL && apply_changes(record, changes, &err) && load_layouts(b, &err) &&
         open_row(a, record, &err))
-        offer_events(a, r, sw_arena_str(&call->arena, sw_json_text(record, SW_IMPORT_ID)));
+        offer_events(a, r, record);
     else
         a->why = sw_arena_str(&call->arena, sw_str(err.text));
     is_taken = !a->is_abandoned;

@@ -380,9 +380,10 @@ static void put_record(struct table_sheet *t, struct sw_refused_row *row, struct
         add_deciding_column(t, p, &n);
     sw_jw_object(&w);
     sw_jw_member(&w, SW_ROW_REFUSED_KEY, sw_str(key));
-    if (l != NULL && l->kind == SW_LAYOUT_EVENTS)
+    /* The parts close the entry when the row comes in. A doubtful row may come in unchanged. */
+    if (l != NULL && l->kind == SW_LAYOUT_EVENTS && !(is_doubt(row) && rq->is_subscribed))
         sw_jw_member(&w, row->code.n == 0 ? "event" : "parts", table_partial_event(t, key));
-    else if (l == NULL || l->kind == SW_LAYOUT_RESIDENTS)
+    else if ((l == NULL || l->kind == SW_LAYOUT_RESIDENTS) && !is_doubt(row))
         sw_jw_member(&w, "parts", entry_parts(t, p, n, key));
     sw_jw_member(&w, "code",
                  row->code.n > 0 ? row->code : sw_str(sw_refusal_name(SW_REFUSED_BAD_FIELD)));
