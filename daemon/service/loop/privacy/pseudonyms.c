@@ -6,7 +6,9 @@
  * to pseudonymise again. identities.c stores the values. */
 #include "base/crypto/crypt.h"
 #include "core/engine/submissions/application_queries.h"
+#include "core/model/events/event_tree.h"
 #include "core/model/events/imported.h"
+#include "core/model/register/members.h"
 #include "core/model/register/references.h"
 #include "service/loop/service_internal.h"
 
@@ -308,10 +310,55 @@ static struct sw_str pseudonymise_body(struct sw_service *p, struct sw_offer *o,
     return s.text;
 }
 
+/* Checks whether the value of a token in an offer is shown just like that of the token `known`. */
+static bool is_shown_like(const struct sw_service *p, const struct sw_offer *o, struct sw_str token,
+                          struct sw_str known)
+{
+    const struct sw_directory *d = sw_engine_directory(p->engine);
+    const struct sw_str shown = sw_directory_value(d, known);
+    const struct sw_new_identity *i = o->identities;
+    struct sw_pseudonym found;
+
+    if (!sw_pseudonym_next(&token, &found) || found.kind != SW_PERSONAL_TEXT)
+        return false;
+    while (i != NULL && !sw_str_eq(i->row.key, (struct sw_str){found.key, sizeof(found.key)}))
+        i = i->next;
+    return sw_str_eq(shown, i != NULL ? i->row.value : sw_directory_find(d, &found));
+}
+
+/* Gives the unchanged texts in a household's row of the county's own export their old tokens. The
+ * export has them as they are shown, with full-width quotes and the like, which gives new ones. */
+static void restore_exported_texts(const struct sw_service *p, struct sw_offer *o,
+                                   struct sw_arena *arena)
+{
+    const struct sw_registry *r = sw_engine_registry(p->engine);
+    const struct sw_schema *schema = sw_ruleset_schema(sw_engine_rules(p->engine));
+    struct sw_str id = sw_json_text(o->tree, "subject");
+    const uint32_t h =
+        sw_str_drop_front(&id, "household/") ? sw_registry_household(r, id) : SW_NONE;
+    const struct sw_json *data = sw_json_get(o->tree, "data");
+    struct sw_value fact[SW_FIELDS_MAX];
+    sw_day until[SW_FIELDS_MAX];
+    uint32_t i;
+
+    if (h == SW_NONE || data == NULL)
+        return;
+    sw_household_facts(r, schema, h, UINT16_MAX, fact, until);
+    for (struct sw_json *m = data->first; m != NULL; m = m->next) {
+        if (sw_stream_field(&schema->streams[SW_FACTS], m->key, &i) != NULL &&
+            fact[i].kind == SW_KSTRING && is_shown_like(p, o, m->text, sw_value_text(fact[i])))
+            m->text = sw_value_text(fact[i]);
+    }
+    sw_offer_set_body(o, sw_event_text(o->tree, arena), arena);
+    sw_offer_prune_identities(o, arena);
+}
+
 void sw_service_pseudonymise_offer(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
 {
     sw_offer_set_body(o, pseudonymise_body(p, o, arena), arena);
     o->has_pseudonyms = true;
+    if (o->is_row && sw_json_is_true(o->tree, SW_EDITED))
+        restore_exported_texts(p, o, arena);
 }
 
 struct sw_str sw_service_pseudonymise_event(struct sw_service *p, struct sw_str event,
