@@ -237,7 +237,8 @@ await test("clerk: read a village's income list, and export it with real names",
   assert.match(county.workbook(await file.path()), /张德福.*7750.*7600.*8700/);
   assert.equal((await api('team', `income/list?format=csv&area=${VILLAGE}`)).status, 403);
   await tap(workbench, `预警${number}`);
-  await sees(workbench, '减刚性支出：7750元');
+  await sees(workbench, '现在人均收入');
+  await sees(workbench, '7750元，低于监测线');
 });
 
 await test('clerk: see the visits by route', async () => {

@@ -74,7 +74,8 @@ sed '/赵五/s/柳湾村,/&河东/' own.csv >edited.csv
 shouwang event import edited.csv 2>>import.log
 is "$(items household to-enter | jq -r .kind.name | xargs)" "died corrected corrected added joined" \
     "our own export ticks nothing off, and a cell that was edited in it has to be typed in too"
-shouwang event import own.csv 2>>import.log
+sed '/赵五/s/柳湾村,/&无/' own.csv >restored.csv
+shouwang event import restored.csv 2>>import.log
 is "$(items household to-enter | jq -r .kind.name | xargs)" "died corrected added joined" "unless it is changed back"
 cat >typed.csv <<END
 县,乡,村,户编号,人编号,姓名,证件号码,与户主关系,户类型,监测对象类别,人均纯收入,工资性收入,生产经营性收入,财产性收入,转移性收入,自然村,户联系电话

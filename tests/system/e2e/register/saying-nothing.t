@@ -84,10 +84,10 @@ like "$(load 错号.csv)" "1 refused" "a head's row is refused"
 is "$(page D6 '"\(.household.name) \(.means.income_per_head)"')" "孔D6之1 9600" "and no other row brings its facts"
 
 # ---- texts that are shown in another form ----
-publish a1 registry.household household/H1 '{"address":"=A&B \"东\"院，2号","group":"+1组","name":"秦\u202e望\u2066山"}'
-is "$(page H1 .household.name | grep -o '秦.*')" 秦望山 "no character that turns the text around passes from a name"
+publish a1 registry.household household/H1 '{"address":"=A&B \"东\"院，2号","group":"+1组","name":"秦\u202e大\u2066海"}'
+is "$(page H1 .household.name | grep -o '秦.*')" 秦大海 "no character that turns the text around passes from a name"
 publish a2 registry.person person/P11 '{"household":"H1","name":"秦\u202e大\u2067海"}'
-is "$(roll H1 '.["姓名"]')" '"秦大海"' "nor from a new one"
+is "$(roll H1 '.["姓名"]')" '"秦大海"' "nor from a member's"
 for format in csv xlsx; do
     shouwang household export --format $format >"导出.$format"
     is "$(load "导出.$format" --dry-run | grep -c '住址\|自然村\|姓名')" 0 "an exported address comes back unchanged from $format"

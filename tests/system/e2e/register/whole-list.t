@@ -31,7 +31,7 @@ is "$before $(logged)" "18 18" "and none of their rows is logged again"
 # "无" replaces "是".
 table no/households.csv id,car,hazard_site,income_12m H2,无,,- H1,,无,
 like "$(load no/households.csv)" "有小汽车：是 → 否" "a change is shown with both values"
-is "$(fact H2 '.facts | .car.is_true, .income_12m.amount') $(fact H1 .facts.hazard_site.is_true)" "false null false" "无 is no, and a dash is unknown"
+is "$(fact H2 '.facts | .car.is_true, .income_12m.amount') $(fact H1 .facts.hazard_site.is_true)" "false 20000 false" "无 is no, and a dash says nothing"
 shouwang event retract "$work/no/households.csv" --by 王芳 --reason 导错了 2>/dev/null
 is "$(fact H2 '.facts | .car.is_true, .income_12m.amount') $(fact H1 .facts.hazard_site.is_true)" "true 20000 true" "a retraction restores them"
 
