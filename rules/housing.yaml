@@ -42,11 +42,14 @@ rules:
 
   - rule: house_unsafe
     label: 住房鉴定为危房
-    help: 住房鉴定为C级或D级，还没有改造，也没有复鉴为安全。
+    help: 住房鉴定为C级或D级，或者住建局的名单、名册上写着是危房；还没有改造，也没有复鉴为安全。
     category: housing
     when: >-
       house.inspect.where(grade in ["C", "D"])
       .unless(house.repaired).unless(house.inspect.where(grade in ["A", "B"])).exists()
+      || house.listed.where(grade in ["C", "D"])
+      .unless(house.repaired).unless(house.inspect.where(grade in ["A", "B"])).exists()
+      || hh.unsafe_house.orValue(false)
     level: orange
     sms: 住房安全隐患
     message: "住房鉴定为C级或D级，还没有改造"

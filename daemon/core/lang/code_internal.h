@@ -88,6 +88,7 @@ struct ending {
      * the same value in the field `key` follows. These are the indexes of that field in S and in T.
      * Both are -1 if no key is given. */
     int16_t key, other_key;
+    bool is_timed; /* relief ends trouble, so the same day is not enough */
     uint64_t need;
     struct code *where[WHERES_MAX];
     uint8_t n_wheres;

@@ -7,6 +7,7 @@
 #include "base/text/word_list.h"
 #include "claim_rules_internal.h"
 #include "core/lang/subexpr.h"
+#include "core/model/events/event_order.h"
 #include "core/rules/folder.h"
 #include "core/rules/rules_internal.h"
 #include "core/rules/settings.h"
@@ -197,8 +198,16 @@ static void declare_stream(struct sw_ruleset *rs, const struct sw_stream *st)
             (struct sw_field_decl){st->fields[i].name, st->fields[i].label,
                                    type_of(rs->lang, &st->fields[i]), st->fields[i].optional};
     }
-    decl[0] = (struct sw_stream_decl){st->name, st->label,   field,   st->n_fields,
-                                      st->id,   st->partial, st->end, st->retention};
+    decl[0] = (struct sw_stream_decl){st->name,
+                                      st->label,
+                                      field,
+                                      st->n_fields,
+                                      st->id,
+                                      st->partial,
+                                      st->end,
+                                      st->retention,
+                                      sw_stream_reports_trouble(rs->schema, st),
+                                      sw_stream_reports_relief(st)};
     sw_lang_stream(rs->lang, &decl[0]);
     field = SW_ARENA_ARRAY(&rs->arena, struct sw_field_decl, st->n_fields + 1);
     for (uint32_t i = 0; i < st->n_fields; i++) {

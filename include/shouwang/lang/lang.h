@@ -68,6 +68,9 @@ struct sw_stream_decl {
     /* Days for which events are retained, or 0 for no limit. An expression that reads further back
      * is a compile error. */
     int32_t retention;
+    /* In S.unless(T), if S is trouble and T is relief, an event of T has to be known to be no
+     * earlier than one of S. Otherwise the same day is enough. */
+    bool is_trouble, is_relief;
 };
 
 enum sw_lang_mode {
@@ -292,6 +295,19 @@ enum sw_read_selection {
     SW_SELECT_ENDED        /* ended(): the entries that a list has ended, dated by their end */
 };
 
+/* A moment is a time of day in units of two seconds. The moment SW_DAY_MOMENTS + n stands for an
+ * unknown time between the start of its day and the end of the nth day after it. */
+enum { SW_DAY_MOMENTS = 43200 };
+
+/* Returns the latest time that a day and moment can mean: the day in the upper 16 bits, and the
+ * moment in the lower. */
+static inline uint32_t sw_latest_stamp(sw_day day, uint16_t moment)
+{
+    return moment < SW_DAY_MOMENTS
+               ? (uint32_t)day << 16 | moment
+               : (uint32_t)(day + moment - SW_DAY_MOMENTS) << 16 | SW_DAY_MOMENTS;
+}
+
 /* Iterates over the events of one stream for one subject, in ascending order of day. */
 struct sw_cursor {
     /* The day of the event at the cursor's current position, set by the callback sw_host.next. */
@@ -314,6 +330,8 @@ struct sw_cursor {
     const void *at;
     uint16_t stream;
     uint8_t selection; /* an enum sw_read_selection, set by the evaluator */
+    bool needs_moment; /* set by the evaluator; sw_host.next then sets `moment` beside `day` */
+    uint16_t moment;
 };
 
 /* The callbacks through which the evaluator reads events. `ctx` is sw_frame.ctx. */

@@ -4,7 +4,7 @@
  * compete if they have the same subject, key fields and period. Only the newest one that has not
  * been reversed is in effect. They are ordered by the time they were stated (`recordedtime`, or
  * else `time`), then by day and moment, then by event key. The others remain in the history, marked
- * as replaced, and readers skip them.
+ * as replaced, and readers skip them, except to fill the fields that the newest leaves unknown.
  *
  * A full list (struct sw_full_list) also implies that subjects missing from it no longer qualify.
  * It takes effect only when its rows have arrived, so a half-delivered list removes nothing. From
@@ -23,9 +23,17 @@
 /* The `moment` that marks such a statement. It is later than any time of day. */
 enum { SW_UNLISTED_MOMENT = UINT16_MAX };
 
-/* Returns the key of the statement in effect that competes with `e` and has the same dates, so that
- * only their keys would decide between them. Returns 0 if there is none. `e` must have data. */
+/* Returns the key of the statement that `e` corrects, or 0: one that competes with it, has the same
+ * dates, and has no value about which `e` is merely silent. `e` must have data. */
 uint64_t sw_tied_statement(const struct sw_history *h, const struct sw_event *e);
+/* Checks whether a stream's statements can be silent about a field. */
+bool sw_statements_have_gaps(const struct sw_stream *st);
+/* Fills the unknown fields in `value`, of the statement in effect with these marks, from the newest
+ * that it has replaced since the entry last ended. Returns the stamp of the one that has thus
+ * supplied a trouble, because silence does not renew that. Otherwise returns the statement's own
+ * stamp. */
+uint32_t sw_statement_complete(const struct sw_stream *st, const struct sw_history *h,
+                               const struct sw_record_marks *marks, struct sw_value *value);
 /* Checks whether a history has any statement of a stream, even one that is not in effect. */
 bool sw_has_statements(const struct sw_history *h, const struct sw_stream *st);
 /* Returns the first day from `since` on of a statement about the person (SW_NONE: anybody), even

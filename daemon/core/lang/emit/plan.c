@@ -165,6 +165,7 @@ static void add_ending(struct emitter *e, const struct node *n, struct read *r)
     }
     ending->stream = from->symbol->stream->id;
     ending->source = from->symbol->source;
+    ending->is_timed = n->type->stream->is_trouble && from->symbol->stream->is_relief;
     note_retention(r, from->symbol->stream);
     sw_set_add(&e->uses->streams, ending->stream);
     if (n->n_args > 2) {

@@ -195,6 +195,7 @@ static struct sw_value holds(struct reading *g, struct code *const *where, uint3
  * same value in the field `key`. */
 struct end {
     sw_day day;
+    uint32_t latest; /* from sw_latest_stamp() */
     struct sw_value key;
     /* The value true if this cancelling event satisfies the where() conditions inside unless(), or
      * an unknown or error value if that cannot be decided. */
@@ -210,7 +211,8 @@ struct ends {
 static struct sw_cursor open_stream(struct reading *g, uint16_t stream, uint64_t need,
                                     struct sw_value *buffer, bool is_ending)
 {
-    struct sw_cursor c = {.stream = stream, .need = need, .buffer = buffer};
+    struct sw_cursor c = {
+        .stream = stream, .need = need, .buffer = buffer, .needs_moment = g->read->n_endings > 0};
 
     /* With including_former(), unless() also reads the events of former members. With ended(), it
      * reads ordinary events. */
@@ -247,6 +249,7 @@ static struct ends collect_ends(struct reading *g, const struct ending *e)
             continue;
         *add_end(g, &out) = (struct end){
             .day = c.day,
+            .latest = sw_latest_stamp(c.day, c.moment),
             .key = e->other_key < 0 ? sw_value_bool(true) : c.field[e->other_key],
             .doubt = v,
         };
@@ -262,6 +265,7 @@ static void apply_ends(struct reading *g, const struct ending *e, const struct e
                        const struct sw_cursor *c, struct span *s, struct sw_value *doubt)
 {
     struct sw_value key = e->key < 0 ? sw_value_bool(true) : c->field[e->key];
+    const uint32_t since = sw_latest_stamp(c->day, e->is_timed ? c->moment : 0);
 
     sw_spend(g->frame, ends->n / 16);
     for (size_t i = 0; i < ends->n && ends->at[i].day < s->out; i++) {
@@ -269,7 +273,7 @@ static void apply_ends(struct reading *g, const struct ending *e, const struct e
         const bool unknown = end->key.kind == SW_KUNKNOWN;
 
         /* Good news of one person does not cancel an event that names nobody. */
-        if (end->day < c->day ||
+        if (end->latest < since ||
             (!unknown && (key.kind == SW_KUNKNOWN || !sw_value_equal(key, end->key))))
             continue;
         if (!unknown && end->doubt.kind == SW_KBOOL) {

@@ -8,6 +8,7 @@
 #include "base/text/number.h"
 #include "base/text/word_list.h"
 #include "core/model/event_internal.h"
+#include "core/model/events/event_order.h"
 #include "core/model/events/imported.h"
 #include <shouwang/base/pseudonym.h>
 #include <strings.h>
@@ -348,6 +349,27 @@ static void tidy_time(struct record *r, struct sw_json *event, const char *name)
     r->done.has_changed = true;
 }
 
+/* Marks a time at midnight as a mere date, unless the sender has given its precision. */
+static void mark_date(struct record *r, struct sw_json *event)
+{
+    struct sw_json *time = sw_json_get(event, "time");
+    struct sw_json *mark;
+    sw_time at;
+
+    if (time == NULL || !sw_rfc3339_parse(time->text, &at) ||
+        at != sw_zone_midnight(r->zone, sw_zone_day(r->zone, at)) ||
+        sw_json_get(event, SW_TIME_PRECISION) != NULL)
+        return;
+    mark = SW_ARENA_NEW(r->arena, struct sw_json);
+    *mark = (struct sw_json){.kind = SW_JSTRING,
+                             .key = SW_STR(SW_TIME_PRECISION),
+                             .text = SW_STR("day"),
+                             .next = time->next};
+    time->next = mark;
+    event->count++;
+    r->done.has_changed = true;
+}
+
 struct sw_tidied sw_event_tidy(const struct sw_schema *schema, struct sw_json *event,
                                struct sw_arena *arena)
 {
@@ -361,6 +383,8 @@ struct sw_tidied sw_event_tidy(const struct sw_schema *schema, struct sw_json *e
     if (birth != NULL)
         make_readable(&r, &(struct sw_field){.type = SW_FDATE}, birth);
     tidy_attributes(&r, event);
+    if (sw_stream_reports_trouble(schema, &r.type))
+        mark_date(&r, event);
     if (r.data != NULL && r.data->kind == SW_JOBJECT) {
         tidy_data(&r);
         mark_gap_fillers(&r, event);

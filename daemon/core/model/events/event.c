@@ -6,6 +6,7 @@
 #include "base/text/utf8.h"
 #include "core/model/event_internal.h"
 #include "core/model/events/details.h"
+#include "core/model/events/event_order.h"
 #include "core/model/events/event_tree.h"
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/model/event.h>
@@ -661,5 +662,10 @@ enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *sc
     if (r == SW_ACCEPTED && out->has_data && !registry->lenient && !registry->skips_bad_fields &&
         !is_erased(in) && out->moment != SW_UNLISTED_MOMENT)
         r = require_fields(out->stream, out->value, err);
+    if (r == SW_ACCEPTED)
+        sw_event_order(schema, in, now,
+                       out->is_area ? &registry->area[out->subject].history
+                                    : &registry->household[out->subject].history,
+                       out);
     return r;
 }

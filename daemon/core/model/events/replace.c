@@ -27,14 +27,14 @@ sw_day sw_period_start(const struct sw_stream *st, sw_day day)
 
 /* ---- statements --------------------------------------------------------------------------- */
 
-/* One stored row of an event type in which newer rows replace older ones. It is decoded far enough
+/* One stored row of an event type in which newer rows replace older ones. It is decoded
  * to find its rivals: the rows with the same period and the same values in the identifying fields
- * (`key`). String values in `key` point into `live`, a copy of the stored record. */
+ * (`key:`). String values in `value` point into `live`, a copy of the stored record. */
 struct statement {
     unsigned char *record;
     sw_day period;
     uint32_t stated;
-    struct sw_value key[SW_FIELDS_MAX];
+    struct sw_value value[SW_FIELDS_MAX];
     unsigned char live[RECORD_MAX];
 };
 
@@ -42,8 +42,8 @@ static void read_statement(const struct sw_stream *st, unsigned char *record, st
 {
     uint32_t length = sw_length_of(record);
     struct sw_cursor c = {.stream = st->id,
-                          .need = st->key,
-                          .buffer = out->key,
+                          .need = UINT64_MAX,
+                          .buffer = out->value,
                           .at = out->live,
                           .to = out->live + length};
 
@@ -87,7 +87,7 @@ static bool compete(const struct sw_stream *st, const struct statement *a,
     bool same = a->period == b->period;
 
     for (uint32_t i = 0; same && i < st->n_fields; i++)
-        same = (st->key >> i & 1) == 0 || same_value(a->key[i], b->key[i]);
+        same = (st->key >> i & 1) == 0 || same_value(a->value[i], b->value[i]);
     return same;
 }
 
@@ -97,10 +97,20 @@ static uint32_t when_of(const unsigned char *record)
     return (uint32_t)sw_get16(record + AT_DAY) << 16 | sw_get16(record + AT_MOMENT);
 }
 
+/* Returns the latest second at which a record can have been stated; see event_order.h. */
+static uint32_t latest_stated(const unsigned char *record)
+{
+    const uint32_t moment = sw_get16(record + AT_MOMENT);
+
+    if (moment < SW_DAY_MOMENTS || is_ending(record))
+        return sw_stated_of(record);
+    return sw_stated_of(record) + (moment - SW_DAY_MOMENTS + 1) * 86400 - 1;
+}
+
 static bool is_newer(const unsigned char *a, const unsigned char *b)
 {
-    uint32_t x = sw_stated_of(a);
-    uint32_t y = sw_stated_of(b);
+    uint32_t x = latest_stated(a);
+    uint32_t y = latest_stated(b);
 
     if (x != y)
         return x > y;
@@ -122,22 +132,108 @@ static unsigned char *next_record(const struct sw_history *h, const struct sw_st
     return NULL;
 }
 
+/* What a new statement does to one with the same dates, from the least to the most. */
+enum bearing { LEAVES, REPEATS, CORRECTS };
+
+static enum bearing bearing_of(const struct sw_stream *st, const struct statement *now,
+                               const struct statement *old)
+{
+    bool differs = false;
+    bool lacks = false;
+
+    for (uint32_t i = 0; i < st->n_fields; i++) {
+        if (old->value[i].kind == SW_KUNKNOWN)
+            continue;
+        if (now->value[i].kind == SW_KUNKNOWN && st->fields[i].is_strict && st->sets == NULL)
+            return LEAVES;
+        lacks |= now->value[i].kind == SW_KUNKNOWN;
+        differs |= now->value[i].kind != SW_KUNKNOWN && !same_value(now->value[i], old->value[i]);
+    }
+    return differs ? CORRECTS : lacks ? LEAVES : REPEATS;
+}
+
 uint64_t sw_tied_statement(const struct sw_history *h, const struct sw_event *e)
 {
     const struct sw_stream *st = e->stream;
     struct statement one = {.period = sw_period_start(st, e->day)};
     struct statement other;
+    enum bearing most = LEAVES;
+    uint64_t key = 0;
 
-    memcpy(one.key, e->value, st->n_fields * sizeof(*e->value));
+    memcpy(one.value, e->value, st->n_fields * sizeof(*e->value));
     for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
-        if (sw_has_flag(p, FLAGS) || sw_stated_of(p) != e->stated ||
-            when_of(p) != sw_stamp(e->day, e->moment))
+        if (sw_has_flag(p, DEAD) || is_ending(p) || e->moment == SW_UNLISTED_MOMENT ||
+            sw_stated_of(p) != e->stated || sw_get16(p + AT_DAY) != e->day)
             continue;
         read_statement(st, p, &other);
-        if (compete(st, &one, &other))
-            return sw_key_of(p);
+        if (compete(st, &one, &other) && bearing_of(st, &one, &other) > most) {
+            most = bearing_of(st, &one, &other);
+            key = sw_key_of(p);
+        }
     }
-    return 0;
+    return key;
+}
+
+/* Checks whether an older statement may supply a field. An amount that sets a fact is part of one
+ * account, such as a year's income, and does not fit into the next. */
+static bool may_be_gap(const struct sw_stream *st, uint32_t i)
+{
+    const struct sw_field *f = &st->fields[i];
+
+    return f->optional && (st->key >> i & 1) == 0 && f->type != SW_FSTRING &&
+           (f->type != SW_FMONEY || st->sets == NULL);
+}
+
+bool sw_statements_have_gaps(const struct sw_stream *st)
+{
+    for (uint32_t i = 0; st->replaces != SW_REPLACES_NONE && i < st->n_fields; i++) {
+        if (may_be_gap(st, i))
+            return true;
+    }
+    return false;
+}
+
+/* Returns the newest replaced statement of an entry that has field `i` or is an ending, or NULL. */
+static unsigned char *find_last_word(const struct sw_stream *st, const struct sw_history *h,
+                                     const struct statement *one, uint32_t i)
+{
+    unsigned char *best = NULL;
+    struct statement other;
+
+    for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
+        if (sw_has_flag(p, DEAD) ||
+            (!is_ending(p) && (sw_content_of(p)[i / 8] >> i % 8 & 1) == 0) ||
+            (best != NULL && is_newer(best, p)))
+            continue;
+        read_statement(st, p, &other);
+        best = compete(st, one, &other) ? p : best;
+    }
+    return best;
+}
+
+uint32_t sw_statement_complete(const struct sw_stream *st, const struct sw_history *h,
+                               const struct sw_record_marks *marks, struct sw_value *value)
+{
+    uint32_t at = marks->at;
+    struct statement one, other;
+
+    if (!sw_statements_have_gaps(st))
+        return at;
+    one.period = sw_period_start(st, sw_stamp_day(at));
+    memcpy(one.value, value, st->n_fields * sizeof(*value));
+    for (uint32_t i = 0; i < st->n_fields; i++) {
+        unsigned char *last = value[i].kind == SW_KUNKNOWN && may_be_gap(st, i)
+                                  ? find_last_word(st, h, &one, i)
+                                  : NULL;
+
+        if (last == NULL || is_ending(last))
+            continue;
+        read_statement(st, last, &other);
+        value[i] = other.value[i];
+        if (st->fields[i].is_strict && value[i].kind == SW_KBOOL && value[i].b)
+            at = when_of(last);
+    }
+    return at;
 }
 
 bool sw_has_statements(const struct sw_history *h, const struct sw_stream *st)
@@ -155,7 +251,7 @@ sw_day sw_first_statement(const struct sw_stream *st, const struct sw_history *h
         if (sw_get16(p + AT_DAY) < since || sw_has_flag(p, DEAD) || is_ending(p))
             continue;
         read_statement(st, p, &one);
-        if (who == SW_NONE || one.key[who].kind == SW_KUNKNOWN || one.key[who].i == person)
+        if (who == SW_NONE || one.value[who].kind == SW_KUNKNOWN || one.value[who].i == person)
             return sw_get16(p + AT_DAY);
     }
     return SW_DAY_NEVER;
@@ -201,7 +297,7 @@ bool sw_next_ending(const struct sw_schema *s, const struct sw_stream *st,
         out->last_listed = last == NULL ? 0 : sw_get16(last + AT_DAY);
         for (uint32_t i = 0; i < st->n_fields; i++)
             out->key[i] = (st->key >> i & 1) != 0 && st->fields[i].type != SW_FSTRING
-                              ? one.key[i]
+                              ? one.value[i]
                               : sw_value_unknown(i);
         return true;
     }

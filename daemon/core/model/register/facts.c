@@ -3,8 +3,10 @@
  * Events are never copied into the register. Reversing, replacing or retracting one therefore
  * restores the earlier value by itself. */
 #include "core/model/register/facts.h"
+#include <shouwang/model/replace.h>
 
 struct trace {
+    const struct sw_history *history;
     struct sw_fact_filter filter;
     struct sw_value *value;
     struct sw_fact_source *source;
@@ -73,8 +75,10 @@ static void read_events(const struct sw_stream_span *span, const struct sw_sette
     struct sw_record_marks marks;
 
     while (sw_history_next_marked(s->events, &c, &marks)) {
-        const struct sw_fact_source source = {s->events, marks.key, marks.at, false};
+        const struct sw_fact_source source = {s->events, marks.key,
+                                              sw_latest_stamp(c.day, (uint16_t)marks.at), false};
 
+        sw_statement_complete(s->events, t->history, &marks, field);
         if (!applies(s, field, t->filter.person))
             continue;
         if (marks.at > t->filter.last) {
@@ -91,7 +95,7 @@ sw_day sw_facts_trace(const struct sw_history *h, const struct sw_stream *facts,
                       struct sw_fact_source *source)
 {
     struct sw_fact_source dated[SW_FIELDS_MAX];
-    struct trace t = {filter, value, source, dated, SW_DAY_NEVER};
+    struct trace t = {h, filter, value, source, dated, SW_DAY_NEVER};
     struct sw_stream_span spans[SW_STREAMS_MAX + 1];
     const size_t n = filter.only_imported ? 0 : sw_history_index(h, spans);
 

@@ -82,6 +82,7 @@ enum { SEEN_FEW = 500 };
 
 struct row {
     sw_day day;
+    uint16_t moment;
     /* The household that the event is about, or SW_NONE for an event about an area. Events of one
      * day are sorted by it. */
     uint32_t household;
@@ -108,9 +109,9 @@ static void add_row(struct rows *g, struct sw_dated_fields event, struct sw_valu
 {
     event.field[stream_of(g)->n_fields] = household;
     g->at = sw_arena_extend(&g->e->arena, g->at, g->n, &g->cap, sizeof(*g->at));
-    g->at[g->n] =
-        (struct row){event.day, household.kind == SW_KPERSON ? (uint32_t)household.i : SW_NONE,
-                     (uint32_t)g->n, event.field};
+    g->at[g->n] = (struct row){event.day, event.moment,
+                               household.kind == SW_KPERSON ? (uint32_t)household.i : SW_NONE,
+                               (uint32_t)g->n, event.field};
     g->n++;
 }
 
@@ -118,16 +119,17 @@ static void add_row(struct rows *g, struct sw_dated_fields event, struct sw_valu
 static void gather(struct rows *g, const struct sw_history *h, struct sw_value household)
 {
     struct sw_cursor c = *g->want;
+    struct sw_dated_fields entry;
 
-    if (stream_of(g)->end_hour != 0)
+    if (stream_of(g)->end_hour != 0 || stream_of(g)->replaces != SW_REPLACES_NONE)
         c.need = UINT64_MAX;
     sw_history_open(h, &c);
     while (c.selection != SW_SELECT_ENDED) {
         c.buffer = SW_ARENA_ARRAY(&g->e->arena, struct sw_value, stream_of(g)->n_fields + 1);
-        if (!sw_history_next(stream_of(g), &c))
+        if (!sw_entry_next(stream_of(g), h, &c, &entry))
             return;
         sw_expiry_apply(g->e, stream_of(g), c.buffer);
-        add_row(g, (struct sw_dated_fields){c.day, c.buffer}, household);
+        add_row(g, entry, household);
     }
 }
 
@@ -207,6 +209,7 @@ static bool next_of_area(void *ctx, struct sw_cursor *c)
     if (g->next == g->n)
         return false;
     c->day = g->at[g->next].day;
+    c->moment = g->at[g->next].moment;
     c->field = g->at[g->next++].field;
     return true;
 }

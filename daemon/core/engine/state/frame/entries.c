@@ -74,7 +74,21 @@ void sw_entries_add(struct sw_entries *list, struct sw_arena *arena, struct sw_d
     list->at[i] = entry;
 }
 
-static void add(struct selecting *s, sw_day day, const struct sw_value *field)
+bool sw_entry_next(const struct sw_stream *st, const struct sw_history *h, struct sw_cursor *c,
+                   struct sw_dated_fields *out)
+{
+    struct sw_record_marks marks;
+    uint32_t at;
+
+    if (!sw_history_next_marked(st, c, &marks))
+        return false;
+    at = sw_statement_complete(st, h, &marks, c->buffer);
+    *out = (struct sw_dated_fields){sw_stamp_day(at), (uint16_t)at, c->buffer};
+    return true;
+}
+
+/* Adds an entry. `at` is from sw_stamp(). */
+static void add(struct selecting *s, uint32_t at, const struct sw_value *field)
 {
     const uint32_t n = s->stream->n_fields;
     struct sw_value *copy;
@@ -83,7 +97,8 @@ static void add(struct selecting *s, sw_day day, const struct sw_value *field)
         return;
     copy = SW_ARENA_ARRAY(s->arena, struct sw_value, n + 1);
     memcpy(copy, field, n * sizeof(*copy));
-    sw_entries_add(&s->found, s->arena, (struct sw_dated_fields){day, copy});
+    sw_entries_add(&s->found, s->arena,
+                   (struct sw_dated_fields){sw_stamp_day(at), (uint16_t)at, copy});
 }
 
 /* ---- grants and stops --------------------------------------------------------------------- */
@@ -154,7 +169,7 @@ static void add_grants(struct selecting *s)
             field[i] = sw_value_unknown(i);
         if (person != SW_NONE)
             field[who] = (struct sw_value){.kind = SW_KPERSON, .i = person};
-        add(s, r.day, field);
+        add(s, r.marks.at, field);
     }
 }
 
@@ -166,7 +181,10 @@ static void add_rows(struct selecting *s)
 
     while (sw_records_next(&r)) {
         if (!has_change(s, s->stream->changed_by.stop, person_of(r.stream, r.value), r.marks.at))
-            add(s, r.day, r.value);
+            add(s,
+                sw_statement_complete(s->stream, sw_history_of(s->e, s->household), &r.marks,
+                                      r.value),
+                r.value);
     }
 }
 
@@ -182,14 +200,14 @@ static void add_endings(struct selecting *s)
 
         if (!has_change(s, st->changed_by.stop, person, sw_stamp(ending.last_listed, 0)) &&
             !has_change(s, st->changed_by.grant, person, sw_stamp(ending.day, 0)))
-            add(s, ending.day, ending.key);
+            add(s, sw_stamp(ending.day, 0), ending.key);
     }
 }
 
 bool sw_entries_differ(const struct sw_engine *e, uint32_t household, const struct sw_stream *st,
                        enum sw_read_selection which)
 {
-    return which == SW_SELECT_ENDED || st->changed_by.grant != 0 ||
+    return which == SW_SELECT_ENDED || st->changed_by.grant != 0 || sw_statements_have_gaps(st) ||
            (st->while_member && e->registry.household[household].has_former_members);
 }
 

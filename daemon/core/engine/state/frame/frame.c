@@ -71,14 +71,15 @@ static struct sw_entries *gather(struct sw_engine *e, const struct sw_stream *st
 
     for (; area != SW_NONE; area = e->registry.area[area].parent) {
         struct sw_cursor c = {.stream = st->id, .need = UINT64_MAX};
+        struct sw_dated_fields entry;
 
         sw_history_open(&e->registry.area[area].history, &c);
         while (c.at != c.to) {
             c.buffer = SW_ARENA_ARRAY(&e->arena, struct sw_value, st->n_fields + 1);
-            if (!sw_history_next(st, &c))
+            if (!sw_entry_next(st, &e->registry.area[area].history, &c, &entry))
                 break;
             sw_expiry_apply(e, st, c.buffer);
-            sw_entries_add(found, &e->arena, (struct sw_dated_fields){c.day, c.buffer});
+            sw_entries_add(found, &e->arena, entry);
         }
     }
     return found;
@@ -129,16 +130,29 @@ static void open_stream(void *ctx, struct sw_cursor *c)
     c->to = SW_ARRAY_END(list.at, list.n);
 }
 
+static bool next_stored(const struct sw_stream *st, struct sw_cursor *c)
+{
+    struct sw_record_marks marks;
+
+    if (!c->needs_moment)
+        return sw_history_next(st, c);
+    if (!sw_history_next_marked(st, c, &marks))
+        return false;
+    c->moment = (uint16_t)marks.at;
+    return true;
+}
+
 static bool next_record(void *ctx, struct sw_cursor *c)
 {
     const struct household *s = ctx;
     const struct sw_dated_fields *row = c->at;
 
     if (c->from == NULL)
-        return sw_history_next(&s->of.e->rules->schema->streams[c->stream], c);
+        return next_stored(&s->of.e->rules->schema->streams[c->stream], c);
     if (row == c->to)
         return false;
     c->day = row->day;
+    c->moment = row->moment;
     c->field = row->field;
     c->at = row + 1;
     return true;
