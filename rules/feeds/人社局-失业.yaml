@@ -17,6 +17,5 @@ fields:
   reason:
     header: [失业原因, 失业登记原因, 失业主要原因]
     words: {"*裁员*": cut, "*辞退*": cut, "*关停*": closed, "*破产*": closed, "*倒闭*": closed, "*返乡*": back, "*病*": ill, "*": other}
-    empty: 其他
   monthly_wage: {header: [月工资, 原月工资, 失业前月工资], unit: 元}
 ignore: [序号, 乡镇, 村, 姓名, 性别, 原工作单位, 联系电话, 备注]

@@ -12,7 +12,7 @@ undated: true # 表里没有日期的，算导入那天的
 months: true
 key: [证件号码]
 batch: true
-skip: [{header: [是否已务工, 是否已外出务工], is: [否]}] # 已经结束的那一段
+skip: [{header: [是否已务工, 是否已外出务工], is: [否, (空白), 无, 不详, "-", /, "未*", "*返乡*"]}] # 已经结束的那一段，和没说在务工的
 fields:
   kind:
     header: 就业渠道

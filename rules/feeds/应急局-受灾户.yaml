@@ -11,8 +11,8 @@ fields:
     words: {"*洪*": flood, "*涝*": flood, "暴雨*": flood, "*旱*": drought, "*台风*": typhoon, "*雹*": hail, "*冻*": frost, "*雪*": snow,
             "沙尘*": dust, "地震*": quake, "*滑坡*": slide, "*泥石流*": slide, "*崩塌*": slide, 风暴潮: sea, "森林*火*": wildfire,
             "草原*火*": wildfire, "*火*": fire, "*虫*": pest, 风灾: wind, "其他*": other}
-  loss: # 表里写了单位的，按表里的
-    - {header: 直接经济损失, unit: 万元}
+  loss: # 表里写了单位的，按表里的；“不定”是没写就问
+    - {header: 直接经济损失, unit: 不定}
     - {header: 因灾损失金额, unit: 元}
 watch: [倒塌, 垮塌, 坍塌] # 没读的列（包括备注）里有这些词的行照收，另外列出来请人核对
 watch_unless: ["*未倒塌*", "*无倒塌*", "*没有倒塌*", "*倒塌*险*", "*倒塌隐患*", "*棚*塌*", "*圈*塌*", "*围墙*塌*"]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/feed.json
 # 民政局的在保名单（低保）。可以分几个文件报，用来看谁已享受，也同台账比对（shouwang feed compare 民政局）。
 # 民政系统导出的“…家庭查询”“…人员查询”，文件名和表头出自 xingjianya-86/NewCosmos；其余是假定的。
-# 几种名单的表头可以完全一样：没有 recognised_by 里的列，就看文件名，或者由导入的人指明。
+# 几种名单的表头可以完全一样：看文件名，或者由导入的人指明；光有 recognised_by 里的列不算。
 feed: 民政局
 event: dibao.listed
 files: ["*低保家庭查询*", "*低保人员查询*", "农村低保名单*", "城镇低保名单*", "城市低保名单*", "低保名单*", "*低保?月*", "*低保1?月*"]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/feed.json
 # 民政局的特困人员名单。名单上有的算已享受；确认是全量名单以后，没有的才算尚未享受。
 # 民政系统导出的“…家庭查询”“…人员查询”，文件名和表头出自 xingjianya-86/NewCosmos；其余是假定的。
-# 几种名单的表头可以完全一样：没有 recognised_by 里的列，就看文件名，或者由导入的人指明。
+# 几种名单的表头可以完全一样：看文件名，或者由导入的人指明；光有 recognised_by 里的列不算。
 feed: 民政局
 event: tekun.listed
 files: ["*特困*家庭查询*", "*特困*人员查询*", "特困人员名单*"]

@@ -123,14 +123,23 @@ static void has(struct sw_str got, const char *part)
         note("%s", got.p);
 }
 
+/* Returns a name that says nothing, unless the layout is of a list of benefits, which needs one. */
+static const char *name_for(const struct sw_layout *l)
+{
+    return sw_layout_lists_benefit(l) ? sw_arena_str(&arena, l->name).p : "新建表格";
+}
+
 /* Every shipped layout has a sample NAME.csv, which gives the results in NAME.txt. */
 static void test_samples(void)
 {
     for (size_t i = 0; i < layouts.n; i++) {
-        struct sw_str name = layouts.layout[i]->name;
+        const struct sw_str name = layouts.layout[i]->name;
+        const struct sw_str sample = file("layouts", name, ".csv");
 
-        is_str_named(import(file("layouts", name, ".csv"), NULL), file("layouts", name, ".txt").p,
-                     layouts.layout[i]->path.p);
+        is_str_named(import_as(name_for(layouts.layout[i]), NULL, sample, NULL),
+                     file("layouts", name, ".txt").p, layouts.layout[i]->path.p);
+        if (sw_layout_lists_benefit(layouts.layout[i]))
+            has(import(sample, NULL), "which list is this?");
     }
 }
 
@@ -639,7 +648,7 @@ static void test_decorated_titles(void)
             strtol(strstr(want.p, "titles in line") + strlen("titles in line"), NULL, 10);
 
         is_str_named(
-            events_of(import_as("新建表格", chosen,
+            events_of(import_as(name_for(layouts.layout[i]), chosen,
                                 decorated(file("layouts", name, ".csv"), line, "（必填）*"), NULL)),
             events_of(want).p, layouts.layout[i]->path.p);
     }

@@ -46,16 +46,29 @@ static void emit_sample(const struct reader *r, const struct sw_table_request *r
     sw_buf_free(&text);
 }
 
+/* Reads a person's choice: "?" to be asked, or a layout or feed, perhaps followed by /UNIT. */
+static void read_choice(struct reader *r, struct sw_table_request *request)
+{
+    struct sw_str unit = sw_json_text(r->in->request, "feed");
+    struct sw_str feed = SW_STR("");
+
+    request->asks = sw_str_is(unit, "?");
+    if (request->asks || unit.n == 0)
+        return;
+    sw_str_split(&unit, '/', &feed);
+    request->feed = sw_arena_str(&r->arena, feed).p;
+    request->unit = unit.n > 0 ? sw_arena_str(&r->arena, unit).p : NULL;
+}
+
 /* Opens the file as a table. Returns false after emitting the failure. */
 static bool open_table(struct reader *r)
 {
     const struct sw_reading *in = r->in;
-    struct sw_str feed = sw_arena_str(&r->arena, sw_json_text(in->request, "feed"));
-    const struct sw_table_request request = {
+    struct sw_table_request request = {
         .schema = in->schema,
         .layouts = in->layouts,
         .name = sw_arena_str(&r->arena, sw_json_text(in->request, "name")).p,
-        .feed = feed.n > 0 ? feed.p : NULL,
+        .choices = sw_json_first(in->request, "choices"),
         .sender = sw_json_text(in->request, "sender"),
         .charset = (enum sw_charset)sw_json_int(in->request, "charset"),
         .as_of = sw_json_int(in->request, "as_of"),
@@ -64,15 +77,17 @@ static bool open_table(struct reader *r)
         .is_subscribed = sw_json_is_true(in->request, "subscribed"),
         .backfill = is_backfill(r)};
     struct sw_err err;
-    enum sw_code rc = sw_table_choose(&r->table, &request, in->bytes, &err);
-    bool blames_layouts = rc == SW_ENOTFOUND && in->layouts == NULL;
+    enum sw_code rc;
 
+    read_choice(r, &request);
+    rc = sw_table_choose(&r->table, &request, in->bytes, &err);
     sw_import_id(in->bytes, r->import);
     if (rc == SW_OK)
         return true;
     if (rc == SW_ENOTFOUND)
         emit_sample(r, &request);
-    emit(r, SW_PACKET_FAILURE, 0, blames_layouts ? in->layout_errors : sw_str(err.text));
+    emit(r, SW_PACKET_FAILURE, 0,
+         rc == SW_ENOTFOUND && in->layouts == NULL ? in->layout_errors : sw_str(err.text));
     return false;
 }
 
@@ -269,6 +284,9 @@ static void emit_summary(struct reader *r)
     sw_buf_clear(&r->remarks);
     sw_table_describe(r->table, &r->remarks);
     summarise_layouts(r, &w);
+    sw_jw_list(&w, "choices");
+    sw_table_put_choices(r->table, &w);
+    sw_jw_end(&w);
     sw_jw_list(&w, "sheets");
     for (size_t i = 0; i < sw_table_sheets(r->table); i++)
         sw_jw_str(&w, sw_table_sheet_name(r->table, i));

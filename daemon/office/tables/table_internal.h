@@ -127,6 +127,15 @@ struct table_doubt {
 };
 
 /* One table. It is usually a whole sheet, and is called so. */
+/* What a column of a list of benefits says about who receives the benefit. */
+enum table_clue {
+    TABLE_CLUE_NONE,
+    TABLE_CLUE_KIND,    /* a number or kind that only a recipient has */
+    TABLE_CLUE_AMOUNT,  /* the amount of this benefit */
+    TABLE_CLUE_PAYMENT, /* an amount whose title names no benefit */
+    TABLE_CLUES
+};
+
 struct table_sheet {
     struct sw_table *file;
     struct table_part *part;
@@ -165,6 +174,8 @@ struct table_sheet {
     struct {
         size_t name, township, village;
     } person;
+    enum table_clue *clue; /* for each column; NULL unless the sheet is a list of benefits */
+    bool is_chosen;        /* a person has chosen the layout, for this file or an earlier one */
     bool is_rest, is_other_unit;
     sw_time as_of;          /* when the sheet was drawn up, or 0 if that is unknown */
     sw_time not_before;     /* the earliest that this can be; 0 unless the sheet has residents */
@@ -382,6 +393,7 @@ struct table_match {
     size_t uncommon;   /* how many of `fits` have a title that a list of villagers would not have */
     bool is_set_apart; /* the sheet has a title that shows it to be of this layout's kind */
     bool has_unknown;  /* the sheet has a title that the layout neither reads nor ignores */
+    bool is_chosen;    /* as in struct table_sheet */
     size_t score;      /* higher for a better match, and 0 if the layout is not worth offering */
 };
 
@@ -404,7 +416,8 @@ enum sw_code table_take_header(struct table_sheet *t, const struct table_match *
 /* Checks whether a column title is one of those that are added to a table of refused rows. */
 bool table_is_own_title(struct sw_str title);
 /* Determines the unit of each money column. Must follow table_take_header(). Returns SW_EINVALID if
- * the sheet declares two different units or a foreign currency. */
+ * the sheet declares two different units or a foreign currency, and SW_ENOTFOUND if a person has to
+ * say which unit is meant. */
 enum sw_code table_find_units(struct table_sheet *t, struct sw_err *err);
 /* Sets t->unit if a row above or below the table names one. Fails like table_find_units(). */
 enum sw_code table_read_note(struct table_sheet *t, const struct table_row *row,
@@ -420,6 +433,29 @@ const char *table_unit_name(int64_t shift);
 /* Returns SW_EINVALID if a spreadsheet has rounded all long numbers in a column that identifies
  * subjects or rows. */
 enum sw_code table_check_codes(struct table_sheet *t, struct sw_err *err);
+
+/* ---- lists of benefits (table_origin.c, table_benefit.c) ---------------------------------- */
+
+/* Checks whether the name of the file or sheet mentions what the layout's tables are about. */
+bool table_is_hinted(const struct table_sheet *t, const struct sw_layout *l);
+/* Checks whether the sender has chosen this list of benefits for an earlier file like this one. */
+bool table_was_chosen(struct table_sheet *t, const struct table_match *m);
+/* Checks whether more than its titles says that the sheet is the layout's list of benefits. */
+bool table_is_known_list(const struct table_sheet *t, const struct sw_layout *l);
+/* Checks whether the name of one sheet among several says that it is not this list of benefits. */
+bool table_is_other_sheet(const struct table_sheet *t, const struct sw_layout *l);
+
+enum table_benefit {
+    TABLE_BENEFIT,          /* it is received; also for a row of any other table */
+    TABLE_BENEFIT_UNSTATED, /* the row does not say so, and changes nothing */
+    TABLE_BENEFIT_NONE,     /* it is not received, and may never have been */
+    TABLE_BENEFIT_STOPPED
+};
+
+/* Sets t->clue. Must follow table_take_header(). */
+void table_find_clues(struct table_sheet *t);
+/* Returns what the current row says of the list's benefit. Refuses a row with an unknown status. */
+enum table_benefit table_benefit_of(struct table_sheet *t);
 
 /* ---- converting rows ---------------------------------------------------------------------- */
 

@@ -10,7 +10,9 @@
  * brings an earlier version back only if no later one exists. */
 #include "base/text/i18n.h"
 #include "core/engine/feeds/row_plan_internal.h"
+#include "core/engine/state/records.h"
 #include "core/model/events/cloudevent.h"
+#include "core/model/events/event_gaps.h"
 #include "core/model/register/references.h"
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/model/replace.h>
@@ -710,9 +712,28 @@ static uint64_t corrected_statement(const struct row *r)
     return sw_tied_statement(history, &r->ev);
 }
 
+/* Checks whether the row's person has an entry of its list in effect. */
+static bool has_entry(const struct row *r)
+{
+    const uint32_t person = sw_stream_person(r->ev.stream);
+    struct sw_records rows;
+
+    if (r->place.holder == SW_NONE)
+        return false;
+    for (rows = sw_records_of(r->e, r->place.holder, r->ev.stream->id, 0);
+         sw_records_next(&rows);) {
+        if (person == SW_NONE || rows.value[person].i == r->place.person)
+            return true;
+    }
+    return false;
+}
+
 /* Plans an entry of a list (`replaces:`), in which newer statements supersede older ones. */
 static void plan_statement(struct row *r)
 {
+    /* A row without a benefit ends an entry, but must not report the loss of one that never was. */
+    if (sw_json_is_true(r->env.whole, SW_ROW_VOID) && r->ev.has_data && !has_entry(r))
+        return;
     uint64_t corrected;
 
     r->plan.is_unregistered = is_slight_and_unregistered(r);
@@ -773,6 +794,25 @@ static bool place_row(struct row *r)
     return is_misnamed;
 }
 
+/* Works like place_row(), and gives the row the values of its current version for which it has a
+ * blank cell or no column. */
+static bool place_with_known_values(struct row *r)
+{
+    struct row filled = *r;
+    const bool is_misnamed = place_row(r);
+
+    if (!r->ev.has_data || r->ev.stream->replaces != SW_REPLACES_NONE ||
+        r->current.state != SW_RECORD_LIVE || r->current.history == NULL ||
+        !sw_row_has_same_person(r) || sw_row_is_unchanged(r) || sw_row_was_superseded(r))
+        return is_misnamed;
+    filled.text =
+        sw_event_fill_gaps(&filled.env, &filled.ev, r->current.history, r->current.key, r->arena);
+    if (!read_row(&filled))
+        return is_misnamed;
+    *r = filled;
+    return place_row(r);
+}
+
 struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_table_match *table,
                                struct sw_str event, sw_time now, sw_erasure_test *is_erased,
                                struct sw_arena *arena)
@@ -785,7 +825,7 @@ struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_table_match 
         add(&r, r.text);
         return r.plan;
     }
-    is_misnamed = place_row(&r);
+    is_misnamed = place_with_known_values(&r);
     if (table != NULL)
         sw_table_note_row(e, table, r.key);
     if (r.ev.stream->replaces != SW_REPLACES_NONE)

@@ -32,6 +32,7 @@ static const char *const terms[][2] = {
     {"refunds", "负数算退费"},
     {"skip", "不收的行"},
     {"cancelled", "算作废的行"},
+    {"status", "状态（是否还在享受）"},
     {"batch", "一份表就是一整批"},
     {"needs", "还要有的列"},
     {"recognised_by", "凭哪些表头认"},

@@ -245,6 +245,36 @@ const struct sw_yaml *sw_saved_layouts(struct sw_service *service)
     return all == NULL ? NULL : all->first;
 }
 
+/* Writes the lists that the sender has chosen for earlier imports, oldest first. A retracted import
+ * takes its choices with it. */
+static void put_choices(const struct sw_parsing *p, struct sw_jw *w)
+{
+    enum { CHOICES_MAX = 200, CHOICE_BYTES = 300 };
+    SW_ROWS(struct sw_str) choices = {0};
+    struct sw_arena arena = {0};
+
+    for (const struct sw_upload_job *job = p->all->first; job != NULL; job = job->next) {
+        struct sw_json *summary;
+
+        if (job->state != SW_UPLOAD_DONE || job->is_retracted || job->id >= p->job->id ||
+            !sw_str_eq(job->sender, p->job->sender) || sw_upload_is_read(job) ||
+            sw_json_parse(&arena, job->summary, &summary, NULL) != SW_OK)
+            continue;
+        for (const struct sw_json *c = sw_json_first(summary, "choices"); c != NULL; c = c->next) {
+            struct sw_buf text = {0};
+
+            sw_jw_value(&(struct sw_jw){.out = &text}, c);
+            *SW_ADD(choices) = sw_buf_move(&text, &arena);
+        }
+    }
+    for (uint32_t i = choices.n > CHOICES_MAX ? choices.n - CHOICES_MAX : 0; i < choices.n; i++) {
+        if (choices.at[i].n <= CHOICE_BYTES)
+            sw_jw_raw(w, choices.at[i]);
+    }
+    free(choices.at);
+    sw_arena_free(&arena);
+}
+
 static void put_request(struct sw_parsing *p)
 {
     const struct sw_upload_job *job = p->job;
@@ -263,6 +293,9 @@ static void put_request(struct sw_parsing *p)
     sw_jw_member_int(&w, "as_of", job->as_of);
     sw_jw_member_int(&w, "received", job->created);
     sw_jw_flag(&w, "subscribed", sw_upload_is_read(job));
+    sw_jw_list(&w, "choices");
+    put_choices(p, &w);
+    sw_jw_end(&w);
     sw_jw_map(&w, "layouts");
     for (const struct sw_yaml *y = sw_saved_layouts(p->all->service); y != NULL; y = y->next) {
         sw_jw_key_str(&w, y->key);

@@ -409,6 +409,7 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
     l->marker_column = optional_column_of(r, sw_yaml_get(root, "recognised_by"));
     l->cancelled = read_conditions(r, sw_yaml_get(root, "cancelled"), &l->n_cancelled);
     l->skip = read_conditions(r, sw_yaml_get(root, "skip"), &l->n_skip);
+    layout_read_status(r, root);
     l->ignore = texts_of(r, sw_yaml_get(root, "ignore"), true, &l->n_ignore);
     l->watch = texts_of(r, sw_yaml_get(root, "watch"), true, &l->n_watch);
     l->watch_unless = texts_of(r, sw_yaml_get(root, "watch_unless"), true, &l->n_watch_unless);
@@ -438,7 +439,7 @@ static struct layout_loader begin(struct sw_str path, const struct sw_schema *sc
     if (l->name.n > strlen(".yaml"))
         sw_str_drop_end(&l->name, ".yaml");
     l->subject_column = l->time_column = l->reverses_column = l->stated_column = SIZE_MAX;
-    l->member_column = l->marker_column = SIZE_MAX;
+    l->member_column = l->marker_column = l->status_column = SIZE_MAX;
     return (struct layout_loader){l, diag};
 }
 

@@ -49,6 +49,7 @@ struct sw_layout_column {
      * and is read only as a part of that column. */
     bool is_auxiliary;
     bool is_subtracted;
+    bool needs_unit;   /* the table or a person has to say in which unit the amounts are */
     bool is_file_name; /* the value is the one that `word` gives for the file's name */
     bool is_of_member; /* in a table of residents: the field is a person's, not a household's */
     bool is_of_anyone; /* the household's fact is true if it is true in any member's row */
@@ -126,6 +127,7 @@ struct sw_layout {
     /* each file is a complete batch, so a `feed.batch.closed` event is sent after its rows */
     bool batch;
     bool is_saved;    /* the layout is a clerk's matching, and not a file in the rule folder */
+    bool is_shipped;  /* it has the name of a list of benefits that comes with the package */
     bool has_refunds; /* a row with negative amounts retracts the row with the opposite amounts */
     bool is_undated;  /* a table may lack the time column; its rows then have the import's day */
     bool has_months;  /* a month, such as 202306, stands for its first day */
@@ -140,6 +142,7 @@ struct sw_layout {
      * the layout has no such column. */
     size_t who_column[SW_WHO_COLUMNS];
     size_t marker_column; /* the same for the column with a title of `recognised_by:` */
+    size_t status_column; /* the same for the status in a list of benefits */
     /* Indexes into `column` of the names of a row's place, of a staff list's columns and of a
      * resident's number; SIZE_MAX where the layout has no such column. */
     size_t place_column[SW_PLACE_LEVELS], staff_column[SW_STAFF_COLUMNS], member_column;
@@ -183,6 +186,13 @@ bool sw_layouts_load(const char *folder, const struct sw_schema *schema, struct 
 /* Frees all layouts and leaves the list empty. */
 void sw_layouts_free(struct sw_layouts *all);
 
+/* Checks whether a type of event is a list of benefits: to be on it is to receive the benefit. */
+bool sw_stream_lists_benefit(const struct sw_stream *st);
+/* Checks the same for the rows of a layout, which may be NULL. */
+static inline bool sw_layout_lists_benefit(const struct sw_layout *l)
+{
+    return l != NULL && l->status_column != SIZE_MAX;
+}
 /* Checks whether a file name, without its folder, matches one of the layout's `files:` patterns,
  * or is the name of a saved layout, apart from a date. */
 bool sw_layout_is_for(const struct sw_layout *l, const char *file);

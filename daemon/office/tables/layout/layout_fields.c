@@ -46,8 +46,8 @@ static void read_unit(struct layout_loader *r, struct sw_layout_column *c,
                       const struct sw_yaml *map)
 {
     /* The power of ten by which a spreadsheet column's unit scales its numbers, indexed by enum
-     * layout_unit: yuan, thousands, tens of thousands and per cent. */
-    static const int64_t shifts[] = {0, 3, 4, -2};
+     * layout_unit: yuan, thousands, tens of thousands, per cent and an open one. */
+    static const int64_t shifts[] = {0, 3, 4, -2, 0};
     const struct sw_yaml *y = sw_yaml_get(map, "unit");
     struct layout_field read = {.unit = UNIT_YUAN};
     bool is_money = c->field->type == SW_FMONEY;
@@ -68,6 +68,7 @@ static void read_unit(struct layout_loader *r, struct sw_layout_column *c,
     else if (is_money && read.unit == UNIT_PERCENT)
         sw_diag_add(r->diag, SW_ERROR, y->at, _("an amount is not counted in %%"));
     c->shift = shifts[read.unit];
+    c->needs_unit = read.unit == UNIT_OPEN;
 }
 
 /* Returns the text of `value`, which may be NULL, after checking that it fits the column's field.
@@ -106,6 +107,7 @@ static void read_terms(struct layout_loader *r, struct sw_layout_column *c,
 
             term->field = c->field;
             term->shift = c->shift;
+            term->needs_unit = c->needs_unit;
             term->required = false;
             term->is_auxiliary = true;
             term->is_subtracted = subtracts;

@@ -4,7 +4,7 @@
 
 #include "office/tables/layout/layout.h"
 
-enum layout_unit { UNIT_YUAN, UNIT_THOUSAND, UNIT_TEN_THOUSAND, UNIT_PERCENT };
+enum layout_unit { UNIT_YUAN, UNIT_THOUSAND, UNIT_TEN_THOUSAND, UNIT_PERCENT, UNIT_OPEN };
 
 struct layout_field {
     enum layout_unit unit;
@@ -33,6 +33,9 @@ extern const char *const layout_levels[], *const layout_staff_keys[];
 
 /* Adds a required column with the titles in `header`, a string or a list, and returns it. */
 struct sw_layout_column *layout_add_column(struct layout_loader *r, const struct sw_yaml *header);
+/* Gives a list of benefits its status column: that of `status:`, or else one of the usual titles.
+ */
+void layout_read_status(struct layout_loader *r, const struct sw_yaml *root);
 /* Reads `fields:` or `members:`, which may be NULL. The keys are names among the `n` fields. */
 void layout_read_fields(struct layout_loader *r, const struct sw_yaml *map,
                         const struct sw_field *fields, uint32_t n);

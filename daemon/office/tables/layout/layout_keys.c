@@ -8,9 +8,9 @@
 /* ---- fields ------------------------------------------------------------------------------- */
 
 static const struct sw_keys words = {SW_EACH("words", SW_FILLED)};
-/* The values of a column's `unit:` (yuan, 1000 yuan, 10 000 yuan, per cent), in the order of enum
- * layout_unit. */
-static const char *const units[] = {"元", "千元", "万元", "%", NULL};
+/* The values of a column's `unit:` (yuan, 1000 yuan, 10 000 yuan, per cent, open), in the order of
+ * enum layout_unit. */
+static const char *const units[] = {"元", "千元", "万元", "%", "不定", NULL};
 
 static const struct sw_key field[] = {
     {"header", N_("the column's title, or a list of the spellings it has"), HEADERS, SW_ONE_OF},
@@ -52,6 +52,13 @@ static const struct sw_key condition[] = {
 };
 static const struct sw_keys condition_map = {SW_TABLE("feed_condition", condition)};
 #define CONDITIONS SW_LIST_TO(10, SW_MAP(condition_map))
+
+static const struct sw_key status[] = {
+    {"header", N_("the column's title, or a list of the spellings it has"), HEADERS, SW_MUST},
+    {"words", N_("further words: true if the benefit is received, false if it has stopped"),
+     SW_MAP(words)},
+};
+static const struct sw_keys status_map = {SW_TABLE("feed_status", status)};
 
 /* ---- places and staff --------------------------------------------------------------------- */
 
@@ -155,6 +162,8 @@ static const struct sw_key file[] = {
     {"cancelled",
      N_("like skip, but an earlier table's row with the same key is retracted; in a list, it ends"),
      CONDITIONS},
+    {"status", N_("in a list of benefits, the column that says whether one has stopped"),
+     SW_MAP(status_map)},
     {"batch", N_("true: a file is a whole batch, and feed.batch.closed is sent after its rows"),
      SW_BOOL, SW_INTO(layout_file, batch)},
     {"fields", N_("the event's fields and the columns they come from"), SW_MAP(fields)},

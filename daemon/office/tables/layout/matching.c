@@ -78,24 +78,41 @@ static void put_words(struct sw_jw *w, struct table_sheet *t, size_t head)
 }
 
 #define OFFER(FIELD, FIELD_IF)                                                                     \
-    FIELD("name", TEXT, m[i].layout->name, NULL)                                                   \
+    FIELD("name", TEXT, name, NULL)                                                                \
+    FIELD_IF(unit != NULL, "unit", TEXT, sw_str(unit),                                             \
+             .description = "The sheet lacks a unit of money, and this choice gives it one.")      \
     FIELD_IF(missing.n > 0, "missing_titles", TEXT, sw_buf_view(&missing),                         \
              .description = "Without these columns, the layout cannot read the sheet.")
 
 static const struct sw_result_type offer_type = {"OfferedLayout", SW_FIELDS(OFFER)};
 
+static void put_offer(struct sw_jw *w, struct table_sheet *t, const struct table_match *m,
+                      const char *unit)
+{
+    const struct sw_str name = unit == NULL ? m->layout->name
+                                            : sw_arena_printf(&t->head_arena, "%.*s/%s",
+                                                              SW_STR_ARG(m->layout->name), unit);
+    struct sw_buf missing = {0};
+
+    table_put_missing(m, &missing);
+    SW_PUT_OBJECT(&(struct sw_result){.w = w}, OFFER);
+    sw_buf_free(&missing);
+}
+
 static void put_offers(struct sw_jw *w, struct table_sheet *t)
 {
     struct table_match *m;
     const size_t n = table_rank_layouts(t, false, &m);
+    struct sw_err err;
 
-    for (size_t i = 0; i < n && i < TABLE_OFFERS; i++) {
-        struct sw_buf missing = {0};
-
-        table_put_missing(&m[i], &missing);
-        SW_PUT_OBJECT(&(struct sw_result){.w = w}, OFFER);
-        sw_buf_free(&missing);
+    if (n > 0 && m->lacks == 0 && table_take_header(t, m, &err) == SW_OK &&
+        table_find_units(t, &err) == SW_ENOTFOUND) {
+        put_offer(w, t, m, "元");
+        put_offer(w, t, m, "万元");
+        return;
     }
+    for (size_t i = 0; i < n && i < TABLE_OFFERS; i++)
+        put_offer(w, t, &m[i], NULL);
 }
 
 #define SHEET(FIELD, FIELD_IF)                                                                     \
@@ -203,7 +220,9 @@ static void write_target(struct sw_jw *w, struct target t)
 
 static void put_target(struct sw_jw *w, const char *name, bool is_required)
 {
-    const char *kind = strcmp(name, "time") == 0 ? "date" : "string";
+    const char *kind = strcmp(name, "time") == 0     ? "date"
+                       : strcmp(name, "status") == 0 ? "bool"
+                                                     : "string";
 
     write_target(
         w, (struct target){sw_str(name), sw_layout_term(sw_str(name)), kind, is_required, NULL});
@@ -276,6 +295,8 @@ static void put_event_targets(struct sw_jw *w, const struct sw_stream *st)
     put_target(w, "time", true);
     put_target(w, "key", is_list);
     put_target(w, is_list ? "stated" : "reverses", false);
+    if (sw_stream_lists_benefit(st))
+        put_target(w, "status", false);
     put_fields(w, "fields", st->fields, st->n_fields, true);
 }
 
@@ -357,13 +378,17 @@ static void put_layout(struct sw_buf *out, const struct sw_schema *schema,
     put_section(out, columns, "staff", false);
     put_section(out, columns, "place", false);
     for (const struct sw_json *m = columns->first; m != NULL; m = m->next) {
-        bool is_one_key = sw_str_is(m->key, "key") && m->kind == SW_JSTRING;
+        const bool is_one_key = sw_str_is(m->key, "key") && m->kind == SW_JSTRING;
+        const bool is_title = sw_str_is(m->key, "status") && m->kind == SW_JSTRING;
 
         if (sw_str_has(m->key, "."))
             continue;
-        sw_buf_printf(out, "%.*s: %s", SW_STR_ARG(m->key), is_one_key ? "[" : "");
+        sw_buf_printf(out, "%.*s: %s", SW_STR_ARG(m->key),
+                      is_one_key ? "["
+                      : is_title ? "{header: "
+                                 : "");
         put_value(out, m);
-        sw_buf_cstr(out, is_one_key ? "]\n" : "\n");
+        sw_buf_cstr(out, is_one_key ? "]\n" : is_title ? "}\n" : "\n");
     }
     if (sw_str_is(event, LAYOUT_RESIDENTS) && sw_json_get(columns, "head") == NULL)
         put_head(out, columns);

@@ -39,7 +39,12 @@ struct sw_table_request {
     const struct sw_layouts *layouts; /* may be NULL */
     /* The file's name without its folder, or NULL. It can say which layout is meant. */
     const char *name;
-    const char *feed;        /* if not NULL, only the layouts of this name or feed are tried */
+    const char *feed; /* if not NULL, only the layouts of this name or feed are tried */
+    const char *unit; /* of the amounts for which neither table nor layout has one, or NULL */
+    bool asks;        /* no layout is taken, because a person wants to choose it */
+    /* The first of the sender's earlier choices, from sw_table_put_choices(), oldest first; or
+     * NULL. */
+    const struct sw_json *choices;
     struct sw_str sender;    /* the account that has sent the file; see sw_layout.owner */
     enum sw_charset charset; /* what the sender has declared; it overrides the layout's */
     /* When the table was drawn up, or 0. It overrides the layout's `stated:` column. */
@@ -112,6 +117,9 @@ struct sw_str sw_table_sheet_name(const struct sw_table *t, size_t index);
  * column's title as the layout spells it. Inessential columns are always listed, so that a
  * subscription does not wait for one that has gone. */
 void sw_table_columns(const struct sw_table *t, struct sw_buf *out);
+
+/* Writes into the open array how to know a later file of the lists that a person has chosen. */
+void sw_table_put_choices(const struct sw_table *t, struct sw_jw *w);
 
 /* Appends lines for a report: how each sheet was recognised or why it was not read, the columns
  * that are not read, and the hidden and skipped rows so far. */

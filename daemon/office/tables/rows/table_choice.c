@@ -1,7 +1,8 @@
 /* table_choice.c - opens a file, and chooses the layout of each sheet by its column titles.
  *
  * A layout is taken if the sheet has its required columns, and either a title or a name sets the
- * table apart. A tie or a contradiction is put to a person, with the nearest layouts. */
+ * table apart. For a list of benefits a title is not enough (table_origin.c). That, a tie or a
+ * contradiction is put to a person, with the nearest layouts. */
 #include "base/text/i18n.h"
 #include "core/model/schema/rights.h"
 #include "office/tables/table_internal.h"
@@ -39,23 +40,19 @@ static size_t certainty_of(const struct sw_table_request *rq, const struct table
     if (m->lacks > 0)
         return 0;
     if (m->is_set_apart)
-        return (is_chosen(rq, l) ? 7U : is_named(rq, l) ? 5U : 3U) + l->stream->is_bad_news;
-    return is_named(rq, l) ? 2 : l->kind == SW_LAYOUT_RESIDENTS && !m->has_unknown;
+        return (is_chosen(rq, l)                  ? 7U
+                : is_named(rq, l) || m->is_chosen ? 5U
+                                                  : 3U) +
+               l->stream->is_bad_news;
+    return is_named(rq, l) || m->is_chosen ? 2 : l->kind == SW_LAYOUT_RESIDENTS && !m->has_unknown;
 }
 
 /* Returns how near a layout is to a sheet that it does not recognise, or 0 if they share no more
  * than any two tables of people do. */
 static size_t nearness_of(const struct table_sheet *t, const struct table_match *m)
 {
-    const struct sw_table_request *rq = &t->file->request;
-    const char *topic = strrchr(m->layout->name.p, '-');
-    struct sw_str name = m->layout->name;
-    bool is_hinted;
+    const bool is_hinted = is_named(&t->file->request, m->layout) || table_is_hinted(t, m->layout);
 
-    if (topic != NULL)
-        name = sw_str_sub(name, (size_t)(topic + 1 - name.p), name.n);
-    is_hinted = is_named(rq, m->layout) ||
-                (rq->name != NULL && memmem(rq->name, strlen(rq->name), name.p, name.n) != NULL);
     if (m->fits == 0 || !(is_hinted || m->uncommon > 0 || m->fits >= 3 + 2 * m->lacks ||
                           (m->lacks == 0 && 2 * m->fits >= t->top[m->to - 1].n)))
         return 0;
@@ -76,6 +73,7 @@ size_t table_rank_layouts(struct table_sheet *t, bool is_for_request, struct tab
         if (is_for_request && !is_candidate(rq, rq->layouts->layout[i]))
             continue;
         table_find_header(t, rq->layouts->layout[i], &m);
+        m.is_chosen = is_chosen(rq, m.layout) || table_was_chosen(t, &m);
         m.score = certainty_of(rq, &m) * RECOGNISED;
         m.score += m.score > 0 ? m.fits : nearness_of(t, &m);
         for (; at > 0 && (*out)[at - 1].score < m.score; at--)
@@ -133,7 +131,8 @@ static enum sw_code fail_unsure(const struct table_sheet *t, const struct table_
 }
 
 /* Gives the sheet the layout that fits it best. Returns SW_ENOTFOUND if none fits, or if a person
- * has to say which it is: two fit equally well, or the file's name stands for another list. */
+ * has to say which it is: two fit equally well, only titles speak for a list of benefits, or the
+ * file's name stands for another list. */
 static enum sw_code choose_layout(struct table_sheet *t, struct sw_err *err)
 {
     const struct sw_table_request *rq = &t->file->request;
@@ -143,13 +142,17 @@ static enum sw_code choose_layout(struct table_sheet *t, struct sw_err *err)
 
     if (n == 0)
         return fail_no_feed(rq, err);
-    is_sure = m[0].score >= RECOGNISED && (n == 1 || m[1].score < m[0].score);
+    is_sure = !rq->asks && m[0].score >= RECOGNISED && (n == 1 || m[1].score < m[0].score);
+    if (sw_layout_lists_benefit(m->layout))
+        is_sure &= (m->is_chosen || is_named(rq, m->layout) || table_is_known_list(t, m->layout)) &&
+                   !table_is_other_sheet(t, m->layout);
     if (m->layout->stream->replaces != SW_REPLACES_NONE && !is_chosen(rq, m->layout) &&
         !(m->is_set_apart && is_named(rq, m->layout))) {
         for (size_t i = 1; i < n; i++)
             is_sure &= m[i].lacks > 0 || m[i].layout->stream == m->layout->stream ||
                        !is_named(rq, m[i].layout);
     }
+    t->is_chosen = is_sure && m->is_chosen;
     return is_sure ? table_take_header(t, m, err) : fail_unsure(t, m, n, err);
 }
 
@@ -225,6 +228,7 @@ static void add_sheet(struct sw_table *file, struct table_sheet *t)
     t->part->facts.is_other_unit |= t->is_other_unit;
     t->base = file->sheets.n << SW_LINE_BITS;
     table_find_date(t);
+    table_find_clues(t);
     *SW_ADD(file->sheets) = t;
 }
 
@@ -326,7 +330,7 @@ static bool needs_survey(const struct table_sheet *t)
     if (l == NULL)
         return t->kind == SW_REGISTER_EVENTS && t->file->request.puts_reversed_last;
     return l->kind != SW_LAYOUT_EVENTS || l->has_refunds || l->n_cancelled > 0 ||
-           l->reverses_column != SIZE_MAX ||
+           sw_layout_lists_benefit(l) || l->reverses_column != SIZE_MAX ||
            (t->file->request.is_subscribed && l->stream != NULL && l->stream->large != 0);
 }
 

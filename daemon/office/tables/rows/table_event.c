@@ -10,6 +10,7 @@
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
 #include "core/model/events/cloudevent.h"
+#include "core/model/events/event_order.h"
 #include "core/model/events/imported.h"
 #include "office/tables/rows/table_refund.h"
 #include <shouwang/base/hash.h>
@@ -25,6 +26,7 @@ struct row {
     /* the person's identity number is missing or damaged, so `subject` holds the person's name */
     bool by_name;
     bool lacks_key;
+    enum table_benefit benefit;
     bool is_partial;              /* the event has the readable parts of a refused row */
     bool is_ending;               /* see SW_ENDS_ENTRY */
     bool is_void, is_key_rounded; /* see SW_ROW_VOID and SW_ROW_ROUNDED */
@@ -586,6 +588,24 @@ static bool has_own_number(const struct row *r)
            r->t->cell[l->key_column[0]] != r->t->cell[l->subject_column];
 }
 
+/* Says so if a report of trouble is dated only by its day or month. */
+static void put_precision(const struct row *r, struct sw_jw *w)
+{
+    const struct sw_zone *zone = r->l->schema->zone;
+    const struct sw_str cell = table_cell(r->t, r->l->time_column);
+    sw_time of_day;
+    sw_day day;
+
+    if (!sw_stream_reports_trouble(r->l->schema, r->l->stream) ||
+        r->at != sw_zone_midnight(zone, sw_zone_day(zone, r->at)))
+        return;
+    sw_jw_member(
+        w, SW_TIME_PRECISION,
+        sw_str(!sw_cell_date(cell, zone, &day, &of_day) && table_date(r->l, cell, &day, &of_day)
+                   ? "month"
+                   : "day"));
+}
+
 static void put_event(const struct row *r, struct sw_buf *out)
 {
     /* The prefixes of an event's subject, indexed by enum sw_layout_subject. */
@@ -605,6 +625,7 @@ static void put_event(const struct row *r, struct sw_buf *out)
     put_description(r->t, &w);
     sw_jw_flag(&w, SW_BY_NAMES, r->l->subject == SW_BY_AREA && sw_str_has(r->subject, "/"));
     sw_jw_member(&w, "time", sw_str(r->time));
+    put_precision(r, &w);
     if (r->recorded[0] != '\0')
         sw_jw_member(&w, "recordedtime", sw_str(r->recorded));
     else if (r->t->as_of != 0 && !r->t->file->request.is_subscribed)
@@ -619,6 +640,7 @@ static void put_event(const struct row *r, struct sw_buf *out)
                    r->t->file->request.is_subscribed && r->l->stream->large != 0 &&
                        table_person_total(r->t, r->key) / 100 >= r->l->stream->large);
         sw_jw_flag(&w, SW_ENDS_ENTRY, r->is_ending);
+        sw_jw_flag(&w, SW_ROW_VOID, r->benefit == TABLE_BENEFIT_NONE);
         sw_jw_flag(&w, SW_ROW_ROUNDED, r->is_key_rounded);
         sw_jw_flag(&w, SW_ROW_KEYLESS, r->l->n_keys == 0);
         sw_jw_flag(&w, SW_ROW_SHARED, table_is_shared_id(r->t, r->key));
@@ -651,6 +673,8 @@ static void begin_row(struct row *r, struct table_sheet *t, struct table_bill *b
     /* A table that cannot name the original may mark its refunds themselves as cancelled. */
     b->is_cancelled = (!b->is_refund || r->l->reverses_column != SIZE_MAX) &&
                       table_meets(t, r->l->cancelled, r->l->n_cancelled) != NULL;
+    r->benefit = b->is_cancelled ? TABLE_BENEFIT : table_benefit_of(t);
+    b->is_cancelled |= r->benefit != TABLE_BENEFIT;
 }
 
 void table_survey_event(struct table_sheet *t)
@@ -686,7 +710,8 @@ static void cancel(struct row *r)
 }
 
 /* Converts a list's cancelled row, such as a benefit that has stopped, into the end of its entry.
- * Returns false if the row names nobody, or if the same table also lists the entry as valid. */
+ * Returns false if the row names nobody, or if the same table also lists the entry as valid.
+ * The ending of a row without a benefit is no row of the list, and applies only to a recipient. */
 static bool end_entry(struct row *r)
 {
     bool is_valid;
@@ -699,10 +724,19 @@ static bool end_entry(struct row *r)
     read_fields(r);
     sw_buf_clear(r->why); /* an ending needs no value from the other cells */
     read_key(r);
-    r->t->part->facts.endings++;
+    r->t->part->facts.endings += r->benefit != TABLE_BENEFIT_NONE;
     put_event(r, &r->t->file->text);
-    table_emit(r->t, true);
+    table_emit(r->t, r->benefit != TABLE_BENEFIT_NONE);
     return true;
+}
+
+/* Converts a row that gives its person no benefit. Returns false if it counts as skipped. */
+static bool convert_without_benefit(struct row *r)
+{
+    if (r->benefit != TABLE_BENEFIT_UNSTATED && end_entry(r) && r->benefit == TABLE_BENEFIT_STOPPED)
+        return true;
+    table_skip(r->t, NULL, N_("no benefit by its amount, kind or status"));
+    return false;
 }
 
 /* Reports the id of a subscription's refused row, so that it is not taken for deleted. */
@@ -756,6 +790,8 @@ bool table_convert_event(struct table_sheet *t)
     struct row r;
 
     begin_row(&r, t, &b);
+    if (r.benefit != TABLE_BENEFIT)
+        return convert_without_benefit(&r);
     if (b.is_cancelled && b.original == NULL) {
         if (end_entry(&r))
             return true;

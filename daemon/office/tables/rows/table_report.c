@@ -173,10 +173,10 @@ struct pair {
 /* Returns a column's title. A unit of money that was declared elsewhere in the sheet is added. */
 static struct sw_str title_with_unit(struct table_sheet *t, size_t cell)
 {
-    for (size_t i = 0; t->is_other_unit && i < t->layout->n_columns; i++) {
+    for (size_t i = 0; t->layout != NULL && i < t->layout->n_columns; i++) {
         const struct sw_layout_column *c = &t->layout->column[i];
 
-        if (t->cell[i] == cell && t->shift[i] != c->shift)
+        if (t->cell[i] == cell && (t->shift[i] != c->shift || c->needs_unit))
             return sw_arena_printf(&t->row_arena, "%.*s(%s)",
                                    SW_STR_ARG(table_without_unit(table_bare_title(
                                        sw_layout_normalise(&t->row_arena, t->title[cell])))),

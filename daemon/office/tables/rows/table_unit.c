@@ -1,7 +1,8 @@
 /* table_unit.c - finds the unit of the amounts of money in an imported table. A table can declare
  * it in a line of units below the header, in a column's title, or in a note above or below the
  * table, in this order of precedence. A typical note is "单位：万元" (unit: 10 000 yuan). The
- * layout's `unit:` applies only if the table declares none. */
+ * layout's `unit:` applies only if the table declares none. If the layout leaves it open, a person
+ * is asked. */
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
 #include "office/tables/table_internal.h"
@@ -234,7 +235,13 @@ static bool is_line_of_units(struct table_sheet *t, const struct table_row *row)
            sw_cell_clean(table_at(row, t->cell[t->layout->subject_column])).n == 0;
 }
 
-static int64_t shift_of(const struct table_sheet *t, size_t column)
+static const struct unit *unit_named(const char *word)
+{
+    return word == NULL ? NULL : unit_of(sw_str(word), false);
+}
+
+/* Returns the unit that the sheet declares for a column, or NULL. */
+static const struct unit *declared_unit(const struct table_sheet *t, size_t column)
 {
     size_t cell = t->cell[column];
 
@@ -243,13 +250,43 @@ static int64_t shift_of(const struct table_sheet *t, size_t column)
         const struct unit *unit = take_unit(&title);
 
         if (unit != NULL)
-            return unit->shift;
+            return unit;
     }
-    for (size_t i = 0; t->unit != NULL && i < SW_COUNTOF(units); i++) {
-        if (strcmp(units[i].word, t->unit) == 0)
-            return units[i].shift;
+    return unit_named(t->unit);
+}
+
+/* Returns SW_ENOTFOUND with a question if an amount in the column has no unit of its own. */
+static enum sw_code ask_for_unit(struct table_sheet *t, size_t column, struct sw_err *err)
+{
+    const struct sw_field *f = t->layout->column[column].field;
+    const struct sw_str name = t->layout->name;
+    const enum sw_code rc = table_rewind(t, err);
+    int64_t fen, scaled;
+    struct sw_err why;
+
+    while (rc == SW_OK && table_next_row(t)) {
+        if (!may_be_note(t) && table_fen(f, table_cell(t, column), 0, &fen, &why) &&
+            (!table_fen(f, table_cell(t, column), 4, &scaled, &why) || fen != scaled))
+            return sw_fail(
+                err, SW_ENOTFOUND,
+                _("is column %.*s in 元 or in 万元? Choose it in the workbench, write it "
+                  "into the title, or use --feed %.*s/元 or --feed %.*s/万元"),
+                SW_STR_ARG(table_title(t, column)), SW_STR_ARG(name), SW_STR_ARG(name));
     }
-    return t->layout->column[column].shift;
+    return rc;
+}
+
+static enum sw_code find_unit(struct table_sheet *t, size_t column, struct sw_err *err)
+{
+    const struct sw_layout_column *c = &t->layout->column[column];
+    const struct unit *unit = declared_unit(t, column);
+
+    t->is_other_unit |= unit != NULL && !c->needs_unit && unit->shift != c->shift;
+    if (unit == NULL && c->needs_unit)
+        unit = unit_named(t->file->request.unit);
+    if (unit != NULL)
+        t->shift[column] = unit->shift;
+    return unit == NULL && c->needs_unit ? ask_for_unit(t, column, err) : SW_OK;
 }
 
 static bool is_amount(const struct table_sheet *t, size_t column)
@@ -278,8 +315,7 @@ enum sw_code table_find_units(struct table_sheet *t, struct sw_err *err)
         rc = read_notes_below(t, err);
     for (size_t i = 0; rc == SW_OK && i < l->n_columns; i++) {
         if (is_amount(t, i))
-            t->shift[i] = shift_of(t, i);
-        t->is_other_unit |= t->shift[i] != l->column[i].shift;
+            rc = find_unit(t, i, err);
     }
     return rc;
 }

@@ -20,6 +20,7 @@ const usualTitles = {
   'staff.from': /开始|起始/,
   'staff.until': /结束|截止/,
   time: /^(?!出生).*(日期|时间)/,
+  status: /状态$|^是否(停|在保|享受)/,
   key: /单号|流水号/,
   'fields.monthly_wage': /月工资/,
 };

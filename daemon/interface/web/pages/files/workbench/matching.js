@@ -100,7 +100,7 @@ function matchingOf(type, sheet, choices, values) {
 function Target({ target, sheet, type, choice, choose }) {
   const isList = isListType(type);
   const column = columnOf(choice);
-  const constants = Object.values(valuesOf(target));
+  const constants = target.name === 'status' ? [] : Object.values(valuesOf(target));
   return html`
     <label>
       ${target.name !== 'key' ? target.label : isList ? '靠哪一列认出同一个人或户' : '单号'}${target.is_required || target.is_subject || '（选填）'}
@@ -168,7 +168,7 @@ function Columns({ type, sheet, name, save }) {
   const subjects = type.targets.filter(t => t.is_subject);
   /** @param {Schema<'LayoutTarget'>} t */
   const isUsual = t =>
-    t.is_required || t.is_subject || /^(key$|staff|fields.kind$)/.test(t.name) || guessed[t.name];
+    t.is_required || t.is_subject || /^(key$|status$|staff|fields.kind$)/.test(t.name) || guessed[t.name];
   const rare = type.targets.filter(t => !isUsual(t));
   /** @param {Schema<'LayoutTarget'>} target */
   const question = target => html`
@@ -275,12 +275,12 @@ export const forget = name => change('forget-layout', { name }, false);
  * @param {{layouts: Schema<'OfferedLayout'>[], choose: (layout: string) => Promise<void>}} props
  */
 const NearestLayouts = ({ layouts, choose }) =>
-  layouts.map(({ name, missing_titles: missing }) =>
+  layouts.map(({ name, unit, missing_titles: missing }) =>
     missing
       ? html`<p>像“${name}”的表，但是没有“${missing}”列。只是叫法不同的，改一下表头再传。</p>`
       : html`<p class="row">
-          <button onClick=${() => choose(name)}>${name}</button>
-          <span>是这种表就点一下，不用对应表头。</span>
+          <button onClick=${() => choose(name)}>${unit ? `金额是${unit}` : name}</button>
+          <span>${unit ? `1就是1${unit}。` : '是这种表就点一下，不用对应表头。'}</span>
         </p>`
   );
 
@@ -296,6 +296,7 @@ export function Matching({ record, retry, isPart, isImported }) {
   const [event, setEvent] = useState('');
   const sample = useData('upload/columns', { upload: record.upload }, { live: false });
   const kinds = useData('upload/targets', {}, { live: false });
+  const lacksUnit = sample.data && sample.data.sheets.some(s => s.nearest_layouts.some(l => l.unit));
   /** @type {(name: string, matching: string, shared: boolean) => Promise<string>} */
   async function save(name, matching, shared) {
     await change('save-layout', { name, matching, shared }, true);
@@ -304,8 +305,8 @@ export function Matching({ record, retry, isPart, isImported }) {
   }
   return html`
     <p role="status">
-      ${!isPart && html`<b>还不认得这种表，所以没有导入。</b>`}
-      说一次每一列是什么，以后同样的表就自动认得了。
+      ${!isPart && html`<b>${lacksUnit ? '表里没写金额的单位' : '还不认得这种表'}，所以没有导入。</b>`}
+      ${lacksUnit ? '请看前几行，在下面选是元还是万元。' : '说一次每一列是什么，以后同样的表就自动认得了。'}
       ${!isPart && html`<${Action} label="再读一次" run=${() => retry('').then(() => '')} />`}
     </p>
     ${loaded(sample, ({ sheets }) =>

@@ -188,6 +188,13 @@ function DryRun({ record, command }) {
           />
         `
       }
+      ${
+        record.layout &&
+        !record.has_saved_layout &&
+        !record.is_register &&
+        !hasNoFile(record) &&
+        html`<button onClick=${() => command('retry', { feed: '?' })}>不是这种表</button>`
+      }
       <button onClick=${() => command('cancel')}>
         ${hasNoFile(record) ? '不撤了' : '不导入了'}
       </button>
