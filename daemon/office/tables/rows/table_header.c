@@ -170,16 +170,56 @@ static bool names_cadre(struct sw_str title)
     return false;
 }
 
+/* Checks whether a title makes its household a cadre's attribute, as 结对户编号 does. */
+static bool is_paired(struct sw_str title)
+{
+    return sw_str_has(title, "结对") || sw_str_has(title, "帮扶户") ||
+           sw_str_is(title, "households");
+}
+
+/* Returns the lowest title of column `cell`. */
+static struct sw_str last_title(const struct table_sheet *t, const struct table_match *m,
+                                size_t cell)
+{
+    const struct sw_str lower = table_at(&t->bare[m->to - 1], cell);
+
+    return lower.n > 0 ? lower : table_at(&t->bare[m->from], cell);
+}
+
+/* Checks whether the phone in column `cell` is the only one of a table whose rows are about staff:
+ * it has their roles, or names households only as paired with them. After the name of a household's
+ * head, it takes both. */
+static bool is_staffs_phone(const struct table_sheet *t, const struct table_match *m, size_t cell)
+{
+    const size_t *column = m->layout->staff_column;
+    const bool has_roles =
+        column[SW_STAFF_ROLE] != SIZE_MAX && m->cell[column[SW_STAFF_ROLE]] != SIZE_MAX;
+    bool are_paired = true, follows_head = false;
+
+    for (size_t i = 0; i < width_of(t->bare, m->from, m->to); i++) {
+        if (i != cell && is_anybodys_phone(last_title(t, m, i)))
+            return false;
+    }
+    for (size_t i = SW_STAFF_HOUSEHOLD; i < SW_STAFF_COLUMNS; i++) {
+        const size_t family = column[i] == SIZE_MAX ? SIZE_MAX : m->cell[column[i]];
+
+        are_paired &= family == SIZE_MAX || is_paired(last_title(t, m, family));
+        follows_head |= i != SW_STAFF_HOUSEHOLD && family < cell;
+    }
+    return follows_head ? has_roles && are_paired : has_roles || are_paired;
+}
+
 /* Checks whether the phone in column `cell` of a staff list may be the family's. A family must
  * never receive a cadre's alerts or login codes. A title such as 联系电话 (contact phone) does not
- * say whose phone it is. In a list that names households, the phone counts as the cadre's only if
+ * say whose phone it is. Unless the rows are about staff, the phone counts as the cadre's only if
  * its column follows the cadre's name, with no household column in between. */
-static bool may_be_familys(const struct table_match *m, size_t cell, struct sw_str title)
+static bool may_be_familys(const struct table_sheet *t, const struct table_match *m, size_t cell,
+                           struct sw_str title)
 {
     const size_t *column = m->layout->staff_column;
     size_t name = m->cell[column[SW_STAFF_NAME]];
 
-    if (!is_anybodys_phone(title))
+    if (!is_anybodys_phone(title) || is_staffs_phone(t, m, cell))
         return false;
     for (size_t i = SW_STAFF_HOUSEHOLD; i < SW_STAFF_COLUMNS; i++) {
         size_t family = column[i] == SIZE_MAX ? SIZE_MAX : m->cell[column[i]];
@@ -213,7 +253,7 @@ static void find_titles(struct table_sheet *t, struct table_match *m, size_t pho
         struct sw_str full = title_of(&t->row_arena, t->plain, m->from, m->to, i, &full_upper);
         struct sw_str lower = lower_title(l, name);
 
-        if (phone != SIZE_MAX && may_be_familys(m, i, lower.n > 0 ? lower : name))
+        if (phone != SIZE_MAX && may_be_familys(t, m, i, lower.n > 0 ? lower : name))
             continue;
         follows_cadre |= l->kind == SW_LAYOUT_RESIDENTS && names_cadre(name);
         if (follows_cadre && is_anybodys_phone(lower.n > 0 ? lower : name))
