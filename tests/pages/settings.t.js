@@ -17,10 +17,10 @@ async function save(click = () => tap(page, '保存并启用')) {
 
 await test('edit a text: the signature, then an alert with a preview, and the phone gets both', async () => {
   const wording = page.getByLabel('写法');
-  await sees(page, '落款里没有“清岭县”');
+  await sees(page, '【清岭县农业农村局】');
   assert.equal(await page.locator('tbody tr:visible').count(), 5);
   await inspect(page, 'settings', WIDTHS);
-  await tap(page, '修改落款');
+  await page.locator('a[href$="text.signature"]').click();
   await wording.fill('清岭县防返贫');
   await sees(page, /^【清岭县防返贫】.*石桥村/);
   await save(() => page.getByRole('button', { name: '保存并启用' }).dblclick());

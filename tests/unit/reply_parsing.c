@@ -7,7 +7,7 @@
 static size_t parse(struct sw_arena *arena, const struct sw_ruleset *rules, struct sw_str text,
                     struct sw_reply_answer *answer)
 {
-    struct sw_reply_text r = sw_reply_text_of(arena, rules, text);
+    struct sw_reply_text r = sw_reply_text_of(arena, rules, SW_STR("平川县农业农村局"), text);
 
     return sw_reply_parse(arena, &r, answer);
 }

@@ -3,6 +3,7 @@
 #include "base/text/utf8.h"
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/feeds/feeds.h"
+#include "core/engine/state/signature.h"
 #include "office/admin/admin_internal.h"
 
 enum { AREAS_NAMED = 30 };
@@ -104,7 +105,7 @@ void sw_setup_put(const struct sw_result *out)
     struct staffing townships = {OF_TOWNSHIP, .is_staffed = has_officer};
     struct staffing villages = {OF_VILLAGE, .is_staffed = has_informant};
     struct staffing approvals = {OF_VILLAGE, .is_staffed = sw_has_separate_approvers};
-    struct sw_str signature = e->rules->wording.text[TEXT_SIGNATURE];
+    struct sw_str signature = sw_sms_signature(e, &e->arena);
     int year = e->today == SW_DAY_NEVER ? 0 : sw_ruleset_missing_year(e->rules, e->today);
     const struct sw_bill_counts bills = sw_imported_bills(e);
     struct sw_engine_counts counts;

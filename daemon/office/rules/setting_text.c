@@ -1,15 +1,25 @@
 /* setting_text.c - the texts of messages as settings, with samples of how they arrive. */
 #include "api/daemon.h"
 #include "base/text/utf8.h"
+#include "core/engine/state/signature.h"
+#include "core/rules/rules.h"
 #include "office/rules/rules_internal.h"
+
+/* Returns the signature that texts have now. */
+static struct sw_str signature_of(struct sw_call *call)
+{
+    return sw_sms_signature(sw_call_engine(call), &call->arena);
+}
 
 /* Returns a sample SMS in which the text is `draft`; see sw_message_text_sample(). */
 static struct sw_str sample_of(const struct sw_named_setting *s, struct sw_str draft,
                                bool is_longest)
 {
+    struct sw_ruleset rules = *sw_call_rules(s->call);
     struct sw_buf out = {0};
 
-    sw_message_text_sample(sw_call_rules(s->call), s->key.p, draft, is_longest, &out);
+    rules.wording.text[TEXT_SIGNATURE] = signature_of(s->call);
+    sw_message_text_sample(&rules, s->key.p, draft, is_longest, &out);
     return sw_buf_move(&out, &s->call->arena);
 }
 
@@ -39,7 +49,8 @@ static bool describe(struct sw_named_setting *s)
         return false;
     s->key = sw_str(t.name);
     s->title = t.title;
-    s->built_in = t.usual;
+    s->built_in =
+        s->index == TEXT_SIGNATURE && sw_str_eq(t.text, t.usual) ? signature_of(s->call) : t.usual;
     return true;
 }
 

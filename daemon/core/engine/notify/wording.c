@@ -12,6 +12,7 @@
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/cases/visits.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/state/signature.h"
 #include "core/rules/term.h"
 
 /* Returns formatted words in the arena of the engine `e`. */
@@ -68,7 +69,7 @@ struct sw_str sw_fill(struct sw_engine *e, enum sw_template which, const struct 
 
     for (size_t i = 0; i < n; i++)
         fields[i] = (struct sw_pair){pairs[i].name, as_field(e, pairs[i].value)};
-    sw_text_put(e->rules, which, fields, n, &out);
+    sw_text_put(e->rules, sw_sms_signature(e, &e->arena), which, fields, n, &out);
     return sw_buf_move(&out, &e->arena);
 }
 

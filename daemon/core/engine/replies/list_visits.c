@@ -8,6 +8,7 @@
 #include "core/engine/evaluate/own_events.h"
 #include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/replies/replies_internal.h"
+#include "core/engine/state/signature.h"
 #include <ctype.h>
 
 /* ---- reading ------------------------------------------------------------------------------ */
@@ -157,7 +158,8 @@ bool sw_visit_reply_read(struct sw_visit_reply *r, struct sw_str text)
     struct sw_engine *e = r->e;
     struct sw_buf numbered = {0}, rest = {0};
 
-    find_numbers(r, sw_reply_text_of(&e->arena, e->rules, text).s, &numbered, &rest);
+    find_numbers(r, sw_reply_text_of(&e->arena, e->rules, sw_sms_signature(e, &e->arena), text).s,
+                 &numbered, &rest);
     if (r->n_visits > 0) {
         const struct sw_mentions m = sw_mentions_find(e, r->phone, sw_buf_view(&rest));
 

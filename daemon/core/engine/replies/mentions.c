@@ -2,6 +2,7 @@
  * households. Only a case number, a head's full name or a household number names a family. */
 #include "base/text/utf8.h"
 #include "core/engine/replies/replies_internal.h"
+#include "core/engine/state/signature.h"
 #include <ctype.h>
 #include <stdlib.h>
 
@@ -394,7 +395,7 @@ struct sw_mentions sw_mentions_find(struct sw_engine *e, uint32_t phone, struct 
     const struct sw_workflow *workflow = e->rules->workflow;
     struct scan c = {.e = e, .phone = phone, .found.household = SW_NONE};
 
-    c.found.text = sw_reply_text_of(&e->arena, e->rules, text);
+    c.found.text = sw_reply_text_of(&e->arena, e->rules, sw_sms_signature(e, &e->arena), text);
     c.s = c.found.text.s;
     c.open = sw_find_answerable(e, phone);
     separate_digits(&c);

@@ -9,6 +9,7 @@
 #include "core/engine/cases/asking.h"
 #include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/replies/replies_internal.h"
+#include "core/engine/state/signature.h"
 #include <ctype.h>
 
 #define CODE "户号"
@@ -274,7 +275,8 @@ static uint32_t record_named(struct sw_engine *e, uint32_t index, struct sw_str 
  * Chinese characters that is no known word. Such a run is probably a misspelt name. */
 static bool has_stranger(struct sw_engine *e, struct sw_str text)
 {
-    struct sw_reply_text w = sw_reply_text_of(&e->arena, e->rules, text);
+    struct sw_reply_text w =
+        sw_reply_text_of(&e->arena, e->rules, sw_sms_signature(e, &e->arena), text);
 
     sw_reply_tokenize(&e->arena, &w);
     for (const struct sw_reply_token *p = w.token; p < w.token + w.n; p++) {

@@ -100,9 +100,9 @@ struct sw_str sw_reply_normalise(struct sw_arena *arena, struct sw_str text)
 }
 
 struct sw_reply_text sw_reply_text_of(struct sw_arena *arena, const struct sw_ruleset *rs,
-                                      struct sw_str text)
+                                      struct sw_str signature, struct sw_str text)
 {
-    const struct sw_str mark = sw_reply_normalise(arena, rs->wording.text[TEXT_SIGNATURE]);
+    const struct sw_str mark = sw_reply_normalise(arena, signature);
     struct sw_str s = sw_reply_normalise(arena, sw_utf8_prefix(text, REPLY_CHARACTERS));
     const size_t from = sw_str_find(s, mark);
     const size_t end = from + sw_str_find(sw_str_sub(s, from, s.n), SW_STR("\n"));

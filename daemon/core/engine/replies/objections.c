@@ -8,6 +8,7 @@
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/replies/replies_internal.h"
+#include "core/engine/state/signature.h"
 
 /* ---- the county's words ------------------------------------------------------------------- */
 
@@ -374,7 +375,7 @@ enum sw_unhandled_reason sw_classify_stranger(const struct sw_engine *e, struct 
 {
     const bool asks = sw_has_listed_word(e, text, "plea") || sw_has_listed_word(e, text, "relief");
     struct sw_reply_answer *answer = SW_ARENA_ARRAY(arena, struct sw_reply_answer, ANSWERS_MAX);
-    struct sw_reply_text r = sw_reply_text_of(arena, e->rules, text);
+    struct sw_reply_text r = sw_reply_text_of(arena, e->rules, sw_sms_signature(e, arena), text);
 
     if (has_objection_word(e, text) &&
         (!asks || objects_plainly(e, text) || sw_phone_got_result(e, phone, SW_NONE)))

@@ -87,6 +87,6 @@ struct sw_str sw_reply_normalise(struct sw_arena *arena, struct sw_str text);
 /* Returns the first REPLY_CHARACTERS characters of a reply, ready to be tokenized. A quotation of
  * our own message, from its signature to the end of the line, becomes a word that is no answer. */
 struct sw_reply_text sw_reply_text_of(struct sw_arena *arena, const struct sw_ruleset *rs,
-                                      struct sw_str text);
+                                      struct sw_str signature, struct sw_str text);
 
 #endif

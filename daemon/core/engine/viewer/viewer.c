@@ -2,6 +2,7 @@
 #include "core/engine/cases/asking.h"
 #include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/review.h"
+#include "core/engine/state/signature.h"
 #include "core/engine/submissions/applications.h"
 #include "core/engine/viewer/viewer_cases.h"
 
@@ -271,5 +272,9 @@ struct sw_str sw_cadre_name(const struct sw_engine *e, struct sw_str id)
 
 void sw_login_text(const struct sw_engine *e, struct sw_str code, struct sw_buf *out)
 {
-    sw_text_put(e->rules, TEXT_LOGIN, &(struct sw_pair){"code", code}, 1, out);
+    struct sw_arena arena = {0};
+
+    sw_text_put(e->rules, sw_sms_signature(e, &arena), TEXT_LOGIN, &(struct sw_pair){"code", code},
+                1, out);
+    sw_arena_free(&arena);
 }

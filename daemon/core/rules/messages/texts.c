@@ -35,13 +35,14 @@ static struct sw_str value_of(struct sw_str field, const struct sw_pair *pairs, 
 }
 
 /* Appends the signature and the filled-in wording. Braces inside a value remain plain text. */
-static void put_sentence(const struct sw_ruleset *rs, struct sw_str wording,
-                         const struct sw_pair *pairs, size_t n, struct sw_buf *out)
+static void put_sentence(const struct sw_ruleset *rs, struct sw_str signature,
+                         struct sw_str wording, const struct sw_pair *pairs, size_t n,
+                         struct sw_buf *out)
 {
     const size_t before = out->n;
     struct sw_str fixed, field;
 
-    sw_buf_printf(out, "【%.*s】", SW_STR_ARG(rs->wording.text[TEXT_SIGNATURE]));
+    sw_buf_printf(out, "【%.*s】", SW_STR_ARG(signature));
     while (sw_wording_next(&wording, &fixed, &field)) {
         sw_buf_str(out, fixed);
         sw_buf_str(out, value_of(field, pairs, n));
@@ -50,14 +51,14 @@ static void put_sentence(const struct sw_ruleset *rs, struct sw_str wording,
     sw_reword(rs, out, before);
 }
 
-void sw_text_put(const struct sw_ruleset *rs, enum sw_template which, const struct sw_pair *pairs,
-                 size_t n, struct sw_buf *out)
+void sw_text_put(const struct sw_ruleset *rs, struct sw_str signature, enum sw_template which,
+                 const struct sw_pair *pairs, size_t n, struct sw_buf *out)
 {
     const struct sw_key *key = sw_text_key(which);
     struct sw_str rest = sw_str(key->usual);
     struct sw_str fixed, field;
 
-    put_sentence(rs, rs->wording.text[which], pairs, n, out);
+    put_sentence(rs, signature, rs->wording.text[which], pairs, n, out);
     sw_buf_printf(out, "%c%s", SW_FORM_MARK, key->name);
     while (sw_wording_next(&rest, &fixed, &field))
         sw_buf_printf(out, "%c%.*s=%.*s", SW_FIELD_MARK, SW_STR_ARG(field),
@@ -178,8 +179,11 @@ void sw_message_text_sample(const struct sw_ruleset *rs, const char *name, struc
     SW_ASSERT(which != TEXTS);
     for (size_t i = 0; i < SW_COUNTOF(fields); i++)
         pairs[i] = (struct sw_pair){fields[i].name, sw_str(sample_of(which, i, is_longest))};
+    if (sw_str_is(trial.wording.text[TEXT_SIGNATURE], SW_USUAL_SIGNATURE))
+        trial.wording.text[TEXT_SIGNATURE] = SW_STR("某某县农业农村局"); /* as it will be derived */
     trial.wording.text[which] = draft;
-    put_sentence(&trial, trial.wording.text[which == TEXT_SIGNATURE ? TEXT_VISIT1 : which], pairs,
+    put_sentence(&trial, trial.wording.text[TEXT_SIGNATURE],
+                 trial.wording.text[which == TEXT_SIGNATURE ? TEXT_VISIT1 : which], pairs,
                  SW_COUNTOF(pairs), out);
 }
 

@@ -52,14 +52,17 @@ struct sw_pair {
     struct sw_str value;
 };
 
+#define SW_USUAL_SIGNATURE "守望防返贫" /* of rules that set none, until a county is registered */
+enum { SW_SIGNATURE_MAX = 16 };         /* characters */
+
 /* Takes the next field from the wording *rest. Stores the fixed words before it in *fixed, and its
  * name in *field. Returns false, with the remaining words in *fixed, if there is no further field.
  */
 bool sw_wording_next(struct sw_str *rest, struct sw_str *fixed, struct sw_str *field);
 /* Appends a packed text (daemon/base/text/message_form.h): the signature and the filled-in
  * template, and then its form. Pairs that are no fields of the template are ignored. */
-void sw_text_put(const struct sw_ruleset *rs, enum sw_template which, const struct sw_pair *pairs,
-                 size_t n, struct sw_buf *out);
+void sw_text_put(const struct sw_ruleset *rs, struct sw_str signature, enum sw_template which,
+                 const struct sw_pair *pairs, size_t n, struct sw_buf *out);
 /* Returns the number of SMS segments that a text of this length needs. */
 size_t sw_sms_segments(size_t characters);
 

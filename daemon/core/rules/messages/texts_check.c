@@ -6,9 +6,8 @@
 #include "core/rules/workflow/workflow.h"
 
 enum {
-    SIGNATURE_MAX = 16, /* characters */
-    SAMPLE_MAX = 201,   /* characters with the longest names, or three SMS segments */
-    IDNO_DIGITS = 15    /* the length of the shortest identity number */
+    SAMPLE_MAX = 201, /* characters with the longest names, or three SMS segments */
+    IDNO_DIGITS = 15  /* the length of the shortest identity number */
 };
 
 /* ---- words of other rule files that become fields ----------------------------------------- */
@@ -164,7 +163,7 @@ static void check_essentials(struct sw_str now, struct sw_str draft, struct sw_d
 static void check_length(const struct sw_ruleset *rs, enum sw_template which, struct sw_str draft,
                          struct sw_diag *diag)
 {
-    const size_t most = which == TEXT_SIGNATURE ? SIGNATURE_MAX : SAMPLE_MAX;
+    const size_t most = which == TEXT_SIGNATURE ? SW_SIGNATURE_MAX : SAMPLE_MAX;
     struct sw_buf sample = {0};
     size_t n;
 

@@ -26,7 +26,7 @@ static const char *const terms[] = {SW_USUAL_TERM, "防止返贫致贫对象", N
 
 static const struct sw_key messages_file[] = {
     {"signature", N_("the sender's name, placed in front of every SMS"),
-     TEXT(SIGNATURE, "守望防返贫")},
+     TEXT(SIGNATURE, SW_USUAL_SIGNATURE)},
     {"term", N_("the county's name for monitored households on pages, forms and reports"),
      SW_WORD(terms), SW_INTO(sw_ruleset, sending.term), .usual = SW_USUAL_TERM},
     {"introduction", N_("goes ahead of the first SMS to a phone; left out, there is none"),

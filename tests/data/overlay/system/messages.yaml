@@ -1,6 +1,5 @@
 # Texts go out at once and at any hour, in the default wording: there is no introduction, and there
 # are no quiet hours, budgets or storms. A test that needs one of those keys appends it.
-signature: 平川县农业农村局
 deadline:
   yellow: {days: 10}
   orange: {days: 5}

@@ -19,7 +19,7 @@ like "$(cat "$work/baidu")" '    ${news}：${place}的${name}，' "baidu: likewi
 like "$(cat "$work/tencent")" '    {1}：{2}的{3}，' "tencent: they have numbers"
 like "$(cat "$work/huawei")" '    ${1}：${2}的${3}，' "huawei: and a dollar sign"
 like "$(cat "$work/cloudmas")" '    {[不定长字符]}：{[不定长字符]}的' "cloudmas: they have a type"
-is "$(grep -c '^    for example: 【平川县农业农村局】[^{}]*$' "$work/aliyun")" 24 "each has a filled-in example"
+is "$(grep -c '^    for example: 【某某县农业农村局】[^{}]*$' "$work/aliyun")" 24 "each has a filled-in example"
 sed -i 's/^login: "验证码/login: "登录验证码/' "$work/rules/system/messages.yaml"
 like "$(shouwang gateway templates tencent 2>&1)" "登录验证码{1}" "the county's own wording is printed"
 for profile in kannel nobody; do

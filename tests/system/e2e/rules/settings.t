@@ -178,7 +178,7 @@ like "$(owner) $(newest_report .summary)" "假人 吴专干：这户由假人" "
 # A reload refuses a gateway that lacks template ids, so use one that needs none from here on.
 sed -i '/^    \(profile\|params\|secrets\|templates\):/d
         s/^  sms:$/& {profile: kannel, params: {base: "http:\/\/127.0.0.1:1"}, secrets: {password_file: secret}}/' "$SHOUWANG_CONFIG"
-sed -i 's/^signature: .*/signature: 文件里的县/' "$work/rules/system/messages.yaml"
+echo 'signature: 文件里的县' >>"$work/rules/system/messages.yaml"
 like "$(shouwang rules reload 2>&1)" "signature was changed here" "a later edit of the folder is reported"
 is "$(wording signature) $(wording visit1)" "文件里的县 $alert,谢谢" "it takes precedence, for that text only"
 shouwang setting reset text.visit1 >/dev/null
