@@ -39,6 +39,7 @@ rules:
     category: income
     let: # 没登记是否监测的，户类型是三类监测对象就当作还在监测
       is_helped: hh.monitored.orValue(hh.kind in ["unstable", "edge", "sudden"]) || is_dibao || is_all_tekun
+      per_head: (hh.income_12m / heads).orValue(hh.income_per_head)
     # 不写成 !is_helped：那样民政局没有消息时，这一条会一直等着
     when: 'is_helped ? false : (is_former || hh.kind == "unstable") && per_head.orValue(hh.income_12m) < p.income_line'
     level: yellow
@@ -46,7 +47,8 @@ rules:
     again: {after: 365d}
     sms: 收入低
     message: >-
-      脱贫户，没有低保，也不在监测中；{{known(per_head) ? "人均" : "人口不详，全家"}}收入{{per_head.orValue(hh.income_12m)}}元，低于监测线{{p.income_line}}元
+      脱贫户，没有低保，也不在监测中；{{known(per_head) ? "人均"
+      : "人口不详，全家"}}收入{{per_head.orValue(hh.income_12m)}}元，低于监测线{{p.income_line}}元
     source: 收入低于监测线的脱贫户应当核实；已有低保、特困供养或正在监测的，已经有人管
 
   - rule: price_fall
@@ -64,7 +66,7 @@ rules:
     message: "{{area.name}}近{{p.recent_days}}天有农产品大跌价或滞销"
     source: 农产品价格持续大跌、失业明显增多列入监测（海西州2021年）
 
-names: {cost: 少领的钱, is_helped: 已有人帮扶}
+names: {cost: 少领的钱, is_helped: 已有人帮扶, per_head: 人均收入}
 
 params:
   income_line:

@@ -57,6 +57,9 @@ rules:
     category: income
     let:
       wages: 'fired("job_loss") ? wages_ahead : 0'
+      # 人口不详时往容易预警的一边估：只知道全家收入的当作人多，只知道人均收入的当作人少
+      likely_heads: 'heads.orValue(known(hh.income_12m) ? p.large_family : p.small_family)'
+      income_stated: hh.income_12m.orValue(hh.income_per_head * likely_heads)
       remaining: (income_stated - costs - wages) / likely_heads
     when: score() >= p.yellow_line && remaining < p.income_line
     clear: score() < p.yellow_line * 0.8 || !known(remaining) || remaining >= p.income_line
@@ -65,7 +68,8 @@ rules:
     sms: 花销大
     message: >-
       登记的收入减去花销{{fired("accident") || fired("death") ? "（含估算的伤亡损失）" : ""}}{{wages > 0
-      ? "和没了的全年工资" : ""}}，{{known(heads) ? "" : "人口不详，按" + string(likely_heads) + "人估，"}}人均{{remaining < 0 ? "不到0元"
+      ? "和没了的全年工资" : ""}}，{{known(heads) ? ""
+      : "人口不详，按" + string(likely_heads) + "人估，"}}人均{{remaining < 0 ? "不到0元"
       : about(remaining, p.income_line)}}，低于监测线{{p.income_line}}元
     source: 模拟测算：只用登记的收入；连估算的也用，要多跑不少，找到的并不多
 
@@ -81,7 +85,8 @@ rules:
     message: "共{{int(score())}}分，到了这户的红色预警线{{int(p.red_line * well_off)}}分"
     source: 模拟测算；头一个月核对以后按本县结果调
 
-names: {wages: 没了的工资, remaining: 减去花销和损失后的人均收入}
+names: {likely_heads: 算人均收入的人数（不详就估）, income_stated: 登记的全家收入,
+  wages: 没了的工资, remaining: 减去花销和损失后的人均收入}
 
 params:
   yellow_line: {label: 黄色预警线, unit: 分, value: 12, min: 5, max: 100, group: 常用,

@@ -7,15 +7,13 @@ macros:
   adults: members.filter(m, known(m.birth) && years_since(m.birth) >= 18).size()
   elders: members.filter(m, known(m.birth) && years_since(m.birth) >= 60).size()
   income: >-
-    income_stated.orValue((adults > 0 ? p.worker_income * (adults - elders) + p.elder_income * elders
+    hh.income_12m.orValue(hh.income_per_head * heads.orValue(p.small_family))
+      .orValue((adults > 0 ? p.worker_income * (adults - elders) + p.elder_income * elders
       : (p.elder_income * family_size).orValue(p.elder_income)).orValue(0))
   # 没写家庭人口的，数登记了几个人；只登记了户主的是不详，不当作一个人
   family_size: >-
     known(hh.members_n) || members.size() + left_since_income < 2 ? math.greatest(1, hh.members_n)
     : math.greatest(1, members.size())
-  # 人口不详时往容易预警的一边估：只知道全家收入的当作人多，只知道人均收入的当作人少
-  likely_heads: 'heads.orValue(known(hh.income_12m) ? p.large_family : p.small_family)'
-  income_stated: hh.income_12m.orValue(hh.income_per_head * likely_heads)
   # 积蓄和能借到的，村级信息员每年估一次，分五档。估高了这一户就再也没有人问，所以两万以上的最多按一年收入算。
   # 没估过的，当作一年收入的六成，最多五万
   savings: >-
@@ -37,7 +35,6 @@ macros:
   heads: >-
     known(hh.members_n) || members.size() + left_since_income < 2 ? math.greatest(1, hh.members_n + left_since_income)
     : members.size() + left_since_income
-  per_head: (hh.income_12m / heads).orValue(hh.income_per_head)
   # 人均收入超过监测线一倍半的户，橙色、红色预警线按比例抬高，最多四倍。收入或人口不详的不抬
   well_off: >-
     math.least(4.0, math.greatest(1.0,
@@ -45,8 +42,7 @@ macros:
 
 # 念规则、说原因时，上面的算式叫什么
 names: {income: 一年收入, savings: 积蓄, means: 家底, wage: 一个劳动力的收入, costs: 全部花销, heads: 算人均收入的人数,
-  well_off: 收入宽裕的倍数, adults: 大人的人数, elders: 老人的人数, family_size: 家里的人数,
-  likely_heads: 算人均收入的人数（不详就估）, income_stated: 登记的全家收入, per_head: 人均收入}
+  well_off: 收入宽裕的倍数, adults: 大人的人数, elders: 老人的人数, family_size: 家里的人数}
 
 lists:
   poor_kinds: [out, unstable, edge, sudden] # 已脱贫户和三类监测对象；其余是一般农户

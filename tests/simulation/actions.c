@@ -155,7 +155,10 @@ static void change_register(struct generator *g)
 
     switch (below(g, 6)) {
     case 0: emit(g, "event registry.household H%u area=%s\n", h, PICK(g, villages)); break;
-    case 1: emit(g, "event registry.household H%u income_12m=%u\n", h, below(g, 90) * 1000); break;
+    case 1:
+        emit(g, "event registry.household H%u %s=%u\n", h,
+             h % 4 == 0 ? "income_per_head" : "income_12m", below(g, 90) * 1000);
+        break;
     case 2: emit(g, "event registry.person person/P%u household=H%u\n", h, any_household(g)); break;
     case 3: emit(g, "event registry.household H%u monitored=true kind=edge\n", h); break;
     case 4: /* events about it may be waiting */

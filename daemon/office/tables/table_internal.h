@@ -531,10 +531,6 @@ int64_t table_person_total(const struct table_sheet *t, const char *id);
 struct sw_str table_refunded_bill(const struct table_sheet *t);
 
 /* ---- events of the register (register_table.c) -------------------------------------------- */
-
-/* Returns the value of a register's field whose cell is blank. "无" (none) gives false or the
- * enum's item `none`. Anything else gives null, which clears the field. */
-struct sw_json table_cleared(const struct sw_field *f, struct sw_str cell);
 /* Returns the name of a kind of register table, such as "households". */
 const char *table_register_name(int kind);
 /* Returns the title of a column that this kind of register table needs and the sheet's first row

@@ -43,8 +43,8 @@ static void describe_layout(const struct table_sheet *t, struct sw_buf *out)
     if (t->unused.n > 0)
         sw_buf_printf(out, _("columns not read: %.*s\n"), SW_STR_ARG(t->unused));
     if (l->kind == SW_LAYOUT_RESIDENTS && table_lacks_sizes(t))
-        sw_buf_cstr(out, _("no column gives a family's size, so its income per head will look too "
-                           "high; name that column members\n"));
+        sw_buf_cstr(out, _("no column gives a family's size, so it stays unknown for a new "
+                           "family; name that column members\n"));
 }
 
 static void describe_skipped(const struct table_sheet *t, const struct table_skipped *s,
