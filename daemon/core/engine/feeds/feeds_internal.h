@@ -233,7 +233,7 @@ uint32_t sw_import_open(struct sw_engine *e, uint64_t id, struct sw_str type);
 /* Counts a record that passes from the file that is being retracted to the file `heir`. `subject`
  * may be SW_NONE. */
 void sw_retraction_keep(struct sw_engine *e, uint32_t heir, uint32_t subject);
-/* Remembers that the running retraction has changed the subject. */
+/* Remembers that the running retraction has changed the subject, which the caller makes due. */
 void sw_retraction_reach(struct sw_engine *e, uint32_t subject);
 
 #endif

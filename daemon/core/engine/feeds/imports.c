@@ -322,7 +322,10 @@ bool sw_import_raised(const struct sw_engine *e, const struct sw_import_subjects
 
 void sw_retraction_reach(struct sw_engine *e, uint32_t subject)
 {
-    add_row(&e->feeds->imports, e->feeds->imports.retraction.file, IMPORT_UNDONE, subject, 0);
+    struct sw_imports *m = &e->feeds->imports;
+
+    add_row(m, m->retraction.file, IMPORT_UNDONE, subject, 0);
+    sw_release_causes(e, subject, m->file.at[m->retraction.file].at);
 }
 
 void sw_retraction_keep(struct sw_engine *e, uint32_t heir, uint32_t subject)

@@ -53,7 +53,7 @@ load 初稿.csv >/dev/null
 load 定稿.csv >/dev/null
 holds() { db "select count(*) from event where body like '%import.hold%'"; }
 before=$(holds)
-like "$before" "^[1-9]" "a repeated row is logged only as a hold"
+is "$before" 1 "a repeated row is logged only as a hold"
 load 定稿.csv >/dev/null
 is "$(holds)" "$before" "the same file again logs no hold"
 restart

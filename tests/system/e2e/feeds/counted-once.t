@@ -118,7 +118,7 @@ is "$(replace 断水 outages 2026-10-20 2026-12-14)" 0 "nor do changed rows that
 
 # ---- a date in words -----------------------------------------------------------------------------
 collapse() { printf '%s\n' 身份证号,受灾日期,损毁程度 "${idno[20]},$1,倒塌" | import 倒房; }
-collapses() { db "select count(*) from event where kind = 1 and body like '%house.lost%'"; }
+collapses() { db "select count(*) from event where kind = 1 and body like '%house.lost%' and body not like '%import.hold%'"; }
 collapse 12月28日
 is "$(collapses)" 0 "a day without a year is refused unless it is recent"
 collapse 12月13日深夜

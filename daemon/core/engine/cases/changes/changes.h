@@ -56,5 +56,9 @@ void sw_follow_undone_members(struct sw_engine *e, uint32_t household, sw_time i
 void sw_case_end_by_departure(struct sw_engine *e, uint32_t household);
 /* Checks whether an open case would stay open, and wait for a person, if its household ended. */
 bool sw_case_outlasts_household(const struct sw_engine *e, uint32_t index);
+/* Prepares the evaluation after the retraction of a file that was imported at `imported`. A cause
+ * whose level the subject has reached only since then ends unless its `when` still holds, whatever
+ * its `clear` says. */
+void sw_release_causes(struct sw_engine *e, uint32_t subject, sw_time imported);
 
 #endif

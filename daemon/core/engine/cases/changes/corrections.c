@@ -135,6 +135,38 @@ void sw_case_follow_removal(struct sw_engine *e, uint32_t index, enum sw_removal
     request_correction(e, index, was_wrong);
 }
 
+/* Checks whether the case has reached a level only since the time `at`. One that was answered
+ * since is known only by its last alert. */
+static bool has_risen_since(const struct sw_engine *e, const struct sw_case *c, uint8_t level,
+                            sw_time at)
+{
+    const sw_time raised = sw_visit_raised(e, c, level);
+
+    return c->opened >= at ||
+           (raised != 0 ? raised >= at : c->alerted_level == level && c->alerted_at >= at);
+}
+
+void sw_release_causes(struct sw_engine *e, uint32_t subject, sw_time imported)
+{
+    const uint32_t index = e->ctx.replaying ? SW_NONE : sw_open_case(e, subject);
+    struct sw_hit *hits;
+    size_t n;
+
+    if (index == SW_NONE)
+        return;
+    sw_subject_mark_dirty(e, subject);
+    hits = sw_hits(e, subject, &n);
+    for (size_t i = 0; i < n; i++) {
+        const struct sw_rule *rule = &e->rules->rule[hits[i].rule];
+
+        /* A kept hit counts until its next evaluation, but `clear` no longer holds it. */
+        if (hits[i].state == HIT_ON && rule->clear != NULL && rule->keep == 0 && rule->hard > 0 &&
+            hits[i].since >= sw_local_day(e, imported) &&
+            has_risen_since(e, sw_case_at(e, index), (uint8_t)rule->hard, imported))
+            hits[i].state = HIT_KEPT;
+    }
+}
+
 void sw_case_follow_corrected_cost(struct sw_engine *e, const struct sw_event *ev)
 {
     uint32_t index;

@@ -230,6 +230,11 @@ uint8_t sw_owed_visit_level(const struct sw_case *c)
     return c->closed == SW_DAY_NEVER ? level : 0;
 }
 
+sw_time sw_visit_raised(const struct sw_engine *e, const struct sw_case *c, uint8_t level)
+{
+    return c->duty[visit_kind(e, level)].raised;
+}
+
 bool sw_visit_is_lowered(const struct sw_engine *e, const struct sw_case *c, enum sw_duty_kind kind)
 {
     return c->duty[kind].raised != 0 && visit_kind(e, c->duty[kind].level) < kind;

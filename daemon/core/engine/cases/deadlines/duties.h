@@ -52,6 +52,8 @@ uint8_t sw_owed_visit_level(const struct sw_case *c);
 /* Returns the level of the gravest alert whose visit is owed, even if the level has fallen since,
  * or 0. It decides who may end the visit. */
 uint8_t sw_asked_visit_level(const struct sw_engine *e, const struct sw_case *c);
+/* Returns when the visit for the unanswered alerts of a level arose, or 0 if none is owed. */
+sw_time sw_visit_raised(const struct sw_engine *e, const struct sw_case *c, uint8_t level);
 /* Checks whether the case has a visit of this kind that runs on the time of a lower level. */
 bool sw_visit_is_lowered(const struct sw_engine *e, const struct sw_case *c,
                          enum sw_duty_kind kind);
