@@ -11,8 +11,9 @@
  * "layout". "asof" gives the time of the import's as-of date in seconds since 1970. A cell with a
  * name or an address is wrapped in an object, so that the daemon pseudonymises it.
  *
- * If the parser refused a department's row, the second member is "event": a text with the readable
- * parts of the row as a CloudEvent. The service checks it for an emergency, and does not store it.
+ * The second member is a text with the readable parts of the row as a CloudEvent. It is called
+ * "event" if the parser refused a department's row, which the service then checks for an emergency,
+ * and otherwise "parts". The service stores only hashes of it, to recognise the row's correction.
  *
  * Pure. */
 #ifndef TABLES_REFUSED_H

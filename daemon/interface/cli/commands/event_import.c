@@ -109,7 +109,13 @@ void sw_transfer_put_remarks(struct sw_buf *report, const char *path, const stru
 {
     const long long outdated = sw_json_int(record, "outdated_count");
     const long long similar = sw_json_int(record, "similar_count");
+    const long long misnamed = sw_json_int(record, "misnamed_count");
 
+    if (misnamed > 0)
+        sw_buf_printf(report,
+                      _("%s: %lld rows have one person's name and another's identity number, and "
+                        "wait in `shouwang match list`\n"),
+                      path, misnamed);
     for (const struct sw_json *d = sw_json_first(record, "doubts"); d != NULL; d = d->next)
         sw_buf_printf(report, "%s: %.*s\n", path, SW_STR_ARG(d->text));
     if (sw_json_is_true(record, "can_be_matched"))

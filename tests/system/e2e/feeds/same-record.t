@@ -128,6 +128,7 @@ is "$(questions .review)" "" "small bills, and those of one table, raise no ques
 # ---- a name that contradicts the number ----------------------------------------------------------
 import N1,29,06,33000,,,,韩30 N2,31,06,33000,,,,寒31
 is "$(costs 29 30 31) $(items match list | wc -l)" "0 0 33000 1" "another person's name makes a row wait, and a misspelt one does not"
+like "$(head -1 import.log)" "1 rows have one person's name" "the result begins with it"
 shouwang match accept "$(items match list | jq -r .id)" --person Q30 --by 王芳 >match.log 2>&1 && again $files
 is "$(costs 29 30)" "0 33000" "the clerk says whose it is"
 printf '%s\n' 姓名,号码,出院日,自付,总额 "韩33,${idno[32]},2026-11-06,28000,60000" >救助.csv

@@ -100,6 +100,14 @@ function SameBills({ record: { similar_count, is_correction }, command }) {
   `;
 }
 
+/** @param {{record: Result<'upload/show'>}} props */
+const Misnamed = ({ record: { misnamed_count } }) =>
+  misnamed_count &&
+  html`<p class="doubts">
+    <b>有${misnamed_count}行的姓名和身份证号不是一个人。</b>
+    认定是谁以前，这些行不会引出预警：<a href="#differences?kind=match">去认定</a>
+  </p>`;
+
 /**
  * Warns that reports of trouble are refused, since no cadre hears of them.
  * @param {{record: Result<'upload/show'>}} props
@@ -204,6 +212,7 @@ function DryRun({ record, command }) {
 
 /** @param {{record: Result<'upload/show'>}} props */
 const Outcome = ({ record }) => html`
+  <${Misnamed} record=${record} />
   <${Unread} record=${record} />
   <${LostNews} record=${record} />
   ${record.refusals.length > 0 && html`<${RefusedRows} of=${record.import} />`}
