@@ -25,6 +25,23 @@ static bool is_candidate(const struct sw_table_request *rq, const struct sw_layo
     return rq->feed == NULL || sw_str_is(l->name, rq->feed) || sw_str_is(l->feed, rq->feed);
 }
 
+/* Checks whether a layout may read a table. In a file with several tables, a chosen layout is only
+ * preferred, since the choice may be meant for one of them. A department's name limits them all. */
+static bool may_read(const struct table_sheet *t, const struct sw_layout *l)
+{
+    struct sw_table_request rq = t->file->request;
+    bool is_layout = false;
+
+    if (is_candidate(&rq, l))
+        return true;
+    for (size_t i = 0; t->file->has_several && i < rq.layouts->n; i++)
+        is_layout |= is_chosen(&rq, rq.layouts->layout[i]);
+    if (!is_layout || sw_schema_feed(rq.schema, sw_str(rq.feed)) != NULL)
+        return false;
+    rq.feed = NULL;
+    return is_candidate(&rq, l);
+}
+
 static bool is_named(const struct sw_table_request *rq, const struct sw_layout *l)
 {
     return is_chosen(rq, l) || (rq->name != NULL && sw_layout_is_for(l, rq->name));
@@ -70,7 +87,7 @@ size_t table_rank_layouts(struct table_sheet *t, bool is_for_request, struct tab
         struct table_match m;
         size_t at = n;
 
-        if (is_for_request && !is_candidate(rq, rq->layouts->layout[i]))
+        if (is_for_request && !may_read(t, rq->layouts->layout[i]))
             continue;
         table_find_header(t, rq->layouts->layout[i], &m);
         m.is_chosen = is_chosen(rq, m.layout) || table_was_chosen(t, &m);
