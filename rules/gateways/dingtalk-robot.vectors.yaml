@@ -25,3 +25,7 @@
 - name: the whole address, and no signature
   secrets: {access_token: "https://oapi.dingtalk.com/robot/send?access_token=9f3e"}
   holds: ["https://oapi.dingtalk.com/robot/send?access_token=9f3e\n"]
+
+- name: the owners are mentioned
+  message: {id: "7-0", body: '{"data":{"text":"红色预警"}}', form: [team, mention=13800138000, mention=已删除, mention=13900139009]}
+  holds: ['{"content":"红色预警\n@13800138000 @13900139009"},"at":{"atMobiles":["13800138000","13900139009"]}']

@@ -1,14 +1,16 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
 # 钉钉自定义机器人。把整个 webhook 地址写作 access_token。安全设置选了“加签”的，再写 secret，它以 SEC 开头。
+# 消息按手机号@责任人；不在群里的，钉钉只显示打了码的号码。
 profile: dingtalk-robot
 version: 1
 kind: webhook
 secrets: {access_token: required, secret: optional}
 params: {base: "https://oapi.dingtalk.com"}
-input: {text: required, link: optional, msg_id: required}
+input: {text: required, link: optional, msg_id: required, mentions: optional}
 
 sign:
-  - content: {join: ["${text}", "${link}"], sep: "\n"}
+  - at:      {join: mentions, prefix: "@", sep: " "}
+  - content: {join: ["${text}", "${link}", "${at}"], sep: "\n"}
   - ts:      {now: unix_ms, when: secret}
   - mac:     {hmac: sha256, key: "${secret}", data: "${ts}\n${secret}", out: base64}
 
@@ -17,7 +19,7 @@ request:
   query: {access_token: "${access_token}", timestamp: "${ts}", sign: "${mac}"}
   headers: {Content-Type: "application/json; charset=utf-8"}
   body:
-    json: {msgtype: text, text: {content: "${content}"}, msgUuid: "${msg_id}"}   # 重发时编号不变，群里只出现一次
+    json: {msgtype: text, text: {content: "${content}"}, at: {atMobiles: {list: mentions}}, msgUuid: "${msg_id}"}   # 重发时编号不变，群里只出现一次
 
 response:
   success: {status: 200, all: [{path: $.errcode, in: [0, "0"]}]}

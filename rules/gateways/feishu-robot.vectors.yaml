@@ -23,3 +23,7 @@
 - name: the whole address, on another host, and no signature
   secrets: {hook: "https://open.larksuite.com/open-apis/bot/v2/hook/7c1d-44"}
   holds: ["https://open.larksuite.com/open-apis/bot/v2/hook/7c1d-44\n", '{"msg_type":"text"']
+
+- name: the owners are mentioned, if users_file has them
+  message: {id: "7-0", body: '{"data":{"text":"红色预警"}}', form: [team, mention=13800138000, mention=已删除, mention=13900139009]}
+  holds: ['{"text":"红色预警\n<at user_id=\"zhangsan\"></at>"}']

@@ -1,14 +1,17 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
 # 飞书自定义机器人。把整个 webhook 地址写作 hook。安全设置选了“签名校验”的，再写 secret。
+# 飞书不认手机号：要@责任人，在配置里写 users_file，每行“手机号,open_id”。
 profile: feishu-robot
 version: 1
 kind: webhook
 secrets: {hook: required, secret: optional}
 params: {base: "https://open.feishu.cn"}
-input: {text: required, link: optional}
+input: {text: required, link: optional, mentioned_users: optional}
 
 sign:
-  - content: {join: ["${text}", "${link}"], sep: "\n"}
+  - ids:     {join: mentioned_users, sep: '"></at><at user_id="'}
+  - at:      {text: '<at user_id="${ids}"></at>', when: ids}
+  - content: {join: ["${text}", "${link}", "${at}"], sep: "\n"}
   - ts:      {now: unix_s, when: secret}
   - mac:     {hmac: sha256, key: "${ts}\n${secret}", data: "", out: base64}   # 与钉钉相反：这一串是密钥，内容为空
 

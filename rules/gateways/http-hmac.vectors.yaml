@@ -55,3 +55,17 @@
       - mac: {hmac: sha1, key: "${secret}", data: "${url}${fields}", out: base64}
     request: {body: {json_value: null, form: {To: "+18005551212", From: "+12349013030", Caller: "+12349013030", Digits: "1234", CallSid: CA1234567890ABCDE}}}
   holds: ["X-Signature: 0/KCTR6DLpKmkAf8muzZqo1nDgQ="]
+
+- name: a call, its result and its key
+  variants: voice
+  secrets: {secret: 0123456789abcdef, path_token: t}
+  message: {id: "7-0", kind: call, to: "13800138000", body: 【守望】请按1}
+  holds: ['{"id":"7-0","to":"13800138000","text":"请按1"}', "X-Signature: 5e82b838ec756f37db29ab4687c1e614ef0b5bc6f32f02e65de08b88b3a7c132"]
+  calls:
+    - endpoint: report
+      headers: {X-Timestamp: "1700000000", X-Signature: be621bb48a7eccb734ca1f74fe4a428824c3518c3e276f7af2c27e7a5aad6701}
+      body: '[{"id":"7-0","state":"answered","key":"1"},{"id":"8-0","state":"answered"},{"id":"9-0","state":"busy"},{"id":"10-0","key":1}]'
+      gives: "200; 7-0 acknowledged; 8-0 delivered; 9-0 busy; 10-0 acknowledged"
+    - endpoint: report
+      body: '[{"id":"7-0","key":"1"}]'
+      gives: "403"

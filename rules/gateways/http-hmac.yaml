@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
 # 通用 HTTP 加 HMAC：把事件（JSON）推给县里自己的系统。对方这样验：
 #   X-Signature = 十六进制的 HMAC(secret, X-Message-Id + "." + X-Timestamp + "." + 正文)，重复的 X-Message-Id 只算一次。
-# variants：sms 改为发短信，给自建的短信平台；tif 改用省政务网关（里约网关）的签名头。
+# variants：sms 改为发短信，给自建的短信平台；voice 改为打电话，给自建的呼叫平台；
+#   tif 改用省政务网关（里约网关）的签名头。
 profile: http-hmac
 version: 1
 kind: webhook
@@ -63,6 +64,26 @@ variants:
       from: $.from
       text: $.text
       dedup: [$.from, $.id]
+  voice:                                  # 回调的签名同 sms
+    kind: voice
+    params: {our_base: "http://127.0.0.1:7480"}
+    input: {event: null, text: required, mobile: required}
+    sign:
+      - their_ts:  {header: X-Timestamp}
+      - their_mac: {header: X-Signature}
+      - right_mac: {hmac: "${alg}", key: "${secret}", data: {concat: ["${their_ts}.", {body: true}]}, out: hex_lower}
+    request:
+      body: {json_value: null, json: {id: "${msg_id}", to: "${mobile}", text: "${text}"}}
+    setup: |
+      通话结果和按键 [{"id", "state": answered|busy|unanswered|failed, "key", "code"}]：${our_base}/in/${gateway}/report/${path_token}
+    receipts:
+      path: "/in/${gateway}/report"
+      verify: {given: "${their_mac}", expected: "${right_mac}", at: "${their_ts}"}
+      items: $
+      match: {msg_id: $.id}
+      state: {from: $.state, delivered: [answered, delivered], busy: busy, unanswered: unanswered, failed: failed}
+      key: $.key
+      code: $.code
   tif:                                    # secret 写 PaaSToken
     params: {paas_id: {required: true}}
     sign:

@@ -16,3 +16,7 @@
 - name: the whole address
   secrets: {key: "https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=693a-91f6"}
   holds: ["https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=693a-91f6\n"]
+
+- name: the owners are mentioned
+  message: {id: "7-0", body: '{"data":{"text":"红色预警"}}', form: [team, mention=13800138000, mention=已删除, mention=13900139009]}
+  holds: ['{"content":"红色预警","mentioned_mobile_list":["13800138000","13900139009"]}']

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/gateway.json
 # 企业微信群机器人。在群里添加机器人，把整个 webhook 地址写作 key。机器人收不到回复，干部点链接答复。
+# 消息按手机号@责任人。
 profile: wecom-robot
 version: 1
 kind: webhook
 secrets: [key]
 params: {base: "https://qyapi.weixin.qq.com"}
-input: {text: required, link: optional}
+input: {text: required, link: optional, mentions: optional}
 
 sign:
   - content: {join: ["${text}", "${link}"], sep: "\n"}
@@ -15,7 +16,7 @@ request:
   query: {key: "${key}"}
   headers: {Content-Type: "application/json; charset=utf-8"}
   body:
-    json: {msgtype: text, text: {content: "${content}"}}   # 不用 markdown：微信里看不到
+    json: {msgtype: text, text: {content: "${content}", mentioned_mobile_list: {list: mentions}}}   # 不用 markdown：微信里看不到
 
 response:                                 # 失败也答 200：errcode 必须有，并且是 0
   success: {status: 200, all: [{path: $.errcode, eq: 0}]}

@@ -1,14 +1,12 @@
 /* Tests every shipped profile against its NAME.vectors.yaml, a list of entries with these keys:
  *
  *   variants, change, params, secrets, templates  as in a configuration
- *   message {id, to, body, form, case}, now, random  these default to those of the first vector;
- *                                                 a form is [template, field=value, …]
- *   request {method, url, headers, body}          the exact expected request
- *   holds [text, …]                               substrings of the request, or of its body after
- *                                                 decoding or in hex
- *   answers [[classes, status, body], …]          responses and their meaning for each recipient
- *   calls [{endpoint, query, headers, body, gives}] callbacks, with our response and the resulting
- *                                                 inputs; reports refer to the first of `answers`
+ *   message {id, kind, to, body, form, case}, now, random  these default to those of the first
+ * vector; a form is [template, field=value, …] request {method, url, headers, body}          the
+ * exact expected request holds [text, …]                               substrings of the request,
+ * or of its body after decoding or in hex answers [[classes, status, body], …]          responses
+ * and their meaning for each recipient calls [{endpoint, query, headers, body, gives}] callbacks,
+ * with our response and the resulting inputs; reports refer to the first of `answers`
  *
  * No expected signature was computed by this program. */
 #include "base/crypto/crypt.h"
@@ -84,9 +82,9 @@ static void make_attempt(struct run *r)
     r->attempt.n += to == NULL;
     for (size_t i = 0; i < r->attempt.n; i++, to = to == NULL ? NULL : to->next) {
         r->m[i] = (struct sw_message_row){
-            sw_tree_text(message, "id"), sw_tree_int(message, "case", 0),
-            .to = to == NULL ? ABSENT : to->text, .body = sw_tree_text(message, "body"),
-            .form = form_of(sw_yaml_get(message, "form"))};
+            sw_tree_text(message, "id"),           sw_tree_int(message, "case", 0),
+            sw_tree_text(message, "kind"),         .to = to == NULL ? ABSENT : to->text,
+            .body = sw_tree_text(message, "body"), .form = form_of(sw_yaml_get(message, "form"))};
         r->list[i] = &r->m[i];
     }
     r->attempt.m = r->list;

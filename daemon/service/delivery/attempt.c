@@ -99,12 +99,21 @@ bool sw_item_expire_if_due(struct sw_outbox *o, struct sw_item *it, sw_time now)
     return true;
 }
 
+static bool is_call(const struct sw_item *it)
+{
+    return sw_str_is(it->m.kind, SW_CALL);
+}
+
 bool sw_item_may_leave(struct sw_outbox *o, struct sw_item *it, struct sw_outbox_time now)
 {
     enum sw_departure departure = SW_DEPART_NOW;
 
     if (sw_item_expire_if_due(o, it, now.log))
         return false;
+    if (is_call(it) && it->may_have_arrived) { /* the daemon stopped while it was being placed */
+        finish(o, it, SW_DELIVERY_UNKNOWN, SW_STR(""), SW_STR(""));
+        return false;
+    }
     if (o->sink.departure != NULL)
         departure = o->sink.departure(o->sink.ctx, &it->m, it->may_have_arrived, now.log);
     if (departure == SW_DEPART_NEVER) {
@@ -160,6 +169,15 @@ static void count_class(struct sw_gateway_counts *counts, const char *class)
     }
 }
 
+/* Checks whether a call that was not accepted may be requested again. Providers do not recognise a
+ * repeated request, so the phone must be known not to have rung. Nor does a call wait for a phone's
+ * limit or an administrator, since a text can go in its place. */
+static bool may_repeat_call(const struct sw_outcome *outcome)
+{
+    return outcome->answer == SW_ANSWER_RATE_LIMITED ||
+           (outcome->answer == SW_ANSWER_RETRY && outcome->end == SW_HTTP_NOT_SENT);
+}
+
 /* Applies the outcome of a request to one of its messages: reports a final status or schedules a
  * retry. If `is_its_own` is false, a failure may be due to another recipient of the batch or to
  * credentials that were reloaded meanwhile, so the message is retried alone. */
@@ -175,6 +193,10 @@ static void apply_outcome(struct sw_outbox *o, struct sw_item *it, const struct 
     if (outcome->answer == SW_ANSWER_ACCEPTED) {
         sw_hist_add(&it->queue->taken, now.log - it->m.created);
         finish(o, it, SW_DELIVERY_ACCEPTED, outcome->detail, outcome->ref);
+    } else if (is_call(it) && !may_repeat_call(outcome)) {
+        finish(o, it,
+               outcome->answer == SW_ANSWER_RETRY ? SW_DELIVERY_UNKNOWN : SW_DELIVERY_REJECTED,
+               outcome->detail, SW_STR(""));
     } else if (!is_its_own) {
         retry(o, it, outcome->answer == SW_ANSWER_RETRY ? wait : 0, outcome->detail, now);
     } else if (outcome->answer == SW_ANSWER_PERMANENT && !it->is_ended) {

@@ -8,6 +8,7 @@
 #include "base/os/file.h"
 #include "base/text/i18n.h"
 #include "base/text/number.h"
+#include "core/engine/notify/tracking/delivery_status.h"
 #include "eval_internal.h"
 #include "load_internal.h"
 #include <shouwang/base/mem.h>
@@ -196,8 +197,9 @@ static void try_requests(struct gateways_loader *b, const struct sw_yaml *entry,
     struct sw_arena arena = {0};
     const struct sw_message_row *m = &(struct sw_message_row){
         .id = SW_STR("trial"),
+        .kind = sw_str(p->kind == SW_GATEWAY_VOICE ? SW_CALL : "test"),
         .to = gw->phones.count > 0 ? sw_intern_text(&gw->phones, 0) : SW_STR("13800138000"),
-        .body = sw_str(p->is_sms ? "守望" : "{\"data\":{\"text\":\"守望\"}}"),
+        .body = sw_str(p->kind != SW_GATEWAY_WEBHOOK ? "守望" : "{\"data\":{\"text\":\"守望\"}}"),
         .form = gw->templates == NULL ? SW_STR("") : gw->templates->first->key,
     };
     const struct sw_attempt attempt = {&m, 1, .token = SW_STR("1"), .gateway_id = SW_STR("1")};
@@ -404,9 +406,23 @@ struct sw_str sw_gateway_setup(const struct sw_gateway *gw, struct sw_arena *are
     return sw_str_trim(sw_arena_str(arena, sw_eval_constant(gw, &gw->profile->setup, arena)));
 }
 
+enum sw_gateway_kind sw_gateway_kind(const struct sw_gateway *gw)
+{
+    return gw->profile->kind;
+}
+
 bool sw_gateway_is_sms(const struct sw_gateway *gw)
 {
-    return gw->profile->is_sms;
+    return gw->profile->kind == SW_GATEWAY_SMS;
+}
+
+struct sw_str sw_gateways_voice(const struct sw_gateways *g)
+{
+    for (size_t i = 0; i < g->n; i++) {
+        if (g->at[i].profile->kind == SW_GATEWAY_VOICE)
+            return g->at[i].name;
+    }
+    return SW_STR("");
 }
 
 bool sw_gateway_takes_events(const struct sw_gateway *gw)
@@ -423,6 +439,11 @@ bool sw_gateway_reports_unasked(const struct sw_gateway *gw)
 {
     return sw_gateway_has_receipts(gw) &&
            gw->profile->endpoint[ENDPOINT_RECEIPTS].how != ENDPOINT_POLLS_EACH;
+}
+
+bool sw_gateway_has_keys(const struct sw_gateway *gw)
+{
+    return gw->profile->endpoint[ENDPOINT_RECEIPTS].pressed.is_given;
 }
 
 bool sw_gateway_has_replies(const struct sw_gateway *gw)

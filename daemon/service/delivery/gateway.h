@@ -1,4 +1,4 @@
-/* gateway.h - SMS and webhook gateways, each described by a YAML profile instead of code.
+/* gateway.h - SMS, voice and webhook gateways, each described by a YAML profile instead of code.
  *
  * A profile (such as rules/gateways/kannel.yaml) describes how a request is built and signed, how
  * responses are classified, and how delivery reports and replies come back. A gateway is a profile
@@ -16,6 +16,12 @@
 
 struct sw_gateways; /* the immutable set of all configured gateways */
 struct sw_gateway;
+
+enum sw_gateway_kind {
+    SW_GATEWAY_SMS,     /* sends a text to a person, who is identified by a phone number */
+    SW_GATEWAY_WEBHOOK, /* posts an event to a chat group or a program */
+    SW_GATEWAY_VOICE    /* calls a phone, and carries nothing but calls */
+};
 
 extern const struct sw_keys sw_gateways_keys; /* schema of the `gateways:` configuration map */
 extern const struct sw_keys sw_profile_keys;  /* schema of a profile file */
@@ -67,15 +73,21 @@ struct sw_str sw_gateway_name(const struct sw_gateway *gw);
 /* Returns the settings that an administrator must enter on the gateway's side so that it calls the
  * daemon back. The text is in `arena`, may be empty, and may contain the path secret. */
 struct sw_str sw_gateway_setup(const struct sw_gateway *gw, struct sw_arena *arena);
-/* Returns true if the gateway sends a text to a person identified by a phone number, and false if
- * it is a webhook that takes an event. */
+/* Returns the `kind` of the gateway's profile. */
+enum sw_gateway_kind sw_gateway_kind(const struct sw_gateway *gw);
+/* Checks whether that kind is SW_GATEWAY_SMS. */
 bool sw_gateway_is_sms(const struct sw_gateway *gw);
+/* Returns the name of the gateway that places calls, which is the first voice gateway, or an empty
+ * string. */
+struct sw_str sw_gateways_voice(const struct sw_gateways *g);
 /* Checks whether the gateway posts an event as it is, unlike an SMS gateway or a chat robot. */
 bool sw_gateway_takes_events(const struct sw_gateway *gw);
 /* Checks whether the gateway can report that a message was delivered. */
 bool sw_gateway_has_receipts(const struct sw_gateway *gw);
 /* Checks whether such reports come even for a message that the daemon does not ask about. */
 bool sw_gateway_reports_unasked(const struct sw_gateway *gw);
+/* Checks whether the gateway reports the keys that are pressed during a call. */
+bool sw_gateway_has_keys(const struct sw_gateway *gw);
 /* Checks whether the gateway passes on replies. */
 bool sw_gateway_has_replies(const struct sw_gateway *gw);
 /* Returns the maximum number of requests that may be in flight at once. */

@@ -12,6 +12,7 @@
 #include "base/text/i18n.h"
 #include "base/text/url.h"
 #include "base/text/utf8.h"
+#include "core/engine/notify/tracking/delivery_status.h"
 #include "eval_internal.h"
 #include "load_internal.h"
 
@@ -152,9 +153,11 @@ static bool is_listed(const struct call *c, const struct paths *lists)
 static enum state state_of(struct call *c)
 {
     const struct inbound_endpoint *d = c->endpoint;
-    struct sw_str word = field(c, &d->state);
+    struct sw_str word = ABSENT;
 
-    if (d->state.is_given && word.p == NULL)
+    for (size_t i = 0; i < d->state.n && word.p == NULL; i++)
+        word = field(c, &d->state.at[i]);
+    if (d->state.n > 0 && word.p == NULL)
         return STATES;
     for (enum state i = STATES; i-- > 0;) {
         if (sw_scalars_have_text(&d->words[i], word) ||
@@ -165,7 +168,7 @@ static enum state state_of(struct call *c)
      * a status field, use the profile's default state. Otherwise the gateway lists phone numbers
      * under each state, and since this recipient is on no list yet, the message counts as accepted
      * but not yet delivered. */
-    return d->state.is_given ? d->otherwise : STATE_ACCEPTED;
+    return d->state.n > 0 ? d->otherwise : STATE_ACCEPTED;
 }
 
 static bool put_message(struct call *c, struct sw_jw *w)
@@ -183,9 +186,18 @@ static bool put_message(struct call *c, struct sw_jw *w)
     return true;
 }
 
+/* Checks whether the report says that a key was pressed. Any key shows that a person listened. */
+static bool has_key(struct call *c)
+{
+    const struct sw_str keys = field(c, &c->endpoint->pressed);
+
+    return keys.n > 0 && keys.p[0] != '\0' && strchr("0123456789*#", keys.p[0]) != NULL;
+}
+
 static bool put_receipt(struct call *c, struct sw_jw *w)
 {
-    enum state state = state_of(c);
+    const bool is_acknowledged = has_key(c);
+    const enum state state = is_acknowledged ? c->endpoint->last : state_of(c);
     int64_t part = 1;
     int64_t parts = 1;
 
@@ -193,14 +205,16 @@ static bool put_receipt(struct call *c, struct sw_jw *w)
         sw_str_int(field(c, &c->endpoint->part), &part);
     if (state == STATES || part < 1 || part > parts || parts > PARTS_MAX || !put_message(c, w))
         return false;
-    sw_jw_member(w, "state", sw_str(sw_state_words[state]));
+    sw_jw_member(w, "state",
+                 sw_str(is_acknowledged ? sw_delivery_status_names[SW_DELIVERY_ACKNOWLEDGED]
+                                        : sw_state_words[state]));
     sw_jw_member(w, "detail",
                  sw_safe_text(c->gw, c->arena, field(c, &c->endpoint->detail), DETAIL_CHARS));
     if (parts > 1) {
         sw_jw_member_int(w, "part", part);
         sw_jw_member_int(w, "parts", parts);
     }
-    c->is_final |= state == STATE_FAILED || state == c->endpoint->last;
+    c->is_final |= (state >= STATE_BUSY && state <= STATE_FAILED) || state == c->endpoint->last;
     return true;
 }
 
@@ -316,12 +330,14 @@ static void read_entries(struct call *c)
             return;
         }
     }
-    c->item = d->items.is_given ? sw_path_json(&d->items, tree) : tree;
+    c->item = d->items.n == 0 ? tree : NULL;
+    for (size_t i = 0; i < d->items.n && c->item == NULL; i++)
+        c->item = sw_path_json(&d->items.at[i], tree);
     if (tree != NULL && c->item == NULL) {
         refuse(c, 400, _("the body has no entries where they are expected\n"));
         return;
     }
-    if (tree != NULL && d->items.is_given && c->item->kind != SW_JOBJECT) {
+    if (tree != NULL && d->items.n > 0 && c->item->kind != SW_JOBJECT) {
         n = c->item->count;
         c->item = c->item->first;
     }
@@ -371,7 +387,9 @@ static struct sw_str complete_entries(struct sw_str s, size_t depth, struct sw_a
  * gateway may not return them again. */
 static void read_oversized(struct call *c, size_t bytes)
 {
-    c->text = complete_entries(c->text, c->endpoint->items.n + 1U, c->arena);
+    const struct paths *items = &c->endpoint->items;
+
+    c->text = complete_entries(c->text, (items->n == 0 ? 0 : items->at[0].n) + 1U, c->arena);
     if (c->endpoint->parse == PARSE_JSON)
         read_entries(c);
     if (c->out->input == NULL)

@@ -27,7 +27,8 @@ struct profile_loader {
 extern const char *const sw_encodings[],
     *const sw_class_words[], *const sw_result_words[], *const sw_state_words[],
                                                            *const sw_rate_scopes[],
-                                                               *const sw_parse_words[];
+                                                               *const sw_gateway_kinds[],
+                                                                   *const sw_parse_words[];
 extern const struct sw_keys sw_rate_keys;
 
 /* Returns the text under `key` in `map`, or ABSENT if the key is missing. */

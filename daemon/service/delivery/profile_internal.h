@@ -37,6 +37,8 @@ enum input {
     INPUT_TEMPLATE_PARAMS,
     INPUT_EVENT,
     INPUT_LINK,
+    INPUT_MENTIONS,
+    INPUT_MENTIONED_USERS,
     INPUT_TOKEN,
     INPUT_GATEWAY_ID,
     INPUTS
@@ -246,7 +248,16 @@ struct pauses {
     size_t n;
 };
 
-enum state { STATE_ACCEPTED, STATE_BUFFERED, STATE_FAILED, STATE_DELIVERED, STATE_READ, STATES };
+enum state {
+    STATE_ACCEPTED,
+    STATE_BUFFERED,
+    STATE_BUSY,
+    STATE_UNANSWERED,
+    STATE_FAILED,
+    STATE_DELIVERED,
+    STATE_READ,
+    STATES
+};
 enum { ENDPOINT_RECEIPTS, ENDPOINT_REPLIES, ENDPOINTS };
 
 /* Describes how a gateway's delivery reports, or its replies, arrive: by callback or by polling. */
@@ -266,10 +277,12 @@ struct inbound_endpoint {
     struct pauses pauses;
 
     enum parse parse;
-    struct path items;
+    struct paths items; /* the first of these that the payload has leads to its entries */
     struct conditions only;
     /* Paths of the fields of a delivery report. */
-    struct path id, gateway_id, to, part, parts, state, detail;
+    struct path id, gateway_id, to, part, parts, detail;
+    struct paths state;  /* the first of these that has a value is the status word */
+    struct path pressed; /* the keys that were pressed during a call */
     struct scalars words[STATES];
     struct paths lists[STATES];
     /* the delivery state to assume if a delivery report has an unknown status word; if this is
@@ -286,7 +299,8 @@ struct inbound_endpoint {
 struct profile {
     struct profile *next;
     struct sw_str name;
-    bool is_broken, is_sms;
+    bool is_broken;
+    enum sw_gateway_kind kind;
     enum sw_charset charset;
     struct symbol symbols[SYMBOLS_MAX];
     size_t n_symbols;

@@ -268,11 +268,13 @@ TABLE(match);
 static const struct sw_key state_rows[] = {
     {"accepted", N_("the gateway has accepted the message"), ONE_OR_MORE(SW_SCALAR)},
     {"buffered", N_("the carrier has the message"), ONE_OR_MORE(SW_SCALAR)},
+    {"busy", N_("the line was busy"), ONE_OR_MORE(SW_SCALAR)},
+    {"unanswered", N_("nobody picked up the call"), ONE_OR_MORE(SW_SCALAR)},
     {"failed", N_("the message will not arrive"), ONE_OR_MORE(SW_SCALAR)},
     {"delivered", N_("the phone has received the message"), ONE_OR_MORE(SW_SCALAR)},
     {"read", N_("the message was opened"), ONE_OR_MORE(SW_SCALAR)},
 
-    {"from", N_("path of the value to test"), PATH, SW_MUST},
+    {"from", N_("path of the value to test"), ONE_OR_MORE(PATH), SW_MUST},
     {"else", N_("the result if nothing else matches"), SW_WORD(sw_state_words)},
 };
 TABLE(state);
@@ -286,19 +288,20 @@ TABLE(coding);
 
 /* The sizes of the three consecutive groups of rows in `endpoint_rows`: keys that only a profile's
  * `receipts` block accepts, keys of both `receipts` and `inbound`, and keys of `inbound` alone. */
-enum { RECEIPT_ROWS = 4, ENDPOINT_ROWS = 8, REPLY_ROWS = 4 };
+enum { RECEIPT_ROWS = 5, ENDPOINT_ROWS = 8, REPLY_ROWS = 4 };
 static const struct sw_key endpoint_rows[RECEIPT_ROWS + ENDPOINT_ROWS + REPLY_ROWS] = {
     {"match", N_("the fields that identify the message"), SW_MAP(match)},
     {"state", N_("which word means which state"), SW_MAP(state)},
     {"lists", N_("by state, paths of lists of receivers"), SW_MAP(lists)},
     {"code", N_("path of the result code"), PATH},
+    {"key", N_("path of the key that was pressed during a call"), PATH},
 
     {"path", N_("the path on which the gateway calls back"), SW_TEXT, SW_ONE_OF},
     {"poll", N_("poll the gateway instead of receiving callbacks"), SW_MAP(poll), SW_ONE_OF},
     {"verify", N_("calls are signed"), SW_MAP(verify)},
     {"envelope", N_("calls are encrypted XML, as those of WeCom"), SW_MAP(envelope)},
     {"parse", N_("the format to parse"), WORDS("json", "query", "form")},
-    {"items", N_("path of the list; the other paths begin at its entries"), PATH},
+    {"items", N_("path of the list; the other paths begin at its entries"), ONE_OR_MORE(PATH)},
     {"only", N_("skip entries that do not meet these conditions"), CONDITIONS},
     {"reply", N_("the response to a callback"), SW_MAP(reply)},
 
@@ -315,13 +318,14 @@ static const struct sw_keys inbound = {"inbound", endpoint_rows + RECEIPT_ROWS,
 
 /* ---- top-level keys ----------------------------------------------------------------------- */
 
+const char *const sw_gateway_kinds[] = {"sms", "webhook", "voice", NULL};
 static const struct sw_keys variants = {SW_EACH("variants", .kind = SW_KEY_MAP)};
 
 static const struct sw_key profile_rows[] = {
     {"profile", N_("the name of its file"), SW_TEXT, SW_MUST},
     {"version", N_("the version of the profile format"), SW_INT(1, 1), SW_MUST},
-    {"kind", N_("sms: texts for persons; webhook: events for groups and systems"),
-     WORDS("sms", "webhook"), SW_MUST},
+    {"kind", N_("sms: texts for persons; webhook: events for groups and systems; voice: calls"),
+     SW_WORD(sw_gateway_kinds), SW_MUST},
     {"charset", N_("the encoding of what the gateway sends, unless its Content-Type names one"),
      SW_WORD(SW_CHARSET_WORDS)},
     {"secrets", N_("names of the secrets, which are never shown"), SW_LIST(SW_TEXT),

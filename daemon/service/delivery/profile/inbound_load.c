@@ -3,8 +3,8 @@
 #include "base/text/i18n.h"
 #include "service/delivery/load_internal.h"
 
-const char *const sw_state_words[STATES + 1] = {"accepted", "buffered", "failed", "delivered",
-                                                "read"};
+const char *const sw_state_words[STATES + 1] = {"accepted", "buffered",  "busy", "unanswered",
+                                                "failed",   "delivered", "read"};
 
 /* Reports an error for each nested field path, such as $.a.b, in a block of a gateway's profile. It
  * is called for blocks that read a query string or form, which unlike JSON have no nested
@@ -72,7 +72,7 @@ static bool load_endpoint(struct profile_loader *l, const struct sw_yaml *y,
         load_callback(l, y, d);
     if (d->parse != PARSE_JSON)
         check_flat(l, y);
-    sw_load_path(l, sw_yaml_get(y, "items"), &d->items);
+    sw_load_paths(l, sw_yaml_get(y, "items"), &d->items);
     sw_load_conditions(l, sw_yaml_get(y, "only"), &d->only);
     return true;
 }
@@ -101,6 +101,15 @@ static void load_match(struct profile_loader *l, const struct sw_yaml *y,
             _("match: the recipients of a batch must be distinguished by gateway_id and to"));
 }
 
+static bool speaks_of_calls(const struct inbound_endpoint *d)
+{
+    for (enum state i = STATE_BUSY; i <= STATE_UNANSWERED; i++) {
+        if (d->words[i].n + d->lists[i].n > 0 || d->otherwise == i)
+            return true;
+    }
+    return d->pressed.is_given;
+}
+
 static void load_receipts(struct profile_loader *l, const struct sw_yaml *y,
                           struct inbound_endpoint *d)
 {
@@ -113,7 +122,8 @@ static void load_receipts(struct profile_loader *l, const struct sw_yaml *y,
     if (d->how != ENDPOINT_POLLS_EACH)
         load_match(l, sw_load_needed(l, y, "match"), d);
     sw_load_path(l, sw_yaml_get(y, "code"), &d->detail);
-    sw_load_path(l, sw_yaml_get(state, "from"), &d->state);
+    sw_load_path(l, sw_yaml_get(y, "key"), &d->pressed);
+    sw_load_paths(l, sw_yaml_get(state, "from"), &d->state);
     d->otherwise = otherwise == NULL ? STATES : sw_tree_word(otherwise, sw_state_words);
     for (enum state i = 0; i < STATES; i++) {
         sw_load_scalars(l, sw_yaml_get(state, sw_state_words[i]), &d->words[i]);
@@ -121,6 +131,8 @@ static void load_receipts(struct profile_loader *l, const struct sw_yaml *y,
         if (d->words[i].n + d->lists[i].n > 0 || d->otherwise == i)
             d->last = i;
     }
+    if (l->p->kind != SW_GATEWAY_VOICE && speaks_of_calls(d))
+        LOAD_ERROR(l, y->at, _("key, busy and unanswered: only with kind: voice"));
 }
 
 void sw_load_inbound(struct profile_loader *l, const struct sw_yaml *root)
@@ -134,6 +146,9 @@ void sw_load_inbound(struct profile_loader *l, const struct sw_yaml *root)
         load_receipts(l, receipts, &l->p->endpoint[ENDPOINT_RECEIPTS]);
     if (!load_endpoint(l, inbound, replies))
         return;
+    if (l->p->kind == SW_GATEWAY_VOICE)
+        LOAD_ERROR(l, inbound->at,
+                   _("inbound: a call has no replies; its key is `key` in receipts"));
     sw_load_path(l, sw_yaml_get(inbound, "from"), &replies->from);
     sw_load_path(l, sw_yaml_get(inbound, "text"), &replies->text);
     sw_load_paths(l, sw_yaml_get(inbound, "dedup"), &replies->dedup);

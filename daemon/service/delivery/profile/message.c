@@ -3,6 +3,7 @@
 #include "base/text/i18n.h"
 #include "base/text/message_form.h"
 #include "base/text/utf8.h"
+#include "core/engine/notify/tracking/delivery_status.h"
 #include "service/delivery/eval_internal.h"
 
 /* ---- recipients --------------------------------------------------------------------------- */
@@ -34,7 +35,7 @@ struct sw_str sw_phone_of_user(const struct sw_gateway *gw, struct sw_str receiv
 
 const char *sw_recipient_error(const struct sw_gateway *gw, const struct sw_message_row *m)
 {
-    if (!gw->profile->is_sms)
+    if (gw->profile->kind == SW_GATEWAY_WEBHOOK)
         return NULL;
     if (!sw_is_mobile(m->to))
         return _("the receiver is no mobile number of 11 digits");
@@ -58,6 +59,25 @@ static void give_receivers(struct eval *e)
     e->input[INPUT_MOBILES] = sw_buf_move(&all, e->arena);
     e->input[INPUT_MOBILE] = a->m[0]->to;
     e->input[INPUT_USER] = user_of_phone(e->gw, a->m[0]->to);
+}
+
+/* Sets the phones of the people whom a chat group's message mentions, and the user ids of those
+ * that are in `users_file`. They are in the message's form, so that its event has none. */
+static void give_mentions(struct eval *e, struct sw_str form)
+{
+    struct sw_buf phones = {0}, users = {0};
+    struct sw_str field;
+
+    while (form.n > 0 && sw_str_split(&form, SW_FIELD_MARK, &field)) {
+        if (!sw_str_drop_front(&field, SW_MENTION "=") || !sw_is_mobile(field))
+            continue;
+        sw_list_add(&phones, field);
+        field = look_up(&e->gw->phones, &e->gw->users, field);
+        if (field.p != NULL)
+            sw_list_add(&users, field);
+    }
+    e->input[INPUT_MENTIONS] = phones.n == 0 ? ABSENT : sw_buf_move(&phones, e->arena);
+    e->input[INPUT_MENTIONED_USERS] = users.n == 0 ? ABSENT : sw_buf_move(&users, e->arena);
 }
 
 /* ---- the text ----------------------------------------------------------------------------- */
@@ -142,8 +162,9 @@ static void give_text(struct eval *e, const struct sw_message_row *m)
 {
     const struct sw_str signature = sw_eval_string(e, &e->gw->profile->signature);
     const bool has_templates = sw_gateway_needs_templates(e->gw);
+    const bool is_spoken = e->gw->profile->kind == SW_GATEWAY_VOICE;
     const struct sw_str text =
-        signature.p != NULL || has_templates ? without_signature(m->body) : m->body;
+        signature.p != NULL || has_templates || is_spoken ? without_signature(m->body) : m->body;
 
     if (has_templates)
         give_form(e, m->form);
@@ -153,7 +174,7 @@ static void give_text(struct eval *e, const struct sw_message_row *m)
     if (signature.p != NULL)
         e->shown =
             sw_arena_printf(e->arena, "【%.*s】%.*s", SW_STR_ARG(signature), SW_STR_ARG(text));
-    e->segments = has_users(e->gw) ? 0 : count_segments(e->shown);
+    e->segments = has_users(e->gw) || is_spoken ? 0 : count_segments(e->shown);
 }
 
 /* Sets the profile's ${event} and ${text} from the body of a webhook message, which is an event in
@@ -213,17 +234,21 @@ void sw_eval_inputs(struct eval *e)
         return;
     m = e->attempt->m[0];
     e->input[INPUT_MSG_ID] = m->id;
-    if (p->is_sms)
+    if (p->kind != SW_GATEWAY_WEBHOOK)
         give_receivers(e);
     /* Only the request that sends the message needs its text; a poll for its status does not. */
     if (e->request != &p->request)
         return;
-    if (sw_utf8_check(m->body) < m->body.n)
+    if (sw_str_is(m->kind, SW_CALL) != (p->kind == SW_GATEWAY_VOICE))
+        sw_eval_fail(e, _("a voice gateway carries only calls, and no other gateway does"));
+    else if (sw_utf8_check(m->body) < m->body.n)
         sw_eval_fail(e, _("the text is not UTF-8"));
-    else if (p->is_sms)
+    else if (p->kind != SW_GATEWAY_WEBHOOK)
         give_text(e, m);
     else
         give_event(e, m->body);
+    if (p->kind == SW_GATEWAY_WEBHOOK)
+        give_mentions(e, m->form);
     give_link(e, m);
     for (size_t i = 0; i < INPUTS; i++) {
         if (p->input[i] != NULL && !p->input[i]->is_optional && e->input[i].p == NULL)

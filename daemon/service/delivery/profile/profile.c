@@ -5,28 +5,35 @@
 #include "base/text/number.h"
 #include "service/delivery/load_internal.h"
 
-enum { FOR_SMS = 1, FOR_WEBHOOK = 2, FOR_BOTH = 3 };
+enum {
+    FOR_SMS = 1 << SW_GATEWAY_SMS,
+    FOR_WEBHOOK = 1 << SW_GATEWAY_WEBHOOK,
+    FOR_PHONES = FOR_SMS | 1 << SW_GATEWAY_VOICE,
+    FOR_ALL = FOR_PHONES | FOR_WEBHOOK
+};
 
 /* The values of the message being sent, such as its text and phone number, that a gateway profile
  * can use. */
 static const struct {
     const char *name;
     enum shape shape;
-    /* Bit mask (FOR_SMS, FOR_WEBHOOK) of the kinds of gateway profile that may request this message
+    /* Bit mask of the kinds of gateway profile that may request this message
      * value in their `input` block. 0 if the value is requested in a different block of the
      * profile. */
     unsigned int kinds;
 } inputs[INPUTS] = {
-    [INPUT_TEXT] = {"text", SHAPE_TEXT, FOR_BOTH},
-    [INPUT_MSG_ID] = {"msg_id", SHAPE_TEXT, FOR_BOTH},
-    [INPUT_MOBILE] = {"mobile", SHAPE_TEXT, FOR_SMS},
+    [INPUT_TEXT] = {"text", SHAPE_TEXT, FOR_ALL},
+    [INPUT_MSG_ID] = {"msg_id", SHAPE_TEXT, FOR_ALL},
+    [INPUT_MOBILE] = {"mobile", SHAPE_TEXT, FOR_PHONES},
     [INPUT_MOBILES] = {"mobiles", SHAPE_LIST, FOR_SMS},
     [INPUT_USER] = {"user", SHAPE_TEXT, FOR_SMS},
-    [INPUT_TEMPLATE_ID] = {"template_id", SHAPE_TEXT, FOR_SMS},
-    [INPUT_TEMPLATE_VARS] = {"template_vars", SHAPE_JSON, FOR_SMS},
-    [INPUT_TEMPLATE_PARAMS] = {"template_params", SHAPE_LIST, FOR_SMS},
+    [INPUT_TEMPLATE_ID] = {"template_id", SHAPE_TEXT, FOR_PHONES},
+    [INPUT_TEMPLATE_VARS] = {"template_vars", SHAPE_JSON, FOR_PHONES},
+    [INPUT_TEMPLATE_PARAMS] = {"template_params", SHAPE_LIST, FOR_PHONES},
     [INPUT_EVENT] = {"event", SHAPE_JSON, FOR_WEBHOOK},
-    [INPUT_LINK] = {"link", SHAPE_TEXT, FOR_BOTH},
+    [INPUT_LINK] = {"link", SHAPE_TEXT, FOR_SMS | FOR_WEBHOOK},
+    [INPUT_MENTIONS] = {"mentions", SHAPE_LIST, FOR_WEBHOOK},
+    [INPUT_MENTIONED_USERS] = {"mentioned_users", SHAPE_LIST, FOR_WEBHOOK},
     [INPUT_TOKEN] = {"token", SHAPE_TEXT, 0},
     [INPUT_GATEWAY_ID] = {"gateway_id", SHAPE_TEXT, 0},
 };
@@ -148,7 +155,7 @@ static void load_input(struct profile_loader *l, const struct sw_yaml *y)
     size_t n = 0;
 
     for (enum input i = 0; i < INPUTS; i++) {
-        if ((inputs[i].kinds & (l->p->is_sms ? FOR_SMS : FOR_WEBHOOK)) == 0)
+        if ((inputs[i].kinds & 1U << l->p->kind) == 0)
             continue;
         names[n++] = inputs[i].name;
         declare_input(l, sw_yaml_get(y, inputs[i].name), i);
@@ -272,7 +279,7 @@ static void load_blocks(struct profile_loader *l, const struct sw_yaml *root)
     if (!sw_str_eq(sw_tree_text(root, "profile"), p->name))
         LOAD_ERROR(l, sw_yaml_at(root, "profile"), _("the profile is named like its file, %.*s"),
                    SW_STR_ARG(p->name));
-    p->is_sms = sw_tree_is(root, "kind", "sms");
+    p->kind = sw_tree_word(sw_yaml_get(root, "kind"), sw_gateway_kinds);
     load_names(l, root);
     p->charset = sw_charset_of_key(root);
     sw_load_constant(l, sw_yaml_get(root, "signature"), &p->signature);

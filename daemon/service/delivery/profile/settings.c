@@ -103,7 +103,7 @@ static void split_address(struct profile_loader *l, const struct sw_yaml *params
     struct sw_str path, rest;
     const char *found;
 
-    if (gw->profile->is_sms || base == NULL || base->from != FROM_PARAM ||
+    if (gw->profile->kind != SW_GATEWAY_WEBHOOK || base == NULL || base->from != FROM_PARAM ||
         !sw_str_has(address, "://"))
         return;
     path = url->at[1].literal;
@@ -262,4 +262,6 @@ void sw_load_settings(struct profile_loader *l, const struct sw_yaml *entry, str
                      "special characters percent-encoded"));
     if (p->input[INPUT_USER] != NULL)
         read_users(l, sw_load_needed(l, entry, "users_file"), gw);
+    else if (p->input[INPUT_MENTIONED_USERS] != NULL)
+        read_users(l, sw_yaml_get(entry, "users_file"), gw);
 }

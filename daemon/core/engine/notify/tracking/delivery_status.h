@@ -5,6 +5,9 @@
  *   accepted ─► buffered, unknown ─► failed, rejected, unfit, expired ─► delivered ─► read
  *                                    superseded, dropped
  *
+ * A call is delivered when it is picked up, and acknowledged when a key is pressed. In place of
+ * failing, it may also be busy or unanswered.
+ *
  * Gateways repeat their delivery reports and send them in any order, so a status only ever moves to
  * the right. No status stops the clock of a case; only a person's answer does.
  *
@@ -32,8 +35,11 @@
     STATUS(EXPIRED, "expired", "逾时未发出", 3, true)                                              \
     STATUS(SUPERSEDED, "superseded", "已另发", 3, false)                                           \
     STATUS(DROPPED, "dropped", "不再发送", 3, false)                                               \
+    STATUS(BUSY, "busy", "占线", 3, false)                                                         \
+    STATUS(UNANSWERED, "unanswered", "无人接听", 3, false)                                         \
     STATUS(DELIVERED, "delivered", "已送达", 4, false)                                             \
-    STATUS(READ, "read", "已读", 5, false)
+    STATUS(READ, "read", "已读", 5, false)                                                         \
+    STATUS(ACKNOWLEDGED, "acknowledged", "已按键确认", 6, false)
 
 enum sw_delivery_status {
 #define STATUS(name, ...) SW_DELIVERY_##name,
@@ -58,6 +64,11 @@ enum sw_delivery_status sw_delivery_status_parse(struct sw_str word);
 
 struct sw_engine;
 struct sw_message_row;
+
+/* The kind of the messages that are telephone calls, and the name of their template. */
+#define SW_CALL "call"
+/* The field in the form of a chat group's message that has the phone of a person to mention. */
+#define SW_MENTION "mention"
 
 /* Whether a message in the outbox may leave. */
 enum sw_departure {
