@@ -40,6 +40,9 @@ step: >-
 # 没有按时办，报上一级（什么时候发，见下面的 clocks）。乡镇、县的人一天最多收一条，同一户一周只点一次名
 supervision: >-
   督办：{{count}}预警超时，其中{{place}}的{{name}}，{{cause}}，{{left}}。编号{{case}}，请督促{{who}}办理
+# 红色预警还没有人确认（什么时候发，见下面的 clocks）。还没有报备这一条的，先用 information1 发
+unacknowledged: >-
+  {{news}}尚未确认：{{place}}的{{name}}，原因是{{cause}}，现在{{what}}。编号{{case}}，知道了请回“收到”
 # 回执：夜里答的早上告诉。confirmations 写 all 都回执，answers 只说“收到”的不回执，none 都不回执。
 # 先问的答话、每周走访的答复不回执，除非已经请他入这一户。
 # help 是答了需帮扶的：measure 最对路的措施，how 怎么办（cases.yaml）
@@ -73,6 +76,7 @@ deadline:
   red: {hours: 24}
 # 催办：时限过了百分之几（at，100就是到期）还没有人答复，就做什么（do）；有人答复就停。
 #   remind 再提醒责任人；escalate 报上一级工作队队长（村、乡镇、县，一级一级往上），责任人不变
+#   到期以前的 escalate 只管还没有人入户答复的预警
 #   nobody 那一级没有人：next 再往上找（不写就是 next），hold 停在那里，等下一次
 #   every  以后每过百分之几再来一次，直到有人答复
 # 按工作日的时限按工作时间走（calendar.yaml 的 hours）：夜里、周末、节假日不算，也不催；
@@ -88,6 +92,17 @@ clocks:
     - {at: 150, do: escalate}
     - {at: 200, do: remind, every: 100}
     - {at: 200, do: escalate, every: 100}
+  # 红色预警没有人确认（答复、回“收到”、电话里按键、打开这一件的网页），过几分钟（minutes）找谁（call）：
+  #   village 责任人和工作队队长；township、county 乡镇、县里值班的人，没有人值班就轮流找专干
+  #   every 写在最后一步：以后每过几分钟，各步再找一遍
+  # 有语音网关就打电话，没有就发短信；上一步的消息没有送到，马上走下一步。不写就是下面这样，写 [] 才不找。
+  unacknowledged:
+    emergency: # 两天之内的倒房、失火、转移（规则里的 emergency），日夜都找
+      - {minutes: 10, call: village}
+      - {minutes: 20, call: township}
+      - {minutes: 40, call: county, every: 30}
+    red: # 其他红色预警，免打扰时段不算也不找
+      - {minutes: 240, call: township}
 
 # ---- 少打扰 ----
 # 少发靠合并，不靠扣下。能让预警晚到的只有三样：免打扰、等几分钟合成一条、激增排队；个案里写明原因和到什么时候。

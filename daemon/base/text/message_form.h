@@ -3,7 +3,10 @@
  * Most gateways take the *sentence*. A provider that sends only approved templates takes the
  * *form*: the template's name, and then "field=value" for each field in order, each after
  * SW_FIELD_MARK. While a message waits in a notice or in the database, both are *packed* into one
- * string, with SW_FORM_MARK between them. Whatever fills in or erases names thus reaches both. */
+ * string, with SW_FORM_MARK between them. Whatever fills in or erases names thus reaches both.
+ *
+ * Further forms may follow, each after SW_FORM_MARK. A gateway sends the first one for whose
+ * template it has an id. */
 #ifndef BASE_FORM_H
 #define BASE_FORM_H
 

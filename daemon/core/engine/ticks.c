@@ -45,6 +45,7 @@ static const struct {
     [SW_TIMER_WEEKLY] = {sw_weekly_wanted, sw_weekly_fire},
     [SW_TIMER_EMERGENCIES] = {sw_emergencies_wanted, sw_emergencies_fire},
     [SW_TIMER_FEEDS] = {sw_feeds_report_wanted, sw_feeds_report_fire},
+    [SW_TIMER_LADDER] = {sw_ladder_wanted, sw_ladder_fire},
 };
 
 /* Returns the earliest timer that is still valid, or NULL. Timers that were moved or cancelled are
@@ -87,6 +88,7 @@ static void fire(struct sw_engine *e, uint64_t timer)
 
     switch (timer >> 32) {
     case SW_TIMER_CASE:
+    case SW_TIMER_LADDER:
         begins = sw_work_begin(e, WORK_DEADLINE, sw_case_at(e, index)->subject);
         break;
     case SW_TIMER_NOTICE: begins = sw_notice_begin_work(e, sw_notice_get(e, index)); break;

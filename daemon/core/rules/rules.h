@@ -225,6 +225,9 @@ struct sw_wording {
     /* For each alert level, the stages at which an unanswered case causes a reminder or is
      * escalated. Each list ends with a stage that has at == 0. */
     struct sw_stage stage[LEVELS_MAX + 1][STAGES_MAX + 1];
+    /* The same without the escalations before the deadline, which end with the first answer. */
+    struct sw_stage answered_stage[LEVELS_MAX + 1][STAGES_MAX + 1];
+    struct sw_ladder_step ladder[LADDERS][STAGES_MAX + 1];
 };
 
 /* ---- roles and routes from people.yaml (routes.c) ----------------------------------------- */

@@ -105,7 +105,8 @@ static void check_templates(const struct sw_ruleset *rs, const struct sw_gateway
     struct sw_message_text t;
 
     for (size_t i = 0; sw_gateway_needs_templates(gw) && sw_message_text_at(rs, i, &t); i++) {
-        if (t.needs_approval && sw_gateway_template_id(gw, sw_str(t.name)).n == 0)
+        if (t.needs_approval && t.carrier == NULL &&
+            sw_gateway_template_id(gw, sw_str(t.name)).n == 0)
             sw_buf_printf(&missing, "%s%s", missing.n > 0 ? ", " : "", t.name);
         check_unique_id(rs, gw, i, t.name, diag);
     }

@@ -18,6 +18,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"ended", "已结束"},
         {"remind", "催办"},
         {"escalate", "督办"},
+        {"unacknowledged", "尚未确认"},
         {"overdue", "督办汇总"},
         {"clarify", "追问"},
         {"corrected", "更正"},

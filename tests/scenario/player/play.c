@@ -43,13 +43,15 @@ struct sw_machine play_machine(struct play *p, const char *file)
  * empty nor too long. */
 static void check_form(struct play *p, const struct sw_message_row *m)
 {
-    struct sw_str rest = m->form, field, name;
+    struct sw_str rest = m->form, form, field, name;
     bool is_good = rest.n > 0 && sw_sms_segments(sw_utf8_length(m->body)) <= 3;
 
-    sw_str_split(&rest, SW_FIELD_MARK, &name);
-    while (sw_str_split(&rest, SW_FIELD_MARK, &field)) {
-        sw_str_split(&field, '=', &name);
-        is_good &= field.n > 0 && sw_utf8_length(field) <= SW_FIELD_CHARACTERS;
+    while (sw_str_split(&rest, SW_FORM_MARK, &form)) {
+        sw_str_split(&form, SW_FIELD_MARK, &name);
+        while (sw_str_split(&form, SW_FIELD_MARK, &field)) {
+            sw_str_split(&field, '=', &name);
+            is_good &= field.n > 0 && sw_utf8_length(field) <= SW_FIELD_CHARACTERS;
+        }
     }
     if (m->to.n > 0 && !is_good) {
         note("%.*s", SW_STR_ARG(m->body));

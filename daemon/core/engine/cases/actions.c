@@ -741,6 +741,7 @@ static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_ac
     struct sw_str why = has_changed(e, c, a);
     enum sw_case_event event;
 
+    sw_ladder_follow_answer(e, index, a->by, (uint8_t)a->event, NULL);
     if (why.n > 0)
         return refuse(e, index, a, why);
     if (a->is_vote || roles == SW_IS_INFORMANT)
@@ -952,6 +953,7 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
                          : name_household(e, index, &a, request.household);
         if (e->ctx.why != SW_ACCEPTED)
             return SW_VERDICT_REJECTED;
+        sw_ladder_acknowledge(e, index, a.by, NULL);
         sw_history_note(&e->registry.keys, request.key, sw_event_content(&e->registry, env));
         return SW_VERDICT_ACCEPTED;
     }

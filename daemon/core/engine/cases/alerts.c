@@ -331,6 +331,8 @@ static void announce(struct sw_engine *e, uint32_t index, enum outcome outcome,
         break;
     case OUTCOME_RELAPSE:
     case OUTCOME_CAUSE:
+        if (outcome == OUTCOME_CAUSE && has_serious_news(e, c->subject, f))
+            sw_ladder_begin(e, index);
         request_alert(e, index, outcome == OUTCOME_CAUSE ? NOTICE_CAUSE : NOTICE_ALERT, f);
         sw_case_mark_notified(e, index, is_new_level || c->alerted_level == 0);
         break;

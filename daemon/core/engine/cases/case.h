@@ -5,6 +5,7 @@
 
 #include "core/engine/cases/deadlines/duties.h"
 #include "core/engine/cases/deadlines/first_alert.h"
+#include "core/engine/cases/deadlines/ladder.h"
 #include "core/engine/cases/owners/owner.h"
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/notify/tracking/delivery_status.h"
@@ -63,6 +64,7 @@ struct sw_case {
     sw_time help_due; /* the deadline that a measure has met, in case it is retracted; or 0 */
     struct sw_clock clock;
     struct sw_first_alert first_alert;
+    struct sw_ladder ladder;
     /* The subject's score when the case's row or points were last written to the database. */
     double score;
     sw_time news_at; /* when the case last had news */

@@ -53,6 +53,7 @@ uint32_t sw_case_add(struct sw_engine *e, uint32_t subject)
                                           .number = number,
                                           .subject = subject,
                                           .cause = SW_NONE,
+                                          .ladder.acknowledged_by = SW_NONE,
                                           .owner = SW_NONE,
                                           .acting = SW_NONE,
                                           .notified = SW_NONE,
@@ -94,6 +95,7 @@ void sw_case_close(struct sw_engine *e, uint32_t index)
     sw_change_of(e, index)->is_ending = true;
     sw_duties_resume(e, index);
     sw_clock_update(e, index);
+    sw_ladder_update(e, index);
     sw_subject_mark_dirty(e, e->cases->at[index].subject);
     if (st->newest_case == index)
         st->has_open_case = false;

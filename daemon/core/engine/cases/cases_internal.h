@@ -222,6 +222,16 @@ bool sw_step_keep_deadline(struct sw_engine *e, uint32_t index, const struct sw_
  * first stays. Returns true if any duty has changed, which also ends a pause. */
 bool sw_duties_join(struct sw_engine *e, uint32_t index, const struct sw_case *from);
 
+/* ---- ladder.c -------------------------------------------------------------------------------- */
+
+/* Makes a red case unacknowledged, because it has an alert. Call it before the alert's hits are
+ * marked as known. */
+void sw_ladder_begin(struct sw_engine *e, uint32_t index);
+/* Sets the time of the ladder's next step, after the case or the rules have changed. */
+void sw_ladder_update(struct sw_engine *e, uint32_t index);
+/* Takes over the ladder of the case `from`, which this one absorbs, if that is due first. */
+void sw_ladder_join(struct sw_engine *e, uint32_t index, const struct sw_case *from);
+
 /* ---- objections.c ---------------------------------------------------------------------------- */
 
 /* Adds the step for any objection that already waits when the case's notice is posted. */

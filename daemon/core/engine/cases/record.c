@@ -326,6 +326,7 @@ void sw_case_write(struct sw_engine *e, struct sw_change *c)
     struct sw_step_row *step;
 
     sw_assign_owner(e, c->index);
+    sw_ladder_update(e, c->index);
     sw_case_update_score(e, c->index);
     row = row_of(e, c->index);
     step = evidence_step(e, c);

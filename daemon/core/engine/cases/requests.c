@@ -31,6 +31,8 @@ void sw_case_request_notice(struct sw_engine *e, uint32_t index, enum sw_notice_
         sw_first_alert_start(e, index);
     if (sw_is_alert(t.kind) && whom == NOTIFY_ALL)
         sw_change_of(e, index)->is_alert = true;
+    if ((kind == NOTICE_ALERT || kind == NOTICE_RISE) && whom == NOTIFY_ALL)
+        sw_ladder_begin(e, index);
 }
 
 const struct sw_notice_request *sw_notice_request_at(const struct sw_engine *e, uint32_t i)

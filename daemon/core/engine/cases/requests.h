@@ -70,8 +70,8 @@ enum sw_notice_kind {
     NOTICE_ADVISORY,
     /* A notice that the case was closed, or that its household was declared out of risk. */
     NOTICE_ENDED,
-    /* A notice that reports a storm. This kind of notice and all later ones in the enum are not
-     * about a single case. */
+    /* A notice that reports a storm. This kind of notice and the later ones up to
+     * NOTICE_CONFIRMATION are not about a single case. */
     NOTICE_STORM,
     NOTICE_WITNESS, /* see notify/kinds/witnesses.c */
     NOTICE_OWNERS,
@@ -86,7 +86,9 @@ enum sw_notice_kind {
     NOTICE_EMERGENCY, /* to officers, at any hour: an emergency has raised no alert */
     /* A notice that confirms to a cadre that an answer has arrived; see
        notify/kinds/confirmations.c. */
-    NOTICE_CONFIRMATION
+    NOTICE_CONFIRMATION,
+    /* A step of a case's ladder: nobody has acknowledged its red alert. See deadlines/ladder.c. */
+    NOTICE_UNACKNOWLEDGED
 };
 
 /* Checks whether a notice of this kind brings new trouble to the attention of its receiver. */

@@ -80,6 +80,14 @@ static const struct sw_member case_columns[] = {
     CASE("cause", cause, IS_RULE),
     CASE("peak_level", peak_level, IS_LEVEL),
     WORDS("correction", struct sw_case, correction, corrections),
+    CASE("ladder_raised", ladder.raised, IS_TIME),
+    CASE("ladder_stepped", ladder.stepped, IS_TIME),
+    CASE("ladder_failed", ladder.failed, IS_TIME),
+    CASE("ladder_due", ladder.due, IS_TIME),
+    CASE("ladder_minutes", ladder.minutes, IS_INT),
+    CASE("emergency_until", ladder.emergency_until, IS_TIME),
+    CASE("acknowledged_at", ladder.acknowledged, IS_TIME),
+    CASE("acknowledged_by", ladder.acknowledged_by, IS_CADRE),
 };
 
 static void persist_case(struct sw_engine *e, uint64_t index)

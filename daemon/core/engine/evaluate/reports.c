@@ -165,3 +165,20 @@ struct sw_reports sw_find_reports(struct evaluation *j, const struct sw_rule *r)
     free(s.records.at);
     return found;
 }
+
+sw_day sw_last_report_day(struct sw_engine *e, uint32_t subject, uint32_t rule)
+{
+    struct sw_frame frame;
+    struct evaluation j = {.e = e, .subject = subject, .frame = &frame};
+    struct sw_reports reports;
+    sw_day last = 0;
+
+    sw_frame_for(e, subject, &frame);
+    reports = sw_find_reports(&j, &e->rules->rule[rule]);
+    for (size_t i = 0; i < reports.n; i++) {
+        if (reports.at[i].stream->scope == SW_AREA)
+            return e->today;
+        last = reports.at[i].day > last ? reports.at[i].day : last;
+    }
+    return reports.n == 0 ? e->today : last;
+}

@@ -21,4 +21,11 @@ struct sw_reports {
     size_t n;
 };
 
+struct sw_engine;
+
+/* Returns the day of the newest report behind a rule that holds for the subject. Returns today if
+ * there is none, or if one is a warning for an area, which is current for as long as it lasts.
+ * Invalidates the current frame. */
+sw_day sw_last_report_day(struct sw_engine *e, uint32_t subject, uint32_t rule);
+
 #endif

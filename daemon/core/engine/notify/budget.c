@@ -6,14 +6,8 @@
 
 static const struct sw_quiet_hours *hours_of(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_quiet_hours *h = e->rules->sending.quiet;
-    uint32_t county = sw_area_county(&e->registry, n->place);
-
-    if ((n->to & TEAM_BIT) != 0)
-        return &e->rules->sending.group_quiet;
-    while (h->area.p != NULL && !sw_area_is_called(&e->registry, county, h->area))
-        h++;
-    return h;
+    return (n->to & TEAM_BIT) != 0 ? &e->rules->sending.group_quiet
+                                   : sw_quiet_hours_of(e, n->place);
 }
 
 static sw_time at_minute(const struct sw_engine *e, sw_day day, int32_t minute)
@@ -23,6 +17,8 @@ static sw_time at_minute(const struct sw_engine *e, sw_day day, int32_t minute)
 
 bool sw_can_wait_for_morning(const struct sw_engine *e, const struct sw_notice *n)
 {
+    if (n->kind == NOTICE_UNACKNOWLEDGED)
+        return sw_emergency_until(e, n->index) == 0;
     if (sw_is_bundled_reminder(e, n))
         return !sw_is_emergency(e, n->index);
     return n->kind == NOTICE_ASK &&

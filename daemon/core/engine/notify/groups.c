@@ -52,8 +52,9 @@ bool sw_is_bundled_reminder(const struct sw_engine *e, const struct sw_notice *n
     /* While `clock.done` is 0, no scheduled reminder has been due. This one was then requested by a
      * person or replaces an undelivered alert, and must not wait. */
     return e->rules->sending.reminder_hours > 0 && sw_is_prompt(n->kind) &&
-           sw_clock_has_reminded(sw_case_at(e, n->index)) && (n->to & TEAM_BIT) == 0 &&
-           n->sent.knows == KNOWS_ALERT && !sw_is_for_overdue_digest(e, n);
+           n->kind != NOTICE_UNACKNOWLEDGED && sw_clock_has_reminded(sw_case_at(e, n->index)) &&
+           (n->to & TEAM_BIT) == 0 && n->sent.knows == KNOWS_ALERT &&
+           !sw_is_for_overdue_digest(e, n);
 }
 
 /* Checks whether the notice `n` may share one message with the notice `ctx`, and sets *key so that
@@ -197,7 +198,8 @@ void sw_send_bundle(struct sw_engine *e, const struct sw_notice_bundle *b)
     size_t n = 0;
 
     for (size_t i = 0; i < b->n; i++) {
-        if (sw_bundled_notice(e, b, i)->kind == NOTICE_ESCALATE)
+        if (sw_bundled_notice(e, b, i)->kind == NOTICE_ESCALATE &&
+            sw_notice_is_overdue(e, sw_bundled_notice(e, b, i)))
             escalations.at[escalations.n++] = b->at[i];
         else
             entries[n++] = sw_notice_entry(e, sw_bundled_notice(e, b, i));

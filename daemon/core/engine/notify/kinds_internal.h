@@ -37,6 +37,16 @@ void sw_supervision_send(struct sw_engine *e, const struct sw_notice_bundle *d, 
 /* Sends the cadre one confirmation of the answers that have not been confirmed yet. */
 void sw_confirmation_send(struct sw_engine *e, uint32_t cadre);
 
+/* ---- unacknowledged.c --------------------------------------------------------------------- */
+
+/* Sends the ladder step `n` in one message with the person's other due steps, or delays it if the
+ * person has just had one. */
+void sw_ladder_schedule(struct sw_engine *e, struct sw_notice *n);
+/* Sends a cadre one text saying that the alerts of `n` cases are not yet acknowledged. */
+void sw_ladder_send_text(struct sw_engine *e, uint32_t cadre, const uint32_t *index, size_t n);
+/* Lets the ladders of a message's cases take their next step, because it has not arrived. */
+void sw_ladder_follow_lost_message(struct sw_engine *e, int64_t id);
+
 /* ---- witnesses.c ----------------------------------------------------------------------------- */
 
 /* Queues the message for a request with the audience NOTIFY_WITNESS. */

@@ -266,6 +266,9 @@ static void release_request(struct sw_engine *e, struct sw_notice *n)
         sw_case_request_notice(e, n->index, NOTICE_ASK, NOTIFY_CADRE, n->to);
     }
     n->has_request = false;
+    if (n->has_ladder_step && sw_is_unacknowledged(e, n->index))
+        sw_case_request_notice(e, n->index, NOTICE_UNACKNOWLEDGED, NOTIFY_CADRE, n->to);
+    n->has_ladder_step = false;
 }
 
 /* Checks whether the held duties of a case begin as the notice `n` is finished: it has notified
@@ -534,6 +537,14 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
     }
     if (t->kind == NOTICE_CORRECTED)
         return merge_correction(e, n, t);
+    if (t->kind == NOTICE_UNACKNOWLEDGED && old != NOTICE_UNACKNOWLEDGED && sw_is_prompt(old))
+        return false;
+    /* A step of a ladder follows the news that it meets. */
+    if ((t->kind == NOTICE_UNACKNOWLEDGED && !sw_is_prompt(old)) ||
+        (old == NOTICE_UNACKNOWLEDGED && !sw_is_prompt(t->kind))) {
+        sw_notice_mark_dirty(e, n);
+        n->has_ladder_step = true;
+    }
     if (sw_is_prompt(t->kind) || sw_is_prompt(old))
         return sw_is_prompt(t->kind);
     sw_notice_mark_dirty(e, n);

@@ -116,6 +116,7 @@ struct sw_notice {
     uint8_t replied; /* what a confirmation that is still owed has to say (enum sw_replied) */
     /* a request for the case's next step, or a question, waits behind this notice and follows it */
     bool has_request;
+    bool has_ladder_step; /* the same for a step of the case's ladder */
 };
 
 /* The names of enum sw_notice_kind in rows and messages, ending with NULL. */
@@ -182,6 +183,10 @@ void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index,
 /* Queues one SMS that confirms to the cadre the receipt of all answers that have not been confirmed
  * yet, if there are any. */
 void sw_confirmation_queue(struct sw_engine *e, uint32_t cadre);
+
+/* Acknowledges every red alert whose text has left for this phone, whose owner has answered
+ * "received" without naming a case. */
+void sw_acknowledge_sent(struct sw_engine *e, uint32_t phone);
 
 /* What a confirmation reports. REPLIED_STATE is an answer that the case's state describes. */
 enum sw_replied {

@@ -18,6 +18,7 @@
 /* The message counters and the list of notices of one cadre or chat group. */
 struct sw_receiver {
     sw_time reminded_at; /* when the last reminder text was sent; 0 if there was none */
+    sw_time called_at;   /* the same for a step of a ladder */
     sw_day day;          /* the day that `in_day` and `had_overdue` refer to */
     uint16_t in_day;     /* how many texts about cases the receiver was sent on `day` */
     /* the receiver has been sent the daily digest of overdue cases on `day` */
@@ -156,10 +157,11 @@ static inline bool sw_is_correction(uint8_t notice)
     return notice == NOTICE_WITHDRAWN || notice == NOTICE_CORRECTED;
 }
 
-/* Checks whether a kind of notice urges its receiver to act: a reminder or an escalation. */
+/* Checks whether a kind of notice urges its receiver to act: a reminder, an escalation or a step
+ * of a ladder. */
 static inline bool sw_is_prompt(uint8_t notice)
 {
-    return notice == NOTICE_REMIND || notice == NOTICE_ESCALATE;
+    return notice == NOTICE_REMIND || notice == NOTICE_ESCALATE || notice == NOTICE_UNACKNOWLEDGED;
 }
 
 /* Checks whether a kind of notice gives a responsible person the level and cause of a case. */

@@ -57,6 +57,8 @@ static const char *why_unwanted(const struct sw_engine *e, const struct sw_notic
 
     if (n->kind == NOTICE_WITHDRAWN)
         return sw_notice_has_newer_case(e, n) ? "发送前又有了新的个案，不再发送" : "";
+    if (n->kind == NOTICE_UNACKNOWLEDGED)
+        return sw_is_unacknowledged(e, n->index) ? "" : "发送前已有人确认或预警已解除，不再联系";
     /* A notice that was never delayed can still have waited through an outage. */
     if (!n->waited && (e->now - n->since < PROMPT || !sw_receiver_has_left(e, n)))
         return "";
@@ -99,7 +101,7 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
     sw_notice_finish(e, n, STEP_NOT_SENT, why);
     if (!sw_is_prompt(n->kind) && sw_receiver_has_left(e, n))
         sw_notice_outdate(e, n);
-    if (n->kind != NOTICE_ADVISORY)
+    if (n->kind != NOTICE_ADVISORY && n->kind != NOTICE_UNACKNOWLEDGED)
         sw_case_pass_over(e, n->index, n->to);
     return true;
 }

@@ -174,7 +174,9 @@ static void notify_cadre(struct fanout *t, uint32_t cadre)
             queue(t, cadre);
     }
     n = sw_notice_of(t->e, cadre, t->is.index);
-    if (asks && !t->e->ctx.backfill && n != NULL && sw_notice_is_unreachable(t->e, n))
+    /* A ladder has its own next step. */
+    if (asks && t->is.kind != NOTICE_UNACKNOWLEDGED && !t->e->ctx.backfill && n != NULL &&
+        sw_notice_is_unreachable(t->e, n))
         pass_on(t, cadre);
 }
 

@@ -4,11 +4,13 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-const char *const sw_notice_kinds[] = {
-    "alert",   "rise",      "cause",        "withdrawn", "corrected", "remind",       "escalate",
-    "copy",    "handover",  "ask",          "question",  "advisory",  "ended",        "storm",
-    "witness", "owners",    "applications", "feed",      "reviews",   "review_ended", "restored",
-    "warning", "emergency", "confirmation", NULL};
+const char *const sw_notice_kinds[] = {"alert",          "rise",    "cause",     "withdrawn",
+                                       "corrected",      "remind",  "escalate",  "copy",
+                                       "handover",       "ask",     "question",  "advisory",
+                                       "ended",          "storm",   "witness",   "owners",
+                                       "applications",   "feed",    "reviews",   "review_ended",
+                                       "restored",       "warning", "emergency", "confirmation",
+                                       "unacknowledged", NULL};
 static const char *const waits[] = {"nothing", "quiet", "group", "budget",   "morning",
                                     "overdue", "storm", "turn",  "finished", NULL};
 
@@ -41,6 +43,7 @@ static const struct sw_member notice_columns[] = {
     NOTICE("losses", sent.losses, IS_INT),
     NOTICE("news_message", sent.news, IS_ORDER),
     NOTICE("has_request", has_request, IS_INT),
+    NOTICE("has_ladder_step", has_ladder_step, IS_INT),
 };
 
 static void persist_notice(struct sw_engine *e, uint64_t i)
@@ -120,6 +123,7 @@ static const struct sw_member receiver_columns[] = {
     RECEIVER("last_reply", exchange.last_reply, IS_INT),
     RECEIVER("responses", exchange.responses, IS_HASHES | IN_CLEAR),
     RECEIVER("reminded_at", reminded_at, IS_TIME),
+    RECEIVER("called_at", called_at, IS_TIME),
 };
 
 static void persist_receiver(struct sw_engine *e, uint64_t cadre)

@@ -119,6 +119,8 @@ static void schedule(struct sw_engine *e, struct sw_notice *n)
     else if ((!urgent || sw_can_wait_for_morning(e, n)) &&
              (until = sw_quiet_until(e, n, e->now)) != 0)
         delay(e, n, WAIT_QUIET, until, "免打扰时段");
+    else if (n->kind == NOTICE_UNACKNOWLEDGED)
+        sw_ladder_schedule(e, n);
     else if (n->missed)
         sw_notice_wait(e, n, WAIT_BUDGET, e->now, SW_STR(""));
     else if (sw_is_bundled_reminder(e, n))

@@ -61,6 +61,25 @@ static struct sw_str as_field(struct sw_engine *e, struct sw_str value)
                : PHRASE("%.*s…", SW_STR_ARG(sw_sms_prefix(e, value, SW_FIELD_CHARACTERS - 1)));
 }
 
+/* Appends the form in which an older template carries a text with the `n` given fields. */
+static void put_carrier(struct sw_engine *e, const struct sw_carrier *carrier,
+                        const struct sw_pair *given, size_t n, struct sw_buf *out)
+{
+    struct sw_pair *fields =
+        SW_ARENA_ARRAY(&e->arena, struct sw_pair, SW_COUNTOF(carrier->field) + n);
+    size_t own = 0;
+
+    for (; own < SW_COUNTOF(carrier->field) && carrier->field[own].name != NULL; own++) {
+        struct sw_buf value = {0};
+
+        sw_wording_fill(sw_str(carrier->field[own].wording), given, n, &value);
+        fields[own] =
+            (struct sw_pair){carrier->field[own].name, as_field(e, sw_buf_move(&value, &e->arena))};
+    }
+    memcpy(fields + own, given, n * sizeof(*given));
+    sw_text_put_form(carrier->by, fields, own + n, out);
+}
+
 struct sw_str sw_fill(struct sw_engine *e, enum sw_template which, const struct sw_pair *pairs,
                       size_t n)
 {
@@ -70,6 +89,8 @@ struct sw_str sw_fill(struct sw_engine *e, enum sw_template which, const struct 
     for (size_t i = 0; i < n; i++)
         fields[i] = (struct sw_pair){pairs[i].name, as_field(e, pairs[i].value)};
     sw_text_put(e->rules, sw_sms_signature(e, &e->arena), which, fields, n, &out);
+    if (sw_text_carrier(which) != NULL)
+        put_carrier(e, sw_text_carrier(which), fields, n, &out);
     return sw_buf_move(&out, &e->arena);
 }
 
@@ -463,7 +484,10 @@ static struct sw_text_entry news_entry(struct sw_engine *e, const struct sw_noti
         set_cause(e, &entry, sw_notice_cause(e, n));
     if (sw_is_alert(n->kind) && (entry.form == TEXT_VISIT1 || entry.form == TEXT_VILLAGE))
         entry.what = sw_deadline_words(e, c, sw_case_level(c));
-    if (n->kind == NOTICE_ESCALATE) {
+    if (n->kind == NOTICE_ESCALATE && !sw_notice_is_overdue(e, n)) {
+        entry =
+            sw_case_entry(e, n->index, entry.news, sw_owner_field(e, c, "尚未办理，请督促", ""));
+    } else if (n->kind == NOTICE_ESCALATE) {
         entry = sw_case_entry(e, n->index, entry.news, SW_STR(""));
         entry.form = TEXT_SUPERVISION;
     } else if (n->kind == NOTICE_COPY) {

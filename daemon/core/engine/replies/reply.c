@@ -320,6 +320,19 @@ static bool is_understood(struct sw_engine *e, uint32_t index, const struct sw_r
     return m->next == WORKFLOW_REFUSED || m->reason || sw_category_list(e, c, ON_AGREED).n > 0;
 }
 
+/* Acknowledges the red alerts that an answer shows its sender to know of, even if the answer itself
+ * has had no effect. A sentence that names no case may be a phone's automatic reply. */
+static void acknowledge(const struct dialogue *t, const uint32_t *index, uint32_t n,
+                        const struct sw_reply_answer *a)
+{
+    if (a->from == 0 && a->means == ON_ACKNOWLEDGED)
+        sw_acknowledge_sent(t->e, t->phone);
+    for (uint32_t i = 0; i < n && (a->from > 0 || a->means != WORKFLOW_MEANINGS); i++)
+        sw_ladder_follow_answer(t->e, index[i],
+                                sw_respondent_of_phone(t->e, sw_case_at(t->e, index[i]), t->phone),
+                                a->means, "回了短信");
+}
+
 /* Applies the `count` answers of a reply. Those that are not understood become notes on their
  * cases. They are asked back together, and so are those that have no case. */
 static void handle_answers(struct dialogue *t, const struct sw_reply_answer *answers, size_t count)
@@ -350,6 +363,7 @@ static void handle_answers(struct dialogue *t, const struct sw_reply_answer *ans
             unclear_index[n_unclear++] = index[0];
             unclear = a;
         }
+        acknowledge(t, index, n, a);
     }
     if (unclear != NULL)
         ask_for_digit(t, unclear_index, n_unclear, unclear);

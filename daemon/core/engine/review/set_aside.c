@@ -24,9 +24,12 @@ enum sw_verdict sw_set_aside_apply(struct sw_engine *e, const struct sw_input *i
 
 void sw_timers_restore(struct sw_engine *e)
 {
-    for (uint32_t i = 0; i < sw_open_count(e); i++)
-        sw_timer_set(e, sw_case_at(e, sw_open_index(e, i))->wake, SW_TIMER_CASE,
-                     sw_open_index(e, i));
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        const uint32_t index = sw_open_index(e, i);
+
+        sw_timer_set(e, sw_case_at(e, index)->wake, SW_TIMER_CASE, index);
+        sw_timer_set(e, sw_ladder_wanted(e, index), SW_TIMER_LADDER, index);
+    }
     sw_notify_restore_timers(e);
     sw_feeds_report_plan(e);
     sw_timer_set(e, sw_applications_wanted(e, 0), SW_TIMER_APPLICATIONS, 0);

@@ -34,35 +34,64 @@ static struct sw_str value_of(struct sw_str field, const struct sw_pair *pairs, 
     return SW_STR("");
 }
 
-/* Appends the signature and the filled-in wording. Braces inside a value remain plain text. */
-static void put_sentence(const struct sw_ruleset *rs, struct sw_str signature,
-                         struct sw_str wording, const struct sw_pair *pairs, size_t n,
-                         struct sw_buf *out)
+void sw_wording_fill(struct sw_str wording, const struct sw_pair *pairs, size_t n,
+                     struct sw_buf *out)
 {
-    const size_t before = out->n;
     struct sw_str fixed, field;
 
-    sw_buf_printf(out, "【%.*s】", SW_STR_ARG(signature));
     while (sw_wording_next(&wording, &fixed, &field)) {
         sw_buf_str(out, fixed);
         sw_buf_str(out, value_of(field, pairs, n));
     }
     sw_buf_str(out, fixed);
+}
+
+/* Appends the signature and the filled-in wording. */
+static void put_sentence(const struct sw_ruleset *rs, struct sw_str signature,
+                         struct sw_str wording, const struct sw_pair *pairs, size_t n,
+                         struct sw_buf *out)
+{
+    const size_t before = out->n;
+
+    sw_buf_printf(out, "【%.*s】", SW_STR_ARG(signature));
+    sw_wording_fill(wording, pairs, n, out);
     sw_reword(rs, out, before);
 }
 
 void sw_text_put(const struct sw_ruleset *rs, struct sw_str signature, enum sw_template which,
                  const struct sw_pair *pairs, size_t n, struct sw_buf *out)
 {
+    put_sentence(rs, signature, rs->wording.text[which], pairs, n, out);
+    sw_text_put_form(which, pairs, n, out);
+}
+
+void sw_text_put_form(enum sw_template which, const struct sw_pair *pairs, size_t n,
+                      struct sw_buf *out)
+{
     const struct sw_key *key = sw_text_key(which);
     struct sw_str rest = sw_str(key->usual);
     struct sw_str fixed, field;
 
-    put_sentence(rs, signature, rs->wording.text[which], pairs, n, out);
     sw_buf_printf(out, "%c%s", SW_FORM_MARK, key->name);
     while (sw_wording_next(&rest, &fixed, &field))
         sw_buf_printf(out, "%c%.*s=%.*s", SW_FIELD_MARK, SW_STR_ARG(field),
                       SW_STR_ARG(value_of(field, pairs, n)));
+}
+
+/* Every template that release 4.0 did not have, with the nearest one that it had. */
+static const struct sw_carrier carriers[] = {
+    {TEXT_UNACKNOWLEDGED,
+     TEXT_INFORMATION1,
+     {{"news", "{{news}}尚未确认"}, {"what", "{{what}}，请回“收到”"}}},
+};
+
+const struct sw_carrier *sw_text_carrier(enum sw_template which)
+{
+    for (size_t i = 0; i < SW_COUNTOF(carriers); i++) {
+        if (carriers[i].of == which)
+            return &carriers[i];
+    }
+    return NULL;
 }
 
 size_t sw_sms_segments(size_t characters)
@@ -122,6 +151,8 @@ static const struct {
     {TEXT_VILLAGE, "cause", "遭了灾"},
     {TEXT_NEXT_STEP, "news", "待办"},
     {TEXT_SUPERVISION, "count", "2件橙色"},
+    {TEXT_UNACKNOWLEDGED, "news", "红色预警"},
+    {TEXT_UNACKNOWLEDGED, "what", "请联系王建国"},
     {TEXT_HELP, "how", "看病负担不起的，找医保窗口"},
     {TEXT_FORWARDED, "next", "看过以后会处理"},
     {TEXT_OFFICE, "news", "待办"},
@@ -208,6 +239,8 @@ bool sw_message_text_at(const struct sw_ruleset *rs, size_t i, struct sw_message
                                     .usual = sw_str(key->usual),
                                     .needs_approval = i != TEXT_SIGNATURE && i < TEXT_TEAM &&
                                                       rs->wording.text[i].n > 0};
+    if (sw_text_carrier((enum sw_template)i) != NULL)
+        out->carrier = sw_text_key(sw_text_carrier((enum sw_template)i)->by)->name;
     return true;
 }
 

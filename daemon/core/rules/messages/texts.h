@@ -25,6 +25,7 @@ enum sw_template {
     TEXT_VILLAGE,
     TEXT_NEXT_STEP,
     TEXT_SUPERVISION,
+    TEXT_UNACKNOWLEDGED,
     TEXT_RECEIPT,
     TEXT_HELP,
     TEXT_AGAIN,
@@ -63,6 +64,25 @@ bool sw_wording_next(struct sw_str *rest, struct sw_str *fixed, struct sw_str *f
  * template, and then its form. Pairs that are no fields of the template are ignored. */
 void sw_text_put(const struct sw_ruleset *rs, struct sw_str signature, enum sw_template which,
                  const struct sw_pair *pairs, size_t n, struct sw_buf *out);
+/* Appends one more form to a packed text. */
+void sw_text_put_form(enum sw_template which, const struct sw_pair *pairs, size_t n,
+                      struct sw_buf *out);
+
+/* An older template that carries a text until the county's provider has approved its own. */
+struct sw_carrier {
+    enum sw_template of, by;
+    /* The fields of `by` that differ from those of the same name in `of`. Each is a wording, in
+     * which the fields of `of` may stand. The list ends at a NULL name. */
+    struct {
+        const char *name, *wording;
+    } field[6];
+};
+
+/* Returns the carrier of a template, or NULL if every county has registered the template itself. */
+const struct sw_carrier *sw_text_carrier(enum sw_template which);
+/* Appends a wording with its fields filled in. Braces inside a value remain plain text. */
+void sw_wording_fill(struct sw_str wording, const struct sw_pair *pairs, size_t n,
+                     struct sw_buf *out);
 /* Returns the number of SMS segments that a text of this length needs. */
 size_t sw_sms_segments(size_t characters);
 
@@ -75,6 +95,7 @@ struct sw_message_text {
     struct sw_str text;  /* the wording in force, with its {{fields}} */
     struct sw_str usual; /* the wording that applies if messages.yaml has none */
     bool needs_approval; /* it is sent as an SMS, so a provider must have approved it */
+    const char *carrier; /* the template that is sent until then, or NULL */
 };
 
 /* Stores the i-th text in *out. Returns false after the last. The strings live as long as `rs`. */

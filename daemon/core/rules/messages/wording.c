@@ -68,6 +68,9 @@ static const struct sw_key messages_file[] = {
     {"supervision", N_("reports overdue cases to a superior"),
      TEXT(SUPERVISION, "督办：{{count}}预警超时，其中{{place}}的{{name}}，{{cause}}，{{left}}。"
                        "编号{{case}}，请督促{{who}}办理")},
+    {"unacknowledged", N_("a red alert that nobody has acknowledged yet"),
+     TEXT(UNACKNOWLEDGED, "{{news}}尚未确认：{{place}}的{{name}}，原因是{{cause}}，现在{{what}}。"
+                          "编号{{case}}，知道了请回“收到”")},
     {"receipt", N_("confirms an answer"),
      TEXT(RECEIPT, "已记下：{{which}}，{{answer}}。{{next}}。答错可重答")},
     {"help", N_("confirms that a family needs help, and suggests a measure"),

@@ -27,6 +27,15 @@ struct sw_stage {
 
 enum { STAGES_MAX = 16 };
 
+/* A step of a ladder, by which a red alert climbs while nobody has acknowledged it. */
+enum sw_ladder_kind { LADDER_EMERGENCY, LADDER_RED, LADDERS };
+enum sw_called { CALL_VILLAGE, CALL_TOWNSHIP, CALL_COUNTY };
+struct sw_ladder_step {
+    int32_t minutes; /* after the alert; 0 ends a list of steps */
+    int32_t every;   /* in the last step, the minutes after which all are repeated; else 0 */
+    uint8_t call;    /* an enum sw_called */
+};
+
 struct sw_rule;
 struct sw_yaml;
 

@@ -80,6 +80,8 @@ enum sw_step_response {
     STEP(NOBODY_TO_REMIND, "nobody_to_remind", "无人可催", "nobody to remind", RESPONSE_NONE)      \
     STEP(ESCALATED, "escalated", "逐级上报", "escalated", RESPONSE_NONE)                           \
     STEP(ESCALATION_HELD, "escalation_held", "上报停在这一级", "escalation held", RESPONSE_NONE)   \
+    STEP(UNACKNOWLEDGED, "unacknowledged", "尚未确认", "not yet acknowledged", RESPONSE_NONE)      \
+    STEP(HEARD, "heard", "已确认知道", "alert acknowledged", RESPONSE_NONE)                        \
     STEP(PAUSED, "paused", "暂停计时", "clock paused", RESPONSE_NONE)                              \
     STEP(RESUMED, "resumed", "恢复计时", "clock goes on", RESPONSE_NONE)                           \
     STEP(MONITORED, "monitored", "监测名册", "roll of monitored", RESPONSE_NONE)                   \

@@ -324,6 +324,8 @@ static enum sw_status gateway_templates(struct sw_call *call)
         if (t.needs_approval)
             fprintf(call->text, "%s  %.*s\n    %s\n    %s %s\n", t.name, SW_STR_ARG(t.title),
                     for_console(call, rs, t.text, spelling).p, _("for example:"), sample.p);
+        if (t.needs_approval && t.carrier != NULL)
+            fprintf(call->text, "    %s %s\n", _("sent until this one is approved:"), t.carrier);
         sw_buf_free(&sample);
     }
     sw_call_note(call, _("Once they are approved, give the gateway their ids, as in `templates: "

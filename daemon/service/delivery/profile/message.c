@@ -128,6 +128,20 @@ bool sw_gateway_needs_templates(const struct sw_gateway *gw)
     return gw->profile->input[INPUT_TEMPLATE_ID] != NULL;
 }
 
+/* Returns the first of a message's forms whose template the gateway has, or else the last. */
+static struct sw_str choose_form(const struct sw_gateway *gw, struct sw_str forms)
+{
+    struct sw_str form = forms;
+
+    while (forms.n > 0 && sw_str_split(&forms, SW_FORM_MARK, &form)) {
+        struct sw_str fields = form, name;
+
+        if (sw_str_split(&fields, SW_FIELD_MARK, &name) && sw_gateway_template_id(gw, name).n > 0)
+            break;
+    }
+    return form;
+}
+
 /* Sets the provider's id of the message's template, and its fields by name and as a list. */
 static void give_form(struct eval *e, struct sw_str form)
 {
@@ -167,7 +181,7 @@ static void give_text(struct eval *e, const struct sw_message_row *m)
         signature.p != NULL || has_templates || is_spoken ? without_signature(m->body) : m->body;
 
     if (has_templates)
-        give_form(e, m->form);
+        give_form(e, choose_form(e->gw, m->form));
     if (text.n == 0)
         return;
     e->input[INPUT_TEXT] = e->shown = text;

@@ -52,8 +52,23 @@ static enum sw_code make_identity(struct sw_db *db, struct sw_err *err)
     return rc;
 }
 
+static const char *const release_4_1[] = {
+    /* The ladder of a red alert. Older alerts have none, so an upgrade calls nobody. */
+    "ALTER TABLE cases ADD COLUMN ladder_raised INTEGER DEFAULT 0;",
+    "ALTER TABLE cases ADD COLUMN ladder_stepped INTEGER DEFAULT 0;",
+    "ALTER TABLE cases ADD COLUMN ladder_failed INTEGER DEFAULT 0;",
+    "ALTER TABLE cases ADD COLUMN ladder_due INTEGER DEFAULT 0;",
+    "ALTER TABLE cases ADD COLUMN ladder_minutes INTEGER DEFAULT 0;",
+    "ALTER TABLE cases ADD COLUMN emergency_until INTEGER DEFAULT 0;",
+    "ALTER TABLE cases ADD COLUMN acknowledged_at INTEGER DEFAULT 0;",
+    "ALTER TABLE cases ADD COLUMN acknowledged_by TEXT;",
+    "ALTER TABLE notice ADD COLUMN has_ladder_step INTEGER DEFAULT 0;",
+    "ALTER TABLE receiver ADD COLUMN called_at INTEGER DEFAULT 0;",
+    NULL};
+
 const struct sw_migration sw_migrations[] = {
     {schema, make_identity},
+    {release_4_1, NULL},
 };
 const size_t sw_migration_count = SW_COUNTOF(sw_migrations);
 const size_t sw_schema_version = SW_FIRST_VERSION - 1 + SW_COUNTOF(sw_migrations);

@@ -51,6 +51,7 @@ static void inherit_duties(struct sw_engine *e, uint32_t index, uint32_t other)
         is_in_exit || heir->proposal == PROPOSAL_DENIAL || heir->proposal == PROPOSAL_RELEASE;
     const bool has_changed = sw_duties_join(e, other, c);
 
+    sw_ladder_join(e, other, c);
     if (!is_in_need && !has_changed && !visit_replaces_question)
         return;
     if (is_in_need && (sw_case_is_unanswered(e, c) || awaits_end))

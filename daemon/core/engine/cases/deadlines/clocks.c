@@ -56,11 +56,15 @@ struct period {
 };
 
 /* Returns the period of a duty that has a deadline. */
-static struct period period_of(const struct sw_engine *e, const struct sw_duty *d)
+static struct period period_of(const struct sw_engine *e, const struct sw_case *c,
+                               const struct sw_duty *d)
 {
+    const struct sw_wording *w = &e->rules->wording;
+    const uint8_t level = d->level > 0 ? d->level : 1;
+
     return (struct period){sw_pace_add(e, d->pace, d->since, d->paused), sw_duty_due(e, d),
                            d->pace == PACE_WALL ? PACE_WALL : PACE_WORK,
-                           e->rules->wording.stage[d->level > 0 ? d->level : 1]};
+                           d == &c->duty[DUTY_STEP] ? w->answered_stage[level] : w->stage[level]};
 }
 
 /* Returns the instant at which a duty that was allowed the time `all` is overdue by `percent` per
@@ -122,7 +126,7 @@ static sw_time next_stage(const struct sw_engine *e, const struct sw_case *c,
         return d->stages_done < 100 ? due : SW_TIME_NEVER;
     if (is_redundant(e, c, d))
         return SW_TIME_NEVER;
-    p = period_of(e, d);
+    p = period_of(e, c, d);
     at = moment_of(e, &p, sw_stages_next(p.stages, d->stages_done));
     for (const struct sw_duty *graver = d + 1; graver < c->duty + DUTY_KINDS; graver++) {
         if (sw_duty_due(e, graver) <= (at > due ? at : due) && !is_redundant(e, c, graver))
@@ -216,7 +220,7 @@ static void recount_stages(struct sw_engine *e, uint32_t index, enum sw_duty_kin
 
     if (sw_duty_due(e, d) == SW_TIME_NEVER)
         return;
-    p = period_of(e, d);
+    p = period_of(e, sw_case_at(e, index), d);
     while (d->stages_done >= 200 && moment_of(e, &p, d->stages_done) > e->now + NEAR)
         sw_duty_edit(e, index, kind)->stages_done -= 100;
 }
@@ -236,6 +240,7 @@ void sw_clocks_follow_rules(struct sw_engine *e)
                     sw_date_format(sw_local_day(e, due), day));
         if (due != c->due || next_wake(e, c) != c->wake)
             sw_clock_update(e, index);
+        sw_ladder_update(e, index);
     }
 }
 
@@ -470,7 +475,7 @@ static bool escalate(struct sw_engine *e, uint32_t index, const struct sw_stage 
     if (area != SW_NONE) {
         sw_case_request_notice(e, index, NOTICE_ESCALATE, NOTIFY_AREA, area);
         c->clock.escalated_to = area;
-        sw_step(e, index, STEP_ESCALATED, "超时尚未办理，报%.*s",
+        sw_step(e, index, STEP_ESCALATED, "%s尚未办理，报%.*s", sw_clock_is_late(c) ? "超时" : "",
                 SW_STR_ARG(sw_area_name(r, area)));
     } else if (first != SW_NONE && s->vacant == VACANT_HOLD) {
         sw_step(e, index, STEP_ESCALATION_HELD, "应报%.*s，但没有可接手的人，停在这一级",
@@ -486,7 +491,7 @@ static bool escalate(struct sw_engine *e, uint32_t index, const struct sw_stage 
 static void run_stage(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind)
 {
     struct sw_duty *d = sw_duty_edit(e, index, kind);
-    const struct period p = period_of(e, d);
+    const struct period p = period_of(e, sw_case_at(e, index), d);
     const int32_t next = sw_stages_next(p.stages, d->stages_done);
     int32_t percent = next;
     bool has_reminded = false;

@@ -67,6 +67,26 @@ uint32_t sw_other_team(const struct sw_engine *e, const struct sw_case *c, uint3
 /* Checks whether the cadre leads a team of this area today. */
 bool sw_is_leader(const struct sw_engine *e, uint32_t cadre, uint32_t area);
 
+/* ---- officers.c --------------------------------------------------------------------------- */
+
+/* Cadres in order, each phone once. */
+struct sw_people {
+    uint32_t at[32];
+    size_t n;
+};
+
+/* Appends a cadre, unless that is SW_NONE, the list has the person already, or it is full. */
+void sw_people_add(const struct sw_engine *e, struct sw_people *p, uint32_t cadre);
+/* Checks whether the list has somebody with the cadre's phone. */
+bool sw_people_have(const struct sw_engine *e, const struct sw_people *p, uint32_t cadre);
+/* Returns who handles the case and whom its route notifies: as a rule the cadre and the team's
+ * leader, or their stand-ins. */
+struct sw_people sw_people_in_charge(const struct sw_engine *e, const struct sw_case *c);
+/* Returns the people to try for a subject at the instant `at`, in order. `level` is OF_TOWNSHIP or
+ * OF_COUNTY. A person on leave is replaced by the stand-in. */
+struct sw_people sw_officers_to_try(const struct sw_engine *e, uint32_t subject,
+                                    enum sw_subject_kind level, sw_time at);
+
 /* ---- route.c ------------------------------------------------------------------------------ */
 
 /* Returns the index of the case's route, the entry of people.yaml that says which roles own it and

@@ -14,8 +14,8 @@ enum { NAMED_AGAIN_DAYS = 7 };
 
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n)
 {
-    return sw_is_prompt(n->kind) && (n->to & TEAM_BIT) == 0 && sw_notice_is_overdue(e, n) &&
-           n->to != sw_case_at(e, n->index)->acting &&
+    return sw_is_prompt(n->kind) && n->kind != NOTICE_UNACKNOWLEDGED && (n->to & TEAM_BIT) == 0 &&
+           sw_notice_is_overdue(e, n) && n->to != sw_case_at(e, n->index)->acting &&
            (sw_case_roles(e, n->index, n->to) & (SW_IS(ROLE_TOWNSHIP) | SW_IS(ROLE_COUNTY))) != 0;
 }
 

@@ -12,18 +12,6 @@
 /* Storms drain this many minutes before the morning's texts, so that their questions join those. */
 enum { MINUTES_BEFORE_DIGEST = 30 };
 
-bool sw_is_emergency(const struct sw_engine *e, uint32_t index)
-{
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, sw_case_at(e, index)->subject, &n);
-
-    for (size_t i = 0; i < n; i++) {
-        if (sw_is_cause(e, &hits[i]) && e->rules->rule[hits[i].rule].emergency)
-            return true;
-    }
-    return false;
-}
-
 bool sw_skips_storms(const struct sw_engine *e, uint32_t index)
 {
     return sw_level_is_urgent(e, sw_case_at(e, index)->level) || sw_is_emergency(e, index);

@@ -50,8 +50,6 @@ void sw_alerts_follow_visit(struct sw_engine *e, uint32_t index, uint32_t visito
 uint32_t sw_visits_per_week(const struct sw_engine *e);
 /* Returns the Monday of the week that contains `day`. */
 sw_day sw_monday(sw_day day);
-/* Checks whether a rule with `emergency` is a cause of the case. No storm holds such a case. */
-bool sw_is_emergency(const struct sw_engine *e, uint32_t index);
 
 /* A case that waits for its turn in its township. */
 struct sw_waiting {

@@ -7,6 +7,7 @@
  * group has only one channel, because its leader gets an SMS anyway. */
 #include "base/text/i18n.h"
 #include "core/engine/notify/kinds/faults.h"
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/tracking_internal.h"
 #include "core/engine/state/change_reports.h"
@@ -202,6 +203,7 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
             sw_record_delivery_status(e, u->id, sw_str(sw_delivery_status_names[u->status]),
                                       SW_STR("到时没有回执"), SW_STR("engine"));
             sw_owed_follow_message(e, u->id, true);
+            sw_ladder_follow_lost_message(e, u->id);
         }
         fall_back(e, u);
     }

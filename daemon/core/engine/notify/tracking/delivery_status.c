@@ -4,6 +4,7 @@
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
 #include "core/engine/evaluate/emergencies.h"
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/tracking_internal.h"
 #include <shouwang/base/pseudonym.h>
@@ -139,6 +140,8 @@ static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
         sw_owed_follow_message(e, id, true);
     for (uint32_t i = 0; is_lost && (s = sw_sent_at(e, id, i)) != NULL; i++)
         report_emergency(e, s);
+    if (is_lost)
+        sw_ladder_follow_lost_message(e, id);
 }
 
 static void store_early(struct sw_engine *e, const struct report *r)

@@ -1,0 +1,124 @@
+/* unacknowledged.c - the messages of a red alert's ladder (cases/deadlines/ladder.c).
+ *
+ * A person gets one message for all the steps that are due, and none for some minutes after it. An
+ * earthquake thus rings a township's phone no more often than a single house does. */
+#include "core/engine/notify/kinds_internal.h"
+#include "core/engine/notify/tracking_internal.h"
+
+#define PHRASE(...) sw_arena_printf(&e->arena, __VA_ARGS__)
+
+/* The least time between two messages of ladders to one phone. */
+#define SPACING (10 * 60 * SW_SECOND)
+
+/* ---- the text ----------------------------------------------------------------------------- */
+
+static struct sw_text_entry entry_of(struct sw_engine *e, uint32_t cadre, uint32_t index)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    const bool is_above = sw_is_above_village(sw_case_roles(e, index, cadre));
+    const bool visits = !is_above || c->acting == SW_NONE || sw_is_same_person(e, cadre, c->acting);
+    struct sw_text_entry entry =
+        sw_case_entry(e, index, PHRASE("%.*s预警", SW_STR_ARG(e->rules->level[c->level].label)),
+                      visits ? SW_STR("请尽快去看") : sw_owner_field(e, c, "请联系", ""));
+
+    entry.has_township = is_above;
+    return entry;
+}
+
+/* Returns a text that counts `n` cases, and names as many as a list can. */
+static struct sw_str many_text(struct sw_engine *e, uint32_t cadre, const uint32_t *index, size_t n)
+{
+    struct sw_text_entry *entries = SW_ARENA_ARRAY(&e->arena, struct sw_text_entry, n);
+    const struct sw_str what = PHRASE("共%zu户，详见网页，知道了请回“收到”", n);
+    size_t listed;
+
+    for (size_t i = 0; i < n; i++) {
+        entries[i] = entry_of(e, cadre, index[i]);
+        entries[i].news = PHRASE("%s尚未确认", entries[i].news.p);
+        entries[i].what = what;
+    }
+    return sw_list_text(e, entries, n, &listed);
+}
+
+void sw_ladder_send_text(struct sw_engine *e, uint32_t cadre, const uint32_t *index, size_t n)
+{
+    struct sw_text_entry entry = entry_of(e, cadre, index[0]);
+
+    entry.form = TEXT_UNACKNOWLEDGED;
+    sw_send_text(e, cadre, index[0], sw_notice_kinds[NOTICE_UNACKNOWLEDGED],
+                 n == 1 ? sw_entry_text(e, &entry) : many_text(e, cadre, index, n));
+    for (size_t i = 1; i < n; i++)
+        sw_message_add_case(e, index[i]);
+}
+
+/* ---- sending ------------------------------------------------------------------------------ */
+
+/* Selects the unsent steps that may leave now, the emergencies first. */
+static bool select_step(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
+{
+    if (n->kind != NOTICE_UNACKNOWLEDGED || n->waits == WAIT_FINISHED)
+        return false;
+    *key = (int64_t)(sw_emergency_until(e, n->index) == 0) << 32 | n->index;
+    return n == ctx || (sw_is_unacknowledged(e, n->index) && sw_quiet_until(e, n, e->now) == 0);
+}
+
+void sw_ladder_schedule(struct sw_engine *e, struct sw_notice *n)
+{
+    const uint32_t to = n->to;
+    const uint32_t person = sw_number_cadre(e, e->registry.cadre[to].phone);
+    const uint32_t record = person == SW_NONE ? to : person;
+    const sw_time spaced = sw_receiver_of(e, record)->called_at + SPACING;
+    struct sw_notice_bundle b;
+    uint32_t *index;
+
+    if (spaced > e->now) {
+        sw_notice_wait(e, n, WAIT_GROUP, spaced, SW_STR(""));
+        return;
+    }
+    sw_mark_dirty(e, TABLE_RECEIVER, record);
+    sw_receiver_of(e, record)->called_at = e->now;
+    b = sw_notices_collect(e, to, select_step, n);
+    index = SW_ARENA_ARRAY(&e->arena, uint32_t, b.n);
+    for (size_t i = 0; i < b.n; i++)
+        index[i] = sw_bundled_notice(e, &b, i)->index;
+    sw_ladder_send_text(e, to, index, b.n);
+    for (size_t i = 0; i < b.n; i++)
+        sw_notice_finish(e, sw_bundled_notice(e, &b, i), STEP_SENT, SW_STR(""));
+}
+
+/* ---- what becomes of the messages --------------------------------------------------------- */
+
+void sw_ladder_follow_lost_message(struct sw_engine *e, int64_t id)
+{
+    const struct sw_sent *s;
+
+    for (uint32_t i = 0; (s = sw_sent_at(e, id, i)) != NULL; i++) {
+        const struct sw_notice *n = sw_notice_of_sent(e, s);
+
+        if (n != NULL && n->sent.message == id && n->waits == WAIT_FINISHED &&
+            (n->to & TEAM_BIT) == 0)
+            sw_ladder_follow_failure(e, n->index, n->to, n->since);
+    }
+}
+
+/* Checks whether a gateway has taken the message, and has not lost it. */
+static bool has_left(const struct sw_engine *e, int64_t id)
+{
+    const struct sw_sent *s = sw_sent_at(e, id, 0);
+
+    return s != NULL && s->rank > 0 && s->lost_at == 0;
+}
+
+void sw_acknowledge_sent(struct sw_engine *e, uint32_t phone)
+{
+    for (uint32_t cadre = sw_number_cadre(e, phone); cadre != SW_NONE;
+         cadre = e->registry.cadre[cadre].next_same_phone) {
+        for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = sw_notice_get(e, i)->next_to) {
+            const struct sw_notice *n = sw_notice_get(e, i);
+
+            if (n->index != SW_NONE && n->answers &&
+                (has_left(e, n->sent.message) || has_left(e, n->sent.news)))
+                sw_ladder_acknowledge(e, n->index, cadre, "回短信说收到");
+        }
+    }
+}
