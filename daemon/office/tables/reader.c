@@ -287,6 +287,9 @@ static void emit_summary(struct reader *r)
     sw_jw_list(&w, "choices");
     sw_table_put_choices(r->table, &w);
     sw_jw_end(&w);
+    sw_jw_map(&w, "titles");
+    sw_table_put_titles(r->table, &w);
+    sw_jw_end(&w);
     sw_jw_list(&w, "sheets");
     for (size_t i = 0; i < sw_table_sheets(r->table); i++)
         sw_jw_str(&w, sw_table_sheet_name(r->table, i));

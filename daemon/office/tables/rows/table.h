@@ -120,6 +120,8 @@ void sw_table_columns(const struct sw_table *t, struct sw_buf *out);
 
 /* Writes into the open array how to know a later file of the lists that a person has chosen. */
 void sw_table_put_choices(const struct sw_table *t, struct sw_jw *w);
+/* Writes into the open object the title of each field's column in the first sheet. */
+void sw_table_put_titles(const struct sw_table *t, struct sw_jw *w);
 
 /* Appends lines for a report: how each sheet was recognised or why it was not read, the columns
  * that are not read, and the hidden and skipped rows so far. */

@@ -126,6 +126,30 @@ static struct sw_str own_words(const void *sheet, struct sw_str name)
                                                                       : name;
 }
 
+static bool is_first_for_name(const struct table_sheet *t, size_t column)
+{
+    const struct sw_layout_column *c = t->layout->column;
+
+    for (size_t i = 0; i < column; i++) {
+        if (c[i].field != NULL && table_has(t, i) &&
+            sw_str_eq(c[i].field->name, c[column].field->name))
+            return false;
+    }
+    return true;
+}
+
+void sw_table_put_titles(const struct sw_table *t, struct sw_jw *w)
+{
+    const struct table_sheet *sheet = t->sheets.at[0];
+
+    for (size_t i = 0; sheet->layout != NULL && i < sheet->layout->n_columns; i++) {
+        const struct sw_field *f = sheet->layout->column[i].field;
+
+        if (f != NULL && table_has(sheet, i) && is_first_for_name(sheet, i))
+            sw_jw_member(w, f->name.p, table_title(sheet, i));
+    }
+}
+
 /* Explains that a key was used before. A clerk never sees the id that is computed from the key. */
 static void put_reused(const struct table_sheet *t, struct sw_buf *out)
 {
