@@ -470,6 +470,8 @@ static void plan_reversal(struct row *r)
     if (r->current.state == SW_RECORD_LIVE && sw_json_is_true(r->env.whole, SW_ROW_VOID) &&
         (skip_if_older(r, r->current.index, false) || refuse_if_anothers(r)))
         return;
+    if (r->current.state == SW_RECORD_REVERSED)
+        r->plan.held_reversal = r->current.key;
     if (r->origin == ROW_OF_FILE && !r->is_subscribed && reverses_as_written(r))
         add(r, r->text);
     else
@@ -480,6 +482,7 @@ static void plan_reversal(struct row *r)
  * another account's edit, and a subscription's first one is a sighting. */
 static void plan_repeat(struct row *r)
 {
+    r->plan.held = r->current.key;
     if (r->origin == ROW_OF_FILE ? has_same_holder(r)
                                  : !sw_version_is_seen(r->e, r->current.index, r->origin))
         add_version(r, r->current.key, 0);
@@ -537,6 +540,8 @@ static bool plan_twin(struct row *r)
     r->replaces = !twin_stays(r, &twin);
     if (r->replaces)
         add_version(r, sw_row_next_key(r), sw_version_key(r->e, twin.index));
+    else
+        r->plan.held = sw_version_key(r->e, twin.index);
     return true;
 }
 
@@ -610,6 +615,16 @@ static bool has_other_person(const struct row *r)
     return person != SW_NONE && person != r->place.person;
 }
 
+/* Returns the key of an earlier version that says what the row says, or 0. */
+static uint64_t superseded_key(const struct row *r)
+{
+    for (uint32_t i = r->newest; i != SW_NONE; i = sw_version_before(r->e, i)) {
+        if (equals_version(r, i))
+            return sw_version_key(r->e, i);
+    }
+    return 0;
+}
+
 static void plan_change(struct row *r)
 {
     const bool is_live = r->current.state == SW_RECORD_LIVE;
@@ -632,8 +647,10 @@ static void plan_change(struct row *r)
     if (!is_live && !r->plan.is_unregistered && r->table != NULL && plan_twin(r))
         return;
     if (r->current.state != SW_RECORD_ABSENT && !follows_partial_refund(r) &&
-        skip_if_older(r, r->current.index, is_worse(r)))
+        skip_if_older(r, r->current.index, is_worse(r))) {
+        r->plan.held = superseded_key(r);
         return;
+    }
     if (is_live && lowers_amount(r) && refuse_if_anothers(r))
         return;
     if (r->current.state == SW_RECORD_ABSENT && r->table != NULL)

@@ -50,6 +50,9 @@ struct sw_row_plan {
     size_t n;
     bool is_unregistered; /* the row is about a stranger, and too slight to be stored */
     const char *conflict; /* why the row is refused, or NULL */
+    /* The key of a stored version that the row stands for without an event, and of one that it
+     * would have reversed, or 0. The row's file holds these (holds.h). */
+    uint64_t held, held_reversal;
 };
 
 /* The type of sw_is_about_erased(), which belongs to a later stage. */

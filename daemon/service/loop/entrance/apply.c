@@ -2,6 +2,7 @@
 #include "base/os/log.h"
 #include "base/text/i18n.h"
 #include "core/engine/erase/erase.h"
+#include "core/engine/feeds/holds.h"
 #include "core/engine/feeds/row_versions.h"
 #include "core/engine/notify/tracking/delivery_status.h"
 #include "core/model/events/imported.h"
@@ -133,6 +134,10 @@ enum stage_result sw_entrance_apply_row(struct incoming *in)
             in->refused = outcome;
         }
     }
+    if (plan.held != 0 && o->is_valid)
+        sw_hold_event(p->engine, &o->event, plan.held);
+    if (plan.held_reversal != 0 && o->is_valid)
+        sw_hold_reversal(p->engine, &o->event, plan.held_reversal);
     return STAGE_GO_ON;
 }
 

@@ -67,6 +67,23 @@ retract 定稿.csv >/dev/null
 becomes none "until that is retracted too" level H1
 is "$(level H2)" none "and neither version of a corrected bill is left"
 
+printf '姓名,手机号,角色\n周正,13900139001,县专干\n' >干部.csv
+load 干部.csv >/dev/null
+first=$(items upload list | jq -r 'select(.imported.retracted_at and .row_count == 3) | .import')
+officer=$(items staff list | jq -r '.id // .cadre')
+shouwang case withdraw --days 7 --retracted "$first" --by "$officer" --reason 传错了 >/dev/null
+is "$(items review list | jq -r 'select(.kind.name == "withdrawal") | .count')" 2 "a withdrawal leaves out the case that another file raised"
+
+# An outdated table holds the version that it states.
+{ bills && bill 610999197001010021 Z8 65000; } >甲.csv
+{ bills && bill 610999197001010021 Z8 500; } >乙.csv
+{ cat 甲.csv && bill 610999197001010048 Z9 80; } >丙.csv
+for file in 甲 乙 丙; do load $file.csv >/dev/null; done
+retract 甲.csv >/dev/null
+retract 乙.csv >/dev/null
+becomes orange "a replaced bill comes back for the file that still holds it" level H2
+retract 丙.csv >/dev/null
+
 # ---- a later register that has fewer columns and lacks a village
 { echo $head,家庭人口 && people ,2; } >新名册.csv
 load 新名册.csv >/dev/null
