@@ -33,7 +33,8 @@ static void check_packet(void *ctx, struct sw_packet packet)
     e->has_ended = packet.kind == SW_PACKET_SUMMARY || packet.kind == SW_PACKET_FAILURE;
     if (packet.kind == SW_PACKET_BYTES)
         sw_buf_str(&e->table, packet.text);
-    else if (packet.kind == SW_PACKET_REFUSED || packet.kind == SW_PACKET_FAILURE)
+    else if (packet.kind == SW_PACKET_REFUSED || packet.kind == SW_PACKET_DOUBT ||
+             packet.kind == SW_PACKET_FAILURE)
         SW_ASSERT(sw_utf8_check(packet.text) == packet.text.n);
     else
         check_json(packet.text);
@@ -41,6 +42,8 @@ static void check_packet(void *ctx, struct sw_packet packet)
         read_event(packet.text) != SW_ACCEPTED)
         packet = (struct sw_packet){SW_PACKET_REFUSED, packet.line,
                                     SW_STR("\tbad_field\tself_paid: idno is wrong")};
+    if (packet.kind == SW_PACKET_DOUBT)
+        packet.kind = SW_PACKET_REFUSED; /* the daemon lists both alike */
     if (packet.kind == SW_PACKET_REFUSED && packet.line != e->refused_line) {
         sw_packet_put(&e->refused, packet);
         e->refused_line = packet.line;

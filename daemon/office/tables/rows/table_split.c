@@ -72,6 +72,19 @@ static bool is_value(struct sw_str cell)
     return has_digit;
 }
 
+/* Checks whether a cell ends as titles do, so that it is one even if no layout knows it. */
+static bool sounds_like_title(struct sw_str cell)
+{
+    static const char *const ends[] = {"姓名", "证号", "件号", "号码", "编号", "单号",
+                                       "日期", "时间", "金额", "费用", "类别"};
+
+    for (size_t i = 0; i < SW_COUNTOF(ends); i++) {
+        if (sw_str_ends(cell, sw_str(ends[i])))
+            return true;
+    }
+    return false;
+}
+
 /* Adds what the words of a row without numbers say. That is slow, and rows of data never need it.
  */
 static void read_words(struct table_sheet *t, struct shape *s)
@@ -89,7 +102,8 @@ static void read_words(struct table_sheet *t, struct shape *s)
         if (sw_str_has(plain, ":") && sw_str_eq(title, table_bare_title(plain))) {
             s->has_label = true;
         } else if (!sw_grid_at(t->typed, i)->is_merged_down) {
-            s->titles += sw_intern_find(&t->file->titles, title) != SW_NONE;
+            s->titles +=
+                sw_intern_find(&t->file->titles, title) != SW_NONE || sounds_like_title(title);
             s->subjects += sw_intern_find(&t->file->subject_titles, title) != SW_NONE;
         }
     }
