@@ -22,6 +22,9 @@ static inline bool sw_person_is_detail(const struct sw_stream *st, const struct 
  * or -1. A beginning does not count if another label contains it too. */
 int32_t sw_enum_by_label(const struct sw_enum *e, struct sw_str word);
 
+/* A word in the attribute SW_INFERRED: the size is counted from one row whose own cell is blank. */
+#define SW_LONE_ROW "lone-row"
+
 /* Checks for a word such as 不详, by which a source says that it does not know a value. */
 bool sw_is_unknown_word(struct sw_str text);
 /* Checks whether part of a name, number or address is hidden, as in 张*, 张某 or 138xxxx8001. */

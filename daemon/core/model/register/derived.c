@@ -4,6 +4,7 @@
  * SW_INFERRED. It cannot see the register, so this file drops those that the register knows better.
  */
 #include "base/text/scan.h"
+#include "core/model/events/details.h"
 #include "core/model/events/imported.h"
 #include "core/model/register/members.h"
 #include "registry_internal.h"
@@ -116,6 +117,22 @@ static void settle_size(struct sw_registry_change *c, uint32_t household,
             drop(c, i);
     }
     drop(c, size);
+}
+
+/* Drops a size of one that was counted from a lone row, and the amounts that were multiplied by it.
+ * Many tables list only the head, so the size stays unknown unless other files bring more rows. */
+static void drop_lone_size(struct sw_registry_change *c, const struct sw_value *known)
+{
+    const uint32_t size = given(c, "members_n");
+
+    if (!is_inferred(c, size) || c->event.value[size].i != 1 ||
+        (known != NULL && known[size].kind != SW_KUNKNOWN) ||
+        !sw_str_lists(sw_json_text(c->in->whole, SW_INFERRED), ' ', SW_STR(SW_LONE_ROW)))
+        return;
+    for (uint32_t i = 0; i < c->schema->streams[SW_FACTS].n_fields; i++) {
+        if (i == size || (c->event.value[i].kind == SW_KMONEY && is_inferred(c, i)))
+            drop(c, i);
+    }
 }
 
 /* Multiplies a new income per head by the known size, if the event has neither size nor total. */
@@ -232,6 +249,7 @@ void sw_change_derive(struct sw_registry_change *c)
         settle_monitoring(c, known);
         settle_size(c, entry, known);
     }
+    drop_lone_size(c, entry != SW_NONE ? known : NULL);
     settle_per_head(c, entry, known);
     add_up_income(c);
 }

@@ -505,7 +505,7 @@ static bool is_fallback(struct table_sheet *t, struct sw_str field)
 }
 
 /* Returns the household's size, or -1 if it is unknown. Writes it if the rows are counted for it.
- * One row with a blank size says nothing, since many tables list only the head. */
+ */
 static int64_t put_size(struct table_sheet *t, const struct household *h,
                         const struct sw_json *facts, struct sw_jw *w)
 {
@@ -513,8 +513,10 @@ static int64_t put_size(struct table_sheet *t, const struct household *h,
 
     if (sw_json_get(facts, "members_n") != NULL)
         return sw_json_int(facts, "members_n");
-    if (!rows_give_size(t) || t->is_rest || (h->members == 1 && table_has(t, column)))
+    if (!rows_give_size(t) || t->is_rest)
         return -1;
+    if (h->members == 1 && table_has(t, column))
+        table_note_inferred(t, SW_STR(SW_LONE_ROW), false);
     if (column != SIZE_MAX) {
         sw_jw_member_int(w, "members_n", h->members);
         table_note_inferred(t, SW_STR("members_n"), false);
