@@ -639,11 +639,12 @@ static void retract_table(struct generator *g)
 /* Imports a payer's list, which may name a stranger, and sometimes retracts it. */
 static void import_payer_list(struct generator *g)
 {
-    static const char *const lists[][2] = {{"民政局", "月低保金"},     {"民政局", "供养方式"},
-                                           {"民政局", "低边证号"},     {"民政局", "刚性支出金额"},
-                                           {"民政局", "生活补贴金额"}, {"民政局", "护理补贴金额"},
-                                           {"人社局", "月养老金"},     {"医保局", "资助参保金额"},
-                                           {"教育局", "受助项目"},     {"住建局", "改造方式"}};
+    static const char *const lists[][2] = {
+        {"农村低保户", "月低保金"},   {"特困", "供养方式"},         {"低保边缘", "低边证号"},
+        {"刚性支出", "刚性支出金额"}, {"生活补贴", "生活补贴金额"}, {"护理补贴", "护理补贴金额"},
+        {"养老金", "月养老金"},       {"资助参保", "资助参保金额"}, {"受助", "受助项目"},
+        {"危房改造", "改造方式"}};
+    static const char *const amounts[] = {"300", "300", "300", "0", ""};
     const char *const *list = PICK(g, lists);
     const unsigned file = ++g->additions;
 
@@ -651,7 +652,7 @@ static void import_payer_list(struct generator *g)
     for (unsigned person = 1 + below(g, 6); person <= HOUSEHOLDS + 1; person += 1 + below(g, 6)) {
         emit(g, " ");
         emit_identity_number(g, person);
-        emit(g, ",2025-07-01,300");
+        emit(g, ",2025-07-01,%s", amounts[person % SW_COUNTOF(amounts)]);
     }
     emit(g, "\n");
     if (one_in(g, 4))

@@ -101,9 +101,9 @@ is "$(claim H100422 dibao)" receives "a family in its taper is still on the list
 sign_in county 4
 missing() { page_values county /api/v1/workbench/map '.missing_lists[] | select(.benefit.name == "poverty_insurance") | .feed, .area_count'; }
 is "$(claim H100422 poverty_insurance) $(missing)" "unknown 保险公司 2" "the insurer's missing list is one task for the county"
-table 理赔1.csv 身份证号,防贫保险赔付金额 "$zhang,3000" --whole 大溪镇
+table 防贫保险理赔1.csv 身份证号,防贫保险赔付金额 "$zhang,3000" --whole 大溪镇
 is "$(claim H100422 poverty_insurance) $(missing)" "gap 保险公司 1" "a township's whole list shows the gap, and leaves the other village"
-table 理赔2.csv 身份证号,防贫保险赔付金额 "$li,9000"
+table 防贫保险理赔2.csv 身份证号,防贫保险赔付金额 "$li,9000"
 is "$(claim H100422 poverty_insurance)" receives "a payout closes the gap"
 
 table 名册.csv 县,乡,村,户编号,姓名,证件号码,与户主关系,是否易地搬迁户 "平川县,大溪镇,石桥村,H100421,张三,$zhang,户主,是"

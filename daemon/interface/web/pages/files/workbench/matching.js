@@ -168,7 +168,10 @@ function Columns({ type, sheet, name, save }) {
   const subjects = type.targets.filter(t => t.is_subject);
   /** @param {Schema<'LayoutTarget'>} t */
   const isUsual = t =>
-    t.is_required || t.is_subject || /^(key$|status$|staff|fields.kind$)/.test(t.name) || guessed[t.name];
+    t.is_required ||
+    t.is_subject ||
+    /^(key$|status$|staff|fields.kind$)/.test(t.name) ||
+    guessed[t.name];
   const rare = type.targets.filter(t => !isUsual(t));
   /** @param {Schema<'LayoutTarget'>} target */
   const question = target => html`
@@ -296,7 +299,8 @@ export function Matching({ record, retry, isPart, isImported }) {
   const [event, setEvent] = useState('');
   const sample = useData('upload/columns', { upload: record.upload }, { live: false });
   const kinds = useData('upload/targets', {}, { live: false });
-  const lacksUnit = sample.data && sample.data.sheets.some(s => s.nearest_layouts.some(l => l.unit));
+  const lacksUnit =
+    sample.data && sample.data.sheets.some(s => s.nearest_layouts.some(l => l.unit));
   /** @type {(name: string, matching: string, shared: boolean) => Promise<string>} */
   async function save(name, matching, shared) {
     await change('save-layout', { name, matching, shared }, true);

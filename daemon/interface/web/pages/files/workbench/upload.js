@@ -143,7 +143,11 @@ function DryRun({ record, command }) {
             </p>
             <div class="figures">
               ${preview && html`<${Figure} n=${preview.stored_count} label="将存入" /><${Figure} n=${preview.repeated_count} label="已经有" />`}
-              <${Figure} n=${record.refused_count + (record.doubt_count || 0)} label="有问题" calls />
+              <${Figure}
+                n=${record.refused_count + (record.doubt_count || 0)}
+                label="有问题"
+                calls
+              />
             </div>
           `
     }
