@@ -42,18 +42,30 @@ rules:
 
   - rule: house_unsafe
     label: 住房鉴定为危房
-    help: 住房鉴定为C级或D级，或者住建局的名单、名册上写着是危房；还没有改造，也没有复鉴为安全。
+    help: 住房鉴定为C级或D级，还没有改造，也没有复鉴为安全。
     category: housing
     when: >-
       house.inspect.where(grade in ["C", "D"])
       .unless(house.repaired).unless(house.inspect.where(grade in ["A", "B"])).exists()
-      || house.listed.where(grade in ["C", "D"])
-      .unless(house.repaired).unless(house.inspect.where(grade in ["A", "B"])).exists()
-      || hh.unsafe_house.orValue(false)
     level: orange
     sms: 住房安全隐患
     message: "住房鉴定为C级或D级，还没有改造"
     source: 住房安全有保障；C级、D级列入改造（兴国县、新建区）
+
+  - rule: house_listed
+    label: 住房列为危房
+    help: 住建局的危房名单或者名册上写着是危房，还没有改造，也没有鉴定为安全。
+    category: housing
+    let: # 已经有鉴定结果的，由上一条预警
+      rated: >-
+        house.inspect.where(grade in ["C", "D"]).unless(house.repaired).unless(house.inspect.where(grade in ["A", "B"]))
+      listed: >-
+        house.listed.where(grade in ["C", "D"]).unless(house.repaired).unless(house.inspect.where(grade in ["A", "B"]))
+    when: (listed.exists() || hh.unsafe_house.orValue(false)) && !rated.exists()
+    level: orange
+    sms: 住房安全隐患
+    message: "名单或名册上写着是危房，还没有改造"
+    source: 住房安全有保障
 
   - rule: water_outage
     label: 村里停水未恢复

@@ -47,7 +47,7 @@ tests:
     household: {kind: none, members_n: 3, house_lived: false}
     events: [{on: 2024-03-01, house.inspect: {grade: D}}]
     expect: {2024-03-01: on}
-  - rule: house_unsafe
+  - rule: house_listed
     name: 上了住建局的危房名单也问，改造完就过去；名单上是B级的不问
     household: {kind: none, members_n: 3}
     events:
@@ -55,7 +55,7 @@ tests:
       - {on: 2024-03-01, house.listed: {grade: C}}
       - {on: 2024-06-01, house.repaired: {}}
     expect: {2024-02-01: off, 2024-03-01: {truth: true, level: orange}, 2024-05-31: on, 2024-06-01: off}
-  - rule: house_unsafe
+  - rule: house_listed
     name: 名册上写着是危房户的也问，鉴定为安全就过去
     household: {kind: none, members_n: 3, unsafe_house: true}
     events: [{on: 2024-04-01, house.inspect: {grade: B}}]

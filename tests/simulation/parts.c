@@ -131,7 +131,7 @@ static void on_packet(void *ctx, struct sw_packet packet)
 static void read_file(const struct trial *t, struct upload *u, struct file f)
 {
     struct sw_json *request;
-    struct sw_str text = sw_arena_printf(&u->arena, "{\"name\":\"表.csv\",\"received\":%lld}",
+    struct sw_str text = sw_arena_printf(&u->arena, "{\"name\":\"低保.csv\",\"received\":%lld}",
                                          (long long)f.received);
 
     SW_ASSERT(sw_json_parse(&u->arena, text, &request, NULL) == SW_OK);
