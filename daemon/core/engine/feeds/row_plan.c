@@ -453,10 +453,12 @@ static bool refuse_if_anothers(struct row *r)
 /* Refuses a refund that is less than the bill of somebody else that it names. */
 static bool refuse_if_partial(struct row *r)
 {
+    const enum sw_refund_kind kind = sw_refund_kind_of(&r->env);
     int64_t fen;
 
-    if (sw_refund_kind_of(&r->env) != SW_REFUND_NONE && sw_row_stated_amount(r, &fen) &&
-        fen < current_amount(r))
+    if ((kind == SW_REFUND_PART ||
+         (kind != SW_REFUND_NONE && sw_json_is_true(r->env.whole, SW_NEEDS_ORIGINAL))) &&
+        sw_row_stated_amount(r, &fen) && fen < current_amount(r))
         r->plan.conflict = _("this refund is less than its bill, which still counts in full");
     return r->plan.conflict != NULL;
 }

@@ -437,7 +437,10 @@ bool sw_row_plan_refund(struct row *r)
         !sw_version_read(r->e, &of.current, r->ev.stream, r->arena, &bill))
         return false;
     (void)sw_event_amount(&bill, &whole);
-    if (fen < whole || kind == SW_REFUND_PART) {
+    /* A table that has the bill knows better than the stored amount whether it is refunded in full.
+     */
+    if (kind == SW_REFUND_PART ||
+        (fen < whole && sw_json_is_true(r->env.whole, SW_NEEDS_ORIGINAL))) {
         add_note(r, of.key, SW_REFUND_PART);
         add_bill(r, &of, &bill, sw_row_next_key(&of), sw_json_text(r->env.whole, SW_ROW_AMOUNTS));
         return true;
