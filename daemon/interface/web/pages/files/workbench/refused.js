@@ -177,7 +177,8 @@ export function useRefused(args) {
         what: html`
           <span class="bad" translate="no">${row.detail}</span>
           <small class="below">
-            没有读的表，请到<a href="#upload">上传</a>页查看这份文件，对应表头；已经存入的行要改，请撤回这份文件，改好再传。
+            没有读的表，请到<a href="#upload">上传</a
+            >页查看这份文件，对应表头；已经存入的行要改，请撤回这份文件，改好再传。
           </small>
         `,
         actions: drop('不用再管'),
