@@ -21,7 +21,7 @@ out=$(shouwang event import "$work/households-more.csv" 2>&1)
 is $? 1 "a table with bad rows is reported by the exit code"
 like "$out" 'households-more.csv:3: area: "1234" is not registered' "an unknown area by line"
 like "$out" 'households-more.csv:4: ' "a row without an id by line"
-like "$out" "households-more.csv:5: a quote is opened and not closed" "a broken row by line"
+like "$out" "households-more.csv:5: fewer cells than the header has titles" "a broken row by line"
 is "$(status_of .county.household_count)" 3 "good rows stay"
 
 # ---- publishing events ---------------------------------------------------------------------------
