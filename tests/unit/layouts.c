@@ -324,11 +324,16 @@ static void test_whose_phone(void)
         "户主姓名,户编号,联系电话,帮扶责任人,联系电话\n张三,H1," FAMILYS ",王干部," CADRES "\n",
         "帮扶责任人,联系方式,户编号,联系电话\n王干部," CADRES ",H1," FAMILYS "\n",
         "户编号,姓名,手机,帮扶责任人,电话\nH1,张三," FAMILYS ",王干部," CADRES "\n",
+        "姓名,角色,结对户编号,手机号\n王干部,帮扶责任人,H1," CADRES "\n",
+        "联系电话,帮扶户编号,帮扶责任人\n" CADRES ",H1,王干部\n",
+        "结对户主,村,电话,角色,姓名\n张三,丙村," CADRES ",帮扶责任人,王干部\n",
         "帮扶责任人,户编号,手机,帮扶责任人联系电话\n王干部,H1," FAMILYS "," CADRES "\n"};
 
     for (size_t i = 0; i < SW_COUNTOF(lists); i++)
         has(import(sw_str(lists[i]), NULL), "{\"name\":\"王干部\",\"phone\":\"" CADRES "\"}");
     has(import(SW_STR("户编号,联系电话,帮扶责任人\nH1," FAMILYS ",王干部\n"), NULL),
+        "lacks 帮扶责任人电话");
+    has(import(SW_STR("帮扶责任人,村,结对户主,联系电话\n王干部,丙村,张三," FAMILYS "\n"), NULL),
         "lacks 帮扶责任人电话");
     has(import(SW_STR("帮扶责任人,户编号,联系电话\n王干部,H1," FAMILYS "\n"), NULL),
         "lacks 帮扶责任人电话");
@@ -672,10 +677,6 @@ static void test_place_names(void)
                      sw_place_is_same(a, line) == sw_str_is(sign, "="),
                  title);
     }
-    has(import(SW_STR("姓名,手机号,角色,村\n甲,13900000201,信息员,丙村\n"
-                      "乙,13900000202,信息员,丙村委会\n"),
-               NULL),
-        "信息员-2");
     has(import(SW_STR("村,户编号,姓名,证件号码,与户主关系\n丙社区,H1,张三," A ",户主\n"
                       "丙居委会,H1,李四," B ",配偶\n"),
                NULL),

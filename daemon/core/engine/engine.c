@@ -235,7 +235,8 @@ void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
 {
     *out = (struct sw_engine_counts){
         .households = e->registry.household_id.count - e->registry.ended_households,
-        .persons = e->registry.person_id.count - e->registry.former_persons,
+        .persons =
+            e->registry.person_id.count - e->registry.former_persons - e->registry.unregistered,
         .open_cases = sw_open_count(e),
         .ownerless = sw_n_ownerless(e),
         .pending = sw_n_pending(e),

@@ -101,6 +101,8 @@ struct sw_person {
     uint32_t listed_idno;         /* like `idno`, the number that an import last gave the person */
     uint32_t listed_name;         /* like `shown`, the name that an import last gave the person */
     uint32_t earlier_listed_name; /* the value that `listed_name` had before, or SW_NONE */
+    bool is_unregistered;         /* only bad news has named the person (unregistered.h) */
+    uint8_t pad[7];
 };
 
 /* Checks whether a person still counts as a member of their household. */
@@ -304,6 +306,7 @@ struct sw_registry {
     uint32_t absences;
     /* how many households and persons are excluded from the statistics (struct sw_standing) */
     uint32_t ended_households, former_persons;
+    uint32_t unregistered; /* how many of the persons have `is_unregistered` */
     /* the batches that supersede older rows (see replace.h), sorted by stream, period and the time
      * they were drawn up */
     struct sw_full_list *full_list;

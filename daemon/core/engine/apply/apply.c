@@ -15,8 +15,8 @@
 #include "core/engine/replies/replies.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/state/saving/audit_trail.h"
-#include "core/model/events/details.h"
 #include "core/model/events/imported.h"
+#include "core/model/register/unregistered.h"
 #include "core/model/schema/rights.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -325,19 +325,6 @@ static void update_earlier_data(struct sw_engine *e, struct sw_history *history,
     follow_register(e, ev, a->retracted);
 }
 
-/* Adds an event to a history. One that has counted without its person, who was registered only
- * later, is recognised as a repeat. */
-static enum sw_recorded add_to_history(struct sw_history *history, struct sw_event *ev)
-{
-    const enum sw_recorded was = sw_history_add(history, ev);
-    const uint32_t i = was == SW_RECORDED_REUSED ? sw_stream_person(ev->stream) : SW_NONE;
-
-    if (i == SW_NONE || !sw_person_is_detail(ev->stream, &ev->stream->fields[i]))
-        return was;
-    ev->value[i] = sw_value_unknown(i);
-    return sw_history_add(history, ev);
-}
-
 /* Adds the event to its subject's history. Returns false, with a verdict, if it is a repeat or is
  * refused. */
 static bool record(struct sw_engine *e, struct arrival *a)
@@ -350,7 +337,7 @@ static bool record(struct sw_engine *e, struct arrival *a)
         __builtin_prefetch(sw_subject_of(e, ev->subject));
     ev->is_row = sw_str_starts(a->env->source, SW_STR(SW_TABLE_SOURCE));
     a->help = sw_help_before_event(e, ev);
-    switch (add_to_history(history, ev)) {
+    switch (sw_record_with_member(&e->registry, history, a->env, ev)) {
     case SW_RECORDED_REPEAT:
         sw_hold_event(e, a->env, ev->key);
         a->verdict = SW_VERDICT_DUPLICATE;
@@ -375,11 +362,14 @@ static bool record(struct sw_engine *e, struct arrival *a)
 enum sw_verdict sw_apply_event(struct sw_engine *e, struct sw_str body,
                                const struct sw_envelope *env)
 {
+    const uint32_t unregistered = e->registry.unregistered;
     struct arrival a;
 
     a.env = env;
     if (!parse(e, body, &a) || !record(e, &a))
         return a.verdict;
+    if (e->registry.unregistered > unregistered)
+        sw_pending_retry_member(e, e->registry.person_id.count - 1);
     score(e, &a);
     update_casework(e, &a);
     return SW_VERDICT_ACCEPTED;

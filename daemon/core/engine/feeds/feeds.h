@@ -199,13 +199,14 @@ const struct sw_pending_event *sw_pending_get(const struct sw_engine *e, uint32_
 uint32_t sw_n_pending_red(const struct sw_engine *e);
 /* Stores an event that is valid except that `ev->missing` is not registered; `body` is copied.
  * Returns SW_VERDICT_DUPLICATE for a repeat or an event that was dropped. Refuses an id that is
- * reused with other content, and any event once 10 000 events or 16 MiB are pending. A large bill
- * has twice those limits. */
+ * reused with other content, and an event for whose priority no space is left (pending_space.c). */
 enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
                                const struct sw_envelope *env, const struct sw_event *ev);
 /* Marks the pending event with the key `reverses` and the subject of `env` as retracted, if there
  * is one. */
 void sw_pending_withdraw(struct sw_engine *e, const struct sw_envelope *env, uint64_t reverses);
+/* Applies the pending events about an unregistered member whom bad news has just named. */
+void sw_pending_retry_member(struct sw_engine *e, uint32_t member);
 /* Applies the pending events that were waiting for the household or person that `env` has just
  * registered or changed, in order of arrival, and evaluates each household once. `old_idno` is the
  * person's previous identity number, or SW_NONE. */

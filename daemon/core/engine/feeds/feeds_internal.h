@@ -119,13 +119,22 @@ struct sw_imports {
     struct sw_retraction retraction;
 };
 
+/* A hash table of the pending events by subject. Each number is 1 + a position in the list, or 0.
+ * It is rebuilt after a removal or a snapshot's loading. */
+struct sw_pending_index {
+    uint32_t *newest; /* for each slot */
+    uint32_t slots;
+    SW_ROWS(uint32_t) older; /* for each event, the previous one in its slot */
+};
+
 struct sw_feeds {
     /* the recent batches and current problems of each feed, indexed by feed */
     struct sw_feed_watch *watch;
     struct sw_amounts *amounts; /* the statistics of amounts of money, indexed by event type */
 
     SW_ROWS(struct sw_pending_event) pending; /* the pending events, in order of arrival */
-    uint64_t pending_bytes;                   /* the total length of the bodies in `pending` */
+    struct sw_pending_index by_subject;
+    uint64_t pending_bytes; /* the total length of the bodies in `pending` */
     /* how many pending events could make a household red and therefore have an open task */
     uint32_t pending_red;
     /* The positions in `pending`, sorted by the events' numbers. It is valid only while the stored
@@ -199,6 +208,19 @@ bool sw_stream_can_raise_red(const struct sw_engine *e, uint32_t stream);
 /* Removes the pending events that came in the file with this import id, which is being retracted.
  * One that another file holds passes to that file. */
 void sw_pending_retract(struct sw_engine *e, struct sw_str import);
+
+/* ---- pending_space.c ---------------------------------------------------------------------- */
+
+/* Frees the index and leaves it empty. */
+void sw_pending_index_clear(struct sw_pending_index *x);
+/* Adds the pending events that the index lacks. */
+void sw_pending_index_update(struct sw_feeds *m);
+/* Returns the subject's pending event before `newer`, its newest for NULL, or NULL at the end. */
+struct sw_pending_event *sw_pending_of(const struct sw_feeds *m, uint64_t subject,
+                                       const struct sw_pending_event *newer);
+/* Checks whether an event of `bytes` about the subject with this hash can wait. */
+bool sw_pending_has_space(struct sw_engine *e, const struct sw_envelope *env,
+                          const struct sw_event *ev, uint64_t subject, size_t bytes);
 
 /* ---- register_imports.c ------------------------------------------------------------------- */
 

@@ -20,6 +20,7 @@ void sw_feeds_free(struct sw_feeds *m)
     for (uint32_t i = 0; i < m->pending.n && m->pending.at != NULL; i++)
         free(m->pending.at[i].body);
     free(m->pending.at);
+    sw_pending_index_clear(&m->by_subject);
     free(m->by_number);
     sw_history_free(&m->dropped);
     free(m->imports.file.at);
@@ -91,6 +92,8 @@ void sw_feeds_walk(struct sw_walk *w, struct sw_feeds *m, const struct sw_schema
             p->body = w->good ? sw_calloc(1, (size_t)p->n + 1) : NULL;
         sw_walk_bytes(w, p->body, p->n);
     }
+    if (w->put == NULL && w->good)
+        sw_pending_index_update(m);
     WALK_FIELD(w, m->pending_bytes);
     WALK_FIELD(w, m->pending_red);
     sw_walk_history(w, &m->dropped);

@@ -17,6 +17,7 @@
 #include "core/engine/state/review_items.h"
 #include "core/model/events/imported.h"
 #include "core/model/register/members.h"
+#include "core/model/register/unregistered.h"
 #include "core/model/schema/rights.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -162,11 +163,11 @@ static void ask_the_county(struct sw_engine *e, struct sw_pending_event *p,
 
 static struct sw_pending_event *find(struct sw_engine *e, uint64_t key, uint64_t subject)
 {
-    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
-        if (e->feeds->pending.at[i].key == key && e->feeds->pending.at[i].subject == subject)
-            return &e->feeds->pending.at[i];
-    }
-    return NULL;
+    struct sw_pending_event *p = sw_pending_of(e->feeds, subject, NULL);
+
+    while (p != NULL && p->key != key)
+        p = sw_pending_of(e->feeds, subject, p);
+    return p;
 }
 
 /* Ends the review item of a pending emergency that is retracted or dropped. */
@@ -192,11 +193,11 @@ static void withdraw(struct sw_engine *e, uint64_t key, uint64_t subject)
 /* Checks whether the reversal of a pending event has arrived before it. */
 static bool has_reversal(struct sw_engine *e, const struct sw_pending_event *p)
 {
-    for (const struct sw_pending_event *other = e->feeds->pending.at; other < p; other++) {
+    for (const struct sw_pending_event *other = p;
+         (other = sw_pending_of(e->feeds, p->subject, other)) != NULL;) {
         struct sw_envelope env;
 
-        if (other->subject == p->subject && strstr(other->body, "\"reverses\"") != NULL &&
-            sw_pending_read(e, other, &env) &&
+        if (strstr(other->body, "\"reverses\"") != NULL && sw_pending_read(e, other, &env) &&
             sw_event_key(&e->registry, env.source, env.reverses) == p->key)
             return true;
     }
@@ -237,44 +238,6 @@ static bool says_same(struct sw_engine *e, const struct sw_pending_event *p,
            sw_event_content(&e->registry, &was) == sw_event_content(&e->registry, env);
 }
 
-/* An event can wait until the list has reached its limits times the event's priority. So each
- * priority has space that no lower one can take. */
-enum priority { ROUTINE = 1, HARDSHIP, LARGE_BILL, EMERGENCY };
-
-/* Returns an event's priority. Small bills, payments of help and entries of lists are routine. The
- * reversal of a pending bill ranks with that bill. */
-static enum priority priority_of(struct sw_engine *e, const struct sw_envelope *env,
-                                 const struct sw_event *ev)
-{
-    const struct sw_stream *st = ev->stream;
-    const struct sw_pending_event *reversed =
-        ev->reverses == 0 ? NULL : find(e, ev->reverses, hash_of(e, env->subject, SW_STR("")));
-    int64_t fen;
-
-    if (sw_event_is_emergency(e, env))
-        return EMERGENCY;
-    if (st->large == 0) {
-        const bool is_list =
-            st->replaces != SW_REPLACES_NONE && !sw_stream_can_raise_red(e, st->id);
-
-        return is_list || st->is_help ? ROUTINE : HARDSHIP;
-    }
-    if (reversed != NULL && reversed->amount / 100 >= st->large)
-        return LARGE_BILL;
-    return sw_event_amount(ev, &fen) && fen / 100 >= st->large ? LARGE_BILL : ROUTINE;
-}
-
-/* Checks whether another event can wait. A replay always uses the highest limit, because the rules
- * that define the priorities may have changed since the event was accepted. */
-static bool has_space(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev,
-                      size_t bytes)
-{
-    const uint64_t factor = e->ctx.replaying ? EMERGENCY : priority_of(e, env, ev);
-
-    return e->feeds->pending.n < factor * PENDING_EVENTS_MAX &&
-           e->feeds->pending_bytes + bytes <= factor * PENDING_EVENT_BYTES_MAX;
-}
-
 static void discard(struct sw_engine *e, struct sw_pending_event *p)
 {
     detach_task(e, p);
@@ -295,7 +258,11 @@ static void close_gaps(struct sw_engine *e)
         if (at[i].key != 0)
             at[n++] = at[i];
     }
+    if (n == e->feeds->pending.n)
+        return;
     e->feeds->pending.n = n;
+    sw_pending_index_clear(&e->feeds->by_subject);
+    sw_pending_index_update(e->feeds);
 }
 
 enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
@@ -314,7 +281,7 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
         sw_hold_pending(e, env, p);
     if (p != NULL || was_dropped(e, ev->key, subject))
         return SW_VERDICT_DUPLICATE;
-    if (!has_space(e, env, ev, body.n))
+    if (!sw_pending_has_space(e, env, ev, subject, body.n))
         return sw_refuse(
             e, SW_REFUSED_TOO_MANY,
             _("%u events wait for households and persons that are not registered; register "
@@ -333,6 +300,7 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
         .has_place = env->who.area.n > 0,
         .is_imported = sw_json_get(env->whole, SW_IMPORT_ID) != NULL,
     };
+    sw_pending_index_update(e->feeds);
     sw_event_amount(ev, &p->amount);
     note_missing(e, p, ev);
     e->feeds->pending_bytes += body.n;
@@ -407,7 +375,7 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
         note_missing(e, p, &ev);
     if (why != SW_ACCEPTED)
         return false;
-    switch (sw_history_add(&r->household[ev.subject].history, &ev)) {
+    switch (sw_record_with_member(r, &r->household[ev.subject].history, &env, &ev)) {
     case SW_RECORDED_REPEAT:
     /* The history already has an event with this id: its source sent it again while this copy was
      * pending, or one account has claimed it. */
@@ -536,6 +504,15 @@ void sw_pending_retry(struct sw_engine *e, const struct sw_envelope *env, uint32
     if (person != SW_NONE && r->person[person].idno != SW_NONE)
         u.name[n++] =
             hash_of(e, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, r->person[person].idno));
+    retry_matching(e, &u);
+    evaluate_late(e, &u);
+}
+
+void sw_pending_retry_member(struct sw_engine *e, uint32_t member)
+{
+    struct retry u = {
+        .name = {hash_of(e, SW_STR("person"), sw_intern_text(&e->registry.person_id, member))}};
+
     retry_matching(e, &u);
     evaluate_late(e, &u);
 }

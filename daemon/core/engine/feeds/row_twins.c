@@ -172,6 +172,8 @@ void sw_records_visit(const struct sw_engine *e, const struct sw_envelope *env,
                       const struct sw_event *ev, const struct sw_record_search *search,
                       struct sw_arena *arena)
 {
+    uint32_t *waiting = NULL;
+    size_t n = 0, cap = 0;
     uint64_t subject;
 
     if (ev->missing.n == 0) {
@@ -179,12 +181,17 @@ void sw_records_visit(const struct sw_engine *e, const struct sw_envelope *env,
         return;
     }
     subject = sw_siphash(e->registry.key, env->subject.p, env->subject.n);
-    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
-        const struct sw_pending_event *p = &e->feeds->pending.at[i];
+    for (const struct sw_pending_event *p = NULL;
+         (p = sw_pending_of(e->feeds, subject, p)) != NULL;) {
+        waiting = sw_arena_extend(arena, waiting, n, &cap, sizeof(*waiting));
+        waiting[n++] = (uint32_t)(p - e->feeds->pending.at);
+    }
+    while (n > 0) { /* in order of arrival */
+        const struct sw_pending_event *p = &e->feeds->pending.at[waiting[--n]];
         const struct sw_found_version f = {.state = SW_RECORD_LIVE, .pending = p};
         struct sw_event old;
 
-        if (p->subject == subject && !p->withdrawn && p->stream == ev->stream->id &&
+        if (!p->withdrawn && p->stream == ev->stream->id &&
             (search->listed == NULL || !has(search->listed, p->key)) &&
             sw_version_read(e, &f, ev->stream, arena, &old) && old.day >= search->first &&
             old.day <= search->last &&

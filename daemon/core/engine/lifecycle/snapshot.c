@@ -28,6 +28,7 @@ static void walk_registry(struct sw_walk *w, struct sw_registry *r)
     WALK_FIELD(w, r->full_lists);
     WALK_FIELD(w, r->ended_households);
     WALK_FIELD(w, r->former_persons);
+    WALK_FIELD(w, r->unregistered);
     WALK_ARRAY(w, r->household, r->household_id.count, r->household_cap);
     WALK_ARRAY(w, r->person, r->person_id.count, r->person_cap);
     WALK_ARRAY(w, r->area, r->area_code.count, r->area_cap);

@@ -8,6 +8,7 @@
 #include "core/model/events/details.h"
 #include "core/model/events/event_order.h"
 #include "core/model/events/event_tree.h"
+#include "core/model/register/unregistered.h"
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/model/event.h>
 #include <shouwang/model/registry.h>
@@ -497,10 +498,15 @@ static enum sw_refusal find_area(const struct sw_registry *r, struct sw_str subj
 static enum sw_refusal find_household(const struct sw_registry *r, const struct sw_envelope *in,
                                       struct sw_event *e, uint32_t *person, struct sw_err *err)
 {
+    const uint32_t member = sw_unregistered_member(r, e->stream, in);
     struct sw_str subject = in->subject;
     enum sw_refusal rc;
     struct sw_str id;
 
+    if (member != SW_NONE) {
+        e->subject = sw_unregistered_household(r, member);
+        return SW_ACCEPTED;
+    }
     if (sw_find_person(r, in, e, person, &rc, err)) {
         if (rc == SW_ACCEPTED)
             e->subject = r->person[*person].household;
@@ -533,7 +539,8 @@ static enum sw_refusal check_persons(const struct sw_registry *r, struct sw_even
     for (i = 0; i < e->stream->n_fields; i++) {
         if (e->stream->fields[i].type != SW_FPERSON || e->value[i].kind == SW_KUNKNOWN)
             continue;
-        if (r->person[e->value[i].i].household != e->subject) {
+        if (r->person[e->value[i].i].household != e->subject &&
+            !r->person[e->value[i].i].is_unregistered) {
             if (sw_history_has(&r->household[e->subject].history, e->key))
                 /* Accept a repeat of an event that this household received before the person moved
                  * out. */
@@ -621,12 +628,38 @@ static enum sw_refusal read_statement(const struct sw_envelope *in, sw_time now,
     return sw_event_stated(in, now, &out->stated, err);
 }
 
+/* Reads the data of an event about an unregistered member, who is no person to the fields' reader.
+ */
+static enum sw_refusal read_with_member(struct sw_arena *arena, const struct sw_registry *registry,
+                                        const struct sw_envelope *in, uint32_t member,
+                                        struct sw_event *out, struct sw_err *err)
+{
+    const uint32_t field = sw_stream_person(out->stream);
+    struct sw_json others = {.kind = SW_JOBJECT};
+    struct sw_json **last = &others.first;
+    enum sw_refusal r;
+
+    for (const struct sw_json *m = in->data == NULL ? NULL : in->data->first; m != NULL;
+         m = m->next) {
+        if (sw_str_eq(m->key, out->stream->fields[field].name))
+            continue;
+        *last = SW_ARENA_NEW(arena, struct sw_json);
+        **last = *m;
+        last = &(*last)->next;
+    }
+    *last = NULL;
+    r = sw_event_read_fields(arena, out->stream, registry, &others, out->value, err);
+    out->value[field] = (struct sw_value){.kind = SW_KPERSON, .i = member};
+    return r;
+}
+
 enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *schema,
                               const struct sw_registry *registry, const struct sw_envelope *in,
                               sw_time now, struct sw_event *out, struct sw_err *err)
 {
     enum sw_refusal r;
     uint32_t person = SW_NONE;
+    uint32_t member;
 
     *out = (struct sw_event){.stream = sw_schema_stream(schema, in->type)};
     if (out->stream == NULL)
@@ -653,7 +686,10 @@ enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *sc
     if (r == SW_ACCEPTED && !out->is_area && out->reverses != 0)
         follow_moved(registry, out);
     out->value = SW_ARENA_ARRAY(arena, struct sw_value, out->stream->n_fields);
-    if (r == SW_ACCEPTED)
+    member = r == SW_ACCEPTED ? sw_unregistered_member(registry, out->stream, in) : SW_NONE;
+    if (member != SW_NONE)
+        r = read_with_member(arena, registry, in, member, out, err);
+    else if (r == SW_ACCEPTED)
         r = sw_event_read_fields(arena, out->stream, registry, in->data, out->value, err);
     if (r == SW_REFUSED_UNKNOWN_SUBJECT)
         return check_pending(arena, registry, in, out, err);

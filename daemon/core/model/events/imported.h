@@ -48,7 +48,7 @@
 #define SW_SUBSCRIPTION "subscription"
 /* A boolean attribute of a subscribed row that another row of the same read refunds. */
 #define SW_ROW_REFUNDED "rowrefunded"
-/* A boolean attribute of a subscribed row. It is true if this person's rows in the same read
+/* A boolean attribute of a row. It is true if this person's rows in the same table or read
  * together reach the amount that schema.yaml sets with `large:`. */
 #define SW_ROW_LARGE "rowlarge"
 /* An attribute of a refund whose bill is not in its table: the whole yuan that it pays back. */

@@ -197,14 +197,15 @@ static enum sw_refusal full(struct sw_registry_change *c)
     return SW_REFUSED_TOO_MANY;
 }
 
-static uint32_t add_person(struct sw_registry_change *c, uint32_t household)
+uint32_t sw_person_add(struct sw_registry *r, struct sw_str id, uint32_t household)
 {
-    struct sw_registry *r = c->r;
-    uint32_t person = sw_intern_add(&r->person_id, c->id);
+    const uint32_t known = r->person_id.count;
+    const uint32_t person = sw_intern_add(&r->person_id, id);
 
+    r->unregistered -= person < known;
     r->person = sw_grow(r->person, &r->person_cap, person + 1, sizeof(*r->person));
-    r->person[person] = (struct sw_person){.since = c->event.day,
-                                           .moment = c->event.moment,
+    r->person[person] = (struct sw_person){.household = household,
+                                           .next_in_household = SW_NONE,
                                            .idno = SW_NONE,
                                            .next_same_idno = SW_NONE,
                                            .shown = SW_NONE,
@@ -213,7 +214,16 @@ static uint32_t add_person(struct sw_registry_change *c, uint32_t household)
                                            .listed_name = SW_NONE,
                                            .earlier_listed_name = SW_NONE,
                                            .birth = SW_DAY_NEVER};
-    join_household(r, person, household);
+    return person;
+}
+
+static uint32_t add_person(struct sw_registry_change *c, uint32_t household)
+{
+    const uint32_t person = sw_person_add(c->r, c->id, household);
+
+    c->r->person[person].since = c->event.day;
+    c->r->person[person].moment = c->event.moment;
+    join_household(c->r, person, household);
     return person;
 }
 
@@ -259,7 +269,8 @@ enum sw_refusal sw_apply_person(struct sw_registry_change *c)
     if (c->is_trial)
         return SW_ACCEPTED;
     now = is_new ? household : r->person[person].household;
-    was = record_person(c, now, is_new ? r->person_id.count : person);
+    person = sw_intern_find(&r->person_id, c->id); /* an unregistered member has an index too */
+    was = record_person(c, now, person == SW_NONE ? r->person_id.count : person);
     if (sw_change_repeats(c, was))
         return SW_ACCEPTED;
     if (was == SW_RECORDED_FULL)

@@ -129,7 +129,10 @@ uint32_t sw_registry_household(const struct sw_registry *r, struct sw_str id)
 
 uint32_t sw_registry_person(const struct sw_registry *r, struct sw_str id)
 {
-    return sw_intern_find(&r->person_id, id);
+    const uint32_t person = sw_intern_find(&r->person_id, id);
+
+    return person != SW_NONE && r->unregistered > 0 && r->person[person].is_unregistered ? SW_NONE
+                                                                                         : person;
 }
 
 uint32_t sw_registry_area(const struct sw_registry *r, struct sw_str code)

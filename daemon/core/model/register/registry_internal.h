@@ -141,6 +141,9 @@ uint32_t sw_add_household(struct sw_registry *r, struct sw_str id);
 /* Applies a registry.household event, which adds a household, changes its facts or merges it.
  * Returns SW_ACCEPTED or the reason for refusal. */
 enum sw_refusal sw_apply_household(struct sw_registry_change *c);
+/* Gives a new id, or that of an unregistered member, a blank entry and returns its index. The
+ * person is not yet in the household's list. */
+uint32_t sw_person_add(struct sw_registry *r, struct sw_str id, uint32_t household);
 /* Applies a registry.person event, which adds, updates or moves a person. Returns SW_ACCEPTED or
  * the reason for refusal. */
 enum sw_refusal sw_apply_person(struct sw_registry_change *c);

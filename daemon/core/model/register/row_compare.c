@@ -395,12 +395,14 @@ static void compare_absence(const struct sw_registry_change *c, struct sw_row_ch
 
 uint32_t sw_entry_find(const struct sw_registry *r, enum sw_entity entity, struct sw_str id)
 {
-    const struct sw_intern *ids[SW_ENTITIES] = {
-        [SW_EAREA] = &r->area_code,           [SW_EPERSON] = &r->person_id,
-        [SW_ECADRE] = &r->cadre_id,           [SW_ETEAM] = &r->team_id,
-        [SW_EASSIGNMENT] = &r->assignment_id, [SW_EABSENCE] = &r->absence_id};
-    const uint32_t entry =
-        entity == SW_EHOUSEHOLD ? sw_registry_household(r, id) : sw_intern_find(ids[entity], id);
+    const struct sw_intern *ids[SW_ENTITIES] = {[SW_EAREA] = &r->area_code,
+                                                [SW_ECADRE] = &r->cadre_id,
+                                                [SW_ETEAM] = &r->team_id,
+                                                [SW_EASSIGNMENT] = &r->assignment_id,
+                                                [SW_EABSENCE] = &r->absence_id};
+    const uint32_t entry = entity == SW_EHOUSEHOLD ? sw_registry_household(r, id)
+                           : entity == SW_EPERSON  ? sw_registry_person(r, id)
+                                                   : sw_intern_find(ids[entity], id);
 
     return entity == SW_EAREA && entry != SW_NONE && sw_area_is_removed(r, entry) ? SW_NONE : entry;
 }

@@ -637,7 +637,7 @@ static void put_event(const struct row *r, struct sw_buf *out)
                    r->t->file->request.is_subscribed &&
                        sw_intern_find(&r->t->file->reversed, sw_str(r->id)) != SW_NONE);
         sw_jw_flag(&w, SW_ROW_LARGE,
-                   r->t->file->request.is_subscribed && r->l->stream->large != 0 &&
+                   r->l->stream->large != 0 &&
                        table_person_total(r->t, r->key) / 100 >= r->l->stream->large);
         sw_jw_flag(&w, SW_ENDS_ENTRY, r->is_ending);
         sw_jw_flag(&w, SW_ROW_VOID, r->benefit == TABLE_BENEFIT_NONE);

@@ -10,6 +10,7 @@
 #include "core/model/events/event_tree.h"
 #include "core/model/events/imported.h"
 #include "core/model/register/references.h"
+#include "core/model/register/unregistered.h"
 #include "entrance_internal.h"
 
 static void read_envelope(struct sw_offer *o)
@@ -122,19 +123,36 @@ enum stage_result sw_entrance_stamp_author(struct incoming *in)
     return STAGE_GO_ON;
 }
 
-enum stage_result sw_entrance_mark_retraction(struct incoming *in)
+/* Gives a valid event a boolean attribute, unless it has one of that name. */
+static void set_flag(struct incoming *in, const char *attribute)
 {
     struct sw_offer *o = &in->offer;
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
 
-    if (!o->is_valid || !sw_str_is(o->event.type, SW_IMPORT_RETRACT) ||
-        sw_json_get(o->event.whole, SW_WITH_PLACES) != NULL)
-        return STAGE_GO_ON;
+    if (sw_json_get(o->event.whole, attribute) != NULL)
+        return;
     sw_jw_object(&w);
     sw_jw_members(&w, o->event.whole);
-    sw_jw_flag(&w, SW_WITH_PLACES, true);
+    sw_jw_flag(&w, attribute, true);
     sw_jw_end(&w);
     sw_offer_set_body(o, sw_buf_move(&text, in->arena), in->arena);
+}
+
+enum stage_result sw_entrance_mark_retraction(struct incoming *in)
+{
+    if (in->offer.is_valid && sw_str_is(in->offer.event.type, SW_IMPORT_RETRACT))
+        set_flag(in, SW_WITH_PLACES);
+    return STAGE_GO_ON;
+}
+
+enum stage_result sw_entrance_mark_new_member(struct incoming *in)
+{
+    const struct sw_engine *e = in->service->engine;
+    struct sw_offer *o = &in->offer;
+
+    if (o->is_valid && sw_names_new_member(sw_engine_registry(e),
+                                           sw_ruleset_schema(sw_engine_rules(e)), &o->event))
+        set_flag(in, SW_NEW_MEMBER);
     return STAGE_GO_ON;
 }

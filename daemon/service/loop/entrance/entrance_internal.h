@@ -70,6 +70,8 @@ entrance_stage sw_entrance_resolve_names;
 entrance_stage sw_entrance_stamp_author;
 /* Adds SW_WITH_PLACES to the retraction of a file. */
 entrance_stage sw_entrance_mark_retraction;
+/* Marks bad news that names an unregistered member of its household (unregistered.h). */
+entrance_stage sw_entrance_mark_new_member;
 
 /* ---- callbacks.c -------------------------------------------------------------------------- */
 

@@ -30,6 +30,7 @@ static const struct stage event[] = {
     {sw_entrance_reject_fatal, IN_TURN},       /* has crashed the daemon twice */
     {sw_entrance_stamp_author, IN_TURN},       /* who sent it */
     {sw_entrance_mark_retraction, IN_TURN},    /* a retracted file takes its places along */
+    {sw_entrance_mark_new_member, IN_TURN},    /* good news may follow an unregistered member */
     {sw_entrance_set_time, IN_TURN},           /* the county's time */
     {sw_entrance_backdate, IN_TURN},           /* in backfill, its own time */
     {sw_entrance_catch_up, IN_TURN},           /* midnights and timers up to then */
@@ -62,6 +63,7 @@ static const struct stage row[] = {
     {sw_entrance_authorise, IN_TURN},
     {sw_entrance_reject_fatal, IN_TURN},
     {sw_entrance_stamp_author, IN_TURN},
+    {sw_entrance_mark_new_member, IN_TURN},
     {sw_entrance_set_time, IN_TURN},
     {sw_entrance_backdate, IN_TURN},
     {sw_entrance_catch_up, IN_TURN},

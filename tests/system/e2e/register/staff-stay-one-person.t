@@ -75,6 +75,9 @@ is "$(last_day)" 2027-06-30 "a blank cell leaves the last day"
 list 沈青,13900000093,信息员,高坪村,,长期 >/dev/null
 is "$(last_day)" null "a word lifts it"
 
+list 白露,13900000101,管护员,高坪村,, 秦川,13900000102,管护员,高坪村委会,, >/dev/null
+is "$(people 白露) $(people 秦川)" "01:0:1 02:0:1" "two spellings of a village give two positions"
+
 # ---- removal -------------------------------------------------------------------------------------
 staff remove 何花 >/dev/null
 is "$(holders)" "- 郑义 沈青 郑义" "the post of a removed person is vacant"
