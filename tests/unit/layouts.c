@@ -227,7 +227,7 @@ static void test_refunds(void)
                NULL);
 
     has(got, REVERSES(5, A, 4) REVERSES(6, A, 4) REVERSES(7, A, 2) REVERSES(8, A, earlier));
-    has(got, "9 refused: this refund has the key of a bill, but not the opposite amounts");
+    has(got, REVERSES(9, B, 3));
     has(got, REVERSES(10, B, here));
     got = import(SW_STR("结算ID,证件号码,结算日期,总费用,基金支付总额,医疗类别,是否有效\n"
                         "S1," A ",2026-03-01,90,#N/A,住院,是\nS2," A ",2026-03-01,90,30,住院,否\n"
