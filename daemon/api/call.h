@@ -84,8 +84,9 @@ struct sw_call {
     bool has_store_failed;
     /* the command is still in progress, so its result has "is_done": false */
     bool is_unfinished;
-    uint32_t review; /* the review item in which the command has left something waiting, or 0 */
-    bool is_audited; /* the call has left its audit record, or needs none */
+    uint32_t review;    /* the review item in which the command has left something waiting, or 0 */
+    bool is_background; /* a page has made the request by itself, so nobody may be looking */
+    bool is_audited;    /* the call has left its audit record, or needs none */
     /* Set by a handler whose result is only about families that the caller is responsible for, or
      * was asked about. The caller then gets their names, phones and addresses. */
     bool is_responsible;

@@ -66,6 +66,8 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_ROW_LISTED] = "a refused row is listed until it is settled",
     [INV_DRAIN] = "a storm releases cases every morning",
     [INV_EMERGENCY] = "neither an emergency nor a red alert waits in a storm",
+    [INV_LADDER] =
+        "no emergency stays unacknowledged for an hour without an attempt to reach the county",
     [INV_WAITING_VISIT] = "no deadline runs while a visit waits",
     [INV_CHANGING_ROWS] = "the bills equal the rows of a changing table",
     [INV_PARTS] = "a list in parts gives the same register",
@@ -453,7 +455,8 @@ static bool counts_as_superior(const struct sw_engine *e, const struct sw_case *
     for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
         const struct sw_notice *n = sw_notice_get(e, i);
 
-        if (n->to == cadre && cadre != c->acting && n->kind == NOTICE_ESCALATE)
+        if (n->to == cadre && cadre != c->acting &&
+            (n->kind == NOTICE_ESCALATE || n->kind == NOTICE_UNACKNOWLEDGED))
             return n->sent.at == 0 && n->sent.level == 0;
     }
     return false;
@@ -1231,6 +1234,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     note_officers(&v);
     check_alerts(c, p, line);
     check_received(c, p, line);
+    check_ladders(c, p, line);
     check_cases(&v);
     check_procedure(c, v.engine, line);
     check_routine(c, v.engine);

@@ -75,6 +75,7 @@ static void on_woken(void *play)
         return;
     check_alerts(&r->checker, &r->play, "pass");
     check_received(&r->checker, &r->play, "pass");
+    check_ladders(&r->checker, &r->play, "pass");
 }
 
 /* Plays and checks one line. Returns false if it has broken an invariant. */

@@ -79,6 +79,7 @@ enum invariant {
     INV_ROW_LISTED,
     INV_DRAIN,
     INV_EMERGENCY,
+    INV_LADDER,
     INV_WAITING_VISIT,
     INV_PARTS,
     INV_CHANGING_ROWS,
@@ -256,7 +257,16 @@ struct serious_cases {
     size_t n, cap;
 };
 
+/* An unacknowledged emergency, and when it was first seen or the county was last tried. */
+enum { CLIMBING_MAX = 64 };
+struct climbing {
+    uint32_t number;
+    sw_time tried;
+};
+
 struct checker {
+    struct climbing climbing[CLIMBING_MAX];
+    size_t n_climbing;
     size_t weekly_checked; /* the messages that check_weekly() has seen */
     /* How often each invariant applied: the county was in a situation that could have broken it. */
     uint64_t applied[COUNTERS];
@@ -315,6 +325,11 @@ bool has_number(const char *text, uint32_t number);
 
 /* Checks that `line`, unless it is a person's act, has left every serious case and its visits. */
 void check_serious_cases(struct checker *c, const struct sw_engine *e, const char *line);
+
+/* ---- ladders.c ---------------------------------------------------------------------------- */
+
+/* Checks the ladders of emergencies. Call it wherever check_alerts() is called. */
+void check_ladders(struct checker *c, struct play *p, const char *line);
 
 /* ---- received.c --------------------------------------------------------------------------- */
 

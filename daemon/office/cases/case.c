@@ -109,6 +109,21 @@ static struct sw_str cause_of(struct sw_engine *e, uint32_t index)
     return risk.n > 0 ? risk : SW_STR("风险不详");
 }
 
+static void put_next_people(const struct sw_result *out, uint32_t index)
+{
+    const struct sw_people next = sw_ladder_next(out->engine, index);
+
+    for (size_t i = 0; i < next.n; i++)
+        SW_PUT(out, CADRE, next.at[i]);
+}
+
+/* Checks whether the case shows who has acknowledged its red alert, as it does until the visit. */
+static bool is_acknowledged(const struct sw_engine *e, const struct sw_case *c)
+{
+    return c->ladder.acknowledged_by != SW_NONE && c->closed == SW_DAY_NEVER &&
+           sw_case_is_unanswered(e, c);
+}
+
 #define CASE(FIELD, FIELD_IF)                                                                      \
     FIELD("case", INTEGER, c->number, "编号", "CASE")                                              \
     FIELD("level", LEVEL, e->rules->level[sw_case_shown_level(c)].name, "等级", "LEVEL",           \
@@ -132,6 +147,19 @@ static struct sw_str cause_of(struct sw_engine *e, uint32_t index)
              "代办人", "STAND-IN", .is_rare = true)                                                \
     FIELD("is_held", BOOLEAN, sw_case_waits(e, c) && is_held_by(e, c, 0), "等待发送", "HELD",      \
           "A storm holds back the alert.", .is_rare = true)                                        \
+    FIELD("is_unacknowledged", BOOLEAN, sw_is_unacknowledged(e, index), "尚未确认",                \
+          "UNACKNOWLEDGED", "Nobody has shown yet that they know of the red alert.",               \
+          .is_rare = true)                                                                         \
+    FIELD_IF(has_details && c->ladder.due != 0, "next_to_try", LIST(CADRE),                        \
+             put_next_people(out, index), "下一步联系", "NEXT",                                    \
+             "Who is called next, unless somebody acknowledges the alert.", .is_rare = true)       \
+    FIELD_IF(has_details && c->ladder.due != 0, "next_try_at", INSTANT, c->ladder.due, "联系时间", \
+             "NEXT AT", .is_rare = true)                                                           \
+    FIELD_IF(has_details &&is_acknowledged(e, c), "acknowledged_by", CADRE,                        \
+             c->ladder.acknowledged_by, "确认人", "ACKNOWLEDGED BY",                               \
+             "Who has acknowledged the red alert whose visit is still due.", .is_rare = true)      \
+    FIELD_IF(has_details &&is_acknowledged(e, c), "acknowledged_at", INSTANT,                      \
+             c->ladder.acknowledged, "确认时间", "ACKNOWLEDGED", .is_wide = true)                  \
     FIELD("opened_at", INSTANT, c->opened, "建立时间", "OPENED")                                   \
     FIELD_IF(sw_clock_due(c) != 0, "due", INSTANT, c->due, "办理时限", "DUE")                      \
     FIELD("is_late", BOOLEAN, sw_clock_is_late(c), NULL)                                           \
@@ -451,13 +479,14 @@ static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const 
             sw_case_is_unanswered(e, c) && sw_has_charge(e, c, notice->to));
 }
 
-enum group { LATE, UNVERIFIED, OWNERLESS, HELD, MINE, APPROVAL, WAITING };
+enum group { LATE, UNVERIFIED, OWNERLESS, HELD, MINE, APPROVAL, WAITING, UNACKNOWLEDGED };
 
 static const struct sw_result_type group_type = {SW_CHOICES(
     [LATE] = SW_CHOICE("late", "已逾期"), [UNVERIFIED] = SW_CHOICE("unverified", "未核查"),
     [OWNERLESS] = SW_CHOICE("ownerless", "无人负责"), [HELD] = SW_CHOICE("held", "等待发送"),
     [MINE] = SW_CHOICE("mine", "我负责的"), [APPROVAL] = SW_CHOICE("approval", "待我审批"),
-    [WAITING] = SW_CHOICE("waiting", "红色待核实、困难户待帮扶"))};
+    [WAITING] = SW_CHOICE("waiting", "红色待核实、困难户待帮扶"),
+    [UNACKNOWLEDGED] = SW_CHOICE("unacknowledged", "红色尚未确认"))};
 
 static bool is_in_group(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
 {
@@ -472,6 +501,7 @@ static bool is_in_group(const struct sw_listing *l, const void *item, struct sw_
     case MINE: return is_mine(e, l->out.viewer, c);
     case APPROVAL: return sw_viewer_approves(e, l->out.viewer, sw_item_index(item));
     case WAITING: return sw_family_awaits(e, c) != AWAITS_NEITHER;
+    case UNACKNOWLEDGED: return sw_is_unacknowledged(e, sw_item_index(item));
     }
     return false;
 }

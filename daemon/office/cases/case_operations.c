@@ -23,7 +23,7 @@ static enum sw_status case_list(struct sw_call *call)
 
 static enum sw_status case_show(struct sw_call *call)
 {
-    return sw_case_page_put(call, sw_arg_number(call, "case", 0), true);
+    return sw_case_page_open(call, true);
 }
 
 /* ---- case act ----------------------------------------------------------------------------- */

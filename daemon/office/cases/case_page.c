@@ -235,3 +235,32 @@ enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_
     }
     return SW_STATUS_OK;
 }
+
+static enum sw_status put_short_page(struct sw_call *call)
+{
+    return sw_case_page_put(call, sw_arg_number(call, "case", 0), false);
+}
+
+static enum sw_status put_full_page(struct sw_call *call)
+{
+    return sw_case_page_put(call, sw_arg_number(call, "case", 0), true);
+}
+
+enum sw_status sw_case_page_open(struct sw_call *call, bool with_timeline)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const int64_t number = sw_arg_number(call, "case", 0);
+    const uint32_t index = sw_case_find(e, number);
+    struct sw_str as;
+
+    if (call->caller != SW_CALLER_PERSON || call->is_background || index == SW_NONE ||
+        !sw_is_unacknowledged(e, index) ||
+        sw_viewer_visibility(e, call->viewer, number, &as) != SW_SEES_ALL ||
+        !sw_is_on_ladder(e, index, sw_intern_find(&e->registry.cadre_id, as)))
+        return sw_case_page_put(call, number, with_timeline);
+    sw_call_submit(call, SW_CASE_ACT, sw_arena_printf(&call->arena, "case/%lld", (long long)number),
+                   SW_OBJECT(call, {"by", as}, {"act", SW_STR("opened")}));
+    sw_call_catch_refusal(call, SW_ARENA_NEW(&call->arena, struct sw_str));
+    sw_call_then(call, with_timeline ? put_full_page : put_short_page);
+    return SW_STATUS_OK;
+}

@@ -59,6 +59,9 @@ enum sw_case_stage sw_case_stage_of(const struct sw_engine *e, struct sw_str sta
  * not exist or is hidden from the caller, and SW_STATUS_FORBIDDEN if the caller has handed the case
  * over. */
 enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_timeline);
+/* Does the same for the call's argument "case", when somebody opens that page. A person on the
+ * ladder of an unacknowledged alert thereby acknowledges it first. */
+enum sw_status sw_case_page_open(struct sw_call *call, bool with_timeline);
 
 /* The fields of a case.act event that the facts given with it affect. */
 struct sw_answer_fields {

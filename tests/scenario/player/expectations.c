@@ -4,6 +4,7 @@
 #include "../../lib/stat_names.h"
 #include "../../lib/tap.h"
 #include "base/os/file.h"
+#include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/notify/tracking/delivery_status.h"
@@ -201,11 +202,12 @@ static bool is_introduction(const struct sent *s)
     return strcmp(s->kind, "introduction") == 0;
 }
 
-/* Returns the word of the only `expect` line that counts this message if it is weekly, or else
- * "notified". */
+/* Returns the word of the only `expect` line that counts this message if it is weekly or a step of
+ * a ladder, or else "notified". */
 static const char *counted_by(const struct sent *s)
 {
-    return strcmp(s->kind, "weekly") == 0 || strcmp(s->kind, "alive") == 0 ? s->kind : "notified";
+    return sw_str_lists(SW_STR("weekly alive unacknowledged"), ' ', sw_str(s->kind)) ? s->kind
+                                                                                     : "notified";
 }
 
 /* Checks whether an `expect` line of this kind counts the message. Plain `messages` excludes
@@ -242,7 +244,8 @@ static bool expect_messages(struct play *p, struct sw_str *word, size_t n)
     return got == want;
 }
 
-/* expect notified|weekly|alive PHONE|GATEWAY N: the number of messages in the whole scenario */
+/* expect notified|weekly|alive|unacknowledged PHONE|GATEWAY N: the messages of the whole scenario
+ */
 static bool expect_sent_to(struct play *p, struct sw_str *word, size_t n)
 {
     int64_t got = 0;
@@ -1008,6 +1011,7 @@ static const struct {
     {"notified", expect_sent_to},
     {"weekly", expect_sent_to},
     {"alive", expect_sent_to},
+    {"unacknowledged", expect_sent_to},
     {"ownerless", expect_ownerless},
     {"retracted", expect_retracted},
     {"facts", expect_facts},

@@ -816,12 +816,12 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
 
 /* ---- the event "case.act" ----------------------------------------------------------------- */
 
-/* Checks whether the requested action on a case is "pause", "resume" or "remind". These affect the
- * case's clock and not its workflow state. */
+/* Checks whether the requested action on a case is "pause", "resume", "remind" or "opened". These
+ * affect the case's clocks and not its workflow state. */
 static bool is_of_clock(const struct sw_case_act_event *request)
 {
     return sw_str_is(request->act, "pause") || sw_str_is(request->act, "resume") ||
-           sw_str_is(request->act, "remind");
+           sw_str_is(request->act, "remind") || sw_str_is(request->act, "opened");
 }
 
 /* Checks whether the input's author may act as this cadre. A feed acts as the cadre whom
@@ -953,7 +953,8 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
                          : name_household(e, index, &a, request.household);
         if (e->ctx.why != SW_ACCEPTED)
             return SW_VERDICT_REJECTED;
-        sw_ladder_acknowledge(e, index, a.by, NULL);
+        if (!sw_str_is(request.act, "opened"))
+            sw_ladder_acknowledge(e, index, a.by, NULL);
         sw_history_note(&e->registry.keys, request.key, sw_event_content(&e->registry, env));
         return SW_VERDICT_ACCEPTED;
     }

@@ -152,9 +152,9 @@ bool sw_case_has_outgrown_visit(const struct sw_engine *e, const struct sw_case 
 /* Sets the case's deadline and timer from its duties. No other function sets either. An open case
  * without a reminder ahead gets a timer that reports its wait after some working days. */
 void sw_clock_update(struct sw_engine *e, uint32_t index);
-/* Applies a "case.act" event that pauses or resumes the clock, or reminds the owner. `roles` is the
- * result of sw_case_roles() for the sender. Returns SW_ACCEPTED, or a refusal with its text in the
- * context. */
+/* Applies a "case.act" event that pauses or resumes the clock, reminds the owner, or says that a
+ * person has opened the case's page. `roles` is the result of sw_case_roles() for the sender.
+ * Returns SW_ACCEPTED, or a refusal with its text in the context. */
 enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
                              const struct sw_case_act_event *request, uint8_t roles);
 

@@ -13,7 +13,7 @@ static struct sw_login login_of(struct sw_request *r)
         .call = r->call,
         .now = r->now,
         .secret = sw_cookie(r, SESSION_COOKIE),
-        .is_background = sw_exchange_get(r->x, "X-Background").n > 0,
+        .is_background = r->call->is_background,
         .viewer = &r->viewer,
     };
 }

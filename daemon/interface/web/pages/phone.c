@@ -40,7 +40,7 @@ enum sw_status sw_get_case(struct sw_request *r)
 {
     r->page = "phone/case.html";
     r->is_cacheable = true;
-    return sw_case_page_put(r->call, sw_number(r->rest), false);
+    return sw_case_page_open(r->call, false);
 }
 
 /* Handles GET /story/NUMBER, the timeline of a case. It is a separate page because the timeline

@@ -64,6 +64,7 @@ struct sw_request *sw_request_new(struct sw_pages *p, struct sw_call *call, stru
 
     *r = (struct sw_request){.pages = p, .call = call, .x = x, .status = 200};
     r->path = text_of(r, in->path);
+    call->is_background = sw_exchange_get(x, "X-Background").n > 0;
     r->form = sw_arena_str(&call->arena, in->body.n > 0 ? in->body : in->query);
     r->etags = text_of(r, sw_exchange_get(x, "If-None-Match"));
     r->wants_json = sw_str_is(sw_exchange_get(x, "Accept"), "application/json");

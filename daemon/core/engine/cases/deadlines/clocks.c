@@ -370,6 +370,13 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
 {
     bool pauses = sw_str_is(request->act, "pause");
 
+    if (sw_str_is(request->act, "opened")) {
+        const uint32_t cadre = sw_intern_find(&e->registry.cadre_id, request->by);
+
+        if (sw_is_on_ladder(e, index, cadre))
+            sw_ladder_acknowledge(e, index, cadre, "打开了这一件的网页");
+        return SW_ACCEPTED;
+    }
     if (sw_str_is(request->act, "remind"))
         return remind_by_hand(e, index, request->by);
     if (request->reason.n == 0 || (pauses && request->until == SW_DAY_NEVER)) {

@@ -20,13 +20,15 @@ bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice 
 }
 
 /* Returns the last day after the case's deadline on which a text named it to the supervisor's
- * present phone, or 0. */
+ * present phone, or 0. The texts of its ladder do not say that it is overdue, and do not count. */
 static sw_day last_named(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_sent *s = sw_sent_at(e, n->sent.message, 0);
+    const struct sw_case *c = sw_case_at(e, n->index);
+    const sw_time after = c->ladder.stepped > c->due ? c->ladder.stepped : c->due;
 
     return s != NULL && s->phone == e->registry.cadre[n->to].phone &&
-                   s->day > sw_local_day(e, sw_case_at(e, n->index)->due)
+                   s->day > sw_local_day(e, after)
                ? s->day
                : 0;
 }

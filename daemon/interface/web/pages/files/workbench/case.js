@@ -1,7 +1,7 @@
 // case.js - one case: its stage, what to do next and its timeline.
 import { html, useState } from './view.js';
 import { isSupervising, offersOf } from './answers.js';
-import { printPath, finalOutcome, handlerOf, waited } from './handling.js';
+import { acknowledgementOf, printPath, finalOutcome, handlerOf, waited } from './handling.js';
 import { act, me, useData } from './data.js';
 import { Action, Card, Income, Level, Phone, loaded, table } from './components.js';
 import { IncomeCourse, Requirements, metCount } from './exit.js';
@@ -184,6 +184,7 @@ const Head = ({ c }) => html`
             >`,
         '帮扶责任人': assignedNames(c),
         [c.closed_on ? '最后承办人' : '承办人']: handlerOf(c) || tag('没有', 'bad'),
+        '红色预警': acknowledgementOf(c),
         '办理时限':
           c.time_left &&
           html`${monthDay(c.due)} ${weekday(c.due)}${c.time_left.is_provisional && '（暂定）'}

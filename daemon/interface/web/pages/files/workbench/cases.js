@@ -232,6 +232,7 @@ export function Cases({ at, go, map }) {
         approval: '待我审批',
         mine: '我负责的',
         unverified: '未核查',
+        unacknowledged: '红色尚未确认',
         waiting: '红色待核实、困难户待帮扶',
         late: '已逾期',
         ownerless: '无人负责',

@@ -55,11 +55,24 @@ export const subjectOf = c => html`
   ${c.household && c.area && html`<small class="below">${c.area.full_name}</small>`}
 `;
 
+/**
+ * Says who has acknowledged a red alert, or who is tried next.
+ * @param {Schema<'Case'>} c
+ */
+export function acknowledgementOf(c) {
+  if (c.acknowledged_by) return `${c.acknowledged_by.name}已确认知道`;
+  if (!c.is_unacknowledged) return '';
+  const next = (c.next_to_try || []).map(person => person.name).join('、');
+  const when = c.next_try_at && `${monthDay(c.next_try_at)} ${c.next_try_at.slice(11, 16)}`;
+  return html`<span class="bad">尚未确认${next && `，${when} 联系${next}`}</span>`;
+}
+
 /** @param {ListedCase} c */
 export const progressOf = c => html`
   <span class=${c.is_held && toneOf(c.level) === 0 && 'bad'}>
     ${c.rank ? `排队第${c.rank}` : c.is_held ? '等待发送' : finalOutcome(c) || c.state.label}
   </span>
+  ${acknowledgementOf(c) && html`<small class="below">${acknowledgementOf(c)}</small>`}
 `;
 
 /** @param {ListedCase} c */
