@@ -46,10 +46,12 @@ static void use_gateway(const struct sw_gateways *g, const struct sw_gateway *gw
         {.end = SW_HTTP_ANSWERED, .status = 503},
         {.end = SW_HTTP_UNKNOWN, .error = "gone"},
     };
-    struct sw_message_row m = {.id = SW_STR("1-0"),
-                               .to = sw_gateway_is_sms(gw) ? SW_STR("13800138000") : SW_STR(""),
-                               .body = SW_STR("{\"a\":[1,\"守\"]}"),
-                               .form = SW_STR("login\037code=1\037name=守")};
+    struct sw_message_row m = {
+        .id = SW_STR("1-0"),
+        .kind = sw_str(sw_gateway_kind(gw) == SW_GATEWAY_VOICE ? "call" : "alert"),
+        .to = sw_gateway_kind(gw) != SW_GATEWAY_WEBHOOK ? SW_STR("13800138000") : SW_STR(""),
+        .body = SW_STR("{\"a\":[1,\"守\"]}"),
+        .form = SW_STR("login\037code=1\037name=守")};
     const struct sw_message_row *list = &m;
     struct sw_attempt attempt = {&list, 1, .now = 1, .random = {1}};
     struct sw_inbound_request call = {.method = SW_STR("POST"),

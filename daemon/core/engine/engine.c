@@ -94,6 +94,7 @@ static enum sw_verdict (*const apply[SW_INPUTS])(struct sw_engine *e, const stru
     [SW_IN_BATCH] = sw_deferral_apply,
     [SW_IN_SET_ASIDE] = sw_set_aside_apply,
     [SW_IN_EMERGENCY] = sw_emergency_apply,
+    [SW_IN_VOICE] = sw_voice_apply,
 };
 
 /* Checks that the kind of input is valid. Events, replies and delivery reports also need a first

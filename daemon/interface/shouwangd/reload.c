@@ -32,6 +32,7 @@ void sw_daemon_use_gateways(struct sw_daemon *d)
     sw_service_secret(d->service, "gateways", secret);
     sw_gateways_derive_path_tokens(d->gateways, sw_str(secret));
     sw_gateways_set_base_url(d->gateways, d->config->pages.address);
+    sw_service_use_voice(d->service, sw_gateways_voice(d->gateways));
     d->api.gateways = d->gateways;
 }
 

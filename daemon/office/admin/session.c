@@ -67,7 +67,7 @@ static void put_unused(const struct sw_result *out, const struct sw_gateways *ga
     for (size_t i = 0; i < sw_gateways_count(gateways); i++) {
         const struct sw_str name = sw_gateway_name(sw_gateway_at(gateways, i));
 
-        if (!sw_gateway_is_used(out->engine, name))
+        if (!sw_gateway_is_used(out->engine, gateways, name))
             SW_PUT(out, TEXT, name);
     }
 }

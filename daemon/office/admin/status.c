@@ -319,7 +319,9 @@ static void put_backup(const struct sw_result *out, const struct sw_api *api)
     FIELD_IF(sw_last_backup(api).is_expected, "backup", OBJECT(backup_type),                       \
              put_backup(&out, api), NULL)                                                          \
     FIELD("gateways", LIST(OBJECT(sw_gateway_type)),                                               \
-          put_all(&out, &sw_gateway_resource, api->outbox), NULL)                                  \
+          put_all(&out, &sw_gateway_resource,                                                      \
+                  &(struct sw_gateway_listing){api->outbox, api->gateways}),                       \
+          NULL)                                                                                    \
     FIELD("endpoints", MAP(OBJECT(endpoint_type)), put_endpoints(&out, api), NULL)
 const struct sw_result_type sw_status_type = {"Status", SW_FIELDS(STATUS)};
 

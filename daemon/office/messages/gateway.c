@@ -48,7 +48,8 @@ static void put_queue(struct sw_listing *l, const void *item)
     const struct sw_gateway_counts *q = (struct sw_gateway_counts *)l->shared + sw_item_index(item);
     const sw_time paused = sw_engine_paused(l->out.engine, q->gateway);
     const sw_time stopped = paused > 0 ? paused : q->down_since;
-    const bool is_used = sw_gateway_is_used(l->out.engine, q->gateway);
+    const struct sw_gateway_listing *of = l->context;
+    const bool is_used = sw_gateway_is_used(l->out.engine, of->gateways, q->gateway);
     const char *state = !q->is_configured ? "unconfigured"
                         : paused > 0      ? "paused"
                         : stopped > 0     ? "down"
@@ -63,7 +64,7 @@ static void each_queue(struct sw_listing *l)
 {
     size_t n;
 
-    l->shared = sw_outbox_count(l->context, &n);
+    l->shared = sw_outbox_count(((const struct sw_gateway_listing *)l->context)->outbox, &n);
     sw_listing_offer_indexes(l, (uint32_t)n);
     free(l->shared);
 }
@@ -77,7 +78,8 @@ const struct sw_resource sw_gateway_resource = {
 
 static enum sw_status gateway_list(struct sw_call *call)
 {
-    return sw_call_list_from(call, call->api->outbox);
+    return sw_call_list_from(call,
+                             &(struct sw_gateway_listing){call->api->outbox, call->api->gateways});
 }
 
 /* ---- setup and pauses --------------------------------------------------------------------- */

@@ -1,5 +1,6 @@
 /* gateway_use.c - finds the gateways that get no message, or cannot carry those that they get. */
 #include "base/text/i18n.h"
+#include "core/engine/notify/tracking/delivery_status.h"
 #include "core/engine/state/state.h"
 #include "core/engine/viewer/viewer.h"
 #include "office/messages/messages.h"
@@ -72,9 +73,11 @@ static bool is_chat_group(const struct sw_engine *e, struct sw_str gateway)
     return false;
 }
 
-bool sw_gateway_is_used(const struct sw_engine *e, struct sw_str gateway)
+bool sw_gateway_is_used(const struct sw_engine *e, const struct sw_gateways *g,
+                        struct sw_str gateway)
 {
-    return is_chat_group(e, gateway) || sw_rules_use_gateway(e->rules, gateway);
+    return sw_str_eq(gateway, sw_gateways_voice(g)) || is_chat_group(e, gateway) ||
+           sw_rules_use_gateway(e->rules, gateway);
 }
 
 /* ---- gateways that cannot carry what they are sent ---------------------------------------- */
@@ -126,7 +129,12 @@ static void check_channel(const struct sw_ruleset *rs, const struct sw_channel *
 {
     const struct sw_place at = {.file = SW_STR("people.yaml")};
 
-    if (gw == NULL ? !sw_str_is(c->gateway, "sms") : !sw_gateway_is_sms(gw))
+    if (gw != NULL && sw_gateway_kind(gw) == SW_GATEWAY_VOICE)
+        sw_diag_add(diag, SW_ERROR, at,
+                    _("channels: %.*s is a voice gateway, which sends no texts; it places calls "
+                      "without being listed"),
+                    SW_STR_ARG(c->gateway));
+    else if (gw == NULL ? !sw_str_is(c->gateway, "sms") : !sw_gateway_is_sms(gw))
         sw_diag_add(diag, SW_ERROR, at,
                     _("channels: the configuration has no gateway %.*s that writes to people"),
                     SW_STR_ARG(c->gateway));
@@ -135,7 +143,7 @@ static void check_channel(const struct sw_ruleset *rs, const struct sw_channel *
                     _("channels: %.*s gives no receipts, so every text would count as lost; "
                       "write receipts: false"),
                     SW_STR_ARG(c->gateway));
-    if (gw != NULL)
+    if (gw != NULL && sw_gateway_kind(gw) != SW_GATEWAY_VOICE)
         check_templates(rs, gw, diag);
 }
 
@@ -159,11 +167,32 @@ static void check_receiver(const struct sw_gateways *g, const struct sw_engine *
                     key, SW_STR_ARG(name));
 }
 
+/* Reports a voice gateway that lacks the template of calls, or that a first one leaves unused. */
+static void check_voice(const struct sw_gateways *g, const struct sw_gateway *gw,
+                        struct sw_diag *diag)
+{
+    const struct sw_str name = sw_gateway_name(gw);
+
+    if (sw_gateway_needs_templates(gw) && sw_gateway_template_id(gw, SW_STR(SW_CALL)).n == 0)
+        sw_diag_add(diag, SW_ERROR, (struct sw_place){0},
+                    _("the gateway %.*s has no template id for %s; `shouwang gateway templates "
+                      "PROFILE` prints the templates to have approved"),
+                    SW_STR_ARG(name), SW_CALL);
+    if (!sw_str_eq(name, sw_gateways_voice(g)))
+        sw_diag_add(diag, SW_WARNING, (struct sw_place){0},
+                    _("only the first voice gateway places calls, so %.*s is not used"),
+                    SW_STR_ARG(name));
+}
+
 void sw_check_gateway_use(const struct sw_ruleset *rs, const struct sw_gateways *g,
                           const struct sw_engine *e, struct sw_diag *diag)
 {
     const struct sw_routing *r = &rs->routing;
 
+    for (size_t i = 0; i < sw_gateways_count(g); i++) {
+        if (sw_gateway_kind(sw_gateway_at(g, i)) == SW_GATEWAY_VOICE)
+            check_voice(g, sw_gateway_at(g, i), diag);
+    }
     for (const struct sw_channel *c = r->channel; c < r->channel + r->n_channels; c++)
         check_channel(rs, c, sw_gateway_find(g, c->gateway), diag);
     for (const struct sw_yaml *y = r->webhooks == NULL ? NULL : r->webhooks->first; y != NULL;

@@ -39,7 +39,13 @@ void sw_import_notifications_put(const struct sw_result *out, uint64_t import);
 
 /* ---- gateways -------------------------------------------------------------------------------- */
 
-/* The gateways with their queues. The context of a listing is the struct sw_outbox. */
+/* The context of a listing of sw_gateway_resource. */
+struct sw_gateway_listing {
+    const struct sw_outbox *outbox;
+    const struct sw_gateways *gateways;
+};
+
+/* The gateways with their queues. */
 extern const struct sw_resource sw_gateway_resource;
 extern const struct sw_result_type sw_gateway_type;
 
@@ -48,8 +54,10 @@ const struct sw_gateway *sw_call_gateway(struct sw_call *call, const struct sw_g
 
 /* Checks whether a gateway is a channel or webhook in people.yaml, or takes a feed's `answers`. */
 bool sw_rules_use_gateway(const struct sw_ruleset *rules, struct sw_str gateway);
-/* Checks whether the rules use a gateway, or it is the chat group of a post that gets messages. */
-bool sw_gateway_is_used(const struct sw_engine *e, struct sw_str gateway);
+/* Checks whether the rules use a gateway of `g`, or it places the calls, or it is the chat group of
+ * a post that gets messages. */
+bool sw_gateway_is_used(const struct sw_engine *e, const struct sw_gateways *g,
+                        struct sw_str gateway);
 /* Checks whether a route in people.yaml sends alerts or escalations to the role with this label. */
 bool sw_role_gets_alerts(const struct sw_ruleset *rules, struct sw_str label);
 /* Adds an error to `diag` for each gateway that cannot carry what the rules route to it. The

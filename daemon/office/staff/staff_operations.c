@@ -470,7 +470,7 @@ static void put_chat_groups(struct sw_call *call)
     for (size_t i = 0; i < sw_gateways_count(call->api->gateways); i++) {
         const struct sw_gateway *gateway = sw_gateway_at(call->api->gateways, i);
 
-        if (!sw_gateway_is_sms(gateway))
+        if (sw_gateway_kind(gateway) == SW_GATEWAY_WEBHOOK)
             SW_PUT(sw_call_result(call), TEXT, sw_gateway_name(gateway));
     }
 }
@@ -529,7 +529,7 @@ static void check_chat_group(struct form *f, const struct posts *old, const stru
         if (sw_str_eq(old->at[i].role, p->role) && sw_str_eq(old->at[i].gateway, p->gateway))
             return;
     }
-    if (gateway == NULL || sw_gateway_is_sms(gateway))
+    if (gateway == NULL || sw_gateway_kind(gateway) != SW_GATEWAY_WEBHOOK)
         FAIL(f, SW_STATUS_INVALID, _("no chat group called %.*s is configured"),
              SW_STR_ARG(p->gateway));
     if (!sw_role_gets_alerts(sw_call_rules(f->call), p->role))

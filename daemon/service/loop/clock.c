@@ -12,6 +12,7 @@
  * If the engine has missed more than GAP, an outage is logged first. Notifications that fell due
  * during the outage are sent when it ends. */
 #include "base/os/log.h"
+#include "core/engine/notify/tracking/delivery_status.h"
 #include "service_internal.h"
 
 #define HOUR (3600 * SW_SECOND)
@@ -150,6 +151,19 @@ static bool follow_outage(struct sw_service *p, sw_time now, bool is_out)
     return true;
 }
 
+void sw_service_use_voice(struct sw_service *p, struct sw_str gateway)
+{
+    snprintf(p->voice, sizeof(p->voice), "%.*s", SW_STR_ARG(gateway));
+}
+
+/* Logs a change of the gateway that places calls, so that a replay comes to the same decisions. */
+static void follow_voice(struct sw_service *p, sw_time now)
+{
+    if (sw_engine_day(p->engine) != SW_DAY_NEVER &&
+        !sw_str_is(sw_engine_voice(p->engine), p->voice))
+        sw_service_apply_own(p, SW_IN_VOICE, now, sw_str(p->voice));
+}
+
 bool sw_service_catch_up(struct sw_service *p, sw_time now)
 {
     const struct sw_zone *zone = sw_ruleset_schema(sw_engine_rules(p->engine))->zone;
@@ -157,6 +171,7 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now)
 
     if (sw_engine_next_moment(p->engine) < now - GAP)
         follow_outage(p, now, true);
+    follow_voice(p, now);
     for (;;) {
         bool first = sw_engine_day(p->engine) == SW_DAY_NEVER;
         sw_time next =

@@ -249,6 +249,8 @@ sw_time sw_service_leap(const struct sw_service *p);
 /* Accepts the system clock as correct, on a person's confirmation, and starts catching up with
  * it. */
 void sw_service_confirm_clock(struct sw_service *p);
+/* Names the gateway that places calls, or none if `gateway` is empty. The name is copied. */
+void sw_service_use_voice(struct sw_service *p, struct sw_str gateway);
 /* Allows messages to be sent again after the database was restored from a backup, which holds them
  * back. Does nothing if they are not being held. */
 void sw_service_release(struct sw_service *p);

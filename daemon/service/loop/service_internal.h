@@ -113,6 +113,7 @@ struct sw_service {
     struct sw_lease lease;
     struct sw_writer *writer;
     struct sw_engine *engine;
+    char voice[64];                /* the name of the gateway that places calls, or empty */
     struct sw_ruleset *next_rules; /* ruleset to activate before the next input, or NULL */
     /* the record of who activates the waiting ruleset `next_rules`, and why */
     struct sw_activation next;

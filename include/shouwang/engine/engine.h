@@ -54,6 +54,8 @@ enum sw_input_kind {
     /* A refused event may be an emergency. The body is "KEY SUBJECT CAUSE", of which the first two
      * are hashes; see emergency.h. */
     SW_IN_EMERGENCY,
+    /* Another gateway places the calls. The body is its name, or empty if there is none. */
+    SW_IN_VOICE,
     SW_INPUTS
 };
 

@@ -18,13 +18,18 @@ void do_gateway(struct play *p, struct sw_str *word, size_t n)
     static const char *const modes[] = {"silent", "delivers", "lossy", "fails"};
 
     (void)n;
+    if (sw_str_is(word[1], "voice") || sw_str_is(word[1], "voiceless")) {
+        p->has_voice = sw_str_is(word[1], "voice");
+        sw_service_use_voice(p->service, sw_str(p->has_voice ? "voice" : ""));
+        return;
+    }
     for (size_t i = 0; i < SW_COUNTOF(modes); i++) {
         if (sw_str_is(word[1], modes[i])) {
             p->gateway = (enum gateway_mode)i;
             return;
         }
     }
-    bail(p, "a gateway is silent, delivers, is lossy or fails");
+    bail(p, "a gateway is silent, delivers, is lossy or fails; or write voice or voiceless");
 }
 
 void report_deliveries(struct play *p)

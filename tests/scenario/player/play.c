@@ -134,6 +134,7 @@ void load_service(struct play *p)
     p->shortened_in = 0;
     if (sw_service_open(&p->service, &conf, &err) != SW_OK)
         bail(p, err.text);
+    sw_service_use_voice(p->service, sw_str(p->has_voice ? "voice" : ""));
 }
 
 void open_service(struct play *p)

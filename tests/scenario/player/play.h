@@ -51,6 +51,7 @@ struct play {
     /* the first day of the month in which this service had a retention period shortened, or 0 */
     sw_day shortened_in;
     enum gateway_mode gateway;
+    bool has_voice;                 /* the county has a gateway `voice` that places calls */
     size_t n_reported, n_backed_up; /* counts of `sent`: reported; in the newest backup */
     bool is_on_postgres;
     bool is_upgraded;       /* another program has taken over the database */

@@ -151,7 +151,7 @@ static void send_to_chat_group(struct sw_engine *e, const struct sw_notice *firs
 
     sw_send_text(e, first->to, sw_bundled_notice(e, g, 0)->index,
                  sw_is_correction(first->kind) ? sw_notice_kinds[first->kind] : "many",
-                 many_event(e, first, g));
+                 sw_with_mentions(e, many_event(e, first, g), g));
     for (size_t i = 1; i < g->n; i++)
         sw_message_add_case(e, sw_bundled_notice(e, g, i)->index);
     for (size_t i = 0; i < g->n; i++)

@@ -65,6 +65,7 @@ void sw_notify_walk(struct sw_walk *w, struct sw_notify *m)
     WALK_FIELD(w, m->early_refs);
     WALK_ROWS(w, m->pauses);
     WALK_ROWS(w, m->phones);
+    WALK_FIELD(w, m->voice);
 }
 
 /* ---- persisted rows ----------------------------------------------------------------------- */
@@ -116,7 +117,9 @@ void sw_notify_copy_county_row(struct sw_notify *m, struct sw_county_row *row, b
 void sw_notify_clear(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
+    char voice[sizeof(m->voice)];
 
+    memcpy(voice, m->voice, sizeof(voice));
     free_tables(m);
     *m = (struct sw_notify){.restored = m->restored,
                             .count_at = m->count_at,
@@ -126,6 +129,7 @@ void sw_notify_clear(struct sw_engine *e)
                             .weekly_area = m->weekly_area,
                             .ownerless = m->ownerless,
                             .owners_changed = m->owners_changed};
+    memcpy(m->voice, voice, sizeof(voice));
 }
 
 void sw_notify_restore_timers(struct sw_engine *e)

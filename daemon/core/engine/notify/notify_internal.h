@@ -23,7 +23,8 @@ struct sw_receiver {
     uint16_t in_day;     /* how many texts about cases the receiver was sent on `day` */
     /* the receiver has been sent the daily digest of overdue cases on `day` */
     bool had_overdue;
-    sw_day weekly_on; /* the day of the last weekly text; 0 if there was none */
+    bool is_redialled; /* the last call was missed, and the next one repeats it */
+    sw_day weekly_on;  /* the day of the last weekly text; 0 if there was none */
     struct sw_sms_exchange exchange;
     /* the index of the first notice in the receiver's list, or SW_NONE */
     uint32_t first;
@@ -130,6 +131,8 @@ struct sw_notify {
     SW_ROWS(struct sw_pause) pauses;
     /* the delivery records of cadres' phones, in ascending order of `phone` */
     SW_ROWS(struct sw_phone) phones;
+    /* The name of the gateway that places calls, or empty. It is a fact, and so is replayed. */
+    char voice[64];
 };
 
 /* Checks whether a kind of notice comes before any order to visit: a question or an advisory. */
@@ -376,6 +379,10 @@ void sw_send_notice(struct sw_engine *e, const struct sw_notice *n);
 /* Sends a ready-made text about the case `index`, or SW_NONE, to the cadre or chat group `to`. */
 void sw_send_text(struct sw_engine *e, uint32_t to, uint32_t index, const char *kind,
                   struct sw_str text);
+/* Returns the event for a chat group, packed with the phones of those who handle the cases of `b`.
+ * A chat robot mentions them, and the event itself stays without. */
+struct sw_str sw_with_mentions(struct sw_engine *e, struct sw_str event,
+                               const struct sw_notice_bundle *b);
 /* Creates a message that delivers `body`, an event about the case `index`, to another computer
  * system through the named gateway. */
 void sw_send_event(struct sw_engine *e, uint32_t index, const char *kind, struct sw_str gateway,

@@ -84,6 +84,7 @@ static const struct sw_member sent_columns[] = {
     SENT("segments", segments, IS_INT),
     SENT("needs_number", needs_number, IS_INT),
     SENT("is_answered", is_answered, IS_INT),
+    SENT("call_part", call, IS_INT),
     SENT("lost_at", lost_at, IS_TIME),
 };
 
@@ -122,6 +123,7 @@ static const struct sw_member receiver_columns[] = {
     RECEIVER("replied_at", exchange.replied_at, IS_TIME),
     RECEIVER("last_reply", exchange.last_reply, IS_INT),
     RECEIVER("responses", exchange.responses, IS_HASHES | IN_CLEAR),
+    RECEIVER("is_redialled", is_redialled, IS_INT),
     RECEIVER("reminded_at", reminded_at, IS_TIME),
     RECEIVER("called_at", called_at, IS_TIME),
 };

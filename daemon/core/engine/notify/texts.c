@@ -12,6 +12,8 @@
 
 #define ANSWER_LIFETIME (86400 * SW_SECOND)
 
+enum { MENTIONS_MAX = 20 };
+
 /* ---- chat groups -------------------------------------------------------------------------- */
 
 /* Checks whether a hit before hit `i` is a cause with the same SMS wording. Different rules may
@@ -91,6 +93,34 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
     return sw_webhook_end(e, &hook);
 }
 
+struct sw_str sw_with_mentions(struct sw_engine *e, struct sw_str event,
+                               const struct sw_notice_bundle *b)
+{
+    uint32_t phones[MENTIONS_MAX];
+    struct sw_buf packed = {0};
+    size_t n = 0;
+
+    for (size_t i = 0; i < b->n && n < MENTIONS_MAX; i++) {
+        const struct sw_notice *notice = sw_bundled_notice(e, b, i);
+        const uint32_t owner = sw_case_at(e, notice->index)->acting;
+        size_t k = 0;
+
+        if (owner == SW_NONE || sw_is_correction(notice->kind) || notice->kind == NOTICE_ENDED)
+            continue;
+        phones[n] = e->registry.cadre[owner].phone;
+        while (phones[k] != phones[n])
+            k++;
+        n += k == n && phones[n] != SW_NONE;
+    }
+    if (n == 0)
+        return event;
+    sw_text_pack(event, SW_STR("team"), &packed);
+    for (size_t i = 0; i < n; i++)
+        sw_buf_printf(&packed, "%c" SW_MENTION "=%.*s", SW_FIELD_MARK,
+                      SW_STR_ARG(sw_registry_text(&e->registry, phones[i])));
+    return sw_buf_move(&packed, &e->arena);
+}
+
 /* ---- messages ----------------------------------------------------------------------------- */
 
 /* Returns a message's priority in the outbox. Reminders and similar kinds get the lowest, even if
@@ -144,6 +174,10 @@ void sw_send(struct sw_engine *e, struct sw_message_row m, sw_time lifetime)
 {
     if (e->ctx.backfill)
         return;
+    if (sw_str_is(m.kind, SW_CALL)) { /* calls.c follows it */
+        queue_message(e, &m, lifetime);
+        return;
+    }
     introduce(e, m);
     queue_message(e, &m, lifetime);
     sw_channel_begin(e, &m);
@@ -191,9 +225,13 @@ void sw_send_notice(struct sw_engine *e, const struct sw_notice *n)
         sw_confirmation_send(e, n->to);
     } else if (n->kind == NOTICE_STORM) {
         sw_storm_report_send(e, n);
-    } else if (n->index == SW_NONE || (n->to & TEAM_BIT) != 0) {
+    } else if (n->index == SW_NONE) {
+        sw_send_text(e, n->to, n->index, kind, sw_str(n->text));
+    } else if ((n->to & TEAM_BIT) != 0) {
+        struct sw_due only = {.who = (uint64_t)(n - e->notify->notices.at)};
+
         sw_send_text(e, n->to, n->index, kind,
-                     n->index == SW_NONE ? sw_str(n->text) : event_text(e, n));
+                     sw_with_mentions(e, event_text(e, n), &(struct sw_notice_bundle){&only, 1}));
     } else {
         const struct sw_text_entry entry = sw_notice_entry(e, n);
 

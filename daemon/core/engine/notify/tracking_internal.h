@@ -68,6 +68,17 @@ void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m);
  * channel will be tried, so that its receiver may still be reached. */
 bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_status status);
 
+/* ---- calls.c ------------------------------------------------------------------------------ */
+
+/* Calls the cadre about `n` unacknowledged cases, and sends a text about those of which they have
+ * none. Returns false, and does nothing, if the county cannot place calls. */
+bool sw_call_place(struct sw_engine *e, uint32_t cadre, const uint32_t *index, size_t n);
+/* Checks whether a case of the call `id` is still unacknowledged. */
+bool sw_call_is_needed(const struct sw_engine *e, int64_t id);
+/* Reacts to a new delivery status of a call. `is_first` says that it had none before. */
+void sw_call_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_status status,
+                       bool is_first);
+
 /* ---- phones.c -------------------------------------------------------------------------------- */
 
 /* Updates the delivery record of a cadre's phone with a new delivery status; `detail` is the

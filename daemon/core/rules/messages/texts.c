@@ -46,14 +46,15 @@ void sw_wording_fill(struct sw_str wording, const struct sw_pair *pairs, size_t 
     sw_buf_str(out, fixed);
 }
 
-/* Appends the signature and the filled-in wording. */
+/* Appends the signature, which a call lacks, and the filled-in wording. */
 static void put_sentence(const struct sw_ruleset *rs, struct sw_str signature,
                          struct sw_str wording, const struct sw_pair *pairs, size_t n,
                          struct sw_buf *out)
 {
     const size_t before = out->n;
 
-    sw_buf_printf(out, "【%.*s】", SW_STR_ARG(signature));
+    if (signature.n > 0)
+        sw_buf_printf(out, "【%.*s】", SW_STR_ARG(signature));
     sw_wording_fill(wording, pairs, n, out);
     sw_reword(rs, out, before);
 }
@@ -61,7 +62,8 @@ static void put_sentence(const struct sw_ruleset *rs, struct sw_str signature,
 void sw_text_put(const struct sw_ruleset *rs, struct sw_str signature, enum sw_template which,
                  const struct sw_pair *pairs, size_t n, struct sw_buf *out)
 {
-    put_sentence(rs, signature, rs->wording.text[which], pairs, n, out);
+    put_sentence(rs, which == TEXT_CALL ? SW_STR("") : signature, rs->wording.text[which], pairs, n,
+                 out);
     sw_text_put_form(which, pairs, n, out);
 }
 
@@ -213,7 +215,7 @@ void sw_message_text_sample(const struct sw_ruleset *rs, const char *name, struc
     if (sw_str_is(trial.wording.text[TEXT_SIGNATURE], SW_USUAL_SIGNATURE))
         trial.wording.text[TEXT_SIGNATURE] = SW_STR("某某县农业农村局"); /* as it will be derived */
     trial.wording.text[which] = draft;
-    put_sentence(&trial, trial.wording.text[TEXT_SIGNATURE],
+    put_sentence(&trial, which == TEXT_CALL ? SW_STR("") : trial.wording.text[TEXT_SIGNATURE],
                  trial.wording.text[which == TEXT_SIGNATURE ? TEXT_VISIT1 : which], pairs,
                  SW_COUNTOF(pairs), out);
 }
@@ -237,8 +239,9 @@ bool sw_message_text_at(const struct sw_ruleset *rs, size_t i, struct sw_message
                                     .title = title_of(key),
                                     .text = rs->wording.text[i],
                                     .usual = sw_str(key->usual),
-                                    .needs_approval = i != TEXT_SIGNATURE && i < TEXT_TEAM &&
-                                                      rs->wording.text[i].n > 0};
+                                    .needs_approval = i != TEXT_SIGNATURE && i < TEXT_CALL &&
+                                                      rs->wording.text[i].n > 0,
+                                    .is_spoken = i == TEXT_CALL};
     if (sw_text_carrier((enum sw_template)i) != NULL)
         out->carrier = sw_text_key(sw_text_carrier((enum sw_template)i)->by)->name;
     return true;

@@ -36,6 +36,7 @@ enum sw_template {
     TEXT_ACCOUNT,
     TEXT_FAMILY,
     TEXT_LOGIN,
+    TEXT_CALL, /* spoken, and so approved by the provider of calls */
     TEXT_TEAM, /* This and the next go to chat groups, and need no approval. */
     TEXT_TEAM_OVER,
     TEXTS
@@ -95,6 +96,7 @@ struct sw_message_text {
     struct sw_str text;  /* the wording in force, with its {{fields}} */
     struct sw_str usual; /* the wording that applies if messages.yaml has none */
     bool needs_approval; /* it is sent as an SMS, so a provider must have approved it */
+    bool is_spoken;      /* it is the template of calls, which no SMS provider needs */
     const char *carrier; /* the template that is sent until then, or NULL */
 };
 

@@ -5,6 +5,7 @@
 #include "api/output/local_time.h"
 #include "base/os/clock.h"
 #include "base/text/message_form.h"
+#include "core/engine/notify/tracking/delivery_status.h"
 #include "core/model/events/cloudevent.h"
 #include "core/rules/messages/texts.h"
 #include "core/rules/term.h"
@@ -23,6 +24,16 @@ struct trial {
     struct sw_str ref; /* what the gateway's delivery reports call the message */
     bool is_done, is_accepted, is_delivered, is_answered;
 };
+
+static bool is_call(const struct trial *trial)
+{
+    return sw_gateway_kind(trial->gateway) == SW_GATEWAY_VOICE;
+}
+
+static bool needs_phone(const struct trial *trial)
+{
+    return sw_gateway_kind(trial->gateway) != SW_GATEWAY_WEBHOOK;
+}
 
 /* Loads the gateways from the configuration file and prints their diagnostics to stderr. Returns
  * NULL if they cannot be used. The caller frees them with sw_gateways_free(). */
@@ -53,6 +64,8 @@ static struct sw_str test_body(const struct trial *trial, sw_time now)
     struct sw_buf body = {0};
     struct sw_jw w = {.out = &body};
 
+    if (is_call(trial))
+        return SW_STR("这是守望的测试电话。听到了请按1。");
     if (sw_gateway_is_sms(trial->gateway))
         return sw_arena_printf(
             &call->arena,
@@ -66,6 +79,18 @@ static struct sw_str test_body(const struct trial *trial, sw_time now)
     sw_jw_member(&w, "text", text);
     sw_cloudevent_end(&w);
     return sw_buf_move(&body, &call->arena);
+}
+
+/* Returns the form of the test message. A provider of templates can send or speak no other text
+ * than an approved one. */
+static struct sw_str test_form(const struct trial *trial)
+{
+    struct sw_arena *arena = &trial->call->arena;
+
+    if (is_call(trial))
+        return sw_arena_printf(arena, SW_CALL "%cplace=测试村%cname=测试户%ccount=1", SW_FIELD_MARK,
+                               SW_FIELD_MARK, SW_FIELD_MARK);
+    return sw_arena_printf(arena, "login%ccode=%s", SW_FIELD_MARK, trial->code.p);
 }
 
 static void on_test_done(void *ctx, const struct sw_outcome *outcome)
@@ -86,7 +111,10 @@ static void on_test_done(void *ctx, const struct sw_outcome *outcome)
     struct sw_str response = sw_str_trim(
         sw_safe_text(trial->gateway, &call->arena, outcome->response_body, RESPONSE_SHOWN));
 
-    fprintf(call->text, _("sending          %s (%.*s%s%.*s)\n"), _(meanings[outcome->answer]),
+    fprintf(call->text, _("sending          %s (%.*s%s%.*s)\n"),
+            is_call(trial) && outcome->answer != SW_ANSWER_ACCEPTED
+                ? _("not accepted: a text would go in place of the call")
+                : _(meanings[outcome->answer]),
             SW_STR_ARG(outcome->detail), response.n > 0 ? ": " : "", SW_STR_ARG(response));
     trial->ref = outcome->ref.n > 0 ? sw_arena_str(&call->arena, outcome->ref) : trial->id;
     trial->is_accepted = outcome->answer == SW_ANSWER_ACCEPTED;
@@ -97,16 +125,15 @@ static void send_test(struct trial *trial, const struct sw_gateways *all)
 {
     struct sw_call *call = trial->call;
     const sw_time now = sw_realtime() / SW_SECOND * SW_SECOND;
-    const struct sw_message_row *message = &(struct sw_message_row){
-        .id = trial->id,
-        .kind = SW_STR("test"),
-        .gateway = sw_gateway_name(trial->gateway),
-        .to = sw_gateway_is_sms(trial->gateway) ? trial->phone : SW_STR(""),
-        .body = test_body(trial, now),
-        /* A provider of templates can send no other text than an approved one. */
-        .form = sw_arena_printf(&call->arena, "login%ccode=%s", SW_FIELD_MARK, trial->code.p),
-        .created = now,
-        .expires = now + SW_SECOND};
+    const struct sw_message_row *message =
+        &(struct sw_message_row){.id = trial->id,
+                                 .kind = sw_str(is_call(trial) ? SW_CALL : "test"),
+                                 .gateway = sw_gateway_name(trial->gateway),
+                                 .to = needs_phone(trial) ? trial->phone : SW_STR(""),
+                                 .body = test_body(trial, now),
+                                 .form = test_form(trial),
+                                 .created = now,
+                                 .expires = now + SW_SECOND};
     struct ev_loop *loop = ev_loop_new(EVFLAG_AUTO);
     struct sw_http *http = sw_http_new(loop, call->config->ca_file);
     struct sw_sender *sender = sw_sender_new(loop, http, NULL, NULL);
@@ -218,6 +245,58 @@ static bool await_return(struct trial *trial, int64_t seconds)
     return has_reports == trial->is_delivered && has_replies == trial->is_answered;
 }
 
+/* Reads what is known of the call. Prints its result and returns true, if it was not picked up. */
+static bool is_call_missed(struct trial *trial)
+{
+    const struct sw_json *report = heard(trial->call, trial->ref);
+    const struct sw_str name = sw_json_text(sw_json_get(report, "status"), "name");
+    const enum sw_delivery_status status = sw_delivery_status_parse(name);
+
+    trial->is_answered = status == SW_DELIVERY_ACKNOWLEDGED;
+    trial->is_delivered |= trial->is_answered || status == SW_DELIVERY_DELIVERED;
+    if (status != SW_DELIVERY_BUSY && status != SW_DELIVERY_UNANSWERED &&
+        status != SW_DELIVERY_FAILED)
+        return false;
+    fprintf(trial->call->text, _("call             NOT PICKED UP: %.*s %.*s\n"), SW_STR_ARG(name),
+            SW_STR_ARG(sw_json_text(report, "detail")));
+    return true;
+}
+
+/* Waits for the result of the call and for its key, and prints each step. Returns true if all
+ * succeed that the gateway can report. */
+static bool await_key(struct trial *trial, int64_t seconds)
+{
+    FILE *out = trial->call->text;
+    const bool has_keys = sw_gateway_has_keys(trial->gateway);
+    const bool *is_over = has_keys ? &trial->is_answered : &trial->is_delivered;
+    const sw_time start = sw_monotonic();
+
+    if (!sw_gateway_reports_unasked(trial->gateway)) {
+        fprintf(out, _("delivery report  cannot be tested with this gateway\n"));
+        return true;
+    }
+    fprintf(out, "%s", _("                 now pick up that phone, and press 1\n"));
+    while (!*is_over && (sw_monotonic() - start) / SW_SECOND < seconds) {
+        fflush(out);
+        ev_sleep(0.2);
+        if (is_call_missed(trial))
+            return false;
+    }
+    if (!trial->is_delivered) {
+        fprintf(
+            out,
+            _("call             NO RESULT: check that the gateway has the address from `shouwang "
+              "gateway setup`; later, run shouwang gateway heard %s\n"),
+            trial->ref.p);
+        return false;
+    }
+    fprintf(out, _("call             picked up\nkey              %s\n"),
+            trial->is_answered ? _("received")
+            : has_keys         ? _("NONE: a cadre could not acknowledge in the call")
+                               : _("this gateway reports none"));
+    return *is_over;
+}
+
 #define TESTED(FIELD, FIELD_IF)                                                                    \
     FIELD("is_accepted", BOOLEAN, trial->is_accepted, NULL)                                        \
     FIELD("is_delivered", BOOLEAN, trial->is_delivered, NULL)                                      \
@@ -226,8 +305,7 @@ static bool await_return(struct trial *trial, int64_t seconds)
 static void run_test(struct trial *trial, struct sw_gateways *all)
 {
     struct sw_call *call = trial->call;
-    const int64_t seconds =
-        sw_gateway_is_sms(trial->gateway) ? sw_arg_number(call, "wait", WAIT_SECONDS) : 0;
+    const int64_t seconds = needs_phone(trial) ? sw_arg_number(call, "wait", WAIT_SECONDS) : 0;
     const bool is_loaded = adopt_path_token(trial, all);
 
     /* The code differs each time, so that no earlier test's reply counts. */
@@ -237,8 +315,9 @@ static void run_test(struct trial *trial, struct sw_gateways *all)
     if (trial->is_accepted && seconds > 0 && !is_loaded)
         fprintf(call->text, _("delivery report  CANNOT COME: start the daemon, or run `shouwang "
                               "rules reload` if it lacks this gateway\n"));
-    call->exit_code =
-        !trial->is_accepted || (seconds > 0 && !(is_loaded && await_return(trial, seconds)));
+    call->exit_code = !trial->is_accepted ||
+                      (seconds > 0 &&
+                       !(is_loaded && (is_call(trial) ? await_key : await_return)(trial, seconds)));
     SW_PUT_FIELDS(sw_call_result(call), TESTED);
 }
 
@@ -251,7 +330,7 @@ static enum sw_status gateway_test(struct sw_call *call)
 
     if (trial.gateway == NULL)
         status = SW_STATUS_NOT_FOUND;
-    else if (sw_gateway_is_sms(trial.gateway) &&
+    else if (needs_phone(&trial) &&
              (phone.n != PHONE_DIGITS || strspn(phone.p, "0123456789") != PHONE_DIGITS))
         status = sw_call_fail(call, SW_STATUS_INVALID,
                               _("to which phone? give an 11-digit number after the gateway"));
@@ -264,8 +343,8 @@ static enum sw_status gateway_test(struct sw_call *call)
 /* ---- gateway templates -------------------------------------------------------------------- */
 
 /* Returns how the provider's console writes a variable, such as "${NAME}" or "{NUMBER}", or NULL
- * after failing the call. */
-static const char *load_spelling(struct sw_call *call, const char *folder)
+ * after failing the call. Sets *is_voice if the profile places calls. */
+static const char *load_spelling(struct sw_call *call, const char *folder, bool *is_voice)
 {
     const struct sw_str name = sw_arg(call, "profile");
     const char *path = sw_arena_printf(&call->arena, "%s/%s.yaml", folder, name.p).p;
@@ -273,8 +352,10 @@ static const char *load_spelling(struct sw_call *call, const char *folder)
     const struct sw_yaml *root = sw_yaml_load(&call->arena, path, &unreported);
     const struct sw_yaml *spelling =
         sw_yaml_get(sw_yaml_get(sw_yaml_get(root, "limits"), "template_var"), "spelling");
+    const struct sw_yaml *kind = sw_yaml_get(root, "kind");
 
     sw_diag_free(&unreported);
+    *is_voice = kind != NULL && sw_str_is(kind->text, "voice");
     if (spelling == NULL)
         sw_call_fail(call, SW_STATUS_NOT_FOUND,
                      _("%s is no profile of a provider that takes templates; try aliyun, tencent, "
@@ -311,7 +392,8 @@ static struct sw_str for_console(struct sw_call *call, const struct sw_ruleset *
 static enum sw_status gateway_templates(struct sw_call *call)
 {
     const struct sw_config *config = sw_call_config(call);
-    const char *spelling = config == NULL ? NULL : load_spelling(call, config->profiles);
+    bool is_voice = false;
+    const char *spelling = config == NULL ? NULL : load_spelling(call, config->profiles, &is_voice);
     const struct sw_ruleset *rs = spelling == NULL ? NULL : sw_call_compile(call, NULL);
     struct sw_message_text t;
 
@@ -321,15 +403,20 @@ static enum sw_status gateway_templates(struct sw_call *call)
         struct sw_buf sample = {0};
 
         sw_message_text_sample(rs, t.name, t.text, false, &sample);
-        if (t.needs_approval)
+        if (is_voice ? t.is_spoken : t.needs_approval)
             fprintf(call->text, "%s  %.*s\n    %s\n    %s %s\n", t.name, SW_STR_ARG(t.title),
                     for_console(call, rs, t.text, spelling).p, _("for example:"), sample.p);
-        if (t.needs_approval && t.carrier != NULL)
+        if (!is_voice && t.needs_approval && t.carrier != NULL)
             fprintf(call->text, "    %s %s\n", _("sent until this one is approved:"), t.carrier);
         sw_buf_free(&sample);
     }
-    sw_call_note(call, _("Once they are approved, give the gateway their ids, as in `templates: "
-                         "{introduction: ID, visit1: ID, …}`, and run `shouwang config check`."));
+    if (is_voice)
+        sw_call_note(call,
+                     _("Once it is approved, give the gateway its id: `templates: {call: ID}`."));
+    else
+        sw_call_note(call,
+                     _("Once they are approved, give the gateway their ids, as in `templates: "
+                       "{introduction: ID, visit1: ID, …}`, and run `shouwang config check`."));
     return SW_STATUS_OK;
 }
 
@@ -354,11 +441,11 @@ const struct sw_operation cli_gateway_commands[] = {
         .details = N_("The request is built like that of an alert, but bypasses the outbox. For an "
                       "SMS, the daemon must run to receive the delivery report and your reply. "
                       "Exits with 1 if a step fails."),
-        .args = SW_ARGS(
-            SW_ARG_GATEWAY,
-            {"phone", "PHONE", N_("the recipient, for an SMS gateway"), .is_positional = true},
-            {"wait", "SECONDS", N_("how long to wait (default 180); 0 only sends"),
-             .type = SW_ARG_NUMBER}),
+        .args = SW_ARGS(SW_ARG_GATEWAY,
+                        {"phone", "PHONE", N_("the recipient, for an SMS or voice gateway"),
+                         .is_positional = true},
+                        {"wait", "SECONDS", N_("how long to wait (default 180); 0 only sends"),
+                         .type = SW_ARG_NUMBER}),
         .example = "sms 13800138000 --wait 0",
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,

@@ -70,6 +70,7 @@ void sw_ladder_schedule(struct sw_engine *e, struct sw_notice *n)
     const sw_time spaced = sw_receiver_of(e, record)->called_at + SPACING;
     struct sw_notice_bundle b;
     uint32_t *index;
+    bool is_called;
 
     if (spaced > e->now) {
         sw_notice_wait(e, n, WAIT_GROUP, spaced, SW_STR(""));
@@ -81,9 +82,16 @@ void sw_ladder_schedule(struct sw_engine *e, struct sw_notice *n)
     index = SW_ARENA_ARRAY(&e->arena, uint32_t, b.n);
     for (size_t i = 0; i < b.n; i++)
         index[i] = sw_bundled_notice(e, &b, i)->index;
-    sw_ladder_send_text(e, to, index, b.n);
-    for (size_t i = 0; i < b.n; i++)
+    is_called = sw_call_place(e, to, index, b.n);
+    if (!is_called)
+        sw_ladder_send_text(e, to, index, b.n);
+    for (size_t i = 0; i < b.n; i++) {
+        const int64_t last_text = sw_bundled_notice(e, &b, i)->sent.message;
+
         sw_notice_finish(e, sw_bundled_notice(e, &b, i), STEP_SENT, SW_STR(""));
+        if (is_called) /* a call takes the place of no text that is under way */
+            sw_bundled_notice(e, &b, i)->sent.message = last_text;
+    }
 }
 
 /* ---- what becomes of the messages --------------------------------------------------------- */
@@ -109,6 +117,11 @@ static bool has_left(const struct sw_engine *e, int64_t id)
     return s != NULL && s->rank > 0 && s->lost_at == 0;
 }
 
+bool sw_notice_has_left(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return has_left(e, n->sent.message) || has_left(e, n->sent.news);
+}
+
 void sw_acknowledge_sent(struct sw_engine *e, uint32_t phone)
 {
     for (uint32_t cadre = sw_number_cadre(e, phone); cadre != SW_NONE;
@@ -116,8 +129,7 @@ void sw_acknowledge_sent(struct sw_engine *e, uint32_t phone)
         for (uint32_t i = sw_notices_to(e, cadre); i != SW_NONE; i = sw_notice_get(e, i)->next_to) {
             const struct sw_notice *n = sw_notice_get(e, i);
 
-            if (n->index != SW_NONE && n->answers &&
-                (has_left(e, n->sent.message) || has_left(e, n->sent.news)))
+            if (n->index != SW_NONE && n->answers && sw_notice_has_left(e, n))
                 sw_ladder_acknowledge(e, n->index, cadre, "回短信说收到");
         }
     }

@@ -122,11 +122,16 @@ static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
     const enum sw_delivery_status status = sw_delivery_status_parse(state);
     const struct sw_sent *s = sw_sent_at(e, id, 0);
     const uint32_t phone = s->phone;
+    const bool is_call = s->call != CALL_NONE, is_first = s->rank == 0;
     bool is_last, is_lost;
 
     if (sw_delivery_statuses[status].rank <= s->rank)
         return;
     sw_record_delivery_status(e, id, state, detail, SW_STR("gateway"));
+    if (is_call) {
+        sw_call_on_status(e, id, status, is_first);
+        return;
+    }
     is_last = sw_channel_on_status(e, id, status);
     is_lost = is_last && sw_delivery_statuses[status].is_lost;
     if (status == SW_DELIVERY_DELIVERED || status == SW_DELIVERY_READ)

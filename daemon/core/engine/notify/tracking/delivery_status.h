@@ -82,6 +82,9 @@ enum sw_departure {
 enum sw_departure sw_engine_departure(const struct sw_engine *e, const struct sw_message_row *m,
                                       bool may_have_arrived, sw_time now);
 
+/* Returns the name of the gateway that places calls. If it is empty, a ladder sends texts. */
+struct sw_str sw_engine_voice(const struct sw_engine *e);
+
 /* Returns the time since which an operator has paused the gateway, or 0 if it is not paused. */
 sw_time sw_engine_paused(const struct sw_engine *e, struct sw_str gateway);
 /* Returns the number of dead letters: messages that failed on every channel and have not been

@@ -51,6 +51,7 @@ static void message_step(struct sw_engine *e, uint32_t index, const struct sw_me
     const struct sw_registry *r = &e->registry;
     uint32_t cadre = m->to.n > 0 ? sw_registry_phone(r, m->to) : SW_NONE;
     struct sw_str to = masked_phone(e, m->to);
+    const char *way = sw_str_is(m->kind, SW_CALL) ? "电话" : "短信";
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
 
@@ -67,8 +68,8 @@ static void message_step(struct sw_engine *e, uint32_t index, const struct sw_me
         e, index, STEP_MESSAGE, SW_STR("engine"),
         m->to.n == 0 ? sw_arena_printf(&e->arena, "推送→%.*s", SW_STR_ARG(m->gateway))
         : cadre == SW_NONE
-            ? sw_arena_printf(&e->arena, "短信→%.*s：%.*s", SW_STR_ARG(to), SW_STR_ARG(m->body))
-            : sw_arena_printf(&e->arena, "短信→%.*s（%.*s）：%.*s",
+            ? sw_arena_printf(&e->arena, "%s→%.*s：%.*s", way, SW_STR_ARG(to), SW_STR_ARG(m->body))
+            : sw_arena_printf(&e->arena, "%s→%.*s（%.*s）：%.*s", way,
                               SW_STR_ARG(sw_registry_text(r, r->cadre[cadre].name)), SW_STR_ARG(to),
                               SW_STR_ARG(m->body)));
     e->ctx.fx->steps.at[e->ctx.fx->steps.n - 1].data = sw_buf_move(&out, &e->ctx.fx->arena);
@@ -84,7 +85,11 @@ void sw_record_message(struct sw_engine *e, uint32_t index, const struct sw_mess
     if (index != SW_NONE)
         message_step(e, index, m);
     *SW_ADD(e->notify->sent) =
-        (struct sw_sent){.id = sw_sent_id(m->id), .index = index, .phone = phone, .day = e->today};
+        (struct sw_sent){.id = sw_sent_id(m->id),
+                         .index = index,
+                         .phone = phone,
+                         .day = e->today,
+                         .call = sw_str_is(m->kind, SW_CALL) ? CALL_ALONE : CALL_NONE};
     sw_mark_dirty(e, TABLE_SENT, (uint64_t)sw_sent_id(m->id));
 }
 
@@ -169,7 +174,8 @@ void sw_record_delivery_status(struct sw_engine *e, int64_t id, struct sw_str st
         if (s->index == SW_NONE)
             continue;
         status_step(e, s->index, &f, kind->chinese, by);
-        sw_first_alert_note_status(e, s->index, s->phone, u == NULL ? e->now : u->made, status);
+        if (s->call == CALL_NONE)
+            sw_first_alert_note_status(e, s->index, s->phone, u == NULL ? e->now : u->made, status);
     }
     sw_fx_delivery_status(e, &f);
 }

@@ -7,6 +7,10 @@
 
 /* ---- messages ----------------------------------------------------------------------------- */
 
+/* Whether a message is a call, and whether a text about the same case has gone with it or in its
+ * place. The values are stored. */
+enum sw_call_part { CALL_NONE, CALL_ALONE, CALL_WITH_TEXT };
+
 /* Links a message to one of its cases. A message about several cases has one entry for each, in
  * adjacent positions. Entries are deleted after 60 days. */
 struct sw_sent {
@@ -25,6 +29,7 @@ struct sw_sent {
      * message */
     uint16_t segments;
     bool is_answered; /* the receiver has since replied about this case */
+    uint8_t call;     /* enum sw_call_part */
     sw_time lost_at;  /* when the message was lost on its last channel; 0 if it is not lost */
 };
 
@@ -119,6 +124,9 @@ void sw_phones_prune(struct sw_engine *e);
 enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies "gateway.pause" or "gateway.resume". Refuses a command that would change nothing. */
 enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *env);
+
+/* Applies an SW_IN_VOICE input, which is always accepted. */
+enum sw_verdict sw_voice_apply(struct sw_engine *e, const struct sw_input *in);
 
 /* ---- days and timers ---------------------------------------------------------------------- */
 

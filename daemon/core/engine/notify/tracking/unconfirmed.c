@@ -118,6 +118,8 @@ enum sw_departure sw_engine_departure(const struct sw_engine *e, const struct sw
     const struct sw_notice any = {.index = SW_NONE, .place = SW_NONE};
     const bool is_late = now - m->created >= PROMPT;
 
+    if (s != NULL && s->call != CALL_NONE)
+        return sw_call_is_needed(e, s->id) ? SW_DEPART_NOW : SW_DEPART_NEVER;
     if (s != NULL &&
         (is_overtaken(e, s->id, true) || is_needless(e, s->id, may_have_arrived, is_late)))
         return SW_DEPART_NEVER;

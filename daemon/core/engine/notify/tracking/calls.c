@@ -1,0 +1,179 @@
+/* calls.c - the telephone calls of a red alert's ladder, and what follows from their results.
+ *
+ *   key pressed        acknowledges the cases of that call
+ *   busy, unanswered   is dialled once more, as soon as the phone may ring again
+ *   not placed         goes as a text; so does a call of which nobody knows whether it rang
+ *
+ * A call is never a dead letter, and says nothing about whether texts reach its phone. */
+#include "core/engine/notify/kinds_internal.h"
+#include "core/engine/notify/tracking_internal.h"
+
+/* How long a call may wait in the outbox before a text takes its place. */
+#define CALL_LIFETIME (3 * 60 * SW_SECOND)
+
+enum sw_verdict sw_voice_apply(struct sw_engine *e, const struct sw_input *in)
+{
+    memset(e->notify->voice, 0, sizeof(e->notify->voice));
+    snprintf(e->notify->voice, sizeof(e->notify->voice), "%.*s", SW_STR_ARG(in->body));
+    return SW_VERDICT_ACCEPTED;
+}
+
+struct sw_str sw_engine_voice(const struct sw_engine *e)
+{
+    return sw_str(e->notify->voice);
+}
+
+/* Returns the record that holds the calls to a phone, which several cadres may share, for changing.
+ * Returns NULL if no cadre has the phone any more. */
+static struct sw_receiver *edit_callee(struct sw_engine *e, uint32_t phone)
+{
+    const uint32_t cadre = sw_number_cadre(e, phone);
+
+    if (cadre == SW_NONE)
+        return NULL;
+    sw_mark_dirty(e, TABLE_RECEIVER, cadre);
+    return sw_receiver_of(e, cadre);
+}
+
+/* Returns the notice of the person who was called about the case of `s`, or NULL. */
+static struct sw_notice *notice_of_call(const struct sw_engine *e, const struct sw_sent *s)
+{
+    struct sw_notice *n = NULL;
+
+    for (uint32_t cadre = sw_number_cadre(e, s->phone); cadre != SW_NONE && n == NULL;
+         cadre = e->registry.cadre[cadre].next_same_phone)
+        n = sw_notice_of(e, cadre, s->index);
+    return n;
+}
+
+/* Sends a text about the cases of the call `id` that are unacknowledged and have had none with it.
+ * With `only_news`, leaves out those of which the person has an earlier text. */
+static void send_as_text(struct sw_engine *e, int64_t id, bool only_news)
+{
+    const struct sw_notice *first = NULL;
+    struct sw_notice **notices;
+    uint32_t *index;
+    uint32_t all = 0, n = 0;
+
+    while (sw_sent_at(e, id, all) != NULL)
+        all++;
+    index = SW_ARENA_ARRAY(&e->arena, uint32_t, all);
+    notices = SW_ARENA_ARRAY(&e->arena, struct sw_notice *, all);
+    for (uint32_t i = 0; i < all; i++) {
+        struct sw_sent *s = sw_sent_of(e, id, i);
+        struct sw_notice *notice = notice_of_call(e, s);
+
+        if (notice == NULL || s->call == CALL_WITH_TEXT || !sw_is_unacknowledged(e, s->index) ||
+            (only_news && sw_notice_has_left(e, notice)))
+            continue;
+        s->call = CALL_WITH_TEXT;
+        first = first == NULL ? notice : first;
+        notices[n] = notice;
+        index[n++] = s->index;
+    }
+    if (first == NULL)
+        return;
+    sw_mark_dirty(e, TABLE_SENT, (uint64_t)id);
+    sw_ladder_send_text(e, first->to, index, n);
+    for (uint32_t i = 0; i < n; i++) {
+        sw_notice_mark_dirty(e, notices[i]);
+        notices[i]->sent.message = sw_newest_message(e);
+    }
+}
+
+/* ---- placing a call ----------------------------------------------------------------------- */
+
+/* Returns the words of a call. Whoever picks up can hear them, so they give no cause. */
+static struct sw_str words_of(struct sw_engine *e, const uint32_t *index, size_t n)
+{
+    struct sw_text_entry entry = sw_case_entry(e, index[0], SW_STR(""), SW_STR(""));
+
+    entry.form = TEXT_CALL;
+    entry.count = sw_arena_printf(&e->arena, "%zu", n);
+    return sw_entry_text(e, &entry);
+}
+
+bool sw_call_place(struct sw_engine *e, uint32_t cadre, const uint32_t *index, size_t n)
+{
+    const uint32_t phone = e->registry.cadre[cadre].phone;
+
+    if (sw_engine_voice(e).n == 0 || e->ctx.backfill || sw_number_cadre(e, phone) == SW_NONE)
+        return false;
+    /* The phone rings now, even if the engine is still working on an earlier moment. */
+    edit_callee(e, phone)->called_at = e->ctx.received > e->now ? e->ctx.received : e->now;
+    sw_send(e,
+            (struct sw_message_row){.number = sw_case_number(e, index[0]),
+                                    .kind = SW_STR(SW_CALL),
+                                    .gateway = sw_engine_voice(e),
+                                    .to = sw_registry_text(&e->registry, phone),
+                                    .body = words_of(e, index, n),
+                                    .rank = SW_RANK_URGENT},
+            CALL_LIFETIME);
+    for (size_t i = 1; i < n; i++)
+        sw_message_add_case(e, index[i]);
+    /* A listener has neither the number nor the cause, unless a text has brought them. */
+    send_as_text(e, sw_newest_message(e), true);
+    return true;
+}
+
+bool sw_call_is_needed(const struct sw_engine *e, int64_t id)
+{
+    const struct sw_sent *s;
+
+    for (uint32_t i = 0; (s = sw_sent_at(e, id, i)) != NULL; i++) {
+        if (sw_is_unacknowledged(e, s->index))
+            return true;
+    }
+    return false;
+}
+
+/* ---- its result --------------------------------------------------------------------------- */
+
+static void acknowledge(struct sw_engine *e, int64_t id)
+{
+    const struct sw_sent *s;
+
+    for (uint32_t i = 0; (s = sw_sent_at(e, id, i)) != NULL; i++) {
+        const struct sw_notice *n = notice_of_call(e, s);
+
+        if (n != NULL)
+            sw_ladder_acknowledge(e, n->index, n->to, "电话里按键确认");
+    }
+}
+
+static void redial(struct sw_engine *e, int64_t id)
+{
+    const struct sw_sent *s;
+
+    for (uint32_t i = 0; (s = sw_sent_at(e, id, i)) != NULL; i++) {
+        const struct sw_notice *n = notice_of_call(e, s);
+
+        if (n != NULL && sw_is_unacknowledged(e, n->index))
+            sw_case_request_notice(e, n->index, NOTICE_UNACKNOWLEDGED, NOTIFY_CADRE, n->to);
+    }
+}
+
+void sw_call_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_status status,
+                       bool is_first)
+{
+    struct sw_receiver *callee = edit_callee(e, sw_sent_at(e, id, 0)->phone);
+
+    if (callee == NULL)
+        return;
+    /* The call may have waited in the outbox, so the pause before the next one begins only now. */
+    if (is_first && callee->called_at < e->ctx.received &&
+        e->ctx.received - callee->called_at <= 2 * CALL_LIFETIME)
+        callee->called_at = e->ctx.received;
+    if (status == SW_DELIVERY_BUSY || status == SW_DELIVERY_UNANSWERED) {
+        callee->is_redialled = !callee->is_redialled;
+        if (callee->is_redialled)
+            redial(e, id);
+    } else if (sw_delivery_statuses[status].is_lost) {
+        callee->is_redialled = false;
+        send_as_text(e, id, false);
+    } else if (status >= SW_DELIVERY_DELIVERED) {
+        callee->is_redialled = false;
+        if (status == SW_DELIVERY_ACKNOWLEDGED)
+            acknowledge(e, id);
+    }
+}
