@@ -181,6 +181,7 @@ struct table_sheet {
     sw_time not_before;     /* the earliest that this can be; 0 unless the sheet has residents */
     bool is_of_today;       /* `as_of` is today, without a time of day */
     struct sw_str inferred; /* the attribute SW_INFERRED of the next entry, in `row_arena` */
+    bool states_end;        /* its attribute SW_STATES_END */
     struct table_row row;   /* the current row */
     const struct sw_grid_row *typed; /* the current row as the grid returned it */
     uint64_t hidden;

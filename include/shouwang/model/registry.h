@@ -18,7 +18,8 @@ enum sw_end {
     SW_END_UNLISTED,   /* an import said so, usually by leaving it out of a whole list */
     SW_END_BY_HAND,    /* another source said so, such as an operator or a visit */
     SW_END_MOVED_AWAY, /* like SW_END_BY_HAND, but with a destination */
-    SW_END_RETRACTED   /* the import that added it was retracted */
+    SW_END_RETRACTED,  /* the import that added it was retracted */
+    SW_END_STATED      /* a cell of an import said that the person has died */
 };
 
 /* Whether a household or person is still in the register. */

@@ -27,6 +27,9 @@
 /* The fact that holds a stated income per head. It stands in for the total while a household's size
  * is unknown, and tells how many share the total after members have gone. */
 #define SW_INCOME_PER_HEAD "income_per_head"
+/* A boolean attribute of a person's row: a cell says whether the person has died. Only such a row
+ * brings back somebody whom such a row has ended. */
+#define SW_STATES_END "statesend"
 /* A boolean attribute of a register row from this county's own export, which is recognised by the
  * column SW_EXPORTED_TITLE. What the row changes counts as edited here, and not as imported. */
 #define SW_EDITED         "edited"

@@ -82,8 +82,11 @@ void sw_change_standing(const struct sw_registry_change *c, struct sw_standing *
 {
     struct sw_value ended = ended_of(c);
     bool ends = sw_value_is_true(ended);
+    const bool is_stated = c->entity == SW_EPERSON && sw_json_is_true(c->in->whole, SW_STATES_END);
 
     if (c->event.is_imported) {
+        if (s->ended == SW_END_STATED && !is_stated && ended.kind == SW_KUNKNOWN)
+            return;
         if (s->listed == (ends ? SW_UNLISTED : SW_LISTED))
             return;
         s->listed = ends ? SW_UNLISTED : SW_LISTED;
@@ -94,7 +97,10 @@ void sw_change_standing(const struct sw_registry_change *c, struct sw_standing *
     }
     if (ends == (s->ended != SW_END_NONE))
         return;
-    s->ended = !ends ? SW_END_NONE : c->event.is_imported ? SW_END_UNLISTED : SW_END_BY_HAND;
+    s->ended = !ends                   ? SW_END_NONE
+               : !c->event.is_imported ? SW_END_BY_HAND
+               : is_stated             ? SW_END_STATED
+                                       : SW_END_UNLISTED;
     s->ended_at = ends ? sw_change_stamp(c) : 0;
 }
 

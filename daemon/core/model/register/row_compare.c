@@ -209,7 +209,9 @@ static void compare_standing(const struct sw_registry_change *c, const struct sw
         d->effect = now.ended == SW_END_NONE ? SW_ROW_ADDS : SW_ROW_SAME;
     else if (now.ended != was->ended)
         d->effect = now.ended == SW_END_NONE ? SW_ROW_RETURNS : SW_ROW_ENDS;
-    d->stays_ended = now.listed == SW_LISTED && now.ended != SW_END_NONE;
+    d->stays_ended = now.ended == SW_END_STATED
+                         ? !sw_json_is_true(c->in->whole, SW_STATES_END)
+                         : now.listed == SW_LISTED && now.ended != SW_END_NONE;
 }
 
 static void compare_household(const struct sw_registry_change *c, struct sw_row_change *d)
@@ -256,7 +258,8 @@ static void compare_membership(const struct sw_registry_change *c, const struct 
      * counts them in a new size. */
     else if ((p->listed_in != p->household &&
               sw_str_eq(sw_change_text(c, 0), sw_intern_text(&r->household_id, p->household))) ||
-             (p->left_at != 0 && sw_change_stamp(c) > sw_stamp(p->since, p->moment) &&
+             ((p->left_at != 0 || p->standing.ended == SW_END_STATED) &&
+              sw_change_stamp(c) > sw_stamp(p->since, p->moment) &&
               sw_size_is_newer(r, c->schema, p)))
         d->field[0] = SW_FIELD_NOTED;
 }

@@ -257,7 +257,9 @@ static void begin_entry(struct table_sheet *t, struct sw_jw *w, const char *even
         sw_cloudevent_time(w, SW_NOT_BEFORE, t->not_before, 0);
     if (t->inferred.n > 0)
         sw_jw_member(w, SW_INFERRED, t->inferred);
+    sw_jw_flag(w, SW_STATES_END, t->states_end);
     t->inferred = SW_STR("");
+    t->states_end = false;
 }
 
 void table_emit_entry(struct table_sheet *t, const char *entity, struct sw_str id,

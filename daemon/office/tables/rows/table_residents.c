@@ -73,6 +73,16 @@ static bool has_ended(struct table_sheet *t)
     return table_meets(t, t->layout->cancelled, t->layout->n_cancelled) != NULL;
 }
 
+/* Checks whether the row says if its person has ended, one way or the other. */
+static bool states_end(struct table_sheet *t)
+{
+    for (size_t i = 0; i < t->layout->n_cancelled; i++) {
+        if (table_filled(t, t->layout->cancelled[i].column).n > 0)
+            return true;
+    }
+    return false;
+}
+
 /* Returns the layout column that fills a field of the household or person, or SIZE_MAX. */
 static size_t column_of(const struct sw_layout *l, const char *field, bool is_of_member)
 {
@@ -342,6 +352,7 @@ static void emit_person(struct table_sheet *t, struct sw_str number)
         table_note_inferred(t, SW_STR("birth"), false);
     if (lacks_field(t, "sex"))
         table_note_inferred(t, SW_STR("sex"), false);
+    t->states_end = states_end(t);
     table_emit_entry(t, "person", id, sw_buf_view(w.out), SW_STR(""), SW_STR(""));
 }
 

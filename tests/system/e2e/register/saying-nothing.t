@@ -74,6 +74,11 @@ is "$(page D1 .means.yearly_income)" "$(page D2 .means.yearly_income)" "the orde
 load 甲.csv >/dev/null || confirm
 is "$(figures D2), $(figures D5)" "2 9600 2 9600 2 9600, 2 9600 2 9600 2 9600" "nor does the same table again"
 is "$(items household to-enter | grep -c '"D[1-5]"')" 0 "and nothing is left to be typed into the national system"
+{ echo "${titles%,*}"; rows D1 是 1 2 3 | sed 's/,[^,]*$//'; } >无此列.csv
+{ echo $titles; rows D2 "" 1 2 3; rows D3 否 1 2 3; } >更正.csv
+for file in 无此列.csv 更正.csv; do load $file >/dev/null || confirm; done
+is "$(figures D1), $(figures D2)" "2 9600 2 9600 2 9600, 2 9600 2 9600 2 9600" "a missing column or blank cell revives nobody"
+is "$(page D3 .member_count)" 3 "a table that says so does"
 publish d6 person.death person/D6-3 '{}'
 is "$(figures D6)" "2 9600 2 9600 2 9600" "a reported death leaves one size and one income per head too"
 
