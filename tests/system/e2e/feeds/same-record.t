@@ -4,8 +4,8 @@
 . "$(dirname "$0")/../lib.sh"
 cd "$work" || exit 1
 
-idno=(- $(perl -e 'for (1 .. 41) { my ($n, $s) = (sprintf("61099919640217%03d", $_), 0);
-    $s = ($s + $_) * 2 % 11 for split //, $n; print $n, substr("10X98765432", $s, 1), "\n" }'))
+read -ra idno < <(echo - "$(perl -e 'for (1 .. 41) { my ($n, $s) = (sprintf("61099919640217%03d", $_), 0);
+    $s = ($s + $_) * 2 % 11 for split //, $n; print $n, substr("10X98765432", $s, 1), "\n" }' | xargs)")
 write_config
 sed -i "s/^intake: {/&feeds: {医保局: [{token_sha256: \"$(printf yibao | sha256sum | cut -c-64)\", until: 2099-12-31}]}, /" "$SHOUWANG_CONFIG"
 small_county
@@ -31,17 +31,17 @@ bills() { # bills KEY,PERSON,DAY,YUAN[,ORIGINAL,VALID,TOTAL,NAME]…
     done
 }
 files=0
-import() { bills "$@" >"结算$((++files)).csv" && again $files; }
+import() { ((++files)) && bills "$@" >"结算$files.csv" && again $files; }
 again() { shouwang event import "结算$1.csv" 2>import.log; }
 post() { bills "$@" | curl -s -o answer -H 'Authorization: Bearer yibao' -H 'Content-Type: text/csv' --data-binary @- "http://127.0.0.1:$http_port/events"; }
 state_is() { [ "$(shouwang upload show "$1" --wait --format json | jq -r .state.name)" = "$2" ]; }
 send() { shouwang upload send "$@" --feed 医保局-国家平台 --key "k$RANDOM$BASHPID" --name r.csv --size "$(stat -c%s sent.csv)" --data "$(base64 -w0 sent.csv)" --format json | jq .upload; }
-subscribe() { bills "${@:2}" >sent.csv && wait_for state_is "$(send --subscription "$1" --confirm)" done; }
+subscribe() { bills "${@:2}" >sent.csv && wait_for state_is "$(send --subscription "$1" --confirm)" "done"; }
 review_and_confirm() {
     local upload
 
     bills "$@" >sent.csv && upload=$(send) && wait_for state_is "$upload" ready
-    shouwang upload confirm "$upload" >confirm.log 2>&1 && wait_for state_is "$upload" done
+    shouwang upload confirm "$upload" >confirm.log 2>&1 && wait_for state_is "$upload" "done"
 }
 costs() { # costs FAMILY…: prints the yuan that the rules count
     for n; do shouwang explain "F$n" --rule hospital_bills --format json; done |

@@ -22,7 +22,7 @@ national() { printf '%s\n平川县,大溪镇,石桥村,H1,P11,户主,%s\n' "$tit
 national 秦望山,610999197001010013,4,12000,13700137001,河湾9号,是,边缘易致贫户,一般农户,二级 >/dev/null
 before=$(roll H1)
 like "$before" 13700137001 "a family is registered with all its facts"
-for cells in ,,,,,,,,, 不详,不详,不详,不详,不详,不详,不详,不详,不详,不详 /,/,-,/,/,N/A,-,-,-,- \
+for cells in ',,,,,,,,,' 不详,不详,不详,不详,不详,不详,不详,不详,不详,不详 /,/,-,/,/,N/A,-,-,-,- \
     '秦**,6109**********0013,,,137****7001,河湾*号,,,一般农户,'; do
     like "$(national "$cells")" "0 refused" "the row $cells is taken"
     is "$(roll H1)" "$before" "and changes nothing"
