@@ -29,13 +29,18 @@ pages: # the workbench and the phone pages
   listen: "$listen:$pages_port"
   address: "http://127.0.0.1:$pages_port"
 
-# Messages leave through these gateways. `make run` stands in for the first two, and prints what they
-# receive. Add your own at the end.
+# Messages leave through these gateways. `make run` stands in for the first three, and prints what
+# they receive. Add your own at the end.
 gateways:
   sms: # text messages go to the gateway of this name
     profile: http-hmac
     variants: [sms]
     params: {url: "http://127.0.0.1:$gateway_port/sms", our_base: "http://127.0.0.1:$http_port"}
+    secrets: {secret_file: gateway.secret, path_token_file: gateway.secret}
+  voice: # calls about red alerts that nobody has acknowledged; without it they are texts
+    profile: http-hmac
+    variants: [voice]
+    params: {url: "http://127.0.0.1:$gateway_port/voice", our_base: "http://127.0.0.1:$http_port"}
     secrets: {secret_file: gateway.secret, path_token_file: gateway.secret}
   group: # the group chat of the village work teams
     profile: http-hmac

@@ -25,17 +25,25 @@ const aliyun = (variants, check) => [
   { profile: "aliyun", variants, params: { access_key_id: "id" }, secrets: { access_key_secret: secret } }, check];
 const acs3 = (name) => (r, key) =>
   r.headers.authorization === ali.getAuthorization(r, `ACS3-HMAC-${name}`, hash(name, r.body), "id", key);
+const tc3 = (profile, service) => [ // this SDK signs a host without its port
+  { profile, params: { secret_id: "id", sdk_app_id: "1" }, secrets: { secret_key: secret },
+    change: { request: { headers: { Host: `${service}.tencentcloudapi.com` } } } },
+  (r, secretKey) => r.headers.authorization === tencent.sign3({
+    method: r.method, url: r.url, payload: r.body, timestamp: Number(r.headers["x-tc-timestamp"]), service,
+    secretId: "id", secretKey, headers: { "Content-Type": r.headers["content-type"] } }),
+];
+const aliyunVoice = (variants) => [
+  { profile: "aliyun-voice", variants, params: { access_key_id: "id", caller: "057100000000" },
+    secrets: { access_key_secret: secret } }, acs3("SHA256")];
+// No SDK of Huawei's signs the X-AKSK header of huawei-voice.
 const gateways = [
   aliyun([], acs3("SHA256")),
   aliyun(["sm3"], acs3("SM3")),
   aliyun(["v1"], ({ query: { Signature, ...rest }, method }, key) => Signature === ali.getRPCSignature(rest, method, key)),
-  [ // this SDK signs a host without its port
-    { profile: "tencent", params: { secret_id: "id", sdk_app_id: "1" }, secrets: { secret_key: secret },
-      change: { request: { headers: { Host: "sms.tencentcloudapi.com" } } } },
-    (r, secretKey) => r.headers.authorization === tencent.sign3({
-      method: r.method, url: r.url, payload: r.body, timestamp: Number(r.headers["x-tc-timestamp"]), service: "sms",
-      secretId: "id", secretKey, headers: { "Content-Type": r.headers["content-type"] } }),
-  ],
+  aliyunVoice([]),
+  aliyunVoice(["tts"]),
+  tc3("tencent", "sms"),
+  tc3("tencent-voice", "vms"),
   [
     { profile: "huawei", variants: ["aksk"], params: { app_key: "id", channel: "1", our_base: "http://x" }, secrets: { app_secret: secret } },
     (r, key) => r.headers.authorization === AKSKSigner.sign(
@@ -57,8 +65,9 @@ await once(server, "listening");
 
 console.log(`1..${gateways.length}`);
 for (const [sms, isSigned] of gateways) {
-  Object.assign(sms.params, { sign_name, base: `http://127.0.0.1:${server.address().port}` });
-  sms.templates = { login: "T1" };
+  sms.params.base = `http://127.0.0.1:${server.address().port}`;
+  if (!sms.profile.endsWith("-voice")) sms.params.sign_name = sign_name;
+  sms.templates = { login: "T1", call: "T2" };
   writeFileSync(`${folder}/cloud.yaml`, JSON.stringify({ data: folder, rules, gateways: { sms } }));
   got = undefined;
   await once(execFile(tool, ["--config", `${folder}/cloud.yaml`, "gateway", "test", "sms", "13800138000", "--wait", "0"]), "close");

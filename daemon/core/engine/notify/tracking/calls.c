@@ -153,6 +153,12 @@ static void redial(struct sw_engine *e, int64_t id)
     }
 }
 
+static bool may_have_rung(enum sw_delivery_status status)
+{
+    return status == SW_DELIVERY_UNKNOWN ||
+           (!sw_delivery_statuses[status].is_lost && status != SW_DELIVERY_SUPERSEDED);
+}
+
 void sw_call_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_status status,
                        bool is_first)
 {
@@ -161,7 +167,7 @@ void sw_call_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_status 
     if (callee == NULL)
         return;
     /* The call may have waited in the outbox, so the pause before the next one begins only now. */
-    if (is_first && callee->called_at < e->ctx.received &&
+    if (is_first && may_have_rung(status) && callee->called_at < e->ctx.received &&
         e->ctx.received - callee->called_at <= 2 * CALL_LIFETIME)
         callee->called_at = e->ctx.received;
     if (status == SW_DELIVERY_BUSY || status == SW_DELIVERY_UNANSWERED) {
