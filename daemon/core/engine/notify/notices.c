@@ -268,7 +268,9 @@ static void release_request(struct sw_engine *e, struct sw_notice *n)
     n->has_request = false;
     if (n->has_ladder_step && sw_is_unacknowledged(e, n->index))
         sw_case_request_notice(e, n->index, NOTICE_UNACKNOWLEDGED, NOTIFY_CADRE, n->to);
-    n->has_ladder_step = false;
+    else if (n->has_escalation && c->closed == SW_DAY_NEVER && sw_case_is_unanswered(e, c))
+        sw_case_request_notice(e, n->index, NOTICE_ESCALATE, NOTIFY_CADRE, n->to);
+    n->has_ladder_step = n->has_escalation = false;
 }
 
 /* Checks whether the held duties of a case begin as the notice `n` is finished: it has notified
@@ -519,6 +521,18 @@ static void combine(struct sw_engine *e, struct sw_notice *n, const struct sw_no
     }
 }
 
+/* Merges two kinds of which one is a step of a ladder. That follows news, takes the place of a
+ * reminder, and goes ahead of an escalation. Returns as merge() does. */
+static bool merge_ladder_step(struct sw_engine *e, struct sw_notice *n, uint8_t kind)
+{
+    const uint8_t other = kind == NOTICE_UNACKNOWLEDGED ? n->kind : kind;
+
+    sw_notice_mark_dirty(e, n);
+    n->has_ladder_step |= !sw_is_prompt(other);
+    n->has_escalation |= other == NOTICE_ESCALATE;
+    return sw_is_prompt(other) ? n->kind == NOTICE_UNACKNOWLEDGED : n->kind == other;
+}
+
 /* Merges the request `t` into the unsent notice `n` for the same receiver. News, which includes a
  * correction, comes before a request, and a request before a reminder. Returns true if that has
  * dealt with `t`, and false if the caller has to put it in the place of `n`. */
@@ -535,16 +549,13 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
         cancel_out(e, n, "原因已撤销");
         return n->sent.knows == KNOWS_NOTHING || has_only_voted;
     }
-    if (t->kind == NOTICE_CORRECTED)
-        return merge_correction(e, n, t);
-    if (t->kind == NOTICE_UNACKNOWLEDGED && old != NOTICE_UNACKNOWLEDGED && sw_is_prompt(old))
-        return false;
-    /* A step of a ladder follows the news that it meets. */
-    if ((t->kind == NOTICE_UNACKNOWLEDGED && !sw_is_prompt(old)) ||
-        (old == NOTICE_UNACKNOWLEDGED && !sw_is_prompt(t->kind))) {
+    if (t->kind == NOTICE_CORRECTED) {
         sw_notice_mark_dirty(e, n);
-        n->has_ladder_step = true;
+        n->has_ladder_step |= old == NOTICE_UNACKNOWLEDGED && is_wrong(e, n, t);
+        return merge_correction(e, n, t);
     }
+    if (t->kind == NOTICE_UNACKNOWLEDGED || old == NOTICE_UNACKNOWLEDGED)
+        return merge_ladder_step(e, n, t->kind);
     if (sw_is_prompt(t->kind) || sw_is_prompt(old))
         return sw_is_prompt(t->kind);
     sw_notice_mark_dirty(e, n);

@@ -117,6 +117,7 @@ struct sw_notice {
     /* a request for the case's next step, or a question, waits behind this notice and follows it */
     bool has_request;
     bool has_ladder_step; /* the same for a step of the case's ladder */
+    bool has_escalation;  /* and for an escalation, which waits behind such a step */
 };
 
 /* The names of enum sw_notice_kind in rows and messages, ending with NULL. */

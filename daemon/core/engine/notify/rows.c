@@ -44,6 +44,7 @@ static const struct sw_member notice_columns[] = {
     NOTICE("news_message", sent.news, IS_ORDER),
     NOTICE("has_request", has_request, IS_INT),
     NOTICE("has_ladder_step", has_ladder_step, IS_INT),
+    NOTICE("has_escalation", has_escalation, IS_INT),
 };
 
 static void persist_notice(struct sw_engine *e, uint64_t i)

@@ -63,6 +63,7 @@ static const char *const release_4_1[] = {
     "ALTER TABLE cases ADD COLUMN acknowledged_at INTEGER DEFAULT 0;",
     "ALTER TABLE cases ADD COLUMN acknowledged_by TEXT;",
     "ALTER TABLE notice ADD COLUMN has_ladder_step INTEGER DEFAULT 0;",
+    "ALTER TABLE notice ADD COLUMN has_escalation INTEGER DEFAULT 0;",
     "ALTER TABLE receiver ADD COLUMN called_at INTEGER DEFAULT 0;",
     "ALTER TABLE receiver ADD COLUMN is_redialled INTEGER DEFAULT 0;",
     "ALTER TABLE sent ADD COLUMN call_part INTEGER DEFAULT 0;",
