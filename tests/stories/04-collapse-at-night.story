@@ -11,7 +11,10 @@
              需帮回“101 1”，已帮2，无风险3，未遇4
 03-04 07:00  to 工作群: 预警（橙色）：大溪镇石桥村房屋因灾受损，涉及1户，请3月10日前办理。编号101
 
-# The cadre goes at once. The answer counts at once, but its receipt waits for the morning.
+# The cadre opens the case's page, so nobody else is woken, and goes at once.
+03-03 23:35  event case.act case/100 act=opened by=C1
+
+# The answer counts at once, but its receipt waits for the morning.
 03-04 00:30  from 王干部: 100 1
 03-04 07:00  to 王干部: 已记下：编号100 一组李四需帮扶，请3月6日前落实，落实了回“100 5”加措施。
              可以办住房改造：唯一住房是危房的，找村委会申请，带户口本
@@ -20,6 +23,7 @@
 case 100: red, visited, 王干部, due 03-06 23:59
 03-03 23:30  raised 红色 0分：房屋因灾倒塌。依据：防止返贫监测预警规则 2027.1
 03-03 23:30  message 王干部,赵队长,工作群
+03-03 23:35  heard by 王干部: 打开了这一件的网页
 03-04 00:30  needs_help by 王干部: 100 1
 03-04 07:00  message 王干部
 

@@ -5,6 +5,9 @@
              需帮回“100 1”，已帮2，无风险3，未遇4
 03-03 09:00  to 工作群: 预警（红色）：大溪镇石桥村房屋因灾倒塌，涉及1户，请3月4日前办理。编号100
 
+# The cadre looks at it, which stops its ladder, and then does nothing.
+03-03 09:05  event case.act case/100 act=opened by=C1
+
 # Half the time has passed. A reminder waits half an hour, in case that others can join it.
 03-03 21:30  to 王干部: 红色催办，还剩11小时：石桥村一组的李四，房屋因灾倒塌，请3月4日前入户。
              需帮回“100 1”，已帮2，无风险3，未遇4
@@ -44,6 +47,7 @@
 case 100: red, open, 王干部, due 03-04 09:00
 03-03 09:00  raised 红色 0分：房屋因灾倒塌。依据：防止返贫监测预警规则 2027.1
 03-03 09:00  message 王干部,赵队长,工作群
+03-03 09:05  heard by 王干部: 打开了这一件的网页
 03-03 21:00  reminded 时限已过50%，提醒责任人
 03-03 21:30  message 王干部
 03-03 21:30  sent 推迟的消息已发给王干部

@@ -1,8 +1,9 @@
 # The SMS gateway is down for an hour, and a house burns meanwhile. The group chat has its own
-# gateway, so the team hears at once.
+# gateway, so the team hears at once, and its leader opens the case's page.
 03-03 09:00  gateway down
 03-03 09:00  event accident.fire household/H2
 03-03 09:00  to 工作群: 预警（红色）：大溪镇石桥村住房遭遇火灾，涉及1户，请3月4日前办理。编号100
+03-03 09:00  event case.act case/100 act=opened by=C2
 
 # The texts wait on disk, and are tried again and again. After half an hour that is a fault, of
 # which the county's officer is told by every channel. Here there is only the broken one.
@@ -25,6 +26,7 @@
 case 100: red, visited, 王干部, due 03-05 23:59
 03-03 09:00  raised 红色 0分：住房大火。依据：防止返贫监测预警规则 2027.1
 03-03 09:00  message 王干部,赵队长,工作群
+03-03 09:00  heard by 赵队长: 打开了这一件的网页
 03-03 11:00  needs_help by 王干部: 100 1
 03-03 11:00  message 王干部
 

@@ -22,6 +22,7 @@
 03-03 14:00  gateway misconfigured
 03-03 14:00  event house.lost household/H1 cause=flood damage=collapsed
 03-03 14:00  to 工作群: 预警（红色）*倒塌*
+03-03 14:00  event case.act case/102 act=opened by=C1
 03-03 14:00  table teams.csv 1 id,name,leader,role,gateway T2,石桥村工作队,C6,team,group
 03-03 14:20  gateway up
 03-03 14:20  to 王干部: 红色*张三*

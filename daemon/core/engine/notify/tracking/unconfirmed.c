@@ -64,7 +64,8 @@ static bool is_in_charge(const struct sw_engine *e, const struct sw_sent *s)
 }
 
 /* Checks whether the receiver has a newer text about one of the cases of the message `id`. With
- * `must_have_left`, only a text that a gateway has taken counts. */
+ * `must_have_left`, only a text that a gateway has taken counts. The text of a ladder
+ * does not say how to answer, so it overtakes no news. */
 static bool is_overtaken(const struct sw_engine *e, int64_t id, bool must_have_left)
 {
     const struct sw_sent *s;
@@ -73,7 +74,9 @@ static bool is_overtaken(const struct sw_engine *e, int64_t id, bool must_have_l
         const struct sw_notice *n = sw_notice_of_sent(e, s);
         const struct sw_sent *last = n == NULL ? NULL : sw_sent_at(e, n->sent.message, 0);
 
-        if (last != NULL && last->id > id && (last->rank > 0 || !must_have_left))
+        if (last != NULL && last->id > id &&
+            !(n->kind == NOTICE_UNACKNOWLEDGED && n->sent.news == id) &&
+            (last->rank > 0 || !must_have_left))
             return true;
     }
     return false;
