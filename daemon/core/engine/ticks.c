@@ -15,6 +15,7 @@
 #include "core/engine/notify/storms/storms.h"
 #include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/pipeline_internal.h"
+#include <stdlib.h>
 
 /* Towards a tick's limit of work, evaluating one area counts as this many households. */
 enum { AREA_WEIGHS = 25 };
@@ -101,6 +102,32 @@ static void fire(struct sw_engine *e, uint64_t timer)
     sw_work_end(e);
 }
 
+/* Fires the timers of the ladders whose steps are due within SW_LADDER_LEEWAY. */
+static void fire_close_ladders(struct sw_engine *e)
+{
+    enum { LADDERS_MAX = 1000 };
+    SW_ROWS(struct sw_due) ladders = {0}, others = {0};
+    const struct sw_due *top;
+
+    while (ladders.n < LADDERS_MAX && (top = next_timer(e)) != NULL &&
+           top->when <= e->now + SW_LADDER_LEEWAY) {
+        if (top->who >> 32 == SW_TIMER_LADDER)
+            *SW_ADD(ladders) = *top;
+        else
+            *SW_ADD(others) = *top;
+        sw_timer_pop(e);
+    }
+    for (uint32_t i = 0; i < others.n; i++)
+        sw_timer_set(e, others.at[i].when, (enum sw_timer_kind)(others.at[i].who >> 32),
+                     (uint32_t)others.at[i].who);
+    for (uint32_t i = 0; i < ladders.n; i++) {
+        if (sw_ladder_wanted(e, (uint32_t)ladders.at[i].who) == ladders.at[i].when)
+            fire(e, ladders.at[i].who);
+    }
+    free(ladders.at);
+    free(others.at);
+}
+
 /* Fires the timers that are due before `end`, in order. Returns false if another tick is needed to
  * finish. */
 static bool fire_before(struct sw_engine *e, sw_time end)
@@ -133,6 +160,8 @@ static bool fire_before(struct sw_engine *e, sw_time end)
          * evaluation earlier in this tick. */
         e->ctx.by_time = false;
         fire(e, due.who);
+        if (due.who >> 32 == SW_TIMER_LADDER)
+            fire_close_ladders(e);
         sw_arena_reset(&e->arena);
         if (due.who >> 32 == SW_TIMER_EXPIRY && sw_engine_due(e) <= e->today)
             /* This timer marked the expiry of an event about an area, which has made subjects due

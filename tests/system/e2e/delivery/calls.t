@@ -97,14 +97,16 @@ is "$(count_calls 李四) $(items message list --waiting | wc -l)" "1 0" "it was
 # The daemon dies while the gateway has the request.
 sed -i 's/timeout_s: 2/timeout_s: 60/' "$SHOUWANG_CONFIG"
 shouwang rules reload >/dev/null 2>&1
-{
-    event home registry.household household/H3 '{"area":"610999101201","name":"王五","kind":"none","members_n":3}'
-    event owner registry.assignment assignment/A9 '{"household":"H3","cadre":"C1","from":"2026-01-01"}'
-} | shouwang event publish - >/dev/null 2>&1
+for h in H3 H4; do
+    event home$h registry.household household/$h '{"area":"610999101201","name":"王五","kind":"none","members_n":3}'
+    event owner$h registry.assignment assignment/A$h '{"household":"'$h'","cadre":"C1","from":"2026-01-01"}'
+done | shouwang event publish - >/dev/null 2>&1
 house_lost H3
-wait_for has_alert 102
+house_lost H4
+wait_for has_alert 103
 advance 660
 wait_for prints 1 count_calls 王五
+is "$(sent phone | grep $cadre | grep -c 王五.*共2件)" 1 "cases that are due moments apart share a call"
 stop_daemon KILL
 advance 90
 start_daemon

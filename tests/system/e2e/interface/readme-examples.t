@@ -103,7 +103,7 @@ county rules rollback --by 王芳 --reason 改错了 >/dev/null 2>&1
 is "$? $(grep -c '^  orange_line:.*value: 60' build/run/rules/levels.yaml)" "0 1" "the rules of a running trial can be rolled back"
 cmp "$top/rules/README.md" build/run/rules/README.md
 ok $? "and their folder has its README"
-echo '{"specversion":"1.0","id":"fire","source":"trial","type":"house.lost","subject":"household/H2","data":{"cause":"flood","damage":"collapsed"}}' |
+echo '{"specversion":"1.0","id":"collapse","source":"trial","type":"house.lost","subject":"household/H1","data":{"cause":"flood","damage":"collapsed"}}' |
     county event publish - >/dev/null 2>&1
 check "a collapse that nobody acknowledges is called about" in_time grep -q "^Call to .* $cadre\$" "$screen"
 (run build/run/reply --key "$(grep -m 1 -oP 'reply --key \K.*' "$screen")")

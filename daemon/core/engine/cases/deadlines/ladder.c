@@ -296,7 +296,7 @@ void sw_ladder_fire(struct sw_engine *e, uint32_t index)
 {
     const struct turn t = next_turn(e, index);
 
-    if (t.due == e->now)
+    if (t.due != 0 && t.due <= e->now + SW_LADDER_LEEWAY)
         take_turn(e, index, &t);
     sw_case_edit(e, index)->ladder.due = 0;
     sw_ladder_update(e, index);
