@@ -1473,8 +1473,8 @@ static void retract_large_file(struct generator *g)
 
 static void change_gateway(struct generator *g)
 {
-    static const char *const modes[] = {"delivers", "delivers", "delivers",
-                                        "lossy",    "fails",    "silent"};
+    static const char *const modes[] = {"delivers", "delivers", "delivers", "lossy",
+                                        "fails",    "silent",   "voice",    "voiceless"};
 
     emit(g, "gateway %s\n", PICK(g, modes));
 }

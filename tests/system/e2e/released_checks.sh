@@ -122,6 +122,11 @@ check_next_day() {
     ok $? "the scheduled text leaves the next morning"
     wait_for has_escalated
     ok $? "the red case's deadline fires"
+    count_steps() { items message list --case "$1" | jq -r .kind.name | grep -c unacknowledged; }
+    is "$(count_steps "$red")" 0 "that red alert, from before the upgrade, climbs no ladder"
+    has_climbed() { [ "$(count_steps "$(case_of H3)")" -gt 0 ]; }
+    wait_for has_climbed
+    ok $? "a new one does, although the rule folder has none"
     wait_for is_all_sent
     is "$(count_waiting_messages) $(state_of H7)" "1 1 1 visited" "nothing was sent twice or forgotten"
     is_intact "the database is still intact"

@@ -10,16 +10,17 @@ head=$(sed '/^gateways:/,$d' "$SHOUWANG_CONFIG")
 configure() { printf '%s\ngateways:\n  sms: %s\n' "$head" "$(entry "$@")" >"$SHOUWANG_CONFIG"; }
 
 # ---- printing ----
+templates=25
 for profile in aliyun baidu tencent huawei cloudmas; do
     shouwang gateway templates $profile >"$work/$profile" 2>>"$work/tool.log"
-    is "$? $(grep -c '^[a-z]' "$work/$profile")" "0 24" "$profile: 24 templates"
+    is "$? $(grep -c '^[a-z]' "$work/$profile")" "0 $templates" "$profile: $templates templates"
 done
 like "$(cat "$work/aliyun")" '    ${news}：${place}的${name}，' "aliyun: variables have names"
 like "$(cat "$work/baidu")" '    ${news}：${place}的${name}，' "baidu: likewise"
 like "$(cat "$work/tencent")" '    {1}：{2}的{3}，' "tencent: they have numbers"
 like "$(cat "$work/huawei")" '    ${1}：${2}的${3}，' "huawei: and a dollar sign"
 like "$(cat "$work/cloudmas")" '    {[不定长字符]}：{[不定长字符]}的' "cloudmas: they have a type"
-is "$(grep -c '^    for example: 【某某县农业农村局】[^{}]*$' "$work/aliyun")" 24 "each has a filled-in example"
+is "$(grep -c '^    for example: 【某某县农业农村局】[^{}]*$' "$work/aliyun")" $templates "each has a filled-in example"
 sed -i 's/^login: "验证码/login: "登录验证码/' "$work/rules/system/messages.yaml"
 like "$(shouwang gateway templates tencent 2>&1)" "登录验证码{1}" "the county's own wording is printed"
 for profile in kannel nobody; do
@@ -32,7 +33,7 @@ is "$(try_template '请{1}{2}')" "a: two variables have nothing between them" "r
 is "$(try_template '见https://a.example/c/{1}')" "a: it has a link" "refused: a link"
 is "$(try_template '请{2}、{1}')" "a: a variable is repeated or out of order" "refused: the wrong order"
 like "$(register tencent <"$work/aliyun")" "a variable is misspelt" "refused: another provider's spelling"
-like "$(printf 'more  title\n    请入户\n' | cat "$work/tencent" - | register tencent)" "1 to 24 templates" "refused: a 25th template"
+like "$(printf 'more%s  title\n    请入户\n' {a..f} | cat "$work/tencent" - | register tencent)" "1 to 30 templates" "refused: too many templates"
 
 # send PROFILE ID VALUE: sends the login code with that id and value, past the profile's own checks.
 # Prints the provider's refusal.
@@ -62,6 +63,10 @@ check() { shouwang config check 2>&1; echo "exit $?"; }
 ids=$(approve aliyun)
 configure aliyun "$ids"
 like "$(check)" "exit 0" "a gateway with every id"
+without_new=$(sed -E 's/"unacknowledged":"\w+",//' <<<"$ids")
+configure aliyun "$without_new"
+like "$(check)" "exit 0" "and one without the id of a template that an older one can carry"
+like "$(grep -A3 ^unacknowledged "$work/aliyun")" "sent until this one is approved: information1" "which is printed with it"
 configure aliyun 'templates: [{id: SMS_1, any: true, text: "提醒：${a}，${b}"}]'
 said=$(check)
 like "$said" "error: templates: expected each template's name and the provider's id" "a list in place of the map is an error"
@@ -92,4 +97,21 @@ is_dead() { items message dead | jq -se 'any(.kind.name == "alert")'; }
 wait_for is_dead
 ok $? "if the daemon runs all the same, an alert without a template is a dead letter"
 like "$(shouwang review list)" dead_letter "and is among the county's work"
+
+# ---- a template that is not approved yet ----
+climb() { # climb IDS HOUSEHOLD CASE: lets ten minutes pass after a collapse
+    stop_daemon
+    configure aliyun "$1"
+    start_daemon
+    event "lost-$2" house.lost "household/$2" '{"cause":"flood","damage":"collapsed"}' | shouwang event publish - >/dev/null 2>&1
+    advance 610
+    wait_for grep -q "case=$3 gateway=sms kind=unacknowledged .*status=accepted" "$work/daemon.log"
+    shouwang case act "$3" acknowledged --by C1 >>"$work/tool.log" 2>&1
+}
+approve aliyun >/dev/null
+climb "$without_new" H100421 101
+like "$(cat "$work/sent")" "防返贫通知，红色预警尚未确认：石桥村的张三（房屋因灾倒塌），请尽快去看，请回“收到”。编号101" \
+    "an older template carries the text"
+climb "$ids" H100422 102
+like "$(cat "$work/sent")" "红色预警尚未确认：石桥村的李四，原因是房屋因灾倒塌" "until its own has an id"
 done_testing
