@@ -110,8 +110,8 @@ climb() { # climb IDS HOUSEHOLD CASE: lets ten minutes pass after a collapse
 }
 approve aliyun >/dev/null
 climb "$without_new" H100421 101
-like "$(cat "$work/sent")" "防返贫通知，红色预警尚未确认：石桥村的张三（房屋因灾倒塌），请尽快去看，请回“收到”。编号101" \
+like "$(cat "$work/got")" "防返贫通知，红色预警尚未确认：石桥村的张三（房屋因灾倒塌），请尽快去看，请回“收到”。编号101" \
     "an older template carries the text"
 climb "$ids" H100422 102
-like "$(cat "$work/sent")" "红色预警尚未确认：石桥村的李四，原因是房屋因灾倒塌" "until its own has an id"
+like "$(cat "$work/got")" "红色预警尚未确认：石桥村的李四，原因是房屋因灾倒塌" "until its own has an id"
 done_testing
