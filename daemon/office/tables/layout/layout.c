@@ -33,6 +33,7 @@ struct sw_str sw_layout_normalise(struct sw_arena *arena, struct sw_str text)
             c += 'a' - 'A';
         n += sw_utf8_put(out + n, (uint32_t)c);
     }
+    out[n] = '\0';
     return (struct sw_str){out, n};
 }
 
