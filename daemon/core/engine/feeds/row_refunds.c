@@ -7,14 +7,20 @@
  * A refund that names no bill belongs to its person's bill of the same amount, or else to the
  * latest larger one of the months before. If there is none yet, the first to arrive takes it.
  *
- * Known limits: a partial refund stays deducted when a later table voids or lacks it, or when its
- * file is retracted after the bill has come in a later one, until that bill comes again. */
+ * A table that voids a partial refund logs a note of that, and gives the amounts back to the bill.
+ * The refund then stays void until that table's file is retracted.
+ *
+ * Known limits: a partial refund stays deducted when a later table only lacks it. When its file is
+ * retracted after the bill has come in a later one, it stays until that bill comes again. A bill
+ * that another file has repeated keeps its whole amount when the void is retracted. */
 #include "base/text/i18n.h"
 #include "base/text/number.h"
 #include "core/engine/feeds/row_plan_internal.h"
 #include "core/model/events/cloudevent.h"
 
 enum { REFUND_DAYS = 183 }; /* how long before an unnamed refund its bill may lie */
+
+enum direction { DEDUCT = 1, GIVE_BACK = -1 };
 
 /* ---- amounts ------------------------------------------------------------------------------ */
 
@@ -51,20 +57,22 @@ bool sw_row_stated_amount(const struct row *r, int64_t *fen)
     return amounts.n > 0;
 }
 
-/* Returns an event's data less the amounts of a refund. No amount falls below 0. */
-static struct sw_str reduced(const struct row *r, const struct sw_json *data, struct sw_str amounts)
+/* Returns an event's data with the amounts of a refund deducted or given back. No amount falls
+ * below 0. */
+static struct sw_str adjusted(const struct row *r, const struct sw_json *data,
+                              struct sw_str amounts, enum direction direction)
 {
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
 
     sw_jw_object(&w);
     for (const struct sw_json *m = data->first; m != NULL; m = m->next) {
-        const int64_t less = amount_in(amounts, m->key);
+        const int64_t less = direction * amount_in(amounts, m->key);
         char yuan[SW_FEN_SIZE];
         int64_t fen;
 
         sw_jw_key_str(&w, m->key);
-        if (less > 0 && sw_fen_parse(m->text, &fen))
+        if (less != 0 && sw_fen_parse(m->text, &fen))
             sw_jw_raw(&w, sw_str(sw_fen_format(fen > less ? fen - less : 0, yuan)));
         else
             sw_jw_value(&w, m);
@@ -116,6 +124,21 @@ static bool is_stored(const struct sw_engine *e, const struct sw_row_refund *f)
 
     return holder == SW_NONE ? sw_pending_row(e, f->event) != NULL
                              : sw_history_has(sw_history_of(e, holder), f->event);
+}
+
+/* Returns the key of the note that a refund is void. */
+static uint64_t void_key(const struct row *r, const struct sw_row_refund *f)
+{
+    return sw_row_series_key(r, "void", f->id, 0);
+}
+
+static bool is_void(const struct row *r, const struct sw_row_refund *f)
+{
+    const uint64_t key = void_key(r, f);
+    const uint32_t holder = sw_present_holder(r->e, f->holder, key);
+
+    return sw_pending_row(r->e, key) != NULL ||
+           (holder != SW_NONE && sw_history_has(sw_history_of(r->e, holder), key));
 }
 
 static void note_refund(struct sw_engine *e, const struct sw_envelope *env,
@@ -234,7 +257,7 @@ void sw_row_deduct_refunds(struct row *r)
         const bool is_own = f->bill == r->key || f->bill == r->number;
         char id[SW_MATCH_SIZE];
 
-        if (!is_stored(r->e, f) || (is_net && (is_own || f->taken_by == r->key)))
+        if (!is_stored(r->e, f) || is_void(r, f) || (is_net && (is_own || f->taken_by == r->key)))
             continue;
         if (f->taken_by == r->key ||
             (!is_own && r->current.state != SW_RECORD_REVERSED && fen <= left &&
@@ -244,7 +267,7 @@ void sw_row_deduct_refunds(struct row *r)
         } else if (!is_part_of(r, f, whole)) {
             continue;
         }
-        sw_row_set(r, "data", reduced(r, r->env.data, amounts_of(r->e, f)));
+        sw_row_set(r, "data", adjusted(r, r->env.data, amounts_of(r->e, f), DEDUCT));
         r->is_reduced = true;
         left -= fen;
     }
@@ -328,12 +351,12 @@ static const struct sw_json *data_of(const struct row *r, const struct sw_event 
     return data;
 }
 
-/* Adds the version `key` of a stored bill, which is less than its current one by `amounts`. */
+/* Adds the version `key` of a stored bill, which differs from its current one by `amounts`. */
 static void add_bill(struct row *r, const struct row *of, const struct sw_event *bill, uint64_t key,
-                     struct sw_str amounts)
+                     struct sw_str amounts, enum direction direction)
 {
-    static const char *const of_refund[] = {SW_ROW_REFUND, SW_ROW_REFUND_ID, SW_ROW_AMOUNTS,
-                                            SW_NEEDS_ORIGINAL, SW_ROW_NUMBER};
+    static const char *const of_refund[] = {SW_ROW_REFUND,     SW_ROW_REFUND_ID, SW_ROW_AMOUNTS,
+                                            SW_NEEDS_ORIGINAL, SW_ROW_NUMBER,    SW_ROW_VOID};
     const sw_time at = sw_local_midnight(r->e, bill->day) + 2 * SW_SECOND * bill->moment;
     char time[SW_RFC3339_SIZE];
     struct row version = *of;
@@ -344,7 +367,7 @@ static void add_bill(struct row *r, const struct row *of, const struct sw_event 
     sw_row_set_id(&version, SW_ROW_ID, of->key);
     sw_row_set_id(&version, SW_ROW_REFUND_OF, of->key);
     sw_row_set(&version, "time", sw_arena_printf(r->arena, "\"%s\"", time));
-    sw_row_set(&version, "data", reduced(r, data_of(r, bill), amounts));
+    sw_row_set(&version, "data", adjusted(r, data_of(r, bill), amounts, direction));
     for (size_t i = 0; i < SW_COUNTOF(of_refund); i++)
         sw_row_set(&version, of_refund[i], SW_STR(""));
     if (sw_version_at(r->e, of->current.index)->is_keyless)
@@ -398,12 +421,14 @@ static void repeat(struct row *r, const struct sw_row_refund *stored)
     if (sw_version_read(r->e, &of.current, r->ev.stream, r->arena, &bill) &&
         of.current.key != of.key && of.current.holder == r->place.holder &&
         of.current.pending == NULL && sw_version_at(r->e, of.current.index)->table == stored->table)
-        add_bill(r, &of, &bill, of.current.key, SW_STR(""));
+        add_bill(r, &of, &bill, of.current.key, SW_STR(""), DEDUCT);
 }
 
 /* Plans a refund that is stored already. Returns false if it reverses a whole row. */
 static bool plan_stored(struct row *r, const struct sw_row_refund *stored)
 {
+    if (is_void(r, stored))
+        return true;
     if (stored->kind == SW_REFUND_PAIRED && r->current.state == SW_RECORD_LIVE)
         return false;
     if (stored->kind != SW_REFUND_PAIRED &&
@@ -412,6 +437,34 @@ static bool plan_stored(struct row *r, const struct sw_row_refund *stored)
     else if (r->origin == ROW_OF_FILE)
         repeat(r, stored);
     return true;
+}
+
+/* Plans a row that marks a refund as void. A subscription's bill overrules a whole refund itself.
+ */
+static void plan_void(struct row *r)
+{
+    bool is_id_taken;
+    const struct sw_row_refund *f = find_stored(r, &is_id_taken);
+    struct row note = *r, of;
+    struct sw_event bill;
+
+    if (f == NULL || is_void(r, f))
+        return;
+    of = sw_row_against(r, f->taken_by != 0 ? f->taken_by : sw_row_own_key(r, f->bill));
+    if (f->kind == SW_REFUND_PAIRED) {
+        if (r->origin == ROW_OF_FILE && of.current.state != SW_RECORD_LIVE)
+            r->plan.conflict = _("a refund is marked as void, but has retracted its whole bill; "
+                                 "retract the file that brought the refund");
+        return;
+    }
+    if (r->origin == ROW_OF_FILE && of.is_subscribed)
+        return;
+    sw_row_set_id(&note, "id", void_key(r, f));
+    sw_row_set(&note, SW_NEEDS_ORIGINAL, SW_STR(""));
+    r->plan.event[r->plan.n++] = note.text;
+    if (of.current.state == SW_RECORD_LIVE && sw_row_has_same_person(&of) &&
+        sw_version_read(r->e, &of.current, r->ev.stream, r->arena, &bill))
+        add_bill(r, &of, &bill, sw_row_next_key(&of), amounts_of(r->e, f), GIVE_BACK);
 }
 
 bool sw_row_plan_refund(struct row *r)
@@ -423,6 +476,10 @@ bool sw_row_plan_refund(struct row *r)
     int64_t fen, whole = 0;
     bool is_id_taken;
 
+    if (kind == SW_REFUND_NONE && key_in(r->e, &r->env, SW_ROW_REFUND_ID) != 0) {
+        plan_void(r);
+        return true;
+    }
     if (kind == SW_REFUND_NONE || !sw_row_stated_amount(r, &fen))
         return false;
     stored = find_stored(r, &is_id_taken);
@@ -442,7 +499,8 @@ bool sw_row_plan_refund(struct row *r)
     if (kind == SW_REFUND_PART ||
         (fen < whole && sw_json_is_true(r->env.whole, SW_NEEDS_ORIGINAL))) {
         add_note(r, of.key, SW_REFUND_PART);
-        add_bill(r, &of, &bill, sw_row_next_key(&of), sw_json_text(r->env.whole, SW_ROW_AMOUNTS));
+        add_bill(r, &of, &bill, sw_row_next_key(&of), sw_json_text(r->env.whole, SW_ROW_AMOUNTS),
+                 DEDUCT);
         return true;
     }
     /* The table's larger bill may be this one's new settlement, which has to come first. */

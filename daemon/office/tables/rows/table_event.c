@@ -569,10 +569,10 @@ static void put_reversal(const struct row *r, struct sw_jw *w)
     bool is_valid;
 
     sw_jw_flag(w, SW_NEEDS_ORIGINAL, !table_has_bill(r->t, bill_name(r, r->reverses), &is_valid));
-    if (r->refund != SW_REFUND_NONE) {
+    if (r->refund != SW_REFUND_NONE)
         sw_jw_member(w, SW_ROW_REFUND, sw_str(kinds[r->refund]));
+    if (r->refund_id[0] != '\0')
         sw_jw_member(w, SW_ROW_REFUND_ID, sw_str(r->refund_id));
-    }
     if (r->amounts.n > 0 && (r->is_void || r->refund != SW_REFUND_NONE))
         sw_jw_member(w, SW_ROW_AMOUNTS, r->amounts);
     sw_jw_flag(w, SW_ROW_VOID, r->is_void);
@@ -709,6 +709,21 @@ static void cancel(struct row *r)
     table_emit_refund(r->t, bill_name(r, r->reverses), false);
 }
 
+/* Skips a cancelled refund, and reports it, because an earlier table may have listed it as valid.
+ */
+static void cancel_refund(struct row *r)
+{
+    table_skip(r->t, table_meets(r->t, r->l->cancelled, r->l->n_cancelled), NULL);
+    identify_refund(r);
+    if (r->why->n > 0)
+        return;
+    r->is_void = true;
+    put_id(r, sw_str(r->refund_id), r->reverses);
+    read_key(r);
+    put_event(r, &r->t->file->text);
+    table_emit(r->t, false);
+}
+
 /* Converts a list's cancelled row, such as a benefit that has stopped, into the end of its entry.
  * Returns false if the row names nobody, or if the same table also lists the entry as valid.
  * The ending of a row without a benefit is no row of the list, and applies only to a recipient. */
@@ -792,6 +807,10 @@ bool table_convert_event(struct table_sheet *t)
     begin_row(&r, t, &b);
     if (r.benefit != TABLE_BENEFIT)
         return convert_without_benefit(&r);
+    if (b.is_cancelled && b.is_refund) {
+        cancel_refund(&r);
+        return false;
+    }
     if (b.is_cancelled && b.original == NULL) {
         if (end_entry(&r))
             return true;

@@ -116,6 +116,20 @@ printf '%s\n' id,household,name,idno "Q41,F25,韩甲,${idno[41]}" >persons.csv
 shouwang event import persons.csv 2>>setup.log && again $files && again $((files - 1))
 is "$(costs 25)" 800 "and a stranger's"
 
+# ---- a partial refund that is voided -------------------------------------------------------------
+import W1,41,02,30000 W2,41,03,-29000,W1 && refunded=$files
+import W2,41,03,-29000,W1,0
+is "$(costs 25) $(cases 25)" "30800 1" "a voided refund is given back, and the bill alerts"
+shouwang event retract "结算$files.csv" --by 王芳 --reason 报错了 >retract.log 2>&1
+is "$(costs 25)" 1800 "retracting the void deducts it again"
+again $files && restart
+again $files && again $refunded
+is "$(costs 25)" 30800 "it is given back once, and the older table does not deduct it again"
+import B18,18,05,44000 T18,18,12,-43100,,0 T19,19,12,-43100,,0 B19,19,05,44000 T21,21,12,-43100,,0 T0,20,13,-50,,0
+is "$(costs 18 19 20 21)" "44000 44000 900 44000" "the same holds for a refund that names no bill, in any order"
+for _ in 1 2 3; do subscribe 甲表 S1,23,05,36000 S2,23,07,-35500,S1,0 S3,24,05,36000 S4,24,07,-35400,,0; done
+is "$(costs 23 24)" "36000 36000" "and in a subscribed table"
+
 # ---- one stay in two tables ----------------------------------------------------------------------
 relief() { printf '%s\n' 号码,出院日,自付,总额 "${idno[$1]},2026-11-$2,$3,$4" >救助.csv && shouwang event import 救助.csv --feed 救助 2>import.log; }
 import Z1,26,14,5200,,,23000 && relief 26 11 5200 23000
@@ -148,9 +162,9 @@ post F1,36,10,31000 F2,37,11,800
 is "$(($(listed) - before))" 1 "a refusal closes when its row has come in"
 relief 39 10 待查 50000
 relief 39 10 21000 50000
-printf '%s\n' id,area,name,kind,members_n,income_12m G1,610999101201,葛,不明,3,31000 >households.csv
+printf '%s\n' id,area,name,kind,members_n,income_12m G1,610999101201,葛,怪类,3,31000 >households.csv
 shouwang event import households.csv 2>import.log
-sed -i s/不明/none/ households.csv && shouwang event import households.csv 2>import.log
+sed -i s/怪类/none/ households.csv && shouwang event import households.csv 2>import.log
 is "$(($(listed) - before))" 1 "also without a key, and in the register"
 import F2,37,11,待查
 shouwang event correct "$(db 'select max(id) from rejected')" PSN_PAY=8000 >correct.log 2>&1
