@@ -3,7 +3,7 @@
 # 没有户编号的，按户主的身份证号找这一户；名册里还没有，就给一个临时编号，以后导入国家系统的名单时自动对上。
 feed: 农业农村局
 event: registry.household
-# 很多部门的表也有这几列，所以只要有一列不认得，就先问一声。年收入、户类型至少要有一列
+# 很多部门的表也有这几列，所以多出的列像是别的表的（如倒房间数、补助金额），就先问一声。年收入、户类型至少要有一列
 needs: [[年收入, 家庭年收入, 全家年收入, 家庭总收入, 家庭收入, 人均纯收入, 人均收入, 人均年收入, income, yearly income, yearly_income, annual income, annual_income, 户类型, 农户类型]]
 subject: {household: [户编号, 户编码, 户号, 农户编号, 编号, id, household_id, household id, 户主身份证号, 户主证件号码, 身份证号, 身份证号码, 证件号码]}
 member: [户编号, 户编码, 户号, 农户编号, 编号, id, household_id, household id]

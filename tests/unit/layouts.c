@@ -335,8 +335,10 @@ static void test_whose_phone(void)
         "lacks 帮扶责任人电话");
     has(import(SW_STR("帮扶责任人,村,结对户主,联系电话\n王干部,丙村,张三," FAMILYS "\n"), NULL),
         "lacks 帮扶责任人电话");
-    has(import(SW_STR("帮扶责任人,户编号,联系电话\n王干部,H1," FAMILYS "\n"), NULL),
-        "lacks 帮扶责任人电话");
+    has(import(SW_STR("帮扶责任人,户编号,手机号码\n王干部,H1," FAMILYS "\n"), NULL),
+        "lacks 帮扶责任人电话 (phone): column 手机号码 is passed over, because in that position it "
+        "may be "
+        "the family's phone");
 }
 
 static void test_family_phone(void)
@@ -458,6 +460,28 @@ static void test_tables_of_trouble(void)
         "2 house.lost");
     has(import(SW_STR("身份证号,鉴定日期,危房等级\n" A ",2026-07-10,B级偏C级\n"), NULL),
         "{\"grade\":\"C\"}");
+}
+
+static struct sw_str register_with(const char *title)
+{
+    return import(
+        sw_arena_printf(&arena, "户号,户主,乡镇,村,年收入,%s\nH7,苗青,乙镇,丙村,900,1\n", title),
+        NULL);
+}
+
+static void test_further_columns(void)
+{
+    static const char *const harmless[] = {"民族",   "联系人",   "文化程度",
+                                           "门牌号", "填表日期", "notes"};
+    static const char *const telling[] = {"倒房间数", "月保障金额", "辍学人数", "与户主关系"};
+
+    for (size_t i = 0; i < SW_COUNTOF(harmless); i++) {
+        has(register_with(harmless[i]), "household/H7");
+        has(register_with(harmless[i]),
+            sw_arena_printf(&arena, "columns not read: %s", harmless[i]).p);
+    }
+    for (size_t i = 0; i < SW_COUNTOF(telling); i++)
+        ok(!sw_str_has(register_with(telling[i]), "一户一行 (residents)"));
 }
 
 static void test_offers(void)
@@ -748,6 +772,7 @@ int main(int argc, char **argv)
         test_common_titles();
         test_tables_of_trouble();
         test_offers();
+        test_further_columns();
         test_real_titles();
         test_beginnings_of_labels();
         test_saved_list();

@@ -11,6 +11,7 @@
 #include "core/model/events/imported.h"
 #include "core/rules/folder.h"
 #include "office/feeds/feeds_internal.h"
+#include "office/feeds/uploads/preview/findings.h"
 #include "office/feeds/whole_rows.h"
 #include "office/tables/tables.h"
 #include "service/config/config.h"
@@ -174,6 +175,14 @@ static void try_events(struct attempt *a, const struct sw_str *event, uint32_t n
     sw_intern_free(&trial.added);
 }
 
+/* Returns the time of which a record's table speaks: its own date, or else its arrival. */
+static sw_time stated_at(const struct sw_rejected_row *r, const struct sw_json *record)
+{
+    const int64_t as_of = sw_json_int(record, "asof");
+
+    return as_of > 0 && as_of < r->at / SW_SECOND ? as_of * SW_SECOND : r->at;
+}
+
 /* Offers the events of the open table, unless its row is refused. */
 static void offer_events(struct attempt *a, const struct sw_rejected_row *r,
                          const struct sw_json *record)
@@ -209,6 +218,9 @@ static void offer_events(struct attempt *a, const struct sw_rejected_row *r,
             why = sw_apply_objection(sw_call_engine(call),
                                      sw_str_is(offer.author, SW_OPERATOR) && r->sender.n == 0,
                                      event, &call->arena);
+        if (why == NULL && a->why.n == 0)
+            why = sw_correction_objection(call->api->service, event, offer.author,
+                                          stated_at(r, record), &call->arena);
         if (why != NULL)
             a->why = sw_arena_str(&call->arena, sw_str(why));
         *SW_ADD(events) = sw_arena_str(

@@ -393,9 +393,10 @@ struct table_match {
     size_t fits, lacks, twice;
     size_t uncommon;   /* how many of `fits` have a title that a list of villagers would not have */
     bool is_set_apart; /* the sheet has a title that shows it to be of this layout's kind */
-    bool has_unknown;  /* the sheet has a title that the layout neither reads nor ignores */
-    bool is_chosen;    /* as in struct table_sheet */
-    size_t score;      /* higher for a better match, and 0 if the layout is not worth offering */
+    /* 1 + the position of a staff list's phone that is not read since it may be the family's */
+    size_t familys_phone;
+    bool is_chosen; /* as in struct table_sheet */
+    size_t score;   /* higher for a better match, and 0 if the layout is not worth offering */
 };
 
 /* Stores in *out the layouts that are worth offering for the sheet, the nearest first, and returns
@@ -409,6 +410,8 @@ struct sw_str table_bare_title(struct sw_str title);
 void table_find_header(struct table_sheet *t, const struct sw_layout *l, struct table_match *best);
 /* Appends the titles of the required columns that a match lacks. */
 void table_put_missing(const struct table_match *m, struct sw_buf *out);
+/* Checks whether a title that a register's layout does not read suggests another kind of table. */
+bool table_says_more(const struct table_sheet *t, const struct table_match *m);
 /* Sets t->title and t->width from the rows t->head_from to t->head_to. */
 void table_read_titles(struct table_sheet *t);
 /* Makes a match the sheet's header. Returns SW_EINVALID if a title is ambiguous. */
@@ -484,6 +487,8 @@ size_t table_counted_members(struct table_sheet *t, int64_t *n);
 bool table_lacks_sizes(const struct table_sheet *t);
 /* Converts a row of a staff list: a cadre, with posts and assigned households. */
 void table_convert_staff(struct table_sheet *t);
+/* Returns an assignment with the readable parts of the current row, which is refused. */
+struct sw_str table_partial_duty(struct table_sheet *t);
 /* Numbers the posts and assignments of a row that is in force today. */
 void table_survey_staff(struct table_sheet *t);
 /* Converts a row of a register table with field names as titles. */

@@ -49,9 +49,10 @@ static bool is_named(const struct sw_table_request *rq, const struct sw_layout *
 
 /* Returns how sure it is that the sheet has this layout, or 0 if a person has to say so. Titles
  * outweigh a name, and bad news outweighs whatever else a table holds. A list of villagers is taken
- * for a register only if it says nothing more. */
-static size_t certainty_of(const struct sw_table_request *rq, const struct table_match *m)
+ * for a register only if no other column suggests another kind of table. */
+static size_t certainty_of(const struct table_sheet *t, const struct table_match *m)
 {
+    const struct sw_table_request *rq = &t->file->request;
     const struct sw_layout *l = m->layout;
 
     if (m->lacks > 0)
@@ -61,7 +62,9 @@ static size_t certainty_of(const struct sw_table_request *rq, const struct table
                 : is_named(rq, l) || m->is_chosen ? 5U
                                                   : 3U) +
                l->stream->is_bad_news;
-    return is_named(rq, l) || m->is_chosen ? 2 : l->kind == SW_LAYOUT_RESIDENTS && !m->has_unknown;
+    return is_named(rq, l) || m->is_chosen
+               ? 2
+               : l->kind == SW_LAYOUT_RESIDENTS && !table_says_more(t, m);
 }
 
 /* Returns how near a layout is to a sheet that it does not recognise, or 0 if they share no more
@@ -91,7 +94,7 @@ size_t table_rank_layouts(struct table_sheet *t, bool is_for_request, struct tab
             continue;
         table_find_header(t, rq->layouts->layout[i], &m);
         m.is_chosen = is_chosen(rq, m.layout) || table_was_chosen(t, &m);
-        m.score = certainty_of(rq, &m) * RECOGNISED;
+        m.score = certainty_of(t, &m) * RECOGNISED;
         m.score += m.score > 0 ? m.fits : nearness_of(t, &m);
         for (; at > 0 && (*out)[at - 1].score < m.score; at--)
             (*out)[at] = (*out)[at - 1];
@@ -129,8 +132,14 @@ static enum sw_code fail_unsure(const struct table_sheet *t, const struct table_
 {
     struct sw_buf names = {0};
 
-    if (m->lacks > 0) {
-        table_put_missing(m, &names);
+    table_put_missing(m, &names);
+    if (m->lacks > 0 && m->familys_phone > 0) {
+        sw_fail(err, SW_ENOTFOUND,
+                _("the line of titles (%u) lacks %s: column %.*s is passed over, because in that "
+                  "position it may be the family's phone; if it is the cadre's, rename it"),
+                t->top[m->to - 1].line, names.p,
+                SW_STR_ARG(table_at(&t->top[m->to - 1], m->familys_phone - 1)));
+    } else if (m->lacks > 0) {
         sw_fail(err, SW_ENOTFOUND,
                 _("the nearest layout is %.*s, but the line of titles (%u) lacks %s; rename the "
                   "column, or add its spelling to the layout"),

@@ -327,7 +327,6 @@ static void weigh_titles(const struct table_sheet *t, struct table_match *m)
         const struct sw_str title = lower.n > 0 ? lower : table_at(&t->bare[m->from], i);
 
         lists_people |= sw_str_has(title, "身份证") || sw_str_has(title, "证件号");
-        m->has_unknown |= !is_read(m, i, l->n_columns) && !is_ignored(l, title);
         if (!is_read(m, i, l->n_columns) || is_common(title))
             continue;
         m->uncommon++;
@@ -335,6 +334,50 @@ static void weigh_titles(const struct table_sheet *t, struct table_match *m)
             m->is_set_apart |= m->cell[c] == i && can_set_apart(l, c);
     }
     m->is_set_apart &= !(lists_people && l->subject == SW_BY_AREA);
+}
+
+/* Checks whether a bare title speaks of a loss, a payment, a dated event or a family's members. */
+static bool has_telling_word(const struct sw_layout *l, struct sw_str title)
+{
+    static const char *const words[] = {
+        "金额", "元",   "费",   "补助", "补贴", "救助",   "资助", "发放",    "待遇", "保障",
+        "低保", "特困", "五保", "养老", "损",   "灾",     "倒",   "危房",    "住院", "病",
+        "贷",   "失业", "死亡", "关系", "成员", "amount", "loss", "relation"};
+    bool has = !is_common(title) && (sw_str_has(title, "日期") || sw_str_has(title, "时间"));
+
+    for (size_t i = 0; i < SW_COUNTOF(words); i++)
+        has |= sw_str_has(title, words[i]);
+    for (size_t i = 0; i < l->n_watch; i++)
+        has |= sw_str_has(title, l->watch[i].p);
+    return has;
+}
+
+/* Checks whether a bare title sets one of the departments' tables apart. */
+static bool is_of_department(const struct sw_layouts *all, struct sw_str title)
+{
+    for (size_t i = 0; i < all->n && !is_common(title); i++) {
+        const struct sw_layout *l = all->layout[i];
+
+        for (size_t c = 0; l->kind == SW_LAYOUT_EVENTS && c < l->n_columns; c++) {
+            if (can_set_apart(l, c) && rank_of(&l->column[c], title, title) > 0)
+                return true;
+        }
+    }
+    return false;
+}
+
+bool table_says_more(const struct table_sheet *t, const struct table_match *m)
+{
+    const struct sw_layout *l = m->layout;
+
+    for (size_t i = 0; i < width_of(t->bare, m->from, m->to); i++) {
+        const struct sw_str title = last_title(t, m, i);
+
+        if (!is_read(m, i, l->n_columns) && !is_ignored(l, title) &&
+            (has_telling_word(l, title) || is_of_department(t->file->request.layouts, title)))
+            return true;
+    }
+    return false;
 }
 
 /* Locates the layout's columns in the header that *m names, and counts how well they match. */
@@ -346,8 +389,12 @@ static void place_columns(struct table_sheet *t, struct table_match *m)
 
     find_titles(t, m, SIZE_MAX, twice);
     /* A layout with only one title for the phone was written for this very table. */
-    if (l->kind == SW_LAYOUT_STAFF && (l->column[phone].n_headers > 1 || twice[phone]))
+    if (l->kind == SW_LAYOUT_STAFF && (l->column[phone].n_headers > 1 || twice[phone])) {
+        const size_t any = m->cell[phone];
+
         find_titles(t, m, phone, twice);
+        m->familys_phone = any != SIZE_MAX && m->cell[phone] == SIZE_MAX ? any + 1 : 0;
+    }
     for (size_t c = 0; c < l->n_columns; c++) {
         /* A detail with two possible columns is read from neither, and both are listed as unread.
          */

@@ -360,14 +360,14 @@ static struct sw_str masked(struct sw_arena *arena, struct sw_str why)
     return sw_buf_move(&out, arena);
 }
 
-/* Returns an event with the id and the identity number of a register's row, as far as it has them.
- */
+/* Returns an event with the id, the identity number, and the name and household of a register's
+ * row, as far as it has them. The place stands for a household that has no number. */
 static struct sw_str entry_parts(struct table_sheet *t, const struct pair *p, size_t n,
                                  const char *key)
 {
     const struct sw_layout *l = t->layout;
     struct sw_str id = l == NULL ? SW_STR("") : table_cell(t, l->subject_column);
-    struct sw_str idno = SW_STR("");
+    struct sw_str idno = SW_STR(""), name = SW_STR("");
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
 
@@ -377,15 +377,26 @@ static struct sw_str entry_parts(struct table_sheet *t, const struct pair *p, si
         if (l->column[i].field != NULL && sw_str_is(l->column[i].field->name, "idno") &&
             table_has(t, i))
             idno = table_cell(t, i);
+        if (l->column[i].field != NULL && sw_str_is(l->column[i].field->name, "name") &&
+            l->column[i].is_of_member && table_has(t, i))
+            name = table_filled(t, i);
     }
-    if (id.n + idno.n == 0)
+    if (id.n + idno.n + name.n == 0)
         return SW_STR("");
-    sw_cloudevent_begin(
-        &w, sw_str(key), SW_STR(SW_REGISTER_SOURCE), SW_STR("registry.person"),
-        sw_arena_printf(&t->row_arena, SW_ENTRY_SUBJECT "%.*s", SW_STR_ARG(id.n > 0 ? id : idno)));
+    sw_cloudevent_begin(&w, sw_str(key), SW_STR(SW_REGISTER_SOURCE), SW_STR("registry.person"),
+                        sw_arena_printf(&t->row_arena, SW_ENTRY_SUBJECT "%.*s",
+                                        SW_STR_ARG(id.n > 0     ? id
+                                                   : idno.n > 0 ? idno
+                                                                : sw_str(key))));
     sw_cloudevent_data(&w);
     if (idno.n > 0)
         sw_jw_member(&w, "idno", idno);
+    if (name.n > 0) {
+        sw_jw_member(&w, "name", name);
+        sw_jw_member(&w, "household",
+                     id.n == 0 || sw_str_eq(id, idno) ? table_place(t, SW_AT_VILLAGE, SW_STR(""))
+                                                      : id);
+    }
     sw_cloudevent_end(&w);
     return sw_buf_move(&text, &t->row_arena);
 }
@@ -409,6 +420,8 @@ static void put_record(struct table_sheet *t, struct sw_refused_row *row, struct
         sw_jw_member(&w, row->code.n == 0 ? "event" : "parts", table_partial_event(t, key));
     else if ((l == NULL || l->kind == SW_LAYOUT_RESIDENTS) && !is_doubt(row))
         sw_jw_member(&w, "parts", entry_parts(t, p, n, key));
+    else if (l != NULL && l->kind == SW_LAYOUT_STAFF && !is_doubt(row))
+        sw_jw_member(&w, "parts", table_partial_duty(t));
     sw_jw_member(&w, "code",
                  row->code.n > 0 ? row->code : sw_str(sw_refusal_name(SW_REFUSED_BAD_FIELD)));
     row->why = explain(t, row);

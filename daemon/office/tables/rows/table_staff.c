@@ -474,6 +474,27 @@ static void emit_row(struct table_sheet *t, struct duty d)
         link_of(t, d.phone)->size++;
 }
 
+struct sw_str table_partial_duty(struct table_sheet *t)
+{
+    const size_t *column = t->layout->staff_column;
+    struct sw_table *file = t->file;
+    const uint32_t before = file->results.n;
+    struct duty d = {.name = table_filled(t, column[SW_STAFF_NAME])};
+    char digits[SW_PHONE_SIZE] = "";
+    uint32_t i = before;
+
+    d.phone = sw_str(sw_typed_phone(table_filled(t, column[SW_STAFF_PHONE]), digits) ? digits : "");
+    emit_households(t, &d);
+    emit_roles(t, &d);
+    table_emit_entry(t, "assignment", SW_STR("@"),
+                     described(t, &d, SW_STR(""), SW_STR(""), OBJECT(t, {"cadre", SW_STR("@")})),
+                     SW_STR(""), SW_STR("")); /* in case no duty is readable */
+    while (!sw_str_has(file->results.at[i].text, "\"registry.assignment\""))
+        i++;
+    file->results.n = before;
+    return file->results.at[i].text;
+}
+
 void table_survey_staff(struct table_sheet *t)
 {
     struct duty d = read_period(t);

@@ -98,10 +98,15 @@ enum stage_result sw_entrance_resolve_names(struct incoming *in)
     struct sw_refused refused = {.why = SW_ACCEPTED};
     struct sw_str body = o->body;
 
+    if (o->is_valid)
+        in->by_names = o->event;
     refused.why = sw_registry_resolve(sw_engine_registry(e), in->arena,
                                       sw_ruleset_schema(sw_engine_rules(e)), &body, &refused.err);
-    if (body.n == 0 && o->body.n > 0)
+    if (body.n == 0 && o->body.n > 0) {
+        in->verdict = SW_VERDICT_DUPLICATE;
+        sw_entrance_close_by_names(in);
         return sw_incoming_ignore(in, "");
+    }
     sw_offer_set_body(o, body, in->arena);
     if (refused.why != SW_ACCEPTED) {
         sw_service_reject(in->service, o, &refused);

@@ -26,8 +26,9 @@ struct incoming {
 
     /* What the stages have found, in their order. */
     struct sw_tidied tidied;
-    bool is_text; /* it has passed sw_entrance_check_text() */
-    sw_time now;  /* the time at which it is applied */
+    bool is_text;                /* it has passed sw_entrance_check_text() */
+    struct sw_envelope by_names; /* a row's event, before its names are replaced by ids */
+    sw_time now;                 /* the time at which it is applied */
     enum sw_verdict verdict;
     struct sw_refused refused; /* why it is rejected, or why a stored event is pending */
     bool is_unregistered;      /* see struct sw_row_plan */
@@ -197,5 +198,7 @@ void sw_awaited_put(const struct sw_service *p, const struct sw_envelope *row, b
 void sw_awaited_add(struct sw_service *p, const struct sw_json *record);
 /* Closes the refused rows for which a stored or, unless `is_new`, repeated row stands. */
 void sw_awaited_close(struct sw_service *p, const struct sw_offer *o, bool is_new);
+/* Closes the refused rows of registers and staff lists that are known by the names in a row. */
+entrance_stage sw_entrance_close_by_names;
 
 #endif

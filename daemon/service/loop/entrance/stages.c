@@ -67,7 +67,8 @@ static const struct stage row[] = {
     {sw_entrance_set_time, IN_TURN},
     {sw_entrance_backdate, IN_TURN},
     {sw_entrance_catch_up, IN_TURN},
-    {sw_entrance_apply_row, IN_TURN}, /* new, changed, voided or the same as before */
+    {sw_entrance_apply_row, IN_TURN},      /* new, changed, voided or the same as before */
+    {sw_entrance_close_by_names, IN_TURN}, /* the refused rows that it corrects */
     {sw_entrance_answer, IN_TURN},
     {sw_entrance_note_sequence, AFTER_ANSWER},
     {0},

@@ -32,4 +32,9 @@ void sw_findings_summarise(const struct sw_findings *f, struct sw_buf *out);
 /* Appends some examples of each finding likewise. They have pseudonyms. */
 void sw_findings_illustrate(const struct sw_findings *f, struct sw_buf *out);
 
+/* Returns why an event of a refused row, as the parser has written it, needs a preview, or NULL if
+ * it does not. The row's table says what was true at `stated`. */
+const char *sw_correction_objection(struct sw_service *service, struct sw_str event,
+                                    struct sw_str author, sw_time stated, struct sw_arena *arena);
+
 #endif

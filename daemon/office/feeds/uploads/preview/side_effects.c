@@ -2,8 +2,10 @@
  * entries: it may bring another county or a misspelt village, give a number to somebody else, undo
  * a newer change, or register the same people twice. Each may also be right, so a person decides.
  */
+#include "base/text/i18n.h"
 #include "core/model/events/imported.h"
 #include "core/model/register/facts.h"
+#include "core/model/register/references.h"
 #include "core/model/register/retraction.h"
 #include "findings_internal.h"
 #include "office/feeds/uploads/preview/consequence.h"
@@ -129,8 +131,9 @@ static void find_new_places(struct sw_findings *f)
 
 /* ---- newer changes ------------------------------------------------------------------------ */
 
-/* Returns the bits of the facts that somebody has entered or reported on or after `day`. */
-static uint64_t facts_entered_since(const struct sw_findings *f, sw_day day)
+/* Returns the bits of the facts that were stated at or after the stamp `since`. Imported ones count
+ * only `with_tables`. */
+static uint64_t facts_stated_since(const struct sw_findings *f, uint32_t since, bool with_tables)
 {
     const struct sw_registry *r = &f->view.registry;
     const struct sw_schema *s = f->view.rules->schema;
@@ -146,8 +149,8 @@ static uint64_t facts_entered_since(const struct sw_findings *f, sw_day day)
     sw_facts_trace(&r->household[household].history, facts,
                    (struct sw_fact_filter){person, UINT32_MAX, false}, value, source);
     for (uint32_t i = person == SW_NONE ? 0 : 1; i < facts->n_fields; i++)
-        fields |= (uint64_t)(source[i].stream != NULL && !source[i].is_imported &&
-                             sw_stamp_day(source[i].at) >= day)
+        fields |= (uint64_t)(source[i].stream != NULL && (with_tables || !source[i].is_imported) &&
+                             source[i].at >= since)
                   << i;
     return fields;
 }
@@ -164,7 +167,8 @@ static void check_undone(struct sw_findings *f, const struct sw_envelope *row, u
     if (!sw_rfc3339_parse(sw_json_text(row->whole, SW_NOT_BEFORE), &earliest))
         return;
     day = sw_zone_day(f->view.rules->schema->zone, earliest);
-    newer = facts_entered_since(f, day) & ~bit_of(f, "kind"); /* a default, and not a finding */
+    newer = facts_stated_since(f, sw_stamp(day, 0), false);
+    newer &= ~bit_of(f, "kind"); /* a default, and not a finding */
     if (f->change.entity == SW_EPERSON) {
         const struct sw_person *p = &f->view.registry.person[f->change.entry];
 
@@ -312,4 +316,93 @@ void sw_side_effects_conclude(struct sw_findings *f)
     find_replaced_households(f);
     if (f->is_by_names && f->households > 0 && f->count[SW_EHOUSEHOLD][FINDING_ADDED] > 0)
         find_second_households(f);
+}
+
+/* ---- one corrected row, which has no preview ---------------------------------------------- */
+
+static bool adds_place(const struct sw_findings *f, const struct sw_envelope *row)
+{
+    if (f->change.entity != SW_EAREA || f->change.effect == SW_ROW_SAME ||
+        f->change.effect == SW_ROW_CHANGES || !f->had_places)
+        return false;
+    return f->is_by_names || sw_json_text(row->data, "parent").n == 0;
+}
+
+/* Checks whether the row replaces a value that may be newer than `stated`. Only the facts of
+ * households and persons have a time, and only they change in the ordinary course. */
+static bool may_replace_newer(const struct sw_findings *f, sw_time stated)
+{
+    const struct sw_zone *zone = f->view.rules->schema->zone;
+    const sw_day day = sw_zone_day(zone, stated);
+    const uint16_t moment = (uint16_t)((stated - sw_zone_midnight(zone, day)) / (2 * SW_SECOND));
+    const uint64_t overwritten = sw_overwritten_fields(&f->change);
+
+    if (f->change.entity != SW_EHOUSEHOLD && f->change.entity != SW_EPERSON)
+        return overwritten != 0 && !f->is_by_names;
+    if (f->change.effect == SW_ROW_RETURNS)
+        return true;
+    return overwritten != 0 &&
+           (overwritten &
+            (bit_of(f, "name") | bit_of(f, "idno") | bit_of(f, "area") | bit_of(f, "household") |
+             facts_stated_since(f, sw_stamp(day, moment) + 1, true))) != 0;
+}
+
+/* Works like find_second_households() for a household that is about to be added. */
+static bool adds_second_household(struct sw_findings *f, const struct sw_envelope *row,
+                                  bool has_idnos)
+{
+    const struct sw_registry *r = &f->view.registry;
+    const struct sw_str head = sw_json_text(row->data, "name");
+    const uint32_t area = sw_registry_area(r, sw_json_text(row->data, "area"));
+
+    if (f->change.entity != SW_EHOUSEHOLD || f->change.effect != SW_ROW_ADDS || !f->is_by_names ||
+        head.n == 0 || area == SW_NONE)
+        return false;
+    for (uint32_t h = sw_area_next(r, area, SW_NONE); h != SW_NONE; h = sw_area_next(r, area, h)) {
+        if (sw_str_eq(sw_head_pseudonym(&f->view, h), head) &&
+            !(has_idnos && head_has_idno(&f->view, h)))
+            return true;
+    }
+    return false;
+}
+
+static const char *objection_to(struct sw_findings *f, const struct sw_envelope *row,
+                                sw_time stated, bool has_idnos)
+{
+    if (adds_place(f, row))
+        return _("this row would add a place to the register; correct its name or, if the place "
+                 "is new, import the row as a table");
+    if (may_replace_newer(f, stated))
+        return _("this row would replace what is registered, which may be newer; drop it here or "
+                 "import it as a table, whose preview shows the change");
+    sw_side_effects_of_row(f, row, 0);
+    if (f->tentative.n > 0 || adds_second_household(f, row, has_idnos))
+        return _("the register has somebody with this name or number already; import the row as a "
+                 "table, whose preview shows who that is");
+    return NULL;
+}
+
+const char *sw_correction_objection(struct sw_service *service, struct sw_str event,
+                                    struct sw_str author, sw_time stated, struct sw_arena *arena)
+{
+    static const struct sw_table_plan_totals no_plan;
+    const struct sw_engine *e = sw_service_engine(service);
+    struct sw_str body =
+        sw_arena_str(arena, sw_service_input_of(service, event, author, arena).body);
+    const char *why = NULL;
+    struct sw_envelope written, row;
+    struct sw_findings *f;
+    struct sw_err err;
+
+    if (sw_envelope_read(arena, body, &written, &err) != SW_ACCEPTED ||
+        !sw_is_register_row(&written) ||
+        sw_registry_resolve(&e->registry, arena, e->rules->schema, &body, &err) != SW_ACCEPTED ||
+        body.n == 0 || sw_envelope_read(arena, body, &row, &err) != SW_ACCEPTED)
+        return NULL;
+    f = sw_findings_new(service, &no_plan, sw_json_is_true(written.whole, SW_BY_NAMES));
+    if (sw_row_compare(&e->registry, arena, e->rules->schema, &row, sw_service_now(service),
+                       &f->change, &err) == SW_ACCEPTED)
+        why = objection_to(f, &row, stated, sw_json_get(written.whole, SW_MEMBER_IDNOS) != NULL);
+    sw_findings_free(f);
+    return why;
 }
