@@ -19,7 +19,7 @@ struct sw_planning {
     uint32_t duplicates;       /* rows that the plan itself has refused */
     struct sw_str parts;       /* the numbers of the other parts that have yet to be read */
     struct sw_upload_job part; /* a copy of the one that is being read */
-    int64_t unread;            /* refused rows of those that were read */
+    int64_t unread;            /* the rows of those parts that their imports refused */
     const char *import;
     uint32_t closed; /* closing events that have been appended to the rows */
     void (*done)(struct sw_uploads *all, struct sw_str error);
@@ -180,7 +180,6 @@ static void read_next_part(struct sw_uploads *all, struct sw_str error)
         c->done(all, error);
         return;
     }
-    c->unread += c->part.count[SW_OUTCOME_REFUSED];
     forget_part(c);
     if (c->parts.n == 0 || !sw_str_split(&c->parts, ',', &number)) {
         ev_timer_start(all->loop, &c->slice);
@@ -193,6 +192,7 @@ static void read_next_part(struct sw_uploads *all, struct sw_str error)
         c->done(all, sw_str(c->refusal.text));
         return;
     }
+    c->unread += part->count[SW_OUTCOME_REFUSED];
     c->part = (struct sw_upload_job){.id = part->id,
                                      .name = part->name,
                                      .feed = part->feed,

@@ -44,6 +44,7 @@ struct family {
 struct sw_family_states {
     struct sw_arena arena;
     SW_ROWS(struct family) all; /* indexed like the households */
+    SW_ROWS(uint32_t) names;    /* each person's `shown` */
 };
 
 static struct sw_str texts_of(struct sw_engine *e, uint32_t household, struct sw_arena *arena)
@@ -185,6 +186,8 @@ struct sw_family_states *sw_families_record(const struct sw_engine *e)
         *SW_ADD(f->all) = family;
         sw_arena_reset(&view->arena);
     }
+    for (uint32_t p = 0; p < e->registry.person_id.count; p++)
+        *SW_ADD(f->names) = e->registry.person[p].shown;
     sw_view_close(view);
     return f;
 }
@@ -195,6 +198,7 @@ struct sw_family_states *sw_families_record(const struct sw_engine *e)
 struct change {
     struct sw_engine *e;
     uint32_t household;
+    const struct sw_family_states *earlier;
     struct family before, after;
     unsigned int kinds;
     struct sw_buf detail;
@@ -222,9 +226,13 @@ static void compare_texts(struct change *c)
     }
 }
 
-static struct sw_str name_of(const struct sw_registry *r, uint32_t person)
+/* A retraction takes a person's name away, so the earlier name may be needed. */
+static struct sw_str name_of(const struct change *c, uint32_t person)
 {
-    const struct sw_str name = sw_registry_text(r, r->person[person].shown);
+    const struct sw_registry *r = &c->e->registry;
+    const uint32_t now = r->person[person].shown;
+    const struct sw_str name = sw_registry_text(
+        r, now == SW_NONE && person < c->earlier->names.n ? c->earlier->names.at[person] : now);
 
     return name.n > 0 ? name : sw_intern_text(&r->person_id, person);
 }
@@ -241,8 +249,7 @@ static const struct statement *find_statement(const struct statement *all,
 
 static void describe_statement(struct change *c, const struct statement *x, const char *verb)
 {
-    const struct sw_str who =
-        x->person == SW_NONE ? SW_STR("") : name_of(&c->e->registry, x->person);
+    const struct sw_str who = x->person == SW_NONE ? SW_STR("") : name_of(c, x->person);
 
     DESCRIBE(c, "%.*s%s“%.*s”%.*s%.*s", SW_STR_ARG(who), verb, SW_STR_ARG(x->stream->label),
              SW_STR_ARG(x->key), SW_STR_ARG(x->value));
@@ -336,8 +343,7 @@ static void compare_records(struct change *c, const struct sw_stream *st)
 
     for (; lost != NULL; lost = lost->next) {
         const struct record *next = take_successor(&gained, lost);
-        const struct sw_str who =
-            lost->person == SW_NONE ? SW_STR("") : name_of(&c->e->registry, lost->person);
+        const struct sw_str who = lost->person == SW_NONE ? SW_STR("") : name_of(c, lost->person);
 
         if (!stays_here(c, lost->person) || (next != NULL && sw_str_eq(next->text, lost->text)))
             continue;
@@ -382,10 +388,8 @@ static void compare_cadres(struct change *c)
 static void compare_members(struct change *c, const uint32_t *members, const uint32_t *others,
                             const char *verb)
 {
-    const struct sw_registry *r = &c->e->registry;
-
     for (const uint32_t *p = members; *p != SW_NONE; p++) {
-        const struct sw_str name = name_of(r, *p);
+        const struct sw_str name = name_of(c, *p);
         const uint32_t *other = others;
 
         while (other != NULL && *other != SW_NONE && *other != *p)
@@ -511,7 +515,7 @@ struct sw_consequences sw_families_compare(struct sw_family_states *before,
     SW_ROWS(struct ranked) found = {0};
 
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
-        struct change c = {view, h, .after = family_of(view, h, &view->arena)};
+        struct change c = {view, h, before, .after = family_of(view, h, &view->arena)};
 
         if (h < before->all.n)
             c.before = before->all.at[h];
@@ -535,6 +539,7 @@ struct sw_consequences sw_families_compare(struct sw_family_states *before,
     for (uint32_t h = 0; h < before->all.n; h++)
         sw_history_free(&before->all.at[h].history);
     free(before->all.at);
+    free(before->names.at);
     free(before);
     return all;
 }
