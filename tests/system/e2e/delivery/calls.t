@@ -22,7 +22,7 @@ sent() { jq -c --arg path "/as/$1" 'select(.path == $path) | .body | fromjson' "
 calls_about() { sent phone | jq -r "select(.to == \"$cadre\" and (.text | contains(\"$1\"))) | .id"; }
 count_calls() { calls_about "$1" | wc -l; }
 count_steps() { sent sms | jq -r "select(.to == \"$cadre\") | .text" | grep -c "尚未确认.*$1"; }
-call_status() { items message list | jq -r "select(.id == \"$1\") | .status.name"; }
+call_status() { items message list | jq -r "select(.id == \"$(calls_about "$1")\") | .status.name"; }
 report() { # report ID MEMBERS: posts the result of a call
     local now body="[{\"id\":\"$1\",$2}]"
     now=$(run date +%s)
@@ -87,7 +87,7 @@ sink_mode phone hang
 house_lost H100422
 wait_for has_alert 101
 advance 660
-becomes unknown "a call times out" eval 'call_status "$(calls_about 李四)"'
+becomes unknown "a call times out" call_status 李四
 becomes 1 "and its step goes as a text" count_steps 李四
 report "$(calls_about 李四)" '"key":"1"'
 wait_for is_acknowledged 101
@@ -106,7 +106,7 @@ house_lost H4
 wait_for has_alert 103
 advance 660
 wait_for prints 1 count_calls 王五
-is "$(sent phone | grep $cadre | grep -c 王五.*共2件)" 1 "cases that are due moments apart share a call"
+is "$(sent phone | grep $cadre | grep -c '王五.*共2件')" 1 "cases that are due moments apart share a call"
 stop_daemon KILL
 advance 90
 start_daemon
