@@ -25,7 +25,8 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             access/recorded-authors access/roles access/sessions access/tokens access/totp \
             alerts/who-was-notified casework/household-work casework/referrals \
             casework/visit-answers casework/visit-facts casework/visit-routes \
-            delivery/provider-months delivery/smpp-outages \
+            delivery/earthquake delivery/provider-limits delivery/provider-months \
+            delivery/smpp-outages \
             delivery/sms-templates delivery/vendor-gateways \
             feeds/changing-rows \
             feeds/corrupted-tables feeds/county-files feeds/department-lists feeds/feed-quality \

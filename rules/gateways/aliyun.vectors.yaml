@@ -15,8 +15,8 @@
   calls:
     - endpoint: report
       body: '[{"phone_number":"13800138001","success":true,"err_code":"DELIVERED","biz_id":"900619746936498440^0","out_id":"m-1"},
-              {"phone_number":"13800138000","success":false,"biz_id":"900619746936498440^0","out_id":"m-1"}]'
-      gives: '200 {"code":0,"msg":"接收成功"}; 13800138001 delivered; 13800138000 failed'
+              {"phone_number":"13800138000","success":false,"biz_id":"900619746936498440^0"}]'
+      gives: '200 {"code":0,"msg":"接收成功"}; m-1 delivered; 13800138000 failed'
     - endpoint: mo
       body: '[{"phone_number":"13800138000","content":"1","sequence_id":1234567890}]'
       gives: '200 {"code":0,"msg":"接收成功"}; 13800138000 1'
@@ -26,6 +26,7 @@
   answers:
     - [recipient_limited 60s, 200, '{"Code":"isv.BUSINESS_LIMIT_CONTROL","Message":"触发分钟级流控Permits:1"}']
     - [recipient_limited 3600s, 200, '{"Code":"isv.BUSINESS_LIMIT_CONTROL","Message":"触发小时级流控Permits:5"}']
+    - [disabled, 200, '{"Code":"isv.DAY_LIMIT_CONTROL"}']
     - [rate_limited 5s, 400, '{"Code":"Throttling.User"}']
     - [renonce, 400, '{"Code":"SignatureNonceUsed"}']
     - [clock, 400, '{"Code":"InvalidTimeStamp.Expired"}']

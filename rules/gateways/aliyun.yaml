@@ -47,14 +47,14 @@ response:
     recipient_limited:
       - {code: isv.BUSINESS_LIMIT_CONTROL, match: 分钟级, wait_s: 60}
       - {code: isv.BUSINESS_LIMIT_CONTROL, wait_s: 3600}   # 天级的按滚动 24 小时算，每小时试一次
-    rate_limited: [{code: isv.DAY_LIMIT_CONTROL, wait_s: 3600}, {code: [Throttling, Throttling.User, Throttling.Api], wait_s: 5}, {status: 429}]
+    rate_limited: [{code: [Throttling, Throttling.User, Throttling.Api], wait_s: 5}, {status: 429}]
     retry:        [{code: [isp.SYSTEM_ERROR, ServiceUnavailable, InternalError]}, {status: 5xx}, timeout, unreadable]
     clock:        [{code: [InvalidTimeStamp.Expired, IllegalTimestamp]}]
     renonce:      [{code: SignatureNonceUsed}]
     disabled:
       - status: [401, 403, 404]
       - code: [SignatureDoesNotMatch, InvalidAccessKeyId.NotFound, isp.RAM_PERMISSION_DENY, isv.OUT_OF_SERVICE, isv.AMOUNT_NOT_ENOUGH,
-               isv.ACCOUNT_ABNORMAL, isv.PRODUCT_UN_SUBSCRIPT, isv.MONTH_LIMIT_CONTROL, isv.SMS_SIGNATURE_ILLEGAL, isv.SMS_SIGN_ILLEGAL,
+               isv.ACCOUNT_ABNORMAL, isv.PRODUCT_UN_SUBSCRIPT, isv.DAY_LIMIT_CONTROL, isv.MONTH_LIMIT_CONTROL, isv.SMS_SIGNATURE_ILLEGAL, isv.SMS_SIGN_ILLEGAL,
                isv.SIGN_STATE_ILLEGAL, isv.SMS_SIGNATURE_SCENE_ILLEGAL, isv.DENY_IP_RANGE, isv.EXTEND_CODE_ERROR]
     permanent:    [{code: [isv.MOBILE_NUMBER_ILLEGAL, isv.MOBILE_COUNT_OVER_LIMIT, isv.BLACK_KEY_CONTROL_LIMIT]}]
     unfit:                                # 一个模板不对，不拦着别的模板
@@ -62,9 +62,9 @@ response:
                isv.INVALID_PARAMETERS, isv.INVALID_JSON_PARAM, isv.PARAM_LENGTH_LIMIT, isv.PARAM_NOT_SUPPORT_URL]
     default: retry
 
+# 一个号码一天 50 条是按模板分别算的，回执用不掉预警的条数，所以不写 rate。
+# 一次只发一个号码：状态报告带回的 out_id 才认得出是哪一条，请求超时也不会重发已经送到的
 limits:
-  batch: 1000
-  rate: [{scope: recipient, count: 50, window_s: 86400}]
   template_var: {max_chars: 35, spelling: "${NAME}"}
 
 setup: |
@@ -74,7 +74,7 @@ setup: |
 receipts:
   path: "/in/${gateway}/report"
   items: $
-  match: {gateway_id: $.biz_id, to: $.phone_number}
+  match: {msg_id: $.out_id, gateway_id: $.biz_id, to: $.phone_number}
   state: {from: $.success, delivered: true, failed: false}
   code: $.err_code
   reply: {body: '{"code":0,"msg":"接收成功"}'}

@@ -8,7 +8,8 @@
   holds:
     - "bce-auth-v1/ak/2023-11-14T22:13:20Z/1800/host;x-bce-date/9de1a98bc97586b786d709cb9654456415caad0521ae9ce282ea0312afd34965"
     - '"contentVar":{"level":"红色"},"custom":"7-0"}'
-  answers: [[accepted, 200, '{"requestId":"r","code":"1000"}'], [retry, 200, '{"code":"77001"}']]
+  answers: [[accepted, 200, '{"requestId":"r","code":"1000"}'], [retry, 200, '{"code":"77001"}'],
+            [recipient_limited 300s, 200, '{"code":"4621"}'], [permanent, 200, '{"code":"4503"}']]
   calls:
     - endpoint: report
       headers: {timestamp: "1700000000000", signature: 79bf981968c352592be05a642e0bdafd}

@@ -38,15 +38,21 @@ request:
 response:
   success: {status: 200, all: [{path: $.code, eq: "1000"}]}
   code: $.code
-  classes:
+  classes:                                # 4621、4503 出自第三方的库，没有与百度的错误码表核对过
+    recipient_limited: [{code: "4621", wait_s: 300}]
     rate_limited: [{status: 429}]
     retry:        [{status: 5xx}, timeout, unreadable]
     disabled:     [{status: [401, 403, 404]}]
+    permanent:    [{code: "4503"}]
     default: retry
 
 setup: "状态回调地址：${our_base}/in/${gateway}/report/${path_token}"
 
 limits:
+  rate:
+    - {scope: recipient, count: 3, window_s: 60}
+    - {scope: recipient, count: 10, window_s: 3600}
+    - {scope: recipient, count: 50, window_s: 86400}
   template_var: {spelling: "${NAME}"}
 
 receipts:

@@ -33,8 +33,9 @@ response:
   code: $.rspcod
   message_id: [$.msgGroup, $.mgsGroup]    # 文档里是后一种拼法
   classes:
-    rate_limited: [{code: [RequestTooOften, FlowOverLimit, QueueOverLimit], wait_s: 30}, {code: OverDailyMax, wait_s: 3600}, {status: 429}]
-    disabled:     [{code: [InvalidUsrOrPwd, IllegalMac, IllegalIpAddress, NoSignId, IllegalSignId, NotLoadedSign, IllegalUseTemplate, IllegalState, IllegalProtocol]}]
+    rate_limited: [{code: [RequestTooOften, FlowOverLimit, QueueOverLimit], wait_s: 30}, {status: 429}]
+    disabled:     [{code: [InvalidUsrOrPwd, IllegalMac, IllegalIpAddress, NoSignId, IllegalSignId, NotLoadedSign, IllegalUseTemplate, IllegalState, IllegalProtocol,
+                           OverDailyMax]}]
     unfit:        [{code: [InvalidMessage, IllegalMsgfmt]}]
     permanent:    [{code: [InvalidMobile, TooManyMobiles]}]
     default: retry

@@ -20,6 +20,8 @@
   calls:
     - {endpoint: report, body: "sequence=2&total=2&source=2&smsMsgId=a_1&status=DELIVRD", gives: "200; 13800138000 delivered 2/2"}
     - {endpoint: report, body: "sequence=1&total=1&smsMsgId=a_1&status=EXPIRED", gives: "200; 13800138000 failed"}
+    - {endpoint: report, body: "sequence=1&total=1&smsMsgId=a_1&status=MILIMIT", gives: "200; 13800138000 limited"}
+    - {endpoint: report, body: "sequence=1&total=1&smsMsgId=lost&extend=m-1&status=DELIVRD", gives: "200; m-1 delivered"}
     - {endpoint: report, body: "sequence=3&total=2&smsMsgId=a_1&status=DELIVRD", gives: "200; unread"}
     - {endpoint: mo, body: "from=%2B8613800138000&to=1069&body=1&smsMsgId=u1", gives: "200; 13800138000 1"}
 
@@ -30,3 +32,8 @@
 - name: AK/SK; tests/system/peers has the vendor's SDK check the signature
   variants: aksk
   holds: ["X-Sdk-Date: 20180212T153020Z", "Authorization: SDK-HMAC-SHA256 Access=k, SignedHeaders="]
+
+- name: a variable has no full stop
+  message: {id: m-1, to: "13800138000", body: a。b。, form: [t, next=a。b。]}
+  holds: [templateParas=%5B%22a%EF%BC%9Bb%22%5D]
+  answers: [[disabled, 403, '{"code":"E000623"}']]

@@ -44,15 +44,16 @@ response:
   code: $.code
   per_recipient: {items: $.result, to: $.originTo, gateway_id: $.smsMsgId, code: $.status, ok: "000000"}
   classes:
-    rate_limited: [{status: 429, wait_s: 30}, {code: E000623, wait_s: 600}]
+    rate_limited: [{status: 429, wait_s: 30}]
     retry:        [{code: E000000}, {status: 5xx}, timeout, unreadable]
     clock:        [{code: E000104}]
-    disabled:     [{status: [401, 403]}, {match: '"E0000(0[1-8]|2[0-3])"'}, {code: [E000111, E000112, E000620]}]
+    disabled:     [{status: [401, 403]}, {match: '"E0000(0[1-8]|2[0-3])"'}, {code: [E000111, E000112, E000620, E000623]}]
     unfit:        [{code: [E000503, E000510, E200028, E200029, E200030, E200031, E200033, E200041]}]
     default: retry
 
+# 一次只发一个号码：状态报告带回的 extend 才认得出是哪一条，请求超时也不会重发已经送到的
 limits:
-  batch: 500
+  rate: [{scope: recipient, count: 15, window_s: 60}, {scope: recipient, count: 50, window_s: 86400}]
   template_var: {max_chars: 20, spelling: "${NUMBER}"}
 
 setup: "上行短信接收地址：${our_base}/in/${gateway}/mo/${path_token}"
@@ -60,8 +61,8 @@ setup: "上行短信接收地址：${our_base}/in/${gateway}/mo/${path_token}"
 receipts:                                 # 长短信每一条各来一次
   path: "/in/${gateway}/report"
   parse: form
-  match: {gateway_id: $.smsMsgId, part: $.sequence, parts: $.total}
-  state: {from: $.status, delivered: DELIVRD, buffered: [ACCEPTD, UNKNOWN], else: failed}
+  match: {msg_id: $.extend, gateway_id: $.smsMsgId, part: $.sequence, parts: $.total}
+  state: {from: $.status, delivered: DELIVRD, buffered: [ACCEPTD, UNKNOWN], limited: [MILIMIT, LIMIT, BEYONDN], else: failed}
   code: $.status
 
 inbound:

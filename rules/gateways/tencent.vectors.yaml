@@ -11,6 +11,10 @@
     - [unfit, 200, '{"Response":{"Error":{"Code":"FailedOperation.TemplateIncorrectOrUnapproved"}}}']
     - [disabled, 200, '{"Response":{"Error":{"Code":"AuthFailure.SignatureFailure"}}}']
     - [clock, 200, '{"Response":{"Error":{"Code":"AuthFailure.SignatureExpire"}}}']
+    - [disabled, 200, '{"Response":{"Error":{"Code":"LimitExceeded.AppDailyLimit"}}}']
+    - [unfit, 200, '{"Response":{"Error":{"Code":"FailedOperation.TemplateUnapprovedOrNotExist"}}}']
+    - [clock, 200, '{"Response":{"Error":{"Code":"InternalError.RequestTimeException"}}}']
+    - [recipient_limited 3600s, 200, '{"Response":{"Error":{"Code":"LimitExceeded.PhoneNumberSameContentDailyLimit"}}}']
     - [rate_limited 5s, 200, '{"Response":{"Error":{"Code":"RequestLimitExceeded.UinLimitExceeded"}}}']
 
 - name: each number has its own result, and one has none

@@ -51,28 +51,30 @@ response:
   classes:                                # 整个请求的代码和每个号码的代码都查这里
     recipient_limited:
       - {code: [LimitExceeded.PhoneNumberThirtySecondLimit, LimitExceeded.DeliveryFrequencyLimit], wait_s: 30}
-      - {code: [LimitExceeded.PhoneNumberOneHourLimit, LimitExceeded.PhoneNumberDailyLimit], wait_s: 3600}
+      - {code: [LimitExceeded.PhoneNumberOneHourLimit, LimitExceeded.PhoneNumberDailyLimit,
+                LimitExceeded.PhoneNumberSameContentDailyLimit], wait_s: 3600}
     rate_limited:
-      - {code: [LimitExceeded.AppDailyLimit, LimitExceeded.AppMainlandChinaDailyLimit, LimitExceeded.DailyLimit], wait_s: 3600}
       - {match: '"RequestLimitExceeded', wait_s: 5}
       - {status: 429}
     retry: [{code: [InternalError, InternalError.Timeout, InternalError.OtherError, InternalError.SendAndRecvFail]}, {status: 5xx}, timeout, unreadable]
-    clock: [{code: AuthFailure.SignatureExpire}]
+    clock: [{code: [AuthFailure.SignatureExpire, InternalError.RequestTimeException]}]
     disabled:
       - match: '"(AuthFailure|UnauthorizedOperation)'
       - code: [FailedOperation.InsufficientBalanceInSmsPackage, FailedOperation.SignatureIncorrectOrUnapproved, InvalidParameterValue.SdkAppIdNotExist]
+      - code: [LimitExceeded.AppDailyLimit, LimitExceeded.AppMainlandChinaDailyLimit, LimitExceeded.DailyLimit]
     permanent: [{code: [InvalidParameterValue.IncorrectPhoneNumber, FailedOperation.PhoneNumberInBlacklist, LimitExceeded.PhoneNumberCountLimit]}]
     unfit:
       - code: [FailedOperation.TemplateIncorrectOrUnapproved, FailedOperation.TemplateParamSetNotMatchApprovedTemplate, FailedOperation.ContainSensitiveWord,
-               InvalidParameterValue.ContentLengthLimit, InvalidParameterValue.TemplateParameterLengthLimit,
+               FailedOperation.TemplateUnapprovedOrNotExist, InvalidParameterValue.ContentLengthLimit, InvalidParameterValue.TemplateParameterLengthLimit,
                InvalidParameterValue.TemplateParameterFormatError, InvalidParameterValue.ProhibitedUseUrlInTemplateParameter]
     default: retry
 
 limits:
   batch: 200
-  rate: [{scope: account, count: 3000, window_s: 1}]
+  # 腾讯云默认一个号码一天只发 2 条，上线前要在控制台调高；运营商一天放行 10 条
+  rate: [{scope: account, count: 3000, window_s: 1}, {scope: recipient, count: 10, window_s: 86400}]
   account: "${secret_id}"
-  template_var: {max_chars: 20, spelling: "{NUMBER}"}   # 腾讯云现在的上限不详，以控制台为准
+  template_var: {max_chars: 20, spelling: "{NUMBER}"}   # 新开的账号默认只有 6 个字，要请腾讯云调高；gateway test 会试
 
 setup: |
   短信状态回调：${our_base}/in/${gateway}/report/${path_token}

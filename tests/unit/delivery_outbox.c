@@ -87,8 +87,8 @@ static enum sw_departure sink_departure(void *ctx, const struct sw_message_row *
 
 static void begin(double commits_take)
 {
-    const struct sw_outbox_sink sink = {NULL, sink_change, sink_status,    sink_clock,
-                                        NULL, NULL,        sink_departure, NULL};
+    const struct sw_outbox_sink sink = {NULL, sink_change,    sink_status, sink_clock, NULL,
+                                        NULL, sink_departure, NULL,        NULL};
 
     memset(records, 0, sizeof(records));
     memset(&served, 0, sizeof(served));

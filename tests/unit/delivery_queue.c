@@ -214,6 +214,32 @@ static void test_refused(void)
     end();
 }
 
+static void test_reserve(void)
+{
+    const char *const rates[] = {", rate: [{scope: recipient, count: 10, window_s: 86400}]",
+                                 ", rate: [{scope: account, count: 10, window_s: 86400}]"};
+
+    for (size_t i = 0; i < SW_COUNTOF(rates); i++) {
+        begin(rates[i]);
+        add("aaaaaaa", SW_RANK_REMINDER);
+        goes("aaaaaa", "receipts use a part of a limit");
+        add("aaa", SW_RANK_ALERT);
+        goes("aa", "alerts a little more");
+        add("aaa", SW_RANK_URGENT);
+        goes("aa.aaa", "and the rest is kept for red");
+        end();
+    }
+    begin("");
+    add("a", SW_RANK_REMINDER);
+    answer(next(), SW_ANSWER_RECIPIENT_LIMITED, 3600 * SW_SECOND);
+    add("a", SW_RANK_URGENT);
+    goes("a.a", "a refused receipt does not hold back a red alert");
+    add("a", SW_RANK_URGENT);
+    answer(next(), SW_ANSWER_RATE_LIMITED, 3600 * SW_SECOND);
+    ok_named(down_since() > 0, "a gateway that closes for an hour is out of order");
+    end();
+}
+
 /* With random responses, no rate limit is exceeded in any window and no message is lost. */
 static void test_random(void)
 {
@@ -259,6 +285,7 @@ int main(void)
     test_breaker();
     test_account();
     test_refused();
+    test_reserve();
     test_random();
     return done_testing();
 }

@@ -95,6 +95,7 @@ static const struct sw_persisted_table *const tables[PERSISTED_TABLES] = {
     [TABLE_UNCONFIRMED] = &sw_unconfirmed_table,
     [TABLE_REF] = &sw_ref_table,
     [TABLE_PAUSE] = &sw_pause_table,
+    [TABLE_SILENCE] = &sw_silence_table,
     [TABLE_RECEIVER] = &sw_receiver_table,
     [TABLE_ALERTS] = &sw_alerts_table,
     [TABLE_STORM] = &sw_storm_table,

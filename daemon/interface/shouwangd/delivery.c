@@ -59,6 +59,16 @@ static struct sw_str cases_of(void *ctx, struct sw_str message, struct sw_arena 
                : sw_message_cases(sw_service_engine(d->service), message, arena);
 }
 
+static sw_time silent_since(void *ctx, struct sw_str gateway)
+{
+    const struct sw_daemon *d = ctx;
+
+    return d->service == NULL || sw_service_is_rebuilding(d->service)
+               ? 0
+               : sw_engine_silent_since(sw_service_engine(d->service), gateway,
+                                        sw_service_now(d->service));
+}
+
 static bool on_polled(void *ctx, enum sw_input_kind kind, struct sw_str body)
 {
     static const struct sw_source source = {.name = "poll"};
@@ -71,8 +81,9 @@ static bool on_polled(void *ctx, enum sw_input_kind kind, struct sw_str body)
 
 void sw_daemon_open_delivery(struct sw_daemon *d)
 {
-    struct sw_outbox_sink sink = {d,         on_outbox_change, on_delivery_status, county_clock,
-                                  is_paused, on_polled,        departure,          cases_of};
+    struct sw_outbox_sink sink = {d,           on_outbox_change, on_delivery_status, county_clock,
+                                  is_paused,   on_polled,        departure,          cases_of,
+                                  silent_since};
     uint64_t seed;
 
     sw_random(&seed, sizeof(seed));

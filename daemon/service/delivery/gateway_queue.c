@@ -13,6 +13,10 @@
 
 #define PROBE_EVERY (5 * 60 * SW_SECOND)
 #define PAUSE_MAX   (60 * SW_SECOND)
+/* A rate limit over no longer than this is not worth reserving a part of. */
+#define BRIEF_WINDOW (60 * SW_SECOND)
+/* A gateway that asks for a pause of this length has reached a cap, and is not just busy. */
+#define CAPPED_PAUSE (3600 * SW_SECOND)
 
 /* The numbers of consecutive failures and permanent rejections after which a gateway is reported as
  * down. One rejection may be due to the phone number or text, but a run of them points to the
@@ -49,7 +53,16 @@ void sw_gateway_queue_use(struct sw_gateway_queue *queue, const struct sw_gatewa
 
 /* ---- rate limits -------------------------------------------------------------------------- */
 
-sw_time sw_rates_allow(const struct sw_gateway *gw, enum sw_rate_scope scope,
+/* Returns how much of a limit may be used up before messages of this urgency wait. The last fifth
+ * is kept for red alerts, and the fifth before it for all alerts. */
+static uint32_t share_of(const struct sw_rate *r, enum sw_rank rank)
+{
+    const uint32_t kept = r->window <= BRIEF_WINDOW ? 0 : (r->count * (uint32_t)rank + 4) / 5;
+
+    return kept < r->count ? r->count - kept : 1;
+}
+
+sw_time sw_rates_allow(const struct sw_gateway *gw, enum sw_rate_scope scope, enum sw_rank rank,
                        const struct sw_rate_log *b)
 {
     size_t n = 0;
@@ -57,9 +70,11 @@ sw_time sw_rates_allow(const struct sw_gateway *gw, enum sw_rate_scope scope,
     sw_time at = 0;
 
     for (size_t i = 0; i < n; i++) {
-        if (r[i].scope == scope && b->times.n >= r[i].count &&
-            b->times.at[b->times.n - r[i].count] + r[i].window > at)
-            at = b->times.at[b->times.n - r[i].count] + r[i].window;
+        const uint32_t count = share_of(&r[i], rank);
+
+        if (r[i].scope == scope && b->times.n >= count &&
+            b->times.at[b->times.n - count] + r[i].window > at)
+            at = b->times.at[b->times.n - count] + r[i].window;
     }
     return at;
 }
@@ -88,13 +103,17 @@ static sw_time latest(sw_time a, sw_time b)
     return a > b ? a : b;
 }
 
+sw_time sw_gateway_queue_allows(const struct sw_gateway_queue *queue, enum sw_rank rank)
+{
+    return latest(sw_rates_allow(queue->gw, SW_SCOPE_ENDPOINT, rank, &queue->started),
+                  sw_rates_allow(queue->gw, SW_SCOPE_ACCOUNT, rank, &queue->account->of_account));
+}
+
 sw_time sw_gateway_queue_open_at(const struct sw_gateway_queue *queue)
 {
     if (queue->in_flight >= queue->window)
         return SW_QUEUE_CLOSED;
-    return latest(queue->paused_until,
-                  latest(sw_rates_allow(queue->gw, SW_SCOPE_ENDPOINT, &queue->started),
-                         sw_rates_allow(queue->gw, SW_SCOPE_ACCOUNT, &queue->account->of_account)));
+    return latest(queue->paused_until, sw_gateway_queue_allows(queue, SW_RANK_URGENT));
 }
 
 void sw_gateway_queue_begin(struct sw_gateway_queue *queue, sw_time now)
@@ -206,7 +225,11 @@ void sw_gateway_queue_record_outcome(struct sw_gateway_queue *queue,
         fail(queue, recipient, now);
         break;
     case SW_ANSWER_RECIPIENT_LIMITED: mark_healthy(queue, now); break;
-    case SW_ANSWER_RATE_LIMITED: slow_down(queue, now + outcome->wait); break;
+    case SW_ANSWER_RATE_LIMITED:
+        if (outcome->wait >= CAPPED_PAUSE)
+            disable(queue, now, outcome->detail);
+        slow_down(queue, now + outcome->wait);
+        break;
     case SW_ANSWER_DISABLED: disable(queue, now, outcome->detail); break;
     }
 }

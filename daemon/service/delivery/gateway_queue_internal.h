@@ -32,8 +32,10 @@ struct sw_recipient_queue {
     struct sw_heap ready[SW_RANKS];
     struct sw_rate_log started;
     sw_time paused_until;
-    /* when this paused or rate-limited recipient is scheduled to be sent messages again */
-    sw_time wakes;
+    /* for each urgency, until when the provider refuses this phone more messages */
+    sw_time limited_until[SW_RANKS];
+    /* for each urgency, when this paused or rate-limited recipient is scheduled to resume */
+    sw_time wakes[SW_RANKS];
     /* identifies the last request to this recipient, by the handle of that request's first
      * message */
     uint64_t request;
@@ -105,6 +107,9 @@ void sw_gateway_queue_use(struct sw_gateway_queue *queue, const struct sw_gatewa
 /* Returns the earliest time at which another request may start, or SW_QUEUE_CLOSED if the
  * concurrency limit is reached. */
 sw_time sw_gateway_queue_open_at(const struct sw_gateway_queue *queue);
+/* Returns the earliest time at which the gateway's and the account's rate limits allow a request
+ * of this urgency. */
+sw_time sw_gateway_queue_allows(const struct sw_gateway_queue *queue, enum sw_rank rank);
 /* Counts a starting request against the concurrency and rate limits. */
 void sw_gateway_queue_begin(struct sw_gateway_queue *queue, sw_time now);
 /* Releases the concurrency slot of a finished or abandoned request. */
@@ -122,9 +127,10 @@ void sw_gateway_queue_count(const struct sw_gateway_queue *queue, sw_time ahead,
 /* Returns the pause after this many consecutive failures: none for the first two, then 1 s,
  * doubling up to a minute. */
 sw_time sw_pause_after(uint32_t failures);
-/* Returns the earliest time at which the gateway's rate limits of `scope` allow another request,
- * given the start times of earlier requests in `b`. Returns 0 if no limit has been reached. */
-sw_time sw_rates_allow(const struct sw_gateway *gw, enum sw_rate_scope scope,
+/* Returns the earliest time at which the gateway's rate limits of `scope` allow another request
+ * of this urgency, given the start times of earlier requests in `b`. Returns 0 if no limit has been
+ * reached. */
+sw_time sw_rates_allow(const struct sw_gateway *gw, enum sw_rate_scope scope, enum sw_rank rank,
                        const struct sw_rate_log *b);
 /* Records the start of a request in the log `b`, if the gateway has a rate limit of `scope`. */
 void sw_rates_record(const struct sw_gateway *gw, enum sw_rate_scope scope, struct sw_rate_log *b,
@@ -134,9 +140,10 @@ void sw_rates_record(const struct sw_gateway *gw, enum sw_rate_scope scope, stru
 
 /* Returns the index of the queue for `receiver`, creating the queue if necessary. */
 uint32_t sw_recipient_index(struct sw_gateway_queue *queue, struct sw_str receiver);
-/* Returns the earliest time at which a message may be sent to this recipient. Returns
- * SW_QUEUE_CLOSED while a request to a failing recipient is in flight. */
-sw_time sw_recipient_open_at(const struct sw_gateway_queue *queue, uint32_t recipient);
+/* Returns the earliest time at which a message of this urgency may be sent to the recipient.
+ * Returns SW_QUEUE_CLOSED while a request to a failing recipient is in flight. */
+sw_time sw_recipient_open_at(const struct sw_gateway_queue *queue, uint32_t recipient,
+                             enum sw_rank rank);
 /* Counts a starting request against the recipient's rate limits. */
 void sw_recipient_begin(struct sw_gateway_queue *queue, uint32_t recipient, sw_time now);
 /* Updates the failure count and the pause of a message's recipient after the request for that
@@ -156,7 +163,7 @@ struct sw_item *sw_gateway_queue_take_twin(struct sw_item *first, sw_time now);
 /* Returns a lower bound for the time at which a message in the queue becomes eligible for sending:
  * 0 if one may be eligible now, or SW_QUEUE_CLOSED if nothing is scheduled. */
 sw_time sw_gateway_queue_due(const struct sw_gateway_queue *queue);
-/* Cancels all retry delays and the pauses of failing recipients. */
+/* Cancels all retry delays and the pauses of recipients. */
 void sw_gateway_queue_cancel_delays(struct sw_gateway_queue *queue, sw_time now);
 /* Frees the recipient queues and the heaps of a gateway queue. */
 void sw_recipients_free(struct sw_gateway_queue *queue);

@@ -8,6 +8,7 @@
  * The timer never sleeps longer than TICK, so that it notices when a gateway is resumed or the
  * clock is confirmed. */
 #include "base/os/clock.h"
+#include "base/text/i18n.h"
 #include "outbox_internal.h"
 #include <stdlib.h>
 
@@ -15,6 +16,12 @@
 /* Longest time that a message loaded at start-up waits for its next attempt. No legitimate delay is
  * longer. */
 #define WAIT_MAX (48 * 3600 * SW_SECOND)
+/* How long a red alert may wait before the engine hears of it. One that is older when the daemon
+ * starts gets RED_GRACE to leave. */
+#define RED_PATIENCE (5 * 60 * SW_SECOND)
+#define RED_GRACE    (30 * SW_SECOND)
+/* How long an introduction stands back for a red alert, and for those that follow it. */
+#define GIVE_WAY (15 * 60 * SW_SECOND)
 
 enum { STARTS_PER_TURN = 64, EXPIRIES_PER_TURN = 256 };
 
@@ -194,6 +201,47 @@ static void expire_due(struct sw_outbox *o, sw_time now)
         renew_expiry(o);
 }
 
+static void watch_red(struct sw_outbox *o, const struct sw_item *it, sw_time now)
+{
+    const sw_time due = it->m.created + RED_PATIENCE;
+
+    if (o->sink.on_polled != NULL && it->m.rank == SW_RANK_URGENT && it->m.number != 0 &&
+        it->m.to.n > 0 && !sw_str_is(it->m.kind, SW_CALL))
+        sw_heap_push(&o->patience, due > now + RED_GRACE ? due : now + RED_GRACE, it->handle);
+}
+
+/* Tells the engine that a message still waits. Returns false if it cannot take the report now. */
+static bool report_held(struct sw_outbox *o, const struct sw_item *it)
+{
+    struct sw_buf body = {0};
+    struct sw_jw w = {.out = &body};
+    bool is_taken;
+
+    sw_jw_object(&w);
+    sw_jw_member(&w, "gateway", it->m.gateway);
+    sw_jw_member(&w, "message", it->m.id);
+    sw_jw_member(&w, "state", SW_STR(SW_HELD));
+    sw_jw_end(&w);
+    is_taken = o->sink.on_polled(o->sink.ctx, SW_IN_DELIVERY_REPORT, sw_buf_view(&body));
+    sw_buf_free(&body);
+    return is_taken;
+}
+
+/* Reports each red alert that has waited too long, once. It stays in its queue. One whose first
+ * request is under way is looked at again later. */
+static void report_waiting(struct sw_outbox *o, struct sw_outbox_time now)
+{
+    const struct sw_due *top;
+
+    while (now.is_certain && (top = sw_heap_top(&o->patience)) != NULL && top->when <= now.log) {
+        const struct sw_item *it = sw_item_find(&o->items, top->who);
+
+        sw_heap_pop(&o->patience);
+        if (it != NULL && ((it->state == ITEM_TAKEN && it->attempts == 1) || !report_held(o, it)))
+            watch_red(o, it, now.log);
+    }
+}
+
 static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
 {
     struct sw_outbox *o = SW_CONTAINER(timer, struct sw_outbox, timer);
@@ -204,10 +252,23 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
     o->last_run = now.steady;
     expire_due(o, now.log);
     start_due(o, now);
+    report_waiting(o, now);
     sleep_for(o, time_to_sleep(o, now));
 }
 
 /* ---- public functions --------------------------------------------------------------------- */
+
+/* Checks whether `m` is an introduction that would use up a part of its phone's limit. It then
+ * follows the text that it was meant to precede. */
+static bool gives_way(const struct sw_gateway_queue *queue, const struct sw_message_row *m)
+{
+    size_t n = 0;
+    const struct sw_rate *rates = queue->gw == NULL ? NULL : sw_gateway_rates(queue->gw, &n);
+
+    while (n > 0 && rates[n - 1].scope != SW_SCOPE_RECIPIENT)
+        n--;
+    return n > 0 && sw_str_is(m->kind, "introduction");
+}
 
 /* Checks whether the new message `m` can be sent at once. If so, counts it against the limits of
  * its gateway and its recipient, fills *lease and returns true. Always returns false for a gateway
@@ -221,8 +282,9 @@ bool sw_outbox_claim(struct sw_outbox *o, const struct sw_message_row *m,
     uint32_t recipient = sw_recipient_index(queue, m->to);
 
     if (open_at(o, queue, now) > now.steady || sw_gateway_queue_due(queue) <= now.steady ||
-        sw_recipient_open_at(queue, recipient) > now.steady || sw_gateway_batch(queue->gw) > 1 ||
-        sw_message_is_expired(o, m, now.log))
+        sw_gateway_queue_allows(queue, m->rank) > now.steady || gives_way(queue, m) ||
+        sw_recipient_open_at(queue, recipient, m->rank) > now.steady ||
+        sw_gateway_batch(queue->gw) > 1 || sw_message_is_expired(o, m, now.log))
         return false;
     sw_gateway_queue_begin(queue, now.steady);
     sw_recipient_begin(queue, recipient, now.steady);
@@ -255,13 +317,18 @@ void sw_outbox_add(struct sw_outbox *o, const struct sw_outbox_row *m, bool clai
     it = sw_item_new(&o->items, &m->message);
     it->queue = queue_of(o, it->m.gateway);
     it->recipient = sw_recipient_index(it->queue, it->m.to);
+    now = sw_outbox_clocks(o);
     watch_expiry(o, it);
+    watch_red(o, it, now.log);
     if (claimed) {
         sw_outbox_attempt_send(sw_outbox_attempt_new(o, it, 1));
         return;
     }
-    now = sw_outbox_clocks(o);
     wait = m->next_at - now.log;
+    if (gives_way(it->queue, &it->m)) {
+        wait += it->m.rank == SW_RANK_URGENT && m->attempts == 0 ? GIVE_WAY : 0;
+        it->m.rank = SW_RANK_REMINDER;
+    }
     it->attempts = m->attempts;
     it->may_have_arrived = m->state == SW_OUT_SENDING;
     sw_gateway_queue_put(it, now.steady + (wait > WAIT_MAX ? WAIT_MAX : wait), now.steady);
@@ -321,13 +388,27 @@ size_t sw_outbox_count_until(const struct sw_outbox *o, sw_time until)
     return n;
 }
 
+/* Counts a gateway as down if it still accepts messages, but no longer reports on them. */
+static void count_silence(const struct sw_outbox *o, const struct sw_gateway *gw,
+                          struct sw_gateway_counts *c)
+{
+    if (c->down_since != 0 || gw == NULL || !sw_gateway_has_receipts(gw) ||
+        o->sink.silent_since == NULL)
+        return;
+    c->down_since = o->sink.silent_since(o->sink.ctx, c->gateway);
+    if (c->down_since != 0)
+        c->why = sw_str(_("it accepts messages, but its delivery reports have stopped"));
+}
+
 struct sw_gateway_counts *sw_outbox_count(const struct sw_outbox *o, size_t *n)
 {
     struct sw_gateway_counts *out = sw_calloc((size_t)o->queues.n + 1, sizeof(*out));
     struct sw_outbox_time now = sw_outbox_clocks(o);
 
-    for (uint32_t i = 0; i < o->queues.n; i++)
+    for (uint32_t i = 0; i < o->queues.n; i++) {
         sw_gateway_queue_count(o->queues.at[i], now.log - now.steady, &out[i]);
+        count_silence(o, o->queues.at[i]->gw, &out[i]);
+    }
     for (uint32_t i = 0; i < o->items.slot.n; i++) {
         const struct sw_item *it = o->items.slot.at[i];
 
@@ -414,6 +495,7 @@ void sw_outbox_free(struct sw_outbox *o)
     ev_timer_stop(o->loop, &o->timer);
     sw_items_free(&o->items);
     sw_heap_free(&o->expiry);
+    sw_heap_free(&o->patience);
     sw_intern_free(&o->names);
     free(o->queues.at);
     free(o);

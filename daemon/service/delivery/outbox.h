@@ -39,14 +39,16 @@ struct sw_outbox_sink {
     /* Checks whether an operator has paused the gateway. Called at least once a second. May be
      * NULL. */
     bool (*is_paused)(void *ctx, struct sw_str gateway);
-    /* Receives the delivery reports and replies that the outbox fetches by polling gateways. NULL
-     * disables polling. */
+    /* Receives the delivery reports and replies that the outbox fetches by polling gateways, and
+     * its own reports of red alerts that wait too long (SW_HELD). NULL disables both. */
     sw_sender_polled on_polled;
     /* Decides whether a waiting message may leave at the time `now`. NULL lets all leave. */
     enum sw_departure (*departure)(void *ctx, const struct sw_message_row *m, bool may_have_arrived,
                                    sw_time now);
     /* Returns the numbers of a message's cases for the log, in `arena`. May be NULL. */
     struct sw_str (*cases)(void *ctx, struct sw_str message, struct sw_arena *arena);
+    /* Returns the time since which a gateway's delivery reports have stopped, or 0. May be NULL. */
+    sw_time (*silent_since)(void *ctx, struct sw_str gateway);
 };
 
 /* Creates an empty outbox. `http` is borrowed and must outlive it. `gateways` is treated as by

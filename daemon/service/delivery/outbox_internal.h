@@ -35,6 +35,8 @@ struct sw_outbox {
     uint32_t turn; /* round-robin counter that selects the next gateway queue */
     struct sw_items items;
     struct sw_heap expiry;
+    /* heap of (time, handle): when each red alert will have waited too long */
+    struct sw_heap patience;
     bool is_draining;
     sw_time dropped; /* messages created up to this time are dropped instead of sent */
     sw_time last_run;

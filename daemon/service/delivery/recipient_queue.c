@@ -5,7 +5,8 @@
  * Within each urgency rank, recipients take turns, so a phone with a thousand messages does not
  * delay a phone with one. A recipient that is failing or has reached a rate limit sleeps and takes
  * no turns. The most urgent rank goes first, except for one turn in SHARE, so that a flood of red
- * alerts does not make the other messages expire. */
+ * alerts does not make the other messages expire. Lesser ranks reach a rate limit sooner, and a
+ * provider's refusal of one of them does not stop a more urgent message from being tried. */
 #include "gateway_queue_internal.h"
 #include <stdlib.h>
 
@@ -20,13 +21,15 @@ uint32_t sw_recipient_index(struct sw_gateway_queue *queue, struct sw_str receiv
     return i;
 }
 
-sw_time sw_recipient_open_at(const struct sw_gateway_queue *queue, uint32_t recipient)
+sw_time sw_recipient_open_at(const struct sw_gateway_queue *queue, uint32_t recipient,
+                             enum sw_rank rank)
 {
     const struct sw_recipient_queue *l = &queue->recipients.at[recipient];
-    sw_time at = sw_rates_allow(queue->gw, SW_SCOPE_RECIPIENT, &l->started);
+    sw_time at = sw_rates_allow(queue->gw, SW_SCOPE_RECIPIENT, rank, &l->started);
 
     if (l->failures > 0 && l->in_flight > 0)
         return SW_QUEUE_CLOSED;
+    at = at > l->limited_until[rank] ? at : l->limited_until[rank];
     return at > l->paused_until ? at : l->paused_until;
 }
 
@@ -36,16 +39,17 @@ sw_time sw_recipient_open_at(const struct sw_gateway_queue *queue, uint32_t reci
 static void schedule_recipient(struct sw_gateway_queue *queue, uint32_t recipient, sw_time now)
 {
     struct sw_recipient_queue *l = &queue->recipients.at[recipient];
-    sw_time at = sw_recipient_open_at(queue, recipient);
 
-    for (size_t rank = 0; rank < SW_RANKS && at != SW_QUEUE_CLOSED; rank++) {
-        if (l->ready[rank].n == 0 || l->has_turn[rank])
+    for (enum sw_rank rank = 0; rank < SW_RANKS; rank++) {
+        const sw_time at = sw_recipient_open_at(queue, recipient, rank);
+
+        if (l->ready[rank].n == 0 || l->has_turn[rank] || at == SW_QUEUE_CLOSED)
             continue;
         if (at <= now) {
             l->has_turn[rank] = true;
             sw_heap_push(&queue->turns[rank], queue->turns_given++, recipient);
-        } else if (l->wakes != at) {
-            l->wakes = at;
+        } else if (l->wakes[rank] != at) {
+            l->wakes[rank] = at;
             sw_heap_push(&queue->asleep, at, recipient);
         }
     }
@@ -72,8 +76,9 @@ void sw_recipient_end(const struct sw_item *it, const struct sw_outcome *outcome
             l->paused_until = now + sw_pause_after(++l->failures);
     } else if (outcome != NULL) {
         l->failures = 0;
-        if (outcome->answer == SW_ANSWER_RECIPIENT_LIMITED)
-            l->paused_until = now + (outcome->wait > SW_SECOND ? outcome->wait : SW_SECOND);
+        for (size_t rank = it->m.rank;
+             rank < SW_RANKS && outcome->answer == SW_ANSWER_RECIPIENT_LIMITED; rank++)
+            l->limited_until[rank] = now + (outcome->wait > SW_SECOND ? outcome->wait : SW_SECOND);
     }
     schedule_recipient(it->queue, it->recipient, now);
 }
@@ -135,8 +140,10 @@ void sw_gateway_queue_cancel_delays(struct sw_gateway_queue *queue, sw_time now)
 {
     wake(queue, INT64_MAX, now);
     for (uint32_t i = 0; i < queue->recipients.n; i++) {
-        if (queue->recipients.at[i].failures > 0)
-            queue->recipients.at[i].paused_until = 0;
+        struct sw_recipient_queue *l = &queue->recipients.at[i];
+
+        l->paused_until = 0;
+        memset(l->limited_until, 0, sizeof(l->limited_until));
         schedule_recipient(queue, i, now);
     }
 }
@@ -147,9 +154,9 @@ sw_time sw_gateway_queue_due(const struct sw_gateway_queue *queue)
     const struct sw_due *recipient = sw_heap_top(&queue->asleep);
     sw_time at = item == NULL ? SW_QUEUE_CLOSED : item->when;
 
-    for (size_t rank = 0; rank < SW_RANKS; rank++) {
-        if (queue->turns[rank].n > 0)
-            return 0;
+    for (enum sw_rank rank = 0; rank < SW_RANKS; rank++) {
+        if (queue->turns[rank].n > 0 && sw_gateway_queue_allows(queue, rank) < at)
+            at = sw_gateway_queue_allows(queue, rank);
     }
     return recipient != NULL && recipient->when < at ? recipient->when : at;
 }
@@ -176,16 +183,18 @@ static struct sw_item *pop_ready(const struct sw_gateway_queue *queue, struct sw
     return NULL;
 }
 
-static struct sw_item *take_of_rank(struct sw_gateway_queue *queue, size_t rank, sw_time now)
+static struct sw_item *take_of_rank(struct sw_gateway_queue *queue, enum sw_rank rank, sw_time now)
 {
     struct sw_item *it = NULL;
 
+    if (sw_gateway_queue_allows(queue, rank) > now)
+        return NULL;
     while (it == NULL && queue->turns[rank].n > 0) {
         uint32_t recipient = (uint32_t)sw_heap_top(&queue->turns[rank])->who;
 
         sw_heap_pop(&queue->turns[rank]);
         queue->recipients.at[recipient].has_turn[rank] = false;
-        if (sw_recipient_open_at(queue, recipient) <= now)
+        if (sw_recipient_open_at(queue, recipient, rank) <= now)
             it = pop_ready(queue, &queue->recipients.at[recipient].ready[rank]);
         schedule_recipient(queue, recipient, now);
     }
@@ -199,8 +208,8 @@ struct sw_item *sw_gateway_queue_take(struct sw_gateway_queue *queue, sw_time no
 
     wake(queue, now, now);
     if (turn % SHARE == 0)
-        it = take_of_rank(queue, 1 + (size_t)(turn / SHARE - 1) % (SW_RANKS - 1), now);
-    for (size_t rank = 0; it == NULL && rank < SW_RANKS; rank++)
+        it = take_of_rank(queue, (enum sw_rank)(1 + (turn / SHARE - 1) % (SW_RANKS - 1)), now);
+    for (enum sw_rank rank = 0; it == NULL && rank < SW_RANKS; rank++)
         it = take_of_rank(queue, rank, now);
     if (it == NULL)
         return NULL;
@@ -221,7 +230,7 @@ struct sw_item *sw_gateway_queue_take_twin(struct sw_item *first, sw_time now)
 
         sw_item_twin(it, NULL);
         if (it->state == ITEM_READY && l->request != first->handle && l->failures == 0 &&
-            sw_recipient_open_at(queue, it->recipient) <= now)
+            sw_recipient_open_at(queue, it->recipient, it->m.rank) <= now)
             return take(it, first);
     }
     return NULL;

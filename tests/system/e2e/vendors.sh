@@ -20,6 +20,9 @@ entry() { # entry PROFILE [MORE]: prints a gateway of the configuration
     aliyun) params="$us, sign_name: 平川县, access_key_id: i" secrets="access_key_secret: $key" ;;
     tencent) params="$us, sign_name: 平川县, secret_id: i, sdk_app_id: 1" secrets="secret_key: $key" ;;
     huawei) params="$us, sign_name: 平川县, app_key: k, channel: 1069" secrets="app_secret: $key" ;;
+    baidu) params="$us, sign_name: 平川县, access_key_id: i, signature_id: s, scheme: http, host: \"${base#http://}\""
+        echo "{profile: baidu, params: {$params}, secrets: {secret_key: $key, callback_token: $key}, ${2:-}}"
+        return ;;
     wecom-app) params="corp_id: c, agent_id: 1" secrets="corp_secret: $key" ;;
     dingtalk-notice) params="$us, app_key: k, agent_id: 1" secrets="app_secret: $key" ;;
     yunpian) secrets="apikey: $key" ;;

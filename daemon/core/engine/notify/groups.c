@@ -12,6 +12,9 @@
 /* The most notices that one call sends to a person. This limits the cost of an input when a whole
  * township's cases fall to that person; the others keep their turn. */
 enum { SENT_AT_ONCE = 100 };
+/* The most texts that name a burst of red alerts to the person who has to visit the families. A
+ * carrier may let only ten a day through. Anybody else gets one. */
+enum { RED_TEXTS_MAX = 5 };
 
 /* ---- choosing the notices of one message -------------------------------------------------- */
 
@@ -57,6 +60,16 @@ bool sw_is_bundled_reminder(const struct sw_engine *e, const struct sw_notice *n
            !sw_is_for_overdue_digest(e, n);
 }
 
+bool sw_is_bundled_red(const struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_case *c = n->index == SW_NONE ? NULL : sw_case_at(e, n->index);
+
+    return c != NULL && (n->to & TEAM_BIT) == 0 && sw_reports_causes(n->kind) &&
+           !sw_is_preliminary(n->kind) && e->rules->sending.group_minutes > 0 &&
+           !sw_is_area(c->subject) && sw_level_is_urgent(e, c->level) &&
+           sw_case_is_unanswered(e, c);
+}
+
 /* Checks whether the notice `n` may share one message with the notice `ctx`, and sets *key so that
  * notices are sorted by case, or hand-overs by urgency. If `ctx` is NULL, checks instead whether
  * `n` waits for a digest. */
@@ -72,6 +85,8 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
     if (n == first) /* whatever it has waited for */
         return true;
     if (sw_quiet_until(e, n, e->now) != 0) /* a red text takes no lesser ones along at night */
+        return false;
+    if (sw_is_bundled_red(e, first) != sw_is_bundled_red(e, n) && sw_is_bundled_news(first->kind))
         return false;
     if (sw_is_prompt(first->kind))
         return sw_is_bundled_reminder(e, n) && (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
@@ -217,6 +232,33 @@ void sw_send_bundle(struct sw_engine *e, const struct sw_notice_bundle *b)
         sw_supervision_send(e, &escalations, sw_notice_kinds[NOTICE_ESCALATE]);
 }
 
+/* Sends a person red alerts with the same cause and place. Each list says how many are
+ * left, and the last one stands for the families that remain unnamed. */
+static void send_reds(struct sw_engine *e, const struct sw_notice_bundle *g)
+{
+    struct sw_text_entry *entries = SW_ARENA_ARRAY(&e->arena, struct sw_text_entry, g->n);
+    const uint32_t to = sw_bundled_notice(e, g, 0)->to;
+    const char *kind = sw_notice_kinds[sw_bundled_notice(e, g, 0)->kind];
+    size_t n = g->n, texts = 1;
+
+    for (size_t i = 0; i < n; i++) {
+        entries[i] = sw_notice_entry(e, sw_bundled_notice(e, g, i));
+        if (sw_is_same_person(e, to, sw_case_at(e, entries[i].index)->acting))
+            texts = RED_TEXTS_MAX;
+    }
+    for (; n > 0; texts--) {
+        const struct sw_text_entry *sent = entries;
+        size_t covered;
+
+        sw_count_entries(e, entries, n, texts == 1);
+        covered = sw_send_entries(e, to, kind, &entries, &n);
+        for (; texts == 1 && n > 0; n--)
+            sw_message_add_case(e, sent[covered++].index);
+        for (size_t i = 0; i < covered; i++)
+            finish(e, &e->notify->notices.at[sent[i].notice], covered);
+    }
+}
+
 /* Sends the first SENT_AT_ONCE notices of `g`, and drops them from it. `due` is among them, unless
  * it is NULL. */
 static void send_some(struct sw_engine *e, struct sw_notice_bundle *g, const struct sw_notice *due)
@@ -252,6 +294,8 @@ void sw_send_group(struct sw_engine *e, struct sw_notice *first)
         finish(e, first, 1);
     } else if ((first->to & TEAM_BIT) != 0) {
         send_to_chat_group(e, first, &g);
+    } else if (sw_is_bundled_red(e, first)) {
+        send_reds(e, &g);
     } else {
         send_some(e, &g, first);
     }

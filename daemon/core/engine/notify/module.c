@@ -35,6 +35,7 @@ static void free_tables(struct sw_notify *m)
     free(m->refs.at);
     sw_intern_free(&m->ref_names);
     free(m->pauses.at);
+    free(m->silences.at);
     free(m->phones.at);
 }
 
@@ -64,6 +65,7 @@ void sw_notify_walk(struct sw_walk *w, struct sw_notify *m)
     sw_walk_intern(w, &m->ref_names);
     WALK_FIELD(w, m->early_refs);
     WALK_ROWS(w, m->pauses);
+    WALK_ROWS(w, m->silences);
     WALK_ROWS(w, m->phones);
     WALK_FIELD(w, m->voice);
 }
@@ -84,6 +86,7 @@ void sw_notify_persist_all(struct sw_engine *e)
     persist_rows(e, &sw_notice_table, m->notices.n);
     persist_rows(e, &sw_ref_table, m->refs.n);
     persist_rows(e, &sw_pause_table, m->pauses.n);
+    persist_rows(e, &sw_silence_table, m->silences.n);
     persist_rows(e, &sw_receiver_table, e->registry.cadre_id.count);
     persist_rows(e, &sw_storm_table, m->storms.n);
     for (uint32_t i = 0; i < m->sent.n; i++)

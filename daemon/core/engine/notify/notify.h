@@ -301,8 +301,8 @@ void sw_weekly_fire(struct sw_engine *e, uint32_t index);
 
 /* The descriptions of the database tables in which the notify module stores its state. */
 extern const struct sw_persisted_table sw_notice_table, sw_sent_table, sw_unconfirmed_table,
-    sw_ref_table, sw_pause_table, sw_receiver_table, sw_alerts_table, sw_storm_table,
-    sw_phone_table;
+    sw_ref_table, sw_pause_table, sw_silence_table, sw_receiver_table, sw_alerts_table,
+    sw_storm_table, sw_phone_table;
 
 /* Creates the engine's state for notifying people, with no notices, messages or storms. Free it
  * with sw_notify_free(). */

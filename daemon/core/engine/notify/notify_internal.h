@@ -80,6 +80,13 @@ struct sw_pause {
     uint32_t gateway; /* its name, as an id in registry.texts */
 };
 
+/* How many texts a gateway has accepted since its last delivery report, up to a limit. */
+struct sw_silence {
+    sw_time since;    /* when the last of those that are counted was accepted */
+    uint32_t gateway; /* its name, as an id in registry.texts */
+    uint32_t unreported;
+};
+
 struct sw_notify {
     /* The members from `restored` to `recheck` are persisted in the database table `county`. A
      * timer that is not running is SW_TIME_NEVER. */
@@ -129,6 +136,7 @@ struct sw_notify {
     /* how many entries of `refs` match none of our messages yet */
     uint32_t early_refs;
     SW_ROWS(struct sw_pause) pauses;
+    SW_ROWS(struct sw_silence) silences;
     /* the delivery records of cadres' phones, in ascending order of `phone` */
     SW_ROWS(struct sw_phone) phones;
     /* The name of the gateway that places calls, or empty. It is a fact, and so is replayed. */
@@ -360,6 +368,9 @@ size_t sw_send_entries(struct sw_engine *e, uint32_t cadre, const char *kind,
 void sw_send_bundle(struct sw_engine *e, const struct sw_notice_bundle *b);
 /* Sends the cadre all the notices that wait for a digest (WAIT_BUDGET), in as few texts as fit. */
 void sw_send_digest(struct sw_engine *e, uint32_t cadre);
+/* Checks whether the notice gives a person news of a family's unanswered red case, and may share a
+ * text with more of the same. */
+bool sw_is_bundled_red(const struct sw_engine *e, const struct sw_notice *n);
 /* Checks whether the notice is a reminder or escalation that may share a text with others. One that
  * is a person's first news of its case may not, because such a text does not name every case. */
 bool sw_is_bundled_reminder(const struct sw_engine *e, const struct sw_notice *n);

@@ -16,6 +16,9 @@
 
 enum { DECIDED_AT_ONCE = 500 };
 
+/* After a red alert, those with the same cause and place gather for this long. */
+#define RED_GATHERING (60 * SW_SECOND)
+
 bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n)
 {
     return n->waits == WAIT_TURN ||
@@ -26,8 +29,8 @@ bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n)
 /* ---- scheduling one notice ---------------------------------------------------------------- */
 
 /* Returns when the recipient of `n` last had news of the same kind, rule and area, or 0 if there
- * was none. An alert that was dropped or withdrawn does not count. */
-static sw_time last_similar(struct sw_engine *e, const struct sw_notice *n)
+ * was none. An alert that was dropped or withdrawn does not count, nor does one below `level`. */
+static sw_time last_similar(struct sw_engine *e, const struct sw_notice *n, uint8_t level)
 {
     const struct sw_notice *at = e->notify->notices.at;
     sw_time last = 0;
@@ -36,7 +39,7 @@ static sw_time last_similar(struct sw_engine *e, const struct sw_notice *n)
         const sw_time when = at[i].sent.at > at[i].since ? at[i].sent.at : at[i].since;
 
         if (at[i].kind == n->kind && at[i].waits == WAIT_FINISHED && at[i].place == n->place &&
-            at[i].rule == n->rule && when > last &&
+            at[i].rule == n->rule && when > last && sw_notice_level(e, &at[i]) >= level &&
             (at[i].sent.knows != KNOWS_NOTHING || sw_is_correction(n->kind)))
             last = when;
     }
@@ -51,9 +54,18 @@ static sw_time gathers_until(struct sw_engine *e, const struct sw_notice *n)
 
     if (!sw_is_bundled_news(n->kind))
         return 0;
-    until = sw_bundling_end(e, n, last_similar(e, n));
+    until = sw_bundling_end(e, n, last_similar(e, n, 0));
     return until <= e->now && e->rules->sending.group_first_waits ? sw_bundling_end(e, n, n->since)
                                                                   : until;
+}
+
+/* Works like gathers_until() for red news. The first alert of a burst leaves at once, and so does
+ * one that repeats a lost text. */
+static sw_time red_gathers_until(struct sw_engine *e, const struct sw_notice *n)
+{
+    if (!sw_is_bundled_red(e, n) || n->sent.losses > 0)
+        return 0;
+    return last_similar(e, n, sw_notice_level(e, n)) + RED_GATHERING;
 }
 
 /* Delays a notice until `until`, and adds a step to its case with the reason, the receiver and the
@@ -125,7 +137,7 @@ static void schedule(struct sw_engine *e, struct sw_notice *n)
         sw_notice_wait(e, n, WAIT_BUDGET, e->now, SW_STR(""));
     else if (sw_is_bundled_reminder(e, n))
         schedule_reminder(e, n);
-    else if (!urgent && (until = gathers_until(e, n)) > e->now)
+    else if ((until = urgent ? red_gathers_until(e, n) : gathers_until(e, n)) > e->now)
         delay(e, n, WAIT_GROUP, until, "同村同因的合并成一条");
     else if (!urgent && !to_group && n->index != SW_NONE && !sw_budget_allows(e, n->to))
         delay_for_digest(e, n);

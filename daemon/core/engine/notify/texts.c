@@ -123,16 +123,18 @@ struct sw_str sw_with_mentions(struct sw_engine *e, struct sw_str event,
 
 /* ---- messages ----------------------------------------------------------------------------- */
 
-/* Returns a message's priority in the outbox. Reminders and similar kinds get the lowest, even if
- * their case is red. */
+/* Returns a message's priority in the outbox. Reminders, receipts and similar kinds get the
+ * lowest, even if their case is red. Only the highest leaves late at night. */
 static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw_str kind)
 {
     const struct sw_str later =
         SW_STR("remind escalate copy handover owners feed ended overdue applicant "
-               "applications reviews review_ended restored weekly");
+               "applications reviews review_ended restored weekly confirmation witness");
 
     if (sw_str_lists(later, ' ', kind))
         return SW_RANK_REMINDER;
+    if (sw_str_lists(SW_STR("clarify storm phone_replaced"), ' ', kind))
+        return SW_RANK_ALERT;
     return index == SW_NONE || sw_level_is_urgent(e, sw_case_at(e, index)->level) ? SW_RANK_URGENT
                                                                                   : SW_RANK_ALERT;
 }

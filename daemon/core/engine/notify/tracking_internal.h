@@ -67,6 +67,14 @@ void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m);
 /* Reacts to a new delivery status of a message. Returns false if the message was lost but another
  * channel will be tried, so that its receiver may still be reached. */
 bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_status status);
+/* Reacts to the report that a message is held in the outbox. Returns true if it stays there, and
+ * false if another channel takes it or it is no longer needed. */
+bool sw_channel_on_hold(struct sw_engine *e, int64_t id);
+
+/* ---- silences.c --------------------------------------------------------------------------- */
+
+/* Counts a new delivery status of a message for its gateway. Call it before the channels react. */
+void sw_silence_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_status status);
 
 /* ---- calls.c ------------------------------------------------------------------------------ */
 

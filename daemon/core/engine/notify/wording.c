@@ -498,7 +498,6 @@ static struct sw_text_entry news_entry(struct sw_engine *e, const struct sw_noti
     } else if (n->kind == NOTICE_HANDOVER && sw_case_runs_on(e, c)) {
         entry = sw_case_entry(e, n->index, entry.news, PHRASE("现为%.*s", SW_STR_ARG(state)));
     }
-    entry.is_alone |= is_unanswered && sw_is_news(n->kind) && sw_level_is_urgent(e, c->level);
     return entry;
 }
 
@@ -528,11 +527,23 @@ struct sw_text_entry sw_notice_entry(struct sw_engine *e, const struct sw_notice
 
 /* ---- texts about entries ------------------------------------------------------------------ */
 
+/* Returns how the text begins whose first entry this is. The number of further families takes
+ * precedence over the end of the news. */
+static struct sw_str news_field(struct sw_engine *e, const struct sw_text_entry *entry)
+{
+    if (entry->more.n == 0)
+        return entry->news;
+    return PHRASE("%.*s，%s",
+                  SW_STR_ARG(sw_sms_prefix(
+                      e, entry->news, SW_FIELD_CHARACTERS - 1 - sw_sms_length(e, entry->more))),
+                  entry->more.p);
+}
+
 struct sw_str sw_entry_text(struct sw_engine *e, const struct sw_text_entry *entry)
 {
     const struct sw_case *c = entry->index == SW_NONE ? NULL : sw_case_at(e, entry->index);
     const struct sw_pair pairs[] = {
-        {"news", entry->news},
+        {"news", news_field(e, entry)},
         {"left", entry->news},
         {"count", entry->count.n > 0 ? entry->count : SW_STR("1件")},
         {"place", place_field(e, entry, sw_group_pseudonym(e, entry->subject))},
@@ -586,7 +597,7 @@ struct sw_str sw_list_text(struct sw_engine *e, struct sw_text_entry *entries, s
     static const char *const names[LIST_MAX] = {"family1", "family2", "family3", "family4"};
     const struct sw_text_entry first = entries[0];
     enum { SHARED = 5 };
-    struct sw_pair pairs[SHARED + LIST_MAX] = {{"news", first.news},
+    struct sw_pair pairs[SHARED + LIST_MAX] = {{"news", news_field(e, &first)},
                                                {"place", place_field(e, &first, SW_STR(""))},
                                                {"case", first.number},
                                                {"until", first.what},
@@ -608,6 +619,16 @@ struct sw_str sw_list_text(struct sw_engine *e, struct sw_text_entry *entries, s
     return count < 2
                ? sw_entry_text(e, &first)
                : sw_fill(e, (enum sw_template)(first.form + count - 1), pairs, SHARED + count);
+}
+
+void sw_count_entries(struct sw_engine *e, struct sw_text_entry *entries, size_t n, bool is_last)
+{
+    size_t listed;
+
+    entries[0].more = SW_STR("");
+    sw_list_text(e, entries, n, &listed);
+    if (listed < n)
+        entries[0].more = PHRASE("另%zu户%s", n - listed, is_last ? "见网页" : "随后发");
 }
 
 /* ---- responses to a reply, and texts to officers ------------------------------------------ */

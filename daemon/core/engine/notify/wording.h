@@ -48,6 +48,7 @@ struct sw_text_entry {
     /* the possible answers to TEXT_NEXT_STEP, or the question of TEXT_VILLAGE */
     struct sw_str choices;
     struct sw_str count; /* the overdue cases of TEXT_SUPERVISION in words, if there are several */
+    struct sw_str more;  /* how many families its text leaves out, in words; usually empty */
     bool has_township;   /* the reader works above the village, which may have a namesake */
     bool is_alone;       /* it shares no text with other entries */
 };
@@ -71,6 +72,9 @@ struct sw_str sw_entry_text(struct sw_engine *e, const struct sw_text_entry *ent
  * their number in *listed. */
 struct sw_str sw_list_text(struct sw_engine *e, struct sw_text_entry *entries, size_t n,
                            size_t *listed);
+/* Makes the list that begins with the first of `n` entries say how many it leaves out, and whether
+ * further texts will name them. */
+void sw_count_entries(struct sw_engine *e, struct sw_text_entry *entries, size_t n, bool is_last);
 
 /* ---- responses to a reply ----------------------------------------------------------------- */
 

@@ -1,6 +1,7 @@
 /* emergency.c - emergencies that have raised no alert. evaluate/emergencies.c adds the items. */
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/feeds.h"
+#include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/review/review_internal.h"
 
 static const char *advice_for(uint8_t obstacle)
@@ -10,7 +11,7 @@ static const char *advice_for(uint8_t obstacle)
     case OBSTACLE_REFUSED: return "这条数据没有收下，请县专班在“名单比对”或“导入表格”里查看、更正";
     case OBSTACLE_FATAL: return "这条数据让程序出错，请管机器的人查看内容";
     case OBSTACLE_ENDED: return "名册里这户已经没有人";
-    case OBSTACLE_UNDELIVERED: return "给责任人的短信没有送到，请打电话通知";
+    case OBSTACLE_UNDELIVERED: return "短信没有送到，请打电话通知";
     default: return "程序出错，这户的重算或消息已暂停";
     }
 }
@@ -42,13 +43,32 @@ struct sw_str sw_emergency_cause(struct sw_engine *e, const struct sw_review_ite
     return sw_json_text(sw_review_details(e, item->details), "cause");
 }
 
+struct sw_people sw_emergency_untold(const struct sw_engine *e, const struct sw_review_item *item)
+{
+    const uint32_t subject = item->household != SW_NONE || item->area == SW_NONE
+                                 ? item->household
+                                 : AREA_BIT | item->area;
+    const uint32_t index = (uint8_t)item->key != OBSTACLE_UNDELIVERED || subject == SW_NONE
+                               ? SW_NONE
+                               : sw_open_case(e, subject);
+
+    return index == SW_NONE ? (struct sw_people){.n = 0} : sw_untold_people(e, index);
+}
+
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
 {
     const struct sw_str cause = sw_emergency_cause(e, item);
     const struct sw_str who = reported_person(e, item);
+    const struct sw_people untold = sw_emergency_untold(e, item);
+    struct sw_buf text = {0};
 
-    return sw_arena_printf(&e->arena, "%.*s%.*s，请马上派人核实。%s", SW_STR_ARG(cause),
-                           SW_STR_ARG(who), advice_for((uint8_t)item->key));
+    sw_buf_printf(&text, "%.*s%.*s，请马上派人核实。%s", SW_STR_ARG(cause), SW_STR_ARG(who),
+                  advice_for((uint8_t)item->key));
+    for (size_t i = 0; i < untold.n; i++)
+        sw_buf_printf(
+            &text, "%s%.*s", i > 0 ? "、" : "",
+            SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[untold.at[i]].name)));
+    return sw_buf_move(&text, &e->arena);
 }
 
 const struct sw_review_kind sw_emergency_review = {

@@ -26,6 +26,9 @@ struct tally {
     struct sw_str cause;
     uint32_t area;
     bool has_other_causes, has_other_areas;
+    /* The first cadre whom the text of an emergency has not reached, if `untold_n` is not 0. It is
+     * 2 if there are others. */
+    uint32_t untold, untold_n;
 };
 
 struct round {
@@ -39,7 +42,13 @@ static void note_emergency(struct sw_engine *e, struct tally *t, const struct sw
 {
     const struct sw_str cause = sw_emergency_cause(e, item);
     const uint32_t area = sw_review_area(e, item);
+    const struct sw_people untold = sw_emergency_untold(e, item);
 
+    for (size_t i = 0; i < untold.n; i++) {
+        if (t->untold_n == 0)
+            t->untold = untold.at[i];
+        t->untold_n = t->untold_n > 1 || t->untold != untold.at[i] ? 2 : 1;
+    }
     if (t->cause.n == 0) {
         t->cause = cause;
         t->area = area;
@@ -222,8 +231,15 @@ static void send_emergencies(struct sw_engine *e, uint32_t cadre, const struct t
 {
     const struct sw_str place =
         t->area == SW_NONE ? SW_STR("地点不详") : sw_place_name(e, AREA_BIT | t->area, true);
+    const struct sw_str news =
+        t->untold_n == 0
+            ? SW_STR("紧急，请马上派人核实")
+            : sw_arena_printf(
+                  &e->arena, "紧急，请打电话通知%.*s%s",
+                  SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[t->untold].name)),
+                  t->untold_n > 1 ? "等人" : "");
     const struct sw_str text = sw_office_text(
-        e, SW_STR("紧急，请马上派人核实"), t->count,
+        e, news, t->count,
         sw_arena_printf(&e->arena, "%.*s%s", SW_STR_ARG(place), t->has_other_areas ? "等地" : ""),
         sw_arena_printf(&e->arena, "新报%.*s%s，预警没能发出", SW_STR_ARG(t->cause),
                         t->has_other_causes ? "等" : ""));

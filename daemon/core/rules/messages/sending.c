@@ -59,8 +59,8 @@ static const struct sw_key group[] = {
      N_("new cases with the same cause and village within this many minutes share one message"),
      SW_INT(1, GROUP_MINUTES_MAX), SW_INTO(sw_ruleset, sending.group_minutes), SW_MUST},
     {"first",
-     N_("now: the first case is sent at once; waits: it waits for the others; red cases never "
-        "wait"),
+     N_("now: the first case is sent at once; waits: it waits for the others; the first red case "
+        "never waits"),
      SW_WORD(firsts), SW_INTO(sw_ruleset, sending.group_first_waits)},
     {"reminder_hours",
      N_("a person's reminders share one text, at most once in this many hours; 0 sends each alone"),

@@ -1,6 +1,7 @@
 /* texts.c - fills in the templates, with real values or with samples for their authors. */
 #include "base/text/i18n.h"
 #include "base/text/message_form.h"
+#include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include "core/rules/rules_internal.h"
 #include "core/rules/term.h"
@@ -218,6 +219,43 @@ void sw_message_text_sample(const struct sw_ruleset *rs, const char *name, struc
     put_sentence(&trial, which == TEXT_CALL ? SW_STR("") : trial.wording.text[TEXT_SIGNATURE],
                  trial.wording.text[which == TEXT_SIGNATURE ? TEXT_VISIT1 : which], pairs,
                  SW_COUNTOF(pairs), out);
+}
+
+/* Checks whether a piece of fixed wording has more than blanks and punctuation. */
+static bool has_word(struct sw_str fixed)
+{
+    int32_t c;
+
+    for (size_t at = 0; (c = sw_utf8_next(fixed, &at)) >= 0;) {
+        if ((c >= 0x4e00 && c <= 0x9fff) || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z'))
+            return true;
+    }
+    return false;
+}
+
+static const char *lead_of(struct sw_str field)
+{
+    static const struct {
+        const char *fields, *lead;
+    } leads[] = {{"place", "地点在"},      {"cause trouble", "情况是"}, {"answer", "答复是"},
+                 {"question", "问题是"},   {"outcome", "结果是"},       {"left", "预警为"},
+                 {"choices how", "办法是"}};
+
+    for (size_t i = 0; i < SW_COUNTOF(leads); i++) {
+        if (sw_str_lists(sw_str(leads[i].fields), ' ', field))
+            return leads[i].lead;
+    }
+    return "说明：";
+}
+
+void sw_wording_separate(struct sw_str wording, struct sw_buf *out)
+{
+    struct sw_str fixed, field;
+
+    for (bool is_first = true; sw_wording_next(&wording, &fixed, &field); is_first = false)
+        sw_buf_printf(out, "%.*s%s{{%.*s}}", SW_STR_ARG(fixed),
+                      is_first || has_word(fixed) ? "" : lead_of(field), SW_STR_ARG(field));
+    sw_buf_str(out, fixed);
 }
 
 /* Returns a key's help up to the remarks that follow a semicolon. */

@@ -61,6 +61,9 @@ enum { SW_SIGNATURE_MAX = 16 };         /* characters */
  * name in *field. Returns false, with the remaining words in *fixed, if there is no further field.
  */
 bool sw_wording_next(struct sw_str *rest, struct sw_str *fixed, struct sw_str *field);
+/* Appends a wording with a few words added wherever only punctuation parts two fields. Providers
+ * approve no template without them, while a whole sentence is shorter and cheaper as it is. */
+void sw_wording_separate(struct sw_str wording, struct sw_buf *out);
 /* Appends a packed text (daemon/base/text/message_form.h): the signature and the filled-in
  * template, and then its form. Pairs that are no fields of the template are ignored. */
 void sw_text_put(const struct sw_ruleset *rs, struct sw_str signature, enum sw_template which,

@@ -103,8 +103,8 @@ static void on_test_done(void *ctx, const struct sw_outcome *outcome)
         [SW_ANSWER_RATE_LIMITED] = N_("too fast: alerts would wait a while"),
         [SW_ANSWER_UNFIT] = N_("not by this gateway: it cannot carry this message"),
         [SW_ANSWER_PERMANENT] = N_("refused: an alert would not be sent again"),
-        [SW_ANSWER_DISABLED] =
-            N_("out of order: look at user, password and address; all alerts would wait"),
+        [SW_ANSWER_DISABLED] = N_("out of order: look at user, password, address, balance and "
+                                  "daily cap; all alerts would wait"),
     };
     struct trial *trial = ctx;
     struct sw_call *call = trial->call;
@@ -121,7 +121,7 @@ static void on_test_done(void *ctx, const struct sw_outcome *outcome)
     trial->is_done = true;
 }
 
-static void send_test(struct trial *trial, const struct sw_gateways *all)
+static void send_test(struct trial *trial, const struct sw_gateways *all, struct sw_str form)
 {
     struct sw_call *call = trial->call;
     const sw_time now = sw_realtime() / SW_SECOND * SW_SECOND;
@@ -131,7 +131,7 @@ static void send_test(struct trial *trial, const struct sw_gateways *all)
                                  .gateway = sw_gateway_name(trial->gateway),
                                  .to = needs_phone(trial) ? trial->phone : SW_STR(""),
                                  .body = test_body(trial, now),
-                                 .form = test_form(trial),
+                                 .form = form,
                                  .created = now,
                                  .expires = now + SW_SECOND};
     struct ev_loop *loop = ev_loop_new(EVFLAG_AUTO);
@@ -139,12 +139,33 @@ static void send_test(struct trial *trial, const struct sw_gateways *all)
     struct sw_sender *sender = sw_sender_new(loop, http, NULL, NULL);
 
     sw_sender_use(sender, all);
+    trial->is_done = false;
     sw_sender_send(sender, trial->gateway, &message, 1, on_test_done, trial);
     while (!trial->is_done)
         ev_run(loop, EVRUN_ONCE);
     sw_sender_free(sender);
     sw_http_free(http);
     ev_loop_destroy(loop);
+}
+
+/* Sends a template with a variable of the greatest length, which a login code does not show to be
+ * allowed. It has an id of its own, so that its report is not taken for the test's. */
+static bool try_long_variable(struct trial trial, const struct sw_gateways *all)
+{
+    struct sw_call *call = trial.call;
+
+    if (!sw_gateway_is_sms(trial.gateway) || !sw_gateway_needs_templates(trial.gateway) ||
+        sw_gateway_template_id(trial.gateway, SW_STR("alive")).n == 0)
+        return true;
+    trial.id = sw_arena_printf(&call->arena, "%s-20", trial.id.p);
+    send_test(&trial, all,
+              sw_arena_printf(&call->arena,
+                              "alive%ctrouble=这是一条测试短信看变量能不能放下二十个字%ccount=0",
+                              SW_FIELD_MARK, SW_FIELD_MARK));
+    if (!trial.is_accepted)
+        fprintf(call->text, _("                 the second text, with a variable of 20 characters, "
+                              "FAILED: have the provider raise its limits\n"));
+    return trial.is_accepted;
 }
 
 /* Gives the gateway the daemon's secret for callbacks, which a request may have to carry. Returns
@@ -180,16 +201,20 @@ static const struct sw_json *heard(struct sw_call *call, struct sw_str id)
 /* Prints the final delivery report and returns true, if it has come. */
 static bool print_report(struct trial *trial)
 {
-    const struct sw_json *report = heard(trial->call, trial->ref);
+    const struct sw_json *ours = heard(trial->call, trial->id);
+    const struct sw_json *report = sw_json_text(sw_json_get(ours, "status"), "name").n > 0
+                                       ? ours
+                                       : heard(trial->call, trial->ref);
     const struct sw_str status = sw_json_text(sw_json_get(report, "status"), "name");
+    const bool has_failed = sw_str_is(status, "failed") || sw_str_is(status, "limited");
 
     trial->is_delivered = sw_str_is(status, "delivered") || sw_str_is(status, "read");
     if (trial->is_delivered)
         fprintf(trial->call->text, _("delivery report  delivered\n"));
-    else if (sw_str_is(status, "failed"))
+    else if (has_failed)
         fprintf(trial->call->text, _("delivery report  NOT DELIVERED: %.*s\n"),
                 SW_STR_ARG(sw_json_text(report, "detail")));
-    return trial->is_delivered || sw_str_is(status, "failed");
+    return trial->is_delivered || has_failed;
 }
 
 /* Prints the sender of the reply and returns true, if it has come. */
@@ -311,7 +336,8 @@ static void run_test(struct trial *trial, struct sw_gateways *all)
     /* The code differs each time, so that no earlier test's reply counts. */
     trial->code = sw_arena_printf(&call->arena, "%06d", (int)(sw_monotonic() % 1000000));
     trial->id = sw_arena_printf(&call->arena, SW_TEST_PREFIX "%s", trial->code.p);
-    send_test(trial, all);
+    send_test(trial, all, test_form(trial));
+    trial->is_accepted = trial->is_accepted && try_long_variable(*trial, all);
     if (trial->is_accepted && seconds > 0 && !is_loaded)
         fprintf(call->text, _("delivery report  CANNOT COME: start the daemon, or run `shouwang "
                               "rules reload` if it lacks this gateway\n"));
@@ -343,8 +369,10 @@ static enum sw_status gateway_test(struct sw_call *call)
 /* ---- gateway templates -------------------------------------------------------------------- */
 
 /* Returns how the provider's console writes a variable, such as "${NAME}" or "{NUMBER}", or NULL
- * after failing the call. Sets *is_voice if the profile places calls. */
-static const char *load_spelling(struct sw_call *call, const char *folder, bool *is_voice)
+ * after failing the call. Sets *is_voice if the profile places calls, and *takes_sentences if its
+ * provider gets whole texts and matches them to the templates. */
+static const char *load_spelling(struct sw_call *call, const char *folder, bool *is_voice,
+                                 bool *takes_sentences)
 {
     const struct sw_str name = sw_arg(call, "profile");
     const char *path = sw_arena_printf(&call->arena, "%s/%s.yaml", folder, name.p).p;
@@ -355,11 +383,12 @@ static const char *load_spelling(struct sw_call *call, const char *folder, bool 
     const struct sw_yaml *kind = sw_yaml_get(root, "kind");
 
     sw_diag_free(&unreported);
+    *takes_sentences = sw_yaml_get(sw_yaml_get(root, "input"), "template_id") == NULL;
     *is_voice = kind != NULL && sw_str_is(kind->text, "voice");
     if (spelling == NULL)
         sw_call_fail(call, SW_STATUS_NOT_FOUND,
                      _("%s is no profile of a provider that takes templates; try aliyun, tencent, "
-                       "huawei, baidu or cloudmas"),
+                       "huawei, baidu, yunpian or cloudmas"),
                      name.p);
     return spelling == NULL ? NULL : spelling->text.p;
 }
@@ -389,31 +418,48 @@ static struct sw_str for_console(struct sw_call *call, const struct sw_ruleset *
     return sw_buf_move(&out, &call->arena);
 }
 
+/* Prints what each variable of a template holds, since a provider's console asks for its type. */
+static void print_variables(struct sw_call *call, const char *template)
+{
+    const char *field, *label;
+
+    for (size_t i = 0; (field = sw_message_placeholder_at(template, i, &label)) != NULL; i++)
+        fprintf(call->text, "    %zu %s（%s）: %s\n", i + 1, field, label,
+                strcmp(field, "code") == 0 ? _("digits") : _("text of up to 20 characters"));
+}
+
 static enum sw_status gateway_templates(struct sw_call *call)
 {
     const struct sw_config *config = sw_call_config(call);
-    bool is_voice = false;
-    const char *spelling = config == NULL ? NULL : load_spelling(call, config->profiles, &is_voice);
+    bool is_voice = false, takes_sentences = false;
+    const char *spelling =
+        config == NULL ? NULL : load_spelling(call, config->profiles, &is_voice, &takes_sentences);
     const struct sw_ruleset *rs = spelling == NULL ? NULL : sw_call_compile(call, NULL);
     struct sw_message_text t;
 
     if (rs == NULL)
         return call->status == SW_STATUS_OK ? SW_STATUS_INVALID : call->status;
     for (size_t i = 0; sw_message_text_at(rs, i, &t); i++) {
-        struct sw_buf sample = {0};
+        struct sw_buf sample = {0}, separated = {0};
 
+        if (!takes_sentences && t.needs_approval) {
+            sw_wording_separate(t.text, &separated);
+            t.text = sw_buf_move(&separated, &call->arena);
+        }
         sw_message_text_sample(rs, t.name, t.text, false, &sample);
         if (is_voice ? t.is_spoken : t.needs_approval)
             fprintf(call->text, "%s  %.*s\n    %s\n    %s %s\n", t.name, SW_STR_ARG(t.title),
                     for_console(call, rs, t.text, spelling).p, _("for example:"), sample.p);
-        if (!is_voice && t.needs_approval && t.carrier != NULL)
+        if (!is_voice && !takes_sentences && t.needs_approval && t.carrier != NULL)
             fprintf(call->text, "    %s %s\n", _("sent until this one is approved:"), t.carrier);
+        if (!is_voice && t.needs_approval)
+            print_variables(call, t.name);
         sw_buf_free(&sample);
     }
     if (is_voice)
         sw_call_note(call,
                      _("Once it is approved, give the gateway its id: `templates: {call: ID}`."));
-    else
+    else if (!takes_sentences)
         sw_call_note(call,
                      _("Once they are approved, give the gateway their ids, as in `templates: "
                        "{introduction: ID, visit1: ID, …}`, and run `shouwang config check`."));

@@ -257,8 +257,8 @@ static const struct sw_key reply_rows[] = {
 TABLE(reply);
 
 static const struct sw_key match_rows[] = {
-    {"msg_id", N_("path of our id of the message"), PATH, SW_ONE_OF},
-    {"gateway_id", N_("path of the gateway's own id of the message"), PATH, SW_ONE_OF},
+    {"msg_id", N_("path of our id of the message"), PATH},
+    {"gateway_id", N_("path of the gateway's own id of the message"), PATH},
     {"to", N_("path of the phone number"), PATH},
     {"part", N_("path of the segment's number, from 1"), PATH},
     {"parts", N_("path of how many segments there are"), PATH},
@@ -270,6 +270,8 @@ static const struct sw_key state_rows[] = {
     {"buffered", N_("the carrier has the message"), ONE_OR_MORE(SW_SCALAR)},
     {"busy", N_("the line was busy"), ONE_OR_MORE(SW_SCALAR)},
     {"unanswered", N_("nobody picked up the call"), ONE_OR_MORE(SW_SCALAR)},
+    {"limited", N_("a limit has stopped the message; the phone may be good"),
+     ONE_OR_MORE(SW_SCALAR)},
     {"failed", N_("the message will not arrive"), ONE_OR_MORE(SW_SCALAR)},
     {"delivered", N_("the phone has received the message"), ONE_OR_MORE(SW_SCALAR)},
     {"read", N_("the message was opened"), ONE_OR_MORE(SW_SCALAR)},

@@ -3,8 +3,8 @@
 #include "base/text/i18n.h"
 #include "service/delivery/load_internal.h"
 
-const char *const sw_state_words[STATES + 1] = {"accepted", "buffered",  "busy", "unanswered",
-                                                "failed",   "delivered", "read"};
+const char *const sw_state_words[STATES + 1] = {"accepted", "buffered", "busy",      "unanswered",
+                                                "limited",  "failed",   "delivered", "read"};
 
 /* Reports an error for each nested field path, such as $.a.b, in a block of a gateway's profile. It
  * is called for blocks that read a query string or form, which unlike JSON have no nested
@@ -92,6 +92,8 @@ static void load_match(struct profile_loader *l, const struct sw_yaml *y,
     sw_load_path(l, sw_yaml_get(y, "to"), &d->to);
     sw_load_path(l, sw_yaml_get(y, "part"), &d->part);
     sw_load_path(l, sw_yaml_get(y, "parts"), &d->parts);
+    if (sw_yaml_get(y, "msg_id") == NULL && sw_yaml_get(y, "gateway_id") == NULL)
+        LOAD_ERROR(l, y->at, _("match: give msg_id, gateway_id or both"));
     if (d->gateway_id.is_given && !r->each.id.is_given && r->id.paths.n == 0 && r->id.match == NULL)
         LOAD_ERROR(l, y->at,
                    _("gateway_id: response has to say where the answer has it (message_id)"));

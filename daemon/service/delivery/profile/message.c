@@ -2,6 +2,7 @@
  * number and link, and checks that the gateway can carry the message. */
 #include "base/text/i18n.h"
 #include "base/text/message_form.h"
+#include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include "core/engine/notify/tracking/delivery_status.h"
 #include "service/delivery/eval_internal.h"
@@ -142,6 +143,21 @@ static struct sw_str choose_form(const struct sw_gateway *gw, struct sw_str form
     return form;
 }
 
+/* Returns a variable's value with semicolons for its full stops, which Huawei refuses there. */
+static struct sw_str without_stops(struct sw_str value, struct sw_arena *arena)
+{
+    const struct sw_str stop = SW_STR("。");
+    struct sw_buf out = {0};
+
+    for (size_t at; (at = sw_str_find(value, stop)) < value.n;) {
+        sw_buf_str(&out, sw_str_sub(value, 0, at));
+        value = sw_str_sub(value, at + stop.n, value.n);
+        sw_buf_cstr(&out, value.n > 0 ? "；" : "");
+    }
+    sw_buf_str(&out, value);
+    return sw_buf_move(&out, arena);
+}
+
 /* Sets the provider's id of the message's template, and its fields by name and as a list. */
 static void give_form(struct eval *e, struct sw_str form)
 {
@@ -160,6 +176,7 @@ static void give_form(struct eval *e, struct sw_str form)
     sw_jw_object(&w);
     while (sw_str_split(&form, SW_FIELD_MARK, &value)) {
         sw_str_split(&value, '=', &name);
+        value = without_stops(value, e->arena);
         if (sw_utf8_length(value) > e->gw->limits.max_variable)
             sw_eval_fail(e, _("the field %.*s has %zu characters; this gateway takes %zu"),
                          SW_STR_ARG(name), sw_utf8_length(value), e->gw->limits.max_variable);

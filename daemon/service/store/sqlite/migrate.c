@@ -67,6 +67,9 @@ static const char *const release_4_1[] = {
     "ALTER TABLE receiver ADD COLUMN called_at INTEGER DEFAULT 0;",
     "ALTER TABLE receiver ADD COLUMN is_redialled INTEGER DEFAULT 0;",
     "ALTER TABLE sent ADD COLUMN call_part INTEGER DEFAULT 0;",
+    /* The texts that a gateway has accepted since its last delivery report. */
+    ("CREATE TABLE gateway_silence (gateway TEXT NOT NULL, unreported INTEGER, since INTEGER, "
+     "PRIMARY KEY (gateway)) STRICT, WITHOUT ROWID;"),
     NULL};
 
 const struct sw_migration sw_migrations[] = {

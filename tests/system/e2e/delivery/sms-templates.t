@@ -15,12 +15,14 @@ for profile in aliyun baidu tencent huawei cloudmas; do
     shouwang gateway templates $profile >"$work/$profile" 2>>"$work/tool.log"
     is "$? $(grep -c '^[a-z]' "$work/$profile")" "0 $templates" "$profile: $templates templates"
 done
-like "$(cat "$work/aliyun")" '    ${news}：${place}的${name}，' "aliyun: variables have names"
-like "$(cat "$work/baidu")" '    ${news}：${place}的${name}，' "baidu: likewise"
-like "$(cat "$work/tencent")" '    {1}：{2}的{3}，' "tencent: they have numbers"
-like "$(cat "$work/huawei")" '    ${1}：${2}的${3}，' "huawei: and a dollar sign"
+like "$(cat "$work/aliyun")" '    ${news}：地点在${place}的${name}，情况是${cause}' "aliyun: variables have names"
+like "$(cat "$work/baidu")" '    ${news}：地点在${place}的${name}，' "baidu: likewise"
+like "$(cat "$work/tencent")" '    {1}：地点在{2}的{3}，' "tencent: they have numbers"
+like "$(cat "$work/huawei")" '    ${1}：地点在${2}的${3}，' "huawei: and a dollar sign"
 like "$(cat "$work/cloudmas")" '    {[不定长字符]}：{[不定长字符]}的' "cloudmas: they have a type"
 is "$(grep -c '^    for example: 【某某县农业农村局】[^{}]*$' "$work/aliyun")" $templates "each has a filled-in example"
+like "$(shouwang gateway templates yunpian)" '    #news#：#place#的#name#，' "yunpian: they match the whole sentences that it gets"
+like "$(cat "$work/aliyun")" "1 code（验证码）: digits" "each variable has a type"
 sed -i 's/^login: "验证码/login: "登录验证码/' "$work/rules/system/messages.yaml"
 like "$(shouwang gateway templates tencent 2>&1)" "登录验证码{1}" "the county's own wording is printed"
 for profile in kannel nobody; do
@@ -30,8 +32,9 @@ done
 # ---- the simulated providers ----
 try_template() { printf 'a  title\n    %s\n' "$1" | register tencent; }
 is "$(try_template '请{1}{2}')" "a: two variables have nothing between them" "refused: adjacent variables"
+is "$(try_template '请{1}，{2}')" "a: two variables have no word between them" "refused: only a comma between them"
 is "$(try_template '见https://a.example/c/{1}')" "a: it has a link" "refused: a link"
-is "$(try_template '请{2}、{1}')" "a: a variable is repeated or out of order" "refused: the wrong order"
+is "$(try_template '请{2}和{1}')" "a: a variable is repeated or out of order" "refused: the wrong order"
 like "$(register tencent <"$work/aliyun")" "a variable is misspelt" "refused: another provider's spelling"
 like "$(printf 'more%s  title\n    请入户\n' {a..f} | cat "$work/tencent" - | register tencent)" "1 to 30 templates" "refused: too many templates"
 
@@ -57,6 +60,10 @@ for profile in aliyun tencent huawei; do
     is "$(send $profile T_visit1 1)" "1 wrong variables" "$profile refuses another template's variables"
     is "$(send $profile T_other 1)" "1 unknown template" "$profile refuses an unknown id"
 done
+
+configure tencent "templates: {login: T_login, alive: T_alive}, change: {limits: {template_var: {max_chars: 6}}}"
+like "$(shouwang gateway test sms 13900018001 --wait 0 2>&1; echo "exit $?")" "FAILED: have the provider raise its limits
+exit 1" "the test fails where a variable may have only six characters"
 
 # ---- the configuration ----
 check() { shouwang config check 2>&1; echo "exit $?"; }
@@ -110,7 +117,7 @@ climb() { # climb IDS HOUSEHOLD CASE: lets ten minutes pass after a collapse
 }
 approve aliyun >/dev/null
 climb "$without_new" H100421 101
-like "$(cat "$work/got")" "防返贫通知，红色预警尚未确认：石桥村的张三（房屋因灾倒塌），请尽快去看，请回“收到”。编号101" \
+like "$(cat "$work/got")" "防返贫通知，红色预警尚未确认：地点在石桥村的张三（情况是房屋因灾倒塌），说明：请尽快去看，请回“收到”。编号101" \
     "an older template carries the text"
 climb "$ids" H100422 102
 like "$(cat "$work/got")" "红色预警尚未确认：石桥村的李四，原因是房屋因灾倒塌" "until its own has an id"

@@ -179,6 +179,15 @@ bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_stat
     return true;
 }
 
+bool sw_channel_on_hold(struct sw_engine *e, int64_t id)
+{
+    struct sw_unconfirmed *u = sw_unconfirmed_find(e, id);
+
+    if (u == NULL || sw_unconfirmed_is_stale(e, u))
+        return false;
+    return !fall_back(e, u);
+}
+
 static bool is_with_gateway(const struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     return sw_sent_at(e, u->id, 0)->rank > 0 && !sw_delivery_statuses[u->status].is_lost;

@@ -102,18 +102,54 @@ static bool is_new(const struct sw_engine *e, const struct report *r)
 
 /* ---- applying a report -------------------------------------------------------------------- */
 
-/* Reports an emergency to the offices if the person who handles it has lost its news. A lost
- * correction or request for a step is none: the alert has arrived, or was itself reported. */
-static void report_emergency(struct sw_engine *e, const struct sw_sent *s)
+struct sw_people sw_untold_people(const struct sw_engine *e, uint32_t index)
+{
+    const struct sw_people all = sw_people_in_charge(e, sw_case_at(e, index));
+    struct sw_people untold = {.n = 0};
+
+    for (size_t i = 0; i < all.n; i++) {
+        const struct sw_notice *n = sw_notice_of(e, all.at[i], index);
+
+        if (n != NULL && n->sent.news != 0 && !sw_notice_has_left(e, n))
+            sw_people_add(e, &untold, all.at[i]);
+    }
+    return untold;
+}
+
+/* Reports an emergency to the offices if the person who handles it lacks its news, or anybody does
+ * because of a limit. A correction or request for a step is no news: the alert has arrived, or was
+ * itself reported. */
+static void report_emergency(struct sw_engine *e, const struct sw_sent *s, bool is_limited)
 {
     const struct sw_case *c = s->index == SW_NONE ? NULL : sw_case_at(e, s->index);
     const struct sw_notice *n = sw_notice_of_sent(e, s);
 
-    if (c != NULL && c->acting != SW_NONE && e->registry.cadre[c->acting].phone == s->phone &&
-        n != NULL && n->sent.news == s->id && !sw_is_correction(n->kind) &&
-        sw_notice_is_lost(e, n) && sw_case_is_unanswered(e, c) &&
-        sw_notice_entry(e, n).form != TEXT_NEXT_STEP)
+    if (c == NULL || n == NULL || n->sent.news != s->id || sw_is_correction(n->kind) ||
+        !sw_case_is_unanswered(e, c) || sw_notice_entry(e, n).form == TEXT_NEXT_STEP)
+        return;
+    if (is_limited ? sw_untold_people(e, s->index).n > 0
+                   : c->acting != SW_NONE && e->registry.cadre[c->acting].phone == s->phone &&
+                         sw_notice_is_lost(e, n))
         sw_emergency_report_unsent(e, c->subject, OBSTACLE_UNDELIVERED);
+}
+
+/* Treats a red alert that the outbox has held for minutes as not delivered, although it may still
+ * leave: another channel takes it, or else the offices hear of it and its ladder climbs. */
+static void apply_hold(struct sw_engine *e, int64_t id)
+{
+    const struct sw_sent *s = sw_sent_at(e, id, 0);
+    uint32_t cadre;
+
+    if (s == NULL || s->rank > 0 || s->index == SW_NONE || !sw_channel_on_hold(e, id))
+        return;
+    cadre = sw_number_cadre(e, s->phone);
+    for (uint32_t i = 0; cadre != SW_NONE && (s = sw_sent_at(e, id, i)) != NULL; i++) {
+        sw_step_by(e, s->index, STEP_DEFERRED, SW_STR("engine"),
+                   sw_arena_printf(&e->arena, "给%.*s的短信等了几分钟还没有发出，按没有送到办",
+                                   SW_STR_ARG(sw_receiver_name(e, cadre))));
+        report_emergency(e, s, true);
+    }
+    sw_ladder_follow_lost_message(e, id);
 }
 
 static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
@@ -132,6 +168,7 @@ static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
         sw_call_on_status(e, id, status, is_first);
         return;
     }
+    sw_silence_on_status(e, id, status);
     is_last = sw_channel_on_status(e, id, status);
     is_lost = is_last && sw_delivery_statuses[status].is_lost;
     if (status == SW_DELIVERY_DELIVERED || status == SW_DELIVERY_READ)
@@ -144,7 +181,7 @@ static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
     if (is_lost || status == SW_DELIVERY_SUPERSEDED)
         sw_owed_follow_message(e, id, true);
     for (uint32_t i = 0; is_lost && (s = sw_sent_at(e, id, i)) != NULL; i++)
-        report_emergency(e, s);
+        report_emergency(e, s, status == SW_DELIVERY_LIMITED);
     if (is_lost)
         sw_ladder_follow_lost_message(e, id);
 }
@@ -206,7 +243,9 @@ enum sw_verdict sw_delivery_report_apply(struct sw_engine *e, const struct sw_in
     if (!read_report(e, body, &r))
         return sw_refuse(e, SW_REFUSED_ENVELOPE,
                          _("a delivery report must name a message and its status"));
-    if (sw_sent_at(e, r.id, 0) != NULL)
+    if (sw_str_is(r.state, SW_HELD))
+        apply_hold(e, r.id);
+    else if (sw_sent_at(e, r.id, 0) != NULL)
         apply_report(e, &r);
     /* The message is too old to be in memory, so only its stored row is updated. */
     else if (r.id != 0)

@@ -3,7 +3,7 @@
  * Layer: engine.
  *
  *   accepted ─► buffered, unknown ─► failed, rejected, unfit, expired ─► delivered ─► read
- *                                    superseded, dropped
+ *                                    limited, superseded, dropped
  *
  * A call is delivered when it is picked up, and acknowledged when a key is pressed. In place of
  * failing, it may also be busy or unanswered.
@@ -33,6 +33,7 @@
     STATUS(REJECTED, "rejected", "网关拒收", 3, true)                                              \
     STATUS(UNFIT, "unfit", "此网关发不了", 3, true)                                                \
     STATUS(EXPIRED, "expired", "逾时未发出", 3, true)                                              \
+    STATUS(LIMITED, "limited", "超过条数限制", 3, true)                                            \
     STATUS(SUPERSEDED, "superseded", "已另发", 3, false)                                           \
     STATUS(DROPPED, "dropped", "不再发送", 3, false)                                               \
     STATUS(BUSY, "busy", "占线", 3, false)                                                         \
@@ -70,11 +71,15 @@ struct sw_message_row;
 /* The field in the form of a chat group's message that has the phone of a person to mention. */
 #define SW_MENTION "mention"
 
+/* The state in a report by which the outbox says that a red alert has waited for minutes. It is no
+ * status: the message counts as not delivered, but still leaves when it can. */
+#define SW_HELD "held"
+
 /* Whether a message in the outbox may leave. */
 enum sw_departure {
     SW_DEPART_NOW,
     SW_DEPART_LATER, /* it was held up, and the quiet hours have begun */
-    SW_DEPART_NEVER  /* a newer text has gone, or the receiver has replied or has left */
+    SW_DEPART_NEVER  /* it is overtaken or untrue, or the receiver has replied or has left */
 };
 
 /* Decides whether the message `m`, which waits in the outbox, may leave at the time `now`.
@@ -87,6 +92,9 @@ struct sw_str sw_engine_voice(const struct sw_engine *e);
 
 /* Returns the time since which an operator has paused the gateway, or 0 if it is not paused. */
 sw_time sw_engine_paused(const struct sw_engine *e, struct sw_str gateway);
+/* Returns the time since which a gateway that used to send delivery reports has sent none, if that
+ * has lasted for many texts and hours by `now`. Otherwise returns 0. */
+sw_time sw_engine_silent_since(const struct sw_engine *e, struct sw_str gateway, sw_time now);
 /* Returns the number of dead letters: messages that failed on every channel and have not been
  * retried or dropped. Scans all messages whose delivery is not confirmed. */
 size_t sw_engine_dead_letters(const struct sw_engine *e);

@@ -83,6 +83,9 @@ enum sw_verdict sw_delivery_report_apply(struct sw_engine *e, const struct sw_in
 /* Checks whether a delivery report is well formed but would change nothing. */
 bool sw_delivery_report_is_repeat(const struct sw_engine *e, const struct sw_json *report);
 
+/* Returns the people in charge of a case whose news of it has been lost, or has not left. */
+struct sw_people sw_untold_people(const struct sw_engine *e, uint32_t index);
+
 /* ---- phones ------------------------------------------------------------------------------- */
 
 enum { FAILURE_DETAIL_MAX = 47 };

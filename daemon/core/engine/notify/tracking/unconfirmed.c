@@ -4,6 +4,7 @@
  * The table is persisted as columns of the message's own row. Each text is therefore stored once,
  * and erasing a person from that row erases the person here too. */
 #include "base/text/message_form.h"
+#include "base/text/scan.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/tracking_internal.h"
 #include <shouwang/base/mem.h>
@@ -102,6 +103,35 @@ static bool is_needless(const struct sw_engine *e, int64_t id, bool may_have_arr
     return needless == i;
 }
 
+/* Checks whether somebody has done what the reminder `n` asks for. */
+static bool is_heeded(const struct sw_engine *e, struct sw_notice n)
+{
+    n.waited = true;
+    return (n.kind == NOTICE_UNACKNOWLEDGED || !sw_case_is_unanswered(e, sw_case_at(e, n.index))) &&
+           sw_notice_is_obsolete(e, &n);
+}
+
+/* Checks whether the message `m` is a reminder that no longer holds for any of its cases at `now`.
+ * Somebody may have acted, a newer text may follow, or the time that it says is left has run out.
+ */
+static bool is_untrue_reminder(const struct sw_engine *e, const struct sw_message_row *m,
+                               sw_time now)
+{
+    const struct sw_sent *s;
+
+    if (!sw_str_lists(SW_STR("remind escalate overdue unacknowledged"), ' ', m->kind))
+        return false;
+    for (uint32_t i = 0; (s = sw_sent_at(e, sw_sent_id(m->id), i)) != NULL; i++) {
+        const struct sw_notice *n = sw_notice_of_sent(e, s);
+        const struct sw_case *c = n == NULL ? NULL : sw_case_at(e, n->index);
+
+        if (c == NULL || (n->sent.message == s->id && (c->due <= m->created || c->due > now) &&
+                          !is_heeded(e, *n)))
+            return false;
+    }
+    return true;
+}
+
 /* Checks whether a message is an event for a gateway that `webhooks` no longer lists. */
 static bool is_unsubscribed(const struct sw_engine *e, const struct sw_message_row *m)
 {
@@ -126,7 +156,7 @@ enum sw_departure sw_engine_departure(const struct sw_engine *e, const struct sw
     if (s != NULL &&
         (is_overtaken(e, s->id, true) || is_needless(e, s->id, may_have_arrived, is_late)))
         return SW_DEPART_NEVER;
-    if (is_unsubscribed(e, m))
+    if (is_unsubscribed(e, m) || (s != NULL && is_late && is_untrue_reminder(e, m, now)))
         return SW_DEPART_NEVER;
     /* A webhook that carries no notice goes to a program, which needs no sleep. */
     if (m->rank == SW_RANK_URGENT || !is_late || (n == NULL && m->to.n == 0))

@@ -24,6 +24,7 @@ enum sw_table_id {
     TABLE_UNCONFIRMED,
     TABLE_REF,
     TABLE_PAUSE,
+    TABLE_SILENCE,
     TABLE_RECEIVER,
     TABLE_ALERTS,
     TABLE_STORM,
