@@ -125,7 +125,9 @@ silent metrics "$(curl -fs "http://127.0.0.1:$http_port/metrics")"
 silent "the status" "$(status_of .)"
 silent "what is said of messages" "$(items message list --limit 1000 | jq -r .detail)"
 silent errors "$(cat "$work/tool.log")"
-silent "groups' messages" "$(grep -e '-robot ' "$work/got")"
+mention='"(mentioned_mobile_list|atMobiles)":\["[0-9]{11}"\]'
+is "$(grep -E "$mention" "$work/got" | grep -oE '[a-z]+-robot' | sort -u | xargs)" "dingtalk-robot wecom-robot" "the robots mention the owner"
+silent "groups' messages, apart from that" "$(grep -e '-robot ' "$work/got" | sed -E "s/$mention|@[0-9]{11}//g")"
 stop_daemon TERM
 is $daemon_status 0 "a clean end"
 silent "the log" "$(cat "$work/daemon.log")"
