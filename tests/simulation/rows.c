@@ -2,11 +2,14 @@
  *
  * The line `rows SEED` starts a small county. A table changes at random, and comes first in files,
  * some of which are retracted, and then by subscription. Old files come again, the table
- * regenerates its keys, persons move or get new identity numbers, and the service crashes. */
+ * regenerates its keys, persons move or get new identity numbers, and the service crashes.
+ * A second county gets bills that share a number, and partial refunds. */
 #include "core/engine/feeds/row_versions.h"
 #include "office/feeds/uploads/absence.h"
 #include "office/tables/rows/table.h"
 #include "simulation.h"
+
+#define TITLES "SETL_ID,CERTNO,SETL_TIME,MED_TYPE,PSN_PAY,VALI_FLAG,INIT_SETL_ID"
 
 enum { PERSONS = 3, ROWS = 5, FILES = 10, READS = 10 };
 enum standing { DELETED, VALID, VOIDED, REFUNDED };
@@ -78,7 +81,7 @@ static struct sw_str write_table(struct trial *t, char separator)
 {
     struct sw_buf out = {0};
 
-    sw_buf_cstr(&out, "SETL_ID,CERTNO,SETL_TIME,MED_TYPE,PSN_PAY,VALI_FLAG,INIT_SETL_ID");
+    sw_buf_cstr(&out, TITLES);
     if (t->is_subscribed && !t->is_purged) /* a stranger's small bill, older than all others */
         sw_buf_printf(&out, "%cold,%s,2026-02-20,11,9,1,", separator, idnos[PERSONS]);
     for (unsigned row = 0; row < ROWS; row++) {
@@ -280,6 +283,57 @@ static void play_round(struct checker *c, struct trial *t, unsigned round)
     }
 }
 
+/* Imports files in which everybody's bill has the same number. Each bill may get a partial refund,
+ * which is later voided. A file has any of the rows in any order, and old files come again. */
+static void play_refunds(struct checker *c, struct trial *t)
+{
+    enum { FIRST_DATE = 20260303, WHOLE = 20000, PART = 15000 };
+    enum standing refund[PERSONS] = {DELETED};
+
+    for (unsigned row = 0; row < ROWS; row++)
+        t->table[row] = (struct bill){row < PERSONS ? VALID : DELETED, row, .day = 1};
+    for (unsigned round = 0; round < FILES / 2 && c->invariant == NULL; round++) {
+        struct sw_str rows = SW_STR("");
+
+        for (unsigned i = 0; i < PERSONS; i++) {
+            const char *bill = "", *part = "";
+            const bool is_bill_first = draw(t, 2) == 0;
+
+            if (refund[i] != VOIDED && draw(t, 2) == 0)
+                refund[i] = refund[i] == DELETED ? VALID : VOIDED;
+            if (refund[i] != DELETED)
+                part = sw_arena_printf(&t->arena, " R%u,%s,2026-03-02,21,-%d,%d,%s", i, idnos[i],
+                                       PART, refund[i] == VALID, i == 0 ? "" : "N")
+                           .p;
+            if (round == 0 || i == 0 || draw(t, 2) == 0)
+                bill =
+                    sw_arena_printf(&t->arena, " N,%s,2026-03-01,21,%u,1,", idnos[i], WHOLE + i).p;
+            rows = sw_arena_printf(&t->arena, "%s%s%s", rows.p, is_bill_first ? bill : part,
+                                   is_bill_first ? part : bill);
+            t->table[i].yuan = WHOLE + i - (refund[i] == VALID ? PART : 0);
+        }
+        PLAY(t, "table 结算%u.csv " TITLES "%s", FIRST_DATE + round, rows.p);
+        compare(c, t, true);
+        PLAY(t, "pass 1d");
+        PLAY(t, "%s", draw(t, 4) == 0 ? "crash" : "pass 5m");
+        PLAY(t, "import 结算%u.csv", FIRST_DATE + draw(t, round + 1));
+        compare(c, t, true);
+    }
+}
+
+static void open_county(struct trial *t, struct play *p, const char *name)
+{
+    begin_county(&t->county, p, name);
+    PLAY(t, "clock 2026-03-03");
+    PLAY(t, "area 610999000000 name=平川县");
+    PLAY(t, "area 610999101000 name=大溪镇");
+    PLAY(t, "area 610999101201 name=石桥村");
+    for (unsigned i = 0; i < PERSONS; i++) {
+        PLAY(t, "household H%u area=610999101201 members_n=2 income_12m=30000", i);
+        PLAY(t, "person P%u household=H%u idno=%s", i, i, idnos[i]);
+    }
+}
+
 bool check_changing_rows(struct checker *c, struct play *p, uint64_t seed)
 {
     struct trial t = {.random = {seed}};
@@ -287,19 +341,14 @@ bool check_changing_rows(struct checker *c, struct play *p, uint64_t seed)
 
     if (!sw_layouts_load(p->rules, sw_ruleset_schema(p->ruleset), &t.layouts, &diag))
         bail(p, "the layouts of tables do not load");
-    begin_county(&t.county, p, "rows");
-    PLAY(&t, "clock 2026-03-03");
-    PLAY(&t, "area 610999000000 name=平川县");
-    PLAY(&t, "area 610999101000 name=大溪镇");
-    PLAY(&t, "area 610999101201 name=石桥村");
-    for (unsigned i = 0; i < PERSONS; i++) {
-        PLAY(&t, "household H%u area=610999101201 members_n=2 income_12m=30000", i);
-        PLAY(&t, "person P%u household=H%u idno=%s", i, i, idnos[i]);
-    }
+    open_county(&t, p, "rows");
     for (unsigned row = 0; row < ROWS; row++)
         t.table[row] = (struct bill){VALID, row % PERSONS, .day = 1, .yuan = 6000 + row};
     for (unsigned round = 0; round < FILES + READS && c->invariant == NULL; round++)
         play_round(c, &t, round);
+    play_end(&t.county);
+    open_county(&t, p, "refunds");
+    play_refunds(c, &t);
     play_end(&t.county);
     sw_layouts_free(&t.layouts);
     sw_diag_free(&diag);

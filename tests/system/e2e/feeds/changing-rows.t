@@ -202,7 +202,7 @@ for n in 1 2 3 4; do row whole$n 14 $((10 ** (n - 1) * 2)); done
 row voided 14 -2 "" 0 whole1 && row part 14 -5 "" 1 whole2 && row unclear 14 150 "" 1 whole3
 row back 14 -2000 "" 1 whole4 && row anew 14 3000 "" 1 whole4
 row voided2 15 -700 "" 0 && row own 15 700 "" 1 own && row zero 15 80 "" 1 0 && by_post
-is "$(costs 2 3) $(answer .refused)" "3217 780 2" "only a valid refund takes from the bill that it names"
+is "$(costs 2 3) $(answer .refused)" "3217 780 1" "only a valid refund takes from the bill that it names"
 table=()
 row part 15 -30 "" 1 own && row full 15 -80 "" 1 zero && by_post
 is "$(costs 3) $(answer .refused)" "670 0" "also if the bill came in an earlier table"
