@@ -1,5 +1,5 @@
 #!/bin/bash
-# A red alert is acknowledged by whoever is on its ladder and opens its page. Lists and the case show
+# A person on the ladder of a red alert acknowledges it by opening its page. Lists and the case show
 # who has acknowledged it, or who is tried next.
 . "$(dirname "$0")/../lib.sh"
 . "$top/tests/system/e2e/pages.sh"
