@@ -17,6 +17,8 @@ sed -i 's/timeout_s: [0-9]*/timeout_s: 1/; s/delays_s: \[[^]]*\]/delays_s: [0, 1
     "$work"/rules/gateways/{kannel,standard-webhooks}.yaml
 sed -i 's/^bad_number_after: .*/bad_number_after: 100/' "$work/rules/system/people.yaml"
 echo 'channels: [{gateway: sms, minutes: 10}, {gateway: second, minutes: 10}, {gateway: third, minutes: 10}]' >>"$work/rules/system/people.yaml"
+# Nobody answers here, so the ladders would make new messages for days.
+sed -i 's/^clocks:$/&\n  unacknowledged: {emergency: [], red: []}/' "$work/rules/system/messages.yaml"
 flood $households east west
 start_daemon
 shouwang event import "$work/county"
@@ -81,10 +83,8 @@ is "$(ask "select count(distinct number || gateway) from m where kind = 'alert' 
     $((2 * households)) "each alert was made"
 none "m where state <> 2 or status is null or channel_until is not null" "every message has come to its end"
 # The next channel gets the same text. After the last channel the alert is worded again, and its
-# "within 24 hours" may have become a date. A step of a ladder is not sent on once the phone has a
-# newer text.
+# "within 24 hours" may have become a date.
 none "m where not (status = 'delivered' or (receiver = '' and status = 'accepted') or name in (select name from dead where owner = 'C')
-    or (kind = 'unacknowledged' and exists (select 1 from m as next where next.receiver = m.receiver and next.id > m.id))
     or exists (select 1 from m as next where next.number is m.number and next.receiver = m.receiver and next.id > m.id
     and (next.body = m.body or (m.course = 'dead' and next.kind = m.kind))))" \
     "it arrived, went on by the next channel, was sent again, or is the county's dead letter"
