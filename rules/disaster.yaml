@@ -41,7 +41,7 @@ rules:
     category: disaster
     when: hh.hazard_site && hazard.warning.open().exists(kind in evacuate_kinds && level in ["orange", "red"])
     level: red
-    emergency: true # 再多也不扣住
+    emergency: true # 再多也不扣住。读灾害预警的紧急规则就是转移：短信说“马上去”，不写 deadline 就限1小时
     each_time: true # 每场雨都要转移，不因为几天前通知过就不发
     sms: 灾害隐患待转移
     message: "所在地发布了橙色以上灾害预警信号，这户在隐患点名单上，请转移"

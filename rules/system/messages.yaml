@@ -43,6 +43,9 @@ supervision: >-
 # 红色预警还没有人确认（什么时候发，见下面的 clocks）。还没有报备这一条的，先用 information1 发
 unacknowledged: >-
   {{news}}尚未确认：{{place}}的{{name}}，原因是{{cause}}，现在{{what}}。编号{{case}}，知道了请回“收到”
+# 灾害预警期内要转移的户：until 是预警到什么时候。还没有报备这一条的，先用 visit1 发
+evacuation: >-
+  {{news}}：请马上去转移{{place}}的{{name}}，原因是{{cause}}，预警到{{until}}。已转移回“{{case}} 2”，需帮1，未遇4
 # 回执：夜里答的早上告诉。confirmations 写 all 都回执，answers 只说“收到”的不回执，none 都不回执。
 # 先问的答话、每周走访的答复不回执，除非已经请他入这一户。
 # help 是答了需帮扶的：measure 最对路的措施，how 怎么办（cases.yaml）
@@ -55,6 +58,7 @@ forwarded: "来信已转给县里的工作人员，还没有记入预警，{{nex
 # 发给专干：待办、预警激增、发不出预警的紧急情况、提交的事被退回；系统异常；每周报平安（people.yaml 的 alive_day）
 office: "{{news}}：有{{count}}件事等您办理，最急的是{{what}}，{{detail}}。请登录防返贫工作台查看"
 fault: "防返贫预警系统异常：{{part}}，{{trouble}}。请联系管理员处理"
+fault_over: "防返贫预警系统恢复：{{part}}的异常已排除，现在{{detail}}。无需回复" # 还没有报备的，先用 fault 发
 alive: "防返贫预警每周报平安：{{trouble}}，在办{{count}}件。哪一周收不到，请联系管理员。无需回复"
 # 别人改了干部的手机号，或者替他登记了请假，告诉本人
 account: "{{who}}修改了您在防返贫系统的登记：{{what}}。如有不对，请马上联系县专班"

@@ -747,7 +747,7 @@ static void reply(struct generator *g)
                                           "4",          "0",        "9",        "7",
                                           "7",          "是",       "收到",     "5 临时救助",
                                           "6 已经好转", "8 不同意", "呃",       "1 可能要办低保",
-                                          "2 送了米",   "3 个病人", "7 再看看", "家里没人"};
+                                          "2 送了米",   "3 个病人", "7 再看看", "家里没人", "已转移"};
     const struct sent *s = recent_message(g);
     const char *answer = PICK(g, answers);
     const int64_t meant = s == NULL ? 0 : remembered_case(g, s->to);

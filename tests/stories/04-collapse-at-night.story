@@ -1,6 +1,6 @@
 # A storm on a Tuesday night. One house collapses, which is red and wakes people at any hour.
 03-03 23:30  event house.lost household/H2 cause=flood damage=collapsed
-03-03 23:30  to 王干部,赵队长: 红色预警：石桥村一组的李四，房屋因灾倒塌，请24小时内入户。
+03-03 23:30  to 王干部,赵队长: 红色预警：石桥村一组的李四，房屋因灾倒塌，请马上、最迟24小时内入户。
              需帮回“100 1”，已帮2，无风险3，未遇4
 03-03 23:30  to 工作群: 预警（红色）：大溪镇石桥村房屋因灾倒塌，涉及1户，请3月4日前办理。编号100
 

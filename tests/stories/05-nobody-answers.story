@@ -1,7 +1,7 @@
 # Nobody answers a red alert for three weeks. It is never dropped: the cadre is reminded every day,
 # and the case is reported to the team, then to the township, and then weekly to the county.
 03-03 09:00  event house.lost household/H2 cause=flood damage=collapsed
-03-03 09:00  to 王干部,赵队长: 红色预警：石桥村一组的李四，房屋因灾倒塌，请24小时内入户。
+03-03 09:00  to 王干部,赵队长: 红色预警：石桥村一组的李四，房屋因灾倒塌，请马上、最迟24小时内入户。
              需帮回“100 1”，已帮2，无风险3，未遇4
 03-03 09:00  to 工作群: 预警（红色）：大溪镇石桥村房屋因灾倒塌，涉及1户，请3月4日前办理。编号100
 

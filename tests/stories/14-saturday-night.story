@@ -1,7 +1,7 @@
 # A house collapses on Saturday at 23:30, and cadre and team leader sleep through their texts. The
 # county has no voice gateway, so each step of the ladder is a text.
 03-07 23:30  event house.lost household/H2 cause=flood damage=collapsed
-03-07 23:30  to 王干部,赵队长: 红色预警：石桥村一组的李四，房屋因灾倒塌，请24小时内入户。*
+03-07 23:30  to 王干部,赵队长: 红色预警：石桥村一组的李四，房屋因灾倒塌，请马上、最迟24小时内入户。*
 03-07 23:30  to 工作群: 预警（红色）：*编号100
 03-07 23:40  end
 03-07 23:40  to 王干部,赵队长: 红色预警尚未确认：石桥村一组的李四，原因是房屋因灾倒塌，现在请尽快去看。
@@ -20,7 +20,7 @@
 
 # A second house. This time the township's officer wakes, so the county sleeps on.
 03-08 02:00  event house.lost household/H3 cause=flood damage=collapsed
-03-08 02:00  to 王干部,赵队长: 红色预警：石桥村二组的王五，房屋因灾倒塌，请24小时内入户。*
+03-08 02:00  to 王干部,赵队长: 红色预警：石桥村二组的王五，房屋因灾倒塌，请马上、最迟24小时内入户。*
 03-08 02:00  to 工作群: 预警（红色）：*编号101
 03-08 02:10  end
 03-08 02:10  to 王干部,赵队长: 红色预警尚未确认：石桥村*王五*
@@ -30,7 +30,7 @@
 
 # A third, and the leader wakes at the first step. His "received" is for the one alert that is left.
 03-08 04:00  event house.lost household/H1 cause=flood damage=collapsed
-03-08 04:00  to 王干部,赵队长: 红色预警：石桥村三组的张三，房屋因灾倒塌，请24小时内入户。*
+03-08 04:00  to 王干部,赵队长: 红色预警：石桥村三组的张三，房屋因灾倒塌，请马上、最迟24小时内入户。*
 03-08 04:00  to 工作群: 预警（红色）：*编号102
 03-08 04:10  end
 03-08 04:10  to 王干部,赵队长: 红色预警尚未确认：石桥村*张三*

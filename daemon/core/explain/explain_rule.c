@@ -230,7 +230,7 @@ static const struct sw_result_type hit_state_type = {
     "HitState",
     SW_CHOICES(SW_CHOICE("off", "未命中"), SW_CHOICE("waiting", "尚在等待"),
                SW_CHOICE("on", "命中"), SW_CHOICE("kept", "仍保留"),
-               SW_CHOICE("held", "因数据中断暂不预警"), SW_CHOICE("denied", "核实有误，不算数"))};
+               SW_CHOICE("held", "因数据中断暂不预警"), SW_CHOICE("denied", "核实过了，不再算数"))};
 
 #define HIT(FIELD, FIELD_IF)                                                                       \
     FIELD("state", ENUM(hit_state_type), sw_str(states[hit.state]), NULL)                          \

@@ -249,6 +249,25 @@ static void define_let(const struct sw_ruleset *rs, struct sw_lang *lang, const 
     }
 }
 
+/* Sets r->evacuates, and gives such a rule an hour unless it has a deadline of its own. */
+static void find_evacuation(struct sw_ruleset *rs, struct sw_rule *r)
+{
+    const uint16_t *streams;
+
+    if (!r->emergency || r->task || r->subject != OF_HOUSEHOLD || r->hard != rs->n_levels ||
+        r->when == NULL)
+        return;
+    for (size_t i = sw_prog_streams(r->when, &streams); i-- > 0;) {
+        const struct sw_stream *st = &rs->schema->streams[streams[i]];
+
+        r->evacuates |= st->scope == SW_AREA && st->end != 0;
+    }
+    if (r->evacuates && !sw_term_is_set(&r->deadline)) {
+        r->deadline.hours = 1;
+        sw_term_default_text(rs, &r->deadline);
+    }
+}
+
 void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *diag)
 {
     const struct sw_yaml *y = r->source;
@@ -272,6 +291,7 @@ void sw_compile_rule(struct sw_ruleset *rs, struct sw_rule *r, struct sw_diag *d
     r->message =
         compile(lang, message != NULL ? message : sw_yaml_get(y, "label"), SW_KSTRING, diag);
     sw_lang_end_rule(lang, diag);
+    find_evacuation(rs, r);
     if ((r->question.n > 0) != (r->subject != OF_HOUSEHOLD && r->ask > 0))
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, r->ask > 0 ? "ask" : "question")->key_at,
                     _("an area rule needs both ask and question, or neither; a household rule "

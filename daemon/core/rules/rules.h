@@ -171,6 +171,9 @@ struct sw_rule {
     bool each_time;
     /* If set, no storm holds or counts this rule's alerts. */
     bool emergency;
+    /* The rule is a household's red emergency, and reads a warning: an event for an area that has
+     * an end. The family has to be moved. */
+    bool evacuates;
     /* the strength of the sign, for the voting policy: 1 is strong and 2 weak;
      * 0 to visit without asking */
     int32_t ask;

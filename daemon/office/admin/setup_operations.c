@@ -8,6 +8,7 @@
 #include "base/os/file.h"
 #include "core/engine/lifecycle/setup.h"
 #include "office/admin/admin_internal.h"
+#include "office/messages/messages.h"
 #include "service/config/config.h"
 
 #define LINK_LIFETIME SW_DAY
@@ -184,18 +185,22 @@ static void put_supervisors(struct sw_call *call)
     FIELD("has_gateway", BOOLEAN, has_gateway(call), "接好短信网关", "HAS AN SMS GATEWAY")         \
     FIELD("supervisors", LIST(OBJECT(supervisor_type)), put_supervisors(call), "县专干",           \
           "COUNTY SUPERVISORS")                                                                    \
+    FIELD("has_second_way", BOOLEAN,                                                               \
+          sw_has_second_way(out->rules, call->api->gateways, out->engine), "有备用通道",           \
+          "A SECOND WAY TELLS OF FAULTS")                                                          \
     FIELD_IF(address.n > 0, "link", TEXT, link, "手机页", "PHONE PAGES")                           \
     FIELD_IF(address.n > 0 && sw_qr_svg_put(link.p, &svg), "svg", TEXT, sw_buf_view(&svg),         \
              .description = "The QR code of the link.")
 
 static enum sw_status setup_show(struct sw_call *call)
 {
+    const struct sw_result *out = sw_call_result(call);
     const struct sw_str address = call->api->config->pages.address;
     const struct sw_str link = sw_arena_printf(&call->arena, "%.*s/my", SW_STR_ARG(address));
     struct sw_buf svg = {0};
 
-    sw_setup_put(sw_call_result(call));
-    SW_PUT_FIELDS(sw_call_result(call), ACCESS);
+    sw_setup_put(out);
+    SW_PUT_FIELDS(out, ACCESS);
     sw_buf_free(&svg);
     return SW_STATUS_OK;
 }

@@ -2,6 +2,7 @@
  * possible answers. */
 #include "core/engine/cases/asking.h"
 #include "core/engine/cases/changes/changes.h"
+#include "core/engine/cases/deadlines/evacuation.h"
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/second_person/safeguards.h"
@@ -25,6 +26,7 @@ struct page {
     bool can_name;  /* the user may name households of the area */
     bool has_form;  /* the user may record a visit to the household */
     bool can_visit; /* that is the main action */
+    bool evacuates; /* the family has to be moved, which comes before any form */
 };
 
 /* ---- answers ------------------------------------------------------------------------------ */
@@ -41,6 +43,15 @@ static const struct button before_a_visit[] = {
     {ON_NOT_TRUE, "去过了：无风险"},     {ON_UNREACHED, "去过了：未遇到人"},
     {ON_PASSED_UP, "办不了，交给上级"},  {ON_GREEN, "很急：先帮，后补手续"},
     {ON_APPLIED, "申请纳入监测"},        {CASE_EVENTS, NULL},
+};
+static const struct button of_an_evacuation[] = {
+    {ON_HELPED, "已转移"},
+    {ON_ACKNOWLEDGED, "收到，马上去"},
+    {ON_UNREACHED, "没找到人"},
+    {ON_NEEDS_HELP, "去过了：需帮扶"},
+    {ON_NOT_TRUE, "去过了：无风险"},
+    {ON_PASSED_UP, "转移不了，交给上级"},
+    {CASE_EVENTS, NULL},
 };
 static const struct button beside_names[] = {
     {ON_ACKNOWLEDGED, "收到，我会去看"},
@@ -143,13 +154,16 @@ static struct page page_of(const struct sw_result *out, uint32_t index)
         (p.is_voting || sw_case_wants_names(e, p.c)) && sw_may_name_households(e, index, p.cadre);
     p.has_form = p.sees_all && !p.state->end && !sw_is_area(p.c->subject) &&
                  sw_viewer_may_visit(out, p.c->subject);
-    p.can_visit = !p.state->votes && offers_verdict(&p, ON_NEEDS_HELP);
+    p.evacuates = p.sees_all && sw_must_evacuate(e, index);
+    p.can_visit = !p.state->votes && !p.evacuates && offers_verdict(&p, ON_NEEDS_HELP);
     return p;
 }
 
 /* Returns the answer that moves the case forward, or CASE_EVENTS if none is to stand out. */
 static enum sw_case_event primary_event(const struct page *p)
 {
+    if (p->evacuates)
+        return ON_HELPED;
     if (p->state->votes || p->is_voting || p->can_visit || awaits_names(p))
         return CASE_EVENTS;
     if (p->state->waits)
@@ -291,6 +305,8 @@ static const struct button *buttons_of(const struct page *p)
 {
     if (p->is_voting)
         return sw_is_area(p->c->subject) ? of_a_place : of_a_household;
+    if (p->evacuates)
+        return of_an_evacuation;
     if (awaits_names(p))
         return beside_names;
     if (sw_case_has_new_alert(p->e, p->c))
@@ -300,6 +316,9 @@ static const struct button *buttons_of(const struct page *p)
 
 static void put_acts(const struct page *p)
 {
+    /* "Moved" may still be reported when the warning has ended. */
+    if (!p->evacuates && !p->c->is_evacuated && p->has_form && sw_takes_moved(p->e, p->index))
+        put_act(p, of_an_evacuation);
     for (const struct button *b = buttons_of(p); b->label != NULL && !is_former_voter(p); b++) {
         if (p->is_voting || offers(p, b->event))
             put_act(p, b);
@@ -354,8 +373,9 @@ static const struct sw_result_type request_type = {
         SW_CHOICE("visit", "请上门看一次"), SW_CHOICE("visit_area", "请去看一次"),
         SW_CHOICE("visit_and_name", "请去核实，勾出扛不住的户"),
         SW_CHOICE("new_alert", "这户有新的预警，请上门看一次"),
-        SW_CHOICE("new_highest_alert",
-                  "这户有新的预警，请上门看一次。无风险的，要两个人答复，其中有乡镇或县里的"),
+        SW_CHOICE("new_highest_alert", "这户有新的预警，请上门看一次。无风险的，要两个人答复"),
+        SW_CHOICE("evacuate", "请马上去转移这户"),
+        SW_CHOICE("evacuated", "已转移，预警结束以前不要回家"),
         SW_CHOICE("confirm", "有人说无风险，请再核实一次"),
         SW_CHOICE("await_confirmation", "你说了无风险，等另一个人复核"),
         SW_CHOICE("decide", "请看看同不同意"), SW_CHOICE("help", "请落实帮扶"),
@@ -392,6 +412,12 @@ static bool is_regular_visit_due(const struct page *p)
            sw_plan_next_visit(p->e, p->c->subject) <= p->e->today;
 }
 
+static struct sw_str evacuation_order(const struct page *p)
+{
+    return sw_arena_printf(&p->e->arena, "请马上去转移这户，灾害预警到%s",
+                           sw_warning_end_words(p->e, p->index).p);
+}
+
 static struct request request_of(const struct page *p)
 {
     uint32_t rule = sw_open_question(p->e, p->c->subject);
@@ -401,6 +427,14 @@ static struct request request_of(const struct page *p)
                                 rule == SW_NONE ? SW_STR("") : p->e->rules->rule[rule].question};
     if (is_former_voter(p))
         return (struct request){.name = "voting_ended"};
+    if (p->c->denied_by != SW_NONE)
+        return (struct request){.name = sw_counts_as_one(p->e, p->cadre, p->c->denied_by)
+                                            ? "await_confirmation"
+                                            : "confirm"};
+    if (p->evacuates && p->c->state != p->e->rules->workflow->confirming)
+        return (struct request){"evacuate", evacuation_order(p)};
+    if (p->c->is_evacuated && sw_case_is_unanswered(p->e, p->c) && !sw_has_other_red(p->e, p->c))
+        return (struct request){.name = "evacuated"};
     if (sw_case_has_new_alert(p->e, p->c) && !sw_is_area(p->c->subject))
         return (struct request){.name = p->c->level == p->e->rules->n_levels ? "new_highest_alert"
                                                                              : "new_alert"};

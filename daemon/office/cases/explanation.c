@@ -262,7 +262,7 @@ static void print_hit(const struct sw_json *rule, FILE *out)
         fprintf(out, _("  holds since %.*s, but no warning while nothing is heard of %.*s"),
                 SW_STR_ARG(since), SW_STR_ARG(sw_json_word(hit, "feed")));
     else if (is(hit, "state", "denied"))
-        fprintf(out, _("  holds since %.*s, but its records were found wrong"), SW_STR_ARG(since));
+        fprintf(out, _("  holds since %.*s, but an answer has settled it"), SW_STR_ARG(since));
     else if (is(hit, "state", "kept"))
         fprintf(out, _("  warning since %.*s, which is kept until %.*s"), SW_STR_ARG(since),
                 SW_STR_ARG(until));

@@ -6,7 +6,7 @@
 #include "office/messages/messages.h"
 #include "service/delivery/gateway.h"
 
-bool sw_rules_use_gateway(const struct sw_ruleset *rules, struct sw_str gateway)
+static bool is_among_webhooks(const struct sw_ruleset *rules, struct sw_str gateway)
 {
     const struct sw_yaml *webhooks = rules->routing.webhooks;
 
@@ -15,6 +15,13 @@ bool sw_rules_use_gateway(const struct sw_ruleset *rules, struct sw_str gateway)
         if (sw_str_eq(y->text, gateway))
             return true;
     }
+    return false;
+}
+
+bool sw_rules_use_gateway(const struct sw_ruleset *rules, struct sw_str gateway)
+{
+    if (is_among_webhooks(rules, gateway))
+        return true;
     for (size_t i = 0; i < rules->routing.n_channels; i++) {
         if (sw_str_eq(rules->routing.channel[i].gateway, gateway))
             return true;
@@ -78,6 +85,44 @@ bool sw_gateway_is_used(const struct sw_engine *e, const struct sw_gateways *g,
 {
     return sw_str_eq(gateway, sw_gateways_voice(g)) || is_chat_group(e, gateway) ||
            sw_rules_use_gateway(e->rules, gateway);
+}
+
+/* Checks whether a gateway is the chat group of any team that has a place today. */
+static bool is_team_chat(const struct sw_engine *e, struct sw_str gateway)
+{
+    const struct sw_registry *r = &e->registry;
+    const uint32_t name = sw_intern_find(&r->texts, gateway);
+
+    for (uint32_t area = 0; name != SW_NONE && area < r->area_code.count; area++) {
+        uint32_t at = r->area[area].assignment;
+        uint32_t team;
+
+        while ((team = sw_assigned_next(r, e->today, &at)) != SW_NONE) {
+            if (r->team[team].gateway == name)
+                return true;
+        }
+    }
+    return false;
+}
+
+bool sw_has_second_way(const struct sw_ruleset *rs, const struct sw_gateways *g,
+                       const struct sw_engine *e)
+{
+    const struct sw_gateway *first = sw_gateway_find(g, rs->routing.channel[0].gateway);
+
+    for (size_t i = 0; i < sw_gateways_count(g); i++) {
+        const struct sw_gateway *gw = sw_gateway_at(g, i);
+        const struct sw_str name = sw_gateway_name(gw);
+
+        if (sw_gateway_is_sms(gw) && gw != first && sw_rules_use_gateway(rs, name) &&
+            (first == NULL || !sw_str_eq(sw_gateway_account(gw), sw_gateway_account(first))))
+            return true;
+        if (sw_gateway_kind(gw) == SW_GATEWAY_WEBHOOK &&
+            (is_among_webhooks(rs, name) ||
+             (e != NULL ? is_team_chat(e, name) : !sw_rules_use_gateway(rs, name))))
+            return true;
+    }
+    return false;
 }
 
 /* ---- gateways that cannot carry what they are sent ---------------------------------------- */

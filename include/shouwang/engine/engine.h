@@ -297,7 +297,7 @@ uint32_t sw_engine_evaluated(const struct sw_engine *e);
 
 /* ---- persisted decisions ------------------------------------------------------------------ */
 
-enum { SW_PERSISTED_COLUMNS = 80 };
+enum { SW_PERSISTED_COLUMNS = 96 };
 
 /* The name and columns of a database table in which the engine's decisions, such as cases, are
  * stored. */

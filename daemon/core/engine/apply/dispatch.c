@@ -118,8 +118,7 @@ static enum sw_verdict apply_login_limit(struct sw_engine *e, const struct sw_en
     if (verdict == SW_VERDICT_ACCEPTED && !e->ctx.replaying &&
         sw_str_starts(env->subject, SW_STR("limit/")))
         sw_fault_notify(
-            e, (struct sw_fault){SW_STR("网页登录"), SW_STR("有人反复试验证码，已自动限制")},
-            false);
+            e, (struct sw_fault){SW_STR("网页登录"), SW_STR("有人反复试验证码，已自动限制")});
     return verdict;
 }
 

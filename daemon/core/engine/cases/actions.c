@@ -611,6 +611,8 @@ static void ask_to_confirm(struct sw_engine *e, uint32_t index, const struct sw_
     sw_case_enter(e, index, ON_NOT_TRUE, e->rules->workflow->confirming, a->by);
     if (sw_step_is_for_help(e, &before))
         sw_step_continue(e, index, &before);
+    if (sw_level_is_urgent(e, sw_owed_visit_level(&before)))
+        sw_step_keep_deadline(e, index, &before);
 }
 
 /* Records that a new alert is not true. The step is not a STEP_NOT_TRUE, because reports would take
@@ -620,6 +622,8 @@ static void deny_new_alert(struct sw_engine *e, uint32_t index, const struct sw_
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_str words = words_of(e, a);
 
+    if (sw_denial_await_second(e, index, a->by, words))
+        return;
     /* Outside an exit, an older report may be the need for which the family is being helped. */
     if (sw_case_is_unanswered(e, c))
         sw_retract_reports(e, c->subject,
@@ -809,6 +813,8 @@ static struct sw_str report_help(struct sw_engine *e, uint32_t index, const stru
 
 struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
+    if (sw_evacuation_answer(e, index, a))
+        return SW_STR("");
     if (a->event == ON_HELPED && !a->is_vote && sw_case_roles(e, index, a->by) != SW_IS_INFORMANT)
         return report_help(e, index, a);
     return act(e, index, a);
@@ -899,7 +905,8 @@ static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const
                 _("only a person who was asked about an area can name its households"));
         return SW_REFUSED_CONFLICT;
     }
-    sw_record_decision(e, household, FAMILY_NAMED, 0, SW_STR(""));
+    if (!sw_case_spare_visit(e, index, household))
+        sw_record_decision(e, household, FAMILY_NAMED, 0, SW_STR(""));
     sw_case_named(e, index, a->by, 1);
     sw_case_changed(e, index);
     return SW_ACCEPTED;

@@ -349,6 +349,7 @@ void sw_case_follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_
     bool has_new_question;
 
     if (index == SW_NONE) {
+        sw_finding_settle(e, subject, f->cause);
         index = sw_case_open(e, subject);
         outcome = sw_case_is_asking(e, sw_case_at(e, index)) ? OUTCOME_ASK : OUTCOME_FIRST;
         step = STEP_RAISED;

@@ -504,21 +504,35 @@ static bool names_answer_alert(const struct sw_engine *e, const struct sw_case *
 
 int32_t sw_days_without_revisit(const struct sw_engine *e, uint32_t index)
 {
-    uint32_t rule = sw_open_question(e, sw_case_at(e, index)->subject);
-    int32_t days;
+    /* An answer may come after the case's own rule has ended. */
+    const uint32_t own = sw_case_at(e, index)->cause;
+    int32_t days = own == SW_NONE ? 0 : e->rules->rule[own].visit_after;
     size_t n;
     const struct sw_hit *hits = sw_hits(e, sw_case_at(e, index)->subject, &n);
 
-    if (rule == SW_NONE)
-        rule = sw_case_cause(e, index); /* an answer may come after the rule has ended */
-    days = rule == SW_NONE ? 0 : e->rules->rule[rule].visit_after;
     for (size_t i = 0; i < n; i++) {
-        const struct sw_rule *r = &e->rules->rule[hits[i].rule];
-
-        if (sw_is_cause(e, &hits[i]) && r->question.n > 0 && r->visit_after < days)
-            days = r->visit_after;
+        if (sw_is_cause(e, &hits[i]) && e->rules->rule[hits[i].rule].visit_after > days)
+            days = e->rules->rule[hits[i].rule].visit_after;
     }
     return days;
+}
+
+/* Checks whether the area is also asked about a trouble that a visit on the day `seen` does not
+ * cover: one that has begun since, or one that is asked about for as long as it lasts. */
+static bool asks_beyond_visit(const struct sw_engine *e, uint32_t area, sw_day seen)
+{
+    const uint32_t newest = sw_open_question(e, area);
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, area, &n);
+
+    for (const struct sw_hit *h = hits; h < SW_ARRAY_END(hits, n); h++) {
+        const struct sw_rule *r = &e->rules->rule[h->rule];
+
+        if (sw_is_cause(e, h) && r->question.n > 0 && e->today - seen >= r->visit_after &&
+            (h->since > seen || (h->since == seen && h->rule == newest) || r->again_after > 0))
+            return true;
+    }
+    return false;
 }
 
 bool sw_case_spare_visit(struct sw_engine *e, uint32_t index, uint32_t household)
@@ -529,7 +543,8 @@ bool sw_case_spare_visit(struct sw_engine *e, uint32_t index, uint32_t household
     const int32_t days = sw_days_without_revisit(e, index);
 
     if (c == NULL || c->closed == SW_DAY_NEVER || e->today - c->closed >= days ||
-        c->verdict != VERDICT_FALSE || c->outcome != l->move[l->start][ON_NOT_TRUE].outcome)
+        c->verdict != VERDICT_FALSE || c->outcome != l->move[l->start][ON_NOT_TRUE].outcome ||
+        asks_beyond_visit(e, sw_case_at(e, index)->subject, c->closed))
         return false;
     sw_step(e, last, STEP_QUESTION, "村里排查（个案%u）又指出这户。%d天内入户看过没事，不再入户",
             sw_case_number(e, index), days);

@@ -32,7 +32,7 @@ const struct sw_asked *sw_vote_of(const struct sw_case *c, uint32_t cadre);
 uint32_t sw_open_question(const struct sw_engine *e, uint32_t subject);
 /* Checks whether every cause of the subject is a rule with a `question`. */
 bool sw_has_only_questions(const struct sw_engine *e, uint32_t subject);
-/* Returns the smallest `again.visit_after` of the questions that an area's case asks. */
+/* Returns the largest `again.visit_after` of the questions that an area's case asks. */
 int32_t sw_days_without_revisit(const struct sw_engine *e, uint32_t index);
 /* Checks whether a household that was named in the area's case `index` needs no visit, because a
  * recent one found it coping. If so, records the naming in the case of that visit. */

@@ -35,6 +35,8 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
         sw_case_follow_score(e, subject, f);
     if (f->removal == REMOVAL_RETRACTED && st->has_open_case)
         sw_case_follow_retracted_cost(e, sw_open_case(e, subject), f);
+    if (f->lost_cause && st->has_open_case)
+        sw_evacuation_follow(e, sw_open_case(e, subject));
     end_voting_if_serious(e, subject);
     if (is_dormant && sw_open_case(e, subject) != SW_NONE)
         sw_case_note_ended(e, sw_open_case(e, subject));

@@ -65,6 +65,9 @@ struct sw_case {
     struct sw_clock clock;
     struct sw_first_alert first_alert;
     struct sw_ladder ladder;
+    /* The cadre who has answered "no risk" to a new red alert, until a second person does. */
+    uint32_t denied_by;
+    bool is_evacuated; /* the family has been moved for the warning that lasts */
     /* The subject's score when the case's row or points were last written to the database. */
     double score;
     sw_time news_at; /* when the case last had news */

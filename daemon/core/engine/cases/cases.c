@@ -54,6 +54,8 @@ uint32_t sw_case_add(struct sw_engine *e, uint32_t subject)
                                           .subject = subject,
                                           .cause = SW_NONE,
                                           .ladder.acknowledged_by = SW_NONE,
+                                          .ladder.unreached_by = SW_NONE,
+                                          .denied_by = SW_NONE,
                                           .owner = SW_NONE,
                                           .acting = SW_NONE,
                                           .notified = SW_NONE,

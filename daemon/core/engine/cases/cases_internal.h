@@ -5,6 +5,7 @@
 
 #include "core/engine/cases/actions.h"
 #include "core/engine/cases/cases.h"
+#include "core/engine/cases/deadlines/evacuation.h"
 #include "core/engine/cases/monitoring/conditions.h"
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/cases/monitoring/procedure.h"
@@ -326,6 +327,9 @@ struct sw_str sw_township_refusal(struct sw_engine *e, uint32_t index, enum sw_c
                                   uint32_t by);
 /* Returns a refusal if the cadre `by` may not deny the case's new alert, or else an empty text. */
 struct sw_str sw_denial_refusal(const struct sw_engine *e, const struct sw_case *c, uint32_t by);
+/* Records a "no risk" as the first of the two that a new red alert needs. Returns false, and does
+ * nothing, if this answer is enough. */
+bool sw_denial_await_second(struct sw_engine *e, uint32_t index, uint32_t by, struct sw_str words);
 /* Checks whether the case waits for a decision that only the township or county may take. */
 bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c);
 /* Asks the nearest other person to check an answer that one person has just given on a serious

@@ -88,6 +88,9 @@ static const struct sw_member case_columns[] = {
     CASE("emergency_until", ladder.emergency_until, IS_TIME),
     CASE("acknowledged_at", ladder.acknowledged, IS_TIME),
     CASE("acknowledged_by", ladder.acknowledged_by, IS_CADRE),
+    CASE("unreached_by", ladder.unreached_by, IS_CADRE),
+    CASE("denied_by", denied_by, IS_CADRE),
+    CASE("is_evacuated", is_evacuated, IS_INT),
 };
 
 static void persist_case(struct sw_engine *e, uint64_t index)

@@ -172,6 +172,10 @@ void sw_finding_end(struct sw_engine *e, uint32_t subject);
 /* Records that the answer was "wrong record". The troubles that arose on the day `opened` or later
  * stop counting, and the level falls. */
 void sw_finding_deny(struct sw_engine *e, uint32_t subject, sw_day opened);
+/* Stops counting the causes that an area's last answer covers, because a case is about to open for
+ * the mild question of the rule `news`, which must not take their level and words. Does nothing for
+ * any other news. */
+void sw_finding_settle(struct sw_engine *e, uint32_t subject, uint32_t news);
 /* Forgets the answer that closed a case on the day `closed`, and lets the troubles that it denied
  * count again, which is no news. */
 void sw_finding_undo(struct sw_engine *e, uint32_t subject, sw_day closed);

@@ -40,6 +40,27 @@ void sw_finding_deny(struct sw_engine *e, uint32_t subject, sw_day opened)
     st->found_level = st->level;
 }
 
+void sw_finding_settle(struct sw_engine *e, uint32_t subject, uint32_t news)
+{
+    struct sw_subject *st = sw_subject_of(e, subject);
+
+    if (!sw_is_area(subject) || st->coping_since == SW_DAY_NEVER || news == SW_NONE ||
+        e->rules->rule[news].question.n == 0 || sw_level_is_serious(e, e->rules->rule[news].hard))
+        return;
+    sw_subject_mark_dirty(e, subject);
+    for (struct sw_hit *h = st->hits; h < SW_ARRAY_END(st->hits, st->n_hits); h++) {
+        const struct sw_rule *r = &e->rules->rule[h->rule];
+        const sw_day again = r->again_after > 0 ? st->coping_since + r->again_after : SW_DAY_NEVER;
+
+        if (!sw_is_cause(e, h) || h->rule == news || h->since > h->noted || r->hard == 0 ||
+            r->again != NULL || again <= e->today)
+            continue;
+        h->state = HIT_DENIED;
+        h->ended = st->coping_since;
+    }
+    sw_level_update(e, subject);
+}
+
 void sw_finding_undo(struct sw_engine *e, uint32_t subject, sw_day closed)
 {
     struct sw_subject *st = sw_subject_of(e, subject);

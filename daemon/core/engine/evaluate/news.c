@@ -66,6 +66,19 @@ static bool has_trouble_after(struct sw_reports reports, sw_day day, bool each_t
     return false;
 }
 
+/* Checks whether an area's answered cause counts again: by a further record, or because its
+ * question is due again. */
+static bool outlives_answer(struct evaluation *j, const struct sw_hit *hit, bool is_reported)
+{
+    const struct sw_rule *r = &j->e->rules->rule[hit->rule];
+
+    if (r->again_after > 0 && j->e->today >= hit->ended + r->again_after)
+        return true;
+    if (r->again_after > 0)
+        due_by(j, hit->ended + r->again_after);
+    return r->each_time && is_reported;
+}
+
 bool sw_gains_trouble(struct evaluation *j, struct sw_hit *hit)
 {
     const struct sw_rule *r = &j->e->rules->rule[hit->rule];
@@ -76,6 +89,8 @@ bool sw_gains_trouble(struct evaluation *j, struct sw_hit *hit)
     struct sw_reports reports = {NULL, 0};
     bool has_other = false;
 
+    if (hit->state == HIT_DENIED && sw_is_area(j->subject))
+        return outlives_answer(j, hit, is_reported);
     if (r->hard > 0 && !is_sum(r) && sw_level_is_serious(j->e, r->hard))
         reports = sw_find_reports(j, r);
     else if (known.reports == 0)

@@ -166,15 +166,44 @@ struct sw_reports sw_find_reports(struct evaluation *j, const struct sw_rule *r)
     return found;
 }
 
-sw_day sw_last_report_day(struct sw_engine *e, uint32_t subject, uint32_t rule)
+static struct sw_reports reports_of(struct sw_engine *e, uint32_t subject, uint32_t rule)
 {
     struct sw_frame frame;
     struct evaluation j = {.e = e, .subject = subject, .frame = &frame};
-    struct sw_reports reports;
-    sw_day last = 0;
 
     sw_frame_for(e, subject, &frame);
-    reports = sw_find_reports(&j, &e->rules->rule[rule]);
+    return sw_find_reports(&j, &e->rules->rule[rule]);
+}
+
+static sw_time end_of(const struct sw_engine *e, const struct sw_trouble_report *r)
+{
+    const struct sw_value *day = &r->field[r->stream->end - 1];
+    const sw_time hour = sw_expiry_of(e, r->stream, r->field);
+
+    return hour != SW_TIME_NEVER || day->kind == SW_KUNKNOWN
+               ? hour
+               : sw_local_midnight(e, (sw_day)day->i + 1);
+}
+
+sw_time sw_last_report_end(struct sw_engine *e, uint32_t subject, uint32_t rule)
+{
+    const struct sw_reports reports = reports_of(e, subject, rule);
+    sw_time last = 0;
+
+    for (size_t i = 0; i < reports.n; i++) {
+        const struct sw_trouble_report *r = &reports.at[i];
+
+        if (r->stream->scope == SW_AREA && r->stream->end != 0 && end_of(e, r) > last)
+            last = end_of(e, r);
+    }
+    return last;
+}
+
+sw_day sw_last_report_day(struct sw_engine *e, uint32_t subject, uint32_t rule)
+{
+    const struct sw_reports reports = reports_of(e, subject, rule);
+    sw_day last = 0;
+
     for (size_t i = 0; i < reports.n; i++) {
         if (reports.at[i].stream->scope == SW_AREA)
             return e->today;

@@ -457,7 +457,7 @@ void sw_feeds_notify(struct sw_engine *e)
         return;
     }
     if (!e->ctx.replaying)
-        sw_fault_notify(e, new_fault(e, first, n), false);
+        sw_fault_notify(e, new_fault(e, first, n));
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
         if (e->feeds->watch[i].unreported != 0)
             sw_mark_dirty(e, TABLE_FEED, i);

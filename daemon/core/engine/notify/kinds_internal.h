@@ -54,4 +54,9 @@ void sw_witness_queue(struct sw_engine *e, const struct sw_notice_request *t);
 /* Checks whether a gateway has taken a text of the notice, and has not lost it. */
 bool sw_notice_has_left(const struct sw_engine *e, const struct sw_notice *n);
 
+/* ---- published.c -------------------------------------------------------------------------- */
+
+/* Returns the `source` of CloudEvents about the area `code`: the six digits of its county. */
+struct sw_str sw_event_source(struct sw_engine *e, struct sw_str code);
+
 #endif

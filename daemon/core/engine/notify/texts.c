@@ -3,6 +3,7 @@
 #include "base/text/message_form.h"
 #include "base/text/scan.h"
 #include "core/engine/cases/deadlines/clocks.h"
+#include "core/engine/cases/deadlines/evacuation.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
@@ -60,7 +61,8 @@ struct sw_str sw_team_text(struct sw_engine *e, const struct sw_notice *n, size_
         {"place", sw_place_name(e, c->subject, true)},
         {"cause", cause == SW_NONE ? SW_STR("此前有困难") : sw_rule_cause(e, cause)},
         {"count", sw_arena_printf(&e->arena, "%zu", count)},
-        {"until", sw_until_words(e, due > e->now ? due : 0)},
+        {"until", sw_must_evacuate(e, n->index) ? SW_STR("马上")
+                                                : sw_until_words(e, due > e->now ? due : 0)},
         {"case",
          sw_arena_printf(&e->arena, "%u%s", sw_case_number(e, n->index), cases > 1 ? "等" : "")},
     };

@@ -64,6 +64,8 @@ void sw_unconfirmed_pass_day(struct sw_engine *e, sw_day oldest);
 /* Starts tracking the delivery of a message that has just been created, so that it can be sent
  * through another gateway if it does not arrive. */
 void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m);
+/* Drops a message for the reason `why`, unless its gateway has taken it. */
+void sw_channel_recall(struct sw_engine *e, struct sw_unconfirmed *u, struct sw_str why);
 /* Reacts to a new delivery status of a message. Returns false if the message was lost but another
  * channel will be tried, so that its receiver may still be reached. */
 bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_status status);

@@ -7,6 +7,7 @@
 #include "base/text/utf8.h"
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/deadlines/clocks.h"
+#include "core/engine/cases/deadlines/evacuation.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/cases/second_person/safeguards.h"
@@ -342,6 +343,10 @@ static struct sw_text_entry request(struct sw_engine *e, uint32_t index, uint32_
         ask_for_step(e, &entry, cadre);
     else
         entry.what = PHRASE("现为%.*s", SW_STR_ARG(l->state[c->state].label));
+    if (entry.form == TEXT_VISIT1 && sw_must_evacuate(e, index)) {
+        entry.form = TEXT_EVACUATION;
+        entry.what = sw_warning_end_words(e, index);
+    }
     /* Ask which families are affected only if all causes of the area's case are such questions,
      * because the answer "nobody" ends the whole case. */
     if (entry.form == TEXT_VISIT1 && c->vote[0].cadre != SW_NONE &&
@@ -484,6 +489,8 @@ static struct sw_text_entry news_entry(struct sw_engine *e, const struct sw_noti
         set_cause(e, &entry, sw_notice_cause(e, n));
     if (sw_is_alert(n->kind) && (entry.form == TEXT_VISIT1 || entry.form == TEXT_VILLAGE))
         entry.what = sw_deadline_words(e, c, sw_case_level(c));
+    if (sw_is_alert(n->kind) && entry.form == TEXT_VISIT1 && sw_emergency_until(e, n->index) != 0)
+        entry.what = or_shorter(e, PHRASE("马上、最迟%.*s", SW_STR_ARG(entry.what)), entry.what);
     if (n->kind == NOTICE_ESCALATE && !sw_notice_is_overdue(e, n)) {
         entry =
             sw_case_entry(e, n->index, entry.news, sw_owner_field(e, c, "尚未办理，请督促", ""));
@@ -567,15 +574,23 @@ static struct sw_str item_of(struct sw_engine *e, const struct sw_text_entry *en
     const struct sw_str family = PHRASE("%.*s %.*s", SW_STR_ARG(entry->number),
                                         SW_STR_ARG(sw_family_name(e, entry->subject)));
 
+    if (entry->form == TEXT_EVACUATION)
+        return or_shorter(e, PHRASE("%s（转移了回2）", family.p), family);
     if (entry->brief.n == 0)
         return family;
     return or_shorter(e, PHRASE("%s（%.*s）", family.p, SW_STR_ARG(entry->cause)),
                       PHRASE("%s（%.*s）", family.p, SW_STR_ARG(entry->brief)));
 }
 
+/* Returns the template after which the lists of such entries follow. */
+static enum sw_template list_form(const struct sw_text_entry *entry)
+{
+    return entry->form == TEXT_EVACUATION ? TEXT_INFORMATION1 : entry->form;
+}
+
 static size_t longest_list(const struct sw_text_entry *entry)
 {
-    const enum sw_template form = entry->form;
+    const enum sw_template form = list_form(entry);
 
     if (entry->is_alone)
         return 1;
@@ -596,12 +611,15 @@ struct sw_str sw_list_text(struct sw_engine *e, struct sw_text_entry *entries, s
 {
     static const char *const names[LIST_MAX] = {"family1", "family2", "family3", "family4"};
     const struct sw_text_entry first = entries[0];
+    const struct sw_str what = first.form == TEXT_EVACUATION
+                                   ? PHRASE("请马上转移，预警到%.*s", SW_STR_ARG(first.what))
+                                   : first.what;
     enum { SHARED = 5 };
     struct sw_pair pairs[SHARED + LIST_MAX] = {{"news", news_field(e, &first)},
                                                {"place", place_field(e, &first, SW_STR(""))},
                                                {"case", first.number},
                                                {"until", first.what},
-                                               {"what", first.what}};
+                                               {"what", what}};
     size_t count = 0;
 
     for (size_t i = 0; i < n && count < longest_list(&first) && (i == 0 || count > 0); i++) {
@@ -616,9 +634,9 @@ struct sw_str sw_list_text(struct sw_engine *e, struct sw_text_entry *entries, s
         count++;
     }
     *listed = count < 2 ? 1 : count;
-    return count < 2
-               ? sw_entry_text(e, &first)
-               : sw_fill(e, (enum sw_template)(first.form + count - 1), pairs, SHARED + count);
+    return count < 2 ? sw_entry_text(e, &first)
+                     : sw_fill(e, (enum sw_template)(list_form(&first) + count - 1), pairs,
+                               SHARED + count);
 }
 
 void sw_count_entries(struct sw_engine *e, struct sw_text_entry *entries, size_t n, bool is_last)

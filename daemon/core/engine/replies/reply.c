@@ -8,6 +8,7 @@
  * A known limit: "no risk" is refused while a text with further news waits for its sender, but not
  * if a storm holds that text. */
 #include "core/engine/cases/asking.h"
+#include "core/engine/cases/deadlines/evacuation.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/notify/tracking/tracking.h"
@@ -48,6 +49,8 @@ static struct sw_str choices_of(const struct dialogue *t, uint32_t index)
 
     if (entry.form == TEXT_VILLAGE)
         return SW_STR("请回户主姓名，没有回3");
+    if (entry.form == TEXT_EVACUATION)
+        return SW_STR("2已转移 1需帮 4未遇");
     if (entry.form == TEXT_QUESTION1)
         return SW_STR(SW_THREE_VOTES);
     return entry.form == TEXT_NEXT_STEP ? entry.choices : SW_STR(SW_FOUR_ANSWERS);
@@ -309,12 +312,15 @@ static bool refuse_late_decision(const struct dialogue *t, const struct sw_reply
 }
 
 /* Checks whether an answer can be applied to the case. An approval beside unknown words cannot,
- * unless its step asks for a reason or a category. */
+ * unless its step asks for a reason or a category. "Moved" answers only an evacuation. */
 static bool is_understood(struct sw_engine *e, uint32_t index, const struct sw_reply_answer *answer)
 {
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_workflow_move *m = &e->rules->workflow->move[c->state][ON_AGREED];
 
+    if (answer->means == ON_HELPED && answer->digit == NO_DIGIT &&
+        sw_has_word(answer->text, SW_MOVED_PHRASES))
+        return sw_takes_moved(e, index);
     if (answer->means != ON_AGREED || !answer->has_unknown_words)
         return answer->means != WORKFLOW_MEANINGS;
     return m->next == WORKFLOW_REFUSED || m->reason || sw_category_list(e, c, ON_AGREED).n > 0;

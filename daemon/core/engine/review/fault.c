@@ -1,6 +1,6 @@
 /* fault.c - keeps one review item for each fault that the daemon reports (office/admin/faults.c).
- * The county's officers get one text about the new ones, and an item ends by itself with its fault.
- */
+ * The county's officers get one text about those that have begun, and one about those that have
+ * ended. An item ends by itself with its fault. */
 #include "core/engine/review/fault.h"
 #include "base/text/i18n.h"
 #include "core/engine/review/review.h"
@@ -87,53 +87,136 @@ static struct sw_fault add_item(struct sw_engine *e, enum sw_fault_cause cause, 
     return fault;
 }
 
-/* Adds the new faults, and notifies the county of the most serious one and of their number. */
-static void add_new(struct sw_engine *e, const struct sw_json *data)
+/* The faults that have begun, or those that have ended, in one report. They share a text. */
+struct tally {
+    struct sw_fault_news news; /* of the most serious one */
+    enum sw_fault_cause cause;
+    uint32_t n;
+};
+
+/* Posts one fault's beginning or end to the webhooks, and counts it if people are to be told. */
+static void count(struct sw_engine *e, struct tally *t, enum sw_fault_cause cause,
+                  struct sw_str name, struct sw_fault fault)
 {
-    struct sw_fault first = {{0}, {0}};
-    bool is_urgent = false;
+    /* Nobody needs the end of a fault whose beginning was never sent. */
+    const bool is_unheard = sw_fault_recall(e, fault, t->news.has_ended) && t->news.has_ended;
+    struct sw_fault_news one = t->news;
+
+    one.fault = (struct sw_fault){fault.part, one.has_ended ? one.fault.trouble : fault.trouble};
+    one.is_urgent = cause < SW_FAULT_EXPIRING;
+    sw_fault_publish(e, &one, causes[cause].name, name);
+    if (!is_unheard && (t->n++ == 0 || cause < t->cause)) {
+        t->news = one;
+        t->cause = cause;
+    }
+}
+
+static void tell(struct sw_engine *e, struct tally *t)
+{
+    struct sw_str *part = &t->news.fault.part;
+
+    if (t->n > 1)
+        *part = sw_arena_printf(&e->arena, "%.*s等%u处", SW_STR_ARG(*part), t->n);
+    if (t->n > 0)
+        sw_fault_tell(e, &t->news);
+}
+
+static void add_new(struct sw_engine *e, const struct sw_json *data, struct sw_fault_news news)
+{
+    struct tally begun = {.news = news};
+    struct sw_str name;
+
+    for (enum sw_fault_cause cause = 0; cause < SW_FAULT_CAUSES; cause++) {
+        struct sw_str rest = sw_json_word(data, causes[cause].name);
+
+        while (rest.n > 0 && sw_str_split(&rest, ',', &name)) {
+            if (!sw_fault_is_listed(e, cause, name))
+                count(e, &begun, cause, name, add_item(e, cause, name));
+        }
+    }
+    tell(e, &begun);
+}
+
+static enum sw_fault_cause cause_of(const struct sw_json *details)
+{
+    enum sw_fault_cause cause = 0;
+
+    while (cause + 1 < SW_FAULT_CAUSES &&
+           !sw_str_is(sw_json_text(details, "cause"), causes[cause].name))
+        cause++;
+    return cause;
+}
+
+/* Returns the words with which the end of a fault says whether all is well now. */
+static struct sw_str what_is_left(struct sw_engine *e, const struct sw_json *data)
+{
     struct sw_str name;
     uint32_t n = 0;
 
     for (enum sw_fault_cause cause = 0; cause < SW_FAULT_CAUSES; cause++) {
         struct sw_str rest = sw_json_word(data, causes[cause].name);
 
-        while (rest.n > 0 && sw_str_split(&rest, ',', &name)) {
-            struct sw_fault fault;
-
-            if (sw_fault_is_listed(e, cause, name))
-                continue;
-            fault = add_item(e, cause, name);
-            is_urgent |= cause < SW_FAULT_EXPIRING;
-            if (n++ == 0)
-                first = fault;
-        }
+        while (rest.n > 0 && sw_str_split(&rest, ',', &name))
+            n++;
     }
-    if (n > 1)
-        first.part = sw_arena_printf(&e->arena, "%.*s等%u处", SW_STR_ARG(first.part), n);
-    if (n > 0)
-        sw_fault_notify(e, first, is_urgent);
+    return n == 0 ? SW_STR("没有别的异常") : sw_arena_printf(&e->arena, "还有%u处异常", n);
 }
 
-enum sw_verdict sw_faults_apply(struct sw_engine *e, const struct sw_envelope *env)
+static void end_gone(struct sw_engine *e, const struct sw_json *data, struct sw_fault_news news)
 {
+    struct tally ended = {.news = news};
     const struct sw_review_item *item;
-    int64_t hours;
 
+    ended.news.has_ended = true;
+    ended.news.fault.trouble = what_is_left(e, data);
     for (uint32_t at = 0; (item = sw_fault_next(e, &at)) != NULL;) {
-        if (is_reported(env->data, item->key))
+        const struct sw_json *details = sw_review_details(e, item->details);
+        const enum sw_fault_cause cause = cause_of(details);
+        const struct sw_str name = sw_json_text(details, "name");
+
+        if (is_reported(data, item->key))
             continue;
+        /* A credential that has expired has not been mended. */
+        if (cause != SW_FAULT_EXPIRING || !is_reported(data, key_of(SW_FAULT_EXPIRED, name)))
+            count(
+                e, &ended, cause, name,
+                (struct sw_fault){sw_json_text(details, "part"), sw_json_text(details, "trouble")});
         sw_review_edit(e, item)->key = 0;
         if (item->state == SW_REVIEW_WAITING)
             sw_review_end(e, item, SW_REVIEW_OBSOLETE, SW_STR(""));
     }
-    add_new(e, env->data);
+    tell(e, &ended);
+}
+
+/* Returns the comma-separated names of the gateways that are listed as faults. */
+static struct sw_str listed_gateways(struct sw_engine *e)
+{
+    const struct sw_review_item *item;
+    struct sw_buf names = {0};
+
+    for (uint32_t at = 0; (item = sw_fault_next(e, &at)) != NULL;) {
+        const struct sw_json *details = sw_review_details(e, item->details);
+
+        if (cause_of(details) == SW_FAULT_GATEWAY)
+            sw_buf_printf(&names, "%s%.*s", names.n > 0 ? "," : "",
+                          SW_STR_ARG(sw_json_text(details, "name")));
+    }
+    return sw_buf_move(&names, &e->arena);
+}
+
+enum sw_verdict sw_faults_apply(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const struct sw_fault_news news = {.were_down = listed_gateways(e),
+                                       .are_down =
+                                           sw_json_word(env->data, causes[SW_FAULT_GATEWAY].name)};
+    int64_t hours;
+
+    end_gone(e, env->data, news);
+    add_new(e, env->data, news);
     if (sw_str_int(sw_json_word(env->data, SW_HOURS_DOWN), &hours) && hours > 0)
-        sw_fault_notify(
-            e,
-            (struct sw_fault){sw_arena_printf(&e->arena, "服务停过至少%lld小时", (long long)hours),
-                              SW_STR("现已恢复，其间的数据和回复可能没收到")},
-            false);
+        sw_fault_notify(e, (struct sw_fault){
+                               sw_arena_printf(&e->arena, "服务停过至少%lld小时", (long long)hours),
+                               SW_STR("现已恢复，其间的数据和回复可能没收到")});
     return SW_VERDICT_ACCEPTED;
 }
 

@@ -86,6 +86,10 @@ static const struct sw_carrier carriers[] = {
     {TEXT_UNACKNOWLEDGED,
      TEXT_INFORMATION1,
      {{"news", "{{news}}尚未确认"}, {"what", "{{what}}，请回“收到”"}}},
+    {TEXT_EVACUATION,
+     TEXT_VISIT1,
+     {{"news", "马上转移（已转移回2）"}, {"cause", "灾害预警到{{until}}"}, {"until", "马上"}}},
+    {TEXT_FAULT_OVER, TEXT_FAULT, {{"trouble", "现已恢复，{{detail}}"}}},
 };
 
 const struct sw_carrier *sw_text_carrier(enum sw_template which)
@@ -156,6 +160,10 @@ static const struct {
     {TEXT_SUPERVISION, "count", "2件橙色"},
     {TEXT_UNACKNOWLEDGED, "news", "红色预警"},
     {TEXT_UNACKNOWLEDGED, "what", "请联系王建国"},
+    {TEXT_EVACUATION, "news", "红色预警"},
+    {TEXT_EVACUATION, "cause", "灾害隐患待转移"},
+    {TEXT_EVACUATION, "until", "7月2日6:00"},
+    {TEXT_FAULT_OVER, "detail", "没有别的异常"},
     {TEXT_HELP, "how", "看病负担不起的，找医保窗口"},
     {TEXT_FORWARDED, "next", "看过以后会处理"},
     {TEXT_OFFICE, "news", "待办"},

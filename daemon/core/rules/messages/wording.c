@@ -71,6 +71,10 @@ static const struct sw_key messages_file[] = {
     {"unacknowledged", N_("a red alert that nobody has acknowledged yet"),
      TEXT(UNACKNOWLEDGED, "{{news}}尚未确认：{{place}}的{{name}}，原因是{{cause}}，现在{{what}}。"
                           "编号{{case}}，知道了请回“收到”")},
+    {"evacuation", N_("asks to move a family out of danger at once"),
+     TEXT(EVACUATION,
+          "{{news}}：请马上去转移{{place}}的{{name}}，原因是{{cause}}，预警到{{until}}。"
+          "已转移回“{{case}} 2”，需帮1，未遇4")},
     {"receipt", N_("confirms an answer"),
      TEXT(RECEIPT, "已记下：{{which}}，{{answer}}。{{next}}。答错可重答")},
     {"help", N_("confirms that a family needs help, and suggests a measure"),
@@ -86,6 +90,8 @@ static const struct sw_key messages_file[] = {
                   "请登录防返贫工作台查看")},
     {"fault", N_("to officers: alerts cannot come in or go out"),
      TEXT(FAULT, "防返贫预警系统异常：{{part}}，{{trouble}}。请联系管理员处理")},
+    {"fault_over", N_("to officers: a fault has ended"),
+     TEXT(FAULT_OVER, "防返贫预警系统恢复：{{part}}的异常已排除，现在{{detail}}。无需回复")},
     {"alive", N_("to officers: the weekly sign of life"),
      TEXT(ALIVE, "防返贫预警每周报平安：{{trouble}}，在办{{count}}"
                  "件。哪一周收不到，请联系管理员。无需回复")},

@@ -82,6 +82,7 @@ enum sw_step_response {
     STEP(ESCALATION_HELD, "escalation_held", "上报停在这一级", "escalation held", RESPONSE_NONE)   \
     STEP(UNACKNOWLEDGED, "unacknowledged", "尚未确认", "not yet acknowledged", RESPONSE_NONE)      \
     STEP(HEARD, "heard", "已确认知道", "alert acknowledged", RESPONSE_NONE)                        \
+    STEP(EVACUATED, "evacuated", "已转移", "moved to safety", RESPONSE_ANSWERED)                   \
     STEP(PAUSED, "paused", "暂停计时", "clock paused", RESPONSE_NONE)                              \
     STEP(RESUMED, "resumed", "恢复计时", "clock goes on", RESPONSE_NONE)                           \
     STEP(MONITORED, "monitored", "监测名册", "roll of monitored", RESPONSE_NONE)                   \

@@ -5,6 +5,7 @@
  * in that state. A table is accepted only if every state leads to a final state, every closing
  * transition sets an outcome, and every closing by a person requires a reason. */
 #include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "core/rules/rules_internal.h"
 #include "core/rules/workflow/steps.h"
 
@@ -334,8 +335,10 @@ static size_t words_in(const struct sw_yaml *map)
 static void load_words(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
     struct sw_workflow *l = rs->workflow;
+    struct sw_str moved = SW_STR(SW_MOVED_PHRASES), phrase;
 
-    l->word = sw_arena_alloc(&rs->arena, (words_in(map) + WORKFLOW_REASONS) * sizeof(*l->word));
+    l->word = SW_ARENA_ARRAY(&rs->arena, struct sw_workflow_keyword,
+                             words_in(map) + WORKFLOW_REASONS + sw_utf8_length(moved));
     for (size_t i = 1; i < WORKFLOW_REASONS; i++) {
         if (l->reason[i].n > 0)
             l->word[l->n_words++] =
@@ -350,6 +353,8 @@ static void load_words(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
         for (const struct sw_yaml *w = y->first; w != NULL; w = w->next)
             l->word[l->n_words++] = (struct sw_workflow_keyword){w->text, means, 0};
     }
+    while (sw_str_split(&moved, ' ', &phrase))
+        l->word[l->n_words++] = (struct sw_workflow_keyword){phrase, ON_HELPED, 0};
 }
 
 static void load_checks(struct sw_ruleset *rs, const struct sw_yaml *list, struct sw_diag *diag)

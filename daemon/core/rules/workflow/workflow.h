@@ -253,6 +253,9 @@ enum sw_workflow_meaning {
     WORKFLOW_MEANINGS
 };
 
+/* The phrases for "moved", which every workflow knows. They stand for ON_HELPED. */
+#define SW_MOVED_PHRASES "已转移 已经转移 转移了 已转移了 已经转移了 已撤离 已经撤离 撤离了"
+
 struct sw_workflow_keyword {
     struct sw_str text;
     /* what this keyword means in a reply: an enum sw_case_event or enum sw_workflow_meaning */

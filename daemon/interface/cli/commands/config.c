@@ -81,6 +81,11 @@ static void check_channels(const char *rules, const struct sw_gateways *g, struc
     if (rs != NULL) {
         sw_check_gateway_use(rs, g, NULL, diag);
         check_unused(rs, g, diag);
+        if (sw_gateways_count(g) > 0 && !sw_has_second_way(rs, g, NULL))
+            sw_diag_add(diag, SW_WARNING, (struct sw_place){.file = SW_STR("people.yaml")},
+                        _("there is no second way: if %.*s fails, nobody is told; add a second "
+                          "channel, a team's chat group or a webhook"),
+                        SW_STR_ARG(rs->routing.channel[0].gateway));
     } else {
         sw_diag_add(diag, SW_WARNING, (struct sw_place){.file = sw_str(rules)},
                     _("the rules do not load, so channels and templates were not checked; run "

@@ -10,7 +10,7 @@ head=$(sed '/^gateways:/,$d' "$SHOUWANG_CONFIG")
 configure() { printf '%s\ngateways:\n  sms: %s\n' "$head" "$(entry "$@")" >"$SHOUWANG_CONFIG"; }
 
 # ---- printing ----
-templates=25
+templates=27
 for profile in aliyun baidu tencent huawei cloudmas; do
     shouwang gateway templates $profile >"$work/$profile" 2>>"$work/tool.log"
     is "$? $(grep -c '^[a-z]' "$work/$profile")" "0 $templates" "$profile: $templates templates"

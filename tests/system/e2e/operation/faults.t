@@ -46,6 +46,14 @@ sink_mode group ok
 shouwang rules reload >/dev/null
 becomes 0 "the fault ends when the gateway works" faults group
 
+ends() { jq -r 'select(.to == "13800138002") | .text' "$work/sink.jsonl" | grep -c "恢复：$1"; }
+becomes 1 "and its end is told" ends group通道的异常已排除
+
+# ---- a second way --------------------------------------------------------------------------------
+is "$(shouwang config check 2>&1 | grep -c 'no second way') $(shouwang setup show --format json | jq .has_second_way)" "0 true" "a chat group is a second way"
+grep -v '^  group:' "$SHOUWANG_CONFIG" >"$work/one-way.yaml"
+like "$(shouwang config check "$work/one-way.yaml" 2>&1)" "no second way: if sms fails" "a county with one channel is warned"
+
 # ---- a wrong token -------------------------------------------------------------------------------
 is_refused() { post wrong && prints 1 texts 数据接口; }
 keeps_posting() { is_refused || { advance 540 && post wrong && sleep 1.1 && false; }; }

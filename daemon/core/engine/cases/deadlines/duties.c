@@ -190,6 +190,8 @@ const struct sw_term *sw_visit_term(const struct sw_engine *e, uint32_t subject,
                                     uint32_t *rule)
 {
     const struct sw_term *term = &e->rules->wording.deadline[level];
+    const uint32_t open = sw_open_case(e, subject);
+    const bool is_evacuated = open != SW_NONE && sw_case_at(e, open)->is_evacuated;
     uint32_t shortest = SW_NONE;
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
@@ -198,6 +200,7 @@ const struct sw_term *sw_visit_term(const struct sw_engine *e, uint32_t subject,
         const struct sw_term *own = &e->rules->rule[hits[i].rule].deadline;
 
         if (sw_is_cause(e, &hits[i]) && sw_term_is_set(own) &&
+            !(is_evacuated && e->rules->rule[hits[i].rule].evacuates) &&
             term_end(e, own, e->now) < term_end(e, term, e->now)) {
             term = own;
             shortest = hits[i].rule;
@@ -312,6 +315,23 @@ void sw_visits_follow_level(struct sw_engine *e, uint32_t index)
     }
 }
 
+void sw_red_visit_ease(struct sw_engine *e, uint32_t index, sw_time from)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_duty old = c->duty[DUTY_RED];
+    struct sw_duty d = new_visit(e, c, old.level);
+
+    d.raised = old.raised;
+    d.since = old.since;
+    d.is_announced = old.is_announced;
+    d.paused = old.since != 0 && from > old.since ? sw_pace_between(e, d.pace, old.since, from) : 0;
+    if (sw_duty_due(e, &d) <= sw_duty_due(e, &old))
+        return;
+    d.stages_done = sw_duty_due(e, &d) > e->now ? 0 : old.stages_done;
+    put(e, index, DUTY_RED, d);
+    sw_clock_update(e, index);
+}
+
 /* Frees the place of a lowered visit for a new alert. The visit goes on at the level that it has.
  */
 static void make_room(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind)
@@ -340,6 +360,7 @@ bool sw_visit_add(struct sw_engine *e, uint32_t index)
 
 static void drop_visits(struct sw_engine *e, uint32_t index)
 {
+    sw_case_edit(e, index)->denied_by = SW_NONE;
     for (enum sw_duty_kind kind = DUTY_YELLOW; kind < DUTY_KINDS; kind++)
         put(e, index, kind, no_duty);
 }

@@ -61,6 +61,9 @@ bool sw_visit_is_lowered(const struct sw_engine *e, const struct sw_case *c,
  * own start, and a lowered visit those of a level that has come back. At level 0 nothing changes.
  */
 void sw_visits_follow_level(struct sw_engine *e, uint32_t index);
+/* Gives the red visit, which must be owed, the time that its causes allow now, if that is more. The
+ * time counts from `from`, or as before if that is 0. */
+void sw_red_visit_ease(struct sw_engine *e, uint32_t index, sw_time from);
 /* Returns the deadline of the first visit if that is more than an hour earlier than a new alert's
  * would be, and else 0. */
 sw_time sw_earlier_visit_due(const struct sw_engine *e, const struct sw_case *c);

@@ -250,8 +250,10 @@ void sw_ladder_begin(struct sw_engine *e, uint32_t index)
     until = end_of_new_emergency(e, c);
     /* Further news does not put off the steps that are ahead. */
     if (c->ladder.due == 0 || (until != 0 && c->ladder.emergency_until <= e->now))
-        sw_case_edit(e, index)->ladder =
-            (struct sw_ladder){.raised = e->now, .stepped = e->now, .acknowledged_by = SW_NONE};
+        sw_case_edit(e, index)->ladder = (struct sw_ladder){.raised = e->now,
+                                                            .stepped = e->now,
+                                                            .acknowledged_by = SW_NONE,
+                                                            .unreached_by = SW_NONE};
     if (until > c->ladder.emergency_until)
         sw_case_edit(e, index)->ladder.emergency_until = until;
     sw_ladder_update(e, index);
@@ -321,13 +323,17 @@ void sw_ladder_follow_failure(struct sw_engine *e, uint32_t index, uint32_t cadr
 
 /* ---- acknowledging ------------------------------------------------------------------------ */
 
-bool sw_ladder_acknowledge(struct sw_engine *e, uint32_t index, uint32_t cadre, const char *how)
+static bool has_part(struct sw_engine *e, uint32_t index, uint32_t cadre)
+{
+    return cadre != SW_NONE && ((sw_case_roles(e, index, cadre) & ~SW_IS_INFORMANT) != 0 ||
+                                sw_is_on_ladder(e, index, cadre));
+}
+
+static bool acknowledge(struct sw_engine *e, uint32_t index, uint32_t cadre, const char *how)
 {
     struct sw_ladder *l;
 
-    if (cadre == SW_NONE || !sw_is_unacknowledged(e, index) ||
-        ((sw_case_roles(e, index, cadre) & ~SW_IS_INFORMANT) == 0 &&
-         !sw_is_on_ladder(e, index, cadre)))
+    if (!sw_is_unacknowledged(e, index) || !has_part(e, index, cadre))
         return false;
     l = &sw_case_edit(e, index)->ladder;
     l->acknowledged = e->now;
@@ -338,9 +344,36 @@ bool sw_ladder_acknowledge(struct sw_engine *e, uint32_t index, uint32_t cadre, 
     return true;
 }
 
+bool sw_ladder_acknowledge(struct sw_engine *e, uint32_t index, uint32_t cadre, const char *how)
+{
+    const uint32_t seeker = sw_case_at(e, index)->ladder.unreached_by;
+
+    if (seeker != SW_NONE && cadre != SW_NONE && sw_is_same_person(e, seeker, cadre) &&
+        sw_must_evacuate(e, index))
+        return false;
+    return acknowledge(e, index, cadre, how);
+}
+
+/* Lets the ladder go on from its last step, because the cadre has not found the family. */
+static void follow_unreached(struct sw_engine *e, uint32_t index, uint32_t cadre)
+{
+    struct sw_ladder *l = &sw_case_edit(e, index)->ladder;
+
+    if (l->acknowledged != 0)
+        l->stepped = e->now;
+    l->acknowledged = 0;
+    l->acknowledged_by = SW_NONE;
+    l->unreached_by = cadre;
+    sw_ladder_update(e, index);
+}
+
 void sw_ladder_follow_answer(struct sw_engine *e, uint32_t index, uint32_t cadre, uint8_t event,
                              const char *how)
 {
-    (void)event;
-    sw_ladder_acknowledge(e, index, cadre, how);
+    if (event == ON_UNREACHED && sw_must_evacuate(e, index) && has_part(e, index, cadre))
+        follow_unreached(e, index, cadre);
+    else if (event == ON_HELPED || event == ON_NOT_TRUE)
+        acknowledge(e, index, cadre, how);
+    else
+        sw_ladder_acknowledge(e, index, cadre, how);
 }

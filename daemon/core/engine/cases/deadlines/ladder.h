@@ -15,6 +15,8 @@ struct sw_ladder {
     sw_time emergency_until;
     sw_time acknowledged;     /* when somebody acknowledged the alert; 0 if nobody has */
     uint32_t acknowledged_by; /* that cadre, or SW_NONE */
+    /* The cadre who has met nobody at a house that must be evacuated, or SW_NONE. */
+    uint32_t unreached_by;
     /* The `minutes` of the last step, which grow with each repeat. Only this is stored of the
      * steps, so they can be reconfigured at any time. */
     int32_t minutes;
@@ -39,7 +41,9 @@ struct sw_people sw_ladder_next(const struct sw_engine *e, uint32_t index);
  * due. `how` is the text of a step, or NULL if the caller writes one. Returns false, and does
  * nothing, if the alert is not unacknowledged or the cadre has no part in it. */
 bool sw_ladder_acknowledge(struct sw_engine *e, uint32_t index, uint32_t cadre, const char *how);
-/* Does the same for an answer, which means the enum sw_case_event `event`, or anything else. */
+/* Does the same for an answer, which means the enum sw_case_event `event`, or anything else.
+ * "Nobody met" in an evacuation does the opposite: the ladder goes on, even if it had stopped, and
+ * that cadre can end it only with "moved" or a finding. */
 void sw_ladder_follow_answer(struct sw_engine *e, uint32_t index, uint32_t cadre, uint8_t event,
                              const char *how);
 /* Takes the next step at once, because a message to the cadre has failed that was decided at

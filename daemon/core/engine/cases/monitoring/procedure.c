@@ -280,6 +280,7 @@ void sw_new_alert_begin(struct sw_engine *e, uint32_t index)
     const struct sw_case *c = sw_case_at(e, index);
 
     sw_duties_resume(e, index);
+    sw_case_edit(e, index)->denied_by = SW_NONE;
     if (c->proposal == PROPOSAL_DENIAL)
         drop_denial(e, index);
     sw_visit_add(e, index);

@@ -6,8 +6,8 @@
  * must be of the township or county to release an orange or red household, or to deny a need that
  * had been found.
  *
- * Denying a new alert ends no case. Only the family's own cadre or team may do so, and at red the
- * township is notified. */
+ * Denying a new alert ends no case. Only the family's own cadre or team may do so. At red the
+ * township is asked, and the visit stays due until a second person has said the same. */
 #include "core/engine/cases/cases_internal.h"
 
 /* Returns the level that `event` puts at stake. Data that lowers the subject's level does not lower
@@ -113,10 +113,26 @@ bool sw_move_lacks_second(struct sw_engine *e, const struct sw_case *c, enum sw_
 
 struct sw_str sw_denial_refusal(const struct sw_engine *e, const struct sw_case *c, uint32_t by)
 {
+    if (c->denied_by != SW_NONE)
+        return sw_str(sw_counts_as_one(e, c->denied_by, by) ? "您已答过无风险，要由另一个人复核"
+                                                            : "");
     if (is_protected(e, c, ON_NOT_TRUE) && sw_case_has_new_alert(e, c) &&
         !sw_is_own_visitor(e, c, by))
         return SW_STR("新的预警不能由您答无风险。要由这户的责任人或工作队入户后答复");
     return SW_STR("");
+}
+
+bool sw_denial_await_second(struct sw_engine *e, uint32_t index, uint32_t by, struct sw_str words)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+
+    if (c->denied_by != SW_NONE || !sw_case_has_new_alert(e, c) || !is_red(e, c, ON_NOT_TRUE))
+        return false;
+    sw_case_edit(e, index)->denied_by = by;
+    sw_step_by(
+        e, index, STEP_ACKNOWLEDGED, sw_cadre_id(e, by),
+        sw_arena_printf(&e->arena, "新的预警无风险，待另一个人复核：%.*s", SW_STR_ARG(words)));
+    return true;
 }
 
 /* ---- the township ------------------------------------------------------------------------- */
@@ -168,10 +184,13 @@ void sw_witness_request(struct sw_engine *e, uint32_t index, const struct sw_act
                         const struct sw_case *before)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    const bool ends_alert = sw_case_has_new_alert(e, before) && !sw_case_has_new_alert(e, c);
-    const bool denies_red = ends_alert && a->event == ON_NOT_TRUE && is_red(e, before, a->event);
+    const bool is_seconded = a->event == ON_NOT_TRUE && before->denied_by != SW_NONE;
+    const bool ends_alert =
+        sw_case_has_new_alert(e, before) && !sw_case_has_new_alert(e, c) && !is_seconded;
+    const bool denies_red = c->denied_by != SW_NONE && before->denied_by == SW_NONE;
     /* An answer that leaves the case as it is, such as one more measure of help, is routine. */
-    const bool gains_time = ends_alert || (is_help(a->event) && c->state != before->state);
+    const bool gains_time =
+        ends_alert || denies_red || (is_help(a->event) && c->state != before->state);
     struct sw_notice_request request = sw_notice_request_for(e, index, NOTICE_WITNESS);
 
     if (e->ctx.backfill || a->by == SW_NONE || c->closed != SW_DAY_NEVER || !gains_time ||

@@ -4,6 +4,7 @@
  * A confirmation covers all answers since the previous confirmation. It is sent at once by day, and
  * in the morning for answers that came at night. It is worded when it is sent, so it describes the
  * case as it is then. */
+#include "core/engine/cases/deadlines/evacuation.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/cases/troubles.h"
@@ -13,6 +14,12 @@
 /* the most cases that one confirmation covers, and the most that it names one by one */
 enum { CONFIRMED_CASES_MAX = 64, NAMED_CASES_MAX = 9 };
 
+/* Checks whether the case's last answer was "moved". Any other "helped" is recorded as need. */
+static bool was_moved(const struct sw_case *c)
+{
+    return c->asked == ON_HELPED && c->asked_of == SW_NONE;
+}
+
 static enum sw_replied replied_with(const struct sw_engine *e, uint32_t index,
                                     const struct sw_act *a)
 {
@@ -20,6 +27,8 @@ static enum sw_replied replied_with(const struct sw_engine *e, uint32_t index,
 
     if (a->is_vote)
         return REPLIED_VOTE;
+    if (was_moved(sw_case_at(e, index)))
+        return REPLIED_STATE;
     if (a->event == ON_HELPED && a->measure.n == 0 && moves[ON_MEASURE].next != WORKFLOW_REFUSED)
         return REPLIED_NO_MEASURE;
     return a->event == ON_UNREACHED ? REPLIED_UNREACHED : REPLIED_STATE;
@@ -105,6 +114,8 @@ static struct sw_str state_text(struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
 
+    if (c->denied_by != SW_NONE)
+        return SW_STR("新预警无风险，待另一人复核");
     if (has_denied_new_alert(e, c))
         return SW_STR("新预警无风险，原来的事照办");
     if (st->procedure == PROCEDURE_NONE)
@@ -141,6 +152,8 @@ static struct sw_str result_text(struct sw_engine *e, uint32_t cadre, uint32_t i
         return wants_measure(e, c) ? sw_arena_printf(&e->arena, "措施还没有记上，请%.*s落实",
                                                      SW_STR_ARG(sw_due_words(e, c)))
                                    : SW_STR("措施还没有记上");
+    if (vote == NULL && was_moved(c))
+        return SW_STR("已转移");
     if (vote != NULL || c->closed == SW_DAY_NEVER)
         return state_text(e, c);
     return l->outcome[c->outcome].label;
@@ -178,6 +191,14 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
         next = sw_str(sw_case_is_fresh(e, c) && !sw_case_is_denied(c)
                           ? "已办结。如果预警信息有误，请再回复31"
                           : "已办结");
+    else if (c->denied_by != SW_NONE)
+        next = SW_STR("有事会再通知您");
+    else if (step.form == TEXT_EVACUATION)
+        next = sw_arena_printf(&e->arena, "请马上找人，转移了回“%u 2”", c->number);
+    else if (was_moved(c) && c->is_evacuated && !sw_has_other_red(e, c))
+        next = sw_arena_printf(&e->arena, "%s以前不要回家",
+                               sw_warning_end(e, index) == 0 ? "预警解除"
+                                                             : sw_warning_end_words(e, index).p);
     else if (c->acting != SW_NONE && r->cadre[c->acting].phone != phone &&
              (m == NULL || c->asked != ON_NEEDS_HELP ||
               sw_is_above_village(sw_case_roles(e, index, cadre))))

@@ -14,14 +14,32 @@ struct sw_fault {
     struct sw_str part, trouble;
 };
 
+/* A change in the daemon's list of faults. */
+struct sw_fault_news {
+    struct sw_fault fault;
+    bool is_urgent;
+    bool has_ended; /* then fault.trouble says what else is out of order */
+    /* The gateways that are out of order, before the change and now, as comma-separated names. */
+    struct sw_str were_down, are_down;
+};
+
 /* Fills in the template `fault`. Shortens each field to 20 characters, if possible at a comma. */
 struct sw_str sw_fault_text(struct sw_engine *e, struct sw_fault fault);
 /* Returns one message about the fault for each channel of each county officer, and one for each of
- * their chat groups. Sets *n to their number. They have no id or times yet. */
+ * their chat groups and for each webhook. Sets *n to their number. They have no id or times yet. */
 struct sw_message_row *sw_fault_messages(struct sw_engine *e, struct sw_fault fault, size_t *n);
-/* Notifies the county's officers of a fault. An urgent one goes at any hour and by every channel.
- * Any other is an ordinary text, which waits for the end of the quiet hours. */
-void sw_fault_notify(struct sw_engine *e, struct sw_fault fault, bool is_urgent);
+/* Sends the county's officers an ordinary text about a fault, after the quiet hours. */
+void sw_fault_notify(struct sw_engine *e, struct sw_fault fault);
+/* Tells people that a fault has begun or ended. Urgent news goes at any hour, and by every channel
+ * and chat group that works. Any other is an ordinary text. */
+void sw_fault_tell(struct sw_engine *e, const struct sw_fault_news *news);
+/* Posts the beginning or end of one fault to the `webhooks` of people.yaml that work. `cause` and
+ * `name` identify the fault. */
+void sw_fault_publish(struct sw_engine *e, const struct sw_fault_news *news, const char *cause,
+                      struct sw_str name);
+/* Drops the texts and posts about a fault that have not left yet, because it has begun or ended
+ * since. Returns true if one was still waiting for the end of the quiet hours. */
+bool sw_fault_recall(struct sw_engine *e, struct sw_fault fault, bool has_ended);
 
 /* Starts the timer for the sign of life, if today is `alive_day` of people.yaml. */
 void sw_alive_pass_day(struct sw_engine *e);

@@ -4,6 +4,7 @@
  * `webhooks` of people.yaml (through the outbox). The result of a visit also goes to the gateway of
  * each department that supplied data behind the case, which learns which of its rows were true. */
 #include "base/text/utf8.h"
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/tracking_internal.h"
 #include "core/model/events/cloudevent.h"
@@ -76,9 +77,8 @@ static void put_data(const struct sw_engine *e, const struct sw_change *change, 
         sw_jw_member(w, "by", step->actor);
 }
 
-/* Returns the `source` of events about an area: its county, as the first six digits of the code. A
- * provisional code, which begins with 99, does not contain the county's. */
-static struct sw_str source_of(struct sw_engine *e, struct sw_str code)
+/* A provisional code, which begins with 99, does not contain the county's. */
+struct sw_str sw_event_source(struct sw_engine *e, struct sw_str code)
 {
     const struct sw_registry *r = &e->registry;
 
@@ -99,7 +99,7 @@ static struct sw_str publish(struct sw_engine *e, const struct sw_change *change
         &w,
         sw_arena_printf(&e->arena, "%lld-%lld-%s", (long long)sw_message_number(e),
                         (long long)row->number, type),
-        source_of(e, row->area), event.type,
+        sw_event_source(e, row->area), event.type,
         row->household.n > 0
             ? sw_arena_printf(&e->arena, "household/%.*s", SW_STR_ARG(row->household))
             : sw_arena_printf(&e->arena, "area/%.*s", SW_STR_ARG(row->area)));

@@ -2,6 +2,7 @@
  *
  * A person gets one message for all the steps that are due, and none for some minutes after it. An
  * earthquake thus rings a township's phone no more often than a single house does. */
+#include "core/engine/cases/deadlines/evacuation.h"
 #include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/tracking_internal.h"
 
@@ -21,6 +22,12 @@ static struct sw_text_entry entry_of(struct sw_engine *e, uint32_t cadre, uint32
         sw_case_entry(e, index, PHRASE("%.*s预警", SW_STR_ARG(e->rules->level[c->level].label)),
                       visits ? SW_STR("请尽快去看") : sw_owner_field(e, c, "请联系", ""));
 
+    if (sw_must_evacuate(e, index)) {
+        entry.cause =
+            PHRASE("%s预警到%s", c->ladder.unreached_by != SW_NONE ? "没找到人，" : "灾害",
+                   sw_warning_end_words(e, index).p);
+        entry.what = visits ? SW_STR("请马上去转移") : sw_owner_field(e, c, "请催", "马上转移");
+    }
     entry.has_township = is_above;
     return entry;
 }

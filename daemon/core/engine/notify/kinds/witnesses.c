@@ -31,6 +31,7 @@ void sw_notify_leave(struct sw_engine *e, const struct sw_envelope *env)
 
 void sw_witness_queue(struct sw_engine *e, const struct sw_notice_request *t)
 {
+    const struct sw_case *c = sw_case_at(e, t->index);
     const struct sw_str who = name_of(e, t->by);
     struct sw_text_entry entry =
         sw_case_entry(e, t->index, sw_arena_printf(&e->arena, "经%.*s改动", SW_STR_ARG(who)),
@@ -42,7 +43,7 @@ void sw_witness_queue(struct sw_engine *e, const struct sw_notice_request *t)
         entry.form = TEXT_VISIT1;
         entry.news = sw_arena_printf(&e->arena, "请核实%.*s答的“%s”", SW_STR_ARG(who),
                                      sw_case_event_label((enum sw_case_event)t->event));
-        entry.what = SW_STR("尽快");
+        entry.what = c->denied_by != SW_NONE ? sw_due_words(e, c) : SW_STR("尽快");
     }
     sw_notice_queue_text(e, t->to, NOTICE_WITNESS, sw_entry_text(e, &entry));
 }

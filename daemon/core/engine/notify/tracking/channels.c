@@ -193,6 +193,12 @@ static bool is_with_gateway(const struct sw_engine *e, const struct sw_unconfirm
     return sw_sent_at(e, u->id, 0)->rank > 0 && !sw_delivery_statuses[u->status].is_lost;
 }
 
+void sw_channel_recall(struct sw_engine *e, struct sw_unconfirmed *u, struct sw_str why)
+{
+    if (!is_with_gateway(e, u))
+        give_up(e, u, SW_DELIVERY_DROPPED, SW_STR("engine"), why);
+}
+
 void sw_channel_fire(struct sw_engine *e, uint32_t index)
 {
     struct sw_unconfirmed *u =

@@ -453,6 +453,12 @@ const checks = (s, map, tuning) => [
     '每个村都有',
     lacking(s.without_informant, '个村没有，入户前只能问工作队和责任人。去添：'),
   ],
+  [
+    '备用通道',
+    '短信断了也有人知道',
+    !s.has_second_way &&
+      '只有一个短信通道，它断了就没有人知道。请管机器的人再配一个通道，或者一个工作群。',
+  ],
   ['本地标准', tuning && '收入监测线、低保标准是本县的数', undecided(tuning)],
   [
     '节假日',
