@@ -11,12 +11,12 @@ months: true
 key: [身份证件号]
 batch: true
 skip:
-  - {header: 学籍状态, is: ["*毕业*", "*转出*", "*死亡*", 注销, 已注销, 学籍注销]}
+  - {header: [学籍状态, 在校情况, 在校状态, 就读情况, 就读状态, 就学情况, 就学状态], is: ["*毕业*", "*转出*", "*死亡*", 注销, 已注销, 学籍注销]}
 # 只有写着在校的说法才了结辍学。下面这些说不清，当作没写；别的说法列出来请人看
 blank: [不详, 未知, 其他, 待定, 待核实, 待核查, 未报到, 在籍, 休学, 请假]
 fields:
   dropped_out:
-    header: 学籍状态
+    header: [学籍状态, 在校情况, 在校状态, 就读情况, 就读状态, 就学情况, 就学状态]
     words: {"*辍学*未*": true, "*已复学*": false, "*已返校*": false, "*已劝返*": false, 辍学复学: false, 未辍学: false,
             "*辍学*": true, "*退学*": true, "*失学*": true, "*长期离校*": true, "*不在校*": true, 未复学: true, 未返校: true,
             "在读*": false, 在校: false, 在校生: false, 在学: false, 在籍在校: false, 在籍在读: false, "正常*": false, 就读: false, 复学: false,

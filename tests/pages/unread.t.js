@@ -30,5 +30,21 @@ await test('a second table that fits no layout comes first, and is matched', asy
   assert.equal(await figures(), '2 0 0');
 });
 
+await test('a roll that is matched as a trouble counts only the rows that report it', async () => {
+  county.write('摸排.csv', [
+    '证件号,到校否', `${IDNO},辍学在家`, '610999196107300225,天天来', '610999197011080154,',
+  ].join('\n'));
+  await page.getByLabel('选择文件').setInputFiles(`${county.work}/摸排.csv`);
+  const it = page.getByRole('group', { name: '摸排.csv', exact: true }).first();
+  await it.getByLabel('这张表记的是').selectOption('疑似辍学');
+  await it.getByLabel(/^发生日期/).selectOption('表里没有，算导入那天');
+  assert.equal(await it.getByLabel('写着“辍学在家”的').inputValue(), 'yes');
+  assert.equal(await it.getByLabel('写着“天天来”的').inputValue(), '');
+  await it.getByLabel('写着“天天来”的').selectOption('不算');
+  await tap(it, '记住这种表，预览一下');
+  await sees(it, '共1行');
+  await sees(it, '只新增记录');
+});
+
 await browser.close();
 await done(county);

@@ -133,7 +133,16 @@ enum table_clue {
     TABLE_CLUE_KIND,    /* a number or kind that only a recipient has */
     TABLE_CLUE_AMOUNT,  /* the amount of this benefit */
     TABLE_CLUE_PAYMENT, /* an amount whose title names no benefit */
+    TABLE_CLUE_END,     /* the day or reason of the benefit's end */
     TABLE_CLUES
+};
+
+/* Whom a list of benefits holds according to its caption, or else its sheet's or file's name. */
+enum table_roll {
+    TABLE_ROLL_UNSTATED,
+    TABLE_ROLL_PRESENT, /* recipients */
+    TABLE_ROLL_MIXED,   /* some whose benefit has ended or may end, among others */
+    TABLE_ROLL_FORMER
 };
 
 struct table_sheet {
@@ -175,7 +184,9 @@ struct table_sheet {
         size_t name, township, village;
     } person;
     enum table_clue *clue; /* for each column; NULL unless the sheet is a list of benefits */
-    bool is_chosen;        /* a person has chosen the layout, for this file or an earlier one */
+    enum table_roll roll;
+    int year;       /* the one that the rows above the header state, or 0 */
+    bool is_chosen; /* a person has chosen the layout, for this file or an earlier one */
     bool is_rest, is_other_unit;
     sw_time as_of;          /* when the sheet was drawn up, or 0 if that is unknown */
     sw_time not_before;     /* the earliest that this can be; 0 unless the sheet has residents */
@@ -342,7 +353,7 @@ struct sw_str table_place(struct table_sheet *t, enum sw_layout_level level, str
 
 /* Checks whether the sheet's rows are households or persons of the register. */
 bool table_has_residents(const struct table_sheet *t);
-/* Sets `as_of`, `not_before` and `is_of_today` of a recognised sheet. */
+/* Sets `as_of`, `year`, `not_before` and `is_of_today` of a recognised sheet. */
 void table_find_date(struct table_sheet *t);
 /* Appends a line with the date of a sheet of residents, if it has one. */
 void table_describe_date(const struct table_sheet *t, struct sw_buf *out);
@@ -456,7 +467,9 @@ enum table_benefit {
     TABLE_BENEFIT_STOPPED
 };
 
-/* Sets t->clue. Must follow table_take_header(). */
+/* Returns whom the captions among a row's cells say that their table holds. */
+enum table_roll table_roll_in(struct table_sheet *t, const struct table_row *row);
+/* Sets t->clue and t->roll. Must follow table_take_header(). */
 void table_find_clues(struct table_sheet *t);
 /* Returns what the current row says of the list's benefit. Refuses a row with an unknown status. */
 enum table_benefit table_benefit_of(struct table_sheet *t);

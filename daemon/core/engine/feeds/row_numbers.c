@@ -3,7 +3,9 @@
  * Two hospitals may number their bills alike, and one may begin again each month. So in a file, a
  * known number with another person is the same record only if amount and day are the same too.
  * Otherwise the row is a *namesake*: a row of its own, under a key that derives from its number and
- * its subject. The keys of a subscribed table are unique, and are taken as they are. */
+ * its subject. A hospital may also give a patient one number for all stays, so the same person's
+ * row with another day and another amount is a namesake too, and a person is asked about it. The
+ * keys of a subscribed table are unique, and are taken as they are. */
 #include "core/engine/feeds/row_plan_internal.h"
 
 /* The most namesakes of one number that are compared with a row. A further one is still found under
@@ -41,10 +43,31 @@ void sw_namesake_note(struct sw_engine *e, const struct sw_envelope *env, uint32
     }
 }
 
+bool sw_version_has_number(const struct sw_engine *e, uint32_t index, uint64_t number)
+{
+    const uint32_t first = sw_version_at(e, index)->first;
+
+    for (uint32_t n = 0, i; (i = namesake(e, number, n)) != SW_NONE; n++) {
+        if (i == first)
+            return true;
+    }
+    return sw_version_key(e, first) == number;
+}
+
 /* ---- which record ------------------------------------------------------------------------- */
 
 /* Why a stored row with the same number is the same record. The strongest reason comes last. */
-enum claim { NO_CLAIM, SAME_AMOUNT_AND_DAY, EARLIER_VERSION, SAME_PERSON, SAME_CONTENT };
+enum claim {
+    NO_CLAIM,
+    SAME_AMOUNT_AND_DAY, /* of another person */
+    EARLIER_VERSION,
+    SAME_PERSON,
+    OTHER_BILL, /* the same person's, which counts, with another day and another amount */
+    ENDED_BILL, /* the same person's, which a reversal may have ended before */
+    SAME_AMOUNT,
+    SAME_DAY,
+    SAME_CONTENT
+};
 
 /* Checks whether a row about another person fits a current version that does not count. */
 static bool fits_ended(const struct row *r, int64_t fen)
@@ -90,6 +113,43 @@ static bool has_same_amount_and_day(const struct row *r)
                : sw_refund_kind_of(&r->env) <= SW_REFUND_NAMED;
 }
 
+/* Checks whether the row states the amount of its current version, before or after its refunds. */
+static bool states_amount(const struct row *r, int64_t stored)
+{
+    struct row net = *r;
+    int64_t fen;
+
+    if (!r->ev.has_data)
+        return sw_row_stated_amount(r, &fen) && fen == stored;
+    if (sw_event_amount(&r->ev, &fen) && fen == stored)
+        return true;
+    sw_row_deduct_refunds(&net);
+    return sw_event_amount(&net.ev, &fen) && fen == stored;
+}
+
+/* Returns the claim of a current version that is about the row's own person. */
+static enum claim own_claim_of(const struct row *r)
+{
+    const bool is_void = sw_json_is_true(r->env.whole, SW_ROW_VOID);
+    struct sw_event old;
+    int64_t fen, stored;
+
+    if (r->ev.has_data && sw_row_was_superseded(r))
+        return SAME_DAY;
+    if (r->current.state != SW_RECORD_LIVE ||
+        !sw_version_read(r->e, &r->current, r->ev.stream, r->arena, &old))
+        return r->ev.has_data ? SAME_PERSON : ENDED_BILL;
+    if ((r->ev.has_data || is_void) && old.day == r->ev.day)
+        return SAME_DAY;
+    if (!sw_event_amount(&old, &stored) || r->is_subscribed)
+        return SAME_PERSON;
+    if (states_amount(r, stored))
+        return SAME_AMOUNT;
+    if (r->ev.has_data)
+        return sw_event_amount(&r->ev, &fen) ? OTHER_BILL : SAME_PERSON;
+    return is_void && sw_row_stated_amount(r, &fen) ? OTHER_BILL : SAME_PERSON;
+}
+
 static enum claim claim_of(const struct row *r)
 {
     if (r->current.state == SW_RECORD_ABSENT)
@@ -97,7 +157,7 @@ static enum claim claim_of(const struct row *r)
     if (r->ev.has_data && r->current.state == SW_RECORD_LIVE && sw_row_is_unchanged(r))
         return SAME_CONTENT;
     if (sw_row_has_same_person(r))
-        return SAME_PERSON;
+        return own_claim_of(r);
     if (r->ev.has_data && sw_row_was_superseded(r) && sw_row_is_outdated(r))
         return EARLIER_VERSION;
     return has_same_amount_and_day(r) ? SAME_AMOUNT_AND_DAY : NO_CLAIM;
@@ -113,7 +173,10 @@ static void consider(struct choice *best, const struct row *r, uint64_t key)
     const struct row other = sw_row_against(r, key);
     const enum claim claim = claim_of(&other);
 
-    if (claim > best->claim)
+    /* Of a person's bills under one number, a refund means the latest that precedes it. */
+    if (claim > best->claim ||
+        (claim == best->claim && claim >= SAME_PERSON && other.current.day <= r->ev.day &&
+         other.current.day > best->row.current.day))
         *best = (struct choice){other, claim};
 }
 
@@ -172,21 +235,25 @@ static void renumber(struct row *r)
 struct row sw_row_identify(const struct row *r)
 {
     struct choice best = {sw_row_against(r, r->number), NO_CLAIM};
+    bool is_own_number;
 
     if (r->origin != ROW_OF_FILE || r->ev.stream->replaces != SW_REPLACES_NONE ||
         sw_json_is_true(r->env.whole, SW_ROW_ROUNDED))
         return best.row;
-    if (namesake(r->e, r->number, 0) == SW_NONE &&
-        (best.row.current.state == SW_RECORD_ABSENT || sw_row_has_same_person(&best.row)))
-        return best.row;
     best.claim = claim_of(&best.row);
+    is_own_number = best.claim >= SAME_PERSON;
+    if (namesake(r->e, r->number, 0) == SW_NONE &&
+        (best.row.current.state == SW_RECORD_ABSENT || (is_own_number && best.claim != OTHER_BILL)))
+        return best.row;
     consider(&best, r, namesake_key(r, 0));
     for (uint32_t n = 0, i;
          best.claim < SAME_CONTENT && (i = namesake(r->e, r->number, n)) != SW_NONE; n++)
         consider(&best, r, sw_version_key(r->e, i));
     if (best.claim == NO_CLAIM) {
         best.row = as_new(r);
-    } else if (best.claim == SAME_AMOUNT_AND_DAY && move_needs_answer(&best.row)) {
+    } else if (best.claim == OTHER_BILL
+                   ? r->table == NULL || !r->table->corrects
+                   : best.claim == SAME_AMOUNT_AND_DAY && move_needs_answer(&best.row)) {
         const uint64_t other = best.row.current.key;
 
         best.row = as_new(r);
@@ -194,6 +261,9 @@ struct row sw_row_identify(const struct row *r)
     }
     if (best.row.key != r->number)
         renumber(&best.row);
+    /* The refunds that name the number are those of the person's first bill with it. */
+    if (is_own_number)
+        best.row.number = best.row.key;
     return best.row;
 }
 

@@ -19,7 +19,7 @@ struct row {
     struct sw_row_version place; /* whom the row is about now */
     uint32_t origin;             /* from sw_row_origin() */
     uint64_t number; /* the key that the table gives the row, or the row that it reverses */
-    uint64_t key;    /* of that row's first version; not `number` if other people's rows have it */
+    uint64_t key;    /* of that row's first version; not `number` if other rows have it */
     uint32_t newest; /* the index of that row's newest version, or SW_NONE */
     struct sw_found_version current; /* the newest version that is not absent, if there is one */
     bool is_subscribed;
@@ -53,8 +53,10 @@ uint64_t sw_row_next_key(const struct row *r);
 /* ---- row_numbers.c ------------------------------------------------------------------------ */
 
 /* Returns the row as it compares with the stored row that has its number and is the same record. If
- * its number is only other people's, it becomes a new row. Its event may be rewritten. */
+ * its number is only other records', it becomes a new row. Its event may be rewritten. */
 struct row sw_row_identify(const struct row *r);
+/* Checks whether the version with this index belongs to a row that has this number. */
+bool sw_version_has_number(const struct sw_engine *e, uint32_t index, uint64_t number);
 /* Returns the key of the stored row that the row's person has under a number, or else the number.
  */
 uint64_t sw_row_own_key(const struct row *r, uint64_t number);

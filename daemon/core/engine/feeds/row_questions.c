@@ -1,10 +1,11 @@
 /* row_questions.c - asks a person whether two records are one.
  *
- * A row with SW_ROW_MAY_BE counts at once, beside the stored record that it names. That is either
- * the same number, amount and day under another person, or what looks like the same stay in another
- * table. Approving the review item removes one of the two; declining it leaves both. */
+ * A row with SW_ROW_MAY_BE counts at once, beside the stored record that it names. That is the
+ * same number, amount and day under another person, the same number and person with another day and
+ * amount, or what looks like the same stay in another table. Approving the review item removes one
+ * of the two; declining it leaves both. */
 #include "base/text/number.h"
-#include "core/engine/feeds/feeds_internal.h"
+#include "core/engine/feeds/row_plan_internal.h"
 #include "core/engine/state/review_items.h"
 #include "core/model/events/imported.h"
 
@@ -64,6 +65,18 @@ static struct sw_found_version find(const struct sw_engine *e, uint64_t key, uin
 
 /* ---- asking ------------------------------------------------------------------------------- */
 
+/* Checks whether a new row has the person and the number of the stored version with this index. */
+static bool reuses_number(const struct sw_engine *e, const struct sw_envelope *env,
+                          const struct sw_row_version *place, uint32_t index)
+{
+    const struct sw_str number = sw_json_text(env->whole, SW_ROW_NUMBER);
+    const struct sw_row_version *v = sw_version_at(e, index);
+
+    return number.n > 0 &&
+           (v->subject == place->subject || (v->person != SW_NONE && v->person == place->person)) &&
+           sw_version_has_number(e, index, sw_event_key(&e->registry, env->source, number));
+}
+
 void sw_question_note(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev,
                       const struct sw_row_version *place)
 {
@@ -75,7 +88,7 @@ void sw_question_note(struct sw_engine *e, const struct sw_envelope *env, const 
     struct sw_buf details = {0};
     struct sw_jw w = {.out = &details};
     struct sw_event old;
-    bool has_moved, removes_old;
+    bool is_reused, has_moved, removes_old;
     uint32_t holder;
 
     if (id.n == 0 || !ev->has_data || e->ctx.replaying)
@@ -86,12 +99,17 @@ void sw_question_note(struct sw_engine *e, const struct sw_envelope *env, const 
         !sw_version_read(e, &other, ev->stream, &e->arena, &old))
         return;
     v = other.index == SW_NONE ? NULL : sw_version_at(e, other.index);
-    has_moved = v != NULL && (other.holder != place->holder || v->person != place->person ||
-                              other.holder == SW_NONE);
+    is_reused = v != NULL && reuses_number(e, env, place, other.index);
+    has_moved =
+        v != NULL && !is_reused &&
+        (other.holder != place->holder || v->person != place->person || other.holder == SW_NONE);
     /* Only a file's row can go, since a read would bring its own back. The higher amount stays. */
     removes_old = v != NULL && !v->is_subscribed &&
                   (has_moved || sw_row_origin(e, env) != ROW_OF_FILE ||
                    side_of_event(&old).fen < side_of_event(ev).fen);
+    /* Under one number, the later table corrects the earlier. */
+    if (is_reused)
+        removes_old = !(v->is_dated && place->is_dated && place->stated < v->stated);
     holder = removes_old ? other.holder : place->holder;
     item = sw_review_draft(e, KIND);
     item.key = ev->key;
@@ -101,6 +119,7 @@ void sw_question_note(struct sw_engine *e, const struct sw_envelope *env, const 
     sw_jw_member(&w, "source", env->source);
     sw_jw_member(&w, "type", env->type);
     sw_jw_flag(&w, "has_moved", has_moved);
+    sw_jw_flag(&w, "is_reused", is_reused);
     put_side(&w, "removed", side_of_event(removes_old ? &old : ev));
     put_side(&w, "kept", side_of_event(removes_old ? ev : &old));
     sw_jw_end(&w);
@@ -189,12 +208,15 @@ static struct sw_str words_of(struct sw_engine *e, const struct sw_review_item *
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
 {
     const bool has_moved = sw_json_is_true(sw_review_details(e, item->details), "has_moved");
+    const bool is_reused = sw_json_is_true(sw_review_details(e, item->details), "is_reused");
     const struct sw_str removed = words_of(e, item, "removed");
     const struct sw_str kept = words_of(e, item, "kept");
 
     return sw_arena_printf(&e->arena, "%.*s，和%.*s，%s。是同一笔吗？答复以前两笔都算",
                            SW_STR_ARG(removed), SW_STR_ARG(kept),
-                           has_moved ? "单号相同，人不同" : "来自两张表，金额对得上");
+                           has_moved   ? "单号相同，人不同"
+                           : is_reused ? "单号相同，日期和金额都不同"
+                                       : "来自两张表，金额对得上");
 }
 
 static const struct sw_review_row *rows_of(struct sw_engine *e, const struct sw_review_item *item,

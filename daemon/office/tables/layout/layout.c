@@ -414,6 +414,7 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
     l->ignore = texts_of(r, sw_yaml_get(root, "ignore"), true, &l->n_ignore);
     l->watch = texts_of(r, sw_yaml_get(root, "watch"), true, &l->n_watch);
     l->watch_unless = texts_of(r, sw_yaml_get(root, "watch_unless"), true, &l->n_watch_unless);
+    l->ended = texts_of(r, sw_yaml_get(root, "ended"), true, &l->n_ended);
     l->footer = texts_of(r, sw_yaml_get(root, "footer"), true, &l->n_footer);
     l->blank = texts_of(r, sw_yaml_get(root, "blank"), true, &l->n_blank);
     l->file = texts_of(r, sw_yaml_get(root, "files"), false, &l->n_files);

@@ -162,6 +162,9 @@ struct sw_layout {
      * they mean none. */
     struct sw_str *watch, *watch_unless;
     size_t n_watch, n_watch_unless;
+    /* Words by which a caption or title says that a benefit has ended. */
+    struct sw_str *ended;
+    size_t n_ended;
 };
 
 /* The YAML keys that are allowed at the top level of a layout file. */

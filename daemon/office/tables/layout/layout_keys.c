@@ -164,6 +164,8 @@ static const struct sw_key file[] = {
      CONDITIONS},
     {"status", N_("in a list of benefits, the column that says whether one has stopped"),
      SW_MAP(status_map)},
+    {"ended", N_("words by which a caption or title says that a benefit has ended"),
+     SW_LIST_TO(50, SW_FILLED_TO(100))},
     {"batch", N_("true: a file is a whole batch, and feed.batch.closed is sent after its rows"),
      SW_BOOL, SW_INTO(layout_file, batch)},
     {"fields", N_("the event's fields and the columns they come from"), SW_MAP(fields)},

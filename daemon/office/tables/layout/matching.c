@@ -363,6 +363,12 @@ static void put_head(struct sw_buf *out, const struct sw_json *columns)
     sw_buf_cstr(out, relation.n > 0 ? ", is: [户主, 本人]}]\n" : ", is_not: [(空白)]}]\n");
 }
 
+/* Checks whether a type's rows are bills, in whose tables a negative amount is a refund. */
+static bool is_bill(const struct sw_stream *st)
+{
+    return st != NULL && st->large != 0 && st->replaces == SW_REPLACES_NONE;
+}
+
 static void put_layout(struct sw_buf *out, const struct sw_schema *schema,
                        const struct sw_json *matching, const struct sw_json *columns)
 {
@@ -390,6 +396,10 @@ static void put_layout(struct sw_buf *out, const struct sw_schema *schema,
         put_value(out, m);
         sw_buf_cstr(out, is_one_key ? "]\n" : is_title ? "}\n" : "\n");
     }
+    /* Without that column, sw_layouts_add_saved() implies the key. */
+    if (is_bill(st) && sw_json_get(columns, "reverses") != NULL &&
+        sw_json_get(columns, "refunds") == NULL)
+        sw_buf_cstr(out, "refunds: true\n");
     if (sw_str_is(event, LAYOUT_RESIDENTS) && sw_json_get(columns, "head") == NULL)
         put_head(out, columns);
     put_section(out, columns, "fields", true);
@@ -476,6 +486,9 @@ void sw_layouts_add_saved(struct sw_layouts *all, const struct sw_schema *schema
     if (l == NULL)
         return;
     l->is_saved = true;
+    /* Beside `reverses:`, refunds would change what a row with positive amounts means. */
+    l->has_refunds |=
+        is_bill(l->stream) && l->reverses_column == SIZE_MAX && !sw_str_has(text, "\nrefunds:");
     l->has_months |= l->kind == SW_LAYOUT_STAFF || l->stream->is_bad_news;
     for (size_t i = 0; i < all->n; i++)
         borrow_roles(l, all->layout[i]);

@@ -1,7 +1,8 @@
 /* table_benefit.c - decides whether a row of a list of benefits says that its person receives one.
  *
  * Offices keep former recipients and applicants on their lists, and a village lists everybody. A
- * row therefore counts only if its status, amount and kind do not speak against it. */
+ * row therefore counts only if its status, amount and kind do not speak against it, nor its
+ * table's caption, nor a column such as 取消日期. */
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
 #include "office/tables/table_internal.h"
@@ -21,6 +22,80 @@ static bool matches(const char *patterns, struct sw_str text)
 
 #define WORDS_OF_STOP "*停* *退出* *退保* *清退* 已退 *终止* *注销* *死亡* *去世* *取消*"
 #define WORDS_OF_NO   "无 否 × n 0 false 没有 非* 未* 不享* 不是 不符* 不予*"
+
+/* ---- captions ----------------------------------------------------------------------------- */
+
+/* Returns the position of a word of `ended:` in a normalised text, or SIZE_MAX. The words of all
+ * layouts count, since a sheet is split before it has one. */
+static size_t find_ended(const struct table_sheet *t, struct sw_str text)
+{
+    static const char *const usual[] = {"取消", "停发", "停保", "停止", "暂停", "退出",
+                                        "退保", "清退", "注销", "终止", "减员", "死亡"};
+    const struct sw_layouts *all = t->file->request.layouts;
+    const char *at = NULL;
+    size_t n = 0;
+
+    for (size_t i = 0; all != NULL && text.n > 0 && i < all->n; i++) {
+        const struct sw_layout *l = all->layout[i];
+
+        for (size_t k = 0; k < l->n_ended && at == NULL; k++, n++)
+            at = memmem(text.p, text.n, l->ended[k].p, l->ended[k].n);
+    }
+    for (size_t i = 0; n == 0 && text.n > 0 && i < SW_COUNTOF(usual) && at == NULL; i++)
+        at = memmem(text.p, text.n, usual[i], strlen(usual[i]));
+    return at == NULL ? SIZE_MAX : (size_t)(at - text.p);
+}
+
+static enum table_roll roll_of(struct table_sheet *t, struct sw_str name)
+{
+    const struct sw_str plain = sw_layout_normalise(&t->row_arena, name);
+    const size_t at = find_ended(t, plain);
+    const bool has_present = matches("*新增* *在保* *在册* *纳入* *续保* *恢复*", plain);
+    struct sw_str before;
+
+    if (at == SIZE_MAX)
+        return has_present ? TABLE_ROLL_PRESENT : TABLE_ROLL_UNSTATED;
+    before = sw_str_sub(plain, 0, at);
+    if (matches("*不含* *不包括* *剔除* *扣除* *未", before))
+        return TABLE_ROLL_PRESENT;
+    return has_present || matches("*拟* *待* *含* *包括* *及 *和 *与", before) ||
+                   matches("*调整* *变动* *增减* *发放*", plain)
+               ? TABLE_ROLL_MIXED
+               : TABLE_ROLL_FORMER;
+}
+
+enum table_roll table_roll_in(struct table_sheet *t, const struct table_row *row)
+{
+    enum table_roll roll = TABLE_ROLL_UNSTATED;
+
+    for (size_t i = 0; i < row->n; i++) {
+        const struct sw_str plain = sw_layout_normalise(&t->row_arena, row->field[i]);
+        /* A note or a label says nothing about the whole table. */
+        const enum table_roll one = matches("注:* 备注* 说明* *,* *。* *请* *:*人*", plain)
+                                        ? TABLE_ROLL_UNSTATED
+                                        : roll_of(t, plain);
+
+        roll = one > roll ? one : roll;
+    }
+    return roll;
+}
+
+/* The caption speaks for its table, and only without that the sheet's name, or else the file's. */
+static enum table_roll find_roll(struct table_sheet *t)
+{
+    enum table_roll roll = TABLE_ROLL_UNSTATED;
+
+    for (size_t i = 0; i < t->head_from; i++) {
+        const enum table_roll one = table_roll_in(t, &t->top[i]);
+
+        roll = one > roll ? one : roll;
+    }
+    if (roll == TABLE_ROLL_UNSTATED)
+        roll = roll_of(t, t->name);
+    if (roll == TABLE_ROLL_UNSTATED && t->file->request.name != NULL)
+        roll = roll_of(t, sw_str(t->file->request.name));
+    return roll;
+}
 
 /* ---- columns ------------------------------------------------------------------------------ */
 
@@ -56,8 +131,20 @@ static bool asks_who_receives(const struct sw_layout *l, struct sw_str title)
     return title.n >= strlen("低保") && sw_str_starts(l->stream->label, title);
 }
 
+/* Checks whether a title, such as 取消日期 or 低保停发原因, is about the end of this benefit. */
+static bool asks_about_end(const struct table_sheet *t, struct sw_str title)
+{
+    const size_t at = find_ended(t, title);
+
+    return at != SIZE_MAX && matches("*日期 *时间 *月份 *年月 *原因", title) &&
+           (at == 0 || matches("待遇 保障 资格", sw_str_sub(title, 0, at)) ||
+            sw_str_starts(t->layout->stream->label, sw_str_sub(title, 0, at)));
+}
+
 static enum table_clue clue_of(const struct table_sheet *t, struct sw_str title)
 {
+    if (asks_about_end(t, title))
+        return TABLE_CLUE_END;
     if (is_title_of_list(t, title))
         return matches("*金 *金额 *标准 *补贴 *人数", title) ? TABLE_CLUE_AMOUNT : TABLE_CLUE_KIND;
     if (asks_who_receives(t->layout, title))
@@ -73,6 +160,7 @@ void table_find_clues(struct table_sheet *t)
 {
     if (!sw_layout_lists_benefit(t->layout))
         return;
+    t->roll = find_roll(t);
     t->clue = SW_ARENA_ARRAY(&t->head_arena, enum table_clue, t->width + 1);
     for (size_t i = 0; i < t->width; i++) {
         const struct sw_str lower = table_at(&t->bare[t->head_to - 1], i);
@@ -121,6 +209,45 @@ static enum table_benefit benefit_by_clues(struct table_sheet *t)
     if (all <= BLANK && of[TABLE_CLUE_KIND] > all)
         all = of[TABLE_CLUE_KIND];
     return all == NO ? TABLE_BENEFIT_NONE : all == BLANK ? TABLE_BENEFIT_UNSTATED : TABLE_BENEFIT;
+}
+
+/* Returns what the row's columns about an end say. A day in the future is only a term. */
+static enum answer answer_about_end(struct table_sheet *t)
+{
+    const sw_day today = sw_zone_day(t->layout->schema->zone, t->file->request.now);
+    enum answer all = NO_COLUMN;
+
+    for (size_t i = 0; i < t->width; i++) {
+        const struct sw_str cell = sw_cell_clean(table_at(&t->row, i));
+        sw_time of_day;
+        sw_day day;
+
+        if (t->clue[i] != TABLE_CLUE_END)
+            continue;
+        if (table_date(t->layout, cell, &day, &of_day) && day > today)
+            return NO;
+        if (!table_is_blank(t->layout, &t->row_arena, cell) &&
+            !matches("否 0 未停* 未取消 未退* 长期* 至今 正常 在保", cell))
+            all = YES;
+        else if (all == NO_COLUMN)
+            all = BLANK;
+    }
+    return all;
+}
+
+/* Returns what the table says of a row that has no status of its own. */
+static enum table_benefit benefit_by_table(struct table_sheet *t)
+{
+    const enum answer has_ended = answer_about_end(t);
+
+    if (t->roll == TABLE_ROLL_FORMER || has_ended == YES)
+        return TABLE_BENEFIT_STOPPED;
+    if (t->roll == TABLE_ROLL_MIXED && has_ended == NO_COLUMN &&
+        !table_has(t, t->layout->status_column))
+        table_refuse(t, SIZE_MAX,
+                     _("by its title, this table also has people whose benefit ends; add a column "
+                       "状态 that says 在保 or 停发, and import it again"));
+    return TABLE_BENEFIT;
 }
 
 /* ---- the status --------------------------------------------------------------------------- */
@@ -173,5 +300,11 @@ enum table_benefit table_benefit_of(struct table_sheet *t)
             table_refuse(t, l->status_column, _("\"%.*s\" is not understood; write 在保 or 停发"),
                          SW_STR_ARG(sw_utf8_prefix(cell, 30)));
     }
+    if (cell.n == 0)
+        status = benefit_by_table(t);
+    else if (status == TABLE_BENEFIT && t->roll == TABLE_ROLL_FORMER)
+        table_refuse(t, l->status_column,
+                     _("\"%.*s\" contradicts the table's title, by which the benefit has ended"),
+                     SW_STR_ARG(sw_utf8_prefix(cell, 30)));
     return status == TABLE_BENEFIT ? benefit_by_clues(t) : status;
 }

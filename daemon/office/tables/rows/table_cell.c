@@ -289,7 +289,7 @@ void table_put_word(struct sw_buf *out, struct sw_str word)
 }
 
 /* Refuses a cell with the words that its column takes. Each value of an enum can be written as its
- * label, so the layout's patterns for an enum are left out. */
+ * label, so the layout's words for an enum are left out. */
 static bool fail_unknown_word(struct sw_arena *arena, const struct sw_layout_column *c,
                               struct sw_str cell, struct sw_err *why)
 {
@@ -299,10 +299,8 @@ static bool fail_unknown_word(struct sw_arena *arena, const struct sw_layout_col
     for (size_t i = 0; c->field->type == SW_FENUM && i < c->field->of->n && i < 12; i++)
         sw_buf_printf(&text, "%s%.*s", i == 0 ? "" : _(", "),
                       SW_STR_ARG(c->field->of->items[i].label));
-    for (size_t i = 0; i < c->n_words && i < 12; i++) {
-        if (c->field->type == SW_FENUM && sw_str_has(c->word[i].word, "*"))
-            continue;
-        sw_buf_cstr(&text, i == 0 && c->field->type != SW_FENUM ? "" : _(", "));
+    for (size_t i = 0; c->field->type != SW_FENUM && i < c->n_words && i < 12; i++) {
+        sw_buf_cstr(&text, i == 0 ? "" : _(", "));
         table_put_word(&text, c->word[i].word);
     }
     if (c->field->type == SW_FBOOL)

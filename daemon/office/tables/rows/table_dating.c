@@ -49,6 +49,30 @@ static sw_day date_in_note(const struct table_row *row, const struct sw_zone *zo
     return day;
 }
 
+/* Returns the year that the rows above the header state, as in 2026年 or 2026.11.20, or 0 if they
+ * state none or several. */
+static int year_of(const struct table_sheet *t)
+{
+    int64_t found = 0, year;
+
+    for (const struct table_row *row = t->plain; row < t->plain + t->head_from; row++) {
+        for (const struct sw_str *cell = row->field; cell < row->field + row->n; cell++) {
+            for (size_t at = 0; at + 4 < cell->n; at++) {
+                const struct sw_str rest = sw_str_sub(*cell, at + 4, cell->n);
+
+                if (memcmp(cell->p + at, "20", 2) != 0 || (at > 0 && is_digit(cell->p[at - 1])) ||
+                    !sw_str_int(sw_str_sub(*cell, at, 4), &year) ||
+                    !(sw_str_starts(rest, SW_STR("年")) || memchr("./-", rest.p[0], 3) != NULL))
+                    continue;
+                if (found != 0 && found != year)
+                    return 0;
+                found = year;
+            }
+        }
+    }
+    return (int)found;
+}
+
 /* Checks whether a sheet's rows are reports with their own dates. Other rows take their date, and
  * with it their id, from the table. */
 static bool has_dated_reports(const struct table_sheet *t)
@@ -66,6 +90,7 @@ void table_find_date(struct table_sheet *t)
     sw_day today, day = 0;
 
     t->as_of = rq->as_of;
+    t->year = year_of(t);
     if (rq->schema == NULL || rq->backfill ||
         (table_has_residents(t) ? t->exported_cell != SIZE_MAX : !has_dated_reports(t)))
         return;

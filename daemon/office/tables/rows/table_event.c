@@ -112,8 +112,8 @@ static void read_subject(struct row *r)
         table_refuse(r->t, SIZE_MAX, _("nor is there a name with a day of birth or a village"));
 }
 
-/* Reads the day of a recent misfortune from words such as 7月17日晚. Bills and facts need a full
- * date, because their tables span years. */
+/* Reads the day of a recent misfortune from words such as 7月17日晚. Bills and facts need a stated
+ * year, because their tables span years. */
 static bool read_recent_day(const struct row *r, struct sw_str cell, sw_day *day, sw_time *of_day)
 {
     enum { RECENT_DAYS = 180 };
@@ -135,18 +135,41 @@ static bool read_recent_day(const struct row *r, struct sw_str cell, sw_day *day
     return sw_cell_date(cell, zone, day, of_day);
 }
 
+/* Reads a date such as 12月8日 as one of `year`. */
+static bool read_day_of_year(const struct row *r, struct sw_str cell, int year, sw_day *day,
+                             sw_time *of_day)
+{
+    return sw_str_has(cell, "月") &&
+           sw_cell_date(sw_arena_printf(&r->t->row_arena, "%d年%.*s", year, SW_STR_ARG(cell)),
+                        r->l->schema->zone, day, of_day);
+}
+
+/* Reads a date without a year as one of the table's year, unless it would be in the future. */
+static bool read_in_table_year(const struct row *r, struct sw_str cell, sw_day *day,
+                               sw_time *of_day)
+{
+    return r->t->year != 0 && read_day_of_year(r, cell, r->t->year, day, of_day) &&
+           *day <= sw_zone_day(r->l->schema->zone, table_time(r->t));
+}
+
 /* Reads a column's date into `text` and returns it. A row without a readable one gets `otherwise`,
  * or is refused if that is 0. */
 static sw_time read_instant(struct row *r, size_t column, sw_time otherwise,
                             char text[SW_RFC3339_SIZE])
 {
+    enum { LEAP_YEAR = 2024 };
     struct sw_str cell = table_cell(r->t, column);
     sw_time at = otherwise;
     sw_day day;
     sw_time of_day;
 
-    if (table_date(r->l, cell, &day, &of_day) || read_recent_day(r, cell, &day, &of_day)) {
+    if (table_date(r->l, cell, &day, &of_day) || read_recent_day(r, cell, &day, &of_day) ||
+        (otherwise == 0 && read_in_table_year(r, cell, &day, &of_day))) {
         at = sw_zone_midnight(r->l->schema->zone, day) + of_day;
+    } else if (otherwise == 0 && read_day_of_year(r, cell, LEAP_YEAR, &day, &of_day)) {
+        table_refuse(r->t, column, _("\"%.*s\" lacks the year; write a date such as 2024-03-01"),
+                     SW_STR_ARG(sw_utf8_cut(cell, 60)));
+        return 0;
     } else if (otherwise == 0) {
         table_refuse(r->t, column, _("a date such as 2024-03-01 is expected, not \"%.*s\""),
                      SW_STR_ARG(sw_utf8_cut(cell, 60)));
@@ -685,6 +708,8 @@ void table_survey_event(struct table_sheet *t)
     begin_row(&r, t, &b);
     if (b.is_cancelled && (b.is_refund || b.original != NULL))
         return;
+    if (r.l->n_keys == 0 && r.l->has_refunds && !b.is_refund)
+        read_fields(&r); /* they give the id that a refund reverses */
     read_key(&r);
     if (r.why->n > 0)
         return;

@@ -29,7 +29,8 @@ struct head {
     const char *unit; /* the unit of money that the caption names, or NULL */
     uint64_t row[HEAD_ROWS]; /* hashes of the headings, and of units and hints below them */
     size_t n_rows;
-    bool has_units; /* one of those rows is a line of units */
+    enum table_roll roll; /* whom the caption says that the table holds */
+    bool has_units;       /* one of those rows is a line of units */
 };
 
 struct splitter {
@@ -175,6 +176,10 @@ static bool continues(const struct head *first, const struct head *next)
     if (next->n_rows > first->n_rows ||
         memcmp(first->row, next->row, next->n_rows * sizeof(*next->row)) != 0)
         return false;
+    /* Those who leave a list of benefits may follow under the same headings. */
+    if (!is_page && first->roll != next->roll &&
+        (first->roll >= TABLE_ROLL_MIXED || next->roll >= TABLE_ROLL_MIXED))
+        return false;
     if (is_page && next->unit == NULL)
         return true;
     return is_same_unit(first->unit, next->unit) && first->has_units == next->has_units;
@@ -206,10 +211,12 @@ static void end_head(struct splitter *p, uint32_t line)
 static void add_caption(struct splitter *p, const struct shape *s)
 {
     struct table_sheet *t = &p->reader;
+    const enum table_roll roll = table_roll_in(t, &t->row);
     struct sw_err ambiguous;
 
     if (p->next.from == 0)
         p->next = (struct head){.from = t->row.line, .caption = s->hash};
+    p->next.roll = roll > p->next.roll ? roll : p->next.roll;
     t->unit = NULL;
     if (table_read_note(t, &t->row, &ambiguous) == SW_OK && t->unit != NULL)
         p->next.unit = t->unit;

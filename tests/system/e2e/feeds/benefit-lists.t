@@ -76,6 +76,34 @@ table 边缘户.csv 号码,情况 $luo,甲 $he,乙 $tang,已停发
 take 边缘户.csv >/dev/null
 is "$(listed margin.listed)" "H1 " "a mapped status column counts"
 
+# ---- tables of those who leave -------------------------------------------------------------------
+day=16
+enrol() { # enrol: puts all three on the list, on a new day
+    clock_at "2026-12-$((++day)) 10:00"
+    table 低保名单.csv 身份证号,低保金额 {$luo,$he,$tang},$((400 + day))
+    take 低保名单.csv >/dev/null
+    clock_at "2026-12-$((++day)) 10:00"
+}
+enrol
+table 低保名单.csv 本月新增人员, 身份证号,低保金额 $luo,390 本月停发人员, 身份证号,低保金额 $he,390
+take 低保名单.csv >/dev/null
+is "$(listed dibao.listed)" "H1 H3 " "a second table's caption ends its entries, also under the same headings"
+enrol
+table 低保名单.csv 身份证号,低保金额,退出时间 $luo,390,2026-12-02 $he,390, $tang,390,2027-06-30
+take 低保名单.csv >/dev/null
+is "$(listed dibao.listed)" "H2 H3 " "so does a day of leaving that has come"
+enrol
+table 清退人员.csv 身份证号,民族 $tang,汉族
+take --feed 民政局-低保 清退人员.csv >/dev/null
+is "$(listed dibao.listed)" "H1 H2 " "and a file's name, when a person has chosen the list"
+table 低保名单.csv 新增及取消人员, 身份证号,低保金额 $tang,390
+like "$(take 低保名单.csv) $(listed dibao.listed)" "add a column 状态" "a table of both needs a status"
+is "$(listed dibao.listed)" "H1 H2 " "and enrols nobody without it"
+clock_at "2026-12-$((++day)) 10:00"
+table 低保名单.csv 低保人员（不含停发）, 注：死亡的要及时上报, 身份证号,低保金额 $tang,395
+take 低保名单.csv >/dev/null
+is "$(listed dibao.listed)" "H1 H2 H3 " "an exclusion or a note ends nothing"
+
 # ---- units ---------------------------------------------------------------------------------------
 table 受灾.csv 户主身份证号,受灾日期,直接经济损失 $luo,2026-12-01,2.5
 like "$(take 受灾.csv)" "is column 直接经济损失 in 元 or in 万元?" "a loss without a unit is asked about"

@@ -60,7 +60,7 @@ is "$(costs 1 2 3 4) $(listed)" "41000 130 900 650 0" "other people's bills with
 restart
 again 2 && again 1 && post 77,2,09,130
 is "$(costs 1 2 3 4) $(jq .repeated answer)" "41000 130 900 650 1" "sent again, they are repeats"
-import 77,4,21,7000 77,3,20,900,,0 && post 77,2,10,140
+import 77,4,21,7000 77,3,20,900,,0 && post 77,2,09,140
 is "$(costs 1 2 3 4)" "41000 140 0 7000" "each is corrected and voided by itself"
 import R7,4,25,-7000,77
 is "$(costs 1 4)" "41000 0" "and refunded"

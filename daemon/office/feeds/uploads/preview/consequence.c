@@ -16,7 +16,7 @@ const struct sw_result_type sw_consequence_kind_type = {
                SW_CHOICE("members", "成员增减"), SW_CHOICE("cadre", "帮扶责任人变动"),
                SW_CHOICE("corrected", "更正记录"), SW_CHOICE("added", "新增"),
                SW_CHOICE("listed", "列入部门名单"), SW_CHOICE("changed", "其他变化"),
-               SW_CHOICE("refused", "有问题的行"))};
+               SW_CHOICE("refused", "有问题的行"), SW_CHOICE("reported", "只新增记录"))};
 
 /* ---- one moment --------------------------------------------------------------------------- */
 
@@ -372,6 +372,55 @@ static void compare_histories(struct change *c)
     }
 }
 
+static bool was_member(const struct change *c, uint32_t person)
+{
+    const uint32_t *p = c->before.members;
+
+    while (*p != SW_NONE && *p != person)
+        p++;
+    return *p == person;
+}
+
+/* Names the first few new records of a stream. Corrections are left to compare_records(), and the
+ * records that a new member brings along are not new. */
+static void describe_gains_of(struct change *c, const struct sw_stream *st)
+{
+    enum { NAMED = 3 };
+    struct record *gained = records_only_in(c->e, st, &c->after.history, &c->before.history);
+    const struct record *lost =
+        gained == NULL ? NULL : records_only_in(c->e, st, &c->before.history, &c->after.history);
+    unsigned int n = 0;
+
+    for (; lost != NULL; lost = lost->next)
+        take_successor(&gained, lost);
+    for (; gained != NULL; gained = gained->next) {
+        const struct sw_str who =
+            gained->person == SW_NONE ? SW_STR("") : name_of(c, gained->person);
+
+        if (was_member(c, gained->person) && ++n <= NAMED)
+            DESCRIBE(c, "新增%.*s%s“%.*s”%s", SW_STR_ARG(who), who.n > 0 ? "的" : "",
+                     SW_STR_ARG(st->label), gained->text.p);
+    }
+    if (n > NAMED)
+        sw_buf_printf(&c->detail, " 等%u条", n);
+}
+
+/* Names the family's new records of trouble, because a rule may alert on them only days later. */
+static void describe_gains(struct change *c)
+{
+    const struct sw_schema *s = c->e->rules->schema;
+
+    if (c->before.members == NULL ||
+        sw_str_eq(bytes_of(&c->before.history), bytes_of(&c->after.history)))
+        return;
+    for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
+        if (st->is_bad_news && st->replaces == SW_REPLACES_NONE)
+            describe_gains_of(c, st);
+    }
+    if (c->kinds == 0 && c->detail.n > 0)
+        c->kinds = KIND(REPORTED);
+}
+
 static void compare_cadres(struct change *c)
 {
     const struct sw_str before = c->before.cadres, after = c->after.cadres;
@@ -523,6 +572,7 @@ struct sw_consequences sw_families_compare(struct sw_family_states *before,
         compare_levels(&c);
         if (c.kinds == 0 && c.detail.n > 0)
             c.kinds = KIND(CHANGED);
+        describe_gains(&c);
         if (c.kinds != 0)
             *SW_ADD(found) = entry_of(&c, &before->arena);
         count(&all, &c);

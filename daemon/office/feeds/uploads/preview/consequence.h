@@ -20,6 +20,7 @@ enum sw_consequence_kind {
     SW_CONSEQUENCE_LISTED,    /* an entry in a department's list begins */
     SW_CONSEQUENCE_CHANGED,   /* only facts, listed values or causes change */
     SW_CONSEQUENCE_REFUSED,   /* this entry is a row of the file, and not a family */
+    SW_CONSEQUENCE_REPORTED,  /* it only gains records of trouble, which may alert later */
     SW_CONSEQUENCE_KINDS
 };
 /* The kinds in the API; its choices are indexed by enum sw_consequence_kind. */

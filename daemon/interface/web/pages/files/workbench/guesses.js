@@ -22,6 +22,7 @@ const usualTitles = {
   time: /^(?!出生).*(日期|时间)/,
   status: /状态$|^是否(停|在保|享受)/,
   key: /单号|流水号/,
+  'fields.dropped_out': /(学籍|在校|就读|就学)(情况|状态)|是否辍学/,
   'fields.monthly_wage': /月工资/,
 };
 
@@ -61,6 +62,32 @@ export function guess({ name, label, is_required, kind }, titles) {
   }
   return '';
 }
+
+/**
+ * Checks whether a cell plainly reports a kind of trouble, as 辍学 does 疑似辍学.
+ * @param {Schema<'TableKind'>} type
+ * @param {string} cell
+ */
+export const reports = (type, cell) =>
+  wordsOf(type.label).some(word => cell.includes(word)) && !/[未无非不没已否]/.test(cell);
+
+/**
+ * Returns the index of a column that seems to say which rows report the trouble, or -1. Its title
+ * is quoted in one of the `doubts`, or asks for yes or no, or only some of its words report it.
+ * @param {Schema<'TableKind'>} type
+ * @param {Schema<'SheetSample'>} sheet
+ * @param {string[]} doubts
+ */
+export const decidingColumn = (type, { titles, column_words }, doubts) =>
+  titles.findIndex((title, i) => {
+    const words = column_words[i];
+    if (!title || words.length === 0 || title.includes('原因')) return false;
+    return (
+      doubts.some(line => line.includes(`“${title}”`)) ||
+      (title.startsWith('是否') && reports(type, title.slice(2))) ||
+      (words.some(word => reports(type, word)) && !words.every(word => reports(type, word)))
+    );
+  });
 
 /**
  * Returns the few kinds of table that the file's name and the columns' titles suggest, best first.

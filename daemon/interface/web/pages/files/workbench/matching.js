@@ -14,9 +14,10 @@ import {
   options,
   table,
 } from './components.js';
-import { guess, likelyKinds } from './guesses.js';
+import { decidingColumn, guess, likelyKinds, reports } from './guesses.js';
 
 const TODAY = 'today'; // the choice for a table without a date
+const BLANK = '(空白)'; // a layout's word for an empty cell
 
 /** @param {{targets: Schema<'LayoutTarget'>[]}} type */
 const isListType = type => type.targets.some(t => t.name === 'key' && t.is_required);
@@ -28,6 +29,13 @@ const isListType = type => type.targets.some(t => t.name === 'key' && t.is_requi
  */
 const mayBeUndated = type =>
   isListType(type) || (type.is_bad_news && !type.targets.some(t => t.kind.name === 'money'));
+
+/**
+ * Checks whether a person's row is itself the report, so that no cell has to say what is wrong.
+ * @param {Schema<'TableKind'>} type
+ */
+const isReportedByRow = type =>
+  type.is_bad_news && !type.targets.some(t => t.is_required && t.name.startsWith('fields.'));
 
 /**
  * A choice is "column N", "value LABEL" for the same value in every row, TODAY, or empty.
@@ -61,6 +69,22 @@ function strangeWords(target, sheet, column) {
 }
 
 /**
+ * Returns the keys of a layout that skip the rows which the clerk has said not to count. A word that
+ * only a later table has counts, with a warning.
+ * @param {Schema<'SheetSample'>} sheet
+ * @param {number} column
+ * @param {FormValues} values
+ */
+function selectionOf(sheet, column, values) {
+  const header = sheet.titles[column];
+  const words = [...sheet.column_words[column], BLANK];
+  const is = words.filter((_, i) => values[`rows ${i}`] === 'no');
+  const others = words.filter(word => !is.includes(word));
+  if (others.length === 0) throw new Error(`“${header}”列里至少要有一种说法算。`);
+  return is.length === 0 ? {} : { needs: [header], skip: [{ header, is, others }] };
+}
+
+/**
  * Returns the argument "matching" of `upload save-layout`. `values` are the form's units and
  * meanings of words.
  * @param {Schema<'TableKind'>} type
@@ -88,6 +112,8 @@ function matchingOf(type, sheet, choices, values) {
     else columns[name] = words.length > 0 ? { header, words: Object.fromEntries(words) } : header;
   }
   if (isListType(type)) columns.batch = true;
+  const deciding = columnOf(choices.rows);
+  if (deciding !== undefined) Object.assign(columns, selectionOf(sheet, deciding, values));
   return JSON.stringify({ event: type.name, columns });
 }
 
@@ -157,13 +183,54 @@ function Target({ target, sheet, type, choice, choose }) {
 }
 
 /**
- * @param {{type: Schema<'TableKind'>, sheet: Schema<'SheetSample'>, name: string, save: (name:
- *   string, matching: string, shared: boolean) => Promise<string>}} props
+ * Asks which rows count: all, or those with certain words in one column.
+ * @param {{type: Schema<'TableKind'>, sheet: Schema<'SheetSample'>, choice: string, choose: (choice:
+ *   string) => void}} props
  */
-function Columns({ type, sheet, name, save }) {
-  const [guessed] = useState(() =>
-    Object.fromEntries(type.targets.map(t => [t.name, guess(t, sheet.titles)]))
-  );
+function Rows({ type, sheet, choice, choose }) {
+  const column = columnOf(choice);
+  const words = column === undefined ? [] : [...sheet.column_words[column], BLANK];
+  return html`
+    <label>
+      哪些行算${type.label}
+      <select value=${choice} onChange=${e => choose(e.target.value)}>
+        <option value="">每一行都算</option>
+        ${sheet.titles.map(
+          (title, i) =>
+            title &&
+            sheet.column_words[i].length > 0 &&
+            html`<option value="column ${i}">看“${title}”列</option>`
+        )}
+      </select>
+    </label>
+    ${words.map(
+      (word, i) => html`
+        <${Field}
+          key="${column} ${word}"
+          label=${word === BLANK ? '空着的' : `写着“${word}”的`}
+          name="rows ${i}"
+          required
+          any="请选"
+          initial=${word === BLANK ? 'no' : reports(type, word) ? 'yes' : ''}
+          options=${options({ yes: '算', no: '不算' })}
+        />
+      `
+    )}
+  `;
+}
+
+/**
+ * @param {{type: Schema<'TableKind'>, sheet: Schema<'SheetSample'>, name: string, doubts: string[],
+ *   save: (name: string, matching: string, shared: boolean) => Promise<string>}} props
+ */
+function Columns({ type, sheet, name, doubts, save }) {
+  const [guessed] = useState(() => {
+    const deciding = isReportedByRow(type) ? decidingColumn(type, sheet, doubts) : -1;
+    return Object.fromEntries([
+      ...type.targets.map(t => [t.name, guess(t, sheet.titles)]),
+      ['rows', deciding < 0 ? '' : `column ${deciding}`],
+    ]);
+  });
   const [choices, setChoices] = useState(guessed);
   const subjects = type.targets.filter(t => t.is_subject);
   /** @param {Schema<'LayoutTarget'>} t */
@@ -191,6 +258,14 @@ function Columns({ type, sheet, name, save }) {
   return html`
     <${Form} label="记住这种表，预览一下" run=${run}>
       ${type.targets.filter(isUsual).map(question)}
+      ${
+        isReportedByRow(type) &&
+        html`<${Rows}
+          ...${{ type, sheet }}
+          choice=${choices.rows}
+          choose=${rows => setChoices({ ...choices, rows })}
+        />`
+      }
       ${
         rare.length > 0 &&
         html`
@@ -288,6 +363,22 @@ const NearestLayouts = ({ layouts, choose }) =>
   );
 
 /**
+ * Suggests a name for a layout: the file's or, if that is taken, one with the sheet's or a number.
+ * @param {string} file
+ * @param {string} sheet
+ * @param {string[]} taken
+ */
+function freeName(file, sheet, taken) {
+  /** @param {string} text */
+  const stemOf = text => text.replace(/\.\w+$|\d+[年月日]?|[^\u4e00-\u9fff]/g, '');
+  if (!taken.includes(stemOf(file))) return stemOf(file);
+  const stem = (stemOf(file) + stemOf(sheet)).slice(0, 28);
+  let name = stem;
+  for (let n = 2; taken.includes(name); n++) name = stem + n;
+  return name;
+}
+
+/**
  * Shows the first rows of the upload `record`, which no layout fits, and asks what they mean. Then
  * calls `retry` with the layout that the clerk has chosen or saved. With `isPart`, the rest of the
  * file is read, and with `isImported` it is stored already.
@@ -314,7 +405,7 @@ export function Matching({ record, retry, isPart, isImported }) {
       ${!isPart && html`<${Action} label="再读一次" run=${() => retry('').then(() => '')} />`}
     </p>
     ${loaded(sample, ({ sheets }) =>
-      loaded(kinds, ({ table_kinds: types }) => {
+      loaded(kinds, ({ table_kinds: types, saved_layouts: saved }) => {
         const sheet = sheets[Number(sheetNumber)];
         const type = types.find(t => t.name === event);
         const preview = sheet.titles
@@ -355,7 +446,8 @@ export function Matching({ record, retry, isPart, isImported }) {
               <${Columns}
                 key="${event} ${sheetNumber}"
                 ...${{ type, sheet, save }}
-                name=${record.name.replace(/\.\w+$|\d+[年月日]?|[^\u4e00-\u9fff]/g, '')}
+                name=${freeName(record.name, sheet.sheet, saved)}
+                doubts=${record.doubts || []}
               />
             `
           }

@@ -254,7 +254,10 @@ const Failed = ({ record, command }) => html`
 /** @param {{record: Result<'upload/show'>, command: Command, isSending?: boolean}} props */
 function Stage({ record, command, isSending }) {
   if (awaitsConfirmation(record))
-    return html`<${DryRun} key=${record.register_version} ...${{ record, command }} />`;
+    return html`<${DryRun}
+      key="${record.register_version} ${record.layout} ${record.row_count} ${record.is_correction}"
+      ...${{ record, command }}
+    />`;
   if (record.state.name === 'done' && hasNoFile(record))
     return html`<p role="status">已按全量名单办完。销户的会通报另一位专干。</p>
       ${record.refusals.length > 0 && refusalTable(record.refusals)}`;
@@ -555,6 +558,13 @@ export function Uploader({
 const contentOf = ({ event_type, entities }) =>
   entities.length > 0 ? `名册：${entities.map(e => e.label).join('、')}` : event_type.label;
 
+/**
+ * Checks whether an upload has added to an earlier import of its file, perhaps with another layout.
+ * @param {Item<'upload/list'>} upload
+ */
+const isReadAgain = ({ at, layout, imported }) =>
+  !!layout && !!imported && Date.parse(imported.at) < Date.parse(at);
+
 /** @param {{uploads: Uploads, open: Open}} props */
 function History({ uploads, open }) {
   const [retracted, show] = useState(/** @type {Item<'upload/list'> | undefined} */ (undefined));
@@ -585,7 +595,7 @@ function History({ uploads, open }) {
           columns: {
             '时间': u => minute(u.at),
             '文件…': titleOf,
-            '内容…': u => (u.imported ? contentOf(u.imported) : u.layout),
+            '内容…': u => (u.imported && !isReadAgain(u) ? contentOf(u.imported) : u.layout),
             '谁传的': 'by',
             '结果…': u =>
               u.state.name !== 'done' || u.row_count === 0
