@@ -315,21 +315,23 @@ static void begin_village(struct county *c, struct sw_ruleset *rules)
         snprintf(subject, sizeof(subject), "household/%s", heads[i][0]);
         snprintf(data, sizeof(data),
                  "\"area\":\"610999101201\",\"name\":\"%s\",\"kind\":\"none\","
-                 "\"income_12m\":40000,\"cushion\":1",
+                 "\"members_n\":1,\"income_12m\":40000,\"cushion\":1",
                  heads[i][1]);
         send_event(c, "registry.household", subject, data);
     }
     send_event(c, "registry.person", "person/P1", "\"household\":\"H1\"");
 }
 
-/* Counts the steps that the last input added to case 100, other than messages and notes. */
+/* Counts the steps that the last input added to case 100, other than messages, notes and the
+ * acknowledgement that any mention of the case is. */
 static size_t steps_on_case(const struct county *c)
 {
     size_t n = 0;
 
     for (uint32_t i = 0; i < c->fx.steps.n; i++)
         n += c->fx.steps.at[i].number == 100 && !sw_str_is(c->fx.steps.at[i].kind, "message") &&
-             !sw_str_is(c->fx.steps.at[i].kind, "unclear");
+             !sw_str_is(c->fx.steps.at[i].kind, "unclear") &&
+             !sw_str_is(c->fx.steps.at[i].kind, "heard");
     return n;
 }
 

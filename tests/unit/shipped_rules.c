@@ -45,6 +45,7 @@ static const struct sample {
     {"house_fire", "accident.fire", .data = ""},
     {"house_broken", "house.lost", .data = "\"damage\":\"severe\""},
     {"house_unsafe", "house.inspect", .data = "\"grade\":\"D\""},
+    {"house_listed", "house.listed", .data = "\"grade\":\"D\""},
     {"water_outage", "water.outage", .data = ""},
     {"facility", "water.quality", .data = "\"safe\":false"},
     {"facility", "infra.fault", .data = "\"kind\":\"road\""},

@@ -27,6 +27,8 @@ struct sw_replay_hooks {
     void (*own_event)(struct sw_engine *e, uint32_t household, const struct sw_stream *st);
     /* Is called before it is recorded that a feed, which was silent too long, has sent data. */
     void (*feed_resumed)(struct sw_engine *e);
+    /* Takes the place of sw_release_causes(). */
+    void (*release_causes)(struct sw_engine *e, uint32_t subject, sw_time imported);
 };
 
 /* The account that sent the current input, as sw_author_read() found it in the event. */

@@ -141,7 +141,7 @@ static void put_preview(const struct sw_result *out, struct preview *p)
 #define RETRACTION(FIELD, FIELD_IF)                                                                \
     FIELD_IF(file != NULL, "imported", OBJECT(sw_import_type),                                     \
              sw_import_put(sw_call_result(call), file), "已撤回", "RETRACTED")                     \
-    FIELD_IF(preview != NULL, "preview", OBJECT(preview_type),                                     \
+    FIELD_IF(preview != NULL, "retraction_preview", OBJECT(preview_type),                          \
              put_preview(sw_call_result(call), preview), "撤回以后", "AFTER THE RETRACTION",       \
              .description = "Only in a dry run.")
 

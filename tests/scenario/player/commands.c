@@ -380,11 +380,13 @@ static void take_rows(struct play *p, struct sw_table *t, struct sw_str name)
     uint32_t line;
 
     sw_import_id(name, id);
+    p->skipped_rows = 0;
     p->is_row = true;
     while ((row = sw_table_next(t, &line, &text)) != SW_ROW_END) {
         if (row == SW_ROW_EVENT) {
             offer(p, SW_IN_EVENT, sw_import_mark(sw_buf_view(&text), id, &marked));
             sw_service_flush(p->service);
+            p->skipped_rows -= line == 0; /* its event counts */
         }
         if (row == SW_ROW_REFUSED)
             *SW_ADD(refused) = refuse_row(p, line, sw_buf_view(&text), "", &arena);
@@ -394,6 +396,7 @@ static void take_rows(struct play *p, struct sw_table *t, struct sw_str name)
             p->rows[p->ack.kind]++;
     }
     p->is_row = false;
+    p->skipped_rows += (size_t)sw_table_facts(t)->skipped;
     list_refused_rows(p, t, refused.at, refused.n, id);
     free(refused.at);
     sw_arena_free(&arena);

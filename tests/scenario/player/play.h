@@ -75,6 +75,7 @@ struct play {
     size_t erased_rows;            /* those about erased people, whose cells are not kept */
     bool is_row;                   /* the inputs are made from the rows of a table */
     struct sw_str author;          /* the sender of the inputs of an `as` line, else empty */
+    size_t skipped_rows;           /* those of the last table that were skipped with a reason */
     struct sw_watcher *watcher;    /* watches the offers of a `register` line */
     struct sw_buf register_diff;   /* the findings of the last `register` line, as JSON */
     bool in_batch;                 /* inputs share one commit */

@@ -4,6 +4,7 @@
  * The engine keeps the register, the histories and the schedule. The hits and levels are kept here,
  * in branches, and are copied into the engine for one evaluation at a time. */
 #include "core/engine/cases/cases.h"
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/evaluate/sweep.h"
 #include "core/engine/feeds/retraction.h"
 #include "outcomes_internal.h"
@@ -440,6 +441,16 @@ static void on_feed_resumed(struct sw_engine *e)
     }
 }
 
+/* A backtest has no cases, and so knows only the day on which a level was reached. */
+static void release_causes(struct sw_engine *e, uint32_t subject, sw_time imported)
+{
+    for (struct branch *br = track_of(backtest_of(e), subject)->branches; br != NULL;
+         br = br->next) {
+        for (size_t i = 0; i < br->state.n_hits; i++)
+            sw_release_hit(e, &br->state.hits[i], imported);
+    }
+}
+
 /* ---- inputs ------------------------------------------------------------------------------- */
 
 /* Evaluates the subjects that are due, including those under a hazard warning that has expired. */
@@ -499,7 +510,8 @@ struct sw_backtest *sw_backtest_new(const struct sw_backtest_plan *plan, struct 
     struct sw_backtest *b = sw_calloc(1, sizeof(*b));
     const struct sw_ruleset *rs = plan->rules;
 
-    b->hooks = (struct sw_replay_hooks){review, before_change, on_own_event, on_feed_resumed};
+    b->hooks = (struct sw_replay_hooks){review, before_change, on_own_event, on_feed_resumed,
+                                        release_causes};
     b->plan = *plan;
     b->outcomes = outcomes;
     b->first = SW_DAY_NEVER;

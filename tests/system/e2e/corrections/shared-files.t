@@ -7,7 +7,7 @@ start_daemon
 cd "$work" || exit 1
 load() { shouwang event import "$@" 2>&1; }
 retract() { shouwang event retract "$@" --by 李主任 --reason 传错了 2>&1; }
-preview() { shouwang event retract "$1" --by 李主任 --reason 传错了 --dry-run --format json 2>/dev/null | jq -r ".preview | $2"; }
+preview() { shouwang event retract "$1" --by 李主任 --reason 传错了 --dry-run --format json 2>/dev/null | jq -r ".retraction_preview | $2"; }
 family() { items household list | jq -r "select(.household.id == \"$1\") | $2"; }
 level() { db "select level from cases where household = '$1'"; }
 county() { shouwang setup show --format json | jq -r ".area.$1"; }

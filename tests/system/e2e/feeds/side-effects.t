@@ -8,7 +8,7 @@ cd "$work" || exit 1
 small_county
 shouwang event import county >/dev/null 2>&1
 load() { shouwang event import "$@" 2>&1; }
-last() { items upload list | jq -r .upload | head -1; }
+last() { items upload list | jq -r ".upload // empty" | head -1; }
 state() { upload_state "$(last)"; }
 family() { items household list | jq -r "select(.household.id == \"$1\") | $2"; }
 register() { { echo 户编号,户主姓名,户主身份证号,乡镇,村,家庭人口,年收入 && cat; } >"$1"; }
@@ -44,6 +44,11 @@ is "$(state)" ready "and waits"
 register 串号.csv <<<H7,孙满仓,610999197001010056,大溪镇,石桥村,5,90000
 like "$(load 串号.csv)" "吴长顺 → 孙满仓" "another family under a known number is shown"
 is "$(state) $(family H7 .head_name)" "ready 吴长顺" "and waits"
+confirm_upload
+like "$(shouwang event retract 串号.csv --by 周专干 --reason 错了 --dry-run 2>&1)" "孙满仓 → 吴长顺" "its retraction has a preview"
+shouwang event retract 串号.csv --by 周专干 --reason 错了 >/dev/null 2>&1
+becomes 吴长顺 "and brings the first family back" family H7 .head_name
+like "$(load 串号.csv)" "another person or phone" "the same file is then shown again"
 register 改字.csv <<<H7,吴常顺,610999197001010048,大溪镇,石桥村,2,32000
 like "$(load 改字.csv)" "1 stored" "a corrected name of the same head does not"
 
@@ -59,6 +64,18 @@ like "$(load areas.csv)" "1 stored" "a table of areas adds places at once"
 register 旧址.csv <<<H8,郑来福,,大溪镇,柳湾村,4,50000
 like "$(load 旧址.csv)" "undoes a newer change" "an undated table that would undo a move says so"
 is "$(state) $(family H8 .area.name)" "ready 石乔村" "and waits"
+
+register 全量.csv <<<H8,郑来福,61099919700101002,大溪镇,石乔村,4,50000
+echo H9,冯有粮,,大溪镇,石乔村,3,30000 >>全量.csv
+load 全量.csv >/dev/null
+like "$(load --whole 石乔村 --with "$(last)")" "1 rows could not be read" "a whole list says that a refused row may be among the gone"
+
+for phone in 13900139001 13900139002; do printf '姓名,手机号,结对户编号\n钱守仁,%s,H7\n' $phone >干部$phone.csv; done
+load 干部13900139001.csv >/dev/null
+like "$(load 干部13900139002.csv)" "13900139001 → 13900139002" "a cadre's new phone is shown"
+confirm_upload
+like "$(load 干部13900139001.csv)" 这是他以前的号 "the old list is called old"
+is "$(state)" ready "and waits"
 
 bills() { { echo 姓名,证件号码,医疗类别,结算日期,个人负担,结算单号 && cat; } >"$1"; }
 bills 医保局1.csv <<END

@@ -60,5 +60,7 @@ bool sw_case_outlasts_household(const struct sw_engine *e, uint32_t index);
  * whose level the subject has reached only since then ends unless its `when` still holds, whatever
  * its `clear` says. */
 void sw_release_causes(struct sw_engine *e, uint32_t subject, sw_time imported);
+/* Does that for one hit if it began on the day of the import or later. */
+void sw_release_hit(const struct sw_engine *e, struct sw_hit *hit, sw_time imported);
 
 #endif

@@ -146,24 +146,33 @@ static bool has_risen_since(const struct sw_engine *e, const struct sw_case *c, 
            (raised != 0 ? raised >= at : c->alerted_level == level && c->alerted_at >= at);
 }
 
+void sw_release_hit(const struct sw_engine *e, struct sw_hit *hit, sw_time imported)
+{
+    const struct sw_rule *rule = &e->rules->rule[hit->rule];
+
+    /* A kept hit counts until its next evaluation, but `clear` no longer holds it. */
+    if (hit->state == HIT_ON && rule->clear != NULL && rule->keep == 0 && rule->hard > 0 &&
+        hit->since >= sw_local_day(e, imported))
+        hit->state = HIT_KEPT;
+}
+
 void sw_release_causes(struct sw_engine *e, uint32_t subject, sw_time imported)
 {
     const uint32_t index = e->ctx.replaying ? SW_NONE : sw_open_case(e, subject);
     struct sw_hit *hits;
     size_t n;
 
+    if (e->ctx.backtest != NULL)
+        e->ctx.backtest->release_causes(e, subject, imported);
     if (index == SW_NONE)
         return;
     sw_subject_mark_dirty(e, subject);
     hits = sw_hits(e, subject, &n);
     for (size_t i = 0; i < n; i++) {
-        const struct sw_rule *rule = &e->rules->rule[hits[i].rule];
+        const uint8_t level = (uint8_t)e->rules->rule[hits[i].rule].hard;
 
-        /* A kept hit counts until its next evaluation, but `clear` no longer holds it. */
-        if (hits[i].state == HIT_ON && rule->clear != NULL && rule->keep == 0 && rule->hard > 0 &&
-            hits[i].since >= sw_local_day(e, imported) &&
-            has_risen_since(e, sw_case_at(e, index), (uint8_t)rule->hard, imported))
-            hits[i].state = HIT_KEPT;
+        if (level > 0 && has_risen_since(e, sw_case_at(e, index), level, imported))
+            sw_release_hit(e, &hits[i], imported);
     }
 }
 

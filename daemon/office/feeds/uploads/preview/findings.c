@@ -308,6 +308,8 @@ void sw_findings_free(struct sw_findings *f)
     free(f->examples.at);
     free(f->gone.at);
     free(f->had_area.at);
+    free(f->had_household.at);
+    free(f->was_in.at);
     free(f->new_heads.at);
     free(f);
 }

@@ -71,8 +71,8 @@ struct sw_findings {
     uint32_t emptied_villages;
 
     /* side_effects.c */
-    uint32_t households, persons; /* how many the register had before */
-    SW_ROWS(bool) had_area;
+    SW_ROWS(bool) had_area, had_household; /* whether each was in use before */
+    SW_ROWS(uint32_t) was_in; /* the household of which each person was a member, or SW_NONE */
     bool had_places;
     SW_ROWS(struct sw_new_head) new_heads;
 

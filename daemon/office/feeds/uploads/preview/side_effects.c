@@ -5,6 +5,7 @@
 #include "base/text/i18n.h"
 #include "core/model/events/imported.h"
 #include "core/model/register/facts.h"
+#include "core/model/register/former.h"
 #include "core/model/register/references.h"
 #include "core/model/register/retraction.h"
 #include "findings_internal.h"
@@ -20,8 +21,10 @@ void sw_side_effects_begin(struct sw_findings *f)
 {
     const struct sw_registry *r = &f->view.registry;
 
-    f->households = r->household_id.count;
-    f->persons = r->person_id.count;
+    for (uint32_t h = 0; h < r->household_id.count; h++)
+        *SW_ADD(f->had_household) = sw_household_is_current(&r->household[h]);
+    for (uint32_t p = 0; p < r->person_id.count; p++)
+        *SW_ADD(f->was_in) = sw_person_is_member(&r->person[p]) ? r->person[p].household : SW_NONE;
     for (uint32_t a = 0; a < r->area_code.count; a++) {
         *SW_ADD(f->had_area) = is_in_use(r, a);
         f->had_places |= is_in_use(r, a) && r->area[a].parent != SW_NONE;
@@ -182,16 +185,18 @@ static void check_undone(struct sw_findings *f, const struct sw_envelope *row, u
 
 /* ---- somebody else, or somebody twice ----------------------------------------------------- */
 
-/* Returns the household's member with this name among the first `persons`, or SW_NONE. */
-static uint32_t member_called(const struct sw_registry *r, uint32_t household, struct sw_str name,
-                              uint32_t persons)
+/* Checks whether a household has a member of this name who was one before the table too. */
+static bool had_member_called(const struct sw_findings *f, uint32_t household, struct sw_str name)
 {
-    uint32_t p = r->household[household].first_person;
+    const struct sw_registry *r = &f->view.registry;
 
-    while (p != SW_NONE && (p >= persons || !sw_person_is_member(&r->person[p]) ||
-                            !sw_person_is_called(r, p, name)))
-        p = r->person[p].next_in_household;
-    return p;
+    for (uint32_t p = r->household[household].first_person; p != SW_NONE;
+         p = r->person[p].next_in_household) {
+        if (p < f->was_in.n && f->was_in.at[p] == household && sw_person_is_member(&r->person[p]) &&
+            sw_person_is_called(r, p, name))
+            return true;
+    }
+    return false;
 }
 
 static void check_household(struct sw_findings *f, uint32_t line, uint64_t overwritten)
@@ -211,8 +216,7 @@ static void find_replaced_households(struct sw_findings *f)
         const struct sw_new_head *x = &f->new_heads.at[i];
 
         if (x->has_moved ||
-            member_called(&f->view.registry, x->household,
-                          sw_head_pseudonym(&f->view, x->household), f->persons) == SW_NONE)
+            !had_member_called(f, x->household, sw_head_pseudonym(&f->view, x->household)))
             sw_finding_add(f, (struct sw_example){FINDING_REPLACED, SW_EHOUSEHOLD, x->line,
                                                   sw_household_id(&f->view, x->household),
                                                   .detail = x->detail});
@@ -228,18 +232,30 @@ static void check_person(struct sw_findings *f, struct sw_str name, uint32_t lin
     if ((overwritten & identity) == identity)
         add(f, FINDING_REPLACED, line, sw_describe_fields(f, identity));
     if (c->effect == SW_ROW_ADDS && c->household != SW_NONE &&
-        member_called(&f->view.registry, c->household, name, f->persons) != SW_NONE)
+        had_member_called(f, c->household, name))
         add(f, FINDING_NAMESAKE, line, SW_STR("这户已经有一位同名的成员"));
 }
 
+static bool had_phone(const struct sw_findings *f, const struct sw_json *row)
+{
+    const struct sw_registry *r = &f->view.registry;
+
+    return sw_former_find(r, f->change.entry, SW_FORMER_PHONE,
+                          sw_intern_find(&r->texts, sw_json_text(row, "phone"))) != NULL;
+}
+
 /* A cadre's posts, families and login go with the entry, whoever is named or phoned in it. */
-static void check_cadre(struct sw_findings *f, struct sw_str name, uint32_t line,
+static void check_cadre(struct sw_findings *f, const struct sw_json *row, uint32_t line,
                         uint64_t overwritten)
 {
     const struct sw_registry *r = &f->view.registry;
-    const uint32_t text = sw_intern_find(&r->texts, name);
+    const uint32_t text = sw_intern_find(&r->texts, sw_json_text(row, "name"));
 
-    if ((overwritten & bit_of(f, "name")) != 0 || (f->is_by_names && overwritten != 0))
+    if (f->is_by_names && (overwritten & bit_of(f, "phone")) != 0 && had_phone(f, row))
+        add(f, FINDING_UNDONE, line,
+            sw_arena_printf(&f->view.arena, "%s；这是他以前的号，这张表可能是旧的",
+                            sw_describe_fields(f, overwritten).p));
+    else if ((overwritten & bit_of(f, "name")) != 0 || (f->is_by_names && overwritten != 0))
         add(f, FINDING_REPLACED, line,
             sw_arena_printf(&f->view.arena, "%s；岗位、帮扶的户和登录都跟着过去",
                             sw_describe_fields(f, overwritten).p));
@@ -257,9 +273,24 @@ static void check_cadre(struct sw_findings *f, struct sw_str name, uint32_t line
 static bool head_has_idno(struct sw_engine *view, uint32_t household)
 {
     const struct sw_registry *r = &view->registry;
-    const uint32_t head = member_called(r, household, sw_head_pseudonym(view, household), SW_NONE);
+    const struct sw_str head = sw_head_pseudonym(view, household);
+    uint32_t p = r->household[household].first_person;
 
-    return head != SW_NONE && r->person[head].idno != SW_NONE;
+    while (p != SW_NONE && (r->person[p].idno == SW_NONE || !sw_person_is_called(r, p, head)))
+        p = r->person[p].next_in_household;
+    return p != SW_NONE;
+}
+
+static bool has_named_head(struct sw_engine *view, uint32_t household)
+{
+    return sw_household_is_current(&view->registry.household[household]) &&
+           sw_head_pseudonym(view, household).n > 0;
+}
+
+static struct sw_str village_and_head(struct sw_engine *view, uint32_t household)
+{
+    return sw_arena_printf(&view->arena, "%u %.*s", view->registry.household[household].area,
+                           SW_STR_ARG(sw_head_pseudonym(view, household)));
 }
 
 /* Finds the new households whose head has the name of a known one in the same village, unless their
@@ -271,17 +302,16 @@ static void find_second_households(struct sw_findings *f)
     struct sw_intern heads = {.key = r->key};
     SW_ROWS(uint32_t) known = {0}; /* indexed like `heads` */
 
-    for (uint32_t h = 0; h < r->household_id.count; h++) {
-        const struct sw_str head = sw_head_pseudonym(view, h);
-        const struct sw_str key =
-            sw_arena_printf(&view->arena, "%u %.*s", r->household[h].area, SW_STR_ARG(head));
-        const uint32_t i = sw_intern_find(&heads, key);
+    for (uint32_t h = 0; h < f->had_household.n; h++) {
+        if (f->had_household.at[h] && has_named_head(view, h))
+            *SW_ELEMENT(known, sw_intern_add(&heads, village_and_head(view, h))) = h;
+    }
+    for (uint32_t h = 0; known.n > 0 && h < r->household_id.count; h++) {
+        const bool is_new =
+            (h >= f->had_household.n || !f->had_household.at[h]) && has_named_head(view, h);
+        const uint32_t i = is_new ? sw_intern_find(&heads, village_and_head(view, h)) : SW_NONE;
 
-        if (head.n == 0 || !sw_household_is_current(&r->household[h]))
-            continue;
-        if (h < f->households)
-            *SW_ELEMENT(known, sw_intern_add(&heads, key)) = h;
-        else if (i < known.n && !(head_has_idno(view, h) && head_has_idno(view, known.at[i])))
+        if (i < known.n && !(head_has_idno(view, h) && head_has_idno(view, known.at[i])))
             sw_finding_add(
                 f, (struct sw_example){
                        FINDING_NAMESAKE, SW_EHOUSEHOLD, .id = sw_household_id(view, h),
@@ -303,7 +333,7 @@ void sw_side_effects_of_row(struct sw_findings *f, const struct sw_envelope *row
     if (overwritten != 0 && (entity == SW_EHOUSEHOLD || entity == SW_EPERSON))
         check_undone(f, row, line, overwritten);
     if (entity == SW_ECADRE)
-        check_cadre(f, name, line, overwritten);
+        check_cadre(f, row->data, line, overwritten);
     else if (entity == SW_EHOUSEHOLD && f->is_by_names)
         check_household(f, line, overwritten);
     else if (entity == SW_EPERSON && f->is_by_names)
@@ -314,7 +344,7 @@ void sw_side_effects_conclude(struct sw_findings *f)
 {
     find_new_places(f);
     find_replaced_households(f);
-    if (f->is_by_names && f->households > 0 && f->count[SW_EHOUSEHOLD][FINDING_ADDED] > 0)
+    if (f->is_by_names && f->count[SW_EHOUSEHOLD][FINDING_ADDED] > 0)
         find_second_households(f);
 }
 

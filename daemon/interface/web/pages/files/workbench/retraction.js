@@ -24,7 +24,7 @@ const some = names => names.slice(0, NAMES).join('、') + (names.length > NAMES 
 export function Retraction({ imported: f, show }) {
   const rehearse = async () => {
     const args = { import: f.import, reason: '先看一看', dry_run: true };
-    const { preview } = await post('event/retract', args);
+    const { retraction_preview: preview } = await post('event/retract', args);
     if (preview) show(preview);
   };
   return f.retracted_at
