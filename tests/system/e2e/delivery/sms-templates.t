@@ -121,4 +121,13 @@ like "$(cat "$work/got")" "防返贫通知，红色预警尚未确认：地点�
     "an older template carries the text"
 climb "$ids" H100422 102
 like "$(cat "$work/got")" "红色预警尚未确认：石桥村的李四，原因是房屋因灾倒塌" "until its own has an id"
+stop_daemon
+configure aliyun "$(sed -E 's/"evacuation":"\w+",//' <<<"$ids")"
+start_daemon
+{
+    event site registry.household household/H100422 '{"hazard_site":true}'
+    event rain hazard.warning area/610999101201 '{"kind":"rain","level":"red","until":"2026-11-24","hour":8}'
+} | shouwang event publish - >/dev/null 2>&1
+wait_for grep -q '马上转移（已转移回2）.*李四.*灾害预警到11月24日8:00.*请马上入户' "$work/got"
+ok $? "an evacuation says 'go now' and until when in the template of a visit"
 done_testing

@@ -46,6 +46,7 @@ sink_mode group ok
 shouwang rules reload >/dev/null
 becomes 0 "the fault ends when the gateway works" faults group
 
+is "$(grep -c 'group通道，发不出' "$work/sink.jsonl")" 1 "the mended gateway brings no stale notice"
 ends() { jq -r 'select(.to == "13800138002") | .text' "$work/sink.jsonl" | grep -c "恢复：$1"; }
 becomes 1 "and its end is told" ends group通道的异常已排除
 
