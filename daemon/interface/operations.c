@@ -22,6 +22,7 @@
     NOUN(erasure)                                                                                  \
     NOUN(staff)                                                                                    \
     NOUN(staff_access)                                                                             \
+    NOUN(duty)                                                                                     \
     NOUN(match)                                                                                    \
     NOUN(storm)                                                                                    \
     NOUN(message)                                                                                  \

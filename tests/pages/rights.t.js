@@ -61,7 +61,7 @@ const table = [
   command('county', 'upload/send', { key: 'k', name: '表.csv', size: 9 }), command('county', 'upload/cancel', { upload: 1 }),
   command('', 'household/erase', { household: 'H1000', reason: '试' }),
   command(MANAGE, 'reply/record', { household: 'H1058', kind: 'ill' }),
-  ...['staff/set', 'staff/set-posts', 'staff/leave', 'staff/hand-over', 'staff/remove'].map(path => command('county', path, {})),
+  ...['staff/set', 'staff/set-posts', 'staff/leave', 'staff/hand-over', 'staff/remove', 'duty/set'].map(path => command('county', path, {})),
   ...[{}, { allow: 'screen *' }, { allow: ['screen show', 'case list'] }, { allow: 'screen show', token: 'mine' }]
     .map(wider => command('', 'token/create', { area: VILLAGE, days: 1, ...wider })),
   command(MANAGE, 'token/create', { allow: 'screen show', area: VILLAGE }), command('county', 'token/create', { allow: 'screen show', area: COUNTY }),

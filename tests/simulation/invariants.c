@@ -1182,7 +1182,8 @@ static void check_staff(const struct view *v)
     const uint32_t count[SW_ENTITIES] = {[SW_ECADRE] = r->cadre_id.count,
                                          [SW_ETEAM] = r->team_id.count,
                                          [SW_EASSIGNMENT] = r->assignment_id.count,
-                                         [SW_EABSENCE] = r->absence_id.count};
+                                         [SW_EABSENCE] = r->absence_id.count,
+                                         [SW_ESHIFT] = r->shift_id.count};
     const uint32_t reported = v->engine->reviews->changes.n;
     const struct sw_str line = sw_str(v->line);
     uint64_t hash = 0;

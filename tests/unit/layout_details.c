@@ -310,8 +310,10 @@ int main(void)
     rules = sw_ruleset_build(sw_bundle_load("rules", &err), "rules", &diag);
     SW_ASSERT(rules != NULL);
     ok(sw_layouts_load("rules", sw_ruleset_schema(rules), &layouts, &diag));
-    for (size_t i = 0; i < layouts.n; i++)
-        test_layout(layouts.layout[i]);
+    for (size_t i = 0; i < layouts.n; i++) {
+        if (layouts.layout[i]->kind != SW_LAYOUT_ROSTER) /* its rows are about no family */
+            test_layout(layouts.layout[i]);
+    }
     ok_named(alerts >= 20, "many of the intact tables raise an alert");
     sw_layouts_free(&layouts);
     sw_ruleset_free(rules);

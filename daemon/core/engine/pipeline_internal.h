@@ -110,6 +110,8 @@ struct sw_staff_entry {
 enum sw_verdict sw_staff_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Describes the change of staff that has just been applied to this entry, in the engine's arena. */
 struct sw_str sw_staff_change_text(struct sw_engine *e, const struct sw_staff_entry *was);
+/* Says that the member at this position of a shift's crew is on duty, or for SW_NONE nobody. */
+struct sw_str sw_shift_text(struct sw_engine *e, const struct sw_shift *s, uint32_t position);
 /* Describes the move of an area that is about to be applied, in the engine's arena. */
 struct sw_str sw_area_move_text(struct sw_engine *e, const struct sw_row_change *row);
 

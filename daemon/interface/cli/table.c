@@ -32,6 +32,7 @@ const struct cli_noun cli_nouns[] = {
     {"task", N_("Visits and checks that are not cases"), NULL},
     {"application", N_("Families' own requests for help"), NULL},
     {"staff", N_("Cadres, their roles and their absences"), NULL},
+    {"duty", N_("Who is on duty in the townships and the county"), NULL},
     {"match", N_("Events whose person has to be identified"), NULL},
 
     {"storm", N_("Floods of alerts that are held for a decision"), NULL},

@@ -13,7 +13,7 @@ static bool event_type_at(const struct sw_ruleset *rules, size_t i, struct sw_st
     static const char *const of_register[] = {
         "registry",       "registry.area", "registry.household",  "registry.person",
         "registry.cadre", "registry.team", "registry.assignment", "registry.absence",
-        "registry.match"};
+        "registry.shift", "registry.match"};
     const struct sw_schema *s = sw_ruleset_schema(rules);
 
     if (i < SW_COUNTOF(of_register)) {

@@ -86,12 +86,13 @@ struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct
 struct sw_str sw_field_label(const struct sw_field *f)
 {
     static const char *const labels[][2] = {
-        {"area", "所在地"},     {"household", "户号"}, {"name", "姓名或名称"},
-        {"idno", "证件号码"},   {"phone", "电话"},     {"parent", "上级"},
-        {"leader", "队长"},     {"role", "角色"},      {"gateway", "群"},
-        {"cadre", "干部"},      {"team", "工作队"},    {"from", "开始"},
-        {"until", "结束"},      {"into", "并入"},      {"replaces", "原代码"},
-        {"stand_in", "代办人"}, {"birth", "出生日期"}, {"cancelled", "取消"}};
+        {"area", "所在地"},     {"household", "户号"},  {"name", "姓名或名称"},
+        {"idno", "证件号码"},   {"phone", "电话"},      {"parent", "上级"},
+        {"leader", "队长"},     {"role", "角色"},       {"gateway", "群"},
+        {"cadre", "干部"},      {"team", "工作队"},     {"from", "开始"},
+        {"until", "结束"},      {"into", "并入"},       {"replaces", "原代码"},
+        {"stand_in", "代办人"}, {"birth", "出生日期"},  {"cancelled", "取消"},
+        {"cadres", "值班人员"}, {"leaders", "带班领导"}};
 
     for (size_t i = 0; i < SW_COUNTOF(labels) && f->label.n == 0; i++) {
         if (sw_str_is(f->name, labels[i][0]))

@@ -504,6 +504,10 @@ void table_convert_staff(struct table_sheet *t);
 struct sw_str table_partial_duty(struct table_sheet *t);
 /* Numbers the posts and assignments of a row that is in force today. */
 void table_survey_staff(struct table_sheet *t);
+/* Converts a row of a duty roster: its newcomers and its shifts. Returns false if it is skipped. */
+bool table_convert_shift(struct table_sheet *t);
+/* Notes who is on duty in a row, since other rows may cover some of the same time. */
+void table_survey_shift(struct table_sheet *t);
 /* Converts a row of a register table with field names as titles. */
 void table_convert_register(struct table_sheet *t);
 

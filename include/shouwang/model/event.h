@@ -101,6 +101,7 @@ enum sw_entity {
     SW_ETEAM,
     SW_EASSIGNMENT,
     SW_EABSENCE,
+    SW_ESHIFT,
     SW_EMATCH,
     SW_ENTITIES
 };

@@ -160,10 +160,11 @@ struct sw_area {
     uint32_t first_child, next_sibling;
     uint32_t first_household;
     uint32_t assignment;
+    uint32_t shift; /* index of the newest shift of the area's duty roster, or SW_NONE */
     /* this area was merged into another of the same level, such as a neighbouring village, and is
      * now stored as a subarea of it */
     bool is_part;
-    uint8_t pad[7];
+    uint8_t pad[3];
 };
 
 struct sw_cadre {
@@ -242,6 +243,28 @@ struct sw_absence {
     uint32_t ended;      /* 1 if the absence was cancelled or superseded by a newer version */
 };
 
+#define SW_CREW_MAX 11
+
+/* The people who are on duty together, in the order in which they are called. */
+struct sw_crew {
+    uint32_t cadre[SW_CREW_MAX];
+    uint16_t n;
+    uint16_t n_leaders; /* so many of them, at the end, lead the shift (带班领导) */
+};
+
+/* Says who is on duty for a township or the county in a period. Where shifts overlap, the newest
+ * one counts. */
+struct sw_shift {
+    sw_time from, until; /* `until` is the first instant after the shift */
+    sw_time horizon;     /* the latest `until` of this shift and the area's older ones */
+    uint32_t area;
+    uint32_t older; /* the area's previous shift, or SW_NONE */
+    struct sw_crew crew;
+    bool ended;      /* retracted, or superseded by a newer version */
+    bool is_by_hand; /* it comes from a form or an event, and from no table */
+    uint8_t pad[6];
+};
+
 /* A full list: a batch in which a department reports all rows of one stream and period (see
  * replace.h). The list is complete (`whole`) once enough of its rows have arrived. Older rows of
  * the period that it omits are then ignored. For each stream and period the registry holds the
@@ -270,7 +293,7 @@ struct sw_registry {
      * time of erasure */
     struct sw_history erased;
     struct sw_intern household_id, person_id, area_code, cadre_id, team_id, assignment_id,
-        absence_id;
+        absence_id, shift_id;
     struct sw_intern texts; /* names, phone numbers, gateway names and other texts */
     struct sw_intern idno;  /* pseudonyms of the persons' identity numbers (base/pseudonym.h) */
     /* The households, indexed by their ids in household_id. The arrays of persons, areas, cadres
@@ -288,6 +311,10 @@ struct sw_registry {
     struct sw_absence *absence;
     /* for each id in absence_id, the index of that absence's newest version */
     uint32_t *current_absence;
+    struct sw_shift *shift;  /* all versions of all shifts; each change appends an entry */
+    uint32_t *current_shift; /* for each id in shift_id, the index of its newest version */
+    size_t shift_cap, current_shift_cap;
+    uint32_t shifts;
     struct sw_former *former; /* of all cadres, in order of arrival */
     size_t former_cap;
     uint32_t formers;

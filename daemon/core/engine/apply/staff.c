@@ -55,6 +55,8 @@ static struct sw_staff_entry read_entry(const struct sw_engine *e, const struct 
             was.assignment = r->assignment[r->current_assignment[was.index]];
     } else if (sw_str_drop_front(&was.id, "absence/")) {
         was.entity = SW_EABSENCE;
+    } else if (sw_str_drop_front(&was.id, "shift/")) {
+        was.entity = SW_ESHIFT;
     }
     return was;
 }
@@ -187,10 +189,10 @@ static uint32_t former_holder(const struct sw_engine *e, const struct sw_staff_e
 /* Reports a change. `officers` are those from before it. They are known to be other people than the
  * author, and must remain able to close the report, so their phones never fall under it. */
 static void report(struct sw_engine *e, const struct sw_staff_entry *was,
-                   const struct officers *officers, uint32_t household, struct sw_str what)
+                   const struct officers *officers, uint32_t household, uint32_t gainer,
+                   struct sw_str what)
 {
     const uint32_t former = former_holder(e, was);
-    uint32_t gainer = gainer_of(e, was);
     bool covers_phone = true;
 
     if (is_among(e, officers, gainer) && was->entity == SW_ECADRE)
@@ -201,6 +203,18 @@ static void report(struct sw_engine *e, const struct sw_staff_entry *was,
     /* Without the post, an officer would not be reminded of this very report. */
     if (is_among(e, officers, former) && !sw_is_same_person(e, former, e->ctx.author.cadre))
         sw_notice_queue_text(e, former, NOTICE_WITNESS, account_text(e, SW_STR("岗位有改动")));
+}
+
+/* Reports the newest shift with a row for each of its people, since each has gained. */
+static void report_shift(struct sw_engine *e, const struct sw_staff_entry *was,
+                         const struct officers *officers)
+{
+    const struct sw_shift *s = &e->registry.shift[e->registry.shifts - 1];
+
+    if (s->crew.n == 0)
+        report(e, was, officers, SW_NONE, SW_NONE, sw_shift_text(e, s, SW_NONE));
+    for (uint32_t i = 0; i < s->crew.n; i++)
+        report(e, was, officers, SW_NONE, s->crew.cadre[i], sw_shift_text(e, s, i));
 }
 
 /* Checks whether the event is `household assign` in favour of somebody who has work already. */
@@ -237,10 +251,12 @@ static enum sw_verdict change_as_account(struct sw_engine *e, const struct sw_en
         what = sw_area_move_text(e, &row); /* afterwards the area has another name */
     officers = find_officers(e);
     verdict = change(e, env, was, changed);
-    if (verdict == SW_VERDICT_ACCEPTED && !e->ctx.backfill) {
+    if (verdict == SW_VERDICT_ACCEPTED && !e->ctx.backfill && was->entity == SW_ESHIFT) {
+        report_shift(e, was, &officers);
+    } else if (verdict == SW_VERDICT_ACCEPTED && !e->ctx.backfill) {
         what = what.n > 0 ? what : sw_staff_change_text(e, was);
         if (!is_routine_assignment)
-            report(e, was, &officers, changed->assigned, what);
+            report(e, was, &officers, changed->assigned, gainer_of(e, was), what);
         else if (sw_has_serious_case(e, changed->assigned))
             sw_change_report(e, changed->assigned, what);
     }

@@ -2,6 +2,7 @@
  * by these words, so places and roles come from the register and never from a team's name. */
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/viewer/viewer.h"
+#include "core/model/register/roster.h"
 
 static const char *name_and_phone(struct sw_engine *e, const struct sw_cadre *cadre)
 {
@@ -153,6 +154,18 @@ struct sw_str sw_staff_change_text(struct sw_engine *e, const struct sw_staff_en
     else
         put_absence(e, &text);
     return sw_buf_move(&text, &e->arena);
+}
+
+struct sw_str sw_shift_text(struct sw_engine *e, const struct sw_shift *s, uint32_t position)
+{
+    const struct sw_str when = sw_arena_printf(
+        &e->arena, "%.*s%s", SW_STR_ARG(sw_area_name(&e->registry, s->area)),
+        sw_shift_period_text(e->rules->schema->zone, s->from, s->until, &e->arena).p);
+
+    if (position == SW_NONE)
+        return sw_arena_printf(&e->arena, "%s不再有人值班", when.p);
+    return sw_arena_printf(&e->arena, "%s由%s%s", when.p, person(e, s->crew.cadre[position]),
+                           sw_crew_is_leader(&s->crew, position) ? "带班" : "值班");
 }
 
 struct sw_str sw_area_move_text(struct sw_engine *e, const struct sw_row_change *row)

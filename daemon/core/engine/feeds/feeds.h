@@ -299,6 +299,8 @@ uint32_t sw_n_imports(const struct sw_engine *e);
 /* Returns imported file `i`, counting from the oldest. The pointer is valid until the next input.
  */
 const struct sw_import *sw_import_get(const struct sw_engine *e, uint32_t i);
+/* Checks whether a file has changed staff, other than by a duty roster and the people it adds. */
+bool sw_import_is_staff_list(const struct sw_engine *e, const struct sw_import *f);
 /* Counts a new event, stored or pending, for the imported file that it came in. Returns the file's
  * index, or SW_NONE for an event without an import id. */
 uint32_t sw_import_count(struct sw_engine *e, const struct sw_envelope *env);

@@ -564,10 +564,15 @@ static enum sw_verdict check_retraction(struct sw_engine *e, const struct sw_env
             IMPORT_DAYS);
     if (m->file.at[i].retracted != 0)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this file is retracted already"));
-    if ((m->file.at[i].entities & SW_STAFF_ENTITIES) != 0 && author.n > 0 &&
-        !sw_is_administrator(e, author))
+    if (author.n == 0 || sw_is_administrator(e, author))
+        return SW_VERDICT_ACCEPTED;
+    if (sw_import_is_staff_list(e, &m->file.at[i]))
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("only the operator can retract a list of staff"));
+    if ((m->file.at[i].entities & SW_STAFF_ENTITIES) != 0 &&
+        !sw_has_permission(e, e->ctx.author.cadre, SW_PERMISSION_MANAGE, SW_NONE))
+        return sw_refuse(e, SW_REFUSED_CONFLICT,
+                         _("only a person with the permission manage can retract a duty roster"));
     return SW_VERDICT_ACCEPTED;
 }
 

@@ -8,6 +8,7 @@
 #include "core/engine/feeds/feeds_internal.h"
 #include "core/engine/notify/tracking/tracking.h"
 #include "core/model/register/retraction.h"
+#include "core/model/register/staff.h"
 
 /* ---- recording ---------------------------------------------------------------------------- */
 
@@ -36,6 +37,23 @@ void sw_register_import_record(struct sw_engine *e, const struct sw_envelope *en
         sw_hold_add(m, file, sw_entry_hold_key(e, undo->entity, undo->entry), undo->repeated);
     if (undo->has_state)
         *SW_ADD(m->change) = (struct sw_entry_change){undo->before, undo->after};
+}
+
+bool sw_import_is_staff_list(const struct sw_engine *e, const struct sw_import *f)
+{
+    const struct sw_imports *m = &e->feeds->imports;
+    const unsigned int staff = f->entities & SW_STAFF_ENTITIES;
+
+    if (staff != (1U << SW_ESHIFT | 1U << SW_ECADRE))
+        return (staff & ~(1U << SW_ESHIFT)) != 0;
+    for (uint32_t i = 0; i < m->entry.n; i++) {
+        const struct sw_import_entry *entry = &m->entry.at[i];
+
+        if (&m->file.at[entry->file] == f && entry->entity == SW_ECADRE &&
+            entry->what != ENTRY_ADDED)
+            return true;
+    }
+    return false;
 }
 
 void sw_register_imports_delete(struct sw_imports *m, uint32_t from, uint32_t to, uint32_t shift)

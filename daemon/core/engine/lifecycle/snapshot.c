@@ -15,9 +15,9 @@ enum { HEADER_SIZE = 112 };
 
 static void walk_registry(struct sw_walk *w, struct sw_registry *r)
 {
-    struct sw_intern *tables[] = {&r->household_id,  &r->person_id,  &r->area_code,
-                                  &r->cadre_id,      &r->team_id,    &r->texts,
-                                  &r->assignment_id, &r->absence_id, &r->idno};
+    struct sw_intern *tables[] = {
+        &r->household_id, &r->person_id,     &r->area_code,  &r->cadre_id, &r->team_id,
+        &r->texts,        &r->assignment_id, &r->absence_id, &r->shift_id, &r->idno};
 
     for (size_t i = 0; i < SW_COUNTOF(tables); i++)
         sw_walk_intern(w, tables[i]);
@@ -38,6 +38,9 @@ static void walk_registry(struct sw_walk *w, struct sw_registry *r)
     WALK_ARRAY(w, r->current_assignment, r->assignment_id.count, r->current_cap);
     WALK_ARRAY(w, r->absence, r->absences, r->absence_cap);
     WALK_ARRAY(w, r->current_absence, r->absence_id.count, r->current_absence_cap);
+    WALK_FIELD(w, r->shifts);
+    WALK_ARRAY(w, r->shift, r->shifts, r->shift_cap);
+    WALK_ARRAY(w, r->current_shift, r->shift_id.count, r->current_shift_cap);
     WALK_FIELD(w, r->formers);
     WALK_ARRAY(w, r->former, r->formers, r->former_cap);
     WALK_ARRAY(w, r->cadre_of_phone, r->phones, r->phone_cap);
@@ -84,14 +87,17 @@ static void put_header(const struct sw_ruleset *rules, char out[HEADER_SIZE])
     /* A hash of the struct sizes, which differs if another compiler pads the structs
      * differently. */
     uint32_t layout = 0;
-    const size_t sizes[] = {
-        sizeof(struct sw_household),  sizeof(struct sw_area),          sizeof(struct sw_assignment),
-        sizeof(struct sw_subject),    sizeof(struct sw_case),          sizeof(struct sw_hit),
-        sizeof(struct sw_cadre),      sizeof(struct sw_team),          sizeof(struct sw_person),
-        sizeof(struct sw_feed_watch), sizeof(struct sw_pending_event), sizeof(struct sw_absence),
-        sizeof(struct sw_sent),       sizeof(struct sw_notice),        sizeof(struct sw_storm),
-        sizeof(struct sw_phone),      sizeof(struct sw_full_list),     sizeof(struct sw_match),
-        sizeof(struct sw_warning),    sizeof(struct sw_unconfirmed)};
+    const size_t sizes[] = {sizeof(struct sw_household),     sizeof(struct sw_area),
+                            sizeof(struct sw_assignment),    sizeof(struct sw_subject),
+                            sizeof(struct sw_case),          sizeof(struct sw_hit),
+                            sizeof(struct sw_cadre),         sizeof(struct sw_team),
+                            sizeof(struct sw_person),        sizeof(struct sw_feed_watch),
+                            sizeof(struct sw_pending_event), sizeof(struct sw_absence),
+                            sizeof(struct sw_shift),         sizeof(struct sw_sent),
+                            sizeof(struct sw_notice),        sizeof(struct sw_storm),
+                            sizeof(struct sw_phone),         sizeof(struct sw_full_list),
+                            sizeof(struct sw_match),         sizeof(struct sw_warning),
+                            sizeof(struct sw_unconfirmed)};
 
     for (size_t i = 0; i < SW_COUNTOF(sizes); i++)
         layout = layout * 131 + (uint32_t)sizes[i];
@@ -151,9 +157,9 @@ struct sw_engine *sw_engine_load(struct sw_hash_key key, struct sw_ruleset *rule
  * order of their indexes. */
 static void fold_ids(uint64_t *digest, const struct sw_registry *r)
 {
-    const struct sw_intern *tables[] = {&r->household_id,  &r->person_id, &r->area_code,
-                                        &r->cadre_id,      &r->team_id,   &r->idno,
-                                        &r->assignment_id, &r->absence_id};
+    const struct sw_intern *tables[] = {&r->household_id,  &r->person_id,  &r->area_code,
+                                        &r->cadre_id,      &r->team_id,    &r->idno,
+                                        &r->assignment_id, &r->absence_id, &r->shift_id};
 
     for (size_t i = 0; i < SW_COUNTOF(tables); i++) {
         const struct sw_intern *t = tables[i];
@@ -211,6 +217,8 @@ static void fold_people(uint64_t *digest, const struct sw_registry *r)
     FOLD(digest, r->current_assignment, r->assignment_id.count);
     FOLD(digest, r->absence, r->absences);
     FOLD(digest, r->current_absence, r->absence_id.count);
+    FOLD(digest, r->shift, r->shifts);
+    FOLD(digest, r->current_shift, r->shift_id.count);
 }
 
 static void fold_places(uint64_t *digest, const struct sw_engine *e)

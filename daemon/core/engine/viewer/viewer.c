@@ -68,6 +68,19 @@ static bool has_households(const struct sw_engine *e, struct sw_viewer *v)
     return false;
 }
 
+/* Checks whether the web user `v` has lately been on duty anywhere. If so, sets v->id. */
+static bool has_duty(const struct sw_engine *e, struct sw_viewer *v)
+{
+    for (uint32_t i = sw_number_cadre(e, v->number); i != SW_NONE;
+         i = e->registry.cadre[i].next_same_phone) {
+        for (uint32_t a = 0; a < sw_area_count(e); a++) {
+            if (sw_is_lately_on_duty(e, a, i))
+                return works_for(e, v, i);
+        }
+    }
+    return false;
+}
+
 /* Returns the pseudonym of a typed mobile number, or `typed` itself if it is not a mobile
  * number. */
 static struct sw_str phone_pseudonym(const struct sw_registry *r, struct sw_str typed,
@@ -98,7 +111,7 @@ bool sw_viewer_find(const struct sw_engine *e, struct sw_str who, sw_time now,
         return false;
     out->number = r->cadre[first].phone;
     role = find_places(e, out);
-    has_work = role != NULL || has_households(e, out);
+    has_work = role != NULL || has_households(e, out) || has_duty(e, out);
     out->id = sw_arena_str(arena, has_work ? out->id : sw_intern_text(&r->cadre_id, first));
     out->name = sw_arena_str(arena, sw_cadre_name(e, out->id));
     out->phone = sw_arena_str(arena, sw_revealed(e, sw_registry_text(r, out->number)));

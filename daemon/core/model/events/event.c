@@ -28,8 +28,8 @@ static const char *const refusal_names[SW_REFUSALS] = {
     "too_old",       "foreign_source", "foreign_type", "foreign_area", "fatal",
 };
 
-static const char *const entity_names[SW_ENTITIES] = {"area", "household",  "person",  "cadre",
-                                                      "team", "assignment", "absence", "match"};
+static const char *const entity_names[SW_ENTITIES] = {
+    "area", "household", "person", "cadre", "team", "assignment", "absence", "shift", "match"};
 
 const char *sw_refusal_name(enum sw_refusal r)
 {

@@ -106,6 +106,7 @@ static uint32_t add_entry(struct sw_registry *r, struct sw_str code)
         sw_history_free(&r->area[n].history);
     r->area = sw_grow(r->area, &r->area_cap, n + 1, sizeof(*r->area));
     r->area[n] = (struct sw_area){.history = SW_HISTORY_NONE,
+                                  .shift = SW_NONE,
                                   .name = SW_NONE,
                                   .is = n,
                                   .shown = n,

@@ -381,7 +381,8 @@ enum sw_refusal sw_registry_resolve(const struct sw_registry *r, struct sw_arena
     static bool (*const resolve[SW_ENTITIES])(struct rewrite *) = {
         [SW_EAREA] = resolve_area,     [SW_EHOUSEHOLD] = resolve_household,
         [SW_EPERSON] = resolve_person, [SW_ECADRE] = sw_resolve_cadre,
-        [SW_ETEAM] = sw_resolve_duty,  [SW_EASSIGNMENT] = sw_resolve_duty};
+        [SW_ETEAM] = sw_resolve_duty,  [SW_EASSIGNMENT] = sw_resolve_duty,
+        [SW_ESHIFT] = sw_resolve_shift};
     struct sw_envelope in;
     struct rewrite w = {.r = r, .arena = arena, .schema = schema, .in = &in, .err = err};
     struct sw_str kind;

@@ -30,7 +30,13 @@
  *     from, until  the duty's period, with `is_open_ended` if the row says that it has no end
  *     holders      the people who have the duty today, from the list's last row to its first
  *     successors   likewise, those whose duty begins later
- *     is_partial   the list may omit some holders */
+ *     is_partial   the list may omit some holders
+ *
+ * The events of a duty roster have it too (roster_list.c):
+ *
+ *     is_of_roster  the cadre is only added, and only if nobody has the name or the phone
+ *     crew          the people of a shift, each perhaps with `is_leader` or `is_of_other_row`
+ *     caption       of a table without a column for the township, which it may name */
 #define SW_STAFF_ROW      "listed"
 #define SW_STAFF_NAME_KEY "staffname"
 

@@ -33,5 +33,14 @@ bool sw_resolve_cadre(struct rewrite *w);
 /* Resolves the team or assignment that such a row gives. Returns false with *w->err if the row is
  * refused. */
 bool sw_resolve_duty(struct rewrite *w);
+/* Returns the id of the cadre with this phone, or else the one that a new cadre with it gets. */
+struct sw_str sw_id_of_phone(struct rewrite *w, struct sw_str phone);
+
+/* ---- roster_list.c ------------------------------------------------------------------------ */
+
+/* Checks whether a person of a duty roster is new to the staff by both name and phone. */
+bool sw_is_newcomer(const struct sw_registry *r, const struct sw_json *person);
+/* Resolves the place and the people of a shift. Returns false with *w->err if it is refused. */
+bool sw_resolve_shift(struct rewrite *w);
 
 #endif

@@ -75,7 +75,7 @@ union sw_entry_state {
     struct sw_team team;
     uint32_t area_name;
     struct {
-        uint32_t index; /* in sw_registry.assignment or sw_registry.absence */
+        uint32_t index; /* in sw_registry.assignment, .absence or .shift */
         uint32_t ended;
     } version;
 };

@@ -11,9 +11,9 @@
 
 void sw_registry_init(struct sw_registry *r, struct sw_hash_key key)
 {
-    struct sw_intern *tables[] = {&r->household_id,  &r->person_id,  &r->area_code,
-                                  &r->cadre_id,      &r->team_id,    &r->texts,
-                                  &r->assignment_id, &r->absence_id, &r->idno};
+    struct sw_intern *tables[] = {
+        &r->household_id, &r->person_id,     &r->area_code,  &r->cadre_id, &r->team_id,
+        &r->texts,        &r->assignment_id, &r->absence_id, &r->shift_id, &r->idno};
 
     *r = (struct sw_registry){.key = key, .keys = SW_HISTORY_NONE};
     for (size_t i = 0; i < SW_COUNTOF(tables); i++)
@@ -35,6 +35,7 @@ void sw_registry_free(struct sw_registry *r)
     sw_intern_free(&r->team_id);
     sw_intern_free(&r->assignment_id);
     sw_intern_free(&r->absence_id);
+    sw_intern_free(&r->shift_id);
     sw_intern_free(&r->texts);
     sw_intern_free(&r->idno);
     free(r->household);
@@ -46,6 +47,8 @@ void sw_registry_free(struct sw_registry *r)
     free(r->current_assignment);
     free(r->absence);
     free(r->current_absence);
+    free(r->shift);
+    free(r->current_shift);
     free(r->former);
     free(r->cadre_of_phone);
     free(r->person_of_idno);

@@ -407,6 +407,7 @@ static const struct {
     [SW_ETEAM] = {FIELDS(team_fields), apply_team},
     [SW_EASSIGNMENT] = {FIELDS(assignment_fields), apply_assignment},
     [SW_EABSENCE] = {FIELDS(absence_fields), apply_absence},
+    [SW_ESHIFT] = {sw_shift_fields, SW_SHIFT_FIELDS, sw_apply_shift},
     [SW_EMATCH] = {sw_match_fields, SW_MATCH_FIELDS, sw_apply_match},
 };
 

@@ -177,6 +177,17 @@ void sw_local_release(struct sw_registry *r, uint32_t household);
  * passes on its cadres unless `into` has one. */
 void sw_local_before_merge(struct sw_registry_change *c, uint32_t from, uint32_t into);
 
+/* ---- roster.c ----------------------------------------------------------------------------- */
+
+enum { SW_SHIFT_FIELDS = 5 };
+extern const struct sw_field sw_shift_fields[SW_SHIFT_FIELDS];
+/* Applies a registry.shift event. Returns SW_ACCEPTED or the reason for refusal. */
+enum sw_refusal sw_apply_shift(struct sw_registry_change *c);
+/* Compares a row of a duty roster with the registered shift that has its id. */
+void sw_compare_shift(const struct sw_registry_change *c, struct sw_row_change *d);
+/* Puts the retracted cadres whom a shift still names back in service. */
+void sw_roster_reinstate(struct sw_registry *r);
+
 /* ---- row_compare.c and row_apply.c -------------------------------------------------------- */
 
 /* Takes a person out of the register as if never added. `at` is from sw_stamp(). */

@@ -26,6 +26,9 @@ static union sw_entry_state state_of(const struct sw_registry *r, enum sw_entity
     } else if (entity == SW_EASSIGNMENT) {
         s.version.index = r->current_assignment[entry];
         s.version.ended = r->assignment[s.version.index].ended;
+    } else if (entity == SW_ESHIFT) {
+        s.version.index = r->current_shift[entry];
+        s.version.ended = r->shift[s.version.index].ended;
     } else {
         s.version.index = r->current_absence[entry];
         s.version.ended = r->absence[s.version.index].ended;
@@ -47,10 +50,10 @@ static bool has_facts(enum sw_entity entity)
 struct sw_str sw_entry_id(const struct sw_registry *r, enum sw_entity entity, uint32_t entry)
 {
     const struct sw_intern *ids[SW_ENTITIES] = {
-        [SW_EAREA] = &r->area_code,    [SW_EHOUSEHOLD] = &r->household_id,
-        [SW_EPERSON] = &r->person_id,  [SW_ECADRE] = &r->cadre_id,
-        [SW_ETEAM] = &r->team_id,      [SW_EASSIGNMENT] = &r->assignment_id,
-        [SW_EABSENCE] = &r->absence_id};
+        [SW_EAREA] = &r->area_code,     [SW_EHOUSEHOLD] = &r->household_id,
+        [SW_EPERSON] = &r->person_id,   [SW_ECADRE] = &r->cadre_id,
+        [SW_ETEAM] = &r->team_id,       [SW_EASSIGNMENT] = &r->assignment_id,
+        [SW_EABSENCE] = &r->absence_id, [SW_ESHIFT] = &r->shift_id};
 
     return sw_intern_text(ids[entity], entry);
 }
@@ -233,7 +236,8 @@ static void restore_staff(struct sw_registry *r, const struct sw_row_undo *u)
     RESTORE(&r->team[u->entry], &u->before.team, &u->after.team, is_retracted);
 }
 
-/* Puts the earlier version of an assignment or absence in force again, unless a newer one came. */
+/* Puts the earlier version of an assignment, absence or shift in force again, unless a newer one
+ * came. */
 static void restore_version(struct sw_registry *r, const struct sw_row_undo *u)
 {
     uint32_t was = u->before.version.index;
@@ -247,6 +251,10 @@ static void restore_version(struct sw_registry *r, const struct sw_row_undo *u)
         r->absence[set].ended = 1;
         r->absence[was].ended = u->before.version.ended;
         r->current_absence[u->entry] = was;
+    } else if (u->entity == SW_ESHIFT && r->current_shift[u->entry] == set) {
+        r->shift[set].ended = true;
+        r->shift[was].ended = u->before.version.ended != 0;
+        r->current_shift[u->entry] = was;
     }
 }
 
@@ -304,6 +312,8 @@ static void remove_added(struct sw_registry *r, const struct sw_row_undo *u, uin
         r->assignment[r->current_assignment[u->entry]].ended = true;
     } else if (u->entity == SW_EABSENCE) {
         r->absence[r->current_absence[u->entry]].ended = 1;
+    } else if (u->entity == SW_ESHIFT) {
+        r->shift[r->current_shift[u->entry]].ended = true;
     }
 }
 
@@ -366,4 +376,5 @@ void sw_rows_undone(struct sw_registry *r)
         if (!a->ended)
             sw_staff_reinstate(r, a);
     }
+    sw_roster_reinstate(r);
 }

@@ -398,11 +398,10 @@ static void compare_absence(const struct sw_registry_change *c, struct sw_row_ch
 
 uint32_t sw_entry_find(const struct sw_registry *r, enum sw_entity entity, struct sw_str id)
 {
-    const struct sw_intern *ids[SW_ENTITIES] = {[SW_EAREA] = &r->area_code,
-                                                [SW_ECADRE] = &r->cadre_id,
-                                                [SW_ETEAM] = &r->team_id,
-                                                [SW_EASSIGNMENT] = &r->assignment_id,
-                                                [SW_EABSENCE] = &r->absence_id};
+    const struct sw_intern *ids[SW_ENTITIES] = {
+        [SW_EAREA] = &r->area_code,     [SW_ECADRE] = &r->cadre_id,
+        [SW_ETEAM] = &r->team_id,       [SW_EASSIGNMENT] = &r->assignment_id,
+        [SW_EABSENCE] = &r->absence_id, [SW_ESHIFT] = &r->shift_id};
     const uint32_t entry = entity == SW_EHOUSEHOLD ? sw_registry_household(r, id)
                            : entity == SW_EPERSON  ? sw_registry_person(r, id)
                                                    : sw_intern_find(ids[entity], id);
@@ -414,10 +413,10 @@ void sw_change_compare(const struct sw_registry_change *c, struct sw_row_change 
 {
     static void (*const compare[SW_ENTITIES])(const struct sw_registry_change *c,
                                               struct sw_row_change *d) = {
-        [SW_EAREA] = compare_area,      [SW_EHOUSEHOLD] = compare_household,
-        [SW_EPERSON] = compare_person,  [SW_ECADRE] = compare_cadre,
-        [SW_ETEAM] = compare_team,      [SW_EASSIGNMENT] = compare_assignment,
-        [SW_EABSENCE] = compare_absence};
+        [SW_EAREA] = compare_area,       [SW_EHOUSEHOLD] = compare_household,
+        [SW_EPERSON] = compare_person,   [SW_ECADRE] = compare_cadre,
+        [SW_ETEAM] = compare_team,       [SW_EASSIGNMENT] = compare_assignment,
+        [SW_EABSENCE] = compare_absence, [SW_ESHIFT] = sw_compare_shift};
     uint32_t n = c->event.stream->n_fields;
 
     *d = (struct sw_row_change){.entity = c->entity,

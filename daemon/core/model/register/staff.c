@@ -48,6 +48,9 @@ uint64_t sw_staff_version(const struct sw_registry *r, enum sw_entity entity, ui
     } else if (entity == SW_EASSIGNMENT) {
         state[0] = r->current_assignment[entry];
         state[1] = r->assignment[state[0]].ended;
+    } else if (entity == SW_ESHIFT) {
+        state[0] = r->current_shift[entry];
+        state[1] = r->shift[state[0]].ended;
     } else {
         state[0] = r->current_absence[entry];
         state[1] = r->absence[state[0]].ended;

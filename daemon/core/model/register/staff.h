@@ -1,5 +1,5 @@
 /* staff.h - the entries of the register that decide who may see and do what: cadres, teams,
- * assignments and absences.
+ * assignments, absences and shifts.
  * Layer: model. Pure. */
 #ifndef MODEL_STAFF_H
 #define MODEL_STAFF_H
@@ -8,7 +8,7 @@
 
 /* The kinds of entry that decide permissions, with one bit for each enum sw_entity. */
 #define SW_STAFF_ENTITIES                                                                          \
-    (1U << SW_ECADRE | 1U << SW_ETEAM | 1U << SW_EASSIGNMENT | 1U << SW_EABSENCE)
+    (1U << SW_ECADRE | 1U << SW_ETEAM | 1U << SW_EASSIGNMENT | 1U << SW_EABSENCE | 1U << SW_ESHIFT)
 
 /* Checks whether events of this type, such as "registry.team", change one of SW_STAFF_ENTITIES. */
 bool sw_is_staff_type(struct sw_str type);

@@ -194,17 +194,13 @@ static uint32_t find_with_new_phone(const struct rewrite *w, const struct person
     return found;
 }
 
-/* Returns the cadre's id or, for SW_NONE, the id of the row's phone: that of its holder, or else a
- * hash of it that no other person has. */
-static struct sw_str id_of(struct rewrite *w, uint32_t cadre)
+struct sw_str sw_id_of_phone(struct rewrite *w, struct sw_str phone)
 {
     const struct sw_registry *r = w->r;
-    const struct sw_str phone = sw_json_text(w->listed, "phone");
+    uint32_t cadre = sw_registry_phone(r, phone);
     uint64_t hash = sw_siphash(r->key, phone.p, phone.n);
     char id[SW_MATCH_SIZE];
 
-    if (cadre == SW_NONE)
-        cadre = sw_registry_phone(r, phone);
     if (cadre != SW_NONE)
         return sw_intern_text(&r->cadre_id, cadre);
     do {
@@ -215,12 +211,24 @@ static struct sw_str id_of(struct rewrite *w, uint32_t cadre)
     return sw_arena_str(w->arena, sw_str(id));
 }
 
+/* Returns the cadre's id or, for SW_NONE, the id of the row's phone. */
+static struct sw_str id_of(struct rewrite *w, uint32_t cadre)
+{
+    return cadre != SW_NONE ? sw_intern_text(&w->r->cadre_id, cadre)
+                            : sw_id_of_phone(w, sw_json_text(w->listed, "phone"));
+}
+
 bool sw_resolve_cadre(struct rewrite *w)
 {
     const struct sw_registry *r = w->r;
     const struct person p = person_of(r, w->listed);
     uint32_t cadre = find_known(r, &p);
 
+    /* A duty roster adds people, but changes nobody's name or phone. */
+    if (sw_json_is_true(w->listed, "is_of_roster")) {
+        w->id = sw_is_newcomer(r, w->listed) ? id_of(w, SW_NONE) : SW_STR("");
+        return true;
+    }
     if (cadre == SW_NONE)
         cadre = find_with_new_phone(w, &p);
     w->id = cadre != SW_NONE && r->cadre[cadre].is_removed ? SW_STR("") : id_of(w, cadre);

@@ -276,6 +276,7 @@ static const char *const entity_titles[SW_ENTITIES] = {
     [SW_ETEAM] = N_("a village work team"),
     [SW_EASSIGNMENT] = N_("who looks after a household or an area"),
     [SW_EABSENCE] = N_("a cadre is away, and who stands in"),
+    [SW_ESHIFT] = N_("who is on duty for a township or the county"),
     [SW_EMATCH] =
         N_("the county's decision to match personal details to a registered person, or to "
            "decline"),

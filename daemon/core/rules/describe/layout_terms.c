@@ -4,6 +4,7 @@
 static const char *const terms[][2] = {
     {"registry.household", "农户名册"},
     {"registry.cadre", "干部名单"},
+    {"registry.shift", "值班表"},
     {"feed", "部门"},
     {"event", "每一行记的是"},
     {"subject.idno", "身份证号"},

@@ -4,22 +4,18 @@
 #include "office/feeds/feeds_internal.h"
 
 const struct sw_result_type sw_entity_type = {
-    "RegisterEntity", SW_CHOICES(SW_CHOICE("area", "区划"), SW_CHOICE("household", "户"),
-                                 SW_CHOICE("person", "人员"), SW_CHOICE("cadre", "干部"),
-                                 SW_CHOICE("team", "工作队"), SW_CHOICE("assignment", "帮扶安排"),
-                                 SW_CHOICE("absence", "请假"), SW_CHOICE("match", "身份核对"))};
-
-static bool changed_staff(const struct sw_import *f)
-{
-    return (f->entities & SW_STAFF_ENTITIES) != 0;
-}
+    "RegisterEntity",
+    SW_CHOICES(SW_CHOICE("area", "区划"), SW_CHOICE("household", "户"), SW_CHOICE("person", "人员"),
+               SW_CHOICE("cadre", "干部"), SW_CHOICE("team", "工作队"),
+               SW_CHOICE("assignment", "帮扶安排"), SW_CHOICE("absence", "请假"),
+               SW_CHOICE("shift", "值班"), SW_CHOICE("match", "身份核对"))};
 
 bool sw_import_has_changed_staff(const struct sw_engine *e, uint64_t id)
 {
     for (uint32_t i = 0; i < sw_n_imports(e); i++) {
         const struct sw_import *f = sw_import_get(e, i);
 
-        if (f->id == id && f->retracted == 0 && changed_staff(f))
+        if (f->id == id && f->retracted == 0 && sw_import_is_staff_list(e, f))
             return true;
     }
     return false;
@@ -40,7 +36,7 @@ static void put_entities(const struct sw_result *out, const struct sw_import *f)
     FIELD("entities", LIST(ENUM(sw_entity_type)), put_entities(out, f),                            \
           .description = "The kinds of entry that it changed in the register.")                    \
     FIELD("event_count", INTEGER, f->events, "新增条数", "EVENTS", .is_wide = true)                \
-    FIELD("has_changed_staff", BOOLEAN, changed_staff(f), NULL)                                    \
+    FIELD("has_changed_staff", BOOLEAN, sw_import_is_staff_list(out->engine, f), NULL)             \
     FIELD("permanent_count", INTEGER, f->permanent,                                                \
           .description = "The rows that a retraction does not undo.")                              \
     FIELD_IF(f->retracted != 0, "retracted_at", INSTANT, f->retracted, "撤回时间", "RETRACTED",    \

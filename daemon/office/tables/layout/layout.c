@@ -5,6 +5,7 @@
 #include "base/os/file.h"
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
+#include "base/text/written_time.h"
 #include "layout_internal.h"
 #include "office/tables/table_internal.h"
 #include <fnmatch.h>
@@ -355,14 +356,52 @@ static void read_staff(struct layout_loader *r, const struct sw_yaml *root)
     read_roles(r, sw_yaml_get(root, "roles"));
 }
 
+static void read_shifts(struct layout_loader *r, const struct sw_yaml *list)
+{
+    struct sw_layout_roster *roster = &r->l->roster;
+
+    if (list == NULL)
+        return;
+    roster->shift = SW_ARENA_ARRAY(&r->l->arena, struct sw_layout_word, list->count + 1);
+    for (const struct sw_yaml *y = list->first; y != NULL; y = y->next) {
+        const struct sw_yaml *hours = sw_yaml_get(y, "hours");
+        struct sw_written_time from = {0}, until = {0};
+
+        if (!sw_written_time_read(hours->text, &from, &until) || !from.has_time || !until.has_time)
+            sw_diag_add(r->diag, SW_ERROR, hours->at, _("hours such as 18:00-08:00 are expected"));
+        roster->shift[roster->n_shifts++] = (struct sw_layout_word){
+            sw_layout_normalise(&r->l->arena, sw_yaml_get(y, "is")->text), hours->text};
+    }
+}
+
+static void read_roster(struct layout_loader *r, const struct sw_yaml *root)
+{
+    const struct sw_yaml *map = sw_yaml_get(root, "roster");
+    struct sw_layout_roster *roster = &r->l->roster;
+
+    if (map == NULL)
+        sw_diag_add(r->diag, SW_ERROR, root->at,
+                    _("a duty roster needs roster: {cadres: …, date: …}"));
+    for (size_t i = 0; i < SW_DUTY_COLUMNS; i++)
+        roster->column[i] = (i == SW_DUTY_CADRES ? column_of : optional_column_of)(
+            r, sw_yaml_get(map, layout_duty_keys[i]));
+    r->l->subject_column = roster->column[SW_DUTY_CADRES];
+    roster->phone = texts_of(r, sw_yaml_get(map, "phone"), true, &roster->n_phones);
+    roster->county = texts_of(r, sw_yaml_get(map, "county"), true, &roster->n_county);
+    read_shifts(r, sw_yaml_get(map, "shifts"));
+}
+
 /* Adds an error for each key that has no meaning in this kind of layout. */
 static void check_kind(struct layout_loader *r, const struct sw_yaml *root)
 {
     static const char *const foreign[] = {
-        [SW_LAYOUT_EVENTS] = " member members head staff roles ",
-        [SW_LAYOUT_RESIDENTS] = " who time undated stated key reverses refunds batch staff roles ",
+        [SW_LAYOUT_EVENTS] = " member members head staff roles roster ",
+        [SW_LAYOUT_RESIDENTS] =
+            " who time undated stated key reverses refunds batch staff roles roster ",
         [SW_LAYOUT_STAFF] = (" subject who time undated stated key reverses refunds cancelled "
-                             "batch fields member members head ")};
+                             "batch fields member members head roster "),
+        [SW_LAYOUT_ROSTER] = (" subject who time undated stated key reverses refunds cancelled "
+                              "batch fields member members head staff roles ")};
 
     for (const struct sw_yaml *y = root->first; y != NULL; y = y->next) {
         if (strstr(foreign[r->l->kind],
@@ -377,7 +416,8 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
     static void (*const read_kind[])(struct layout_loader *, const struct sw_yaml *) = {
         [SW_LAYOUT_EVENTS] = read_events,
         [SW_LAYOUT_RESIDENTS] = read_residents,
-        [SW_LAYOUT_STAFF] = read_staff};
+        [SW_LAYOUT_STAFF] = read_staff,
+        [SW_LAYOUT_ROSTER] = read_roster};
     const struct sw_yaml *needs = sw_yaml_get(root, "needs");
     struct layout_file file = {.header_rows = 1};
     struct sw_layout *l = r->l;
@@ -394,6 +434,7 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
     l->has_months = file.months;
     l->kind = sw_str_is(file.event, LAYOUT_RESIDENTS) ? SW_LAYOUT_RESIDENTS
               : sw_str_is(file.event, LAYOUT_STAFF)   ? SW_LAYOUT_STAFF
+              : sw_str_is(file.event, LAYOUT_ROSTER)  ? SW_LAYOUT_ROSTER
                                                       : SW_LAYOUT_EVENTS;
     l->stream = &l->schema->streams[SW_FACTS];
     if (l->kind == SW_LAYOUT_EVENTS && !find_stream(r, root, file.event))

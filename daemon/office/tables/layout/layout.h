@@ -85,7 +85,8 @@ struct sw_layout_role {
 enum sw_layout_kind {
     SW_LAYOUT_EVENTS,    /* each row is one event of a department */
     SW_LAYOUT_RESIDENTS, /* each row is a person or household of the register */
-    SW_LAYOUT_STAFF      /* each row is a member of staff, with a role or assigned households */
+    SW_LAYOUT_STAFF,     /* each row is a member of staff, with a role or assigned households */
+    SW_LAYOUT_ROSTER     /* each row says who is on duty in a period */
 };
 
 /* The columns of a staff list. Those from SW_STAFF_HOUSEHOLD on name assigned households. */
@@ -101,6 +102,28 @@ enum sw_layout_staff {
     SW_STAFF_HEAD_IDNO,
     SW_STAFF_HEAD_NUMBER,
     SW_STAFF_COLUMNS
+};
+
+/* The columns of a duty roster. */
+enum sw_layout_duty {
+    SW_DUTY_CADRES,
+    SW_DUTY_LEADERS,
+    SW_DUTY_DATE,
+    SW_DUTY_LAST_DATE,
+    SW_DUTY_FROM,
+    SW_DUTY_UNTIL,
+    SW_DUTY_HOURS,
+    SW_DUTY_COLUMNS
+};
+
+/* How a duty roster is read. All words are normalised. */
+struct sw_layout_roster {
+    size_t column[SW_DUTY_COLUMNS]; /* indexes into the layout's columns, or SIZE_MAX */
+    struct sw_str *phone;           /* patterns of the titles of phones, which may occur twice */
+    struct sw_str *county;          /* words for the county in the column of townships */
+    /* The names of shifts, such as 夜班, each with its hours. The first is for rows without any. */
+    struct sw_layout_word *shift;
+    size_t n_phones, n_county, n_shifts;
 };
 
 /* The optional columns that identify a person in addition to the identity number: name, date of
@@ -151,6 +174,7 @@ struct sw_layout {
      * resident. `head` marks the row of a household's head. */
     struct sw_layout_condition *skip, *cancelled, *head;
     struct sw_layout_role *role;
+    struct sw_layout_roster roster;
     size_t n_skip, n_cancelled, n_head, n_roles;
     size_t key_column[SW_LAYOUT_COLUMNS];
     /* number of columns that together identify a row; if 0, a row is identified by its whole

@@ -22,14 +22,17 @@ struct layout_loader {
     struct sw_diag *diag;
 };
 
-/* The values of `event:` that make a layout one of residents or of staff. */
+/* The values of `event:` that make a layout one of residents, of staff or of a duty roster. */
 #define LAYOUT_RESIDENTS "registry.household"
 #define LAYOUT_STAFF     "registry.cadre"
+#define LAYOUT_ROSTER    "registry.shift"
 
 extern const struct sw_keys sw_layout_field_keys;
 /* The words for enum sw_layout_level, and the keys under `staff:` for enum sw_layout_staff. Both
  * lists end with NULL. */
 extern const char *const layout_levels[], *const layout_staff_keys[];
+/* The keys under `roster:` for enum sw_layout_duty. */
+extern const char *const layout_duty_keys[SW_DUTY_COLUMNS];
 
 /* Adds a required column with the titles in `header`, a string or a list, and returns it. */
 struct sw_layout_column *layout_add_column(struct layout_loader *r, const struct sw_yaml *header);

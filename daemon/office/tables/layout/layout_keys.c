@@ -96,6 +96,32 @@ static const struct sw_key role[] = {
 };
 static const struct sw_keys role_map = {SW_TABLE("feed_role", role)};
 
+/* ---- duty rosters ------------------------------------------------------------------------- */
+
+const char *const layout_duty_keys[SW_DUTY_COLUMNS] = {"cadres", "leaders", "date", "last_date",
+                                                       "from",   "until",   "hours"};
+
+static const struct sw_key shift[] = {
+    {"is", N_("the shift's name; * stands for any text"), SW_FILLED_TO(60), SW_MUST},
+    {"hours", N_("its hours, such as 18:00-08:00"), SW_FILLED_TO(60), SW_MUST},
+};
+static const struct sw_keys shift_map = {SW_TABLE("feed_shift", shift)};
+
+static const struct sw_key roster[] = {
+    {"cadres", N_("the column with the people on duty"), HEADERS, SW_MUST},
+    {"leaders", N_("the column with the leaders on call"), HEADERS},
+    {"date", N_("the column with the first day of the duty"), HEADERS},
+    {"last_date", N_("the column with the last day of the duty"), HEADERS},
+    {"from", N_("the column with the start of the shift"), HEADERS},
+    {"until", N_("the column with the end of the shift"), HEADERS},
+    {"hours", N_("the column with the shift's hours or name"), HEADERS},
+    {"phone", N_("titles of the columns with mobile numbers; * stands for any text"), HEADERS},
+    {"county", N_("words for the county in the column of townships"), HEADERS},
+    {"shifts", N_("named shifts; the first is that of a row without hours"),
+     SW_LIST_TO(50, SW_MAP(shift_map))},
+};
+static const struct sw_keys roster_map = {SW_TABLE("feed_roster", roster)};
+
 /* ---- subject ------------------------------------------------------------------------------ */
 
 static const struct sw_key subject[] = {
@@ -134,7 +160,7 @@ static const struct sw_key file[] = {
     {"charset", N_("the encoding of text files that have these titles and declare none themselves"),
      SW_WORD(SW_CHARSET_WORDS)},
     {"subject", N_("the column that identifies a row's subject"), SW_MAP(subject_map),
-     SW_MUST_UNLESS("event", LAYOUT_STAFF)},
+     SW_MUST_UNLESS("event", LAYOUT_STAFF, LAYOUT_ROSTER)},
     {"place", N_("the columns that name a row's place"), SW_MAP(place_map)},
     {"who",
      N_("columns that identify the person; a row whose number is missing or damaged goes to the "
@@ -173,6 +199,7 @@ static const struct sw_key file[] = {
     {"members", N_("a person's fields and the columns they come from"), SW_MAP(fields)},
     {"head", N_("conditions that mark the row of a household's head"), CONDITIONS},
     {"staff", N_("the columns of a staff list"), SW_MAP(staff_map)},
+    {"roster", N_("the columns of a duty roster"), SW_MAP(roster_map)},
     {"roles", N_("job titles and the role each stands for"), SW_LIST_TO(50, SW_MAP(role_map))},
     {"ignore", N_("titles of columns that are known and not read"),
      SW_LIST_TO(200, SW_FILLED_TO(100))},

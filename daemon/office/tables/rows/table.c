@@ -232,6 +232,8 @@ static bool convert(struct table_sheet *t)
         table_convert_resident(t);
     else if (l->kind == SW_LAYOUT_STAFF)
         table_convert_staff(t);
+    else if (l->kind == SW_LAYOUT_ROSTER)
+        return table_convert_shift(t);
     else
         return table_convert_event(t);
     return true;

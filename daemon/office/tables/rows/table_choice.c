@@ -365,7 +365,8 @@ static enum sw_code survey(struct table_sheet *t, struct sw_err *err)
     static void (*const survey_row[])(struct table_sheet *) = {
         [SW_LAYOUT_EVENTS] = table_survey_event,
         [SW_LAYOUT_RESIDENTS] = table_survey_resident,
-        [SW_LAYOUT_STAFF] = table_survey_staff};
+        [SW_LAYOUT_STAFF] = table_survey_staff,
+        [SW_LAYOUT_ROSTER] = table_survey_shift};
     const struct sw_layout *l = t->layout;
     enum sw_code rc = table_rewind(t, err);
 

@@ -25,6 +25,7 @@ static void describe_layout(const struct table_sheet *t, struct sw_buf *out)
                                                      : "|";
     struct sw_str type = l->kind == SW_LAYOUT_RESIDENTS ? sw_str(_("residents"))
                          : l->kind == SW_LAYOUT_STAFF   ? sw_str(_("staff"))
+                         : l->kind == SW_LAYOUT_ROSTER  ? sw_str(_("duty roster"))
                          : l->stream->label.n > 0       ? l->stream->label
                                                         : l->stream->name;
     uint32_t line = t->top[t->head_to - 1].line;
@@ -249,6 +250,10 @@ static const char *personal_key(const struct table_sheet *t, size_t cell)
 
         if (t->cell[i] == cell && f != NULL && f->personal == SW_PERSONAL_TEXT)
             return SW_ROW_DETAIL_KEY;
+        if (t->cell[i] == cell && t->layout->kind == SW_LAYOUT_ROSTER &&
+            (i == t->layout->roster.column[SW_DUTY_CADRES] ||
+             i == t->layout->roster.column[SW_DUTY_LEADERS]))
+            return SW_NAME_KEY;
         if (t->cell[i] == cell && t->layout->kind == SW_LAYOUT_STAFF &&
             (i == t->layout->staff_column[SW_STAFF_NAME] ||
              i == t->layout->staff_column[SW_STAFF_HEAD]))

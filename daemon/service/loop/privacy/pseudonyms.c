@@ -187,6 +187,7 @@ static void find_fields(struct scan *s)
         add_fields(s, SW_STR("registry.cadre"), &listed, 1);
         add_fields(s, SW_STR("registry.team"), &listed, 1);
         add_fields(s, SW_STR("registry.assignment"), &listed, 1);
+        add_fields(s, SW_STR("registry.shift"), &listed, 1);
         add_fields(s, SW_STR("registry.household"), schema->household_fields,
                    schema->n_household_fields);
         add_fields(s, SW_STR("registry.person"), schema->person_fields, schema->n_person_fields);

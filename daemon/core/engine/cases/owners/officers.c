@@ -1,5 +1,10 @@
-/* officers.c - the people whom a step of a red alert's ladder calls. */
+/* officers.c - the people whom a step of a red alert's ladder calls, and who of them is on duty. */
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/notify/notify.h"
+#include "core/model/register/roster.h"
+
+/* How long after a shift its people may still finish what they were called for. */
+#define AFTER_DUTY (SW_SECOND * 60 * 60 * 24)
 
 void sw_people_add(const struct sw_engine *e, struct sw_people *p, uint32_t cadre)
 {
@@ -36,16 +41,69 @@ struct sw_people sw_people_in_charge(const struct sw_engine *e, const struct sw_
     return p;
 }
 
+static void add_crew(const struct sw_engine *e, struct sw_people *p, uint32_t area, sw_time at)
+{
+    const struct sw_crew crew = sw_watch_at(&e->registry, area, at).crew;
+
+    for (uint32_t i = 0; i < crew.n; i++)
+        sw_people_add(e, p, sw_stands_in_on(e, crew.cadre[i], sw_local_day(e, at)));
+}
+
 struct sw_people sw_officers_to_try(const struct sw_engine *e, uint32_t subject,
                                     enum sw_subject_kind level, sw_time at)
 {
     const struct sw_routing *r = &e->rules->routing;
     struct sw_people p = {.n = 0};
 
-    (void)at;
+    for (uint32_t a = sw_place_of(e, subject); a != SW_NONE; a = e->registry.area[a].parent) {
+        if ((e->registry.area[a].parent == SW_NONE) == (level == OF_COUNTY))
+            add_crew(e, &p, a, at);
+    }
     for (uint8_t role = 0; role < (uint8_t)r->n_roles; role++) {
         if (r->role[role].of == level && sw_role_is_default(r, &r->role[role]))
             add_holders(e, &p, subject, role);
     }
     return p;
+}
+
+/* ---- the rights of duty ------------------------------------------------------------------- */
+
+/* Checks whether the cadre has been on duty for the area at some time from `since` until now. */
+static bool has_served(const struct sw_engine *e, uint32_t area, uint32_t cadre, sw_time since)
+{
+    for (sw_time at = since; at <= e->now && e->registry.area[area].shift != SW_NONE;) {
+        const struct sw_watch w = sw_watch_at(&e->registry, area, at);
+        const sw_day last = sw_local_day(e, w.until <= e->now ? w.until - 1 : e->now);
+
+        for (sw_day day = sw_local_day(e, at); day <= last; day++) {
+            for (uint32_t i = 0; i < w.crew.n; i++) {
+                if (sw_stands_in_on(e, w.crew.cadre[i], day) == cadre)
+                    return true;
+            }
+        }
+        at = w.until;
+    }
+    return false;
+}
+
+bool sw_is_lately_on_duty(const struct sw_engine *e, uint32_t area, uint32_t cadre)
+{
+    return has_served(e, area, cadre, e->now - AFTER_DUTY);
+}
+
+bool sw_is_called_on_duty(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
+{
+    const sw_time since =
+        c->ladder.raised > e->now - AFTER_DUTY ? c->ladder.raised : e->now - AFTER_DUTY;
+    uint32_t notice = c->ladder.raised == 0 || cadre == SW_NONE ? SW_NONE : c->notices;
+
+    while (notice != SW_NONE && sw_notice_get(e, notice)->to != cadre)
+        notice = sw_notice_get(e, notice)->next;
+    if (notice == SW_NONE)
+        return false;
+    for (uint32_t a = sw_place_of(e, c->subject); a != SW_NONE; a = e->registry.area[a].parent) {
+        if (has_served(e, a, cadre, since))
+            return true;
+    }
+    return false;
 }

@@ -87,16 +87,21 @@ bool sw_search_next(const struct sw_engine *e, struct sw_search *s)
     return false;
 }
 
-uint32_t sw_stands_in(const struct sw_engine *e, uint32_t cadre)
+uint32_t sw_stands_in_on(const struct sw_engine *e, uint32_t cadre, sw_day day)
 {
     for (int n = 0; n < STAND_INS_MAX && cadre != SW_NONE; n++) {
-        const struct sw_absence *away = sw_cadre_absence(&e->registry, cadre, e->today);
+        const struct sw_absence *away = sw_cadre_absence(&e->registry, cadre, day);
 
         if (away == NULL)
             return cadre;
         cadre = away->stand_in;
     }
     return SW_NONE;
+}
+
+uint32_t sw_stands_in(const struct sw_engine *e, uint32_t cadre)
+{
+    return sw_stands_in_on(e, cadre, e->today);
 }
 
 bool sw_is_same_person(const struct sw_engine *e, uint32_t a, uint32_t b)
@@ -258,6 +263,9 @@ uint8_t sw_case_roles(const struct sw_engine *e, uint32_t index, uint32_t cadre)
         if (sw_works_as(e, c->subject, role, cadre))
             roles |= workflow_role_of(e, c, role);
     }
+    /* Duty lets a person answer as a cadre does. Rulings and approvals stay with the posts. */
+    if ((roles & ~SW_IS_INFORMANT) == 0 && sw_is_called_on_duty(e, c, cadre))
+        roles |= SW_IS(ROLE_CADRE);
     return roles;
 }
 
@@ -273,7 +281,7 @@ bool sw_has_charge(const struct sw_engine *e, const struct sw_case *c, uint32_t 
         if (sw_works_as(e, c->subject, (uint8_t)role, cadre))
             return true;
     }
-    return false;
+    return sw_is_called_on_duty(e, c, cadre);
 }
 
 bool sw_is_leader(const struct sw_engine *e, uint32_t cadre, uint32_t area)

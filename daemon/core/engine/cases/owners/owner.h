@@ -50,6 +50,8 @@ bool sw_search_next(const struct sw_engine *e, struct sw_search *s);
 /* Returns the person who does this cadre's work today: the cadre, or a stand-in during an absence.
  * Returns SW_NONE if the cadre is absent and no stand-in is available. */
 uint32_t sw_stands_in(const struct sw_engine *e, uint32_t cadre);
+/* Does the same for any day. */
+uint32_t sw_stands_in_on(const struct sw_engine *e, uint32_t cadre, sw_day day);
 /* Checks whether the cadre holds this role for the subject, or stands in for a person who does. */
 bool sw_works_as(const struct sw_engine *e, uint32_t subject, uint8_t role, uint32_t cadre);
 /* Checks whether the team has general responsibility for the area, such as a village's work team,
@@ -83,9 +85,15 @@ bool sw_people_have(const struct sw_engine *e, const struct sw_people *p, uint32
  * leader, or their stand-ins. */
 struct sw_people sw_people_in_charge(const struct sw_engine *e, const struct sw_case *c);
 /* Returns the people to try for a subject at the instant `at`, in order. `level` is OF_TOWNSHIP or
- * OF_COUNTY. A person on leave is replaced by the stand-in. */
+ * OF_COUNTY. Those on duty come first, and then the holders of its posts. A person on leave is
+ * replaced by the stand-in. */
 struct sw_people sw_officers_to_try(const struct sw_engine *e, uint32_t subject,
                                     enum sw_subject_kind level, sw_time at);
+/* Checks whether the cadre is on duty for the area, or has been in the last 24 hours. */
+bool sw_is_lately_on_duty(const struct sw_engine *e, uint32_t area, uint32_t cadre);
+/* Checks whether the cadre has been told of the case, and has lately been on duty for its township
+ * or county during its red alert. */
+bool sw_is_called_on_duty(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre);
 
 /* ---- route.c ------------------------------------------------------------------------------ */
 

@@ -16,7 +16,8 @@
 static struct sw_text_entry entry_of(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    const bool is_above = sw_is_above_village(sw_case_roles(e, index, cadre));
+    const bool is_above =
+        sw_is_above_village(sw_case_roles(e, index, cadre)) || sw_is_called_on_duty(e, c, cadre);
     const bool visits = !is_above || c->acting == SW_NONE || sw_is_same_person(e, cadre, c->acting);
     struct sw_text_entry entry =
         sw_case_entry(e, index, PHRASE("%.*s预警", SW_STR_ARG(e->rules->level[c->level].label)),

@@ -43,7 +43,7 @@ static const char *const entity_labels[SW_ENTITIES] = {
     [SW_EAREA] = N_("areas"),       [SW_EHOUSEHOLD] = N_("households"),
     [SW_EPERSON] = N_("persons"),   [SW_ECADRE] = N_("cadres"),
     [SW_ETEAM] = N_("teams"),       [SW_EASSIGNMENT] = N_("assignments"),
-    [SW_EABSENCE] = N_("absences"),
+    [SW_EABSENCE] = N_("absences"), [SW_ESHIFT] = N_("shifts"),
 };
 
 /* ---- reasons to ask ----------------------------------------------------------------------- */
@@ -251,8 +251,9 @@ void sw_findings_illustrate(const struct sw_findings *f, struct sw_buf *out)
             describe_examples(f, i, k, out);
     }
     for (enum sw_entity i = 0; i < SW_ENTITIES; i++) {
-        /* In a first import everything is added, and examples of that would say nothing. */
-        const bool is_first = f->count[i][FINDING_ADDED] == f->rows[i];
+        /* In a first import everything is added, and examples of that would say nothing. Those of a
+         * duty roster show how its places, hours and names were understood. */
+        const bool is_first = f->count[i][FINDING_ADDED] == f->rows[i] && f->rows[SW_ESHIFT] == 0;
 
         for (enum sw_finding k = is_first ? FINDING_CHANGED : FINDING_ADDED; k < FIRST_SIDE_EFFECT;
              k++)

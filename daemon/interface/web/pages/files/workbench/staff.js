@@ -13,6 +13,7 @@ import {
   pageArgs,
   table,
 } from './components.js';
+import { Duty } from './duty.js';
 import { ownerName, placeName } from './format.js';
 import { UnusedGateways } from './todo.js';
 
@@ -329,7 +330,7 @@ function Posts({ area }) {
  * Lists everybody with their posts or, if an area is chosen, its posts with their holders.
  * @param {PageProps} props
  */
-export function Staff({ at, go, places }) {
+export function Staff({ at, go, map, places }) {
   const [opened, setOpened] = useState(/** @type {OpenedForm | undefined} */ (undefined));
   // The outcome of the last form must not be read as that of the next.
   /** @param {OpenedForm} form */
@@ -368,6 +369,7 @@ export function Staff({ at, go, places }) {
           : html`${!at.text && html`<${Vacancies} />`}<${People} ...${{ at, go, open }} />`
       }
     <//>
+    ${!at.text && html`<${Duty} key=${at.area} area=${at.area} map=${map} />`}
   `;
 }
 
