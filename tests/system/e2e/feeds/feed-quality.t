@@ -101,7 +101,7 @@ cases=$(db 'select count(*) from cases')
     list 教育局 edu.listed 9 1 person/P3 '{"stage":"senior"}'
     list 住建局 house.listed 9 1 household/H100421 '{"grade":"D"}'
 } | own
-is "$(db 'select count(*) from cases')" "$cases" "lists alert nobody"
+is "$(db 'select count(*) from cases')" $((cases + 1)) "of these lists only the unsafe house alerts"
 { # a single row of a later year does not belong to that list
     list 医保局 insured.status 400 1 person/P1 '{"status":"suspended"}'
     event later insured.status person/P1 '{"status":"unpaid"}'
