@@ -1,6 +1,7 @@
 #!/bin/bash
 # provider-limits.t - a lost response repeats no text, and an account at its cap holds no red alert
-# in silence. Neither does a gateway whose reports have stopped.
+# in silence. Neither does a gateway whose reports have stopped. Texts that have waited wake nobody,
+# and untrue reminders stay behind.
 . "$(dirname "$0")/../lib.sh"
 . "$top/tests/system/e2e/vendors.sh"
 start_vendors
@@ -59,4 +60,24 @@ becomes down "after three hours the gateway is out of order, in spite of a resta
 mv "$work/unused" "$work/setup"
 collapse H76
 becomes works "until a report comes" state
+
+pass_until() { clock_at "$1" && sleep 1.2; }
+statuses() { db "select distinct coalesce(status, 'waiting') from message where $1"; }
+becomes 0 "all has gone" waiting
+touch "$work/capped"
+pass_until "2026-11-23 20:00"
+shouwang household assign C2 --household H76 >/dev/null 2>&1
+becomes waiting "a cadre is to hear that a family is no longer theirs" statuses "kind = 'witness'"
+pass_until "2026-11-23 22:00"
+wait_for in_time prints waiting statuses "kind = 'remind'"
+pass_until "2026-11-25 03:00"
+: >"$work/got"
+rm "$work/capped"
+shouwang rules reload >/dev/null 2>&1
+becomes superseded "reminders that the outage has overtaken are dropped" statuses "id = (select min(id) from message where kind = 'remind')"
+is "$(grep -c 还剩 "$work/got")" 0 "none says that time is left"
+is "$(statuses "kind = 'witness'")" waiting "the cadre is not woken"
+pass_until "2026-11-25 07:05"
+shouwang rules reload >/dev/null 2>&1
+becomes delivered "but hears in the morning" statuses "kind = 'witness'"
 done_testing
