@@ -1475,7 +1475,10 @@ static void change_gateway(struct generator *g)
 {
     static const char *const modes[] = {"delivers", "delivers", "delivers", "lossy",
                                         "fails",    "silent",   "voice",    "voiceless"};
+    const struct sent *newest = g->play->n_sent == 0 ? NULL : &g->play->sent[g->play->n_sent - 1];
 
+    if (newest != NULL && newest->to[0] != '\0' && below(g, 2) == 0)
+        emit(g, "delivery %s held\n", newest->to); /* it has waited at a provider's limit */
     emit(g, "gateway %s\n", PICK(g, modes));
 }
 

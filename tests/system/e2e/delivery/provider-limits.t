@@ -63,13 +63,15 @@ becomes works "until a report comes" state
 
 pass_until() { clock_at "$1" && sleep 1.2; }
 statuses() { db "select distinct coalesce(status, 'waiting') from message where $1"; }
-becomes 0 "all has gone" waiting
+curl -fs "$base/reply?vendor=aliyun&from=13800138001&text=收到" >/dev/null
+wait_for has_got 已记下 1
+becomes 0 "the cadre acknowledges, which leaves the reminders" waiting
 touch "$work/capped"
 pass_until "2026-11-23 20:00"
 shouwang household assign C2 --household H76 >/dev/null 2>&1
 becomes waiting "a cadre is to hear that a family is no longer theirs" statuses "kind = 'witness'"
 pass_until "2026-11-23 22:00"
-wait_for in_time prints waiting statuses "kind = 'remind'"
+becomes waiting "and that hours are left for the others" statuses "kind = 'remind'"
 pass_until "2026-11-25 03:00"
 : >"$work/got"
 rm "$work/capped"

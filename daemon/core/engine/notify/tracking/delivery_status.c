@@ -104,13 +104,15 @@ static bool is_new(const struct sw_engine *e, const struct report *r)
 
 struct sw_people sw_untold_people(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_people all = sw_people_in_charge(e, sw_case_at(e, index));
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_people all = sw_people_in_charge(e, c);
     struct sw_people untold = {.n = 0};
 
     for (size_t i = 0; i < all.n; i++) {
         const struct sw_notice *n = sw_notice_of(e, all.at[i], index);
 
-        if (n != NULL && n->sent.news != 0 && !sw_notice_has_left(e, n))
+        if (n != NULL && n->sent.news != 0 && !sw_notice_has_left(e, n) &&
+            !(c->ladder.acknowledged != 0 && c->ladder.acknowledged_by == all.at[i]))
             sw_people_add(e, &untold, all.at[i]);
     }
     return untold;
