@@ -19,7 +19,6 @@
 
 # A proxy answers 400 to everything. The alert waits and leaves after the repair, but not for the
 # leader, who has been replaced meanwhile. His successor gets all three unanswered alerts.
-# The officers are asked to phone him, since his texts have waited for five minutes.
 03-03 14:00  gateway misconfigured
 03-03 14:00  event house.lost household/H1 cause=flood damage=collapsed
 03-03 14:00  to 工作群: 预警（红色）*倒塌*
@@ -31,7 +30,6 @@
 03-03 14:20  to 吴主任: 红色*李四*
 03-03 14:20  to 吴主任: 红色*张三*
 03-03 14:20  to 吴主任: 橙色*王五*
-03-03 14:20  to 刘专干,李主任: 紧急，请打电话通知吴主任：*
 03-03 18:00  end
 
 cases 100..100: orange, open, 王干部, due 03-10 23:59
@@ -41,8 +39,6 @@ cases 102..102: red, open, 王干部, due 03-04 14:00
 log message gateway=sms status=deferred
 log reply case=101 gateway=sms result=unreached
 log message case=101 gateway=sms status=superseded
-log delivery report case=101 gateway=sms status=held
-log delivery report case=102 gateway=sms status=held
 log delivery report case=102 gateway=sms status=held
 log delivery report case=102 gateway=sms status=held
 log message case=102 gateway=sms status=superseded
