@@ -622,7 +622,7 @@ static void check_reply(const struct view *v, const struct case_memory *m, const
 static void check_rows(const struct view *v)
 {
     const struct play *p = v->play;
-    size_t counted = p->rows[SW_ACK_STORED] + p->rows[SW_ACK_REPEATED];
+    size_t counted = p->rows[SW_ACK_STORED] + p->rows[SW_ACK_REPEATED] + p->skipped_rows;
     size_t rows = 0;
 
     if (!starts(v->line, "table "))
