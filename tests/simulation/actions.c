@@ -294,13 +294,29 @@ static void emit_pairing(struct generator *g, unsigned household, unsigned id)
          sw_date_format(first + 4, until));
 }
 
+/* Emits a shift of the county or a township, which may have begun, and may have nobody. */
+static void emit_shift(struct generator *g, unsigned id)
+{
+    static const char *const areas[] = {"610999000000", "610999101000", "610999102000"};
+    const sw_day first = engine(g)->today - 1 + (sw_day)below(g, 3);
+    char from[SW_DATE_SIZE], until[SW_DATE_SIZE];
+
+    emit(g, "event registry.shift shift/D%u area=%s from=%sT18:00 until=%sT08:00", id % 8,
+         PICK(g, areas), sw_date_format(first, from),
+         sw_date_format(first + 1 + (sw_day)below(g, 20), until));
+    if (!one_in(g, 5))
+        emit(g, " cadres=%s", PICK(g, staff));
+    if (one_in(g, 2))
+        emit(g, " leaders=%s", PICK(g, staff));
+}
+
 static void change_staff(struct generator *g)
 {
     unsigned h = any_household(g);
     unsigned who = below(g, SW_COUNTOF(staff) - 2); /* the county always has supervisors */
     unsigned id = ++g->additions;
 
-    switch (below(g, 5)) {
+    switch (below(g, 6)) {
     case 0:
         emit(g, "event registry.assignment assignment/A%u household=H%u cadre=C%u", h, h,
              1 + below(g, CADRES));
@@ -321,6 +337,7 @@ static void change_staff(struct generator *g)
         emit(g, "event registry.team team/TL%u name=工作队 leader=%s", 1 + h % VILLAGES,
              staff[below(g, 7)]);
         break;
+    case 4: emit_shift(g, id); break;
     default:
         emit(g, "event registry.absence absence/B%u cadre=%s", id, staff[who]);
         emit_date(g, "from", 0);
