@@ -64,7 +64,8 @@ becomes works "until a report comes" state
 pass_until() { clock_at "$1" && sleep 1.2; }
 statuses() { db "select distinct coalesce(status, 'waiting') from message where $1"; }
 curl -fs "$base/reply?vendor=aliyun&from=13800138001&text=收到" >/dev/null
-wait_for has_got 已记下 1
+is_acknowledged() { ! shouwang case show 100 | grep -q ^UNACKNOWLEDGED; }
+wait_for is_acknowledged
 becomes 0 "the cadre acknowledges, which leaves the reminders" waiting
 touch "$work/capped"
 pass_until "2026-11-23 20:00"
