@@ -759,12 +759,12 @@ static int64_t remembered_case(struct generator *g, const char *phone)
 
 static void reply(struct generator *g)
 {
-    static const char *const answers[] = {"1",          "1",        "1",        "2",
-                                          "3",          "3",        "32",       "31",
-                                          "4",          "0",        "9",        "7",
-                                          "7",          "是",       "收到",     "5 临时救助",
-                                          "6 已经好转", "8 不同意", "呃",       "1 可能要办低保",
-                                          "2 送了米",   "3 个病人", "7 再看看", "家里没人", "已转移"};
+    static const char *const answers[] = {
+        "1",          "1",          "1",        "2",        "3",
+        "3",          "32",         "31",       "4",        "0",
+        "9",          "7",          "7",        "是",       "收到",
+        "5 临时救助", "6 已经好转", "8 不同意", "呃",       "1 可能要办低保",
+        "2 送了米",   "3 个病人",   "7 再看看", "家里没人", "已转移"};
     const struct sent *s = recent_message(g);
     const char *answer = PICK(g, answers);
     const int64_t meant = s == NULL ? 0 : remembered_case(g, s->to);

@@ -64,6 +64,29 @@ static bool has_followed_level(const struct sw_case *c, const struct serious_cas
     return false;
 }
 
+/* Checks whether the family had been moved, and its case has ended without a level. */
+static bool has_ended_evacuated(const struct sw_engine *e, const struct serious_case *was)
+{
+    const uint32_t index = sw_case_find(e, was->number);
+
+    return index != SW_NONE && sw_case_at(e, index)->level == 0 && was->is_evacuated;
+}
+
+/* Checks whether an evacuation's warning has gone since its red visit was raised. */
+static bool has_lost_warning(const struct sw_engine *e, const struct sw_case *c,
+                             const struct serious_case *was)
+{
+    const sw_time raised = was->duty[DUTY_RED].raised;
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
+
+    for (size_t i = 0; i < n && raised != 0; i++) {
+        if (e->rules->rule[hits[i].rule].evacuates && hits[i].since >= sw_local_day(e, raised))
+            return !sw_hit_counts(&hits[i]) && (was->is_evacuated || c->duty[DUTY_RED].raised != 0);
+    }
+    return false;
+}
+
 static void check_case(struct checker *checker, const struct sw_engine *e,
                        const struct serious_case *was)
 {
@@ -71,7 +94,8 @@ static void check_case(struct checker *checker, const struct sw_engine *e,
 
     checker->applied[INV_SERIOUS_STAYS] += c == NULL || c->level < was->level;
     if (c == NULL) {
-        violated(checker, INV_SERIOUS_STAYS, "case %u has ended", was->number);
+        if (!exempt(checker, EX_WARNING_OVER, has_ended_evacuated(e, was)))
+            violated(checker, INV_SERIOUS_STAYS, "case %u has ended", was->number);
         return;
     }
     for (enum sw_duty_kind kind = DUTY_ORANGE; kind < DUTY_KINDS && !was->is_paused; kind++) {
@@ -80,7 +104,8 @@ static void check_case(struct checker *checker, const struct sw_engine *e,
 
         /* A visit whose alert has yet to leave may still be held. */
         if (before != 0 && !has_followed_level(c, was, kind) &&
-            (now == 0 ? sw_owed_visit_level(c) < was->duty[kind].level : now > before))
+            (now == 0 ? sw_owed_visit_level(c) < was->duty[kind].level : now > before) &&
+            !exempt(checker, EX_WARNING_OVER, has_lost_warning(e, c, was)))
             violated(checker, INV_SERIOUS_STAYS,
                      "the visit of case %u is due at %lld instead of %lld", was->number,
                      (long long)(now / SW_SECOND), (long long)(before / SW_SECOND));
@@ -116,7 +141,8 @@ void check_serious_cases(struct checker *checker, const struct sw_engine *e, con
         *s = (struct serious_case){.subject = c->subject,
                                    .number = c->number,
                                    .level = c->level,
-                                   .is_paused = c->clock.paused != 0};
+                                   .is_paused = c->clock.paused != 0,
+                                   .is_evacuated = c->is_evacuated};
         memcpy(s->duty, c->duty, sizeof(s->duty));
         snprintf(s->household, sizeof(s->household), "%.*s", SW_STR_ARG(subject_id(e, c->subject)));
     }

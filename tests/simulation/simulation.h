@@ -249,7 +249,7 @@ struct serious_case {
     uint32_t subject, number;
     struct sw_duty duty[DUTY_KINDS];
     uint8_t level;
-    bool is_paused;
+    bool is_paused, is_evacuated;
 };
 
 struct serious_cases {

@@ -494,6 +494,10 @@ bool sw_step_keep_deadline(struct sw_engine *e, uint32_t index, const struct sw_
             is_shorter |=
                 put_if_earlier(e, index, DUTY_STEP, running(e, before, before->duty[kind]));
     }
+    if (is_shorter && before->clock.late && c->due <= e->now) {
+        sw_case_edit(e, index)->clock.late = true;
+        sw_clock_update(e, index);
+    }
     return is_shorter;
 }
 

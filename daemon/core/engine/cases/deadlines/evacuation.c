@@ -124,7 +124,8 @@ void sw_evacuation_follow(struct sw_engine *e, uint32_t index)
         return;
     if (was_moved)
         sw_case_edit(e, index)->is_evacuated = false;
-    if (!owes_warned_visit(e, c))
+    /* A merge may only seem to take the family away from its hazard. */
+    if (!owes_warned_visit(e, c) || sw_change_of(e, index)->has_merged)
         return;
     sw_red_visit_ease(e, index, 0);
     if (was_moved)
