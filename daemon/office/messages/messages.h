@@ -33,9 +33,11 @@ struct sw_str sw_alert_delay(const struct sw_engine *e, uint32_t index);
 bool sw_notifications_put(const struct sw_result *out, int64_t number,
                           const struct sw_step_row *steps);
 
-/* Writes the fields of sw_import_notifications_type for the file with this keyed import id. Scans
- * all cases, the recent messages and the recently imported rows. */
-void sw_import_notifications_put(const struct sw_result *out, uint64_t import);
+/* Writes the fields of sw_import_notifications_type for the file with this keyed import id, whose
+ * upload took from `began` to `ended`. Scans all cases, the recent messages and the recently
+ * imported rows. */
+void sw_import_notifications_put(const struct sw_result *out, uint64_t import, sw_time began,
+                                 sw_time ended);
 
 /* ---- gateways -------------------------------------------------------------------------------- */
 

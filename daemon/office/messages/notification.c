@@ -413,10 +413,11 @@ static void put_totals(const struct sw_result *out, const struct summary *s)
 const struct sw_result_type sw_import_notifications_type = {"ImportNotifications",
                                                             SW_FIELDS(SUMMARY)};
 
-void sw_import_notifications_put(const struct sw_result *out, uint64_t import)
+void sw_import_notifications_put(const struct sw_result *out, uint64_t import, sw_time began,
+                                 sw_time ended)
 {
     struct sw_engine *e = out->engine;
-    const struct sw_import_subjects file = sw_import_subjects_of(e, import);
+    const struct sw_import_subjects file = sw_import_subjects_of(e, import, began, ended);
     struct summary s = {.e = e,
                         .since = file.at,
                         .release = release_times(e),

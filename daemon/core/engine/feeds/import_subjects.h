@@ -16,13 +16,16 @@ struct sw_import_times {
 
 struct sw_import_subjects {
     sw_time at;                   /* when the file was imported */
+    sw_time until;                /* by when it has been evaluated */
     struct sw_import_times own;   /* of the file itself */
     struct sw_import_times later; /* of the files after it */
 };
 
 /* Finds the subjects of the new rows of the file with this keyed import id. A file that is unknown
- * or retracted has none. Scans the rows of all recent imports. */
-struct sw_import_subjects sw_import_subjects_of(struct sw_engine *e, uint64_t id);
+ * or retracted has none. Scans the rows of all recent imports. The upload took from `began` to
+ * `ended`; if it has added to an earlier import of its file, its own time counts. */
+struct sw_import_subjects sw_import_subjects_of(struct sw_engine *e, uint64_t id, sw_time began,
+                                                sw_time ended);
 /* Finds the subjects that the retraction of this file has changed. The file must be retracted. */
 struct sw_import_times sw_retracted_subjects_of(struct sw_engine *e, uint64_t id);
 

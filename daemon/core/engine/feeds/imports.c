@@ -254,15 +254,22 @@ static struct sw_import_times times_of(struct sw_engine *e, uint32_t from, uint3
     return times;
 }
 
-struct sw_import_subjects sw_import_subjects_of(struct sw_engine *e, uint64_t id)
+struct sw_import_subjects sw_import_subjects_of(struct sw_engine *e, uint64_t id, sw_time began,
+                                                sw_time ended)
 {
     const struct sw_imports *m = &e->feeds->imports;
     const uint32_t index = find(m, id);
     const uint32_t next = index == SW_NONE ? SW_NONE : index + 1;
+    const sw_time first = index == SW_NONE ? e->now : m->file.at[index].at;
+    const bool is_again = first < began;
+    uint32_t later = next;
 
-    return (struct sw_import_subjects){.at = index == SW_NONE ? e->now : m->file.at[index].at,
+    while (is_again && later < m->file.n && m->file.at[later].at < ended)
+        later++;
+    return (struct sw_import_subjects){.at = is_again ? began : first,
+                                       .until = (is_again ? ended : first) + EVALUATED_WITHIN,
                                        .own = times_of(e, index, next, false),
-                                       .later = times_of(e, next, m->file.n, false)};
+                                       .later = times_of(e, later, m->file.n, false)};
 }
 
 struct sw_import_times sw_retracted_subjects_of(struct sw_engine *e, uint64_t id)
@@ -310,7 +317,7 @@ sw_time sw_import_reached_at(const struct sw_engine *e, const struct sw_import_t
 bool sw_import_raised(const struct sw_engine *e, const struct sw_import_subjects *file,
                       uint32_t subject, sw_time at)
 {
-    sw_time until = file->at + EVALUATED_WITHIN;
+    sw_time until = file->until;
 
     if (at < file->at || sw_import_reached_at(e, &file->own, subject) == 0)
         return false;

@@ -63,7 +63,7 @@ enum claim {
     EARLIER_VERSION,
     SAME_PERSON,
     OTHER_BILL, /* the same person's, which counts, with another day and another amount */
-    ENDED_BILL, /* the same person's, which a reversal may have ended before */
+    ENDED_BILL, /* the same person's, which this reversal may have ended, or which is awaited */
     SAME_AMOUNT,
     SAME_DAY,
     SAME_CONTENT
@@ -127,10 +127,18 @@ static bool states_amount(const struct row *r, int64_t stored)
     return sw_event_amount(&net.ev, &fen) && fen == stored;
 }
 
+/* Returns the day of the bill that the row is or reverses, or 0 if its table does not have that. */
+static sw_day bill_day_of(const struct row *r)
+{
+    return r->ev.has_data || sw_json_is_true(r->env.whole, SW_ROW_VOID)
+               ? r->ev.day
+               : (sw_day)sw_json_int(r->env.whole, SW_ROW_BILL_DAY);
+}
+
 /* Returns the claim of a current version that is about the row's own person. */
 static enum claim own_claim_of(const struct row *r)
 {
-    const bool is_void = sw_json_is_true(r->env.whole, SW_ROW_VOID);
+    const sw_day day = bill_day_of(r);
     struct sw_event old;
     int64_t fen, stored;
 
@@ -138,8 +146,9 @@ static enum claim own_claim_of(const struct row *r)
         return SAME_DAY;
     if (r->current.state != SW_RECORD_LIVE ||
         !sw_version_read(r->e, &r->current, r->ev.stream, r->arena, &old))
-        return r->ev.has_data ? SAME_PERSON : ENDED_BILL;
-    if ((r->ev.has_data || is_void) && old.day == r->ev.day)
+        return r->ev.has_data && r->current.state != SW_RECORD_REVERSED_AHEAD ? SAME_PERSON
+                                                                              : ENDED_BILL;
+    if (old.day == day)
         return SAME_DAY;
     if (!sw_event_amount(&old, &stored) || r->is_subscribed)
         return SAME_PERSON;
@@ -147,7 +156,7 @@ static enum claim own_claim_of(const struct row *r)
         return SAME_AMOUNT;
     if (r->ev.has_data)
         return sw_event_amount(&r->ev, &fen) ? OTHER_BILL : SAME_PERSON;
-    return is_void && sw_row_stated_amount(r, &fen) ? OTHER_BILL : SAME_PERSON;
+    return day != 0 && sw_row_stated_amount(r, &fen) ? OTHER_BILL : SAME_PERSON;
 }
 
 static enum claim claim_of(const struct row *r)

@@ -7,6 +7,8 @@
 
 /* Of a refund or a void: its amounts without their signs, in fen, as "total=900 self_paid=250". */
 #define SW_ROW_AMOUNTS "rowamounts"
+/* Of a refund whose table has its bill: the day of that bill, as a number. */
+#define SW_ROW_BILL_DAY "rowbillday"
 /* Of a refund: the name of its enum sw_refund_kind. */
 #define SW_ROW_REFUND "refund"
 /* Of a refund: an id that, unlike the event's, does not depend on the other rows of its table. */

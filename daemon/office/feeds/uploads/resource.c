@@ -127,8 +127,8 @@ static bool is_imported(const struct sw_upload_job *job, const char *import, uin
              .description = "What the import will do. A file that is confirmed in advance has "    \
                             "none, unless it changes the register.")                               \
     FIELD_IF(has_examples &&is_imported(job, import, &id), "notified",                             \
-             OBJECT(sw_import_notifications_type), sw_import_notifications_put(out, id), "通知",   \
-             "NOTIFIED")                                                                           \
+             OBJECT(sw_import_notifications_type),                                                 \
+             sw_import_notifications_put(out, id, job->created, job->changed), "通知", "NOTIFIED") \
     FIELD_IF(has_examples, "example_lines", LIST(TEXT),                                            \
              put_lines(out->w, sw_json_text(changes, "examples")), NULL)                           \
     FIELD("refusals", LIST(OBJECT(refusal_type)),                                                  \

@@ -589,11 +589,14 @@ static void put_resettled(const struct row *r, struct sw_jw *w)
 static void put_reversal(const struct row *r, struct sw_jw *w)
 {
     static const char *const kinds[] = SW_REFUND_KIND_NAMES;
+    const sw_day bill_day = table_bill_day(r->t, bill_name(r, r->reverses));
     bool is_valid;
 
     sw_jw_flag(w, SW_NEEDS_ORIGINAL, !table_has_bill(r->t, bill_name(r, r->reverses), &is_valid));
     if (r->refund != SW_REFUND_NONE)
         sw_jw_member(w, SW_ROW_REFUND, sw_str(kinds[r->refund]));
+    if (r->refund != SW_REFUND_NONE && bill_day != 0)
+        sw_jw_member_int(w, SW_ROW_BILL_DAY, bill_day);
     if (r->refund_id[0] != '\0')
         sw_jw_member(w, SW_ROW_REFUND_ID, sw_str(r->refund_id));
     if (r->amounts.n > 0 && (r->is_void || r->refund != SW_REFUND_NONE))

@@ -82,6 +82,11 @@ const char *table_bill_name(struct table_sheet *t, const char *id, uint64_t pers
     return sw_arena_printf(&t->row_arena, "%s/%llx", id, (unsigned long long)person).p;
 }
 
+sw_day table_bill_day(const struct table_sheet *t, const char *name)
+{
+    return key_of(t, name).day;
+}
+
 struct sw_str table_bill_id(struct sw_str name)
 {
     struct sw_str id = name;

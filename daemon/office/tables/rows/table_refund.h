@@ -18,5 +18,7 @@ bool table_is_shared_id(const struct table_sheet *t, const char *id);
 bool table_bill_comes_last(const struct table_sheet *t, const char *id);
 /* Returns the kind of the current row, which is a refund that names no bill. */
 enum sw_refund_kind table_unnamed_refund_kind(const struct table_sheet *t);
+/* Returns the day of the table's bill with this name, or 0 if it has none. */
+sw_day table_bill_day(const struct table_sheet *t, const char *name);
 
 #endif

@@ -60,6 +60,11 @@ shouwang event import 更正.csv --feed 有号 --corrects 2>import.log
 is "$(costs 3) $(questions .review)" "800 " "a table that is declared a correction replaces"
 import D,4,2026-10-06,9000 && import D,4,2026-10-08,-2000 && import D,4,2026-10-07,9000 && import D,4,2026-11-20,2600
 is "$(costs 4)" 9600 "a partial refund stays with its own stay"
+import G,14,2026-10-06,9000 && import G,14,2026-11-10,700 G,14,2026-11-11,-700
+import G,14,2026-11-10,700 G,14,2026-11-11,-700
+is "$(costs 14)" 9000 "a later stay that its table refunds leaves the earlier one"
+import H,11,2026-10-06,2000 && import H,11,2026-11-10,700 H,11,2026-11-11,-300
+is "$(costs 11)" 2400 "also if it is refunded in part"
 
 # ---- refunds in a mapped layout ------------------------------------------------------------------
 import E,5,2026-11-03,33000 E,5,2026-11-04,-33000
@@ -78,11 +83,20 @@ import ,9,11月21日,640 ,10,12月28日,640
 is "$(costs 9 10)" "640 0" "the caption gives the year, but no day in the future"
 
 # ---- a school's roll -----------------------------------------------------------------------------
-printf '%s\n' 身份证号,就读情况 "${idno[11]},在读" "${idno[12]},已辍学" >在校.csv
+printf '%s\n' 身份证号,就读情况 "${idno[13]},在读" "${idno[12]},已辍学" >在校.csv
 shouwang event import 在校.csv --feed 教育局-学籍 2>import.log
-is "$(db "select household from cases where household in ('F11', 'F12')")" F12 "a roll's column of attendance is its status"
+is "$(db "select household from cases where household in ('F13', 'F12')")" F12 "a roll's column of attendance is its status"
 printf '%s\n' 身份证号,辍学日期,辍学原因 "${idno[13]},2026-12-15,厌学" >离校.csv
 shouwang event import --dry-run 离校.csv >preview.log 2>&1
 like "$(shouwang upload preview "$(items upload list | jq .upload | head -1)" --format json | jq -r '.items[] | "\(.consequences[].name) \(.detail)"')" \
     "reported 新增苗13的“疑似辍学”2026-12-15" "a preview names a record that will alert only later"
+
+# ---- one file, read twice ------------------------------------------------------------------------
+notified() { shouwang upload show "$(items upload list | jq .upload | head -1)" --format json | jq .notified.case_count; }
+printf '%s\n' 号码,出院日,自付,门诊号码 "${idno[3]},2026-12-01,52000,${idno[10]}" "${idno[3]},2026-12-02,41000,${idno[9]}" >两栏.csv
+shouwang event import 两栏.csv --feed 无号 2>import.log
+clock_at "2026-12-15 15:00"
+shouwang upload save-layout 门诊 '{"event":"medical.bill","columns":{"subject.idno":"门诊号码","time":"出院日","fields.self_paid":"自付"}}' >>setup.log
+shouwang event import 两栏.csv --feed 门诊 2>import.log
+is "$(notified)" 2 "the second reading reports its own alerts"
 done_testing
