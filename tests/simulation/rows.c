@@ -59,7 +59,7 @@ static unsigned draw(struct trial *t, unsigned n)
 }
 
 /* Changes one row. Files can neither delete a row nor take back a refund, and in them a row
- * with another person is another bill. */
+ * with another person, or with another day and amount, is another bill. */
 static void change(struct trial *t, bool is_subscribed)
 {
     const unsigned row = draw(t, ROWS);
@@ -68,11 +68,13 @@ static void change(struct trial *t, bool is_subscribed)
     switch (draw(t, 9)) {
     case 0: b->standing = is_subscribed ? DELETED : VOIDED; break;
     case 1: b->standing = is_subscribed ? REFUNDED : VOIDED; break;
-    case 2: b->day = 1 + draw(t, 2); break;
+    case 2: b->day = is_subscribed || row % 2 == 1 ? 1 + draw(t, 2) : b->day; break;
     case 3:
     case 4: b->person = is_subscribed ? draw(t, PERSONS + 1) : b->person; break;
     case 5:
-    case 6: b->yuan = 6000 * (1 + draw(t, 3)) + row; break;
+    case 6:
+        b->yuan = is_subscribed || row % 2 == 0 ? 6000 * (1 + draw(t, 3)) + row : b->yuan;
+        break;
     default: b->standing = VALID; break;
     }
 }
