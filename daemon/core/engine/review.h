@@ -158,9 +158,6 @@ bool sw_account_is(const struct sw_engine *e, struct sw_account account, uint32_
 bool sw_counts_as_one(const struct sw_engine *e, uint32_t a, uint32_t b);
 /* Does the same for an account as it was when it acted. */
 bool sw_account_counts_as(const struct sw_engine *e, struct sw_account account, uint32_t cadre);
-/* Checks whether a cadre has one of these permissions in an area, or in the county for SW_NONE. */
-bool sw_has_permission(const struct sw_engine *e, uint32_t cadre, unsigned int permission,
-                       uint32_t area);
 /* Checks whether an SW_AUTHOR is the operator, or the first administrator before go-live. */
 bool sw_is_administrator(const struct sw_engine *e, struct sw_str author);
 /* Returns how many more people have to approve a waiting proposal: 1 or 2. */

@@ -11,40 +11,9 @@ enum { ENDED_KEPT_DAYS = 31, ANSWER_CHARACTERS = 200 };
 
 /* ---- who may decide ----------------------------------------------------------------------- */
 
-static uint32_t nearest_area(const struct sw_engine *e, uint32_t area)
-{
-    const struct sw_registry *r = &e->registry;
-
-    for (uint32_t a = area; a != SW_NONE; a = r->area[a].parent) {
-        if (r->area[a].assignment != SW_NONE)
-            return area;
-    }
-    for (uint32_t a = 0; a < sw_area_count(e); a++) {
-        if (r->area[a].is == a && r->area[a].parent == SW_NONE && r->area[a].assignment != SW_NONE)
-            return a;
-    }
-    return area;
-}
-
 uint32_t sw_review_nearest_area(const struct sw_engine *e, const struct sw_review_item *item)
 {
-    return nearest_area(e, sw_review_area(e, item));
-}
-
-bool sw_has_permission(const struct sw_engine *e, uint32_t cadre, unsigned int permission,
-                       uint32_t area)
-{
-    area = nearest_area(e, area);
-    for (uint8_t role = 0; area != SW_NONE && role < (uint8_t)e->rules->routing.n_roles; role++) {
-        struct sw_search s = sw_search_for(e, AREA_BIT | area, role);
-
-        while ((s.role->permissions & permission) != 0 && sw_search_next(e, &s)) {
-            if (sw_is_same_person(e, cadre, s.cadre) ||
-                sw_is_same_person(e, cadre, sw_stands_in(e, s.cadre)))
-                return true;
-        }
-    }
-    return false;
+    return sw_staffed_area(e, sw_review_area(e, item));
 }
 
 static bool has_permission(const struct sw_engine *e, const struct sw_review_item *item,

@@ -60,7 +60,7 @@ texts_to() { jq -r "select(.to == \"$1\") | .text" "$work/sent.jsonl"; }
 for provider in ${PROVIDERS:-aliyun tencent huawei baidu}; do
     rm -rf "$work/data"
     cp -a "$work/loaded" "$work/data"
-    : >"$work/sent.jsonl" >"$work/refused"
+    truncate -s 0 "$work/sent.jsonl" "$work/refused"
     configure "$provider"
     clock_at "2026-11-21 23:30"
     start_daemon

@@ -10,13 +10,13 @@ clock_at "2026-12-21 10:00"
 start_daemon && shouwang event import --quiet county 2>setup.log || exit 1
 
 files=0
-import() { printf '%s\n' "$@" >"表$((++files)).csv" && shouwang event import "表$files.csv" >import.log 2>&1; }
+import() { ((++files)) && printf '%s\n' "$@" >"表$files.csv" && shouwang event import "表$files.csv" >import.log 2>&1; }
 staff() { import 姓名,手机号,角色,村,结对户编号 "$@"; }
 people() { import 乡镇,村,户编号,姓名,身份证号,与户主关系 "${@/#/大溪镇,石桥村,}"; }
 families() { import 户编号,户主姓名,乡镇,村,家庭人口,年收入 "$@"; }
 listed() { db "select count(*) from rejected where ended = 0"; }
 correct() { shouwang event correct "$(db 'select max(id) from rejected where ended = 0')" "$@" 2>&1; }
-drop_all() { shouwang event drop $(db 'select id from rejected where ended = 0') --reason 不要了 --yes >drop.log 2>&1; }
+drop_all() { mapfile -t open < <(db 'select id from rejected where ended = 0') && shouwang event drop "${open[@]}" --reason 不要了 --yes >drop.log 2>&1; }
 
 # ---- closing -------------------------------------------------------------------------------------
 staff 方明,139001,帮扶责任人,,H100421 方明,139001,帮扶责任人,,H100422 邵兰,13900000502,护林,石桥村, \

@@ -123,7 +123,7 @@ is "$(costs 25) $(cases 25)" "30800 1" "a voided refund is given back, and the b
 shouwang event retract "结算$files.csv" --by 王芳 --reason 报错了 >retract.log 2>&1
 is "$(costs 25)" 1800 "retracting the void deducts it again"
 again $files && restart
-again $files && again $refunded
+again $files && again "$refunded"
 is "$(costs 25)" 30800 "it is given back once, and the older table does not deduct it again"
 import B18,18,05,44000 T18,18,12,-43100,,0 T19,19,12,-43100,,0 B19,19,05,44000 T21,21,12,-43100,,0 T0,20,13,-50,,0
 is "$(costs 18 19 20 21)" "44000 44000 900 44000" "the same holds for a refund that names no bill, in any order"

@@ -1,4 +1,5 @@
-/* officers.c - the people whom a step of a red alert's ladder calls, and who of them is on duty. */
+/* officers.c - the people whom a step of a red alert's ladder calls, and the rights that their
+ * posts and duties give. */
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/notify/notify.h"
 #include "core/model/register/roster.h"
@@ -64,6 +65,39 @@ struct sw_people sw_officers_to_try(const struct sw_engine *e, uint32_t subject,
             add_holders(e, &p, subject, role);
     }
     return p;
+}
+
+/* ---- the rights of posts ------------------------------------------------------------------ */
+
+uint32_t sw_staffed_area(const struct sw_engine *e, uint32_t area)
+{
+    const struct sw_registry *r = &e->registry;
+
+    for (uint32_t a = area; a != SW_NONE; a = r->area[a].parent) {
+        if (r->area[a].assignment != SW_NONE)
+            return area;
+    }
+    for (uint32_t a = 0; a < sw_area_count(e); a++) {
+        if (r->area[a].is == a && r->area[a].parent == SW_NONE && r->area[a].assignment != SW_NONE)
+            return a;
+    }
+    return area;
+}
+
+bool sw_has_permission(const struct sw_engine *e, uint32_t cadre, unsigned int permission,
+                       uint32_t area)
+{
+    area = sw_staffed_area(e, area);
+    for (uint8_t role = 0; area != SW_NONE && role < (uint8_t)e->rules->routing.n_roles; role++) {
+        struct sw_search s = sw_search_for(e, AREA_BIT | area, role);
+
+        while ((s.role->permissions & permission) != 0 && sw_search_next(e, &s)) {
+            if (sw_is_same_person(e, cadre, s.cadre) ||
+                sw_is_same_person(e, cadre, sw_stands_in(e, s.cadre)))
+                return true;
+        }
+    }
+    return false;
 }
 
 /* ---- the rights of duty ------------------------------------------------------------------- */

@@ -89,6 +89,11 @@ struct sw_people sw_people_in_charge(const struct sw_engine *e, const struct sw_
  * replaced by the stand-in. */
 struct sw_people sw_officers_to_try(const struct sw_engine *e, uint32_t subject,
                                     enum sw_subject_kind level, sw_time at);
+/* Returns `area` if it or an area around it has a team, and otherwise a county that has one. */
+uint32_t sw_staffed_area(const struct sw_engine *e, uint32_t area);
+/* Checks whether a cadre has one of these permissions in an area, or in the county for SW_NONE. */
+bool sw_has_permission(const struct sw_engine *e, uint32_t cadre, unsigned int permission,
+                       uint32_t area);
 /* Checks whether the cadre is on duty for the area, or has been in the last 24 hours. */
 bool sw_is_lately_on_duty(const struct sw_engine *e, uint32_t area, uint32_t cadre);
 /* Checks whether the cadre has been told of the case, and has lately been on duty for its township

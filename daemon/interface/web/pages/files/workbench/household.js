@@ -199,7 +199,7 @@ function Cards({ h }) {
           html`
             <${Card}
               title="家庭成员"
-              note=${members.length < h.member_count && `${h.member_count}人里登记了${members.length}人`}
+              note=${members.length < (h.member_count || 0) && `${h.member_count}人里登记了${members.length}人`}
               ><${Members} rows=${members}
             /><//>
           `
