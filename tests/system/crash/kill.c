@@ -347,7 +347,8 @@ static void query(sqlite3 *db, const char *sql, struct sw_buf *out)
             sw_buf_printf(out, "%s%s", i == 0 ? "" : "|", (const char *)sqlite3_column_text(st, i));
         sw_buf_char(out, '\n');
     }
-    sqlite3_finalize(st);
+    if (sqlite3_finalize(st) != SQLITE_OK)
+        note("%s: %s", sql, sqlite3_errmsg(db));
 }
 
 static int64_t query_number(sqlite3 *db, const char *sql)
@@ -368,9 +369,13 @@ static int64_t query_number(sqlite3 *db, const char *sql)
 static const char cases_sql[] =
     "SELECT number, household, area, keyless(place), keyless(name), state, level, outcome, owner, "
     "score, keyless(causes) FROM cases ORDER BY number";
+/* A group's message is JSON, which may be followed by a form (message_form.h) with its mentions. */
 static const char messages_sql[] =
     "SELECT number, kind, gateway, keyless(receiver), keyless(CASE WHEN gateway = 'sms' THEN body "
-    "ELSE json_remove(body, '$.timestamp', '$.data.due') END) FROM message ORDER BY 1, 2, 3, 4, 5";
+    "ELSE json_remove(substr(body, 1, form - 1), '$.timestamp', '$.data.due') || "
+    "substr(body, form) END) "
+    "FROM (SELECT *, instr(body || char(30), char(30)) AS form FROM message) "
+    "ORDER BY 1, 2, 3, 4, 5";
 static const char steps_sql[] = "SELECT number, kind, keyless(actor), keyless(text) FROM step "
                                 /* the timing of delivery reports varies */
                                 "WHERE kind <> 'receipt' ORDER BY number, id";
