@@ -68,7 +68,8 @@ printf 'id,source,type,subject,cause,damage\nrow,test,house.lost,household/U0,fl
 shouwang event import --dry-run "$work/events.csv" >"$work/dry-run.log" 2>&1
 is "$? $(listed)" "0 3" "a dry run reports nothing"
 loan=$(event 'l&' loan.overdue 'household/U&' '{"amount":10}')
-like "$(seq 20001 | sed "s|.*|$loan|" | shouwang event publish - 2>&1)" "1 refused" "other events fill the list"
+hardships=34000 # the space that pending_space.c gives them
+like "$(seq $((hardships + 1)) | sed "s|.*|$loan|" | shouwang event publish - 2>&1)" ", 1 refused" "other events fill the list"
 like "$(publish 2>&1)" "1 stored" "a collapse is stored all the same"
 becomes 1 "and texted" texts "有1件事%地点不详，新报房屋因灾倒塌，"
 stop_daemon KILL
