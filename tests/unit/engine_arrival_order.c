@@ -8,7 +8,8 @@
  *   - saving and loading the state along the way has changed nothing.
  *
  * In most counties one stream has replacing rows. Its rows carry the time they were stated, and
- * some belong to lists that are closed before or after their rows arrive, complete or not.
+ * some belong to lists that are closed before or after their rows arrive, complete or not. A row
+ * that is silent about a field keeps the value of the newest row that has one.
  *
  * Rules are random expressions over all stream functions. Features that depend on arrival dates by
  * design are left out: `for`, `keep`, `clear`, a level's `hold`, and a hit's start date. Facts with
@@ -381,6 +382,14 @@ static sw_time listed_since(const struct county *c, const struct input *row)
     return newest;
 }
 
+static bool is_newer(const struct county *c, const struct input *a, const struct input *b)
+{
+    sw_time x = stated_of(c, a);
+    sw_time y = stated_of(c, b);
+
+    return x != y ? x > y : time_of(c, a) > time_of(c, b);
+}
+
 /* Checks that a row is current: no newer row has its key, and no newer list omits it. */
 static bool stands(const struct county *c, int i)
 {
@@ -391,19 +400,32 @@ static bool stands(const struct county *c, int i)
         return true;
     for (int k = 0; k < c->n_inputs; k++) {
         const struct input *o = &c->input[k];
-        sw_time x = stated_of(c, o);
-        sw_time y = stated_of(c, t);
 
         if (!same_thing(c, t, o))
             continue;
-        listed |= x >= listed_since(c, t);
-        if (!is_dead(c, k) && (x != y ? x > y : time_of(c, o) > time_of(c, t)))
+        listed |= stated_of(c, o) >= listed_since(c, t);
+        if (!is_dead(c, k) && is_newer(c, o, t))
             return false;
     }
     return listed;
 }
 
-static void add_event(struct world *w, const struct input *t)
+/* Returns a field of a current event as rules read it. */
+static struct val last_word(const struct county *c, const struct input *t, int field)
+{
+    const struct input *last = NULL;
+
+    for (int k = 0; t->stream == c->replacing && k < c->n_inputs; k++) {
+        const struct input *o = &c->input[k];
+
+        if (same_thing(c, t, o) && !is_dead(c, k) && o->field[field].kind != VAL_UNKNOWN &&
+            (last == NULL || is_newer(c, o, last)))
+            last = o;
+    }
+    return (last == NULL ? t : last)->field[field];
+}
+
+static void add_event(const struct county *c, struct world *w, const struct input *t)
 {
     int at = w->n_events++;
 
@@ -411,7 +433,8 @@ static void add_event(struct world *w, const struct input *t)
     for (; at > 0 && w->event[at - 1].day > t->day; at--)
         w->event[at] = w->event[at - 1];
     w->event[at] = (struct event){.stream = t->stream, .day = t->day};
-    memcpy(w->event[at].field, t->field, sizeof(t->field));
+    for (int k = 0; k < FIELDS; k++)
+        w->event[at].field[k] = last_word(c, t, k);
 }
 
 /* Builds the oracle's view of a household. Returns false if it has too many events for the
@@ -438,7 +461,7 @@ static bool make_world(struct county *c, int household)
         } else if (!is_dead(c, i) && stands(c, i)) {
             if (w->n_events == EVENTS_MAX)
                 return false;
-            add_event(w, t);
+            add_event(c, w, t);
         }
     }
     return true;
