@@ -186,6 +186,14 @@ gateways:
       (error, out, said) => error ? bad(Object.assign(error, { out })) : good(out + said)));
   }
 
+  async importConfirmed(path) { // imports a file as a person would who accepts its side effects, and returns its preview
+    const preview = await this.tool('event', 'import', '--dry-run', path);
+    const [, upload] = preview.match(/upload confirm (\d+)/);
+    await this.tool('upload', 'confirm', upload);
+    await until('the import', async () => (await this.tool('upload', 'show', upload, '--format', 'json')).includes('"name":"done"'));
+    return preview;
+  }
+
   publish(...events) { // each event is [type, subject, data, more]
     this.write('events.jsonl', events.map(([type, subject, data, more]) =>
       JSON.stringify({ specversion: '1.0', id: `e${++this.#events}`, source: '测试', type, subject, data, ...more })).join('\n'));

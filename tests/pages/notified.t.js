@@ -18,7 +18,7 @@ county.edit('shouwang.yaml', /$/, `  q1: {profile: standard-webhooks, params: {u
     secrets: {secret: whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw}}\n`);
 county.setClock('2026-11-18T23:00');
 await county.start();
-for (const name of ['国家系统', '干部名单']) await county.tool('event', 'import', `${top}/tests/data/layouts/${name}.csv`);
+for (const name of ['国家系统', '干部名单']) await county.importConfirmed(`${top}/tests/data/layouts/${name}.csv`);
 const json = async (...words) => JSON.parse(await county.tool(...words, '--format', 'json'));
 const village = (await json('staff', 'list', '13900000203')).items[0].posts[0].area.code;
 const clerk = await visit(county, 'county', '/workbench', { width: 1440 });

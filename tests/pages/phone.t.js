@@ -84,7 +84,7 @@ await test('what is undone is not sent', async () => {
   for (const name of ['知道了', '未遇到人', '记下这次走访']) await tap(own, name);
   await own.clock.runFor(3000);
   await sees(own, '县里已收到');
-  assert.equal(county.stepsOf(number, 'cadre'), 'unreached');
+  assert.equal(county.stepsOf(number, 'cadre'), 'heard,unreached');
   await own.context().close();
 });
 
@@ -112,7 +112,7 @@ await test('without network it is kept, offered as a text, and counts once', asy
   await county.start();
   await page.reload();
   await until('nothing is kept', () => page.evaluate(() => localStorage[document.body.dataset.token] === '[]'));
-  assert.equal(county.stepsOf(number, 'cadre'), 'not_true');
+  assert.equal(county.stepsOf(number, 'cadre'), 'heard,not_true');
 });
 
 await test('a refused form comes back with its values', async () => {
@@ -122,7 +122,7 @@ await test('a refused form comes back with its values', async () => {
   assert.equal(county.stateOf(number), 'open');
   for (const name of ['无风险', '记下这次走访', '看下一户']) await tap(page, name);
   await page.waitForURL('/my');
-  assert.equal(county.stepsOf(number, 'cadre'), 'not_true');
+  assert.equal(county.stepsOf(number, 'cadre'), 'heard,not_true');
 });
 
 await test('a form works without script; a second submitter is informed', async () => {

@@ -33,7 +33,7 @@ async function edit(form, fields, button = '保存') {
 
 function importRows(rows) {
   county.write('脱贫人口名单.csv', `乡(镇),行政村,户编号,姓名,证件号码,与户主关系\n${rows.map(row => `大溪镇,石桥村,${row}\n`).join('')}`);
-  return county.tool('event', 'import', `${county.work}/脱贫人口名单.csv`);
+  return county.importConfirmed(`${county.work}/脱贫人口名单.csv`);
 }
 
 await test('an unregistered family applies, and is added, visited and helped', async () => {
