@@ -211,9 +211,7 @@ void sw_clock_update(struct sw_engine *e, uint32_t index)
     c->wake = wake;
 }
 
-/* Takes back the stages of a long overdue duty that now lie far ahead. If holidays change the time
- * allowed, they move by many times as much. */
-static void recount_stages(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind)
+void sw_stages_take_back(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind, sw_time after)
 {
     const struct sw_duty *d = &sw_case_at(e, index)->duty[kind];
     struct period p;
@@ -221,7 +219,7 @@ static void recount_stages(struct sw_engine *e, uint32_t index, enum sw_duty_kin
     if (sw_duty_due(e, d) == SW_TIME_NEVER)
         return;
     p = period_of(e, sw_case_at(e, index), d);
-    while (d->stages_done >= 200 && moment_of(e, &p, d->stages_done) > e->now + NEAR)
+    while (d->stages_done >= 200 && moment_of(e, &p, d->stages_done) > after)
         sw_duty_edit(e, index, kind)->stages_done -= 100;
 }
 
@@ -233,8 +231,9 @@ void sw_clocks_follow_rules(struct sw_engine *e)
         const sw_time due = sw_case_due(e, c);
         char day[SW_DATE_SIZE];
 
+        /* If holidays change the time allowed, late stages move by many times as much. */
         for (enum sw_duty_kind kind = 0; kind < DUTY_KINDS; kind++)
-            recount_stages(e, index, kind);
+            sw_stages_take_back(e, index, kind, e->now + NEAR);
         if (due != c->due)
             sw_step(e, index, STEP_DUE_MOVED, "节假日安排有变，时限改为%s",
                     sw_date_format(sw_local_day(e, due), day));

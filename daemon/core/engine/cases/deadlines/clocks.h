@@ -14,6 +14,10 @@ struct sw_time_left {
 /* Returns the case's level. If the risk is gone, returns the highest level of its visits and its
  * last alert, and at least 1. */
 uint8_t sw_case_level(const struct sw_case *c);
+/* Takes back the stages of a long overdue duty that lie after the instant `after`, now that it is
+ * allowed another time. Call sw_clock_update() next. */
+void sw_stages_take_back(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind,
+                         sw_time after);
 /* Updates the open cases after a change of rules, which may bring other stages or holidays. */
 void sw_clocks_follow_rules(struct sw_engine *e);
 /* Starts the deadline of every open case, or its questions to informants, when backfill ends.

@@ -290,6 +290,17 @@ static void suspend_blocked_step(struct sw_engine *e, uint32_t index)
         sw_step_begin(e, index);
 }
 
+/* Replaces a visit by `d`, which is the same with another time. If it has time left again, its
+ * reminders start afresh. Otherwise they go on from the stage that the new time has reached. */
+static void retime_visit(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind,
+                         struct sw_duty d)
+{
+    d.stages_done = sw_duty_due(e, &d) > e->now ? 0 : sw_case_at(e, index)->duty[kind].stages_done;
+    put(e, index, kind, d);
+    sw_stages_take_back(e, index, kind, e->now);
+    sw_clock_update(e, index);
+}
+
 void sw_visits_follow_level(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -308,10 +319,7 @@ void sw_visits_follow_level(struct sw_engine *e, uint32_t index)
         d.since = old.since;
         d.paused = d.pace == old.pace ? old.paused : 0;
         d.is_announced = old.is_announced;
-        /* Only a visit that has time left again starts its reminders afresh. */
-        d.stages_done = sw_duty_due(e, &d) > e->now ? 0 : old.stages_done;
-        put(e, index, kind, d);
-        sw_clock_update(e, index);
+        retime_visit(e, index, kind, d);
     }
 }
 
@@ -325,11 +333,8 @@ void sw_red_visit_ease(struct sw_engine *e, uint32_t index, sw_time from)
     d.since = old.since;
     d.is_announced = old.is_announced;
     d.paused = old.since != 0 && from > old.since ? sw_pace_between(e, d.pace, old.since, from) : 0;
-    if (sw_duty_due(e, &d) <= sw_duty_due(e, &old))
-        return;
-    d.stages_done = sw_duty_due(e, &d) > e->now ? 0 : old.stages_done;
-    put(e, index, DUTY_RED, d);
-    sw_clock_update(e, index);
+    if (sw_duty_due(e, &d) > sw_duty_due(e, &old))
+        retime_visit(e, index, DUTY_RED, d);
 }
 
 /* Frees the place of a lowered visit for a new alert. The visit goes on at the level that it has.
