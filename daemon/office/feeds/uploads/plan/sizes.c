@@ -7,6 +7,7 @@
 #include "base/text/number.h"
 #include "base/text/scan.h"
 #include "core/model/events/cloudevent.h"
+#include "core/model/events/details.h"
 #include "core/model/events/imported.h"
 #include "plan_internal.h"
 
@@ -115,6 +116,9 @@ void sw_plan_correct_size(struct sw_table_plan *plan, struct sw_engine *view, ui
     n = n > size->counted ? n : size->counted; /* the parser has counted refused rows too */
     if (size->row.n == 0 || (n == size->counted && !plan->is_whole) ||
         sw_json_parse(&view->arena, size->row, &row, NULL) != SW_OK)
+        return;
+    /* Even in a whole list, one row with a blank size may stand for a family of any size. */
+    if (n == 1 && sw_str_lists(sw_json_text(row, SW_INFERRED), ' ', SW_STR(SW_LONE_ROW)))
         return;
     resize(&view->arena, row, n);
     sw_cloudevent_begin(&w, SW_STR(SW_SIZE_EVENT), SW_STR(SW_REGISTER_SOURCE),
