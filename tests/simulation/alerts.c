@@ -709,6 +709,9 @@ static bool follow_finding(const struct view *v, uint32_t subject, struct subjec
         m->settled_on = e->today;
         m->gained = 0;
         m->settled_level = level;
+        /* Only the backup knows what a finding covers whose level new rules have since lowered. */
+        if (v->alerts->was_restored && sw_subject_of(e, subject)->found_level > level)
+            m->settled_level = sw_subject_of(e, subject)->found_level;
     } else if ((more > 0 || retracts) && !v->alerts->has_new_rules) {
         m->gained = fmax(0, m->gained + more);
     }
