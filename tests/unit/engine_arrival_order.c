@@ -235,6 +235,8 @@ static void make_event(struct county *c, struct tap_random *r, struct input *t)
         t->field[k] = random_field(r, k);
     if (t->stream == c->replacing && !one_in(r, 3)) /* mostly reuse a few keys */
         t->field[F_PERSON] = t->field[F_KIND] = val(VAL_INT, 0);
+    if (t->stream == c->replacing && one_in(r, 3)) /* often silent */
+        t->field[F_AMOUNT] = t->field[F_N] = val(VAL_UNKNOWN, 0);
     if (t->household < 0)
         t->field[F_PERSON] = val(VAL_UNKNOWN, 0);
 }

@@ -31,7 +31,7 @@ struct arrival {
     const struct sw_envelope *env;
     struct sw_event event;
     enum sw_verdict verdict;
-    bool is_new;             /* false if a later statement has replaced this one already */
+    bool is_new;             /* false if later statements leave this one nothing to say */
     enum sw_removal removal; /* how the event takes earlier data away, if it does */
     /* The type of the event that it retracts, if that is another type; otherwise NULL. */
     const struct sw_stream *retracted;

@@ -597,6 +597,19 @@ const struct sw_full_list *sw_full_list_pending(const struct sw_registry *r,
 
 /* ---- updating a history after a change ---------------------------------------------------- */
 
+/* Checks whether `one` has the last word on a field about which the row in effect is silent. */
+static bool fills_gap(const struct sw_stream *st, const struct sw_history *h,
+                      const struct statement *one, uint32_t since)
+{
+    if (!sw_statements_have_gaps(st) || find_effective(st, h, one, since) == NULL)
+        return false;
+    for (uint32_t i = 0; i < st->n_fields; i++) {
+        if (may_be_gap(st, i) && find_last_word(st, h, one, i) == one->record)
+            return true;
+    }
+    return false;
+}
+
 struct sw_replace_result sw_replace_resolve(const struct sw_registry *r, const struct sw_schema *s,
                                             struct sw_history *h, const struct sw_event *e)
 {
@@ -610,13 +623,15 @@ struct sw_replace_result sw_replace_resolve(const struct sw_registry *r, const s
                                          : &s->streams[record[AT_STREAM]];
         struct statement one;
         bool others = false;
+        uint32_t since;
 
         if (st == NULL || st->replaces == SW_REPLACES_NONE)
             continue;
         read_statement(st, record, &one);
-        resolve(st, h, &one, listed_since(r, series_of(st->id, false), one.period), &others);
+        since = listed_since(r, series_of(st->id, false), one.period);
+        resolve(st, h, &one, since, &others);
         out.replaced |= i == 0 && others;
-        if (i == 0 && (others || !sw_has_flag(record, FLAGS)))
+        if (i == 0 && (others || !sw_has_flag(record, FLAGS) || fills_gap(st, h, &one, since)))
             out.silent = false;
     }
     return out;
