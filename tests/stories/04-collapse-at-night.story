@@ -2,7 +2,7 @@
 03-03 23:30  event house.lost household/H2 cause=flood damage=collapsed
 03-03 23:30  to 王干部,赵队长: 红色预警：石桥村一组的李四，房屋因灾倒塌，请马上、最迟24小时内入户。
              需帮回“100 1”，已帮2，无风险3，未遇4
-03-03 23:30  to 工作群: 预警（红色）：大溪镇石桥村房屋因灾倒塌，涉及1户，请3月4日前办理。编号100
+03-03 23:30  to 工作群: 预警（红色）：大溪镇石桥村房屋因灾倒塌，涉及1户，请马上办理。编号100
 
 # Another is badly damaged. That is orange, and waits for the end of the quiet hours. Its five
 # working days count from the day of the report.

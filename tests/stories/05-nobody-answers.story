@@ -3,7 +3,7 @@
 03-03 09:00  event house.lost household/H2 cause=flood damage=collapsed
 03-03 09:00  to 王干部,赵队长: 红色预警：石桥村一组的李四，房屋因灾倒塌，请马上、最迟24小时内入户。
              需帮回“100 1”，已帮2，无风险3，未遇4
-03-03 09:00  to 工作群: 预警（红色）：大溪镇石桥村房屋因灾倒塌，涉及1户，请3月4日前办理。编号100
+03-03 09:00  to 工作群: 预警（红色）：大溪镇石桥村房屋因灾倒塌，涉及1户，请马上办理。编号100
 
 # The cadre looks at it, which stops its ladder, and then does nothing.
 03-03 09:05  event case.act case/100 act=opened by=C1
@@ -17,7 +17,7 @@
              需帮回“100 1”，已帮2，无风险3，未遇4
 03-04 09:30  to 赵队长: 督办：1件预警超时，其中石桥村一组的李四，房屋因灾倒塌，红色，已超时限。
              编号100，请督促王干部办理
-03-04 09:00  to 工作群: 督办（红色）：大溪镇石桥村房屋因灾倒塌，涉及1户，请尽快办理。编号100
+03-04 09:00  to 工作群: 督办（红色）：大溪镇石桥村房屋因灾倒塌，涉及1户，请马上办理。编号100
 
 # Twelve hours later it goes to the township, whose officer gets such reports once a day.
 03-04 21:30  to 王干部: 红色催办，已超时限12小时：石桥村一组的李四，房屋因灾倒塌，请尽快入户。

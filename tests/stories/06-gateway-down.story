@@ -2,7 +2,7 @@
 # gateway, so the team hears at once, and its leader opens the case's page.
 03-03 09:00  gateway down
 03-03 09:00  event accident.fire household/H2
-03-03 09:00  to 工作群: 预警（红色）：大溪镇石桥村住房遭遇火灾，涉及1户，请3月4日前办理。编号100
+03-03 09:00  to 工作群: 预警（红色）：大溪镇石桥村住房遭遇火灾，涉及1户，请马上办理。编号100
 03-03 09:00  event case.act case/100 act=opened by=C2
 
 # The texts wait on disk, and are tried again and again. After five minutes they count as not

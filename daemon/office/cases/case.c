@@ -124,6 +124,11 @@ static bool is_acknowledged(const struct sw_engine *e, const struct sw_case *c)
            sw_case_is_unanswered(e, c);
 }
 
+static bool is_climbing(const struct sw_case *c)
+{
+    return c->ladder.due != 0 && c->ladder.acknowledged == 0;
+}
+
 #define CASE(FIELD, FIELD_IF)                                                                      \
     FIELD("case", INTEGER, c->number, "编号", "CASE")                                              \
     FIELD("level", LEVEL, e->rules->level[sw_case_shown_level(c)].name, "等级", "LEVEL",           \
@@ -150,10 +155,10 @@ static bool is_acknowledged(const struct sw_engine *e, const struct sw_case *c)
     FIELD("is_unacknowledged", BOOLEAN, sw_is_unacknowledged(e, index), "尚未确认",                \
           "UNACKNOWLEDGED", "Nobody has shown yet that they know of the red alert.",               \
           .is_rare = true)                                                                         \
-    FIELD_IF(has_details && c->ladder.due != 0, "next_to_try", LIST(CADRE),                        \
+    FIELD_IF(has_details &&is_climbing(c), "next_to_try", LIST(CADRE),                             \
              put_next_people(out, index), "下一步联系", "NEXT",                                    \
              "Who is called next, unless somebody acknowledges the alert.", .is_rare = true)       \
-    FIELD_IF(has_details && c->ladder.due != 0, "next_try_at", INSTANT, c->ladder.due, "联系时间", \
+    FIELD_IF(has_details &&is_climbing(c), "next_try_at", INSTANT, c->ladder.due, "联系时间",      \
              "NEXT AT", .is_rare = true)                                                           \
     FIELD_IF(has_details &&is_acknowledged(e, c), "acknowledged_by", CADRE,                        \
              c->ladder.acknowledged_by, "确认人", "ACKNOWLEDGED BY",                               \

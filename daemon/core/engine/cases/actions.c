@@ -742,6 +742,8 @@ static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_ac
     struct sw_case *c = sw_case_edit(e, index);
     uint8_t roles = sw_case_roles(e, index, a->by);
     const bool is_seconded = repeats_vote(e, c, a);
+    const bool must_evacuate = sw_must_evacuate(e, index);
+    const struct sw_duty visit = c->duty[DUTY_RED];
     struct sw_str why = has_changed(e, c, a);
     enum sw_case_event event;
 
@@ -782,6 +784,9 @@ static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_ac
         ask_to_confirm(e, index, a);
     else
         carry_out(e, index, a, event);
+    if (must_evacuate)
+        sw_evacuation_keep(e, index, &visit, a->by,
+                           verdict_of(a->event) == VERDICT_TRUE || a->event == ON_GREEN);
     return SW_STR("");
 }
 

@@ -461,6 +461,8 @@ static struct sw_text_entry ending_entry(struct sw_engine *e, const struct sw_no
         entry.what = SW_STR("不必再入户，有异议请找乡镇");
         entry.cause = entry.brief =
             c->outcome == 0 ? l->state[c->state].label : l->outcome[c->outcome].label;
+        if (c->asked == ON_HELPED && c->outcome == l->move[l->start][ON_OVER].outcome)
+            entry.cause = entry.brief = SW_STR("已转移，预警结束");
     } else if (n->kind == NOTICE_WITHDRAWN && c->cleared != SW_DAY_NEVER) {
         /* A real risk has ended, so the alert was no mistake. */
         entry.news = SW_STR("预警解除");

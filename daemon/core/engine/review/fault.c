@@ -159,7 +159,7 @@ static struct sw_str what_is_left(struct sw_engine *e, const struct sw_json *dat
         while (rest.n > 0 && sw_str_split(&rest, ',', &name))
             n++;
     }
-    return n == 0 ? SW_STR("没有别的异常") : sw_arena_printf(&e->arena, "还有%u处异常", n);
+    return n == 0 ? SW_STR(SW_NO_OTHER_FAULT) : sw_arena_printf(&e->arena, "还有%u处异常", n);
 }
 
 static void end_gone(struct sw_engine *e, const struct sw_json *data, struct sw_fault_news news)

@@ -103,7 +103,7 @@ static const struct sw_key messages_file[] = {
     {"login", N_("the login code for the web pages"),
      TEXT(LOGIN, "验证码{{code}}，10分钟内有效，不要告诉别人。")},
     {"call", N_("a call about red alerts that nobody has acknowledged yet"),
-     TEXT(CALL, "这里是防返贫预警。{{place}}的{{name}}有紧急情况，尚未确认，"
+     TEXT(CALL, "这里是防返贫预警。{{place}}的{{name}}有红色预警，尚未确认，"
                 "这次共{{count}}件，详情见短信。知道了请按1。")},
     {"team", N_("to a team's group chat, without personal names"),
      TEXT(TEAM, "{{news}}（{{level}}）：{{place}}{{cause}}，涉及{{count}}户，请{{until}}办理。"

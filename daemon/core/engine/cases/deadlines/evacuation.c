@@ -61,6 +61,11 @@ bool sw_must_evacuate(const struct sw_engine *e, uint32_t index)
     return !c->is_evacuated && is_warned(e, c) && sw_case_is_unanswered(e, c);
 }
 
+sw_time sw_evacuation_due(const struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_duty_due(e, &c->duty[DUTY_RED]);
+}
+
 bool sw_takes_moved(const struct sw_engine *e, uint32_t index)
 {
     return is_warned(e, sw_case_at(e, index)) || owes_warned_visit(e, sw_case_at(e, index));
@@ -130,6 +135,19 @@ void sw_evacuation_follow(struct sw_engine *e, uint32_t index)
     sw_red_visit_ease(e, index, 0);
     if (was_moved)
         end_visit(e, index);
+}
+
+void sw_evacuation_keep(struct sw_engine *e, uint32_t index, const struct sw_duty *visit,
+                        uint32_t by, bool is_need)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+
+    if (visit->raised == 0 || !is_warned(e, c) || !(is_need || sw_case_is_unanswered(e, c)))
+        return;
+    *sw_duty_edit(e, index, DUTY_RED) = *visit;
+    sw_clock_update(e, index);
+    if (is_need)
+        sw_ladder_call_for_help(e, index, by);
 }
 
 bool sw_evacuation_answer(struct sw_engine *e, uint32_t index, const struct sw_act *a)

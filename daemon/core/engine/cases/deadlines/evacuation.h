@@ -4,8 +4,11 @@
 
 #include "core/engine/cases/actions.h"
 
-/* Checks whether such a warning lasts, and the case has neither "moved" nor a finding yet. */
+/* Checks whether such a warning lasts, and the case has neither "moved" nor a confirmed "no risk".
+ */
 bool sw_must_evacuate(const struct sw_engine *e, uint32_t index);
+/* Returns when the family of a case that must evacuate has to be moved, or SW_TIME_NEVER. */
+sw_time sw_evacuation_due(const struct sw_engine *e, const struct sw_case *c);
 /* Returns when the last of the case's warnings ends, or 0 if there is none or it has no end.
  * Invalidates the current frame. */
 sw_time sw_warning_end(struct sw_engine *e, uint32_t index);
@@ -20,6 +23,10 @@ bool sw_has_other_red(const struct sw_engine *e, const struct sw_case *c);
 /* Records the action as "moved", if it is "helped" without a measure and the case takes that
  * answer. Otherwise returns false, and does nothing. */
 bool sw_evacuation_answer(struct sw_engine *e, uint32_t index, const struct sw_act *a);
+/* Keeps the move due after another answer to a case that had to evacuate, and whose red visit was
+ * `visit`. If the cadre `by` has found need, the officers are called at once. */
+void sw_evacuation_keep(struct sw_engine *e, uint32_t index, const struct sw_duty *visit,
+                        uint32_t by, bool is_need);
 /* Ends the case's evacuation if its warning has gone. Call it when the case has lost a cause. */
 void sw_evacuation_follow(struct sw_engine *e, uint32_t index);
 

@@ -164,9 +164,34 @@ static struct turn next_turn(const struct sw_engine *e, uint32_t index)
     return next_turn_of(e, c, LADDER_RED);
 }
 
+/* Returns when the acknowledgement of an evacuation lapses, or 0. Knowing moves nobody, so it lasts
+ * only until the deadline. After that it holds if an officer gave it, and all levels were called.
+ */
+static sw_time lapse_of(const struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    struct sw_people village;
+    struct turn t;
+    sw_time due;
+
+    if (c->ladder.acknowledged == 0 || !sw_must_evacuate(e, index))
+        return 0;
+    due = sw_evacuation_due(e, c);
+    t = next_turn_of(e, c, LADDER_EMERGENCY);
+    if (due == SW_TIME_NEVER || e->rules->wording.ladder[LADDER_EMERGENCY]->minutes == 0)
+        return 0;
+    if (c->ladder.acknowledged < due)
+        return due > e->now ? due : e->now;
+    village = sw_people_in_charge(e, c);
+    if (t.repeat > 0 && !sw_people_have(e, &village, c->ladder.acknowledged_by))
+        return 0;
+    return t.due < c->ladder.emergency_until ? t.due : 0;
+}
+
 void sw_ladder_update(struct sw_engine *e, uint32_t index)
 {
-    const sw_time due = next_turn(e, index).due;
+    const sw_time lapse = lapse_of(e, index);
+    const sw_time due = lapse != 0 ? lapse : next_turn(e, index).due;
 
     if (due == sw_case_at(e, index)->ladder.due)
         return;
@@ -240,6 +265,11 @@ bool sw_is_unacknowledged(const struct sw_engine *e, uint32_t index)
            sw_level_is_urgent(e, c->level) && sw_case_is_unanswered(e, c);
 }
 
+static bool is_climbing(const struct sw_ladder *l)
+{
+    return l->due != 0 && l->acknowledged == 0;
+}
+
 void sw_ladder_begin(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -249,7 +279,7 @@ void sw_ladder_begin(struct sw_engine *e, uint32_t index)
         return;
     until = end_of_new_emergency(e, c);
     /* Further news does not put off the steps that are ahead. */
-    if (c->ladder.due == 0 || (until != 0 && c->ladder.emergency_until <= e->now))
+    if (!is_climbing(&c->ladder) || (until != 0 && c->ladder.emergency_until <= e->now))
         sw_case_edit(e, index)->ladder = (struct sw_ladder){.raised = e->now,
                                                             .stepped = e->now,
                                                             .acknowledged_by = SW_NONE,
@@ -263,7 +293,8 @@ void sw_ladder_join(struct sw_engine *e, uint32_t index, const struct sw_case *f
 {
     const struct sw_ladder *own = &sw_case_at(e, index)->ladder;
 
-    if (from->ladder.due != 0 && (own->due == 0 || from->ladder.due < own->due)) {
+    if (is_climbing(&from->ladder) ? !is_climbing(own) || from->ladder.due < own->due
+                                   : from->ladder.due != 0 && own->due == 0) {
         const sw_time due = own->due;
 
         sw_case_edit(e, index)->ladder = from->ladder;
@@ -284,7 +315,9 @@ static void take_turn(struct sw_engine *e, uint32_t index, const struct turn *t)
                       SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[p.at[i]].name)));
     }
     sw_step(e, index, STEP_UNACKNOWLEDGED, "%s，%s",
-            l->failed != 0 && t->repeat == 0 ? "消息没有送到" : "还没有人确认",
+            l->failed != 0 && t->repeat == 0 ? "消息没有送到"
+            : sw_must_evacuate(e, index)     ? "还没有转移"
+                                             : "还没有人确认",
             p.n > 0 ? names.p : "这一级没有人可联系");
     sw_buf_free(&names);
     l->minutes = t->minutes;
@@ -294,10 +327,42 @@ static void take_turn(struct sw_engine *e, uint32_t index, const struct turn *t)
     sw_case_changed(e, index);
 }
 
+static void forget_acknowledgement(struct sw_ladder *l)
+{
+    l->acknowledged = 0;
+    l->acknowledged_by = SW_NONE;
+}
+
+/* Makes an emergency's first step above the village due now, with time to reach the county. */
+static void skip_to_officers(struct sw_engine *e, struct sw_ladder *l)
+{
+    const struct sw_ladder_step *s = e->rules->wording.ladder[LADDER_EMERGENCY];
+
+    while (s->minutes > 0 && s->call == CALL_VILLAGE)
+        s++;
+    if (s->minutes == 0)
+        return;
+    l->minutes = s->minutes - 1;
+    l->stepped = e->now - MINUTE;
+    l->failed = 0;
+    if (l->emergency_until < e->now + HOUR)
+        l->emergency_until = e->now + HOUR;
+}
+
 void sw_ladder_fire(struct sw_engine *e, uint32_t index)
 {
-    const struct turn t = next_turn(e, index);
+    const sw_time lapse = lapse_of(e, index);
+    struct turn t;
 
+    if (lapse != 0 && lapse <= e->now) {
+        struct sw_case *c = sw_case_edit(e, index);
+
+        if (c->ladder.acknowledged < sw_evacuation_due(e, c))
+            skip_to_officers(e, &c->ladder);
+        forget_acknowledgement(&c->ladder);
+        sw_case_changed(e, index);
+    }
+    t = next_turn(e, index);
     if (t.due != 0 && t.due <= e->now + SW_LADDER_LEEWAY)
         take_turn(e, index, &t);
     sw_case_edit(e, index)->ladder.due = 0;
@@ -311,7 +376,7 @@ void sw_ladder_follow_failure(struct sw_engine *e, uint32_t index, uint32_t cadr
     struct turn last = turn_after(ladder_of(e, index), l->minutes - 1);
     struct sw_people p;
 
-    if (l->due == 0 || l->failed != 0 || since < l->stepped)
+    if (!is_climbing(l) || l->failed != 0 || since < l->stepped)
         return;
     last.due = l->stepped;
     p = l->minutes == 0 ? sw_people_in_charge(e, c) : people_of(e, c, &last);
@@ -361,9 +426,15 @@ static void follow_unreached(struct sw_engine *e, uint32_t index, uint32_t cadre
 
     if (l->acknowledged != 0)
         l->stepped = e->now;
-    l->acknowledged = 0;
-    l->acknowledged_by = SW_NONE;
+    forget_acknowledgement(l);
     l->unreached_by = cadre;
+    sw_ladder_update(e, index);
+}
+
+void sw_ladder_call_for_help(struct sw_engine *e, uint32_t index, uint32_t cadre)
+{
+    follow_unreached(e, index, cadre);
+    skip_to_officers(e, &sw_case_edit(e, index)->ladder);
     sw_ladder_update(e, index);
 }
 

@@ -194,7 +194,8 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
     else if (c->denied_by != SW_NONE)
         next = SW_STR("有事会再通知您");
     else if (step.form == TEXT_EVACUATION)
-        next = sw_arena_printf(&e->arena, "请马上找人，转移了回“%u 2”", c->number);
+        next = sw_arena_printf(&e->arena, "请马上%s，转移了回“%u 2”",
+                               c->asked == ON_NEEDS_HELP ? "设法转移" : "找人", c->number);
     else if (was_moved(c) && c->is_evacuated && !sw_has_other_red(e, c))
         next = sw_arena_printf(&e->arena, "%s以前不要回家",
                                sw_warning_end(e, index) == 0 ? "预警解除"

@@ -246,6 +246,8 @@ static bool is_outdated(const char *body, struct sw_fault fault, bool has_ended)
 {
     const struct sw_str text = sw_str(body);
 
+    if (!has_ended && sw_text_has(text, SW_STR(SW_NO_OTHER_FAULT)))
+        return true; /* any new fault contradicts it */
     if (!sw_text_has(text, sw_utf8_prefix(fault.part, SW_FIELD_CHARACTERS - 1)))
         return false;
     if (has_ended)

@@ -9,6 +9,9 @@
 #define SW_FAULT "fault"
 #define SW_ALIVE "alive"
 
+/* How the end of a fault says that all is well. */
+#define SW_NO_OTHER_FAULT "没有别的异常"
+
 /* What is out of order, and how. Both are in Chinese, and not empty. */
 struct sw_fault {
     struct sw_str part, trouble;

@@ -13,6 +13,18 @@
 
 /* ---- the text ----------------------------------------------------------------------------- */
 
+/* Returns the words that lead into the end of an evacuation's warning. */
+static const char *hindrance(const struct sw_engine *e, const struct sw_case *c)
+{
+    if (c->asked == ON_NEEDS_HELP || c->asked == ON_GREEN)
+        return "需要支援，";
+    if (sw_evacuation_due(e, c) <= e->now)
+        return "超时未转移，";
+    return c->ladder.unreached_by != SW_NONE && c->verdict_by != c->ladder.unreached_by
+               ? "没找到人，"
+               : "灾害";
+}
+
 static struct sw_text_entry entry_of(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -24,9 +36,8 @@ static struct sw_text_entry entry_of(struct sw_engine *e, uint32_t cadre, uint32
                       visits ? SW_STR("请尽快去看") : sw_owner_field(e, c, "请联系", ""));
 
     if (sw_must_evacuate(e, index)) {
-        entry.cause =
-            PHRASE("%s预警到%s", c->ladder.unreached_by != SW_NONE ? "没找到人，" : "灾害",
-                   sw_warning_end_words(e, index).p);
+        entry.cause = PHRASE("%s预警到%s", hindrance(e, c), sw_warning_end_words(e, index).p);
+        entry.brief = SW_STR("还没有转移");
         entry.what = visits ? SW_STR("请马上去转移") : sw_owner_field(e, c, "请催", "马上转移");
     }
     entry.has_township = is_above;

@@ -5,10 +5,13 @@
  * and erasing a person from that row erases the person here too. */
 #include "base/text/message_form.h"
 #include "base/text/scan.h"
+#include "core/engine/evaluate/emergencies.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/tracking_internal.h"
+#include "core/engine/review.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
+#include <string.h>
 
 /* How long a delivery report can take: up to three days in the outbox, and 72 hours of retries by
  * the carrier. */
@@ -132,6 +135,43 @@ static bool is_untrue_reminder(const struct sw_engine *e, const struct sw_messag
     return true;
 }
 
+/* Checks whether the emergency `item` is about a lost text whose case has been answered since, or
+ * acknowledged by the person who handles it. */
+static bool is_made_up_for(const struct sw_engine *e, const struct sw_review_item *item)
+{
+    const uint32_t index = (uint8_t)item->key != OBSTACLE_UNDELIVERED || item->household == SW_NONE
+                               ? SW_NONE
+                               : sw_open_case(e, item->household);
+    const struct sw_case *c;
+
+    if (index == SW_NONE)
+        return false;
+    c = sw_case_at(e, index);
+    return !sw_case_is_unanswered(e, c) ||
+           (c->ladder.acknowledged != 0 && c->acting != SW_NONE &&
+            sw_is_same_person(e, c->acting, c->ladder.acknowledged_by));
+}
+
+/* Checks whether the message `m` asks an officer to pass on alerts that have all been heard since.
+ * It names no case, so every emergency of the hour before it has to be settled. */
+static bool is_untrue_emergency(const struct sw_engine *e, const struct sw_message_row *m)
+{
+    const struct sw_review_item *item;
+    bool has_any = false;
+
+    if (!sw_str_is(m->kind, sw_notice_kinds[NOTICE_EMERGENCY]))
+        return false;
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        if (item->at > m->created || item->at < m->created - 3600 * SW_SECOND ||
+            item->state == SW_REVIEW_OBSOLETE || strcmp(item->kind, EMERGENCY_REVIEW) != 0)
+            continue;
+        if (!is_made_up_for(e, item))
+            return false;
+        has_any = true;
+    }
+    return has_any;
+}
+
 /* Checks whether a message is an event for a gateway that `webhooks` no longer lists. */
 static bool is_unsubscribed(const struct sw_engine *e, const struct sw_message_row *m)
 {
@@ -157,6 +197,8 @@ enum sw_departure sw_engine_departure(const struct sw_engine *e, const struct sw
         (is_overtaken(e, s->id, true) || is_needless(e, s->id, may_have_arrived, is_late)))
         return SW_DEPART_NEVER;
     if (is_unsubscribed(e, m) || (s != NULL && is_late && is_untrue_reminder(e, m, now)))
+        return SW_DEPART_NEVER;
+    if (is_late && is_untrue_emergency(e, m))
         return SW_DEPART_NEVER;
     /* A webhook that carries no notice goes to a program, which needs no sleep. */
     if (m->rank == SW_RANK_URGENT || !is_late || (n == NULL && m->to.n == 0))
