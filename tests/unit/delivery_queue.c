@@ -5,6 +5,7 @@
 static struct sw_gateways *gateways;
 static struct sw_items items;
 static struct sw_gateway_queue queue;
+static sw_time ahead; /* the wall clock minus `now` */
 static sw_time now;
 static enum sw_http_end ends; /* how every request ends */
 
@@ -75,8 +76,9 @@ static void answer(struct sw_item *it, enum sw_answer a, sw_time wait)
 
     SW_ASSERT(it != NULL);
     sw_gateway_queue_end(&queue);
-    sw_gateway_queue_record_outcome(
-        &queue, it->m.to.n == 0 ? NULL : &queue.recipients.at[it->recipient], &outcome, now);
+    sw_gateway_queue_record_outcome(&queue,
+                                    it->m.to.n == 0 ? NULL : &queue.recipients.at[it->recipient],
+                                    &outcome, now, now + ahead);
     sw_recipient_end(it, &outcome, now);
     if (a == SW_ANSWER_ACCEPTED || a == SW_ANSWER_PERMANENT)
         sw_item_free(&items, it);
@@ -145,7 +147,7 @@ static sw_time down_since(void)
 {
     struct sw_gateway_counts counts;
 
-    sw_gateway_queue_count(&queue, 0, &counts);
+    sw_gateway_queue_count(&queue, &counts);
     return counts.down_since;
 }
 
@@ -166,9 +168,11 @@ static void test_breaker(void)
         it[0] = next();
         is_int(now - was, pauses[i] * SW_SECOND);
         ok_named(next() == NULL, "one probe at a time");
+        ahead += 600 * SW_SECOND;
         answer(it[0], SW_ANSWER_RETRY, 3600 * SW_SECOND);
     }
-    is_int(down_since(), 1000 * SW_SECOND);
+    is_int_named(down_since(), 1000 * SW_SECOND, "an outage keeps its start when the clock leaps");
+    ahead = 0;
     answer(next(), SW_ANSWER_DISABLED, 0);
     is_int(sw_gateway_queue_open_at(&queue), now + 300 * SW_SECOND);
     answer(next(), SW_ANSWER_ACCEPTED, 0);

@@ -231,7 +231,7 @@ static void on_done(void *ctx, const struct sw_outcome *each)
         sw_gateway_queue_record_outcome(
             attempt->queue,
             first->m.to.n == 0 ? NULL : &attempt->queue->recipients.at[first->recipient], best,
-            now.steady);
+            now.steady, now.log);
     for (size_t i = 0; i < attempt->n; i++)
         apply_outcome(o, item_of(attempt, i), &each[i],
                       is_current && (attempt->n == 1 || best->answer == SW_ANSWER_ACCEPTED), now);

@@ -168,10 +168,8 @@ static bool has_error(const struct sw_gateway_queue *queue)
     return queue->is_disabled || queue->failures > 0 || queue->refusals > 0;
 }
 
-static void record_error(struct sw_gateway_queue *queue, sw_time now, struct sw_str detail)
+static void record_error(struct sw_gateway_queue *queue, struct sw_str detail)
 {
-    if (!has_error(queue))
-        queue->failing_since = now;
     snprintf(queue->why, sizeof(queue->why), "%.*s",
              SW_STR_ARG(sw_utf8_prefix(detail, sizeof(queue->why) / 4)));
 }
@@ -196,15 +194,17 @@ static void disable(struct sw_gateway_queue *queue, sw_time now, struct sw_str d
             SW_LOG_ERROR, "outbox",
             "gateway is out of order; it is tried every 5 min, and after `shouwang rules reload`",
             "gateway=%s detail=\"%.*s\"", queue->name, SW_STR_ARG(detail));
-    record_error(queue, now, detail);
+    record_error(queue, detail);
     queue->is_disabled = true;
     slow_down(queue, now + PROBE_EVERY);
 }
 
 void sw_gateway_queue_record_outcome(struct sw_gateway_queue *queue,
                                      const struct sw_recipient_queue *recipient,
-                                     const struct sw_outcome *outcome, sw_time now)
+                                     const struct sw_outcome *outcome, sw_time now, sw_time wall)
 {
+    if (!has_error(queue))
+        queue->failing_since = wall;
     switch (outcome->answer) {
     case SW_ANSWER_ACCEPTED:
         queue->refusals = 0;
@@ -217,11 +217,11 @@ void sw_gateway_queue_record_outcome(struct sw_gateway_queue *queue,
         if (outcome->end != SW_HTTP_ANSWERED)
             break;
         mark_healthy(queue, now);
-        record_error(queue, now, outcome->detail);
+        record_error(queue, outcome->detail);
         queue->refusals++;
         break;
     case SW_ANSWER_RETRY:
-        record_error(queue, now, outcome->detail);
+        record_error(queue, outcome->detail);
         fail(queue, recipient, now);
         break;
     case SW_ANSWER_RECIPIENT_LIMITED: mark_healthy(queue, now); break;
@@ -234,8 +234,7 @@ void sw_gateway_queue_record_outcome(struct sw_gateway_queue *queue,
     }
 }
 
-void sw_gateway_queue_count(const struct sw_gateway_queue *queue, sw_time ahead,
-                            struct sw_gateway_counts *out)
+void sw_gateway_queue_count(const struct sw_gateway_queue *queue, struct sw_gateway_counts *out)
 {
     *out = queue->counts;
     out->gateway = sw_str(queue->name);
@@ -247,5 +246,5 @@ void sw_gateway_queue_count(const struct sw_gateway_queue *queue, sw_time ahead,
         out->why = sw_str(queue->why);
     if (queue->is_disabled || queue->failures > FAILURES_ALLOWED ||
         queue->refusals > REFUSALS_ALLOWED)
-        out->down_since = queue->failing_since + ahead;
+        out->down_since = queue->failing_since;
 }

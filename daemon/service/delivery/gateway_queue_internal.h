@@ -80,7 +80,7 @@ struct sw_gateway_queue {
     /* number of messages that the gateway has rejected permanently since it last accepted one */
     uint32_t refusals;
     sw_time paused_until;
-    /* time at which the gateway's current run of failures or rejections began */
+    /* wall-clock time at which the gateway's current run of failures or rejections began */
     sw_time failing_since;
     char why[400]; /* A description of the last failure to send through this gateway. */
     bool is_disabled;
@@ -115,14 +115,12 @@ void sw_gateway_queue_begin(struct sw_gateway_queue *queue, sw_time now);
 /* Releases the concurrency slot of a finished or abandoned request. */
 void sw_gateway_queue_end(struct sw_gateway_queue *queue);
 /* Updates the concurrency limit, pause and circuit breaker with the outcome of a request.
- * `recipient` is NULL for a message without a recipient. */
+ * `recipient` is NULL for a message without a recipient. `wall` is `now` by the wall clock. */
 void sw_gateway_queue_record_outcome(struct sw_gateway_queue *queue,
                                      const struct sw_recipient_queue *recipient,
-                                     const struct sw_outcome *outcome, sw_time now);
-/* Fills *out with the queue's statistics, except the ages of its messages. `ahead` is the wall
- * clock minus the monotonic clock. */
-void sw_gateway_queue_count(const struct sw_gateway_queue *queue, sw_time ahead,
-                            struct sw_gateway_counts *out);
+                                     const struct sw_outcome *outcome, sw_time now, sw_time wall);
+/* Fills *out with the queue's statistics, except the ages of its messages. */
+void sw_gateway_queue_count(const struct sw_gateway_queue *queue, struct sw_gateway_counts *out);
 
 /* Returns the pause after this many consecutive failures: none for the first two, then 1 s,
  * doubling up to a minute. */

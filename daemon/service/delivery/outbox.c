@@ -406,7 +406,7 @@ struct sw_gateway_counts *sw_outbox_count(const struct sw_outbox *o, size_t *n)
     struct sw_outbox_time now = sw_outbox_clocks(o);
 
     for (uint32_t i = 0; i < o->queues.n; i++) {
-        sw_gateway_queue_count(o->queues.at[i], now.log - now.steady, &out[i]);
+        sw_gateway_queue_count(o->queues.at[i], &out[i]);
         count_silence(o, o->queues.at[i]->gw, &out[i]);
     }
     for (uint32_t i = 0; i < o->items.slot.n; i++) {
