@@ -229,6 +229,21 @@ static void check_voice(const struct sw_gateways *g, const struct sw_gateway *gw
                     SW_STR_ARG(name));
 }
 
+/* Reports a gateway that has no use and could place the calls that no other one places. */
+static void check_forgotten_voice(const struct sw_ruleset *rs, const struct sw_gateways *g,
+                                  const struct sw_engine *e, const struct sw_gateway *gw,
+                                  struct sw_diag *diag)
+{
+    const struct sw_str name = sw_gateway_name(gw);
+
+    if (sw_gateways_voice(g).n == 0 && sw_gateway_has_voice_variant(gw) &&
+        !sw_rules_use_gateway(rs, name) && (e == NULL || !is_team_chat(e, name)))
+        sw_diag_add(diag, SW_WARNING, (struct sw_place){0},
+                    _("no gateway places calls, and the rules send nothing to %.*s; if it is meant "
+                      "for calls, give it variants: [voice]"),
+                    SW_STR_ARG(name));
+}
+
 void sw_check_gateway_use(const struct sw_ruleset *rs, const struct sw_gateways *g,
                           const struct sw_engine *e, struct sw_diag *diag)
 {
@@ -237,6 +252,7 @@ void sw_check_gateway_use(const struct sw_ruleset *rs, const struct sw_gateways 
     for (size_t i = 0; i < sw_gateways_count(g); i++) {
         if (sw_gateway_kind(sw_gateway_at(g, i)) == SW_GATEWAY_VOICE)
             check_voice(g, sw_gateway_at(g, i), diag);
+        check_forgotten_voice(rs, g, e, sw_gateway_at(g, i), diag);
     }
     for (const struct sw_channel *c = r->channel; c < r->channel + r->n_channels; c++)
         check_channel(rs, c, sw_gateway_find(g, c->gateway), diag);

@@ -98,6 +98,7 @@ static const struct profile *find_profile(struct gateways_loader *b, const struc
     struct sw_arena *arena = &b->g->arena;
     struct sw_yaml *root;
     struct profile *p;
+    bool has_voice;
 
     for (p = b->g->profiles; is_shared && p != NULL; p = p->next) {
         if (sw_str_eq(p->name, name->text))
@@ -107,11 +108,13 @@ static const struct profile *find_profile(struct gateways_loader *b, const struc
         return NULL;
     root = sw_yaml_load(arena, sw_arena_printf(arena, "%s/%s.yaml", b->folder, name->text.p).p,
                         b->l.diag);
+    has_voice = sw_yaml_get(sw_yaml_get(root, "variants"), "voice") != NULL;
     if (root != NULL)
         root = with_variants(b, root, variants);
     if (root != NULL && change != NULL)
         root = sw_tree_patch(arena, root, change);
     p = sw_profile_load(&b->l, root, name->text);
+    p->has_voice_variant = has_voice;
     if (is_shared) {
         p->next = b->g->profiles;
         b->g->profiles = p;
@@ -423,6 +426,11 @@ struct sw_str sw_gateways_voice(const struct sw_gateways *g)
             return g->at[i].name;
     }
     return SW_STR("");
+}
+
+bool sw_gateway_has_voice_variant(const struct sw_gateway *gw)
+{
+    return gw->profile->has_voice_variant;
 }
 
 bool sw_gateway_takes_events(const struct sw_gateway *gw)

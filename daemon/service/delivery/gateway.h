@@ -80,6 +80,8 @@ bool sw_gateway_is_sms(const struct sw_gateway *gw);
 /* Returns the name of the gateway that places calls, which is the first voice gateway, or an empty
  * string. */
 struct sw_str sw_gateways_voice(const struct sw_gateways *g);
+/* Checks whether its profile has the variant `voice`, chosen or not. */
+bool sw_gateway_has_voice_variant(const struct sw_gateway *gw);
 /* Checks whether the gateway posts an event as it is, unlike an SMS gateway or a chat robot. */
 bool sw_gateway_takes_events(const struct sw_gateway *gw);
 /* Checks whether the gateway can report that a message was delivered. */

@@ -301,6 +301,7 @@ struct profile {
     struct profile *next;
     struct sw_str name;
     bool is_broken;
+    bool has_voice_variant;
     enum sw_gateway_kind kind;
     enum sw_charset charset;
     struct symbol symbols[SYMBOLS_MAX];
