@@ -42,7 +42,20 @@ is "$(state 102)" "next 周专干 11:00" "any other red waits for four hours of 
 in_workbench C4 102
 is "$(state 102)" "next 周专干 11:00" "and the county is not on its ladder"
 
+event clerk registry.cadre cadre/C7 '{"name":"沈文书","phone":"13800138007"}' | shouwang event publish - 2>>"$work/publish.log"
+shouwang duty set 沈文书 --area 大溪镇 --until "2026-12-21 08:00"
+log_in C7 13800138007
+like "$(page C7 /c/102)" status=40 "a person on duty cannot open a case before being called"
+clock_at "2026-12-20 10:55"
+is "$(state 102)" "next 沈文书 11:00" "although they are next"
+
 stop_daemon KILL
 start_daemon
-is "$(state 100), $(state 102)" "赵队长, next 周专干 11:00" "all that is stored"
+is "$(state 100), $(state 102)" "赵队长, next 沈文书 11:00" "all that is stored"
+
+advance 600
+log_in C7 13800138007
+opens() { curl -s -o /dev/null -w '%{http_code}' -b "$work/C7.cookies" "$pages/c/102"; }
+becomes 200 "once called, they open its page" opens
+is "$(state 102)" 沈文书 "which acknowledges it"
 done_testing
