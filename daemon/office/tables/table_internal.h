@@ -185,8 +185,9 @@ struct table_sheet {
     } person;
     enum table_clue *clue; /* for each column; NULL unless the sheet is a list of benefits */
     enum table_roll roll;
-    int year;       /* the one that the rows above the header state, or 0 */
-    bool is_chosen; /* a person has chosen the layout, for this file or an earlier one */
+    enum table_roll part_roll; /* by the last subtitle above the current row */
+    int year;                  /* the one that the rows above the header state, or 0 */
+    bool is_chosen;            /* a person has chosen the layout, for this file or an earlier one */
     bool is_rest, is_other_unit;
     sw_time as_of;          /* when the sheet was drawn up, or 0 if that is unknown */
     sw_time not_before;     /* the earliest that this can be; 0 unless the sheet has residents */
@@ -471,6 +472,8 @@ enum table_benefit {
 enum table_roll table_roll_in(struct table_sheet *t, const struct table_row *row);
 /* Sets t->clue and t->roll. Must follow table_take_header(). */
 void table_find_clues(struct table_sheet *t);
+/* Checks whether the current row is a subtitle in a list of benefits, and sets t->part_roll. */
+bool table_take_subtitle(struct table_sheet *t);
 /* Returns what the current row says of the list's benefit. Refuses a row with an unknown status. */
 enum table_benefit table_benefit_of(struct table_sheet *t);
 

@@ -97,6 +97,58 @@ static enum table_roll find_roll(struct table_sheet *t)
     return roll;
 }
 
+/* Returns whom the part of the table holds that has the current row. */
+static enum table_roll current_roll(const struct table_sheet *t)
+{
+    return t->part_roll != TABLE_ROLL_UNSTATED ? t->part_roll : t->roll;
+}
+
+/* Returns the current row's only text apart from labels and a running number, normalised, or an
+ * empty string. */
+static struct sw_str only_text(struct table_sheet *t)
+{
+    struct sw_str text = SW_STR("");
+
+    for (size_t i = 0; i < t->row.n; i++) {
+        const struct sw_str cell = sw_cell_clean(t->row.field[i]);
+
+        if (sw_utf8_length(cell) <= 2 && text.n == 0 && roll_of(t, cell) == TABLE_ROLL_UNSTATED)
+            continue;
+        if (text.n == 0)
+            text = sw_layout_normalise(&t->row_arena, cell);
+        else if (cell.n > 0 && !sw_str_has(sw_layout_normalise(&t->row_arena, cell), ":"))
+            return SW_STR("");
+    }
+    return text;
+}
+
+bool table_take_subtitle(struct table_sheet *t)
+{
+    const struct sw_str text = t->clue == NULL ? SW_STR("") : only_text(t);
+    enum table_roll roll;
+    bool names_list;
+
+    if (text.n == 0 || table_is_footer_word(t, text))
+        return false;
+    roll = roll_of(t, text);
+    names_list = matches("*名单* *名册* *人员* *对象* *家庭* *户 *表 *以下* *下列* *如下*", text);
+    /* A page's title changes nothing. */
+    for (size_t i = 0; i < t->head_from; i++) {
+        if (sw_str_eq(text, table_first_cell(&t->plain[i])))
+            return false;
+    }
+    /* A remark such as 张三已死亡, or a list that says nothing, leaves the rows below in doubt. */
+    if (!names_list && roll == TABLE_ROLL_FORMER && current_roll(t) != TABLE_ROLL_FORMER)
+        roll = TABLE_ROLL_MIXED;
+    if (names_list && roll == TABLE_ROLL_UNSTATED && t->part_roll == TABLE_ROLL_FORMER)
+        roll = TABLE_ROLL_MIXED;
+    if (roll == TABLE_ROLL_UNSTATED ||
+        (roll == TABLE_ROLL_PRESENT && !names_list && sw_utf8_length(text) > 4))
+        return false;
+    t->part_roll = roll;
+    return true;
+}
+
 /* ---- columns ------------------------------------------------------------------------------ */
 
 /* Checks whether any layout for the sheet's list has this title under `recognised_by:`. A clerk's
@@ -240,9 +292,9 @@ static enum table_benefit benefit_by_table(struct table_sheet *t)
 {
     const enum answer has_ended = answer_about_end(t);
 
-    if (t->roll == TABLE_ROLL_FORMER || has_ended == YES)
+    if (current_roll(t) == TABLE_ROLL_FORMER || has_ended == YES)
         return TABLE_BENEFIT_STOPPED;
-    if (t->roll == TABLE_ROLL_MIXED && has_ended == NO_COLUMN &&
+    if (current_roll(t) == TABLE_ROLL_MIXED && has_ended == NO_COLUMN &&
         !table_has(t, t->layout->status_column))
         table_refuse(t, SIZE_MAX,
                      _("by its title, this table also has people whose benefit ends; add a column "
@@ -302,7 +354,7 @@ enum table_benefit table_benefit_of(struct table_sheet *t)
     }
     if (cell.n == 0)
         status = benefit_by_table(t);
-    else if (status == TABLE_BENEFIT && t->roll == TABLE_ROLL_FORMER)
+    else if (status == TABLE_BENEFIT && current_roll(t) == TABLE_ROLL_FORMER)
         table_refuse(t, l->status_column,
                      _("\"%.*s\" contradicts the table's title, by which the benefit has ended"),
                      SW_STR_ARG(sw_utf8_prefix(cell, 30)));

@@ -117,6 +117,7 @@ enum sw_code table_rewind(struct table_sheet *t, struct sw_err *err)
 {
     enum sw_code rc = sw_grid_start(t->file->grid, t->index, err);
 
+    t->part_roll = TABLE_ROLL_UNSTATED;
     for (size_t i = 0; rc == SW_OK && i < t->head_to + t->has_units; i++)
         next_in_span(t);
     return rc;
@@ -271,6 +272,8 @@ const char *table_why_no_data(struct table_sheet *t)
     struct sw_str about;
     size_t subject;
 
+    if (table_take_subtitle(t))
+        return N_("a subtitle");
     if (table_is_repeated_head(t))
         return N_("the titles again");
     if (t->layout == NULL || t->row.fault != NULL)

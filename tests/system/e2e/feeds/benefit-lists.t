@@ -103,6 +103,14 @@ clock_at "2026-12-$((++day)) 10:00"
 table 低保名单.csv 低保人员（不含停发）, 注：死亡的要及时上报, 身份证号,低保金额 $tang,395
 take 低保名单.csv >/dev/null
 is "$(listed dibao.listed)" "H1 H2 H3 " "an exclusion or a note ends nothing"
+enrol
+table 低保名单.csv 身份证号,低保金额 $luo,391 二、取消对象名单（1人）, $he,391 三、新增对象 $tang,391
+take 低保名单.csv >/dev/null
+is "$(listed dibao.listed)" "H1 H3 " "a subtitle without headings ends the entries of its own part"
+clock_at "2026-12-$((++day)) 10:00"
+table 低保名单.csv 身份证号,低保金额 $luo,392 上月已停发, $he,392 $tang,392
+like "$(take 低保名单.csv)" "add a column 状态" "rows below an unclear remark are refused"
+is "$(listed dibao.listed)" "H1 H3 " "and change nothing"
 
 # ---- units ---------------------------------------------------------------------------------------
 table 受灾.csv 户主身份证号,受灾日期,直接经济损失 $luo,2026-12-01,2.5
