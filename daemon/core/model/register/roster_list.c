@@ -10,30 +10,115 @@
 
 /* ---- the place ---------------------------------------------------------------------------- */
 
-/* Returns the township with the longest name that a caption includes, or SW_NONE. */
-static uint32_t township_in(const struct sw_registry *r, struct sw_str caption)
+/* Returns a copy of a text with blanks in the place of a phrase. */
+static struct sw_str without(struct sw_arena *arena, struct sw_str text, struct sw_str phrase)
 {
-    uint32_t found = SW_NONE;
+    char *copy = memcpy(sw_arena_alloc(arena, text.n + 1), text.p, text.n), *at;
 
-    for (uint32_t a = 0; caption.n > 0 && a < r->area_code.count; a++) {
-        if (sw_area_has_roster(r, a) && r->area[a].parent != SW_NONE &&
-            sw_area_name(r, a).n > sw_area_name(r, found).n &&
-            sw_text_has(caption, sw_area_name(r, a)))
+    while (phrase.n > 0 && (at = memmem(copy, text.n, phrase.p, phrase.n)) != NULL)
+        memset(at, '\n', phrase.n);
+    return (struct sw_str){copy, text.n};
+}
+
+/* Returns a township's name without its ending, unless a single character would remain. */
+static struct sw_str bare_name(struct sw_str name)
+{
+    static const char *const ends[] = {"办事处", "街道", "镇", "乡", "苏木"};
+    struct sw_str bare = name;
+
+    for (size_t i = 0; i < SW_COUNTOF(ends); i++)
+        sw_str_drop_end(&bare, ends[i]);
+    return bare.n >= strlen("大溪") ? bare : name;
+}
+
+/* Returns the township of whose name a caption includes most, or SW_NONE. */
+static uint32_t township_in(struct rewrite *w, struct sw_str caption)
+{
+    const struct sw_registry *r = w->r;
+    /* A township may be called like its county, or like a part of these words. */
+    const struct sw_str rest =
+        without(w->arena, without(w->arena, caption, SW_STR("乡村振兴")), SW_STR("新建表格"));
+    uint32_t found = SW_NONE;
+    size_t longest = 0;
+
+    for (uint32_t a = 0; a < r->area_code.count; a++) {
+        struct sw_str name, text;
+
+        if (!sw_area_has_roster(r, a) || r->area[a].parent == SW_NONE)
+            continue;
+        name = sw_area_name(r, a);
+        text = without(w->arena, rest, sw_area_name(r, r->area[a].parent));
+        if (!sw_text_has(text, name))
+            name = bare_name(name);
+        if (name.n > longest && sw_text_has(text, name)) {
             found = a;
+            longest = name.n;
+        }
     }
     return found;
 }
 
-/* Returns the area of the roster, or SW_NONE with *w->err. */
+/* Checks whether a caption speaks of the county, and of no township in it. */
+static bool names_county(struct rewrite *w, struct sw_str caption, uint32_t county)
+{
+    const struct sw_str name = sw_area_name(w->r, county);
+    const struct sw_str rest = without(w->arena, without(w->arena, caption, name), SW_STR("乡村"));
+
+    return (sw_text_has(caption, name) || sw_str_has(rest, "县") || sw_str_has(rest, "county")) &&
+           !sw_str_has(rest, "镇") && !sw_str_has(rest, "乡") && !sw_str_has(rest, "街道");
+}
+
+/* Checks whether some of the roster's people hold a post of the county, and none works only
+ * elsewhere. Those without any post or household say nothing, since the roster may have added them.
+ */
+static bool has_county_people(struct rewrite *w, uint32_t county)
+{
+    enum { IS_LISTED = 1, WORKS = 2, IS_OF_COUNTY = 4 };
+    const struct sw_registry *r = w->r;
+    uint8_t *mark = SW_ARENA_ARRAY(w->arena, uint8_t, r->cadre_id.count + 1);
+    bool has_one = false;
+
+    for (const struct sw_json *p = sw_json_first(w->listed, "everybody"); p != NULL; p = p->next) {
+        const uint32_t name = sw_intern_find(&r->texts, sw_json_text(p, SW_STAFF_NAME_KEY));
+
+        for (uint32_t c = 0; name != SW_NONE && c < r->cadre_id.count; c++)
+            mark[c] |= r->cadre[c].name == name && !r->cadre[c].is_retracted ? IS_LISTED : 0;
+    }
+    for (uint32_t i = 0; i < r->assignments; i++) {
+        const struct sw_assignment *a = &r->assignment[i];
+        const uint32_t holder = a->ended ? SW_NONE : sw_assignment_holder(r, a);
+
+        if (holder != SW_NONE)
+            mark[holder] |= WORKS | (a->of_area && a->subject == county ? IS_OF_COUNTY : 0);
+    }
+    for (uint32_t c = 0; c < r->cadre_id.count; c++) {
+        if (mark[c] == (IS_LISTED | WORKS))
+            return false;
+        has_one |= mark[c] == (IS_LISTED | WORKS | IS_OF_COUNTY);
+    }
+    return has_one;
+}
+
+/* Returns the area of the roster, or SW_NONE with *w->err. A row has a caption only if it names no
+ * place itself. */
 static uint32_t find_area(struct rewrite *w)
 {
-    const uint32_t township = township_in(w->r, sw_json_text(w->listed, "caption"));
+    const struct sw_str caption = sw_json_text(w->listed, "caption");
+    uint32_t area = caption.n == 0 ? SW_NONE : township_in(w, caption);
     struct sw_str code;
 
-    if (township != SW_NONE)
-        return township;
-    return sw_rewrite_subject(w, SW_STR(""), w->in->whole, &code) ? sw_registry_area(w->r, code)
-                                                                  : SW_NONE;
+    if (area != SW_NONE)
+        return area;
+    if (!sw_rewrite_subject(w, SW_STR(""), w->in->whole, &code))
+        return SW_NONE;
+    area = sw_registry_area(w->r, code);
+    if (area == SW_NONE || caption.n == 0 || names_county(w, caption, area) ||
+        has_county_people(w, area))
+        return area;
+    sw_fail(w->err, SW_ENOTFOUND,
+            _("the roster does not say whose it is; write the township's name, or 县级, in its "
+              "title or in a column 乡镇"));
+    return SW_NONE;
 }
 
 /* ---- people ------------------------------------------------------------------------------- */

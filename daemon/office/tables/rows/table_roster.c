@@ -11,7 +11,7 @@
 #include "core/model/register/references.h"
 #include "office/tables/table_internal.h"
 
-enum { DAYS_MAX = 366, CELL_SIZE = 600 };
+enum { DAYS_MAX = 366, CELL_SIZE = 600, LANDLINE_DIGITS = 8 };
 
 #define DAY (SW_SECOND * 60 * 60 * 24)
 
@@ -24,7 +24,7 @@ struct person {
 struct row {
     struct table_sheet *t;
     struct sw_str place;   /* a path of names */
-    struct sw_str caption; /* empty if the table has a column for the township */
+    struct sw_str caption; /* empty if the column for the township gives the place */
     sw_time from, until;
     int32_t days; /* on how many days in a row the period recurs, at least 1 */
     struct person person[SW_CREW_MAX];
@@ -164,7 +164,7 @@ static void read_period(struct row *r)
 /* ---- people ------------------------------------------------------------------------------- */
 
 /* Takes the digits at *at, which blanks or hyphens may group, and returns them if they are a mobile
- * number. */
+ * number. Refuses the row if they are a mistyped one. */
 static struct sw_str take_phone(struct row *r, struct sw_str text, size_t *at)
 {
     char written[SW_PHONE_SIZE * 2], digits[SW_PHONE_SIZE];
@@ -176,9 +176,12 @@ static struct sw_str take_phone(struct row *r, struct sw_str text, size_t *at)
         else if ((text.p[*at] != ' ' && text.p[*at] != '-') || n >= SW_PHONE_SIZE - 1)
             break;
     }
-    return sw_phone_read((struct sw_str){written, n}, digits)
-               ? sw_arena_str(&r->t->row_arena, sw_str(digits))
-               : SW_STR("");
+    if (sw_phone_read((struct sw_str){written, n}, digits))
+        return sw_arena_str(&r->t->row_arena, sw_str(digits));
+    if (n > LANDLINE_DIGITS && written[0] == '1')
+        table_refuse(r->t, SIZE_MAX, _("%.*s is no mobile number of 11 digits; correct it"), (int)n,
+                     written);
+    return SW_STR("");
 }
 
 /* Takes the name at *at. A blank ends it, unless it is in a Latin name or pads one of two Chinese
@@ -294,38 +297,23 @@ static void read_people(struct row *r)
     }
 }
 
-/* Reads the current row. Returns false if it names nobody or is refused. */
-static bool read_row(struct table_sheet *t, struct row *r)
-{
-    const struct sw_layout_roster *roster = &t->layout->roster;
-    const size_t township = t->layout->place_column[SW_AT_TOWNSHIP];
-    const bool is_county = is_among(t, roster->county, roster->n_county, table_cell(t, township));
-
-    *r =
-        (struct row){.t = t,
-                     .place = table_place(t, is_county ? SW_AT_COUNTY : SW_AT_TOWNSHIP, SW_STR("")),
-                     .caption = table_has(t, township) ? SW_STR("") : caption_of(t),
-                     .days = 1};
-    read_people(r);
-    if (r->n > 0)
-        read_period(r);
-    return r->n > 0 && t->file->why.n == 0;
-}
-
 /* ---- the survey --------------------------------------------------------------------------- */
 
 /* One person's duty in one period. */
 struct turn {
-    struct turn *next;
+    struct turn *next, *next_person;
     struct person person;
     sw_time from, until;
     uint32_t line;
 };
 
-/* The element of the part's `groups` for a place, or for a phone. */
+/* The element of the part's `groups` for a place, a phone, a name in a roster, or a table. */
 struct group {
-    struct turn *first, *last; /* of a place: all its turns; of a phone: the first with it */
-    bool is_shared;            /* the phone is given for several people, so it is the duty room's */
+    struct turn *first,
+        *last;           /* of a place: all its turns; of a phone or name: the first with it */
+    struct turn *people; /* of a place: one turn of each person */
+    bool is_shared;      /* the phone is given for several people, so it is the duty room's */
+    uint32_t county_line, township_line; /* of a table: the first rows that name one, or 0 */
 };
 
 static struct group *group_of(struct table_sheet *t, struct sw_str key)
@@ -337,6 +325,39 @@ static struct group *roster_of(const struct row *r)
 {
     return group_of(r->t, sw_arena_printf(&r->t->row_arena, "%.*s\n%.*s", SW_STR_ARG(r->place),
                                           SW_STR_ARG(r->caption)));
+}
+
+/* Sets the row's place, or else its caption. A blank cell continues the county's rows, but below a
+ * township's it could mean either. */
+static void read_place(struct row *r)
+{
+    struct table_sheet *t = r->t;
+    const struct sw_layout_roster *roster = &t->layout->roster;
+    const size_t column = t->layout->place_column[SW_AT_TOWNSHIP];
+    const struct sw_str cell = table_filled(t, column);
+    const bool is_county = is_among(t, roster->county, roster->n_county, cell);
+    struct group *g = group_of(t, sw_arena_printf(&t->row_arena, "table %u", t->base));
+    uint32_t *first = is_county ? &g->county_line : &g->township_line;
+
+    r->place = table_place(t, is_county ? SW_AT_COUNTY : SW_AT_TOWNSHIP, SW_STR(""));
+    r->caption = SW_STR("");
+    if (cell.n > 0)
+        *first = *first == 0 ? t->row.line : *first;
+    else if (g->township_line != 0 && g->township_line < t->row.line)
+        table_refuse(t, column, _("write the township's name, or 县级"));
+    else if (g->county_line == 0 || g->county_line > t->row.line)
+        r->caption = caption_of(t);
+}
+
+/* Reads the current row. Returns false if it names nobody or is refused. */
+static bool read_row(struct table_sheet *t, struct row *r)
+{
+    *r = (struct row){.t = t, .days = 1};
+    read_place(r);
+    read_people(r);
+    if (r->n > 0 && t->file->why.n == 0)
+        read_period(r);
+    return r->n > 0 && t->file->why.n == 0;
 }
 
 static void add_turn(const struct row *r, const struct person *p, sw_time later)
@@ -352,6 +373,13 @@ static void add_turn(const struct row *r, const struct person *p, sw_time later)
         .line = r->t->base + r->t->row.line};
     *(g->first == NULL ? &g->first : &g->last->next) = turn;
     g->last = turn;
+    g = group_of(r->t, sw_arena_printf(&r->t->row_arena, "%.*s\n%.*s\n%.*s", SW_STR_ARG(r->place),
+                                       SW_STR_ARG(r->caption), SW_STR_ARG(p->name)));
+    if (g->first == NULL) {
+        g->first = turn;
+        turn->next_person = roster_of(r)->people;
+        roster_of(r)->people = turn;
+    }
     g = group_of(r->t, p->phone);
     g->first = g->first == NULL ? turn : g->first;
     g->is_shared |= !sw_str_eq(g->first->person.name, p->name);
@@ -417,6 +445,16 @@ static sw_time emit_shift(const struct row *r, sw_time from, sw_time until)
     sw_jw_object(&w);
     sw_jw_map(&w, SW_STAFF_ROW);
     sw_jw_member(&w, "caption", sw_utf8_cut(r->caption, CELL_SIZE));
+    if (r->caption.n > 0) {
+        sw_jw_list(&w, "everybody");
+        for (const struct turn *turn = roster_of(r)->people; turn != NULL;
+             turn = turn->next_person) {
+            sw_jw_object(&w);
+            sw_jw_member(&w, SW_STAFF_NAME_KEY, turn->person.name);
+            sw_jw_end(&w);
+        }
+        sw_jw_end(&w);
+    }
     sw_jw_list(&w, "crew");
     for (const struct turn *turn = roster_of(r)->first; turn != NULL; turn = turn->next) {
         const sw_time change = turn->from > from ? turn->from : turn->until;

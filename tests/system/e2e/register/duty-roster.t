@@ -8,8 +8,9 @@ clock_at "2026-03-06 10:00" # a Friday
 write_config
 small_county
 printf 'C3,李主任,13800138003\nC4,周镇长,13800138004\nC5,王伟,13800138005\n' >>"$work/county/cadres.csv"
-echo 'T2,大溪镇专干,C3,' >>"$work/county/teams.csv"
-echo 'A4,,610999101000,,T2,2026-01-01,' >>"$work/county/assignments.csv"
+echo C6,吴局长,13800138006 >>"$work/county/cadres.csv"
+printf '%s\n' T2,大溪镇专干,C3, T3,县专干,C6, >>"$work/county/teams.csv"
+printf '%s\n' A4,,610999101000,,T2,2026-01-01, A5,,610999000000,,T3,2026-01-01, >>"$work/county/assignments.csv"
 start_daemon
 shouwang event import --quiet "$work/county"
 ok $? "a register loads"
@@ -76,6 +77,28 @@ like "$out" "is not on the staff" "an unknown person without a phone is refused"
 like "$out" 'not "中秋"' "and an unknown shift"
 like "$out" "with another number" "and another phone than the registered one"
 like "$out" "called 白水镇" "and an unknown township"
+
+# ---- whose roster it is --------------------------------------------------------------------------
+shouwang duty remove --area 平川县
+shouwang duty remove --area 大溪镇
+table 安排 平川县大溪4月值班安排,,, 日期,时间,值班人员,电话 4月1日,8:00-8:00,沈强,13900139031 \
+    4月2日,0:00-8:00,李主任, 4月3日,全天,李主任,1380013800
+out=$(import 安排)
+is "$(town)|$(roster --area 平川县)" "01 08-02 00 沈强,02 00-02 08 沈强,02 00-02 08 李主任|" "a bare name means the township"
+is "$(grep -c 'same number' <<<"$out")" 0 "a row may overlap that of a newcomer"
+like "$out" "1380013800 is no mobile number" "a phone that lacks a digit is refused"
+table 值班表 日期,值班人员 4月5日,吴局长 4月6日,李主任
+like "$(import 值班表)" "does not say whose it is" "a roster of no place is refused"
+table 值班表 平川县白水镇值班表, 日期,值班人员 4月5日,王伟
+like "$(import 值班表)" "does not say whose it is" "so is that of an unknown township"
+table 值班表 乡镇,日期,值班人员 大溪镇,4月5日,王伟 ,4月6日,王伟
+like "$(import 值班表)" "write the township's name" "and a blank place below a township"
+is "$(roster --area 平川县)" "" "none of them becomes the county's"
+table 值班表 日期,值班人员,电话 4月7日,何新,13900139032 4月8日,吴局长,
+import 值班表 >/dev/null
+table 值班表 平川县乡村振兴局值班表, 日期,值班人员 4月9日,李主任
+import 值班表 >/dev/null
+is "$(roster --area 平川县)" "07 08-08 08 何新,08 08-09 08 吴局长,09 08-10 08 李主任" "the county's is known by its people or its title"
 
 stop_daemon
 done_testing

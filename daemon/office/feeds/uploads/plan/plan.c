@@ -169,8 +169,9 @@ static bool add_row(struct sw_table_plan *plan, const struct row *row, struct sw
     plan->totals.earlier[row->entity] += first == NULL && plan->is_other_part;
     if (plan->is_whole && row->entity == SW_EHOUSEHOLD && (first == NULL || plan->is_other_part))
         sw_plan_note_coverage(plan, row->view, row->env);
+    /* Rows of a roster that overlap give the same shift, and the later one knows more newcomers. */
     return first == NULL || plan->is_other_part || first->content == content ||
-           refuse_duplicate(plan, row, first->line, err);
+           row->entity == SW_ESHIFT || refuse_duplicate(plan, row, first->line, err);
 }
 
 bool sw_table_plan_wants(struct sw_str event)
