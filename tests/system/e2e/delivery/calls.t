@@ -105,7 +105,8 @@ for h in H3 H4; do
     event owner$h registry.assignment assignment/A$h '{"household":"'$h'","cadre":"C1","from":"2026-01-01"}'
 done | shouwang event publish - >/dev/null 2>&1
 house_lost H3
-house_lost H4
+# A second collapse in the village would have its text a minute later.
+event fire accident.fire household/H4 '{"loss":90000}' | shouwang event publish - >/dev/null 2>&1
 wait_for has_alert 103
 advance 660
 wait_for prints 1 count_calls 王五
