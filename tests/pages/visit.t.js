@@ -14,7 +14,7 @@ for (const [household, javaScriptEnabled] of [['H1000', true], ['H1001', false]]
     for (const name of ['去过了', '需帮扶', '住房改造', '记下这次走访']) await tap(page, name);
     await sees(page, '帮扶措施已记下');
     assert.equal(county.stateOf(number), 'helping');
-    assert.equal(county.stepsOf(number, 'cadre'), 'needs_help,measure');
+    assert.equal(county.stepsOf(number, 'cadre'), 'heard,needs_help,measure');
     await page.context().close();
   });
 }

@@ -16,9 +16,10 @@ enum treatment {
     LEFT_OUT,
     LEVEL, /* the text starts with a level and a score, and may end with the rules' versions */
     /* Steps with one of the following treatments share an entry until something else happens. */
-    CAUSES, /* like LEVEL; the entry shows the newest text */
-    NAMES,  /* messages; the entry lists their receivers */
-    CHASING /* reminders and escalations; the entry shows their number and the newest text */
+    CAUSES,   /* like LEVEL; the entry shows the newest text */
+    NAMES,    /* messages; the entry lists their receivers */
+    CLIMBING, /* the steps of a ladder; the entry shows the newest text */
+    CHASING   /* reminders and escalations; the entry shows their number and the newest text */
 };
 
 /* How each kind of step appears. `what` and `text` replace the stored ones if they are set. */
@@ -33,6 +34,7 @@ static const struct {
     [STEP_CAUSE] = {CAUSES, .what = "风险原因有变化"},
     [STEP_CAUSE_GONE] = {CAUSES, .what = "风险原因有变化"},
     [STEP_MESSAGE] = {NAMES, .what = "短信通知"},
+    [STEP_UNACKNOWLEDGED] = {.treatment = CLIMBING},
     [STEP_OVERDUE] = {CHASING, .what = "催办督办"},
     [STEP_REMINDED] = {CHASING, .what = "催办督办"},
     [STEP_ESCALATED] = {CHASING, .what = "催办督办"},

@@ -209,10 +209,11 @@ static void settle_person(struct sw_registry_change *c, uint32_t person)
     const struct sw_person *p = &c->r->person[person];
     const uint32_t implied[] = {given(c, "birth"), given(c, "sex")};
     const uint32_t idno = given(c, "idno");
+    const uint32_t name = given(c, "name");
     struct sw_value known[SW_FIELDS_MAX];
 
-    if (p->shown != SW_NONE && only_fills_gap(c, given(c, "name")))
-        drop(c, given(c, "name"));
+    if (p->shown != SW_NONE && name != SW_NONE && only_fills_gap(c, name))
+        drop(c, name);
     if (c->schema->persons == NULL)
         return;
     sw_history_stated(&c->r->household[p->household].history, c->schema->persons,

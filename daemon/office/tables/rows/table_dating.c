@@ -62,7 +62,8 @@ static int year_of(const struct table_sheet *t)
 
                 if (memcmp(cell->p + at, "20", 2) != 0 || (at > 0 && is_digit(cell->p[at - 1])) ||
                     !sw_str_int(sw_str_sub(*cell, at, 4), &year) ||
-                    !(sw_str_starts(rest, SW_STR("年")) || memchr("./-", rest.p[0], 3) != NULL))
+                    !(sw_str_starts(rest, SW_STR("年")) || rest.p[0] == '.' || rest.p[0] == '/' ||
+                      rest.p[0] == '-'))
                     continue;
                 if (found != 0 && found != year)
                     return 0;

@@ -81,6 +81,10 @@ struct sw_packet sw_planning_add(struct sw_uploads *all, struct sw_packet packet
 
     if (c == NULL || packet.kind != SW_PACKET_EVENT || !sw_table_plan_wants(packet.text))
         return packet;
+    /* The position of one among very many holders of a duty is known only when its row is applied.
+     */
+    if (sw_str_has(packet.text, "\"is_partial\":true"))
+        return packet;
     before = sw_language_use((enum sw_language)c->job->language);
     event = sw_service_pseudonymise_event(all->service, packet.text, &c->scratch);
     /* A household with an unknown place is still noted, so that it does not count as omitted. A
