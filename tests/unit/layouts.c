@@ -473,15 +473,15 @@ static void test_further_columns(void)
 {
     static const char *const harmless[] = {"民族",   "联系人",   "文化程度",
                                            "门牌号", "填表日期", "notes"};
-    static const char *const telling[] = {"倒房间数", "月保障金额", "辍学人数", "与户主关系"};
+    static const char *const distinctive[] = {"倒房间数", "月保障金额", "辍学人数", "与户主关系"};
 
     for (size_t i = 0; i < SW_COUNTOF(harmless); i++) {
         has(register_with(harmless[i]), "household/H7");
         has(register_with(harmless[i]),
             sw_arena_printf(&arena, "columns not read: %s", harmless[i]).p);
     }
-    for (size_t i = 0; i < SW_COUNTOF(telling); i++)
-        ok(!sw_str_has(register_with(telling[i]), "一户一行 (residents)"));
+    for (size_t i = 0; i < SW_COUNTOF(distinctive); i++)
+        ok(!sw_str_has(register_with(distinctive[i]), "一户一行 (residents)"));
 }
 
 static void test_offers(void)

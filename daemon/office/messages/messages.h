@@ -66,8 +66,9 @@ bool sw_role_gets_alerts(const struct sw_ruleset *rules, struct sw_str label);
  * engine's register shows which gateways are chat groups; without it, `e` is NULL. */
 void sw_check_gateway_use(const struct sw_ruleset *rs, const struct sw_gateways *g,
                           const struct sw_engine *e, struct sw_diag *diag);
-/* Checks whether anybody can be told that the first channel has failed: by a channel with another
- * account, a webhook or a chat group. Without `e`, any spare webhook gateway is taken for a chat.
+/* Checks whether anybody can be notified that the first channel has failed: by a channel with
+ * another account, a webhook or a chat group. Without `e`, any spare webhook gateway is taken for a
+ * chat.
  */
 bool sw_has_second_way(const struct sw_ruleset *rs, const struct sw_gateways *g,
                        const struct sw_engine *e);

@@ -210,7 +210,8 @@ static void watch_red(struct sw_outbox *o, const struct sw_item *it, sw_time now
         sw_heap_push(&o->patience, due > now + RED_GRACE ? due : now + RED_GRACE, it->handle);
 }
 
-/* Tells the engine that a message still waits. Returns false if it cannot take the report now. */
+/* Reports to the engine that a message still waits. Returns false if it cannot take the report now.
+ */
 static bool report_held(struct sw_outbox *o, const struct sw_item *it)
 {
     struct sw_buf body = {0};

@@ -43,7 +43,8 @@ struct sw_str sw_emergency_cause(struct sw_engine *e, const struct sw_review_ite
     return sw_json_text(sw_review_details(e, item->details), "cause");
 }
 
-struct sw_people sw_emergency_untold(const struct sw_engine *e, const struct sw_review_item *item)
+struct sw_people sw_emergency_unreached(const struct sw_engine *e,
+                                        const struct sw_review_item *item)
 {
     const uint32_t subject = item->household != SW_NONE || item->area == SW_NONE
                                  ? item->household
@@ -52,22 +53,22 @@ struct sw_people sw_emergency_untold(const struct sw_engine *e, const struct sw_
                                ? SW_NONE
                                : sw_open_case(e, subject);
 
-    return index == SW_NONE ? (struct sw_people){.n = 0} : sw_untold_people(e, index);
+    return index == SW_NONE ? (struct sw_people){.n = 0} : sw_unreached_people(e, index);
 }
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
 {
     const struct sw_str cause = sw_emergency_cause(e, item);
     const struct sw_str who = reported_person(e, item);
-    const struct sw_people untold = sw_emergency_untold(e, item);
+    const struct sw_people unreached = sw_emergency_unreached(e, item);
     struct sw_buf text = {0};
 
     sw_buf_printf(&text, "%.*s%.*s，请马上派人核实。%s", SW_STR_ARG(cause), SW_STR_ARG(who),
                   advice_for((uint8_t)item->key));
-    for (size_t i = 0; i < untold.n; i++)
+    for (size_t i = 0; i < unreached.n; i++)
         sw_buf_printf(
             &text, "%s%.*s", i > 0 ? "、" : "",
-            SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[untold.at[i]].name)));
+            SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[unreached.at[i]].name)));
     return sw_buf_move(&text, &e->arena);
 }
 

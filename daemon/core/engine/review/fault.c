@@ -94,7 +94,8 @@ struct tally {
     uint32_t n;
 };
 
-/* Posts one fault's beginning or end to the webhooks, and counts it if people are to be told. */
+/* Posts one fault's beginning or end to the webhooks, and counts it if people are to be notified.
+ */
 static void count(struct sw_engine *e, struct tally *t, enum sw_fault_cause cause,
                   struct sw_str name, struct sw_fault fault)
 {
@@ -111,14 +112,14 @@ static void count(struct sw_engine *e, struct tally *t, enum sw_fault_cause caus
     }
 }
 
-static void tell(struct sw_engine *e, struct tally *t)
+static void announce(struct sw_engine *e, struct tally *t)
 {
     struct sw_str *part = &t->news.fault.part;
 
     if (t->n > 1)
         *part = sw_arena_printf(&e->arena, "%.*s等%u处", SW_STR_ARG(*part), t->n);
     if (t->n > 0)
-        sw_fault_tell(e, &t->news);
+        sw_fault_announce(e, &t->news);
 }
 
 static void add_new(struct sw_engine *e, const struct sw_json *data, struct sw_fault_news news)
@@ -134,7 +135,7 @@ static void add_new(struct sw_engine *e, const struct sw_json *data, struct sw_f
                 count(e, &begun, cause, name, add_item(e, cause, name));
         }
     }
-    tell(e, &begun);
+    announce(e, &begun);
 }
 
 static enum sw_fault_cause cause_of(const struct sw_json *details)
@@ -176,7 +177,7 @@ static void end_gone(struct sw_engine *e, const struct sw_json *data, struct sw_
 
         if (is_reported(data, item->key))
             continue;
-        /* A credential that has expired has not been mended. */
+        /* A credential that has expired has not been renewed. */
         if (cause != SW_FAULT_EXPIRING || !is_reported(data, key_of(SW_FAULT_EXPIRED, name)))
             count(
                 e, &ended, cause, name,
@@ -185,7 +186,7 @@ static void end_gone(struct sw_engine *e, const struct sw_json *data, struct sw_
         if (item->state == SW_REVIEW_WAITING)
             sw_review_end(e, item, SW_REVIEW_OBSOLETE, SW_STR(""));
     }
-    tell(e, &ended);
+    announce(e, &ended);
 }
 
 /* Returns the comma-separated names of the gateways that are listed as faults. */

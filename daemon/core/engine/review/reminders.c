@@ -26,9 +26,9 @@ struct tally {
     struct sw_str cause;
     uint32_t area;
     bool has_other_causes, has_other_areas;
-    /* The first cadre whom the text of an emergency has not reached, if `untold_n` is not 0. It is
-     * 2 if there are others. */
-    uint32_t untold, untold_n;
+    /* The first cadre whom the text of an emergency has not reached, if `unreached_n` is not 0. It
+     * is 2 if there are others. */
+    uint32_t unreached, unreached_n;
 };
 
 struct round {
@@ -42,12 +42,12 @@ static void note_emergency(struct sw_engine *e, struct tally *t, const struct sw
 {
     const struct sw_str cause = sw_emergency_cause(e, item);
     const uint32_t area = sw_review_area(e, item);
-    const struct sw_people untold = sw_emergency_untold(e, item);
+    const struct sw_people unreached = sw_emergency_unreached(e, item);
 
-    for (size_t i = 0; i < untold.n; i++) {
-        if (t->untold_n == 0)
-            t->untold = untold.at[i];
-        t->untold_n = t->untold_n > 1 || t->untold != untold.at[i] ? 2 : 1;
+    for (size_t i = 0; i < unreached.n; i++) {
+        if (t->unreached_n == 0)
+            t->unreached = unreached.at[i];
+        t->unreached_n = t->unreached_n > 1 || t->unreached != unreached.at[i] ? 2 : 1;
     }
     if (t->cause.n == 0) {
         t->cause = cause;
@@ -232,12 +232,12 @@ static void send_emergencies(struct sw_engine *e, uint32_t cadre, const struct t
     const struct sw_str place =
         t->area == SW_NONE ? SW_STR("地点不详") : sw_place_name(e, AREA_BIT | t->area, true);
     const struct sw_str news =
-        t->untold_n == 0
+        t->unreached_n == 0
             ? SW_STR("紧急，请马上派人核实")
             : sw_arena_printf(
                   &e->arena, "紧急，请打电话通知%.*s%s",
-                  SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[t->untold].name)),
-                  t->untold_n > 1 ? "等人" : "");
+                  SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[t->unreached].name)),
+                  t->unreached_n > 1 ? "等人" : "");
     const struct sw_str text = sw_office_text(
         e, news, t->count,
         sw_arena_printf(&e->arena, "%.*s%s", SW_STR_ARG(place), t->has_other_areas ? "等地" : ""),

@@ -37,6 +37,7 @@ void sw_review_notify_author(struct sw_engine *e, const struct sw_review_item *i
 /* Returns the cause of such an emergency, in the engine's arena. */
 struct sw_str sw_emergency_cause(struct sw_engine *e, const struct sw_review_item *item);
 /* Returns the people who still lack its alert, if that is why the emergency is listed. */
-struct sw_people sw_emergency_untold(const struct sw_engine *e, const struct sw_review_item *item);
+struct sw_people sw_emergency_unreached(const struct sw_engine *e,
+                                        const struct sw_review_item *item);
 
 #endif

@@ -158,8 +158,8 @@ static void multiply_per_head(struct sw_registry_change *c, uint32_t household,
 
 /* Checks whether the income per head that comes with a total and a size is needed to tell who
  * shares that total. It is if members have gone, or if the size leaves out some who may yet go. */
-static bool tells_sharers(const struct sw_registry_change *c, uint32_t household,
-                          const struct sw_value *known, uint32_t per_head)
+static bool counts_sharers(const struct sw_registry_change *c, uint32_t household,
+                           const struct sw_value *known, uint32_t per_head)
 {
     const struct sw_value *value = c->event.value;
     const uint32_t total = given(c, "income_12m");
@@ -188,7 +188,7 @@ static void settle_per_head(struct sw_registry_change *c, uint32_t household,
         return;
     if (given(c, "income_12m") == SW_NONE && household != SW_NONE)
         multiply_per_head(c, household, known, per_head);
-    else if (given(c, "income_12m") != SW_NONE && !tells_sharers(c, household, known, per_head))
+    else if (given(c, "income_12m") != SW_NONE && !counts_sharers(c, household, known, per_head))
         drop(c, per_head);
 }
 

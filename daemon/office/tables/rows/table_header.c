@@ -337,7 +337,7 @@ static void weigh_titles(const struct table_sheet *t, struct table_match *m)
 }
 
 /* Checks whether a bare title speaks of a loss, a payment, a dated event or a family's members. */
-static bool has_telling_word(const struct sw_layout *l, struct sw_str title)
+static bool has_distinctive_word(const struct sw_layout *l, struct sw_str title)
 {
     static const char *const words[] = {
         "金额", "元",   "费",   "补助", "补贴", "救助",   "资助", "发放",    "待遇", "保障",
@@ -374,7 +374,7 @@ bool table_says_more(const struct table_sheet *t, const struct table_match *m)
         const struct sw_str title = last_title(t, m, i);
 
         if (!is_read(m, i, l->n_columns) && !is_ignored(l, title) &&
-            (has_telling_word(l, title) || is_of_department(t->file->request.layouts, title)))
+            (has_distinctive_word(l, title) || is_of_department(t->file->request.layouts, title)))
             return true;
     }
     return false;

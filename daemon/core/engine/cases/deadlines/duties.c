@@ -339,7 +339,7 @@ void sw_red_visit_ease(struct sw_engine *e, uint32_t index, sw_time from)
 
 /* Frees the place of a lowered visit for a new alert. The visit goes on at the level that it has.
  */
-static void make_room(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind)
+static void vacate_duty(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind)
 {
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_duty old = c->duty[kind];
@@ -356,7 +356,7 @@ bool sw_visit_add(struct sw_engine *e, uint32_t index)
     const struct sw_case *c = sw_case_at(e, index);
     const uint8_t level = sw_case_level(c);
 
-    make_room(e, index, visit_kind(e, level));
+    vacate_duty(e, index, visit_kind(e, level));
     if (!put_if_earlier(e, index, visit_kind(e, level), new_visit(e, c, level)))
         return false;
     suspend_blocked_step(e, index);

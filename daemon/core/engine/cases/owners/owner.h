@@ -96,8 +96,8 @@ bool sw_has_permission(const struct sw_engine *e, uint32_t cadre, unsigned int p
                        uint32_t area);
 /* Checks whether the cadre is on duty for the area, or has been in the last 24 hours. */
 bool sw_is_lately_on_duty(const struct sw_engine *e, uint32_t area, uint32_t cadre);
-/* Checks whether the cadre has been told of the case, and has lately been on duty for its township
- * or county during its red alert. */
+/* Checks whether the cadre has been notified of the case, and has lately been on duty for its
+ * township or county during its red alert. */
 bool sw_is_called_on_duty(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre);
 
 /* ---- route.c ------------------------------------------------------------------------------ */

@@ -1,4 +1,4 @@
-/* faults.c - tells the county when a fault begins and ends, by whatever still works, and once a
+/* faults.c - notifies the county when a fault begins and ends, by whatever still works, and once a
  * week that the service runs.
  *
  * A dead machine can report nothing, so the officers must miss its weekly message. That message
@@ -52,20 +52,20 @@ static void add_once(struct sw_message_row *all, size_t *n, struct sw_message_ro
 }
 
 /* Returns the message `m` for each channel of each county officer, and `event` for each of their
- * chat groups. The array has room for one more message to each team and each webhook. */
+ * chat groups. The array can take one more message to each team and each webhook. */
 static struct sw_message_row *for_officers(struct sw_engine *e, struct sw_message_row m,
                                            struct sw_str event, size_t *n)
 {
     const struct sw_registry *r = &e->registry;
     const struct sw_routing *routing = &e->rules->routing;
-    size_t room = (routing->n_channels + 1) * r->team_id.count + 1;
+    size_t most = (routing->n_channels + 1) * r->team_id.count + 1;
     struct sw_message_row *all;
     size_t n_teams;
     const uint32_t *teams = sw_county_teams(e, &n_teams);
 
     for (const struct sw_yaml *y = first_webhook(e); y != NULL; y = y->next)
-        room++;
-    all = SW_ARENA_ARRAY(&e->arena, struct sw_message_row, room);
+        most++;
+    all = SW_ARENA_ARRAY(&e->arena, struct sw_message_row, most);
     *n = 0;
     for (size_t k = 0; k < n_teams; k++) {
         const struct sw_team *t = &r->team[teams[k]];
@@ -168,7 +168,7 @@ struct sw_message_row *sw_fault_messages(struct sw_engine *e, struct sw_fault fa
 
 void sw_fault_notify(struct sw_engine *e, struct sw_fault fault)
 {
-    sw_fault_tell(e, &(struct sw_fault_news){.fault = fault});
+    sw_fault_announce(e, &(struct sw_fault_news){.fault = fault});
 }
 
 static bool is_among(struct sw_str gateways, struct sw_str gateway)
@@ -176,7 +176,7 @@ static bool is_among(struct sw_str gateways, struct sw_str gateway)
     return gateways.n > 0 && sw_str_lists(gateways, ',', gateway);
 }
 
-/* Checks whether the teams' chat groups have to be told, because texts are or were affected and
+/* Checks whether the teams' chat groups have to be notified, because texts are or were affected and
  * none of the county's `n` messages goes to a chat group that works. */
 static bool needs_teams(const struct sw_engine *e, const struct sw_fault_news *news,
                         const struct sw_message_row *all, size_t n)
@@ -205,7 +205,7 @@ static void send_probe(struct sw_engine *e, struct sw_message_row m)
     sw_send(e, m, LIFETIME);
 }
 
-void sw_fault_tell(struct sw_engine *e, const struct sw_fault_news *news)
+void sw_fault_announce(struct sw_engine *e, const struct sw_fault_news *news)
 {
     const struct sw_message_row m = urgent_message(text_of(e, news));
     const struct sw_str event = event_of(e, type_of(news), m.body);

@@ -33,9 +33,9 @@ struct sw_str sw_fault_text(struct sw_engine *e, struct sw_fault fault);
 struct sw_message_row *sw_fault_messages(struct sw_engine *e, struct sw_fault fault, size_t *n);
 /* Sends the county's officers an ordinary text about a fault, after the quiet hours. */
 void sw_fault_notify(struct sw_engine *e, struct sw_fault fault);
-/* Tells people that a fault has begun or ended. Urgent news goes at any hour, and by every channel
- * and chat group that works. Any other is an ordinary text. */
-void sw_fault_tell(struct sw_engine *e, const struct sw_fault_news *news);
+/* Notifies people that a fault has begun or ended. Urgent news goes at any hour, and by every
+ * channel and chat group that works. Any other is an ordinary text. */
+void sw_fault_announce(struct sw_engine *e, const struct sw_fault_news *news);
 /* Posts the beginning or end of one fault to the `webhooks` of people.yaml that work. `cause` and
  * `name` identify the fault. */
 void sw_fault_publish(struct sw_engine *e, const struct sw_fault_news *news, const char *cause,

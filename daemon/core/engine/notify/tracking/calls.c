@@ -83,7 +83,7 @@ static void send_as_text(struct sw_engine *e, int64_t id, bool only_news)
 
 /* ---- placing a call ----------------------------------------------------------------------- */
 
-/* Returns the words of a call. Whoever picks up can hear them, so they give no cause. */
+/* Returns the words of a call. Anybody may pick up, so they give no cause. */
 static struct sw_str words_of(struct sw_engine *e, const uint32_t *index, size_t n)
 {
     struct sw_text_entry entry = sw_case_entry(e, index[0], SW_STR(""), SW_STR(""));

@@ -102,20 +102,20 @@ static bool is_new(const struct sw_engine *e, const struct report *r)
 
 /* ---- applying a report -------------------------------------------------------------------- */
 
-struct sw_people sw_untold_people(const struct sw_engine *e, uint32_t index)
+struct sw_people sw_unreached_people(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_people all = sw_people_in_charge(e, c);
-    struct sw_people untold = {.n = 0};
+    struct sw_people unreached = {.n = 0};
 
     for (size_t i = 0; i < all.n; i++) {
         const struct sw_notice *n = sw_notice_of(e, all.at[i], index);
 
         if (n != NULL && n->sent.news != 0 && !sw_notice_has_left(e, n) &&
             !(c->ladder.acknowledged != 0 && c->ladder.acknowledged_by == all.at[i]))
-            sw_people_add(e, &untold, all.at[i]);
+            sw_people_add(e, &unreached, all.at[i]);
     }
-    return untold;
+    return unreached;
 }
 
 /* Reports an emergency to the offices if the person who handles it lacks its news, or anybody does
@@ -129,7 +129,7 @@ static void report_emergency(struct sw_engine *e, const struct sw_sent *s, bool 
     if (c == NULL || n == NULL || n->sent.news != s->id || sw_is_correction(n->kind) ||
         !sw_case_is_unanswered(e, c) || sw_notice_entry(e, n).form == TEXT_NEXT_STEP)
         return;
-    if (is_limited ? sw_untold_people(e, s->index).n > 0
+    if (is_limited ? sw_unreached_people(e, s->index).n > 0
                    : c->acting != SW_NONE && e->registry.cadre[c->acting].phone == s->phone &&
                          sw_notice_is_lost(e, n))
         sw_emergency_report_unsent(e, c->subject, OBSTACLE_UNDELIVERED);

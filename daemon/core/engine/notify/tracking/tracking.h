@@ -84,7 +84,7 @@ enum sw_verdict sw_delivery_report_apply(struct sw_engine *e, const struct sw_in
 bool sw_delivery_report_is_repeat(const struct sw_engine *e, const struct sw_json *report);
 
 /* Returns the people in charge of a case whose news of it has been lost, or has not left. */
-struct sw_people sw_untold_people(const struct sw_engine *e, uint32_t index);
+struct sw_people sw_unreached_people(const struct sw_engine *e, uint32_t index);
 
 /* ---- phones ------------------------------------------------------------------------------- */
 

@@ -244,7 +244,7 @@ static bool had_phone(const struct sw_findings *f, const struct sw_json *row)
                           sw_intern_find(&r->texts, sw_json_text(row, "phone"))) != NULL;
 }
 
-/* A cadre's posts, families and login go with the entry, whoever is named or phoned in it. */
+/* A cadre's posts, families and login go with the entry, even to another name or phone. */
 static void check_cadre(struct sw_findings *f, const struct sw_json *row, uint32_t line,
                         uint64_t overwritten)
 {
