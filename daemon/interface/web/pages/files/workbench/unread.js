@@ -27,7 +27,7 @@ export function Unread({ record, retry }) {
         isPart
         isImported=${!retry}
         record=${record}
-        retry=${(layout = '') => (retry ? retry(layout).then(() => go('')) : go('saved'))}
+        retry=${async (layout = '') => (retry ? retry(layout).then(() => go('')) : go('saved'))}
       />`
     }
   `;
