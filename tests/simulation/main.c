@@ -447,8 +447,10 @@ static void work(struct range *range, const char *program)
         } else if (seed == range->first) {
             char *script = sw_strdup(shared->script);
 
-            print_result(range, run(0, script, shared, &output) && shared->digest == digest,
-                         "replaying its lines gives the same state");
+            holds = run(0, script, shared, &output);
+            snprintf(name, sizeof(name), "replaying its lines gives the same state %s %s",
+                     shared->invariant, shared->detail);
+            print_result(range, holds && shared->digest == digest, name);
             free(script);
         }
     }
