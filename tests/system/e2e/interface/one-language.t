@@ -161,7 +161,7 @@ own_chinese() {
         my %known = map { s/(^|\s)#.*//; map { $_ => 1 } /\p{sc=Han}+/g } <STDIN>;
         my $phrase = join "|", sort(keys %known), "\x{7ea6}", "\x{4e07}"; # 约 and 万, from about() in a rule
         open my $transcript, "<", "transcript";
-        for my $line (<$transcript>) {
+        for my $line (grep { !/^  H\d+ / } <$transcript>) { # the changes that a preview lists are Chinese
             print $line if grep { !/^(?:$phrase)+$/o } $line =~ s/\x{3010}.*//r =~ /\p{sc=Han}+/g;
         }' | sort -u
 }
