@@ -60,6 +60,7 @@ for store in ${1:-SQLite PostgreSQL}; do
         echo 'database: {url: \"postgresql://c610999@127.0.0.1/shouwang\", password_file: secrets/db.password}' >>/etc/shouwang/shouwang.yaml" \
         "the county gets a schema"
     cp -r "$work/county" "$machine/srv"
+    one_text_per_alert "$machine/etc/shouwang/rules"
     runs "install -m 640 <(echo sms-secret) /etc/shouwang/secrets/sms.password
         echo 'gateways: {sms: {profile: kannel, params: {base: \"http://127.0.0.1:1\"}, secrets: {password_file: secrets/sms.password}}}' >>/etc/shouwang/shouwang.yaml
         systemctl restart shouwangd; shouwang event import /srv/county" "the county is imported"

@@ -18,6 +18,7 @@ relay() {
 relay gateway "$sink_port" "mode http" "tcp-response inspect-delay 200ms" "tcp-response content accept if WAIT_END"
 sink_port=${port[gateway]}
 sed -i '/^\(budget\|storm\|visit_budget\):/d' rules/system/messages.yaml
+one_text_per_alert rules
 
 # Reports collapsed houses through HAProxy, five at a time, and lists the acknowledged households.
 # Each request is repeated until it is acknowledged.

@@ -267,6 +267,12 @@ confirm_upload() {
 }
 upload_state() { shouwang upload show "$1" --format json | jq -r .state.name; }
 
+# one_text_per_alert RULE_FOLDER: switches bundling and the ladders off. Each alert then has its own
+# text, which is committed with its event, and no further text depends on how long a test takes.
+one_text_per_alert() {
+    sed -i '/^group:/d; /^ *unacknowledged:$/,/^$/c\  unacknowledged: {emergency: [], red: []}' "$1/system/messages.yaml"
+}
+
 # Creates a tiny county: two households, two cadres, and a team with a group chat.
 small_county() {
     mkdir -p "$work/county"

@@ -1,5 +1,5 @@
-# pair.sh - a small county with the shipped rules on PostgreSQL, and two machines, `a` and `b`, that
-# can run it. Sourced after ../e2e/lib.sh and start_postgres.
+# pair.sh - a small county on PostgreSQL, in which each alert leaves at once, and two machines, `a`
+# and `b`, that can run it. Sourced after ../e2e/lib.sh and start_postgres.
 
 # set_up_pair [TAKEOVER_SECONDS]: writes both configurations, and starts and fills the county on `a`.
 # The machines use the same ports, so a standby has no metrics unless a test gives it its own.
@@ -8,6 +8,7 @@ set_up_pair() {
     (umask 077 && echo pw >"$work/password")
     gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
     write_config
+    one_text_per_alert "$work/rules"
     use_postgres county "$@"
     cp "$SHOUWANG_CONFIG" "$work/a.yaml"
     sed 's/^data: .*/&-b/; s/^rules: .*/&-b/' "$work/a.yaml" >"$work/b.yaml"
