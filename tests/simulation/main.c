@@ -444,7 +444,8 @@ static void work(struct range *range, const char *program)
             report(seed, shared, program);
         } else if (!holds) {
             save(seed, shared, program);
-        } else if (seed == range->first) {
+        } else if (seed == range->first && getenv("TEST_POSTGRES") == NULL) {
+            /* On PostgreSQL a `fault` strikes at a moment that depends on the server's speed. */
             char *script = sw_strdup(shared->script);
 
             holds = run(0, script, shared, &output);
