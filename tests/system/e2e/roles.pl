@@ -28,7 +28,7 @@ my $LOCAL = qr{^(config|clock)/|^db/(?!status)|^staff/(login-code|logout)|^house
 # table's cells, so no token may call them.
 my $HUMAN = qr{^case/(act|answer|withdraw)|^tuning/propose|^token/
     |^event/(refused-rows|correct)|^household/(visit|approve|decline|set|assign)|^audit/|^totp/
-    |^staff/(set|leave|end-leave|hand-over|remove)
+    |^staff/(set|leave|end-leave|hand-over|remove)|^duty/(set|remove)
     |^setting/(set|reset)|^setup/|^application/(confirm|erase)
     |^review/(approve|decline|close)|^reply/assign|^upload/preview|^benefit/refer}x;
 # These need a code from an authenticator app first, which access/totp.t covers.
