@@ -315,6 +315,7 @@ static enum sw_status duty_remove(struct sw_call *call)
 const struct sw_operation sw_duty_operations[] = {
     {
         .name = "duty list",
+        .is_common = true,
         .summary = N_("List who is on duty, from now on"),
         .details = N_("The people of a shift are listed in the order in which a red alert calls "
                       "them. Where nobody is on duty, that level's officers are called."),
@@ -329,6 +330,7 @@ const struct sw_operation sw_duty_operations[] = {
     },
     {
         .name = "duty set",
+        .is_common = true,
         .summary = N_("Put a member of staff on duty"),
         .details = N_("The person takes the place of those who are on duty then, but not of their "
                       "leader. Without --area, it is the township or county of the person's post. "
@@ -347,6 +349,7 @@ const struct sw_operation sw_duty_operations[] = {
     },
     {
         .name = "duty remove",
+        .is_common = true,
         .summary = N_("Take a person off duty, or empty a roster"),
         .args = SW_ARGS({"cadre", "CADRE", N_("whom to take off duty; without it, everybody"),
                          .kind = "cadre", .is_positional = true},
