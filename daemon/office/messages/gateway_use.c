@@ -59,8 +59,9 @@ bool sw_role_gets_alerts(const struct sw_ruleset *rules, struct sw_str label)
     return false;
 }
 
-/* Checks whether a gateway is the chat group of a post that gets messages. */
-static bool is_chat_group(const struct sw_engine *e, struct sw_str gateway)
+/* Checks whether a gateway is the chat group of a team that holds a post today. With `gets_alerts`,
+ * only posts that get alerts count. */
+static bool is_chat_group(const struct sw_engine *e, struct sw_str gateway, bool gets_alerts)
 {
     const struct sw_registry *r = &e->registry;
     const uint32_t name = sw_intern_find(&r->texts, gateway);
@@ -73,7 +74,9 @@ static bool is_chat_group(const struct sw_engine *e, struct sw_str gateway)
             const struct sw_team *t = &r->team[team];
 
             if (t->gateway == name &&
-                sw_role_gets_alerts(e->rules, sw_post_label(e, area, sw_registry_text(r, t->role))))
+                (!gets_alerts ||
+                 sw_role_gets_alerts(e->rules,
+                                     sw_post_label(e, area, sw_registry_text(r, t->role)))))
                 return true;
         }
     }
@@ -83,26 +86,8 @@ static bool is_chat_group(const struct sw_engine *e, struct sw_str gateway)
 bool sw_gateway_is_used(const struct sw_engine *e, const struct sw_gateways *g,
                         struct sw_str gateway)
 {
-    return sw_str_eq(gateway, sw_gateways_voice(g)) || is_chat_group(e, gateway) ||
+    return sw_str_eq(gateway, sw_gateways_voice(g)) || is_chat_group(e, gateway, true) ||
            sw_rules_use_gateway(e->rules, gateway);
-}
-
-/* Checks whether a gateway is the chat group of any team that has a place today. */
-static bool is_team_chat(const struct sw_engine *e, struct sw_str gateway)
-{
-    const struct sw_registry *r = &e->registry;
-    const uint32_t name = sw_intern_find(&r->texts, gateway);
-
-    for (uint32_t area = 0; name != SW_NONE && area < r->area_code.count; area++) {
-        uint32_t at = r->area[area].assignment;
-        uint32_t team;
-
-        while ((team = sw_assigned_next(r, e->today, &at)) != SW_NONE) {
-            if (r->team[team].gateway == name)
-                return true;
-        }
-    }
-    return false;
 }
 
 bool sw_has_second_way(const struct sw_ruleset *rs, const struct sw_gateways *g,
@@ -119,7 +104,7 @@ bool sw_has_second_way(const struct sw_ruleset *rs, const struct sw_gateways *g,
             return true;
         if (sw_gateway_kind(gw) == SW_GATEWAY_WEBHOOK &&
             (is_among_webhooks(rs, name) ||
-             (e != NULL ? is_team_chat(e, name) : !sw_rules_use_gateway(rs, name))))
+             (e != NULL ? is_chat_group(e, name, false) : !sw_rules_use_gateway(rs, name))))
             return true;
     }
     return false;
@@ -205,7 +190,7 @@ static void check_receiver(const struct sw_gateways *g, const struct sw_engine *
                     _("%s: the configuration has no gateway %.*s with a profile that posts events, "
                       "such as standard-webhooks"),
                     key, SW_STR_ARG(name));
-    else if (e != NULL && is_chat_group(e, name))
+    else if (e != NULL && is_chat_group(e, name, true))
         sw_diag_add(diag, SW_ERROR, at,
                     _("%s: %.*s is a team's chat group, which must not get household ids; "
                       "configure another gateway for the events"),
@@ -237,7 +222,7 @@ static void check_forgotten_voice(const struct sw_ruleset *rs, const struct sw_g
     const struct sw_str name = sw_gateway_name(gw);
 
     if (sw_gateways_voice(g).n == 0 && sw_gateway_has_voice_variant(gw) &&
-        !sw_rules_use_gateway(rs, name) && (e == NULL || !is_team_chat(e, name)))
+        !sw_rules_use_gateway(rs, name) && (e == NULL || !is_chat_group(e, name, false)))
         sw_diag_add(diag, SW_WARNING, (struct sw_place){0},
                     _("no gateway places calls, and the rules send nothing to %.*s; if it is meant "
                       "for calls, give it variants: [voice]"),

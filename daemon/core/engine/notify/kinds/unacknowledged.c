@@ -13,7 +13,7 @@
 
 /* ---- the text ----------------------------------------------------------------------------- */
 
-/* Returns the words that lead into the end of an evacuation's warning. */
+/* Says in a few Chinese words why an evacuation has stalled, for the text of a ladder's step. */
 static const char *hindrance(const struct sw_engine *e, const struct sw_case *c)
 {
     if (c->asked == ON_NEEDS_HELP || c->asked == ON_GREEN)

@@ -50,8 +50,8 @@ static void keep_tentative(struct sw_findings *f)
     f->tentative.n = 0;
 }
 
-/* Adds a finding about the entry of the present row. */
-static void add(struct sw_findings *f, enum sw_finding finding, uint32_t line, struct sw_str detail)
+void sw_row_finding_add(struct sw_findings *f, enum sw_finding finding, uint32_t line,
+                        struct sw_str detail)
 {
     sw_finding_add(
         f, (struct sw_example){finding, f->change.entity, line, f->change.id, .detail = detail});
@@ -121,7 +121,8 @@ static void note_open_case(struct sw_findings *f)
     const uint32_t index = sw_open_case(&f->view, f->change.entry);
 
     if (index != SW_NONE && sw_case_outlasts_household(&f->view, index))
-        add(f, FINDING_OPEN_CASE, 0,
+        sw_row_finding_add(
+            f, FINDING_OPEN_CASE, 0,
             sw_arena_printf(&f->view.arena, "个案%u", sw_case_number(&f->view, index)));
 }
 
@@ -136,9 +137,10 @@ static void check_idno(struct sw_findings *f, struct sw_str idno, uint32_t line)
     if (n == 0 || sw_idno_fault_text(idno) != NULL || (n == 1 && other == f->change.entry))
         return;
     if (other == SW_NONE)
-        add(f, FINDING_SHARED_IDNO, line, SW_STR(""));
+        sw_row_finding_add(f, FINDING_SHARED_IDNO, line, SW_STR(""));
     else if (!r->person[other].standing.is_left_out)
-        add(f, FINDING_SHARED_IDNO, line,
+        sw_row_finding_add(
+            f, FINDING_SHARED_IDNO, line,
             sw_arena_printf(&f->view.arena, "与%.*s相同",
                             SW_STR_ARG(sw_entry_name(&f->view, SW_EPERSON,
                                                      sw_intern_text(&r->person_id, other)))));
@@ -168,12 +170,13 @@ static void note_row(struct sw_findings *f, const struct sw_envelope *row, uint3
 
     if (c->effect == SW_ROW_SAME && sw_table_lists(f, c->entity, c->id))
         return; /* such as a village, which every household's row names again */
-    add(f, (enum sw_finding)c->effect, line,
+    sw_row_finding_add(
+        f, (enum sw_finding)c->effect, line,
         sw_describe_fields(f, c->effect == SW_ROW_ADDS ? 0 : fields_with(c, SW_FIELD_CHANGED)));
     if (c->stays_ended)
-        add(f, FINDING_KEPT, line, SW_STR("已销户或已不是成员，不因这张表恢复"));
+        sw_row_finding_add(f, FINDING_KEPT, line, SW_STR("已销户或已不是成员，不因这张表恢复"));
     else if (kept != 0)
-        add(f, FINDING_KEPT, line, sw_describe_fields(f, kept));
+        sw_row_finding_add(f, FINDING_KEPT, line, sw_describe_fields(f, kept));
     if (c->entity == SW_EHOUSEHOLD && c->effect == SW_ROW_ENDS)
         note_open_case(f);
     if (c->entity == SW_EPERSON) {

@@ -86,6 +86,9 @@ struct sw_findings {
 
 /* Adds a finding, which counts once the present event is accepted, or at the conclusion. */
 void sw_finding_add(struct sw_findings *f, struct sw_example x);
+/* Adds a finding about the entry that f->change describes, from this line of the table. */
+void sw_row_finding_add(struct sw_findings *f, enum sw_finding finding, uint32_t line,
+                        struct sw_str detail);
 /* Describes the row's fields whose bits are set, with the values in force and in the row. */
 struct sw_str sw_describe_fields(struct sw_findings *f, uint64_t fields);
 /* Returns the bits of the row's fields that replace a known value by another. */

@@ -31,13 +31,6 @@ void sw_side_effects_begin(struct sw_findings *f)
     }
 }
 
-/* Adds a side effect of the present row. */
-static void add(struct sw_findings *f, enum sw_finding finding, uint32_t line, struct sw_str detail)
-{
-    sw_finding_add(
-        f, (struct sw_example){finding, f->change.entity, line, f->change.id, .detail = detail});
-}
-
 /* Returns the bit of the row's field with this name, or 0 if there is no such field. */
 static uint64_t bit_of(const struct sw_findings *f, const char *name)
 {
@@ -180,7 +173,7 @@ static void check_undone(struct sw_findings *f, const struct sw_envelope *row, u
         newer |= p->idno != p->listed_idno && p->idno_since >= day ? bit_of(f, "idno") : 0;
     }
     if ((newer & overwritten) != 0)
-        add(f, FINDING_UNDONE, line, sw_describe_fields(f, newer & overwritten));
+        sw_row_finding_add(f, FINDING_UNDONE, line, sw_describe_fields(f, newer & overwritten));
 }
 
 /* ---- somebody else, or somebody twice ----------------------------------------------------- */
@@ -230,10 +223,10 @@ static void check_person(struct sw_findings *f, struct sw_str name, uint32_t lin
     const uint64_t identity = bit_of(f, "name") | bit_of(f, "idno");
 
     if ((overwritten & identity) == identity)
-        add(f, FINDING_REPLACED, line, sw_describe_fields(f, identity));
+        sw_row_finding_add(f, FINDING_REPLACED, line, sw_describe_fields(f, identity));
     if (c->effect == SW_ROW_ADDS && c->household != SW_NONE &&
         had_member_called(f, c->household, name))
-        add(f, FINDING_NAMESAKE, line, SW_STR("这户已经有一位同名的成员"));
+        sw_row_finding_add(f, FINDING_NAMESAKE, line, SW_STR("这户已经有一位同名的成员"));
 }
 
 static bool had_phone(const struct sw_findings *f, const struct sw_json *row)
@@ -252,19 +245,20 @@ static void check_cadre(struct sw_findings *f, const struct sw_json *row, uint32
     const uint32_t text = sw_intern_find(&r->texts, sw_json_text(row, "name"));
 
     if (f->is_by_names && (overwritten & bit_of(f, "phone")) != 0 && had_phone(f, row))
-        add(f, FINDING_UNDONE, line,
-            sw_arena_printf(&f->view.arena, "%s；这是他以前的号，这张表可能是旧的",
-                            sw_describe_fields(f, overwritten).p));
+        sw_row_finding_add(f, FINDING_UNDONE, line,
+                           sw_arena_printf(&f->view.arena, "%s；这是他以前的号，这张表可能是旧的",
+                                           sw_describe_fields(f, overwritten).p));
     else if ((overwritten & bit_of(f, "name")) != 0 || (f->is_by_names && overwritten != 0))
-        add(f, FINDING_REPLACED, line,
-            sw_arena_printf(&f->view.arena, "%s；岗位、帮扶的户和登录都跟着过去",
-                            sw_describe_fields(f, overwritten).p));
+        sw_row_finding_add(f, FINDING_REPLACED, line,
+                           sw_arena_printf(&f->view.arena, "%s；岗位、帮扶的户和登录都跟着过去",
+                                           sw_describe_fields(f, overwritten).p));
     if (f->change.effect != SW_ROW_ADDS || !f->is_by_names)
         return;
     for (uint32_t c = 0; text != SW_NONE && c < r->cadre_id.count; c++) {
         if (r->cadre[c].name != text || r->cadre[c].is_retracted)
             continue;
-        add(f, FINDING_NAMESAKE, line,
+        sw_row_finding_add(
+            f, FINDING_NAMESAKE, line,
             sw_arena_printf(&f->view.arena, "已经有%s", sw_cadre_with_phone(&f->view, c).p));
         return;
     }
