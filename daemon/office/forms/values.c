@@ -119,7 +119,9 @@ static struct sw_str action_of(const struct sw_json *step)
 /* Returns what a step did, why, and who took it when. Returns an empty string for NULL. */
 static struct sw_str signed_text(struct values *v, const struct sw_json *step)
 {
-    struct sw_str text = sw_json_text(step, "text");
+    /* An objection's own words could show the family who has objected. */
+    const struct sw_str text =
+        sw_form_step_decides(step, "notice") ? SW_STR("") : sw_json_text(step, "text");
     struct sw_str what = action_of(step);
     const struct sw_str by = sw_json_text(step, "by");
     const char *colon = what.n == 0 ? NULL : memmem(what.p, what.n, "：", strlen("："));

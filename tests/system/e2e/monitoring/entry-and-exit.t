@@ -37,7 +37,7 @@ is "$(page_values C4 /c/102 '.acts[] | select(.act == "agreed") | .category_choi
     "the county is offered only the categories for a household that was never poor"
 act C4 agreed --category sudden --reason 同意纳入
 approval=$(form approval)
-like "$approval" "在县城买了房（赵队长，2026年3月2日）；异议不成立。房子是租的（周专干，2026年3月2日）" \
+like "$approval" "有人提出异议（赵队长，2026年3月2日）；异议不成立。房子是租的（周专干，2026年3月2日）" \
     "the approval form has the objection and its answer"
 like "$(grep ^村级评议 <<<"$approval")" "九人全票通过（赵队长，2026年3月2日）" "the village's decision"
 like "$(grep ^乡镇审核 <<<"$approval")" "材料齐全（周专干，2026年3月18日）" "the township's"
