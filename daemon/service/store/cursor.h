@@ -39,6 +39,7 @@ enum sw_query_id {
     QUERY_QUEUE_CASE,
     QUERY_QUEUE_WAITING,
     QUERY_QUEUE_STATUS,
+    QUERY_QUEUE_CASELESS,
     /* Selects rejected inputs, newest first, as the members of struct sw_rejected_row. The
      * parameters are a row limit, the lowest and highest id, feed, reason, earliest time, and
      * whether to leave out those already retried or dropped. */

@@ -5,6 +5,7 @@
  * in time. */
 #include "base/os/clock.h"
 #include "base/text/i18n.h"
+#include "base/text/scan.h"
 #include "keyring.h"
 #include "query_internal.h"
 #include <fnmatch.h>
@@ -280,6 +281,8 @@ static enum sw_query_id queue_text(const struct sw_queue_filter *f)
 {
     if (f->number != 0)
         return QUERY_QUEUE_CASE;
+    if (f->caseless_with.n > 0)
+        return QUERY_QUEUE_CASELESS;
     if (f->waiting_only)
         return QUERY_QUEUE_WAITING;
     return f->status.n > 0 ? QUERY_QUEUE_STATUS : QUERY_QUEUE;
@@ -335,6 +338,16 @@ static bool matches_glob(struct sw_str glob, struct sw_str text)
     return matches;
 }
 
+/* Checks whether the text has these digits, and not only as a part of a longer number. */
+static bool has_number(struct sw_str text, struct sw_str digits)
+{
+    for (size_t at = 0; at < text.n; at += sw_digits_at(text, at) + 1) {
+        if (sw_str_eq(sw_str_sub(text, at, sw_digits_at(text, at)), digits))
+            return true;
+    }
+    return false;
+}
+
 enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
                             void (*row)(void *ctx, const struct sw_queue_row *m), void *ctx,
                             struct sw_err *err)
@@ -357,9 +370,11 @@ enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
     sw_put_str(&u, f->status);
     sw_put_int(&u, f->number);
     sw_put_int(&u, f->waiting_only);
-    sw_put_int(&u, f->to.n > 0 ? INT64_MAX : left);
+    sw_put_int(&u, f->to.n + f->caseless_with.n > 0 ? INT64_MAX : left);
     while (rc == SW_OK && left > 0 && sw_cursor_next(&u)) {
         sw_query_get_message(&u, id, &r);
+        if (f->caseless_with.n > 0 && !has_number(r.out.message.body, f->caseless_with))
+            continue;
         if (f->to.n == 0 || matches_glob(f->to, r.out.message.to) ||
             sw_intern_find(&phones, r.out.message.to) != SW_NONE) {
             row(ctx, &r);

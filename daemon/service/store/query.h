@@ -94,6 +94,9 @@ struct sw_queue_filter {
     /* The recipient: a full phone number, a masked one as lists show it (138****8001), or a cadre's
      * id or name, which selects all messages to that cadre's phone. Empty matches all. */
     struct sw_str to;
+    /* If not empty, only messages about no case whose text has this number, such as a visit number.
+     */
+    struct sw_str caseless_with;
     uint32_t limit;       /* maximum number of rows; 0 means 100 */
     struct sw_str before; /* for paging: only messages older than this id; may be empty */
 };

@@ -52,6 +52,7 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_QUEUE_CASE] = QUEUE("number = ?4"),
     [QUERY_QUEUE_WAITING] = QUEUE("state <> 2"),
     [QUERY_QUEUE_STATUS] = QUEUE("status = ?3"),
+    [QUERY_QUEUE_CASELESS] = QUEUE("number IS NULL"),
     [QUERY_OPEN_REFUSALS] =
         ("SELECT (SELECT count(*) FROM rejected WHERE row_key <> 0 AND ended = 0),"
          " (SELECT count(*) FROM rejected WHERE row_key = 0 AND ended = 0 AND feed <> '')"),
