@@ -92,6 +92,21 @@ static bool is_answer(char part[8][64], size_t n, unsigned int number)
            atoi(part[3]) + atoi(part[4]) + atoi(part[5]) == events_in(number);
 }
 
+/* Sends 20 events of nearly 1 MiB. Eight of them fit into a message. */
+static void check_oversized(void *socket)
+{
+    static const char event[1000000];
+    char part[8][64];
+
+    zmq_send(socket, "SW1", 3, ZMQ_SNDMORE);
+    zmq_send(socket, "EVENTS", 6, ZMQ_SNDMORE);
+    zmq_send(socket, "large", 5, ZMQ_SNDMORE);
+    for (int i = 1; i <= 20; i++)
+        zmq_send(socket, event, sizeof(event), i < 20 ? ZMQ_SNDMORE : 0);
+    ok_named(receive(socket, part) == 6 + 20 * 3 && strcmp(part[5], "20") == 0,
+             "the answer to an oversized message names every event");
+}
+
 static void *publish(void *done)
 {
     const int patience = TAP_PATIENCE * 1000;
@@ -118,6 +133,7 @@ static void *publish(void *done)
         if (n == 0)
             break;
     }
+    check_oversized(socket);
     zmq_close(socket);
     ev_async_send(ev_default_loop(0), done);
     return NULL;
@@ -412,7 +428,7 @@ int main(void)
     ok_named(signals > MESSAGES / 10, "signals came in between");
     is_int_named(answered, MESSAGES, "every message was answered");
     is_int_named(wrong, 0, "by a whole answer that is its own");
-    is_int_named(counts.answers, MESSAGES, "once each");
+    is_int_named(counts.answers, MESSAGES + 1, "once each, like the oversized one");
     is_int_named(counts.unreachable, 0, "and no answer was dropped");
 
     answered = wrong = 0;

@@ -41,10 +41,13 @@ struct cap_reader {
     /* `has_foreign` is set if the alert has area codes of other counties, and `has_other` if it has
      * codes that may be this county's. */
     bool has_foreign, has_other;
-    bool has_expired; /* an <info> block was skipped because it had expired */
+    bool has_expired;   /* an <info> block was skipped because its warning is over */
+    bool has_all_clear; /* an <info> block says that the danger has passed */
+    uint32_t n_unread;  /* the <info> blocks that are listed for a person, wholly or in part */
     char name[NAME_LETTERS + 1], full[NAME_LETTERS + 1], identifier[NAME_LETTERS + 1];
     struct {
-        uint32_t events;
+        uint32_t events; /* the warnings that were made for this area */
+        uint32_t named;  /* the <info> blocks that were read for it, including endings */
         /* the last <info> block of the CAP alert being read that named this registered area */
         const struct sw_xml *info;
         /* the state of each registered area while this alert is read, indexed by area number */
@@ -142,6 +145,22 @@ static enum sw_refusal put_event(struct cap_reader *r, uint32_t area, struct sw_
     return end_event(r, &w);
 }
 
+/* Begins an event that lists the alert for a person, up to its data's member `text`. */
+static void begin_listing(struct cap_reader *r, struct sw_jw *w, struct sw_str id,
+                          const struct sw_xml *info, struct sw_str detail)
+{
+    struct sw_arena *arena = &r->out->arena;
+    const struct sw_str title = info == NULL ? SW_STR("") : cap_title(info);
+
+    begin_event(r, w, id, SW_STR(SW_WARNING_UNMATCHED),
+                sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(r->in->feed)));
+    sw_cloudevent_data(w);
+    sw_jw_member(w, "text",
+                 sw_str_trim(sw_arena_printf(arena, "%.*s %.*s",
+                                             SW_STR_ARG(sw_utf8_prefix(title, TITLE_MAX)),
+                                             SW_STR_ARG(sw_utf8_prefix(detail, TITLE_MAX)))));
+}
+
 /* ---- event data --------------------------------------------------------------------------- */
 
 /* Writes the value of the event field `f` from a time element of a CAP alert, such as <expires>:
@@ -169,14 +188,11 @@ static enum sw_refusal put_time(struct cap_reader *r, const struct sw_xml *info,
     return why;
 }
 
-/* Checks whether a warning has already expired and the event type has no `end_hour:` field. Such a
- * type stores only the last day, so the warning would wrongly count for the rest of today. */
-static bool is_over_unnoticed(struct cap_reader *r, const struct sw_xml *info)
+static bool has_expired(struct cap_reader *r, const struct sw_xml *info)
 {
     sw_time at;
 
-    return r->st->end_hour == 0 &&
-           read_time(r, "expires", sw_xml_text(info, "expires"), &at) == SW_ACCEPTED &&
+    return read_time(r, "expires", sw_xml_text(info, "expires"), &at) == SW_ACCEPTED &&
            at <= r->in->now;
 }
 
@@ -228,6 +244,8 @@ static enum sw_refusal read_data(struct cap_reader *r, const struct sw_xml *info
 
 /* ---- areas -------------------------------------------------------------------------------- */
 
+enum { COUNTY = 6, TOWNSHIP = 9, VILLAGE = 12 }; /* digits of their codes */
+
 /* Returns a GB/T 2260 area code without the trailing levels that are all zeros. The result ends at
  * the province, city, county or township level, or is the whole code. */
 static struct sw_str stem_of(struct sw_str code)
@@ -260,7 +278,6 @@ static bool has_code(const struct sw_registry *reg, uint32_t area, struct sw_str
  * (model/register/references.h), so that an alert that may be ours is not ignored silently. */
 static bool is_foreign(const struct sw_registry *reg, struct sw_str code)
 {
-    enum { COUNTY = 6, TOWNSHIP = 9, VILLAGE = 12 };
     int64_t number;
 
     for (uint32_t a = 0; a < reg->area_code.count; a++) {
@@ -290,77 +307,159 @@ static uint32_t area_called(const struct sw_registry *reg, struct sw_str name)
     return n == 1 ? found : SW_NONE;
 }
 
-static void mark_code(struct cap_reader *r, const struct sw_xml *info, struct sw_str code)
+/* Checks whether a value of a <geocode> is to be read as an administrative code. One of an unknown
+ * system is, unless it would denote a city or province, because many postcodes look like those. */
+static bool is_division_code(struct sw_str code, enum cap_code_system system)
 {
-    const struct sw_registry *reg = r->in->registry;
-    struct sw_str stem = stem_of(code);
+    int64_t number;
 
-    if (is_foreign(reg, code))
-        r->has_foreign = true;
-    else
-        r->has_other = true;
-    for (uint32_t a = 0; a < reg->area_code.count; a++) {
-        if (has_code(reg, a, stem))
-            r->area[reg->area[a].is].info = info;
-    }
+    return system == CAP_DIVISION_CODE ||
+           (system == CAP_UNKNOWN_CODE && sw_str_int(code, &number) && stem_of(code).n >= COUNTY);
 }
 
-/* Records which registered areas one <area> element of a CAP alert names, by pointing their entries
- * in r->area to `info`. Unknown codes are skipped, as they belong to neighbouring counties. An
- * element without codes might mean this county, so it is refused unless its name matches exactly
- * one area. */
-static enum sw_refusal mark_areas(struct cap_reader *r, const struct sw_xml *info,
-                                  const struct sw_xml *area)
+/* Marks the registered areas that a code denotes. Returns false if there is none, although the code
+ * may belong to this county. */
+static bool mark_code(struct cap_reader *r, const struct sw_xml *info, struct sw_str code)
 {
     const struct sw_registry *reg = r->in->registry;
+    const struct sw_str stem = stem_of(code);
+    bool is_read = is_foreign(reg, code);
+
+    r->has_foreign |= is_read;
+    r->has_other |= !is_read;
+    for (uint32_t a = 0; a < reg->area_code.count; a++) {
+        if (has_code(reg, a, stem)) {
+            r->area[reg->area[a].is].info = info;
+            is_read = true;
+        }
+    }
+    return is_read;
+}
+
+/* The parts of an <info> block's areas that may lie in this county, but match no registered area.
+ */
+struct unplaced {
+    struct sw_buf names;
+    bool has_uncoded; /* one of them is given by a shape or a name, and not by a wrong code */
+};
+
+static void add_unplaced(struct unplaced *u, struct sw_str name)
+{
+    sw_buf_printf(&u->names, "%.*s ", SW_STR_ARG(name));
+}
+
+/* Records which registered areas one <area> element names, by pointing their entries in r->area to
+ * `info`. Its codes count, or without any its name. Codes of other counties are skipped. */
+static void mark_areas(struct cap_reader *r, const struct sw_xml *info, const struct sw_xml *area,
+                       struct unplaced *unplaced)
+{
+    const struct sw_str name = sw_xml_text(area, "areaDesc");
+    bool has_codes = false;
     uint32_t called;
 
-    /* China's national warning system puts the codes directly in <geocode>, without <value>. */
     SW_XML_EACH(geocode, area, "geocode")
     {
+        const enum cap_code_system system = cap_code_system(geocode);
+        /* China's national warning system puts the codes directly in <geocode>, without <value>. */
         struct sw_str codes =
             geocode->first == NULL ? geocode->text : sw_xml_text(geocode, "value");
         struct sw_str code;
 
-        while (sw_str_split(&codes, ',', &code))
-            mark_code(r, info, sw_str_trim(code));
+        while (sw_str_split(&codes, ',', &code)) {
+            code = sw_str_trim(code);
+            if (code.n == 0 || !is_division_code(code, system))
+                continue;
+            has_codes = true;
+            if (!mark_code(r, info, code))
+                add_unplaced(unplaced, code);
+        }
     }
-    if (sw_xml_find(area->first, "geocode") != NULL)
-        return SW_ACCEPTED;
-    called = area_called(reg, sw_xml_text(area, "areaDesc"));
-    if (called == SW_NONE)
-        return bad(r, "area", _("given by <geocode>, or by a name that one registered place has"),
-                   sw_xml_text(area, "areaDesc"));
-    r->area[called].info = info;
-    return SW_ACCEPTED;
+    called = has_codes ? SW_NONE : area_called(r->in->registry, name);
+    if (called != SW_NONE) {
+        r->area[called].info = info;
+    } else if (!has_codes) {
+        add_unplaced(unplaced, name);
+        unplaced->has_uncoded = true;
+    }
 }
 
-/* Adds one warning event for each registered area that an <info> block of a CAP alert names. If the
- * alert is a cancellation (`cancels`), adds no events and only counts them for each area. */
-static enum sw_refusal read_info(struct cap_reader *r, const struct sw_xml *info, bool cancels)
+/* Lists a warning for a person, because its element `what` could not be read. */
+static enum sw_refusal put_unread(struct cap_reader *r, const struct sw_xml *info, const char *what,
+                                  struct sw_str places)
+{
+    const struct sw_str severity = cap_words(&r->out->arena, info, "severity");
+    struct sw_buf event = {0};
+    struct sw_jw w = {.out = &event};
+
+    if (has_expired(r, info)) {
+        r->has_expired = true;
+        return SW_ACCEPTED;
+    }
+    begin_listing(r, &w, sw_arena_printf(&r->out->arena, "%s-unread-%u", r->name, r->n_unread++),
+                  info, places);
+    sw_jw_member(&w, "unread", sw_str(what));
+    sw_jw_flag(&w, "mild", sw_str_has(severity, "Minor") || sw_str_has(severity, "Moderate"));
+    return end_event(r, &w);
+}
+
+/* Adds a warning for each area that is marked with `info`. */
+static enum sw_refusal put_warnings(struct cap_reader *r, const struct sw_xml *info)
 {
     enum sw_refusal why = SW_ACCEPTED;
     struct sw_str data = {NULL, 0};
     char id[ID_SIZE];
 
-    SW_XML_EACH(area, info, "area")
-    {
-        if (mark_areas(r, info, area) != SW_ACCEPTED && !cancels)
-            return SW_REFUSED_UNKNOWN_SUBJECT;
-    }
     for (uint32_t a = 0; a < r->in->registry->area_code.count && why == SW_ACCEPTED; a++) {
         if (r->area[a].info != info)
             continue;
-        if (!cancels && is_over_unnoticed(r, info)) {
+        /* A type without `end_hour:` stores only the last day, so the warning would wrongly count
+         * for the rest of today. */
+        if (r->st->end_hour == 0 && has_expired(r, info)) {
             r->has_expired = true;
-            continue;
+            break;
         }
-        if (!cancels && data.p == NULL)
-            why = read_data(r, info, &data);
-        if (!cancels && why == SW_ACCEPTED)
-            why = put_event(r, a, event_id(r->name, r->area[a].events, id), info, data);
-        r->area[a].events++;
+        if (data.p == NULL && (why = read_data(r, info, &data)) != SW_ACCEPTED)
+            return sw_str_is(sw_xml_text(info, "severity"), "Unknown")
+                       ? put_unread(r, info, "severity", sw_area_name(r->in->registry, a))
+                       : why;
+        why = put_event(r, a, event_id(r->name, r->area[a].events++, id), info, data);
+        r->area[a].named++;
     }
+    return why;
+}
+
+/* Checks whether an <info> block says that its danger has passed, and notes why. */
+static bool is_ending(struct cap_reader *r, const struct sw_xml *info)
+{
+    const bool is_past = sw_str_is(sw_xml_text(info, "urgency"), "Past");
+    const bool is_clear = sw_str_has(cap_words(&r->out->arena, info, "responseType"), "AllClear");
+
+    r->has_expired |= is_past;
+    r->has_all_clear |= is_clear;
+    return is_past || is_clear;
+}
+
+/* Adds a warning for each registered area that an <info> block names, and lists its other areas for
+ * a person. Wrong codes alone are left for the sender to correct. If the block ends a warning, or
+ * the whole alert does (`cancels`), only counts its areas. */
+static enum sw_refusal read_info(struct cap_reader *r, const struct sw_xml *info, bool cancels)
+{
+    enum sw_refusal why = SW_ACCEPTED;
+    struct unplaced unplaced = {0};
+
+    SW_XML_EACH(area, info, "area")
+    {
+        mark_areas(r, info, area, &unplaced);
+    }
+    if (cancels || is_ending(r, info)) {
+        for (uint32_t a = 0; a < r->in->registry->area_code.count; a++)
+            r->area[a].named += r->area[a].info == info;
+    } else {
+        why = put_warnings(r, info);
+        if (why == SW_ACCEPTED && unplaced.names.n > 0 && (unplaced.has_uncoded || r->out->n > 0))
+            why = put_unread(r, info, "area", sw_buf_view(&unplaced.names));
+    }
+    sw_buf_free(&unplaced.names);
     return why;
 }
 
@@ -402,14 +501,18 @@ static bool is_known(const struct cap_reader *r, uint32_t area, struct sw_str id
  *
  * An updating alert refers to all its predecessors, so retractions that were already made are
  * skipped. One is still repeated if there would be no event at all, so that the HTTP response waits
- * for a commit. */
+ * for a commit.
+ *
+ * An update that could not be read wholly ends nothing outside the areas that it was read for. */
 static enum sw_refusal retract(struct cap_reader *r, const char *name, uint32_t area)
 {
     enum sw_refusal why = SW_ACCEPTED;
     char id[ID_SIZE];
 
+    if (r->n_unread > 0 && r->area[area].named == 0)
+        return SW_ACCEPTED;
     for (uint32_t n = 0; why == SW_ACCEPTED &&
-                         (is_known(r, area, event_id(name, n, id)) || n < r->area[area].events);
+                         (is_known(r, area, event_id(name, n, id)) || n < r->area[area].named);
          n++) {
         struct sw_str end = sw_arena_printf(&r->out->arena, "%s-ends", id);
 
@@ -451,22 +554,15 @@ static size_t resolve(const struct cap_reader *r, struct sw_str reference,
 
 static enum sw_refusal put_unmatched(struct cap_reader *r, bool is_ambiguous)
 {
-    const struct sw_xml *info = sw_xml_find(r->alert->first, "info");
-    struct sw_arena *arena = &r->out->arena;
-    struct sw_str text = info == NULL ? SW_STR("") : cap_title(info);
     struct sw_buf event = {0};
     struct sw_jw w = {.out = &event};
 
-    text = sw_arena_printf(arena, "%.*s %.*s", SW_STR_ARG(sw_utf8_prefix(text, TITLE_MAX)),
-                           SW_STR_ARG(sw_utf8_prefix(sw_xml_text(r->alert, "sender"), TITLE_MAX)));
-    begin_event(r, &w, sw_arena_printf(arena, "%s-unmatched", r->name),
-                SW_STR(SW_WARNING_UNMATCHED),
-                sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(r->in->feed)));
-    sw_cloudevent_data(&w);
-    sw_jw_member(&w, "text", sw_str_trim(text));
+    begin_listing(r, &w, sw_arena_printf(&r->out->arena, "%s-unmatched", r->name),
+                  sw_xml_find(r->alert->first, "info"), sw_xml_text(r->alert, "sender"));
     sw_jw_member(&w, "references",
                  sw_utf8_prefix(sw_xml_text(r->alert, "references"), REFERENCES_STORED));
-    sw_jw_member_bool(&w, "cancels", sw_str_is(sw_xml_text(r->alert, "msgType"), "Cancel"));
+    sw_jw_member_bool(&w, "cancels",
+                      r->has_all_clear || sw_str_is(sw_xml_text(r->alert, "msgType"), "Cancel"));
     sw_jw_member_bool(&w, "ambiguous", is_ambiguous);
     return end_event(r, &w);
 }
@@ -577,7 +673,7 @@ enum sw_refusal sw_cap_read(const struct sw_post *in, struct sw_posted *out, str
     r.area = sw_arena_zalloc(&out->arena, (in->registry->area_code.count + 1) * sizeof(*r.area));
     /* Add new warnings before retracting old ones, so that no alert level drops in between. */
     why = read_infos(&r, sw_str_is(kind, "Cancel"));
-    if (why == SW_ACCEPTED && !sw_str_is(kind, "Alert"))
+    if (why == SW_ACCEPTED && (!sw_str_is(kind, "Alert") || r.has_all_clear))
         why = read_references(&r);
     if (why != SW_ACCEPTED || out->n > 0 || r.has_expired || (r.has_foreign && !r.has_other))
         return why;

@@ -63,6 +63,32 @@ struct sw_str cap_title(const struct sw_xml *info)
     return titles[i];
 }
 
+static bool has_any(struct sw_str text, const char *const *words)
+{
+    while (*words != NULL && !sw_str_has(text, *words))
+        words++;
+    return *words != NULL;
+}
+
+enum cap_code_system cap_code_system(const struct sw_xml *geocode)
+{
+    static const char *const others[] = {"post", "zip",     "邮", "same",
+                                         "fips", "station", "站", NULL};
+    static const char *const divisions[] = {
+        "2260",  "10114",    "区划",     "行政",   "地区",    "区域",  "xzqh",     "adcode",
+        "admin", "division", "areacode", "region", "geocode", "cpeas", "cadstats", NULL};
+    enum cap_code_system system = CAP_UNKNOWN_CODE;
+    struct sw_buf name = {0};
+
+    cap_put_plain(&name, sw_xml_text(geocode, "valueName"));
+    if (name.n > 0 && has_any(sw_buf_view(&name), others))
+        system = CAP_OTHER_CODE;
+    else if (name.n == 0 || has_any(sw_buf_view(&name), divisions))
+        system = CAP_DIVISION_CODE;
+    sw_buf_free(&name);
+    return system;
+}
+
 /* ---- references --------------------------------------------------------------------------- */
 
 /* Returns the offset of the first white space or semicolon at or after `at`, or the length of the

@@ -14,7 +14,6 @@
 enum {
     SILENT_MAX = 100, /* most connections that have not sent a message yet */
     CONNECTIONS_MAX = 1000,
-    FRAME_HEAD = 9, /* most bytes of a ZeroMQ frame header */
     CURVE_HEAD = 33,
     /* Bytes of memory per byte received. ZeroMQ's buffers reserve as much again for frame
      * headers. */
@@ -218,8 +217,8 @@ struct connection *connections_took(struct connections *c, const struct zframes 
         return NULL;
     one->client = hash_of(c, m->key);
     one->has_spoken = true;
-    one->taken +=
-        (int64_t)(m->size + (m->n + m->dropped) * (FRAME_HEAD + (c->is_secured ? CURVE_HEAD : 0U)));
+    one->taken += (int64_t)(m->size + (m->n + m->dropped) *
+                                          (ZFRAME_HEAD + (c->is_secured ? CURVE_HEAD : 0U)));
     return one;
 }
 

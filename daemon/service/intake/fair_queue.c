@@ -66,13 +66,25 @@ static void refuse(struct queued_message *msg, uint32_t index, const char *reaso
         sw_ranges_add(&msg->unexplained, index, index);
 }
 
+/* Says why the last frames of a message were discarded. */
+static enum sw_refusal why_dropped(const struct zframes *m, const char **text)
+{
+    *text = m->is_too_large ? _("a message carries at most 8 MiB")
+                            : _("a message carries at most 1000 events");
+    return m->is_too_large ? SW_REFUSED_TOO_LARGE : SW_REFUSED_TOO_MANY;
+}
+
 static void answer_if_done(struct fair_queue *q, struct queued_message *msg)
 {
     if (msg->offered < msg->events || (!q->is_mute && msg->answered < msg->events))
         return;
-    for (uint32_t i = 0; i < msg->frames.dropped; i++)
-        refuse(msg, msg->events + i, sw_refusal_name(SW_REFUSED_TOO_MANY),
-               sw_str(_("a message carries at most 1000 events")));
+    if (msg->frames.dropped > 0) {
+        const char *text;
+        const char *reason = sw_refusal_name(why_dropped(&msg->frames, &text));
+
+        for (uint32_t i = 0; i < msg->frames.dropped; i++)
+            refuse(msg, msg->events + i, reason, sw_str(text));
+    }
     msg->peer->outstanding--;
     feed_queue_of(q, msg->peer->feed)->bytes -= size_of(msg);
     q->bytes -= size_of(msg);
@@ -247,6 +259,7 @@ static void wake(void *ctx)
 void fair_queue_start(struct fair_queue *q, const char *endpoint)
 {
     q->source = (struct sw_source){endpoint, q, q->is_mute ? NULL : on_ack, wake};
+    q->unreadable_source = (struct sw_source){.name = endpoint};
     ev_idle_init(&q->keep_running, on_idle);
     ev_check_init(&q->round, on_round);
     /* Submit events last in each loop iteration, after the sockets were read and finished commits
@@ -260,6 +273,15 @@ bool fair_queue_has_capacity(struct fair_queue *q, struct sw_str feed)
     size_t own = feed_queue_of(q, feed)->bytes;
 
     return own == 0 || own + q->bytes < q->memory;
+}
+
+void fair_queue_list_unreadable(struct fair_queue *q, struct sw_str feed, enum sw_refusal why,
+                                const char *text)
+{
+    const struct sw_offer o = {
+        .source = &q->unreadable_source, .kind = SW_IN_EVENT, .body = SW_STR(""), .feed = feed};
+
+    (void)sw_service_refuse(q->service, &o, why, text);
 }
 
 void fair_queue_add(struct fair_queue *q, struct peer *peer, const struct zframes *m,
@@ -285,6 +307,12 @@ void fair_queue_add(struct fair_queue *q, struct peer *peer, const struct zframe
         append_peer(feed_queue, peer);
     *(peer->first == NULL ? &peer->first : &peer->last->next) = msg;
     peer->last = msg;
+    if (m->dropped > 0) {
+        const char *text;
+        const enum sw_refusal why = why_dropped(m, &text);
+
+        fair_queue_list_unreadable(q, peer->feed, why, text);
+    }
     wake(q);
 }
 

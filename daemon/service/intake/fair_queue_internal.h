@@ -63,6 +63,7 @@ struct fair_queue {
     bool is_mute; /* the endpoint sends no answers, so a message is done once it is submitted */
 
     struct sw_source source;
+    struct sw_source unreadable_source; /* lists the messages whose events cannot be taken */
     ev_check round;
     /* idle watcher that stops the event loop from sleeping while more events can be submitted */
     ev_idle keep_running;
@@ -80,8 +81,12 @@ void fair_queue_start(struct fair_queue *q, const char *endpoint);
 /* Checks whether a feed may queue another message. A feed may hold as much memory as is still free,
  * so a feed that holds little is never locked out (Choudhury and Hahne's dynamic threshold). */
 bool fair_queue_has_capacity(struct fair_queue *q, struct sw_str feed);
-/* Queues a copy of `m`, whose last `events` frames are events. `peer` must stay valid until the
- * message is answered. */
+/* Lists a message whose events cannot be taken among the refused inputs, because its sender may
+ * never read an answer. Its frames are not kept, since names in them could not be found. */
+void fair_queue_list_unreadable(struct fair_queue *q, struct sw_str feed, enum sw_refusal why,
+                                const char *text);
+/* Queues a copy of `m`, whose last `events` frames are events, and refuses the frames that it has
+ * dropped. `peer` must stay valid until the message is answered. */
 void fair_queue_add(struct fair_queue *q, struct peer *peer, const struct zframes *m,
                     uint32_t events);
 /* Stops submitting events. Results of events that were already submitted are still delivered. */

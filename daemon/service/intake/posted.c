@@ -4,6 +4,7 @@
 #include "base/text/i18n.h"
 #include "base/text/url.h"
 #include "base/text/utf8.h"
+#include "core/model/events/event_tree.h"
 #include <strings.h>
 
 enum sw_refusal sw_posted_add(struct sw_posted *p, struct sw_str event, struct sw_err *err)
@@ -155,12 +156,12 @@ static enum sw_refusal read_json(const struct sw_post *in, struct sw_posted *out
 }
 
 static const struct {
-    const char *type;
+    const char *type; /* NULL for all other types of JSON */
     enum sw_refusal (*read)(const struct sw_post *in, struct sw_posted *out, struct sw_err *err);
 } contents[] = {
     {"application/cloudevents+json", read_structured},
     {"application/cloudevents-batch+json", read_batch},
-    {"application/json", read_json},
+    {NULL, read_json},
     /* In the binary mode of CloudEvents, an event without data has no Content-Type. */
     {"", read_json},
     {"application/cap+xml", NULL},
@@ -178,7 +179,10 @@ enum sw_refusal sw_post_read(const struct sw_post *in, struct sw_posted *out, st
     sw_str_split(&parameters, ';', &type);
     type = sw_arena_str(&out->arena, sw_str_trim(type));
     for (size_t i = 0; i < SW_COUNTOF(contents); i++) {
-        if (strcasecmp(type.p, contents[i].type) != 0 || sw_str_is(coding, "gzip"))
+        const bool fits = contents[i].type == NULL ? sw_is_json_type(type)
+                                                   : strcasecmp(type.p, contents[i].type) == 0;
+
+        if (!fits || sw_str_is(coding, "gzip"))
             continue;
         out->is_alert = contents[i].read == NULL;
         return out->is_alert ? SW_ACCEPTED : contents[i].read(in, out, err);

@@ -57,8 +57,8 @@ static inline bool sw_looks_like_alert(struct sw_str body)
 
 /* Converts a CAP 1.2 alert into events: one for each registered area that it names, then one for
  * each warning that it retracts. An SW_WARNING_UNMATCHED event is added if a reference does not
- * match exactly one warning of this feed. Drills, acknowledgements and alerts for other counties
- * yield no events.
+ * match exactly one warning of this feed, or if an area or the severity is not known. Drills,
+ * acknowledgements and alerts for other counties yield no events.
  *
  * Returns SW_ACCEPTED, or a refusal of the whole alert with a message in *err. Each reference takes
  * time linear in the number of areas. */

@@ -70,7 +70,6 @@ struct sw_router {
     struct sw_endpoint_counts counts;
     struct sw_intern awaiting_live; /* the identities of the peers whose END is unanswered */
     struct sw_source backfill_source;
-    struct sw_source unreadable_source; /* lists the messages whose events cannot be taken */
 };
 
 /* ---- the feeds' connections --------------------------------------------------------------- */
@@ -432,15 +431,10 @@ static const char *on_end(struct sw_router *r, struct sw_str feed, const struct 
     return NULL;
 }
 
-/* Lists a message whose events cannot be taken among the refused inputs, because its sender may
- * never read the answer. Its frames are not kept, since names in them could not be found. Returns
- * `why`. */
+/* Lists a message that violates the protocol among the refused inputs. Returns `why`. */
 static const char *list_unreadable(struct sw_router *r, struct sw_str feed, const char *why)
 {
-    const struct sw_offer o = {
-        .source = &r->unreadable_source, .kind = SW_IN_EVENT, .body = SW_STR(""), .feed = feed};
-
-    (void)sw_service_refuse(r->conf.service, &o, SW_REFUSED_ENVELOPE, why);
+    fair_queue_list_unreadable(&r->queue, feed, SW_REFUSED_ENVELOPE, why);
     return why;
 }
 
@@ -465,8 +459,6 @@ static const char *on_events(struct sw_router *r, struct sw_str feed, const stru
         send_reply(r, m);
     } else {
         fair_queue_add(&r->queue, peer, m, (uint32_t)(m->n - AT_EVENTS));
-        if (m->dropped > 0)
-            list_unreadable(r, feed, _("a message carries at most 1000 events"));
     }
     return NULL;
 }
@@ -561,7 +553,6 @@ struct sw_router *sw_router_open(const struct sw_endpoint_conf *conf)
                                    .answer = on_answer,
                                    .ctx = r};
     fair_queue_start(&r->queue, is_secured ? "zmq-secure" : "zmq-router");
-    r->unreadable_source = (struct sw_source){.name = r->queue.source.name};
     ev_timer_init(&r->retry, on_retry, 0., RETRY_INTERVAL);
     r->connections = (struct connections){.memory = conf->memory / 2,
                                           .is_secured = is_secured,

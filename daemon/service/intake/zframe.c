@@ -56,6 +56,7 @@ static void wipe(struct zframes *m)
     if (m->bytes.n > 0)
         explicit_bzero(m->bytes.p, m->bytes.n);
     m->bytes.n = m->n = m->dropped = m->size = 0;
+    m->is_too_large = false;
 }
 
 static void note_sender(struct zframes *m, const zmq_msg_t *frame)
@@ -76,14 +77,15 @@ bool zframes_receive(void *socket, struct zframes *m, size_t most)
     wipe(m);
     while (more && receive(socket, &frame)) {
         more = zmq_msg_more(&frame) != 0;
-        if (m->n < most) {
+        m->size += zmq_msg_size(&frame);
+        m->is_too_large |= m->n < most && m->size + m->n * ZFRAME_HEAD > ZMESSAGE_MAX;
+        if (m->n < most && !m->is_too_large) {
             sw_buf_put(&m->bytes, zmq_msg_data(&frame), zmq_msg_size(&frame));
             m->end = sw_grow(m->end, &m->cap, m->n + 1, sizeof(*m->end));
             m->end[m->n++] = m->bytes.n;
         } else {
             m->dropped++;
         }
-        m->size += zmq_msg_size(&frame);
         if (!more)
             note_sender(m, &frame);
         explicit_bzero(zmq_msg_data(&frame), zmq_msg_size(&frame));

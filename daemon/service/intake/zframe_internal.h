@@ -24,18 +24,19 @@ struct zframes {
     /* For each frame of a received ZeroMQ message, the offset in `bytes` at which it ends. */
     size_t *end;
     size_t n, cap;
-    /* The number of frames that were discarded because the received message had more than the
-     * caller allowed. */
-    size_t dropped;
-    /* The total size in bytes of the received message's frames, including any that were discarded
-     * because there were too many. */
-    size_t size;
+    size_t dropped;          /* the last frames, which were beyond a limit and were discarded */
+    bool is_too_large;       /* that limit was ZMESSAGE_MAX, and not the number of frames */
+    size_t size;             /* bytes of all frames, including the discarded ones */
     int fd;                  /* descriptor of the connection that delivered the message, or -1 */
     char key[SW_CURVE_SIZE]; /* the sender's authenticated CURVE key, or empty */
 };
 
-/* Replaces *m with the next message, discarding frames beyond the first `most`. Returns false if no
- * message is waiting. */
+/* Most bytes of a whole message, including the frames' headers. ZeroMQ limits only single frames.
+ */
+enum { ZMESSAGE_MAX = 8 << 20, ZFRAME_HEAD = 9 };
+
+/* Replaces *m with the next message, discarding the frames beyond the first `most` or beyond
+ * ZMESSAGE_MAX. Returns false if no message is waiting. */
 bool zframes_receive(void *socket, struct zframes *m, size_t most);
 /* Returns frame `i`, which points into the message, or an empty string if there is no such
  * frame. */

@@ -5,7 +5,8 @@
 #include <shouwang/base/buf.h>
 #include <shouwang/base/date.h>
 
-/* Appends an alert of that msgType. Each word is element=text. */
+/* Appends an alert of that msgType. Each word is element=text, and geocode:NAME=text gives the
+ * geocode a valueName. */
 static inline void warning_xml(struct sw_str type, const struct sw_str *word, size_t n, sw_time now,
                                struct sw_buf *out)
 {
@@ -19,6 +20,13 @@ static inline void warning_xml(struct sw_str type, const struct sw_str *word, si
         bool is_head, is_area;
 
         sw_str_split(&text, '=', &name);
+        if (sw_str_drop_front(&name, "geocode:")) {
+            sw_buf_printf(
+                &info,
+                "<area><geocode><valueName>%.*s</valueName><value>%.*s</value></geocode></area>",
+                SW_STR_ARG(name), SW_STR_ARG(text));
+            continue;
+        }
         is_head = sw_str_is(name, "identifier") || sw_str_is(name, "references") ||
                   sw_str_starts(name, SW_STR("sen"));
         is_area = sw_str_is(name, "geocode") || sw_str_is(name, "areaDesc");

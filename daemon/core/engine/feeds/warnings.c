@@ -1,6 +1,7 @@
 /* warnings.c - hazard warnings of the last 90 days, and those of them that a person has to review:
- * a warning that matches `review:` of its event type, such as an unknown kind at orange or red, and
- * an update or cancellation that does not refer to exactly one warning.
+ * a warning that matches `review:` of its event type, such as an unknown kind at orange or red, one
+ * whose area or severity is not known, and an update or cancellation that does not refer to exactly
+ * one warning.
  *
  * The warnings are derived from the log. review/warning.c describes their review items. */
 #include "base/text/utf8.h"
@@ -64,7 +65,8 @@ size_t sw_engine_find_warning(const struct sw_engine *e, struct sw_str source, s
 
 /* ---- the review list ---------------------------------------------------------------------- */
 
-/* Adds a review item. `why` is "unknown_hazard", "unmatched" or "ambiguous". */
+/* Adds a review item. `why` is "unknown_hazard", "unknown_area", "unknown_level", "unmatched" or
+ * "ambiguous". */
 static const struct sw_review_item *add_item(struct sw_engine *e, struct sw_review_item draft,
                                              const char *why, uint32_t feed, struct sw_str text)
 {
@@ -189,6 +191,25 @@ static uint32_t count_unmatched(const struct sw_engine *e)
     return n;
 }
 
+/* Lists a warning whose area or severity is not known. The officers get a text unless it is mild.
+ */
+static void list_unread(struct sw_engine *e, const struct sw_envelope *env, uint32_t feed)
+{
+    const bool is_area = sw_str_is(sw_json_text(env->data, "unread"), "area");
+    struct sw_str text = sw_json_text(env->data, "text");
+    struct sw_review_item draft = sw_review_draft(e, "warning");
+    const struct sw_review_item *item;
+    struct sw_str title;
+
+    draft.key = sw_event_key(&e->registry, env->source, env->id);
+    item = add_item(e, draft, is_area ? "unknown_area" : "unknown_level", feed, text);
+    sw_str_split(&text, ' ', &title);
+    if (!sw_json_is_true(env->data, "mild"))
+        notify_county(e, item, NOTICE_WARNING, sw_utf8_prefix(title, TITLE_IN_SMS),
+                      sw_arena_printf(&e->arena, "%s，要不要转移须人工判断",
+                                      is_area ? "范围对不上村镇" : "等级不明"));
+}
+
 static enum sw_verdict apply_unmatched(struct sw_engine *e, const struct sw_envelope *env)
 {
     uint32_t feed = sw_feed_find(e->rules->schema, env, e->ctx.err);
@@ -202,6 +223,10 @@ static enum sw_verdict apply_unmatched(struct sw_engine *e, const struct sw_enve
     }
     if (e->ctx.backfill || e->ctx.replaying)
         return SW_VERDICT_ACCEPTED;
+    if (sw_json_get(env->data, "unread") != NULL) {
+        list_unread(e, env, feed);
+        return SW_VERDICT_ACCEPTED;
+    }
     if (count_unmatched(e) >= UNMATCHED_MAX) {
         sw_review_edit(e, sw_review_find_key(e, "warning", 0))->count++;
         return SW_VERDICT_ACCEPTED;

@@ -1,6 +1,7 @@
 /* event.c - converts a CloudEvents 1.0 JSON text to a typed event. The envelope is validated first,
  * without any lookup, and then the data against the schema and the registry. Of the data, only the
  * first error is reported; details.c finds the others. */
+#include "base/crypto/crypt.h"
 #include "base/text/i18n.h"
 #include "base/text/number.h"
 #include "base/text/utf8.h"
@@ -13,6 +14,7 @@
 #include <shouwang/model/event.h>
 #include <shouwang/model/registry.h>
 #include <shouwang/model/replace.h>
+#include <strings.h>
 
 enum {
     TYPE_MAX = 64,
@@ -101,6 +103,17 @@ static bool read_birth(const struct sw_json *event, struct sw_person_details *ou
     return true;
 }
 
+bool sw_is_json_type(struct sw_str content_type)
+{
+    const size_t n = strlen("json");
+    struct sw_str type;
+
+    sw_str_split(&content_type, ';', &type);
+    type = sw_str_trim(type);
+    return type.n > n + 1 && strncasecmp(type.p + type.n - n, "json", n) == 0 &&
+           (type.p[type.n - n - 1] == '/' || type.p[type.n - n - 1] == '+');
+}
+
 static bool read_data(const struct sw_json *event, struct sw_envelope *out, struct sw_err *err)
 {
     struct sw_str content;
@@ -108,10 +121,13 @@ static bool read_data(const struct sw_json *event, struct sw_envelope *out, stru
     out->data = sw_json_get(event, "data");
     if (!read_attribute(event, "datacontenttype", 128, false, &content, err))
         return false;
-    if (content.n > 0 && !sw_str_starts(content, SW_STR("application/json")))
-        return add_fault(err, _("datacontenttype must be application/json"));
-    if (sw_json_get(event, "data_base64") != NULL ||
-        (out->data != NULL && out->data->kind != SW_JOBJECT))
+    if (content.n > 0 && !sw_str_starts(content, SW_STR("application/json")) &&
+        !sw_is_json_type(content))
+        return add_fault(err, _("datacontenttype must be application/json, or end in +json"));
+    if (sw_json_get(event, "data_base64") != NULL)
+        return add_fault(err, _("data_base64 must be a JSON object in UTF-8 and base64, and "
+                                "stands instead of data"));
+    if (out->data != NULL && out->data->kind != SW_JOBJECT)
         return add_fault(err, _("data must be a JSON object"));
     return true;
 }
@@ -162,6 +178,26 @@ enum sw_refusal sw_envelope_of(const struct sw_json *event, struct sw_envelope *
     return SW_REFUSED_ENVELOPE;
 }
 
+/* Turns `data_base64` into `data`, so that its personal data is found like any other. Leaves it for
+ * read_data() to refuse unless it holds a JSON object. */
+static void decode_data(struct sw_arena *arena, struct sw_json *event)
+{
+    struct sw_json *coded = sw_json_get(event, "data_base64");
+    struct sw_buf bytes = {0};
+    struct sw_json *data;
+
+    if (coded == NULL || sw_json_get(event, "data") != NULL)
+        return;
+    if (sw_base64_decode(&bytes, coded->text) &&
+        sw_json_parse(arena, sw_buf_move(&bytes, arena), &data, NULL) == SW_OK &&
+        data->kind == SW_JOBJECT) {
+        data->key = SW_STR("data");
+        data->next = coded->next;
+        *coded = *data;
+    }
+    sw_buf_free(&bytes);
+}
+
 enum sw_refusal sw_event_parse(struct sw_arena *arena, struct sw_str text, struct sw_json **out,
                                struct sw_err *err)
 {
@@ -180,6 +216,7 @@ enum sw_refusal sw_event_parse(struct sw_arena *arena, struct sw_str text, struc
         return SW_REFUSED_ENVELOPE;
     }
     sw_json_drop_nulls(event); /* null means unset (CloudEvents JSON format, section 2.2) */
+    decode_data(arena, event);
     *out = event;
     return SW_ACCEPTED;
 }

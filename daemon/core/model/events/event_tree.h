@@ -5,7 +5,10 @@
 
 #include <shouwang/model/event.h>
 
-/* Parses an event, without its null attributes. *out is NULL if the text is refused. */
+/* Checks whether a media type declares JSON: its subtype is json or ends in +json. */
+bool sw_is_json_type(struct sw_str content_type);
+/* Parses an event, without its null attributes, and with `data_base64` decoded into `data`. *out is
+ * NULL if the text is refused. */
 enum sw_refusal sw_event_parse(struct sw_arena *arena, struct sw_str text, struct sw_json **out,
                                struct sw_err *err);
 /* Validates an event's attributes. If it is refused, *err names all faults, and *out still has the

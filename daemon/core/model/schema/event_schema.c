@@ -564,7 +564,8 @@ static void put_envelope(struct sw_jw *w, const struct sw_schema *s)
                   SW_KEY_DATE_PATTERN);
     put_attribute(w, "personarea", N_("the person's village, by code or name, to be compared"),
                   NULL);
-    put_attribute(w, "datacontenttype", N_("application/json"), "^application/json");
+    put_attribute(w, "datacontenttype", N_("application/json"),
+                  "^application/json|^[^;]+[/+][Jj][Ss][Oo][Nn] *(;|$)");
     sw_jw_map(w, "data");
     put_types(w, "object", NULL, true);
     sw_jw_end(w);

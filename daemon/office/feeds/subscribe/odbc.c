@@ -127,11 +127,15 @@ static bool open_connection(struct session *s)
 {
     struct sw_str settings = sw_str_trim(s->query->odbc);
 
-    /* Drivers convert text to the encoding of the locale. */
+    /* Ask for UTF-8. Most drivers follow the locale, but Oracle's follows only NLS_LANG, and
+     * FreeTDS prefers its own setting. By the ODBC standard, other drivers ignore that keyword. */
+    setenv("NLS_LANG", "AMERICAN_AMERICA.AL32UTF8", 1);
     setenv("LC_ALL", "C.UTF-8", 1);
     setlocale(LC_CTYPE, "C.UTF-8");
     sw_str_drop_end(&settings, ";");
     sw_buf_str(&s->text, settings);
+    if (strcasestr(s->text.p, "ClientCharset") == NULL)
+        sw_buf_cstr(&s->text, ";ClientCharset=UTF-8");
     if (s->password.n > 0)
         sw_buf_printf(&s->text, ";PWD=%s", s->quoted_password.p);
     return check(s, s->SQLAllocHandle(SQL_HANDLE_ENV, NULL, &s->environment)) &&

@@ -31,6 +31,13 @@ data='{"kind":"outpatient","self_paid":10}'
 is "$(echo "$data" | post yibao json "${binary[@]}" -H 'ce-id: b1') $(counts)" "202 [0,1,0]" "the same in binary mode counts once"
 echo "$data" | post yibao json "${binary[@]}" -H 'ce-id: %e7%bb%93%E7%AE%97' -H "ce-time: $(county_date -Is)" >/dev/null
 is "$(logged '"id":"结算"')" 1 "headers are decoded, and the plus of a time stays"
+is "$(echo "$data" | post yibao 'vnd.bill.v2+JSON; v=2' "${binary[@]}" -H 'ce-id: b1') $(counts)" "202 [0,1,0]" "also with a type that ends in +json"
+coded() { bill "$1" | jq -c --arg d "$(echo "$2" | base64 -w0)" 'del(.data) | .data_base64 = $d | .datacontenttype = "application/vnd.bill+json"'; }
+is "$(coded b1 "$data" | post yibao) $(counts)" "202 [0,1,0]" "and with its data in base64"
+event coded registry.cadre cadre/C77 {} | jq -c --arg d "$(echo '{"name":"慕容秋","phone":"13712340077"}' | base64 -w0)" 'del(.data) | .data_base64 = $d' | own
+is "$(logged cadre/C77) $(logged base64) $(logged 慕容秋) $(logged 13712340077) $(shouwang staff list | grep -c 慕容秋)" "1 0 0 0 1" \
+    "over ZeroMQ too, and the personal data in it is pseudonymised"
+like "$(coded b8 '<bill/>' | post yibao) $(answer '.errors[0].detail')" "422 data_base64 must be a JSON object" "other bytes are refused"
 is "$(post yibao json "${binary[@]}" -H 'ce-id: r1' -H 'ce-reverses: b1' </dev/null) $(counts)" "202 [1,0,0]" "taking back has no body"
 is "$(echo "$data" | post yibao json "${binary[@]}" -H 'ce-id: %C0%A0')" 400 "a header that is no UTF-8"
 is "$(echo "$data"',"reverses":"b1"' | post yibao json "${binary[@]}" -H 'ce-id: b9')" 400 "a body adds no attribute"
@@ -130,7 +137,7 @@ peak() { awk '/VmHWM/ { print int($2 / 1024) }' "/proc/$daemon_pid/status"; }
 before=$(peak)
 echo "<a xmlns:p='$(printf %0100000d 0)' $(seq -f "p:a%g=''" 3000)/>" | cap >/dev/null
 ok $(($(peak) - before > 100)) "a long namespace is not copied for each attribute"
-like "$(cap <<<"${first//Extreme/Unknown}")" '400 CAP: <severity> must be Extreme|Severe|Moderate|Minor, not "Unknown"' "a word that means nothing"
+like "$(cap <<<"${first//Extreme/Awful}")" '400 CAP: <severity> must be Extreme|Severe|Moderate|Minor, not "Awful"' "a word that means nothing"
 is "$(alert 08 Update "" "$(info Minor 610999)" | cap)" "202 2" "an Update of nothing counts"
 to_review() { items review list --kind warning | jq -r 'select(.summary | test("对不上")) | .review' | xargs; }
 is "$(to_review)" "1 2" "and is listed, like the Cancel that came too early"

@@ -71,6 +71,9 @@ becomes connected "and the daemon connects again" state "$bus"
 arrives() { bills big-after 1 >&7 && prints "4 4" logged big; }
 wait_for arrives
 is "$(logged big) $(of_bus disconnections_total)" "4 4 2" "the events around it arrive"
+{ bills whole-first 1 && printf '%900000s\n' x{,,,,,,,,,} && bills whole-last 1; } | paste -s >&7
+becomes 1 "a message above 8 MiB is listed" eval 'items event rejected | grep -ac "at most 8 MiB"'
+becomes "1 1" "and only its beginning is read" logged whole
 becomes 0 "the right key ends the fault" faults 应急局
 becomes 0 "and so does a publisher's return" faults 医保局
 
