@@ -12,17 +12,38 @@
  * left unchanged, because removing nested brackets takes quadratic time. */
 enum { PASTED_BYTES_MAX = 256 };
 
-/* Words that name an id's kind, in event subjects ("household/H1") and in printed text. */
+/* Words that name an id's kind, in event subjects ("household/H1") and in printed text. A "tail"
+ * is the end of a household's id. */
 static const struct {
     const char *kind, *word;
 } words[] = {
-    {"case", "case"},       {"case", "个案"},       {"case", "编号"},
-    {"message", "message"}, {"message", "消息"},    {"household", "household"},
-    {"area", "area"},       {"person", "person"},   {"cadre", "cadre"},
-    {"cadre", "owner"},     {"cadre", "责任人"},    {"team", "team"},
-    {"storm", "storm"},     {"rule", "rule"},       {"rule", "规则"},
-    {"feed", "feed"},       {"gateway", "gateway"}, {"pending", "pending"},
-    {"match", "match"},     {"match", "mismatch"},  {"person-idno", "person-idno"},
+    {"case", "case"},
+    {"case", "个案"},
+    {"case", "编号"},
+    {"message", "message"},
+    {"message", "消息"},
+    {"household", "household"},
+    {"area", "area"},
+    {"person", "person"},
+    {"cadre", "cadre"},
+    {"cadre", "owner"},
+    {"cadre", "责任人"},
+    {"team", "team"},
+    {"storm", "storm"},
+    {"rule", "rule"},
+    {"rule", "规则"},
+    {"feed", "feed"},
+    {"gateway", "gateway"},
+    {"pending", "pending"},
+    {"match", "match"},
+    {"match", "mismatch"},
+    {"person-idno", "person-idno"},
+    {"household", "户编号"},
+    {"application", "application"},
+    {"application", "申报号"},
+    {"tail", "tail"},
+    {"tail", "户尾号"},
+    {"tail", "户号"},
 };
 
 /* ---- surrounding punctuation and words ---------------------------------------------------- */
@@ -79,6 +100,13 @@ static struct sw_str bare(struct sw_str s)
  * kind that the word names. Returns NULL, leaving *s unchanged, if there is no such word. */
 static const char *drop_word(struct sw_str *s)
 {
+    struct sw_str number = *s;
+
+    if (sw_str_drop_front(&number, "第") &&
+        sw_str_drop_end(&number, "号")) { /* as papers print it */
+        *s = number;
+        return "case";
+    }
     for (size_t i = 0; i < SW_COUNTOF(words); i++) {
         struct sw_str rest = *s;
         bool is_chinese = (unsigned char)words[i].word[0] >= 0x80;
@@ -195,6 +223,12 @@ static bool is_name(const char *kind, const char *id)
             return true;
     }
     return false;
+}
+
+bool sw_may_be_register_id(struct sw_named_id named)
+{
+    return named.kind[0] == '\0' || strcmp(named.kind, "household") == 0 ||
+           strcmp(named.kind, "person") == 0 || strcmp(named.kind, "area") == 0;
 }
 
 struct sw_named_id sw_call_named(struct sw_call *c, const char *typed)

@@ -21,6 +21,8 @@ const char *sw_call_id(struct sw_call *c, const char *kind, const char *typed);
 /* Extracts the kind and id of an object from text that a user typed or pasted, for an argument that
  * accepts several kinds. */
 struct sw_named_id sw_call_named(struct sw_call *c, const char *typed);
+/* Checks whether the id can be that of a household, person or area. */
+bool sw_may_be_register_id(struct sw_named_id named);
 /* Returns a typed phone number as its last 11 digits, without spaces, hyphens or country code. A
  * name or a cadre's id is returned unchanged. */
 const char *sw_call_phone(struct sw_call *c, const char *typed);

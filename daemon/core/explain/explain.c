@@ -186,7 +186,7 @@ static void put_rules(struct sw_page *p)
     }
 }
 
-/* The income comes last, because it replaces p->frame. */
+/* The visits and the income come last, because they replace p->frame. */
 #define DETAILS(FIELD, FIELD_IF)                                                                   \
     FIELD("is_summary", BOOLEAN, is_summary,                                                       \
           .description = "As text, only the rules that hold are shown.")                           \
@@ -195,8 +195,12 @@ static void put_rules(struct sw_page *p)
     FIELD("explained_rules", LIST(OBJECT(sw_explained_rule_type)), put_rules(p), NULL)             \
     FIELD_IF(!sw_is_area(p->subject), "explained_claims", LIST(OBJECT(sw_explained_claim_type)),   \
              sw_explain_claims(p), NULL)                                                           \
-    FIELD_IF(!sw_is_area(p->subject), "used_streams", LIST(OBJECT(sw_explained_stream_type)),      \
-             sw_explain_streams(p), NULL)                                                          \
+    FIELD("used_streams", LIST(OBJECT(sw_explained_stream_type)), sw_explain_streams(p), NULL)     \
+    FIELD_IF(p->is_today, "related_cases", LIST(OBJECT(sw_related_case_type)),                     \
+             sw_explain_related_cases(p),                                                          \
+             .description = "The open cases of the areas around the subject or inside it.")        \
+    FIELD_IF(!sw_is_area(p->subject), "visits", OBJECT(sw_explained_visits_type),                  \
+             sw_explain_visits(p), NULL)                                                           \
     FIELD_IF(sw_has_income(p->view, p->subject), "income", OBJECT(sw_income_type),                 \
              sw_result_income(RESULT_OF(p), p->subject), NULL)
 #define EXPLANATION(FIELD, FIELD_IF)                                                               \

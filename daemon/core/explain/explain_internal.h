@@ -18,7 +18,8 @@ enum sw_verdict_of sw_condition_of(const struct sw_prog *condition, struct sw_fr
 
 extern const struct sw_result_type sw_rule_category_type, sw_explained_rule_type,
     sw_explained_value_type, sw_explained_param_type, sw_explained_fact_type,
-    sw_explained_stream_type, sw_explained_claim_type;
+    sw_explained_stream_type, sw_explained_claim_type, sw_related_case_type,
+    sw_explained_visits_type;
 
 /* Gives the result into which a struct sw_page is written. */
 #define RESULT_OF(p) (&(const struct sw_result){&(p)->w, (p)->view->rules, (p)->view, NULL})
@@ -38,12 +39,20 @@ void sw_explain_value(struct sw_page *p, const struct sw_field *fact, struct sw_
 void sw_explain_params(struct sw_page *p, const struct sw_rule *r);
 /* Writes an object for each fact of a household that the rule reads. */
 void sw_explain_facts(struct sw_page *p, const struct sw_rule *r);
-/* Writes an object for each type of event that a household has and the explained rules read. */
+/* Writes an object for each type of event that the explained rules read of a household, and for
+ * each that is reported for its area. */
 void sw_explain_streams(struct sw_page *p);
 /* Writes the fields that explain one rule. p->frame must be set to the explained day. */
 void sw_explain_rule(struct sw_page *p, uint32_t rule);
 /* Writes an object for each claim of a household. If one rule was asked for,
  * that includes the members who have no claim. */
 void sw_explain_claims(struct sw_page *p);
+/* Returns the next open case of an area around the subject or inside it, or SW_NONE after the last.
+ * *area is the position of the search, and begins as 0. */
+uint32_t sw_next_related_case(const struct sw_page *p, uint32_t *area);
+/* Writes an object for each of those cases. */
+void sw_explain_related_cases(struct sw_page *p);
+/* Writes the fields about a household's visits. */
+void sw_explain_visits(struct sw_page *p);
 
 #endif

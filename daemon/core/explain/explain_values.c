@@ -186,6 +186,25 @@ static void put_newest(struct sw_page *p, const struct sw_stream *st, const stru
     FIELD("newest_events", LIST(OBJECT(event_type)), put_newest(p, st, &l), NULL)
 const struct sw_result_type sw_explained_stream_type = {"ExplainedStream", SW_FIELDS(STREAM)};
 
+/* Marks the types of areas' events that the causes of the related cases read. */
+static void mark_related_streams(const struct sw_page *p, bool *marks)
+{
+    const struct sw_ruleset *rules = p->view->rules;
+    bool is_read[SW_STREAMS_MAX] = {false};
+
+    for (uint32_t area = 0, open; (open = sw_next_related_case(p, &area)) != SW_NONE;) {
+        size_t n;
+        const struct sw_hit *hits = sw_hits(p->view, sw_case_at(p->view, open)->subject, &n);
+
+        for (size_t i = 0; i < n; i++) {
+            if (sw_is_cause(p->view, &hits[i]))
+                sw_rule_mark_streams(&rules->rule[hits[i].rule], is_read);
+        }
+    }
+    for (size_t s = 1; s < rules->schema->n_streams; s++)
+        marks[s] |= is_read[s] && rules->schema->streams[s].scope == SW_AREA;
+}
+
 void sw_explain_streams(struct sw_page *p)
 {
     bool seen[SW_STREAMS_MAX] = {false};
@@ -197,9 +216,13 @@ void sw_explain_streams(struct sw_page *p)
         if (sw_is_explained(p, i) && sw_rules_has(&p->counted, i) && !p->view->rules->rule[i].task)
             sw_rule_mark_streams(&p->view->rules->rule[i], of_hits);
     }
+    mark_related_streams(p, of_hits);
     for (size_t s = 1; s < p->view->rules->schema->n_streams; s++) {
         const struct sw_stream *st = &p->view->rules->schema->streams[s];
-        const struct sw_newest l = seen[s] ? sw_newest_events(p, st) : (struct sw_newest){0};
+        /* An area's explanation shows no single family's events. */
+        const bool is_shown = st->scope == SW_AREA ? seen[s] || p->rule == SW_NONE
+                                                   : seen[s] && !sw_is_area(p->subject);
+        const struct sw_newest l = is_shown ? sw_newest_events(p, st) : (struct sw_newest){0};
 
         if (l.n > 0)
             SW_PUT_OBJECT(RESULT_OF(p), STREAM);

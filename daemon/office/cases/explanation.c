@@ -353,6 +353,29 @@ static void print_level(const struct explanation_page *p, FILE *out)
                 SW_STR_ARG(sw_json_word(c, "score")));
 }
 
+static void print_related_cases(const struct sw_json *root, FILE *out)
+{
+    for (const struct sw_json *c = sw_json_first(root, "related_cases"); c != NULL; c = c->next) {
+        fprintf(out, _("%.*s has case %.*s: %.*s, %.*s"), SW_STR_ARG(inner(c, "area", "full_name")),
+                SW_STR_ARG(sw_json_word(c, "case")), SW_STR_ARG(called(sw_json_get(c, "level"))),
+                SW_STR_ARG(called(sw_json_get(c, "state"))));
+        for (const struct sw_json *r = sw_json_first(c, "cause_rules"); r != NULL; r = r->next)
+            fprintf(out, _(", %.*s"), SW_STR_ARG(called(r)));
+        fputc('\n', out);
+    }
+}
+
+static void print_visits(const struct sw_json *visits, FILE *out)
+{
+    if (sw_json_get(visits, "purpose") != NULL)
+        fprintf(out, _("to be visited this week, as number %.*s: %.*s\n"),
+                SW_STR_ARG(sw_json_word(visits, "visit_number")),
+                SW_STR_ARG(sw_json_word(visits, "purpose")));
+    if (sw_json_get(visits, "last_visit_on") != NULL)
+        fprintf(out, _("last visited on %.*s\n"),
+                SW_STR_ARG(sw_json_word(visits, "last_visit_on")));
+}
+
 static void print_head(const struct explanation_page *p, FILE *out)
 {
     const struct sw_json *h = p->root;
@@ -382,7 +405,9 @@ static void print_head(const struct explanation_page *p, FILE *out)
     else if (cadre.n > 0)
         fprintf(out, _("no open case; %.*s looks after it\n"), SW_STR_ARG(cadre));
     else
-        fprintf(out, _("no open case\n"));
+        fprintf(out, _("no open case of its own\n"));
+    print_related_cases(h, out);
+    print_visits(sw_json_get(h, "visits"), out);
 }
 
 /* ---- sections ----------------------------------------------------------------------------- */

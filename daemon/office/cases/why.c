@@ -1,5 +1,5 @@
-/* why.c - the two operations that explain a subject. `explain` evaluates the rules for one day.
- * `why` lists past decisions in order of time, each with the input that caused it.
+/* why.c - the operation `why`, which lists past decisions in order of time, each with the input
+ * that caused it.
  *
  * `why` reads the past from the database, and asks the daemon, if it runs, for the current state.
  * With `--case` it prints that case's paper file, from the database alone. People and tokens get
@@ -12,6 +12,8 @@
 #include "api/output/result_table.h"
 #include "base/os/clock.h"
 #include "base/text/number.h"
+#include "base/text/scan.h"
+#include "core/engine/cases/visits.h"
 #include "core/engine/state/accounts.h"
 #include "core/explain/explain.h"
 #include "core/rules/workflow/steps.h"
@@ -22,83 +24,9 @@
 #include <stdlib.h>
 
 enum { CASES_MAX = 50, REJECTED_SEARCHED = 100000, REJECTED_SHOWN = 20 };
+enum { AREA_CASES_SHOWN = 12, VISIT_TEXTS_SHOWN = 50 };
 
-/* ---- explain ------------------------------------------------------------------------------ */
-
-/* Returns the active rules, compiled again with the subexpressions that an explanation needs. The
- * result is cached until the rules change. Returns NULL if they do not compile. */
-static struct sw_ruleset *explained_rules(struct sw_call *call)
-{
-    const struct sw_ruleset *active = sw_call_rules(call);
-    struct sw_ruleset **cached = &call->api->calls->explained;
-
-    if (*cached == NULL || strcmp(sw_ruleset_digest(*cached), sw_ruleset_digest(active)) != 0) {
-        sw_ruleset_free(*cached);
-        *cached = sw_ruleset_explained(active);
-    }
-    return *cached;
-}
-
-/* Appends to `out` the JSON that explains how the rules evaluate for the named subject. An id
- * without a kind is tried as a household, person or area first, and then as a case number. */
-static enum sw_code explain(struct sw_call *call, struct sw_named_id named, struct sw_buf *out,
-                            struct sw_err *err)
-{
-    const struct sw_engine *e = sw_call_engine(call);
-    struct sw_ruleset *rules = explained_rules(call);
-    struct sw_explain_request ask = {
-        .household =
-            sw_service_pseudonymise_household(call->api->service, sw_str(named.id), &call->arena),
-        .rule = sw_str(sw_call_rule(call, rules, sw_arg(call, "rule").p)),
-        .is_summary = !sw_arg_flag(call, "all") && sw_arg(call, "rule").n == 0};
-    bool is_case = strcmp(named.kind, "case") == 0;
-    struct sw_case_row row;
-    int64_t number;
-    enum sw_code rc;
-
-    if (rules == NULL)
-        return sw_fail(err, SW_EBAD, _("the active rules do not build a second time"));
-    if (!sw_date_parse(sw_arg(call, "date"), &ask.day))
-        ask.day = SW_DAY_NEVER;
-    rc = is_case ? sw_fail(err, SW_ENOTFOUND, _("there is no %.*s"),
-                           SW_STR_ARG(sw_arena_printf(&call->arena, "case/%s", named.id)))
-                 : sw_engine_explain(e, rules, &ask, out, err);
-    if (rc != SW_ENOTFOUND || (!is_case && named.kind[0] != '\0') ||
-        !sw_str_int(sw_str(named.id), &number) || !sw_engine_case(e, number, &row))
-        return rc;
-    ask.household = row.household.n > 0 ? row.household : row.area;
-    return sw_engine_explain(e, rules, &ask, out, err);
-}
-
-/* Handles `explain`, which runs only in the daemon. */
-static enum sw_status call_explain(struct sw_call *call)
-{
-    struct sw_named_id named = {"case", sw_arg(call, "case").p};
-    struct sw_buf text = {0};
-    struct sw_json *result;
-    struct sw_err err;
-    enum sw_code rc;
-
-    /* Only a local caller may name any household. Others must name a case, because staff may see
-     * the details only of households that have one. */
-    if (named.id == NULL && call->caller == SW_CALLER_LOCAL && sw_arg(call, "household").n > 0)
-        named = sw_call_named(call, sw_arg(call, "household").p);
-    if (named.id == NULL)
-        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, "%s",
-                            call->caller == SW_CALLER_LOCAL
-                                ? _("name a household, person, case or area")
-                                : _("the argument \"case\" is required"));
-    rc = explain(call, named, &text, &err);
-    if (rc == SW_OK)
-        rc = sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &result, &err);
-    sw_buf_free(&text);
-    if (rc != SW_OK)
-        return sw_call_error(call, &err);
-    sw_jw_members(&call->w, result);
-    return SW_STATUS_OK;
-}
-
-/* ---- why: the input behind a step --------------------------------------------------------- */
+/* ---- the input behind a step --------------------------------------------------------- */
 
 /* The state of one run of the command `why`. Its text page and its JSON are written together. */
 struct why {
@@ -111,8 +39,10 @@ struct why {
     /* the household id or area code that is being explained; empty if it is not known */
     struct sw_str subject;
     int64_t number[CASES_MAX]; /* the cases to show, newest first */
-    size_t n_numbers, n_rejected;
-    int64_t last_input; /* the log position of the input that was printed last */
+    size_t n_numbers, n_rejected, n_pending, n_texts, n_area_cases;
+    struct sw_str cause;       /* the first cause of the village's case that is being listed */
+    const struct sw_json *now; /* the daemon's explanation of the subject, or NULL */
+    int64_t last_input;        /* the log position of the input that was printed last */
     /* The case's score after the previous step of its history, remembered to detect whether the
      * next step changed it. */
     double score;
@@ -192,7 +122,7 @@ static void put_cause(struct why *y, int64_t seq)
     fputc('\n', y->page);
 }
 
-/* ---- why: the cases ----------------------------------------------------------------------- */
+/* ---- the cases ----------------------------------------------------------------------- */
 
 /* Checks whether a step of the kind "changed" left the score as it was, and so only recorded a
  * change of some other field. */
@@ -335,11 +265,10 @@ static void put_cases(struct why *y)
         sw_jw_end(y->out->w);
     }
     if (y->n_numbers == 0)
-        fputs(_("\nNo case: the id is unknown or has never had a level, so nobody was notified.\n"),
-              y->page);
+        fputs(_("\nNo case was ever opened for it.\n"), y->page);
 }
 
-/* ---- why: who has changed the household --------------------------------------------------- */
+/* ---- who has changed the household --------------------------------------------------- */
 
 static void find_changes(struct why *y)
 {
@@ -375,37 +304,134 @@ static void put_changes(struct why *y)
     }
 }
 
-/* ---- why: the current state --------------------------------------------------------------- */
+/* ---- the current state --------------------------------------------------------------- */
 
-/* Returns the daemon's explanation of a subject, or NULL if it is down or does not know the id. */
-static const struct sw_json *ask_explain(struct why *y, struct sw_str id)
+/* Returns the daemon's explanation of what an id refers to, or NULL if it is down or does not know
+ * the id. Records the error if the id fits several households. */
+static const struct sw_json *ask_explain(struct why *y, struct sw_named_id named)
 {
-    struct sw_str subject = sw_call_subject(y->call, "household", id);
-    const struct sw_json *args = SW_OBJECT(y->call, {"household", subject});
+    const struct sw_str subject = sw_may_be_register_id(named) && named.kind[0] != '\0'
+                                      ? sw_call_subject(y->call, "household", sw_str(named.id))
+                                      : sw_arena_printf(&y->call->arena, "%s%s%s", named.kind,
+                                                        named.kind[0] ? "/" : "", named.id);
     struct sw_json *result;
-    struct sw_err err;
+    const enum sw_status status = sw_call_daemon(
+        y->call, "explain", SW_OBJECT(y->call, {"household", subject}), &result, &y->err);
 
-    return sw_call_daemon(y->call, "explain", args, &result, &err) == SW_STATUS_OK ? result : NULL;
+    if (result != NULL && status != SW_STATUS_OK)
+        sw_fail(&y->err, status == SW_STATUS_NOT_FOUND ? SW_ENOTFOUND : SW_EINVALID, "%.*s",
+                SW_STR_ARG(sw_json_text(result, "detail")));
+    if (status == SW_STATUS_INVALID)
+        y->rc = SW_EINVALID;
+    return status == SW_STATUS_OK ? result : NULL;
 }
 
-/* Adds the subject's present state to the page, and returns its explanation or NULL. */
-static const struct sw_json *describe_present(struct why *y)
+static const struct sw_json *ask_about_household(struct why *y, const char *id)
 {
-    const struct sw_json *now = ask_explain(y, y->subject);
+    return ask_explain(y, (struct sw_named_id){"household", id});
+}
 
-    if (now == NULL) {
+/* Adds the subject's present state to the page. Returns false if the daemon cannot give it. */
+static bool describe_present(struct why *y)
+{
+    if (y->now == NULL) {
         fputs(sw_daemon_is_up(y->call->config, NULL)
                   ? _("\n== now: this id is not registered\n")
                   : _("\n== now: the daemon does not run, so the level is not shown\n"),
               y->page);
-        return NULL;
+        return false;
     }
     fputs(_("\n== now\n"), y->page);
-    sw_explanation_print_state(now, y->page);
-    return now;
+    sw_explanation_print_state(y->now, y->page);
+    return true;
 }
 
-/* ---- why: events that never reached the rules --------------------------------------------- */
+/* ---- what concerns a family outside its cases --------------------------------------------- */
+
+static struct sw_str word_of(struct why *y, const struct sw_result_type *type, struct sw_str name)
+{
+    return sw_speaks_chinese() ? sw_result_label(y->out, type, name) : name;
+}
+
+static void print_message(struct why *y, const struct sw_queue_row *r)
+{
+    const struct sw_message_row *m = &r->out.message;
+    char when[32];
+    char to[16];
+
+    sw_mask_phone(m->to, to);
+    fprintf(y->page, _("message %.*s (%.*s, %.*s %s, %s)\n   %.*s\n   %.*s %.*s (tries: %u)\n"),
+            SW_STR_ARG(m->id), SW_STR_ARG(word_of(y, &sw_message_kind_type, m->kind)),
+            SW_STR_ARG(m->gateway), to, sw_local_time(m->created, when), SW_STR_ARG(m->body),
+            SW_STR_ARG(r->status.n > 0 ? word_of(y, &sw_delivery_status_type, r->status)
+                                       : sw_str(_("no report yet"))),
+            SW_STR_ARG(r->detail), r->out.attempts);
+}
+
+static void on_visit_text(void *ctx, const struct sw_queue_row *r)
+{
+    struct why *y = ctx;
+    const struct sw_str village = sw_json_word(sw_json_get(y->now, "area"), "name");
+
+    /* A family of another village may have the same visit number. */
+    if (sw_json_is_true(sw_json_get(y->now, "visits"), "is_number_shared") &&
+        sw_str_find(r->out.message.body, village) == r->out.message.body.n)
+        return;
+    if (y->n_texts++ == 0)
+        fputs(_("\n== texts about visits that no alert ordered, newest first\n"), y->page);
+    SW_PUT(y->out, OBJECT(sw_message_type), sw_message_put(y->out, r));
+    print_message(y, r);
+}
+
+/* Lists the texts that name the household by its visit number, such as the weekly text. */
+static void put_visit_texts(struct why *y)
+{
+    const struct sw_queue_filter f = {
+        .caseless_with =
+            sw_arena_printf(&y->call->arena, SW_VISIT_NUMBER, sw_visit_number_of(y->subject)),
+        .limit = VISIT_TEXTS_SHOWN};
+
+    y->rc = sw_query_queue(y->q, &f, on_visit_text, y, &y->err);
+}
+
+static void note_first_cause(void *ctx, const struct sw_step_row *step)
+{
+    struct why *y = ctx;
+    struct sw_json *data;
+
+    if (y->cause.n == 0 && sw_json_parse(&y->call->arena, sw_arena_str(&y->call->arena, step->data),
+                                         &data, NULL) == SW_OK)
+        y->cause =
+            sw_json_word(sw_json_first(data, "causes"), sw_speaks_chinese() ? "label" : "rule");
+}
+
+static void on_area_case(void *ctx, const struct sw_case_row *r)
+{
+    struct why *y = ctx;
+    char when[32];
+
+    if (y->n_area_cases++ == 0)
+        fputs(_("\n== cases of its village, such as a disaster or a question, newest first\n"),
+              y->page);
+    SW_PUT(y->out, INTEGER, r->number);
+    y->cause = SW_STR("");
+    if (y->rc == SW_OK)
+        y->rc = sw_query_steps(y->q, r->number, note_first_cause, y, &y->err);
+    fprintf(y->page, _("%s  case %lld %.*s, %.*s  %.*s\n"), sw_local_time(r->opened, when),
+            (long long)r->number, SW_STR_ARG(word_of(y, &sw_level_type, r->level)),
+            SW_STR_ARG(word_of(y, &sw_case_state_type, r->state)), SW_STR_ARG(y->cause));
+}
+
+static void put_area_cases(struct why *y)
+{
+    const struct sw_case_filter f = {.subject = sw_json_word(sw_json_get(y->now, "area"), "code"),
+                                     .limit = AREA_CASES_SHOWN};
+
+    if (f.subject.n > 0)
+        y->rc = sw_query_cases(y->q, &f, on_area_case, y, &y->err);
+}
+
+/* ---- events that never reached the rules --------------------------------------------- */
 
 /* Checks whether `body` contains the id as a whole word: "household/H1", but not "H12". */
 static bool names_subject(struct sw_str body, struct sw_str subject)
@@ -467,37 +493,24 @@ static void put_pending(struct why *y)
                 SW_STR_ARG(sw_json_text(sw_json_get(p, "event_type"), "name")),
                 SW_STR_ARG(sw_json_word(p, "waits_for")));
         title = "";
+        y->n_pending++;
     }
 }
 
-/* ---- why: finding the object that an id names --------------------------------------------- */
+/* ---- finding the object that an id names --------------------------------------------- */
 
 #define MESSAGE(FIELD, FIELD_IF)                                                                   \
     FIELD_IF(true, "found_message", OBJECT(sw_message_type), sw_message_put(y->out, r),            \
              .description = "Only if the id is a message's.")
 
-static struct sw_str word_of(struct why *y, const struct sw_result_type *type, struct sw_str name)
-{
-    return sw_speaks_chinese() ? sw_result_label(y->out, type, name) : name;
-}
-
 static void on_message(void *ctx, const struct sw_queue_row *r)
 {
     struct why *y = ctx;
-    const struct sw_message_row *m = &r->out.message;
-    char when[32];
-    char to[16];
 
-    if (m->number != 0)
-        y->number[y->n_numbers++] = m->number;
-    sw_mask_phone(m->to, to);
+    if (r->out.message.number != 0)
+        y->number[y->n_numbers++] = r->out.message.number;
     SW_PUT_FIELDS(y->out, MESSAGE);
-    fprintf(y->page, _("message %.*s (%.*s, %.*s %s, %s)\n   %.*s\n   %.*s %.*s (tries: %u)\n"),
-            SW_STR_ARG(m->id), SW_STR_ARG(word_of(y, &sw_message_kind_type, m->kind)),
-            SW_STR_ARG(m->gateway), to, sw_local_time(m->created, when), SW_STR_ARG(m->body),
-            SW_STR_ARG(r->status.n > 0 ? word_of(y, &sw_delivery_status_type, r->status)
-                                       : sw_str(_("no report yet"))),
-            SW_STR_ARG(r->detail), r->out.attempts);
+    print_message(y, r);
 }
 
 static void add_case(void *ctx, const struct sw_case_row *r)
@@ -520,15 +533,13 @@ static bool is_message(struct sw_str id)
            sw_str_int(id, &n);
 }
 
-/* Returns the id of the registered household or area that has this id or a member with this id.
- * The result is empty if there is none, or if the daemon is down. */
-static struct sw_str registered(struct why *y, const char *id)
+/* Returns the id of the household or the code of the area that an explanation is about. */
+static struct sw_str subject_of(const struct sw_json *explanation)
 {
-    const struct sw_json *now = ask_explain(y, sw_str(id));
-    const struct sw_json *household = sw_json_get(now, "household");
+    const struct sw_json *household = sw_json_get(explanation, "household");
 
     return household != NULL ? sw_json_word(household, "id")
-                             : sw_json_word(sw_json_get(now, "area"), "code");
+                             : sw_json_word(sw_json_get(explanation, "area"), "code");
 }
 
 /* Guesses what an id given to the command `why` refers to, if it names no case, household or area.
@@ -567,7 +578,7 @@ static void suggest_command(struct why *y, const char *kind, const char *id)
         {"team", "status", false},
     };
 
-    for (size_t i = 0; i < SW_COUNTOF(of) && y->rc == SW_OK; i++) {
+    for (size_t i = 0; i < SW_COUNTOF(of); i++) {
         if (strcmp(kind, of[i].kind) == 0)
             y->rc = sw_fail(&y->err, SW_ENOTFOUND,
                             _("%s is no case, message, household or area; see shouwang %s%s%s"), id,
@@ -590,18 +601,22 @@ static void find_pseudonymous(struct why *y)
         y->subject = f.subject;
 }
 
-/* Finds the cases of an area, or of a household that is given by its id or a member's. */
-static void find_subject(struct why *y, const char *kind, const char *id)
+/* Finds the cases of an area or household, by any number that `explain` takes for it. */
+static void find_subject(struct why *y, struct sw_named_id named)
 {
+    const char *id = named.id;
     struct sw_case_filter f = {.limit = CASES_MAX};
     struct sw_str found;
 
-    if (kind[0] != '\0' && strcmp(kind, "household") != 0 && strcmp(kind, "person") != 0 &&
-        strcmp(kind, "area") != 0) {
-        suggest_command(y, kind, id);
-        return;
+    y->rc = SW_OK;
+    y->now = ask_explain(y, named);
+    found = subject_of(y->now);
+    if (y->rc == SW_OK && found.n == 0 && !sw_may_be_register_id(named)) {
+        y->rc = SW_ENOTFOUND;
+        suggest_command(y, named.kind, id);
     }
-    found = registered(y, id);
+    if (y->rc != SW_OK)
+        return;
     f.subject = y->subject = found.n > 0 ? found : sw_str(id);
     y->rc = sw_query_cases(y->q, &f, add_case, y, &y->err);
     if (y->rc == SW_OK && y->n_numbers == 0 && y->subject.n >= SW_PHONE_SIZE - 1)
@@ -611,7 +626,7 @@ static void find_subject(struct why *y, const char *kind, const char *id)
     if (is_message(sw_str(id)))
         y->rc =
             sw_fail(&y->err, SW_ENOTFOUND, _("there is no message %.*s"), SW_STR_ARG(sw_str(id)));
-    else if (kind[0] == '\0')
+    else if (named.kind[0] == '\0')
         suggest_command(y, guess_kind(y, id), id);
 }
 
@@ -628,13 +643,14 @@ static bool find_message_or_case(struct why *y, const char *kind, const char *id
         if (y->rc == SW_OK)
             put_cause(y, strtoll(id, NULL, 10));
         kind = "message";
-    } else if (sw_str_int(sw_str(id), &number) && (any || strcmp(kind, "case") == 0)) {
+    } else if (id[0] != '0' && sw_str_int(sw_str(id), &number) &&
+               (any || strcmp(kind, "case") == 0)) {
         y->rc = sw_query_case(y->q, number, add_case, y, &y->err);
         kind = "case";
     } else {
         return false;
     }
-    if (any && y->rc == SW_OK && registered(y, id).n > 0)
+    if (any && y->rc == SW_OK && ask_about_household(y, id) != NULL)
         sw_call_note(y->call,
                      _("%s is taken as a %s; for the household: shouwang why household/%s"), id,
                      strcmp(kind, "case") == 0 ? _("case") : _("message"), id);
@@ -646,11 +662,35 @@ static bool has_subject(const struct why *y)
     return y->rc == SW_OK && y->subject.n > 0;
 }
 
+static bool is_household(const struct why *y)
+{
+    return has_subject(y) && (y->now == NULL || sw_json_get(y->now, "household") != NULL);
+}
+
+/* Records an error if neither the register nor any record mentions the subject. */
+static void check_known(struct why *y)
+{
+    if (y->now != NULL || y->changes != NULL ||
+        y->n_numbers + y->n_texts + y->n_rejected + y->n_pending > 0)
+        return;
+    y->rc = sw_fail(&y->err, SW_ENOTFOUND,
+                    sw_daemon_is_up(y->call->config, NULL)
+                        ? _("there is no household or area %.*s")
+                        : _("nothing is recorded about %.*s; only the running daemon knows whether "
+                            "it is registered"),
+                    SW_STR_ARG(y->subject));
+}
+
 #define FINDINGS(FIELD, FIELD_IF)                                                                  \
     FIELD_IF(has_subject(&y) || y.n_numbers > 0, "case_histories", LIST(OBJECT(history_type)),     \
              put_cases(&y), NULL)                                                                  \
-    FIELD_IF(has_subject(&y) && (now = describe_present(&y)) != NULL, "present",                   \
-             OBJECT(sw_explanation_type), sw_jw_members(y.out->w, now), NULL)                      \
+    FIELD_IF(is_household(&y), "visit_messages", LIST(OBJECT(sw_message_type)),                    \
+             put_visit_texts(&y),                                                                  \
+             .description = "The texts that name the family by its visit number, newest first.")   \
+    FIELD_IF(is_household(&y), "village_cases", LIST(INTEGER), put_area_cases(&y),                 \
+             .description = "The newest cases of the family's village, while the daemon runs.")    \
+    FIELD_IF(has_subject(&y) && describe_present(&y), "present", OBJECT(sw_explanation_type),      \
+             sw_jw_members(y.out->w, y.now), NULL)                                                 \
     FIELD_IF(has_subject(&y), "rejected_mentions", LIST(OBJECT(rejection_type)), put_rejected(&y), \
              NULL)
 #define WHY(FIELD, FIELD_IF) MESSAGE(FIELD, FIELD_IF) FINDINGS(FIELD, FIELD_IF)
@@ -659,7 +699,6 @@ static const struct sw_result_type why_type = {SW_FIELDS(WHY)};
 static enum sw_status call_why(struct sw_call *call)
 {
     struct why y = {.call = call, .is_paper_file = sw_arg(call, "case").n > 0};
-    const struct sw_json *now;
     enum sw_language language;
     char *page;
     size_t size;
@@ -683,14 +722,18 @@ static enum sw_status call_why(struct sw_call *call)
         const struct sw_named_id named = sw_call_named(call, sw_arg(call, "id").p);
 
         if (!find_message_or_case(&y, named.kind, named.id))
-            find_subject(&y, named.kind, named.id);
+            find_subject(&y, named);
     }
+    if (has_subject(&y) && y.now == NULL)
+        y.now = ask_about_household(&y, sw_arena_str(&call->arena, y.subject).p);
     if (has_subject(&y))
         find_changes(&y);
     SW_PUT_FIELDS(y.out, FINDINGS);
     put_changes(&y);
-    if (has_subject(&y))
+    if (has_subject(&y)) {
         put_pending(&y);
+        check_known(&y);
+    }
     if (y.n_numbers > 0 && !sw_speaks_chinese())
         fputs("\nThe case's file has more on each step, in Chinese: shouwang why --case NUMBER\n",
               y.page);
@@ -704,30 +747,6 @@ static enum sw_status call_why(struct sw_call *call)
 
 const struct sw_operation sw_why_operations[] = {
     {
-        .name = "explain",
-        .is_common = true,
-        .summary = N_("Explain the level of a household or area"),
-        .details = N_("Shows the level, the score, the rules that hold and their records. With "
-                      "--all it also shows which rules nearly hold, which facts are missing, and "
-                      "the benefits. A later --date shows what holds if no new event arrives."),
-        .args = SW_ARGS(
-            {"household", "ID", N_("a household, person, case or area"), .is_positional = true},
-            {"case", "CASE", N_("a case, instead of ID; people and tokens must use this"),
-             SW_ARG_NUMBER, .kind = "case"},
-            {"date", "DATE", N_("the day to explain; by default today"), .type = SW_ARG_DATE},
-            {"rule", "RULE", .help = N_("only this rule, by its name or label")},
-            {"all", NULL, N_("every rule and benefit, with each condition"), .type = SW_ARG_FLAG}),
-        .example = "H100421",
-        .kind = SW_OP_DOCUMENT,
-        .permission = SW_PERMISSION_WORKBENCH,
-        .scope = "case",
-        .audit = "case",
-        .uses_county_term = true,
-        .handler = call_explain,
-        .result = &sw_explanation_type,
-        .render = sw_explanation_print,
-    },
-    {
         .name = "why",
         .is_common = true,
         .summary = N_("Show every decision about a case or household, and its cause"),
@@ -736,7 +755,8 @@ const struct sw_operation sw_why_operations[] = {
                "are waiting. With --case it prints only that case's record, with every value "
                "that the rules read, for the paper file."),
         .args = SW_ARGS(
-            {"id", "ID", N_("a case, message, household, person or area"), .is_positional = true},
+            {"id", "ID", N_("a household, person, area, case, message or other printed number"),
+             .is_positional = true},
             {"case", "CASE", N_("a case, instead of ID; people and tokens must use this"),
              SW_ARG_NUMBER, .kind = "case"}),
         .example = "H100421",

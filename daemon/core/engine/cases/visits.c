@@ -133,8 +133,12 @@ bool sw_awaits_alert_visit(const struct sw_engine *e, uint32_t household)
 
 uint32_t sw_visit_number(const struct sw_engine *e, uint32_t household)
 {
+    return sw_visit_number_of(sw_intern_text(&e->registry.household_id, household));
+}
+
+uint32_t sw_visit_number_of(struct sw_str id)
+{
     enum { FIRST = 100000, COUNT = 900000 };
-    const struct sw_str id = sw_intern_text(&e->registry.household_id, household);
 
     return FIRST + (uint32_t)(sw_siphash((struct sw_hash_key){0, 0}, id.p, id.n) % COUNT);
 }

@@ -46,5 +46,7 @@ enum { VISIT_NUMBER_LENGTH = 7 };
 /* Returns the household's visit number. It is a hash of the id, so it survives restarts and
  * restores, and a mistyped one almost never fits a neighbour. Two households may share one. */
 uint32_t sw_visit_number(const struct sw_engine *e, uint32_t household);
+/* Returns the visit number of the household with this id, which need not be registered. */
+uint32_t sw_visit_number_of(struct sw_str id);
 
 #endif

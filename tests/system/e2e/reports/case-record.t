@@ -70,8 +70,8 @@ like "$out" "No case" "why nothing was sent"
 like "$out" "no open case" "and where it stands"
 is "$(shouwang why H100421 --format json | jq -r '.case_histories[0].recorded_steps[0].name + " " + .present.household.id + " \(.rejected_mentions | length)"')" \
     "raised H100421 1" "for programs"
-shouwang why H999 >/dev/null
-ok $? "a household nobody knows has no case"
+shouwang why H999 >/dev/null 2>&1
+is $? 1 "a household that nobody knows is an error"
 
 # ---- points that move ----------------------------------------------------------------------------
 refund() { event "$1" medical.refund household/H100422 "{\"person\":\"P2\",\"payer\":\"relief\",\"amount\":$2}" | shouwang event publish -; }
