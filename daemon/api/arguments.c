@@ -1,6 +1,7 @@
 /* arguments.c - stores the arguments of a call, and checks them against those that its operation
  * declares. */
 #include "api/api_internal.h"
+#include "api/faults.h"
 #include "base/text/number.h"
 #include "base/text/utf8.h"
 #include "ids.h"
@@ -144,11 +145,15 @@ void sw_arg_set(struct sw_call *call, const char *name, struct sw_str value)
 
 /* ---- checking ----------------------------------------------------------------------------- */
 
-/* Returns an argument's name as its client writes it: "--if-state" or "CASE" on a command line. */
+/* Returns an argument's name as its client writes it: "--if-state" or "CASE" on a command line, and
+ * its label on a page. */
 static const char *spelling(struct sw_call *call, const struct sw_arg *arg)
 {
     char *option = (char *)(uintptr_t)sw_arena_printf(&call->arena, "--%s", arg->name).p;
 
+    if (call->caller == SW_CALLER_PERSON && call->language == SW_LANGUAGE_CHINESE &&
+        arg->label != NULL)
+        return arg->label;
     for (char *p = option; (p = strchr(p, '_')) != NULL;)
         *p = '-';
     return !call->has_console ? arg->name : arg->is_positional ? arg->placeholder : option;
@@ -193,6 +198,23 @@ static const char *expected_form(struct sw_call *call, enum sw_arg_type type, st
     return NULL;
 }
 
+static struct sw_str given(void *call, const char *name)
+{
+    return sw_arg(call, name);
+}
+
+/* Checks a value of the right type by the rules that its argument declares as a form's field. */
+static enum sw_status check_rules(struct sw_call *call, const struct sw_arg *arg, struct sw_json *v)
+{
+    const struct sw_typed_form form = {call->op->args, given, call};
+    const struct sw_str fault = sw_field_check(&call->arena, &form, arg, &v->text);
+
+    if (fault.n == 0)
+        return SW_STATUS_OK;
+    sw_call_add_fault(call, arg, fault);
+    return sw_call_fail(call, SW_STATUS_INVALID, _("%s: %s"), spelling(call, arg), fault.p);
+}
+
 static enum sw_status check_value(struct sw_call *call, const struct sw_arg *arg, struct sw_json *v)
 {
     /* Only arguments that may be sent to the daemon must be UTF-8. Local file names may be in any
@@ -224,10 +246,12 @@ static enum sw_status check_value(struct sw_call *call, const struct sw_arg *arg
     if (arg->type == SW_ARG_AMOUNT)
         v->text = sw_arena_str(&call->arena, sw_number_normalise(v->text, digits));
     expected = expected_form(call, arg->type, v->text);
-    if (expected != NULL)
+    if (expected != NULL) {
+        sw_call_add_fault(call, arg, sw_arena_printf(&call->arena, _("write %s"), expected));
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s: expected %s, not \"%s\""),
                             spelling(call, arg), expected, v->text.p);
-    return arg->choices == NULL ? SW_STATUS_OK : check_choice(call, arg, v->text);
+    }
+    return arg->choices == NULL ? check_rules(call, arg, v) : check_choice(call, arg, v->text);
 }
 
 static enum sw_status check_arg(struct sw_call *call, const struct sw_arg *arg)
@@ -238,10 +262,11 @@ static enum sw_status check_arg(struct sw_call *call, const struct sw_arg *arg)
     if (v == NULL || (v->first == NULL && v->text.n == 0)) {
         /* Treat an empty value, such as an empty form field, as a missing argument. */
         sw_arg_set(call, arg->name, SW_STR(""));
-        return !arg->is_required
-                   ? SW_STATUS_OK
-                   : sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s is required: %s"),
-                                  spelling(call, arg), _(arg->help));
+        if (!arg->is_required)
+            return SW_STATUS_OK;
+        sw_call_add_fault(call, arg, sw_str(_("this must be filled in")));
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s is required: %s"),
+                            spelling(call, arg), _(arg->help));
     }
     if (!arg->is_repeated)
         return check_value(call, arg, v);

@@ -331,6 +331,10 @@ void sw_call_seal(struct sw_call *call, enum sw_status status)
         put_result(call);
     else
         sw_call_put_problem(call);
+    if (call->faults.first != NULL) {
+        sw_jw_key(&call->w, "faults");
+        sw_jw_value(&call->w, &call->faults);
+    }
     if (rest.n > 0 && status == SW_STATUS_OK) {
         sw_jw_list(&call->w, "notes");
         while (sw_str_split(&rest, '\n', &line))

@@ -92,7 +92,8 @@ struct sw_call {
     bool is_responsible;
     const struct sw_problem *problem; /* the code of a failure, if finer than its status */
     enum sw_status status;
-    unsigned int percent; /* how much of a slow query is done; see sw_call_progress() */
+    struct sw_json faults; /* the fields at fault; see faults.h */
+    unsigned int percent;  /* how much of a slow query is done; see sw_call_progress() */
     /* the final JSON of the call, either its result or an error document; set by
      * sw_call_finish() */
     struct sw_buf out;

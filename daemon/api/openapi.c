@@ -59,7 +59,8 @@ static void put_argument_schema(struct sw_jw *w, const struct sw_arg *arg,
 {
     static const char *const types[] = {
         [SW_ARG_TEXT] = "string",  [SW_ARG_NUMBER] = "integer", [SW_ARG_AMOUNT] = "number",
-        [SW_ARG_FLAG] = "boolean", [SW_ARG_DATE] = "string",    [SW_ARG_MONTH] = "string"};
+        [SW_ARG_FLAG] = "boolean", [SW_ARG_DATE] = "string",    [SW_ARG_MONTH] = "string",
+        [SW_ARG_MOBILE] = "string"};
     const char *type = types[arg->type];
     const struct sw_json *value = sw_json_get(&example->args, arg->name);
     struct sw_buf choices = {0};
@@ -68,6 +69,8 @@ static void put_argument_schema(struct sw_jw *w, const struct sw_arg *arg,
 
     sw_jw_object(w);
     sw_jw_member(w, "description", sw_str(_(arg->help)));
+    if (arg->label != NULL)
+        sw_jw_member(w, "title", sw_str(arg->label));
     if (arg->kind != NULL)
         sw_jw_member(w, "x-kind", sw_str(arg->kind));
     if (arg->is_repeated) {
@@ -81,6 +84,10 @@ static void put_argument_schema(struct sw_jw *w, const struct sw_arg *arg,
         sw_jw_member(w, "format", SW_STR("date"));
     if (arg->type == SW_ARG_MONTH)
         sw_jw_member(w, "pattern", SW_STR("^[0-9]{4}-[0-9]{2}$"));
+    if (arg->most > 0) {
+        sw_jw_member_int(w, arg->type == SW_ARG_TEXT ? "minLength" : "minimum", arg->least);
+        sw_jw_member_int(w, arg->type == SW_ARG_TEXT ? "maxLength" : "maximum", arg->most);
+    }
     if (value != NULL) {
         sw_jw_list(w, "examples");
         (strcmp(type, "string") == 0 ? sw_jw_str : sw_jw_raw)(

@@ -67,7 +67,12 @@ static void put_literal_schemas(struct sw_jw *w)
         "required": ["type", "title", "status", "code", "detail"],
         "properties": {
             "type": {"type": "string"}, "title": {"type": "string"}, "status": {"type": "integer"},
-            "code": {"$ref": "#/components/schemas/ProblemCode"}, "detail": {"type": "string"}}});
+            "code": {"$ref": "#/components/schemas/ProblemCode"}, "detail": {"type": "string"},
+            "faults": {"type": "array", "description": "The fields at fault, as far as they are known.",
+                "items": {"type": "object", "additionalProperties": false,
+                    "required": ["field", "detail"], "properties": {
+                        "field": {"type": "string"}, "label": {"type": "string"},
+                        "detail": {"type": "string"}}}}}});
     PUT_JSON(w, "CloudEvent", {"type": "object", "additionalProperties": true,
         "description": "`shouwang schema events` gives the county's types and their data.",
         "required": ["specversion", "id", "source", "type", "subject"],
