@@ -46,7 +46,7 @@ unacknowledged: >-
 # 灾害预警期内要转移的户：until 是预警到什么时候。还没有报备这一条的，先用 visit1 发
 evacuation: >-
   {{news}}：请马上去转移{{place}}的{{name}}，原因是{{cause}}，预警到{{until}}。已转移回“{{case}} 2”，需帮1，未遇4
-# 回执：夜里答的早上告诉。confirmations 写 all 都回执，answers 只说“收到”的不回执，none 都不回执。
+# 回执：短信答的马上告诉，夜里也一样。confirmations 写 all 都回执，answers 只说“收到”的不回执，none 都不回执。
 # 先问的答话、每周走访的答复不回执，除非已经请他入这一户。
 # help 是答了需帮扶的：measure 最对路的措施，how 怎么办（cases.yaml）
 confirmations: all

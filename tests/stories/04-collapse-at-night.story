@@ -14,9 +14,9 @@
 # The cadre opens the case's page, so nobody else is woken, and goes at once.
 03-03 23:35  event case.act case/100 act=opened by=C1
 
-# The answer counts at once, but its receipt waits for the morning.
+# The answer counts at once, and its sender is awake to read the receipt.
 03-04 00:30  from 王干部: 100 1
-03-04 07:00  to 王干部: 已记下：编号100 一组李四需帮扶，请3月6日前落实，落实了回“100 5”加措施。
+03-04 00:30  to 王干部: 已记下：编号100 一组李四需帮扶，请3月6日前落实，落实了回“100 5”加措施。
              可以办住房改造：唯一住房是危房的，找村委会申请，带户口本
 03-04 18:00  end
 
@@ -25,7 +25,7 @@ case 100: red, visited, 王干部, due 03-06 23:59
 03-03 23:30  message 王干部,赵队长,工作群
 03-03 23:35  heard by 王干部: 打开了这一件的网页
 03-04 00:30  needs_help by 王干部: 100 1
-03-04 07:00  message 王干部
+03-04 00:30  message 王干部
 
 case 101: orange, open, 王干部, due 03-10 23:59
 03-03 23:40  raised 橙色 0分：房屋因灾严重损坏。依据：防止返贫监测预警规则 2027.1

@@ -50,7 +50,7 @@ case 100: orange, helping, 王干部, due 08-25 23:59
 03-04 15:00  message 王干部
 03-04 16:00  needs_help by 王干部: 100 2 送了米和油
 03-04 16:00  message 王干部
-03-04 16:30  measure by 王干部: 医疗救助，医保部门提供，2026-03-04到户（已办医疗救助）
+03-04 16:30  measure by 王干部: 医疗救助，医保部门提供，2026-03-04到户
 03-04 16:30  message 王干部
 
 cases 101..101: orange, closed, 王干部

@@ -17,6 +17,7 @@
 
 # The county's officer is awake. That ends the ladder, and leaves the visit due.
 03-08 00:15  from 李主任: 收到
+03-08 00:15  to 李主任: 已记下：编号100 一组李四，已收到。*
 
 # A second house. This time the township's officer wakes, so the county sleeps on.
 03-08 02:00  event house.lost household/H3 cause=flood damage=collapsed
@@ -27,6 +28,7 @@
 03-08 02:20  end
 03-08 02:20  to 刘专干: 红色预警尚未确认：大溪镇石桥村*王五*请联系王干部*
 03-08 02:25  from 刘专干: 101 收到
+03-08 02:25  to 刘专干: 已记下：编号101 二组王五，已收到。*
 
 # A third, and the leader wakes at the first step. His "received" is for the one alert that is left.
 03-08 04:00  event house.lost household/H1 cause=flood damage=collapsed
@@ -47,6 +49,7 @@ case 100: red, acknowledged, 王干部, due 03-08 23:30
 03-08 00:10  unacknowledged 还没有人确认，联系李主任
 03-08 00:10  message 李主任
 03-08 00:15  acknowledged by 李主任: 收到
+03-08 00:15  message 李主任
 
 case 101: red, acknowledged, 王干部, due 03-09 02:00
 03-08 02:00  raised 红色 0分：房屋因灾倒塌。依据：防止返贫监测预警规则 2027.1
@@ -56,6 +59,7 @@ case 101: red, acknowledged, 王干部, due 03-09 02:00
 03-08 02:20  unacknowledged 还没有人确认，联系刘专干
 03-08 02:20  message 刘专干
 03-08 02:25  acknowledged by 刘专干: 101 收到
+03-08 02:25  message 刘专干
 
 case 102: red, open, 王干部, due 03-09 04:00
 03-08 04:00  raised 红色 0分：房屋因灾倒塌。依据：防止返贫监测预警规则 2027.1

@@ -172,7 +172,9 @@ int main(void)
     is_str(sw_measure_named(rules->workflow, SW_STR("低保没批")).label, "");
     is_int(sw_measure_named(rules->workflow, SW_STR("临时救助4000元")).fen, 400000);
     ok(sw_measure_named(rules->workflow, SW_STR("已办临时救助4000元,已到账,谢谢")).is_alone);
-    ok(!sw_measure_named(rules->workflow, SW_STR("临时救助,还没批")).is_alone);
+    is_str(sw_measure_named(rules->workflow, SW_STR("临时救助,还没批")).label, "");
+    is_str(sw_measure_named(rules->workflow, SW_STR("医疗费靠临时救助解决了")).label, "临时救助");
+    is_str(sw_measure_named(rules->workflow, SW_STR("临时救助 因为急用")).reason, "因为急用");
     sw_buf_free(&out);
     sw_arena_free(&arena);
     sw_ruleset_free(rules);

@@ -5,7 +5,6 @@
  * nothing, but leaves a step with the reason. If two people who look after a household disagree on
  * whether the alert is true, the second answer is treated as a contradiction, and the next higher
  * area decides. */
-#include "base/text/i18n.h"
 #include "base/text/scan.h"
 #include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
@@ -13,13 +12,6 @@
 #include "core/engine/cases/monitoring/conditions.h"
 #include "core/engine/evaluate/own_events.h"
 #include "core/engine/state/records.h"
-
-static enum sw_visit_finding verdict_of(enum sw_case_event event)
-{
-    return event == ON_NEEDS_HELP || event == ON_HELPED ? VERDICT_TRUE
-           : event == ON_NOT_TRUE                       ? VERDICT_FALSE
-                                                        : VERDICT_NONE;
-}
 
 /* Checks whether `event` is an approval that is given in a workflow state `st` for which the work
  * team, the township or the county is responsible. Such an approval grants an application for help,
@@ -150,11 +142,6 @@ static void mark_cleared(struct sw_engine *e, struct sw_case *c, bool said)
                        e->rules->workflow->outcome[c->outcome].name);
 }
 
-static bool means_wrong_record(const struct sw_engine *e, uint8_t reason)
-{
-    return reason != 0 && reason == e->rules->workflow->wrong_record_reason;
-}
-
 static void deny_records(struct sw_engine *e, const struct sw_case *c)
 {
     sw_finding_deny(e, c->subject, sw_local_day(e, c->opened));
@@ -238,12 +225,12 @@ static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, 
     bool avoids_ending = m->has_branch && next == m->then && (usual->cleared || usual->end);
     const bool answers_new_alert =
         sw_case_has_new_alert(e, c) &&
-        (verdict_of(event) == VERDICT_TRUE || event == ON_GREEN || event == ON_CONTRADICTED);
+        (sw_verdict_of(event) == VERDICT_TRUE || event == ON_GREEN || event == ON_CONTRADICTED);
 
     if (m->outcome != WORKFLOW_OUTCOMES && !avoids_ending)
         c->outcome = m->outcome;
     if (event == ON_NOT_TRUE && e->rules->workflow->state[next].end &&
-        means_wrong_record(e, c->reason))
+        sw_means_wrong_record(e, c->reason))
         c->outcome = OUTCOME_WRONG_RECORD;
     if (m->action == DO_PROPOSE && c->proposal == PROPOSAL_NONE)
         c->proposer = who;
@@ -312,7 +299,7 @@ static enum sw_case_event effective_event(const struct sw_engine *e, const struc
                                           const struct sw_act *a, uint8_t roles)
 {
     const struct sw_workflow *l = e->rules->workflow;
-    enum sw_visit_finding said = verdict_of(a->event);
+    enum sw_visit_finding said = sw_verdict_of(a->event);
 
     if (said == VERDICT_NONE || c->verdict == VERDICT_NONE ||
         sw_move_effect(e, c, a->event) == MOVE_DENIES_ALERT || c->verdict == said ||
@@ -345,7 +332,7 @@ static struct sw_str persons_text(struct sw_engine *e, uint8_t by)
 static struct sw_str has_changed(struct sw_engine *e, const struct sw_case *c,
                                  const struct sw_act *a)
 {
-    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
+    const struct sw_workflow_state *st = sw_case_shown_state(e, c);
 
     if (a->if_state.n > 0 && !sw_str_lists(a->if_state, ',', st->name))
         return sw_arena_printf(&e->arena, "个案已经是“%.*s”", SW_STR_ARG(st->label));
@@ -356,7 +343,7 @@ static struct sw_str has_changed(struct sw_engine *e, const struct sw_case *c,
 
 static struct sw_str not_in_this_state(struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
+    const struct sw_workflow_state *st = sw_case_shown_state(e, c);
 
     return st->end ? SW_STR("已办结")
                    : sw_arena_printf(&e->arena, "现在是“%.*s”，不能这样办", SW_STR_ARG(st->label));
@@ -409,8 +396,8 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     if (!is_admitted(e, c, m, a->by, roles))
         return sw_arena_printf(&e->arena, "要由%.*s来办", SW_STR_ARG(persons_text(e, m->by)));
     if (m->other && sw_counts_as_one(e, a->by, c->proposer))
-        return sw_str(event == ON_NOT_TRUE ? "您已答过无风险，要由另一个人复核"
-                                           : "不能由提出的人自己同意");
+        return event == ON_NOT_TRUE ? sw_own_denial_refusal(e, c)
+                                    : SW_STR("不能由提出的人自己同意");
     refusal = sw_is_approval(e, c, event) ? sw_approver_refusal(e, c, a->by) : SW_STR("");
     if (refusal.n > 0)
         return refusal;
@@ -421,7 +408,7 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
         return not_township;
     if (m->reason && a->reason.n == 0 && a->reason_digit == 0)
         return SW_STR("要写明原因");
-    if (verdict_of(a->event) != VERDICT_NONE && c->verdict != verdict_of(a->event) &&
+    if (sw_verdict_of(a->event) != VERDICT_NONE && c->verdict != sw_verdict_of(a->event) &&
         is_bound_by_ruling(e, index, roles))
         return SW_STR("上级已经裁定");
     if (e->rules->workflow->state[c->state].end && sw_open_case(e, c->subject) != SW_NONE)
@@ -450,7 +437,7 @@ static bool logs_measure(const struct sw_engine *e, const struct sw_case *c,
  * being asked, or their votes have closed the case. */
 static bool is_unsent(const struct sw_engine *e, const struct sw_case *c, const struct sw_act *a)
 {
-    return !a->is_vote && verdict_of(a->event) != VERDICT_NONE &&
+    return !a->is_vote && sw_verdict_of(a->event) != VERDICT_NONE &&
            (sw_case_is_asking(e, c) || sw_case_ended_asking(e, c));
 }
 
@@ -496,8 +483,9 @@ static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
 {
     struct sw_case *c = sw_case_edit(e, index);
     const struct sw_intern *ids = &e->registry.cadre_id;
-    enum sw_visit_finding said =
-        grants(&e->rules->workflow->state[c->state], event) ? VERDICT_TRUE : verdict_of(a->event);
+    enum sw_visit_finding said = grants(&e->rules->workflow->state[c->state], event)
+                                     ? VERDICT_TRUE
+                                     : sw_verdict_of(a->event);
 
     sw_step_by(e, index, (enum sw_step)a->event, sw_intern_text(ids, a->by),
                logs_measure(e, c, event) ? sw_measure_text(e, c, a) : words_of(e, a));
@@ -508,10 +496,10 @@ static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
     }
     if (event == ON_NOT_TRUE || e->rules->workflow->move[c->state][event].reason)
         c->reason = a->reason_digit > 0 ? a->reason_digit : REASON_FREE_TEXT;
-    if (verdict_of(a->event) == VERDICT_TRUE)
+    if (sw_verdict_of(a->event) == VERDICT_TRUE)
         c->need_at = e->now;
     /* A cadre who repeats a ruling must not become its author, who could then reverse it. */
-    if (verdict_of(a->event) == c->verdict &&
+    if (sw_verdict_of(a->event) == c->verdict &&
         is_bound_by_ruling(e, index, sw_case_roles(e, index, a->by)))
         return;
     if (said != VERDICT_NONE) {
@@ -565,7 +553,7 @@ static void undo_slip(struct sw_engine *e, uint32_t index, const struct sw_act *
     struct sw_case *c = sw_case_edit(e, index);
 
     if (!sw_case_is_fresh(e, c) || c->verdict_by != a->by ||
-        (verdict_of(a->event) != VERDICT_TRUE && a->event != ON_UNREACHED) ||
+        (sw_verdict_of(a->event) != VERDICT_TRUE && a->event != ON_UNREACHED) ||
         sw_open_case(e, c->subject) != SW_NONE)
         return;
     sw_case_revive(e, index);
@@ -593,7 +581,7 @@ static struct sw_str vote(struct sw_engine *e, uint32_t index, const struct sw_a
                       sw_str(sw_is_area(e->cases->at[index].subject) ? "请回户主姓名"
                                                                      : "请答扛得住还是扛不住"));
     sw_case_changed(e, index);
-    if (verdict_of(a->event) == VERDICT_TRUE && sw_case_at(e, index)->closed != SW_DAY_NEVER)
+    if (sw_verdict_of(a->event) == VERDICT_TRUE && sw_case_at(e, index)->closed != SW_DAY_NEVER)
         return SW_STR("这户已办结。已转给县里的工作人员再看");
     return SW_STR("");
 }
@@ -608,6 +596,7 @@ static void ask_to_confirm(struct sw_engine *e, uint32_t index, const struct sw_
         sw_case_record_visit(e, sw_case_at(e, index), a->by);
     sw_step_by(e, index, STEP_NOT_TRUE, sw_cadre_id(e, a->by), words_of(e, a));
     sw_case_edit(e, index)->proposer = a->by;
+    sw_case_edit(e, index)->reason = a->reason_digit;
     sw_case_enter(e, index, ON_NOT_TRUE, e->rules->workflow->confirming, a->by);
     if (sw_step_is_for_help(e, &before))
         sw_step_continue(e, index, &before);
@@ -622,6 +611,7 @@ static void deny_new_alert(struct sw_engine *e, uint32_t index, const struct sw_
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_str words = words_of(e, a);
 
+    sw_case_edit(e, index)->reason = a->reason_digit;
     if (sw_denial_await_second(e, index, a->by, words))
         return;
     /* Outside an exit, an older report may be the need for which the family is being helped. */
@@ -668,7 +658,7 @@ static void carry_out(struct sw_engine *e, uint32_t index, const struct sw_act *
     const struct sw_case *c = &e->cases->at[index];
     const struct sw_case before = *c;
 
-    if (verdict_of(a->event) != VERDICT_NONE && !a->is_visit_recorded)
+    if (sw_verdict_of(a->event) != VERDICT_NONE && !a->is_visit_recorded)
         sw_case_record_visit(e, c, a->by);
     if (denies_new_alert(e, c, a)) {
         deny_new_alert(e, index, a);
@@ -732,7 +722,7 @@ static bool adds_wrong_record(const struct sw_engine *e, const struct sw_case *c
 {
     const struct sw_workflow *l = e->rules->workflow;
 
-    return a->event == ON_NOT_TRUE && means_wrong_record(e, a->reason_digit) &&
+    return a->event == ON_NOT_TRUE && sw_means_wrong_record(e, a->reason_digit) &&
            sw_case_is_fresh(e, c) && c->verdict_by == a->by && is_newest(e, c) &&
            c->outcome == l->move[l->start][ON_NOT_TRUE].outcome;
 }
@@ -754,8 +744,9 @@ static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_ac
         return vote(e, index, a);
     if (sw_is_bulk_denial(e, index, a))
         return refuse(e, index, a,
-                      sw_arena_printf(&e->arena, "%.*s预警不能成批答无风险，请一户一户回",
-                                      SW_STR_ARG(e->rules->level[e->rules->n_levels].label)));
+                      sw_arena_printf(&e->arena, "%.*s预警不能成批答%s，请一户一户回",
+                                      SW_STR_ARG(e->rules->level[e->rules->n_levels].label),
+                                      sw_denial_label(e, a->reason_digit)));
     if (adds_wrong_record(e, c, a)) {
         note(e, index, a, a->event);
         c->outcome = OUTCOME_WRONG_RECORD;
@@ -765,7 +756,7 @@ static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_ac
     }
     if (is_unsent(e, c, a))
         sw_case_resume(e, index, e->rules->workflow->start);
-    if (sw_case_is_withdrawn(c) && verdict_of(a->event) == VERDICT_TRUE &&
+    if (sw_case_is_withdrawn(c) && sw_verdict_of(a->event) == VERDICT_TRUE &&
         sw_open_case(e, c->subject) == SW_NONE)
         /* A visit has found need, so reopen the case although the event behind it was retracted. */
         sw_case_revive(e, index);
@@ -786,7 +777,7 @@ static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_ac
         carry_out(e, index, a, event);
     if (must_evacuate)
         sw_evacuation_keep(e, index, &visit, a->by,
-                           verdict_of(a->event) == VERDICT_TRUE || a->event == ON_GREEN);
+                           sw_verdict_of(a->event) == VERDICT_TRUE || a->event == ON_GREEN);
     return SW_STR("");
 }
 
@@ -818,177 +809,18 @@ static struct sw_str report_help(struct sw_engine *e, uint32_t index, const stru
 
 struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
+    const struct sw_case *c = sw_case_at(e, index);
+    struct sw_act confirmation = *a;
+
     if (sw_evacuation_answer(e, index, a))
         return SW_STR("");
+    /* A second person who confirms a denial without choosing a reason keeps the first one's. */
+    if (a->event == ON_NOT_TRUE && a->reason_digit == 0 && c->reason < REASON_FREE_TEXT &&
+        (c->state == e->rules->workflow->confirming || c->denied_by != SW_NONE)) {
+        confirmation.reason_digit = c->reason;
+        return act(e, index, &confirmation);
+    }
     if (a->event == ON_HELPED && !a->is_vote && sw_case_roles(e, index, a->by) != SW_IS_INFORMANT)
         return report_help(e, index, a);
     return act(e, index, a);
-}
-
-/* ---- the event "case.act" ----------------------------------------------------------------- */
-
-/* Checks whether the requested action on a case is "pause", "resume", "remind" or "opened". These
- * affect the case's clocks and not its workflow state. */
-static bool is_of_clock(const struct sw_case_act_event *request)
-{
-    return sw_str_is(request->act, "pause") || sw_str_is(request->act, "resume") ||
-           sw_str_is(request->act, "remind") || sw_str_is(request->act, "opened");
-}
-
-/* Checks whether the input's author may act as this cadre. A feed acts as the cadre whom
- * schema.yaml names, and the operator as anyone. */
-static bool may_act_as(const struct sw_engine *e, uint32_t cadre)
-{
-    const struct sw_author *author = &e->ctx.author;
-
-    return !author->is_account || sw_is_same_person(e, author->cadre, cadre) ||
-           sw_str_is(sw_registry_text(&e->registry, author->account), SW_OPERATOR) ||
-           sw_str_starts(sw_registry_text(&e->registry, author->account), SW_STR("feed/"));
-}
-
-static bool read_act(struct sw_engine *e, const struct sw_case_act_event *request, struct sw_act *a)
-{
-    uint8_t event = sw_workflow_event(request->act);
-    uint32_t index = sw_case_find(e, request->number);
-
-    e->ctx.why = SW_REFUSED_UNKNOWN_SUBJECT;
-    if (index == SW_NONE) {
-        sw_fail(e->ctx.err, SW_ENOTFOUND, _("no case %lld"), (long long)request->number);
-        return false;
-    }
-    a->by = sw_intern_find(&e->registry.cadre_id, request->by);
-    if (a->by == SW_NONE) {
-        sw_fail(e->ctx.err, SW_ENOTFOUND, _("%s: \"%.*s\" is not registered"), "by",
-                SW_STR_ARG(request->by));
-        return false;
-    }
-    e->ctx.why = SW_REFUSED_BAD_FIELD;
-    if (event >= ON_BY_ENGINE && !is_of_clock(request)) {
-        sw_fail(e->ctx.err, SW_EINVALID, _("act: \"%.*s\" is not an action that a person can take"),
-                SW_STR_ARG(request->act));
-        return false;
-    }
-    a->event = (enum sw_case_event)event;
-    e->ctx.why = SW_REFUSED_CONFLICT;
-    if (!may_act_as(e, a->by)) {
-        sw_fail(e->ctx.err, SW_EINVALID, _("nobody may act on a case in another person's name"));
-        return false;
-    }
-    if (sw_case_roles(e, index, a->by) == 0) {
-        sw_fail(e->ctx.err, SW_EINVALID,
-                _("%.*s has no role in this case and does not look after the household or area"),
-                SW_STR_ARG(request->by));
-        return false;
-    }
-    return true;
-}
-
-/* Returns the number of the reason in the workflow's list whose label equals the text `reason`, or
- * 0 if there is none. People type this number in a reply. */
-static uint8_t reason_digit(const struct sw_workflow *l, struct sw_str reason)
-{
-    for (size_t i = 1; i < WORKFLOW_REASONS; i++) {
-        if (l->reason[i].n > 0 && sw_str_eq(l->reason[i], reason))
-            return (uint8_t)i;
-    }
-    return 0;
-}
-
-/* Records that a person, in answer to which households of an area need help, has named the
- * household `id`. The answer is accepted until VOTE_DAYS after the area's case has closed. Returns
- * SW_ACCEPTED or the reason for refusing it. */
-static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const struct sw_act *a,
-                                      struct sw_str id)
-{
-    const struct sw_case *c = &e->cases->at[index];
-    uint32_t household = sw_registry_household(&e->registry, id);
-
-    if (a->event != ON_NEEDS_HELP || !sw_may_name_households(e, index, a->by) ||
-        c->closed < e->today - VOTE_DAYS || household == SW_NONE ||
-        !sw_area_within(&e->registry, sw_place_of(e, household), sw_area_of(c->subject))) {
-        sw_fail(e->ctx.err, SW_EINVALID,
-                _("only a person who was asked about an area can name its households"));
-        return SW_REFUSED_CONFLICT;
-    }
-    if (!sw_case_spare_visit(e, index, household))
-        sw_record_decision(e, household, FAMILY_NAMED, 0, SW_STR(""));
-    sw_case_named(e, index, a->by, 1);
-    sw_case_changed(e, index);
-    return SW_ACCEPTED;
-}
-
-/* Decides whether the action `a` is an informant's vote (a->is_vote), and which workflow state the
- * case must still be in for it to be accepted (a->if_state). That is normally `if_state`, the state
- * that the sender saw. An answer from a web page may arrive hours late, so three kinds of answer
- * are accepted in any state: a vote after the informants' turn has ended; a finding of need after
- * the case was withdrawn or closed as "not true"; and a finding while another person's "not true"
- * awaits confirmation. */
-static void read_if_state(const struct sw_engine *e, uint32_t index,
-                          const struct sw_case_act_event *request, struct sw_act *a)
-{
-    const struct sw_str if_state = request->if_state;
-    const struct sw_workflow *l = e->rules->workflow;
-    const struct sw_case *c = &e->cases->at[index];
-    bool was_asking = l->asking != WORKFLOW_REFUSED && sw_workflow_state(l, if_state) == l->asking;
-    bool ended_amiss =
-        l->state[c->state].end && verdict_of(a->event) == VERDICT_TRUE &&
-        (sw_case_is_withdrawn(c) || (c->verdict == VERDICT_FALSE && c->verdict_by != a->by));
-    bool confirms = c->state == l->confirming && verdict_of(a->event) != VERDICT_NONE;
-
-    a->is_vote = sw_case_roles(e, index, a->by) == SW_IS_INFORMANT ||
-                 (!request->is_of_visit && sw_vote_of(c, a->by) != NULL &&
-                  (was_asking || sw_case_is_asking(e, c)));
-    a->if_state = (a->is_vote ? was_asking : ended_amiss || confirms) ? SW_STR("") : if_state;
-}
-
-enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope *env)
-{
-    struct sw_case_act_event request = {.number = 0};
-    struct sw_act a = {.by = SW_NONE};
-    enum sw_verdict verdict;
-    uint32_t index;
-
-    e->ctx.why = sw_case_act_read(&e->arena, &e->registry, env, &request, e->ctx.err);
-    if (e->ctx.why != SW_ACCEPTED)
-        return SW_VERDICT_REJECTED;
-    /* Check for a repeated event before validating it. Since the first copy arrived, the case may
-     * have changed and the sender may have lost their role, so a repeat would wrongly be
-     * refused. */
-    if (sw_is_repeated_event(e, &e->registry.keys, env, &verdict))
-        return verdict;
-    if (!read_act(e, &request, &a))
-        return SW_VERDICT_REJECTED;
-    index = sw_case_find(e, request.number);
-    if (is_of_clock(&request) || request.household.n > 0) {
-        e->ctx.why = is_of_clock(&request)
-                         ? sw_clock_act(e, index, &request, sw_case_roles(e, index, a.by))
-                         : name_household(e, index, &a, request.household);
-        if (e->ctx.why != SW_ACCEPTED)
-            return SW_VERDICT_REJECTED;
-        if (!sw_str_is(request.act, "opened"))
-            sw_ladder_acknowledge(e, index, a.by, NULL);
-        sw_history_note(&e->registry.keys, request.key, sw_event_content(&e->registry, env));
-        return SW_VERDICT_ACCEPTED;
-    }
-    a.text = request.measure.n > 0 ? request.measure : request.reason;
-    a.reason = request.reason;
-    a.reason_digit = reason_digit(e->rules->workflow, request.reason);
-    if (a.reason_digit > 0)
-        a.text = SW_STR("");
-    a.measure = request.measure;
-    a.provider = request.provider;
-    a.amount = request.amount;
-    a.delivered = request.delivered;
-    if (a.delivered == 0 && a.measure.n > 0 && e->ctx.author.made_at != 0)
-        a.delivered = sw_local_day(e, e->ctx.author.made_at);
-    a.category = request.category;
-    read_if_state(e, index, &request, &a);
-    a.if_step = request.if_step;
-    if (sw_case_needs_detail(e, index, &a))
-        return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),
-                         SW_STR_ARG(env->type), a.event == ON_MEASURE ? "measure" : "reason");
-    sw_history_note(&e->registry.keys, request.key, sw_event_content(&e->registry, env));
-    e->ctx.why = SW_ACCEPTED;
-    sw_case_act(e, index, &a);
-    return SW_VERDICT_ACCEPTED;
 }

@@ -15,6 +15,7 @@ struct sw_act {
     uint8_t reason_digit;
     /* The name or label of the measure of help that the person reports, or empty. */
     struct sw_str measure;
+    struct sw_str note;     /* the words of a text message that say more than the measure's name */
     struct sw_str provider; /* who provided the measure; empty for its usual provider */
     int64_t amount;         /* the measure's value in fen, or 0 */
     sw_day delivered;       /* when the measure reached the household; 0 for today */
@@ -34,6 +35,14 @@ struct sw_act {
      * any number. */
     int64_t if_step;
 };
+
+/* Returns what an action says about whether the alert is true. */
+static inline enum sw_visit_finding sw_verdict_of(enum sw_case_event event)
+{
+    return event == ON_NEEDS_HELP || event == ON_HELPED ? VERDICT_TRUE
+           : event == ON_NOT_TRUE                       ? VERDICT_FALSE
+                                                        : VERDICT_NONE;
+}
 
 /* ---- actions.c ---------------------------------------------------------------------------- */
 
@@ -56,6 +65,9 @@ bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw
 /* Triggers a workflow event on the engine's behalf. The caller must know that the case's state
  * allows the event. */
 void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event event);
+
+/* ---- act_event.c -------------------------------------------------------------------------- */
+
 /* Applies a "case.act" event about case/NUMBER. An action that the workflow refuses is still
  * accepted as an input, and leaves a step. An unknown case, cadre or action, or a missing field, is
  * rejected. */

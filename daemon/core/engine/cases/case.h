@@ -163,6 +163,30 @@ static inline uint8_t sw_case_gravity(const struct sw_case *c)
     return c->peak_level > c->level ? c->peak_level : c->level;
 }
 
+/* Checks whether the reason with this number says that the record behind an alert is wrong. */
+static inline bool sw_means_wrong_record(const struct sw_engine *e, uint8_t reason)
+{
+    return reason != 0 && reason == e->rules->workflow->wrong_record_reason;
+}
+
+/* Returns what people call a denial that has the reason with this number. */
+static inline const char *sw_denial_label(const struct sw_engine *e, uint8_t reason)
+{
+    return sw_means_wrong_record(e, reason) ? e->rules->workflow->reason[reason].p
+                                            : sw_case_event_label(ON_NOT_TRUE);
+}
+
+/* Returns the case's workflow state, with the label and choices that people are to read. */
+static inline const struct sw_workflow_state *sw_case_shown_state(const struct sw_engine *e,
+                                                                  const struct sw_case *c)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+
+    return c->state == l->confirming && sw_means_wrong_record(e, c->reason)
+               ? &l->confirming_wrong_record
+               : &l->state[c->state];
+}
+
 /* Checks whether the case's state still awaits an answer on whether the alert is true. */
 static inline bool sw_case_waits(const struct sw_engine *e, const struct sw_case *c)
 {

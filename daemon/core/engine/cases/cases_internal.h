@@ -328,7 +328,9 @@ bool sw_move_lacks_second(struct sw_engine *e, const struct sw_case *c, enum sw_
 struct sw_str sw_township_refusal(struct sw_engine *e, uint32_t index, enum sw_case_event event,
                                   uint32_t by);
 /* Returns a refusal if the cadre `by` may not deny the case's new alert, or else an empty text. */
-struct sw_str sw_denial_refusal(const struct sw_engine *e, const struct sw_case *c, uint32_t by);
+struct sw_str sw_denial_refusal(struct sw_engine *e, const struct sw_case *c, uint32_t by);
+/* Returns the refusal for a person who tries to confirm their own denial. */
+struct sw_str sw_own_denial_refusal(struct sw_engine *e, const struct sw_case *c);
 /* Records a "no risk" as the first of the two that a new red alert needs. Returns false, and does
  * nothing, if this answer is enough. */
 bool sw_denial_await_second(struct sw_engine *e, uint32_t index, uint32_t by, struct sw_str words);

@@ -70,11 +70,9 @@ static const struct sw_workflow_measure *listed(const struct sw_engine *e, const
     return i == SW_NONE ? NULL : &e->rules->workflow->measure[i];
 }
 
-/* Returns the action's reason without the measure's name, with which the words of an SMS begin. */
-static struct sw_str remark_of(const struct sw_act *a)
+/* Returns the words without the measure's name, if they begin with it. */
+static struct sw_str without_name(const struct sw_act *a, struct sw_str rest)
 {
-    struct sw_str rest = a->reason;
-
     if (sw_str_starts(rest, a->measure))
         rest = sw_str_sub(rest, a->measure.n, rest.n);
     sw_str_drop_front(&rest, ",");
@@ -83,7 +81,7 @@ static struct sw_str remark_of(const struct sw_act *a)
 
 bool sw_measure_has_reason(const struct sw_act *a)
 {
-    return sw_utf8_length(remark_of(a)) >= 2;
+    return sw_utf8_length(without_name(a, a->reason)) >= 2;
 }
 
 bool sw_case_note_owed_help(struct sw_engine *e, uint32_t index)
@@ -99,14 +97,6 @@ bool sw_case_note_owed_help(struct sw_engine *e, uint32_t index)
     return true;
 }
 
-bool sw_measure_needs_reason(struct sw_engine *e, const struct sw_case *c, struct sw_str measure)
-{
-    const struct sw_workflow *l = e->rules->workflow;
-    const uint32_t i = sw_workflow_measure(l, measure);
-
-    return i != SW_NONE && !sw_measure_fits(e, c->subject, &l->measure[i]);
-}
-
 struct sw_str sw_measure_refusal(struct sw_engine *e, const struct sw_case *c,
                                  const struct sw_act *a)
 {
@@ -115,7 +105,7 @@ struct sw_str sw_measure_refusal(struct sw_engine *e, const struct sw_case *c,
     if (a->delivered != 0 && a->delivered < sw_local_day(e, c->opened) - EARLIEST_DAYS)
         return SW_STR("到户日期比预警早了一年多，请核对");
     if (!e->rules->workflow->move[c->state][a->event].fits || sw_measure_has_reason(a) ||
-        !sw_measure_needs_reason(e, c, a->measure))
+        listed(e, a) == NULL || sw_measure_fits(e, c->subject, listed(e, a)))
         return SW_STR("");
     return SW_STR("措施和预警的原因不对应。确有需要请写明理由，措施后写“因为”");
 }
@@ -125,7 +115,7 @@ struct sw_str sw_measure_text(struct sw_engine *e, const struct sw_case *c, cons
     const bool must_fit = e->rules->workflow->move[c->state][a->event].fits;
     const struct sw_workflow_measure *m = listed(e, a);
     const struct sw_str provider = a->provider.n > 0 || m == NULL ? a->provider : m->provider;
-    const struct sw_str remark = remark_of(a);
+    const struct sw_str remark = without_name(a, a->note.n > 0 ? a->note : a->reason);
     struct sw_buf out = {0};
     char yuan[SW_FEN_SIZE];
     char day[SW_DATE_SIZE];

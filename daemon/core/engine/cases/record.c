@@ -136,7 +136,7 @@ static void put_row(const struct sw_engine *e, const struct sw_case *c,
     const struct sw_workflow *life = e->rules->workflow;
 
     sw_jw_member(w, "state", row->state);
-    sw_jw_member(w, "state_label", life->state[c->state].label);
+    sw_jw_member(w, "state_label", sw_case_shown_state(e, c)->label);
     sw_jw_member(w, "level", row->level);
     sw_jw_member(w, "level_label", e->rules->level[c->level].label);
     sw_jw_key(w, "score");

@@ -1,6 +1,10 @@
 /* budget.c - protects people from too many messages: quiet hours, the time of the morning's texts,
  * and the daily number of texts after which a person's further ones are bundled. */
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/notify/tracking/tracking.h"
+
+/* Somebody who has sent a text is taken to be awake for this long. */
+#define AWAKE (600 * SW_SECOND)
 
 /* ---- quiet hours -------------------------------------------------------------------------- */
 
@@ -25,6 +29,16 @@ bool sw_can_wait_for_morning(const struct sw_engine *e, const struct sw_notice *
            e->rules->workflow->state[sw_case_at(e, n->index)->state].procedure != PROCEDURE_NONE;
 }
 
+/* Checks whether the notice is the confirmation of a text that has only just come. */
+static bool is_awaited_confirmation(const struct sw_engine *e, const struct sw_notice *n,
+                                    sw_time now)
+{
+    const struct sw_phone *p =
+        n->kind == NOTICE_CONFIRMATION ? sw_phone_find(e, e->registry.cadre[n->to].phone) : NULL;
+
+    return p != NULL && now - p->answered <= AWAKE;
+}
+
 sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n, sw_time now)
 {
     const struct sw_quiet_hours *h = hours_of(e, n);
@@ -33,8 +47,9 @@ sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n, sw_
     sw_time from = at_minute(e, today, h->from);
     sw_time until = at_minute(e, today, h->until);
 
-    if (h->from == h->until || (n->index != SW_NONE && !sw_can_wait_for_morning(e, n) &&
-                                (e->rules->sending.quiet_levels >> sw_notice_level(e, n) & 1) == 0))
+    if (h->from == h->until || is_awaited_confirmation(e, n, now) ||
+        (n->index != SW_NONE && !sw_can_wait_for_morning(e, n) &&
+         (e->rules->sending.quiet_levels >> sw_notice_level(e, n) & 1) == 0))
         return 0;
     if (over_night && now >= from)
         return at_minute(e, today + 1, h->until);

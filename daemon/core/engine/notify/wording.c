@@ -311,7 +311,7 @@ static bool awaits_another(struct sw_engine *e, uint32_t index, uint32_t to)
 static void ask_for_step(struct sw_engine *e, struct sw_text_entry *entry, uint32_t cadre)
 {
     const struct sw_case *c = sw_case_at(e, entry->index);
-    const struct sw_workflow_state *state = &e->rules->workflow->state[c->state];
+    const struct sw_workflow_state *state = sw_case_shown_state(e, c);
     const struct sw_str categories = sw_category_list(e, c, ON_AGREED);
 
     entry->form = TEXT_NEXT_STEP;
@@ -342,7 +342,7 @@ static struct sw_text_entry request(struct sw_engine *e, uint32_t index, uint32_
     else if (has_menu)
         ask_for_step(e, &entry, cadre);
     else
-        entry.what = PHRASE("现为%.*s", SW_STR_ARG(l->state[c->state].label));
+        entry.what = PHRASE("现为%.*s", SW_STR_ARG(sw_case_shown_state(e, c)->label));
     if (entry.form == TEXT_VISIT1 && sw_must_evacuate(e, index)) {
         entry.form = TEXT_EVACUATION;
         entry.what = sw_warning_end_words(e, index);
@@ -480,7 +480,7 @@ static struct sw_text_entry ending_entry(struct sw_engine *e, const struct sw_no
 static struct sw_text_entry news_entry(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
-    const struct sw_str state = e->rules->workflow->state[c->state].label;
+    const struct sw_str state = sw_case_shown_state(e, c)->label;
     const bool is_unanswered = sw_case_is_unanswered(e, c);
     struct sw_text_entry entry =
         request(e, n->index, n->to, news_of(e, n),
@@ -563,7 +563,7 @@ struct sw_str sw_entry_text(struct sw_engine *e, const struct sw_text_entry *ent
         {"case", entry->number},
         {"choices", entry->choices},
         {"question", entry->choices},
-        {"state", c == NULL ? SW_STR("") : e->rules->workflow->state[c->state].label},
+        {"state", c == NULL ? SW_STR("") : sw_case_shown_state(e, c)->label},
         {"who", sw_owner_field(e, c, "", "")}};
 
     return sw_fill(e, entry->form, pairs, SW_COUNTOF(pairs));

@@ -12,35 +12,14 @@
 
 /* ---- the county's words ------------------------------------------------------------------- */
 
-/* Returns the first word of a list under `objection_words:` in cases.yaml, or NULL. */
-static const struct sw_yaml *words_of(const struct sw_engine *e, const char *list)
+static size_t word_at(const struct sw_engine *e, struct sw_str text, size_t at, const char *list)
 {
-    return sw_yaml_get(e->rules->workflow->objection_words, list)->first;
+    return sw_listed_word_at(e->rules->workflow->objection_words, list, text, at);
 }
 
-/* Returns the length of a listed word that begins at byte `at`, or 0. */
-static size_t word_at(const struct sw_yaml *words, struct sw_str text, size_t at)
-{
-    for (const struct sw_yaml *w = words; w != NULL; w = w->next) {
-        if (sw_str_starts(sw_str_sub(text, at, text.n), w->text))
-            return w->text.n;
-    }
-    return 0;
-}
-
-/* Returns the position of the list's next word outside the excepted phrases, or text.n. */
 static size_t find_word(const struct sw_engine *e, struct sw_str text, size_t at, const char *list)
 {
-    const struct sw_yaml *words = words_of(e, list), *except = words_of(e, "except");
-
-    while (at < text.n) {
-        const size_t excepted = word_at(except, text, at);
-
-        if (excepted == 0 && word_at(words, text, at) > 0)
-            break;
-        at += excepted > 0 ? excepted : 1;
-    }
-    return at;
+    return sw_listed_word_find(e->rules->workflow->objection_words, list, text, at);
 }
 
 bool sw_has_listed_word(const struct sw_engine *e, struct sw_str text, const char *list)
@@ -63,7 +42,7 @@ static struct sw_str skip(struct sw_str text, size_t n)
  * question. */
 static bool take_keyword(const struct sw_engine *e, struct sw_str *text, uint8_t digit)
 {
-    const size_t word = word_at(words_of(e, "opening"), *text, 0);
+    const size_t word = word_at(e, *text, 0, "opening");
 
     if (sw_digits_at(*text, 0) == 1 && sw_number_at(*text, 0, 1) == digit) {
         *text = sw_str_sub(*text, 1, text->n);
@@ -197,8 +176,7 @@ static size_t count_name(struct sw_str text, struct sw_str name)
 static bool is_senders_name(const struct sw_engine *e, struct sw_str text, struct sw_str name)
 {
     const size_t at = find_word(e, text, 0, "sender");
-    const struct sw_str rest =
-        sw_str_sub(text, at + word_at(words_of(e, "sender"), text, at), text.n);
+    const struct sw_str rest = sw_str_sub(text, at + word_at(e, text, at, "sender"), text.n);
 
     return sw_str_starts(rest, name) &&
            (rest.n == name.n || sw_is_separator(rest.p[name.n]) ||

@@ -6,7 +6,6 @@
  *
  * A number and a digit decide, and the remark is a note. Only "no risk" is not taken beside unknown
  * words, because they may say the opposite. */
-#include "base/text/utf8.h"
 #include "core/engine/replies/parse_internal.h"
 
 /* The tokens of one answer. */
@@ -148,8 +147,9 @@ static void read_remark(const struct sw_reply_text *r, struct span s,
         a->words = sw_str_sub(r->s, next->at, s.end[-1].end - next->at);
     if (!sw_has_content(a->words))
         a->words = SW_STR("");
-    expects_words = digit->means > ON_UNREACHED ||
-                    (digit->means == ON_HELPED && sw_measure_named(r->workflow, a->words).is_alone);
+    expects_words =
+        digit->means > ON_UNREACHED ||
+        (digit->means == ON_HELPED && sw_measure_named(r->workflow, a->words).label.n > 0);
     a->has_unknown_words = has_free_text(s);
     if (has_free_text((struct span){s.first, expects_words ? digit : s.end}) &&
         !follows_its_case(r, s, digit))
@@ -274,46 +274,4 @@ bool sw_reply_mentions_need(const struct sw_reply_text *r)
             return true;
     }
     return false;
-}
-
-/* Returns the words without the separators and courtesies with which they begin. */
-static struct sw_str skip_courtesies(const struct sw_workflow *workflow, struct sw_str words)
-{
-    while (words.n > 0) {
-        const struct sw_workflow_keyword *w = sw_phrase_at(workflow, words);
-
-        if (w == NULL ? !sw_is_separator(words.p[0])
-                      : w->means != WORDS_POLITE && w->means > ON_HELPED)
-            break;
-        words = sw_str_sub(words, w == NULL ? 1 : w->text.n, words.n);
-    }
-    return words;
-}
-
-struct sw_named_measure sw_measure_named(const struct sw_workflow *workflow, struct sw_str words)
-{
-    struct sw_named_measure found = {.label = SW_STR("")};
-    size_t end = 0, digits, matches = 0;
-    struct sw_str name, rest;
-
-    words = skip_courtesies(workflow, words);
-    while (end < words.n && !sw_is_separator(words.p[end]) && sw_digits_at(words, end) == 0)
-        end++;
-    end = sw_str_find(sw_str_sub(words, 0, end), SW_STR("因为"));
-    name = sw_str_sub(words, 0, end);
-    for (size_t i = 0; i < workflow->n_measures && sw_utf8_length(name) > 1; i++) {
-        if (sw_str_starts(workflow->measure[i].label, name) && matches++ == 0)
-            found.label = workflow->measure[i].label;
-    }
-    if (matches != 1)
-        return (struct sw_named_measure){.label = SW_STR("")};
-    end += end < words.n && sw_is_separator(words.p[end]);
-    digits = sw_digits_at(words, end);
-    rest = sw_str_sub(words, end + digits, words.n);
-    if (digits < 8 && (sw_str_drop_front(&rest, "元") || sw_str_drop_front(&rest, "块")))
-        found.fen = 100 * sw_number_at(words, end, digits);
-    rest = skip_courtesies(workflow, rest);
-    found.is_alone = !sw_has_content(rest);
-    found.has_reason = sw_str_drop_front(&rest, "因为") && sw_has_content(rest);
-    return found;
 }

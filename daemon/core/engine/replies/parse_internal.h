@@ -51,15 +51,17 @@ bool sw_reply_has_free_text(const struct sw_reply_text *r);
 /* Checks whether a tokenized reply has a word for need or hardship. */
 bool sw_reply_mentions_need(const struct sw_reply_text *r);
 
-/* The measure that a remark's first clause names, as in "办了低保" or "临时救助3000元". */
+/* ---- named_measure.c ---------------------------------------------------------------------- */
+
+/* The measure that a remark reports, as in "给他办了低保" or "临时救助3000元,已发放". */
 struct sw_named_measure {
-    struct sw_str label; /* empty if there is none */
-    int64_t fen;         /* the amount that follows it, or 0 */
-    bool is_alone;       /* no unknown words follow, which could say that it is still awaited */
-    bool has_reason;     /* the words that follow begin with 因为 (because) */
+    struct sw_str label;  /* empty if none is named, or the words say that it has not arrived */
+    int64_t fen;          /* the amount that follows it, or 0 */
+    struct sw_str reason; /* the words from 因为 (because) on, or empty */
+    bool is_alone;        /* the remark has nothing else but courtesies */
 };
 
-/* Finds the measure of cases.yaml with which the remark begins. */
+/* Finds the first measure of cases.yaml in a normalised remark. */
 struct sw_named_measure sw_measure_named(const struct sw_workflow *workflow, struct sw_str words);
 
 /* ---- tokens.c ----------------------------------------------------------------------------- */
@@ -69,6 +71,13 @@ void sw_reply_tokenize(struct sw_arena *arena, struct sw_reply_text *r);
 /* Returns the longest phrase of cases.yaml with which the text begins, or NULL. */
 const struct sw_workflow_keyword *sw_phrase_at(const struct sw_workflow *workflow,
                                                struct sw_str text);
+/* Returns the length of the word of a `list` that begins at byte `at`, or 0. `lists` is a map of
+ * cases.yaml, such as `objection_words`. */
+size_t sw_listed_word_at(const struct sw_yaml *lists, const char *list, struct sw_str text,
+                         size_t at);
+/* Returns the offset of the list's next word outside the phrases of "except", or text.n. */
+size_t sw_listed_word_find(const struct sw_yaml *lists, const char *list, struct sw_str text,
+                           size_t at);
 /* Checks whether the text has a letter, a digit or a Chinese character. Punctuation and emoji do
  * not count. */
 bool sw_has_content(struct sw_str words);

@@ -140,7 +140,7 @@ static void ask_for_digit(const struct dialogue *t, const uint32_t *index, uint3
 static void ask_words(const struct dialogue *t, uint32_t index, const struct sw_act *a)
 {
     struct sw_engine *e = t->e;
-    const struct sw_str state = e->rules->workflow->state[sw_case_at(e, index)->state].label;
+    const struct sw_str state = sw_case_shown_state(e, sw_case_at(e, index))->label;
 
     sw_step_by(e, index, STEP_WORDS_MISSING, sw_cadre_id(e, a->by), a->text);
     sw_case_note_incomplete_answer(e, index, a->by, (uint8_t)a->event);
@@ -202,8 +202,8 @@ static struct sw_str unheard_news(struct sw_engine *e, uint32_t index, const str
     return SW_STR("");
 }
 
-/* Returns the action for which an answer stands. A measure counts only without unknown words,
- * unless they are stated as the reason that it needs. */
+/* Returns the action for which an answer stands. The words beside a measure are a note, and only
+ * those after 因为 (because) are its reason. */
 static struct sw_act action_of(const struct dialogue *t, uint32_t index,
                                const struct sw_reply_answer *answer)
 {
@@ -224,13 +224,11 @@ static struct sw_act action_of(const struct dialogue *t, uint32_t index,
         a.by = c->acting;
         a.is_vote = false;
     }
-    if (a.event == ON_MEASURE && measure.is_alone)
-        a.reason = SW_STR(""); /* an amount or a courtesy is no reason */
-    if (measure.is_alone ? a.event == ON_MEASURE || a.event == ON_HELPED
-                         : a.event == ON_MEASURE && measure.has_reason &&
-                               sw_measure_needs_reason(t->e, c, measure.label)) {
+    if (measure.label.n > 0 && (a.event == ON_MEASURE || a.event == ON_HELPED)) {
         a.measure = measure.label;
         a.amount = measure.fen;
+        a.reason = measure.reason;
+        a.note = measure.is_alone ? SW_STR("") : answer->words;
     }
     return a;
 }
@@ -302,11 +300,10 @@ static bool refuse_late_decision(const struct dialogue *t, const struct sw_reply
     if (index == SW_NONE || (answer->means != ON_AGREED && answer->means != ON_DISAGREED) ||
         !sw_is_above_village(sw_case_roles(e, index, t->cadre)))
         return false;
-    refuse(
-        t, &index, 1,
-        sw_arena_printf(&e->arena, "现在是“%.*s”，不用您审批",
-                        SW_STR_ARG(e->rules->workflow->state[sw_case_at(e, index)->state].label)),
-        ASK_THE_TOWNSHIP);
+    refuse(t, &index, 1,
+           sw_arena_printf(&e->arena, "现在是“%.*s”，不用您审批",
+                           SW_STR_ARG(sw_case_shown_state(e, sw_case_at(e, index))->label)),
+           ASK_THE_TOWNSHIP);
     list_reply(t, SW_NONE);
     return true;
 }

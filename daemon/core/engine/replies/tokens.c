@@ -57,6 +57,32 @@ const struct sw_workflow_keyword *sw_phrase_at(const struct sw_workflow *workflo
     return best;
 }
 
+size_t sw_listed_word_at(const struct sw_yaml *lists, const char *list, struct sw_str text,
+                         size_t at)
+{
+    for (const struct sw_yaml *w = sw_yaml_get(lists, list)->first; w != NULL; w = w->next) {
+        if (sw_str_starts(sw_str_sub(text, at, text.n), w->text))
+            return w->text.n;
+    }
+    return 0;
+}
+
+size_t sw_listed_word_find(const struct sw_yaml *lists, const char *list, struct sw_str text,
+                           size_t at)
+{
+    while (at < text.n) {
+        const size_t excepted = sw_listed_word_at(lists, "except", text, at);
+
+        if (excepted == 0 && sw_listed_word_at(lists, list, text, at) > 0)
+            break;
+        if (excepted > 0)
+            at += excepted;
+        else
+            sw_utf8_next(text, &at);
+    }
+    return at;
+}
+
 /* Checks whether the character at offset `at` is one of `characters`. */
 static bool is_one_of(const struct sw_reply_text *r, size_t at, const char *characters)
 {

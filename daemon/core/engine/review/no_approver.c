@@ -27,7 +27,7 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *
 
     return sw_arena_printf(&e->arena,
                            "个案%u的“%.*s”要换一个人办，已经没有别人了，请添一位乡镇或县专干",
-                           c->number, SW_STR_ARG(e->rules->workflow->state[c->state].label));
+                           c->number, SW_STR_ARG(sw_case_shown_state(e, c)->label));
 }
 
 const struct sw_review_kind sw_no_approver_review = {

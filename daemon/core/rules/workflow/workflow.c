@@ -622,6 +622,11 @@ static void add_confirming(struct sw_ruleset *rs)
     for (size_t level = 0; level <= LEVELS_MAX; level++)
         l->state[s].time[level] =
             level == rs->n_levels ? (struct sw_term){.hours = 24} : (struct sw_term){.days = 5};
+    l->confirming_wrong_record = l->state[s];
+    l->confirming_wrong_record.label =
+        sw_arena_printf(&rs->arena, "%.*s待复核", SW_STR_ARG(l->reason[l->wrong_record_reason]));
+    l->confirming_wrong_record.reply = sw_arena_printf(
+        &rs->arena, "需帮回%u%s", sw_workflow_digit(l, ON_NEEDS_HELP), wrong_record.p);
     for (size_t i = 0; i < SW_COUNTOF(as_at_start); i++)
         l->move[s][as_at_start[i]] = l->move[l->start][as_at_start[i]];
     l->move[s][ON_ACKNOWLEDGED] = l->move[s][ON_UNREACHED] = l->move[s][ON_PASSED_UP] = stay;
@@ -694,10 +699,18 @@ static const struct sw_yaml *parse_shipped(struct sw_ruleset *rs, struct sw_diag
     return root;
 }
 
+/* Returns a key of the county's file or, if that lacks it, of the shipped one. */
+static const struct sw_yaml *own_or_shipped(struct sw_ruleset *rs, const struct sw_yaml *root,
+                                            const char *key, struct sw_diag *diag)
+{
+    const struct sw_yaml *own = sw_yaml_get(root, key);
+
+    return own != NULL ? own : sw_yaml_get(parse_shipped(rs, diag), key);
+}
+
 static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     const struct sw_yaml *start = sw_yaml_get(root, "start");
-    const struct sw_yaml *phrases = sw_yaml_get(root, "phrases");
     struct sw_workflow *l = rs->workflow;
     size_t errors = diag->errors;
 
@@ -709,8 +722,8 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
     load_outcomes(rs, sw_yaml_get(root, "outcomes"), diag);
     load_answers(rs, sw_yaml_get(root, "answers"), diag);
     load_reasons(rs, sw_yaml_get(root, "reasons"), diag);
-    load_words(rs, phrases != NULL ? phrases : sw_yaml_get(parse_shipped(rs, diag), "phrases"),
-               diag);
+    load_words(rs, own_or_shipped(rs, root, "phrases", diag), diag);
+    l->measure_words = own_or_shipped(rs, root, "measure_words", diag);
     l->objection_words = sw_yaml_get(root, "objection_words");
     load_checks(rs, sw_yaml_get(root, "rechecks"), diag);
     load_measures(rs, sw_yaml_get(root, "measures"), diag);

@@ -299,7 +299,8 @@ struct sw_workflow {
     int32_t retention; /* days to retain the free text of a closed case; 0 for no limit */
     /* the keywords recognised in replies, including the labels of reasons */
     struct sw_workflow_keyword *word;
-    const struct sw_yaml *objection_words; /* lists of words, by their key in cases.yaml */
+    /* lists of words, by their key in cases.yaml */
+    const struct sw_yaml *objection_words, *measure_words;
     size_t n_states, n_outcomes, n_measures, n_checks, n_words, n_monitored_kinds;
     uint8_t start;
     uint8_t wrong_record_reason; /* the reason that leads to OUTCOME_WRONG_RECORD, or 0 for none */
@@ -308,6 +309,8 @@ struct sw_workflow {
     /* The built-in state in which the answer "not true" waits for confirmation by a second person.
      * It is WORKFLOW_REFUSED if that answer never ends a case in this workflow. */
     uint8_t confirming;
+    /* That state as it is worded if the first person has said that the record is wrong. */
+    struct sw_workflow_state confirming_wrong_record;
     uint8_t routine; /* the state of routine cases, or WORKFLOW_REFUSED */
     struct sw_workflow_condition condition[CONDITIONS_MAX];
     size_t n_conditions;

@@ -125,6 +125,14 @@ static const struct sw_key objection_word_keys[] = {
 };
 static const struct sw_keys objection_words = {SW_TABLE("objection_words", objection_word_keys)};
 
+static const struct sw_key measure_word_keys[] = {
+    {"awaited", N_("words that say that a measure has not arrived"), WORDS},
+    {"doubtful", N_("words that may say so, unless they are in a reason or it has arrived"), WORDS},
+    {"arrived", N_("words that say that a measure has arrived"), WORDS},
+    {"except", N_("phrases within which the other words do not count"), WORDS},
+};
+static const struct sw_keys measure_words = {SW_TABLE("measure_words", measure_word_keys)};
+
 static const struct sw_key measure_keys[] = {
     {"label", N_("the name shown to users, also accepted in SMS replies"), SW_FILLED_TO(LABEL_MAX),
      SW_INTO(sw_workflow_measure, label), SW_MUST},
@@ -198,6 +206,9 @@ static const struct sw_key file_keys[] = {
      SW_MAP(words)},
     {"objection_words", N_("the words that distinguish objections from calls for help"),
      SW_MAP(objection_words), SW_MUST},
+    {"measure_words",
+     N_("the words that tell whether a measure in an SMS has arrived; by default the shipped ones"),
+     SW_MAP(measure_words)},
     {"rechecks", N_("recheck dates in days after clearance, ascending"),
      SW_LIST_TO(WORKFLOW_RECHECKS, SW_DAYS)},
     {"measures", N_("the assistance measures and the causes that they address"), SW_MAP(measures)},

@@ -605,7 +605,7 @@ static void run_stages(struct sw_engine *e, uint32_t index)
     if (!c->clock.late && c->due != 0 && c->due <= e->now) {
         c->clock.late = true;
         sw_step(e, index, STEP_OVERDUE, "时限已到，还是“%.*s”%s",
-                SW_STR_ARG(e->rules->workflow->state[c->state].label),
+                SW_STR_ARG(sw_case_shown_state(e, c)->label),
                 sw_case_has_new_alert(e, c) ? "，新的预警没有人答复" : "");
         sw_case_changed(e, index);
     }

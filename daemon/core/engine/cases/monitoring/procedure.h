@@ -43,8 +43,6 @@ bool sw_public_notice_is_held(const struct sw_engine *e, const struct sw_case *c
 /* Checks whether a measure of help is meant for one of the subject's causes. Returns true if no
  * cause says what kind of help is needed. */
 bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_workflow_measure *m);
-/* Checks whether `measure` is one of cases.yaml that is not meant for any cause of the case. */
-bool sw_measure_needs_reason(struct sw_engine *e, const struct sw_case *c, struct sw_str measure);
 /* Checks whether a measure was recorded for the household on or after the day `since`. */
 bool sw_has_measure(const struct sw_engine *e, uint32_t household, sw_day since);
 /* Checks whether the case is in a state to which a first measure leads. */

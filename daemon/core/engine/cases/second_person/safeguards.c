@@ -111,11 +111,16 @@ bool sw_move_lacks_second(struct sw_engine *e, const struct sw_case *c, enum sw_
     return first == SW_NONE || by == SW_NONE || sw_counts_as_one(e, first, by);
 }
 
-struct sw_str sw_denial_refusal(const struct sw_engine *e, const struct sw_case *c, uint32_t by)
+struct sw_str sw_own_denial_refusal(struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_arena_printf(&e->arena, "您已答过%s，要由另一个人复核",
+                           sw_denial_label(e, c->reason));
+}
+
+struct sw_str sw_denial_refusal(struct sw_engine *e, const struct sw_case *c, uint32_t by)
 {
     if (c->denied_by != SW_NONE)
-        return sw_str(sw_counts_as_one(e, c->denied_by, by) ? "您已答过无风险，要由另一个人复核"
-                                                            : "");
+        return sw_counts_as_one(e, c->denied_by, by) ? sw_own_denial_refusal(e, c) : SW_STR("");
     if (is_protected(e, c, ON_NOT_TRUE) && sw_case_has_new_alert(e, c) &&
         !sw_is_own_visitor(e, c, by))
         return SW_STR("新的预警不能由您答无风险。要由这户的责任人或工作队入户后答复");

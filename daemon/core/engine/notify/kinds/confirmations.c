@@ -1,9 +1,9 @@
 /* confirmations.c - confirms to a cadre that an answer has arrived, and gives the new state of the
  * case, the next step and its deadline.
  *
- * A confirmation covers all answers since the previous confirmation. It is sent at once by day, and
- * in the morning for answers that came at night. It is worded when it is sent, so it describes the
- * case as it is then. */
+ * A confirmation covers all answers since the previous confirmation. It is sent at once, but at
+ * night only to somebody who has just sent a text. It is worded when it is sent, so it describes
+ * the case as it is then. */
 #include "core/engine/cases/deadlines/evacuation.h"
 #include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/second_person/safeguards.h"
@@ -112,12 +112,12 @@ static bool has_denied_new_alert(const struct sw_engine *e, const struct sw_case
  * because "recorded: county approval" would read as if that step were done. */
 static struct sw_str state_text(struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
+    const struct sw_workflow_state *st = sw_case_shown_state(e, c);
 
     if (c->denied_by != SW_NONE)
-        return SW_STR("新预警无风险，待另一人复核");
+        return sw_arena_printf(&e->arena, "新预警%s，待另一人复核", sw_denial_label(e, c->reason));
     if (has_denied_new_alert(e, c))
-        return SW_STR("新预警无风险，原来的事照办");
+        return sw_arena_printf(&e->arena, "新预警%s，原来的事照办", sw_denial_label(e, c->reason));
     if (st->procedure == PROCEDURE_NONE)
         return st->label;
     return sw_arena_printf(&e->arena, st->lasts > 0 ? "%.*s中" : "待%.*s", SW_STR_ARG(st->label));

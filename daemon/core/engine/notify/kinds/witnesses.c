@@ -42,7 +42,9 @@ void sw_witness_queue(struct sw_engine *e, const struct sw_notice_request *t)
         sw_notice_allow_answer(e, t->to, t->index);
         entry.form = TEXT_VISIT1;
         entry.news = sw_arena_printf(&e->arena, "请核实%.*s答的“%s”", SW_STR_ARG(who),
-                                     sw_case_event_label((enum sw_case_event)t->event));
+                                     t->event == ON_NOT_TRUE
+                                         ? sw_denial_label(e, c->reason)
+                                         : sw_case_event_label((enum sw_case_event)t->event));
         entry.what = c->denied_by != SW_NONE ? sw_due_words(e, c) : SW_STR("尽快");
     }
     sw_notice_queue_text(e, t->to, NOTICE_WITNESS, sw_entry_text(e, &entry));
