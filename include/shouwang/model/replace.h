@@ -54,6 +54,10 @@ bool sw_next_ending(const struct sw_schema *s, const struct sw_stream *st,
                     const struct sw_history *h, struct sw_ending *out);
 /* Returns when the statement with this key, which `h` must hold, was stated, in seconds. */
 uint32_t sw_statement_time(const struct sw_history *h, uint64_t key);
+/* Returns the latest such time among a stream's statements, also those not in effect, or 0. */
+uint32_t sw_latest_statement_time(const struct sw_history *h, const struct sw_stream *st);
+/* Checks whether two statements of one subject compete. */
+bool sw_statements_compete(const struct sw_event *a, const struct sw_event *b);
 
 /* Returns the first day of the period, such as the year or month, that contains `day` and within
  * which newer rows of the stream replace older ones. Returns 0 if the stream's `replaces:` setting

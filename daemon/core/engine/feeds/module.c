@@ -43,6 +43,9 @@ void sw_feeds_free(struct sw_feeds *m)
     sw_intern_free(&m->rows.refunded);
     free(m->rows.refunds.at);
     sw_intern_free(&m->rows.amounts);
+    sw_intern_free(&m->rows.changed);
+    free(m->rows.last_changes.at);
+    sw_intern_free(&m->rows.fingerprints);
     free(m->warnings.at);
     free(m->watch);
     free(m->amounts);
@@ -115,6 +118,9 @@ void sw_feeds_walk(struct sw_walk *w, struct sw_feeds *m, const struct sw_schema
     sw_walk_intern(w, &m->rows.refunded);
     WALK_ROWS(w, m->rows.refunds);
     sw_walk_intern(w, &m->rows.amounts);
+    sw_walk_intern(w, &m->rows.changed);
+    WALK_ROWS(w, m->rows.last_changes);
+    sw_walk_intern(w, &m->rows.fingerprints);
     WALK_ROWS(w, m->warnings);
 }
 
@@ -164,6 +170,8 @@ void sw_feeds_fold(uint64_t *digest, const struct sw_engine *e)
     fold_imports(digest, &e->registry, &m->imports);
     if (m->rows.versions.n > 0)
         FOLD(digest, m->rows.versions.at, m->rows.versions.n);
+    if (m->rows.last_changes.n > 0)
+        FOLD(digest, m->rows.last_changes.at, m->rows.last_changes.n);
     if (m->warnings.n > 0)
         FOLD(digest, m->warnings.at, m->warnings.n);
 }

@@ -24,7 +24,7 @@ static void add(struct row *r, struct sw_str event)
     r->plan.event[r->plan.n++] = event;
 }
 
-static struct sw_str id_of(const struct row *r, uint64_t key)
+struct sw_str sw_row_id_of(const struct row *r, uint64_t key)
 {
     struct sw_buf id = {0};
 
@@ -71,7 +71,7 @@ void sw_row_set(struct row *r, const char *attribute, struct sw_str json)
 
 void sw_row_set_id(struct row *r, const char *attribute, uint64_t key)
 {
-    const struct sw_str id = id_of(r, key);
+    const struct sw_str id = sw_row_id_of(r, key);
 
     sw_row_set(r, attribute, sw_arena_printf(r->arena, "\"%.*s\"", SW_STR_ARG(id)));
 }
@@ -103,8 +103,7 @@ static uint64_t unused_key(const struct row *r, const char *series, uint64_t bas
     }
 }
 
-/* Adds the row as the version `key`, which corrects the version `reverses` unless that is 0. */
-static void add_version(struct row *r, uint64_t key, uint64_t reverses)
+void sw_row_add_version(struct row *r, uint64_t key, uint64_t reverses)
 {
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
@@ -114,9 +113,9 @@ static void add_version(struct row *r, uint64_t key, uint64_t reverses)
         return;
     }
     sw_jw_object(&w);
-    sw_jw_member(&w, "id", id_of(r, key));
+    sw_jw_member(&w, "id", sw_row_id_of(r, key));
     if (reverses != 0)
-        sw_jw_member(&w, "reverses", id_of(r, reverses));
+        sw_jw_member(&w, "reverses", sw_row_id_of(r, reverses));
     if (r->resettles.n > 0)
         sw_jw_member(&w, SW_ROW_RESETTLES, r->resettles);
     for (const struct sw_json *m = r->env.whole->first; m != NULL; m = m->next) {
@@ -136,8 +135,7 @@ static struct sw_envelope read_pending(const struct row *r, const struct sw_pend
     return env;
 }
 
-/* Returns an envelope with the type and subject of a version that counts. */
-static struct sw_envelope address_of(const struct row *r, const struct sw_found_version *f)
+struct sw_envelope sw_row_address(const struct row *r, const struct sw_found_version *f)
 {
     const struct sw_registry *reg = &r->e->registry;
     const uint32_t person = sw_version_at(r->e, f->index)->person;
@@ -170,36 +168,41 @@ static void copy_attribute(struct sw_jw *w, const struct sw_envelope *from, cons
     sw_jw_value(w, value);
 }
 
-static struct sw_str retraction_of(const struct row *r, const struct sw_found_version *f,
+void sw_row_put_sender(const struct row *r, struct sw_jw *w)
+{
+    static const char *const of_sender[] = {SW_SUBSCRIPTION, SW_IMPORT_ID,     SW_AUTHOR,
+                                            SW_TABLE_TIME,   SW_ROW_REFUND_ID, SW_ROW_REFUND,
+                                            SW_ROW_KEY,      SW_ROW_POSITION};
+
+    for (size_t i = 0; i < SW_COUNTOF(of_sender); i++)
+        copy_attribute(w, &r->env, of_sender[i]);
+}
+
+struct sw_str sw_row_retraction_of(const struct row *r, const struct sw_found_version *f,
                                    bool is_refund)
 {
     static const char *const of_person[] = {SW_NAME_KEY, "personbirth", "personarea", SW_BY_NUMBER};
-    static const char *const of_sender[] = {SW_SUBSCRIPTION, SW_IMPORT_ID,     SW_AUTHOR,
-                                            SW_TABLE_TIME,   SW_ROW_REFUND_ID, SW_ROW_REFUND};
-    const struct sw_envelope old = address_of(r, f);
+    const struct sw_envelope old = sw_row_address(r, f);
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
 
-    sw_cloudevent_begin(&w, id_of(r, unused_key(r, "retraction", f->key, f->history)),
+    sw_cloudevent_begin(&w, sw_row_id_of(r, unused_key(r, "retraction", f->key, f->history)),
                         r->env.source, old.type, old.subject);
-    sw_jw_member(&w, "reverses", id_of(r, f->key));
-    sw_jw_member(&w, SW_ROW_ID, id_of(r, r->key));
+    sw_jw_member(&w, "reverses", sw_row_id_of(r, f->key));
+    sw_jw_member(&w, SW_ROW_ID, sw_row_id_of(r, r->key));
     sw_jw_flag(&w, SW_ROW_VOID, !is_refund);
     for (size_t i = 0; i < SW_COUNTOF(of_person); i++)
         copy_attribute(&w, &old, of_person[i]);
-    for (size_t i = 0; i < SW_COUNTOF(of_sender); i++)
-        copy_attribute(&w, &r->env, of_sender[i]);
+    sw_row_put_sender(r, &w);
     if (is_refund && r->env.subject.n > 0)
         sw_jw_member(&w, SW_ROW_REFUND_SUBJECT, r->env.subject);
     sw_jw_end(&w);
     return sw_buf_move(&text, r->arena);
 }
 
-/* Retracts the stored versions of a table's row that are still in effect, except the one whose
- * event has the key `spared`. */
-static void retract_others(struct row *r, uint64_t spared, bool is_refund)
+void sw_row_retract_others(struct row *r, uint64_t spared, bool is_refund)
 {
-    for (uint32_t i = r->newest; i != SW_NONE && r->plan.n < SW_ROW_EVENTS_MAX - 1;
+    for (uint32_t i = r->newest; i != SW_NONE && r->plan.n < SW_ROW_EVENTS_MAX - 2;
          i = sw_version_before(r->e, i)) {
         struct sw_found_version f;
 
@@ -207,7 +210,7 @@ static void retract_others(struct row *r, uint64_t spared, bool is_refund)
             continue;
         f = sw_version_find(r->e, i, r->place.holder);
         if (f.state == SW_RECORD_LIVE)
-            add(r, retraction_of(r, &f, is_refund));
+            add(r, sw_row_retraction_of(r, &f, is_refund));
     }
 }
 
@@ -221,7 +224,8 @@ struct sw_str sw_row_removal(const struct sw_engine *e, struct sw_str source, ui
         return SW_STR("");
     r.key = sw_version_key(e, sw_version_at(e, i)->first);
     r.current = sw_version_find(e, i, SW_NONE);
-    return r.current.state == SW_RECORD_LIVE ? retraction_of(&r, &r.current, is_final) : SW_STR("");
+    return r.current.state == SW_RECORD_LIVE ? sw_row_retraction_of(&r, &r.current, is_final)
+                                             : SW_STR("");
 }
 
 struct sw_str sw_row_retraction(const struct sw_engine *e, struct sw_str source, uint64_t version,
@@ -343,7 +347,7 @@ bool sw_row_is_outdated(const struct row *r)
 }
 
 /* Checks whether a subscribed row is only counted. A later read brings it again, once its person
- * is registered. */
+ * is registered. Nothing brings a change again. */
 static bool is_slight_and_unregistered(const struct row *r)
 {
     const struct sw_stream *st = r->ev.stream;
@@ -353,7 +357,7 @@ static bool is_slight_and_unregistered(const struct row *r)
         return false;
     if (r->is_erased(r->e, &r->env))
         return true;
-    if (r->ev.missing.n == 0 || r->ev.doubt > SW_DOUBT_UNKNOWN ||
+    if (r->is_change || r->ev.missing.n == 0 || r->ev.doubt > SW_DOUBT_UNKNOWN ||
         sw_json_is_true(r->env.whole, SW_ROW_LARGE))
         return false;
     if (st->large != 0)
@@ -368,7 +372,7 @@ static bool follows_partial_refund(const struct row *r)
 }
 
 /* Checks whether a refund stands against the row. A subscription's table overrules a file's refund,
- * and one that it no longer has itself. */
+ * and one that it no longer has itself, which only a read can show. */
 static bool is_refunded(const struct row *r)
 {
     uint32_t by;
@@ -377,7 +381,8 @@ static bool is_refunded(const struct row *r)
         follows_partial_refund(r))
         return false;
     by = sw_version_at(r->e, r->current.index)->refunded_by;
-    return by != 0 && (r->origin == ROW_OF_FILE || (by != ROW_OF_FILE && by != r->origin));
+    return by != 0 &&
+           (r->origin == ROW_OF_FILE || (by != ROW_OF_FILE && (by != r->origin || r->is_change)));
 }
 
 /* ---- planning ----------------------------------------------------------------------------- */
@@ -463,6 +468,14 @@ static bool refuse_if_partial(struct row *r)
     return r->plan.conflict != NULL;
 }
 
+/* Checks whether a captured refund has to wait for its bill. A snapshot has its rows in any order.
+ */
+static bool precedes_bill(const struct row *r)
+{
+    return r->is_change && r->current.state == SW_RECORD_ABSENT &&
+           !sw_json_is_true(r->env.whole, SW_ROW_VOID);
+}
+
 static void plan_reversal(struct row *r)
 {
     if (sw_row_plan_refund(r))
@@ -474,10 +487,11 @@ static void plan_reversal(struct row *r)
         return;
     if (r->current.state == SW_RECORD_REVERSED)
         r->plan.held_reversal = r->current.key;
-    if (r->origin == ROW_OF_FILE && !r->is_subscribed && reverses_as_written(r))
+    if ((r->origin == ROW_OF_FILE && !r->is_subscribed && reverses_as_written(r)) ||
+        precedes_bill(r))
         add(r, r->text);
     else
-        retract_others(r, 0, !sw_json_is_true(r->env.whole, SW_ROW_VOID));
+        sw_row_retract_others(r, 0, !sw_json_is_true(r->env.whole, SW_ROW_VOID));
 }
 
 /* Repeats the current version where the engine has to hear of that: a file's repeat may bear on
@@ -487,9 +501,9 @@ static void plan_repeat(struct row *r)
     r->plan.held = r->current.key;
     if (r->origin == ROW_OF_FILE ? has_same_holder(r)
                                  : !sw_version_is_seen(r->e, r->current.index, r->origin))
-        add_version(r, r->current.key, 0);
+        sw_row_add_version(r, r->current.key, 0);
     if (r->origin != ROW_OF_FILE || !r->is_subscribed)
-        retract_others(r, r->current.key, false);
+        sw_row_retract_others(r, r->current.key, false);
 }
 
 /* The key of a dropped or retracted version is used again, unless a moving person has left a trace
@@ -541,7 +555,7 @@ static bool plan_twin(struct row *r)
     sw_table_note_twin(r->e, r->table, &twin);
     r->replaces = !twin_stays(r, &twin);
     if (r->replaces)
-        add_version(r, sw_row_next_key(r), sw_version_key(r->e, twin.index));
+        sw_row_add_version(r, sw_row_next_key(r), sw_version_key(r->e, twin.index));
     else
         r->plan.held = sw_version_key(r->e, twin.index);
     return true;
@@ -574,7 +588,7 @@ static bool plan_resettlement(struct row *r)
         (sw_str_is(how, "void") && is_older_than(&refund, refund.current.index)))
         return false;
     r->resettles = how;
-    add_version(r, sw_row_next_key(r), refund.current.key);
+    sw_row_add_version(r, sw_row_next_key(r), refund.current.key);
     return true;
 }
 
@@ -646,6 +660,8 @@ static void plan_change(struct row *r)
     r->plan.is_unregistered = is_slight_and_unregistered(r);
     if (r->current.state == SW_RECORD_ABSENT && !r->plan.is_unregistered && plan_resettlement(r))
         return;
+    if (!is_live && !r->plan.is_unregistered && r->is_change && sw_capture_plan_new_key(r))
+        return;
     if (!is_live && !r->plan.is_unregistered && r->table != NULL && plan_twin(r))
         return;
     if (r->current.state != SW_RECORD_ABSENT && !follows_partial_refund(r) &&
@@ -663,8 +679,8 @@ static void plan_change(struct row *r)
         corrected = r->current.key;
     /* The new version comes first, so that a case does not end in between. */
     if (!r->plan.is_unregistered)
-        add_version(r, sw_row_next_key(r), corrected);
-    retract_others(r, corrected, false);
+        sw_row_add_version(r, sw_row_next_key(r), corrected);
+    sw_row_retract_others(r, corrected, false);
 }
 
 static void plan_report(struct row *r)
@@ -750,17 +766,20 @@ static bool has_entry(const struct row *r)
 /* Plans an entry of a list (`replaces:`), in which newer statements supersede older ones. */
 static void plan_statement(struct row *r)
 {
+    if (r->is_change && r->ev.has_data && sw_capture_plan_statement(r))
+        return;
     /* A row without a benefit ends an entry, but must not report the loss of one that never was. */
     if (sw_json_is_true(r->env.whole, SW_ROW_VOID) && r->ev.has_data && !has_entry(r))
         return;
     uint64_t corrected;
 
     r->plan.is_unregistered = is_slight_and_unregistered(r);
-    if (r->origin != ROW_OF_FILE && r->ev.has_data && (r->plan.is_unregistered || is_listed(r)))
+    if (r->origin != ROW_OF_FILE && r->ev.has_data &&
+        (r->plan.is_unregistered || (!r->is_change && is_listed(r))))
         return;
     corrected = corrected_statement(r);
     r->replaces = corrected != 0;
-    add_version(r, r->key, corrected);
+    sw_row_add_version(r, r->key, corrected);
 }
 
 /* Separates a new settlement from its reference to the bill that it replaces. Returns false for any
@@ -787,16 +806,27 @@ static bool separate_bill(struct row *r)
     return sw_envelope_read(r->arena, r->text, &r->env, &err) == SW_ACCEPTED;
 }
 
-/* Reads the event. Returns false unless it is a valid row that has not been planned yet. */
-static bool read_row(struct row *r)
+/* Reads the event's envelope. Returns false unless it is a table's, and has not been planned yet.
+ */
+static bool read_envelope(struct row *r)
 {
     struct sw_err err;
 
     return sw_str_has(r->text, "\"" SW_TABLE_SOURCE) &&
            sw_envelope_read(r->arena, r->text, &r->env, &err) == SW_ACCEPTED &&
            sw_str_starts(r->env.source, SW_STR(SW_TABLE_SOURCE)) &&
-           sw_json_get(r->env.whole, SW_ROW_ID) == NULL &&
-           (r->env.data == NULL || r->env.reverses.n == 0 || separate_bill(r)) && read_event(r);
+           sw_json_get(r->env.whole, SW_ROW_ID) == NULL;
+}
+
+/* Reads the rest of the event. Returns false unless it is a valid row. */
+static bool read_content(struct row *r)
+{
+    return (r->env.data == NULL || r->env.reverses.n == 0 || separate_bill(r)) && read_event(r);
+}
+
+static bool read_row(struct row *r)
+{
+    return read_envelope(r) && read_content(r);
 }
 
 /* Finds whom a row that has been read is about, and its versions. Returns true if its name and its
@@ -832,33 +862,64 @@ static bool place_with_known_values(struct row *r)
     return place_row(r);
 }
 
+/* Plans an event whose envelope has been read. One that is no valid row stays as it is. */
+static void plan_row(struct row *r)
+{
+    bool is_misnamed;
+
+    if (!read_content(r)) {
+        add(r, r->text);
+        return;
+    }
+    is_misnamed = place_with_known_values(r);
+    if (r->table != NULL)
+        sw_table_note_row(r->e, r->table, r->key);
+    if (r->ev.stream->replaces != SW_REPLACES_NONE)
+        plan_statement(r);
+    else if (r->ev.has_data)
+        plan_report(r);
+    else
+        plan_reversal(r);
+    if (r->replaces && r->table != NULL && r->table->is_retry)
+        r->plan = (struct sw_row_plan){
+            .conflict = _("this row has come in since, with other values; drop it here or, to "
+                          "replace the stored record, import it as a table")};
+    else if (is_misnamed && r->plan.n > 0)
+        remark(r, SW_REMARK_MISNAMED);
+}
+
+/* Plans a captured change like a table of one row, in its last round. */
+static struct sw_row_plan plan_captured(struct row r)
+{
+    struct sw_table_match alone = {.round = SW_UNLIKE};
+
+    if (!sw_capture_is_news(r.e, &r.change))
+        return r.plan;
+    r.table = &alone;
+    if (sw_str_is(r.env.type, SW_ROW_CHANGED))
+        sw_capture_plan_deletion(&r);
+    else
+        plan_row(&r);
+    sw_capture_plan_note(&r);
+    sw_table_match_free(&alone);
+    return r.plan;
+}
+
 struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_table_match *table,
                                struct sw_str event, sw_time now, sw_erasure_test *is_erased,
                                struct sw_arena *arena)
 {
     struct row r = {
         .e = e, .arena = arena, .is_erased = is_erased, .now = now, .table = table, .text = event};
-    bool is_misnamed;
 
-    if (!read_row(&r)) {
+    if (!read_envelope(&r)) {
         add(&r, r.text);
         return r.plan;
     }
-    is_misnamed = place_with_known_values(&r);
-    if (table != NULL)
-        sw_table_note_row(e, table, r.key);
-    if (r.ev.stream->replaces != SW_REPLACES_NONE)
-        plan_statement(&r);
-    else if (r.ev.has_data)
-        plan_report(&r);
-    else
-        plan_reversal(&r);
-    if (r.replaces && table != NULL && table->is_retry)
-        return (struct sw_row_plan){
-            .conflict = _("this row has come in since, with other values; drop it here or, to "
-                          "replace the stored record, import it as a table")};
-    if (is_misnamed && r.plan.n > 0)
-        remark(&r, SW_REMARK_MISNAMED);
+    r.is_change = sw_capture_read(e, &r.env, &r.change);
+    if (r.is_change)
+        return plan_captured(r);
+    plan_row(&r);
     return r.plan;
 }
 

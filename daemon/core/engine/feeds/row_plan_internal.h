@@ -22,6 +22,8 @@ struct row {
     uint64_t key;    /* of that row's first version; not `number` if other rows have it */
     uint32_t newest; /* the index of that row's newest version, or SW_NONE */
     struct sw_found_version current; /* the newest version that is not absent, if there is one */
+    struct sw_capture change;        /* if `is_change` */
+    bool is_change;                  /* it has been captured from a database's log */
     bool is_subscribed;
     bool replaces;                /* its plan puts it in the place of a record that counts */
     bool is_reduced;              /* refunds have been deducted from its amounts */
@@ -33,6 +35,20 @@ struct row {
 
 /* Returns the n-th key of a named series that derives from `base`. */
 uint64_t sw_row_series_key(const struct row *r, const char *series, uint64_t base, uint32_t n);
+/* Returns the id of an event key, under the row's source. */
+struct sw_str sw_row_id_of(const struct row *r, uint64_t key);
+/* Writes the attributes by which an event that is planned for the row belongs to its sender. */
+void sw_row_put_sender(const struct row *r, struct sw_jw *w);
+/* Adds the row as the version `key`, which corrects the version `reverses` unless that is 0. */
+void sw_row_add_version(struct row *r, uint64_t key, uint64_t reverses);
+/* Returns an envelope with the type and subject of a version that counts. */
+struct sw_envelope sw_row_address(const struct row *r, const struct sw_found_version *f);
+/* Returns the event that retracts such a version. */
+struct sw_str sw_row_retraction_of(const struct row *r, const struct sw_found_version *f,
+                                   bool is_refund);
+/* Retracts the stored versions of a table's row that are still in effect, except the one whose
+ * event has the key `spared`. */
+void sw_row_retract_others(struct row *r, uint64_t spared, bool is_refund);
 /* Replaces an attribute of the row's event by a JSON text, or removes it if that is empty. */
 void sw_row_set(struct row *r, const char *attribute, struct sw_str json);
 /* Sets an attribute of the row's event to the id of an event key. */
@@ -76,5 +92,20 @@ bool sw_row_has_refund(const struct row *r, int64_t yuan);
 void sw_row_deduct_refunds(struct row *r);
 /* Plans a refund. Returns false if it is to reverse the row that it names, as a whole. */
 bool sw_row_plan_refund(struct row *r);
+
+/* ---- capture/plan.c ----------------------------------------------------------------------- */
+
+/* Ends the entry that a list's row no longer stands for, and makes the row's event the newest
+ * statement. Returns true if that event is not needed. */
+bool sw_capture_plan_statement(struct row *r);
+/* Plans a row as the correction of the one with its SW_ROW_FORMER_KEY, so that the family never has
+ * both or neither. Returns false unless that one counts for the same person. */
+bool sw_capture_plan_new_key(struct row *r);
+/* Refuses a change that takes back a refund whose amounts cannot be given back to its bill. */
+void sw_capture_refuse_undone_refund(struct row *r);
+/* Plans an SW_ROW_CHANGED event from a feed: whatever counts of the row is retracted or ended. */
+void sw_capture_plan_deletion(struct row *r);
+/* Adds the event that records the change's position. It is a repeat if another has done that. */
+void sw_capture_plan_note(struct row *r);
 
 #endif

@@ -104,14 +104,6 @@ static struct sw_row_refund *refund_at(const struct sw_engine *e, uint32_t subje
     return i == SW_NONE ? NULL : &e->feeds->rows.refunds.at[i];
 }
 
-static uint64_t key_in(const struct sw_engine *e, const struct sw_envelope *env,
-                       const char *attribute)
-{
-    const struct sw_str id = sw_json_text(env->whole, attribute);
-
-    return id.n == 0 ? 0 : sw_event_key(&e->registry, env->source, id);
-}
-
 static struct sw_str amounts_of(const struct sw_engine *e, const struct sw_row_refund *f)
 {
     return sw_intern_text(&e->feeds->rows.amounts, f->amounts);
@@ -145,7 +137,7 @@ static void note_refund(struct sw_engine *e, const struct sw_envelope *env,
                         const struct sw_event *ev, const struct sw_row_version *place)
 {
     struct sw_row_index *rows = &e->feeds->rows;
-    const uint64_t bill = key_in(e, env, SW_ROW_REFUND_OF);
+    const uint64_t bill = sw_row_key_in(e, env, SW_ROW_REFUND_OF);
     const enum sw_refund_kind kind = sw_refund_kind_of(env);
     const enum sw_record_state target =
         sw_version_find(e, sw_version_index(e, ev->reverses), place->holder).state;
@@ -166,7 +158,7 @@ static void note_refund(struct sw_engine *e, const struct sw_envelope *env,
     }
     *f = (struct sw_row_refund){
         .event = ev->key,
-        .id = key_in(e, env, SW_ROW_REFUND_ID),
+        .id = sw_row_key_in(e, env, SW_ROW_REFUND_ID),
         .bill = bill != 0 ? bill : ev->reverses,
         .holder = place->holder,
         .table = place->table,
@@ -188,7 +180,8 @@ void sw_refund_note(struct sw_engine *e, const struct sw_envelope *env, const st
 
         sw_match_id_format(f->event, id);
         if (sw_str_has(taken, id))
-            f->taken_by = key_in(e, env, SW_ROW_ID) != 0 ? key_in(e, env, SW_ROW_ID) : ev->key;
+            f->taken_by =
+                sw_row_key_in(e, env, SW_ROW_ID) != 0 ? sw_row_key_in(e, env, SW_ROW_ID) : ev->key;
     }
 }
 
@@ -320,7 +313,7 @@ static uint64_t likeliest_bill(const struct row *r, int64_t fen)
 static void add_note(struct row *r, uint64_t bill, enum sw_refund_kind kind)
 {
     static const char *const names[] = SW_REFUND_KIND_NAMES;
-    const uint64_t id = key_in(r->e, &r->env, SW_ROW_REFUND_ID);
+    const uint64_t id = sw_row_key_in(r->e, &r->env, SW_ROW_REFUND_ID);
     struct row note = *r;
 
     sw_row_set_id(&note, "id", id);
@@ -379,7 +372,7 @@ static void add_bill(struct row *r, const struct row *of, const struct sw_event 
  * the id of its event, as when several refunds have the number of their bill. */
 static const struct sw_row_refund *find_stored(const struct row *r, bool *is_id_taken)
 {
-    const uint64_t id = key_in(r->e, &r->env, SW_ROW_REFUND_ID);
+    const uint64_t id = sw_row_key_in(r->e, &r->env, SW_ROW_REFUND_ID);
     const struct sw_row_refund *f;
 
     *is_id_taken = false;
@@ -452,7 +445,9 @@ static void plan_void(struct row *r)
         return;
     of = sw_row_against(r, f->taken_by != 0 ? f->taken_by : sw_row_own_key(r, f->bill));
     if (f->kind == SW_REFUND_PAIRED) {
-        if (r->origin == ROW_OF_FILE && of.current.state != SW_RECORD_LIVE)
+        if (r->is_change && of.current.state != SW_RECORD_LIVE)
+            sw_capture_refuse_undone_refund(r);
+        else if (r->origin == ROW_OF_FILE && of.current.state != SW_RECORD_LIVE)
             r->plan.conflict = _("a refund is marked as void, but has retracted its whole bill; "
                                  "retract the file that brought the refund");
         return;
@@ -476,7 +471,7 @@ bool sw_row_plan_refund(struct row *r)
     int64_t fen, whole = 0;
     bool is_id_taken;
 
-    if (kind == SW_REFUND_NONE && key_in(r->e, &r->env, SW_ROW_REFUND_ID) != 0) {
+    if (kind == SW_REFUND_NONE && sw_row_key_in(r->e, &r->env, SW_ROW_REFUND_ID) != 0) {
         plan_void(r);
         return true;
     }
@@ -486,7 +481,7 @@ bool sw_row_plan_refund(struct row *r)
     if (stored != NULL)
         return plan_stored(r, stored);
     if (kind >= SW_REFUND_UNNAMED && r->current.state < SW_RECORD_REVERSED &&
-        (r->origin == ROW_OF_FILE || kind == SW_REFUND_UNNAMED_PART))
+        (r->origin == ROW_OF_FILE || r->is_change || kind == SW_REFUND_UNNAMED_PART))
         of = sw_row_against(r, likeliest_bill(r, fen));
     if (of.current.state != SW_RECORD_LIVE)
         return plan_without_bill(r, kind, is_id_taken);
@@ -510,7 +505,7 @@ bool sw_row_plan_refund(struct row *r)
     }
     if (of.key != r->key) {
         *r = of;
-        sw_row_set_id(r, "id", key_in(r->e, &r->env, SW_ROW_REFUND_ID));
+        sw_row_set_id(r, "id", sw_row_key_in(r->e, &r->env, SW_ROW_REFUND_ID));
         sw_row_set_id(r, "reverses", r->key);
     }
     return false;

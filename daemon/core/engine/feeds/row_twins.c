@@ -28,6 +28,9 @@ struct search {
     struct sw_row_version row;
     int64_t fen;
     struct sw_twin best;
+    /* For a captured change, its origin; otherwise 0. Its table has all rows that it has not
+     * deleted. */
+    uint32_t capture;
 };
 
 /* ---- the table ---------------------------------------------------------------------------- */
@@ -138,7 +141,8 @@ static void consider(void *ctx, const struct sw_event *old)
     int64_t fen;
 
     if (twin.index == SW_NONE || sw_version_at(s->e, twin.index)->person != s->row.person ||
-        has(&s->table->listed, row_key(s->e, twin.index)) || !sw_event_amount(old, &fen))
+        has(&s->table->listed, row_key(s->e, twin.index)) || !sw_event_amount(old, &fen) ||
+        (s->capture != 0 && sw_version_is_seen(s->e, twin.index, s->capture)))
         return;
     twin.excess = s->fen - fen;
     twin.likeness = likeness_of(s->ev, old, twin.excess == 0);
@@ -209,6 +213,7 @@ struct sw_twin sw_twin_find(const struct sw_engine *e, const struct sw_table_mat
     if (ev->is_area || !sw_event_amount(ev, &s.fen))
         return s.best;
     s.row.is_subscribed = sw_row_origin(e, env) != ROW_OF_FILE;
+    s.capture = sw_is_row_change(env) ? sw_row_origin(e, env) : 0;
     sw_records_visit(e, env, ev,
                      &(struct sw_record_search){ev->day, ev->day, consider, &s, &table->listed},
                      arena);

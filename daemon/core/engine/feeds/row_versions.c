@@ -28,6 +28,14 @@ uint64_t sw_version_key(const struct sw_engine *e, uint32_t index)
     return key;
 }
 
+uint64_t sw_row_key_in(const struct sw_engine *e, const struct sw_envelope *env,
+                       const char *attribute)
+{
+    const struct sw_str id = sw_json_text(env->whole, attribute);
+
+    return id.n == 0 ? 0 : sw_event_key(&e->registry, env->source, id);
+}
+
 uint32_t sw_version_newest(const struct sw_engine *e, uint32_t index)
 {
     return index == SW_NONE ? SW_NONE : sw_version_at(e, sw_version_at(e, index)->first)->previous;
@@ -129,6 +137,8 @@ uint32_t sw_row_origin(const struct sw_engine *e, const struct sw_envelope *env)
 {
     const struct sw_str id = sw_json_text(env->whole, SW_SUBSCRIPTION);
 
+    if (sw_is_row_change(env))
+        return sw_subscription_number(e, env->source, SW_STR(SW_ROW_CHANGED));
     return id.n > 0 && sw_str_starts(sw_json_text(env->whole, SW_AUTHOR), SW_STR("inbox/"))
                ? sw_subscription_number(e, env->source, id)
                : ROW_OF_FILE;
@@ -200,9 +210,10 @@ bool sw_is_batch_row(const struct sw_envelope *env)
 {
     if (env->data != NULL && sw_json_get(env->whole, SW_ROW_REFUND_OF) != NULL)
         return false; /* its refund is the row */
-    return !is_of_table(env) || (sw_json_get(env->whole, SW_SUBSCRIPTION) == NULL &&
-                                 (sw_json_get(env->whole, SW_ROW_ID) == NULL ||
-                                  !sw_json_is_true(env->whole, SW_ROW_VOID)));
+    return !is_of_table(env) ||
+           (sw_json_get(env->whole, SW_SUBSCRIPTION) == NULL && !sw_is_row_change(env) &&
+            (sw_json_get(env->whole, SW_ROW_ID) == NULL ||
+             !sw_json_is_true(env->whole, SW_ROW_VOID)));
 }
 
 struct sw_row_version sw_version_of_event(const struct sw_engine *e, const struct sw_envelope *env,
@@ -270,7 +281,8 @@ void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struc
     uint32_t i = SW_NONE;
     struct sw_str row;
 
-    if (!is_of_table(env) || ev->stream->replaces != SW_REPLACES_NONE)
+    /* A list's entry is indexed only if a deletion may have to find it by its row's key. */
+    if (!is_of_table(env) || (ev->stream->replaces != SW_REPLACES_NONE && !sw_is_row_change(env)))
         return;
     row = sw_json_text(env->whole, SW_ROW_ID);
     if (row.n > 0)

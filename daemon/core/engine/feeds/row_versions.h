@@ -10,7 +10,7 @@
 /* The reason in the acknowledgement of a subscribed row that is only counted. */
 #define SW_UNREGISTERED "unregistered"
 
-enum { SW_ROW_EVENTS_MAX = 8 };
+enum { SW_ROW_EVENTS_MAX = 9 };
 
 /* How much a row has in common with a stored one that has another key, but the same person and day.
  * The closest comes first. */
@@ -119,6 +119,11 @@ void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struc
  * event says just that, and has to be logged. */
 bool sw_row_note_sighting(struct sw_engine *e, const struct sw_envelope *env,
                           const struct sw_event *ev);
+/* Records the position of an accepted event that is a captured change. Returns true if it is new.
+ */
+bool sw_capture_note(struct sw_engine *e, const struct sw_envelope *env);
+/* Applies an SW_ROW_CHANGED event, which only records a position. */
+enum sw_verdict sw_capture_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Checks whether an event counts among the rows that a feed's batch declares. */
 bool sw_is_batch_row(const struct sw_envelope *env);
 

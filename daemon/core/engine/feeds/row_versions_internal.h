@@ -5,6 +5,7 @@
 #include "core/engine/feeds/feeds.h"
 #include "core/engine/feeds/row_versions.h"
 #include "core/model/events/history_lookup.h"
+#include "core/model/events/row_change.h"
 #include "core/model/events/row_marks.h"
 
 #define BYTES_OF(x) ((struct sw_str){(const char *)&(x), sizeof(x)})
@@ -44,6 +45,19 @@ struct sw_row_refund {
     uint32_t kind; /* an enum sw_refund_kind; SW_REFUND_PAIRED if it has reversed a whole bill */
 };
 
+/* A captured change. */
+struct sw_capture {
+    uint64_t row; /* the key of its SW_ROW_KEY */
+    struct sw_position at;
+};
+
+/* The newest captured change of a row. */
+struct sw_last_change {
+    struct sw_position at;
+    uint32_t version;   /* the index of the last version that a change has stated, or SW_NONE */
+    uint32_t is_refund; /* the row is a refund */
+};
+
 struct sw_row_index {
     struct sw_intern keys; /* the versions' event keys; their ids index `versions` */
     SW_ROWS(struct sw_row_version) versions;
@@ -54,6 +68,9 @@ struct sw_row_index {
     struct sw_intern refunded;   /* pairs of a subject and a position; their ids index `refunds` */
     SW_ROWS(struct sw_row_refund) refunds;
     struct sw_intern amounts; /* texts of SW_ROW_AMOUNTS */
+    struct sw_intern changed; /* the keys of rows; their ids index `last_changes` */
+    SW_ROWS(struct sw_last_change) last_changes;
+    struct sw_intern fingerprints; /* hashes of all logged changes */
 };
 
 /* A version as it stands now. */
@@ -94,13 +111,27 @@ bool sw_version_is_seen(const struct sw_engine *e, uint32_t index, uint32_t subs
 /* Returns the members of a version that follow from its event alone. */
 struct sw_row_version sw_version_of_event(const struct sw_engine *e, const struct sw_envelope *env,
                                           const struct sw_event *ev);
-/* Returns the number of the subscription that has read an event, or ROW_OF_FILE. */
+/* Returns the event key of the id in an attribute, or 0 if the event has none. */
+uint64_t sw_row_key_in(const struct sw_engine *e, const struct sw_envelope *env,
+                       const char *attribute);
+/* Returns the number of the subscription that has read an event, or ROW_OF_FILE. A feed's captured
+ * changes count as one subscription. */
 uint32_t sw_row_origin(const struct sw_engine *e, const struct sw_envelope *env);
 
 /* Returns the event that takes a version out for good if `is_final`, and otherwise until a table
  * lists it again. Returns an empty text if it does not count. */
 struct sw_str sw_row_removal(const struct sw_engine *e, struct sw_str source, uint64_t version,
                              bool is_final, struct sw_arena *arena);
+
+/* Checks whether an event is a captured change, from the department itself. */
+bool sw_is_row_change(const struct sw_envelope *env);
+/* Reads such an event's change into *out. Returns false for any other event. */
+bool sw_capture_read(const struct sw_engine *e, const struct sw_envelope *env,
+                     struct sw_capture *out);
+/* Returns the newest change of the row with this key, or NULL. */
+const struct sw_last_change *sw_last_change_of(const struct sw_engine *e, uint64_t row);
+/* Checks whether a change is neither a repeat nor older than its row's last. */
+bool sw_capture_is_news(const struct sw_engine *e, const struct sw_capture *c);
 
 /* Returns the value of an event's attribute SW_ROW_REFUND. */
 enum sw_refund_kind sw_refund_kind_of(const struct sw_envelope *env);

@@ -79,16 +79,30 @@ static bool same_value(struct sw_value a, struct sw_value b)
     }
 }
 
+static bool have_same_key(const struct sw_stream *st, const struct sw_value *a,
+                          const struct sw_value *b)
+{
+    for (uint32_t i = 0; i < st->n_fields; i++) {
+        if ((st->key >> i & 1) != 0 && !same_value(a[i], b[i]))
+            return false;
+    }
+    return true;
+}
+
 /* Checks whether the newer of two rows replaces the older one. It does if they are about the same
  * period and agree in the fields that schema.yaml lists under the stream's `key:`. */
 static bool compete(const struct sw_stream *st, const struct statement *a,
                     const struct statement *b)
 {
-    bool same = a->period == b->period;
+    return a->period == b->period && have_same_key(st, a->value, b->value);
+}
 
-    for (uint32_t i = 0; same && i < st->n_fields; i++)
-        same = (st->key >> i & 1) == 0 || same_value(a->value[i], b->value[i]);
-    return same;
+bool sw_statements_compete(const struct sw_event *a, const struct sw_event *b)
+{
+    const struct sw_stream *st = a->stream;
+
+    return st == b->stream && sw_period_start(st, a->day) == sw_period_start(st, b->day) &&
+           have_same_key(st, a->value, b->value);
 }
 
 /* Returns the day and time of day of a stored event's record, combined into one sort key. */
@@ -150,6 +164,15 @@ static enum bearing bearing_of(const struct sw_stream *st, const struct statemen
         differs |= now->value[i].kind != SW_KUNKNOWN && !same_value(now->value[i], old->value[i]);
     }
     return differs ? CORRECTS : lacks ? LEAVES : REPEATS;
+}
+
+uint32_t sw_latest_statement_time(const struct sw_history *h, const struct sw_stream *st)
+{
+    uint32_t latest = 0;
+
+    for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p))
+        latest = sw_stated_of(p) > latest ? sw_stated_of(p) : latest;
+    return latest;
 }
 
 uint64_t sw_tied_statement(const struct sw_history *h, const struct sw_event *e)

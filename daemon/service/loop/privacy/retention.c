@@ -8,6 +8,7 @@
  * may not look further back than the retention period, and older events are rejected. */
 #include "core/engine/erase/erase.h"
 #include "core/engine/submissions/application_queries.h"
+#include "core/model/events/row_change.h"
 #include "service/loop/service_internal.h"
 
 static struct sw_str month_text(sw_day today, struct sw_arena *arena)
@@ -37,6 +38,7 @@ static void add_purge(struct sw_service *p, struct batch *b)
                                            SW_APPLICATION_CLOSE,
                                            SW_APPLICATION_CONFIRM,
                                            SW_HEARTBEAT,
+                                           SW_ROW_CHANGED,
                                            "page.viewed",
                                            "page.command",
                                            "page.refused",

@@ -1,0 +1,39 @@
+/* row_change.h - the attributes of an event that stands for a captured change of a table's row.
+ * Layer: model. Pure. */
+#ifndef MODEL_ROW_CHANGE_H
+#define MODEL_ROW_CHANGE_H
+
+#include <shouwang/base/date.h>
+
+/* An attribute: where the change stands among those of its row, as sw_position_format() writes it.
+ */
+#define SW_ROW_POSITION "rowposition"
+/* An attribute: the id that the row's key gives. */
+#define SW_ROW_KEY "rowkey"
+/* An attribute: the id that the row's key gave before this change, if that was another. */
+#define SW_ROW_FORMER_KEY "rowformerkey"
+/* The type of an event about a feed that has only those attributes. With SW_ROW_VOID it says that
+ * the row is deleted. Otherwise the change has left the county's records as they were. */
+#define SW_ROW_CHANGED "feed.row.changed"
+
+/* The values of `before` and `after` that are no hashes. */
+enum { SW_IMAGE_UNKNOWN, SW_IMAGE_ABSENT };
+
+/* What a message says about the order of a change. A member is 0 if the message does not give it.
+ */
+struct sw_position {
+    sw_time time;   /* by the database's clock */
+    uint64_t log;   /* the place in the database's log */
+    uint32_t step;  /* orders the changes that share that place */
+    uint32_t label; /* a hash of what else tells the message from another with the same content */
+    /* Hashes of the row's cells. They are too short to confirm a guess at those. */
+    uint32_t before, after;
+};
+
+#define SW_POSITION_SIZE (2 * sizeof(struct sw_position) + 1)
+/* Writes a position and a NUL. It uses only letters, since long numbers would be pseudonymised. */
+void sw_position_format(const struct sw_position *p, char out[SW_POSITION_SIZE]);
+/* Parses what sw_position_format() has written. Returns false for any other text. */
+bool sw_position_parse(struct sw_str text, struct sw_position *out);
+
+#endif
