@@ -1,0 +1,252 @@
+/* debezium.c - unwraps the messages of Debezium's JSON converter, with or without `schema`.
+ *
+ *     {"before": {…}, "after": {…}, "op": "u", "source": {"table": "setl_d", "lsn": 2402392, …}}
+ *
+ * Dates are counts since 1970, and decimals are base64 bytes. Only the schema says which column is
+ * which. A date or time without a zone is counted as if it were UTC, so it is written out as a
+ * local one. */
+#include "base/crypto/crypt.h"
+#include "office/tables/messages/envelopes/envelopes_internal.h"
+
+#define DAY         (86400 * SW_SECOND)
+#define MILLISECOND (SW_SECOND / 1000)
+/* What stands for a long value that an update has not changed, and PostgreSQL has not logged. */
+#define UNAVAILABLE "__debezium_unavailable_value"
+
+/* ---- dates -------------------------------------------------------------------------------- */
+
+enum unit { DAYS, MILLISECONDS, MICROSECONDS, NANOSECONDS };
+
+/* Returns a count since 1970 as a local date and time, or as it is if it is out of range. */
+static struct sw_str local_time(struct sw_str number, enum unit unit, struct sw_arena *arena)
+{
+    static const int64_t per_day[] = {1, DAY / MILLISECOND, DAY, DAY * 1000};
+    char text[SW_RFC3339_SIZE];
+    int64_t n, day, rest;
+    struct sw_str local;
+
+    if (!sw_str_int(number, &n))
+        return number;
+    day = sw_floor_div(n, per_day[unit]);
+    if (day < sw_day_of(1800, 1, 1) || day > sw_day_of(9999, 12, 31))
+        return number;
+    if (unit == DAYS)
+        return sw_arena_str(arena, sw_str(sw_date_format((sw_day)day, text)));
+    rest = (n % per_day[unit] + per_day[unit]) % per_day[unit];
+    local =
+        sw_str(sw_rfc3339_format(day * DAY + rest / (per_day[unit] / 86400) * SW_SECOND, 0, text));
+    sw_str_drop_end(&local, "Z");
+    return sw_arena_str(arena, local);
+}
+
+struct sw_str cdc_untyped_date(struct sw_str number, struct sw_arena *arena)
+{
+    /* Numbers of other lengths are dates such as 202612, 20261201 and 20261201083000. */
+    switch (number.n - sw_str_starts(number, SW_STR("-"))) {
+    case 1:
+    case 2:
+    case 3:
+    case 4:
+    case 5: return local_time(number, DAYS, arena);
+    case 11:
+    case 12:
+    case 13: return local_time(number, MILLISECONDS, arena);
+    case 15:
+    case 16: return local_time(number, MICROSECONDS, arena);
+    case 18:
+    case 19: return local_time(number, NANOSECONDS, arena);
+    default: return number;
+    }
+}
+
+/* ---- decimals ----------------------------------------------------------------------------- */
+
+/* Divides a big-endian number by ten, in place, and returns the remainder. */
+static unsigned divide_by_ten(unsigned char *bytes, size_t n)
+{
+    unsigned rest = 0;
+
+    for (size_t i = 0; i < n; i++) {
+        rest = rest << 8 | bytes[i];
+        bytes[i] = (unsigned char)(rest / 10);
+        rest %= 10;
+    }
+    return rest;
+}
+
+/* Negates a big-endian number in two's complement. */
+static void negate(unsigned char *bytes, size_t n)
+{
+    for (unsigned carry = 1; n-- > 0; carry >>= 8) {
+        carry += (unsigned char)~bytes[n];
+        bytes[n] = (unsigned char)carry;
+    }
+}
+
+/* Returns the decimal whose unscaled value is in `base64`, or an empty text if it is malformed. */
+static struct sw_str decimal(struct sw_str base64, struct sw_str scale, struct sw_arena *arena)
+{
+    enum { BYTES_MAX = 32, DIGITS = 80, SCALE_MAX = 60 };
+    char digits[DIGITS + SCALE_MAX + 1] = "";
+    struct sw_buf bytes = {0};
+    int64_t places;
+    size_t start = 0, point;
+    bool is_negative;
+
+    if (!sw_str_int(scale, &places) || places > SCALE_MAX || places < -SCALE_MAX ||
+        !sw_base64_decode(&bytes, base64) || bytes.n == 0 || bytes.n > BYTES_MAX) {
+        sw_buf_free(&bytes);
+        return SW_STR("");
+    }
+    is_negative = (unsigned char)bytes.p[0] >= 0x80;
+    if (is_negative)
+        negate((unsigned char *)bytes.p, bytes.n);
+    memset(digits + DIGITS, '0', places < 0 ? (size_t)-places : 0);
+    for (size_t i = DIGITS; i-- > 0;)
+        digits[i] = (char)('0' + divide_by_ten((unsigned char *)bytes.p, bytes.n));
+    sw_buf_free(&bytes);
+    point = (size_t)(DIGITS - places);
+    while (start + 1 < point && digits[start] == '0')
+        start++;
+    return sw_arena_printf(arena, "%s%.*s%s%s", is_negative ? "-" : "", (int)(point - start),
+                           digits + start, places > 0 ? "." : "", digits + point);
+}
+
+bool cdc_is_encoded_decimal(struct sw_str text)
+{
+    struct sw_buf bytes = {0};
+    bool is_digits = true, is_encoded;
+
+    for (size_t i = 0; i < text.n; i++)
+        is_digits &= text.p[i] >= '0' && text.p[i] <= '9';
+    is_encoded = !is_digits && sw_base64_decode(&bytes, text);
+    sw_buf_free(&bytes);
+    return is_encoded;
+}
+
+/* ---- rows --------------------------------------------------------------------------------- */
+
+/* Returns the text of a value whose schema is `field`, which may be NULL. Returns an empty text if
+ * the value needs no decoding, or cannot be decoded. */
+static struct sw_str decoded(const struct sw_json *value, const struct sw_json *field,
+                             struct sw_arena *arena)
+{
+    static const struct {
+        const char *name;
+        enum unit unit;
+    } times[] = {{"io.debezium.time.Date", DAYS},
+                 {"io.debezium.time.Timestamp", MILLISECONDS},
+                 {"io.debezium.time.MicroTimestamp", MICROSECONDS},
+                 {"io.debezium.time.NanoTimestamp", NANOSECONDS},
+                 {"org.apache.kafka.connect.data.Date", DAYS},
+                 {"org.apache.kafka.connect.data.Timestamp", MILLISECONDS}};
+    const struct sw_str type = sw_json_text(field, "name");
+    struct sw_str text = value->text;
+
+    if (value->kind == SW_JOBJECT) /* a VariableScaleDecimal describes itself */
+        return decimal(sw_json_text(value, "value"), sw_json_word(value, "scale"), arena);
+    if (value->kind == SW_JSTRING && sw_str_is(type, "org.apache.kafka.connect.data.Decimal"))
+        return decimal(text, sw_json_word(sw_json_get(field, "parameters"), "scale"), arena);
+    if (sw_str_starts(type, SW_STR("io.debezium.time.Iso")) && sw_str_drop_end(&text, "Z"))
+        return text;
+    for (size_t i = 0; value->kind == SW_JNUMBER && i < SW_COUNTOF(times); i++) {
+        if (sw_str_is(type, times[i].name))
+            return local_time(text, times[i].unit, arena);
+    }
+    return SW_STR("");
+}
+
+/* Returns the row `name` of a change, decoded. Its `row` is NULL if the change has none. */
+static struct image read_row(struct unwrapping *u, const struct sw_json *payload,
+                             const struct sw_json *schema, const char *name)
+{
+    const struct sw_json *row = cdc_member(payload, name, SW_JOBJECT);
+    const struct sw_json *fields = sw_json_first(
+        sw_json_find(sw_json_first(schema, "fields"), "field", sw_str(name)), "fields");
+    const struct sw_json *field = fields;
+    struct image image;
+
+    if (row == NULL)
+        return (struct image){0};
+    image = cdc_image(u);
+    for (const struct sw_json *m = row->first; m != NULL; m = m->next) {
+        struct sw_json plain = {.kind = SW_JSTRING};
+
+        /* The schema normally has the columns in the same order. */
+        if (!sw_str_eq(sw_json_text(field, "field"), m->key))
+            field = sw_json_find(fields, "field", m->key);
+        plain.text = decoded(m, field, u->arena);
+        if (m->kind != SW_JSTRING || !sw_str_is(m->text, UNAVAILABLE))
+            cdc_image_add(u, &image, m->key, plain.text.n > 0 ? &plain : m);
+        field = field == NULL ? NULL : field->next;
+    }
+    return image;
+}
+
+/* ---- messages ----------------------------------------------------------------------------- */
+
+/* Reads a position from the members that the connectors for MySQL, PostgreSQL, Oracle and SQL
+ * Server put into `source`. */
+static struct sw_position position_of(const struct sw_json *source, char op)
+{
+    struct sw_str change_lsn = sw_json_text(source, "change_lsn");
+    struct sw_position at = {
+        .time = cdc_time(source, "ts_ms", MILLISECOND),
+        .log = cdc_binlog_place(sw_json_text(source, "file"), cdc_count(source, "pos"))};
+    uint32_t row = (uint32_t)cdc_count(source, "row");
+
+    if (at.log == 0)
+        at.log = cdc_count(source, "lsn");
+    if (at.log == 0)
+        at.log = cdc_count(source, "scn");
+    if (at.log == 0) {
+        at.log = cdc_hex_place(&change_lsn, ':');
+        row = cdc_take_hex(&change_lsn, ':');
+    }
+    /* A snapshot precedes the change at its place. A new primary key is a delete and then a create,
+     * at one place. */
+    at.step = op == 'r' ? 0 : 2 * row + (op == 'd' ? 1 : 2);
+    return at;
+}
+
+static bool add_change(struct unwrapping *u, const struct sw_json *payload,
+                       const struct sw_json *schema, char op)
+{
+    const struct sw_json *source = sw_json_get(payload, "source");
+    const struct sw_json *before = read_row(u, payload, schema, "before").row;
+    struct image after = op == 'd' ? (struct image){0} : read_row(u, payload, schema, "after");
+    struct cdc_change *c;
+
+    if (op != 'd' && after.row == NULL)
+        return false;
+    if (after.row != NULL && before != NULL && after.row->count < before->count)
+        cdc_image_fill(u, &after, before);
+    c = cdc_add_change(u, (struct cdc_change){.database = sw_json_text(source, "db"),
+                                              .schema = sw_json_text(source, "schema"),
+                                              .table = sw_json_text(source, "table"),
+                                              .before = before,
+                                              .after = after.row,
+                                              .at = position_of(source, op)});
+    c->at.label = c->at.log != 0 ? 0 : cdc_label(payload, "ts_ms", "ts_ns", 0);
+    if (before != NULL || op == 'c')
+        c->at.before = cdc_image_hash(before);
+    u->out->is_untyped = schema == NULL;
+    return true;
+}
+
+bool cdc_unwrap_debezium(struct unwrapping *u, const struct sw_json *message)
+{
+    const struct sw_json *wrapped = sw_json_get(message, "payload");
+    const struct sw_json *payload = wrapped != NULL ? wrapped : message;
+    const struct sw_str op = sw_json_text(payload, "op");
+
+    if (op.n == 1 && strchr("rcud", op.p[0]) != NULL)
+        return add_change(u, payload, cdc_member(message, "schema", SW_JOBJECT), op.p[0]);
+    u->out->is_heartbeat =
+        sw_str_is(op, "m") || (payload->count == 1 && sw_json_get(payload, "ts_ms") != NULL);
+    u->out->passed_over = payload->kind == SW_JNULL || sw_str_is(op, "t") ||
+                          sw_json_get(payload, "ddl") != NULL ||
+                          sw_json_get(payload, "tableChanges") != NULL ||
+                          sw_json_get(payload, "data_collections") != NULL;
+    return u->out->is_heartbeat || u->out->passed_over > 0;
+}
