@@ -244,8 +244,10 @@ from_visit_to_help() {
     step 2026-07-08 10:00 "VISIT. On her phone, the cadre records need, and that income fell to 24 000 yuan." \
         "入户。责任人在手机上记下：需帮扶，全家年收入降到了24000元。"
     log_in C1 $cadre_phone
-    submit /c/100 /h/H1 'verdict=needs_help&income=24000' "县里已收到 编号100现在是“属实待帮扶”。" \
-        'The county has received it. Case 100 is now "confirmed, awaiting help".'
+    submit /c/100 /h/H1 'verdict=needs_help&income=24000' \
+        "县里已收到 三组张三：编号100现在是“属实待帮扶”。下一步：请落实帮扶（由你办，最晚7月22日）。" \
+        'Received. Zhang San, group 3: case 100 is now "confirmed, awaiting help".' \
+        "Next: arrange help (you, by 22 July)."
 
     step 2026-07-08 10:05 "CLAIM. With that income, the family's page suggests a benefit." \
         "政策找人。照这个收入，这一户的页面提示了一项政策。"
@@ -261,7 +263,10 @@ from_visit_to_help() {
 
     step 2026-07-08 10:10 "REFERRAL. She sends them there with those papers, and records it with one tap." \
         "转介。责任人请这家带上材料去申请，点一下记下。"
-    submit /h/H1 /benefits/H1 benefit=dibao 县里已收到 "The county has received it."
+    submit /h/H1 /benefits/H1 benefit=dibao \
+        "县里已收到 低保已转介，9月6日还没有落实就请催问。 三组张三：编号100现在是“属实待帮扶”。下一步：已转介，等部门答复；帮扶到户以后请记下（由你办，最晚7月22日）。" \
+        "Received. Referred for the minimum allowance; ask again if it has not come by 6 September." \
+        "Next: await the office's answer, and record the help when it arrives (you, by 22 July)."
 
     step 2026-07-15 09:00 "LIST. The paying office's next spreadsheet has the family. That confirms the referral." \
         "名单。民政局的下一份低保名单上有了这一户，转介自动得到确认。"
@@ -273,8 +278,10 @@ from_visit_to_help() {
 
     step 2026-07-15 15:00 "HELP. She visits again and records the allowance. The case stays open for follow-up." \
         "帮扶。责任人回访，记下低保已经落实。个案继续跟踪。"
-    submit /c/100 /h/H1 measure=低保兜底 "县里已收到 帮扶措施已记下。 编号100现在是“帮扶中”。" \
-        'The county has received it. The measure is recorded. Case 100 is now "being helped".'
+    submit /c/100 /h/H1 measure=低保兜底 \
+        "县里已收到 帮扶措施已记下。 三组张三：编号100现在是“帮扶中”。下一步：已经帮上，请继续跟进，困难过去了再提出解除（由你办，最晚1月6日）。" \
+        'Received. The measure is recorded, and case 100 is now "being helped".' \
+        "Next: follow up, and propose to end the help when the trouble is over (you, by 6 January)."
 }
 
 one_family() {

@@ -33,6 +33,10 @@ struct sw_claims {
 struct sw_claims sw_claims_find(struct sw_engine *e, uint32_t household, bool is_purpose);
 /* Writes the claims into the open array: the gaps, the unknown ones, and then what is received. */
 void sw_claims_put(const struct sw_result *out, const struct sw_claims *all);
+/* Writes only the claims that have a referral, or that are likely and not yet received. */
+void sw_pursued_claims_put(const struct sw_result *out, const struct sw_claims *all);
+/* Checks whether an office still has time to answer one of the referrals. */
+bool sw_claims_await_office(struct sw_engine *e, const struct sw_claims *all);
 /* Writes the benefits for which a visitor can refer the household, likely ones first. */
 void sw_referral_choices_put(const struct sw_result *out, const struct sw_claims *all);
 /* Writes at most `most` questions from the index `from` on into the open array. */

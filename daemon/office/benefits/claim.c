@@ -73,6 +73,12 @@ static bool can_refer(const struct sw_rule *r, const struct entry *x)
     return r->kind == RULE_BENEFIT && !is_settled(x) && !awaits_answer(x);
 }
 
+static bool is_vague(const struct entry *x)
+{
+    return x->claim.status == CLAIM_UNKNOWN && !x->claim.qualifies &&
+           x->referral.state == REFERRAL_NONE;
+}
+
 /* Returns the status in the words that every page and table uses. */
 static const char *verdict_of(const struct sw_rule *r, const struct sw_claim *c)
 {
@@ -87,6 +93,8 @@ static const char *verdict_of(const struct sw_rule *r, const struct sw_claim *c)
     FIELD("state", CHOICE(state_type), r->state - REFERRAL_OPEN, "转介", "REFERRAL",               \
           .is_rare = true)                                                                         \
     FIELD("referred_on", DATE, r->referred, "转介日期", "REFERRED", .is_wide = true)               \
+    FIELD_IF(r->state == REFERRAL_OPEN, "follow_up_on", DATE, r->referred + REFERRAL_ANSWER_DAYS,  \
+             .description = "Without an answer by this day, asking the office becomes a task.")    \
     FIELD_IF(r->answered != SW_DAY_NEVER, "answered_on", DATE, r->answered, "答复日期",            \
              "ANSWERED", .is_wide = true)                                                          \
     FIELD_IF(r->note.n > 0, "note", TEXT, r->note, "未获批准的原因", "NOTE", .is_wide = true)
@@ -107,6 +115,8 @@ static void put_referral(const struct sw_result *out, const struct sw_referral *
     FIELD("kind", CHOICE(kind_type), r->kind - RULE_BENEFIT, NULL)                                 \
     FIELD("status", CHOICE(status_type), c->status - CLAIM_RECEIVES, NULL)                         \
     FIELD("is_likely", BOOLEAN, c->qualifies, .description = "The rule's condition is true.")      \
+    FIELD("is_vague", BOOLEAN, is_vague(x),                                                        \
+          .description = "It is neither decided, likely nor referred.")                            \
     FIELD("text", TEXT, sw_str(verdict_of(r, c)), "情况（以主管部门认定为准）", "STATUS")          \
     FIELD("reason", TEXT, reason, "理由", "REASON")                                                \
     FIELD("is_by_example", BOOLEAN, sw_reads_example(out->engine, r->message), "按示例标准",       \
@@ -170,6 +180,26 @@ static void put_claim(const struct sw_result *out, struct entry x)
 void sw_claims_put(const struct sw_result *out, const struct sw_claims *all)
 {
     put_by_urgency(out, all, put_claim);
+}
+
+static void put_if_pursued(const struct sw_result *out, struct entry x)
+{
+    if (x.referral.state != REFERRAL_NONE || (!is_vague(&x) && !is_settled(&x)))
+        put_claim(out, x);
+}
+
+void sw_pursued_claims_put(const struct sw_result *out, const struct sw_claims *all)
+{
+    put_by_urgency(out, all, put_if_pursued);
+}
+
+bool sw_claims_await_office(struct sw_engine *e, const struct sw_claims *all)
+{
+    for (size_t i = 0; i < all->n; i++) {
+        if (sw_referral_of(e, &all->at[i]).state == REFERRAL_OPEN)
+            return true;
+    }
+    return false;
 }
 
 #define REFERRAL_CHOICE(FIELD, FIELD_IF)                                                           \

@@ -46,6 +46,22 @@ static void submit(struct sw_call *call, struct sw_engine *view, const struct sw
                    sw_call_parse(call, sw_buf_move(&data, &call->arena)));
 }
 
+/* Says when the office's answer is due, or that the referral was already on record. */
+static void note_referral(struct sw_call *call, const struct sw_engine *e, const struct sw_claim *c,
+                          bool is_new)
+{
+    const sw_day day =
+        call->offline.made_at != 0 ? sw_local_day(e, call->offline.made_at) : e->today;
+    const struct sw_civil due = sw_civil_of(day + REFERRAL_ANSWER_DAYS);
+    const struct sw_str benefit = e->rules->rule[c->rule].label;
+
+    if (is_new)
+        sw_call_note(call, "%.*s已转介，%d月%d日还没有落实就请催问。", SW_STR_ARG(benefit),
+                     due.month, due.day);
+    else
+        sw_call_note(call, "%.*s先前已经转介，没有重复记。", SW_STR_ARG(benefit));
+}
+
 enum sw_status sw_benefit_refer(struct sw_call *call, struct sw_str household,
                                 struct sw_str benefit, struct sw_str member, struct sw_str refusal)
 {
@@ -74,11 +90,13 @@ enum sw_status sw_benefit_refer(struct sw_call *call, struct sw_str household,
     if (refusal.n > 0 && state == REFERRAL_NONE)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("record the referral first, and then its refusal"));
+    if (state != REFERRAL_REFUSED && (refusal.n > 0 || state == REFERRAL_NONE))
+        submit(call, view, claim, refusal);
     if (state == REFERRAL_REFUSED)
         sw_call_note(call, _("The refusal is on record. The family can be referred again when its "
                              "situation changes."));
-    else if (refusal.n > 0 || state == REFERRAL_NONE)
-        submit(call, view, claim, refusal);
+    else if (refusal.n == 0)
+        note_referral(call, view, claim, state == REFERRAL_NONE);
     return SW_STATUS_OK;
 }
 

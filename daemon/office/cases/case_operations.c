@@ -74,7 +74,7 @@ static enum sw_status case_act(struct sw_call *call)
     sw_arg_set(call, "facts", facts);
     sw_answer_facts_submit(call, number, facts);
     sw_call_then(call, finish_act);
-    return status;
+    return sw_receipt_add(call, status);
 }
 
 /* ---- case withdraw ------------------------------------------------------------------------ */

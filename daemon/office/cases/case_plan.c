@@ -14,23 +14,23 @@ bool sw_has_plan(const struct sw_engine *e, uint32_t subject)
 
 struct measures {
     const struct sw_result *out;
-    sw_day since;
+    sw_day since, until;
 };
 
 static void put_measure(void *ctx, const struct sw_delivered_measure *m)
 {
     const struct measures *list = ctx;
 
-    if (m->day >= list->since && m->day <= list->out->engine->today)
+    if (m->recorded >= list->since && m->day <= list->until)
         SW_PUT(list->out, OBJECT(sw_delivered_measure_type),
                sw_delivered_measure_put(list->out, m));
 }
 
-/* Writes the measures since entry, and those of the case that led to it. */
-static void put_measures(const struct sw_result *out, const struct sw_case *c, sw_day entered)
+void sw_case_measures_put(const struct sw_result *out, const struct sw_case *c, sw_day entered)
 {
     const sw_day opened = sw_zone_day(out->rules->schema->zone, c->opened);
-    struct measures list = {out, entered != 0 && entered < opened ? entered : opened};
+    struct measures list = {out, entered != 0 && entered < opened ? entered : opened,
+                            c->closed != SW_DAY_NEVER ? c->closed : out->engine->today};
 
     sw_delivered_measures(out->engine, c->subject, put_measure, &list);
 }
@@ -62,8 +62,8 @@ sw_day sw_plan_next_visit(struct sw_engine *e, uint32_t household)
     FIELD("case", INTEGER, c->number, "个案", "CASE")                                              \
     FIELD_IF(entered != 0, "monitored_on", DATE, entered, "纳入日期", "MONITORED")                 \
     FIELD_IF(risk.n > 0, "risk", TEXT, risk, "风险", "RISK")                                       \
-    FIELD("measures", LIST(OBJECT(sw_delivered_measure_type)), put_measures(out, c, entered),      \
-          NULL)                                                                                    \
+    FIELD("measures", LIST(OBJECT(sw_delivered_measure_type)),                                     \
+          sw_case_measures_put(out, c, entered), NULL)                                             \
     FIELD_IF(visited != 0, "visited_on", DATE, visited, "最近走访", "VISITED")                     \
     FIELD_IF(next != SW_DAY_NEVER, "next_visit_on", DATE, next, "下次走访", "NEXT VISIT")          \
     FIELD("is_visit_due", BOOLEAN, next <= e->today, NULL)                                         \

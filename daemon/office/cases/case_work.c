@@ -164,6 +164,8 @@ static enum sw_case_event primary_event(const struct page *p)
 {
     if (p->evacuates)
         return ON_HELPED;
+    if (!p->can_visit && offers(p, ON_PAPERS))
+        return ON_PAPERS;
     if (p->state->votes || p->is_voting || p->can_visit || awaits_names(p))
         return CASE_EVENTS;
     if (p->state->waits)
@@ -253,6 +255,19 @@ static struct sw_str required_argument(const struct page *p, enum sw_case_event 
     return sw_str(event == ON_MEASURE ? "measure" : "reason");
 }
 
+/* Checks whether an answer reports an objection to a public notice, or decides on one. */
+static bool is_about_objection(const struct page *p, enum sw_case_event event)
+{
+    const struct sw_workflow *l = p->e->rules->workflow;
+
+    for (size_t s = 0; s < l->n_states && (event == ON_AGREED || event == ON_DISAGREED); s++) {
+        if (l->state[s].lasts > 0 &&
+            (s == p->c->state || l->move[s][ON_DISAGREED].next == p->c->state))
+            return true;
+    }
+    return false;
+}
+
 #define ACT(FIELD, FIELD_IF)                                                                       \
     FIELD("act", TEXT, sw_str(sw_case_event_name(b->event)), NULL)                                 \
     FIELD("label", TEXT, move->button.n > 0 ? move->button : sw_str(b->label), NULL)               \
@@ -275,6 +290,8 @@ static struct sw_str required_argument(const struct page *p, enum sw_case_event 
     FIELD_IF(satisfaction != NULL, "satisfaction_choices", LIST(OBJECT(sw_labelled_type)),         \
              put_satisfaction(p->out, satisfaction),                                               \
              .description = "The values for `satisfaction` in the argument `facts`.")              \
+    FIELD_IF(is_about_objection(p, b->event), "caution", TEXT, SW_STR("不要写反映人是谁"),         \
+             .description = "What the reason must not say, because others will read it.")          \
     FIELD_IF(has_reasons, "reason_choices", LIST(TEXT), put_reasons(p), NULL)
 
 const struct sw_result_type sw_act_type = {"OfferedAct", SW_FIELDS(ACT)};
@@ -444,7 +461,38 @@ static struct request request_of(const struct page *p)
                                                 SW_STR_ARG(p->e->rules->rule[rule].question))};
     if (p->state->votes && p->sees_all && is_regular_visit_due(p))
         return (struct request){"await_votes", SW_STR("定期走访到期了，去时把这件事一并问清")};
+    if (offers(p, ON_PAPERS))
+        return (struct request){"help", SW_STR("已经帮上，请补办手续")};
     return (struct request){request_of_state(p), p->state->hint};
+}
+
+/* Returns the request, in which a plain call for help allows for the help that is under way. */
+static struct request request_with(const struct page *p, const struct sw_claims *claims)
+{
+    struct request r = request_of(p);
+
+    if (strcmp(r.name, "help") != 0 || r.instruction.n > 0)
+        return r;
+    if (p->e->rules->workflow->move[p->c->state][ON_PROPOSED].next != WORKFLOW_REFUSED)
+        r.instruction = SW_STR("已经帮上，请继续跟进，困难过去了再提出解除");
+    else if (sw_claims_await_office(p->e, claims))
+        r.instruction = SW_STR("已转介，等部门答复；帮扶到户以后请记下");
+    return r;
+}
+
+struct sw_str sw_case_next_step(const struct sw_result *out, uint32_t index)
+{
+    const struct page p = page_of(out, index);
+    struct sw_claims claims = {0};
+    struct request r;
+
+    if (p.is_voting || !p.sees_all)
+        return SW_STR("");
+    if (p.has_form)
+        claims.at = sw_claims_of(p.e, p.c->subject, NULL, &claims.n);
+    r = request_with(&p, &claims);
+    return r.instruction.n > 0 ? r.instruction
+                               : sw_result_label(out, &request_type, sw_str(r.name));
 }
 
 bool sw_viewer_approves(struct sw_engine *view, const struct sw_viewer *v, uint32_t index)
@@ -583,14 +631,6 @@ static bool is_deciding(const struct page *p)
            (st->procedure != PROCEDURE_NONE || (st->asks && !st->waits && !st->cleared));
 }
 
-static void put_form(const struct page *p)
-{
-    struct sw_claims claims = sw_claims_find(p->e, p->c->subject, false);
-
-    sw_visit_form_put(p->out, p->c->subject, &claims);
-    free(claims.questions.at);
-}
-
 /* Returns the family's phone number, or an empty text if the user would get only its mask. */
 static struct sw_str phone_to_call(const struct page *p)
 {
@@ -603,7 +643,14 @@ static struct sw_str phone_to_call(const struct page *p)
     FIELD("can_see_all", BOOLEAN, p->sees_all, NULL)                                               \
     FIELD("can_approve", BOOLEAN, sw_viewer_approves(p->e, out->viewer, p->index), NULL)           \
     FIELD("can_visit", BOOLEAN, p->can_visit, .description = "The visit form is the main action.") \
-    FIELD_IF(p->has_form, "visit_form", OBJECT(sw_visit_form_type), put_form(p), NULL)             \
+    FIELD_IF(p->has_form, "visit_form", OBJECT(sw_visit_form_type),                                \
+             sw_visit_form_put(out, c->subject, &claims), NULL)                                    \
+    FIELD_IF(                                                                                      \
+        p->has_form, "claims", LIST(OBJECT(sw_claim_type)), sw_pursued_claims_put(out, &claims),   \
+        .description = "The benefits that were referred, or are likely and not yet received.")     \
+    FIELD_IF(p->sees_all && !sw_is_area(c->subject), "measures",                                   \
+             LIST(OBJECT(sw_delivered_measure_type)), sw_case_measures_put(out, c, 0),             \
+             .description = "The help that the household has had during this case.")               \
     FIELD_IF(phone.n > 0, "family_phone", PHONE, phone, NULL)                                      \
     FIELD("request", ENUM(request_type), sw_str(request.name), NULL)                               \
     FIELD_IF(request.instruction.n > 0, "instruction", TEXT, request.instruction,                  \
@@ -641,12 +688,15 @@ static void put_work(const struct page *p)
 {
     const struct sw_result *out = p->out;
     const struct sw_case *c = p->c;
-    const struct request request = request_of(p);
+    const struct sw_claims claims =
+        p->has_form ? sw_claims_find(p->e, c->subject, false) : (struct sw_claims){0};
+    const struct request request = request_with(p, &claims);
     const struct sw_str phone = phone_to_call(p);
     bool advises = p->sees_all && !p->state->end;
     bool is_entering = advises && is_deciding(p) && c->entry_due != SW_DAY_NEVER;
 
     SW_PUT_FIELDS(out, WORK);
+    free(claims.questions.at);
 }
 
 struct sw_str sw_case_work_put(const struct sw_result *out, int64_t number)

@@ -137,6 +137,10 @@ void sw_visit_card_put(const struct sw_result *out, uint32_t household, int64_t 
  * history, which is too slow for the loop. */
 extern const struct sw_resource sw_visit_route_resource;
 
+/* If a person's command about a case or household has the `status` SW_STATUS_OK, adds a note after
+ * its commit that names the family, its case and the next step. Returns `status`. */
+enum sw_status sw_receipt_add(struct sw_call *call, enum sw_status status);
+
 /* ---- forms that have waited on a phone ------------------------------------------------------- */
 
 /* See "Offline forms" in daemon/interface/web/pages/README.md. */

@@ -34,6 +34,9 @@ extern const struct sw_result_type sw_case_work_type;
 /* Writes its fields for the case with this number, which the viewer may see at least in brief.
  * Returns the name of the rule that set the level, or an empty string. */
 struct sw_str sw_case_work_put(const struct sw_result *out, int64_t number);
+/* Returns what the case asks for next, in the words of its page, or an empty text if the viewer
+ * only votes on it. */
+struct sw_str sw_case_next_step(const struct sw_result *out, uint32_t index);
 /* Checks whether the viewer is or acts for the owner of the open case `number`, or was asked about
  * that case, or is in its village's team, or is the household's cadre while a new alert awaits a
  * visit. */
@@ -105,6 +108,9 @@ extern const struct sw_result_type sw_plan_type;
 
 /* Checks whether the subject is a monitored household with a routine or other open case. */
 bool sw_has_plan(const struct sw_engine *e, uint32_t subject);
+/* Writes the help that the household has had during a case into the open array. The list begins
+ * earlier if the household `entered` monitoring before the case; 0 says that it did not. */
+void sw_case_measures_put(const struct sw_result *out, const struct sw_case *c, sw_day entered);
 /* Writes the fields of sw_plan_type for a household for which sw_has_plan() is true. */
 void sw_plan_put(const struct sw_result *out, uint32_t household);
 /* Returns the day by which a monitored household is to be visited: today if neither its entry nor a

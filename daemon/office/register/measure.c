@@ -68,7 +68,8 @@ static struct sw_delivered_measure measure_of(const struct sw_engine *e, uint32_
 {
     const struct sw_rule *r = &e->rules->rule[g.rule];
     const struct sw_enum *kinds = kinds_of(&e->rules->schema->streams[e->rules->measure], NULL);
-    struct sw_delivered_measure m = {household, SW_STR(""), r->label, .day = g.day};
+    struct sw_delivered_measure m = {household, SW_STR(""), r->label, .day = g.day,
+                                     .recorded = g.day};
 
     if (kinds != NULL && sw_enum_find(kinds, r->measure) >= 0)
         m.kind = r->measure;
@@ -87,7 +88,8 @@ void sw_delivered_measures(const struct sw_engine *e, uint32_t household,
         const struct sw_enum_item kind = kind_of(r.stream, r.value);
         const struct sw_value amount = sw_record_value(r.stream, r.value, "amount", SW_KMONEY);
         const struct sw_value delivered = sw_record_value(r.stream, r.value, "delivered", SW_KDATE);
-        struct sw_delivered_measure m = {household, kind.name, kind.label, .day = r.day};
+        struct sw_delivered_measure m = {household, kind.name, kind.label, .day = r.day,
+                                         .recorded = r.day};
 
         if (amount.kind == SW_KMONEY)
             m.amount = amount.i;

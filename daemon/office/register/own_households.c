@@ -162,21 +162,35 @@ static void put_listed(const struct sw_result *out, enum sw_household_set set, u
         SW_PUT(out, OBJECT(sw_household_row_type), sw_household_put(out, h));
 }
 
-uint32_t sw_viewer_households(const struct sw_result *out, const struct sw_household_filter *filter)
+struct sw_household_page sw_viewer_households(const struct sw_result *out,
+                                              const struct sw_household_filter *filter)
 {
     const struct sw_engine *e = out->engine;
     uint8_t *rank = rank_households(e, out->viewer, filter);
-    const uint8_t *end = rank + sw_household_count(e);
-    uint32_t n = 0;
+    const uint32_t count = sw_household_count(e);
+    struct sw_household_page page = {0};
+    uint32_t shown = 0;
 
     for (int wanted = (int)e->rules->n_levels + 1; wanted > 0; wanted--) {
-        for (const uint8_t *p = rank; (p = memchr(p, wanted, (size_t)(end - p))) != NULL; p++) {
-            if (n++ >= filter->skip && n - filter->skip <= filter->most)
-                put_listed(out, filter->set, (uint32_t)(p - rank));
+        for (const uint8_t *p = rank; (p = memchr(p, wanted, (size_t)(rank + count - p))) != NULL;
+             p++) {
+            const uint32_t h = (uint32_t)(p - rank);
+            /* An estimate moves a household to the end, which must not shift the others. */
+            const uint32_t position = filter->set != SW_HOUSEHOLDS_INFORMED ? page.total
+                                      : wanted == 1                         ? count + h
+                                                                            : h;
+
+            page.total++;
+            if (position < filter->skip || page.next != 0)
+                continue;
+            if (shown++ < filter->most)
+                put_listed(out, filter->set, h);
+            else
+                page.next = position;
         }
     }
     free(rank);
-    return n;
+    return page;
 }
 
 /* ---- reporting a family ------------------------------------------------------------------- */

@@ -32,14 +32,19 @@ enum sw_household_set {
 struct sw_household_filter {
     enum sw_household_set set;
     struct sw_str name; /* a part of the head's name; empty matches any */
-    uint32_t skip, most;
+    uint32_t skip;      /* 0, or the `next` of the previous page */
+    uint32_t most;
 };
-/* Writes one page of the matching households into the open array, highest level first, and returns
- * the number of all matches. For SW_HOUSEHOLDS_INFORMED, a row has only "household" and
+struct sw_household_page {
+    uint32_t total; /* the number of all matches */
+    uint32_t next;  /* 0 on the last page */
+};
+/* Writes one page of the matching households into the open array, highest level first.
+ * For SW_HOUSEHOLDS_INFORMED, a row has only "household" and
  * "is_estimated" (the savings were estimated this year), and those without an estimate come first.
  * Takes time linear in the size of the set, plus O(assignments) for SW_HOUSEHOLDS_OWN. */
-uint32_t sw_viewer_households(const struct sw_result *out,
-                              const struct sw_household_filter *filter);
+struct sw_household_page sw_viewer_households(const struct sw_result *out,
+                                              const struct sw_household_filter *filter);
 /* Counts the households of a set. */
 uint32_t sw_viewer_household_count(const struct sw_engine *e, const struct sw_viewer *v,
                                    enum sw_household_set set);
@@ -160,7 +165,8 @@ struct sw_delivered_measure {
     struct sw_str label;
     int64_t amount; /* in fen, or 0 if it is unknown */
     sw_day day;
-    sw_day ended; /* SW_DAY_NEVER unless its end was reported */
+    sw_day recorded; /* later than `day` if the help was reported afterwards */
+    sw_day ended;    /* SW_DAY_NEVER unless its end was reported */
 };
 extern const struct sw_result_type sw_delivered_measure_type;
 

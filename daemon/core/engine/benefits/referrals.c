@@ -5,10 +5,7 @@
 #include "core/engine/state/records.h"
 #include <shouwang/model/replace.h>
 
-enum {
-    ANSWER_DAYS = 60,   /* after that, an unconfirmed referral is overdue */
-    FOLLOWED_DAYS = 365 /* after that, the family can be referred again */
-};
+enum { FOLLOWED_DAYS = 365 }; /* after that, the family can be referred again */
 
 /* One `benefit.referral` event. */
 struct entry {
@@ -136,7 +133,7 @@ static bool is_late(const struct sw_engine *e, const struct entry *referral)
                              ? SW_DAY_NEVER
                              : sw_payer_whole_on(e, r->paid_in, referral->claim.household);
 
-    return e->today - referral->day > ANSWER_DAYS ||
+    return e->today - referral->day > REFERRAL_ANSWER_DAYS ||
            (whole != SW_DAY_NEVER && whole > referral->day);
 }
 

@@ -7,6 +7,8 @@
 
 #include "core/engine/benefits/claims.h"
 
+enum { REFERRAL_ANSWER_DAYS = 60 }; /* after that, an unconfirmed referral is overdue */
+
 enum sw_referral_state {
     REFERRAL_NONE,
     REFERRAL_OPEN,

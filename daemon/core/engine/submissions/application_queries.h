@@ -38,13 +38,16 @@ uint32_t sw_unconfirmed_applications(const struct sw_engine *e);
  * are borrowed from the active rules. */
 const struct sw_enum *sw_hardship_kinds(const struct sw_engine *e);
 
-/* All that an applicant may learn. Nothing in it depends on the register. */
+/* All that an applicant may learn. It changes by what people do, and never by the register alone.
+ */
 struct sw_application_receipt {
     uint32_t number; /* 0 if there is no such application */
     sw_time at;
     struct sw_str phone; /* a pseudonym, valid until the engine's next input; may be empty */
     bool has_code;       /* the day's budget allows one code to be sent to the phone */
     bool is_verified;    /* that code has been entered */
+    bool is_accepted;    /* the office has ordered a visit, whose result is still to come */
+    bool is_dealt_with;  /* there is a result, of any kind */
 };
 /* Returns the receipt for the SW_APPLICATION_ADD event that the pages sent with this id. */
 struct sw_application_receipt sw_application_receipt(const struct sw_engine *e,

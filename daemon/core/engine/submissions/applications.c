@@ -313,11 +313,20 @@ struct sw_application_receipt sw_application_receipt(const struct sw_engine *e,
 {
     const struct sw_application *a =
         sw_application_by_key(e, sw_event_key(&e->registry, SW_STR("pages"), event_id));
+    bool is_dealt_with;
 
     if (a == NULL)
         return (struct sw_application_receipt){.number = 0};
-    return (struct sw_application_receipt){a->number, a->at, sw_str(a->phone), a->has_code,
-                                           a->is_verified};
+    is_dealt_with = a->result != RESULT_NONE ||
+                    (a->index != SW_NONE && sw_case_at(e, a->index)->closed != SW_DAY_NEVER);
+    return (struct sw_application_receipt){a->number,
+                                           a->at,
+                                           sw_str(a->phone),
+                                           a->has_code,
+                                           a->is_verified,
+                                           .is_accepted =
+                                               a->state == APPLICATION_ACCEPTED && !is_dealt_with,
+                                           .is_dealt_with = is_dealt_with};
 }
 
 static void mark_verified(struct sw_engine *e, const struct sw_application *a)

@@ -3,12 +3,12 @@
  *
  * An application is stored before its code is sent, so it is not lost if the code never arrives.
  * Its receipt is at /apply/TICKET, where the ticket is the secret id of its event. The receipt
- * never shows how the application is handled, because that would reveal who is registered. */
+ * shows whether the office has accepted or dealt with the application, but never its result. */
 #include "office/cases/cases.h"
 #include "request_internal.h"
 
-/* This is shorter than the retention of dismissed applications. Otherwise the disappearance of a
- * receipt would reveal that its name matched no household. */
+/* How long the receipt of an unanswered application lasts. This is shorter than the retention of
+ * dismissed ones, or a receipt's disappearance would reveal that its name matched no household. */
 #define RECEIPT_LIFETIME (30 * SW_DAY)
 enum { TICKET_MAX = 64 };
 
@@ -123,15 +123,22 @@ enum sw_status sw_post_apply(struct sw_request *r)
 enum sw_status sw_get_receipt(struct sw_request *r)
 {
     const struct sw_application_receipt receipt = find_receipt(r);
+    const bool is_answered = receipt.is_accepted || receipt.is_dealt_with;
     struct sw_jw *w = &r->call->w;
 
-    if (receipt.number == 0 || r->now - receipt.at > RECEIPT_LIFETIME)
+    if (receipt.number == 0 || (!is_answered && r->now - receipt.at > RECEIPT_LIFETIME))
         return sw_call_fail(r->call, SW_STATUS_NOT_FOUND, "没有这一页");
     r->page = "phone/receipt.html";
     sw_jw_member_int(w, "application", receipt.number);
     sw_jw_member(w, "day", sw_call_local_date(r->call, receipt.at));
     sw_jw_flag(w, "has_phone", receipt.phone.n > 0);
-    sw_jw_flag(w, "awaits_code", awaits_code(r, &receipt));
+    sw_jw_flag(w, "awaits_code", !is_answered && awaits_code(r, &receipt));
+    sw_jw_member(w, "progress",
+                 sw_str(receipt.is_dealt_with ? "已办理"
+                        : receipt.is_accepted ? "已受理"
+                                              : "已收到"));
+    sw_jw_flag(w, "is_answered", is_answered);
+    sw_jw_flag(w, "is_dealt_with", receipt.is_dealt_with);
     sw_jw_flag(w, "is_verified", receipt.is_verified);
     return SW_STATUS_OK;
 }

@@ -39,13 +39,13 @@ static void put_households(struct sw_request *r, enum sw_household_set set)
                                                .skip = (uint32_t)sw_number(sw_field(r, "skip")),
                                                .most = PER_PAGE};
     struct sw_call *call = r->call;
-    uint32_t total;
+    struct sw_household_page page;
 
     sw_jw_list(&call->w, "households");
-    total = sw_viewer_households(sw_call_result(call), &filter);
+    page = sw_viewer_households(sw_call_result(call), &filter);
     sw_jw_end(&call->w);
-    sw_jw_member_int(&call->w, "of", total);
-    sw_jw_member_int(&call->w, "next", filter.skip + PER_PAGE < total ? filter.skip + PER_PAGE : 0);
+    sw_jw_member_int(&call->w, "of", page.total);
+    sw_jw_member_int(&call->w, "next", page.next);
     /* Do not echo a search text that may hold a pseudonym, because the response would show its
      * clear value. */
     sw_jw_member(&call->w, "wanted", sw_str_has(filter.name, "~") ? SW_STR("") : filter.name);
@@ -125,7 +125,7 @@ enum sw_status sw_post_benefits(struct sw_request *r)
     if (!sw_offline_has_expired(call))
         status = sw_benefit_refer(call, r->rest, form.refer, sw_field(r, "member"), refused);
     if (status != SW_STATUS_NOT_FOUND || !call->offline.is_stored)
-        return status;
+        return sw_receipt_add(call, status);
     if (refused.n > 0)
         form.note = sw_arena_printf(&call->arena, "未获批准：%s", refused.p);
     call->idempotency_key = sw_field(r, "opened");
@@ -178,7 +178,9 @@ enum sw_status sw_post_household(struct sw_request *r)
     if (seen.n > 0)
         r->call->idempotency_key = sw_arena_printf(&r->call->arena, "%s %s %s",
                                                    sw_field(r, "once").p, seen.p, visit.revision.p);
-    return sw_household_visit(r->call, r->rest.n > 0 ? r->rest : sw_field(r, "household"), visit);
+    return sw_receipt_add(
+        r->call,
+        sw_household_visit(r->call, r->rest.n > 0 ? r->rest : sw_field(r, "household"), visit));
 }
 
 /* ---- reports ------------------------------------------------------------------------------ */

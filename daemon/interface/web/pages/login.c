@@ -62,7 +62,11 @@ enum sw_status sw_require_login(struct sw_request *r)
 enum sw_status sw_get_login(struct sw_request *r)
 {
     sw_request_identify(r);
-    return show_form(r, 200, "", sw_field(r, "to"), "");
+    return show_form(r, 200,
+                     sw_field(r, "lost").n > 0
+                         ? "已经到处退出，不再给你的号码发验证码。再登录，请找县里的管理员要一个。"
+                         : "",
+                     sw_field(r, "to"), "");
 }
 
 /* ---- limits ------------------------------------------------------------------------------- */
@@ -181,7 +185,9 @@ static enum sw_status request_code(struct attempt *a)
     if (a->is_registered && !sw_phone_is_lost(a->call, &a->user))
         send_code(a);
     sw_cookie_set(a->r, "sw-browser", a->browser, DEVICE_LIFETIME);
-    return show_form(a->r, 200, "这个号码要是登记过，验证码马上就到，10分钟内有效。",
+    return show_form(a->r, 200,
+                     "这个号码要是登记过，验证码马上就到，10分钟内有效。"
+                     "报过手机丢了的号码不发，请找县里的管理员要。",
                      sw_field(a->r, "to"), a->phone);
 }
 
@@ -279,8 +285,10 @@ enum sw_status sw_post_login(struct sw_request *r)
 
 enum sw_status sw_post_logout(struct sw_request *r)
 {
+    const bool is_lost = sw_field(r, "everywhere").n > 0;
+
     sw_session_end(&r->pages->sessions, r->call, "logout");
-    if (sw_field(r, "everywhere").n > 0) {
+    if (is_lost) {
         sw_audit_add(r->call, "logout", sw_audit_phone(r->call, r->viewer.phone), NULL);
         sw_login_code_revoke(r->pages, r->viewer.phone);
     }
@@ -288,5 +296,5 @@ enum sw_status sw_post_logout(struct sw_request *r)
     sw_cookie_set(r, "sw", SW_STR(""), 0);
     /* Make the browser delete cached pages at logout, because several people may share a phone. */
     sw_exchange_set(r->x, "Clear-Site-Data", "\"cache\", \"storage\"");
-    return sw_redirect(r, "/login");
+    return sw_redirect(r, is_lost ? "/login?lost=1" : "/login");
 }

@@ -112,7 +112,7 @@ static enum sw_status confirm(const struct answers *a)
     sw_jw_member(&r->call->w, "says", SW_STR("县里已收到"));
     sw_jw_member(&r->call->w, "back", r->path);
     r->page = "phone/says.html";
-    return SW_STATUS_OK;
+    return sw_receipt_add(r->call, SW_STATUS_OK);
 }
 
 enum sw_status sw_post_case(struct sw_request *r)

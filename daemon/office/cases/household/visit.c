@@ -476,7 +476,8 @@ static struct sw_str argument(void *call, const char *name)
 
 static enum sw_status household_visit(struct sw_call *call)
 {
-    return sw_household_visit(call, sw_arg(call, "household"), sw_typed_visit_read(argument, call));
+    return sw_receipt_add(call, sw_household_visit(call, sw_arg(call, "household"),
+                                                   sw_typed_visit_read(argument, call)));
 }
 
 const struct sw_operation sw_visit_operations[] = {

@@ -164,19 +164,6 @@ static void confirm_need(struct sw_call *call, struct answers *a, const struct s
            &a->verdict_refusal);
 }
 
-static void note_state(struct sw_call *call, int64_t number)
-{
-    struct sw_engine *view = sw_call_result(call)->engine;
-    const struct sw_workflow *l = view->rules->workflow;
-    const struct sw_case *c = sw_case_at(view, sw_case_find(view, number));
-
-    if (c->state == l->confirming)
-        sw_call_note(call, _("Case %u waits for a second person."), c->number);
-    else
-        sw_call_note(call, _("Case %u is now in the state %.*s."), c->number,
-                     SW_STR_ARG(l->state[c->state].label));
-}
-
 /* Checks whether a part of a late visit is neither applied nor known in another way. */
 static bool has_lost_part(struct sw_call *call, const struct answers *a, const struct sw_case *c)
 {
@@ -205,12 +192,8 @@ static enum sw_status note_outcome(struct sw_call *call)
                      SW_STR_ARG(a->measure_refusal));
     else if (a->visit.measure.n > 0)
         sw_call_note(call, _("The measure is recorded."));
-    if (a->answered != 0 && !a->is_stale)
-        note_state(call, a->answered);
-    else if (awaits_verdict(sw_call_engine(call), c))
+    if ((a->answered == 0 || a->is_stale) && awaits_verdict(sw_call_engine(call), c))
         sw_call_note(call, _("Case %u still waits for a verdict."), c->number);
-    else if (c != NULL && c->kind != CASE_ROUTINE && a->visit.needy.n > 0)
-        note_state(call, c->number);
     return SW_STATUS_OK;
 }
 

@@ -36,7 +36,7 @@ const RecheckFields = ({ satisfaction_choices: choices, argument }) => html`
 `;
 
 /** @param {Schema<'OfferedAct'>} props */
-const TextField = ({ argument, reason_choices: reasons = [] }) => html`
+const TextField = ({ argument, caution, reason_choices: reasons = [] }) => html`
   <div class="wide">
     <${Field}
       label=${argument === 'measure' ? '措施' : '原因'}
@@ -44,6 +44,7 @@ const TextField = ({ argument, reason_choices: reasons = [] }) => html`
       required=${!!argument}
       maxlength="60"
       list="reasons"
+      hint=${caution}
     />
     <datalist id="reasons">${reasons.map(reason => html`<option>${reason}</option>`)}</datalist>
   </div>

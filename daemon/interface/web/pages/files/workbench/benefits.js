@@ -61,9 +61,9 @@ function Referral({ claim: { household, benefit, member, referral, can_refer, ca
       benefit: benefit.name,
       member: member && member.id,
       refused: refused || undefined,
-    }).then(({ notes = [] }) => ['记下了。', ...notes].join(''));
+    }).then(({ notes = [] }) => [`${household.name}：记下了。`, ...notes].join(''));
   return html`
-    ${referral && html`<div>${referral.state.label}${below(`${referral.referred_on}转介`)}${below(referral.note)}</div>`}
+    ${referral && html`<div>${referral.state.label}${below(`${referral.referred_on}转介`)}${below(referral.follow_up_on && `${referral.follow_up_on}还没有落实就请催问`)}${below(referral.note)}</div>`}
     ${can_refer && html`<${Action} label="记下已转介" run=${run} />`}
     ${can_refuse && html`<${Action} label="记下未获批准" asks="部门给的原因" run=${run} />`}
   `;
@@ -116,11 +116,11 @@ function ClaimRows({ rows, withHouseholds }) {
 }
 
 /**
- * Shows a household's claims. Those that are unknown are folded, unless somebody has referred them.
+ * Shows a household's claims. The vague ones are folded.
  * @param {{claims: Schema<'Claim'>[]}} props
  */
 export function Claims({ claims }) {
-  const vague = claims.filter(c => c.status.name === 'unknown' && !c.referral);
+  const vague = claims.filter(c => c.is_vague);
   const shown = claims.filter(c => !vague.includes(c));
   return html`
     <${Card} title="政策和保障" note=${CAVEAT}>

@@ -2,6 +2,7 @@
 import { html, useState } from './view.js';
 import { isSupervising, offersOf } from './answers.js';
 import { acknowledgementOf, printPath, finalOutcome, handlerOf, waited } from './handling.js';
+import { Claims } from './benefits.js';
 import { act, me, useData } from './data.js';
 import { Action, Card, Income, Level, Phone, loaded, table } from './components.js';
 import { IncomeCourse, Requirements, metCount } from './exit.js';
@@ -18,7 +19,7 @@ import {
 } from './format.js';
 import { Members } from './means.js';
 import { CaseNotifications } from './notifications.js';
-import { Plan } from './plan.js';
+import { Measures, Plan } from './plan.js';
 import { Descriptions, Moment, Profile, UNKNOWN, assignedNames, tag } from './profile.js';
 
 /** @typedef {Result<'case/show'>} CaseDetails */
@@ -403,6 +404,8 @@ export const Case = ({ id, at, go }) =>
             ${c.case_events.length > 0 && html`<${Records} c=${c} />`}
             ${(c.applications || []).map(a => html`<${Application} a=${a} />`)}
             <${Plan} plan=${c.plan} shown=${c.case} />
+            ${!c.plan && c.measures && c.measures.length > 0 && html`<${Card} title="已落实的帮扶"><${Measures} rows=${c.measures} /><//>`}
+            ${c.claims && c.claims.length > 0 && html`<${Claims} claims=${c.claims} />`}
             <${IncomeCourse} rows=${c.income_course} />
             <${Timeline} steps=${c.timeline} />
             <${CaseNotifications} c=${c} />

@@ -154,7 +154,7 @@ export async function act(operation, ...calls) {
   if (errors.length === 0)
     return waiting > 0
       ? `已提交，${waiting}件要等另一位专干在“我的待办”里批准才生效。`
-      : `办好了${calls.length}件。`;
+      : [`办好了${calls.length}件。`, ...((calls.length === 1 && results[0].notes) || [])].join('');
   const reasons = errors
     .slice(0, 5)
     .map(({ args = {}, message }) => (args.case ? `编号${args.case}：${message}` : message));

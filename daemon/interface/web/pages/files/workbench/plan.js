@@ -5,6 +5,19 @@ import { Requirements, metCount } from './exit.js';
 import { amount } from './format.js';
 import { Descriptions, UNKNOWN, tag } from './profile.js';
 
+/** @param {{rows: Schema<'DeliveredMeasure'>[]}} props */
+export const Measures = ({ rows }) =>
+  table({
+    label: '已落实的措施',
+    rows,
+    none: '还没有记录措施。',
+    columns: {
+      '日期': 'day',
+      '措施…': m => `${m.kind ? m.kind.label : '其他'}${m.ended_on ? '（已停）' : ''}`,
+      '金额': m => amount(m.amount),
+    },
+  });
+
 /**
  * `shown` is the number of the case whose page this is, if any. That page lists its own conditions.
  * @param {{plan?: Schema<'Plan'>, shown?: number}} props
@@ -21,16 +34,7 @@ export const Plan = ({ plan, shown }) =>
           '下次走访': plan.is_visit_due ? tag('该去了', 'bad') : plan.next_visit_on,
         }}
       />
-      ${table({
-        label: '已落实的措施',
-        rows: plan.measures,
-        none: '还没有记录措施。',
-        columns: {
-          '日期': 'day',
-          '措施…': m => `${m.kind ? m.kind.label : '其他'}${m.ended_on ? '（已停）' : ''}`,
-          '金额': m => amount(m.amount),
-        },
-      })}
+      <${Measures} rows=${plan.measures} />
       ${
         !shown &&
         html`
