@@ -128,9 +128,9 @@ budget: {day: 5, digest: "08:00"}
 # 它不代替催办
 week: {day: 1, families: 3}
 # 同一个村、同一个原因的消息（新预警、升级、新情况、更正），这么多分钟之内合成一条；
-# first: now 头一个马上发，waits 头一个也等。红色的头一户马上发，其余的等一分钟合成一条
+# first: now 头一个马上发，waits 头一个也等。红色的头一户马上发，其余的等 red_seconds 秒合成一条
 # reminder_hours：一个人的催办（红色也一样）合成一条，两条之间至少隔这么多小时，夜里只催紧急的；写 0 就逐件催
-group: {minutes: 30, first: now, reminder_hours: 6}
+group: {minutes: 30, first: now, red_seconds: 60, reminder_hours: 6}
 # 预警激增：一条规则一天的预警超过平常（近 days 天里有预警的日子，十天有九天不超过的数）的 factor 倍，又超过 least 户，
 # 还超过近40天最多那天的 peak_factor 倍（每月一次的表不算激增），就先扣住，告诉县里，分批发出。
 # 也可以一次放行（shouwang storm）。红色从不扣住。全县合计按 least 的五倍算，只扣黄色和改规则引起的。

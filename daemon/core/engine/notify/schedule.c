@@ -16,9 +16,6 @@
 
 enum { DECIDED_AT_ONCE = 500 };
 
-/* After a red alert, those with the same cause and place gather for this long. */
-#define RED_GATHERING (60 * SW_SECOND)
-
 bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n)
 {
     return n->waits == WAIT_TURN ||
@@ -65,7 +62,8 @@ static sw_time red_gathers_until(struct sw_engine *e, const struct sw_notice *n)
 {
     if (!sw_is_bundled_red(e, n) || n->sent.losses > 0)
         return 0;
-    return last_similar(e, n, sw_notice_level(e, n)) + RED_GATHERING;
+    return last_similar(e, n, sw_notice_level(e, n)) +
+           e->rules->sending.group_red_seconds * SW_SECOND;
 }
 
 /* Delays a notice until `until`, and adds a step to its case with the reason, the receiver and the

@@ -62,6 +62,10 @@ static const struct sw_key group[] = {
      N_("now: the first case is sent at once; waits: it waits for the others; the first red case "
         "never waits"),
      SW_WORD(firsts), SW_INTO(sw_ruleset, sending.group_first_waits)},
+    {"red_seconds",
+     N_("after a red alert, those with the same cause and village share one message that waits "
+        "this many seconds"),
+     SW_INT(0, 300), SW_INTO(sw_ruleset, sending.group_red_seconds), .usual = "60"},
     {"reminder_hours",
      N_("a person's reminders share one text, at most once in this many hours; 0 sends each alone"),
      SW_INT(0, 24), SW_INTO(sw_ruleset, sending.reminder_hours), .usual = "6"},
