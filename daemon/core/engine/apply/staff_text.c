@@ -1,20 +1,15 @@
 /* staff_text.c - says in Chinese what a change of staff has done. Another officer checks the change
  * by these words, so places and roles come from the register and never from a team's name. */
 #include "core/engine/pipeline_internal.h"
+#include "core/engine/state/accounts.h"
 #include "core/engine/viewer/viewer.h"
 #include "core/model/register/roster.h"
 
-static const char *name_and_phone(struct sw_engine *e, const struct sw_cadre *cadre)
-{
-    return sw_arena_printf(&e->arena, "%.*s（%.*s）",
-                           SW_STR_ARG(sw_registry_text(&e->registry, cadre->name)),
-                           SW_STR_ARG(sw_registry_text(&e->registry, cadre->phone)))
-        .p;
-}
-
 static const char *person(struct sw_engine *e, uint32_t cadre)
 {
-    return cadre == SW_NONE ? "空缺" : name_and_phone(e, &e->registry.cadre[cadre]);
+    return cadre == SW_NONE
+               ? "空缺"
+               : sw_cadre_with_phone(&e->registry, &e->registry.cadre[cadre], &e->arena).p;
 }
 
 /* Returns the post of an assignment, such as "大溪镇石桥村的驻村工作队". */
@@ -68,7 +63,8 @@ static void put_cadre(struct sw_engine *e, const struct sw_staff_entry *was, str
     }
     now = &r->cadre[was->index];
     if (now->is_removed || old->is_removed) {
-        sw_buf_printf(out, "%s%s", now->is_removed ? "删除" : "重新加入", name_and_phone(e, now));
+        sw_buf_printf(out, "%s%s", now->is_removed ? "删除" : "重新加入",
+                      sw_cadre_with_phone(&e->registry, now, &e->arena).p);
         return;
     }
     if (old->name == now->name && old->phone != now->phone)
@@ -77,7 +73,8 @@ static void put_cadre(struct sw_engine *e, const struct sw_staff_entry *was, str
                       SW_STR_ARG(sw_registry_text(r, old->phone)),
                       SW_STR_ARG(sw_registry_text(r, now->phone)));
     else
-        sw_buf_printf(out, "把%s改为%s", name_and_phone(e, old), name_and_phone(e, now));
+        sw_buf_printf(out, "把%s改为%s", sw_cadre_with_phone(&e->registry, old, &e->arena).p,
+                      sw_cadre_with_phone(&e->registry, now, &e->arena).p);
     if (put_posts(e, SW_NONE, was->index, &posts) > 0) {
         const struct sw_str text = sw_buf_move(&posts, &e->arena);
 

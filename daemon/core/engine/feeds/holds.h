@@ -1,5 +1,6 @@
-/* holds.h - lets a file hold the records that it repeats, so that they outlast the retraction of
- * the file that brought them first. README.md in this folder explains the design. Layer: engine. */
+/* holds.h - records that two files share. A record is stored once, with the first file that has it.
+ * A later file with the same record adds only a *hold* on it. Retracting a file removes a record
+ * only if no other file holds it. Layer: engine. */
 #ifndef ENGINE_FEEDS_HOLDS_H
 #define ENGINE_FEEDS_HOLDS_H
 

@@ -31,16 +31,20 @@ static bool has_namesake(const struct sw_registry *r, const struct sw_cadre *cad
     return false;
 }
 
+struct sw_str sw_cadre_with_phone(const struct sw_registry *r, const struct sw_cadre *cadre,
+                                  struct sw_arena *arena)
+{
+    return sw_arena_printf(arena, "%.*s（%.*s）", SW_STR_ARG(sw_registry_text(r, cadre->name)),
+                           SW_STR_ARG(sw_registry_text(r, cadre->phone)));
+}
+
 static struct sw_str cadre_label(const struct sw_registry *r, uint32_t index,
                                  struct sw_arena *arena)
 {
     const struct sw_cadre *cadre = &r->cadre[index];
-    struct sw_str name = sw_registry_text(r, cadre->name);
 
-    if (!has_namesake(r, cadre))
-        return name;
-    return sw_arena_printf(arena, "%.*s（%.*s）", SW_STR_ARG(name),
-                           SW_STR_ARG(sw_registry_text(r, cadre->phone)));
+    return has_namesake(r, cadre) ? sw_cadre_with_phone(r, cadre, arena)
+                                  : sw_registry_text(r, cadre->name);
 }
 
 struct sw_str sw_account_label(const struct sw_engine *e, struct sw_str account,

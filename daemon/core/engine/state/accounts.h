@@ -9,12 +9,18 @@
 
 #include <shouwang/engine/engine.h>
 
+struct sw_cadre;
+struct sw_registry;
+
 /* The kind of audit record that says who has changed one household. Its data has "what", in
  * Chinese. It may have "case", "import", "review", and "record": the key of a record in the
  * household's history, from sw_match_id_format(). A reported change that concerns no household has
  * this kind too. */
 #define SW_AUDIT_CHANGED "changed"
 
+/* Returns a cadre's name, followed by the phone number in brackets. May hold pseudonyms. */
+struct sw_str sw_cadre_with_phone(const struct sw_registry *r, const struct sw_cadre *cadre,
+                                  struct sw_arena *arena);
 /* Returns an account as people read it. For a cadre that is today's name, followed by the phone
  * number if somebody else has the same name; if `e` is NULL, it is the id. May hold pseudonyms. */
 struct sw_str sw_account_label(const struct sw_engine *e, struct sw_str account,

@@ -2,6 +2,7 @@
  * is one line: the bits of its kinds as a number, a space, and its JSON. */
 #include "office/feeds/uploads/preview/consequence.h"
 #include "core/engine/review/review.h"
+#include "core/engine/state/accounts.h"
 #include "office/register/register.h"
 #include <shouwang/model/replace.h>
 #include <stdlib.h>
@@ -98,7 +99,8 @@ static struct sw_str cadres_of(struct sw_engine *e, uint32_t household, struct s
     struct sw_buf text = {0};
 
     for (uint32_t c; (c = sw_assigned_next(&e->registry, e->today, &at)) != SW_NONE;)
-        sw_buf_printf(&text, " %s", sw_cadre_with_phone(e, c).p);
+        sw_buf_printf(&text, " %s",
+                      sw_cadre_with_phone(&e->registry, &e->registry.cadre[c], &e->arena).p);
     return sw_buf_move(&text, arena);
 }
 

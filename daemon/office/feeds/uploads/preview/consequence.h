@@ -46,9 +46,6 @@ struct sw_consequences sw_families_compare(struct sw_family_states *before,
 /* Appends a refused row, given as a JSON object with `line`, `reason` and perhaps `sheet`. */
 void sw_consequences_add_refusal(struct sw_consequences *all, struct sw_str row);
 
-/* Returns a cadre's name and phone, in the view's arena. */
-struct sw_str sw_cadre_with_phone(struct sw_engine *view, uint32_t cadre);
-
 /* The type of the items of sw_consequence_resource. */
 extern const struct sw_result_type sw_consequence_type;
 /* The listing's context is a struct sw_buf with the `entries`. */

@@ -1,19 +1,11 @@
 /* entry_names.c - the names by which a preview refers to entries of the register, whose ids mean
  * nothing to a clerk. */
+#include "core/engine/state/accounts.h"
 #include "core/engine/viewer/viewer.h"
 #include "core/model/register/roster.h"
 #include "findings_internal.h"
 #include "office/feeds/uploads/preview/consequence.h"
 #include "office/register/register.h"
-
-struct sw_str sw_cadre_with_phone(struct sw_engine *view, uint32_t cadre)
-{
-    const struct sw_registry *r = &view->registry;
-
-    return sw_arena_printf(&view->arena, "%.*s（%.*s）",
-                           SW_STR_ARG(sw_registry_text(r, r->cadre[cadre].name)),
-                           SW_STR_ARG(sw_registry_text(r, r->cadre[cadre].phone)));
-}
 
 static struct sw_str household_name(struct sw_engine *view, uint32_t household)
 {
@@ -78,8 +70,9 @@ struct sw_str sw_entry_name(struct sw_engine *view, enum sw_entity entity, struc
         return assignment_name(view, &r->assignment[r->current_assignment[i]]);
     if (entity == SW_ESHIFT)
         return shift_name(view, &r->shift[r->current_shift[i]]);
-    return sw_cadre_with_phone(view,
-                               entity == SW_ECADRE ? i : r->absence[r->current_absence[i]].cadre);
+    return sw_cadre_with_phone(
+        r, &r->cadre[entity == SW_ECADRE ? i : r->absence[r->current_absence[i]].cadre],
+        &view->arena);
 }
 
 struct sw_str sw_row_value_text(struct sw_engine *view, const struct sw_field *f, struct sw_value v)

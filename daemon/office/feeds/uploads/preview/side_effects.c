@@ -3,6 +3,7 @@
  * a newer change, or register the same people twice. Each may also be right, so a person decides.
  */
 #include "base/text/i18n.h"
+#include "core/engine/state/accounts.h"
 #include "core/model/events/imported.h"
 #include "core/model/register/facts.h"
 #include "core/model/register/former.h"
@@ -257,9 +258,9 @@ static void check_cadre(struct sw_findings *f, const struct sw_json *row, uint32
     for (uint32_t c = 0; text != SW_NONE && c < r->cadre_id.count; c++) {
         if (r->cadre[c].name != text || r->cadre[c].is_retracted)
             continue;
-        sw_row_finding_add(
-            f, FINDING_NAMESAKE, line,
-            sw_arena_printf(&f->view.arena, "已经有%s", sw_cadre_with_phone(&f->view, c).p));
+        sw_row_finding_add(f, FINDING_NAMESAKE, line,
+                           sw_arena_printf(&f->view.arena, "已经有%s",
+                                           sw_cadre_with_phone(r, &r->cadre[c], &f->view.arena).p));
         return;
     }
 }
