@@ -34,7 +34,7 @@ await test('message, page, code, tap: the case has moved', async () => {
   await sees(page.locator('h1'), '张德福');
   await sees(page, /倒塌/); // the cause that set the level, though the bill has more points
   assert.match(await page.locator('.steps li', { hasText: '医保局' }).innerText(), /9000元/);
-  assert.doesNotMatch(await page.locator('main').innerText(), /新情况/, 'a first alert marks no record');
+  assert.match(await page.locator('.steps li', { hasText: '医保局' }).innerText(), /新情况/, 'nobody has seen it yet');
   await sees(page, '最晚11月19日');
   await inspect(page, 'phone');
   const button = await page.locator('.primary:visible').boundingBox();

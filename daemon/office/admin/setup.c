@@ -107,7 +107,7 @@ void sw_setup_put(const struct sw_result *out)
     struct staffing approvals = {OF_VILLAGE, .is_staffed = sw_has_separate_approvers};
     struct sw_str signature = sw_sms_signature(e, &e->arena);
     int year = e->today == SW_DAY_NEVER ? 0 : sw_ruleset_missing_year(e->rules, e->today);
-    const struct sw_bill_counts bills = sw_imported_bills(e);
+    const struct sw_bill_counts bills = sw_count_bills(e);
     struct sw_engine_counts counts;
     uint32_t county = 0;
 

@@ -116,14 +116,6 @@ static uint32_t last_visit_stamp(const struct sw_engine *e, uint32_t subject)
     return stamp;
 }
 
-/* Checks whether somebody has visited the family during this case, or before it after an earlier
- * alert. Until then all records are equally new, and none is marked. */
-static bool follows_visit(const struct search *s)
-{
-    return s->visited != 0 && (s->c->earlier != SW_NONE ||
-                               sw_stamp_day(s->visited) >= sw_local_day(s->e, s->c->opened));
-}
-
 /* Checks whether the last visitor cannot have known an event. A history does not say when an event
  * arrived, so one that was reported late is recognised by its table or its effect: all costs of a
  * new cause are new, and so is its latest other event. */
@@ -131,7 +123,7 @@ static bool is_new(const struct search *s, const struct sw_records *r, bool has_
 {
     struct sw_records later = *r;
 
-    if (s->c->closed != SW_DAY_NEVER || !follows_visit(s))
+    if (s->c->closed != SW_DAY_NEVER)
         return false;
     if (!s->reading[r->stream->id].has_known_cause && (has_amount || !sw_records_next(&later)))
         return true;
@@ -162,10 +154,12 @@ static int by_importance(const void *a, const void *b)
 }
 
 #define RECORD(FIELD, FIELD_IF)                                                                    \
-    FIELD_IF(r->event.stream->feed.n > 0, "feed", TEXT, r->event.stream->feed, "部门", "FEED",     \
-             "The office that reports this type of event.")                                        \
+    FIELD_IF(r->event.stream->feed.n > 0, "feed", TEXT, r->event.stream->feed, "主管部门",         \
+             "OFFICE IN CHARGE",                                                                   \
+             "The office in charge of this type of event. Another feed may have sent this one; "   \
+             "`why` names it.")                                                                    \
     FIELD("is_new", BOOLEAN, r->is_new, "新情况", "NEW",                                           \
-          "It became known after the last visit. A first alert has no such records.")
+          "It became known after the last visit, or nobody has visited yet.")
 
 const struct sw_result_type sw_case_record_type = {"CaseEvent", .base = &sw_household_event_type,
                                                    SW_FIELDS(RECORD)};

@@ -271,8 +271,8 @@ struct sw_bill_counts {
     uint32_t matched, pending;
     bool is_full; /* further bills that match nobody are refused, and so not counted */
 };
-/* Counts the bills of the imported files that can still be retracted. */
-struct sw_bill_counts sw_imported_bills(struct sw_engine *e);
+/* Counts the bills that have found a family and those that have not, however they came in. */
+struct sw_bill_counts sw_count_bills(const struct sw_engine *e);
 
 /* ---- imports.c ---------------------------------------------------------------------------- */
 

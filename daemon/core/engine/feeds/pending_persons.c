@@ -114,24 +114,29 @@ struct sw_str sw_pending_person_text(struct sw_engine *e, const struct sw_pendin
         SW_STR_ARG(place.n > 0 ? place : SW_STR("地点不详")), sw_fen_format(person->amount, yuan));
 }
 
-struct sw_bill_counts sw_imported_bills(struct sw_engine *e)
+static uint32_t count_matched(const struct sw_engine *e, const struct sw_stream *st)
 {
-    const struct sw_imports *m = &e->feeds->imports;
-    bool *has_bills = SW_ARENA_ARRAY(&e->arena, bool, m->file.n + 1);
+    struct sw_value value[SW_FIELDS_MAX];
+    uint32_t n = 0;
+
+    for (uint32_t h = 0; h < sw_household_count(e); h++) {
+        struct sw_cursor c = {.stream = st->id, .buffer = value};
+
+        sw_history_open(&e->registry.household[h].history, &c);
+        while (sw_history_next(st, &c))
+            n++;
+    }
+    return n;
+}
+
+struct sw_bill_counts sw_count_bills(const struct sw_engine *e)
+{
+    const struct sw_schema *s = e->rules->schema;
     struct sw_bill_counts n = {.is_full = e->feeds->pending.n >= PENDING_EVENTS_MAX};
 
-    for (uint32_t i = 0; i < m->file.n; i++) {
-        const struct sw_stream *st =
-            sw_schema_stream(e->rules->schema, sw_registry_text(&e->registry, m->file.at[i].type));
-
-        has_bills[i] = st != NULL && st->large != 0 && m->file.at[i].retracted == 0;
-    }
-    for (uint32_t i = 0; i < m->row.n; i++)
-        n.matched += m->row.at[i].effect == IMPORT_ADDED && has_bills[m->row.at[i].file];
-    for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
-        const struct sw_pending_event *p = &e->feeds->pending.at[i];
-
-        n.pending += p->is_imported && threshold_of(e, p) != 0;
-    }
+    for (size_t i = 1; i < s->n_streams; i++)
+        n.matched += s->streams[i].large == 0 ? 0 : count_matched(e, &s->streams[i]);
+    for (uint32_t i = 0; i < e->feeds->pending.n; i++)
+        n.pending += threshold_of(e, &e->feeds->pending.at[i]) != 0;
     return n;
 }

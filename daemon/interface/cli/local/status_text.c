@@ -2,6 +2,7 @@
  * people. */
 #include "api/output/local_time.h"
 #include "api/output/result_table.h"
+#include "base/text/number.h"
 #include "interface/cli/local/local.h"
 #include "office/feeds/feeds.h"
 #include "office/messages/messages.h"
@@ -260,8 +261,13 @@ static void print_unused_gateways(const struct sw_json *status, FILE *out)
 
 static void print_status(const struct sw_json *status, const struct sw_config *config, FILE *out)
 {
-    fprintf(out, _("shouwangd %.*s, running for %.*s s\n"), WORD(status, "version"),
-            WORD(status, "uptime"));
+    double uptime = 0;
+    long minutes;
+
+    sw_double_parse(sw_json_word(status, "uptime"), &uptime);
+    minutes = (long)(uptime / 60);
+    fprintf(out, _("shouwangd %.*s, running for %ld d %ld h %ld min\n"), WORD(status, "version"),
+            minutes / (24 * 60), minutes / 60 % 24, minutes % 60);
     if (!sw_json_is_true(status, "can_receive"))
         fprintf(out, _("EVENTS CANNOT COME IN, from one feed or from all; the reason is below\n"));
     if (!sw_json_is_true(status, "can_send"))

@@ -25,7 +25,8 @@ days() { shown '.case_events | map(.day[5:] + if .is_new then "*" else "" end) |
     report sound 2026-11-11 house.inspect '{"grade":"A"}'
 } | send
 number=$(items case list | jq .case)
-is "$(days)" "12-01 12-10" "the largest bill comes first, and a first alert marks none; an expired one and a sound house are left out"
+is "$(shouwang setup show --format json | jq .matched_bill_count)" 3 "bills count for the set-up check, although no file brought them"
+is "$(days)" "12-01* 12-10*" "the largest bill comes first, and all are new before a visit; an expired one and a sound house are left out"
 line=$(shouwang case show "$number" | grep -F medical.bill | head -1)
 for part in 2026-12-01 李四 45000 医保局; do like "$line" "$part" "its line has $part"; done
 
@@ -60,5 +61,5 @@ is "$(completed)" "alert@12-15 visit@12-16 help@12-18" "help is dated by the fir
 
 event dry water.outage area/610999101201 '{}' ',"time":"2026-12-08T08:00:00+08:00"' | send
 number=$(items case list | jq 'select(.household | not) | .case')
-is "$(days)" "12-08" "a village's case has the village's record"
+is "$(days)" "12-08*" "a village's case has the village's record"
 done_testing
