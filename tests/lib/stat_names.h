@@ -6,6 +6,7 @@
 
 static const char *const stat_names[SW_STATS] = {
     [SW_STAT_OPENED] = "opened",
+    [SW_STAT_ALERTS] = "alerts",
     [SW_STAT_OPEN] = "open",
     [SW_STAT_ANSWERED] = "answered",
     [SW_STAT_TIMED] = "timed",

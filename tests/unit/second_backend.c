@@ -22,11 +22,15 @@ static const struct sw_cell cases[][SW_CELLS] = {CASE(7, "522635101201", "open",
 static const struct sw_cell steps[][SW_CELLS] = {STEP(1, 7, 10, "raised", "engine"),
                                                  STEP(2, 8, 20, "raised", "engine"),
                                                  STEP(3, 8, 30, "needs_help", "cadre/C1")};
+static const struct sw_cell outlines[][SW_CELLS] = {{INT(3), INT(8), INT(30), TEXT("needs_help")}};
 
 static const struct answer answers[] = {
     {QUERY_HOLD, NULL, 0, false},
     {QUERY_RELEASE, NULL, 0, false},
     {QUERY_MISSED, NULL, 0, false},
+    {QUERY_FIRST_MESSAGE, NULL, 0, false},
+    {QUERY_COPING_CASES, NULL, 0, false},
+    {QUERY_STEP_OUTLINES, outlines, SW_COUNTOF(outlines), false},
     {QUERY_ALL_CASES, cases, SW_COUNTOF(cases), false},
     {QUERY_CASE, cases, SW_COUNTOF(cases), true},
     {QUERY_RECORD, steps, SW_COUNTOF(steps), false},

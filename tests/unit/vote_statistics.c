@@ -40,6 +40,9 @@ static const struct answer record[] = {
     {QUERY_HOLD, NULL, 0, false},
     {QUERY_RELEASE, NULL, 0, false},
     {QUERY_MISSED, NULL, 0, false},
+    {QUERY_FIRST_MESSAGE, NULL, 0, false},
+    {QUERY_COPING_CASES, NULL, 0, false},
+    {QUERY_STEP_OUTLINES, NULL, 0, false},
     {QUERY_ALL_CASES, cases, SW_COUNTOF(cases), false},
     {QUERY_RECORD, steps, SW_COUNTOF(steps), false},
 };
@@ -57,7 +60,7 @@ static void test_votes(void)
         enum sw_stat figure;
         uint64_t want;
     } known[] = {
-        {SW_STAT_OPENED, 4}, {SW_STAT_VERIFIED, 3}, {SW_STAT_TRUE, 1},   {SW_STAT_ASKED, 7},
+        {SW_STAT_OPENED, 4}, {SW_STAT_VISITS, 3},   {SW_STAT_ASKED, 7},
         {SW_STAT_VOTES, 7},  {SW_STAT_COMPARED, 4}, {SW_STAT_AGREED, 2},
     };
     struct arrays arrays = {record, SW_COUNTOF(record)};

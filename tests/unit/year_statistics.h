@@ -13,12 +13,14 @@
 #include "store_fixture.h"
 #include <shouwang/base/mem.h>
 
-enum { BOOK_FIGURES = 6 };
+enum { BOOK_FIGURES = 5, BOOK_MONTHS = 32 };
 
 /* A case, reconstructed from its rows and steps. */
 struct book_case {
     int month; /* opening month as year * 12 + month; 0: no such case */
-    bool open, answered, overdue, verified, is_true;
+    bool open, answered, overdue;
+    char household[32], outcome[32];
+    uint32_t needy;  /* the months that ended with a finding of need, as bits modulo BOOK_MONTHS */
     bool is_routine; /* it began without an alert, so the statistics of alerts leave it out */
 };
 
@@ -68,12 +70,20 @@ static inline void book_step(struct book_case *c, const struct sw_step_row *s)
     if (sw_str_is(s->actor, "engine") || sw_workflow_event(s->kind) >= ON_BY_ENGINE)
         return;
     c->answered = true;
-    if (sw_str_is(s->kind, "needs_help") || sw_str_is(s->kind, "helped"))
-        c->verified = c->is_true = true;
-    if (sw_str_is(s->kind, "not_true")) {
-        c->verified = true;
-        c->is_true = false;
-    }
+}
+
+/* Notes what an input has found in a case, from its row and from whether a visitor saw need. */
+static inline void book_finding(struct book_case *c, const struct sw_case_row *r, bool sees_need,
+                                int month)
+{
+    const bool is_new = !sw_str_is(r->outcome, c->outcome);
+
+    if (sw_str_is(r->outcome, "not_true") || sw_str_is(r->outcome, "wrong_record"))
+        c->needy &= ~((uint32_t)is_new << month % BOOK_MONTHS);
+    else if (sees_need || (is_new && sw_str_is(r->outcome, "needs_help")))
+        c->needy |= 1U << month % BOOK_MONTHS;
+    snprintf(c->outcome, sizeof(c->outcome), "%.*s", SW_STR_ARG(r->outcome));
+    snprintf(c->household, sizeof(c->household), "%.*s", SW_STR_ARG(r->household));
 }
 
 static inline void book_effects(struct books *b, const struct sw_engine *e,
@@ -84,7 +94,12 @@ static inline void book_effects(struct books *b, const struct sw_engine *e,
     for (size_t i = 0; i < fx->cases.n; i++) {
         const struct sw_case_row *r = &fx->cases.at[i];
         struct book_case *c = book_of(b, r->number);
+        bool sees_need = false;
 
+        for (size_t k = 0; k < fx->steps.n; k++)
+            sees_need |= fx->steps.at[k].number == r->number &&
+                         sw_str_is(fx->steps.at[k].kind, "needs_help");
+        book_finding(c, r, sees_need, month_of(e->rules->schema->zone, r->updated));
         c->month = month_of(e->rules->schema->zone, r->opened);
         c->open = !life->state[sw_workflow_state(life, r->state)].end;
     }
@@ -128,23 +143,25 @@ static inline void books_sum(const struct books *b, const char *month, uint64_t 
         sscanf(month, "%d-%d", &year, &of_year);
     for (size_t i = 0; i < b->n; i++) {
         const struct book_case *c = &b->at[i];
+        uint32_t needy = c->household[0] == '\0' ? 0 : c->needy;
 
+        for (size_t k = 0; k < i; k++) /* a household counts once a month */
+            needy &= strcmp(b->at[k].household, c->household) == 0 ? ~b->at[k].needy : ~0U;
+        sum[SW_STAT_TRUE] += month[0] == '\0' ? (uint32_t)__builtin_popcount(needy)
+                                              : needy >> (year * 12 + of_year) % BOOK_MONTHS & 1;
         if (c->month == 0 || c->is_routine || (month[0] != '\0' && c->month != year * 12 + of_year))
             continue;
         sum[SW_STAT_OPENED]++;
         sum[SW_STAT_OPEN] += c->open;
         sum[SW_STAT_ANSWERED] += c->answered;
         sum[SW_STAT_OVERDUE] += c->overdue;
-        sum[SW_STAT_VERIFIED] += c->verified;
-        sum[SW_STAT_TRUE] += c->verified && c->is_true;
     }
 }
 
 static inline void books_compare(void *ctx, const struct sw_stats_row *r)
 {
-    static const enum sw_stat figures[BOOK_FIGURES] = {SW_STAT_OPENED,   SW_STAT_OPEN,
-                                                       SW_STAT_ANSWERED, SW_STAT_OVERDUE,
-                                                       SW_STAT_VERIFIED, SW_STAT_TRUE};
+    static const enum sw_stat figures[BOOK_FIGURES] = {
+        SW_STAT_OPENED, SW_STAT_OPEN, SW_STAT_ANSWERED, SW_STAT_OVERDUE, SW_STAT_TRUE};
     struct books *b = ctx;
     uint64_t sum[SW_STATS];
     char month[16];

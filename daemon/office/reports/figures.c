@@ -1,16 +1,19 @@
-/* figures.c - the names and definitions of the figures. milestones.c and progress.c count them. */
+/* figures.c - the names and definitions of the figures. courses.c and progress.c count them. */
 #include "office/reports/figures.h"
 #include "base/text/number.h"
 
 const struct sw_figure_definition sw_figures[SW_FIGURES] = {
     [SW_FIGURE_ALERTS] = {"alerts", "新增预警", "户",
-                          "当期产生预警的户。当期未经核查就撤销、并户，或在补录期间消除的不计。",
+                          "当期产生预警的户，含已有个案又有新预警的户。"
+                          "当期未经核查就撤销、并户，或在补录期间消除的不计。",
                           .scale = 0},
     [SW_FIGURE_TRUE] =
         {"true", "核实需帮扶", "户",
          "当期入户核实、结论为需帮扶的户，含以前的预警。同一件以当期最后的结论为准。", .scale = 0},
     [SW_FIGURE_NOT_TRUE] = {"not_true", "无风险", "户",
-                            "当期入户核实、结论为无风险的户。还在等复核的不计。", .scale = 0},
+                            "当期入户核实、结论为无风险的户，含帮扶中的户只是新预警无风险的。"
+                            "还在等复核的不计。",
+                            .scale = 0},
     [SW_FIGURE_WRONG_RECORD] = {"wrong_record", "信息有误", "户",
                                 "当期核实、结论为触发预警的记录不对的户。还在等复核的不计。",
                                 .scale = 0},
@@ -49,7 +52,7 @@ const struct sw_figure_definition sw_figures[SW_FIGURES] = {
 
     [SW_FIGURE_FOUND] = {"found", "发现风险", "户",
                          "把近12个月作为一期的新增预警，一户只计一次，含启用前的预警。"
-                         "其后各环节都算到月末。",
+                         "其后各环节从这期间的第一次预警算到月末。",
                          .scale = 0},
     [SW_FIGURE_VISITED] = {"visited", "已入户核实", "户", "发现风险的户中，入户有了结论的户。",
                            .scale = 0},

@@ -28,7 +28,7 @@ enum sw_figure {
     SW_FIGURE_AT_START,  /* monitored when the reported month or year began */
     SW_FIGURE_SUPPORTED, /* monitored, and had a measure in the last twelve months */
 
-    /* The funnel: how far the cases that opened in twelve months had come by the end of the last.
+    /* The funnel: how far the cases with an alert in twelve months had come by the end of the last.
      * Each of the first five stages is a subset of the one before. */
     SW_FIGURE_FOUND,
     SW_FIGURE_VISITED,

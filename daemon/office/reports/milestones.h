@@ -1,14 +1,11 @@
-/* milestones.h - reads from the stored steps in which figures (figures.h) each case counts.
- * A month is a number: year * 12 + month, with January as 0. */
+/* milestones.h - the figures (figures.h) in which each case counts in a report, and its cause. */
 #ifndef REPORTS_MILESTONES_H
 #define REPORTS_MILESTONES_H
 
-#include "office/reports/figures.h"
-#include "service/store/query.h"
-#include <shouwang/base/zone.h>
+#include "office/reports/courses.h"
 
 /* The periods of a report: twelve months, the oldest first, and the calendar year so far. */
-enum { SW_MONTHS = 12, SW_THIS_MONTH = SW_MONTHS - 1, SW_THIS_YEAR, SW_PERIODS };
+enum { SW_THIS_MONTH = SW_MONTHS - 1, SW_THIS_YEAR, SW_PERIODS };
 
 /* What a report covers: one month, or the months of a calendar year from January to `last`. */
 struct sw_report_span {
@@ -21,10 +18,6 @@ static inline int sw_span_first(struct sw_report_span span)
 {
     return SW_THIS_MONTH - (span.is_year ? span.last % SW_MONTHS : 0);
 }
-/* Returns the month of a day. */
-int32_t sw_month_of(sw_day day);
-/* Returns the first day of a month. */
-sw_day sw_month_start(int32_t month);
 
 /* The figures in which a case or household counts, as sets of SW_FIGURE_BIT(). */
 struct sw_milestones {
@@ -35,11 +28,11 @@ struct sw_milestones {
 
 struct sw_milestone_row {
     int64_t number; /* the case; 0 for a household that the alerts missed */
-    /* A missed household's id. For a case with a milestone in `period`, the rules that held when it
-     * had last risen or gained a cause by then, joined by commas; the one with the most points is
-     * first. Otherwise empty. */
+    /* A missed household's id. For a case with a milestone in a month of the span, the rule that
+     * its latest alert was about. If the step does not say, the rules that were new or had grown,
+     * joined by commas, with the most points first. Otherwise empty. */
     struct sw_str name;
-    int period; /* a case has one row for each month of the span in which it has a milestone */
+    int period; /* a case has one row for each month with a milestone, and one for the funnel */
     struct sw_milestones reached;
 };
 
@@ -47,8 +40,7 @@ struct sw_milestone_row {
 typedef void sw_milestone_fn(void *ctx, const struct sw_milestone_row *row);
 
 /* Passes to `each` the cases that count in the report on `span`, in order of number, and then the
- * missed households. Steps after the span are ignored. Takes about 2 µs per alert, and more per
- * answer. Returns the database's error if that fails. */
+ * missed households. Steps after the span are ignored. Returns the database's error if it fails. */
 enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone,
                                  struct sw_report_span span, sw_milestone_fn *each, void *ctx,
                                  struct sw_err *err);

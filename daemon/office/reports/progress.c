@@ -1,5 +1,7 @@
 /* progress.c - merges the milestones of each household's cases, adds what the register says about
  * the household, and counts it once in each area that contains it. */
+#include "base/text/scan.h"
+#include "core/engine/cases/cases.h"
 #include "core/engine/cases/household.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/model/register/members.h"
@@ -157,13 +159,19 @@ void sw_progress_free(struct sw_progress *p)
     free(p);
 }
 
-/* Returns the category of the main cause among a milestone's rules. As in messages, that is a rule
- * that sets the level by itself, even without points, or else the one with the most points. */
-static struct sw_str main_category(const struct sw_ruleset *rs, struct sw_str names)
+/* Returns the category of the main cause among a milestone's rules. That is the one by which lists
+ * name the case. Failing that, it is a rule that sets the level by itself, even without points, or
+ * else the first. */
+static struct sw_str main_category(const struct sw_engine *e, const struct sw_milestone_row *row)
 {
+    const struct sw_ruleset *rs = sw_engine_rules(e);
+    const uint32_t listed = sw_case_cause(e, sw_case_find(e, row->number));
+    struct sw_str names = row->name;
     struct sw_str name;
     uint8_t level = 0;
 
+    if (listed != SW_NONE && sw_str_lists(names, ',', rs->rule[listed].name))
+        return sw_ruleset_category(rs, rs->rule[listed].name);
     for (struct sw_str rest = names; sw_str_split(&rest, ',', &name);) {
         const uint32_t rule = sw_rule_find(rs, name);
 
@@ -197,8 +205,7 @@ void sw_progress_add(void *progress, const struct sw_milestone_row *row)
     if ((h->reached.funnel & SW_FIGURE_BIT(WITH_MEASURE)) == 0)
         h->reached.days_to_help = row->reached.days_to_help;
     if (row->number != 0 && row->name.n > 0)
-        h->cause[row->period] =
-            (uint16_t)group_of(&p->causes, main_category(sw_engine_rules(p->engine), row->name));
+        h->cause[row->period] = (uint16_t)group_of(&p->causes, main_category(p->engine, row));
     h->reached.funnel |= row->reached.funnel;
     for (int i = 0; i < SW_MONTHS; i++)
         h->reached.period[i] |= row->reached.period[i];

@@ -62,6 +62,7 @@ static void put_visits_each(const struct sw_result *out, const uint64_t n[SW_STA
     FIELD("key", TEXT, row->key, "分组", "OF")                                                     \
     FIELD("label", TEXT, row->label, "名称", "LABEL", .is_rare = true)                             \
     FIELD("opened_count", INTEGER, n[SW_STAT_OPENED], "个案", "CASES")                             \
+    FIELD("alert_count", INTEGER, n[SW_STAT_ALERTS], "新增预警", "ALERTED")                        \
     FIELD("open_count", INTEGER, n[SW_STAT_OPEN], "未结", "OPEN")                                  \
     FIELD("answered_count", INTEGER, n[SW_STAT_ANSWERED], "已答复", "ANSWERED")                    \
     FIELD("timed_count", INTEGER, n[SW_STAT_TIMED], "有时限", "TIMED", .is_wide = true)            \
@@ -292,7 +293,9 @@ const struct sw_operation sw_report_operations[] = {
     {
         .name = "report stats",
         .summary = N_("Count cases, answers and findings by month, rule or area"),
-        .details = N_("A case counts in the month in which it opened."),
+        .details =
+            N_("Alerts, visits, findings and texts count in the month in which they happened, "
+               "as in `report month`. The rest counts in the month in which the case opened."),
         .args = SW_ARGS(
             {"group_by", "GROUP", N_("the rows; by default month, or rule with --worth"),
              .choices = "all|month|level|rule|role|town|village"},

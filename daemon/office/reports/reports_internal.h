@@ -6,15 +6,6 @@
 #include "office/reports/progress.h"
 #include "office/reports/reports.h"
 
-/* ---- one pass over all cases and steps ------------------------------------------------------- */
-
-/* Checks whether a step, after which the case has this outcome, brings an alert to a case that
- * began as routine. A further cause alone alerts nobody once the risk is cleared. */
-static inline bool sw_step_ends_routine(enum sw_step kind, struct sw_str outcome)
-{
-    return kind == STEP_RISEN || (kind == STEP_CAUSE && !sw_str_is(outcome, "cleared"));
-}
-
 /* ---- the monthly report and the wall screen -------------------------------------------------- */
 
 extern const struct sw_result_type sw_report_month_type;

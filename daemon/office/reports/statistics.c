@@ -2,8 +2,10 @@
  * the case to the result rows that it belongs to, such as those of its month, township or rule. */
 #include "office/reports/statistics.h"
 #include "base/text/utf8.h"
+#include "core/engine/cases/step_texts.h"
 #include "core/engine/notify/tracking/delivery_status.h"
-#include "office/reports/reports_internal.h"
+#include "office/reports/courses.h"
+#include "office/reports/reports.h"
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -27,6 +29,12 @@ struct counted_vote {
     enum sw_step answer;
 };
 
+/* The indexes of the result rows in which something counts; any beyond KEYS_MAX are left out. */
+struct keys {
+    uint32_t at[KEYS_MAX];
+    uint8_t n;
+};
+
 /* The summary of one case's steps. */
 struct case_tally {
     sw_time opened;       /* the time of its first alert */
@@ -35,16 +43,20 @@ struct case_tally {
     sw_time answered;
     /* the case's deadline when it was first answered, or its latest one until then; 0 if none */
     sw_time due;
-    /* indexes of the result rows in which the case counts; any beyond KEYS_MAX are left out */
-    uint32_t key[KEYS_MAX];
-    uint8_t n_keys;
-    bool is_open, is_unowned, overdue, passed_up, verified, is_true, is_wrong_record;
+    struct keys opening, latest; /* by rule, level or role: those of its first and latest alert */
+    uint32_t household;          /* in counting.words; SW_NONE for a case about an area */
+    uint32_t month; /* the first of its sw_case_month that is not counted yet, or SW_NONE */
+    bool is_open, is_unowned, overdue, passed_up, verified, is_true;
     bool copes; /* before any visit, the case had the outcome "copes" (the family can manage) */
     bool is_routine; /* it has had no alert yet, and is not counted */
     uint8_t n_votes;
     struct counted_vote vote[VOTES_MAX];
-    uint32_t visits, texts, undelivered, asked;
     struct last_visit last;
+};
+
+/* A figure in which a household has counted, in one month and one row, or SW_NONE for the total. */
+struct counted_figure {
+    uint32_t household, month, row, stat;
 };
 
 struct counting {
@@ -55,6 +67,8 @@ struct counting {
     /* maps the names of actors, places and case states to numbers, for cheap comparison */
     struct sw_intern words;
     SW_ROWS(struct sw_stats_row) rows;
+    struct sw_courses courses;
+    struct sw_intern counted; /* the set of struct counted_figure */
     struct sw_arena labels;
 };
 
@@ -80,17 +94,16 @@ static uint32_t row_named(struct counting *c, struct sw_str key, struct sw_str l
     return id;
 }
 
-static void count_in(struct counting *c, struct case_tally *t, struct sw_str key,
-                     struct sw_str label)
+static void add_key(struct counting *c, struct keys *keys, struct sw_str key, struct sw_str label)
 {
     uint32_t id = row_named(c, key, label);
 
-    for (uint8_t i = 0; i < t->n_keys; i++) {
-        if (t->key[i] == id)
+    for (uint8_t i = 0; i < keys->n; i++) {
+        if (keys->at[i] == id)
             return;
     }
-    if (t->n_keys < SW_COUNTOF(t->key))
-        t->key[t->n_keys++] = id;
+    if (keys->n < KEYS_MAX)
+        keys->at[keys->n++] = id;
 }
 
 /* Returns the index of the result row in which a case of this time and area counts, creating the
@@ -115,6 +128,91 @@ static uint32_t row_of(struct counting *c, sw_time at, struct sw_str area, struc
     return SW_NONE;
 }
 
+/* Returns the rows in which something counts that happened in a case at `at`. `by_alert` serves if
+ * the statistics are grouped by rule, level or role. */
+static struct keys rows_of(struct counting *c, const struct case_tally *t, sw_time at,
+                           const struct keys *by_alert)
+{
+    const uint32_t row =
+        row_of(c, at, sw_intern_text(&c->words, t->area), sw_intern_text(&c->words, t->place));
+
+    return row == SW_NONE ? *by_alert : (struct keys){{row}, 1};
+}
+
+static bool is_in_period(const struct counting *c, sw_time at)
+{
+    return at >= c->f->from && at < c->f->until;
+}
+
+/* Adds 1 to a count of a row, or of the total with SW_NONE. */
+static void add_one(struct counting *c, uint32_t row, enum sw_stat stat)
+{
+    if (row != SW_NONE)
+        c->rows.at[row].n[stat]++;
+    else if (c->f->all != NULL)
+        c->f->all[stat]++;
+}
+
+/* Counts a visit or a message. */
+static void count_step(struct counting *c, const struct case_tally *t,
+                       const struct sw_scanned_step *s, enum sw_stat stat)
+{
+    struct keys rows;
+
+    if (!is_in_period(c, s->row->at))
+        return;
+    rows = rows_of(c, t, s->row->at, &t->latest);
+    for (uint8_t k = 0; k <= rows.n; k++)
+        add_one(c, k < rows.n ? rows.at[k] : SW_NONE, stat);
+}
+
+/* ---- the figures of the monthly report ---------------------------------------------------- */
+
+/* Counts a figure, unless another case of the same household has done so. */
+static void count_figure(struct counting *c, struct counted_figure figure)
+{
+    const uint32_t known = c->counted.count;
+
+    if (figure.household != SW_NONE &&
+        sw_intern_add(&c->counted, (struct sw_str){(const char *)&figure, sizeof(figure)}) < known)
+        return;
+    add_one(c, figure.row, figure.stat);
+    if (figure.stat != SW_STAT_ALERTS)
+        add_one(c, figure.row, SW_STAT_VERIFIED);
+}
+
+/* Counts a month of a case. As in the report, a case about an area is no household, and so counts
+ * only for the rules that it is about. */
+static void count_month(struct counting *c, const struct case_tally *t,
+                        const struct sw_case_month *m)
+{
+    static const enum sw_stat stats[] = {[SW_FIGURE_ALERTS] = SW_STAT_ALERTS,
+                                         [SW_FIGURE_TRUE] = SW_STAT_TRUE,
+                                         [SW_FIGURE_NOT_TRUE] = SW_STAT_NOT_TRUE,
+                                         [SW_FIGURE_WRONG_RECORD] = SW_STAT_WRONG_RECORD};
+    const sw_time at = sw_zone_midnight(c->f->zone, sw_month_start(m->month));
+    struct keys rows;
+
+    if (m->figures == 0 || !is_in_period(c, at) ||
+        (t->household == SW_NONE && c->f->by != SW_GROUP_BY_RULE))
+        return;
+    rows = rows_of(c, t, at, &t->latest);
+    for (size_t i = 0; i < SW_COUNTOF(stats); i++) {
+        for (uint8_t k = 0; k <= rows.n && (m->figures >> i & 1) != 0; k++)
+            count_figure(c, (struct counted_figure){t->household, (uint32_t)m->month,
+                                                    k < rows.n ? rows.at[k] : SW_NONE, stats[i]});
+    }
+}
+
+/* Counts the case's months before `month`, while its latest alert is still theirs. */
+static void count_months_before(struct counting *c, struct case_tally *t, int32_t month)
+{
+    const struct sw_case_month *all = c->courses.months.at;
+
+    for (; t->month != SW_NONE && all[t->month].month < month; t->month = all[t->month].next)
+        count_month(c, t, &all[t->month]);
+}
+
 /* ---- steps -------------------------------------------------------------------------------- */
 
 /* Checks whether a person repeated their answer within an hour while the case stayed in the same
@@ -136,9 +234,9 @@ static void take_answer(struct counting *c, struct case_tally *t, const struct s
     if (t->answered == 0)
         t->answered = s->row->at;
     t->passed_up |= s->kind == STEP_PASSED_UP;
-    if (s->response == RESPONSE_ANSWERED)
-        return;
-    t->visits += !is_repeated(c, t, s);
+    if ((s->response != RESPONSE_ANSWERED || sw_step_alert_denial(s->kind, s->row->text).n > 0) &&
+        !is_repeated(c, t, s))
+        count_step(c, t, s, SW_STAT_VISITS);
     t->verified |= s->response >= RESPONSE_CONFIRMED;
     if (s->response >= RESPONSE_CONFIRMED)
         t->is_true = s->response == RESPONSE_CONFIRMED;
@@ -160,45 +258,61 @@ static void take_vote(struct counting *c, struct case_tally *t, const struct sw_
         t->n_votes++;
 }
 
-/* Assigns the case to its result rows if the statistics are grouped by rule, level or role. These
- * are read from `data`, the data of the step that opened the case. */
-static void take_opening(struct counting *c, struct case_tally *t, const struct sw_json *data)
+/* Notes the result rows of an alert, if the statistics are grouped by rule, level or role. */
+static void take_alert(struct counting *c, struct case_tally *t, const struct sw_scanned_step *s)
 {
+    const struct sw_json *data = s->data;
+    struct keys *keys = &t->latest;
+
+    count_months_before(c, t, sw_month_of(sw_zone_day(c->f->zone, s->row->at)));
+    keys->n = 0;
     if (c->f->by == SW_GROUP_BY_RULE) {
         for (const struct sw_json *v = sw_json_first(data, "causes"); v != NULL; v = v->next)
-            count_in(c, t, sw_json_text(v, "rule"), sw_json_text(v, "label"));
+            add_key(c, keys, sw_json_text(v, "rule"), sw_json_text(v, "label"));
     } else if (c->f->by == SW_GROUP_BY_LEVEL) {
-        count_in(c, t, sw_json_text(data, "level"), sw_json_text(data, "level_label"));
+        add_key(c, keys, sw_json_text(data, "level"), sw_json_text(data, "level_label"));
     } else if (c->f->by == SW_GROUP_BY_ROLE) {
-        count_in(c, t, sw_json_text(data, "owner_role"), sw_json_text(data, "owner_role_label"));
+        add_key(c, keys, sw_json_text(data, "owner_role"), sw_json_text(data, "owner_role_label"));
     }
+    if (t->opening.n == 0)
+        t->opening = *keys;
 }
 
-static bool is_counted(const struct counting *c, const struct case_tally *t)
+static void take_message(struct counting *c, const struct case_tally *t,
+                         const struct sw_scanned_step *s)
 {
-    return !t->is_routine && t->opened >= c->f->from && t->opened < c->f->until;
+    if (sw_json_text(s->data, "to").n > 0)
+        count_step(c, t, s, SW_STAT_TEXTS);
+    if (sw_str_is(sw_json_text(s->data, "kind"), "question"))
+        count_step(c, t, s, SW_STAT_ASKED);
+}
+
+/* Checks whether a step raises the level or adds a cause. A further cause alone alerts nobody once
+ * the risk is cleared. */
+static bool brings_news(const struct sw_scanned_step *s)
+{
+    return s->kind == STEP_RAISED || s->kind == STEP_RISEN ||
+           (s->kind == STEP_CAUSE && !sw_str_is(sw_json_text(s->data, "outcome"), "cleared"));
 }
 
 static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
 {
     struct case_tally *t = state;
-    const bool ends_routine =
-        t->is_routine && sw_step_ends_routine(s->kind, sw_json_text(s->data, "outcome"));
 
-    if (ends_routine)
+    if (t->is_routine && brings_news(s))
         t->opened = s->row->at;
-    t->is_routine = s->kind == STEP_ROUTINE || (t->is_routine && !ends_routine);
-    if (!is_counted(ctx, t))
+    t->is_routine = s->kind == STEP_ROUTINE || (t->is_routine && !brings_news(s));
+    if (t->is_routine)
         return;
     if (s->kind == STEP_MESSAGE) {
-        t->texts += sw_json_text(s->data, "to").n > 0;
-        t->asked += sw_str_is(sw_json_text(s->data, "kind"), "question");
+        take_message(ctx, t, s);
         return;
     }
     if (s->kind == STEP_RECEIPT) {
         enum sw_delivery_status status = sw_delivery_status_parse(sw_json_text(s->data, "state"));
 
-        t->undelivered += sw_delivery_statuses[status].is_lost && status != SW_DELIVERY_UNKNOWN;
+        if (sw_delivery_statuses[status].is_lost && status != SW_DELIVERY_UNKNOWN)
+            count_step(ctx, t, s, SW_STAT_UNDELIVERED);
         return;
     }
     t->overdue |= s->kind == STEP_OVERDUE;
@@ -206,8 +320,8 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
         take_vote(ctx, t, s);
     if (t->answered == 0 && sw_json_get(s->data, "due_us") != NULL)
         t->due = sw_json_int(s->data, "due_us");
-    if ((s->kind == STEP_RAISED || ends_routine) && s->data != NULL)
-        take_opening(ctx, t, s->data);
+    if (brings_news(s) && s->data != NULL)
+        take_alert(ctx, t, s);
     if (s->response != RESPONSE_NONE)
         take_answer(ctx, t, s);
     if (!t->verified && sw_json_get(s->data, "state") != NULL)
@@ -234,11 +348,13 @@ static bool take_case(void *ctx, void *state, const struct sw_case_row *r)
     struct counting *c = ctx;
     struct case_tally *t = state;
 
-    /* An older case may have begun as routine, and have its first alert in the period. */
+    /* An older case may have alerts and visits in the period. */
     if (r->opened >= c->f->until || !area_matches(r->area, c->f->area, c->f->codes))
         return false;
     t->is_open = !sw_str_is(r->state, "closed");
-    t->is_wrong_record = !t->is_open && sw_str_is(r->outcome, "wrong_record");
+    t->household = r->household.n == 0 ? SW_NONE : sw_intern_add(&c->words, r->household);
+    t->month =
+        r->number < c->courses.cases.n ? c->courses.cases.at[r->number].first_month : SW_NONE;
     t->is_unowned = t->is_open && r->owner.n == 0;
     t->opened = r->opened;
     t->area = sw_intern_add(&c->words, r->area);
@@ -252,13 +368,12 @@ static void take_missed(void *ctx, const struct sw_task_row *m)
     const struct sw_stats_filter *f = c->f;
     uint32_t row;
 
-    if (m->opened < f->from || m->opened >= f->until || !area_matches(m->area, f->area, f->codes))
+    if (!is_in_period(c, m->opened) || !area_matches(m->area, f->area, f->codes))
         return;
     row = row_of(c, m->opened, m->area, SW_STR(""));
     if (row != SW_NONE)
-        c->rows.at[row].n[SW_STAT_MISSED]++;
-    if (f->all != NULL)
-        f->all[SW_STAT_MISSED]++;
+        add_one(c, row, SW_STAT_MISSED);
+    add_one(c, SW_NONE, SW_STAT_MISSED);
 }
 
 /* Adds to the counters `n` how many of the informants' votes on one case can be compared with the
@@ -286,33 +401,23 @@ static void add_up(void *ctx, void *state, int64_t number)
         [SW_STAT_TIMED] = is_timed,
         [SW_STAT_IN_TIME] = is_timed && t->answered > 0 && t->answered <= t->due,
         [SW_STAT_OVERDUE] = t->overdue,
-        [SW_STAT_VISITS] = t->visits,
-        [SW_STAT_VERIFIED] = t->verified,
-        [SW_STAT_TRUE] = t->verified && t->is_true,
-        [SW_STAT_NOT_TRUE] = t->verified && !t->is_true && !t->is_wrong_record,
-        [SW_STAT_WRONG_RECORD] = t->verified && t->is_wrong_record,
         [SW_STAT_PASSED_UP] = t->passed_up,
         [SW_STAT_UNOWNED] = t->is_unowned,
-        [SW_STAT_TEXTS] = t->texts,
-        [SW_STAT_UNDELIVERED] = t->undelivered,
-        [SW_STAT_ASKED] = t->asked,
         [SW_STAT_VOTES] = t->n_votes,
         [SW_STAT_SAMPLED] = t->copes && t->verified,
         [SW_STAT_OVERLOOKED] = t->copes && t->verified && t->is_true,
     };
-    uint32_t row;
+    struct keys rows;
 
     (void)number;
-    if (!is_counted(c, t))
+    count_months_before(c, t, INT32_MAX);
+    if (t->is_routine || !is_in_period(c, t->opened))
         return;
-    row = row_of(c, t->opened, sw_intern_text(&c->words, t->area),
-                 sw_intern_text(&c->words, t->place));
-    if (row != SW_NONE)
-        t->key[t->n_keys++] = row;
+    rows = rows_of(c, t, t->opened, &t->opening);
     count_votes(t, n);
     for (size_t i = 0; i < SW_STATS; i++) {
-        for (uint8_t k = 0; k < t->n_keys; k++)
-            c->rows.at[t->key[k]].n[i] += n[i];
+        for (uint8_t k = 0; k < rows.n; k++)
+            c->rows.at[rows.at[k]].n[i] += n[i];
         if (c->f->all != NULL)
             c->f->all[i] += n[i];
     }
@@ -336,22 +441,28 @@ enum sw_code sw_query_stats(struct sw_query *q, const struct sw_stats_filter *f,
     const struct sw_scan scan = {
         &c,         sizeof(struct case_tally), .reads_messages = true, take_case, take_step, add_up,
         take_missed};
+    static const uint64_t none[SW_STATS];
     enum sw_code rc;
 
+    sw_intern_init(&c.counted, (struct sw_hash_key){0, 0});
     sw_intern_init(&c.keys, (struct sw_hash_key){0, 0});
     sw_intern_init(&c.words, (struct sw_hash_key){0, 0});
     if (f->all != NULL)
         memset(f->all, 0, SW_STATS * sizeof(*f->all));
-    rc = sw_scan_cases(q, &scan, err);
+    rc = sw_query_courses(q, f->zone, sw_month_of(sw_zone_day(f->zone, f->now)), &c.courses, err);
+    if (rc == SW_OK)
+        rc = sw_scan_cases(q, &scan, err);
     for (size_t i = 0; i < c.rows.n; i++)
         c.rows.at[i].key = sw_intern_text(&c.keys, (uint32_t)i);
     if (c.rows.n > 0)
         qsort(c.rows.at, c.rows.n, sizeof(*c.rows.at), by_key);
     for (size_t i = 0; rc == SW_OK && i < c.rows.n; i++) {
-        if (c.rows.at[i].n[SW_STAT_OPENED] + c.rows.at[i].n[SW_STAT_MISSED] > 0)
+        if (memcmp(c.rows.at[i].n, none, sizeof(none)) != 0)
             row(ctx, &c.rows.at[i]);
     }
     sw_arena_free(&c.labels);
+    sw_courses_free(&c.courses);
+    sw_intern_free(&c.counted);
     sw_intern_free(&c.keys);
     sw_intern_free(&c.words);
     free(c.rows.at);

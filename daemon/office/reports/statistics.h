@@ -1,7 +1,10 @@
 /* statistics.h - counts what became of alerts: answers, visits, findings and messages.
  *
  * Every query counts the stored cases and steps again, at about 10 µs per step, so no stored total
- * can be out of date. A case counts in the month in which it opened. A missed household counts in
+ * can be out of date. Alerts, visits, findings and messages count in the month in which they
+ * happened, and under the rules, level and role of the case's latest alert. Alerts and findings are
+ * the figures of the monthly report (courses.h), so a household counts once a month. Everything
+ * else is about a case as a whole, and counts where the case opened. A missed household counts in
  * the month in which it was found, and under no rule, level or role. Grouping by person is left out
  * on purpose: the statistics are for finding noisy rules and areas without help, not for ranking
  * staff. */
@@ -13,6 +16,7 @@
 
 enum sw_stat {
     SW_STAT_OPENED,   /* cases that were opened */
+    SW_STAT_ALERTS,   /* SW_FIGURE_ALERTS */
     SW_STAT_OPEN,     /* cases that are not closed yet */
     SW_STAT_ANSWERED, /* cases with any answer from a person */
     /* The number of cases for which punctuality is measured: they had a deadline, and were either
@@ -23,14 +27,10 @@ enum sw_stat {
     /* Visits, including those that found no one at home. The same answer from the same person
      * within an hour counts as one visit. */
     SW_STAT_VISITS,
-    /* cases with a finding from a visit: the sum of the next three */
-    SW_STAT_VERIFIED,
-    /* The number of cases in which the last visit confirmed the alert: the household "needs help"
-     * or is "already helped". */
-    SW_STAT_TRUE,
-    /* The number of cases in which the last visit found the alert to be "not true". */
-    SW_STAT_NOT_TRUE,
-    SW_STAT_WRONG_RECORD, /* cases that ended because the records behind the alert were wrong */
+    SW_STAT_VERIFIED,     /* the sum of the next three */
+    SW_STAT_TRUE,         /* SW_FIGURE_TRUE */
+    SW_STAT_NOT_TRUE,     /* SW_FIGURE_NOT_TRUE */
+    SW_STAT_WRONG_RECORD, /* SW_FIGURE_WRONG_RECORD */
     /* cases that were escalated to the next higher area, such as from a village to its township */
     SW_STAT_PASSED_UP,
     SW_STAT_UNOWNED, /* open cases that have no owner now */
@@ -55,11 +55,11 @@ enum sw_stat {
 
 enum sw_grouping {
     SW_GROUP_ALL,      /* no grouping: all cases count in a single row */
-    SW_GROUP_BY_MONTH, /* by the month in which the case opened, with keys such as "2026-11" */
-    SW_GROUP_BY_LEVEL, /* Group the statistics by the level with which each case opened. */
-    /* Group the statistics by rule. A case counts under each rule that held when it opened. */
+    SW_GROUP_BY_MONTH, /* with keys such as "2026-11" */
+    SW_GROUP_BY_LEVEL, /* by the level of the alert */
+    /* Group the statistics by rule. An alert counts under each rule that held at its time. */
     SW_GROUP_BY_RULE,
-    /* Group the statistics by the role, in people.yaml, of each case's first owner. The group's key
+    /* Group the statistics by the role, in people.yaml, of the owner at the alert. The group's key
      * is empty for cases without an owner. */
     SW_GROUP_BY_ROLE,
     /* Group the statistics by township, which is the first nine digits of the area code. */
@@ -72,7 +72,8 @@ const char *sw_grouping_name(enum sw_grouping by);
 
 struct sw_stats_filter {
     enum sw_grouping by;
-    /* Only cases that were opened at or after `from`, and before `until`, are counted. */
+    /* Only what happened at or after `from`, and before `until`, is counted. Both begin a month,
+     * or are 0 and INT64_MAX. */
     sw_time from, until;
     struct sw_str area; /* only cases whose area code begins with this; empty matches all */
     /* JSON array of area codes that match in addition to the prefix `area`; may be empty */

@@ -62,7 +62,8 @@ enum sw_query_id {
     QUERY_RECORD, /* selects the steps of all cases in order, each after its position */
     /* Selects the position, case number, time, kind and data of all steps in order, except those
      * about messages, votes, owners, deadlines or a falling score. The data of an alert or a rise
-     * is large, and is left out. */
+     * is large, and is left out. Three more columns follow: the text of a step "acknowledged", and
+     * the position and text of the step "not_sent" that directly follows a rise or a new cause. */
     QUERY_STEP_OUTLINES,
     QUERY_MESSAGE_OFFSET, /* selects the county's message offset, which each restore raises */
     QUERY_STEP_DATA,      /* selects the data of the step at the given position */

@@ -10,6 +10,7 @@
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/monitoring/conditions.h"
+#include "core/engine/cases/step_texts.h"
 #include "core/engine/evaluate/own_events.h"
 #include "core/engine/state/records.h"
 
@@ -619,7 +620,10 @@ static void deny_new_alert(struct sw_engine *e, uint32_t index, const struct sw_
         sw_retract_reports(e, c->subject,
                            e->rules->workflow->state[c->state].procedure != PROCEDURE_EXIT);
     sw_step_by(e, index, (enum sw_step)ON_ACKNOWLEDGED, sw_cadre_id(e, a->by),
-               sw_arena_printf(&e->arena, "新的预警无风险：%.*s", SW_STR_ARG(words)));
+               sw_arena_printf(&e->arena, SW_DENIED_PREFIX "%.*s", SW_STR_ARG(words)));
+    sw_step_attach(
+        e, "finding",
+        sw_str(sw_means_wrong_record(e, a->reason_digit) ? "\"wrong_record\"" : "\"not_true\""));
     sw_new_alert_end(e, index);
 }
 

@@ -248,7 +248,16 @@ static void follow_question(struct sw_engine *e, uint32_t index, bool is_new)
         sw_case_ask_and_advise(e, index);
 }
 
-/* Adds the step of an alert. A rise also joins the subject's history. */
+/* Attaches a rule's name to the step that has just been added, unless `rule` is SW_NONE. */
+static void attach_rule(struct sw_engine *e, const char *key, uint32_t rule)
+{
+    if (rule != SW_NONE)
+        sw_step_attach(
+            e, key, sw_arena_printf(&e->arena, "\"%.*s\"", SW_STR_ARG(e->rules->rule[rule].name)));
+}
+
+/* Adds the step of an alert. It keeps the causes by which the message and the lists name the case,
+ * so that reports need not guess them. A rise also joins the subject's history. */
 static void record_alert(struct sw_engine *e, uint32_t index, enum sw_step step,
                          const struct sw_evaluation *f)
 {
@@ -258,6 +267,8 @@ static void record_alert(struct sw_engine *e, uint32_t index, enum sw_step step,
         sw_record_decision(e, c->subject, ALERT_RAISED, c->level, SW_STR(""));
     sw_step_by(e, index, step, SW_STR("engine"),
                describe_term(e, c, sw_describe_alert(e, c->subject)));
+    attach_rule(e, "news_rule", f->cause != SW_NONE ? f->cause : sw_case_cause(e, index));
+    attach_rule(e, "case_rule", sw_case_cause(e, index));
     if (c->steps == 1 && c->earlier != SW_NONE)
         link_earlier(e, index);
 }
@@ -391,12 +402,7 @@ uint32_t sw_case_order_visit(struct sw_engine *e, uint32_t household)
     }
     sw_case_resume(e, index, e->rules->workflow->start);
     store_cause(e, index, f.cause, true);
-    if (e->cases->at[index].level > f.level_before)
-        sw_record_decision(e, household, ALERT_RAISED, e->cases->at[index].level, SW_STR(""));
-    sw_step_by(e, index, is_new ? STEP_RAISED : STEP_CAUSE, SW_STR("engine"),
-               sw_describe_alert(e, household));
-    if (e->cases->at[index].steps == 1 && e->cases->at[index].earlier != SW_NONE)
-        link_earlier(e, index);
+    record_alert(e, index, is_new ? STEP_RAISED : STEP_CAUSE, &f);
     sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
     sw_case_mark_notified(e, index, true);
     sw_case_changed(e, index);

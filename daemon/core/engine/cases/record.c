@@ -291,10 +291,18 @@ static struct sw_step_row *evidence_step(struct sw_engine *e, struct sw_change *
 {
     if (c->step == SW_NONE && !is_current(e, c->evidence))
         sw_step(e, c->index, STEP_CHANGED, "现为%.4g分", e->cases->at[c->index].score);
-    if (c->step != SW_NONE)
+    if (c->step != SW_NONE) {
         c->evidence = c->step;
+        c->attached = e->ctx.fx->steps.at[c->step].data;
+    }
     c->step = SW_NONE;
     return &e->ctx.fx->steps.at[c->evidence];
+}
+
+/* Returns the members of a JSON object, which may be an empty string, without the braces. */
+static struct sw_str members_of(struct sw_str object)
+{
+    return object.n == 0 ? object : sw_str_sub(object, 1, object.n - 2);
 }
 
 /* Returns the JSON to store with a step: the state of the case and, for a decision of the engine,
@@ -316,6 +324,8 @@ static struct sw_str step_data(struct sw_engine *e, const struct sw_change *c,
         sw_jw_raw(&w, row->causes);
         put_all_evidence(e, is->subject, &w);
     }
+    if (c->attached.n > 0)
+        sw_buf_printf(&out, ",%.*s", SW_STR_ARG(members_of(c->attached)));
     sw_jw_end(&w);
     return sw_buf_move(&out, &e->ctx.fx->arena);
 }
@@ -409,4 +419,13 @@ void sw_step(struct sw_engine *e, uint32_t index, enum sw_step kind, const char 
     va_end(ap);
     sw_step_by(e, index, kind, SW_STR("engine"), sw_buf_view(&text));
     sw_buf_free(&text);
+}
+
+void sw_step_attach(struct sw_engine *e, const char *key, struct sw_str json)
+{
+    struct sw_step_row *step = &e->ctx.fx->steps.at[e->ctx.fx->steps.n - 1];
+    const struct sw_str earlier = members_of(step->data);
+
+    step->data = sw_arena_printf(&e->ctx.fx->arena, "{%.*s%s\"%s\":%.*s}", SW_STR_ARG(earlier),
+                                 earlier.n > 0 ? "," : "", key, SW_STR_ARG(json));
 }

@@ -14,6 +14,7 @@ struct sw_change {
     /* The index, among the steps that the current input has produced, of the one that stores this
      * case's state and the data behind its alert; SW_NONE if there is none yet. */
     uint32_t evidence;
+    struct sw_str attached; /* what sw_step_attach() had added to that step, as a JSON object */
     /* The index of this case's database row among the case rows that the current input has
      * produced, or SW_NONE if it is not written yet. */
     uint32_t row;
@@ -37,6 +38,9 @@ void sw_step(struct sw_engine *e, uint32_t index, enum sw_step kind, const char 
 /* Appends a step to the case's record. `actor` and `text` are copied. */
 void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct sw_str actor,
                 struct sw_str text);
+/* Adds a member to the data of the step that has just been appended. `json` is its encoded value,
+ * and is copied. Erasure and retention delete it, unless sw_erased_remainder() knows the key. */
+void sw_step_attach(struct sw_engine *e, const char *key, struct sw_str json);
 /* Marks the case as changed, so that the next sw_cases_write() writes its row. */
 void sw_case_changed(struct sw_engine *e, uint32_t index);
 /* Returns the struct sw_change that tracks which steps and database row the current input has

@@ -596,8 +596,9 @@ bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text)
 static void put_statistics(const struct sw_json *v, struct sw_jw *w)
 {
     static const char *const kept[] = {
-        "due_us", "level", "level_label", "state",  "to",   "owner_role", "owner_role_label",
-        "causes", "rule",  "label",       "points", "kind", "outcome",    NULL};
+        "due_us",           "level",     "level_label", "state",   "to",     "owner_role",
+        "owner_role_label", "causes",    "rule",        "label",   "points", "kind",
+        "outcome",          "news_rule", "case_rule",   "finding", NULL};
 
     for (const struct sw_json *m = v->first; m != NULL; m = m->next) {
         if (v->kind != SW_JARRAY && !sw_word_is_among(m->key, kept))

@@ -39,6 +39,11 @@
 #define STEP_COLUMNS "number, at, kind, unseal('step.actor', actor), " STEP_TEXT ", seq, " STEP_DATA
 #define INPUTS       "SELECT seq, now, kind, " EVENT_BODY " FROM event WHERE "
 
+/* Selects the step "not_sent" that directly follows the rise or the new cause in `step`. */
+#define UNSENT_STEP                                                                                \
+    " FROM step later WHERE step.kind IN ('risen', 'cause') AND later.id = step.id + 1"            \
+    " AND later.number = step.number AND later.kind = 'not_sent'"
+
 static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_CASES] = CASES("TRUE"),
     [QUERY_CASES_OPEN] = CASES("state <> 'closed'"),
@@ -87,12 +92,14 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_STEP_OUTLINES] =
         ("SELECT id, number, at, kind, (SELECT " STEP_DATA " FROM step whole"
          " WHERE step.kind NOT IN ('raised', 'risen', 'cause', 'closed')"
-         " AND whole.id = step.id) FROM step"
+         " AND whole.id = step.id), (SELECT " STEP_TEXT " FROM step whole"
+         " WHERE step.kind = 'acknowledged' AND whole.id = step.id),"
+         " (SELECT id" UNSENT_STEP "), (SELECT " STEP_TEXT UNSENT_STEP ") FROM step"
          " WHERE kind <> 'message' AND kind <> 'receipt' AND kind <> 'sent' AND kind <> 'not_sent'"
          " AND kind <> 'deferred' AND kind <> 'held' AND kind <> 'released' AND kind <> 'question'"
          " AND kind <> 'reminded' AND kind <> 'overdue' AND kind <> 'escalated'"
          " AND kind <> 'changed' AND kind <> 'lowered' AND kind <> 'eased' AND kind <> 'cause_gone'"
-         " AND kind NOT IN ('voted_copes', 'voted_needy', 'voted_unsure', 'due', 'acknowledged',"
+         " AND kind NOT IN ('voted_copes', 'voted_needy', 'voted_unsure', 'due',"
          " 'unreached', 'handed_over', 'fallback', 'nobody_above', 'again', 'came_back')"
          " ORDER BY id"),
     [QUERY_MESSAGE_OFFSET] = "SELECT message_offset FROM county",

@@ -4,7 +4,7 @@ import { html, useState } from './view.js';
 import { can, labelOf, link, me, useData } from './data.js';
 import { Card, Chips, Choice, loaded, table } from './components.js';
 
-/** @typedef {Pick<Schema<'Statistics'>, 'opened_count' | 'visit_count' | 'true_count'>} Yield */
+/** @typedef {Pick<Schema<'Statistics'>, 'alert_count' | 'visit_count' | 'true_count'>} Yield */
 
 /** @param {number} n */
 export function monthsAgo(n) {
@@ -36,11 +36,11 @@ function visitsPerTrue({ visit_count: n, true_count: found }) {
 }
 
 /**
- * Sorts rules by their fruitless visits, and then by the cases that they opened.
+ * Sorts rules by their fruitless visits, and then by their alerts.
  * @type {(a: Yield, b: Yield) => number}
  */
 const noisierFirst = (a, b) =>
-  b.visit_count - b.true_count - (a.visit_count - a.true_count) || b.opened_count - a.opened_count;
+  b.visit_count - b.true_count - (a.visit_count - a.true_count) || b.alert_count - a.alert_count;
 
 /**
  * Says what the monthly sample has found in the families that were said to cope.
@@ -110,7 +110,7 @@ export function Results({ at, go, places }) {
   return html`
     <${Card}
       title="核查成效"
-      note="近12个月，按件数算（月报按户数算）；入户落空多的规则在前；不按人统计"
+      note="近12个月；预警和核查结果同月报，一户每月算一次；入户落空多的规则在前；不按人统计"
       actions=${html`<button onClick=${() => print()}>打印</button>`}
     >
       <div class="row">
@@ -130,7 +130,7 @@ export function Results({ at, go, places }) {
               by === 'rule' && can('tune')
                 ? html`<a href=${link('tune', { rule: f.key })}>${title(f)}</a>`
                 : title(f),
-            '预警数': 'opened_count',
+            '新增预警': 'alert_count',
             '在办': f =>
               by === 'month' ? f.open_count : html`<a href=${cases(f)}>${f.open_count}</a>`,
             '按时答复': f => `${f.in_time_count}/${f.timed_count}`,

@@ -84,7 +84,7 @@ function RuleList({ all, changes, setChanges, children }) {
   /** @param {Schema<'TunableRule'>} r */
   const figuresOf = r => (byRule.data || []).find(row => row.key === r.name);
   /** @param {Schema<'TunableRule'>} r */
-  const alerts = r => (figuresOf(r) || { opened_count: 0 }).opened_count;
+  const alerts = r => (figuresOf(r) || { alert_count: 0 }).alert_count;
   // The county's own rules come first, then those that alert most, then the others with a level.
   const rules = all.tunable_rules
     .filter(r => matches(word, r.label, r.level && r.level.label))
@@ -105,7 +105,7 @@ function RuleList({ all, changes, setChanges, children }) {
   /** @param {Schema<'TunableRule'>} r */
   function counts(r) {
     const f = figuresOf(r);
-    return f && `预警${f.opened_count}次，入户${f.visit_count}次，需帮扶${f.true_count}次`;
+    return f && `预警${f.alert_count}次，入户${f.visit_count}次，需帮扶${f.true_count}次`;
   }
   /** @param {Schema<'TunableRule'>} r */
   const line = r => html`
