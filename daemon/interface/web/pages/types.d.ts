@@ -47,7 +47,14 @@ declare global {
   /** A value of any enumeration. */
   type Labelled = { name: string; label: string };
   /** A failed request. Its message is meant for the user. */
-  type Failure = Error & { status?: number; needsLogin?: boolean; code?: Schema<'ProblemCode'> };
+  type Failure = Error & {
+    status?: number;
+    needsLogin?: boolean;
+    code?: Schema<'ProblemCode'>;
+    faults?: Fault[];
+  };
+  /** What is wrong with one field of a form. */
+  type Fault = { field: string; detail: string };
   /** What useData() returns. */
   type Loading<T> = { data?: T; error?: Failure; reload?: () => void; isLoading?: boolean };
 

@@ -1,6 +1,6 @@
 // components.js - the components that all workbench pages share.
-import { html, useEffect, useState } from './view.js';
-import { me, refresh } from './data.js';
+import { html, provide, useContext, useEffect, useState } from './view.js';
+import { attempt, me, newSubmission, refresh } from './data.js';
 import { amount } from './format.js';
 
 /**
@@ -114,14 +114,27 @@ export function Figure({ n, label, href, calls }) {
   `;
 }
 
-/** @param {{error: Failure}} props */
-export const LogIn = ({ error }) => html`
-  <a
-    href="/${error.code === 'totp_required' ? 'totp' : 'login'}?to=${encodeURIComponent(`/workbench${location.hash}`)}"
-  >
-    去验证
-  </a>
-`;
+/** The address at which a window that was opened for a login closes itself. */
+export const VERIFIED = '#verified';
+
+/**
+ * A link to the login. While a form is open it uses another window, so that nothing typed is lost.
+ * @param {{error: Failure}} props
+ */
+export function LogIn({ error }) {
+  /** @param {string} hash */
+  const path = hash =>
+    `/${error.code === 'totp_required' ? 'totp' : 'login'}?to=${encodeURIComponent(`/workbench${hash}`)}`;
+  /** @param {Event} event */
+  function keepForm(event) {
+    if (
+      document.querySelector('form[novalidate]') &&
+      open(path(VERIFIED), 'login', 'width=420,height=640')
+    )
+      event.preventDefault();
+  }
+  return html`<a href=${path(location.hash)} onClick=${keepForm}>去验证</a>`;
+}
 
 /**
  * Shows that a job is running, and for how long. The bar has a value only if `total` is known.
@@ -330,40 +343,130 @@ export const Chips = ({ labels, value, set }) => html`
 export const notify = (words, error) =>
   dispatchEvent(new CustomEvent('notice', { detail: { words, error } }));
 
+/** @typedef {HTMLInputElement & {labels: HTMLLabelElement[]}} Control */
+
 /**
- * A button that runs a command. If `asks` is set, it first opens a text field with that label.
- * `run` receives the text, and returns the message to show or throws an error.
+ * Says which of its own attributes a field's value breaks, if any.
+ * @param {Control} field
+ */
+function faultOf({ validity, required, value, type, min, max, step }) {
+  if (validity.badInput) return type === 'number' ? '请只写数字' : '没有写完整';
+  if (validity.valueMissing || (required && value.trim() === '')) return '这一项要填';
+  if (validity.rangeUnderflow) return `不能${type === 'number' ? '小' : '早'}于${min}`;
+  if (validity.rangeOverflow) return `不能${type === 'number' ? '大' : '晚'}于${max}`;
+  if (validity.stepMismatch) return Number(step || 1) === 1 ? '请写整数' : `要是${step}的整倍数`;
+  return validity.valid ? '' : '写得不对';
+}
+
+/**
+ * Returns a field's label without its remarks.
+ * @param {Control} field
+ */
+function labelOf({ labels: [label] }) {
+  const words = label && label.firstChild && label.firstChild.textContent;
+  return (words || '').trim();
+}
+
+/**
+ * Throws an error that names the fields of a form that break their attributes, if any do.
+ * @param {HTMLFormElement} form
+ */
+function check(form) {
+  const faults = /** @type {Control[]} */ ([...form.elements])
+    .filter(field => field.willValidate && faultOf(field))
+    .map(field => ({ field: field.name, detail: faultOf(field) }));
+  if (faults.length > 0) throw Object.assign(new Error(faults[0].detail), { faults });
+}
+
+/**
+ * Opens the folds around the fields that an error concerns, and focuses the first. Words the error
+ * by their labels, because only the page knows what it has called them.
+ * @param {HTMLFormElement} form
+ * @param {Failure} error
+ */
+function pointOut(form, error) {
+  const controls = /** @type {Control[]} */ ([...form.elements]);
+  const found = (error.faults || []).flatMap(({ field, detail }) =>
+    controls
+      .filter(control => control.name === field && control.labels && labelOf(control))
+      .map(control => ({ control, words: `${labelOf(control)}：${detail}` }))
+  );
+  for (const fold of form.querySelectorAll('details'))
+    if (found.some(({ control }) => fold.contains(control))) fold.open = true;
+  if (found.length === 0) return;
+  found[0].control.focus();
+  error.message = found.map(({ words }) => words).join('；');
+}
+
+/**
+ * Holds the state of what a Form or an Action submits. `send` runs a command as one submission,
+ * after checking the `form`, if any. It shows the command's message and returns nothing, or returns
+ * the error; sending again then counts as the same submission.
+ */
+function useSubmission() {
+  const fresh = () =>
+    /** @type {{submission: import('./data.js').Submission, isBusy?: boolean, error?: Failure}} */ ({
+      submission: newSubmission(),
+    });
+  const [{ submission, isBusy, error }, set] = useState(fresh);
+  /** @type {(run: () => Promise<string | void>, form?: HTMLFormElement) => Promise<Failure | undefined>} */
+  async function send(run, form) {
+    set({ submission, isBusy: true });
+    notify('');
+    try {
+      if (form) check(form);
+      notify(await attempt(submission, run));
+    } catch (thrown) {
+      const error = /** @type {Failure} */ (thrown);
+      if (form) pointOut(form, error);
+      set({ submission, error });
+      return error;
+    }
+    set(fresh());
+  }
+  return { send, isBusy, error };
+}
+
+/**
+ * A button that runs a command. If `asks` is set, it first opens a text field with that label,
+ * which stays open until the command has succeeded. `run` receives the text, and returns the
+ * message to show or throws an error.
  * @param {{label: string, asks?: string | Nothing, choices?: string[], main?: boolean, disabled?:
  *   boolean, run: (text: string) => Promise<string | void>}} props
  */
 export function Action({ label, asks, choices = [], run, main, disabled }) {
-  const [state, set] = useState('');
-  async function go(word = '') {
-    set('busy');
-    notify('');
-    await run(word).then(notify, error => notify(error.message, error));
-    set('');
+  const [isOpen, setOpen] = useState(false);
+  const { send, isBusy } = useSubmission();
+  /** @type {(word: string, form?: HTMLFormElement) => Promise<void>} */
+  async function go(word, form) {
+    if (isBusy) return;
+    const error = await send(() => run(word), form);
+    if (error) notify(error.message, error);
+    else setOpen(false);
     refresh();
   }
-  if (state !== 'open') {
+  const progress = isBusy && html`<${Progress} label="正在办理" isDelayed />`;
+  if (!isOpen) {
     return html`
       <button
         class=${main && 'main'}
-        disabled=${disabled || state === 'busy'}
-        aria-busy=${state === 'busy'}
-        onClick=${() => (asks ? set('open') : go())}
+        disabled=${disabled || isBusy}
+        aria-busy=${!!isBusy}
+        onClick=${() => (asks ? setOpen(true) : go(''))}
       >
-        ${label}${state === 'busy' && '……'}
+        ${label}${isBusy && '……'}
       </button>
-      ${state === 'busy' && html`<${Progress} label="正在办理" isDelayed />`}
+      ${progress}
     `;
   }
   return html`
     <form
       class="row action"
+      novalidate
+      aria-busy=${!!isBusy}
       onSubmit=${e => {
         e.preventDefault();
-        go(e.target.word.value);
+        go(e.target.word.value, e.target);
       }}
     >
       ${choices.map(c => html`<button type="button" onClick=${() => go(c)}>${c}</button>`)}
@@ -371,8 +474,9 @@ export function Action({ label, asks, choices = [], run, main, disabled }) {
         ${asks}${' '}
         <input name="word" required maxlength="60" ref=${focus} />
       </label>
-      <button class="main">${label}</button>
-      <button type="button" onClick=${() => set('')}>取消</button>
+      <button class="main" disabled=${isBusy}>${label}</button>
+      <button type="button" onClick=${() => setOpen(false)}>取消</button>
+      ${progress}
     </form>
   `;
 }
@@ -390,63 +494,56 @@ function focus(input) {
  *   [handler: `on${string}`]: (event: {target: HTMLInputElement}) => void,
  *   [attribute: string]: unknown}} props
  */
-export const Field = ({ label, hint, options, any, initial, ...input }) => html`
-  <label class=${input.rows && 'wide'}>
-    ${label}${input.required || '（选填）'}
-    ${
-      options
-        ? html`
-            <select ...${input}>
-              ${any && html`<option value="">${any}</option>`}
-              ${options.map(
-                o =>
-                  html`<option value=${o.name} selected=${o.name === initial}>${o.label}</option>`
-              )}
-            </select>
-          `
-        : html`<${input.rows ? 'textarea' : 'input'} defaultValue=${initial} ...${input} />`
-    }
-    ${hint && html`<small>${hint}</small>`}
-  </label>
-`;
-
-/** @returns {{once: string, isBusy?: boolean, error?: Failure}} */
-const newAttempt = () => ({ once: crypto.getRandomValues(new Uint32Array(3)).join('-') });
+export function Field({ label, hint, options, any, initial, ...input }) {
+  /** @type {Fault[]} */
+  const faults = useContext().faults || [];
+  const fault = faults.find(({ field }) => field === input.name);
+  if (fault) input['aria-invalid'] = true;
+  return html`
+    <label class=${input.rows && 'wide'}>
+      ${label}${input.required || '（选填）'}
+      ${
+        options
+          ? html`
+              <select ...${input}>
+                ${any && html`<option value="">${any}</option>`}
+                ${options.map(
+                  o =>
+                    html`<option value=${o.name} selected=${o.name === initial}>${o.label}</option>`
+                )}
+              </select>
+            `
+          : html`<${input.rows ? 'textarea' : 'input'} defaultValue=${initial} ...${input} />`
+      }
+      ${fault && html`<small class="bad">${fault.detail}</small>`}
+      ${hint && html`<small>${hint}</small>`}
+    </label>
+  `;
+}
 
 /**
  * A form with one primary button. `run` receives the values of the fields that are not empty, and
- * `once`, which makes a double click or a repeat after a lost response count as one request. It
- * returns the message to show. If it throws, the error is shown in the form and the user's input
- * stays.
+ * returns the message to show. If a field breaks its attributes or `run` throws, the error is shown
+ * in the form and beside the fields that it names, and the user's input stays.
  * @param {{label: string, run: (values: FormValues) => Promise<string | void>, close?: () => void,
  *   children?: Content}} props
  */
 export function Form({ label, run, close, children }) {
-  const [{ once, isBusy, error }, set] = useState(newAttempt);
+  const { send, isBusy, error } = useSubmission();
   /** @param {Event & {target: HTMLFormElement}} event */
   async function submit(event) {
     const form = event.target;
+    const filled = [...new FormData(form)].filter(([, value]) => value !== '');
+    const values = /** @type {FormValues} */ (Object.fromEntries(filled));
     event.preventDefault();
-    if (isBusy) return;
-    set({ once, isBusy: true });
-    try {
-      notify(
-        await run({
-          ...Object.fromEntries([...new FormData(form)].filter(([, value]) => value !== '')),
-          once,
-        })
-      );
-    } catch (error) {
-      set({ once, error: /** @type {Failure} */ (error) });
-      return;
-    }
-    set(newAttempt());
+    if (isBusy || (await send(() => run(values), form))) return;
     form.reset();
     refresh();
     if (close) close();
   }
+  provide({ faults: error && error.faults });
   return html`
-    <form onSubmit=${submit} aria-busy=${!!isBusy}>
+    <form novalidate onSubmit=${submit} aria-busy=${!!isBusy}>
       <div class="fields">${children}</div>
       ${
         error &&

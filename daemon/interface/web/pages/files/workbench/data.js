@@ -2,6 +2,9 @@
 import { useEffect, useState } from './view.js';
 
 const URL_MAX = 7000;
+const REFUSALS = [400, 404, 409, 422]; // the statuses that judge a command's content
+const ARRIVED =
+  '上一次提交其实已经送到，这次改的还没有记。请先看看最新情况；还要另记一次的，再提交一遍。';
 
 /** The user and the county's vocabulary. They are loaded before any page is drawn. */
 export const me = /** @type {Result<'workbench/session'>} */ ({});
@@ -63,6 +66,7 @@ async function request(path, options = {}) {
     needsLogin: response.status === 401,
     code: body.code,
     status: response.status,
+    faults: body.faults,
   });
 }
 
@@ -100,36 +104,88 @@ export const loadLibrary = name =>
     }));
 
 /**
- * Hashes a request (FNV-1a), because the daemon refuses an idempotency key for a second request.
- * @param {string} text
+ * One thing that the user enters, however often it has to be sent. `refusals` counts how often each
+ * of its commands was refused.
+ * @typedef {{id: string, refusals: Record<string, number>}} Submission
  */
-const checksum = text =>
-  text.split('').reduce((hash, c) => Math.imul(hash ^ c.charCodeAt(0), 16777619), 2166136261);
+
+/** @returns {Submission} */
+export const newSubmission = () => ({
+  id: crypto.getRandomValues(new Uint32Array(3)).join('-'),
+  refusals: {},
+});
+
+/** @type {(Submission & {sent: string[]}) | undefined} */
+let running;
 
 /**
- * Runs a command. Two requests with the same arguments and `once` count as one.
+ * Calls `run` as one attempt at a submission. A command that an earlier attempt has carried out,
+ * perhaps without a response, is not carried out again.
+ * @template T
+ * @param {Submission} submission
+ * @param {() => Promise<T>} run
+ */
+export async function attempt(submission, run) {
+  const own = (running = { ...submission, sent: [] });
+  try {
+    return await run();
+  } finally {
+    if (running === own) running = undefined;
+  }
+}
+
+/** Returns the id of the submission that is being sent. */
+export const submissionId = () => (running || newSubmission()).id;
+
+/** Adopts the user's newest login, made in any window. Returns whether there was one. */
+export async function followLogin() {
+  const { name, csrf_token } = await get('workbench/session').catch(() => me);
+  const isNew = name === me.name && csrf_token !== me.csrf_token;
+  if (isNew) me.csrf_token = csrf_token;
+  return isNew;
+}
+
+/**
+ * Runs a command. Within attempt(), its idempotency key follows from the submission and from its
+ * place in it. Only a refusal frees that place for a corrected command.
  * @template {Command} O
  * @param {O} operation
- * @param {Args<O> & {once?: string}} args
+ * @param {Args<O>} args
  * @returns {Promise<Result<O>>}
  */
-export const post = (operation, { once, ...args }) =>
-  request(operation, {
-    method: 'POST',
-    body: JSON.stringify(args),
-    headers: {
-      'Content-Type': 'application/json',
-      'X-CSRF-Token': me.csrf_token,
-      ...(once && { 'Idempotency-Key': `${once} ${checksum(operation + JSON.stringify(args))}` }),
-    },
-  });
+export async function post(operation, args) {
+  const { id, refusals, sent } = running || { ...newSubmission(), sent: [] };
+  const place = `${operation} ${sent.filter(other => other === operation).length}`;
+  const key = `${id} ${place} ${refusals[place] || 0}`;
+  const send = () =>
+    request(operation, {
+      method: 'POST',
+      body: JSON.stringify(args),
+      headers: {
+        'Content-Type': 'application/json',
+        'X-CSRF-Token': me.csrf_token,
+        'Idempotency-Key': key,
+      },
+    });
+  sent.push(operation);
+  return send()
+    .catch(async error => {
+      if (error.code === 'forbidden' && (await followLogin())) return send();
+      throw error;
+    })
+    .catch(error => {
+      if (REFUSALS.includes(error.status)) refusals[place] = (refusals[place] || 0) + 1;
+      if (error.code === 'key_reused') error.message = ARRIVED;
+      throw error;
+    });
+}
 
 /** Reloads all live data on the page. */
 export const refresh = () => dispatchEvent(new Event('changed'));
 
 /**
  * Runs a command and returns the server's words about its outcome.
- * @type {<O extends Command>(path: O, args: Args<O> & {once?: string}) => Promise<string>}
+ * @type {<O extends Command>(path: O, args: Args<O>) => Promise<string>}
  */
 export async function submit(path, args) {
   const { notes = [] } = /** @type {{notes?: string[]}} */ (await post(path, args));
@@ -141,7 +197,7 @@ export async function submit(path, args) {
  * refused.
  * @template {Command} O
  * @param {O} operation
- * @param {(Args<O> & {once?: string})[]} calls
+ * @param {Args<O>[]} calls
  */
 export async function act(operation, ...calls) {
   /** @type {any[]} */
@@ -159,7 +215,7 @@ export async function act(operation, ...calls) {
     .slice(0, 5)
     .map(({ args = {}, message }) => (args.case ? `编号${args.case}：${message}` : message));
   throw (
-    errors.find(e => e.needsLogin) ||
+    errors.find(e => e.needsLogin || calls.length === 1) ||
     new Error(
       `办好了${calls.length - errors.length}件，没办成${errors.length}件。${reasons.join('；')}`
     )

@@ -28,7 +28,6 @@ export const actOn = (cases, values) =>
     'case/act',
     ...cases.map(c => ({
       case: c.case,
-      once: `seen ${c.step_count}`,
       if_state: c.state.name,
       ...values,
     }))

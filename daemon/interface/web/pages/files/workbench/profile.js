@@ -96,8 +96,16 @@ function OfferButton({ offer: { label, icon = '', run, href }, main, open }) {
  *   others: Offer[], menu: string, children?: Content}} props
  */
 export function Profile({ kind, name, tags, primary, beside = [], others, menu, children }) {
-  const [chosen, open] = useState('');
-  const opened = [primary, ...beside, ...others].find(o => o && o.form && o.label === chosen);
+  const [chosen, choose] = useState('');
+  // A form in which the user has typed stays, even if a colleague's step has ended the offer.
+  const [begun, begin] = useState(/** @type {Offer | Nothing} */ (undefined));
+  const opened =
+    [primary, ...beside, ...others].find(o => o && o.form && o.label === chosen) || begun;
+  /** @param {string} label */
+  function open(label) {
+    choose(label);
+    begin(undefined);
+  }
   useEffect(() => opened || open('')); // a form that is no longer offered must not return by itself
   /** @param {Offer} offer */
   const button = offer =>
@@ -133,7 +141,12 @@ export function Profile({ kind, name, tags, primary, beside = [], others, menu, 
       opened &&
       opened.form &&
       html`
-        <div class="opened unprinted" tabindex="-1" ref=${panel => panel.focus()}>
+        <div
+          class="opened unprinted"
+          tabindex="-1"
+          ref=${panel => panel.focus()}
+          onInput=${() => begin(begun || opened)}
+        >
           <${Card}
             title="填写：${chosen}"
             actions=${html`<button onClick=${() => open('')}>收起</button>`}

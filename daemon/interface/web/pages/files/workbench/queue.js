@@ -29,11 +29,10 @@ function forecast({ waiting_townships: townships }, visits) {
 }
 
 /** @param {FormValues} values */
-const setBudget = ({ visits, period, once }) =>
+const setBudget = ({ visits, period }) =>
   post('setting/set', {
     name: 'visit_budget',
     value: JSON.stringify({ per_township: visits, period }),
-    once,
   });
 
 /**

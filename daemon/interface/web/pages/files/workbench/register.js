@@ -230,8 +230,8 @@ export function printOffer({ recent_cases: cases }) {
 /** @param {EditProps} props */
 function MoveAway({ h, close }) {
   /** @param {FormValues} values */
-  const run = ({ to, reason = '整户迁出本县', once }) =>
-    post('household/end', { household: h.household.id, to, reason, once }).then(
+  const run = ({ to, reason = '整户迁出本县' }) =>
+    post('household/end', { household: h.household.id, to, reason }).then(
       () => '已销户。请打印档案，交给对方县。'
     );
   return html`
@@ -248,10 +248,8 @@ function MoveAway({ h, close }) {
 /** @param {EditProps} props */
 function Restore({ h, close }) {
   /** @param {FormValues} values */
-  const run = ({ reason, once }) =>
-    post('household/restore', { household: h.household.id, reason, once }).then(
-      () => '已恢复在册。'
-    );
+  const run = ({ reason }) =>
+    post('household/restore', { household: h.household.id, reason }).then(() => '已恢复在册。');
   return html`
     <${Form} label="恢复在册" run=${run} close=${close}>
       <${Field} label="原因" name="reason" required maxlength="100" />
@@ -259,6 +257,7 @@ function Restore({ h, close }) {
   `;
 }
 
+const ADD_MEMBER = '出生、迁入';
 const MOVE_AWAY = '整户迁出本县';
 const RESTORE = '迁回本县';
 const MERGE = '并入已有的户';
@@ -276,7 +275,7 @@ const forms = {
       <${IncomeParts} required />
     <//>
   `,
-  '出生、迁入': AddMember,
+  [ADD_MEMBER]: AddMember,
   '死亡、迁出': props => html`
     <${Member} ...${props}>
       <${Field}
@@ -336,12 +335,21 @@ const forms = {
 };
 
 /**
+ * Checks whether a form suits the household's standing. One that has ended can only come back.
+ * @type {(h: EditProps['h'], label: string) => boolean}
+ */
+function fits({ end_reason, destination }, label) {
+  if (!end_reason) return label !== RESTORE;
+  return destination ? label === RESTORE : end_reason.name === 'empty' && label === ADD_MEMBER;
+}
+
+/**
  * Returns the changes to the register that the user may make.
  * @type {(h: EditProps['h']) => import('./profile.js').Offer[]}
  */
 export const editOffers = h =>
   Object.keys(forms)
     .filter(label => can(label === MOVE_AWAY || label === RESTORE ? 'resolve' : 'manage'))
-    .filter(label => label !== RESTORE || h.destination)
+    .filter(label => fits(h, label))
     .filter(label => label !== MERGE || !h.national_id)
     .map(label => ({ label, form: close => html`<${forms[label]} h=${h} close=${close} />` }));

@@ -40,7 +40,7 @@ function useDraft({ name, version }, saved) {
   );
   /**
    * @param {'setting/set' | 'setting/reset'} path
-   * @param {{value?: string, once?: string}} args
+   * @param {{value?: string}} args
    * @param {string} done
    */
   async function send(path, args, done) {
@@ -65,8 +65,8 @@ function useDraft({ name, version }, saved) {
   return {
     value: edit ? edit.value : saved,
     isBehind: edit && edit.isBehind,
-    /** @type {(value: string, once: string, done: string) => Promise<string>} */
-    save: (value, once, done) => send('setting/set', { value, once }, done),
+    /** @type {(value: string, done: string) => Promise<string>} */
+    save: (value, done) => send('setting/set', { value }, done),
     /** @param {string} done */
     reset: done => send('setting/reset', {}, done),
     /** @param {T} value */
@@ -145,10 +145,7 @@ function Text({ shown: text }) {
   }));
   return html`
     <${Card} title=${text.title}>
-      <${Form}
-        label="保存并启用"
-        run=${({ once }) => save(draft, once, '已保存，以后的短信按新写法发。')}
-      >
+      <${Form} label="保存并启用" run=${() => save(draft, '已保存，以后的短信按新写法发。')}>
         <${Field}
           label="写法"
           name="text"
@@ -260,10 +257,7 @@ function Template({ shown }) {
   const { value, isBehind, change, save, reset } = useDraft(shown, shown.value);
   return html`
     <${Card} title=${title} note="保存以后，打开任何一条预警，点“打印表格”看效果">
-      <${Form}
-        label="保存并启用"
-        run=${({ once }) => save(value, once, '已保存，以后按新模板打印。')}
-      >
+      <${Form} label="保存并启用" run=${() => save(value, '已保存，以后按新模板打印。')}>
         <${Field}
           label="模板"
           name="text"
@@ -371,11 +365,9 @@ function Year({ shown }) {
       onInput=${e => set(e.target.value)}
     />
   `;
-  /** @param {FormValues} values */
-  const submit = ({ once }) =>
+  const submit = () =>
     save(
       JSON.stringify({ ...value, notice: value.notice || undefined }),
-      once,
       `${year}年的节假日已保存，在办预警的时限已跟着调整。`
     );
   return html`
@@ -523,7 +515,7 @@ function Deadlines({ shown }) {
   return html`
     <${Card} title=${shown.title} note="从预警到入户">
       ${isBehind && html`<p>别人刚改过时限。再保存一次，就换成你填的。</p>`}
-      <${Form} label="保存" run=${({ once }) => save(JSON.stringify(value), once, '时限已保存。')}>
+      <${Form} label="保存" run=${() => save(JSON.stringify(value), '时限已保存。')}>
         ${me.levels.map(row)}
       <//>
     <//>
@@ -555,7 +547,7 @@ function Copies({ shown }) {
   return html`
     <${Card} title=${shown.title} note="责任人和工作队照常收到">
       ${isBehind && html`<p>别人刚改过抄送。再保存一次，就换成你选的。</p>`}
-      <${Form} label="保存" run=${({ once }) => save(JSON.stringify(value), once, '抄送已保存。')}>
+      <${Form} label="保存" run=${() => save(JSON.stringify(value), '抄送已保存。')}>
         ${me.levels.map(
           ({ name, label }) => html`
             <div class="wide row" role="group" aria-label=${label}>

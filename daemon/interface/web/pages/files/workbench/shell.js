@@ -1,7 +1,7 @@
 // shell.js - the workbench's frame: its pages, the permission that each needs, and the navigation.
 import { html, render, setTerm, useEffect, useState } from './view.js';
-import { can, link, me, useData } from './data.js';
-import { LogIn, loaded } from './components.js';
+import { can, followLogin, link, me, refresh, useData } from './data.js';
+import { LogIn, VERIFIED, loaded, notify } from './components.js';
 import { minute } from './format.js';
 
 /**
@@ -269,4 +269,14 @@ const Start = () =>
     return html`<${Shell} />`;
   });
 
+addEventListener('login', async () => {
+  await followLogin();
+  refresh();
+  notify('验证好了，填的内容都还在，请再提交一次。');
+});
+
+if (opener && location.hash === VERIFIED) {
+  opener.dispatchEvent(new Event('login'));
+  close();
+}
 render(html`<${Start} />`, document.body);

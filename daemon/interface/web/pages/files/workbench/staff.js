@@ -217,10 +217,9 @@ function PostsEditor({ area, shown, close }) {
     .filter(Boolean)
     .map(name => ({ name, label: groupLabel(shown, name) }));
   /** @param {FormValues} values */
-  const run = ({ once, ...values }) =>
+  const run = values =>
     submit('staff/set-posts', {
       area,
-      once,
       version: shown.version,
       posts: rows.map(({ key }) =>
         ['role', 'name', 'phone', 'gateway']

@@ -186,6 +186,20 @@ function stop(hook) {
   if (typeof hook.stop === 'function') hook.stop();
 }
 
+/** @type {Props} what the components around the current one provide */
+let context = {};
+
+/**
+ * Makes values available to all components inside the current one.
+ * @param {Props} values
+ */
+export function provide(values) {
+  context = { ...context, ...values };
+}
+
+/** Returns what the components around the current one provide. */
+export const useContext = () => context;
+
 // ---- the county's term ----
 
 const USUAL_TERM = '监测对象';
@@ -263,8 +277,10 @@ function patch(instance, description) {
     else if (!instance.node) instance.node = document.createTextNode(text);
     else if (instance.node.data !== text) instance.node.data = text;
   } else if (typeof instance.type === 'function') {
+    const outer = context;
     current = { hooks: instance.hooks, used: 0 };
     patchChildren(instance, [instance.type(description.props)]);
+    context = outer;
   } else {
     patchElement(instance, description);
   }

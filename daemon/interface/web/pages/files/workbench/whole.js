@@ -1,6 +1,6 @@
 // whole.js - lets a clerk say that some imported files together are a whole list.
 import { html, useState } from './view.js';
-import { post } from './data.js';
+import { post, submissionId } from './data.js';
 import { Field, Form } from './components.js';
 import { minute } from './format.js';
 
@@ -19,7 +19,7 @@ export function WholeList({ uploads, places, open }) {
     if (chosen.length === 0) throw new Error('请先勾选文件');
     open(
       await post('upload/send', {
-        key: values.once,
+        key: submissionId(),
         name: `全量名单：${chosen[0].name}${chosen.length > 1 ? ` 等${chosen.length}份` : ''}`,
         size: 0,
         whole: values.whole,
