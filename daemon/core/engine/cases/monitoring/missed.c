@@ -1,14 +1,14 @@
 /* missed.c - records households that were found to be in need without a preceding alert.
  *
  * The sign is that the fact `monitored` turns true, after an application or a visit. If the
- * household had no case in the preceding year, the engine records why it raised no alert, so that
+ * household had no alert in the preceding year, the engine records why it raised none, so that
  * the county can learn from the miss. A household that is already monitored when it is registered
  * is not a miss. */
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/state/records.h"
 
-enum { CASE_WITHIN_DAYS = 365 };
+enum { ALERT_WITHIN_DAYS = 365 };
 
 /* Checks whether the case was withdrawn, or ended during a backfill, before anybody could hear of
  * it. */
@@ -20,14 +20,13 @@ static bool warned_nobody(const struct sw_engine *e, const struct sw_case *c)
                                        c->outcome == move[ON_PAST].outcome);
 }
 
-static bool had_case(const struct sw_engine *e, uint32_t household)
+static bool had_alert(const struct sw_engine *e, uint32_t household)
 {
     uint32_t newest = sw_subject_of(e, household)->newest_case;
 
     while (newest != SW_NONE && warned_nobody(e, &e->cases->at[newest]))
         newest = e->cases->at[newest].earlier;
-    return newest != SW_NONE &&
-           e->cases->at[newest].opened >= sw_local_midnight(e, e->today - CASE_WITHIN_DAYS);
+    return newest != SW_NONE && sw_case_is_recent(e, &e->cases->at[newest], ALERT_WITHIN_DAYS);
 }
 
 /* Checks whether any department has reported an event of the household within the last year. */
@@ -39,7 +38,7 @@ static bool has_data(const struct sw_engine *e, uint32_t household)
         if (schema->streams[st].scope == SW_AREA || schema->streams[st].of_engine ||
             &schema->streams[st] == schema->persons)
             continue;
-        if (sw_first_record_day(e, household, st, e->today - CASE_WITHIN_DAYS) != SW_DAY_NEVER)
+        if (sw_first_record_day(e, household, st, e->today - ALERT_WITHIN_DAYS) != SW_DAY_NEVER)
             return true;
     }
     return false;
@@ -82,7 +81,7 @@ void sw_check_missed(struct sw_engine *e, uint32_t household, bool is_new)
 
     sw_subject_mark_dirty(e, household);
     st->monitored = sw_is_monitored(e, household);
-    if (e->ctx.replaying || is_new || was || !st->monitored || had_case(e, household))
+    if (e->ctx.replaying || is_new || was || !st->monitored || had_alert(e, household))
         return;
     sw_task_put(
         e, household, SW_STR(SW_TASK_MISSED),
