@@ -71,6 +71,9 @@ bool sw_daemon_is_up(const struct sw_config *config, struct sw_err *err);
 struct sw_query *sw_api_database(struct sw_api *api, struct sw_err *err);
 /* Frees the memory of a table of allowances. */
 void sw_allowances_free(struct sw_allowances *table);
+/* Returns the caller for sw_offer.author: like sw_call_author(), but with the Unix account of a
+ * local caller, which the entrance stamps beside "operator". */
+struct sw_str sw_call_stamped_author(struct sw_call *call);
 /* Returns the JSON text of a CloudEvent from the call's caller, and stores its id in *id unless
  * that is NULL. */
 struct sw_str sw_call_event(struct sw_call *call, const char *type, struct sw_str subject,
@@ -87,13 +90,28 @@ bool sw_call_is_audited_command(const struct sw_call *call);
  * once an hour. */
 void sw_audit_use(struct sw_call *call, const char *operation, const char *kind,
                   struct sw_str subject);
+/* Returns the case, household or person that a call's arguments name, such as "case/107", or an
+ * empty string. */
+struct sw_str sw_audit_object(struct sw_call *call);
+/* Returns a subject that a user has typed, with the id of a household or person as the register has
+ * it. Only in the daemon. */
+struct sw_str sw_audit_typed_subject(struct sw_call *call, struct sw_str subject);
+/* Returns the subject of the record of a list or export, such as "export/roll". */
+struct sw_str sw_audit_list_name(struct sw_call *call);
+/* Notes the households in a part of a call's result, which still has its pseudonyms. */
+void sw_audit_find_listed(struct sw_call *call, struct sw_str json);
+/* Appends the records of the households noted so far to `lines`. It works in a forked child too. */
+void sw_audit_put_listed(struct sw_call *call, struct sw_buf *lines);
+/* Appends a record under the caller's account to `lines`, for sw_audit_queue_add(). */
+void sw_audit_put(struct sw_call *call, const char *kind, struct sw_str subject,
+                  const struct sw_json *data, struct sw_buf *lines);
 /* Appends a record that was made at the time `at` to `out`, as one line. */
 void sw_audit_line_put(struct sw_buf *out, const char *kind, struct sw_str subject,
                        const struct sw_json *data, sw_time at);
 /* Appends lines to the file of records that are not in the log yet. Returns false if it cannot be
  * written. */
 bool sw_audit_file_append(const struct sw_config *config, struct sw_str lines);
-/* Queues a copy of a line for the log, or counts it as skipped if the queue is full. */
+/* Queues a copy of whole lines for the log, or counts them as skipped if the queue is full. */
 void sw_audit_queue_add(struct sw_api *api, struct sw_str line);
 /* Returns whether queued records go to the log now, and not to the file. Sets *now to the county's
  * time. */

@@ -233,12 +233,18 @@ static enum sw_status check_value(struct sw_call *call, const struct sw_arg *arg
     if (call->caller != SW_CALLER_LOCAL && arg->kind == NULL &&
         sw_pseudonyms_disarm(v->text, NULL, NULL, &disarmed))
         v->text = sw_buf_move(&disarmed, &call->arena);
+    /* Every --by may name a cadre by id, name or phone. Any other word stays a remark. */
+    if (arg->kind == NULL && strcmp(arg->name, "by") == 0 && call->api != NULL)
+        v->text = sw_str(sw_call_id(call, "cadre", v->text.p));
     if (arg->kind != NULL && v->text.n > 0)
         v->text = sw_str(sw_call_id(call, arg->kind, v->text.p));
     /* A household whose id is its head's identity or phone number is registered under a pseudonym.
      */
     if (arg->kind != NULL && strcmp(arg->kind, "household") == 0 && call->api != NULL)
         v->text = sw_service_pseudonymise_household(call->api->service, v->text, &call->arena);
+    /* The same goes for the subject of audit records, which a worker process may have to find. */
+    if (strcmp(arg->name, "subject") == 0 && call->api != NULL)
+        v->text = sw_audit_typed_subject(call, v->text);
     /* Normalise a case number, because audit records are found by their subject: the argument 0107
      * must be recorded as "case/107". */
     if (arg->kind != NULL && strcmp(arg->kind, "case") == 0 && sw_str_int(v->text, &n))

@@ -58,6 +58,7 @@ void sw_call_free(struct sw_call *call)
     sw_spool_free(call->batches);
     sw_spool_free(call->body);
     free(call->captured);
+    free(call->listed.at);
     if (call->engine != NULL)
         sw_engine_free(call->engine);
     /* In the daemon all calls share one database connection, which must stay open. */

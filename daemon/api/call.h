@@ -118,6 +118,8 @@ struct sw_call {
     struct sw_submission *submission;
     struct sw_json *objects;     /* the members that sw_audit_about() has collected */
     struct sw_str event_subject; /* of the first event that the call has submitted */
+    bool is_about_object;        /* the call has recorded the view of a case or household */
+    SW_ROWS(uint64_t) listed;    /* the areas and households in its result; see audit_lists.c */
     /* the values of pseudonyms, if they had to be loaded from the database for this call */
     struct sw_directory *directory;
     bool is_in_child;         /* the handler runs in a child process or worker of the daemon */

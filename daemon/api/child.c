@@ -3,7 +3,8 @@
  * A forked child has a copy of the current engine. It must not use SQLite, whose locks belong to
  * the parent's writer thread, so for a query on the database the child executes `shouwangd
  * --worker`. Either way it writes a three-digit status and the result's JSON to a pipe. Before
- * that, a worker may write one dot for each percent of its progress.
+ * that, a worker may write one dot for each percent of its progress, and the child of an export
+ * its audit records, each a line of JSON.
  *
  * A spreadsheet of a result from the loop or from a worker is made by a second child.
  *
@@ -16,6 +17,7 @@
 #include "api/output/local_time.h"
 #include "base/os/file.h"
 #include "base/os/log.h"
+#include "base/text/scan.h"
 #include "service/subprocess/subprocess.h"
 #include <signal.h>
 #include <sys/mman.h>
@@ -103,9 +105,14 @@ static int handle_and_write(struct sw_call *call, enum sw_status status)
 static int format_and_write(struct sw_call *call)
 {
     struct sw_json *result;
+    struct sw_buf records = {0};
     struct sw_err err;
 
     sw_call_reveal_result(call);
+    sw_audit_put_listed(call, &records);
+    if (sw_file_write_all(STDOUT_FILENO, records.p, records.n, NULL) != SW_OK)
+        return 1;
+    sw_buf_free(&records);
     if (call->client_formats ||
         (call->output == SW_OUTPUT_JSON && (call->batches == NULL || call->takes_batches)))
         return write_result(call, call->batches);
@@ -254,8 +261,8 @@ static void finish_if_done(void *child)
     start_queued(calls);
 }
 
-/* Counts the dots of progress, and moves what has arrived of a successful export's body into the
- * call's spool. */
+/* Counts the dots of progress, queues audit records, and moves what has arrived of a successful
+ * export's body into the call's spool. */
 static void on_output(void *child)
 {
     struct sw_child *c = child;
@@ -264,6 +271,10 @@ static void on_output(void *child)
 
     while (sw_str_drop_front(&rest, "."))
         c->call->percent++;
+    for (size_t end;
+         sw_str_starts(rest, SW_STR("{")) && (end = sw_str_find(rest, SW_STR("\n"))) < rest.n;
+         rest = sw_str_sub(rest, end + 1, rest.n))
+        sw_audit_queue_add(c->call->api, sw_str_sub(rest, 0, end + 1));
     if (rest.n < output->n) {
         sw_subprocess_renew(&c->process);
         memmove(output->p, rest.p, rest.n);

@@ -207,6 +207,12 @@ uint64_t sw_call_event_key(struct sw_call *call, const char *type, struct sw_str
     return sw_event_key(sw_call_registry(call), sw_str(sources[call->caller]), id);
 }
 
+struct sw_str sw_call_stamped_author(struct sw_call *call)
+{
+    return call->caller == SW_CALLER_LOCAL && call->account.n > 0 ? call->account
+                                                                  : sw_call_author(call);
+}
+
 static struct queued_event *queue_event(struct sw_call *call, const char *type,
                                         struct sw_str subject, const struct sw_json *data)
 {
@@ -216,7 +222,7 @@ static struct queued_event *queue_event(struct sw_call *call, const char *type,
     if (call->event_subject.n == 0 && !sw_str_starts(sw_str(type), SW_STR(SW_PAGE)))
         call->event_subject = sw_arena_str(&call->arena, subject);
     event->submission = s;
-    event->author = sw_call_author(call);
+    event->author = sw_call_stamped_author(call);
     event->subject = sw_arena_str(&call->arena, subject);
     event->body = sw_call_event(call, type, subject, data, &event->id);
     event->without_id = sw_str_sub(event->body, 0, event->body.n - event->id.n - strlen("\"}"));

@@ -50,6 +50,19 @@ static bool is_free_text(struct sw_call *call, struct sw_str subject, struct sw_
            sw_intern_find(&sw_call_registry(call)->cadre_id, id) == SW_NONE;
 }
 
+struct sw_str sw_audit_typed_subject(struct sw_call *call, struct sw_str subject)
+{
+    struct sw_str id = subject;
+    const char *kind = sw_str_drop_front(&id, "household/") ? "household"
+                       : sw_str_drop_front(&id, "person/")  ? "person"
+                                                            : NULL;
+
+    if (kind == NULL)
+        return subject;
+    return sw_call_subject(call, kind,
+                           sw_service_pseudonymise_household(call->api->service, id, &call->arena));
+}
+
 struct sw_str sw_audit_subject(struct sw_call *call, struct sw_str subject)
 {
     struct sw_str id = subject;
@@ -90,15 +103,22 @@ void sw_audit_add(struct sw_call *call, const char *kind, struct sw_str subject,
                    with_author(call, data));
 }
 
+void sw_audit_put(struct sw_call *call, const char *kind, struct sw_str subject,
+                  const struct sw_json *data, struct sw_buf *lines)
+{
+    sw_time offset;
+    sw_time now = sw_service_clock(call->api->service, &offset);
+
+    sw_audit_line_put(lines, kind, sw_audit_subject(call, subject), with_author(call, data),
+                      now + offset);
+}
+
 void sw_audit_note(struct sw_call *call, const char *kind, struct sw_str subject,
                    const struct sw_json *data)
 {
     struct sw_buf line = {0};
-    sw_time offset;
-    sw_time now = sw_service_clock(call->api->service, &offset);
 
-    sw_audit_line_put(&line, kind, sw_audit_subject(call, subject), with_author(call, data),
-                      now + offset);
+    sw_audit_put(call, kind, subject, data, &line);
     sw_audit_queue_add(call->api, sw_buf_view(&line));
     sw_buf_free(&line);
 }
@@ -108,16 +128,21 @@ struct record_reader {
     struct sw_audit_row *next;
 };
 
+struct sw_audit_row sw_audit_copy(const struct sw_audit_row *record, struct sw_arena *arena)
+{
+    return (struct sw_audit_row){.seq = record->seq,
+                                 .at = record->at,
+                                 .kind = sw_arena_str(arena, record->kind),
+                                 .subject = sw_arena_str(arena, record->subject),
+                                 .by = sw_arena_str(arena, record->by),
+                                 .data = sw_arena_str(arena, record->data)};
+}
+
 static void copy_record(void *ctx, const struct sw_audit_row *record)
 {
     struct record_reader *reader = ctx;
 
-    *reader->next++ = (struct sw_audit_row){.seq = record->seq,
-                                            .at = record->at,
-                                            .kind = sw_arena_str(reader->arena, record->kind),
-                                            .subject = sw_arena_str(reader->arena, record->subject),
-                                            .by = sw_arena_str(reader->arena, record->by),
-                                            .data = sw_arena_str(reader->arena, record->data)};
+    *reader->next++ = sw_audit_copy(record, reader->arena);
 }
 
 const struct sw_audit_row *sw_audit_find(struct sw_call *call, const char *kind,
@@ -139,6 +164,7 @@ void sw_audit_view(struct sw_call *call, struct sw_str subject)
     const struct sw_viewer *viewer = sw_call_viewer(call);
 
     call->is_audited = true;
+    call->is_about_object |= !sw_str_starts(subject, SW_STR("list/"));
     subject = sw_audit_subject(call, subject);
     for (const struct sw_audit_row *t = sw_audit_find(call, "viewed", subject, 0, VIEWS_SEARCHED);
          t->at > viewer->now - VIEW_INTERVAL; t++) {
@@ -146,4 +172,16 @@ void sw_audit_view(struct sw_call *call, struct sw_str subject)
             return;
     }
     sw_audit_add(call, "viewed", subject, NULL);
+}
+
+void sw_audit_print(struct sw_call *call, int64_t number)
+{
+    const struct sw_str subject = sw_arena_printf(&call->arena, "case/%lld", (long long)number);
+    const struct sw_json *data = SW_OBJECT(call, {"address", call->address});
+
+    call->is_about_object = true;
+    if (call->caller == SW_CALLER_LOCAL)
+        sw_audit_note(call, SW_AUDIT_PRINTED, subject, data);
+    else
+        sw_audit_add(call, SW_AUDIT_PRINTED, subject, data);
 }

@@ -43,12 +43,17 @@ struct sw_str sw_audit_local_account(struct sw_call *call, uid_t uid, struct sw_
 struct sw_str sw_audit_subject(struct sw_call *call, struct sw_str subject);
 /* Queues a record that the caller viewed `subject`, unless the last hour already has one. */
 void sw_audit_view(struct sw_call *call, struct sw_str subject);
+/* Records that the caller has had paper forms of this case filled in. Every print is recorded. */
+#define SW_AUDIT_PRINTED "printed"
+void sw_audit_print(struct sw_call *call, int64_t number);
 /* Returns at most `limit` records of one kind, newest first, followed by a row whose seq is 0. An
  * empty `subject` matches any, and a NULL `kind` matches all records. If `before` is not 0, only
  * records with a lower seq are returned. If the store does not answer, this returns no rows and
  * sets call->has_store_failed. */
 const struct sw_audit_row *sw_audit_find(struct sw_call *call, const char *kind,
                                          struct sw_str subject, int64_t before, uint32_t limit);
+/* Returns a copy of a record with its strings in `arena`. */
+struct sw_audit_row sw_audit_copy(const struct sw_audit_row *record, struct sw_arena *arena);
 /* Returns the subject under which the audit records of a phone's logins are stored. It is a keyed
  * hash, so it does not reveal the number. */
 struct sw_str sw_audit_phone(struct sw_call *call, struct sw_str phone);
@@ -58,5 +63,18 @@ struct sw_str sw_audit_phone(struct sw_call *call, struct sw_str phone);
 struct sw_str sw_call_sign(struct sw_call *call, const char *format, ...) SW_PRINTF(2, 3);
 /* Records a call that the CLI runs in its own process, through the daemon if that answers. */
 void sw_audit_from_cli(struct sw_call *call);
+
+/* ---- audit_lists.c ------------------------------------------------------------------------ */
+
+/* The kind of record that says which households of one village a list or export has shown. Its data
+ * has "list", the subject of the list's own record, and "households", their marks. */
+#define SW_AUDIT_LISTED "listed"
+
+/* Returns the subject of those records for an area, which may be SW_NONE. */
+struct sw_str sw_audit_list_subject(const struct sw_engine *e, uint32_t area,
+                                    struct sw_arena *arena);
+/* Returns a household's mark. It is a keyed hash, so it names nobody after an erasure. */
+struct sw_str sw_audit_list_mark(const struct sw_engine *e, uint32_t household,
+                                 struct sw_arena *arena);
 
 #endif

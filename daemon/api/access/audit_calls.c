@@ -49,9 +49,7 @@ bool sw_audit_may_record_refusal(struct sw_call *call)
     return may;
 }
 
-/* Returns the case, household or person that a call's arguments name, such as "case/107", or an
- * empty string. */
-static struct sw_str object_of(struct sw_call *call)
+struct sw_str sw_audit_object(struct sw_call *call)
 {
     const struct sw_arg *arg;
 
@@ -84,6 +82,11 @@ static struct sw_str subject_of(struct sw_call *call, struct sw_str object)
                            op->name);
 }
 
+struct sw_str sw_audit_list_name(struct sw_call *call)
+{
+    return subject_of(call, SW_STR(""));
+}
+
 static const char *kind_of(const struct sw_call *call)
 {
     return call->op->kind == SW_OP_COMMAND && !sw_call_is_dry_run(call) ? "command" : "viewed";
@@ -100,12 +103,12 @@ void sw_audit_use(struct sw_call *call, const char *operation, const char *kind,
 
 static void note_use(struct sw_call *call)
 {
-    sw_audit_use(call, call->op->name, kind_of(call), subject_of(call, object_of(call)));
+    sw_audit_use(call, call->op->name, kind_of(call), subject_of(call, sw_audit_object(call)));
 }
 
 static void note_refusal(struct sw_call *call)
 {
-    struct sw_str object = call->account.n > 0 ? object_of(call) : SW_STR("");
+    struct sw_str object = call->account.n > 0 ? sw_audit_object(call) : SW_STR("");
 
     call->api->access.refusals++;
     if (sw_audit_may_record_refusal(call))
@@ -170,7 +173,7 @@ static struct sw_str subject_from(struct sw_call *call, struct sw_str kind, stru
  * named; any other id; the subject of its event. */
 static struct sw_str collect_objects(struct sw_call *call)
 {
-    struct sw_str object = object_of(call);
+    struct sw_str object = sw_audit_object(call);
     const struct sw_arg *arg;
 
     for (size_t i = 0; (arg = sw_operation_arg(call->op, i)) != NULL; i++) {
@@ -192,7 +195,7 @@ static void note_command(struct sw_call *call)
 {
     /* The ids of a failed command may be anything that was typed, such as a name. */
     const bool has_failed = call->status != SW_STATUS_OK;
-    struct sw_str object = has_failed ? object_of(call) : collect_objects(call);
+    struct sw_str object = has_failed ? sw_audit_object(call) : collect_objects(call);
     struct sw_str remark = SW_STR("");
     struct sw_json *data;
     sw_time now;
@@ -222,6 +225,16 @@ static bool is_refusal(const struct sw_call *call)
             (call->caller == SW_CALLER_TOKEN || call->account.n > 0));
 }
 
+static void note_listed(struct sw_call *call)
+{
+    struct sw_buf lines = {0};
+
+    sw_audit_put_listed(call, &lines);
+    if (lines.n > 0)
+        sw_audit_queue_add(call->api, sw_buf_view(&lines));
+    sw_buf_free(&lines);
+}
+
 void sw_audit_finished(struct sw_call *call)
 {
     const struct sw_operation *op = call->op;
@@ -229,6 +242,7 @@ void sw_audit_finished(struct sw_call *call)
 
     if (call->api == NULL || op == NULL || call->api->calls->is_stopping)
         return;
+    note_listed(call);
     if (is_refusal(call))
         note_refusal(call);
     /* A command that has failed may still have stored some of its events. */
@@ -266,7 +280,7 @@ static void record_without_daemon(struct sw_call *call, struct sw_str object)
 
 void sw_audit_from_cli(struct sw_call *call)
 {
-    struct sw_str object = object_of(call);
+    struct sw_str object = sw_audit_object(call);
     struct sw_diag diag = {0};
     struct sw_json *result;
     struct sw_err err;

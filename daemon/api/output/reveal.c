@@ -211,6 +211,7 @@ void sw_call_reveal_json(struct sw_call *call, struct sw_buf *json)
 {
     struct sw_buf out = {0};
 
+    sw_audit_find_listed(call, sw_buf_view(json));
     withhold_free_text(call, json);
     if (call->op != NULL && call->op->uses_county_term &&
         (call->api != NULL || call->engine != NULL))

@@ -39,8 +39,13 @@ struct sw_author {
     bool is_account;      /* see sw_is_act_of_account() */
     struct sw_str reason; /* that the author gave; empty for a row of a file */
     sw_time made_at;      /* when a form was filled in that has waited on a phone; otherwise 0 */
+    /* The operator's Unix account, and the name that was given with --by. Either may be empty. */
+    struct sw_str unix_account, remark;
+    /* The household that the input has changed last, and the values in that audit record. */
+    uint32_t changed;
+    struct sw_str values;
 };
-#define SW_NO_AUTHOR ((struct sw_author){SW_NONE, SW_NONE, 0, false, {"", 0}, 0})
+#define SW_NO_AUTHOR ((struct sw_author){SW_NONE, SW_NONE, .reason = {"", 0}, .changed = SW_NONE})
 
 /* The input that is being applied, and the modes that change how inputs are handled. Each copy of
  * the engine, such as a view, has its own context. */

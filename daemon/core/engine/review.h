@@ -69,6 +69,7 @@ struct sw_review_item {
 struct sw_review_row {
     uint32_t household, area; /* either may be SW_NONE */
     struct sw_str text;       /* in Chinese; may hold pseudonyms */
+    const char *values;       /* as in struct sw_reported_change; may be NULL */
 };
 
 /* Receives one waiting item, which may be valid only during the call. */

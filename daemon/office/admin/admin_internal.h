@@ -58,4 +58,17 @@ extern const struct sw_result_type sw_setup_type;
 /* Writes what has been loaded so far, and what the county still lacks. */
 void sw_setup_put(const struct sw_result *out);
 
+/* ---- audit_search.c ------------------------------------------------------------------------- */
+
+struct sw_audit_search;
+
+/* Offers the audit records of the list's "kind" and "subject", newest first, from the cursor until
+ * the page is full. The list's context is the call. Meanwhile l->shared is the search. */
+void sw_audit_search(struct sw_listing *l);
+/* Returns the household that a record is about, or SW_NONE. */
+uint32_t sw_audit_search_household(struct sw_audit_search *s, const struct sw_audit_row *record);
+/* Returns the object of a record in Chinese. `data` is its parsed data. */
+struct sw_str sw_audit_object_text(const struct sw_engine *e, const struct sw_audit_row *record,
+                                   const struct sw_json *data, struct sw_arena *arena);
+
 #endif

@@ -2,11 +2,14 @@
 #include "api/access/audit.h"
 #include "api/access/limit.h"
 #include "api/api.h"
+#include "base/text/word_list.h"
 #include "core/engine/state/accounts.h"
+#include "office/admin/admin_internal.h"
+#include "office/register/register.h"
 #include "service/store/cursor.h"
 #include "service/store/query.h"
 
-enum { PAGE_RECORDS = 100, BATCH_RECORDS = 200 };
+enum { PAGE_RECORDS = 100 };
 
 /* ---- fields: an item is a struct sw_audit_row, and the context is the call ---------------- */
 
@@ -15,6 +18,8 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
 {
     static const char *const kinds[][2] = {
         {"viewed", "查看、导出"},
+        {SW_AUDIT_PRINTED, "打印表格"},
+        {SW_AUDIT_LISTED, "在名单里查看、导出"},
         {"command", "操作"},
         {SW_AUDIT_CHANGED, "改动"},
         {"refused", "被拒绝"},
@@ -47,16 +52,18 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
 
 static const struct sw_result_type kind_type = {"AuditKind", SW_RESULT_ENUM, .choice_at = kind_at};
 
-/* Writes a record's data as texts, without its author and the members that verify credentials. */
+/* Writes a record's data as texts, without its author, the members that verify credentials, and
+ * those that other fields show. */
 static void put_attributes(const struct sw_result *out, const struct sw_json *data)
 {
+    static const char *const hidden[] = {"by",     "secret",     "proof", "hash",
+                                         "values", "households", NULL};
     struct sw_arena arena = {0};
 
     for (const struct sw_json *m = data != NULL ? data->first : NULL; m != NULL; m = m->next) {
         struct sw_buf json = {0};
 
-        if (sw_str_is(m->key, "by") || sw_str_is(m->key, "secret") || sw_str_is(m->key, "proof") ||
-            sw_str_is(m->key, "hash"))
+        if (sw_word_is_among(m->key, hidden))
             continue;
         if (m->kind != SW_JSTRING)
             sw_jw_value(&(struct sw_jw){.out = &json}, m);
@@ -66,20 +73,68 @@ static void put_attributes(const struct sw_result *out, const struct sw_json *da
     sw_arena_free(&arena);
 }
 
+/* Returns what was done, in words. */
+static struct sw_str action_of(const struct sw_audit_row *r, const struct sw_json *data,
+                               bool shows_sensitive, struct sw_arena *arena)
+{
+    const struct sw_operation *op = sw_operation_find(sw_json_text(data, "operation"));
+    const bool is_change = sw_str_is(r->kind, SW_AUDIT_CHANGED);
+    const struct sw_str none = SW_STR("");
+    const struct sw_member_text parts[] = {
+        {"", is_change    ? sw_json_text(data, "what")
+             : op != NULL ? sw_str(_(op->summary))
+                          : none},
+        {"", shows_sensitive ? sw_json_text(sw_json_get(data, "values"), "type") : none},
+        {"预警 ", sw_json_word(data, "case")},
+        {"通报 ", is_change ? sw_json_word(data, "review") : none},
+        {"导入 ", sw_json_text(data, "import")},
+        {"", sw_str_is(r->kind, "command") && sw_json_get(data, "status") != NULL
+                 ? SW_STR("没有办成")
+                 : none}};
+    struct sw_buf text = {0};
+
+    for (size_t i = 0; i < SW_COUNTOF(parts); i++) {
+        if (parts[i].text.n > 0)
+            sw_buf_printf(&text, "%s%s%.*s", text.n > 0 ? "，" : "", parts[i].key,
+                          SW_STR_ARG(parts[i].text));
+    }
+    return sw_buf_move(&text, arena);
+}
+
+/* Checks whether the caller has the permission `details` for the whole county. */
+static bool may_read_details(struct sw_call *call)
+{
+    if (call->api == NULL && call->caller != SW_CALLER_LOCAL) /* in a worker */
+        return (call->viewer->permissions & SW_PERMISSION_DETAILS) != 0;
+    return sw_call_may(call, SW_PERMISSION_DETAILS, "area", SW_STR(""));
+}
+
 #define RECORD(FIELD, FIELD_IF)                                                                    \
     FIELD("seq", INTEGER, r->seq, .description = "The record's number.")                           \
     FIELD("at", INSTANT, r->at, "时间", "TIME")                                                    \
     FIELD("kind", ENUM(kind_type), r->kind, "类别", "KIND")                                        \
     FIELD("by", TEXT, r->by, "账号", "BY")                                                         \
-    FIELD_IF(!sw_str_eq(name, r->by), "name", TEXT, name, "姓名", "NAME",                          \
-             "Today's name. Exports, periods and pages of over 100 rows lack a cadre's.",          \
+    FIELD_IF(!sw_str_eq(name, r->by), "name", TEXT, name, "姓名", "NAME", "Today's name.",         \
              .is_rare = true)                                                                      \
     FIELD("subject", TEXT, r->subject, "对象", "SUBJECT")                                          \
     FIELD_IF(op != NULL, "operation_text", TEXT, sw_str(_(op->summary)),                           \
              .description = "What the attribute \"operation\" does.")                              \
     FIELD_IF(cadre.n > 0, "cadre_name", TEXT, sw_account_label(l->out.engine, cadre, &arena),      \
              .description = "Today's name of the attribute \"cadre\".")                            \
-    FIELD("attributes", MAP(TEXT), put_attributes(&l->out, data), "内容", "DETAILS")
+    FIELD("attributes", MAP(TEXT), put_attributes(&l->out, data), "内容", "DETAILS")               \
+    FIELD_IF(household != SW_NONE, "household", HOUSEHOLD, household, "户编号", "HOUSEHOLD",       \
+             .is_wide = true)                                                                      \
+    FIELD("object_text", TEXT, sw_audit_object_text(l->out.engine, r, data, &arena), "对象名称",   \
+          "OBJECT", .is_wide = true)                                                               \
+    FIELD("action_text", TEXT, action_of(r, data, shows_sensitive, &arena), "做了什么", "ACTION",  \
+          .is_wide = true)                                                                         \
+    FIELD_IF(remark.n > 0, "remark", TEXT, sw_account_label(l->out.engine, remark, &arena),        \
+             "备注", "REMARK", "Whom the operator has named with --by.", .is_wide = true)          \
+    FIELD("fact_changes", LIST(OBJECT(sw_fact_change_type)),                                       \
+          sw_stored_changes_put(&l->out, changes, shows_sensitive), "改动", "CHANGES",             \
+          "Without the permission `details`, a member's facts and a report's fields are only "     \
+          "counted.",                                                                              \
+          .is_rare = true)
 
 static const struct sw_result_type record_type = {"AuditRecord", SW_FIELDS(RECORD)};
 
@@ -91,61 +146,16 @@ static void put_record(struct sw_listing *l, const void *item)
     const struct sw_json *data = sw_stored_json(r->data, &arena);
     const struct sw_operation *op = sw_operation_find(sw_json_text(data, "operation"));
     struct sw_str cadre = sw_json_text(data, "cadre");
+    const struct sw_str remark = sw_json_text(data, "remark");
+    const struct sw_json *changes = sw_json_first(sw_json_get(data, "values"), "changes");
+    const uint32_t household = sw_audit_search_household(l->shared, r);
+    const bool shows_sensitive = changes != NULL && may_read_details(l->context);
 
     SW_PUT_FIELDS(&l->out, RECORD);
     sw_arena_free(&arena);
 }
 
 /* ---- selecting ---------------------------------------------------------------------------- */
-
-static void offer(void *listing, const struct sw_audit_row *record)
-{
-    struct sw_listing *l = listing;
-
-    *(int64_t *)l->shared = record->seq;
-    sw_listing_offer(l, record);
-}
-
-/* Returns a subject in the form that records store. Only the daemon can hash the id of a household
- * or person, so another process takes the hash from one record that the daemon finds. */
-static struct sw_str stored_subject(struct sw_listing *l, struct sw_str kind, struct sw_str typed)
-{
-    struct sw_call *call = l->context;
-    struct sw_json *found;
-    struct sw_err err;
-
-    if (call->api != NULL)
-        return sw_audit_subject(call, typed);
-    if (!sw_str_starts(typed, SW_STR("household/")) && !sw_str_starts(typed, SW_STR("person/")))
-        return typed;
-    if (sw_call_daemon(call, call->op->name,
-                       SW_OBJECT(call, {"kind", kind}, {"subject", typed}, {"limit", SW_STR("1")}),
-                       &found, &err) != SW_STATUS_OK)
-        sw_fail(&l->err, SW_EBUSY, _("only the running daemon can find a household's records"));
-    else if (sw_json_first(found, "items") != NULL)
-        return sw_json_text(sw_json_first(found, "items"), "subject");
-    return typed;
-}
-
-/* Offers the records of the kind and subject, in batches from the cursor until the page is full. */
-static void each_record(struct sw_listing *l)
-{
-    struct sw_str kind = sw_listing_filter(l, "kind").text;
-    struct sw_str subject = sw_listing_filter(l, "subject").text;
-    int64_t last = -l->paging->after.first;
-    struct sw_audit_row like;
-
-    /* Several kinds have to be sorted together, for which a list has too many records. */
-    if (kind.n == 0 && sw_str_starts(subject, SW_STR("list/")))
-        kind = SW_STR("viewed");
-    like = (struct sw_audit_row){.kind = kind, .subject = stored_subject(l, kind, subject)};
-    l->shared = &last;
-    do {
-        like.seq = last;
-        sw_query_audit(l->query, &like, BATCH_RECORDS, offer, l, &l->err);
-    } while (l->err.code == SW_OK && last != like.seq && !l->paging->has_more);
-    l->shared = NULL;
-}
 
 static int64_t day_of(const struct sw_listing *l, const struct sw_audit_row *r)
 {
@@ -173,11 +183,12 @@ static struct sw_sort_key newest_first(const struct sw_listing *l, const void *i
 static const struct sw_resource record_resource = {
     .type = &record_type,
     .put = put_record,
-    .each = each_record,
+    .each = sw_audit_search,
     SW_FILTERS(
         {{"kind", "KIND", N_("the kind of record"), .is_positional = true}, .values = &kind_type},
         {.arg = {"subject", "SUBJECT",
-                 .help = N_("only records about this object, such as case/107")}},
+                 .help = N_("only records about this object, such as case/107; household/ID "
+                            "includes its cases and the lists that showed it")}},
         {{"from", "DATE", N_("the first day of the period"), .type = SW_ARG_DATE},
          .matches = is_from},
         {{"to", "DATE", N_("the last day of the period"), .type = SW_ARG_DATE},
@@ -188,13 +199,25 @@ static const struct sw_resource record_resource = {
 
 /* ---- operations --------------------------------------------------------------------------- */
 
-/* Lists records. A period has no index, so it is never searched on the daemon's loop. */
+/* Lists records. A period has no index, so it is never searched on the daemon's loop. Any other
+ * process loads the engine, for the names. Only the daemon can pseudonymise an id, which the
+ * subject may need. */
 static enum sw_status list_records(struct sw_call *call)
 {
-    bool has_period =
+    const bool has_period =
         sw_json_get(&call->args, "from") != NULL || sw_json_get(&call->args, "to") != NULL;
+    const bool is_short = call->paging.limit <= QUICK_ROWS_MAX;
+    const bool has_subject = sw_json_text(&call->args, "subject").n > 0;
 
-    return call->api != NULL && has_period ? sw_child_start(call) : sw_call_list_with_names(call);
+    if (sw_call_config(call) == NULL)
+        return SW_STATUS_FAILED;
+    if (call->has_console && (is_short || has_subject) && sw_daemon_is_up(call->config, NULL))
+        return sw_call_forward(call);
+    if (call->api != NULL && has_period)
+        return sw_child_start(call);
+    if (sw_call_database(call) == NULL || sw_call_engine(call) == NULL)
+        return SW_STATUS_FAILED;
+    return sw_call_list_from(call, call);
 }
 
 static enum sw_status audit_record(struct sw_call *call)

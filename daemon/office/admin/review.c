@@ -4,6 +4,7 @@
 #include "core/engine/review/tuning.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "office/admin/admin_internal.h"
+#include "office/register/register.h"
 
 static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *name,
                     struct sw_str *label)
@@ -303,11 +304,15 @@ struct numbered_row {
     FIELD_IF(row->area != SW_NONE, "area", AREA, row->area, "地点", "PLACE", .is_rare = true)      \
     FIELD_IF(row->household != SW_NONE, "household", HOUSEHOLD, row->household, "户", "HOUSEHOLD", \
              .is_rare = true)                                                                      \
-    FIELD("text", TEXT, row->text, "内容", "CHANGE")
+    FIELD("text", TEXT, row->text, "内容", "CHANGE")                                               \
+    FIELD("fact_changes", LIST(OBJECT(sw_fact_change_type)),                                       \
+          sw_stored_changes_put(&l->out, changes, true), "改动", "VALUES", .is_rare = true)
 
 static void put_row(struct sw_listing *l, const void *item)
 {
     const struct sw_review_row *row = &((const struct numbered_row *)item)->row;
+    const struct sw_json *changes =
+        sw_json_first(sw_review_details(l->out.engine, row->values), "changes");
 
     SW_PUT_FIELDS(&l->out, ROW);
 }

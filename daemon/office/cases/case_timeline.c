@@ -1,13 +1,16 @@
 /* case_timeline.c - condenses the steps of a case into a short timeline in Chinese.
  *
  * Every step by a person is shown. Among the engine's steps, bookkeeping is omitted and repeats are
- * merged. The texts of messages are never shown, because a digest also names other families. The
+ * merged. What people have changed or reported about the family meanwhile comes from the audit
+ * trail. The texts of messages are never shown, because a digest also names other families. The
  * complete record is `why --case`. */
+#include "api/access/audit.h"
 #include "base/text/scan.h"
 #include "core/engine/cases/step_texts.h"
 #include "core/engine/state/accounts.h"
 #include "core/rules/workflow/steps.h"
 #include "office/cases/cases_internal.h"
+#include "office/register/register.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -75,6 +78,7 @@ struct entry {
 struct timeline {
     struct sw_call *call;
     SW_ROWS(struct entry) entries;
+    bool is_routine;                  /* the first step began routine monitoring */
     uint32_t joinable;                /* the index of the first entry that later steps may join */
     struct sw_str state, state_label; /* the case's state before the current step */
     sw_time completed[SW_STAGES];     /* the time of the step that completed each stage, or 0 */
@@ -258,7 +262,7 @@ static void follow_stages(struct timeline *t, const struct entry *e, struct sw_s
 {
     const struct sw_engine *engine = sw_call_engine(t->call);
     const enum sw_case_stage entered = sw_case_stage_of(engine, next);
-    const bool is_routine = t->entries.n > 0 && t->entries.at[0].kind == STEP_ROUTINE;
+    const bool is_routine = t->is_routine;
 
     if (e->kind == STEP_RELAPSED)
         memset(t->completed, 0, sizeof(t->completed));
@@ -283,6 +287,69 @@ static void add_step(struct timeline *t, const struct sw_step_row *step)
         return;
     t->state = sw_json_text(data, "state");
     t->state_label = label;
+}
+
+/* ---- changes of the family's data --------------------------------------------------------- */
+
+/* Returns the audit records of the changes to a case's household, newest first, if the caller may
+ * see its data. The last has the seq 0. */
+static const struct sw_audit_row *changes_of(struct sw_call *call, struct sw_str household)
+{
+    static const struct sw_audit_row none = {0};
+    const struct sw_engine *e = sw_call_engine(call);
+
+    if (household.n == 0 || sw_viewer_access(e, sw_call_viewer(call), household) < SW_ACCESS_STAFF)
+        return &none;
+    return sw_audit_find(call, SW_AUDIT_CHANGED,
+                         sw_hashed_subject(e, SW_STR("household"), household, &call->arena), 0,
+                         SW_CHANGES_SEARCHED);
+}
+
+/* Adds the entry of an audit record, unless it has no values. Those of steps have none. */
+static void add_change(struct timeline *t, const struct sw_audit_row *record)
+{
+    struct sw_call *call = t->call;
+    const struct sw_json *data = sw_call_parse(call, record->data);
+    const struct sw_json *values = sw_json_get(data, "values");
+    const struct sw_str type = sw_json_text(values, "type");
+    const struct sw_str what = sw_json_text(data, "what");
+
+    if (values == NULL)
+        return;
+    add_entry(t, &(struct entry){
+                     .at = record->at,
+                     .what = type.n == 0 ? what
+                                         : sw_arena_printf(&call->arena, "%.*s：%.*s",
+                                                           SW_STR_ARG(what), SW_STR_ARG(type)),
+                     .who = sw_account_label(sw_call_engine(call), record->by, &call->arena),
+                     .text = sw_stored_changes_text(sw_json_first(values, "changes"), &call->arena),
+                     .kind = SW_STEP_KINDS,
+                     .state = t->state});
+}
+
+static bool is_closed(const struct timeline *t)
+{
+    return t->completed[SW_STAGE_CLOSED] != 0;
+}
+
+/* Adds the steps and, in their places, the changes from the first step until the case was closed. A
+ * change precedes the steps of its own instant, which it has usually caused. */
+static void add_steps(struct timeline *t, const struct sw_step_row *steps,
+                      const struct sw_case_row *now)
+{
+    const struct sw_audit_row *changes = changes_of(t->call, now->household);
+    size_t n = 0;
+
+    t->is_routine = sw_step_by_name(steps->kind) == STEP_ROUTINE;
+    while (changes[n].seq != 0 && changes[n].at >= steps->at)
+        n++;
+    for (const struct sw_step_row *s = steps; s->number != 0; s++) {
+        for (; n > 0 && changes[n - 1].at <= s->at && !is_closed(t); n--)
+            add_change(t, &changes[n - 1]);
+        add_step(t, s);
+    }
+    for (; n > 0 && !is_closed(t); n--)
+        add_change(t, &changes[n - 1]);
 }
 
 /* ---- the result --------------------------------------------------------------------------- */
@@ -406,9 +473,8 @@ void sw_case_timeline_put(struct sw_call *call, int64_t number)
     struct timeline t = {.call = call};
     struct sw_case_row now;
 
-    for (const struct sw_step_row *s = steps; s->number != 0; s++)
-        add_step(&t, s);
     sw_engine_case(sw_call_engine(call), number, &now);
+    add_steps(&t, steps, &now);
     SW_PUT_FIELDS(sw_call_result(call), TIMELINE);
     free(t.entries.at);
 }

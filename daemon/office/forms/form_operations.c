@@ -1,4 +1,5 @@
 /* form_operations.c - fills paper forms, for one case or as a print job for several. */
+#include "api/access/audit.h"
 #include "base/crypto/crypt.h"
 #include "core/result/fact.h"
 #include "office/cases/cases.h"
@@ -55,6 +56,8 @@ static enum sw_status read_page(struct sw_call *call, int64_t number, const stru
     status = sw_case_page_put(call, number, true);
     sw_jw_end(&call->w);
     call->w = result;
+    if (status == SW_STATUS_OK)
+        sw_audit_print(call, number);
     *page = sw_call_parse(call, sw_buf_move(&text, &call->arena));
     household = sw_json_text(sw_json_get(*page, "household"), "id");
     call->is_responsible |=

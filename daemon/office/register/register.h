@@ -6,6 +6,7 @@
 #include "api/resource.h"
 #include "core/engine/benefits/claims.h"
 #include "core/engine/cases/household.h"
+#include "core/engine/state/fact_text.h"
 #include "core/engine/state/frame/income.h"
 #include "core/engine/state/state.h"
 #include "core/result/fact.h"
@@ -102,17 +103,18 @@ void sw_facts_of_household(const struct sw_engine *e, uint32_t household, struct
 void sw_facts_of_person(const struct sw_engine *e, uint32_t person, struct sw_facts *out);
 /* Returns the fact with this name. */
 struct sw_named_fact sw_fact_named(const struct sw_facts *all, const char *name);
-/* Returns a fact's value as people read it, or an empty text if the value is unknown. The text lies
- * in the engine's arena or in the rules. */
-struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct sw_value v);
-/* Returns the Chinese name of a field. The built-in fields have no label in schema.yaml. */
-struct sw_str sw_field_label(const struct sw_field *f);
 
 extern const struct sw_result_type sw_fact_change_type;
 
 /* Writes the change of one fact into the open array. `before` may be unknown. */
 void sw_fact_change_put(const struct sw_result *out, const struct sw_field *f,
                         struct sw_value before, struct sw_value after);
+/* Writes a stored list of changes (field_changes.h) into the open array, from the element `first`
+ * on. Without `shows_sensitive`, the sensitive ones are replaced by their number. */
+void sw_stored_changes_put(const struct sw_result *out, const struct sw_json *first,
+                           bool shows_sensitive);
+/* Returns all of such a list in words. */
+struct sw_str sw_stored_changes_text(const struct sw_json *first, struct sw_arena *arena);
 
 /* ---- the facts that go with an answer to a case ---------------------------------------------- */
 

@@ -92,10 +92,11 @@ enum sw_query_id {
     /* selects the audit records of one subject, newest first; it has the same parameters as
      * QUERY_AUDIT */
     QUERY_AUDIT_OF,
-    /* the views, commands, changes and refusals of one subject; parameters as for QUERY_AUDIT */
+    /* the views, prints, commands, changes and refusals of one subject; parameters as for
+       QUERY_AUDIT */
     QUERY_AUDIT_ABOUT,
-    /* selects the audit records of all kinds except the bookkeeping of sessions, newest first; it
-     * has the same parameters as QUERY_AUDIT */
+    /* selects the audit records of all kinds except the bookkeeping of sessions and lists, newest
+     * first; it has the same parameters as QUERY_AUDIT */
     QUERY_AUDIT_ALL,
     /* selects the value with the given name, such as "id" or "key", from `meta`, the table of named
      * values about the database itself */

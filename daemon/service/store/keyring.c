@@ -3,9 +3,10 @@
 #include "base/crypto/crypt.h"
 #include <stdlib.h>
 
-/* The columns that sqlite/schema.sql declares as encrypted. */
+/* The columns that sqlite/schema.sql declares as encrypted, and then those of migrations. */
 static const struct sw_sealed_column columns[] = {
 #include "sealed.inc"
+    {"reported_change", "changed_values", "item", NULL, false, false},
 };
 
 bool sw_sealed_column(size_t index, struct sw_sealed_column *out)

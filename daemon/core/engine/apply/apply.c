@@ -255,18 +255,15 @@ static void credit_feed(struct sw_engine *e, const struct sw_envelope *env,
         sw_batch_count(e, ev);
 }
 
-/* Enters a recorded event in the lists of imports and feeds, and in the audit trail. Reports an
- * account that takes back a record. */
+/* Enters a recorded event in the lists of imports and feeds. */
 static void keep_office_records(struct sw_engine *e, const struct sw_envelope *env,
                                 const struct sw_event *ev)
 {
     sw_import_count(e, env);
     sw_import_record(e, env, ev);
     sw_row_note(e, env, ev);
-    sw_audit_report(e, env, ev);
     sw_emergency_follow_event(e, env, ev);
     credit_feed(e, env, ev);
-    sw_reversal_report(e, sw_event_subject(ev), ev);
 }
 
 /* Enters the visit or the help that an event reports on the household's case. */
@@ -331,6 +328,7 @@ static bool record(struct sw_engine *e, struct arrival *a)
 {
     struct sw_event *ev = &a->event;
     struct sw_history *history = sw_history_of(e, sw_event_subject(ev));
+    const struct sw_old_report old = sw_old_report_of(e, ev);
 
     if (!ev->is_area)
         /* Prefetch the household's hits and level, which score() needs. */
@@ -354,6 +352,8 @@ static bool record(struct sw_engine *e, struct arrival *a)
     }
     keep_office_records(e, a->env, ev);
     update_earlier_data(e, history, a);
+    sw_audit_report(e, a->env, ev, &old);
+    sw_reversal_report(e, sw_event_subject(ev), ev);
     return true;
 }
 

@@ -98,6 +98,7 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
     bool is_new = known == SW_NONE && sw_str_starts(env->subject, SW_STR("household/"));
     uint32_t idno = idno_of(e, env);
     const struct sw_entry_before before = sw_entry_before(e, env);
+    const struct sw_old_values old = sw_old_values_of_entry(e, env);
     struct sw_changed changed;
 
     if (is_typed_number(e, env) && lacks_permission(e, env))
@@ -114,7 +115,7 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
                                                            : SW_VERDICT_DUPLICATE;
     if (sw_is_register_row(env))
         sw_register_import_record(e, env, changed.undo);
-    sw_audit_register(e, env, &changed);
+    sw_audit_register(e, env, &changed, &old);
     if (changed.match != 0) {
         sw_pending_retry_match(e, &changed);
         return SW_VERDICT_ACCEPTED;

@@ -10,6 +10,7 @@
 #include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/change_reports.h"
+#include "core/engine/state/saving/audit_trail.h"
 #include "core/engine/viewer/viewer.h"
 #include "core/model/schema/rights.h"
 #include <stdlib.h>
@@ -121,8 +122,11 @@ static void notify_old_phone(struct sw_engine *e, uint32_t cadre, const struct s
 static enum sw_verdict change(struct sw_engine *e, const struct sw_envelope *env,
                               const struct sw_staff_entry *was, struct sw_changed *changed)
 {
+    struct sw_old_values old;
+
     if (!sw_is_staff_type(env->type))
         return sw_register_apply(e, env);
+    old = sw_old_values_of_entry(e, env);
     e->ctx.why = sw_registry_apply(&e->registry, &e->arena, e->rules->schema, env, e->now, changed,
                                    e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
@@ -135,6 +139,7 @@ static enum sw_verdict change(struct sw_engine *e, const struct sw_envelope *env
                                                            : SW_VERDICT_DUPLICATE;
     if (sw_is_register_row(env))
         sw_register_import_record(e, env, changed->undo);
+    sw_audit_register(e, env, changed, &old);
     if (was->entity == SW_ECADRE && was->index != SW_NONE) {
         sw_phones_prune(e);
         notify_old_phone(e, was->index, &was->cadre);

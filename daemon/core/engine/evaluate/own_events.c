@@ -141,6 +141,9 @@ static sw_time moment_of(const struct sw_engine *e)
 static void record_and_persist(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
                                struct sw_own_event *row)
 {
+    const struct sw_old_values old =
+        st->facts ? sw_old_values_of(e, SW_EHOUSEHOLD, household) : SW_NO_OLD_VALUES;
+
     row->household = household;
     row->type = st->name;
     if (!st->facts && st->id == e->rules->visit)
@@ -153,9 +156,10 @@ static void record_and_persist(struct sw_engine *e, uint32_t household, const st
     row->n = e->ctx.n_own_events++;
     sw_put_row(e, &sw_event_table, row, 0, false);
     if (st->facts)
-        sw_audit_change(e,
+        sw_audit_values(e,
                         (struct sw_audited_change){household, sw_author_or(e, SW_STR("")),
-                                                   "更改户情", .record = key_of(e, st, row->id)});
+                                                   "更改户情", .record = key_of(e, st, row->id)},
+                        &old);
     /* Evaluate the household again today, because rules may read the new event. */
     sw_set_due(e, household, e->today);
     sw_around_due(e, sw_place_of(e, household), &e->rules->area_by_stream[st->id], REMOVAL_NONE);

@@ -9,6 +9,7 @@
 #include "core/engine/feeds/retraction.h"
 #include "core/engine/feeds/row_versions_internal.h"
 #include "core/engine/notify/notify.h"
+#include "core/engine/state/saving/old_values.h"
 
 enum { AMOUNTS_PER_DECADE = 8, AMOUNT_STEPS = 13 * AMOUNTS_PER_DECADE };
 
@@ -101,6 +102,7 @@ struct sw_retraction {
     /* how many elements of sw_imports.entry and .change are left; they are undone from the end */
     uint32_t entries, changes;
     uint32_t has_places; /* the event has SW_WITH_PLACES */
+    uint32_t account;    /* who has ordered it, as an id in registry.texts */
 };
 
 /* The recently imported files, with the details that are needed to retract them. */
@@ -238,7 +240,7 @@ uint32_t sw_household_after_merges(const struct sw_registry *r, uint32_t househo
  * households due. Returns false if rows are left. */
 bool sw_register_import_undo(struct sw_engine *e, uint32_t most);
 /* Records in the audit trail that the running retraction has changed a subject, or SW_NONE. */
-void sw_retraction_audit(struct sw_engine *e, uint32_t subject);
+void sw_retraction_audit(struct sw_engine *e, uint32_t subject, const struct sw_old_values *old);
 
 /* ---- rows.c ------------------------------------------------------------------------------- */
 

@@ -409,13 +409,16 @@ static uint32_t holder_of(struct sw_engine *e, const struct sw_import_row *row)
     return r->person[person].household;
 }
 
-void sw_retraction_audit(struct sw_engine *e, uint32_t subject)
+void sw_retraction_audit(struct sw_engine *e, uint32_t subject, const struct sw_old_values *old)
 {
     const struct sw_imports *m = &e->feeds->imports;
     const struct sw_import *file = &m->file.at[m->retraction.file];
 
-    sw_audit_change(e, (struct sw_audited_change){subject, sw_registry_text(&e->registry, file->by),
-                                                  "撤回导入", .import = file->id});
+    sw_audit_values(
+        e,
+        (struct sw_audited_change){subject, sw_registry_text(&e->registry, m->retraction.account),
+                                   "撤回导入", .import = file->id},
+        old);
 }
 
 static void undo_record(struct sw_engine *e, const struct sw_import_row *row)
@@ -424,6 +427,11 @@ static void undo_record(struct sw_engine *e, const struct sw_import_row *row)
     uint32_t subject = holder_of(e, row);
     struct sw_history *h = sw_history_of(e, subject);
     uint32_t stream = sw_history_stream_of(h, row->key);
+    const bool may_set_facts =
+        stream != SW_NONE && !sw_is_area(subject) &&
+        (stream == SW_FACTS || s->streams[stream].sets == &s->streams[SW_FACTS]);
+    const struct sw_old_values old =
+        may_set_facts ? sw_old_values_of(e, SW_EHOUSEHOLD, subject) : SW_NO_OLD_VALUES;
 
     if (row->effect == IMPORT_ADDED)
         sw_history_retract(h, row->key);
@@ -433,7 +441,7 @@ static void undo_record(struct sw_engine *e, const struct sw_import_row *row)
         return;
     sw_replace_resolve_stream(&e->registry, &s->streams[stream], h);
     mark_changed(e, subject, &s->streams[stream]);
-    sw_retraction_audit(e, subject);
+    sw_retraction_audit(e, subject, &old);
 }
 
 /* Undoes one change, so that at most one version of a table's row counts afterwards. */
@@ -616,11 +624,14 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     file->retracted = e->ctx.received;
     file->by = sw_intern_add(&e->registry.texts, by);
     file->reason = sw_intern_add(&e->registry.texts, reason);
-    m->retraction =
-        (struct sw_retraction){.file = i,
-                               .entries = m->entry.n,
-                               .changes = m->change.n,
-                               .has_places = sw_json_is_true(env->whole, SW_WITH_PLACES)};
+    m->retraction = (struct sw_retraction){
+        .file = i,
+        .entries = m->entry.n,
+        .changes = m->change.n,
+        .has_places = sw_json_is_true(env->whole, SW_WITH_PLACES),
+        .account = e->ctx.author.unix_account.n == 0
+                       ? file->by
+                       : sw_intern_add(&e->registry.texts, e->ctx.author.unix_account)};
     sw_holds_sort(m);
     hand_over_events(e);
     sw_register_import_hand_over(e);

@@ -90,11 +90,12 @@ static void follow_household(struct sw_engine *e, uint32_t household, sw_time im
 }
 
 /* Follows what the running retraction has changed in the register. */
-static void follow(struct sw_engine *e, const struct sw_changed *changed)
+static void follow(struct sw_engine *e, const struct sw_changed *changed,
+                   const struct sw_old_values *old)
 {
     const struct sw_imports *m = &e->feeds->imports;
 
-    sw_retraction_audit(e, changed->household);
+    sw_retraction_audit(e, changed->household, old);
     sw_follow_moves(e, changed);
     follow_household(e, changed->left, m->file.at[m->retraction.file].at);
     follow_household(e, changed->household, m->file.at[m->retraction.file].at);
@@ -107,6 +108,7 @@ static void hand_over(struct sw_engine *e, struct sw_import_entry *entry, struct
                                     .entry = entry->entry,
                                     .key = entry->key,
                                     .is_added = entry->what == ENTRY_ADDED};
+    const struct sw_old_values old = sw_old_values_of(e, row.entity, row.entry);
     struct sw_buf repeated = {0};
     struct sw_changed changed;
 
@@ -114,7 +116,7 @@ static void hand_over(struct sw_engine *e, struct sw_import_entry *entry, struct
         sw_buf_str(&repeated, sw_intern_text(&m->held_facts, m->hold.at[i].facts));
     if (sw_row_keep(&e->registry, e->rules->schema, &row, sw_buf_view(&repeated),
                     m->file.at[entry->file].retracted, &changed))
-        follow(e, &changed);
+        follow(e, &changed, &old);
     sw_buf_free(&repeated);
     entry->file = m->hold.at[later.from].file;
     m->file.at[entry->file].entities |= (uint8_t)(1U << entry->entity);
@@ -182,6 +184,7 @@ static void undo(struct sw_engine *e, const struct sw_import_entry *entry,
                               .has_state = change != NULL};
     const struct sw_imports *m = &e->feeds->imports;
     const uint32_t phone = row.entity == SW_ECADRE ? e->registry.cadre[row.entry].phone : SW_NONE;
+    const struct sw_old_values old = sw_old_values_of(e, row.entity, row.entry);
     struct sw_changed changed;
 
     if (change != NULL) {
@@ -193,7 +196,7 @@ static void undo(struct sw_engine *e, const struct sw_import_entry *entry,
         sw_notify_new_phone(e, row.entry, phone);
     if (row.entity == SW_EAREA && row.is_added && m->retraction.has_places != 0)
         give_up_place(e, row.entry);
-    follow(e, &changed);
+    follow(e, &changed, &old);
 }
 
 bool sw_register_import_undo(struct sw_engine *e, uint32_t most)

@@ -1,6 +1,6 @@
 /* change.c - the report of what one account has changed; see state/change_reports.h. */
 #include "base/text/i18n.h"
-#include "core/engine/review/review.h"
+#include "core/engine/review/review_internal.h"
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/change_reports.h"
 
@@ -16,16 +16,30 @@ static const struct sw_review_row *rows_of(struct sw_engine *e, const struct sw_
         rows[i] = (struct sw_review_row){
             .household = subject == SW_NONE || sw_is_area(subject) ? SW_NONE : subject,
             .area = subject == SW_NONE ? SW_NONE : sw_place_of(e, subject),
-            .text = sw_str(changes[i].what)};
+            .text = sw_str(changes[i].what),
+            .values = changes[i].values};
     }
     return rows;
+}
+
+/* Names the author. The operator's --by follows the Unix account. */
+static struct sw_str author_of(struct sw_engine *e, const struct sw_review_item *item)
+{
+    const struct sw_str account = sw_json_text(sw_review_details(e, item->details), "account");
+    const struct sw_str label = sw_account_label(
+        e, account.n > 0 ? account : sw_registry_text(&e->registry, item->author.name), &e->arena);
+
+    if (account.n == 0 || item->author.cadre == SW_NONE)
+        return label;
+    return sw_arena_printf(
+        &e->arena, "%.*s（%.*s）", SW_STR_ARG(label),
+        SW_STR_ARG(sw_account_label(e, sw_cadre_id(e, item->author.cadre), &e->arena)));
 }
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
 {
     const enum sw_language language = sw_language_use(SW_LANGUAGE_CHINESE); /* as the sentence is */
-    const struct sw_str who =
-        sw_account_label(e, sw_registry_text(&e->registry, item->author.name), &e->arena);
+    const struct sw_str who = author_of(e, item);
     size_t n;
     const struct sw_reported_change *rows = sw_changes_of(e, item, &n);
 

@@ -1,6 +1,7 @@
 /* author.c - identifies the account and the person who sent the current input. */
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/review_items.h"
+#include "core/model/events/event_tree.h"
 #include "core/model/events/imported.h"
 
 /* Returns the cadre with this id, or SW_NONE. The id of a token has a slash, and never counts as a
@@ -21,6 +22,11 @@ void sw_author_read(struct sw_engine *e, const struct sw_envelope *env, bool is_
     *author = SW_NO_AUTHOR;
     if (account.n == 0 && !is_command)
         return;
+    if (sw_str_is(account, SW_OPERATOR)) {
+        author->unix_account =
+            sw_arena_str(&e->ctx.fx->arena, sw_json_text(env->whole, SW_UNIX_ACCOUNT));
+        author->remark = sw_arena_str(&e->ctx.fx->arena, sw_json_text(env->data, "by"));
+    }
     account = account.n > 0 ? account : SW_STR(SW_OPERATOR);
     is_operator = sw_str_is(account, SW_OPERATOR);
     file = sw_json_text(env->whole, SW_IMPORT_ID);

@@ -41,6 +41,7 @@ void sw_changes_remove(struct sw_engine *e, const struct sw_review_item *item)
     for (size_t i = first; i < end; i++) {
         sw_put_row(e, &sw_reported_change_table, &all->changes.at[i], 0, true);
         free(all->changes.at[i].what);
+        free(all->changes.at[i].values);
     }
     memmove(&all->changes.at[first], &all->changes.at[end],
             (all->changes.n - end) * sizeof(*all->changes.at));
@@ -48,6 +49,20 @@ void sw_changes_remove(struct sw_engine *e, const struct sw_review_item *item)
 }
 
 /* ---- reporting ---------------------------------------------------------------------------- */
+
+/* Returns the details of a new report. They name the operator's Unix account. */
+static struct sw_str details_of_act(struct sw_engine *e)
+{
+    struct sw_buf details = {0};
+    struct sw_jw w = {.out = &details};
+
+    if (e->ctx.author.unix_account.n == 0)
+        return SW_STR("");
+    sw_jw_object(&w);
+    sw_jw_member(&w, "account", e->ctx.author.unix_account);
+    sw_jw_end(&w);
+    return sw_buf_move(&details, &e->arena);
+}
 
 /* Returns the waiting report of the current act, and adds an empty one if there is none. */
 static struct sw_review_item *report_of_act(struct sw_engine *e)
@@ -60,7 +75,7 @@ static struct sw_review_item *report_of_act(struct sw_engine *e)
         draft.key = e->ctx.author.act;
         draft.author = sw_author_account(e);
         draft.count = 0;
-        item = sw_review_add(e, draft, SW_STR(""), e->ctx.author.reason);
+        item = sw_review_add(e, draft, details_of_act(e), e->ctx.author.reason);
         e->ctx.review = awaited; /* the input does not wait for this item */
     }
     return sw_review_edit(e, item);
@@ -68,13 +83,14 @@ static struct sw_review_item *report_of_act(struct sw_engine *e)
 
 /* Checks whether the report has just said the same about this subject. */
 static bool is_repeat(const struct sw_engine *e, const struct sw_review_item *item,
-                      uint32_t subject, struct sw_str what)
+                      uint32_t subject, struct sw_str what, struct sw_str values)
 {
     size_t n;
     const struct sw_reported_change *rows = sw_changes_of(e, item, &n);
 
     while (n-- > 0 && subject != SW_NONE && rows[n].subject == subject) {
-        if (sw_str_is(what, rows[n].what))
+        if (sw_str_is(what, rows[n].what) &&
+            (values.n == 0 || sw_str_eq(values, sw_str(rows[n].values))))
             return true;
     }
     return false;
@@ -95,18 +111,21 @@ static void widen(const struct sw_engine *e, struct sw_review_item *item, uint32
 
 static void add_row(struct sw_engine *e, struct sw_reported_change row, struct sw_str what)
 {
+    const struct sw_str values =
+        row.subject == e->ctx.author.changed ? e->ctx.author.values : SW_STR("");
     struct sw_review_item *item;
 
     if (e->ctx.replaying || !sw_is_act_of_account(e))
         return;
     item = report_of_act(e);
-    if (row.cadre == SW_NONE && is_repeat(e, item, row.subject, what))
+    if (row.cadre == SW_NONE && is_repeat(e, item, row.subject, what, values))
         return;
     widen(e, item, row.subject);
     item->count++;
     row.item = item->number;
     row.position = item->revision++;
     row.what = sw_str_dup(what);
+    row.values = values.n == 0 ? NULL : sw_str_dup(values);
     insert(e->reviews, &row);
     sw_put_row(e, &sw_reported_change_table, &row, 0, false);
     sw_audit_reported(e, &row);
@@ -250,6 +269,7 @@ static const struct sw_member columns[] = {
     COLUMN("cadre", struct sw_reported_change, cadre, IS_CADRE),
     COLUMN("phone", struct sw_reported_change, phone, IS_TEXT | IN_CLEAR),
     COLUMN("what", struct sw_reported_change, what, IS_TEXT_OF),
+    COLUMN("changed_values", struct sw_reported_change, values, IS_TEXT_OF),
 };
 
 static bool load_row(struct sw_engine *e, void *object, uint64_t which)
@@ -259,6 +279,7 @@ static bool load_row(struct sw_engine *e, void *object, uint64_t which)
     (void)which;
     if (sw_review_find(e, row->item) == NULL) {
         free(row->what);
+        free(row->values);
         return false;
     }
     insert(e->reviews, row);

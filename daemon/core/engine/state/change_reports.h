@@ -13,7 +13,8 @@
 /* Adds a change to the report of the current act, and to the audit trail. `subject` is a household
  * or an area, or SW_NONE for the whole county. `what` says in Chinese what the author did, such as
  * "撤销了一笔医疗费用". It may hold the pseudonyms of staff, but must not name a family, because
- * the row does that, and is deleted when the family is erased.
+ * the row does that, and is deleted when the family is erased. The row also gets the old and new
+ * values of what the current input has changed in that household.
  *
  * Does nothing in a replay or before go-live, or if the input is a department's own data, the
  * operator's file, or the approval of a second person. */

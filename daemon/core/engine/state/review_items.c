@@ -234,8 +234,10 @@ void sw_reviews_clear(struct sw_reviews *all)
 {
     for (uint32_t i = 0; i < all->items.n && all->items.at != NULL; i++)
         free_texts(&all->items.at[i]);
-    for (uint32_t i = 0; i < all->changes.n && all->changes.at != NULL; i++)
+    for (uint32_t i = 0; i < all->changes.n && all->changes.at != NULL; i++) {
         free(all->changes.at[i].what);
+        free(all->changes.at[i].values);
+    }
     all->changes.n = 0;
     all->items.n = all->reminders.n = all->set_aside.n = 0;
 }
@@ -262,8 +264,10 @@ void sw_reviews_walk(struct sw_walk *w, struct sw_reviews *all)
     }
     WALK_ROWS(w, all->reminders);
     WALK_ROWS(w, all->changes);
-    for (uint32_t i = 0; i < all->changes.n && all->changes.at != NULL; i++)
+    for (uint32_t i = 0; i < all->changes.n && all->changes.at != NULL; i++) {
         sw_walk_text(w, &all->changes.at[i].what);
+        sw_walk_text(w, &all->changes.at[i].values);
+    }
     WALK_FIELD(w, all->outside);
     WALK_FIELD(w, all->outside_since);
     WALK_ROWS(w, all->uploads);

@@ -17,7 +17,8 @@ struct sw_reported_change {
     /* For a change of staff, the cadre who has gained by it and that cadre's phone then. Either may
      * be SW_NONE. */
     uint32_t cadre, phone;
-    char *what; /* malloc'ed */
+    char *what;   /* malloc'ed */
+    char *values; /* malloc'ed, as in the change's audit record (SW_AUDIT_CHANGED); may be NULL */
 };
 
 /* The last reminder that one person got. */

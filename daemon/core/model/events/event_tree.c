@@ -30,24 +30,33 @@ size_t sw_plain_json_length(const struct sw_json *value)
     return n;
 }
 
-bool sw_event_set_author(struct sw_json *event, struct sw_str author, struct sw_arena *arena)
+static bool set_attribute(struct sw_json *event, const char *name, struct sw_str text,
+                          struct sw_arena *arena)
 {
     struct sw_json **at = &event->first;
 
-    while (*at != NULL && !sw_str_is((*at)->key, SW_AUTHOR))
+    while (*at != NULL && !sw_str_is((*at)->key, name))
         at = &(*at)->next;
-    if (*at == NULL && (author.n == 0 || event->count == 0))
+    if (*at == NULL && (text.n == 0 || event->count == 0))
         return false;
     if (*at == NULL) {
         *at = SW_ARENA_NEW(arena, struct sw_json);
         event->count++;
     }
-    **at = (struct sw_json){.kind = author.n > 0 ? SW_JSTRING : SW_JNULL,
-                            .key = SW_STR(SW_AUTHOR),
-                            .text = author,
+    **at = (struct sw_json){.kind = text.n > 0 ? SW_JSTRING : SW_JNULL,
+                            .key = sw_str(name),
+                            .text = text,
                             .next = (*at)->next};
     sw_json_drop_nulls(event);
     return true;
+}
+
+bool sw_event_set_author(struct sw_json *event, struct sw_str author, struct sw_arena *arena)
+{
+    if (!sw_str_starts(author, SW_STR("unix/")))
+        return set_attribute(event, SW_AUTHOR, author, arena);
+    return set_attribute(event, SW_AUTHOR, SW_STR("operator"), arena) &&
+           set_attribute(event, SW_UNIX_ACCOUNT, author, arena);
 }
 
 struct sw_str sw_event_stamp(struct sw_str event, struct sw_str author, struct sw_arena *arena)

@@ -50,6 +50,8 @@ struct sw_row_change {
     uint64_t confirmed; /* as in struct sw_event; this alone is not news */
 };
 
+/* Checks whether two values of a fact are equal, or both unknown. */
+bool sw_is_same_fact(struct sw_value a, struct sw_value b);
 /* Returns the index of the entry of this kind and id, following merges, or SW_NONE. */
 uint32_t sw_entry_find(const struct sw_registry *r, enum sw_entity entity, struct sw_str id);
 /* Checks whether the event is a row of an imported register or staff table. */

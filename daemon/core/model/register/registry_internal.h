@@ -55,8 +55,6 @@ bool sw_change_seen(struct sw_registry_change *c, struct sw_history *h);
 enum sw_refusal sw_change_read(struct sw_registry_change *c);
 /* Adds the facts that follow from the event's other facts, and drops wrongly inferred ones. */
 void sw_change_derive(struct sw_registry_change *c);
-/* Checks whether two values of a fact are equal, or both unknown. */
-bool sw_is_same_fact(struct sw_value a, struct sw_value b);
 /* Checks whether the event merges households or gives an area a new code, which is never undone. */
 bool sw_change_is_permanent(const struct sw_registry_change *c);
 /* Sets a cadre's phone number, an id in sw_registry.texts, and whether the cadre is retracted. */

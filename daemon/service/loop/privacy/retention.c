@@ -40,6 +40,8 @@ static void add_purge(struct sw_service *p, struct batch *b)
                                            SW_HEARTBEAT,
                                            SW_ROW_CHANGED,
                                            "page.viewed",
+                                           "page.listed",
+                                           "page.printed",
                                            "page.command",
                                            "page.refused",
                                            "page.login",

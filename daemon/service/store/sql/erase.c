@@ -29,6 +29,10 @@ enum statements {
     REFUSED_DROP,
     VALUES,
     VALUE_SET,
+    CHANGES,
+    CHANGE_SET,
+    REPORTED,
+    REPORTED_SET,
     NOTICES,
     REPORTS,
     APPLICATIONS,
@@ -71,6 +75,13 @@ static const char *const statements[STATEMENTS] = {
     [REFUSED_DROP] = "DELETE FROM rejected WHERE id = ?1",
     [VALUES] = "SELECT id, token, unseal('identity.value', value, token) FROM identity",
     [VALUE_SET] = "UPDATE identity SET value = seal('identity.value', ?2, ?3) WHERE id = ?1",
+    [CHANGES] = "SELECT seq, unseal('audit_record.data', data) FROM audit_record"
+                " WHERE kind = 'changed'",
+    [CHANGE_SET] = "UPDATE audit_record SET data = seal('audit_record.data', ?2) WHERE seq = ?1",
+    [REPORTED] = "SELECT item, position, unseal('reported_change.changed_values', changed_values)"
+                 " FROM reported_change WHERE length(changed_values) > 0",
+    [REPORTED_SET] =
+        "UPDATE reported_change SET changed_values = NULL WHERE item = ?1 AND position = ?2",
     [REPORTS] =
         "UPDATE review_item SET text = '', answer = '' WHERE CAST(number AS TEXT) IN " THEIR_IDS,
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
@@ -249,15 +260,59 @@ static enum sw_code drop_rejected(struct eraser *g, struct sw_store_cursor *u)
                : SW_OK;
 }
 
+/* Checks whether the old and new values of a change (SW_AUDIT_CHANGED) are the subject's. */
+static bool are_their_values(struct eraser *g, const struct sw_json *values)
+{
+    return g->f->mentions(g->f->ctx, sw_json_text(values, "household")) ||
+           g->f->mentions(g->f->ctx, sw_json_text(values, "person"));
+}
+
+/* Removes the values from an audit record. Who has made a change, and when, stays. */
+static enum sw_code redact_change(struct eraser *g, struct sw_store_cursor *u)
+{
+    int64_t seq = sw_get_int(u);
+    const struct sw_json *data = sw_stored_json(sw_get_str(u), &g->row);
+    const struct sw_json *values = sw_json_get(data, "values");
+    struct sw_jw w = {.out = &g->rest};
+
+    if (!are_their_values(g, values))
+        return SW_OK;
+    sw_buf_clear(&g->rest);
+    sw_jw_object(&w);
+    for (const struct sw_json *m = data->first; m != NULL; m = m->next) {
+        if (m == values)
+            continue;
+        sw_jw_key_str(&w, m->key);
+        sw_jw_value(&w, m);
+    }
+    sw_jw_end(&w);
+    return set(g, CHANGE_SET, seq, sw_buf_view(&g->rest));
+}
+
+static enum sw_code redact_reported(struct eraser *g, struct sw_store_cursor *u)
+{
+    int64_t item = sw_get_int(u);
+    int64_t position = sw_get_int(u);
+    struct sw_store_cursor edit;
+
+    if (!are_their_values(g, sw_stored_json(sw_get_str(u), &g->row)))
+        return SW_OK;
+    edit = sw_db_cursor(&g->db, REPORTED_SET);
+    sw_put_int(&edit, item);
+    sw_put_int(&edit, position);
+    return sw_cursor_run(&edit, g->err);
+}
+
 /* The tables that have rules of their own, in order, each with the function that redacts one row.
  * Cases come last, because the other scans use them to find the household's rows. */
 static const struct {
     enum statements rows;
     enum sw_code (*redact)(struct eraser *g, struct sw_store_cursor *u);
 } tables[] = {
-    {LOG, redact_input},    {SENT, note_sent},    {MESSAGES, redact_message},
-    {STEPS, redact_step},   {TASKS, redact_task}, {REFUSED, drop_rejected},
-    {VALUES, redact_value}, {CASES, redact_case},
+    {LOG, redact_input},    {SENT, note_sent},        {MESSAGES, redact_message},
+    {STEPS, redact_step},   {TASKS, redact_task},     {REFUSED, drop_rejected},
+    {VALUES, redact_value}, {CHANGES, redact_change}, {REPORTED, redact_reported},
+    {CASES, redact_case},
 };
 
 static enum sw_code scan_table(struct eraser *g, size_t table)

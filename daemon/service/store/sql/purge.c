@@ -45,7 +45,7 @@ static const char closed_cases[] =
 static const char drop_access_records[] =
     "DELETE FROM audit_record WHERE kind IN ('viewed', 'command', 'refused', 'login',"
     " 'login_failed', 'login_limit', 'device', 'active', 'session_ended', 'totp_used',"
-    " 'totp_failed', 'changed') AND at < ?1 RETURNING 1";
+    " 'totp_failed', 'changed', 'listed', 'printed') AND at < ?1 RETURNING 1";
 /* Deletes the application that an event brought, if it has expired. Applications are numbered in
  * the order of the log, so the search passes only those that this purge has kept. */
 static const char drop_expired_application[] =

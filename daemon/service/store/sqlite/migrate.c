@@ -75,9 +75,14 @@ static const char *const release_4_1[] = {
      "PRIMARY KEY (gateway)) STRICT, WITHOUT ROWID;"),
     NULL};
 
+static const char *const format_6[] = {
+    /* The old and new values of a change that is reported to another officer. */
+    "ALTER TABLE reported_change ADD COLUMN changed_values ANY;", NULL};
+
 const struct sw_migration sw_migrations[] = {
     {schema, make_identity},
     {release_4_1, NULL},
+    {format_6, NULL},
 };
 const size_t sw_migration_count = SW_COUNTOF(sw_migrations);
 const size_t sw_schema_version = SW_FIRST_VERSION - 1 + SW_COUNTOF(sw_migrations);

@@ -58,7 +58,7 @@ becomes "unix/wang as $(id -un): application dismiss, 县长" "a command has the
     by_wang command '.by + ": " + .attributes.operation + ", " + .attributes.remark'
 is "$(by_wang viewed .attributes.operation)" "case show household list staff list explain" \
     "reads by the CLI are recorded, once an hour"
-is "$(shouwang audit list --subject household/H100421 --format json | jq -r '.items[] | .subject[:15] + " " + (.attributes | .operation // .what)')" \
+is "$(shouwang audit list --subject household/H100421 --format json | jq -r '.items[] | select(.subject[:9] == "household") | .subject[:15] + " " + (.attributes | .operation // .what)')" \
     "household-hash/ explain
 household-hash/ 已确认知道" "a household's records can be found, but do not name it"
 control -o /dev/null -d '{}' http://localhost/api/v1/clock/confirm

@@ -64,7 +64,7 @@ is "$(db "select json_extract(body, '\$.data.by') from event where body like '%a
 is "$(ask "$county" why?id=H100421)" 400 "only the operator may ask why about a whole household"
 ask "$town" why?case=100 >/dev/null
 is "$(db "select distinct kind, substr(subject, 1, 14) from audit_record where person = 'token/daxi' and kind not in ('refused', 'request_key', 'changed') and subject not like '%openapi' order by seq" | xargs)" \
-    "viewed|list/cases command|application/1 viewed|case/100" "reads and commands are audited"
+    "viewed|list/cases listed|area/610999101 command|application/1 viewed|case/100" "reads and commands are audited"
 
 shouwang case act 100 acknowledged --by C1 --reason '张三查出"肺癌"，座机0912-7654321' >/dev/null
 wordy=$(create wordy 平川县 1 --allow free-text)

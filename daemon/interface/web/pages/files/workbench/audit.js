@@ -2,10 +2,12 @@
 import { html, useState } from './view.js';
 import { download, me, useData } from './data.js';
 import { Card, Field, Form, loaded, pageArgs, table } from './components.js';
-import { minute } from './format.js';
+import { changesText, minute } from './format.js';
 
 const kinds = {
   viewed: '查看、导出',
+  printed: '打印表格',
+  listed: '在名单里查看、导出',
   command: '操作',
   changed: '改动',
   refused: '被拒绝',
@@ -27,52 +29,6 @@ const kinds = {
   lookup: '按身份证号查询',
 };
 
-/** @type {Record<string, string>} */
-const lists = {
-  tasks: '任务',
-  cases: '预警',
-  owners: '没有责任人的户',
-  storms: '激增',
-  mismatches: '人员核对',
-  pending: '等登记的事件',
-  feeds: '部门',
-  imports: '导入的文件',
-  reviews: '待办事项',
-  households: '农户',
-  dead: '没送到的消息',
-  preview: '测算',
-  backtest: '回测',
-  rejected: '没收下的数据',
-  audit: '审计记录',
-  page: '手机页',
-  staff: '人员和岗位',
-  roll: '名册',
-  benefits: '政策找人',
-  incomes: '各户收入',
-  applications: '农户申报',
-  'to-enter': '待录国家系统的事项',
-  differences: '与名册不一致的数据',
-  changes: '同步给其他系统的变更',
-};
-
-/** @type {Record<string, string>} */
-const objects = {
-  case: '预警',
-  application: '申报',
-  area: '区划',
-  cadre: '干部',
-  import: '导入',
-  upload: '上传',
-  layout: '表格',
-  event: '没收下的数据',
-  pending: '等登记的事件',
-  match: '人员核对',
-  message: '消息',
-  review: '待办',
-  rules: '标准',
-  storm: '激增',
-};
-
 /** @type {(label: string, identifier: string) => Content} */
 const folded = (label, identifier) =>
   html`<details>
@@ -80,44 +36,17 @@ const folded = (label, identifier) =>
     ${identifier}
   </details>`;
 
-/** @param {Schema<'AuditRecord'>} record */
-function objectOf({ subject, cadre_name, operation_text, attributes: data }) {
-  const [kind, id] = subject.split('/');
-  if (kind === 'setting') return data.what;
-  if (kind === 'household-hash') return '一户的档案';
-  // Rejected inputs are shown as they were sent, so the daemon records a look as an export.
-  if (subject === 'export/rejected') return `查看或导出：${lists.rejected}`;
-  if (kind === 'export' || kind === 'list') {
-    const label = kind === 'export' ? '导出' : '名单';
-    const name = lists[id] || operation_text;
-    return name ? `${label}：${name}` : folded(`其他${label}`, id);
-  }
-  if (kind === 'token') return folded('令牌', id);
-  if (kind in objects) return `${objects[kind]} ${id}`;
-  return cadre_name;
-}
-
-/** @param {Schema<'AuditRecord'>} record */
-const actionOf = ({ kind, operation_text, attributes: data }) =>
-  [
-    kind.name === 'changed' ? data.what : kind.name !== 'viewed' && operation_text,
-    data.case && `预警 ${data.case}`,
-    kind.name === 'changed' && data.review && `通报 ${data.review}`,
-    data.import && `导入 ${data.import}`,
-    kind.name === 'command' && data.status && '没有办成',
-  ]
-    .filter(Boolean)
-    .join('，');
-
 /** @type {Columns<Schema<'AuditRecord'>>} */
 const columns = {
   '时间': r => minute(r.at),
-  '人员': r => r.name || r.by,
+  '人员': r => `${r.name || r.by}${r.remark ? `（${r.remark}）` : ''}`,
   '类别': r => r.kind.label,
-  '对象…': objectOf,
+  '户': r => r.household && `${r.household.name} ${r.household.id}`,
+  '对象…': 'object_text',
   // The daemon has no words for the commands that the tool runs by itself.
   '做了什么…': r =>
-    html`${actionOf(r)}${r.attributes.operation && !r.operation_text && folded('本机命令', r.attributes.operation)}`,
+    html`${r.action_text}${r.attributes.operation && !r.operation_text && folded('本机命令', r.attributes.operation)}`,
+  '改动…': changesText,
   '来源地址': r => r.attributes.address,
 };
 
@@ -141,15 +70,21 @@ function Records({ filter, children }) {
   `;
 }
 
-/** @param {FormValues} period */
-const save = ({ from, to }) =>
-  download(`审计记录-${me.today}`, 'audit/list', { from, to }).then(() => '已经导出。');
+/** @type {(filter: Args<'audit/list'>, period: FormValues) => Promise<string>} */
+const save = (filter, { from, to }) =>
+  download(`审计记录-${me.today}`, 'audit/list', { ...filter, from, to }).then(() => '已经导出。');
+
+/** @type {(at: PageProps['at']) => Args<'audit/list'>} */
+const filterOf = at => ({
+  kind: at.kind,
+  subject: at.household ? `household/${at.household}` : at.case && `case/${at.case}`,
+});
 
 /** @param {PageProps} props */
 export const Audit = ({ at, go }) => html`
   <${Records}
     key=${`${at.kind} ${at.case} ${at.household}`}
-    filter=${{ kind: at.kind, subject: at.household ? `household/${at.household}` : at.case && `case/${at.case}` }}
+    filter=${filterOf(at)}
   >
     <div class="row">
       <label>
@@ -180,8 +115,8 @@ export const Audit = ({ at, go }) => html`
       </label>
     </div>
   <//>
-  <${Card} title="导出审计记录">
-    <${Form} label="导出" run=${save}>
+  <${Card} title="导出审计记录" note="按上面选的类别、编号或户">
+    <${Form} label="导出" run=${period => save(filterOf(at), period)}>
       <${Field}
         label="从哪天"
         name="from"

@@ -109,3 +109,15 @@ export function isSamePlace(...names) {
     ([a, b].some(n => !n.kinds.includes(true)) || a.kinds.some((is, i) => is && b.kinds[i]))
   );
 }
+
+/**
+ * Returns "家庭人口：4 → 3". A value that replaces none stands alone.
+ * @param {{fact_changes: Schema<'FactChange'>[]}} row
+ */
+export const changesText = row =>
+  row.fact_changes
+    .map(c => {
+      const before = factValue(c.formerly);
+      return `${c.label}：${before ? `${before} → ` : ''}${factValue(c.stated) || '（空）'}`;
+    })
+    .join('；');

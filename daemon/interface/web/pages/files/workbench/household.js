@@ -5,7 +5,7 @@ import { handlerOf } from './handling.js';
 import { Card, Phone, caseLevel, householdLevel, loaded, table } from './components.js';
 import { can, useData } from './data.js';
 import { Guarantees, IncomeCourse } from './exit.js';
-import { date, factText, factValue, monthDay, ownerName, placeName } from './format.js';
+import { changesText, date, factText, factValue, monthDay, ownerName, placeName } from './format.js';
 import { Means, Members } from './means.js';
 import { Plan } from './plan.js';
 import { Descriptions, Moment, Profile, assignedNames, tag } from './profile.js';
@@ -15,15 +15,6 @@ import { visitOffer } from './visit.js';
 /** @typedef {Result<'household/show'>} HouseholdPage */
 
 const MOMENTS_SHOWN = 8;
-
-/**
- * Returns "家庭人口：4改为3".
- * @param {{fact_changes: Schema<'FactChange'>[]}} row
- */
-const changesText = row =>
-  row.fact_changes
-    .map(c => `${c.label}：${factValue(c.formerly) || '不详'}改为${factValue(c.stated)}`)
-    .join('；');
 
 /** @param {Schema<'HouseholdEvent'>} event */
 const eventText = event => event.reported_facts.map(factText).join('，') || changesText(event);

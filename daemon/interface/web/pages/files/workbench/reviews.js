@@ -2,7 +2,7 @@
 import { html } from './view.js';
 import { act, submit, useData } from './data.js';
 import { Action, Card, Pager, Phone, loaded, pageArgs, table, toHousehold } from './components.js';
-import { date, minute, monthDay, placeName } from './format.js';
+import { changesText, date, minute, monthDay, placeName } from './format.js';
 
 /** @typedef {Schema<'ReviewItem'>} ReviewItem */
 
@@ -184,6 +184,7 @@ export const Review = ({ id, at: { trail }, go }) =>
               '地点': page.items.some(row => row.area) && placeName,
               '户主': page.items.some(row => row.household) && familyOf,
               '内容…': 'text',
+              '改动…': page.items.some(row => row.fact_changes.length > 0) && changesText,
             },
           })
         }

@@ -1,0 +1,128 @@
+#!/bin/bash
+# Tests what an inspector can learn of one family from the pages and papers: who changed what, from
+# which value to which, and who read its file.
+. "$(dirname "$0")/../lib.sh"
+. "$top/tests/system/e2e/pages.sh"
+. "$top/tests/system/e2e/two_townships.sh"
+. "$top/tests/system/e2e/login.sh"
+
+unset SUDO_USER
+login_county || exit 1
+add_auditor
+add_team_leader 7 冯专干 county
+sign_in auditor 6
+sign_in chief 4
+sign_in second 7
+sign_in cadre 5
+me=$(id -un)
+
+read_as() { visit "$1" "/api/v1/$2" >/dev/null && jq -r "$3" "$work/body"; } # read_as BROWSER PATH FILTER
+trail() { read_as auditor "audit/list?subject=household/$1" ".items | reverse | .[] | $2"; } # trail HOUSEHOLD FILTER
+worded='.label + " " + (.formerly.text // "-") + ">" + (.stated.text // "-")'
+incomes() { trail H200421 '(.name // .by) as $by | .fact_changes[] | select(.name == "income_12m") | "\($by) \(.formerly.text)>\(.stated.text)"'; }
+has_state() { [ "$(read_as chief "upload/show?upload=$upload" .state.name)" = "$1" ]; }
+income_table() { printf 'id,income_12m,time\nH200421,%s,%s\n' "$1" "$(county_date -d "@$(now)" +%FT%T%:z)"; }
+
+# ---- one income, changed by every route ----------------------------------------------------------
+pass 60
+submit cadre /h/H200421 income=61000 >/dev/null
+pass 60
+command_of chief household/set '{"household":"H200421","wages":62000,"business":0,"property":0,"transfers":0}' >/dev/null
+pass 60
+SUDO_USER=wang shouwang household set H200421 --wages 63000 --business 0 --property 0 --transfers 0 >/dev/null 2>&1
+pass 60
+command_of chief upload/send "$(income_table 64000 | jq -Rsc '{key: "a", name: "households.csv", size: utf8bytelength, data: @base64}')" >/dev/null
+upload=$(jq .upload "$work/body")
+wait_for has_state ready && command_of second upload/confirm "{\"upload\":$upload}" >/dev/null && wait_for has_state done
+pass 60
+income_table 65000 >"$work/households.csv"
+SUDO_USER=li shouwang event import "$work/households.csv" >/dev/null 2>&1
+pass 60
+SUDO_USER=zhao shouwang event retract "$(trail H200421 '.attributes.import | values' | tail -1)" --by 13800138004 --reason 传错了 >/dev/null 2>&1
+pass 60
+event feed registry.household household/H200421 '{"income_12m":66000}' | shouwang event publish - 2>/dev/null
+is "$(incomes)" "孙干部 60000元>61000元
+吴专干 61000元>62000元
+local account wang as $me 62000元>63000元
+冯专干 63000元>64000元
+administrator 64000元>65000元
+local account zhao as $me 65000元>64000元
+feed e2e 64000元>66000元" "the auditor reads who changed the income, from what to what"
+is "$(trail H200421 'select(.fact_changes != []).remark | values')" 吴专干 "--by is a remark beside the account"
+file=$(read_as chief 'form/fill?case=101&name=file' '.form_lines[].form_cells[].text')
+like "$file" "孙干部 更改户情 近12个月家庭总收入：60000元 → 61000元" "the printed file has the change"
+like "$file" "孙干部 填报数据：入户走访" "and the visit"
+
+# ---- the report to another officer ---------------------------------------------------------------
+event wages medical.bill person/P3 '{"kind":"inpatient","self_paid":60000}' | shouwang event publish - 2>/dev/null
+pass 60
+submit cadre /h/H200421 income=900000 >/dev/null
+report() { read_as second "review/show?review=$review" ".items[].fact_changes[] | $worded"; }
+review=$(read_as second 'review/list?kind=change&sort=new' '.items[0].review')
+is "$(report)" "近12个月家庭总收入 66000元>900000元" "the officer who checks a change is shown it"
+
+# ---- what the auditor's permission covers --------------------------------------------------------
+pass 60
+command_of chief household/set-member '{"household":"H200421","member":"P3","name":"钱五福","phone":"13900139055"}' >/dev/null
+event ill registry.person person/P3 '{"household":"H200421","health":"severe"}' | shouwang event publish - 2>/dev/null
+visit auditor '/api/v1/audit/list?subject=household/H200421' >/dev/null
+is "$(grep -c '钱五\|13900139055\|大病\|健康\|入户走访' "$work/body")" 0 "without details, no name, phone, illness or kind of record"
+like "$(trail H200421 ".fact_changes[] | $worded")" "成员钱*的姓名 钱*>钱*" "but that a name has changed"
+like "$(shouwang audit list --subject household/H200421)" "成员钱五福的健康状况：患有大病" "the operator reads all"
+
+# ---- reads ---------------------------------------------------------------------------------------
+visit cadre /c/101 >/dev/null
+visit cadre /form/101/card >/dev/null
+visit second /api/v1/case/list >/dev/null
+visit second '/api/v1/case/list?area=610999101000&format=csv' >/dev/null
+visit chief '/api/v1/household/export?format=csv' >/dev/null
+SUDO_USER=wang shouwang form print file --cases 100,101 >/dev/null
+SUDO_USER=wang shouwang household export --area 610999101000 >/dev/null
+SUDO_USER=li shouwang household export >/dev/null
+reads() {
+    trail "$1" 'select(.kind.name | test("viewed|printed|listed")) | select(.object_text | test("手机页|待办") | not) |
+        .by + " " + .kind.name + " " + .object_text' | sort
+}
+becomes "C4 listed 导出：名册
+C4 printed 预警 101
+C4 viewed 预警 101
+C5 printed 预警 101
+C5 viewed 预警 101
+C7 listed 名单：预警
+unix/li as $me listed 导出：名册
+unix/wang as $me printed 预警 101" "the trail has the reads, prints and exports that showed the family, and no others" reads H200421
+shouwang household set H200421 --area 610999101201 >/dev/null 2>&1
+like "$(reads H200421)" "C7 listed 名单：预警" "also after it has moved to another village"
+paged() { # prints the numbers of the trail's records, read three at a time
+    local cursor=
+    while read_as auditor "audit/list?subject=household/H200421&limit=3&cursor=$cursor" '.items[].seq'; do
+        cursor=$(jq -r '.next_cursor // empty | @uri' "$work/body")
+        [ -n "$cursor" ] || break
+    done
+}
+is "$(paged | sort -n)" "$(trail H200421 .seq)" "pages neither skip nor repeat"
+visit auditor '/api/v1/audit/list?subject=household/H200421&from=2026-01-01&format=csv' >/dev/null
+like "$(grep ,C5,孙干部, "$work/body")" ",H200421,钱*,一户的档案,更改户情,,近12个月家庭总收入：60000元 → 61000元" \
+    "the export has the names and values of the page"
+
+# ---- erasure -------------------------------------------------------------------------------------
+{
+    event a registry.household household/H7 '{"area":"610999101201","name":"孔七","members_n":2,"income_12m":71234}'
+    event b registry.person person/P71 '{"household":"H7","name":"孔七"}'
+    event c registry.person person/P72 '{"household":"H7","name":"孔小七"}'
+    event d registry.person person/P72 '{"household":"H7","work_months":11}'
+    event e registry.household household/H7 '{"income_12m":75678}'
+} | shouwang event publish - 2>/dev/null
+command_of chief household/set-member '{"household":"H7","member":"P72","to":"H100421"}' >/dev/null
+stored() { db "select (select count(*) from audit_record where data like '%$1%') +
+                      (select count(*) from reported_change where changed_values like '%$1%')"; }
+is "$(stored P72) $(stored 75678)" "3 1" "the records have a member's and a household's values"
+command_of chief household/set-member '{"household":"H100421","member":"P72","to":"H7"}' >/dev/null
+shouwang household erase-member P72 --by C4 --reason 本人申请 --yes >/dev/null 2>&1
+becomes "0 1" "an erased member's values go, in every household" eval 'echo "$(stored P72) $(stored 75678)"'
+shouwang household erase H7 --by C4 --reason 本人申请 --yes >/dev/null 2>&1
+becomes "0 3" "an erased household's values go, and no others" eval 'echo "$(stored 75678) $(stored 61000元)"'
+like "$(trail H7 .action_text)" 更新名册 "who has changed it stays"
+stop_daemon
+is $daemon_status 0 "the daemon ends cleanly"
+done_testing
