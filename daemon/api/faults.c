@@ -138,3 +138,24 @@ enum sw_status sw_call_fault_in(struct sw_call *call, const struct sw_arg *field
     sw_call_add_fault(call, field, detail);
     return sw_call_fail(call, SW_STATUS_INVALID, "%s", detail.p);
 }
+
+struct sw_str sw_fields_check(struct sw_call *call, const struct sw_arg *fields,
+                              struct sw_str *const *values)
+{
+    struct sw_str first = SW_STR("");
+
+    for (const struct sw_arg *f = fields; f->name != NULL; f++, values++) {
+        struct sw_str fault = SW_STR("");
+
+        if ((*values)->n == 0 && f->is_required)
+            fault = sw_str(_("this must be filled in"));
+        else if ((*values)->n > 0 && !read_value(&call->arena, f, *values))
+            fault = sw_field_advice(&call->arena, f);
+        if (fault.n == 0)
+            continue;
+        sw_call_add_fault(call, f, fault);
+        if (first.n == 0)
+            first = sw_arena_printf(&call->arena, _("%s: %s"), f->label, fault.p);
+    }
+    return first;
+}

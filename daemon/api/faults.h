@@ -21,6 +21,10 @@ struct sw_str sw_field_advice(struct sw_arena *arena, const struct sw_arg *field
  * wrong with it, or an empty text. */
 struct sw_str sw_field_check(struct sw_arena *arena, const struct sw_typed_form *form,
                              const struct sw_arg *field, struct sw_str *value);
+/* Checks the values of `fields`, which have no links, in their order. Adds each fault to the
+ * call's, and returns a sentence about the first, or an empty text. */
+struct sw_str sw_fields_check(struct sw_call *call, const struct sw_arg *fields,
+                              struct sw_str *const *values);
 
 /* Fails the call like sw_call_fail(), and names the field in the result's "faults". Returns
  * SW_STATUS_INVALID. A handler that goes on without the field clears call->detail. */

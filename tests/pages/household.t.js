@@ -57,7 +57,7 @@ await test('cadre: see his households and his week', async () => {
   await page.goto('/households?name=大山');
   await sees(page, '我的户（1户）');
   // A visit counts as overdue only once the county has begun to record visits.
-  await county.ask(as.cadre, '/h/H1050', {});
+  await county.ask(as.cadre, '/h/H1050', { note: '去过了' });
   await until('the tasks', async () => (await show('H1001')).open_tasks.length > 0);
   await county.publish(['registry.household', 'household/H1040', { income_12m: 20000 }],
     ['registry.household', 'household/H1041', { income_12m: null, labor_n: 0, cushion: 2 }, { source: 'import/register' }], county.bill(1041, 1000));

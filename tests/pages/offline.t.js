@@ -39,7 +39,7 @@ async function record(household, finding, yuan) {
 }
 async function goOnline() {
   await page.context().setOffline(false);
-  await until('the phone has sent all', () => page.evaluate(() => localStorage[document.body.dataset.token] === '[]'), 40);
+  await until('the phone has sent all', () => page.evaluate(() => JSON.parse(localStorage[document.body.dataset.token]).every(a => a.held)), 40);
 }
 
 await test('an old visit counts on its day, and sets only the facts that nobody has stated since', async () => {
@@ -83,14 +83,23 @@ await test('visits to lost, merged, ended and erased families hold up nothing, a
   assert.equal(await listed(), 3);
 });
 
-await test('a refused form is named, and the next one is sent', async () => {
+await test('a field that the server refuses is asked for, and the rest counts at once', async () => {
   await goOffline('/households#visit');
   const [wrong, right] = await page.getByLabel('哪一户').evaluate(e => [...e.options].slice(10, 12).map(o => [o.value, o.text]));
-  await record(wrong[0], '没有困难', '5e4');
+  const day = today();
+  await record(wrong[0], '有困难', '5e4');
   await record(right[0], '没有困难', 51000);
+  await pass(DAY);
   await goOnline();
-  await sees(page, `（${wrong[1]}走访`);
-  assert.equal(await income(right[0]), 51000);
+  await sees(page, `已记下，还差一点：${wrong[1]}`);
+  assert.deepEqual([await income(right[0]), await income(wrong[0]), county.stateOf(county.caseOf(wrong[0]))], [51000, 40000, 'visited']);
+  await page.goto('/my');
+  await inspect(page, 'asked-field', [360]);
+  await page.locator('#held').getByLabel('个月收入').fill('50000');
+  await tap(page, '改好了，送出');
+  await until('the income', async () => await income(wrong[0]) === 50000);
+  assert.deepEqual((await visits(wrong[0])).map(v => JSON.stringify(v).includes(day)), [true]);
+  assert.deepEqual(await forwarded(wrong[0]), []);
 });
 
 await test('an old "not true" does not answer a newer alert, even if the phone\'s clock has stopped', async () => {

@@ -115,10 +115,10 @@ await test('without network it is kept, offered as a text, and counts once', asy
   assert.equal(county.stepsOf(number, 'cadre'), 'heard,not_true');
 });
 
-await test('a refused form comes back with its values', async () => {
+await test('a form with a fault stays open with its values', async () => {
   const number = await open('H1011');
   await record(page, '未遇到人', '临时救助');
-  await tap(page, '知道了');
+  await sees(page.locator('.fault'), '没见到人');
   assert.equal(county.stateOf(number), 'open');
   for (const name of ['无风险', '记下这次走访', '看下一户']) await tap(page, name);
   await page.waitForURL('/my');

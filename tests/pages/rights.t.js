@@ -39,7 +39,7 @@ const table = [
   [`cadre ${HERE}`, '/benefits/H1040', { benefit: 'dibao' }],
   [`cadre ${HERE}`, '/households', { household: 'H1040' }], [`cadre neighbour ${HERE}`, '/savings', { household: 'H1040', savings: 2 }],
   [`cadre colleague neighbour ${HERE}`, '/report', { village: VILLAGE, name: '田老四', text: '试' }],
-  command(HERE, 'household/visit', { household: 'H1040' }),
+  command(HERE, 'household/visit', { household: 'H1040', note: '去过了' }),
   [WORKBENCH, '/forms'], [OFFICE, '/workbench'], [OFFICE, '/totp'], [OFFICE, '/totp', { code: '1' }],
   ...Object.entries({
     [OFFICE]: ['workbench/session'],

@@ -100,8 +100,13 @@ struct sw_typed_visit {
     /* The rest are as for `case act`. `verdict` is its action, and `number` its case. */
     struct sw_str number, if_state, verdict, reason;
     struct sw_str measure, amount, provider, delivered;
+    struct sw_str transfers; /* the checks move it here from `facts` */
+    /* The visit and its finding are recorded, and the form is sent again to complete them. */
+    bool is_amendment;
     const struct sw_typed_visit *as_typed; /* a copy from before the checks normalised it */
 };
+/* The fields of the visit form: one fact, followed by the arguments of `household visit`. */
+extern const struct sw_arg sw_visit_fields[];
 /* Reads a visit through `get`, which returns an argument of `household visit` by its name. */
 struct sw_typed_visit sw_typed_visit_read(struct sw_str (*get)(void *from, const char *name),
                                           void *from);
@@ -109,7 +114,8 @@ struct sw_typed_visit sw_typed_visit_read(struct sw_str (*get)(void *from, const
  * result's "notes" say what the case has accepted or refused, and what waits for approval. The
  * call's operation must declare the argument "household". Returns SW_STATUS_INVALID for a bad value
  * and SW_STATUS_CONFLICT for a household that has ended. A form that a phone has stored is
- * forwarded instead; see sw_offline_forward(). */
+ * recorded without the fields in the result's "faults", or else forwarded; see
+ * sw_offline_forward(). */
 enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
                                   struct sw_typed_visit visit);
 /* Queues an informant's estimate of the savings of the household `id`, which does not count as a
@@ -183,6 +189,9 @@ struct sw_application_form {
     struct sw_str text, phone; /* may be empty */
     bool is_proxy;
 };
+
+/* The fields of that form that are typed. */
+extern const struct sw_arg sw_application_fields[];
 
 /* Checks a form from any caller, and queues its event. Returns SW_STATUS_OK and stores the event's
  * id, which nobody else can guess, in *answer. Otherwise returns SW_STATUS_INVALID or

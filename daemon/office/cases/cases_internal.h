@@ -172,7 +172,19 @@ const struct sw_record_author *sw_household_authors(struct sw_call *call, struct
 enum sw_status sw_household_facts_submit(struct sw_call *call, struct sw_str id,
                                          struct sw_str facts, struct sw_str reason);
 
-/* Checks the verdict and the measure of a visit, and sets `needy` from them. */
+#define SW_VISIT_ARGS (sw_visit_fields + 1)
+
+/* Records the fault of one of sw_visit_fields, and takes that field out of the visit. */
+void sw_visit_field_refuse(struct sw_call *call, struct sw_typed_visit *v, const char *field,
+                           struct sw_str fault);
+/* Normalises a visit's fields, and refuses each one that breaks its declared rules. */
+void sw_visit_fields_check(struct sw_call *call, struct sw_typed_visit *v);
+/* Does that, and also refuses the fields that contradict the register or the case. Fails only if
+ * the form is empty or its finding is unusable. */
+enum sw_status sw_visit_check(struct sw_call *call, uint32_t household, struct sw_typed_visit *v);
+/* Returns the number of items in a list of facts or referrals. */
+size_t sw_visit_count_items(struct sw_str list);
+/* Checks the verdict and the measure of a visit, and sets `needy` from the verdict. */
 enum sw_status sw_visit_answers_check(struct sw_call *call, uint32_t household,
                                       struct sw_typed_visit *v);
 /* Queues the verdict of a checked visit to the household `id`, and defers the report of new need

@@ -4,6 +4,7 @@
  * person. A form is checked completely before its first event, because it may have several. */
 #include "api/call.h"
 #include "api/daemon.h"
+#include "api/faults.h"
 #include "base/crypto/crypt.h"
 #include "base/text/number.h"
 #include "base/text/utf8.h"
@@ -30,6 +31,11 @@ struct form {
 #define FAIL(f, code, ...)                                                                         \
     ((f)->status == SW_STATUS_OK                                                                   \
          ? (void)((f)->status = sw_call_fail((f)->call, code, __VA_ARGS__))                        \
+         : (void)0)
+/* Does the same for a fault in one of the form's fields. */
+#define FAULT(f, name, ...)                                                                        \
+    ((f)->status == SW_STATUS_OK                                                                   \
+         ? (void)((f)->status = sw_call_fault((f)->call, name, __VA_ARGS__))                       \
          : (void)0)
 
 /* ---- reading a form ----------------------------------------------------------------------- */
@@ -63,7 +69,7 @@ static struct sw_str read_text(struct form *f, const char *argument)
     const struct sw_str text = sw_str_trim(sw_arg(f->call, argument));
 
     if (sw_utf8_length(text) > TEXT_CHARACTERS || sw_str_has(text, "~"))
-        FAIL(f, SW_STATUS_INVALID, _("give a name of at most %d characters"), TEXT_CHARACTERS);
+        FAULT(f, argument, _("give a name of at most %d characters"), TEXT_CHARACTERS);
     return text;
 }
 
@@ -74,8 +80,7 @@ static struct sw_str read_phone(struct form *f)
     char scratch[SW_NUMBER_SIZE];
 
     if (typed.n > 0 && !sw_phone_read(sw_digits_normalise(typed, scratch), digits))
-        FAIL(f, SW_STATUS_INVALID,
-             _("A mobile number has 11 digits. Leave it out if you have none."));
+        FAULT(f, "phone", _("A mobile number has 11 digits. Leave it out if you have none."));
     return sw_arena_str(&f->call->arena, sw_str(digits));
 }
 
@@ -90,7 +95,7 @@ static void read_idno(struct form *f)
     if (typed.n == 0)
         return;
     if (sw_idno_read(sw_digits_normalise(typed, scratch), f->e->today, f->idno) != SW_IDNO_GOOD) {
-        FAIL(f, SW_STATUS_INVALID, _("this is not a valid identity number"));
+        FAULT(f, "idno", _("this is not a valid identity number"));
         return;
     }
     text = sw_service_pseudonymise(f->call->api->service, sw_str(f->idno), &f->call->arena);
@@ -112,12 +117,13 @@ static struct form open_form(struct sw_call *call)
     const struct sw_engine *e = sw_call_engine(call);
     struct form f = {
         .call = call, .e = e, .r = &e->registry, .status = SW_STATUS_OK, .holder = SW_NONE};
-    const int64_t size = sw_arg_number(call, "members", 1);
+    const int64_t size = sw_arg_number(call, "members", 0);
 
     f.household = read_household(&f, "household");
     read_idno(&f);
-    if (size < 1 || size > MEMBERS_MAX)
-        FAIL(&f, SW_STATUS_INVALID, _("a household has 1 to %d members"), MEMBERS_MAX);
+    if (f.household != SW_NONE && size > 0 && size < sw_members_count(f.r, f.household))
+        FAULT(&f, "members", _("the register lists %u members; first record who has died or left"),
+              sw_members_count(f.r, f.household));
     return f;
 }
 
@@ -230,23 +236,25 @@ static void add_income(struct form *f, struct sw_json *data)
 {
     static const char *const parts[] = {"wages", "business", "property", "transfers"};
     char yuan[SW_FEN_SIZE];
-    size_t given = 0, good = 0;
+    const char *missing = NULL;
+    size_t given = 0;
 
     for (size_t i = 0; i < SW_COUNTOF(parts); i++) {
         const int64_t least = strcmp(parts[i], "business") == 0 ? -INCOME_FEN_MAX : 0;
         int64_t fen;
 
         given += sw_arg(f->call, parts[i]).n > 0;
-        if (!sw_fen_parse(sw_arg(f->call, parts[i]), &fen) || fen < least || fen > INCOME_FEN_MAX)
+        if (!sw_fen_parse(sw_arg(f->call, parts[i]), &fen) || fen < least || fen > INCOME_FEN_MAX) {
+            missing = missing != NULL ? missing : parts[i];
             continue;
-        good++;
+        }
         sw_call_add_member(f->call, data, sw_arena_printf(&f->call->arena, "%s_12m", parts[i]).p,
                            SW_JNUMBER, sw_fen_format(fen, yuan));
     }
-    if (given > 0 && good < SW_COUNTOF(parts))
-        FAIL(f, SW_STATUS_INVALID,
-             _("give all four parts of the income in yuan, with 0 for none; only the business "
-               "income may be negative"));
+    if (given > 0 && missing != NULL)
+        FAULT(f, missing,
+              _("give all four parts of the income in yuan, with 0 for none; only the business "
+                "income may be negative"));
 }
 
 /* Adds a household with its head, and returns its id. */
@@ -374,7 +382,7 @@ static void add_member(struct form *f, struct sw_json *data)
             known = p;
     }
     if (name.n == 0)
-        FAIL(f, SW_STATUS_INVALID, _("give a name of at most %d characters"), TEXT_CHARACTERS);
+        FAULT(f, "name", _("give a name of at most %d characters"), TEXT_CHARACTERS);
     else if (known == SW_NONE)
         set_entry(f, "person", new_id(f), data);
     else if (known != f->holder && sw_person_is_member(&f->r->person[known]))
@@ -399,7 +407,7 @@ static void set_member(struct form *f, uint32_t person)
 
     if (sw_date_parse(sw_arg(call, "birth"), &birth) &&
         (birth > f->e->today || sw_civil_of(birth).year < 1900))
-        FAIL(f, SW_STATUS_INVALID, _("check the date of birth"));
+        FAULT(f, "birth", _("check the date of birth"));
     if (was_head && relation.n > 0 && !sw_str_is(relation, HEAD))
         FAIL(f, SW_STATUS_CONFLICT, _("make another member the head first"));
     add_idno(f, data);
@@ -471,7 +479,8 @@ static enum sw_status household_set_member(struct sw_call *call)
 #define NAME_ARG  {"name", "NAME", N_("the person's name"), .is_confidential = true}
 #define IDNO_ARG  {"idno", "NUMBER", N_("the person's identity number"), .is_confidential = true}
 #define PHONE_ARG {"phone", "PHONE", N_("the person's mobile number"), .is_confidential = true}
-#define SIZE_ARG  {"members", "N", N_("the number of members"), .type = SW_ARG_NUMBER}
+#define SIZE_ARG  {"members", "N", N_("the number of members"), SW_ARG_NUMBER, \
+                   .label = "家庭人口", .least = 1, .most = MEMBERS_MAX}
 /* clang-format on */
 
 const struct sw_operation sw_family_operations[] = {

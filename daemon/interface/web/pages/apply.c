@@ -47,7 +47,7 @@ enum sw_status sw_get_apply(struct sw_request *r)
     if (sw_applications_per_network(e) == 0)
         return sw_call_fail(r->call, SW_STATUS_NOT_FOUND, "网上申报还没有开通，有困难请找村干部");
     r->page = "phone/apply.html";
-    sw_jw_member(w, "once", sw_cookie_secret(r));
+    r->is_cacheable = true;
     /* Only a refused form is filled in again. A link must not be able to preset a phone. */
     for (size_t i = 0; i < SW_COUNTOF(kept) && r->status != 200; i++)
         sw_jw_member(w, kept[i], typed(r, kept[i]));

@@ -8,17 +8,9 @@
 
 enum { PER_PAGE = 30 };
 
-/* Writes the member "once", a random idempotency key that the form sends back, so that a repeated
- * submission takes effect once. */
-static void put_once(struct sw_request *r)
-{
-    sw_jw_member(&r->call->w, "once", sw_cookie_secret(r));
-}
-
 /* Prepares the page that is sent once a form's events are committed. */
 static void confirm(struct sw_request *r, struct sw_str back)
 {
-    r->call->idempotency_key = sw_field(r, "once");
     sw_jw_member(&r->call->w, "says", SW_STR("县里已收到"));
     sw_jw_member(&r->call->w, "back", back);
     r->page = "phone/says.html";
@@ -52,7 +44,7 @@ static void put_households(struct sw_request *r, enum sw_household_set set)
     sw_jw_list(&call->w, "savings_choices");
     sw_savings_choices_put(sw_call_result(call));
     sw_jw_end(&call->w);
-    put_once(r);
+    r->is_cacheable = true;
     sw_audit_view(call, SW_STR("list/households"));
     call->is_responsible = true;
 }
@@ -102,7 +94,7 @@ enum sw_status sw_post_savings(struct sw_request *r)
 enum sw_status sw_get_household(struct sw_request *r)
 {
     r->page = "phone/household.html";
-    put_once(r);
+    r->is_cacheable = true;
     return sw_household_page_put(r->call, r->rest);
 }
 
@@ -128,7 +120,8 @@ enum sw_status sw_post_benefits(struct sw_request *r)
         return sw_receipt_add(call, status);
     if (refused.n > 0)
         form.note = sw_arena_printf(&call->arena, "未获批准：%s", refused.p);
-    call->idempotency_key = sw_field(r, "opened");
+    if (call->idempotency_key.n == 0)
+        call->idempotency_key = sw_field(r, "opened"); /* a 4.0 page gave this form no id */
     return sw_offline_forward(
         call, sw_service_pseudonymise_household(call->api->service, r->rest, &call->arena), &form);
 }
@@ -169,15 +162,10 @@ static struct sw_str visit_field(void *request, const char *name)
 
 enum sw_status sw_post_household(struct sw_request *r)
 {
-    const struct sw_typed_visit visit = sw_typed_visit_read(visit_field, r);
-    const struct sw_str seen = sw_field(r, "seen");
+    struct sw_typed_visit visit = sw_typed_visit_read(visit_field, r);
 
+    visit.is_amendment = r->call->offline.is_stored && sw_field(r, "amends").n > 0;
     confirm(r, SW_STR("/my"));
-    /* A case's page is cached, so its "once" is only the date. What the page showed completes it.
-     */
-    if (seen.n > 0)
-        r->call->idempotency_key = sw_arena_printf(&r->call->arena, "%s %s %s",
-                                                   sw_field(r, "once").p, seen.p, visit.revision.p);
     return sw_receipt_add(
         r->call,
         sw_household_visit(r->call, r->rest.n > 0 ? r->rest : sw_field(r, "household"), visit));
@@ -190,7 +178,7 @@ enum sw_status sw_get_report(struct sw_request *r)
     sw_jw_list(&r->call->w, "villages");
     sw_viewer_villages(sw_call_result(r->call));
     sw_jw_end(&r->call->w);
-    put_once(r);
+    r->is_cacheable = true;
     return sw_show_tab(r, "report");
 }
 

@@ -206,7 +206,13 @@ static enum sw_status admit(struct attempt *a, const char *method)
         sw_audit_add(a->call, "device", device_of(a),
                      SW_OBJECT(a->call, {"address", a->call->address}));
     sw_cookie_set(a->r, "sw-browser", a->browser, DEVICE_LIFETIME);
-    return sw_redirect(a->r, sw_return_path(sw_field(a->r, "to")).p);
+    if (a->r->unsent.n == 0)
+        return sw_redirect(a->r, sw_return_path(sw_field(a->r, "to")).p);
+    /* The form keeps its own CSRF token, so only its author can send it. */
+    a->r->unsent_to = sw_return_path(sw_field(a->r, "to"));
+    a->r->page = "phone/says.html";
+    sw_jw_member(&a->call->w, "says", SW_STR("登录好了。刚才填的还没有送出。"));
+    return SW_STATUS_OK;
 }
 
 /* Checks a code against the one that was sent for this browser, within the limits of the phone and
@@ -272,6 +278,7 @@ enum sw_status sw_post_login(struct sw_request *r)
     struct attempt a = {.r = r, .call = r->call, .browser = sw_cookie(r, "sw-browser")};
     struct sw_str code = sw_field(r, "code");
 
+    r->unsent = sw_field(r, "unsent");
     if (!sw_phone_read(sw_phone_field(r), a.phone))
         return show_form(r, 422, "手机号是11位数字，请再看一看。", sw_field(r, "to"), "");
     if (a.browser.n == 0)

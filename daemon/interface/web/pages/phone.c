@@ -72,17 +72,10 @@ struct answers {
     enum sw_status refusal; /* the error status of the last answer that was refused */
 };
 
-/* Queues a cadre's answer to case `number`. `seen` is the number of steps that the case had when
- * the page was made. It serves as the idempotency key, so that posting the same answer twice from
- * one page counts once. */
-static void answer(struct answers *a, int64_t number, const struct sw_json *data,
-                   struct sw_str seen)
+static void answer(struct answers *a, int64_t number, const struct sw_json *data)
 {
-    struct sw_call *call = a->request->call;
-    enum sw_status status;
+    const enum sw_status status = sw_offline_answer(a->request->call, number, data);
 
-    call->idempotency_key = sw_arena_printf(&call->arena, "seen %.*s", SW_STR_ARG(seen));
-    status = sw_offline_answer(call, number, data);
     a->request->n_answers++;
     if (status == SW_STATUS_OK)
         a->n_queued++;
@@ -120,7 +113,6 @@ enum sw_status sw_post_case(struct sw_request *r)
     struct sw_answer_fields given = {sw_field(r, "act"), sw_field(r, "reason"),
                                      sw_field(r, "if_state")};
     struct answers a = {.request = r};
-    struct sw_str seen = sw_field(r, "seen");
     struct sw_str rest = r->form;
     struct sw_str id;
 
@@ -134,15 +126,14 @@ enum sw_status sw_post_case(struct sw_request *r)
             return sw_call_fail(r->call, SW_STATUS_INVALID, "一次最多选%d户", ANSWERS_MAX);
         }
         answer(&a, sw_number(r->rest),
-               SW_OBJECT(r->call, {"act", SW_STR("needs_help")}, {"household", id}), seen);
+               SW_OBJECT(r->call, {"act", SW_STR("needs_help")}, {"household", id}));
     }
     if (given.act.n > 0)
         answer(&a, sw_number(r->rest),
                SW_OBJECT(r->call, {"act", given.act}, {"reason", given.reason},
                          {"measure", sw_field(r, "measure")}, {"provider", sw_field(r, "provider")},
                          {"amount", sw_field(r, "amount")}, {"delivered", sw_field(r, "delivered")},
-                         {"category", sw_field(r, "category")}, {"if_state", given.if_state}),
-               seen);
+                         {"category", sw_field(r, "category")}, {"if_state", given.if_state}));
     if (a.n_queued == r->n_answers)
         sw_answer_facts_submit(r->call, sw_number(r->rest), sw_answered_facts(r));
     return confirm(&a);

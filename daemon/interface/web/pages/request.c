@@ -2,6 +2,7 @@
 #include "base/crypto/crypt.h"
 #include "base/os/log.h"
 #include "base/text/number.h"
+#include "base/text/scan.h"
 #include "base/text/url.h"
 #include "base/text/utf8.h"
 #include "request_internal.h"
@@ -87,16 +88,39 @@ static void normalise_line_breaks(struct sw_buf *text)
     text->n = n;
 }
 
+/* Returns the text of a decoded field, and frees `decoded`. */
+static struct sw_str take_text(struct sw_request *r, struct sw_buf *decoded)
+{
+    struct sw_str text;
+
+    normalise_line_breaks(decoded);
+    text = text_of(r, sw_str_trim(sw_buf_view(decoded)));
+    sw_buf_free(decoded);
+    return text;
+}
+
 struct sw_str sw_field_next(struct sw_request *r, struct sw_str *rest, const char *name)
 {
     struct sw_buf value = {0};
-    struct sw_str text;
+    struct sw_str pair;
 
-    while (sw_str_split(rest, '&', &text) && !sw_query_get(text, name, &value)) {}
-    normalise_line_breaks(&value);
-    text = text_of(r, sw_str_trim(sw_buf_view(&value)));
-    sw_buf_free(&value);
-    return text;
+    while (sw_str_split(rest, '&', &pair) && !sw_query_get(pair, name, &value)) {}
+    return take_text(r, &value);
+}
+
+bool sw_field_any(struct sw_request *r, struct sw_str *rest, struct sw_str *name,
+                  struct sw_str *value)
+{
+    struct sw_buf decoded_name = {0}, decoded_value = {0};
+
+    if (rest->n == 0 || !sw_str_split(rest, '&', value))
+        return false;
+    sw_str_cut(value, "=", name);
+    sw_url_decode(&decoded_name, *name);
+    sw_url_decode(&decoded_value, *value);
+    *name = take_text(r, &decoded_name);
+    *value = take_text(r, &decoded_value);
+    return true;
 }
 
 struct sw_str sw_field(struct sw_request *r, const char *name)

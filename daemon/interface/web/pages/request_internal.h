@@ -28,6 +28,10 @@ struct sw_request {
     struct sw_str rest;
     struct sw_str form;  /* the URL-encoded body, or else the query string */
     struct sw_str etags; /* the If-None-Match header */
+    /* A form that is not recorded yet, for the page to offer again. After a login, `unsent_to` is
+     * the path to which it was posted. */
+    struct sw_str unsent, unsent_to;
+    struct sw_str once; /* the id that the response gives to its forms */
     /* the logged-in user; the id is empty if the request has no valid login */
     struct sw_viewer viewer;
     sw_time now; /* the time of the request, by the county service's clock */
@@ -65,6 +69,10 @@ struct sw_pages {
     struct sw_sessions sessions;
     bool has_warned_of_proxy; /* a proxy that does not name the client has been logged */
     struct sw_county *counties;
+    struct sw_arena arena;
+    const struct sw_json *form_rules; /* from sw_form_rules(), in `arena` */
+    /* It changes whenever a page's id may have been used, so that no browser keeps that page. */
+    int64_t form_epoch;
 };
 
 /* ---- request.c ---------------------------------------------------------------------------- */
@@ -81,6 +89,9 @@ struct sw_str sw_phone_field(struct sw_request *r);
  * Advances *rest, the unread part of the form, which must start as r->form. Returns an empty string
  * after the last value. */
 struct sw_str sw_field_next(struct sw_request *r, struct sw_str *rest, const char *name);
+/* Reads the next field of any name in the same way. Returns false after the last. */
+bool sw_field_any(struct sw_request *r, struct sw_str *rest, struct sw_str *name,
+                  struct sw_str *value);
 /* Joins the answered fields "fact.NAME" into a text such as "car=false,disabled@P1=2". */
 struct sw_str sw_answered_facts(struct sw_request *r);
 /* Returns the secret in the cookie `name`, or an empty string if it is absent or malformed. */
@@ -91,6 +102,15 @@ struct sw_str sw_cookie_secret(struct sw_request *r);
 void sw_cookie_set(struct sw_request *r, const char *name, struct sw_str secret, sw_time lifetime);
 /* Parses a number from 1 to INT32_MAX. Returns 0 for any other text. */
 int64_t sw_number(struct sw_str text);
+
+/* ---- forms.c ------------------------------------------------------------------------------ */
+
+/* Gives the call of a posted form its idempotency key, and keeps the form in r->unsent. */
+void sw_form_open(struct sw_request *r);
+/* Returns an object whose "rules" hold, for each form and field, the attributes of its input. */
+const struct sw_json *sw_form_rules(struct sw_arena *arena);
+/* Returns an object whose "unsent" describes r->unsent for a template, or NULL if there is none. */
+const struct sw_json *sw_form_unsent(struct sw_request *r);
 
 /* ---- response.c --------------------------------------------------------------------------- */
 

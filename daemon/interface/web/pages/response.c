@@ -3,6 +3,7 @@
  * from files/, and the manual. Compression is left to the reverse proxy. */
 #include "base/crypto/crypt.h"
 #include "base/os/file.h"
+#include "base/text/scan.h"
 #include "core/rules/term.h"
 #include "interface/web/no_space.h"
 #include "request_internal.h"
@@ -120,13 +121,19 @@ static struct sw_str failure_text(struct sw_request *r, struct sw_call *call)
                            r->n_answers > 0 ? "没有办成。" : "", SW_STR_ARG(last));
 }
 
-/* Replaces a failed API call's error document by {"says": message, "back": path to return to}. The
- * cadres' mobile pages show this form, through their script phone.js or the template says.html. */
+/* Replaces a failed API call's error document by {"says": message, "back": path to return to}, with
+ * its "faults". The cadres' mobile pages show this form, through their script phone.js or the
+ * template says.html. */
 static void put_failure(struct sw_request *r, struct sw_call *call)
 {
-    const struct sw_json *document = SW_OBJECT(call, {"says", failure_text(r, call)},
-                                               {"back", r->n_answers > 0 ? r->path : SW_STR("")});
+    struct sw_json *document = SW_OBJECT(call, {"says", failure_text(r, call)},
+                                         {"back", r->n_answers > 0 ? r->path : SW_STR("")});
 
+    if (call->faults.first != NULL) {
+        call->faults.key = SW_STR("faults");
+        call->faults.next = document->first;
+        document->first = &call->faults;
+    }
     sw_buf_clear(&call->out);
     sw_jw_value(&(struct sw_jw){.out = &call->out}, document);
     if (call->status != SW_STATUS_UNAVAILABLE)
@@ -179,7 +186,9 @@ static struct sw_str reworded(struct sw_call *call, struct sw_str html)
 
 static void fill_template(struct sw_request *r, struct sw_call *call)
 {
-    const struct sw_section tones = {tones_of(call), NULL};
+    const struct sw_section rules = {r->pages->form_rules, NULL};
+    const struct sw_section unsent = {sw_form_unsent(r), &rules};
+    const struct sw_section tones = {tones_of(call), &unsent};
     const struct sw_section common = {
         SW_OBJECT(
             call, {"me", sw_directory_value(sw_call_directory(call), r->viewer.name)},
@@ -187,7 +196,7 @@ static void fill_template(struct sw_request *r, struct sw_call *call)
             {"workbench",
              sw_str((r->viewer.permissions & SW_PERMISSION_WORKBENCH) != 0 ? "/workbench" : "")},
             {"has_failed", sw_str(call->status != SW_STATUS_OK ? "true" : "")},
-            {"reply_to", r->pages->conf.reply_to}),
+            {"reply_to", r->pages->conf.reply_to}, {"once", r->once}),
         &tones};
     const struct sw_section own = {sw_call_parse(call, sw_buf_view(&call->out)), &common};
     struct sw_buf html = {0};
@@ -198,13 +207,31 @@ static void fill_template(struct sw_request *r, struct sw_call *call)
     r->body = reworded(call, sw_buf_move(&html, &call->arena));
 }
 
+/* Returns what decides whether a browser's copy of the response is still good. The id of a page's
+ * forms is new each time, but the old one will do until it may have been used. */
+static struct sw_str lasting_content(struct sw_request *r)
+{
+    struct sw_str rest = r->body;
+    struct sw_buf out = {0};
+    struct sw_str piece;
+
+    if (r->once.n == 0)
+        return r->body;
+    while (sw_str_cut(&rest, r->once.p, &piece))
+        sw_buf_str(&out, piece);
+    sw_buf_str(&out, piece);
+    if (piece.n < r->body.n)
+        sw_buf_printf(&out, "%lld", (long long)r->pages->form_epoch);
+    return sw_buf_move(&out, &r->call->arena);
+}
+
 /* Lets the browser cache the response but revalidate it on every use, so that permissions are still
  * checked each time. An unchanged body is replaced by status 304. */
 static void allow_caching(struct sw_request *r)
 {
     char digest[65];
     struct sw_str etag =
-        sw_arena_printf(&r->call->arena, "\"%.24s\"", sw_sha256_hex(r->body, digest).p);
+        sw_arena_printf(&r->call->arena, "\"%.24s\"", sw_sha256_hex(lasting_content(r), digest).p);
 
     sw_exchange_set(r->x, "Cache-Control", "private, no-cache");
     sw_exchange_set(r->x, "ETag", etag.p);
@@ -221,8 +248,10 @@ void sw_page_respond(void *request, struct sw_call *call)
 
     if (call->status != SW_STATUS_OK)
         put_failure(r, call);
-    if (r->type == NULL && r->page != NULL && !r->wants_json)
+    if (r->type == NULL && r->page != NULL && !r->wants_json) {
+        r->once = sw_cookie_secret(r);
         fill_template(r, call);
+    }
     if (r->type == NULL) {
         r->type = "application/json";
         r->body = sw_buf_view(&call->out);

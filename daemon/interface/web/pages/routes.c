@@ -188,6 +188,8 @@ static enum sw_status serve_page(struct sw_request *r, const struct route *route
     if (route->login_age == PUBLIC)
         return route->handler(r);
     sw_request_identify(r);
+    if (is_post && route->login_age == ANY_LOGIN && route->handler != sw_post_logout)
+        sw_form_open(r);
     read_stored_form(r, route->handler);
     if (r->viewer.id.n > 0 && route->permission != 0 &&
         (r->viewer.permissions & route->permission) == 0)
@@ -275,6 +277,8 @@ struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_api *api, stru
         return NULL;
     }
     sw_policy_put(&p->policy);
+    p->form_rules = sw_form_rules(&p->arena);
+    p->form_epoch = sw_service_now(api->service);
     p->sender = sw_sender_new(api->loop, http, NULL, api->service);
     sw_sender_use_clock(p->sender, county_clock);
     sw_httpd_names(own, p->conf.host);
@@ -303,5 +307,6 @@ void sw_pages_free(struct sw_pages *p)
     sw_sessions_free(&p->sessions);
     sw_counties_free(p);
     sw_buf_free(&p->policy);
+    sw_arena_free(&p->arena);
     free(p);
 }

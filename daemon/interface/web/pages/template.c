@@ -123,6 +123,19 @@ static void put_escaped(const struct sw_json *v, struct sw_buf *out)
     }
 }
 
+static void put_attributes(const struct sw_json *object, struct sw_buf *out)
+{
+    const bool is_object = object != NULL && object->kind == SW_JOBJECT;
+
+    for (const struct sw_json *m = is_object ? object->first : NULL; m != NULL; m = m->next) {
+        sw_buf_char(out, ' ');
+        put_escaped(&(struct sw_json){.text = m->key}, out);
+        sw_buf_cstr(out, "=\"");
+        put_escaped(m, out);
+        sw_buf_char(out, '"');
+    }
+}
+
 /* ---- tags --------------------------------------------------------------------------------- */
 
 static bool fill(struct filling f, struct sw_str *rest, const struct sw_section *s,
@@ -170,6 +183,7 @@ static bool fill(struct filling f, struct sw_str *rest, const struct sw_section 
         case '/': return until.n > 0 && sw_str_eq(name, until);
         case '#': good = fill_section(f, rest, s, name); break;
         case '^': good = fill(f, rest, is_truthy(evaluate(f, s, name)) ? NULL : s, name); break;
+        case '@': put_attributes(evaluate(f, s, name), f.out); break;
         case '>':
             text = f.file(name);
             good = text.p != NULL && fill(f, &text, s, SW_STR(""));

@@ -4,6 +4,7 @@
  *     {{name}} {{.}}       a value, always escaped; names are resolved from the innermost section
  *     {{#name}}…{{/name}}  repeated for each element of an array, or shown once for any other value
  *     {{^name}}…{{/name}}  shown if the value is absent, null, false, 0, "" or []
+ *     {{@name}}            the members of an object as attributes, each after a space
  *     {{>file}}            includes another template
  *
  * Wherever a name stands, these may stand too:

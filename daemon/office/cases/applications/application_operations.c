@@ -1,13 +1,11 @@
 /* application_operations.c - operations on families' own applications for help, and the checks of
  * the public form. */
 #include "api/access/limit.h"
+#include "api/faults.h"
 #include "api/output/qr.h"
-#include "base/text/utf8.h"
 #include "office/cases/cases_internal.h"
 #include "service/config/config.h"
 #include <shouwang/model/registry.h>
-
-enum { NAME_CHARACTERS = 20, TEXT_CHARACTERS = 100 };
 
 /* A flood never closes the form. As unconfirmed applications pile up, the daily allowances shrink
  * instead: first each network's, which still leaves enough for a family, and at last each
@@ -16,23 +14,23 @@ enum { FLOOD = 5000, FLOOD_PER_NETWORK = 3, SEVERE_FLOOD = 50000, SEVERE_FLOOD_P
 
 /* ---- the public form ---------------------------------------------------------------------- */
 
-/* Returns what is wrong with a form, or NULL. Stores the digits of its phone number in `phone`. */
-static const char *fault_of(const struct sw_engine *e, const struct sw_application_form *form,
-                            char phone[SW_PHONE_SIZE])
+const struct sw_arg sw_application_fields[] = {
+    {"name", .is_required = true, .label = "户主姓名", .least = 2, .most = 20},
+    {"text", .label = "情况", .most = 100},
+    {"phone", .type = SW_ARG_MOBILE, .label = "手机号"},
+    {0}};
+
+/* Normalises a form, and returns what is wrong with it, or an empty text. */
+static struct sw_str fault_of(struct sw_call *call, struct sw_application_form *form)
 {
-    const size_t name_length = sw_utf8_length(form->name);
+    const struct sw_engine *e = sw_call_engine(call);
 
     if (!sw_is_village(e, form->village))
-        return _("Please choose your village.");
-    if (name_length < 2 || name_length > NAME_CHARACTERS)
-        return _("Please write the full name of the head of the household.");
+        return sw_str(_("Please choose your village."));
     if (sw_enum_find(sw_hardship_kinds(e), form->kind) < 0)
-        return _("Please choose the kind of hardship.");
-    if (sw_utf8_length(form->text) > TEXT_CHARACTERS)
-        return _("Please describe the hardship in at most 100 characters.");
-    if (form->phone.n > 0 && !sw_phone_read(form->phone, phone))
-        return _("A mobile number has 11 digits. Leave it out if you have none.");
-    return NULL;
+        return sw_str(_("Please choose the kind of hardship."));
+    return sw_fields_check(call, sw_application_fields,
+                           (struct sw_str *[]){&form->name, &form->text, &form->phone});
 }
 
 /* Counts an application against the allowances of the caller's network. Without the client's
@@ -64,13 +62,9 @@ static bool take_village_allowance(struct sw_call *call, struct sw_str village)
 enum sw_status sw_application_submit(struct sw_call *call, struct sw_application_form form,
                                      struct sw_str *answer)
 {
-    char phone[SW_PHONE_SIZE] = "";
-    const char *fault = fault_of(sw_call_engine(call), &form, phone);
-
-    if (fault != NULL) {
-        *answer = sw_str(fault);
+    *answer = fault_of(call, &form);
+    if (answer->n > 0)
         return SW_STATUS_INVALID;
-    }
     if (!take_network_allowance(call) || !take_village_allowance(call, form.village)) {
         *answer = sw_str(_("There are too many applications, so this one was not recorded. Try "
                            "another network, or ask a village cadre."));
@@ -78,7 +72,7 @@ enum sw_status sw_application_submit(struct sw_call *call, struct sw_application
     }
     *answer = sw_call_submit(call, SW_APPLICATION_ADD, sw_call_subject(call, "area", form.village),
                              SW_OBJECT(call, {"name", form.name}, {"kind", form.kind},
-                                       {"text", form.text}, {"phone", sw_str(phone)},
+                                       {"text", form.text}, {"phone", form.phone},
                                        {"proxy", sw_str(form.is_proxy ? "yes" : "")}));
     return SW_STATUS_OK;
 }

@@ -1,7 +1,8 @@
 /* visit.c - records what a visitor found at a household, and an informant's estimate of its
  * savings. The phone and the workbench share it. */
+#include "api/faults.h"
 #include "base/text/number.h"
-#include "base/text/utf8.h"
+#include "base/text/scan.h"
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/saving/audit_trail.h"
 #include "core/engine/submissions/application_queries.h"
@@ -10,9 +11,6 @@
 #include "core/model/register/members.h"
 #include "office/benefits/benefits.h"
 #include "office/cases/cases_internal.h"
-
-enum { NOTE_CHARACTERS = 100 };
-enum { INCOME_MAX = 10000000, MEMBERS_MAX = 40, SAVINGS_MAX = 4, REFERRALS_MAX = 50 };
 
 static uint32_t index_of(struct sw_call *call, struct sw_str id)
 {
@@ -31,78 +29,13 @@ static bool can_record_visits(struct sw_call *call)
            sw_stream_field(visit, SW_STR("visitor"), NULL) != NULL;
 }
 
-/* Normalises a typed whole number in *text. Returns false unless it is empty or within bounds. */
-static bool read_number(struct sw_call *call, struct sw_str *text, int64_t least, int64_t most)
+/* Adds a fact that the visitor typed to an event's `data`, or else records its fault. `facts` is
+ * NULL if the schema has no such facts. `key` is the fact's name, with "@MEMBER" if it has one. */
+static void add_fact(struct sw_call *call, const struct sw_stream *facts, struct sw_str key,
+                     struct sw_str value, struct sw_json *data)
 {
-    char scratch[SW_NUMBER_SIZE];
-    int64_t n;
-
-    if (text->n == 0)
-        return true;
-    if (!sw_str_int(sw_number_normalise(*text, scratch), &n) || n < least || n > most)
-        return false;
-    *text = sw_arena_printf(&call->arena, "%lld", (long long)n);
-    return true;
-}
-
-/* Normalises a typed mobile number in *text. Returns false unless it is one, or 0, or empty. */
-static bool read_phone(struct sw_call *call, struct sw_str *text)
-{
-    char scratch[SW_NUMBER_SIZE], digits[SW_PHONE_SIZE];
-
-    if (text->n == 0 || sw_str_is(*text, "0"))
-        return true;
-    if (!sw_phone_read(sw_digits_normalise(*text, scratch), digits))
-        return false;
-    *text = sw_arena_str(&call->arena, sw_str(digits));
-    return true;
-}
-
-static size_t count_items(struct sw_str list)
-{
-    struct sw_str one;
-    size_t n = 0;
-
-    while (list.n > 0 && sw_str_split(&list, ',', &one))
-        n++;
-    return n;
-}
-
-static enum sw_status check_visit(struct sw_call *call, struct sw_typed_visit *v)
-{
-    if (!read_number(call, &v->income, 0, INCOME_MAX))
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("write the income in whole yuan, such as 12000"));
-    if (!read_number(call, &v->spent, 0, INCOME_MAX))
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("write the spending in whole yuan, such as 3000"));
-    if (!read_number(call, &v->members, 1, MEMBERS_MAX))
-        return sw_call_fail(call, SW_STATUS_INVALID, _("a household has 1 to %d members"),
-                            MEMBERS_MAX);
-    if (!read_number(call, &v->savings, 0, SAVINGS_MAX))
-        return sw_call_fail(call, SW_STATUS_INVALID, _("choose one of the estimates of savings"));
-    if (v->needy.n > 0 && !sw_str_is(v->needy, "true") && !sw_str_is(v->needy, "false") &&
-        !sw_str_is(v->needy, "unreached"))
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("say whether the family is in need: true, false or unreached"));
-    if (!read_phone(call, &v->phone))
-        return sw_call_fail(
-            call, SW_STATUS_INVALID,
-            _("write the family's mobile number in 11 digits, or 0 if it has none"));
-    if (count_items(v->refer) > REFERRALS_MAX)
-        return sw_call_fail(call, SW_STATUS_INVALID, _("a visit has at most %d referrals"),
-                            REFERRALS_MAX);
-    if (sw_utf8_length(v->note) > NOTE_CHARACTERS || sw_utf8_length(v->reason) > NOTE_CHARACTERS)
-        return sw_call_fail(call, SW_STATUS_INVALID, _("a note has at most %d characters"),
-                            NOTE_CHARACTERS);
-    return SW_STATUS_OK;
-}
-
-/* Adds a fact that the visitor typed to an event's `data`. `facts` is NULL if the schema has no
- * such facts. */
-static enum sw_status add_fact(struct sw_call *call, const struct sw_stream *facts,
-                               struct sw_str name, struct sw_str value, struct sw_json *data)
-{
+    const struct sw_arg *list = sw_field_find(sw_visit_fields, SW_STR("facts"));
+    const struct sw_str name = sw_str_trim(sw_str_sub(key, 0, sw_str_find(key, SW_STR("@"))));
     const struct sw_field *f = facts == NULL ? NULL : sw_stream_field(facts, name, NULL);
     char scratch[SW_NUMBER_SIZE];
     struct sw_buf text = {0};
@@ -110,48 +43,57 @@ static enum sw_status add_fact(struct sw_call *call, const struct sw_stream *fac
     struct sw_json *fact;
     struct sw_err err;
 
-    if (f == NULL || !sw_fact_is_correctable(f))
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("a visit cannot enter \"%.*s\"; write facts as "
-                              "safe_water=true,disabled@MEMBER=2"),
-                            SW_STR_ARG(name));
-    if (sw_json_get_str(data, name) != NULL)
-        return sw_call_fail(call, SW_STATUS_INVALID, _("give the fact %.*s only once"),
-                            SW_STR_ARG(name));
+    if (f == NULL || !sw_fact_is_correctable(f)) {
+        sw_call_fault_in(call, list,
+                         _("a visit cannot enter \"%.*s\"; write facts as "
+                           "safe_water=true,disabled@MEMBER=2"),
+                         SW_STR_ARG(name));
+        return;
+    }
+    if (sw_json_get_str(data, name) != NULL) {
+        sw_call_fault_in(call, list, _("give the fact %.*s only once"), SW_STR_ARG(name));
+        return;
+    }
     if (f->type == SW_FMONEY || f->type == SW_FINT || f->type == SW_FNUMBER)
         value = sw_number_normalise(value, scratch);
     sw_jw_object(&w);
     (void)sw_typed_fact_put(&w, f, sw_arena_str(&call->arena, value), &err);
     sw_jw_end(&w);
     fact = sw_call_parse(call, sw_buf_move(&text, &call->arena))->first;
-    if (fact == NULL)
-        return sw_call_fail(call, SW_STATUS_INVALID, "%s", err.text);
+    if (fact == NULL) {
+        const struct sw_arg field = {sw_arena_printf(&call->arena, "fact.%.*s", SW_STR_ARG(key)).p,
+                                     .label = sw_arena_str(&call->arena, SW_LABEL_OR_NAME(f)).p};
+
+        sw_call_fault_in(call, &field, "%s", err.text);
+        return;
+    }
     fact->next = data->first;
     data->first = fact;
     data->count++;
-    return SW_STATUS_OK;
 }
 
 /* Adds to `data` those of the typed facts that concern the member `person` or, if that is
- * SW_NONE, the household. Adds their number to *n. */
-static enum sw_status add_facts(struct sw_call *call, struct sw_str typed, uint32_t person,
-                                struct sw_json *data, size_t *n)
+ * SW_NONE, the household. Returns their number, including those at fault. */
+static size_t add_facts(struct sw_call *call, struct sw_str typed, uint32_t person,
+                        struct sw_json *data)
 {
     const struct sw_schema *schema = sw_call_schema(call);
-    const struct sw_registry *r = sw_call_registry(call);
-    struct sw_str value, member, name;
+    struct sw_str value, key, name;
+    size_t n = 0;
 
     while (typed.n > 0 && sw_str_split(&typed, ',', &value)) {
-        sw_str_split(&value, '=', &member);
-        sw_str_split(&member, '@', &name);
-        if (!sw_member_is_named(r, person, member))
+        struct sw_str member;
+
+        sw_str_cut(&value, "=", &key);
+        member = key;
+        sw_str_cut(&member, "@", &name);
+        if (!sw_member_is_named(sw_call_registry(call), person, member))
             continue;
-        if (add_fact(call, person != SW_NONE ? schema->persons : &schema->streams[SW_FACTS],
-                     sw_str_trim(name), value.n > 0 ? value : SW_STR(""), data) != SW_STATUS_OK)
-            return SW_STATUS_INVALID;
-        ++*n;
+        add_fact(call, person != SW_NONE ? schema->persons : &schema->streams[SW_FACTS], key,
+                 value.n > 0 ? value : SW_STR(""), data);
+        n++;
     }
-    return SW_STATUS_OK;
+    return n;
 }
 
 /* Notes whether one of the facts in `data` was stated again while the form waited on a phone. */
@@ -170,10 +112,10 @@ static void note_superseded(struct sw_call *call, struct sw_str id, uint32_t per
 }
 
 /* Queues the correction of the household's facts, if any, and a change of the register for each
- * member about whom the visitor found something. A refusal fails the call if `refusal` is NULL. */
-static enum sw_status submit_facts(struct sw_call *call, struct sw_str id,
-                                   const struct sw_typed_visit *v, struct sw_str reason,
-                                   struct sw_str *refusal)
+ * member about whom the visitor found something. A refusal fails the call if `refusal` is NULL.
+ * The facts at fault are left out. */
+static void submit_facts(struct sw_call *call, struct sw_str id, const struct sw_typed_visit *v,
+                         struct sw_str reason, struct sw_str *refusal)
 {
     const struct sw_registry *r = sw_call_registry(call);
     const struct sw_str by =
@@ -181,11 +123,13 @@ static enum sw_status submit_facts(struct sw_call *call, struct sw_str id,
     struct sw_json *data =
         SW_OBJECT(call, {"by", by}, {"reason", reason}, {"income_12m", v->income},
                   {"members_n", v->members}, {"cushion", v->savings});
-    size_t n = 0;
+    const size_t n_signing = (by.n > 0) + 1;
+    size_t n = add_facts(call, v->facts, SW_NONE, data);
 
-    if (add_facts(call, v->facts, SW_NONE, data, &n) != SW_STATUS_OK)
-        return SW_STATUS_INVALID;
-    if (n + v->income.n + v->members.n + v->savings.n > 0) {
+    if (v->transfers.n > 0)
+        add_fact(call, &sw_call_schema(call)->streams[SW_FACTS], SW_STR("transfers_12m"),
+                 v->transfers, data);
+    if (data->count > n_signing) {
         note_superseded(call, id, SW_NONE, data);
         sw_call_submit(call, SW_CORRECTION_ADD, sw_call_subject(call, "household", id), data);
         sw_call_catch_refusal(call, refusal);
@@ -195,9 +139,8 @@ static enum sw_status submit_facts(struct sw_call *call, struct sw_str id,
         const struct sw_str person = sw_intern_text(&r->person_id, p);
 
         data = SW_OBJECT(call, {"household", id});
-        if (sw_person_is_member(&r->person[p]) &&
-            add_facts(call, v->facts, p, data, &n) != SW_STATUS_OK)
-            return SW_STATUS_INVALID;
+        if (sw_person_is_member(&r->person[p]))
+            n += add_facts(call, v->facts, p, data);
         if (data->count > 1) {
             note_superseded(call, id, p, data);
             sw_call_submit_part(call, "registry.person", sw_call_subject(call, "person", person),
@@ -205,10 +148,14 @@ static enum sw_status submit_facts(struct sw_call *call, struct sw_str id,
             sw_call_catch_refusal(call, refusal);
         }
     }
-    if (n < count_items(v->facts))
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("this person is not, or no longer, a member of this household"));
-    return SW_STATUS_OK;
+    if (n < sw_visit_count_items(v->facts))
+        sw_call_fault_in(call, sw_field_find(sw_visit_fields, SW_STR("facts")),
+                         _("this person is not, or no longer, a member of this household"));
+}
+
+static enum sw_status status_of_fields(const struct sw_call *call)
+{
+    return call->faults.count > 0 ? SW_STATUS_INVALID : SW_STATUS_OK;
 }
 
 enum sw_status sw_household_facts_submit(struct sw_call *call, struct sw_str id,
@@ -216,7 +163,8 @@ enum sw_status sw_household_facts_submit(struct sw_call *call, struct sw_str id,
 {
     if (index_of(call, id) == SW_NONE)
         return sw_call_fail(call, SW_STATUS_CONFLICT, _("this household has left the register"));
-    return submit_facts(call, id, &(struct sw_typed_visit){.facts = facts}, reason, NULL);
+    submit_facts(call, id, &(struct sw_typed_visit){.facts = facts}, reason, NULL);
+    return status_of_fields(call);
 }
 
 /* Queues the referrals. One whose claim has ended since the form was opened gives only a note. */
@@ -287,35 +235,46 @@ static void submit_visit(struct sw_call *call, struct sw_str id, const struct sw
     else if (v->needy.n > 0)
         sw_call_submit(call, SW_VISIT_UNREACHED, subject,
                        SW_OBJECT(call, {"visitor", call->viewer->id}, {"note", v->note}));
+}
+
+/* Queues what the visit has found out. The engine's refusal of a part is stored in *refusal. */
+static void submit_details(struct sw_call *call, struct sw_str id, const struct sw_typed_visit *v,
+                           struct sw_str *refusal)
+{
+    const struct sw_str subject = sw_call_subject(call, "household", id);
+    int64_t revision;
+
     if (v->phone.n > 0)
         sw_call_submit(call, SW_APPLICATION_CONFIRM, subject,
                        SW_OBJECT(call, {"by", call->viewer->id}, {"reason", SW_STR("入户核实")},
                                  {"phone", sw_str_is(v->phone, "0") ? SW_STR("") : v->phone}));
+    /* A form may have been queued offline for days, so a stale revision gives a note and not an
+     * error. */
+    if (v->income.n + v->transfers.n + v->members.n + v->savings.n + v->facts.n > 0 &&
+        !v->is_amendment && sw_str_int(v->revision, &revision) &&
+        revision != sw_household_revision(sw_call_engine(call), index_of(call, id)))
+        sw_call_note(call, _("The household's figures have changed since you opened the page. "
+                             "Every change is listed there; please check them."));
+    submit_facts(call, id, v, SW_STR("入户核实"), refusal);
+    if (v->spent.n > 0 && !sw_str_is(v->spent, "0")) {
+        sw_call_submit(
+            call, "spend.record", subject,
+            sw_call_parse(call, sw_arena_printf(&call->arena, "{\"kind\":\"rigid\",\"amount\":%s}",
+                                                v->spent.p)));
+        sw_call_catch_refusal(call, refusal);
+    }
 }
 
-struct sw_typed_visit sw_typed_visit_read(struct sw_str (*get)(void *from, const char *name),
-                                          void *from)
+/* Turns the faults of a stored form into notes, because the rest of it counts. */
+static void note_faults(struct sw_call *call)
 {
-    return (struct sw_typed_visit){
-        .income = get(from, "income"),
-        .spent = get(from, "spent"),
-        .members = get(from, "members"),
-        .savings = get(from, "savings"),
-        .note = get(from, "note"),
-        .revision = get(from, "revision"),
-        .facts = get(from, "facts"),
-        .needy = get(from, "needy"),
-        .phone = get(from, "phone"),
-        .refer = get(from, "refer"),
-        .number = get(from, "case"),
-        .if_state = get(from, "if_state"),
-        .verdict = get(from, "verdict"),
-        .reason = get(from, "reason"),
-        .measure = get(from, "measure"),
-        .amount = get(from, "amount"),
-        .provider = get(from, "provider"),
-        .delivered = get(from, "delivered"),
-    };
+    sw_buf_clear(&call->detail);
+    for (const struct sw_json *f = call->faults.first; f != NULL; f = f->next) {
+        const struct sw_str label = sw_json_text(f, "label");
+
+        sw_call_note(call, _("The visit is recorded, but not %s: %s."),
+                     label.n > 0 ? label.p : _("one of its details"), sw_json_text(f, "detail").p);
+    }
 }
 
 /* Checks whether the visit denies an earlier alert than the case's newest. It then says nothing
@@ -335,14 +294,12 @@ static enum sw_status apply_visit(struct sw_call *call, struct sw_str id,
     const struct sw_household *h = sw_call_find_household(call, &id, SW_ACCESS_STAFF);
     enum sw_status status;
     struct sw_str *refusal;
-    int64_t revision;
+    bool is_recorded;
 
     if (h == NULL)
         return SW_STATUS_NOT_FOUND;
     if (sw_household_has_ended(h))
         return sw_call_fail(call, SW_STATUS_CONFLICT, _("this household has left the register"));
-    if (check_visit(call, &visit) != SW_STATUS_OK)
-        return SW_STATUS_INVALID;
     if (!can_record_visits(call))
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("the administrator has to update visit.done in schema.yaml"));
@@ -350,31 +307,22 @@ static enum sw_status apply_visit(struct sw_call *call, struct sw_str id,
         sw_schema_stream(sw_call_schema(call), SW_STR(SW_VISIT_UNREACHED)) == NULL)
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("the administrator has to add visit.unreached to schema.yaml"));
-    status = sw_visit_answers_check(call, index_of(call, id), &visit);
+    status = sw_visit_check(call, index_of(call, id), &visit);
     if (status != SW_STATUS_OK)
         return status;
     if (is_outdated_denial(call, id, &visit))
         visit.needy = SW_STR("");
+    is_recorded = visit.is_amendment || recorded_route(call, id, &visit).n > 0;
+    if (visit.is_amendment)
+        visit.verdict = SW_STR("");
     /* The finding goes first, because a corrected income can end a case that has none. */
-    refusal = sw_visit_answers_submit(call, id, &visit, recorded_route(call, id, &visit).n > 0);
-    submit_visit(call, id, &visit);
-    if (visit.income.n + visit.members.n + visit.savings.n + visit.facts.n > 0) {
-        /* A form may have been queued offline for days, so a stale revision gives a note and not an
-         * error. */
-        if (sw_str_int(visit.revision, &revision) &&
-            revision != sw_household_revision(sw_call_engine(call), index_of(call, id)))
-            sw_call_note(call, _("The household's figures have changed since you opened the page. "
-                                 "Every change is listed there; please check them."));
-        if (submit_facts(call, id, &visit, SW_STR("入户核实"), refusal) != SW_STATUS_OK)
-            return SW_STATUS_INVALID;
-    }
-    if (visit.spent.n > 0 && !sw_str_is(visit.spent, "0")) {
-        sw_call_submit(
-            call, "spend.record", sw_call_subject(call, "household", id),
-            sw_call_parse(call, sw_arena_printf(&call->arena, "{\"kind\":\"rigid\",\"amount\":%s}",
-                                                visit.spent.p)));
-        sw_call_catch_refusal(call, refusal);
-    }
+    refusal = sw_visit_answers_submit(call, id, &visit, is_recorded);
+    if (!visit.is_amendment)
+        submit_visit(call, id, &visit);
+    submit_details(call, id, &visit, refusal);
+    if (!call->offline.is_stored && status_of_fields(call) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
+    note_faults(call);
     return submit_referrals(call, id, visit.refer);
 }
 
@@ -417,13 +365,21 @@ static bool is_obsolete(struct sw_call *call, struct sw_str id)
  */
 static bool is_repeat(struct sw_call *call, struct sw_str id, struct sw_typed_visit v)
 {
-    if (index_of(call, id) == SW_NONE || !read_number(call, &v.income, 0, INCOME_MAX))
+    char scratch[SW_NUMBER_SIZE];
+    int64_t income;
+
+    if (index_of(call, id) == SW_NONE)
         return false;
-    if (recorded_route(call, id, &v).n > 0)
-        return true;
-    /* A verdict or measure may have implied the finding. */
-    v.needy = sw_str(sw_str_is(v.verdict, "not_true") ? "false" : "true");
-    return v.verdict.n + v.measure.n > 0 && recorded_route(call, id, &v).n > 0;
+    /* A verdict or measure implies the finding. */
+    if (v.needy.n == 0 && v.verdict.n + v.measure.n > 0)
+        v.needy = sw_str(sw_str_is(v.verdict, "not_true") ? "false" : "true");
+    if (sw_str_int(sw_number_normalise(v.income, scratch), &income)) {
+        v.income = sw_arena_printf(&call->arena, "%lld", (long long)income);
+        if (recorded_route(call, id, &v).n > 0)
+            return true;
+    }
+    v.income = SW_STR(""); /* it may have been at fault */
+    return recorded_route(call, id, &v).n > 0;
 }
 
 enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
@@ -432,19 +388,21 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
     const struct sw_str known_as =
         sw_service_pseudonymise_household(call->api->service, id, &call->arena);
     struct sw_typed_visit *as_typed = SW_ARENA_NEW(&call->arena, struct sw_typed_visit);
-    const bool repeats = call->offline.is_stored && is_repeat(call, known_as, visit);
+    const bool repeats =
+        call->offline.is_stored && !visit.is_amendment && is_repeat(call, known_as, visit);
     enum sw_status status;
 
     *as_typed = visit;
     visit.as_typed = as_typed;
     status = is_obsolete(call, known_as) ? SW_STATUS_CONFLICT : apply_visit(call, id, visit);
-    if (repeats)
+    if (repeats || visit.is_amendment)
         call->offline.is_superseded = false; /* its own first copy may look newer */
-    /* A visitor who has only just typed a bad value can still correct it. */
+    /* A visitor who has only just sent an unusable form can still correct it. */
     if (status == SW_STATUS_OK || !call->offline.is_stored ||
         (status == SW_STATUS_INVALID && call->offline.made_at == 0))
         return status;
     call->submission = NULL; /* drops the parts that were queued before the failure */
+    call->faults = (struct sw_json){0};
     sw_buf_clear(&call->notes);
     return repeats ? SW_STATUS_OK : sw_offline_forward(call, known_as, as_typed);
 }
@@ -460,13 +418,15 @@ enum sw_status sw_household_estimate(struct sw_call *call, struct sw_str id, str
         return sw_offline_forward(call, known_as, &estimate);
     if (h == NULL)
         return SW_STATUS_NOT_FOUND;
-    if (check_visit(call, &estimate) != SW_STATUS_OK)
+    sw_visit_fields_check(call, &estimate);
+    if (status_of_fields(call) != SW_STATUS_OK)
         return SW_STATUS_INVALID;
     /* Skip an ended household without an error, so that the form's other estimates are still
      * saved. */
     if (sw_household_has_ended(h))
         return SW_STATUS_OK;
-    return submit_facts(call, id, &estimate, SW_STR("信息员估计"), NULL);
+    submit_facts(call, id, &estimate, SW_STR("信息员估计"), NULL);
+    return status_of_fields(call);
 }
 
 static struct sw_str argument(void *call, const char *name)
@@ -485,37 +445,7 @@ const struct sw_operation sw_visit_operations[] = {
         .name = "household visit",
         .summary = N_("Record a visit, and correct what it found"),
         .details = N_("An officer is notified if a correction lowers an orange or red level."),
-        .args = SW_ARGS(
-            SW_ARG_HOUSEHOLD,
-            {"needy", "ANSWER",
-             N_("whether the family is in need, or was not at home; true also reports it"),
-             .choices = "true|false|unreached"},
-            {"phone", "PHONE",
-             N_("the family's own mobile, for texts on entry and exit; 0 for none"),
-             .is_confidential = true},
-            {"case", "CASE", N_("the case that the verdict answers"), .type = SW_ARG_NUMBER},
-            {"verdict", "ACTION", N_("what the visit found; it takes the place of needy"),
-             .choices = "needs_help|helped|not_true|unreached"},
-            {"reason", "TEXT", .help = N_("why there is no risk; by default the note")},
-            {"if_state", "STATE",
-             .help = N_("give the verdict only if the case is still in this state")},
-            {"measure", "NAME", .help = N_("the help that was given")},
-            {"provider", "NAME", .help = N_("who provided the help")},
-            {"amount", "YUAN", N_("the value of the help"), .type = SW_ARG_AMOUNT},
-            {"delivered", "DATE", N_("when the help arrived; by default today"),
-             .type = SW_ARG_DATE},
-            {"refer", "LIST", N_("referrals, each as BENEFIT or BENEFIT@MEMBER"),
-             .is_confidential = true},
-            {"income", "YUAN", N_("the income of the last 12 months"), .type = SW_ARG_NUMBER},
-            {"spent", "YUAN", N_("necessary spending that is not yet on record"),
-             .type = SW_ARG_NUMBER},
-            {"members", "N", N_("the number of members"), .type = SW_ARG_NUMBER},
-            {"savings", "N", N_("the estimate of savings, from 0 to 4"), .type = SW_ARG_NUMBER},
-            {"facts", "LIST", N_("other facts, such as safe_water=true,disabled@MEMBER=2"),
-             .is_confidential = true},
-            {"note", "TEXT", .help = N_("a note on the visit")},
-            {"revision", "N", N_("the revision that `household show` gave"),
-             .type = SW_ARG_NUMBER}),
+        .args = SW_VISIT_ARGS,
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "household",

@@ -88,10 +88,9 @@ static enum sw_status read_verdict(struct sw_call *call, struct sw_typed_visit *
     return SW_STATUS_OK;
 }
 
-/* Checks a measure as the case will check it, and takes it for a finding of need if the visit has
- * none. */
-static enum sw_status read_measure(struct sw_call *call, uint32_t household,
-                                   struct sw_typed_visit *v)
+/* Checks a measure as the case will check it, and refuses the field that the case would object to.
+ */
+static void check_measure(struct sw_call *call, uint32_t household, struct sw_typed_visit *v)
 {
     struct sw_engine *view = sw_call_result(call)->engine;
     const struct sw_case c = sw_case_after_visit(view, household);
@@ -101,31 +100,32 @@ static enum sw_status read_measure(struct sw_call *call, uint32_t household,
                                       .source = SW_STR(""),
                                       .id = SW_STR(""),
                                       .data = data};
+    struct sw_act act = {.event = ON_MEASURE};
     struct sw_case_act_event read;
     struct sw_str refusal;
     struct sw_err err;
 
-    if (v->measure.n == 0)
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("choose the measure to which the amount, provider or date belongs"));
-    if (sw_visit_is_unreached(v))
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("record a measure only for a family that was met"));
     data->first->next = measure_data(call, v)->first;
-    if (sw_case_act_read(&call->arena, &view->registry, &event, &read, &err) != SW_ACCEPTED)
-        return sw_call_fail(
-            call, SW_STATUS_INVALID,
-            _("write the amount of help in yuan, such as 3000, and its date as 2027-01-31"));
-    refusal = sw_measure_refusal(view, &c,
-                                 &(struct sw_act){.event = ON_MEASURE,
-                                                  .measure = read.measure,
-                                                  .reason = read.reason,
-                                                  .delivered = read.delivered});
+    if (sw_case_act_read(&call->arena, &view->registry, &event, &read, &err) != SW_ACCEPTED) {
+        sw_visit_field_refuse(
+            call, v, v->delivered.n > 0 ? "delivered" : "measure",
+            sw_str(
+                _("write the amount of help in yuan, such as 3000, and its date as 2027-01-31")));
+        return;
+    }
+    act.measure = read.measure;
+    act.reason = read.reason;
+    if (sw_measure_refusal(view, &c, &act).n > 0) {
+        v->measure = SW_STR("");
+        sw_visit_field_refuse(
+            call, v, "note",
+            sw_str(_("the measure does not fit the alert's cause; write the reason in the note")));
+        return;
+    }
+    act.delivered = read.delivered;
+    refusal = sw_measure_refusal(view, &c, &act);
     if (refusal.n > 0)
-        return sw_call_fail(call, SW_STATUS_INVALID, "%.*s", SW_STR_ARG(refusal));
-    if (v->needy.n == 0)
-        v->needy = SW_STR("true");
-    return SW_STATUS_OK;
+        sw_visit_field_refuse(call, v, "delivered", refusal);
 }
 
 enum sw_status sw_visit_answers_check(struct sw_call *call, uint32_t household,
@@ -137,8 +137,8 @@ enum sw_status sw_visit_answers_check(struct sw_call *call, uint32_t household,
         status = check_case(call, household, v->number);
     if (status == SW_STATUS_OK && v->verdict.n > 0)
         status = read_verdict(call, v);
-    if (status == SW_STATUS_OK && v->measure.n + v->amount.n + v->provider.n + v->delivered.n > 0)
-        status = read_measure(call, household, v);
+    if (status == SW_STATUS_OK && v->measure.n > 0)
+        check_measure(call, household, v);
     return status;
 }
 
@@ -147,11 +147,15 @@ enum sw_status sw_visit_answers_check(struct sw_call *call, uint32_t household,
 static void answer(struct sw_call *call, struct answers *a, int64_t number,
                    const struct sw_json *data, struct sw_str *refusal)
 {
+    const size_t start = call->detail.n; /* the faults of fields may precede it */
+
     if (sw_case_answer(call, number, data) == SW_STATUS_OK) {
         sw_call_catch_refusal(call, refusal);
         a->answered = number;
     } else {
-        *refusal = sw_str_trim(sw_buf_move(&call->detail, &call->arena));
+        *refusal = sw_arena_str(&call->arena, sw_str_trim(sw_str_sub(sw_buf_view(&call->detail),
+                                                                     start, call->detail.n)));
+        call->detail.n = start;
     }
 }
 

@@ -28,7 +28,7 @@ like "$(visit L1 maybe)" status=422 "an answer other than yes or no is refused"
 like "$(visit L1 true)" status=200 "the visitor finds need"
 is "$(cases_of L1)/$(due)" 102/ "a case opens, and the household leaves the list"
 visit N1 false >/dev/null
-visit N2 "" >/dev/null
+page C2 /h/N2 note=去过了 >/dev/null
 # A record without a visitor leaves the case that it opens unanswered.
 event found visit.done household/N3 '{"needy":true}' | shouwang event publish - 2>>"$work/publish.log"
 is "$(cases_of N1)$(cases_of N2)" "" "other answers open no case"

@@ -1,16 +1,26 @@
-// Adds undo, and stores answers until they are delivered. Forms also work without it. ES5, for old
-// phones.
+// Checks forms, adds undo, and stores each answer until the county has all of it. Forms also work
+// without it. ES5, for old phones.
 (function () {
   /**
    * @typedef {object} Answer
    * @property {string} to the path that it is posted to
    * @property {string} page the path of the page on which it was given
-   * @property {string} body
+   * @property {string} body it includes the answer's own id, as the field `entry`
    * @property {number} at when it was given, by the phone's clock
    * @property {string} family whom it is about, if the form says
    * @property {string} says its words for the user
    * @property {string | null} sms the same answer as a text message, if there is one
    * @property {boolean} stays its page remains open for further answers
+   * @property {string} [typed] what was typed into it, with the labels
+   * @property {Reply} [held] the reply because of which it waits for the user
+   */
+  /**
+   * @typedef {object} Reply
+   * @property {string} says
+   * @property {string[]} [notes]
+   * @property {{field: string, label?: string, detail: string}[]} [faults] one with a label is typed
+   * @property {{field: string, value: string, label: string}[]} [choices]
+   * @property {boolean} [is_done] all but the faults is recorded
    */
   /** @typedef {[string, string | (() => void)]} Way a label, and a link or a button's action */
 
@@ -45,6 +55,9 @@
   var unsaved = [];
   /** @type {EventTarget | null} */
   var tapped;
+  /** @type {{body: string, form: HTMLFormElement} | undefined} the form that ended this page */
+  var ending;
+  var held = document.createElement('div');
   var timer = 0;
   var busy = false;
   var answered = 0;
@@ -79,13 +92,48 @@
   function store(list) {
     unsaved = save(token, list) ? [] : list;
   }
+  /** Returns the stored answers that wait only for the network. */
+  function pending() {
+    return stored().filter(function (a) {
+      return !a.held;
+    });
+  }
+  /**
+   * Replaces a stored answer by its next state, or else drops it.
+   * @type {(a: Answer, next?: Answer) => void}
+   */
+  function replace(a, next) {
+    /** @type {Answer[]} */
+    var list = [];
+    each(stored(), function (b) {
+      if (b.body !== a.body || b.to !== a.to) list.push(b);
+      else if (next) list.push(next);
+    });
+    store(list);
+    showHeld();
+  }
+  /** @type {(a: Answer, body: string, reply?: Reply) => Answer} */
+  function changed(a, body, reply) {
+    var next = JSON.parse(JSON.stringify(a));
+    next.body = body;
+    next.held = reply;
+    return next;
+  }
+  /** Gives an id to each answer that a 4.0 page has stored with the same body as an earlier one. */
+  function identify() {
+    /** @type {Record<string, boolean>} */
+    var seen = {};
+    var list = stored();
+    each(list, function (a) {
+      if (seen[a.to + a.body]) a.body += '&entry=' + a.at;
+      seen[a.to + a.body] = true;
+    });
+    if (list.length) store(list);
+  }
   /** @param {Answer} a */
-  function drop(a) {
-    store(
-      stored().filter(function (b) {
-        return b.body !== a.body || b.to !== a.to;
-      })
-    );
+  function title(a) {
+    var number = a.page.split('/c/')[1];
+    return (a.family ? a.family + '，' : number ? '编号' + number + '，' : '') + a.says;
   }
   /**
    * Shows or hides the page's answers, if this answer is one of them.
@@ -115,14 +163,171 @@
     };
   }
 
+  // ---- faults ----
+
+  /** @type {(form: HTMLFormElement, f: (e: HTMLInputElement) => void) => void} */
+  function eachGiven(form, f) {
+    each(form.elements, function (element) {
+      var e = /** @type {HTMLInputElement} */ (element);
+      if (!e.name || (e.type === 'submit' && e !== tapped)) return;
+      if (!/checkbox|radio/.test(e.type) || e.checked) f(e);
+    });
+  }
+
+  /**
+   * Returns what is wrong with a field, by the rules that forms.c has put into its attributes.
+   * @type {(e: HTMLInputElement, form: HTMLFormElement, values: Record<string, string>) => string}
+   */
+  function faultOf(e, form, values) {
+    var needed = data(e, 'needs');
+    var whole = values[data(e, 'part-of') || ''];
+    var excluder = data(e, 'excluded-by');
+    var broken = '';
+    if (e.validity && !e.validity.valid && !e.validity.valueMissing)
+      return e.title || '这一项填得不对，请再看一看';
+    if (!values[e.name]) {
+      if (form.querySelector(':checked[data-asks="' + e.name + '"]')) return '选的这一项要写理由';
+      return e.required ? '这一项要填' : '';
+    }
+    if (whole && +e.value > +whole) broken = 'part-of';
+    if (needed && !values[needed]) broken = 'needs';
+    if (excluder && form.querySelector(':checked[value=' + excluder + ']')) broken = 'excluded-by';
+    return (broken && data(e, broken + '-fault')) || '';
+  }
+
+  /**
+   * Writes a fault below a field or a group of choices, and opens the folds around it.
+   * @type {(e: any, text: string) => void}
+   */
+  function mark(e, text) {
+    var place = e.type === 'radio' ? e.parentNode.parentNode : e.name ? e.parentNode : e;
+    add(place, 'span', text, 'fault').setAttribute('role', 'alert');
+    e.setAttribute('aria-invalid', true);
+    for (; e; e = e.parentNode) if (e.tagName === 'DETAILS') e.open = true;
+  }
+  /**
+   * Goes to a form's first fault, and returns whether it has one.
+   * @param {HTMLFormElement} form
+   */
+  function showFaults(form) {
+    /** @type {HTMLElement | null} */
+    var first = form.querySelector('[aria-invalid]');
+    if (!first) return false;
+    first.focus();
+    scrollBy(0, first.getBoundingClientRect().top - innerHeight / 4);
+    return true;
+  }
+  /** @param {Element} form */
+  function unmark(form) {
+    each(form.querySelectorAll('.fault,[aria-invalid]'), function (e) {
+      if (e.className === 'fault') /** @type {Node} */ (e.parentNode).removeChild(e);
+      e.removeAttribute('aria-invalid');
+    });
+  }
+
+  /**
+   * Marks a form's faults, and returns whether it has none.
+   * @param {HTMLFormElement} form
+   */
+  function check(form) {
+    /** @type {Record<string, string>} */
+    var values = {};
+    var group = form.querySelector('[data-empty]');
+    unmark(form);
+    eachGiven(form, function (e) {
+      values[e.name] = e.value.trim();
+      if (values[e.name] && e.type !== 'hidden' && !e.required) group = null;
+    });
+    eachGiven(form, function (e) {
+      var fault = faultOf(e, form, values);
+      if (!fault) return;
+      mark(e, fault);
+      if (!e.required) group = null;
+    });
+    if (group) mark(group, data(group, 'empty') || '');
+    return !showFaults(form);
+  }
+
+  // ---- answers that wait for the user ----
+
+  /**
+   * Sends a held answer again, with some fields set anew. It keeps its id and its date.
+   * @type {(a: Answer, values: Record<string, string>) => void}
+   */
+  function resend(a, values) {
+    var pairs = a.body.split('&').filter(function (pair) {
+      return !(pair.split('=')[0] in values);
+    });
+    for (var name in values) pairs.push(name + '=' + encodeURIComponent(values[name]));
+    replace(a, changed(a, pairs.join('&')));
+    isDismissed = false;
+    send();
+  }
+
+  /**
+   * Shows why an answer is held, and asks for what it lacks.
+   * @type {(a: Answer, reply: Reply) => void}
+   */
+  function ask(a, reply) {
+    var card = add(held, 'section', '', 'card');
+    /** @type {Record<string, string>} */
+    var values = reply.is_done && reply.faults ? { amends: '1' } : {};
+    var canResend = !reply.is_done && !reply.faults;
+    add(card, 'h2', (reply.is_done ? '已记下，还差一点：' : '还没记上：') + title(a));
+    add(card, 'p', a.typed || '', 'dim');
+    if (!reply.faults) add(card, 'p', (reply.notes || [reply.says]).join(''), 'fault');
+    each(reply.faults || [], function (fault) {
+      var old = ('&' + a.body).split('&' + fault.field + '=')[1] || '';
+      if (!fault.label) return add(card, 'p', fault.detail, 'fault');
+      var input = add(add(card, 'label', fault.label, 'field'), 'input', '');
+      input.value = values[fault.field] = decodeURIComponent(old.split('&')[0]);
+      input.oninput = function () {
+        values[fault.field] = input.value;
+      };
+      add(input.parentNode, 'span', fault.detail, 'fault');
+      canResend = true;
+    });
+    each(reply.choices || [], function (choice) {
+      add(card, 'button', choice.label).onclick = function () {
+        values[choice.field] = choice.value;
+        resend(a, values);
+      };
+    });
+    var buttons = add(card, 'div', '', 'buttons');
+    add(buttons, 'button', reply.is_done ? '不补了' : '删掉这一条').onclick = function () {
+      replace(a);
+    };
+    if (!canResend) return;
+    add(buttons, 'button', reply.faults ? '改好了，送出' : '再送一次').onclick = function () {
+      resend(a, values);
+    };
+  }
+
+  /** Shows the held answers above the page, except one whose form is back on it. */
+  function showHeld() {
+    var list = stored().filter(function (a) {
+      return a.held && !(ending && ending.body === a.body);
+    });
+    var shown = JSON.stringify(list);
+    if (!held.parentNode) main.insertBefore(held, main.firstChild).id = 'held';
+    if (data(held, 'shown') === shown) return; // the user may be typing there
+    held.setAttribute('data-shown', shown);
+    held.textContent = '';
+    each(list, function (a) {
+      ask(a, /** @type {Reply} */ (a.held));
+    });
+  }
+
+  // ---- sending ----
+
   /**
    * Replaces the page by the outcome of its answer, as says.html shows it.
-   * @type {(title: string, sent: string) => void}
+   * @type {(says: string, sent: string) => void}
    */
-  function showResult(title, sent) {
+  function showResult(says, sent) {
     bar.textContent = main.textContent = '';
     var result = add(main, 'div', '', 'i-done result');
-    add(result, 'h1', title);
+    add(result, 'h1', says);
     add(result, 'p', sent, 'dim');
     each(notes.splice(0), function (note) {
       add(main, 'p', note, 'card');
@@ -130,29 +335,41 @@
     add(main, 'a', '看下一户', 'button primary').href = '/my';
     if (/^\/[ch]\//.test(location.pathname))
       add(main, 'a', '看最新情况', 'button').href = location.pathname;
+    showHeld();
     result.tabIndex = -1;
     result.focus();
     scrollTo(0, 0);
   }
 
-  /** @type {(a: Answer, says: string, remarks: string[]) => void} */
-  function reportDelivery(a, says, remarks) {
+  /** @type {(a: Answer, reply: Reply) => void} */
+  function reportDelivery(a, reply) {
+    var remarks = reply.notes || [];
+    var lacks = reply.faults || reply.choices;
+    if (endsPage(a)) ending = undefined;
+    replace(a, lacks && changed(a, a.body, reply));
     if (endsPage(a)) {
       notes = notes.concat(remarks);
-      showResult(says, a.says);
+      showResult(reply.says, a.says);
     } else {
       if (remarks.length) notes.push((a.family || a.says) + '：' + remarks.join(''));
-      if (!stored().length) report(a, says + '：' + [a.says].concat(notes.splice(0)).join('。'));
+      if (!pending().length)
+        report(a, reply.says + '：' + [a.says].concat(notes.splice(0)).join('。'));
+      if (lacks) scrollTo(0, 0);
     }
-    send();
   }
-  /** @type {(a: Answer, why: string) => void} */
-  function reportRefusal(a, why) {
+  /** @type {(a: Answer, reply: Reply) => void} */
+  function reportRefusal(a, reply) {
+    var form = ending && ending.body === a.body && ending.form;
+    replace(a, changed(a, a.body, reply));
     offer(a, true);
-    if (!stored().length && !notes.length && endsPage(a)) return report(a, why);
-    notes.push(why + '（' + (a.family || a.page.split('/c/')[1] || '') + a.says + '）');
-    if (stored().length) send();
-    else report(a, notes.splice(0).join('。'));
+    notes.push(reply.says + (form ? '' : '（' + title(a) + '）'));
+    if (!pending().length) report(a, notes.splice(0).join('。'));
+    if (!form) return scrollTo(0, 0);
+    each(reply.faults || [], function (fault) {
+      var e = /** @type {Element} */ (form).querySelector('[name="' + fault.field + '"]');
+      if (e) mark(e, fault.detail);
+    });
+    showFaults(form);
   }
   /** @type {(a: Answer, text: string) => void} */
   function report(a, text) {
@@ -166,6 +383,7 @@
     /** @type {Way[]} */
     var ways = [['再试', send]];
     var to = data(document.body, 'reply');
+    var all = pending();
     timer = setTimeout(send, 15000);
     if (isDismissed) return;
     if (to && a.sms)
@@ -180,17 +398,18 @@
     say(
       why +
         (unsaved.length ? '先别关这一页' : '已记在手机里') +
-        (stored().length > 1 ? stored().length + '条' : '') +
+        (all.length > 1 ? all.length + '条' : '') +
         '，通了会自动送出：' +
-        a.says +
+        (all.length > 3 ? '……' : '') +
+        all.slice(-3).map(title).join('；') +
         (to && a.sms && a.to !== a.page ? '。短信只带结论，别的等有网再送。' : ''),
       ways
     );
   }
 
   function send() {
-    if (skipped >= stored().length) skipped = 0;
-    var a = stored()[skipped];
+    if (skipped >= pending().length) skipped = 0;
+    var a = pending()[skipped];
     var x = new XMLHttpRequest();
     if (!a || busy) return;
     busy = true;
@@ -201,8 +420,8 @@
     x.setRequestHeader('Content-Type', 'application/x-www-form-urlencoded');
     x.setRequestHeader('Accept', 'application/json');
     x.onreadystatechange = function () {
-      /** @type {{says?: string, notes?: string[]}} */
-      var reply = {};
+      /** @type {Reply} */
+      var reply = { says: '' };
       if (x.readyState < 4) return;
       busy = false;
       try {
@@ -212,15 +431,13 @@
       }
       // A failure that may concern only this answer must not hold up the others.
       var isStuck = reply.says ? /403|500/ : /^4|500/;
-      if (isStuck.test(String(x.status)) && ++skipped < stored().length) return send();
+      if (isStuck.test(String(x.status)) && ++skipped < pending().length) return send();
       if (x.status === 403 && reply.says)
         return say('还没有送出，登录以后会送出。', [['登录', '/login?to=' + a.page]]);
       if (!reply.says || x.status > 499 || x.status === 429)
         return wait(a, reply.says || (x.status ? '系统忙。' : '现在没有网络。'));
-      drop(a);
-      if (x.status === 200) return reportDelivery(a, reply.says, reply.notes || []);
-      var hint = a.sms && x.status === 409 ? '要是已经用短信答过，就不用再办。' : '';
-      reportRefusal(a, reply.says + hint);
+      (x.status === 200 ? reportDelivery : reportRefusal)(a, reply);
+      send();
     };
     // The age is right even if the phone's clock is wrong.
     x.send(a.body + '&age=' + Math.round((Date.now() - a.at) / 1000));
@@ -229,17 +446,24 @@
   /** @type {(form: HTMLFormElement) => Answer} */
   function answer(form) {
     /** @type {string[]} */
-    var pairs = ['opened=' + data(document.body, 'today')];
-    var chosen = form.querySelector('[name=household] :checked');
+    var pairs = [
+      'entry=' + (Date.now().toString(36) + Math.random().toString(36).slice(2)),
+      'opened=' + data(document.body, 'today'),
+    ];
+    var family = data(form, 'family') || '';
+    var typed = '';
     var words = '';
     var choices = '';
     var sms = data(form, 'sms');
     var plain = data(form, 'plain') !== null;
-    each(form.elements, function (element) {
-      var e = /** @type {HTMLInputElement} */ (element);
-      if (!e.name || (e.type === 'submit' && e !== tapped)) return;
-      if (/checkbox|radio/.test(e.type) && !e.checked) return;
+    eachGiven(form, function (e) {
+      var option = e.querySelector(':checked');
+      var shown = option ? option.textContent : e.value;
+      var field = /** @type {Element} */ (e.parentNode);
       pairs.push(e.name + '=' + encodeURIComponent(e.value));
+      if (e.name === (option ? 'household' : 'name')) family = shown;
+      else if (e.value && /field/.test(field.className) && e.type !== 'hidden')
+        typed += field.textContent.replace(e.textContent, '') + '：' + shown + '。';
       if (e.type === 'radio') {
         // A choice is followed by its label, which is hidden if the choice no longer applies.
         var label = /** @type {HTMLElement} */ (e.nextElementSibling);
@@ -254,7 +478,8 @@
     });
     return {
       at: Date.now(),
-      family: chosen ? chosen.textContent : data(form, 'family') || '',
+      family: family,
+      typed: typed,
       stays: data(form, 'stays') !== null,
       page: location.pathname,
       to: form.getAttribute('action') || '',
@@ -306,19 +531,30 @@
           '不要了',
           function () {
             store([]);
+            showHeld();
             say('可以退出了。');
           },
         ],
       ]);
     }
+    if (!check(form)) return e.preventDefault();
     if (data(form, 'says') === null) return;
     var a = answer(form);
     var refill = remember(form);
     answered = Date.now();
     e.preventDefault();
-    // Store it now, since the page may close during the undo delay.
-    store(stored().concat(a));
+    // Store it now, since the page may close during the undo delay. It takes the place of the
+    // refused answer that this form has given before.
+    store(
+      stored()
+        .filter(function (b) {
+          return !(b.held && ending && ending.form === form && ending.body === b.body);
+        })
+        .concat(a)
+    );
     if (a.stays) form.reset();
+    else ending = { body: a.body, form: form };
+    showHeld();
     offer(a, false);
     isDismissed = false;
     if (busy) return;
@@ -328,13 +564,13 @@
       busy = false;
       send();
     }, 3000);
-    say('3秒后送出：' + a.says, [
+    say('3秒后送出：' + title(a), [
       [
         '点错了，撤回',
         function () {
           clearTimeout(timer);
           busy = false;
-          drop(a);
+          replace(a);
           refill();
           offer(a, true);
           say('已撤回，没有送出。');
@@ -344,6 +580,26 @@
     ]);
     bar.lastChild.focus();
   });
+
+  /**
+   * Follows a link to a family's visit form if the server answers, and else opens this page's sheet.
+   * @param {HTMLAnchorElement} link
+   */
+  function visitAnyway(link) {
+    link.onclick = function () {
+      var x = new XMLHttpRequest();
+      x.open('HEAD', link.pathname);
+      x.timeout = 4000;
+      x.onreadystatechange = function () {
+        if (x.readyState < 4) return;
+        if (x.status && x.status < 500) return location.assign(link.href);
+        $('visit').elements.household.value = data(link, 'visit');
+        location.hash = 'visit';
+      };
+      x.send();
+      return false;
+    };
+  }
 
   /** @param {boolean} large */
   function size(large) {
@@ -366,9 +622,18 @@
       });
     };
   }
-  each(stored(), function (a) {
+  each(/** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll('a[data-visit]')), visitAnyway);
+  each(document.forms, function (form) {
+    form.noValidate = true; // a browser cannot show a fault inside a fold
+    form.onreset = function () {
+      unmark(form);
+    };
+  });
+  identify();
+  each(pending(), function (a) {
     offer(a, false);
   });
+  showHeld();
   addEventListener('online', send);
   send();
 })();
