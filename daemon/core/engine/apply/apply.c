@@ -271,8 +271,10 @@ static void update_casework(struct sw_engine *e, const struct arrival *a)
 {
     if (a->event.is_area)
         return;
-    if (a->is_new)
+    if (a->is_new) {
         sw_finding_follow_event(e, a->env, &a->event);
+        sw_self_report_follow(e, &a->event);
+    }
     sw_help_follow_event(e, &a->event, a->help);
 }
 

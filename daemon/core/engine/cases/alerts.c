@@ -3,6 +3,7 @@
 #include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/deadlines/clocks.h"
+#include "core/engine/cases/household.h"
 
 /* ---- what is new ----------------------------------------------------------------------------- */
 
@@ -393,8 +394,6 @@ uint32_t sw_case_order_visit(struct sw_engine *e, uint32_t household)
     if (is_cleared(e, &e->cases->at[index])) {
         relapse(e, index);
     } else if (!is_new && !sw_case_is_asking(e, &e->cases->at[index])) {
-        /* The application joins the case. If the visit has been made, the cadre must hear of it. */
-        f.new_cause |= !sw_case_waits(e, &e->cases->at[index]);
         if (e->rules->workflow->state[e->cases->at[index].state].procedure == PROCEDURE_EXIT)
             sw_new_alert_begin(e, index);
         sw_case_follow(e, household, &f);
@@ -407,4 +406,55 @@ uint32_t sw_case_order_visit(struct sw_engine *e, uint32_t household)
     sw_case_mark_notified(e, index, true);
     sw_case_changed(e, index);
     return index;
+}
+
+/* Returns the gravest of the household's causes that reads this type of event, or SW_NONE. */
+static uint32_t cause_reading(const struct sw_engine *e, uint32_t household, uint32_t stream)
+{
+    uint32_t gravest = SW_NONE;
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, household, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if (sw_is_cause(e, &hits[i]) && sw_rules_has(&e->rules->by_stream[stream], hits[i].rule))
+            gravest = sw_graver_cause(e, household, gravest, hits[i].rule);
+    }
+    return gravest;
+}
+
+void sw_case_follow_report(struct sw_engine *e, uint32_t household, uint32_t stream)
+{
+    const uint32_t index = sw_open_case(e, household);
+    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
+    const struct sw_evaluation f = {.level_before = sw_subject_of(e, household)->level,
+                                    .cause = cause_reading(e, household, stream)};
+
+    if (c == NULL || f.cause == SW_NONE || (sw_change_of(e, index)->is_alert && !is_cleared(e, c)))
+        return;
+    if (is_cleared(e, c) || sw_case_is_asking(e, c)) {
+        sw_case_order_visit(e, household);
+        return;
+    }
+    /* Whoever has denied the alert, or is ending the help, did not know of this. */
+    if (sw_level_is_serious(e, e->rules->rule[f.cause].hard) || c->proposal == PROPOSAL_DENIAL ||
+        e->rules->workflow->state[c->state].procedure == PROCEDURE_EXIT) {
+        sw_new_alert_begin(e, index);
+        sw_ladder_begin(e, index);
+    }
+    record_alert(e, index, STEP_CAUSE, &f);
+    request_alert(e, index, NOTICE_CAUSE, &f);
+    sw_case_mark_notified(e, index, c->alerted_level == 0);
+    sw_case_changed(e, index);
+}
+
+void sw_case_absorb_causes(struct sw_engine *e, uint32_t household)
+{
+    struct sw_evaluation f;
+
+    if (!sw_evaluate_subject(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE}, &f))
+        return;
+    f.new_cause = false;
+    sw_case_follow(e, household, &f);
+    sw_case_mark_notified(e, sw_open_case(e, household), false);
+    sw_case_changed(e, sw_open_case(e, household));
 }

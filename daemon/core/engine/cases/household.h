@@ -9,7 +9,8 @@
  * and the facts, such as income_12m (yuan), members_n and cushion. */
 #define SW_CORRECTION_ADD "correction.add"
 /* Event type: a cadre reports a family in difficulty. The subject is household/ID, or area/CODE if
- * the household is not known. The data has `by` (a cadre's id) and `reason` (the report). */
+ * the household is not known. The data has `by` (a cadre's id) and `reason` (the report).
+ * `listed_as` is the place and name under which the same report may wait for the office. */
 #define SW_LEAD_REPORT "lead.report"
 /* Event type: a visit to household/ID arrived too late to be applied. The data has `by`, `reason`
  * (what the visitor recorded) and `needy`. It becomes a review item of the kind "report". */
@@ -28,6 +29,12 @@ enum sw_household_access {
 /* Checks whether the household with this index has a cadre who owns its open case, or would own a
  * new one. */
 bool sw_household_is_owned(const struct sw_engine *e, uint32_t household);
+/* Makes a report of need news in the household's open case, if the evaluation that followed it has
+ * not. `stream` is the type of the report's event. Without an open case, does nothing. */
+void sw_case_follow_report(struct sw_engine *e, uint32_t household, uint32_t stream);
+/* Evaluates a household whose case is serious and owes a visit, and sends no alert for new causes.
+ */
+void sw_case_absorb_causes(struct sw_engine *e, uint32_t household);
 
 /* Event type: a person has done a task of household/ID. The data has `rule`, the name of the rule
  * that raised the task, `by` and `reason`. */

@@ -249,6 +249,29 @@ void sw_retract_alerts(struct sw_engine *e, uint32_t subject, uint8_t level)
     }
 }
 
+static void retract(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
+                    struct sw_str id)
+{
+    if (st != NULL)
+        record_and_persist(
+            e, household, st,
+            &(struct sw_own_event){.id = id, .is_retraction = true, .value = SW_STR("")});
+}
+
+void sw_retract_lead(struct sw_engine *e, uint32_t household, sw_day day)
+{
+    retract(e, household, &e->rules->schema->streams[e->rules->decision[FAMILY_NAMED]],
+            sw_arena_printf(&e->arena, "/%d", day));
+}
+
+void sw_retract_self_report(struct sw_engine *e, uint32_t household, int64_t input)
+{
+    const struct sw_str id = sw_arena_printf(&e->arena, "%lld", (long long)input);
+
+    retract(e, household, sw_schema_stream(e->rules->schema, SW_STR("self.report")), id);
+    retract(e, household, sw_schema_stream(e->rules->schema, SW_STR("report.accepted")), id);
+}
+
 static bool is_report(const struct sw_engine *e, const struct sw_hit *h)
 {
     return sw_is_cause(e, h) &&
@@ -272,12 +295,8 @@ void sw_retract_reports(struct sw_engine *e, uint32_t subject, bool only_newest)
     }
     if (only_newest && first < newest)
         return;
-    for (sw_day day = first; day <= e->today; day++) {
-        struct sw_own_event row = {.is_retraction = true, .value = SW_STR("")};
-
-        row.id = sw_arena_printf(&e->arena, "/%d", day);
-        record_and_persist(e, subject, &e->rules->schema->streams[stream], &row);
-    }
+    for (sw_day day = first; day <= e->today; day++)
+        sw_retract_lead(e, subject, day);
     /* The denial has passed the case's safeguards. End the hits here, because the evaluation of an
      * open case would take their loss for a correction of records. */
     for (size_t i = 0; i < n && sw_subject_of(e, subject)->has_open_case; i++) {

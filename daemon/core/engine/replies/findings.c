@@ -5,6 +5,7 @@
  * to which the workflow and the rules about a second person apply. */
 #include "core/engine/cases/household.h"
 #include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/cases/requests.h"
 #include "core/engine/cases/second_person/safeguards.h"
 #include "core/engine/notify/storms/storms.h"
 #include "core/engine/replies/replies_internal.h"
@@ -43,20 +44,25 @@ static sw_time newest_news(const struct sw_engine *e, const struct sw_case *c)
 }
 
 /* Checks whether the visit was made after the case's newest news. A form's time may be late by
- * JUST_NOW. Below red, a visit that is recorded on the spot has the benefit of that doubt. */
+ * JUST_NOW. Below red, the visit has the benefit of that doubt. */
 static bool has_seen_causes(const struct sw_engine *e, const struct sw_case *c, sw_time at)
 {
-    return at - JUST_NOW > newest_news(e, c) ||
-           (e->now - at <= JUST_NOW && !sw_level_is_urgent(e, c->level));
+    if (sw_level_is_urgent(e, c->level))
+        return at - JUST_NOW > newest_news(e, c);
+    return at > newest_news(e, c) || e->now - at <= JUST_NOW;
 }
 
-/* Checks whether the finding may answer the household's case as it is now. */
+/* Checks whether the finding may answer the household's case as it is now. Need also covers a later
+ * yellow alert, which would have ordered no visit if the record had come in time. */
 static bool may_answer(const struct sw_engine *e, const struct sw_finding *f)
 {
     const uint32_t index = sw_open_case(e, f->household);
+    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
 
-    return index == SW_NONE || !sw_case_is_unanswered(e, sw_case_at(e, index)) ||
-           (f->is_first_hand && has_seen_causes(e, sw_case_at(e, index), f->at));
+    if (c == NULL || !sw_case_is_unanswered(e, c))
+        return true;
+    return f->is_first_hand &&
+           (has_seen_causes(e, c, f->at) || (f->event != ON_NOT_TRUE && !sw_case_is_serious(e, c)));
 }
 
 /* Returns the post in which the visitor may answer the case, or SW_NONE. One phone may hold several
@@ -136,21 +142,56 @@ static bool answer(struct sw_engine *e, const struct sw_finding *f, bool is_own_
     return true;
 }
 
+static void add_step(struct sw_engine *e, uint32_t index, const struct sw_finding *f)
+{
+    sw_step_by(e, index, STEP_FOUND,
+               f->is_first_hand ? sw_cadre_id(e, f->visitor) : SW_STR("engine"),
+               f->note.n > 0 ? f->note : SW_STR("走访时发现有困难"));
+}
+
+/* Checks whether a later serious alert has ordered a visit already, so that the finding would only
+ * send its own author to the family a second time. */
+static bool is_covered_by_alert(const struct sw_engine *e, const struct sw_finding *f)
+{
+    const uint32_t index = sw_open_case(e, f->household);
+    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
+
+    return f->is_first_hand && c != NULL && sw_case_awaits_visit(e, c) &&
+           sw_level_is_serious(e, c->level) && c->denied_by == SW_NONE;
+}
+
 /* Reports the family. It gets a case even if the rules pass over a repeated report. */
 static void report(struct sw_engine *e, const struct sw_finding *f)
 {
     uint32_t index;
 
     sw_record_decision(e, f->household, FAMILY_NAMED, 0, SW_STR(""));
-    sw_assess(e, f->household, &(struct sw_occasion){.removal = REMOVAL_NONE});
+    if (is_covered_by_alert(e, f))
+        sw_case_absorb_causes(e, f->household);
+    else
+        sw_assess(e, f->household, &(struct sw_occasion){.removal = REMOVAL_NONE});
     index = sw_open_case(e, f->household);
     if (!sw_subject_has_ended(e, f->household) &&
         (index == SW_NONE || e->rules->workflow->state[sw_case_at(e, index)->state].cleared))
         index = sw_case_order_visit(e, f->household);
     if (index != SW_NONE)
-        sw_step_by(e, index, STEP_REPORTED,
-                   f->is_first_hand ? sw_cadre_id(e, f->visitor) : SW_STR("engine"),
-                   SW_STR("走访时发现有困难"));
+        add_step(e, index, f);
+}
+
+/* Puts a visitor's words about known need on the case, since they may describe new trouble, and
+ * notifies the person in charge. The words of a verdict or a measure are there already. */
+static void pass_on_note(struct sw_engine *e, const struct sw_finding *f)
+{
+    const uint32_t index = sw_open_case(e, f->household);
+    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
+
+    if (c == NULL || f->note.n == 0 || e->now - c->need_at <= JUST_NOW ||
+        sw_has_measure(e, f->household, e->today))
+        return;
+    add_step(e, index, f);
+    if (c->acting != SW_NONE && !sw_is_same_person(e, c->acting, f->visitor))
+        sw_case_request_notice(e, index, NOTICE_CAUSE, NOTIFY_CADRE, c->acting);
+    sw_case_changed(e, index);
 }
 
 bool sw_finding_apply(struct sw_engine *e, const struct sw_finding *f)
@@ -162,8 +203,10 @@ bool sw_finding_apply(struct sw_engine *e, const struct sw_finding *f)
         return denies_alert(e, f) && answer(e, f, false);
     if (answers && sw_awaits_alert_visit(e, f->household) && answer(e, f, false))
         return true;
-    if (!is_news(e, f))
+    if (!is_news(e, f)) {
+        pass_on_note(e, f);
         return false;
+    }
     report(e, f);
     if (!answers || !answer(e, f, true))
         return false;
@@ -193,6 +236,7 @@ void sw_finding_follow_event(struct sw_engine *e, const struct sw_envelope *env,
     f.visitor = e->ctx.author.cadre == SW_NONE
                     ? SW_NONE
                     : sw_intern_find(&e->registry.cadre_id, record.visitor);
+    f.note = sw_arena_str(&e->arena, sw_record_text(ev->stream, ev->value, "note"));
     f.event = record.is_needy ? ON_NEEDS_HELP : ON_NOT_TRUE;
     f.is_first_hand =
         f.visitor != SW_NONE && !ev->is_row && sw_is_same_person(e, e->ctx.author.cadre, f.visitor);

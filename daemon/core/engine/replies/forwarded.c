@@ -63,6 +63,7 @@ enum sw_verdict sw_visit_forward(struct sw_engine *e, const struct sw_envelope *
     /* Need that the family's own cadre has found does not wait for an officer. */
     if (sw_json_is_true(env->data, "needy") && was_assigned(e, household, visitor) &&
         sw_open_case(e, household) == SW_NONE && !sw_need_is_known(e, household))
-        sw_lead_record(e, household, sw_cadre_id(e, visitor), SW_STR("走访时发现有困难"));
+        sw_lead_record(e, household, STEP_FOUND, sw_cadre_id(e, visitor),
+                       SW_STR("走访时发现有困难"));
     return SW_VERDICT_ACCEPTED;
 }

@@ -31,7 +31,12 @@ enum sw_unhandled_reason {
 enum { UNHANDLED_CHARACTERS = 100 };
 
 /* The stored keys that distinguish the reasons within one kind of review item. */
-enum { UNHANDLED_KEY_LEAD = 2, UNHANDLED_KEY_UNCLEAR = 3, UNHANDLED_KEY_STRANGER = 4 };
+enum {
+    UNHANDLED_KEY_LEAD = 2,
+    UNHANDLED_KEY_UNCLEAR = 3,
+    UNHANDLED_KEY_STRANGER = 4,
+    UNHANDLED_KEY_PAGE = 5 /* it was reported on a page */
+};
 
 /* Returns why a reply waits, or UNHANDLED_NONE if the item has ended or is not a reply. */
 enum sw_unhandled_reason sw_unhandled_reason_of(const struct sw_review_item *item);
@@ -39,10 +44,12 @@ enum sw_unhandled_reason sw_unhandled_reason_of(const struct sw_review_item *ite
  * has delivered the same message id recently, and refuses a body that is not JSON. */
 enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in);
 /* Applies the command "reply.place", by which a clerk says which household an unhandled reply is
- * about. The reply becomes a report on that household and leaves the list. The command is refused,
- * and changes nothing, if the reply, household or kind of hardship is unknown, or if the report
- * would leave the household without an active case. */
+ * about. The reply becomes a report on that household and leaves the list; one that has left it is
+ * moved from its household. The command is refused, and changes nothing, if the reply, household or
+ * kind of hardship is unknown, or if the report would leave the household without a case. */
 enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *env);
+/* Checks whether an item is a reply that was recorded for a household, and can go to another. */
+bool sw_unhandled_can_move(const struct sw_review_item *item);
 /* Deletes strangers' texts after 30 days, except objections and calls for help.
  * Call it daily. */
 void sw_unhandled_pass_day(struct sw_engine *e);
@@ -51,6 +58,8 @@ enum sw_verdict sw_public_form_apply(struct sw_engine *e, const struct sw_envelo
 /* Applies SW_LEAD_REPORT. A report that neither opens nor joins an active case is
  * added to the unhandled replies, and is refused only if it is too long or that list is full. */
 enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *env);
+/* Follows a household's new "self.report" from a department or the hotline. */
+void sw_self_report_follow(struct sw_engine *e, const struct sw_event *ev);
 /* Applies SW_VISIT_FORWARD. Refuses it if too many of the visitor's reports are waiting. */
 enum sw_verdict sw_visit_forward(struct sw_engine *e, const struct sw_envelope *env);
 

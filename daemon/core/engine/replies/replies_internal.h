@@ -122,8 +122,14 @@ bool sw_unhandled_is_from(const struct sw_review_item *item, struct sw_str phone
 struct sw_str sw_unhandled_text(struct sw_engine *e, const struct sw_review_item *item);
 /* Counts the waiting calls for help and objections from a phone. */
 uint32_t sw_calls_for_help(const struct sw_engine *e, struct sw_str phone);
-/* Returns the waiting reply that a command's subject names. Refuses the input and returns NULL if
- * there is none, or if it objects to a decision of the command's author. */
+/* Returns the waiting reply with this text from this phone, or NULL. */
+const struct sw_review_item *sw_unhandled_find(struct sw_engine *e, struct sw_str phone,
+                                               struct sw_str text);
+/* Returns why an item was listed, even if it waits no more, or UNHANDLED_NONE if it is no reply. */
+enum sw_unhandled_reason sw_unhandled_first_reason(const struct sw_review_item *item);
+/* Returns the reply that a command's subject names: a waiting one, or one that was recorded for a
+ * household. Refuses the input and returns NULL if there is none, or if it objects to a decision of
+ * the command's author. */
 const struct sw_review_item *sw_unhandled_of_command(struct sw_engine *e,
                                                      const struct sw_envelope *env);
 /* Removes the phone's UNHANDLED_UNCLEAR replies about this subject, or about none. Call it after an
@@ -220,8 +226,10 @@ void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
  * an earlier reply is to be reported as a lead. Returns false if the text is no such
  * confirmation. */
 bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text);
-/* Records a cadre's report of need. Returns false, changing nothing, if no case would follow. */
-bool sw_lead_record(struct sw_engine *e, uint32_t household, struct sw_str by, struct sw_str text);
+/* Records a cadre's report of need, as a step of this kind. Returns false, changing nothing, if no
+ * case would follow. */
+bool sw_lead_record(struct sw_engine *e, uint32_t household, enum sw_step way, struct sw_str by,
+                    struct sw_str text);
 /* Returns the text after the household's village and number, by which a clerk can find it. */
 struct sw_str sw_text_with_household(struct sw_engine *e, uint32_t household, struct sw_str text);
 
@@ -263,6 +271,7 @@ struct sw_finding {
     sw_time at;               /* when the visit was made */
     enum sw_case_event event; /* ON_NEEDS_HELP, ON_HELPED or ON_NOT_TRUE */
     struct sw_str text;       /* the words for the case's step */
+    struct sw_str note;       /* what the visitor wrote, if anything */
     bool is_first_hand;       /* the visitor has sent the record, and not a feed or a colleague */
 };
 

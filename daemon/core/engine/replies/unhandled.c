@@ -42,12 +42,10 @@ static const struct {
 
 /* ---- reading the items -------------------------------------------------------------------- */
 
-enum sw_unhandled_reason sw_unhandled_reason_of(const struct sw_review_item *item)
+enum sw_unhandled_reason sw_unhandled_first_reason(const struct sw_review_item *item)
 {
     enum sw_unhandled_reason found = UNHANDLED_NONE;
 
-    if (item->state != SW_REVIEW_WAITING)
-        return UNHANDLED_NONE;
     for (enum sw_unhandled_reason why = 0; why < UNHANDLED_NONE; why++) {
         if (strcmp(item->kind, reasons[why].kind) != 0)
             continue;
@@ -57,6 +55,19 @@ enum sw_unhandled_reason sw_unhandled_reason_of(const struct sw_review_item *ite
             found = why;
     }
     return found;
+}
+
+enum sw_unhandled_reason sw_unhandled_reason_of(const struct sw_review_item *item)
+{
+    return item->state == SW_REVIEW_WAITING ? sw_unhandled_first_reason(item) : UNHANDLED_NONE;
+}
+
+bool sw_unhandled_can_move(const struct sw_review_item *item)
+{
+    const enum sw_unhandled_reason why = sw_unhandled_first_reason(item);
+
+    return item->state == SW_REVIEW_CLOSED && item->household != SW_NONE &&
+           item->key != SW_FORWARDED_KEY && why != UNHANDLED_NONE && why != UNHANDLED_OBJECTION;
 }
 
 static const struct quota *quota_of(const struct sw_review_item *item)
@@ -76,16 +87,22 @@ struct sw_str sw_unhandled_text(struct sw_engine *e, const struct sw_review_item
     return sw_arena_str(&e->arena, sw_str(item->text == NULL ? "" : item->text));
 }
 
-bool sw_unhandled_is_listed(struct sw_engine *e, struct sw_str phone, struct sw_str text)
+const struct sw_review_item *sw_unhandled_find(struct sw_engine *e, struct sw_str phone,
+                                               struct sw_str text)
 {
     const struct sw_review_item *item;
 
     for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
         if (quota_of(item) != NULL && sw_unhandled_is_from(item, phone) &&
             sw_str_eq(sw_utf8_prefix(text, UNHANDLED_CHARACTERS), sw_unhandled_text(e, item)))
-            return true;
+            return item;
     }
-    return false;
+    return NULL;
+}
+
+bool sw_unhandled_is_listed(struct sw_engine *e, struct sw_str phone, struct sw_str text)
+{
+    return sw_unhandled_find(e, phone, text) != NULL;
 }
 
 const struct sw_review_item *sw_unhandled_of_command(struct sw_engine *e,
@@ -100,7 +117,7 @@ const struct sw_review_item *sw_unhandled_of_command(struct sw_engine *e,
     if (e->ctx.why != SW_ACCEPTED)
         return NULL;
     item = sw_review_find(e, index + 1);
-    if (item == NULL || quota_of(item) == NULL)
+    if (item == NULL || (quota_of(item) == NULL && !sw_unhandled_can_move(item)))
         (void)sw_refuse(e, SW_REFUSED_CONFLICT,
                         _("this reply is not on the list of unhandled replies"));
     else if (sw_counts_as_one(e, item->against, e->ctx.author.cadre) ||

@@ -5,6 +5,7 @@
  * follows the case. */
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
+#include "core/engine/cases/household.h"
 #include "core/engine/submissions/submissions_internal.h"
 
 enum { CODES_PER_PHONE = 2 /* in 24 hours */ };
@@ -393,6 +394,7 @@ static void accept(struct sw_engine *e, const struct sw_application *waiting, ui
         a->phone_owner = PHONE_UNCHECKED;
     a->household = household;
     a->index = sw_case_order_visit(e, household);
+    sw_case_follow_report(e, household, report_type(e)->id);
     sw_application_set_result(e, a, RESULT_NONE, SW_NONE, SW_STR(""));
     sw_step_by(e, a->index, STEP_APPLICATION, by,
                sw_arena_printf(&e->arena, "受理%u号申报。%s", a->number, a->text));
@@ -428,14 +430,26 @@ enum sw_verdict sw_application_accept(struct sw_engine *e, const struct sw_envel
 }
 
 bool sw_application_from_reply(struct sw_engine *e, struct sw_str phone, struct sw_str text,
-                               uint32_t household, struct sw_str kind, struct sw_str by)
+                               uint32_t household, uint32_t moved_from, struct sw_str kind,
+                               struct sw_str by)
 {
-    struct sw_application *a;
+    struct sw_application *a = NULL;
 
     if (!can_accept(e, household, kind))
         return false;
-    a = add(e, ++e->submissions->last_application, sw_place_of(e, household), kind);
+    /* A reply that is moved to another household takes its application along. */
+    for (uint32_t i = 0; i < e->submissions->applications.n && moved_from != SW_NONE; i++) {
+        const struct sw_application *old = &e->submissions->applications.at[i];
+
+        if (old->key == 0 && old->household == moved_from && sw_str_is(phone, old->phone) &&
+            old->text[0] != '\0' && sw_str_starts(text, sw_str(old->text)))
+            a = sw_application_edit(e, old);
+    }
+    if (a == NULL)
+        a = add(e, ++e->submissions->last_application, SW_NONE, kind);
+    a->village = sw_place_of(e, household);
     a->household = household;
+    a->phone_owner = PHONE_UNCHECKED;
     a->is_verified = true;
     sw_utf8_copy(a->name, sizeof(a->name), sw_head_pseudonym(e, household));
     sw_utf8_copy(a->phone, sizeof(a->phone), phone);

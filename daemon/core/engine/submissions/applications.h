@@ -101,9 +101,11 @@ const struct sw_application *sw_confirmed_phone(const struct sw_engine *e, uint3
 bool sw_form_fits_household(const struct sw_engine *e, uint32_t village, struct sw_str name,
                             uint32_t household);
 /* Turns a text from an unknown number into an application that the clerk `by` has accepted for the
- * household. Returns false, after refusing the input, if no visit can be ordered. */
+ * household. `moved_from` is the household that the text was recorded for before, or SW_NONE.
+ * Returns false, after refusing the input, if no visit can be ordered. */
 bool sw_application_from_reply(struct sw_engine *e, struct sw_str phone, struct sw_str text,
-                               uint32_t household, struct sw_str kind, struct sw_str by);
+                               uint32_t household, uint32_t moved_from, struct sw_str kind,
+                               struct sw_str by);
 
 /* Makes `number` the lowest number for new applications. */
 void sw_applications_continue_at(struct sw_engine *e, uint32_t number);
