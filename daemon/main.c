@@ -117,6 +117,7 @@ static void shut_down(struct sw_daemon *d)
      * acknowledgements. */
     sw_service_close(d->service);
     d->service = NULL;
+    sw_active_layouts_free(&d->layouts);
     sw_activator_free(d->activator);
     sw_buf_free(&d->held);
     sw_office_free(d->office);

@@ -2,6 +2,7 @@
  * date is parsed in three steps: normalise the characters, read the day, and read the time. */
 #include "base/text/cell.h"
 #include "base/text/number.h"
+#include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include <stdio.h>
 
@@ -429,8 +430,11 @@ static bool read_serial_date(struct sw_str s, sw_day *day, sw_time *of_day)
 /* Parses a Unix timestamp in seconds or milliseconds. Accepts only the years 2001 to 2030. */
 static bool read_unix(struct sw_str s, const struct sw_zone *zone, sw_day *day, sw_time *of_day)
 {
+    const size_t digits = sw_digits_at(s, 0);
     sw_time at;
 
+    if (digits + 1 < s.n && s.p[digits] == '.' && digits + 1 + sw_digits_at(s, digits + 1) == s.n)
+        s.n = digits; /* without the fraction */
     if ((s.n != 10 && s.n != 13) || s.p[0] != '1' || s.p[1] == '9' || !sw_str_int(s, &at))
         return false;
     at *= s.n == 10 ? SW_SECOND : SW_SECOND / 1000;

@@ -2,6 +2,7 @@
 #include "base/crypto/crypt.h"
 #include "base/os/file.h"
 #include "base/text/i18n.h"
+#include "core/model/schema/rights.h"
 #include "core/rules/folder.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests/tests.h"
@@ -53,7 +54,8 @@ static enum sw_code check_text(struct sw_str text, struct sw_err *err)
 static const struct sw_bundle_file *file_named(const struct sw_bundle *b, struct sw_str name)
 {
     for (size_t i = 0; i < b->n; i++) {
-        if (sw_str_eq(sw_base_name(b->file[i].name), sw_base_name(name)))
+        if (sw_str_eq(sw_base_name(b->file[i].name), sw_base_name(name)) &&
+            !sw_is_layout_file(b->file[i].name) && !sw_is_layout_file(name))
             return &b->file[i];
     }
     return NULL;
@@ -84,6 +86,49 @@ static enum sw_code load_file(struct sw_bundle *b, const char *path, struct sw_s
     else
         sw_fail_prefix(err, "%s", path);
     sw_buf_free(&text);
+    return rc;
+}
+
+static struct sw_str text_at(const struct sw_yaml *map, const char *key)
+{
+    const struct sw_yaml *y = sw_yaml_get(map, key);
+
+    return y == NULL ? SW_STR("") : y->text;
+}
+
+/* Returns the tree of a layout if it takes messages, or else NULL. Its faults are found by
+ * office/tables/, which knows layouts. */
+static const struct sw_yaml *parse_if_for_messages(struct sw_str text, struct sw_arena *arena)
+{
+    struct sw_diag ignored = {0};
+    const struct sw_yaml *root =
+        sw_str_has(text, "messages") ? sw_yaml_parse(arena, SW_STR(""), text, &ignored) : NULL;
+
+    sw_diag_free(&ignored);
+    return sw_yaml_get(root, "messages") != NULL ? root : NULL;
+}
+
+/* Adds the layouts that take messages. */
+static enum sw_code load_layouts(struct sw_bundle *b, const char *dir, struct sw_err *err)
+{
+    struct sw_arena arena = {0};
+    char **paths;
+    size_t n;
+    enum sw_code rc =
+        sw_file_list(sw_arena_printf(&arena, "%s/feeds", dir).p, ".yaml", &paths, &n, err);
+
+    for (size_t i = 0; i < n && rc == SW_OK; i++) {
+        struct sw_buf text = {0};
+
+        if (sw_file_is_regular(paths[i]) &&
+            sw_file_read(paths[i], FILE_BYTES_MAX, &text, NULL) == SW_OK &&
+            parse_if_for_messages(sw_buf_view(&text), &arena) != NULL)
+            rc = load_file(b, paths[i], sw_arena_printf(&arena, "feeds/%s", sw_file_name(paths[i])),
+                           err);
+        sw_buf_free(&text);
+    }
+    sw_file_list_free(paths, n);
+    sw_arena_free(&arena);
     return rc;
 }
 
@@ -125,6 +170,8 @@ struct sw_bundle *sw_bundle_load(const char *dir, struct sw_err *err)
         rc = load_folder(b, dir, folders[i], err);
     if (rc == SW_OK && b->n == 0)
         rc = sw_fail(err, SW_ENOTFOUND, _("%s: no rule files (*.yaml) here"), dir);
+    if (rc == SW_OK)
+        rc = load_layouts(b, dir, err);
     if (rc != SW_OK) {
         sw_bundle_free(b);
         return NULL;
@@ -133,16 +180,45 @@ struct sw_bundle *sw_bundle_load(const char *dir, struct sw_err *err)
     return b;
 }
 
-struct sw_schema *sw_folder_schema(const char *dir, struct sw_diag *diag)
+static void add_feeds(struct sw_schema *schema, const struct sw_bundle *b)
 {
     struct sw_arena arena = {0};
-    const char *beside = sw_arena_printf(&arena, "%s/schema.yaml", dir).p;
+
+    for (size_t i = 0; schema != NULL && i < b->n; i++) {
+        const struct sw_yaml *root = sw_is_layout_file(b->file[i].name)
+                                         ? parse_if_for_messages(b->file[i].text, &arena)
+                                         : NULL;
+
+        if (root != NULL)
+            sw_schema_add_layout(schema, text_at(root, "feed"), text_at(root, "event"),
+                                 text_at(root, "charset"));
+    }
+    sw_arena_free(&arena);
+}
+
+struct sw_schema *sw_bundle_schema(const struct sw_bundle *b, struct sw_str path,
+                                   struct sw_diag *diag)
+{
+    const struct sw_bundle_file *f = file_named(b, SW_STR("schema.yaml"));
+    struct sw_schema *schema = f == NULL ? NULL : sw_schema_parse(path, f->text, diag);
+
+    add_feeds(schema, b);
+    return schema;
+}
+
+struct sw_schema *sw_folder_schema(const char *dir, struct sw_diag *diag)
+{
+    struct sw_bundle_file files[FILES_MAX];
+    struct sw_bundle layouts = {.file = files};
+    const char *beside = sw_arena_printf(&layouts.arena, "%s/schema.yaml", dir).p;
     struct sw_schema *schema = sw_schema_load(
         access(beside, F_OK) == 0 ? beside
-                                  : sw_arena_printf(&arena, "%s/system/schema.yaml", dir).p,
+                                  : sw_arena_printf(&layouts.arena, "%s/system/schema.yaml", dir).p,
         diag);
 
-    sw_arena_free(&arena);
+    if (load_layouts(&layouts, dir, &(struct sw_err){0}) == SW_OK)
+        add_feeds(schema, &layouts);
+    sw_arena_free(&layouts.arena);
     return schema;
 }
 

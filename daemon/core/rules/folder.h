@@ -13,7 +13,18 @@ static inline struct sw_str sw_base_name(struct sw_str path)
     return slash == NULL ? path : sw_str_sub(path, (size_t)(slash - path.p) + 1, path.n);
 }
 
-/* Loads only the schema of the rule folder `dir`, like sw_schema_load(). */
+/* Checks whether a file of a bundle is a layout. A bundle has those that take messages, because
+ * they declare feeds, and because messages are read by the rules that are active. */
+static inline bool sw_is_layout_file(struct sw_str name)
+{
+    return sw_str_starts(name, SW_STR("feeds/"));
+}
+
+/* Parses a bundle's schema.yaml, and adds the feeds of its layouts. `path` names the file in
+ * diagnostics. Returns NULL if it is missing or has an error. */
+struct sw_schema *sw_bundle_schema(const struct sw_bundle *b, struct sw_str path,
+                                   struct sw_diag *diag);
+/* Loads only the schema of the rule folder `dir`, with the feeds of its layouts. */
 struct sw_schema *sw_folder_schema(const char *dir, struct sw_diag *diag);
 
 #endif

@@ -27,13 +27,14 @@ static struct sw_str path_of(struct sw_ruleset *rs, struct sw_str name)
 
 bool sw_bundle_special(struct sw_str name)
 {
-    return sw_word_is_among(sw_base_name(name), special);
+    return sw_word_is_among(sw_base_name(name), special) || sw_is_layout_file(name);
 }
 
 struct sw_bundle_file *sw_rule_file(const struct sw_ruleset *rs, struct sw_str name)
 {
     for (size_t i = 0; i < rs->bundle->n; i++) {
-        if (sw_str_eq(sw_base_name(rs->bundle->file[i].name), sw_base_name(name)))
+        if (sw_str_eq(sw_base_name(rs->bundle->file[i].name), sw_base_name(name)) &&
+            sw_is_layout_file(rs->bundle->file[i].name) == sw_is_layout_file(name))
             return &rs->bundle->file[i];
     }
     return NULL;
@@ -52,7 +53,7 @@ static bool load_schema(struct sw_ruleset *rs, struct sw_diag *diag)
     const struct sw_bundle_file *f = sw_rule_file(rs, SW_STR("schema.yaml"));
 
     if (f != NULL)
-        rs->schema = sw_schema_parse(path_of(rs, f->name), f->text, diag);
+        rs->schema = sw_bundle_schema(rs->bundle, path_of(rs, f->name), diag);
     if (rs->schema == NULL && diag->errors == 0)
         sw_diag_add(diag, SW_ERROR,
                     (struct sw_place){.file = path_of(rs, SW_STR("system/schema.yaml"))},

@@ -163,6 +163,7 @@ static enum sw_code try_open_service(struct sw_daemon *d, struct sw_err *err)
         .crashes = d->config->crashes,
         .key_file = d->config->key_file,
         .hooks = {d, now, on_claim, on_message, on_changed, on_published, on_fatal},
+        .layouts = {sw_active_layouts_read, &d->layouts},
         .machine = this_machine(d),
         .earliest = (sw_time)EARLIEST * 86400 * SW_SECOND,
         .rule_folder = d->config->rules,

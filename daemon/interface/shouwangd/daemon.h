@@ -5,6 +5,7 @@
 
 #include "api/daemon.h"
 #include "interface/web/httpd.h"
+#include "office/tables/tables.h"
 #include "service/config/config.h"
 #include "service/store/lock.h"
 #include "service/store/replay.h"
@@ -18,6 +19,7 @@ struct sw_daemon {
     struct sw_http *http;
     struct sw_outbox *outbox;
     struct sw_service *service;
+    struct sw_active_layouts layouts;
     struct sw_replay followed; /* the county as a standby has it, until the service takes it */
     struct sw_httpd *control, *reader, *httpd, *pages_httpd;
     struct sw_pages *pages;

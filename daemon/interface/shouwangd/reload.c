@@ -123,6 +123,15 @@ void sw_daemon_reload(void *ctx, const struct sw_activation_request *request)
     sw_buf_free(&why);
 }
 
+static bool check_layouts(const char *folder, const struct sw_schema *schema, struct sw_diag *diag)
+{
+    struct sw_layouts all;
+    const bool good = sw_layouts_load(folder, schema, &all, diag);
+
+    sw_layouts_free(&all);
+    return good;
+}
+
 static void on_folder_tried(void *ctx, bool is_active, struct sw_str held)
 {
     struct sw_daemon *d = ctx;
@@ -140,8 +149,8 @@ void sw_daemon_begin_rules(struct sw_daemon *d)
     struct sw_diag diag = {0};
     struct sw_ruleset *files;
 
-    d->activator = sw_activator_new(
-        &(struct sw_activator_conf){d->loop, d->service, d->config->rules, on_folder_tried, d});
+    d->activator = sw_activator_new(&(struct sw_activator_conf){
+        d->loop, d->service, d->config->rules, on_folder_tried, d, check_layouts});
     if (d->api.lock == NULL || sw_engine_day(e) == SW_DAY_NEVER) {
         sw_activator_begin(d->activator);
         return;

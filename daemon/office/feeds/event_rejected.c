@@ -7,6 +7,7 @@
 #include "base/text/utf8.h"
 #include "core/model/events/cloudevent.h"
 #include "core/model/events/imported.h"
+#include "core/model/schema/rights.h"
 #include "office/feeds/feeds_internal.h"
 #include "service/store/query.h"
 #include <shouwang/model/registry.h>
@@ -75,7 +76,7 @@ static struct sw_str escaped(struct sw_str text, struct sw_arena *arena)
 }
 
 #define BODY(FIELD, FIELD_IF)                                                                      \
-    FIELD("body", TEXT, is_plain ? r->body : escaped(r->body, &call->arena), "原文", "SENT")
+    FIELD("body", TEXT, is_plain ? body : escaped(body, &call->arena), "原文", "SENT")
 
 const struct sw_result_type sw_rejected_document_type = {.base = &sw_rejected_input_type,
                                                          SW_FIELDS(BODY)};
@@ -90,6 +91,7 @@ static void show_row(void *ctx, const struct sw_rejected_row *r)
     struct showing *s = ctx;
     struct sw_call *call = s->call;
     bool is_plain = call->output == SW_OUTPUT_JSON && sw_utf8_check(r->body) == r->body.n;
+    const struct sw_str body = sw_rejected_masked(r, r->body, &call->arena);
 
     s->is_found = true;
     sw_rejected_input_put(sw_call_result(call), r, true);
@@ -194,6 +196,14 @@ static bool may_repeat_act(const struct sw_call *call, const struct sw_rejected_
            sw_str_is(r->reason, sw_refusal_name(SW_REFUSED_FATAL));
 }
 
+/* Checks whether layouts read what the sender of an input sends in place of events. */
+static bool may_be_message(struct sw_call *call, const struct sw_rejected_row *r)
+{
+    const struct sw_feed *feed = sw_schema_feed(sw_call_schema(call), r->sender);
+
+    return r->kind == SW_IN_EVENT && feed != NULL && feed->has_layouts;
+}
+
 /* Returns the JSON of a rejected event, ready to be submitted again, or an empty string if the
  * input cannot be retried. An event without a time gets the time at which it first arrived. */
 static struct sw_str event_to_retry(struct sw_call *call, const struct sw_rejected_row *r,
@@ -206,8 +216,9 @@ static struct sw_str event_to_retry(struct sw_call *call, const struct sw_reject
 
     if (!r->is_whole)
         return SW_STR("");
-    if (r->kind != SW_IN_EVENT || sw_envelope_read(arena, r->body, &env, &err) != SW_ACCEPTED ||
-        !is_fact(call, r, env.type))
+    if (r->kind != SW_IN_EVENT || sw_envelope_read(arena, r->body, &env, &err) != SW_ACCEPTED)
+        return may_repeat_act(call, r) || may_be_message(call, r) ? r->body : SW_STR("");
+    if (!is_fact(call, r, env.type))
         return may_repeat_act(call, r) ? r->body : SW_STR("");
     sw_jw_object(&w);
     sw_jw_members(&w, env.whole);

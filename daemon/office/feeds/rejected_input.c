@@ -3,6 +3,7 @@
 #include "office/feeds/feeds_internal.h"
 #include "office/tables/tables.h"
 #include "service/store/query.h"
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/rules/ruleset.h>
 
 /* ---- types -------------------------------------------------------------------------------- */
@@ -47,6 +48,27 @@ const struct sw_result_type sw_rejection_kind_type = {
 
 /* ---- fields ------------------------------------------------------------------------------- */
 
+struct sw_str sw_rejected_masked(const struct sw_rejected_row *r, struct sw_str text,
+                                 struct sw_arena *arena)
+{
+    struct sw_buf out = {0};
+    struct sw_pseudonym found;
+    enum sw_idno_fault fault;
+
+    if (sw_is_row_notice(r->body, SW_ROW_REFUSED_KEY))
+        return text;
+    while (sw_pseudonym_next(&text, &found)) {
+        sw_buf_str(&out, found.before);
+        if (sw_pseudonym_is_idno(found.token, &fault) &&
+            (fault == SW_IDNO_GOOD || fault == SW_IDNO_CHECK))
+            sw_buf_printf(&out, "****%.*s", SW_STR_ARG(found.hint));
+        else
+            sw_buf_str(&out, found.token);
+    }
+    sw_buf_str(&out, text);
+    return sw_buf_move(&out, arena);
+}
+
 /* Returns the id by which the sender finds an input: the event's own, or the row's file and line.
  */
 static struct sw_str id_of(struct sw_arena *arena, const struct sw_json *event)
@@ -89,7 +111,7 @@ static void put_cells(const struct sw_result *out, const struct sw_json *record)
     FIELD_IF(r->note.n > 0, "reason", TEXT, r->note, "不再处理", "DROPPED",                        \
              "Who dropped it and why. Without this, an ended input was accepted.",                 \
              .is_rare = true)                                                                      \
-    FIELD_IF(has_cells, "detail", TEXT, r->text, "内容", "TEXT")                                   \
+    FIELD_IF(has_cells, "detail", TEXT, sw_rejected_masked(r, r->text, &arena), "内容", "TEXT")    \
     FIELD_IF(has_cells &&record != NULL, "cells", LIST(OBJECT(cell_type)), put_cells(out, record), \
              NULL)
 

@@ -189,7 +189,8 @@ struct table_sheet {
     int year;                  /* the one that the rows above the header state, or 0 */
     bool is_chosen;            /* a person has chosen the layout, for this file or an earlier one */
     bool is_rest, is_other_unit;
-    sw_time as_of;          /* when the sheet was drawn up, or 0 if that is unknown */
+    bool is_one_row; /* it is a message with a single row, which need not be compared with others */
+    sw_time as_of;   /* when the sheet was drawn up, or 0 if that is unknown */
     sw_time not_before;     /* the earliest that this can be; 0 unless the sheet has residents */
     bool is_of_today;       /* `as_of` is today, without a time of day */
     struct sw_str inferred; /* the attribute SW_INFERRED of the next entry, in `row_arena` */
@@ -239,6 +240,17 @@ struct sw_table {
     struct sw_buf text;    /* scratch space for an event */
     struct sw_err err;
 };
+
+/* ---- opening and closing (table_choice.c) ------------------------------------------------- */
+
+/* Checks whether the meaning of a row can depend on other rows of its table. */
+bool table_needs_survey(const struct table_sheet *t);
+/* Frees the members of a part, and leaves it empty. */
+void table_part_clear(struct table_part *p);
+/* Frees the members of a sheet. */
+void table_sheet_clear(struct table_sheet *t);
+/* Frees the members of a file, apart from its sheets and parts themselves. */
+void table_file_clear(struct sw_table *t);
 
 /* ---- the tables of a sheet (table_split.c) ------------------------------------------------ */
 

@@ -122,6 +122,13 @@ static struct sw_str event_at(const struct queued_message *msg, uint32_t index)
     return zframes_at(&msg->frames, msg->frames.n - msg->events + index);
 }
 
+/* Returns the topic of a published message. Those that get an answer have none. */
+static struct sw_str topic_of(const struct fair_queue *q, const struct queued_message *msg)
+{
+    return q->is_mute && msg->frames.n > msg->events ? sw_str_trim(zframes_at(&msg->frames, 0))
+                                                     : SW_STR("");
+}
+
 static struct sw_str source_of(struct sw_str event, struct sw_arena *arena)
 {
     struct sw_json *json;
@@ -161,6 +168,7 @@ static bool offer(struct fair_queue *q, struct queued_message *msg, uint32_t n)
 {
     struct sw_offer o = {.source = &q->source,
                          .kind = SW_IN_EVENT,
+                         .topic = topic_of(q, msg),
                          .backfill = msg->backfill,
                          .feed = msg->peer->feed};
     struct sw_hint hint[EVENTS_PER_TURN];

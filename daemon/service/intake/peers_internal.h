@@ -25,8 +25,8 @@ struct peer {
     /* the queue of this client's messages whose events have not all been submitted to the service
      * yet */
     struct queued_message *first, *last;
-    /* name of the feed that this client authenticated as (borrowed); empty for the county's own
-     * clients */
+    /* name of the feed that this client authenticated as, or that one of the county's own clients
+     * has named (borrowed); otherwise empty */
     struct sw_str feed;
     /* the number of messages from this client that the daemon has not answered yet */
     uint32_t outstanding;

@@ -77,6 +77,18 @@ static enum sw_refusal read_batch(const struct sw_post *in, struct sw_posted *ou
     return SW_REFUSED_NOT_JSON;
 }
 
+static enum sw_refusal read_lines(const struct sw_post *in, struct sw_posted *out,
+                                  struct sw_err *err)
+{
+    struct sw_str line;
+
+    for (struct sw_str rest = json_of(in, out); sw_str_split(&rest, '\n', &line);) {
+        if (sw_str_trim(line).n > 0 && sw_posted_add(out, sw_str_trim(line), err) != SW_ACCEPTED)
+            return SW_REFUSED_TOO_MANY;
+    }
+    return SW_ACCEPTED;
+}
+
 /* ---- binary mode -------------------------------------------------------------------------- */
 
 /* The HTTP headers that become attributes of the event in the binary mode of CloudEvents, where the
@@ -161,6 +173,8 @@ static const struct {
 } contents[] = {
     {"application/cloudevents+json", read_structured},
     {"application/cloudevents-batch+json", read_batch},
+    {"application/x-ndjson", read_lines},
+    {"application/jsonl", read_lines},
     {NULL, read_json},
     /* In the binary mode of CloudEvents, an event without data has no Content-Type. */
     {"", read_json},

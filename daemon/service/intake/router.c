@@ -9,6 +9,7 @@
 #include "base/os/log.h"
 #include "base/text/i18n.h"
 #include "connections_internal.h"
+#include "core/model/schema/rights.h"
 #include "curve_internal.h"
 #include "fair_queue_internal.h"
 #include "service/intake/link.h"
@@ -31,7 +32,7 @@ enum {
 /* Positions of the frames in a received message. AT_TAG and AT_EVENTS apply to an EVENTS message;
  * the next enum gives the positions in a HELLO. */
 enum { AT_IDENTITY, AT_VERSION, AT_COMMAND, AT_TAG, AT_EVENTS };
-enum { AT_MODE = AT_TAG, AT_PUBLISHER, AT_OLDEST };
+enum { AT_MODE = AT_TAG, AT_PUBLISHER, AT_OLDEST, AT_FEED };
 
 /* The connections of one feed. Their tag is this entry's index plus one. */
 struct feed_link {
@@ -374,8 +375,8 @@ static const char *not_for_feeds(void)
     return _("a backfill can be started and ended only at the county's own endpoint");
 }
 
-/* Handles a client's greeting, HELLO [live|backfill [publisher [oldest]]]: registers the client as
- * a peer and answers with CREDIT. Returns an error text for the client, or NULL.
+/* Handles a client's greeting, HELLO [live|backfill [publisher [oldest [feed]]]]: registers the
+ * client as a peer and answers with CREDIT. Returns an error text for the client, or NULL.
  *
  * If the peer has queued events, the answer is queued behind them, or the peer would send them a
  * second time. A HELLO that cannot be served is ignored, and the peer repeats it. */
@@ -387,8 +388,10 @@ static const char *on_hello(struct sw_router *r, struct sw_str feed, const struc
 
     if (!backfill && mode.n > 0 && !sw_str_is(mode, "live"))
         return "the modes of HELLO are live and backfill";
-    if (backfill && feed.n > 0)
+    if (backfill && r->zap != NULL)
         return not_for_feeds();
+    if (zframes_at(m, AT_FEED).n > 0 && !sw_str_eq(zframes_at(m, AT_FEED), feed))
+        return _("this key belongs to another feed");
     if (backfill && is_live(r))
         return _("this county is live already; a backfill needs an empty one");
     peer = peers_greet(&r->peers, zframes_at(m, AT_IDENTITY));
@@ -422,7 +425,8 @@ static const char *on_end(struct sw_router *r, struct sw_str feed, const struct 
 {
     const struct peer *peer = peers_find(&r->peers, zframes_at(m, AT_IDENTITY));
 
-    if (feed.n > 0)
+    (void)feed;
+    if (r->zap != NULL)
         return not_for_feeds();
     if (peer != NULL && peer->outstanding > 0)
         return "END before every batch was answered";
@@ -468,6 +472,32 @@ static const struct {
     const char *(*handle)(struct sw_router *r, struct sw_str feed, const struct zframes *m);
 } commands[] = {{"EVENTS", on_events}, {"HELLO", on_hello}, {"END", on_end}};
 
+/* Finds the feed for which a client of the county's own endpoint speaks, which its HELLO may name.
+ * Returns false if the rules have no such feed. */
+static bool find_named_feed(struct sw_router *r, const struct zframes *m, struct sw_str *feed,
+                            struct sw_err *err)
+{
+    const struct sw_str name = zframes_at(m, AT_FEED);
+    const struct peer *peer;
+
+    if (!sw_str_is(zframes_at(m, AT_COMMAND), "HELLO")) {
+        peer = peers_find(&r->peers, zframes_at(m, AT_IDENTITY));
+        *feed = peer == NULL ? SW_STR("") : peer->feed;
+        return true;
+    }
+    if (name.n == 0)
+        return true;
+    if (sw_schema_feed(sw_ruleset_schema(sw_engine_rules(sw_service_engine(r->conf.service))),
+                       name) == NULL) {
+        sw_fail(err, SW_ENOTFOUND,
+                _("the active rules have no such feed; give it a layout with messages:, and run "
+                  "`shouwang rules reload`"));
+        return false;
+    }
+    *feed = link_of(r, name)->link.feed;
+    return true;
+}
+
 static const char *dispatch(struct sw_router *r, const struct zframes *m, struct sw_err *err)
 {
     struct connection *one = connections_took(&r->connections, m);
@@ -487,6 +517,8 @@ static const char *dispatch(struct sw_router *r, const struct zframes *m, struct
         return "a routing id has at most 255 bytes";
     if (!sw_str_is(zframes_at(m, AT_VERSION), "SW1") || m->n <= AT_COMMAND)
         return list_unreadable(r, feed, "a message begins with SW1 and a command");
+    if (r->zap == NULL && !find_named_feed(r, m, &feed, err))
+        return err->text;
     for (size_t i = 0; i < SW_COUNTOF(commands); i++) {
         if (sw_str_is(zframes_at(m, AT_COMMAND), commands[i].name))
             return commands[i].handle(r, feed, m);

@@ -8,7 +8,10 @@
 
 static bool looks_like_event(struct sw_str frame)
 {
-    return sw_str_starts(sw_str_trim(frame), SW_STR("{"));
+    frame = sw_str_trim(frame);
+    if (sw_str_drop_front(&frame, "[")) /* several of a feed's own messages */
+        frame = sw_str_trim(frame);
+    return sw_str_starts(frame, SW_STR("{"));
 }
 
 /* Splits a message of one frame after its first word, if an event follows that word. */

@@ -29,8 +29,11 @@
  * while the writer makes a checkpoint or merges a journal. */
 #define SW_BULK_INPUTS 32000
 
+struct sw_feed_message;
+struct sw_feed_rows;
 struct sw_new_identity;
 struct sw_replay;
+struct sw_row_answer;
 struct sw_service;
 
 /* The outcome of an offered input. */
@@ -86,6 +89,7 @@ struct sw_offer {
     enum sw_input_kind kind; /* SW_IN_EVENT, SW_IN_REPLY or SW_IN_DELIVERY_REPORT */
     struct sw_str body;      /* the text of the input; the service copies it */
     enum sw_charset charset; /* the declared encoding of an event's body */
+    struct sw_str topic;     /* under which it was published, or empty */
     /* the input is a past event loaded during backfill, so it is applied at its own time instead of
      * the current time */
     bool backfill;
@@ -113,6 +117,11 @@ struct sw_offer {
     struct sw_envelope event;
     bool is_valid;
     struct sw_json *callback; /* private to the service: the tree of a reply or a delivery report */
+    /* Private to the service: the body is a feed's own message (feed_message.h), and no event. */
+    bool is_message;
+    /* Private to the service: for a row of such a message, where its answer goes; otherwise NULL.
+     */
+    struct sw_row_answer *answer;
     /* The feed that the endpoint has authenticated. The event is accepted only if the schema
      * permits this feed to send it (model/schema/rights.h). Empty means the county itself, which
      * may send any event. */
@@ -172,6 +181,12 @@ struct sw_service_conf {
     /* path of the file with the pseudonym key; NULL leaves the key in the database (tests) */
     const char *key_file;
     struct sw_service_hooks hooks;
+    /* Converts a feed's own message by the layouts among `rules`. `read` may be NULL. */
+    struct {
+        void (*read)(void *ctx, const struct sw_ruleset *rules, const struct sw_feed_message *m,
+                     struct sw_arena *arena, struct sw_feed_rows *out);
+        void *ctx;
+    } layouts;
     struct sw_machine machine;
     /* while the log is empty, a system clock before this time counts as wrong; 0 trusts any
      * clock */

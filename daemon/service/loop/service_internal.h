@@ -429,6 +429,8 @@ enum sw_text_kind {
     /* The text to pseudonymise is a household id on its own. It is left unchanged even if it looks
      * like a phone number. */
     SW_TEXT_HOUSEHOLD_ID,
+    /* The text to pseudonymise is a feed's own message. Any Chinese value in it may be a name. */
+    SW_TEXT_MESSAGE,
     /* The text to pseudonymise is a reply. The sender's number is recognised in any spelling. */
     SW_TEXT_REPLY
 };

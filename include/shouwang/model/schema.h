@@ -180,6 +180,7 @@ struct sw_feed {
      * that it may report on. NULL means no additional types, and all areas, respectively. */
     const struct sw_yaml *types, *areas;
     struct sw_str charset; /* the name of the encoding in which it sends, or empty if undeclared */
+    bool has_layouts;      /* some layout takes its own JSON messages */
 };
 
 struct sw_schema {

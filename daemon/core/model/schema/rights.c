@@ -141,6 +141,48 @@ static bool has_type(const struct sw_feed *f, const struct sw_stream *st, struct
     return y != NULL || (st != NULL && sw_str_eq(st->feed, f->name));
 }
 
+static struct sw_feed *find_or_add_feed(struct sw_schema *s, struct sw_str name)
+{
+    const struct sw_feed *known = sw_schema_feed(s, name);
+
+    if (known != NULL)
+        return &s->feeds[known - s->feeds];
+    s->feeds = memcpy(SW_ARENA_ARRAY(&s->arena, struct sw_feed, s->n_feeds + 1), s->feeds,
+                      s->n_feeds * sizeof(*s->feeds));
+    s->feeds[s->n_feeds].name = sw_arena_str(&s->arena, name);
+    return &s->feeds[s->n_feeds++];
+}
+
+static void grant_type(struct sw_schema *s, struct sw_feed *f, const struct sw_stream *st)
+{
+    struct sw_yaml *list = SW_ARENA_ARRAY(&s->arena, struct sw_yaml, 2);
+
+    list[0] = f->types != NULL ? *f->types : (struct sw_yaml){.kind = SW_YLIST};
+    list[1] = (struct sw_yaml){.kind = SW_YSCALAR, .text = st->name, .next = list->first};
+    list->first = &list[1];
+    list->count++;
+    f->types = list;
+}
+
+void sw_schema_add_layout(struct sw_schema *s, struct sw_str feed, struct sw_str type,
+                          struct sw_str charset)
+{
+    const struct sw_stream *st = sw_schema_stream(s, type);
+    struct sw_feed *f;
+
+    if (st == NULL || st->of_engine || st->facts || feed.n == 0 || sw_str_is(feed, "engine"))
+        return;
+    f = find_or_add_feed(s, feed);
+    f->has_layouts = true;
+    if (f->source.n == 0)
+        f->source = sw_arena_printf(&s->arena, SW_TABLE_SOURCE "%.*s", SW_STR_ARG(feed));
+    if (f->charset.n == 0)
+        f->charset = sw_arena_str(&s->arena, charset);
+    if (!has_type(f, st, type))
+        grant_type(s, f, st);
+    s->digest = sw_siphash((struct sw_hash_key){s->digest, st->id}, feed.p, feed.n);
+}
+
 static bool reports_warnings(const struct sw_schema *s, const struct sw_feed *f)
 {
     for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
@@ -156,7 +198,10 @@ uint32_t sw_feed_of_event(const struct sw_schema *s, const struct sw_stream *st,
     for (uint32_t i = 0; i < s->n_feeds; i++) {
         const struct sw_feed *f = &s->feeds[i];
 
-        if (f->types != NULL && sw_feed_has_source(f, source) && has_type(f, st, st->name))
+        if (f->types != NULL &&
+            (sw_feed_has_source(f, source) ||
+             (f->has_layouts && sw_feed_has_table_source(f, source))) &&
+            has_type(f, st, st->name))
             return i;
     }
     return st->feed_number;

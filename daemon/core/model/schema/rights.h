@@ -12,6 +12,11 @@
 
 /* Returns the feed with this name, or NULL if the schema has none. */
 const struct sw_feed *sw_schema_feed(const struct sw_schema *s, struct sw_str name);
+/* Lets a feed send the messages that a layout turns into events of `type`. A feed that schema.yaml
+ * lacks is added, with the source of its tables. `charset` is the layout's, and may be empty. Does
+ * nothing unless departments report that type. The texts are copied. */
+void sw_schema_add_layout(struct sw_schema *s, struct sw_str feed, struct sw_str type,
+                          struct sw_str charset);
 /* Checks whether `source` is the feed's `source:` or a path below it. */
 bool sw_feed_has_source(const struct sw_feed *f, struct sw_str source);
 /* Checks whether `source` is the event source of rows imported from the feed's own spreadsheets. A

@@ -44,6 +44,8 @@ const struct sw_operation cli_event_commands[] = {
         .args = SW_ARGS(
             {"file", "FILE", N_("the events, or - for stdin"), .is_required = true,
              .is_positional = true},
+            {"feed", "NAME", N_("send as this feed, whose layouts read its own JSON messages"),
+             .type = SW_ARG_TEXT},
             UPLOAD_OPTIONS, ENDPOINT,
             {"wait", "SECONDS", N_("how long to wait for an answer; by default 60"),
              .type = SW_ARG_NUMBER},

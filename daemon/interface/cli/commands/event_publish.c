@@ -175,6 +175,7 @@ enum sw_status sw_event_publish(struct sw_call *call)
 {
     int64_t wait = sw_arg_number(call, "wait", WAIT_SECONDS);
     struct sw_publisher_conf conf = {.server_key = sw_arg(call, "server_key").p,
+                                     .feed = sw_arg(call, "feed"),
                                      .backfill = sw_arg_flag(call, "backfill")};
     struct line_reader in = {.fd = STDIN_FILENO};
     struct sw_upload u;

@@ -18,22 +18,31 @@ enum { FULL_WIDTH = 0xff01 - '!' };
 
 /* ---- texts -------------------------------------------------------------------------------- */
 
+size_t sw_layout_normalise_next(struct sw_str text, size_t *at, char out[SW_LAYOUT_CHAR_SIZE])
+{
+    int32_t c = (unsigned char)text.p[*at];
+
+    if (c > ' ' && c <= '~') {
+        ++*at;
+    } else {
+        c = sw_utf8_next(text, at);
+        if (c < 0 || sw_utf8_is_blank(c))
+            return 0;
+        if (c < FULL_WIDTH + '!' || c > FULL_WIDTH + '~')
+            return sw_utf8_put(out, (uint32_t)c);
+        c -= FULL_WIDTH;
+    }
+    out[0] = (char)(c >= 'A' && c <= 'Z' ? c + 'a' - 'A' : c);
+    return 1;
+}
+
 struct sw_str sw_layout_normalise(struct sw_arena *arena, struct sw_str text)
 {
     char *out = sw_arena_alloc(arena, text.n + 4);
     size_t n = 0;
 
-    for (size_t at = 0; at < text.n;) {
-        int32_t c = sw_utf8_next(text, &at);
-
-        if (c >= FULL_WIDTH + '!' && c <= FULL_WIDTH + '~')
-            c -= FULL_WIDTH;
-        if (c < 0 || sw_utf8_is_blank(c))
-            continue;
-        if (c >= 'A' && c <= 'Z')
-            c += 'a' - 'A';
-        n += sw_utf8_put(out + n, (uint32_t)c);
-    }
+    for (size_t at = 0; at < text.n;)
+        n += sw_layout_normalise_next(text, &at, out + n);
     out[n] = '\0';
     return (struct sw_str){out, n};
 }
@@ -185,7 +194,7 @@ static struct sw_layout_condition read_condition(struct layout_loader *r, const 
     return c;
 }
 
-/* Reads a list of conditions, which may be NULL, and stores their number in *n. */
+/* Reads a condition or a list of them, which may be NULL, and stores their number in *n. */
 static struct sw_layout_condition *read_conditions(struct layout_loader *r,
                                                    const struct sw_yaml *list, size_t *n)
 {
@@ -194,9 +203,33 @@ static struct sw_layout_condition *read_conditions(struct layout_loader *r,
     if (list == NULL)
         return NULL;
     c = SW_ARENA_ARRAY(&r->l->arena, struct sw_layout_condition, list->count + 1);
-    for (const struct sw_yaml *y = list->first; y != NULL; y = y->next)
+    for (const struct sw_yaml *y = list->kind == SW_YLIST ? list->first : list; y != NULL;
+         y = y == list ? NULL : y->next)
         c[(*n)++] = read_condition(r, y, optional_column_of(r, sw_yaml_get(y, "header")));
     return c;
+}
+
+static struct sw_layout_path path_of(struct layout_loader *r, const struct sw_yaml *y)
+{
+    if (y == NULL)
+        return (struct sw_layout_path){0};
+    return (struct sw_layout_path){sw_layout_normalise(&r->l->arena, y->text), y->text};
+}
+
+static void read_messages(struct layout_loader *r, const struct sw_yaml *map)
+{
+    struct sw_layout_messages *m = &r->l->messages;
+
+    m->topic = texts_of(r, sw_yaml_get(map, "topic"), false, &m->n_topics);
+    m->where = read_conditions(r, sw_yaml_get(map, "where"), &m->n_where);
+    m->each = path_of(r, sw_yaml_get(map, "each"));
+    m->sequence = path_of(r, sw_yaml_get(map, "sequence"));
+    for (size_t i = 0; i < r->l->n_columns && map != NULL; i++) {
+        if (r->l->column[i].needs_unit)
+            sw_diag_add(r->diag, SW_ERROR, map->key_at,
+                        _("a message cannot be asked for its unit; give %.*s a unit:"),
+                        SW_STR_ARG(r->l->column[i].label));
+    }
 }
 
 static void read_roles(struct layout_loader *r, const struct sw_yaml *list)
@@ -258,7 +291,7 @@ static bool find_stream(struct layout_loader *r, const struct sw_yaml *root, str
                     _("events of type %.*s are made by this service alone"), SW_STR_ARG(event));
         return false;
     }
-    if (!sw_str_eq(r->l->stream->feed, r->l->feed))
+    if (!sw_str_eq(r->l->stream->feed, r->l->feed) && !r->l->messages.is_given)
         sw_diag_add(r->diag, SW_WARNING, feed->at, _("schema.yaml has %.*s from %.*s"),
                     SW_STR_ARG(event), SW_STR_ARG(r->l->stream->feed));
     return true;
@@ -290,7 +323,7 @@ static void read_stated(struct layout_loader *r, const struct sw_yaml *root)
     /* The column is optional, because the option --as-of can supply the date. */
     r->l->stated_column = optional_column_of(r, y);
     if (r->l->stream->replaces == SW_REPLACES_NONE) {
-        if (y != NULL)
+        if (y != NULL && !r->l->messages.is_given)
             sw_diag_add(
                 r->diag, SW_ERROR, y->key_at,
                 _("stated: is for events with replaces: in schema.yaml; rows of %.*s add up"),
@@ -320,6 +353,7 @@ static void read_events(struct layout_loader *r, const struct sw_yaml *root)
     check_retracting(r, l->has_refunds ? sw_yaml_get(root, "refunds") : NULL);
     read_stated(r, root);
     check_fields(r, root);
+    read_messages(r, sw_yaml_get(root, "messages"));
 }
 
 static void read_residents(struct layout_loader *r, const struct sw_yaml *root)
@@ -397,11 +431,11 @@ static void check_kind(struct layout_loader *r, const struct sw_yaml *root)
     static const char *const foreign[] = {
         [SW_LAYOUT_EVENTS] = " member members head staff roles roster ",
         [SW_LAYOUT_RESIDENTS] =
-            " who time undated stated key reverses refunds batch staff roles roster ",
+            " who time undated stated key reverses refunds batch staff roles roster messages ",
         [SW_LAYOUT_STAFF] = (" subject who time undated stated key reverses refunds cancelled "
-                             "batch fields member members head roster "),
+                             "batch fields member members head roster messages "),
         [SW_LAYOUT_ROSTER] = (" subject who time undated stated key reverses refunds cancelled "
-                              "batch fields member members head staff roles ")};
+                              "batch fields member members head staff roles messages ")};
 
     for (const struct sw_yaml *y = root->first; y != NULL; y = y->next) {
         if (strstr(foreign[r->l->kind],
@@ -432,6 +466,7 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
     l->has_refunds = file.refunds;
     l->is_undated = file.undated;
     l->has_months = file.months;
+    l->messages.is_given = sw_yaml_get(root, "messages") != NULL;
     l->kind = sw_str_is(file.event, LAYOUT_RESIDENTS) ? SW_LAYOUT_RESIDENTS
               : sw_str_is(file.event, LAYOUT_STAFF)   ? SW_LAYOUT_STAFF
               : sw_str_is(file.event, LAYOUT_ROSTER)  ? SW_LAYOUT_ROSTER
@@ -447,7 +482,7 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
             optional_column_of(r, sw_yaml_get(sw_yaml_get(root, "place"), layout_levels[i]));
     read_kind[l->kind](r, root);
     for (const struct sw_yaml *y = needs == NULL ? NULL : needs->first; y != NULL; y = y->next)
-        layout_add_column(r, y);
+        layout_add_column(r, y)->is_needed = true;
     l->marker_column = optional_column_of(r, sw_yaml_get(root, "recognised_by"));
     l->cancelled = read_conditions(r, sw_yaml_get(root, "cancelled"), &l->n_cancelled);
     l->skip = read_conditions(r, sw_yaml_get(root, "skip"), &l->n_skip);

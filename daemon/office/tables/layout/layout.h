@@ -44,7 +44,8 @@ struct sw_layout_column {
     size_t alternative;
     /* The value of a blank cell, written as in a cell. If it is empty, the value is unknown. */
     struct sw_str if_blank;
-    bool required; /* If set, a spreadsheet that lacks this column is rejected. */
+    bool required;  /* If set, a spreadsheet that lacks this column is rejected. */
+    bool is_needed; /* it is required although it is not read; see `needs:` */
     /* The column is an extra amount (`n_terms`) or a fallback (`alternative`) of another column,
      * and is read only as a part of that column. */
     bool is_auxiliary;
@@ -132,6 +133,23 @@ enum sw_layout_who { SW_WHO_NAME, SW_WHO_BIRTH, SW_WHO_AREA, SW_WHO_COLUMNS };
 
 enum sw_layout_subject { SW_BY_IDNO, SW_BY_PERSON, SW_BY_HOUSEHOLD, SW_BY_AREA };
 
+/* A path in a JSON message: normalised like a title, and as the layout file spells it. */
+struct sw_layout_path {
+    struct sw_str path, label;
+};
+
+/* Which of its feed's own JSON messages a layout takes. The titles of its columns are their paths.
+ */
+struct sw_layout_messages {
+    bool is_given;
+    struct sw_str *topic;              /* prefixes; without any, every topic is taken */
+    struct sw_layout_condition *where; /* all of them must hold for a row */
+    size_t n_topics, n_where;
+    /* The array whose elements are the rows, and the sender's sequence number. Both may be empty.
+     */
+    struct sw_layout_path each, sequence;
+};
+
 struct sw_layout {
     struct sw_arena arena;
     struct sw_str name; /* the layout's name: its file name without the folder and ".yaml" */
@@ -175,6 +193,7 @@ struct sw_layout {
     struct sw_layout_condition *skip, *cancelled, *head;
     struct sw_layout_role *role;
     struct sw_layout_roster roster;
+    struct sw_layout_messages messages;
     size_t n_skip, n_cancelled, n_head, n_roles;
     size_t key_column[SW_LAYOUT_COLUMNS];
     /* number of columns that together identify a row; if 0, a row is identified by its whole
@@ -226,6 +245,10 @@ bool sw_layout_is_for(const struct sw_layout *l, const char *file);
 /* Normalises a title or word for comparison: removes blanks, and maps full-width characters to
  * ASCII and ASCII letters to lower case. The result is in `arena`. */
 struct sw_str sw_layout_normalise(struct sw_arena *arena, struct sw_str text);
+#define SW_LAYOUT_CHAR_SIZE 4
+/* Normalises the character at the offset *at in that way, and moves *at behind it. Returns the
+ * number of bytes written to `out`, which is 0 for a blank. */
+size_t sw_layout_normalise_next(struct sw_str text, size_t *at, char out[SW_LAYOUT_CHAR_SIZE]);
 /* Checks whether a normalised text matches a pattern, in which * stands for any text. */
 bool sw_layout_matches(struct sw_str pattern, struct sw_str text);
 

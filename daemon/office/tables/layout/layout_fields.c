@@ -46,14 +46,15 @@ static void read_unit(struct layout_loader *r, struct sw_layout_column *c,
                       const struct sw_yaml *map)
 {
     /* The power of ten by which a spreadsheet column's unit scales its numbers, indexed by enum
-     * layout_unit: yuan, thousands, tens of thousands, per cent and an open one. */
-    static const int64_t shifts[] = {0, 3, 4, -2, 0};
+     * layout_unit. */
+    static const int64_t shifts[UNITS] = {0, 3, 4, -1, -2, -2, 0};
     const struct sw_yaml *y = sw_yaml_get(map, "unit");
     struct layout_field read = {.unit = UNIT_YUAN};
     bool is_money = c->field->type == SW_FMONEY;
 
     if (!sw_keys_read(&sw_layout_field_keys, map, &read, r->diag))
         return;
+    read.unit %= UNITS;
     c->is_per_head = read.per_head;
     c->is_of_anyone = read.any_member;
     if (read.any_member && (c->field->type != SW_FBOOL || r->l->kind != SW_LAYOUT_RESIDENTS))

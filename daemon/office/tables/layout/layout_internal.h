@@ -4,10 +4,19 @@
 
 #include "office/tables/layout/layout.h"
 
-enum layout_unit { UNIT_YUAN, UNIT_THOUSAND, UNIT_TEN_THOUSAND, UNIT_PERCENT, UNIT_OPEN };
+enum layout_unit {
+    UNIT_YUAN,
+    UNIT_THOUSAND,
+    UNIT_TEN_THOUSAND,
+    UNIT_JIAO,
+    UNIT_FEN,
+    UNIT_PERCENT,
+    UNIT_OPEN,
+    UNITS
+};
 
 struct layout_field {
-    enum layout_unit unit;
+    uint8_t unit; /* an enum layout_unit, plus UNITS if it has its English name */
     bool per_head, any_member;
 };
 

@@ -8,9 +8,10 @@
 /* ---- fields ------------------------------------------------------------------------------- */
 
 static const struct sw_keys words = {SW_EACH("words", SW_FILLED)};
-/* The values of a column's `unit:` (yuan, 1000 yuan, 10 000 yuan, per cent, open), in the order of
- * enum layout_unit. */
-static const char *const units[] = {"元", "千元", "万元", "%", "不定", NULL};
+/* The values of a column's `unit:` in the order of enum layout_unit, in Chinese and in English. */
+static const char *const units[2 * UNITS + 1] = {
+    "元",   "千元",     "万元",         "角",   "分",  "%",       "不定",
+    "yuan", "thousand", "ten_thousand", "jiao", "fen", "percent", "open"};
 
 static const struct sw_key field[] = {
     {"header", N_("the column's title, or a list of the spellings it has"), HEADERS, SW_ONE_OF},
@@ -59,6 +60,19 @@ static const struct sw_key status[] = {
      SW_MAP(words)},
 };
 static const struct sw_keys status_map = {SW_TABLE("feed_status", status)};
+
+/* ---- messages ----------------------------------------------------------------------------- */
+
+static const struct sw_key messages[] = {
+    {"topic",
+     N_("the beginning of the topic, or a list of them; a message without one is tried too"),
+     HEADERS},
+    {"where", N_("conditions that a row must all meet"), CONDITIONS, SW_OR(SW_MAP(condition_map))},
+    {"each", N_("the path of an array whose elements are the rows"), SW_FILLED_TO(100)},
+    {"sequence", N_("the path of the sender's sequence number, by which gaps are found"),
+     SW_FILLED_TO(100)},
+};
+static const struct sw_keys messages_map = {SW_TABLE("feed_messages", messages)};
 
 /* ---- places and staff --------------------------------------------------------------------- */
 
@@ -148,6 +162,9 @@ static const struct sw_key file[] = {
     {"feed", N_("the department, as schema.yaml calls it"), SW_FILLED_TO(60),
      SW_INTO(layout_file, feed), SW_MUST},
     {"event", N_("the type of event a row makes"), SW_TEXT, SW_INTO(layout_file, event), SW_MUST},
+    {"messages",
+     N_("the feed's own JSON messages that this layout reads; their paths are its titles"),
+     SW_MAP(messages_map)},
     {"owner", N_("written by the service: the only sender whose files this layout recognises"),
      SW_TEXT, SW_INTO(layout_file, owner)},
     {"files", N_("names of files for which this layout is preferred, with * and ?"),

@@ -56,6 +56,7 @@ struct sw_table_request {
     bool puts_reversed_last;
     /* The file is a read of a subscription, which needs SW_ROW_REFUNDED and SW_ROW_UNREAD. */
     bool is_subscribed;
+    bool is_message; /* the rows are those of a JSON message, which no spreadsheet has damaged */
 };
 
 struct sw_table;

@@ -209,13 +209,18 @@ static enum sw_code recognise(struct table_sheet *t, struct sw_err *err)
 
 /* ---- sheets ------------------------------------------------------------------------------- */
 
-static void free_sheet(struct table_sheet *t)
+void table_sheet_clear(struct table_sheet *t)
 {
     sw_arena_free(&t->head_arena);
     sw_arena_free(&t->row_arena);
     free(t->skipped.at);
     free(t->unread.at);
     free(t->doubts.at);
+}
+
+static void free_sheet(struct table_sheet *t)
+{
+    table_sheet_clear(t);
     free(t);
 }
 
@@ -348,8 +353,7 @@ static enum sw_code open_sheets(struct sw_table *t, struct sw_err *err)
 
 /* ---- the survey --------------------------------------------------------------------------- */
 
-/* Checks whether the meaning of a row can depend on other rows of its table. */
-static bool needs_survey(const struct table_sheet *t)
+bool table_needs_survey(const struct table_sheet *t)
 {
     const struct sw_layout *l = t->layout;
 
@@ -357,7 +361,7 @@ static bool needs_survey(const struct table_sheet *t)
         return t->kind == SW_REGISTER_EVENTS && t->file->request.puts_reversed_last;
     return l->kind != SW_LAYOUT_EVENTS || l->has_refunds || l->n_cancelled > 0 ||
            sw_layout_lists_benefit(l) || l->reverses_column != SIZE_MAX ||
-           (l->stream != NULL && l->stream->large != 0);
+           (l->stream != NULL && l->stream->large != 0 && !t->is_one_row);
 }
 
 static enum sw_code survey(struct table_sheet *t, struct sw_err *err)
@@ -460,7 +464,7 @@ enum sw_code sw_table_choose(struct sw_table **out, const struct sw_table_reques
     if (rc != SW_OK && t->grid != NULL && err != NULL)
         blame_charset(t, err);
     for (size_t i = 0; rc == SW_OK && i < t->sheets.n; i++)
-        rc = needs_survey(t->sheets.at[i]) ? survey(t->sheets.at[i], err) : SW_OK;
+        rc = table_needs_survey(t->sheets.at[i]) ? survey(t->sheets.at[i], err) : SW_OK;
     for (size_t i = 0; rc == SW_OK && i < t->parts.n; i++)
         table_pair_refunds(t->parts.at[i], &t->reversed);
     if (rc == SW_OK)
@@ -471,21 +475,18 @@ enum sw_code sw_table_choose(struct sw_table **out, const struct sw_table_reques
     return rc;
 }
 
-void sw_table_close(struct sw_table *t)
+void table_part_clear(struct table_part *p)
 {
-    if (t == NULL)
-        return;
-    for (size_t i = 0; i < t->sheets.n; i++)
-        free_sheet(t->sheets.at[i]);
-    for (size_t i = 0; i < t->parts.n; i++) {
-        struct table_part *p = t->parts.at[i];
+    free(p->seen);
+    free(p->groups);
+    sw_intern_free(&p->names);
+    sw_intern_free(&p->places);
+    table_refunds_free(p->refunds);
+    *p = (struct table_part){0};
+}
 
-        free(p->seen);
-        free(p->groups);
-        sw_intern_free(&p->names);
-        sw_intern_free(&p->places);
-        table_refunds_free(p->refunds);
-    }
+void table_file_clear(struct sw_table *t)
+{
     free(t->sheets.at);
     free(t->parts.at);
     free(t->unread.at);
@@ -503,5 +504,16 @@ void sw_table_close(struct sw_table *t)
     sw_buf_free(&t->text);
     sw_arena_free(&t->arena);
     sw_grid_close(t->grid);
+}
+
+void sw_table_close(struct sw_table *t)
+{
+    if (t == NULL)
+        return;
+    for (size_t i = 0; i < t->sheets.n; i++)
+        free_sheet(t->sheets.at[i]);
+    for (size_t i = 0; i < t->parts.n; i++)
+        table_part_clear(t->parts.at[i]);
+    table_file_clear(t);
     free(t);
 }

@@ -334,7 +334,8 @@ static void put_key_cell(struct row *r, size_t column, struct sw_buf *key)
         refuse_key(r, column, _("the cell is empty, and it is part of the key"));
     } else if (table_code(&r->t->row_arena, SW_FSTRING, cell, &plain, &why)) {
         sw_buf_str(key, sw_layout_normalise(&r->t->row_arena, plain));
-        r->is_key_rounded |= !r->t->file->request.is_subscribed && looks_rounded(plain);
+        r->is_key_rounded |= !r->t->file->request.is_subscribed &&
+                             !r->t->file->request.is_message && looks_rounded(plain);
     } else {
         refuse_key(r, column, why.text);
     }
@@ -799,7 +800,8 @@ struct sw_str table_partial_event(struct table_sheet *t, const char *id)
     if (r.subject.n + r.who[SW_WHO_NAME].n == 0 && r.at == 0 &&
         sw_str_is(sw_buf_view(&t->file->data), "{}"))
         return SW_STR("");
-    if (table_shape_fault(t) != NULL) { /* the cells may have slipped into other columns */
+    /* The cells of a file may have slipped into other columns. */
+    if (!t->file->request.is_message && table_shape_fault(t) != NULL) {
         sw_buf_clear(&t->file->data);
         sw_buf_cstr(&t->file->data, "{}");
     }
@@ -853,7 +855,7 @@ bool table_convert_event(struct table_sheet *t)
         read_key(&r);
     if (r.why->n == 0)
         check_original(&r, &b);
-    if (r.why->n == 0)
+    if (r.why->n == 0 && !t->is_one_row)
         check_seen(&r);
     if (r.why->n > 0 && t->file->request.is_subscribed && !r.lacks_key)
         emit_unread(&r);

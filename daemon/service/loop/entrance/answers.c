@@ -24,7 +24,9 @@ static void wait_for_commit(struct sw_service *p, const struct sw_offer *o, enum
 
     sw_service_note_verdict(p, o, kind);
     sw_service_log_callback(p, o, kind, reason);
-    if (o->source == NULL || o->source->ack == NULL)
+    if (o->answer != NULL)
+        o->answer->ack = (struct sw_ack){kind, reason, sw_arena_str(o->answer->arena, text), 0};
+    if (o->answer != NULL || o->source == NULL || o->source->ack == NULL)
         return;
     *SW_ADD(p->open->waiters) = (struct waiter){
         o->source,
@@ -38,24 +40,29 @@ void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
     struct sw_str text =
         o->is_row ? sw_str(refused->err.text) : sw_service_store_rejected(p, o, refused);
 
+    if (o->answer != NULL)
+        o->answer->why = refused->why;
     wait_for_commit(p, o, SW_ACK_REFUSED, sw_refusal_name(refused->why), text);
     if (refused->why == SW_REFUSED_FATAL)
         sw_service_report_fatal(p, o);
     sw_service_report_emergency(p, o, refused->why);
 }
 
-/* Returns true if `o` is an event whose sender gets no acknowledgement, such as one received
- * through a ZeroMQ subscription. */
-static bool has_no_ack(const struct sw_offer *o)
+bool sw_offer_has_no_ack(const struct sw_offer *o)
 {
     return o->kind == SW_IN_EVENT && o->source != NULL && o->source->ack == NULL;
 }
 
 void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char *why)
 {
+    if (o->answer != NULL) {
+        o->answer->ack =
+            (struct sw_ack){SW_ACK_LATER, "", sw_arena_str(o->answer->arena, sw_str(why)), 0};
+        return;
+    }
     /* The sender cannot be asked to resend this event, so store it as rejected; an operator can
      * retry it. */
-    if (has_no_ack(o)) {
+    if (sw_offer_has_no_ack(o)) {
         struct sw_refused refused = {.why = SW_REFUSED_NOT_YET};
 
         sw_fail(&refused.err, SW_EINVALID, "%s", why);
@@ -71,7 +78,7 @@ void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char
 
 uint64_t sw_service_count_unresolved(const struct sw_service *p, const struct sw_offer *o)
 {
-    return has_no_ack(o) ? p->counts.rejected : p->counts.later;
+    return sw_offer_has_no_ack(o) ? p->counts.rejected : p->counts.later;
 }
 
 enum stage_result sw_incoming_reject(struct incoming *in, enum sw_refusal why, const char *text)
@@ -164,6 +171,15 @@ static struct sw_str warn_of_ignored(struct sw_service *p, const struct sw_offer
            SW_STR_ARG(tidied->names));
     return sw_arena_printf(arena, _("stored without these unknown or unreadable fields: %.*s"),
                            SW_STR_ARG(tidied->names));
+}
+
+enum stage_result sw_incoming_confirm(struct incoming *in, const char *reason)
+{
+    wait_for_commit(in->service, &in->offer, SW_ACK_STORED, reason,
+                    in->tidied.ignored > 0
+                        ? warn_of_ignored(in->service, &in->offer, &in->tidied, in->arena)
+                        : SW_STR(""));
+    return STAGE_ANSWERED;
 }
 
 /* Logs what the answer to a question about two records entails, in the answer's own commit. */

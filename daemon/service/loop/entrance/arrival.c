@@ -39,7 +39,8 @@ enum stage_result sw_entrance_decode(struct incoming *in)
 
 enum stage_result sw_entrance_parse(struct incoming *in)
 {
-    (void)sw_event_parse(in->arena, in->offer.body, &in->offer.tree, NULL);
+    if (in->offer.tree == NULL)
+        (void)sw_event_parse(in->arena, in->offer.body, &in->offer.tree, NULL);
     return STAGE_GO_ON;
 }
 

@@ -4,6 +4,7 @@
 #define ENTRANCE_INTERNAL_H
 
 #include "core/model/events/details.h"
+#include "core/model/events/feed_message.h"
 #include "service/loop/service_internal.h"
 
 enum stage_result {
@@ -25,6 +26,8 @@ struct incoming {
     uint64_t unresolved;    /* sw_service_count_unresolved() before the first stage */
 
     /* What the stages have found, in their order. */
+    struct sw_feed_rows *messages; /* the rows of each of the feed's own messages in the body */
+    size_t n_messages;
     struct sw_tidied tidied;
     bool is_text;                /* it has passed sw_entrance_check_text() */
     struct sw_envelope by_names; /* a row's event, before its names are replaced by ids */
@@ -32,6 +35,13 @@ struct incoming {
     enum sw_verdict verdict;
     struct sw_refused refused; /* why it is rejected, or why a stored event is pending */
     bool is_unregistered;      /* see struct sw_row_plan */
+};
+
+/* The answer to a row of a feed's own message. Its sender gets one for all rows together. */
+struct sw_row_answer {
+    struct sw_arena *arena; /* receives the text */
+    struct sw_ack ack;
+    enum sw_refusal why;
 };
 
 typedef enum stage_result entrance_stage(struct incoming *in);
@@ -73,6 +83,11 @@ entrance_stage sw_entrance_stamp_author;
 entrance_stage sw_entrance_mark_retraction;
 /* Marks bad news that names an unregistered member of its household (unregistered.h). */
 entrance_stage sw_entrance_mark_new_member;
+
+/* ---- messages.c --------------------------------------------------------------------------- */
+
+/* Takes and answers JSON that is no CloudEvent, if layouts read the messages of its feed. */
+entrance_stage sw_entrance_take_message;
 
 /* ---- callbacks.c -------------------------------------------------------------------------- */
 
@@ -152,12 +167,18 @@ void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
  * `why`. If the sender cannot be answered, it would never resend the event, so the event is stored
  * as a rejected input instead. */
 void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char *why);
+/* Returns true if `o` is an event whose sender gets no acknowledgement, such as one received
+ * through a ZeroMQ subscription. */
+bool sw_offer_has_no_ack(const struct sw_offer *o);
 /* Returns the counter that rises when an input like `o` is left unresolved: its sender is asked to
  * send it again, or it is rejected and its sender cannot be notified. */
 uint64_t sw_service_count_unresolved(const struct sw_service *p, const struct sw_offer *o);
 /* Rejects an input like sw_service_reject(), with the explanation `text`. Returns STAGE_ANSWERED.
  */
 enum stage_result sw_incoming_reject(struct incoming *in, enum sw_refusal why, const char *text);
+/* Acknowledges a message whose rows are stored, with a warning about in->tidied. `reason` says why
+ * one of them is pending, or is "". Returns STAGE_ANSWERED. */
+enum stage_result sw_incoming_confirm(struct incoming *in, const char *reason);
 /* Acknowledges an input that changes nothing (SW_ACK_REPEATED). Returns STAGE_ANSWERED. */
 enum stage_result sw_incoming_ignore(struct incoming *in, const char *reason);
 

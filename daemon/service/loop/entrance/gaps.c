@@ -128,19 +128,11 @@ static int64_t number_of(const struct sw_json *pseudonymised, struct sw_str orig
     return n > 0 && n <= NUMBER_MAX ? n : 0;
 }
 
-/* Removes the number `n` from those that are missing from the publisher of `event`. */
-static void mark_received(struct sw_service *p, struct sw_str feed, const struct sw_json *event,
-                          int64_t n)
+/* Removes the number `n` from those that are missing from a publisher. `g` may be NULL. */
+static void mark_received(struct sw_service *p, struct sw_str feed, struct gaps *g, int64_t n)
 {
-    const struct sw_range *r;
-    struct sw_str name;
-    struct gaps *g;
+    const struct sw_range *r = g == NULL ? NULL : sw_ranges_find(&g->missing, n);
 
-    if (n == 0)
-        return;
-    name = sw_json_text(event, "publisher");
-    g = follow(p, feed, name.n > 0 ? name : sw_json_text(event, "source"));
-    r = g == NULL ? NULL : sw_ranges_find(&g->missing, n);
     if (r == NULL || (r->first < n && n < r->last && gaps_of(p, feed) >= GAPS_MAX))
         return;
     if (r->last == SW_RANGE_OPEN && r->first < n) {
@@ -152,13 +144,41 @@ static void mark_received(struct sw_service *p, struct sw_str feed, const struct
     g->is_changed = p->open->has_gaps = true;
 }
 
+static void note_event(struct sw_service *p, const struct sw_offer *o, int64_t n)
+{
+    struct sw_str name;
+
+    if (n == 0)
+        return;
+    name = sw_json_text(o->tree, "publisher");
+    mark_received(p, o->feed,
+                  follow(p, o->feed, name.n > 0 ? name : sw_json_text(o->tree, "source")), n);
+}
+
+/* Notes the number of a feed's own message, under the name of its path. Such a sender has begun to
+ * count before the county subscribed, so nothing is missing below the first number. */
+static void note_message(struct sw_service *p, struct sw_str feed, const struct sw_feed_rows *m)
+{
+    struct gaps *g;
+
+    if (m->sequence <= 0 || m->sequence > NUMBER_MAX)
+        return;
+    g = find(p, feed, m->counter);
+    if (g == NULL && (g = follow(p, feed, m->counter)) != NULL && m->sequence > 1)
+        (void)sw_ranges_remove(&g->missing, 1, m->sequence - 1);
+    mark_received(p, feed, g, m->sequence);
+}
+
 enum stage_result sw_entrance_note_sequence(struct incoming *in)
 {
     const struct sw_offer *o = &in->offer;
+    const bool is_resolved = sw_service_count_unresolved(in->service, o) == in->unresolved;
 
-    if (in->is_text && o->tree != NULL &&
-        sw_service_count_unresolved(in->service, o) == in->unresolved)
-        mark_received(in->service, o->feed, o->tree, number_of(o->tree, in->original));
+    if (in->is_text && o->tree != NULL && is_resolved)
+        note_event(in->service, o, number_of(o->tree, in->original));
+    /* A message whose sender gets no answer is listed whole, so it is not missing either. */
+    for (size_t i = 0; i < in->n_messages && (is_resolved || sw_offer_has_no_ack(o)); i++)
+        note_message(in->service, o->feed, &in->messages[i]);
     return STAGE_GO_ON;
 }
 

@@ -99,9 +99,20 @@ static void keep_whole_body(struct sw_service *p, const struct sw_offer *o,
     struct sw_arena *arena = &p->open->arena;
 
     row->is_whole = true;
-    row->body = sw_arena_str(
-        arena, o->kind == SW_IN_EVENT ? sw_event_stamp(o->body, o->author, arena) : o->body);
+    row->body = sw_arena_str(arena, o->kind == SW_IN_EVENT && !o->is_message
+                                        ? sw_event_stamp(o->body, o->author, arena)
+                                        : o->body);
     sw_service_keep_identities(p, o);
+}
+
+/* Does the same for a feed's own message, which is retried when its layout has been mended. */
+static void keep_message(struct sw_service *p, const struct sw_offer *o,
+                         struct sw_rejected_row *row)
+{
+    struct sw_offer kept = *o;
+
+    sw_service_pseudonymise_offer(p, &kept, &p->open->arena);
+    keep_whole_body(p, &kept, row);
 }
 
 /* Returns the reason for a refusal, with whatever else the sender's program has to correct. */
@@ -165,6 +176,8 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
     log_refusal(p, o, row);
     if (is_about_erased(p, o, refused->why))
         row->body = SW_STR("");
+    else if (o->is_message)
+        keep_message(p, o, row);
     else if (refused->why == SW_REFUSED_FATAL && o->has_pseudonyms && o->body.n <= ROW_BYTES)
         keep_whole_body(p, o, row);
     else

@@ -2,7 +2,8 @@
  * what each stage does.
  *
  * The order guards personal data. An answer may store the input, so no stage that answers may come
- * before the pseudonyms, except for the first, which keeps none of the text. */
+ * before the pseudonyms. The exceptions are the first, which keeps none of the text, and the one
+ * for a feed's own messages, which are pseudonymised as they are listed. */
 #include "entrance_internal.h"
 
 /* When a stage runs. */
@@ -21,6 +22,7 @@ struct stage {
 static const struct stage event[] = {
     {sw_entrance_reject_unreadable, IN_TURN},  /* crashes whatever is done with it */
     {sw_entrance_decode, UNLESS_RETRY},        /* bytes to UTF-8 */
+    {sw_entrance_take_message, IN_TURN},       /* a feed's own JSON ends here, as rows */
     {sw_entrance_parse, IN_TURN},              /* text to tree */
     {sw_entrance_tidy, IN_TURN},               /* drop unreadable details */
     {sw_entrance_pseudonymise, IN_TURN},       /* names and numbers to pseudonyms */
@@ -52,8 +54,8 @@ static const struct stage command[] = {
     {sw_entrance_note_sequence, AFTER_ANSWER}, {0},
 };
 
-/* The event that the importer has written for a row of a table. It is parsed only once it has its
- * pseudonyms. */
+/* The event that a layout has made of a row of a table or message. It is parsed only once it has
+ * its pseudonyms. */
 static const struct stage row[] = {
     {sw_entrance_reject_unreadable, IN_TURN},
     {sw_entrance_pseudonymise, IN_TURN},

@@ -5,6 +5,7 @@
  * lines) therefore contain only pseudonyms (base/pseudonym.h), and replaying the log does not have
  * to pseudonymise again. identities.c stores the values. */
 #include "base/crypto/crypt.h"
+#include "base/text/utf8.h"
 #include "core/engine/submissions/application_queries.h"
 #include "core/model/events/event_tree.h"
 #include "core/model/events/imported.h"
@@ -217,6 +218,27 @@ static enum sw_personal kind_of_field(void *ctx, struct sw_str key, struct sw_st
     return s->what == SW_TEXT_REPLY ? SW_PERSONAL_NONE : SW_PERSONAL_TEXT;
 }
 
+/* Takes every text of a feed's own message for personal, unless it is in ASCII. One that may quote
+ * a long number is searched instead, so that the number gets its own pseudonym. */
+static enum sw_personal kind_in_message(void *ctx, struct sw_str key, struct sw_str value)
+{
+    enum { PHONE_DIGITS = 11 };
+    size_t digits = 0;
+    bool is_ascii = true;
+
+    (void)ctx;
+    (void)key;
+    for (size_t at = 0; at < value.n;) {
+        const int32_t c = sw_utf8_next(value, &at);
+
+        digits = (c >= '0' && c <= '9') || (c >= 0xff10 && c <= 0xff19) ? digits + 1 : 0;
+        if (digits == PHONE_DIGITS)
+            return SW_PERSONAL_NONE;
+        is_ascii &= c < 0x80;
+    }
+    return is_ascii ? SW_PERSONAL_NONE : SW_PERSONAL_TEXT;
+}
+
 /* ---- texts -------------------------------------------------------------------------------- */
 
 static void note_value(void *ctx, struct sw_str token, struct sw_str value)
@@ -246,6 +268,8 @@ static struct sw_str pseudonymise(struct scan *s)
     options.today = latest_birth(p);
     find_fields(s);
     options.field = s->n_fields > 0 ? kind_of_field : NULL;
+    if (s->what == SW_TEXT_MESSAGE)
+        options.field = kind_in_message;
     return sw_pseudonymise(&options, s->text, &out) ? sw_buf_move(&out, s->arena) : s->text;
 }
 
@@ -296,7 +320,9 @@ static struct sw_str pseudonymise_body(struct sw_service *p, struct sw_offer *o,
                                        struct sw_arena *arena)
 {
     struct scan s = {.service = p,
-                     .what = o->kind == SW_IN_REPLY ? SW_TEXT_REPLY : SW_TEXT_EVENT,
+                     .what = o->kind == SW_IN_REPLY ? SW_TEXT_REPLY
+                             : o->is_message        ? SW_TEXT_MESSAGE
+                                                    : SW_TEXT_EVENT,
                      .text = o->body,
                      .type = sw_json_text(o->tree, "type"),
                      .arena = arena,

@@ -391,7 +391,7 @@ static bool is_active(const struct sw_activator *a, const struct sw_ruleset *rs)
     return strcmp(sw_ruleset_digest(rs), sw_ruleset_digest(active_rules(a))) == 0;
 }
 
-/* Compiles the rule folder and runs its tests. Returns the ruleset, or NULL if either step fails.
+/* Compiles the rule folder, checks its layouts and runs its tests. Returns NULL if a step fails.
  * As an exception, rules that were active before (a rollback, or unchanged rules at a start) are
  * returned even if tests fail, because the files in tests/ may since have been changed for newer
  * rules. */
@@ -402,6 +402,11 @@ static struct sw_ruleset *load(struct sw_activator *a)
     bool was_active = sw_str_is(a->why.origin, "rollback") ||
                       (rs != NULL && sw_str_is(a->why.origin, "start") && is_active(a, rs));
 
+    if (rs != NULL && !was_active && a->conf.check_layouts != NULL &&
+        !a->conf.check_layouts(a->conf.folder, sw_ruleset_schema(rs), &diag)) {
+        sw_ruleset_free(rs);
+        rs = NULL;
+    }
     sw_diag_format(&diag, &a->text);
     /* Log the warnings if no client is waiting to receive them, as at start-up or after SIGHUP. */
     if (rs != NULL && a->current.done == NULL)

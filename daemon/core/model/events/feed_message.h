@@ -1,0 +1,58 @@
+/* feed_message.h - a department's message in its own JSON format, and the events that its layouts
+ * make of it. The entrance asks, and office/tables/messages/ answers. Layer: model. */
+#ifndef MODEL_FEED_MESSAGE_H
+#define MODEL_FEED_MESSAGE_H
+
+#include <shouwang/base/date.h>
+#include <shouwang/base/json.h>
+
+struct sw_feed_message {
+    struct sw_str feed;  /* if it is empty, the layouts of all feeds are tried */
+    struct sw_str topic; /* empty if it came without one */
+    const struct sw_json *json;
+    sw_time now;
+};
+
+/* An event of a message, or a row of it that is refused. */
+struct sw_feed_row {
+    struct sw_feed_row *next;
+    struct sw_str layout; /* its name */
+    /* A CloudEvent. For a refused row, it has the readable parts and may be empty. */
+    struct sw_str event;
+    struct sw_str why; /* the reasons for refusing the row, or empty */
+};
+
+/* What has become of one message. */
+struct sw_feed_rows {
+    struct sw_feed_row *first, *last;
+    uint32_t skipped; /* rows that their layout passes over */
+    /* Why no layout takes the message, with the nearest one and what it lacks; otherwise empty. */
+    struct sw_str unfit;
+    /* The path of the sender's sequence number, and the number, which is 0 if there is none. */
+    struct sw_str counter;
+    int64_t sequence;
+    /* The paths of the unreadable values without which rows count, and their number. */
+    struct sw_str ignored;
+    uint32_t n_ignored;
+};
+
+/* Appends a list of rows, which ends with `last`. */
+static inline void sw_feed_rows_add(struct sw_feed_rows *rows, struct sw_feed_row *first,
+                                    struct sw_feed_row *last)
+{
+    if (first == NULL)
+        return;
+    *(rows->first == NULL ? &rows->first : &rows->last->next) = first;
+    rows->last = last;
+}
+
+/* Splits a text into the JSON values of its messages, and returns the first; `next` links the
+ * others. The text is one value, an array of them or several on new lines, and may follow a topic and a
+ * space. That topic is stored in *topic. Returns NULL if the text is none of these. */
+const struct sw_json *sw_feed_messages_parse(struct sw_arena *arena, struct sw_str text,
+                                             struct sw_str *topic);
+/* Returns messages as a text that sw_feed_messages_parse() reads, without needless escapes. */
+struct sw_str sw_feed_messages_text(struct sw_arena *arena, const struct sw_json *first,
+                                    struct sw_str topic);
+
+#endif

@@ -1,0 +1,257 @@
+/* choice.c - decides which layouts take a message, and says why none does.
+ *
+ * A layout takes a message that has its topic or none, meets its `where:` and has its required
+ * paths. Several layouts may each make their own event of one message. Of those that would make the
+ * same, the best fit counts. */
+#include "base/text/i18n.h"
+#include "messages_internal.h"
+#include <shouwang/base/mem.h>
+#include <stdlib.h>
+
+/* How far a layout has come with a message, from the worst to the best. */
+enum progress { OTHER_FEED, OTHER_TOPIC, UNSELECTED, LACKING, TAKEN };
+
+/* A layout, with what it has made of the current message. */
+struct candidate {
+    const struct sw_layout *layout;
+    struct message_sheet *sheet;
+    enum progress progress;
+    size_t topic; /* the length of its topic that the message's begins with */
+    struct message_fit fit;
+    struct sw_feed_rows rows;
+};
+
+struct sw_feed_reader {
+    SW_ROWS(struct candidate) all;
+};
+
+struct sw_feed_reader *sw_feed_reader_new(const struct sw_layouts *layouts)
+{
+    struct sw_feed_reader *r = sw_calloc(1, sizeof(*r));
+
+    for (size_t i = 0; i < layouts->n; i++) {
+        const struct sw_layout *l = layouts->layout[i];
+
+        if (l->messages.is_given)
+            *SW_ADD(r->all) = (struct candidate){.layout = l, .sheet = message_sheet_new(l)};
+    }
+    return r;
+}
+
+void sw_feed_reader_free(struct sw_feed_reader *r)
+{
+    if (r == NULL)
+        return;
+    for (size_t i = 0; i < r->all.n; i++)
+        message_sheet_free(r->all.at[i].sheet);
+    free(r->all.at);
+    free(r);
+}
+
+/* ---- one layout --------------------------------------------------------------------------- */
+
+/* Checks whether a topic suits the layout, and sets c->topic. Topics are prefixes, as in ZeroMQ. */
+static bool match_topic(struct candidate *c, struct sw_str topic)
+{
+    const struct sw_layout_messages *wanted = &c->layout->messages;
+
+    for (size_t i = 0; i < wanted->n_topics; i++) {
+        if (sw_str_starts(topic, wanted->topic[i]) && wanted->topic[i].n > c->topic)
+            c->topic = wanted->topic[i].n;
+    }
+    return c->topic > 0 || topic.n == 0 || wanted->n_topics == 0;
+}
+
+static enum progress try_layout(struct candidate *c, const struct sw_feed_message *m,
+                                struct sw_arena *arena)
+{
+    const struct sw_layout_messages *wanted = &c->layout->messages;
+    struct message_row whole = {.json = m->json};
+    struct message_rows rows = {0};
+
+    if (m->feed.n > 0 && !sw_str_eq(c->layout->feed, m->feed))
+        return OTHER_FEED;
+    if (!match_topic(c, m->topic))
+        return OTHER_TOPIC;
+    if (wanted->each.path.n == 0) {
+        rows = (struct message_rows){.at = &whole, .n = 1};
+    } else if (!message_each(&whole, wanted->each.path, arena, &rows)) {
+        c->fit.lacks = wanted->each.label;
+        return LACKING;
+    }
+    c->fit = message_sheet_convert(c->sheet, rows, m->now, arena, &c->rows);
+    if (rows.n == 0)
+        return TAKEN;
+    if (c->fit.selected == 0)
+        return UNSELECTED;
+    return c->fit.lacking == c->fit.selected ? LACKING : TAKEN;
+}
+
+/* Reads the sender's sequence number, which also the messages that no layout takes use up. */
+static void read_sequence(const struct candidate *c, const struct sw_feed_message *m,
+                          struct sw_feed_rows *out)
+{
+    const struct sw_layout_path *sequence = &c->layout->messages.sequence;
+    const struct message_row whole = {.json = m->json};
+    const struct sw_json *value;
+
+    if (c->progress == OTHER_FEED || sequence->path.n == 0 ||
+        (out->sequence != 0 && c->progress != TAKEN))
+        return;
+    value = message_find(&whole, &whole, sequence->path);
+    if (value != NULL && sw_str_int(value->text, &out->sequence))
+        out->counter = sequence->label;
+}
+
+/* ---- several layouts ---------------------------------------------------------------------- */
+
+/* Checks whether two layouts would give a row the same id, so that one would undo the other. */
+static bool are_rivals(const struct sw_layout *a, const struct sw_layout *b)
+{
+    bool is_same = a != b && a->stream == b->stream && a->n_keys == b->n_keys &&
+                   sw_str_eq(a->messages.each.path, b->messages.each.path);
+
+    for (size_t i = 0; is_same && i < a->n_keys; i++)
+        is_same =
+            sw_str_eq(a->column[a->key_column[i]].header[0], b->column[b->key_column[i]].header[0]);
+    return is_same;
+}
+
+/* Returns a number above 0 if `a` suits the message better than `b`, and 0 for a tie. */
+static int compare(const struct candidate *a, const struct candidate *b)
+{
+    const size_t of_a[] = {a->progress, a->topic, a->layout->messages.n_where, a->fit.paths};
+    const size_t of_b[] = {b->progress, b->topic, b->layout->messages.n_where, b->fit.paths};
+
+    for (size_t i = 0; i < SW_COUNTOF(of_a); i++) {
+        if (of_a[i] != of_b[i])
+            return of_a[i] > of_b[i] ? 1 : -1;
+    }
+    return 0;
+}
+
+/* Checks whether two layouts have converted different rows, as their `where:` may make them. */
+static bool have_split_rows(const struct candidate *a, const struct candidate *b)
+{
+    return a->fit.unmet != NULL && b->fit.unmet != NULL;
+}
+
+static bool have_same_events(const struct candidate *a, const struct candidate *b)
+{
+    const struct sw_feed_row *x = a->rows.first;
+    const struct sw_feed_row *y = b->rows.first;
+
+    while (x != NULL && y != NULL && sw_str_eq(x->event, y->event)) {
+        x = x->next;
+        y = y->next;
+    }
+    return x == NULL && y == NULL;
+}
+
+/* Checks whether a layout's rows are left out for those of a rival. If neither fits better and
+ * their events differ, its rows are refused instead. */
+static bool yields(const struct sw_feed_reader *r, struct candidate *c, struct sw_arena *arena)
+{
+    const struct candidate *equal = NULL;
+
+    for (const struct candidate *other = r->all.at; other < r->all.at + r->all.n; other++) {
+        if (other->progress != TAKEN || !are_rivals(c->layout, other->layout) ||
+            have_split_rows(c, other))
+            continue;
+        if (compare(other, c) > 0 || (compare(other, c) == 0 && other < c))
+            return true;
+        if (compare(other, c) == 0 && !have_same_events(c, other))
+            equal = other;
+    }
+    for (struct sw_feed_row *row = c->rows.first; equal != NULL && row != NULL; row = row->next)
+        row->why =
+            sw_arena_printf(arena, _("the layout %.*s fits equally well; give each a where:"),
+                            SW_STR_ARG(equal->layout->name));
+    return false;
+}
+
+/* Checks whether a layout's rows count although they lack a path, so that the loss is reported: the
+ * message is meant for it by its topic or values, and has some of its fields. */
+static bool is_meant(const struct candidate *c)
+{
+    return c->progress == LACKING && c->fit.has_fields &&
+           (c->topic > 0 || c->layout->messages.n_where > 0);
+}
+
+static void take_rows(const struct candidate *c, struct sw_feed_rows *out)
+{
+    sw_feed_rows_add(out, c->rows.first, c->rows.last);
+    out->skipped += c->rows.skipped;
+    out->n_ignored += c->rows.n_ignored;
+    if (out->ignored.n == 0)
+        out->ignored = c->rows.ignored;
+}
+
+/* ---- no layout ---------------------------------------------------------------------------- */
+
+static struct sw_str explain(const struct candidate *c, struct sw_arena *arena)
+{
+    const struct sw_layout *l = c->layout;
+
+    if (c->progress == OTHER_TOPIC)
+        return sw_arena_printf(
+            arena, _("no layout takes this message; the nearest is %.*s, but its topic is %.*s"),
+            SW_STR_ARG(l->name), SW_STR_ARG(l->messages.topic[0]));
+    if (c->progress == UNSELECTED)
+        return sw_arena_printf(arena,
+                               _("no layout takes this message; the nearest is %.*s, but %.*s does "
+                                 "not meet its where:"),
+                               SW_STR_ARG(l->name),
+                               SW_STR_ARG(l->column[c->fit.unmet->column].label));
+    return sw_arena_printf(
+        arena, _("no layout takes this message; the nearest is %.*s, for which it lacks %.*s"),
+        SW_STR_ARG(l->name), SW_STR_ARG(c->fit.lacks));
+}
+
+/* Names the nearest layout. Its refused rows are returned too, since they may be an emergency. */
+static void refuse(struct sw_feed_reader *r, const struct sw_feed_message *m,
+                   struct sw_arena *arena, struct sw_feed_rows *out)
+{
+    const struct message_row whole = {.json = m->json};
+    const struct candidate *nearest = NULL;
+
+    for (struct candidate *c = r->all.at; c < SW_ARRAY_END(r->all.at, r->all.n); c++) {
+        if (c->progress == OTHER_FEED)
+            continue;
+        if (c->progress < LACKING)
+            c->fit.paths = message_sheet_count_paths(c->sheet, &whole);
+        if (nearest == NULL || compare(c, nearest) > 0)
+            nearest = c;
+    }
+    if (nearest == NULL) {
+        out->unfit =
+            sw_arena_printf(arena, _("no layout takes the messages of %.*s"), SW_STR_ARG(m->feed));
+        return;
+    }
+    out->unfit = explain(nearest, arena);
+    if (nearest->fit.has_fields)
+        sw_feed_rows_add(out, nearest->rows.first, nearest->rows.last);
+}
+
+void sw_feed_reader_read(struct sw_feed_reader *r, const struct sw_feed_message *m,
+                         struct sw_arena *arena, struct sw_feed_rows *out)
+{
+    struct candidate *const end = SW_ARRAY_END(r->all.at, r->all.n);
+    bool is_taken = false;
+
+    *out = (struct sw_feed_rows){0};
+    for (struct candidate *c = r->all.at; c < end; c++) {
+        *c = (struct candidate){.layout = c->layout, .sheet = c->sheet};
+        c->progress = try_layout(c, m, arena);
+        is_taken |= c->progress == TAKEN;
+        read_sequence(c, m, out);
+    }
+    if (!is_taken) {
+        refuse(r, m, arena, out);
+        return;
+    }
+    for (struct candidate *c = r->all.at; c < end; c++) {
+        if ((c->progress == TAKEN || is_meant(c)) && !yields(r, c, arena))
+            take_rows(c, out);
+    }
+}

@@ -1,0 +1,56 @@
+/* messages_internal.h - the declarations shared by the files of this folder. */
+#ifndef MESSAGES_MESSAGES_INTERNAL_H
+#define MESSAGES_MESSAGES_INTERNAL_H
+
+#include "office/tables/messages/feed_messages.h"
+
+/* ---- paths.c ------------------------------------------------------------------------------ */
+
+/* A row of a message: the JSON value in which its paths begin. */
+struct message_row {
+    const struct sw_json *json;
+    const struct sw_json *array;     /* of which it is an element, or NULL */
+    const struct message_row *outer; /* the row in which it lies, or NULL */
+};
+
+struct message_rows {
+    struct message_row *at;
+    size_t n, cap;
+};
+
+/* Returns the value at a normalised path, or NULL. The path begins at `from`, which is `row` or a
+ * row around it. Through the arrays that hold `row`, it leads to `row`. */
+const struct sw_json *message_find(const struct message_row *row, const struct message_row *from,
+                                   struct sw_str path);
+/* Appends the rows at the normalised path of `each:`, taking every element of every array on the
+ * way. Returns false if the path leads nowhere. All memory is in `arena`. */
+bool message_each(const struct message_row *whole, struct sw_str path, struct sw_arena *arena,
+                  struct message_rows *out);
+
+/* ---- sheet.c ------------------------------------------------------------------------------ */
+
+/* A layout that is bound to its paths, with the state for converting rows. */
+struct message_sheet;
+
+/* How well the rows of a message suit a layout. */
+struct message_fit {
+    size_t selected;     /* rows that meet `where:` */
+    size_t lacking;      /* of those, the ones that are refused and lack a required path */
+    size_t paths;        /* the layout's paths that the first selected row has */
+    bool has_fields;     /* one of them fills a field */
+    struct sw_str lacks; /* the required paths that the first lacking row lacks */
+    const struct sw_layout_condition *unmet; /* the first condition of `where:` that has failed */
+};
+
+/* Binds a layout, which must outlive the sheet. */
+struct message_sheet *message_sheet_new(const struct sw_layout *l);
+/* Frees a sheet. */
+void message_sheet_free(struct message_sheet *s);
+/* Converts those of the rows that meet `where:` as one table, and adds the results to *out. */
+struct message_fit message_sheet_convert(struct message_sheet *s, struct message_rows rows,
+                                         sw_time now, struct sw_arena *arena,
+                                         struct sw_feed_rows *out);
+/* Returns how many of the layout's paths a row has. */
+size_t message_sheet_count_paths(struct message_sheet *s, const struct message_row *row);
+
+#endif

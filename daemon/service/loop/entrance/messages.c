@@ -1,0 +1,232 @@
+/* messages.c - takes a department's message in its own JSON format. The feed's layouts turn it into
+ * the events of rows, and each passes the stages of a table's row. The sender gets one answer.
+ *
+ * If any row is refused, the whole message is listed. The other rows count all the same, and are
+ * repeats when it is retried. */
+#include "core/engine/apply/dispatch.h"
+#include "core/engine/erase/erase.h"
+#include "core/model/events/import_id.h"
+#include "core/model/schema/rights.h"
+#include "entrance_internal.h"
+#include <shouwang/model/registry.h>
+
+enum { REASONS_MAX = 3 /* the most refused rows that an answer explains */ };
+
+/* What has become of the rows so far. */
+struct tally {
+    struct incoming *in;
+    struct sw_str author;
+    uint32_t stored, refused;
+    const char *pending; /* why a stored row waits, or "" */
+    struct sw_str later; /* why the sender has to send the message again, or empty */
+    enum sw_refusal why;
+    struct sw_str reasons;
+};
+
+/* ---- recognising a message ---------------------------------------------------------------- */
+
+static bool has_layouts(const struct sw_service *p, struct sw_str name)
+{
+    const struct sw_feed *feed =
+        sw_schema_feed(sw_ruleset_schema(sw_engine_rules(p->engine)), name);
+
+    return feed != NULL && feed->has_layouts && p->conf.layouts.read != NULL;
+}
+
+/* Checks whether the input is meant as a CloudEvent, and then leaves it parsed. */
+static bool is_cloudevent(struct incoming *in)
+{
+    struct sw_offer *o = &in->offer;
+
+    if (!sw_str_has(o->body, "\"specversion\""))
+        return false;
+    sw_entrance_parse(in);
+    if (o->tree == NULL || sw_json_get(o->tree, "specversion") != NULL)
+        return true;
+    o->tree = NULL;
+    return false;
+}
+
+/* Returns the messages in the input, or NULL if it is not JSON. A retried one gets its personal
+ * data back, because the ids of its rows are derived from them. */
+static const struct sw_json *parse(struct incoming *in)
+{
+    struct sw_offer *o = &in->offer;
+
+    if (o->is_retry)
+        return sw_feed_messages_parse(in->arena,
+                                      sw_directory_reveal(sw_engine_directory(in->service->engine),
+                                                          SW_SHOWN_ALL, o->body, in->arena),
+                                      &o->topic);
+    return o->body.n > SW_EVENT_BYTES_MAX ? NULL
+                                          : sw_feed_messages_parse(in->arena, o->body, &o->topic);
+}
+
+/* Has the layouts read each message, and sets in->messages. */
+static void read_all(struct incoming *in, const struct sw_json *first)
+{
+    const struct sw_service *p = in->service;
+    struct sw_feed_message m = {in->offer.feed, in->offer.topic, first, sw_service_now(p)};
+
+    for (const struct sw_json *json = first; json != NULL; json = json->next)
+        in->n_messages++;
+    in->messages = SW_ARENA_ARRAY(in->arena, struct sw_feed_rows, in->n_messages);
+    for (size_t i = 0; m.json != NULL; m.json = m.json->next)
+        p->conf.layouts.read(p->conf.layouts.ctx, sw_engine_rules(p->engine), &m, in->arena,
+                             &in->messages[i++]);
+}
+
+/* Checks whether a message that no layout takes is one of our events with a faulty envelope. */
+static bool is_broken_event(const struct incoming *in, const struct sw_json *json)
+{
+    return in->n_messages == 1 && in->messages[0].unfit.n > 0 &&
+           sw_json_get(json, "source") != NULL &&
+           sw_engine_knows_type(in->service->engine, sw_json_text(json, "type"));
+}
+
+/* ---- its rows ----------------------------------------------------------------------------- */
+
+static void note_refusal(struct tally *t, enum sw_refusal why, struct sw_str layout,
+                         struct sw_str text)
+{
+    /* Nothing of a message may be kept if any row is about an erased person. */
+    if (t->refused == 0 || why == SW_REFUSED_ERASED)
+        t->why = why;
+    if (t->refused++ < REASONS_MAX)
+        t->reasons = sw_arena_printf(t->in->arena, "%.*s%s%.*s%s%.*s", SW_STR_ARG(t->reasons),
+                                     t->reasons.n > 0 ? "; " : "", SW_STR_ARG(layout),
+                                     layout.n > 0 ? ": " : "", SW_STR_ARG(text));
+}
+
+/* Looks at the readable parts of a row that its layout has refused. */
+static void examine_partial(struct tally *t, struct sw_str event)
+{
+    struct sw_service *p = t->in->service;
+    struct sw_offer partial = {.kind = SW_IN_EVENT, .body = event, .feed = t->in->offer.feed};
+    struct incoming in = {.service = p, .offer = partial, .arena = t->in->arena};
+
+    if (event.n == 0)
+        return;
+    sw_entrance_pseudonymise(&in);
+    sw_entrance_key_ids(&in);
+    if (in.offer.is_valid && sw_is_about_erased(p->engine, &in.offer.event))
+        t->why = SW_REFUSED_ERASED;
+    sw_service_report_emergency(p, &in.offer, SW_REFUSED_BAD_FIELD);
+}
+
+/* Passes a row's event through its stages. Returns false if the service cannot take it yet. */
+static bool offer_row(struct tally *t, struct sw_str layout, struct sw_str event)
+{
+    const struct sw_offer *o = &t->in->offer;
+    struct sw_row_answer answer = {.arena = t->in->arena};
+    struct incoming row = {.service = t->in->service,
+                           .arena = t->in->arena,
+                           .original = event,
+                           .offer = {.source = o->source,
+                                     .kind = SW_IN_EVENT,
+                                     .body = event,
+                                     .backfill = o->backfill,
+                                     .is_row = true,
+                                     .watcher = o->watcher,
+                                     .feed = o->feed,
+                                     .author = t->author,
+                                     .answer = &answer}};
+
+    if (sw_entrance_run_offer(&row) == STAGE_LATER)
+        return false;
+    t->stored += answer.ack.kind == SW_ACK_STORED;
+    if (answer.ack.kind == SW_ACK_STORED && answer.ack.reason[0] != '\0')
+        t->pending = answer.ack.reason;
+    if (answer.ack.kind == SW_ACK_LATER)
+        t->later = answer.ack.text;
+    if (answer.ack.kind == SW_ACK_REFUSED)
+        note_refusal(t, answer.why, layout, answer.ack.text);
+    return true;
+}
+
+/* Gives a row's event the id of the file in which `event publish` has sent its message, if any. */
+static struct sw_str with_import_id(struct sw_str event, const struct sw_json *message,
+                                    struct sw_arena *arena)
+{
+    const struct sw_str id = sw_json_text(message, SW_IMPORT_ID);
+    struct sw_buf marked = {0};
+
+    if (!sw_match_id_parse(id, &(uint64_t){0}))
+        return event;
+    event = sw_arena_str(arena, sw_import_mark(event, sw_arena_str(arena, id).p, &marked));
+    sw_buf_free(&marked);
+    return event;
+}
+
+/* Offers the rows of one message. Returns false if the service cannot take one of them yet. */
+static bool offer_rows(struct tally *t, const struct sw_json *json, const struct sw_feed_rows *rows)
+{
+    struct incoming *in = t->in;
+
+    if (rows->unfit.n > 0)
+        note_refusal(t, SW_REFUSED_MISSING_FIELD, SW_STR(""), rows->unfit);
+    for (const struct sw_feed_row *row = rows->first; row != NULL; row = row->next) {
+        if (row->why.n == 0) {
+            if (!offer_row(t, row->layout, with_import_id(row->event, json, in->arena)))
+                return false;
+            continue;
+        }
+        if (rows->unfit.n == 0)
+            note_refusal(t, SW_REFUSED_BAD_FIELD, row->layout, row->why);
+        examine_partial(t, row->event);
+    }
+    in->tidied.ignored += rows->n_ignored;
+    if (rows->n_ignored > 0)
+        in->tidied.names = rows->ignored;
+    return true;
+}
+
+/* ---- the answer --------------------------------------------------------------------------- */
+
+/* Gives the input the form in which it is listed. */
+static void prepare_listing(struct incoming *in, const struct sw_json *first)
+{
+    in->offer.body = sw_feed_messages_text(in->arena, first, in->offer.topic);
+    in->offer.is_message = true;
+}
+
+static enum stage_result answer(struct tally *t, const struct sw_json *first)
+{
+    struct incoming *in = t->in;
+
+    if (t->later.n > 0) {
+        prepare_listing(in, first);
+        sw_service_later(in->service, &in->offer, t->later.p);
+        return STAGE_ANSWERED;
+    }
+    if (t->refused == 0)
+        return t->stored > 0 ? sw_incoming_confirm(in, t->pending) : sw_incoming_ignore(in, "");
+    prepare_listing(in, first);
+    return sw_incoming_reject(in, t->why, t->reasons.p);
+}
+
+enum stage_result sw_entrance_take_message(struct incoming *in)
+{
+    struct tally t = {.in = in, .pending = ""};
+    const struct sw_json *first;
+    size_t i = 0;
+
+    if (!has_layouts(in->service, in->offer.feed) || is_cloudevent(in) ||
+        (first = parse(in)) == NULL)
+        return STAGE_GO_ON;
+    if (in->crashes >= SW_FATAL_CRASHES) {
+        prepare_listing(in, first);
+        return sw_entrance_reject_fatal(in);
+    }
+    read_all(in, first);
+    if (is_broken_event(in, first)) {
+        in->n_messages = 0;
+        return STAGE_GO_ON;
+    }
+    t.author = sw_arena_printf(in->arena, "feed/%.*s", SW_STR_ARG(in->offer.feed));
+    for (const struct sw_json *json = first; json != NULL; json = json->next) {
+        if (!offer_rows(&t, json, &in->messages[i++]))
+            return STAGE_LATER;
+    }
+    return answer(&t, first);
+}

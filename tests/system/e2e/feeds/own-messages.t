@@ -1,0 +1,125 @@
+#!/bin/bash
+# Departments' own JSON messages, read by layouts: on every route, with the shipped rules unedited.
+. "$(dirname "$0")/../lib.sh"
+. "$(dirname "$0")/../departments.sh"
+
+http_port=$(free_ports 1)
+url=http://127.0.0.1:$http_port/events
+cp -r "$top/rules" "$work/rules"
+mkdir -p "$work/data"
+cat >"$SHOUWANG_CONFIG" <<END
+data: data
+rules: rules
+intake:
+  router: ["ipc://$work/events"]
+  sub: [{connect: "ipc://$work/his", feed: his}, {connect: "ipc://$work/numbered", feed: his}]
+  feeds:
+    his: [{token_sha256: "$(digest his)", until: 2099-12-31}]
+    storm: [{token_sha256: "$(digest storm)", until: 2099-12-31}]
+    人社局: [{token_sha256: "$(digest renshe)", until: 2099-12-31}]
+http: {listen: "127.0.0.1:$http_port"}
+END
+layout() { cat >"$work/rules/feeds/$1.yaml"; }
+reload() { shouwang rules reload --by tester --reason test 2>&1; }
+layout his <<END
+feed: his
+event: medical.bill
+messages: {topic: HIS.SETTLE}
+subject: {idno: patient.idCard}
+time: settledAt
+key: [msgNo]
+fields:
+  self_paid: {header: fee.selfPayFen, unit: fen}
+END
+zhang=110101199003078515 li=11010519491231002X
+small_county
+printf 'id,household,name,idno\nP1,H100421,张三,%s\nP2,H100422,李四,%s\n' $zhang $li >"$work/county/persons.csv"
+is "$(shouwang rules check 2>&1 | grep -c his) $(shouwang config check 2>&1 | grep -c 'give his')" "0 0" "a layout declares its feed"
+start_daemon
+shouwang event import --quiet "$work/county" 2>/dev/null
+
+now=$(date +%s)
+settle() { # settle NUMBER IDNO FEN [MORE]
+    printf '{"msgNo":%s,"settledAt":%s123,"patient":{"idCard":"%s","name":"司马青"},"fee":{"selfPayFen":%s}%s}\n' "$1" "$now" "$2" "$3" "${4:-}"
+}
+level() { shouwang household show "$1" --format json | jq -r '.level.name // "none"'; }
+logged() { db "select count(*) from event where body like '%$1%'"; }
+counts() { answer '[.stored, .repeated, .refused]'; }
+pipe() { shouwang event publish --feed "$1" - 2>&1; }
+say() { "$build/tests/system/e2e/rogue" say "ipc://$work/$1" <"$work/published" & pids="$pids $!"; }
+refused() { items event rejected | jq -r "$1"; }
+
+# ---- routes --------------------------------------------------------------------------------------
+{
+    printf 'HIS.SETTLE.INP\t%s\n' "$(settle 1 $zhang 6000050)"
+    printf 'HIS.SETTLE %s\n' "$(settle 2 $li 1102)"
+    settle 3 $li 1103
+    printf 'HIS.ADMIT\t%s\n' "$(settle 4 $li 1104)"
+} >"$work/published"
+say his
+becomes 1 "a message of another topic is listed" eval 'refused .detail | grep -c "nearest is his, but its topic is HIS.SETTLE"'
+is "$(logged '"self_paid":60000.5') $(logged '"self_paid":11.0')" "1 2" "PUB: after a topic's frame, after a topic, and alone"
+isnt_none() { [ "$(level "$1")" != none ]; }
+isnt_none H100421
+ok $? "the bill gives its family a level"
+is "$(settle 1 $zhang 6000050 | post his) $(counts)" "202 [0,1,0]" "POST: the same message is a repeat"
+is "$({ settle 5 $li 500; settle 6 $li '"600"'; } | batch | post his) $(counts)" "202 [2,0,0]" "an array is several messages"
+is "$({ settle 6 $li 600; settle 7 $li 700; } | post his x-ndjson) $(counts)" "202 [1,1,0]" "and so are lines"
+like "$({ settle 8 $li 800; echo "HIS.SETTLE $(settle 7 $li 700)"; } | pipe his)" "1 stored, 1 known already" "a pipe"
+like "$(settle 8 $li 800 | pipe nobody)" "no such feed" "an unknown feed is an error"
+mkfifo "$work/pipe"
+pipe his <"$work/pipe" >"$work/pipe.log" &
+exec 7>"$work/pipe"
+settle 9 $li 90900 >&7
+becomes 1 "an open pipe forwards each line" logged '"self_paid":909'
+exec 7>&-
+wait $!
+like "$(event x work.lost person/P1 {} | from table/his | pipe his)" foreign_type "the feed may send only what its layouts make"
+is "$(event y work.lost person/P1 {} | sed 's/"specversion":"1.0",//' | post renshe) $(answer '.errors[0].reason')" "422 envelope" "a feed without layouts must send CloudEvents"
+is "$(bill z | sed 's/"specversion":"1.0",//' | post his) $(answer '.errors[0].reason')" "422 envelope" "and a broken one is recognised beside layouts"
+
+# ---- rows that change ----------------------------------------------------------------------------
+is "$(settle 1 $zhang 100 | post his) $(counts) $(level H100421)" "202 [1,0,0] none" "a message with a known key corrects its bill"
+is "$(settle 1 $zhang 6000050 | post his) $(counts) $(level H100421)" "202 [0,1,0] none" "the older one comes again, and undoes nothing"
+
+# ---- refused messages ----------------------------------------------------------------------------
+renamed() { settle 20261215000000000010 $zhang 7000000 | sed s/selfPayFen/ownFen/; }
+is "$(renamed | post his) $(answer '.errors[0].detail')" "422 no layout takes this message; the nearest is his, for which it lacks fee.selfPayFen" "the nearest layout is named"
+number=$(refused .number | sort -n | tail -1)
+shown=$(shouwang event show "$number")
+like "$shown" '"idCard":"****8515"' "its identity number is masked"
+is "$(grep -c $zhang <<<"$shown") $(db "select count(*) from rejected where body like '%$zhang%' or body like '%司马青%'")" "0 0" "and neither it nor a name is kept in clear"
+is "$(settle 11 $li '"many"' | post his) $(answer '.errors[0].detail')" '422 his: column fee.selfPayFen: an amount is expected, not "many"' "a bad value is named"
+sed -i 's/unit: fen/unit: cents/' "$work/rules/feeds/his.yaml"
+like "$(reload)" "his.yaml:8" "a reload refuses a bad layout"
+is "$(settle 12 $li 1200 | post his)" 202 "and the old one stays"
+sed -i 's/unit: cents/unit: fen/; s/header: fee.selfPayFen/header: [fee.selfPayFen, fee.ownFen]/; s/{topic: HIS.SETTLE}/{topic: HIS.SETTLE, sequence: seq}/' "$work/rules/feeds/his.yaml"
+layout storm <<END
+feed: storm
+event: disaster.loss
+messages: {where: {header: type, is: LOSS}, each: data.families}
+subject: {household: 户编号}
+time: data.at
+key: [id, 户编号]
+fields:
+  loss: {header: 损失, unit: ten_thousand}
+END
+like "$(reload)" "rules are active" "a mended layout and a new feed need only a reload"
+shouwang event retry "$number" >/dev/null 2>&1
+is "$(logged '"self_paid":70000') $(refused .number | grep -cx "$number")" "1 0" "the message is retried"
+is "$(renamed | post his) $(counts)" "202 [0,1,0]" "and has the id that it would have had"
+
+# ---- several rows, and sequence numbers ----------------------------------------------------------
+losses() { printf '{"id":"%s","type":"LOSS","data":{"at":"%s","families":[{"户编号":"H100421","损失":1.5},{"户编号":"H100422","损失":"%s"}]}}' "$1" "$(date -u +%FT%TZ)" "$2"; }
+is "$(losses a 大约很多 | iconv -t GB18030 | post storm) $(logged '"loss":15000')" "422 1" "the good rows of a message count, also in GB18030"
+like "$(answer '.errors[0].detail')" "row 2: column 损失" "and the bad one is named"
+is "$(losses a 4 | post storm) $(counts) $(logged '"loss":15000') $(logged '"loss":40000')" "202 [1,0,0] 1 1" "sent again, each row counts once"
+for n in 5001 5002 5005; do settle $n $li 100 ",\"seq\":$n"; done >"$work/published"
+say numbered
+becomes "5003-5004,5006-" "gaps are found from the first number on" eval 'items feed gaps | jq -r .missing_ranges'
+
+stop_daemon
+start_daemon
+is "$(losses a 4 | post storm) $(counts)" "202 [0,1,0]" "feeds and rows outlast a restart"
+like "$(shouwang rules rollback --by tester --reason test 2>&1) $(losses b 4 | post storm)" 503 "a rollback takes a new feed away"
+done_testing
