@@ -62,7 +62,6 @@ static void put_visits_each(const struct sw_result *out, const uint64_t n[SW_STA
     FIELD("key", TEXT, row->key, "分组", "OF")                                                     \
     FIELD("label", TEXT, row->label, "名称", "LABEL", .is_rare = true)                             \
     FIELD("opened_count", INTEGER, n[SW_STAT_OPENED], "个案", "CASES")                             \
-    FIELD("alert_count", INTEGER, n[SW_STAT_ALERTS], "新增预警", "ALERTED")                        \
     FIELD("open_count", INTEGER, n[SW_STAT_OPEN], "未结", "OPEN")                                  \
     FIELD("answered_count", INTEGER, n[SW_STAT_ANSWERED], "已答复", "ANSWERED")                    \
     FIELD("timed_count", INTEGER, n[SW_STAT_TIMED], "有时限", "TIMED", .is_wide = true)            \
@@ -97,7 +96,8 @@ static void put_visits_each(const struct sw_result *out, const uint64_t n[SW_STA
              .is_wide = true)                                                                      \
     FIELD("sampled_count", INTEGER, n[SW_STAT_SAMPLED], "事后抽查", "SAMPLED", .is_wide = true)    \
     FIELD("overlooked_count", INTEGER, n[SW_STAT_OVERLOOKED], "抽查出困难", "OVERLOOKED",          \
-          .is_wide = true)
+          .is_wide = true)                                                                         \
+    FIELD("alert_count", INTEGER, n[SW_STAT_ALERTS], "新增预警", "ALERTED")
 static const struct sw_result_type statistics_type = {"Statistics", SW_FIELDS(STATISTICS)};
 
 static void put_statistics(struct sw_call *call, const struct sw_stats_row *row)
