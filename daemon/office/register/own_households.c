@@ -89,14 +89,11 @@ static bool is_estimated(const struct sw_engine *e, uint32_t household)
     return false;
 }
 
-/* Returns the household's rank in a list, which is sorted with the highest rank first, or 0 if the
- * filter leaves it out. */
+/* Returns the household's rank in a list, which is sorted with the highest rank first, or 0 if it
+ * has left the register. */
 static uint8_t rank_of(const struct sw_engine *e, const struct sw_household_filter *f, uint32_t h)
 {
-    struct sw_str name = f->name.n == 0 ? f->name : sw_head_name(e, h);
-
-    if (!sw_household_is_current(&e->registry.household[h]) ||
-        (f->name.n > 0 && (name.n == 0 || memmem(name.p, name.n, f->name.p, f->name.n) == NULL)))
+    if (!sw_household_is_current(&e->registry.household[h]))
         return 0;
     if (f->set == SW_HOUSEHOLDS_INFORMED)
         return is_estimated(e, h) ? 1 : 2;
@@ -109,6 +106,30 @@ static bool covers_area(const struct sw_engine *e, const struct sw_viewer *v,
 {
     return access_in_village(e, v, area) ==
            (f->set == SW_HOUSEHOLDS_OWN ? SW_ACCESS_STAFF : SW_ACCESS_INFORMANT);
+}
+
+/* Returns the ranks of those households that have the filter's name, and frees `rank`. An informant
+ * may know only the heads' names. */
+static uint8_t *keep_named(const struct sw_engine *e, const struct sw_household_filter *f,
+                           uint8_t *rank)
+{
+    const uint32_t all = sw_household_count(e);
+    uint8_t *named = sw_calloc((size_t)all + 1, 1);
+    bool *areas = sw_calloc((size_t)sw_area_count(e) + 1, sizeof(*areas));
+    struct sw_found *found = sw_calloc((size_t)all + 1, sizeof(*found));
+
+    for (uint32_t h = 0; h < all; h++) {
+        if (rank[h] != 0)
+            areas[sw_place_of(e, h) == SW_NONE ? sw_area_count(e) : sw_place_of(e, h)] = true;
+    }
+    for (uint32_t i = sw_search_names(e, areas, f->name, found, all); i-- > 0;) {
+        if (f->set == SW_HOUSEHOLDS_OWN || found[i].person == SW_NONE)
+            named[found[i].household] = rank[found[i].household];
+    }
+    free(found);
+    free(areas);
+    free(rank);
+    return named;
 }
 
 /* Returns rank_of() for each household of the filter's set, and 0 for all others. The caller frees
@@ -129,7 +150,7 @@ static uint8_t *rank_households(const struct sw_engine *e, const struct sw_viewe
     for (uint32_t at = 0, h;
          f->set == SW_HOUSEHOLDS_OWN && (h = next_assigned(e, v, &at)) != SW_NONE;)
         rank[h] = rank_of(e, f, h);
-    return rank;
+    return f->name.n > 0 ? keep_named(e, f, rank) : rank;
 }
 
 uint8_t *sw_own_households(const struct sw_engine *e, const struct sw_viewer *v)
@@ -195,25 +216,32 @@ struct sw_household_page sw_viewer_households(const struct sw_result *out,
 
 /* ---- reporting a family ------------------------------------------------------------------- */
 
-void sw_viewer_villages(const struct sw_result *out)
+bool *sw_reportable_villages(const struct sw_result *out)
 {
-    const struct sw_engine *e = out->engine;
+    struct sw_engine *e = out->engine;
     const struct sw_viewer *v = out->viewer;
     const struct sw_registry *r = &e->registry;
-    bool *has_assigned = sw_calloc((size_t)sw_area_count(e) + 1, sizeof(*has_assigned));
+    bool *is_own = SW_ARENA_ARRAY(&e->arena, bool, sw_area_count(e) + 1);
 
     for (uint32_t at = 0, h; (h = next_assigned(e, v, &at)) != SW_NONE;) {
         if (r->household[h].area != SW_NONE)
-            has_assigned[r->household[h].area] = true;
+            is_own[r->household[h].area] = true;
     }
-    for (uint32_t a = 0; a < sw_area_count(e); a++) {
-        if (r->area[a].first_household == SW_NONE ||
-            (!has_assigned[a] && access_in_village(e, v, a) == SW_ACCESS_NONE &&
-             !sw_reader_may(out, SW_PERMISSION_WORKBENCH, a)))
-            continue;
-        SW_PUT(out, AREA, a);
+    for (uint32_t a = 0; a < sw_area_count(e); a++)
+        is_own[a] = r->area[a].first_household != SW_NONE &&
+                    (is_own[a] || access_in_village(e, v, a) != SW_ACCESS_NONE ||
+                     sw_reader_may(out, SW_PERMISSION_WORKBENCH, a));
+    return is_own;
+}
+
+void sw_viewer_villages(const struct sw_result *out)
+{
+    const bool *is_own = sw_reportable_villages(out);
+
+    for (uint32_t a = 0; a < sw_area_count(out->engine); a++) {
+        if (is_own[a])
+            SW_PUT(out, AREA, a);
     }
-    free(has_assigned);
 }
 
 struct sw_str sw_household_of_head(const struct sw_engine *e, struct sw_str area,

@@ -32,7 +32,7 @@ enum sw_household_set {
 
 struct sw_household_filter {
     enum sw_household_set set;
-    struct sw_str name; /* a part of the head's name; empty matches any */
+    struct sw_str name; /* as for sw_search_names(); empty matches any */
     uint32_t skip;      /* 0, or the `next` of the previous page */
     uint32_t most;
 };
@@ -52,7 +52,10 @@ uint32_t sw_viewer_household_count(const struct sw_engine *e, const struct sw_vi
 /* Returns an array with one byte for each household, which is not 0 for the current households of
  * the viewer's set SW_HOUSEHOLDS_OWN. The caller frees it. */
 uint8_t *sw_own_households(const struct sw_engine *e, const struct sw_viewer *v);
-/* Writes the villages in which the viewer has households or a role into the open array. */
+/* Returns for each area whether it is a village in which the viewer has households or a role. The
+ * array is in the view's arena. */
+bool *sw_reportable_villages(const struct sw_result *out);
+/* Writes those villages into the open array. */
 void sw_viewer_villages(const struct sw_result *out);
 /* Returns the borrowed id of the only household in the area with the code `area` whose head has
  * exactly this name. Returns an empty string if there is none, or several. */
@@ -79,6 +82,10 @@ struct sw_found {
  * It is quick once sw_engine_index_households() has caught up. */
 uint32_t sw_search_households(const struct sw_engine *e, const struct sw_viewer *v,
                               struct sw_str text, struct sw_found *found, uint32_t most);
+/* Does the same by names alone, in the areas that are marked in `areas`. Its last entry, after
+ * those of all areas, stands for the households without one. */
+uint32_t sw_search_names(const struct sw_engine *e, const bool *areas, struct sw_str text,
+                         struct sw_found *found, uint32_t most);
 /* Brings up to `most` households up to date in the search index, which takes about 5 µs each, and
  * returns how many remain. A search has to scan the remaining households linearly. The index is
  * only a cache, so this does not change the engine's state. */
