@@ -40,6 +40,8 @@ struct sw_calls {
     /* audit records that wait to be submitted, one per line, and the timer that submits them */
     struct sw_buf records;
     ev_timer flush;
+    /* each household's subject in audit records, by its index; `audit list` fills it on demand */
+    struct sw_intern hashed_subjects;
     struct sw_outside_counts queue_counts; /* for the children of operations with `counts_queues` */
     bool is_stopping;
 };

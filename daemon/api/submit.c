@@ -594,5 +594,6 @@ void sw_calls_free(struct sw_api *api)
     sw_allowances_free(&api->calls->limits);
     sw_allowances_free(&api->calls->saved_limits);
     sw_buf_free(&api->calls->records);
+    sw_intern_free(&api->calls->hashed_subjects);
     free(api->calls);
 }

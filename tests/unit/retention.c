@@ -136,6 +136,24 @@ static void audit(struct sw_service *p, const char *kind)
     push(p, SW_IN_EVENT, text);
 }
 
+/* Changes two families' incomes. The first is monitored, so its case stays open. */
+static void change_incomes(struct sw_service *p)
+{
+    char text[200];
+
+    push(p, SW_IN_EVENT,
+         "{\"specversion\":\"1.0\",\"id\":\"m\",\"source\":\"t\",\"type\":\"registry.household\","
+         "\"subject\":\"household/H1\",\"data\":{\"monitored\":true}}");
+    for (int h = 1; h <= 2; h++) {
+        snprintf(text, sizeof(text),
+                 "{\"specversion\":\"1.0\",\"id\":\"income%d\",\"source\":\"t\",\"data\":{\"income_"
+                 "12m\":"
+                 "9100%d},\"type\":\"registry.household\",\"subject\":\"household/H%d\"}",
+                 h, h, h);
+        push(p, SW_IN_EVENT, text);
+    }
+}
+
 static int64_t ask(const char *sql)
 {
     struct sw_db db;
@@ -183,6 +201,7 @@ int main(void)
     register_all(p);
     audit(p, "viewed");
     audit(p, "logout");
+    change_incomes(p);
     live(p, 100, &serial);
     for (int y = 0; y < YEARS; y++) {
         uint64_t digest;
@@ -203,8 +222,11 @@ int main(void)
              "a start reads no more than a year before");
     ok_named(bytes[2] <= bytes[1] + bytes[1] / 50, "the file stops growing");
     ok_named(same, "what is read back is the county that lived on");
-    is_int_named(ask("SELECT group_concat(kind) = 'logout' FROM audit_record"), 1,
-                 "looks go with the cases, a logout stays");
+    is_int_named(
+        ask("SELECT group_concat(kind) = 'logout' FROM audit_record WHERE data NOT LIKE '%H1%'"), 1,
+        "looks and changes go with the cases, a logout stays");
+    is_int_named(ask("SELECT count(*) FROM audit_record WHERE data LIKE '%91001%'"), 1,
+                 "a change stays as long as the case that shows it");
     is_int(ask("SELECT count(*) FROM event WHERE body LIKE '%page.viewed%'"), 0);
     return done_testing();
 }

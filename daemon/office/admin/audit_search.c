@@ -20,7 +20,7 @@ struct sw_audit_search {
     SW_ROWS(struct sw_audit_row) sources; /* the kinds and subjects to read */
     uint32_t family;                      /* the household whose trail this is, or SW_NONE */
     SW_ROWS(struct sw_str) marks;         /* its marks in the records of lists */
-    struct sw_intern subjects;            /* every household's subject, by index; built on demand */
+    struct sw_intern subjects;            /* outside the daemon, as sw_calls.hashed_subjects */
 
     /* The batch that is being read, and the last record and size of its current source. */
     SW_ROWS(struct sw_audit_row) batch;
@@ -177,7 +177,6 @@ void sw_audit_search(struct sw_listing *l)
     struct sw_audit_search s = {.call = l->context, .e = l->out.engine, .family = SW_NONE};
     int64_t before = -l->paging->after.first;
 
-    sw_intern_init(&s.subjects, s.e->registry.key);
     find_sources(&s, l);
     l->shared = &s;
     do
@@ -193,17 +192,38 @@ void sw_audit_search(struct sw_listing *l)
 
 /* ---- objects ------------------------------------------------------------------------------ */
 
+static struct sw_str subject_of(const struct sw_audit_search *s, uint32_t household,
+                                struct sw_arena *arena)
+{
+    return sw_hashed_subject(s->e, SW_STR("household"), sw_household_id(s->e, household), arena);
+}
+
+/* Returns the household that has this subject, or SW_NONE. The index is extended as households are
+ * added, and begun again if the engine has been rebuilt with other indexes. */
 static uint32_t household_of_subject(struct sw_audit_search *s, struct sw_str subject)
 {
+    struct sw_intern *index =
+        s->call->api != NULL ? &s->call->api->calls->hashed_subjects : &s->subjects;
+    const uint32_t count = s->e->registry.household_id.count;
     struct sw_arena arena = {0};
+    uint32_t h;
 
-    for (uint32_t h = s->subjects.count; h < s->e->registry.household_id.count; h++) {
-        sw_intern_add(&s->subjects, sw_hashed_subject(s->e, SW_STR("household"),
-                                                      sw_household_id(s->e, h), &arena));
+    if (index->count > count ||
+        (index->count > 0 && !sw_str_eq(sw_intern_text(index, index->count - 1),
+                                        subject_of(s, index->count - 1, &arena)))) {
+        sw_intern_free(index);
+        *index = (struct sw_intern){.count = 0};
+    }
+    for (h = index->count; h < count; h++) {
+        sw_intern_add(index, subject_of(s, h, &arena));
         sw_arena_reset(&arena);
     }
+    h = sw_intern_find(index, subject);
+    /* An erased household keeps its index under another id. */
+    if (h != SW_NONE && !sw_str_eq(subject_of(s, h, &arena), subject))
+        h = SW_NONE;
     sw_arena_free(&arena);
-    return sw_intern_find(&s->subjects, subject);
+    return h;
 }
 
 uint32_t sw_audit_search_household(struct sw_audit_search *s, const struct sw_audit_row *record)

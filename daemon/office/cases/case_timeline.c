@@ -10,6 +10,7 @@
 #include "core/engine/state/accounts.h"
 #include "core/rules/workflow/steps.h"
 #include "office/cases/cases_internal.h"
+#include "office/cases/changes.h"
 #include "office/register/register.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -291,40 +292,41 @@ static void add_step(struct timeline *t, const struct sw_step_row *step)
 
 /* ---- changes of the family's data --------------------------------------------------------- */
 
-/* Returns the audit records of the changes to a case's household, newest first, if the caller may
- * see its data. The last has the seq 0. */
-static const struct sw_audit_row *changes_of(struct sw_call *call, struct sw_str household)
+const struct sw_audit_row *sw_household_changes(struct sw_call *call, struct sw_str household)
 {
-    static const struct sw_audit_row none = {0};
-    const struct sw_engine *e = sw_call_engine(call);
-
-    if (household.n == 0 || sw_viewer_access(e, sw_call_viewer(call), household) < SW_ACCESS_STAFF)
-        return &none;
-    return sw_audit_find(call, SW_AUDIT_CHANGED,
-                         sw_hashed_subject(e, SW_STR("household"), household, &call->arena), 0,
-                         SW_CHANGES_SEARCHED);
+    return sw_audit_find(
+        call, SW_AUDIT_CHANGED,
+        sw_hashed_subject(sw_call_engine(call), SW_STR("household"), household, &call->arena), 0,
+        SW_CHANGES_SEARCHED);
 }
 
-/* Adds the entry of an audit record, unless it has no values. Those of steps have none. */
-static void add_change(struct timeline *t, const struct sw_audit_row *record)
+struct sw_change_entry sw_change_entry_of(struct sw_call *call, const struct sw_audit_row *record)
 {
-    struct sw_call *call = t->call;
     const struct sw_json *data = sw_call_parse(call, record->data);
     const struct sw_json *values = sw_json_get(data, "values");
     const struct sw_str type = sw_json_text(values, "type");
-    const struct sw_str what = sw_json_text(data, "what");
+    struct sw_str what = sw_json_text(data, "what");
 
     if (values == NULL)
-        return;
-    add_entry(t, &(struct entry){
-                     .at = record->at,
-                     .what = type.n == 0 ? what
-                                         : sw_arena_printf(&call->arena, "%.*s：%.*s",
-                                                           SW_STR_ARG(what), SW_STR_ARG(type)),
-                     .who = sw_account_label(sw_call_engine(call), record->by, &call->arena),
-                     .text = sw_stored_changes_text(sw_json_first(values, "changes"), &call->arena),
-                     .kind = SW_STEP_KINDS,
-                     .state = t->state});
+        return (struct sw_change_entry){0};
+    if (type.n > 0)
+        what = sw_arena_printf(&call->arena, "%.*s：%.*s", SW_STR_ARG(what), SW_STR_ARG(type));
+    return (struct sw_change_entry){
+        what, sw_account_label(sw_call_engine(call), record->by, &call->arena),
+        sw_stored_changes_text(sw_json_first(values, "changes"), &call->arena)};
+}
+
+static void add_change(struct timeline *t, const struct sw_audit_row *record)
+{
+    const struct sw_change_entry c = sw_change_entry_of(t->call, record);
+
+    if (c.what.n > 0)
+        add_entry(t, &(struct entry){.at = record->at,
+                                     .what = c.what,
+                                     .who = c.who,
+                                     .text = c.text,
+                                     .kind = SW_STEP_KINDS,
+                                     .state = t->state});
 }
 
 static bool is_closed(const struct timeline *t)
@@ -337,11 +339,15 @@ static bool is_closed(const struct timeline *t)
 static void add_steps(struct timeline *t, const struct sw_step_row *steps,
                       const struct sw_case_row *now)
 {
-    const struct sw_audit_row *changes = changes_of(t->call, now->household);
+    const bool may_see =
+        now->household.n > 0 && sw_viewer_access(sw_call_engine(t->call), sw_call_viewer(t->call),
+                                                 now->household) >= SW_ACCESS_STAFF;
+    const struct sw_audit_row *changes =
+        may_see ? sw_household_changes(t->call, now->household) : NULL;
     size_t n = 0;
 
     t->is_routine = sw_step_by_name(steps->kind) == STEP_ROUTINE;
-    while (changes[n].seq != 0 && changes[n].at >= steps->at)
+    while (may_see && changes[n].seq != 0 && changes[n].at >= steps->at)
         n++;
     for (const struct sw_step_row *s = steps; s->number != 0; s++) {
         for (; n > 0 && changes[n - 1].at <= s->at && !is_closed(t); n--)

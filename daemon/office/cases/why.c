@@ -16,8 +16,10 @@
 #include "core/engine/cases/visits.h"
 #include "core/engine/state/accounts.h"
 #include "core/explain/explain.h"
+#include "core/model/schema/field_changes.h"
 #include "core/rules/workflow/steps.h"
 #include "office/cases/cases_internal.h"
+#include "office/cases/changes.h"
 #include "office/cases/explanation.h"
 #include "office/messages/messages.h"
 #include <shouwang/model/registry.h>
@@ -30,6 +32,11 @@ enum { AREA_CASES_SHOWN = 12, VISIT_TEXTS_SHOWN = 50 };
 
 /* The state of one run of the command `why`. Its text page and its JSON are written together. */
 struct why {
+    /* The case of the paper file. */
+    struct {
+        struct sw_str household;
+        sw_time opened, closed;
+    } paper;
     struct sw_call *call;
     struct sw_query *q;
     const struct sw_result *out;
@@ -232,6 +239,9 @@ static void put_paper_title(struct why *y, const struct sw_case_row *r)
 {
     char opened[32], now[32];
 
+    y->paper.household = sw_arena_str(&y->call->arena, r->household);
+    y->paper.opened = r->opened;
+    y->paper.closed = sw_str_is(r->state, "closed") ? r->updated : SW_TIME_NEVER;
     fprintf(y->page, "防返贫预警个案台账  第%lld号\n\n对象：%.*s %.*s %.*s（区划 %.*s）\n",
             (long long)r->number, SW_STR_ARG(r->place), SW_STR_ARG(r->name),
             SW_STR_ARG(r->household), SW_STR_ARG(r->area));
@@ -283,6 +293,23 @@ static void find_changes(struct why *y)
     y->changes = sw_json_first(list, "items");
 }
 
+/* Writes the old and new values of an item of `audit list`, each field on a line. An English page
+ * gives the field's name in schema.yaml. */
+static void put_values(struct why *y, const struct sw_json *record)
+{
+    for (const struct sw_json *c = sw_json_first(record, "fact_changes"); c != NULL; c = c->next) {
+        const struct sw_field_change change = {
+            .label = sw_json_text(c, sw_speaks_chinese() ? "label" : "name"),
+            .before = sw_json_text(sw_json_get(c, "formerly"), "text"),
+            .after = sw_json_text(sw_json_get(c, "stated"), "text")};
+        struct sw_buf text = {0};
+
+        sw_field_change_describe(change, &text);
+        fprintf(y->page, "    %s\n", text.p);
+        sw_buf_free(&text);
+    }
+}
+
 /* Lists the changes other than the steps of cases. They may explain why there was no alert. */
 static void put_changes(struct why *y)
 {
@@ -300,6 +327,28 @@ static void put_changes(struct why *y)
             continue;
         fprintf(y->page, "%s%s  %.*s %.*s%s%.*s\n", title, sw_local_time(at, when), SW_STR_ARG(by),
                 SW_STR_ARG(what), import.n > 0 ? _(", import ") : "", SW_STR_ARG(import));
+        put_values(y, r);
+        title = "";
+    }
+}
+
+/* Ends the paper file with the changes that the case's timeline has too. This process has only the
+ * database, so it loads the engine to find the records and to name their authors. */
+static void put_paper_changes(struct why *y)
+{
+    const struct sw_engine *e = sw_call_engine(y->call);
+    const struct sw_audit_row *all =
+        e == NULL ? NULL : sw_household_changes(y->call, y->paper.household);
+    const char *title = "\n立案以后户情的改动和填报，新的在前：\n";
+
+    for (const struct sw_audit_row *r = all; r != NULL && r->seq != 0; r++) {
+        const struct sw_change_entry c = sw_change_entry_of(y->call, r);
+        char when[32];
+
+        if (c.what.n == 0 || r->at < y->paper.opened || r->at > y->paper.closed)
+            continue;
+        fprintf(y->page, "%s%s  %.*s %.*s\n    %.*s\n", title, sw_local_time(r->at, when),
+                SW_STR_ARG(c.who), SW_STR_ARG(c.what), SW_STR_ARG(c.text));
         title = "";
     }
 }
@@ -730,6 +779,8 @@ static enum sw_status call_why(struct sw_call *call)
         find_changes(&y);
     SW_PUT_FIELDS(y.out, FINDINGS);
     put_changes(&y);
+    if (y.paper.household.n > 0)
+        put_paper_changes(&y);
     if (has_subject(&y)) {
         put_pending(&y);
         check_known(&y);

@@ -98,13 +98,12 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
     bool is_new = known == SW_NONE && sw_str_starts(env->subject, SW_STR("household/"));
     uint32_t idno = idno_of(e, env);
     const struct sw_entry_before before = sw_entry_before(e, env);
-    const struct sw_old_values old = sw_old_values_of_entry(e, env);
+    struct sw_old_values old;
     struct sw_changed changed;
 
     if (is_typed_number(e, env) && lacks_permission(e, env))
         return sw_refuse(e, SW_REFUSED_CONFLICT, _(NEEDS_MANAGE));
-    e->ctx.why = sw_registry_apply(&e->registry, &e->arena, e->rules->schema, env, e->now, &changed,
-                                   e->ctx.err);
+    old = sw_apply_to_registry(e, env, &changed);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (changed.repeat)

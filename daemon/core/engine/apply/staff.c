@@ -126,9 +126,7 @@ static enum sw_verdict change(struct sw_engine *e, const struct sw_envelope *env
 
     if (!sw_is_staff_type(env->type))
         return sw_register_apply(e, env);
-    old = sw_old_values_of_entry(e, env);
-    e->ctx.why = sw_registry_apply(&e->registry, &e->arena, e->rules->schema, env, e->now, changed,
-                                   e->ctx.err);
+    old = sw_apply_to_registry(e, env, changed);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (changed->repeat)

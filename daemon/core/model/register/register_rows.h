@@ -69,6 +69,17 @@ enum sw_refusal sw_row_try(const struct sw_registry *r, struct sw_arena *arena,
                            const struct sw_schema *schema, const struct sw_envelope *in,
                            sw_time now, struct sw_str *unknown, struct sw_err *err);
 
+/* Is called just before an event changes the registry, and so not for a row that is no news. */
+struct sw_before_apply {
+    void (*run)(void *ctx, const struct sw_envelope *in);
+    void *ctx;
+};
+/* Applies an event like sw_registry_apply(). `before` may be NULL. */
+enum sw_refusal sw_registry_apply_with(struct sw_registry *r, struct sw_arena *arena,
+                                       const struct sw_schema *schema, const struct sw_envelope *in,
+                                       sw_time now, const struct sw_before_apply *before,
+                                       struct sw_changed *changed, struct sw_err *err);
+
 /* The state of one entry, apart from the facts in its history. */
 union sw_entry_state {
     struct sw_standing household;

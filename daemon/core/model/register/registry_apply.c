@@ -519,15 +519,26 @@ enum sw_refusal sw_registry_apply(struct sw_registry *r, struct sw_arena *arena,
                                   const struct sw_schema *schema, const struct sw_envelope *in,
                                   sw_time now, struct sw_changed *changed, struct sw_err *err)
 {
+    return sw_registry_apply_with(r, arena, schema, in, now, NULL, changed, err);
+}
+
+enum sw_refusal sw_registry_apply_with(struct sw_registry *r, struct sw_arena *arena,
+                                       const struct sw_schema *schema, const struct sw_envelope *in,
+                                       sw_time now, const struct sw_before_apply *before,
+                                       struct sw_changed *changed, struct sw_err *err)
+{
     struct sw_registry_change c = {.r = r,
                                    .arena = arena,
                                    .schema = schema,
                                    .in = in,
                                    .now = now,
+                                   .before = before,
                                    .changed = sw_no_change,
                                    .err = err};
     enum sw_refusal rc = sw_change_read(&c);
 
+    if (rc == SW_ACCEPTED && before != NULL && !sw_is_register_row(in))
+        before->run(before->ctx, in);
     if (rc == SW_ACCEPTED)
         rc = sw_is_register_row(in) ? sw_row_apply(&c, entities[c.entity].apply)
                                     : entities[c.entity].apply(&c);

@@ -28,6 +28,7 @@ struct sw_registry_change {
     /* the registry event with its data parsed into typed values; event.stream describes the
      * fields */
     struct sw_event event;
+    const struct sw_before_apply *before; /* may be NULL */
     struct sw_changed changed;
     struct sw_err *err;
 };

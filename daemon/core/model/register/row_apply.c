@@ -146,6 +146,8 @@ enum sw_refusal sw_row_apply(struct sw_registry_change *c,
         c->changed.undo = undo;
         return SW_ACCEPTED;
     }
+    if (d.is_news && c->before != NULL)
+        c->before->run(c->before->ctx, c->in);
     if (sw_change_is_permanent(c))
         return apply_permanent(c, undo, apply);
     c->is_row = true;

@@ -10,6 +10,7 @@
 #include "core/engine/submissions/application_queries.h"
 #include "service/store/sql/sql_internal.h"
 #include <shouwang/model/registry.h>
+#include <stdlib.h>
 
 enum statements {
     OLD,
@@ -18,6 +19,9 @@ enum statements {
     DROP_OWN,
     DROP_REFUSED,
     DROP_VIEWS,
+    LASTING_CASES,
+    OLD_CHANGES,
+    DROP_CHANGE,
     COUNT,
     CASES,
     CASE_SET,
@@ -45,7 +49,7 @@ static const char closed_cases[] =
 static const char drop_access_records[] =
     "DELETE FROM audit_record WHERE kind IN ('viewed', 'command', 'refused', 'login',"
     " 'login_failed', 'login_limit', 'device', 'active', 'session_ended', 'totp_used',"
-    " 'totp_failed', 'changed', 'listed', 'printed') AND at < ?1 RETURNING 1";
+    " 'totp_failed', 'listed', 'printed') AND at < ?1 RETURNING 1";
 /* Deletes the application that an event brought, if it has expired. Applications are numbered in
  * the order of the log, so the search passes only those that this purge has kept. */
 static const char drop_expired_application[] =
@@ -64,6 +68,11 @@ static const char *const statements[STATEMENTS] = {
     /* Deletes rejected inputs that are too old to be retried. */
     [DROP_REFUSED] = "DELETE FROM rejected WHERE at < ?1 RETURNING 1",
     [DROP_VIEWS] = drop_access_records,
+    [LASTING_CASES] = "SELECT household, min(opened) FROM cases WHERE opened < ?1"
+                      " AND (state <> 'closed' OR updated >= ?1) GROUP BY household",
+    [OLD_CHANGES] = "SELECT seq, at, unseal('audit_record.data', data) FROM audit_record"
+                    " WHERE kind = 'changed' AND at < ?1",
+    [DROP_CHANGE] = "DELETE FROM audit_record WHERE seq = ?1",
     [COUNT] = count_purged,
     [CASES] = closed_cases,
     [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2),"
@@ -84,9 +93,9 @@ static sw_time cutoff_of(const struct sw_purge *w, struct sw_str type)
     return 0;
 }
 
-static enum sw_code drop(struct sw_db *db, int64_t seq, struct sw_err *err)
+static enum sw_code drop(struct sw_db *db, enum statements text, int64_t seq, struct sw_err *err)
 {
-    struct sw_store_cursor u = sw_db_cursor(db, DROP);
+    struct sw_store_cursor u = sw_db_cursor(db, (int)text);
 
     sw_put_int(&u, seq);
     return sw_cursor_run(&u, err);
@@ -129,7 +138,7 @@ static enum sw_code drop_expired(struct sw_db *db, struct sw_purge *w, const str
     if (in->kind == SW_IN_TICK)
         *tick = in->seq;
     w->deleted += seq != 0;
-    return seq == 0 ? SW_OK : drop(db, seq, err);
+    return seq == 0 ? SW_OK : drop(db, DROP, seq, err);
 }
 
 static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
@@ -237,10 +246,63 @@ static enum sw_code redact_cases(struct sw_db *db, struct sw_purge *w, int64_t *
     return sw_cursor_finish(&u, rc, err);
 }
 
+/* ---- records of changes ------------------------------------------------------------------- */
+
+/* The households with a case that began before the retention period and has not expired. */
+struct lasting_cases {
+    struct sw_intern households;
+    SW_ROWS(sw_time) opened;
+};
+
+static enum sw_code find_lasting(struct sw_db *db, sw_time cutoff, struct lasting_cases *all,
+                                 struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_db_cursor(db, LASTING_CASES);
+
+    sw_put_int(&u, cutoff);
+    while (sw_cursor_next(&u)) {
+        const uint32_t i = sw_intern_add(&all->households, sw_get_str(&u));
+
+        if (i == all->opened.n)
+            *SW_ADD(all->opened) = sw_get_int(&u);
+    }
+    return sw_cursor_end(&u, err);
+}
+
+/* Deletes the expired records of changes. One that is part of a case's timeline lasts as long as
+ * that case. */
+static enum sw_code drop_changes(struct sw_db *db, sw_time cutoff, int64_t *n, struct sw_err *err)
+{
+    struct lasting_cases lasting = {.households = {.count = 0}};
+    enum sw_code rc = find_lasting(db, cutoff, &lasting, err);
+    struct sw_store_cursor u = sw_db_cursor(db, OLD_CHANGES);
+    struct sw_arena arena = {0};
+
+    sw_put_int(&u, cutoff);
+    while (rc == SW_OK && sw_cursor_next(&u)) {
+        const int64_t seq = sw_get_int(&u);
+        const sw_time at = sw_get_int(&u);
+        const struct sw_json *values =
+            sw_json_get(sw_stored_json(sw_get_str(&u), &arena), "values");
+        const struct sw_str id = sw_json_text(values, "household");
+        const uint32_t i = id.n == 0 ? SW_NONE : sw_intern_find(&lasting.households, id);
+
+        if (i == SW_NONE || at < lasting.opened.at[i]) {
+            rc = drop(db, DROP_CHANGE, seq, err);
+            ++*n;
+        }
+        sw_arena_reset(&arena);
+    }
+    sw_arena_free(&arena);
+    sw_intern_free(&lasting.households);
+    free(lasting.opened.at);
+    return sw_cursor_finish(&u, rc, err);
+}
+
 /* ---- one slice ---------------------------------------------------------------------------- */
 
 /* Deletes expired rows outside the log: rejected inputs, the engine's own events, and audit records
- * of access. */
+ * of access and of changes. */
 static enum sw_code drop_others(struct sw_db *db, struct sw_purge *w, int64_t *others,
                                 struct sw_err *err)
 {
@@ -258,6 +320,8 @@ static enum sw_code drop_others(struct sw_db *db, struct sw_purge *w, int64_t *o
          * both to be rebuilt. */
         rc = run_and_count(&u, &w->deleted, err);
     }
+    if (rc == SW_OK)
+        rc = drop_changes(db, w->cases, others, err);
     if (rc != SW_OK)
         return rc;
     u = sw_db_cursor(db, DROP_VIEWS);

@@ -52,6 +52,8 @@ is "$(trail H200421 'select(.fact_changes != []).remark | values')" 吴专干 "-
 file=$(read_as chief 'form/fill?case=101&name=file' '.form_lines[].form_cells[].text')
 like "$file" "孙干部 更改户情 近12个月家庭总收入：60000元 → 61000元" "the printed file has the change"
 like "$file" "孙干部 填报数据：入户走访" "and the visit"
+visit chief '/api/v1/why?case=101&format=table' >/dev/null
+like "$(cat "$work/body")" "60000元 → 61000元" "so has the complete record"
 
 # ---- the report to another officer ---------------------------------------------------------------
 event wages medical.bill person/P3 '{"kind":"inpatient","self_paid":60000}' | shouwang event publish - 2>/dev/null
@@ -104,6 +106,8 @@ is "$(paged | sort -n)" "$(trail H200421 .seq)" "pages neither skip nor repeat"
 visit auditor '/api/v1/audit/list?subject=household/H200421&from=2026-01-01&format=csv' >/dev/null
 like "$(grep ,C5,孙干部, "$work/body")" ",H200421,钱*,一户的档案,更改户情,,近12个月家庭总收入：60000元 → 61000元" \
     "the export has the names and values of the page"
+
+like "$(shouwang why H200421)" "income_12m：60000元 → 61000元" "why has the values too"
 
 # ---- erasure -------------------------------------------------------------------------------------
 {

@@ -217,7 +217,7 @@ void sw_audit_register(struct sw_engine *e, const struct sw_envelope *env,
     struct sw_audited_change change;
 
     /* The operator's first table of a county adds a million entries, and changes none. */
-    if (!sw_is_auditing(e) || (old->is_new && !e->ctx.author.is_account))
+    if (old->entity == SW_ENTITIES || (old->is_new && !e->ctx.author.is_account))
         return;
     if (old->compared != NULL) {
         audit_entry(e, env, old);

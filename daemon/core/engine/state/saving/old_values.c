@@ -217,13 +217,13 @@ static struct sw_old_values compare_ahead(struct sw_engine *e, const struct sw_e
                                   .compared = row};
 }
 
-struct sw_old_values sw_old_values_of_entry(struct sw_engine *e, const struct sw_envelope *env)
+static struct sw_old_values copy_entry(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_str id = env->subject;
     sw_day day = e->today;
     struct sw_old_values old;
 
-    if (!sw_is_auditing(e) || sw_str_is(env->type, "registry.match"))
+    if (sw_str_is(env->type, "registry.match"))
         return SW_NO_OLD_VALUES;
     if (env->has_time && env->time > e->now)
         day = sw_local_day(e, env->time);
@@ -238,6 +238,29 @@ struct sw_old_values sw_old_values_of_entry(struct sw_engine *e, const struct sw
     old = copy_values(e, SW_EASSIGNMENT, id, day);
     old.is_new = old.is_new || sw_value_text(old.value[CADRES]).n == 0;
     return old;
+}
+
+struct copier {
+    struct sw_engine *e;
+    struct sw_old_values old;
+};
+
+static void copy_before(void *ctx, const struct sw_envelope *env)
+{
+    struct copier *c = ctx;
+
+    c->old = copy_entry(c->e, env);
+}
+
+struct sw_old_values sw_apply_to_registry(struct sw_engine *e, const struct sw_envelope *env,
+                                          struct sw_changed *changed)
+{
+    struct copier c = {e, SW_NO_OLD_VALUES};
+    const struct sw_before_apply before = {copy_before, &c};
+
+    e->ctx.why = sw_registry_apply_with(&e->registry, &e->arena, e->rules->schema, env, e->now,
+                                        sw_is_auditing(e) ? &before : NULL, changed, e->ctx.err);
+    return c.old;
 }
 
 void sw_old_values_compare(struct sw_engine *e, const struct sw_old_values *old,

@@ -30,8 +30,10 @@ static inline bool sw_is_auditing(const struct sw_engine *e)
 
 /* Copies today's values of the household or person with this index. */
 struct sw_old_values sw_old_values_of(struct sw_engine *e, enum sw_entity entity, uint32_t index);
-/* Copies the values that a registry.* event may change. */
-struct sw_old_values sw_old_values_of_entry(struct sw_engine *e, const struct sw_envelope *env);
+/* Applies a registry.* event, with the outcome in e->ctx.why and *changed. Returns the values from
+ * before it, which are not copied for a row that is no news. */
+struct sw_old_values sw_apply_to_registry(struct sw_engine *e, const struct sw_envelope *env,
+                                          struct sw_changed *changed);
 /* Adds the values that have changed since the copy to `out`. */
 void sw_old_values_compare(struct sw_engine *e, const struct sw_old_values *old,
                            struct sw_field_changes *out);
