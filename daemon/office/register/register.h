@@ -7,7 +7,9 @@
 #include "core/engine/benefits/claims.h"
 #include "core/engine/cases/household.h"
 #include "core/engine/state/fact_text.h"
+#include "core/engine/state/facts.h"
 #include "core/engine/state/frame/income.h"
+#include "core/engine/state/frame/means.h"
 #include "core/engine/state/state.h"
 #include "core/result/fact.h"
 
@@ -91,25 +93,7 @@ uint32_t sw_search_names(const struct sw_engine *e, const bool *areas, struct sw
  * only a cache, so this does not change the engine's state. */
 uint32_t sw_engine_index_households(const struct sw_engine *e, uint32_t most);
 
-/* ---- today's facts, by name ------------------------------------------------------------------ */
-
-struct sw_facts {
-    const struct sw_stream *stream; /* NULL if schema.yaml declares no such facts */
-    struct sw_value value[SW_FIELDS_MAX];
-};
-
-/* One fact. If schema.yaml does not declare it, `field` is NULL and the value is unknown. */
-struct sw_named_fact {
-    const struct sw_field *field;
-    struct sw_value value;
-};
-
-/* Reads the facts of a household. */
-void sw_facts_of_household(const struct sw_engine *e, uint32_t household, struct sw_facts *out);
-/* Reads the facts of a person who has a household. */
-void sw_facts_of_person(const struct sw_engine *e, uint32_t person, struct sw_facts *out);
-/* Returns the fact with this name. */
-struct sw_named_fact sw_fact_named(const struct sw_facts *all, const char *name);
+/* ---- changes of facts ------------------------------------------------------------------------ */
 
 extern const struct sw_result_type sw_fact_change_type;
 
@@ -131,14 +115,6 @@ struct sw_str sw_stored_changes_text(const struct sw_json *first, struct sw_aren
 #define SW_ASSET_CHECK_STATE "checking"
 /* The words that introduce the results in the text of that step. */
 #define SW_ASSET_RESULTS "比对结果："
-
-struct sw_asset {
-    const char *name; /* of a household's fact */
-    const char *label;
-};
-
-enum { SW_ASSETS = 4 };
-extern const struct sw_asset sw_assets[SW_ASSETS];
 
 /* ---- what has to be found out before a claim or a condition can be decided ------------------- */
 

@@ -27,12 +27,6 @@ void sw_household_cursor_update(struct sw_listing *l, int64_t *index);
 
 /* ---- today's facts, by name ------------------------------------------------------------------ */
 
-/* Returns the number of a household's members as its facts state it, or else the number of its
- * registered persons. Returns -1 if the size is unknown, since a head alone says nothing about it.
- */
-int64_t sw_member_count(const struct sw_engine *e, uint32_t household, const struct sw_facts *all);
-/* Returns that number plus those who have gone but still share the income, or -1. */
-int64_t sw_income_heads(const struct sw_engine *e, uint32_t household, const struct sw_facts *all);
 /* Returns the estimate of savings that a fact states, or NULL if it is any other fact or value. */
 const struct sw_choice *sw_savings_of(struct sw_named_fact fact);
 

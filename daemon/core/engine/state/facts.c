@@ -1,6 +1,7 @@
 /* facts.c - reads today's facts of a household or person by name. */
+#include "core/engine/state/facts.h"
+#include "core/engine/state/state.h"
 #include "core/model/register/members.h"
-#include "office/register/register_internal.h"
 
 void sw_facts_of_household(const struct sw_engine *e, uint32_t household, struct sw_facts *out)
 {
@@ -50,15 +51,4 @@ int64_t sw_income_heads(const struct sw_engine *e, uint32_t household, const str
     return size < 0
                ? -1
                : size + sw_left_since_income(&e->registry, e->rules->schema, household, e->today);
-}
-
-const struct sw_choice *sw_savings_of(struct sw_named_fact fact)
-{
-    if (fact.value.kind != SW_KINT || !sw_str_is(fact.field->name, "cushion"))
-        return NULL;
-    for (int64_t i = 0; sw_savings_type.choices[i].name != NULL; i++) {
-        if (i == fact.value.i)
-            return &sw_savings_type.choices[i];
-    }
-    return NULL;
 }
