@@ -69,6 +69,8 @@ struct sw_api {
      * session, and returns false if that is impossible now. Otherwise returns whether `typed` is
      * that code. */
     bool (*test_login_code)(struct sw_pages *pages, struct sw_str phone, struct sw_str typed);
+    /* Checks whether the gateway did not take the phone's last test code. */
+    bool (*has_test_failed)(struct sw_pages *pages, struct sw_str phone);
 };
 
 #endif

@@ -65,7 +65,8 @@ enum sw_status {
     }
 #define SW_ARG_REASON(required)                                                                    \
     {                                                                                              \
-        "reason", "TEXT", N_("the reason for this change"), .is_required = (required)              \
+        "reason", "TEXT", N_("the reason for this change"), .is_required = (required),             \
+                                                            .label = "原因"                      \
     }
 #define SW_ARGS_SIGNED SW_ARG_BY(true), SW_ARG_REASON(true)
 

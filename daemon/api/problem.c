@@ -1,5 +1,6 @@
 /* problem.c - the codes of errors, and the document that a failed call returns. */
 #include "api/api_internal.h"
+#include "api/output/office_words.h"
 
 /* Clients depend on the codes, so none may be renamed. Where the engine refuses a command,
  * the code is the name from sw_refusal_name() if that is listed here. */
@@ -141,7 +142,12 @@ void sw_call_put_problem(struct sw_call *call)
     struct sw_str detail = sw_str_trim(sw_buf_view(&call->detail));
 
     if (call->caller != SW_CALLER_LOCAL && call->op != NULL)
-        detail = sw_call_name_arguments(call, detail);
+        detail = sw_office_words(call, sw_call_name_arguments(call, detail));
+    for (struct sw_json *fault = call->faults.first; fault != NULL; fault = fault->next) {
+        struct sw_json *own = sw_json_get(fault, "detail");
+
+        own->text = sw_office_words(call, own->text);
+    }
     sw_buf_clear(&call->out);
     call->w = (struct sw_jw){.out = &call->out};
     sw_jw_object(&call->w);

@@ -4,6 +4,7 @@ import { execSync } from 'node:child_process';
 import fs from 'node:fs';
 import { chromium } from 'playwright-core';
 import { build } from './county.js';
+import { watchWords } from './words.js';
 
 const axeSource = fs.readFileSync(new URL('node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 // The headless shell is Chromium's engine without its user interface, and takes less than half the time.
@@ -20,6 +21,7 @@ export async function visit(county, who, url, { width = 360, ...options } = {}) 
     baseURL: county.address, viewport: { width, height: heights[width] }, locale: 'zh-CN', timezoneId: 'America/Los_Angeles', ...options,
   });
   context.setDefaultTimeout(Number(process.env.PAGE_TIMEOUT_MS) || 120000);
+  await watchWords(context);
   const page = await context.newPage();
   page.on('console', m => /Failed to load resource|Clear-Site-Data/.test(m.text()) || complaints.push(m.text()));
   page.on('pageerror', e => complaints.push(e.stack));

@@ -83,6 +83,17 @@ await test('the next page of savings has the families that are left, although th
   assert.deepEqual([await page.locator('select').count(), await page.getByText('今年估过了').count()], [30, 0]);
 });
 
+await test('the author of a declined proposal finds it on the to-do page, with the reason', async () => {
+  const author = await county.login('county');
+  const changes = JSON.stringify({ params: { yellow_line: '19' } });
+  const { seal } = (await county.ask(author, '/api/v1/rules/preview', { changes })).json;
+  const { review } = (await county.ask(author, '/api/v1/tuning/propose', { changes, seal, reason: '试一试' })).json;
+  await county.tool('review', 'decline', review, '--by', 'deputy', '--reason', '先开会再定');
+  const page = await visit(county, 'county', '/workbench#todo', { width: 1440 });
+  await sees(page.locator('tr', { hasText: '提交的没有生效' }), '先开会再定');
+  assert.equal((await county.ask(await county.login('deputy'), '/api/v1/review/list?returned=true')).json.total, 0);
+});
+
 await test('a lost phone takes a second tap, and the login page says that no code will come', async () => {
   const page = await visit(county, 'colleague', '/me');
   await tap(page, '退出');

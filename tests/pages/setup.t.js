@@ -67,7 +67,12 @@ await test('clerk: name the county, and load the national export and the cadre l
 await test('clerk: the last step stays shut until a test message has arrived', async () => {
   await page.goto('/workbench#setup/5');
   await page.waitForURL(/#setup\/2$/);
+  county.refused = SUPERVISOR;
   await tap(page, '发测试短信');
+  await page.getByText('短信通道没有收下这条短信').waitFor();
+  assert.equal(await page.getByLabel('短信里的6位验证码').count(), 0);
+  county.refused = 'nobody';
+  await tap(page, '再发一次');
   await screen('test', '短信里的6位验证码');
   const { text } = await until('the test message', () => newest(SUPERVISOR));
   assert.match(text, /^【清岭县农业农村局】/);

@@ -1,6 +1,7 @@
 // tap.js - runs tests in sequence and prints TAP.
 import { spawnSync } from 'node:child_process';
 import { top } from './county.js';
+import { codeWords } from './words.js';
 
 let count = 0, failed = false;
 
@@ -18,6 +19,9 @@ export async function test(name, run) {
 export async function done(county, expected = '') {
   await test('the daemon stops in good order, and has logged no error', async () => {
     if (await county.stop() !== 0 || /level=error|Sanitizer|runtime error/.test(county.read('log').replace(expected, ''))) throw new Error(county.read('log').slice(-4000));
+  });
+  await test('no page has shown a code name, a pseudonym or a placeholder', async () => {
+    if (codeWords.size > 0) throw new Error([...codeWords].join('\n'));
   });
   await test('every response matches the OpenAPI document', async () => {
     const check = spawnSync(`${top}/tests/system/contract/responses`, [`${county.work}/responses`, process.argv[1]]);

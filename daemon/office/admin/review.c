@@ -200,10 +200,11 @@ static uint32_t area_of(const struct sw_listing *l, const void *item)
     return sw_review_area(l->out.engine, item);
 }
 
-static bool has_ended(const struct sw_listing *l, const void *item)
+/* Hides the ended items, unless a filter asks for some of them. */
+static bool is_finished(const struct sw_listing *l, const void *item)
 {
-    (void)l;
-    return ((const struct sw_review_item *)item)->state != SW_REVIEW_WAITING;
+    return ((const struct sw_review_item *)item)->state != SW_REVIEW_WAITING &&
+           sw_listing_filter(l, "returned").text.n == 0;
 }
 
 static bool is_of_kind(const struct sw_listing *l, const void *item, struct sw_filter_value kind)
@@ -216,6 +217,30 @@ static bool is_mine(const struct sw_listing *l, const void *item, struct sw_filt
 {
     (void)unused;
     return can_decide(&l->out, item);
+}
+
+#define RETURNED_FOR (7 * 86400 * SW_SECOND)
+
+/* Checks whether the item is a proposal of the viewer that has lately ended without effect, and
+ * that the viewer has neither withdrawn nor followed by another of its kind. */
+static bool is_returned(const struct sw_listing *l, const void *listed,
+                        struct sw_filter_value unused)
+{
+    const struct sw_engine *e = l->out.engine;
+    const struct sw_review_item *item = listed, *other;
+    const uint32_t me = l->out.viewer == NULL ? SW_NONE : cadre_of(e, l->out.viewer);
+
+    (void)unused;
+    if ((item->state != SW_REVIEW_DECLINED && item->state != SW_REVIEW_EXPIRED) ||
+        sw_review_kind_of(item)->approve == NULL || e->now - item->decided > RETURNED_FOR ||
+        me == SW_NONE || !sw_account_is(e, item->author, me) || sw_account_is(e, item->decider, me))
+        return false;
+    for (uint32_t i = 0; (other = sw_review_at(e, i)) != NULL; i++) {
+        if (other->at > item->decided && other->household == item->household &&
+            strcmp(other->kind, item->kind) == 0 && sw_account_is(e, other->author, me))
+            return false;
+    }
+    return true;
 }
 
 static int64_t identity_of(const struct sw_review_item *item)
@@ -242,10 +267,14 @@ const struct sw_resource sw_review_resource = {
     .each = each_item,
     .item_size = sizeof(struct sw_review_item),
     .area_of = area_of,
-    .is_finished = has_ended,
+    .is_finished = is_finished,
     SW_FILTERS({{"kind", "KIND", .help = N_("only items of this kind")}, is_of_kind, &kind_type},
                {{"mine", NULL, N_("only items that the caller can decide"), .type = SW_ARG_FLAG},
-                .matches = is_mine}),
+                .matches = is_mine},
+               {{"returned", NULL,
+                 N_("only the caller's proposals that were declined or expired this week"),
+                 .type = SW_ARG_FLAG},
+                .matches = is_returned}),
     SW_ORDERS({"kind", .key = most_pressing_first}, {"new", .key = newest_first}),
 };
 

@@ -168,7 +168,10 @@ static bool has_gateway(struct sw_call *call)
     FIELD("id", TEXT, v->id, "编号", "CADRE")                                                      \
     FIELD("name", TEXT, v->name, "姓名", "NAME")                                                   \
     FIELD("phone", PHONE, v->phone, "手机号", "PHONE")                                             \
-    FIELD("is_tested", BOOLEAN, is_tested(call, v), "收到测试短信", "TESTED")
+    FIELD("is_tested", BOOLEAN, is_tested(call, v), "收到测试短信", "TESTED")                      \
+    FIELD("has_test_failed", BOOLEAN,                                                              \
+          call->api->pages != NULL && call->api->has_test_failed(call->api->pages, v->phone),      \
+          .description = "The gateway did not take the last test message.")
 
 static const struct sw_result_type supervisor_type = {"Supervisor", SW_FIELDS(SUPERVISOR)};
 

@@ -1,5 +1,6 @@
 /* rule_form.c - offers the choices of the rule form, and turns a filled form into a rule. */
 #include "office/rules/rule_form.h"
+#include "base/text/cell.h"
 #include "base/text/i18n.h"
 #include "core/engine/state/state.h"
 #include "core/rules/settings.h"
@@ -427,12 +428,28 @@ static void add_condition(struct writer *w, const char *suffix, bool is_required
     w->suffix = "";
 }
 
-/* Writes the keys that a new rule has, but not an amendment. */
-static void put_own_keys(struct writer *w)
+/* Returns the label for the rule `name`. People know a rule only by that, so it must be its own. */
+static struct sw_str read_label(struct writer *w, const struct sw_ruleset *rs, struct sw_str name)
 {
-    if (!is_filled(w, "label"))
+    const struct sw_str label = sw_cell_trim(value_of(w, "label"));
+
+    if (label.n == 0)
         refuse_field(w, "label");
-    put_line(w, "label: ", quoted(value_of(w, "label"), w->c.arena));
+    for (size_t i = 0; i < rs->n_rules; i++) {
+        if (sw_str_eq(rs->rule[i].label, label) && !sw_str_eq(rs->rule[i].name, name)) {
+            sw_diag_add(w->diag, SW_ERROR, (struct sw_place){0},
+                        _("another rule is called \"%.*s\"; choose another name"),
+                        SW_STR_ARG(label));
+            break;
+        }
+    }
+    return label;
+}
+
+/* Writes the keys that a new rule has, but not an amendment. */
+static void put_own_keys(struct writer *w, struct sw_str label)
+{
+    put_line(w, "label: ", quoted(label, w->c.arena));
     put_line(w, "message: ", quoted(sw_buf_view(&w->message), w->c.arena));
     if (w->has_record || w->cause == NULL)
         return;
@@ -465,7 +482,7 @@ static struct sw_str write_rule(const struct sw_result *out, const struct sw_jso
     add_condition(&w, "", is_own);
     add_condition(&w, "2", false);
     if (is_own)
-        put_own_keys(&w);
+        put_own_keys(&w, read_label(&w, out->rules, name));
     if (w.when.n > 0) {
         put_line(&w, is_own ? "when: " : "only_if: ", ">-");
         put_line(&w, "  ", w.when.p);

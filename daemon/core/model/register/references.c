@@ -277,12 +277,16 @@ static bool resolve_event(struct rewrite *w)
     return code_of(w, w->id, false, &w->id);
 }
 
-/* Checks whether a household is registered under the name with this pseudonym. */
-static bool has_head(const struct rewrite *w, uint32_t household, struct sw_str name, uint32_t text)
+enum headship { NEVER_HEAD, FORMER_HEAD, PRESENT_HEAD };
+
+/* Returns whether a household is, or has been, registered under the name with this pseudonym. */
+static enum headship headship_of(const struct rewrite *w, uint32_t household, struct sw_str name,
+                                 uint32_t text)
 {
     const struct sw_stream *facts = &w->schema->streams[SW_FACTS];
     const struct sw_household *h = &w->r->household[household];
     struct sw_value value[SW_FIELDS_MAX];
+    struct sw_cursor c = {.stream = SW_FACTS, .buffer = value};
     sw_day until[SW_FIELDS_MAX];
     uint32_t person = h->first_person;
     uint32_t field;
@@ -293,23 +297,35 @@ static bool has_head(const struct rewrite *w, uint32_t household, struct sw_str 
         person = w->r->person[person].next_in_household;
     if ((h->first_person != SW_NONE && person == SW_NONE) ||
         sw_stream_field(facts, SW_STR("name"), &field) == NULL)
-        return false;
+        return NEVER_HEAD;
     sw_history_facts(&h->history, facts, SW_DAY_NEVER - 1, value, until);
-    return value[field].kind != SW_KUNKNOWN && sw_str_eq(sw_value_text(value[field]), name);
+    if (value[field].kind != SW_KUNKNOWN && sw_str_eq(sw_value_text(value[field]), name))
+        return PRESENT_HEAD;
+    c.need = UINT64_C(1) << field;
+    for (sw_history_open(&h->history, &c); person != SW_NONE && sw_history_next(facts, &c);) {
+        if (value[field].kind == SW_KSTRING && sw_str_eq(sw_value_text(value[field]), name))
+            return FORMER_HEAD;
+    }
+    return NEVER_HEAD;
 }
 
-/* Stores in *id the number of the only household in the area `code` with this head. */
+/* Stores in *id the number of the only household in the area `code` with this head. If there is
+ * none, a former head will do, because a list of staff is not renewed for every death. */
 static bool find_head(struct rewrite *w, struct sw_str code, struct sw_str head, struct sw_str *id)
 {
     const struct sw_registry *r = w->r;
     uint32_t area = sw_registry_area(r, code);
     uint32_t text = sw_intern_find(&r->texts, head);
+    enum headship best = FORMER_HEAD;
     uint32_t n = 0;
 
     for (uint32_t h = sw_area_next(r, area, SW_NONE); h != SW_NONE; h = sw_area_next(r, area, h)) {
-        if (has_head(w, h, head, text)) {
+        const enum headship found = headship_of(w, h, head, text);
+
+        if (found >= best) {
             *id = sw_intern_text(&r->household_id, h);
-            n++;
+            n = found > best ? 1 : n + 1;
+            best = found;
         }
     }
     if (n != 1)

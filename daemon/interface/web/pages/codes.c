@@ -17,6 +17,8 @@
 #include <stdlib.h>
 
 enum { TRIES = 5, SENT_DIGITS = 6, ISSUED_DIGITS = 12 };
+/* No cookie can hold this text, so the code of a test opens no session. */
+#define TEST_BROWSER SW_STR("test")
 
 struct sw_login_code {
     struct sw_login_code *next;
@@ -24,9 +26,10 @@ struct sw_login_code {
     char *
         browser; /* the secret in the browser's cookie; empty if an administrator issued the code */
     char digits[ISSUED_DIGITS + 1];
-    sw_time made;   /* by the uptime */
-    int tries;      /* how many more attempts to enter the code are allowed */
-    size_t channel; /* index of the SMS channel over which the code was last sent */
+    sw_time made;    /* by the uptime */
+    int tries;       /* how many more attempts to enter the code are allowed */
+    size_t channel;  /* index of the SMS channel over which the code was last sent */
+    bool has_failed; /* the gateway did not take that SMS */
     /* the SMS with the code while it is being sent; `text` is otherwise empty */
     struct sw_message_row message;
     struct sw_buf text;
@@ -106,7 +109,8 @@ static void on_sent(void *ctx, const struct sw_outcome *outcome)
 
     /* Log only the class of the failure, because the gateway's error text might quote the login
      * code. */
-    if (outcome->answer != SW_ANSWER_ACCEPTED)
+    c->has_failed = outcome->answer != SW_ANSWER_ACCEPTED;
+    if (c->has_failed)
         sw_log(SW_LOG_WARN, "pages", "a code was not sent; `shouwang staff login-code` prints one",
                "class=%s", outcome->class);
     sw_buf_free(&c->text);
@@ -134,6 +138,7 @@ bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str b
     if (gw == NULL)
         return false;
     c = make_code(p, phone, browser);
+    c->has_failed = false;
     sw_login_text(engine, sw_str(c->digits), &c->text);
     sw_random(&dice, sizeof(dice));
     /* Give the SMS a random id that no stored message has, so that its delivery report matches
@@ -172,11 +177,15 @@ enum sw_guess sw_login_code_check(struct sw_pages *p, struct sw_str phone, struc
 
 bool sw_login_code_test(struct sw_pages *p, struct sw_str phone, struct sw_str typed)
 {
-    /* No cookie can hold this text, so the code opens no session. */
-    const struct sw_str browser = SW_STR("test");
+    return typed.n == 0 ? sw_login_code_send(p, phone, TEST_BROWSER)
+                        : sw_login_code_check(p, phone, TEST_BROWSER, typed) == SW_GUESS_RIGHT;
+}
 
-    return typed.n == 0 ? sw_login_code_send(p, phone, browser)
-                        : sw_login_code_check(p, phone, browser, typed) == SW_GUESS_RIGHT;
+bool sw_login_code_test_has_failed(struct sw_pages *p, struct sw_str phone)
+{
+    const struct sw_login_code *c = find_code(p, phone, TEST_BROWSER);
+
+    return c != NULL && c->has_failed;
 }
 
 const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone)

@@ -170,6 +170,8 @@ void sw_login_code_revoke(struct sw_pages *p, struct sw_str phone);
 /* Sends a test code to the phone if `typed` is empty, and otherwise checks it. This is the hook
  * test_login_code of struct sw_api. */
 bool sw_login_code_test(struct sw_pages *p, struct sw_str phone, struct sw_str typed);
+/* This is the hook has_test_failed of struct sw_api. */
+bool sw_login_code_test_has_failed(struct sw_pages *p, struct sw_str phone);
 /* Frees the login codes that have been issued to users of the web pages. */
 void sw_login_codes_free(struct sw_pages *p);
 

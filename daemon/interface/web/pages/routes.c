@@ -288,6 +288,7 @@ struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_api *api, stru
     api->issue_login_code = sw_login_code_issue;
     api->revoke_login_code = sw_login_code_revoke;
     api->test_login_code = sw_login_code_test;
+    api->has_test_failed = sw_login_code_test_has_failed;
     return p;
 }
 

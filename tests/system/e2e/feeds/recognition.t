@@ -44,6 +44,10 @@ detail=$(items event rejected | jq -r 'select(.event_id == "结对.csv:2") | .de
 like "$detail" '唐*' "an ambiguous head is named in the list of refused rows"
 is "$(grep -c '~' <<<"$detail")" 0 "without a pseudonym"
 
+shouwang household set-member H7 --name 罗小军 --relation 户主 2>/dev/null
+printf '%s\n' 帮扶责任人,手机号,村,结对户主 韩志强,13900000902,石桥村,罗长贵 >"$work/旧名单.csv"
+like "$(shouwang event import --dry-run "$work/旧名单.csv" 2>&1)" " 0 refused" "a former head still names the household"
+
 echo 'colour: red' >>"$work/rules/feeds/残联.yaml"
 out=$(typed 名单.csv 身份证号,持证状态,残疾等级 "$luo,正常,一级")
 like "$out" "feeds/残联.yaml:" "a broken layout is named"

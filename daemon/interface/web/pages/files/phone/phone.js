@@ -622,7 +622,10 @@
       });
     };
   }
-  each(/** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll('a[data-visit]')), visitAnyway);
+  each(
+    /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll('a[data-visit]')),
+    visitAnyway
+  );
   each(document.forms, function (form) {
     form.noValidate = true; // a browser cannot show a fault inside a fold
     form.onreset = function () {

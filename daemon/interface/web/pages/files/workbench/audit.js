@@ -82,10 +82,7 @@ const filterOf = at => ({
 
 /** @param {PageProps} props */
 export const Audit = ({ at, go }) => html`
-  <${Records}
-    key=${`${at.kind} ${at.case} ${at.household}`}
-    filter=${filterOf(at)}
-  >
+  <${Records} key=${`${at.kind} ${at.case} ${at.household}`} filter=${filterOf(at)}>
     <div class="row">
       <label>
         类别${' '}

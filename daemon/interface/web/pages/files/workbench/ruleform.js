@@ -158,7 +158,9 @@ function Editing({ rule, choices, saved, setChanges, children }) {
   const [edited, set] = useState(/** @type {Filled | undefined} */ (undefined));
   const sheet = { choices, form: edited || saved || { level: 'yellow' }, set };
   const shipped = rule && rule.is_shipped ? rule : undefined;
-  const entered = Object.fromEntries(Object.entries(sheet.form).filter(([, value]) => value));
+  const entered = Object.fromEntries(
+    Object.entries(sheet.form).filter(([, value]) => value && value.trim())
+  );
   const isBare = !!rule && Object.keys(entered).length === 1;
   const isDeleting = isBare && !shipped;
   const lacking =

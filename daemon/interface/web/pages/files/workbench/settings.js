@@ -139,13 +139,17 @@ function Text({ shown: text }) {
   const draft = rename(value, text.placeholders, 'label', 'name');
   const settled = useSettled(draft);
   const preview = useData('setting/show', { name: text.name, draft: settled }, { live: false });
+  const submit = () =>
+    save(draft, '已保存，以后的短信按新写法发。').catch(error => {
+      throw Object.assign(error, { message: inChinese(error.message) });
+    });
   const versions = [...text.edits, { at: '', by: '' }].map(edit => ({
     value: text.default_value,
     ...edit,
   }));
   return html`
     <${Card} title=${text.title}>
-      <${Form} label="保存并启用" run=${() => save(draft, '已保存，以后的短信按新写法发。')}>
+      <${Form} label="保存并启用" run=${submit}>
         <${Field}
           label="写法"
           name="text"

@@ -222,6 +222,13 @@ const Texts = ({ s, step }) => html`
 function Test({ s }) {
   const [{ cadre, isSent }, set] = useState({ cadre: s.supervisors[0].id, isSent: false });
   const tested = s.supervisors.find(p => p.is_tested);
+  // The gateway answers after the command has returned.
+  const { data = s } = useData(
+    isSent && !tested && 'setup/show',
+    {},
+    { seconds: 1, key: String(isSent) }
+  );
+  const hasFailed = data.supervisors.some(p => p.id === cadre && p.has_test_failed);
   const send = () => post('setup/test', { cadre }).then(() => set({ cadre, isSent: true }));
   /** @param {FormValues} values */
   const confirm = ({ code }) => post('setup/test', { cadre, code }).then(() => {});
@@ -243,8 +250,10 @@ function Test({ s }) {
       />
       <${Action} label=${isSent ? '再发一次' : '发测试短信'} main=${!isSent} run=${send} />
     </div>
+    ${hasFailed && html`<p role="alert" class="bad">短信通道没有收下这条短信，没有发出去。先看手机尾号对不对；号码没错，请管机器的人查短信通道。</p>`}
     ${
       isSent &&
+      !hasFailed &&
       html`
         <${Form} label="收到了" run=${confirm}>
           <${Field}

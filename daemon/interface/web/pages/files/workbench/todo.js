@@ -299,6 +299,14 @@ function useQueues(at, { review_totals = [], area_totals = [] }) {
       args: { unreachable: true },
       row: unreachableRow,
     }),
+    useQueue(at, {
+      name: 'returned',
+      label: '提交的没有生效',
+      operation: 'review/list',
+      args: { returned: true },
+      row: item => reviewRow(item, true),
+      hint: '仍需办理的，请重新提交。一周以后不再列出。',
+    }),
     useUnowned(at, sum(outermost(area_totals), 'ownerless_count')),
   ];
   // Some kinds of review item are in one of those queues, or only remind people of it.
