@@ -3,8 +3,9 @@
  *
  * The insurer sends a year of bills at once, over CURVE and by identity number and name. Before
  * and during that flood, another department reports collapsed houses, and each is timed until its
- * first SMS reaches the gateway. The other offices' year follows, and then two restarts. README.md
- * says what the figures include. */
+ * first SMS reaches the gateway. The other offices' year follows, and then two restarts. A second
+ * county gets the same bills as the insurer's own messages. README.md says what the figures
+ * include. */
 #include "bare.h"
 #include "base/os/file.h"
 #include "receiver.h"
@@ -32,6 +33,8 @@ enum figure {
     BARE_RATE,
     RATE_RATIO,
     PROCESSOR,
+    MESSAGE_PROCESSOR,
+    MESSAGE_RATIO,
     BARE_COMMIT,
     IDLE,
     IDLE_WORST,
@@ -58,6 +61,8 @@ static const struct {
     [BARE_RATE] = {"  bare SQLite, 1 000 rows a commit", 0},
     [RATE_RATIO] = {"  ratio", 3},
     [PROCESSOR] = {"processor us an event, loop and writer", 1},
+    [MESSAGE_PROCESSOR] = {"  as the insurer's own messages", 1},
+    [MESSAGE_RATIO] = {"  ratio", 2},
     [BARE_COMMIT] = {"bare SQLite commits one event, mean ms", 2},
     [IDLE] = {"event to SMS when idle, median ms", 1},
     [IDLE_WORST] = {"  worst", 1},
@@ -80,6 +85,7 @@ struct county {
     struct sw_curve server, insurer, emergency;
     struct sw_buf bills, houses;
     struct sw_str unreported; /* the rest of `houses` */
+    bool has_own_format;      /* the insurer sends its own messages instead of CloudEvents */
     atomic_bool is_flood_over;
     double *figure;
 };
@@ -137,7 +143,9 @@ static void open_county(struct county *c)
         "'%s/tests/data/county/county' --seed 7 --outpatient 2 --gateway '' --households %.0f"
         " '%s/county' && env -C '%s' \"$PWD/tests/measure/bench/name-people\"",
         c->b.build, c->figure[HOUSEHOLDS], c->s.folder, c->s.folder);
-    read_file(c, "bills.jsonl", &c->bills);
+    if (c->has_own_format)
+        bench_shell("cp tests/measure/bench/layouts/* '%s/rules/feeds'", c->s.folder);
+    read_file(c, c->has_own_format ? "messages.jsonl" : "bills.jsonl", &c->bills);
     read_file(c, "houses.tsv", &c->houses);
     c->unreported = sw_buf_view(&c->houses);
     service_start(&c->s);
@@ -277,16 +285,28 @@ static void measure_whole_year(struct county *c)
 
 static void run_county(struct county c)
 {
-    fprintf(stderr, "%.0f households\n", c.figure[HOUSEHOLDS]);
     c.receiver = receiver_start();
     open_county(&c);
     measure_flood(&c);
-    measure_whole_year(&c);
+    if (!c.has_own_format)
+        measure_whole_year(&c);
     service_stop(&c.s);
     receiver_stop(c.receiver);
     sw_buf_free(&c.bills);
     sw_buf_free(&c.houses);
     bench_remove(c.s.folder);
+}
+
+/* Fills in the figures for figure[HOUSEHOLDS]. */
+static void run_size(struct bench b, double figure[FIGURES])
+{
+    double of_messages[FIGURES] = {[HOUSEHOLDS] = figure[HOUSEHOLDS]};
+
+    fprintf(stderr, "%.0f households\n", figure[HOUSEHOLDS]);
+    run_county((struct county){.b = b, .figure = figure});
+    run_county((struct county){.b = b, .has_own_format = true, .figure = of_messages});
+    figure[MESSAGE_PROCESSOR] = of_messages[PROCESSOR];
+    figure[MESSAGE_RATIO] = of_messages[PROCESSOR] / figure[PROCESSOR];
 }
 
 int main(int argc, char **argv)
@@ -300,7 +320,7 @@ int main(int argc, char **argv)
     if (sizes == NULL)
         sizes = getenv("BENCH_SMOKE") != NULL ? "1000" : "5000 50000";
     for (; n < SIZES_MAX && (table[n][HOUSEHOLDS] = strtod(sizes, &end)) >= 1000; sizes = end)
-        run_county((struct county){.b = {argv[1], argv[2]}, .figure = table[n++]});
+        run_size((struct bench){argv[1], argv[2]}, table[n++]);
     bench_must(*sizes == '\0', "BENCH_HOUSEHOLDS takes up to %d sizes from 1000", SIZES_MAX);
     for (size_t f = 0; f < FIGURES; f++) {
         printf("%-42s", figures[f].title);

@@ -8,6 +8,7 @@
 #include "core/explain/preview.h"
 #include "core/rules/messages/texts.h"
 #include "core/rules/rules.h"
+#include "office/tables/tables.h"
 #include "service/store/query_internal.h"
 #include <ftw.h>
 #include <shouwang/base/date.h>
@@ -116,6 +117,7 @@ void bail(struct play *p, const char *why)
 
 void load_service(struct play *p)
 {
+    static struct sw_active_layouts layouts; /* shared by all counties; it follows their rules */
     bool is_cached = p->starts++ % 3 < 2 && p->snapshot != NULL;
     struct sw_service_conf conf = {
         .backend = sw_backend_for(p->database),
@@ -125,6 +127,7 @@ void load_service(struct play *p)
         .snapshot = is_cached ? p->snapshot : NULL,
         .machine = play_machine(p, play_path(p, "s.boot", p->boot_file)),
         .hooks = {p, play_clock, claim_none, on_message, keep_change, NULL, on_fatal},
+        .layouts = {sw_active_layouts_read, &layouts},
         .rebuilding = p->rebuilding,
         .rules = sw_ruleset_ref(p->ruleset),
     };

@@ -67,13 +67,18 @@ struct sw_str sw_feed_messages_text(struct sw_arena *arena, const struct sw_json
                                     struct sw_str topic)
 {
     struct sw_buf text = {0};
+    bool is_array = false;
 
+    for (const struct sw_json *json = first; json != NULL; json = json->next)
+        is_array |= json->kind != SW_JOBJECT;
     if (is_plain_topic(topic))
         sw_buf_printf(&text, "%.*s ", SW_STR_ARG(topic));
+    sw_buf_cstr(&text, is_array ? "[" : "");
     for (const struct sw_json *json = first; json != NULL; json = json->next) {
         sw_jw_value(&(struct sw_jw){.out = &text}, json);
         if (json->next != NULL)
-            sw_buf_char(&text, '\n');
+            sw_buf_char(&text, is_array ? ',' : '\n');
     }
+    sw_buf_cstr(&text, is_array ? "]" : "");
     return sw_buf_move(&text, arena);
 }
