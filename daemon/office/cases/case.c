@@ -73,7 +73,7 @@ static bool is_cause_of(const struct sw_engine *e, const struct sw_case *c, cons
         return false;
     if (c->closed == SW_DAY_NEVER)
         return sw_is_cause(e, h);
-    if (h->rule == c->cause || sw_case_denied_hit(c, h))
+    if (sw_case_was_raised_by(e, c, e->rules->rule[h->rule].name) || sw_case_denied_hit(c, h))
         return true;
     return !e->rules->rule[h->rule].task && !began_later(e, c, h) &&
            sw_hit_counted(h, sw_local_day(e, c->opened));
@@ -226,6 +226,7 @@ struct turns {
     bool is_ranked;
     struct turn *turn;
     struct sw_import_times retracted; /* of the filter "retracted", once a case has needed it */
+    struct sw_filter_value cause;     /* from read_cause() */
     /* by household index, whether it matches the filter "search"; NULL until first used */
     bool *is_found;
 };
@@ -393,12 +394,35 @@ static bool has_cause(const struct sw_listing *l, const void *item, struct sw_fi
     size_t n;
     const struct sw_hit *hits = sw_hits(l->out.engine, c->subject, &n);
 
+    wanted = ((const struct turns *)l->shared)->cause;
+    if ((c->level == 0 || wanted.number < 0) &&
+        sw_case_was_raised_by(l->out.engine, c, wanted.text))
+        return true;
     for (size_t i = 0; i < n; i++) {
         if ((rules->rule[hits[i].rule].category == wanted.number ||
              (int64_t)rules->n_categories + hits[i].rule == wanted.number) &&
             is_cause_of(l->out.engine, c, &hits[i]))
             return true;
     }
+    return false;
+}
+
+/* Reads the filter "cause". Fails the listing unless it names a category, a rule, or a former rule
+ * that has raised a case, whose number is then -1. */
+static bool read_cause(struct sw_listing *l, struct sw_filter_value *cause)
+{
+    const struct sw_engine *e = l->out.engine;
+    struct sw_err err;
+
+    *cause = sw_listing_filter(l, "cause");
+    if (cause->text.n == 0 ||
+        sw_choice_read(&rule_or_category, e->rules, "cause", cause, &err) == SW_OK)
+        return true;
+    for (uint32_t i = 0; i < sw_case_count(e); i++) {
+        if (sw_case_was_raised_by(e, sw_case_at(e, i), cause->text))
+            return true;
+    }
+    l->err = err;
     return false;
 }
 
@@ -558,10 +582,11 @@ static void each_case(struct sw_listing *l)
     struct sw_engine *e = l->out.engine;
     bool with_all = includes_all(l);
     uint32_t n = with_all ? sw_case_count(e) : sw_open_count(e);
+    struct turns *t = new_turns(e);
 
-    if (!check_retracted(l))
+    if (!check_retracted(l) || !read_cause(l, &t->cause))
         return;
-    l->shared = new_turns(e);
+    l->shared = t;
     /* The other orders favour old cases, and need less sorting if those are offered first. */
     for (uint32_t i = 0; i < n; i++) {
         uint32_t at = l->order->is_natural ? n - 1 - i : i;
@@ -606,8 +631,7 @@ const struct sw_resource sw_case_resource = {
         {{"name", "NAME", .help = N_("only households whose head has this surname")},
          .matches = has_surname},
         {{"cause", "CAUSE", .help = N_("only cases with this rule or category as a cause")},
-         .matches = has_cause,
-         .values = &rule_or_category},
+         .matches = has_cause},
         {{"storm", "STORM", N_("only cases that this storm holds"), .type = SW_ARG_NUMBER},
          .matches = is_in_storm},
         {{"retracted", "IMPORT", .help = N_("only cases of the families in this retracted import")},

@@ -81,6 +81,9 @@ static enum sw_status case_act(struct sw_call *call)
 
 static enum sw_status case_withdraw(struct sw_call *call)
 {
+    if (sw_arg(call, "cause").n > 0)
+        sw_arg_set(call, "cause",
+                   sw_str(sw_call_rule(call, sw_call_rules(call), sw_arg(call, "cause").p)));
     sw_call_submit(call, SW_CASES_WITHDRAW, SW_STR("withdrawal/county"), &call->args);
     return SW_STATUS_OK;
 }
@@ -166,6 +169,8 @@ const struct sw_operation sw_case_operations[] = {
                          .type = SW_ARG_NUMBER, .is_required = true},
                         {"retracted", "IMPORT",
                          .help = N_("only cases of the families in this retracted import")},
+                        {"cause", "RULE",
+                         .help = N_("only cases that this rule raised, also after its rollback")},
                         SW_ARGS_SIGNED),
         .example = "--days 7 --by X1 --reason 医保局的表金额有误",
         .kind = SW_OP_COMMAND,

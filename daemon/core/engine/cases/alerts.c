@@ -278,10 +278,11 @@ static void record_alert(struct sw_engine *e, uint32_t index, enum sw_step step,
  */
 static void store_cause(struct sw_engine *e, uint32_t index, uint32_t rule, bool begins)
 {
-    struct sw_case *c = sw_case_edit(e, index);
+    const uint32_t subject = sw_case_at(e, index)->subject;
     const uint32_t before = sw_case_cause(e, index);
 
-    c->cause = begins && rule != SW_NONE ? rule : sw_graver_cause(e, c->subject, rule, before);
+    sw_case_set_cause(e, index,
+                      begins && rule != SW_NONE ? rule : sw_graver_cause(e, subject, rule, before));
 }
 
 /* Requests the message about a case's news. */

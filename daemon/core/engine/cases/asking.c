@@ -505,7 +505,7 @@ static bool names_answer_alert(const struct sw_engine *e, const struct sw_case *
 int32_t sw_days_without_revisit(const struct sw_engine *e, uint32_t index)
 {
     /* An answer may come after the case's own rule has ended. */
-    const uint32_t own = sw_case_at(e, index)->cause;
+    const uint32_t own = sw_rule_by_text(e, sw_case_at(e, index)->cause_name);
     int32_t days = own == SW_NONE ? 0 : e->rules->rule[own].visit_after;
     size_t n;
     const struct sw_hit *hits = sw_hits(e, sw_case_at(e, index)->subject, &n);

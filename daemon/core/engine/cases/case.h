@@ -75,7 +75,9 @@ struct sw_case {
     uint64_t cost_event;
     uint32_t number; /* the number by which people refer to the case; ascending */
     uint32_t subject;
-    uint32_t cause; /* the rule of its gravest news, or SW_NONE; read it with sw_case_cause() */
+    /* The name of the rule of its gravest news, as an id in the register's texts, or SW_NONE. A
+     * name outlasts a rollback of its rule. sw_case_cause() gives the rule to show. */
+    uint32_t cause_name;
     uint32_t owner; /* the responsible cadre, or SW_NONE */
     /* The cadre who handles the case today: its owner, or a stand-in while the owner is absent. It
      * is SW_NONE if the case has no owner. */

@@ -52,7 +52,7 @@ uint32_t sw_case_add(struct sw_engine *e, uint32_t subject)
                                           .wake = SW_TIME_NEVER,
                                           .number = number,
                                           .subject = subject,
-                                          .cause = SW_NONE,
+                                          .cause_name = SW_NONE,
                                           .ladder.acknowledged_by = SW_NONE,
                                           .ladder.unreached_by = SW_NONE,
                                           .denied_by = SW_NONE,
@@ -92,7 +92,7 @@ void sw_case_close(struct sw_engine *e, uint32_t index)
 
     memmove(at + i, at + i + 1, (--e->cases->open.n - i) * sizeof(*at));
     if (e->cases->at[index].level > 0)
-        sw_case_edit(e, index)->cause = sw_case_cause(e, index);
+        sw_case_set_cause(e, index, sw_case_cause(e, index));
     sw_case_edit(e, index)->closed = e->today;
     sw_change_of(e, index)->is_ending = true;
     sw_duties_resume(e, index);
@@ -172,10 +172,22 @@ static bool is_past_report(const struct sw_engine *e, const struct sw_case *c, u
            sw_prog_reads_stream(e->rules->rule[rule].when, reports);
 }
 
+void sw_case_set_cause(struct sw_engine *e, uint32_t index, uint32_t rule)
+{
+    sw_case_edit(e, index)->cause_name =
+        rule == SW_NONE ? SW_NONE : sw_intern_add(&e->registry.texts, e->rules->rule[rule].name);
+}
+
+bool sw_case_was_raised_by(const struct sw_engine *e, const struct sw_case *c, struct sw_str rule)
+{
+    return sw_str_eq(sw_registry_text(&e->registry, c->cause_name), rule);
+}
+
 uint32_t sw_case_cause(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    const struct sw_hit *stored = sw_hit_find(e, c->subject, c->cause);
+    const uint32_t own = sw_rule_by_text(e, c->cause_name);
+    const struct sw_hit *stored = sw_hit_find(e, c->subject, own);
     uint32_t gravest = SW_NONE, gravest_new = SW_NONE;
     size_t n;
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
@@ -183,7 +195,7 @@ uint32_t sw_case_cause(const struct sw_engine *e, uint32_t index)
     if (stored != NULL && ((c->closed != SW_DAY_NEVER && !sw_case_is_withdrawn(c)) ||
                            (c->level == 0 && c->correction != CORRECTION_NONE) ||
                            sw_cause_level(e, c->subject, stored) > 0))
-        return c->cause;
+        return own;
     for (const struct sw_hit *h = hits; h < SW_ARRAY_END(hits, n); h++) {
         const struct sw_rule *r = &e->rules->rule[h->rule];
 

@@ -14,6 +14,10 @@ enum { STEPS_PER_TICK = 150 };
 /* Returns the rule that texts, lists and papers name as the cause of a case, or SW_NONE. That is
  * the one stored with its news or, if that has ended in an open case, the gravest that is left. */
 uint32_t sw_case_cause(const struct sw_engine *e, uint32_t index);
+/* Stores the rule of the case's gravest news, which may be SW_NONE. */
+void sw_case_set_cause(struct sw_engine *e, uint32_t index, uint32_t rule);
+/* Checks whether that rule has this name, even if it no longer holds or exists. */
+bool sw_case_was_raised_by(const struct sw_engine *e, const struct sw_case *c, struct sw_str rule);
 
 /* ---- dry_run.c ---------------------------------------------------------------------------- */
 

@@ -77,7 +77,7 @@ static const struct sw_member case_columns[] = {
     CASE("first_accepted", first_alert.accepted, IS_TIME),
     CASE("first_delivered", first_alert.delivered, IS_TIME),
     CASE("first_level", first_alert.level, IS_LEVEL),
-    CASE("cause", cause, IS_RULE),
+    CASE("cause", cause_name, IS_TEXT | IN_CLEAR),
     CASE("peak_level", peak_level, IS_LEVEL),
     WORDS("correction", struct sw_case, correction, corrections),
     CASE("ladder_raised", ladder.raised, IS_TIME),

@@ -66,9 +66,11 @@ static bool would_end(const struct sw_engine *e, const struct sw_review_item *it
 }
 
 /* Returns the details that list the cases of the last `days` days, and sets *count. Unless `file`
- * is NULL, only the cases of its subjects are listed. */
+ * is NULL, only the cases of its subjects are listed, and unless `rule` is empty only those that it
+ * raised. */
 static struct sw_str list_cases(struct sw_engine *e, int64_t days,
-                                const struct sw_import_times *file, uint32_t *count)
+                                const struct sw_import_times *file, struct sw_str rule,
+                                uint32_t *count)
 {
     struct sw_buf details = {0};
     struct sw_jw w = {.out = &details};
@@ -80,6 +82,7 @@ static struct sw_str list_cases(struct sw_engine *e, int64_t days,
         const uint32_t index = sw_open_index(e, i);
 
         if (sw_withdrawal_would_list(e, index, days) &&
+            (rule.n == 0 || sw_case_was_raised_by(e, sw_case_at(e, index), rule)) &&
             (file == NULL || sw_import_reached_at(e, file, sw_case_at(e, index)->subject) != 0)) {
             sw_jw_int(&w, sw_case_number(e, index));
             ++*count;
@@ -115,7 +118,8 @@ enum sw_verdict sw_withdrawal_propose(struct sw_engine *e, const struct sw_envel
                              SW_STR_ARG(retracted));
         file = sw_retracted_subjects_of(e, import);
     }
-    details = list_cases(e, days, retracted.n > 0 ? &file : NULL, &draft.count);
+    details = list_cases(e, days, retracted.n > 0 ? &file : NULL, sw_json_text(env->data, "cause"),
+                         &draft.count);
     if (draft.count == 0)
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("no case of these days is without a level and a finding"));

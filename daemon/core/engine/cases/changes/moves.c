@@ -86,7 +86,7 @@ static void join(struct sw_engine *e, uint32_t index, uint32_t other, struct sw_
     if (st->procedure != PROCEDURE_NONE)
         sw_step(e, other, STEP_JOINED, "个案 %u 办到“%.*s”，并户后不再单独办理",
                 sw_case_number(e, index), SW_STR_ARG(st->label));
-    sw_case_edit(e, other)->cause = SW_NONE; /* the gravest of both families takes its place */
+    sw_case_set_cause(e, other, SW_NONE); /* the gravest of both families takes its place */
     sw_case_edit(e, other)->news_at = e->now;
     inherit_visitor(e, index, other);
     inherit_duties(e, index, other);

@@ -120,11 +120,6 @@ void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old)
     for (uint32_t i = 0; i < e->cases->n; i++) {
         struct sw_case *c = &e->cases->at[i];
 
-        if (c->cause != SW_NONE) {
-            c->cause = sw_rule_find(e->rules, old->rule[c->cause].name);
-            if (c->cause == SW_NONE)
-                sw_case_edit(e, i);
-        }
         sw_level_carry(e, old, &c->level);
         for (enum sw_duty_kind kind = 0; kind < DUTY_KINDS; kind++) {
             if (sw_level_carry(e, old, &c->duty[kind].level))

@@ -168,13 +168,14 @@ async function save(filter) {
 
 /**
  * Counts the cases that a wrong file or rule has left. Above their list, it offers to withdraw them,
- * or only those of the families in the import `retracted`.
- * @param {{days?: string, retracted?: string, go: PageProps['go']}} props
+ * or only those of the families in the import `retracted`, or those that the rule `cause` raised.
+ * @param {{days?: string, retracted?: string, cause?: string, go: PageProps['go']}} props
  */
-function Withdrawal({ days, retracted, go }) {
+function Withdrawal({ days, retracted, cause, go }) {
   const { data } = useData('case/list', {
     withdrawable: days || WITHDRAWAL_DAYS,
     retracted,
+    cause,
     limit: 1,
   });
   const count = data ? data.total : 0;
@@ -204,10 +205,10 @@ function Withdrawal({ days, retracted, go }) {
       <div class="row">
         <${Action}
           main
-          label="提请撤销${retracted ? '这份文件的' : '全县这'}${count}件"
+          label="提请撤销${retracted ? '这份文件的' : cause ? '这个原因的' : '全县这'}${count}件"
           disabled=${count === 0}
           asks="原因"
-          run=${reason => submit('case/withdraw', { days: Number(days), retracted, reason })}
+          run=${reason => submit('case/withdraw', { days: Number(days), retracted, cause, reason })}
         />
         <a href="#cases">看全部</a>
       </div>
@@ -256,7 +257,7 @@ export function Cases({ at, go, map }) {
   const stages = Object.fromEntries(me.stages.map(s => [s.name, s.label]));
   return html`
     ${can('resolve') && html`<${HeldStorms} />`}
-    ${can('resolve') && html`<${Withdrawal} days=${at.withdrawable} retracted=${at.retracted} go=${change} />`}
+    ${can('resolve') && html`<${Withdrawal} days=${at.withdrawable} retracted=${at.retracted} cause=${at.rule} go=${change} />`}
     ${loaded(map, ({ area_totals }) => html`<${Distribution} areas=${area_totals} at=${at} go=${change} />`)}
     <${Card}>
       <form
