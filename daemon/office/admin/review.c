@@ -1,6 +1,7 @@
 /* review.c - review items, and the rows of one item. An item is a struct sw_review_item. */
 #include "core/engine/review/review.h"
 #include "core/engine/cases/monitoring/objections.h"
+#include "core/engine/replies/replies.h"
 #include "core/engine/review/tuning.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "office/admin/admin_internal.h"
@@ -141,6 +142,9 @@ static void put_tuning(const struct sw_result *out, const struct sw_review_item 
              put_tuning(out, item), NULL)                                                          \
     FIELD("is_proposal", BOOLEAN, kind->approve != NULL, NULL)                                     \
     FIELD("can_decide", BOOLEAN, can_decide(out, item), NULL)                                      \
+    FIELD_IF(sw_unhandled_can_move(item), "can_move", BOOLEAN,                                     \
+             out->viewer != NULL && has_permission(e, out->viewer, item),                          \
+             .description = "`reply assign` can record the reply for another household.")          \
     FIELD("revision", INTEGER, item->revision, "版本", "REVISION", .is_wide = true)                \
     FIELD_IF(awaits_approval, "lacking_count", INTEGER, sw_review_lacks(e, item), "还差几人",      \
              "APPROVALS NEEDED", .is_wide = true)                                                  \

@@ -143,23 +143,25 @@ static void put_messages(struct sw_call *call, int64_t number)
     call->has_store_failed |= sw_query_queue(call->query, &f, put_message, call, &err) != SW_OK;
 }
 
-static void put_notifications(struct reader *r, int64_t number)
+static void put_notifications(struct reader *r, int64_t number, const struct sw_step_row *steps)
 {
-    r->has_notified =
-        sw_notifications_put(sw_call_result(r->call), number, sw_case_steps(r->call, number, 0));
+    r->has_notified = sw_notifications_put(sw_call_result(r->call), number, steps);
 }
 
 #define RECORD(FIELD, FIELD_IF)                                                                    \
     FIELD("rules_digest", TEXT, r.rules, "规则版本", "RULES", "The rules of the last step.")       \
     FIELD("causes", LIST(OBJECT(cause_type)), put_causes(&r, &n_further), "风险原因", "CAUSES")    \
     FIELD("further_cause_count", INTEGER, n_further, NULL)                                         \
+    FIELD("reports", LIST(OBJECT(sw_case_report_type)),                                            \
+          sw_case_reports_put(sw_call_result(call), steps), "反映的情况", "REPORTS",               \
+          "What people have reported, the newest first.")                                          \
     FIELD("case_events", LIST(OBJECT(sw_case_record_type)), put_events(&r, number, &n_others),     \
           "相关记录", "RECORDS",                                                                   \
           "The main events that the causes read: new ones first, then by amount.")                 \
     FIELD_IF(n_others > 0, "further_event_count", INTEGER, n_others, "没有列出的记录",             \
              "FURTHER RECORDS")                                                                    \
-    FIELD("notifications", LIST(OBJECT(sw_notification_type)), put_notifications(&r, number),      \
-          "通知情况", "NOTIFICATIONS",                                                             \
+    FIELD("notifications", LIST(OBJECT(sw_notification_type)),                                     \
+          put_notifications(&r, number, steps), "通知情况", "NOTIFICATIONS",                       \
           "The messages so far without repeated reminders, and then those that wait.")             \
     FIELD("has_notified", BOOLEAN, r.has_notified, "已通知到人", "ANYBODY NOTIFIED",               \
           "A message has left, and is not known to have failed.")                                  \
@@ -176,6 +178,7 @@ static void put_record(struct sw_call *call, int64_t number, struct sw_str leadi
                        bool with_views)
 {
     struct sw_query *q = sw_call_database(call);
+    const struct sw_step_row *steps = sw_case_steps(call, number, 0);
     struct reader r = {.call = call};
     int64_t n_further = 0;
     uint32_t n_others = 0;

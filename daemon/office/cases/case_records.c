@@ -153,8 +153,17 @@ static int by_importance(const void *a, const void *b)
     return (x->event.marks.at < y->event.marks.at) - (x->event.marks.at > y->event.marks.at);
 }
 
+/* Checks whether the type's feed has reported an event. A type with a `channel` comes by several
+ * ways, of which the feed is only the hotline. */
+static bool is_from_feed(const struct sw_records *r)
+{
+    return r->stream->feed.n > 0 &&
+           (sw_stream_field(r->stream, SW_STR("channel"), NULL) == NULL ||
+            sw_str_is(sw_record_text(r->stream, r->value, "channel"), "hotline"));
+}
+
 #define RECORD(FIELD, FIELD_IF)                                                                    \
-    FIELD_IF(r->event.stream->feed.n > 0, "feed", TEXT, r->event.stream->feed, "主管部门",         \
+    FIELD_IF(is_from_feed(&r->event), "feed", TEXT, r->event.stream->feed, "主管部门",             \
              "OFFICE IN CHARGE",                                                                   \
              "The office in charge of this type of event. Another feed may have sent this one; "   \
              "`why` names it.")                                                                    \

@@ -364,10 +364,13 @@ static void add_steps(struct timeline *t, const struct sw_step_row *steps,
 static bool is_automatic(const struct entry *e)
 {
     static const bool is_turning_point[SW_STEP_KINDS + 1] = {
-        [STEP_RAISED] = true,   [STEP_ROUTINE] = true,   [STEP_RISEN] = true,
-        [STEP_AGAIN] = true,    [STEP_CAME_BACK] = true, [STEP_APPLICATION] = true,
-        [STEP_REPORTED] = true, [STEP_OBJECTION] = true, [STEP_OBJECTION_CLOSED] = true,
-        [STEP_REPEATED] = true, [STEP_MONITORED] = true, [STEP_CLOSED] = true};
+        [STEP_RAISED] = true,    [STEP_ROUTINE] = true,
+        [STEP_RISEN] = true,     [STEP_AGAIN] = true,
+        [STEP_CAME_BACK] = true, [STEP_APPLICATION] = true,
+        [STEP_REPORTED] = true,  [STEP_FOUND] = true,
+        [STEP_OBJECTION] = true, [STEP_OBJECTION_CLOSED] = true,
+        [STEP_REPEATED] = true,  [STEP_MONITORED] = true,
+        [STEP_CLOSED] = true};
     const bool is_workflow_event = e->kind < STEP_RAISED;
 
     return e->who.n == 0 && !is_workflow_event && !is_turning_point[e->kind];

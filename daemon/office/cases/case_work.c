@@ -409,8 +409,6 @@ static const char *request_of_state(const struct page *p)
         return sw_case_is_withdrawn(p->c) ? "withdrawn" : "done";
     if (st->votes)
         return "await_votes";
-    if (p->c->state == p->e->rules->workflow->confirming)
-        return sw_counts_as_one(p->e, p->cadre, p->c->proposer) ? "await_confirmation" : "confirm";
     if (st->waits)
         return sw_is_area(p->c->subject) ? "visit_area" : "visit";
     if (st->cleared)
@@ -435,6 +433,19 @@ static struct sw_str evacuation_order(const struct page *p)
                            sw_warning_end_words(p->e, p->index).p);
 }
 
+/* Returns the request while the denial by `first` waits for a second person. */
+static struct request confirmation_of(const struct page *p, uint32_t first)
+{
+    const bool is_own = sw_counts_as_one(p->e, p->cadre, first);
+    struct request r = {.name = is_own ? "await_confirmation" : "confirm"};
+
+    if (sw_means_wrong_record(p->e, p->c->reason))
+        r.instruction = sw_arena_printf(
+            &p->e->arena, is_own ? "你说了%s，等另一个人复核" : "有人说%s，请再核实一次",
+            sw_denial_label(p->e, p->c->reason));
+    return r;
+}
+
 static struct request request_of(const struct page *p)
 {
     uint32_t rule = sw_open_question(p->e, p->c->subject);
@@ -445,10 +456,10 @@ static struct request request_of(const struct page *p)
     if (is_former_voter(p))
         return (struct request){.name = "voting_ended"};
     if (p->c->denied_by != SW_NONE)
-        return (struct request){.name = sw_counts_as_one(p->e, p->cadre, p->c->denied_by)
-                                            ? "await_confirmation"
-                                            : "confirm"};
-    if (p->evacuates && p->c->state != p->e->rules->workflow->confirming)
+        return confirmation_of(p, p->c->denied_by);
+    if (p->c->state == p->e->rules->workflow->confirming)
+        return confirmation_of(p, p->c->proposer);
+    if (p->evacuates)
         return (struct request){"evacuate", evacuation_order(p)};
     if (p->c->is_evacuated && sw_case_is_unanswered(p->e, p->c) && !sw_has_other_red(p->e, p->c))
         return (struct request){.name = "evacuated"};

@@ -122,17 +122,27 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id,
  * visit. Returns SW_STATUS_INVALID unless `savings` is one of the choices. */
 enum sw_status sw_household_estimate(struct sw_call *call, struct sw_str id, struct sw_str savings);
 
+/* Writes the member "sheet", with all of the viewer's families and their open cases, the gravest
+ * first. Returns false, writing nothing, if the viewer has no families. */
+bool sw_visit_sheet_put(struct sw_call *call);
+/* Turns the finding of a visit from that sheet into a verdict, if the household `id` has a case
+ * that awaits one and is among those `shown`. */
+void sw_visit_sheet_read(struct sw_call *call, struct sw_str id, struct sw_str shown,
+                         struct sw_typed_visit *visit);
+
 /* A report that a family is in difficulty, as NUL-terminated texts. */
 struct sw_family_report {
     struct sw_str village; /* the code of one of sw_viewer_villages() */
     struct sw_str name;    /* of the head */
     struct sw_str text;
-    struct sw_str phone; /* may be empty */
-    bool is_unlisted;    /* the reporter says that the family is not in the register */
+    struct sw_str phone;     /* may be empty */
+    struct sw_str household; /* the id that the reporter has chosen among the candidates, if any */
+    bool is_unlisted;        /* the reporter says that the family is not in the register */
 };
-/* Queues a logged-in person's report. It reaches a household only if exactly one head in the
- * village has that name. Any other report goes to the county office, so that no report is attached
- * to the wrong family. Returns SW_STATUS_INVALID if the name or text is missing or too long. */
+/* Queues a logged-in person's report, and notes what came of it. It reaches a household only if
+ * exactly one head in the village has that name, or the reporter has chosen one. Any other report
+ * goes to the office, and its candidates are written as "choices". Returns SW_STATUS_INVALID if the
+ * name or text is missing or too long. */
 enum sw_status sw_household_report(struct sw_call *call, struct sw_family_report report);
 
 /* Adds "family_phone" and, unless `number` is 0, that case's "can_visit" to an item of the viewer's

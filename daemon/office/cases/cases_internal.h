@@ -242,4 +242,10 @@ void sw_applications_of_case_put(const struct sw_result *out, uint32_t index);
 bool sw_application_is_visible(const struct sw_engine *e, const struct sw_viewer *v,
                                int64_t number);
 
+/* ---- case_reports.c ----------------------------------------------------------------------- */
+
+extern const struct sw_result_type sw_case_report_type;
+/* Writes the newest reports of need among all `steps` of a case into the open array. */
+void sw_case_reports_put(const struct sw_result *out, const struct sw_step_row *steps);
+
 #endif

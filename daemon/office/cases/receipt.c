@@ -42,7 +42,8 @@ static void note_case(struct sw_call *call, uint32_t index)
     if (next.n == 0)
         sw_call_note(call, "%s：编号%u，你的答复记下了，谢谢。", subject, c->number);
     else if (c->state == l->confirming)
-        sw_call_note(call, "%s：编号%u要等另一个人复核。", subject, c->number);
+        sw_call_note(call, "%s：%s，编号%u要等另一个人复核。", subject,
+                     sw_denial_label(e, c->reason), c->number);
     else if (l->state[c->state].end)
         sw_call_note(call, "%s：编号%u已办结：%.*s。", subject, c->number,
                      SW_STR_ARG(l->outcome[c->outcome].label));

@@ -58,6 +58,7 @@ enum sw_status sw_get_households(struct sw_request *r)
         return sw_get_savings(r);
     }
     put_households(r, SW_HOUSEHOLDS_OWN);
+    sw_visit_sheet_put(r->call);
     sw_jw_flag(&r->call->w, "is_informant", is_informant);
     return sw_show_tab(r, "households");
 }
@@ -166,6 +167,7 @@ enum sw_status sw_post_household(struct sw_request *r)
 
     visit.is_amendment = r->call->offline.is_stored && sw_field(r, "amends").n > 0;
     confirm(r, SW_STR("/my"));
+    sw_visit_sheet_read(r->call, sw_field(r, "household"), sw_field(r, "shown"), &visit);
     return sw_receipt_add(
         r->call,
         sw_household_visit(r->call, r->rest.n > 0 ? r->rest : sw_field(r, "household"), visit));
@@ -188,5 +190,6 @@ enum sw_status sw_post_report(struct sw_request *r)
     return sw_household_report(
         r->call,
         (struct sw_family_report){sw_field(r, "village"), sw_field(r, "name"), sw_field(r, "text"),
-                                  sw_field(r, "phone"), sw_field(r, "unlisted").n > 0});
+                                  sw_field(r, "phone"), sw_field(r, "household"),
+                                  sw_field(r, "unlisted").n > 0});
 }

@@ -122,7 +122,7 @@ enum sw_status sw_get_my(struct sw_request *r)
     put_cases(&work, "held", SW_CASES_HELD, SW_STR(""));
     put_tasks(&work);
     put_cases(&work, "later", SW_CASES_RUNNING_ON, SW_STR(""));
-    if (work.shown.count > 0)
+    if (sw_visit_sheet_put(r->call) || work.shown.count > 0)
         sw_audit_view(r->call, SW_STR("list/households"));
     sw_intern_free(&work.shown);
     r->call->is_responsible = true;

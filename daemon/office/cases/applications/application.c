@@ -42,6 +42,8 @@ static void put_outcome(const struct sw_result *out, uint8_t result)
     FIELD("state", ENUM(state_type), sw_str(sw_application_states[a->state]), "状态", "STATE",     \
           .is_wide = true)                                                                         \
     FIELD("is_name_known", BOOLEAN, a->is_name_known, NULL)                                        \
+    FIELD("is_by_sms", BOOLEAN, a->key == 0,                                                       \
+          .description = "Otherwise it came from the public page.")                                \
     FIELD("is_proxy", BOOLEAN, a->is_proxy, NULL)                                                  \
     FIELD_IF(household != SW_NONE, "household", HOUSEHOLD, household, "户编号", "HOUSEHOLD")       \
     FIELD_IF(a->index != SW_NONE, "case", INTEGER, sw_case_number(e, a->index), "个案", "CASE",    \

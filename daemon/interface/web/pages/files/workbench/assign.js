@@ -41,7 +41,7 @@ function PlaceReply({ reply: { review = 0, kind, text, area, household } }) {
   return html`
     <div role="group" aria-label="记到一户">
       <h2>“${text}”说的是哪一户</h2>
-      ${household && html`<p>现在记在${household.name}名下。</p>`}
+      ${household && html`<p>现在记在${household.name}名下，选了别的户就改记过去。</p>`}
       ${kind.name === 'objection' && html`<p>对公示的异议，记到被公示的那一户，不算申报。核实以后，还要回列表点“办结”。</p>`}
       <form class="row" onSubmit=${search}>
         <label>

@@ -86,6 +86,25 @@ const record = e => html`
   >
 `;
 
+/** @param {Schema<'CaseReport'>} r */
+const report = r => html`
+  <${Moment}
+    when=${minute(r.at)}
+    title=${r.way.label}
+    by=${r.reporter && html`${r.reporter.name} <${Phone} number=${r.reporter_phone} />`}
+    >${r.text}<//
+  >
+`;
+
+/** @param {{c: CaseDetails}} props */
+const Reports = ({ c }) => html`
+  <${Card} title="反映的情况">
+    <ol class="timeline" aria-label="反映的情况">
+      ${c.reports.map(report)}
+    </ol>
+  <//>
+`;
+
 /** @param {{c: CaseDetails}} props */
 const Records = ({ c }) => html`
   <${Card} title="相关记录" note="要紧的在前">
@@ -401,6 +420,7 @@ export const Case = ({ id, at, go }) =>
             ${(c.objections || []).map(o => html`<${Objection} key=${o.review} ...${o} />`)}
             ${c.means && html`<${Proposal} c=${c} means=${c.means} />`}
             <${Causes} c=${c} />
+            ${c.reports.length > 0 && html`<${Reports} c=${c} />`}
             ${c.case_events.length > 0 && html`<${Records} c=${c} />`}
             ${(c.applications || []).map(a => html`<${Application} a=${a} />`)}
             <${Plan} plan=${c.plan} shown=${c.case} />

@@ -80,6 +80,7 @@ function actionsOf(item) {
   const more = moreActions[kind.name];
   if (can_decide && workPages[kind.name]) return html`<a href=${workPages[kind.name]}>去办理</a>`;
   if (kind.name === 'same_record' && can_decide) return html`<${SameRecord} item=${item} />`;
+  if (item.can_move) return html`<a href="#assign/${review}">记错了，换一户</a>`;
   if (is_proposal) return html`<a href="#review/${review}">${can_decide ? '去审批' : '查看'}</a>`;
   if (kind.name === 'change')
     return html`<a href="#review/${review}">${can_decide ? '去核对' : '查看'}</a>`;
