@@ -3,10 +3,11 @@
  * The line `rows SEED` starts a small county. A table changes at random, and comes first in files,
  * some of which are retracted, and then by subscription. Old files come again, the table
  * regenerates its keys, persons move or get new identity numbers, and the service crashes.
- * A second county gets bills that share a number, and partial refunds. */
+ * A second county gets bills that share a number, and partial refunds. A third gets the changes as
+ * a hospital's own messages, and a fourth as captured changes that are all dated to one second. */
 #include "core/engine/feeds/row_versions.h"
 #include "office/feeds/uploads/absence.h"
-#include "office/tables/rows/table.h"
+#include "office/tables/tables.h"
 #include "simulation.h"
 
 #define TITLES "SETL_ID,CERTNO,SETL_TIME,MED_TYPE,PSN_PAY,VALI_FLAG,INIT_SETL_ID"
@@ -60,10 +61,9 @@ static unsigned draw(struct trial *t, unsigned n)
 
 /* Changes one row. Files can neither delete a row nor take back a refund, and in them a row
  * with another person, or with another day and amount, is another bill. */
-static void change(struct trial *t, bool is_subscribed)
+static void change_row(struct trial *t, struct bill *b, bool is_subscribed)
 {
-    const unsigned row = draw(t, ROWS);
-    struct bill *b = &t->table[row];
+    const unsigned row = (unsigned)(b - t->table);
 
     switch (draw(t, 9)) {
     case 0: b->standing = is_subscribed ? DELETED : VOIDED; break;
@@ -256,7 +256,7 @@ static void play_round(struct checker *c, struct trial *t, unsigned round)
 
     /* A subscription retracts only what it has seen, so its first read has no deletions. */
     for (unsigned n = 0; n < 4; n++)
-        change(t, round > FILES);
+        change_row(t, &t->table[draw(t, ROWS)], round > FILES);
     if (draw(t, 4) == 0)
         PLAY(t, "person P%u household=H%u", person, draw(t, PERSONS));
     PLAY(t, "%s", draw(t, 10) == 0 ? "crash" : "pass 5m");
@@ -323,9 +323,187 @@ static void play_refunds(struct checker *c, struct trial *t)
     }
 }
 
-static void open_county(struct trial *t, struct play *p, const char *name)
+/* ---- a department's own messages ----------------------------------------------------------- */
+
+/* The layout for the messages of write_message(). */
+static const char own_layout[] =
+    "{feed: his, event: medical.bill, messages: {each: bills, sequence: seq}, stated: sent,"
+    " subject: {idno: patient.id}, time: day, key: [no], cancelled: [{header: void, is: '1'}],"
+    " fields: {self_paid: {header: fen, unit: fen}}}";
+
+/* Returns the rules of `p` with a layout of the feed `his`. */
+static struct sw_ruleset *rules_with_layout(const struct play *p, const char *layout)
+{
+    struct sw_buf packed = {0};
+    struct sw_diag diag = {0};
+    struct sw_ruleset *rules;
+
+    sw_bundle_pack(sw_ruleset_bundle(p->ruleset), &packed);
+    packed.n--;
+    sw_buf_printf(&packed, ",\"feeds/his.yaml\":\"%s\"}", layout);
+    rules = sw_ruleset_build(sw_bundle_unpack(sw_buf_view(&packed), NULL), "", &diag);
+    SW_ASSERT(rules != NULL);
+    sw_buf_free(&packed);
+    sw_diag_free(&diag);
+    return rules;
+}
+
+/* Returns a message with the rows that differ from those in `before`, and with some others. */
+static struct sw_str write_message(struct trial *t, const struct bill *before, unsigned number,
+                                   const char *amount)
+{
+    struct sw_buf out = {0};
+    const char *comma = "";
+
+    sw_buf_printf(&out, "{\"seq\":%u,\"sent\":%lld,\"bills\":[", number,
+                  (long long)(t->county.now / SW_SECOND));
+    for (unsigned row = 0; row < ROWS; row++) {
+        const struct bill *b = &t->table[row];
+
+        if (memcmp(b, &before[row], sizeof(*b)) == 0 && draw(t, 3) > 0)
+            continue;
+        sw_buf_printf(&out,
+                      "%s{\"no\":%u,\"patient\":{\"id\":\"%s\"},\"day\":\"2026-03-0%u\","
+                      "\"%s\":%u,\"void\":%d}",
+                      comma, row + 1, idnos[b->person], b->day, amount, b->yuan * 100,
+                      b->standing == VOIDED);
+        comma = ",";
+    }
+    sw_buf_cstr(&out, "]}");
+    return sw_buf_move(&out, &t->arena);
+}
+
+static enum sw_ack_kind send_message(struct trial *t, struct sw_str message)
+{
+    t->county.author = SW_STR("feed/his");
+    offer(&t->county, SW_IN_EVENT, message);
+    t->county.author = SW_STR("");
+    return t->county.ack.kind;
+}
+
+/* Sends each round's changes in one message. Old messages come again, and one fits no layout. */
+static void play_messages(struct checker *c, struct trial *t)
+{
+    struct bill before[ROWS] = {0};
+    struct sw_str sent[FILES];
+
+    for (unsigned row = 0; row < ROWS; row++)
+        t->table[row] = (struct bill){VALID, row % PERSONS, .day = 1, .yuan = 6000 + row};
+    if (send_message(t, write_message(t, before, 1, "cents")) != SW_ACK_REFUSED)
+        violated(c, INV_CHANGING_ROWS, "a message without its amounts was taken");
+    for (unsigned round = 0; round < FILES && c->invariant == NULL; round++) {
+        PLAY(t, "pass 5m");
+        sent[round] = write_message(t, before, round + 2, "fen");
+        if (send_message(t, sent[round]) == SW_ACK_REFUSED)
+            violated(c, INV_CHANGING_ROWS, "a message was refused: %s", t->county.ack_text);
+        compare(c, t, true);
+        PLAY(t, "%s", draw(t, 4) == 0 ? "crash" : "pass 5m");
+        (void)send_message(t, sent[draw(t, round + 1)]);
+        compare(c, t, true);
+        memcpy(before, t->table, sizeof(before));
+        for (unsigned n = 0; n < 3; n++)
+            change_row(t, &t->table[draw(t, ROWS)], false);
+    }
+}
+
+/* ---- captured changes --------------------------------------------------------------------- */
+
+static const char *row_json(struct trial *t, const struct bill *b)
+{
+    if (b->standing == DELETED)
+        return "null";
+    return sw_arena_printf(
+               &t->arena,
+               "{\"setl_id\":\"B%u-%u\",\"certno\":\"%s\",\"setl_time\":\"2026-03-0%u\","
+               "\"psn_pay\":%u,\"vali_flag\":%d}",
+               b->yuan % 10, b->settlement, idnos[b->person], b->day, b->yuan, b->standing == VALID)
+        .p;
+}
+
+/* Changes a row, perhaps also its key, and returns the n-th message of the table. */
+static struct sw_str capture(struct trial *t, enum cdc_format format, unsigned n)
+{
+    static const char *const ops[CDC_FORMATS][3] = {[CDC_DEBEZIUM] = {"c", "u", "d"},
+                                                    [CDC_CANAL] = {"INSERT", "UPDATE", "DELETE"},
+                                                    [CDC_MAXWELL] = {"insert", "update", "delete"}};
+    struct bill *b = &t->table[draw(t, ROWS)];
+    const struct bill old = *b;
+    const char *before = row_json(t, &old), *after, *op;
+
+    do
+        change_row(t, b, true);
+    while (b->standing == REFUNDED || (b->standing == DELETED && old.standing == DELETED));
+    b->settlement += draw(t, 6) == 0;
+    after = row_json(t, b);
+    op = ops[format][old.standing == DELETED ? 0 : b->standing == DELETED ? 2 : 1];
+    if (format == CDC_DEBEZIUM)
+        return sw_arena_printf(&t->arena,
+                               "{\"op\":\"%s\",\"before\":%s,\"after\":%s,"
+                               "\"source\":{\"table\":\"t\",\"ts_ms\":1000,\"lsn\":%u}}",
+                               op, before, after, n + 1);
+    return sw_arena_printf(
+        &t->arena,
+        format == CDC_CANAL
+            ? "{\"type\":\"%s\",\"table\":\"t\",\"es\":1000,\"id\":%u,\"data\":[%s],\"old\":[%s]}"
+            : "{\"type\":\"%s\",\"table\":\"t\",\"ts\":1,\"xid\":%u,\"data\":%s,\"old\":%s}",
+        op, n + 1, b->standing == DELETED ? before : after, before);
+}
+
+static void deliver(struct checker *c, struct trial *t, struct sw_str message)
+{
+    const unsigned serious = count_serious(sw_service_engine(t->county.service));
+
+    if (send_message(t, message) == SW_ACK_REFUSED)
+        violated(c, INV_CHANGING_ROWS, "a change was refused: %s", t->county.ack_text);
+    if (count_serious(sw_service_engine(t->county.service)) < serious)
+        violated(c, INV_CHANGING_ROWS, "a captured change has ended a serious case");
+}
+
+static const char *layout_for(struct trial *t, enum cdc_format format)
+{
+    return sw_arena_printf(&t->arena,
+                           "{feed: his, event: medical.bill, messages: {envelope: %s, table: t},"
+                           " subject: {idno: certno}, time: setl_time, key: [setl_id],"
+                           " cancelled: [{header: vali_flag, is: '0'}], fields: {self_paid: "
+                           "{header: psn_pay}}}",
+                           cdc_format_names[format])
+        .p;
+}
+
+/* Sends changes in groups. Those with a place in the log arrive in any order within their group. */
+static void play_changes(struct checker *c, struct trial *t, enum cdc_format format)
+{
+    enum { GROUP = 4, CHANGES = 12 * GROUP };
+    struct sw_str sent[CHANGES];
+
+    for (unsigned row = 0; row < ROWS; row++)
+        t->table[row] = (struct bill){DELETED, row % PERSONS, .day = 1, .yuan = 6000 + row};
+    for (unsigned n = 0; n < CHANGES && c->invariant == NULL; n += GROUP) {
+        const unsigned shuffle = format == CDC_DEBEZIUM ? draw(t, GROUP) : 0;
+
+        for (unsigned i = 0; i < GROUP; i++)
+            sent[n + i] = capture(t, format, n + i);
+        for (unsigned i = 0; i < GROUP; i++)
+            deliver(c, t, sent[n + (i ^ shuffle)]);
+        compare(c, t, true);
+        PLAY(t, "%s", draw(t, 3) == 0 ? "crash" : "pass 5m");
+        for (unsigned i = 0; i < GROUP; i++) {
+            deliver(c, t, sent[draw(t, n + GROUP)]);
+            compare(c, t, true);
+        }
+    }
+}
+
+/* ---- the counties -------------------------------------------------------------------------- */
+
+/* Opens a county with the rules of `p`, or else with `rules`, which it takes. */
+static void open_county(struct trial *t, struct play *p, const char *name, struct sw_ruleset *rules)
 {
     begin_county(&t->county, p, name);
+    if (rules != NULL) {
+        sw_ruleset_free(t->county.ruleset);
+        t->county.ruleset = rules;
+    }
     PLAY(t, "clock 2026-03-03");
     PLAY(t, "area 610999000000 name=平川县");
     PLAY(t, "area 610999101000 name=大溪镇");
@@ -338,19 +516,26 @@ static void open_county(struct trial *t, struct play *p, const char *name)
 
 bool check_changing_rows(struct checker *c, struct play *p, uint64_t seed)
 {
+    const enum cdc_format format = CDC_DEBEZIUM + seed % 3;
     struct trial t = {.random = {seed}};
     struct sw_diag diag = {0};
 
     if (!sw_layouts_load(p->rules, sw_ruleset_schema(p->ruleset), &t.layouts, &diag))
         bail(p, "the layouts of tables do not load");
-    open_county(&t, p, "rows");
+    open_county(&t, p, "rows", NULL);
     for (unsigned row = 0; row < ROWS; row++)
         t.table[row] = (struct bill){VALID, row % PERSONS, .day = 1, .yuan = 6000 + row};
     for (unsigned round = 0; round < FILES + READS && c->invariant == NULL; round++)
         play_round(c, &t, round);
     play_end(&t.county);
-    open_county(&t, p, "refunds");
+    open_county(&t, p, "refunds", NULL);
     play_refunds(c, &t);
+    play_end(&t.county);
+    open_county(&t, p, "messages", rules_with_layout(p, own_layout));
+    play_messages(c, &t);
+    play_end(&t.county);
+    open_county(&t, p, "changes", rules_with_layout(p, layout_for(&t, format)));
+    play_changes(c, &t, format);
     play_end(&t.county);
     sw_layouts_free(&t.layouts);
     sw_diag_free(&diag);

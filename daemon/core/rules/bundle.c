@@ -77,7 +77,8 @@ static enum sw_code load_file(struct sw_bundle *b, const char *path, struct sw_s
     if (!sw_file_is_regular(path))
         return sw_fail(err, SW_EINVALID, _("%s: no ordinary file, but a pipe, socket or device"),
                        path);
-    rc = sw_file_read(path, FILE_BYTES_MAX, &text, err);
+    rc = sw_is_layout_file(name) ? sw_layout_file_read(path, &text, err)
+                                 : sw_file_read(path, FILE_BYTES_MAX, &text, err);
     if (rc != SW_OK)
         return rc;
     rc = check_text(sw_buf_view(&text), err);
@@ -108,6 +109,55 @@ static const struct sw_yaml *parse_if_for_messages(struct sw_str text, struct sw
     return sw_yaml_get(root, "messages") != NULL ? root : NULL;
 }
 
+/* Appends the lines of a layout's text that belong to the top-level keys which `own` lacks. */
+static void put_other_keys(struct sw_str text, const struct sw_yaml *root,
+                           const struct sw_yaml *own, struct sw_buf *out)
+{
+    const struct sw_yaml *next = root->first;
+    bool is_wanted = false;
+    struct sw_str line;
+
+    for (uint32_t number = 1; sw_str_split(&text, '\n', &line); number++) {
+        if (next != NULL && next->key_at.line == number) {
+            is_wanted = sw_yaml_get(own, next->key.p) == NULL;
+            next = next->next;
+        }
+        if (is_wanted)
+            sw_buf_printf(out, "\n%.*s", SW_STR_ARG(line));
+    }
+}
+
+enum sw_code sw_layout_file_read(const char *path, struct sw_buf *text, struct sw_err *err)
+{
+    struct sw_arena arena = {0};
+    struct sw_diag ignored = {0};
+    struct sw_buf other = {0};
+    const struct sw_yaml *own = NULL, *root = NULL;
+    enum sw_code rc = sw_file_read(path, FILE_BYTES_MAX, text, err);
+    struct sw_str name;
+
+    if (rc == SW_OK && sw_str_has(sw_buf_view(text), "layout"))
+        own = sw_yaml_parse(&arena, SW_STR(""), sw_buf_view(text), &ignored);
+    name = text_at(own, "layout");
+    if (name.n > 0 && !sw_str_has(name, "/") &&
+        sw_file_read(
+            sw_arena_printf(&arena, "%.*s%s.yaml", (int)(sw_file_name(path) - path), path, name.p)
+                .p,
+            FILE_BYTES_MAX, &other, NULL) == SW_OK)
+        root = sw_yaml_parse(&arena, SW_STR(""), sw_buf_view(&other), &ignored);
+    if (root != NULL && root->kind == SW_YMAP && sw_yaml_get(root, "layout") == NULL)
+        put_other_keys(sw_buf_view(&other), root, own, text);
+    else if (name.n > 0)
+        rc = sw_fail(
+            err, SW_EINVALID,
+            _("layout: must name a whole layout of the same folder, without .yaml; %s is none"),
+            name.p);
+    sw_buf_free(&other);
+    sw_diag_free(&ignored);
+    sw_arena_free(&arena);
+    return rc;
+}
+
 /* Adds the layouts that take messages. */
 static enum sw_code load_layouts(struct sw_bundle *b, const char *dir, struct sw_err *err)
 {
@@ -121,7 +171,7 @@ static enum sw_code load_layouts(struct sw_bundle *b, const char *dir, struct sw
         struct sw_buf text = {0};
 
         if (sw_file_is_regular(paths[i]) &&
-            sw_file_read(paths[i], FILE_BYTES_MAX, &text, NULL) == SW_OK &&
+            sw_layout_file_read(paths[i], &text, &(struct sw_err){0}) == SW_OK &&
             parse_if_for_messages(sw_buf_view(&text), &arena) != NULL)
             rc = load_file(b, paths[i], sw_arena_printf(&arena, "feeds/%s", sw_file_name(paths[i])),
                            err);

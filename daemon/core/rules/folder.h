@@ -20,6 +20,10 @@ static inline bool sw_is_layout_file(struct sw_str name)
     return sw_str_starts(name, SW_STR("feeds/"));
 }
 
+/* Reads a layout's file. If it names another layout with `layout:`, the keys of that one which it
+ * lacks are appended, so that the text stands alone. */
+enum sw_code sw_layout_file_read(const char *path, struct sw_buf *text, struct sw_err *err);
+
 /* Parses a bundle's schema.yaml, and adds the feeds of its layouts. `path` names the file in
  * diagnostics. Returns NULL if it is missing or has an error. */
 struct sw_schema *sw_bundle_schema(const struct sw_bundle *b, struct sw_str path,

@@ -166,6 +166,8 @@ static const struct member of_feeds[] = {
     {"shouwang_feed_later", COUNTER, FEED(later), "Inputs that a feed was asked to resend."},
     {"shouwang_feed_waits", COUNTER, FEED(waits), "Times that a feed had to wait for the disk."},
     {"shouwang_feed_skipped", COUNTER, FEED(skipped), "Sequence numbers that a feed skipped."},
+    {"shouwang_feed_passed_over", COUNTER, FEED(passed_over),
+     "Skipped rows, schema changes and other tables."},
     {"shouwang_fields_ignored", COUNTER, FEED(ignored), "Unknown or unreadable fields left out."},
 };
 static const struct member of_gaps[] = {

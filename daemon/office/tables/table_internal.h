@@ -501,6 +501,12 @@ bool table_convert_event(struct table_sheet *t);
 /* Returns an event with this id and the readable parts of the current row, which is refused.
  * Returns an empty string if no part is readable, as in a note below the table. */
 struct sw_str table_partial_event(struct table_sheet *t, const char *id);
+/* Writes the id that the current row's key gives, whatever its other cells hold. Returns false if a
+ * part of the key is missing or unreadable. */
+bool table_row_key(struct table_sheet *t, char key[TABLE_ID_SIZE]);
+/* Emits what the cells of a deleted row say beyond its key, if they are readable: that a refund is
+ * void, or that an entry of a list ends. */
+void table_convert_deleted(struct table_sheet *t);
 /* Notes a bill or a refund, so that the two can be paired. */
 void table_survey_event(struct table_sheet *t);
 /* Converts a row of residents: its place and household, unless an earlier row had them, and a

@@ -360,8 +360,9 @@ struct sw_feed_counts {
     /* how many of the sequence numbers that the feed gives its events were skipped, that is, still
      * missing when a higher one arrived */
     uint64_t skipped;
-    uint64_t ignored;  /* unknown or unreadable fields of records that counted without them */
-    uint32_t in_batch; /* number of this feed's inputs in the batch that is being collected */
+    uint64_t ignored;     /* unknown or unreadable fields of records that counted without them */
+    uint64_t passed_over; /* messages and rows of messages that are meant for no layout */
+    uint32_t in_batch;    /* number of this feed's inputs in the batch that is being collected */
 };
 /* Adds one to the feed's counter of inputs that had to wait. An endpoint calls this when it has no
  * capacity for the feed's events. */

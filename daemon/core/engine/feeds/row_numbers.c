@@ -5,7 +5,8 @@
  * Otherwise the row is a *namesake*: a row of its own, under a key that derives from its number and
  * its subject. A hospital may also give a patient one number for all stays, so the same person's
  * row with another day and another amount is a namesake too, and a person is asked about it. The
- * keys of a subscribed table are unique, and are taken as they are. */
+ * keys of a subscribed table are unique, and are taken as they are. A feed's own message is never
+ * asked about: in those two cases it is the stored record. */
 #include "core/engine/feeds/row_plan_internal.h"
 
 /* The most namesakes of one number that are compared with a row. A further one is still found under
@@ -229,6 +230,17 @@ static bool move_needs_answer(const struct row *r)
              (r->table == NULL || !r->table->is_reviewed)));
 }
 
+/* Checks whether a person has to say if the row is the record that it has been matched with. */
+static bool needs_question(const struct choice *best)
+{
+    const struct row *r = &best->row;
+
+    if (sw_str_starts(sw_json_text(r->env.whole, SW_AUTHOR), SW_STR("feed/")))
+        return false;
+    return best->claim == OTHER_BILL ? r->table == NULL || !r->table->corrects
+                                     : best->claim == SAME_AMOUNT_AND_DAY && move_needs_answer(r);
+}
+
 /* Makes the row's event name r->key in place of its number. */
 static void renumber(struct row *r)
 {
@@ -260,9 +272,7 @@ struct row sw_row_identify(const struct row *r)
         consider(&best, r, sw_version_key(r->e, i));
     if (best.claim == NO_CLAIM) {
         best.row = as_new(r);
-    } else if (best.claim == OTHER_BILL
-                   ? r->table == NULL || !r->table->corrects
-                   : best.claim == SAME_AMOUNT_AND_DAY && move_needs_answer(&best.row)) {
+    } else if (needs_question(&best)) {
         const uint64_t other = best.row.current.key;
 
         best.row = as_new(r);

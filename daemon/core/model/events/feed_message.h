@@ -25,7 +25,8 @@ struct sw_feed_row {
 /* What has become of one message. */
 struct sw_feed_rows {
     struct sw_feed_row *first, *last;
-    uint32_t skipped; /* rows that their layout passes over */
+    uint32_t
+        skipped; /* rows that their layout passes over, or 1 for a message that has none for any */
     /* Why no layout takes the message, with the nearest one and what it lacks; otherwise empty. */
     struct sw_str unfit;
     /* The path of the sender's sequence number, and the number, which is 0 if there is none. */
@@ -46,9 +47,19 @@ static inline void sw_feed_rows_add(struct sw_feed_rows *rows, struct sw_feed_ro
     rows->last = last;
 }
 
+/* Appends the rows of `more`, and adds its counts. */
+static inline void sw_feed_rows_append(struct sw_feed_rows *rows, const struct sw_feed_rows *more)
+{
+    sw_feed_rows_add(rows, more->first, more->last);
+    rows->skipped += more->skipped;
+    rows->n_ignored += more->n_ignored;
+    if (rows->ignored.n == 0)
+        rows->ignored = more->ignored;
+}
+
 /* Splits a text into the JSON values of its messages, and returns the first; `next` links the
- * others. The text is one value, an array of them or several on new lines, and may follow a topic and a
- * space. That topic is stored in *topic. Returns NULL if the text is none of these. */
+ * others. The text is one value, an array of them or several on new lines, and may follow a topic
+ * and a space. That topic is stored in *topic. Returns NULL if the text is none of these. */
 const struct sw_json *sw_feed_messages_parse(struct sw_arena *arena, struct sw_str text,
                                              struct sw_str *topic);
 /* Returns messages as a text that sw_feed_messages_parse() reads, without needless escapes. */

@@ -6,6 +6,7 @@
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
 #include "base/text/written_time.h"
+#include "core/rules/folder.h"
 #include "layout_internal.h"
 #include "office/tables/table_internal.h"
 #include <fnmatch.h>
@@ -218,12 +219,20 @@ static struct sw_layout_path path_of(struct layout_loader *r, const struct sw_ya
 
 static void read_messages(struct layout_loader *r, const struct sw_yaml *map)
 {
+    const struct sw_yaml *envelope = sw_yaml_get(map, "envelope");
     struct sw_layout_messages *m = &r->l->messages;
 
     m->topic = texts_of(r, sw_yaml_get(map, "topic"), false, &m->n_topics);
     m->where = read_conditions(r, sw_yaml_get(map, "where"), &m->n_where);
     m->each = path_of(r, sw_yaml_get(map, "each"));
     m->sequence = path_of(r, sw_yaml_get(map, "sequence"));
+    m->table = texts_of(r, sw_yaml_get(map, "table"), true, &m->n_tables);
+    while (envelope != NULL && !sw_str_is(envelope->text, cdc_format_names[m->envelope]))
+        m->envelope++;
+    if (map != NULL &&
+        (envelope != NULL ? m->n_tables == 0 || m->each.path.n > 0 : m->n_tables > 0))
+        sw_diag_add(r->diag, SW_ERROR, map->key_at,
+                    _("envelope: and table: go together, and without each:"));
     for (size_t i = 0; i < r->l->n_columns && map != NULL; i++) {
         if (r->l->column[i].needs_unit)
             sw_diag_add(r->diag, SW_ERROR, map->key_at,
@@ -526,10 +535,16 @@ static struct layout_loader begin(struct sw_str path, const struct sw_schema *sc
 static struct sw_layout *layout_load(const char *path, const struct sw_schema *schema,
                                      struct sw_diag *diag)
 {
-    struct layout_loader r = begin(sw_str(path), schema, diag);
-    size_t errors = diag->errors;
+    struct sw_layout *l = NULL;
+    struct sw_buf text = {0};
+    struct sw_err err;
 
-    return finish(&r, sw_yaml_load(&r.l->arena, path, diag), errors);
+    if (sw_layout_file_read(path, &text, &err) == SW_OK)
+        l = sw_layout_parse(sw_str(path), sw_buf_view(&text), schema, diag);
+    else
+        sw_diag_add(diag, SW_ERROR, (struct sw_place){.file = sw_str(path)}, "%s", err.text);
+    sw_buf_free(&text);
+    return l;
 }
 
 struct sw_layout *sw_layout_parse(struct sw_str file, struct sw_str text,

@@ -7,6 +7,7 @@
 #define LAYOUT_LAYOUT_H
 
 #include "base/text/charset.h"
+#include "office/tables/messages/envelopes/envelopes.h"
 #include <shouwang/model/schema.h>
 
 #define SW_LAYOUT_COLUMNS 128
@@ -148,6 +149,10 @@ struct sw_layout_messages {
     /* The array whose elements are the rows, and the sender's sequence number. Both may be empty.
      */
     struct sw_layout_path each, sequence;
+    /* The format of captured changes, and normalised patterns of the names of their tables. */
+    enum cdc_format envelope;
+    struct sw_str *table;
+    size_t n_tables;
 };
 
 struct sw_layout {

@@ -71,6 +71,9 @@ static const struct sw_key messages[] = {
     {"each", N_("the path of an array whose elements are the rows"), SW_FILLED_TO(100)},
     {"sequence", N_("the path of the sender's sequence number, by which gaps are found"),
      SW_FILLED_TO(100)},
+    {"envelope", N_("the format of change data capture; the titles are then a table's columns"),
+     SW_WORD(cdc_format_names + 1)},
+    {"table", N_("the name of that table, or a list of them, in which * is any text"), HEADERS},
 };
 static const struct sw_keys messages_map = {SW_TABLE("feed_messages", messages)};
 
@@ -162,6 +165,8 @@ static const struct sw_key file[] = {
     {"feed", N_("the department, as schema.yaml calls it"), SW_FILLED_TO(60),
      SW_INTO(layout_file, feed), SW_MUST},
     {"event", N_("the type of event a row makes"), SW_TEXT, SW_INTO(layout_file, event), SW_MUST},
+    {"layout", N_("another layout of this folder, which supplies the keys that this file lacks"),
+     SW_FILLED_TO(100)},
     {"messages",
      N_("the feed's own JSON messages that this layout reads; their paths are its titles"),
      SW_MAP(messages_map)},

@@ -2,14 +2,15 @@
  *
  * A layout takes a message that has its topic or none, meets its `where:` and has its required
  * paths. Several layouts may each make their own event of one message. Of those that would make the
- * same, the best fit counts. */
+ * same, the best fit counts. A layout with `envelope:` takes every message of that format, and
+ * passes over those that have no change of its table. */
 #include "base/text/i18n.h"
 #include "messages_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
 /* How far a layout has come with a message, from the worst to the best. */
-enum progress { OTHER_FEED, OTHER_TOPIC, UNSELECTED, LACKING, TAKEN };
+enum progress { OTHER_FEED, OTHER_FORMAT, OTHER_TOPIC, UNSELECTED, LACKING, PASSED_OVER, TAKEN };
 
 /* A layout, with what it has made of the current message. */
 struct candidate {
@@ -19,10 +20,16 @@ struct candidate {
     size_t topic; /* the length of its topic that the message's begins with */
     struct message_fit fit;
     struct sw_feed_rows rows;
+    bool is_heartbeat;
 };
 
 struct sw_feed_reader {
     SW_ROWS(struct candidate) all;
+    /* The current message in each format of change data capture that has been tried. */
+    struct unwrapped {
+        bool is_tried, fits;
+        struct cdc_message message;
+    } as[CDC_FORMATS];
 };
 
 struct sw_feed_reader *sw_feed_reader_new(const struct sw_layouts *layouts)
@@ -62,8 +69,41 @@ static bool match_topic(struct candidate *c, struct sw_str topic)
     return c->topic > 0 || topic.n == 0 || wanted->n_topics == 0;
 }
 
-static enum progress try_layout(struct candidate *c, const struct sw_feed_message *m,
-                                struct sw_arena *arena)
+static bool shares_table(const struct sw_feed_reader *r, const struct sw_layout *l)
+{
+    for (size_t i = 0; i < r->all.n; i++) {
+        const struct sw_layout *other = r->all.at[i].layout;
+
+        if (other != l && other->messages.envelope == l->messages.envelope &&
+            other->stream == l->stream && sw_str_eq(other->feed, l->feed) &&
+            sw_str_eq(other->messages.table[0], l->messages.table[0]))
+            return true;
+    }
+    return false;
+}
+
+/* Tries a layout with `envelope:`. Heartbeats and other tables have topics of their own. */
+static enum progress try_changes(struct sw_feed_reader *r, struct candidate *c,
+                                 const struct sw_feed_message *m, struct sw_arena *arena)
+{
+    const enum cdc_format format = c->layout->messages.envelope;
+    struct unwrapped *u = &r->as[format];
+
+    if (!u->is_tried)
+        u->fits = cdc_unwrap(format, m->json, arena, &u->message);
+    u->is_tried = true;
+    if (!u->fits)
+        return OTHER_FORMAT;
+    c->is_heartbeat = u->message.is_heartbeat;
+    if (match_topic(c, m->topic))
+        message_changes_convert(
+            &(struct message_capture){c->layout, c->sheet, shares_table(r, c->layout), m->now},
+            &u->message, arena, &c->rows);
+    return c->rows.first != NULL ? TAKEN : PASSED_OVER;
+}
+
+static enum progress try_layout(struct sw_feed_reader *r, struct candidate *c,
+                                const struct sw_feed_message *m, struct sw_arena *arena)
 {
     const struct sw_layout_messages *wanted = &c->layout->messages;
     struct message_row whole = {.json = m->json};
@@ -71,6 +111,8 @@ static enum progress try_layout(struct candidate *c, const struct sw_feed_messag
 
     if (m->feed.n > 0 && !sw_str_eq(c->layout->feed, m->feed))
         return OTHER_FEED;
+    if (wanted->envelope != CDC_NONE)
+        return try_changes(r, c, m, arena);
     if (!match_topic(c, m->topic))
         return OTHER_TOPIC;
     if (wanted->each.path.n == 0) {
@@ -108,7 +150,8 @@ static void read_sequence(const struct candidate *c, const struct sw_feed_messag
 /* Checks whether two layouts would give a row the same id, so that one would undo the other. */
 static bool are_rivals(const struct sw_layout *a, const struct sw_layout *b)
 {
-    bool is_same = a != b && a->stream == b->stream && a->n_keys == b->n_keys &&
+    bool is_same = a != b && a->messages.envelope == CDC_NONE && b->messages.envelope == CDC_NONE &&
+                   a->stream == b->stream && a->n_keys == b->n_keys &&
                    sw_str_eq(a->messages.each.path, b->messages.each.path);
 
     for (size_t i = 0; is_same && i < a->n_keys; i++)
@@ -178,21 +221,16 @@ static bool is_meant(const struct candidate *c)
            (c->topic > 0 || c->layout->messages.n_where > 0);
 }
 
-static void take_rows(const struct candidate *c, struct sw_feed_rows *out)
-{
-    sw_feed_rows_add(out, c->rows.first, c->rows.last);
-    out->skipped += c->rows.skipped;
-    out->n_ignored += c->rows.n_ignored;
-    if (out->ignored.n == 0)
-        out->ignored = c->rows.ignored;
-}
-
 /* ---- no layout ---------------------------------------------------------------------------- */
 
 static struct sw_str explain(const struct candidate *c, struct sw_arena *arena)
 {
     const struct sw_layout *l = c->layout;
 
+    if (c->progress == OTHER_FORMAT)
+        return sw_arena_printf(
+            arena, _("no layout takes this message; the nearest is %.*s, but its envelope is %s"),
+            SW_STR_ARG(l->name), cdc_format_names[l->messages.envelope]);
     if (c->progress == OTHER_TOPIC)
         return sw_arena_printf(
             arena, _("no layout takes this message; the nearest is %.*s, but its topic is %.*s"),
@@ -237,21 +275,28 @@ void sw_feed_reader_read(struct sw_feed_reader *r, const struct sw_feed_message 
                          struct sw_arena *arena, struct sw_feed_rows *out)
 {
     struct candidate *const end = SW_ARRAY_END(r->all.at, r->all.n);
-    bool is_taken = false;
+    const struct candidate *alive = NULL;
+    enum progress best = OTHER_FEED;
 
     *out = (struct sw_feed_rows){0};
+    memset(r->as, 0, sizeof(r->as));
     for (struct candidate *c = r->all.at; c < end; c++) {
         *c = (struct candidate){.layout = c->layout, .sheet = c->sheet};
-        c->progress = try_layout(c, m, arena);
-        is_taken |= c->progress == TAKEN;
+        c->progress = try_layout(r, c, m, arena);
+        best = c->progress > best ? c->progress : best;
+        alive = c->is_heartbeat ? c : alive;
         read_sequence(c, m, out);
     }
-    if (!is_taken) {
+    if (best < PASSED_OVER) {
         refuse(r, m, arena, out);
         return;
     }
+    if (alive != NULL)
+        message_heartbeat(alive->layout, arena, out);
+    else
+        out->skipped = best == PASSED_OVER;
     for (struct candidate *c = r->all.at; c < end; c++) {
         if ((c->progress == TAKEN || is_meant(c)) && !yields(r, c, arena))
-            take_rows(c, out);
+            sw_feed_rows_append(out, &c->rows);
     }
 }

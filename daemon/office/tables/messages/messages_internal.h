@@ -11,6 +11,7 @@ struct message_row {
     const struct sw_json *json;
     const struct sw_json *array;     /* of which it is an element, or NULL */
     const struct message_row *outer; /* the row in which it lies, or NULL */
+    bool is_untyped;                 /* see struct cdc_message */
 };
 
 struct message_rows {
@@ -50,7 +51,34 @@ void message_sheet_free(struct message_sheet *s);
 struct message_fit message_sheet_convert(struct message_sheet *s, struct message_rows rows,
                                          sw_time now, struct sw_arena *arena,
                                          struct sw_feed_rows *out);
+/* Adds an event of a layout to *out, or a refused row if `why` is not empty. Neither is copied. */
+void message_add_row(const struct sw_layout *l, struct sw_str event, struct sw_str why,
+                     struct sw_arena *arena, struct sw_feed_rows *out);
 /* Returns how many of the layout's paths a row has. */
 size_t message_sheet_count_paths(struct message_sheet *s, const struct message_row *row);
+/* Returns the id that a row's key gives, in `arena`, or NULL if the row lacks a part of its key. */
+const char *message_sheet_key(struct message_sheet *s, struct message_row *row, sw_time now,
+                              struct sw_arena *arena);
+/* Adds to *out what table_convert_deleted() makes of a row. */
+void message_sheet_delete(struct message_sheet *s, struct message_row *row, sw_time now,
+                          struct sw_arena *arena, struct sw_feed_rows *out);
+
+/* ---- changes.c ---------------------------------------------------------------------------- */
+
+/* A layout with `envelope:`, while it reads one message. */
+struct message_capture {
+    const struct sw_layout *layout;
+    struct message_sheet *sheet;
+    /* Another layout makes the same type of event of its table, and may take the rows that it
+     * leaves out. */
+    bool shares_table;
+    sw_time now;
+};
+
+/* Converts the changes of the layout's table, one by one, and adds the results to *out. */
+void message_changes_convert(const struct message_capture *of, const struct cdc_message *m,
+                             struct sw_arena *arena, struct sw_feed_rows *out);
+/* Adds a heartbeat of the layout's feed to *out. */
+void message_heartbeat(const struct sw_layout *l, struct sw_arena *arena, struct sw_feed_rows *out);
 
 #endif

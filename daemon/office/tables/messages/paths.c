@@ -132,7 +132,7 @@ static bool collect(const struct sw_json *json, struct sw_str path,
             return true;
         out->at = sw_arena_extend(arena, out->at, out->n, &out->cap, sizeof(*out->at));
         out->at[out->n++] =
-            json == around->json ? *around : (struct message_row){json, NULL, around};
+            json == around->json ? *around : (struct message_row){.json = json, .outer = around};
         return true;
     }
     for (const struct sw_json *child = json->first; child != NULL; child = child->next) {
@@ -141,7 +141,7 @@ static bool collect(const struct sw_json *json, struct sw_str path,
         if (json->kind == SW_JARRAY) {
             struct message_row *element = SW_ARENA_NEW(arena, struct message_row);
 
-            *element = (struct message_row){child, json, around};
+            *element = (struct message_row){.json = child, .array = json, .outer = around};
             is_found |= collect(child, without_brackets(path), element, arena, out);
         } else if (take_name(&rest, child->key)) {
             is_found |= collect(child, rest, around, arena, out);

@@ -146,6 +146,14 @@ static struct sw_str text_of(const struct sw_json *value, struct sw_arena *arena
     return sw_buf_move(&text, arena);
 }
 
+static bool is_date(const struct sw_layout *l, size_t column)
+{
+    const struct sw_field *f = l->column[column].field;
+
+    return column == l->time_column || column == l->stated_column ||
+           column == l->who_column[SW_WHO_BIRTH] || (f != NULL && f->type == SW_FDATE);
+}
+
 /* Fills the cell of a layout column. The sheet lacks the column if the row lacks its path. */
 static void read_cell(struct message_sheet *s, const struct message_row *row, size_t column)
 {
@@ -154,6 +162,9 @@ static void read_cell(struct message_sheet *s, const struct message_row *row, si
 
     s->table.cell[column] = value == NULL ? SIZE_MAX : position;
     s->cell[position] = value == NULL ? SW_STR("") : text_of(value, &s->table.row_arena);
+    if (row->is_untyped && value != NULL && value->kind == SW_JNUMBER &&
+        is_date(s->table.layout, column))
+        s->cell[position] = cdc_untyped_date(value->text, &s->table.row_arena);
 }
 
 static bool is_field(const struct sw_layout_column *c)
@@ -259,14 +270,37 @@ size_t message_sheet_count_paths(struct message_sheet *s, const struct message_r
 
 /* ---- converting --------------------------------------------------------------------------- */
 
-static void add_row(const struct message_sheet *s, struct sw_str event, struct sw_str why,
-                    struct sw_arena *arena, struct sw_feed_rows *out)
+void message_add_row(const struct sw_layout *l, struct sw_str event, struct sw_str why,
+                     struct sw_arena *arena, struct sw_feed_rows *out)
 {
     struct sw_feed_row *row = SW_ARENA_NEW(arena, struct sw_feed_row);
 
-    *row = (struct sw_feed_row){
-        .layout = s->table.layout->name, .event = sw_arena_str(arena, event), .why = why};
+    *row = (struct sw_feed_row){.layout = l->name, .event = event, .why = why};
     sw_feed_rows_add(out, row, row);
+}
+
+/* Moves the events that the rows have been converted to. */
+static void take_events(struct message_sheet *s, struct sw_arena *arena, struct sw_feed_rows *out)
+{
+    uint32_t line;
+
+    while (sw_table_next(&s->file, &line, &s->event) != SW_ROW_END)
+        message_add_row(s->table.layout, sw_arena_str(arena, sw_buf_view(&s->event)), SW_STR(""),
+                        arena, out);
+}
+
+/* Refuses a row with an amount in base64, whose scale only the missing schema could give. Its other
+ * amounts are encoded too, even those that look like numbers. */
+static void refuse_encoded_amounts(struct table_sheet *t)
+{
+    for (size_t i = 0; i < t->width && t->file->why.n == 0; i++) {
+        const struct sw_field *f = t->layout->column[i].field;
+
+        if (f != NULL && f->type == SW_FMONEY && cdc_is_encoded_decimal(table_filled(t, i)))
+            table_refuse(t, i,
+                         _("this decimal is in base64, and cannot be read without its schema; have "
+                           "Debezium send that, or set decimal.handling.mode=string"));
+    }
 }
 
 static void refuse(struct message_sheet *s, struct message_fit *fit, struct sw_arena *arena,
@@ -285,11 +319,11 @@ static void refuse(struct message_sheet *s, struct message_fit *fit, struct sw_a
     for (size_t i = 0; i < t->width; i++)
         sw_buf_printf(&s->event, "%.*s\n", SW_STR_ARG(table_cell(t, i)));
     table_id(sw_buf_view(&s->event), id);
-    add_row(s, table_partial_event(t, id), why, arena, out);
+    message_add_row(t->layout, sw_arena_str(arena, table_partial_event(t, id)), why, arena, out);
 }
 
-static void convert(struct message_sheet *s, struct message_fit *fit, struct sw_arena *arena,
-                    struct sw_feed_rows *out)
+static void convert(struct message_sheet *s, const struct message_row *row, struct message_fit *fit,
+                    struct sw_arena *arena, struct sw_feed_rows *out)
 {
     struct table_sheet *t = &s->table;
 
@@ -301,6 +335,8 @@ static void convert(struct message_sheet *s, struct message_fit *fit, struct sw_
         if (t->layout->column[i].is_needed && !table_has(t, i))
             table_refuse(t, i, _("the cell is empty"));
     }
+    if (row->is_untyped)
+        refuse_encoded_amounts(t);
     if (s->file.why.n == 0)
         (void)table_convert_event(t);
     if (s->file.why.n > 0)
@@ -352,7 +388,6 @@ struct message_fit message_sheet_convert(struct message_sheet *s, struct message
                                          struct sw_feed_rows *out)
 {
     struct message_fit fit = {0};
-    uint32_t line;
 
     begin(s, rows, now);
     if (table_needs_survey(&s->table))
@@ -366,10 +401,36 @@ struct message_fit message_sheet_convert(struct message_sheet *s, struct message
         }
         if (fit.selected++ == 0)
             count_paths(&s->table, &fit);
-        convert(s, &fit, arena, out);
+        convert(s, &rows.at[i], &fit, arena, out);
     }
-    while (sw_table_next(&s->file, &line, &s->event) != SW_ROW_END)
-        add_row(s, sw_buf_view(&s->event), SW_STR(""), arena, out);
+    take_events(s, arena, out);
     list_ignored(&s->table, arena, out);
     return fit;
+}
+
+/* ---- captured changes --------------------------------------------------------------------- */
+
+/* Makes a row the only and current one, whether or not it meets `where:`. */
+static void take_only(struct message_sheet *s, struct message_row *row, sw_time now)
+{
+    begin(s, (struct message_rows){.at = row, .n = 1}, now);
+    sw_buf_clear(&s->file.why);
+    read_cells(s, row);
+}
+
+const char *message_sheet_key(struct message_sheet *s, struct message_row *row, sw_time now,
+                              struct sw_arena *arena)
+{
+    char *key = sw_arena_alloc(arena, TABLE_ID_SIZE);
+
+    take_only(s, row, now);
+    return table_row_key(&s->table, key) ? key : NULL;
+}
+
+void message_sheet_delete(struct message_sheet *s, struct message_row *row, sw_time now,
+                          struct sw_arena *arena, struct sw_feed_rows *out)
+{
+    take_only(s, row, now);
+    table_convert_deleted(&s->table);
+    take_events(s, arena, out);
 }

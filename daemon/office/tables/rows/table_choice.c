@@ -79,6 +79,18 @@ static size_t nearness_of(const struct table_sheet *t, const struct table_match 
     return 3 * (SW_LAYOUT_COLUMNS - m->lacks) + m->fits + 2 * m->uncommon + 4 * is_hinted;
 }
 
+/* Checks whether the i-th of the ranked matches is a layout for captured changes that is no better
+ * than another of its event. It is usually made from that one, and must not cause a tie. */
+static bool is_redundant(const struct table_match *m, size_t n, size_t i)
+{
+    for (size_t k = 0; k < n && m[i].layout->messages.envelope != CDC_NONE; k++) {
+        if (m[k].layout->stream == m[i].layout->stream && m[k].score >= m[i].score &&
+            (k < i || m[k].layout->messages.envelope == CDC_NONE))
+            return true;
+    }
+    return false;
+}
+
 size_t table_rank_layouts(struct table_sheet *t, bool is_for_request, struct table_match **out)
 {
     const struct sw_table_request *rq = &t->file->request;
@@ -100,6 +112,10 @@ size_t table_rank_layouts(struct table_sheet *t, bool is_for_request, struct tab
             (*out)[at] = (*out)[at - 1];
         (*out)[at] = m;
         n += m.score > 0;
+    }
+    for (size_t i = n; i-- > 0;) {
+        if (is_redundant(*out, n, i))
+            memmove(*out + i, *out + i + 1, (--n - i) * sizeof(**out));
     }
     return n;
 }

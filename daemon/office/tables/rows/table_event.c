@@ -753,6 +753,17 @@ static void cancel_refund(struct row *r)
     table_emit(r->t, false);
 }
 
+static void emit_ending(struct row *r)
+{
+    r->is_ending = true;
+    read_fields(r);
+    sw_buf_clear(r->why); /* an ending needs no value from the other cells */
+    read_key(r);
+    r->t->part->facts.endings += r->benefit != TABLE_BENEFIT_NONE;
+    put_event(r, &r->t->file->text);
+    table_emit(r->t, r->benefit != TABLE_BENEFIT_NONE);
+}
+
 /* Converts a list's cancelled row, such as a benefit that has stopped, into the end of its entry.
  * Returns false if the row names nobody, or if the same table also lists the entry as valid.
  * The ending of a row without a benefit is no row of the list, and applies only to a recipient. */
@@ -764,13 +775,7 @@ static bool end_entry(struct row *r)
     if (r->l->stream->replaces == SW_REPLACES_NONE || r->why->n > 0 ||
         !table_has_bill(r->t, r->key, &is_valid) || is_valid)
         return false;
-    r->is_ending = true;
-    read_fields(r);
-    sw_buf_clear(r->why); /* an ending needs no value from the other cells */
-    read_key(r);
-    r->t->part->facts.endings += r->benefit != TABLE_BENEFIT_NONE;
-    put_event(r, &r->t->file->text);
-    table_emit(r->t, r->benefit != TABLE_BENEFIT_NONE);
+    emit_ending(r);
     return true;
 }
 
@@ -781,6 +786,37 @@ static bool convert_without_benefit(struct row *r)
         return true;
     table_skip(r->t, NULL, N_("no benefit by its amount, kind or status"));
     return false;
+}
+
+bool table_row_key(struct table_sheet *t, char key[TABLE_ID_SIZE])
+{
+    struct row r = {.t = t, .l = t->layout, .why = &t->file->why};
+
+    read_who(&r);
+    read_subject(&r);
+    read_time(&r);
+    sw_buf_clear(&t->file->data);
+    if (r.l->n_keys == 0)
+        read_fields(&r);
+    else
+        sw_buf_clear(r.why);
+    read_key(&r);
+    memcpy(key, r.key, sizeof(r.key));
+    return r.why->n == 0;
+}
+
+void table_convert_deleted(struct table_sheet *t)
+{
+    struct table_bill b;
+    struct row r;
+
+    begin_row(&r, t, &b);
+    if (r.why->n == 0 && b.is_refund) {
+        cancel_refund(&r);
+    } else if (r.why->n == 0 && r.l->stream->replaces != SW_REPLACES_NONE) {
+        r.benefit = TABLE_BENEFIT_NONE; /* only an entry that is in effect ends */
+        emit_ending(&r);
+    }
 }
 
 /* Reports the id of a subscription's refused row, so that it is not taken for deleted. */

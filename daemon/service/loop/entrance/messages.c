@@ -175,6 +175,7 @@ static bool offer_rows(struct tally *t, const struct sw_json *json, const struct
             note_refusal(t, SW_REFUSED_BAD_FIELD, row->layout, row->why);
         examine_partial(t, row->event);
     }
+    sw_service_feed(in->service, in->offer.feed)->passed_over += rows->skipped;
     in->tidied.ignored += rows->n_ignored;
     if (rows->n_ignored > 0)
         in->tidied.names = rows->ignored;

@@ -26,7 +26,8 @@ static struct cdc_change *add_change(struct unwrapping *u, const struct sw_json 
     struct cdc_change c = {.database = sw_json_text(message, "database"),
                            .table = sw_json_text(message, "table"),
                            .before = op == DELETE ? row : NULL,
-                           .after = op == DELETE ? NULL : row};
+                           .after = op == DELETE ? NULL : row,
+                           .is_update = op == UPDATE};
 
     if (row == NULL || row->kind != SW_JOBJECT)
         return NULL;

@@ -226,6 +226,7 @@ static bool add_change(struct unwrapping *u, const struct sw_json *payload,
                                               .table = sw_json_text(source, "table"),
                                               .before = before,
                                               .after = after.row,
+                                              .is_update = op == 'u',
                                               .at = position_of(source, op)});
     c->at.label = c->at.log != 0 ? 0 : cdc_label(payload, "ts_ms", "ts_ns", 0);
     if (before != NULL || op == 'c')

@@ -3,7 +3,8 @@
 #include "office/tables/layout/layout.h"
 #include "office/tables/messages/envelopes/envelopes_internal.h"
 
-const char *const cdc_format_names[CDC_FORMATS] = {"", "debezium", "canal", "maxwell", "wal2json"};
+const char *const cdc_format_names[CDC_FORMATS + 1] = {"", "debezium", "canal", "maxwell",
+                                                       "wal2json"};
 
 static const struct sw_hash_key hash_key = {7, 8};
 

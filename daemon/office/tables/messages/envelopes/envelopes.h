@@ -7,8 +7,8 @@
 #include <shouwang/base/json.h>
 
 enum cdc_format { CDC_NONE, CDC_DEBEZIUM, CDC_CANAL, CDC_MAXWELL, CDC_WAL2JSON, CDC_FORMATS };
-/* The values of `envelope:` in a layout, indexed by enum cdc_format. */
-extern const char *const cdc_format_names[CDC_FORMATS];
+/* The values of `envelope:` in a layout, indexed by enum cdc_format and followed by NULL. */
+extern const char *const cdc_format_names[CDC_FORMATS + 1];
 
 /* An insert, update or delete, or a row of a snapshot. */
 struct cdc_change {
@@ -18,6 +18,7 @@ struct cdc_change {
      * message lacks it, and may have only the key. */
     const struct sw_json *before, *after;
     struct sw_position at;
+    bool is_update;
 };
 
 struct cdc_message {

@@ -42,7 +42,8 @@ static bool add_change(struct unwrapping *u, const struct sw_json *change, char 
                                           .table = sw_json_text(change, "table"),
                                           .before = before->count > 0 ? before : NULL,
                                           .after = action == 'D' ? NULL : after.row,
-                                          .at = at});
+                                          .at = at,
+                                          .is_update = action == 'U'});
     return true;
 }
 

@@ -1,0 +1,139 @@
+/* changes.c - converts the captured changes of a layout's table. A row that is inserted or updated
+ * is converted like any other, and its event gets the attributes of row_change.h. A row that is
+ * gone becomes an SW_ROW_CHANGED event, for which its key is enough. */
+#include "base/text/i18n.h"
+#include "core/model/events/cloudevent.h"
+#include "core/model/events/imported.h"
+#include "messages_internal.h"
+#include <shouwang/model/event.h>
+
+/* One change while it is converted. */
+struct conversion {
+    const struct message_capture *of;
+    struct sw_arena *arena;
+    char position[SW_POSITION_SIZE];
+    struct sw_feed_rows *out;
+};
+
+/* Returns an event of this type about the layout's feed. */
+static struct sw_str feed_event(const struct sw_layout *l, const char *type, struct sw_arena *arena)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+
+    sw_cloudevent_begin(&w, sw_str(type),
+                        sw_arena_printf(arena, SW_TABLE_SOURCE "%.*s", SW_STR_ARG(l->feed)),
+                        sw_str(type), sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(l->feed)));
+    sw_cloudevent_end(&w);
+    return sw_buf_move(&text, arena);
+}
+
+/* Adds an attribute whose value needs no escapes to an event. */
+static struct sw_str with(struct sw_str event, const char *name, const char *value,
+                          struct sw_arena *arena)
+{
+    return sw_arena_printf(arena, "%.*s,\"%s\":\"%s\"}", (int)event.n - 1, event.p, name, value);
+}
+
+/* Adds the rows to the results as those of the change. Returns false if one is refused. */
+static bool take(struct conversion *v, struct sw_feed_rows *rows, const char *key,
+                 const char *former_key)
+{
+    bool is_read = true;
+
+    for (struct sw_feed_row *row = rows->first; row != NULL; row = row->next) {
+        is_read &= row->why.n == 0;
+        if (row->why.n > 0 || key == NULL)
+            continue;
+        row->event = with(with(row->event, SW_ROW_KEY, key, v->arena), SW_ROW_POSITION, v->position,
+                          v->arena);
+        if (former_key != NULL)
+            row->event = with(row->event, SW_ROW_FORMER_KEY, former_key, v->arena);
+    }
+    sw_feed_rows_append(v->out, rows);
+    return is_read;
+}
+
+/* Adds the events by which the row with this key ends. `row` has its last known cells, if any. */
+static void add_deletion(struct conversion *v, const struct cdc_change *c, struct message_row row,
+                         const char *key)
+{
+    struct sw_position at = c->at;
+    struct sw_feed_rows rows = {0};
+
+    at.after = SW_IMAGE_ABSENT;
+    sw_position_format(&at, v->position);
+    if (row.json != NULL)
+        message_sheet_delete(v->of->sheet, &row, v->of->now, v->arena, &rows);
+    if (rows.first == NULL)
+        message_add_row(v->of->layout, feed_event(v->of->layout, SW_ROW_CHANGED, v->arena),
+                        SW_STR(""), v->arena, &rows);
+    take(v, &rows, key, NULL);
+}
+
+static void refuse_keyless(struct conversion *v)
+{
+    message_add_row(
+        v->of->layout, SW_STR(""),
+        sw_str(_("this delete lacks a column of the layout's key; in PostgreSQL, give the table "
+                 "REPLICA IDENTITY FULL")),
+        v->arena, v->out);
+}
+
+static void convert(struct conversion *v, const struct cdc_change *c, bool is_untyped)
+{
+    struct message_sheet *sheet = v->of->sheet;
+    struct message_row before = {.json = c->before, .is_untyped = is_untyped};
+    struct message_row after = {.json = c->after, .is_untyped = is_untyped};
+    const char *former =
+        c->before == NULL ? NULL : message_sheet_key(sheet, &before, v->of->now, v->arena);
+    struct sw_feed_rows rows = {0};
+    const char *key;
+
+    if (c->after == NULL) {
+        if (former == NULL)
+            refuse_keyless(v);
+        else
+            add_deletion(v, c, before, former);
+        return;
+    }
+    message_sheet_convert(sheet, (struct message_rows){.at = &after, .n = 1}, v->of->now, v->arena,
+                          &rows);
+    key = message_sheet_key(sheet, &after, v->of->now, v->arena);
+    if (former != NULL && key != NULL && strcmp(former, key) == 0)
+        former = NULL;
+    sw_position_format(&c->at, v->position);
+    if (!take(v, &rows, key, former))
+        return;
+    if (former != NULL)
+        add_deletion(v, c, before, former);
+    /* The update may have taken the row out of the layout's selection. */
+    if (rows.first == NULL && key != NULL && c->is_update && !v->of->shares_table)
+        add_deletion(v, c, (struct message_row){0}, key);
+}
+
+static bool is_of_table(const struct cdc_change *c, const struct sw_layout_messages *wanted,
+                        struct sw_arena *arena)
+{
+    for (size_t i = 0; i < wanted->n_tables; i++) {
+        if (cdc_is_of_table(c, wanted->table[i], arena))
+            return true;
+    }
+    return false;
+}
+
+void message_changes_convert(const struct message_capture *of, const struct cdc_message *m,
+                             struct sw_arena *arena, struct sw_feed_rows *out)
+{
+    struct conversion v = {.of = of, .arena = arena, .out = out};
+
+    for (const struct cdc_change *c = m->first; c != NULL; c = c->next) {
+        if (is_of_table(c, &of->layout->messages, arena))
+            convert(&v, c, m->is_untyped);
+    }
+}
+
+void message_heartbeat(const struct sw_layout *l, struct sw_arena *arena, struct sw_feed_rows *out)
+{
+    message_add_row(l, feed_event(l, SW_HEARTBEAT, arena), SW_STR(""), arena, out);
+}
