@@ -53,7 +53,7 @@ await test('a fault opens its fold and stands beside its field, whether the page
   await open('household/H1003');
   await tap(page, '记一次走访');
   await page.getByLabel('备注').fill('老人摔了一跤');
-  for (const [fold, label, wrong, words] of [['收入、人口变了', '全家近12个月收入', '12000.5', '请写整数'], ['收入、人口变了', '家庭人口', '1e1', /整数/]]) {
+  for (const [fold, label, wrong, words] of [['收入、人口变了', '全家近12个月收入', '12000.5', '请写整数'], ['他家的手机', '当面问到的手机号', '1390013900', /11位/]]) {
     await unfold(page);
     await page.getByLabel(label).fill(wrong);
     await tap(page, fold);

@@ -34,5 +34,13 @@ await test('the township reads it, and closes it on the page of the case', async
   assert.deepEqual(complaints, []);
 });
 
+await test('whoever records an objection is warned not to name the objector', async () => {
+  const page = await visit(county, 'team', `/c/${N}#act-disagreed`);
+  await sees(page, '不要写反映人');
+  await page.goto(`/workbench#case/${N}`);
+  await tap(page, '有人提出异议');
+  await sees(page, '不要写反映人');
+});
+
 await browser.close();
 await done(county);

@@ -15,8 +15,8 @@ function watch() {
   const inMessages = /\b(?<![.\/-])[a-z]{3,}\b(?![.\/-]\w)/;
   function examine(node) {
     const parent = node.parentElement;
-    // Code is in its place in the editor of rule files, in printouts, and in folds for technicians.
-    if (!parent || parent.closest('script, style, .source, .diagnostic, pre, details[translate=no]')) return;
+    // Code is in its place in rule files and their errors, in printouts, and in folds for technicians.
+    if (!parent || node.data.includes('.yaml') || parent.closest('script, style, .source, .diagnostic, pre, details[translate=no]')) return;
     const text = node.data.replace(/https?:\/\/\S+|＜\/?script＞(alert)?/g, '');
     const patterns = parent.closest('[role=alert], .notice, .result, #bar') ? [...anywhere, inMessages] : anywhere;
     if (patterns.some(pattern => pattern.test(text))) reportCodeWords(`${location.pathname}${location.hash}: ${text.trim().slice(0, 200)}`);

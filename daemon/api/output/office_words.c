@@ -88,6 +88,9 @@ struct sw_str sw_office_words(struct sw_call *call, struct sw_str text)
     if (call->caller != SW_CALLER_PERSON || call->language != SW_LANGUAGE_CHINESE ||
         call->op == NULL)
         return text;
+    /* An error about a rule file quotes its code, for somebody who writes that. */
+    if (sw_str_has(text, ".yaml"))
+        return text;
     for (const char *p = sw_arena_str(&call->arena, text).p; *p != '\0';) {
         const struct sw_str word = {p, strspn(p, WORD_LETTERS)};
         const struct sw_str label = word.n > 0 ? label_of(call, word) : word;

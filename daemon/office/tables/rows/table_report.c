@@ -92,7 +92,7 @@ void sw_table_describe(const struct sw_table *t, struct sw_buf *out)
         if (sheet->layout != NULL) {
             describe_layout(sheet, out);
         } else {
-            sw_buf_printf(out, _("the registry's %s, %s"), table_register_name(sheet->kind),
+            sw_buf_printf(out, _("the registry's %s, %s"), _(table_register_name(sheet->kind)),
                           sheet->part->facts.encoding);
             sw_buf_char(out, '\n');
         }
