@@ -30,7 +30,7 @@ fields:
     - {header: [户类型, 类型, 农户类型], words: {"低保边缘*": false, "*不稳定*": true, "*边缘*": true, "*突发*": true, "监测*": true, "*": false}}
 members:
   name: {header: [户主姓名, 户主, 姓名, name, head, head_name, head's name, head of household]}
-  idno: {header: [户主身份证号, 户主证件号码, 身份证号, 身份证号码, 证件号码]}
+  idno: {header: [户主身份证号, 户主证件号码, 身份证号, 身份证号码, 证件号码, idno]}
 watch: [辍学, 退学, 失学, 长期离校] # 没读的列（包括备注）里有这些词的行照收，另外列出来请人核对
 watch_unless: ["*未辍学*", "*无辍学*", "*非辍学*", "*没有辍学*", "*无失学*", "*已复学*", "*已返校*", "*已劝返*", "*控辍保学*"]
 ignore: [序号, 备注, "帮扶责任人*"]

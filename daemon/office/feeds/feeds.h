@@ -5,6 +5,7 @@
 #include "api/call.h"
 #include "api/daemon.h"
 #include "office/feeds/subscribe/subscribe.h"
+#include "office/feeds/uploads/preview/consequence.h"
 #include "office/feeds/uploads/uploads.h"
 #include "office/tables/tables.h"
 #include "service/intake/link.h"

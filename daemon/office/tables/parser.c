@@ -5,6 +5,7 @@
 #include "base/text/i18n.h"
 #include "core/rules/folder.h"
 #include "office/tables/layout/matching.h"
+#include "office/tables/messages/samples.h"
 #include "sandbox_internal.h"
 #include <errno.h>
 #include <time.h>
@@ -107,6 +108,10 @@ int sw_parser_main(void)
         return EXIT_BROKEN;
     p.reading.bytes = sw_buf_view(&p.bytes);
     p.reading.refused = sw_buf_view(&p.refused);
-    sw_read_table(&p.reading);
+    if (sw_json_is_true(request, "trial") && p.reading.layouts != NULL &&
+        sw_has_messages(p.reading.bytes))
+        sw_read_messages(&p.reading);
+    else
+        sw_read_table(&p.reading);
     return is_confined ? 0 : SW_PARSER_UNCONFINED;
 }

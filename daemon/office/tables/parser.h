@@ -5,7 +5,7 @@
  *     from the parser   EVENT or REFUSED for each row, then SUMMARY
  *                       or, if the request came with REFUSED packets: EVENT with each row's record
  *                       (refused.h), REFUSED with the reason reworded, then SUMMARY
- *                       or, at any point: FAILURE, which a SAMPLE may precede
+ *                       or, at any point: FAILURE, which a SAMPLE and a DRAFT may precede
  *
  * The parser holds no key, database or socket, and cannot open any. The daemon does not trust what
  * it returns. */
@@ -27,7 +27,8 @@ enum sw_packet_kind {
      * `language` is an enum sw_language. `feed` limits the layouts that are tried, and `backfill`
      * is 1 for past data. `as_of` is when the table was drawn up, or 0; `received` dates register
      * rows in that case. Times are in microseconds. `layouts` maps the name of each saved layout to
-     * its text. `subscribed` is true for a read of a subscription. */
+     * its text. `subscribed` is true for a read of a subscription. `trial` is true for a sample,
+     * which may also hold messages, and `event` is then the type for its draft. */
     SW_PACKET_REQUEST,
     SW_PACKET_BYTES, /* the next piece of the file */
     /* A CloudEvent that was made from the row `line`. The packets of one row are consecutive. An
@@ -37,13 +38,15 @@ enum sw_packet_kind {
      * enclosed in tabs. */
     SW_PACKET_REFUSED,
     SW_PACKET_SAMPLE, /* the result of sw_table_sample() or sw_table_sample_unread() */
+    SW_PACKET_DRAFT,  /* in a trial, the draft of a layout for what no layout takes */
     /* A JSON object. `import` is the id by which the file can be retracted, `layout` and `feed` say
      * what was recognised, `is_register` is true for a table of the register, `remarks` are lines
      * for the report, `skipped` counts the rows that hold no data, `sheets` names the sheets that
      * are read, `is_list` is true if the file can be a part of a whole list, and `closings` are the
      * events that end a department's delivery. `is_bad_news` is true if the rows report trouble.
      * `columns` is from sw_table_columns(), `doubts` from sw_table_describe_doubts(), and
-     * `doubt_count` counts the SW_PACKET_DOUBT. Each may be absent. */
+     * `doubt_count` counts the SW_PACKET_DOUBT. `has_messages` is true if the rows are
+     * messages. Each may be absent. */
     SW_PACKET_SUMMARY,
     SW_PACKET_FAILURE, /* why the file as a whole cannot be used */
     /* Why the row `line` needs a person although it counts, or why the table there is not read. It

@@ -2,6 +2,8 @@
  * rows and a summary. Every import goes through here, in the parser process. */
 #include "base/text/i18n.h"
 #include "core/model/events/cloudevent.h"
+#include "core/model/schema/rights.h"
+#include "office/tables/layout/draft.h"
 #include "office/tables/layout/matching.h"
 #include "office/tables/parser.h"
 #include "office/tables/refused.h"
@@ -34,15 +36,49 @@ static bool is_backfill(const struct reader *r)
 
 /* ---- opening ------------------------------------------------------------------------------ */
 
+/* Emits the draft of a layout for the first sheet of a sample, which is sw_table_sample()'s JSON.
+ */
+static void emit_draft(struct reader *r, struct sw_str sample, const char *feed)
+{
+    const struct sw_schema *schema = r->in->schema;
+    struct sw_draft draft = {.schema = schema,
+                             .stream =
+                                 sw_schema_stream(schema, sw_json_text(r->in->request, "event"))};
+    SW_ROWS(struct sw_draft_column) columns = {0};
+    const struct sw_json *row, *cell;
+    struct sw_buf text = {0};
+    struct sw_json *sheets;
+
+    if (sw_json_parse(&r->arena, sample, &sheets, NULL) != SW_OK || sheets->first == NULL)
+        return;
+    if (feed != NULL && sw_schema_feed(schema, sw_str(feed)) != NULL)
+        draft.feed = sw_str(feed);
+    row = sw_json_first(sheets->first, "first_rows");
+    cell = row == NULL ? NULL : row->first;
+    for (const struct sw_json *t = sw_json_first(sheets->first, "titles"); t != NULL; t = t->next) {
+        *SW_ADD(columns) =
+            (struct sw_draft_column){t->text, cell == NULL ? SW_STR("") : cell->text};
+        cell = cell == NULL ? NULL : cell->next;
+    }
+    draft.column = columns.at;
+    draft.n = columns.n;
+    sw_layout_draft(&draft, &text);
+    emit(r, SW_PACKET_DRAFT, 0, sw_buf_view(&text));
+    sw_buf_free(&text);
+    free(columns.at);
+}
+
 /* Emits the columns and first rows of a file that no layout fits, so that a clerk can match them.
  */
-static void emit_sample(const struct reader *r, const struct sw_table_request *request)
+static void emit_sample(struct reader *r, const struct sw_table_request *request)
 {
     struct sw_buf text = {0};
 
     sw_table_sample(r->in->bytes, request, &(struct sw_jw){.out = &text});
     if (text.n < SW_PACKET_MAX / 4)
         emit(r, SW_PACKET_SAMPLE, 0, sw_buf_view(&text));
+    if (sw_json_is_true(r->in->request, "trial") && r->in->layouts != NULL)
+        emit_draft(r, sw_buf_view(&text), request->feed);
     sw_buf_free(&text);
 }
 

@@ -61,8 +61,8 @@ static void put_family(struct sw_buf *report, const struct sw_json *entry)
     sw_buf_printf(report, "  %.*s\n", SW_STR_ARG(sw_json_text(entry, "detail")));
 }
 
-void sw_transfer_put_preview(struct sw_call *call, const char *path, const struct sw_json *record,
-                             struct sw_buf *report)
+const struct sw_json *sw_transfer_put_preview(struct sw_call *call, const char *path,
+                                              const struct sw_json *record, struct sw_buf *report)
 {
     const struct sw_str id = sw_json_word(record, "upload");
     struct sw_json *page;
@@ -72,13 +72,16 @@ void sw_transfer_put_preview(struct sw_call *call, const char *path, const struc
                        SW_OBJECT(call, {"upload", id}, {"limit", SW_STR("20")}), &page,
                        &err) != SW_STATUS_OK) {
         sw_buf_printf(report, "%s: %s\n", path, err.text);
-        return;
+        return NULL;
     }
-    sw_buf_printf(report,
-                  _("%s: %lld families would change; to list all: shouwang upload preview %.*s\n"),
-                  path, (long long)sw_json_int(page, "total"), SW_STR_ARG(id));
+    sw_buf_printf(report, _("%s: %lld families would change"), path,
+                  (long long)sw_json_int(page, "total"));
+    if (call->op->handler != sw_feed_try) /* which has its upload deleted */
+        sw_buf_printf(report, _("; to list all: shouwang upload preview %.*s"), SW_STR_ARG(id));
+    sw_buf_char(report, '\n');
     for (const struct sw_json *e = sw_json_first(page, "items"); e != NULL; e = e->next)
         put_family(report, e);
+    return sw_json_get(page, "items");
 }
 
 static void put_refusals(struct sw_buf *report, const char *path, const struct sw_json *record)
@@ -193,6 +196,11 @@ static bool report(struct importer *im, const char *path, const struct sw_json *
         put_report(call, path, record, &text);
     else
         sw_buf_printf(&text, "%s: %.*s\n", path, SW_STR_ARG(error.n > 0 ? error : state));
+    if (sw_json_is_true(record, "is_unknown_table"))
+        sw_buf_printf(&text,
+                      _("%s: to have it read, match its columns on the workbench's upload page, or "
+                        "draft a layout: shouwang feed try %s\n"),
+                      path, path);
     if (!is_done || !sw_arg_flag(call, "quiet") || sw_json_int(record, "doubt_count") > 0)
         fwrite(text.p, 1, text.n, stderr);
     if (!sw_arg_flag(call, "quiet"))
@@ -214,8 +222,7 @@ static bool report(struct importer *im, const char *path, const struct sw_json *
 
 /* ---- files and folders -------------------------------------------------------------------- */
 
-/* Opens a file for a transfer. A pipe is copied into memory first, since its size must be known. */
-static enum sw_code open_file(const char *path, struct sw_transfer *t)
+enum sw_code sw_transfer_open(const char *path, struct sw_transfer *t)
 {
     struct sw_buf bytes = {0};
     enum sw_code rc = SW_OK;
@@ -264,8 +271,8 @@ static bool import_file(struct importer *im, const char *file)
                           {"confirm", sw_str(sw_arg_flag(call, "dry_run") ? "false" : "true")}),
         .patience = PATIENCE_SECONDS,
         .progress = isatty(STDERR_FILENO) != 0 ? draw_progress : NULL};
-    bool good = (from.n > 0 ? open_dropped_file : open_file)(file != NULL ? file : "/dev/null",
-                                                             &t) == SW_OK &&
+    bool good = (from.n > 0 ? open_dropped_file
+                            : sw_transfer_open)(file != NULL ? file : "/dev/null", &t) == SW_OK &&
                 sw_transfer_run(call, &t) == SW_STATUS_OK;
 
     if (t.fd >= 0)

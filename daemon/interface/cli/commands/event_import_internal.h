@@ -1,5 +1,5 @@
-/* event_import_internal.h - the client's side of an import, shared by `event import`
- * and `feed read`. Private to cli/commands/. These functions run in the CLI only. */
+/* event_import_internal.h - the client's side of an import, shared by `event import`,
+ * `feed read` and `feed try`. Private to cli/commands/. These functions run in the CLI only. */
 #ifndef CLI_COMMANDS_EVENT_IMPORT_INTERNAL_H
 #define CLI_COMMANDS_EVENT_IMPORT_INTERNAL_H
 
@@ -26,6 +26,9 @@ struct sw_transfer {
     struct sw_err err;
 };
 
+/* Sets t->fd and t->st for a file. A pipe is copied into memory first, since its size must be
+ * known. Fills t->err on failure. The caller closes t->fd unless it is negative. */
+enum sw_code sw_transfer_open(const char *path, struct sw_transfer *t);
 /* Sends a file to the daemon and waits until the upload is finished or needs a confirmation.
  * Returns SW_STATUS_OK with t->record, or another status with the reason in t->err. */
 enum sw_status sw_transfer_run(struct sw_call *call, struct sw_transfer *t);
@@ -33,10 +36,14 @@ enum sw_status sw_transfer_run(struct sw_call *call, struct sw_transfer *t);
 void sw_transfer_put_counts(struct sw_buf *out, const char *name, const struct sw_json *record);
 /* Appends the remarks on an upload, and its first refused rows with their reasons. */
 void sw_transfer_put_remarks(struct sw_buf *report, const char *path, const struct sw_json *record);
-/* Appends the families that a waiting upload affects most. */
-void sw_transfer_put_preview(struct sw_call *call, const char *path, const struct sw_json *record,
-                             struct sw_buf *report);
+/* Appends the families that a waiting upload affects most, and returns them as a JSON array.
+ * Returns NULL after appending an error. */
+const struct sw_json *sw_transfer_put_preview(struct sw_call *call, const char *path,
+                                              const struct sw_json *record, struct sw_buf *report);
 
+extern const struct sw_result_type sw_trial_type;
+/* Handles `feed try`, whose result has that type. */
+enum sw_status sw_feed_try(struct sw_call *call);
 /* Handles `feed read`. */
 enum sw_status sw_feed_read_tables(struct sw_call *call);
 

@@ -110,5 +110,26 @@ const struct sw_operation cli_feed_commands[] = {
         .place = SW_RUNS_LOCALLY,
         .handler = sw_feed_read_tables,
     },
+    {
+        .name = "feed try",
+        .is_common = true,
+        .summary = N_("Show what a sample of a department's data would do, or draft its layout"),
+        .details = N_("The layouts are those in the rule folder now, also before `rules reload`. "
+                      "Nothing is stored or sent. The exit code is 1 if a row would be refused, or "
+                      "if no layout fits."),
+        .args = SW_ARGS({"file", "FILE",
+                         N_("JSON messages, CloudEvents, a CSV file or a workbook; - for stdin"),
+                         .is_required = true, .is_positional = true},
+                        {"feed", "FEED", N_("the feed whose layouts are tried; by default all"),
+                         .kind = "feed"},
+                        {"event", "TYPE", N_("the type of event for a draft, if no layout fits"),
+                         .type = SW_ARG_TEXT}),
+        .example = "sample.json",
+        .kind = SW_OP_COMMAND,
+        .place = SW_RUNS_LOCALLY,
+        .handler = sw_feed_try,
+        .result = &sw_trial_type,
+        .render = sw_print_text,
+    },
     {0},
 };

@@ -33,6 +33,7 @@ struct sw_apply {
     int64_t last_announced;
     size_t unanswered;
     bool has_read_rows, has_queued_closing;
+    bool has_messages;   /* the rows are a sample's messages, each of which stands alone */
     bool lists_records;  /* the packets are the records of refused rows, not events */
     struct sw_str later; /* why the service cannot take the events now; empty while it can */
     struct sw_table_match table;
@@ -275,7 +276,7 @@ static bool submit(struct sw_apply *a, const struct sw_offer *o)
 {
     struct sw_offer row = *o;
 
-    row.table = &a->table;
+    row.table = a->has_messages ? NULL : &a->table;
     row.watcher = a->watcher;
     a->table.remark = SW_REMARK_NONE;
     a->unanswered++;
@@ -313,15 +314,17 @@ static bool offer(struct sw_apply *a, struct sw_packet packet)
     uint32_t row = packet.line == 0 ? 0 : a->row + (packet.line != a->line);
     const bool is_read = sw_upload_is_read(a->job) && !a->lists_records;
     const bool is_ending = is_read && row == 0 && sw_str_has(packet.text, "\"" SW_ENDS_ENTRY "\"");
-    struct sw_offer o = {.source = &a->all->source,
-                         .token = row * (UINT64_C(1) << 32) + packet.line,
-                         .kind = SW_IN_EVENT,
-                         .body = packet.text,
-                         .backfill = a->job->is_backfill != 0,
-                         .is_row = packet.line != 0,
-                         .more = row != 0 && row < a->last_announced,
-                         .feed = a->job->folder,
-                         .author = a->job->author};
+    struct sw_offer o = {
+        .source = &a->all->source,
+        .token = row * (UINT64_C(1) << 32) + packet.line,
+        .kind = SW_IN_EVENT,
+        .body = packet.text,
+        .backfill = a->job->is_backfill != 0,
+        .is_row = packet.line != 0 &&
+                  (!a->has_messages || sw_str_has(packet.text, "\"source\":\"" SW_TABLE_SOURCE)),
+        .more = row != 0 && row < a->last_announced,
+        .feed = a->job->folder,
+        .author = a->job->author};
 
     if (packet.kind == SW_PACKET_REFUSED)
         set_outcome(a, row, SW_OUTCOME_REFUSED);
@@ -528,6 +531,7 @@ void sw_apply_start(struct sw_uploads *all)
         sw_sealed_open(&a->rows, all, job->id, SW_PART_ROWS, O_RDONLY, &err) != SW_OK)
         a->later = sw_arena_str(&a->arena, sw_str(err.text));
     a->summary = summary;
+    a->has_messages = sw_json_is_true(summary, "has_messages");
     a->table.corrects = job->corrects != 0;
     a->table.is_reviewed = job->is_reviewed != 0;
     job->outdated = job->similar = job->misnamed = 0;

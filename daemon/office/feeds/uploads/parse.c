@@ -184,6 +184,11 @@ static bool take_packet(struct sw_parsing *p, struct sw_packet packet, struct sw
             return false;
         p->job->sample = sw_arena_str(&p->job->arena, packet.text);
         return true;
+    case SW_PACKET_DRAFT:
+        if (p->job->draft.n > 0 || sw_utf8_check(packet.text) < packet.text.n)
+            return false;
+        p->job->draft = sw_arena_str(&p->job->arena, packet.text);
+        return true;
     case SW_PACKET_SUMMARY:
         p->has_summary = packet.text.n < SW_PACKET_MAX / 4 && is_json(packet.text, SW_JOBJECT);
         if (p->has_summary && p->is_dry_run)
@@ -293,6 +298,8 @@ static void put_request(struct sw_parsing *p)
     sw_jw_member_int(&w, "as_of", job->as_of);
     sw_jw_member_int(&w, "received", job->created);
     sw_jw_flag(&w, "subscribed", sw_upload_is_read(job));
+    sw_jw_flag(&w, "trial", sw_upload_is_sample(job));
+    sw_jw_member(&w, "event", job->event);
     sw_jw_list(&w, "choices");
     put_choices(p, &w);
     sw_jw_end(&w);

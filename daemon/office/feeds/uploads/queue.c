@@ -265,7 +265,7 @@ static void advance(struct sw_uploads *all)
         if (job->state == SW_UPLOAD_QUEUED) {
             all->current = job;
             job->state = SW_UPLOAD_READING;
-            job->sample = job->summary = SW_STR("");
+            job->sample = job->summary = job->draft = SW_STR("");
             forget_rows(job);
             sw_planning_start(all);
             read_rows(all, job);
@@ -311,7 +311,7 @@ static void give_up(struct sw_uploads *all, struct sw_upload_job *job, const cha
 {
     const enum sw_language before = sw_language_use((enum sw_language)job->language);
 
-    job->is_lost |= job->state != SW_UPLOAD_FAILED && !sw_upload_is_read(job);
+    job->is_lost |= job->state != SW_UPLOAD_FAILED && !sw_upload_is_read(job) && !job->is_trial;
     sw_upload_fail(all, job, sw_str(_(why)));
     sw_language_use(before);
 }
@@ -382,6 +382,8 @@ static size_t kind_of(const struct sw_upload_job *job)
 /* Returns how long an upload's record is kept after its last change. */
 static sw_time record_lifetime(const struct sw_upload_job *job)
 {
+    if (sw_upload_is_sample(job))
+        return job->state == SW_UPLOAD_CANCELLED ? 0 : RECEIVING_PATIENCE;
     return kind_of(job) == FILES && job->state == SW_UPLOAD_DONE ? IMPORT_DAYS * (86400 * SW_SECOND)
                                                                  : KEPT;
 }
@@ -393,7 +395,8 @@ void sw_uploads_sweep(struct sw_uploads *all)
     struct usage usage[KINDS] = {{0}};
 
     for (struct sw_upload_job *job = all->first; job != NULL; job = job->next) {
-        if (is_abandoned(job, now) && job->state == SW_UPLOAD_READY && !sw_upload_is_read(job))
+        if (is_abandoned(job, now) && job->state == SW_UPLOAD_READY && !sw_upload_is_read(job) &&
+            !job->is_trial)
             give_up(all, job, N_("nobody confirmed this file in time; retry or cancel it"));
         else if (is_abandoned(job, now))
             sw_upload_move(all, job, SW_UPLOAD_CANCELLED);

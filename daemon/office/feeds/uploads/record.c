@@ -138,7 +138,7 @@ static const struct member texts[] = {
     KEPT(sender), KEPT(key), KEPT(author), MEMBER(name), KEPT(feed), KEPT(folder),
     MEMBER(error), MEMBER(summary), MEMBER(refusals), MEMBER(sample), MEMBER(preview),
     MEMBER(whole), KEPT(parts), MEMBER(changes), KEPT(subscription), KEPT(columns), MEMBER(listed),
-    MEMBER(missing_keys),
+    MEMBER(missing_keys), KEPT(event), MEMBER(draft),
 };
 static const struct member numbers[] = {
     MEMBER(caller), MEMBER(language), MEMBER(size), MEMBER(received), MEMBER(state), MEMBER(as_of),

@@ -66,7 +66,8 @@ static void put_members(struct sw_jw *w, const struct sw_json *m, bool has_examp
 {
     for (; m != NULL; m = m->next) {
         if (!has_examples &&
-            (sw_str_is(m->key, "example_rows") || sw_str_is(m->key, "consequence_counts")))
+            (sw_str_is(m->key, "example_rows") || sw_str_is(m->key, "consequence_counts") ||
+             sw_str_is(m->key, "first_events")))
             continue;
         sw_jw_key_str(w, m->key);
         sw_jw_value(w, m);
@@ -116,6 +117,8 @@ static bool is_imported(const struct sw_upload_job *job, const char *import, uin
              .description = "`upload columns` shows the tables that are not read in full.")        \
     FIELD("is_unknown_table", BOOLEAN,                                                             \
           job->state == SW_UPLOAD_FAILED && doubts == 0 && job->sample.n > strlen("[]"), NULL)     \
+    FIELD_IF(job->draft.n > 0 && detail >= SW_UPLOAD_REASONS, "draft", TEXT, job->draft,           \
+             .description = "In a trial, a layout in YAML for what no layout takes.")              \
     FIELD("has_saved_layout", BOOLEAN, saved != NULL, NULL)                                        \
     FIELD("remarks", LIST(TEXT), put_remarks(out->w, summary, changes), "说明", "REMARKS")         \
     FIELD_IF(changes != NULL || preview != NULL, "register_version", INTEGER,                      \
@@ -242,7 +245,7 @@ static void each_entry(struct sw_listing *l)
 
     for (const struct sw_upload_job *job = all == NULL ? NULL : all->first; job != NULL;
          job = job->next) {
-        if (!job->is_trial) /* a subscription's dry run concerns only the operator who ran it */
+        if (!job->is_trial) /* a trial concerns only the person who ran it */
             *SW_ADD(jobs) = job;
     }
     while (jobs.n > 0)

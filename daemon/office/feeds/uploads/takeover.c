@@ -42,7 +42,8 @@ static const char *news_of(const struct sw_engine *engine, const struct sw_uploa
 {
     const bool is_open = sw_is_open_upload(engine, job->id);
 
-    if (job->state == SW_UPLOAD_RECEIVING || sw_upload_is_read(job) || !sw_upload_is_saved(job))
+    if (job->state == SW_UPLOAD_RECEIVING || sw_upload_is_read(job) || job->is_trial ||
+        !sw_upload_is_saved(job))
         return NULL;
     if (job->state < SW_UPLOAD_DONE)
         return is_open ? NULL : SW_UPLOAD_OPENED;

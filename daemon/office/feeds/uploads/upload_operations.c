@@ -8,6 +8,7 @@
 #include "base/text/cell.h"
 #include "base/text/utf8.h"
 #include "core/engine/lifecycle/setup.h"
+#include "core/model/events/details.h"
 #include "core/model/schema/rights.h"
 #include "core/rules/describe/layout_terms.h"
 #include "office/feeds/feeds_internal.h"
@@ -121,7 +122,9 @@ static enum sw_status read_date(struct sw_call *call, sw_time *as_of)
 static enum sw_status check_new_file(struct sw_call *call)
 {
     const struct sw_engine *engine = sw_call_engine(call);
+    const struct sw_str event = sw_arg(call, "event");
     struct sw_str folder = sw_arg(call, "folder");
+    struct sw_err err;
 
     if (sw_arg_number(call, "size", 0) > SW_IMPORT_FILE_MAX)
         return sw_call_fail(call, SW_STATUS_INVALID,
@@ -130,6 +133,10 @@ static enum sw_status check_new_file(struct sw_call *call)
     if (sw_arg(call, "name").n > TEXT_MAX || sw_arg(call, "key").n > TEXT_MAX ||
         sw_arg(call, "feed").n > TEXT_MAX)
         return sw_call_fail(call, SW_STATUS_INVALID, _("the name, key or feed is too long"));
+    if (event.n > 0 && sw_schema_stream(sw_call_schema(call), event) == NULL) {
+        sw_refuse_type(sw_call_schema(call), event, &err);
+        return sw_call_error(call, &err);
+    }
     if (folder.n > 0 && call->caller != SW_CALLER_LOCAL)
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("only the operator may send a file as a department"));
@@ -288,7 +295,9 @@ static enum sw_status find_or_add(struct sw_call *call, struct sw_uploads *all,
     job->parts = sw_arena_str(&job->arena, sw_arg(call, "with"));
     job->is_backfill = sw_arg_flag(call, "backfill");
     job->corrects = sw_arg_flag(call, "corrects");
-    job->is_confirmed = sw_arg_flag(call, "confirm");
+    job->is_trial = sw_arg_flag(call, "trial");
+    job->event = sw_arena_str(&job->arena, sw_arg(call, "event"));
+    job->is_confirmed = sw_arg_flag(call, "confirm") && !job->is_trial;
     if (sw_arg(call, "subscription").n > 0)
         begin_read(call, all, job);
     return SW_STATUS_OK;
@@ -418,8 +427,7 @@ static enum sw_status upload_confirm(struct sw_call *call)
     if (job == NULL)
         return SW_STATUS_NOT_FOUND;
     if (job->is_trial)
-        return sw_call_fail(call, SW_STATUS_CONFLICT,
-                            _("a subscription's dry run cannot be confirmed"));
+        return sw_call_fail(call, SW_STATUS_CONFLICT, _("a trial cannot be confirmed"));
     if (job->state > SW_UPLOAD_DONE || (!job->is_confirmed && job->state != SW_UPLOAD_READY))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("only an upload whose dry run is complete can be confirmed"));
@@ -745,6 +753,11 @@ const struct sw_operation sw_upload_operations[] = {
              N_("store the rows right after the dry run, unless they have side effects on the "
                 "register"),
              .type = SW_ARG_FLAG},
+            {"trial", NULL,
+             N_("only try a sample, which may hold JSON messages; `upload cancel` deletes it"),
+             .type = SW_ARG_FLAG},
+            {"event", "TYPE", N_("the type of event for a draft, if no layout fits"),
+             .type = SW_ARG_TEXT},
             {"subscription", "NAME", N_("the file is a complete read of this subscription"),
              .type = SW_ARG_TEXT},
             {"since", "DATE", N_("the start of that read's window"), .type = SW_ARG_TEXT},

@@ -63,8 +63,11 @@ struct sw_upload_job {
     int64_t state;            /* an enum sw_upload_state */
     int64_t as_of;            /* when the table was drawn up; 0 if the sender did not say */
     int64_t is_backfill;
-    int64_t charset;   /* the enum sw_charset that the sender has declared */
-    int64_t is_posted; /* a program has posted the file to /events, and gets the outcome */
+    int64_t charset;     /* the enum sw_charset that the sender has declared */
+    int64_t is_posted;   /* a program has posted the file to /events, and gets the outcome */
+    int64_t is_trial;    /* it is only a dry run, and cannot be confirmed */
+    struct sw_str event; /* in a trial, the type of event for `draft`; may be empty */
+    struct sw_str draft; /* as in SW_PACKET_DRAFT; may be empty */
     /* comma-separated codes or names of the areas for which the file is the whole list */
     struct sw_str whole;
     /* comma-separated numbers of the uploads that are the other parts of that list. If they are all
@@ -103,7 +106,6 @@ struct sw_upload_job {
     int64_t since;              /* the first whole day of the window; 0 for the whole table */
     int64_t next_within;        /* the seconds within which the next read should end, or 0 */
     int64_t is_recent;          /* it is one of the frequent reads between two long ones */
-    int64_t is_trial;           /* it is only a dry run */
     int64_t succeeded;          /* when its rows were stored, or 0 */
     int64_t retracted, missing; /* rows that were retracted, and that one long read has lacked */
     struct sw_str missing_keys; /* hashes of the latter; see absence.h */
@@ -134,6 +136,12 @@ static inline bool sw_upload_waits(const struct sw_upload_job *job)
 static inline bool sw_upload_is_read(const struct sw_upload_job *job)
 {
     return job->subscription.n > 0;
+}
+
+/* Checks whether an upload is a sample from `feed try`, of which nothing is kept. */
+static inline bool sw_upload_is_sample(const struct sw_upload_job *job)
+{
+    return job->is_trial && !sw_upload_is_read(job);
 }
 
 /* Checks whether a file has rows of the register, or is a whole list. Its rows are rehearsed even

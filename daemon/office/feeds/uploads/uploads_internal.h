@@ -138,6 +138,13 @@ bool sw_apply_at_once(struct sw_uploads *all, struct sw_watcher *watcher);
 /* Stops storing rows, if that is in progress. Later acknowledgements are ignored. */
 void sw_apply_stop(struct sw_uploads *all);
 
+/* ---- preview/first_events.c ------------------------------------------------------------------ */
+
+extern const struct sw_result_type sw_tried_event_type;
+
+/* Writes the first events of the current upload's rows into the open array, with pseudonyms. */
+void sw_first_events_put(struct sw_uploads *all, struct sw_jw *w);
+
 /* ---- preview/preview.c ----------------------------------------------------------------------- */
 
 /* Starts the preview of the current upload, whose rows have been read. It is ready afterwards. */

@@ -369,14 +369,15 @@ static bool is_bill(const struct sw_stream *st)
     return st != NULL && st->large != 0 && st->replaces == SW_REPLACES_NONE;
 }
 
-static void put_layout(struct sw_buf *out, const struct sw_schema *schema,
-                       const struct sw_json *matching, const struct sw_json *columns)
+void sw_layout_put(struct sw_buf *out, const struct sw_schema *schema, struct sw_str feed,
+                   const struct sw_json *matching)
 {
+    const struct sw_json *columns = sw_json_get(matching, "columns");
     struct sw_str event = sw_json_text(matching, "event");
     const struct sw_stream *st = sw_schema_stream(schema, event);
 
-    sw_buf_cstr(out, "# 由对应表头生成，写法见手册“表格的格式”。\nfeed: ");
-    put_text(out, st != NULL && !st->facts ? st->feed : SW_STR("农业农村局"));
+    sw_buf_cstr(out, "feed: ");
+    put_text(out, feed);
     sw_buf_cstr(out, "\nevent: ");
     put_text(out, event);
     sw_buf_char(out, '\n');
@@ -423,6 +424,7 @@ static bool is_target(struct sw_str key)
 enum sw_code sw_layout_write(const struct sw_schema *schema, struct sw_str name,
                              const struct sw_json *matching, struct sw_buf *out, struct sw_err *err)
 {
+    const struct sw_stream *st = sw_schema_stream(schema, sw_json_text(matching, "event"));
     const struct sw_json *columns = sw_json_get(matching, "columns");
     struct sw_diag diag = {0};
     struct sw_buf text = {0};
@@ -434,7 +436,9 @@ enum sw_code sw_layout_write(const struct sw_schema *schema, struct sw_str name,
         if (!is_target(m->key))
             return sw_fail(err, SW_EINVALID, _("no column can fill %.*s"), SW_STR_ARG(m->key));
     }
-    put_layout(&text, schema, matching, columns);
+    sw_buf_cstr(&text, "# 由对应表头生成，写法见手册“表格的格式”。\n");
+    sw_layout_put(&text, schema, st != NULL && !st->facts ? st->feed : SW_STR("农业农村局"),
+                  matching);
     sw_layout_free(sw_layout_parse(name, sw_buf_view(&text), schema, &diag));
     if (diag.errors + diag.warnings > 0)
         rc = sw_fail(err, SW_EINVALID, "%s", diag.first->message.p);

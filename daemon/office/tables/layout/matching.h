@@ -37,6 +37,11 @@ enum sw_code sw_layout_write(const struct sw_schema *schema, struct sw_str name,
                              const struct sw_json *matching, struct sw_buf *out,
                              struct sw_err *err) SW_MUST_USE;
 
+/* Appends the keys of that layout for `feed`, without checking them. `matching` must have the
+ * object "columns". */
+void sw_layout_put(struct sw_buf *out, const struct sw_schema *schema, struct sw_str feed,
+                   const struct sw_json *matching);
+
 /* Checks whether the layout with this YAML text only adds reports of trouble: it neither skips, nor
  * retracts, nor replaces any. */
 bool sw_layout_only_adds_bad_news(const struct sw_schema *schema, struct sw_str text);

@@ -6,14 +6,15 @@
 
 install=$top/daemon/doc/guide/install.md configuration=$top/daemon/doc/guide/configuration.md
 events=$top/daemon/doc/guide/events.md rules=$top/daemon/doc/guide/rules.md gateways=$top/daemon/doc/guide/gateways.md
-read -r http_port pages_port pub_port hook_port <<<"$(free_ports 4 | xargs)"
+profiles=$top/daemon/doc/guide/gateway-profiles.md layouts=$top/daemon/doc/guide/layouts.md
+read -r http_port pages_port pub_port hook_port acme_port <<<"$(free_ports 5 | xargs)"
 export SHOUWANG_CONFIG=$work/etc/shouwang/shouwang.yaml no_proxy=127.0.0.1
 mkdir -p "$work"/{etc/shouwang/secrets,var/lib/shouwang,run/shouwang}
 cd "$work" || exit 1
 
 relocate() {
     sed -E -e "s,/(etc|var|run)/(shouwang|systemd|lib),$work&,g" \
-        -e "s/:7480/:$http_port/g; s/:7481/:$pages_port/g; s/:7493/:$pub_port/; s/\b9000\b/$hook_port/" \
+        -e "s/:7480/:$http_port/g; s/:7481/:$pages_port/g; s/:7493/:$pub_port/; s/\b9000\b/$hook_port/; s/:9001/:$acme_port/" \
         -e "s,profile: wecom-robot,&\, params: {base: \"http://127.0.0.1:$hook_port\"}," \
         -e "s/group: shouwang-intake/group: $(id -gn)/"
 }
@@ -57,7 +58,7 @@ is "$(grep -oP '^\| `\K[a-z_.]+(?=` \|)' "$configuration" | while read -r key; d
     shouwang schema config | jq -e --arg key "$key" '. as $root | reduce ($key | split(".")[]) as $name (.;
         (if ."$ref" then $root."$defs"[."$ref" | split("/")[-1]] end).properties[$name])' >/dev/null || echo "$key"
 done)" "" "the keys of configuration.md exist"
-is "$(grep -ohP '(`|^    )shouwang \K[a-z]+( [a-z][-a-z]+\b(?![.,]))?' "$install" "$configuration" "$events" "$rules" "$gateways" |
+is "$(grep -ohP '(`|^    )shouwang \K[a-z]+( [a-z][-a-z]+\b(?![.,]))?' "$install" "$configuration" "$events" "$rules" "$gateways" "$profiles" "$layouts" |
     sort -u | while read -r noun verb; do shouwang "$noun" ${verb:+"$verb"} --help >/dev/null 2>&1 || echo "$noun $verb"; done)" \
     "" "the commands in the text exist"
 
@@ -88,9 +89,15 @@ follow "$events" 1
 check "the bill over HTTP raises an alert" has_alert H1 hospital_bills
 check "and so does the loss from the PUB socket" has_alert H2 disaster_loss
 is "$(jq -r .source received.log | sort -u | wc -l)" 1 "villages with provisional codes share the county's source"
+follow "$layouts" 1
+check "the hospital's own message raises an alert" has_alert H4 hospital_bills
 follow "$rules" 1
 follow "$gateways" 1
 check "the waiting texts leave through the new gateway" has_received '"13800138002".*Lin Jianguo'
+/usr/bin/python3 "$top/tests/system/e2e/interface/acme.py" "$acme_port" 'THE KEY FROM ACME' 2>acme.log &
+pids="$pids $!"
+wait_for curl -s -o /dev/null "http://127.0.0.1:$acme_port"
+follow "$profiles" 1
 
 cp -r etc/shouwang/rules other-rules
 {

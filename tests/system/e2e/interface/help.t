@@ -223,6 +223,7 @@ before_feed_read() {
     echo "{control: data/control, subscriptions: {结算: {layout: 医保局, query: SELECT * FROM bills,
         odbc: Driver=SQLite3;Database=department.db}}}" >subscriptions.yaml
 }
+before_feed_try() { bill tried person/P1 100 >sample.json; }
 before_feed_forget() {
     shouwang upload send --subscription 旧结算 --feed 医保局 --key old --name old.csv --size 0 --confirm --error 停用 >>setup.log 2>&1
 }

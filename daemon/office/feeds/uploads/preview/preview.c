@@ -42,13 +42,16 @@ static void put_counts(const struct sw_result *out, const struct sw_consequences
     FIELD("refused_count", INTEGER, COUNT(REFUSED), NULL)                                          \
     FIELD("pending_count", INTEGER, COUNT(PENDING), NULL)                                          \
     FIELD_IF(true, "consequence_counts", LIST(OBJECT(count_type)), put_counts(&out, found),        \
-             .description = "Only for a caller who may use `upload preview`.")
+             .description = "Only for a caller who may use `upload preview`.")                     \
+    FIELD_IF(sw_upload_is_sample(job), "first_events", LIST(OBJECT(sw_tried_event_type)),          \
+             sw_first_events_put(all, &w), .description = "Likewise, and only in a trial.")
 
 const struct sw_result_type sw_upload_preview_type = {"UploadPreview", SW_FIELDS(PREVIEW)};
 
-static struct sw_str summarise(struct sw_upload_job *job, const struct sw_consequences *found,
+static struct sw_str summarise(struct sw_uploads *all, const struct sw_consequences *found,
                                uint64_t doubts)
 {
+    struct sw_upload_job *job = all->current;
     const uint64_t losses = found->losses + doubts;
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
@@ -136,7 +139,7 @@ static int rehearse(void *uploads)
     sw_upload_each_refusal(job, SIZE_MAX, add_refusal, &found);
     sw_upload_list_refusals(job);
     entries = with_names(all, sw_buf_view(&found.entries));
-    good = good && sw_sealed_append(&file, summarise(job, &found, doubts), &err) == SW_OK &&
+    good = good && sw_sealed_append(&file, summarise(all, &found, doubts), &err) == SW_OK &&
            sw_sealed_append(&file, job->refusals, &err) == SW_OK &&
            sw_sealed_append(&file, with_names(all, describe_changes(job, findings)), &err) == SW_OK;
     sw_findings_free(findings);

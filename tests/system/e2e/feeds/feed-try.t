@@ -1,0 +1,71 @@
+#!/bin/bash
+# Tests `feed try`: it shows what samples would do, drafts a layout for the others, and keeps nothing.
+# shellcheck source=tests/system/e2e/lib.sh
+. "$(dirname "$0")/../lib.sh"
+
+write_config
+start_daemon
+small_county
+idno=11010519491231002X
+printf 'id,household,name,idno\nP1,H100421,张三,%s\n' $idno >"$work/county/persons.csv"
+shouwang event import --quiet "$work/county" 2>>"$work/import.log"
+cd "$work" || exit 1
+kept() { # prints what the county holds, apart from the audit
+    db "select (select count(*) from event where body not like '%\"page.%'), (select count(*) from identity),
+        (select count(*) from rejected), (select count(*) from cases)"
+    items upload list | wc -l
+    find data/uploads -type f | wc -l
+}
+try() { shouwang feed try "$@" 2>errors; }
+before=$(kept)
+
+# ---- tables --------------------------------------------------------------------------------------
+printf '%s\n' 'slip,citizen,day,Self Paid,ward' "A1,$idno,2026-12-01,45000,east" 'A2,12345,2026-12-02,1,west' >clinic.csv
+try clinic.csv --event medical.bill >draft.yaml
+is "$? $(<errors)" "1 clinic.csv: no line of titles is found that a layout in feeds/ knows" "unknown titles are an error"
+is "$(grep -v '^#' draft.yaml | tr -d '" \n')" \
+    'feed:医保局event:medical.billsubject:idno:citizentime:daykey:[TODO]fields:self_paid:{header:SelfPaid,unit:TODO}' \
+    "the draft has what the values and titles show, and marks the rest"
+is "$(grep -c "$idno" draft.yaml)" 0 "it quotes no value"
+sed 's/\["TODO"\]/[slip]/; s/"TODO"/yuan/' draft.yaml >rules/feeds/clinic.yaml
+try clinic.csv >report
+is $? 1 "a refused row is an error"
+like "$(<report)" "clinic.csv:2: medical.bill  H100421 " "with the marks filled in, a row is shown with its family"
+like "$(<report)" "self_paid=45000" "and its values"
+like "$(<report)" "none → " "the family's level would rise"
+like "$(<report)" "clinic.csv:3: " "the other row is refused"
+like "$(try clinic.csv --event medical.bil; cat errors)" "medical.bill" "a wrong type gets the nearest one"
+
+# ---- messages ------------------------------------------------------------------------------------
+claim() { echo "{\"ref\":\"$1\",\"filed\":\"2026-12-03 08:00\",\"people\":[{\"card\":\"$idno\",\"sum\":{\"cents\":$2},\"name\":\"欧阳修\"}]}"; }
+claim c1 5000000 | jq . >claim.json
+try claim.json >draft.yaml
+is "$? $(grep -v '^#' draft.yaml | tr -d '" \n')" \
+    '1 feed:TODOevent:TODOsubject:idno:cardmessages:{each:people}time:filedkey:[TODO]fields:TODO:{header:TODO}' \
+    "a message gets a draft from its paths"
+claim c1 1 | sed 's,^,claims/new ,' | try - --feed insurer --event medical.bill |
+    sed 's/\["TODO"\]/[ref]/; s/"header":"TODO"/header: sum.cents/; s/"TODO"/fen/' >layout.yaml
+like "$(<layout.yaml)" '"topic":"claims/new"' "with its topic"
+mv layout.yaml rules/feeds/insurer.yaml
+try claim.json >report
+is "$? $(grep -c 'H100421.*self_paid=50000\b' report) $(grep -c 'none → ' report)" "0 1 1" "a layout is tried before it is active"
+counts() { try "$@" --format json | jq -c '.preview | [.stored_count, .repeated_count, .refused_count]'; }
+is "$({ claim c1 100 && claim c1 100 && claim c2 '"much"'; } | counts -)" "[1,1,1]" "JSON lines"
+is "$({ claim c1 100 && claim c1 200; } | jq . | counts -)" "[2,0,0]" "indented messages, of which one corrects the other"
+is "$({ claim c1 100 && claim c2 200; } | jq -s . | counts -)" "[2,0,0]" "an array"
+is "$({ claim c1 100 && echo '{"ref":}'; } | counts -)" "[1,0,1]" "broken JSON costs one message"
+claim c3 100 | sed s/cents/fen/ | try - >draft.yaml
+like "$(<errors)" "nearest is insurer, for which it lacks sum.cents" "the nearest layout is named, with what the sample lacks"
+like "$(echo "{\"database\":\"d\",\"table\":\"claims\",\"type\":\"insert\",\"ts\":1796000000,\"data\":{\"card\":\"$idno\"}}" | try -)" \
+    '{"envelope":"maxwell","table":"claims"}' "a captured change gets a draft for its row"
+is "$({ event a house.lost household/H100422 '{"damage":"collapsed"}' && event b house.lost household/H100422 '{"damage":"gone"}'; } |
+    try - --format json | jq -c '[.refusals[].line, .consequences[].level.name]')" '[2,"red"]' "CloudEvents"
+echo 'fields: nonsense' >>rules/feeds/insurer.yaml
+try claim.json >draft.yaml
+like "$(<errors)" "feeds/insurer.yaml:" "a faulty layout is reported with its line"
+
+becomes "$before" "nothing of all that is kept" kept
+like "$(shouwang audit list)" "upload send" "but it is audited"
+printf 'a,b\n1,2\n' >unknown.csv
+like "$(shouwang event import unknown.csv 2>&1)" "shouwang feed try unknown.csv" "an import of unknown titles names the next step"
+done_testing
