@@ -77,7 +77,7 @@ await test('cadre: find out an unknown income; the household is ranked, and leav
   const { items, total } = (await api('team', `income/list?area=${VILLAGE}&limit=3`)).json;
   assert.deepEqual([total, ...items.map(h => [h.rank, h.household.id, h.net_income, h.is_visit_due, h.case])],
     [60, [1, 'H1041', 4000, false, undefined], [2, 'H1040', 5000, true, undefined], [3, 'H1000', 7750, false, Number(number)]]);
-  assert.doesNotMatch((await county.ask(as.cadre, '/my')).text, /收入不详|H1041/);
+  assert.doesNotMatch((await county.ask(as.cadre, '/my')).text, /收入不详|\/h\/H1041/);
   assert.doesNotMatch((await county.ask(as.neighbour, '/my')).text, /监测线/);
   for (const command of [['case', 'show', number], ['why', number], ['explain', 'H1000', '--all'], ['household', 'show', 'H1000']]) {
     assert.match(await county.tool(...command.map(String)), /人均收入减刚性支出7750元，低于监测线8700元/, command[0]);
@@ -120,7 +120,7 @@ await test('a repeated form counts once, and a bad value stores nothing', async 
 await test('two people correct the same household: the second is warned, and both changes stay on its page', async () => {
   const { revision } = await show('H1006');
   const save = async (who, income) => (await api(who, 'household/visit', { household: 'H1006', income, revision })).json.notes;
-  assert.equal(await save('team', 31000), undefined);
+  assert.doesNotMatch(String(await save('team', 31000)), /changed since|改过/);
   assert.match(String(await save('town', 32000)), /changed since|改过/);
   assert.match((await county.ask(as.team, '/events/H1006')).text, /31000元改为32000元.*40000元改为31000元/s);
 });

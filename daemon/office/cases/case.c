@@ -129,6 +129,11 @@ static bool is_climbing(const struct sw_case *c)
     return c->ladder.due != 0 && c->ladder.acknowledged == 0;
 }
 
+/* A CASE_STATE with the label that it has in one case. */
+#define SW_TYPE_SHOWN_STATE SW_TYPE_CASE_STATE
+#define SW_WRITE_SHOWN_STATE(out, type, state)                                                     \
+    SW_PUT(out, OBJECT(sw_labelled_type), sw_labelled_put(out, (state)->name, (state)->label))
+
 #define CASE(FIELD, FIELD_IF)                                                                      \
     FIELD("case", INTEGER, c->number, "编号", "CASE")                                              \
     FIELD("level", LEVEL, e->rules->level[sw_case_shown_level(c)].name, "等级", "LEVEL",           \
@@ -137,7 +142,7 @@ static bool is_climbing(const struct sw_case *c)
           .description = "False if the case began as the routine case of a monitored household.")  \
     FIELD("is_at_risk", BOOLEAN, c->level > 0, NULL)                                               \
     FIELD_IF(has_details, "score", NUMBER, c->score, "分数", "SCORE")                              \
-    FIELD("state", CASE_STATE, e->rules->workflow->state[c->state].name, "状态", "STATE")          \
+    FIELD("state", SHOWN_STATE, sw_case_shown_state(e, c), "状态", "STATE")                        \
     FIELD_IF(outcome.n > 0, "outcome", OUTCOME, outcome, "结果", "OUTCOME",                        \
              "The finding so far, which is final once the case is closed.", .is_rare = true)       \
     FIELD_IF(area != SW_NONE, "area", AREA, area, "地点", "PLACE")                                 \

@@ -243,19 +243,3 @@ void sw_viewer_villages(const struct sw_result *out)
             SW_PUT(out, AREA, a);
     }
 }
-
-struct sw_str sw_household_of_head(const struct sw_engine *e, struct sw_str area,
-                                   struct sw_str name)
-{
-    const struct sw_registry *r = &e->registry;
-    uint32_t a = sw_registry_area(r, area);
-    uint32_t found = SW_NONE;
-    uint32_t n = 0;
-
-    for (uint32_t h = SW_NONE; a != SW_NONE && (h = sw_area_next(r, a, h)) != SW_NONE;) {
-        if (sw_household_is_current(&r->household[h]) && sw_str_eq(sw_head_name(e, h), name) &&
-            n++ == 0)
-            found = h;
-    }
-    return n == 1 ? sw_intern_text(&r->household_id, found) : SW_STR("");
-}

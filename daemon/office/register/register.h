@@ -59,10 +59,6 @@ uint8_t *sw_own_households(const struct sw_engine *e, const struct sw_viewer *v)
 bool *sw_reportable_villages(const struct sw_result *out);
 /* Writes those villages into the open array. */
 void sw_viewer_villages(const struct sw_result *out);
-/* Returns the borrowed id of the only household in the area with the code `area` whose head has
- * exactly this name. Returns an empty string if there is none, or several. */
-struct sw_str sw_household_of_head(const struct sw_engine *e, struct sw_str area,
-                                   struct sw_str name);
 
 /* What a household lives on: its members, income, costs and assets. */
 extern const struct sw_result_type sw_means_type;

@@ -430,14 +430,15 @@ void sw_case_follow_report(struct sw_engine *e, uint32_t household, uint32_t str
     const struct sw_evaluation f = {.level_before = sw_subject_of(e, household)->level,
                                     .cause = cause_reading(e, household, stream)};
 
-    if (c == NULL || f.cause == SW_NONE || (sw_change_of(e, index)->is_alert && !is_cleared(e, c)))
+    if (c == NULL || (is_cleared(e, c) ? f.cause == SW_NONE : sw_change_of(e, index)->is_alert))
         return;
     if (is_cleared(e, c) || sw_case_is_asking(e, c)) {
         sw_case_order_visit(e, household);
         return;
     }
-    /* Whoever has denied the alert, or is ending the help, did not know of this. */
-    if (sw_level_is_serious(e, e->rules->rule[f.cause].hard) || c->proposal == PROPOSAL_DENIAL ||
+    /* A serious report needs a visit. So does any that a denial or an exit has not known of. */
+    if ((f.cause != SW_NONE && sw_level_is_serious(e, e->rules->rule[f.cause].hard)) ||
+        c->proposal == PROPOSAL_DENIAL ||
         e->rules->workflow->state[c->state].procedure == PROCEDURE_EXIT) {
         sw_new_alert_begin(e, index);
         sw_ladder_begin(e, index);

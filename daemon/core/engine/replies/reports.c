@@ -40,7 +40,12 @@ static bool try_report(struct sw_engine *e, const struct report *r)
 {
     /* The family's own report is a new event to the rules, as if a department had sent it. */
     const struct sw_rule_set *read_new = r->own == NULL ? NULL : &e->rules->by_stream[r->own->id];
-    bool has_case = sw_open_case(e, r->household) != SW_NONE;
+    const uint32_t stream = r->own == NULL ? e->rules->decision[FAMILY_NAMED] : r->own->id;
+    uint32_t index = sw_open_case(e, r->household);
+    /* A released case begins again only if a rule reads the report. */
+    bool has_case =
+        index != SW_NONE && (!e->rules->workflow->state[sw_case_at(e, index)->state].cleared ||
+                             !sw_rules_is_empty(&e->rules->by_stream[stream]));
 
     if (!has_case) {
         struct sw_engine *copy = sw_dry_run_open(e, r->household);
@@ -54,11 +59,11 @@ static bool try_report(struct sw_engine *e, const struct report *r)
     add_to_history(e, r);
     sw_assess(e, r->household,
               &(struct sw_occasion){.removal = REMOVAL_NONE, .read_new = read_new});
-    sw_case_follow_report(e, r->household,
-                          r->own == NULL ? e->rules->decision[FAMILY_NAMED] : r->own->id);
-    if (sw_open_case(e, r->household) == SW_NONE)
+    sw_case_follow_report(e, r->household, stream);
+    index = sw_open_case(e, r->household);
+    if (index == SW_NONE)
         return false;
-    sw_step_by(e, sw_open_case(e, r->household), r->way, r->by, r->text);
+    sw_step_by(e, index, r->way, r->by, r->text);
     return true;
 }
 
