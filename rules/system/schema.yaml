@@ -9,6 +9,7 @@
 #   optional: true 可以没有；没有或读不懂时按“不详”处理，不当作 0。不决定报不报警的字段都应这样写
 #   strict:   true 可以没有，但它决定报不报警、是不是监测对象：写了却读不懂，就同必填的一样拒收这一条，等人改正
 #   personal: name 姓名  phone 电话  text 住址等：文字字段是个人信息，加密保存，只给有权限的人看；规则里读到的是假名
+#   sensitive: true 户的这一项可能透露病情或家事：只有 audit 权限的审计员看不到它改前改后的值。成员的情况和事件的内容都是这样，不用写
 #   scope:    area 表示按地区发生（一条覆盖整个村或乡镇），不写则按户
 #   leaves:   true 表示从这天起这个人不再算家庭成员（撤销后恢复）
 #   while_member: true 表示说的是一个人现在的状况或待遇：他去世、迁出以后，所有规则都不再读到（撤销后恢复）。
@@ -37,7 +38,7 @@
 #             台账上这一项不详的不算不一致，除非另一项说明他不该在名单上（denied_by）
 #   不用标个人信息：身份证号、姓名、农户的电话在入口就换成代号，不管写在哪里；
 #             随意填写的文字（走访备注）要标 personal: text。
-#   不用标能不能撤回：每种事件都能撤回、更正（reverses），也不用标敏感：短信和推送里从来没有金额、病种和全名。
+#   不用标能不能撤回：每种事件都能撤回、更正（reverses）。短信和推送里从来没有金额、病种和全名。
 #   retention: 来了以后留多久，如 3y、400d，每月第一夜清理；不写就一直留。
 #             往回看得更远的规则会被拒绝，比它更旧的事件也不收。
 #             个人信息保护法第十九条：保存期限是实现目的所必要的最短时间。规则往回看至多两年，另留一年给审计和复核。
@@ -138,7 +139,7 @@ household: # 户的当前状态，规则里用 hh. 读取
   address: {type: string, optional: true, personal: text, label: 家庭住址}
   phone: {type: string, optional: true, personal: phone, label: 户联系电话}
   lifted: {type: bool, optional: true, label: 是脱贫户} # 纳入监测以后，kind 写监测对象类别，原来是不是脱贫户看这一项
-  risk: {type: enum(risk), optional: true, label: 致贫返贫风险}
+  risk: {type: enum(risk), optional: true, sensitive: true, label: 致贫返贫风险}
   risk_cleared: {type: date, optional: true, strict: true, label: 风险消除日期}
   unsafe_house: {type: bool, optional: true, label: 危房户}
   safe_water: {type: bool, optional: true, label: 已解决安全饮用水}
@@ -156,8 +157,8 @@ household: # 户的当前状态，规则里用 hh. 读取
   satisfaction: {type: enum(satisfaction), optional: true, label: 群众满意度} # 回头看、走访时问
   relocated: {type: bool, optional: true, label: 是易地搬迁户}
   moved_in: {type: bool, optional: true, label: 搬迁后已稳定入住}
-  medical_debt: {type: money, min: 0, max: 5000000, optional: true, label: 因病还欠的债(元)}
-  unsupported: {type: bool, optional: true, label: 老人的子女不尽赡养义务}
+  medical_debt: {type: money, min: 0, max: 5000000, optional: true, sensitive: true, label: 因病还欠的债(元)}
+  unsupported: {type: bool, optional: true, sensitive: true, label: 老人的子女不尽赡养义务}
   wants_loan: {type: bool, optional: true, label: 想贷款发展生产}
   # 名册只给了人均收入时记在这里；家庭人口问清以后，全家收入由它算出
   income_per_head: {type: money, optional: true, label: 名册上的人均纯收入}

@@ -89,7 +89,7 @@ await test('it alerts the cadre once a second person has approved it', async () 
   await deputy.goto('/workbench#tune?view=rules');
   await sees(deputy.locator('.readback'), /不低于橙色[^]*已脱贫户.*4000/);
   await tap(deputy, '同意，马上生效');
-  await sees(deputy, '县里的文件；修改本县规则');
+  await sees(deputy, /规则“.*已脱贫户.*4000/);
   county.pass(600);
   [first, second] = await logIn(); // an approval needs a recent login
   await until('the text', () => textsToCadre().some(t => /橙色/.test(t.text) && /看病花钱多/.test(t.text)));

@@ -132,7 +132,7 @@ await test('cases are filtered by stage, and found by a name only where the user
   }
   assert.deepEqual(await found('stranger', 'search=欧阳春晓'), []);
   assert.match(await county.tool('case', 'list', '--search', '欧阳春晓', '--stage', '入户核查'), /H1001/);
-  assert.doesNotMatch(await county.tool('audit', 'list', '--format', 'json'), /春晓/);
+  assert.doesNotMatch(county.sql('select subject, data from audit_record'), /春晓/);
   await page.goto('/workbench#cases');
   await page.getByLabel('姓名、电话或编号').fill('刘有才');
   await page.keyboard.press('Enter');

@@ -158,7 +158,7 @@ await test("a municipality's screen has another county's numbers, and keeps them
 
 await test('the history writes a ratio as a bare number', async () => {
   assert.equal(await agree(await propose({ params: { product_share: '0.6' } })), 200);
-  assert.match((await county.ask(first, '/api/v1/tuning/show')).text, /靠它吃饭改为0\.6(?!比例)/);
+  assert.match((await county.ask(first, '/api/v1/tuning/show')).text, /靠它吃饭","formerly":\{"text":"[\d.]+"\},"stated":\{"text":"0\.6"/);
 });
 
 await test('a proposal holds for a week', async () => {

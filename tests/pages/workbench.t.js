@@ -283,11 +283,12 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   await inspect(deputy, 'agree', [1440]);
   await tap(deputy, '同意，马上生效');
   await sees(deputy, '周正提出：');
-  await sees(deputy, '入冬了，早点问；黄色预警线改为9分');
+  await sees(deputy.getByRole('row', { name: '入冬了，早点问' }), /黄色预警线：\d+分 → 9分/);
   await until('as many cases as were foretold', () => openCases() === before + more);
   await say(deputy, '撤回最近这一次', '问得太多');
   await sees(deputy, '撤销申请');
   await page.reload();
+  await sees(page, /黄色预警线：9分 → \d+分/);
   await tap(page, '看影响哪些户');
   await tap(page, '同意，马上生效');
   await sees(page, '问得太多');

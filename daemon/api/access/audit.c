@@ -103,6 +103,24 @@ void sw_audit_add(struct sw_call *call, const char *kind, struct sw_str subject,
                    with_author(call, data));
 }
 
+void sw_audit_values_add(struct sw_call *call, struct sw_json *data, struct sw_field_change change)
+{
+    struct sw_field_changes changes = {0};
+    struct sw_json *values;
+    struct sw_str list;
+
+    sw_field_changes_add(&changes, change);
+    list = sw_field_changes_finish(&changes, &call->arena);
+    if (list.n == 0 ||
+        sw_json_parse(&call->arena, sw_arena_printf(&call->arena, "{\"changes\":%s}", list.p),
+                      &values, NULL) != SW_OK)
+        return;
+    values->key = SW_STR("values");
+    values->next = data->first;
+    data->first = values;
+    data->count++;
+}
+
 void sw_audit_put(struct sw_call *call, const char *kind, struct sw_str subject,
                   const struct sw_json *data, struct sw_buf *lines)
 {

@@ -9,6 +9,7 @@
 #define API_ACCESS_AUDIT_H
 
 #include "api/call.h"
+#include "core/model/schema/field_changes.h"
 #include <sys/types.h>
 
 /* Queues an audit record under the caller's account. `data` is a JSON object or NULL. The call is
@@ -22,6 +23,9 @@ void sw_audit_note(struct sw_call *call, const char *kind, struct sw_str subject
 /* Names an object in the record of a command, if neither the arguments nor the events do. The id
  * must not be personal data. */
 void sw_audit_about(struct sw_call *call, const char *kind, struct sw_str id);
+/* Gives the data of a record the member "values" (see SW_AUDIT_CHANGED) with one change, unless its
+ * values are equal. They go into the log, so they must not be a family's data. */
+void sw_audit_values_add(struct sw_call *call, struct sw_json *data, struct sw_field_change change);
 /* Returns whether one more refusal of this caller may be recorded. Each account, each network and
  * all unauthenticated callers together have a rate limit, so that refused requests cannot fill the
  * disk. */

@@ -35,6 +35,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"totp_used", "输入动态口令"},
         {"totp_failed", "动态口令不对"},
         {"totp_reset", "解除动态口令"},
+        {SW_AUDIT_RULES, "启用标准"},
         {"setting", "修改设置"},
         {"token", "发令牌、大屏通行证"},
         {"token_revoked", "收回令牌、通行证"},

@@ -109,13 +109,17 @@ static struct sw_str id_of(struct sw_engine *e, struct sw_account account)
     FIELD_IF(p.rollback == 0, "draft", TEXT, p.changes,                                            \
              .description = "The changes, as `rules preview` takes them.")                         \
     FIELD_IF(p.rollback != 0, "rollback_activation", INTEGER, p.rollback, NULL)                    \
-    FIELD("household_count", INTEGER, p.concerned, NULL)
+    FIELD("household_count", INTEGER, p.concerned, NULL)                                           \
+    FIELD("fact_changes", LIST(OBJECT(sw_fact_change_type)),                                       \
+          sw_stored_changes_put(out, values->first, true), NULL)
 
 static const struct sw_result_type tuning_type = {"TuningProposal", SW_FIELDS(TUNING)};
 
 static void put_tuning(const struct sw_result *out, const struct sw_review_item *item)
 {
     const struct sw_tuning_proposal p = sw_tuning_proposal_of(item, &out->engine->arena);
+    const struct sw_json *values =
+        sw_review_details(out->engine, sw_arena_str(&out->engine->arena, p.values).p);
 
     SW_PUT_FIELDS(out, TUNING);
 }

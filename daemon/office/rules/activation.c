@@ -1,6 +1,8 @@
 /* activation.c - the past activations of rules. An item is a struct sw_activation. */
+#include "office/register/register.h"
 #include "office/rules/rules_internal.h"
 #include "service/loop/reload/activate.h"
+#include "service/store/cursor.h"
 #include "service/store/query.h"
 
 static const struct sw_result_type origin_type = {
@@ -18,6 +20,10 @@ static const struct sw_result_type origin_type = {
     FIELD_IF(a->version.n > 0, "version", TEXT, a->version, "版本", "VERSION")                     \
     FIELD_IF(has_totals, "preview_totals", OBJECT(sw_activation_totals_type),                      \
              sw_jw_members(out->w, totals), "测算", "PREVIEW")                                     \
+    FIELD_IF(remark.n > 0, "remark", ACCOUNT, remark, "备注", "REMARK",                            \
+             "Whom the operator has named with --by.", .is_rare = true)                            \
+    FIELD("fact_changes", LIST(OBJECT(sw_fact_change_type)),                                       \
+          sw_stored_changes_put(out, changes, true), "改动", "CHANGES", .is_rare = true)           \
     FIELD("digest", TEXT, a->digest, NULL)                                                         \
     FIELD("input", INTEGER, a->seq, .description = "The activation's position in the log.")
 
@@ -28,6 +34,9 @@ void sw_activation_put(const struct sw_result *out, const struct sw_activation *
     struct sw_arena arena = {0};
     struct sw_json *totals;
     bool has_totals = sw_json_parse(&arena, a->preview, &totals, NULL) == SW_OK;
+    const struct sw_json *record = sw_stored_json(a->record, &arena);
+    const struct sw_json *changes = sw_json_first(sw_json_get(record, "values"), "changes");
+    const struct sw_str remark = sw_json_text(record, "remark");
 
     SW_PUT_FIELDS(out, ACTIVATION);
     sw_arena_free(&arena);

@@ -9,13 +9,14 @@ static enum sw_status rules_reload(struct sw_call *call)
 {
     int64_t restored = sw_arg_number(call, "restored", 0);
     struct sw_activation_request request = {.origin = sw_str(restored > 0 ? "rollback" : "reload"),
-                                            .by = sw_arg(call, "by"),
+                                            .by = sw_audit_author(call),
+                                            .remark = sw_arg(call, "by"),
                                             .reason = sw_arg(call, "reason"),
                                             .releases = sw_arg_flag(call, "release")};
     bool needs_author = request.releases || restored > 0;
 
-    if ((needs_author || request.by.n + request.reason.n > 0) &&
-        (request.by.n == 0 || request.reason.n == 0))
+    if ((needs_author || request.remark.n + request.reason.n > 0) &&
+        (request.remark.n == 0 || request.reason.n == 0))
         return sw_call_fail(
             call, SW_STATUS_INVALID,
             _("--by and --reason are both required: they are recorded with the change"));

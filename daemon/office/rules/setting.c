@@ -36,6 +36,27 @@ static struct sw_str tuned_after(struct sw_call *call, const struct sw_setting *
     return sw_buf_move(&text, &call->arena);
 }
 
+/* Returns a setting's JSON as people read it, which for a text is without quotes. */
+static struct sw_str in_words(struct sw_call *call, struct sw_str json)
+{
+    const struct sw_json *value = sw_call_parse(call, json);
+
+    return value == NULL ? SW_STR("（默认）") : value->kind == SW_JSTRING ? value->text : json;
+}
+
+static struct sw_field_change change_of(struct sw_call *call, const struct sw_setting *change)
+{
+    const struct sw_ruleset *rs = sw_call_rules(call);
+    const struct sw_str before =
+        sw_setting_state(rs, change->file, change->key, &call->arena).value;
+    const struct sw_str after = change->value.n > 0
+                                    ? change->value
+                                    : sw_setting_filed(rs, change->file, change->key, &call->arena);
+
+    return (struct sw_field_change){change->key, SW_STR("内容"), in_words(call, before),
+                                    .after = in_words(call, after)};
+}
+
 enum sw_status sw_call_change_setting(struct sw_call *call, const struct sw_setting *change,
                                       struct sw_str what, bool is_reported)
 {
@@ -71,6 +92,7 @@ enum sw_status sw_call_change_setting(struct sw_call *call, const struct sw_sett
     record =
         SW_OBJECT(call, {"what", what},
                   {"value", change->value.n > RECORDED_BYTES_MAX ? SW_STR("null") : change->value});
+    sw_audit_values_add(call, record, change_of(call, change));
     if (is_reported && call->caller != SW_CALLER_LOCAL)
         sw_call_add_bool(call, record, "is_reported", true);
     sw_audit_add(call, "setting", subject_of(call, change->file, change->key), record);

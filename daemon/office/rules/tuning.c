@@ -133,17 +133,29 @@ static enum sw_status activate_in_setup(struct sw_call *call, struct sw_tuning_p
     const struct sw_json *changes = sw_call_parse(call, p.changes);
     const struct sw_str unknown = sw_changes_unknown(sw_call_rules(call), changes);
     const enum sw_status status = read_outcome(call, p, &request.tuned);
-    struct sw_buf reason = {0};
 
     if (status != SW_STATUS_OK)
         return status;
     if (unknown.n > 0)
         return sw_call_fail(call, SW_STATUS_INVALID, _("there is no parameter or rule \"%.*s\""),
                             SW_STR_ARG(unknown));
-    sw_buf_str(&reason, reason_of(call));
-    sw_changes_put(sw_call_rules(call), changes, &reason);
-    request.reason = sw_buf_move(&reason, &call->arena);
+    request.reason = reason_of(call);
     return sw_call_activate(call, request);
+}
+
+/* Returns what the tuned.json `tuned` would change, as a list of field_changes.h. */
+static struct sw_str changes_by(struct sw_call *call, struct sw_str tuned)
+{
+    const struct sw_ruleset *active = sw_call_rules(call);
+    struct sw_diag diag = {0};
+    struct sw_ruleset *proposed =
+        sw_ruleset_tune(sw_ruleset_bundle(active), tuned, call->api->config->rules, &diag);
+    const struct sw_str changes =
+        proposed == NULL ? SW_STR("") : sw_ruleset_changes(active, proposed, &call->arena);
+
+    sw_ruleset_free(proposed);
+    sw_diag_free(&diag);
+    return changes;
 }
 
 static enum sw_status tuning_propose(struct sw_call *call)
@@ -168,7 +180,8 @@ static enum sw_status tuning_propose(struct sw_call *call)
     sw_call_submit(call, SW_TUNING_PROPOSE, sw_arena_printf(&call->arena, "tuning/%s", key),
                    SW_OBJECT(call, {"by", call->viewer->id}, {"reason", reason_of(call)},
                              {"changes", p.changes}, {"rollback", sw_arg(call, "rollback")},
-                             {"concerned", sw_arg(call, "concerned")}));
+                             {"concerned", sw_arg(call, "concerned")},
+                             {"values", changes_by(call, tuned)}));
     return SW_STATUS_OK;
 }
 
@@ -185,14 +198,13 @@ static bool find_author(struct sw_call *call, const struct sw_review_item *item,
 }
 
 /* Activates the change whose approval the engine has just accepted. Its recorded reason names the
- * author and the changes, so that the history shows what a rollback would undo. */
+ * author. */
 static enum sw_status activate_approved(struct sw_call *call)
 {
     const struct sw_review_item *item =
         sw_review_find(sw_call_engine(call), sw_arg_number(call, "review", 0));
     struct sw_activation_request request = {.by = call->viewer->id,
                                             .after = sw_ruleset_activation(sw_call_rules(call))};
-    struct sw_buf reason = {0};
     struct sw_tuning_proposal p;
     struct sw_viewer author;
 
@@ -207,9 +219,8 @@ static enum sw_status activate_approved(struct sw_call *call)
     if (read_outcome(call, p, &request.tuned) != SW_STATUS_OK ||
         sw_tuning_fingerprint(sw_call_rules(call), request.tuned) != item->key)
         return fail_as_outdated(call);
-    sw_buf_printf(&reason, "%s提出：%s", author.name.p, item->text == NULL ? "" : item->text);
-    sw_changes_put(sw_call_rules(call), sw_call_parse(call, p.changes), &reason);
-    request.reason = sw_buf_move(&reason, &call->arena);
+    request.reason = sw_arena_printf(&call->arena, "%s提出：%s", author.name.p,
+                                     item->text == NULL ? "" : item->text);
     request.origin = sw_str(p.rollback != 0 ? "rollback" : "pages");
     request.concerned = p.concerned;
     request.review = item->number;

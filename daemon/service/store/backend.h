@@ -110,7 +110,12 @@ struct sw_activation {
     /* JSON with the predicted numbers of households, cases, tasks and messages that activating this
      * ruleset affects */
     struct sw_str preview;
+    /* The data of its audit record, whose subject is rules/NUMBER: "remark" and "values", as for
+     * SW_AUDIT_CHANGED. An activation of 4.0 has none, and a setting has a record of its own. */
+    struct sw_str record;
+    struct sw_str remark; /* the operator's --by, for sw_service_activate() to put into `record` */
 };
+#define SW_AUDIT_RULES "rules"
 
 /* A borrowed array of `n` elements. */
 #define SW_VIEW(type)                                                                              \

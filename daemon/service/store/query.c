@@ -458,7 +458,8 @@ enum sw_code sw_query_activations(struct sw_query *q, int64_t before, uint32_t l
 {
     struct sw_store_cursor u = sw_query_cursor(q, QUERY_ACTIVATIONS);
     struct sw_activation a;
-    struct sw_str *const text[] = {&a.digest, &a.version, &a.origin, &a.by, &a.reason, &a.preview};
+    struct sw_str *const text[] = {&a.digest, &a.version, &a.origin, &a.by,
+                                   &a.reason, &a.preview, &a.record};
 
     sw_put_int(&u, before == 0 ? INT64_MAX : before);
     sw_put_int(&u, rows_of(limit));

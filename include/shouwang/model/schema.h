@@ -39,7 +39,8 @@ struct sw_field {
     struct sw_str name, label;
     enum sw_field_type type;
     bool optional;
-    bool is_strict; /* an unreadable value refuses the record, even if the field is optional */
+    bool is_strict;    /* an unreadable value refuses the record, even if the field is optional */
+    bool is_sensitive; /* it may disclose an illness, so an auditor needs `details` to see it */
     /* The kind of personal data in a string field (enum sw_personal), or 0. Events and rules then
      * hold a pseudonym in place of the value. */
     uint8_t personal;

@@ -131,7 +131,7 @@ static enum sw_verdict apply_setting(struct sw_engine *e, const struct sw_envelo
     const enum sw_verdict verdict = apply_audit(e, env);
 
     if (verdict == SW_VERDICT_ACCEPTED && sw_json_is_true(env->data, "is_reported"))
-        sw_change_report(e, SW_NONE, sw_json_text(env->data, "what"));
+        sw_setting_report(e, sw_json_text(env->data, "what"), sw_json_get(env->data, "values"));
     return verdict;
 }
 

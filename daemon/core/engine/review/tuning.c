@@ -5,6 +5,7 @@
 #include "core/engine/review/tuning.h"
 #include "base/text/i18n.h"
 #include "core/engine/review/review_internal.h"
+#include "core/model/schema/field_changes.h"
 #include "core/rules/settings.h"
 
 enum { WAITING_MAX = 20 }; /* for each author */
@@ -31,12 +32,13 @@ struct sw_tuning_proposal sw_tuning_proposal_of(const struct sw_review_item *ite
         details = NULL;
     return (struct sw_tuning_proposal){.changes = sw_json_text(details, "changes"),
                                        .rollback = number_in(details, "rollback"),
-                                       .concerned = number_in(details, "concerned")};
+                                       .concerned = number_in(details, "concerned"),
+                                       .values = sw_json_text(details, "values")};
 }
 
 enum sw_verdict sw_tuning_propose(struct sw_engine *e, const struct sw_envelope *env)
 {
-    static const char *const fields[] = {"changes", "rollback", "concerned"};
+    static const char *const fields[] = {"changes", "rollback", "concerned", "values"};
     struct sw_review_item draft = sw_review_draft(e, SW_TUNING_REVIEW);
     const struct sw_review_item *item;
     struct sw_str key = env->subject;
@@ -112,7 +114,11 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *
     sw_buf_printf(&text, "影响%lld户", (long long)p.concerned);
     if (p.rollback != 0)
         sw_buf_printf(&text, "；恢复第%lld次启用时的标准", (long long)p.rollback);
-    sw_changes_put(e->rules, sw_review_details(e, sw_arena_str(&e->arena, p.changes).p), &text);
+    for (const struct sw_json *c = sw_review_details(e, sw_arena_str(&e->arena, p.values).p)->first;
+         c != NULL; c = c->next)
+        sw_field_change_describe(sw_field_change_read(c), &text);
+    if (p.values.n == 0)
+        sw_changes_put(e->rules, sw_review_details(e, sw_arena_str(&e->arena, p.changes).p), &text);
     return sw_buf_move(&text, &e->arena);
 }
 

@@ -14,6 +14,7 @@ struct sw_tuning_proposal {
     struct sw_str changes; /* in the format of sw_tuning_put(); empty for a rollback */
     int64_t rollback;      /* the activation whose parameters are to return, or 0 */
     int64_t concerned;     /* the number of households that the author's preview changed */
+    struct sw_str values;  /* the old and new values (field_changes.h); empty in an item of 4.0 */
 };
 
 /* Returns what an item of this kind proposes, with strings in `arena`. */

@@ -137,6 +137,16 @@ void sw_change_report(struct sw_engine *e, uint32_t subject, struct sw_str what)
             what);
 }
 
+void sw_setting_report(struct sw_engine *e, struct sw_str what, const struct sw_json *values)
+{
+    struct sw_buf json = {0};
+
+    if (values != NULL)
+        sw_jw_value(&(struct sw_jw){.out = &json}, values);
+    e->ctx.author.values = sw_buf_move(&json, &e->ctx.fx->arena);
+    sw_change_report(e, SW_NONE, what);
+}
+
 void sw_reversal_report(struct sw_engine *e, uint32_t subject, const struct sw_event *ev)
 {
     if (ev->reverses != 0)

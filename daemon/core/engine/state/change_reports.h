@@ -19,6 +19,8 @@
  * Does nothing in a replay or before go-live, or if the input is a department's own data, the
  * operator's file, or the approval of a second person. */
 void sw_change_report(struct sw_engine *e, uint32_t subject, struct sw_str what);
+/* Does the same for a setting. `values` is that member of its audit record, or NULL. */
+void sw_setting_report(struct sw_engine *e, struct sw_str what, const struct sw_json *values);
 /* Does the same for an event if it reverses or corrects a record. */
 void sw_reversal_report(struct sw_engine *e, uint32_t subject, const struct sw_event *ev);
 /* Does the same for a change of staff by which `cadre` has gained. Until the report is closed, that

@@ -1,5 +1,7 @@
 /* fact_text.c - words the fields of schema.yaml and of the register, and their values. */
 #include "core/engine/state/fact_text.h"
+#include "base/text/word_list.h"
+#include "core/engine/state/accounts.h"
 
 struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct sw_value v)
 {
@@ -37,4 +39,14 @@ struct sw_str sw_field_label(const struct sw_field *f)
             return sw_str(labels[i][1]);
     }
     return SW_LABEL_OR_NAME(f);
+}
+
+struct sw_str sw_named_label(struct sw_engine *e, const struct sw_field *f, struct sw_str text)
+{
+    static const char *const staff[] = {"cadre", "leader", "stand_in", "visitor", "recorder", NULL};
+    const uint32_t rule = sw_str_is(f->name, "benefit") ? sw_rule_find(e->rules, text) : SW_NONE;
+
+    if (sw_word_is_among(f->name, staff))
+        return sw_account_label(e, text, &e->arena);
+    return rule == SW_NONE ? text : e->rules->rule[rule].label;
 }

@@ -9,5 +9,7 @@
 struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct sw_value v);
 /* Returns the Chinese name of a field. The built-in fields have no label in schema.yaml. */
 struct sw_str sw_field_label(const struct sw_field *f);
+/* Returns the label of the account or benefit that a text field names, or else the text itself. */
+struct sw_str sw_named_label(struct sw_engine *e, const struct sw_field *f, struct sw_str text);
 
 #endif

@@ -24,6 +24,8 @@ static const struct sw_key field[] = {
     {"strict",
      N_("true: a word that cannot be read refuses a table's row, although the field is optional"),
      SW_BOOL, SW_INTO(sw_field, is_strict)},
+    {"sensitive", N_("true: an auditor sees its changes only with the permission details"), SW_BOOL,
+     SW_INTO(sw_field, is_sensitive)},
     {"personal",
      N_("name, phone or text: the value is kept encrypted, and shown only to those responsible"),
      SW_WORD(personal), SW_INTO(sw_field, personal)},

@@ -4,6 +4,7 @@
  * newly added key cannot be overlooked. Comments, layout and tests are ignored, since they do not
  * affect behaviour. */
 #include "base/text/scan.h"
+#include "core/model/schema/field_changes.h"
 #include "core/rules/rules_internal.h"
 #include "core/rules/settings.h"
 #include <shouwang/base/date.h>
@@ -14,7 +15,9 @@ struct changes {
     /* title of the current section of the comparison, until it is printed before the section's
      * first line; otherwise NULL */
     const char *title;
-    bool differs; /* a difference has been printed */
+    bool differs;                 /* a difference has been printed */
+    struct sw_field_changes list; /* the same differences, as they are stored */
+    struct sw_arena arena;
 };
 
 /* Starts an indented output line and returns the buffer. Prints the section title first if this is
@@ -27,6 +30,38 @@ static struct sw_buf *line(struct changes *c)
     c->differs = true;
     sw_buf_cstr(c->out, "  ");
     return c->out;
+}
+
+/* Adds a difference to c->list, and frees `before` and `after`. */
+static void list_change(struct changes *c, struct sw_str name, struct sw_str label,
+                        struct sw_buf *before, struct sw_buf *after)
+{
+    sw_field_changes_add(&c->list, (struct sw_field_change){name, label, sw_buf_view(before),
+                                                            .after = sw_buf_view(after)});
+    sw_buf_free(before);
+    sw_buf_free(after);
+}
+
+static void put_other_lines(struct sw_str text, struct sw_str other, struct sw_buf *out)
+{
+    struct sw_str one;
+
+    while (text.n > 0 && sw_str_split(&text, '\n', &one)) {
+        if (!sw_str_lists(other, '\n', one))
+            sw_buf_printf(out, "%s%.*s", out->n > 0 ? " " : "", SW_STR_ARG(sw_str_trim(one)));
+    }
+}
+
+/* Lists the lines in which two descriptions of a rule differ. Either may be empty. */
+static void list_rule(struct changes *c, const struct sw_rule *rule, struct sw_str old,
+                      struct sw_str now)
+{
+    struct sw_buf before = {0}, after = {0};
+
+    put_other_lines(old, now, &before);
+    put_other_lines(now, old, &after);
+    list_change(c, rule->name, sw_arena_printf(&c->arena, "规则“%.*s”", SW_STR_ARG(rule->label)),
+                &before, &after);
 }
 
 /* Prints each line of `text` that is missing from `other`, prefixed with `before`. Returns the
@@ -117,13 +152,13 @@ static void put_tree(const struct sw_yaml *y, struct sw_buf *out)
 static void put_change(struct changes *c, struct sw_str path, const struct sw_yaml *old,
                        const struct sw_yaml *now)
 {
-    struct sw_buf *out = line(c);
+    struct sw_buf before = {0}, after = {0};
 
-    sw_buf_printf(out, "%.*s：", SW_STR_ARG(path));
-    put_tree(old, out);
-    sw_buf_cstr(out, " → ");
-    put_tree(now, out);
-    sw_buf_char(out, '\n');
+    put_tree(old, &before);
+    put_tree(now, &after);
+    sw_buf_printf(line(c), "%.*s：%.*s → %.*s\n", SW_STR_ARG(path),
+                  SW_STR_ARG(sw_buf_view(&before)), SW_STR_ARG(sw_buf_view(&after)));
+    list_change(c, sw_str_trim(path), sw_str_trim(path), &before, &after);
 }
 
 static void compare_trees(struct changes *c, struct sw_str path, const struct sw_yaml *old,
@@ -227,6 +262,25 @@ static void put_value(const struct sw_param *p, const struct sw_dated *d, struct
         sw_param_put(p, d->value, out);
 }
 
+/* Lists the change of the value that is in force from the day `from` on. */
+static void list_value(struct changes *c, const struct sw_param *old, const struct sw_param *now,
+                       sw_day from)
+{
+    const struct sw_param *p = now != NULL ? now : old;
+    struct sw_str label = SW_LABEL_OR_NAME(p);
+    struct sw_buf before = {0}, after = {0};
+    char day[SW_DATE_SIZE];
+
+    if (old != NULL)
+        put_value(old, sw_param_on(old, from), &before);
+    if (now != NULL)
+        put_value(now, sw_param_on(now, from), &after);
+    if (from != INT32_MIN)
+        label = sw_arena_printf(&c->arena, "%.*s（%s起）", SW_STR_ARG(label),
+                                sw_date_format(from, day));
+    list_change(c, p->name, label, &before, &after);
+}
+
 /* Prints the change, if any, in the parameter value that starts on day `from`. Either `old` or
  * `now` may be NULL. */
 static void compare_value(struct changes *c, const struct sw_param *old, const struct sw_param *now,
@@ -244,6 +298,7 @@ static void compare_value(struct changes *c, const struct sw_param *old, const s
 
     if (is_unchanged && sw_str_eq(source_of(old, o), source))
         return;
+    list_value(c, old, now, from);
     out = line(c);
     sw_buf_printf(out, "%.*s（%.*s）：", SW_STR_ARG(SW_LABEL_OR_NAME(p)), SW_STR_ARG(p->name));
     if (from != INT32_MIN)
@@ -350,6 +405,7 @@ static void compare_rule(struct changes *c, uint32_t old, uint32_t now)
                       SW_STR_ARG(c->now->rule[now].name), keys.p);
         words[0] = read_rule(c->old, old, &text[0]);
         words[1] = read_rule(c->now, now, &text[1]);
+        list_rule(c, &c->now->rule[now], words[0], words[1]);
         put_lines(c, "  原来  ", words[0], words[1]);
         put_lines(c, "  现在  ", words[1], words[0]);
         if (!is_same(sw_yaml_get(was, "message"), sw_yaml_get(is, "message")))
@@ -368,6 +424,8 @@ static void put_rule(struct changes *c, const char *before, const struct sw_rule
     struct sw_str rest = read_rule(rs, rule, &text);
     struct sw_str one;
 
+    list_rule(c, &rs->rule[rule], rs == c->old ? rest : SW_STR(""),
+              rs == c->old ? SW_STR("") : rest);
     while (rest.n > 0 && sw_str_split(&rest, '\n', &one)) {
         sw_buf_printf(line(c), "%s%.*s\n", before, SW_STR_ARG(one));
         before = "";
@@ -472,13 +530,31 @@ static void compare_files(struct changes *c)
         compare_conditions(c);
 }
 
+static void compare(struct changes *c)
+{
+    compare_params(c);
+    compare_rules(c);
+    compare_files(c);
+    sw_arena_free(&c->arena);
+}
+
 bool sw_ruleset_compare(const struct sw_ruleset *old, const struct sw_ruleset *now,
                         struct sw_buf *out)
 {
     struct changes c = {.old = old, .now = now, .out = out};
 
-    compare_params(&c);
-    compare_rules(&c);
-    compare_files(&c);
+    compare(&c);
+    sw_buf_free(&c.list.json);
     return c.differs;
+}
+
+struct sw_str sw_ruleset_changes(const struct sw_ruleset *old, const struct sw_ruleset *now,
+                                 struct sw_arena *arena)
+{
+    struct sw_buf prose = {0};
+    struct changes c = {.old = old, .now = now, .out = &prose};
+
+    compare(&c);
+    sw_buf_free(&prose);
+    return sw_field_changes_finish(&c.list, arena);
 }

@@ -3,6 +3,7 @@
 #ifndef RULES_DESCRIBE_H
 #define RULES_DESCRIBE_H
 
+#include <shouwang/base/arena.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/rules/ruleset.h>
 
@@ -26,5 +27,9 @@ void sw_rules_fingerprint(const struct sw_ruleset *rs, uint64_t *fingerprint);
  * Every change that affects the daemon's behaviour is included. Returns whether there is any. */
 bool sw_ruleset_compare(const struct sw_ruleset *old, const struct sw_ruleset *now,
                         struct sw_buf *out);
+/* Returns the parameters, rules and other keys that differ, with their old and new values, as a
+ * list of field_changes.h. */
+struct sw_str sw_ruleset_changes(const struct sw_ruleset *old, const struct sw_ruleset *now,
+                                 struct sw_arena *arena);
 
 #endif

@@ -10,6 +10,7 @@
 #include "core/model/register/members.h"
 #include "office/benefits/benefits.h"
 #include "office/cases/cases_internal.h"
+#include "office/cases/changes.h"
 #include "office/register/register.h"
 #include <stdlib.h>
 
@@ -135,17 +136,6 @@ static void list_changes(struct sw_engine *e, uint32_t household, struct events 
     }
 }
 
-/* Returns the label of the account or benefit that a field names, or else the text itself. */
-static struct sw_str label_of_text(struct sw_engine *e, const struct sw_field *f,
-                                   struct sw_str text)
-{
-    const uint32_t rule = sw_str_is(f->name, "benefit") ? sw_benefit_find(e->rules, text) : SW_NONE;
-
-    if (sw_str_is(f->name, "visitor") || sw_str_is(f->name, "recorder"))
-        return sw_account_label(e, text, &e->arena);
-    return rule == SW_NONE ? text : e->rules->rule[rule].label;
-}
-
 /* Writes an event's known fields. One without a label in schema.yaml appears only if its value is a
  * person or a choice. */
 static void put_reported(const struct sw_result *out, const struct event *event)
@@ -155,7 +145,7 @@ static void put_reported(const struct sw_result *out, const struct event *event)
         struct sw_value v = event->value[i];
 
         if (v.kind == SW_KSTRING)
-            v = sw_value_str(label_of_text(out->engine, f, sw_value_text(v)));
+            v = sw_value_str(sw_named_label(out->engine, f, sw_value_text(v)));
         if (v.kind != SW_KUNKNOWN && (v.kind != SW_KSTRING || v.n > 0) &&
             (f->label.n > 0 || f->type == SW_FPERSON || f->type == SW_FENUM))
             sw_fact_put(out, f, v);
@@ -436,13 +426,9 @@ const struct sw_record_author *sw_household_authors(struct sw_call *call, struct
 {
     struct sw_record_author *authors =
         SW_ARENA_ARRAY(&call->arena, struct sw_record_author, SW_CHANGES_SEARCHED + 1);
-    struct sw_str subject =
-        sw_hashed_subject(sw_call_engine(call), SW_STR("household"), id, &call->arena);
     size_t n = 0;
 
-    for (const struct sw_audit_row *r =
-             sw_audit_find(call, SW_AUDIT_CHANGED, subject, 0, SW_CHANGES_SEARCHED);
-         r->seq != 0; r++) {
+    for (const struct sw_audit_row *r = sw_household_changes(call, id); r->seq != 0; r++) {
         uint64_t key;
 
         if (sw_match_id_parse(sw_json_text(sw_call_parse(call, r->data), "record"), &key))

@@ -496,10 +496,10 @@ static bool is_same_request(const struct sw_activation_request *a,
                             const struct sw_activation_request *b)
 {
     return sw_str_eq(a->origin, b->origin) && sw_str_eq(a->by, b->by) &&
-           sw_str_eq(a->reason, b->reason) && sw_str_eq(a->tuned, b->tuned) &&
-           sw_str_eq(a->warnings, b->warnings) && a->releases == b->releases &&
-           a->after == b->after && a->concerned == b->concerned && a->review == b->review &&
-           a->language == b->language;
+           sw_str_eq(a->remark, b->remark) && sw_str_eq(a->reason, b->reason) &&
+           sw_str_eq(a->tuned, b->tuned) && sw_str_eq(a->warnings, b->warnings) &&
+           a->releases == b->releases && a->after == b->after && a->concerned == b->concerned &&
+           a->review == b->review && a->language == b->language;
 }
 
 /* Starts processing the oldest queued activation request. Identical requests directly behind it are
@@ -521,7 +521,8 @@ static void on_turn(struct ev_loop *loop, ev_timer *w, int revents)
     sw_buf_str(&a->text, r->warnings);
     a->why = (struct sw_activation){.origin = sw_arena_str(&a->arena, r->origin),
                                     .by = sw_arena_str(&a->arena, r->by),
-                                    .reason = sw_arena_str(&a->arena, r->reason)};
+                                    .reason = sw_arena_str(&a->arena, r->reason),
+                                    .remark = sw_arena_str(&a->arena, r->remark)};
     a->tuned = r->after != 0 || sw_str_is(r->origin, "rollback")
                    ? r->tuned
                    : sw_bundle_tuned(sw_ruleset_bundle(active_rules(a)));
@@ -550,7 +551,8 @@ void sw_activator_request(struct sw_activator *a, const struct sw_activation_req
 {
     struct queued_request *q = SW_ADD(a->queue);
     struct sw_activation_request *r = &q->request;
-    struct sw_str *const strings[] = {&r->origin, &r->by, &r->reason, &r->tuned, &r->warnings};
+    struct sw_str *const strings[] = {&r->origin, &r->by,    &r->reason,
+                                      &r->remark, &r->tuned, &r->warnings};
 
     *q = (struct queued_request){.request = *request};
     for (size_t i = 0; i < SW_COUNTOF(strings); i++)

@@ -33,8 +33,9 @@ struct sw_activation_request {
     /* what caused this request to change the rules: "start", "reload", "rollback", "pages"
      * (parameters in the workbench) or SW_ORIGIN_SETTINGS */
     struct sw_str origin;
-    /* the person responsible and the reason, stored with the activation; may be empty */
+    /* the account responsible and the reason, stored with the activation; may be empty */
     struct sw_str by, reason;
+    struct sw_str remark;      /* the operator's --by */
     struct sw_str warnings;    /* lines about the configuration, with which the report begins */
     enum sw_language language; /* of the report */
     /* activate the new rules even if they exceed the `activation:` limits of messages.yaml */

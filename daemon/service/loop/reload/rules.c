@@ -1,11 +1,33 @@
 /* rules.c - activates a new ruleset before the next input, and records the person and the
  * reason. */
+#include "core/rules/describe/describe.h"
+#include "service/loop/reload/activate.h"
 #include "service/loop/service_internal.h"
 #include <shouwang/base/mem.h>
 
 /* A change of rules visits every household in one input, which takes about 10 ms for this many. A
  * larger county applies it beside the event loop (rebuild.c). */
 enum { HOUSEHOLDS_ON_LOOP = 4000 };
+
+/* Returns the data of the audit record of an activation. */
+static struct sw_str record_of(struct sw_service *p, const struct sw_ruleset *rules,
+                               struct sw_str remark)
+{
+    struct sw_arena *a = &p->next_texts;
+    const struct sw_str changes = sw_ruleset_changes(sw_engine_rules(p->engine), rules, a);
+    struct sw_buf data = {0};
+    struct sw_jw w = {.out = &data};
+
+    sw_jw_object(&w);
+    if (remark.n > 0)
+        sw_jw_member(&w, "remark", sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, remark, a));
+    sw_jw_map(&w, "values");
+    sw_jw_key(&w, "changes");
+    sw_jw_raw(&w, changes.n > 0 ? changes : SW_STR("[]"));
+    sw_jw_end(&w);
+    sw_jw_end(&w);
+    return sw_buf_move(&data, a);
+}
 
 bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
                          const struct sw_activation *why, const struct sw_source *source)
@@ -30,6 +52,9 @@ bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
     p->next.reason =
         sw_arena_str(a, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, p->next.reason, a));
     p->next.preview = sw_arena_str(a, p->next.preview);
+    p->next.record = p->applied_pos == 0 || sw_str_is(p->next.origin, SW_ORIGIN_SETTINGS)
+                         ? SW_STR("")
+                         : record_of(p, rules, p->next.remark);
     /* Schedule the activation of the new ruleset. If the log is still empty, it takes place only
      * when the first input arrives. */
     sw_service_more_to_do(p);
@@ -57,6 +82,13 @@ static void add_activation(struct sw_service *p)
     a->by = sw_arena_str(&b->arena, a->by);
     a->reason = sw_arena_str(&b->arena, a->reason);
     a->preview = sw_arena_str(&b->arena, a->preview);
+    if (a->record.n > 0)
+        *SW_ADD(b->fx.audit) = (struct sw_audit_row){
+            .at = a->at,
+            .kind = SW_STR(SW_AUDIT_RULES),
+            .subject = sw_arena_printf(&b->arena, "rules/%lld", (long long)a->number),
+            .by = a->by.n > 0 ? a->by : SW_STR("engine"),
+            .data = sw_arena_str(&b->arena, a->record)};
     sw_bundle_pack(sw_ruleset_bundle(rules), &packed);
     *SW_ADD(b->bundles) = (struct sw_bundle_row){a->digest, sw_buf_move(&packed, &b->arena)};
     if (p->next_source != NULL)

@@ -115,10 +115,13 @@ static const char *const texts[QUERY_PERSISTED] = {
                          " WHERE id > ?1 ORDER BY id",
     [QUERY_LAST_PURGE] = "SELECT coalesce(max(pos), 0) FROM purge",
     [QUERY_BUNDLE] = "SELECT unseal('bundle.body', body) FROM bundle WHERE digest = ?1",
-    [QUERY_ACTIVATIONS] = "SELECT number, seq, at, digest, version, origin,"
-                          " unseal('activation.person', person),"
-                          " unseal('activation.reason', reason), preview"
-                          " FROM activation WHERE number < ?1 ORDER BY number DESC LIMIT ?2",
+    [QUERY_ACTIVATIONS] =
+        "SELECT number, activation.seq, activation.at, digest, version, origin,"
+        " unseal('activation.person', activation.person),"
+        " unseal('activation.reason', reason), preview,"
+        " unseal('audit_record.data', data) FROM activation LEFT JOIN audit_record"
+        " ON kind = 'rules' AND subject = 'rules/' || number"
+        " WHERE number < ?1 ORDER BY number DESC LIMIT ?2",
     [QUERY_ACTIVATION] = "SELECT coalesce(max(number), 0) FROM activation WHERE seq <= ?1",
     [QUERY_AUDIT] = AUDIT("kind = ?1"),
     [QUERY_AUDIT_OF] = AUDIT("kind = ?1 AND subject = ?2"),

@@ -18,6 +18,8 @@ line() { sed -i "s/value: [0-9]*/value: $1/" "$work/rules/local.yaml"; }
 active() { status_of .active_rules.digest; }
 folder() { (cd "$work/rules" && find . -type f -exec sha256sum {} + | sort -k 2 | sha256sum); }
 back() { shouwang rules rollback "$@" --by 李主任 --reason "写错了"; }
+unset SUDO_USER
+user=$(id -un)
 first=$(active)
 edition=$(sed -n 's/^version: //p' "$work/rules/system/version.yaml")
 is "$(history '"\(.activation) \(.origin.name) \(.input) \(.preview_totals)"')" "1 start 1 null" "the first rules of a county just begin"
@@ -37,8 +39,10 @@ is "$? $(active)" "1 $first" "--by requires --reason"
 like "$out" "--by and --reason are both required" "which is reported"
 out=$(shouwang rules reload --by 李主任 --reason "县专班第3次会议" 2>&1)
 is "$? $(grep -cF "$edition" <<<"$out")" "0 0" "with both it is done, and nobody has to raise the files' version number"
-is "$(history '"\(.activation) \(.origin.name) \(.by) \(.reason) \(.preview_totals.new_count)"' | head -1)" "4 reload 李主任 县专班第3次会议 0" \
+is "$(history '"\(.activation) \(.origin.name) \(.by) \(.remark) \(.reason) \(.preview_totals.new_count)"' | head -1)" "4 reload local account $user 李主任 县专班第3次会议 0" \
     "and kept, with what the preview said"
+is "$(history 'select(.activation == 3).by')" "local account $user" "without --by, the Unix account is still the author"
+like "$(history '.fact_changes[] | .formerly.text + ">" + .stated.text' | head -1)" "5000元>19000元" "the old and new values are kept"
 is "$(history .digest | head -1)" "$(active)" "of the rules that are active"
 out=$(shouwang rules reload --by 李主任 --reason "再来一次")
 is "$? $(history .activation | wc -l)" "0 4" "the same rules do not become active twice"
@@ -76,11 +80,11 @@ line 2000
 shouwang rules reload --release --by 李主任 --reason "按新标准" >"$work/out"
 is "$? $(status_of '.active_rules.hold_reason // empty')" "0 " "somebody's word releases them"
 like "$(cat "$work/out")" "households newly on a level 40, cases opened 40" "what comes of it is reported"
-is "$(history '"\(.activation) \(.by) \(.preview_totals.opened_case_count)"' | head -2 | tr '\n' ' ')" "7 李主任 40 6 甲 0 " "and kept, in order"
+is "$(history '"\(.activation) \(.remark) \(.preview_totals.opened_case_count)"' | head -2 | tr '\n' ' ')" "7 李主任 40 6 甲 0 " "and kept, in order"
 all_evaluated() { [ "$(status_of '"\(.county.open_case_count) \(.county.is_evaluating)"')" = "40 false" ]; }
 wait_for all_evaluated
 ok $? "it comes out as previewed"
-like "$(shouwang status)" "activation 7, by 李主任: 按新标准" "status names them"
+like "$(shouwang status)" "activation 7, by unix/$user: 按新标准" "status names them"
 like "$(LANGUAGE=zh_CN shouwang case show 100)" "$edition，第7次启用" "a case says by which activation, the files' own number being as before"
 like "$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN shouwang rules history)" "新增预警户 40、新开个案 40" "in Chinese, too"
 out=$(shouwang rules preview 99 2>&1)
@@ -106,7 +110,7 @@ is "$(jq -r '.affected[] | select(.household) | .household.id' "$work/preview.js
 is "$(status_of '.county.households_by_level | map({(.level.name): .count}) | add | "\(.red) \(.orange) \(.yellow) \(.none)"')" \
     "$(jq -r '[.household_effect.level_effects[].after_count | tostring] | join(" ")' "$work/preview.json")" "and all others where they stood"
 like "$(cat "$work/out")" "the rule files are as in: activation 6 (" "which they say"
-is "$(history '"\(.activation) \(.origin.name) \(.by)"' | head -1)" "8 rollback 李主任" "it is an activation like any other"
+is "$(history '"\(.activation) \(.origin.name) \(.remark)"' | head -1)" "8 rollback 李主任" "it is an activation like any other"
 is "$(history .digest | sed -n 1p)" "$(history .digest | sed -n 3p)" "of the same rules"
 like "$(cat "$work/rules/local.yaml")" "value: 17000," "the files are as they were"
 is "$(cat "$work/rules/notes.txt") $(diff -r "$top/rules/gateways" "$work/rules/gateways")" "随手记 " \

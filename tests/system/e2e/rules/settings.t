@@ -117,10 +117,14 @@ is "$(jq .status "$work/body")" 409 "the workbench cannot go back further than t
 back=$(get tuning/show .rollback_activation)
 preview_back "$back"
 command_of first tuning/propose "$(jq -c --arg rollback "$back" '{$rollback, seal, reason: "试"}' "$work/body")" >/dev/null
+values='.fact_changes[] | .name + " " + .formerly.text + ">" + .stated.text'
+like "$(get 'review/list?kind=tuning' '.items[0].summary')" "：9天 → " "a proposed rollback names its values"
 is "$(command_of second review/approve "{\"review\":$(get 'review/list?kind=tuning' '.items[0].review')}") $(wording question1)" \
     "200 请问,$question" "the tuning is reverted after a later change of a text, which stays"
 [ "$(water)" != 9 ]
 ok $? "and the parameter is back"
+is "$(get tuning/show ".activations[:2][] | $values" | xargs)" "water_days 9天>$(water)天 water_days $(water)天>9天" "so does the history"
+is "$(items audit list rules --limit 1 | jq -r ".name + \" \" + ($values)")" "冯专干 water_days 9天>$(water)天" "and the audit trail"
 
 # ---- reports of changed texts and layouts --------------------------------------------------------
 
@@ -131,6 +135,8 @@ is "$(get 'review/list?kind=change' .total)" 0 "the operator's changes are not r
 reworded="$alert,问13912345678"
 is "$(command_of first setting/set "$(value_of text.visit1 "$reworded")") $(wording visit1)" "200 $reworded" \
     "an officer's text counts at once, and keeps its hotline"
+is "$(get "review/show?review=$(newest_report .review)" '.items[].fact_changes[] | .formerly.text + ">" + .stated.text')" \
+    "$alert,谢谢>$reworded" "its report has the old and the new text"
 like "$(newest_report .summary)" "吴专干：修改设置：" "it is reported"
 like "$(shouwang audit list --subject "review/$(newest_report .review)" --format json)" 修改设置 "the audit trail has the report"
 is "$(close_report first) $(close_report second)" "409 200" "which only another officer closes"

@@ -1,7 +1,5 @@
 /* old_values.c - copies the values of a register entry, and words those that have changed. */
 #include "core/engine/state/saving/old_values.h"
-#include "base/text/word_list.h"
-#include "core/engine/state/accounts.h"
 #include "core/engine/state/fact_text.h"
 #include "core/engine/state/records.h"
 #include "core/engine/state/state.h"
@@ -9,13 +7,6 @@
 #include "core/model/register/register_rows.h"
 
 /* ---- wording ------------------------------------------------------------------------------ */
-
-static bool names_staff(const struct sw_field *f)
-{
-    static const char *const names[] = {"cadre", "leader", "stand_in", "visitor", "recorder", NULL};
-
-    return sw_word_is_among(f->name, names);
-}
 
 static struct sw_str text_of(struct sw_engine *e, const struct sw_field *f, struct sw_value v)
 {
@@ -27,8 +18,8 @@ static struct sw_str text_of(struct sw_engine *e, const struct sw_field *f, stru
         return sw_place_name(e, AREA_BIT | (uint32_t)v.i, true);
     if (f->type == SW_FPERSON)
         return sw_registry_text(r, r->person[v.i].shown);
-    if (v.kind == SW_KSTRING && names_staff(f))
-        return sw_account_label(e, sw_value_text(v), &e->arena);
+    if (v.kind == SW_KSTRING)
+        return sw_named_label(e, f, sw_value_text(v));
     if (v.kind == SW_KMONEY)
         return sw_arena_printf(&e->arena, "%s元", sw_fact_text(e, f, v).p);
     return sw_fact_text(e, f, v);
@@ -42,7 +33,7 @@ static struct sw_field_change change_of(struct sw_engine *e, const struct sw_fie
     return (struct sw_field_change){
         f->name,
         sw_arena_printf(&e->arena, "%.*s%.*s", SW_STR_ARG(whose), SW_STR_ARG(sw_field_label(f))),
-        text_of(e, f, before), text_of(e, f, after), false};
+        text_of(e, f, before), text_of(e, f, after), f->is_sensitive};
 }
 
 static const struct sw_value *copy_of(struct sw_engine *e, const struct sw_value *value, uint32_t n)

@@ -2,7 +2,7 @@
 // or revert.
 import { html, useState } from './view.js';
 import { can, get, post, useData } from './data.js';
-import { date, minute } from './format.js';
+import { changesText, date, minute } from './format.js';
 import { Curve, Missed, placeAndName } from './backtest.js';
 import { MoreResults, Results } from './reports.js';
 import { ProposedRules, RULE_VIEWS, RuleFold, Views, withUnit } from './rules.js';
@@ -398,6 +398,7 @@ function TakeBack({ activation }) {
 const Proposal = ({ p, all, setTried }) => html`
   <${Card} title="待审批的调整" note="${p.by} ${minute(p.at)} 提出，${date(p.expires_on)}以后作废">
     <p><b>${p.draft ? describe(p.draft, all) : '撤回最近这一次调整'}</b></p>
+    ${(!p.draft || 'local' in { ...JSON.parse(p.draft) }) && html`<p>${changesText(p)}</p>`}
     <p>
       因为：${p.text}。${isDated(p) ? '到那天影响哪些户，请点下面的按钮看。' : `提出时${p.household_count}户的预警有变化。`}
     </p>
@@ -433,7 +434,8 @@ const Past = ({ all }) => html`
       columns: {
         '时间': a => minute(a.at),
         '方式': a => (a.origin && ORIGINS[a.origin.name]) || '规则文件',
-        '经办人…': 'by',
+        '经办人…': a => `${a.by || ''}${a.remark ? `（${a.remark}）` : ''}`,
+        '改动…': changesText,
         '原因…': 'reason',
       },
     })}
