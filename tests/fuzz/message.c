@@ -4,6 +4,11 @@
 #include "office/tables/tables.h"
 #include "replay.h"
 
+#define CAPTURED(envelope)                                                                         \
+    "{feed: his, event: medical.bill, messages: {envelope: " envelope ", table: t}, key: [id],"    \
+    " subject: {idno: idno}, time: at, reverses: of, refunds: true, fields: {self_paid: {header: " \
+    "pay}}}"
+
 static const char *const texts[] = {
     "{feed: his, event: medical.bill, messages: {topic: HIS.SETTLE, sequence: seq},"
     " subject: {idno: patient.idCard}, time: settledAt, key: [msgNo],"
@@ -16,7 +21,13 @@ static const char *const texts[] = {
     "{feed: his, event: disaster.area, messages: {}, subject: {area: village}, time: at,"
     " key: [village, at], fields: {affected: {header: people}, loss: {header: loss, unit: 万元}}}",
     "{feed: his, event: dibao.listed, messages: {each: list}, subject: {idno: idno}, time: at,"
-    " undated: true, key: [idno]}"};
+    " undated: true, key: [idno]}",
+    CAPTURED("debezium"),
+    CAPTURED("canal"),
+    CAPTURED("maxwell"),
+    CAPTURED("wal2json"),
+    "{feed: his, event: dibao.listed, messages: {envelope: debezium, table: mz.*},"
+    " subject: {idno: idno}, time: at, undated: true, key: [id]}"};
 
 static struct sw_feed_reader *open_reader(void)
 {

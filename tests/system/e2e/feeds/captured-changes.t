@@ -114,4 +114,20 @@ listed() {
     entry c 12 7 6 && debezium d 13 '{"id":5}' null dibao_2026
 } | send >/dev/null
 is "$(listed {1..7})" "0 1 0 1 0 1 0" "entries of a list are deleted by key, come back, move and leave the selection"
+printf '%s\n' 身份证号,低保类别 "${idno[9]},B类" >低保名单.csv
+shouwang event import 低保名单.csv 2>>setup.log
+whole() { echo "{\"id\":$1,\"身份证号\":\"${idno[$2]}\",\"county\":\"610999\"}"; }
+before=$(listed 9)
+{
+    entry c 20 8 8 && debezium u 21 "$(whole 8 8)" "$(whole 80 8)" dibao_2026
+    debezium d 22 "$(whole 9 9)" null dibao_2026
+    entry c 23 10 17 && debezium d 24 '{"id":10}' null dibao_2026
+    entry c 25 11 18
+} | send >/dev/null
+is "$before $(listed 8 9)" "1 1 0" "an entry survives a new key, and a whole deleted row ends a file's entry"
+printf 'id,household,name,idno\nP17,H10,李四,%s\nP18,H11,王五,%s\n' "${idno[17]}" "${idno[18]}" >persons.csv
+shouwang event import persons.csv 2>>setup.log
+before=$(listed 10 11)
+debezium d 26 '{"id":11}' null dibao_2026 | send >/dev/null
+is "$before $(listed 11)" "0 1 0" "the changes of somebody who is registered later count in their order"
 done_testing

@@ -71,9 +71,14 @@ bool sw_capture_plan_statement(struct row *r)
 {
     const sw_time own = r->ev.stated * SW_SECOND;
     const struct sw_last_change *last = sw_last_change_of(r->e, r->change.row);
+    const bool is_ending = sw_json_is_true(r->env.whole, SW_ENDS_ENTRY);
     char time[SW_RFC3339_SIZE];
 
-    if (sw_json_is_true(r->env.whole, SW_ENDS_ENTRY) && end_last_entry(r, NULL))
+    if (is_ending && end_last_entry(r, NULL))
+        return true;
+    /* A deleted row must not end the entry for which another row has come to stand. */
+    if (is_ending && sw_json_is_true(r->env.whole, SW_ROW_VOID) && last != NULL &&
+        last->version != SW_NONE)
         return true;
     if (r->place.holder != SW_NONE) {
         sw_rfc3339_format(after_statements(sw_history_of(r->e, r->place.holder), r->ev.stream, own),
@@ -84,7 +89,7 @@ bool sw_capture_plan_statement(struct row *r)
     r->key = sw_row_series_key(r, "statement", r->key ^ r->change.at.log,
                                last == NULL ? 0 : last->version + 1);
     sw_row_set_id(r, "id", r->key);
-    if (!sw_json_is_true(r->env.whole, SW_ENDS_ENTRY))
+    if (!is_ending)
         end_last_entry(r, &r->ev);
     return false;
 }
