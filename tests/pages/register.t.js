@@ -108,7 +108,16 @@ await test('an import joins the family with an identity number, and the clerk th
 
 await test('the head changes, a member moves, and so does a household', async () => {
   const [head, wife] = (await show(id)).means.family_members;
-  await call('set-member', { household: id, member: wife.id, relation: '户主' });
+  await clerk.goto(`/workbench#household/${id}`);
+  await sees(clerk, '罗小满');
+  for (const button of ['修改名册', '成员信息、换户主']) await tap(clerk, button);
+  await submit(clerk, { member: { label: '何秀莲 配偶' }, relation: { label: '户主' } }, '保存');
+  await clerk.getByLabel('罗有田是新户主的').selectOption('配偶');
+  await clerk.getByLabel('罗小满是新户主的').selectOption('之孙女');
+  await inspect(clerk, 'new-head', [1440]);
+  await tap(clerk, '保存');
+  await until('the new head', async () => (await show(id)).household.name === '何秀莲');
+  assert.deepEqual((await show(id)).means.family_members.map(p => p.facts.relation.text).sort(), ['之孙女', '户主', '配偶']);
   await call('set-member', { household: id, member: head.id, to: '5002' });
   const [from, to] = [await show(id), await show('5002')];
   assert.deepEqual([from.household.name, from.member_count, names(to), to.member_count], ['何秀莲', 2, '罗有田,谭守义', 2]);

@@ -7,13 +7,15 @@
 #include "api/faults.h"
 #include "base/crypto/crypt.h"
 #include "base/text/number.h"
+#include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include "core/engine/state/records.h"
 #include "core/model/register/members.h"
-#include "office/register/register.h"
+#include "office/register/register_internal.h"
 #include <shouwang/base/pseudonym.h>
 
-#define HEAD "户主"
+#define HEAD      "户主"
+#define RELATIONS HEAD "|配偶|之子|之女|之儿媳|之女婿|之孙子|之孙女|之父|之母|其他"
 
 enum { TEXT_CHARACTERS = 20, MEMBERS_MAX = 40, INCOME_FEN_MAX = 1000000000 };
 
@@ -110,6 +112,11 @@ static void refuse_taken_idno(struct form *f)
     FAIL(f, SW_STATUS_CONFLICT,
          _("this identity number is registered already; search the register for it, or ask the "
            "county office"));
+}
+
+static void refuse_empty(struct form *f)
+{
+    FAIL(f, SW_STATUS_INVALID, _("the form is empty; fill in what has changed"));
 }
 
 static struct form open_form(struct sw_call *call)
@@ -300,6 +307,8 @@ static enum sw_status household_set(struct sw_call *call)
         id = add_household(&f, facts);
     else if (sw_arg(call, "name").n + sw_arg(call, "idno").n > 0)
         FAIL(&f, SW_STATUS_INVALID, _("change the head with `household set-member`"));
+    else if (facts->count == 0)
+        refuse_empty(&f);
     else
         set_entry(&f, "household", id, facts);
     if (f.status == SW_STATUS_OK)
@@ -346,6 +355,13 @@ static bool is_head(const struct form *f, uint32_t person)
                                  sw_registry_text(f->r, f->r->person[person].shown));
 }
 
+/* Checks whether the household goes by this name, although its head may not be listed. */
+static bool bears_name(const struct form *f, struct sw_str name)
+{
+    return sw_str_eq(name, sw_directory_value(sw_call_directory(f->call),
+                                              sw_head_pseudonym(f->e, f->household)));
+}
+
 /* Returns a household's stated size plus `change`, or 0 if the size is unknown. */
 static int64_t size_after(const struct form *f, uint32_t household, int change)
 {
@@ -357,16 +373,76 @@ static int64_t size_after(const struct form *f, uint32_t household, int change)
     return size.kind == SW_KINT && size.i + change <= MEMBERS_MAX ? size.i + change : 0;
 }
 
-/* Makes every head of the household except `person` an ordinary member. */
-static void demote_heads(const struct form *f, uint32_t person)
+static void refuse_relations(struct form *f)
 {
+    FAULT(f, "relations",
+          _("with a change of head, name exactly one head and each other member once"));
+}
+
+/* Returns the member's relation in the argument "relations", or an empty text. */
+static struct sw_str stated_relation(const struct form *f, uint32_t person)
+{
+    struct sw_str rest = sw_arg(f->call, "relations");
+    struct sw_str relation, member;
+
+    while (rest.n > 0 && sw_str_split(&rest, ',', &relation)) {
+        sw_str_cut(&relation, "=", &member);
+        if (sw_member_is_named(f->r, person, member) &&
+            sw_str_lists(sw_str(RELATIONS), '|', relation))
+            return relation;
+    }
+    return SW_STR("");
+}
+
+/* Relates the members to `head`, which is SW_NONE if the form adds that person. `gone` is a member
+ * who leaves, or SW_NONE. If the head `is_new`, the user is told whose relation is not known. */
+static void relate_members(struct form *f, uint32_t head, bool is_new, uint32_t gone)
+{
+    struct sw_str rest = sw_arg(f->call, "relations");
+    struct sw_buf unknown = {0};
+    size_t n_unused = 0;
+
+    for (struct sw_str one; rest.n > 0 && sw_str_split(&rest, ',', &one);)
+        n_unused++;
     for (uint32_t p = f->r->household[f->household].first_person; p != SW_NONE;
          p = f->r->person[p].next_in_household) {
-        if (p != person && sw_person_is_member(&f->r->person[p]) && is_head(f, p))
-            set_entry(f, "person", sw_intern_text(&f->r->person_id, p),
-                      SW_OBJECT(f->call, {"household", id_of(f, f->household)},
-                                {"relation", SW_STR("其他")}));
+        struct sw_str relation = stated_relation(f, p);
+
+        if (p == gone || !sw_person_is_member(&f->r->person[p]))
+            continue;
+        n_unused -= relation.n > 0 && sw_str_is(relation, HEAD) == (p == head);
+        if (relation.n == 0 && p != head && (is_new || is_head(f, p))) {
+            relation = sw_relation_to_successor(sw_call_result(f->call)->engine, p, head);
+            if (sw_str_is(relation, SW_OTHER_RELATION))
+                sw_buf_printf(&unknown, "%s%.*s", unknown.n > 0 ? "、" : "",
+                              SW_STR_ARG(sw_registry_text(f->r, f->r->person[p].shown)));
+        }
+        if (relation.n > 0)
+            set_entry(
+                f, "person", sw_intern_text(&f->r->person_id, p),
+                SW_OBJECT(f->call, {"household", id_of(f, f->household)}, {"relation", relation}));
     }
+    if (n_unused > 0)
+        refuse_relations(f);
+    if (unknown.n > 0)
+        sw_call_note(f->call, _("Please enter how these are related to the new head: %.*s."),
+                     SW_STR_ARG(sw_buf_view(&unknown)));
+    sw_buf_free(&unknown);
+}
+
+/* Makes the member whom "relations" names the successor of the head `gone`. */
+static void replace_head(struct form *f, uint32_t gone)
+{
+    uint32_t p = f->r->household[f->household].first_person;
+
+    while (p != SW_NONE && !sw_str_is(stated_relation(f, p), HEAD))
+        p = f->r->person[p].next_in_household;
+    if (p == SW_NONE || !is_head(f, gone)) {
+        refuse_relations(f);
+        return;
+    }
+    relate_members(f, p, true, gone);
+    set_entry(f, "household", id_of(f, f->household), SW_OBJECT(f->call, {"name", name_of(f, p)}));
 }
 
 /* Adds a member, or brings back a former one with this identity number or name. */
@@ -422,8 +498,13 @@ static void set_member(struct form *f, uint32_t person)
         refuse_taken_idno(f);
     else
         set_entry(f, "person", sw_intern_text(&f->r->person_id, person), data);
+    if (person != SW_NONE && data->count == 1 && sw_arg(call, "members").n == 0)
+        refuse_empty(f);
+    if (!sw_str_is(relation, HEAD) && sw_arg(call, "relations").n > 0)
+        refuse_relations(f);
     if (sw_str_is(relation, HEAD)) {
-        demote_heads(f, person);
+        relate_members(f, person, !was_head && !(person == SW_NONE && bears_name(f, name)),
+                       SW_NONE);
         name = name.n > 0 || person == SW_NONE ? name : name_of(f, person);
     } else if (!was_head) {
         name = SW_STR("");
@@ -446,7 +527,7 @@ static void move_member(struct form *f, uint32_t person, uint32_t to)
         FAIL(f, SW_STATUS_CONFLICT, _("make another member the head first"));
     set_entry(f, "person", sw_intern_text(&f->r->person_id, person),
               SW_OBJECT(f->call, {"household", id_of(f, to)},
-                        {"relation", relation.n > 0 ? relation : SW_STR("其他")}));
+                        {"relation", relation.n > 0 ? relation : SW_STR(SW_OTHER_RELATION)}));
     resize(f, f->household, -1);
     resize(f, to, 1);
 }
@@ -472,6 +553,8 @@ static enum sw_status household_set_member(struct sw_call *call)
         move_member(&f, person, to);
     else if (sw_registry_person(f.r, new_id(&f)) == SW_NONE) /* otherwise the request is a repeat */
         set_member(&f, person);
+    if (why.n > 0 && sw_arg(call, "relations").n > 0)
+        replace_head(&f, person);
     return f.status;
 }
 
@@ -514,7 +597,8 @@ const struct sw_operation sw_family_operations[] = {
     {
         .name = "household set-member",
         .summary = N_("Add or change a member, or record a death or departure"),
-        .details = N_("Adding a former member again reverses the death or departure."),
+        .details = N_("Adding a former member again reverses the death or departure. If the head "
+                      "has gone, --relations names the next one, as ID=户主."),
         .args = SW_ARGS(
             SW_ARG_HOUSEHOLD,
             {"member", "ID", .help = N_("an id in `household show`; without it a member is added")},
@@ -522,8 +606,10 @@ const struct sw_operation sw_family_operations[] = {
             {"was_mistaken", NULL,
              N_("the old number was never this person's, so its later records are not theirs"),
              .type = SW_ARG_FLAG},
-            {"relation", "RELATION", N_("the relation to the head"),
-             .choices = HEAD "|配偶|之子|之女|之儿媳|之女婿|之孙子|之孙女|之父|之母|其他"},
+            {"relation", "RELATION", N_("the relation to the head"), .choices = RELATIONS},
+            {"relations", "LIST",
+             N_("with a change of head, the others' relations to the new one, as ID=之母,ID=配偶"),
+             .is_confidential = true},
             {"sex", "SEX", N_("by default from the identity number"), .choices = "男|女"},
             {"birth", "DATE", N_("by default from the identity number"), .type = SW_ARG_DATE},
             SIZE_ARG,

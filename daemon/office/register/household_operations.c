@@ -79,9 +79,9 @@ static enum sw_status household_restore(struct sw_call *call)
 }
 
 /* Returns the id of the household's assignment that is in force today, and stores its last day if
- * it has one. Returns a new id if there is no such assignment. */
+ * it has one, and its cadre or SW_NONE. Returns a new id if there is no such assignment. */
 static struct sw_str assignment_id(struct sw_call *call, struct sw_str household,
-                                   char until[SW_DATE_SIZE])
+                                   char until[SW_DATE_SIZE], uint32_t *holder)
 {
     const struct sw_registry *reg = sw_call_registry(call);
     const struct sw_assignment *all = reg->assignment;
@@ -91,6 +91,7 @@ static struct sw_str assignment_id(struct sw_call *call, struct sw_str household
 
     while (at != SW_NONE && (all[at].ended || all[at].from > today || all[at].until < today))
         at = all[at].older;
+    *holder = at == SW_NONE ? SW_NONE : sw_assignment_holder(reg, &all[at]);
     if (at != SW_NONE && all[at].until != SW_DAY_NEVER)
         sw_date_format(all[at].until, until);
     for (uint32_t id = 0; at != SW_NONE && id < reg->assignment_id.count; id++) {
@@ -99,6 +100,8 @@ static struct sw_str assignment_id(struct sw_call *call, struct sw_str household
     }
     return sw_call_sign(call, "assignment %.*s", SW_STR_ARG(household));
 }
+
+#define UNCHANGED(FIELD, FIELD_IF) FIELD_IF(true, "is_unchanged", BOOLEAN, true, NULL)
 
 /* Handles `household assign`: assigns a household to another cadre by changing its current
  * assignment, so the previous cadre loses it. */
@@ -110,6 +113,7 @@ static enum sw_status household_assign(struct sw_call *call)
     char until[SW_DATE_SIZE] = "";
     const struct sw_json *data;
     struct sw_str id;
+    uint32_t holder;
 
     if (is_case == (row.household.n > 0))
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("name either a household or a case"));
@@ -124,7 +128,12 @@ static enum sw_status household_assign(struct sw_call *call)
     if (row.household.n == 0)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("this case is about an area, whose work team is responsible"));
-    id = sw_call_subject(call, "assignment", assignment_id(call, row.household, until));
+    id = sw_call_subject(call, "assignment", assignment_id(call, row.household, until, &holder));
+    if (holder == sw_intern_find(&sw_call_registry(call)->cadre_id, cadre)) {
+        SW_PUT_FIELDS(sw_call_result(call), UNCHANGED);
+        sw_call_note(call, _("Nothing has changed: %.*s is this household's cadre already."),
+                     SW_STR_ARG(sw_cadre_name(sw_call_engine(call), cadre)));
+    }
     data =
         SW_OBJECT(call, {"household", row.household}, {"cadre", cadre}, {"until", sw_str(until)});
     sw_call_submit(call, "registry.assignment", id, data);
@@ -218,6 +227,7 @@ const struct sw_operation sw_household_operations[] = {
         .filters_by_area = true,
         .refuses_tokens = true,
         .handler = household_assign,
+        .result = SW_RESULT(UNCHANGED),
     },
     {0},
 };

@@ -1,5 +1,6 @@
 /* resident.c - the roll in the fixed columns of the national system's export, with one row for each
  * person. The layout rules/feeds/国家系统.yaml reads it back. */
+#include "base/text/scan.h"
 #include "core/engine/notify/notify.h"
 #include "core/model/events/imported.h"
 #include "core/model/register/members.h"
@@ -156,6 +157,42 @@ static void put_id(const struct sw_result *out, struct sw_str id)
     SW_PUT_FIELDS(out, ID);
 }
 
+static struct sw_str registered_relation(struct sw_engine *e, uint32_t person)
+{
+    struct sw_facts own;
+
+    sw_facts_of_person(e, person, &own);
+    return text_of(e, &own, "relation");
+}
+
+struct sw_str sw_relation_to_successor(struct sw_engine *e, uint32_t member, uint32_t successor)
+{
+    const struct sw_str relation = registered_relation(e, member);
+
+    if (member == successor)
+        return SW_STR("户主");
+    if (successor == SW_NONE || !sw_str_is(registered_relation(e, successor), "配偶"))
+        return SW_STR(SW_OTHER_RELATION);
+    if (sw_str_is(relation, "户主"))
+        return SW_STR("配偶");
+    return sw_str_lists(SW_STR("之子 之女 之儿媳 之女婿 之孙子 之孙女"), ' ', relation)
+               ? relation
+               : SW_STR(SW_OTHER_RELATION);
+}
+
+/* Returns a row's relation to the head, or to the member who stands in for a head who has gone. */
+static struct sw_str relation_of(struct sw_engine *e, const struct sw_national_row *row)
+{
+    const uint32_t successor = e->registry.household[row->household].successor;
+
+    if (row->person == SW_NONE)
+        return SW_STR("户主");
+    if (successor != SW_NONE && sw_person_is_member(&e->registry.person[row->person]) &&
+        !sw_str_is(registered_relation(e, successor), "户主"))
+        return sw_relation_to_successor(e, row->person, successor);
+    return text_of(e, &row->own, "relation");
+}
+
 /* The national title is a column's key, and its title in every language. Most columns are omitted
  * if no row has a value. */
 #define ALWAYS(FIELD, title, value) FIELD(title, TEXT, value, title, title)
@@ -176,7 +213,7 @@ static void put_id(const struct sw_result *out, struct sw_str id)
     ALWAYS(FIELD, "姓名", row->name)                                                               \
     ALWAYS(FIELD, "证件号码", row->has_listed_idno ? listed : idno)                                \
     IF_ANY(FIELD_IF, "人数", has(&family, "members_n", SW_KINT, &v), INTEGER, v.i)                 \
-    ALWAYS(FIELD, "与户主关系", p == NULL ? SW_STR("户主") : text_of(e, &own, "relation"))         \
+    ALWAYS(FIELD, "与户主关系", relation_of(e, row))                                               \
     TEXT_IF_ANY(FIELD_IF, "性别", text_of(e, &own, "sex"))                                         \
     IF_ANY(FIELD_IF, "出生日期", has(&own, "birth", SW_KDATE, &v), DATE, (sw_day)v.i)              \
     TEXT_IF_ANY(FIELD_IF, "文化程度", text_of(e, &own, "schooling"))                               \

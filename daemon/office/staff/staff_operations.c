@@ -5,6 +5,7 @@
  */
 #include "api/access/audit.h"
 #include "api/daemon.h"
+#include "api/faults.h"
 #include "api/staff.h"
 #include "base/text/number.h"
 #include "base/text/utf8.h"
@@ -312,6 +313,8 @@ static void hand_over(struct form *f, uint32_t cadre)
 {
     sw_day day = today(f->call);
 
+    if (find_cadre(f, "to") == cadre && f->status == SW_STATUS_OK)
+        f->status = sw_call_fault(f->call, "to", _("the successor must be somebody else"));
     for (uint32_t id = 0; id < f->r->assignment_id.count && f->status == SW_STATUS_OK; id++) {
         const struct sw_assignment *a = assignment_of(f->call, id);
 
@@ -327,10 +330,7 @@ static void hand_over(struct form *f, uint32_t cadre)
 
 static void fill_hand_over(struct form *f)
 {
-    uint32_t cadre = open_cadre(f);
-
-    if (find_cadre(f, "to") != cadre)
-        hand_over(f, cadre);
+    hand_over(f, open_cadre(f));
 }
 
 static enum sw_status staff_hand_over(struct sw_call *call)
@@ -388,11 +388,8 @@ static void fill_removal(struct form *f)
     if (cadre == SW_NONE)
         return;
     check_succession(f, cadre);
-    if (sw_arg(f->call, "to").n > 0) {
-        if (find_cadre(f, "to") == cadre)
-            FAIL(f, SW_STATUS_INVALID, _("the successor must be somebody else"));
+    if (sw_arg(f->call, "to").n > 0)
         hand_over(f, cadre);
-    }
     data = SW_OBJECT(f->call, {"name", value_of(f->call, f->r->cadre[cadre].name)},
                      {"phone", value_of(f->call, f->r->cadre[cadre].phone)});
     sw_call_add_bool(f->call, data, "removed", true);

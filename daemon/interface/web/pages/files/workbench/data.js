@@ -207,6 +207,7 @@ export async function act(operation, ...calls) {
   /** @type {(Failure & {args?: {case?: number}})[]} */
   const errors = results.filter(r => r instanceof Error);
   const waiting = results.filter(r => r.review).length;
+  if (results.length > 0 && results.every(r => r.is_unchanged)) return results[0].notes.join('');
   if (errors.length === 0)
     return waiting > 0
       ? `已提交，${waiting}件要等另一位专干在“我的待办”里批准才生效。`

@@ -96,27 +96,72 @@ const Identity = ({ label, known = {}, required }) => html`
   />
 `;
 
-/** @param {{any: string}} props */
-const Details = ({ any }) => html`
-  <${Field} label="与户主关系" name="relation" any=${any} options=${relations} />
+/** @param {{any: string, setRelation: (relation: string) => void}} props */
+const Details = ({ any, setRelation }) => html`
+  <${Field}
+    label="与户主关系"
+    name="relation"
+    any=${any}
+    options=${relations}
+    onChange=${event => setRelation(event.target.value)}
+  />
   <${Field} label="性别" name="sex" any=${any} options=${choices('男 女')} />
   <${Field} label="出生日期" name="birth" type="date" max=${me.today} hint="写了身份证号就不用填" />
 `;
 
+/** @typedef {Schema<'FamilyMember'>} Person */
+
+/** @param {Person} person */
+const isHead = person => factValue(person.facts.relation) === '户主';
+
 /**
- * @param {{h: {household: {id: string}, member_count?: number}, known?: Known, close: () => void,
+ * Asks how each of these members is related to a new head. With `needsHead`, one of them is to be it.
+ * @param {{members: Person[], needsHead?: boolean}} props
+ */
+const Relations = ({ members, needsHead }) =>
+  members.map(
+    p =>
+      html`<${Field}
+        key=${p.id}
+        label="${p.name}是新户主的"
+        name="relation.${p.id}"
+        required
+        any="请选择"
+        options=${[...(needsHead ? [{ name: '户主', label: '本人（新户主）' }] : []), ...relations.slice(1)]}
+      />`
+  );
+
+/**
+ * Sends a form about a member, with the fields of Relations joined into one argument.
+ * @type {(household: string, values: FormValues) => Promise<Result<'household/set-member'>>}
+ */
+function setMember(household, values) {
+  const all = Object.entries(values);
+  const stated = all.filter(([name]) => name.startsWith('relation.'));
+  return post('household/set-member', {
+    household,
+    ...Object.fromEntries(all.filter(entry => !stated.includes(entry))),
+    relations: stated.map(([name, value]) => `${name.replace('relation.', '')}=${value}`).join(),
+  });
+}
+
+/**
+ * @param {{h: {household: {id: string}, member_count?: number,
+ *   means?: {family_members: Person[]}}, known?: Known, close: () => void,
  *   added?: (household: string) => Promise<string>}} props
  */
-function AddMember({ h: { household, member_count }, known, added, close }) {
+function AddMember({ h: { household, member_count, means }, known, added, close }) {
+  const [relation, setRelation] = useState('');
   /** @param {FormValues} values */
   async function run(values) {
-    const result = await post('household/set-member', { household: household.id, ...values });
+    const result = await setMember(household.id, values);
     return added && !result.review ? added(household.id) : saved(result);
   }
   return html`
     <${Form} label="添加成员" run=${run} close=${close}>
       <${Identity} label="姓名" required known=${known} />
-      <${Details} any="不详" />
+      <${Details} any="不详" setRelation=${setRelation} />
+      ${relation === '户主' && means && html`<${Relations} members=${means.family_members} />`}
       <${Size}
         initial=${member_count === undefined ? undefined : member_count + 1}
         hint="添加以后的。原来${member_count === undefined ? '不详' : `是${member_count}人`}"
@@ -177,12 +222,12 @@ const Facts = ({ h, close, children }) => html`
   >
 `;
 
-/** @param {EditProps & {children?: Content}} props */
-const Member = ({ h, close, children }) => html`
+/** @param {EditProps & {choose?: (member?: Person) => void, children?: Content}} props */
+const Member = ({ h, close, choose = () => {}, children }) => html`
   <${Form}
     label="保存"
     close=${close}
-    run=${values => post('household/set-member', { household: h.household.id, ...values }).then(saved)}
+    run=${values => setMember(h.household.id, values).then(saved)}
   >
     <${Field}
       label="哪位成员"
@@ -190,10 +235,46 @@ const Member = ({ h, close, children }) => html`
       required
       any="请选择"
       options=${h.means.family_members.map(p => ({ name: p.id, label: `${p.name} ${factValue(p.facts.relation)}`.trim() }))}
+      onChange=${event => choose(h.means.family_members.find(p => p.id === event.target.value))}
     />
     ${children}
   <//>
 `;
+
+/** @type {(h: EditProps['h'], member: Person) => Person[]} */
+const othersThan = (h, member) => h.means.family_members.filter(p => p.id !== member.id);
+
+/** @param {EditProps} props */
+function Departure(props) {
+  const [member, choose] = useState(/** @type {Person | undefined} */ (undefined));
+  return html`
+    <${Member} ...${props} choose=${choose}>
+      <${Field}
+        label="原因"
+        name="left"
+        required
+        any="请选择"
+        options=${departures}
+        hint="记错了，在“出生、迁入”里加回来"
+      />
+      ${member && isHead(member) && html`<${Relations} members=${othersThan(props.h, member)} needsHead />`}
+    <//>
+  `;
+}
+
+/** @param {EditProps} props */
+function EditMember(props) {
+  const [member, choose] = useState(/** @type {Person | undefined} */ (undefined));
+  const [relation, setRelation] = useState('');
+  return html`
+    <p class="dim">只写要改的。</p>
+    <${Member} ...${props} choose=${choose}>
+      <${Identity} label="姓名" />
+      <${Details} any="不改" setRelation=${setRelation} />
+      ${member && relation === '户主' && !isHead(member) && html`<${Relations} members=${othersThan(props.h, member)} />`}
+    <//>
+  `;
+}
 
 /**
  * Lets the user find another household, and then draws `form` for it.
@@ -276,25 +357,8 @@ const forms = {
     <//>
   `,
   [ADD_MEMBER]: AddMember,
-  '死亡、迁出': props => html`
-    <${Member} ...${props}>
-      <${Field}
-        label="原因"
-        name="left"
-        required
-        any="请选择"
-        options=${departures}
-        hint="记错了，在“出生、迁入”里加回来"
-      />
-    <//>
-  `,
-  '成员信息、换户主': props => html`
-    <p class="dim">只写要改的。</p>
-    <${Member} ...${props}>
-      <${Identity} label="姓名" />
-      <${Details} any="不改" />
-    <//>
-  `,
+  '死亡、迁出': Departure,
+  '成员信息、换户主': EditMember,
   '成员转到别户': props =>
     html`<${WithOther}
       h=${props.h}
