@@ -139,6 +139,8 @@ struct sw_family_report {
     struct sw_str household; /* the id that the reporter has chosen among the candidates, if any */
     bool is_unlisted;        /* the reporter says that the family is not in the register */
 };
+/* The fields of a report that are typed. */
+extern const struct sw_arg sw_report_fields[];
 /* Queues a logged-in person's report, and notes what came of it. It reaches a household only if
  * exactly one head in the village has that name, or the reporter has chosen one. Any other report
  * goes to the office, and its candidates are written as "choices". Returns SW_STATUS_INVALID if the

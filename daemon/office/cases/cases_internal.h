@@ -222,6 +222,11 @@ bool sw_offline_is_overtaken(struct sw_call *call, int64_t number, struct sw_str
 /* Checks whether the case has got the answer `act` in another way since the form was filled in,
  * for example by SMS. */
 bool sw_offline_is_on_record(struct sw_call *call, int64_t number, struct sw_str act);
+/* Checks whether a stored form's own author has given its answer since. `measure` may be empty. */
+bool sw_offline_was_answered(struct sw_call *call, int64_t number, struct sw_str act,
+                             struct sw_str measure);
+/* Tells the author so, in place of the case's refusal of the second copy. */
+void sw_offline_note_answered(struct sw_call *call);
 
 /* ---- tasks ----------------------------------------------------------------------------------- */
 

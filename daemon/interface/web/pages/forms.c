@@ -93,6 +93,7 @@ const struct sw_json *sw_form_rules(struct sw_arena *arena)
     sw_jw_object(&w);
     sw_jw_map(&w, "rules");
     put_form_rules(&w, arena, "visit", sw_visit_fields);
+    put_form_rules(&w, arena, "report", sw_report_fields);
     put_form_rules(&w, arena, "apply", sw_application_fields);
     sw_jw_end(&w);
     sw_jw_end(&w);
@@ -132,6 +133,7 @@ static bool put_inputs(struct sw_request *r, struct sw_jw *w, const struct sw_ar
 
 const struct sw_json *sw_form_unsent(struct sw_request *r)
 {
+    const struct sw_str action = r->unsent_to.n > 0 ? r->unsent_to : r->path;
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
     bool has_typed;
@@ -142,7 +144,8 @@ const struct sw_json *sw_form_unsent(struct sw_request *r)
     sw_jw_map(&w, "unsent");
     sw_jw_member(&w, "action", r->unsent_to);
     sw_jw_member(&w, "body", r->unsent.n <= CARRIED_BYTES ? r->unsent : SW_STR(""));
-    has_typed = put_inputs(r, &w, sw_visit_fields);
+    has_typed =
+        put_inputs(r, &w, sw_str_is(action, "/report") ? sw_report_fields : sw_visit_fields);
     sw_jw_flag(&w, "is_offered",
                r->unsent_to.n > 0 || r->status >= SW_STATUS_TOO_MANY_REQUESTS ||
                    (has_typed && r->status != SW_STATUS_OK));

@@ -2,7 +2,7 @@
  *
  * A report whose family is in doubt is listed for the office at once, so it is safe whether or not
  * the reporter then chooses one of the candidates. */
-#include "base/text/utf8.h"
+#include "api/faults.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/review.h"
@@ -11,7 +11,14 @@
 #include "office/register/register.h"
 #include <stdlib.h>
 
-enum { NAME_CHARACTERS = 20, REPORT_CHARACTERS = 40, PHONE_CHARACTERS = 20, CHOICES_MAX = 8 };
+enum { CHOICES_MAX = 8 };
+
+/* The phone is any text, because a doubtful number must not hold up a report. */
+const struct sw_arg sw_report_fields[] = {
+    {"name", .is_required = true, .label = "户主姓名", .most = 20},
+    {"phone", .label = "他家的电话", .most = 20},
+    {"text", .is_required = true, .label = "有什么困难", .most = 40},
+    {0}};
 
 #define TO_THE_OFFICE "已转给乡镇和县里的专干，由他们查明。急事请再打个电话。"
 
@@ -171,15 +178,15 @@ enum sw_status sw_household_report(struct sw_call *call, struct sw_family_report
     const bool *villages = sw_reportable_villages(out);
     const uint32_t village = sw_registry_area(sw_call_registry(call), r.village);
     struct report *report = SW_ARENA_NEW(&call->arena, struct report);
+    struct sw_str fault;
 
     /* The county office places the late report of a person who no longer has the village. */
     if (village == SW_NONE || (!villages[village] && call->offline.made_at == 0))
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("choose one of your own villages"));
-    if (r.name.n == 0 || r.text.n == 0 || sw_utf8_length(r.name) > NAME_CHARACTERS ||
-        sw_utf8_length(r.text) > REPORT_CHARACTERS || sw_utf8_length(r.phone) > PHONE_CHARACTERS)
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("give the head's name, and the difficulty in at most %d characters"),
-                            REPORT_CHARACTERS);
+    fault =
+        sw_fields_check(call, sw_report_fields, (struct sw_str *[]){&r.name, &r.phone, &r.text});
+    if (fault.n > 0)
+        return sw_call_fail(call, SW_STATUS_INVALID, "%s", fault.p);
     r.is_unlisted |= !villages[village];
     *report = (struct report){.typed = r, .village = village, .household = SW_STR("")};
     if (!r.is_unlisted)

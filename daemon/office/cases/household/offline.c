@@ -89,16 +89,45 @@ bool sw_offline_is_overtaken(struct sw_call *call, int64_t number, struct sw_str
     return false;
 }
 
+/* Returns the kind of step that an answer leaves. */
+static struct sw_str step_of(struct sw_str act)
+{
+    return sw_workflow_event(act) == ON_HELPED ? sw_str(sw_case_event_name(ON_NEEDS_HELP)) : act;
+}
+
 bool sw_offline_is_on_record(struct sw_call *call, int64_t number, struct sw_str act)
 {
-    if (sw_workflow_event(act) == ON_HELPED)
-        act = sw_str(sw_case_event_name(ON_NEEDS_HELP)); /* the step that it leaves */
     for (const struct sw_step_row *s = sw_case_steps(call, number, STEPS_SEARCHED); s->number != 0;
          s++) {
-        if (sw_str_eq(s->kind, act) && came_meanwhile(call, s))
+        if (sw_str_eq(s->kind, step_of(act)) && came_meanwhile(call, s))
             return true;
     }
     return false;
+}
+
+bool sw_offline_was_answered(struct sw_call *call, int64_t number, struct sw_str act,
+                             struct sw_str measure)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const uint32_t index = sw_case_find(e, number);
+    int64_t unseen;
+
+    if (!call->offline.is_stored || index == SW_NONE)
+        return false;
+    unseen =
+        call->offline.steps_seen > 0 ? sw_case_at(e, index)->steps - call->offline.steps_seen : 0;
+    for (const struct sw_step_row *s = sw_case_steps(call, number, STEPS_SEARCHED); s->number != 0;
+         s++, unseen--) {
+        if ((unseen > 0 || came_meanwhile(call, s)) && sw_str_eq(s->actor, call->viewer->id) &&
+            sw_str_eq(s->kind, step_of(act)) && sw_str_starts(s->text, measure))
+            return true;
+    }
+    return false;
+}
+
+void sw_offline_note_answered(struct sw_call *call)
+{
+    sw_call_note(call, _("Your answer had arrived already, for example by SMS, and counts once."));
 }
 
 /* ---- forwarding --------------------------------------------------------------------------- */
@@ -219,6 +248,26 @@ static enum sw_status forward_if_refused(struct sw_call *call)
     return sw_offline_forward(call, a->household, &a->form);
 }
 
+/* Checks whether the author has given all of this answer already. A text has no details of help. */
+static bool is_copy(struct sw_call *call, int64_t number, const struct sw_json *data)
+{
+    static const char *const details[] = {"amount", "provider", "delivered", "household"};
+
+    for (size_t i = 0; i < SW_COUNTOF(details); i++) {
+        if (sw_json_get(data, details[i]) != NULL)
+            return false;
+    }
+    return sw_offline_was_answered(call, number, sw_json_text(data, "act"),
+                                   sw_json_text(data, "measure"));
+}
+
+static enum sw_status note_if_refused(struct sw_call *call)
+{
+    if (((const struct late_answer *)call->context)->refusal.n > 0)
+        sw_offline_note_answered(call);
+    return SW_STATUS_OK;
+}
+
 enum sw_status sw_offline_answer(struct sw_call *call, int64_t number, const struct sw_json *data)
 {
     const enum sw_status status = sw_case_answer(call, number, data);
@@ -229,6 +278,12 @@ enum sw_status sw_offline_answer(struct sw_call *call, int64_t number, const str
     struct late_answer *a = SW_ARENA_NEW(&call->arena, struct late_answer);
     struct sw_case_row row;
 
+    if (status == SW_STATUS_OK && is_copy(call, number, data)) {
+        call->context = a;
+        sw_call_catch_refusal(call, &a->refusal);
+        sw_call_then(call, note_if_refused);
+        return SW_STATUS_OK;
+    }
     if (call->offline.made_at == 0 || !is_about_family ||
         !sw_engine_case(sw_call_engine(call), number, &row) || row.household.n == 0)
         return status;

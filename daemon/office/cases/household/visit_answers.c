@@ -182,13 +182,17 @@ static enum sw_status note_outcome(struct sw_call *call)
 {
     const struct answers *a = call->context;
     const struct sw_case *c = case_of(call, a);
+    int64_t number;
 
     if (call->offline.made_at != 0 && has_lost_part(call, a, c))
         sw_offline_forward(call, a->household, a->visit.as_typed);
     if (a->facts_refusal.n > 0)
         sw_call_note(call, _("Not all figures and facts were recorded: %.*s."),
                      SW_STR_ARG(a->facts_refusal));
-    if (a->verdict_refusal.n > 0)
+    if (a->verdict_refusal.n > 0 && sw_str_int(a->visit.number, &number) &&
+        sw_offline_was_answered(call, number, a->visit.verdict, SW_STR("")))
+        sw_offline_note_answered(call);
+    else if (a->verdict_refusal.n > 0)
         sw_call_note(call, _("The verdict was not recorded: %.*s."),
                      SW_STR_ARG(a->verdict_refusal));
     if (a->measure_refusal.n > 0)
