@@ -15,4 +15,12 @@ static inline bool sw_rule_sets_level(const struct sw_ruleset *rs, uint32_t rule
            memcmp(&alone, &rs->needs[rule], sizeof(alone)) == 0;
 }
 
+/* Checks whether a rule compares the sum of other rules' points with a line. */
+static inline bool sw_rule_is_sum_line(const struct sw_rule *rule)
+{
+    const uint32_t *others;
+
+    return rule->again_after > 0 && sw_prog_rules(rule->when, &others) > 0;
+}
+
 #endif

@@ -47,6 +47,7 @@ static void put_forms(const struct sw_result *out, const struct sw_json *page)
 static enum sw_status read_page(struct sw_call *call, int64_t number, const struct sw_json **page)
 {
     const struct sw_jw result = call->w;
+    struct sw_json *parsed = NULL;
     struct sw_buf text = {0};
     enum sw_status status;
     struct sw_str household;
@@ -58,7 +59,10 @@ static enum sw_status read_page(struct sw_call *call, int64_t number, const stru
     call->w = result;
     if (status == SW_STATUS_OK)
         sw_audit_print(call, number);
-    *page = sw_call_parse(call, sw_buf_move(&text, &call->arena));
+    if (sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &parsed, NULL) == SW_OK &&
+        status == SW_STATUS_OK)
+        sw_form_add_records(call, parsed);
+    *page = parsed;
     household = sw_json_text(sw_json_get(*page, "household"), "id");
     call->is_responsible |=
         household.n > 0 && (sw_viewer_is_cadre_of(sw_call_engine(call), call->viewer, household) ||

@@ -10,8 +10,19 @@
 /* The `file` of the settings that hold a county's own templates, by the names of the forms. */
 #define SW_FORM_SETTINGS "forms"
 
+/* The step whose facts a form shows once it has been taken. */
+enum sw_form_step {
+    SW_FORM_NO_STEP, /* always today's facts */
+    SW_FORM_CONSENT,
+    SW_FORM_CHECK, /* the asset check or, without one, the newest finding */
+    SW_FORM_REVIEW,
+    SW_FORM_APPROVAL, /* the newest decision from the village's review on */
+    SW_FORM_CLOSING   /* the last finding or decision, once the case is closed */
+};
+
 struct sw_form {
     const char *name, *label;
+    enum sw_form_step step;
     int pages;      /* the most A4 pages that it may take */
     bool is_exit;   /* it records the exit from monitoring, not the entry */
     bool is_public; /* it is a notice for the village's wall */
@@ -38,8 +49,11 @@ extern const struct sw_result_type sw_form_line_type;
 void sw_form_fill(const struct sw_result *out, struct sw_arena *arena, const struct sw_form *form,
                   const struct sw_json *values);
 
-/* Checks whether a case has come far enough for the form. `page` has the members of
- * sw_case_page_put() with its timeline. */
+/* Adds to the timeline of `page` what the case's steps have stored for paper. `page` has the
+ * members of sw_case_page_put(). Sets call->has_store_failed if the store does not answer. */
+void sw_form_add_records(struct sw_call *call, struct sw_json *page);
+/* Checks whether a case has come far enough for the form. `page` has been through
+ * sw_form_add_records(). */
 bool sw_form_is_ready(const struct sw_form *form, const struct sw_json *page);
 /* Returns the values of the placeholders for that case, with pseudonyms, in the arena. Reads the
  * engine and the viewer of `out`, and writes nothing to it. */

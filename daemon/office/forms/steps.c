@@ -49,14 +49,23 @@ static bool starts_exit(const struct sw_json *step)
            (sw_form_step_is(step, "proposed") || sw_form_step_is(step, "agreed"));
 }
 
-/* Tracks the newest visit's verdict. It is NULL while disputed, or awaiting a second person. */
-static void follow_finding(struct sw_form_steps *v, const struct sw_json *step)
+/* Returns the newest visit's verdict after a step. It is NULL while disputed, or awaiting a second
+ * person. */
+static const struct sw_json *next_finding(const struct sw_json *finding, const struct sw_json *step)
 {
     if (sw_form_step_is(step, "needs_help") || sw_form_step_is(step, "helped") ||
         sw_form_step_is(step, "not_true"))
-        v->finding = sw_str_is(target_of(step), "confirming") ? NULL : step;
-    else if (sw_form_step_is(step, "contradicted"))
-        v->finding = NULL;
+        return sw_str_is(target_of(step), "confirming") ? NULL : step;
+    return sw_form_step_is(step, "contradicted") ? NULL : finding;
+}
+
+/* Returns the state before the next entry that has one, or else the case's present state. */
+static struct sw_str state_after(const struct sw_json *page, const struct sw_json *step)
+{
+    do
+        step = step->next;
+    while (step != NULL && sw_json_get(step, "state") == NULL);
+    return name_of(step != NULL ? step : page, "state");
 }
 
 /* Updates a notice by one step. `later` is the state before the next step. It differs from the
@@ -75,9 +84,11 @@ static void follow_posting(struct sw_posting *p, const struct sw_json *step, str
     }
 }
 
-/* Voids a notice whose family has left the village or the register. */
+/* Voids a notice whose family has left the village or the register before the decision. */
 static void void_posting(struct sw_posting *p)
 {
+    if (p->is_decided)
+        return;
     p->is_void = true;
     if (p->status == POSTING_RUNS)
         p->status = POSTING_CUT_SHORT;
@@ -100,9 +111,14 @@ static void follow_procedure(struct sw_form_steps *v, const struct sw_json *step
     }
     for (int i = 0; i < FORM_DECISIONS; i++) {
         if (sw_form_step_decides(step, sw_form_states[i]))
-            v->decision[i] = step;
+            v->newest = v->decision[i] = step;
     }
-    if (sw_form_step_is(step, "objection") || sw_form_step_is(step, "objection_closed"))
+    if (sw_form_step_decides(step, "consent"))
+        v->newest = v->consent = step;
+    if (sw_form_step_decides(step, "objection"))
+        v->newest = step;
+    if ((sw_form_step_is(step, "objection") || sw_form_step_is(step, "objection_closed")) &&
+        !v->posting.is_decided)
         v->objection = step;
     if (sw_form_step_is(step, "monitored") && v->registered == NULL &&
         sw_form_step_is(v->decision[FORM_DECISION], "agreed"))
@@ -114,6 +130,7 @@ static void follow_procedure(struct sw_form_steps *v, const struct sw_json *step
 struct sw_form_steps sw_form_steps_of(const struct sw_form *form, const struct sw_json *page)
 {
     struct sw_form_steps v = {.own = sw_json_first(page, "timeline")};
+    const struct sw_json *finding = NULL;
 
     for (const struct sw_json *s = v.own; s != NULL; s = s->next) {
         if (sw_form_step_is(s, "moved") && sw_step_is_merge(STEP_MOVED, sw_json_text(s, "text")))
@@ -124,16 +141,41 @@ struct sw_form_steps sw_form_steps_of(const struct sw_form *form, const struct s
         else if ((form->is_exit ? starts_exit : starts_entry)(s))
             v = (struct sw_form_steps){.merge = v.merge,
                                        .own = v.own,
-                                       .finding = v.finding,
+                                       .finding = finding,
                                        .has_procedure = true,
+                                       .newest = s,
                                        .proposal = s};
         else if (v.end == NULL && (starts_entry(s) || starts_exit(s)))
             v.end = s;
-        follow_finding(&v, s);
+        finding = next_finding(v.merge == s ? NULL : finding, s);
+        if (v.decision[FORM_CHECKING] == NULL)
+            v.finding = finding;
+        if (sw_json_get(s, "family") != NULL)
+            v.last = s;
         if (v.has_procedure && v.end == NULL)
-            follow_procedure(&v, s, name_of(s->next != NULL ? s->next : page, "state"));
+            follow_procedure(&v, s, state_after(page, s));
     }
     return v;
+}
+
+const struct sw_json *sw_form_step_shown(const struct sw_form *form, const struct sw_json *page,
+                                         const struct sw_form_steps *v, bool is_running)
+{
+    const struct sw_json *last = sw_json_get(page, "closed_on") != NULL ? v->last : NULL;
+    const struct sw_json *own = NULL;
+
+    switch (form->step) {
+    case SW_FORM_NO_STEP: return NULL;
+    case SW_FORM_CLOSING: return last;
+    case SW_FORM_CONSENT: own = v->consent; break;
+    case SW_FORM_CHECK:
+        own = v->decision[FORM_CHECKING] != NULL ? v->decision[FORM_CHECKING] : v->finding;
+        break;
+    case SW_FORM_REVIEW: own = v->decision[FORM_REVIEW]; break;
+    case SW_FORM_APPROVAL: own = v->decision[FORM_REVIEW] != NULL ? v->newest : NULL; break;
+    }
+    /* A step that will never be taken leaves the form as it was at the last one. */
+    return own != NULL ? own : v->newest == NULL ? last : is_running ? NULL : v->newest;
 }
 
 bool sw_form_is_ready(const struct sw_form *form, const struct sw_json *page)

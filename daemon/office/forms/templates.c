@@ -8,16 +8,16 @@
 enum { TEMPLATE_BYTES_MAX = 6000, LABEL_SHOWN = 30 };
 
 const struct sw_form sw_forms[] = {
-    {"application", "申请表", .pages = 1},
-    {"check", "核查表", .pages = 1},
-    {"review", "评议记录", .pages = 1},
-    {"notice", "公示", .pages = 1, .is_public = true},
-    {"approval", "审批表", .pages = 1},
-    {"exit_review", "消除评议记录", .pages = 1, .is_exit = true},
-    {"exit_notice", "消除公示", .pages = 1, .is_exit = true, .is_public = true},
-    {"exit_approval", "消除审批表", .pages = 1, .is_exit = true},
-    {"card", "明白卡", .pages = 1},
-    {"file", "个案档案", .pages = 2},
+    {"application", "申请表", SW_FORM_CONSENT, .pages = 1},
+    {"check", "核查表", SW_FORM_CHECK, .pages = 1},
+    {"review", "评议记录", SW_FORM_REVIEW, .pages = 1},
+    {"notice", "公示", SW_FORM_REVIEW, .pages = 1, .is_public = true},
+    {"approval", "审批表", SW_FORM_APPROVAL, .pages = 1},
+    {"exit_review", "消除评议记录", SW_FORM_REVIEW, .pages = 1, .is_exit = true},
+    {"exit_notice", "消除公示", SW_FORM_REVIEW, .pages = 1, .is_exit = true, .is_public = true},
+    {"exit_approval", "消除审批表", SW_FORM_APPROVAL, .pages = 1, .is_exit = true},
+    {"card", "明白卡", SW_FORM_NO_STEP, .pages = 1},
+    {"file", "个案档案", SW_FORM_CLOSING, .pages = 2},
     {0},
 };
 
@@ -91,8 +91,9 @@ enum sw_code sw_form_check(const struct sw_form *form, struct sw_str text, struc
 struct filling {
     const struct sw_form *form;
     const struct sw_json *values;
-    const struct sw_json *family; /* the values of the family that a line is about */
-    const struct sw_json *item;   /* the member or step of a repeated line, or NULL */
+    const struct sw_json
+        *family; /* the values of the family that a line is about; NULL for the note */
+    const struct sw_json *item; /* the member or step of a repeated line, or NULL */
     const struct sw_result *out;
 };
 
@@ -104,7 +105,7 @@ static const struct sw_result_type cell_type = {"FormCell", SW_FIELDS(CELL)};
 
 static void put_cell(const struct filling *f, struct sw_str cell)
 {
-    bool is_heading = cell.n > 0 && !sw_str_has(cell, "{{");
+    bool is_heading = f->family != NULL && cell.n > 0 && !sw_str_has(cell, "{{");
     struct sw_buf out = {0};
     struct sw_str before, label;
 
@@ -135,15 +136,23 @@ static void put_cells(const struct filling *f, struct sw_str line)
 }
 
 static const struct sw_result_type style_type = {
-    "FormLineStyle", SW_CHOICES(SW_CHOICE("title", "标题"), SW_CHOICE("right", "靠右"),
-                                SW_CHOICE("tall", "加高的表格行"), SW_CHOICE("row", "表格行"),
-                                SW_CHOICE("item", "条目"), SW_CHOICE("text", "正文"))};
+    "FormLineStyle",
+    SW_CHOICES(SW_CHOICE("title", "标题"), SW_CHOICE("right", "靠右"),
+               SW_CHOICE("tall", "加高的表格行"), SW_CHOICE("row", "表格行"),
+               SW_CHOICE("item", "条目"), SW_CHOICE("text", "正文"), SW_CHOICE("note", "附注"))};
 
 #define LINE(FIELD, FIELD_IF)                                                                      \
     FIELD("style", ENUM(style_type), sw_str(style), NULL)                                          \
     FIELD("form_cells", LIST(OBJECT(cell_type)), put_cells(f, line), NULL)
 
 const struct sw_result_type sw_form_line_type = {"FormLine", SW_FIELDS(LINE)};
+
+static void put_note(const struct filling *f, struct sw_str line)
+{
+    const char *style = "note";
+
+    SW_PUT_OBJECT(f->out, LINE);
+}
 
 static void put_line(const struct filling *f, struct sw_str line)
 {
@@ -203,4 +212,7 @@ void sw_form_fill(const struct sw_result *out, struct sw_arena *arena, const str
         while ((f.family = f.family->next) != NULL && is_per_family(form, line))
             put_line(&f, line);
     }
+    f.family = NULL;
+    if (sw_json_text(values, "note").n > 0)
+        put_note(&f, sw_json_text(values, "note"));
 }

@@ -2,7 +2,9 @@
 #include "base/text/number.h"
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/cases/cases.h"
-#include "core/result/fact.h"
+#include "core/engine/cases/family.h"
+#include "core/engine/cases/monitoring/procedure.h"
+#include "core/engine/cases/record.h"
 #include "office/cases/cases.h"
 #include "office/register/register.h"
 #include "steps_internal.h"
@@ -69,6 +71,8 @@ struct values {
     struct sw_arena *arena;
     struct sw_jw w;
     struct sw_form_steps steps;
+    const struct sw_json *shown;  /* the step whose facts are shown, or NULL for today's */
+    const struct sw_json *family; /* those facts; NULL if the step has not kept them */
 };
 
 static struct sw_str name_of(const struct sw_json *object, const char *key)
@@ -145,16 +149,22 @@ static void add_part(struct sw_buf *out, struct sw_str text)
 /* Adds a cause's first sentence. The others explain how it was calculated. */
 static void add_cause(struct sw_buf *out, const struct sw_json *cause)
 {
-    struct sw_str text = sw_json_text(cause, "text");
+    struct sw_str text = sw_json_text(cause, sw_json_get(cause, "text") != NULL ? "text" : "label");
     const char *stop = text.n == 0 ? NULL : memmem(text.p, text.n, "。", strlen("。"));
 
     add_part(out, sw_str_sub(text, 0, stop == NULL ? text.n : (size_t)(stop - text.p)));
 }
 
-static void add_causes(struct sw_buf *out, const struct sw_json *page, const char *flag)
+/* Adds the causes in a step's data or a family's facts, with the leading one first. */
+static void add_causes(struct sw_buf *out, const struct sw_engine *e, const struct sw_json *record)
 {
-    for (const struct sw_json *c = sw_json_first(page, "causes"); c != NULL; c = c->next) {
-        if (sw_json_is_true(c, flag))
+    const struct sw_json *first = sw_json_first(record, "causes");
+    const struct sw_json *named = sw_json_find(first, "rule", sw_json_text(record, "case_rule"));
+    const struct sw_json *leading = named != NULL ? named : first;
+
+    add_cause(out, leading);
+    for (const struct sw_json *c = first; c != NULL; c = c->next) {
+        if (sw_cause_is_further(e, first, leading, c))
             add_cause(out, c);
     }
 }
@@ -166,19 +176,6 @@ static struct sw_str with_unit(struct values *v, const struct sw_json *number, c
 {
     return number == NULL ? SW_STR("")
                           : sw_arena_printf(v->arena, "%.*s%s", SW_STR_ARG(number->text), unit);
-}
-
-/* Returns a fact's value in Chinese, whatever the caller's language, or an empty string. */
-static struct sw_str fact_text(struct values *v, const struct sw_json *value)
-{
-    struct sw_buf text = {0};
-
-    if (sw_json_get(value, "is_true") != NULL)
-        return sw_str(sw_json_is_true(value, "is_true") ? "是" : "否");
-    if (value == NULL || sw_json_get(value, "amount") != NULL)
-        return with_unit(v, sw_json_get(value, "amount"), "元");
-    sw_fact_value_type.cell(value, &text);
-    return sw_buf_move(&text, v->arena);
 }
 
 /* Returns the full name of a village's committee. The village's name may already include it. */
@@ -202,13 +199,9 @@ static void put_members(struct values *v, const struct sw_json *first)
 {
     sw_jw_list(&v->w, "members");
     for (const struct sw_json *m = first; m != NULL; m = m->next) {
-        const struct sw_json *facts = sw_json_get(m, "facts");
-
         sw_jw_object(&v->w);
         sw_jw_members(&v->w, m);
         sw_jw_member(&v->w, "age", with_unit(v, sw_json_get(m, "age_years"), "岁"));
-        sw_jw_member(&v->w, "relation", fact_text(v, sw_json_get(facts, "relation")));
-        sw_jw_member(&v->w, "health", fact_text(v, sw_json_get(facts, "health")));
         sw_jw_end(&v->w);
     }
     sw_jw_end(&v->w);
@@ -217,7 +210,7 @@ static void put_members(struct values *v, const struct sw_json *first)
 /* Compares the income with the line. A form deducts only recorded costs, and no estimates. */
 static struct sw_str income_text(struct values *v, const struct sw_json *means)
 {
-    const long long line = sw_json_int(sw_json_get(means, "income"), "income_line");
+    const long long line = sw_json_int(means, "income_line");
     const long long net = sw_json_int(means, "net_income");
     const bool is_known = sw_json_get(means, "net_income") != NULL;
     struct sw_buf out = {0};
@@ -226,7 +219,7 @@ static struct sw_str income_text(struct values *v, const struct sw_json *means)
         sw_buf_printf(&out, "人均收入减有记录的刚性支出%lld元", net);
     else
         sw_buf_cstr(&out, "人均收入减刚性支出不详");
-    if (sw_json_is_true(sw_json_get(means, "income"), "is_line_example"))
+    if (sw_json_is_true(means, "is_line_example"))
         sw_buf_cstr(&out, "，监测线未设定（预警用的是示例）");
     else if (line > 0)
         sw_buf_printf(&out, "，%s监测线%lld元", is_known && net < line ? "低于" : "", line);
@@ -241,7 +234,7 @@ static struct sw_str assistance_text(struct values *v, const struct sw_json *mea
         const bool is_dated = sw_json_get(a, "since_on") != NULL;
         const struct sw_str day = day_of(v, a, is_dated ? "since_on" : "listed_on");
 
-        add_part(&out, label_of(a, "assistance_category"));
+        add_part(&out, sw_json_text(a, "label"));
         sw_buf_printf(&out, "（%.*s%s）", SW_STR_ARG(day), is_dated ? "认定" : "在册");
     }
     return sw_buf_move(&out, v->arena);
@@ -253,21 +246,80 @@ static void put_means(struct values *v, const struct sw_json *means)
                                           "rigid_costs_per_head"};
     struct sw_buf assets = {0};
 
-    sw_jw_member(&v->w, "kind", label_of(means, "kind"));
-    sw_jw_member(&v->w, "size", sw_json_word(means, "member_count"));
+    sw_jw_member(&v->w, "kind", sw_json_text(means, "kind"));
+    sw_jw_member(&v->w, "size", sw_json_word(means, "size"));
     for (size_t i = 0; i < SW_COUNTOF(amounts); i++)
         sw_jw_member(&v->w, amounts[i], with_unit(v, sw_json_get(means, amounts[i]), "元"));
     sw_jw_member(&v->w, "income_text", income_text(v, means));
     sw_jw_member(&v->w, "assistance_text", assistance_text(v, means));
     for (const struct sw_json *a = sw_json_first(means, "assets"); a != NULL; a = a->next) {
-        struct sw_str text = fact_text(v, sw_json_get(a, "stated"));
+        struct sw_str text = sw_json_text(a, "text");
 
         add_part(&assets, sw_json_text(a, "label"));
         sw_buf_cstr(&assets, "：");
         sw_buf_str(&assets, text.n > 0 ? text : SW_STR("不详"));
     }
     sw_jw_member(&v->w, "assets_text", sw_buf_move(&assets, v->arena));
-    put_members(v, sw_json_first(means, "family_members"));
+    put_members(v, sw_json_first(means, "members"));
+}
+
+/* Writes the members of `from` that `keys` names. The list ends with NULL. */
+static void copy_texts(struct values *v, const struct sw_json *from, const char *const *keys)
+{
+    for (; *keys != NULL; keys++)
+        sw_jw_member(&v->w, *keys, sw_json_text(from, *keys));
+}
+
+/* Writes the facts about the family. If they are unknown, `today` still says which family it is. */
+static void put_family(struct values *v, const struct sw_json *today)
+{
+    static const char *const names[] = {"area",  "county", "township", "village",
+                                        "group", "head",   NULL};
+    static const char *const texts[] = {"address", "monitored_since", "cadre_name", "cadre_phone",
+                                        NULL};
+    static const char *const unknown[] = {"kind",
+                                          "size",
+                                          "yearly_income",
+                                          "income_per_head",
+                                          "yearly_rigid_costs",
+                                          "rigid_costs_per_head",
+                                          "income_text",
+                                          "assistance_text",
+                                          "assets_text"};
+    const struct sw_json *named = v->family != NULL ? v->family : today;
+
+    copy_texts(v, named, names);
+    sw_jw_member(&v->w, "committee", committee_of(v, sw_json_text(named, "village")));
+    copy_texts(v, v->family, texts);
+    if (v->family != NULL)
+        put_means(v, v->family);
+    for (size_t i = 0; v->family == NULL && i < SW_COUNTOF(unknown); i++)
+        sw_jw_member(&v->w, unknown[i], SW_STR("不详"));
+}
+
+/* Writes the last line of the form, which says of which day its facts are. */
+static void put_note(struct values *v, const struct sw_form *form)
+{
+    const struct sw_str day = day_of(v, v->shown, "at");
+
+    if (v->family == NULL)
+        sw_jw_member(
+            &v->w, "note",
+            sw_arena_printf(v->arena,
+                            "%.*s办理时的家庭情况不详，系统里没有保存。户主和地名是打印当天的。",
+                            SW_STR_ARG(day)));
+    else if (!form->is_public)
+        sw_jw_member(&v->w, "note",
+                     v->shown == NULL
+                         ? SW_STR("家庭情况是打印当天的。")
+                         : sw_arena_printf(v->arena, "家庭情况是%.*s办理时的。", SW_STR_ARG(day)));
+}
+
+/* Checks whether an application came after the step whose facts are shown. */
+static bool is_later(const struct values *v, const struct sw_json *application)
+{
+    return v->shown != NULL &&
+           sw_str_cmp(sw_json_text(application, "day"), sw_json_text(v->shown, "at")) > 0;
 }
 
 /* Checks whether an application may be from the family that had the case before a merge. */
@@ -279,15 +331,14 @@ static bool precedes_merge(const struct values *v, const struct sw_json *applica
 
 /* Writes the words, the kind of hardship and the phone from the family's newest applications. A
  * phone counts only if a visit confirmed it. The alert and the register fill any gaps. */
-static void put_application(struct values *v, const struct sw_json *page,
-                            const struct sw_json *family)
+static void put_application(struct values *v, const struct sw_json *page)
 {
     struct sw_str plea = SW_STR("");
-    struct sw_str hardship = sw_json_text(page, "cause");
-    struct sw_str phone = sw_json_text(family, "phone");
+    struct sw_str hardship = sw_json_text(v->family, "hardship");
+    struct sw_str phone = sw_json_text(v->family, "phone");
 
     for (const struct sw_json *a = sw_json_first(page, "applications"); a != NULL; a = a->next) {
-        if (precedes_merge(v, a))
+        if (precedes_merge(v, a) || is_later(v, a))
             continue;
         if (sw_json_text(a, "text").n > 0)
             plea = sw_json_text(a, "text");
@@ -301,16 +352,15 @@ static void put_application(struct values *v, const struct sw_json *page,
     sw_jw_member(&v->w, "contact", phone);
 }
 
-/* Writes today's causes or, once they are gone, those for which the alert was raised. */
-static void put_causes(struct values *v, const struct sw_json *page)
+/* Writes the family's causes or, if they are gone or unknown, those of the last alert. */
+static void put_causes(struct values *v, const struct sw_engine *e, const struct sw_json *page)
 {
     struct sw_buf out = {0};
 
-    add_causes(&out, page, "is_leading");
-    add_causes(&out, page, "is_further");
-    if (out.n == 0 && sw_form_step_is(v->steps.own, "raised")) {
-        add_cause(&out, v->steps.own);
-        sw_buf_printf(&out, "（%.*s的预警）", SW_STR_ARG(day_of(v, v->steps.own, "at")));
+    add_causes(&out, e, v->family);
+    if (out.n == 0) {
+        add_causes(&out, e, sw_json_get(v->shown != NULL ? v->shown : page, "alert"));
+        sw_buf_cstr(&out, out.n > 0 ? "（预警时的情况）" : "");
     }
     sw_jw_member(&v->w, "causes", sw_buf_move(&out, v->arena));
 }
@@ -376,33 +426,21 @@ static void put_notice(struct values *v, const struct sw_form *form, bool is_hel
     sw_jw_member(&v->w, "notice", sw_buf_move(&out, v->arena));
 }
 
-/* Writes the newest measures. */
-static void put_help(struct values *v, const struct sw_json *steps)
+/* Writes the newest measures among the steps before `end`, which may be NULL. */
+static void put_help(struct values *v, const struct sw_json *steps, const struct sw_json *end)
 {
     struct sw_buf out = {0};
     int left = 0;
 
-    for (const struct sw_json *s = steps; s != NULL; s = s->next)
+    for (const struct sw_json *s = steps; s != end; s = s->next)
         left += sw_form_step_is(s, "measure");
     if (left > MEASURES_MAX)
         sw_buf_printf(&out, "共%d项，下面是最近的%d项", left, MEASURES_MAX);
-    for (const struct sw_json *s = steps; s != NULL; s = s->next) {
+    for (const struct sw_json *s = steps; s != end; s = s->next) {
         if (sw_form_step_is(s, "measure") && left-- <= MEASURES_MAX)
             add_part(&out, sw_json_text(s, "text"));
     }
     sw_jw_member(&v->w, "measures", sw_buf_move(&out, v->arena));
-}
-
-static void put_cadre(struct values *v, const struct sw_engine *e, uint32_t household)
-{
-    const struct sw_registry *r = &e->registry;
-    uint32_t at = r->household[household].assignment;
-    const uint32_t cadre = sw_assigned_next(r, e->today, &at);
-
-    if (cadre == SW_NONE)
-        return;
-    sw_jw_member(&v->w, "cadre_name", sw_registry_text(r, r->cadre[cadre].name));
-    sw_jw_member(&v->w, "cadre_phone", sw_registry_text(r, r->cadre[cadre].phone));
 }
 
 struct newest_measures {
@@ -522,53 +560,63 @@ static const struct sw_json *take_json(struct sw_buf *text, struct sw_arena *are
     return sw_json_parse(arena, sw_buf_move(text, arena), &root, NULL) == SW_OK ? root : NULL;
 }
 
-static const struct sw_json *read_family(struct sw_result out, struct sw_arena *arena,
-                                         int64_t number)
+static const struct sw_json *read_family(struct sw_engine *e, struct sw_arena *arena,
+                                         uint32_t index)
 {
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
 
-    out.w = &w;
     sw_jw_object(&w);
-    sw_case_family_put(&out, number);
+    sw_family_facts_put(e, index, &w);
     sw_jw_end(&w);
     return take_json(&text, arena);
+}
+
+/* Chooses the facts that the form shows: those of its step, or else `today`. */
+static void choose_facts(struct values *v, const struct sw_form *form, const struct sw_json *page,
+                         const struct sw_workflow_state *state, const struct sw_json *today)
+{
+    const bool is_running = v->steps.end == NULL &&
+                            state->procedure == (form->is_exit ? PROCEDURE_EXIT : PROCEDURE_ENTRY);
+
+    v->shown = sw_form_step_shown(form, page, &v->steps, is_running);
+    v->family = v->shown == NULL ? today : sw_json_get(v->shown, "family");
+    if (v->family != NULL && v->family->count == 0)
+        v->family = NULL;
 }
 
 struct sw_json *sw_form_values(const struct sw_result *out, struct sw_arena *arena,
                                const struct sw_form *form, const struct sw_json *page)
 {
+    struct sw_engine *e = out->engine;
     const int64_t number = sw_json_int(page, "case");
-    const struct sw_json *family = read_family(*out, arena, number);
+    const uint32_t index = sw_case_find(e, number);
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_json *today = read_family(e, arena, index);
     struct sw_json *values = SW_ARENA_NEW(arena, struct sw_json);
     const struct sw_json *parsed;
     struct sw_buf text = {0};
-    struct values v = {arena, {.out = &text}, sw_form_steps_of(form, page)};
+    struct values v = {arena, {.out = &text}, .steps = sw_form_steps_of(form, page)};
 
+    choose_facts(&v, form, page, &e->rules->workflow->state[c->state], today);
     sw_jw_object(&v.w);
     sw_jw_member_int(&v.w, "number", number);
     sw_jw_member(&v.w, "state", label_of(page, "state"));
     if (sw_json_get(page, "closed_on") != NULL)
         sw_jw_member(&v.w, "outcome", label_of(page, "outcome"));
-    put_application(&v, page, family);
-    sw_jw_members(&v.w, family);
-    sw_jw_member(&v.w, "committee", committee_of(&v, sw_json_text(family, "village")));
-    put_means(&v, sw_json_get(family, "means"));
-    put_causes(&v, page);
+    put_application(&v, page);
+    put_family(&v, today);
+    put_note(&v, form);
+    put_causes(&v, e, page);
     put_decisions(&v);
     if (v.steps.posting.step != NULL)
-        put_notice(&v, form, sw_json_is_true(family, "is_notice_held"));
-    put_help(&v, v.steps.own);
-    if (sw_json_get(family, "means") != NULL) {
-        const uint32_t household =
-            sw_case_at(out->engine, sw_case_find(out->engine, number))->subject;
-
-        put_cadre(&v, out->engine, household);
-        put_delivered(&v, out->engine, household);
-        put_claims(&v, out->engine, household);
+        put_notice(&v, form, sw_public_notice_is_held(e, c));
+    put_help(&v, v.steps.own, form->step == SW_FORM_CLOSING ? NULL : v.shown);
+    if (sw_json_get(today, "head") != NULL) {
+        put_delivered(&v, e, c->subject);
+        put_claims(&v, e, c->subject);
     }
     put_steps(&v, sw_json_first(page, "timeline"));
-    sw_jw_member(&v.w, "area", sw_json_text(sw_json_get(page, "area"), "code"));
     sw_jw_end(&v.w);
     parsed = take_json(&text, arena);
     if (parsed != NULL)

@@ -61,6 +61,15 @@ check_opening() {
     is_intact "the database is intact"
 }
 
+# The steps of 4.0 have neither the family's facts nor the cause that a text named.
+check_papers() {
+    local approval
+    approval=$(shouwang form fill "$(items case list --all | jq -s 'map(select(.household.id == "H2"))[0].case')" approval)
+    like "$approval" "人均年收入 | 不详" "a form does not put today's facts above its decisions"
+    like "$approval" "看病自家花了30000元" "but has the causes that the alert has stored"
+    like "$(shouwang report month 2026-11)" "新增预警3户，其中因病3户。连同以前的预警，本月核实需帮扶1户" "its months are counted"
+}
+
 check_credentials() {
     is "$(ask_with_token api) $(ask_with_token revoked)" "200 401" "a token works, and a revoked one does not"
     is "$(post_bill 2 12) $(items feed gaps | jq .open_count)" "202 0" "a feed's token works, and fills its gap"
@@ -167,6 +176,7 @@ check_backup() {
 check_county() {
     local release=$1 database=$2 name="${1##*/} on $2"
     check_opening
+    check_papers
     check_credentials
     check_messages
     "${@:3}"

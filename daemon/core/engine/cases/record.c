@@ -11,8 +11,11 @@
 #include "base/text/number.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/deadlines/clocks.h"
+#include "core/engine/cases/family.h"
+#include "core/engine/state/accounts.h"
 #include "core/engine/state/saving/audit_trail.h"
 #include "core/engine/state/work.h"
+#include "core/rules/causes.h"
 #include <shouwang/base/mem.h>
 
 /* ---- numbers ------------------------------------------------------------------------------ */
@@ -167,9 +170,8 @@ static struct sw_str cause_text(struct sw_engine *e, const struct sw_rule *r,
     return message.kind == SW_KSTRING ? sw_value_text(message) : r->label;
 }
 
-/* Returns the case's causes as JSON: [{"rule":…,"label":…,"points":…,"text":…}]. */
-static struct sw_str causes_json(struct sw_engine *e, const struct sw_case *c,
-                                 struct sw_arena *arena)
+struct sw_str sw_case_causes_json(struct sw_engine *e, const struct sw_case *c,
+                                  struct sw_arena *arena)
 {
     const uint32_t subject = c->subject;
     struct sw_buf out = {0};
@@ -197,6 +199,26 @@ static struct sw_str causes_json(struct sw_engine *e, const struct sw_case *c,
     return sw_buf_move(&out, arena);
 }
 
+/* Returns the level that a cause sets as a line for the sum of points, or 0 for any other. */
+static int line_level(const struct sw_ruleset *rs, const struct sw_json *cause)
+{
+    const uint32_t rule = sw_rule_find(rs, sw_json_text(cause, "rule"));
+
+    return rule != SW_NONE && sw_rule_is_sum_line(&rs->rule[rule]) ? rs->rule[rule].hard : 0;
+}
+
+bool sw_cause_is_further(const struct sw_engine *e, const struct sw_json *first,
+                         const struct sw_json *leading, const struct sw_json *cause)
+{
+    const struct sw_json *highest = leading;
+
+    for (const struct sw_json *other = first; other != NULL; other = other->next) {
+        if (line_level(e->rules, other) > line_level(e->rules, highest))
+            highest = other;
+    }
+    return cause != leading && (cause == highest || line_level(e->rules, cause) == 0);
+}
+
 struct sw_str sw_engine_case_causes(const struct sw_engine *e, const struct sw_case_row *recorded,
                                     struct sw_arena *arena)
 {
@@ -208,7 +230,7 @@ struct sw_str sw_engine_case_causes(const struct sw_engine *e, const struct sw_c
     if (c == NULL || c->closed != SW_DAY_NEVER || c->score == recorded->score)
         return sw_arena_str(arena, recorded->causes);
     view = sw_view_open(e, e->rules, e->today);
-    causes = causes_json(view, c, arena);
+    causes = sw_case_causes_json(view, c, arena);
     sw_view_close(view);
     return causes;
 }
@@ -230,7 +252,7 @@ static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
         .level = sw_arena_str(a, e->rules->level[c->level].name),
         .outcome = sw_arena_str(a, e->rules->workflow->outcome[c->outcome].name),
         .owner = c->owner == SW_NONE ? SW_STR("") : sw_arena_str(a, sw_cadre_id(e, c->owner)),
-        .causes = c->kind == CASE_ROUTINE ? SW_STR("[]") : causes_json(e, c, a),
+        .causes = c->kind == CASE_ROUTINE ? SW_STR("[]") : sw_case_causes_json(e, c, a),
         .rules = sw_arena_str(a, sw_str(sw_ruleset_digest(e->rules))),
         .score = c->score,
         .opened = c->opened,
@@ -383,6 +405,21 @@ void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish)
 
 /* ---- steps ----------------------------------------------------------------------------------- */
 
+/* Attaches to a person's step the name of that person, and the facts before the step takes effect.
+ */
+static void attach_family(struct sw_engine *e, uint32_t index, struct sw_str actor)
+{
+    struct sw_buf out = {0};
+    struct sw_jw w = {.out = &out};
+
+    sw_jw_object(&w);
+    sw_jw_member(&w, "signer", sw_account_label(e, actor, &e->arena));
+    sw_family_facts_put(e, index, &w);
+    sw_jw_end(&w);
+    sw_step_attach(e, "family", sw_buf_view(&out));
+    sw_buf_free(&out);
+}
+
 void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct sw_str actor,
                 struct sw_str text)
 {
@@ -407,6 +444,8 @@ void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct s
                       .text = sw_arena_str(&e->ctx.fx->arena, text),
                       .seq = e->ctx.seq,
                   });
+    if (sw_step_keeps_family(kind))
+        attach_family(e, index, actor);
 }
 
 void sw_step(struct sw_engine *e, uint32_t index, enum sw_step kind, const char *format, ...)

@@ -41,6 +41,13 @@ void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct s
 /* Adds a member to the data of the step that has just been appended. `json` is its encoded value,
  * and is copied. Erasure and retention delete it, unless sw_erased_remainder() knows the key. */
 void sw_step_attach(struct sw_engine *e, const char *key, struct sw_str json);
+/* Returns the case's causes as JSON: [{"rule":…,"label":…,"points":…,"text":…}]. */
+struct sw_str sw_case_causes_json(struct sw_engine *e, const struct sw_case *c,
+                                  struct sw_arena *arena);
+/* Checks whether a cause in that JSON adds to the leading one. Of the lines that the sum of points
+ * has crossed, only the first of the highest level does. */
+bool sw_cause_is_further(const struct sw_engine *e, const struct sw_json *first,
+                         const struct sw_json *leading, const struct sw_json *cause);
 /* Marks the case as changed, so that the next sw_cases_write() writes its row. */
 void sw_case_changed(struct sw_engine *e, uint32_t index);
 /* Returns the struct sw_change that tracks which steps and database row the current input has

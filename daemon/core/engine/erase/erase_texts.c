@@ -7,6 +7,7 @@
  *
  * Every string of an event is free text, unless is_free_text() knows better from its declaration.
  * A new field, or a new argument of a command, therefore needs no change here. */
+#include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include "base/text/word_list.h"
 #include "core/engine/cases/monitoring/objections.h"
@@ -512,11 +513,38 @@ static struct sw_str unescaped(struct sw_str text, struct sw_arena *arena)
     return sw_buf_move(&out, arena);
 }
 
+/* Removes erased persons from the members that a step of their former household has stored. Returns
+ * true if there were any. */
+static bool drop_members(const struct sw_erasure *x, const struct sw_json *data)
+{
+    struct sw_json *members = sw_json_get(sw_json_get(data, "family"), "members");
+    bool has_dropped = false;
+
+    if (members == NULL)
+        return false;
+    for (struct sw_json **link = &members->first; *link != NULL;) {
+        const uint32_t person = sw_registry_person(&x->e->registry, sw_json_text(*link, "id"));
+        bool is_erased = false;
+
+        for (uint32_t i = 0; i < x->persons.n; i++)
+            is_erased |= x->persons.at[i] == person;
+        if (is_erased) {
+            *link = (*link)->next;
+            members->count--;
+            has_dropped = true;
+        } else {
+            link = &(*link)->next;
+        }
+    }
+    return has_dropped;
+}
+
 struct sw_str sw_erasure_scrub(const struct sw_erasure *x, struct sw_str household,
                                struct sw_str text, struct sw_arena *arena)
 {
     struct sw_buf out = {0};
     struct sw_json *json;
+    bool has_dropped;
 
     if (!sw_identifiers_may_be_in(x->identifiers, text))
         return text;
@@ -527,7 +555,9 @@ struct sw_str sw_erasure_scrub(const struct sw_erasure *x, struct sw_str househo
 
         return rest.p == plain.p ? text : rest;
     }
-    if (!sw_identifiers_remove_json(x->identifiers, other_household(x, household), json, arena))
+    has_dropped = drop_members(x, json);
+    if (!sw_identifiers_remove_json(x->identifiers, other_household(x, household), json, arena) &&
+        !has_dropped)
         return text;
     sw_jw_value(&(struct sw_jw){.out = &out}, json);
     return sw_buf_move(&out, arena);
@@ -575,6 +605,8 @@ bool sw_erasure_owns(struct sw_erasure *x, struct sw_str body)
 
 bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text)
 {
+    /* A former member does not make another family's decision the subject's. See drop_members(). */
+    text = sw_str_sub(text, 0, sw_str_find(text, SW_STR("\"family\":{\"signer\":")));
     for (uint32_t i = 0; i < x->ids.n; i++) {
         struct sw_str id = x->ids.at[i].id;
         size_t at = 0;

@@ -116,18 +116,6 @@ struct sw_str sw_split_field(struct sw_engine *e, struct sw_str *sentence, struc
     return sw_str_sub(whole, rest, whole.n);
 }
 
-struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule)
-{
-    const struct sw_rule *r = &e->rules->rule[rule];
-    const struct sw_category *category = &e->rules->category[r->category];
-
-    if (r->sms.n > 0)
-        return r->sms;
-    return sw_str_is(category->name, "other")
-               ? r->label
-               : sw_arena_printf(&e->arena, "%.*s风险", SW_STR_ARG(category->label));
-}
-
 struct sw_str sw_until_words(struct sw_engine *e, sw_time due)
 {
     const struct sw_civil date = sw_civil_of(sw_local_day(e, due));

@@ -28,8 +28,6 @@ struct sw_str sw_split_field(struct sw_engine *e, struct sw_str *sentence, struc
  * name is too long for a field, "责任人" (the person in charge) takes its place. */
 struct sw_str sw_owner_field(struct sw_engine *e, const struct sw_case *c, const char *before,
                              const char *after);
-/* Returns the short wording of a rule for an SMS: its `sms` key, or else its category. */
-struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule);
 
 /* ---- texts about families ----------------------------------------------------------------- */
 

@@ -1,5 +1,5 @@
-/* names.c - the names of places and households as they appear in texts, and the lookup of ids by
- * name. */
+/* names.c - the names of places, households and causes as they appear in texts, and the lookup of
+ * ids by name. */
 #include "base/text/utf8.h"
 #include "core/engine/state/state.h"
 
@@ -150,4 +150,16 @@ bool sw_area_has_name(const struct sw_registry *r, uint32_t area, struct sw_str 
             return true;
     }
     return false;
+}
+
+struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule)
+{
+    const struct sw_rule *r = &e->rules->rule[rule];
+    const struct sw_category *category = &e->rules->category[r->category];
+
+    if (r->sms.n > 0)
+        return r->sms;
+    return sw_str_is(category->name, "other")
+               ? r->label
+               : sw_arena_printf(&e->arena, "%.*s风险", SW_STR_ARG(category->label));
 }

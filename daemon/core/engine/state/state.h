@@ -46,6 +46,8 @@ struct sw_str sw_household_text(const struct sw_engine *e, uint32_t subject, con
 /* Returns the pseudonym of the name of the household's head, or an empty string. Texts, rows and
  * JSON hold pseudonyms; the service and the API replace them for those who may read the values. */
 struct sw_str sw_head_pseudonym(const struct sw_engine *e, uint32_t subject);
+/* Returns the short wording of a rule for an SMS: its `sms` key, or else its category. */
+struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule);
 /* Checks whether the head of the household has the name with this pseudonym. */
 bool sw_is_headed_by(const struct sw_engine *e, uint32_t household, struct sw_str name);
 /* Returns the pseudonym of the household's village group, or an empty string. */

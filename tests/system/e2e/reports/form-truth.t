@@ -16,9 +16,9 @@ start_daemon || exit 1
 two_townships
 mkdir "$work/papers"
 
-# The minutes of the two meetings become lists of all placeholders, with lines such as 户主=张三.
+# Two forms become lists of all placeholders, with lines such as 户主=张三. The card has today's facts.
 placeholders=$(grep -oP '^    \{"\K[^"]+' "$top/daemon/office/forms/values.c")
-for form in review exit_review; do
+for form in card exit_review; do
     shouwang setting set form.$form "$(sed 's/.*/&={{&}}/' <<<"$placeholders")" >>"$work/acts.log" 2>&1
 done
 
