@@ -592,14 +592,18 @@ static void strike_village(struct generator *g)
 static void warn_of_weather(struct generator *g)
 {
     static const char *const hazards[] = {"暴雨", "大雾", "山洪", "不明现象"};
+    static const char *const details[] = {
+        "severity=Severe", "severity=Severe areaDesc=河谷",
+        "severity=Severe", "severity=Unknown",
+        "severity=Severe", "severity=Severe responseType=AllClear"};
     unsigned id = ++g->additions;
     const char *hazard = PICK(g, hazards);
 
     if (one_in(g, 3))
         emit(g, "warning qixiang Cancel identifier=W%u references=W%u\n", id, id - 1 - below(g, 2));
     else
-        emit(g, "warning qixiang Alert identifier=W%u event=%s severity=Severe geocode=%s\n", id,
-             hazard, PICK(g, villages));
+        emit(g, "warning qixiang Alert identifier=W%u event=%s %s geocode=%s\n", id, hazard,
+             details[id % SW_COUNTOF(details)], PICK(g, villages));
 }
 
 /* Corrects a refused row of the newest table, sometimes wrongly. A row may be tried several times.

@@ -308,24 +308,36 @@ static bool offer_postponed(struct sw_apply *a)
     return true;
 }
 
+/* Makes the offer of a sample's event like that of a real message: a row has its feed as the
+ * author, and a CloudEvent is no row. */
+static void adapt_to_message(struct sw_apply *a, struct sw_offer *o)
+{
+    struct sw_envelope env;
+
+    o->is_row = sw_envelope_read(&a->scratch, o->body, &env, NULL) == SW_ACCEPTED &&
+                sw_str_drop_front(&env.source, SW_TABLE_SOURCE);
+    if (o->is_row)
+        o->author = sw_arena_printf(&a->scratch, "feed/%.*s", SW_STR_ARG(env.source));
+}
+
 /* Passes one packet to the service. Returns false if the service cannot take it yet. */
 static bool offer(struct sw_apply *a, struct sw_packet packet)
 {
     uint32_t row = packet.line == 0 ? 0 : a->row + (packet.line != a->line);
     const bool is_read = sw_upload_is_read(a->job) && !a->lists_records;
     const bool is_ending = is_read && row == 0 && sw_str_has(packet.text, "\"" SW_ENDS_ENTRY "\"");
-    struct sw_offer o = {
-        .source = &a->all->source,
-        .token = row * (UINT64_C(1) << 32) + packet.line,
-        .kind = SW_IN_EVENT,
-        .body = packet.text,
-        .backfill = a->job->is_backfill != 0,
-        .is_row = packet.line != 0 &&
-                  (!a->has_messages || sw_str_has(packet.text, "\"source\":\"" SW_TABLE_SOURCE)),
-        .more = row != 0 && row < a->last_announced,
-        .feed = a->job->folder,
-        .author = a->job->author};
+    struct sw_offer o = {.source = &a->all->source,
+                         .token = row * (UINT64_C(1) << 32) + packet.line,
+                         .kind = SW_IN_EVENT,
+                         .body = packet.text,
+                         .backfill = a->job->is_backfill != 0,
+                         .is_row = packet.line != 0,
+                         .more = row != 0 && row < a->last_announced,
+                         .feed = a->job->folder,
+                         .author = a->job->author};
 
+    if (a->has_messages)
+        adapt_to_message(a, &o);
     if (packet.kind == SW_PACKET_REFUSED)
         set_outcome(a, row, SW_OUTCOME_REFUSED);
     else if ((is_read && !adapt_to_read(a, &o, is_ending)) || (o.body.n > 0 && !submit(a, &o)))

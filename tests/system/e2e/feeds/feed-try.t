@@ -11,7 +11,7 @@ printf 'id,household,name,idno\nP1,H100421,张三,%s\n' $idno >"$work/county/per
 shouwang event import --quiet "$work/county" 2>>"$work/import.log"
 cd "$work" || exit 1
 kept() { # prints what the county holds, apart from the audit
-    db "select (select count(*) from event where body not like '%\"page.%'), (select count(*) from identity),
+    db "select (select count(*) from event where body not like '%\"page.%' and body not like '%\"token.%'), (select count(*) from identity),
         (select count(*) from rejected), (select count(*) from cases)"
     items upload list | wc -l
     find data/uploads -type f | wc -l
@@ -60,6 +60,20 @@ like "$(echo "{\"database\":\"d\",\"table\":\"claims\",\"type\":\"insert\",\"ts\
     '{"envelope":"maxwell","table":"claims"}' "a captured change gets a draft for its row"
 is "$({ event a house.lost household/H100422 '{"damage":"collapsed"}' && event b house.lost household/H100422 '{"damage":"gone"}'; } |
     try - --format json | jq -c '[.refusals[].line, .consequences[].level.name]')" '[2,"red"]' "CloudEvents"
+printf '%s\n' 'feed: cdc' 'event: medical.bill' 'messages: {envelope: maxwell, table: claims}' 'subject: {idno: card}' \
+    'time: day' 'key: [id]' 'fields: {self_paid: {header: paid, unit: yuan}}' >rules/feeds/cdc.yaml
+change() { echo "{\"database\":\"d\",\"table\":\"claims\",\"type\":\"$1\",\"ts\":$2,\"data\":{\"id\":1,\"card\":\"$idno\",\"day\":\"2026-12-01\",\"paid\":70000}}"; }
+like "$(change insert 1796000000 | try -)" "1 families would change" "a captured insert counts"
+like "$({ change insert 1796000000 && change delete 1796000009; } | try -)" "0 families would change" "and its delete takes it back"
+
+token=$(shouwang token create platform --area 610999000000 --days 1 --by 王芳 --allow 'upload send' --allow free-text \
+    --allow 'upload confirm' --allow 'upload cancel' --format json | jq -r .token)
+call() { curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/upload/$1" -d "$2"; }
+request=$(jq -Rsc '{key: "k", name: "a.json", size: utf8bytelength, data: @base64, trial: true, confirm: true}' claim.json)
+sent() { call send "$request" | jq -c "$1"; }
+becomes '["ready",1,false]' "a token's trial has counts, but no family" sent '[.state.name, .preview.stored_count, (.preview | has("first_events"))]'
+is "$(call confirm "$(sent '{upload}')" | jq .status)" 409 "and cannot be confirmed"
+call cancel "$(sent '{upload}')" >/dev/null
 echo 'fields: nonsense' >>rules/feeds/insurer.yaml
 try claim.json >draft.yaml
 like "$(<errors)" "feeds/insurer.yaml:" "a faulty layout is reported with its line"

@@ -1,6 +1,7 @@
 /* first_events.c - shows the first events that a trial's rows have become, each with its family. */
 #include "core/engine/state/state.h"
 #include "core/model/events/imported.h"
+#include "core/model/events/row_change.h"
 #include "office/feeds/uploads/uploads_internal.h"
 #include <fcntl.h>
 #include <shouwang/model/event.h>
@@ -25,7 +26,9 @@ static void put_values(struct sw_jw *w, const struct sw_json *data)
     FIELD_IF(has_family, "household", HOUSEHOLD, event.subject, NULL)                              \
     FIELD_IF(env.has_time, "at", INSTANT, env.time, NULL)                                          \
     FIELD("is_retraction", BOOLEAN,                                                                \
-          env.reverses.n > 0 || sw_json_get(env.whole, SW_ROW_VOID) != NULL, NULL)                 \
+          env.reverses.n > 0 || sw_str_is(env.type, SW_ROW_CHANGED) ||                             \
+              sw_json_get(env.whole, SW_ROW_VOID) != NULL,                                         \
+          NULL)                                                                                    \
     FIELD("values", MAP(TEXT), put_values(out->w, env.data), .description = "Money is in yuan.")
 
 const struct sw_result_type sw_tried_event_type = {"TriedEvent", SW_FIELDS(EVENT)};
