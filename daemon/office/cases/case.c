@@ -3,6 +3,7 @@
 #include "core/engine/cases/asking.h"
 #include "core/engine/cases/awaited.h"
 #include "core/engine/cases/deadlines/clocks.h"
+#include "core/engine/cases/family.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/cases/owners/team.h"
 #include "core/engine/feeds/import_subjects.h"
@@ -96,19 +97,6 @@ static bool has_household(const struct sw_engine *e, const struct sw_case *c)
     return !sw_is_area(c->subject) && e->registry.household[c->subject].merged_into != c->subject;
 }
 
-/* Returns the case's main cause or, if it has had no alert, the risk in the register. */
-static struct sw_str cause_of(struct sw_engine *e, uint32_t index)
-{
-    const struct sw_case *c = sw_case_at(e, index);
-    const uint32_t rule = sw_case_cause(e, index);
-    struct sw_str risk;
-
-    if (sw_case_shown_level(c) > 0)
-        return rule == SW_NONE ? SW_STR("") : sw_rule_cause(e, rule);
-    risk = sw_monitoring_risk(e, c->subject);
-    return risk.n > 0 ? risk : SW_STR("风险不详");
-}
-
 static void put_next_people(const struct sw_result *out, uint32_t index)
 {
     const struct sw_people next = sw_ladder_next(out->engine, index);
@@ -184,7 +172,7 @@ void sw_case_put(const struct sw_result *out, uint32_t index)
     const struct sw_case *c = sw_case_at(e, index);
     struct sw_str outcome = e->rules->workflow->outcome[c->outcome].name;
     uint32_t area = sw_place_of(e, c->subject);
-    struct sw_str cause = cause_of(e, index);
+    struct sw_str cause = sw_case_cause_words(e, index);
     bool has_details = sees_all(out, c);
     bool hides_cause = !sw_is_area(c->subject) && is_informant(out, index);
 
@@ -774,7 +762,7 @@ static void put_waiting_family(struct sw_listing *l, const void *item)
     const struct sw_case *c = case_of(l, item);
     const uint32_t area = area_of(l, item);
     const uint8_t level = sw_case_gravity(c) > 0 ? sw_case_gravity(c) : sw_case_shown_level(c);
-    const struct sw_str cause = cause_of(e, sw_item_index(item));
+    const struct sw_str cause = sw_case_cause_words(e, sw_item_index(item));
 
     SW_PUT_FIELDS(&l->out, WAITING_FAMILY);
 }

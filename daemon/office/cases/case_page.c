@@ -1,5 +1,6 @@
 /* case_page.c - the page of one case: its current state from the engine, and its causes and
  * timeline from the database. The phone page and the workbench show the same document. */
+#include "core/engine/cases/record.h"
 #include "office/cases/cases_internal.h"
 #include "office/messages/messages.h"
 #include "office/register/register.h"
@@ -58,30 +59,12 @@ static void copy_causes(void *ctx, const struct sw_case_row *row)
     reader->rules = sw_arena_str(&call->arena, row->rules);
 }
 
-static int line_level(const struct reader *r, const struct sw_json *cause)
-{
-    return sw_sum_line_level(sw_call_engine(r->call), sw_json_text(cause, "rule"));
-}
-
-/* Checks whether a cause adds to the leading one. Of the lines that the sum of points has crossed,
- * only the first of the highest level does. */
-static bool is_further(const struct reader *r, const struct sw_json *cause)
-{
-    const struct sw_json *highest = r->leading;
-
-    for (const struct sw_json *other = r->causes; other != NULL; other = other->next) {
-        if (line_level(r, other) > line_level(r, highest))
-            highest = other;
-    }
-    return cause != r->leading && (cause == highest || line_level(r, cause) == 0);
-}
-
 #define CAUSE(FIELD, FIELD_IF)                                                                     \
     FIELD("rule", RULE, sw_json_text(c, "rule"), "规则", "RULE")                                   \
     FIELD("points", NUMBER, strtod(sw_json_word(c, "points").p, NULL), "分数", "POINTS")           \
     FIELD("text", TEXT, text.n > 0 ? text : sw_json_text(c, "label"), "内容", "TEXT")              \
     FIELD("is_leading", BOOLEAN, c == r->leading, .description = "This cause set the level.")      \
-    FIELD("is_further", BOOLEAN, is_further(r, c),                                                 \
+    FIELD("is_further", BOOLEAN, is_further,                                                       \
           .description = "It is not the leading cause, and not a second line for the same sum.")
 
 static const struct sw_result_type cause_type = {"CaseCause", SW_FIELDS(CAUSE)};
@@ -91,10 +74,11 @@ static void put_causes(const struct reader *r, int64_t *n_further)
     const struct sw_result *out = sw_call_result(r->call);
 
     for (const struct sw_json *c = r->causes; c != NULL; c = c->next) {
+        const bool is_further = sw_cause_is_further(out->engine, r->causes, r->leading, c);
         struct sw_str text = sw_json_text(c, "text");
 
         SW_PUT_OBJECT(out, CAUSE);
-        *n_further += is_further(r, c);
+        *n_further += is_further;
     }
 }
 

@@ -5,6 +5,7 @@
 #include "core/engine/feeds/feeds.h"
 #include "core/engine/feeds/row_versions.h"
 #include "core/engine/state/records.h"
+#include "core/rules/causes.h"
 #include "office/cases/cases_internal.h"
 #include <stdlib.h>
 
@@ -36,20 +37,6 @@ struct record {
 
 /* ---- what the causes read ----------------------------------------------------------------- */
 
-static bool is_sum_line(const struct sw_rule *rule)
-{
-    const uint32_t *others;
-
-    return rule->again_after > 0 && sw_prog_rules(rule->when, &others) > 0;
-}
-
-int sw_sum_line_level(const struct sw_engine *e, struct sw_str name)
-{
-    const uint32_t rule = sw_rule_find(e->rules, name);
-
-    return rule != SW_NONE && is_sum_line(&e->rules->rule[rule]) ? e->rules->rule[rule].hard : 0;
-}
-
 static void open_watched(void *ctx, struct sw_cursor *c)
 {
     const struct search *s = ctx;
@@ -78,7 +65,7 @@ static void watch_cause(struct search *s, struct sw_engine *view, uint32_t rule)
     struct sw_frame watched;
 
     /* A line for a sum reads every kind of cost, but those that count are causes themselves. */
-    if (is_sum_line(&view->rules->rule[rule]))
+    if (sw_rule_is_sum_line(&view->rules->rule[rule]))
         return;
     s->is_known_cause = hit == NULL || hit->since <= sw_stamp_day(s->visited);
     sw_frame_for(view, s->c->subject, &s->frame);

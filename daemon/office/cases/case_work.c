@@ -682,7 +682,7 @@ static struct sw_str phone_to_call(const struct page *p)
     FIELD_IF(p->sees_all, "applications", LIST(OBJECT(sw_application_type)),                       \
              sw_applications_of_case_put(out, p->index), NULL)                                     \
     FIELD_IF(advises &&is_deciding(p), "means", OBJECT(sw_means_type),                             \
-             sw_means_put(out, c->subject, false), NULL)                                           \
+             sw_means_put(out, c->subject), NULL)                                                  \
     FIELD_IF(is_entering, "entry_due_on", DATE, c->entry_due, "纳入总时限", "ENTRY DUE")           \
     FIELD_IF(is_entering, "is_entry_late", BOOLEAN, p->e->today > c->entry_due, NULL)              \
     FIELD_IF(advises && c->has_objection, "objections", LIST(OBJECT(objection_type)),              \
@@ -749,40 +749,4 @@ void sw_visit_card_put(const struct sw_result *out, uint32_t household, int64_t 
     const struct sw_str phone = has_call ? sw_family_phone(out->engine, household) : SW_STR("");
 
     SW_PUT_FIELDS(out, CARD);
-}
-
-/* ---- for the paper forms ------------------------------------------------------------------ */
-
-void sw_case_family_put(const struct sw_result *out, int64_t number)
-{
-    static const char *const areas[SUBJECT_KINDS + 1] = {
-        [OF_VILLAGE] = "village", [OF_TOWNSHIP] = "township", [OF_COUNTY] = "county"};
-    static const char *const facts[] = {"group", "address", "phone"};
-    struct sw_engine *e = out->engine;
-    struct sw_jw *w = out->w;
-    const struct sw_registry *r = &e->registry;
-    const struct sw_case *c = sw_case_at(e, sw_case_find(e, number));
-    const uint32_t subject = c->subject;
-    enum sw_subject_kind below = OF_HOUSEHOLD;
-    struct sw_value since;
-
-    for (uint32_t a = sw_place_of(e, subject); a != SW_NONE; a = r->area[a].parent) {
-        enum sw_subject_kind kind = sw_subject_kind(e, AREA_BIT | a);
-
-        if (areas[kind] != NULL && kind != below)
-            sw_jw_member(w, areas[kind], sw_area_name(r, a));
-        below = kind;
-    }
-    if (sw_is_area(subject) || r->household[subject].merged_into != SW_NONE)
-        return;
-    sw_jw_member(w, "head", sw_head_pseudonym(e, subject));
-    for (size_t i = 0; i < SW_COUNTOF(facts); i++)
-        sw_jw_member(w, facts[i], sw_household_text(e, subject, facts[i]));
-    since = sw_known_fact(e, subject, FACT_SINCE);
-    if (since.kind == SW_KDATE)
-        sw_put_day(w, "monitored_since", (sw_day)since.i);
-    sw_jw_key(w, "is_notice_held");
-    SW_PUT(out, BOOLEAN, sw_public_notice_is_held(e, c));
-    sw_jw_key(w, "means");
-    SW_PUT(out, OBJECT(sw_means_type), sw_means_put(out, subject, true));
 }

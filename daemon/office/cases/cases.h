@@ -13,11 +13,6 @@
 
 /* ---- cases, as the engine has them today ----------------------------------------------------- */
 
-/* Writes what paper forms say of a case's subject: "county", "township" and "village", and for a
- * household "head", "group", "address", "phone", "monitored_since", "is_notice_held" and "means"
- * with identity numbers. The caller has checked that the viewer may see the whole case. */
-void sw_case_family_put(const struct sw_result *out, int64_t number);
-
 enum sw_own_cases {
     SW_CASES_TO_ANSWER,  /* the highest level first, and then by deadline */
     SW_CASES_RUNNING_ON, /* those that need nothing soon, in the same order */

@@ -84,10 +84,6 @@ struct sw_str sw_step_shown_text(struct sw_call *call, const struct sw_step_row 
 
 extern const struct sw_result_type sw_case_record_type;
 
-/* Returns the level that the rule `name` sets by comparing the sum of other rules' points with a
- * line. Returns 0 for any other rule, and if there is none of that name. */
-int sw_sum_line_level(const struct sw_engine *e, struct sw_str name);
-
 /* Writes to the open array the most important events that the causes of the case `number` read, the
  * new ones first, and returns the number of the others. `causes` is the first of the objects from
  * sw_engine_case_causes(). The caller checks that the viewer may see the subject's events. */

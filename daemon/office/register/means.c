@@ -35,8 +35,6 @@ static void put_member_facts(const struct sw_result *out, uint32_t person)
 #define MEMBER(FIELD, FIELD_IF)                                                                    \
     FIELD("id", TEXT, sw_member_key(r, i, key), "编号", "ID", "For `household set-member`.")       \
     FIELD("name", TEXT, sw_registry_text(r, p->shown), "姓名", "NAME")                             \
-    FIELD_IF(with_idno && p->idno != SW_NONE, "idno", IDNO, sw_intern_text(&r->idno, p->idno),     \
-             NULL)                                                                                 \
     FIELD_IF(p->birth != SW_DAY_NEVER, "age_years", INTEGER,                                       \
              sw_age_on(out->engine->today, p->birth), "年龄", "AGE")                               \
     FIELD("facts", MAP(OBJECT(sw_fact_value_type)), put_member_facts(out, i), "情况", "FACTS",     \
@@ -44,7 +42,7 @@ static void put_member_facts(const struct sw_result *out, uint32_t person)
 
 static const struct sw_result_type member_type = {"FamilyMember", SW_FIELDS(MEMBER)};
 
-static void put_members(const struct sw_result *out, uint32_t household, bool with_idno)
+static void put_members(const struct sw_result *out, uint32_t household)
 {
     const struct sw_registry *r = &out->engine->registry;
     char key[SW_MATCH_SIZE];
@@ -116,13 +114,13 @@ static void put_assistance(const struct sw_result *out, uint32_t household)
              "SAVINGS")                                                                            \
     FIELD_IF(sw_has_income(e, household), "income", OBJECT(sw_income_type),                        \
              sw_result_income(out, household), "收入", "INCOME")                                   \
-    FIELD("family_members", LIST(OBJECT(member_type)), put_members(out, household, with_idno),     \
-          "家庭成员", "MEMBERS")                                                                   \
+    FIELD("family_members", LIST(OBJECT(member_type)), put_members(out, household), "家庭成员",    \
+          "MEMBERS")                                                                               \
     FIELD("assets", LIST(OBJECT(sw_fact_type)), put_assets(out, &all), NULL)
 
 const struct sw_result_type sw_means_type = {"HouseholdMeans", SW_FIELDS(MEANS)};
 
-void sw_means_put(const struct sw_result *out, uint32_t household, bool with_idno)
+void sw_means_put(const struct sw_result *out, uint32_t household)
 {
     struct sw_engine *e = out->engine;
     const struct sw_means m = sw_means_of(e, household);

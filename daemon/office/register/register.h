@@ -65,8 +65,8 @@ extern const struct sw_result_type sw_means_type;
 /* The estimates of savings. Their names are the values of the fact `cushion`. */
 extern const struct sw_result_type sw_savings_type;
 
-/* Writes a household's means into the open object. `with_idno` adds identity numbers. */
-void sw_means_put(const struct sw_result *out, uint32_t household, bool with_idno);
+/* Writes a household's means into the open object. */
+void sw_means_put(const struct sw_result *out, uint32_t household);
 
 /* A household that a search has found. */
 struct sw_found {

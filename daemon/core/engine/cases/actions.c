@@ -87,8 +87,8 @@ static struct sw_str reported_risk(const struct sw_engine *e, uint32_t household
     return risk;
 }
 
-/* Returns the risk for which a case's household enters monitoring: that of the strongest cause
- * whose category has one, or else what the family has reported. */
+/* Returns the risk for which a case's household enters monitoring: that of the cause by which lists
+ * name the case, or of the strongest whose category has one, or else what the family reported. */
 static struct sw_str risk_of(const struct sw_engine *e, const struct sw_case *c)
 {
     const sw_day opened = sw_local_day(e, c->opened);
@@ -96,7 +96,10 @@ static struct sw_str risk_of(const struct sw_engine *e, const struct sw_case *c)
     double most = -1;
     size_t n;
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
+    const uint32_t named = sw_case_cause(e, (uint32_t)(c - e->cases->at));
 
+    if (named != SW_NONE && e->rules->category[e->rules->rule[named].category].risk.n > 0)
+        return e->rules->category[e->rules->rule[named].category].risk;
     for (size_t i = 0; i < n; i++) {
         const struct sw_rule *rule = &e->rules->rule[hits[i].rule];
 

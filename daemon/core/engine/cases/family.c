@@ -147,15 +147,24 @@ static void put_cadre(const struct sw_engine *e, uint32_t household, struct sw_j
     put_text(w, "cadre_phone", sw_registry_text(r, r->cadre[cadre].phone));
 }
 
+struct sw_str sw_case_cause_words(struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    const uint32_t rule = sw_case_cause(e, index);
+    struct sw_str risk;
+
+    if (sw_case_shown_level(c) > 0)
+        return rule == SW_NONE ? SW_STR("") : sw_rule_cause(e, rule);
+    risk = sw_monitoring_risk(e, c->subject);
+    return risk.n > 0 ? risk : SW_STR("风险不详");
+}
+
 static void put_causes(struct sw_engine *e, uint32_t index, struct sw_jw *w)
 {
     const struct sw_case *c = sw_case_at(e, index);
     const uint32_t rule = sw_case_cause(e, index);
 
-    put_text(w, "hardship",
-             rule != SW_NONE && sw_case_shown_level(c) > 0 ? sw_rule_cause(e, rule)
-             : sw_is_area(c->subject)                      ? SW_STR("")
-                                                           : sw_monitoring_risk(e, c->subject));
+    put_text(w, "hardship", sw_case_cause_words(e, index));
     if (c->kind == CASE_ROUTINE || c->closed != SW_DAY_NEVER)
         return;
     if (rule != SW_NONE)

@@ -16,6 +16,8 @@ static inline bool sw_step_keeps_family(enum sw_step kind)
            kind == STEP_AGREED || kind == STEP_DISAGREED;
 }
 
+/* Returns the words for the case's main cause or, if it has had no alert, the registered risk. */
+struct sw_str sw_case_cause_words(struct sw_engine *e, uint32_t index);
 /* Writes the case's place into the open object and, if it is about a household, that household's
  * members, means and cadre, and the causes of an open case. People appear as pseudonyms. Steps are
  * never rewritten, so a key must keep its meaning. Invalidates the last sw_frame_for(). */

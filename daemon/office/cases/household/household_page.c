@@ -353,8 +353,7 @@ static void put_forwarded(const struct sw_result *out, uint32_t household)
     FIELD_IF(!sw_household_is_local(&out->engine->registry, household), "national_id", TEXT,       \
              sw_household_number(&out->engine->registry, household), "户编号", "NUMBER",           \
              "Absent while the household has only the county's own number.")                       \
-    FIELD("means", OBJECT(sw_means_type), sw_means_put(out, household, false), "家庭情况",         \
-          "MEANS")                                                                                 \
+    FIELD("means", OBJECT(sw_means_type), sw_means_put(out, household), "家庭情况", "MEANS")       \
     FIELD("assigned_cadres", LIST(CADRE), sw_assigned_cadres_put(out, household), NULL)            \
     FIELD("guarantees", LIST(OBJECT(sw_requirement_type)), sw_guarantees_put(out, household),      \
           NULL)                                                                                    \
