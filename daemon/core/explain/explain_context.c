@@ -73,7 +73,8 @@ static bool is_number_shared(const struct sw_engine *e, uint32_t household)
     FIELD("is_number_shared", BOOLEAN, is_number_shared(e, p->subject),                            \
           .description = "Another family of the county has that number too.")                      \
     FIELD_IF(last != 0, "last_visit_on", DATE, last, NULL)                                         \
-    FIELD_IF(purpose != PURPOSE_NONE, "purpose", TEXT, sw_purpose_text(e, p->subject, purpose),    \
+    FIELD_IF(purpose != PURPOSE_NONE, "purpose_text", TEXT,                                        \
+             sw_purpose_text(e, p->subject, purpose),                                              \
              .description = "Why the income list suggests a visit this week.")
 const struct sw_result_type sw_explained_visits_type = {"ExplainedVisits", SW_FIELDS(VISITS)};
 

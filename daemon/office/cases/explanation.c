@@ -367,10 +367,10 @@ static void print_related_cases(const struct sw_json *root, FILE *out)
 
 static void print_visits(const struct sw_json *visits, FILE *out)
 {
-    if (sw_json_get(visits, "purpose") != NULL)
+    if (sw_json_get(visits, "purpose_text") != NULL)
         fprintf(out, _("to be visited this week, as number %.*s: %.*s\n"),
                 SW_STR_ARG(sw_json_word(visits, "visit_number")),
-                SW_STR_ARG(sw_json_word(visits, "purpose")));
+                SW_STR_ARG(sw_json_word(visits, "purpose_text")));
     if (sw_json_get(visits, "last_visit_on") != NULL)
         fprintf(out, _("last visited on %.*s\n"),
                 SW_STR_ARG(sw_json_word(visits, "last_visit_on")));
