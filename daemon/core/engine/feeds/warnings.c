@@ -1,6 +1,6 @@
 /* warnings.c - hazard warnings of the last 90 days, and those of them that a person has to review:
  * a warning that matches `review:` of its event type, such as an unknown kind at orange or red, one
- * whose area or severity is not known, and an update or cancellation that does not refer to exactly
+ * with an unknown area or severity, and an update or cancellation that does not refer to exactly
  * one warning.
  *
  * The warnings are derived from the log. review/warning.c describes their review items. */
@@ -191,7 +191,7 @@ static uint32_t count_unmatched(const struct sw_engine *e)
     return n;
 }
 
-/* Lists a warning whose area or severity is not known. The officers get a text unless it is mild.
+/* Lists a warning with an unknown area or severity. The officers get a text unless it is mild.
  */
 static void list_unread(struct sw_engine *e, const struct sw_envelope *env, uint32_t feed)
 {

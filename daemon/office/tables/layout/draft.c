@@ -1,5 +1,5 @@
 /* draft.c - matches a sample's columns as far as their values and names leave no doubt, and has
- * matching.c write that as a layout. Comments list what can replace each mark. */
+ * matching.c write that as a layout. Comments list the fields and the columns. */
 #include "office/tables/layout/draft.h"
 #include "base/text/cell.h"
 #include "base/text/i18n.h"
@@ -47,7 +47,7 @@ static bool ends_in_name(struct sw_str title, struct sw_str name)
 
 enum wanted { WANT_IDNO, WANT_TIME, WANT_FIELD };
 
-/* Returns the title of the only column that holds what is wanted, or else the mark. */
+/* Returns the title of the only column of the wanted kind, or else the mark. */
 static struct sw_str only_column(const struct sw_draft *d, enum wanted wanted,
                                  const struct sw_field *f)
 {

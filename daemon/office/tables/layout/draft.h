@@ -22,7 +22,7 @@ struct sw_draft {
 
 /* Checks whether a value is a valid identity number. */
 bool sw_draft_is_idno(struct sw_str value);
-/* Appends the YAML text of a layout. What the sample does not show beyond doubt is marked TODO. The
+/* Appends the YAML text of a layout. A value that the sample leaves in doubt is marked TODO. The
  * text quotes titles, but no values. */
 void sw_layout_draft(const struct sw_draft *d, struct sw_buf *out);
 

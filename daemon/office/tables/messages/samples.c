@@ -1,5 +1,5 @@
 /* samples.c - reads the messages of a file for `feed try`, in the parser process. Each message is
- * a row, whose "line" is its number in the file. */
+ * a row, with its number in the file as the line. */
 #include "office/tables/messages/samples.h"
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"

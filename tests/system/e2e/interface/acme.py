@@ -19,14 +19,16 @@ class Acme(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["Content-Length"]))
         signed = self.headers["X-Time"].encode() + b"." + body
-        is_signed = self.headers["X-Sign"] == hmac.new(sys.argv[2].encode(), signed, "sha256").hexdigest()
+        expected = hmac.new(sys.argv[2].encode(), signed, "sha256").hexdigest()
+        is_signed = self.headers["X-Sign"] == expected
         answer = json.dumps({"code": 0, "sid": "s1"} if is_signed else {"code": 101}).encode()
         self.send_response(200)
         self.send_header("Content-Length", str(len(answer)))
         self.end_headers()
         self.wfile.write(answer)
         sms = json.loads(body)
-        call_back(sms["notify"], {"reports": [{"ref": sms["ref"], "sid": "s1", "status": "DELIVRD"}]})
+        report = {"ref": sms["ref"], "sid": "s1", "status": "DELIVRD"}
+        call_back(sms["notify"], {"reports": [report]})
         for code in re.findall(r"\d{6}", sms["content"]):
             call_back(sms["notify"].replace("/report/", "/reply/"),
                       {"id": sms["ref"], "phone": sms["phone"], "content": f"TEST {code}"})
