@@ -59,8 +59,7 @@ struct sw_str sw_rejected_masked(const struct sw_rejected_row *r, struct sw_str 
         return text;
     while (sw_pseudonym_next(&text, &found)) {
         sw_buf_str(&out, found.before);
-        if (sw_pseudonym_is_idno(found.token, &fault) &&
-            (fault == SW_IDNO_GOOD || fault == SW_IDNO_CHECK))
+        if (sw_pseudonym_is_idno(found.token, &fault) && fault != SW_IDNO_LENGTH)
             sw_buf_printf(&out, "****%.*s", SW_STR_ARG(found.hint));
         else
             sw_buf_str(&out, found.token);

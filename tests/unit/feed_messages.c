@@ -1,0 +1,217 @@
+/* feed_messages.c - departments' own JSON messages as rows: paths, values as real senders write
+ * them, and the choice between layouts. */
+#include "../lib/tap.h"
+#include "office/tables/tables.h"
+#include <shouwang/base/mem.h>
+
+#define IDNO "\"110101199003078515\""
+#define BILL "{feed: his, event: medical.bill, subject: {idno: id}, time: at, key: [no], "
+#define PAID "fields: {self_paid: {header: paid}}}"
+#define HEAD "{\"id\":" IDNO ",\"at\":\"2026-03-05\",\"no\":1,"
+#define NOW  (INT64_C(1795233600) * SW_SECOND)
+
+static struct sw_schema *schema;
+static struct sw_arena arena;
+
+static struct sw_layouts parse_layouts(struct sw_str texts)
+{
+    struct sw_layouts all = {.layout = sw_calloc(4, sizeof(struct sw_layout *))};
+    struct sw_diag diag = {0};
+    struct sw_str text;
+
+    while (sw_str_split(&texts, '\n', &text)) {
+        all.layout[all.n] = sw_layout_parse(sw_arena_printf(&arena, "%c.yaml", 'a' + (int)all.n),
+                                            text, schema, &diag);
+        sw_diag_print(&diag, stdout);
+        SW_ASSERT(all.layout[all.n++] != NULL);
+    }
+    sw_diag_free(&diag);
+    return all;
+}
+
+/* Reads a message by the layouts on the lines of `layouts`, which are called a, b and so on. */
+static struct sw_feed_rows read_rows(const char *layouts, const char *text)
+{
+    struct sw_layouts all = parse_layouts(sw_str(layouts));
+    struct sw_feed_reader *reader = sw_feed_reader_new(&all);
+    struct sw_feed_message m = {.feed = SW_STR("his"), .now = NOW};
+    struct sw_feed_rows rows;
+
+    m.json = sw_feed_messages_parse(&arena, sw_str(text), &m.topic);
+    sw_feed_reader_read(reader, &m, &arena, &rows);
+    for (struct sw_feed_row *row = rows.first; row != NULL; row = row->next)
+        row->layout = sw_arena_str(&arena, row->layout);
+    sw_feed_reader_free(reader);
+    sw_layouts_free(&all);
+    return rows;
+}
+
+/* Checks what a message gives: for each row its layout and this attribute, or its refusal. */
+static void gives(const char *layouts, const char *text, const char *attribute, const char *want)
+{
+    const struct sw_feed_rows rows = read_rows(layouts, text);
+    struct sw_buf got = {0};
+    struct sw_json *event;
+
+    sw_buf_str(&got, rows.unfit);
+    for (const struct sw_feed_row *row = rows.first; row != NULL && rows.unfit.n == 0;
+         row = row->next) {
+        sw_buf_printf(&got, "%s%s %.*s", got.n > 0 ? " | " : "", row->layout.p,
+                      SW_STR_ARG(row->why));
+        if (row->why.n == 0 && sw_json_parse(&arena, row->event, &event, NULL) == SW_OK &&
+            sw_json_get(event, attribute) != NULL)
+            sw_jw_value(&(struct sw_jw){.out = &got}, sw_json_get(event, attribute));
+    }
+    is_str(sw_buf_view(&got), want);
+    sw_buf_free(&got);
+}
+
+static void test_same_as_table(void)
+{
+    static const char layout[] =
+        BILL "messages: {}, fields: {kind: {header: kind, words: {'21': inpatient}},"
+             " self_paid: {header: cash, add: [account], unit: jiao}, away: {header: away}}}";
+    struct sw_layouts all = parse_layouts(sw_str(layout));
+    const struct sw_table_request request = {
+        .schema = schema, .layouts = &all, .feed = "a", .now = NOW};
+    struct sw_buf event = {0};
+    struct sw_table *table;
+    struct sw_err err;
+    uint32_t line;
+
+    SW_ASSERT(sw_table_choose(&table, &request,
+                              SW_STR("id,at,no,kind,cash,account,away\n110101199003078515,"
+                                     "2026-03-05 10:00,9007199254740993,21,105.5,,true\n"),
+                              &err) == SW_OK);
+    ok(sw_table_next(table, &line, &event) == SW_ROW_EVENT);
+    is_str(read_rows(layout, "{\"id\":110101199003078515,\"at\":1772676000,\"no\":9007199254740993,"
+                             "\"kind\":21,\"cash\":\"105.5\",\"away\":true}")
+               .first->event,
+           event.p);
+    sw_table_close(table);
+    sw_layouts_free(&all);
+    sw_buf_free(&event);
+}
+
+static void test_values(void)
+{
+    static const char *const times[] = {"1772676000",
+                                        "\"1772676000000\"",
+                                        "1772676000.25",
+                                        "1.772676E12",
+                                        "\"2026-03-04T21:00:00-05:00\"",
+                                        "\"2026-03-05T02:00:00.123456Z\"",
+                                        "\"2026-03-05T10:00:00.000+0800\""};
+    const char *plain = BILL "messages: {}, " PAID;
+
+    for (size_t i = 0; i < SW_COUNTOF(times); i++)
+        gives(
+            plain,
+            sw_arena_printf(&arena, "{\"id\":" IDNO ",\"no\":1,\"paid\":1,\"at\":%s}", times[i]).p,
+            "time", "a \"2026-03-05T10:00:00+08:00\"");
+    gives(plain, HEAD "\"paid\":1.25E4}", "data", "a {\"self_paid\":12500}");
+    gives(plain, HEAD "\"paid\":0.30000000000000004}", "data", "a {\"self_paid\":0.3}");
+    gives(plain, HEAD "\"paid\":null}", "data", "a column paid: the cell is empty");
+    gives(plain, HEAD "\"paid\":[1,2]}", "data",
+          "a column paid: an amount is expected, not \"[1,2]\"");
+    gives(plain, "{\"id\":" IDNO ",\"at\":20260305,\"no\":202603050000001000,\"paid\":1}",
+          "rowrounded", "a ");
+    gives(BILL "messages: {}, fields: {self_paid: {header: paid, empty: 0}}}", HEAD "\"x\":1}",
+          "data", "a {\"self_paid\":0}");
+    gives(BILL "messages: {}, fields: {self_paid: {header: total, subtract: [fund]}}}",
+          HEAD "\"fund\":1}", "data",
+          "no layout takes this message; the nearest is a, for which it lacks total");
+    gives(BILL "messages: {}, cancelled: [{header: op, is: D}], " PAID, HEAD "\"op\":\"d\"}",
+          "rowvoid", "a true");
+}
+
+static void test_paths(void)
+{
+    static const char *const cases[][2] = {
+        {"fee.self", "\"Fee\":{\"SELF\":7}"},
+        {"fee.self.yuan", "\"fee\":{\"self\":{}},\"fee.self\":{\"yuan\":7}"},
+        {"费用.自付（元）", "\"费用\":{\"自付 (元)\":7}"},
+        {"$.fees[1].a", "\"fees\":[{\"a\":1},{\"a\":7}]"},
+        {"fees.0.1", "\"fees\":[[1,7],[2]]"},
+        {"fees.a", "\"fee\":1,\"fees\":[{\"a\":7}]"}};
+
+    for (size_t i = 0; i < SW_COUNTOF(cases); i++)
+        gives(sw_arena_printf(&arena, BILL "messages: {}, fields: {self_paid: {header: '%s'}}}",
+                              cases[i][0])
+                  .p,
+              sw_arena_printf(&arena, HEAD "%s}", cases[i][1]).p, "data", "a {\"self_paid\":7}");
+}
+
+static void test_each(void)
+{
+    const char *each = BILL "messages: {each: days.bills}, " PAID;
+
+    gives(each,
+          "{\"id\":" IDNO ",\"days\":[{\"at\":20260305,\"bills\":[{\"no\":1,\"paid\":1}]},"
+          "{\"at\":20260306,\"bills\":{\"no\":2,\"paid\":2}},{\"bills\":null}]}",
+          "time", "a \"2026-03-05T00:00:00+08:00\" | a \"2026-03-06T00:00:00+08:00\"");
+    /* The total of the message is not the amount of a bill that has none. */
+    gives(each, HEAD "\"paid\":9,\"days\":{\"bills\":[{\"no\":2},{\"no\":3,\"paid\":4}]}}", "data",
+          "a row 1: column paid: the cell is empty | a {\"self_paid\":4}");
+    gives(each, HEAD "\"days\":{\"bills\":[{\"paid\":3},{\"paid\":4}]}}", "data",
+          "a row 2: line 1 has the same key and says something else | a {\"self_paid\":3}");
+    gives(each, HEAD "\"days\":[]}", "data", "");
+    gives(each, HEAD "\"paid\":1}", "data",
+          "no layout takes this message; the nearest is a, for which it lacks days.bills");
+    gives(
+        BILL
+        "messages: {each: b}, fields: {self_paid: {header: 'b[].paid'}, total: {header: $.paid}}}",
+        HEAD "\"paid\":9,\"b\":[{\"no\":2,\"paid\":4},{\"no\":3,\"paid\":5}]}", "data",
+        "a {\"self_paid\":4,\"total\":9} | a {\"self_paid\":5,\"total\":9}");
+}
+
+static void test_choice(void)
+{
+    const char *by_topic =
+        BILL "messages: {topic: HIS}, fields: {self_paid: {header: paid}}}\n" BILL
+             "messages: {topic: HIS.INP}, fields: {self_paid: {header: paid}, kind: {value: "
+             "inpatient}}}";
+    const char *two_kinds =
+        BILL "messages: {topic: HIS}, fields: {self_paid: {header: paid}, total: {header: all}}}\n"
+             "{feed: his, event: health.severe, messages: {where: {header: grave, is: 'true'}},"
+             " subject: {idno: id}, time: at}";
+
+    gives(by_topic, "HIS.INP " HEAD "\"paid\":1}", "type", "b \"medical.bill\"");
+    gives(by_topic, "HIS.OUT " HEAD "\"paid\":1}", "type", "a \"medical.bill\"");
+    gives(by_topic, HEAD "\"paid\":1}", "type",
+          "a the layout b fits equally well; give each a where:");
+    gives(two_kinds, HEAD "\"paid\":1,\"grave\":true}", "type",
+          "a \"medical.bill\" | b \"health.severe\"");
+    gives(two_kinds, "HIS " HEAD "\"grave\":true}", "type", "b \"health.severe\"");
+    /* A bill with a renamed amount is not lost because another layout takes its message. */
+    gives(two_kinds, "HIS " HEAD "\"all\":5,\"own\":1,\"grave\":true}", "type",
+          "a column paid: the cell is empty | b \"health.severe\"");
+    gives(BILL "messages: {where: [{header: t, is: [A, B]}, {header: u, is_not: 0}]}, " PAID,
+          HEAD "\"paid\":1,\"t\":\"b\",\"u\":0}", "type",
+          "no layout takes this message; the nearest is a, but u does not meet its where:");
+    gives(BILL "messages: {}, needs: [signed], " PAID, HEAD "\"paid\":1}", "type",
+          "no layout takes this message; the nearest is a, for which it lacks signed");
+    is_int(read_rows(BILL "messages: {}, skip: [{header: t, is: PING}], " PAID, "{\"t\":\"ping\"}")
+               .skipped,
+           1);
+    is_int(
+        read_rows(BILL "messages: {topic: A, sequence: h.n}, " PAID, "B {\"h\":{\"n\":\"0042\"}}")
+            .sequence,
+        42);
+}
+
+int main(void)
+{
+    struct sw_diag diag = {0};
+
+    schema = sw_schema_load("rules/system/schema.yaml", &diag);
+    test_same_as_table();
+    test_values();
+    test_paths();
+    test_each();
+    test_choice();
+    sw_schema_free(schema);
+    sw_diag_free(&diag);
+    sw_arena_free(&arena);
+    return done_testing();
+}
