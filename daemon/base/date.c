@@ -169,16 +169,21 @@ char *sw_rfc3339_format(sw_time t, int32_t offset, char out[SW_RFC3339_SIZE])
     int64_t day = sw_floor_div(seconds, 86400);
     int of_day = (int)(seconds - day * 86400);
     int east = offset < 0 ? -offset : offset;
-    char date[SW_DATE_SIZE];
-    char fraction[16] = "";
-    char zone[8] = "Z";
+    char *at = out + strlen(sw_date_format((sw_day)day, out));
 
-    if (micros != 0)
-        snprintf(fraction, sizeof(fraction), ".%06d", (int)micros % 1000000);
+    _Static_assert(SW_RFC3339_SIZE >= SW_DATE_SIZE + sizeof("T00:00:00.000000+00:00") - 1, "fits");
+    *at++ = 'T';
+    at = put_pair(put_pair(put_pair(at, of_day / 3600, ':'), of_day / 60 % 60, ':'), of_day % 60,
+                  '.') -
+         1;
+    if (micros != 0) {
+        at = put_pair(at + 1, (int)(micros / 10000), '\0') - 1;
+        at = put_pair(at, (int)(micros / 100 % 100), '\0') - 1;
+        at = put_pair(at, (int)(micros % 100), '\0') - 1;
+    }
+    *at++ = offset == 0 ? 'Z' : offset < 0 ? '-' : '+';
+    *at = '\0';
     if (offset != 0)
-        snprintf(zone, sizeof(zone), "%c%02d:%02d", offset < 0 ? '-' : '+', east / 3600 % 100,
-                 east / 60 % 60);
-    snprintf(out, SW_RFC3339_SIZE, "%sT%02d:%02d:%02d%s%s", sw_date_format((sw_day)day, date),
-             of_day / 3600, of_day / 60 % 60, of_day % 60, fraction, zone);
+        put_pair(put_pair(at, east / 3600 % 100, ':'), east / 60 % 60, '\0');
     return out;
 }

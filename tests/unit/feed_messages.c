@@ -200,6 +200,17 @@ static void test_choice(void)
         42);
 }
 
+static void test_counters(void)
+{
+    const char *by_topic = BILL "messages: {sequence: n, numbered_by: topic}, " PAID;
+
+    is_str(read_rows(by_topic, "HIS.A {\"n\":1}").counter, "HIS.A");
+    is_str(read_rows(BILL "messages: {sequence: n, numbered_by: from.ward}, " PAID,
+                     "HIS.A {\"n\":1,\"from\":{\"ward\":7}}")
+               .counter,
+           "7");
+}
+
 int main(void)
 {
     struct sw_diag diag = {0};
@@ -210,6 +221,7 @@ int main(void)
     test_paths();
     test_each();
     test_choice();
+    test_counters();
     sw_schema_free(schema);
     sw_diag_free(&diag);
     sw_arena_free(&arena);

@@ -427,6 +427,14 @@ static bool read_serial_date(struct sw_str s, sw_day *day, sw_time *of_day)
     return true;
 }
 
+/* Stores the local day and time of an instant. Returns true. */
+static bool split_instant(sw_time at, const struct sw_zone *zone, sw_day *day, sw_time *of_day)
+{
+    *day = sw_zone_day(zone, at);
+    *of_day = at - sw_zone_midnight(zone, *day);
+    return true;
+}
+
 /* Parses a Unix timestamp in seconds or milliseconds. Accepts only the years 2001 to 2030. */
 static bool read_unix(struct sw_str s, const struct sw_zone *zone, sw_day *day, sw_time *of_day)
 {
@@ -437,20 +445,22 @@ static bool read_unix(struct sw_str s, const struct sw_zone *zone, sw_day *day, 
         s.n = digits; /* without the fraction */
     if ((s.n != 10 && s.n != 13) || s.p[0] != '1' || s.p[1] == '9' || !sw_str_int(s, &at))
         return false;
-    at *= s.n == 10 ? SW_SECOND : SW_SECOND / 1000;
-    *day = sw_zone_day(zone, at);
-    *of_day = at - sw_zone_midnight(zone, *day);
-    return true;
+    return split_instant(at * (s.n == 10 ? SW_SECOND : SW_SECOND / 1000), zone, day, of_day);
 }
 
 bool sw_cell_date(struct sw_str cell, const struct sw_zone *zone, sw_day *day, sw_time *of_day)
 {
     struct timestamp w = {0};
     char scratch[SCRATCH_SIZE];
-    struct sw_str s = normalise(cell, scratch);
+    struct sw_str s;
+    sw_time at;
 
+    /* A shortcut for what programs write. */
+    if (sw_str_starts(cell, SW_STR("20")) && sw_rfc3339_parse(cell, &at))
+        return split_instant(at / SW_SECOND * SW_SECOND, zone, day, of_day);
     if (cell.n > SCRATCH_SIZE - 8)
         return false;
+    s = normalise(cell, scratch);
     if (read_serial_date(s, day, of_day) || read_unix(s, zone, day, of_day))
         return true;
     if (!read_separated(&s, &w) && !read_compact(&s, &w) && !read_month_name(&s, &w))
@@ -460,13 +470,8 @@ bool sw_cell_date(struct sw_str cell, const struct sw_zone *zone, sw_day *day, s
         return false;
     *day = sw_day_of(w.year, w.month, w.day);
     *of_day = (w.hour * 3600 + w.minute * 60 + w.second) * SW_SECOND;
-    if (w.has_offset) {
-        sw_time at = ((sw_time)*day * 86400 - w.east) * SW_SECOND + *of_day;
-
-        *day = sw_zone_day(zone, at);
-        *of_day = at - sw_zone_midnight(zone, *day);
-    }
-    return true;
+    return !w.has_offset ||
+           split_instant(((sw_time)*day * 86400 - w.east) * SW_SECOND + *of_day, zone, day, of_day);
 }
 
 bool sw_cell_instant(struct sw_str cell, const struct sw_zone *zone, sw_time *at)

@@ -53,13 +53,12 @@ struct sw_str sw_rejected_masked(const struct sw_rejected_row *r, struct sw_str 
 {
     struct sw_buf out = {0};
     struct sw_pseudonym found;
-    enum sw_idno_fault fault;
 
     if (sw_is_row_notice(r->body, SW_ROW_REFUSED_KEY))
         return text;
     while (sw_pseudonym_next(&text, &found)) {
         sw_buf_str(&out, found.before);
-        if (sw_pseudonym_is_idno(found.token, &fault) && fault != SW_IDNO_LENGTH)
+        if (found.kind == SW_PERSONAL_NUMBER)
             sw_buf_printf(&out, "****%.*s", SW_STR_ARG(found.hint));
         else
             sw_buf_str(&out, found.token);
@@ -70,12 +69,15 @@ struct sw_str sw_rejected_masked(const struct sw_rejected_row *r, struct sw_str 
 
 /* Returns the id by which the sender finds an input: the event's own, or the row's file and line.
  */
-static struct sw_str id_of(struct sw_arena *arena, const struct sw_json *event)
+static struct sw_str id_of(struct sw_arena *arena, const struct sw_rejected_row *r,
+                           const struct sw_json *event)
 {
     struct sw_str sheet = sw_json_text(event, "sheet");
 
-    if (sw_json_get(event, SW_ROW_REFUSED_KEY) == NULL)
+    if (sw_json_get(event, "specversion") != NULL)
         return sw_json_text(event, "id");
+    if (sw_json_get(event, SW_ROW_REFUSED_KEY) == NULL) /* a feed's own `id` may be a person's */
+        return sw_rejected_masked(r, sw_json_word(event, "id"), arena);
     return sw_arena_printf(arena, "%.*s:%.*s%s%lld", SW_STR_ARG(sw_json_text(event, "file")),
                            SW_STR_ARG(sheet), sheet.n > 0 ? ":" : "",
                            (long long)sw_json_int(event, "line"));
@@ -103,7 +105,7 @@ static void put_cells(const struct sw_result *out, const struct sw_json *record)
     FIELD("endpoint", TEXT, r->endpoint, NULL)                                                     \
     FIELD_IF(layout.n > 0, "layout", TEXT, layout, "表格", "TABLE", .is_rare = true)               \
     FIELD_IF(type.n > 0, "event_type", ENUM(sw_event_type_type), type, "事件", "EVENT")            \
-    FIELD("event_id", TEXT, id_of(&arena, event), "部门的编号", "ITS ID",                          \
+    FIELD("event_id", TEXT, id_of(&arena, r, event), "部门的编号", "ITS ID",                       \
           "The event's own id, or the row's file and line.")                                       \
     FIELD("kind", ENUM(sw_rejection_kind_type), r->reason, "原因", "REASON")                       \
     FIELD_IF(r->ended != 0, "ended_at", INSTANT, r->ended, "了结", "ENDED", .is_rare = true)       \

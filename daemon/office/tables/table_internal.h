@@ -189,8 +189,9 @@ struct table_sheet {
     int year;                  /* the one that the rows above the header state, or 0 */
     bool is_chosen;            /* a person has chosen the layout, for this file or an earlier one */
     bool is_rest, is_other_unit;
-    bool is_one_row; /* it is a message with a single row, which need not be compared with others */
-    sw_time as_of;   /* when the sheet was drawn up, or 0 if that is unknown */
+    /* The sheet has only one row, and table_is_plain_row() holds, so it needs no survey. */
+    bool stands_alone;
+    sw_time as_of;          /* when the sheet was drawn up, or 0 if that is unknown */
     sw_time not_before;     /* the earliest that this can be; 0 unless the sheet has residents */
     bool is_of_today;       /* `as_of` is today, without a time of day */
     struct sw_str inferred; /* the attribute SW_INFERRED of the next entry, in `row_arena` */
@@ -498,6 +499,8 @@ enum table_benefit table_benefit_of(struct table_sheet *t);
 /* Converts a row of a department's table. Returns false if it counted the row as skipped instead.
  */
 bool table_convert_event(struct table_sheet *t);
+/* Checks whether the current row is neither cancelled nor a refund, and names no other row. */
+bool table_is_plain_row(struct table_sheet *t);
 /* Returns an event with this id and the readable parts of the current row, which is refused.
  * Returns an empty string if no part is readable, as in a note below the table. */
 struct sw_str table_partial_event(struct table_sheet *t, const char *id);

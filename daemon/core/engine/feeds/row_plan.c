@@ -806,16 +806,21 @@ static bool separate_bill(struct row *r)
     return sw_envelope_read(r->arena, r->text, &r->env, &err) == SW_ACCEPTED;
 }
 
-/* Reads the event's envelope. Returns false unless it is a table's, and has not been planned yet.
- */
+/* Checks whether an event is a table's, and has not been planned yet. */
+static bool is_unplanned_row(const struct sw_envelope *env)
+{
+    return sw_str_starts(env->source, SW_STR(SW_TABLE_SOURCE)) &&
+           sw_json_get(env->whole, SW_ROW_ID) == NULL;
+}
+
+/* Reads the event's envelope. Returns false unless it is such a row. */
 static bool read_envelope(struct row *r)
 {
     struct sw_err err;
 
     return sw_str_has(r->text, "\"" SW_TABLE_SOURCE) &&
            sw_envelope_read(r->arena, r->text, &r->env, &err) == SW_ACCEPTED &&
-           sw_str_starts(r->env.source, SW_STR(SW_TABLE_SOURCE)) &&
-           sw_json_get(r->env.whole, SW_ROW_ID) == NULL;
+           is_unplanned_row(&r->env);
 }
 
 /* Reads the rest of the event. Returns false unless it is a valid row. */
@@ -906,16 +911,17 @@ static struct sw_row_plan plan_captured(struct row r)
 }
 
 struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_table_match *table,
-                               struct sw_str event, sw_time now, sw_erasure_test *is_erased,
-                               struct sw_arena *arena)
+                               struct sw_str event, const struct sw_envelope *env, sw_time now,
+                               sw_erasure_test *is_erased, struct sw_arena *arena)
 {
     struct row r = {
         .e = e, .arena = arena, .is_erased = is_erased, .now = now, .table = table, .text = event};
 
-    if (!read_envelope(&r)) {
+    if (env == NULL || !is_unplanned_row(env)) {
         add(&r, r.text);
         return r.plan;
     }
+    r.env = *env;
     r.is_change = sw_capture_read(e, &r.env, &r.change);
     if (r.is_change)
         return plan_captured(r);

@@ -58,12 +58,12 @@ struct sw_row_plan {
 /* The type of sw_is_about_erased(), which belongs to a later stage. */
 typedef bool sw_erasure_test(const struct sw_engine *e, const struct sw_envelope *env);
 
-/* Compares a pseudonymised event from the parser with its row's current version. Any other event,
- * and an invalid one, is returned as it is. New texts are in `arena`. If `table` is NULL, the row
- * is recognised only by its key. */
+/* Compares a pseudonymised event from the parser with its row's current version. `env` is its
+ * envelope, or NULL if that is invalid. Such an event, and any that is no row, is returned as it
+ * is. New texts are in `arena`. If `table` is NULL, the row is recognised only by its key. */
 struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_table_match *table,
-                               struct sw_str event, sw_time now, sw_erasure_test *is_erased,
-                               struct sw_arena *arena);
+                               struct sw_str event, const struct sw_envelope *env, sw_time now,
+                               sw_erasure_test *is_erased, struct sw_arena *arena);
 
 /* What a row would do to its current version. */
 enum sw_row_impact {

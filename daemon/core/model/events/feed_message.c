@@ -4,14 +4,18 @@
 
 enum { TOPIC_BYTES = 255 };
 
-/* Checks whether a topic can stand before a message's JSON and be told from it. */
+/* Checks whether a topic can stand before a message's JSON and be told from it. Quotes come in
+ * pairs, as around a number that has been pseudonymised. */
 static bool is_plain_topic(struct sw_str topic)
 {
     bool is_plain = topic.n > 0 && topic.n <= TOPIC_BYTES && sw_utf8_check(topic) == topic.n;
+    bool is_quoted = false;
 
-    for (size_t i = 0; is_plain && i < topic.n; i++)
-        is_plain = (unsigned char)topic.p[i] >= ' ' && strchr("{[\"", topic.p[i]) == NULL;
-    return is_plain;
+    for (size_t i = 0; is_plain && i < topic.n; i++) {
+        is_plain = (unsigned char)topic.p[i] >= ' ' && strchr("{[\\", topic.p[i]) == NULL;
+        is_quoted ^= topic.p[i] == '"';
+    }
+    return is_plain && !is_quoted;
 }
 
 static struct sw_str take_topic(struct sw_str text, struct sw_str *topic)

@@ -29,7 +29,7 @@ struct sw_feed_rows {
         skipped; /* rows that their layout passes over, or 1 for a message that has none for any */
     /* Why no layout takes the message, with the nearest one and what it lacks; otherwise empty. */
     struct sw_str unfit;
-    /* The path of the sender's sequence number, and the number, which is 0 if there is none. */
+    /* The name of the sender's counter, and its sequence number, which is 0 if there is none. */
     struct sw_str counter;
     int64_t sequence;
     /* The paths of the unreadable values without which rows count, and their number. */

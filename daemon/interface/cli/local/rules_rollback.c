@@ -7,6 +7,7 @@
 #include "api/access/audit.h"
 #include "base/os/file.h"
 #include "base/text/i18n.h"
+#include "core/rules/folder.h"
 #include "core/rules/settings.h"
 #include "interface/cli/local/local.h"
 #include "office/rules/rules.h"
@@ -135,7 +136,8 @@ static enum sw_code write_files(const struct rollback *r, struct sw_err *err)
         struct sw_buf path = {0};
 
         sw_buf_printf(&path, "%s/%.*s", r->staging.p, SW_STR_ARG(f->name));
-        if (sw_bundle_reads(f->name.p) && access(path.p, F_OK) != 0) {
+        if ((sw_bundle_reads(f->name.p) || sw_is_layout_file(f->name)) &&
+            access(path.p, F_OK) != 0) {
             rc = make_folder_of(path.p, err);
             if (rc == SW_OK)
                 rc = sw_file_replace(path.p, f->text, err);

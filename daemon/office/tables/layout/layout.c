@@ -19,7 +19,9 @@ enum { FULL_WIDTH = 0xff01 - '!' };
 
 /* ---- texts -------------------------------------------------------------------------------- */
 
-size_t sw_layout_normalise_next(struct sw_str text, size_t *at, char out[SW_LAYOUT_CHAR_SIZE])
+/* Writes the character at the offset *at in its normal form, and moves *at behind it. Returns the
+ * number of bytes, which is 0 for a blank. */
+static inline size_t normalise_next(struct sw_str text, size_t *at, char out[4])
 {
     int32_t c = (unsigned char)text.p[*at];
 
@@ -43,9 +45,25 @@ struct sw_str sw_layout_normalise(struct sw_arena *arena, struct sw_str text)
     size_t n = 0;
 
     for (size_t at = 0; at < text.n;)
-        n += sw_layout_normalise_next(text, &at, out + n);
+        n += normalise_next(text, &at, out + n);
     out[n] = '\0';
     return (struct sw_str){out, n};
+}
+
+size_t sw_layout_begins_with(struct sw_str plain, struct sw_str word)
+{
+    size_t length = 0;
+
+    for (size_t at = 0; at < word.n;) {
+        char bytes[4];
+        const size_t n = normalise_next(word, &at, bytes);
+
+        for (size_t i = 0; i < n; i++) {
+            if (length == plain.n || plain.p[length++] != bytes[i])
+                return 0;
+        }
+    }
+    return length;
 }
 
 bool sw_layout_matches(struct sw_str pattern, struct sw_str text)
@@ -226,6 +244,7 @@ static void read_messages(struct layout_loader *r, const struct sw_yaml *map)
     m->where = read_conditions(r, sw_yaml_get(map, "where"), &m->n_where);
     m->each = path_of(r, sw_yaml_get(map, "each"));
     m->sequence = path_of(r, sw_yaml_get(map, "sequence"));
+    m->numbered_by = path_of(r, sw_yaml_get(map, "numbered_by"));
     m->table = texts_of(r, sw_yaml_get(map, "table"), true, &m->n_tables);
     while (envelope != NULL && !sw_str_is(envelope->text, cdc_format_names[m->envelope]))
         m->envelope++;

@@ -149,6 +149,8 @@ struct sw_layout_messages {
     /* The array whose elements are the rows, and the sender's sequence number. Both may be empty.
      */
     struct sw_layout_path each, sequence;
+    /* What tells several counters apart: a path, or the word `topic`. It may be empty. */
+    struct sw_layout_path numbered_by;
     /* The format of captured changes, and normalised patterns of the names of their tables. */
     enum cdc_format envelope;
     struct sw_str *table;
@@ -250,10 +252,9 @@ bool sw_layout_is_for(const struct sw_layout *l, const char *file);
 /* Normalises a title or word for comparison: removes blanks, and maps full-width characters to
  * ASCII and ASCII letters to lower case. The result is in `arena`. */
 struct sw_str sw_layout_normalise(struct sw_arena *arena, struct sw_str text);
-#define SW_LAYOUT_CHAR_SIZE 4
-/* Normalises the character at the offset *at in that way, and moves *at behind it. Returns the
- * number of bytes written to `out`, which is 0 for a blank. */
-size_t sw_layout_normalise_next(struct sw_str text, size_t *at, char out[SW_LAYOUT_CHAR_SIZE]);
+/* Returns the length of `word` when normalised if the normalised text `plain` begins with it, and
+ * otherwise 0. */
+size_t sw_layout_begins_with(struct sw_str plain, struct sw_str word);
 /* Checks whether a normalised text matches a pattern, in which * stands for any text. */
 bool sw_layout_matches(struct sw_str pattern, struct sw_str text);
 

@@ -134,6 +134,7 @@ static void read_sequence(const struct candidate *c, const struct sw_feed_messag
                           struct sw_feed_rows *out)
 {
     const struct sw_layout_path *sequence = &c->layout->messages.sequence;
+    const struct sw_str by = c->layout->messages.numbered_by.path;
     const struct message_row whole = {.json = m->json};
     const struct sw_json *value;
 
@@ -141,8 +142,12 @@ static void read_sequence(const struct candidate *c, const struct sw_feed_messag
         (out->sequence != 0 && c->progress != TAKEN))
         return;
     value = message_find(&whole, &whole, sequence->path);
-    if (value != NULL && sw_str_int(value->text, &out->sequence))
-        out->counter = sequence->label;
+    if (value == NULL || !sw_str_int(value->text, &out->sequence))
+        return;
+    value = by.n == 0 ? NULL : message_find(&whole, &whole, by);
+    out->counter = sw_str_is(by, "topic") && m->topic.n > 0 ? m->topic
+                   : value != NULL && value->text.n > 0     ? value->text
+                                                            : sequence->label;
 }
 
 /* ---- several layouts ---------------------------------------------------------------------- */

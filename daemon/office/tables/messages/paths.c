@@ -2,33 +2,24 @@
  *
  * A path is not split at its dots beforehand. Each member's name is compared with what is left of
  * the path, so a name may itself have dots. Names are compared like the titles of a table. */
-#include "base/text/utf8.h"
 #include "messages_internal.h"
 #include <ctype.h>
 
-static bool is_at_step(struct sw_str path)
+/* Sets *path to what follows one of its steps. Returns false if `rest` lies within a step. */
+static bool end_step(struct sw_str *path, struct sw_str rest)
 {
-    return path.n == 0 || path.p[0] == '.' || path.p[0] == '[';
+    if (rest.n > 0 && rest.p[0] != '.' && rest.p[0] != '[')
+        return false;
+    *path = rest.n > 0 && rest.p[0] == '.' ? (struct sw_str){rest.p + 1, rest.n - 1} : rest;
+    return true;
 }
 
 /* Removes a member's name from the front of *path. Returns false if the path goes elsewhere. */
 static bool take_name(struct sw_str *path, struct sw_str name)
 {
-    struct sw_str rest = *path;
+    const size_t n = sw_layout_begins_with(*path, name);
 
-    for (size_t at = 0; at < name.n;) {
-        char plain[SW_LAYOUT_CHAR_SIZE];
-        const size_t n = sw_layout_normalise_next(name, &at, plain);
-
-        if (n > 0 && (n > rest.n || plain[0] != rest.p[0] || memcmp(plain, rest.p, n) != 0))
-            return false;
-        rest = sw_str_sub(rest, n, rest.n);
-    }
-    if (rest.n == path->n || !is_at_step(rest))
-        return false;
-    sw_str_drop_front(&rest, ".");
-    *path = rest;
-    return true;
+    return n > 0 && end_step(path, (struct sw_str){path->p + n, path->n - n});
 }
 
 /* Removes an index, written as [2] or 2, from the front of *path. Returns false if there is none.
@@ -43,11 +34,7 @@ static bool take_index(struct sw_str *path, size_t *index)
     for (*index = 0; n < rest.n && n < DIGITS_MAX && isdigit((unsigned char)rest.p[n]); n++)
         *index = *index * 10 + (size_t)(rest.p[n] - '0');
     rest = sw_str_sub(rest, n, rest.n);
-    if (n == 0 || (has_brackets && !sw_str_drop_front(&rest, "]")) || !is_at_step(rest))
-        return false;
-    sw_str_drop_front(&rest, ".");
-    *path = rest;
-    return true;
+    return n > 0 && (!has_brackets || sw_str_drop_front(&rest, "]")) && end_step(path, rest);
 }
 
 /* Returns a path without the [] or [*] by which it may mark an array. */

@@ -22,6 +22,7 @@ struct message_sheet {
         const struct sw_json *array;
         bool has_path;
     } searched[SW_LAYOUT_COLUMNS];
+    size_t n_rows; /* of the current message */
     struct sw_buf event;
 };
 
@@ -313,7 +314,7 @@ static void refuse(struct message_sheet *s, struct message_fit *fit, struct sw_a
 
     if (lacks.n > 0 && fit->lacking++ == 0)
         fit->lacks = lacks;
-    if (!t->is_one_row)
+    if (s->n_rows > 1)
         why = sw_arena_printf(arena, _("row %u: %.*s"), t->row.line, SW_STR_ARG(why));
     sw_buf_clear(&s->event);
     for (size_t i = 0; i < t->width; i++)
@@ -348,12 +349,23 @@ static void survey(struct message_sheet *s, struct message_rows rows)
 {
     struct table_sheet *t = &s->table;
 
+    if (!table_needs_survey(t))
+        return;
     for (size_t i = 0; i < rows.n; i++) {
         if (take_row(s, rows, i) == NULL &&
             table_meets(t, t->layout->skip, t->layout->n_skip) == NULL)
             table_survey_event(t);
     }
     table_pair_refunds(&s->part, &s->file.reversed);
+}
+
+/* Does the same for the current row if it is the only one, and not the usual plain report. */
+static void survey_only_row(struct message_sheet *s, struct message_rows rows)
+{
+    s->table.stands_alone = table_is_plain_row(&s->table);
+    if (!s->table.stands_alone)
+        survey(s, rows);
+    sw_buf_clear(&s->file.why);
 }
 
 static void list_ignored(const struct table_sheet *t, struct sw_arena *arena,
@@ -379,7 +391,8 @@ static void begin(struct message_sheet *s, struct message_rows rows, sw_time now
     sw_arena_reset(&t->row_arena);
     memset(s->searched, 0, t->width * sizeof(*s->searched));
     t->unread.n = t->skipped.n = 0;
-    t->is_one_row = rows.n == 1;
+    t->stands_alone = false;
+    s->n_rows = rows.n;
     s->file.request.now = now / SW_SECOND * SW_SECOND;
 }
 
@@ -390,7 +403,7 @@ struct message_fit message_sheet_convert(struct message_sheet *s, struct message
     struct message_fit fit = {0};
 
     begin(s, rows, now);
-    if (table_needs_survey(&s->table))
+    if (rows.n > 1)
         survey(s, rows);
     for (size_t i = 0; i < rows.n; i++) {
         const struct sw_layout_condition *unmet = take_row(s, rows, i);
@@ -399,6 +412,8 @@ struct message_fit message_sheet_convert(struct message_sheet *s, struct message
             fit.unmet = fit.unmet == NULL ? unmet : fit.unmet;
             continue;
         }
+        if (rows.n == 1)
+            survey_only_row(s, rows);
         if (fit.selected++ == 0)
             count_paths(&s->table, &fit);
         convert(s, &rows.at[i], &fit, arena, out);

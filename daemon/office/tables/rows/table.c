@@ -48,8 +48,12 @@ static uint64_t hash_of(struct sw_str text, uint64_t which)
 
 void table_id(struct sw_str text, char id[TABLE_ID_SIZE])
 {
-    snprintf(id, TABLE_ID_SIZE, "row-%016llx%016llx", (unsigned long long)hash_of(text, 1),
-             (unsigned long long)hash_of(text, 3));
+    const uint64_t hash[] = {hash_of(text, 1), hash_of(text, 3)};
+
+    id = stpcpy(id, "row-");
+    for (size_t i = 0; i < 32; i++)
+        id[i] = "0123456789abcdef"[hash[i / 16] >> (60 - 4 * (i % 16)) & 15];
+    id[32] = '\0';
 }
 
 static struct table_seen *slot_of(struct table_seen *seen, size_t size, uint64_t key)

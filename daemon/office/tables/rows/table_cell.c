@@ -37,7 +37,7 @@ bool table_is_blank(const struct sw_layout *l, struct sw_arena *arena, struct sw
 
     if (cell.n == 0)
         return true;
-    if (cell.n > 40)
+    if (cell.n > 40 || (is_digit(cell.p[0]) && l->n_blank == 0))
         return false;
     plain = sw_layout_normalise(arena, cell);
     if (sw_word_is_among(plain, words))
@@ -153,6 +153,26 @@ bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str c
 
 /* ---- numbers ------------------------------------------------------------------------------ */
 
+/* Reads an amount that is only digits, with at most two decimals in yuan, as programs write it. */
+static bool read_plain_fen(struct sw_str cell, int64_t shift, int64_t *fen)
+{
+    enum { DIGITS_MAX = 10 };
+    const size_t whole = sw_digits_at(cell, 0);
+    const size_t decimals =
+        whole < cell.n && cell.p[whole] == '.' ? sw_digits_at(cell, whole + 1) : 0;
+    int64_t zeros = shift + 2 - (int64_t)decimals;
+
+    if (whole == 0 || whole > DIGITS_MAX || cell.n != whole + (decimals > 0) + decimals ||
+        zeros < 0 || shift > 0)
+        return false;
+    *fen = 0;
+    for (size_t i = 0; i < cell.n; i++)
+        *fen = i == whole ? *fen : *fen * 10 + cell.p[i] - '0';
+    for (; zeros > 0; zeros--)
+        *fen *= 10;
+    return true;
+}
+
 bool table_fen(const struct sw_field *f, struct sw_str cell, int64_t shift, int64_t *fen,
                struct sw_err *why)
 {
@@ -160,6 +180,8 @@ bool table_fen(const struct sw_field *f, struct sw_str cell, int64_t shift, int6
     const int64_t most = INT64_MAX / 1024;
     char text[SW_CELL_NUMBER_SIZE], plain[SW_CELL_NUMBER_SIZE];
 
+    if (read_plain_fen(cell, shift, fen))
+        return true;
     cell = without_exponent(cell, plain);
     if (sw_cell_is_scientific(cell))
         return fail_rounded(why, cell);

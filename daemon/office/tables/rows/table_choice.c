@@ -377,7 +377,7 @@ bool table_needs_survey(const struct table_sheet *t)
         return t->kind == SW_REGISTER_EVENTS && t->file->request.puts_reversed_last;
     return l->kind != SW_LAYOUT_EVENTS || l->has_refunds || l->n_cancelled > 0 ||
            sw_layout_lists_benefit(l) || l->reverses_column != SIZE_MAX ||
-           (l->stream != NULL && l->stream->large != 0 && !t->is_one_row);
+           (l->stream != NULL && l->stream->large != 0);
 }
 
 static enum sw_code survey(struct table_sheet *t, struct sw_err *err)

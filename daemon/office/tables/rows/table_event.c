@@ -355,14 +355,15 @@ static void read_key(struct row *r)
          * the retracted event's id in the hash, so that the two events get different ids. */
         sw_buf_cstr(&key, r->reverses);
     put_id(r, sw_buf_view(&key), r->key);
+    memcpy(r->id, r->key, sizeof(r->id));
     /* If newer rows supersede older ones, a row with a new date or content must get a new event
      * id. */
     if (r->l->stream->replaces != SW_REPLACES_NONE) {
         sw_buf_cstr(&key, r->recorded);
         sw_buf_cstr(&key, r->is_ending ? SW_ENDS_ENTRY : "");
         put_content(r, &key);
+        put_id(r, sw_buf_view(&key), r->id);
     }
-    put_id(r, sw_buf_view(&key), r->id);
     sw_buf_free(&key);
 }
 
@@ -690,7 +691,8 @@ static void begin_row(struct row *r, struct table_sheet *t, struct table_bill *b
     read_time(r);
     read_stated(r);
     read_reverses(r);
-    read_amounts(r, b);
+    if (!t->stands_alone)
+        read_amounts(r, b);
     if (b->is_charge) {
         memcpy(r->resettles, r->reverses, sizeof(r->reverses));
         r->reverses[0] = '\0';
@@ -865,6 +867,21 @@ static void emit(const struct row *r)
         table_emit_reversible(r->t, sw_str(bill_name(r, r->id)));
 }
 
+bool table_is_plain_row(struct table_sheet *t)
+{
+    const struct sw_layout *l = t->layout;
+
+    for (size_t i = 0; l->has_refunds && i < l->n_columns; i++) {
+        int64_t fen;
+
+        if (is_field(&l->column[i]) && l->column[i].field->type == SW_FMONEY &&
+            table_source(t, i) != SIZE_MAX && (!table_sum(t, table_source(t, i), &fen) || fen < 0))
+            return false;
+    }
+    return !sw_layout_lists_benefit(l) && table_filled(t, l->reverses_column).n == 0 &&
+           table_meets(t, l->cancelled, l->n_cancelled) == NULL;
+}
+
 bool table_convert_event(struct table_sheet *t)
 {
     struct table_bill b;
@@ -891,7 +908,7 @@ bool table_convert_event(struct table_sheet *t)
         read_key(&r);
     if (r.why->n == 0)
         check_original(&r, &b);
-    if (r.why->n == 0 && !t->is_one_row)
+    if (r.why->n == 0 && !t->stands_alone)
         check_seen(&r);
     if (r.why->n > 0 && t->file->request.is_subscribed && !r.lacks_key)
         emit_unread(&r);

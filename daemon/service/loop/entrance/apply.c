@@ -114,7 +114,8 @@ enum stage_result sw_entrance_apply_row(struct incoming *in)
     struct sw_service *p = in->service;
     const struct sw_offer *o = &in->offer;
     const struct sw_row_plan plan =
-        sw_row_plan(p->engine, o->table, o->body, in->now, sw_is_about_erased, in->arena);
+        sw_row_plan(p->engine, o->table, o->body, o->is_valid ? &o->event : NULL, in->now,
+                    sw_is_about_erased, in->arena);
 
     in->is_unregistered = plan.is_unregistered;
     if (plan.conflict != NULL)

@@ -118,12 +118,30 @@ enum stage_result sw_entrance_resolve_names(struct incoming *in)
     return STAGE_GO_ON;
 }
 
+/* Returns a JSON object, which has members and ends with its brace, with one more. */
+static struct sw_str with_member(struct sw_str object, const char *key, struct sw_str text,
+                                 struct sw_arena *arena)
+{
+    struct sw_buf out = {0};
+    struct sw_jw w = {.out = &out};
+
+    sw_buf_put(&out, object.p, object.n - 1);
+    sw_jw_object(&w);
+    sw_jw_member(&w, key, text);
+    sw_jw_end(&w);
+    out.p[object.n - 1] = ','; /* in place of the second opening brace */
+    return sw_buf_move(&out, arena);
+}
+
 enum stage_result sw_entrance_stamp_author(struct incoming *in)
 {
     struct sw_offer *o = &in->offer;
+    /* The event of a message's row has no author yet, so its text need only be extended. */
+    const bool is_added = o->answer != NULL;
 
     if (o->tree != NULL && sw_event_set_author(o->tree, o->author, in->arena)) {
-        o->body = sw_event_text(o->tree, in->arena);
+        o->body = is_added ? with_member(o->body, SW_AUTHOR, o->author, in->arena)
+                           : sw_event_text(o->tree, in->arena);
         read_envelope(o);
     }
     return STAGE_GO_ON;

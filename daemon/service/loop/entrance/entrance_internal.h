@@ -28,6 +28,7 @@ struct incoming {
     /* What the stages have found, in their order. */
     struct sw_feed_rows *messages; /* the rows of each of the feed's own messages in the body */
     size_t n_messages;
+    bool has_news; /* one of those rows has been stored */
     struct sw_tidied tidied;
     bool is_text;                /* it has passed sw_entrance_check_text() */
     struct sw_envelope by_names; /* a row's event, before its names are replaced by ids */

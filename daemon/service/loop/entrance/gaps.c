@@ -14,6 +14,7 @@
 enum {
     PUBLISHERS_MAX = 1000, /* the most publishers per feed whose sequence numbers are tracked */
     NAME_MAX_BYTES = 256,
+    RESTART_MAX = 10, /* the highest number by which a restart of a counter is recognised */
     /* The most ranges of missing sequence numbers per feed. At this limit, a number that arrives in
      * the middle of a range is not removed from it, because that would split the range. */
     GAPS_MAX = 4096
@@ -155,18 +156,35 @@ static void note_event(struct sw_service *p, const struct sw_offer *o, int64_t n
                   follow(p, o->feed, name.n > 0 ? name : sw_json_text(o->tree, "source")), n);
 }
 
-/* Notes the number of a feed's own message, under the name of its path. Such a sender has begun to
- * count before the county subscribed, so nothing is missing below the first number. */
-static void note_message(struct sw_service *p, struct sw_str feed, const struct sw_feed_rows *m)
+/* Expects the numbers from `first` on. Those that were missing before count as lost. */
+static void count_from(struct gaps *g, int64_t first)
 {
+    g->lost += sw_ranges_count(&g->missing);
+    g->missing.n = 0;
+    sw_ranges_add(&g->missing, first, SW_RANGE_OPEN);
+}
+
+/* Notes the number of a feed's own message. Its sender has begun to count before the county
+ * subscribed, and may begin again: a new message then has a low number that has come before. */
+static void note_message(const struct incoming *in, const struct sw_feed_rows *m)
+{
+    struct sw_service *p = in->service;
+    const struct sw_offer *o = &in->offer;
+    struct sw_str name;
     struct gaps *g;
+    bool is_first;
 
     if (m->sequence <= 0 || m->sequence > NUMBER_MAX)
         return;
-    g = find(p, feed, m->counter);
-    if (g == NULL && (g = follow(p, feed, m->counter)) != NULL && m->sequence > 1)
-        (void)sw_ranges_remove(&g->missing, 1, m->sequence - 1);
-    mark_received(p, feed, g, m->sequence);
+    name = sw_service_pseudonymise(p, m->counter, in->arena);
+    g = find(p, o->feed, name);
+    is_first = g == NULL || (m->sequence <= RESTART_MAX && in->has_news && !o->is_retry &&
+                             sw_ranges_find(&g->missing, m->sequence) == NULL);
+    if (g == NULL)
+        g = follow(p, o->feed, name);
+    if (g != NULL && is_first)
+        count_from(g, m->sequence);
+    mark_received(p, o->feed, g, m->sequence);
 }
 
 enum stage_result sw_entrance_note_sequence(struct incoming *in)
@@ -178,7 +196,7 @@ enum stage_result sw_entrance_note_sequence(struct incoming *in)
         note_event(in->service, o, number_of(o->tree, in->original));
     /* A message whose sender gets no answer is listed whole, so it is not missing either. */
     for (size_t i = 0; i < in->n_messages && (is_resolved || sw_offer_has_no_ack(o)); i++)
-        note_message(in->service, o->feed, &in->messages[i]);
+        note_message(in, &in->messages[i]);
     return STAGE_GO_ON;
 }
 

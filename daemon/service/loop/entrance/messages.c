@@ -16,7 +16,7 @@ enum { REASONS_MAX = 3 /* the most refused rows that an answer explains */ };
 struct tally {
     struct incoming *in;
     struct sw_str author;
-    uint32_t stored, refused;
+    uint32_t refused;
     const char *pending; /* why a stored row waits, or "" */
     struct sw_str later; /* why the sender has to send the message again, or empty */
     enum sw_refusal why;
@@ -134,7 +134,7 @@ static bool offer_row(struct tally *t, struct sw_str layout, struct sw_str event
 
     if (sw_entrance_run_offer(&row) == STAGE_LATER)
         return false;
-    t->stored += answer.ack.kind == SW_ACK_STORED;
+    t->in->has_news |= answer.ack.kind == SW_ACK_STORED;
     if (answer.ack.kind == SW_ACK_STORED && answer.ack.reason[0] != '\0')
         t->pending = answer.ack.reason;
     if (answer.ack.kind == SW_ACK_LATER)
@@ -201,7 +201,7 @@ static enum stage_result answer(struct tally *t, const struct sw_json *first)
         return STAGE_ANSWERED;
     }
     if (t->refused == 0)
-        return t->stored > 0 ? sw_incoming_confirm(in, t->pending) : sw_incoming_ignore(in, "");
+        return in->has_news ? sw_incoming_confirm(in, t->pending) : sw_incoming_ignore(in, "");
     prepare_listing(in, first);
     return sw_incoming_reject(in, t->why, t->reasons.p);
 }

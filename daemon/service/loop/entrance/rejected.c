@@ -105,14 +105,33 @@ static void keep_whole_body(struct sw_service *p, const struct sw_offer *o,
     sw_service_keep_identities(p, o);
 }
 
-/* Does the same for a feed's own message, which is retried when its layout has been mended. */
+/* Checks whether a pseudonymised text has the identity number of an erased person. */
+static bool names_erased_person(struct sw_service *p, struct sw_str text)
+{
+    struct sw_pseudonym found;
+    bool is_found = false;
+
+    while (!is_found && sw_pseudonym_next(&text, &found))
+        is_found =
+            found.kind == SW_PERSONAL_NUMBER &&
+            sw_is_about_erased(
+                p->engine, &(struct sw_envelope){
+                               .subject = sw_arena_printf(&p->open->arena, SW_IDNO_SUBJECT "/%.*s",
+                                                          SW_STR_ARG(found.token))});
+    return is_found;
+}
+
+/* Keeps a feed's own message whole, so that it can be retried when its layout has been mended. */
 static void keep_message(struct sw_service *p, const struct sw_offer *o,
                          struct sw_rejected_row *row)
 {
     struct sw_offer kept = *o;
 
     sw_service_pseudonymise_offer(p, &kept, &p->open->arena);
-    keep_whole_body(p, &kept, row);
+    if (names_erased_person(p, kept.body))
+        row->body = SW_STR("");
+    else
+        keep_whole_body(p, &kept, row);
 }
 
 /* Returns the reason for a refusal, with whatever else the sender's program has to correct. */

@@ -109,6 +109,25 @@ shouwang event retry "$number" >/dev/null 2>&1
 is "$(logged '"self_paid":70000') $(refused .number | grep -cx "$number")" "1 0" "the message is retried"
 is "$(renamed | post his) $(counts)" "202 [0,1,0]" "and has the id that it would have had"
 
+# ---- identity numbers in refused inputs ----------------------------------------------------------
+numbers="440524188001010014|110101900307851|44052418800101001|$li"
+{
+    echo "HIS.SETTLE/$li/bills $(settle 30 $li 3030 | sed s/selfPayFen/lateFen/)"
+    echo '{"id":440524188001010014,"old":"110101900307851","short":"44052418800101001"}'
+    echo '{"440524188001010014":{"note":"司马青440524188001010014"}}'
+    echo '{"patient":{"idCard":"440524188001010014"'
+    settle 31 $li '"440524188001010014元整啊"'
+    event e medical.bill person-idno/440524188001010014 {} | from table/his
+} | pipe his >"$work/said"
+like "$(<"$work/said")" "6 refused" "messages with identity numbers in every place are refused"
+for n in $(refused .number); do shouwang event show "$n"; done >>"$work/said"
+{ items event rejected; db "select text, body from rejected"; db "select body from event"; } >>"$work/said"
+is "$(grep -rlE "$numbers" "$work/said" "$work/daemon.log" "$work/data")" "" "no number is shown, logged or stored whole"
+sed -i 's/fee.ownFen/fee.lateFen/' "$work/rules/feeds/his.yaml"
+reload >/dev/null
+shouwang event retry --feed his >/dev/null 2>&1
+is "$(logged '"self_paid":30.3}')" 1 "one with a number in its topic can be retried"
+
 # ---- several rows, and sequence numbers ----------------------------------------------------------
 losses() { printf '{"id":"%s","type":"LOSS","data":{"at":"%s","families":[{"户编号":"H100421","损失":1.5},{"户编号":"H100422","损失":"%s"}]}}' "$1" "$(date -u +%FT%TZ)" "$2"; }
 is "$(losses a 大约很多 | iconv -t GB18030 | post storm) $(logged '"loss":15000')" "422 1" "the good rows of a message count, also in GB18030"
@@ -117,9 +136,27 @@ is "$(losses a 4 | post storm) $(counts) $(logged '"loss":15000') $(logged '"los
 for n in 5001 5002 5005; do settle $n $li 100 ",\"seq\":$n"; done >"$work/published"
 say numbered
 becomes "5003-5004,5006-" "gaps are found from the first number on" eval 'items feed gaps | jq -r .missing_ranges'
+for n in 1 2 4; do settle "60$n" $li 100 ",\"seq\":$n"; done | pipe his >/dev/null
+is "$(items feed gaps | jq -r '"\(.missing_ranges) \(.lost_count)"')" "3,5- 2" "a counter may begin again"
 
 stop_daemon
 start_daemon
 is "$(losses a 4 | post storm) $(counts)" "202 [0,1,0]" "feeds and rows outlast a restart"
-like "$(shouwang rules rollback --by tester --reason test 2>&1) $(losses b 4 | post storm)" 503 "a rollback takes a new feed away"
+like "$(shouwang rules rollback 1 --by tester --reason test 2>&1) $(losses b 4 | post storm)" 503 "a rollback takes a new feed away"
+is "$(grep -c ownFen "$work/rules/feeds/his.yaml") $(settle 13 $li 1300 | post his)" "0 202" "and restores a changed layout"
+
+# ---- erasure -------------------------------------------------------------------------------------
+wang=610999195001010014
+{
+    event h registry.household household/H7 '{"area":"610999101201","name":"王五"}'
+    event p registry.person person/P7 "{\"household\":\"H7\",\"idno\":\"$wang\"}"
+} | own
+unfit() { echo "{\"visitor\":\"$wang\"}" | post his >/dev/null; }
+kept() { db "select count(*) from rejected where body like '%visitor%'"; }
+unfit
+before=$(kept)
+shouwang household erase --yes H7 --by 孙主任 --reason 本人书面申请 >"$work/erase.log" 2>&1
+is "$before $(kept)" "1 0" "an erasure takes the family's listed messages along"
+unfit
+is "$(kept)" 0 "and no later one is kept"
 done_testing
