@@ -235,7 +235,8 @@ static bool needs_question(const struct choice *best)
 {
     const struct row *r = &best->row;
 
-    if (sw_str_starts(sw_json_text(r->env.whole, SW_AUTHOR), SW_STR("feed/")))
+    /* A department's own message comes without a table, and its key is taken at its word. */
+    if (r->table == NULL && sw_str_starts(sw_json_text(r->env.whole, SW_AUTHOR), SW_STR("feed/")))
         return false;
     return best->claim == OTHER_BILL ? r->table == NULL || !r->table->corrects
                                      : best->claim == SAME_AMOUNT_AND_DAY && move_needs_answer(r);
