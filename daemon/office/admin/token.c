@@ -201,6 +201,19 @@ static struct sw_str link_of(struct sw_call *call, struct sw_str token)
     FIELD_IF(sw_str_is(t.allow, SCREEN), "link", TEXT, link_of(call, text),                        \
              .description = "The address to open on a wall screen.")
 
+/* Returns a random name of digits, which people can read and compare, that no token has had. */
+static struct sw_str unused_number(struct sw_call *call)
+{
+    struct sw_str name;
+    uint32_t dice;
+
+    do {
+        sw_random(&dice, sizeof(dice));
+        name = sw_arena_printf(&call->arena, "%u", 100000 + dice % 900000);
+    } while (sw_token_find(call, name).state != NULL);
+    return name;
+}
+
 static enum sw_status token_create(struct sw_call *call)
 {
     struct sw_api_token t = {sw_arg(call, "token"), sw_arg(call, "area"), SW_STR(SW_TOKEN_QUERIES),
@@ -211,9 +224,7 @@ static enum sw_status token_create(struct sw_call *call)
     sw_day until;
 
     if (t.name.n == 0)
-        t.name = sw_arena_printf(
-            &call->arena, "%.12s",
-            sw_call_sign(call, "name %s", sw_random_hex(&call->arena, SECRET_BYTES).p).p);
+        t.name = unused_number(call);
     if (status == SW_STATUS_OK && call->caller != SW_CALLER_LOCAL)
         status = check_person(call, &t);
     if (status == SW_STATUS_OK)

@@ -38,6 +38,7 @@ export function Passes({ places }) {
           rows: items,
           none: '现在没有有效的通行证。',
           columns: {
+            '编号': 'name',
             '安放位置': 'label',
             '地点': p => p.area && p.area.name,
             '发放人': 'by',

@@ -22,8 +22,14 @@ const departures = options({
   other: '其他',
 });
 
-/** @param {{notes?: string[]}} result */
-const saved = ({ notes = [] }) => notes.join('') || '记下了。';
+/**
+ * Returns the function that words the receipt for a change to a household.
+ * @type {(household: {name?: string}) => (result: {notes?: string[], review?: number}) => string}
+ */
+const saved =
+  ({ name = '这一户' }) =>
+  ({ notes = [], review }) =>
+    `${name}：${review ? '' : '记下了。'}${notes.join('')}`;
 
 // A user who may not read details gets masks, which must not be saved as values.
 const unmasked = (text = '') => (text.includes('*') ? '' : text);
@@ -146,7 +152,7 @@ function setMember(household, values) {
 }
 
 /**
- * @param {{h: {household: {id: string}, member_count?: number,
+ * @param {{h: {household: {id: string, name?: string}, member_count?: number,
  *   means?: {family_members: Person[]}}, known?: Known, close: () => void,
  *   added?: (household: string) => Promise<string>}} props
  */
@@ -155,7 +161,7 @@ function AddMember({ h: { household, member_count, means }, known, added, close 
   /** @param {FormValues} values */
   async function run(values) {
     const result = await setMember(household.id, values);
-    return added && !result.review ? added(household.id) : saved(result);
+    return added && !result.review ? added(household.id) : saved(household)(result);
   }
   return html`
     <${Form} label="添加成员" run=${run} close=${close}>
@@ -217,7 +223,7 @@ const Facts = ({ h, close, children }) => html`
   <${Form}
     label="保存"
     close=${close}
-    run=${values => post('household/set', { household: h.household.id, ...values }).then(saved)}
+    run=${values => post('household/set', { household: h.household.id, ...values }).then(saved(h.household))}
     >${children}<//
   >
 `;
@@ -227,7 +233,7 @@ const Member = ({ h, close, choose = () => {}, children }) => html`
   <${Form}
     label="保存"
     close=${close}
-    run=${values => setMember(h.household.id, values).then(saved)}
+    run=${values => setMember(h.household.id, values).then(saved(h.household))}
   >
     <${Field}
       label="哪位成员"
@@ -393,7 +399,7 @@ const forms = {
           <${Action}
             main
             label="是同一户，合并"
-            run=${() => post('household/set', { household: h.household.id, into: into.id }).then(saved).finally(close)}
+            run=${() => post('household/set', { household: h.household.id, into: into.id }).then(saved(h.household)).finally(close)}
           />`}
     />`,
 };
