@@ -153,7 +153,7 @@ quote_claim() { quote_page /h/H1 ".claims[] | select(.benefit.name == \"dibao\")
 submit() {
     local hidden answer
     hidden=$(curl -s -b "$work/C1.cookies" "$pages$1" | ACTION=$2 perl -0777 -ne '
-        my ($form) = m{action="\Q$ENV{ACTION}\E"(.*?)</form>}s or exit 1;
+        my ($form) = m{action="\Q$ENV{ACTION}\E(?:\?send)?"(.*?)</form>}s or exit 1;
         print "$1=$2&" while $form =~ /type="hidden" name="(?!token|benefit|member)(\w+)" value="([^"]*)"/g') ||
         die "the page $1 has no form for $2" "页面 $1 上没有 $2 的表单"
     answer=$(page C1 "$2" "$hidden$3")

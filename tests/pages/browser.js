@@ -1,6 +1,7 @@
 // browser.js - starts Chromium and provides the checks that every page must pass.
 import assert from 'node:assert/strict';
 import { execSync } from 'node:child_process';
+import { X509Certificate, createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { chromium } from 'playwright-core';
 import { build } from './county.js';
@@ -8,16 +9,22 @@ import { watchWords } from './words.js';
 
 const axeSource = fs.readFileSync(new URL('node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 // The headless shell is Chromium's engine without its user interface, and takes less than half the time.
-export const browser = await chromium.launch({
+const launch = flag => chromium.launch({
   executablePath: process.env.CHROMIUM || String(execSync('command -v chromium-headless-shell || command -v chromium')).trim(),
-  args: ['--disable-gpu', '--ignore-certificate-errors'],
+  args: ['--disable-gpu', flag],
 });
+export const browser = await launch('--ignore-certificate-errors');
+// Starts a browser that trusts the county's certificate. Chromium caches no page that has a certificate error.
+export function cachingBrowser(county) {
+  const key = new X509Certificate(county.read('certificate.pem')).publicKey.export({ type: 'spki', format: 'der' });
+  return launch(`--ignore-certificate-errors-spki-list=${createHash('sha256').update(key).digest('base64')}`);
+}
 const heights = { 360: 740, 768: 1024, 1366: 768, 1440: 900, 1920: 1080 };
 export const complaints = []; // console errors, except refusals that tests provoke
 
 // Opens a page in a separate browser context, in a time zone whose date differs from the county's.
-export async function visit(county, who, url, { width = 360, ...options } = {}) {
-  const context = await browser.newContext({
+export async function visit(county, who, url, { width = 360, browser: own = browser, ...options } = {}) {
+  const context = await own.newContext({
     baseURL: county.address, viewport: { width, height: heights[width] }, locale: 'zh-CN', timezoneId: 'America/Los_Angeles', ...options,
   });
   context.setDefaultTimeout(Number(process.env.PAGE_TIMEOUT_MS) || 120000);

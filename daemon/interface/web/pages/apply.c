@@ -10,6 +10,7 @@
 /* How long the receipt of an unanswered application lasts. This is shorter than the retention of
  * dismissed ones, or a receipt's disappearance would reveal that its name matched no household. */
 #define RECEIPT_LIFETIME (30 * SW_DAY)
+#define FORM_COOKIE      "sw-apply"
 enum { TICKET_MAX = 64 };
 
 /* ---- the form ----------------------------------------------------------------------------- */
@@ -47,7 +48,9 @@ enum sw_status sw_get_apply(struct sw_request *r)
     if (sw_applications_per_network(e) == 0)
         return sw_call_fail(r->call, SW_STATUS_NOT_FOUND, "网上申报还没有开通，有困难请找村干部");
     r->page = "phone/apply.html";
-    r->is_cacheable = true;
+    /* Going back may load this page anew, so the browser keeps the form's id. */
+    if (sw_cookie(r, FORM_COOKIE).n == 0)
+        sw_cookie_set(r, FORM_COOKIE, sw_cookie_secret(r), SW_DAY);
     /* Only a refused form is filled in again. A link must not be able to preset a phone. */
     for (size_t i = 0; i < SW_COUNTOF(kept) && r->status != 200; i++)
         sw_jw_member(w, kept[i], typed(r, kept[i]));
@@ -106,7 +109,9 @@ enum sw_status sw_post_apply(struct sw_request *r)
     if (sw_applications_per_network(sw_call_engine(r->call)) == 0)
         return sw_get_apply(r);
     r->viewer.id = SW_STR("");
-    r->call->idempotency_key = sw_field(r, "once");
+    r->call->idempotency_key = sw_cookie(r, FORM_COOKIE);
+    if (r->call->idempotency_key.n == 0)
+        r->call->idempotency_key = sw_field(r, "once");
     r->status = (int)sw_application_submit(r->call, form, &answer);
     if (r->status != SW_STATUS_OK) {
         sw_jw_member(&r->call->w, "says", answer);

@@ -101,7 +101,7 @@ enum sw_status sw_redirect(struct sw_request *r, const char *path)
 }
 
 /* Returns the sentence that explains to a cadre why an API call failed. The "detail" of the call's
- * error document has one line per error, and the last line is shown. */
+ * error document has one line per error, and the last is shown unless a field is at fault. */
 static struct sw_str failure_text(struct sw_request *r, struct sw_call *call)
 {
     struct sw_str detail = sw_json_text(sw_call_parse(call, sw_buf_view(&call->out)), "detail");
@@ -115,6 +115,10 @@ static struct sw_str failure_text(struct sw_request *r, struct sw_call *call)
         return sw_str(counts.store_full ? SW_NO_SPACE_SAYS
                                         : "系统忙，请过一分钟再试；急事请直接回短信。");
     }
+    if (sw_json_text(call->faults.first, "label").n > 0)
+        return sw_arena_printf(&call->arena, "还没有记上。%s：%s。",
+                               sw_json_text(call->faults.first, "label").p,
+                               sw_json_text(call->faults.first, "detail").p);
     for (struct sw_str line; sw_str_split(&detail, '\n', &line); n_errors++)
         last = line;
     return sw_arena_printf(&call->arena, "%s%s%.*s。", r->n_answers > n_errors ? "有的" : "",

@@ -182,17 +182,13 @@ static enum sw_status note_outcome(struct sw_call *call)
 {
     const struct answers *a = call->context;
     const struct sw_case *c = case_of(call, a);
-    int64_t number;
 
     if (call->offline.made_at != 0 && has_lost_part(call, a, c))
         sw_offline_forward(call, a->household, a->visit.as_typed);
     if (a->facts_refusal.n > 0)
         sw_call_note(call, _("Not all figures and facts were recorded: %.*s."),
                      SW_STR_ARG(a->facts_refusal));
-    if (a->verdict_refusal.n > 0 && sw_str_int(a->visit.number, &number) &&
-        sw_offline_was_answered(call, number, a->visit.verdict, SW_STR("")))
-        sw_offline_note_answered(call);
-    else if (a->verdict_refusal.n > 0)
+    if (a->verdict_refusal.n > 0)
         sw_call_note(call, _("The verdict was not recorded: %.*s."),
                      SW_STR_ARG(a->verdict_refusal));
     if (a->measure_refusal.n > 0)
@@ -261,7 +257,10 @@ struct sw_str *sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
                   (is_repeat || (is_form && number != c->number));
     /* A new alert shares its number with the earlier trouble, so only a verdict answers it. */
     a->is_stale |= a->was_waiting && sw_case_has_new_alert(e, c) && visit->verdict.n == 0;
-    if (visit->verdict.n > 0)
+    if (visit->verdict.n > 0 && !a->was_waiting &&
+        sw_offline_was_answered(call, number, visit->verdict, SW_STR("")))
+        sw_offline_note_answered(call);
+    else if (visit->verdict.n > 0)
         answer(call, a, number,
                SW_OBJECT(call, {"act", visit->verdict}, {"reason", visit->reason},
                          {"if_state", visit->if_state}, {"basis", SW_STR("visit")}),

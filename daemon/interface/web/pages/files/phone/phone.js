@@ -450,6 +450,7 @@
       'entry=' + (Date.now().toString(36) + Math.random().toString(36).slice(2)),
       'opened=' + data(document.body, 'today'),
     ];
+    var to = (form.getAttribute('action') || '').split('?')[0];
     var family = data(form, 'family') || '';
     var typed = '';
     var words = '';
@@ -472,8 +473,7 @@
         sms = data(e, 'sms') || (sms && e.name === 'reason' ? sms + ' ' + e.value : sms);
       }
       if (plain) return;
-      if (e.type === 'checkbox')
-        sms = (sms || form.action.split('/').pop()) + ' 户号' + e.value.slice(-4);
+      if (e.type === 'checkbox') sms = (sms || to.split('/').pop()) + ' 户号' + e.value.slice(-4);
       else if (e.type !== 'hidden' && !words) words = ' ' + e.value;
     });
     return {
@@ -482,7 +482,7 @@
       typed: typed,
       stays: data(form, 'stays') !== null,
       page: location.pathname,
-      to: form.getAttribute('action') || '',
+      to: to,
       body: pairs.join('&'),
       sms: sms && sms + words,
       says:
