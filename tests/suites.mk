@@ -22,7 +22,7 @@ suite_all := $(stories) $(scripts) $(units) $(simulation) $(sequences) $(scenari
 # `make test` has six minutes, so it leaves these to `make test-long` and to CI.
 long_e2e := access/audit access/input-limits access/login-clock access/login-limits \
             access/login-nuisance access/public-form-flood access/queries-without-key \
-            access/recorded-authors access/roles access/sessions access/tokens access/totp \
+            access/family-trail access/recorded-authors access/roles access/sessions access/tokens access/totp \
             alerts/who-was-notified casework/household-work casework/referrals \
             casework/visit-answers casework/visit-facts casework/visit-routes \
             delivery/earthquake delivery/provider-limits delivery/provider-months \

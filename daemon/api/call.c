@@ -229,6 +229,12 @@ const struct sw_json *sw_call_parse(struct sw_call *call, struct sw_str text)
                : NULL;
 }
 
+struct sw_str sw_call_label(struct sw_call *call, const struct sw_result_type *type,
+                            struct sw_str name)
+{
+    return sw_result_label(&(struct sw_result){.rules = sw_call_rules(call)}, type, name);
+}
+
 struct sw_str sw_call_subject(struct sw_call *call, const char *kind, struct sw_str id)
 {
     return sw_arena_printf(&call->arena, "%s/%s", kind, sw_arena_str(&call->arena, id).p);
@@ -554,6 +560,8 @@ static enum sw_status run_in_daemon(struct sw_call *call)
         status = sw_call_claim_key(call);
     if (status != SW_STATUS_OK)
         return status;
+    if (call->op->state_of != NULL)
+        call->old_state = sw_arena_str(&call->arena, call->op->state_of(call));
     return runs_on_loop(call) ? sw_call_handle(call) : sw_child_start(call);
 }
 

@@ -118,6 +118,7 @@ struct sw_call {
     struct sw_submission *submission;
     struct sw_json *objects;     /* the members that sw_audit_about() has collected */
     struct sw_str event_subject; /* of the first event that the call has submitted */
+    struct sw_str old_state;     /* of its object; see sw_operation.state_of */
     bool is_about_object;        /* the call has recorded the view of a case or household */
     SW_ROWS(uint64_t) listed;    /* the areas and households in its result; see audit_lists.c */
     /* the values of pseudonyms, if they had to be loaded from the database for this call */
@@ -205,6 +206,9 @@ sw_time sw_call_time(const struct sw_call *call);
 struct sw_str sw_call_local_date(struct sw_call *call, sw_time at);
 /* Returns the caller as the author of events (SW_AUTHOR), in the call's arena. */
 struct sw_str sw_call_author(struct sw_call *call);
+/* Returns the Chinese label of the value `name` of an enumeration. */
+struct sw_str sw_call_label(struct sw_call *call, const struct sw_result_type *type,
+                            struct sw_str name);
 /* Returns the subject of an event or audit record, such as "household/H1". */
 struct sw_str sw_call_subject(struct sw_call *call, const char *kind, struct sw_str id);
 /* Returns whether the caller has one of the `permissions` (enum sw_permission) for an object, such

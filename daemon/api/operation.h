@@ -165,6 +165,10 @@ struct sw_operation {
      * function runs instead of the handler. It makes the same checks, describes the effect in
      * its result and changes nothing. The CLI shows that description and asks, or needs --yes. */
     enum sw_status (*dry_run)(struct sw_call *call);
+    /* For a command that changes the state of its object: returns that state in Chinese, or an
+     * empty text if there is no such object. It is called before and after the command, for the
+     * audit record. The engine records changes of the register and the rules by itself. */
+    struct sw_str (*state_of)(struct sw_call *call);
     /* For an operation whose handler is the generic sw_call_event_command(): the type of the event
      * that the operation submits. */
     const char *event;

@@ -207,6 +207,11 @@ static void note_command(struct sw_call *call)
         sw_audit_about(call, "status", sw_arena_printf(&call->arena, "%d", call->status));
     data = SW_OBJECT(call, {"operation", sw_str(call->op->name)});
     data->first->next = call->objects;
+    if (call->op->state_of != NULL)
+        sw_audit_values_add(call, data,
+                            (struct sw_field_change){SW_STR("state"), SW_STR("状态"),
+                                                     call->old_state,
+                                                     .after = call->op->state_of(call)});
     sw_audit_note(call, "command", subject_of(call, object), data);
 }
 

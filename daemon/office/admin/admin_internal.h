@@ -58,6 +58,9 @@ extern const struct sw_result_type sw_setup_type;
 /* Writes what has been loaded so far, and what the county still lacks. */
 void sw_setup_put(const struct sw_result *out);
 
+/* Implements sw_operation.state_of for the argument "review". */
+struct sw_str sw_review_state_of(struct sw_call *call);
+
 /* ---- audit_search.c ------------------------------------------------------------------------- */
 
 struct sw_audit_search;

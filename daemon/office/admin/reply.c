@@ -63,6 +63,7 @@ const struct sw_operation sw_reply_operations[] = {
         .scope = "household",
         .refuses_tokens = true,
         .handler = reply_assign,
+        .state_of = sw_review_state_of,
         .event = "reply.place",
     },
     {

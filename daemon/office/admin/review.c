@@ -179,6 +179,14 @@ void sw_review_put(const struct sw_result *out, const struct sw_review_item *ite
     SW_PUT_FIELDS(out, REVIEW);
 }
 
+struct sw_str sw_review_state_of(struct sw_call *call)
+{
+    const struct sw_review_item *item =
+        sw_review_find(sw_call_engine(call), sw_arg_number(call, "review", 0));
+
+    return sw_str(item == NULL ? "" : state_type.choices[item->state].chinese);
+}
+
 static void put_item(struct sw_listing *l, const void *item)
 {
     sw_review_put(&l->out, item);

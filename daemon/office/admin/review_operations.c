@@ -110,6 +110,7 @@ const struct sw_operation sw_review_operations[] = {
         .needs_fresh_login = true,
         .refuses_tokens = true,
         .handler = review_decide,
+        .state_of = sw_review_state_of,
         .event = SW_REVIEW_APPROVE,
     },
     {
@@ -122,6 +123,7 @@ const struct sw_operation sw_review_operations[] = {
         .filters_by_area = true,
         .refuses_tokens = true,
         .handler = review_decide,
+        .state_of = sw_review_state_of,
         .event = SW_REVIEW_DECLINE,
     },
     {
@@ -134,6 +136,7 @@ const struct sw_operation sw_review_operations[] = {
         .filters_by_area = true,
         .refuses_tokens = true,
         .handler = review_decide,
+        .state_of = sw_review_state_of,
         .event = SW_REVIEW_CLOSE,
     },
     {0},

@@ -90,6 +90,14 @@ static enum sw_status case_withdraw(struct sw_call *call)
 
 #define CASE SW_ARG_NUMERIC_ID("case", "CASE", N_("the case's number"))
 
+static struct sw_str state_of(struct sw_call *call)
+{
+    struct sw_case_row row;
+
+    sw_engine_case(sw_call_engine(call), sw_arg_number(call, "case", 0), &row);
+    return sw_call_label(call, &sw_case_state_type, row.state);
+}
+
 const struct sw_operation sw_case_operations[] = {
     {
         .name = "case list",
@@ -155,6 +163,7 @@ const struct sw_operation sw_case_operations[] = {
         .scope = "case",
         .refuses_tokens = true,
         .handler = case_act,
+        .state_of = state_of,
         .result = SW_RESULT(NEW_STATE),
     },
     {

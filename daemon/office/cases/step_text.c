@@ -175,18 +175,13 @@ static enum sw_code put_causes(struct sw_query *q, const struct sw_json *data, b
     return rc;
 }
 
-/* Appends the text `what`, then a person's id and name. In brief, a name replaces the id. */
-static void put_person(struct sw_buf *out, const char *what, struct sw_str id, struct sw_str name,
-                       bool in_brief)
+/* Appends the text `what`, then a person's name or, if that is unknown, the id. */
+static void put_person(struct sw_buf *out, const char *what, struct sw_str id, struct sw_str name)
 {
-    if (in_brief && name.n > 0)
-        sw_buf_printf(out, "%s%.*s", what, SW_STR_ARG(name));
-    else
-        sw_buf_printf(out, "%s%.*s%s%.*s", what, SW_STR_ARG(id), name.n > 0 ? " " : "",
-                      SW_STR_ARG(name));
+    sw_buf_printf(out, "%s%.*s", what, SW_STR_ARG(name.n > 0 ? name : id));
 }
 
-static void put_state(struct sw_buf *out, const struct sw_json *data, bool in_brief)
+static void put_state(struct sw_buf *out, const struct sw_json *data)
 {
     if (sw_json_word(data, "state_label").n == 0)
         /* Append nothing for a step that does not record the case's state, such as one about a
@@ -201,7 +196,7 @@ static void put_state(struct sw_buf *out, const struct sw_json *data, bool in_br
                       SW_STR_ARG(word_of(data, "outcome_label", "outcome")));
     if (sw_json_word(data, "owner").n > 0)
         put_person(out, _(", owner "), sw_json_word(data, "owner"),
-                   sw_json_word(data, "owner_name"), in_brief);
+                   sw_json_word(data, "owner_name"));
     if (sw_json_int(data, "due_us") > 0) {
         sw_buf_cstr(out, _(", due "));
         put_when(out, sw_json_int(data, "due_us"));
@@ -227,10 +222,10 @@ enum sw_code sw_step_text(struct sw_query *q, const struct sw_step_row *step, bo
             sw_speaks_chinese() ? step->text : sw_step_english(step, data, &arena);
 
         put_person(out, "", sw_account_label(NULL, step->actor, &arena),
-                   sw_json_word(data, "actor_name"), in_brief);
+                   sw_json_word(data, "actor_name"));
         sw_buf_printf(out, _(") %.*s\n"), SW_STR_ARG(text));
         rc = put_causes(q, data, in_brief, out, err);
-        put_state(out, data, in_brief);
+        put_state(out, data);
     }
     sw_arena_free(&arena);
     return rc;

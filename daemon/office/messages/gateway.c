@@ -146,6 +146,13 @@ static enum sw_status gateway_pause(struct sw_call *call)
                                                               : sw_call_event_command(call);
 }
 
+static struct sw_str state_of(struct sw_call *call)
+{
+    const bool is_paused = sw_engine_paused(sw_call_engine(call), sw_arg(call, "gateway")) > 0;
+
+    return sw_call_label(call, &state_type, sw_str(is_paused ? "paused" : "works"));
+}
+
 const struct sw_operation sw_gateway_operations[] = {
     {
         .name = "gateway list",
@@ -186,6 +193,7 @@ const struct sw_operation sw_gateway_operations[] = {
         .example = "sms --by 王芳 --reason 网关检修",
         .kind = SW_OP_COMMAND,
         .handler = gateway_pause,
+        .state_of = state_of,
         .event = "gateway.pause",
     },
     {
@@ -195,6 +203,7 @@ const struct sw_operation sw_gateway_operations[] = {
         .example = "sms --by 王芳 --reason 检修完毕",
         .kind = SW_OP_COMMAND,
         .handler = sw_call_event_command,
+        .state_of = state_of,
         .event = "gateway.resume",
     },
     {0},

@@ -64,6 +64,17 @@ static enum sw_status storm_summary(struct sw_call *call)
 
 #define STORM_ARG SW_ARG_NUMERIC_ID("storm", "STORM", N_("the storm's number in `storm list`"))
 
+static struct sw_str state_of(struct sw_call *call)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const int64_t number = sw_arg_number(call, "storm", 0);
+
+    if (number < 1 || number > sw_n_storms(e))
+        return SW_STR("");
+    return sw_call_label(call, &storm_state,
+                         sw_str(sw_storm_states[sw_storm_get(e, (uint32_t)number - 1)->state]));
+}
+
 const struct sw_operation sw_storm_operations[] = {
     {
         .name = "storm list",
@@ -101,6 +112,7 @@ const struct sw_operation sw_storm_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = sw_call_event_command,
+        .state_of = state_of,
         .event = "storm.release",
     },
     {0},

@@ -550,6 +550,19 @@ static enum sw_status match_decline(struct sw_call *call)
 
 #define MATCH_ARG SW_ARG_ID("match", "ID", N_("an id in `match list`"))
 
+static struct sw_str state_of(struct sw_call *call)
+{
+    uint64_t identity;
+    const struct sw_match *m = sw_match_id_parse(sw_arg(call, "match"), &identity)
+                                   ? sw_match_find(sw_call_registry(call), identity)
+                                   : NULL;
+
+    return sw_call_label(call, &match_state,
+                         sw_str(m == NULL              ? "open"
+                                : m->person == SW_NONE ? "declined"
+                                                       : "accepted"));
+}
+
 const struct sw_operation sw_match_operations[] = {
     {
         .name = "match list",
@@ -574,6 +587,7 @@ const struct sw_operation sw_match_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = match_accept,
+        .state_of = state_of,
         .result = &registered_person_type,
     },
     {
@@ -584,6 +598,7 @@ const struct sw_operation sw_match_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = match_decline,
+        .state_of = state_of,
     },
     {0},
 };

@@ -2,6 +2,7 @@
 #include "core/engine/submissions/applications.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "core/result/fact.h"
+#include "office/cases/applications/applications_internal.h"
 #include "office/cases/cases_internal.h"
 
 /* ---- fields --------------------------------------------------------------------------------- */
@@ -16,6 +17,15 @@ static const struct sw_result_type state_type = {
 static const struct sw_result_type phone_owner_type = {
     "PhoneOwner",
     SW_CHOICES(SW_CHOICE("family", "是这户的手机"), SW_CHOICE("other", "不是这户的手机"))};
+
+struct sw_str sw_application_state_of(struct sw_call *call)
+{
+    const struct sw_application *a =
+        sw_application_find(sw_call_engine(call), sw_arg_number(call, "application", 0));
+
+    return a == NULL ? SW_STR("")
+                     : sw_call_label(call, &state_type, sw_str(sw_application_states[a->state]));
+}
 
 static void put_kind(const struct sw_result *out, struct sw_str name)
 {

@@ -3,6 +3,7 @@
 #include "api/access/limit.h"
 #include "api/faults.h"
 #include "api/output/qr.h"
+#include "office/cases/applications/applications_internal.h"
 #include "office/cases/cases_internal.h"
 #include "service/config/config.h"
 #include <shouwang/model/registry.h>
@@ -204,6 +205,7 @@ const struct sw_operation sw_application_operations[] = {
         .scope = "application",
         .uses_county_term = true,
         .handler = application_accept,
+        .state_of = sw_application_state_of,
         .event = SW_APPLICATION_ACCEPT,
     },
     {
@@ -237,6 +239,7 @@ const struct sw_operation sw_application_operations[] = {
         .scope = "application",
         .uses_county_term = true,
         .handler = application_close,
+        .state_of = sw_application_state_of,
         .event = SW_APPLICATION_CLOSE,
     },
     {

@@ -281,7 +281,9 @@ static enum sw_status find_or_add(struct sw_call *call, struct sw_uploads *all,
         return status;
     *out = job = sw_upload_add(all);
     job->sender = sw_arena_str(&job->arena, sender);
-    job->author = job->sender;
+    job->author = sw_str_is(sender, SW_OPERATOR)
+                      ? sw_arena_str(&job->arena, sw_call_stamped_author(call))
+                      : job->sender;
     sw_audit_about(call, "upload", sw_arena_printf(&call->arena, "%lld", (long long)job->id));
     job->key = sw_arena_str(&job->arena, sw_arg(call, "key"));
     job->name = sw_arena_str(&job->arena, sw_arg(call, "name"));
@@ -701,6 +703,14 @@ static enum sw_status upload_forget_layout(struct sw_call *call)
     {"name", "NAME", N_("the layout's name"), .is_required = true, .is_positional = true}
 /* clang-format on */
 
+static struct sw_str state_of(struct sw_call *call)
+{
+    const struct sw_upload_job *job =
+        sw_upload_find(sw_call_uploads(call), sw_arg_number(call, "upload", 0));
+
+    return sw_str(job == NULL ? "" : sw_upload_state_type.choices[job->state].chinese);
+}
+
 const struct sw_operation sw_upload_operations[] = {
     {
         .name = "upload list",
@@ -810,6 +820,7 @@ const struct sw_operation sw_upload_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = upload_confirm,
+        .state_of = state_of,
         .result = &sw_upload_type,
     },
     {
@@ -821,6 +832,7 @@ const struct sw_operation sw_upload_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = upload_cancel,
+        .state_of = state_of,
         .result = &sw_upload_type,
     },
     {
@@ -837,6 +849,7 @@ const struct sw_operation sw_upload_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = upload_retry,
+        .state_of = state_of,
         .result = &sw_upload_type,
     },
     {

@@ -45,7 +45,7 @@ is "$(incomes)" "孙干部 60000元>61000元
 吴专干 61000元>62000元
 local account wang as $me 62000元>63000元
 冯专干 63000元>64000元
-administrator 64000元>65000元
+local account li as $me 64000元>65000元
 local account zhao as $me 65000元>64000元
 feed e2e 64000元>66000元" "the auditor reads who changed the income, from what to what"
 is "$(trail H200421 'select(.fact_changes != []).remark | values')" 吴专干 "--by is a remark beside the account"

@@ -114,6 +114,8 @@ wait_for has_rows 1 message list --case 100
 
 # ---- what single examples need -------------------------------------------------------------------
 
+before_household_assign() { example=${example/H100421/H100435}; }
+before_staff_hand_over() { shouwang household assign 孙晓梅 --household H100436 >>setup.log 2>&1; }
 before_household_end() { example=${example/H100007/H100427}; }
 before_household_restore() { before_household_end; }
 before_household_erase_member() { # P9 is not the only member of H100429, which is erased next
@@ -286,6 +288,42 @@ is_audited() { # is_audited COMMAND
              and data ->> 'operation' = '$1' and subject <> '$vague'")" -gt 0 ] ||
         grep -s "\"command\".*\"by\":\"unix/.*\"operation\":\"$1\"" data/shouwang.audit | grep -qvF "\"subject\":\"$vague\""
 }
+# A command must leave old and new values, through the engine or by its row's state_of, unless it is
+# in one of these groups. In turn: it changes no stored value; it adds or discards a whole item,
+# which its record names; values would undo it; its example changes no value, and
+# access/family-trail.t or rules/ has one that does.
+without_values=$(printf '%s\n' \
+    "gateway test" "feed keygen" "feed read" "setup link" "setup test" "db backup" "staff login-code" \
+    "message release" "event end-backfill" "setup finish" "clock confirm" "key rotate" "db restore" \
+    \
+    "case withdraw" "task close" "application confirm" "application dismiss" "message retry" \
+    "message drop" "event drop-pending" "event correct" "event retry" "event drop" "feed resolve" \
+    "feed drop-gaps" "feed forget" "upload send" "upload retry" "token create" "token revoke" \
+    "totp reset" "staff logout" \
+    \
+    "household erase" "household erase-member" "application erase" \
+    \
+    "event publish" "event import" "event retract" "rules reload" "setting reset")
+newest_record() { db "select coalesce(max(seq), 0) from audit_record"; }
+has_values() { # has_values SEQ: a later record of the Unix account has old and new values
+    [ "$(db "select count(*) from audit_record where seq > $1 and person like 'unix/%'
+             and json_array_length(data, '\$.values.changes') > 0")" -gt 0 ]
+}
+is_in_trail() { # is_in_trail HOUSEHOLD USER
+    shouwang audit list --subject "household/$1" --format json | grep -qF "\"unix/$2 as "
+}
+# Runs a query under an account of its own. The trails of the first and the last family that it
+# shows must then have that account.
+readers=0
+is_traced() { # is_traced WORDS
+    local user=reader$((++readers)) id
+
+    SUDO_USER=$user succeeds "$1" || return
+    [[ $1 == "audit list"* || $1 == "schema openapi"* ]] && return # the trail itself, and example ids
+    for id in $(grep -oP '\bH1004\d\d\b' output | sed -n '1p; $p' | uniq); do
+        wait_for is_in_trail "$id" "$user" || return
+    done
+}
 try_example() { # try_example COMMAND
     local hook=${1//[ -]/_} example=${help[$1]##*$'Example:\n'"  shouwang $1"}
 
@@ -295,16 +333,21 @@ try_example() { # try_example COMMAND
         try_dry_run "$1 $example"
         example+=" --yes"
     fi
+    local seq=$(newest_record)
     succeeds "$1 $example"
     ok $? "shouwang $1 $example"
     if ! grep -qxF "$1" <<<"$changes"; then
         example=$(sed -E 's/--format csv|--limit [0-9]+//g' <<<"$example") # a CSV takes no limit
-        succeeds "$1 $example --format csv" && succeeds "$1 $example --format json" &&
+        is_traced "$1 $example --format csv" && is_traced "$1 $example --format json" &&
             jq -es 'length == 1' output >/dev/null
-        ok $? "  also as CSV, and as one JSON document"
+        ok $? "  also as CSV, and as one JSON document, each in the trails of the families shown"
     elif [ "$1" != "audit record" ]; then # which records another command
         wait_for is_audited "${1/rules rollback/rules reload}" # the CLI sends it as a reload
         ok $? "  its audit record has the account and the object"
+        if ! grep -qxF "$1" <<<"$without_values"; then
+            has_values "$seq"
+            ok $? "  and its old and new values: $1"
+        fi
     fi
     call_hook "after_$hook"
 }

@@ -90,7 +90,7 @@ static void read_household(struct sw_engine *e, uint32_t h, sw_day day, struct s
 {
     sw_day until[SW_FIELDS_MAX];
 
-    value[STANDING] = standing_of(sw_household_is_current(&e->registry.household[h]));
+    value[STANDING] = standing_of(e->registry.household[h].standing.ended == SW_END_NONE);
     value[NUMBER] = sw_value_str(sw_household_number(&e->registry, h));
     sw_household_facts(&e->registry, e->rules->schema, h, day, value + BUILT_IN, until);
 }

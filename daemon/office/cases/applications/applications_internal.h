@@ -1,0 +1,10 @@
+/* applications_internal.h - what the two files of this folder share. */
+#ifndef OFFICE_CASES_APPLICATIONS_INTERNAL_H
+#define OFFICE_CASES_APPLICATIONS_INTERNAL_H
+
+#include "api/call.h"
+
+/* Implements sw_operation.state_of for the argument "application". */
+struct sw_str sw_application_state_of(struct sw_call *call);
+
+#endif
