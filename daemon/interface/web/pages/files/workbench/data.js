@@ -3,6 +3,8 @@ import { useEffect, useState } from './view.js';
 
 const URL_MAX = 7000;
 const REFUSALS = [400, 404, 409, 422]; // the statuses that judge a command's content
+// The notes of these commands are receipts. Those of most others are meant for the command line.
+const WITH_RECEIPTS = ['case/act', 'household/assign', 'household/visit'];
 const ARRIVED =
   '上一次提交其实已经送到，这次改的还没有记。请先看看最新情况；还要另记一次的，再提交一遍。';
 
@@ -211,7 +213,10 @@ export async function act(operation, ...calls) {
   if (errors.length === 0)
     return waiting > 0
       ? `已提交，${waiting}件要等另一位专干在“我的待办”里批准才生效。`
-      : [`办好了${calls.length}件。`, ...((calls.length === 1 && results[0].notes) || [])].join('');
+      : [
+          `办好了${calls.length}件。`,
+          ...((calls.length === 1 && WITH_RECEIPTS.includes(operation) && results[0].notes) || []),
+        ].join('');
   const reasons = errors
     .slice(0, 5)
     .map(({ args = {}, message }) => (args.case ? `编号${args.case}：${message}` : message));

@@ -40,7 +40,7 @@ export const assignedNames = ({ assigned_cadres: cadres }) =>
 
 /**
  * One item of an `ol.timeline`.
- * @param {{when: string, title: Content, by?: string, tone?: string | Nothing, children?: Content}} props
+ * @param {{when: string, title: Content, by?: Content, tone?: string | Nothing, children?: Content}} props
  */
 export const Moment = ({ when, title, by, tone, children }) => html`
   <li class=${tone}>
