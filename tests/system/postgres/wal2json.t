@@ -1,6 +1,6 @@
 #!/bin/bash
 # A county follows a table through wal2json and pg_recvlogical, set up by the code blocks of the
-# guide. Only paths, the server's address and the pause between two reads differ, and a function
+# guide. Only paths, the server's address and the pauses differ, and a function
 # stands in for systemctl. Then the table changes while the daemon and the pipe are killed in turn.
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$top/tests/system/postgres/department.sh"
@@ -9,7 +9,7 @@ cd "$work" || exit 1
 
 block() { # block LANGUAGE [N]: prints the page's Nth code block of that language
     awk -v fence="\`\`\`$1" -v n="${2:-1}" '/^```$/ { on = 0 } on; $0 == fence { on = ++seen == n }' "$page" |
-        sed -E -e "s,/(etc|var/lib)/shouwang,$work&,g; s/-o shouwang/-o $(id -un)/; s/sleep 2/sleep 0.1/" \
+        sed -E -e "s,/(etc|var/lib)/shouwang,$work&,g; s/-o shouwang/-o $(id -un)/; s/sleep 1/sleep 0.1/" \
             -e "s/10.0.0.8 PGPORT=5432 PGDATABASE=yb/127.0.0.1 PGPORT=$(<"$pg/port") PGDATABASE=shouwang/"
 }
 unit() { block ini | sed -n "s/^$1=//p"; }
@@ -32,6 +32,7 @@ bill() { # bill ID PERSON YUAN
     department "INSERT INTO setl_d (setl_id, certno, psn_pay, setl_time) VALUES ('$1', '${idno[$2]}', $3, '2026-12-10 06:00')"
 }
 level() { shouwang household show "H$1" --format json | jq -r '.level.name // "none"'; }
+refusals() { items event rejected | jq -r '.kind.name | select(. != "not_json")' | sort | xargs; }
 table_costs() {
     for n in $(seq $families); do
         echo "SELECT coalesce(sum(psn_pay), 0)::float FROM setl_d WHERE certno = '${idno[n]}';"
@@ -99,6 +100,14 @@ department 'TRUNCATE setl_d; ALTER TABLE setl_d ADD remark text; CREATE TABLE ot
 bill last 1 7
 becomes "$((kills * 1000 + 7))" "changes go on after a change of the schema" costs 1
 is "$(costs $(seq 2 $families))" "$before" "a truncation removes nothing"
-is "$(items event rejected | jq -c 'select(.reason.name != "not_json")')" "" "only lines that a kill has cut short are refused"
+is "$(refusals)" "" "only lines that a kill has cut short are refused"
+
+department "INSERT INTO setl_d (setl_id, certno, psn_pay) VALUES ('undated', '${idno[1]}', 1);
+    UPDATE setl_d SET remark = repeat('x', 70000) WHERE setl_id = 'last'"
+for mark in 1 2; do
+    bill "after$mark" 1 10
+    wait_for prints "$((kills * 1000 + 7 + mark * 10))" costs 1
+done
+is "$(refusals)" "bad_field too_large" "an unreadable and an oversized change are listed once, and the pipe goes on"
 kill_pipe
 done_testing

@@ -47,6 +47,8 @@ const struct sw_operation cli_event_commands[] = {
             {"feed", "NAME", N_("send as this feed, whose layouts read its own JSON messages"),
              .type = SW_ARG_TEXT},
             UPLOAD_OPTIONS, ENDPOINT,
+            {"allow_refused", NULL, N_("exit with 0 if every line is stored or listed as refused"),
+             .type = SW_ARG_FLAG},
             {"wait", "SECONDS", N_("how long to wait for an answer; by default 60"),
              .type = SW_ARG_NUMBER},
             {"key", "FILE", N_("the secret key for a secured --endpoint"), .type = SW_ARG_TEXT},

@@ -193,6 +193,8 @@ enum sw_status sw_event_publish(struct sw_call *call)
         u.is_quiet = sw_arg_flag(call, "quiet");
         good = publish_lines(&u, &in, conf.backfill);
         sw_upload_finish(&u);
+        if (good && sw_arg_flag(call, "allow_refused"))
+            call->exit_code = 0;
     }
     if (in.fd > STDIN_FILENO)
         close(in.fd);
