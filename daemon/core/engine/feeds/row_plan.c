@@ -905,7 +905,9 @@ static struct sw_row_plan plan_captured(struct row r)
         sw_capture_plan_deletion(&r);
     else
         plan_row(&r);
-    sw_capture_plan_note(&r);
+    /* The event of a row that is new records its position itself. */
+    if (r.plan.n == 0 || !r.ev.has_data || r.newest != SW_NONE)
+        sw_capture_plan_note(&r);
     sw_table_match_free(&alone);
     return r.plan;
 }

@@ -88,6 +88,7 @@ static void convert(struct conversion *v, const struct cdc_change *c, bool is_un
     const char *former =
         c->before == NULL ? NULL : message_sheet_key(sheet, &before, v->of->now, v->arena);
     struct sw_feed_rows rows = {0};
+    struct message_fit fit;
     const char *key;
 
     if (c->after == NULL) {
@@ -97,9 +98,9 @@ static void convert(struct conversion *v, const struct cdc_change *c, bool is_un
             add_deletion(v, c, before, former);
         return;
     }
-    message_sheet_convert(sheet, (struct message_rows){.at = &after, .n = 1}, v->of->now, v->arena,
-                          &rows);
-    key = message_sheet_key(sheet, &after, v->of->now, v->arena);
+    fit = message_sheet_convert(sheet, (struct message_rows){.at = &after, .n = 1}, v->of->now,
+                                v->arena, &rows);
+    key = message_sheet_key(sheet, fit.selected > 0 ? NULL : &after, v->of->now, v->arena);
     if (former != NULL && key != NULL && strcmp(former, key) == 0)
         former = NULL;
     sw_position_format(&c->at, v->position);

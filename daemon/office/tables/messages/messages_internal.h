@@ -56,7 +56,8 @@ void message_add_row(const struct sw_layout *l, struct sw_str event, struct sw_s
                      struct sw_arena *arena, struct sw_feed_rows *out);
 /* Returns how many of the layout's paths a row has. */
 size_t message_sheet_count_paths(struct message_sheet *s, const struct message_row *row);
-/* Returns the id that a row's key gives, in `arena`, or NULL if the row lacks a part of its key. */
+/* Returns the id that a row's key gives, in `arena`, or NULL if the row lacks a part of its key. If
+ * `row` is NULL, it is the row that was converted last. */
 const char *message_sheet_key(struct message_sheet *s, struct message_row *row, sw_time now,
                               struct sw_arena *arena);
 /* Adds to *out what table_convert_deleted() makes of a row. */

@@ -438,7 +438,8 @@ const char *message_sheet_key(struct message_sheet *s, struct message_row *row, 
 {
     char *key = sw_arena_alloc(arena, TABLE_ID_SIZE);
 
-    take_only(s, row, now);
+    if (row != NULL)
+        take_only(s, row, now);
     return table_row_key(&s->table, key) ? key : NULL;
 }
 
