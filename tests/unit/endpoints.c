@@ -438,8 +438,8 @@ int main(void)
     /* the second client may finish long before the first is processed */
     for (time_t end = time(NULL) + TAP_PATIENCE;; ev_run(conf.loop, EVRUN_NOWAIT)) {
         sw_router_count(router, &counts);
-        /* Each of the two publishers greets twice, and the deaf client once. */
-        if (counts.messages == 2 * (2 + MESSAGES) + 1 + UNREAD && counts.bytes == 0)
+        /* Each publisher greets twice and sends an oversized message; the deaf one greets once. */
+        if (counts.messages == 2 * (3 + MESSAGES) + 1 + UNREAD && counts.bytes == 0)
             break;
         if (time(NULL) > end)
             bail_out(NULL, "not every message was processed");
