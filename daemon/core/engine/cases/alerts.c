@@ -448,15 +448,3 @@ void sw_case_follow_report(struct sw_engine *e, uint32_t household, uint32_t str
     sw_case_mark_notified(e, index, c->alerted_level == 0);
     sw_case_changed(e, index);
 }
-
-void sw_case_absorb_causes(struct sw_engine *e, uint32_t household)
-{
-    struct sw_evaluation f;
-
-    if (!sw_evaluate_subject(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE}, &f))
-        return;
-    f.new_cause = false;
-    sw_case_follow(e, household, &f);
-    sw_case_mark_notified(e, sw_open_case(e, household), false);
-    sw_case_changed(e, sw_open_case(e, household));
-}

@@ -32,9 +32,6 @@ bool sw_household_is_owned(const struct sw_engine *e, uint32_t household);
 /* Makes a report of need news in the household's open case, if the evaluation that followed it has
  * not. `stream` is the type of the report's event. Without an open case, does nothing. */
 void sw_case_follow_report(struct sw_engine *e, uint32_t household, uint32_t stream);
-/* Evaluates a household whose case is serious and owes a visit, and sends no alert for new causes.
- */
-void sw_case_absorb_causes(struct sw_engine *e, uint32_t household);
 
 /* Event type: a person has done a task of household/ID. The data has `rule`, the name of the rule
  * that raised the task, `by` and `reason`. */

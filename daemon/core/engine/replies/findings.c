@@ -149,15 +149,15 @@ static void add_step(struct sw_engine *e, uint32_t index, const struct sw_findin
                f->note.n > 0 ? f->note : SW_STR("走访时发现有困难"));
 }
 
-/* Checks whether a later serious alert has ordered a visit already, so that the finding would only
- * send its own author to the family a second time. */
-static bool is_covered_by_alert(const struct sw_engine *e, const struct sw_finding *f)
+/* Checks whether the visitor has had the text of a later serious alert, so that another about their
+ * own finding would order the same visit twice. */
+static bool was_sent_again(struct sw_engine *e, const struct sw_finding *f)
 {
     const uint32_t index = sw_open_case(e, f->household);
-    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
 
-    return f->is_first_hand && c != NULL && sw_case_awaits_visit(e, c) &&
-           sw_level_is_serious(e, c->level) && c->denied_by == SW_NONE;
+    return index != SW_NONE && f->is_first_hand && sw_has_all_alerts(e, index, f->visitor) &&
+           sw_case_awaits_visit(e, sw_case_at(e, index)) &&
+           sw_level_is_serious(e, sw_case_at(e, index)->level);
 }
 
 /* Reports the family. It gets a case even if the rules pass over a repeated report. */
@@ -166,10 +166,7 @@ static void report(struct sw_engine *e, const struct sw_finding *f)
     uint32_t index;
 
     sw_record_decision(e, f->household, FAMILY_NAMED, 0, SW_STR(""));
-    if (is_covered_by_alert(e, f))
-        sw_case_absorb_causes(e, f->household);
-    else
-        sw_assess(e, f->household, &(struct sw_occasion){.removal = REMOVAL_NONE});
+    sw_assess(e, f->household, &(struct sw_occasion){.removal = REMOVAL_NONE});
     index = sw_open_case(e, f->household);
     if (!sw_subject_has_ended(e, f->household) &&
         (index == SW_NONE || e->rules->workflow->state[sw_case_at(e, index)->state].cleared))
@@ -198,6 +195,7 @@ bool sw_finding_apply(struct sw_engine *e, const struct sw_finding *f)
 {
     /* Ask before the report, which adds a cause that is newer than the visit. */
     const bool answers = may_answer(e, f);
+    const bool is_sent_again = !answers && was_sent_again(e, f);
 
     if (f->event == ON_NOT_TRUE)
         return denies_alert(e, f) && answer(e, f, false);
@@ -208,6 +206,11 @@ bool sw_finding_apply(struct sw_engine *e, const struct sw_finding *f)
         return false;
     }
     report(e, f);
+    if (is_sent_again) {
+        sw_alert_spare_visitor(e, sw_open_case(e, f->household), f->visitor);
+        sw_confirmation_owe(e, f->visitor, sw_open_case(e, f->household), NULL);
+        sw_confirmation_queue(e, f->visitor);
+    }
     if (!answers || !answer(e, f, true))
         return false;
     if (f->event == ON_NEEDS_HELP)

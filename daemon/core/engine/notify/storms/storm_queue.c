@@ -173,6 +173,15 @@ static uint8_t kind_without_visit(const struct sw_case *c, const struct sw_notic
     return n->to == c->acting ? NOTICE_HANDOVER : NOTICE_COPY;
 }
 
+/* Drops a visitor's alert about their own finding, if a confirmation will take its place. */
+static void leave_to_confirmation(struct sw_engine *e, struct sw_notice *n)
+{
+    if (e->rules->sending.confirmations == CONFIRMATIONS_NONE)
+        return;
+    sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));
+    n->sent.knows = KNOWS_ALERT;
+}
+
 void sw_alerts_follow_visit(struct sw_engine *e, uint32_t index, uint32_t visitor)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -186,11 +195,26 @@ void sw_alerts_follow_visit(struct sw_engine *e, uint32_t index, uint32_t visito
             continue;
         sw_notice_mark_dirty(e, n);
         n->kind = kind_without_visit(c, n);
-        if (n->to == visitor && e->rules->sending.confirmations != CONFIRMATIONS_NONE) {
-            sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));
-            n->sent.knows = KNOWS_ALERT;
-        }
+        if (n->to == visitor)
+            leave_to_confirmation(e, n);
     }
+}
+
+bool sw_has_all_alerts(struct sw_engine *e, uint32_t index, uint32_t cadre)
+{
+    const struct sw_notice *n = sw_notice_of(e, cadre, index);
+
+    return n != NULL && n->waits == WAIT_FINISHED && n->sent.knows == KNOWS_ALERT;
+}
+
+void sw_alert_spare_visitor(struct sw_engine *e, uint32_t index, uint32_t visitor)
+{
+    struct sw_notice *n;
+
+    sw_notify_take_requests(e);
+    n = sw_notice_of(e, visitor, index);
+    if (n != NULL && n->kind == NOTICE_CAUSE && n->waits == WAIT_NOTHING)
+        leave_to_confirmation(e, n);
 }
 
 /* Settles the owner's unsent question or advisory once the case is answered. It becomes a

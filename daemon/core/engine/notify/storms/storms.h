@@ -45,6 +45,11 @@ uint32_t sw_storm_holding(const struct sw_engine *e, uint32_t index);
 /* Rewords the unsent alerts of a case that a visitor has just raised and answered, so that nobody
  * is sent to the family again. The caller owes the visitor a confirmation. */
 void sw_alerts_follow_visit(struct sw_engine *e, uint32_t index, uint32_t visitor);
+/* Checks whether the cadre has been sent an alert of the case, and no further text of it waits. */
+bool sw_has_all_alerts(struct sw_engine *e, uint32_t index, uint32_t cadre);
+/* Drops only the visitor's own copy of the news that their finding has just raised, in a case that
+ * still owes a visit. The caller owes the visitor a confirmation. */
+void sw_alert_spare_visitor(struct sw_engine *e, uint32_t index, uint32_t visitor);
 
 /* Returns a township's visits for a whole week. */
 uint32_t sw_visits_per_week(const struct sw_engine *e);
