@@ -101,7 +101,7 @@ static const char *const texts[QUERY_PERSISTED] = {
          " AND kind <> 'changed' AND kind <> 'lowered' AND kind <> 'eased' AND kind <> 'cause_gone'"
          " AND kind NOT IN ('voted_copes', 'voted_needy', 'voted_unsure', 'due',"
          " 'unreached', 'handed_over', 'fallback', 'nobody_above', 'again', 'came_back')"
-         " ORDER BY id"),
+         " ORDER BY step.id"),
     [QUERY_MESSAGE_OFFSET] = "SELECT message_offset FROM county",
     [QUERY_STEP_DATA] = "SELECT " STEP_DATA " FROM step WHERE id = ?1",
     [QUERY_COPING_CASES] = "SELECT number FROM cases WHERE outcome = 'copes' AND closed < ?1",
