@@ -207,7 +207,7 @@ static const struct sw_key file_keys[] = {
     {"objection_words", N_("the words that distinguish objections from calls for help"),
      SW_MAP(objection_words), SW_MUST},
     {"measure_words",
-     N_("the words that tell whether a measure in an SMS has arrived; by default the shipped ones"),
+     N_("the words that show whether a measure in an SMS has arrived; by default the shipped ones"),
      SW_MAP(measure_words)},
     {"rechecks", N_("recheck dates in days after clearance, ascending"),
      SW_LIST_TO(WORKFLOW_RECHECKS, SW_DAYS)},
