@@ -33,7 +33,7 @@ SUDO_USER=wang shouwang household set H200421 --wages 63000 --business 0 --prope
 pass 60
 command_of chief upload/send "$(income_table 64000 | jq -Rsc '{key: "a", name: "households.csv", size: utf8bytelength, data: @base64}')" >/dev/null
 upload=$(jq .upload "$work/body")
-wait_for has_state ready && command_of second upload/confirm "{\"upload\":$upload}" >/dev/null && wait_for has_state done
+wait_for has_state ready && command_of second upload/confirm "{\"upload\":$upload}" >/dev/null && wait_for has_state 'done'
 pass 60
 income_table 65000 >"$work/households.csv"
 SUDO_USER=li shouwang event import "$work/households.csv" >/dev/null 2>&1
@@ -120,12 +120,13 @@ like "$(shouwang why H200421)" "income_12m：60000元 → 61000元" "why has the
 command_of chief household/set-member '{"household":"H7","member":"P72","to":"H100421"}' >/dev/null
 stored() { db "select (select count(*) from audit_record where data like '%$1%') +
                       (select count(*) from reported_change where changed_values like '%$1%')"; }
-is "$(stored P72) $(stored 75678)" "3 1" "the records have a member's and a household's values"
+both() { echo "$(stored "$1") $(stored "$2")"; }
+is "$(both P72 75678)" "3 1" "the records have a member's and a household's values"
 command_of chief household/set-member '{"household":"H100421","member":"P72","to":"H7"}' >/dev/null
 shouwang household erase-member P72 --by C4 --reason 本人申请 --yes >/dev/null 2>&1
-becomes "0 1" "an erased member's values go, in every household" eval 'echo "$(stored P72) $(stored 75678)"'
+becomes "0 1" "an erased member's values go, in every household" both P72 75678
 shouwang household erase H7 --by C4 --reason 本人申请 --yes >/dev/null 2>&1
-becomes "0 3" "an erased household's values go, and no others" eval 'echo "$(stored 75678) $(stored 61000元)"'
+becomes "0 3" "an erased household's values go, and no others" both 75678 61000元
 like "$(trail H7 .action_text)" 更新名册 "who has changed it stays"
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"
