@@ -16,10 +16,12 @@ static struct sw_str submission_id(struct sw_request *r)
     const struct sw_str entry = sw_field(r, "entry"), once = sw_field(r, "once"),
                         seen = sw_field(r, "seen");
 
-    if (entry.n > 0 || seen.n == 0)
-        return entry.n > 0 ? entry : once;
-    if (once.n == 0)
+    if (entry.n > 0)
+        return entry;
+    if (once.n == 0 && sw_str_starts(r->path, SW_STR("/c/")))
         return sw_arena_printf(&r->call->arena, "seen %s", seen.p);
+    if (seen.n == 0)
+        return once;
     return sw_arena_printf(&r->call->arena, "%s %s %s", once.p, seen.p, sw_field(r, "revision").p);
 }
 
