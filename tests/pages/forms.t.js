@@ -111,7 +111,7 @@ await test('entry: no endpoint lets a wrong role take a step, and the county cho
 await test('each form of the entry fills one page, and the notice has no private details', async () => {
   const page = await visit(county, 'team', null, { width: 1440 });
   assert.match(await print(page, 'application'), RegExp(`${PHONE}.*${idOf(14)}`, 's'));
-  assert.match(await print(page, 'check'), /有小汽车：否；在城镇有住房：否.*经核查需帮扶.*符合条件/s);
+  assert.match(await print(page, 'check'), /有小汽车：否；在城镇有住房：不详.*经核查需帮扶.*符合条件.*城镇住房无/s);
   assert.match(await print(page, 'review'), /评议通过.*赵明远，2026年11月18日/s);
   assert.match(await print(page, 'approval'), /异议不成立.*苏慧梦.*周正.*突发严重困难户/s);
   await inspect(page, 'form', [1440]);
@@ -141,10 +141,10 @@ await test("the family's card names its cadre, measures and likely claims, and n
   await page.close();
 });
 
-await test('a notice names the committee once, however the register spells the place', async () => {
+await test('a form names the committee once, however the register spells the place', async () => {
   for (const [name, committee] of [['石桥村委会', '石桥村民委员会'], ['石桥社区', '石桥社区居民委员会'], ['石桥嘎查委员会', '石桥嘎查委员会'], ['石桥村', '石桥村村民委员会']]) {
     await county.publish(['registry.area', `area/${VILLAGE}`, { name }]);
-    assert.match(await county.tool('form', 'fill', N, '公示'), new RegExp(`${committee}（盖章）`));
+    assert.match(await county.tool('form', 'fill', N, '明白卡'), new RegExp(`或${committee}，`));
   }
 });
 

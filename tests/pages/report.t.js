@@ -107,7 +107,7 @@ function recount(month) {
     satisfaction: rated.length ? rounded(100 * rated.filter(e => SATISFACTION[e.data.satisfaction]).length / rated.length) : null,
     households: all.length, monitored: monitored.length, sudden: monitored.filter(h => h.findLast(e => e.kind).kind === 'sudden').length,
     alerts: thisMonth(h => !first(h, 'retract') && first(h, 'collapse')), helped: thisMonth(h => last(h, 'measure')),
-    true: thisMonth(h => !first(h, 'not_true') && first(h, 'needs_help', 'helped')), not_true: thisMonth(untrue(false)), wrong_record: thisMonth(untrue(true)),
+    true: thisMonth(h => finding(h)?.what !== 'not_true' && finding(h)), not_true: thisMonth(untrue(false)), wrong_record: thisMonth(untrue(true)),
     entered: thisMonth(h => first(h, 'monitored true')), relapsed: thisMonth(relapse),
     cleared: thisMonth(h => first(h, 'monitored true') && first(h, 'cleared')),
     missed: thisMonth(h => !first(h, 'collapse') && first(h, 'monitored true')),

@@ -78,6 +78,9 @@ posted moved 蒋迁 && register moved '"area":"610999102201"'
 posted ended 沈销 && register ended '"ended":true'
 posted declined 韩驳
 posted texted 杨大伟
+posted homeless 何倒 '"kind":"none","income_12m":60000'
+send registry.person person/P7 '{"household":"homeless"}'
+send medical.bill household/homeless '{"person":"P7","kind":"inpatient","self_paid":500}'
 
 family leaving 朱退 '"kind":"edge","monitored":true,"monitored_since":"2025-06-10","income_12m":90000,"labor_n":1'
 register leaving '"unsafe_house":false,"safe_water":true,"income_stable":true,"others_dropout":false,"others_uninsured":false'
@@ -98,6 +101,9 @@ posted later 秦晚
 becomes audit "the notices run out" state_of entered
 act entered C3 agreed --reason 材料齐全
 act entered C4 agreed --category sudden --reason 同意纳入
+act homeless C3 agreed && act homeless C4 agreed --category sudden
+is "$(shouwang household show homeless --format json | jq -r .facts.risk.choice.name)" housing \
+    "a family enters for the cause that its texts named, not for the one with most points"
 act declined C3 disagreed --reason 材料不齐
 for name in other entered green denied disputed upheld merged moved ended declined texted later; do keep $name; done
 for officer in C3 C4; do
