@@ -139,6 +139,8 @@ becomes "5003-5004,5006-" "gaps are found from the first number on" eval 'items 
 for n in 1 2 4; do settle "60$n" $li 100 ",\"seq\":$n"; done | pipe his >/dev/null
 is "$(items feed gaps | jq -r '"\(.missing_ranges) \(.lost_count)"')" "3,5- 2" "a counter may begin again"
 
+shouwang setting set absent_feeds "[银行]" >"$work/setting.log" 2>&1
+is "$? $(losses a 4 | post storm)" "0 202" "a change of settings keeps the layouts"
 stop_daemon
 start_daemon
 is "$(losses a 4 | post storm) $(counts)" "202 [0,1,0]" "feeds and rows outlast a restart"
