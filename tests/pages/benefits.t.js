@@ -46,8 +46,7 @@ await test('cadre: see what to ask, and answer it in the visit form', async () =
   await sent();
   await tap(phone, '看最新情况');
   await phone.getByText('其他政策和保障').waitFor();
-  assert.ok(!await card('低保').isVisible(), 'a claim whose receipt is unknown is folded away');
-  await tap(phone, '其他政策和保障');
+  assert.ok(await card('低保').isVisible(), 'a likely claim is in view, although its receipt is unknown');
   await tap(card('低保'), '可能符合');
   await sees(card('低保'), '（标准是示例）');
   await sees(card('低保'), '可能符合，是否已享受不详');
