@@ -26,8 +26,8 @@ struct outline {
 
 /* A case's alerts within a period. */
 struct alerts {
-    uint32_t raised, standing; /* the second leaves out those that were withdrawn */
-    bool is_checked;           /* a finding has followed one of them */
+    uint32_t raised, upheld; /* the second leaves out those that were withdrawn */
+    bool is_checked;         /* a finding has followed one of them */
 };
 
 /* A case's way from its first alert of the twelve months. */
@@ -140,13 +140,13 @@ static struct outline read_outline(const struct reader *r, struct sw_store_curso
 
 static bool alerts_count(const struct alerts *a)
 {
-    return a->standing > 0 || a->is_checked;
+    return a->upheld > 0 || a->is_checked;
 }
 
 static void add_alert(struct alerts *a)
 {
     a->raised++;
-    a->standing++;
+    a->upheld++;
 }
 
 static void take_alert(struct reader *r, struct follower *c, const struct outline *s)
@@ -168,10 +168,10 @@ static void take_withdrawal(const struct reader *r, struct follower *c, const st
 {
     if (sw_str_is(s->outcome, "withdrawn") || s->kind == STEP_MERGED ||
         (s->kind == STEP_CLOSED && s->at < r->first_message)) {
-        c->in_month.standing = c->funnel.alerts.standing = 0;
+        c->in_month.upheld = c->funnel.alerts.upheld = 0;
     } else if (s->kind == STEP_WITHDRAWN && c->has_open_news) {
-        c->in_month.standing -= c->in_month.standing > 0;
-        c->funnel.alerts.standing -= c->funnel.alerts.standing > 0;
+        c->in_month.upheld -= c->in_month.upheld > 0;
+        c->funnel.alerts.upheld -= c->funnel.alerts.upheld > 0;
         c->has_open_news = false;
     }
 }

@@ -14,7 +14,10 @@ two_townships
 mkdir "$work/papers"
 
 sent=0
-send() { event "e$((++sent))" "$@" >"$work/event" && shouwang event publish - <"$work/event" 2>>"$work/events.log" || ok 1 "$*"; }
+send() {
+    event "e$((++sent))" "$@" >"$work/event"
+    shouwang event publish - <"$work/event" 2>>"$work/events.log" || ok 1 "$*"
+}
 register() { send registry.household household/F1 "{$1}"; }
 act() { shouwang case act "$case" "$2" --by "$1" "${@:3}" >>"$work/acts.log" 2>&1 || ok 1 "$*"; }
 form() { shouwang form fill "$case" "$1" 2>&1; }
