@@ -23,7 +23,7 @@ static const struct sw_result_type origin_type = {
     FIELD_IF(remark.n > 0, "remark", ACCOUNT, remark, "备注", "REMARK",                            \
              "Whom the operator has named with --by.", .is_rare = true)                            \
     FIELD("fact_changes", LIST(OBJECT(sw_fact_change_type)),                                       \
-          sw_stored_changes_put(out, changes, true), "改动", "CHANGES", .is_rare = true)           \
+          sw_stored_changes_put(out, changes, true), "改动", NULL, .is_rare = true)                \
     FIELD("digest", TEXT, a->digest, NULL)                                                         \
     FIELD("input", INTEGER, a->seq, .description = "The activation's position in the log.")
 
