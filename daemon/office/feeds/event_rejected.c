@@ -248,6 +248,7 @@ static void offer_row(void *ctx, const struct sw_rejected_row *r)
                                    .token = (uintptr_t)b,
                                    .kind = r->kind,
                                    .is_retry = true,
+                                   .first_arrived = r->at,
                                    .feed = r->sender,
                                    .author = sw_event_retry_author(b->call, r),
                                    .rejected = r->id,

@@ -507,6 +507,9 @@ struct sw_str table_partial_event(struct table_sheet *t, const char *id);
 /* Writes the id that the current row's key gives, whatever its other cells hold. Returns false if a
  * part of the key is missing or unreadable. */
 bool table_row_key(struct table_sheet *t, char key[TABLE_ID_SIZE]);
+/* Converts a cancelled row that lacks its date, so that it retracts its subject's record. Returns
+ * false, and emits nothing, for any other row. */
+bool table_convert_undated_void(struct table_sheet *t);
 /* Emits what the cells of a deleted row say beyond its key, if they are readable: that a refund is
  * void, or that an entry of a list ends. */
 void table_convert_deleted(struct table_sheet *t);

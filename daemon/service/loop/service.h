@@ -108,7 +108,8 @@ struct sw_offer {
     /* If the daemon has given the event a random id, the part of `body` without it, by which a
      * repeat is recognised after a crash. */
     struct sw_str without_id;
-    bool is_retry; /* a person submits a rejected input or a refused row again */
+    bool is_retry;         /* a person submits a rejected input or a refused row again */
+    sw_time first_arrived; /* of a rejected input that is retried; otherwise 0 */
     /* private to the service: the values that pseudonymising has taken out of the body */
     const struct sw_new_identity *identities;
     /* Private to the service, which keeps them in step with `body` (entrance/): the event's tree,

@@ -209,6 +209,21 @@ uint64_t sw_row_own_key(const struct row *r, uint64_t number)
     return number;
 }
 
+uint32_t sw_row_find_by_number(struct row *r, uint64_t number)
+{
+    uint32_t found;
+
+    *r = sw_row_against(r, number);
+    found = r->current.state == SW_RECORD_LIVE;
+    for (uint32_t n = 0, i; (i = namesake(r->e, number, n)) != SW_NONE; n++) {
+        const struct row other = sw_row_against(r, sw_version_key(r->e, i));
+
+        if (other.current.state == SW_RECORD_LIVE && other.key != number && found++ == 0)
+            *r = other;
+    }
+    return found;
+}
+
 /* Returns the row as one that has no versions yet. */
 static struct row as_new(const struct row *r)
 {
@@ -235,11 +250,9 @@ static bool needs_question(const struct choice *best)
 {
     const struct row *r = &best->row;
 
-    /* A department's own message comes without a table, and its key is taken at its word. */
-    if (r->table == NULL && sw_str_starts(sw_json_text(r->env.whole, SW_AUTHOR), SW_STR("feed/")))
-        return false;
-    return best->claim == OTHER_BILL ? r->table == NULL || !r->table->corrects
-                                     : best->claim == SAME_AMOUNT_AND_DAY && move_needs_answer(r);
+    if (best->claim == OTHER_BILL)
+        return r->table == NULL ? !sw_row_is_message(r) : !r->table->corrects;
+    return best->claim == SAME_AMOUNT_AND_DAY && move_needs_answer(r);
 }
 
 /* Makes the row's event name r->key in place of its number. */

@@ -172,7 +172,8 @@ void sw_row_put_sender(const struct row *r, struct sw_jw *w)
 {
     static const char *const of_sender[] = {SW_SUBSCRIPTION, SW_IMPORT_ID,     SW_AUTHOR,
                                             SW_TABLE_TIME,   SW_ROW_REFUND_ID, SW_ROW_REFUND,
-                                            SW_ROW_KEY,      SW_ROW_POSITION};
+                                            SW_ROW_KEY,      SW_ROW_POSITION,  SW_ROW_SEQUENCE,
+                                            SW_ROW_COUNTER,  SW_ROW_ARRIVED};
 
     for (size_t i = 0; i < SW_COUNTOF(of_sender); i++)
         copy_attribute(w, &r->env, of_sender[i]);
@@ -332,13 +333,15 @@ static bool is_older_than(const struct row *r, uint32_t index)
     const struct sw_row_version *v = sw_version_at(r->e, index);
     const sw_time stated = r->place.stated * SW_SECOND;
     const sw_day day = sw_local_day(r->e, v->stated * SW_SECOND);
+    enum sw_message_order order;
 
     if (r->origin != ROW_OF_FILE || (r->place.is_dated && r->place.stated > v->stated))
         return false;
     if (r->place.is_dated && v->is_dated && r->place.stated < v->stated &&
         stated != sw_zone_midnight(r->e->rules->schema->zone, day))
         return true;
-    return sw_row_was_superseded(r);
+    order = sw_message_order(r, index);
+    return order == SW_MESSAGE_UNORDERED ? sw_row_was_superseded(r) : order == SW_MESSAGE_OLDER;
 }
 
 bool sw_row_is_outdated(const struct row *r)
@@ -393,9 +396,16 @@ static void remark(const struct row *r, enum sw_row_remark what)
         r->table->remark = what;
 }
 
-/* Leaves the row out if it is older than the version with this index, and then returns true. */
-static bool skip_if_older(const struct row *r, uint32_t index, bool is_worse)
+/* Leaves the row out if it is older than the version with this index, and then returns true. Good
+ * news that may be older is refused. */
+static bool skip_if_older(struct row *r, uint32_t index, bool is_worse)
 {
+    if (!is_worse && !r->place.is_dated && sw_message_order(r, index) == SW_MESSAGE_DOUBTFUL) {
+        r->plan.conflict =
+            _("this message would lower or remove a record that has a higher sequence number; if "
+              "it is newer, send it again with a higher one, or give the layout stated:");
+        return true;
+    }
     if (!is_older_than(r, index))
         return false;
     /* One account could otherwise hide a department's bill behind a small one with a later date. */
@@ -476,6 +486,12 @@ static bool precedes_bill(const struct row *r)
            !sw_json_is_true(r->env.whole, SW_ROW_VOID);
 }
 
+void sw_row_plan_void(struct row *r)
+{
+    if (!refuse_if_subscribed(r) && !skip_if_older(r, r->current.index, false))
+        sw_row_retract_others(r, 0, false);
+}
+
 static void plan_reversal(struct row *r)
 {
     if (sw_row_plan_refund(r))
@@ -524,7 +540,7 @@ uint64_t sw_row_next_key(const struct row *r)
 }
 
 /* Checks whether a stored row goes on counting in place of this one, which stands for it. */
-static bool twin_stays(const struct row *r, const struct sw_twin *twin)
+static bool twin_stays(struct row *r, const struct sw_twin *twin)
 {
     if (sw_version_is_seen(r->e, twin->index, r->origin))
         return false;
@@ -646,7 +662,7 @@ static void plan_change(struct row *r)
     const bool is_live = r->current.state == SW_RECORD_LIVE;
     uint64_t corrected = 0;
 
-    if (refuse_if_subscribed(r))
+    if (refuse_if_subscribed(r) || sw_message_is_cancelled_ahead(r))
         return;
     if (sw_json_is_true(r->env.whole, SW_ROW_ROUNDED)) {
         add(r, r->text); /* the history refuses it if this family has another row with the key */
@@ -927,7 +943,10 @@ struct sw_row_plan sw_row_plan(const struct sw_engine *e, struct sw_table_match 
     r.is_change = sw_capture_read(e, &r.env, &r.change);
     if (r.is_change)
         return plan_captured(r);
-    plan_row(&r);
+    if (sw_str_is(r.env.type, SW_ROW_CHANGED) && sw_row_is_message(&r))
+        sw_message_plan_cancellation(&r);
+    else
+        plan_row(&r);
     return r.plan;
 }
 

@@ -49,6 +49,8 @@ struct sw_str sw_row_retraction_of(const struct row *r, const struct sw_found_ve
 /* Retracts the stored versions of a table's row that are still in effect, except the one whose
  * event has the key `spared`. */
 void sw_row_retract_others(struct row *r, uint64_t spared, bool is_refund);
+/* Plans a cancellation of the row's current version, which counts. */
+void sw_row_plan_void(struct row *r);
 /* Replaces an attribute of the row's event by a JSON text, or removes it if that is empty. */
 void sw_row_set(struct row *r, const char *attribute, struct sw_str json);
 /* Sets an attribute of the row's event to the id of an event key. */
@@ -71,6 +73,9 @@ uint64_t sw_row_next_key(const struct row *r);
 /* Returns the row as it compares with the stored row that has its number and is the same record. If
  * its number is only other records', it becomes a new row. Its event may be rewritten. */
 struct row sw_row_identify(const struct row *r);
+/* Compares the row with a stored one that has this number and counts, or else with the number's
+ * own. Returns how many count. */
+uint32_t sw_row_find_by_number(struct row *r, uint64_t number);
 /* Checks whether the version with this index belongs to a row that has this number. */
 bool sw_version_has_number(const struct sw_engine *e, uint32_t index, uint64_t number);
 /* Returns the key of the stored row that the row's person has under a number, or else the number.
@@ -107,5 +112,23 @@ void sw_capture_refuse_undone_refund(struct row *r);
 void sw_capture_plan_deletion(struct row *r);
 /* Adds the event that records the change's position. It is a repeat if another has done that. */
 void sw_capture_plan_note(struct row *r);
+
+/* ---- capture/messages.c ------------------------------------------------------------------- */
+
+enum sw_message_order {
+    SW_MESSAGE_UNORDERED,
+    SW_MESSAGE_OLDER,
+    SW_MESSAGE_NEWER,
+    SW_MESSAGE_DOUBTFUL
+};
+
+/* Checks whether the row is from a department's own message, which comes without a table. */
+bool sw_row_is_message(const struct row *r);
+/* Compares such a row with the version with this index, by sequence number and arrival. */
+enum sw_message_order sw_message_order(const struct row *r, uint32_t index);
+/* Checks whether the row is older than a cancellation that has come first, and had only its key. */
+bool sw_message_is_cancelled_ahead(const struct row *r);
+/* Plans an SW_ROW_CHANGED event that is no captured change, but a message's cancellation. */
+void sw_message_plan_cancellation(struct row *r);
 
 #endif

@@ -216,10 +216,8 @@ bool sw_is_batch_row(const struct sw_envelope *env)
              !sw_json_is_true(env->whole, SW_ROW_VOID)));
 }
 
-struct sw_row_version sw_version_of_event(const struct sw_engine *e, const struct sw_envelope *env,
-                                          const struct sw_event *ev)
+struct sw_row_version sw_version_of_sender(const struct sw_engine *e, const struct sw_envelope *env)
 {
-    const uint32_t field = sw_stream_person(ev->stream);
     const struct sw_str file = sw_json_text(env->whole, SW_IMPORT_ID);
     sw_time drawn_up = 0;
     const bool is_dated = sw_rfc3339_parse(sw_json_text(env->whole, SW_TABLE_TIME), &drawn_up) &&
@@ -232,11 +230,23 @@ struct sw_row_version sw_version_of_event(const struct sw_engine *e, const struc
         .is_dated = is_dated,
         .is_of_department = sw_is_department(sw_json_text(env->whole, SW_AUTHOR)),
         .is_keyless = sw_json_is_true(env->whole, SW_ROW_KEYLESS),
-        .holder = ev->missing.n > 0 ? SW_NONE : sw_event_subject(ev),
-        .person = field != SW_NONE && ev->value[field].kind == SW_KPERSON
-                      ? (uint32_t)ev->value[field].i
-                      : SW_NONE,
-        .subject = (uint32_t)sw_siphash(e->registry.key, env->subject.p, env->subject.n)};
+        .sent = sw_row_arrival_of(e, env),
+        .holder = SW_NONE,
+        .person = SW_NONE};
+}
+
+struct sw_row_version sw_version_of_event(const struct sw_engine *e, const struct sw_envelope *env,
+                                          const struct sw_event *ev)
+{
+    const uint32_t field = sw_stream_person(ev->stream);
+    struct sw_row_version v = sw_version_of_sender(e, env);
+
+    if (ev->missing.n == 0)
+        v.holder = sw_event_subject(ev);
+    if (field != SW_NONE && ev->value[field].kind == SW_KPERSON)
+        v.person = (uint32_t)ev->value[field].i;
+    v.subject = (uint32_t)sw_siphash(e->registry.key, env->subject.p, env->subject.n);
+    return v;
 }
 
 /* Returns the index of the version with this key. A new one becomes the newest of the row whose
@@ -265,6 +275,7 @@ static void note_end(struct sw_engine *e, uint32_t index, const struct sw_envelo
 {
     struct sw_row_version *v = sw_version_at(e, index);
 
+    v->sent = by->sent;
     v->stated = by->stated;
     v->is_dated = by->is_dated;
     v->is_of_department = by->is_of_department;
@@ -273,6 +284,25 @@ static void note_end(struct sw_engine *e, uint32_t index, const struct sw_envelo
         v->is_voided = sw_version_newest(e, index) == index; /* otherwise it has moved */
     else
         v->refunded_by = sw_row_origin(e, env) & (UINT32_MAX >> 2);
+}
+
+bool sw_version_cancel_ahead(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const uint64_t key = sw_row_key_in(e, env, SW_ROW_KEY);
+    const struct sw_row_version by = sw_version_of_sender(e, env);
+    struct sw_row_version *v;
+
+    if (key == 0)
+        return false;
+    v = sw_version_at(e, sw_version_newest(e, find_or_add(e, key, SW_NONE)));
+    if (v->is_voided && v->sent.number == by.sent.number &&
+        (!by.is_dated || v->stated >= by.stated))
+        return false;
+    v->sent = by.sent;
+    v->stated = by.stated;
+    v->is_dated = by.is_dated;
+    v->is_voided = true;
+    return true;
 }
 
 void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev)
@@ -292,6 +322,11 @@ void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struc
     place = sw_version_of_event(e, env, ev);
     if (place.stated > e->now / SW_SECOND) /* a future date must not keep out later tables */
         place.stated = (uint32_t)(e->now / SW_SECOND);
+    /* A pending row is noted again when its person is registered, which is no new arrival. */
+    if (ev->has_data && (v->subject == 0 || v->holder != SW_NONE || v->is_voided))
+        v->sent = place.sent;
+    if (ev->has_data && v->subject == 0)
+        v->is_voided = false; /* it has only been cancelled ahead */
     if ((ev->has_data && place.holder != SW_NONE) ||
         sw_version_find(e, i, SW_NONE).state == SW_RECORD_ABSENT ||
         (ev->has_data && v->holder == SW_NONE)) {
@@ -305,6 +340,7 @@ void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struc
         note_end(e, i, env, &place);
         return;
     }
+    v->first_number = place.sent.number;
     v->stated = place.stated;
     v->is_dated = place.is_dated;
     v->is_of_department = place.is_of_department;

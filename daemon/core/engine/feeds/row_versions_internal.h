@@ -12,9 +12,17 @@
 
 enum { ROW_OF_FILE = 1 /* in place of a subscription's number */ };
 
+/* When a row arrived, and its sender's sequence number, which is 0 if it has none. */
+struct sw_row_arrival {
+    sw_time arrived;
+    uint32_t number, counter;
+};
+
 /* Where one version of a row went. Whether it still counts is looked up there. */
 struct sw_row_version {
-    uint32_t first; /* the index of the row's first version */
+    struct sw_row_arrival sent; /* of the event that brought or voided it */
+    uint32_t first_number;      /* the sequence number of the one that brought it */
+    uint32_t first;             /* the index of the row's first version */
     /* The index of the version before this one. The first has that of the newest. */
     uint32_t previous;
     uint32_t holder;  /* the household or area that got it; SW_NONE while it is pending */
@@ -108,6 +116,14 @@ uint32_t sw_present_holder(const struct sw_engine *e, uint32_t holder, uint64_t 
 const struct sw_pending_event *sw_pending_row(const struct sw_engine *e, uint64_t key);
 /* Checks whether a subscription has seen a version. */
 bool sw_version_is_seen(const struct sw_engine *e, uint32_t index, uint32_t subscription);
+/* Returns what an event says about its arrival. */
+struct sw_row_arrival sw_row_arrival_of(const struct sw_engine *e, const struct sw_envelope *env);
+/* Returns the members of a version that say who has sent its event, and when. */
+struct sw_row_version sw_version_of_sender(const struct sw_engine *e,
+                                           const struct sw_envelope *env);
+/* Records that an SW_ROW_CHANGED event has cancelled a row that has not arrived. Returns false if
+ * that is known. */
+bool sw_version_cancel_ahead(struct sw_engine *e, const struct sw_envelope *env);
 /* Returns the members of a version that follow from its event alone. */
 struct sw_row_version sw_version_of_event(const struct sw_engine *e, const struct sw_envelope *env,
                                           const struct sw_event *ev);

@@ -1,4 +1,5 @@
-/* row_change.h - the attributes of an event that stands for a captured change of a table's row.
+/* row_change.h - the attributes of an event that stands for a captured change of a table's row, or
+ * for a row of a department's own message.
  * Layer: model. Pure. */
 #ifndef MODEL_ROW_CHANGE_H
 #define MODEL_ROW_CHANGE_H
@@ -12,9 +13,16 @@
 #define SW_ROW_KEY "rowkey"
 /* An attribute: the id that the row's key gave before this change, if that was another. */
 #define SW_ROW_FORMER_KEY "rowformerkey"
-/* The type of an event about a feed that has only those attributes. With SW_ROW_VOID it says that
- * the row is deleted. Otherwise the change has left the county's records as they were. */
+/* The type of an event about a feed that has only the attributes of this file. As an input, it says
+ * that the row with SW_ROW_KEY is deleted or cancelled. In the log, it stands for a change that has
+ * left the county's records as they were. */
 #define SW_ROW_CHANGED "feed.row.changed"
+
+/* Attributes of a message's row: the low 32 bits of the sender's sequence number, a hash of the
+ * name of its counter, and, if the message is retried, when it first arrived. */
+#define SW_ROW_SEQUENCE "rowsequence"
+#define SW_ROW_COUNTER  "rowcounter"
+#define SW_ROW_ARRIVED  "rowarrived"
 
 /* The values of `before` and `after` that are no hashes. */
 enum { SW_IMAGE_UNKNOWN, SW_IMAGE_ABSENT };

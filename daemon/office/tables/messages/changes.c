@@ -134,6 +134,17 @@ void message_changes_convert(const struct message_capture *of, const struct cdc_
     }
 }
 
+void message_cancellation(const struct sw_layout *l, const char *key, sw_time stated,
+                          struct sw_arena *arena, struct sw_feed_rows *out)
+{
+    struct sw_str event = with(feed_event(l, SW_ROW_CHANGED, arena), SW_ROW_KEY, key, arena);
+    char time[SW_RFC3339_SIZE];
+
+    if (stated != 0)
+        event = with(event, SW_TABLE_TIME, sw_rfc3339_format(stated, 0, time), arena);
+    message_add_row(l, event, SW_STR(""), arena, out);
+}
+
 void message_heartbeat(const struct sw_layout *l, struct sw_arena *arena, struct sw_feed_rows *out)
 {
     message_add_row(l, feed_event(l, SW_HEARTBEAT, arena), SW_STR(""), arena, out);

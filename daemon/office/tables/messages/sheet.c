@@ -323,6 +323,27 @@ static void refuse(struct message_sheet *s, struct message_fit *fit, struct sw_a
     message_add_row(t->layout, sw_arena_str(arena, table_partial_event(t, id)), why, arena, out);
 }
 
+/* Converts a row that cancels a record by little more than its key. Returns false for any other. */
+static bool convert_short_cancellation(struct message_sheet *s, struct sw_arena *arena,
+                                       struct sw_feed_rows *out)
+{
+    struct table_sheet *t = &s->table;
+    const struct sw_layout *l = t->layout;
+    const struct sw_layout_condition *why = table_meets(t, l->cancelled, l->n_cancelled);
+    char key[TABLE_ID_SIZE];
+    bool has_key;
+
+    if (why == NULL || l->stream->replaces != SW_REPLACES_NONE || l->messages.envelope != CDC_NONE)
+        return false;
+    if (table_filled(t, l->subject_column).n + table_filled(t, l->who_column[SW_WHO_NAME]).n > 0)
+        return table_convert_undated_void(t);
+    has_key = table_row_key(t, key);
+    sw_buf_clear(&s->file.why);
+    if (has_key)
+        message_cancellation(l, key, t->as_of, arena, out);
+    return has_key;
+}
+
 static void convert(struct message_sheet *s, const struct message_row *row, struct message_fit *fit,
                     struct sw_arena *arena, struct sw_feed_rows *out)
 {
@@ -332,6 +353,8 @@ static void convert(struct message_sheet *s, const struct message_row *row, stru
         out->skipped++;
         return;
     }
+    if (convert_short_cancellation(s, arena, out))
+        return;
     for (size_t i = 0; i < t->width; i++) {
         if (t->layout->column[i].is_needed && !table_has(t, i))
             table_refuse(t, i, _("the cell is empty"));

@@ -723,6 +723,16 @@ void table_survey_event(struct table_sheet *t)
     table_note_bill(t, &b);
 }
 
+/* Emits the event that retracts the record with the row's own key. */
+static void emit_void(struct row *r)
+{
+    r->is_void = true;
+    memcpy(r->reverses, r->key, sizeof(r->key));
+    read_key(r);
+    put_event(r, &r->t->file->text);
+    table_emit_refund(r->t, bill_name(r, r->reverses), false);
+}
+
 /* Skips a cancelled row. An earlier table may have listed it as valid, so it is also retracted,
  * unless this table has a valid row with the same key. */
 static void cancel(struct row *r)
@@ -733,11 +743,7 @@ static void cancel(struct row *r)
     read_key(r);
     if (r->why->n > 0 || !table_has_bill(r->t, bill_name(r, r->key), &is_valid) || is_valid)
         return;
-    r->is_void = true;
-    memcpy(r->reverses, r->key, sizeof(r->key));
-    read_key(r);
-    put_event(r, &r->t->file->text);
-    table_emit_refund(r->t, bill_name(r, r->reverses), false);
+    emit_void(r);
 }
 
 /* Skips a cancelled refund, and reports it, because an earlier table may have listed it as valid.
@@ -805,6 +811,26 @@ bool table_row_key(struct table_sheet *t, char key[TABLE_ID_SIZE])
     read_key(&r);
     memcpy(key, r.key, sizeof(r.key));
     return r.why->n == 0;
+}
+
+bool table_convert_undated_void(struct table_sheet *t)
+{
+    struct table_bill b;
+    struct row r;
+
+    begin_row(&r, t, &b);
+    sw_buf_clear(r.why);
+    if (r.subject.n == 0 || r.at != 0 || b.is_refund || b.original != NULL)
+        return false;
+    read_key(&r);
+    if (r.why->n > 0) {
+        sw_buf_clear(r.why);
+        return false;
+    }
+    r.at = table_time(t);
+    sw_rfc3339_format(r.at, 0, r.time);
+    emit_void(&r);
+    return true;
 }
 
 void table_convert_deleted(struct table_sheet *t)

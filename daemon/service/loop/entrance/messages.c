@@ -5,7 +5,9 @@
  * repeats when it is retried. */
 #include "core/engine/apply/dispatch.h"
 #include "core/engine/erase/erase.h"
+#include "core/model/events/cloudevent.h"
 #include "core/model/events/import_id.h"
+#include "core/model/events/row_change.h"
 #include "core/model/schema/rights.h"
 #include "entrance_internal.h"
 #include <shouwang/model/registry.h>
@@ -158,6 +160,30 @@ static struct sw_str with_import_id(struct sw_str event, const struct sw_json *m
     return event;
 }
 
+/* Gives a row's event what orders its message among others about the same record. */
+static struct sw_str with_order(struct sw_str event, const struct incoming *in,
+                                const struct sw_feed_rows *rows)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+
+    if (rows->sequence <= 0 && in->offer.first_arrived == 0)
+        return event;
+    sw_jw_object(&w);
+    if (rows->sequence > 0) {
+        sw_jw_member_int(&w, SW_ROW_SEQUENCE, (uint32_t)rows->sequence);
+        sw_jw_member_int(
+            &w, SW_ROW_COUNTER,
+            (uint16_t)sw_siphash((struct sw_hash_key){0}, rows->counter.p, rows->counter.n));
+    }
+    if (in->offer.first_arrived != 0)
+        sw_cloudevent_time(&w, SW_ROW_ARRIVED, in->offer.first_arrived, 0);
+    sw_jw_end(&w);
+    event = sw_arena_printf(in->arena, "%.*s,%s", (int)event.n - 1, event.p, text.p + 1);
+    sw_buf_free(&text);
+    return event;
+}
+
 /* Offers the rows of one message. Returns false if the service cannot take one of them yet. */
 static bool offer_rows(struct tally *t, const struct sw_json *json, const struct sw_feed_rows *rows)
 {
@@ -167,7 +193,8 @@ static bool offer_rows(struct tally *t, const struct sw_json *json, const struct
         note_refusal(t, SW_REFUSED_MISSING_FIELD, SW_STR(""), rows->unfit);
     for (const struct sw_feed_row *row = rows->first; row != NULL; row = row->next) {
         if (row->why.n == 0) {
-            if (!offer_row(t, row->layout, with_import_id(row->event, json, in->arena)))
+            if (!offer_row(t, row->layout,
+                           with_import_id(with_order(row->event, in, rows), json, in->arena)))
                 return false;
             continue;
         }

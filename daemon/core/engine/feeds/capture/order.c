@@ -128,7 +128,7 @@ enum sw_verdict sw_capture_apply(struct sw_engine *e, const struct sw_envelope *
 {
     uint32_t feed;
 
-    if (!sw_capture_note(e, env))
+    if (!(sw_is_row_change(env) ? sw_capture_note(e, env) : sw_version_cancel_ahead(e, env)))
         return SW_VERDICT_DUPLICATE;
     feed = sw_feed_find(e->rules->schema, env, e->ctx.err);
     if (feed != SW_NONE)

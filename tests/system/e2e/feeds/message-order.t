@@ -1,0 +1,62 @@
+#!/bin/bash
+# Several of a department's own messages about one record: late, retried, repeated and cancelling.
+. "$(dirname "$0")/../lib.sh"
+. "$top/tests/system/postgres/department.sh"
+cd "$work" || exit 1
+
+clock_at "2026-12-15 10:00"
+start_county 16
+layout() { # layout FEED MESSAGES [AMOUNT'S PATHS]
+    printf '%s\n' "feed: $1" "event: medical.bill" "messages: $2" "subject: {idno: who}" "time: day" "key: [no]" \
+        "cancelled: [{header: state, is: [void]}]" "fields: {self_paid: {header: ${3:-paid}}}" >"rules/feeds/$1.yaml"
+}
+layout clinic '{sequence: n}'
+layout pharmacy '{}'
+shouwang rules reload >>setup.log 2>&1
+
+send() { shouwang event publish --feed "${1:-clinic}" - 2>&1; }
+bill() { # bill NUMBER KEY PERSON YUAN [STATE [AMOUNT'S PATH]]
+    echo "{\"n\":$1,\"no\":\"$2\",\"who\":\"${idno[$3]}\",\"day\":\"2026-12-08\",\"${6:-paid}\":$4,\"state\":\"${5:-ok}\"}"
+}
+void() { echo "{\"n\":$1,\"no\":\"$2\",\"state\":\"void\"${3:+,\"who\":\"${idno[$3]}\"}}"; } # void NUMBER KEY [PERSON]
+
+{
+    bill 501 A 1 700 && bill 502 A 1 20 && bill 503 A 1 700
+    bill 505 B 2 800 && bill 504 B 2 30
+    bill 507 C 3 900 void && bill 506 C 3 900
+    void 509 D && bill 508 D 4 900
+    void 510 E && bill 511 E 5 650
+    bill 512 F 6 400 && void 513 F && bill 514 F 6 400 && bill 515 F 6 400 void
+    bill 516 G 7 410 && bill 517 G 8 420 && void 518 G 8
+    bill 519 H 9 430 && bill 520 H 10 430
+} >numbered
+like "$(send <numbered)" " 0 refused" "numbered messages are taken"
+is "$(costs 1 2)" "700 800" "a value changes back, and a late one undoes nothing"
+is "$(costs 3 4 5)" "0 0 650" "a cancellation that comes first stands against lower numbers only"
+is "$(costs 6 7 8)" "0 410 0" "a short cancellation retracts its record, or that of its person"
+like "$(void 521 H | send)" "has to say whose it is" "one that could mean two people is refused"
+stop_daemon KILL 2>/dev/null
+start_daemon >/dev/null
+{ cat numbered && tac numbered; } | send >/dev/null
+is "$(costs {1..10})" "700 800 0 0 650 0 410 0 430 430" "after a restart, repeats change nothing"
+
+{ bill 1 B 2 55 && void 2 E && bill 505 B 2 800; } | send >/dev/null
+is "$(costs 2 5)" "55 0" "a counter begins again, and a message from before is still a repeat"
+{ bill 40 I 11 500 && bill 41 J 12 500; } | send >/dev/null
+advance 86400
+like "$({ bill 30 I 11 600 && bill 31 J 12 5; } | send) $(costs 11 12)" "1 refused 600 500" \
+    "a day later, a slightly lower number counts if it is bad news, and is listed otherwise"
+
+{ bill 60 K 13 10 ok own && bill 61 K 13 7500; } | send >/dev/null
+{
+    bill 0 L 14 10 ok own && bill 0 L 14 7600
+    bill 0 M 15 10 && bill 0 M 15 7700 ok own
+    bill 0 N 16 300 && void 0 N && bill 0 N 16 300
+} | while read -r message; do send pharmacy <<<"$message" >/dev/null; done
+layout clinic '{sequence: n}' '[paid, own]'
+layout pharmacy '{}' '[paid, own]'
+shouwang rules reload >>setup.log 2>&1
+for feed in clinic pharmacy; do shouwang event retry --feed $feed >>setup.log 2>&1; done
+is "$(costs 13 14 15)" "7500 7600 7700" "a retried message keeps its place in the order of arrival"
+is "$(costs 16)" 0 "a short cancellation needs no number, and a repeat does not undo it"
+done_testing
