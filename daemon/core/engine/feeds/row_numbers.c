@@ -5,8 +5,8 @@
  * Otherwise the row is a *namesake*: a row of its own, under a key that derives from its number and
  * its subject. A hospital may also give a patient one number for all stays, so the same person's
  * row with another day and another amount is a namesake too, and a person is asked about it. The
- * keys of a subscribed table are unique, and are taken as they are. A feed's own message is never
- * asked about: in those two cases it is the stored record. */
+ * keys of a subscribed table are unique, and are taken as they are. So is the key of a feed's own
+ * message, as long as its subject is the same. */
 #include "core/engine/feeds/row_plan_internal.h"
 
 /* The most namesakes of one number that are compared with a row. A further one is still found under
