@@ -84,6 +84,7 @@ static void put_literal_schemas(struct sw_jw *w)
         "required": ["stored", "repeated", "refused", "waiting"],
         "properties": {"stored": {"type": "integer"}, "repeated": {"type": "integer"},
             "refused": {"type": "integer"},
+            "passed_over": {"type": "integer", "description": "Messages that no row comes of."},
             "outdated": {"type": "integer", "description": "Rows that have a newer version."},
             "waiting": {"type": "integer", "description": "Their subject is not registered yet."},
             "warning": {"type": "string", "description": "What was ignored in a stored event."}}});
@@ -95,6 +96,7 @@ static void put_literal_schemas(struct sw_jw *w)
             "stored": {"type": "integer"}, "repeated": {"type": "integer"},
             "refused": {"type": "integer"}, "waiting": {"type": "integer"},
             "outdated": {"type": "integer"}, "shared": {"type": "integer"},
+            "passed_over": {"type": "integer"},
             "queued": {"type": "integer"}, "warning": {"type": "string"},
             "errors": {"type": "array", "items": {"type": "object", "additionalProperties": false,
                 "required": ["index", "reason", "detail"],

@@ -13,6 +13,7 @@
 #include "base/os/log.h"
 #include "base/text/i18n.h"
 #include "base/text/url.h"
+#include "core/model/events/feed_message.h"
 #include "core/model/schema/rights.h"
 #include "interface/web/posted_rows_internal.h"
 #include "service/intake/posted.h"
@@ -47,7 +48,7 @@ struct request {
     ev_timer deadline;
     enum sw_refusal why; /* why the whole body was rejected, or SW_ACCEPTED */
     struct sw_err err;   /* the error message for the sender if the whole body was rejected */
-    size_t offered, stored, repeated, refused, waiting;
+    size_t offered, stored, repeated, passed_over, refused, waiting;
     size_t verdicts;
     int status;
     /* the entries of the response's "errors" array, separated by commas */
@@ -130,6 +131,8 @@ static void send_verdicts(struct request *r)
     sw_jw_member_int(&w, "repeated", (int64_t)r->repeated);
     sw_jw_member_int(&w, "refused", (int64_t)r->refused);
     sw_jw_member_int(&w, "waiting", (int64_t)r->waiting);
+    if (r->passed_over > 0)
+        sw_jw_member_int(&w, "passed_over", (int64_t)r->passed_over);
     if (r->warning.n > 0)
         sw_jw_member(&w, "warning", r->warning);
     sw_events_send_object(r->x, r->status, &w);
@@ -182,7 +185,8 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
         r = r->next;
     r->stored += a->kind == SW_ACK_STORED;
     r->waiting += a->kind == SW_ACK_STORED && a->reason[0] != '\0';
-    r->repeated += a->kind == SW_ACK_REPEATED;
+    if (a->kind == SW_ACK_REPEATED)
+        ++*(strcmp(a->reason, SW_PASSED_OVER) == 0 ? &r->passed_over : &r->repeated);
     if (a->kind == SW_ACK_STORED && a->text.n > 0 && r->warning.n == 0)
         r->warning = sw_arena_str(&r->posted.arena, a->text);
     if (a->kind == SW_ACK_LATER || r->why != SW_ACCEPTED)

@@ -2,6 +2,7 @@
  * per iteration of the event loop. */
 #include "base/text/i18n.h"
 #include "core/engine/state/hint.h"
+#include "core/model/events/feed_message.h"
 #include "core/model/schema/rights.h"
 #include "fair_queue_internal.h"
 #include <stdlib.h>
@@ -105,7 +106,9 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
         msg->stored++;
         msg->waiting += a->reason[0] != '\0';
         break;
-    case SW_ACK_REPEATED: msg->repeated++; break;
+    case SW_ACK_REPEATED:
+        ++*(strcmp(a->reason, SW_PASSED_OVER) == 0 ? &msg->passed_over : &msg->repeated);
+        break;
     case SW_ACK_LATER:
         if (msg->later == NULL)
             msg->later = sw_str_dup(a->text);

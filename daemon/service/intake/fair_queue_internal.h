@@ -32,8 +32,9 @@ struct queued_message {
     struct zframes frames;
     uint32_t events, offered, answered;
     /* The numbers of this message's events that were stored, were repeats, and were refused.
-     * `waiting` counts the stored events whose subject is not registered yet. */
-    uint32_t stored, repeated, refused, waiting;
+     * `waiting` counts the stored events whose subject is not registered yet, and `passed_over`
+     * the feed's own messages of which its layouts want nothing. */
+    uint32_t stored, repeated, refused, waiting, passed_over;
     SW_ROWS(struct refusal) explained;
     struct sw_ranges unexplained;
     /* why the service could not take one of this message's events for now, so that the sender must

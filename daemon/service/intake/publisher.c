@@ -188,7 +188,7 @@ static void report_refusals(struct sw_publisher *p, const struct batch *b, const
 
 /* Handles the daemon's ANSWER to a batch: updates the counters, reports each event as stored or
  * refused, and frees the batch. The frames are: SW1 ANSWER tag stored repeated refused (index
- * reason text)* [waiting] */
+ * reason text)* [waiting [passed]] */
 static void on_answer(struct sw_publisher *p, const struct zframes *f)
 {
     struct batch *b = unlink_batch(p, (uint64_t)frame_number(f, 2));
@@ -204,10 +204,11 @@ static void on_answer(struct sw_publisher *p, const struct zframes *f)
     p->counts.stored += (uint64_t)frame_number(f, 3);
     p->counts.repeated += (uint64_t)frame_number(f, 4);
     p->counts.refused += (uint64_t)frame_number(f, 5);
-    /* The daemon's answer to a batch has three frames for each refused event, and may have one more
-     * at the end. That frame counts the events that wait for their subject to be registered. */
-    if (f->n % 3 == 1)
-        p->counts.waiting += (uint64_t)frame_number(f, f->n - 1);
+    /* The daemon's answer to a batch has three frames for each refused event, and may have two more
+     * at the end. They count the events that wait for their subject to be registered, and the
+     * messages that were passed over. */
+    p->counts.waiting += (uint64_t)frame_number(f, f->n - f->n % 3);
+    p->counts.passed_over += (uint64_t)frame_number(f, f->n - f->n % 3 + 1);
     refused = sw_calloc(b->n, sizeof(*refused));
     report_refusals(p, b, f, refused);
     for (size_t i = 0; i < b->n && p->conf.stored != NULL; i++) {

@@ -13,7 +13,8 @@ struct sw_publisher;
 
 struct sw_publisher_counts {
     uint64_t sent, stored, repeated, refused;
-    uint64_t waiting; /* stored events whose household or person is not registered yet */
+    uint64_t waiting;     /* stored events whose household or person is not registered yet */
+    uint64_t passed_over; /* a feed's own messages of which its layouts want nothing */
 };
 
 struct sw_publisher_conf {

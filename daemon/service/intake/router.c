@@ -296,7 +296,8 @@ static void send_later(struct sw_router *r, const struct zframes *to, const char
 }
 
 /* Sends the ANSWER to a message of events: how many were stored, were repeats and were refused, and
- * why. The frames are: SW1 ANSWER tag stored repeated refused (index reason text)* [waiting] */
+ * why. The frames are: SW1 ANSWER tag stored repeated refused (index reason text)* [waiting
+ * [passed]] */
 static void send_answer(struct sw_router *r, const struct queued_message *msg)
 {
     struct sw_buf places = {0};
@@ -317,8 +318,10 @@ static void send_answer(struct sw_router *r, const struct queued_message *msg)
         put(r, SW_STR("more"));
         put(r, sw_str(_("refused as well; `shouwang event rejected` shows why")));
     }
-    if (msg->waiting > 0)
+    if (msg->waiting > 0 || msg->passed_over > 0)
         put_number(r, msg->waiting);
+    if (msg->passed_over > 0)
+        put_number(r, msg->passed_over);
     send_reply(r, &msg->frames);
     r->counts.answers++;
 }

@@ -6,6 +6,9 @@
 #include <shouwang/base/date.h>
 #include <shouwang/base/json.h>
 
+/* The reason in the acknowledgement of a message that is only counted, as its layouts want. */
+#define SW_PASSED_OVER "passed_over"
+
 struct sw_feed_message {
     struct sw_str feed;  /* if it is empty, the layouts of all feeds are tried */
     struct sw_str topic; /* empty if it came without one */
@@ -27,6 +30,7 @@ struct sw_feed_rows {
     struct sw_feed_row *first, *last;
     uint32_t
         skipped; /* rows that their layout passes over, or 1 for a message that has none for any */
+    struct sw_str why_skipped;
     /* Why no layout takes the message, with the nearest one and what it lacks; otherwise empty. */
     struct sw_str unfit;
     /* The name of the sender's counter, and its sequence number, which is 0 if there is none. */

@@ -143,7 +143,7 @@ bool sw_upload_open(struct sw_upload *u, struct sw_call *call, struct sw_publish
 {
     struct sw_err err;
 
-    *u = (struct sw_upload){.call = call, .file = ""};
+    *u = (struct sw_upload){.call = call, .file = "", .is_of_feed = conf.feed.n > 0};
     conf.endpoint = upload_endpoint(call);
     conf.ctx = u;
     conf.refused = on_refused;
@@ -185,13 +185,17 @@ void sw_upload_put_counts(struct sw_buf *out, const struct sw_publisher_counts *
     sw_buf_printf(out, _("%llu stored%s, %llu known already, %llu refused"),
                   (unsigned long long)counts->stored, pending, (unsigned long long)counts->repeated,
                   (unsigned long long)counts->refused);
+    if (counts->passed_over > 0)
+        sw_buf_printf(out, _("; %llu passed over, and `shouwang feed try` says why"),
+                      (unsigned long long)counts->passed_over);
 }
 
 #define COUNTS(FIELD, FIELD_IF)                                                                    \
     FIELD("stored_count", INTEGER, counts->stored, NULL)                                           \
     FIELD("pending_count", INTEGER, counts->waiting, NULL)                                         \
     FIELD("repeated_count", INTEGER, counts->repeated, NULL)                                       \
-    FIELD("refused_count", INTEGER, counts->refused, NULL)
+    FIELD("refused_count", INTEGER, counts->refused, NULL)                                         \
+    FIELD_IF(counts->passed_over > 0, "passed_over_count", INTEGER, counts->passed_over, NULL)
 
 const struct sw_result_type sw_sent_events_type = {"SentEvents", SW_FIELDS(COUNTS)};
 
@@ -222,5 +226,7 @@ void sw_upload_finish(struct sw_upload *u)
     if (!u->is_quiet && u->unprinted > 0)
         fprintf(stderr, _("… and %llu more refusals; see `shouwang event rejected`\n"),
                 (unsigned long long)u->unprinted);
+    if (!u->is_quiet && counts.refused > 0 && u->is_of_feed)
+        fprintf(stderr, _("A changed layout reads messages only after `shouwang rules reload`.\n"));
     sw_upload_summarise(u->call, &counts);
 }

@@ -22,7 +22,8 @@ struct sw_upload {
     uint64_t stored, refused;
     uint64_t unprinted; /* refused events that were counted but not printed */
     bool has_printed_waiting;
-    bool is_quiet; /* do not print refused events, only count them */
+    bool is_of_feed; /* the lines may be a feed's own messages */
+    bool is_quiet;   /* do not print refused events, only count them */
     struct {
         const char *title; /* title of the progress bar; NULL while no bar is shown */
         uint64_t total;    /* the number of events at which the progress bar is full */

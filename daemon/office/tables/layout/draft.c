@@ -3,6 +3,7 @@
 #include "office/tables/layout/draft.h"
 #include "base/text/cell.h"
 #include "base/text/i18n.h"
+#include "base/text/scan.h"
 #include "office/tables/layout/matching.h"
 #include <shouwang/base/idno.h>
 
@@ -125,6 +126,18 @@ static void list_fields(const struct sw_stream *st, struct sw_buf *out)
     }
 }
 
+/* Hides all but the end of each long number, since a title or topic may be an identity number. */
+static void mask_numbers(struct sw_buf *text)
+{
+    enum { SHORTEST = 15, SHOWN = 4 };
+
+    for (size_t at = 0, n; at < text->n; at += n + 1) {
+        n = sw_digits_at(sw_buf_view(text), at);
+        if (n >= SHORTEST)
+            memset(text->p + at, '*', n - SHOWN);
+    }
+}
+
 void sw_layout_draft(const struct sw_draft *d, struct sw_buf *out)
 {
     const bool is_typed_table = d->messages.n == 0 && d->stream != NULL;
@@ -153,5 +166,6 @@ void sw_layout_draft(const struct sw_draft *d, struct sw_buf *out)
         sw_jw_str(&(struct sw_jw){.out = out}, d->column[i].title);
         sw_buf_char(out, '\n');
     }
+    mask_numbers(out);
     sw_arena_free(&arena);
 }

@@ -16,6 +16,9 @@ enum progress { OTHER_FEED, OTHER_FORMAT, OTHER_TOPIC, UNSELECTED, LACKING, PASS
 struct candidate {
     const struct sw_layout *layout;
     struct message_sheet *sheet;
+    struct {
+        bool has_taken, has_sequence;
+    } ever; /* of all messages so far */
     enum progress progress;
     size_t topic; /* the length of its topic that the message's begins with */
     struct message_fit fit;
@@ -130,7 +133,7 @@ static enum progress try_layout(struct sw_feed_reader *r, struct candidate *c,
 }
 
 /* Reads the sender's sequence number, which also the messages that no layout takes use up. */
-static void read_sequence(const struct candidate *c, const struct sw_feed_message *m,
+static void read_sequence(struct candidate *c, const struct sw_feed_message *m,
                           struct sw_feed_rows *out)
 {
     const struct sw_layout_path *sequence = &c->layout->messages.sequence;
@@ -144,6 +147,7 @@ static void read_sequence(const struct candidate *c, const struct sw_feed_messag
     value = message_find(&whole, &whole, sequence->path);
     if (value == NULL || !sw_str_int(value->text, &out->sequence))
         return;
+    c->ever.has_sequence = true;
     value = by.n == 0 ? NULL : message_find(&whole, &whole, by);
     out->counter = sw_str_is(by, "topic") && m->topic.n > 0 ? m->topic
                    : value != NULL && value->text.n > 0     ? value->text
@@ -251,6 +255,16 @@ static struct sw_str explain(const struct candidate *c, struct sw_arena *arena)
         SW_STR_ARG(l->name), SW_STR_ARG(c->fit.lacks));
 }
 
+/* Checks whether `a` is nearer than `b` to a message that neither takes. */
+static bool is_nearer(const struct candidate *a, const struct candidate *b)
+{
+    if ((a->fit.paths > 0) != (b->fit.paths > 0))
+        return a->fit.paths > 0;
+    if (a->progress != b->progress || a->topic != b->topic)
+        return compare(a, b) > 0;
+    return a->fit.paths > b->fit.paths;
+}
+
 /* Names the nearest layout. Its refused rows are returned too, since they may be an emergency. */
 static void refuse(struct sw_feed_reader *r, const struct sw_feed_message *m,
                    struct sw_arena *arena, struct sw_feed_rows *out)
@@ -263,7 +277,7 @@ static void refuse(struct sw_feed_reader *r, const struct sw_feed_message *m,
             continue;
         if (c->progress < LACKING)
             c->fit.paths = message_sheet_count_paths(c->sheet, &whole);
-        if (nearest == NULL || compare(c, nearest) > 0)
+        if (nearest == NULL || is_nearer(c, nearest))
             nearest = c;
     }
     if (nearest == NULL) {
@@ -276,6 +290,25 @@ static void refuse(struct sw_feed_reader *r, const struct sw_feed_message *m,
         sw_feed_rows_add(out, nearest->rows.first, nearest->rows.last);
 }
 
+/* Says why a layout passes over rows of the current message, or returns an empty text. */
+static struct sw_str explain_skipped(const struct sw_feed_reader *r, const struct candidate *c,
+                                     struct sw_arena *arena)
+{
+    const struct sw_layout *l = c->layout;
+    const struct cdc_message *changes = &r->as[l->messages.envelope].message;
+
+    if (c->progress == PASSED_OVER && changes->first != NULL)
+        return sw_arena_printf(
+            arena, _("%.*s reads the table %.*s, and takes nothing from a change of %.*s"),
+            SW_STR_ARG(l->name), SW_STR_ARG(l->messages.table[0]),
+            SW_STR_ARG(changes->first->table));
+    if (c->progress == PASSED_OVER)
+        return sw_str(_("the message changes no row"));
+    if (c->progress == TAKEN && c->rows.skipped > 0)
+        return sw_arena_printf(arena, _("skip: of %.*s holds"), SW_STR_ARG(l->name));
+    return SW_STR("");
+}
+
 void sw_feed_reader_read(struct sw_feed_reader *r, const struct sw_feed_message *m,
                          struct sw_arena *arena, struct sw_feed_rows *out)
 {
@@ -286,9 +319,10 @@ void sw_feed_reader_read(struct sw_feed_reader *r, const struct sw_feed_message 
     *out = (struct sw_feed_rows){0};
     memset(r->as, 0, sizeof(r->as));
     for (struct candidate *c = r->all.at; c < end; c++) {
-        *c = (struct candidate){.layout = c->layout, .sheet = c->sheet};
+        *c = (struct candidate){.layout = c->layout, .sheet = c->sheet, .ever = c->ever};
         c->progress = try_layout(r, c, m, arena);
         best = c->progress > best ? c->progress : best;
+        c->ever.has_taken |= c->progress == TAKEN;
         alive = c->is_heartbeat ? c : alive;
         read_sequence(c, m, out);
     }
@@ -303,5 +337,23 @@ void sw_feed_reader_read(struct sw_feed_reader *r, const struct sw_feed_message 
     for (struct candidate *c = r->all.at; c < end; c++) {
         if ((c->progress == TAKEN || is_meant(c)) && !yields(r, c, arena))
             sw_feed_rows_append(out, &c->rows);
+        if (c->progress == best && out->skipped > 0 && out->why_skipped.n == 0)
+            out->why_skipped = explain_skipped(r, c, arena);
     }
+}
+
+void sw_feed_reader_put_unfound(const struct sw_feed_reader *r, struct sw_buf *out)
+{
+    struct sw_buf list = {0};
+
+    for (const struct candidate *c = r->all.at; c < SW_ARRAY_END(r->all.at, r->all.n); c++) {
+        sw_buf_clear(&list);
+        if (!c->ever.has_sequence)
+            sw_buf_str(&list, c->layout->messages.sequence.label);
+        message_sheet_put_unfound(c->sheet, &list);
+        if (c->ever.has_taken && list.n > 0)
+            sw_buf_printf(out, _("no message has these paths of the layout %.*s: %s\n"),
+                          SW_STR_ARG(c->layout->name), list.p);
+    }
+    sw_buf_free(&list);
 }

@@ -15,6 +15,8 @@ struct sw_feed_reader *sw_feed_reader_new(const struct sw_layouts *layouts);
  * from the layouts' own texts. */
 void sw_feed_reader_read(struct sw_feed_reader *r, const struct sw_feed_message *m,
                          struct sw_arena *arena, struct sw_feed_rows *out);
+/* Appends a line for each layout that has taken messages, but has paths that none of them had. */
+void sw_feed_reader_put_unfound(const struct sw_feed_reader *r, struct sw_buf *out);
 /* Frees a reader. Accepts NULL. */
 void sw_feed_reader_free(struct sw_feed_reader *r);
 

@@ -54,6 +54,8 @@ struct message_fit message_sheet_convert(struct message_sheet *s, struct message
 /* Adds an event of a layout to *out, or a refused row if `why` is not empty. Neither is copied. */
 void message_add_row(const struct sw_layout *l, struct sw_str event, struct sw_str why,
                      struct sw_arena *arena, struct sw_feed_rows *out);
+/* Appends the layout's paths that no row has had so far to a list for people. */
+void message_sheet_put_unfound(const struct message_sheet *s, struct sw_buf *list);
 /* Returns how many of the layout's paths a row has. */
 size_t message_sheet_count_paths(struct message_sheet *s, const struct message_row *row);
 /* Returns the id that a row's key gives, in `arena`, or NULL if the row lacks a part of its key. If

@@ -163,6 +163,8 @@ static void emit_rows(struct sampler *s, const struct sw_feed_rows *rows)
     if (rows->n_ignored > 0)
         remark(s, sw_arena_printf(&s->arena, _("unreadable, and left out: %.*s\n"),
                                   SW_STR_ARG(rows->ignored)));
+    if (rows->why_skipped.n > 0)
+        remark(s, sw_arena_printf(&s->arena, _("skipped: %.*s\n"), SW_STR_ARG(rows->why_skipped)));
     s->skipped += rows->skipped;
 }
 
@@ -274,6 +276,7 @@ void sw_read_messages(const struct sw_reading *reading)
 
     if (!read_part(&s, text))
         read_parts(&s, text);
+    sw_feed_reader_put_unfound(s.reader, &s.remarks);
     if (s.draft.n > 0)
         emit(&s, SW_PACKET_DRAFT, 0, sw_buf_view(&s.draft));
     if (s.taken == 0 && s.unfit.n > 0)

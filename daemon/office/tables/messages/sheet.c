@@ -22,7 +22,8 @@ struct message_sheet {
         const struct sw_json *array;
         bool has_path;
     } searched[SW_LAYOUT_COLUMNS];
-    size_t n_rows; /* of the current message */
+    bool was_found[SW_LAYOUT_COLUMNS]; /* for each position, whether any row has had its paths */
+    size_t n_rows;                     /* of the current message */
     struct sw_buf event;
 };
 
@@ -161,6 +162,7 @@ static void read_cell(struct message_sheet *s, const struct message_row *row, si
     const size_t position = s->position[column];
     const struct sw_json *value = value_of(s, row, position);
 
+    s->was_found[position] |= value != NULL;
     s->table.cell[column] = value == NULL ? SIZE_MAX : position;
     s->cell[position] = value == NULL ? SW_STR("") : text_of(value, &s->table.row_arena);
     if (row->is_untyped && value != NULL && value->kind == SW_JNUMBER &&
@@ -257,6 +259,18 @@ static struct sw_str list_lacking(struct message_sheet *s, struct sw_arena *aren
             sw_buf_printf(&list, "%s%.*s", list.n > 0 ? _(", ") : "", SW_STR_ARG(c->label));
     }
     return sw_buf_move(&list, arena);
+}
+
+void message_sheet_put_unfound(const struct message_sheet *s, struct sw_buf *list)
+{
+    const struct sw_layout *l = s->table.layout;
+
+    for (size_t i = 0; i < l->n_columns; i++) {
+        if (s->position[i] == i && !s->was_found[i] && l->column[i].n_headers > 0 &&
+            i != l->marker_column && i != l->status_column)
+            sw_buf_printf(list, "%s%.*s", list->n > 0 ? _(", ") : "",
+                          SW_STR_ARG(l->column[i].label));
+    }
 }
 
 size_t message_sheet_count_paths(struct message_sheet *s, const struct message_row *row)

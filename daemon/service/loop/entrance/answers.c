@@ -40,6 +40,10 @@ void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
     struct sw_str text =
         o->is_row ? sw_str(refused->err.text) : sw_service_store_rejected(p, o, refused);
 
+    /* A department cannot look up a pseudonym, so it gets what may be shown of the value. */
+    if (o->feed.n > 0 && !o->is_row)
+        text = sw_directory_reveal(sw_engine_directory(p->engine), SW_SHOWN_NOTHING, text,
+                                   &p->open->arena);
     if (o->answer != NULL)
         o->answer->why = refused->why;
     wait_for_commit(p, o, SW_ACK_REFUSED, sw_refusal_name(refused->why), text);

@@ -3,6 +3,7 @@
  *
  * If any row is refused, the whole message is listed. The other rows count all the same, and are
  * repeats when it is retried. */
+#include "base/text/i18n.h"
 #include "core/engine/apply/dispatch.h"
 #include "core/engine/erase/erase.h"
 #include "core/model/events/cloudevent.h"
@@ -18,9 +19,9 @@ enum { REASONS_MAX = 3 /* the most refused rows that an answer explains */ };
 struct tally {
     struct incoming *in;
     struct sw_str author;
-    uint32_t refused;
-    const char *pending; /* why a stored row waits, or "" */
-    struct sw_str later; /* why the sender has to send the message again, or empty */
+    uint32_t accepted, refused; /* rows; repeats are accepted too */
+    const char *pending;        /* why a stored row waits, or "" */
+    struct sw_str later;        /* why the sender has to send the message again, or empty */
     enum sw_refusal why;
     struct sw_str reasons;
 };
@@ -139,6 +140,7 @@ static bool offer_row(struct tally *t, struct sw_str layout, struct sw_str event
     t->in->has_news |= answer.ack.kind == SW_ACK_STORED;
     if (answer.ack.kind == SW_ACK_STORED && answer.ack.reason[0] != '\0')
         t->pending = answer.ack.reason;
+    t->accepted += answer.ack.kind == SW_ACK_STORED || answer.ack.kind == SW_ACK_REPEATED;
     if (answer.ack.kind == SW_ACK_LATER)
         t->later = answer.ack.text;
     if (answer.ack.kind == SW_ACK_REFUSED)
@@ -228,7 +230,12 @@ static enum stage_result answer(struct tally *t, const struct sw_json *first)
         return STAGE_ANSWERED;
     }
     if (t->refused == 0)
-        return in->has_news ? sw_incoming_confirm(in, t->pending) : sw_incoming_ignore(in, "");
+        return in->has_news ? sw_incoming_confirm(in, t->pending)
+                            : sw_incoming_ignore(in, t->accepted > 0 ? "" : SW_PASSED_OVER);
+    if (t->accepted > 0)
+        t->reasons =
+            sw_arena_printf(in->arena, _("stored in part, with %u of its rows; refused: %.*s"),
+                            t->accepted, SW_STR_ARG(t->reasons));
     prepare_listing(in, first);
     return sw_incoming_reject(in, t->why, t->reasons.p);
 }

@@ -65,6 +65,8 @@ printf '%s\n' 'feed: cdc' 'event: medical.bill' 'messages: {envelope: maxwell, t
 change() { echo "{\"database\":\"d\",\"table\":\"claims\",\"type\":\"$1\",\"ts\":$2,\"data\":{\"id\":1,\"card\":\"$idno\",\"day\":\"2026-12-01\",\"paid\":70000}}"; }
 like "$(change insert 1796000000 | try -)" "1 families would change" "a captured insert counts"
 like "$({ change insert 1796000000 && change delete 1796000009; } | try -)" "0 families would change" "and its delete takes it back"
+change insert 1796000000 | sed s/claims/claim/ | try - >report
+like "$(cat report errors)" "reads the table claims, and takes nothing from a change of claim" "another table is named"
 
 token=$(shouwang token create platform --area 610999000000 --days 1 --by 王芳 --allow 'upload send' --allow free-text \
     --allow 'upload confirm' --allow 'upload cancel' --format json | jq -r .token)

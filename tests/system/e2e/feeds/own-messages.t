@@ -100,7 +100,9 @@ event: disaster.loss
 messages: {where: {header: type, is: LOSS}, each: data.families}
 subject: {household: 户编号}
 time: data.at
-key: [id, 户编号]
+key: [id]
+skip: [{header: drill, is: "true"}]
+cancelled: [{header: stauts, is: void}]
 fields:
   loss: {header: 损失, unit: ten_thousand}
 END
@@ -120,6 +122,7 @@ numbers="440524188001010014|110101900307851|44052418800101001|$li"
     event e medical.bill person-idno/440524188001010014 {} | from table/his
 } | pipe his >"$work/said"
 like "$(<"$work/said")" "6 refused" "messages with identity numbers in every place are refused"
+is "$(grep -c '~' "$work/said") $(grep -c 'not "\*\*\*\*0014\|only after `shouwang rules reload`' "$work/said")" "0 2" "the sender sees masked numbers, and a hint"
 for n in $(refused .number); do shouwang event show "$n"; done >>"$work/said"
 { items event rejected; db "select text, body from rejected"; db "select body from event"; } >>"$work/said"
 is "$(grep -rlE "$numbers" "$work/said" "$work/daemon.log" "$work/data")" "" "no number is shown, logged or stored whole"
@@ -132,8 +135,22 @@ is "$(logged '"self_paid":30.3}')" 1 "one with a number in its topic can be retr
 losses() { printf '{"id":"%s","type":"LOSS","data":{"at":"%s","families":[{"户编号":"H100421","损失":1.5},{"户编号":"H100422","损失":"%s"}]}}' "$1" "$(date -u +%FT%TZ)" "$2"; }
 is "$(losses a 大约很多 | iconv -t GB18030 | post storm) $(logged '"loss":15000')" "422 1" "the good rows of a message count, also in GB18030"
 like "$(answer '.errors[0].detail')" "row 2: column 损失" "and the bad one is named"
+like "$(answer '.errors[0].detail')" "stored in part, with 1 of its rows" "the answer says that one counts"
 is "$(losses a 4 | post storm) $(counts) $(logged '"loss":15000') $(logged '"loss":40000')" "202 [1,0,0] 1 1" "sent again, each row counts once"
-for n in 5001 5002 5005; do settle $n $li 100 ",\"seq\":$n"; done >"$work/published"
+losses c 1.5 | sed 's/1\.5/0.07/g' | post storm >/dev/null
+is "$(logged '"loss":700}') $(logged '"rowvoid":true')" "2 0" "two families with one key and equal losses both count"
+for n in 4998:$zhang 4999:$li; do settle 77 "${n#*:}" 7700 ",\"seq\":${n%:*}"; done | pipe his >/dev/null
+is "$(logged '"self_paid":77}') $(logged '"rowvoid":true')" "2 0" "also in two numbered messages"
+drill() { losses d 1 | sed 's/^{/{"drill":true,/'; }
+is "$(drill | post storm) $(answer '[.repeated, .passed_over]')" "202 [0,1]" "what is passed over is no repeat"
+like "$(drill | pipe storm)" "0 known already, 0 refused; 1 passed over" "nor in a pipe"
+tried=$(drill | shouwang feed try - 2>&1)
+like "$tried" "skipped: skip: of storm holds" "a trial says why"
+like "$tried" "no message has these paths of the layout storm: stauts" "and names a mistyped path"
+tried=$(echo '{"msgNo":7,"440524188001010014":1}' | shouwang feed try - 2>&1)
+like "$tried" "the nearest is his" "the nearest layout of all feeds has some of the paths"
+like "$tried" '"**************0014"' "a draft masks an identity number"
+for n in 5000 5001 5002 5005; do settle $n $li 100 ",\"seq\":$n"; done >"$work/published"
 say numbered
 becomes "5003-5004,5006-" "gaps are found from the first number on" eval 'items feed gaps | jq -r .missing_ranges'
 for n in 1 2 4; do settle "60$n" $li 100 ",\"seq\":$n"; done | pipe his >/dev/null
