@@ -155,6 +155,10 @@ static void test_each(void)
           "a row 1: column paid: the cell is empty | a {\"self_paid\":4}");
     gives(each, HEAD "\"days\":{\"bills\":[{\"paid\":3},{\"paid\":4}]}}", "data",
           "a row 2: line 1 has the same key and says something else | a {\"self_paid\":3}");
+    gives("{feed: his, event: disaster.area, messages: {each: r}, subject: {area: v}, time: at,"
+          " key: [no], fields: {affected: {header: n}}}",
+          HEAD "\"r\":[{\"v\":610999101201,\"n\":5},{\"v\":610999101202,\"n\":5}]}", "subject",
+          "a \"area/610999101201\" | a \"area/610999101202\"");
     gives(each, HEAD "\"days\":[]}", "data", "");
     gives(each, HEAD "\"paid\":1}", "data",
           "no layout takes this message; the nearest is a, for which it lacks days.bills");

@@ -492,13 +492,13 @@ static void check_original(struct row *r, const struct table_bill *b)
 
 /* ---- rows with the same key --------------------------------------------------------------- */
 
-/* Returns what only one row of a table may have. In a file, two people's rows may share a key. */
+/* Returns what only one row of a table may have. Rows of two subjects may share a key. */
 static struct sw_str identity_of(const struct row *r)
 {
     if (r->refund != SW_REFUND_NONE)
         return sw_str(r->refund_id);
     if (r->t->file->request.is_subscribed || r->is_key_rounded ||
-        r->l->stream->replaces != SW_REPLACES_NONE)
+        (r->l->stream->replaces != SW_REPLACES_NONE && !r->t->file->request.is_message))
         return sw_str(r->key);
     return sw_arena_printf(&r->t->row_arena, "%s%llx", r->key, (unsigned long long)r->person);
 }

@@ -122,7 +122,7 @@ numbers="440524188001010014|110101900307851|44052418800101001|$li"
     event e medical.bill person-idno/440524188001010014 {} | from table/his
 } | pipe his >"$work/said"
 like "$(<"$work/said")" "6 refused" "messages with identity numbers in every place are refused"
-is "$(grep -c '~' "$work/said") $(grep -c 'not "\*\*\*\*0014\|only after `shouwang rules reload`' "$work/said")" "0 2" "the sender sees masked numbers, and a hint"
+is "$(grep -c '~' "$work/said") $(grep -c 'not "\*\*\*\*0014\|only after .shouwang rules reload' "$work/said")" "0 2" "the sender sees masked numbers, and a hint"
 for n in $(refused .number); do shouwang event show "$n"; done >>"$work/said"
 { items event rejected; db "select text, body from rejected"; db "select body from event"; } >>"$work/said"
 is "$(grep -rlE "$numbers" "$work/said" "$work/daemon.log" "$work/data")" "" "no number is shown, logged or stored whole"
