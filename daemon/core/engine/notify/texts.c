@@ -62,7 +62,7 @@ struct sw_str sw_team_text(struct sw_engine *e, const struct sw_notice *n, size_
         {"news", news[n->kind] == NULL ? SW_STR("预警") : sw_str(news[n->kind])},
         {"level", sw_shown_level_label(e, level)},
         {"place", sw_place_name(e, c->subject, true)},
-        {"cause", cause == SW_NONE ? SW_STR("此前有困难") : sw_rule_cause(e, cause)},
+        {"cause", cause == SW_NONE ? sw_former_cause(e, c) : sw_rule_cause(e, cause)},
         {"count", sw_arena_printf(&e->arena, "%zu", count)},
         {"until", is_pressing ? SW_STR("马上") : sw_until_words(e, due > e->now ? due : 0)},
         {"case",

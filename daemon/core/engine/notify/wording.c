@@ -188,20 +188,29 @@ static void hide_cause(struct sw_text_entry *entry)
     entry->brief = SW_STR("");
 }
 
+struct sw_str sw_former_cause(struct sw_engine *e, const struct sw_case *c)
+{
+    const uint32_t rule = sw_rule_by_text(e, c->cause_name);
+
+    if (sw_is_area(c->subject) && rule != SW_NONE)
+        return sw_rule_cause(e, rule);
+    return sw_str(c->verdict == VERDICT_TRUE ? "此前有困难" : "此前有预警");
+}
+
 struct sw_text_entry sw_case_entry(struct sw_engine *e, uint32_t index, struct sw_str news,
                                    struct sw_str what)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    struct sw_text_entry entry = {
-        .form = TEXT_INFORMATION1,
-        .subject = c->subject,
-        .index = index,
-        .notice = SW_NONE,
-        .number = PHRASE("%u", c->number),
-        .news = news,
-        .cause = sw_str(c->kind == CASE_ROUTINE ? SW_USUAL_TERM : "此前有困难"),
-        .what = what,
-        .is_alone = sw_is_area(c->subject)};
+    struct sw_text_entry entry = {.form = TEXT_INFORMATION1,
+                                  .subject = c->subject,
+                                  .index = index,
+                                  .notice = SW_NONE,
+                                  .number = PHRASE("%u", c->number),
+                                  .news = news,
+                                  .cause = c->kind == CASE_ROUTINE ? SW_STR(SW_USUAL_TERM)
+                                                                   : sw_former_cause(e, c),
+                                  .what = what,
+                                  .is_alone = sw_is_area(c->subject)};
 
     set_cause(e, &entry, sw_case_cause(e, index));
     return entry;

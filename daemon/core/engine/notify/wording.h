@@ -29,6 +29,10 @@ struct sw_str sw_split_field(struct sw_engine *e, struct sw_str *sentence, struc
 struct sw_str sw_owner_field(struct sw_engine *e, const struct sw_case *c, const char *before,
                              const char *after);
 
+/* Returns the cause that a text gives for a case in which none holds any more. It speaks of
+ * hardship only if a visit has found some. */
+struct sw_str sw_former_cause(struct sw_engine *e, const struct sw_case *c);
+
 /* ---- texts about families ----------------------------------------------------------------- */
 
 /* What a text says about one family or area. */
