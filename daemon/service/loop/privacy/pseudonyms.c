@@ -218,6 +218,20 @@ static enum sw_personal kind_of_field(void *ctx, struct sw_str key, struct sw_st
     return s->what == SW_TEXT_REPLY ? SW_PERSONAL_NONE : SW_PERSONAL_TEXT;
 }
 
+/* Checks whether a value is an identity number whose groups are set apart by spaces or hyphens. */
+static bool is_spaced_idno(struct sw_str value)
+{
+    char joined[SW_IDNO_SIZE], plain[SW_IDNO_SIZE];
+    size_t n = 0;
+
+    for (size_t i = 0; i < value.n && n < sizeof(joined); i++) {
+        if (value.p[i] != ' ' && value.p[i] != '-')
+            joined[n++] = value.p[i];
+    }
+    return n < value.n &&
+           sw_idno_read((struct sw_str){joined, n}, INT32_MAX, plain) == SW_IDNO_GOOD;
+}
+
 /* Takes every text of a feed's own message for personal, unless it is in ASCII. One that may quote
  * a long number is searched instead, so that the number gets its own pseudonym. */
 static enum sw_personal kind_in_message(void *ctx, struct sw_str key, struct sw_str value)
@@ -228,6 +242,8 @@ static enum sw_personal kind_in_message(void *ctx, struct sw_str key, struct sw_
 
     (void)ctx;
     (void)key;
+    if (is_spaced_idno(value))
+        return SW_PERSONAL_NUMBER;
     for (size_t at = 0; at < value.n;) {
         const int32_t c = sw_utf8_next(value, &at);
 

@@ -89,6 +89,10 @@ number=$(refused .number | sort -n | tail -1)
 shown=$(shouwang event show "$number")
 like "$shown" '"idCard":"****8515"' "its identity number is masked"
 is "$(grep -c $zhang <<<"$shown") $(db "select count(*) from rejected where body like '%$zhang%' or body like '%司马青%'")" "0 0" "and neither it nor a name is kept in clear"
+settle 9001 "110105 19491231 002X" 100 | sed s/selfPayFen/lostFen/ | post his >/dev/null
+spaced=$(refused .number | sort -n | tail -1)
+is "$(shouwang event show "$spaced" | grep -c 19491231) $(db "select count(*) from rejected where body like '%19491231%'")" "0 0" "nor is one that is written in groups"
+shouwang event drop "$spaced" --by 李主任 --reason 试验 >/dev/null
 is "$(settle 11 $li '"many"' | post his) $(answer '.errors[0].detail')" '422 his: column fee.selfPayFen: an amount is expected, not "many"' "a bad value is named"
 sed -i 's/unit: fen/unit: cents/' "$work/rules/feeds/his.yaml"
 like "$(reload)" "his.yaml:8" "a reload refuses a bad layout"
