@@ -472,7 +472,7 @@
         choices += '，' + label.textContent;
         sms = data(e, 'sms') || (sms && e.name === 'reason' ? sms + ' ' + e.value : sms);
       }
-      if (plain) return;
+      if (plain || e.type === 'radio') return;
       if (e.type === 'checkbox') sms = (sms || to.split('/').pop()) + ' 户号' + e.value.slice(-4);
       else if (e.type !== 'hidden' && !words) words = ' ' + e.value;
     });
