@@ -94,13 +94,15 @@ await test('the township picks the family from its namesakes, accepts both, and 
   await tap(page, '农户申报 1');
   await sees(page, '老伴住院');
   await inspect(page, 'applications', [360, 1440]);
+  const news = () => county.sql(`select count(*) from message where number = ${N} and kind = 'cause'`);
   await accept(1);
+  N = county.caseOf(HOUSEHOLD);
+  await gets(phoneOf('cadre'), new RegExp(`自己申报困难.*回“${N}`));
+  assert.equal(news(), '0');
   await tap(page, '未验证手机（1）');
   await sees(page, NEPHEW);
   await accept(2);
-  N = county.caseOf(HOUSEHOLD);
-  await gets(phoneOf('cadre'), new RegExp(`自己申报困难.*回“${N}`));
-  assert.equal(county.sql(`select count(*) from message where number = ${N} and kind = 'cause'`), '0', 'the second one sends no text');
+  assert.deepEqual([county.caseOf(HOUSEHOLD), news()], [N, '2'], 'the second one is news for the cadre and the team');
   assert.match(await county.tool('form', 'fill', N, 'application'), /申请理由.*老伴住院/);
 }));
 
@@ -118,7 +120,8 @@ await test('the family enters monitoring by every step, and only its own phone g
   await as('cadre', `/form/${N}/application`, page => sees(page, '老伴住院花了五万'));
   await answer('cadre', '户主已签字授权', 'checking');
   await answer('town', '比对过了，符合条件', 'review', { 'fact.car': '无' });
-  assert.match(await county.tool('form', 'fill', N, 'check'), /有小汽车：否.*车辆无，城镇住房未查/s);
+  assert.match(await county.tool('form', 'fill', N, 'check'), /有小汽车：不详.*车辆无，城镇住房未查/s, 'the register before the check, and the results');
+  assert.match(await county.tool('household', 'show', HOUSEHOLD), /有小汽车\W*否/);
   await answer('team', '评议通过，今天公示', 'notice');
   for (const form of ['application', 'check', 'approval']) {
     assert.match(await county.tool('form', 'fill', N, form), new RegExp(`联系电话.*${FAMILY}[^]*困难类型.*病`));
@@ -157,7 +160,10 @@ await test('three follow-up checks close the case', async () => {
   }
   await passDays(1);
   assert.deepEqual([textsTo(FAMILY).length, textsTo(NEPHEW).length], [4, 2]);
-  assert.equal((await county.ask({}, receipt)).status, 404);
+  await as(null, receipt, async page => {
+    await sees(page, '已办理');
+    assert.doesNotMatch(await page.content(), /纳入|消除|张永生/);
+  });
   await as('town', `/workbench#case/${N}`, async page => {
     await sees(page, '受理1号申报');
     const dateOf = async step => (await page.getByLabel('办理经过').locator('li', { hasText: step }).last().innerText()).match(/\d{4}-\d\d-\d\d/)[0];

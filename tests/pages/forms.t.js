@@ -60,7 +60,7 @@ async function print(page, name, pages = 1) { // returns the form's text
   const pdf = await page.pdf({ preferCSSPageSize: true, path: `${build}/pages/form-${name}.pdf` }), text = await page.innerText('main');
   assert.equal(String(pdf).match(/\/Type \/Page\b/g).length, pages, name);
   assert.ok(text.includes(HEAD), text);
-  assert.doesNotMatch(text, /[a-z{~]/);
+  assert.doesNotMatch(text.replace(/本机账号 \S+/g, ''), /[a-z{~]/); // the author of a command is a Unix account
   return text;
 }
 
