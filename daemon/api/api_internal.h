@@ -91,6 +91,9 @@ bool sw_call_needs_child(const struct sw_call *call);
 
 /* ---- table.c --------------------------------------------------------------------------------- */
 
+/* The argument "by" of every command that does not declare its own. */
+extern const struct sw_arg sw_remark_arg;
+
 /* Returns whether the operation is an export, that is, its `audit` begins with "export/". */
 bool sw_operation_is_export(const struct sw_operation *op);
 

@@ -326,7 +326,7 @@ enum sw_status sw_call_check_args(struct sw_call *call)
     for (size_t i = 0; status == SW_STATUS_OK && (arg = sw_operation_arg(call->op, i)) != NULL;
          i++) {
         if (call->caller != SW_CALLER_LOCAL && call->api != NULL && strcmp(arg->name, "by") == 0)
-            sw_arg_set(call, "by", call->viewer->id);
+            sw_arg_set(call, "by", arg == &sw_remark_arg ? SW_STR("") : call->viewer->id);
         else
             status = check_arg(call, arg);
     }

@@ -5,6 +5,7 @@
 #include "api/staff.h"
 #include "base/crypto/crypt.h"
 #include "core/engine/review.h"
+#include "core/engine/state/accounts.h"
 #include "core/engine/state/change_reports.h"
 #include "service/store/query.h"
 #include <shouwang/base/mem.h>
@@ -187,6 +188,9 @@ struct sw_str sw_call_event(struct sw_call *call, const char *type, struct sw_st
     sw_jw_member(&w, "source", sw_str(sources[call->caller]));
     sw_jw_member(&w, "type", sw_str(type));
     sw_jw_member(&w, "subject", subject);
+    if (call->caller == SW_CALLER_LOCAL && sw_json_get(data, "by") == NULL &&
+        sw_json_text(&call->args, "by").n > 0)
+        sw_jw_member(&w, SW_REMARK, sw_json_text(&call->args, "by"));
     /* A string in place of the data is the id of an event to reverse. */
     sw_jw_key(&w, data->kind == SW_JSTRING ? "reverses" : "data");
     sw_jw_value(&w, data);

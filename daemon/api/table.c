@@ -5,6 +5,9 @@ static const struct sw_operation *const *nouns;
 
 static const struct sw_arg dry_run = {
     "dry_run", NULL, N_("only check the command and describe its effect"), .type = SW_ARG_FLAG};
+const struct sw_arg sw_remark_arg = {
+    "by", "NAME", N_("the person for whom this is done; a remark in the audit trail"),
+    .type = SW_ARG_TEXT};
 static const struct sw_arg paging[] = {
     {"limit", "N", N_("return at most this many rows"), .type = SW_ARG_NUMBER},
     {"cursor", "CURSOR", N_("continue after an earlier page, from its next_cursor"),
@@ -37,13 +40,16 @@ const struct sw_operation *sw_operation_find(struct sw_str name)
 
 const struct sw_arg *sw_operation_arg(const struct sw_operation *op, size_t i)
 {
+    bool takes_remark = op->kind == SW_OP_COMMAND;
     size_t own = 0;
 
-    while (op->args != NULL && op->args[own].name != NULL)
-        own++;
+    for (; op->args != NULL && op->args[own].name != NULL; own++)
+        takes_remark = takes_remark && strcmp(op->args[own].name, "by") != 0;
     if (i < own)
         return &op->args[i];
     i -= own;
+    if (takes_remark && i-- == 0)
+        return &sw_remark_arg;
     if (op->dry_run != NULL)
         return i == 0 ? &dry_run : NULL;
     for (size_t k = 0; op->resource != NULL && sw_resource_arg(op->resource, k) != NULL; k++) {

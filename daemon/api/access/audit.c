@@ -8,8 +8,9 @@
 #include "service/store/query.h"
 #include <shouwang/model/registry.h>
 
-/* Repeated views of one subject by one caller are recorded at most once in this interval. */
-#define VIEW_INTERVAL (3600 * SW_SECOND)
+/* Repeated views or prints by one caller are recorded at most once in these intervals. */
+#define VIEW_INTERVAL  (3600 * SW_SECOND)
+#define PRINT_INTERVAL (60 * SW_SECOND)
 enum { VIEWS_SEARCHED = 200, SIGNATURE_BYTES = 16 };
 
 /* Returns an HMAC of the formatted text. It is encoded in letters, because the log would
@@ -177,29 +178,38 @@ const struct sw_audit_row *sw_audit_find(struct sw_call *call, const char *kind,
     return rows;
 }
 
+/* Checks whether the caller has left a record within `interval` whose member "forms" is `forms`. */
+static bool is_recorded(struct sw_call *call, const char *kind, struct sw_str subject,
+                        sw_time interval, struct sw_str forms)
+{
+    const sw_time since = sw_call_viewer(call)->now - interval;
+
+    for (const struct sw_audit_row *t = sw_audit_find(call, kind, subject, 0, VIEWS_SEARCHED);
+         t->at > since; t++) {
+        if (sw_str_eq(t->by, sw_audit_author(call)) &&
+            sw_str_eq(sw_json_text(sw_call_parse(call, t->data), "forms"), forms))
+            return true;
+    }
+    return false;
+}
+
 void sw_audit_view(struct sw_call *call, struct sw_str subject)
 {
-    const struct sw_viewer *viewer = sw_call_viewer(call);
-
     call->is_audited = true;
     call->is_about_object |= !sw_str_starts(subject, SW_STR("list/"));
     subject = sw_audit_subject(call, subject);
-    for (const struct sw_audit_row *t = sw_audit_find(call, "viewed", subject, 0, VIEWS_SEARCHED);
-         t->at > viewer->now - VIEW_INTERVAL; t++) {
-        if (sw_str_eq(t->by, sw_audit_author(call)))
-            return;
-    }
-    sw_audit_add(call, "viewed", subject, NULL);
+    if (!is_recorded(call, "viewed", subject, VIEW_INTERVAL, SW_STR("")))
+        sw_audit_add(call, "viewed", subject, NULL);
 }
 
-void sw_audit_print(struct sw_call *call, int64_t number)
+void sw_audit_print(struct sw_call *call, int64_t number, struct sw_str forms)
 {
     const struct sw_str subject = sw_arena_printf(&call->arena, "case/%lld", (long long)number);
-    const struct sw_json *data = SW_OBJECT(call, {"address", call->address});
+    const struct sw_json *data = SW_OBJECT(call, {"forms", forms}, {"address", call->address});
 
     call->is_about_object = true;
     if (call->caller == SW_CALLER_LOCAL)
         sw_audit_note(call, SW_AUDIT_PRINTED, subject, data);
-    else
+    else if (!is_recorded(call, SW_AUDIT_PRINTED, subject, PRINT_INTERVAL, forms))
         sw_audit_add(call, SW_AUDIT_PRINTED, subject, data);
 }

@@ -47,9 +47,10 @@ struct sw_str sw_audit_local_account(struct sw_call *call, uid_t uid, struct sw_
 struct sw_str sw_audit_subject(struct sw_call *call, struct sw_str subject);
 /* Queues a record that the caller viewed `subject`, unless the last hour already has one. */
 void sw_audit_view(struct sw_call *call, struct sw_str subject);
-/* Records that the caller has had paper forms of this case filled in. Every print is recorded. */
+/* Records that the caller has had paper forms of this case filled in; `forms` are their labels. The
+ * same request within a minute is the same print, because a form's page fetches it once more. */
 #define SW_AUDIT_PRINTED "printed"
-void sw_audit_print(struct sw_call *call, int64_t number);
+void sw_audit_print(struct sw_call *call, int64_t number, struct sw_str forms);
 /* Returns at most `limit` records of one kind, newest first, followed by a row whose seq is 0. An
  * empty `subject` matches any, and a NULL `kind` matches all records. If `before` is not 0, only
  * records with a lower seq are returned. If the store does not answer, this returns no rows and
@@ -77,8 +78,8 @@ void sw_audit_from_cli(struct sw_call *call);
 /* Returns the subject of those records for an area, which may be SW_NONE. */
 struct sw_str sw_audit_list_subject(const struct sw_engine *e, uint32_t area,
                                     struct sw_arena *arena);
-/* Returns a household's mark. It is a keyed hash, so it names nobody after an erasure. */
-struct sw_str sw_audit_list_mark(const struct sw_engine *e, uint32_t household,
+/* Returns the mark of a household's id. It is a keyed hash, so it names nobody after an erasure. */
+struct sw_str sw_audit_list_mark(const struct sw_engine *e, struct sw_str household,
                                  struct sw_arena *arena);
 
 #endif

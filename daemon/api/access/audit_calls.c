@@ -92,13 +92,29 @@ static const char *kind_of(const struct sw_call *call)
     return call->op->kind == SW_OP_COMMAND && !sw_call_is_dry_run(call) ? "command" : "viewed";
 }
 
+/* Returns a local user's --by. It is a person's name, so it is left out while records wait in the
+ * unencrypted file. */
+static struct sw_str remark_of(struct sw_call *call)
+{
+    sw_time now;
+
+    return call->caller == SW_CALLER_LOCAL && call->op->kind == SW_OP_COMMAND &&
+                   sw_audit_queue_is_live(call->api, &now)
+               ? sw_utf8_prefix(sw_json_text(&call->args, "by"), REMARK_CHARACTERS)
+               : SW_STR("");
+}
+
 void sw_audit_use(struct sw_call *call, const char *operation, const char *kind,
                   struct sw_str subject)
 {
+    const struct sw_str remark = remark_of(call);
+
     if (sw_str_starts(subject, SW_STR("export/")) ||
-        sw_limit_take(call, sw_limit(call, 1, SW_HOUR, "use %s %s %.*s %.*s", kind, operation,
-                                     SW_STR_ARG(call->account), SW_STR_ARG(subject))))
-        sw_audit_note(call, kind, subject, SW_OBJECT(call, {"operation", sw_str(operation)}));
+        sw_limit_take(call,
+                      sw_limit(call, 1, SW_HOUR, "use %s %s %.*s %.*s %.*s", kind, operation,
+                               SW_STR_ARG(remark), SW_STR_ARG(call->account), SW_STR_ARG(subject))))
+        sw_audit_note(call, kind, subject,
+                      SW_OBJECT(call, {"operation", sw_str(operation)}, {"remark", remark}));
 }
 
 static void note_use(struct sw_call *call)
@@ -189,20 +205,14 @@ static struct sw_str collect_objects(struct sw_call *call)
     return object.n > 0 ? object : call->event_subject;
 }
 
-/* Records a command. A local user's --by is kept as a remark, except in the unencrypted file of
- * waiting records, because it is a person's name. */
 static void note_command(struct sw_call *call)
 {
     /* The ids of a failed command may be anything that was typed, such as a name. */
     const bool has_failed = call->status != SW_STATUS_OK;
     struct sw_str object = has_failed ? sw_audit_object(call) : collect_objects(call);
-    struct sw_str remark = SW_STR("");
     struct sw_json *data;
-    sw_time now;
 
-    if (call->caller == SW_CALLER_LOCAL && sw_audit_queue_is_live(call->api, &now))
-        remark = sw_utf8_prefix(sw_json_text(&call->args, "by"), REMARK_CHARACTERS);
-    sw_audit_about(call, "remark", remark);
+    sw_audit_about(call, "remark", remark_of(call));
     if (has_failed)
         sw_audit_about(call, "status", sw_arena_printf(&call->arena, "%d", call->status));
     data = SW_OBJECT(call, {"operation", sw_str(call->op->name)});
@@ -301,7 +311,8 @@ void sw_audit_from_cli(struct sw_call *call)
         sw_call_daemon(call, "audit record",
                        SW_OBJECT(call, {"operation", sw_str(call->op->name)},
                                  {"kind", sw_str(kind_of(call))},
-                                 {"subject", subject_of(call, object)}),
+                                 {"subject", subject_of(call, object)},
+                                 {"by", sw_json_text(&call->args, "by")}),
                        &result, &err) != SW_STATUS_OK)
         record_without_daemon(call, object);
 }

@@ -24,11 +24,10 @@ struct sw_str sw_audit_list_subject(const struct sw_engine *e, uint32_t area,
                            SW_STR_ARG(sw_intern_text(&r->area_code, r->area[area].is)));
 }
 
-struct sw_str sw_audit_list_mark(const struct sw_engine *e, uint32_t household,
+struct sw_str sw_audit_list_mark(const struct sw_engine *e, struct sw_str household,
                                  struct sw_arena *arena)
 {
-    const struct sw_str hash =
-        sw_hashed_subject(e, SW_STR("household"), sw_household_id(e, household), arena);
+    const struct sw_str hash = sw_hashed_subject(e, SW_STR("household"), household, arena);
 
     return sw_str_sub(hash, hash.n - MARK_LETTERS, hash.n);
 }
@@ -102,6 +101,7 @@ void sw_audit_put_listed(struct sw_call *call, struct sw_buf *lines)
     if (n > 0)
         qsort(call->listed.at, n, sizeof(*all), ascending);
     for (uint32_t i = 0; i < n; i++) {
+        const struct sw_engine *e = sw_call_engine(call);
         const uint32_t area = (uint32_t)(all[i] >> 32);
 
         if (i + 1 < n && all[i + 1] == all[i])
@@ -109,7 +109,7 @@ void sw_audit_put_listed(struct sw_call *call, struct sw_buf *lines)
         sw_arena_reset(&scratch);
         sw_buf_printf(
             &marks, "%s%.*s", marks.n > 0 ? " " : "",
-            SW_STR_ARG(sw_audit_list_mark(sw_call_engine(call), (uint32_t)all[i], &scratch)));
+            SW_STR_ARG(sw_audit_list_mark(e, sw_household_id(e, (uint32_t)all[i]), &scratch)));
         if (i + 1 == n || all[i + 1] >> 32 != area || marks.n > MARKS_PER_RECORD * MARK_LETTERS) {
             put_record(call, area, sw_buf_view(&marks), lines);
             sw_buf_clear(&marks);

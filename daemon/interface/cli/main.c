@@ -319,9 +319,8 @@ static void add_defaults(struct sw_call *call)
 {
     const struct sw_operation *op = call->op;
     const struct passwd *user;
-    const struct sw_arg *arg;
 
-    for (size_t i = 0; (arg = sw_operation_arg(op, i)) != NULL; i++) {
+    for (const struct sw_arg *arg = op->args; arg != NULL && arg->name != NULL; arg++) {
         if (strcmp(arg->name, "by") == 0 && !arg->is_required && sw_arg(call, "by").n == 0 &&
             !op->may_be_anonymous && (user = getpwuid(getuid())) != NULL)
             sw_arg_set(call, "by", sw_str(user->pw_name));

@@ -40,7 +40,6 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"token", "发令牌、大屏通行证"},
         {"token_revoked", "收回令牌、通行证"},
         {"key_rotated", "更换密钥"},
-        {"request_key", "请求去重"},
     };
 
     (void)rules;
@@ -57,8 +56,8 @@ static const struct sw_result_type kind_type = {"AuditKind", SW_RESULT_ENUM, .ch
  * those that other fields show. */
 static void put_attributes(const struct sw_result *out, const struct sw_json *data)
 {
-    static const char *const hidden[] = {"by",     "secret",     "proof", "hash",
-                                         "values", "households", NULL};
+    static const char *const hidden[] = {"by",     "secret",     "proof",  "hash",
+                                         "values", "households", "signer", NULL};
     struct sw_arena arena = {0};
 
     for (const struct sw_json *m = data != NULL ? data->first : NULL; m != NULL; m = m->next) {
@@ -74,17 +73,29 @@ static void put_attributes(const struct sw_result *out, const struct sw_json *da
     sw_arena_free(&arena);
 }
 
+/* Returns the words for a record's operation. They are empty for a command that only the
+ * command-line tool knows. */
+static struct sw_str operation_text(struct sw_str name)
+{
+    const struct sw_operation *op = sw_operation_find(name);
+
+    if (op != NULL)
+        return sw_str(_(op->summary));
+    return sw_str(sw_str_is(name, "page")   ? "打开网页"
+                  : sw_str_is(name, "form") ? "在网页上提交"
+                                            : "");
+}
+
 /* Returns what was done, in words. */
 static struct sw_str action_of(const struct sw_audit_row *r, const struct sw_json *data,
                                bool shows_sensitive, struct sw_arena *arena)
 {
-    const struct sw_operation *op = sw_operation_find(sw_json_text(data, "operation"));
     const bool is_change = sw_str_is(r->kind, SW_AUDIT_CHANGED);
     const struct sw_str none = SW_STR("");
     const struct sw_member_text parts[] = {
-        {"", is_change    ? sw_json_text(data, "what")
-             : op != NULL ? sw_str(_(op->summary))
-                          : none},
+        {"",
+         is_change ? sw_json_text(data, "what") : operation_text(sw_json_text(data, "operation"))},
+        {"", sw_json_text(data, "forms")},
         {"", shows_sensitive ? sw_json_text(sw_json_get(data, "values"), "type") : none},
         {"预警 ", sw_json_word(data, "case")},
         {"通报 ", is_change ? sw_json_word(data, "review") : none},
@@ -110,6 +121,7 @@ static bool may_read_details(struct sw_call *call)
     return sw_call_may(call, SW_PERMISSION_DETAILS, "area", SW_STR(""));
 }
 
+/* A Chinese table has the words of the page, and an English one has the codes. */
 #define RECORD(FIELD, FIELD_IF)                                                                    \
     FIELD("seq", INTEGER, r->seq, .description = "The record's number.")                           \
     FIELD("at", INSTANT, r->at, "时间", "TIME")                                                    \
@@ -117,25 +129,26 @@ static bool may_read_details(struct sw_call *call)
     FIELD("by", TEXT, r->by, "账号", "BY")                                                         \
     FIELD_IF(!sw_str_eq(name, r->by), "name", TEXT, name, "姓名", "NAME", "Today's name.",         \
              .is_rare = true)                                                                      \
-    FIELD("subject", TEXT, r->subject, "对象", "SUBJECT")                                          \
-    FIELD_IF(op != NULL, "operation_text", TEXT, sw_str(_(op->summary)),                           \
+    FIELD("subject", TEXT, r->subject, NULL, "SUBJECT")                                            \
+    FIELD_IF(words.n > 0, "operation_text", TEXT, words,                                           \
              .description = "What the attribute \"operation\" does.")                              \
     FIELD_IF(cadre.n > 0, "cadre_name", TEXT, sw_account_label(l->out.engine, cadre, &arena),      \
              .description = "Today's name of the attribute \"cadre\".")                            \
-    FIELD("attributes", MAP(TEXT), put_attributes(&l->out, data), "内容", "DETAILS")               \
+    FIELD("attributes", MAP(TEXT), put_attributes(&l->out, data), NULL, "DETAILS")                 \
     FIELD_IF(household != SW_NONE, "household", HOUSEHOLD, household, "户编号", "HOUSEHOLD",       \
              .is_wide = true)                                                                      \
-    FIELD("object_text", TEXT, sw_audit_object_text(l->out.engine, r, data, &arena), "对象名称",   \
-          "OBJECT", .is_wide = true)                                                               \
-    FIELD("action_text", TEXT, action_of(r, data, shows_sensitive, &arena), "做了什么", "ACTION",  \
-          .is_wide = true)                                                                         \
+    FIELD("object_text", TEXT, sw_audit_object_text(l->out.engine, r, data, &arena), "对象", NULL) \
+    FIELD("action_text", TEXT, action_of(r, data, shows_sensitive, &arena), "做了什么", NULL)      \
+    FIELD_IF(operation.n > 0 && words.n == 0, "local_command", TEXT, operation, "本机命令", NULL,  \
+             "A command that the command-line tool has run by itself.", .is_rare = true)           \
     FIELD_IF(remark.n > 0, "remark", TEXT, sw_account_label(l->out.engine, remark, &arena),        \
              "备注", "REMARK", "Whom the operator has named with --by.", .is_wide = true)          \
     FIELD("fact_changes", LIST(OBJECT(sw_fact_change_type)),                                       \
           sw_stored_changes_put(&l->out, changes, shows_sensitive), "改动", "CHANGES",             \
           "Without the permission `details`, a member's facts and a report's fields are only "     \
           "counted.",                                                                              \
-          .is_rare = true)
+          .is_rare = true)                                                                         \
+    FIELD_IF(address.n > 0, "address", TEXT, address, "来源地址", NULL, .is_rare = true)
 
 static const struct sw_result_type record_type = {"AuditRecord", SW_FIELDS(RECORD)};
 
@@ -145,7 +158,9 @@ static void put_record(struct sw_listing *l, const void *item)
     struct sw_arena arena = {0};
     struct sw_str name = sw_account_label(l->out.engine, r->by, &arena);
     const struct sw_json *data = sw_stored_json(r->data, &arena);
-    const struct sw_operation *op = sw_operation_find(sw_json_text(data, "operation"));
+    const struct sw_str operation = sw_json_text(data, "operation");
+    const struct sw_str words = operation_text(operation);
+    const struct sw_str address = sw_json_text(data, "address");
     struct sw_str cadre = sw_json_text(data, "cadre");
     const struct sw_str remark = sw_json_text(data, "remark");
     const struct sw_json *changes = sw_json_first(sw_json_get(data, "values"), "changes");

@@ -46,14 +46,14 @@ static void add_hashed(struct sw_audit_search *s, struct sw_str kind, const char
     add_source(s, kind, sw_hashed_subject(s->e, sw_str(entity), id, &s->call->arena));
 }
 
-static void add_lists(struct sw_audit_search *s, uint32_t household)
+static void add_lists(struct sw_audit_search *s, uint32_t household, struct sw_str id)
 {
     const struct sw_household *h = &s->e->registry.household[household];
     struct sw_arena *arena = &s->call->arena;
     struct sw_value value[SW_FIELDS_MAX];
     struct sw_cursor c = {.stream = SW_FACTS, .buffer = value, .need = 1 << SW_FACT_AREA};
 
-    *SW_ADD(s->marks) = sw_audit_list_mark(s->e, household, arena);
+    *SW_ADD(s->marks) = sw_audit_list_mark(s->e, id, arena);
     add_source(s, SW_STR(SW_AUDIT_LISTED), sw_audit_list_subject(s->e, h->area, arena));
     sw_history_open(&h->history, &c);
     while (sw_history_next(&s->e->rules->schema->streams[SW_FACTS], &c)) {
@@ -63,37 +63,62 @@ static void add_lists(struct sw_audit_search *s, uint32_t household)
     }
 }
 
-static bool is_of_family(const struct sw_audit_search *s, uint32_t subject)
+static bool is_of_family(const struct sw_audit_search *s, uint32_t family, uint32_t subject)
 {
     const struct sw_registry *r = &s->e->registry;
 
-    return subject == s->family ||
+    return subject == family ||
            (!sw_is_area(subject) && r->household[subject].merged_into != SW_NONE &&
-            sw_registry_household(r, sw_household_id(s->e, subject)) == s->family);
+            sw_registry_household(r, sw_household_id(s->e, subject)) == family);
 }
 
-static void add_family(struct sw_audit_search *s, struct sw_str kind)
+/* Adds the sources of a family whose records were stored under `id`. */
+static void add_family(struct sw_audit_search *s, struct sw_str kind, uint32_t family,
+                       struct sw_str id)
 {
     const struct sw_registry *r = &s->e->registry;
     const bool has_lists =
         kind.n == 0 || sw_str_is(kind, "viewed") || sw_str_is(kind, SW_AUDIT_LISTED);
 
     for (uint32_t h = 0; h < r->household_id.count; h++) {
-        if (!is_of_family(s, h))
+        struct sw_str own;
+
+        if (!is_of_family(s, family, h))
             continue;
-        add_hashed(s, kind, "household", sw_household_id(s->e, h));
+        own = h == family ? id : sw_household_id(s->e, h);
+        add_hashed(s, kind, "household", own);
         add_hashed(s, kind, "household", sw_household_number(r, h));
         if (has_lists)
-            add_lists(s, h);
+            add_lists(s, h, own);
     }
-    for (uint32_t p = r->household[s->family].first_person; p != SW_NONE;
+    for (uint32_t p = r->household[family].first_person; p != SW_NONE;
          p = r->person[p].next_in_household)
         add_hashed(s, kind, "person", sw_intern_text(&r->person_id, p));
     for (uint32_t i = 0; i < sw_case_count(s->e); i++) {
         const struct sw_case *c = sw_case_at(s->e, i);
 
-        if (is_of_family(s, c->subject))
+        if (is_of_family(s, family, c->subject))
             add_source(s, kind, sw_arena_printf(&s->call->arena, "case/%u", c->number));
+    }
+}
+
+/* Adds the sources of a household that is not registered. If it was erased, the record of that
+ * command has the erasure's number, under which the register keeps its cases. */
+static void add_unregistered(struct sw_audit_search *s, struct sw_str kind, struct sw_str id)
+{
+    struct sw_call *call = s->call;
+    const struct sw_str subject = sw_hashed_subject(s->e, SW_STR("household"), id, &call->arena);
+
+    add_source(s, kind, subject);
+    for (const struct sw_audit_row *r = sw_audit_find(call, "command", subject, 0, BATCH_RECORDS);
+         r->seq != 0; r++) {
+        const struct sw_str number = sw_json_text(sw_call_parse(call, r->data), "erasure");
+        const uint32_t family =
+            sw_intern_find(&s->e->registry.household_id,
+                           sw_arena_printf(&call->arena, "~%.*s", SW_STR_ARG(number)));
+
+        if (family != SW_NONE)
+            add_family(s, kind, family, id);
     }
 }
 
@@ -117,9 +142,11 @@ static void find_sources(struct sw_audit_search *s, struct sw_listing *l)
     if (strcmp(entity, "household") == 0)
         s->family = sw_registry_household(&s->e->registry, id);
     if (s->family != SW_NONE)
-        add_family(s, kind);
+        add_family(s, kind, s->family, sw_household_id(s->e, s->family));
     else if (s->call->has_console)
         sw_fail(&l->err, SW_EBUSY, _("only the running daemon can find a household's records"));
+    else if (strcmp(entity, "household") == 0)
+        add_unregistered(s, kind, id);
     else
         add_hashed(s, kind, entity, id);
 }

@@ -70,7 +70,8 @@ struct entry {
     sw_time at;
     enum treatment treatment;
     struct sw_str what, who, text;
-    int64_t times; /* the number of reminders and escalations that the entry stands for */
+    struct sw_str signer; /* see struct sw_change_entry */
+    int64_t times;        /* the number of reminders and escalations that the entry stands for */
     enum sw_step kind;
     struct sw_str state;        /* the case's state before the step */
     const struct sw_json *data; /* the data of the step, or NULL */
@@ -313,7 +314,8 @@ struct sw_change_entry sw_change_entry_of(struct sw_call *call, const struct sw_
         what = sw_arena_printf(&call->arena, "%.*s：%.*s", SW_STR_ARG(what), SW_STR_ARG(type));
     return (struct sw_change_entry){
         what, sw_account_label(sw_call_engine(call), record->by, &call->arena),
-        sw_stored_changes_text(sw_json_first(values, "changes"), &call->arena)};
+        sw_stored_changes_text(sw_json_first(values, "changes"), &call->arena),
+        sw_json_text(data, "signer")};
 }
 
 static void add_change(struct timeline *t, const struct sw_audit_row *record)
@@ -324,6 +326,7 @@ static void add_change(struct timeline *t, const struct sw_audit_row *record)
         add_entry(t, &(struct entry){.at = record->at,
                                      .what = c.what,
                                      .who = c.who,
+                                     .signer = c.signer,
                                      .text = c.text,
                                      .kind = SW_STEP_KINDS,
                                      .state = t->state});
@@ -382,6 +385,8 @@ static bool is_automatic(const struct entry *e)
              sw_str(sw_step_kinds[e->kind].word), NULL)                                            \
     FIELD("label", TEXT, e->what, .description = "What happened, in the words of the workflow.")   \
     FIELD_IF(e->who.n > 0, "by", TEXT, e->who, NULL)                                               \
+    FIELD_IF(e->signer.n > 0 && !sw_str_eq(e->signer, e->who), "signer", TEXT, e->signer,          \
+             .description = "How papers name the author of a change, if that is not `by`.")        \
     FIELD("is_automatic", BOOLEAN, is_automatic(e),                                                \
           .description = "Routine work of the engine, such as a reminder. Pages fold it away.")    \
     FIELD("text", TEXT, e->text, NULL)                                                             \

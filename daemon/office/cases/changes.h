@@ -8,6 +8,7 @@
 struct sw_change_entry {
     struct sw_str what; /* empty if the record has no values, as that of a step */
     struct sw_str who, text;
+    struct sw_str signer; /* how papers name the author, or empty for `who` */
 };
 
 /* Returns the newest audit records of the changes to a household, newest first. The last has the

@@ -7,6 +7,15 @@
 #include <shouwang/model/event.h>
 #include <shouwang/model/registry.h>
 
+static struct sw_str pending_state_of(struct sw_call *call)
+{
+    for (const struct sw_json *id = sw_arg_values(call, "ids"); id != NULL; id = id->next) {
+        if (sw_is_pending(sw_call_engine(call), id->text))
+            return SW_STR("等登记");
+    }
+    return SW_STR("已丢弃");
+}
+
 /* Discards the pending events with the given ids. If any id is unknown, the call fails and nothing
  * is discarded. An id that is given twice is used once, because the engine would refuse the second
  * request. */
@@ -89,6 +98,7 @@ const struct sw_operation sw_event_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = drop_pending,
+        .state_of = pending_state_of,
         .dry_run = sw_call_rehearse,
     },
     {

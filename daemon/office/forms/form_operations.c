@@ -57,8 +57,6 @@ static enum sw_status read_page(struct sw_call *call, int64_t number, const stru
     status = sw_case_page_put(call, number, true);
     sw_jw_end(&call->w);
     call->w = result;
-    if (status == SW_STATUS_OK)
-        sw_audit_print(call, number);
     if (sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &parsed, NULL) == SW_OK &&
         status == SW_STATUS_OK)
         sw_form_add_records(call, parsed);
@@ -82,6 +80,7 @@ enum sw_status sw_case_form_put(struct sw_call *call, int64_t number, struct sw_
     if (!sw_form_is_ready(form, page))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("the case has not reached the step of this form"));
+    sw_audit_print(call, number, sw_str(form->label));
     values = sw_form_values(sw_call_result(call), &call->arena, form, page);
     SW_PUT_FIELDS(sw_call_result(call), FILLED_FORM);
     return SW_STATUS_OK;
@@ -147,6 +146,23 @@ static void add_sheet(struct sw_call *call, struct sheet **link, const struct sw
     }
     *link = SW_ARENA_NEW(&call->arena, struct sheet);
     **link = (struct sheet){form, sw_json_int(page, "case"), values, NULL};
+}
+
+/* Appends the chosen forms of a case, and records the print of those that are ready. */
+static void add_sheets(struct sw_call *call, struct sheet **sheets, unsigned int chosen,
+                       const struct sw_json *page)
+{
+    struct sw_buf labels = {0};
+
+    for (size_t k = 0; sw_forms[k].label != NULL; k++) {
+        if ((chosen >> k & 1) == 0)
+            continue;
+        add_sheet(call, sheets, &sw_forms[k], page);
+        if (sw_form_is_ready(&sw_forms[k], page))
+            sw_buf_printf(&labels, "%s%s", labels.n > 0 ? "、" : "", sw_forms[k].label);
+    }
+    if (labels.n > 0)
+        sw_audit_print(call, sw_json_int(page, "case"), sw_buf_move(&labels, &call->arena));
 }
 
 static void put_numbers(const struct sw_result *out, const struct sw_json *values)
@@ -244,10 +260,7 @@ static enum sw_status form_print(struct sw_call *call)
         if (status != SW_STATUS_OK)
             return status;
         is_responsible &= call->is_responsible;
-        for (size_t k = 0; sw_forms[k].label != NULL; k++) {
-            if ((chosen >> k & 1) != 0)
-                add_sheet(call, &sheets, &sw_forms[k], page);
-        }
+        add_sheets(call, &sheets, chosen, page);
     }
     call->is_responsible = is_responsible; /* names are revealed for the whole result at once */
     if (job.seed >= 0)

@@ -84,6 +84,10 @@ void sw_form_add_records(struct sw_call *call, struct sw_json *page)
     struct sw_query *q = sw_call_database(call);
     struct sw_err err;
 
+    for (const struct sw_json *e = r.entry; e != NULL; e = e->next) {
+        if (sw_json_get(e, "signer") != NULL)
+            sw_json_get(e, "by")->text = sw_json_text(e, "signer");
+    }
     call->has_store_failed |=
         q == NULL || sw_query_steps(q, sw_json_int(page, "case"), take_step, &r, &err) != SW_OK;
     add_object(r.arena, page, "alert", parse(r.arena, r.alert));

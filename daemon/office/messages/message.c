@@ -268,6 +268,12 @@ static enum sw_status message_release(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+static struct sw_str state_of(struct sw_call *call)
+{
+    return sw_arena_printf(&call->arena, "没送到的%zu条",
+                           sw_engine_dead_letters(sw_call_engine(call)));
+}
+
 static const struct sw_arg decision_args[] = {
     SW_ARG_ID("message", "MESSAGE", N_("a message's id, or \"dead\" for all dead letters")),
     {"gateway", "GATEWAY", N_("with \"dead\": only the dead letters of this gateway"),
@@ -308,6 +314,7 @@ const struct sw_operation sw_message_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = retry_or_drop,
+        .state_of = state_of,
         .event = "message.retry",
     },
     {
@@ -319,6 +326,7 @@ const struct sw_operation sw_message_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .handler = retry_or_drop,
         .dry_run = sw_call_rehearse,
+        .state_of = state_of,
         .event = "message.drop",
     },
     {

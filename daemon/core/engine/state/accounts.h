@@ -14,13 +14,16 @@ struct sw_registry;
 
 /* The kind of audit record that says who has changed one household. Its data has "what", in
  * Chinese. It may have "case", "import", "review", and "record": the key of a record in the
- * household's history, from sw_match_id_format(). "remark" is the operator's --by. Changes of
- * areas and staff, and reported changes that concern no household, have this kind too.
+ * household's history, from sw_match_id_format(). "remark" is the operator's --by, and "signer"
+ * the name for papers, as it was then. Changes of areas and staff, and reported changes that
+ * concern no household, have this kind too.
  *
  * All that is personal is in the object "values", which an erasure removes: "changes", a list as in
  * field_changes.h; the ids "household" and "person"; and "type", the label of a report.
  * Records of 4.0 have no values. */
 #define SW_AUDIT_CHANGED "changed"
+/* The attribute that carries the operator's --by in an event whose data has no "by". */
+#define SW_REMARK "remark"
 
 /* Returns a cadre's name, followed by the phone number in brackets. May hold pseudonyms. */
 struct sw_str sw_cadre_with_phone(const struct sw_registry *r, const struct sw_cadre *cadre,

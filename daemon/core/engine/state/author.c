@@ -25,7 +25,9 @@ void sw_author_read(struct sw_engine *e, const struct sw_envelope *env, bool is_
     if (sw_str_is(account, SW_OPERATOR)) {
         author->unix_account =
             sw_arena_str(&e->ctx.fx->arena, sw_json_text(env->whole, SW_UNIX_ACCOUNT));
-        author->remark = sw_arena_str(&e->ctx.fx->arena, sw_json_text(env->data, "by"));
+        author->remark = sw_arena_str(&e->ctx.fx->arena, sw_json_get(env->data, "by") != NULL
+                                                             ? sw_json_text(env->data, "by")
+                                                             : sw_json_text(env->whole, SW_REMARK));
     }
     account = account.n > 0 ? account : SW_STR(SW_OPERATOR);
     is_operator = sw_str_is(account, SW_OPERATOR);

@@ -27,6 +27,26 @@ struct sw_str sw_application_state_of(struct sw_call *call)
                      : sw_call_label(call, &state_type, sw_str(sw_application_states[a->state]));
 }
 
+struct sw_str sw_application_phone_state_of(struct sw_call *call)
+{
+    const struct sw_application *a =
+        sw_application_find(sw_call_engine(call), sw_arg_number(call, "application", 0));
+
+    if (a == NULL || a->phone_owner == PHONE_UNCHECKED)
+        return SW_STR("手机还没有核对");
+    return sw_call_label(call, &phone_owner_type, sw_str(sw_phone_owners[a->phone_owner]));
+}
+
+struct sw_str sw_applications_dismissed(struct sw_call *call)
+{
+    uint32_t n, dismissed = 0;
+    const struct sw_application *all = sw_applications(sw_call_engine(call), &n);
+
+    for (uint32_t i = 0; i < n; i++)
+        dismissed += all[i].state == APPLICATION_DISMISSED;
+    return sw_arena_printf(&call->arena, "全县已搁置%u份", dismissed);
+}
+
 static void put_kind(const struct sw_result *out, struct sw_str name)
 {
     const struct sw_enum *kinds = sw_hardship_kinds(out->engine);

@@ -223,6 +223,7 @@ const struct sw_operation sw_application_operations[] = {
         .refuses_tokens = true,
         .uses_county_term = true,
         .handler = application_confirm,
+        .state_of = sw_application_phone_state_of,
     },
     {
         .name = "application close",
@@ -257,6 +258,7 @@ const struct sw_operation sw_application_operations[] = {
         .scope = "area",
         .uses_county_term = true,
         .handler = sw_call_event_command,
+        .state_of = sw_applications_dismissed,
         .event = SW_APPLICATION_DISMISS,
     },
     {

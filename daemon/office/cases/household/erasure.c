@@ -1,8 +1,10 @@
 /* erasure.c - erases a household, a member or an applicant on request. */
+#include "api/access/audit.h"
 #include "api/api.h"
 #include "api/ids.h"
 #include "api/output/result_table.h"
 #include "core/engine/erase/erase.h"
+#include "core/engine/state/accounts.h"
 #include "office/cases/cases_internal.h"
 #include "service/config/config.h"
 #include "service/store/query.h"
@@ -101,7 +103,7 @@ static const char answer[] =
     "    5. 医保、民政、教育等部门自己的系统，和全国防返贫监测信息系统。\n"
     "    要删除或更正这些，请向保管单位提出；不清楚找谁的，由我们转办。\n"
     "\n"
-    "    办理编号：%lld        经办人：%s\n"
+    "    办理编号：%lld        经办人：%.*s\n"
     "    联系电话：____________        单位（盖章）：____________\n";
 
 static void note_erasure(void *newest, const struct sw_erased_row *r)
@@ -138,6 +140,8 @@ static void warn_of_copies(struct sw_call *call)
  * right after the commit, so the newest erasure in the database is this call's. */
 static enum sw_status put_answer(struct sw_call *call)
 {
+    const struct sw_str by =
+        sw_account_label(sw_call_engine(call), sw_arg(call, "by"), &call->arena);
     struct sw_erased_row done = {0};
     struct sw_service_counts counts;
     struct sw_civil day;
@@ -151,7 +155,9 @@ static enum sw_status put_answer(struct sw_call *call)
     day = sw_civil_of(sw_zone_day(sw_call_schema(call)->zone, done.at));
     SW_PUT_FIELDS(sw_call_result(call), ERASED);
     fprintf(call->text, answer, done.household ? "全家" : "本人", day.year, day.month, day.day,
-            (long long)done.seq, sw_arg(call, "by").p);
+            (long long)done.seq, SW_STR_ARG(by));
+    if (done.household)
+        sw_audit_about(call, "erasure", sw_arena_printf(&call->arena, "%lld", (long long)done.seq));
     warn_of_copies(call);
     return SW_STATUS_OK;
 }
@@ -172,6 +178,8 @@ static enum sw_status erase(struct sw_call *call)
     sw_arg_set(call, name, SW_STR(""));
     sw_call_submit(call, SW_PERSON_ERASE, sw_arena_printf(&call->arena, "%s/%s", kind, named.id),
                    &call->args);
+    if (strcmp(kind, "household") == 0) /* for the subject of the command's audit record */
+        sw_arg_set(call, name, sw_str(named.id));
     sw_call_then(call, put_answer);
     return SW_STATUS_OK;
 }

@@ -345,6 +345,23 @@ static const struct sw_resource task_resource = {
 
 /* ---- operations ----------------------------------------------------------------------------- */
 
+static struct sw_str state_of(struct sw_call *call)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const uint32_t household = sw_registry_household(&e->registry, sw_arg(call, "household"));
+    const char *rule = sw_call_rule(call, e->rules, sw_arg(call, "rule").p);
+    struct tasks list = {0};
+    bool is_open = false;
+
+    if (household == SW_NONE)
+        return SW_STR("");
+    add_tasks_of(e, household, &list);
+    for (uint32_t i = 0; i < list.all.n; i++)
+        is_open |= sw_str_is(kind_name(e, list.all.at[i].kind), rule);
+    free(list.all.at);
+    return sw_str(is_open ? "待办" : "已办结");
+}
+
 static enum sw_status task_close(struct sw_call *call)
 {
     sw_arg_set(call, "rule",
@@ -383,6 +400,7 @@ const struct sw_operation sw_task_operations[] = {
         .scope = "household",
         .uses_county_term = true,
         .handler = task_close,
+        .state_of = state_of,
         .event = SW_TASK_DONE,
     },
     {0},

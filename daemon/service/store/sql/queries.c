@@ -127,7 +127,7 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_AUDIT_OF] = AUDIT("kind = ?1 AND subject = ?2"),
     [QUERY_AUDIT_ABOUT] =
         AUDIT("kind IN ('viewed', 'command', 'changed', 'refused', 'printed') AND subject = ?2"),
-    [QUERY_AUDIT_ALL] = AUDIT("kind NOT IN ('active', 'listed')"),
+    [QUERY_AUDIT_ALL] = AUDIT("kind NOT IN ('active', 'listed', 'request_key')"),
     [QUERY_META] = "SELECT value FROM meta WHERE name = ?1",
     [QUERY_HOLD] = SQL_HOLD,
     [QUERY_RELEASE] = SQL_RELEASE,

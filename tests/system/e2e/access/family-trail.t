@@ -55,6 +55,27 @@ like "$file" "孙干部 填报数据：入户走访" "and the visit"
 visit chief '/api/v1/why?case=101&format=table' >/dev/null
 like "$(cat "$work/body")" "60000元 → 61000元" "so has the complete record"
 
+# ---- names, remarks, and changes that change nothing ---------------------------------------------
+changes_in_file() { read_as chief 'form/fill?case=101&name=file' '.form_lines[].form_cells[].text' | grep '更改户情\|填报数据'; }
+before=$(changes_in_file)
+shouwang staff set C5 --name 孙新名 >/dev/null 2>&1
+is "$(changes_in_file)" "$before" "a reprint keeps the name that the author had"
+is "$(read_as chief 'case/show?case=101' '.timeline[] | .by + .text' | grep -c 孙干部)" 0 "the page has only today's"
+shouwang staff set C5 --name 孙干部 >/dev/null 2>&1
+SUDO_USER=qian shouwang household set H200421 --phone 13900139061 --by 冯专干 >/dev/null 2>&1
+is "$(trail H200421 'select(.by | test("qian")) | .kind.name + " " + .remark' | xargs)" "changed 冯专干 command 冯专干" \
+    "a command that needs no --by takes it as a remark"
+like "$(read_as chief 'form/fill?case=101&name=file' '.form_lines[].form_cells[].text')" "冯专干（管理员代录） 更新名册" \
+    "and the printed file names that person"
+SUDO_USER=qian shouwang db backup "$work/copy.db" --by C7 >/dev/null 2>&1
+becomes 冯专干 "so does a command of the tool itself" read_as auditor audit/list '.items[] | select(.local_command == "db backup").remark'
+printf 'id,income_12m\nH200421,%s\n' "$(read_as auditor 'audit/list?subject=household/H200421' '[.items[].fact_changes[] | select(.name == "income_12m").stated.text][0]' | tr -d 元)" >"$work/households.csv"
+before=$(trail H200421 'select(.kind.name == "changed").seq')
+command_of chief upload/send "$(jq -Rsc '{key: "b", name: "households.csv", size: utf8bytelength, data: @base64}' "$work/households.csv")" >/dev/null
+upload=$(jq .upload "$work/body")
+wait_for has_state ready && command_of second upload/confirm "{\"upload\":$upload}" >/dev/null && wait_for has_state 'done'
+is "$? $(trail H200421 'select(.kind.name == "changed").seq')" "0 $before" "a row that changes nothing leaves no record of a change"
+
 # ---- the report to another officer ---------------------------------------------------------------
 event wages medical.bill person/P3 '{"kind":"inpatient","self_paid":60000}' | shouwang event publish - 2>/dev/null
 pass 60
@@ -73,6 +94,9 @@ like "$(trail H200421 ".fact_changes[] | $worded")" "成员钱*的姓名 钱*>�
 like "$(shouwang audit list --subject household/H200421)" "成员钱五福的健康状况：患有大病" "the operator reads all"
 
 # ---- reads ---------------------------------------------------------------------------------------
+is "$(trail H200421 'select(.kind.name == "printed").action_text' | xargs)" 个案档案 \
+    "a form that is fetched again at once is one print, and its record names it"
+visit cadre /households >/dev/null
 visit cadre /c/101 >/dev/null
 visit cadre /form/101/card >/dev/null
 visit second /api/v1/case/list >/dev/null
@@ -103,9 +127,17 @@ paged() { # prints the numbers of the trail's records, read three at a time
     done
 }
 is "$(paged | sort -n)" "$(trail H200421 .seq)" "pages neither skip nor repeat"
-visit auditor '/api/v1/audit/list?subject=household/H200421&from=2026-01-01&format=csv' >/dev/null
+visit auditor '/api/v1/audit/list?subject=household/H200421&from=2026-01-01&format=csv' -H 'Accept-Language: zh-CN' >/dev/null
 like "$(grep ,C5,孙干部, "$work/body")" ",H200421,钱*,一户的档案,更改户情,,近12个月家庭总收入：60000元 → 61000元" \
     "the export has the names and values of the page"
+
+is "$(grep -c 'hash/\|area/\|operation\|what ' "$work/body")" 0 "and no codes"
+is "$(trail H200421 'select(.attributes.operation == "page") | .action_text + (.local_command // "")' | sort -u)" 打开网页 \
+    "a phone page is not taken for a local command"
+visit chief /api/v1/household/set -H "X-CSRF-Token: $(cat "$work/chief.token")" -H 'Idempotency-Key: "k1"' \
+    -d '{"household":"H200421","phone":"13900139062"}' >/dev/null
+is "$(db "select count(*) > 0 from audit_record where kind = 'request_key'") $(shouwang audit list --format json | grep -c request_key)" "1 0" \
+    "the keys of requests are not listed"
 
 like "$(shouwang why H200421)" "income_12m：60000元 → 61000元" "why has the values too"
 
@@ -128,6 +160,19 @@ becomes "0 1" "an erased member's values go, in every household" both P72 75678
 shouwang household erase H7 --by C4 --reason 本人申请 --yes >/dev/null 2>&1
 becomes "0 3" "an erased household's values go, and no others" both 75678 61000元
 like "$(trail H7 .action_text)" 更新名册 "who has changed it stays"
+{
+    event f registry.household household/H8 '{"area":"610999101201","name":"孟八","members_n":2,"income_12m":20000}'
+    event g house.lost household/H8 '{"cause":"flood","damage":"collapsed"}'
+} | shouwang event publish - 2>/dev/null
+number=$(read_as second case/list '.items[] | select(.household.id == "H8").case')
+visit chief "/form/$number/file" >/dev/null
+shouwang case act "$number" not_true --by C4 --reason 房屋完好 >/dev/null 2>&1
+shouwang case act "$number" not_true --by C7 --reason 房屋完好 >/dev/null 2>&1
+case_reads() { reads H8 | grep -v listed; }
+before=$(case_reads)
+like "$before" "C4 printed 预警 $number" "a family's case has been printed"
+like "$(shouwang household erase H8 --by C4 --reason 本人申请 --yes 2>&1)" 经办人：吴专干 "the letter of erasure has the officer's name"
+becomes "$before" "who has read and printed its case stays too" case_reads
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"
 done_testing

@@ -288,22 +288,24 @@ is_audited() { # is_audited COMMAND
              and data ->> 'operation' = '$1' and subject <> '$vague'")" -gt 0 ] ||
         grep -s "\"command\".*\"by\":\"unix/.*\"operation\":\"$1\"" data/shouwang.audit | grep -qvF "\"subject\":\"$vague\""
 }
-# A command must leave old and new values, through the engine or by its row's state_of, unless it is
-# in one of these groups. In turn: it changes no stored value; it adds or discards a whole item,
-# which its record names; values would undo it; its example changes no value, and
-# access/family-trail.t or rules/ has one that does.
-without_values=$(printf '%s\n' \
-    "gateway test" "feed keygen" "feed read" "setup link" "setup test" "db backup" "staff login-code" \
-    "message release" "event end-backfill" "setup finish" "clock confirm" "key rotate" "db restore" \
-    \
-    "case withdraw" "task close" "application confirm" "application dismiss" "message retry" \
-    "message drop" "event drop-pending" "event correct" "event retry" "event drop" "feed resolve" \
-    "feed drop-gaps" "feed forget" "upload send" "upload retry" "token create" "token revoke" \
-    "totp reset" "staff logout" \
-    \
-    "household erase" "household erase-member" "application erase" \
-    \
-    "event publish" "event import" "event retract" "rules reload" "setting reset")
+# A command must leave old and new values, through the engine or by its row's state_of, except these.
+without_values=(
+    # They try or copy something, and change no stored value.
+    "gateway test" "setup test" "db backup" "feed keygen"
+    # They issue or end a credential, whose value is secret.
+    "setup link" "staff login-code" "staff logout" "token create" "token revoke" "totp reset" "key rotate"
+    # They act on the whole service, and have no object that has values.
+    "message release" "event end-backfill" "setup finish" "clock confirm" "db restore"
+    # They handle input that is not in the register. If it gets there, the engine records the values.
+    "upload send" "upload retry" "feed read" "event correct" "event retry" "event drop" "feed resolve"
+    "feed drop-gaps" "feed forget"
+    # It only proposes; `review approve` decides.
+    "case withdraw"
+    # The values would undo them.
+    "household erase" "household erase-member" "application erase"
+    # Their examples change no value. access/family-trail.t or rules/ has one that does.
+    "event publish" "event import" "event retract" "rules reload" "setting reset"
+)
 newest_record() { db "select coalesce(max(seq), 0) from audit_record"; }
 has_values() { # has_values SEQ: a later record of the Unix account has old and new values
     [ "$(db "select count(*) from audit_record where seq > $1 and person like 'unix/%'
@@ -344,7 +346,7 @@ try_example() { # try_example COMMAND
     elif [ "$1" != "audit record" ]; then # which records another command
         wait_for is_audited "${1/rules rollback/rules reload}" # the CLI sends it as a reload
         ok $? "  its audit record has the account and the object"
-        if ! grep -qxF "$1" <<<"$without_values"; then
+        if ! printf '%s\n' "${without_values[@]}" | grep -qxF "$1"; then
             has_values "$seq"
             ok $? "  and its old and new values: $1"
         fi

@@ -22,12 +22,26 @@ static void put_key(struct sw_jw *w, const char *name, uint64_t key)
     sw_jw_member(w, name, sw_str(letters));
 }
 
+/* Writes the present name of the cadre who makes a change, or for whom the operator makes it. */
+static void put_signer(struct sw_engine *e, struct sw_jw *w, struct sw_str by)
+{
+    const bool is_operator = e->ctx.author.unix_account.n > 0;
+    const struct sw_str cadre = is_operator ? e->ctx.author.remark : by;
+
+    if (sw_intern_find(&e->registry.cadre_id, cadre) != SW_NONE)
+        sw_jw_member(w, "signer",
+                     sw_arena_printf(&e->arena, "%.*s%s",
+                                     SW_STR_ARG(sw_account_label(e, cadre, &e->arena)),
+                                     is_operator ? "（管理员代录）" : ""));
+}
+
 static void add_record(struct sw_engine *e, struct sw_str subject, struct sw_audited_change change)
 {
     struct sw_effects *fx = e->ctx.fx;
     struct sw_buf data = {0};
     struct sw_jw w = {.out = &data};
 
+    sw_str_drop_front(&change.by, "account/");
     sw_jw_object(&w);
     sw_jw_member(&w, "what", sw_str(change.what));
     if (change.case_number != 0)
@@ -39,11 +53,11 @@ static void add_record(struct sw_engine *e, struct sw_str subject, struct sw_aud
     if (e->ctx.author.remark.n > 0)
         sw_jw_member(&w, "remark", e->ctx.author.remark);
     if (change.values.n > 0) {
+        put_signer(e, &w, change.by);
         sw_jw_key(&w, "values");
         sw_jw_raw(&w, change.values);
     }
     sw_jw_end(&w);
-    sw_str_drop_front(&change.by, "account/");
     *SW_ADD(fx->audit) = (struct sw_audit_row){
         .at = e->now,
         .kind = SW_STR(SW_AUDIT_CHANGED),
@@ -213,7 +227,6 @@ void sw_audit_register(struct sw_engine *e, const struct sw_envelope *env,
                        const struct sw_changed *changed, const struct sw_old_values *old)
 {
     const struct sw_row_undo *row = changed->undo;
-    const bool has_author = e->ctx.author.account != SW_NONE;
     struct sw_audited_change change;
 
     /* The operator's first table of a county adds a million entries, and changes none. */
@@ -230,8 +243,12 @@ void sw_audit_register(struct sw_engine *e, const struct sw_envelope *env,
     change.record = row != NULL ? row->key : sw_event_key(&e->registry, env->source, env->id);
     change.values = values_since(e, change.subject, old);
     /* A merge is recorded whatever it changes, because offline visits need its time. */
-    if (has_author || change.values.n > 0 || changed->merged)
+    if (change.values.n > 0 || changed->merged) {
         sw_audit_change(e, change);
+    } else if (e->ctx.author.is_account && change.import == 0) {
+        change.what = "核对名册，没有改动";
+        sw_audit_change(e, change);
+    }
     if (changed->left == SW_NONE)
         return;
     change.subject = changed->left;

@@ -280,6 +280,15 @@ const struct sw_value *sw_old_record(struct sw_engine *e, uint32_t household,
     return NULL;
 }
 
+/* Checks whether a value only repeats the author of the record, as the visitor of a visit does. */
+static bool is_author(const struct sw_engine *e, struct sw_value value)
+{
+    const struct sw_author *author = &e->ctx.author;
+
+    return value.kind == SW_KSTRING && author->cadre != SW_NONE && author->unix_account.n == 0 &&
+           sw_str_eq(sw_value_text(value), sw_cadre_id(e, author->cadre));
+}
+
 void sw_records_compare(struct sw_engine *e, const struct sw_stream *st,
                         const struct sw_value *before, const struct sw_value *after,
                         struct sw_field_changes *out)
@@ -292,6 +301,8 @@ void sw_records_compare(struct sw_engine *e, const struct sw_stream *st,
             change_of(e, f, SW_STR(""), before ? before[i] : none, after ? after[i] : none);
 
         if (f->label.n == 0 && f->type != SW_FPERSON && f->type != SW_FENUM)
+            continue;
+        if (before == NULL && after != NULL && is_author(e, after[i]))
             continue;
         if (f->label.n == 0)
             change.label = sw_str(f->type == SW_FPERSON ? "成员" : "类别");

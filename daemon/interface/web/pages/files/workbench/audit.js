@@ -44,11 +44,9 @@ const columns = {
   '类别': r => r.kind.label,
   '户': r => r.household && `${r.household.name} ${r.household.id}`,
   '对象…': 'object_text',
-  // The daemon has no words for the commands that the tool runs by itself.
-  '做了什么…': r =>
-    html`${r.action_text}${r.attributes.operation && !r.operation_text && folded('本机命令', r.attributes.operation)}`,
+  '做了什么…': r => html`${r.action_text}${r.local_command && folded('本机命令', r.local_command)}`,
   '改动…': changesText,
-  '来源地址': r => r.attributes.address,
+  '来源地址': 'address',
 };
 
 /** @param {{filter: Args<'audit/list'>, children?: Content}} props */
