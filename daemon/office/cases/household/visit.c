@@ -265,13 +265,16 @@ static void submit_details(struct sw_call *call, struct sw_str id, const struct 
     }
 }
 
-/* Turns the faults of a stored form into notes, because the rest of it counts. */
-static void note_faults(struct sw_call *call)
+/* Turns the faults of a stored form into notes, because the rest of it counts. An income that
+ * is only asked for has not been lost. */
+static void note_faults(struct sw_call *call, bool gave_income)
 {
     sw_buf_clear(&call->detail);
     for (const struct sw_json *f = call->faults.first; f != NULL; f = f->next) {
         const struct sw_str label = sw_json_text(f, "label");
 
+        if (!gave_income && sw_str_is(sw_json_text(f, "field"), "income"))
+            continue;
         sw_call_note(call, _("The visit is recorded, but not %s: %s."),
                      label.n > 0 ? label.p : _("one of its details"), sw_json_text(f, "detail").p);
     }
@@ -292,6 +295,7 @@ static enum sw_status apply_visit(struct sw_call *call, struct sw_str id,
                                   struct sw_typed_visit visit)
 {
     const struct sw_household *h = sw_call_find_household(call, &id, SW_ACCESS_STAFF);
+    const bool gave_income = visit.income.n > 0;
     enum sw_status status;
     struct sw_str *refusal;
     bool is_recorded;
@@ -322,7 +326,7 @@ static enum sw_status apply_visit(struct sw_call *call, struct sw_str id,
     submit_details(call, id, &visit, refusal);
     if (!call->offline.is_stored && status_of_fields(call) != SW_STATUS_OK)
         return SW_STATUS_INVALID;
-    note_faults(call);
+    note_faults(call, gave_income);
     return submit_referrals(call, id, visit.refer);
 }
 

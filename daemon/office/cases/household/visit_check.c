@@ -172,10 +172,15 @@ static void check_against_register(struct sw_call *call, uint32_t household,
         return;
     sw_facts_of_household(sw_call_engine(call), household, &facts);
     income = sw_fact_named(&facts, "income_12m").value;
-    if (income.kind == SW_KMONEY && n > income.i)
-        sw_visit_field_refuse(
-            call, v, TRANSFERS,
-            sw_str(_("this exceeds the income on record; check it, or give the income too")));
+    if (income.kind != SW_KMONEY || n <= income.i)
+        return;
+    sw_visit_field_refuse(
+        call, v, TRANSFERS,
+        sw_str(_("this exceeds the income on record; check it, or give the income too")));
+    /* A form that is offered again has only the fields at fault, so the income must be one. */
+    if (sw_json_find(call->faults.first, "field", SW_STR("income")) == NULL)
+        sw_call_add_fault(call, sw_field_find(sw_visit_fields, SW_STR("income")),
+                          sw_str(_("give the income if it has changed")));
 }
 
 size_t sw_visit_count_items(struct sw_str list)
