@@ -33,8 +33,8 @@ static void put_report(const struct sw_result *out, const struct sw_step_row *s)
 {
     const struct sw_registry *r = &out->engine->registry;
     const uint32_t cadre = sw_intern_find(&r->cadre_id, s->actor);
-    const struct sw_str phone =
-        cadre == SW_NONE ? SW_STR("") : sw_registry_text(r, r->cadre[cadre].phone);
+    const bool is_other = cadre != SW_NONE && !sw_viewer_is(out->engine, out->viewer, cadre);
+    const struct sw_str phone = is_other ? sw_registry_text(r, r->cadre[cadre].phone) : SW_STR("");
 
     SW_PUT_OBJECT(out, REPORT);
 }
