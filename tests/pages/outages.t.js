@@ -82,8 +82,7 @@ await test('a week of entries and outages', async () => {
     const name = Object.keys(switches)[below(4)];
     await turn(name, below(3) > 0);
     if (isUp.network && isUp.login && isUp.daemon && below(2)) {
-      await page.goto('about:blank');
-      await page.goto(below(3) ? '/households#visit' : '/report');
+      await page.goto(page.url().endsWith('/report') ? '/households#visit' : '/report');
     }
     await (page.url().endsWith('/report') ? reportFamily() : recordVisit());
     await pass(step % 8 ? 20 : DAY);
