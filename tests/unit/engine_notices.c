@@ -149,7 +149,7 @@ static void inspect_message(struct county *c, const struct sw_message_row *m)
         c->seen.early_reminders += since > 0 && since < REMINDER_HOURS * 3600 * SW_SECOND;
         c->seen.reminded_at[cadre] = m->created;
     }
-    if (!is_red(c, m))
+    if (!is_red(c, m) && !sw_str_is(m->kind, "confirmation")) /* its reader has just written */
         c->seen.in_quiet += minute >= 21 * 60 || minute < 7 * 60;
 }
 
