@@ -43,6 +43,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             privacy/erase privacy/free-text privacy/personal-details privacy/pseudonym-key \
             privacy/retention privacy/stolen-files register/roll-export register/whole-list \
             reports/case-record reports/exit-report reports/exports reports/first-report \
+            reports/past-months \
             reports/counted-year reports/form-truth reports/office-reports reports/reprints \
             rules/backtest rules/json-schema rules/new-benefit rules/preview rules/rule-versions \
             rules/rules-interrupted rules/settings scoring/benefit-periods \

@@ -325,10 +325,11 @@ static bool has_role(const struct sw_listing *l, const void *item, struct sw_fil
 static bool is_of_month(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
 {
     const struct sw_case *c = case_of(l, item);
-    const sw_time alerted = c->kind == CASE_ALERT ? c->opened : c->alerted_at;
-    const sw_day opened = sw_local_day(l->out.engine, alerted);
+    const bool *is_alerted = l->context;
+    const sw_day opened = sw_local_day(l->out.engine, c->opened);
 
-    return alerted > 0 && opened - sw_civil_of(opened).day + 1 == wanted.number;
+    return is_alerted[sw_item_index(item)] ||
+           (c->kind == CASE_ALERT && opened - sw_civil_of(opened).day + 1 == wanted.number);
 }
 
 /* Compares only the mask in the head's pseudonym, so that the filter cannot reveal a name. */
@@ -619,7 +620,7 @@ const struct sw_resource sw_case_resource = {
         {{"role", "ROLE", .help = N_("only cases whose owner has this role")},
          .matches = has_role,
          .values = &sw_role_type},
-        {{"month", "MONTH", N_("only cases opened in this month"), .type = SW_ARG_MONTH},
+        {{"month", "MONTH", N_("only cases opened or alerted in this month"), .type = SW_ARG_MONTH},
          .matches = is_of_month},
         {{"name", "NAME", .help = N_("only households whose head has this surname")},
          .matches = has_surname},

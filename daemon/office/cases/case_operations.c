@@ -4,17 +4,23 @@
 #include "api/ids.h"
 #include "core/engine/review.h"
 #include "office/cases/cases_internal.h"
+#include "office/reports/reports.h"
 
 /* ---- case list and show ------------------------------------------------------------------- */
 
 static enum sw_status case_list(struct sw_call *call)
 {
+    const bool has_month = sw_arg(call, "month").n > 0;
     enum sw_status status;
+    bool *is_alerted;
 
-    /* A search examines every household that matches, which is too slow for the loop. */
-    if (call->api != NULL && !call->is_in_child && sw_arg(call, "search").n > 0)
+    /* A search examines every household that matches, and a month every step, which is too slow for
+     * the loop. */
+    if (call->api != NULL && !call->is_in_child && (has_month || sw_arg(call, "search").n > 0))
         return sw_call_in_child(call, case_list);
-    status = sw_call_list(call);
+    status = has_month ? sw_call_alerted_cases(call, &is_alerted) : sw_call_list(call);
+    if (has_month && status == SW_STATUS_OK)
+        status = sw_call_list_from(call, is_alerted);
     /* Explain an empty list, because the cadre may have been mistyped. */
     if (call->paging.taken == 0 && call->caller == SW_CALLER_LOCAL && sw_arg(call, "owner").n > 0)
         sw_call_note(call, _("no such case of an owner %s"), sw_arg(call, "owner").p);

@@ -28,6 +28,29 @@ static void put_forms(const struct sw_result *out, const struct sw_json *page)
     }
 }
 
+#define EARLIER_FORM(FIELD, FIELD_IF) FIELD("day", DATE, day, .description = "Pass it as `as_of`.")
+static const struct sw_result_type earlier_type = {"EarlierForm", SW_FIELDS(EARLIER_FORM)};
+
+/* Writes the days on which the form had a step that a later one has replaced. */
+static void put_earlier(struct sw_call *call, const struct sw_form *form,
+                        const struct sw_json *page)
+{
+    const struct sw_str newest = sw_form_day(form, page);
+    struct sw_str seen = SW_STR("");
+
+    for (const struct sw_json *s = sw_json_first(page, "timeline"); s != NULL; s = s->next) {
+        const struct sw_str text = sw_str_sub(sw_json_text(s, "at"), 0, strlen("2026-03-09"));
+        sw_day day;
+
+        if (sw_json_get(s, "family") == NULL || sw_str_eq(text, seen) || sw_str_eq(text, newest))
+            continue;
+        seen = text;
+        if (sw_str_eq(sw_form_day(form, sw_form_page_on(&call->arena, page, text)), text) &&
+            sw_date_parse(text, &day))
+            SW_PUT_OBJECT(sw_call_result(call), EARLIER_FORM);
+    }
+}
+
 #define FORM(FIELD, FIELD_IF)                                                                      \
     FIELD("name", TEXT, sw_str(form->name), NULL)                                                  \
     FIELD("label", TEXT, sw_str(form->label), NULL)                                                \
@@ -40,6 +63,8 @@ static void put_forms(const struct sw_result *out, const struct sw_json *page)
 #define FILLED_FORM(FIELD, FIELD_IF)                                                               \
     FIELD("case", INTEGER, number, NULL)                                                           \
     FIELD("forms", LIST(OBJECT(sw_labelled_type)), put_forms(sw_call_result(call), page), NULL)    \
+    FIELD_IF(as_of.n > 0, "as_of", TEXT, as_of, NULL)                                              \
+    FIELD("earlier_forms", LIST(OBJECT(earlier_type)), put_earlier(call, form, page), NULL)        \
     FORM(FIELD, FIELD_IF)
 
 /* Sets *page to the document of sw_case_page_put(), and returns that function's status. A form thus
@@ -68,27 +93,35 @@ static enum sw_status read_page(struct sw_call *call, int64_t number, const stru
     return status;
 }
 
-enum sw_status sw_case_form_put(struct sw_call *call, int64_t number, struct sw_str name)
+enum sw_status sw_case_form_put(struct sw_call *call, int64_t number, struct sw_str name,
+                                struct sw_str as_of)
 {
     const struct sw_form *form = find_form(call, name);
     const struct sw_json *page;
     enum sw_status status = form == NULL ? SW_STATUS_NOT_FOUND : read_page(call, number, &page);
-    const struct sw_json *values;
+    const struct sw_json *then, *values;
+    sw_day day;
 
     if (status != SW_STATUS_OK)
         return status;
-    if (!sw_form_is_ready(form, page))
+    if (as_of.n > 0 && !sw_date_parse(as_of, &day))
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no such form"));
+    then = as_of.n > 0 ? sw_form_page_on(&call->arena, page, as_of) : page;
+    if (as_of.n > 0 && sw_form_day(form, then).n == 0)
+        return sw_call_fail(call, SW_STATUS_CONFLICT, _("no step up to that day has this form"));
+    if (!sw_form_is_ready(form, then))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("the case has not reached the step of this form"));
     sw_audit_print(call, number, sw_str(form->label));
-    values = sw_form_values(sw_call_result(call), &call->arena, form, page);
+    values = sw_form_values(sw_call_result(call), &call->arena, form, then);
     SW_PUT_FIELDS(sw_call_result(call), FILLED_FORM);
     return SW_STATUS_OK;
 }
 
 static enum sw_status form_fill(struct sw_call *call)
 {
-    return sw_case_form_put(call, sw_arg_number(call, "case", 0), sw_arg(call, "name"));
+    return sw_case_form_put(call, sw_arg_number(call, "case", 0), sw_arg(call, "name"),
+                            sw_arg(call, "as_of"));
 }
 
 static void print_form(const struct sw_json *result, FILE *out)
@@ -290,7 +323,9 @@ const struct sw_operation sw_form_operations[] = {
         .name = "form fill",
         .summary = N_("Fill in a paper form for a case"),
         .details = N_("To print it on A4, open /form/CASE/FORM in a browser."),
-        .args = SW_ARGS(SW_ARG_NUMERIC_ID("case", "CASE", N_("the number of the case")), NAME),
+        .args = SW_ARGS(SW_ARG_NUMERIC_ID("case", "CASE", N_("the number of the case")), NAME,
+                        {"as_of", "DATE", N_("the form as it was on this day, before later steps"),
+                         .type = SW_ARG_DATE}),
         .example = "100 check",
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_WORKBENCH,

@@ -55,6 +55,12 @@ void sw_form_add_records(struct sw_call *call, struct sw_json *page);
 /* Checks whether a case has come far enough for the form. `page` has been through
  * sw_form_add_records(). */
 bool sw_form_is_ready(const struct sw_form *form, const struct sw_json *page);
+/* Returns the day of the step whose facts the form shows, as "2026-03-09". Returns an empty string
+ * if the form is not ready, or if its own step has not been taken. */
+struct sw_str sw_form_day(const struct sw_form *form, const struct sw_json *page);
+/* Returns a copy of `page`, in the arena, as the last step up to `day` ("2026-03-09") left it. */
+const struct sw_json *sw_form_page_on(struct sw_arena *arena, const struct sw_json *page,
+                                      struct sw_str day);
 /* Returns the values of the placeholders for that case, with pseudonyms, in the arena. Reads the
  * engine and the viewer of `out`, and writes nothing to it. */
 struct sw_json *sw_form_values(const struct sw_result *out, struct sw_arena *arena,
@@ -63,9 +69,10 @@ struct sw_json *sw_form_values(const struct sw_result *out, struct sw_arena *are
  * false, and changes nothing, unless both were posted in the same village for the same days. */
 bool sw_form_join(struct sw_json *notice, struct sw_json *values);
 
-/* Writes the paper form `name`, filled in for a case, as `form fill` does. Fails as
- * sw_case_page_put() does, with SW_STATUS_NOT_FOUND for an unknown form, and with
- * SW_STATUS_CONFLICT if the case has not reached the form's step. */
-enum sw_status sw_case_form_put(struct sw_call *call, int64_t number, struct sw_str name);
+/* Writes the paper form `name`, filled in for a case, as `form fill` does. Unless `day` is empty,
+ * later steps are ignored. Fails as sw_case_page_put() does, with SW_STATUS_NOT_FOUND for an
+ * unknown form, and with SW_STATUS_CONFLICT if the case has not reached the form's step. */
+enum sw_status sw_case_form_put(struct sw_call *call, int64_t number, struct sw_str name,
+                                struct sw_str day);
 
 #endif

@@ -188,3 +188,59 @@ bool sw_form_is_ready(const struct sw_form *form, const struct sw_json *page)
         return v.posting.step != NULL && !v.posting.is_void;
     return !form->is_exit || v.has_procedure;
 }
+
+/* ---- a form as it was on an earlier day ---------------------------------------------------- */
+
+static struct sw_str day_of(const struct sw_json *step)
+{
+    return sw_str_sub(sw_json_text(step, "at"), 0, strlen("2026-03-09"));
+}
+
+struct sw_str sw_form_day(const struct sw_form *form, const struct sw_json *page)
+{
+    const struct sw_form_steps v = sw_form_steps_of(form, page);
+
+    return day_of(sw_form_is_ready(form, page) ? sw_form_step_shown(form, page, &v, true) : NULL);
+}
+
+/* Appends a shallow copy of `value` to the children of `parent`, of which `last` is the last or
+ * NULL. */
+static struct sw_json *append(struct sw_arena *arena, struct sw_json *parent, struct sw_json *last,
+                              const struct sw_json *value)
+{
+    struct sw_json *copy = SW_ARENA_NEW(arena, struct sw_json);
+
+    *copy = *value;
+    copy->next = NULL;
+    *(last == NULL ? &parent->first : &last->next) = copy;
+    parent->count++;
+    return copy;
+}
+
+const struct sw_json *sw_form_page_on(struct sw_arena *arena, const struct sw_json *page,
+                                      struct sw_str day)
+{
+    struct sw_json timeline = {.kind = SW_JARRAY, .key = SW_STR("timeline")};
+    struct sw_json *then = SW_ARENA_NEW(arena, struct sw_json);
+    const struct sw_json *s = sw_json_first(page, "timeline");
+    const struct sw_json *state = sw_json_get(page, "state");
+    struct sw_json *last = NULL;
+
+    for (; s != NULL && sw_str_cmp(day_of(s), day) <= 0; s = s->next) {
+        last = append(arena, &timeline, last, s);
+        if (sw_json_get(s, "state") != NULL)
+            state = sw_json_get(s, sw_json_get(s, "next_state") != NULL ? "next_state" : "state");
+    }
+    if (s == NULL)
+        return page;
+    then->kind = SW_JOBJECT;
+    last = append(arena, then, append(arena, then, NULL, &timeline), state);
+    last->key = SW_STR("state");
+    for (const struct sw_json *m = page->first; m != NULL; m = m->next) {
+        const bool is_later = sw_str_is(m->key, "closed_on") && sw_str_cmp(m->text, day) > 0;
+
+        if (!is_later && !sw_str_is(m->key, "timeline") && !sw_str_is(m->key, "state"))
+            last = append(arena, then, last, m);
+    }
+    return then;
+}

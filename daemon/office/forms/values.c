@@ -240,16 +240,31 @@ static struct sw_str assistance_text(struct values *v, const struct sw_json *mea
     return sw_buf_move(&out, v->arena);
 }
 
+/* Returns the unit of the amounts per head. They are divided by the people whose income it was, who
+ * may be more than the family has now. */
+static const char *per_head_unit(struct values *v, const struct sw_json *means)
+{
+    const long long heads = sw_json_int(means, "heads");
+
+    return sw_json_get(means, "size") != NULL && heads > sw_json_int(means, "size")
+               ? sw_arena_printf(v->arena, "元（按填报收入时的%lld人算）", heads).p
+               : "元";
+}
+
 static void put_means(struct values *v, const struct sw_json *means)
 {
-    static const char *const amounts[] = {"yearly_income", "income_per_head", "yearly_rigid_costs",
-                                          "rigid_costs_per_head"};
+    const char *per_head = per_head_unit(v, means);
+    const char *const amounts[][2] = {{"yearly_income", "元"},
+                                      {"income_per_head", per_head},
+                                      {"yearly_rigid_costs", "元"},
+                                      {"rigid_costs_per_head", per_head}};
     struct sw_buf assets = {0};
 
     sw_jw_member(&v->w, "kind", sw_json_text(means, "kind"));
     sw_jw_member(&v->w, "size", sw_json_word(means, "size"));
     for (size_t i = 0; i < SW_COUNTOF(amounts); i++)
-        sw_jw_member(&v->w, amounts[i], with_unit(v, sw_json_get(means, amounts[i]), "元"));
+        sw_jw_member(&v->w, amounts[i][0],
+                     with_unit(v, sw_json_get(means, amounts[i][0]), amounts[i][1]));
     sw_jw_member(&v->w, "income_text", income_text(v, means));
     sw_jw_member(&v->w, "assistance_text", assistance_text(v, means));
     for (const struct sw_json *a = sw_json_first(means, "assets"); a != NULL; a = a->next) {
@@ -574,10 +589,12 @@ static const struct sw_json *read_family(struct sw_engine *e, struct sw_arena *a
 
 /* Chooses the facts that the form shows: those of its step, or else `today`. */
 static void choose_facts(struct values *v, const struct sw_form *form, const struct sw_json *page,
-                         const struct sw_workflow_state *state, const struct sw_json *today)
+                         const struct sw_workflow *l, const struct sw_json *today)
 {
-    const bool is_running = v->steps.end == NULL &&
-                            state->procedure == (form->is_exit ? PROCEDURE_EXIT : PROCEDURE_ENTRY);
+    const uint8_t state = sw_workflow_state(l, name_of(page, "state"));
+    const bool is_running =
+        v->steps.end == NULL && state != WORKFLOW_REFUSED &&
+        l->state[state].procedure == (form->is_exit ? PROCEDURE_EXIT : PROCEDURE_ENTRY);
 
     v->shown = sw_form_step_shown(form, page, &v->steps, is_running);
     v->family = v->shown == NULL ? today : sw_json_get(v->shown, "family");
@@ -598,7 +615,7 @@ struct sw_json *sw_form_values(const struct sw_result *out, struct sw_arena *are
     struct sw_buf text = {0};
     struct values v = {arena, {.out = &text}, .steps = sw_form_steps_of(form, page)};
 
-    choose_facts(&v, form, page, &e->rules->workflow->state[c->state], today);
+    choose_facts(&v, form, page, e->rules->workflow, today);
     sw_jw_object(&v.w);
     sw_jw_member_int(&v.w, "number", number);
     sw_jw_member(&v.w, "state", label_of(page, "state"));

@@ -46,7 +46,7 @@ struct follower {
     struct funnel funnel;
     uint8_t outcome;    /* the bit of FINDINGS that the case's outcome last stood for, or 0 */
     bool has_open_news; /* the latest alert is not the case's first, and has no finding yet */
-    bool has_steps, is_cleared;
+    bool has_steps, is_cleared, was_in_need;
 };
 
 struct reader {
@@ -254,6 +254,8 @@ static void take_step(struct reader *r, const struct outline *s)
         month->figures |= SW_FIGURE_BIT(ALERTS);
     month->alert = c->alert;
     c->has_steps = true;
+    c->was_in_need |=
+        c->outcome == SW_FIGURE_BIT(TRUE) || s->kind == STEP_MONITORED || c->is_cleared;
 }
 
 static enum sw_code read_steps(struct reader *r, struct sw_query *q, struct sw_err *err)
@@ -326,8 +328,8 @@ enum sw_code sw_query_courses(struct sw_query *q, const struct sw_zone *zone, in
     for (uint32_t number = 0; rc == SW_OK && number < r.cases.n; number++) {
         const struct follower *c = &r.cases.at[number];
 
-        *SW_ADD(out->cases) =
-            (struct sw_case_course){c->first_month, stages_of(c), c->funnel.days_to_help};
+        *SW_ADD(out->cases) = (struct sw_case_course){c->first_month, stages_of(c),
+                                                      c->funnel.days_to_help, c->was_in_need};
     }
     free(r.cases.at);
     return rc;

@@ -38,6 +38,7 @@ struct sw_case_course {
     uint32_t first_month;  /* an index in sw_courses.months, or SW_NONE */
     uint32_t funnel;       /* a set of SW_FIGURE_BIT(); empty without such an alert */
     uint16_t days_to_help; /* valid with SW_FIGURE_WITH_MEASURE */
+    bool was_in_need; /* at any time: a visit found need, or the case admitted or released it */
 };
 
 struct sw_courses {

@@ -1,5 +1,6 @@
 /* milestones.c - turns the courses of the cases into the rows of a report, and finds their causes.
- * The large data of an alert is decrypted only for the cases of the reported span. */
+ * The large data of an alert is decrypted only for the cases of the reported span, and for those of
+ * households in need. */
 #include "office/reports/milestones.h"
 #include "service/store/cursor.h"
 #include <stdlib.h>
@@ -9,7 +10,7 @@ struct milestone_scan {
     const struct sw_zone *zone;
     struct sw_report_span span;
     struct sw_courses courses;
-    struct sw_arena arena; /* is reset for each row */
+    struct sw_arena arena; /* is reset for each case */
     sw_milestone_fn *each;
     void *ctx;
     enum sw_code rc; /* of the first query that has failed, with the reason in *err */
@@ -117,28 +118,50 @@ static int period_of(const struct milestone_scan *r, int32_t month)
     return month - r->span.last + SW_THIS_MONTH;
 }
 
-static void pass_month(struct milestone_scan *r, const struct sw_case_month *m)
-{
-    struct sw_milestone_row row = {.number = m->number, .period = period_of(r, m->month)};
-
-    if (row.period < 0 || m->figures == 0)
-        return;
-    sw_arena_reset(&r->arena);
-    row.reached.period[row.period] = (uint16_t)m->figures;
-    if (row.period >= sw_span_first(r->span) && m->alert != SW_NONE)
-        row.name = cause_of(r, m->alert);
-    r->each(r->ctx, &row);
-}
-
 static void pass_case(struct milestone_scan *r, uint32_t number)
 {
     const struct sw_case_course *c = &r->courses.cases.at[number];
-    const struct sw_milestone_row row = {.number = number, .reached = {c->funnel, c->days_to_help}};
+    const struct sw_case_month *months = r->courses.months.at;
+    const struct sw_milestone_row funnel = {.number = number,
+                                            .reached = {c->funnel, c->days_to_help}};
+    struct sw_str cause = SW_STR("");
+    uint32_t alert = SW_NONE, explained = SW_NONE; /* the latest, and the one of `cause` */
+    uint32_t i = c->first_month;
 
-    for (uint32_t i = c->first_month; i != SW_NONE; i = r->courses.months.at[i].next)
-        pass_month(r, &r->courses.months.at[i]);
-    if (c->funnel != 0)
+    sw_arena_reset(&r->arena);
+    for (int p = 0; p < SW_MONTHS; p++) {
+        struct sw_milestone_row row = {.number = number, .period = p};
+        const bool is_in_span = p >= sw_span_first(r->span);
+
+        for (; i != SW_NONE && period_of(r, months[i].month) <= p; i = months[i].next) {
+            alert = months[i].alert;
+            if (period_of(r, months[i].month) == p)
+                row.reached.period[p] = (uint16_t)months[i].figures;
+        }
+        if (row.reached.period[p] == 0 && !(is_in_span && c->was_in_need))
+            continue;
+        if (is_in_span && alert != explained) {
+            cause = cause_of(r, alert);
+            explained = alert;
+        }
+        row.name = cause;
         r->each(r->ctx, &row);
+    }
+    if (c->funnel != 0)
+        r->each(r->ctx, &funnel);
+}
+
+static enum sw_code pass_erased(const struct milestone_scan *r)
+{
+    struct sw_store_cursor u = sw_query_scan(r->q, QUERY_ERASED_CASES);
+
+    while (sw_cursor_next(&u)) {
+        struct sw_milestone_row row = {.number = sw_get_int(&u), .is_erased = true};
+
+        row.name = sw_get_str(&u);
+        r->each(r->ctx, &row);
+    }
+    return sw_cursor_end(&u, r->err);
 }
 
 static void pass_missed(void *ctx, const struct sw_task_row *task)
@@ -165,6 +188,8 @@ enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone,
     r.rc = sw_query_courses(q, zone, span.last, &r.courses, err);
     for (uint32_t number = 0; r.rc == SW_OK && number < r.courses.cases.n; number++)
         pass_case(&r, number);
+    if (r.rc == SW_OK)
+        r.rc = pass_erased(&r);
     if (r.rc == SW_OK)
         r.rc = sw_query_all_missed(q, pass_missed, &r, err);
     sw_query_end(q);

@@ -28,11 +28,15 @@ struct sw_milestones {
 
 struct sw_milestone_row {
     int64_t number; /* the case; 0 for a household that the alerts missed */
-    /* A missed household's id. For a case with a milestone in a month of the span, the rule that
-     * its latest alert was about. If the step does not say, the rules that were new or had grown,
-     * joined by commas, with the most points first. Otherwise empty. */
+    /* A missed household's id. For a case in a month of the span, the rule that its latest alert
+     * was about. If the step does not say, the rules that were new or had grown, joined by commas,
+     * with the most points first. Otherwise empty. */
     struct sw_str name;
-    int period; /* a case has one row for each month with a milestone, and one for the funnel */
+    /* A case has one row for each month with a milestone, and one for the funnel. That of a
+     * household in need has one for every month of the span, because the register can date an entry
+     * or exit in any. */
+    int period;
+    bool is_erased; /* the row only says that the case's household was in the area `name` */
     struct sw_milestones reached;
 };
 
@@ -40,7 +44,8 @@ struct sw_milestone_row {
 typedef void sw_milestone_fn(void *ctx, const struct sw_milestone_row *row);
 
 /* Passes to `each` the cases that count in the report on `span`, in order of number, and then the
- * missed households. Steps after the span are ignored. Returns the database's error if it fails. */
+ * erased and missed households. Steps after the span are ignored. Returns the database's error if
+ * it fails. */
 enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone,
                                  struct sw_report_span span, sw_milestone_fn *each, void *ctx,
                                  struct sw_err *err);

@@ -21,6 +21,9 @@
 struct household_progress {
     struct sw_milestones reached;
     uint16_t cause[SW_MONTHS]; /* indexes in sw_progress.causes */
+    /* Of an erased household: the area of its last case, and the day on which that was closed. */
+    uint32_t last_area;
+    sw_day last_closed; /* 0 for any other household */
 };
 
 /* What one household adds to the tallies. */
@@ -135,6 +138,7 @@ struct sw_progress *sw_progress_new(const struct sw_engine *e, uint32_t area,
         .kind_fact = fact_named(schema, "kind"),
         .size_fact = fact_named(schema, "members_n"),
         .satisfaction_fact = fact_named(schema, "satisfaction"),
+        .risk_fact = sw_engine_rules(e)->fact[FACT_RISK],
         .households = sw_calloc((size_t)r->household_id.count + 1, sizeof(*p->households)),
         .areas = sw_calloc((size_t)r->area_code.count + 1, sizeof(*p->areas)),
     };
@@ -201,20 +205,33 @@ void sw_progress_add(void *progress, const struct sw_milestone_row *row)
     if (index == SW_NONE)
         return;
     h = &p->households[index];
-    /* Take the days from the household's first case with help, and the cause from its last. */
+    if (row->is_erased) {
+        h->last_area = sw_registry_area(p->registry, row->name);
+        h->last_closed = sw_case_at(p->engine, sw_case_find(p->engine, row->number))->closed;
+        return;
+    }
+    /* Take the days from the household's first case with help, and the cause from its last with a
+     * milestone in the month. */
     if ((h->reached.funnel & SW_FIGURE_BIT(WITH_MEASURE)) == 0)
         h->reached.days_to_help = row->reached.days_to_help;
-    if (row->number != 0 && row->name.n > 0)
+    if (row->number != 0 && row->name.n > 0 &&
+        (row->reached.period[row->period] != 0 || h->reached.period[row->period] == 0))
         h->cause[row->period] = (uint16_t)group_of(&p->causes, main_category(p->engine, row));
     h->reached.funnel |= row->reached.funnel;
     for (int i = 0; i < SW_MONTHS; i++)
         h->reached.period[i] |= row->reached.period[i];
 }
 
+static uint32_t area_of(const struct sw_progress *p, uint32_t household)
+{
+    const struct household_progress *h = &p->households[household];
+
+    return h->last_closed != 0 ? h->last_area : p->registry->household[household].area;
+}
+
 static bool is_counted(const struct sw_progress *p, uint32_t household)
 {
-    return p->is_whole ||
-           sw_area_within(p->registry, p->registry->household[household].area, p->area);
+    return p->is_whole || sw_area_within(p->registry, area_of(p, household), p->area);
 }
 
 /* Returns the tallies of an area, or the total for the reported area and for SW_NONE. */
@@ -251,8 +268,8 @@ void sw_progress_add_measure(struct sw_progress *p, uint32_t household, sw_day d
         return;
     for (size_t i = 0; i < l->n_measures; i++)
         is_project |= l->measure[i].is_project && sw_str_eq(l->measure[i].name, kind);
-    for (struct sw_area_progress *a = tallies_of(p, p->registry->household[household].area);
-         a != NULL; a = above(p, a)) {
+    for (struct sw_area_progress *a = tallies_of(p, area_of(p, household)); a != NULL;
+         a = above(p, a)) {
         add_measure(&a->period[period], is_project, fen);
         if (is_this_year(p, period))
             add_measure(&a->period[SW_THIS_YEAR], is_project, fen);
@@ -393,10 +410,10 @@ static void read_monitoring(const struct sw_progress *p, const struct sw_househo
 
 struct size_and_kind {
     uint32_t persons;
-    struct sw_str kind;
+    struct sw_str kind, risk;
 };
 
-/* Sets the household's size and kind as they were on `day`. */
+/* Sets the household's size, kind and registered risk as they were on `day`. */
 static void read_size_and_kind(const struct sw_progress *p, uint32_t household, sw_day day,
                                struct size_and_kind *s)
 {
@@ -413,6 +430,8 @@ static void read_size_and_kind(const struct sw_progress *p, uint32_t household, 
 
         s->kind = SW_LABEL_OR_NAME(item);
     }
+    if (p->risk_fact != SW_NONE && fact[p->risk_fact].kind == SW_KENUM)
+        s->risk = field[p->risk_fact].of->items[fact[p->risk_fact].i].name;
 }
 
 static struct contribution contribution_of(const struct sw_progress *p, uint32_t household)
@@ -435,7 +454,7 @@ static struct contribution contribution_of(const struct sw_progress *p, uint32_t
         *last |= SW_FIGURE_BIT(OWNED);
     if (is_registered_on(h, p->last_day[SW_THIS_MONTH]))
         *last |= SW_FIGURE_BIT(HOUSEHOLDS);
-    else
+    else if (p->households[household].last_closed <= p->last_day[SW_THIS_MONTH])
         *last &= ~SW_FIGURE_BIT(WAITING);
     return c;
 }
@@ -448,6 +467,20 @@ static void add_to_tally(struct sw_tally *t, uint32_t figures, uint32_t persons)
         t->count[__builtin_ctz(figures)]++;
         t->persons[__builtin_ctz(figures)] += persons;
     }
+}
+
+/* Returns a household's group in p->causes. Without an alert, it is the category that stands for
+ * the household's registered risk. */
+static uint32_t cause_in(struct sw_progress *p, uint32_t household, int m, struct sw_str risk)
+{
+    const struct sw_ruleset *rs = sw_engine_rules(p->engine);
+    const uint32_t alerted = p->households[household].cause[m];
+
+    for (size_t i = 0; alerted == 0 && risk.n > 0 && i < rs->n_categories; i++) {
+        if (sw_str_eq(rs->category[i].risk, risk))
+            return group_of(&p->causes, rs->category[i].label);
+    }
+    return alerted;
 }
 
 /* Adds one month of a household to every tally. A year gets the events of each of its months, with
@@ -466,8 +499,8 @@ static void count_month(struct sw_progress *p, uint32_t household, const struct 
     if (is_shown)
         read_size_and_kind(p, household,
                            p->last_day[m] > c->registered ? p->last_day[m] : c->registered, &s);
-    for (struct sw_area_progress *a = tallies_of(p, p->registry->household[household].area);
-         a != NULL; a = above(p, a)) {
+    for (struct sw_area_progress *a = tallies_of(p, area_of(p, household)); a != NULL;
+         a = above(p, a)) {
         add_to_tally(&a->period[m], c->figures[m], s.persons);
         a->period[m].count[SW_FIGURE_DAYS] += days;
         if (is_this_year(p, m))
@@ -479,9 +512,11 @@ static void count_month(struct sw_progress *p, uint32_t household, const struct 
             add_to_tally(&a->kinds.groups.at[kind].tally, summed, s.persons);
         }
     }
-    if (is_reported)
-        add_to_tally(&p->causes.groups.at[p->households[household].cause[m]].tally, summed,
-                     s.persons);
+    if (is_reported) {
+        const uint32_t cause = cause_in(p, household, m, s.risk);
+
+        add_to_tally(&p->causes.groups.at[cause].tally, summed, s.persons);
+    }
 }
 
 void sw_progress_count(struct sw_progress *p)

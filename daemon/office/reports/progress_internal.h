@@ -38,6 +38,7 @@ struct sw_progress {
     sw_day last_day[SW_MONTHS]; /* of each month, but not after today */
     /* the indexes of facts; SW_NONE for one that the schema does not declare */
     uint32_t monitored_fact, since_fact, cleared_fact, kind_fact, size_fact, satisfaction_fact;
+    uint32_t risk_fact;
     struct household_progress *households; /* by index in the register */
     struct sw_area_progress *areas;        /* by index in the register */
     struct sw_area_progress *total;        /* the element of `areas` for `area` */

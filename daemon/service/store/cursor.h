@@ -69,6 +69,7 @@ enum sw_query_id {
     QUERY_STEP_DATA,      /* selects the data of the step at the given position */
     /* selects the numbers of the cases that were closed as "copes" before the given day */
     QUERY_COPING_CASES,
+    QUERY_ERASED_CASES,  /* selects the number and area of each case of an erased household */
     QUERY_FIRST_MESSAGE, /* selects the time at which the oldest message was created */
     QUERY_ALL_CASES,     /* selects every case, in order of number */
     QUERY_MESSAGE,       /* selects the message with the given row id (see sw_message_rowid()) */

@@ -80,6 +80,7 @@ static void put_income(struct sw_engine *e, uint32_t household, struct sw_jw *w)
     const struct sw_income income =
         sw_has_income(e, household) ? sw_income_of(e, household) : (struct sw_income){0};
 
+    put_amount(w, "heads", m.heads);
     put_amount(w, "yearly_income", m.income);
     put_amount(w, "income_per_head", m.income_per_head);
     put_amount(w, "yearly_rigid_costs", m.rigid);

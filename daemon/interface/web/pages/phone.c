@@ -51,15 +51,17 @@ enum sw_status sw_get_story(struct sw_request *r)
     return sw_case_page_put(r->call, sw_number(r->rest), true);
 }
 
-/* Handles GET /form/NUMBER/NAME, a paper form of a case. */
+/* Handles GET /form/NUMBER/NAME[/DAY], a paper form of a case. */
 enum sw_status sw_get_form(struct sw_request *r)
 {
-    struct sw_str name = r->rest;
+    struct sw_str day = r->rest;
     struct sw_str number = SW_STR("");
+    struct sw_str name = SW_STR("");
 
-    sw_str_split(&name, '/', &number);
+    sw_str_split(&day, '/', &number);
+    sw_str_split(&day, '/', &name);
     r->page = "paper.html";
-    return sw_case_form_put(r->call, sw_number(number), name);
+    return sw_case_form_put(r->call, sw_number(number), name, day);
 }
 
 /* ---- answers ------------------------------------------------------------------------------ */

@@ -105,6 +105,8 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_MESSAGE_OFFSET] = "SELECT message_offset FROM county",
     [QUERY_STEP_DATA] = "SELECT " STEP_DATA " FROM step WHERE id = ?1",
     [QUERY_COPING_CASES] = "SELECT number FROM cases WHERE outcome = 'copes' AND closed < ?1",
+    [QUERY_ERASED_CASES] =
+        "SELECT number, area FROM cases WHERE household LIKE '~%' ORDER BY number",
     [QUERY_FIRST_MESSAGE] = "SELECT created FROM message ORDER BY id LIMIT 1",
     [QUERY_ALL_CASES] = CASE_RECORDED " FROM cases ORDER BY number",
     [QUERY_MESSAGE] = MESSAGE_COLUMNS "id = ?1",

@@ -92,6 +92,26 @@ for name in application check review notice approval exit_review exit_notice exi
     is "$(shouwang form print $name --cases "$case" 2>&1)" "$(kept $name)" "also in a print job"
 done
 
+# ---- papers that a later step has replaced ----
+
+first=$case case=101
+send registry.person person/P4 '{"household":"H200421","name":"钱老太"}'
+send registry.household household/H200421 '{"income_12m":48000}'
+act C5 needs_help --reason 头一次 && keep check
+go_to 2027-05-12
+send person.death person/P4 '{}'
+act C5 needs_help --reason 第二次
+like "$(form check)" "第二次" "a second visit has its own paper"
+like "$(form file)" "12000元（按填报收入时的4人算）" "a form says so if it divides by a former size"
+as_of() { shouwang form fill "$case" "$1" --as-of "$2" 2>&1; }
+is "$(as_of check 2027-05-10)" "$(kept check)" "the first visit's paper is printed by its day"
+is "$(shouwang form fill $case check --format json | jq -c '[.earlier_forms[].day]')" '["2027-05-10"]' \
+    "which the newer one names"
+like "$(as_of check 2027-05-09)" "no step up to that day" "an earlier day has none"
+case=$first
+is "$(as_of approval 2026-03-08)" "$(kept approval)" "an approval is the same by its day"
+like "$(as_of approval 2026-03-02)" "公示中" "and before it, the notice is still posted"
+
 # ---- erasure and retention ----
 
 erase() { shouwang household "$@" --by 吴专干 --reason 本人申请 --yes >>"$work/acts.log" 2>&1 || ok 1 "$*"; }
@@ -113,7 +133,7 @@ like "$(form file)" "人均年收入 | 不详" "and a reprint says that they are
 
 case=101
 act C5 not_true --reason 房子没倒 && act C4 not_true --reason 房子没倒
-is "$(with_facts)" 2 "another household keeps its own"
+is "$(with_facts)" 4 "another household keeps its own"
 erase erase H200421
 becomes 0 "until it is erased" with_facts
 

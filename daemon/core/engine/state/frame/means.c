@@ -40,6 +40,7 @@ struct sw_means sw_means_of(struct sw_engine *e, uint32_t household)
     per_head = floor(income / heads);
     net = floor((income - rigid) / heads);
     return (struct sw_means){
+        .heads = rounded(heads),
         .income = rounded(income),
         .income_per_head = rounded(per_head),
         .costs = rounded(costs),
