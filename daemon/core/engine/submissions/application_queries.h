@@ -43,7 +43,8 @@ const struct sw_enum *sw_hardship_kinds(const struct sw_engine *e);
 struct sw_application_receipt {
     uint32_t number; /* 0 if there is no such application */
     sw_time at;
-    struct sw_str phone; /* a pseudonym, valid until the engine's next input; may be empty */
+    struct sw_str name;  /* a pseudonym, valid until the engine's next input */
+    struct sw_str phone; /* the same; may be empty */
     bool has_code;       /* the day's budget allows one code to be sent to the phone */
     bool is_verified;    /* that code has been entered */
     bool is_accepted;    /* the office has ordered a visit, whose result is still to come */

@@ -322,6 +322,7 @@ struct sw_application_receipt sw_application_receipt(const struct sw_engine *e,
                     (a->index != SW_NONE && sw_case_at(e, a->index)->closed != SW_DAY_NEVER);
     return (struct sw_application_receipt){a->number,
                                            a->at,
+                                           sw_str(a->name),
                                            sw_str(a->phone),
                                            a->has_code,
                                            a->is_verified,

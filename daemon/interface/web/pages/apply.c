@@ -4,6 +4,7 @@
  * An application is stored before its code is sent, so it is not lost if the code never arrives.
  * Its receipt is at /apply/TICKET, where the ticket is the secret id of its event. The receipt
  * shows whether the office has accepted or dealt with the application, but never its result. */
+#include "base/text/utf8.h"
 #include "office/cases/cases.h"
 #include "request_internal.h"
 
@@ -125,6 +126,19 @@ enum sw_status sw_post_apply(struct sw_request *r)
 
 /* ---- the receipt -------------------------------------------------------------------------- */
 
+/* Returns enough of a name to tell two receipts apart, as "王*福" or "*五". Others may open the
+ * page. */
+static struct sw_str masked_name(struct sw_call *call, struct sw_str pseudonym)
+{
+    const struct sw_str name = sw_directory_value(sw_call_directory(call), pseudonym);
+    const size_t n = sw_utf8_length(name);
+    const struct sw_str first = sw_utf8_prefix(name, n > 2 ? 1 : 0), last = sw_utf8_suffix(name, 1);
+
+    if (n < 2 || sw_str_has(name, "~") || sw_str_has(name, "*")) /* the name is not known */
+        return SW_STR("");
+    return sw_arena_printf(&call->arena, "%.*s*%.*s", SW_STR_ARG(first), SW_STR_ARG(last));
+}
+
 enum sw_status sw_get_receipt(struct sw_request *r)
 {
     const struct sw_application_receipt receipt = find_receipt(r);
@@ -135,6 +149,7 @@ enum sw_status sw_get_receipt(struct sw_request *r)
         return sw_call_fail(r->call, SW_STATUS_NOT_FOUND, "没有这一页");
     r->page = "phone/receipt.html";
     sw_jw_member_int(w, "application", receipt.number);
+    sw_jw_member(w, "name", masked_name(r->call, receipt.name));
     sw_jw_member(w, "day", sw_call_local_date(r->call, receipt.at));
     sw_jw_flag(w, "has_phone", receipt.phone.n > 0);
     sw_jw_flag(w, "awaits_code", !is_answered && awaits_code(r, &receipt));
