@@ -68,7 +68,7 @@ await test('visits to lost, merged, ended and erased families hold up nothing, a
   await county.publish(['registry.household', `household/${absorbed}`, { into: survivor }], ['registry.household', `household/${ended}`, { ended: true }]);
   await county.tool('household', 'erase', '--yes', erased, '--by', '周正', '--reason', '本人申请');
   await goOnline();
-  await sees(page, `${options[0][1]}：这一条没能全部记上`);
+  await sees(page.locator('#delivered div', { hasText: options[0][1] }), '这一条没能全部记上');
   assert.deepEqual([await income(lost), await income(survivor), await income(own)], [40000, 40000, 7300]);
   assert.deepEqual([county.stateOf(county.caseOf(lost)), county.stateOf(county.caseOf(own))], ['open', 'visited']);
   assert.deepEqual([(await forwarded(survivor)).length, (await forwarded(own)).length], [2, 0]);

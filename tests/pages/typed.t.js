@@ -58,8 +58,52 @@ await test('a second family is reported offline, and the notice names both', asy
     await press('报给县里');
   }
   await sees(page, /已记在手机里2条.*田老四.*向幺妹/);
+  await page.evaluate(() => scrollTo(0, 1e4));
+  const [last, bar] = await Promise.all(['main > :last-of-type.caption', '#bar'].map(e => page.locator(e).boundingBox()));
+  assert.ok(last.y + last.height <= bar.y, 'the notice covers nothing at the end of the page');
+  await page.screenshot({ path: `${build}/pages/report-waiting-360.png` });
   await goOnline();
   assert.match(await county.tool('review', 'list'), /田老四[^]*向幺妹|向幺妹[^]*田老四/);
+});
+
+await test('offline, a family opens the sheet; the receipt lists each once, above a fresh list', async () => {
+  const number = await county.collapse('H1010');
+  await goOffline('/my');
+  await page.locator(`a[href="/c/${number}"]`).first().click();
+  await sees(page, '看不了这户的情况');
+  assert.equal(await field(page, 'household').inputValue(), 'H1010');
+  for (const values of [{ needy: 'unreached' }, { household: 'H1011', 'fact.transfers_12m': '50000' }, { household: 'H1010', needy: 'true' }]) {
+    await page.evaluate(typed => {
+      for (const name in typed) document.getElementById('visit').elements[name].value = typed[name];
+    }, values);
+    await press('记下这次走访');
+  }
+  await press('取消');
+  await goOnline();
+  await sees(page, '县里已收到3条。还有1条要你处理');
+  await sees(page.locator('article', { hasText: `编号${number}` }), '属实待帮扶');
+  const rows = await page.locator('#delivered div').allInnerTexts();
+  assert.equal(rows.length, 2);
+  assert.match(rows[0], /^[^\s：]+\s+走访，家里没人\s+走访，有困难\s+编号\d+现在是“属实待帮扶”/);
+  assert.doesNotMatch(rows[1], /个月收入”没有记上/);
+  await page.locator('#delivered').evaluate(e => e.scrollIntoView());
+  await page.screenshot({ path: `${build}/pages/delivered-list-360.png` });
+  await inspect(page, 'delivered', [360]);
+});
+
+await test('subsidies above the income on record are mended by giving the income', async () => {
+  await page.locator('#held').getByLabel('个月收入').fill('62000');
+  await tap(page, '改好了，送出');
+  await until('the income', async () => (await show('H1011')).means.yearly_income === 62000);
+  await until('nothing is kept', async () => !(await stored()).length);
+  assert.equal((await visits('H1011')).length, 1);
+});
+
+await test('nobody is offered a call to themselves', async () => {
+  await county.ask(await county.login('cadre'), '/h/H1012', { needy: 'true', note: '牛病死了' });
+  await page.goto(`/c/${await until('the case', () => county.caseOf('H1012'))}`);
+  await sees(page.locator('.card', { hasText: '反映的情况' }), '王建国');
+  assert.doesNotMatch(await page.textContent('main'), /打给王建国/);
 });
 
 await test('a form that follows its own text message is not called a failure', async () => {
@@ -149,6 +193,9 @@ await test('back and submit makes no second application', async () => {
     await family.getByLabel('哪方面的困难').selectOption({ index: 1 });
     await tap(family, '提交申报');
     await sees(family, '申报号');
+    await sees(family, `户主：覃*${name[2]}`);
+    assert.ok(!(await family.content()).includes(name));
+    if (javaScriptEnabled) await inspect(family, 'application-receipt', [360]);
     const receipt = family.url();
     await family.goBack();
     await tap(family, '提交申报');

@@ -22,6 +22,14 @@
    * @property {{field: string, value: string, label: string}[]} [choices]
    * @property {boolean} [is_done] all but the faults is recorded
    */
+  /**
+   * @typedef {object} Receipt
+   * @property {Answer} answer
+   * @property {string} about it is the same for all answers about one family
+   * @property {string} name
+   * @property {string[]} remarks what the county has said about this answer
+   * @property {string} outcome how the family stands, unless a later receipt says so
+   */
   /** @typedef {[string, string | (() => void)]} Way a label, and a link or a button's action */
 
   /** @type {(id: string) => any} */
@@ -48,8 +56,10 @@
   var bar = $('bar');
   var main = document.getElementsByTagName('main')[0];
   var sizeButton = add(document.getElementsByTagName('header')[0], 'button', '');
-  /** @type {string[]} remarks on delivered answers that the user has not been shown yet */
-  var notes = [];
+  /** @type {Receipt[]} */
+  var receipts = [];
+  var delivered = document.createElement('section');
+  var barRoom = 0;
   var isDismissed = false;
   /** @type {Answer[]} those that the phone could not store */
   var unsaved = [];
@@ -156,11 +166,14 @@
       var isButton = typeof way[1] === 'function';
       add(bar, isButton ? 'button' : 'a', way[0])[isButton ? 'onclick' : 'href'] = way[1];
     });
-    if (busy) return;
-    add(bar, 'button', '知道了').onclick = function () {
-      isDismissed = true;
-      bar.textContent = '';
-    };
+    if (!busy) add(bar, 'button', '知道了').onclick = dismiss;
+    // The page's end can be scrolled above the bar. The room never shrinks, or the page would jump.
+    barRoom = Math.max(barRoom, bar.offsetHeight);
+    document.body.style.paddingBottom = barRoom + 'px';
+  }
+  function dismiss() {
+    isDismissed = true;
+    bar.textContent = '';
   }
 
   // ---- faults ----
@@ -260,6 +273,10 @@
     });
     for (var name in values) pairs.push(name + '=' + encodeURIComponent(values[name]));
     replace(a, changed(a, pairs.join('&')));
+    receipts = receipts.filter(function (r) {
+      return r.answer.body !== a.body;
+    });
+    showReceipts();
     isDismissed = false;
     send();
   }
@@ -318,24 +335,92 @@
     });
   }
 
+  // ---- receipts ----
+
+  /**
+   * Splits the notes of a reply. If the last one begins with the family's name, it is the outcome
+   * (see receipt.c), and takes the place of the family's earlier one.
+   * @type {(a: Answer, notes: string[]) => Receipt}
+   */
+  function receiptOf(a, notes) {
+    var id = /(?:^\/h\/|&household=)([^&]+)/.exec(a.to + '&' + a.body);
+    var number = a.to.split('/c/')[1];
+    var last = /^([^：，]+)：(.*)/.exec(notes[notes.length - 1] || '');
+    var at = last ? (a.family || last[1]).indexOf(last[1]) : -1;
+    var about = number ? a.to : id ? id[1] : a.body;
+    var r = { answer: a, about: about, name: a.family || '', remarks: notes, outcome: '' };
+    if (!last || at < 0) return r;
+    each(receipts, function (earlier) {
+      if (earlier.about === about) earlier.outcome = '';
+    });
+    r.name = r.name.slice(0, at) + last[1];
+    r.remarks = notes.slice(0, -1);
+    r.outcome = last[2];
+    return r;
+  }
+
+  /** Lists the delivered answers by family, below the held ones. */
+  function showReceipts() {
+    /** @type {Record<string, Element>} */
+    var rows = {};
+    delivered.textContent = '';
+    delivered.id = 'delivered';
+    delivered.className = 'card';
+    delivered.hidden = !receipts.length;
+    main.insertBefore(delivered, held.nextSibling);
+    add(delivered, 'h2', '县里已收到' + receipts.length + '条');
+    each(receipts, function (r) {
+      var row = rows[r.about];
+      if (!row) add((row = rows[r.about] = add(delivered, 'div', '')), 'h3', r.name);
+      add(row, 'p', r.name ? r.answer.says : title(r.answer), 'dim');
+      add(row, 'p', r.remarks.join('') + r.outcome);
+    });
+    add(delivered, 'button', '看完了').onclick = function () {
+      receipts = [];
+      showReceipts();
+      scrollTo(0, 0);
+    };
+  }
+
+  /** Renews a list of families. Its sheet stays, since the user may be typing there. */
+  function renewList() {
+    var x = new XMLHttpRequest();
+    var list = 'main>:not(#held):not(#delivered):not(#visit)';
+    x.open('GET', location.href);
+    x.responseType = 'document';
+    x.onload = function () {
+      if (x.status !== 200 || !x.responseXML || !x.responseXML.querySelector('.tabs')) return;
+      each(document.querySelectorAll(list), function (e) {
+        main.removeChild(e);
+      });
+      each(x.responseXML.querySelectorAll(list), function (e) {
+        main.appendChild(e);
+      });
+      watchLinks();
+    };
+    x.send();
+  }
+
   // ---- sending ----
 
   /**
    * Replaces the page by the outcome of its answer, as says.html shows it.
-   * @type {(says: string, sent: string) => void}
+   * @type {(reply: Reply, sent: string) => void}
    */
-  function showResult(says, sent) {
+  function showResult(reply, sent) {
     bar.textContent = main.textContent = '';
     var result = add(main, 'div', '', 'i-done result');
-    add(result, 'h1', says);
+    add(result, 'h1', reply.says);
     add(result, 'p', sent, 'dim');
-    each(notes.splice(0), function (note) {
+    each(reply.notes || [], function (note) {
       add(main, 'p', note, 'card');
     });
     add(main, 'a', '看下一户', 'button primary').href = '/my';
     if (/^\/[ch]\//.test(location.pathname))
       add(main, 'a', '看最新情况', 'button').href = location.pathname;
     showHeld();
+    showReceipts();
+    main.appendChild(delivered);
     result.tabIndex = -1;
     result.focus();
     scrollTo(0, 0);
@@ -343,27 +428,23 @@
 
   /** @type {(a: Answer, reply: Reply) => void} */
   function reportDelivery(a, reply) {
-    var remarks = reply.notes || [];
     var lacks = reply.faults || reply.choices;
+    var receipt = receiptOf(a, reply.notes || []);
     if (endsPage(a)) ending = undefined;
     replace(a, lacks && changed(a, a.body, reply));
-    if (endsPage(a)) {
-      notes = notes.concat(remarks);
-      showResult(reply.says, a.says);
-    } else {
-      if (remarks.length) notes.push((a.family || a.says) + '：' + remarks.join(''));
-      if (!pending().length)
-        report(a, reply.says + '：' + [a.says].concat(notes.splice(0)).join('。'));
-      if (lacks) scrollTo(0, 0);
-    }
+    if (endsPage(a) && !pending().some(endsPage)) return showResult(reply, a.says);
+    receipts.push(receipt);
+    showReceipts();
+    report(a, reply.says + receipts.length + '条。');
   }
   /** @type {(a: Answer, reply: Reply) => void} */
   function reportRefusal(a, reply) {
+    // Later answers will take the bar, so the reason has to stand above the page.
+    if (pending().length > 1 && endsPage(a)) ending = undefined;
     var form = ending && ending.body === a.body && ending.form;
     replace(a, changed(a, a.body, reply));
     offer(a, true);
-    notes.push(reply.says + (form ? '' : '（' + title(a) + '）'));
-    if (!pending().length) report(a, notes.splice(0).join('。'));
+    report(a, reply.says + (form ? '' : '（' + title(a) + '）'));
     if (!form) return scrollTo(0, 0);
     each(reply.faults || [], function (fault) {
       var e = /** @type {Element} */ (form).querySelector('[name="' + fault.field + '"]');
@@ -371,11 +452,25 @@
     });
     showFaults(form);
   }
-  /** @type {(a: Answer, text: string) => void} */
+  /**
+   * Ends a round of sending, if this answer was its last.
+   * @type {(a: Answer, text: string) => void}
+   */
   function report(a, text) {
-    var number = a.page.split('/c/')[1];
-    var earlier = number ? '先前答的' + number + '，' : '先前填的，';
-    say((a.page === location.pathname ? '' : earlier) + text, [['看最新情况', a.page]]);
+    var isList = /^\/(my|households)$/.test(location.pathname);
+    /** @type {Way[]} */
+    var ways = isList ? [] : [['看最新情况', a.page]];
+    if (pending().length) return;
+    if (isList) renewList();
+    if (receipts.length)
+      ways.unshift([
+        '看结果',
+        function () {
+          dismiss();
+          scrollTo(0, 0);
+        },
+      ]);
+    say(text + (held.firstChild ? '还有' + held.children.length + '条要你处理。' : ''), ways);
   }
 
   /** @type {(a: Answer, why: string) => void} */
@@ -400,8 +495,8 @@
         (unsaved.length ? '先别关这一页' : '已记在手机里') +
         (all.length > 1 ? all.length + '条' : '') +
         '，通了会自动送出：' +
-        (all.length > 3 ? '……' : '') +
-        all.slice(-3).map(title).join('；') +
+        (all.length > 2 ? '……' : '') +
+        all.slice(-2).map(title).join('；') +
         (to && a.sms && a.to !== a.page ? '。短信只带结论，别的等有网再送。' : ''),
       ways
     );
@@ -582,7 +677,7 @@
   });
 
   /**
-   * Follows a link to a family's visit form if the server answers, and else opens this page's sheet.
+   * Follows a link to a family if the server answers, and else opens this page's sheet.
    * @param {HTMLAnchorElement} link
    */
   function visitAnyway(link) {
@@ -595,10 +690,17 @@
         if (x.status && x.status < 500) return location.assign(link.href);
         $('visit').elements.household.value = data(link, 'visit');
         location.hash = 'visit';
+        if (!link.hash) say('现在没有网络，看不了这户的情况。走访可以先记在这里。');
       };
       x.send();
       return false;
     };
+  }
+
+  function watchLinks() {
+    /** @type {NodeListOf<HTMLAnchorElement>} */
+    var links = document.querySelectorAll('a[data-visit]');
+    if ($('visit')) each(links, visitAnyway);
   }
 
   /** @param {boolean} large */
@@ -622,10 +724,7 @@
       });
     };
   }
-  each(
-    /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll('a[data-visit]')),
-    visitAnyway
-  );
+  watchLinks();
   each(document.forms, function (form) {
     form.noValidate = true; // a browser cannot show a fault inside a fold
     form.onreset = function () {
