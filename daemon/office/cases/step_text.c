@@ -62,9 +62,11 @@ static const char indent[] = "       ";
 static void put_value(struct sw_buf *out, const char *what, const struct sw_json *words,
                       struct sw_str text, const struct sw_json *v)
 {
-    sw_buf_printf(out, "%s%s：%.*s = %.*s%.*s", indent, what,
-                  SW_STR_ARG(sw_json_word(words, "label")), SW_STR_ARG(text),
-                  SW_STR_ARG(sw_json_word(words, "unit")));
+    sw_buf_printf(out, "%s%s：%.*s = ", indent, what, SW_STR_ARG(sw_json_word(words, "label")));
+    if (text.n == 0)
+        sw_buf_printf(out, "未登记");
+    else
+        sw_buf_printf(out, "%.*s%.*s", SW_STR_ARG(text), SW_STR_ARG(sw_json_word(words, "unit")));
     if (sw_json_word(v, "rests_on").n > 0)
         sw_buf_printf(out, "（%.*s）", SW_STR_ARG(sw_json_word(v, "rests_on")));
     sw_buf_char(out, '\n');

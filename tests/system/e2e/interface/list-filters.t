@@ -29,6 +29,7 @@ like "$(grep ^OWNER <<<"$out")" 王干部 "whose the case is"
 like "$(tr -s " " <<<"$out")" "needs help 赵队长" "who acted"
 like "$(shouwang why --case 100)" "需帮扶（赵队长）" "and on the paper"
 like "$(shouwang why --case 100)" "，责任人 王干部" "whose it was then"
+like "$(shouwang why --case 100)" "名册上的人均纯收入 = 未登记" "a fact that nobody has stated"
 
 # ---- filters, without the daemon -----------------------------------------------------------------
 refused() { # refused NAME WANT WORD…: expects exit code 1 and a list of the valid values
