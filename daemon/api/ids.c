@@ -197,7 +197,7 @@ static struct sw_named_id resolve_name(struct sw_call *c, struct sw_named_id as)
         found.id = sw_arena_str(&c->arena, sw_json_text(v, "id")).p;
         sw_buf_printf(&all, "%s%s", n++ == 0 ? "" : ", ", found.id);
     }
-    /* A cadre's id means nothing to people, and a phone number tells namesakes apart. */
+    /* A cadre's id means nothing to people, and a phone number distinguishes namesakes. */
     if (n > 1 && c->caller == SW_CALLER_PERSON && strcmp(found.kind, "cadre") == 0)
         sw_call_fail(c, SW_STATUS_INVALID, _("%zu cadres are called %s"), n, as.id);
     else if (n > 1)

@@ -43,7 +43,7 @@ struct sw_rejected_context {
 };
 extern const struct sw_resource sw_rejected_input_resource;
 extern const struct sw_result_type sw_rejected_input_type;
-/* Returns a text of a rejected input with its identity numbers masked, whoever reads it. A table's
+/* Returns a text of a rejected input with its identity numbers masked for any reader. A table's
  * row keeps them, because a clerk corrects it by hand. */
 struct sw_str sw_rejected_masked(const struct sw_rejected_row *r, struct sw_str text,
                                  struct sw_arena *arena);

@@ -395,7 +395,7 @@ static struct sw_str stated_relation(const struct form *f, uint32_t person)
 }
 
 /* Relates the members to `head`, which is SW_NONE if the form adds that person. `gone` is a member
- * who leaves, or SW_NONE. If the head `is_new`, the user is told whose relation is not known. */
+ * who leaves, or SW_NONE. If the head `is_new`, a note says whose relation is not known. */
 static void relate_members(struct form *f, uint32_t head, bool is_new, uint32_t gone)
 {
     struct sw_str rest = sw_arg(f->call, "relations");

@@ -43,7 +43,7 @@ extern const struct sw_resource sw_match_resource;
 
 #define SW_OTHER_RELATION "其他"
 /* Returns how a member is related to the `successor` of the household's head. The registered
- * relations tell that only if the head's spouse succeeds. `successor` may be SW_NONE. */
+ * relations show that only if the head's spouse succeeds. `successor` may be SW_NONE. */
 struct sw_str sw_relation_to_successor(struct sw_engine *e, uint32_t member, uint32_t successor);
 
 /* What a row is made of. Columns whose source is SW_NONE, empty or without a stream stay empty. */

@@ -16,7 +16,7 @@ struct sw_str cap_title(const struct sw_xml *info);
 
 enum cap_code_system { CAP_DIVISION_CODE, CAP_OTHER_CODE, CAP_UNKNOWN_CODE };
 
-/* Tells from the <valueName> of a <geocode>, which CAP leaves to the sender, whether its value is a
+/* Checks by the <valueName> of a <geocode>, which CAP leaves to the sender, whether its value is a
  * code of China's administrative divisions (GB/T 2260). Without a name it is. */
 enum cap_code_system cap_code_system(const struct sw_xml *geocode);
 /* Takes the next entry off <references> and returns it without its time: "sender,identifier" or an

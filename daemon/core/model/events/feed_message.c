@@ -4,7 +4,7 @@
 
 enum { TOPIC_BYTES = 255 };
 
-/* Checks whether a topic can stand before a message's JSON and be told from it. Quotes come in
+/* Checks whether a topic can precede a message's JSON without ambiguity. Quotes come in
  * pairs, as around a number that has been pseudonymised. */
 static bool is_plain_topic(struct sw_str topic)
 {

@@ -33,7 +33,7 @@ struct sw_position {
     sw_time time;   /* by the database's clock */
     uint64_t log;   /* the place in the database's log */
     uint32_t step;  /* orders the changes that share that place */
-    uint32_t label; /* a hash of what else tells the message from another with the same content */
+    uint32_t label; /* a hash of what else distinguishes messages with the same content */
     /* Hashes of the row's cells. They are too short to confirm a guess at those. */
     uint32_t before, after;
 };

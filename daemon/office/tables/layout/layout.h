@@ -149,7 +149,7 @@ struct sw_layout_messages {
     /* The array whose elements are the rows, and the sender's sequence number. Both may be empty.
      */
     struct sw_layout_path each, sequence;
-    /* What tells several counters apart: a path, or the word `topic`. It may be empty. */
+    /* What distinguishes several counters: a path, or the word `topic`. It may be empty. */
     struct sw_layout_path numbered_by;
     /* The format of captured changes, and normalised patterns of the names of their tables. */
     enum cdc_format envelope;

@@ -81,7 +81,7 @@ struct message_capture {
 /* Converts the changes of the layout's table, one by one, and adds the results to *out. */
 void message_changes_convert(const struct message_capture *of, const struct cdc_message *m,
                              struct sw_arena *arena, struct sw_feed_rows *out);
-/* Adds to *out the event that cancels the record with this key, whoever it is about. `stated` is
+/* Adds to *out the event that cancels the record with this key, for any subject. `stated` is
  * when the sender wrote that, or 0. */
 void message_cancellation(const struct sw_layout *l, const char *key, sw_time stated,
                           struct sw_arena *arena, struct sw_feed_rows *out);

@@ -121,7 +121,7 @@ static bool names_erased_person(struct sw_service *p, struct sw_str text)
     return is_found;
 }
 
-/* Keeps a feed's own message whole, so that it can be retried when its layout has been mended. */
+/* Keeps a feed's own message whole, so that it can be retried when its layout has been fixed. */
 static void keep_message(struct sw_service *p, const struct sw_offer *o,
                          struct sw_rejected_row *row)
 {

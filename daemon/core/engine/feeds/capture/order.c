@@ -1,7 +1,7 @@
 /* order.c - remembers the captured changes of each row, and recognises those that are repeated or
  * overtaken. Start at sw_capture_is_news().
  *
- * Neither measure of order is enough alone: a database's log begins anew after a fail-over, and
+ * Neither measure of order is enough alone: a database's log begins again after a fail-over, and
  * MySQL dates a change by the start of its statement. So a change that has not come before counts
  * unless one measure calls it older and none calls it newer. */
 #include "core/engine/feeds/feeds_internal.h"

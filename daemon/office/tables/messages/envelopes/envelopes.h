@@ -37,7 +37,7 @@ bool cdc_unwrap(enum cdc_format format, const struct sw_json *message, struct sw
 bool cdc_is_of_table(const struct cdc_change *c, struct sw_str pattern, struct sw_arena *arena);
 
 /* Returns the date that Debezium means by a number in an untyped message: days, milliseconds,
- * microseconds or nanoseconds, told apart by their size. Returns any other text as it is. */
+ * microseconds or nanoseconds, depending on their size. Returns any other text as it is. */
 struct sw_str cdc_untyped_date(struct sw_str number, struct sw_arena *arena);
 /* Checks whether a string in an untyped message is base64 and no number. */
 bool cdc_is_encoded_decimal(struct sw_str text);

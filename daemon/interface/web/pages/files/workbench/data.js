@@ -2,7 +2,7 @@
 import { useEffect, useState } from './view.js';
 
 const URL_MAX = 7000;
-const REFUSALS = [400, 404, 409, 422]; // the statuses that judge a command's content
+const REFUSALS = [400, 404, 409, 422]; // the statuses that refuse a command's content
 // The notes of these commands are receipts. Those of most others are meant for the command line.
 const WITH_RECEIPTS = ['case/act', 'household/assign', 'household/visit'];
 const ARRIVED =
