@@ -173,7 +173,8 @@ static bool offer(struct fair_queue *q, struct queued_message *msg, uint32_t n)
                          .kind = SW_IN_EVENT,
                          .topic = topic_of(q, msg),
                          .backfill = msg->backfill,
-                         .feed = msg->peer->feed};
+                         .feed = msg->peer->feed,
+                         .publisher = sw_str(msg->peer->account)};
     struct sw_hint hint[EVENTS_PER_TURN];
     const uint32_t from = msg->offered;
     uint32_t begun = 1;

@@ -17,6 +17,8 @@ enum {
 
 /* The state of one client connection. After either side restarts, the client is a new peer: it must
  * send HELLO again, and then resend its unanswered messages in order before any new one. */
+enum { PEER_ACCOUNT = 80 };
+
 struct peer {
     struct peer *next; /* next peer in the same hash bucket */
     /* the next client in its feed's round-robin queue; valid only while this client has events to
@@ -28,6 +30,7 @@ struct peer {
     /* name of the feed that this client authenticated as, or that one of the county's own clients
      * has named (borrowed); otherwise empty */
     struct sw_str feed;
+    char account[PEER_ACCOUNT]; /* the Unix account that its HELLO has named, or empty */
     /* the number of messages from this client that the daemon has not answered yet */
     uint32_t outstanding;
     bool backfill;

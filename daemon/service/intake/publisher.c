@@ -107,17 +107,19 @@ static void send_batch(struct sw_publisher *p, const struct batch *b)
 }
 
 /* Sends the HELLO message that starts or resumes a session. It gives the mode, live or backfill,
- * and perhaps a feed. */
+ * and perhaps a feed and an account. */
 static void send_hello(struct sw_publisher *p)
 {
     struct sw_str hello[] = {
-        SW_STR("SW1"), SW_STR("HELLO"), sw_str(p->conf.backfill ? "backfill" : "live"),
-        SW_STR(""),    SW_STR(""),      p->conf.feed};
+        SW_STR("SW1"),  SW_STR("HELLO"), sw_str(p->conf.backfill ? "backfill" : "live"),
+        SW_STR(""),     SW_STR(""),      p->conf.feed,
+        p->conf.account};
 
     p->greeted = false;
     /* Send the handshake message HELLO to the daemon. Record the time of the attempt only if the
      * send succeeded, so that a failed one is soon repeated. */
-    if (zframe_send_all(p->socket, hello, p->conf.feed.n > 0 ? SW_COUNTOF(hello) : 3))
+    if (zframe_send_all(p->socket, hello,
+                        p->conf.feed.n + p->conf.account.n > 0 ? SW_COUNTOF(hello) : 3))
         p->asked = sw_monotonic();
 }
 

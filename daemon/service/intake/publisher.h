@@ -22,8 +22,9 @@ struct sw_publisher_conf {
     /* the client's key pair for a secured endpoint, or NULL for no encryption */
     const struct sw_curve *key;
     const char *server_key; /* the endpoint's public key; required with `key` */
-    struct sw_str feed; /* in whose name, and with whose rights, events are sent; may be empty */
-    bool backfill;      /* send a backfill, in which each event counts at its own time */
+    struct sw_str feed;    /* in whose name, and with whose rights, events are sent; may be empty */
+    struct sw_str account; /* the Unix account that sends, such as "unix/wang"; may be empty */
+    bool backfill;         /* send a backfill, in which each event counts at its own time */
     /* the most events that are sent to the daemon in one ZeroMQ message; 0 selects 200 */
     uint32_t batch;
     /* microseconds to wait for any response from the daemon before giving up; 0 selects 60 s */

@@ -8,6 +8,7 @@
 #include "base/crypto/crypt.h"
 #include "base/os/log.h"
 #include "base/text/i18n.h"
+#include "base/text/utf8.h"
 #include "connections_internal.h"
 #include "core/model/schema/rights.h"
 #include "curve_internal.h"
@@ -32,7 +33,7 @@ enum {
 /* Positions of the frames in a received message. AT_TAG and AT_EVENTS apply to an EVENTS message;
  * the next enum gives the positions in a HELLO. */
 enum { AT_IDENTITY, AT_VERSION, AT_COMMAND, AT_TAG, AT_EVENTS };
-enum { AT_MODE = AT_TAG, AT_PUBLISHER, AT_OLDEST, AT_FEED };
+enum { AT_MODE = AT_TAG, AT_PUBLISHER, AT_OLDEST, AT_FEED, AT_ACCOUNT };
 
 /* The connections of one feed. Their tag is this entry's index plus one. */
 struct feed_link {
@@ -378,8 +379,19 @@ static const char *not_for_feeds(void)
     return _("a backfill can be started and ended only at the county's own endpoint");
 }
 
-/* Handles a client's greeting, HELLO [live|backfill [publisher [oldest [feed]]]]: registers the
- * client as a peer and answers with CREDIT. Returns an error text for the client, or NULL.
+/* Stores the account that a client has named, if it has the form of a Unix account. */
+static void read_account(struct peer *peer, struct sw_str account)
+{
+    const bool is_valid = sw_str_starts(account, SW_STR("unix/")) && account.n < PEER_ACCOUNT &&
+                          sw_utf8_check(account) == account.n;
+
+    snprintf(peer->account, sizeof(peer->account), "%.*s", is_valid ? (int)account.n : 0,
+             is_valid ? account.p : "");
+}
+
+/* Handles a client's greeting, HELLO [live|backfill [publisher [oldest [feed [account]]]]]:
+ * registers the client as a peer and answers with CREDIT. Returns an error text for the client, or
+ * NULL.
  *
  * If the peer has queued events, the answer is queued behind them, or the peer would send them a
  * second time. A HELLO that cannot be served is ignored, and the peer repeats it. */
@@ -403,6 +415,7 @@ static const char *on_hello(struct sw_router *r, struct sw_str feed, const struc
         return NULL;
     peer->feed = feed;
     peer->backfill = backfill;
+    read_account(peer, feed.n == 0 ? zframes_at(m, AT_ACCOUNT) : SW_STR(""));
     peer->is_deferred = false;
     if (peer->first != NULL)
         fair_queue_add(&r->queue, peer, m, 0);

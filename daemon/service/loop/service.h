@@ -129,6 +129,8 @@ struct sw_offer {
     struct sw_str feed;
     /* Who has sent the event, for its attribute SW_AUTHOR. Endpoints leave it empty. */
     struct sw_str author;
+    /* The Unix account that has published an event without an author, or empty. */
+    struct sw_str publisher;
     int64_t
         /* If this input retries an earlier rejected one, the id of that row in the table of
          * rejected inputs; the row is updated with the outcome. Otherwise 0. */

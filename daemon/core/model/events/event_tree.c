@@ -59,6 +59,11 @@ bool sw_event_set_author(struct sw_json *event, struct sw_str author, struct sw_
            set_attribute(event, SW_UNIX_ACCOUNT, author, arena);
 }
 
+bool sw_event_set_publisher(struct sw_json *event, struct sw_str account, struct sw_arena *arena)
+{
+    return set_attribute(event, SW_UNIX_ACCOUNT, account, arena);
+}
+
 struct sw_str sw_event_stamp(struct sw_str event, struct sw_str author, struct sw_arena *arena)
 {
     struct sw_json *tree;

@@ -1,5 +1,6 @@
 /* event_publish.c - `event publish` sends the events of a file or a pipe, one JSON text per line.
  * `event end-backfill` uses the same ZeroMQ protocol. */
+#include "api/access/audit.h"
 #include "base/os/file.h"
 #include "base/text/i18n.h"
 #include "core/model/events/import_id.h"
@@ -9,6 +10,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <unistd.h>
 
 enum { READ_SIZE = 256 << 10, WAIT_SECONDS = 60 };
@@ -185,6 +187,7 @@ enum sw_status sw_event_publish(struct sw_call *call)
 
     if (usage_error(call, wait) != NULL)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, "%s", usage_error(call, wait));
+    conf.account = sw_audit_local_account(call, getuid(), sw_str(getenv("SUDO_USER")));
     conf.patience = wait * SW_SECOND;
     if (open_files(call, &in, &conf, &key, &err) != SW_OK) {
         sw_call_error(call, &err);

@@ -133,6 +133,21 @@ static struct sw_str with_member(struct sw_str object, const char *key, struct s
     return sw_buf_move(&out, arena);
 }
 
+/* Returns the account that has published an event, if the audit trail may need it: that is, if the
+ * event can change the register of a live county. */
+static struct sw_str publisher_of(const struct incoming *in)
+{
+    const struct sw_offer *o = &in->offer;
+    const struct sw_stream *st;
+
+    if (o->publisher.n == 0 || o->backfill || !o->is_valid)
+        return SW_STR("");
+    st = sw_schema_stream(sw_ruleset_schema(sw_engine_rules(in->service->engine)), o->event.type);
+    return sw_str_starts(o->event.type, SW_STR("registry.")) || (st != NULL && st->sets != NULL)
+               ? o->publisher
+               : SW_STR("");
+}
+
 enum stage_result sw_entrance_stamp_author(struct incoming *in)
 {
     struct sw_offer *o = &in->offer;
@@ -142,6 +157,11 @@ enum stage_result sw_entrance_stamp_author(struct incoming *in)
     if (o->tree != NULL && sw_event_set_author(o->tree, o->author, in->arena)) {
         o->body = is_added ? with_member(o->body, SW_AUTHOR, o->author, in->arena)
                            : sw_event_text(o->tree, in->arena);
+        read_envelope(o);
+    }
+    if (o->tree != NULL && o->author.n == 0 &&
+        sw_event_set_publisher(o->tree, publisher_of(in), in->arena)) {
+        o->body = sw_event_text(o->tree, in->arena);
         read_envelope(o);
     }
     return STAGE_GO_ON;

@@ -40,14 +40,14 @@ SUDO_USER=li shouwang event import "$work/households.csv" >/dev/null 2>&1
 pass 60
 SUDO_USER=zhao shouwang event retract "$(trail H200421 '.attributes.import | values' | tail -1)" --by 13800138004 --reason 传错了 >/dev/null 2>&1
 pass 60
-event feed registry.household household/H200421 '{"income_12m":66000}' | shouwang event publish - 2>/dev/null
+event feed registry.household household/H200421 '{"income_12m":66000}' | SUDO_USER=sun shouwang event publish - 2>/dev/null
 is "$(incomes)" "孙干部 60000元>61000元
 吴专干 61000元>62000元
 local account wang as $me 62000元>63000元
 冯专干 63000元>64000元
 local account li as $me 64000元>65000元
 local account zhao as $me 65000元>64000元
-feed e2e 64000元>66000元" "the auditor reads who changed the income, from what to what"
+local account sun as $me 64000元>66000元" "the auditor reads who changed the income, from what to what"
 is "$(trail H200421 'select(.fact_changes != []).remark | values')" 吴专干 "--by is a remark beside the account"
 file=$(read_as chief 'form/fill?case=101&name=file' '.form_lines[].form_cells[].text')
 like "$file" "孙干部 更改户情 近12个月家庭总收入：60000元 → 61000元" "the printed file has the change"
@@ -75,6 +75,10 @@ command_of chief upload/send "$(jq -Rsc '{key: "b", name: "households.csv", size
 upload=$(jq .upload "$work/body")
 wait_for has_state ready && command_of second upload/confirm "{\"upload\":$upload}" >/dev/null && wait_for has_state 'done'
 is "$? $(trail H200421 'select(.kind.name == "changed").seq')" "0 $before" "a row that changes nothing leaves no record of a change"
+
+event claimed registry.household household/H100421 '{"income_12m":43210}' ',"unixaccount":"unix/nobody"' |
+    SUDO_USER=sun shouwang event publish - 2>/dev/null
+is "$(trail H100421 'select(.fact_changes[]?.stated.text == "43210元").by')" "unix/sun as $me" "an event cannot name its own account"
 
 # ---- the report to another officer ---------------------------------------------------------------
 event wages medical.bill person/P3 '{"kind":"inpatient","self_paid":60000}' | shouwang event publish - 2>/dev/null

@@ -1,6 +1,7 @@
 /* audit_trail.c - writes the audit records of changes to the register. */
 #include "core/engine/state/saving/audit_trail.h"
 #include "core/engine/review.h"
+#include "core/model/events/event_tree.h"
 #include "core/model/register/register_rows.h"
 
 struct sw_str sw_author_or(const struct sw_engine *e, struct sw_str otherwise)
@@ -142,12 +143,15 @@ void sw_audit_values(struct sw_engine *e, struct sw_audited_change change,
 
 /* ---- events ------------------------------------------------------------------------------- */
 
-/* Describes the change that an event makes. One without an author is put down to its source. */
+/* Describes the change that an event makes. One without an author is put down to the Unix account
+ * that has published it, or else to its source. */
 static struct sw_audited_change change_by(struct sw_engine *e, const struct sw_envelope *env,
                                           uint32_t household, const char *what)
 {
     struct sw_audited_change change = {household, sw_author_or(e, SW_STR("")), .what = what};
 
+    if (change.by.n == 0)
+        change.by = sw_json_text(env->whole, SW_UNIX_ACCOUNT);
     if (change.by.n == 0)
         change.by = sw_arena_printf(&e->arena, "feed/%.*s", SW_STR_ARG(env->source));
     if (!sw_match_id_parse(sw_json_text(env->whole, SW_IMPORT_ID), &change.import))
