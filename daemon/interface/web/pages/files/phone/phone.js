@@ -683,7 +683,7 @@
   function visitAnyway(link) {
     link.onclick = function () {
       var x = new XMLHttpRequest();
-      x.open('HEAD', link.pathname);
+      x.open('HEAD', '/me'); // the link's own page would be audited twice
       x.timeout = 4000;
       x.onreadystatechange = function () {
         if (x.readyState < 4) return;
