@@ -45,7 +45,8 @@ is "$(wc -l <"$work/statuses") $(sort -u "$work/statuses" | xargs)" "10000 303 4
     "10 000 hostile applications are stored or refused, and no response names anybody"
 ok $(($(grep -c 429 "$work/statuses") < 970)) "one address gets 30 of its 1 000 through"
 receipt() { curl -si "$pages$(from= apply "$1" 13900139005)" | sed '/^Date:/d; s/申报号 [0-9]*//'; }
-is "$(receipt 张三)" "$(receipt 查无此人)" "a registered name and an unknown one get the same receipt"
+# Both names are shown as *三.
+is "$(receipt 张三)" "$(receipt 查三)" "a registered name and an unknown one get the same receipt"
 is "$(work_done)" "$before" "they open no case, and alert no cadre"
 becomes 20 "they get the configured number of codes" count 验证码
 ok $(($(count 验证码 13800138001) > 2 || $(count 验证码 13700137000) > 1)) "at most two for a phone, and one for a repeated form"
