@@ -2,25 +2,52 @@
  * outcome.
  */
 #include "api/ids.h"
+#include "core/engine/cases/cases.h"
 #include "core/engine/review.h"
 #include "office/cases/cases_internal.h"
-#include "office/reports/reports.h"
+#include "office/courses/courses.h"
 
 /* ---- case list and show ------------------------------------------------------------------- */
 
+struct alerted_cases {
+    const struct sw_engine *engine;
+    bool *is_alerted; /* by index */
+};
+
+static void note_alerted(void *ctx, const struct sw_milestone_row *row)
+{
+    const struct alerted_cases *all = ctx;
+    const uint32_t index = sw_case_find(all->engine, row->number);
+
+    if (index != SW_NONE && (row->reached.period[SW_THIS_MONTH] & SW_FIGURE_BIT(ALERTS)) != 0)
+        all->is_alerted[index] = true;
+}
+
+/* Lists the cases of the month that begins on `first`, with all whose alert its report counts. */
+static enum sw_status list_month(struct sw_call *call, sw_day first)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const struct sw_report_span span = {.last = sw_month_of(first)};
+    struct alerted_cases all = {e, SW_ARENA_ARRAY(&call->arena, bool, sw_case_count(e) + 1)};
+    struct sw_err err;
+
+    if (sw_call_milestones(call, span, note_alerted, &all, &err) != SW_OK)
+        return sw_call_error(call, &err);
+    return sw_call_list_from(call, all.is_alerted);
+}
+
 static enum sw_status case_list(struct sw_call *call)
 {
-    const bool has_month = sw_arg(call, "month").n > 0;
+    sw_day first;
+    const bool has_month = sw_date_parse(
+        sw_arena_printf(&call->arena, "%.*s-01", SW_STR_ARG(sw_arg(call, "month"))), &first);
     enum sw_status status;
-    bool *is_alerted;
 
     /* A search examines every household that matches, and a month every step, which is too slow for
      * the loop. */
     if (call->api != NULL && !call->is_in_child && (has_month || sw_arg(call, "search").n > 0))
         return sw_call_in_child(call, case_list);
-    status = has_month ? sw_call_alerted_cases(call, &is_alerted) : sw_call_list(call);
-    if (has_month && status == SW_STATUS_OK)
-        status = sw_call_list_from(call, is_alerted);
+    status = has_month ? list_month(call, first) : sw_call_list(call);
     /* Explain an empty list, because the cadre may have been mistyped. */
     if (call->paging.taken == 0 && call->caller == SW_CALLER_LOCAL && sw_arg(call, "owner").n > 0)
         sw_call_note(call, _("no such case of an owner %s"), sw_arg(call, "owner").p);

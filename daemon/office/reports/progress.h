@@ -11,7 +11,7 @@
 #ifndef REPORTS_PROGRESS_H
 #define REPORTS_PROGRESS_H
 
-#include "office/reports/milestones.h"
+#include "office/courses/courses.h"
 #include <shouwang/engine/engine.h>
 #include <stdio.h>
 

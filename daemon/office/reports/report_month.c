@@ -1,10 +1,8 @@
 /* report_month.c - counts the figures for a call, and handles `report month`. */
 #include "api/output/result_table.h"
-#include "core/engine/cases/cases.h"
 #include "office/cases/cases.h"
 #include "office/register/register.h"
 #include "office/reports/reports_internal.h"
-#include "service/config/config.h"
 #include <shouwang/model/registry.h>
 
 enum { FIRST_YEAR = 2000 };
@@ -39,24 +37,13 @@ static void add_measures(const struct sw_engine *e, struct sw_progress *p)
     }
 }
 
-static enum sw_code read_milestones(struct sw_call *call, struct sw_report_span span,
-                                    sw_milestone_fn *each, void *ctx, struct sw_err *err)
-{
-    const struct sw_config *config = sw_call_config(call);
-
-    if (call->api != NULL)
-        return sw_milestone_worker_run(config->database, config->key_file, zone_of(call), span,
-                                       each, ctx, err);
-    return sw_query_milestones(call->query, zone_of(call), span, each, ctx, err);
-}
-
 enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, struct sw_report_span span,
                                     void (*put)(const struct sw_result *out,
                                                 const struct sw_progress *p))
 {
     struct sw_progress *p = sw_progress_new(sw_call_engine(call), area, span, today_of(call));
     struct sw_err err;
-    const enum sw_code rc = read_milestones(call, span, sw_progress_add, p, &err);
+    const enum sw_code rc = sw_call_milestones(call, span, sw_progress_add, p, &err);
 
     if (rc == SW_OK) {
         if (put == sw_monthly_put) /* the wall screen shows no measures */
@@ -77,33 +64,6 @@ static int32_t read_month(struct sw_call *call)
     if (sw_date_parse(sw_arena_printf(&call->arena, "%.*s-01", SW_STR_ARG(typed)), &first))
         return sw_month_of(first);
     return sw_call_current_month(call) - 1;
-}
-
-struct alerted_cases {
-    const struct sw_engine *engine;
-    bool *is_alerted;
-};
-
-static void note_alerted(void *ctx, const struct sw_milestone_row *row)
-{
-    const struct alerted_cases *all = ctx;
-    const uint32_t index = sw_case_find(all->engine, row->number);
-
-    if (index != SW_NONE && (row->reached.period[SW_THIS_MONTH] & SW_FIGURE_BIT(ALERTS)) != 0)
-        all->is_alerted[index] = true;
-}
-
-enum sw_status sw_call_alerted_cases(struct sw_call *call, bool **out)
-{
-    const struct sw_engine *e = sw_call_engine(call);
-    struct alerted_cases all = {e, SW_ARENA_ARRAY(&call->arena, bool, sw_case_count(e) + 1)};
-    const struct sw_report_span span = {read_month(call), false};
-    struct sw_err err;
-
-    *out = all.is_alerted;
-    return read_milestones(call, span, note_alerted, &all, &err) == SW_OK
-               ? SW_STATUS_OK
-               : sw_call_error(call, &err);
 }
 
 #define NAMES(FIELD, FIELD_IF)                                                                     \

@@ -2,9 +2,9 @@
 #ifndef OFFICE_REPORTS_H
 #define OFFICE_REPORTS_H
 
-#include "api/call.h"
 #include "core/result/result.h"
 #include "core/rules/workflow/steps.h"
+#include "office/courses/courses.h"
 #include "service/store/query.h"
 #include <shouwang/base/json.h>
 
@@ -59,14 +59,5 @@ enum sw_code sw_scan_cases(struct sw_query *q, const struct sw_scan *scan, struc
 /* The path of the link that opens a wall screen, a page that displays one area's totals. The
  * screen's access token follows the '#'. */
 #define SW_SCREEN_LINK "/screen#"
-
-/* Sets *out to an array in the call's arena that says, by the index of a case, whether the report
- * on the call's argument "month" counts an alert of it. Must not run on the daemon's loop. Records
- * an error and returns its status if the store does not answer. */
-enum sw_status sw_call_alerted_cases(struct sw_call *call, bool **out);
-
-/* Runs `shouwangd --milestones`, and returns its exit status. */
-int sw_milestone_worker_main(const char *database, const char *key_file, const char *zone_name,
-                             const char *span);
 
 #endif

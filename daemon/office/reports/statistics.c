@@ -4,7 +4,7 @@
 #include "base/text/utf8.h"
 #include "core/engine/cases/step_texts.h"
 #include "core/engine/notify/tracking/delivery_status.h"
-#include "office/reports/courses.h"
+#include "office/courses/courses.h"
 #include "office/reports/reports.h"
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>

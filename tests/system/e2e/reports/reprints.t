@@ -107,6 +107,10 @@ as_of() { shouwang form fill "$case" "$1" --as-of "$2" 2>&1; }
 is "$(as_of check 2027-05-10)" "$(kept check)" "the first visit's paper is printed by its day"
 is "$(shouwang form fill $case check --format json | jq -c '[.earlier_forms[].day]')" '["2027-05-10"]' \
     "which the newer one names"
+log_in C4 13800138004
+paper() { curl -s -b "$work/C4.cookies" "$pages/form/$case/$1"; }
+like "$(paper check)" 'href="/form/101/check/2027-05-10">2027-05-10的核查表' "and links to"
+like "$(paper check/2027-05-10)" "头一次" "as a page"
 like "$(as_of check 2027-05-09)" "no step up to that day" "an earlier day has none"
 case=$first
 is "$(as_of approval 2026-03-08)" "$(kept approval)" "an approval is the same by its day"

@@ -3,10 +3,11 @@
  * The worker writes to a file in memory, so it never waits for its reader. It is the same
  * program as the reader, so it writes each struct sw_milestone_row as it is, followed by its name.
  */
+#include "api/call.h"
 #include "base/os/process.h"
 #include "base/text/i18n.h"
-#include "office/reports/milestones.h"
-#include "office/reports/reports.h"
+#include "office/courses/courses.h"
+#include "service/config/config.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -68,9 +69,9 @@ static bool run_worker(const char *database, const char *key_file, const struct 
     return pid > 0 && sw_process_wait(pid) == 0;
 }
 
-enum sw_code sw_milestone_worker_run(const char *database, const char *key_file,
-                                     const struct sw_zone *zone, struct sw_report_span span,
-                                     sw_milestone_fn *each, void *ctx, struct sw_err *err)
+static enum sw_code query_in_worker(const char *database, const char *key_file,
+                                    const struct sw_zone *zone, struct sw_report_span span,
+                                    sw_milestone_fn *each, void *ctx, struct sw_err *err)
 {
     int output = memfd_create("milestones", MFD_CLOEXEC);
     struct sw_arena arena = {0};
@@ -90,4 +91,15 @@ enum sw_code sw_milestone_worker_run(const char *database, const char *key_file,
     fclose(in);
     sw_arena_free(&arena);
     return SW_OK;
+}
+
+enum sw_code sw_call_milestones(struct sw_call *call, struct sw_report_span span,
+                                sw_milestone_fn *each, void *ctx, struct sw_err *err)
+{
+    const struct sw_zone *zone = sw_ruleset_schema(sw_engine_rules(sw_call_engine(call)))->zone;
+    const struct sw_config *config = sw_call_config(call);
+
+    if (call->api != NULL)
+        return query_in_worker(config->database, config->key_file, zone, span, each, ctx, err);
+    return sw_query_milestones(call->query, zone, span, each, ctx, err);
 }

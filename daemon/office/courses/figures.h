@@ -1,7 +1,7 @@
 /* figures.h - the figures of the monthly report and the wall screen, each with its one definition.
  * The definitions in figures.c are the texts that users are shown. */
-#ifndef REPORTS_FIGURES_H
-#define REPORTS_FIGURES_H
+#ifndef COURSES_FIGURES_H
+#define COURSES_FIGURES_H
 
 #include "core/result/result.h"
 

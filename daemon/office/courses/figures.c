@@ -1,5 +1,5 @@
 /* figures.c - the names and definitions of the figures. courses.c and progress.c count them. */
-#include "office/reports/figures.h"
+#include "office/courses/figures.h"
 #include "base/text/number.h"
 
 const struct sw_figure_definition sw_figures[SW_FIGURES] = {

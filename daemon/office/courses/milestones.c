@@ -1,7 +1,7 @@
 /* milestones.c - turns the courses of the cases into the rows of a report, and finds their causes.
  * The large data of an alert is decrypted only for the cases of the reported span, and for those of
  * households in need. */
-#include "office/reports/milestones.h"
+#include "office/courses/courses.h"
 #include "service/store/cursor.h"
 #include <stdlib.h>
 

@@ -2,7 +2,7 @@
  *
  * Findings are taken from the kinds of step and the case's outcome, and not from its state, so a
  * county can change the states of cases.yaml freely. The large data of an alert is not read. */
-#include "office/reports/courses.h"
+#include "office/courses/courses.h"
 #include "base/text/scan.h"
 #include "core/engine/cases/step_texts.h"
 #include "service/store/cursor.h"
