@@ -279,7 +279,7 @@ from_visit_to_help() {
     step 2026-07-15 15:00 "HELP. She visits again and records the allowance. The case stays open for follow-up." \
         "帮扶。责任人回访，记下低保已经落实。个案继续跟踪。"
     submit /c/100 /h/H1 measure=低保兜底 \
-        "县里已收到 帮扶措施已记下。 三组张三：编号100现在是“帮扶中”。下一步：已经帮上，请继续跟进，困难过去了再提出解除（由你办，最晚1月6日）。" \
+        "县里已收到 帮扶措施已记下。 三组张三：编号100现在是“帮扶中”。下一步：已经帮上，请继续跟进，困难过去了再提出解除（由你办，最晚2027年1月6日）。" \
         'Received. The measure is recorded, and case 100 is now "being helped".' \
         "Next: follow up, and propose to end the help when the trouble is over (you, by 6 January)."
 }

@@ -20,6 +20,7 @@ static const struct {
     {"\u200b１。", "needs_help"},
     {"收到 1", "needs_help"},
     {"1需帮", "needs_help"},
+    {"103 去了，家里没人", "103 unreached"},
     {"101-102 1", "101-102 needs_help"},
     {"101、103至105都需要帮扶", "101 needs_help; 103-105 needs_help"},
     {"1 101,4 102", "101 unclear; 102 unclear"},
@@ -171,6 +172,9 @@ int main(void)
     is_str(sw_measure_named(rules->workflow, SW_STR("申请了临时救助")).label, "");
     is_str(sw_measure_named(rules->workflow, SW_STR("低保没批")).label, "");
     is_int(sw_measure_named(rules->workflow, SW_STR("临时救助4000元")).fen, 400000);
+    is_int(sw_measure_named(rules->workflow, SW_STR("教育资助,已发放750元")).fen, 75000);
+    is_int(sw_measure_named(rules->workflow, SW_STR("医疗救助已到账,住院花了9000元")).fen, 0);
+    is_int(sw_measure_named(rules->workflow, SW_STR("医疗救助,已发1.5万元")).fen, 0);
     ok(sw_measure_named(rules->workflow, SW_STR("已办临时救助4000元,已到账,谢谢")).is_alone);
     is_str(sw_measure_named(rules->workflow, SW_STR("临时救助,还没批")).label, "");
     is_str(sw_measure_named(rules->workflow, SW_STR("医疗费靠临时救助解决了")).label, "临时救助");

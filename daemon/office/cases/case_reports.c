@@ -18,8 +18,19 @@ static bool was_moved(const struct sw_step_row *report)
     return false;
 }
 
+/* Returns when the report was written, which may be days before a phone could send it. */
+static sw_time made_at(const struct sw_result *out, const struct sw_step_row *report)
+{
+    struct sw_json *data;
+
+    if (sw_json_parse(&out->engine->arena, report->data, &data, NULL) != SW_OK ||
+        sw_json_int(data, "made_us") == 0)
+        return report->at;
+    return sw_json_int(data, "made_us");
+}
+
 #define REPORT(FIELD, FIELD_IF)                                                                    \
-    FIELD("at", INSTANT, s->at, "时间", "TIME")                                                    \
+    FIELD("at", INSTANT, made_at(out, s), "时间", "TIME")                                          \
     FIELD("way", OBJECT(sw_labelled_type),                                                         \
           sw_labelled_put(out, s->kind, sw_str(sw_step_kinds[sw_step_by_name(s->kind)].chinese)),  \
           "渠道", "WAY")                                                                           \

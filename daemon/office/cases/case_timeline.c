@@ -155,6 +155,18 @@ static struct sw_str author_of(struct sw_call *call, const struct sw_step_row *s
     return sw_account_label(sw_call_engine(call), step->actor, &call->arena);
 }
 
+/* Adds the day on which a form was filled in to its step's text, if it arrived on a later one. */
+static struct sw_str with_day_made(struct sw_call *call, const struct entry *e)
+{
+    const sw_time made = sw_json_int(e->data, "made_us");
+    const struct sw_str day = sw_call_local_date(call, made != 0 ? made : e->at);
+
+    if (sw_str_eq(day, sw_call_local_date(call, e->at)))
+        return e->text;
+    return sw_arena_printf(&call->arena, "%.*s（%.*s记在手机里，有网以后才送到）",
+                           SW_STR_ARG(e->text), SW_STR_ARG(day));
+}
+
 /* ---- entries ------------------------------------------------------------------------------ */
 
 static struct entry entry_of(struct timeline *t, const struct sw_step_row *step,
@@ -193,8 +205,9 @@ static struct entry entry_of(struct timeline *t, const struct sw_step_row *step,
         e.text = receiver_of(t->call, data);
     else if (e.who.n > 0)
         e.text = without_codes(e.text, step->number);
-    if (kind == STEP_MEASURE)
+    if (kind == STEP_MEASURE || kind == STEP_MEASURE_DETAILS)
         e.text = sw_measure_label(sw_call_engine(t->call), e.text);
+    e.text = with_day_made(t->call, &e);
     return e;
 }
 

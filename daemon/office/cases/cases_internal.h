@@ -91,6 +91,9 @@ extern const struct sw_result_type sw_case_record_type;
 uint32_t sw_case_records_put(const struct sw_result *out, int64_t number,
                              const struct sw_json *causes, const struct sw_record_author *authors);
 
+/* Returns a receipt's sentence on the next step of the case with this index, or an empty text. */
+struct sw_str sw_receipt_next_step(const struct sw_result *out, uint32_t index);
+
 /* ---- the conditions of a case's next step, and a monitored household's plan ------------------ */
 
 extern const struct sw_result_type sw_requirement_type;
@@ -208,8 +211,8 @@ struct sw_str sw_family_phone(const struct sw_engine *e, uint32_t household);
 
 extern const struct sw_result_type sw_visit_route_type;
 
-/* Returns the name of the route that a visit to the household would have now. */
-struct sw_str sw_visit_route_now(const struct sw_engine *e, uint32_t household);
+/* Returns the name of the route of a visit to the household. `made_at` is 0 for one made now. */
+struct sw_str sw_visit_route_of(const struct sw_engine *e, uint32_t household, sw_time made_at);
 
 /* ---- forms that have waited on a phone ------------------------------------------------------- */
 

@@ -24,8 +24,23 @@ static struct sw_str duty_words(const struct sw_result *out, const struct sw_cas
                                                   : sw_cadre_name(e, sw_cadre_id(e, c->acting));
     if (sw_clock_due(c) == 0)
         return sw_arena_printf(&e->arena, "（由%.*s办）", SW_STR_ARG(who));
-    return sw_arena_printf(&e->arena, "（由%.*s办，最晚%d月%d日）", SW_STR_ARG(who), due.month,
-                           due.day);
+    if (sw_clock_is_late(c))
+        return sw_arena_printf(&e->arena, "（由%.*s办，已超时限，请尽快）", SW_STR_ARG(who));
+    return sw_arena_printf(&e->arena, "（由%.*s办，最晚%s%d月%d日）", SW_STR_ARG(who),
+                           due.year == sw_civil_of(e->today).year
+                               ? ""
+                               : sw_arena_printf(&e->arena, "%d年", due.year).p,
+                           due.month, due.day);
+}
+
+struct sw_str sw_receipt_next_step(const struct sw_result *out, uint32_t index)
+{
+    const struct sw_str next = sw_case_next_step(out, index);
+    const struct sw_str duty = duty_words(out, sw_case_at(out->engine, index));
+
+    return next.n == 0 ? SW_STR("")
+                       : sw_arena_printf(&out->engine->arena, "下一步：%.*s%.*s。",
+                                         SW_STR_ARG(next), SW_STR_ARG(duty));
 }
 
 static void note_case(struct sw_call *call, uint32_t index)
@@ -34,9 +49,8 @@ static void note_case(struct sw_call *call, uint32_t index)
     struct sw_engine *e = out->engine;
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_workflow *l = e->rules->workflow;
-    const struct sw_str next = sw_case_next_step(out, index);
+    const struct sw_str next = sw_receipt_next_step(out, index);
     const char *subject = name_of(e, c->subject);
-    const struct sw_str duty = duty_words(out, c);
 
     call->is_responsible |= sw_viewer_is_responsible(e, out->viewer, c->number);
     if (next.n == 0)
@@ -48,8 +62,8 @@ static void note_case(struct sw_call *call, uint32_t index)
         sw_call_note(call, "%s：编号%u已办结：%.*s。", subject, c->number,
                      SW_STR_ARG(l->outcome[c->outcome].label));
     else
-        sw_call_note(call, "%s：编号%u现在是“%.*s”。下一步：%.*s%.*s。", subject, c->number,
-                     SW_STR_ARG(l->state[c->state].label), SW_STR_ARG(next), SW_STR_ARG(duty));
+        sw_call_note(call, "%s：编号%u现在是“%.*s”。%.*s", subject, c->number,
+                     SW_STR_ARG(l->state[c->state].label), SW_STR_ARG(next));
 }
 
 /* Describes the subject of the call's first event, as far as the caller may still see it. */
@@ -57,7 +71,7 @@ static enum sw_status note_outcome(struct sw_call *call)
 {
     struct sw_engine *e = sw_call_result(call)->engine;
     struct sw_str id = call->event_subject, as;
-    uint32_t index = SW_NONE, subject = SW_NONE;
+    uint32_t index = SW_NONE, subject = SW_NONE, open;
     int64_t number;
 
     if (sw_str_drop_front(&id, "case/") && sw_str_int(id, &number)) {
@@ -78,6 +92,11 @@ static enum sw_status note_outcome(struct sw_call *call)
         sw_call_note(call, "%s：没有在办的预警，不用再办什么。", name_of(e, subject));
     else if (sw_viewer_visibility(e, call->viewer, sw_case_number(e, index), &as) >= SW_SEES_BRIEF)
         note_case(call, index);
+    /* A closed case is not the whole truth if the family has another. */
+    open = sw_open_case(e, subject);
+    if (open != SW_NONE && open != index &&
+        sw_viewer_visibility(e, call->viewer, sw_case_number(e, open), &as) >= SW_SEES_BRIEF)
+        note_case(call, open);
     return SW_STATUS_OK;
 }
 

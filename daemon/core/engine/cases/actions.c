@@ -775,6 +775,8 @@ static struct sw_str act(struct sw_engine *e, uint32_t index, const struct sw_ac
             logs_measure(e, c, event) ? sw_measure_refusal(e, c, a) : sw_category_refusal(e, c, a);
     if (why.n > 0)
         return refuse(e, index, a, why);
+    if (logs_measure(e, c, event) && sw_measure_complete(e, index, a))
+        return SW_STR("");
     c->asked_of = SW_NONE;
     c->asked = (uint8_t)a->event;
     sw_case_changed(e, index);

@@ -304,6 +304,9 @@ struct sw_str sw_measure_text(struct sw_engine *e, const struct sw_case *c, cons
 /* Adds a reported measure to the household's history. Adds a step to the case if the measure is
  * not listed or does not fit. */
 void sw_measure_log(struct sw_engine *e, uint32_t index, const struct sw_act *a);
+/* If a text message has reported the same measure while this form waited on a phone, replaces that
+ * record by the form's fuller one and returns true. A text stands for one form only. */
+bool sw_measure_complete(struct sw_engine *e, uint32_t index, const struct sw_act *a);
 
 /* ---- routine.c ------------------------------------------------------------------------------- */
 

@@ -4,11 +4,15 @@
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/troubles.h"
+#include "core/engine/evaluate/own_events.h"
 #include "core/engine/state/records.h"
 
 /* A date of delivery more than this many days before the case opened is taken for a typing error.
  */
 enum { EARLIEST_DAYS = 365 };
+
+/* The time at which a form was filled in may be late by this much. */
+#define FORM_TIME_ERROR (60 * SW_SECOND)
 
 bool sw_has_measure(const struct sw_engine *e, uint32_t household, sw_day since)
 {
@@ -134,6 +138,13 @@ struct sw_str sw_measure_text(struct sw_engine *e, const struct sw_case *c, cons
     return sw_buf_move(&out, &e->arena);
 }
 
+/* Returns the id of the measure that was recorded when the case had this many steps. */
+static struct sw_str measure_id(struct sw_engine *e, const struct sw_case *c, uint32_t steps,
+                                bool is_texted)
+{
+    return sw_arena_printf(&e->arena, "%u/%u%s", c->number, steps, is_texted ? "/text" : "");
+}
+
 void sw_measure_log(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     const struct sw_workflow_measure *m = listed(e, a);
@@ -143,6 +154,56 @@ void sw_measure_log(struct sw_engine *e, uint32_t index, const struct sw_act *a)
         sw_step(e, index, STEP_MEASURE_UNLISTED, "“%.*s”不在措施目录里", SW_STR_ARG(a->measure));
     else if (!sw_measure_fits(e, c->subject, m))
         sw_step(e, index, STEP_MEASURE_MISMATCH, "“%.*s”和预警的原因不对应", SW_STR_ARG(m->label));
-    sw_record_measure(e, c->subject, sw_arena_printf(&e->arena, "%u/%u", c->number, c->steps),
+    sw_record_measure(e, c->subject, measure_id(e, c, c->steps, a->is_texted),
                       m == NULL ? SW_STR("") : m->name, a->amount, a->delivered);
+}
+
+/* Removes a recorded measure if it came by text on this case. Returns whether it did. */
+static bool retract_if_texted(struct sw_engine *e, const struct sw_case *c,
+                              const struct sw_records *r)
+{
+    for (uint32_t steps = c->steps; steps > 0; steps--) {
+        const struct sw_str id = measure_id(e, c, steps, true);
+
+        if (sw_own_event_key(e, r->stream, id) == r->marks.key) {
+            sw_retract_event(e, c->subject, r->stream, id);
+            return true;
+        }
+    }
+    return false;
+}
+
+bool sw_measure_complete(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_workflow_measure *m = listed(e, a);
+    const sw_time since =
+        (e->ctx.author.made_at != 0 ? e->ctx.author.made_at : e->now) - FORM_TIME_ERROR;
+    const sw_day day = sw_local_day(e, since);
+    const uint32_t first = sw_stamp(
+        day, (uint16_t)((since - sw_zone_midnight(e->rules->schema->zone, day)) / (2 * SW_SECOND)));
+
+    if (a->is_texted || m == NULL || sw_is_area(c->subject))
+        return false;
+    /* With its reason, a measure may settle the help that the text has left owed. */
+    if (sw_measure_has_reason(a) && !sw_case_is_helping(e, c))
+        return false;
+    for (struct sw_records r = sw_records_of(e, c->subject, e->rules->measure, day);
+         sw_records_next(&r);) {
+        const struct sw_value texted = sw_record_value(r.stream, r.value, "amount", SW_KMONEY);
+        struct sw_act whole = *a;
+
+        if (texted.kind == SW_KMONEY)
+            whole.amount = texted.i;
+        if (r.marks.at < first || !sw_str_eq(sw_record_text(r.stream, r.value, "kind"), m->name) ||
+            (a->amount != 0 && a->amount != whole.amount) || !retract_if_texted(e, c, &r))
+            continue;
+        sw_step_by(e, index, STEP_MEASURE_DETAILS, sw_cadre_id(e, a->by),
+                   sw_measure_text(e, c, &whole));
+        sw_record_measure(e, c->subject, measure_id(e, c, c->steps, false), m->name, whole.amount,
+                          a->delivered);
+        sw_case_changed(e, index);
+        return true;
+    }
+    return false;
 }

@@ -424,6 +424,7 @@ void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct s
                 struct sw_str text)
 {
     struct sw_change *c = sw_change_of(e, index);
+    const bool is_by_person = !sw_str_is(actor, "engine") && !sw_str_is(actor, "gateway");
 
     if (c->step == SW_NONE && kind != STEP_MESSAGE && kind != STEP_RECEIPT)
         /* Remember the position of the first step that the current input adds to this case, because
@@ -431,7 +432,7 @@ void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct s
          * skipped, since they have data of their own. */
         c->step = e->ctx.fx->steps.n;
     e->cases->at[index].steps++;
-    if (!sw_str_is(actor, "engine") && !sw_str_is(actor, "gateway"))
+    if (is_by_person)
         sw_audit_change(e, (struct sw_audited_change){e->cases->at[index].subject,
                                                       sw_author_or(e, actor),
                                                       sw_step_kinds[kind].chinese,
@@ -446,6 +447,9 @@ void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct s
                   });
     if (sw_step_keeps_family(kind))
         attach_family(e, index, actor);
+    if (is_by_person && e->ctx.author.made_at != 0)
+        sw_step_attach(e, "made_us",
+                       sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.author.made_at));
 }
 
 void sw_step(struct sw_engine *e, uint32_t index, enum sw_step kind, const char *format, ...)

@@ -63,7 +63,7 @@ static void read_facts(const struct sw_engine *e, const struct sw_own_event *row
         ev->value[fact[FACT_RISK]] = word_of(&ev->stream->fields[fact[FACT_RISK]], word);
 }
 
-static uint64_t key_of(struct sw_engine *e, const struct sw_stream *st, struct sw_str id)
+uint64_t sw_own_event_key(struct sw_engine *e, const struct sw_stream *st, struct sw_str id)
 {
     return sw_event_key(
         &e->registry, SW_STR("engine"),
@@ -81,7 +81,7 @@ static void read_row(struct sw_engine *e, const struct sw_stream *st,
         .stream = st,
         .value = SW_ARENA_ARRAY(&e->arena, struct sw_value, st->n_fields),
         .has_data = true,
-        .key = key_of(e, st, row->id),
+        .key = sw_own_event_key(e, st, row->id),
         .day = sw_zone_day(zone, row->at),
     };
     ev->moment = (uint16_t)((row->at - sw_zone_midnight(zone, ev->day)) / (2 * SW_SECOND));
@@ -158,7 +158,8 @@ static void record_and_persist(struct sw_engine *e, uint32_t household, const st
     if (st->facts)
         sw_audit_values(e,
                         (struct sw_audited_change){household, sw_author_or(e, SW_STR("")),
-                                                   "更改户情", .record = key_of(e, st, row->id)},
+                                                   "更改户情",
+                                                   .record = sw_own_event_key(e, st, row->id)},
                         &old);
     /* Evaluate the household again today, because rules may read the new event. */
     sw_set_due(e, household, e->today);
@@ -249,8 +250,8 @@ void sw_retract_alerts(struct sw_engine *e, uint32_t subject, uint8_t level)
     }
 }
 
-static void retract(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
-                    struct sw_str id)
+void sw_retract_event(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
+                      struct sw_str id)
 {
     if (st != NULL)
         record_and_persist(
@@ -260,16 +261,17 @@ static void retract(struct sw_engine *e, uint32_t household, const struct sw_str
 
 void sw_retract_lead(struct sw_engine *e, uint32_t household, sw_day day)
 {
-    retract(e, household, &e->rules->schema->streams[e->rules->decision[FAMILY_NAMED]],
-            sw_arena_printf(&e->arena, "/%d", day));
+    sw_retract_event(e, household, &e->rules->schema->streams[e->rules->decision[FAMILY_NAMED]],
+                     sw_arena_printf(&e->arena, "/%d", day));
 }
 
 void sw_retract_self_report(struct sw_engine *e, uint32_t household, int64_t input)
 {
     const struct sw_str id = sw_arena_printf(&e->arena, "%lld", (long long)input);
 
-    retract(e, household, sw_schema_stream(e->rules->schema, SW_STR("self.report")), id);
-    retract(e, household, sw_schema_stream(e->rules->schema, SW_STR("report.accepted")), id);
+    sw_retract_event(e, household, sw_schema_stream(e->rules->schema, SW_STR("self.report")), id);
+    sw_retract_event(e, household, sw_schema_stream(e->rules->schema, SW_STR("report.accepted")),
+                     id);
 }
 
 static bool is_report(const struct sw_engine *e, const struct sw_hit *h)

@@ -8,6 +8,11 @@
  * a JSON object. */
 void sw_record_event(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
                      struct sw_str id, struct sw_str fields);
+/* Returns the key under which a history has the engine's event with this id. */
+uint64_t sw_own_event_key(struct sw_engine *e, const struct sw_stream *st, struct sw_str id);
+/* Removes the engine's event with this id. `st` is NULL if the schema lacks its type. */
+void sw_retract_event(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
+                      struct sw_str id);
 /* Removes the household's `family.named` event of a day. The rules must have that type. */
 void sw_retract_lead(struct sw_engine *e, uint32_t household, sw_day day);
 /* Removes what sw_record_self_report() has recorded during the input with this number. */

@@ -218,6 +218,17 @@ bool sw_finding_apply(struct sw_engine *e, const struct sw_finding *f)
     return true;
 }
 
+void sw_finding_answer_own_report(struct sw_engine *e, uint32_t household, uint32_t cadre)
+{
+    const struct sw_finding f = {.household = household,
+                                 .visitor = cadre,
+                                 .event = ON_NEEDS_HELP,
+                                 .text = SW_STR("新情况是责任人自己报的")};
+
+    if (sw_awaits_alert_visit(e, household))
+        answer(e, &f, true);
+}
+
 /* ---- events ------------------------------------------------------------------------------- */
 
 static sw_time time_of(const struct sw_engine *e, const struct sw_envelope *env)

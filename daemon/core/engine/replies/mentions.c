@@ -236,7 +236,8 @@ static uint32_t case_at(struct scan *c, size_t at, size_t *length)
     return c->cases.at[best];
 }
 
-/* Checks whether a "家" (family) at `at` may end a name, as in "老刘家" but not "他家" (theirs). */
+/* Checks whether a "家" (family) at `at` may end a name, as in "老刘家" but not "他家" (theirs).
+ * The hosts in "住在亲戚家" (staying with relatives) are not what the text is about. */
 static bool ends_unknown_name(const struct scan *c, size_t at)
 {
     const struct sw_reply_text *r = &c->found.text;
@@ -245,6 +246,7 @@ static bool ends_unknown_name(const struct scan *c, size_t at)
     return longer(c, at, SW_STR("家"), 0) > 0 && before.n == HAN &&
            (r->n_own == 0 || r->own[r->n_own - 1].end != at) &&
            !sw_has_word(before, "他 她 们 这 哪 谁 全 在 回 到 一 人 老 娘 搬 养 国") &&
+           !sw_has_word(sw_utf8_suffix(sw_str_sub(c->s, 0, at), 4), "住在 住到 借住 暂住") &&
            !sw_has_word(sw_utf8_prefix(rest_at(c, at + HAN), 1), "里 庭 中 属");
 }
 

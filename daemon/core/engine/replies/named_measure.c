@@ -113,12 +113,48 @@ static bool is_awaited(const struct sw_workflow *workflow, struct sw_str words, 
                  "doubtful"));
 }
 
+/* Returns the amount in fen with which *words begin, as in "2000元", or 0. Drops its digits and
+ * unit.
+ */
+static int64_t take_amount(struct sw_str *words)
+{
+    const struct sw_str all = *words;
+    const size_t digits = sw_digits_at(all, 0);
+
+    *words = sw_str_sub(all, digits, all.n);
+    if (digits <= AMOUNT_DIGITS_MAX &&
+        (sw_str_drop_front(words, "元") || sw_str_drop_front(words, "块")))
+        return 100 * sw_number_at(all, 0, digits);
+    return 0;
+}
+
+/* Returns the amount that is said to have arrived, as in "已发放2000元", or 0. Any other may be a
+ * cost. One character may end the word, because "已发" is listed for "已发放" too. */
+static int64_t arrived_amount(const struct sw_workflow *workflow, struct sw_str words)
+{
+    for (size_t at = 0; at < words.n; sw_utf8_next(words, &at)) {
+        size_t end = at + sw_listed_word_at(workflow->measure_words, "arrived", words, at);
+        struct sw_str rest;
+        int64_t fen;
+
+        if (end == at || end == words.n)
+            continue;
+        if (sw_digits_at(words, end) == 0)
+            sw_utf8_next(words, &end);
+        rest = sw_str_sub(words, end, words.n);
+        fen = take_amount(&rest);
+        if (fen > 0)
+            return fen;
+    }
+    return 0;
+}
+
 struct sw_named_measure sw_measure_named(const struct sw_workflow *workflow, struct sw_str words)
 {
     struct sw_named_measure found = {.label = SW_STR(""), .reason = SW_STR("")};
     struct sw_str rest;
     struct name name;
-    size_t end, digits;
+    size_t end;
 
     words = skip_courtesies(workflow, words);
     name = find_name(workflow, words, 0);
@@ -126,11 +162,14 @@ struct sw_named_measure sw_measure_named(const struct sw_workflow *workflow, str
         return found;
     found.label = name.measure->label;
     end = name.end + (name.end < words.n && sw_is_separator(words.p[name.end]));
-    digits = sw_digits_at(words, end);
-    rest = sw_str_sub(words, end + digits, words.n);
-    if (digits <= AMOUNT_DIGITS_MAX &&
-        (sw_str_drop_front(&rest, "元") || sw_str_drop_front(&rest, "块")))
-        found.fen = 100 * sw_number_at(words, end, digits);
+    rest = sw_str_sub(words, end, words.n);
+    found.fen = take_amount(&rest);
+    if (found.fen == 0) {
+        const size_t next = find_name(workflow, words, end).at;
+        const struct sw_str own = sw_str_sub(words, end, next);
+
+        found.fen = arrived_amount(workflow, sw_str_sub(own, 0, sw_str_find(own, BECAUSE)));
+    }
     found.is_alone = name.at == 0 && !sw_has_content(skip_courtesies(workflow, rest));
     rest = sw_str_sub(words, sw_str_find(words, BECAUSE), words.n);
     if (sw_has_content(sw_str_sub(rest, BECAUSE.n, rest.n)))

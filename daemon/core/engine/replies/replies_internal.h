@@ -278,5 +278,8 @@ struct sw_finding {
 /* Applies a finding to the household's case, and opens one if the need is new. Returns true if a
  * case has taken the finding, in which case the visitor is sent a confirmation. */
 bool sw_finding_apply(struct sw_engine *e, const struct sw_finding *f);
+/* Takes the report that a cadre has just made as their answer to the alert that it has raised.
+ * Everybody else is still notified. */
+void sw_finding_answer_own_report(struct sw_engine *e, uint32_t household, uint32_t cadre);
 
 #endif

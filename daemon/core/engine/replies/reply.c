@@ -215,6 +215,7 @@ static struct sw_act action_of(const struct dialogue *t, uint32_t index,
                        .reason = answer->words,
                        .category = answer->words,
                        .reason_digit = answer->reason,
+                       .is_texted = true,
                        .is_bulk = answer->to > answer->from,
                        .is_vote = sw_reply_is_vote(t->e, index, t->phone, answer)};
 

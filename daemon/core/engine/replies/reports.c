@@ -5,6 +5,7 @@
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
 #include "core/engine/cases/household.h"
+#include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/cases/visits.h"
 #include "core/engine/evaluate/own_events.h"
 #include "core/engine/replies/replies_internal.h"
@@ -67,12 +68,29 @@ static bool try_report(struct sw_engine *e, const struct report *r)
     return true;
 }
 
+/* Checks whether the cadre is helping the household or owes it help, and no alert waits. A visit
+ * would tell this cadre nothing about their own report. */
+static bool looks_after_need(const struct sw_engine *e, uint32_t household, uint32_t cadre)
+{
+    const uint32_t index = sw_open_case(e, household);
+
+    return cadre != SW_NONE && index != SW_NONE && sw_need_is_known(e, household) &&
+           !sw_case_is_unanswered(e, sw_case_at(e, index)) &&
+           (sw_case_roles(e, index, cadre) & SW_IS(ROLE_CADRE)) != 0;
+}
+
 bool sw_lead_record(struct sw_engine *e, uint32_t household, enum sw_step way, struct sw_str by,
                     struct sw_str text)
 {
     const struct report report = {.household = household, .way = way, .by = by, .text = text};
+    const uint32_t cadre = sw_intern_find(&e->registry.cadre_id, by);
+    const bool is_own = looks_after_need(e, household, cadre);
 
-    return e->rules->decision[FAMILY_NAMED] != 0 && try_report(e, &report);
+    if (e->rules->decision[FAMILY_NAMED] == 0 || !try_report(e, &report))
+        return false;
+    if (is_own)
+        sw_finding_answer_own_report(e, household, cadre);
+    return true;
 }
 
 void sw_self_report_follow(struct sw_engine *e, const struct sw_event *ev)

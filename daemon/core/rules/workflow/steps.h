@@ -107,6 +107,7 @@ enum sw_step_response {
     STEP(MEASURE_UNLISTED, "measure_unlisted", "目录外措施", "measure not listed", RESPONSE_NONE)  \
     STEP(MEASURE_MISMATCH, "measure_mismatch", "措施不对应", "measure does not fit",               \
          RESPONSE_NONE)                                                                            \
+    STEP(MEASURE_DETAILS, "measure_details", "补全措施", "details of a measure", RESPONSE_NONE)    \
     STEP(DEFERRED, "deferred", "推迟发送", "put off", RESPONSE_NONE)                               \
     STEP(HELD, "held", "扣住待放行", "held back", RESPONSE_NONE)                                   \
     STEP(RELEASED, "released", "放行", "released", RESPONSE_NONE)                                  \

@@ -120,6 +120,9 @@ enum sw_status sw_post_case(struct sw_request *r)
 
     if (sw_answer_facts_describe(r->call, sw_answered_facts(r), &given) != SW_STATUS_OK)
         return SW_STATUS_INVALID;
+    /* Help was given whatever has happened to the case since its page was shown. */
+    if (sw_str_is(given.act, "measure"))
+        given.if_state = SW_STR("");
     while ((id = sw_field_next(r, &rest, "household")).n > 0) {
         if (r->n_answers == ANSWERS_MAX) {
             /* The form names too many households. The call fails, so none of the answers queued so

@@ -124,11 +124,12 @@ static void note_case(struct sw_call *call, uint32_t household)
     else if (c->acting == SW_NONE)
         sw_call_note(call, "%.*s：已记入编号%u。这户还没有责任人，由县里指定。", SW_STR_ARG(name),
                      c->number);
+    else if (sw_viewer_is(e, call->viewer, c->acting))
+        sw_call_note(call, "%.*s：已记入编号%u。%s", SW_STR_ARG(name), c->number,
+                     sw_receipt_next_step(sw_call_result(call), index).p);
     else
         sw_call_note(call, "%.*s：已记入编号%u，由%.*s办。", SW_STR_ARG(name), c->number,
-                     SW_STR_ARG(sw_viewer_is(e, call->viewer, c->acting)
-                                    ? SW_STR("你")
-                                    : sw_cadre_name(e, sw_cadre_id(e, c->acting))));
+                     SW_STR_ARG(sw_cadre_name(e, sw_cadre_id(e, c->acting))));
 }
 
 static enum sw_status note_outcome(struct sw_call *call)

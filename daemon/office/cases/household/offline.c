@@ -268,6 +268,18 @@ static enum sw_status note_if_refused(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+/* Tells the author if the form's measure has only completed a text message. */
+static enum sw_status note_if_completed(struct sw_call *call)
+{
+    for (const struct sw_step_row *s = sw_case_steps(
+             call, ((const struct late_answer *)call->context)->number, STEPS_SEARCHED);
+         s->number != 0 && s->seq > call->offline.last_input; s++) {
+        if (sw_step_by_name(s->kind) == STEP_MEASURE_DETAILS)
+            sw_offline_note_answered(call);
+    }
+    return SW_STATUS_OK;
+}
+
 enum sw_status sw_offline_answer(struct sw_call *call, int64_t number, const struct sw_json *data)
 {
     const enum sw_status status = sw_case_answer(call, number, data);
@@ -278,8 +290,11 @@ enum sw_status sw_offline_answer(struct sw_call *call, int64_t number, const str
     struct late_answer *a = SW_ARENA_NEW(&call->arena, struct late_answer);
     struct sw_case_row row;
 
+    a->number = number;
+    call->context = a;
+    if (status == SW_STATUS_OK && event == ON_MEASURE && call->offline.is_stored)
+        sw_call_then(call, note_if_completed);
     if (status == SW_STATUS_OK && is_copy(call, number, data)) {
-        call->context = a;
         sw_call_catch_refusal(call, &a->refusal);
         sw_call_then(call, note_if_refused);
         return SW_STATUS_OK;
@@ -297,7 +312,6 @@ enum sw_status sw_offline_answer(struct sw_call *call, int64_t number, const str
                                        .delivered = sw_json_text(data, "delivered")}};
     if (status != SW_STATUS_OK)
         return sw_offline_forward(call, a->household, &a->form);
-    call->context = a;
     sw_call_catch_refusal(call, &a->refusal);
     sw_call_then(call, forward_if_refused);
     return SW_STATUS_OK;

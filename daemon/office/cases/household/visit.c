@@ -229,10 +229,10 @@ static void submit_visit(struct sw_call *call, struct sw_str id, const struct sw
     struct sw_str route = recorded_route(call, id, v);
 
     if (route.n == 0)
-        route = sw_visit_route_now(sw_call_engine(call), index_of(call, id));
+        route = sw_visit_route_of(sw_call_engine(call), index_of(call, id), call->offline.made_at);
     if (!sw_visit_is_unreached(v))
         sw_call_submit(call, "visit.done", subject, visit_data(call, v, route));
-    else if (v->needy.n > 0)
+    else if (sw_schema_stream(sw_call_schema(call), SW_STR(SW_VISIT_UNREACHED)) != NULL)
         sw_call_submit(call, SW_VISIT_UNREACHED, subject,
                        SW_OBJECT(call, {"visitor", call->viewer->id}, {"note", v->note}));
 }

@@ -178,11 +178,24 @@ static bool has_lost_part(struct sw_call *call, const struct answers *a, const s
            (a->verdict_refusal.n > 0 && !sw_offline_is_on_record(call, number, a->visit.verdict));
 }
 
+/* Checks whether the need that the form found is recorded on `c`, the successor of its own case. */
+static bool has_gone_to_new_case(struct sw_call *call, const struct answers *a,
+                                 const struct sw_case *c)
+{
+    int64_t number;
+
+    return c != NULL && sw_str_int(a->visit.number, &number) && number != c->number &&
+           sw_str_is(a->visit.needy, "true") && c->verdict == VERDICT_TRUE &&
+           !sw_case_is_unanswered(sw_call_engine(call), c);
+}
+
 static enum sw_status note_outcome(struct sw_call *call)
 {
-    const struct answers *a = call->context;
+    struct answers *a = call->context;
     const struct sw_case *c = case_of(call, a);
 
+    if (has_gone_to_new_case(call, a, c))
+        a->verdict_refusal = SW_STR("");
     if (call->offline.made_at != 0 && has_lost_part(call, a, c))
         sw_offline_forward(call, a->household, a->visit.as_typed);
     if (a->facts_refusal.n > 0)

@@ -1,4 +1,6 @@
 /* visit_routes.c - reports the visits of each route, and the families that they have found. */
+#include "core/engine/cases/deadlines/clocks.h"
+#include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/income_list/visit_list.h"
 #include "office/cases/cases_internal.h"
 
@@ -11,11 +13,20 @@ const struct sw_result_type sw_visit_route_type = {
 
 /* ---- one household's visits --------------------------------------------------------------- */
 
-struct sw_str sw_visit_route_now(const struct sw_engine *e, uint32_t household)
+/* Checks whether the visit that the household's case waits for was ordered after `at`. */
+static bool was_ordered_after(const struct sw_engine *e, uint32_t household, sw_time at)
+{
+    const struct sw_case *c = sw_case_at(e, sw_open_case(e, household));
+
+    return (sw_case_has_new_alert(e, c) ? sw_visit_owed_since(c) : c->opened) > at;
+}
+
+struct sw_str sw_visit_route_of(const struct sw_engine *e, uint32_t household, sw_time made_at)
 {
     enum sw_visit_route route = BY_OTHER;
 
-    if (sw_awaits_alert_visit(e, household))
+    if (sw_awaits_alert_visit(e, household) &&
+        (made_at == 0 || !was_ordered_after(e, household, made_at)))
         route = BY_ALERT;
     else if (sw_suggested_purpose(e, household) != PURPOSE_NONE)
         route = BY_LIST;
