@@ -19,6 +19,7 @@ me=$(id -un)
 read_as() { visit "$1" "/api/v1/$2" >/dev/null && jq -r "$3" "$work/body"; } # read_as BROWSER PATH FILTER
 trail() { read_as auditor "audit/list?subject=household/$1" ".items | reverse | .[] | $2"; } # trail HOUSEHOLD FILTER
 worded='.label + " " + (.formerly.text // "-") + ">" + (.stated.text // "-")'
+# shellcheck disable=SC2016 # $by is a variable of jq
 incomes() { trail H200421 '(.name // .by) as $by | .fact_changes[] | select(.name == "income_12m") | "\($by) \(.formerly.text)>\(.stated.text)"'; }
 has_state() { [ "$(read_as chief "upload/show?upload=$upload" .state.name)" = "$1" ]; }
 income_table() { printf 'id,income_12m,time\nH200421,%s,%s\n' "$1" "$(county_date -d "@$(now)" +%FT%T%:z)"; }
