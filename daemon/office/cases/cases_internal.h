@@ -19,7 +19,7 @@ struct sw_records;
 /* ---- cases, as the engine has them today ----------------------------------------------------- */
 
 /* The list of cases. It needs a viewer. */
-/* With the filter "month", the listing's context is the array from sw_call_alerted_cases(). */
+/* With the filter "month", the listing's context says by index which cases it alerted. */
 extern const struct sw_resource sw_case_resource;
 
 extern const struct sw_result_type sw_case_type, sw_listed_case_type;
