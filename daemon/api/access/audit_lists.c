@@ -20,8 +20,9 @@ struct sw_str sw_audit_list_subject(const struct sw_engine *e, uint32_t area,
 
     if (area == SW_NONE)
         return SW_STR("area/none");
-    return sw_arena_printf(arena, "area/%.*s",
-                           SW_STR_ARG(sw_intern_text(&r->area_code, r->area[area].is)));
+    if (r->area[area].is != SW_NONE) /* a retracted area has only its own code */
+        area = r->area[area].is;
+    return sw_arena_printf(arena, "area/%.*s", SW_STR_ARG(sw_intern_text(&r->area_code, area)));
 }
 
 struct sw_str sw_audit_list_mark(const struct sw_engine *e, struct sw_str household,
