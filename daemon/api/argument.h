@@ -14,10 +14,10 @@ enum sw_arg_type {
     SW_ARG_MOBILE /* The argument's value must be a mobile number. The handler gets 11 digits. */
 };
 
-/* Ties an argument to something else in its form. */
+/* Ties an argument to another part of its form. */
 struct sw_arg_link {
     const char *other;
-    const char *fault; /* what to say if the link is broken, marked for translation with N_() */
+    const char *fault; /* the message for a broken link, marked for translation with N_() */
 };
 
 /* Declares one argument of an operation, which is a query or command of the CLI and the HTTP

@@ -5,7 +5,7 @@
 
 #include "api/call.h"
 
-/* The fields of a form, with the values that somebody has typed. */
+/* The fields of a form, with the typed values. */
 struct sw_typed_form {
     const struct sw_arg *fields; /* ends with an empty row */
     /* Returns a field's value, or an empty text. */

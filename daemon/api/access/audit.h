@@ -78,7 +78,7 @@ void sw_audit_from_cli(struct sw_call *call);
 /* Returns the subject of those records for an area, which may be SW_NONE. */
 struct sw_str sw_audit_list_subject(const struct sw_engine *e, uint32_t area,
                                     struct sw_arena *arena);
-/* Returns the mark of a household's id. It is a keyed hash, so it names nobody after an erasure. */
+/* Returns the mark of a household's id. It is a keyed hash, so it is anonymous after an erasure. */
 struct sw_str sw_audit_list_mark(const struct sw_engine *e, struct sw_str household,
                                  struct sw_arena *arena);
 

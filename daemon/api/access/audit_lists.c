@@ -35,7 +35,7 @@ struct sw_str sw_audit_list_mark(const struct sw_engine *e, struct sw_str househ
 
 /* ---- finding the households in a result --------------------------------------------------- */
 
-/* Checks whether the result is a read whose own record does not say whom it has shown. */
+/* Checks whether the result is a read that names no household in its own record. */
 static bool is_list(struct sw_call *call)
 {
     return call->api != NULL && call->op != NULL && call->op->kind != SW_OP_COMMAND &&

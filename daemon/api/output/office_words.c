@@ -88,7 +88,7 @@ struct sw_str sw_office_words(struct sw_call *call, struct sw_str text)
     if (call->caller != SW_CALLER_PERSON || call->language != SW_LANGUAGE_CHINESE ||
         call->op == NULL)
         return text;
-    /* An error about a rule file quotes its code, for somebody who writes that. */
+    /* An error about a rule file quotes its code, for the rule's author. */
     if (sw_str_has(text, ".yaml"))
         return text;
     for (const char *p = sw_arena_str(&call->arena, text).p; *p != '\0';) {

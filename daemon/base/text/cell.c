@@ -455,7 +455,7 @@ bool sw_cell_date(struct sw_str cell, const struct sw_zone *zone, sw_day *day, s
     struct sw_str s;
     sw_time at;
 
-    /* A shortcut for what programs write. */
+    /* A shortcut for the output of programs. */
     if (sw_str_starts(cell, SW_STR("20")) && sw_rfc3339_parse(cell, &at))
         return split_instant(at / SW_SECOND * SW_SECOND, zone, day, of_day);
     if (cell.n > SCRATCH_SIZE - 8)

@@ -86,7 +86,7 @@ static struct sw_str operation_text(struct sw_str name)
                                             : "");
 }
 
-/* Returns what was done, in words. */
+/* Returns the action, in words. */
 static struct sw_str action_of(const struct sw_audit_row *r, const struct sw_json *data,
                                bool shows_sensitive, struct sw_arena *arena)
 {

@@ -1,4 +1,4 @@
-/* case_reports.c - what people have reported about a case's family, read from the case's steps. */
+/* case_reports.c - the reports about a case's family, read from the case's steps. */
 #include "office/cases/cases_internal.h"
 
 enum { SHOWN = 5 };

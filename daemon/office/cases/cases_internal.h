@@ -225,7 +225,7 @@ bool sw_offline_is_on_record(struct sw_call *call, int64_t number, struct sw_str
 /* Checks whether a stored form's own author has given its answer since. `measure` may be empty. */
 bool sw_offline_was_answered(struct sw_call *call, int64_t number, struct sw_str act,
                              struct sw_str measure);
-/* Tells the author so, in place of the case's refusal of the second copy. */
+/* Says so to the author, in place of the case's refusal of the second copy. */
 void sw_offline_note_answered(struct sw_call *call);
 
 /* ---- tasks ----------------------------------------------------------------------------------- */

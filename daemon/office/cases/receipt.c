@@ -1,4 +1,4 @@
-/* receipt.c - tells a person what came of a form: the family, its case, and what comes next. */
+/* receipt.c - reports the outcome of a form: the family, its case, and the next step. */
 #include "core/engine/cases/cases.h"
 #include "core/engine/cases/deadlines/clocks.h"
 #include "office/cases/cases_internal.h"

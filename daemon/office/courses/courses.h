@@ -25,7 +25,7 @@ struct sw_alert_step {
     uint32_t previous; /* the case's alert before this one, or SW_NONE */
 };
 
-/* What happened in one case within one month. */
+/* The events of one case within one month. */
 struct sw_case_month {
     uint32_t number;
     int32_t month;
@@ -65,7 +65,7 @@ struct sw_str sw_step_member(struct sw_str data, const char *key);
 /* The periods of a report: twelve months, the oldest first, and the calendar year so far. */
 enum { SW_THIS_MONTH = SW_MONTHS - 1, SW_THIS_YEAR, SW_PERIODS };
 
-/* What a report covers: one month, or the months of a calendar year from January to `last`. */
+/* The period of a report: one month, or the months of a calendar year from January to `last`. */
 struct sw_report_span {
     int32_t last;
     bool is_year;

@@ -171,7 +171,7 @@ static inline bool sw_means_wrong_record(const struct sw_engine *e, uint8_t reas
     return reason != 0 && reason == e->rules->workflow->wrong_record_reason;
 }
 
-/* Returns what people call a denial that has the reason with this number. */
+/* Returns the label of a denial that has the reason with this number. */
 static inline const char *sw_denial_label(const struct sw_engine *e, uint8_t reason)
 {
     return sw_means_wrong_record(e, reason) ? e->rules->workflow->reason[reason].p

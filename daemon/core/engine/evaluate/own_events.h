@@ -15,7 +15,7 @@ void sw_retract_event(struct sw_engine *e, uint32_t household, const struct sw_s
                       struct sw_str id);
 /* Removes the household's `family.named` event of a day. The rules must have that type. */
 void sw_retract_lead(struct sw_engine *e, uint32_t household, sw_day day);
-/* Removes what sw_record_self_report() has recorded during the input with this number. */
+/* Removes the events of sw_record_self_report() from the input with this number. */
 void sw_retract_self_report(struct sw_engine *e, uint32_t household, int64_t input);
 /* Removes the `family.named` events behind the subject's causes, after a visit has found them
  * untrue. With `only_newest`, does so only if no other cause is newer. */

@@ -102,7 +102,7 @@ struct sw_retraction {
     /* how many elements of sw_imports.entry and .change are left; they are undone from the end */
     uint32_t entries, changes;
     uint32_t has_places; /* the event has SW_WITH_PLACES */
-    uint32_t account;    /* who has ordered it, as an id in registry.texts */
+    uint32_t account;    /* its author, as an id in registry.texts */
 };
 
 /* The recently imported files, with the details that are needed to retract them. */

@@ -116,9 +116,9 @@ uint32_t sw_present_holder(const struct sw_engine *e, uint32_t holder, uint64_t 
 const struct sw_pending_event *sw_pending_row(const struct sw_engine *e, uint64_t key);
 /* Checks whether a subscription has seen a version. */
 bool sw_version_is_seen(const struct sw_engine *e, uint32_t index, uint32_t subscription);
-/* Returns what an event says about its arrival. */
+/* Returns the details of an event's arrival. */
 struct sw_row_arrival sw_row_arrival_of(const struct sw_engine *e, const struct sw_envelope *env);
-/* Returns the members of a version that say who has sent its event, and when. */
+/* Returns the members of a version that name its event's sender and time. */
 struct sw_row_version sw_version_of_sender(const struct sw_engine *e,
                                            const struct sw_envelope *env);
 /* Records that an SW_ROW_CHANGED event has cancelled a row that has not arrived. Returns false if

@@ -3,7 +3,7 @@
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/tracking/tracking.h"
 
-/* Somebody who has sent a text is taken to be awake for this long. */
+/* The sender of a text is taken to be awake for this long. */
 #define AWAKE (600 * SW_SECOND)
 
 /* ---- quiet hours -------------------------------------------------------------------------- */

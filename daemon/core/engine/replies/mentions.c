@@ -237,7 +237,7 @@ static uint32_t case_at(struct scan *c, size_t at, size_t *length)
 }
 
 /* Checks whether a "家" (family) at `at` may end a name, as in "老刘家" but not "他家" (theirs).
- * The hosts in "住在亲戚家" (staying with relatives) are not what the text is about. */
+ * The hosts in "住在亲戚家" (staying with relatives) are not the text's subject. */
 static bool ends_unknown_name(const struct scan *c, size_t at)
 {
     const struct sw_reply_text *r = &c->found.text;

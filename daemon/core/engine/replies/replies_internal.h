@@ -271,7 +271,7 @@ struct sw_finding {
     sw_time at;               /* when the visit was made */
     enum sw_case_event event; /* ON_NEEDS_HELP, ON_HELPED or ON_NOT_TRUE */
     struct sw_str text;       /* the words for the case's step */
-    struct sw_str note;       /* what the visitor wrote, if anything */
+    struct sw_str note;       /* the visitor's words, if any */
     bool is_first_hand;       /* the visitor has sent the record, and not a feed or a colleague */
 };
 
@@ -279,7 +279,7 @@ struct sw_finding {
  * case has taken the finding, in which case the visitor is sent a confirmation. */
 bool sw_finding_apply(struct sw_engine *e, const struct sw_finding *f);
 /* Takes the report that a cadre has just made as their answer to the alert that it has raised.
- * Everybody else is still notified. */
+ * The other recipients are still notified. */
 void sw_finding_answer_own_report(struct sw_engine *e, uint32_t household, uint32_t cadre);
 
 #endif

@@ -1,4 +1,4 @@
-/* reports.c - records that somebody has reported a family's need, by text or on a page.
+/* reports.c - records a report of a family's need, made by text or on a page.
  *
  * A report opens a case, or is news in the open one. If the rules would open none, it is listed for
  * the office. Its words become a step, whose kind says by which way they came. */

@@ -20,7 +20,7 @@ struct sw_str sw_event_text(const struct sw_json *event, struct sw_arena *arena)
 /* Returns the length that a value has without white space and without any escapes. */
 size_t sw_plain_json_length(const struct sw_json *value);
 /* The attribute that names the operator's Unix account, such as "unix/wang". It counts only beside
- * the author "operator", or without an author, where it names who has published the event. */
+ * the author "operator", or without an author, where it names the event's publisher. */
 #define SW_UNIX_ACCOUNT "unixaccount"
 /* Sets the attribute SW_AUTHOR, or removes it if `author` is empty. A Unix account becomes the
  * author "operator" and SW_UNIX_ACCOUNT. Returns false if there was nothing to do. */

@@ -25,7 +25,7 @@ struct sw_feed_row {
     struct sw_str why; /* the reasons for refusing the row, or empty */
 };
 
-/* What has become of one message. */
+/* The outcome of one message. */
 struct sw_feed_rows {
     struct sw_feed_row *first, *last;
     uint32_t

@@ -41,7 +41,7 @@ struct sw_position {
 #define SW_POSITION_SIZE (2 * sizeof(struct sw_position) + 1)
 /* Writes a position and a NUL. It uses only letters, since long numbers would be pseudonymised. */
 void sw_position_format(const struct sw_position *p, char out[SW_POSITION_SIZE]);
-/* Parses what sw_position_format() has written. Returns false for any other text. */
+/* Parses the output of sw_position_format(). Returns false for any other text. */
 bool sw_position_parse(struct sw_str text, struct sw_position *out);
 
 #endif

@@ -16,7 +16,7 @@ static size_t common_start(struct sw_str a, struct sw_str b)
     return same.n - sw_utf8_suffix(same, CONTEXT_CHARACTERS).n;
 }
 
-/* Writes a value without its first `skipped` bytes, and marks what is left out. */
+/* Writes a value without its first `skipped` bytes, and marks the omission. */
 static void put_value(struct sw_jw *w, const char *key, struct sw_str value, size_t skipped)
 {
     const struct sw_str shown = sw_utf8_cut(sw_str_sub(value, skipped, value.n), VALUE_BYTES);

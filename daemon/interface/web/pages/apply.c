@@ -49,7 +49,7 @@ enum sw_status sw_get_apply(struct sw_request *r)
     if (sw_applications_per_network(e) == 0)
         return sw_call_fail(r->call, SW_STATUS_NOT_FOUND, "网上申报还没有开通，有困难请找村干部");
     r->page = "phone/apply.html";
-    /* Going back may load this page anew, so the browser keeps the form's id. */
+    /* Going back may load this page again, so the browser keeps the form's id. */
     if (sw_cookie(r, FORM_COOKIE).n == 0)
         sw_cookie_set(r, FORM_COOKIE, sw_cookie_secret(r), SW_DAY);
     /* Only a refused form is filled in again. A link must not be able to preset a phone. */
@@ -126,7 +126,7 @@ enum sw_status sw_post_apply(struct sw_request *r)
 
 /* ---- the receipt -------------------------------------------------------------------------- */
 
-/* Returns enough of a name to tell two receipts apart, as "王*福" or "*五". Others may open the
+/* Returns enough of a name to distinguish two receipts, as "王*福" or "*五". Others may open the
  * page. */
 static struct sw_str masked_name(struct sw_call *call, struct sw_str pseudonym)
 {

@@ -21,7 +21,7 @@ const struct sw_arg sw_application_fields[] = {
     {"phone", .type = SW_ARG_MOBILE, .label = "手机号"},
     {0}};
 
-/* Normalises a form, and returns what is wrong with it, or an empty text. */
+/* Normalises a form, and returns its fault, or an empty text. */
 static struct sw_str fault_of(struct sw_call *call, struct sw_application_form *form)
 {
     const struct sw_engine *e = sw_call_engine(call);

@@ -1,4 +1,4 @@
-/* applications_internal.h - what the two files of this folder share. */
+/* applications_internal.h - declarations that the two files of this folder share. */
 #ifndef OFFICE_CASES_APPLICATIONS_INTERNAL_H
 #define OFFICE_CASES_APPLICATIONS_INTERNAL_H
 

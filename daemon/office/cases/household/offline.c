@@ -268,7 +268,7 @@ static enum sw_status note_if_refused(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* Tells the author if the form's measure has only completed a text message. */
+/* Adds a note if the form's measure has only completed a text message. */
 static enum sw_status note_if_completed(struct sw_call *call)
 {
     for (const struct sw_step_row *s = sw_case_steps(

@@ -237,7 +237,7 @@ static void submit_visit(struct sw_call *call, struct sw_str id, const struct sw
                        SW_OBJECT(call, {"visitor", call->viewer->id}, {"note", v->note}));
 }
 
-/* Queues what the visit has found out. The engine's refusal of a part is stored in *refusal. */
+/* Queues the visit's findings. The engine's refusal of a part is stored in *refusal. */
 static void submit_details(struct sw_call *call, struct sw_str id, const struct sw_typed_visit *v,
                            struct sw_str *refusal)
 {

@@ -153,7 +153,7 @@ void sw_visit_fields_check(struct sw_call *call, struct sw_typed_visit *v)
     }
 }
 
-/* Checks the figures against what the register has of the household. */
+/* Checks the figures against the household's entry in the register. */
 static void check_against_register(struct sw_call *call, uint32_t household,
                                    struct sw_typed_visit *v)
 {

@@ -85,7 +85,7 @@ bool sw_capture_is_news(const struct sw_engine *e, const struct sw_capture *c)
     by_time = compare_times(&c->at, &last->at);
     if (by_place != 0)
         return by_place > 0 || by_time > 0;
-    /* An earlier time is overruled if the change began with what the last one left. */
+    /* An earlier time is overruled if the change began with the last one's result. */
     return by_time >= 0 || (c->at.before > SW_IMAGE_ABSENT && c->at.before == last->at.after);
 }
 

@@ -85,7 +85,7 @@ bool sw_capture_plan_statement(struct row *r)
                           0, time);
         sw_row_set(r, "recordedtime", sw_arena_printf(r->arena, "\"%s\"", time));
     }
-    /* The row may say again what it said before, so its content gives it no id of its own. */
+    /* The row may return to earlier values, so its content gives it no id of its own. */
     r->key = sw_row_series_key(r, "statement", r->key ^ r->change.at.log,
                                last == NULL ? 0 : last->version + 1);
     sw_row_set_id(r, "id", r->key);

@@ -2,7 +2,7 @@
  * case, the next step and its deadline.
  *
  * A confirmation covers all answers since the previous confirmation. It is sent at once, but at
- * night only to somebody who has just sent a text. It is worded when it is sent, so it describes
+ * night only to the sender of a recent text. It is worded when it is sent, so it describes
  * the case as it is then. */
 #include "core/engine/cases/deadlines/evacuation.h"
 #include "core/engine/cases/monitoring/procedure.h"

@@ -1,4 +1,4 @@
-/* means.c - computes what a household lives on, for its page and for the paper forms. */
+/* means.c - computes a household's means, for its page and for the paper forms. */
 #include "core/engine/state/frame/means.h"
 #include "core/engine/state/frame/entries.h"
 #include "core/engine/state/frame/frame.h"

@@ -1,4 +1,4 @@
-/* means.h - what a household lives on: its income, costs, assets and social assistance.
+/* means.h - a household's means: its income, costs, assets and social assistance.
  * Layer: engine. Every call computes from the engine's current state. */
 #ifndef ENGINE_STATE_MEANS_H
 #define ENGINE_STATE_MEANS_H
@@ -9,7 +9,7 @@
 
 /* Yearly amounts in whole yuan. One that is unknown is SW_NO_AMOUNT. */
 struct sw_means {
-    int64_t heads; /* the people by whom the amounts per head are divided */
+    int64_t heads; /* the divisor of the amounts per head */
     int64_t income, income_per_head;
     int64_t costs, costs_per_head; /* with estimates and losses */
     int64_t rigid, rigid_per_head; /* only the unavoidable costs that were recorded */

@@ -1,4 +1,4 @@
-/* audit_trail.h - records who has changed the register, from what to what, in the same commit.
+/* audit_trail.h - records each change of the register, with its author, in the same commit.
  *
  * The log has the author of every event, but no index by household. These audit records are that
  * index. The engine never reads them, and writes none before go-live or for an area's events. */
@@ -33,7 +33,7 @@ void sw_audit_change(struct sw_engine *e, struct sw_audited_change change);
 void sw_audit_values(struct sw_engine *e, struct sw_audited_change change,
                      const struct sw_old_values *old);
 
-/* What a report about a household is going to change. */
+/* The values that a report about a household is going to change. */
 struct sw_old_report {
     struct sw_old_values facts;
     const struct sw_value *reversed; /* the values of the record that it reverses, or NULL */

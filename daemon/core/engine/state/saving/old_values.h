@@ -1,4 +1,4 @@
-/* old_values.h - finds the old and new values of whatever an input changes in the register.
+/* old_values.h - finds the old and new values of an input's changes to the register.
  *
  * The values in force are copied before the change, and compared after it. The result is therefore
  * what has really changed, whichever route the input took and whatever it claimed. */
@@ -8,7 +8,7 @@
 #include "core/engine/state/subjects.h"
 #include "core/model/schema/field_changes.h"
 
-/* What has been copied. The copies last as long as the engine's arena. */
+/* The copied values. They last as long as the engine's arena. */
 struct sw_old_values {
     /* SW_EHOUSEHOLD for a household's facts, SW_EPERSON for a member's, SW_EASSIGNMENT for a
      * household's cadres, or SW_ENTITIES if the change is not audited. Other entries of the

@@ -59,7 +59,7 @@
   /** @type {Receipt[]} */
   var receipts = [];
   var delivered = document.createElement('section');
-  var barRoom = 0;
+  var barGap = 0;
   var isDismissed = false;
   /** @type {Answer[]} those that the phone could not store */
   var unsaved = [];
@@ -167,9 +167,9 @@
       add(bar, isButton ? 'button' : 'a', way[0])[isButton ? 'onclick' : 'href'] = way[1];
     });
     if (!busy) add(bar, 'button', '知道了').onclick = dismiss;
-    // The page's end can be scrolled above the bar. The room never shrinks, or the page would jump.
-    barRoom = Math.max(barRoom, bar.offsetHeight);
-    document.body.style.paddingBottom = barRoom + 'px';
+    // The page's end can be scrolled above the bar. The gap never shrinks, or the page would jump.
+    barGap = Math.max(barGap, bar.offsetHeight);
+    document.body.style.paddingBottom = barGap + 'px';
   }
   function dismiss() {
     isDismissed = true;
@@ -264,7 +264,7 @@
   // ---- answers that wait for the user ----
 
   /**
-   * Sends a held answer again, with some fields set anew. It keeps its id and its date.
+   * Sends a held answer again, with some fields changed. It keeps its id and its date.
    * @type {(a: Answer, values: Record<string, string>) => void}
    */
   function resend(a, values) {
