@@ -129,7 +129,6 @@ const struct sw_operation sw_event_operations[] = {
     },
     {
         .name = "event refused-rows",
-        .is_common = true,
         .summary = N_("Export refused rows of tables, to be corrected and imported again"),
         .details =
             N_("The rows have their original titles. One export holds the open rows of one kind "

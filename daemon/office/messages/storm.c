@@ -94,6 +94,7 @@ const struct sw_operation sw_storm_operations[] = {
     },
     {
         .name = "storm summary",
+        .is_common = true,
         .summary = N_("Count the held cases by level and township"),
         .example = "",
         .kind = SW_OP_DOCUMENT,
