@@ -34,8 +34,10 @@ like "$(shouwang event drop-pending "$pending" $signed --dry-run --yes 2>&1)" "w
 is "$(items event pending | wc -l)" 1 "so the event still waits"
 post event/drop-pending '{"ids":["'"$pending"'"],"by":"王芳","reason":"重复","dry_run":false}' >/dev/null
 is "$(items event pending | wc -l)" 0 "an API client needs no confirmation, and its dry run has not used up the key"
-becomes viewed "the audit does not record a dry run as a command" \
-    db "select distinct kind from audit_record where subject = 'command/household erase'"
+erasures() {
+    items audit list | jq -r 'select(.attributes.operation == "household erase") | [.kind.name, .household.id] | join(" ")'
+}
+becomes "viewed H100421" "the audit records a dry run as a read of the family, not as a command" erasures
 
 # ---- the question --------------------------------------------------------------------------------
 
