@@ -304,7 +304,8 @@ await test("an erasure leaves the county's funnel as it was", async () => {
   await county.tool('household', 'erase', '--yes', 'H1015', '--by', '周正', '--reason', '本人申请');
   const after = await tablesOf(MONTH, COUNTY);
   assert.deepEqual([after.funnel, after.days], [before.funnel, before.days]);
-  assert.equal(after.areas.rows.find(row => row.name === '其他').resolved, 1);
+  const resolved = tables => tables.areas.rows.map(row => [row.name, row.resolved]);
+  assert.deepEqual(resolved(after), resolved(before), 'and the case in its township');
 });
 
 await browser.close();
