@@ -84,10 +84,12 @@ static void test_same_as_table(void)
                                      "2026-03-05 10:00,9007199254740993,21,105.5,,true\n"),
                               &err) == SW_OK);
     ok(sw_table_next(table, &line, &event) == SW_ROW_EVENT);
-    is_str(read_rows(layout, "{\"id\":110101199003078515,\"at\":1772676000,\"no\":9007199254740993,"
-                             "\"kind\":21,\"cash\":\"105.5\",\"away\":true}")
-               .first->event,
-           event.p);
+    const struct sw_feed_rows rows =
+        read_rows(layout, "{\"id\":110101199003078515,\"at\":1772676000,\"no\":9007199254740993,"
+                          "\"kind\":21,\"cash\":\"105.5\",\"away\":true}");
+
+    SW_ASSERT(rows.first != NULL);
+    is_str(rows.first->event, event.p);
     sw_table_close(table);
     sw_layouts_free(&all);
     sw_buf_free(&event);

@@ -287,7 +287,7 @@ static enum sw_code drop_changes(struct sw_db *db, sw_time cutoff, int64_t *n, s
         const struct sw_str id = sw_json_text(values, "household");
         const uint32_t i = id.n == 0 ? SW_NONE : sw_intern_find(&lasting.households, id);
 
-        if (i == SW_NONE || at < lasting.opened.at[i]) {
+        if (i >= lasting.opened.n || at < lasting.opened.at[i]) {
             rc = drop(db, DROP_CHANGE, seq, err);
             ++*n;
         }
