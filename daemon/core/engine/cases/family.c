@@ -120,8 +120,10 @@ static void put_facts(struct sw_engine *e, uint32_t household, struct sw_jw *w)
     sw_facts_of_household(e, household, &facts);
     for (size_t i = 0; i < SW_COUNTOF(names); i++)
         put_fact(e, w, names[i], sw_fact_named(&facts, names[i]));
-    if (sw_member_count(e, household, &facts) >= 0)
-        sw_jw_member_int(w, "size", sw_member_count(e, household, &facts));
+    const int64_t size = sw_member_count(e, household, &facts);
+
+    if (size >= 0)
+        sw_jw_member_int(w, "size", size);
     sw_jw_list(w, "assets");
     for (const struct sw_asset *a = sw_assets; a < sw_assets + SW_ASSETS; a++) {
         const struct sw_named_fact fact = sw_fact_named(&facts, a->name);
