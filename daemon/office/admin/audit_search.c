@@ -72,7 +72,8 @@ static bool is_of_family(const struct sw_audit_search *s, uint32_t family, uint3
             sw_registry_household(r, sw_household_id(s->e, subject)) == family);
 }
 
-/* Adds the sources of a family whose records were stored under `id`. */
+/* Adds to the search each audit subject under which a family has records: its households, members,
+ * cases and village lists. `id` is the household's id from before any erasure. */
 static void add_family(struct sw_audit_search *s, struct sw_str kind, uint32_t family,
                        struct sw_str id)
 {

@@ -144,7 +144,7 @@ static bool is_in_period(const struct counting *c, sw_time at)
     return at >= c->f->from && at < c->f->until;
 }
 
-/* Adds 1 to a count of a row, or of the total with SW_NONE. */
+/* Increments the counter `stat` of a result row, or of the totals if `row` is SW_NONE. */
 static void add_one(struct counting *c, uint32_t row, enum sw_stat stat)
 {
     if (row != SW_NONE)

@@ -49,7 +49,8 @@ struct sw_str sw_row_retraction_of(const struct row *r, const struct sw_found_ve
 /* Retracts the stored versions of a table's row that are still in effect, except the one whose
  * event has the key `spared`. */
 void sw_row_retract_others(struct row *r, uint64_t spared, bool is_refund);
-/* Plans a cancellation of the row's current version, which counts. */
+/* Plans the retraction of the row's stored event, which must be in effect. Plans none if the row
+ * belongs to a subscription, or if the cancellation is older than that event. */
 void sw_row_plan_void(struct row *r);
 /* Replaces an attribute of the row's event by a JSON text, or removes it if that is empty. */
 void sw_row_set(struct row *r, const char *attribute, struct sw_str json);

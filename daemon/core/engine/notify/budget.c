@@ -3,7 +3,7 @@
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/tracking/tracking.h"
 
-/* The sender of a text is taken to be awake for this long. */
+/* For this long after a person sends an SMS, its confirmation is sent even in quiet hours. */
 #define AWAKE (600 * SW_SECOND)
 
 /* ---- quiet hours -------------------------------------------------------------------------- */

@@ -113,9 +113,7 @@ static bool is_awaited(const struct sw_workflow *workflow, struct sw_str words, 
                  "doubtful"));
 }
 
-/* Returns the amount in fen with which *words begin, as in "2000元", or 0. Drops its digits and
- * unit.
- */
+/* Removes a leading amount such as "2000元" from *words, and returns it in fen, or 0. */
 static int64_t take_amount(struct sw_str *words)
 {
     const struct sw_str all = *words;

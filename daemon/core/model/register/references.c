@@ -279,7 +279,7 @@ static bool resolve_event(struct rewrite *w)
 
 enum headship { NEVER_HEAD, FORMER_HEAD, PRESENT_HEAD };
 
-/* Returns whether a household is, or has been, registered under the name with this pseudonym. */
+/* Returns whether the pseudonym `name` is the household's present head, a former one or neither. */
 static enum headship headship_of(const struct rewrite *w, uint32_t household, struct sw_str name,
                                  uint32_t text)
 {

@@ -1,4 +1,4 @@
-/* feed_try.c - `feed try`: uploads a sample as a trial, prints its dry run, and has it deleted. */
+/* feed_try.c - `feed try`: uploads a sample file, prints its dry run, and cancels the upload. */
 #include "base/crypto/crypt.h"
 #include "base/text/charset.h"
 #include "event_import_internal.h"

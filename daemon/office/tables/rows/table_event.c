@@ -492,7 +492,8 @@ static void check_original(struct row *r, const struct table_bill *b)
 
 /* ---- rows with the same key --------------------------------------------------------------- */
 
-/* Returns what only one row of a table may have. Rows of two subjects may share a key. */
+/* Returns the text by which duplicate rows of a table are detected. It usually includes the person,
+ * because rows about different people may have the same key. */
 static struct sw_str identity_of(const struct row *r)
 {
     if (r->refund != SW_REFUND_NONE)

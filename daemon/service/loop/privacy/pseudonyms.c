@@ -218,7 +218,7 @@ static enum sw_personal kind_of_field(void *ctx, struct sw_str key, struct sw_st
     return s->what == SW_TEXT_REPLY ? SW_PERSONAL_NONE : SW_PERSONAL_TEXT;
 }
 
-/* Checks whether a value is an identity number whose groups are set apart by spaces or hyphens. */
+/* Checks whether a value is an identity number with spaces or hyphens between its digits. */
 static bool is_spaced_idno(struct sw_str value)
 {
     char joined[SW_IDNO_SIZE], plain[SW_IDNO_SIZE];

@@ -1,7 +1,7 @@
 /* binlog.c - unwraps the messages of Canal and Maxwell, which both read MySQL's binary log.
  *
- *     Canal    {"table": "setl_d", "type": "UPDATE", "es": 1797300000000, "data": [{…}], "old":
- * [{…}]} Maxwell  {"table": "setl_d", "type": "update", "ts": 1797300000, "data": {…}, "old": {…}}
+ *     Canal    {"table": "t", "type": "UPDATE", "es": 1797300000000, "data": [{…}], "old": [{…}]}
+ *     Maxwell  {"table": "t", "type": "update", "ts": 1797300000, "data": {…}, "old": {…}}
  *
  * `data` is the whole row, also in a delete, and `old` has the columns that an update has changed.
  * Both date a change only to the second. */
