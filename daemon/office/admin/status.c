@@ -2,6 +2,7 @@
  * only, and nothing about a household or a person. */
 #include "api/call.h"
 #include "base/version.h"
+#include "core/engine/feeds/feeds.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/review.h"
 #include "core/engine/review/fault.h"
@@ -164,14 +165,17 @@ static void put_intake(const struct sw_result *out, const struct sw_api *api,
           .description = "How far the machine's clock is ahead; 0 while it is trusted.")           \
     FIELD_IF(r.at != 0, "restored_at", INSTANT, r.at, NULL)                                        \
     FIELD_IF(r.at != 0, "backup_at", INSTANT, r.from,                                              \
-             .description = "The time of the restored backup. Later events must be sent again.")   \
+             .description = "The time to which the data went back, by a restore or a fail-over.")  \
+    FIELD("is_restore_recent", BOOLEAN, sw_restore_is_recent(e, sw_engine_now(e)),                 \
+          .description = "Events from after `backup_at` may still have to be sent again.")         \
     FIELD("is_holding", BOOLEAN, r.holds, .description = "Messages wait for `message release`.")
 static const struct sw_result_type store_type = {"StoreStatus", SW_FIELDS(STORE)};
 
 static void put_store(const struct sw_result *out, const struct sw_api *api,
                       const struct sw_service_counts *c)
 {
-    const struct sw_restored r = sw_engine_restored(sw_service_engine(api->service));
+    const struct sw_engine *e = sw_service_engine(api->service);
+    const struct sw_restored r = sw_engine_restored(e);
 
     SW_PUT_FIELDS(out, STORE);
 }

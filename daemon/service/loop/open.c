@@ -55,6 +55,8 @@ static enum sw_code read_county(struct sw_service *p, struct sw_err *err)
     p->engine = r.engine;
     p->applied_pos = r.pos;
     p->snapshot_pos = r.from;
+    p->has_seen_more =
+        sw_log_mark_precedes((struct sw_log_mark){r.message_offset, r.pos}, r.furthest);
     if (rc == SW_OK && p->conf.followed != NULL)
         sw_log(SW_LOG_INFO, "store", "the rest of the log is read", "inputs=%lld",
                (long long)o.done);

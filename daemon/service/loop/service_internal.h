@@ -136,6 +136,7 @@ struct sw_service {
     int64_t marked_pos;
     /* numbers below these are recorded as used, so that a restore cannot reuse them (marks.c) */
     struct sw_numbers reserved;
+    bool has_seen_more;   /* as a standby, this daemon has read commits that the database lacks */
     sw_time loaded_until; /* the time of the log's last input when the database was opened */
     /* how the system clock compared with the service's time when that was last logged: behind (-1),
      * correct (0) or far ahead (1) */

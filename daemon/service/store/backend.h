@@ -251,7 +251,9 @@ struct sw_lease {
     /* random hex id of the database; a snapshot file records it, so that it is never loaded with
      * another database */
     char id[33];
-    sw_time restored; /* time at which this file was restored from a backup; 0 if never */
+    sw_time restored;      /* time at which this file was restored from a backup; 0 if never */
+    bool is_promoted;      /* a replica has become the server since the previous owner ran */
+    bool may_lack_commits; /* the previous owner's commits did not wait for any replica */
 };
 
 /* Begins a rotation: adds a random key durably to the key file of `database`, and stores it in

@@ -10,6 +10,19 @@
 /* The state of one replay. The caller zeroes it and sets `q`, `err`, and optionally `each` and
  * `ctx`. If `engine` is NULL, it is created from the log's first ruleset. The caller owns the
  * engine, even after a failure. `pos` is the position of the last input replayed. */
+/* A position in the log that keeps rising across restores, each of which raises `message_offset`.
+ */
+struct sw_log_mark {
+    int64_t message_offset, pos;
+};
+
+/* Checks whether `a` lies before `b`. */
+static inline bool sw_log_mark_precedes(struct sw_log_mark a, struct sw_log_mark b)
+{
+    return a.message_offset == b.message_offset ? a.pos < b.pos
+                                                : a.message_offset < b.message_offset;
+}
+
 struct sw_replay {
     struct sw_query *q;
     struct sw_engine *engine;
@@ -32,6 +45,7 @@ struct sw_replay {
     char last_key[SW_IDENTITY_KEY]; /* that row's key */
     uint64_t refused;               /* logged inputs that the engine no longer accepts */
     int64_t message_offset;         /* the database's at the last load; each restore raises it */
+    struct sw_log_mark furthest;    /* the newest commit that a standby has ever seen */
     bool has_decisions;             /* the engine is exactly that of the snapshot */
     bool is_whole; /* sw_replay_follow() has reached the end once, and can go on from `pos` */
     /* the rows (cases, steps, messages …) that the engine produced for the current input */

@@ -113,6 +113,7 @@ pg=$replica
 postgres sql -c "SELECT pg_promote()" >/dev/null
 fails a && is_active b
 like "$(collapse H20005)" "1 known" "the county goes on at the promoted replica"
+is "$(query "SELECT restored FROM county")" 0 "which is no restore, since the replica lacks nothing"
 
 # ---- kills under load ----------------------------------------------------------------------------
 

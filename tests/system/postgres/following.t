@@ -70,7 +70,20 @@ launch b && is_active b
 ok $(($(replayed b) > 20)) "a daemon without a standby comes back from its snapshot"
 
 stand_by a
-lose_commits_of b a collapse H20002 >/dev/null
+alert() { collapse "$1" >/dev/null && wait_for is_alerted "$1" && lost=$(case_of "$1"); }
+texts_with() { jq -r .query "$work/sink.jsonl" | perl -pe 's/%(..)/chr hex $1/ge' | grep -c "$1"; }
+# is_noticed NEW-HOUSEHOLD: checks that the active daemon has treated the fail-over as a restore.
+is_noticed() {
+    collapse "$1" >/dev/null && wait_for is_alerted "$1"
+    ok $(($(case_of "$1") < lost + 1000)) "the next case has a new number, and its alert leaves at once"
+    like "$(shouwang status)" "shouwang feed list" "status reports the loss"
+    like "$(shouwang review list)" 还没有重报 "the senders are asked to resend"
+}
+lose_commits_of b a alert H20002
+is_noticed H20003
+becomes 1 "the cadre is told to repeat answers" texts_with 数据退回到
+call_in mo "from=13800138001&text=$lost+1"
+is "$(query "SELECT state FROM cases WHERE household = 'H20003'")" open "a reply to the lost case changes no other"
 like "$(collapse H20002)" "1 stored" "a standby forgets the inputs that a fail-over has lost"
 
 # A rejected input stores a name without moving the log.
@@ -81,4 +94,15 @@ register H33 上官怀瑾
 halt b KILL
 launch a && is_active a
 like "$(shouwang household show H33)" 上官怀瑾 "and the names, so that they are stored again"
+ok $(($(grep -c "counts as a restore" "$work/a.log") != 0)) "a later take-over is no further restore"
+
+# Machine b is off while the commits are lost, so only the promoted server can reveal the loss.
+old=$pg pg=$(postgres replica)
+servers="$servers $pg"
+postgres sql -c "SELECT pg_promote()" >/dev/null && postgres stop
+pg=$old alert H20004
+halt a KILL
+pg=$old postgres stop immediate
+cp "$old/port" "$pg/" && postgres start && launch b && is_active b
+is_noticed H20005
 done_testing

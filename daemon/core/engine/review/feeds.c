@@ -123,7 +123,7 @@ static struct sw_str describe_feed(struct sw_engine *e, const struct sw_review_i
         separator = "；";
     }
     if (owes_lost_events(e, feed))
-        sw_buf_printf(&out, "%s恢复备份以后还没有重报", separator);
+        sw_buf_printf(&out, "%s数据退回以后还没有重报", separator);
     return sw_buf_move(&out, &e->arena);
 }
 

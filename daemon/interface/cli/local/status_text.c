@@ -45,11 +45,17 @@ static void print_holds(const struct sw_json *store, FILE *out)
     if (seconds < 0)
         fprintf(out, _("clock       BEHIND the county's time, which waits for it: set the "
                        "machine's clock\n"));
-    if (sw_json_is_true(store, "is_holding") &&
-        sw_rfc3339_parse(sw_json_text(store, "backup_at"), &backup))
+    if (!sw_rfc3339_parse(sw_json_text(store, "backup_at"), &backup))
+        return;
+    if (sw_json_is_true(store, "is_holding"))
         fprintf(out,
                 _("restored    a backup of %s: NOTHING IS SENT until shouwang message release. "
                   "Departments must resend their later events\n"),
+                sw_local_time(backup, when));
+    else if (sw_json_is_true(store, "is_restore_recent"))
+        fprintf(out,
+                _("restored    the data went back to %s, by a restore or a fail-over: repeat what "
+                  "came later, and see shouwang feed list\n"),
                 sw_local_time(backup, when));
 }
 

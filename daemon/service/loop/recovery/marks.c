@@ -17,7 +17,8 @@
  * restored, the engine is notified. Numbers then continue above the reserved ones, and no message
  * is sent until a person releases the queue.
  *
- * A shared database holds a copy of the file, for the daemons on other machines. */
+ * A shared database holds a copy of the file, for the daemons on other machines. A fail-over that
+ * may have lost commits counts as a restore too. Nobody may be watching then, so messages go on. */
 #include "base/os/file.h"
 #include "base/os/log.h"
 #include "core/engine/erase/erase.h"
@@ -266,10 +267,28 @@ static void log_restore(struct sw_service *p, sw_time at, bool are_marks_old)
     sw_service_apply_own(p, SW_IN_RESTORED, p->now, sw_buf_view(&body));
     if (p->boot.is_known) /* the uptime vouches for the date, however old the backup is */
         p->now = larger(p->now, sw_service_checked_time(p, &leap));
+    sw_buf_free(&body);
+}
+
+static void resume_after_restore(struct sw_service *p, sw_time at, bool are_marks_old)
+{
+    log_restore(p, at, are_marks_old);
     sw_log(SW_LOG_WARN, "store",
            "a backup was restored; nothing is sent until `shouwang message release`",
-           "next_case=%lld", (long long)first.of[SW_SERIES_CASE]);
-    sw_buf_free(&body);
+           "next_case=%lld", (long long)sw_engine_next_case(p->engine));
+}
+
+/* The lost commits may have reserved more numbers than this machine knows of. */
+static void resume_after_fail_over(struct sw_service *p, sw_time at)
+{
+    const bool was_held = sw_engine_restored(p->engine).holds;
+
+    log_restore(p, at, true);
+    if (!was_held)
+        sw_service_release(p);
+    sw_log(SW_LOG_ERROR, "store",
+           "a fail-over may have lost commits, so it counts as a restore; see `shouwang status`",
+           "next_case=%lld", (long long)sw_engine_next_case(p->engine));
 }
 
 static bool is_ahead(const struct sw_service *p, const struct marks *m)
@@ -282,27 +301,31 @@ static bool is_ahead(const struct sw_service *p, const struct marks *m)
 void sw_service_check_marks(struct sw_service *p)
 {
     const sw_time known = sw_engine_restored(p->engine).at;
+    const sw_time now = larger(p->conf.hooks.now(p->conf.hooks.ctx), known + 1);
     struct marks m = {.epoch = 0};
     struct sw_buf text = {0};
-    bool has_marks = read_marks(p, &m, &text);
-    sw_time restored = p->lease.restored;
+    const bool has_marks = read_marks(p, &m, &text);
+    bool is_older;
 
     sw_buf_free(&text);
     if (has_marks) {
         adopt_reserved(p, &m);
         read_position(p, &m);
     }
-    if (has_marks && is_ahead(p, &m) && restored <= known) {
-        /* An older database was copied in by hand, or the disk has lost commits. Treat that as a
-         * restore from a backup, made now. */
+    is_older = p->has_seen_more || (has_marks && is_ahead(p, &m));
+    if (p->pos == 0) {
+        /* A new county has nothing to continue. */
+    } else if (p->lease.restored > known) {
+        resume_after_restore(p, p->lease.restored, has_marks && m.epoch == 0);
+    } else if (p->lease.may_lack_commits || (p->lease.is_promoted && is_older)) {
+        resume_after_fail_over(p, now);
+    } else if (is_older) {
         sw_log(SW_LOG_ERROR, "store",
                "the database is older than what was acknowledged; unless a copy was put back, "
                "check the disk",
                "inputs=%lld acknowledged=%lld", (long long)p->lease.pos, m.pos);
-        restored = larger(p->conf.hooks.now(p->conf.hooks.ctx), known + 1);
+        resume_after_restore(p, now, p->has_seen_more || m.epoch == 0);
     }
-    if (p->pos > 0 && restored > known)
-        log_restore(p, restored, has_marks && m.epoch == 0);
     reserve(p);
     sw_service_save_marks(p, p->engine, p->pos);
 }

@@ -66,6 +66,15 @@ static void disconnect(struct sw_replay *r)
     r->q = NULL;
 }
 
+/* Remembers how far the log has ever reached, which reveals commits that a fail-over loses. */
+static void note_furthest(struct sw_replay *r)
+{
+    const struct sw_log_mark seen = {r->message_offset, r->pos};
+
+    if (sw_log_mark_precedes(r->furthest, seen))
+        r->furthest = seen;
+}
+
 /* Replays the new inputs. Returns false if the server is away. Any other failure only leaves the
  * standby cold, as when the tables await this version's migration. */
 static bool follow(struct standby *s)
@@ -79,6 +88,8 @@ static bool follow(struct standby *s)
         sw_query_key_file(r->q, s->conf->key_file);
     if (rc == SW_OK)
         rc = sw_replay_follow(r, s->conf->snapshot);
+    if (rc == SW_OK)
+        note_furthest(r);
     if (rc == SW_OK && *s->warm_pos == 0 && r->pos > 0) {
         malloc_trim(0); /* replaying the log leaves holes */
         sw_log(SW_LOG_INFO, "store", "following the log", "position=%lld replayed=%lld",

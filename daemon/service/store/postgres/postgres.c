@@ -21,7 +21,42 @@ struct owner {
     _Atomic(char *) new_marks; /* what set_marks() was last given, until the writer takes it */
     char *marks;               /* the marks that the next commit stores, or NULL */
     sw_time rewrite_after;     /* CLOCK_MONOTONIC */
+    bool is_fail_over_pending; /* no commit has yet logged the fail-over that this owner found */
 };
+
+/* ---- fail-overs --------------------------------------------------------------------------- */
+
+/* SQL for the server's timeline, in eight hexadecimal digits. Every promotion raises it. */
+#define TIMELINE "left(pg_walfile_name(pg_current_wal_lsn()), 8)"
+/* SQL for the timeline, followed by "true" or "false" for whether commits wait for a replica. */
+#define SERVER       "convert_to(" TIMELINE " || (" PG_IS_REPLICATED "), 'UTF8')"
+#define NOTED_SERVER "(SELECT convert_from(value, 'UTF8') FROM meta WHERE name = 'server')"
+
+/* Stores a description of the server, which the next owner compares with the server it finds. */
+static enum sw_code note_server(struct sw_db *db, struct sw_err *err)
+{
+    return sw_db_exec(db,
+                      "INSERT INTO meta SELECT 'server', " SERVER " WHERE NOT EXISTS"
+                      " (SELECT FROM meta WHERE name = 'server' AND value = " SERVER ")"
+                      " ON CONFLICT (name) DO UPDATE SET value = excluded.value",
+                      err);
+}
+
+/* Finds out whether a replica was promoted. The old description then stays until the first commit,
+ * so that a crash before that commit cannot hide the fail-over. */
+static enum sw_code compare_server(struct owner *o, struct sw_lease *lease, struct sw_err *err)
+{
+    struct sw_buf was_replicated = {0};
+    enum sw_code rc = sw_db_run(&o->store.db,
+                                "SELECT substr(noted, 9) FROM " NOTED_SERVER " AS server (noted)"
+                                " WHERE left(noted, 8) < " TIMELINE " COLLATE \"C\"",
+                                NULL, 0, &was_replicated, err);
+
+    o->is_fail_over_pending = lease->is_promoted = was_replicated.n > 0;
+    lease->may_lack_commits = sw_str_is(sw_buf_view(&was_replicated), "false");
+    sw_buf_free(&was_replicated);
+    return rc == SW_OK && !lease->is_promoted ? note_server(&o->store.db, err) : rc;
+}
 
 /* ---- commits ------------------------------------------------------------------------------ */
 
@@ -39,12 +74,15 @@ static enum sw_code read_marks(void *connection, struct sw_buf *out, struct sw_e
 
 static enum sw_code before_commit(struct sw_store *s, const struct sw_commit *c, struct sw_err *err)
 {
-    struct sw_str marks = sw_str(SW_CONTAINER(s, struct owner, store)->marks);
+    const struct owner *o = SW_CONTAINER(s, struct owner, store);
+    struct sw_str marks = sw_str(o->marks);
     enum sw_code rc = SW_OK;
 
     (void)c;
     if (marks.n > 0)
         rc = sw_db_run(&s->db, "UPDATE shouwang SET marks = ?1", &marks, 1, NULL, err);
+    if (rc == SW_OK && o->is_fail_over_pending)
+        rc = note_server(&s->db, err);
     if (rc == SW_OK && s->has_erased)
         rc = sw_db_exec(&s->db, "UPDATE shouwang SET to_rewrite = tables", err);
     return rc;
@@ -64,6 +102,7 @@ static enum sw_code commit(void *handle, const struct sw_commit *c, struct sw_er
     if (rc == SW_OK) {
         free(o->marks);
         o->marks = NULL;
+        o->is_fail_over_pending = false;
     }
     o->store.stopped |= sw_store_is_fatal(rc);
     return rc;
@@ -130,7 +169,9 @@ static enum sw_code idle(void *handle, struct sw_err *err)
     }
     if (hour >= NIGHT_BEGINS_UTC && hour < NIGHT_ENDS_UTC && sw_monotonic() >= o->rewrite_after)
         return rewrite_next(o, err);
-    return sw_db_exec(&o->store.db, "SELECT 1", err); /* notices a lost connection */
+    /* Either statement notices a lost connection. */
+    return o->is_fail_over_pending ? sw_db_exec(&o->store.db, "SELECT 1", err)
+                                   : note_server(&o->store.db, err);
 }
 
 /* ---- opening and closing ------------------------------------------------------------------ */
@@ -143,7 +184,9 @@ static enum sw_code take_over(struct owner *o, struct sw_lease *out, struct sw_e
     enum sw_code rc = sw_db_query_int(
         &o->store.db, "SELECT CAST(date_part('epoch', now()) * 1e6 AS bigint)", &now, err);
 
-    return rc == SW_OK ? sw_store_take_over(&o->store, now, out, err) : rc;
+    if (rc == SW_OK)
+        rc = sw_store_take_over(&o->store, now, out, err);
+    return rc == SW_OK ? compare_server(o, out, err) : rc;
 }
 
 static void close_owner(void *handle)
