@@ -4,6 +4,7 @@
  * Rises are collected until the rules or the stored past change. Other runs only compare the curve,
  * which also shows that any log can be backtested. */
 #include "office/rules/backtest.h"
+#include "core/engine/state/records.h"
 #include "service/store/replay.h"
 #include "simulation.h"
 #include <errno.h>
@@ -26,7 +27,18 @@ int __wrap_pthread_create(pthread_t *thread, const pthread_attr_t *attr, void *(
     return EAGAIN;
 }
 
-void note_rises(struct checker *c, const struct play *p)
+/* Checks whether the household has been named, or whether `line` corrects its facts. */
+static bool is_found(const struct sw_engine *e, uint32_t household, const char *id,
+                     const char *line)
+{
+    char correction[80];
+
+    snprintf(correction, sizeof(correction), "correction.add household/%s ", id);
+    return strstr(line, correction) != NULL ||
+           sw_first_record_day(e, household, e->rules->decision[FAMILY_NAMED], 0) != SW_DAY_NEVER;
+}
+
+void note_rises(struct checker *c, const struct play *p, const char *line)
 {
     const struct sw_engine *e = sw_service_engine(p->service);
     struct lived *l = &c->lived;
@@ -47,8 +59,10 @@ void note_rises(struct checker *c, const struct play *p)
 
         snprintf(rise.household, sizeof(rise.household), "%.*s",
                  SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)));
+        l->was_found[h] |= is_found(e, h, rise.household, line);
         if (rise.level > l->level[h] && !exempt(c, EX_BACKTEST_ENDED, l->is_over) &&
-            !exempt(c, EX_BACKTEST_IGNORES_DENIAL, l->was_denied[h])) {
+            !exempt(c, EX_BACKTEST_IGNORES_DENIAL, l->was_denied[h]) &&
+            !exempt(c, EX_BACKTEST_IGNORES_FINDING, l->was_found[h])) {
             *SW_ADD(l->rises) = rise;
         }
         l->level[h] = rise.level;

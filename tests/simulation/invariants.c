@@ -1231,7 +1231,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_approvals(c, v.engine, line);
     check_reviews(c, p, line);
     check_storms(&v);
-    note_rises(c, p);
+    note_rises(c, p, line);
     note_officers(&v);
     check_alerts(c, p, line);
     check_received(c, p, line);

@@ -183,6 +183,7 @@ struct lived {
     bool is_over;
     uint8_t level[64];   /* of each household, at the last check */
     bool was_denied[64]; /* one of its cases has ended as "wrong record" */
+    bool was_found[64];  /* staff have named it, or corrected its facts */
     SW_ROWS(struct seen_rise) rises;
 };
 
@@ -501,7 +502,7 @@ void check_restores(struct checker *c, const struct sw_engine *e, const char *li
 /* ---- backtest.c --------------------------------------------------------------------------- */
 
 /* Notes the levels that have risen since the last call. */
-void note_rises(struct checker *c, const struct play *p);
+void note_rises(struct checker *c, const struct play *p, const char *line);
 /* Backtests the database and compares it with the rises so far. Returns false as check_step() does.
  */
 bool check_backtest(struct checker *c, struct play *p);

@@ -16,6 +16,7 @@
 enum { UPGRADE_PENDING = 0 };
 
 struct sw_occasion;
+struct sw_own_event;
 
 /* The callbacks through which a backtest evaluates rules while the log is replayed. */
 struct sw_replay_hooks {
@@ -23,8 +24,13 @@ struct sw_replay_hooks {
     void (*review)(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why);
     /* Is called before an input changes the data of one household, or of any if that is SW_NONE. */
     void (*before_change)(struct sw_engine *e, uint32_t household);
+    /* Check whether a logged event, or one that the engine has recorded, is to be left out. */
+    bool (*withholds)(struct sw_engine *e, const struct sw_envelope *env);
+    bool (*withholds_own)(struct sw_engine *e, const struct sw_stream *st,
+                          const struct sw_own_event *row);
     /* Is called when a stored decision has been added to a household's history as an event. */
-    void (*own_event)(struct sw_engine *e, uint32_t household, const struct sw_stream *st);
+    void (*own_event)(struct sw_engine *e, const struct sw_stream *st,
+                      const struct sw_own_event *row);
     /* Is called before it is recorded that a feed, which was silent too long, has sent data. */
     void (*feed_resumed)(struct sw_engine *e);
     /* Takes the place of sw_release_causes(). */

@@ -49,6 +49,8 @@ void sw_backtest_render(const struct sw_json *result, FILE *out)
             "it after the confirmation.\n"
             "DAYS EARLY: the median time from getting a level to the confirmation.\n"),
           out);
+    fputs(_("What staff found by themselves, and what followed from it, gives no level here.\n"),
+          out);
 }
 
 /* ---- planning ----------------------------------------------------------------------------- */

@@ -299,6 +299,8 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
         return SW_VERDICT_REJECTED;
     if (handle_erased(e, &env, &verdict))
         return verdict;
+    if (e->ctx.backtest != NULL && e->ctx.backtest->withholds(e, &env))
+        return SW_VERDICT_ACCEPTED;
     h = find_handler(env.type);
     sw_author_read(e, &env, h != NULL && (h->flags & (IS_DECISION | IS_ACT)) != 0);
     if (h == NULL) {

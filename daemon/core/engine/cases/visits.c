@@ -111,6 +111,11 @@ bool sw_visit_next(const struct sw_engine *e, uint32_t household, sw_day last, s
     return v->day != 0;
 }
 
+bool sw_visit_is_find(const struct sw_engine *e, uint32_t household, const struct sw_visit *v)
+{
+    return v->route != BY_ALERT && v->is_needy && !sw_was_monitored(e, household, v->day);
+}
+
 sw_day sw_list_visit_since(const struct sw_engine *e, uint32_t household, sw_day first)
 {
     struct sw_visit v = {.day = first - 1};

@@ -31,6 +31,9 @@ struct sw_visit {
 /* Replaces *v by the household's first visit after v->day. Returns false if there is none up to the
  * day `last`. */
 bool sw_visit_next(const struct sw_engine *e, uint32_t household, sw_day last, struct sw_visit *v);
+/* Checks whether a visit that no alert had ordered found need in a family that was not monitored.
+ */
+bool sw_visit_is_find(const struct sw_engine *e, uint32_t household, const struct sw_visit *v);
 /* Checks whether the household has an alert for which nobody has visited it yet. */
 bool sw_awaits_alert_visit(const struct sw_engine *e, uint32_t household);
 /* Returns the day of the household's newest visit up to today, or 0 if there is none. */

@@ -410,7 +410,9 @@ void sw_own_event_load(struct sw_engine *e, const struct sw_own_event *row)
     /* Add the stored event, which the engine itself generated, to the household that it names, even
      * if that household was merged into another: the event may record that its case ended with the
      * merge. */
-    if (row->household != SW_NONE && st != NULL && st->scope == SW_HOUSEHOLD &&
-        record(e, row->household, st, row) && e->ctx.backtest != NULL)
-        e->ctx.backtest->own_event(e, row->household, st);
+    if (row->household == SW_NONE || st == NULL || st->scope != SW_HOUSEHOLD ||
+        (e->ctx.backtest != NULL && e->ctx.backtest->withholds_own(e, st, row)))
+        return;
+    if (record(e, row->household, st, row) && e->ctx.backtest != NULL)
+        e->ctx.backtest->own_event(e, st, row);
 }

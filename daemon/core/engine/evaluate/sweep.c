@@ -1,8 +1,14 @@
 /* sweep.c - shares one evaluation between several values of a parameter; see sweep.h. */
 #include "core/engine/evaluate/evaluate_internal.h"
 
+bool sw_rule_reads_findings(const struct sw_ruleset *rs, uint32_t rule)
+{
+    return sw_prog_reads_stream(rs->rule[rule].when, rs->decision[FAMILY_NAMED]) ||
+           (rs->visit != 0 && sw_prog_reads_stream(rs->rule[rule].when, rs->visit));
+}
+
 /* Checks whether the hit of a rule that `p` refers to can differ between values. It can if it
- * depends on the parameter, or on `family.named` (see `excluded`). */
+ * depends on the parameter, or on findings (see `excluded`). */
 static bool refers_to_varied_rule(const struct sw_ruleset *rs, const struct sw_prog *p,
                                   uint32_t param)
 {
@@ -11,8 +17,7 @@ static bool refers_to_varied_rule(const struct sw_ruleset *rs, const struct sw_p
     for (size_t i = sw_prog_rules(p, &rules); i-- > 0;) {
         for (uint32_t k = 0; k < rs->n_rules; k++) {
             if (sw_rules_has(&rs->needs[rules[i]], k) &&
-                (sw_rule_reads(&rs->rule[k], param) ||
-                 sw_prog_reads_stream(rs->rule[k].when, rs->decision[FAMILY_NAMED])))
+                (sw_rule_reads(&rs->rule[k], param) || sw_rule_reads_findings(rs, k)))
                 return true;
         }
     }

@@ -54,5 +54,7 @@ void sw_sweep_init(struct sw_sweep *s, const struct sw_engine *e, const struct s
  * give another result. Call it only if s->applies. */
 struct sw_value sw_sweep_eval(struct sw_sweep *s, uint32_t rule, enum sw_expression which,
                               const struct sw_prog *p);
+/* Checks whether a rule's condition reads `family.named` or `visit.done`. */
+bool sw_rule_reads_findings(const struct sw_ruleset *rs, uint32_t rule);
 
 #endif

@@ -5,8 +5,10 @@
  * in branches, and are copied into the engine for one evaluation at a time. */
 #include "core/engine/cases/cases.h"
 #include "core/engine/cases/changes/changes.h"
+#include "core/engine/cases/visits.h"
 #include "core/engine/evaluate/sweep.h"
 #include "core/engine/feeds/retraction.h"
+#include "findings_internal.h"
 #include "outcomes_internal.h"
 #include <stdlib.h>
 
@@ -23,6 +25,8 @@ struct level_change {
     const struct level_change *earlier;
     sw_day day;
     uint8_t level;
+    bool follows_visit; /* somebody had already been to the house on that day */
+    bool is_monitored;  /* the county knew the family's need, so the level finds nobody */
 };
 
 /* The state of one subject under those values of the parameter that have treated it alike so far.
@@ -34,8 +38,8 @@ struct branch {
     /* The hits and level. They are copied into the engine while the branch is evaluated. */
     struct sw_subject state;
     const struct level_change *newest; /* NULL if it has never had a level */
-    /* The family was named in answer to a question that this branch would not have asked. */
-    bool ignores_naming;
+    /* A person has found or named the family, and this branch would not have asked about it. */
+    bool ignores_finding;
 };
 
 /* The state of one household or area. */
@@ -44,6 +48,7 @@ struct track {
     const struct sw_subject_record *record; /* NULL until it is first needed */
     sw_day registered;
     sw_day monitored_since; /* when the county began to monitor it within the period, or 0 */
+    sw_day last_finding;    /* when staff last recorded something that the rules may not use */
     bool is_monitored;
     bool is_deferred; /* its first evaluation waits for the end of the day */
 };
@@ -62,8 +67,8 @@ struct sw_backtest {
     struct sw_backtest_plan plan;
     const struct sw_outcomes *outcomes;
     struct sw_engine *e;
-    /* The rules that bear on levels, and those whose condition reads `family.named`. */
-    struct sw_rule_set alerting, naming;
+    /* The rules that bear on levels, and those whose condition reads namings or visits. */
+    struct sw_rule_set alerting, on_findings;
     SW_ROWS(struct track) tracks[2]; /* of the households and of the areas */
     SW_ROWS(uint32_t) deferred;      /* the subjects for which `is_deferred` was set today */
     uint64_t unreadable;             /* the logged events that the schema has refused */
@@ -207,7 +212,7 @@ static void evaluate_branch(struct sw_backtest *b, uint32_t subject, struct bran
 
     load_state(b, br, state);
     b->sweep.values = br->values;
-    b->sweep.excluded = br->ignores_naming ? &b->naming : NULL;
+    b->sweep.excluded = br->ignores_finding ? &b->on_findings : NULL;
     if (!sw_evaluate_subject(b->e, subject, why, &found))
         state->due = SW_DAY_NEVER;
     if (b->sweep.values != br->values)
@@ -215,7 +220,10 @@ static void evaluate_branch(struct sw_backtest *b, uint32_t subject, struct bran
     if (state->level != br->state.level) {
         struct level_change *change = SW_ARENA_NEW(&b->arena, struct level_change);
 
-        *change = (struct level_change){br->newest, b->e->today, state->level};
+        *change = (struct level_change){br->newest, b->e->today, state->level,
+                                        !sw_is_area(subject) &&
+                                            sw_last_visit(b->e, subject) == b->e->today,
+                                        track_of(b, subject)->is_monitored};
         br->newest = change;
     }
     store_state(b, br, state);
@@ -383,10 +391,12 @@ static void review(struct sw_engine *e, uint32_t subject, const struct sw_occasi
         evaluate(b, subject, why);
 }
 
+/* ---- the staff's own findings ------------------------------------------------------------- */
+
 /* Returns the set of the curve's values under which the current `family.named` event would exist.
  * If it answers a question such as "which families did the hail hit?", it exists only under the
  * values that have given the area a level since its case was opened. A report that a cadre made
- * unasked exists under all. */
+ * unasked is that person's find, and exists under none. */
 static uint32_t values_that_name(struct sw_backtest *b, uint32_t household)
 {
     const struct sw_engine *e = b->e;
@@ -405,28 +415,70 @@ static uint32_t values_that_name(struct sw_backtest *b, uint32_t household)
         }
         return values;
     }
-    return UINT32_MAX;
+    return 0;
 }
 
-static void on_own_event(struct sw_engine *e, uint32_t household, const struct sw_stream *st)
+/* Lets the rules read a person's finding about the household only under the values `asking`. */
+static void note_finding(struct sw_backtest *b, uint32_t household, uint32_t asking)
+{
+    if (asking == 0)
+        track_of(b, household)->last_finding = b->e->today;
+    before_change(b->e, household);
+    for (struct branch *br = branches_of(b, household); br != NULL; br = br->next) {
+        if ((br->values & asking) != 0 && (br->values & ~asking) != 0)
+            split(b, br, br->values & ~asking);
+        br->ignores_finding = (br->values & asking) == 0;
+    }
+}
+
+/* Checks whether what staff state about a household now is part of the work on its case. The
+ * statement then either opened that case, or came from the visit that the case had ordered. */
+static bool withholds_statement(struct sw_backtest *b, uint32_t household)
+{
+    if (sw_case_opened_by(record_of(b, household), b->e->today) == SW_DAY_NEVER)
+        return false;
+    track_of(b, household)->last_finding = b->e->today;
+    return true;
+}
+
+static bool withholds(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const uint32_t needy = sw_household_found_needy(e, env);
+    const uint32_t stated = sw_household_of_form(e, env);
+
+    if (needy != SW_NONE)
+        note_finding(backtest_of(e), needy, 0);
+    return stated != SW_NONE && withholds_statement(backtest_of(e), stated);
+}
+
+static bool withholds_own(struct sw_engine *e, const struct sw_stream *st,
+                          const struct sw_own_event *row)
 {
     struct sw_backtest *b = backtest_of(e);
 
+    if (sw_is_correction(st, row))
+        return withholds_statement(b, row->household);
+    return sw_may_follow_finding(e, st) &&
+           sw_case_opened_by(record_of(b, row->household), e->today) <=
+               track_of(b, row->household)->last_finding;
+}
+
+/* ---- other changes ------------------------------------------------------------------------ */
+
+static void on_own_event(struct sw_engine *e, const struct sw_stream *st,
+                         const struct sw_own_event *row)
+{
+    struct sw_backtest *b = backtest_of(e);
+    const uint32_t household = row->household;
+
     sw_around_due(e, sw_place_of(e, household), &e->rules->area_by_stream[st->id], REMOVAL_NONE);
+    if (!st->facts && st->id == e->rules->decision[FAMILY_NAMED] && !row->is_retraction)
+        note_finding(b, household, values_that_name(b, household));
     if (!is_in_shard(b, household) ||
         !(st->facts || bears_on_levels(b, &e->rules->by_stream[st->id])))
         return;
     sw_set_due(e, household, e->today);
     track_of(b, household)->is_deferred = false; /* the county has acted on it already */
-    if (!st->facts && st->id == e->rules->decision[FAMILY_NAMED]) {
-        uint32_t named = values_that_name(b, household);
-
-        for (struct branch *br = branches_of(b, household); br != NULL; br = br->next) {
-            if ((br->values & named) != 0 && (br->values & ~named) != 0)
-                split(b, br, br->values & ~named);
-            br->ignores_naming = (br->values & named) == 0;
-        }
-    }
 }
 
 static void on_feed_resumed(struct sw_engine *e)
@@ -510,16 +562,16 @@ struct sw_backtest *sw_backtest_new(const struct sw_backtest_plan *plan, struct 
     struct sw_backtest *b = sw_calloc(1, sizeof(*b));
     const struct sw_ruleset *rs = plan->rules;
 
-    b->hooks = (struct sw_replay_hooks){review, before_change, on_own_event, on_feed_resumed,
-                                        release_causes};
+    b->hooks = (struct sw_replay_hooks){review,       before_change,   withholds,     withholds_own,
+                                        on_own_event, on_feed_resumed, release_causes};
     b->plan = *plan;
     b->outcomes = outcomes;
     b->first = SW_DAY_NEVER;
     for (uint32_t i = 0; i < rs->n_rules; i++) {
         if (!rs->rule[i].task && rs->rule[i].enabled)
             sw_rules_add_all(&b->alerting, &rs->needs[i]);
-        if (sw_prog_reads_stream(rs->rule[i].when, rs->decision[FAMILY_NAMED]))
-            sw_rules_add(&b->naming, i);
+        if (sw_rule_reads_findings(rs, i))
+            sw_rules_add(&b->on_findings, i);
     }
     b->e = sw_engine_new(key, sw_ruleset_ref(plan->rules));
     b->e->ctx.backtest = &b->hooks;
@@ -539,36 +591,66 @@ struct sw_engine *sw_backtest_engine(struct sw_backtest *b)
 
 /* ---- the result --------------------------------------------------------------------------- */
 
-/* Returns the family's first period of need that was confirmed within the counted days. All its
- * days are SW_DAY_NEVER if there is none. */
+/* Returns the day of the first visit within the counted days that found the family by itself, or
+ * SW_DAY_NEVER. */
+static sw_day first_find(const struct sw_backtest *b, uint32_t household)
+{
+    struct sw_visit v = {.day = b->plan.from - 1};
+
+    while (sw_visit_next(b->e, household, b->plan.until, &v)) {
+        if (sw_visit_is_find(b->e, household, &v))
+            return v.day;
+    }
+    return SW_DAY_NEVER;
+}
+
+/* Returns the family's first period of need that was confirmed within the counted days, and before
+ * the county monitored it. All its days are SW_DAY_NEVER if there is none. */
 static struct sw_need counted_need(struct sw_backtest *b, uint32_t household)
 {
     const struct sw_subject_record *r = record_of(b, household);
     const sw_day monitored = track_of(b, household)->monitored_since;
-    struct sw_need first = {SW_DAY_NEVER, SW_DAY_NEVER, SW_DAY_NEVER};
+    sw_day first = first_find(b, household);
 
-    if (monitored != 0)
-        first = (struct sw_need){monitored - EVIDENCE_DAYS, monitored, SW_DAY_NEVER};
-    for (uint32_t i = 0; i < r->needs.n; i++) {
-        if (r->needs.at[i].confirmed >= b->plan.from && r->needs.at[i].confirmed <= first.confirmed)
-            return r->needs.at[i];
+    if (monitored != 0 && monitored < first)
+        first = monitored;
+    for (const struct sw_need *n = r->needs.at; n < SW_ARRAY_END(r->needs.at, r->needs.n); n++) {
+        if (n->confirmed >= b->plan.from && n->from <= first &&
+            !sw_was_monitored(b->e, household, n->confirmed - 1))
+            return (struct sw_need){n->from, n->confirmed < first ? n->confirmed : first, n->until};
     }
-    return first;
+    return (struct sw_need){first == SW_DAY_NEVER ? first : first - EVIDENCE_DAYS, first,
+                            SW_DAY_NEVER};
 }
 
-/* Returns the first day of the earliest unbroken time with a level that overlaps the need, or
- * SW_DAY_NEVER if there is none. */
-static sw_day day_found(const struct branch *br, const struct sw_need *need)
+/* Returns the start of the earliest unbroken time with a level that overlaps the need, or NULL. */
+static const struct level_change *change_that_finds(const struct branch *br,
+                                                    const struct sw_need *need)
 {
-    sw_day found = SW_DAY_NEVER;
+    const struct level_change *found = NULL;
 
     for (const struct level_change *c = br->newest; c != NULL; c = c->earlier) {
         if (c->level == 0 && c->day < need->from)
             break;
-        if (c->level > 0 && c->day <= need->until)
-            found = c->day;
+        if (c->level > 0 && c->day <= need->until &&
+            !(c->is_monitored && c->day >= need->confirmed))
+            found = c;
     }
     return found;
+}
+
+/* Notes in `family` when the branch's values find it. */
+static void note_found(const struct branch *br, const struct sw_need *need,
+                       struct sw_confirmed_family *family)
+{
+    const struct level_change *c = change_that_finds(br, need);
+
+    if (c == NULL)
+        return;
+    for (uint32_t left = br->values; left != 0; left &= left - 1)
+        family->found[__builtin_ctz(left)] = c->day;
+    if (c->day > need->confirmed || (c->day == need->confirmed && c->follows_visit))
+        family->late |= br->values;
 }
 
 static void count_levels(struct sw_backtest *b, uint32_t household,
@@ -614,10 +696,8 @@ static void list_if_confirmed(struct sw_backtest *b, uint32_t household,
     }
     for (size_t v = 0; v < SW_BACKTEST_VALUES; v++)
         family.found[v] = SW_DAY_NEVER;
-    for (const struct branch *br = track_of(b, household)->branches; br != NULL; br = br->next) {
-        for (uint32_t left = br->values; left != 0; left &= left - 1)
-            family.found[__builtin_ctz(left)] = day_found(br, &need);
-    }
+    for (const struct branch *br = track_of(b, household)->branches; br != NULL; br = br->next)
+        note_found(br, &need, &family);
     family.household = sw_arena_str(a, family.household);
     if (sw_place_of(b->e, household) != SW_NONE) {
         struct sw_area_reference area = sw_area_reference(b->e, sw_place_of(b->e, household));

@@ -49,6 +49,7 @@ struct sw_confirmed_family {
     /* For each value of the parameter, the day since which the family had a level when its need
      * began, or else the day during its need on which it got one. SW_DAY_NEVER if it was missed. */
     sw_day found[SW_BACKTEST_VALUES];
+    uint32_t late; /* bit i is set if value i finds the family only after its confirmation */
 };
 
 struct sw_rise {

@@ -30,6 +30,7 @@ void sw_outcomes_free(struct sw_outcomes *o)
 {
     for (uint32_t i = 0; i < o->records.n; i++) {
         free(o->records.at[i].needs.at);
+        free(o->records.at[i].cases.at);
         free(o->records.at[i].steps.at);
     }
     free(o->records.at);
@@ -63,6 +64,15 @@ const struct sw_subject_record *sw_outcomes_of(const struct sw_outcomes *o, stru
             : sw_intern_text(&r->household_id, subject));
 
     return id == SW_NONE ? &empty_record : &o->records.at[id];
+}
+
+sw_day sw_case_opened_by(const struct sw_subject_record *r, sw_day day)
+{
+    for (uint32_t i = 0; i < r->cases.n; i++) {
+        if (r->cases.at[i].opened <= day && day <= r->cases.at[i].ended)
+            return r->cases.at[i].opened;
+    }
+    return SW_DAY_NEVER;
 }
 
 bool sw_outcomes_is_merge_day(const struct sw_outcomes *o, sw_day day)
@@ -118,6 +128,23 @@ static bool has_ended(const struct sw_workflow *w, const struct sw_json *data)
     return state != WORKFLOW_REFUSED && (w->state[state].end || w->state[state].cleared);
 }
 
+/* Notes that the case was open on the day of a step, or ended on that day. */
+static void follow_case(struct sw_subject_record *r, sw_day day, bool ends)
+{
+    const bool had_need = r->needs.n > 0 && r->cases.n > 0 &&
+                          r->needs.at[r->needs.n - 1].until >= r->cases.at[r->cases.n - 1].opened;
+    struct sw_case_span *last = r->cases.n == 0 ? NULL : &r->cases.at[r->cases.n - 1];
+
+    if (last == NULL || last->ended != SW_DAY_NEVER) {
+        if (!ends)
+            *SW_ADD(r->cases) = (struct sw_case_span){day, SW_DAY_NEVER};
+    } else if (ends && !had_need && r->coped >= last->opened) {
+        r->cases.n--;
+    } else if (ends) {
+        last->ended = day;
+    }
+}
+
 void sw_outcomes_add(struct sw_outcomes *o, struct sw_recorded_case c,
                      const struct sw_step_row *step, const struct sw_json *data)
 {
@@ -127,6 +154,7 @@ void sw_outcomes_add(struct sw_outcomes *o, struct sw_recorded_case c,
         kind < SW_STEP_KINDS ? sw_step_kinds[kind].says : RESPONSE_NONE;
     const sw_day day = sw_zone_day(o->rules->schema->zone, step->at);
     const bool is_merge = sw_step_is_merge(kind, step->text);
+    const bool ends = data != NULL && has_ended(o->rules->workflow, data);
     struct sw_need *need;
 
     if (r->first_step == SW_DAY_NEVER)
@@ -145,6 +173,8 @@ void sw_outcomes_add(struct sw_outcomes *o, struct sw_recorded_case c,
     else if (response == RESPONSE_DENIED)
         deny_need(r, day);
     need = current_need(r);
-    if (need != NULL && data != NULL && has_ended(o->rules->workflow, data))
+    if (need != NULL && ends)
         need->until = r->coped = day;
+    if (sw_json_get(data, "state") != NULL)
+        follow_case(r, day, ends);
 }

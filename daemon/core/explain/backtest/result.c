@@ -14,7 +14,7 @@ static enum finding finding_of(const struct sw_confirmed_family *f, size_t value
 {
     if (f->found[value] == SW_DAY_NEVER)
         return MISSED;
-    return f->found[value] > f->confirmed ? LATE : IN_TIME;
+    return (f->late >> value & 1) != 0 ? LATE : IN_TIME;
 }
 
 /* Checks whether a rule or a value begins only after the day `until`. */
@@ -175,8 +175,9 @@ static void format_finding(const struct sw_json *f, struct sw_buf *out)
     if (sw_str_is(finding, "missed"))
         sw_buf_cstr(out, _("missed: no alert"));
     else
-        sw_buf_printf(out, days < 0 ? _("alert %lld d after") : _("alert %lld d before"),
-                      days < 0 ? -days : days);
+        sw_buf_printf(
+            out, sw_str_is(finding, "late") ? _("alert %lld d after") : _("alert %lld d before"),
+            days < 0 ? -days : days);
 }
 
 static const struct sw_result_type detection_type = {"Detection", SW_FIELDS(DETECTION),

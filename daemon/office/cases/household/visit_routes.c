@@ -57,7 +57,7 @@ static void count_visits(const struct sw_engine *e, uint32_t household, struct r
         if (v.route == BY_ALERT)
             continue;
         r->of[v.route].unrated += !v.is_rated;
-        if (v.is_needy && !is_found[v.route] && !sw_was_monitored(e, household, v.day)) {
+        if (!is_found[v.route] && sw_visit_is_find(e, household, &v)) {
             r->of[v.route].found++;
             is_found[v.route] = true;
         }
