@@ -143,7 +143,7 @@ static void test_body_limit(void)
         if (sizes[i] <= SW_HTTPD_BODY_MAX)
             is_str(sw_str(reply.body), want);
         else
-            ok_named(reply.result.status == 413 || reply.result.end == SW_HTTP_UNKNOWN, want);
+            ok_named(reply.result.status == 413, want);
     }
     free(bytes);
 }
@@ -163,7 +163,8 @@ static int dial(void)
     return fd;
 }
 
-static void say(int fd, const char *bytes, size_t n)
+/* Returns false if the server has not taken all the bytes. */
+static bool say(int fd, const char *bytes, size_t n)
 {
     double until = ev_time() + 5.;
 
@@ -174,11 +175,12 @@ static void say(int fd, const char *bytes, size_t n)
             bytes += put;
             n -= (size_t)put;
         } else if (put < 0 && errno != EAGAIN) {
-            return;
+            break;
         }
         help_rest(loop, 0.);
         ev_run(loop, EVRUN_NOWAIT);
     }
+    return n == 0;
 }
 
 /* Returns the server's output until it closes the connection or `seconds` have passed. */
@@ -200,24 +202,17 @@ static const char *hear(int fd, double seconds)
     return text;
 }
 
-static void test_chunked_limit(void)
+/* Sends 16 MiB before reading the response, as Python's client does. */
+static void test_huge_body(const char *head, const char *tail)
 {
-    static const char head[] =
-        "POST /size HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n";
-    char *chunk = calloc(1, 65536 + 8);
+    enum { SIZE = 16 << 20 };
+    char *body = calloc(1, SIZE);
     int fd = dial();
 
-    memcpy(chunk, "10000\r\n", 7);
-    memset(chunk + 7, 'x', 65536);
-    say(fd, head, sizeof(head) - 1);
-    for (int i = 0; i < 20; i++) {
-        say(fd, chunk, 65536 + 7);
-        say(fd, "\r\n", 2);
-    }
-    say(fd, "0\r\n\r\n", 5);
-    ok_named(strstr(hear(fd, 0.5), "HTTP/1.1 413 ") != NULL, "413 to a chunked body");
+    ok(say(fd, head, strlen(head)) && say(fd, body, SIZE) && say(fd, tail, strlen(tail)));
+    ok_named(strstr(hear(fd, 0.5), "HTTP/1.1 413 ") != NULL, "413 to a body far above the limit");
     close(fd);
-    free(chunk);
+    free(body);
 }
 
 static void test_bad_clients(void)
@@ -439,7 +434,11 @@ int main(void)
     test_routes();
     test_late();
     test_body_limit();
-    test_chunked_limit();
+    test_huge_body("POST /size HTTP/1.1\r\nHost: localhost\r\nContent-Length: 16777216\r\n\r\n",
+                   "");
+    test_huge_body("POST /size HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n"
+                   "1000000\r\n",
+                   "\r\n0\r\n\r\n");
     test_bad_clients();
     test_heads();
     test_client_gone();

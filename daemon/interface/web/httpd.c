@@ -15,6 +15,7 @@
 #include "base/os/log.h"
 #include "base/text/i18n.h"
 #include "listen_internal.h"
+#include <errno.h>
 #include <ev.h>
 #include <fcntl.h>
 #include <microhttpd.h>
@@ -39,8 +40,6 @@ enum {
     /* the number of connections allowed beyond the server's limit, for idle clients that were
      * disconnected in favour of new ones but are not closed yet */
     SPARE = 16,
-    /* excess body bytes that are read and dropped, so that the client can still receive a 413 */
-    OVERRUN_MAX = 8 << 20,
     /* how often libmicrohttpd is run at shutdown, for at most 5 ms each, to send the last
      * responses */
     SHUTDOWN_RUNS = 20,
@@ -67,6 +66,8 @@ struct client {
      * then */
     ev_tstamp since;
     struct sw_exchange *exchange;
+    bool has_unread_body; /* the request was refused after its headers */
+    ev_io drain;          /* see linger() */
 };
 
 struct sw_exchange {
@@ -144,14 +145,6 @@ static void enqueue(struct queue *q, struct client *c)
     q->n++;
 }
 
-/* Shuts down a client's socket. libmicrohttpd notices this in its next run and frees the
- * connection. */
-static void disconnect(struct client *c)
-{
-    dequeue(c);
-    shutdown(c->fd, SHUT_RDWR);
-}
-
 /* Returns the client that has waited longest, skipping clients whose data has arrived but has not
  * been read yet. */
 static struct client *longest_idle(const struct queue *q)
@@ -161,6 +154,50 @@ static struct client *longest_idle(const struct queue *q)
             return c;
     }
     return q->first;
+}
+
+static void end_lingering(struct ev_loop *loop, struct client *c)
+{
+    ev_io_stop(loop, &c->drain);
+    close(c->fd);
+    dequeue(c);
+    free(c);
+}
+
+static void on_drain(struct ev_loop *loop, ev_io *w, int events)
+{
+    struct client *c = SW_CONTAINER(w, struct client, drain);
+    char bytes[64 << 10];
+    const ssize_t n = recv(c->fd, bytes, sizeof(bytes), MSG_DONTWAIT);
+
+    (void)events;
+    if (n == 0 || (n < 0 && errno != EAGAIN))
+        end_lingering(loop, c);
+}
+
+/* Keeps the socket of a closed connection, and drops what still arrives, as nginx's lingering close
+ * does. Closing it would reset the connection, and a client that is still sending its body would
+ * never read the refusal. The client stays in its queue, so the usual limits end the wait. */
+static bool linger(struct sw_httpd *h, struct client *c)
+{
+    if (!c->has_unread_body || c->queue == NULL || h->is_stopping ||
+        (c->fd = fcntl(c->fd, F_DUPFD_CLOEXEC, 0)) < 0)
+        return false;
+    ev_io_init(&c->drain, on_drain, c->fd, EV_READ);
+    ev_io_start(h->loop, &c->drain);
+    return true;
+}
+
+/* Shuts down a client's socket. libmicrohttpd notices this in its next run and frees the
+ * connection. */
+static void disconnect(struct sw_httpd *h, struct client *c)
+{
+    if (ev_is_active(&c->drain)) {
+        end_lingering(h->loop, c);
+        return;
+    }
+    dequeue(c);
+    shutdown(c->fd, SHUT_RDWR);
 }
 
 /* Tracks connections as they open and close. If a new connection exceeds the limit, the longest
@@ -176,9 +213,11 @@ static void on_connection(void *ctx, struct MHD_Connection *connection, void **s
         c->fd = MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd;
         enqueue(&h->clients, c);
         if (h->clients.n + h->handlers.n > h->capacity)
-            disconnect(longest_idle(&h->clients));
+            disconnect(h, longest_idle(&h->clients));
         return;
     }
+    if (linger(h, c))
+        return;
     dequeue(c);
     free(c);
 }
@@ -485,6 +524,7 @@ static enum MHD_Result check_headers(struct sw_exchange *x, const char *url, con
         return MHD_YES;
     /* Close the connection after the error response, because the request's body has not been
      * read. */
+    x->client->has_unread_body = true;
     if (x->dropped > 0) {
         sw_exchange_set(x, "Connection", "close");
         return dispatch(x, url, method);
@@ -493,14 +533,13 @@ static enum MHD_Result check_headers(struct sw_exchange *x, const char *url, con
     return queue_response(x);
 }
 
-static enum MHD_Result take_body(struct sw_exchange *x, const char *bytes, size_t n)
+static void take_body(struct sw_exchange *x, const char *bytes, size_t n)
 {
     size_t space = SW_HTTPD_BODY_MAX - x->body.n;
     size_t taken = n < space ? n : space;
 
     sw_buf_put(&x->body, bytes, taken);
     x->dropped += n - taken;
-    return x->dropped <= OVERRUN_MAX ? MHD_YES : MHD_NO;
 }
 
 static enum MHD_Result on_request(void *ctx, struct MHD_Connection *connection, const char *url,
@@ -520,7 +559,8 @@ static enum MHD_Result on_request(void *ctx, struct MHD_Connection *connection, 
     if (got == 0)
         return dispatch(x, url, method);
     *n = 0;
-    return take_body(x, bytes, got);
+    take_body(x, bytes, got);
+    return MHD_YES;
 }
 
 static void on_log(void *ctx, const char *fmt, va_list ap) SW_PRINTF(2, 0);
@@ -586,7 +626,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
     (void)loop;
     (void)events;
     while (seconds_left(&h->clients, CLIENT_SECONDS) <= 0.)
-        disconnect(h->clients.first);
+        disconnect(h, h->clients.first);
     while (!h->is_holding && seconds_left(&h->handlers, HANDLER_SECONDS) <= 0.) {
         struct sw_exchange *x = h->handlers.first->exchange;
 
@@ -707,6 +747,8 @@ void sw_httpd_stop(struct sw_httpd *h)
     ev_io_stop(h->loop, &h->io);
     ev_timer_stop(h->loop, &h->timer);
     MHD_stop_daemon(h->daemon);
+    while (h->clients.first != NULL)
+        end_lingering(h->loop, h->clients.first);
     for (size_t i = 0; i < h->n_routes; i++)
         free((char *)(uintptr_t)h->routes[i].path.p);
     free(h->routes);
