@@ -79,10 +79,21 @@ static const char *const format_6[] = {
     /* The old and new values of a change that is reported to another officer. */
     "ALTER TABLE reported_change ADD COLUMN changed_values ANY;", NULL};
 
+static const char *const format_7[] = {
+    /* What a provider bills for a message, and under what that is counted. The two times are those
+     * of the response that accepted it, and of the last news that a request may have arrived. */
+    "ALTER TABLE message ADD COLUMN segments INTEGER;",
+    "ALTER TABLE message ADD COLUMN accepted_at INTEGER;",
+    "ALTER TABLE message ADD COLUMN unanswered_at INTEGER;",
+    "ALTER TABLE message ADD COLUMN area TEXT;",
+    "ALTER TABLE message ADD COLUMN rule TEXT;",
+    NULL};
+
 const struct sw_migration sw_migrations[] = {
     {schema, make_identity},
     {release_4_1, NULL},
     {format_6, NULL},
+    {format_7, NULL},
 };
 const size_t sw_migration_count = SW_COUNTOF(sw_migrations);
 const size_t sw_schema_version = SW_FIRST_VERSION - 1 + SW_COUNTOF(sw_migrations);
