@@ -132,6 +132,23 @@ enum sw_code sw_file_sync_folder(const char *path, struct sw_err *err)
     return rc;
 }
 
+enum sw_code sw_file_exchange(const char *staged, const char *folder, struct sw_err *err)
+{
+    const int fd = open(staged, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    const enum sw_code rc = fd >= 0 && syncfs(fd) == 0 ? SW_OK : fail_errno(err, staged);
+
+    if (fd >= 0)
+        close(fd);
+    if (rc != SW_OK)
+        return rc;
+    if (renameat2(AT_FDCWD, staged, AT_FDCWD, folder, RENAME_EXCHANGE) == 0)
+        return sw_file_sync_folder(folder, err);
+    return sw_fail(err, SW_EIO,
+                   _("%s and %s cannot be exchanged on this file system (%s): copy the files by "
+                     "hand, then run `shouwang rules reload`"),
+                   folder, staged, _(strerror(errno)));
+}
+
 static enum sw_code write_new(const char *path, struct sw_str text, struct sw_err *err)
 {
     enum sw_code rc;

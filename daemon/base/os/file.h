@@ -35,6 +35,10 @@ enum sw_code sw_file_replace(const char *path, struct sw_str text, struct sw_err
 /* Syncs the directory that contains `path`, so that files created or renamed there survive a
  * crash. */
 enum sw_code sw_file_sync_folder(const char *path, struct sw_err *err) SW_MUST_USE;
+/* Exchanges two folders of one directory atomically. The files in `staged` reach the disk first,
+ * so `folder` is whole after a crash. Fails on a mount point, and on some network file systems. */
+enum sw_code sw_file_exchange(const char *staged, const char *folder,
+                              struct sw_err *err) SW_MUST_USE;
 /* Gives `path` the owner and group of the directory that contains `like`, and those bits of `mode`
  * that this directory also has. Used when root creates a file for the service. */
 enum sw_code sw_file_inherit_owner(const char *path, mode_t mode, const char *like,

@@ -53,10 +53,11 @@ static void use_credentials(struct sw_config *c, const struct sw_credentials *no
 
 /* Checks that the gateways `g` can carry what the rule folder routes to them. A folder that does
  * not compile passes, because the activator reports that. */
-static bool fits_rules(const struct sw_daemon *d, const struct sw_gateways *g, struct sw_diag *diag)
+static bool fits_rules(const struct sw_daemon *d, const char *folder, const struct sw_gateways *g,
+                       struct sw_diag *diag)
 {
     struct sw_diag of_rules = {0};
-    struct sw_ruleset *rs = sw_rules_compile(d->config->rules, &of_rules);
+    struct sw_ruleset *rs = sw_rules_compile(folder, &of_rules);
 
     if (rs != NULL)
         sw_check_gateway_use(
@@ -72,7 +73,7 @@ bool sw_daemon_reload_gateways(struct sw_daemon *d, struct sw_diag *diag, struct
     struct sw_config *c = sw_config_load(d->path, diag);
     struct sw_gateways *g = c == NULL ? NULL : sw_gateways_load(c->gateways, c->profiles, diag);
     bool good = g != NULL && !sw_gateways_lack_credentials(g) &&
-                (d->service == NULL || fits_rules(d, g, misfits));
+                (d->service == NULL || fits_rules(d, d->config->rules, g, misfits));
 
     if (c != NULL)
         sw_config_compare(d->config, c, misfits);
@@ -91,6 +92,19 @@ bool sw_daemon_reload_gateways(struct sw_daemon *d, struct sw_diag *diag, struct
     return good;
 }
 
+/* Checks the configured gateways against the profiles and rules of another folder. */
+static bool try_gateways(const struct sw_daemon *d, const char *folder, struct sw_diag *diag)
+{
+    struct sw_config *c = sw_config_load(d->path, diag);
+    struct sw_gateways *g =
+        c == NULL ? NULL : sw_gateways_load(c->gateways, sw_config_profiles(c, folder), diag);
+    const bool good = g != NULL && fits_rules(d, folder, g, diag);
+
+    sw_gateways_free(g);
+    sw_config_free(c);
+    return good;
+}
+
 /* ---- rules -------------------------------------------------------------------------------- */
 
 void sw_daemon_reload(void *ctx, const struct sw_activation_request *request)
@@ -102,8 +116,10 @@ void sw_daemon_reload(void *ctx, const struct sw_activation_request *request)
     struct sw_buf why = {0};
     /* Read the configuration file again only for a request to reload. Other changes of rules skip
      * it, so that a mistake in that file cannot block a rollback. */
-    const bool good =
-        !sw_str_is(request->origin, "reload") || sw_daemon_reload_gateways(d, &diag, &misfits);
+    const bool good = request->tried_folder != NULL
+                          ? try_gateways(d, request->tried_folder, &diag)
+                          : !sw_str_is(request->origin, "reload") ||
+                                sw_daemon_reload_gateways(d, &diag, &misfits);
 
     sw_diag_format(&misfits, &why);
     if (good) {
@@ -114,7 +130,7 @@ void sw_daemon_reload(void *ctx, const struct sw_activation_request *request)
         sw_diag_format(&diag, &why);
         sw_buf_cstr(&why, _("the configuration is refused: gateways and rules stay as they are\n"));
         sw_log_text(SW_LOG_ERROR, sw_buf_view(&why));
-        d->api.last_reload_good = false;
+        d->api.last_reload_good &= request->tried_folder != NULL;
         if (request->done != NULL)
             request->done(request->ctx, SW_ACTIVATION_REFUSED, sw_buf_view(&why));
     }

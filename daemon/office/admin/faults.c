@@ -22,7 +22,7 @@
 #define FULL_PATIENCE  (5 * MINUTE)
 #define BACKUP_AGE_MAX (36 * HOUR)
 #define NO_NAME        SW_STR("-")
-enum { EXPIRY_WARNING_DAYS = 14, LOW_DISK_BYTES = 500 << 20 };
+enum { EXPIRY_WARNING_DAYS = 14, LOW_DISK_BYTES = 500 << 20, UPGRADE_LIST_MAX = 64 << 10 };
 
 /* How long a fault must last to be reported. A backup gets time to catch up after a start. */
 static const sw_time patience[SW_FAULT_CAUSES] = {
@@ -163,6 +163,22 @@ static void check_machine(struct sw_fault_watch *w, const struct sw_service_coun
     if (statvfs(w->api->config->data, &disk) == 0 &&
         (uint64_t)disk.f_bavail * disk.f_frsize < LOW_DISK_BYTES)
         see(w, SW_FAULT_DISK, NO_NAME);
+}
+
+/* Reads the rule files for which an upgrade needs a person. An empty list stands for the folder. */
+static void check_upgrade(struct sw_fault_watch *w)
+{
+    struct sw_buf list = {0};
+    struct sw_str rest, name;
+
+    if (sw_file_read(sw_arena_printf(&w->arena, "%s/files", w->api->config->upgrade_notes).p,
+                     UPGRADE_LIST_MAX, &list, NULL) != SW_OK)
+        return;
+    rest = sw_buf_move(&list, &w->arena);
+    if (rest.n == 0)
+        see(w, SW_FAULT_RULES_OLD, NO_NAME);
+    while (rest.n > 0 && sw_str_split(&rest, '\n', &name))
+        see(w, SW_FAULT_RULES_OLD, name);
 }
 
 /* ---- downtime ----------------------------------------------------------------------------- */
@@ -322,6 +338,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int revents)
     check_links(w);
     check_credentials(w);
     check_machine(w, &counts);
+    check_upgrade(w);
     report(w, counts.clock_off == 0);
     sw_arena_reset(&w->arena);
 }

@@ -17,11 +17,13 @@ struct waiting {
      * unfinished */
     struct sw_call *call;
     ev_timer timeout;
+    bool is_trial; /* nothing will be activated, so a timeout is a failure */
 };
 
 static void on_timeout(struct ev_loop *loop, ev_timer *timer, int events)
 {
     struct waiting *w = SW_CONTAINER(timer, struct waiting, timeout);
+    enum sw_status status = SW_STATUS_OK;
     enum sw_language previous;
 
     (void)events;
@@ -31,12 +33,16 @@ static void on_timeout(struct ev_loop *loop, ev_timer *timer, int events)
         return;
     }
     previous = sw_language_use(w->call->language);
-    fputs(_("The daemon is still trying the rules. `shouwang rules history` will list them once "
-            "they are active, or `shouwang status` will say why they are held.\n"),
-          w->call->text);
+    if (w->is_trial)
+        status = sw_call_fail(w->call, SW_STATUS_UNAVAILABLE, _("the preview takes too long"));
+    else
+        fputs(
+            _("The daemon is still trying the rules. `shouwang rules history` will list them once "
+              "they are active, or `shouwang status` will say why they are held.\n"),
+            w->call->text);
     sw_language_use(previous);
     w->call->is_unfinished = true;
-    sw_call_finish(w->call, SW_STATUS_OK);
+    sw_call_finish(w->call, status);
     w->call = NULL;
 }
 
@@ -64,6 +70,7 @@ enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_reque
 
     sw_result_close(&call->result);
     w->call = call;
+    w->is_trial = request.tried_folder != NULL;
     ev_timer_init(&w->timeout, on_timeout, WAIT_SECONDS, 0.);
     ev_timer_start(call->api->loop, &w->timeout);
     request.language = call->language;

@@ -3,6 +3,7 @@
 #include "api/api.h"
 #include "core/explain/backtest/backtest.h"
 #include "office/rules/rules_internal.h"
+#include "service/config/config.h"
 #include "service/loop/reload/activate.h"
 
 static enum sw_status rules_reload(struct sw_call *call)
@@ -22,6 +23,11 @@ static enum sw_status rules_reload(struct sw_call *call)
             _("--by and --reason are both required: they are recorded with the change"));
     if (restored > 0 && sw_call_restored_tuning(call, restored, &request.tuned) != SW_STATUS_OK)
         return SW_STATUS_NOT_FOUND;
+    if (sw_arg_flag(call, "try_merged")) {
+        request.tried_folder = call->api->config->merged_rules;
+        /* A standby that has taken over must not activate the outdated edits in its folder. */
+        request.must_be_active = call->api->lock != NULL && !call->api->last_reload_good;
+    }
     sw_audit_about(call, "rules", sw_arg(call, "restored"));
     return sw_call_activate(call, request);
 }
@@ -103,10 +109,14 @@ const struct sw_operation sw_rules_operations[] = {
         .summary = N_("Make the daemon read the rules, gateways and credentials again"),
         .details = N_("The old rules stay active if the new ones do not compile, fail a test or "
                       "exceed a limit. --release needs --by and --reason."),
-        .args = SW_ARGS(SW_ARG_BY(false), SW_ARG_REASON(false), SW_ARG_RELEASE,
-                        {"restored", "NUMBER",
-                         N_("set by `rules rollback`: the activation whose files it has restored"),
-                         .type = SW_ARG_NUMBER}),
+        .args =
+            SW_ARGS(SW_ARG_BY(false), SW_ARG_REASON(false), SW_ARG_RELEASE,
+                    {"restored", "NUMBER",
+                     N_("set by `rules rollback`: the activation whose files it has restored"),
+                     .type = SW_ARG_NUMBER},
+                    {"try_merged", NULL,
+                     N_("set by an upgrade: only check and preview the folder that it has merged"),
+                     .type = SW_ARG_FLAG}),
         .example = "--by 王芳 --reason 县专班第3次会议",
         .kind = SW_OP_COMMAND,
         .may_be_anonymous = true,

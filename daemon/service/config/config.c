@@ -133,7 +133,8 @@ static const struct sw_key top_keys[] = {
      SW_MAP(database_map)},
     {"key_file",
      N_("file with the key behind the tokens of numbers and names; else shouwang.key in "
-        "the folder of the database. A systemd credential shouwang.key goes before both"),
+        "the data folder, or in DATA-key if that folder exists. A systemd credential shouwang.key "
+        "goes before both"),
      SW_FILLED},
     {"rules", N_("folder of the rule files"), SW_FILLED, SW_MUST},
     {"profiles", N_("folder of the gateways' profiles; else gateways in the folder of the rules"),
@@ -414,6 +415,28 @@ static void read_all(struct loader *l, struct sw_yaml *root)
     l->c->root = root;
 }
 
+/* Returns the path of the key if the configuration names none. An installation has the folder
+ * DATA-key, to which systemd/package/place-key moves a key from DATA before the daemon starts. */
+static const char *default_key_file(struct sw_config *c, struct sw_str data)
+{
+    const char *inside = sw_arena_printf(&c->arena, "%s/" KEY_NAME, c->data).p;
+    const char *apart = sw_arena_printf(&c->arena, "%.*s-key", SW_STR_ARG(data)).p;
+
+    return access(inside, F_OK) != 0 && sw_file_is_folder(apart)
+               ? sw_arena_printf(&c->arena, "%s/" KEY_NAME, apart).p
+               : inside;
+}
+
+static void derive_upgrade_folders(struct sw_config *c)
+{
+    char *real = realpath(c->rules, NULL);
+    const char *rules = real != NULL ? real : c->rules;
+
+    c->merged_rules = sw_arena_printf(&c->arena, "%s.merged", rules).p;
+    c->upgrade_notes = sw_arena_printf(&c->arena, "%s.upgrade", rules).p;
+    free(real);
+}
+
 /* Fills in the paths that are derived from other settings. */
 static void derive(struct sw_config *c)
 {
@@ -431,12 +454,22 @@ static void derive(struct sw_config *c)
     if (credential(c, KEY_NAME) != NULL)
         c->key_file = credential(c, KEY_NAME);
     else if (c->key_file == NULL)
-        c->key_file = sw_arena_printf(&c->arena, "%s/" KEY_NAME, c->data).p;
+        c->key_file = default_key_file(c, data);
     if (c->control == NULL)
         c->control = sw_arena_printf(&c->arena, "%s/control", c->data).p;
     c->reader_socket = sw_arena_printf(&c->arena, "%s" SW_READER_SOCKET_SUFFIX, c->control).p;
     if (c->profiles == NULL)
         c->profiles = sw_arena_printf(&c->arena, "%s/gateways", c->rules).p;
+    derive_upgrade_folders(c);
+}
+
+const char *sw_config_profiles(struct sw_config *c, const char *rules)
+{
+    const size_t n = strlen(c->rules);
+
+    return strncmp(c->profiles, c->rules, n) == 0 && c->profiles[n] == '/'
+               ? sw_arena_printf(&c->arena, "%s%s", rules, c->profiles + n).p
+               : c->profiles;
 }
 
 static const char *from_root(struct sw_config *c, const char *path)

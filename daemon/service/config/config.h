@@ -60,6 +60,9 @@ struct sw_config {
     struct sw_pages_conf pages;
     /* the folder in which shouwang-backup notes its last success; a trial has none */
     const char *backup_state;
+    /* the folders of systemd/package/install-rules: the rules that an upgrade has merged, and its
+     * notes if they wait for a person */
+    const char *merged_rules, *upgrade_notes;
     const struct sw_yaml *gateways;
     const struct sw_yaml *root; /* the whole file */
 };
@@ -77,5 +80,7 @@ void sw_config_compare(const struct sw_config *running, struct sw_config *now,
                        struct sw_diag *diag);
 /* Frees the configuration and all its strings. `c` may be NULL. */
 void sw_config_free(struct sw_config *c);
+/* Returns the folder that would hold the gateways' profiles if `rules` were the rule folder. */
+const char *sw_config_profiles(struct sw_config *c, const char *rules);
 
 #endif

@@ -5,9 +5,10 @@
 #include "base/text/i18n.h"
 #include "core/engine/review/review.h"
 
-/* A fault's part is its name followed by `part`. Texts and pages have the Chinese. */
+/* A fault's part is its name followed by `part`. Texts and pages have the Chinese. Only pages have
+ * the `advice`, which may be NULL. */
 static const struct {
-    const char *name, *part, *trouble, *english;
+    const char *name, *part, *trouble, *english, *advice;
 } causes[SW_FAULT_CAUSES] = {
     [SW_FAULT_GATEWAY] = {"gateway", "通道", "发不出消息，可能欠费、断网或证书过期",
                           "the gateway has taken no message for half an hour"},
@@ -24,6 +25,9 @@ static const struct {
                            "the token or certificate expires within two weeks"},
     [SW_FAULT_BACKUP_STALE] = {"backup_stale", "数据备份", "已经很久没有做",
                                "there is no backup from the last 36 hours"},
+    [SW_FAULT_RULES_OLD] = {"rules_old", "规则文件", "没能随程序升级，仍照旧规则预警",
+                            "the new release's rules wait for a person",
+                            "在服务器上运行 shouwang status，照它说的处理"},
 };
 
 const char *sw_fault_cause_name(enum sw_fault_cause cause)
@@ -224,10 +228,12 @@ enum sw_verdict sw_faults_apply(struct sw_engine *e, const struct sw_envelope *e
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
 {
     const struct sw_json *details = sw_review_details(e, item->details);
+    const char *advice = causes[cause_of(details)].advice;
 
-    return sw_arena_printf(&e->arena, "%.*s：%.*s。请联系管理员，排除后自动办结",
+    return sw_arena_printf(&e->arena, "%.*s：%.*s。请联系管理员%s，排除后自动办结",
                            SW_STR_ARG(sw_json_text(details, "part")),
-                           SW_STR_ARG(sw_json_text(details, "trouble")));
+                           SW_STR_ARG(sw_json_text(details, "trouble")),
+                           advice == NULL ? "" : advice);
 }
 
 struct sw_str sw_fault_describe(struct sw_engine *e, const struct sw_review_item *item)

@@ -22,6 +22,7 @@ enum sw_fault_cause {
     /* The remaining causes stop no alert yet, so nobody is woken for them. */
     SW_FAULT_EXPIRING,
     SW_FAULT_BACKUP_STALE,
+    SW_FAULT_RULES_OLD,
     SW_FAULT_CAUSES
 };
 

@@ -185,6 +185,17 @@ static enum sw_status rules_eval(struct sw_call *call)
     return status;
 }
 
+/* ---- rules exchange ----------------------------------------------------------------------- */
+
+static enum sw_status rules_exchange(struct sw_call *call)
+{
+    struct sw_err err;
+
+    if (sw_file_exchange(sw_arg(call, "staged").p, sw_arg(call, "folder").p, &err) != SW_OK)
+        return sw_call_error(call, &err);
+    return SW_STATUS_OK;
+}
+
 /* ---- the table ------------------------------------------------------------------------------- */
 
 #define FOLDER                                                                                     \
@@ -205,6 +216,18 @@ const struct sw_operation cli_rules_commands[] = {
         .place = SW_RUNS_LOCALLY,
         .handler = sw_rules_check,
         .result = &sw_diagnostic_counts_type,
+    },
+    {
+        .name = "rules exchange",
+        .summary = N_("Exchange two rule folders in one step, as an upgrade does"),
+        .args = SW_ARGS({"staged", "FOLDER", N_("the new folder, beside the other"),
+                         .is_positional = true, .is_required = true},
+                        {"folder", "FOLDER", N_("the folder that the daemon reads"),
+                         .is_positional = true, .is_required = true}),
+        .example = "rules.merged rules",
+        .kind = SW_OP_COMMAND,
+        .place = SW_RUNS_LOCALLY,
+        .handler = rules_exchange,
     },
     {
         .name = "rules rollback",

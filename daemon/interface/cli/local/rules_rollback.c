@@ -149,29 +149,6 @@ static enum sw_code write_files(const struct rollback *r, struct sw_err *err)
     return rc;
 }
 
-/* Flushes the file system that contains `path`, so that the restored rule files are on disk before
- * their folder is swapped with the rule folder. */
-static enum sw_code sync_folder(const char *path, struct sw_err *err)
-{
-    int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    bool good = fd >= 0 && syncfs(fd) == 0;
-    enum sw_code rc = good ? SW_OK : fail_errno(path, err);
-
-    if (fd >= 0)
-        close(fd);
-    return rc;
-}
-
-static enum sw_code swap(const struct rollback *r, struct sw_err *err)
-{
-    if (renameat2(AT_FDCWD, r->staging.p, AT_FDCWD, r->folder, RENAME_EXCHANGE) == 0)
-        return sw_file_sync_folder(r->folder, err);
-    return sw_fail(err, SW_EIO,
-                   _("%s and %s cannot be exchanged on this file system (%s): copy the files by "
-                     "hand, then run `shouwang rules reload`"),
-                   r->folder, r->staging.p, _(strerror(errno)));
-}
-
 /* ---- checks before replacing the folder --------------------------------------------------- */
 
 /* Chooses the staging folder's name, and returns whether the rule folder may be replaced. Files
@@ -254,18 +231,16 @@ static enum sw_status restore_folder(struct sw_call *call, struct rollback *r, i
 
     if (rc == SW_OK)
         rc = write_files(r, &err);
-    if (rc == SW_OK)
-        rc = sync_folder(r->staging.p, &err);
     if (rc != SW_OK) {
         sw_file_remove_tree(r->staging.p);
         return sw_call_error(call, &err);
     }
     /* Swap the rule folder with the staging folder, which holds the restored rule files. If that
      * fails, the staging folder is left in place so that its files can be copied by hand. */
-    if (swap(r, &err) != SW_OK)
+    if (sw_file_exchange(r->staging.p, r->folder, &err) != SW_OK)
         return sw_call_error(call, &err);
     status = activate(call, number);
-    if (status != SW_STATUS_OK && swap(r, &err) != SW_OK)
+    if (status != SW_STATUS_OK && sw_file_exchange(r->staging.p, r->folder, &err) != SW_OK)
         return sw_call_error(call, &err);
     if (status != SW_STATUS_OK || strstr(r->staging.p, ".rollback") != NULL)
         sw_file_remove_tree(r->staging.p);

@@ -2,6 +2,7 @@
  * people. */
 #include "api/output/local_time.h"
 #include "api/output/result_table.h"
+#include "base/os/file.h"
 #include "base/text/number.h"
 #include "interface/cli/local/local.h"
 #include "office/feeds/feeds.h"
@@ -9,6 +10,8 @@
 #include "service/config/config.h"
 #include "service/store/query.h"
 #include <shouwang/model/calendar.h>
+
+enum { NOTE_BYTES_MAX = 1 << 20 };
 
 /* Expands to the two printf() arguments for "%.*s" that print the string or number under `key` in a
  * JSON object. */
@@ -112,6 +115,24 @@ static void print_rules(const struct sw_json *rules, const struct sw_config *con
                 WORD(v, "file"));
     for (const struct sw_json *v = sw_json_first(rules, "area_warnings"); v != NULL; v = v->next)
         fprintf(out, _("            warning: %.*s\n"), SW_STR_ARG(v->text));
+}
+
+/* Prints the note of an upgrade whose rules are not active, which says what a person has to do. */
+static void print_upgrade(const struct sw_config *config, FILE *out)
+{
+    const char *label = _("upgrade     ");
+    struct sw_buf path = {0};
+    struct sw_buf note = {0};
+    struct sw_str line;
+
+    sw_buf_printf(&path, "%s/note.%s", config->upgrade_notes, sw_speaks_chinese() ? "zh" : "en");
+    if (sw_file_read(path.p, NOTE_BYTES_MAX, &note, NULL) == SW_OK) {
+        for (struct sw_str rest = sw_buf_view(&note);
+             rest.n > 0 && sw_str_split(&rest, '\n', &line); label = "            ")
+            fprintf(out, "%s%.*s\n", label, SW_STR_ARG(line));
+    }
+    sw_buf_free(&path);
+    sw_buf_free(&note);
 }
 
 static void print_county(const struct sw_json *county, FILE *out)
@@ -282,6 +303,7 @@ static void print_status(const struct sw_json *status, const struct sw_config *c
         fprintf(out, _("FAULT       %.*s (since %.*s)\n"), WORD(f, "text"), WORD(f, "at"));
     print_holds(sw_json_get(status, "store"), out);
     print_rules(sw_json_get(status, "active_rules"), config, out);
+    print_upgrade(config, out);
     print_county(sw_json_get(status, "county"), out);
     print_store(status, out);
     print_backup(sw_json_get(status, "backup"), out);

@@ -81,6 +81,11 @@ static const struct sw_ruleset *active_rules(const struct sw_activator *a)
     return sw_engine_rules(sw_service_engine(a->conf.service));
 }
 
+static const char *folder_of(const struct sw_activator *a)
+{
+    return a->current.tried_folder != NULL ? a->current.tried_folder : a->conf.folder;
+}
+
 /* Reports the names of areas in the rules that the register does not have. */
 static void warn_of_areas(struct sw_activator *a, const struct sw_ruleset *rules)
 {
@@ -150,9 +155,8 @@ static void end(struct sw_activator *a, bool good)
     sw_ruleset_free(a->rs);
     a->rs = NULL;
     malloc_trim(0); /* the rules' tests and a dropped ruleset leave holes */
-    /* This activation request changed only parameter values set in the workbench. The folder of
-     * rule files was not read, so do not report the outcome as a reload of that folder. */
-    if (a->current.after != 0) {
+    /* Report no reload if the configured folder was not read. */
+    if (a->current.after != 0 || a->current.tried_folder != NULL) {
         answer(a, good ? SW_ACTIVATION_DONE : SW_ACTIVATION_REFUSED);
         return;
     }
@@ -187,6 +191,10 @@ static void activate(struct sw_activator *a, bool waits)
 {
     struct sw_ruleset *rs = a->rs;
 
+    if (a->current.tried_folder != NULL) {
+        end(a, true);
+        return;
+    }
     a->rs = NULL;
     sw_buf_printf(&a->text, _("%zu rules are active (%.12s)\n"), sw_ruleset_rules(rs),
                   sw_ruleset_digest(rs));
@@ -325,11 +333,12 @@ static void decide_files(struct sw_activator *a, const struct sw_json *preview)
         return;
     }
     sw_buf_str(&a->text, sw_buf_view(&a->held));
-    sw_buf_cstr(
-        &a->text,
-        _("The old rules stay active. `shouwang rules preview` shows the affected "
-          "households; if that is right: shouwang rules reload --release --by NAME --reason "
-          "TEXT\n"));
+    if (a->current.tried_folder == NULL)
+        sw_buf_cstr(
+            &a->text,
+            _("The old rules stay active. `shouwang rules preview` shows the affected "
+              "households; if that is right: shouwang rules reload --release --by NAME --reason "
+              "TEXT\n"));
     end(a, false);
 }
 
@@ -398,12 +407,12 @@ static bool is_active(const struct sw_activator *a, const struct sw_ruleset *rs)
 static struct sw_ruleset *load(struct sw_activator *a)
 {
     struct sw_diag diag = {0};
-    struct sw_ruleset *rs = sw_rules_tuned(a->conf.folder, a->tuned, &diag);
+    struct sw_ruleset *rs = sw_rules_tuned(folder_of(a), a->tuned, &diag);
     bool was_active = sw_str_is(a->why.origin, "rollback") ||
                       (rs != NULL && sw_str_is(a->why.origin, "start") && is_active(a, rs));
 
     if (rs != NULL && !was_active && a->conf.check_layouts != NULL &&
-        !a->conf.check_layouts(a->conf.folder, sw_ruleset_schema(rs), &diag)) {
+        !a->conf.check_layouts(folder_of(a), sw_ruleset_schema(rs), &diag)) {
         sw_ruleset_free(rs);
         rs = NULL;
     }
@@ -412,7 +421,7 @@ static struct sw_ruleset *load(struct sw_activator *a)
     if (rs != NULL && a->current.done == NULL)
         log_warnings("the folder has a warning", &diag);
     sw_diag_free(&diag);
-    if (rs == NULL || sw_rules_run_tests(a->conf.folder, rs, &a->text) == 0)
+    if (rs == NULL || sw_rules_run_tests(folder_of(a), rs, &a->text) == 0)
         return rs;
     if (was_active) {
         sw_log(SW_LOG_WARN, "rules", "tests of these rules fail; see shouwang rules test", NULL);
@@ -434,6 +443,12 @@ static void load_folder(struct sw_activator *a)
         end(a, false);
         return;
     }
+    if (a->current.must_be_active && !is_active(a, a->rs)) {
+        sw_buf_cstr(&a->text, _("this machine's rule folder differs from the county's rules: "
+                                "update it, or activate it with `shouwang rules reload`"));
+        end(a, false);
+        return;
+    }
     warn_of_areas(a, a->rs);
     warn_of_calendar(a, a->rs, &a->text);
     if (is_active(a, a->rs) &&
@@ -445,8 +460,9 @@ static void load_folder(struct sw_activator *a)
             _("gateways and credentials were read again; the rules in %s are as they were\n"),
             a->conf.folder);
     /* No preview is needed for unchanged rules, or while no alert can be sent because the county is
-     * empty or in backfill. */
-    if (is_active(a, a->rs) || sw_engine_day(e) == SW_DAY_NEVER || sw_engine_in_backfill(e))
+     * empty or in backfill, or if it could neither hold nor record anything. */
+    if (is_active(a, a->rs) || sw_engine_day(e) == SW_DAY_NEVER || sw_engine_in_backfill(e) ||
+        (a->current.tried_folder != NULL && a->current.releases))
         activate(a, false);
     else
         try_rules(a);
@@ -499,7 +515,8 @@ static bool is_same_request(const struct sw_activation_request *a,
            sw_str_eq(a->remark, b->remark) && sw_str_eq(a->reason, b->reason) &&
            sw_str_eq(a->tuned, b->tuned) && sw_str_eq(a->warnings, b->warnings) &&
            a->releases == b->releases && a->after == b->after && a->concerned == b->concerned &&
-           a->review == b->review && a->language == b->language;
+           a->review == b->review && a->tried_folder == b->tried_folder &&
+           a->language == b->language;
 }
 
 /* Starts processing the oldest queued activation request. Identical requests directly behind it are

@@ -40,6 +40,10 @@ struct sw_activation_request {
     enum sw_language language; /* of the report */
     /* activate the new rules even if they exceed the `activation:` limits of messages.yaml */
     bool releases;
+    /* If not NULL, the rules in this folder are checked and previewed, and nothing is activated.
+     * The path must outlive the request. */
+    const char *tried_folder;
+    bool must_be_active; /* refuse the tried folder unless it has the active rules */
     /* Parameter values that override the rule files (rules/settings.h). They are used only if
      * `after` is set or the origin is "rollback". Any other request keeps the current overrides. */
     struct sw_str tuned;

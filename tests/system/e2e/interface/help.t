@@ -241,6 +241,7 @@ before_match_list() {
 }
 before_match_accept() { use_id_from match list; }
 before_match_decline() { use_id_from match list; }
+before_rules_exchange() { cp -r rules rules.merged; }
 before_setup_link() { enter_new_county; }
 after_setup_finish() { leave_new_county; }
 before_db_restore() { stop_daemon; }
@@ -254,7 +255,7 @@ served=$(shouwang schema openapi | jq -r '.paths | to_entries[] | select(.value.
 changes=$(
     echo "$served"
     printf '%s\n' "event publish" "event import" "event end-backfill" "event retract" "gateway test" \
-        "feed keygen" "feed read" "rules rollback" "db backup" "db restore"
+        "feed keygen" "feed read" "rules rollback" "rules exchange" "db backup" "db restore"
 )
 
 call_hook() { ! declare -F "$1" >/dev/null || "$1"; }
@@ -304,7 +305,7 @@ without_values=(
     # The values would undo them.
     "household erase" "household erase-member" "application erase"
     # Their examples change no value. access/family-trail.t or rules/ has one that does.
-    "event publish" "event import" "event retract" "rules reload" "setting reset"
+    "event publish" "event import" "event retract" "rules reload" "rules exchange" "setting reset"
 )
 newest_record() { db "select coalesce(max(seq), 0) from audit_record"; }
 has_values() { # has_values SEQ: a later record of the Unix account has old and new values
