@@ -6,6 +6,7 @@
  * that has started applies. Rules read the value `unset` as unknown. */
 #include "base/text/i18n.h"
 #include "base/text/number.h"
+#include "core/rules/param_order.h"
 #include "core/rules/rules_internal.h"
 
 /* ---- parsing one value -------------------------------------------------------------------- */
@@ -309,41 +310,6 @@ void sw_load_local_params(struct sw_ruleset *rs, const struct sw_yaml *root, str
     }
 }
 
-/* ---- the order of lines ------------------------------------------------------------------- */
-
-/* Warns if the latest value of `low` is above that of `high`. */
-static void check_pair(const struct sw_param *low, const struct sw_param *high,
-                       struct sw_diag *diag)
-{
-    const struct sw_value a = low->value[low->n - 1].value;
-    const struct sw_value b = high->value[high->n - 1].value;
-    char a_text[SW_DOUBLE_SIZE];
-    char b_text[SW_DOUBLE_SIZE];
-
-    if (a.kind == SW_KUNKNOWN || b.kind == SW_KUNKNOWN || as_double(a) <= as_double(b))
-        return;
-    sw_diag_add(diag, SW_WARNING, high->at,
-                _("%.*s (%s) lies below %.*s (%s); these lines are in the wrong order"),
-                SW_STR_ARG(high->name), sw_param_format(b, b_text).p, SW_STR_ARG(low->name),
-                sw_param_format(a, a_text).p);
-}
-
-void sw_check_rising_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
-{
-    const struct sw_yaml *names = sw_yaml_get(root, "rising_params");
-    int64_t low = -1;
-
-    for (const struct sw_yaml *y = names == NULL ? NULL : names->first; y != NULL; y = y->next) {
-        const int64_t high = sw_param_find(rs, y->text);
-
-        if (high < 0)
-            sw_diag_add(diag, SW_WARNING, y->at, _("no parameter %.*s%s"), SW_STR_ARG(y->text), "");
-        else if (low >= 0)
-            check_pair(&rs->param[low], &rs->param[high], diag);
-        low = high;
-    }
-}
-
 /* ---- finding a parameter and its value ---------------------------------------------------- */
 
 int64_t sw_param_find(const struct sw_ruleset *rs, struct sw_str name)
@@ -382,4 +348,80 @@ void sw_params_at(const struct sw_ruleset *rs, sw_day day, struct sw_value *valu
 {
     for (size_t i = 0; i < rs->n_params; i++)
         value_on(&rs->param[i], day, &value[i], &until[i]);
+}
+
+/* ---- the order of lines ------------------------------------------------------------------- */
+
+static bool is_above(const struct sw_param *low, const struct sw_param *high, sw_day day)
+{
+    const struct sw_value a = sw_param_on(low, day)->value, b = sw_param_on(high, day)->value;
+
+    return a.kind != SW_KUNKNOWN && b.kind != SW_KUNKNOWN && as_double(a) > as_double(b);
+}
+
+/* Reports that `low` is above `high` on this day. An error is about a change in the workbench, and
+ * has labels where a warning about a file has names and a place. */
+static void report_order(const struct sw_param *low, const struct sw_param *high, sw_day day,
+                         enum sw_severity severity, struct sw_diag *diag)
+{
+    const bool is_file = severity == SW_WARNING;
+    const struct sw_str low_name = is_file ? low->name : SW_LABEL_OR_NAME(low);
+    const struct sw_str high_name = is_file ? high->name : SW_LABEL_OR_NAME(high);
+    char low_text[SW_DOUBLE_SIZE], high_text[SW_DOUBLE_SIZE];
+
+    sw_diag_add(diag, severity, is_file ? high->at : (struct sw_place){0},
+                _("%.*s (%s) lies below %.*s (%s); these lines are in the wrong order"),
+                SW_STR_ARG(high_name), sw_param_format(sw_param_on(high, day)->value, high_text).p,
+                SW_STR_ARG(low_name), sw_param_format(sw_param_on(low, day)->value, low_text).p);
+}
+
+void sw_check_rising_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
+{
+    const struct sw_yaml *names = sw_yaml_get(root, "rising_params");
+    int64_t low = -1;
+
+    for (const struct sw_yaml *y = names == NULL ? NULL : names->first; y != NULL; y = y->next) {
+        const int64_t high = sw_param_find(rs, y->text);
+
+        if (high < 0)
+            sw_diag_add(diag, SW_WARNING, y->at, _("no parameter %.*s%s"), SW_STR_ARG(y->text), "");
+        else if (low >= 0 && is_above(&rs->param[low], &rs->param[high], SW_DAY_NEVER))
+            report_order(&rs->param[low], &rs->param[high], SW_DAY_NEVER, SW_WARNING, diag);
+        low = high;
+    }
+}
+
+/* Returns the first day from `today` on which one parameter is above another, or SW_DAY_NEVER. */
+static sw_day first_day_above(const struct sw_ruleset *rs, struct sw_str lower,
+                              struct sw_str higher, sw_day today)
+{
+    const int64_t low = sw_param_find(rs, lower), high = sw_param_find(rs, higher);
+    sw_day day = low < 0 || high < 0 ? SW_DAY_NEVER : today;
+
+    while (day != SW_DAY_NEVER && !is_above(&rs->param[low], &rs->param[high], day)) {
+        struct sw_value value;
+        sw_day next[2];
+
+        value_on(&rs->param[low], day, &value, &next[0]);
+        value_on(&rs->param[high], day, &value, &next[1]);
+        day = next[0] < next[1] ? next[0] : next[1];
+    }
+    return day;
+}
+
+void sw_check_changed_order(const struct sw_ruleset *rs, const struct sw_ruleset *old, sw_day today,
+                            struct sw_diag *diag)
+{
+    for (size_t i = 0; i < rs->bundle->n; i++) {
+        const struct sw_yaml *names = sw_yaml_get(rs->bundle->file[i].root, "rising_params");
+
+        for (const struct sw_yaml *y = names == NULL ? NULL : names->first;
+             y != NULL && y->next != NULL; y = y->next) {
+            const sw_day day = first_day_above(rs, y->text, y->next->text, today);
+
+            if (day < first_day_above(old, y->text, y->next->text, today))
+                report_order(&rs->param[sw_param_find(rs, y->text)],
+                             &rs->param[sw_param_find(rs, y->next->text)], day, SW_ERROR, diag);
+        }
+    }
 }
