@@ -27,7 +27,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             casework/late-forms \
             casework/visit-answers casework/visit-facts casework/visit-routes \
             delivery/earthquake delivery/provider-limits delivery/provider-months \
-            delivery/smpp-outages \
+            delivery/smpp-outages reports/message-costs \
             delivery/sms-templates delivery/vendor-gateways \
             feeds/changing-rows \
             feeds/corrupted-tables feeds/county-files feeds/department-lists feeds/feed-quality \

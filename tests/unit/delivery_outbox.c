@@ -88,7 +88,7 @@ static enum sw_departure sink_departure(void *ctx, const struct sw_message_row *
 static void begin(double commits_take)
 {
     const struct sw_outbox_sink sink = {NULL, sink_change,    sink_status, sink_clock, NULL,
-                                        NULL, sink_departure, NULL,        NULL};
+                                        NULL, sink_departure, NULL,        NULL,       NULL};
 
     memset(records, 0, sizeof(records));
     memset(&served, 0, sizeof(served));

@@ -193,7 +193,8 @@ static void test_outbox(void)
     m[2].id = SW_STR("2-0");
     m[2].number = 0;
     SET_ROWS(b.fx.messages, m, 3);
-    o[0] = (struct sw_outbox_change){SW_STR("1-9"), SW_OUT_SENDING, 2, 99, SW_STR("no answer")};
+    o[0] = (struct sw_outbox_change){SW_STR("1-9"), SW_OUT_SENDING, 2, 99,
+                                     .detail = SW_STR("no answer")};
     SET_ROWS(b.commit.outbox, o, 1);
     is_int(backend->commit(h, &b.commit, &err), SW_OK);
     is_int(backend->read_outbox(h, see_outbox, &seen, &err), SW_OK);
@@ -207,8 +208,8 @@ static void test_outbox(void)
     is_int(seen.row[1].state, SW_OUT_PENDING);
     is_int_named(seen.row[1].next_at, b.m.created, "due when created");
     is_int(seen.row[2].message.number, 0);
-    o[0] = (struct sw_outbox_change){SW_STR("1-9"), SW_OUT_FINAL, 3, 0, {0}};
-    o[1] = (struct sw_outbox_change){SW_STR("2-0"), SW_OUT_FINAL, 3, 0, {0}};
+    o[0] = (struct sw_outbox_change){SW_STR("1-9"), SW_OUT_FINAL, .attempts = 3};
+    o[1] = (struct sw_outbox_change){SW_STR("2-0"), SW_OUT_FINAL, .attempts = 3};
     b.commit = (struct sw_commit){.epoch = lease.epoch, .old_pos = 3, .new_pos = 3};
     SET_ROWS(b.commit.outbox, o, 2);
     is_int(backend->commit(h, &b.commit, &err), SW_OK);

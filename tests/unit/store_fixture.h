@@ -183,7 +183,7 @@ static inline void batch_rows(struct batch *b, int64_t k)
                                 .opened = now};
     b->f = (struct sw_delivery_status_row){sw_str(b->id_before), SW_STR("delivered"), SW_STR("ok"),
                                            now};
-    b->o = (struct sw_outbox_change){sw_str(b->id_before), SW_OUT_FINAL, 1, now, {0}};
+    b->o = (struct sw_outbox_change){sw_str(b->id_before), SW_OUT_FINAL, 1, .next_at = now};
     b->r = (struct sw_rejected_row){now, SW_STR("http"), SW_STR("bad_field"), SW_STR("why"),
                                     .body = SW_STR("\xff\x00{")};
 }

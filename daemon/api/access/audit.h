@@ -51,6 +51,10 @@ void sw_audit_view(struct sw_call *call, struct sw_str subject);
  * same request within a minute is the same print, because a form's page fetches it once more. */
 #define SW_AUDIT_PRINTED "printed"
 void sw_audit_print(struct sw_call *call, int64_t number, struct sw_str forms);
+/* The kind of record that a gateway has taken a login code, with "gateway" and "segments" as its
+ * data, and the kind of that message. */
+#define SW_AUDIT_CODE_SENT "code_sent"
+#define SW_LOGIN_CODE      "login"
 /* Returns at most `limit` records of one kind, newest first, followed by a row whose seq is 0. An
  * empty `subject` matches any, and a NULL `kind` matches all records. If `before` is not 0, only
  * records with a lower seq are returned. If the store does not answer, this returns no rows and

@@ -69,6 +69,15 @@ static sw_time silent_since(void *ctx, struct sw_str gateway)
                                         sw_service_now(d->service));
 }
 
+static const struct sw_ruleset *active_rules(void *ctx)
+{
+    const struct sw_daemon *d = ctx;
+
+    return d->service == NULL || sw_service_is_rebuilding(d->service)
+               ? NULL
+               : sw_engine_rules(sw_service_engine(d->service));
+}
+
 static bool on_polled(void *ctx, enum sw_input_kind kind, struct sw_str body)
 {
     static const struct sw_source source = {.name = "poll"};
@@ -81,9 +90,9 @@ static bool on_polled(void *ctx, enum sw_input_kind kind, struct sw_str body)
 
 void sw_daemon_open_delivery(struct sw_daemon *d)
 {
-    struct sw_outbox_sink sink = {d,           on_outbox_change, on_delivery_status, county_clock,
-                                  is_paused,   on_polled,        departure,          cases_of,
-                                  silent_since};
+    struct sw_outbox_sink sink = {
+        d,         on_outbox_change, on_delivery_status, county_clock, is_paused,
+        on_polled, departure,        cases_of,           silent_since, active_rules};
     uint64_t seed;
 
     sw_random(&seed, sizeof(seed));

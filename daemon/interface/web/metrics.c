@@ -362,6 +362,8 @@ static void put_gateways(struct page *p, const struct sw_api *api)
         for (size_t k = 0; k < SW_ANSWER_CLASSES && q->answers[k].class != NULL; k++)
             sample2(p, "gateway", q->gateway, "class", q->answers[k].class, q->answers[k].n);
     }
+    PER_GATEWAY("shouwang_message_parts", COUNTER, "Billed parts of the accepted texts.",
+                q->segments);
     PER_GATEWAY("shouwang_messages_retried", COUNTER, "Attempts that led to a retry.", q->retried);
     PER_GATEWAY("shouwang_messages_repeated", COUNTER,
                 "Attempts for messages that may have arrived already.", q->repeated);

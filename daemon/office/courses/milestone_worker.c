@@ -1,8 +1,7 @@
 /* milestone_worker.c - runs sw_query_milestones() in a process of its own.
  *
- * The worker writes to a file in memory, so it never waits for its reader. It is the same
- * program as the reader, so it writes each struct sw_milestone_row as it is, followed by its name.
- */
+ * The worker is the same program as its reader, so it writes each struct sw_milestone_row as it
+ * is, followed by its name. */
 #include "api/call.h"
 #include "base/os/process.h"
 #include "base/text/i18n.h"
@@ -10,8 +9,6 @@
 #include "service/config/config.h"
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/mman.h>
-#include <unistd.h>
 
 static void write_milestone(void *ctx, const struct sw_milestone_row *m)
 {
@@ -54,38 +51,20 @@ int sw_milestone_worker_main(const char *database, const char *key_file, const c
     return rc != SW_OK || fflush(stdout) != 0 || ferror(stdout) != 0;
 }
 
-/* Runs the worker with `output` as its stdout, and returns whether it succeeded. */
-static bool run_worker(const char *database, const char *key_file, const struct sw_zone *zone,
-                       struct sw_report_span span, int output)
-{
-    char span_text[16];
-    pid_t pid;
-
-    snprintf(span_text, sizeof(span_text), "%d%s", span.last, span.is_year ? "y" : "");
-    pid = sw_process_start(
-        (struct sw_process){.argv = SW_ARGV("shouwangd", "--milestones", database, key_file,
-                                            sw_zone_name(zone).p, span_text),
-                            .out = output});
-    return pid > 0 && sw_process_wait(pid) == 0;
-}
-
 static enum sw_code query_in_worker(const char *database, const char *key_file,
                                     const struct sw_zone *zone, struct sw_report_span span,
                                     sw_milestone_fn *each, void *ctx, struct sw_err *err)
 {
-    int output = memfd_create("milestones", MFD_CLOEXEC);
     struct sw_arena arena = {0};
     struct sw_milestone_row row;
-    FILE *in = NULL;
+    char span_text[16];
+    FILE *in;
 
-    if (output >= 0 && run_worker(database, key_file, zone, span, output) &&
-        lseek(output, 0, SEEK_SET) == 0)
-        in = fdopen(output, "r");
-    if (in == NULL) {
-        if (output >= 0)
-            close(output);
+    snprintf(span_text, sizeof(span_text), "%d%s", span.last, span.is_year ? "y" : "");
+    in = sw_process_read(
+        SW_ARGV("shouwangd", "--milestones", database, key_file, sw_zone_name(zone).p, span_text));
+    if (in == NULL)
         return sw_fail(err, SW_EIO, _("the query failed; the reason is in the service's log"));
-    }
     while (read_milestone(in, &arena, &row))
         each(ctx, &row);
     fclose(in);

@@ -1,5 +1,6 @@
 /* message.c - the stored messages with their delivery status, and the operations on them and on
  * dead letters. An item is a struct sw_queue_row. */
+#include "api/access/audit.h"
 #include "api/call.h"
 #include "api/daemon.h"
 #include "api/ids.h"
@@ -50,6 +51,7 @@ static bool kind_at(const struct sw_ruleset *rules, size_t i, struct sw_str *nam
         {"restored", "恢复备份"},
         {"applications", "申报已办结"},
         {"introduction", "首次说明"},
+        {SW_LOGIN_CODE, "验证码"},
         {"event", "推给别的系统"},
     };
 

@@ -541,6 +541,7 @@ static void put_tables(struct writer *r)
     } else {
         add_text(r, titled(r, "工作"), describe_month(r));
         add_text(r, "帮扶进展", describe_funnel(r));
+        add_text(r, "短信电话", p->message_costs);
     }
     add_text(r, "需要关注", describe_concerns(r));
     end_table(r);

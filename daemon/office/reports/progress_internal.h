@@ -44,6 +44,7 @@ struct sw_progress {
     struct sw_area_progress *total;        /* the element of `areas` for `area` */
     struct sw_breakdown causes;            /* of the total; the first group is "other" */
     SW_ROWS(uint32_t) exited;              /* the households that have a date of exit */
+    struct sw_str message_costs;           /* a sentence for the summary; borrowed */
 };
 
 /* Checks whether a figure is known for a period. Before go-live only those of the register are. */

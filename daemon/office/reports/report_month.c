@@ -2,6 +2,7 @@
 #include "api/output/result_table.h"
 #include "office/cases/cases.h"
 #include "office/register/register.h"
+#include "office/reports/progress_internal.h"
 #include "office/reports/reports_internal.h"
 #include <shouwang/model/registry.h>
 
@@ -44,19 +45,21 @@ enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, struct 
     struct sw_progress *p = sw_progress_new(sw_call_engine(call), area, span, today_of(call));
     struct sw_err err;
     const enum sw_code rc = sw_call_milestones(call, span, sw_progress_add, p, &err);
+    enum sw_status status = rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
 
-    if (rc == SW_OK) {
-        if (put == sw_monthly_put) /* the wall screen shows no measures */
-            add_measures(sw_call_result(call)->engine, p);
+    if (status == SW_STATUS_OK && put == sw_monthly_put) { /* the wall screen shows neither */
+        add_measures(sw_call_result(call)->engine, p);
+        status = sw_describe_message_costs(call, area, span, &p->message_costs);
+    }
+    if (status == SW_STATUS_OK) {
         sw_progress_count(p);
         put(sw_call_result(call), p);
     }
     sw_progress_free(p);
-    return rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
+    return status;
 }
 
-/* Returns the requested month or, if there is none, the previous one. */
-static int32_t read_month(struct sw_call *call)
+int32_t sw_call_month(struct sw_call *call)
 {
     struct sw_str typed = sw_arg(call, "month");
     sw_day first;
@@ -64,6 +67,17 @@ static int32_t read_month(struct sw_call *call)
     if (sw_date_parse(sw_arena_printf(&call->arena, "%.*s-01", SW_STR_ARG(typed)), &first))
         return sw_month_of(first);
     return sw_call_current_month(call) - 1;
+}
+
+enum sw_status sw_call_area(struct sw_call *call, uint32_t *area)
+{
+    const struct sw_str code = sw_arg(call, "area");
+
+    *area = code.n == 0 ? SW_NONE : sw_area_of_typed_code(sw_call_engine(call), code);
+    if (code.n > 0 && *area == SW_NONE)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("%s: \"%.*s\" is not registered"), "--area",
+                            SW_STR_ARG(code));
+    return SW_STATUS_OK;
 }
 
 #define NAMES(FIELD, FIELD_IF)                                                                     \
@@ -98,11 +112,10 @@ void sw_report_month_print(const struct sw_json *report, FILE *out)
 
 enum sw_status sw_report_month(struct sw_call *call)
 {
-    struct sw_str code = sw_arg(call, "area");
-    uint32_t area = code.n == 0 ? SW_NONE : sw_area_of_typed_code(sw_call_engine(call), code);
+    uint32_t area;
     const int32_t now = sw_call_current_month(call);
     const int64_t year = sw_arg_number(call, "year", 0);
-    struct sw_report_span span = {read_month(call), sw_arg(call, "year").n > 0};
+    struct sw_report_span span = {sw_call_month(call), sw_arg(call, "year").n > 0};
 
     if (span.is_year &&
         (sw_arg(call, "month").n > 0 || year < FIRST_YEAR || year > now / SW_MONTHS))
@@ -111,9 +124,8 @@ enum sw_status sw_report_month(struct sw_call *call)
                             now / SW_MONTHS);
     if (span.is_year)
         span.last = year == now / SW_MONTHS ? now : (int32_t)year * SW_MONTHS + SW_MONTHS - 1;
-    if (code.n > 0 && area == SW_NONE)
-        return sw_call_fail(call, SW_STATUS_INVALID, _("%s: \"%.*s\" is not registered"), "--area",
-                            SW_STR_ARG(code));
+    if (sw_call_area(call, &area) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
     put_names(call, area);
     return sw_call_put_progress(call, area, span, sw_monthly_put);
 }

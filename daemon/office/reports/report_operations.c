@@ -314,6 +314,28 @@ const struct sw_operation sw_report_operations[] = {
         .render = print_stats,
     },
     {
+        .name = "report messages",
+        .is_common = true,
+        .summary = N_("Count a month's texts, billed parts and calls, and what they cost"),
+        .details = N_("A text counts once, in the month in which a gateway took it. Its parts are "
+                      "those of the text as it was sent. The cost is at the `price` that each "
+                      "gateway has in the configuration today."),
+        .args = SW_ARGS({"month", "MONTH", N_("the month; by default the previous one"),
+                         SW_ARG_MONTH, .is_positional = true},
+                        {"group_by", "GROUP", N_("the rows; by default kind"),
+                         .choices = "kind|town|rule|gateway"},
+                        SW_ARG_AREA),
+        .example = "2026-11 --group-by town",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "area",
+        .uses_county_term = true,
+        .handler = sw_report_messages,
+        .item = &sw_message_costs_type,
+        .result = &sw_message_total_type,
+        .prints_result = true,
+    },
+    {
         .name = "report visits",
         .summary = N_("Count all visits, and the families in need that they found, by route"),
         .details = N_("A household counts as visited at most once a day. A confirmed case is the "

@@ -54,6 +54,12 @@ struct sw_scan {
  * first query that fails. */
 enum sw_code sw_scan_cases(struct sw_query *q, const struct sw_scan *scan, struct sw_err *err);
 
+/* ---- the cost of messages -------------------------------------------------------------------- */
+
+/* Runs `shouwangd --billing` for the instants `from` and `until`, and returns its exit status. */
+int sw_billing_worker_main(const char *database, const char *key_file, const char *from,
+                           const char *until);
+
 /* ---- the monthly report and the wall screen -------------------------------------------------- */
 
 /* The path of the link that opens a wall screen, a page that displays one area's totals. The

@@ -16,10 +16,26 @@ enum sw_status sw_report_month(struct sw_call *call);
 void sw_report_month_print(const struct sw_json *report, FILE *out);
 /* Returns the current month in the county's time zone. */
 int32_t sw_call_current_month(struct sw_call *call);
+/* Returns the month of the argument "month" or, if there is none, the previous one. */
+int32_t sw_call_month(struct sw_call *call);
+/* Stores the index of the argument "area" in *area, or SW_NONE if there is no such argument. Fails
+ * the call if the area is not registered. */
+enum sw_status sw_call_area(struct sw_call *call, uint32_t *area);
 /* Counts the figures of an area and span (sw_progress_new()), and writes them with `put`.
  * Records an error if the database fails. Only in the CLI or in a child of the daemon. */
 enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, struct sw_report_span span,
                                     void (*put)(const struct sw_result *out,
                                                 const struct sw_progress *p));
+
+/* ---- the cost of messages -------------------------------------------------------------------- */
+
+extern const struct sw_result_type sw_message_costs_type, sw_message_total_type;
+
+/* Handles `report messages`. */
+enum sw_status sw_report_messages(struct sw_call *call);
+/* Stores the monthly report's sentence on the messages of an area and span, in the call's arena.
+ * Records an error if the database fails. */
+enum sw_status sw_describe_message_costs(struct sw_call *call, uint32_t area,
+                                         struct sw_report_span span, struct sw_str *sentence);
 
 #endif

@@ -75,7 +75,6 @@ const struct sw_operation sw_staff_access_operations[] = {
     },
     {
         .name = "staff logout",
-        .is_common = true,
         .summary = N_("End all sessions of a cadre whose phone is lost"),
         .details = N_("No login code is sent to that phone number until `staff login-code` is "
                       "used for it."),

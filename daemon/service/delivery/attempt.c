@@ -53,6 +53,26 @@ static void log_outcome(const struct sw_outbox *o, const struct sw_item *it,
     sw_arena_free(&arena);
 }
 
+uint32_t sw_outbox_segments(const struct sw_outbox *o, const struct sw_gateway_queue *queue,
+                            const struct sw_message_row *m)
+{
+    const struct sw_ruleset *rules = o->sink.rules == NULL ? NULL : o->sink.rules(o->sink.ctx);
+
+    return queue->gw == NULL ? 0 : sw_gateway_segments(queue->gw, m, rules);
+}
+
+/* Returns the change that stores a message's state, and whether a request may have arrived. */
+static struct sw_outbox_change change_of(const struct sw_outbox *o, const struct sw_item *it,
+                                         enum sw_outbox_state state, struct sw_str detail)
+{
+    return (struct sw_outbox_change){.message = it->m.id,
+                                     .state = state,
+                                     .attempts = it->attempts,
+                                     .detail = detail,
+                                     .unanswered_at =
+                                         it->may_have_arrived ? sw_outbox_clocks(o).log : 0};
+}
+
 /* Reports the final delivery status of a queued message through the outbox's `finish` callback, and
  * frees the message's item. */
 static void finish(struct sw_outbox *o, struct sw_item *it, enum sw_delivery_status status,
@@ -60,9 +80,12 @@ static void finish(struct sw_outbox *o, struct sw_item *it, enum sw_delivery_sta
 {
     struct sw_buf body = {0};
     struct sw_jw w = {.out = &body};
-    struct sw_outbox_change c = {
-        .message = it->m.id, .state = SW_OUT_FINAL, .attempts = it->attempts, .detail = detail};
+    struct sw_outbox_change c = change_of(o, it, SW_OUT_FINAL, detail);
 
+    if (status == SW_DELIVERY_ACCEPTED) {
+        c.accepted_at = sw_outbox_clocks(o).log;
+        it->queue->counts.segments += sw_outbox_segments(o, it->queue, &it->m);
+    }
     it->queue->counts.ended[status]++;
     log_outcome(o, it, status, detail);
     sw_jw_object(&w);
@@ -139,9 +162,12 @@ static sw_time backoff(const struct sw_outbox *o, const struct sw_item *it)
 static void retry(struct sw_outbox *o, struct sw_item *it, sw_time wait, struct sw_str detail,
                   struct sw_outbox_time now)
 {
-    struct sw_outbox_change c = {it->m.id, SW_OUT_PENDING, it->attempts, now.log + wait, detail};
+    struct sw_outbox_change c = change_of(o, it, SW_OUT_PENDING, detail);
 
+    c.next_at = now.log + wait;
     if (it->is_ended) {
+        if (it->may_have_arrived) /* the row keeps its final state */
+            o->sink.change(o->sink.ctx, &c, 0);
         sw_item_free(&o->items, it);
     } else if (!sw_item_expire_if_due(o, it, now.log)) {
         it->queue->counts.retried++;

@@ -98,7 +98,7 @@ static const struct profile *find_profile(struct gateways_loader *b, const struc
     struct sw_arena *arena = &b->g->arena;
     struct sw_yaml *root;
     struct profile *p;
-    bool has_voice;
+    bool has_voice, takes_sentences;
 
     for (p = b->g->profiles; is_shared && p != NULL; p = p->next) {
         if (sw_str_eq(p->name, name->text))
@@ -109,12 +109,14 @@ static const struct profile *find_profile(struct gateways_loader *b, const struc
     root = sw_yaml_load(arena, sw_arena_printf(arena, "%s/%s.yaml", b->folder, name->text.p).p,
                         b->l.diag);
     has_voice = sw_yaml_get(sw_yaml_get(root, "variants"), "voice") != NULL;
+    takes_sentences = sw_yaml_get(sw_yaml_get(root, "input"), "template_id") == NULL;
     if (root != NULL)
         root = with_variants(b, root, variants);
     if (root != NULL && change != NULL)
         root = sw_tree_patch(arena, root, change);
     p = sw_profile_load(&b->l, root, name->text);
     p->has_voice_variant = has_voice;
+    p->takes_sentences = takes_sentences;
     if (is_shared) {
         p->next = b->g->profiles;
         b->g->profiles = p;
@@ -240,6 +242,7 @@ static const struct sw_key keys[] = {
     {"charset", N_("the encoding of what the gateway sends, unless its Content-Type names one"),
      SW_WORD(SW_CHARSET_WORDS)},
     {"proxy", N_("the HTTP proxy through which the gateway is reached: http://HOST:PORT"), SW_TEXT},
+    {"price", N_("yuan for one billed part of a text, or for one call"), SW_NUMBER(0, 100)},
     {"concurrency", N_("most requests under way at once"), SW_INT(1, 1000)},
     {"rate", N_("rate limits that replace the profile's"),
      SW_LIST_TO(SW_RATES_MAX, SW_MAP(sw_rate_keys))},

@@ -16,6 +16,7 @@
 
 struct sw_gateways; /* the immutable set of all configured gateways */
 struct sw_gateway;
+struct sw_ruleset;
 
 enum sw_gateway_kind {
     SW_GATEWAY_SMS,     /* sends a text to a person, who is identified by a phone number */
@@ -131,6 +132,11 @@ bool sw_gateway_needs_templates(const struct sw_gateway *gw);
 /* Returns the provider's id for a template of messages.yaml, or an empty string if the
  * configuration gives none. */
 struct sw_str sw_gateway_template_id(const struct sw_gateway *gw, struct sw_str name);
+/* Returns the number of SMS segments that the provider bills for a message, or 0 if it is no SMS.
+ * A provider that sends templates has the wording of `rules`. If that is NULL, the message's
+ * sentence is counted instead. */
+uint32_t sw_gateway_segments(const struct sw_gateway *gw, const struct sw_message_row *m,
+                             const struct sw_ruleset *rules);
 
 enum sw_answer {
     SW_ANSWER_ACCEPTED,

@@ -100,7 +100,8 @@ static sw_time time_to_sleep(const struct sw_outbox *o, struct sw_outbox_time no
 /* Returns the lease for an attempt: the database change that marks the message as `sending` for as
  * long as the request can take. The lease is read only after a restart, to avoid resending while
  * the gateway may still be processing the request. */
-static struct sw_outbox_change lease_of(const struct sw_gateway_queue *queue,
+static struct sw_outbox_change lease_of(const struct sw_outbox *o,
+                                        const struct sw_gateway_queue *queue,
                                         const struct sw_message_row *m, uint32_t attempts,
                                         sw_time now)
 {
@@ -109,13 +110,14 @@ static struct sw_outbox_change lease_of(const struct sw_gateway_queue *queue,
         .state = SW_OUT_SENDING,
         .attempts = attempts,
         .next_at = now + sw_gateway_timeout(queue->gw),
+        .segments = sw_outbox_segments(o, queue, m),
     };
 }
 
 static void ask_lease(struct sw_outbox *o, const struct sw_item *it, uint64_t token,
                       struct sw_outbox_time now)
 {
-    struct sw_outbox_change c = lease_of(it->queue, &it->m, it->attempts, now.log);
+    struct sw_outbox_change c = lease_of(o, it->queue, &it->m, it->attempts, now.log);
 
     sw_recipient_begin(it->queue, it->recipient, now.steady);
     o->sink.change(o->sink.ctx, &c, token);
@@ -289,7 +291,7 @@ bool sw_outbox_claim(struct sw_outbox *o, const struct sw_message_row *m,
         return false;
     sw_gateway_queue_begin(queue, now.steady);
     sw_recipient_begin(queue, recipient, now.steady);
-    *lease = lease_of(queue, m, 1, now.log);
+    *lease = lease_of(o, queue, m, 1, now.log);
     return true;
 }
 

@@ -49,6 +49,8 @@ struct sw_outbox_sink {
     struct sw_str (*cases)(void *ctx, struct sw_str message, struct sw_arena *arena);
     /* Returns the time since which a gateway's delivery reports have stopped, or 0. May be NULL. */
     sw_time (*silent_since)(void *ctx, struct sw_str gateway);
+    /* Returns the active rules, which have the wording of the templates. May be NULL. */
+    const struct sw_ruleset *(*rules)(void *ctx);
 };
 
 /* Creates an empty outbox. `http` is borrowed and must outlive it. `gateways` is treated as by
@@ -109,6 +111,7 @@ struct sw_gateway_counts { /* statistics of one gateway since start-up */
     sw_time oldest;   /* age of the oldest waiting message in microseconds */
     size_t in_flight; /* number of requests that are about to be sent or await a response */
     uint64_t ended[SW_DELIVERY_OTHER]; /* finished messages, by final delivery status */
+    uint64_t segments;                 /* the SMS segments of the accepted ones */
     uint64_t retried;
     /* number of times that a message was sent again although an earlier attempt may have arrived */
     uint64_t repeated;

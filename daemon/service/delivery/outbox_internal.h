@@ -53,6 +53,9 @@ struct sw_outbox_time {
 
 /* Returns the current time on the service's calendar clock and on the monotonic clock. */
 struct sw_outbox_time sw_outbox_clocks(const struct sw_outbox *o);
+/* Returns the SMS segments that the provider of a queue's gateway bills for a message. */
+uint32_t sw_outbox_segments(const struct sw_outbox *o, const struct sw_gateway_queue *queue,
+                            const struct sw_message_row *m);
 /* Makes the scheduler run in the next iteration of the event loop. */
 void sw_outbox_wake(struct sw_outbox *o);
 

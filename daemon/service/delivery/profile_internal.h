@@ -302,6 +302,7 @@ struct profile {
     struct sw_str name;
     bool is_broken;
     bool has_voice_variant;
+    bool takes_sentences; /* the profile needs no templates, apart from its variants */
     enum sw_gateway_kind kind;
     enum sw_charset charset;
     struct symbol symbols[SYMBOLS_MAX];

@@ -33,6 +33,10 @@ struct sw_outbox_change {
     sw_time next_at;
     /* text of the last sending error; if empty, the stored text is left unchanged */
     struct sw_str detail;
+    uint32_t segments; /* if sending, the SMS segments that the provider will bill; 0 for no SMS */
+    /* When the gateway accepted the message, and when it was known that a request without a
+     * response may have arrived. With 0, the stored time is left unchanged. */
+    sw_time accepted_at, unanswered_at;
 };
 
 /* A message together with its state in the outbox. */

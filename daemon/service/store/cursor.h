@@ -73,9 +73,18 @@ enum sw_query_id {
     QUERY_FIRST_MESSAGE, /* selects the time at which the oldest message was created */
     QUERY_ALL_CASES,     /* selects every case, in order of number */
     QUERY_MESSAGE,       /* selects the message with the given row id (see sw_message_rowid()) */
-    QUERY_LOG,           /* selects the inputs after the given log position, in order */
-    QUERY_INPUT,         /* selects the input at the given log position */
-    QUERY_EVENTS,        /* selects the events after the given log position, in order */
+    /* These two select the key and time of the first row from the given key on, for
+     * sw_query_first_from(). */
+    QUERY_MESSAGE_TIME,
+    QUERY_AUDIT_TIME,
+    /* Selects the messages from one row id until before another: the times of creation, of
+     * acceptance and of a request without a response, the segments, status, kind, gateway, rule and
+     * area. If the segments were not stored, they are -1, and the receiver and body follow. */
+    QUERY_BILLED,
+    QUERY_CODES_SENT, /* selects the data of the login codes in such a range of audit records */
+    QUERY_LOG,        /* selects the inputs after the given log position, in order */
+    QUERY_INPUT,      /* selects the input at the given log position */
+    QUERY_EVENTS,     /* selects the events after the given log position, in order */
     /* selects the id, key and value of the stored identities after the given id, in order */
     QUERY_IDENTITIES,
     /* selects the position at which the log ended when retention last purged rows; 0 if never */
@@ -202,6 +211,11 @@ enum sw_code sw_cursor_read_meta(struct sw_store_cursor *u, const char *name, vo
 struct sw_store_cursor sw_query_cursor(struct sw_query *q, enum sw_query_id query);
 /* Returns a cursor without a time limit, for reading a whole table. */
 struct sw_store_cursor sw_query_scan(struct sw_query *q, enum sw_query_id query);
+/* Stores in *key a key that parts a table's rows before the instant `at` from the others, which
+ * have this key or a higher one. `times` is a query such as QUERY_MESSAGE_TIME. The times rise with
+ * the keys, so this bisects the table and needs no index. */
+enum sw_code sw_query_first_from(struct sw_query *q, enum sw_query_id times, sw_time at,
+                                 int64_t *key, struct sw_err *err);
 /* Reads the next columns as a case, from `number` to `due`. */
 struct sw_case_row sw_query_get_case(struct sw_store_cursor *u);
 /* Reads the next columns as a task. */

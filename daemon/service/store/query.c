@@ -123,6 +123,28 @@ struct sw_store_cursor sw_query_cursor(struct sw_query *q, enum sw_query_id quer
     return u;
 }
 
+enum sw_code sw_query_first_from(struct sw_query *q, enum sw_query_id times, sw_time at,
+                                 int64_t *key, struct sw_err *err)
+{
+    enum sw_code rc = SW_OK;
+
+    *key = 0;
+    for (int64_t end = INT64_MAX; rc == SW_OK && *key < end;) {
+        const int64_t middle = *key + (end - *key) / 2;
+        struct sw_store_cursor u = sw_query_cursor(q, times);
+        int64_t found;
+
+        sw_put_int(&u, middle);
+        found = sw_cursor_next(&u) ? sw_get_int(&u) : -1;
+        if (found >= 0 && sw_get_int(&u) < at)
+            *key = found + 1;
+        else
+            end = middle;
+        rc = sw_cursor_end(&u, err);
+    }
+    return rc;
+}
+
 static int64_t rows_of(uint32_t limit)
 {
     return limit == 0 ? DEFAULT_LIMIT : limit;

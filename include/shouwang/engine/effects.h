@@ -71,6 +71,9 @@ struct sw_message_row {
     uint8_t rank; /* the message's priority in the outbox, an enum sw_rank */
     /* the template and fields of an SMS (daemon/base/text/message_form.h); empty for a webhook */
     struct sw_str form;
+    /* What its cost is counted under: the code of its case's area, or else of its recipient's, and
+     * the rule that is its case's cause. Either may be empty. */
+    struct sw_str area, rule;
 };
 
 /* A change to a task, for the store to write. A task is work that needs no alert, such as finding

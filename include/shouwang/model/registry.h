@@ -172,6 +172,7 @@ struct sw_cadre {
     uint32_t next_same_phone; /* next cadre with the same phone number, or SW_NONE */
     uint32_t absence;         /* index of the cadre's newest absence, or SW_NONE */
     uint32_t former;          /* index of the cadre's newest struct sw_former, or SW_NONE */
+    uint32_t household;       /* the household that the cadre was given last, or SW_NONE */
     /* The cadre is out of service, so a lookup by phone skips them: the import that added them was
      * retracted, or they have been removed. */
     bool is_retracted;

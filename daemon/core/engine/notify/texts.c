@@ -143,11 +143,37 @@ static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw
                                                                                   : SW_RANK_ALERT;
 }
 
+/* Returns the first area whose team the phone's cadre leads, or else that of one of the cadre's
+ * households. Returns SW_NONE if there is none. */
+static uint32_t area_of_phone(const struct sw_engine *e, struct sw_str phone)
+{
+    const struct sw_registry *r = &e->registry;
+    const uint32_t cadre = phone.n == 0 ? SW_NONE : sw_registry_phone(r, phone);
+
+    if (cadre == SW_NONE)
+        return SW_NONE;
+    for (uint32_t area = 0; area < r->area_code.count; area++) {
+        for (uint32_t at = r->area[area].assignment, team;
+             (team = sw_assigned_next(r, e->today, &at)) != SW_NONE;) {
+            if (r->team[team].leader == cadre)
+                return area;
+        }
+    }
+    return r->cadre[cadre].household == SW_NONE ? SW_NONE
+                                                : sw_place_of(e, r->cadre[cadre].household);
+}
+
 /* Completes *m, whose body is a packed text, with its id and times, and adds it to the outbox. */
 static void queue_message(struct sw_engine *e, struct sw_message_row *m, sw_time lifetime)
 {
     struct sw_arena *a = &e->ctx.fx->arena;
+    const uint32_t index = sw_case_find(e, m->number);
+    const uint32_t cause = index == SW_NONE ? SW_NONE : sw_case_cause(e, index);
+    const uint32_t area =
+        index == SW_NONE ? area_of_phone(e, m->to) : sw_place_of(e, sw_case_at(e, index)->subject);
 
+    m->area = sw_arena_str(a, sw_area_code(&e->registry, area));
+    m->rule = sw_arena_str(a, cause == SW_NONE ? SW_STR("") : e->rules->rule[cause].name);
     m->id = sw_arena_printf(a, "%lld-%u", (long long)sw_message_number(e), e->ctx.n_messages++);
     m->kind = sw_arena_str(a, m->kind);
     m->gateway = sw_arena_str(a, m->gateway);
@@ -157,7 +183,7 @@ static void queue_message(struct sw_engine *e, struct sw_message_row *m, sw_time
     m->created = e->ctx.received;
     m->expires = e->ctx.received + lifetime;
     sw_fx_message(e, m);
-    sw_record_message(e, sw_case_find(e, m->number), m);
+    sw_record_message(e, index, m);
 }
 
 /* Sends the county's introduction ahead of the message `m`, if `m` goes to a cadre's phone that has

@@ -132,6 +132,8 @@ void sw_staff_reinstate(struct sw_registry *r, const struct sw_assignment *a)
 {
     if (a->of_area)
         r->team[a->who].is_retracted = false;
+    else
+        r->cadre[a->who].household = a->subject;
     reinstate_cadre(r, sw_assignment_holder(r, a));
 }
 
@@ -199,8 +201,8 @@ static enum sw_refusal apply_cadre(struct sw_registry_change *c)
     cadre = sw_intern_add(&r->cadre_id, c->id);
     r->cadre = sw_grow(r->cadre, &r->cadre_cap, cadre + 1, sizeof(*r->cadre));
     if (is_new) /* Like a retracted cadre, a new one is not yet listed under any phone number. */
-        r->cadre[cadre] =
-            (struct sw_cadre){.absence = SW_NONE, .former = SW_NONE, .is_retracted = true};
+        r->cadre[cadre] = (struct sw_cadre){
+            .absence = SW_NONE, .former = SW_NONE, .household = SW_NONE, .is_retracted = true};
     update_cadre(c, cadre, sw_intern_add(&r->texts, phone));
     return SW_ACCEPTED;
 }

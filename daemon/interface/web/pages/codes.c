@@ -2,10 +2,13 @@
  *
  * A code belongs to one phone and to the browser that asked for it. It has six digits and allows
  * five guesses. Codes are kept only in memory and bypass the log and the outbox.
+ * An audit record keeps only what each SMS has cost.
  *
  * A code that an administrator issues works in any browser, so a stranger could use up any number
  * of guesses. It has twelve digits and no such limit. Guessing 10 000 times a second for its whole
  * life succeeds about as rarely as five guesses at six digits. */
+#include "api/access/audit.h"
+#include "api/api.h"
 #include "base/crypto/crypt.h"
 #include "base/os/clock.h"
 #include "base/os/log.h"
@@ -22,6 +25,7 @@ enum { TRIES = 5, SENT_DIGITS = 6, ISSUED_DIGITS = 12 };
 
 struct sw_login_code {
     struct sw_login_code *next;
+    struct sw_api *api;
     char *phone;
     char *
         browser; /* the secret in the browser's cookie; empty if an administrator issued the code */
@@ -34,6 +38,7 @@ struct sw_login_code {
     struct sw_message_row message;
     struct sw_buf text;
     char id[16];
+    struct sw_buf record; /* the audit record to store if the gateway takes that SMS */
 };
 
 static bool is_valid(const struct sw_login_code *c)
@@ -49,6 +54,7 @@ static void remove_code(struct sw_login_code **link)
     free(c->phone);
     free(c->browser);
     sw_buf_free(&c->text);
+    sw_buf_free(&c->record);
     free(c);
 }
 
@@ -88,6 +94,7 @@ static struct sw_login_code *make_code(struct sw_pages *p, struct sw_str phone,
 
     if (c == NULL) {
         c = sw_calloc(1, sizeof(*c));
+        c->api = p->api;
         c->phone = sw_str_dup(phone);
         c->browser = sw_str_dup(browser);
         c->next = p->codes;
@@ -113,7 +120,23 @@ static void on_sent(void *ctx, const struct sw_outcome *outcome)
     if (c->has_failed)
         sw_log(SW_LOG_WARN, "pages", "a code was not sent; `shouwang staff login-code` prints one",
                "class=%s", outcome->class);
+    else
+        sw_audit_queue_add(c->api, sw_buf_view(&c->record));
     sw_buf_free(&c->text);
+    sw_buf_free(&c->record);
+}
+
+static void prepare_record(struct sw_login_code *c, const struct sw_gateway *gw)
+{
+    struct sw_call *call = sw_call_new(NULL, c->api, NULL);
+    struct sw_json *data =
+        SW_OBJECT(call, {"by", SW_STR("shouwang")}, {"gateway", sw_gateway_name(gw)});
+    const uint32_t segments = sw_gateway_segments(gw, &c->message, sw_call_rules(call));
+
+    sw_call_add_member(call, data, "segments", SW_JNUMBER,
+                       sw_arena_printf(&call->arena, "%u", segments).p);
+    sw_audit_line_put(&c->record, SW_AUDIT_CODE_SENT, SW_STR("login/code"), data, 0);
+    sw_call_free(call);
 }
 
 bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str browser)
@@ -145,13 +168,14 @@ bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str b
      * nothing. */
     snprintf(c->id, sizeof(c->id), "0-%u", dice >> 8);
     c->message = (struct sw_message_row){.id = sw_str(c->id),
-                                         .kind = SW_STR("login"),
+                                         .kind = SW_STR(SW_LOGIN_CODE),
                                          .gateway = sw_gateway_name(gw),
                                          .to = sw_str(c->phone),
                                          .created = now,
                                          .expires = now + CODE_LIFETIME};
     c->message.body = sw_text_unpack(sw_buf_view(&c->text), &c->message.form);
     message = &c->message;
+    prepare_record(c, gw);
     /* Pass the current gateways before each send, because a reload replaces them. */
     sw_sender_use(p->sender, p->api->gateways);
     sw_sender_send(p->sender, gw, &message, 1, on_sent, c);

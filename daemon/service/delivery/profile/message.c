@@ -5,6 +5,8 @@
 #include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include "core/engine/notify/tracking/delivery_status.h"
+#include "core/rules/messages/texts.h"
+#include "core/rules/term.h"
 #include "service/delivery/eval_internal.h"
 
 /* ---- recipients --------------------------------------------------------------------------- */
@@ -189,23 +191,74 @@ static void give_form(struct eval *e, struct sw_str form)
     e->input[INPUT_TEMPLATE_PARAMS] = sw_buf_move(&list, e->arena);
 }
 
-static void give_text(struct eval *e, const struct sw_message_row *m)
+static bool sends_segments(const struct sw_gateway *gw)
+{
+    return gw->profile->kind == SW_GATEWAY_SMS && !has_users(gw);
+}
+
+/* Sets the profile's ${text} to `body`, and counts the segments of what the recipient sees. */
+static void give_sentence(struct eval *e, struct sw_str body)
 {
     const struct sw_str signature = sw_eval_string(e, &e->gw->profile->signature);
-    const bool has_templates = sw_gateway_needs_templates(e->gw);
     const bool is_spoken = e->gw->profile->kind == SW_GATEWAY_VOICE;
-    const struct sw_str text =
-        signature.p != NULL || has_templates || is_spoken ? without_signature(m->body) : m->body;
+    const struct sw_str text = signature.p != NULL || sw_gateway_needs_templates(e->gw) || is_spoken
+                                   ? without_signature(body)
+                                   : body;
 
-    if (has_templates)
-        give_form(e, choose_form(e->gw, m->form));
     if (text.n == 0)
         return;
     e->input[INPUT_TEXT] = e->shown = text;
     if (signature.p != NULL)
         e->shown =
             sw_arena_printf(e->arena, "【%.*s】%.*s", SW_STR_ARG(signature), SW_STR_ARG(text));
-    e->segments = has_users(e->gw) || is_spoken ? 0 : count_segments(e->shown);
+    e->segments = sends_segments(e->gw) ? count_segments(e->shown) : 0;
+}
+
+static void give_text(struct eval *e, const struct sw_message_row *m)
+{
+    if (sw_gateway_needs_templates(e->gw))
+        give_form(e, choose_form(e->gw, m->form));
+    give_sentence(e, m->body);
+}
+
+/* Returns the text that a provider makes of a form: the template as `gateway templates` prints it,
+ * with the form's fields filled in. */
+static struct sw_str filled_template(struct eval *e, const struct sw_ruleset *rules,
+                                     struct sw_str form)
+{
+    struct sw_pair *pairs = SW_ARENA_ARRAY(e->arena, struct sw_pair, form.n);
+    struct sw_buf separated = {0}, out = {0};
+    struct sw_message_text t = {0};
+    struct sw_str name = {0}, value;
+    size_t n = 0;
+
+    sw_str_split(&form, SW_FIELD_MARK, &name);
+    while (sw_message_text_at(rules, n, &t) && !sw_str_is(name, t.name))
+        n++;
+    for (n = 0; sw_str_split(&form, SW_FIELD_MARK, &value) && sw_str_split(&value, '=', &name); n++)
+        pairs[n] = (struct sw_pair){sw_arena_str(e->arena, name).p, without_stops(value, e->arena)};
+    if (!e->gw->profile->takes_sentences) {
+        sw_wording_separate(t.text, &separated);
+        t.text = sw_buf_move(&separated, e->arena);
+    }
+    sw_wording_fill(t.text, pairs, n, &out);
+    sw_reword(rules, &out, 0);
+    return sw_buf_move(&out, e->arena);
+}
+
+uint32_t sw_gateway_segments(const struct sw_gateway *gw, const struct sw_message_row *m,
+                             const struct sw_ruleset *rules)
+{
+    struct sw_arena arena = {0};
+    struct eval e = {gw, .arena = &arena};
+
+    if (!sends_segments(gw))
+        return 0;
+    give_sentence(&e, rules != NULL && m->form.n > 0 && sw_gateway_needs_templates(gw)
+                          ? filled_template(&e, rules, choose_form(gw, m->form))
+                          : m->body);
+    sw_arena_free(&arena);
+    return (uint32_t)e.segments;
 }
 
 /* Sets the profile's ${event} and ${text} from the body of a webhook message, which is an event in

@@ -93,6 +93,8 @@ static enum sw_code add_message(struct sw_db *db, const struct sw_message_row *m
     sw_put_int(&u, m->created);
     sw_put_int(&u, m->expires);
     sw_put_int(&u, m->rank);
+    sw_put_str(&u, m->area);
+    sw_put_str(&u, m->rule);
     rc = sw_cursor_run(&u, err);
     sw_buf_free(&packed);
     return rc;
@@ -165,6 +167,12 @@ static enum sw_code change_outbox(struct sw_db *db, const struct sw_outbox_chang
     sw_put_int(&u, c->attempts);
     sw_put_int(&u, c->next_at);
     sw_put_str_or_null(&u, c->detail);
+    if (c->state == SW_OUT_SENDING)
+        sw_put_int(&u, c->segments);
+    else
+        sw_put_int_or_null(&u, 0);
+    sw_put_int_or_null(&u, c->accepted_at);
+    sw_put_int_or_null(&u, c->unanswered_at);
     rc = sw_cursor_run(&u, err);
     if (rc == SW_OK && !db->driver->expect_one_row(db, false))
         rc = sw_fail(err, SW_EBAD, _("there is no message %.*s in the outbox"),

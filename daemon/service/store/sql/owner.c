@@ -72,8 +72,9 @@ static const char *const texts[STORE_TEXTS] = {
         " VALUES (" NEXT_STEP ", ?1, ?2, ?3, seal('step.actor', ?4), seal('step.text', ?5), ?6,"
         " seal('step.data', ?7))",
     [TEXT_MESSAGE] = "INSERT INTO message (id, number, kind, gateway, receiver, body, created,"
-                     " expires, next_at, rank) VALUES (?1, ?2, ?3, ?4,"
-                     " seal('message.receiver', ?5), seal('message.body', ?6), ?7, ?8, ?7, ?9)",
+                     " expires, next_at, rank, area, rule) VALUES (?1, ?2, ?3, ?4,"
+                     " seal('message.receiver', ?5), seal('message.body', ?6), ?7, ?8, ?7, ?9,"
+                     " ?10, ?11)",
     [TEXT_TASK] = "INSERT INTO task (id, household, area, rule, text, opened, unseen)"
                   " VALUES (" NEXT_TASK ", ?1, ?2, ?3, seal('task.text', ?4), ?5, ?6)"
                   " ON CONFLICT (household, rule) WHERE closed IS NULL"
@@ -87,7 +88,9 @@ static const char *const texts[STORE_TEXTS] = {
         " status_at = ?4 WHERE id = ?1",
     [TEXT_OUTBOX] = "UPDATE message SET state = CASE state WHEN 2 THEN 2 ELSE ?2 END,"
                     " attempts = ?3, next_at = ?4, detail = CASE state WHEN 2 THEN detail"
-                    " ELSE coalesce(seal('message.detail', ?5), detail) END WHERE id = ?1",
+                    " ELSE coalesce(seal('message.detail', ?5), detail) END,"
+                    " segments = coalesce(?6, segments), accepted_at = coalesce(?7, accepted_at),"
+                    " unanswered_at = coalesce(?8, unanswered_at) WHERE id = ?1",
     [TEXT_REJECTED] =
         "INSERT INTO rejected (id, at, endpoint, reason, text, body, sender, feed, is_whole,"
         " row_key, import, kind) VALUES (" NEXT_REJECTED ", ?1, ?2, ?3,"

@@ -39,6 +39,20 @@
 #define STEP_COLUMNS "number, at, kind, unseal('step.actor', actor), " STEP_TEXT ", seq, " STEP_DATA
 #define INPUTS       "SELECT seq, now, kind, " EVENT_BODY " FROM event WHERE "
 
+/* Gives a column of a message that has no stored segments. The others are not decrypted. */
+#define IF_UNCOUNTED(column)                                                                       \
+    "(SELECT " column " FROM message whole"                                                        \
+    " WHERE message.segments IS NULL AND whole.id = message.id)"
+/* Gives a column of a message or, for one that release 4.0 has stored, that of its case. */
+#define OR_OF_CASE(own, of_case)                                                                   \
+    "coalesce(message." own ", (SELECT " of_case " FROM cases"                                     \
+    " WHERE cases.number = message.number))"
+
+#define BILLED_RULE     OR_OF_CASE("rule", "cause")
+#define BILLED_AREA     OR_OF_CASE("area", "cases.area")
+#define BILLED_RECEIVER IF_UNCOUNTED(RECEIVER)
+#define BILLED_BODY     IF_UNCOUNTED("unseal('message.body', body)")
+
 /* Selects the step "not_sent" that directly follows the rise or the new cause in `step`. */
 #define UNSENT_STEP                                                                                \
     " FROM step later WHERE step.kind IN ('risen', 'cause') AND later.id = step.id + 1"            \
@@ -110,6 +124,14 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_FIRST_MESSAGE] = "SELECT created FROM message ORDER BY id LIMIT 1",
     [QUERY_ALL_CASES] = CASE_RECORDED " FROM cases ORDER BY number",
     [QUERY_MESSAGE] = MESSAGE_COLUMNS "id = ?1",
+    [QUERY_MESSAGE_TIME] = "SELECT id, created FROM message WHERE id >= ?1 ORDER BY id LIMIT 1",
+    [QUERY_AUDIT_TIME] = "SELECT seq, at FROM audit_record WHERE seq >= ?1 ORDER BY seq LIMIT 1",
+    [QUERY_BILLED] =
+        ("SELECT created, accepted_at, unanswered_at, coalesce(segments, -1), status, kind,"
+         " gateway, " BILLED_RULE ", " BILLED_AREA ", " BILLED_RECEIVER ", " BILLED_BODY
+         " FROM message WHERE id >= ?1 AND id < ?2"),
+    [QUERY_CODES_SENT] = ("SELECT unseal('audit_record.data', data) FROM audit_record"
+                          " WHERE kind = 'code_sent' AND seq >= ?1 AND seq < ?2"),
     [QUERY_LOG] = INPUTS "seq > ?1 ORDER BY seq",
     [QUERY_INPUT] = INPUTS "seq = ?1",
     [QUERY_EVENTS] = INPUTS "seq > ?1 AND kind = 1 ORDER BY seq",
@@ -129,7 +151,7 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_AUDIT_OF] = AUDIT("kind = ?1 AND subject = ?2"),
     [QUERY_AUDIT_ABOUT] =
         AUDIT("kind IN ('viewed', 'command', 'changed', 'refused', 'printed') AND subject = ?2"),
-    [QUERY_AUDIT_ALL] = AUDIT("kind NOT IN ('active', 'listed', 'request_key')"),
+    [QUERY_AUDIT_ALL] = AUDIT("kind NOT IN ('active', 'listed', 'request_key', 'code_sent')"),
     [QUERY_META] = "SELECT value FROM meta WHERE name = ?1",
     [QUERY_HOLD] = SQL_HOLD,
     [QUERY_RELEASE] = SQL_RELEASE,
