@@ -8,6 +8,7 @@
 #include "help_internal.h"
 #include "interface/cli/local/local.h"
 #include "interface/operations.h"
+#include "office/tables/tables.h"
 #include "service/config/config.h"
 #include <getopt.h>
 #include <pwd.h>
@@ -505,6 +506,8 @@ int main(int argc, char **argv)
 
     sw_forbid_core_dumps();
     sw_i18n_init();
+    if (argc == 2 && strcmp(argv[1], "--parser") == 0)
+        return sw_parser_main();
     sw_operations_use(sw_all_operations);
     sw_local_time_configure(config);
     if (w.argc > 0 && strcmp(w.argv[0], "help") == 0) {

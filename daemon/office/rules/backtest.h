@@ -2,6 +2,7 @@
 #ifndef RULES_BACKTEST_H
 #define RULES_BACKTEST_H
 
+#include "api/call.h"
 #include "core/explain/backtest/backtest.h"
 #include "service/store/query.h"
 
@@ -24,5 +25,10 @@ struct sw_backtest_request {
  * holds the county's register and histories in memory. */
 enum sw_code sw_query_backtest(struct sw_query *q, const struct sw_backtest_request *request,
                                struct sw_backtest_result *results, struct sw_err *err);
+
+/* Fills the zeroed *file from the call's argument `with`, as read under `rules`. Its strings belong
+ * to the call, and the caller frees its lists. Only in the CLI, with the database open. */
+enum sw_status sw_call_added_file(struct sw_call *call, struct sw_ruleset *rules,
+                                  struct sw_added_file *file);
 
 #endif

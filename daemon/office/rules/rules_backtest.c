@@ -7,6 +7,7 @@
 #include "office/rules/rules_internal.h"
 #include "service/config/config.h"
 #include "service/store/replay.h"
+#include <stdlib.h>
 #include <sys/resource.h>
 
 enum { DEFAULT_DAYS = 365, NICENESS = 10 };
@@ -42,6 +43,12 @@ void sw_backtest_render(const struct sw_json *result, FILE *out)
             SW_STR_ARG(sw_json_text(result, "since")), SW_STR_ARG(sw_json_text(result, "until")),
             (long long)sw_json_int(result, "household_count"),
             (long long)sw_json_int(result, "confirmed_count"));
+    if (sw_json_get(result, "added_count") != NULL)
+        fprintf(out,
+                _("From the file: %lld events added, %lld stored already, %lld match nobody.\n"),
+                (long long)sw_json_int(result, "added_count"),
+                (long long)sw_json_int(result, "repeated_count"),
+                (long long)sw_json_int(result, "pending_count"));
     print_cautions(result, out);
     sw_result_print(&sw_backtest_type, result, out);
     fputs(_("\nHIGHEST LEVEL: each household counts once. Cases and visits are not counted.\n"
@@ -61,6 +68,7 @@ struct run {
     struct sw_ruleset *active, *tested;
     sw_day from, until;
     struct sw_param_curve curve; /* has no values unless a curve is wanted */
+    struct sw_added_file file;
     /* The tested rules and then, if they differ, the active ones.
      * Each plan holds a reference to its rules. */
     struct sw_backtest_plan plans[2];
@@ -104,11 +112,18 @@ static enum sw_status open_past(struct run *r)
     return SW_STATUS_OK;
 }
 
+static bool has_file(const struct run *r)
+{
+    return sw_arg(r->call, "with").n > 0;
+}
+
 static struct sw_backtest_plan *add_plan(struct run *r, struct sw_ruleset *rules)
 {
     struct sw_backtest_plan *plan = &r->plans[r->request.n_plans++];
 
     *plan = (struct sw_backtest_plan){.rules = rules, .from = r->from, .until = r->until};
+    if (plan == r->plans && has_file(r))
+        plan->file = &r->file;
     return plan;
 }
 
@@ -126,7 +141,7 @@ static enum sw_status plan_curve(struct run *r, struct sw_str name)
 
 static bool tests_active_rules(const struct run *r)
 {
-    return strcmp(sw_ruleset_digest(r->tested), sw_ruleset_digest(r->active)) == 0;
+    return !has_file(r) && strcmp(sw_ruleset_digest(r->tested), sw_ruleset_digest(r->active)) == 0;
 }
 
 static enum sw_status make_plans(struct run *r)
@@ -170,7 +185,11 @@ static bool load_tested(struct run *r)
     const char *typed = sw_arg(call, "rules").p;
     const char *title;
 
-    if (typed != NULL && (!call->has_console || changes.n > 0))
+    if (has_file(r) && !call->has_console)
+        sw_call_fail(
+            call, SW_STATUS_INVALID,
+            _("a file can only be added on the command line, by an account that can read the key"));
+    else if (typed != NULL && (!call->has_console || changes.n > 0))
         sw_call_fail(call, SW_STATUS_INVALID,
                      _("other rules can only be tested on the command line, by an account that can "
                        "read the key, and without changes"));
@@ -198,8 +217,12 @@ enum sw_status sw_rules_backtest(struct sw_call *call)
     status = open_past(r);
     if (status == SW_STATUS_OK)
         status = load_tested(r) ? make_plans(r) : SW_STATUS_INVALID;
+    if (status == SW_STATUS_OK && has_file(r))
+        status = sw_call_added_file(call, r->tested, &r->file);
     if (status == SW_STATUS_OK)
         status = run_plans(r);
+    free(r->file.inputs.at);
+    free(r->file.refused.at);
     for (size_t i = 0; i < r->request.n_plans; i++) {
         sw_ruleset_free(r->plans[i].rules);
         sw_backtest_result_free(&r->results[i]);

@@ -74,6 +74,10 @@ const struct sw_operation sw_rules_operations[] = {
                "and over HTTP, it starts from the active rules."),
         .args = SW_ARGS(
             TRIED_RULES,
+            {"with", "FILE",
+             .help = N_("add the events or rows of this file, without storing them")},
+            {"feed", "FEED", N_("the feed or layout, if the file name does not identify it"),
+             .kind = "feed"},
             {"curve", "PARAMETER", .help = N_("try this parameter over its allowed range")},
             {"values", "LIST", .help = N_("the values for --curve instead, separated by commas")},
             {"from", "DATE", N_("count from this day; by default the last 365 days"),

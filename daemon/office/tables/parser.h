@@ -12,12 +12,15 @@
 #ifndef TABLES_PARSER_H
 #define TABLES_PARSER_H
 
+#include "base/os/process.h"
 #include "office/tables/layout/layout.h"
 #include <shouwang/base/json.h>
 
 enum {
     SW_IMPORT_FILE_MAX = 512 << 20, /* size in bytes of the largest file that can be imported */
     SW_PACKET_MAX = 1 << 20,        /* size in bytes of the largest text in a packet */
+    SW_PARSER_OUTPUT_MAX = 1 << 30, /* the most bytes that a parser may return */
+    SW_PARSER_VARIABLES = 7,        /* the most variables in its environment */
     /* the exit code of a parser that did its work, but whose kernel cannot filter system calls */
     SW_PARSER_UNCONFINED = 3
 };
@@ -99,5 +102,14 @@ void sw_read_table(const struct sw_reading *reading);
 /* Runs the parser process, which the daemon starts as `shouwangd --parser`. Reads packets from
  * stdin, writes packets to stdout and returns the exit code. */
 int sw_parser_main(void);
+/* Describes that process. Of the environment, which may hold secrets, it gets only what it needs to
+ * run. The result refers to `variables`. */
+struct sw_process sw_parser_process(char *variables[SW_PARSER_VARIABLES + 1]);
+/* Returns the reason that is given for a file on which the parser died or exceeded a limit. */
+const char *sw_parser_failure(void);
+/* Runs the parser on one file and waits for it, in the CLI. Appends its
+ * output to `packets`. Returns SW_EIO if it cannot start, and SW_EINVALID if it dies. */
+enum sw_code sw_parser_run(struct sw_str request, struct sw_str bytes, struct sw_buf *packets,
+                           struct sw_err *err);
 
 #endif

@@ -4,6 +4,7 @@
 #include "base/text/number.h"
 #include "base/version.h"
 #include "service/loop/recovery/crashes.h"
+#include "service/loop/rehearsal.h"
 #include "service/loop/reload/rulecheck.h"
 #include "service/store/replay.h"
 #include "service_internal.h"
@@ -355,5 +356,33 @@ void sw_service_close(struct sw_service *p)
     if (p->rebuild == NULL)
         sw_service_save_marks(p, p->engine, p->pos);
     sw_service_snapshot_end(p);
+    free_service(p);
+}
+
+/* ---- a rehearsal without a database ------------------------------------------------------- */
+
+static sw_time end_of_log(void *service)
+{
+    return ((const struct sw_service *)service)->loaded_until;
+}
+
+struct sw_service *sw_rehearsal_open(struct sw_engine *engine, int64_t position,
+                                     struct sw_ruleset *rules)
+{
+    struct sw_service *p = sw_calloc(1, sizeof(*p));
+
+    p->conf.hooks = (struct sw_service_hooks){.now = end_of_log, .ctx = p};
+    p->engine = engine;
+    p->lease.key = sw_engine_registry(engine)->key;
+    p->pos = p->handed_pos = p->applied_pos = position;
+    p->now = p->loaded_until = sw_engine_now(engine);
+    p->next_rules = rules;
+    p->open = sw_service_new_batch(p);
+    sw_service_rehearse(p);
+    return p;
+}
+
+void sw_rehearsal_close(struct sw_service *p)
+{
     free_service(p);
 }

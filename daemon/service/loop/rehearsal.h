@@ -1,4 +1,4 @@
-/* rehearsal.h - lets a forked child process try inputs on its own copy of the service.
+/* rehearsal.h - lets a forked child process or a tool try inputs on its own copy of the service.
  * Layer: service. */
 #ifndef LOOP_REHEARSAL_H
 #define LOOP_REHEARSAL_H
@@ -9,5 +9,11 @@
  * clock. It then takes and acknowledges inputs at once, but stores and sends nothing, and leaves
  * erasures undone. It cannot be closed, so the process must end with _exit(). */
 void sw_service_rehearse(struct sw_service *p);
+/* Creates such a service around an engine that was loaded up to the log's `position`, and whose
+ * time then stands still. `rules` are activated before the first input. Takes over both. */
+struct sw_service *sw_rehearsal_open(struct sw_engine *engine, int64_t position,
+                                     struct sw_ruleset *rules);
+/* Frees a service that sw_rehearsal_open() has created. */
+void sw_rehearsal_close(struct sw_service *p);
 
 #endif

@@ -71,6 +71,7 @@ struct sw_backtest {
     struct sw_rule_set alerting, on_findings;
     SW_ROWS(struct track) tracks[2]; /* of the households and of the areas */
     SW_ROWS(uint32_t) deferred;      /* the subjects for which `is_deferred` was set today */
+    uint32_t n_added;                /* the inputs of plan.file that have arrived */
     uint64_t unreadable;             /* the logged events that the schema has refused */
     sw_day first;                    /* the first day of the log */
     struct sw_arena arena;           /* holds the branches and their histories */
@@ -530,7 +531,7 @@ static void evaluate_due(struct sw_engine *e)
     before_change(e, SW_NONE);
 }
 
-bool sw_backtest_input(struct sw_backtest *b, const struct sw_input *in)
+static bool replay(struct sw_backtest *b, const struct sw_input *in)
 {
     struct sw_engine *e = b->e;
     bool accepted;
@@ -554,6 +555,29 @@ bool sw_backtest_input(struct sw_backtest *b, const struct sw_input *in)
     if (in->kind == SW_IN_TICK && sw_retraction_progress(e) == 0)
         evaluate_due(e);
     return accepted;
+}
+
+/* Replays the added file's events that arrive before the time `until`. Those from before the log
+ * arrive on its first day. */
+static void add_file_until(struct sw_backtest *b, sw_time until)
+{
+    const struct sw_added_file *file = b->plan.file;
+
+    while (file != NULL && b->n_added < file->inputs.n && b->e->today != SW_DAY_NEVER &&
+           file->inputs.at[b->n_added].now < until) {
+        struct sw_input in = file->inputs.at[b->n_added++];
+
+        in.seq = b->e->ctx.seq;
+        if (in.now < sw_engine_now(b->e))
+            in.now = sw_engine_now(b->e);
+        replay(b, &in);
+    }
+}
+
+bool sw_backtest_input(struct sw_backtest *b, const struct sw_input *in)
+{
+    add_file_until(b, in->now);
+    return replay(b, in);
 }
 
 struct sw_backtest *sw_backtest_new(const struct sw_backtest_plan *plan, struct sw_hash_key key,
@@ -712,6 +736,7 @@ static void list_if_confirmed(struct sw_backtest *b, uint32_t household,
 
 void sw_backtest_finish(struct sw_backtest *b, struct sw_backtest_result *result)
 {
+    add_file_until(b, SW_TIME_NEVER);
     run_queue(b);
     evaluate_due(b->e);
     evaluate_deferred(b);

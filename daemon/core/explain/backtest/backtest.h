@@ -98,6 +98,19 @@ enum sw_code sw_param_curve_choose(struct sw_param_curve *c, const struct sw_rul
  * nothing. */
 void sw_backdate_changes(struct sw_ruleset *rules, const struct sw_ruleset *other, sw_day today);
 
+struct sw_refused_line {
+    uint32_t line;
+    struct sw_str why;
+};
+
+/* The events of a file, which a backtest adds to the stored past. */
+struct sw_added_file {
+    SW_ROWS(struct sw_input) inputs; /* in order of arrival */
+    SW_ROWS(struct sw_refused_line) refused;
+    /* The events that count, that are stored already, and that match no registered subject. */
+    uint32_t added, repeated, pending;
+};
+
 struct sw_backtest_plan {
     struct sw_ruleset *rules; /* borrowed; no other thread may use it meanwhile */
     /* The days that are counted. Earlier days are evaluated too, since they shape the later ones.
@@ -106,6 +119,7 @@ struct sw_backtest_plan {
     /* The values that replace a parameter's county-wide value on all days; borrowed. If it
      * is NULL, the result has one value, for the rules as they are. */
     const struct sw_param_curve *curve;
+    const struct sw_added_file *file; /* borrowed; may be NULL */
     /* Only every `shards`-th household is evaluated, starting at `shard`. At least 1. */
     uint32_t shard, shards;
     bool lists_rises; /* cannot be combined with a curve */

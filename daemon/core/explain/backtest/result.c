@@ -255,6 +255,20 @@ static void put_rises(const struct sw_result *out, struct sw_backtest_result *r)
         SW_PUT_OBJECT(out, RISE);
 }
 
+/* ---- the added file ----------------------------------------------------------------------- */
+
+#define REFUSED_LINE(FIELD, FIELD_IF)                                                              \
+    FIELD("line", INTEGER, file->refused.at[i].line, "行", "LINE")                                 \
+    FIELD("reason", TEXT, file->refused.at[i].why, "原因", "REASON")
+
+static const struct sw_result_type refused_type = {"RefusedLine", SW_FIELDS(REFUSED_LINE)};
+
+static void put_refused(const struct sw_result *out, const struct sw_added_file *file)
+{
+    for (uint32_t i = 0; i < file->refused.n; i++)
+        SW_PUT_OBJECT(out, REFUSED_LINE);
+}
+
 /* ---- the document ---------------------------------------------------------------------------- */
 
 #define BACKTEST(FIELD, FIELD_IF)                                                                  \
@@ -275,7 +289,15 @@ static void put_rises(const struct sw_result *out, struct sw_backtest_result *r)
              put_families(&out, r, &r[report->n_results - 1]), "查实的困难户",                     \
              "CONFIRMED FAMILIES", "Those that the change harms come first.", .is_sheet = true)    \
     FIELD_IF(plan->lists_rises, "rises", LIST(OBJECT(rise_type)), put_rises(&out, r), "等级上升",  \
-             "RISES", .is_sheet = true)
+             "RISES", .is_sheet = true)                                                            \
+    FIELD_IF(file != NULL, "added_count", INTEGER, file->added,                                    \
+             .description = "The events of the file in `with` that count.")                        \
+    FIELD_IF(file != NULL, "repeated_count", INTEGER, file->repeated,                              \
+             .description = "Those that are stored already.")                                      \
+    FIELD_IF(file != NULL, "pending_count", INTEGER, file->pending,                                \
+             .description = "Those that match nobody in the register.")                            \
+    FIELD_IF(file != NULL && file->refused.n > 0, "refused_rows", LIST(OBJECT(refused_type)),      \
+             put_refused(&out, file), "没收下的行", "REFUSED ROWS", .is_sheet = true)
 
 const struct sw_result_type sw_backtest_type = {"Backtest", SW_FIELDS(BACKTEST)};
 
@@ -283,6 +305,7 @@ void sw_backtest_put(const struct sw_backtest_report *report, struct sw_jw *w)
 {
     const struct sw_backtest_plan *plan = report->plans;
     const struct sw_result out = {w, .rules = plan->rules};
+    const struct sw_added_file *file = plan->file;
     struct sw_backtest_result *r = report->results;
     sw_day from = r->first > plan->from ? r->first : plan->from;
 

@@ -17,10 +17,9 @@
 
 enum {
     /* The parser may return OUTPUT_BASE bytes plus OUTPUT_PER_BYTE for each byte of the file, up to
-     * OUTPUT_MAX. */
+     * SW_PARSER_OUTPUT_MAX. */
     OUTPUT_BASE = 32 << 20,
     OUTPUT_PER_BYTE = 100,
-    OUTPUT_MAX = 1 << 30,
     REFUSED_MAX = 64 << 20, /* bytes of reasons for refused rows, which stay in memory */
     REASON_MAX = 4000,      /* bytes of one such reason */
     /* Wall-clock timeout for a parser that is blocked. A busy parser reaches its CPU limit much
@@ -57,13 +56,11 @@ void sw_parsing_stop(struct sw_uploads *all)
     all->parse = NULL;
 }
 
-/* Returns the reason that is given for a file on which the parser died or exceeded a limit. */
+/* Returns sw_parser_failure() in the sender's language. */
 static struct sw_str too_much(const struct sw_parsing *p)
 {
     enum sw_language before = sw_language_use((enum sw_language)p->job->language);
-    const char *text = _("the file is damaged, or needs more memory or time than a table of its "
-                         "size may take; open it in WPS or Excel, save it as a new file or in "
-                         "parts, and send that");
+    const char *text = sw_parser_failure();
 
     sw_language_use(before);
     return sw_str(text);
@@ -315,26 +312,14 @@ static void put_request(struct sw_parsing *p)
     sw_buf_free(&text);
 }
 
-/* Starts the parser. Of the environment, which may hold secrets, it gets only what it needs to run.
- */
 static enum sw_code spawn(struct sw_parsing *p, struct sw_err *err)
 {
-    static const char *const passed[] = {
-        "LANG=", "LANGUAGE=", "LC_ALL=", "LOCPATH=", "TZDIR=", "LD_LIBRARY_PATH=", "ASAN_OPTIONS="};
-    char *variables[SW_COUNTOF(passed) + 1] = {0};
+    char *variables[SW_PARSER_VARIABLES + 1];
+    struct sw_process process = sw_parser_process(variables);
     int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
-    const struct sw_process process = {.argv = SW_ARGV("shouwangd", "--parser"),
-                                       .environment = variables,
-                                       .errors = SW_ASAN ? 0 : nowhere};
     enum sw_code rc = SW_OK;
-    size_t n = 0;
 
-    for (char **v = environ; *v != NULL; v++) {
-        for (size_t i = 0; i < SW_COUNTOF(passed) && n < SW_COUNTOF(passed); i++) {
-            if (sw_str_starts(sw_str(*v), sw_str(passed[i])))
-                variables[n++] = *v;
-        }
-    }
+    process.errors = SW_ASAN ? 0 : nowhere;
     if (nowhere < 0 || !sw_subprocess_start(&p->parser, process))
         rc = sw_fail(err, SW_EIO, "shouwangd --parser: %s", _(strerror(errno)));
     if (nowhere >= 0)
@@ -363,7 +348,8 @@ static void start(struct sw_uploads *all, struct sw_upload_job *job, bool is_dry
                              .done = done,
                              .is_dry_run = is_dry_run,
                              .output = {.fd = -1},
-                             .allowance = allowance < OUTPUT_MAX ? allowance : OUTPUT_MAX};
+                             .allowance = allowance < SW_PARSER_OUTPUT_MAX ? allowance
+                                                                           : SW_PARSER_OUTPUT_MAX};
     p->parser = (struct sw_subprocess){.loop = all->loop,
                                        .seconds = WAIT_SECONDS,
                                        .refill = put_next_piece,
