@@ -9,7 +9,7 @@ data: /var/lib/shouwang # 数据库和快照所在的目录
 #   password_file: secrets/db.password
 #   takeover_seconds: 5 # 主机失去联系这么多秒后由备机接管；各台机器要写成一样
 # 身份证号、电话、姓名代号的密钥，第一次启动时生成；随备份保存，丢了就启动不了
-# key_file: /etc/shouwang/secrets/shouwang.key # 默认是 data 目录里的 shouwang.key
+# key_file: /etc/shouwang/secrets/shouwang.key # 默认是 /var/lib/shouwang-key/shouwang.key
 rules: /etc/shouwang/rules # 规则文件
 # profiles: /etc/shouwang/rules/gateways # 网关说明文件，默认在规则目录下的 gateways
 

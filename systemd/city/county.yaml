@@ -1,5 +1,5 @@
 # 托管的一个县：/etc/shouwang-610901/shouwang.yaml，两台机器上一样。每个键的说明见 shouwang.yaml。
-data: /var/lib/shouwang-610901 # 密钥、快照和上传的文件
+data: /var/lib/shouwang-610901 # 快照和上传的文件；密钥在 /var/lib/shouwang-610901-key
 rules: rules
 control: /run/shouwang-610901/control
 database:

@@ -212,9 +212,9 @@ before=$(stamp)
 ! inside 'systemctl start shouwang-backup' >/dev/null && ! has_new_stamp
 passes $? "a backup that misses the distant disk does not count"
 mv "$machine"/mnt/nas/{away,shouwang}
-inside 'systemctl stop shouwangd; mv /var/lib/shouwang/shouwang.key /etc/shouwang/secrets/
+inside 'systemctl stop shouwangd; mv /var/lib/shouwang-key/shouwang.key /etc/shouwang/secrets/
     echo "key_file: secrets/shouwang.key" >>/etc/shouwang/shouwang.yaml; systemctl start shouwangd'
-passes $? "the key may be kept apart from the data"
+passes $? "the configuration may name another place for the key"
 wait_for is_backup_over && inside 'systemctl start shouwang-backup' && has_new_stamp
 passes $? "and is backed up from there"
 older=$(inside 'restic -r /var/backups/shouwang -p /etc/shouwang/backup.password snapshots --json' | jq -r '.[-1].id')
@@ -255,11 +255,10 @@ like "$output" "$(dpkg-deb -f "$package" Version)" "an upgrade"
 like "$output" NEWS.md "says where to read what is new"
 ! grep -q 'setup?key=' <<<"$output"
 ok $? "and prints no link"
-like "$output" "diff -ru" "and how to compare the rules"
 is "$(grep -c '^  debt_line:.*value: 18000' "$tuned")" 1 "a tuned file keeps its number"
 is "$(grep -c '^    profile: kannel' "$machine/etc/shouwang/shouwang.yaml")" 1 "so does the gateway"
-grep -q "^# old" "$machine/etc/shouwang/rules/system/calendar.yaml"
-ok $? "no rule file is replaced"
+! grep -q "^# old" "$machine/etc/shouwang/rules/system/calendar.yaml" "$tuned"
+ok $? "the rule files follow the package"
 is "$(cases)" "$known" "the cases are the same"
 collapse 4 610999100201-0004
 wait_for is_alerted 610999100201-0004

@@ -88,7 +88,7 @@ for code in 610901 610902; do
     runs "systemctl restart shouwangd@$code" "county $code restarts with a department's token"
 done
 everything() {
-    inside 'find /etc/shouwang-* /etc/haproxy /var/lib/shouwang-*/shouwang.key -type f | sort | xargs md5sum
+    inside 'find /etc/shouwang-* /etc/haproxy /var/lib/shouwang-*-key -type f | sort | xargs md5sum
             systemctl show -P MainPID shouwangd@61090{1,2}'
 }
 before=$(everything)
@@ -155,5 +155,25 @@ becomes "standing by" "with its standby" state 610901
 is "$(cases 610902)" H610902-1 "the other county is untouched"
 is "$(inside "runuser -u postgres -- psql -At shouwang -c 'SELECT county_name, active, standbys FROM city.counties ORDER BY county'" | xargs)" \
     "平川县|t|1 青岭县|t|1" "the city sees both, each with a standby"
+is "$(cd "$work" && ls {a,b}/var/lib/shouwang-610901*/shouwang.key | xargs -n 1 dirname | xargs)" \
+    "a/var/lib/shouwang-610901-key b/var/lib/shouwang-610901-key" "neither machine has the key in the data folder"
+
+# ---- a release with other rules: first the standby restarts, and then the active machine ---------
+
+for name in a b; do
+    on $name
+    echo '# later' >>"$machine/usr/share/shouwang/rules/work.yaml"
+    inside 'systemctl restart shouwangd@610901'
+done
+upgrades() { county 610901 'rules history' | grep -c 随附的规则随程序升级; }
+state_on() { (on "$1" && state 610901); }
+follows() { tail -n 1 "$machine/etc/shouwang-610901/rules/work.yaml"; }
+on a
+becomes 1 "the machine that takes over activates the new rules" upgrades
+becomes "standing by" "beside a standby" state_on b
+inside 'systemctl restart shouwangd@610901'
+on b
+becomes "# later" "whose folder follows at its own take-over" follows
+becomes 1 "without a second activation" upgrades
 is "$(sort -u <<<"$followed" | grep -c .)" "$(grep -c '^```sh$' "$guide")" "nothing in the guide was left out"
 done_testing

@@ -23,7 +23,7 @@ collapse() { inside "echo '$(event "lost-$1" house.lost "household/$1" '{"cause"
 is_idle() { [ "$(inside 'systemctl show -P ActiveState shouwang-backup')" != activating ]; }
 stamp() { cat "$machine/var/lib/shouwang-backup/done"; }
 has_new_stamp() { [ "$(stamp)" != "$before" ]; }
-files() { inside "find /etc/shouwang /var/lib/shouwang -type f ! -name '*.audit' -exec cksum {} + | sort"; }
+files() { inside "find /etc/shouwang /var/lib/shouwang{,-key} -type f ! -name '*.audit' -exec cksum {} + | sort"; }
 
 new_machine() { # new_machine NAME: boots a Debian with the package, and with an empty server if needed
     local server=""
@@ -54,7 +54,7 @@ for store in ${1:-SQLite PostgreSQL}; do
     wait_for stamp
     passes $? "$store: and makes the first backup by itself"
     is "$(inside 'systemctl is-active shouwang-backup.timer')" active "$store: the timer runs"
-    [ "$store" = SQLite ] || runs "systemctl stop shouwangd; rm /var/lib/shouwang/shouwang.*
+    [ "$store" = SQLite ] || runs "systemctl stop shouwangd; rm /var/lib/shouwang{,-key}/shouwang.*
         install -m 640 <(echo role-secret) /etc/shouwang/secrets/db.password
         $(typed 6)
         echo 'database: {url: \"postgresql://c610999@127.0.0.1/shouwang\", password_file: secrets/db.password}' >>/etc/shouwang/shouwang.yaml" \

@@ -155,5 +155,6 @@ stop
 
 start_service
 is "$(count_of household) $(count_of case)" "2 1" "a new container keeps the households and the case"
+is "$(cd "$volume/service" && find . -name shouwang.key)" ./key/shouwang.key "the key is in the volume, apart from the data"
 stop
 done_testing

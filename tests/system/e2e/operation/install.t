@@ -36,7 +36,7 @@ is "$(umask 077; install_tree)" "" "the first time there is nothing to say"
 is "$(find "$root" -type f ! -perm -o=r -o -type d ! -perm -o=rx -o -perm /go=w)" "" \
     "all may read, root alone may write, whatever the umask"
 is "$(cd "$top/rules" && find . -type f ! -name README.md ! -name local.yaml | sort)" \
-    "$(cd "$etc/rules" && find . -type f | sort)" "rules are where the daemon reads them"
+    "$(cd "$etc/rules" && find . -type f ! -name '.*' | sort)" "rules are where the daemon reads them"
 is "$(grep -rhoP '^# yaml-language-server: \$schema=\K.*' "$etc" | sort -u |
     while read -r schema; do jq -r '."$schema"' "$root$schema" 2>&1; done | sort -u)" \
     https://json-schema.org/draft/2020-12/schema "the schemas that they name for editors are installed"
@@ -46,8 +46,7 @@ sed -i 's/127.0.0.1:13013/10.1.2.3:80/' "$etc/shouwang.yaml"
 echo 'rules: [] # of this county' >"$etc/rules/local.yaml"
 rm "$etc/rules/followup/visits.yaml"
 cp -r "$etc" "$work/tuned"
-compare="diff -ru -x local.yaml $etc/rules $root/usr/share/shouwang/rules"
-is "$(install_tree | sed 's/.*To compare them: //')" "$compare" "the same version again only says how to compare the rules"
+is "$(install_tree)" "" "the same version again says nothing"
 is "$(diff -r "$work/tuned" "$etc")" "" "and touches no setting"
 
 cd "$work/tree" || exit 1
@@ -55,17 +54,14 @@ for file in rules/{followup/aftercare,housing,followup/visits}.yaml systemd/shou
 echo '# new' >rules/gateways/new.yaml
 echo '# an example' | tee rules/local.yaml >rules/tests/local.yaml
 output=$(install_tree)
-is "$(diff -r "$work/tuned" "$etc")" "" "a newer version touches no setting either"
-like "$output" "shouwang.yaml is left as it was edited" "it names an edited configuration"
-like "$output" "$compare" "and the command that compares the rules"
-like "$($compare)" "+# newer" "which shows what is new"
+like "$output" "shouwang.yaml is left as it was edited" "a newer version names an edited configuration"
+is "$(cd "$etc" && diff -r -x '.*' -x 'rules.*' "$work/tuned" . | grep '^[<>O]' | xargs)" \
+    "> # newer Only in ./rules/gateways: new.yaml > # newer" "and brings its rules, but keeps every edit"
 
 mv "$etc/rules" "$work/own" && mkdir "$etc/rules"
 install_tree >/dev/null
 is "$(cat "$etc/rules/gateways/new.yaml")" "# new" "an empty folder gets the new rules"
 is "$(find "$etc/rules" -name local.yaml)" "" "but no file named local.yaml"
-cp "$work/own/local.yaml" "$etc/rules"
-is "$(install_tree)" "" "a folder that differs only by such a file needs no comparing"
 
 # ---- documents, another prefix, and uninstalling -------------------------------------------------
 
@@ -104,13 +100,18 @@ ok $? "but no setting"
 DESTDIR=$work/local prefix=/usr/local "$top/systemd/package/install" "$build"
 is "$(documents "$work/local")$(find "$work/local/usr" -mindepth 1 -maxdepth 1)" \
     "$work/local/usr/local" "all of it may live in /usr/local"
-is "$(grep -h -o '^ExecStart=[^ ]*/shouwang' "$work"/local/usr/local/lib/systemd/system/* | sort -u)" \
-    "ExecStart=/usr/local/bin/shouwang" "where the units find it"
+is "$(grep -h -o '^Exec[^ ]*/shouwang' "$work"/local/usr/local/lib/systemd/system/* | sed 's,^[^/]*,,' | sort -u | xargs)" \
+    "/usr/local/bin/shouwang /usr/local/share/shouwang" "where the units find it"
 
 # ---- the library ---------------------------------------------------------------------------------
 
 allocator() { nm -g --defined-only "$1" | awk '$3 ~ /^(free|realloc|malloc|calloc)$/ { print $3 }' | xargs; }
 is "$(allocator "$build/libshouwang.a")" "" "the library leaves the allocator of other programs alone"
+
+# The workbench's settings survive a change of their defaults only if this number changes too.
+is "$(sed -n 's/^release: "\([^"]*\)".*/\1/p' "$top/rules/system/schema.yaml")" \
+    "$(grep -m 1 '^## ' "$top/daemon/doc/manual/NEWS.md" | grep -oP '\d+\.\d+' | head -n 1)" \
+    "the shipped rules name the release that the notes begin with"
 
 # ---- the version ---------------------------------------------------------------------------------
 
