@@ -149,14 +149,14 @@ await test("another supervisor's change is shown before a draft can replace it",
 await test('the text outlasts a reload and a crash; an edit on disk must have seen it', async () => {
   await reload();
   county.write('rules/local.yaml', ruleFile('on_disk'));
-  await assert.rejects(reload(), /rules export local.yaml/);
+  await assert.rejects(reload(), /rules pull/);
   await county.stop('SIGKILL');
   await county.start();
   assert.equal(await inForce(), ruleFile('other'));
   const merged = async () => `${(await county.tool('rules', 'export', 'local.yaml')).trimEnd()}\n${ruleFile('on_disk').replace('rules:\n', '')}`;
   county.write('rules/local.yaml', await merged());
   await publish(await edit(ruleFile('newer')));
-  await assert.rejects(reload(), /rules export local.yaml/);
+  await assert.rejects(reload(), /rules pull/);
   county.write('rules/local.yaml', await merged());
   await reload();
   assert.match(await inForce(), /rule: newer[^]*rule: on_disk/);

@@ -171,7 +171,7 @@ static inline const struct sw_json *member(const struct sw_json *object, struct 
     return m;
 }
 
-/* Checks the keywords properties, additionalProperties and propertyNames. */
+/* Checks the keywords properties, patternProperties, additionalProperties and propertyNames. */
 static inline bool check_members(const struct sw_json *root, const struct sw_json *s,
                                  const struct sw_json *v)
 {
@@ -184,6 +184,9 @@ static inline bool check_members(const struct sw_json *root, const struct sw_jso
         const struct sw_json name = {.kind = SW_JSTRING, .text = m->key};
         const struct sw_json *of = member(known, m->key);
 
+        for (const struct sw_json *p = sw_json_first(s, "patternProperties"); p != NULL;
+             p = p->next)
+            of = of == NULL && check_pattern(&(struct sw_json){.text = p->key}, m->key) ? p : of;
         if (of == NULL)
             of = others;
         if ((of != NULL && !validate(root, of, m)) ||
@@ -205,9 +208,17 @@ static inline bool check_items(const struct sw_json *root, const struct sw_json 
 
 static inline bool is_silent(struct sw_str word)
 {
-    static const char *const words[] = {
-        "$schema", "title", "description", "format",        "$defs",
-        "then",    "else",  "properties",  "propertyNames", "additionalProperties"};
+    static const char *const words[] = {"$schema",
+                                        "title",
+                                        "description",
+                                        "format",
+                                        "$defs",
+                                        "then",
+                                        "else",
+                                        "properties",
+                                        "propertyNames",
+                                        "additionalProperties",
+                                        "patternProperties"};
 
     for (size_t i = 0; i < SW_COUNTOF(words); i++) {
         if (sw_str_is(word, words[i]))

@@ -2,6 +2,7 @@
 #include "base/os/file.h"
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
+#include "yaml_patch.h"
 #include "yaml_problem_internal.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/yaml.h>
@@ -62,6 +63,15 @@ static struct sw_yaml *new_node(struct reader *r, enum sw_yaml_kind kind, const 
     return y;
 }
 
+/* Records the end of `y`, unless `event` ends a list or map that has no closing bracket. */
+static void end_node(struct sw_yaml *y, const yaml_event_t *event)
+{
+    if (y->kind != SW_YSCALAR && event->start_mark.index == event->end_mark.index)
+        return;
+    y->end_line = (uint32_t)event->end_mark.line + 1;
+    y->end_column = (uint32_t)event->end_mark.column + 1;
+}
+
 static struct sw_yaml *read_scalar(struct reader *r, const yaml_event_t *event)
 {
     struct sw_yaml *y = new_node(r, SW_YSCALAR, event);
@@ -71,6 +81,7 @@ static struct sw_yaml *read_scalar(struct reader *r, const yaml_event_t *event)
     y->text = sw_arena_str(r->arena, (struct sw_str){(const char *)event->data.scalar.value,
                                                      event->data.scalar.length});
     y->plain = event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
+    end_node(y, event);
     return y;
 }
 
@@ -95,6 +106,8 @@ static void read_list(struct reader *r, struct sw_yaml *list, unsigned int depth
 
         if (child != NULL)
             sw_yaml_append(list, &last, child);
+        if (done)
+            end_node(list, &event);
         yaml_event_delete(&event);
         if (done)
             return;
@@ -114,16 +127,13 @@ static bool read_entry(struct reader *r, struct sw_yaml *map, struct sw_yaml **l
         return false;
     if (event.type == YAML_SCALAR_EVENT)
         key = read_scalar(r, &event);
-    else if (event.type != YAML_MAPPING_END_EVENT)
+    else if (event.type == YAML_MAPPING_END_EVENT)
+        end_node(map, &event);
+    else
         fail(r, event.start_mark, _("a key must be a plain word"));
     yaml_event_delete(&event);
     if (key == NULL || r->failed || !next_event(r, &event))
         return false;
-    for (const struct sw_yaml *e = map->first; e != NULL; e = e->next) {
-        if (sw_str_eq(e->key, key->text))
-            sw_diag_add(r->diag, SW_ERROR, key->at, _("the key %s is here twice, first in line %u"),
-                        key->text.p, e->key_at.line);
-    }
     value = read_node(r, &event, depth);
     if (value != NULL) {
         value->key = key->text;
@@ -132,6 +142,21 @@ static bool read_entry(struct reader *r, struct sw_yaml *map, struct sw_yaml **l
     }
     yaml_event_delete(&event);
     return !r->failed;
+}
+
+static void check_repeated_keys(struct reader *r, const struct sw_yaml *map)
+{
+    struct sw_yaml_index index = sw_yaml_index_of(map);
+
+    for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
+        const struct sw_yaml *first = sw_yaml_find(&index, y->key);
+
+        if (first != y)
+            sw_diag_add(r->diag, SW_ERROR, y->key_at,
+                        _("the key %s is here twice, first in line %u"), y->key.p,
+                        first->key_at.line);
+    }
+    sw_yaml_index_free(&index);
 }
 
 static struct sw_yaml *read_node(struct reader *r, const yaml_event_t *event, unsigned int depth)
@@ -156,6 +181,7 @@ static struct sw_yaml *read_node(struct reader *r, const yaml_event_t *event, un
         if (event->data.mapping_start.anchor != NULL || event->data.mapping_start.tag != NULL)
             fail(r, event->start_mark, _("anchors and tags are not used in these files"));
         while (!r->failed && read_entry(r, y, &last, depth + 1)) {}
+        check_repeated_keys(r, y);
         return y;
     default: fail(r, event->start_mark, _("anchors and tags are not used in these files"));
     }

@@ -9,7 +9,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/yaml_keys.h>
 
-enum { NAMES_MAX = 64, NAME_LENGTH_MAX = 64 };
+enum { NAMES_MAX = 128, NAME_LENGTH_MAX = 64 };
 
 bool sw_is_name(struct sw_str s, bool dots)
 {
@@ -319,21 +319,28 @@ static const struct sw_key *find_key(const struct sw_keys *keys, struct sw_str n
     return NULL;
 }
 
+/* Adds the table's keys to the `n` names in `known`, and returns the new number. */
+static size_t add_names(const struct sw_keys *keys, struct sw_str known[NAMES_MAX], size_t n)
+{
+    for (size_t i = 0; i < keys->n && n < NAMES_MAX; i++)
+        known[n++] = sw_str(keys->key[i].refused == NULL ? keys->key[i].name : "");
+    for (size_t i = 0; keys->patches != NULL && keys->patches[i] != NULL; i++)
+        n = add_names(keys->patches[i], known, n);
+    return n;
+}
+
 static void report_unknown(const struct sw_keys *keys, const struct sw_yaml *y,
                            struct sw_diag *diag)
 {
     struct sw_str known[NAMES_MAX];
     struct sw_str near;
-    size_t n = 0;
 
     if (sw_yaml_wide_colon(y->key) > 0) {
         sw_diag_add(diag, SW_ERROR, y->key_at,
                     _("a full-width ： behind a key; write : and a blank behind it"));
         return;
     }
-    for (; n < keys->n && n < NAMES_MAX; n++)
-        known[n] = sw_str(keys->key[n].refused == NULL ? keys->key[n].name : "");
-    near = sw_str_nearest(y->key, known, n);
+    near = sw_str_nearest(y->key, known, add_names(keys, known, 0));
     if (near.n > 0)
         sw_diag_add(diag, SW_ERROR, y->key_at, _("unknown key %.*s; did you mean %.*s?"),
                     SW_STR_ARG(y->key), SW_STR_ARG(near));
@@ -341,9 +348,8 @@ static void report_unknown(const struct sw_keys *keys, const struct sw_yaml *y,
         sw_diag_add(diag, SW_ERROR, y->key_at, _("unknown key %.*s"), SW_STR_ARG(y->key));
 }
 
-/* Checks that a map key chosen by the file's author has the syntax that `names` requires: a name, a
- * date or a year. Otherwise adds an error and returns false. */
-static bool check_chosen(enum sw_key_names names, const struct sw_yaml *y, struct sw_diag *diag)
+/* Checks whether a map key chosen by the file's author has the syntax that `names` requires. */
+static bool is_well_chosen(enum sw_key_names names, struct sw_str key)
 {
     sw_day day;
     int64_t year;
@@ -351,26 +357,31 @@ static bool check_chosen(enum sw_key_names names, const struct sw_yaml *y, struc
     switch (names) {
     case SW_NAMES_ANY: return true;
     case SW_NAMES_WORDS:
-    case SW_NAMES_DOTTED:
-        if (sw_is_name(y->key, names == SW_NAMES_DOTTED))
-            return true;
-        sw_diag_add(diag, SW_ERROR, y->key_at,
-                    _("%.*s: a name is made of lower-case letters, digits and _"),
-                    SW_STR_ARG(y->key));
-        return false;
-    case SW_NAMES_DATES:
-        if (sw_date_parse(y->key, &day))
-            return true;
-        sw_diag_add(diag, SW_ERROR, y->key_at, _("%.*s: expected a date such as 2024-03-14"),
-                    SW_STR_ARG(y->key));
-        return false;
-    case SW_NAMES_YEARS:
-        if (y->key.n == 4 && sw_str_int(y->key, &year) && year >= 0)
-            return true;
-        sw_diag_add(diag, SW_ERROR, y->key_at, _("%.*s: expected a year such as 2026"),
-                    SW_STR_ARG(y->key));
-        return false;
+    case SW_NAMES_DOTTED: return sw_is_name(key, names == SW_NAMES_DOTTED);
+    case SW_NAMES_DATES: return sw_date_parse(key, &day);
+    case SW_NAMES_YEARS: return key.n == 4 && sw_str_int(key, &year) && year >= 0;
     }
+    return false;
+}
+
+const struct sw_key *sw_keys_find(const struct sw_keys *keys, struct sw_str name)
+{
+    const struct sw_key *k = find_key(keys, name);
+
+    return k == NULL && is_well_chosen(keys->names, name) ? keys->other : k;
+}
+
+/* Adds an error and returns false unless the key of `y` is well chosen. */
+static bool check_chosen(enum sw_key_names names, const struct sw_yaml *y, struct sw_diag *diag)
+{
+    if (is_well_chosen(names, y->key))
+        return true;
+    sw_diag_add(diag, SW_ERROR, y->key_at,
+                names == SW_NAMES_DATES ? _("%.*s: expected a date such as 2024-03-14")
+                : names == SW_NAMES_YEARS
+                    ? _("%.*s: expected a year such as 2026")
+                    : _("%.*s: a name is made of lower-case letters, digits and _"),
+                SW_STR_ARG(y->key));
     return false;
 }
 

@@ -10,12 +10,21 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/yaml_keys.h>
 
-enum { TABLES_MAX = 64 };
+enum { TABLES_MAX = 192 };
+
+/* One entry of $defs. A table has a second one where it describes a patch. */
+struct definition {
+    const struct sw_keys *keys;
+    const char *file;     /* the other file that the table belongs to, or NULL */
+    bool is_patch;        /* any key may be missing or null */
+    const char *name_key; /* in a patch, the one key that is required, or NULL */
+};
 
 struct printer {
     struct sw_jw w;
-    const struct sw_keys *seen[TABLES_MAX];
+    struct definition seen[TABLES_MAX];
     size_t n_seen;
+    struct definition in; /* the definition that is being written */
 };
 
 static void put_string(struct printer *p, const char *key, const char *text)
@@ -82,22 +91,44 @@ static void put_days(struct printer *p)
     put_string(p, "pattern", "^[0-9]+[dy]?$");
 }
 
+static void put_name(const struct definition *d, struct sw_buf *out)
+{
+    if (d->file != NULL)
+        sw_buf_printf(out, "%s.", d->file);
+    sw_buf_printf(out, "%s%s", d->keys->name, d->is_patch ? ".patch" : "");
+}
+
 static void put_table(struct printer *p, const struct sw_keys *keys)
 {
+    const struct definition d = {keys, p->in.file, p->in.is_patch, p->in.name_key};
     struct sw_buf ref = {0};
 
-    sw_buf_printf(&ref, "#/$defs/%s", keys->name);
+    sw_buf_cstr(&ref, "#/$defs/");
+    put_name(&d, &ref);
     sw_jw_member(&p->w, "$ref", sw_buf_view(&ref));
     sw_buf_free(&ref);
     for (size_t i = 0; i < p->n_seen; i++) {
-        if (p->seen[i] == keys)
+        if (p->seen[i].keys == keys && p->seen[i].file == d.file &&
+            p->seen[i].is_patch == d.is_patch)
             return;
     }
     SW_ASSERT(p->n_seen < TABLES_MAX);
-    p->seen[p->n_seen++] = keys;
+    p->seen[p->n_seen++] = d;
 }
 
-static void put_shape(struct printer *p, const struct sw_key *k);
+static void put_shape(struct printer *p, const struct sw_key *k, bool may_be_null);
+
+/* Writes the type of a list's entries. Only an entry with a name can be a patch. */
+static void put_items(struct printer *p, const struct sw_key *k)
+{
+    const struct definition outer = p->in;
+
+    p->in.is_patch &= k->name_key != NULL;
+    p->in.name_key = k->name_key;
+    sw_jw_key(&p->w, "items");
+    put_shape(p, k->item, false);
+    p->in = outer;
+}
 
 static void put_one(struct printer *p, const struct sw_key *k)
 {
@@ -135,20 +166,18 @@ static void put_one(struct printer *p, const struct sw_key *k)
         put_string(p, "type", "array");
         if (k->hi > 0)
             sw_jw_member_int(&p->w, "maxItems", (int64_t)k->hi);
-        if (k->item != NULL) {
-            sw_jw_key(&p->w, "items");
-            put_shape(p, k->item);
-        }
+        if (k->item != NULL)
+            put_items(p, k);
         break;
     }
 }
 
-static void put_shape(struct printer *p, const struct sw_key *k)
+static void put_shape(struct printer *p, const struct sw_key *k, bool may_be_null)
 {
     sw_jw_object(&p->w);
     if (k->help != NULL)
         put_string(p, "description", _(k->help));
-    if (k->or_else == NULL) {
+    if (k->or_else == NULL && !may_be_null) {
         put_one(p, k);
         sw_jw_end(&p->w);
         return;
@@ -159,6 +188,8 @@ static void put_shape(struct printer *p, const struct sw_key *k)
         put_one(p, shape);
         sw_jw_end(&p->w);
     }
+    if (may_be_null)
+        sw_jw_raw(&p->w, SW_STR("{\"type\":\"null\"}"));
     sw_jw_end(&p->w);
     sw_jw_end(&p->w);
 }
@@ -276,35 +307,73 @@ static void put_others(struct printer *p, const struct sw_keys *keys)
         sw_jw_bool(&p->w, false);
         return;
     }
-    put_shape(p, keys->other);
+    put_shape(p, keys->other, p->in.is_patch);
     if (patterns[keys->names] == NULL)
         return;
     sw_jw_key(&p->w, "propertyNames");
     put_names(p, keys, patterns[keys->names]);
 }
 
-static void put_definition(struct printer *p, const struct sw_keys *keys)
+static void put_properties(struct printer *p, const struct sw_keys *keys)
 {
-    sw_jw_map(&p->w, keys->name);
-    put_string(p, "type", "object");
-    sw_jw_map(&p->w, "properties");
     for (size_t i = 0; i < keys->n; i++) {
         if (keys->key[i].refused != NULL)
             continue;
         sw_jw_key(&p->w, keys->key[i].name);
-        put_shape(p, &keys->key[i]);
+        put_shape(p, &keys->key[i], p->in.is_patch);
+    }
+}
+
+/* Writes the keys of the other files that `keys` may patch: the named ones, or else the years. */
+static void put_patches(struct printer *p, const struct sw_keys *keys, bool named)
+{
+    const struct definition outer = p->in;
+
+    for (const struct sw_keys *const *file = keys->patches; *file != NULL; file++) {
+        p->in = (struct definition){*file, (*file)->name, .is_patch = true};
+        if (named) {
+            put_properties(p, *file);
+        } else if ((*file)->names == SW_NAMES_YEARS) {
+            sw_jw_key(&p->w, SW_KEY_YEAR_PATTERN);
+            put_shape(p, (*file)->other, true);
+        }
+    }
+    p->in = outer;
+}
+
+static void put_definition(struct printer *p, struct definition d)
+{
+    const struct sw_keys *keys = d.keys;
+    struct sw_buf name = {0};
+
+    p->in = (struct definition){keys, d.file, .is_patch = d.is_patch};
+    put_name(&d, &name);
+    sw_jw_map(&p->w, name.p);
+    sw_buf_free(&name);
+    put_string(p, "type", "object");
+    sw_jw_map(&p->w, "properties");
+    put_properties(p, keys);
+    if (keys->patches != NULL) {
+        put_patches(p, keys, true);
+        sw_jw_end(&p->w);
+        sw_jw_map(&p->w, "patternProperties");
+        put_patches(p, keys, false);
     }
     sw_jw_end(&p->w);
     put_others(p, keys);
-    put_required(p, keys);
-    put_choice(p, keys);
-    put_conditionals(p, keys);
+    if (!d.is_patch) {
+        put_required(p, keys);
+        put_choice(p, keys);
+        put_conditionals(p, keys);
+    } else if (d.name_key != NULL) {
+        put_only(p, "required", d.name_key);
+    }
     sw_jw_end(&p->w);
 }
 
 void sw_keys_schema(const struct sw_keys *keys, const char *title, struct sw_buf *out)
 {
-    struct printer p = {.w = {.out = out}};
+    struct printer p = {.w = {.out = out}, .in = {.is_patch = keys->is_patch}};
 
     sw_jw_object(&p.w);
     put_string(&p, "$schema", SW_JSON_SCHEMA);

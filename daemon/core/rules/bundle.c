@@ -3,7 +3,7 @@
 #include "base/os/file.h"
 #include "base/text/i18n.h"
 #include "core/model/schema/rights.h"
-#include "core/rules/folder.h"
+#include "core/rules/rules_internal.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests/tests.h"
 #include <shouwang/base/json.h>
@@ -74,7 +74,7 @@ static enum sw_code load_file(struct sw_bundle *b, const char *path, struct sw_s
     if (namesake != NULL)
         return sw_fail(err, SW_EINVALID, _("%s: there is also %s; keep one of them, or rename one"),
                        path, namesake->name.p);
-    if (!sw_file_is_regular(path))
+    if (!sw_file_is_regular(path) && access(path, F_OK) == 0)
         return sw_fail(err, SW_EINVALID, _("%s: no ordinary file, but a pipe, socket or device"),
                        path);
     rc = sw_is_layout_file(name) ? sw_layout_file_read(path, &text, err)
@@ -246,29 +246,66 @@ static void add_feeds(struct sw_schema *schema, const struct sw_bundle *b)
     sw_arena_free(&arena);
 }
 
-struct sw_schema *sw_bundle_schema(const struct sw_bundle *b, struct sw_str path,
-                                   struct sw_diag *diag)
+struct sw_schema *sw_compile_schema(const struct sw_bundle *b, const struct sw_yaml *root,
+                                    const struct sw_yaml *local, struct sw_diag *diag)
+{
+    const struct sw_str text = file_named(b, SW_STR("schema.yaml"))->text;
+    struct sw_arena arena = {0};
+    const struct sw_yaml *own = sw_keys_for(SYSTEM_SCHEMA, local, &arena);
+    const struct sw_str json = sw_setting_json(own, &arena);
+    uint64_t digest = sw_siphash((struct sw_hash_key){0, 0}, text.p, text.n);
+    struct sw_schema *schema;
+
+    if (own->count > 0)
+        digest = sw_siphash((struct sw_hash_key){digest, 0}, json.p, json.n);
+    schema = sw_schema_read(root, digest, diag);
+    add_feeds(schema, b);
+    sw_arena_free(&arena);
+    return schema;
+}
+
+struct sw_schema *sw_bundle_schema(const struct sw_bundle *b, struct sw_diag *diag)
 {
     const struct sw_bundle_file *f = file_named(b, SW_STR("schema.yaml"));
-    struct sw_schema *schema = f == NULL ? NULL : sw_schema_parse(path, f->text, diag);
+    const struct sw_bundle_file *own = file_named(b, SW_STR(SW_LOCAL_RULES));
+    struct sw_arena trees = {0};
+    struct sw_diag ignored = {0}; /* an unfinished edit of local.yaml must not stop an import */
+    const struct sw_yaml_merge m = {&trees, &ignored, false};
+    const struct sw_yaml *root = f == NULL ? NULL : sw_yaml_parse(&trees, f->name, f->text, diag);
+    const struct sw_yaml *local =
+        own == NULL ? NULL : sw_yaml_parse(&trees, own->name, own->text, &ignored);
+    struct sw_schema *schema = NULL;
 
-    add_feeds(schema, b);
+    if (root != NULL)
+        schema = sw_compile_schema(b, sw_overlay_system_file(&m, SYSTEM_SCHEMA, root, local), local,
+                                   diag);
+    if (schema == NULL)
+        sw_arena_free(&trees);
+    else
+        schema->trees = trees;
+    sw_diag_free(&ignored);
     return schema;
 }
 
 struct sw_schema *sw_folder_schema(const char *dir, struct sw_diag *diag)
 {
     struct sw_bundle_file files[FILES_MAX];
-    struct sw_bundle layouts = {.file = files};
-    const char *beside = sw_arena_printf(&layouts.arena, "%s/schema.yaml", dir).p;
-    struct sw_schema *schema = sw_schema_load(
-        access(beside, F_OK) == 0 ? beside
-                                  : sw_arena_printf(&layouts.arena, "%s/system/schema.yaml", dir).p,
-        diag);
+    struct sw_bundle b = {.file = files};
+    const struct sw_str local = sw_arena_printf(&b.arena, "%s/" SW_LOCAL_RULES, dir);
+    struct sw_str path = sw_arena_printf(&b.arena, "%s/schema.yaml", dir);
+    struct sw_schema *schema = NULL;
+    struct sw_err err;
 
-    if (load_layouts(&layouts, dir, &(struct sw_err){0}) == SW_OK)
-        add_feeds(schema, &layouts);
-    sw_arena_free(&layouts.arena);
+    if (access(path.p, F_OK) != 0)
+        path = sw_arena_printf(&b.arena, "%s/system/schema.yaml", dir);
+    if (load_file(&b, path.p, path, &err) == SW_OK) {
+        load_file(&b, local.p, local, &err);
+        load_layouts(&b, dir, &err);
+        schema = sw_bundle_schema(&b, diag);
+    } else {
+        sw_diag_add(diag, SW_ERROR, (struct sw_place){.file = path}, "%s", err.text);
+    }
+    sw_arena_free(&b.arena);
     return schema;
 }
 
@@ -301,24 +338,30 @@ struct sw_str sw_bundle_tuned(const struct sw_bundle *b)
                                                                    : SW_STR("");
 }
 
-struct sw_bundle *sw_bundle_tune(const struct sw_bundle *b, struct sw_str tuned)
+struct sw_str sw_bundle_local(const struct sw_bundle *b)
 {
+    const struct sw_bundle_file *f = file_named(b, SW_STR(SW_LOCAL_RULES));
+
+    return f == NULL ? SW_STR("") : f->text;
+}
+
+static struct sw_bundle *copy_with(const struct sw_bundle *b, struct sw_str local,
+                                   struct sw_str tuned)
+{
+    const struct sw_bundle_file *old = file_named(b, SW_STR(SW_LOCAL_RULES));
+    const struct sw_str name = old == NULL ? SW_STR(SW_LOCAL_RULES) : old->name;
     struct sw_bundle *copy = sw_calloc(1, sizeof(*copy));
-    bool needs_local = sw_str_has(tuned, "{\"" SW_LOCAL_RULES "\":");
+    bool needs_local = local.n > 0 || sw_str_has(tuned, "{\"" SW_LOCAL_RULES "\":");
 
     copy->file = SW_ARENA_ARRAY(&copy->arena, struct sw_bundle_file, b->n + 2);
     for (const struct sw_bundle_file *f = b->file; f < SW_ARRAY_END(b->file, b->n); f++) {
-        const bool is_local = sw_str_is(f->name, SW_LOCAL_RULES);
-
-        if (sw_str_is(f->name, SW_TUNED) || (is_local && f->text.n == 0))
-            continue;
         /* The folder's own files come first, sorted by name, and the schema comes later. */
-        if (needs_local && sw_str_cmp(f->name, SW_STR(SW_LOCAL_RULES)) >= 0) {
+        if (needs_local && (old != NULL ? f == old : sw_str_cmp(f->name, name) >= 0)) {
             needs_local = false;
-            if (!is_local)
-                add_file(copy, SW_STR(SW_LOCAL_RULES), SW_STR(""));
+            add_file(copy, name, local);
         }
-        add_file(copy, f->name, f->text);
+        if (f != old && !sw_str_is(f->name, SW_TUNED))
+            add_file(copy, f->name, f->text);
     }
     if (tuned.n > 0)
         /* Add tuned.json after all other files, because sw_bundle_tuned() expects it in the last
@@ -326,6 +369,16 @@ struct sw_bundle *sw_bundle_tune(const struct sw_bundle *b, struct sw_str tuned)
         add_file(copy, SW_STR(SW_TUNED), tuned);
     update_digest(copy);
     return copy;
+}
+
+struct sw_bundle *sw_bundle_tune(const struct sw_bundle *b, struct sw_str tuned)
+{
+    return copy_with(b, sw_bundle_local(b), tuned);
+}
+
+struct sw_bundle *sw_bundle_with_local(const struct sw_bundle *b, struct sw_str text)
+{
+    return copy_with(b, text, sw_bundle_tuned(b));
 }
 
 void sw_bundle_pack(const struct sw_bundle *b, struct sw_buf *out)

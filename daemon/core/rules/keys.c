@@ -1,6 +1,7 @@
 /* keys.c - the key tables that define the format of rule files. The loaders validate against
  * these tables, and `shouwang schema` prints them as JSON Schema. */
 #include "base/text/i18n.h"
+#include "core/rules/folder.h"
 #include "core/rules/tests/tests.h"
 #include "core/rules/workflow/voting.h"
 
@@ -160,12 +161,14 @@ static const struct sw_key rule_file[] = {
      SW_LIST(SW_TEXT)},
     {"voting", N_("how informants' answers decide whether a household is visited"),
      SW_MAP(sw_voting_keys), SW_LATER},
-    {"rules", N_("the rules"), SW_LIST(SW_MAP(sw_rule_keys)), SW_LATER},
+    {"rules", N_("the rules"), SW_LIST(SW_MAP(sw_rule_keys)), SW_LATER, .name_key = "rule"},
     {"tests", N_("tests of all rules together"), SW_LIST(SW_MAP(sw_test_keys)), SW_LATER},
     {"test_params", N_("parameter values for this file's tests, in place of the county's"),
      SW_MAP(sw_test_params_keys)},
 };
-const struct sw_keys sw_rule_file_keys = {SW_TABLE("rules", rule_file)};
+const struct sw_keys sw_rule_file_keys = {SW_TABLE("rules", rule_file), .patches = sw_system_keys};
+const struct sw_keys sw_local_file_keys = {SW_TABLE("local", rule_file), .patches = sw_system_keys,
+                                           .is_patch = true};
 
 /* ---- parameters --------------------------------------------------------------------------- */
 

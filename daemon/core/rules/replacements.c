@@ -1,6 +1,5 @@
-/* replacements.c - lets the county's own rule file, local.yaml, replace the macros, lists and rules
- * of the other files, or single keys of a rule. The parsed files are edited before anything is
- * compiled. params.c does the same for parameters. */
+/* replacements.c - lets the county's own rule file, local.yaml, replace the rules of the other
+ * files, or single keys of a rule. The parsed files are edited before anything is compiled. */
 #include "base/text/i18n.h"
 #include "core/rules/rules_internal.h"
 
@@ -24,17 +23,16 @@ static struct sw_yaml **find_entry(struct sw_yaml *section, struct sw_str name)
     return NULL;
 }
 
-/* Returns the rule file whose section `key` also defines `name`, or NULL if there is none. `own` is
- * the same section of local.yaml. */
-static const struct sw_yaml *find_shipped(const struct sw_ruleset *rs, const struct sw_yaml *own,
-                                          const char *key, struct sw_str name)
+/* Returns the list of rules, other than `own`, that also defines `name`, or NULL. */
+static struct sw_yaml *find_shipped(const struct sw_ruleset *rs, const struct sw_yaml *own,
+                                    struct sw_str name)
 {
     for (size_t i = 0; i < rs->bundle->n; i++) {
-        struct sw_yaml *section = sw_yaml_get(rs->bundle->file[i].root, key);
+        struct sw_yaml *section = sw_yaml_get(rs->bundle->file[i].root, "rules");
 
         if (section != own && !sw_bundle_special(rs->bundle->file[i].name) &&
-            find_entry(section, name) != NULL && section->kind == own->kind)
-            return rs->bundle->file[i].root;
+            find_entry(section, name) != NULL && section->kind == SW_YLIST)
+            return section;
     }
     return NULL;
 }
@@ -91,20 +89,19 @@ static void warn_of_old_clear(const struct sw_yaml *own, const struct sw_yaml *s
                       "add the opposite of any new condition to clear, with ||"));
 }
 
-/* Leaves one definition of each name that both `own` and another file have. */
-static void replace_section(struct sw_ruleset *rs, struct sw_yaml *own, const char *key,
-                            struct sw_diag *diag)
+void sw_replace_rules(struct sw_ruleset *rs, struct sw_yaml *own, struct sw_diag *diag)
 {
+    if (own == NULL || own->kind != SW_YLIST)
+        return;
     for (struct sw_yaml **link = &own->first; *link != NULL;) {
         const struct sw_str name = name_of(own, *link);
-        const struct sw_yaml *file = find_shipped(rs, own, key, name);
-        struct sw_yaml *section = sw_yaml_get(file, key);
+        struct sw_yaml *section = find_shipped(rs, own, name);
         struct sw_yaml **shipped = find_entry(section, name);
 
         rs->has_replacements |= shipped != NULL;
         if (shipped != NULL && rs->is_as_shipped) {
             take_entry(own, link);
-        } else if (own->kind == SW_YLIST && is_amendment(*link, shipped != NULL)) {
+        } else if (is_amendment(*link, shipped != NULL)) {
             struct sw_yaml *entry = take_entry(own, link);
 
             if (shipped != NULL && find_entry(own, name) == NULL)
@@ -120,17 +117,5 @@ static void replace_section(struct sw_ruleset *rs, struct sw_yaml *own, const ch
             warn_of_old_clear(*link, take_entry(section, shipped), diag);
             link = &(*link)->next;
         }
-    }
-}
-
-void sw_replace_shipped(struct sw_ruleset *rs, const struct sw_yaml *local, struct sw_diag *diag)
-{
-    static const char *const sections[] = {"lists", "macros", "rules"};
-
-    for (size_t i = 0; i < SW_COUNTOF(sections); i++) {
-        struct sw_yaml *own = sw_yaml_get(local, sections[i]);
-
-        if (own != NULL)
-            replace_section(rs, own, sections[i], diag);
     }
 }

@@ -2,6 +2,7 @@
 #ifndef RULES_RULES_H
 #define RULES_RULES_H
 
+#include "core/rules/folder.h"
 #include "core/rules/messages/sending.h"
 #include "core/rules/messages/texts.h"
 #include "core/rules/workflow/deadlines.h"
@@ -357,6 +358,7 @@ struct sw_ruleset {
     const struct sw_param *filed_param; /* the same, without the values set in the workbench */
     bool has_replacements;              /* local.yaml redefines something of another file */
     bool is_as_shipped;                 /* such definitions are ignored */
+    struct sw_system_file system[SYSTEM_FILES];
     struct sw_category *category;
     /* the alert levels: [0] is "none", [1] the lowest level and [n_levels] the highest */
     struct sw_level *level;

@@ -2,6 +2,7 @@
 #ifndef RULES_RULES_INTERNAL_H
 #define RULES_RULES_INTERNAL_H
 
+#include "base/yaml/yaml_patch.h"
 #include "core/rules/describe_parts.h"
 #include "core/rules/tests/tests.h"
 #include "core/rules/workflow/deadlines.h"
@@ -10,6 +11,14 @@
 
 /* Returns the rule file with this name, or NULL. */
 struct sw_bundle_file *sw_rule_file(const struct sw_ruleset *rs, struct sw_str name);
+
+/* ---- bundle.c -------------------------------------------------------------------------------- */
+
+/* Compiles `root`, the tree of the bundle's schema.yaml with the keys in `local`, and adds the
+ * feeds of the bundle's layouts. The trees must outlive the result, which is NULL after an error.
+ */
+struct sw_schema *sw_compile_schema(const struct sw_bundle *b, const struct sw_yaml *root,
+                                    const struct sw_yaml *local, struct sw_diag *diag);
 
 /* ---- deadlines.c ----------------------------------------------------------------------------- */
 
@@ -60,12 +69,31 @@ void sw_load_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw
 /* Loads the `params:` of local.yaml, which take precedence. `root` may be NULL. */
 void sw_load_local_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 
+/* ---- overlay.c ------------------------------------------------------------------------------- */
+
+/* Returns the index of the file in system/ that has this name, or else SYSTEM_FILES. */
+size_t sw_system_file_named(struct sw_str name);
+/* Returns the index of the file in system/ that has this top-level key, or else SYSTEM_FILES. */
+size_t sw_system_file_of(struct sw_str key);
+/* Returns a map of the keys of `root` for which sw_system_file_of() gives `file`. `root` may be
+ * NULL. */
+struct sw_yaml *sw_keys_for(size_t file, const struct sw_yaml *root, struct sw_arena *arena);
+/* Returns the tree `shipped` of a file in system/ with its keys in `local`, the tree of local.yaml.
+ * Either may be NULL. Returns `shipped` itself if there are no such keys. */
+const struct sw_yaml *sw_overlay_system_file(const struct sw_yaml_merge *m, size_t file,
+                                             const struct sw_yaml *shipped,
+                                             const struct sw_yaml *local);
+/* Fills rs->system from the parsed files. If rs->is_as_shipped, local.yaml can only add keys. */
+void sw_overlay_system(struct sw_ruleset *rs, struct sw_diag *diag);
+/* Moves to the other rule files' trees what local.yaml defines again, or drops it if
+ * rs->is_as_shipped. */
+void sw_overlay_rule_files(struct sw_ruleset *rs, struct sw_diag *diag);
+
 /* ---- replacements.c -------------------------------------------------------------------------- */
 
-/* Removes from the parsed files the macros, lists and rules that `local`, the tree of local.yaml,
- * defines again. If rs->is_as_shipped, removes those of `local` instead. `local` may be NULL. A
- * rule with only a name and `enabled` switches the other instead. */
-void sw_replace_shipped(struct sw_ruleset *rs, const struct sw_yaml *local, struct sw_diag *diag);
+/* Removes from the parsed files the rules that `own`, the list in local.yaml, defines again, and
+ * applies its amendments. If rs->is_as_shipped, drops those entries instead. `own` may be NULL. */
+void sw_replace_rules(struct sw_ruleset *rs, struct sw_yaml *own, struct sw_diag *diag);
 
 /* ---- settings.c ------------------------------------------------------------------------------ */
 

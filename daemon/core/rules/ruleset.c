@@ -1,8 +1,9 @@
 /* ruleset.c - compiles a bundle into a ruleset.
  *
- * build() loads the schema and the parameters first. It then loads the categories, levels and lists
- * of all rule files, then all macros, and then the rules, so a rule can use declarations from any
- * file. Finally the rules are sorted and indexed (ruleset_order.c). */
+ * build() applies local.yaml (overlay.c), and loads the schema and the parameters. It then loads
+ * the categories, levels and lists of all rule files, then all macros, and then the rules, so a
+ * rule can use declarations from any file. Finally the rules are sorted and indexed
+ * (ruleset_order.c). */
 #include "base/text/i18n.h"
 #include "base/text/word_list.h"
 #include "claim_rules_internal.h"
@@ -48,12 +49,12 @@ static const struct sw_yaml *tree_of(const struct sw_ruleset *rs, const char *na
     return f == NULL ? NULL : f->root;
 }
 
-static bool load_schema(struct sw_ruleset *rs, struct sw_diag *diag)
+static bool load_schema(struct sw_ruleset *rs, const struct sw_yaml *local, struct sw_diag *diag)
 {
-    const struct sw_bundle_file *f = sw_rule_file(rs, SW_STR("schema.yaml"));
+    const struct sw_system_file *f = &rs->system[SYSTEM_SCHEMA];
 
-    if (f != NULL)
-        rs->schema = sw_bundle_schema(rs->bundle, path_of(rs, f->name), diag);
+    if (f->shipped != NULL)
+        rs->schema = sw_compile_schema(rs->bundle, f->filed, local, diag);
     if (rs->schema == NULL && diag->errors == 0)
         sw_diag_add(diag, SW_ERROR,
                     (struct sw_place){.file = path_of(rs, SW_STR("system/schema.yaml"))},
@@ -66,8 +67,7 @@ static void parse_files(struct sw_ruleset *rs, struct sw_diag *diag)
     for (size_t i = 0; i < rs->bundle->n; i++) {
         struct sw_bundle_file *f = &rs->bundle->file[i];
 
-        if (!sw_str_is(sw_base_name(f->name), "schema.yaml"))
-            f->root = sw_yaml_parse(&rs->arena, path_of(rs, f->name), f->text, diag);
+        f->root = sw_yaml_parse(&rs->arena, path_of(rs, f->name), f->text, diag);
     }
 }
 
@@ -351,11 +351,14 @@ static void load_declarations(struct sw_ruleset *rs, struct sw_diag *diag)
 
 static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
 {
-    if (!load_schema(rs, diag))
-        return;
+    const struct sw_system_file *cases = &rs->system[SYSTEM_CASES];
+
     parse_files(rs, diag);
+    sw_overlay_system(rs, diag);
+    if (!load_schema(rs, tree_of(rs, SW_LOCAL_RULES), diag))
+        return;
     sw_settings_apply(rs, diag);
-    sw_replace_shipped(rs, tree_of(rs, SW_LOCAL_RULES), diag);
+    sw_overlay_rule_files(rs, diag);
     load_params(rs, diag);
     rs->lang = sw_lang_new(SW_LANG_RULES);
     rs->area_lang = sw_lang_new(SW_LANG_RULES);
@@ -368,7 +371,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     sw_check_decisions(rs, diag);
     sw_load_wording(rs, sw_settings_of(rs, SW_MESSAGES_FILE), diag);
     sw_load_calendar(rs, sw_settings_of(rs, SW_CALENDAR_FILE), diag);
-    sw_load_workflow(rs, tree_of(rs, "cases.yaml"), diag);
+    sw_load_workflow(rs, cases->in_force, diag);
     declare_rules(rs, diag);
     if (diag->errors > 0)
         return;
@@ -379,7 +382,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     each_rule_file(rs, sw_load_rules, diag);
     sw_tune_rules(rs, tree_of(rs, SW_TUNED), diag);
     sw_load_people(rs, sw_settings_of(rs, SW_PEOPLE_FILE), diag);
-    sw_compile_conditions(rs, tree_of(rs, "cases.yaml") == NULL, diag);
+    sw_compile_conditions(rs, cases->in_force == NULL, diag);
     declare_member(rs);
     sw_load_claims(rs, diag);
     each_rule_file(rs, sw_load_tests, diag);

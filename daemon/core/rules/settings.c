@@ -22,7 +22,7 @@ enum {
 /* The sections of tuned.json whose changes need two people. */
 #define PARAMS "params"
 #define RULES  "rules"
-#define FILES  "files"
+#define FILES  SW_EDITED_FILES
 
 /* A key of schema.yaml. tuned.json has a copy, which shows when the folder has been upgraded. */
 #define RELEASE "release"
@@ -30,6 +30,11 @@ enum {
 static bool is_tuning(struct sw_str section)
 {
     return sw_str_is(section, PARAMS) || sw_str_is(section, RULES) || sw_str_is(section, FILES);
+}
+
+bool sw_section_is_pulled(struct sw_str section)
+{
+    return is_tuning(section) || sw_system_file_named(section) < SYSTEM_FILES;
 }
 
 /* ---- values ------------------------------------------------------------------------------- */
@@ -194,14 +199,9 @@ static const struct sw_dated *filed_on(const struct sw_ruleset *rs, const struct
 struct sw_str sw_setting_filed(const struct sw_ruleset *rs, const char *file, struct sw_str key,
                                struct sw_arena *arena)
 {
-    const struct sw_bundle_file *f = sw_rule_file(rs, sw_str(file));
-    struct sw_diag ignored = {0};
-    /* Parse the file again, because its tree in the bundle already has the settings. */
-    const struct sw_yaml *root =
-        f == NULL ? NULL : sw_yaml_parse(arena, f->name, f->text, &ignored);
+    const size_t i = sw_system_file_named(sw_str(file));
 
-    sw_diag_free(&ignored);
-    return sw_setting_json(member(root, key), arena);
+    return sw_setting_json(i == SYSTEM_FILES ? NULL : member(rs->system[i].filed, key), arena);
 }
 
 /* Returns a copy of `map`, which may be NULL, in which `key` has `value`. */
@@ -231,19 +231,12 @@ static struct sw_yaml *with_key(const struct sw_yaml *map, struct sw_str key,
 
 #define BASED_ON "# 依据工作台上的版本："
 
-static struct sw_str filed_local_text(const struct sw_ruleset *rs)
-{
-    const struct sw_bundle_file *f = sw_rule_file(rs, SW_STR(SW_LOCAL_RULES));
-
-    return f == NULL ? SW_STR("") : f->text;
-}
-
 /* Returns the text of local.yaml with the parsed tuned.json `tuned`. */
 static struct sw_str local_text(const struct sw_ruleset *rs, const struct sw_yaml *tuned)
 {
     const struct sw_yaml *edited = sw_yaml_get(section_of(tuned, FILES), SW_LOCAL_RULES);
 
-    return edited == NULL ? filed_local_text(rs) : edited->text;
+    return edited == NULL ? sw_bundle_local(rs->bundle) : edited->text;
 }
 
 /* Returns the version of a text of local.yaml, in letters only. A proposal stores it in the log,
@@ -263,18 +256,19 @@ struct sw_setting_state sw_local_file(const struct sw_ruleset *rs, struct sw_are
     const struct sw_str text = local_text(rs, tuned_of(rs));
 
     return (struct sw_setting_state){text, local_version(text, arena),
-                                     !sw_str_eq(text, filed_local_text(rs))};
+                                     !sw_str_eq(text, sw_bundle_local(rs->bundle))};
 }
 
-void sw_local_file_put(const struct sw_ruleset *rs, struct sw_buf *out)
+void sw_local_file_put(const struct sw_ruleset *rs, struct sw_str text, struct sw_buf *out)
 {
     struct sw_arena arena = {0};
-    struct sw_setting_state now = sw_local_file(rs, &arena);
+    const struct sw_setting_state now = sw_local_file(rs, &arena);
     struct sw_str old_comment;
 
-    if (sw_str_starts(now.value, SW_STR(BASED_ON)))
-        sw_str_split(&now.value, '\n', &old_comment);
-    sw_buf_printf(out, BASED_ON "%s\n%.*s", now.version.p, SW_STR_ARG(now.value));
+    sw_str_drop_front(&text, "\xef\xbb\xbf"); /* a byte order mark cannot follow the comment */
+    if (sw_str_starts(text, SW_STR(BASED_ON)))
+        sw_str_split(&text, '\n', &old_comment);
+    sw_buf_printf(out, BASED_ON "%s\n%.*s", now.version.p, SW_STR_ARG(text));
     sw_arena_free(&arena);
 }
 
@@ -302,6 +296,32 @@ static void check_local_line(struct sw_str line, struct sw_place at, struct sw_d
     sw_buf_free(&changed);
 }
 
+/* Reports the first key in which `edited`, a new local.yaml, changes the files in system/. They
+ * hold permissions, feeds' rights and retention, which are not the officers' to decide. */
+static void check_system_keys(const struct sw_ruleset *rs, struct sw_str edited,
+                              struct sw_arena *arena, struct sw_diag *diag)
+{
+    struct sw_diag ignored = {0}; /* compiling the text reports its syntax errors */
+    const struct sw_yaml *root[] = {
+        sw_yaml_parse(arena, SW_STR(SW_LOCAL_RULES), edited, &ignored),
+        sw_yaml_parse(arena, SW_STR(SW_LOCAL_RULES), sw_bundle_local(rs->bundle), &ignored)};
+
+    sw_diag_free(&ignored);
+    for (int i = 0; i < 2 && root[0] != NULL && root[1] != NULL; i++) {
+        for (const struct sw_yaml *y = root[i]->first; y != NULL; y = y->next) {
+            if (sw_system_file_of(y->key) == SYSTEM_FILES ||
+                sw_yaml_equal(y, member(root[!i], y->key)))
+                continue;
+            sw_diag_add(diag, SW_ERROR,
+                        i == 0 ? y->key_at : (struct sw_place){.file = y->key_at.file},
+                        _("%.*s cannot be changed in this text; use the settings page, or ask the "
+                          "technician to change the file on the server"),
+                        SW_STR_ARG(y->key));
+            return;
+        }
+    }
+}
+
 /* Reports why `edit`, the member "local" of a change, cannot replace the text in force. */
 static void check_local_edit(const struct sw_ruleset *rs, const struct sw_json *edit,
                              struct sw_arena *arena, struct sw_diag *diag)
@@ -320,6 +340,7 @@ static void check_local_edit(const struct sw_ruleset *rs, const struct sw_json *
                     rest.n, LOCAL_BYTES_MAX);
         return;
     }
+    check_system_keys(rs, rest, arena, diag);
     for (at.line = 1; sw_str_split(&rest, '\n', &line); at.line++)
         check_local_line(line, at, diag);
 }
@@ -341,15 +362,15 @@ static bool is_upgraded(struct sw_ruleset *rs)
 }
 
 /* Checks that the folder's value, `filed`, is still the one that the setting replaced. A value that
- * came with an upgrade is not the county's decision, so the setting now replaces that one, unless
- * the upgrade has removed the key. No upgrade changes local.yaml. */
+ * came with an upgrade is not the county's decision, so the setting now replaces that one. No
+ * upgrade changes local.yaml. */
 static bool replaces(const struct override *o, struct sw_str filed)
 {
     const struct sw_str version = version_of(filed, &o->rs->arena);
     struct sw_yaml *was = replaced_by(tuned_of(o->rs), o->section, o->value);
 
     if (was != NULL && !sw_str_eq(was->text, version) && !sw_str_is(o->section->key, FILES) &&
-        filed.n > 0 && is_upgraded(o->rs))
+        is_upgraded(o->rs))
         was->text = version;
     return sw_str_eq(text_of(was), version);
 }
@@ -358,6 +379,8 @@ static bool replaces(const struct override *o, struct sw_str filed)
  */
 static bool drop(const struct override *o, const struct sw_place *at)
 {
+    if (o->diag->errors > 0) /* an error may only have hidden the value */
+        return false;
     sw_diag_add(
         o->diag, SW_WARNING, at == NULL ? (struct sw_place){0} : *at,
         at == NULL
@@ -369,15 +392,17 @@ static bool drop(const struct override *o, const struct sw_place *at)
 
 static bool override_key(const struct override *o)
 {
-    struct sw_bundle_file *f = sw_rule_file(o->rs, o->section->key);
-    const struct sw_yaml *filed;
+    const size_t file = sw_system_file_named(o->section->key);
+    struct sw_system_file *f = &o->rs->system[file];
+    const struct sw_yaml *filed = member(f->filed, o->value->key);
 
-    if (f == NULL || f->root == NULL || f->root->kind != SW_YMAP)
+    if (f->filed != NULL && f->filed->kind != SW_YMAP)
         return true;
-    filed = member(f->root, o->value->key);
+    if (sw_keys_find(sw_system_keys[file], o->value->key) == NULL)
+        return drop(o, NULL);
     if (!replaces(o, sw_setting_json(filed, &o->rs->arena)))
-        return drop(o, filed == NULL ? NULL : &filed->key_at);
-    f->root = with_key(f->root, o->value->key, o->value, &o->rs->arena);
+        return !sw_yaml_equal(filed, o->value) && drop(o, filed == NULL ? NULL : &filed->key_at);
+    f->in_force = with_key(f->in_force, o->value->key, o->value, &o->rs->arena);
     return true;
 }
 
@@ -396,11 +421,9 @@ static bool override_file(const struct override *o)
     }
     if (!sw_str_eq(f->text, o->value->text) &&
         !sw_str_has(f->text, local_version(o->value->text, arena).p))
-        sw_diag_add(
-            o->diag, SW_ERROR, (struct sw_place){.file = f->root->at.file},
-            _("this file was changed both here and in the workbench; `shouwang rules export "
-              "local.yaml` prints the workbench's text: merge it into this file, with its "
-              "first line"));
+        sw_diag_add(o->diag, SW_ERROR, (struct sw_place){.file = f->root->at.file},
+                    _("this file was changed both here and in the workbench; `shouwang rules pull` "
+                      "merges the two"));
     return false;
 }
 
@@ -423,7 +446,7 @@ static void put_value(struct sw_param *p, struct sw_dated value, struct sw_arena
 
 static bool override_param(const struct override *o)
 {
-    struct sw_dated d = {.source = SW_STR("本县在工作台上设定"), .is_tuned = true};
+    struct sw_dated d = {.source = SW_STR(SW_WORKBENCH_SOURCE), .is_tuned = true};
     struct sw_param *p = param_of(o->rs, o->value->key, &d.from);
     const struct sw_dated *filed = p == NULL ? NULL : filed_on(o->rs, p, d.from);
     struct sw_diag ignored = {0};
@@ -432,7 +455,8 @@ static bool override_param(const struct override *o)
 
     sw_diag_free(&ignored);
     if (!is_allowed || !replaces(o, json_of_number(filed->value, &o->rs->arena)))
-        return drop(o, p == NULL ? NULL : &p->at);
+        return !(is_allowed && sw_param_equal(filed->value, d.value)) &&
+               drop(o, p == NULL ? NULL : &p->at);
     put_value(p, d, &o->rs->arena);
     return true;
 }
@@ -521,9 +545,9 @@ struct sw_ruleset *sw_ruleset_tune(const struct sw_bundle *b, struct sw_str tune
 
 const struct sw_yaml *sw_settings_of(const struct sw_ruleset *rs, const char *file)
 {
-    const struct sw_bundle_file *f = sw_rule_file(rs, sw_str(file));
+    const size_t i = sw_system_file_named(sw_str(file));
 
-    return f != NULL ? f->root : section_of(tuned_of(rs), file);
+    return i < SYSTEM_FILES ? rs->system[i].in_force : section_of(tuned_of(rs), file);
 }
 
 struct sw_setting_state sw_setting_state(const struct sw_ruleset *rs, const char *file,
@@ -737,6 +761,45 @@ void sw_settings_put(const struct sw_ruleset *rs, const struct sw_setting *chang
     finish(&e, out);
 }
 
+void sw_settings_filter(const struct sw_ruleset *rs, bool (*keeps)(struct sw_str section),
+                        struct sw_buf *out)
+{
+    struct entries e = entries_of(rs);
+
+    for (size_t i = e.all.n; i-- > 0;) {
+        if (!keeps(e.all.at[i].file))
+            e.all.at[i] = e.all.at[--e.all.n];
+    }
+    finish(&e, out);
+}
+
+void sw_unpulled_put(const struct sw_bundle *b, struct sw_buf *out)
+{
+    struct entries e = {.arena = {0}};
+    struct sw_diag ignored = {0};
+    const struct sw_yaml *tuned =
+        sw_yaml_parse(&e.arena, SW_STR(SW_TUNED), sw_bundle_tuned(b), &ignored);
+    struct sw_buf names = {0};
+
+    add_stored(&e, tuned, true);
+    add_stored(&e, tuned, false);
+    for (size_t i = 0; i < e.all.n; i++) {
+        if (sw_section_is_pulled(e.all.at[i].file))
+            sw_buf_printf(&names, "%s%.*s", names.n > 0 ? _(", ") : "",
+                          SW_STR_ARG(e.all.at[i].key));
+    }
+    if (names.n > 0)
+        sw_buf_printf(
+            out,
+            _("the workbench overrides the files in %s; `shouwang rules pull` writes that "
+              "into local.yaml\n"),
+            names.p);
+    sw_buf_free(&names);
+    free(e.all.at);
+    sw_diag_free(&ignored);
+    sw_arena_free(&e.arena);
+}
+
 void sw_tuning_restore(const struct sw_ruleset *rs, struct sw_str earlier, struct sw_buf *out)
 {
     struct entries e = {.over = rs};
@@ -868,7 +931,7 @@ void sw_tuning_put(const struct sw_ruleset *rs, const struct sw_json *changes, s
         set_entry(&e,
                   (struct sw_setting){FILES, SW_STR(SW_LOCAL_RULES),
                                       .value = json_of_text(sw_json_text(local, "text"), &e.arena)},
-                  json_of_text(filed_local_text(rs), &e.arena), false);
+                  json_of_text(sw_bundle_local(rs->bundle), &e.arena), false);
     }
     for (const struct sw_json *c = sw_json_first(changes, PARAMS); c != NULL; c = c->next)
         change_param(&e, rs, c, today, diag);

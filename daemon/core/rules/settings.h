@@ -16,7 +16,8 @@
  * "replaced" has the version of the folder's value. If the county changes that later, the folder
  * takes precedence and the setting is dropped with a warning. The text of local.yaml is too much
  * work to drop: a folder whose file has changed is refused, unless that file has the same text or
- * quotes its version, as the output of sw_local_file_put() does. */
+ * quotes its version, as the output of sw_local_file_put() does. pull.h moves settings into
+ * local.yaml. */
 #ifndef RULES_SETTINGS_H
 #define RULES_SETTINGS_H
 
@@ -30,6 +31,10 @@
 #define SW_CALENDAR_FILE "calendar.yaml"
 #define SW_PEOPLE_FILE   "people.yaml"
 
+/* The sources of a parameter's value that the county has set without naming one. */
+#define SW_LOCAL_SOURCE     "本县设定"
+#define SW_WORKBENCH_SOURCE "本县在工作台上设定"
+
 /* Name of the file that holds the changes made in the workbench. It exists only inside a bundle of
  * rule files and is never read from disk. */
 #define SW_TUNED "tuned.json"
@@ -41,6 +46,13 @@ struct sw_str sw_bundle_tuned(const struct sw_bundle *b);
  * changes made in the workbench. An empty text removes that file. The copy has an empty local.yaml
  * only if `tuned` replaces its text. The caller owns the copy. */
 struct sw_bundle *sw_bundle_tune(const struct sw_bundle *b, struct sw_str tuned);
+/* Returns the text of the bundle's local.yaml, without the workbench's edits. It may be empty. */
+struct sw_str sw_bundle_local(const struct sw_bundle *b);
+/* Returns a copy of the bundle with another text of local.yaml. The caller owns the copy. */
+struct sw_bundle *sw_bundle_with_local(const struct sw_bundle *b, struct sw_str text);
+/* Appends a line that names the settings of the bundle which local.yaml could hold, if it has any.
+ */
+void sw_unpulled_put(const struct sw_bundle *b, struct sw_buf *out);
 /* Compiles a copy of the bundle `b` with `tuned`, the JSON text of the changes made in the
  * workbench, and returns the ruleset like sw_ruleset_build(). The caller keeps `b`. A changed value
  * whose original has since changed in the rule folder causes a warning and is removed from the new
@@ -102,9 +114,9 @@ struct sw_setting_state sw_setting_state(const struct sw_ruleset *rs, const char
                                          struct sw_str key, struct sw_arena *arena);
 /* Returns the state of local.yaml. Its value is the plain text, which belongs to the ruleset. */
 struct sw_setting_state sw_local_file(const struct sw_ruleset *rs, struct sw_arena *arena);
-/* Appends the text of local.yaml that is in force, after a comment that quotes its version. */
-void sw_local_file_put(const struct sw_ruleset *rs, struct sw_buf *out);
-/* Returns the value that the rule folder has for a key. This parses the file. */
+/* Appends `text`, a local.yaml, after a comment that quotes the version of the one in force. */
+void sw_local_file_put(const struct sw_ruleset *rs, struct sw_str text, struct sw_buf *out);
+/* Returns the value that the rule folder has for a key, which may come from local.yaml. */
 struct sw_str sw_setting_filed(const struct sw_ruleset *rs, const char *file, struct sw_str key,
                                struct sw_arena *arena);
 /* Returns a value as JSON, or an empty string for NULL. Comments and layout make no difference. */

@@ -6,6 +6,13 @@
 #include "core/rules/settings.h"
 #include "rules.h"
 
+#define SW_EDITED_FILES "files" /* the section of tuned.json that has the text of local.yaml */
+
+/* Checks whether local.yaml can hold the settings of a section of tuned.json. */
+bool sw_section_is_pulled(struct sw_str section);
+/* Appends a tuned.json with those sections of `rs` that `keeps` accepts, unless there is none. */
+void sw_settings_filter(const struct sw_ruleset *rs, bool (*keeps)(struct sw_str section),
+                        struct sw_buf *out);
 /* Overrides keys in the bundle's parsed files with the settings of tuned.json. Drops, with a
  * warning, those whose key has since changed in the rule folder. */
 void sw_settings_apply(struct sw_ruleset *rs, struct sw_diag *diag);

@@ -20,6 +20,9 @@ struct sw_yaml {
     struct sw_str text; /* value of a scalar; NUL-terminated */
     struct sw_yaml *next;
     struct sw_yaml *first;
+    /* the position after a scalar, or after the closing bracket of a list or map; 0 for a list or
+     * map that is written without brackets */
+    uint32_t end_line, end_column;
 };
 
 /* Parses `text` into a tree allocated in `arena`, and adds any errors to `diag`. Returns NULL if

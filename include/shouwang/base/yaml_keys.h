@@ -44,7 +44,9 @@ struct sw_key {
     /* If set, sw_keys_read() checks only that this key's value is a map or list, and not its
      * contents. The file's loader checks those with a separate call. */
     bool later;
-    bool choice; /* exactly one of the map's keys with this flag must be present */
+    bool choice;          /* exactly one of the map's keys with this flag must be present */
+    bool is_extended;     /* see SW_EXTENDED() */
+    const char *name_key; /* for a list of maps, the key that names an entry, or NULL */
     /* If set, the YAML key is forbidden, and this untranslated text is the error's advice on what
      * to write instead. It is meant for keys that similar tools support but Shouwang does not. */
     const char *refused;
@@ -130,6 +132,9 @@ struct sw_key {
     .unless_words = ((const char *const[]){__VA_ARGS__, NULL})
 #define SW_ONE_OF .choice = true
 #define SW_LATER  .later = true
+/* Marks a list that a patch (base/yaml/yaml_patch.h) extends at the front instead of replacing it.
+ * An entry with the same `key` as an old one changes that one. `key` may be NULL. */
+#define SW_EXTENDED(key) .is_extended = true, .name_key = (key)
 
 /* The required syntax of keys that the file's author chooses freely, such as rule names. */
 enum sw_key_names { SW_NAMES_ANY, SW_NAMES_WORDS, SW_NAMES_DOTTED, SW_NAMES_DATES, SW_NAMES_YEARS };
@@ -142,6 +147,10 @@ struct sw_keys {
     /* the type of the values under keys that the table does not list; NULL forbids such keys */
     const struct sw_key *other;
     enum sw_key_names names;
+    /* The tables of other files, followed by NULL, whose keys this file may have as patches. The
+     * loader takes them out before it calls sw_keys_read(). */
+    const struct sw_keys *const *patches;
+    bool is_patch; /* the JSON Schema treats the table's own keys as patches too */
 };
 
 #define SW_TABLE(label, keys) .name = label, .key = keys, .n = SW_COUNTOF(keys)
@@ -158,6 +167,9 @@ struct sw_keys {
  * does not make the result false. */
 bool sw_keys_read(const struct sw_keys *keys, const struct sw_yaml *map, void *into,
                   struct sw_diag *diag);
+/* Returns the row of the table that applies to the key `name`, or NULL if no such key is allowed.
+ */
+const struct sw_key *sw_keys_find(const struct sw_keys *keys, struct sw_str name);
 /* Checks whether `s` is a valid name of at most 64 bytes: a lower-case letter followed by
  * lower-case letters, digits and underscores. With `dots`, several names may be joined by dots. */
 bool sw_is_name(struct sw_str s, bool dots);

@@ -185,6 +185,7 @@ struct sw_feed {
 };
 
 struct sw_schema {
+    struct sw_arena trees; /* holds the parsed file, unless that belongs to a ruleset */
     struct sw_arena arena;
     int64_t version; /* the schema's version number, from the key `schema:` in schema.yaml */
     /* `unknown: refuse`: refuse events about unregistered subjects instead of holding them as
@@ -237,6 +238,9 @@ extern const struct sw_keys sw_schema_keys;
 struct sw_schema *sw_schema_load(const char *path, struct sw_diag *diag);
 /* Works like sw_schema_load() on a text in memory. `file` is the name used in diagnostics. */
 struct sw_schema *sw_schema_parse(struct sw_str file, struct sw_str text, struct sw_diag *diag);
+/* Works like sw_schema_load() on a parsed file, which must outlive the schema or lie in its arena
+ * `trees`. `digest` is a hash of the file. */
+struct sw_schema *sw_schema_read(const struct sw_yaml *root, uint64_t digest, struct sw_diag *diag);
 /* Frees a schema and everything it points to. Does nothing if `s` is NULL. */
 void sw_schema_free(struct sw_schema *s);
 

@@ -23,8 +23,7 @@ extern const struct sw_keys sw_rule_file_keys, sw_messages_keys, sw_cases_keys, 
 struct sw_bundle_file {
     struct sw_str name; /* file name without folder, such as "health.yaml" */
     struct sw_str text;
-    /* The file's parsed YAML, set when a ruleset is built and owned by that ruleset. It stays NULL
-     * for schema.yaml, which is parsed separately. */
+    /* The file's parsed YAML, set when a ruleset is built and owned by that ruleset. */
     const struct sw_yaml *root;
 };
 

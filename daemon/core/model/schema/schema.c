@@ -417,23 +417,38 @@ static void load_all(struct loader *l, const struct sw_yaml *root)
     sw_schema_check_rights(l->s, map_of(root, "feeds"), l->diag);
 }
 
-struct sw_schema *sw_schema_parse(struct sw_str file, struct sw_str text, struct sw_diag *diag)
+struct sw_schema *sw_schema_read(const struct sw_yaml *root, uint64_t digest, struct sw_diag *diag)
 {
     struct sw_schema *s = sw_calloc(1, sizeof(*s));
     struct loader l = {s, diag};
     size_t errors = diag->errors;
-    const struct sw_yaml *root = sw_yaml_parse(&s->arena, file, text, diag);
 
     sw_intern_init(&s->names, (struct sw_hash_key){0, 0});
-    s->digest = sw_siphash((struct sw_hash_key){0, 0}, text.p, text.n);
-    if (root != NULL)
-        load_all(&l, root);
+    s->digest = digest;
+    load_all(&l, root);
     if (diag->errors == errors)
         sw_schema_read_links(s, map_of(root, "events"), diag);
     if (diag->errors > errors) {
         sw_schema_free(s);
         return NULL;
     }
+    return s;
+}
+
+struct sw_schema *sw_schema_parse(struct sw_str file, struct sw_str text, struct sw_diag *diag)
+{
+    const size_t errors = diag->errors;
+    struct sw_arena trees = {0};
+    const struct sw_yaml *root = sw_yaml_parse(&trees, file, text, diag);
+    struct sw_schema *s =
+        diag->errors > errors
+            ? NULL
+            : sw_schema_read(root, sw_siphash((struct sw_hash_key){0, 0}, text.p, text.n), diag);
+
+    if (s == NULL)
+        sw_arena_free(&trees);
+    else
+        s->trees = trees;
     return s;
 }
 
@@ -458,6 +473,7 @@ void sw_schema_free(struct sw_schema *s)
     sw_zone_free(s->zone);
     sw_intern_free(&s->names);
     sw_arena_free(&s->arena);
+    sw_arena_free(&s->trees);
     free(s);
 }
 

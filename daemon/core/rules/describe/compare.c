@@ -2,11 +2,11 @@
  *
  * Parameters and rules are described in prose. Everything else is compared as YAML trees, so a
  * newly added key cannot be overlooked. Comments, layout and tests are ignored, since they do not
- * affect behaviour. */
+ * affect behaviour, and so is whether a shipped file, local.yaml or the workbench gives a value. */
 #include "base/text/scan.h"
 #include "core/model/schema/field_changes.h"
 #include "core/rules/rules_internal.h"
-#include "core/rules/settings.h"
+#include "core/rules/settings_internal.h"
 #include <shouwang/base/date.h>
 
 struct changes {
@@ -111,22 +111,12 @@ static const struct sw_yaml *counterpart(const struct sw_yaml *y, const struct s
     return k;
 }
 
+static bool is_reordered(const struct sw_yaml *old, const struct sw_yaml *now);
+
 static bool is_same(const struct sw_yaml *a, const struct sw_yaml *b)
 {
-    const struct sw_yaml *k = b == NULL ? NULL : b->first;
-
-    if (a == NULL || b == NULL || a->kind != b->kind || a->count != b->count)
-        return a == b;
-    if (a->kind == SW_YSCALAR)
-        return sw_str_eq(a->text, b->text);
-    for (const struct sw_yaml *y = a->first; y != NULL; y = y->next) {
-        const struct sw_yaml *other = is_ordered(a) ? k : counterpart(y, b, false);
-
-        if (other == NULL || !sw_str_eq(y->key, other->key) || !is_same(y, other))
-            return false;
-        k = k->next;
-    }
-    return true;
+    return sw_yaml_equal(a, b) &&
+           (a == NULL || a->kind != SW_YMAP || !is_ordered(a) || !is_reordered(a, b));
 }
 
 /* Prints a tree on one line, such as "{at: 50, do: remind}". */
@@ -201,8 +191,11 @@ static void compare_entries(struct changes *c, struct sw_str path, const struct 
     bool of_list = now->kind == SW_YLIST;
 
     for (int from_old = 0; from_old < 2; from_old++) {
+        struct sw_yaml_index other = sw_yaml_index_of(from_old ? now : old);
+
         for (const struct sw_yaml *y = (from_old ? old : now)->first; y != NULL; y = y->next) {
-            const struct sw_yaml *k = counterpart(y, from_old ? now : old, of_list);
+            const struct sw_yaml *k =
+                of_list ? counterpart(y, from_old ? now : old, true) : sw_yaml_find(&other, y->key);
             struct sw_buf at = {0};
 
             if (from_old && k != NULL)
@@ -215,9 +208,27 @@ static void compare_entries(struct changes *c, struct sw_str path, const struct 
             compare_trees(c, sw_buf_view(&at), from_old ? y : k, from_old ? NULL : y);
             sw_buf_free(&at);
         }
+        sw_yaml_index_free(&other);
     }
     if (is_ordered(now) && is_reordered(old, now))
         sw_buf_printf(line(c), "%.*s：先后次序变了\n", SW_STR_ARG(path));
+}
+
+/* Prints the change of a list of maps. If entries were only added in front, prints just those. */
+static void compare_rows(struct changes *c, struct sw_str path, const struct sw_yaml *old,
+                         const struct sw_yaml *now)
+{
+    struct sw_yaml added = {.kind = SW_YLIST}, *last = NULL;
+    const struct sw_yaml *y = now->first;
+
+    for (; added.count + old->count < now->count; y = y->next)
+        sw_yaml_append_copy(&added, &last, y, &c->arena);
+    for (const struct sw_yaml *k = old->first; k != NULL && is_same(k, y); k = k->next)
+        y = y->next;
+    if (added.count > 0 && y == NULL)
+        put_change(c, path, NULL, &added);
+    else
+        put_change(c, path, old, now);
 }
 
 static void compare_trees(struct changes *c, struct sw_str path, const struct sw_yaml *old,
@@ -228,6 +239,9 @@ static void compare_trees(struct changes *c, struct sw_str path, const struct sw
     if (old != NULL && now != NULL && old->kind == now->kind &&
         (now->kind == SW_YMAP || (now->kind == SW_YLIST && has_names(old) && has_names(now))))
         compare_entries(c, path, old, now);
+    else if (old != NULL && now != NULL && old->kind == SW_YLIST && now->kind == SW_YLIST &&
+             old->count > 0 && old->first->kind == SW_YMAP)
+        compare_rows(c, path, old, now);
     else
         put_change(c, path, old, now);
 }
@@ -252,6 +266,12 @@ static const struct sw_dated *value_from(const struct sw_param *p, sw_day from)
 static struct sw_str source_of(const struct sw_param *p, const struct sw_dated *d)
 {
     return p == NULL || d == NULL ? SW_STR("") : d->source.n > 0 ? d->source : p->source;
+}
+
+/* Checks whether a source says only that the county has set the value. */
+static bool is_unnamed(struct sw_str source)
+{
+    return sw_str_is(source, SW_LOCAL_SOURCE) || sw_str_is(source, SW_WORKBENCH_SOURCE);
 }
 
 static void put_value(const struct sw_param *p, const struct sw_dated *d, struct sw_buf *out)
@@ -296,7 +316,8 @@ static void compare_value(struct changes *c, const struct sw_param *old, const s
     struct sw_buf *out;
     char day[SW_DATE_SIZE];
 
-    if (is_unchanged && sw_str_eq(source_of(old, o), source))
+    if (is_unchanged && (sw_str_eq(source_of(old, o), source) ||
+                         (is_unnamed(source_of(old, o)) && is_unnamed(source))))
         return;
     list_value(c, old, now, from);
     out = line(c);
@@ -379,6 +400,12 @@ static struct sw_str read_rule(const struct sw_ruleset *rs, size_t rule, struct 
     return sw_buf_view(text);
 }
 
+/* Checks whether a rule's key is compared as text. The workbench can override `enabled`. */
+static bool is_compared(struct sw_str key)
+{
+    return !sw_str_is(key, "tests") && !sw_str_is(key, "enabled");
+}
+
 /* Prints how a rule differs between the old and the new ruleset, given its index in each: the YAML
  * keys that changed, and the lines of its Chinese description that changed. The keys are needed
  * because a text or expression can change without changing the description. */
@@ -391,15 +418,17 @@ static void compare_rule(struct changes *c, uint32_t old, uint32_t now)
     struct sw_str words[2];
 
     for (const struct sw_yaml *y = is->first; y != NULL; y = y->next) {
-        if (!sw_str_is(y->key, "tests") && !is_same(counterpart(y, was, false), y))
+        if (is_compared(y->key) && !is_same(counterpart(y, was, false), y))
             sw_buf_printf(&keys, "%s%.*s", keys.n > 0 ? "、" : "", SW_STR_ARG(y->key));
     }
     for (const struct sw_yaml *y = was->first; y != NULL; y = y->next) {
-        if (!sw_str_is(y->key, "tests") && counterpart(y, is, false) == NULL)
+        if (is_compared(y->key) && counterpart(y, is, false) == NULL)
             sw_buf_printf(&keys, "%s%.*s", keys.n > 0 ? "、" : "", SW_STR_ARG(y->key));
     }
-    if (c->old->rule[old].is_tuned != c->now->rule[now].is_tuned)
-        sw_buf_printf(&keys, "%s工作台", keys.n > 0 ? "、" : "");
+    if (c->old->rule[old].enabled != c->now->rule[now].enabled)
+        sw_buf_printf(&keys, "%s%s", keys.n > 0 ? "、" : "",
+                      c->old->rule[old].is_tuned || c->now->rule[now].is_tuned ? "工作台"
+                                                                               : "enabled");
     if (keys.n > 0) {
         sw_buf_printf(line(c), "修改【%.*s】（%.*s；%s）\n", SW_STR_ARG(c->now->rule[now].label),
                       SW_STR_ARG(c->now->rule[now].name), keys.p);
@@ -463,7 +492,12 @@ static void compare_rules(struct changes *c)
 static const struct sw_yaml *tree_of(const struct sw_ruleset *rs, struct sw_str file)
 {
     const struct sw_bundle_file *f = sw_rule_file(rs, file);
+    const size_t system = sw_system_file_named(sw_base_name(file));
 
+    if (system < SYSTEM_FILES && !sw_is_layout_file(file))
+        return rs->system[system].in_force;
+    if (f != NULL && sw_str_is(file, SW_TUNED))
+        return sw_yaml_get(f->root, "settings");
     return f == NULL ? NULL : f->root;
 }
 
@@ -472,20 +506,20 @@ static const struct sw_yaml *tree_of(const struct sw_ruleset *rs, struct sw_str 
 static bool is_skipped(struct sw_str file, struct sw_str key)
 {
     static const char *const keys[] = {"rules", "params", "tests", "test_params"};
-    bool is = sw_str_is(file, SW_TUNED);
+    bool is = sw_str_is(file, SW_TUNED) && sw_section_is_pulled(key);
 
     for (size_t i = 0; i < SW_COUNTOF(keys); i++)
         is = is || (!sw_bundle_special(file) && sw_str_is(key, keys[i]));
     return is;
 }
 
-static void compare_file(struct changes *c, struct sw_str file, bool only_removed)
+static void compare_file(struct changes *c, struct sw_str file)
 {
     const struct sw_yaml *old = tree_of(c->old, file);
     const struct sw_yaml *now = tree_of(c->now, file);
     struct sw_buf path = {0};
 
-    for (int from_old = only_removed; from_old < 2; from_old++) {
+    for (int from_old = 0; from_old < 2; from_old++) {
         const struct sw_yaml *tree = from_old ? old : now;
 
         for (const struct sw_yaml *y = tree == NULL ? NULL : tree->first; y != NULL; y = y->next) {
@@ -521,10 +555,16 @@ static void compare_files(struct changes *c)
 
     c->title = "短信、责任人、时限、个案办理和其他设置";
     for (size_t i = 0; i < now->n; i++)
-        compare_file(c, now->file[i].name, false);
+        compare_file(c, now->file[i].name);
     for (size_t i = 0; i < old->n; i++) {
-        if (tree_of(c->now, old->file[i].name) == NULL)
-            compare_file(c, old->file[i].name, true);
+        if (sw_rule_file(c->now, old->file[i].name) == NULL)
+            compare_file(c, old->file[i].name);
+    }
+    for (size_t i = 0; i < SYSTEM_FILES; i++) { /* local.yaml can stand in for a missing file */
+        const struct sw_str name = sw_arena_printf(&c->arena, "%s.yaml", sw_system_keys[i]->name);
+
+        if (sw_rule_file(c->old, name) == NULL && sw_rule_file(c->now, name) == NULL)
+            compare_file(c, name);
     }
     if (c->title == NULL) /* a change of parameters alone has been listed already */
         compare_conditions(c);

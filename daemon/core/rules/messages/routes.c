@@ -60,7 +60,7 @@ static const struct sw_keys copies = {SW_EACH("copies", SW_LIST(SW_FILLED))};
 static const struct sw_key people_file[] = {
     {"roles", N_("all roles; replaces the built-in roles"), SW_MAP(roles_map)},
     {"routes", N_("routes for cases; the first matching route applies"),
-     SW_LIST(SW_MAP(route_keys), SW_LATER)},
+     SW_LIST(SW_MAP(route_keys), SW_LATER), SW_EXTENDED("route")},
     {"copy", N_("by level, the roles that receive a copy of every alert, whatever its route"),
      SW_MAP(copies), SW_LATER},
     {"needs_owner",

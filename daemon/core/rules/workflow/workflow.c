@@ -429,7 +429,7 @@ static void put_move(struct sw_ruleset *rs, uint8_t state, uint8_t event,
         if (m->next == WORKFLOW_REFUSED)
             to->next = state;
         check_reason(rs, event, to, rs->workflow->state[state].votes, diag);
-    } else if (!any)
+    } else if (!any && sw_str_eq(to->at.file, m->at.file)) /* or else local.yaml has replaced it */
         sw_diag_add(diag, SW_ERROR, m->at, _("%s in the state %.*s: line %u says it already"),
                     sw_workflow_events[event], SW_STR_ARG(rs->workflow->state[state].name),
                     to->at.line);

@@ -222,6 +222,6 @@ static const struct sw_key file_keys[] = {
      N_("how long the free text of a closed case is retained, such as 10y; by default forever"),
      SW_DAYS, SW_INTO(sw_workflow, retention)},
     {"moves", N_("the transitions: the next state for each state and event"),
-     SW_LIST(SW_MAP(sw_workflow_move_keys), SW_LATER), SW_LATER, SW_MUST},
+     SW_LIST(SW_MAP(sw_workflow_move_keys), SW_LATER), SW_LATER, SW_MUST, SW_EXTENDED(NULL)},
 };
 const struct sw_keys sw_cases_keys = {SW_TABLE("cases", file_keys)};

@@ -5,6 +5,7 @@
 #include "base/os/clock.h"
 #include "base/os/file.h"
 #include "core/rules/describe/describe.h"
+#include "core/rules/pull.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests/tests.h"
 #include "interface/cli/local/local.h"
@@ -94,7 +95,7 @@ static enum sw_status rules_export(struct sw_call *call)
     if (rs == NULL)
         return SW_STATUS_INVALID;
     if (sw_str_is(document, SW_LOCAL_RULES))
-        sw_local_file_put(rs, &text);
+        sw_local_file_put(rs, sw_pulled_text(rs, &call->arena), &text);
     else if (sw_str_is(document, "workflow"))
         sw_ruleset_cases_put(rs, &text);
     else if (sw_str_is(document, "texts"))

@@ -13,6 +13,7 @@ static const struct {
     const char *title;
 } files[] = {
     {"rules", &sw_rule_file_keys, N_("Shouwang: a rule file")},
+    {"local", &sw_local_file_keys, N_("Shouwang: local.yaml, the county's own rules and settings")},
     {"schema", &sw_schema_keys, N_("Shouwang: schema.yaml, events and facts")},
     {"tests", &sw_test_file_keys, N_("Shouwang: a file of tests of rules")},
     {"config", &sw_config_keys, N_("Shouwang: the daemon's configuration")},
@@ -79,7 +80,7 @@ const struct sw_operation cli_schema_commands[] = {
         .is_common = true,
         .summary = N_("Print the JSON Schema of a kind of file, or of the county's events"),
         .args = SW_ARGS({"kind", "KIND", N_("the kind of document"),
-                         .choices = "rules|messages|people|cases|calendar|schema|feed|"
+                         .choices = "local|rules|messages|people|cases|calendar|schema|feed|"
                                     "gateway|tests|config|subscriptions|events",
                          .is_required = true, .is_positional = true},
                         {"folder", "FOLDER",

@@ -11,7 +11,7 @@ static void load(struct sw_active_layouts *a, const struct sw_bundle *bundle)
 
     sw_active_layouts_free(a);
     memcpy(a->digest, bundle->digest, sizeof(a->digest));
-    a->schema = sw_bundle_schema(bundle, SW_STR(""), &diag);
+    a->schema = sw_bundle_schema(bundle, &diag);
     SW_ASSERT(a->schema != NULL);
     a->layouts.layout = sw_calloc(bundle->n, sizeof(struct sw_layout *));
     for (const struct sw_bundle_file *f = bundle->file; f < bundle->file + bundle->n; f++) {

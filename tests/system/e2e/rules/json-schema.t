@@ -8,7 +8,7 @@ draft=https://json-schema.org/draft/2020-12/schema
 
 cd "$top"
 own="messages calendar cases people schema" # kinds with one file of that name in a rule folder
-for kind in rules $own feed gateway config subscriptions tests events; do
+for kind in local rules $own feed gateway config subscriptions tests events; do
     folder=
     [ $kind = events ] && folder=rules
     shouwang schema $kind $folder >"$work/$kind.json"
