@@ -304,8 +304,9 @@ struct sw_str sw_measure_text(struct sw_engine *e, const struct sw_case *c, cons
 /* Adds a reported measure to the household's history. Adds a step to the case if the measure is
  * not listed or does not fit. */
 void sw_measure_log(struct sw_engine *e, uint32_t index, const struct sw_act *a);
-/* If a text message has reported the same measure while this form waited on a phone, replaces that
- * record by the form's fuller one and returns true. A text stands for one form only. */
+/* If a form and a text message report the same measure, in either order, replaces the earlier
+ * record by one with the details of both and returns true. A text stands for one form only. Returns
+ * false if the report can also move the case; sw_measure_log() then replaces the record. */
 bool sw_measure_complete(struct sw_engine *e, uint32_t index, const struct sw_act *a);
 
 /* ---- routine.c ------------------------------------------------------------------------------- */

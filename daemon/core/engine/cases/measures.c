@@ -13,6 +13,8 @@ enum { EARLIEST_DAYS = 365 };
 
 /* The time at which a form was filled in may be late by this much. */
 #define FORM_TIME_ERROR (60 * SW_SECOND)
+/* A text may arrive this long after the form that reported the same measure. */
+#define TEXT_DELAY (86400 * SW_SECOND)
 
 bool sw_has_measure(const struct sw_engine *e, uint32_t household, sw_day since)
 {
@@ -138,32 +140,25 @@ struct sw_str sw_measure_text(struct sw_engine *e, const struct sw_case *c, cons
     return sw_buf_move(&out, &e->arena);
 }
 
+/* ---- one measure, reported by form and by text ---------------------------------------------- */
+
+enum route { BY_FORM, BY_TEXT, BY_BOTH };
+
 /* Returns the id of the measure that was recorded when the case had this many steps. */
 static struct sw_str measure_id(struct sw_engine *e, const struct sw_case *c, uint32_t steps,
-                                bool is_texted)
+                                enum route route)
 {
-    return sw_arena_printf(&e->arena, "%u/%u%s", c->number, steps, is_texted ? "/text" : "");
+    static const char *const ending[] = {"", "/text", "/both"};
+
+    return sw_arena_printf(&e->arena, "%u/%u%s", c->number, steps, ending[route]);
 }
 
-void sw_measure_log(struct sw_engine *e, uint32_t index, const struct sw_act *a)
-{
-    const struct sw_workflow_measure *m = listed(e, a);
-    const struct sw_case *c = sw_case_at(e, index);
-
-    if (m == NULL)
-        sw_step(e, index, STEP_MEASURE_UNLISTED, "“%.*s”不在措施目录里", SW_STR_ARG(a->measure));
-    else if (!sw_measure_fits(e, c->subject, m))
-        sw_step(e, index, STEP_MEASURE_MISMATCH, "“%.*s”和预警的原因不对应", SW_STR_ARG(m->label));
-    sw_record_measure(e, c->subject, measure_id(e, c, c->steps, a->is_texted),
-                      m == NULL ? SW_STR("") : m->name, a->amount, a->delivered);
-}
-
-/* Removes a recorded measure if it came by text on this case. Returns whether it did. */
-static bool retract_if_texted(struct sw_engine *e, const struct sw_case *c,
-                              const struct sw_records *r)
+/* Removes a recorded measure if it came by this route on this case. Returns whether it did. */
+static bool retract_if_by(struct sw_engine *e, const struct sw_case *c, const struct sw_records *r,
+                          enum route route)
 {
     for (uint32_t steps = c->steps; steps > 0; steps--) {
-        const struct sw_str id = measure_id(e, c, steps, true);
+        const struct sw_str id = measure_id(e, c, steps, route);
 
         if (sw_own_event_key(e, r->stream, id) == r->marks.key) {
             sw_retract_event(e, c->subject, r->stream, id);
@@ -173,37 +168,79 @@ static bool retract_if_texted(struct sw_engine *e, const struct sw_case *c,
     return false;
 }
 
-bool sw_measure_complete(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+/* Returns the earliest time at which the same measure can have come by the other route. */
+static sw_time twin_since(const struct sw_engine *e, const struct sw_act *a)
 {
-    const struct sw_case *c = sw_case_at(e, index);
+    if (a->is_texted)
+        return e->now - TEXT_DELAY;
+    return (e->ctx.author.made_at != 0 ? e->ctx.author.made_at : e->now) - FORM_TIME_ERROR;
+}
+
+/* Removes the record of the same measure that came by the other route, and adds its details to *a.
+ * Returns false if there is no such record. */
+static bool absorb_twin(struct sw_engine *e, const struct sw_case *c, struct sw_act *a)
+{
     const struct sw_workflow_measure *m = listed(e, a);
-    const sw_time since =
-        (e->ctx.author.made_at != 0 ? e->ctx.author.made_at : e->now) - FORM_TIME_ERROR;
+    const sw_time since = twin_since(e, a);
     const sw_day day = sw_local_day(e, since);
     const uint32_t first = sw_stamp(
         day, (uint16_t)((since - sw_zone_midnight(e->rules->schema->zone, day)) / (2 * SW_SECOND)));
 
-    if (a->is_texted || m == NULL || sw_is_area(c->subject))
-        return false;
-    /* With its reason, a measure may settle the help that the text has left owed. */
-    if (sw_measure_has_reason(a) && !sw_case_is_helping(e, c))
+    if (m == NULL || sw_is_area(c->subject))
         return false;
     for (struct sw_records r = sw_records_of(e, c->subject, e->rules->measure, day);
          sw_records_next(&r);) {
-        const struct sw_value texted = sw_record_value(r.stream, r.value, "amount", SW_KMONEY);
-        struct sw_act whole = *a;
+        const struct sw_value amount = sw_record_value(r.stream, r.value, "amount", SW_KMONEY);
+        const struct sw_value delivered = sw_record_value(r.stream, r.value, "delivered", SW_KDATE);
 
-        if (texted.kind == SW_KMONEY)
-            whole.amount = texted.i;
         if (r.marks.at < first || !sw_str_eq(sw_record_text(r.stream, r.value, "kind"), m->name) ||
-            (a->amount != 0 && a->amount != whole.amount) || !retract_if_texted(e, c, &r))
+            (a->amount != 0 && amount.kind == SW_KMONEY && a->amount != amount.i) ||
+            !retract_if_by(e, c, &r, a->is_texted ? BY_FORM : BY_TEXT))
             continue;
-        sw_step_by(e, index, STEP_MEASURE_DETAILS, sw_cadre_id(e, a->by),
-                   sw_measure_text(e, c, &whole));
-        sw_record_measure(e, c->subject, measure_id(e, c, c->steps, false), m->name, whole.amount,
-                          a->delivered);
-        sw_case_changed(e, index);
+        if (amount.kind == SW_KMONEY)
+            a->amount = amount.i;
+        if (a->delivered == 0 && delivered.kind == SW_KDATE)
+            a->delivered = (sw_day)delivered.i;
         return true;
     }
     return false;
+}
+
+static void record(struct sw_engine *e, const struct sw_case *c, const struct sw_act *a,
+                   enum route route)
+{
+    const struct sw_workflow_measure *m = listed(e, a);
+
+    sw_record_measure(e, c->subject, measure_id(e, c, c->steps, route),
+                      m == NULL ? SW_STR("") : m->name, a->amount, a->delivered);
+}
+
+void sw_measure_log(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+{
+    const struct sw_workflow_measure *m = listed(e, a);
+    const struct sw_case *c = sw_case_at(e, index);
+    struct sw_act whole = *a;
+    const bool has_twin = absorb_twin(e, c, &whole);
+
+    if (m == NULL)
+        sw_step(e, index, STEP_MEASURE_UNLISTED, "“%.*s”不在措施目录里", SW_STR_ARG(a->measure));
+    else if (!sw_measure_fits(e, c->subject, m))
+        sw_step(e, index, STEP_MEASURE_MISMATCH, "“%.*s”和预警的原因不对应", SW_STR_ARG(m->label));
+    record(e, c, &whole, has_twin ? BY_BOTH : a->is_texted ? BY_TEXT : BY_FORM);
+}
+
+bool sw_measure_complete(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    /* With its reason, a measure may settle the help that its twin has left owed. */
+    const bool may_move_case = sw_measure_has_reason(a) && !sw_case_is_helping(e, c);
+    struct sw_act whole = *a;
+
+    if (may_move_case || !absorb_twin(e, c, &whole))
+        return false;
+    sw_step_by(e, index, STEP_MEASURE_DETAILS, sw_cadre_id(e, a->by),
+               sw_measure_text(e, c, &whole));
+    record(e, c, &whole, BY_BOTH);
+    sw_case_changed(e, index);
+    return true;
 }

@@ -49,6 +49,10 @@ for attempt in first second; do
 done
 late /c/102 "entry=c&$measure=就业帮扶&amount=1200" >/dev/null
 is "$(help 102)" "就业帮扶1200 就业帮扶1200 教育资助650" "a text stands for one form only"
+page C1 /c/102 "act=measure&measure=临时救助&amount=300&reason=家里急用" >/dev/null
+text "102 5 临时救助"
+becomes 2 "a text that arrives after its form" db "select count(*) from step where kind = 'measure_details'"
+is "$(help 102 | grep -o '临时救助[0-9]*')" 临时救助300 "counts once, too"
 
 # ---- receipts and dates ----------------------------------------------------------------------------
 receipt=$(late /h/H2 "entry=d&case=103&verdict=needs_help&if_state=open")
