@@ -11,6 +11,7 @@
 struct sw_activation_request;
 struct sw_calls;
 struct sw_config;
+struct sw_outline_cache;
 struct sw_pages;
 struct sw_uploads;
 
@@ -51,8 +52,9 @@ struct sw_api {
 
     struct sw_access_counts access;
 
-    /* sw_office_start() sets these two. */
-    struct sw_uploads *uploads; /* the files that are being imported, or were recently */
+    /* sw_office_start() sets these three. */
+    struct sw_outline_cache *outlines; /* what the reports know about the stored steps */
+    struct sw_uploads *uploads;        /* the files that are being imported, or were recently */
     /* Counts the queues that wait for a person outside the engine. */
     struct sw_outside_counts (*count_queues)(struct sw_api *api);
 

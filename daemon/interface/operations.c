@@ -36,6 +36,7 @@
     NOUN(tuning)                                                                                   \
     NOUN(setting)                                                                                  \
     NOUN(workbench)                                                                                \
+    NOUN(overview)                                                                                 \
     NOUN(screen)                                                                                   \
     NOUN(audit)                                                                                    \
     NOUN(setup)                                                                                    \

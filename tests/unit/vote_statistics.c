@@ -8,9 +8,8 @@
 
 #define CASE(number)                                                                               \
     {                                                                                              \
-        INT(number), TEXT("H1"), TEXT(VILLAGE), TEXT(""), TEXT(""), TEXT("closed"), TEXT(""),      \
-            TEXT(""), TEXT(""), TEXT("[]"), TEXT(""), {.kind = SW_CELL_REAL, .d = 0}, INT(10),     \
-            INT(10), INT(0)                                                                        \
+        INT(number), INT(10), TEXT("closed"), TEXT(""), INT(0), TEXT("H1"), TEXT(VILLAGE),         \
+            TEXT("")                                                                               \
     }
 #define STEP(number, kind, actor, data)                                                            \
     {                                                                                              \
@@ -37,14 +36,9 @@ static const struct sw_cell steps[][SW_CELLS] = {
     /* no visit */
     RAISED(4), ASKED(4), STEP(4, "voted_copes", "C1", "")};
 static const struct answer record[] = {
-    {QUERY_HOLD, NULL, 0, false},
-    {QUERY_RELEASE, NULL, 0, false},
-    {QUERY_MISSED, NULL, 0, false},
-    {QUERY_FIRST_MESSAGE, NULL, 0, false},
-    {QUERY_COPING_CASES, NULL, 0, false},
-    {QUERY_STEP_OUTLINES, NULL, 0, false},
-    {QUERY_ALL_CASES, cases, SW_COUNTOF(cases), false},
-    {QUERY_RECORD, steps, SW_COUNTOF(steps), false},
+    {QUERY_HOLD, NULL, 0, false},          {QUERY_RELEASE, NULL, 0, false},
+    {QUERY_FIRST_MESSAGE, NULL, 0, false}, {QUERY_CASE_OUTLINES, cases, SW_COUNTOF(cases), false},
+    {QUERY_TASK_OUTLINES, NULL, 0, false}, {QUERY_STEP_OUTLINES, steps, SW_COUNTOF(steps), false},
 };
 
 static void count_row(void *ctx, const struct sw_stats_row *r)
@@ -68,9 +62,12 @@ static void test_votes(void)
     uint64_t all[SW_STATS];
     struct sw_stats_filter f = {.by = SW_GROUP_BY_RULE, .until = 100, .now = 100, .all = all};
     struct sw_err err;
+    struct sw_outlines outlines = {0};
     int rows = 0;
 
-    is_int(sw_query_stats(&q, &f, count_row, &rows, &err), SW_OK);
+    is_int(sw_query_outlines(&q, NULL, &outlines, &err), SW_OK);
+    sw_stats_count(&outlines, &f, count_row, &rows);
+    sw_outlines_free(&outlines);
     is_int_named(rows, 2, "both rules have all cases");
     for (size_t i = 0; i < SW_COUNTOF(known); i++)
         is_int_named(all[known[i].figure], known[i].want, stat_names[known[i].figure]);

@@ -181,16 +181,18 @@ static inline void books_check(struct books *b, const struct sw_engine *e)
     static const enum sw_grouping ways[] = {SW_GROUP_ALL, SW_GROUP_BY_MONTH};
     struct sw_stats_filter f = {.until = INT64_MAX, .zone = e->rules->schema->zone, .now = e->now};
     struct sw_err err = {.code = SW_OK};
+    struct sw_outlines outlines = {0};
     struct sw_query *q;
 
     sw_backend_sqlite.close(b->handle);
-    if (sw_query_open(&q, db_path, &err) != SW_OK)
+    if (sw_query_open(&q, db_path, &err) != SW_OK ||
+        sw_query_outlines(q, f.zone, &outlines, &err) != SW_OK)
         books_fail(&err);
     for (size_t i = 0; i < SW_COUNTOF(ways); i++) {
         f.by = ways[i];
-        if (sw_query_stats(q, &f, books_compare, b, &err) != SW_OK)
-            books_fail(&err);
+        sw_stats_count(&outlines, &f, books_compare, b);
     }
+    sw_outlines_free(&outlines);
     ok_named(b->rows > 6, "there are figures of many months");
     is_int_named(b->differs, 0, "they equal what was counted as it happened");
     if (!ok_named(check_replayed_steps(q, &err) == SW_OK, "the log produces the stored steps"))

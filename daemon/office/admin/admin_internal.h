@@ -9,7 +9,17 @@
 
 /* ---- the status ------------------------------------------------------------------------------ */
 
-extern const struct sw_result_type sw_status_type;
+extern const struct sw_result_type sw_status_type, sw_sending_type;
+
+/* Whether messages leave. From SW_SENDING_HELD on, something keeps some of them back. */
+enum sw_sending_state {
+    SW_SENDING_WORKS,
+    SW_SENDING_NO_GATEWAY,
+    SW_SENDING_HELD,
+    SW_SENDING_STOPPED
+};
+/* Returns that state of the running daemon. Only on its loop. */
+enum sw_sending_state sw_sending_of(const struct sw_api *api);
 
 /* ---- queues that wait for a person ----------------------------------------------------------- */
 

@@ -287,7 +287,7 @@ static struct sw_str list_text(struct sw_str kind, struct sw_str id, struct sw_a
         "tasks", "任务", "cases", "预警", "owners", "没有责任人的户", "storms", "激增",
         "mismatches", "人员核对", "pending", "等登记的事件", "feeds", "部门",
         "imports", "导入的文件", "reviews", "待办事项", "households", "农户",
-        "dead", "没送到的消息", "preview", "测算", "backtest", "回测", "rejected", "没收下的数据",
+        "overview", "总览", "dead", "没送到的消息", "preview", "测算", "backtest", "回测", "rejected", "没收下的数据",
         "audit", "审计记录", "page", "手机页", "staff", "人员和岗位", "roll", "名册",
         "benefits", "政策找人", "incomes", "各户收入", "applications", "农户申报",
         "to-enter", "待录国家系统的事项", "differences", "与名册不一致的数据",

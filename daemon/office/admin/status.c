@@ -262,6 +262,27 @@ static bool has_stopped_gateway(const struct sw_api *api, const struct sw_engine
     return has;
 }
 
+const struct sw_result_type sw_sending_type = {
+    "Sending",
+    SW_CHOICES([SW_SENDING_WORKS] = SW_CHOICE("works", "消息通道正常"),
+               [SW_SENDING_NO_GATEWAY] = SW_CHOICE("no_gateway", "还没有接短信", "NO GATEWAY"),
+               [SW_SENDING_HELD] =
+                   SW_CHOICE("held", "消息暂不发送", "HELD BY A BACKFILL OR RESTORE"),
+               [SW_SENDING_STOPPED] = SW_CHOICE("stopped", "有消息发不出", "STOPPED"))};
+
+enum sw_sending_state sw_sending_of(const struct sw_api *api)
+{
+    const struct sw_engine *e = sw_service_engine(api->service);
+    struct sw_service_counts counts;
+
+    sw_service_count(api->service, &counts);
+    if (counts.store_full || counts.store_stalled || has_stopped_gateway(api, e))
+        return SW_SENDING_STOPPED;
+    if (sw_engine_in_backfill(e) || sw_engine_restored(e).holds)
+        return SW_SENDING_HELD;
+    return sw_gateways_count(api->gateways) == 0 ? SW_SENDING_NO_GATEWAY : SW_SENDING_WORKS;
+}
+
 /* Checks whether a feed is disconnected, or has no credential that is still valid. */
 static bool has_stopped_feed(const struct sw_api *api, const struct sw_engine *e,
                              const struct sw_feed_context *feeds)
@@ -305,7 +326,7 @@ static void put_backup(const struct sw_result *out, const struct sw_api *api)
           NULL)                                                                                    \
     FIELD("can_receive", BOOLEAN, can_write && !has_stopped_feed(api, e, feeds),                   \
           .description = "Nothing is known to keep any feed's events from coming in.")             \
-    FIELD("can_send", BOOLEAN, can_write && !is_held && !has_stopped_gateway(api, e),              \
+    FIELD("can_send", BOOLEAN, sw_sending_of(api) < SW_SENDING_HELD,                               \
           .description = "Nothing is known to keep messages from leaving by any gateway.")         \
     FIELD("faults", LIST(OBJECT(fault_type)), put_faults(&out), NULL)                              \
     FIELD("county", OBJECT(county_type), put_county(&out, e), NULL)                                \
@@ -336,7 +357,6 @@ void sw_status_put(const struct sw_api *api, struct sw_jw *w)
     struct sw_result out = sw_result_open(e, NULL, w);
     struct sw_arena arena = {0};
     struct sw_feed_context *feeds = sw_feed_context_of(api, &arena);
-    const bool is_held = sw_engine_in_backfill(e) || sw_engine_restored(e).holds;
     struct sw_service_counts counts;
     bool can_write;
 

@@ -12,6 +12,7 @@
 #include "core/engine/notify/storms/storms.h"
 #include "core/engine/review.h"
 #include "office/cases/cases_internal.h"
+#include "office/courses/courses.h"
 #include "office/messages/messages.h"
 #include "office/register/register.h"
 #include <stdlib.h>
@@ -332,6 +333,17 @@ static bool is_of_month(const struct sw_listing *l, const void *item, struct sw_
            (c->kind == CASE_ALERT && opened - sw_civil_of(opened).day + 1 == wanted.number);
 }
 
+const struct sw_result_type sw_week_figure_type = {
+    SW_CHOICES([SW_WEEK_ALERTS] = SW_CHOICE("alerts", "新增预警"),
+               [SW_WEEK_TRUE] = SW_CHOICE("true", "核实需帮扶"),
+               [SW_WEEK_DENIED] = SW_CHOICE("denied", "无风险、信息有误"))};
+
+static bool is_of_week(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
+{
+    (void)wanted;
+    return ((const bool *)l->context)[sw_item_index(item)];
+}
+
 /* Compares only the mask in the head's pseudonym, so that the filter cannot reveal a name. */
 static bool has_surname(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
 {
@@ -568,7 +580,8 @@ static bool includes_all(const struct sw_listing *l)
     if (stage.text.n > 0)
         return stage.number == SW_STAGE_HELP || stage.number == SW_STAGE_CLOSED;
     return sw_listing_filter(l, "all").text.n > 0 || sw_listing_filter(l, "search").text.n > 0 ||
-           sw_listing_filter(l, "month").text.n > 0 || sw_listing_filter(l, "outcome").text.n > 0;
+           sw_listing_filter(l, "month").text.n > 0 || sw_listing_filter(l, "week").text.n > 0 ||
+           sw_listing_filter(l, "outcome").text.n > 0;
 }
 
 static void each_case(struct sw_listing *l)
@@ -622,6 +635,12 @@ const struct sw_resource sw_case_resource = {
          .values = &sw_role_type},
         {{"month", "MONTH", N_("only cases opened or alerted in this month"), .type = SW_ARG_MONTH},
          .matches = is_of_month},
+        {{"week", "DATE", N_("only households' cases alerted in the week of this day"),
+          .type = SW_ARG_DATE},
+         .matches = is_of_week},
+        {{"figure", "FIGURE",
+          .help = N_("with --week: those with this finding in the week instead")},
+         .values = &sw_week_figure_type},
         {{"name", "NAME", .help = N_("only households whose head has this surname")},
          .matches = has_surname},
         {{"cause", "CAUSE", .help = N_("only cases with this rule or category as a cause")},

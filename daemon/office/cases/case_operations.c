@@ -9,45 +9,75 @@
 
 /* ---- case list and show ------------------------------------------------------------------- */
 
-struct alerted_cases {
+/* The cases that count in a figure of the requested month or week. */
+struct counted_cases {
     const struct sw_engine *engine;
-    bool *is_alerted; /* by index */
+    uint32_t figures; /* a set of SW_FIGURE_BIT(), of which a case needs one */
+    bool *is_counted; /* by index */
 };
 
-static void note_alerted(void *ctx, const struct sw_milestone_row *row)
+static void note_counted(const struct counted_cases *all, int64_t number, uint32_t figures)
 {
-    const struct alerted_cases *all = ctx;
-    const uint32_t index = sw_case_find(all->engine, row->number);
+    const uint32_t index =
+        (figures & all->figures) == 0 ? SW_NONE : sw_case_find(all->engine, number);
 
-    if (index != SW_NONE && (row->reached.period[SW_THIS_MONTH] & SW_FIGURE_BIT(ALERTS)) != 0)
-        all->is_alerted[index] = true;
+    if (index != SW_NONE)
+        all->is_counted[index] = true;
 }
 
-/* Lists the cases of the month that begins on `first`, with all whose alert its report counts. */
-static enum sw_status list_month(struct sw_call *call, sw_day first)
+static void note_month(void *all, const struct sw_milestone_row *row)
+{
+    note_counted(all, row->number, row->reached.period[SW_THIS_MONTH]);
+}
+
+static void note_week(void *all, const struct sw_case_period *week)
+{
+    note_counted(all, week->number, week->figures);
+}
+
+/* Lists the cases of the month or week that contains `day`, with all that its figures count. */
+static enum sw_status list_period(struct sw_call *call, sw_day day, bool is_week)
 {
     const struct sw_engine *e = sw_call_engine(call);
-    const struct sw_report_span span = {.last = sw_month_of(first)};
-    struct alerted_cases all = {e, SW_ARENA_ARRAY(&call->arena, bool, sw_case_count(e) + 1)};
+    struct sw_filter_value figure = {sw_arg(call, "figure"), SW_WEEK_ALERTS};
+    struct counted_cases all = {.engine = e};
+    struct sw_outlines *outlines;
     struct sw_err err;
 
-    if (sw_call_milestones(call, span, note_alerted, &all, &err) != SW_OK)
+    if (figure.text.n > 0 &&
+        sw_choice_read(&sw_week_figure_type, NULL, "figure", &figure, &err) != SW_OK)
         return sw_call_error(call, &err);
-    return sw_call_list_from(call, all.is_alerted);
+    outlines = e == NULL ? NULL : sw_call_outlines(call);
+    if (outlines == NULL)
+        return SW_STATUS_FAILED;
+    all.figures = sw_week_figures[figure.number];
+    all.is_counted = SW_ARENA_ARRAY(&call->arena, bool, sw_case_count(e) + 1);
+    if (is_week)
+        sw_weeks_each(outlines, sw_week_of(day), sw_week_of(day), note_week, &all);
+    else
+        sw_milestones_each(outlines, (struct sw_report_span){.last = sw_month_of(day)}, note_month,
+                           &all);
+    sw_call_release_outlines(call, outlines);
+    return sw_call_list_from(call, all.is_counted);
 }
 
 static enum sw_status case_list(struct sw_call *call)
 {
-    sw_day first;
+    sw_day day;
     const bool has_month = sw_date_parse(
-        sw_arena_printf(&call->arena, "%.*s-01", SW_STR_ARG(sw_arg(call, "month"))), &first);
+        sw_arena_printf(&call->arena, "%.*s-01", SW_STR_ARG(sw_arg(call, "month"))), &day);
+    const bool has_week = sw_arg(call, "week").n > 0 && sw_date_parse(sw_arg(call, "week"), &day);
     enum sw_status status;
 
-    /* A search examines every household that matches, and a month every step, which is too slow for
-     * the loop. */
-    if (call->api != NULL && !call->is_in_child && (has_month || sw_arg(call, "search").n > 0))
+    if (has_week ? has_month : sw_arg(call, "figure").n > 0)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("give --figure only with --week, and --week not with --month"));
+    /* A search examines every household that matches, and a period every case, which is too slow
+     * for the loop. */
+    if (call->api != NULL && !call->is_in_child &&
+        (has_month || has_week || sw_arg(call, "search").n > 0))
         return sw_call_in_child(call, case_list);
-    status = has_month ? list_month(call, first) : sw_call_list(call);
+    status = has_month || has_week ? list_period(call, day, has_week) : sw_call_list(call);
     /* Explain an empty list, because the cadre may have been mistyped. */
     if (call->paging.taken == 0 && call->caller == SW_CALLER_LOCAL && sw_arg(call, "owner").n > 0)
         sw_call_note(call, _("no such case of an owner %s"), sw_arg(call, "owner").p);
@@ -136,8 +166,8 @@ const struct sw_operation sw_case_operations[] = {
         .name = "case list",
         .is_common = true,
         .summary = N_("List the open cases, newest first"),
-        .details = N_("With --search, --outcome, --month, or the last stage or state, closed cases "
-                      "are listed too."),
+        .details = N_("With --search, --outcome, --month, --week, or the last stage or state, "
+                      "closed cases are listed too."),
         .example = "--level orange --area 610999101",
         .place = SW_RUNS_ON_ENGINE,
         .is_quick = true,

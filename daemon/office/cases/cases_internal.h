@@ -253,4 +253,7 @@ extern const struct sw_result_type sw_case_report_type;
 /* Writes the newest reports of need among all `steps` of a case into the open array. */
 void sw_case_reports_put(const struct sw_result *out, const struct sw_step_row *steps);
 
+/* The values of the filter "figure" of cases, in the order of enum sw_week_figure. */
+extern const struct sw_result_type sw_week_figure_type;
+
 #endif

@@ -1,15 +1,11 @@
-/* courses.h - reads from the stored steps what happened in each case, and in which month. The
- * monthly report, the wall screen and the statistics all count alerts and findings from this.
- * A case's milestones are the figures (figures.h) in which it counts in one report.
- *
- * A month is a number: year * 12 + month, with January as 0. */
+/* courses.h - works out from the outlines what happened in each case, and in which month or week.
+ * The reports, the wall screen and the first page all count alerts and findings from this.
+ * A case's milestones are the figures (figures.h) in which it counts in one report. */
 #ifndef COURSES_COURSES_H
 #define COURSES_COURSES_H
 
 #include "office/courses/figures.h"
-#include "service/store/query.h"
-#include <shouwang/base/mem.h>
-#include <shouwang/base/zone.h>
+#include "office/courses/outlines.h"
 
 enum { SW_MONTHS = 12 };
 
@@ -18,47 +14,48 @@ int32_t sw_month_of(sw_day day);
 /* Returns the first day of a month. */
 sw_day sw_month_start(int32_t month);
 
-/* A step that opened a case, or brought it news of which people were notified. */
-struct sw_alert_step {
-    int64_t position;
-    int32_t month;
-    uint32_t previous; /* the case's alert before this one, or SW_NONE */
-};
+/* Returns the week of a day. Weeks begin on Monday, and are counted from 1970. */
+int32_t sw_week_of(sw_day day);
+/* Returns the Monday of a week. */
+sw_day sw_week_start(int32_t week);
 
-/* The events of one case within one month. */
-struct sw_case_month {
+/* The events of one case within one month or week. */
+struct sw_case_period {
     uint32_t number;
-    int32_t month;
+    int32_t period;
     uint32_t figures; /* a set of SW_FIGURE_BIT(), up to SW_FIGURE_RELAPSED; may be empty */
-    uint32_t alert;   /* the case's latest alert by the end of the month, or SW_NONE */
-    uint32_t next;    /* the case's next month, or SW_NONE */
+    uint32_t alert;   /* the case's latest in sw_outlines.alerts by the period's end, or SW_NONE */
+    uint32_t next;    /* the case's next period, or SW_NONE */
 };
 
 /* How far a case has come since its first alert of the last twelve months. */
 struct sw_case_course {
-    uint32_t first_month;  /* an index in sw_courses.months, or SW_NONE */
+    uint32_t first_period; /* an index in sw_courses.periods, or SW_NONE */
     uint32_t funnel;       /* a set of SW_FIGURE_BIT(); empty without such an alert */
     uint16_t days_to_help; /* valid with SW_FIGURE_WITH_MEASURE */
     bool was_in_need; /* at any time: a visit found need, or the case admitted or released it */
 };
 
 struct sw_courses {
-    SW_ROWS(struct sw_case_course) cases; /* by case number */
-    SW_ROWS(struct sw_case_month) months; /* the oldest first */
-    SW_ROWS(struct sw_alert_step) alerts;
+    SW_ROWS(struct sw_case_course) cases;   /* by case number */
+    SW_ROWS(struct sw_case_period) periods; /* the oldest first */
 };
 
-/* Fills *out from the steps up to the end of the month `last`. Takes about 2 µs per alert, and more
- * per answer. Returns the database's error if that fails. In either case, free *out with
- * sw_courses_free(). */
-enum sw_code sw_query_courses(struct sw_query *q, const struct sw_zone *zone, int32_t last,
-                              struct sw_courses *out, struct sw_err *err);
+/* Follows the cases up to the end of the month `last`. Free the result with sw_courses_free(). */
+struct sw_courses sw_courses_by_month(const struct sw_outlines *all, int32_t last);
 /* Frees the contents of *all. */
 void sw_courses_free(struct sw_courses *all);
 
-/* Returns the string member `key` of a step's data, at any depth, without parsing the rest. Returns
- * an empty string if there is none. */
-struct sw_str sw_step_member(struct sw_str data, const char *key);
+/* ---- weeks ----------------------------------------------------------------------------------- */
+
+/* The figures that are counted by week. A case counts if it has any bit of sw_week_figures. */
+enum sw_week_figure { SW_WEEK_ALERTS, SW_WEEK_TRUE, SW_WEEK_DENIED, SW_WEEK_FIGURES };
+extern const uint32_t sw_week_figures[SW_WEEK_FIGURES];
+
+/* Passes to `each` what happened to each case in the weeks from `first` to `last`. As in the
+ * monthly report, cases about areas are left out. */
+void sw_weeks_each(const struct sw_outlines *all, int32_t first, int32_t last,
+                   void (*each)(void *ctx, const struct sw_case_period *week), void *ctx);
 
 /* ---- the milestones of a report -------------------------------------------------------------- */
 
@@ -102,21 +99,8 @@ struct sw_milestone_row {
 typedef void sw_milestone_fn(void *ctx, const struct sw_milestone_row *row);
 
 /* Passes to `each` the cases that count in the report on `span`, in order of number, and then the
- * erased and missed households. Steps after the span are ignored. Returns the database's error if
- * it fails. */
-enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone,
-                                 struct sw_report_span span, sw_milestone_fn *each, void *ctx,
-                                 struct sw_err *err);
-
-struct sw_call;
-
-/* Runs sw_query_milestones() for a call, which must not be on the daemon's loop. A forked copy of
- * the daemon must not use the database, so it starts the process `shouwangd --milestones`, and
- * returns SW_EIO if that fails. */
-enum sw_code sw_call_milestones(struct sw_call *call, struct sw_report_span span,
-                                sw_milestone_fn *each, void *ctx, struct sw_err *err);
-/* Runs `shouwangd --milestones`, and returns its exit status. */
-int sw_milestone_worker_main(const char *database, const char *key_file, const char *zone_name,
-                             const char *span);
+ * erased and missed households. Steps after the span are ignored. */
+void sw_milestones_each(const struct sw_outlines *all, struct sw_report_span span,
+                        sw_milestone_fn *each, void *ctx);
 
 #endif

@@ -231,3 +231,51 @@ const struct sw_resource sw_feed_resource = {
     .each = each_feed,
     SW_ORDERS({"schema", sw_lowest_index_first, .is_natural = true}),
 };
+
+/* ---- the summary that every user of the workbench may see --------------------------------- */
+
+enum condition { REPORTS, AWAITED, OVERDUE, TROUBLED, DOWN };
+
+static const struct sw_result_type condition_type = {
+    "FeedCondition", SW_CHOICES([REPORTS] = SW_CHOICE("reports", "正常"),
+                                [AWAITED] = SW_CHOICE("awaited", "还没报过", "never heard"),
+                                [OVERDUE] = SW_CHOICE("overdue", "过期", "OVERDUE"),
+                                [TROUBLED] = SW_CHOICE("troubled", "有问题", "PROBLEMS"),
+                                [DOWN] = SW_CHOICE("down", "连不上", "DOWN"))};
+
+static enum condition condition_of(const struct sw_engine *e, uint32_t feed, struct reception r)
+{
+    const sw_day *trouble = sw_feed_get(e, feed)->trouble;
+    const bool was_heard = sw_feed_last_heard(e, feed) > 0;
+
+    if (r.is_down)
+        return DOWN;
+    if (was_heard ? sw_feed_is_stale(e, feed) : trouble[SW_FEED_SILENT] != 0)
+        return OVERDUE;
+    for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++) {
+        if (trouble[t] != 0)
+            return TROUBLED;
+    }
+    return was_heard ? REPORTS : AWAITED;
+}
+
+#define SUMMARY(FIELD, FIELD_IF)                                                                   \
+    FIELD("feed", TEXT, f->name, "部门", "FEED")                                                   \
+    FIELD_IF(heard > 0, "heard_on", DATE, heard, "最近消息", "HEARD")                              \
+    FIELD("state", CHOICE(condition_type), condition_of(e, i, r), "情况", "STATE")
+const struct sw_result_type sw_feed_summary_type = {"FeedSummary", SW_FIELDS(SUMMARY)};
+
+void sw_feed_summaries_put(const struct sw_result *out, const struct sw_feed_context *context)
+{
+    const struct sw_engine *e = out->engine;
+
+    for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
+        const struct sw_feed *f = &e->rules->schema->feeds[i];
+        const sw_day heard = sw_feed_last_heard(e, i);
+        const struct reception r = reception_of(context, f->name);
+
+        if ((f->period > 0 || heard > 0 || r.is_known) &&
+            !sw_feed_is_absent(e->rules, f->name, heard))
+            SW_PUT_OBJECT(out, SUMMARY);
+    }
+}

@@ -29,6 +29,10 @@ extern const struct sw_result_type sw_feed_type, sw_link_type, sw_link_state_typ
 void sw_links_put(const struct sw_result *out, const struct sw_feed_context *context,
                   const struct sw_str *feed);
 
+extern const struct sw_result_type sw_feed_summary_type;
+/* Writes when each expected feed last reported, into the open array. `context` may be NULL. */
+void sw_feed_summaries_put(const struct sw_result *out, const struct sw_feed_context *context);
+
 /* Returns the present state of those connections, allocated in `arena`. */
 struct sw_feed_context *sw_feed_context_of(const struct sw_api *api, struct sw_arena *arena);
 

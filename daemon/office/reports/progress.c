@@ -7,6 +7,7 @@
 #include "core/model/register/members.h"
 #include "core/rules/causes.h"
 #include "core/rules/workflow/workflow.h"
+#include "office/register/register.h"
 #include "progress_internal.h"
 #include <stdlib.h>
 
@@ -163,14 +164,13 @@ void sw_progress_free(struct sw_progress *p)
     free(p);
 }
 
-/* Returns the category of the main cause among a milestone's rules. That is the one by which lists
- * name the case. Failing that, it is a rule that sets the level by itself, even without points, or
- * else the first. */
-static struct sw_str main_category(const struct sw_engine *e, const struct sw_milestone_row *row)
+/* Returns the category of the main cause among the rules `names` of the case with this index. That
+ * is the one by which lists name the case. Failing that, it is a rule that sets the level by
+ * itself, even without points, or else the first. */
+static struct sw_str main_category(const struct sw_engine *e, uint32_t index, struct sw_str names)
 {
     const struct sw_ruleset *rs = sw_engine_rules(e);
-    const uint32_t listed = sw_case_cause(e, sw_case_find(e, row->number));
-    struct sw_str names = row->name;
+    const uint32_t listed = sw_case_cause(e, index);
     struct sw_str name;
     uint8_t level = 0;
 
@@ -192,22 +192,32 @@ static struct sw_str main_category(const struct sw_engine *e, const struct sw_mi
     return sw_ruleset_category(rs, name);
 }
 
+/* Returns the household that a case is about today, or SW_NONE. */
+static uint32_t household_of(const struct sw_progress *p, uint32_t index)
+{
+    const uint32_t subject = index == SW_NONE ? SW_NONE : sw_case_at(p->engine, index)->subject;
+
+    if (subject == SW_NONE || sw_is_area(subject))
+        return SW_NONE;
+    return p->registry->household[subject].merged_into == SW_NONE
+               ? subject
+               : sw_registry_household(p->registry, sw_household_id(p->engine, subject));
+}
+
 void sw_progress_add(void *progress, const struct sw_milestone_row *row)
 {
     struct sw_progress *p = progress;
-    struct sw_case_row c = {.household = row->name};
+    const uint32_t index = sw_case_find(p->engine, row->number);
+    const uint32_t household =
+        row->number == 0 ? sw_registry_household(p->registry, row->name) : household_of(p, index);
     struct household_progress *h;
-    uint32_t index;
 
-    if (row->number != 0 && !sw_engine_case(p->engine, row->number, &c))
+    if (household == SW_NONE)
         return;
-    index = sw_registry_household(p->registry, c.household);
-    if (index == SW_NONE)
-        return;
-    h = &p->households[index];
+    h = &p->households[household];
     if (row->is_erased) {
         h->last_area = sw_registry_area(p->registry, row->name);
-        h->last_closed = sw_case_at(p->engine, sw_case_find(p->engine, row->number))->closed;
+        h->last_closed = sw_case_at(p->engine, index)->closed;
         return;
     }
     /* Take the days from the household's first case with help, and the cause from its last with a
@@ -216,7 +226,8 @@ void sw_progress_add(void *progress, const struct sw_milestone_row *row)
         h->reached.days_to_help = row->reached.days_to_help;
     if (row->number != 0 && row->name.n > 0 &&
         (row->reached.period[row->period] != 0 || h->reached.period[row->period] == 0))
-        h->cause[row->period] = (uint16_t)group_of(&p->causes, main_category(p->engine, row));
+        h->cause[row->period] =
+            (uint16_t)group_of(&p->causes, main_category(p->engine, index, row->name));
     h->reached.funnel |= row->reached.funnel;
     for (int i = 0; i < SW_MONTHS; i++)
         h->reached.period[i] |= row->reached.period[i];
@@ -254,25 +265,25 @@ static void add_measure(struct sw_tally *t, bool is_project, int64_t fen)
     t->fen += fen;
 }
 
-void sw_progress_add_measure(struct sw_progress *p, uint32_t household, sw_day day,
-                             struct sw_str kind, int64_t fen)
+static void take_measure(void *progress, const struct sw_delivered_measure *m)
 {
+    struct sw_progress *p = progress;
     const struct sw_workflow *l = sw_engine_rules(p->engine)->workflow;
-    const int period = sw_progress_period(p, day);
+    const int period = sw_progress_period(p, m->day);
     bool is_project = false;
 
-    if (period < 0 || day > p->today || !is_counted(p, household))
+    if (period < 0 || m->day > p->today)
         return;
-    p->households[household].reached.funnel |= SW_FIGURE_BIT(SUPPORTED);
+    p->households[m->household].reached.funnel |= SW_FIGURE_BIT(SUPPORTED);
     if (!sw_progress_knows(p, period, SW_FIGURE_MEASURES))
         return;
     for (size_t i = 0; i < l->n_measures; i++)
-        is_project |= l->measure[i].is_project && sw_str_eq(l->measure[i].name, kind);
-    for (struct sw_area_progress *a = tallies_of(p, area_of(p, household)); a != NULL;
+        is_project |= l->measure[i].is_project && sw_str_eq(l->measure[i].name, m->kind);
+    for (struct sw_area_progress *a = tallies_of(p, area_of(p, m->household)); a != NULL;
          a = above(p, a)) {
-        add_measure(&a->period[period], is_project, fen);
+        add_measure(&a->period[period], is_project, m->amount);
         if (is_this_year(p, period))
-            add_measure(&a->period[SW_THIS_YEAR], is_project, fen);
+            add_measure(&a->period[SW_THIS_YEAR], is_project, m->amount);
     }
 }
 
@@ -519,13 +530,20 @@ static void count_month(struct sw_progress *p, uint32_t household, const struct 
     }
 }
 
-void sw_progress_count(struct sw_progress *p)
+void sw_progress_count(struct sw_progress *p, const struct sw_engine *view)
 {
-    for (uint32_t h = 0; h < p->registry->household_id.count; h++) {
+    enum { AHEAD = 4 }; /* most of the time would be spent waiting for histories in memory */
+    const struct sw_registry *r = p->registry;
+
+    for (uint32_t h = 0; h < r->household_id.count; h++) {
         struct contribution c;
 
         if (!is_counted(p, h))
             continue;
+        if (h + AHEAD < r->household_id.count)
+            sw_history_prefetch(&r->household[h + AHEAD].history);
+        if (view != NULL && r->household[h].merged_into == SW_NONE)
+            sw_delivered_measures(view, h, take_measure, p);
         c = contribution_of(p, h);
         for (int m = 0; m < SW_MONTHS; m++) {
             if (c.figures[m] != 0)

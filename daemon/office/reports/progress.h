@@ -2,9 +2,8 @@
  * the wall screen are two views of this count.
  *
  *     p = sw_progress_new(engine, area, span, today);
- *     sw_query_milestones(q, zone, span, sw_progress_add, p, err);
- *     sw_progress_add_measure(p, household, day, kind, fen);   for each, if they are wanted
- *     sw_progress_count(p);
+ *     sw_milestones_each(outlines, span, sw_progress_add, p);
+ *     sw_progress_count(p, view);
  *     sw_monthly_put(out, p);
  *     sw_progress_free(p);
  */
@@ -24,11 +23,9 @@ struct sw_progress *sw_progress_new(const struct sw_engine *e, uint32_t area,
                                     struct sw_report_span span, sw_day today);
 /* Adds a row to its household in `progress`, a struct sw_progress. Ignores cases about areas. */
 void sw_progress_add(void *progress, const struct sw_milestone_row *row);
-/* Adds a measure that reached a household on `day`. `kind` is its name, and `fen` 0 if unknown. */
-void sw_progress_add_measure(struct sw_progress *p, uint32_t household, sw_day day,
-                             struct sw_str kind, int64_t fen);
-/* Counts all households, once, after the last row. This is too slow for the daemon's loop. */
-void sw_progress_count(struct sw_progress *p);
+/* Counts all households, once, after the last row. This is too slow for the daemon's loop. Their
+ * measures are read through `view`, a result's engine, and are left out if that is NULL. */
+void sw_progress_count(struct sw_progress *p, const struct sw_engine *view);
 /* Frees a count. */
 void sw_progress_free(struct sw_progress *p);
 

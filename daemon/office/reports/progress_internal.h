@@ -5,6 +5,7 @@
 
 #include "core/engine/evaluate/income_course.h"
 #include "office/reports/progress.h"
+#include "office/reports/reports.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/model/registry.h>
 
@@ -53,9 +54,6 @@ bool sw_progress_knows(const struct sw_progress *p, int period, enum sw_figure f
 int sw_progress_period(const struct sw_progress *p, sw_day day);
 /* Returns a month as "2026-11", allocated in `arena`. */
 struct sw_str sw_month_text(int32_t month, struct sw_arena *arena);
-/* Checks whether an entry of the register is an area of its own, and not a further code of one or
- * the remainder of a merger. */
-bool sw_area_is_listed(const struct sw_registry *r, uint32_t area);
 
 /* The median incomes per head, in yuan, of the same households at entry and at a later point. */
 struct sw_income_change {

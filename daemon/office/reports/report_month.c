@@ -1,7 +1,6 @@
 /* report_month.c - counts the figures for a call, and handles `report month`. */
 #include "api/output/result_table.h"
 #include "office/cases/cases.h"
-#include "office/register/register.h"
 #include "office/reports/progress_internal.h"
 #include "office/reports/reports_internal.h"
 #include <shouwang/model/registry.h>
@@ -23,36 +22,24 @@ int32_t sw_call_current_month(struct sw_call *call)
     return sw_month_of(today_of(call));
 }
 
-static void add_measure(void *progress, const struct sw_delivered_measure *m)
-{
-    sw_progress_add_measure(progress, m->household, m->day, m->kind, m->amount);
-}
-
-static void add_measures(const struct sw_engine *e, struct sw_progress *p)
-{
-    const struct sw_registry *r = sw_engine_registry(e);
-
-    for (uint32_t h = 0; h < r->household_id.count; h++) {
-        if (r->household[h].merged_into == SW_NONE)
-            sw_delivered_measures(e, h, add_measure, p);
-    }
-}
-
 enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, struct sw_report_span span,
                                     void (*put)(const struct sw_result *out,
                                                 const struct sw_progress *p))
 {
-    struct sw_progress *p = sw_progress_new(sw_call_engine(call), area, span, today_of(call));
-    struct sw_err err;
-    const enum sw_code rc = sw_call_milestones(call, span, sw_progress_add, p, &err);
-    enum sw_status status = rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
+    const bool is_report = put == sw_monthly_put; /* the wall shows no messages or measures */
+    struct sw_outlines *outlines = sw_call_outlines(call);
+    enum sw_status status = SW_STATUS_OK;
+    struct sw_progress *p;
 
-    if (status == SW_STATUS_OK && put == sw_monthly_put) { /* the wall screen shows neither */
-        add_measures(sw_call_result(call)->engine, p);
+    if (outlines == NULL)
+        return SW_STATUS_FAILED;
+    p = sw_progress_new(sw_call_engine(call), area, span, today_of(call));
+    sw_milestones_each(outlines, span, sw_progress_add, p);
+    sw_call_release_outlines(call, outlines);
+    if (is_report)
         status = sw_describe_message_costs(call, area, span, &p->message_costs);
-    }
     if (status == SW_STATUS_OK) {
-        sw_progress_count(p);
+        sw_progress_count(p, is_report ? sw_call_result(call)->engine : NULL);
         put(sw_call_result(call), p);
     }
     sw_progress_free(p);

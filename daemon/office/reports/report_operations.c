@@ -194,22 +194,23 @@ static void add_row(void *ctx, const struct sw_stats_row *row)
     copy->key = sw_arena_str(&g->call->arena, row->key);
     copy->label = sw_arena_str(&g->call->arena, row->label);
     if (g->by == SW_GROUP_BY_TOWN && row->label.n == 0)
-        copy->label = town_name(sw_engine_registry(g->call->engine), row->key);
+        copy->label = town_name(sw_call_registry(g->call), row->key);
 }
 
 static enum sw_status count_groups(struct groups *g, struct sw_stats_filter f)
 {
     struct sw_call *call = g->call;
-    struct sw_err err;
+    struct sw_outlines *outlines;
 
     f.by = g->by;
     f.all = g->all;
-    if (sw_call_database(call) == NULL ||
-        (f.by == SW_GROUP_BY_TOWN && sw_call_engine(call) == NULL))
+    if (f.by == SW_GROUP_BY_TOWN && sw_call_engine(call) == NULL)
         return SW_STATUS_FAILED;
-    if (sw_query_stats(call->query, &f, add_row, g, &err) != SW_OK)
-        return sw_call_error(call, &err);
-
+    outlines = sw_call_outlines(call);
+    if (outlines == NULL)
+        return SW_STATUS_FAILED;
+    sw_stats_count(outlines, &f, add_row, g);
+    sw_call_release_outlines(call, outlines);
     return SW_STATUS_OK;
 }
 
@@ -304,7 +305,7 @@ const struct sw_operation sw_report_operations[] = {
             {"worth", NULL, N_("show the visits per confirmed case, and what the sample found"),
              .type = SW_ARG_FLAG}),
         .example = "--group-by rule --from 2026-01",
-        .place = SW_RUNS_ON_DATABASE,
+        .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "area",
         .uses_county_term = true,

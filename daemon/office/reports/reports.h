@@ -2,13 +2,33 @@
 #ifndef OFFICE_REPORTS_H
 #define OFFICE_REPORTS_H
 
-#include "core/result/result.h"
+#include "api/call.h"
+#include "core/rules/rules.h"
 #include "core/rules/workflow/steps.h"
 #include "office/courses/courses.h"
 #include "service/store/query.h"
 #include <shouwang/base/json.h>
 
 /* ---- totals by area -------------------------------------------------------------------------- */
+
+/* Stores the index of the argument "area" in *area, or SW_NONE if there is no such argument. Fails
+ * the call if the area is not registered. */
+enum sw_status sw_call_area(struct sw_call *call, uint32_t *area);
+/* Checks whether an entry of the register is an area of its own, and not a further code of one or
+ * the remainder of a merger. */
+bool sw_area_is_listed(const struct sw_registry *r, uint32_t area);
+
+/* Counts of open cases. Each is what a filter of `case list` selects. */
+struct sw_backlog {
+    uint32_t open, by_level[LEVELS_MAX + 1];
+    uint32_t highest, unacknowledged; /* at the highest level */
+    uint32_t late, late_highest;
+};
+
+/* Adds the open case with this index. */
+void sw_backlog_add(struct sw_backlog *b, const struct sw_engine *e, uint32_t index);
+/* Returns the backlog of each area by index, including the areas inside it. The caller frees it. */
+struct sw_backlog *sw_backlog_by_area(const struct sw_engine *e);
 
 extern const struct sw_result_type sw_area_totals_type;
 
@@ -24,8 +44,7 @@ struct sw_scanned_step {
     const struct sw_step_row *row;
     /* the step's kind; SW_STEP_KINDS if this version of the program does not know it */
     enum sw_step kind;
-    enum sw_step_response response; /* the kind of human response that the step records */
-    /* the step's parsed JSON data; NULL if it is absent, unreadable or was not requested */
+    /* the step's parsed JSON data; NULL if it is absent or unreadable, or is about a message */
     const struct sw_json *data;
 };
 
@@ -34,20 +53,12 @@ struct sw_scanned_step {
 struct sw_scan {
     void *ctx;
     size_t state_size;
-    /* If set, the scan of all cases also parses the JSON data of the steps about messages and their
-     * delivery, which are the majority. */
-    bool reads_messages;
     /* Is called for each stored case before any step is read. Returning false skips the case's
-     * steps and its call of on_end(). */
+     * steps. */
     bool (*on_case)(void *ctx, void *state, const struct sw_case_row *c);
     /* Is called for each step of the scanned cases, in the order in which the steps were recorded.
      * `state` is the caller's data for the step's case. */
     void (*on_step)(void *ctx, void *state, const struct sw_scanned_step *s);
-    /* Is called for each scanned case after all steps have been read, in order of case number. May
-     * be NULL. */
-    void (*on_end)(void *ctx, void *state, int64_t number);
-    /* Receives the households found in need without an alert. May be NULL. */
-    void (*on_missed)(void *ctx, const struct sw_task_row *m);
 };
 
 /* Runs the scan inside one read transaction, at about 10 µs per step. Returns the error of the

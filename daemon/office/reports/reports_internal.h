@@ -18,9 +18,6 @@ void sw_report_month_print(const struct sw_json *report, FILE *out);
 int32_t sw_call_current_month(struct sw_call *call);
 /* Returns the month of the argument "month" or, if there is none, the previous one. */
 int32_t sw_call_month(struct sw_call *call);
-/* Stores the index of the argument "area" in *area, or SW_NONE if there is no such argument. Fails
- * the call if the area is not registered. */
-enum sw_status sw_call_area(struct sw_call *call, uint32_t *area);
 /* Counts the figures of an area and span (sw_progress_new()), and writes them with `put`.
  * Records an error if the database fails. Only in the CLI or in a child of the daemon. */
 enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, struct sw_report_span span,

@@ -35,9 +35,8 @@ static void take_step(void *ctx, const struct sw_step_row *row)
 
     if (row->number < 0 || row->number >= s->states.n || s->states.at[row->number] == NULL)
         return;
-    step.response = step.kind < SW_STEP_KINDS ? sw_step_kinds[step.kind].says : RESPONSE_NONE;
     sw_arena_reset(&s->step_arena);
-    if (row->data.n > 0 && (s->scan->reads_messages || !is_message) &&
+    if (row->data.n > 0 && !is_message &&
         sw_json_parse(&s->step_arena, row->data, &data, NULL) == SW_OK)
         /* Unparsable step data stays NULL without an error. */
         step.data = data;
@@ -54,12 +53,6 @@ enum sw_code sw_scan_cases(struct sw_query *q, const struct sw_scan *scan, struc
     rc = sw_query_all_cases(q, take_case, &s, err);
     if (rc == SW_OK)
         rc = sw_query_all_steps(q, take_step, &s, err);
-    for (uint32_t i = 0; rc == SW_OK && scan->on_end != NULL && i < s.states.n; i++) {
-        if (s.states.at[i] != NULL)
-            scan->on_end(scan->ctx, s.states.at[i], i);
-    }
-    if (rc == SW_OK && scan->on_missed != NULL)
-        rc = sw_query_all_missed(q, scan->on_missed, scan->ctx, err);
     sw_query_end(q);
     sw_arena_free(&s.step_arena);
     sw_arena_free(&s.arena);

@@ -1,33 +1,11 @@
-/* statistics.c - computes statistics on cases. It summarises the steps of each case, and then adds
- * the case to the result rows that it belongs to, such as those of its month, township or rule. */
+/* statistics.c - adds the outline of each case to the result rows that it belongs to, such as those
+ * of its months, its township or its rules. */
 #include "office/reports/statistics.h"
 #include "base/text/utf8.h"
-#include "core/engine/cases/step_texts.h"
-#include "core/engine/notify/tracking/delivery_status.h"
-#include "office/courses/courses.h"
-#include "office/reports/reports.h"
-#include <shouwang/base/intern.h>
-#include <shouwang/base/mem.h>
+#include <stdio.h>
 #include <stdlib.h>
 
-enum { TOWN_DIGITS = 9, KEYS_MAX = 12, VOTES_MAX = 5 };
-
-#define SAME_VISIT (3600 * SW_SECOND)
-
-/* The latest result of a visit that a cadre reported on a case, and the case's state afterwards. It
- * serves to recognise a report that was sent twice. */
-struct last_visit {
-    sw_time at; /* time of the case's latest visit; 0 if there was none */
-    uint32_t by, state;
-    enum sw_step kind;
-};
-
-/* An informant's vote on whether a household can cope. A vote cast after a cadre has reported the
- * result of a visit is not independent, and is stored as "unsure". */
-struct counted_vote {
-    uint32_t by;
-    enum sw_step answer;
-};
+enum { TOWN_DIGITS = 9, KEYS_MAX = 12, MONTH_BITS = 64 };
 
 /* The indexes of the result rows in which something counts; any beyond KEYS_MAX are left out. */
 struct keys {
@@ -35,41 +13,31 @@ struct keys {
     uint8_t n;
 };
 
-/* The summary of one case's steps. */
-struct case_tally {
-    sw_time opened;       /* the time of its first alert */
-    uint32_t area, place; /* in counting.words */
-    /* time of the first answer that a person gave on the case; 0 if there is none */
-    sw_time answered;
-    /* the case's deadline when it was first answered, or its latest one until then; 0 if none */
-    sw_time due;
-    struct keys opening, latest; /* by rule, level or role: those of its first and latest alert */
-    uint32_t household;          /* in counting.words; SW_NONE for a case about an area */
-    uint32_t month; /* the first of its sw_case_month that is not counted yet, or SW_NONE */
-    bool is_open, is_unowned, overdue, passed_up, verified, is_true;
-    bool copes; /* before any visit, the case had the outcome "copes" (the family can manage) */
-    bool is_routine; /* it has had no alert yet, and is not counted */
-    uint8_t n_votes;
-    struct counted_vote vote[VOTES_MAX];
-    struct last_visit last;
-};
-
 /* A figure in which a household has counted, in one month and one row, or SW_NONE for the total. */
 struct counted_figure {
     uint32_t household, month, row, stat;
 };
 
+/* The months in which a household's cases have figures, each as the bit of its number modulo 64. */
+struct household_months {
+    uint64_t any, several;
+};
+
+enum area_match { AREA_UNCHECKED, AREA_INSIDE, AREA_OUTSIDE };
+
 struct counting {
     const struct sw_stats_filter *f;
-    /* maps the key of each row of the statistics, such as a month or an area code, to its index in
-     * `rows` */
-    struct sw_intern keys;
-    /* maps the names of actors, places and case states to numbers, for cheap comparison */
-    struct sw_intern words;
+    const struct sw_outlines *outlines;
+    int32_t first, last; /* the months of the filter */
+    struct sw_intern
+        keys; /* gives the index in `rows` of a month, area code, rule, level or role */
     SW_ROWS(struct sw_stats_row) rows;
+    /* By month or word, whichever the grouping is by: the index of its row plus 1, or 0. */
+    SW_ROWS(uint32_t) row_of;
+    uint8_t *match; /* by word: the enum area_match of an area code */
     struct sw_courses courses;
-    struct sw_intern counted; /* the set of struct counted_figure */
-    struct sw_arena labels;
+    struct household_months *months; /* by household */
+    struct sw_intern counted;        /* the set of struct counted_figure in `several` months */
 };
 
 const char *sw_grouping_name(enum sw_grouping by)
@@ -81,254 +49,22 @@ const char *sw_grouping_name(enum sw_grouping by)
     return by_names[by];
 }
 
-/* ---- the rows in which a case counts ------------------------------------------------------ */
+/* ---- the filter --------------------------------------------------------------------------- */
 
-/* Returns the index of the row of the statistics with this key, such as a month or an area code. If
- * there is no such row yet, creates it with the display name `label`. */
-static uint32_t row_named(struct counting *c, struct sw_str key, struct sw_str label)
+static struct sw_str text_of(const struct counting *c, uint32_t word)
 {
-    uint32_t id = sw_intern_add(&c->keys, key);
-
-    if (id == c->rows.n)
-        *SW_ADD(c->rows) = (struct sw_stats_row){.label = sw_arena_str(&c->labels, label)};
-    return id;
+    return sw_intern_text(&c->outlines->words, word);
 }
 
-static void add_key(struct counting *c, struct keys *keys, struct sw_str key, struct sw_str label)
+static int32_t month_at(const struct sw_stats_filter *f, sw_time at)
 {
-    uint32_t id = row_named(c, key, label);
-
-    for (uint8_t i = 0; i < keys->n; i++) {
-        if (keys->at[i] == id)
-            return;
-    }
-    if (keys->n < KEYS_MAX)
-        keys->at[keys->n++] = id;
+    return sw_month_of(sw_zone_day(f->zone, at));
 }
 
-/* Returns the index of the result row in which a case of this time and area counts, creating the
- * row if needed. Returns SW_NONE if the statistics are grouped by rule, level or role. */
-static uint32_t row_of(struct counting *c, sw_time at, struct sw_str area, struct sw_str place)
+static bool is_in_period(const struct counting *c, int32_t month)
 {
-    struct sw_civil day = sw_civil_of(sw_zone_day(c->f->zone, at));
-    char month[32];
-
-    switch (c->f->by) {
-    case SW_GROUP_ALL: return row_named(c, SW_STR(""), SW_STR(""));
-    case SW_GROUP_BY_MONTH:
-        snprintf(month, sizeof(month), "%04d-%02d", day.year, day.month);
-        return row_named(c, sw_str(month), SW_STR(""));
-    case SW_GROUP_BY_TOWN: return row_named(c, sw_utf8_prefix(area, TOWN_DIGITS), SW_STR(""));
-    case SW_GROUP_BY_VILLAGE: return row_named(c, area, place);
-    case SW_GROUP_BY_LEVEL:
-    case SW_GROUP_BY_RULE:
-    case SW_GROUP_BY_ROLE:
-    case SW_GROUPINGS: break;
-    }
-    return SW_NONE;
+    return month >= c->first && month <= c->last;
 }
-
-/* Returns the rows in which something counts that happened in a case at `at`. `by_alert` serves if
- * the statistics are grouped by rule, level or role. */
-static struct keys rows_of(struct counting *c, const struct case_tally *t, sw_time at,
-                           const struct keys *by_alert)
-{
-    const uint32_t row =
-        row_of(c, at, sw_intern_text(&c->words, t->area), sw_intern_text(&c->words, t->place));
-
-    return row == SW_NONE ? *by_alert : (struct keys){{row}, 1};
-}
-
-static bool is_in_period(const struct counting *c, sw_time at)
-{
-    return at >= c->f->from && at < c->f->until;
-}
-
-/* Increments the counter `stat` of a result row, or of the totals if `row` is SW_NONE. */
-static void add_one(struct counting *c, uint32_t row, enum sw_stat stat)
-{
-    if (row != SW_NONE)
-        c->rows.at[row].n[stat]++;
-    else if (c->f->all != NULL)
-        c->f->all[stat]++;
-}
-
-/* Counts a visit or a message. */
-static void count_step(struct counting *c, const struct case_tally *t,
-                       const struct sw_scanned_step *s, enum sw_stat stat)
-{
-    struct keys rows;
-
-    if (!is_in_period(c, s->row->at))
-        return;
-    rows = rows_of(c, t, s->row->at, &t->latest);
-    for (uint8_t k = 0; k <= rows.n; k++)
-        add_one(c, k < rows.n ? rows.at[k] : SW_NONE, stat);
-}
-
-/* ---- the figures of the monthly report ---------------------------------------------------- */
-
-/* Counts a figure, unless another case of the same household has done so. */
-static void count_figure(struct counting *c, struct counted_figure figure)
-{
-    const uint32_t known = c->counted.count;
-
-    if (figure.household != SW_NONE &&
-        sw_intern_add(&c->counted, (struct sw_str){(const char *)&figure, sizeof(figure)}) < known)
-        return;
-    add_one(c, figure.row, figure.stat);
-    if (figure.stat != SW_STAT_ALERTS)
-        add_one(c, figure.row, SW_STAT_VERIFIED);
-}
-
-/* Counts a month of a case. As in the report, a case about an area is no household, and so counts
- * only for the rules that it is about. */
-static void count_month(struct counting *c, const struct case_tally *t,
-                        const struct sw_case_month *m)
-{
-    static const enum sw_stat stats[] = {[SW_FIGURE_ALERTS] = SW_STAT_ALERTS,
-                                         [SW_FIGURE_TRUE] = SW_STAT_TRUE,
-                                         [SW_FIGURE_NOT_TRUE] = SW_STAT_NOT_TRUE,
-                                         [SW_FIGURE_WRONG_RECORD] = SW_STAT_WRONG_RECORD};
-    const sw_time at = sw_zone_midnight(c->f->zone, sw_month_start(m->month));
-    struct keys rows;
-
-    if (m->figures == 0 || !is_in_period(c, at) ||
-        (t->household == SW_NONE && c->f->by != SW_GROUP_BY_RULE))
-        return;
-    rows = rows_of(c, t, at, &t->latest);
-    for (size_t i = 0; i < SW_COUNTOF(stats); i++) {
-        for (uint8_t k = 0; k <= rows.n && (m->figures >> i & 1) != 0; k++)
-            count_figure(c, (struct counted_figure){t->household, (uint32_t)m->month,
-                                                    k < rows.n ? rows.at[k] : SW_NONE, stats[i]});
-    }
-}
-
-/* Counts the case's months before `month`, while its latest alert is still theirs. */
-static void count_months_before(struct counting *c, struct case_tally *t, int32_t month)
-{
-    const struct sw_case_month *all = c->courses.months.at;
-
-    for (; t->month != SW_NONE && all[t->month].month < month; t->month = all[t->month].next)
-        count_month(c, t, &all[t->month]);
-}
-
-/* ---- steps -------------------------------------------------------------------------------- */
-
-/* Checks whether a person repeated their answer within an hour while the case stayed in the same
- * state. That is a message sent twice, not a second visit. */
-static bool is_repeated(struct counting *c, struct case_tally *t, const struct sw_scanned_step *s)
-{
-    const struct last_visit before = t->last;
-
-    t->last = (struct last_visit){.at = s->row->at,
-                                  .by = sw_intern_add(&c->words, s->row->actor),
-                                  .state = sw_intern_add(&c->words, sw_json_text(s->data, "state")),
-                                  .kind = s->kind};
-    return before.at > 0 && t->last.at - before.at <= SAME_VISIT && before.by == t->last.by &&
-           before.state == t->last.state && before.kind == s->kind;
-}
-
-static void take_answer(struct counting *c, struct case_tally *t, const struct sw_scanned_step *s)
-{
-    if (t->answered == 0)
-        t->answered = s->row->at;
-    t->passed_up |= s->kind == STEP_PASSED_UP;
-    if ((s->response != RESPONSE_ANSWERED || sw_step_alert_denial(s->kind, s->row->text).n > 0) &&
-        !is_repeated(c, t, s))
-        count_step(c, t, s, SW_STAT_VISITS);
-    t->verified |= s->response >= RESPONSE_CONFIRMED;
-    if (s->response >= RESPONSE_CONFIRMED)
-        t->is_true = s->response == RESPONSE_CONFIRMED;
-}
-
-/* Records an informant's vote in the case's summary. Each informant's last vote before the first
- * finding of a visit is the one that counts. */
-static void take_vote(struct counting *c, struct case_tally *t, const struct sw_scanned_step *s)
-{
-    uint32_t by = sw_intern_add(&c->words, s->row->actor);
-    uint8_t i = 0;
-
-    while (i < t->n_votes && t->vote[i].by != by)
-        i++;
-    if (i == VOTES_MAX || (i < t->n_votes && t->verified))
-        return;
-    t->vote[i] = (struct counted_vote){by, t->verified ? STEP_VOTED_UNSURE : s->kind};
-    if (i == t->n_votes)
-        t->n_votes++;
-}
-
-/* Notes the result rows of an alert, if the statistics are grouped by rule, level or role. */
-static void take_alert(struct counting *c, struct case_tally *t, const struct sw_scanned_step *s)
-{
-    const struct sw_json *data = s->data;
-    struct keys *keys = &t->latest;
-
-    count_months_before(c, t, sw_month_of(sw_zone_day(c->f->zone, s->row->at)));
-    keys->n = 0;
-    if (c->f->by == SW_GROUP_BY_RULE) {
-        for (const struct sw_json *v = sw_json_first(data, "causes"); v != NULL; v = v->next)
-            add_key(c, keys, sw_json_text(v, "rule"), sw_json_text(v, "label"));
-    } else if (c->f->by == SW_GROUP_BY_LEVEL) {
-        add_key(c, keys, sw_json_text(data, "level"), sw_json_text(data, "level_label"));
-    } else if (c->f->by == SW_GROUP_BY_ROLE) {
-        add_key(c, keys, sw_json_text(data, "owner_role"), sw_json_text(data, "owner_role_label"));
-    }
-    if (t->opening.n == 0)
-        t->opening = *keys;
-}
-
-static void take_message(struct counting *c, const struct case_tally *t,
-                         const struct sw_scanned_step *s)
-{
-    if (sw_json_text(s->data, "to").n > 0)
-        count_step(c, t, s, SW_STAT_TEXTS);
-    if (sw_str_is(sw_json_text(s->data, "kind"), "question"))
-        count_step(c, t, s, SW_STAT_ASKED);
-}
-
-/* Checks whether a step raises the level or adds a cause. A further cause alone alerts nobody once
- * the risk is cleared. */
-static bool brings_news(const struct sw_scanned_step *s)
-{
-    return s->kind == STEP_RAISED || s->kind == STEP_RISEN ||
-           (s->kind == STEP_CAUSE && !sw_str_is(sw_json_text(s->data, "outcome"), "cleared"));
-}
-
-static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
-{
-    struct case_tally *t = state;
-
-    if (t->is_routine && brings_news(s))
-        t->opened = s->row->at;
-    t->is_routine = s->kind == STEP_ROUTINE || (t->is_routine && !brings_news(s));
-    if (t->is_routine)
-        return;
-    if (s->kind == STEP_MESSAGE) {
-        take_message(ctx, t, s);
-        return;
-    }
-    if (s->kind == STEP_RECEIPT) {
-        enum sw_delivery_status status = sw_delivery_status_parse(sw_json_text(s->data, "state"));
-
-        if (sw_delivery_statuses[status].is_lost && status != SW_DELIVERY_UNKNOWN)
-            count_step(ctx, t, s, SW_STAT_UNDELIVERED);
-        return;
-    }
-    t->overdue |= s->kind == STEP_OVERDUE;
-    if (s->kind == STEP_VOTED_NEEDY || s->kind == STEP_VOTED_COPES || s->kind == STEP_VOTED_UNSURE)
-        take_vote(ctx, t, s);
-    if (t->answered == 0 && sw_json_get(s->data, "due_us") != NULL)
-        t->due = sw_json_int(s->data, "due_us");
-    if (brings_news(s) && s->data != NULL)
-        take_alert(ctx, t, s);
-    if (s->response != RESPONSE_NONE)
-        take_answer(ctx, t, s);
-    if (!t->verified && sw_json_get(s->data, "state") != NULL)
-        t->copes = sw_str_is(sw_json_text(s->data, "outcome"), "copes");
-}
-
-/* ---- cases -------------------------------------------------------------------------------- */
 
 /* Checks whether the area code `area` begins with `prefix` or is in `codes`, a JSON array that may
  * be empty. A prefix alone does not describe an area: places that were
@@ -343,87 +79,291 @@ static bool area_matches(struct sw_str area, struct sw_str prefix, struct sw_str
             sw_str_has(codes, quoted));
 }
 
-static bool take_case(void *ctx, void *state, const struct sw_case_row *r)
+static bool is_in_area(struct counting *c, uint32_t area)
 {
-    struct counting *c = ctx;
-    struct case_tally *t = state;
-
-    /* An older case may have alerts and visits in the period. */
-    if (r->opened >= c->f->until || !area_matches(r->area, c->f->area, c->f->codes))
-        return false;
-    t->is_open = !sw_str_is(r->state, "closed");
-    t->household = r->household.n == 0 ? SW_NONE : sw_intern_add(&c->words, r->household);
-    t->month =
-        r->number < c->courses.cases.n ? c->courses.cases.at[r->number].first_month : SW_NONE;
-    t->is_unowned = t->is_open && r->owner.n == 0;
-    t->opened = r->opened;
-    t->area = sw_intern_add(&c->words, r->area);
-    t->place = sw_intern_add(&c->words, r->place);
-    return true;
+    if (c->match[area] == AREA_UNCHECKED)
+        c->match[area] =
+            area_matches(text_of(c, area), c->f->area, c->f->codes) ? AREA_INSIDE : AREA_OUTSIDE;
+    return c->match[area] == AREA_INSIDE;
 }
 
-static void take_missed(void *ctx, const struct sw_task_row *m)
+/* Checks whether a case can count. An older one may have alerts and visits in the period. */
+static bool is_selected(struct counting *c, const struct sw_case_outline *t)
 {
-    struct counting *c = ctx;
-    const struct sw_stats_filter *f = c->f;
-    uint32_t row;
+    return t->is_stored && t->opened < c->f->until && is_in_area(c, t->area);
+}
 
-    if (!is_in_period(c, m->opened) || !area_matches(m->area, f->area, f->codes))
-        return;
-    row = row_of(c, m->opened, m->area, SW_STR(""));
+/* ---- the rows in which a case counts ------------------------------------------------------ */
+
+/* Returns the key of the row for a month or word. */
+static struct sw_str key_of(const struct counting *c, uint32_t id, char text[SW_DATE_SIZE])
+{
+    if (c->f->by == SW_GROUP_ALL)
+        return SW_STR("");
+    if (c->f->by == SW_GROUP_BY_MONTH)
+        return sw_utf8_prefix(sw_str(sw_date_format(sw_month_start((int32_t)id), text)),
+                              sizeof("2026-11") - 1);
+    return c->f->by == SW_GROUP_BY_TOWN ? sw_utf8_prefix(text_of(c, id), TOWN_DIGITS)
+                                        : text_of(c, id);
+}
+
+/* Returns the index of the row for a month or word. A new row gets the word `label`, unless that is
+ * SW_NONE. */
+static uint32_t row_for(struct counting *c, uint32_t id, uint32_t label)
+{
+    uint32_t *known = id < c->row_of.n ? &c->row_of.at[id] : SW_ELEMENT(c->row_of, id);
+    char text[SW_DATE_SIZE];
+
+    if (*known == 0)
+        *known = 1 + sw_intern_add(&c->keys, key_of(c, id, text));
+    if (*known > c->rows.n)
+        *SW_ADD(c->rows) =
+            (struct sw_stats_row){.label = label == SW_NONE ? SW_STR("") : text_of(c, label)};
+    return *known - 1;
+}
+
+static void add_key(struct counting *c, struct keys *keys, struct sw_outline_label key)
+{
+    const uint32_t row = row_for(c, key.name, key.label);
+
+    for (uint8_t i = 0; i < keys->n; i++) {
+        if (keys->at[i] == row)
+            return;
+    }
+    if (keys->n < KEYS_MAX)
+        keys->at[keys->n++] = row;
+}
+
+static bool is_by_alert(const struct counting *c)
+{
+    return c->f->by == SW_GROUP_BY_RULE || c->f->by == SW_GROUP_BY_LEVEL ||
+           c->f->by == SW_GROUP_BY_ROLE;
+}
+
+/* Returns the rows of an alert's rules, level or role. There are none for SW_NONE. */
+static struct keys rows_of_alert(struct counting *c, uint32_t alert)
+{
+    const struct sw_alert_outline *a;
+    struct keys keys = {.n = 0};
+
+    if (alert == SW_NONE)
+        return keys;
+    a = &c->outlines->alerts.at[alert];
+    if (c->f->by != SW_GROUP_BY_RULE)
+        add_key(c, &keys, c->f->by == SW_GROUP_BY_LEVEL ? a->level : a->role);
+    for (uint32_t i = 0; c->f->by == SW_GROUP_BY_RULE && i < a->n_causes; i++)
+        add_key(c, &keys, c->outlines->causes.at[a->first_cause + i].rule);
+    return keys;
+}
+
+/* Returns the row of a month and area, if the statistics are not grouped by alert. */
+static uint32_t row_of(struct counting *c, int32_t month, uint32_t area, uint32_t place)
+{
+    return c->f->by == SW_GROUP_BY_MONTH
+               ? row_for(c, (uint32_t)month, SW_NONE)
+               : row_for(c, area, c->f->by == SW_GROUP_BY_VILLAGE ? place : SW_NONE);
+}
+
+/* Returns the rows in which something counts that happened in a month, after an alert. */
+static struct keys rows_of(struct counting *c, const struct sw_case_outline *t, int32_t month,
+                           uint32_t alert)
+{
+    return is_by_alert(c) ? rows_of_alert(c, alert)
+                          : (struct keys){{row_of(c, month, t->area, t->place)}, 1};
+}
+
+/* Adds to the counter `stat` of a result row, or of the totals if `row` is SW_NONE. */
+static void add(struct counting *c, uint32_t row, enum sw_stat stat, uint64_t n)
+{
     if (row != SW_NONE)
-        add_one(c, row, SW_STAT_MISSED);
-    add_one(c, SW_NONE, SW_STAT_MISSED);
+        c->rows.at[row].n[stat] += n;
+    else if (c->f->all != NULL)
+        c->f->all[stat] += n;
 }
 
-/* Adds to the counters `n` how many of the informants' votes on one case can be compared with the
- * result of a cadre's visit, and how many of those agreed with it. */
-static void count_votes(const struct case_tally *t, uint64_t n[SW_STATS])
+static void add_to_rows(struct counting *c, const struct keys *rows, enum sw_stat stat, uint64_t n)
 {
-    for (uint8_t i = 0; i < t->n_votes; i++) {
-        bool is_compared = t->verified && t->vote[i].answer != STEP_VOTED_UNSURE;
-        bool agrees = is_compared && (t->vote[i].answer == STEP_VOTED_NEEDY) == t->is_true;
+    for (uint8_t k = 0; n > 0 && k <= rows->n; k++)
+        add(c, k < rows->n ? rows->at[k] : SW_NONE, stat, n);
+}
 
-        n[SW_STAT_COMPARED] += is_compared;
-        n[SW_STAT_AGREED] += agrees;
+/* ---- the figures of the monthly report ---------------------------------------------------- */
+
+static uint64_t bit_of(int32_t month)
+{
+    return UINT64_C(1) << month % MONTH_BITS;
+}
+
+/* Finds the months in which several cases of a household have figures. Only those need the slow
+ * check for a repeat. */
+static void find_shared_months(struct counting *c)
+{
+    for (uint32_t i = 0; i < c->courses.periods.n; i++) {
+        const struct sw_case_period *m = &c->courses.periods.at[i];
+        const struct sw_case_outline *t = &c->outlines->cases.at[m->number];
+
+        if (m->figures != 0 && t->is_stored && t->household != SW_NONE) {
+            struct household_months *h = &c->months[t->household];
+
+            h->several |= h->any & bit_of(m->period);
+            h->any |= bit_of(m->period);
+        }
     }
 }
 
-static void add_up(void *ctx, void *state, int64_t number)
+/* Counts a figure, unless another case of the same household has done so. */
+static void count_figure(struct counting *c, struct counted_figure figure)
 {
-    struct counting *c = ctx;
-    struct case_tally *t = state;
-    const bool is_timed = t->due > 0 && (t->answered > 0 || t->due <= c->f->now);
-    uint64_t n[SW_STATS] = {
-        [SW_STAT_OPENED] = 1,
-        [SW_STAT_OPEN] = t->is_open,
-        [SW_STAT_ANSWERED] = t->answered > 0,
-        [SW_STAT_TIMED] = is_timed,
-        [SW_STAT_IN_TIME] = is_timed && t->answered > 0 && t->answered <= t->due,
-        [SW_STAT_OVERDUE] = t->overdue,
-        [SW_STAT_PASSED_UP] = t->passed_up,
-        [SW_STAT_UNOWNED] = t->is_unowned,
-        [SW_STAT_VOTES] = t->n_votes,
-        [SW_STAT_SAMPLED] = t->copes && t->verified,
-        [SW_STAT_OVERLOOKED] = t->copes && t->verified && t->is_true,
-    };
+    const uint32_t known = c->counted.count;
+
+    if (figure.household != SW_NONE &&
+        (c->months[figure.household].several & bit_of((int32_t)figure.month)) != 0 &&
+        sw_intern_add(&c->counted, (struct sw_str){(const char *)&figure, sizeof(figure)}) < known)
+        return;
+    add(c, figure.row, figure.stat, 1);
+    if (figure.stat != SW_STAT_ALERTS)
+        add(c, figure.row, SW_STAT_VERIFIED, 1);
+}
+
+/* Counts a month of a case, whose latest alert was then `alert`. As in the report, a case about an
+ * area is no household, and so counts only for the rules that it is about. */
+static void count_month(struct counting *c, const struct sw_case_outline *t,
+                        const struct sw_case_period *m, uint32_t alert)
+{
+    static const enum sw_stat stats[] = {[SW_FIGURE_ALERTS] = SW_STAT_ALERTS,
+                                         [SW_FIGURE_TRUE] = SW_STAT_TRUE,
+                                         [SW_FIGURE_NOT_TRUE] = SW_STAT_NOT_TRUE,
+                                         [SW_FIGURE_WRONG_RECORD] = SW_STAT_WRONG_RECORD};
     struct keys rows;
 
-    (void)number;
-    count_months_before(c, t, INT32_MAX);
-    if (t->is_routine || !is_in_period(c, t->opened))
+    if (m->figures == 0 || !is_in_period(c, m->period) ||
+        (t->household == SW_NONE && c->f->by != SW_GROUP_BY_RULE))
         return;
-    rows = rows_of(c, t, t->opened, &t->opening);
-    count_votes(t, n);
-    for (size_t i = 0; i < SW_STATS; i++) {
-        for (uint8_t k = 0; k < rows.n; k++)
-            c->rows.at[rows.at[k]].n[i] += n[i];
-        if (c->f->all != NULL)
-            c->f->all[i] += n[i];
+    rows = rows_of(c, t, m->period, alert);
+    for (size_t i = 0; i < SW_COUNTOF(stats); i++) {
+        for (uint8_t k = 0; k <= rows.n && (m->figures >> i & 1) != 0; k++)
+            count_figure(c, (struct counted_figure){t->household, (uint32_t)m->period,
+                                                    k < rows.n ? rows.at[k] : SW_NONE, stats[i]});
     }
 }
 
-/* ---- the query ---------------------------------------------------------------------------- */
+static void count_months(struct counting *c, uint32_t number)
+{
+    const struct sw_case_outline *t = &c->outlines->cases.at[number];
+    const struct sw_effort_outline *efforts = c->outlines->efforts.at;
+    const struct sw_case_period *months = c->courses.periods.at;
+    uint32_t alert = SW_NONE;
+    uint32_t next = t->first_effort;
+
+    for (uint32_t i = c->courses.cases.at[number].first_period; i != SW_NONE; i = months[i].next) {
+        for (; next != SW_NONE && efforts[next].month <= months[i].period;
+             next = efforts[next].next)
+            alert = efforts[next].alert;
+        count_month(c, t, &months[i], alert);
+    }
+}
+
+/* ---- cases -------------------------------------------------------------------------------- */
+
+/* Counts a case's visits and messages. */
+static void count_efforts(struct counting *c, const struct sw_case_outline *t)
+{
+    static const enum sw_stat stats[SW_EFFORTS] = {[SW_VISITS] = SW_STAT_VISITS,
+                                                   [SW_TEXTS] = SW_STAT_TEXTS,
+                                                   [SW_QUESTIONS] = SW_STAT_ASKED,
+                                                   [SW_UNDELIVERED] = SW_STAT_UNDELIVERED};
+
+    for (uint32_t i = t->first_effort; i != SW_NONE; i = c->outlines->efforts.at[i].next) {
+        const struct sw_effort_outline *e = &c->outlines->efforts.at[i];
+        struct keys rows;
+
+        if (!is_in_period(c, e->month))
+            continue;
+        rows = rows_of(c, t, e->month, e->alert);
+        for (int k = 0; k < SW_EFFORTS; k++)
+            add_to_rows(c, &rows, stats[k], e->count[k]);
+    }
+}
+
+/* Counts the votes on a case, and how many of them agree with the result of a later visit. */
+static void count_votes(struct counting *c, const struct sw_case_outline *t,
+                        const struct keys *rows)
+{
+    add_to_rows(c, rows, SW_STAT_VOTES, t->n_votes);
+    for (uint8_t i = 0; t->is_verified && i < t->n_votes; i++) {
+        if (t->vote[i] == STEP_VOTED_UNSURE)
+            continue;
+        add_to_rows(c, rows, SW_STAT_COMPARED, 1);
+        add_to_rows(c, rows, SW_STAT_AGREED, (t->vote[i] == STEP_VOTED_NEEDY) == t->is_true);
+    }
+    add_to_rows(c, rows, SW_STAT_SAMPLED, t->copes && t->is_verified);
+    add_to_rows(c, rows, SW_STAT_OVERLOOKED, t->copes && t->is_verified && t->is_true);
+}
+
+/* Returns the rows of a case as a whole: those of its first alert that has any. */
+static struct keys rows_of_opening(struct counting *c, const struct sw_case_outline *t,
+                                   int32_t month)
+{
+    const struct sw_effort_outline *efforts = c->outlines->efforts.at;
+    struct keys rows = rows_of(c, t, month, SW_NONE);
+
+    for (uint32_t i = t->first_effort; i != SW_NONE && rows.n == 0; i = efforts[i].next)
+        rows = rows_of_alert(c, efforts[i].alert);
+    return rows;
+}
+
+/* Counts what is about a case as a whole, in the month of its first alert. */
+static void count_case(struct counting *c, const struct sw_case_outline *t)
+{
+    const int32_t month = month_at(c->f, t->alerted != 0 ? t->alerted : t->opened);
+    const bool is_timed = t->due > 0 && (t->answered > 0 || t->due <= c->f->now);
+    struct keys rows;
+
+    if (t->is_routine || !is_in_period(c, month))
+        return;
+    rows = rows_of_opening(c, t, month);
+    add_to_rows(c, &rows, SW_STAT_OPENED, 1);
+    add_to_rows(c, &rows, SW_STAT_OPEN, t->is_open);
+    add_to_rows(c, &rows, SW_STAT_UNOWNED, t->is_open && !t->has_owner);
+    add_to_rows(c, &rows, SW_STAT_ANSWERED, t->answered > 0);
+    add_to_rows(c, &rows, SW_STAT_TIMED, is_timed);
+    add_to_rows(c, &rows, SW_STAT_IN_TIME, is_timed && t->answered > 0 && t->answered <= t->due);
+    add_to_rows(c, &rows, SW_STAT_OVERDUE, t->was_overdue);
+    add_to_rows(c, &rows, SW_STAT_PASSED_UP, t->was_passed_up);
+    count_votes(c, t, &rows);
+}
+
+static void count_missed(struct counting *c, const struct sw_missed_outline *m)
+{
+    if (!is_in_period(c, m->month) || !is_in_area(c, m->area))
+        return;
+    if (!is_by_alert(c))
+        add(c, row_of(c, m->month, m->area, SW_NONE), SW_STAT_MISSED, 1);
+    add(c, SW_NONE, SW_STAT_MISSED, 1);
+}
+
+static void count_all(struct counting *c)
+{
+    const struct sw_outlines *all = c->outlines;
+
+    find_shared_months(c);
+    /* Give each rule, level or role the label of its oldest alert. */
+    for (uint32_t i = 0; is_by_alert(c) && i < all->alerts.n; i++) {
+        if (is_selected(c, &all->cases.at[all->alerts.at[i].number]))
+            rows_of_alert(c, i);
+    }
+    for (uint32_t number = 0; number < all->cases.n; number++) {
+        if (!is_selected(c, &all->cases.at[number]))
+            continue;
+        count_efforts(c, &all->cases.at[number]);
+        count_months(c, number);
+        count_case(c, &all->cases.at[number]);
+    }
+    for (uint32_t i = 0; i < all->missed.n; i++)
+        count_missed(c, &all->missed.at[i]);
+}
+
+/* ---- the result --------------------------------------------------------------------------- */
 
 static int by_key(const void *a, const void *b)
 {
@@ -433,38 +373,36 @@ static int by_key(const void *a, const void *b)
     return sw_str_cmp(x->key, y->key);
 }
 
-enum sw_code sw_query_stats(struct sw_query *q, const struct sw_stats_filter *f,
-                            void (*row)(void *ctx, const struct sw_stats_row *r), void *ctx,
-                            struct sw_err *err)
+void sw_stats_count(const struct sw_outlines *all, const struct sw_stats_filter *f,
+                    void (*row)(void *ctx, const struct sw_stats_row *r), void *ctx)
 {
-    struct counting c = {.f = f};
-    const struct sw_scan scan = {
-        &c,         sizeof(struct case_tally), .reads_messages = true, take_case, take_step, add_up,
-        take_missed};
     static const uint64_t none[SW_STATS];
-    enum sw_code rc;
+    struct counting c = {
+        .f = f,
+        .outlines = all,
+        .first = month_at(f, f->from),
+        .last = f->until == INT64_MAX ? INT32_MAX : month_at(f, f->until - 1),
+        .match = sw_calloc((size_t)all->words.count + 1, sizeof(*c.match)),
+        .courses = sw_courses_by_month(all, month_at(f, f->now)),
+        .months = sw_calloc((size_t)all->households.count + 1, sizeof(*c.months)),
+    };
 
-    sw_intern_init(&c.counted, (struct sw_hash_key){0, 0});
-    sw_intern_init(&c.keys, (struct sw_hash_key){0, 0});
-    sw_intern_init(&c.words, (struct sw_hash_key){0, 0});
     if (f->all != NULL)
         memset(f->all, 0, SW_STATS * sizeof(*f->all));
-    rc = sw_query_courses(q, f->zone, sw_month_of(sw_zone_day(f->zone, f->now)), &c.courses, err);
-    if (rc == SW_OK)
-        rc = sw_scan_cases(q, &scan, err);
+    count_all(&c);
     for (size_t i = 0; i < c.rows.n; i++)
         c.rows.at[i].key = sw_intern_text(&c.keys, (uint32_t)i);
     if (c.rows.n > 0)
         qsort(c.rows.at, c.rows.n, sizeof(*c.rows.at), by_key);
-    for (size_t i = 0; rc == SW_OK && i < c.rows.n; i++) {
+    for (size_t i = 0; i < c.rows.n; i++) {
         if (memcmp(c.rows.at[i].n, none, sizeof(none)) != 0)
             row(ctx, &c.rows.at[i]);
     }
-    sw_arena_free(&c.labels);
     sw_courses_free(&c.courses);
     sw_intern_free(&c.counted);
     sw_intern_free(&c.keys);
-    sw_intern_free(&c.words);
     free(c.rows.at);
-    return rc;
+    free(c.row_of.at);
+    free(c.match);
+    free(c.months);
 }

@@ -1,18 +1,16 @@
 /* statistics.h - counts what became of alerts: answers, visits, findings and messages.
  *
- * Every query counts the stored cases and steps again, at about 10 µs per step, so no stored total
- * can be out of date. Alerts, visits, findings and messages count in the month in which they
- * happened, and under the rules, level and role of the case's latest alert. Alerts and findings are
- * the figures of the monthly report (courses.h), so a household counts once a month. Everything
- * else is about a case as a whole, and counts where the case opened. A missed household counts in
- * the month in which it was found, and under no rule, level or role. Grouping by person is left out
- * on purpose: the statistics are for finding noisy rules and areas without help, not for ranking
- * staff. */
+ * They are counted from the outlines. Alerts, visits, findings and messages count in the month in
+ * which they happened, and under the rules, level and role of the case's latest alert. Alerts and
+ * findings are the figures of the monthly report (courses.h), so a household counts once a month.
+ * Everything else is about a case as a whole, and counts where the case opened. A missed household
+ * counts in the month in which it was found, and under no rule, level or role. Grouping by person
+ * is left out on purpose: the statistics are for finding noisy rules and areas without help, not
+ * for ranking staff. */
 #ifndef REPORTS_STATISTICS_H
 #define REPORTS_STATISTICS_H
 
-#include "service/store/query.h"
-#include <shouwang/base/zone.h>
+#include "office/courses/courses.h"
 
 enum sw_stat {
     SW_STAT_OPENED,   /* cases that were opened */
@@ -95,11 +93,9 @@ struct sw_stats_row {
     uint64_t n[SW_STATS];
 };
 
-/* Counts the stored cases that `f` selects, in groups such as months or rules, and passes each
- * group's statistics to `row`, in order of key. Strings are valid during the callback. On a
- * database error it passes no rows and returns the error. */
-enum sw_code sw_query_stats(struct sw_query *q, const struct sw_stats_filter *f,
-                            void (*row)(void *ctx, const struct sw_stats_row *r), void *ctx,
-                            struct sw_err *err);
+/* Counts the cases that `f` selects, in groups such as months or rules, and passes each group's
+ * statistics to `row`, in order of key. Strings are valid during the callback. */
+void sw_stats_count(const struct sw_outlines *all, const struct sw_stats_filter *f,
+                    void (*row)(void *ctx, const struct sw_stats_row *r), void *ctx);
 
 #endif

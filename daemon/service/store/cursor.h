@@ -48,9 +48,6 @@ enum sw_query_id {
     QUERY_FEED_REFUSALS, /* counts a feed's open refusals; takes its name */
     /* selects tasks, newest first; takes a row limit and whether to include closed tasks */
     QUERY_TASKS,
-    /* selects the tasks for households found in need without a case (SW_TASK_MISSED), oldest
-     * first */
-    QUERY_MISSED,
     /* Selects how many inputs of each kind were ever accepted, as rows of a name and a count. The
      * next five queries select the other totals of sw_query_counts() in the same form. */
     QUERY_INPUTS,
@@ -60,19 +57,18 @@ enum sw_query_id {
     QUERY_WAITING,
     QUERY_TASK_COUNT,
     QUERY_RECORD, /* selects the steps of all cases in order, each after its position */
-    /* Selects the position, case number, time, kind and data of all steps in order, except those
-     * about messages, votes, owners, deadlines or a falling score. The data of an alert or a rise
-     * is large, and is left out. Three more columns follow: the text of a step "acknowledged", and
-     * the position and text of the step "not_sent" that directly follows a rise or a new cause. */
+    /* Selects the same for the steps after the given position. Two more columns follow: the
+     * position and text of the step "not_sent" that directly follows a rise or a new cause. */
     QUERY_STEP_OUTLINES,
+    /* Selects the cases with a step after the given position: number, opening time, state, owner,
+     * the day of closing if the outcome is "copes", household, area and place. */
+    QUERY_CASE_OUTLINES,
+    /* selects the id, opening time, rule, household and area of the tasks after the given id */
+    QUERY_TASK_OUTLINES,
     QUERY_MESSAGE_OFFSET, /* selects the county's message offset, which each restore raises */
-    QUERY_STEP_DATA,      /* selects the data of the step at the given position */
-    /* selects the numbers of the cases that were closed as "copes" before the given day */
-    QUERY_COPING_CASES,
-    QUERY_ERASED_CASES,  /* selects the number and area of each case of an erased household */
-    QUERY_FIRST_MESSAGE, /* selects the time at which the oldest message was created */
-    QUERY_ALL_CASES,     /* selects every case, in order of number */
-    QUERY_MESSAGE,       /* selects the message with the given row id (see sw_message_rowid()) */
+    QUERY_FIRST_MESSAGE,  /* selects the time at which the oldest message was created */
+    QUERY_ALL_CASES,      /* selects every case, in order of number */
+    QUERY_MESSAGE,        /* selects the message with the given row id (see sw_message_rowid()) */
     /* These two select the key and time of the first row from the given key on, for
      * sw_query_first_from(). */
     QUERY_MESSAGE_TIME,

@@ -199,20 +199,6 @@ enum sw_code sw_query_all_cases(struct sw_query *q,
     return sw_cursor_end(&u, err);
 }
 
-enum sw_code sw_query_all_missed(struct sw_query *q,
-                                 void (*row)(void *ctx, const struct sw_task_row *m), void *ctx,
-                                 struct sw_err *err)
-{
-    struct sw_store_cursor u = sw_query_scan(q, QUERY_MISSED);
-
-    while (sw_cursor_next(&u)) {
-        struct sw_task_row m = sw_query_get_task(&u);
-
-        row(ctx, &m);
-    }
-    return sw_cursor_end(&u, err);
-}
-
 static enum sw_code read_case(struct sw_query *q, enum sw_query_id id, int64_t number,
                               void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                               struct sw_err *err)

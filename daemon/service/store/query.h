@@ -71,11 +71,6 @@ enum sw_code sw_query_newest_steps(struct sw_query *q, int64_t number, uint32_t 
 enum sw_code sw_query_all_cases(struct sw_query *q,
                                 void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                                 struct sw_err *err);
-/* Lists the tasks for households that were found in need without having had a case
- * (SW_TASK_MISSED), oldest first and without a time limit. */
-enum sw_code sw_query_all_missed(struct sw_query *q,
-                                 void (*row)(void *ctx, const struct sw_task_row *m), void *ctx,
-                                 struct sw_err *err);
 
 /* A message with its outbox state and delivery status. */
 struct sw_queue_row {

@@ -738,12 +738,15 @@ static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
     struct figures f = {.key = sw_str_is(word[2], "all") ? SW_STR("") : word[2]};
     struct sw_stats_filter filter = {
         .until = INT64_MAX, .zone = sw_ruleset_schema(p->ruleset)->zone, .now = p->now};
+    struct sw_outlines outlines = {0};
     struct sw_err err;
     bool good = true;
 
     filter.by = figures_by(f.key);
-    if (sw_query_stats(play_reader(p), &filter, on_figures, &f, &err) != SW_OK)
+    if (sw_query_outlines(play_reader(p), filter.zone, &outlines, &err) != SW_OK)
         bail(p, err.text);
+    sw_stats_count(&outlines, &filter, on_figures, &f);
+    sw_outlines_free(&outlines);
     for (size_t i = 3; i < n; i++) {
         struct sw_str value = word[i];
         struct sw_str name;

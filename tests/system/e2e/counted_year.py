@@ -326,6 +326,12 @@ def check_other_views() -> None:
     year = [count(families, month) for month in MONTHS[-12:]]
     compare("wall", "trend", wall["trends"],
             {key: [n[key] for n in year] for key in wall["trends"]})
+    for week in ask("report", "overview")["weeks"]:
+        monday = date.fromisoformat(week["since"])
+        entries = [e for f in families for e in f.diary if 0 <= (e.day - monday).days < 7]
+        kinds = {"alert": ("alerts",), "true": ("true",), "denied": ("not_true", "wrong_record")}
+        compare("weeks", week["since"], {key: week[f"{key}_count"] for key in kinds},
+                {key: len({e.case for e in entries if e.what in kinds[key]}) for key in kinds})
 
 
 seen: set[str] = set()

@@ -402,18 +402,9 @@ void sw_notify_take_requests(struct sw_engine *e)
 uint32_t sw_county_cadre(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_registry *r = &e->registry;
-    uint32_t area = index == SW_NONE ? 0 : sw_place_of(e, sw_case_at(e, index)->subject);
-    uint32_t team;
+    const uint32_t area = index == SW_NONE ? 0 : sw_place_of(e, sw_case_at(e, index)->subject);
 
-    if (area >= r->area_code.count)
-        return SW_NONE;
-    area = sw_area_county(r, area);
-    for (uint32_t at = r->area[area].assignment;
-         (team = sw_assigned_next(r, e->today, &at)) != SW_NONE;) {
-        if (sw_is_usual(e, area, team) && r->team[team].leader != SW_NONE)
-            return r->team[team].leader;
-    }
-    return SW_NONE;
+    return area >= r->area_code.count ? SW_NONE : sw_area_leader(e, sw_area_county(r, area));
 }
 
 uint32_t *sw_county_teams(struct sw_engine *e, size_t *n)

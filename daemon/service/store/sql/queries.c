@@ -82,7 +82,6 @@ static const char *const texts[QUERY_PERSISTED] = {
         " WHERE id BETWEEN ?2 AND ?3 AND (?4 = '' OR feed = ?4) AND (?5 = '' OR reason = ?5)"
         " AND (?6 = 0 OR ended = 0) ORDER BY id DESC LIMIT ?1",
     [QUERY_TASKS] = TASK_COLUMNS " WHERE unseen = 0 ORDER BY id DESC",
-    [QUERY_MISSED] = TASK_COLUMNS " WHERE rule = '" SW_TASK_MISSED "' ORDER BY id",
     [QUERY_INPUTS] = "SELECT 'inputs.event', n_event FROM service"
                      " UNION ALL SELECT 'inputs.reply', n_reply FROM service"
                      " UNION ALL SELECT 'inputs.delivery_report', n_delivery_report FROM service"
@@ -102,25 +101,16 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_WAITING] = "SELECT 'messages.waiting', count(*) FROM message WHERE state <> 2",
     [QUERY_TASK_COUNT] = "SELECT 'tasks', count(*) FROM task WHERE closed IS NULL AND unseen = 0",
     [QUERY_RECORD] = "SELECT id, " STEP_COLUMNS " FROM step ORDER BY id",
-    /* The condition includes that of the index step_outline, so the table is read only for data. */
-    [QUERY_STEP_OUTLINES] =
-        ("SELECT id, number, at, kind, (SELECT " STEP_DATA " FROM step whole"
-         " WHERE step.kind NOT IN ('raised', 'risen', 'cause', 'closed')"
-         " AND whole.id = step.id), (SELECT " STEP_TEXT " FROM step whole"
-         " WHERE step.kind = 'acknowledged' AND whole.id = step.id),"
-         " (SELECT id" UNSENT_STEP "), (SELECT " STEP_TEXT UNSENT_STEP ") FROM step"
-         " WHERE kind <> 'message' AND kind <> 'receipt' AND kind <> 'sent' AND kind <> 'not_sent'"
-         " AND kind <> 'deferred' AND kind <> 'held' AND kind <> 'released' AND kind <> 'question'"
-         " AND kind <> 'reminded' AND kind <> 'overdue' AND kind <> 'escalated'"
-         " AND kind <> 'changed' AND kind <> 'lowered' AND kind <> 'eased' AND kind <> 'cause_gone'"
-         " AND kind NOT IN ('voted_copes', 'voted_needy', 'voted_unsure', 'due',"
-         " 'unreached', 'handed_over', 'fallback', 'nobody_above', 'again', 'came_back')"
-         " ORDER BY step.id"),
+    [QUERY_STEP_OUTLINES] = ("SELECT id, " STEP_COLUMNS ", (SELECT id" UNSENT_STEP "),"
+                             " (SELECT " STEP_TEXT UNSENT_STEP ") FROM step"
+                             " WHERE step.id > ?1 ORDER BY step.id"),
+    [QUERY_CASE_OUTLINES] =
+        ("SELECT number, opened, state, owner, CASE WHEN outcome = 'copes' THEN closed END,"
+         " household, area, unseal('cases.place', place) FROM cases"
+         " WHERE number IN (SELECT number FROM step WHERE id > ?1)"),
+    [QUERY_TASK_OUTLINES] =
+        "SELECT id, opened, rule, household, area FROM task WHERE id > ?1 ORDER BY id",
     [QUERY_MESSAGE_OFFSET] = "SELECT message_offset FROM county",
-    [QUERY_STEP_DATA] = "SELECT " STEP_DATA " FROM step WHERE id = ?1",
-    [QUERY_COPING_CASES] = "SELECT number FROM cases WHERE outcome = 'copes' AND closed < ?1",
-    [QUERY_ERASED_CASES] =
-        "SELECT number, area FROM cases WHERE household LIKE '~%' ORDER BY number",
     [QUERY_FIRST_MESSAGE] = "SELECT created FROM message ORDER BY id LIMIT 1",
     [QUERY_ALL_CASES] = CASE_RECORDED " FROM cases ORDER BY number",
     [QUERY_MESSAGE] = MESSAGE_COLUMNS "id = ?1",

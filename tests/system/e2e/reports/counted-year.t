@@ -20,4 +20,5 @@ is "$(faults sum)" "" "the townships add up"
 is "$(faults cause)" "" "an alert counts under the cause that its text named"
 is "$(faults statistics)" "" "the statistics have the same figures"
 is "$(faults wall)" "" "and so has the wall screen"
+is "$(faults weeks)" "" "the first page has the alerts and findings of each week"
 done_testing

@@ -42,6 +42,19 @@ bool sw_is_usual(const struct sw_engine *e, uint32_t area, uint32_t team)
     return false;
 }
 
+uint32_t sw_area_leader(const struct sw_engine *e, uint32_t area)
+{
+    const struct sw_registry *r = &e->registry;
+    uint32_t team;
+
+    for (uint32_t at = r->area[area].assignment;
+         (team = sw_assigned_next(r, e->today, &at)) != SW_NONE;) {
+        if (sw_is_usual(e, area, team) && r->team[team].leader != SW_NONE)
+            return r->team[team].leader;
+    }
+    return SW_NONE;
+}
+
 struct sw_search sw_search_for(const struct sw_engine *e, uint32_t subject, uint8_t role)
 {
     struct sw_search s = {

@@ -57,6 +57,8 @@ bool sw_works_as(const struct sw_engine *e, uint32_t subject, uint8_t role, uint
 /* Checks whether the team has general responsibility for the area, such as a village's work team,
  * as opposed to a department or another special role. */
 bool sw_is_usual(const struct sw_engine *e, uint32_t area, uint32_t team);
+/* Returns the leader of the area's first such team that has one, or SW_NONE. */
+uint32_t sw_area_leader(const struct sw_engine *e, uint32_t area);
 /* Checks whether the cadre currently has any role in the case, and so may answer it and be notified
  * of it. */
 bool sw_has_charge(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre);

@@ -14,6 +14,7 @@ import {
   table,
 } from './components.js';
 import { Distribution } from './distribution.js';
+import { WEEK_FIGURES, monthDay } from './format.js';
 import {
   actOn,
   assign,
@@ -61,6 +62,8 @@ const filtersOf = ({
   storm,
   withdrawable,
   retracted,
+  week,
+  figure,
   sort,
 }) => ({
   search,
@@ -73,6 +76,8 @@ const filtersOf = ({
   withdrawable,
   retracted,
   storm,
+  week,
+  figure,
   sort: sort || (only === 'held' || storm ? 'rank' : undefined),
 });
 
@@ -283,11 +288,20 @@ export function Cases({ at, go, map }) {
         ${search && html`<button type="button" onClick=${() => find('')}>看全部</button>`}
       </form>
       <${Chips}
-        labels=${{ '': search ? '各阶段' : '在办', ...stages }}
+        labels=${{ '': search || at.week ? '各阶段' : '在办', ...stages }}
         value=${at.stage || ''}
         set=${stage => change({ stage })}
       />
       ${at.storm && html`<p>只列出这次激增中等待发送的。<a href="#cases">看全部</a></p>`}
+      ${
+        at.week &&
+        html`<p>
+          只列出${monthDay(at.week)}起的一周里${WEEK_FIGURES[at.figure || 'alerts']}的。<a
+            href="#cases"
+            >看全部</a
+          >
+        </p>`
+      }
       <div class="filters query unprinted">
         <button
           class="i-search"

@@ -1,6 +1,6 @@
-// charts.js - the charts that the monthly report and the wall screen share. They are plain elements
-// and not a canvas, so they print sharply, grow with the wall, and can be read aloud. `figures` is
-// the daemon's table of definitions.
+// charts.js - the charts that the first page, the monthly report and the wall screen share. They are
+// plain elements and not a canvas, so they print sharply, grow with the wall, and can be read aloud.
+// `figures` is the daemon's table of definitions.
 import { html } from './view.js';
 
 export const FUNNEL = ['found', 'asked', 'visited', 'confirmed', 'with_measure', 'resolved'];
@@ -63,25 +63,35 @@ export const FigureBars = ({ figures, keys, valueOf }) =>
   />`;
 
 /**
- * Draws a column for each month, such as "2026-11", and a gap where the count is unknown.
- * @param {{months: string[], counts: (number | undefined)[]}} props
+ * Draws a column for each count, and a gap where it is unknown. With `links`, a known one is a link.
+ * @param {{labels: string[], counts: (number | undefined)[],
+ *   links?: {href: string, title: string}[]}} props
  */
-export const Trend = ({ months, counts }) => html`
+export const Columns = ({ labels, counts, links }) => html`
   <ol class="trend ${counts.some((n = 0) => n > 9999) ? 'dense' : ''}">
-    ${months.map(
-      (month, i) => html`
-        <li>
-          <div>
-            <i style=${{ height: shareOf(counts[i] || 0, counts) }}
-              ><b>${counts[i] === undefined ? '—' : counts[i]}</b></i
-            >
-          </div>
-          ${Number(month.slice(5))}月
-        </li>
-      `
-    )}
+    ${counts.map((n, i) => {
+      const column = html`
+        <div>
+          <i style=${{ height: shareOf(n || 0, counts) }}><b>${n === undefined ? '—' : n}</b></i>
+        </div>
+        ${labels[i]}
+      `;
+      return html`<li>
+        ${links && n !== undefined ? html`<a ...${links[i]}>${column}</a>` : column}
+      </li>`;
+    })}
   </ol>
 `;
+
+/**
+ * Draws a column for each month, such as "2026-11".
+ * @param {{months: string[], counts: (number | undefined)[]}} props
+ */
+export const Trend = ({ months, counts }) =>
+  html`<${Columns}
+    labels=${months.map(month => `${Number(month.slice(5))}月`)}
+    counts=${counts}
+  />`;
 
 /**
  * Lists the definitions when the user asks for them.

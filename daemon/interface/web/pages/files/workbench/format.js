@@ -121,3 +121,9 @@ export const changesText = row =>
       return `${c.label}：${before ? `${before} → ` : ''}${factValue(c.stated) || '（空）'}`;
     })
     .join('；');
+
+/**
+ * The words for the values of the filter "figure" of cases.
+ * @type {Record<string, string>}
+ */
+export const WEEK_FIGURES = { alerts: '新增预警', true: '核实需帮扶', denied: '无风险、信息有误' };

@@ -1,8 +1,9 @@
-// todo.js - the first screen: one list of everything that waits for this user, most urgent first.
+// todo.js - the first page: the overview, and below it one list of everything that waits for this
+// user, most urgent first.
 //
 // The list joins several queues. A queue's count is the total of the query that lists its rows, so
 // the two cannot differ.
-import { html } from './view.js';
+import { html, useEffect } from './view.js';
 import { act, can, link, me, useData } from './data.js';
 import {
   Action,
@@ -29,6 +30,7 @@ import {
   subjectOf,
 } from './handling.js';
 import { outermost, sum } from './map.js';
+import { Overview } from './overview.js';
 import { reviewRow, workPages } from './reviews.js';
 
 /**
@@ -467,13 +469,19 @@ function OutdatedLine() {
   );
 }
 
+/** Brings the list below the overview into view, if it begins in the lower half of the screen. */
+function showWork() {
+  const work = document.querySelector('.overview ~ .card');
+  if (work && work.getBoundingClientRect().top > innerHeight / 2) work.scrollIntoView();
+}
+
 /** @param {PageProps} props */
-export const Todo = ({ at, go, map }) => html`
-  <div class="start">
-    <p>
-      <b>${me.name}，您好</b>
-      ${' '}${monthDay(me.today)} ${weekday(me.today, '星期')}
-    </p>
+export function Todo({ at, go, map }) {
+  const overview = useData('report/overview');
+  useEffect(() => {
+    if (at.kind || at.scope) showWork();
+  }, [at.kind, at.scope, overview.isLoading]);
+  const scope = html`
     <${Choice}
       label="范围"
       any="等我办的，急的在前"
@@ -481,19 +489,29 @@ export const Todo = ({ at, go, map }) => html`
       value=${at.scope}
       set=${scope => go({ scope, kind: '' })}
     />
-  </div>
-  ${(me.unused_gateways || []).length > 0 && html`<${UnusedGateways}><a href="#staff">去选工作群</a><//>`}
-  <${Card}>
-    ${at.scope ? html`<${Reviews} ...${{ at, go }} />` : html`<${Waiting} ...${{ at, go, map }} />`}
-  <//>
-  ${me.is_line_outdated && can('tune') && html`<${OutdatedLine} />`}
-  ${
-    me.provisional_year &&
-    html`
-      <p class="card dim">
-        ${me.provisional_year}年的放假安排还没有录入，办理时限暂按法定节假日计算。
-        ${can('tune') && html`<a href="#settings?name=holidays.${me.provisional_year}">去录入</a>`}
+  `;
+  return html`
+    <div class="start">
+      <p>
+        <b>${me.name}，您好</b>
+        ${' '}${monthDay(me.today)} ${weekday(me.today, '星期')}
       </p>
-    `
-  }
-`;
+      ${overview.data && !overview.error && html`<small>${minute(overview.data.at).slice(11)} 的数字，自动更新</small>`}
+    </div>
+    ${(me.unused_gateways || []).length > 0 && html`<${UnusedGateways}><a href="#staff">去选工作群</a><//>`}
+    <${Overview} source=${overview} />
+    <${Card} title="要办的事" actions=${scope}>
+      ${at.scope ? html`<${Reviews} ...${{ at, go }} />` : html`<${Waiting} ...${{ at, go, map }} />`}
+    <//>
+    ${me.is_line_outdated && can('tune') && html`<${OutdatedLine} />`}
+    ${
+      me.provisional_year &&
+      html`
+        <p class="card dim">
+          ${me.provisional_year}年的放假安排还没有录入，办理时限暂按法定节假日计算。
+          ${can('tune') && html`<a href="#settings?name=holidays.${me.provisional_year}">去录入</a>`}
+        </p>
+      `
+    }
+  `;
+}

@@ -1,0 +1,243 @@
+// overview.js - the top of the first page: how the user's area is doing now. Each figure is a link
+// to the list of what it counts.
+import { html, useState } from './view.js';
+import { can, link, me } from './data.js';
+import { Card, Figure, Level, Phone, loaded, table } from './components.js';
+import { Columns } from './charts.js';
+import { WEEK_FIGURES, minute, monthDay } from './format.js';
+import { shortName } from './map.js';
+
+/**
+ * @typedef {Result<'report/overview'>} State
+ * @typedef {Schema<'PlaceOverview'>} Place
+ */
+
+const PLACES_SHOWN = 7; // so many fit beside the chart and the departments
+const FEW_PLACES = 3; // so few leave room for the departments below them
+
+/**
+ * Returns the counts that call for action, the gravest first, each with the filters of its list.
+ * @returns {{key: 'unacknowledged_count' | 'late_highest_count' | 'late_count', label: string,
+ *   filter: Record<string, string>}[]}
+ */
+function concerns() {
+  const { name: level, label: red } = me.levels[0];
+  return [
+    { key: 'unacknowledged_count', label: `${red}尚未确认`, filter: { only: 'unacknowledged' } },
+    { key: 'late_highest_count', label: `${red}逾期`, filter: { only: 'late', level } },
+    { key: 'late_count', label: '全部逾期', filter: { only: 'late' } },
+  ];
+}
+
+/** @param {State} state */
+const OpenCases = ({ open_count, open_by_level }) => html`
+  <div class="figure levels">
+    <a href="#cases"><b>${open_count}</b>在办预警</a>
+    <div>
+      <p>
+        ${open_by_level.map(
+          ({ level, count }) =>
+            html`<a href=${link('cases', { level: level.name })}
+              ><${Level} level=${level} />${count}</a
+            >`
+        )}
+      </p>
+      <div class="shares" aria-hidden="true">
+        ${open_by_level.map(
+          ({ count }, i) => count > 0 && html`<i class="t${i}" style=${{ flexGrow: count }}></i>`
+        )}
+      </div>
+    </div>
+  </div>
+`;
+
+/** @param {State} state */
+function Sending({ sending, held_count, dead_letter_count }) {
+  const works = sending && sending.name === 'works';
+  return html`
+    <div class="figure sending ${works ? '' : 'calls'}">
+      <b class=${works ? 'i-done' : 'i-warning'}>${sending ? sending.label : '不详'}</b>
+      <p>
+        <a href="#cases?only=held">等待发送 ${held_count}</a>
+        ${
+          dead_letter_count !== undefined &&
+          html`<a href="#todo?kind=dead_letter" class=${dead_letter_count > 0 && 'bad'}
+            >未送达 ${dead_letter_count}</a
+          >`
+        }
+      </p>
+    </div>
+  `;
+}
+
+/** @param {State} state */
+function Weeks({ weeks }) {
+  /** @type {[figure: string, key: 'alert_count' | 'true_count' | 'denied_count'][]} */
+  const rows = [
+    ['alerts', 'alert_count'],
+    ['true', 'true_count'],
+    ['denied', 'denied_count'],
+  ];
+  const labels = weeks.map(({ since }, i) =>
+    i === weeks.length - 1 ? '本周' : monthDay(since).replace('月', '/').replace('日', '')
+  );
+  const isPartial = weeks.some(week => week.alert_count === undefined);
+  return html`
+    <${Card} title="近12周" note=${`件，每周从周一算起${isPartial ? '；“—”是启用以前' : ''}`}>
+      ${rows.map(
+        ([figure, key], row) => html`
+          <div class="weeks ${figure}">
+            <span>${WEEK_FIGURES[figure]}</span>
+            <${Columns}
+              labels=${row === rows.length - 1 ? labels : []}
+              counts=${weeks.map(week => week[key])}
+              links=${weeks.map(week => ({
+                href: link('cases', { week: week.since, figure }),
+                title: `${monthDay(week.since)}起的一周，${WEEK_FIGURES[figure]}${week[key]}件`,
+              }))}
+            />
+          </div>
+        `
+      )}
+    <//>
+  `;
+}
+
+/** @param {State} state */
+function Departments({ feed_summaries: feeds }) {
+  /** @param {Schema<'FeedSummary'>} f */
+  const summary = ({ feed, heard_on = '', state }) => html`
+    <span>${feed}</span>
+    <small>
+      ${[heard_on === me.today ? '今天' : monthDay(heard_on), state.name !== 'reports' && state.label].filter(Boolean).join('，')}
+    </small>
+  `;
+  return html`
+    <${Card} title="各部门最近报送">
+      ${feeds.length === 0 && html`<p class="dim">还没有约定报送的部门。</p>`}
+      <ul class="departments">
+        ${feeds.map(
+          f => html`
+            <li class=${f.state.name}>
+              <${can('resolve') ? 'a' : 'div'} href=${can('resolve') && '#upload'}>${summary(f)}<//>
+            </li>
+          `
+        )}
+      </ul>
+    <//>
+  `;
+}
+
+/** @param {Place} place */
+const contactOf = ({ cadre, phone }) =>
+  cadre && html`${cadre.name}${' '}<${Phone} number=${phone} />`;
+
+/**
+ * Says in one sentence where to call first. The daemon lists that place first.
+ * @param {{place: Place}} props
+ */
+function Advice({ place }) {
+  const concern = concerns().find(({ key }) => place[key] > 0);
+  if (!concern) return html`<p class="i-done advice">各地都没有逾期或尚未确认的预警。</p>`;
+  const what = concern.key === 'late_count' ? '逾期' : concern.label;
+  return html`
+    <p class="i-call advice urgent">
+      <b>先问${shortName(place)}</b>：${place[concern.key]}件${what}。
+      ${
+        place.cadre
+          ? ['找', contactOf(place)]
+          : '那里眼下没有登记在岗的联系人。'
+      }
+    </p>
+  `;
+}
+
+/** @param {State} state */
+function Places({ place_overviews: places }) {
+  const [isWhole, setWhole] = useState(false);
+  const { name: level, label: red } = me.levels[0];
+  const most = Math.max(...places.map(place => place.open_count));
+  /** @type {(place: Place, n: number, filter: Record<string, string>, style?: string) => Content} */
+  const count = (place, n, filter, style = '') =>
+    html`<a class=${n > 0 ? style : 'dim'} href=${link('cases', { area: place.code, ...filter })}
+      >${n}</a
+    >`;
+  /** @type {[string, (place: Place) => Content][]} */
+  const urgent = concerns().map(({ key, label, filter }) => [
+    label.replace('尚', ''),
+    place => count(place, place[key], filter, key === 'late_count' ? 'late' : 'grave'),
+  ]);
+  const rest = places.slice(PLACES_SHOWN);
+  const late = rest.reduce((n, place) => n + place.late_count, 0);
+  return html`
+    <${Card} title="各地情况" note="件，最该过问的在前">
+      <${Advice} place=${places[0]} />
+      ${table({
+        label: '各地情况',
+        id: 'code',
+        rows: isWhole ? places : places.slice(0, PLACES_SHOWN),
+        columns: {
+          '地区…': shortName,
+          ...Object.fromEntries(urgent),
+          [red]: place => count(place, place.highest_count, { level }),
+          '在办': place => [
+            count(place, place.open_count, {}),
+            html`<i style=${{ width: `${most && (2.5 * place.open_count) / most}rem` }}></i>`,
+          ],
+          '联系人': place => contactOf(place) || html`<span class="dim">没有在岗的</span>`,
+        },
+      })}
+      ${
+        rest.length > 0 &&
+        html`
+          <button aria-expanded=${String(isWhole)} onClick=${() => setWhole(!isWhole)}>
+            ${isWhole ? '收起' : `看其余${rest.length}个${late > 0 ? `，共逾期${late}件` : ''}`}
+          </button>
+        `
+      }
+    <//>
+  `;
+}
+
+/** @param {State} state */
+function Panels(state) {
+  const { length } = state.place_overviews;
+  const departments = html`<${Departments} ...${state} />`;
+  return html`
+    <div class="panels">
+      <div>${length > 0 && html`<${Places} ...${state} />`}${length <= FEW_PLACES && departments}</div>
+      <div><${Weeks} ...${state} />${length > FEW_PLACES && departments}</div>
+    </div>
+  `;
+}
+
+/** @param {{source: Loading<State>}} props */
+export const Overview = ({ source }) => html`
+  <section class="overview" aria-label="总览">
+    ${
+      source.error &&
+      source.data &&
+      html`<p class="bad"><b>没能更新，下面是 ${minute(source.data.at)} 的数字。</b></p>`
+    }
+    ${loaded(
+      source,
+      state => html`
+        <div class="figures">
+          <${OpenCases} ...${state} />
+          ${concerns().map(
+            ({ key, label, filter }) => html`
+              <${Figure}
+                calls
+                n=${state[key]}
+                label=${label}
+                href=${link('cases', { ...filter, sort: 'due' })}
+              />
+            `
+          )}
+          <${Sending} ...${state} />
+        </div>
+        <${Panels} ...${state} />
+      `
+    )}
+  </section>
+`;

@@ -1,0 +1,52 @@
+/* courses_internal.h - the records in which new rows travel from the database to the outlines. */
+#ifndef COURSES_COURSES_INTERNAL_H
+#define COURSES_COURSES_INTERNAL_H
+
+#include "office/courses/courses.h"
+
+/* The comments name the texts that follow a record, each of which ends with a NUL. */
+enum sw_record_kind {
+    SW_RECORD_FIRST_MESSAGE,
+    SW_RECORD_CASE, /* household, area, place */
+    SW_RECORD_TASK, /* household and area, only for a missed household */
+    /* Actor and state. An alert goes on with its news_rule and case_rule, the name and label of
+     * its level and of its owner's role, and the rule, label and points of each cause. */
+    SW_RECORD_STEP
+};
+
+/* Reader and writer are the same program, so a record travels as it is. */
+struct sw_outline_record {
+    enum sw_record_kind kind;
+    uint32_t text_size;
+    int64_t position; /* of a step or task */
+    /* For the other kinds, this has only the time and, of a case, the number. */
+    struct sw_step_outline step;
+    sw_day coped_on;
+    bool is_open, has_owner;
+
+    /* The remaining members are about a step. */
+    bool is_alert; /* people were notified of it */
+    bool has_data, has_due, has_state, copes, is_cleared;
+    bool is_visit;
+    uint8_t efforts; /* the bits of the enum sw_effort of a message or its delivery */
+    sw_time due;
+};
+
+/* Checks whether a step opens a case, raises its level or adds a cause. */
+static inline bool sw_step_can_alert(enum sw_step kind)
+{
+    return kind == STEP_RAISED || kind == STEP_RISEN || kind == STEP_CAUSE;
+}
+
+/* Receives one whole record with its texts. */
+typedef void sw_record_fn(void *ctx, struct sw_str record);
+
+/* Passes to `each` the records of all that was stored after `from`. A reader that stops early can
+ * later go on from the position that its outlines have reached. */
+enum sw_code sw_query_outline_records(struct sw_query *q, const struct sw_zone *zone,
+                                      struct sw_outline_position from, sw_record_fn *each,
+                                      void *ctx, struct sw_err *err);
+/* Adds the whole records at the front of `bytes` to the outlines, and returns their size. */
+size_t sw_outlines_add(struct sw_outlines *all, struct sw_str bytes);
+
+#endif

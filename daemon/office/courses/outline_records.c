@@ -1,0 +1,228 @@
+/* outline_records.c - decrypts and parses new cases and steps, and reduces each to a small record.
+ * This is the slow part of all figures, so the daemon leaves it to a worker. */
+#include "base/text/scan.h"
+#include "core/engine/cases/step_texts.h"
+#include "core/engine/notify/tracking/delivery_status.h"
+#include "office/courses/courses_internal.h"
+#include "service/store/cursor.h"
+#include <stdio.h>
+
+struct reader {
+    struct sw_query *q;
+    const struct sw_zone *zone;
+    struct sw_outline_position from;
+    sw_record_fn *each;
+    void *ctx;
+    struct sw_buf record; /* room for a record, followed by the texts added so far */
+    struct sw_arena arena;
+};
+
+static void begin_record(struct reader *r)
+{
+    sw_buf_clear(&r->record);
+    sw_buf_put(&r->record, &(struct sw_outline_record){0}, sizeof(struct sw_outline_record));
+}
+
+static void add_text(struct reader *r, struct sw_str text)
+{
+    sw_buf_str(&r->record, text);
+    sw_buf_char(&r->record, '\0');
+}
+
+static void end_record(struct reader *r, struct sw_outline_record *record)
+{
+    record->text_size = (uint32_t)(r->record.n - sizeof(*record));
+    record->step.day = sw_zone_day(r->zone, record->step.at);
+    record->step.month = sw_month_of(record->step.day);
+    memcpy(r->record.p, record, sizeof(*record));
+    r->each(r->ctx, sw_buf_view(&r->record));
+}
+
+/* ---- what a step says --------------------------------------------------------------------- */
+
+/* Returns the string member `key` of a step's data, at any depth, or an empty string. */
+static struct sw_str member_of(struct sw_str data, const char *key)
+{
+    struct sw_str value = SW_STR("");
+    struct sw_str before;
+    char opening[32];
+
+    snprintf(opening, sizeof(opening), "\"%s\":\"", key);
+    if (data.n > 0 && sw_str_cut(&data, opening, &before))
+        sw_str_split(&data, '"', &value);
+    return value;
+}
+
+/* Returns the bit of the figure for an outcome, or 0 if it is not the result of a visit. */
+static uint8_t finding_of(struct sw_str outcome)
+{
+    return sw_str_is(outcome, "needs_help") || sw_str_is(outcome, "helped") ? SW_FIGURE_BIT(TRUE)
+           : sw_str_is(outcome, "not_true")     ? SW_FIGURE_BIT(NOT_TRUE)
+           : sw_str_is(outcome, "wrong_record") ? SW_FIGURE_BIT(WRONG_RECORD)
+                                                : 0;
+}
+
+/* Notes what a step has found. An alert or the closing only repeats the outcome of earlier steps.
+ */
+static void read_findings(const struct sw_step_row *row, struct sw_step_outline *s)
+{
+    const struct sw_str outcome = sw_step_can_alert(s->kind) || s->kind == STEP_CLOSED
+                                      ? SW_STR("")
+                                      : member_of(row->data, "outcome");
+
+    s->outcome = outcome.n == 0                    ? SW_STATED_NONE
+                 : sw_str_is(outcome, "withdrawn") ? SW_STATED_WITHDRAWN
+                 : sw_str_is(outcome, "cleared")   ? SW_STATED_CLEARED
+                                                   : SW_STATED_OTHER;
+    s->finding = finding_of(outcome);
+    if (s->kind == STEP_ACKNOWLEDGED)
+        s->denial = finding_of(member_of(row->data, "finding"));
+    if (s->denial == 0)
+        s->denial = finding_of(sw_step_alert_denial(s->kind, row->text));
+}
+
+/* Returns the bits of enum sw_effort in which a message or its delivery counts. */
+static uint8_t efforts_of(enum sw_step kind, const struct sw_json *data)
+{
+    enum sw_delivery_status status;
+
+    if (kind == STEP_MESSAGE)
+        return (uint8_t)((sw_json_text(data, "to").n > 0) << SW_TEXTS |
+                         sw_str_is(sw_json_text(data, "kind"), "question") << SW_QUESTIONS);
+    if (kind != STEP_RECEIPT)
+        return 0;
+    status = sw_delivery_status_parse(sw_json_text(data, "state"));
+    return sw_delivery_statuses[status].is_lost && status != SW_DELIVERY_UNKNOWN
+               ? 1 << SW_UNDELIVERED
+               : 0;
+}
+
+static void read_data(const struct sw_step_row *row, const struct sw_json *data,
+                      struct sw_outline_record *record)
+{
+    const enum sw_step kind = record->step.kind;
+    const enum sw_step_response response =
+        kind < SW_STEP_KINDS ? sw_step_kinds[kind].says : RESPONSE_NONE;
+
+    record->has_data = data != NULL;
+    record->has_due = sw_json_get(data, "due_us") != NULL;
+    record->due = sw_json_int(data, "due_us");
+    record->has_state = sw_json_get(data, "state") != NULL;
+    record->copes = sw_str_is(sw_json_text(data, "outcome"), "copes");
+    record->is_cleared = sw_str_is(sw_json_text(data, "outcome"), "cleared");
+    record->is_visit = response > RESPONSE_ANSWERED || sw_step_alert_denial(kind, row->text).n > 0;
+    record->efforts = efforts_of(kind, data);
+}
+
+static void add_alert_texts(struct reader *r, struct sw_str text, const struct sw_json *data)
+{
+    static const char *const keys[] = {"level", "level_label", "owner_role", "owner_role_label"};
+
+    add_text(r, member_of(text, "news_rule"));
+    add_text(r, member_of(text, "case_rule"));
+    for (size_t i = 0; i < SW_COUNTOF(keys); i++)
+        add_text(r, sw_json_text(data, keys[i]));
+    for (const struct sw_json *v = sw_json_first(data, "causes"); v != NULL; v = v->next) {
+        add_text(r, sw_json_text(v, "rule"));
+        add_text(r, sw_json_text(v, "label"));
+        add_text(r, sw_json_word(v, "points"));
+    }
+}
+
+/* ---- one function for the rows of each query ---------------------------------------------- */
+
+static void read_step(struct reader *r, struct sw_store_cursor *u, struct sw_outline_record *record)
+{
+    const int64_t position = sw_get_int(u);
+    const struct sw_step_row row = sw_get_step(u);
+    const enum sw_step kind = sw_step_by_name(row.kind);
+    const bool is_unsent = sw_get_int(u) != 0;
+    const struct sw_json *data;
+
+    sw_arena_reset(&r->arena);
+    data = row.data.n == 0 ? NULL : sw_stored_json(row.data, &r->arena);
+    record->position = position;
+    record->step = (struct sw_step_outline){row.at, (uint32_t)row.number, .kind = (uint8_t)kind};
+    record->is_alert = sw_step_can_alert(kind) && !(is_unsent && sw_step_says_known(sw_get_str(u)));
+    read_findings(&row, &record->step);
+    read_data(&row, data, record);
+    add_text(r, row.actor);
+    add_text(r, sw_json_text(data, "state"));
+    if (sw_step_can_alert(kind))
+        add_alert_texts(r, row.data, data);
+}
+
+static void read_case(struct reader *r, struct sw_store_cursor *u, struct sw_outline_record *record)
+{
+    record->step.number = (uint32_t)sw_get_int(u);
+    record->step.at = sw_get_int(u);
+    record->is_open = !sw_str_is(sw_get_str(u), "closed");
+    record->has_owner = sw_get_str(u).n > 0;
+    record->coped_on = (sw_day)sw_get_int(u);
+    add_text(r, sw_get_str(u));
+    add_text(r, sw_get_str(u));
+    add_text(r, sw_get_str(u));
+}
+
+static void read_task(struct reader *r, struct sw_store_cursor *u, struct sw_outline_record *record)
+{
+    record->position = sw_get_int(u);
+    record->step.at = sw_get_int(u);
+    if (sw_str_is(sw_get_str(u), SW_TASK_MISSED)) {
+        add_text(r, sw_get_str(u));
+        add_text(r, sw_get_str(u));
+    }
+}
+
+static void read_first_message(struct reader *r, struct sw_store_cursor *u,
+                               struct sw_outline_record *record)
+{
+    (void)r;
+    record->step.at = sw_get_int(u);
+}
+
+/* ---- all queries -------------------------------------------------------------------------- */
+
+/* Cases come before steps, because only a step advances the position from which both are read. */
+static const struct source {
+    enum sw_query_id query;
+    void (*read)(struct reader *r, struct sw_store_cursor *u, struct sw_outline_record *record);
+} sources[] = {
+    [SW_RECORD_FIRST_MESSAGE] = {QUERY_FIRST_MESSAGE, read_first_message},
+    [SW_RECORD_CASE] = {QUERY_CASE_OUTLINES, read_case},
+    [SW_RECORD_TASK] = {QUERY_TASK_OUTLINES, read_task},
+    [SW_RECORD_STEP] = {QUERY_STEP_OUTLINES, read_step},
+};
+
+static enum sw_code read_source(struct reader *r, enum sw_record_kind kind, struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_query_scan(r->q, sources[kind].query);
+
+    if (kind != SW_RECORD_FIRST_MESSAGE)
+        sw_put_int(&u, kind == SW_RECORD_TASK ? r->from.task : r->from.step);
+    while (sw_cursor_next(&u)) {
+        struct sw_outline_record record = {.kind = kind};
+
+        begin_record(r);
+        sources[kind].read(r, &u, &record);
+        end_record(r, &record);
+    }
+    return sw_cursor_end(&u, err);
+}
+
+enum sw_code sw_query_outline_records(struct sw_query *q, const struct sw_zone *zone,
+                                      struct sw_outline_position from, sw_record_fn *each,
+                                      void *ctx, struct sw_err *err)
+{
+    struct reader r = {q, zone, from, each, .ctx = ctx};
+    enum sw_code rc = sw_query_begin(q, err);
+
+    if (rc != SW_OK)
+        return rc;
+    for (size_t kind = 0; rc == SW_OK && kind < SW_COUNTOF(sources); kind++)
+        rc = read_source(&r, (enum sw_record_kind)kind, err);
+    sw_query_end(q);
+    sw_buf_free(&r.record);
+    sw_arena_free(&r.arena);
+    return rc;
+}

@@ -1,0 +1,65 @@
+// Tests the overview on the first page: its look, its links, and how it renews itself.
+import assert from 'node:assert/strict';
+import { browser, complaints, inspect, sees, settled, visit } from './browser.js';
+import { County, phoneOf } from './county.js';
+import { done, test } from './tap.js';
+
+const county = await new County().open({ households: 300 });
+const red = await county.collapse('H1000');
+await county.collapse('H1001');
+await county.reply('cadre', `${red} 1`);
+await county.publish(...county.yellowBill(1002, 6000));
+const page = await visit(county, 'county', null, { width: 1366 });
+const overview = page.getByRole('region', { name: '总览' });
+await page.clock.install();
+
+await test('a leader reads on one screen which township needs a call, and whom to call', async () => {
+  await page.goto('/workbench');
+  await sees(overview, '先问');
+  assert.match(await overview.locator('.advice').innerText(), new RegExp(`1件红色尚未确认。\\s*找苏慧梦 ${phoneOf('town')}`));
+  await settled(page);
+  const { y } = await page.getByRole('group', { name: '待办类别' }).boundingBox();
+  assert.ok(y < 768 - 40, `the officer's own work begins at ${y}`);
+  await inspect(page, 'first-page', [360, 768, 1366, 1920]);
+});
+
+await test('each figure opens a list of as many cases', async () => {
+  const figures = await overview.locator('a[href^="#cases"]').evaluateAll(links =>
+    links.map(a => [a.getAttribute('href'), a.textContent.match(/\d+/)[0]]));
+  const some = figures.filter(([, n], i) => n > 0 || i < 8);
+  assert.ok(some.some(([href]) => href.includes('figure=true')) && some.some(([href]) => href.includes('area=')));
+  for (const [href, n] of some) {
+    await page.evaluate(hash => { location.hash = hash; }, href);
+    await sees(page, `共${n}条`);
+    await page.goBack();
+    await overview.waitFor();
+  }
+});
+
+await test('the figures renew themselves in the background, and say when they cannot', async () => {
+  const figure = overview.getByRole('link', { name: '红色尚未确认' });
+  await settled(page);
+  await figure.focus();
+  await county.collapse('H1003');
+  const renewal = page.waitForRequest('**/report/overview');
+  await page.clock.runFor(30000);
+  assert.equal((await renewal).headers()['x-background'], '1', 'which does not count as use of the login');
+  await sees(figure, '2');
+  assert.ok(await figure.evaluate(link => link === document.activeElement));
+  await page.route('**/report/overview', route => route.abort());
+  await page.clock.runFor(30000);
+  await sees(overview, /没能更新，下面是 2026-11-18 \d\d:\d\d 的数字/);
+  await page.unrouteAll();
+  await page.clock.runFor(30000);
+  await overview.getByText('没能更新').waitFor({ state: 'detached' });
+});
+
+await test('a township sees its villages', async () => {
+  const town = await visit(county, 'town', '/workbench', { width: 1366 });
+  await sees(town.locator('.advice'), '找赵明远');
+  await inspect(town, 'first-page-town', [1366]);
+  assert.deepEqual(complaints, []);
+});
+
+await browser.close();
+await done(county);
