@@ -1,5 +1,6 @@
 /* gateway.c - operations on gateways, the SMS services and webhooks that carry messages. */
 #include "office/messages/messages.h"
+#include "service/config/config.h"
 #include <stdlib.h>
 
 /* ---- the list ----------------------------------------------------------------------------- */
@@ -86,16 +87,22 @@ static enum sw_status gateway_list(struct sw_call *call)
 
 #define SETUP(FIELD, FIELD_IF)                                                                     \
     FIELD("name", TEXT, sw_gateway_name(gateway), "网关", "GATEWAY")                               \
-    FIELD("text", TEXT, sw_gateway_setup(gateway, &call->arena), "配置", "SETUP")                  \
+    FIELD("text", TEXT, text, "配置", "SETUP")                                                     \
     FIELD("path_token", TEXT, sw_gateway_path_token(gateway), NULL)
 
 static enum sw_status gateway_setup(struct sw_call *call)
 {
+    bool needs_any = false;
+
     for (size_t i = 0; i < sw_gateways_count(call->api->gateways); i++) {
         const struct sw_gateway *gateway = sw_gateway_at(call->api->gateways, i);
+        const struct sw_str text = sw_gateway_setup(gateway, call->api->config->http, &call->arena);
 
         SW_CALL_ITEM(call, SW_SORT_KEY((int64_t)i), SETUP);
+        needs_any |= text.n > 0;
     }
+    if (!needs_any)
+        sw_call_note(call, _("no gateway calls the daemon back, so there is nothing to set up"));
     return SW_STATUS_OK;
 }
 

@@ -407,9 +407,36 @@ struct sw_str sw_gateway_name(const struct sw_gateway *gw)
     return gw->name;
 }
 
-struct sw_str sw_gateway_setup(const struct sw_gateway *gw, struct sw_arena *arena)
+/* Returns the gateway's parameter `our_base`, or else the address of the daemon's port `listen`. */
+static struct sw_str callback_base(const struct sw_gateway *gw, struct sw_str listen,
+                                   struct sw_arena *arena)
 {
-    return sw_str_trim(sw_arena_str(arena, sw_eval_constant(gw, &gw->profile->setup, arena)));
+    for (size_t i = 0; i < gw->profile->n_symbols; i++) {
+        const struct symbol *s = &gw->profile->symbols[i];
+
+        if (s->from == FROM_PARAM && sw_str_is(s->name, "our_base") && gw->params[s->index].n > 0)
+            return gw->params[s->index];
+    }
+    return listen.n == 0 ? listen : sw_arena_printf(arena, "http://%.*s", SW_STR_ARG(listen));
+}
+
+struct sw_str sw_gateway_setup(const struct sw_gateway *gw, struct sw_str listen,
+                               struct sw_arena *arena)
+{
+    static const char *const titles[ENDPOINTS] = {[ENDPOINT_RECEIPTS] =
+                                                      N_("address for delivery reports"),
+                                                  [ENDPOINT_REPLIES] = N_("address for replies")};
+    const struct sw_str own = sw_eval_constant(gw, &gw->profile->setup, arena);
+    struct sw_buf text = {0};
+
+    sw_buf_str(&text, own);
+    for (size_t i = 0; own.n == 0 && i < ENDPOINTS; i++) {
+        if (gw->path[i].n > 0)
+            sw_buf_printf(&text, "%s: %.*s%.*s/%.*s\n", _(titles[i]),
+                          SW_STR_ARG(callback_base(gw, listen, arena)), SW_STR_ARG(gw->path[i]),
+                          SW_STR_ARG(sw_gateway_path_token(gw)));
+    }
+    return sw_str_trim(sw_buf_move(&text, arena));
 }
 
 enum sw_gateway_kind sw_gateway_kind(const struct sw_gateway *gw)

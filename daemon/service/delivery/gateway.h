@@ -72,8 +72,11 @@ const struct sw_gateway *sw_gateway_at(const struct sw_gateways *g, size_t i);
 /* Returns the gateway's key in the configuration, such as "sms". */
 struct sw_str sw_gateway_name(const struct sw_gateway *gw);
 /* Returns the settings that an administrator must enter on the gateway's side so that it calls the
- * daemon back. The text is in `arena`, may be empty, and may contain the path secret. */
-struct sw_str sw_gateway_setup(const struct sw_gateway *gw, struct sw_arena *arena);
+ * daemon back: the profile's `setup`, or else the addresses of its callbacks. `listen` is the
+ * daemon's HTTP address, or empty. The text is in `arena`, is empty if the gateway never calls
+ * back, and may contain the path secret. */
+struct sw_str sw_gateway_setup(const struct sw_gateway *gw, struct sw_str listen,
+                               struct sw_arena *arena);
 /* Returns the `kind` of the gateway's profile. */
 enum sw_gateway_kind sw_gateway_kind(const struct sw_gateway *gw);
 /* Checks whether that kind is SW_GATEWAY_SMS. */
