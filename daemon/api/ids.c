@@ -5,7 +5,10 @@
 #include "api/lookup.h"
 #include "base/text/i18n.h"
 #include "base/text/number.h"
+#include "base/text/typed.h"
 #include "core/rules/rules.h"
+#include "service/store/query.h"
+#include <shouwang/base/idno.h>
 #include <shouwang/base/json.h>
 
 /* The longest text from which brackets and punctuation are stripped to find an id. A longer text is
@@ -292,4 +295,18 @@ const char *sw_call_rule(struct sw_call *c, const struct sw_ruleset *rs, const c
             return sw_arena_str(&c->arena, rs->rule[i].name).p;
     }
     return name;
+}
+
+struct sw_str sw_call_stored_id(struct sw_call *c, struct sw_str id)
+{
+    const sw_day today = (sw_day)(sw_call_time(c) / SW_SECOND / 86400) + 1;
+    char number[SW_IDNO_SIZE], phone[SW_TYPED_PHONE_SIZE];
+    const bool is_phone = sw_typed_phone(id, phone) && sw_str_is(id, phone);
+    struct sw_buf token = {0};
+
+    if (!is_phone && sw_idno_read(id, today, number) != SW_IDNO_GOOD)
+        return id;
+    /* Without the key the id stays as it is, and the query that follows reports that. */
+    return sw_query_pseudonym(c->query, id, &token, NULL) == SW_OK ? sw_buf_move(&token, &c->arena)
+                                                                   : id;
 }

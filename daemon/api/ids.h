@@ -26,6 +26,9 @@ bool sw_may_be_register_id(struct sw_named_id named);
 /* Returns a typed phone number as its last 11 digits, without spaces, hyphens or country code. A
  * name or a cadre's id is returned unchanged. */
 const char *sw_call_phone(struct sw_call *c, const char *typed);
+/* Returns a household's id as the database has it, which is a pseudonym if the id is an identity
+ * or phone number. The call must have its database. */
+struct sw_str sw_call_stored_id(struct sw_call *c, struct sw_str id);
 /* Returns the name of a rule that is given by its name or, if `rs` is not NULL, by its label. */
 const char *sw_call_rule(struct sw_call *c, const struct sw_ruleset *rs, const char *typed);
 

@@ -81,6 +81,24 @@ enum sw_query_id {
     QUERY_LOG,        /* selects the inputs after the given log position, in order */
     QUERY_INPUT,      /* selects the input at the given log position */
     QUERY_EVENTS,     /* selects the events after the given log position, in order */
+    /* selects at most ?2 events before the log position ?1, newest first */
+    QUERY_EVENTS_BEFORE,
+    /* Each of the next six selects the first rows after a key, in order: their key, their time and,
+     * if they have one, their log position. It takes the key and a row limit. They are the replies
+     * and delivery reports, the rejected inputs, the steps other than bookkeeping, the messages,
+     * the faults' review items, and those that have ended, whose key is the time of that. */
+    QUERY_NEW_CALLBACKS,
+    QUERY_NEW_REJECTED,
+    QUERY_NEW_STEPS,
+    QUERY_NEW_MESSAGES,
+    QUERY_NEW_FAULTS,
+    QUERY_NEW_RECOVERIES,
+    /* selects one row with the last key before the given time in each of these six, or 0 */
+    QUERY_LAST_KEYS,
+    QUERY_STEP,           /* selects the step with the given id */
+    QUERY_STEPS_AT,       /* selects the steps of a case that record a message at a given time */
+    QUERY_REVIEW_DETAILS, /* selects the details of the review item with the given number */
+    QUERY_MESSAGE_OF_REF, /* selects the row id of the message with a gateway's own id */
     /* selects the id, key and value of the stored identities after the given id, in order */
     QUERY_IDENTITIES,
     /* selects the position at which the log ended when retention last purged rows; 0 if never */

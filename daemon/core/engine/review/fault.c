@@ -236,19 +236,22 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *
                            advice == NULL ? "" : advice);
 }
 
+struct sw_str sw_fault_words(const struct sw_json *details, struct sw_arena *arena)
+{
+    const struct sw_str name = sw_json_text(details, "name");
+    const char *english = causes[cause_of(details)].english;
+
+    if (sw_speaks_chinese())
+        return sw_arena_printf(arena, "%.*s：%.*s", SW_STR_ARG(sw_json_text(details, "part")),
+                               SW_STR_ARG(sw_json_text(details, "trouble")));
+    return sw_str_is(name, "-") ? sw_str(english)
+                                : sw_arena_printf(arena, "%.*s: %s", SW_STR_ARG(name), english);
+}
+
 struct sw_str sw_fault_describe(struct sw_engine *e, const struct sw_review_item *item)
 {
-    const struct sw_json *details = sw_review_details(e, item->details);
-    const struct sw_str name = sw_json_text(details, "name");
-
-    for (size_t i = 0; i < SW_COUNTOF(causes) && !sw_speaks_chinese(); i++) {
-        if (!sw_str_is(sw_json_text(details, "cause"), causes[i].name))
-            continue;
-        if (sw_str_is(name, "-"))
-            return sw_str(causes[i].english);
-        return sw_arena_printf(&e->arena, "%.*s: %s", SW_STR_ARG(name), causes[i].english);
-    }
-    return describe(e, item);
+    return sw_speaks_chinese() ? describe(e, item)
+                               : sw_fault_words(sw_review_details(e, item->details), &e->arena);
 }
 
 const struct sw_review_kind sw_fault_review = {

@@ -34,6 +34,9 @@ const char *sw_fault_cause_name(enum sw_fault_cause cause);
 bool sw_fault_is_listed(const struct sw_engine *e, enum sw_fault_cause cause, struct sw_str name);
 /* Returns the item of the next such fault, or NULL after the last. *at starts at 0. */
 const struct sw_review_item *sw_fault_next(const struct sw_engine *e, uint32_t *at);
+/* Says in the current language what is wrong, from an item's `details`. The text is static or in
+ * `arena`. */
+struct sw_str sw_fault_words(const struct sw_json *details, struct sw_arena *arena);
 /* Describes such an item in the current language. The text is static or in e->arena. */
 struct sw_str sw_fault_describe(struct sw_engine *e, const struct sw_review_item *item);
 

@@ -58,6 +58,20 @@
     " FROM step later WHERE step.kind IN ('risen', 'cause') AND later.id = step.id + 1"            \
     " AND later.number = step.number AND later.kind = 'not_sent'"
 
+#define FAULTS     " FROM review_item WHERE kind = 'fault'"
+#define RECOVERIES FAULTS " AND state = 'obsolete'"
+/* Gives the highest key of some rows. A search from the table's end stops at the first of them. */
+#define LAST_KEY(key, rows) "(SELECT coalesce(max(" key "), 0)" rows ")"
+/* clang-format off */
+#define LAST_KEYS                                                                                  \
+    "SELECT " LAST_KEY("seq", " FROM event WHERE now < ?1")                                        \
+    ", " LAST_KEY("id", " FROM rejected WHERE at < ?1")                                            \
+    ", " LAST_KEY("id", " FROM step WHERE at < ?1")                                                \
+    ", " LAST_KEY("id", " FROM message WHERE created < ?1")                                        \
+    ", " LAST_KEY("number", " FROM review_item WHERE at < ?1")                                     \
+    ", " LAST_KEY("decided", RECOVERIES " AND decided < ?1")
+/* clang-format on */
+
 static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_CASES] = CASES("TRUE"),
     [QUERY_CASES_OPEN] = CASES("state <> 'closed'"),
@@ -125,6 +139,25 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_LOG] = INPUTS "seq > ?1 ORDER BY seq",
     [QUERY_INPUT] = INPUTS "seq = ?1",
     [QUERY_EVENTS] = INPUTS "seq > ?1 AND kind = 1 ORDER BY seq",
+    [QUERY_EVENTS_BEFORE] = INPUTS "seq < ?1 AND kind = 1 ORDER BY seq DESC LIMIT ?2",
+    [QUERY_NEW_CALLBACKS] = ("SELECT seq AS input, now, seq FROM event"
+                             " WHERE seq > ?1 AND kind IN (2, 3) ORDER BY seq LIMIT ?2"),
+    [QUERY_NEW_REJECTED] = "SELECT id, at, 0 FROM rejected WHERE id > ?1 ORDER BY id LIMIT ?2",
+    [QUERY_NEW_STEPS] = ("SELECT id, at, seq FROM step WHERE id > ?1 AND kind NOT IN"
+                         " ('message', 'receipt', 'sent', 'changed', 'due') ORDER BY id LIMIT ?2"),
+    [QUERY_NEW_MESSAGES] =
+        ("SELECT id, created, (id >> 20) - (SELECT coalesce(max(message_offset), 0) FROM county)"
+         " FROM message WHERE id > ?1 ORDER BY id LIMIT ?2"),
+    [QUERY_NEW_FAULTS] = "SELECT number, at, 0" FAULTS " AND number > ?1 ORDER BY number LIMIT ?2",
+    [QUERY_NEW_RECOVERIES] = ("SELECT decided AS ended, decided, number" RECOVERIES
+                              " AND decided > ?1 ORDER BY decided, number LIMIT ?2"),
+    [QUERY_LAST_KEYS] = LAST_KEYS,
+    [QUERY_STEP] = "SELECT " STEP_COLUMNS " FROM step WHERE id = ?1",
+    [QUERY_STEPS_AT] = ("SELECT " STEP_COLUMNS " FROM step"
+                        " WHERE number = ?1 AND at = ?2 AND kind = 'message'"),
+    [QUERY_REVIEW_DETAILS] =
+        "SELECT unseal('review_item.details', details) FROM review_item WHERE number = ?1",
+    [QUERY_MESSAGE_OF_REF] = "SELECT message FROM message_ref WHERE name = ?1",
     [QUERY_IDENTITIES] = "SELECT id, token, unseal('identity.value', value, token) FROM identity"
                          " WHERE id > ?1 ORDER BY id",
     [QUERY_LAST_PURGE] = "SELECT coalesce(max(pos), 0) FROM purge",
