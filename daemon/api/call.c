@@ -2,6 +2,7 @@
 #include "api/access/audit.h"
 #include "api/access/totp.h"
 #include "api/api_internal.h"
+#include "api/output/progress_bar.h"
 #include "api/output/result_table.h"
 #include "base/os/clock.h"
 #include "base/os/log.h"
@@ -76,6 +77,23 @@ void sw_call_free(struct sw_call *call)
 }
 
 /* ---- the environment ---------------------------------------------------------------------- */
+
+void sw_call_hand_over(struct sw_call *from, struct sw_call *to, bool keeps_database)
+{
+    to->config = from->config;
+    to->rules = from->rules;
+    to->has_compiled_rules = from->has_compiled_rules;
+    to->is_audited = from->is_audited;
+    from->config = NULL;
+    from->rules = NULL;
+    if (!keeps_database || from->query == NULL)
+        return;
+    to->query = from->query;
+    to->directory = from->directory;
+    to->last_identity = from->last_identity;
+    from->query = NULL;
+    from->directory = NULL;
+}
 
 const struct sw_config *sw_call_config(struct sw_call *call)
 {
@@ -260,6 +278,7 @@ enum sw_status sw_call_fail(struct sw_call *call, enum sw_status status, const c
     sw_buf_vprintf(&call->detail, fmt, ap);
     va_end(ap);
     if (call->has_console) {
+        sw_progress_bar_hide();
         sw_log_text(SW_LOG_ERROR, sw_buf_view(&call->detail));
         sw_buf_clear(&call->detail);
     } else {
@@ -356,6 +375,8 @@ void sw_call_respond(struct sw_call *call)
 {
     enum sw_language before = sw_language_use(call->language);
 
+    if (call->has_console)
+        sw_progress_bar_hide();
     if (call->client != NULL)
         call->respond(call->client, call);
     call->client = NULL;
@@ -590,9 +611,7 @@ static enum sw_status handle_in_cli(struct sw_call *call)
     return sw_call_handle(call);
 }
 
-/* Checks whether this account cannot read the key, but can ask the running daemon to read the
- * database for it. That is so for the members of the service's group. */
-static bool needs_daemon_for_key(struct sw_call *call)
+bool sw_call_needs_daemon_for_key(struct sw_call *call)
 {
     struct sw_diag diag = {0};
 
@@ -613,7 +632,8 @@ static enum sw_status run_outside_daemon(struct sw_call *call)
         return status;
     if (place == SW_RUNS_LOCALLY && call->op->kind != SW_OP_COMMAND && call->op->audit == NULL)
         return sw_call_handle(call);
-    if (place == SW_RUNS_ON_DATABASE && needs_daemon_for_key(call))
+    if (place == SW_RUNS_ON_DATABASE && call->local_part == NULL &&
+        sw_call_needs_daemon_for_key(call))
         return sw_call_forward(call);
     if (place == SW_RUNS_ON_DATABASE || place == SW_RUNS_LOCALLY)
         return handle_in_cli(call);

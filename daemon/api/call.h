@@ -94,6 +94,8 @@ struct sw_call {
     enum sw_status status;
     struct sw_json faults; /* the fields at fault; see faults.h */
     unsigned int percent;  /* how much of a slow query is done; see sw_call_progress() */
+    /* the seconds after which the client wants to hear of that progress; 0 for the usual time */
+    unsigned int wait_seconds;
     /* the final JSON of the call, either its result or an error document; set by
      * sw_call_finish() */
     struct sw_buf out;
@@ -123,6 +125,9 @@ struct sw_call {
     SW_ROWS(uint64_t) listed;    /* the areas and households in its result; see audit_lists.c */
     /* the values of pseudonyms, if they had to be loaded from the database for this call */
     struct sw_directory *directory;
+    int64_t last_identity;               /* the last row that it has */
+    bool has_new_identities;             /* this call has added the rows that it lacked */
+    unsigned int stage_start, stage_end; /* in percent; see sw_call_stage() */
     bool is_in_child;         /* the handler runs in a child process or worker of the daemon */
     bool is_revealed;         /* the pseudonyms in `out` have been replaced */
     struct sw_spool *batches; /* the rows of a long list that precede those in `out`, or NULL */
@@ -157,6 +162,13 @@ void sw_call_finish(struct sw_call *call, enum sw_status status);
  * SW_STATUS_TOO_MANY_REQUESTS. Only in the daemon. */
 enum sw_status sw_call_rate_limit(struct sw_call *call, struct sw_str caller, int64_t per_minute,
                                   bool is_costly);
+/* Outside the daemon, moves the configuration, the rules and the names that one call has loaded to
+ * another, so that a repeated query loads them once. Moves the connection to the database too if
+ * `keeps_database`, and otherwise leaves that and the names to be freed with `from`. */
+void sw_call_hand_over(struct sw_call *from, struct sw_call *to, bool keeps_database);
+/* Checks whether this account cannot read the key, but can ask the running daemon to read the
+ * database for it. That is so for the members of the service's group. */
+bool sw_call_needs_daemon_for_key(struct sw_call *call);
 /* Frees a call that was never run. */
 void sw_call_free(struct sw_call *call);
 
@@ -254,11 +266,13 @@ enum sw_status sw_call_forbid(struct sw_call *call);
 /* Records a confirmation or hint. It becomes an entry of "notes", which the CLI prints to stderr.
  */
 void sw_call_note(struct sw_call *call, const char *fmt, ...) SW_PRINTF(2, 3);
-/* Draws a progress bar over the current line of stderr. */
-void sw_draw_progress_bar(struct sw_str title, uint64_t done, uint64_t total);
-/* Reports the progress of a call that runs in the CLI or on the database. A terminal shows a bar,
- * and an HTTP client gets "percent" with status 202. Progress also renews a worker's time limit. */
+/* Reports the progress of a call that runs in the CLI or in a child of the daemon. A terminal shows
+ * a bar, and an HTTP client gets "percent" with status 202. Progress also renews a child's time
+ * limit. It is cheap enough to call for every unit of work. */
 void sw_call_progress(void *call, uint64_t done, uint64_t total);
+/* Begins a stage of the work, whose progress takes the call from where it is up to `percent`. The
+ * stage before it counts as done. Without this, all the work is one stage. */
+void sw_call_stage(struct sw_call *call, unsigned int percent);
 /* Returns the values of all pseudonyms, for comparing them with an argument. Outside the daemon
  * they are loaded from the database. Returns NULL after recording the error. */
 const struct sw_directory *sw_call_directory(struct sw_call *call);

@@ -3,7 +3,7 @@
  * A forked child has a copy of the current engine. It must not use SQLite, whose locks belong to
  * the parent's writer thread, so for a query on the database the child executes `shouwangd
  * --worker`. Either way it writes a three-digit status and the result's JSON to a pipe. Before
- * that, a worker may write one dot for each percent of its progress, and the child of an export
+ * that, it may write one dot for each percent of its progress, and the child of an export
  * its audit records, each a line of JSON.
  *
  * A spreadsheet of a result from the loop or from a worker is made by a second child.
@@ -15,6 +15,7 @@
  * attached to the same child again. A child whose client does not return is killed. */
 #include "api/api_internal.h"
 #include "api/output/local_time.h"
+#include "api/output/progress_bar.h"
 #include "base/os/file.h"
 #include "base/os/log.h"
 #include "base/text/scan.h"
@@ -66,32 +67,33 @@ static int write_result(const struct sw_call *call, struct sw_spool *first)
     return fclose(out) != 0 || !good;
 }
 
-void sw_draw_progress_bar(struct sw_str title, uint64_t done, uint64_t total)
+static void advance_to(struct sw_call *call, unsigned int percent)
 {
-    enum { BAR_WIDTH = 24 };
-    double share = total == 0 ? 1 : (double)done / (double)total;
-
-    fprintf(stderr, "\r\033[K%-18.*s ", SW_STR_ARG(title));
-    for (int i = 0; i < BAR_WIDTH; i++)
-        fputs(i < (int)(share * BAR_WIDTH) ? "█" : "░", stderr);
-    fprintf(stderr, " %3d%%  %llu/%llu", (int)(share * 100), (unsigned long long)done,
-            (unsigned long long)total);
+    for (; call->percent < percent; call->percent++) {
+        if (call->is_in_child && sw_file_write_all(STDOUT_FILENO, ".", 1, NULL) != SW_OK)
+            _exit(1); /* the result could not be sent either */
+    }
+    if (call->has_console)
+        sw_progress_bar_show(sw_str(call->op->name), call->percent, 100);
 }
 
 void sw_call_progress(void *ctx, uint64_t done, uint64_t total)
 {
     struct sw_call *call = ctx;
+    const unsigned int end = call->stage_end == 0 ? 100 : call->stage_end;
+    const uint64_t span = end - call->stage_start;
+    const unsigned int percent =
+        done >= total ? end : call->stage_start + (unsigned int)(span * done / total);
 
-    while (call->percent < 100 && (call->percent + 1) * total <= 100 * done) {
-        call->percent++;
-        if (call->is_in_child) {
-            if (sw_file_write_all(STDOUT_FILENO, ".", 1, NULL) != SW_OK)
-                _exit(1); /* the result could not be sent either */
-        } else if (isatty(STDERR_FILENO) != 0) {
-            sw_draw_progress_bar(sw_str(call->op->name), done, total);
-            fputs(call->percent == 100 ? "\n" : "", stderr);
-        }
-    }
+    if (percent > call->percent)
+        advance_to(call, percent);
+}
+
+void sw_call_stage(struct sw_call *call, unsigned int percent)
+{
+    advance_to(call, call->stage_end);
+    call->stage_start = call->percent;
+    call->stage_end = percent > call->percent ? percent : call->percent;
 }
 
 static int handle_and_write(struct sw_call *call, enum sw_status status)
@@ -269,12 +271,17 @@ static void on_output(void *child)
     struct sw_buf *output = &c->process.output;
     struct sw_str rest = sw_buf_view(output);
 
-    while (sw_str_drop_front(&rest, "."))
-        c->call->percent++;
-    for (size_t end;
-         sw_str_starts(rest, SW_STR("{")) && (end = sw_str_find(rest, SW_STR("\n"))) < rest.n;
-         rest = sw_str_sub(rest, end + 1, rest.n))
-        sw_audit_queue_add(c->call->api, sw_str_sub(rest, 0, end + 1));
+    for (size_t end;;) {
+        if (sw_str_drop_front(&rest, ".")) {
+            c->call->percent++;
+        } else if (sw_str_starts(rest, SW_STR("{")) &&
+                   (end = sw_str_find(rest, SW_STR("\n"))) < rest.n) {
+            sw_audit_queue_add(c->call->api, sw_str_sub(rest, 0, end + 1));
+            rest = sw_str_sub(rest, end + 1, rest.n);
+        } else {
+            break;
+        }
+    }
     if (rest.n < output->n) {
         sw_subprocess_renew(&c->process);
         memmove(output->p, rest.p, rest.n);
@@ -318,7 +325,11 @@ static void start_queued(struct sw_calls *calls)
 
 static void restart_timer(struct sw_child *c)
 {
-    c->timer.repeat = c->call->client == NULL ? RETURN_SECONDS : ANSWER_SECONDS;
+    const unsigned int wanted = c->call->wait_seconds;
+
+    c->timer.repeat = c->call->client == NULL                 ? RETURN_SECONDS
+                      : wanted > 0 && wanted < ANSWER_SECONDS ? wanted
+                                                              : ANSWER_SECONDS;
     ev_timer_again(c->call->api->loop, &c->timer);
 }
 

@@ -1,5 +1,6 @@
 /* client.c - sends a call to the daemon as an HTTP request on its control socket. */
 #include "api/api_internal.h"
+#include "api/output/progress_bar.h"
 #include "base/text/i18n.h"
 #include "service/config/config.h"
 #include "service/delivery/http.h"
@@ -95,7 +96,9 @@ static void put_query(const struct sw_json *args, struct sw_buf *url)
     }
 }
 
-static void exchange(const struct sw_http_request *request, struct response *r)
+/* Repeats the request while the daemon works on it, and shows how far that is. */
+static void exchange(struct sw_call *call, const struct sw_http_request *request,
+                     struct response *r)
 {
     struct sw_http *http;
 
@@ -104,6 +107,10 @@ static void exchange(const struct sw_http_request *request, struct response *r)
     do {
         sw_http_send(http, request, on_done, r);
         ev_run(r->loop, 0);
+        if (r->status == SW_STATUS_STILL_RUNNING && call->has_console)
+            sw_progress_bar_show(sw_str(call->op->name),
+                                 (uint64_t)sw_json_int(sw_call_parse(call, r->body), "percent"),
+                                 100);
     } while (r->status == SW_STATUS_STILL_RUNNING);
     sw_http_free(http);
     ev_loop_destroy(r->loop);
@@ -133,6 +140,7 @@ enum sw_status sw_call_daemon(struct sw_call *call, const char *name, const stru
         {SW_STR("Content-Type"), SW_STR("application/json")},
         {SW_STR("X-Output"), sw_arena_printf(&call->arena, "%d", (int)output)},
         {SW_STR("X-Batches"), sw_str(is_spooled ? "1" : "0")},
+        {SW_STR("Prefer"), sw_str(sw_progress_bar_is_visible() ? "wait=1" : "wait=5")},
         {SW_STR("X-Sudo-User"), sudo_user()}};
     struct sw_http_request request = {.method = sw_str(sw_operation_method(op)),
                                       .headers = headers,
@@ -160,7 +168,7 @@ enum sw_status sw_call_daemon(struct sw_call *call, const char *name, const stru
     request.socket = config->control;
     if (is_spooled)
         r.spool = wants_body ? &call->body : &call->batches;
-    exchange(&request, &r);
+    exchange(call, &request, &r);
     if (r.status != 0 && sw_json_parse(&call->arena, r.body, result, NULL) != SW_OK) {
         *result = NULL;
         sw_fail(err, SW_EIO, "%d %.*s", r.status, SW_STR_ARG(sw_str_trim(r.body)));

@@ -26,6 +26,12 @@ struct sw_result sw_call_items(struct sw_call *call)
     return items;
 }
 
+/* Reports the writing of a list's rows as the first half of the work. sw_call_format() follows. */
+static void on_progress(void *call, uint64_t done, uint64_t total)
+{
+    sw_call_progress(call, done, 2 * total);
+}
+
 enum sw_status sw_call_list_from(struct sw_call *call, void *context)
 {
     struct sw_listing l = {
@@ -37,6 +43,8 @@ enum sw_status sw_call_list_from(struct sw_call *call, void *context)
         .paging = &call->paging,
         .query = call->query,
         .context = context,
+        .progress = on_progress,
+        .progress_ctx = call,
     };
 
     if (sw_listing_run(&l) != SW_OK)

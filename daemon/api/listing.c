@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 enum { AREA_DIGITS = 12, CHOICES_SHOWN = 80, SORT_BATCH = 256 };
+enum { LONG_LIST = 2000 }; /* a list of so many items reports its progress */
 
 struct given_filter {
     const struct sw_filter *filter;
@@ -281,8 +282,17 @@ static void add_candidate(struct sw_listing *l, struct sw_sort_key key, const vo
     }
 }
 
+static void report_progress(const struct sw_listing *l, size_t done, size_t total)
+{
+    if (l->progress != NULL && total >= LONG_LIST && l->paging != NULL &&
+        l->paging->limit >= LONG_LIST)
+        l->progress(l->progress_ctx, done, total);
+}
+
 void sw_listing_offer(struct sw_listing *l, const void *item)
 {
+    if (l->order->is_natural) /* in any other order, the time goes into the sorted candidates */
+        report_progress(l, l->offered++, l->expected);
     if (!is_selected(l, item))
         return;
     l->total++;
@@ -296,6 +306,7 @@ void sw_listing_offer(struct sw_listing *l, const void *item)
 
 void sw_listing_offer_indexes(struct sw_listing *l, uint32_t n)
 {
+    l->expected = n;
     for (uint32_t i = 0; i < n; i++)
         sw_listing_offer(l, &i);
 }
@@ -335,8 +346,10 @@ enum sw_code sw_listing_run(struct sw_listing *l)
         r->each(l);
     if (s.n_candidates > 0)
         qsort(s.candidates, s.n_candidates, s.stride, compare_candidates);
-    for (size_t i = 0; i < s.n_candidates; i++)
+    for (size_t i = 0; i < s.n_candidates; i++) {
+        report_progress(l, i, s.n_candidates);
         put_if_on_page(l, candidate_at(&s, i)->key, candidate_at(&s, i) + 1);
+    }
     free(s.filters.at);
     free(s.access);
     free(s.candidates);

@@ -67,7 +67,8 @@ struct sw_resource {
 #define SW_FILTERS(...) .filters = ((const struct sw_filter[]){__VA_ARGS__, {.matches = NULL}})
 #define SW_ORDERS(...)  .orders = ((const struct sw_order[]){__VA_ARGS__, {0}})
 
-/* One request for a list. The caller sets the members down to `context`, and zeroes the others. */
+/* One request for a list. The caller sets the members down to `progress_ctx`, and zeroes the
+ * others. */
 struct sw_listing {
     const struct sw_resource *resource;
     /* Receives the items, in the open array. Without a viewer, every area is visible. */
@@ -78,7 +79,12 @@ struct sw_listing {
     struct sw_paging *paging; /* NULL only counts the items */
     struct sw_query *query;   /* the database, for a resource of history */
     void *context;            /* anything else that the resource's header asks for */
+    /* Receives the progress of a long list, with `progress_ctx`. May be NULL. */
+    void (*progress)(void *ctx, uint64_t done, uint64_t total);
+    void *progress_ctx;
 
+    /* How many items `each` will offer, if it knows and sets this, and how many it has offered. */
+    uint32_t expected, offered;
     void *shared;  /* free for `each` to pass data to the resource's other functions */
     uint32_t area; /* the index of the area that the filter "area" names, or SW_NONE */
     const struct sw_order *order;

@@ -5,10 +5,12 @@
  * a JSON array followed by SW_BATCH_END. The last rows stay in the result's "items". Nothing is
  * sent before the handler has succeeded, so a client never gets part of a list. */
 #include "api/api_internal.h"
+#include "api/output/progress_bar.h"
 #include "api/output/result_table.h"
 #include "api/output/xlsx.h"
 
 enum { BATCH_BYTES = 64 * 1024 };
+enum { WORKBOOK_PERCENT = 75 }; /* the progress at which a list as CSV becomes a workbook */
 
 /* ---- the rule ----------------------------------------------------------------------------- */
 
@@ -124,6 +126,7 @@ void sw_batches_reveal(struct sw_call *call)
 /* Reads the rows of a call's batches, and then the items of its result. */
 struct list_reader {
     struct sw_row_reader rows;
+    struct sw_call *call;
     struct sw_spool *batches;
     const struct sw_json *first_item;
     size_t at; /* the offset of the next batch */
@@ -145,6 +148,7 @@ static const struct sw_json *next_row(struct sw_row_reader *rows, const struct s
     r->is_in_items = !read_batch(r->batches, &r->at, &r->text);
     if (r->is_in_items)
         return r->first_item;
+    sw_call_progress(r->call, r->at, sw_spool_size(r->batches));
     r->has_lost_rows |= sw_json_parse(&r->arena, sw_buf_view(&r->text), &batch, NULL) != SW_OK;
     return r->has_lost_rows ? NULL : batch->first;
 }
@@ -188,8 +192,10 @@ static enum sw_code print(struct sw_call *call, const struct sw_json *result,
                           enum sw_xlsx_cell kinds[SW_CSV_FIELDS], FILE *to, struct sw_err *err)
 {
     const struct sw_operation *op = call->op;
-    struct list_reader r = {
-        .rows = {next_row}, .batches = call->batches, .first_item = sw_json_first(result, "items")};
+    struct list_reader r = {.rows = {next_row},
+                            .call = call,
+                            .batches = call->batches,
+                            .first_item = sw_json_first(result, "items")};
 
     if (sw_call_is_spreadsheet(call))
         sw_spreadsheet_print(sw_operation_item(op), schema_of(call), op->omits_empty_columns,
@@ -234,11 +240,15 @@ enum sw_code sw_call_format(struct sw_call *call, const struct sw_json *result, 
     enum sw_code rc;
     FILE *stream;
 
+    if (call->batches != NULL)
+        sw_call_stage(call, call->is_workbook ? WORKBOOK_PERCENT : 100);
     call->body = sw_spool_new();
     stream = sw_spool_open(call->body);
     rc = print(call, result, kinds, stream, err);
     fclose(stream);
     if (rc == SW_OK && call->is_workbook)
         rc = convert_to_workbook(call, sw_call_is_spreadsheet(call) ? kinds : NULL, err);
+    if (call->has_console)
+        sw_progress_bar_hide();
     return rc;
 }

@@ -6,6 +6,7 @@
  * name anybody and anything. */
 #include "api/access/audit.h"
 #include "api/api_internal.h"
+#include "api/output/progress_bar.h"
 #include "base/text/utf8.h"
 #include "base/text/word_list.h"
 #include "core/rules/term.h"
@@ -121,15 +122,18 @@ static void withhold_free_text(const struct sw_call *call, struct sw_buf *json)
 const struct sw_directory *sw_call_directory(struct sw_call *call)
 {
     struct sw_err err;
-    int64_t last = 0;
 
     if (call->api != NULL || call->engine != NULL)
         return sw_engine_directory(sw_call_engine(call));
-    if (call->directory != NULL || sw_call_database(call) == NULL)
+    if (call->has_new_identities || sw_call_database(call) == NULL)
         return call->directory;
-    call->directory = sw_directory_new();
-    if (sw_query_identities(call->query, call->directory, &last, &err) == SW_OK)
+    if (call->directory == NULL)
+        call->directory = sw_directory_new();
+    if (sw_query_identities(call->query, call->directory, &call->last_identity, &err) == SW_OK) {
+        call->has_new_identities = true;
         return call->directory;
+    }
+    call->last_identity = 0;
     sw_call_error(call, &err);
     sw_directory_free(call->directory);
     return call->directory = NULL;
@@ -250,6 +254,7 @@ static void print_held(struct console *c, size_t n)
         return;
     if (put_revealed(c->call, text, &out))
         text = sw_buf_view(&out);
+    sw_progress_bar_hide();
     fwrite(text.p, 1, text.n, stdout);
     fflush(stdout);
     sw_buf_free(&out);

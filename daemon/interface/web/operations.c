@@ -171,9 +171,14 @@ struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
 {
     struct sw_str language = sw_exchange_get(x, "Accept-Language");
     struct sw_call *call = sw_call_new(find_operation(in->path), api, NULL);
+    struct sw_str wait = sw_exchange_get(x, "Prefer"); /* RFC 7240 */
     enum sw_language before;
     enum sw_status status;
+    int64_t seconds;
 
+    if (sw_str_drop_front(&wait, "wait=") && sw_str_int(wait, &seconds) && seconds > 0 &&
+        seconds <= UINT8_MAX)
+        call->wait_seconds = (unsigned int)seconds;
     call->client = x;
     call->respond = respond_to_call;
     call->idempotency_key = sw_arena_str(&call->arena, sw_exchange_get(x, "Idempotency-Key"));

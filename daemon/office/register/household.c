@@ -282,6 +282,7 @@ static void each_registered(struct sw_listing *l)
         for (uint32_t h = SW_NONE; (h = sw_area_next_any(&e->registry, area, h)) != SW_NONE;)
             ranks[h] = rank_of(e, h, by_level);
     }
+    l->expected = n;
     for (size_t rank = 1; rank <= 1 + e->rules->n_levels; rank++) {
         for (uint32_t h = 0; (h = find_rank(ranks, h, n, (uint8_t)rank)) < n; h++)
             sw_listing_offer(l, &(struct sw_found){h, SW_NONE, ranks[h]});

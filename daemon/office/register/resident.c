@@ -303,6 +303,7 @@ static void each_resident(struct sw_listing *l)
 
     if (l->paging != NULL && l->paging->has_cursor)
         sw_household_cursor_update(l, &l->paging->after.first);
+    l->expected = r->person_id.count;
     for (uint32_t h = 0; h < r->household_id.count; h++) {
         uint32_t n = 0;
 

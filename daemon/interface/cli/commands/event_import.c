@@ -1,5 +1,6 @@
 /* event_import.c - `event import`: sends the files that are named to the daemon, and prints what
  * became of their rows. */
+#include "api/output/progress_bar.h"
 #include "api/output/result_table.h"
 #include "base/crypto/crypt.h"
 #include "base/os/file.h"
@@ -33,7 +34,7 @@ static void draw_progress(const struct sw_json *record)
     int64_t done = sw_json_int(record, "stored_count") + sw_json_int(record, "repeated_count") +
                    sw_json_int(record, "refused_count");
 
-    sw_draw_progress_bar(sw_json_text(record, "name"),
+    sw_progress_bar_show(sw_json_text(record, "name"),
                          (uint64_t)(is_receiving ? sw_json_int(record, "received_bytes") : done),
                          (uint64_t)sw_json_int(record, is_receiving ? "size_bytes" : "row_count"));
 }
@@ -270,15 +271,14 @@ static bool import_file(struct importer *im, const char *file)
                           {"with", im->is_whole ? im->parts : SW_STR("")},
                           {"confirm", sw_str(sw_arg_flag(call, "dry_run") ? "false" : "true")}),
         .patience = PATIENCE_SECONDS,
-        .progress = isatty(STDERR_FILENO) != 0 ? draw_progress : NULL};
+        .progress = draw_progress};
     bool good = (from.n > 0 ? open_dropped_file
                             : sw_transfer_open)(file != NULL ? file : "/dev/null", &t) == SW_OK &&
                 sw_transfer_run(call, &t) == SW_STATUS_OK;
 
     if (t.fd >= 0)
         close(t.fd);
-    if (t.progress != NULL)
-        fputs("\r\033[K", stderr);
+    sw_progress_bar_hide();
     if (!good) {
         sw_call_fail(call, SW_STATUS_FAILED, "%s", t.err.text);
         return false;

@@ -134,7 +134,7 @@ static bool publish_lines(struct sw_upload *u, struct line_reader *in, bool back
             good = sw_upload_flush(u);
     }
     sw_buf_free(&in->marked);
-    sw_upload_end_bar(u, good);
+    sw_upload_end_bar(u);
     return good;
 }
 
@@ -213,7 +213,12 @@ enum sw_status sw_event_end_backfill(struct sw_call *call)
 
     if (!sw_upload_open(&u, call, (struct sw_publisher_conf){.backfill = false}))
         return SW_STATUS_FAILED;
+    sw_upload_begin_bar(&u, _("backfill"), 0);
     rc = sw_publisher_end_backfill(u.publisher, &err);
+    sw_upload_end_bar(&u);
     sw_publisher_close(u.publisher);
-    return rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
+    if (rc != SW_OK)
+        return sw_call_error(call, &err);
+    sw_call_note(call, _("No backfill is running any more: the county follows the clock."));
+    return SW_STATUS_OK;
 }

@@ -1,12 +1,12 @@
 /* event_upload.c - sends many events to the daemon, with a progress bar and a summary. */
 #include "api/output/local_time.h"
+#include "api/output/progress_bar.h"
 #include "base/os/clock.h"
 #include "base/os/log.h"
 #include "event_internal.h"
 #include "event_upload_internal.h"
 #include "service/config/config.h"
 #include <shouwang/engine/engine.h>
-#include <unistd.h>
 
 enum {
     /* only this many refused events are printed; `shouwang event rejected` lists the rest */
@@ -15,58 +15,39 @@ enum {
 
 /* ---- the progress bar --------------------------------------------------------------------- */
 
-static uint64_t bar_done(const struct sw_upload *u)
+static void show_bar(const struct sw_upload *u)
 {
-    return u->stored + u->refused - u->bar.answered;
-}
-
-static void draw_bar(struct sw_upload *u)
-{
-    unsigned long long done = bar_done(u);
-
-    u->bar.drawn = sw_monotonic();
-    sw_draw_progress_bar(sw_str(u->bar.title), done, u->bar.total);
-    fprintf(stderr, "  %llu/s",
-            done * SW_SECOND / (unsigned long long)(u->bar.drawn - u->bar.begun + 1));
-    if (u->refused > u->bar.refused)
-        fprintf(stderr, _("  refused %llu"), (unsigned long long)(u->refused - u->bar.refused));
+    if (u->bar.title != NULL)
+        sw_progress_bar_show(sw_str(u->bar.title), u->stored + u->refused - u->bar.answered,
+                             u->bar.total);
 }
 
 void sw_upload_begin_bar(struct sw_upload *u, const char *title, uint64_t lines)
 {
-    if (isatty(STDERR_FILENO) == 0)
-        return;
     u->bar.title = title;
     u->bar.answered = u->stored + u->refused;
-    u->bar.refused = u->refused;
-    u->bar.begun = sw_monotonic();
     u->bar.total = lines;
+    show_bar(u);
 }
 
-bool sw_upload_end_bar(struct sw_upload *u, bool is_complete)
+void sw_upload_end_bar(struct sw_upload *u)
 {
-    if (u->bar.title == NULL)
-        return false;
-    /* Correct the progress bar's total so that the bar ends full. The total was estimated from the
-     * file's number of lines, which includes titles and footers. */
-    if (is_complete)
-        u->bar.total = bar_done(u);
-    draw_bar(u);
-    fputc('\n', stderr);
     u->bar.title = NULL;
-    return true;
+    sw_progress_bar_hide();
 }
 
-/* Prints a line to stderr, over the progress bar if there is one. */
+/* Prints a line to stderr, above the progress bar if there is one. */
 static void SW_PRINTF(2, 3) print_warning(const struct sw_upload *u, const char *fmt, ...)
 {
     va_list ap;
 
-    fputs(u->bar.title != NULL ? "\r\033[K" : sw_log_priority(SW_LOG_WARN), stderr);
+    sw_progress_bar_hide();
+    fputs(sw_log_priority(SW_LOG_WARN), stderr);
     va_start(ap, fmt);
     vfprintf(stderr, fmt, ap);
     va_end(ap);
     fputc('\n', stderr);
+    show_bar(u);
 }
 
 /* ---- the publisher's callbacks ------------------------------------------------------------ */
@@ -163,8 +144,7 @@ bool sw_upload_send(struct sw_upload *u, struct sw_str event, uint64_t line)
         event = sw_import_mark(event, u->import, &marked);
     rc = sw_publish(u->publisher, event, line, &err);
     sw_buf_free(&marked);
-    if (u->bar.title != NULL && sw_monotonic() - u->bar.drawn >= SW_SECOND / 20)
-        draw_bar(u);
+    show_bar(u);
     return check(u, rc, &err);
 }
 

@@ -27,9 +27,7 @@ struct sw_upload {
     struct {
         const char *title; /* title of the progress bar; NULL while no bar is shown */
         uint64_t total;    /* the number of events at which the progress bar is full */
-        /* the upload's numbers of answered and refused events when the progress bar began */
-        uint64_t answered, refused;
-        sw_time begun, drawn;
+        uint64_t answered; /* the upload's answered events when the progress bar began */
     } bar;
 };
 
@@ -50,10 +48,10 @@ void sw_upload_summarise(struct sw_call *call, const struct sw_publisher_counts 
 /* Appends "12 stored, 3 known already, 0 refused", and the number of pending events if any. */
 void sw_upload_put_counts(struct sw_buf *out, const struct sw_publisher_counts *counts);
 
-/* Starts a progress bar for so many lines, if stderr is a terminal. */
+/* Starts a progress bar for so many lines, which may be 0 if unknown, if stderr is a terminal. */
 void sw_upload_begin_bar(struct sw_upload *u, const char *title, uint64_t lines);
-/* Ends the progress bar, and shows it as full if `is_complete`. Returns whether there was one. */
-bool sw_upload_end_bar(struct sw_upload *u, bool is_complete);
+/* Removes the progress bar. */
+void sw_upload_end_bar(struct sw_upload *u);
 /* Writes the counts as the call's result. */
 void sw_sent_events_put(struct sw_call *call, const struct sw_publisher_counts *counts);
 

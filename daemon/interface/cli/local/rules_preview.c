@@ -9,13 +9,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-static void on_day(void *ctx, uint64_t days, uint64_t all)
-{
-    (void)ctx;
-    fprintf(stderr, "\r%s %llu/%llu%s", _("days"), (unsigned long long)days,
-            (unsigned long long)all, days < all ? "" : "\n");
-}
-
 static enum sw_status preview(struct sw_call *call, const struct sw_preview *settings,
                               const char *title)
 {
@@ -65,7 +58,8 @@ enum sw_status cli_rules_preview(struct sw_call *call)
     const char *typed = sw_arg(call, "rules").p;
     struct sw_preview settings = {.now = sw_realtime(),
                                   .listed = sw_preview_limit(call, UINT32_MAX),
-                                  .passed = isatty(STDERR_FILENO) != 0 ? on_day : NULL};
+                                  .passed = sw_call_progress,
+                                  .ctx = call};
     bool has_date = sw_date_parse(sw_arg(call, "date"), &settings.until);
     const char *title;
     enum sw_status status;

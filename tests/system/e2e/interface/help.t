@@ -109,6 +109,12 @@ enter_new_county() { # puts the county aside, for one that is being set up
 }
 leave_new_county() { stop_daemon && rm -r data && mv data.live data && start_daemon; }
 
+# Most results are still empty. A query that lacks an argument says so.
+is "$(shouwang schema openapi | jq -r '.paths | to_entries[] | select(.value.get) | .key | ltrimstr("/api/v1/") | gsub("/"; " ")' |
+    grep -xFf <(printf '%s\n' "${commands[@]}") | grep -vx watch | while read -r query; do
+        shouwang $query 2>&1 </dev/null | grep -c '[^[:space:]]' >/dev/null || echo "$query"
+    done)" "" "no query is silent about an empty result"
+
 event fire house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' | publish # opens case 100
 wait_for has_rows 1 message list --case 100
 
@@ -265,6 +271,7 @@ succeeds() { # succeeds WORDS: runs shouwang with the words as a shell would spl
     tail -n 5 output errors | sed 's/^/#   /'
     return 1
 }
+has_spoken() { grep -q '[^[:space:]]' output errors; }
 state() { # prints everything that a command which cannot be undone would change on disk
     db "select count(*) from event where kind = 1 and body not like '%\"page.%'"
     db "select count(*) from event where body in ('release', 'end')"
@@ -339,6 +346,7 @@ try_example() { # try_example COMMAND
     local seq=$(newest_record)
     succeeds "$1 $example"
     ok $? "shouwang $1 $example"
+    has_spoken || ok 1 "  which prints nothing"
     if ! grep -qxF "$1" <<<"$changes"; then
         example=$(sed -E 's/--format csv|--limit [0-9]+//g' <<<"$example") # a CSV takes no limit
         is_traced "$1 $example --format csv" && is_traced "$1 $example --format json" &&

@@ -92,9 +92,9 @@ values="{from: 2026-01-01, value: 2000, source: 现行}, {from: $soon, value: 10
 sed -i "s/value: 5000\(.*\), source: 测试用/values: [$values]\1/" "$work/other/local.yaml"
 like "$(preview "$work/other")" "Numbers or rules change on $soon, too: --date $soon shows that day" \
     "what changes later is reported"
-script -qec "$(printf '%q ' "$build/shouwang" rules preview --format json --date "$soon" "$work/other") \
+TERM=xterm script -qec "$(printf '%q ' "$build/shouwang" rules preview --format json --date "$soon" "$work/other") \
     >$work/preview.json" /dev/null </dev/null >"$work/progress"
-is "$(grep -c 'days 60/60' "$work/progress")" 1 "a terminal shows the days of both copies as they pass"
+is "$(grep -c 'rules preview █* 100%' "$work/progress")" 1 "a terminal shows the days of both copies as they pass"
 is "$(shown '"\(.day) \(.rule_effects[] | select(.rule.name == "year_of_bills") | "\(.before_count) \(.begun_count)")"')" "$soon 40 1" \
     "and can be looked at"
 sed -i 's/self_paid: 4999/self_paid: 5000/' "$work/other/local.yaml"

@@ -1,6 +1,6 @@
 // components.js - the components that all workbench pages share.
 import { html, provide, useContext, useEffect, useState } from './view.js';
-import { attempt, me, newSubmission, refresh } from './data.js';
+import { attempt, me, newSubmission, refresh, slowestPercent } from './data.js';
 import { amount } from './format.js';
 
 /**
@@ -137,7 +137,8 @@ export function LogIn({ error }) {
 }
 
 /**
- * Shows that a job is running, and for how long. The bar has a value only if `total` is known.
+ * Shows that a job is running, and for how long. Without `total`, the bar follows the requests that
+ * report their progress, if any do.
  * `isDelayed` hides it for the first second, in which most requests end.
  * @param {{label: string, done?: number, total?: number, isDelayed?: boolean}} props
  */
@@ -150,6 +151,7 @@ export function Progress({ label, done = 0, total, isDelayed }) {
   }, []);
   if (isDelayed && seconds === 0) return null;
   const minutes = Math.floor(seconds / 60);
+  if (!total && slowestPercent() > 0) [done, total] = [slowestPercent(), 100];
   return html`
     <span class="running">
       <progress

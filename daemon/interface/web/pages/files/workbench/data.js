@@ -37,6 +37,12 @@ export const link = (page, values = {}) => `#${page}?${query(values)}`.replace(/
  * @property {(percent: number) => unknown} [onProgress] follows a slow query; false gives it up
  */
 
+/** @type {Map<RequestOptions, number>} the slow requests that have told how far they are */
+const percents = new Map();
+
+/** Returns the percentage of the slowest such request, or 0 if there is none. */
+export const slowestPercent = () => (percents.size > 0 ? Math.min(...percents.values()) : 0);
+
 /**
  * Sends a request and returns the response as JSON, text or a Blob. Throws a Failure.
  * @param {string} path
@@ -50,7 +56,7 @@ async function request(path, options = {}) {
   try {
     response = await fetch(`/api/v1/${path}`, {
       ...options,
-      headers: { 'Accept-Language': 'zh-CN', ...options.headers },
+      headers: { 'Accept-Language': 'zh-CN', Prefer: 'wait=2', ...options.headers },
       signal: timeout.signal,
     });
     const type = response.headers.get('Content-Type') || '';
@@ -61,7 +67,9 @@ async function request(path, options = {}) {
   }
   if (response.status === 202) {
     const isGivenUp = options.onProgress && options.onProgress(body.percent) === false;
-    return isGivenUp ? undefined : request(path, options);
+    if (isGivenUp) return undefined;
+    if (body.percent > 0) percents.set(options, body.percent);
+    return request(path, options).finally(() => percents.delete(options));
   }
   if (response.ok) return body;
   throw Object.assign(new Error(body.detail || '系统没有答复，请刷新看看办成了没有'), {
