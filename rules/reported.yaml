@@ -48,5 +48,5 @@ rules:
     source: 干部排查是发现困难的渠道之一；周期和180天是自拟的
 
 params:
-  survey_months: {label: 几个月问一次村里, unit: 个月, value: 1, min: 1, max: 12, group: 村级风险,
+  survey_months: {label: 几个月问一次村里, unit: 个月, value: 3, min: 1, max: 12, group: 村级风险,
     help: 从1月起每隔这么多个月，在11日问各村哪些户撑不住了；不填就不问, source: 自拟：请照本县排查的安排}

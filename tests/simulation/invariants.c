@@ -47,7 +47,10 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_NAMED] = "a text about a case names it",
     [INV_NIGHT] = "no text at night names a case below red",
     [INV_SPACED] = "the attempts at a lost alert are spread over hours",
-    [INV_WEEKLY] = "a phone gets its weekly texts once a week, all together",
+    [INV_WEEKLY] = "a phone gets one weekly text a week",
+    [INV_RATION] = "below red, a phone gets one reminder or weekly text a day",
+    [INV_NEWS_UNRATIONED] = "no news waits for another day's text",
+    [INV_OVERDUE_NAMED] = "an overdue case is named to somebody at each stage, or the week before",
     [INV_HEAVY_EVENT] = "a heavy event leaves an open case",
     [INV_ONLY_NEWS] = "what is no news raises no alert",
     [INV_POINTS] = "an open case shows today's points",
@@ -1239,7 +1242,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_cases(&v);
     check_procedure(c, v.engine, line);
     check_routine(c, v.engine);
-    check_weekly(c, p, v.engine, strstr(line, "retry") != NULL);
+    check_reminders(c, p, line);
     check_restores(c, v.engine, line);
     check_duties(c, p, line);
     check_serious_cases(c, v.engine, line);

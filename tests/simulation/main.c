@@ -76,6 +76,7 @@ static void on_woken(void *play)
     check_alerts(&r->checker, &r->play, "pass");
     check_received(&r->checker, &r->play, "pass");
     check_ladders(&r->checker, &r->play, "pass");
+    check_reminders(&r->checker, &r->play, "pass");
 }
 
 /* Plays and checks one line. Returns false if it has broken an invariant. */
@@ -237,6 +238,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
     sw_engine_free(r.checker.standby.engine);
     alerts_free(r.checker.alerts);
     received_free(r.checker.received);
+    free(r.checker.overdue.at);
     free(r.checker.duties.at);
     free(r.checker.backed_up.at);
     free(r.checker.unannounced.at);

@@ -56,6 +56,9 @@ enum invariant {
     INV_ROUTINE_QUIET,
     INV_LATE_VISIT,
     INV_WEEKLY,
+    INV_RATION,
+    INV_NEWS_UNRATIONED,
+    INV_OVERDUE_NAMED,
     INV_HEAVY_EVENT,
     INV_ONLY_NEWS,
     INV_POINTS,
@@ -265,10 +268,23 @@ struct climbing {
     sw_time tried;
 };
 
+/* An open case whose clock runs. */
+struct overdue {
+    uint32_t number;
+    int32_t stages; /* the sum of its duties' stages */
+    sw_time since;  /* when it passed a stage of which no text has spoken yet, or 0 */
+};
+
+struct overdue_cases {
+    struct overdue *at;
+    size_t n, cap;
+};
+
 struct checker {
     struct climbing climbing[CLIMBING_MAX];
     size_t n_climbing;
-    size_t weekly_checked; /* the messages that check_weekly() has seen */
+    size_t reminders_checked; /* the messages that check_reminders() has seen */
+    struct overdue_cases overdue;
     /* How often each invariant applied: the county was in a situation that could have broken it. */
     uint64_t applied[COUNTERS];
     uint64_t exempted[EXEMPTIONS]; /* how often each exemption was used */
@@ -477,8 +493,8 @@ void generate_decision(struct generator *g);
 void check_procedure(struct checker *c, const struct sw_engine *e, const char *line);
 /* Checks the cases of monitored households (routine.c). */
 void check_routine(struct checker *c, const struct sw_engine *e);
-/* Checks the new weekly texts, unless the line `resends` failed messages (weekly.c). */
-void check_weekly(struct checker *c, const struct play *p, const struct sw_engine *e, bool resends);
+/* Checks the ration of reminders and weekly texts (reminders.c). */
+void check_reminders(struct checker *c, const struct play *p, const char *line);
 /* Plays a line with a late visit, and checks what it has changed. Returns false for other lines. */
 bool play_late_visit(struct checker *c, struct play *p, const char *line);
 

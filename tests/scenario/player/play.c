@@ -85,6 +85,8 @@ static void on_message(void *ctx, const struct sw_outbox_row *m, bool claimed)
                                          m->message.created,
                                          "",
                                          false,
+                                         false,
+                                         false,
                                          false};
 }
 
@@ -153,19 +155,19 @@ void close_service(struct play *p)
     sw_service_close(p->service);
 }
 
-/* Returns the files without the monthly question, which would add a case to every village of every
- * scenario. One that is about it sets the parameter again. Frees `files`. */
+/* Returns the files without the quarterly question, which would add a case to every village of
+ * every scenario. One that is about it sets the parameter again. Frees `files`. */
 static struct sw_bundle *without_survey(struct sw_bundle *files)
 {
-    static const char monthly[] = "unit: 个月, value: 1,";
+    static const char quarterly[] = "unit: 个月, value: 3,";
     struct sw_buf packed = {0};
 
     for (struct sw_bundle_file *f = files->file; f < SW_ARRAY_END(files->file, files->n); f++) {
-        const char *at = strstr(f->text.p, monthly);
+        const char *at = strstr(f->text.p, quarterly);
 
         if (at != NULL && sw_str_is(f->name, "reported.yaml"))
             f->text = sw_arena_printf(&files->arena, "%.*sunit: 个月, value: unset,%s",
-                                      (int)(at - f->text.p), f->text.p, at + strlen(monthly));
+                                      (int)(at - f->text.p), f->text.p, at + strlen(quarterly));
     }
     sw_bundle_pack(files, &packed);
     sw_bundle_free(files);

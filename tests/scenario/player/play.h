@@ -20,7 +20,9 @@ struct sent {
     sw_time at;
     char officer[16];  /* the receiver's cadre id, or empty; only the simulation sets it */
     bool is_forgotten; /* no end notice is owed: a restore undid it, or its receiver has left */
-    bool is_lost;      /* the fake gateway has reported it as failed */
+    /* it counts towards the day's ration, and a person has sent it again; set by the simulation */
+    bool is_rationed, is_resent;
+    bool is_lost; /* the fake gateway has reported it as failed */
 };
 
 /* The delivery status that the fake gateway reports. A lossy gateway fails every third message. */

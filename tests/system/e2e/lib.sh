@@ -125,8 +125,8 @@ write_config() {
     http_port=$2
     rm -rf "$work/rules"
     cp -rL "$rule_folder" "$work/rules"
-    # The monthly question would add a case to every village of a test whose clock moves.
-    [ ! -e "$work/rules/reported.yaml" ] || sed -i '/survey_months:/s/value: 1,/value: unset,/' "$work/rules/reported.yaml"
+    # The quarterly question would add a case to every village of a test whose clock moves.
+    [ ! -e "$work/rules/reported.yaml" ] || sed -i '/survey_months:/s/value: 3,/value: unset,/' "$work/rules/reported.yaml"
     [ -z "$overlay" ] || cp -r "$overlay"/. "$work/rules"
     mkdir -p "$work/data"
     cat >"$SHOUWANG_CONFIG" <<END

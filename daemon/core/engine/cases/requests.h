@@ -47,6 +47,7 @@ struct sw_notice_request {
     /* True if the rule to be named in the message began to hold because the rules or parameter
      * values changed, and not the subject's situation. */
     bool by_standard;
+    bool by_hand; /* True if a person has asked for this reminder. */
     /* True if an earlier message named a reason for the alert that has since been retracted. */
     bool is_wrong;
 };

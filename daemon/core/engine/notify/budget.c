@@ -1,5 +1,6 @@
 /* budget.c - protects people from too many messages: quiet hours, the time of the morning's texts,
- * and the daily number of texts after which a person's further ones are bundled. */
+ * the daily number of texts after which a person's further ones are bundled, and the daily ration
+ * of reminders. */
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/tracking/tracking.h"
 
@@ -84,6 +85,12 @@ sw_time sw_digest_at(const struct sw_engine *e)
     return at > e->now ? at : at_minute(e, today + 1, e->rules->sending.digest_at);
 }
 
+sw_time sw_next_working_digest(const struct sw_engine *e)
+{
+    return at_minute(e, sw_calendar_add(e->rules->calendar, sw_local_day(e, e->now), 1),
+                     e->rules->sending.digest_at);
+}
+
 bool sw_is_past_digest(const struct sw_engine *e)
 {
     return sw_local_day(e, sw_digest_at(e)) > sw_local_day(e, e->now);
@@ -110,7 +117,7 @@ struct sw_receiver *sw_receiver_today(struct sw_engine *e, uint32_t cadre)
     if (r->day != day) {
         sw_mark_dirty(e, TABLE_RECEIVER, cadre);
         r->day = day;
-        r->in_day = 0;
+        r->in_day = r->rationed = 0;
         r->had_overdue = false;
     }
     return r;
@@ -128,4 +135,24 @@ void sw_budget_spend(struct sw_engine *e, uint32_t cadre)
 {
     sw_mark_dirty(e, TABLE_RECEIVER, cadre);
     sw_receiver_today(e, cadre)->in_day++;
+}
+
+bool sw_ration_allows(struct sw_engine *e, uint32_t cadre)
+{
+    const struct sw_cadre *all = e->registry.cadre;
+    const sw_day today = sw_local_day(e, e->now);
+    int32_t spent = sw_receiver_today(e, cadre)->rationed;
+
+    for (uint32_t c = sw_number_cadre(e, all[cadre].phone); c != SW_NONE;
+         c = all[c].next_same_phone) {
+        if (c != cadre && sw_receiver_of(e, c)->day == today)
+            spent += sw_receiver_of(e, c)->rationed;
+    }
+    return spent < e->rules->sending.reminders_per_day;
+}
+
+void sw_ration_spend(struct sw_engine *e, uint32_t cadre)
+{
+    sw_mark_dirty(e, TABLE_RECEIVER, cadre);
+    sw_receiver_today(e, cadre)->rationed++;
 }

@@ -89,7 +89,8 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
     if (sw_is_bundled_red(e, first) != sw_is_bundled_red(e, n) && sw_is_bundled_news(first->kind))
         return false;
     if (sw_is_prompt(first->kind))
-        return sw_is_bundled_reminder(e, n) && (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
+        return sw_is_bundled_reminder(e, n) && !sw_is_rationed_reminder(e, n) &&
+               (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
     return n->index != SW_NONE && n->kind == first->kind &&
            (n->kind == NOTICE_HANDOVER || (n->place == first->place && n->rule == first->rule)) &&
            (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
@@ -206,6 +207,16 @@ static void finish(struct sw_engine *e, struct sw_notice *n, size_t listed)
     sw_notice_finish(e, n, STEP_SENT, why);
 }
 
+void sw_send_first_list(struct sw_engine *e, struct sw_text_entry **entries, size_t *n)
+{
+    const struct sw_text_entry *sent = *entries;
+    const struct sw_notice *first = sw_notice_get(e, sent->notice);
+    const size_t listed = sw_send_entries(e, first->to, sw_notice_kinds[first->kind], entries, n);
+
+    for (size_t i = 0; i < listed; i++)
+        finish(e, &e->notify->notices.at[sent[i].notice], listed);
+}
+
 void sw_send_bundle(struct sw_engine *e, const struct sw_notice_bundle *b)
 {
     struct sw_text_entry *entries = SW_ARENA_ARRAY(&e->arena, struct sw_text_entry, b->n + 1);
@@ -213,21 +224,13 @@ void sw_send_bundle(struct sw_engine *e, const struct sw_notice_bundle *b)
     size_t n = 0;
 
     for (size_t i = 0; i < b->n; i++) {
-        if (sw_bundled_notice(e, b, i)->kind == NOTICE_ESCALATE &&
-            sw_notice_is_overdue(e, sw_bundled_notice(e, b, i)))
+        if (sw_is_supervision(e, sw_bundled_notice(e, b, i)))
             escalations.at[escalations.n++] = b->at[i];
         else
             entries[n++] = sw_notice_entry(e, sw_bundled_notice(e, b, i));
     }
-    while (n > 0) {
-        const struct sw_text_entry *sent = entries;
-        const struct sw_notice *first = sw_notice_get(e, sent->notice);
-        const size_t listed =
-            sw_send_entries(e, first->to, sw_notice_kinds[first->kind], &entries, &n);
-
-        for (size_t i = 0; i < listed; i++)
-            finish(e, &e->notify->notices.at[sent[i].notice], listed);
-    }
+    while (n > 0)
+        sw_send_first_list(e, &entries, &n);
     if (escalations.n > 0)
         sw_supervision_send(e, &escalations, sw_notice_kinds[NOTICE_ESCALATE]);
 }

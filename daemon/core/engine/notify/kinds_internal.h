@@ -27,15 +27,25 @@ void sw_morning_send(struct sw_engine *e, uint32_t to);
 /* Checks whether a notice is a reminder or escalation to a township or county official about an
  * overdue case. Such notices go into one digest a day. */
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n);
-/* Checks whether a text has named the overdue case to this supervisor within the last week. */
+/* Checks whether a text has named the overdue case to this supervisor within `repeat_days`. */
 bool sw_was_reported_lately(const struct sw_engine *e, const struct sw_notice *n);
 /* Sends a supervisor the digest of overdue cases, unless today's has been sent already. */
 void sw_overdue_send(struct sw_engine *e, uint32_t cadre);
+/* Checks whether the notice reports an overdue case to a person above its owner. */
+bool sw_is_supervision(const struct sw_engine *e, const struct sw_notice *n);
 /* Sends one text that counts the overdue cases of `d` and names the first. Finishes the notices
  * that are still waiting. */
 void sw_supervision_send(struct sw_engine *e, const struct sw_notice_bundle *d, const char *kind);
 /* Sends the cadre one confirmation of the answers that have not been confirmed yet. */
 void sw_confirmation_send(struct sw_engine *e, uint32_t cadre);
+
+/* ---- reminders.c -------------------------------------------------------------------------- */
+
+/* Checks whether the notice is a bundled reminder that counts towards `budget.reminders`. A red one
+ * does not, nor does one that a person has asked for. */
+bool sw_is_rationed_reminder(const struct sw_engine *e, const struct sw_notice *n);
+/* Sends, delays or drops the bundled reminder `n`, which must not be obsolete. */
+void sw_reminder_schedule(struct sw_engine *e, struct sw_notice *n);
 
 /* ---- unacknowledged.c --------------------------------------------------------------------- */
 

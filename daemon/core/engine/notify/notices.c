@@ -4,6 +4,7 @@
  * News for a receiver is merged into a notice that has not been sent yet. A withdrawal cancels such
  * a notice, and neither message is sent. schedule.c decides when a notice is sent. */
 #include "core/engine/cases/changes/changes.h"
+#include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/storms_internal.h"
 #include "core/engine/notify/tracking_internal.h"
@@ -282,7 +283,7 @@ static bool releases_duties(const struct sw_engine *e, const struct sw_notice *n
     if (is_sent && n->kind != NOTICE_ADVISORY &&
         (sw_is_alert(n->kind) || n->kind == NOTICE_HANDOVER))
         return true;
-    while (waiting != NULL && waiting->waits == WAIT_FINISHED)
+    while (waiting != NULL && (waiting->waits == WAIT_FINISHED || sw_is_prompt(waiting->kind)))
         waiting = sw_next_notice(e, waiting);
     return waiting == NULL && !sw_is_prompt(n->kind);
 }
@@ -315,6 +316,7 @@ void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step ste
         n->sent.knows = (uint8_t)knowledge_after(e, n);
         n->sent.message = sw_newest_message(e);
         n->sent.news = sw_is_prompt(n->kind) ? n->sent.news : n->sent.message;
+        n->sent.reminded_at = n->kind == NOTICE_REMIND || n->kind == NOTICE_ESCALATE ? e->now : 0;
     } else if (!sw_is_prompt(n->kind) && sw_case_is_unanswered(e, sw_case_at(e, n->index))) {
         sw_handover_at(e, e->now); /* the receiver, or a successor, may now lack a text */
     }
@@ -410,6 +412,7 @@ static void set_content(struct sw_engine *e, struct sw_notice *n, const struct s
     n->rule = t->rule;
     n->by_time = t->by_time;
     n->by_standard = t->by_standard;
+    n->by_hand = t->by_hand;
     n->of_disaster = n->rule != SW_NONE && !n->by_standard && sw_is_disaster(e, n->place, n->rule);
     /* A team hears of a disaster in one text for all its villages. */
     if (n->of_disaster && ((n->to & TEAM_BIT) != 0 || (n->to != sw_case_at(e, n->index)->owner &&
@@ -557,7 +560,7 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
     if (t->kind == NOTICE_UNACKNOWLEDGED || old == NOTICE_UNACKNOWLEDGED)
         return merge_ladder_step(e, n, t->kind);
     if (sw_is_prompt(t->kind) || sw_is_prompt(old))
-        return sw_is_prompt(t->kind);
+        return sw_is_prompt(t->kind) && !(t->by_hand && sw_is_rationed_reminder(e, n));
     sw_notice_mark_dirty(e, n);
     if (old == NOTICE_WITHDRAWN) {
         n->has_request =

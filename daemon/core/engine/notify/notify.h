@@ -72,6 +72,7 @@ struct sw_notice_history {
     /* the id of the last message with news, which a reminder is not; 0 if there was none, or if the
      * receiver has missed later news or has a new number */
     int64_t news;
+    sw_time reminded_at; /* when the last message was sent if it was a reminder, and otherwise 0 */
 };
 
 /* Records the news that one receiver is due to get about one case, and in `sent` what the receiver
@@ -106,6 +107,7 @@ struct sw_notice {
     bool answers;
     bool by_time;     /* the notice was caused by a new day or by new rules, not by an event */
     bool by_standard; /* the notice was caused by a change of a rule or of its parameters */
+    bool by_hand;     /* the notice is a reminder that a person has asked for */
     /* the notice was caused by a recent event about the household's whole area, such as a flood */
     bool of_disaster;
     bool waited;       /* the notice was delayed, so it may have lost its purpose */

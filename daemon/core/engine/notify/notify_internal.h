@@ -17,14 +17,16 @@
 
 /* The message counters and the list of notices of one cadre or chat group. */
 struct sw_receiver {
-    sw_time reminded_at; /* when the last reminder text was sent; 0 if there was none */
+    sw_time reminded_at; /* when the last reminder outside the ration was sent, or 0 */
     sw_time called_at;   /* the same for a step of a ladder */
-    sw_day day;          /* the day that `in_day` and `had_overdue` refer to */
+    sw_day day;          /* the day of `in_day`, `rationed` and `had_overdue` */
     uint16_t in_day;     /* how many texts about cases the receiver was sent on `day` */
+    uint16_t rationed;   /* how many were reminders below red or weekly texts */
     /* the receiver has been sent the daily digest of overdue cases on `day` */
     bool had_overdue;
-    bool is_redialled; /* the last call was missed, and the next one repeats it */
-    sw_day weekly_on;  /* the day of the last weekly text; 0 if there was none */
+    bool is_redialled;    /* the last call was missed, and the next one repeats it */
+    sw_day weekly_on;     /* the day of the last weekly text; 0 if there was none */
+    uint32_t weekly_hash; /* of the families that it named; 0 if it was left out as a repeat */
     struct sw_sms_exchange exchange;
     /* the index of the first notice in the receiver's list, or SW_NONE */
     uint32_t first;
@@ -342,6 +344,8 @@ bool sw_can_wait_for_morning(const struct sw_engine *e, const struct sw_notice *
 sw_time sw_bundling_end(const struct sw_engine *e, const struct sw_notice *n, sw_time since);
 /* Returns the next time of the morning's texts. */
 sw_time sw_digest_at(const struct sw_engine *e);
+/* Returns the time of the morning's texts on the first working day after today. */
+sw_time sw_next_working_digest(const struct sw_engine *e);
 /* Checks whether today's morning texts have gone. */
 bool sw_is_past_digest(const struct sw_engine *e);
 /* Returns when a notice that goes into a once-a-day message (questions, overdue cases) is due: at
@@ -354,6 +358,10 @@ struct sw_receiver *sw_receiver_today(struct sw_engine *e, uint32_t cadre);
 bool sw_budget_allows(struct sw_engine *e, uint32_t cadre);
 /* Counts one more text to the cadre today. */
 void sw_budget_spend(struct sw_engine *e, uint32_t cadre);
+/* Checks whether the cadre's phone may get another reminder below red today. */
+bool sw_ration_allows(struct sw_engine *e, uint32_t cadre);
+/* Counts one such reminder, or a weekly text. */
+void sw_ration_spend(struct sw_engine *e, uint32_t cadre);
 
 /* ---- groups.c ----------------------------------------------------------------------------- */
 
@@ -364,6 +372,8 @@ void sw_send_group(struct sw_engine *e, struct sw_notice *first);
  * links it to their cases. Advances *entries and lowers *n past those, and returns their number. */
 size_t sw_send_entries(struct sw_engine *e, uint32_t cadre, const char *kind,
                        struct sw_text_entry **entries, size_t *n);
+/* Works like sw_send_entries() for the entries of notices, and finishes those that it names. */
+void sw_send_first_list(struct sw_engine *e, struct sw_text_entry **entries, size_t *n);
 /* Sends a person the notices of `b` in as few texts as their templates allow, and finishes them. */
 void sw_send_bundle(struct sw_engine *e, const struct sw_notice_bundle *b);
 /* Sends the cadre all the notices that wait for a digest (WAIT_BUDGET), in as few texts as fit. */
@@ -401,6 +411,12 @@ void sw_send_event(struct sw_engine *e, uint32_t index, const char *kind, struct
 /* Returns the rule that a notice names: its own if it brings further news that still holds, and
  * otherwise that of its case. */
 uint32_t sw_notice_cause(const struct sw_engine *e, const struct sw_notice *n);
+/* Returns the level that a notice names. A reminder or escalation names the level that people were
+ * last alerted about, or the lower one whose deadline the visit has now. */
+uint8_t sw_named_level(const struct sw_engine *e, const struct sw_notice *n);
+/* Words `n` reminders without their levels and dates, if the first one's list then names more. The
+ * reminder of a corrected alert keeps its words. */
+void sw_widen_reminders(struct sw_engine *e, struct sw_text_entry *entries, size_t n);
 /* Returns what a person's text says about the case of the notice `n`. */
 struct sw_text_entry sw_notice_entry(struct sw_engine *e, const struct sw_notice *n);
 /* Returns the text that a chat group reads about `cases` cases, of which `n` is the first notice.

@@ -192,7 +192,7 @@ static void note_loss(struct sw_engine *e, struct sw_notice *n)
         n->sent.losses++;
     again = owed_from(e, n);
     sw_handover_at(e, sw_notice_is_unreachable(e, n) ? e->now : again);
-    if (n->waits != WAIT_FINISHED)
+    if (n->waits != WAIT_FINISHED && !sw_is_prompt(n->kind))
         return;
     if (sw_notice_is_unreachable(e, n))
         sw_case_pass_over(e, n->index, n->to);

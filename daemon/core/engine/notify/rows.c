@@ -45,6 +45,8 @@ static const struct sw_member notice_columns[] = {
     NOTICE("has_request", has_request, IS_INT),
     NOTICE("has_ladder_step", has_ladder_step, IS_INT),
     NOTICE("has_escalation", has_escalation, IS_INT),
+    NOTICE("by_hand", by_hand, IS_INT),
+    NOTICE("reminded_at", sent.reminded_at, IS_TIME),
 };
 
 static void persist_notice(struct sw_engine *e, uint64_t i)
@@ -127,6 +129,8 @@ static const struct sw_member receiver_columns[] = {
     RECEIVER("is_redialled", is_redialled, IS_INT),
     RECEIVER("reminded_at", reminded_at, IS_TIME),
     RECEIVER("called_at", called_at, IS_TIME),
+    RECEIVER("rationed", rationed, IS_INT),
+    RECEIVER("weekly_hash", weekly_hash, IS_INT),
 };
 
 static void persist_receiver(struct sw_engine *e, uint64_t cadre)

@@ -80,24 +80,6 @@ static void delay(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits, 
                                    SW_STR_ARG(sw_receiver_name(e, n->to)), text, text + 11));
 }
 
-/* Sends a reminder together with the person's other ones. It first waits briefly for those, and
- * until `reminder_hours` have passed since the last such text. */
-static void schedule_reminder(struct sw_engine *e, struct sw_notice *n)
-{
-    const sw_time gathered = sw_bundling_end(e, n, n->since);
-    const sw_time spaced = sw_receiver_of(e, n->to)->reminded_at +
-                           (sw_time)e->rules->sending.reminder_hours * 3600 * SW_SECOND;
-    const sw_time until = gathered > spaced ? gathered : spaced;
-
-    if (until > e->now) {
-        sw_notice_wait(e, n, WAIT_GROUP, until, SW_STR(""));
-        return;
-    }
-    sw_mark_dirty(e, TABLE_RECEIVER, n->to);
-    sw_receiver_of(e, n->to)->reminded_at = e->now;
-    sw_send_group(e, n);
-}
-
 static void delay_for_digest(struct sw_engine *e, struct sw_notice *n)
 {
     const sw_time until = sw_bundling_end(e, n, n->since);
@@ -123,7 +105,9 @@ static void schedule(struct sw_engine *e, struct sw_notice *n)
         return;
     }
     if (sw_is_for_overdue_digest(e, n) && sw_was_reported_lately(e, n))
-        sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR("一周内已经点名报过，不再重复"));
+        sw_notice_finish(e, n, STEP_NOT_SENT,
+                         sw_arena_printf(&e->arena, "%d天内已经点名报过，不再重复",
+                                         e->rules->sending.repeat_days));
     else if (sw_is_for_overdue_digest(e, n))
         delay(e, n, WAIT_OVERDUE, sw_daily_text_at(e, n), "督办每天汇总一次");
     else if ((!urgent || sw_can_wait_for_morning(e, n)) &&
@@ -131,10 +115,10 @@ static void schedule(struct sw_engine *e, struct sw_notice *n)
         delay(e, n, WAIT_QUIET, until, "免打扰时段");
     else if (n->kind == NOTICE_UNACKNOWLEDGED)
         sw_ladder_schedule(e, n);
-    else if (n->missed)
+    else if (n->missed && !sw_is_rationed_reminder(e, n))
         sw_notice_wait(e, n, WAIT_BUDGET, e->now, SW_STR(""));
     else if (sw_is_bundled_reminder(e, n))
-        schedule_reminder(e, n);
+        sw_reminder_schedule(e, n);
     else if ((until = urgent ? red_gathers_until(e, n) : gathers_until(e, n)) > e->now)
         delay(e, n, WAIT_GROUP, until, "同村同因的合并成一条");
     else if (!urgent && !to_group && n->index != SW_NONE && !sw_budget_allows(e, n->to))
@@ -234,20 +218,24 @@ static void queue_fresh(struct sw_engine *e)
     m->fresh.n = n_left;
 }
 
-/* Reschedules the delayed news about the family of each case that has changed and is now red.
+/* Reschedules the delayed news about each case that has changed and is now red. Normally the alert
+ * for the rise to red does that, in combine() in notices.c. But a case that returns to red within
+ * the cooldown raises no new alert.
  *
- * Normally the alert for the rise to red reschedules them, in combine() in notices.c. But a case
- * that returns to red soon after an earlier red alert, within the cooldown, raises no new alert. */
-static void release_red_cases(struct sw_engine *e)
+ * Also reschedules a changed case's reminders that wait for another day, since the case may now be
+ * red or answered. */
+static void follow_changed_cases(struct sw_engine *e)
 {
     uint32_t index;
 
     for (uint32_t k = 0; (index = sw_changed_case(e, k)) != SW_NONE; k++) {
-        if (!sw_level_is_urgent(e, sw_case_at(e, index)->level))
-            continue;
+        const bool is_red = sw_level_is_urgent(e, sw_case_at(e, index)->level);
+
         for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
-            if (sw_is_news(n->kind) &&
-                (n->waits == WAIT_QUIET || n->waits == WAIT_GROUP || n->waits == WAIT_BUDGET))
+            if ((is_red && sw_is_news(n->kind) &&
+                 (n->waits == WAIT_QUIET || n->waits == WAIT_GROUP || n->waits == WAIT_BUDGET)) ||
+                (sw_is_prompt(n->kind) && n->waits == WAIT_GROUP &&
+                 sw_local_day(e, n->until) > e->today))
                 sw_notice_renew(e, n);
         }
     }
@@ -270,7 +258,7 @@ bool sw_notices_flush(struct sw_engine *e)
     size_t steps;
 
     sw_storms_follow(e);
-    release_red_cases(e);
+    follow_changed_cases(e);
     if (e->ctx.outage)
         return true;
     if (m->recheck && sw_engine_due(e) > e->today) {

@@ -375,10 +375,9 @@ uint32_t sw_notice_cause(const struct sw_engine *e, const struct sw_notice *n)
                : sw_case_cause(e, n->index);
 }
 
-/* Returns the level that a notice names. A reminder or escalation names the level that people were
- * last alerted about, or the lower one whose deadline the visit has now. */
-static uint8_t level_of(const struct sw_case *c, const struct sw_notice *n)
+uint8_t sw_named_level(const struct sw_engine *e, const struct sw_notice *n)
 {
+    const struct sw_case *c = sw_case_at(e, n->index);
     const uint8_t owed = sw_owed_visit_level(c);
 
     if (!sw_is_prompt(n->kind) || c->alerted_level == 0)
@@ -418,7 +417,7 @@ static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
     const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
-    const char *level = PHRASE("%.*s", SW_STR_ARG(sw_shown_level_label(e, level_of(c, n)))).p;
+    const char *level = PHRASE("%.*s", SW_STR_ARG(sw_shown_level_label(e, sw_named_level(e, n)))).p;
 
     if (c->correction != CORRECTION_NONE && sw_announces_serious_visit(e, n))
         return PHRASE("%.*s预警，%s", SW_STR_ARG(sw_shown_level_label(e, sw_owed_visit_level(c))),
@@ -537,12 +536,14 @@ struct sw_text_entry sw_notice_entry(struct sw_engine *e, const struct sw_notice
  * precedence over the end of the news. */
 static struct sw_str news_field(struct sw_engine *e, const struct sw_text_entry *entry)
 {
+    struct sw_str start;
+
     if (entry->more.n == 0)
         return entry->news;
-    return PHRASE("%.*s，%s",
-                  SW_STR_ARG(sw_sms_prefix(
-                      e, entry->news, SW_FIELD_CHARACTERS - 1 - sw_sms_length(e, entry->more))),
-                  entry->more.p);
+    start = sw_sms_prefix(e, entry->news, SW_FIELD_CHARACTERS - 1 - sw_sms_length(e, entry->more));
+    if (start.n < entry->news.n)
+        start.n = sw_str_find(start, SW_STR("，"));
+    return PHRASE("%.*s，%s", SW_STR_ARG(start), entry->more.p);
 }
 
 struct sw_str sw_entry_text(struct sw_engine *e, const struct sw_text_entry *entry)
@@ -572,13 +573,15 @@ static struct sw_str item_of(struct sw_engine *e, const struct sw_text_entry *en
 {
     const struct sw_str family = PHRASE("%.*s %.*s", SW_STR_ARG(entry->number),
                                         SW_STR_ARG(sw_family_name(e, entry->subject)));
+    struct sw_str item;
 
     if (entry->form == TEXT_EVACUATION)
         return or_shorter(e, PHRASE("%s（转移了回2）", family.p), family);
     if (entry->brief.n == 0)
         return family;
-    return or_shorter(e, PHRASE("%s（%.*s）", family.p, SW_STR_ARG(entry->cause)),
+    item = or_shorter(e, PHRASE("%s（%.*s）", family.p, SW_STR_ARG(entry->cause)),
                       PHRASE("%s（%.*s）", family.p, SW_STR_ARG(entry->brief)));
+    return entry->is_terse ? or_shorter(e, item, family) : item;
 }
 
 /* Returns the template after which the lists of such entries follow. */
@@ -646,6 +649,32 @@ void sw_count_entries(struct sw_engine *e, struct sw_text_entry *entries, size_t
     sw_list_text(e, entries, n, &listed);
     if (listed < n)
         entries[0].more = PHRASE("另%zu户%s", n - listed, is_last ? "见网页" : "随后发");
+}
+
+void sw_widen_reminders(struct sw_engine *e, struct sw_text_entry *entries, size_t n)
+{
+    struct sw_text_entry *wide = SW_ARENA_ARRAY(&e->arena, struct sw_text_entry, n);
+    size_t listed, widely_listed;
+
+    for (size_t i = 0; i < n; i++) {
+        const struct sw_case *c = sw_case_at(e, entries[i].index);
+
+        entries[i].is_terse = true;
+        wide[i] = entries[i];
+        if (wide[i].form == TEXT_VISIT1 && c->correction == CORRECTION_NONE) {
+            wide[i].news = SW_STR("催办");
+            wide[i].what = SW_STR("尽快");
+        } else if (wide[i].form == TEXT_NEXT_STEP) {
+            wide[i].form = TEXT_INFORMATION1;
+            wide[i].news = SW_STR("催办");
+            wide[i].what = SW_STR("请尽快办理");
+            wide[i].cause = sw_case_shown_state(e, c)->label;
+        }
+    }
+    sw_list_text(e, entries, n, &listed);
+    sw_list_text(e, wide, n, &widely_listed);
+    if (widely_listed > listed)
+        memcpy(entries, wide, n * sizeof(*wide));
 }
 
 /* ---- responses to a reply, and texts to officers ------------------------------------------ */

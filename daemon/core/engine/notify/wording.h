@@ -52,6 +52,7 @@ struct sw_text_entry {
     struct sw_str count; /* the overdue cases of TEXT_SUPERVISION in words, if there are several */
     struct sw_str more;  /* how many families its text leaves out, in words; usually empty */
     bool has_township;   /* the reader works above the village, which may have a namesake */
+    bool is_terse;       /* a list omits its cause if the entry would otherwise not fit */
     bool is_alone;       /* it shares no text with other entries */
 };
 

@@ -41,6 +41,11 @@ static const struct sw_key budget[] = {
      SW_INT(1, BUDGET_MAX), SW_INTO(sw_ruleset, sending.per_day), SW_MUST},
     {"digest", N_("time of the morning's texts: yellow cases, questions and ended cases"), SW_CLOCK,
      SW_INTO(sw_ruleset, sending.digest_at), SW_MUST},
+    {"reminders",
+     N_("the most reminders below red and weekly texts to a person in a day; 0 is no limit"),
+     SW_INT(0, BUDGET_MAX), SW_INTO(sw_ruleset, sending.reminders_per_day), .usual = "1"},
+    {"repeat_days", N_("such a text is left out if it only repeats one of this many days"),
+     SW_INT(0, 28), SW_INTO(sw_ruleset, sending.repeat_days), .usual = "7"},
 };
 const struct sw_keys sw_budget_keys = {SW_TABLE("budget", budget)};
 
@@ -201,6 +206,8 @@ void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct s
     rs->sending.quiet = &none;
     if (sw_yaml_get(root, "group") == NULL)
         rs->sending.reminder_hours = 0;
+    if (sw_yaml_get(root, "budget") == NULL)
+        rs->sending.reminders_per_day = 0;
     if (rs->sending.visits_per_township == 0)
         rs->sending.visits_per_township = VISITS_DEFAULT;
     if (y != NULL && y->kind == SW_YMAP)

@@ -30,7 +30,10 @@ struct sw_sending {
     uint32_t quiet_levels;
     /* the texts to one person in a day after which further ones are bundled; 0 if they never are */
     int32_t per_day;
-    int32_t digest_at; /* time of the morning's texts, in minutes after midnight */
+    /* the reminders below red and weekly texts to one person in a day; 0 for no limit */
+    int32_t reminders_per_day;
+    int32_t repeat_days; /* a mere repeat of such a text within this many days is left out */
+    int32_t digest_at;   /* time of the morning's texts, in minutes after midnight */
     /* The weekly text: its day (1 is Monday, 0 means none), and the most families that it names. */
     struct {
         int32_t day, families;

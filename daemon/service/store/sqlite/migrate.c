@@ -80,14 +80,17 @@ static const char *const format_6[] = {
     "ALTER TABLE reported_change ADD COLUMN changed_values ANY;", NULL};
 
 static const char *const format_7[] = {
+    /* The daily ration of reminders, and what the last reminder and weekly text were. */
+    "ALTER TABLE notice ADD COLUMN by_hand INTEGER DEFAULT 0;",
+    "ALTER TABLE notice ADD COLUMN reminded_at INTEGER DEFAULT 0;",
+    "ALTER TABLE receiver ADD COLUMN rationed INTEGER DEFAULT 0;",
+    "ALTER TABLE receiver ADD COLUMN weekly_hash INTEGER DEFAULT 0;",
     /* What a provider bills for a message, and under what that is counted. The two times are those
      * of the response that accepted it, and of the last news that a request may have arrived. */
     "ALTER TABLE message ADD COLUMN segments INTEGER;",
     "ALTER TABLE message ADD COLUMN accepted_at INTEGER;",
     "ALTER TABLE message ADD COLUMN unanswered_at INTEGER;",
-    "ALTER TABLE message ADD COLUMN area TEXT;",
-    "ALTER TABLE message ADD COLUMN rule TEXT;",
-    NULL};
+    "ALTER TABLE message ADD COLUMN area TEXT;", "ALTER TABLE message ADD COLUMN rule TEXT;", NULL};
 
 const struct sw_migration sw_migrations[] = {
     {schema, make_identity},

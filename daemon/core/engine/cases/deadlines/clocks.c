@@ -343,6 +343,7 @@ static enum sw_refusal remind_by_hand(struct sw_engine *e, uint32_t index, struc
         return SW_REFUSED_CONFLICT;
     }
     sw_case_request_notice(e, index, NOTICE_REMIND, NOTIFY_CADRE, c->acting);
+    e->cases->requests.at[e->cases->requests.n - 1].by_hand = true;
     sw_step_by(e, index, STEP_REMINDED, by, SW_STR("提醒责任人"));
     return SW_ACCEPTED;
 }

@@ -2,15 +2,13 @@
  *
  * A supervisor looks after thousands of households, so reminders and escalations of overdue cases
  * wait for the digest hour, red ones too. A digest counts every case that was reported to this
- * supervisor and is still overdue, and names one that the last week's digests have not named. Red
+ * supervisor and is still overdue, and names one that no digest has named in `repeat_days`. Red
  * cases thus take turns, while their owners are reminded of each by name. So is a supervisor who
  * handles a case. */
 #include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
-
-enum { NAMED_AGAIN_DAYS = 7 };
 
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n)
 {
@@ -35,7 +33,7 @@ static sw_day last_named(const struct sw_engine *e, const struct sw_notice *n)
 
 bool sw_was_reported_lately(const struct sw_engine *e, const struct sw_notice *n)
 {
-    return sw_local_day(e, sw_digest_at(e)) - last_named(e, n) < NAMED_AGAIN_DAYS &&
+    return sw_local_day(e, sw_digest_at(e)) - last_named(e, n) < e->rules->sending.repeat_days &&
            sw_phone_failures(e, n->to) == 0;
 }
 
@@ -85,6 +83,11 @@ static struct sw_str levels_text(struct sw_engine *e, const struct sw_notice_bun
                           SW_STR_ARG(sw_shown_level_label(e, (uint8_t)level)));
     }
     return sw_buf_move(&out, &e->arena);
+}
+
+bool sw_is_supervision(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return n->kind == NOTICE_ESCALATE && sw_notice_is_overdue(e, n);
 }
 
 void sw_supervision_send(struct sw_engine *e, const struct sw_notice_bundle *d, const char *kind)

@@ -141,9 +141,43 @@ static int by_urgency(const void *a, const void *b)
     return (x->subject > y->subject) - (x->subject < y->subject);
 }
 
-/* Sends the texts that name the families, each with its visit number and the reason. They name the
- * whole income list, which no other text does, and fill up with the first few tasks. */
-static void send_text(struct sw_engine *e, uint32_t cadre, struct jobs *jobs)
+/* Returns a hash of the families that the first text about `n` entries names, in any order. */
+static uint32_t hash_named(struct sw_engine *e, struct sw_text_entry *entries, size_t n)
+{
+    uint32_t hash = 0;
+    size_t listed;
+
+    sw_list_text(e, entries, n, &listed);
+    for (size_t i = 0; i < listed; i++)
+        hash +=
+            (uint32_t)sw_siphash((struct sw_hash_key){0}, entries[i].number.p, entries[i].number.n);
+    return hash >> 1 | 1;
+}
+
+/* Sends the cadre one text that names the first families and counts the others, unless it would
+ * name the same as a text within `repeat_days`. `last` is the day of the phone's last weekly text.
+ */
+static void send_rationed(struct sw_engine *e, uint32_t cadre, sw_day last,
+                          struct sw_text_entry *entries, size_t n)
+{
+    const uint32_t hash = hash_named(e, entries, n);
+    struct sw_receiver *r = sw_receiver_of(e, cadre);
+
+    if (r->weekly_hash == hash &&
+        sw_monday(e->today) - sw_monday(last) <= e->rules->sending.repeat_days) {
+        r->weekly_hash = 0;
+        return;
+    }
+    r->weekly_hash = hash;
+    sw_count_entries(e, entries, n, true);
+    sw_send_entries(e, cadre, "weekly", &entries, &n);
+    sw_message_require_number(e);
+    sw_ration_spend(e, cadre);
+}
+
+/* Names the families to the cadre, each with its visit number and the reason. The income list comes
+ * first, and the first few tasks fill up. `last` is as for send_rationed(). */
+static void send_text(struct sw_engine *e, uint32_t cadre, sw_day last, struct jobs *jobs)
 {
     static const char *const reasons[] = {[PURPOSE_FELL] = "收入下降",
                                           [PURPOSE_CLAIM] = "政策未落实",
@@ -163,7 +197,12 @@ static void send_text(struct sw_engine *e, uint32_t cadre, struct jobs *jobs)
         entries[n] = sw_visit_entry(e, j->subject, SW_STR("本周走访"),
                                     is_task ? task_of(e, j->subject) : sw_str(reasons[j->purpose]),
                                     SW_STR("本周内"));
+        entries[n].is_terse = true;
         entries[n++].form = TEXT_VISIT1;
+    }
+    if (e->rules->sending.reminders_per_day > 0) {
+        send_rationed(e, cadre, last, entries, n);
+        return;
     }
     while (n > 0) {
         sw_send_entries(e, cadre, "weekly", &entries, &n);
@@ -186,6 +225,7 @@ static bool notify(struct part *p, uint32_t cadre)
     struct sw_engine *e = p->e;
     const struct sw_cadre *all = e->registry.cadre;
     const uint32_t first = sw_number_cadre(e, all[cadre].phone);
+    const sw_day last = sw_receiver_of(e, cadre)->weekly_on;
     struct jobs jobs = {{0}};
 
     for (uint32_t c = first; c != SW_NONE; c = all[c].next_same_phone) {
@@ -200,7 +240,7 @@ static bool notify(struct part *p, uint32_t cadre)
         sw_receiver_of(e, c)->weekly_on = e->today;
     }
     if (jobs.all.n > 0) {
-        send_text(e, cadre, &jobs);
+        send_text(e, cadre, last, &jobs);
         p->n_texts++;
     }
     free(jobs.all.at);
