@@ -31,7 +31,7 @@ intake:
   # 给部门的加密入口（CURVE）。密钥用 shouwang feed keygen 生成；换县里的密钥时，新旧各开一个端口
   # secure:
   #   - {listen: "tcp://*:7412", key_file: secrets/endpoint.key}
-  # 凭什么认出各部门，这里没有秘密；各部门可以报什么写在 schema.yaml 的 feeds:。改完 shouwang rules reload；intake 的其他键要重启
+  # 凭什么认出各部门，这里没有秘密；各部门可以报什么写在规则目录 local.yaml 的 feeds:。改完 shouwang rules reload；intake 的其他键要重启
   # feeds:
   #   医保局:
   #     - {key: "旧的公钥", until: 2027-01-31}
@@ -73,7 +73,7 @@ delivery: {}
 
 # 网关：预警从哪里发出去。没有网关也能启动，消息先等着；怎么接见手册“接一个网关”。
 # 名叫 sms 的网关发短信；工作队的群用 teams.csv 里 gateway 一栏的名字。改完（包括密码）运行 shouwang rules reload。
-# 备用的短信网关另起名字，写进规则目录 people.yaml 的 channels。
+# 备用的短信网关另起名字，写进规则目录 local.yaml 的 channels。
 # gateways:
 #   sms:
 #     profile: kannel
@@ -83,7 +83,7 @@ delivery: {}
 #       sender: "10690000"
 #       our_base: "http://127.0.0.1:7480"
 #     secrets: {password_file: secrets/kannel.password}
-#   county: # 县里的平台；还要在 people.yaml 里写 webhooks: [county]
+#   county: # 县里的平台；还要在 local.yaml 里写 webhooks: [county]
 #     profile: standard-webhooks
 #     params: {url: "https://platform.example.gov.cn/hooks/shouwang"}
 #     secrets: {secret_file: secrets/county.secret}

@@ -46,8 +46,8 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             reports/case-record reports/exit-report reports/exports reports/first-report \
             reports/past-months \
             reports/counted-year reports/form-truth reports/office-reports reports/reprints \
-            rules/backtest rules/json-schema rules/new-benefit rules/preview rules/rule-versions \
-            rules/rules-interrupted rules/settings scoring/benefit-periods \
+            rules/backtest rules/json-schema rules/local-file rules/new-benefit rules/preview \
+            rules/rule-versions rules/rules-interrupted rules/settings scoring/benefit-periods \
             scoring/simulated-year storms/first-morning \
             storms/month-end-during-storm storms/mistyped-threshold storms/visit-budget
 long_crash := disk emergency endpoints fatal kill kill-shipped-rules

@@ -310,6 +310,7 @@ lint:
 	tests/tools/lint/scenarios
 	tests/tools/lint/folders
 	tests/tools/lint/links
+	tests/tools/lint/shipped-edits
 	tests/tools/lint/linters shell python perl
 	@clang-format --dry-run -Werror $(sources)
 

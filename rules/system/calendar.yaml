@@ -2,7 +2,8 @@
 # yaml-language-server: $schema=/usr/share/shouwang/schema/calendar.json
 # 法定节假日和调休上班日：按工作日算的时限（messages.yaml 的 deadline）都照这张表数。
 #
-# 每年国务院办公厅的放假通知一出（一般在十一月），照着加一年，运行 shouwang rules check，再 shouwang rules reload。
+# 每年国务院办公厅的放假通知一出（一般在十一月），照着在 local.yaml 里加一年，
+# 运行 shouwang rules check，再 shouwang rules reload。
 #   notice    通知文号
 #   holidays  放假：name 名称，from、to 第一天和最后一天（含连着的周末）；只放一天的不写 to
 #   workdays  调休上班的周六、周日

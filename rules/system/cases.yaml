@@ -1,7 +1,8 @@
 # The states, actions, deadlines and approvals of a case, from the alert to the exit from monitoring.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/cases.json
 # 个案从预警到办结怎么走：一张表，{状态, 事件, 下一状态, 动作}。没有写的组合一律不受理，并在个案里记明原因。
-# 改完先用 shouwang rules check 检查，再用 shouwang rules export workflow 看整张表。写法见手册“个案怎么走”。
+# 要改的键写在 local.yaml，先用 shouwang rules check 检查，
+# 再用 shouwang rules export workflow 规则目录 看整张表。写法见手册“个案怎么走”。
 start: open
 # 监测对象没有预警也有一件个案（一户一策），就在这个状态：不计时，不发短信
 routine: routine

@@ -1,7 +1,8 @@
 # The wording of text messages, and the limits on when and how many are sent.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/messages.json
-# 短信模板。双花括号里是系统填写的栏目，每栏最多20个字。措辞可以改；栏目和它们的先后不能改，两栏之间要有字。
-# 不写金额、病名、证件号和网址。改完用 shouwang rules export texts 看每条填上最长的地名、姓名是什么样。
+# 短信模板。双花括号里是系统填写的栏目，每栏最多20个字。措辞可以抄到 local.yaml 里改；
+# 栏目和它们的先后不能改，两栏之间要有字。
+# 不写金额、病名、证件号和网址。改完用 shouwang rules export texts 规则目录 看每条填上最长的地名、姓名是什么样。
 # 阿里云、腾讯云、华为云只发报备过的模板：shouwang gateway templates 照这里的措辞打印出来；改了措辞要重新报备。
 # 签名要用本单位登记的名称，或者其中连续的一段。不写，就是名册里的县名加“农业农村局”。
 # signature: 某某县农业农村局

@@ -1,6 +1,6 @@
 # The roles, and who owns an alert, is notified of it, or is asked about it.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/people.json
-# 谁负责、通知谁、抄送谁。写法见手册“找谁”一节；不要这个文件时就是下面这样。
+# 谁负责、通知谁、抄送谁。写法见手册“找谁”一节；本县的改动写在 local.yaml。
 #
 # roles：有哪些人。of 是派给谁的：household 户（帮扶责任人），village 村、township 乡镇、county 县（登记表里的工作队）。
 # 同一级可以有几种，工作队登记时用 role 写明是哪一种；不写的就是这一级的第一种。

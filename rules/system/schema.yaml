@@ -1,6 +1,6 @@
 # The facts about households and persons, and the events that departments report.
 # yaml-language-server: $schema=/usr/share/shouwang/schema/schema.json
-# 事件与户信息的字段声明。由技术人员维护；县里调数字请改各规则文件末尾的 params，不要改这里。
+# 事件与户信息的字段声明。本县的事件、部门和字段照这里的写法写在 local.yaml，不要改这里。
 #
 # 每种事件写明：label 叫法，feed 由谁报送，fields 有哪些字段。
 #   type:     money 元（两位小数）  int 整数  number 小数  bool 是否  date 日期  string 文字

@@ -185,6 +185,31 @@ enum sw_code sw_file_replace(const char *path, struct sw_str text, struct sw_err
     return rc;
 }
 
+enum sw_code sw_file_rewrite(const char *path, struct sw_str text, struct sw_err *err)
+{
+    char *real = realpath(path, NULL);
+    const char *target = real != NULL ? real : path;
+    struct stat old;
+    const bool existed = stat(target, &old) == 0;
+    enum sw_code rc = sw_file_replace(target, text, err);
+
+    if (rc == SW_OK && !existed)
+        rc = sw_file_inherit_owner(target, 0644, target, err);
+    else if (rc == SW_OK && ((chown(target, old.st_uid, old.st_gid) != 0 && errno != EPERM) ||
+                             chmod(target, old.st_mode) != 0))
+        rc = fail_errno(err, target);
+    free(real);
+    return rc;
+}
+
+bool sw_file_is_same(const char *a, const char *b)
+{
+    struct stat x;
+    struct stat y;
+
+    return stat(a, &x) == 0 && stat(b, &y) == 0 && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
+}
+
 enum sw_code sw_file_inherit_owner(const char *path, mode_t mode, const char *like,
                                    struct sw_err *err)
 {

@@ -28,6 +28,11 @@ enum sw_code sw_file_secret(const char *path, struct sw_buf *out, struct sw_err 
 void sw_file_resolve(const char *from, struct sw_str path, struct sw_buf *out);
 /* Calls write(2) until all `n` bytes are written. Returns SW_EFULL if the disk is full. */
 enum sw_code sw_file_write_all(int fd, const void *bytes, size_t n, struct sw_err *err) SW_MUST_USE;
+/* Checks whether two paths lead to the same existing file or folder. */
+bool sw_file_is_same(const char *a, const char *b);
+/* Gives `path` a new text like sw_file_replace(), as an editor would: the file keeps its mode and,
+ * if permitted, its owner, and a symbolic link is followed. A new file gets its folder's owner. */
+enum sw_code sw_file_rewrite(const char *path, struct sw_str text, struct sw_err *err) SW_MUST_USE;
 /* Replaces the contents of `path` atomically: writes a temporary file in the same directory, syncs
  * it, renames it and syncs the directory. The file is created with mode 0640. Returns SW_EFULL if
  * the disk is full. */

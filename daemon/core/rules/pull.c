@@ -182,12 +182,33 @@ static bool has_no_file(struct sw_str section)
     return !sw_section_is_pulled(section);
 }
 
+struct sw_ruleset *sw_ruleset_filed(const struct sw_ruleset *rs)
+{
+    struct sw_diag ignored = {0};
+    struct sw_ruleset *filed =
+        compile(rs->bundle, rs->dir, sw_bundle_local(rs->bundle), rs, has_no_file, &ignored);
+
+    sw_diag_free(&ignored);
+    return filed;
+}
+
 struct sw_ruleset *sw_ruleset_pulled(const struct sw_ruleset *rs, struct sw_diag *diag)
 {
     struct sw_arena arena = {0};
+    struct sw_diag ignored = {0}; /* their lines are those of a text that nobody has seen */
+    struct sw_buf lost = {0};
     struct sw_ruleset *pulled =
-        compile(rs->bundle, rs->dir, sw_pulled_text(rs, &arena), rs, has_no_file, diag);
+        compile(rs->bundle, rs->dir, sw_pulled_text(rs, &arena), rs, has_no_file, &ignored);
 
+    if (pulled == NULL || sw_ruleset_compare(rs, pulled, &lost)) {
+        sw_diag_add(diag, SW_ERROR, (struct sw_place){.file = SW_STR(SW_LOCAL_RULES)},
+                    _("the changes cannot be written into this file as it is laid out; `shouwang "
+                      "rules diff` lists them"));
+        sw_ruleset_free(pulled);
+        pulled = NULL;
+    }
+    sw_buf_free(&lost);
+    sw_diag_free(&ignored);
     sw_arena_free(&arena);
     return pulled;
 }
@@ -299,20 +320,8 @@ struct sw_ruleset *sw_folder_pulled(const struct sw_bundle *files, const char *d
     const struct sw_str text = merge_texts(sw_bundle_local(files), dir, active, &arena, diag);
     struct sw_ruleset *merged =
         diag->errors > errors ? NULL : compile(files, dir, text, active, is_no_text, diag);
-    struct sw_diag again = {0};
-    struct sw_buf lost = {0};
-    struct sw_ruleset *pulled = merged == NULL ? NULL : sw_ruleset_pulled(merged, &again);
+    struct sw_ruleset *pulled = merged == NULL ? NULL : sw_ruleset_pulled(merged, diag);
 
-    if (merged != NULL && (pulled == NULL || sw_ruleset_compare(merged, pulled, &lost))) {
-        sw_diag_add(diag, SW_ERROR,
-                    (struct sw_place){.file = sw_arena_printf(&arena, "%s/" SW_LOCAL_RULES, dir)},
-                    _("the changes cannot be written into this file as it is laid out; `shouwang "
-                      "rules diff` lists them"));
-        sw_ruleset_free(pulled);
-        pulled = NULL;
-    }
-    sw_buf_free(&lost);
-    sw_diag_free(&again);
     sw_ruleset_free(merged);
     sw_arena_free(&arena);
     return pulled;

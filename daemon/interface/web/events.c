@@ -394,7 +394,7 @@ static const struct sw_feed *admit(struct sw_events *endpoint, struct sw_exchang
     if (feed != NULL && feed->source.n > 0)
         return feed;
     sw_fail(&err, SW_ENOTFOUND,
-            _("the county has to give %.*s a source: under feeds: in schema.yaml"),
+            _("the county has to give %.*s a source: under feeds: in local.yaml"),
             SW_STR_ARG(name));
     sw_log(SW_LOG_ERROR, "intake", "a feed is not declared", "error=\"%s\"", err.text);
     sw_events_send_problem(x, 503, err.text);

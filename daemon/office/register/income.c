@@ -295,9 +295,9 @@ void sw_income_week_put(const struct sw_result *out)
 static enum sw_status income_list(struct sw_call *call)
 {
     if (!sw_engine_has_income_line(sw_call_engine(call)))
-        return sw_call_fail(call, SW_STATUS_CONFLICT,
-                            _("the rules have no income line yet; copy followup/ranking.yaml from "
-                              "/usr/share/shouwang/rules and run `shouwang rules check`"));
+        return sw_call_fail(
+            call, SW_STATUS_CONFLICT,
+            _("the rules have no income line yet; the administrator has to finish their upgrade"));
     return sw_call_list_with_totals(call);
 }
 

@@ -9,7 +9,7 @@ static const struct sw_result_type origin_type = {
     "ActivationOrigin",
     SW_CHOICES(SW_CHOICE("start", "启动", "at a start"), SW_CHOICE("reload", "重新读取"),
                SW_CHOICE("rollback", "退回"), SW_CHOICE("pages", "工作台", "workbench"),
-               SW_CHOICE(SW_ORIGIN_SETTINGS, "修改设置"))};
+               SW_CHOICE(SW_ORIGIN_SETTINGS, "修改设置"), SW_CHOICE(SW_ORIGIN_PULL, "写进文件"))};
 
 #define ACTIVATION(FIELD, FIELD_IF)                                                                \
     FIELD("activation", INTEGER, a->number, "次", "NO.")                                           \

@@ -29,6 +29,14 @@ struct sw_stored_rules {
 /* Returns `given` or, if that is NULL, the configured rule folder. Returns NULL after recording
  * that the configuration is invalid. */
 const char *sw_call_rule_folder(struct sw_call *call, const char *given);
+/* Checks whether `given` is NULL or names the configured rule folder. Not in the daemon. */
+bool sw_call_is_own_folder(struct sw_call *call, const char *given);
+/* Returns the files of the active rules, which the caller frees. Returns NULL, without recording an
+ * error, if the database has none or cannot be read. */
+struct sw_bundle *sw_call_active_bundle(struct sw_call *call);
+/* Prints a line if the configured folder has edits that are not active, and one if the workbench
+ * overrides it. Prints nothing if the database cannot be read. */
+void sw_call_print_drift(struct sw_call *call, const char *indent);
 /* Reads from the database the rule files of the ruleset activation with this number. If that fails,
  * it records the error and the result's `bundle` is NULL. */
 struct sw_stored_rules sw_call_stored_rules(struct sw_call *call, int64_t number);

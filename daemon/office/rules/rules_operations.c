@@ -28,6 +28,9 @@ static enum sw_status rules_reload(struct sw_call *call)
         /* A standby that has taken over must not activate the outdated edits in its folder. */
         request.must_be_active = call->api->lock != NULL && !call->api->last_reload_good;
     }
+    request.after = sw_arg_number(call, "pulled", 0);
+    if (request.after != 0)
+        request.origin = SW_STR(SW_ORIGIN_PULL);
     sw_audit_about(call, "rules", sw_arg(call, "restored"));
     return sw_call_activate(call, request);
 }
@@ -117,6 +120,9 @@ const struct sw_operation sw_rules_operations[] = {
             SW_ARGS(SW_ARG_BY(false), SW_ARG_REASON(false), SW_ARG_RELEASE,
                     {"restored", "NUMBER",
                      N_("set by `rules rollback`: the activation whose files it has restored"),
+                     .type = SW_ARG_NUMBER},
+                    {"pulled", "NUMBER",
+                     N_("set by `rules pull`: the activation whose changes it has written"),
                      .type = SW_ARG_NUMBER},
                     {"try_merged", NULL,
                      N_("set by an upgrade: only check and preview the folder that it has merged"),

@@ -1,6 +1,7 @@
 /* rules_versions.c - finds the version of the rules that a call means: an earlier activation, a
  * folder, or either with changes. */
 #include "api/output/local_time.h"
+#include "base/os/file.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests/tests.h"
 #include "office/rules/rules_internal.h"
@@ -17,7 +18,7 @@ struct found {
     struct sw_arena *arena;
     int64_t number; /* number of the activation; 0 if none was found */
     struct sw_str digest, title;
-    bool is_setting; /* the activation changed only settings, such as a text or holidays */
+    bool is_setting; /* the activation changed no rule or number, but at most a text or holidays */
 };
 
 /* Stores an activation's number, digest and title in the struct found at `ctx`. The title gives its
@@ -31,12 +32,15 @@ static void on_found(void *ctx, const struct sw_activation *a)
     sw_buf_printf(&title, _("activation %lld (%s"), (long long)a->number,
                   sw_local_time(a->at, when));
     if (a->by.n > 0)
-        sw_buf_printf(&title, _(", %.*s: %.*s"), SW_STR_ARG(a->by), SW_STR_ARG(a->reason));
+        sw_buf_printf(&title, "%s%.*s", _(", by "), SW_STR_ARG(a->by));
+    if (a->reason.n > 0)
+        sw_buf_printf(&title, "%s%.*s", _(": "), SW_STR_ARG(a->reason));
     sw_buf_cstr(&title, _(")"));
     f->title = sw_buf_move(&title, f->arena);
     f->digest = sw_arena_str(f->arena, a->digest);
     f->number = a->number;
-    f->is_setting = sw_str_is(a->origin, SW_ORIGIN_SETTINGS);
+    f->is_setting =
+        sw_str_is(a->origin, SW_ORIGIN_SETTINGS) || sw_str_is(a->origin, SW_ORIGIN_PULL);
 }
 
 static enum sw_code find_activation(struct sw_query *q, int64_t number, struct found *f,
@@ -51,6 +55,9 @@ static enum sw_code find_activation(struct sw_query *q, int64_t number, struct f
     if (number == SW_ACTIVATION_PREVIOUS)
         return f->number > 1 ? find_activation(q, f->number - 1, f, err)
                              : sw_fail(err, SW_ENOTFOUND, _("no other rules were active before"));
+    if (f->number == 0 && number == SW_ACTIVATION_NEWEST)
+        return sw_fail(err, SW_ENOTFOUND,
+                       _("the county has no data yet, so its rules have not been stored"));
     if (f->number == 0 || (number > 0 && f->number != number))
         return sw_fail(err, SW_ENOTFOUND,
                        _("there is no activation %lld; `shouwang rules history` lists them"),
@@ -90,8 +97,19 @@ struct sw_stored_rules sw_call_stored_rules(struct sw_call *call, int64_t number
     return (struct sw_stored_rules){bundle, f.number, f.title.p};
 }
 
-/* Returns the files of the active rules, which the caller frees, or NULL if they cannot be read. */
-static struct sw_bundle *read_active(struct sw_call *call)
+bool sw_call_is_own_folder(struct sw_call *call, const char *given)
+{
+    struct sw_diag ignored = {0}; /* a folder can be checked on a machine without a county */
+
+    if (given == NULL)
+        return true;
+    if (call->config == NULL)
+        call->config = sw_config_load(call->config_path, &ignored);
+    sw_diag_free(&ignored);
+    return call->config != NULL && sw_file_is_same(given, call->config->rules);
+}
+
+struct sw_bundle *sw_call_active_bundle(struct sw_call *call)
 {
     const struct sw_config *config = sw_call_config(call);
     struct found f = {.arena = &call->arena};
@@ -110,11 +128,29 @@ static struct sw_bundle *read_active(struct sw_call *call)
 
 struct sw_str sw_call_tuned(struct sw_call *call)
 {
-    struct sw_bundle *b = read_active(call);
+    struct sw_bundle *b = sw_call_active_bundle(call);
     struct sw_str tuned = b == NULL ? SW_STR("") : sw_arena_str(&call->arena, sw_bundle_tuned(b));
 
     sw_bundle_free(b);
     return tuned;
+}
+
+void sw_call_print_drift(struct sw_call *call, const char *indent)
+{
+    struct sw_bundle *active = sw_call_active_bundle(call);
+    struct sw_buf unpulled = {0};
+
+    if (active == NULL)
+        return;
+    if (!sw_bundle_matches_folder(active, sw_call_config(call)->rules))
+        fprintf(call->text,
+                _("%sthe files differ from the active rules; `shouwang rules diff` shows how\n"),
+                indent);
+    sw_unpulled_put(active, &unpulled);
+    if (unpulled.n > 0)
+        fprintf(call->text, "%s%s", indent, unpulled.p);
+    sw_buf_free(&unpulled);
+    sw_bundle_free(active);
 }
 
 struct sw_ruleset *sw_call_next_rules(struct sw_call *call, const char *dir, struct sw_diag *diag)

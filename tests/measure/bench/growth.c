@@ -174,6 +174,32 @@ static bool measure(const char *title, double (*seconds)(struct county *c, uint3
     return is_good;
 }
 
+/* Returns the seconds for compiling the shipped rules with this many `names` in local.yaml. */
+static double time_names(uint32_t names)
+{
+    char copy[400];
+    double began;
+
+    snprintf(copy, sizeof(copy), "%s/rules", folder);
+    bench_shell("rm -rf '%s' && cp -r rules '%s' && "
+                "{ echo names:; seq -f '  n%%.0f: x' %u; } >'%s/local.yaml'",
+                copy, copy, names, copy);
+    began = bench_cpu();
+    sw_ruleset_free(county_load_rules(copy));
+    return bench_cpu() - began;
+}
+
+static bool measure_names(void)
+{
+    const uint32_t few = MANY / 10;
+    const double ratio = time_names(MANY) / MANY / (time_names(few) / few);
+
+    printf("%s: compiling a rule file with many names\n", ratio <= RATIO_MAX ? "holds" : "FAILS");
+    printf("  a name among %d against one among %u: ratio %.2f (at most %d)\n", MANY, few, ratio,
+           RATIO_MAX);
+    return ratio <= RATIO_MAX;
+}
+
 int main(int argc, char **argv)
 {
     bool is_good;
@@ -183,5 +209,6 @@ int main(int argc, char **argv)
     is_good = measure("an alert for every household", time_alert, 1000);
     /* In a smaller county, the fixed cost of a change of rules would hide any growth. */
     is_good = measure("two changes of rules", time_reload, 5000) && is_good;
+    is_good = measure_names() && is_good;
     return is_good ? 0 : 1;
 }

@@ -130,11 +130,12 @@ void sw_provisional_put(int32_t year, struct sw_buf *out)
     if (is_in_table(year))
         sw_buf_printf(out,
                       _("%d is provisional: the statutory holidays apply until the State Council's "
-                        "notice is added to calendar.yaml"),
+                        "notice, which calendar.yaml lacks, is added to local.yaml"),
                       (int)year);
     else
         sw_buf_printf(out,
                       _("%d is provisional and incomplete: its lunar holidays and Qingming are "
-                        "unknown and count as working days; add the year to calendar.yaml"),
+                        "unknown and count as working days; calendar.yaml lacks the year, so "
+                        "add it to local.yaml"),
                       (int)year);
 }

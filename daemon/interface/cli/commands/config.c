@@ -27,7 +27,7 @@ static void check_declared(const struct sw_schema *s, struct sw_str name, struct
 
     if (s != NULL && name.n > 0 && (feed == NULL || feed->source.n == 0))
         sw_diag_add(diag, SW_WARNING, at,
-                    _("the county has to give %.*s a source: under feeds: in schema.yaml"),
+                    _("the county has to give %.*s a source: under feeds: in local.yaml"),
                     SW_STR_ARG(name));
 }
 

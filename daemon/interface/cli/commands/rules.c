@@ -10,6 +10,7 @@
 #include "core/rules/tests/tests.h"
 #include "interface/cli/local/local.h"
 #include "rules_internal.h"
+#include "service/config/config.h"
 #include "service/loop/reload/rulecheck.h"
 #include <shouwang/lang/lang.h>
 
@@ -19,8 +20,8 @@ const struct sw_ruleset *sw_call_compile(struct sw_call *call, const char *folde
     struct sw_diag diag = {0};
 
     if (dir != NULL)
-        call->rules = folder == NULL ? sw_call_next_rules(call, dir, &diag)
-                                     : sw_rules_tuned(dir, SW_STR(""), &diag);
+        call->rules = sw_call_is_own_folder(call, folder) ? sw_call_next_rules(call, dir, &diag)
+                                                          : sw_rules_tuned(dir, SW_STR(""), &diag);
     call->has_compiled_rules = true;
     if (call->rules == NULL)
         sw_diag_print(&diag, stderr);
@@ -79,19 +80,43 @@ static enum sw_status rules_show(struct sw_call *call)
     return put_text(call, &text);
 }
 
+/* Compiles the active rules, which the call then owns. A county without any gets its folder. */
+static const struct sw_ruleset *rules_in_force(struct sw_call *call)
+{
+    struct sw_bundle *active;
+    struct sw_diag diag = {0};
+
+    if (sw_call_config(call) == NULL)
+        return NULL;
+    active = sw_call_active_bundle(call);
+    if (active == NULL) {
+        sw_call_note(call, _("No active rules can be read, so this is what the files say."));
+        return sw_call_compile(call, NULL);
+    }
+    if (!sw_bundle_matches_folder(active, call->config->rules))
+        sw_call_note(call,
+                     _("This is what is in force. For what the files say, add the folder: %s"),
+                     call->config->rules);
+    call->rules = sw_ruleset_build(active, "", &diag);
+    call->has_compiled_rules = true;
+    if (call->rules == NULL)
+        sw_diag_print(&diag, stderr);
+    sw_diag_free(&diag);
+    return call->rules;
+}
+
 static enum sw_status rules_export(struct sw_call *call)
 {
     const struct sw_str document = sw_arg(call, "document");
     const char *folder = sw_arg(call, "folder").p, *title;
     struct sw_buf text = {0};
     const struct sw_ruleset *rs;
+    int64_t number;
 
-    /* Take local.yaml from the active rules, because the folder does not compile after a conflict.
-     */
-    if (sw_str_is(document, SW_LOCAL_RULES))
+    if (sw_is_activation_number(folder, &number))
         rs = call->rules = sw_call_named_rules(call, folder, true, &title);
     else
-        rs = sw_call_compile(call, folder);
+        rs = folder == NULL ? rules_in_force(call) : sw_call_compile(call, folder);
     if (rs == NULL)
         return SW_STATUS_INVALID;
     if (sw_str_is(document, SW_LOCAL_RULES))
@@ -219,6 +244,37 @@ const struct sw_operation cli_rules_commands[] = {
         .result = &sw_diagnostic_counts_type,
     },
     {
+        .name = "rules diff",
+        .is_common = true,
+        .summary = N_("Compare the rule files with the active rules, or two versions"),
+        .details = N_("Without arguments it lists what only the workbench has set, and then the "
+                      "edits of the files that are not active. With one, it lists what has changed "
+                      "from that version to the active rules."),
+        .args = SW_ARGS(
+            {"old", "FOLDER|NUMBER", N_("a folder, or a number from `rules history`"),
+             .is_positional = true},
+            {"new", "FOLDER|NUMBER",
+             N_("a folder or an activation's number; by default the active rules"),
+             .is_positional = true},
+            {"exit_code", NULL, N_("exit with 1 if there are differences"), .type = SW_ARG_FLAG}),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_LOCALLY,
+        .handler = sw_rules_diff,
+        .result = &sw_rule_differences_type,
+    },
+    {
+        .name = "rules pull",
+        .is_common = true,
+        .summary = N_("Write the changes from the workbench into local.yaml"),
+        .details = N_("The file keeps its comments and any edits that are not active yet. Nothing "
+                      "that is in force changes."),
+        .example = "",
+        .kind = SW_OP_COMMAND,
+        .place = SW_RUNS_LOCALLY,
+        .handler = sw_rules_pull,
+    },
+    {
         .name = "rules exchange",
         .summary = N_("Exchange two rule folders in one step, as an upgrade does"),
         .args = SW_ARGS({"staged", "FOLDER", N_("the new folder, beside the other"),
@@ -294,7 +350,7 @@ const struct sw_operation cli_rules_commands[] = {
     {
         .name = "rules export",
         .is_common = true,
-        .summary = N_("Print the parameters, workflow, message texts or measures"),
+        .summary = N_("Print the parameters, local.yaml, workflow or texts that are in force"),
         .details = N_(
             "params lists every parameter, in the form that local.yaml takes. "
             "local.yaml is the county's own rule file as it is "
@@ -304,7 +360,9 @@ const struct sw_operation cli_rules_commands[] = {
         .args = SW_ARGS({"document", "DOCUMENT", N_("the kind of document"),
                          .choices = "params|local.yaml|workflow|texts|measures",
                          .is_required = true, .is_positional = true},
-                        FOLDER),
+                        {"folder", "FOLDER|NUMBER",
+                         N_("a folder or an activation's number; by default the active rules"),
+                         .is_positional = true}),
         .example = "params",
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,

@@ -11,7 +11,6 @@
 #include "rules_internal.h"
 #include "service/loop/reload/rulecheck.h"
 #include <stdlib.h>
-#include <sys/stat.h>
 
 enum { EXIT_LINT = 3 }; /* exit code if there are warnings and --lint-fatal was given */
 
@@ -79,14 +78,14 @@ enum sw_status sw_rules_check(struct sw_call *call)
     const char *dir = sw_call_rule_folder(call, sw_arg(call, "folder").p);
     struct sw_diag diag = {0};
     struct sw_ruleset *rs;
+    const bool is_own = sw_call_is_own_folder(call, sw_arg(call, "folder").p);
     size_t feeds;
 
     if (dir == NULL)
         return SW_STATUS_FAILED;
     fprintf(call->text, _("Checking %s\n"), dir);
     /* The configured folder is checked with the changes from the workbench, as a reload would. */
-    rs = sw_rules_tuned(dir, sw_arg(call, "folder").n == 0 ? sw_call_tuned(call) : SW_STR(""),
-                        &diag);
+    rs = sw_rules_tuned(dir, is_own ? sw_call_tuned(call) : SW_STR(""), &diag);
     feeds = check_feeds(dir, &diag);
     if (rs == NULL)
         call->exit_code = EXIT_FAILURE;
@@ -96,6 +95,8 @@ enum sw_status sw_rules_check(struct sw_call *call)
         print_years(rs, call->text);
         if (feeds > 0)
             fprintf(call->text, _("  tables of departments: %zu\n"), feeds);
+        if (is_own)
+            sw_call_print_drift(call, "  ");
         fprintf(call->text, _("  SUCCESS: %zu rules found\n"), sw_ruleset_rules(rs));
         if (sw_arg_flag(call, "lint_fatal") && diag.warnings > 0)
             call->exit_code = EXIT_LINT;
@@ -187,14 +188,6 @@ static void test_file(struct session *s, const char *path, struct sw_ruleset *rs
     sw_test_file_free(f);
 }
 
-static bool is_same(const char *a, const char *b)
-{
-    struct stat x;
-    struct stat y;
-
-    return stat(a, &x) == 0 && stat(b, &y) == 0 && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
-}
-
 static void test_folder(struct session *s, const char *dir, const struct sw_json *paths)
 {
     struct sw_diag diag = {0};
@@ -214,7 +207,7 @@ static void test_folder(struct session *s, const char *dir, const struct sw_json
             bool is_done = v->text.p == dir;
 
             for (size_t k = 0; k < n; k++)
-                is_done |= is_same(v->text.p, own[k]);
+                is_done |= sw_file_is_same(v->text.p, own[k]);
             if (!is_done)
                 test_file(s, v->text.p, rs);
         }

@@ -29,6 +29,7 @@ struct rollback {
     struct sw_buf staging;
     struct sw_bundle *present; /* the files now in the rule folder; NULL if they cannot be read */
     struct sw_bundle *wanted;  /* the rule files to restore */
+    bool was_active; /* the present files are stored in the database, so they need not be kept */
     /* The descriptor of the rule folder's parent directory, which is locked during the rollback; -1
      * if it is not open. */
     int lock;
@@ -168,6 +169,7 @@ static bool may_replace(struct sw_call *call, struct rollback *r)
     time_t now = time(NULL);
     char stamp[32];
 
+    r->was_active = was_active;
     sw_buf_free(&packed);
     sw_bundle_free(whole);
     strftime(stamp, sizeof(stamp), "%Y%m%d-%H%M%S", localtime(&now));
@@ -223,6 +225,30 @@ static enum sw_status activate(struct sw_call *call, int64_t number)
     return status;
 }
 
+/* Gives the replaced folder, which lies at the staging path, the restored files too, and puts it
+ * back. A shell or an editor that has it open would otherwise be left in a deleted folder. The
+ * rules are right whether or not this succeeds. */
+static void return_folder(const struct rollback *r)
+{
+    struct sw_arena arena = {0};
+    struct sw_err err;
+    bool is_good = true;
+
+    for (size_t i = 0; is_good && i < r->present->n; i++) {
+        const struct sw_bundle_file *now = &r->present->file[i];
+        const struct sw_bundle_file *wanted = file_of(r->wanted, now->name);
+        const char *path = sw_arena_printf(&arena, "%s/%s", r->staging.p, now->name.p).p;
+
+        if (wanted == NULL)
+            is_good = unlink(path) == 0;
+        else if (!sw_str_eq(now->text, wanted->text))
+            is_good = sw_file_rewrite(path, wanted->text, &err) == SW_OK;
+    }
+    if (is_good && write_files(r, &err) == SW_OK)
+        (void)!sw_file_exchange(r->staging.p, r->folder, &err);
+    sw_arena_free(&arena);
+}
+
 static enum sw_status restore_folder(struct sw_call *call, struct rollback *r, int64_t number)
 {
     struct sw_err err;
@@ -242,7 +268,9 @@ static enum sw_status restore_folder(struct sw_call *call, struct rollback *r, i
     status = activate(call, number);
     if (status != SW_STATUS_OK && sw_file_exchange(r->staging.p, r->folder, &err) != SW_OK)
         return sw_call_error(call, &err);
-    if (status != SW_STATUS_OK || strstr(r->staging.p, ".rollback") != NULL)
+    if (status == SW_STATUS_OK && r->was_active)
+        return_folder(r);
+    if (status != SW_STATUS_OK || r->was_active)
         sw_file_remove_tree(r->staging.p);
     else
         sw_call_note(call, _("The files that were replaced are in %s"), r->staging.p);

@@ -7,6 +7,7 @@
 #include "interface/cli/local/local.h"
 #include "office/feeds/feeds.h"
 #include "office/messages/messages.h"
+#include "office/rules/rules.h"
 #include "service/config/config.h"
 #include "service/store/query.h"
 #include <shouwang/model/calendar.h>
@@ -281,13 +282,15 @@ static void print_unused_gateways(const struct sw_json *status, FILE *out)
         if (sw_str_is(sw_json_text(sw_json_get(g, "state"), "name"), "unused"))
             fprintf(out,
                     _("gateway     %.*s is UNUSED: choose it as the chat group of a post in the "
-                      "workbench, or add it to channels or webhooks in people.yaml\n"),
+                      "workbench, or add it to channels or webhooks in local.yaml\n"),
                     WORD(g, "name"));
     }
 }
 
-static void print_status(const struct sw_json *status, const struct sw_config *config, FILE *out)
+static void print_status(struct sw_call *call, const struct sw_json *status)
 {
+    const struct sw_config *config = call->config;
+    FILE *out = call->text;
     double uptime = 0;
     long minutes;
 
@@ -303,6 +306,7 @@ static void print_status(const struct sw_json *status, const struct sw_config *c
         fprintf(out, _("FAULT       %.*s (since %.*s)\n"), WORD(f, "text"), WORD(f, "at"));
     print_holds(sw_json_get(status, "store"), out);
     print_rules(sw_json_get(status, "active_rules"), config, out);
+    sw_call_print_drift(call, "            ");
     print_upgrade(config, out);
     print_county(sw_json_get(status, "county"), out);
     print_store(status, out);
@@ -350,7 +354,7 @@ enum sw_status cli_status(struct sw_call *call)
                                 ? err.text
                                 : sw_arena_str(&call->arena, sw_json_text(result, "detail")).p);
     if (call->output == SW_OUTPUT_TABLE)
-        print_status(result, call->config, call->text);
+        print_status(call, result);
     sw_jw_members(&call->w, result);
     call->exit_code =
         !sw_json_is_true(result, "can_receive") || !sw_json_is_true(result, "can_send");

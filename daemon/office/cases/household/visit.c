@@ -304,13 +304,12 @@ static enum sw_status apply_visit(struct sw_call *call, struct sw_str id,
         return SW_STATUS_NOT_FOUND;
     if (sw_household_has_ended(h))
         return sw_call_fail(call, SW_STATUS_CONFLICT, _("this household has left the register"));
-    if (!can_record_visits(call))
+    if (!can_record_visits(call) ||
+        (sw_str_is(visit.needy, "unreached") &&
+         sw_schema_stream(sw_call_schema(call), SW_STR(SW_VISIT_UNREACHED)) == NULL))
         return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("the administrator has to update visit.done in schema.yaml"));
-    if (sw_str_is(visit.needy, "unreached") &&
-        sw_schema_stream(sw_call_schema(call), SW_STR(SW_VISIT_UNREACHED)) == NULL)
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("the administrator has to add visit.unreached to schema.yaml"));
+                            _("the rule files are too old for this; the administrator has to "
+                              "finish their upgrade"));
     status = sw_visit_check(call, index_of(call, id), &visit);
     if (status != SW_STATUS_OK)
         return status;

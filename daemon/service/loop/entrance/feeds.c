@@ -56,7 +56,7 @@ static void defer_undeclared(struct sw_service *p, const struct sw_offer *o)
     struct sw_err err;
 
     sw_fail(&err, SW_ENOTFOUND,
-            _("the county has to give %.*s a source: under feeds: in schema.yaml"),
+            _("the county has to give %.*s a source: under feeds: in local.yaml"),
             SW_STR_ARG(o->feed));
     sw_log(SW_LOG_ERROR, "intake", "a feed is not declared", "error=\"%s\"", err.text);
     sw_service_later(p, o, err.text);

@@ -10,6 +10,7 @@
 #include "base/text/i18n.h"
 #include "core/engine/review.h"
 #include "core/explain/preview.h"
+#include "core/rules/pull.h"
 #include "core/rules/settings.h"
 #include "rulecheck.h"
 #include "service/loop/service_internal.h"
@@ -451,6 +452,8 @@ static void load_folder(struct sw_activator *a)
     }
     warn_of_areas(a, a->rs);
     warn_of_calendar(a, a->rs, &a->text);
+    if (a->current.tried_folder == NULL)
+        sw_unpulled_put(sw_ruleset_bundle(a->rs), &a->text);
     if (is_active(a, a->rs) &&
         /* Point out that a reload found no change: the operator may have edited a copy of the
          * folder by mistake. */
@@ -506,6 +509,27 @@ static void apply_tuned(struct sw_activator *a)
     }
 }
 
+/* Moves the workbench's changes into the stored text of local.yaml, as `rules pull` has done in the
+ * folder. That is not read, because it may have other edits. No value changes, so nothing is
+ * previewed. */
+static void apply_pulled(struct sw_activator *a)
+{
+    const struct sw_ruleset *active = active_rules(a);
+    struct sw_diag diag = {0};
+
+    if (a->current.after == sw_ruleset_activation(active))
+        a->rs = sw_ruleset_pulled(active, &diag);
+    else
+        sw_buf_cstr(&a->text, _("other rules have become active meanwhile\n"));
+    if (a->rs != NULL) {
+        activate(a, true);
+    } else {
+        sw_diag_format(&diag, &a->text);
+        end(a, false);
+    }
+    sw_diag_free(&diag);
+}
+
 /* ---- the queue of requests ---------------------------------------------------------------- */
 
 static bool is_same_request(const struct sw_activation_request *a,
@@ -544,7 +568,9 @@ static void on_turn(struct ev_loop *loop, ev_timer *w, int revents)
                    ? r->tuned
                    : sw_bundle_tuned(sw_ruleset_bundle(active_rules(a)));
     language = sw_language_use(r->language);
-    if (r->after != 0)
+    if (sw_str_is(r->origin, SW_ORIGIN_PULL))
+        apply_pulled(a);
+    else if (r->after != 0)
         apply_tuned(a);
     else if (is_plain_restart(a))
         keep_active_rules(a);

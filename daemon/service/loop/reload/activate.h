@@ -13,6 +13,9 @@
 /* The origin of a change of texts, holidays or other settings (rules/settings.h). It is not
  * previewed, because no rule reads a setting. */
 #define SW_ORIGIN_SETTINGS "settings"
+/* The origin of an activation that moves the workbench's changes into the stored local.yaml
+ * (rules/pull.h). It changes no value. */
+#define SW_ORIGIN_PULL "pull"
 
 struct sw_activator;
 
@@ -31,7 +34,7 @@ enum sw_activation_result {
  * parameter values. */
 struct sw_activation_request {
     /* what caused this request to change the rules: "start", "reload", "rollback", "pages"
-     * (parameters in the workbench) or SW_ORIGIN_SETTINGS */
+     * (parameters in the workbench), SW_ORIGIN_SETTINGS or SW_ORIGIN_PULL */
     struct sw_str origin;
     /* the account responsible and the reason, stored with the activation; may be empty */
     struct sw_str by, reason;

@@ -111,7 +111,7 @@ struct sw_ruleset *sw_rules_compile(const char *dir, struct sw_diag *diag)
     return sw_rules_tuned(dir, SW_STR(""), diag);
 }
 
-bool sw_rules_match_folder(const struct sw_ruleset *rs, const char *dir)
+bool sw_bundle_matches_folder(const struct sw_bundle *b, const char *dir)
 {
     struct sw_err err;
     struct sw_bundle *files = sw_bundle_load(dir, &err);
@@ -120,11 +120,16 @@ bool sw_rules_match_folder(const struct sw_ruleset *rs, const char *dir)
 
     if (files == NULL)
         return false;
-    tuned = sw_bundle_tune(files, sw_bundle_tuned(sw_ruleset_bundle(rs)));
-    matches = strcmp(tuned->digest, sw_ruleset_digest(rs)) == 0;
+    tuned = sw_bundle_tune(files, sw_bundle_tuned(b));
+    matches = strcmp(tuned->digest, b->digest) == 0;
     sw_bundle_free(tuned);
     sw_bundle_free(files);
     return matches;
+}
+
+bool sw_rules_match_folder(const struct sw_ruleset *rs, const char *dir)
+{
+    return sw_bundle_matches_folder(sw_ruleset_bundle(rs), dir);
 }
 
 /* ---- the rules that a test file names ----------------------------------------------------- */

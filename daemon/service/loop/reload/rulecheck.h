@@ -17,6 +17,8 @@ struct sw_ruleset *sw_rules_tuned(const char *dir, struct sw_str tuned, struct s
 /* Checks, without compiling, whether `dir` holds exactly the files that `rs` was compiled from.
  * Returns false if they cannot be read. */
 bool sw_rules_match_folder(const struct sw_ruleset *rs, const char *dir);
+/* Does the same for rules that have not been compiled. */
+bool sw_bundle_matches_folder(const struct sw_bundle *b, const char *dir);
 /* Compiles the rules that a test file names under `rule_files:`, which must be one folder or files
  * of one folder. Returns NULL on error, with the reason in `diag`. */
 struct sw_ruleset *sw_rules_compile_for(const struct sw_test_file *tests, struct sw_diag *diag);

@@ -91,7 +91,9 @@ check "and so does the loss from the PUB socket" has_alert H2 disaster_loss
 is "$(jq -r .source received.log | sort -u | wc -l)" 1 "villages with provisional codes share the county's source"
 follow "$layouts" 1
 check "the hospital's own message raises an alert" has_alert H4 hospital_bills
-follow "$rules" 1
+sed -i '/^rules:/,$d' etc/shouwang/rules/local.yaml
+block "$rules" yaml 1 >>etc/shouwang/rules/local.yaml
+follow "$rules" 1 2 # ../rules/local-file.t follows the rest
 follow "$gateways" 1
 check "the waiting texts leave through the new gateway" has_received '"13800138002".*Lin Jianguo'
 /usr/bin/python3 "$top/tests/system/e2e/interface/acme.py" "$acme_port" 'THE KEY FROM ACME' 2>acme.log &
@@ -101,7 +103,7 @@ follow "$profiles" 1
 
 cp -r etc/shouwang/rules other-rules
 {
-    block "$rules" yaml 1
+    block "$rules" yaml 2
     block "$rules" cel 1 | awk '{ printf "  - rule: r%d\n    label: r\n    level: red\n    when: %s\n", NR, $0 }'
 } >other-rules/local.yaml
 shouwang rules test other-rules >rules.log 2>&1

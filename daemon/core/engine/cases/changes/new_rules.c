@@ -17,7 +17,7 @@ bool sw_engine_check_workflow(const struct sw_engine *e, const struct sw_ruleset
 
         if (cases[s] > 0 && sw_workflow_successor(rules->workflow, was) == WORKFLOW_REFUSED)
             sw_buf_printf(why,
-                          _("cases.yaml has no state for %u open cases in %.*s: write "
+                          _("the workflow has no state for %u open cases in %.*s: write "
                             "`replaces: [%.*s]` in the state where they go on\n"),
                           cases[s], SW_STR_ARG(was->label), SW_STR_ARG(was->name));
     }
