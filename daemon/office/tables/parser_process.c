@@ -3,6 +3,7 @@
 #include "office/tables/parser.h"
 #include "service/subprocess/subprocess.h"
 #include <errno.h>
+#include <signal.h>
 #include <unistd.h>
 
 struct sw_process sw_parser_process(char *variables[SW_PARSER_VARIABLES + 1])
@@ -56,6 +57,7 @@ enum sw_code sw_parser_run(struct sw_str request, struct sw_str bytes, struct sw
     for (size_t at = 0; at < bytes.n; at += SW_PACKET_MAX)
         sw_packet_put(&parser.input,
                       (struct sw_packet){SW_PACKET_BYTES, 0, sw_str_sub(bytes, at, SW_PACKET_MAX)});
+    signal(SIGPIPE, SIG_IGN); /* the parser may die before it has read its input */
     if (!sw_subprocess_start(&parser, sw_parser_process(variables)))
         rc = sw_fail(err, SW_EIO, "shouwangd --parser: %s", _(strerror(errno)));
     while (sw_subprocess_is_running(&parser))
