@@ -565,10 +565,11 @@ void sw_apply_start(struct sw_uploads *all)
 bool sw_apply_at_once(struct sw_uploads *all, struct sw_watcher *watcher)
 {
     sw_apply_start(all);
-    all->apply->last_announced = 0;
     all->apply->table.is_reviewed = true; /* as the import will be, once this is confirmed */
     all->apply->watcher = watcher;
-    while (!offer_slice(all->apply)) {}
+    while (!offer_slice(all->apply))
+        sw_service_flush(all->service);
+    sw_service_flush(all->service);
     return all->apply->later.n == 0;
 }
 
