@@ -93,8 +93,7 @@ bool check_backtest(struct checker *c, struct play *p)
     struct sw_param_curve curve;
     const struct sw_backtest_plan plans[] = {{l->rules, .until = l->last, .lists_rises = true},
                                              {l->rules, .until = l->last, .curve = &curve}};
-    struct sw_backtest_request request = {p->database, .key_file = p->key_file, .active = l->rules,
-                                          .plans = plans, .n_plans = 2};
+    struct sw_backtest_request request = {.active = l->rules, .plans = plans, .n_plans = 2};
     struct sw_backtest_result results[2] = {0};
     struct sw_input last;
     struct sw_query *q;

@@ -1,17 +1,17 @@
 /* backtest.c - feeds a database's steps and log to backtests.
  *
- * Two backtests run at a time, each with its own connection, ruleset and engine. Two rulesets get a
- * thread each, and a single one is split by household. */
+ * The calling thread reads, decrypts and parses the log once, in batches. Each backtest takes the
+ * previous batch meanwhile, on a thread of its own and with its own ruleset and engine. */
 #include "office/rules/backtest.h"
 #include "core/rules/settings.h"
 #include "office/reports/reports.h"
-#include "service/store/replay.h"
+#include "service/store/log_reader.h"
 #include <pthread.h>
 
-enum { THREADS = 2 };
+enum { INPUTS_PER_BATCH = 1000 };
 /* The log is read in parts, because an open read keeps the service from reusing its write-ahead
  * log, and from removing erased rows from the disk. */
-enum { INPUTS_PER_READ = 250000 };
+enum { BATCHES_PER_READ = 250 };
 
 /* ---- the recorded findings ---------------------------------------------------------------- */
 
@@ -41,88 +41,84 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
         sw_outcomes_add(r->outcomes, c->recorded, s->row, s->data);
 }
 
-/* ---- the log ------------------------------------------------------------------------------ */
+/* ---- the backtests ------------------------------------------------------------------------ */
 
 struct job {
-    const struct sw_backtest_request *request;
-    size_t index, n_jobs;
     struct sw_ruleset *rules;
     struct sw_backtest *backtest;
-    struct sw_replay replay;
-    int64_t read_from; /* the position at which the current read began */
-    enum sw_code rc;
-    struct sw_err err;
+    const struct sw_log_batch *batch;
+    pthread_t thread;
+    bool has_thread;
 };
 
-static bool replay_input(void *job, const struct sw_input *in)
-{
-    return sw_backtest_input(((struct job *)job)->backtest, in);
-}
-
-/* Reports the progress of the calling thread's job, and stops at the end of a read. */
-static bool after_input(void *job, bool accepted, const struct sw_effects *fx)
+static void *take_batch(void *job)
 {
     const struct job *j = job;
-    const struct sw_backtest_request *r = j->request;
-    uint64_t end = (uint64_t)r->end;
+    struct sw_log_walk w = {.batch = j->batch};
 
-    (void)accepted;
-    (void)fx;
-    if (r->progress != NULL && j->index % THREADS == 0)
-        r->progress(r->ctx, j->index / THREADS * end + (uint64_t)j->replay.pos,
-                    (j->n_jobs + THREADS - 1) / THREADS * end);
-    return j->replay.pos < r->end && j->replay.pos - j->read_from < INPUTS_PER_READ;
-}
-
-static void *run_job(void *job)
-{
-    struct job *j = job;
-
-    j->read_from = -1;
-    while (j->rc == SW_OK && j->replay.pos < j->request->end && j->replay.pos > j->read_from) {
-        j->read_from = j->replay.pos;
-        j->rc = sw_replay_run(&j->replay);
-    }
+    while (sw_log_walk_next(&w, sw_backtest_engine(j->backtest)))
+        sw_backtest_input(j->backtest, w.input, w.parsed);
     return NULL;
 }
 
-static void prepare_job(struct job *j, const struct sw_outcomes *outcomes)
+/* Lets the jobs take the batch `taken` while `next` is read, and returns false if that is empty. A
+ * job that gets no thread runs here. */
+static bool advance(struct job *jobs, size_t n, const struct sw_log_batch *taken,
+                    struct sw_log_reader *r, struct sw_log_batch *next)
 {
-    const struct sw_backtest_request *r = j->request;
-    struct sw_backtest_plan plan = r->plans[j->index % r->n_plans];
+    bool has_next;
+
+    for (struct job *j = jobs; j < jobs + n; j++) {
+        j->batch = taken;
+        j->has_thread = pthread_create(&j->thread, NULL, take_batch, j) == 0;
+    }
+    has_next = sw_log_reader_next(r, next, INPUTS_PER_BATCH);
+    for (struct job *j = jobs; j < jobs + n; j++) {
+        if (j->has_thread)
+            pthread_join(j->thread, NULL);
+        else
+            take_batch(j);
+    }
+    return has_next;
+}
+
+static enum sw_code run_jobs(struct sw_query *q, const struct sw_backtest_request *request,
+                             struct job *jobs, size_t n, struct sw_err *err)
+{
+    struct sw_log_reader r = {.end = request->end, .with_own_events = true};
+    struct sw_log_batch batch[2] = {0};
+    enum sw_code rc = SW_OK;
+    bool has_next = true;
+
+    for (size_t turn = 0; rc == SW_OK && has_next;) {
+        sw_log_reader_begin(&r, q);
+        do {
+            has_next = advance(jobs, n, &batch[turn % 2], &r, &batch[(turn + 1) % 2]);
+            if (request->progress != NULL)
+                request->progress(request->ctx, (uint64_t)r.pos, (uint64_t)r.end);
+        } while (has_next && ++turn % BATCHES_PER_READ != 0);
+        rc = sw_log_reader_end(&r, err);
+    }
+    sw_log_batch_free(&batch[0]);
+    sw_log_batch_free(&batch[1]);
+    return rc;
+}
+
+static struct job new_job(const struct sw_backtest_request *r, size_t index, size_t n_jobs,
+                          const struct sw_outcomes *outcomes)
+{
+    struct sw_backtest_plan plan = r->plans[index % r->n_plans];
     const struct sw_bundle *files = sw_ruleset_bundle(plan.rules);
     struct sw_diag ignored = {0};
 
     /* Compile the rules again, because threads cannot share a ruleset. */
-    plan.rules = j->rules = sw_ruleset_tune(files, sw_bundle_tuned(files), "", &ignored);
+    plan.rules = sw_ruleset_tune(files, sw_bundle_tuned(files), "", &ignored);
     sw_diag_free(&ignored);
-    SW_ASSERT(j->rules != NULL);
-    sw_backdate_changes(j->rules, r->plans[(j->index + 1) % r->n_plans].rules, plan.until);
-    plan.shard = (uint32_t)(j->index / r->n_plans);
-    plan.shards = (uint32_t)(j->n_jobs / r->n_plans);
-    j->backtest = sw_backtest_new(&plan, r->key, outcomes);
-    j->replay = (struct sw_replay){.engine = sw_backtest_engine(j->backtest),
-                                   .replay = replay_input,
-                                   .each = after_input,
-                                   .ctx = j,
-                                   .err = &j->err,
-                                   .facts_only = true};
-    j->rc = sw_query_open(&j->replay.q, r->database, &j->err);
-    if (j->rc == SW_OK)
-        sw_query_key_file(j->replay.q, r->key_file);
-}
-
-/* Runs one job, or two side by side. If no thread can be started, they run in turn. */
-static void run_jobs(struct job *jobs, size_t n)
-{
-    pthread_t thread;
-    bool has_thread = n > 1 && pthread_create(&thread, NULL, run_job, &jobs[1]) == 0;
-
-    run_job(&jobs[0]);
-    if (has_thread)
-        pthread_join(thread, NULL);
-    else if (n > 1)
-        run_job(&jobs[1]);
+    SW_ASSERT(plan.rules != NULL);
+    sw_backdate_changes(plan.rules, r->plans[(index + 1) % r->n_plans].rules, plan.until);
+    plan.shard = (uint32_t)(index / r->n_plans);
+    plan.shards = (uint32_t)(n_jobs / r->n_plans);
+    return (struct job){.rules = plan.rules, .backtest = sw_backtest_new(&plan, r->key, outcomes)};
 }
 
 enum sw_code sw_query_backtest(struct sw_query *q, const struct sw_backtest_request *request,
@@ -131,25 +127,18 @@ enum sw_code sw_query_backtest(struct sw_query *q, const struct sw_backtest_requ
     struct reading reading = {sw_outcomes_new(request->active), request->end};
     const struct sw_scan scan = {&reading, sizeof(struct read_case), .on_case = take_case,
                                  .on_step = take_step};
-    size_t n_jobs = request->n_plans == 1 ? THREADS : request->n_plans;
+    /* A curve is mostly evaluation, so two jobs share its households. */
+    const size_t n = request->plans->curve != NULL ? SW_BACKTEST_PLANS : request->n_plans;
+    struct job jobs[SW_BACKTEST_PLANS];
     enum sw_code rc = sw_scan_cases(q, &scan, err);
 
-    for (size_t first = 0; rc == SW_OK && first < n_jobs; first += THREADS) {
-        struct job jobs[THREADS];
-        size_t n = n_jobs - first < THREADS ? n_jobs - first : THREADS;
-
-        for (size_t i = 0; i < n; i++) {
-            jobs[i] = (struct job){.request = request, .index = first + i, .n_jobs = n_jobs};
-            prepare_job(&jobs[i], reading.outcomes);
-        }
-        run_jobs(jobs, n);
-        for (struct job *j = jobs; j < jobs + n; j++) {
-            sw_backtest_finish(j->backtest, &results[j->index % request->n_plans]);
-            sw_query_close(j->replay.q);
-            sw_ruleset_free(j->rules);
-            if (rc == SW_OK && j->rc != SW_OK)
-                rc = sw_fail(err, j->rc, "%s", j->err.text);
-        }
+    for (size_t i = 0; i < n; i++)
+        jobs[i] = new_job(request, i, n, reading.outcomes);
+    if (rc == SW_OK)
+        rc = run_jobs(q, request, jobs, n, err);
+    for (size_t i = 0; i < n; i++) {
+        sw_backtest_finish(jobs[i].backtest, &results[i % request->n_plans]);
+        sw_ruleset_free(jobs[i].rules);
     }
     sw_outcomes_free(reading.outcomes);
     return rc;

@@ -5,7 +5,6 @@
 #include "api/output/result_table.h"
 #include "office/rules/backtest.h"
 #include "office/rules/rules_internal.h"
-#include "service/config/config.h"
 #include "service/store/replay.h"
 #include <stdlib.h>
 #include <sys/resource.h>
@@ -71,8 +70,8 @@ struct run {
     struct sw_added_file file;
     /* The tested rules and then, if they differ, the active ones.
      * Each plan holds a reference to its rules. */
-    struct sw_backtest_plan plans[2];
-    struct sw_backtest_result results[2];
+    struct sw_backtest_plan plans[SW_BACKTEST_PLANS];
+    struct sw_backtest_result results[SW_BACKTEST_PLANS];
 };
 
 /* Loads the active rules, and finds the end of the log and the days to count. */
@@ -95,9 +94,7 @@ static enum sw_status open_past(struct run *r)
     r->active = sw_call_named_rules(call, NULL, true, &title);
     if (r->active == NULL)
         return SW_STATUS_FAILED;
-    r->request = (struct sw_backtest_request){.database = call->config->database,
-                                              .key_file = call->config->key_file,
-                                              .key = key,
+    r->request = (struct sw_backtest_request){.key = key,
                                               .end = last.seq,
                                               .active = r->active,
                                               .plans = r->plans,

@@ -4,14 +4,14 @@
 #include "query_internal.h"
 #include <shouwang/base/json.h>
 
-/* Parses an erasure order into *out. Returns false if the input is not an erasure order. */
-static bool read_row(struct sw_arena *arena, const struct sw_input *in, struct sw_erased_row *out)
+bool sw_erased_row_read(struct sw_arena *arena, const struct sw_input *in,
+                        struct sw_erased_row *out)
 {
     struct sw_json *body;
     struct sw_str kind;
     const struct sw_json *data;
 
-    if (!sw_str_has(in->body, "\"" SW_PERSON_ERASE "\"") ||
+    if (in->kind != SW_IN_EVENT || !sw_str_has(in->body, "\"" SW_PERSON_ERASE "\"") ||
         sw_json_parse(arena, in->body, &body, NULL) != SW_OK ||
         !sw_str_is(sw_json_text(body, "type"), SW_PERSON_ERASE))
         return false;
@@ -38,7 +38,7 @@ enum sw_code sw_query_erased(struct sw_query *q, int64_t after,
     while (sw_cursor_next(&u)) {
         struct sw_input in = sw_get_input(&u);
 
-        if (read_row(&arena, &in, &r))
+        if (sw_erased_row_read(&arena, &in, &r))
             row(ctx, &r);
         sw_arena_reset(&arena);
     }

@@ -6,7 +6,6 @@
 #include "base/os/clock.h"
 #include "base/text/i18n.h"
 #include "base/text/scan.h"
-#include "keyring.h"
 #include "query_internal.h"
 #include <fnmatch.h>
 #include <shouwang/base/buf.h>
@@ -605,24 +604,6 @@ enum sw_code sw_query_check(struct sw_query *q, void (*row)(void *ctx, struct sw
     while (sw_cursor_next(&u))
         row(ctx, sw_get_str(&u));
     return sw_cursor_end(&u, err);
-}
-
-enum sw_code sw_query_check_sealed(struct sw_query *q, struct sw_err *err)
-{
-    struct sw_persisted_shape shape;
-    struct sw_sealed_column column;
-    enum sw_code rc = SW_OK;
-    size_t tables = 0;
-
-    while (sw_persisted_shape(tables, &shape) > 0)
-        tables++;
-    for (size_t i = 0; rc == SW_OK && sw_sealed_column(i, &column); i++) {
-        struct sw_store_cursor u =
-            sw_query_scan(q, (enum sw_query_id)(QUERY_PERSISTED + tables + i));
-
-        rc = sw_cursor_run(&u, err);
-    }
-    return rc;
 }
 
 enum sw_code sw_query_backup(struct sw_query *q, const char *to, struct sw_err *err)

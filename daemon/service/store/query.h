@@ -174,10 +174,6 @@ void sw_query_end(struct sw_query *q);
 enum sw_code sw_query_engine(struct sw_query *q, const char *snapshot, struct sw_engine **out,
                              int64_t *pos, struct sw_err *err);
 
-/* Tests whether the daemon could start from this database: loads the engine without a snapshot,
- * discards it, and returns any error. */
-enum sw_code sw_query_try_start(struct sw_query *q, struct sw_err *err);
-
 /* Checks every page's checksum, every row and every foreign key, and passes a description of each
  * problem to `row`. It needs no key. Returns SW_OK even if there are problems. There is no time
  * limit; a province's data for one year takes minutes. */

@@ -22,5 +22,8 @@ struct sw_query {
 enum sw_code sw_query_open_any(struct sw_query **out, const char *path, struct sw_err *err);
 /* Checks every page, as sw_query_check() does. Returns SW_EBAD with the first problem in *err. */
 enum sw_code sw_query_check_pages(struct sw_query *q, struct sw_err *err);
+/* Parses an erasure order into *out. Returns false if the input is not an erasure order. */
+bool sw_erased_row_read(struct sw_arena *arena, const struct sw_input *in,
+                        struct sw_erased_row *out);
 
 #endif

@@ -4,7 +4,9 @@
  * Facts are replayed from the log, for which the snapshot is a cache. Decisions are loaded from
  * their tables, even if this version would decide differently today. */
 #include "base/text/i18n.h"
+#include "core/engine/apply/dispatch.h"
 #include "query_internal.h"
+#include "service/store/log_reader.h"
 #include "service/store/snapshot.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>
@@ -12,6 +14,7 @@
 #include <stdlib.h>
 
 enum { SNAPSHOT_ATTEMPTS = 3 }; /* how often to try loading a snapshot that is being replaced */
+enum { INPUTS_PER_BATCH = 200 };
 
 /* ---- metadata, key and rules -------------------------------------------------------------- */
 
@@ -217,18 +220,9 @@ static enum sw_code take_rules(struct sw_replay *r, const struct sw_input *in)
     return rc;
 }
 
-/* Loads into the households' histories the stored events that the engine itself generated while it
- * processed the inputs up to log position `seq`. */
-static void load_own_events(struct sw_replay *r, int64_t seq)
+static enum sw_code apply(struct sw_replay *r, struct sw_log_walk *w, bool *more)
 {
-    while (r->has_event && r->events.cell[0].i <= seq) {
-        sw_engine_load_row(r->engine, SW_PERSISTED_EVENTS, r->events.cell);
-        r->has_event = sw_cursor_next(&r->events);
-    }
-}
-
-static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *more)
-{
+    const struct sw_input *in = w->input;
     enum sw_refusal why;
     struct sw_err refused;
     enum sw_code rc = in->kind == SW_IN_RULES ? take_rules(r, in) : SW_OK;
@@ -239,27 +233,20 @@ static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *
     if (r->engine == NULL)
         return sw_fail(r->err, SW_EBAD, _("the log does not begin with a ruleset"));
     mark_identities(r, in->body);
+    if (r->before != NULL)
+        r->before(r->ctx, in);
     if (r->facts_only) {
-        accepted = sw_engine_replay(r->engine, in);
-        load_own_events(r, in->seq);
+        accepted = sw_engine_replay_parsed(r->engine, in, w->parsed);
+        sw_log_walk_finish_input(w, r->engine);
     } else {
-        accepted = sw_engine_apply(r->engine, in, &r->fx, &why, &refused) == SW_VERDICT_ACCEPTED;
+        accepted = sw_engine_apply_parsed(r->engine, in, w->parsed, &r->fx, &why, &refused) ==
+                   SW_VERDICT_ACCEPTED;
     }
     r->pos = in->seq;
     r->refused += !accepted;
     *more = r->each == NULL || r->each(r->ctx, accepted, &r->fx);
     sw_effects_reset(&r->fx);
     return SW_OK;
-}
-
-/* Passes an input to r->replay. */
-static bool pass_on(struct sw_replay *r, const struct sw_input *in)
-{
-    const bool accepted = r->replay(r->ctx, in);
-
-    load_own_events(r, in->seq);
-    r->pos = in->seq;
-    return r->each == NULL || r->each(r->ctx, accepted, &r->fx);
 }
 
 enum sw_code sw_query_log_end(struct sw_query *q, struct sw_hash_key *key, struct sw_input *last,
@@ -283,34 +270,23 @@ enum sw_code sw_query_log_end(struct sw_query *q, struct sw_hash_key *key, struc
 
 enum sw_code sw_replay_run(struct sw_replay *r)
 {
-    struct sw_store_cursor u = sw_query_scan(r->q, QUERY_LOG);
+    struct sw_log_reader log = {.pos = r->pos, .end = INT64_MAX, .with_own_events = r->facts_only};
+    struct sw_log_batch batch = {0};
     const int64_t from = r->pos;
-    enum sw_code rc = SW_OK;
+    enum sw_code rc = SW_OK, read;
     bool more = true;
-    struct sw_input in;
 
-    sw_put_int(&u, r->pos);
-    if (r->facts_only) {
-        r->events = sw_query_scan(r->q, (enum sw_query_id)(QUERY_PERSISTED + SW_PERSISTED_EVENTS));
-        sw_put_int(&r->events, r->pos);
-        r->has_event = sw_cursor_next(&r->events);
+    sw_log_reader_begin(&log, r->q);
+    while (rc == SW_OK && more && sw_log_reader_next(&log, &batch, INPUTS_PER_BATCH)) {
+        struct sw_log_walk w = {.batch = &batch};
+
+        while (rc == SW_OK && more && sw_log_walk_next(&w, r->engine))
+            rc = apply(r, &w, &more);
     }
-    while (rc == SW_OK && more && sw_cursor_next(&u)) {
-        in = sw_get_input(&u);
-        /* Earlier inputs may have been purged. The decisions that they caused still hold, such as
-         * the county's decision to monitor a household. */
-        if (r->engine != NULL)
-            load_own_events(r, in.seq - 1);
-        if (r->replay != NULL)
-            more = pass_on(r, &in);
-        else
-            rc = apply(r, &in, &more);
-    }
-    rc = sw_cursor_finish(&u, rc, r->err);
-    if (r->facts_only && sw_cursor_end(&r->events, rc == SW_OK ? r->err : NULL) != SW_OK) {
-        rc = rc == SW_OK ? r->err->code : rc;
-        r->is_whole &= r->pos == from; /* the last input may lack some of its own events */
-    }
+    read = sw_log_reader_end(&log, rc == SW_OK ? r->err : NULL);
+    rc = rc == SW_OK ? read : rc;
+    r->is_whole &= !log.lacks_own_events || r->pos == from;
+    sw_log_batch_free(&batch);
     sw_effects_free(&r->fx);
     return rc;
 }
@@ -421,8 +397,12 @@ static enum sw_code read_position(struct sw_replay *r, enum sw_query_id query, i
 static void discard_engine(struct sw_replay *r)
 {
     sw_engine_free(r->engine);
-    *r = (struct sw_replay){
-        .q = r->q, .each = r->each, .ctx = r->ctx, .err = r->err, .unused = r->unused};
+    *r = (struct sw_replay){.q = r->q,
+                            .each = r->each,
+                            .before = r->before,
+                            .ctx = r->ctx,
+                            .err = r->err,
+                            .unused = r->unused};
 }
 
 static void on_erased(void *ctx, const struct sw_erased_row *r)
@@ -558,14 +538,5 @@ enum sw_code sw_query_engine(struct sw_query *q, const char *snapshot, struct sw
     }
     *out = r.engine;
     *pos = r.pos;
-    return rc;
-}
-
-enum sw_code sw_query_try_start(struct sw_query *q, struct sw_err *err)
-{
-    struct sw_replay r = {.q = q, .err = err};
-    enum sw_code rc = sw_replay_county(&r, NULL);
-
-    sw_engine_free(r.engine);
     return rc;
 }

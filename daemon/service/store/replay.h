@@ -29,9 +29,7 @@ struct sw_replay {
     int64_t pos;
     /* Called with the effects of each input; returns false to stop the replay. May be NULL. */
     bool (*each)(void *ctx, bool accepted, const struct sw_effects *fx);
-    /* If set, replays each input in place of sw_engine_replay(), for a backtest. The caller must
-     * set `engine` and `facts_only`. */
-    bool (*replay)(void *ctx, const struct sw_input *in);
+    void (*before)(void *ctx, const struct sw_input *in); /* is shown each input; may be NULL */
     void *ctx;
     struct sw_err *err;
     /* only rebuild the register and the histories; do not evaluate rules or make decisions again */
@@ -50,8 +48,6 @@ struct sw_replay {
     bool is_whole; /* sw_replay_follow() has reached the end once, and can go on from `pos` */
     /* the rows (cases, steps, messages …) that the engine produced for the current input */
     struct sw_effects fx;
-    struct sw_store_cursor events;
-    bool has_event;
 };
 /* Replays the logged inputs after position `r->pos` through the engine. Returns SW_EBAD if the log
  * does not begin with a ruleset, a stored ruleset no longer compiles, or the pseudonym key is

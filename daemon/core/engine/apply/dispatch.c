@@ -331,3 +331,15 @@ enum sw_verdict sw_engine_apply_parsed(struct sw_engine *e, const struct sw_inpu
     e->pipeline->parsed = NULL;
     return verdict;
 }
+
+bool sw_engine_replay_parsed(struct sw_engine *e, const struct sw_input *in,
+                             const struct sw_envelope *parsed)
+{
+    bool is_accepted;
+
+    e->pipeline->parsed = parsed;
+    e->ctx.why = SW_ACCEPTED;
+    is_accepted = sw_engine_replay(e, in);
+    e->pipeline->parsed = NULL;
+    return is_accepted;
+}

@@ -3,6 +3,7 @@
  *
  * The engine keeps the register, the histories and the schedule. The hits and levels are kept here,
  * in branches, and are copied into the engine for one evaluation at a time. */
+#include "core/engine/apply/dispatch.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/visits.h"
@@ -531,10 +532,10 @@ static void evaluate_due(struct sw_engine *e)
     before_change(e, SW_NONE);
 }
 
-static bool replay(struct sw_backtest *b, const struct sw_input *in)
+static void replay(struct sw_backtest *b, const struct sw_input *in,
+                   const struct sw_envelope *parsed)
 {
     struct sw_engine *e = b->e;
-    bool accepted;
 
     /* Events and ticks call before_change() themselves, and only if they have to. */
     if (in->kind != SW_IN_EVENT && in->kind != SW_IN_TICK)
@@ -547,14 +548,12 @@ static bool replay(struct sw_backtest *b, const struct sw_input *in)
     }
     /* These inputs bring no facts, and would only have every household evaluated again. */
     if (in->kind == SW_IN_RULES || in->kind == SW_IN_OUTAGE || in->kind == SW_IN_UPGRADE)
-        return true;
+        return;
     e->ctx.event_day = SW_DAY_NEVER;
-    accepted = sw_engine_replay(e, in);
-    b->unreadable += !accepted && in->kind == SW_IN_EVENT;
+    b->unreadable += !sw_engine_replay_parsed(e, in, parsed) && in->kind == SW_IN_EVENT;
     b->first = e->today < b->first ? e->today : b->first;
     if (in->kind == SW_IN_TICK && sw_retraction_progress(e) == 0)
         evaluate_due(e);
-    return accepted;
 }
 
 /* Replays the added file's events that arrive before the time `until`. Those from before the log
@@ -570,14 +569,15 @@ static void add_file_until(struct sw_backtest *b, sw_time until)
         in.seq = b->e->ctx.seq;
         if (in.now < sw_engine_now(b->e))
             in.now = sw_engine_now(b->e);
-        replay(b, &in);
+        replay(b, &in, NULL);
     }
 }
 
-bool sw_backtest_input(struct sw_backtest *b, const struct sw_input *in)
+void sw_backtest_input(struct sw_backtest *b, const struct sw_input *in,
+                       const struct sw_envelope *parsed)
 {
     add_file_until(b, in->now);
-    return replay(b, in);
+    replay(b, in, parsed);
 }
 
 struct sw_backtest *sw_backtest_new(const struct sw_backtest_plan *plan, struct sw_hash_key key,

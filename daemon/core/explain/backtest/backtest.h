@@ -12,6 +12,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/engine.h>
 #include <shouwang/lang/value.h>
+#include <shouwang/model/event.h>
 
 /* The most values of a parameter in one backtest. */
 enum { SW_BACKTEST_VALUES = 24 };
@@ -133,8 +134,9 @@ struct sw_backtest *sw_backtest_new(const struct sw_backtest_plan *plan, struct 
 /* Returns the backtest's own engine. After each input, the caller loads the events that the live
  * engine recorded for that input into it, with sw_engine_load_row(). */
 struct sw_engine *sw_backtest_engine(struct sw_backtest *b);
-/* Replays the next logged input. Returns false if it was refused. */
-bool sw_backtest_input(struct sw_backtest *b, const struct sw_input *in);
+/* Replays the next logged input. `parsed` is as for sw_engine_replay_parsed(). */
+void sw_backtest_input(struct sw_backtest *b, const struct sw_input *in,
+                       const struct sw_envelope *parsed);
 /* Adds the backtest's findings to *result, which may hold those of other shards, and frees it. */
 void sw_backtest_finish(struct sw_backtest *b, struct sw_backtest_result *result);
 

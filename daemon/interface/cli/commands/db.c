@@ -3,7 +3,7 @@
 #include "base/os/file.h"
 #include "db_internal.h"
 #include "service/config/config.h"
-#include "service/store/query.h"
+#include "service/store/verify.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -48,18 +48,14 @@ static void note_erased(void *ctx, const struct sw_erased_row *r)
 /* Runs the checks that need the key: the encrypted values, and whether the daemon could start. */
 static enum sw_code check_contents(struct verification *v, struct sw_query *q, struct sw_err *err)
 {
-    struct sw_err why;
-    enum sw_code rc = sw_query_check_sealed(q, err);
+    struct sw_verification contents = {.erased = note_erased, .ctx = v};
+    const enum sw_code rc = sw_query_verify(q, &contents, err);
 
-    if (rc == SW_OK)
-        rc = sw_query_erased(q, 0, note_erased, v, err);
-    if (rc != SW_OK)
-        return rc;
-    if (sw_query_try_start(q, &why) != SW_OK)
+    if (rc == SW_OK && !contents.can_start)
         on_damage(v, sw_arena_printf(&v->call->arena,
                                      _("the service could not start from this database: %s"),
-                                     why.text));
-    return SW_OK;
+                                     contents.why.text));
+    return rc;
 }
 
 /* Runs all checks of `db verify` on the database at `path`, and reports each discrepancy. */

@@ -1,0 +1,69 @@
+/* verify.c - checks a database's encrypted values, and whether the daemon could start from it. */
+#include "service/store/verify.h"
+#include "query_internal.h"
+#include "service/store/keyring.h"
+
+/* Decrypts the encrypted columns, apart from those of the tables `except`, which ends with NULL. */
+static enum sw_code check_sealed(struct sw_query *q, const char *const *except, struct sw_err *err)
+{
+    struct sw_persisted_shape shape;
+    struct sw_sealed_column column;
+    enum sw_code rc = SW_OK;
+    size_t tables = 0;
+
+    while (sw_persisted_shape(tables, &shape) > 0)
+        tables++;
+    for (size_t i = 0; rc == SW_OK && sw_sealed_column(i, &column); i++) {
+        const char *const *table = except;
+        struct sw_store_cursor u;
+
+        while (*table != NULL && strcmp(*table, column.table) != 0)
+            table++;
+        if (*table != NULL)
+            continue;
+        u = sw_query_scan(q, (enum sw_query_id)(QUERY_PERSISTED + tables + i));
+        rc = sw_cursor_run(&u, err);
+    }
+    return rc;
+}
+
+enum sw_code sw_query_check_sealed(struct sw_query *q, struct sw_err *err)
+{
+    return check_sealed(q, (const char *const[]){NULL}, err);
+}
+
+struct trial_start {
+    struct sw_verification *v;
+    int64_t pos; /* that of the last input whose erasure has been reported */
+    struct sw_arena arena;
+};
+
+static void report_if_erasure(void *trial, const struct sw_input *in)
+{
+    struct trial_start *t = trial;
+    struct sw_erased_row row;
+
+    if (sw_erased_row_read(&t->arena, in, &row))
+        t->v->erased(t->v->ctx, &row);
+    sw_arena_reset(&t->arena);
+    t->pos = in->seq;
+}
+
+enum sw_code sw_query_verify(struct sw_query *q, struct sw_verification *v, struct sw_err *err)
+{
+    static const char *const read_by_start[] = {"event", "identity", NULL};
+    struct trial_start t = {.v = v};
+    struct sw_replay r = {.q = q, .err = &v->why, .before = report_if_erasure, .ctx = &t};
+    enum sw_code rc;
+    bool has_started;
+
+    v->can_start = sw_replay_county(&r, NULL) == SW_OK;
+    has_started = v->can_start && r.engine != NULL;
+    sw_engine_free(r.engine);
+    sw_arena_free(&t.arena);
+    if (has_started)
+        return check_sealed(q, read_by_start, err);
+    /* The start has not read everything, and may have failed at a changed value. */
+    rc = sw_query_check_sealed(q, err);
+    return rc == SW_OK ? sw_query_erased(q, t.pos, v->erased, v->ctx, err) : rc;
+}

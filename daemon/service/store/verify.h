@@ -1,0 +1,20 @@
+/* verify.h - the checks of `db verify` that need the key. Layer: store. */
+#ifndef STORE_VERIFY_H
+#define STORE_VERIFY_H
+
+#include "service/store/query.h"
+
+struct sw_verification {
+    /* Is called for each erasure that the log records, oldest first. */
+    void (*erased)(void *ctx, const struct sw_erased_row *r);
+    void *ctx;
+    /* Afterwards: whether the daemon could start from the database, and if not, why. */
+    bool can_start;
+    struct sw_err why;
+};
+
+/* Decrypts every encrypted value, and loads the engine without a snapshot. Returns SW_EBAD if a
+ * value was changed. */
+enum sw_code sw_query_verify(struct sw_query *q, struct sw_verification *v, struct sw_err *err);
+
+#endif
