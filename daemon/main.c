@@ -194,10 +194,8 @@ int main(int argc, char **argv)
         return sw_worker_main();
     if (argc == 2 && strcmp(argv[1], "--parser") == 0)
         return sw_parser_main();
-    if (argc == 7 && strcmp(argv[1], "--outlines") == 0)
+    if (argc == 6 && strcmp(argv[1], "--outlines") == 0)
         return sw_outline_worker_main(&argv[2]);
-    if (argc == 6 && strcmp(argv[1], "--billing") == 0)
-        return sw_billing_worker_main(argv[2], argv[3], argv[4], argv[5]);
     for (int i = 1; i < argc; i++) {
         if (strcmp(argv[i], "--config") == 0 && i + 1 < argc)
             path = argv[++i];

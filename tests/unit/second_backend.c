@@ -61,7 +61,7 @@ int main(void)
     is_str(sw_buf_view(&out), "8 522635102201 closed 1.5");
     is_int(sw_query_case(&q, 9, see_case, &out, &err), SW_ENOTFOUND);
     sw_buf_clear(&out);
-    is_int(sw_query_outlines(&q, NULL, &outlines, &err), SW_OK);
+    is_int(sw_query_outlines(&q, NULL, SW_CASE_OUTLINES, &outlines, &err), SW_OK);
     sw_stats_count(&outlines, &by_town, see_figures, &out);
     sw_outlines_free(&outlines);
     is_str(sw_buf_view(&out),

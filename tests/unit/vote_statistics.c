@@ -65,7 +65,7 @@ static void test_votes(void)
     struct sw_outlines outlines = {0};
     int rows = 0;
 
-    is_int(sw_query_outlines(&q, NULL, &outlines, &err), SW_OK);
+    is_int(sw_query_outlines(&q, NULL, SW_CASE_OUTLINES, &outlines, &err), SW_OK);
     sw_stats_count(&outlines, &f, count_row, &rows);
     sw_outlines_free(&outlines);
     is_int_named(rows, 2, "both rules have all cases");

@@ -186,7 +186,7 @@ static inline void books_check(struct books *b, const struct sw_engine *e)
 
     sw_backend_sqlite.close(b->handle);
     if (sw_query_open(&q, db_path, &err) != SW_OK ||
-        sw_query_outlines(q, f.zone, &outlines, &err) != SW_OK)
+        sw_query_outlines(q, f.zone, SW_CASE_OUTLINES, &outlines, &err) != SW_OK)
         books_fail(&err);
     for (size_t i = 0; i < SW_COUNTOF(ways); i++) {
         f.by = ways[i];

@@ -6,7 +6,6 @@
 #include <spawn.h>
 #include <stdint.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -101,18 +100,4 @@ int sw_process_wait(pid_t pid)
 
     while (waitpid(pid, &status, 0) < 0 && errno == EINTR) {}
     return status;
-}
-
-FILE *sw_process_read(const char *const *argv)
-{
-    const int output = memfd_create("output", MFD_CLOEXEC);
-    const pid_t pid =
-        output < 0 ? -1 : sw_process_start((struct sw_process){.argv = argv, .out = output});
-    FILE *in = NULL;
-
-    if (pid > 0 && sw_process_wait(pid) == 0 && lseek(output, 0, SEEK_SET) == 0)
-        in = fdopen(output, "r");
-    if (in == NULL && output >= 0)
-        close(output);
-    return in;
 }

@@ -32,7 +32,5 @@ pid_t sw_process_start(struct sw_process p);
 pid_t sw_process_start_piped(struct sw_process p, int *output);
 /* Waits for a child to end. Returns its status as waitpid() gives it, or -1. */
 int sw_process_wait(pid_t pid);
-/* Runs a program to its end, and returns its output, which the caller closes. The output is a file
- * in memory, so the program never waits for its reader. Returns NULL if the program fails. */
-FILE *sw_process_read(const char *const *argv);
+
 #endif

@@ -215,13 +215,10 @@ static const struct sw_resource record_resource = {
 
 /* ---- operations --------------------------------------------------------------------------- */
 
-/* Lists records. A period has no index, so it is never searched on the daemon's loop. Any other
- * process loads the engine, for the names. Only the daemon can pseudonymise an id, which the
- * subject may need. */
+/* Lists records. Any process but the daemon loads the engine, for the names. Only the daemon can
+ * pseudonymise an id, which the subject may need. */
 static enum sw_status list_records(struct sw_call *call)
 {
-    const bool has_period =
-        sw_json_get(&call->args, "from") != NULL || sw_json_get(&call->args, "to") != NULL;
     const bool is_short = call->paging.limit <= QUICK_ROWS_MAX;
     const bool has_subject = sw_json_text(&call->args, "subject").n > 0;
 
@@ -229,8 +226,6 @@ static enum sw_status list_records(struct sw_call *call)
         return SW_STATUS_FAILED;
     if (call->has_console && (is_short || has_subject) && sw_daemon_is_up(call->config, NULL))
         return sw_call_forward(call);
-    if (call->api != NULL && has_period)
-        return sw_child_start(call);
     if (sw_call_database(call) == NULL || sw_call_engine(call) == NULL)
         return SW_STATUS_FAILED;
     return sw_call_list_from(call, call);

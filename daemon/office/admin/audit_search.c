@@ -3,12 +3,14 @@
  * A family's trail is kept under several subjects: the family's own and its members', those of the
  * households merged into it, its cases, and the lists of the villages in which it has lived. */
 #include "api/access/audit.h"
+#include "api/access/limit.h"
 #include "api/api.h"
 #include "base/text/scan.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/state/accounts.h"
 #include "core/model/register/members.h"
 #include "office/admin/admin_internal.h"
+#include "service/store/cursor.h"
 #include "service/store/query.h"
 #include <stdlib.h>
 
@@ -200,16 +202,32 @@ static int64_t offer_batch(struct sw_audit_search *s, struct sw_listing *l, int6
     return complete_from;
 }
 
+/* Returns the number from which records have been made since the start of a local day. */
+static int64_t first_record_of(struct sw_listing *l, int64_t day)
+{
+    const sw_time midnight =
+        l->out.rules == NULL ? day * SW_DAY
+                             : sw_zone_midnight(sw_ruleset_schema(l->out.rules)->zone, (sw_day)day);
+    int64_t seq;
+
+    sw_query_first_from(l->query, QUERY_AUDIT_TIME, midnight, &seq, &l->err);
+    return seq > 0 ? seq : 1;
+}
+
 void sw_audit_search(struct sw_listing *l)
 {
+    const struct sw_filter_value from = sw_listing_filter(l, "from");
+    const struct sw_filter_value to = sw_listing_filter(l, "to");
+    const int64_t first = from.text.n > 0 ? first_record_of(l, from.number) : 1;
+    const int64_t end = to.text.n > 0 ? first_record_of(l, to.number + 1) : INT64_MAX;
+    const int64_t cursor = -l->paging->after.first;
     struct sw_audit_search s = {.call = l->context, .e = l->out.engine, .family = SW_NONE};
-    int64_t before = -l->paging->after.first;
+    int64_t before = cursor != 0 && cursor < end ? cursor : end;
 
     find_sources(&s, l);
     l->shared = &s;
-    do
+    while (l->err.code == SW_OK && before > first && !l->paging->has_more)
         before = offer_batch(&s, l, before);
-    while (l->err.code == SW_OK && before != 0 && !l->paging->has_more);
     l->shared = NULL;
     sw_intern_free(&s.subjects);
     sw_arena_free(&s.arena);

@@ -1,5 +1,6 @@
 /* overview.c - `report overview`: how the caller's area is doing now, for the workbench's first
  * page. Each count is that of a list, by the same test and with the same rights. */
+#include "api/daemon.h"
 #include "api/ids.h"
 #include "core/engine/cases/cases.h"
 #include "core/engine/cases/owners/owner.h"
@@ -24,6 +25,7 @@ struct overview {
     struct sw_backlog total;
     uint32_t held;
     SW_ROWS(struct place) places;
+    bool has_weeks;
     int32_t first_week;
     uint32_t by_week[WEEKS][SW_WEEK_FIGURES];
 };
@@ -59,8 +61,8 @@ static int by_need(const void *a, const void *b)
 {
     const struct sw_backlog *x = &((const struct place *)a)->backlog;
     const struct sw_backlog *y = &((const struct place *)b)->backlog;
-    const uint32_t keys[][2] = {{y->unacknowledged, x->unacknowledged},
-                                {y->late_highest, x->late_highest},
+    const uint32_t keys[][2] = {{y->neglected, x->neglected},
+                                {y->unacknowledged, x->unacknowledged},
                                 {y->late, x->late},
                                 {y->highest, x->highest},
                                 {y->open, x->open},
@@ -115,6 +117,24 @@ static void count_week(void *ctx, const struct sw_case_period *week)
         o->by_week[week->period - o->first_week][i] += (week->figures & sw_week_figures[i]) != 0;
 }
 
+/* Counts the weeks, unless the other figures of a page would have to wait for seconds. */
+static enum sw_status count_weeks(struct sw_call *call, struct overview *o)
+{
+    const int32_t week = sw_week_of(sw_local_day(o->out->engine, sw_call_time(call)));
+    struct sw_outlines *outlines;
+
+    if (call->caller != SW_CALLER_LOCAL && sw_outline_cache_is_cold(call->api->outlines))
+        return SW_STATUS_OK;
+    outlines = sw_call_outlines(call, SW_CASE_OUTLINES);
+    if (outlines == NULL)
+        return SW_STATUS_FAILED;
+    o->has_weeks = true;
+    o->first_week = week - WEEKS + 1;
+    sw_weeks_each(outlines, o->first_week, week, count_week, o);
+    sw_call_release_outlines(call, outlines);
+    return SW_STATUS_OK;
+}
+
 /* ---- the result --------------------------------------------------------------------------- */
 
 #define LEVEL_COUNT(FIELD, FIELD_IF)                                                               \
@@ -134,7 +154,7 @@ static void put_levels(const struct sw_result *out, const struct overview *o)
     FIELD("unacknowledged_count", INTEGER, b->unacknowledged, "红色尚未确认",                      \
           "RED, UNACKNOWLEDGED")                                                                   \
     FIELD("late_highest_count", INTEGER, b->late_highest, "红色逾期", "RED, LATE")                 \
-    FIELD("late_count", INTEGER, b->late, "全部逾期", "ALL LATE")
+    FIELD("late_count", INTEGER, b->late, "逾期合计", "ALL LATE")
 
 #define PLACE(FIELD, FIELD_IF)                                                                     \
     FIELD("code", TEXT, sw_area_code(r, p->area), "代码", "CODE")                                  \
@@ -192,24 +212,21 @@ static void put_weeks(const struct sw_result *out, const struct overview *o)
     FIELD("open_by_level", LIST(OBJECT(level_type)), put_levels(out, &o), "各等级", "BY LEVEL")    \
     FIELD("place_overviews", LIST(OBJECT(place_type)), put_places(out, &o), "各地",                \
           "AREAS, THE MOST URGENT FIRST", .is_sheet = true)                                        \
-    FIELD("weeks", LIST(OBJECT(week_type)), put_weeks(out, &o), "近12周", "TWELVE WEEKS")
+    FIELD_IF(o.has_weeks, "weeks", LIST(OBJECT(week_type)), put_weeks(out, &o), "近12周",          \
+             "TWELVE WEEKS",                                                                       \
+             "Absent in a large county until the daemon has read its stored steps after a start.")
 static const struct sw_result_type cases_type = {SW_FIELDS(CASES)};
 
 static enum sw_status put_cases(struct sw_call *call)
 {
     const struct sw_result *out = sw_call_result(call);
-    const int32_t week = sw_week_of(sw_local_day(out->engine, sw_call_time(call)));
-    struct overview o = {out, .first_week = week - WEEKS + 1};
+    struct overview o = {.out = out};
     const struct sw_backlog *b = &o.total;
-    struct sw_outlines *outlines;
 
     if (sw_call_area(call, &o.area) != SW_STATUS_OK)
         return SW_STATUS_INVALID;
-    outlines = sw_call_outlines(call);
-    if (outlines == NULL)
+    if (count_weeks(call, &o) != SW_STATUS_OK)
         return SW_STATUS_FAILED;
-    sw_weeks_each(outlines, o.first_week, week, count_week, &o);
-    sw_call_release_outlines(call, outlines);
     count_total(&o);
     count_places(&o);
     SW_PUT_FIELDS(out, CASES);

@@ -47,7 +47,7 @@ static enum sw_status list_period(struct sw_call *call, sw_day day, bool is_week
     if (figure.text.n > 0 &&
         sw_choice_read(&sw_week_figure_type, NULL, "figure", &figure, &err) != SW_OK)
         return sw_call_error(call, &err);
-    outlines = e == NULL ? NULL : sw_call_outlines(call);
+    outlines = e == NULL ? NULL : sw_call_outlines(call, SW_CASE_OUTLINES);
     if (outlines == NULL)
         return SW_STATUS_FAILED;
     all.figures = sw_week_figures[figure.number];

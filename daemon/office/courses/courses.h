@@ -103,4 +103,26 @@ typedef void sw_milestone_fn(void *ctx, const struct sw_milestone_row *row);
 void sw_milestones_each(const struct sw_outlines *all, struct sw_report_span span,
                         sw_milestone_fn *each, void *ctx);
 
+/* ---- what the providers bill ----------------------------------------------------------------- */
+
+struct sw_billed {
+    int64_t texts, segments, calls;
+    int64_t undelivered; /* the texts and calls among these that did not reach their phone */
+    int64_t estimated;   /* the texts among these whose segments were not recorded */
+    /* Further texts and calls that a provider may bill, because a request got no response. */
+    int64_t uncertain;
+};
+
+/* The counts of all messages that agree in four values. `rule` and `area` may be empty. */
+struct sw_billed_row {
+    struct sw_str kind, gateway, rule, area;
+    struct sw_billed n;
+};
+
+/* Adds the counts of `more` to *sum. */
+void sw_billed_add(struct sw_billed *sum, const struct sw_billed *more);
+/* Passes to `each` the counts of what was sent in the months from `first` to `last`. */
+void sw_billed_each(const struct sw_outlines *all, int32_t first, int32_t last,
+                    void (*each)(void *ctx, const struct sw_billed_row *row), void *ctx);
+
 #endif

@@ -7,6 +7,7 @@
 #include "api/daemon.h"
 #include "base/os/clock.h"
 #include "base/os/log.h"
+#include "base/text/scan.h"
 #include "core/engine/cases/cases.h"
 #include "office/courses/courses_internal.h"
 #include "service/config/config.h"
@@ -24,6 +25,7 @@
 #define LONGEST_PAUSE  (300 * SW_SECOND)
 
 enum { NICENESS = 10, PIECE = 64 << 10 };
+enum { FEW_CASES = 1000 }; /* their steps are read in a fraction of a second */
 
 struct sw_outline_cache {
     struct sw_api *api;
@@ -31,6 +33,7 @@ struct sw_outline_cache {
     struct sw_buf zone; /* the name of the time zone whose months the outlines have */
     struct sw_subprocess worker;
     bool was_empty; /* when the worker started */
+    bool has_read;  /* a worker has ended since the clearing */
     /* The log's position when the worker last started, or -1 if it has not since the clearing;
      * and the time of that start or of the clearing. Times are monotonic. */
     int64_t read_pos;
@@ -47,10 +50,23 @@ static void write_record(void *ctx, struct sw_str record)
     fwrite(record.p, 1, record.n, stdout);
 }
 
+/* Removes the first of some numbers with commas between them, and returns it. */
+static int64_t next_number(struct sw_str *numbers)
+{
+    struct sw_str text;
+    int64_t n;
+
+    return sw_str_split(numbers, ',', &text) && sw_str_int(text, &n) ? n : 0;
+}
+
 int sw_outline_worker_main(char **arguments)
 {
-    const struct sw_outline_position from = {strtoll(arguments[3], NULL, 10),
-                                             strtoll(arguments[4], NULL, 10)};
+    struct sw_str numbers = sw_str(arguments[3]);
+    const enum sw_outline_parts parts = (enum sw_outline_parts)next_number(&numbers);
+    const int64_t step = next_number(&numbers);
+    const int64_t task = next_number(&numbers);
+    const int64_t message = next_number(&numbers);
+    const struct sw_outline_position from = {step, task, message, next_number(&numbers)};
     struct sw_zone *zone = NULL;
     struct sw_query *q = NULL;
     struct sw_err err;
@@ -62,7 +78,7 @@ int sw_outline_worker_main(char **arguments)
         rc = sw_query_open(&q, arguments[0], &err);
     if (rc == SW_OK) {
         sw_query_key_file(q, arguments[1]);
-        rc = sw_query_outline_records(q, zone, from, write_record, NULL, &err);
+        rc = sw_query_outline_records(q, zone, parts, from, write_record, NULL, &err);
     }
     if (rc != SW_OK)
         fprintf(stderr, "%s\n", err.text);
@@ -71,18 +87,24 @@ int sw_outline_worker_main(char **arguments)
     return rc != SW_OK || fflush(stdout) != 0 || ferror(stdout) != 0;
 }
 
-/* Returns the worker for the steps that the cache lacks, with its arguments in `arena`. */
-static struct sw_process worker_of(const struct sw_outline_cache *cache, struct sw_arena *arena)
+/* Drops the outlines of messages that have changed, and returns the worker for all that the cache
+ * then lacks, with its arguments in `arena`. */
+static struct sw_process next_worker(struct sw_outline_cache *cache, enum sw_outline_parts parts,
+                                     struct sw_arena *arena)
 {
-    const char *const argv[] = {
-        "shouwangd",
-        "--outlines",
-        cache->api->config->database,
-        cache->api->config->key_file,
-        cache->zone.p,
-        sw_arena_printf(arena, "%lld", (long long)cache->outlines.read.step).p,
-        sw_arena_printf(arena, "%lld", (long long)cache->outlines.read.task).p,
-        NULL};
+    sw_outlines_rewind(&cache->outlines, sw_service_take_changed_message(cache->api->service));
+
+    const struct sw_outline_position from = cache->outlines.read;
+    const char *const argv[] = {"shouwangd",
+                                "--outlines",
+                                cache->api->config->database,
+                                cache->api->config->key_file,
+                                cache->zone.p,
+                                sw_arena_printf(arena, "%d,%lld,%lld,%lld,%lld", (int)parts,
+                                                (long long)from.step, (long long)from.task,
+                                                (long long)from.message, (long long)from.code)
+                                    .p,
+                                NULL};
 
     return (struct sw_process){
         .argv = memcpy(SW_ARENA_ARRAY(arena, const char *, SW_COUNTOF(argv)), argv, sizeof(argv))};
@@ -131,6 +153,7 @@ static void on_done(void *ctx)
     else if (cache->was_empty && cache->outlines.read.step > 0)
         sw_log(SW_LOG_INFO, "reports", "the reports have read the stored steps", "steps=%lld",
                (long long)cache->outlines.read.step);
+    cache->has_read = true;
     sw_subprocess_stop(&cache->worker);
 }
 
@@ -175,7 +198,7 @@ void sw_outline_cache_update(struct sw_outline_cache *cache)
     cache->read_at = now;
     cache->worker = (struct sw_subprocess){
         .loop = cache->api->loop, .received = on_output, .done = on_done, .ctx = cache};
-    if (!sw_subprocess_start(&cache->worker, worker_of(cache, &arena)))
+    if (!sw_subprocess_start(&cache->worker, next_worker(cache, SW_ALL_OUTLINES, &arena)))
         cache->read_pos = 0; /* try again after the shortest pause */
     sw_arena_free(&arena);
 }
@@ -184,8 +207,14 @@ void sw_outline_cache_clear(struct sw_outline_cache *cache)
 {
     sw_subprocess_stop_and_wait(&cache->worker);
     sw_outlines_free(&cache->outlines);
+    cache->has_read = false;
     cache->read_pos = -1;
     cache->read_at = sw_monotonic();
+}
+
+bool sw_outline_cache_is_cold(const struct sw_outline_cache *cache)
+{
+    return !cache->has_read && sw_case_count(sw_service_engine(cache->api->service)) > FEW_CASES;
 }
 
 void sw_outline_cache_free(struct sw_outline_cache *cache)
@@ -198,7 +227,8 @@ void sw_outline_cache_free(struct sw_outline_cache *cache)
 /* ---- for a call --------------------------------------------------------------------------- */
 
 /* Brings a forked copy of the cache up to date, and returns whether the worker has succeeded. */
-static bool catch_up(struct sw_outline_cache *cache, struct sw_arena *arena)
+static bool catch_up(struct sw_outline_cache *cache, enum sw_outline_parts parts,
+                     struct sw_arena *arena)
 {
     struct sw_buf output = {0};
     char piece[PIECE];
@@ -207,7 +237,7 @@ static bool catch_up(struct sw_outline_cache *cache, struct sw_arena *arena)
     pid_t pid;
 
     follow_zone(cache);
-    pid = sw_process_start_piped(worker_of(cache, arena), &from_worker);
+    pid = sw_process_start_piped(next_worker(cache, parts, arena), &from_worker);
     if (pid < 0)
         return false;
     while ((n = read(from_worker, piece, sizeof(piece))) > 0 || (n < 0 && errno == EINTR)) {
@@ -219,7 +249,7 @@ static bool catch_up(struct sw_outline_cache *cache, struct sw_arena *arena)
     return sw_process_wait(pid) == 0 && n == 0;
 }
 
-static struct sw_outlines *read_without_daemon(struct sw_call *call)
+static struct sw_outlines *read_without_daemon(struct sw_call *call, enum sw_outline_parts parts)
 {
     struct sw_outlines *all = SW_ARENA_NEW(&call->arena, struct sw_outlines);
     const struct sw_ruleset *rules =
@@ -228,19 +258,19 @@ static struct sw_outlines *read_without_daemon(struct sw_call *call)
 
     if (rules == NULL || sw_call_database(call) == NULL)
         return NULL;
-    if (sw_query_outlines(call->query, sw_ruleset_schema(rules)->zone, all, &err) == SW_OK)
+    if (sw_query_outlines(call->query, sw_ruleset_schema(rules)->zone, parts, all, &err) == SW_OK)
         return all;
     sw_outlines_free(all);
     sw_call_error(call, &err);
     return NULL;
 }
 
-struct sw_outlines *sw_call_outlines(struct sw_call *call)
+struct sw_outlines *sw_call_outlines(struct sw_call *call, enum sw_outline_parts parts)
 {
     if (call->api == NULL)
-        return read_without_daemon(call);
+        return read_without_daemon(call, parts);
     SW_ASSERT(call->is_in_child);
-    if (catch_up(call->api->outlines, &call->arena))
+    if (catch_up(call->api->outlines, parts, &call->arena))
         return &call->api->outlines->outlines;
     sw_call_fail(call, SW_STATUS_FAILED, _("the query failed; the reason is in the service's log"));
     return NULL;

@@ -5,31 +5,17 @@
 #include "core/engine/notify/tracking/delivery_status.h"
 #include "office/courses/courses_internal.h"
 #include "service/store/cursor.h"
+#include <shouwang/base/directory.h>
 #include <stdio.h>
 
-struct reader {
-    struct sw_query *q;
-    const struct sw_zone *zone;
-    struct sw_outline_position from;
-    sw_record_fn *each;
-    void *ctx;
-    struct sw_buf record; /* room for a record, followed by the texts added so far */
-    struct sw_arena arena;
-};
-
-static void begin_record(struct reader *r)
+static void begin_record(struct sw_record_reader *r)
 {
+    sw_arena_reset(&r->arena);
     sw_buf_clear(&r->record);
     sw_buf_put(&r->record, &(struct sw_outline_record){0}, sizeof(struct sw_outline_record));
 }
 
-static void add_text(struct reader *r, struct sw_str text)
-{
-    sw_buf_str(&r->record, text);
-    sw_buf_char(&r->record, '\0');
-}
-
-static void end_record(struct reader *r, struct sw_outline_record *record)
+static void end_record(struct sw_record_reader *r, struct sw_outline_record *record)
 {
     record->text_size = (uint32_t)(r->record.n - sizeof(*record));
     record->step.day = sw_zone_day(r->zone, record->step.at);
@@ -114,24 +100,26 @@ static void read_data(const struct sw_step_row *row, const struct sw_json *data,
     record->efforts = efforts_of(kind, data);
 }
 
-static void add_alert_texts(struct reader *r, struct sw_str text, const struct sw_json *data)
+static void add_alert_texts(struct sw_record_reader *r, struct sw_str text,
+                            const struct sw_json *data)
 {
     static const char *const keys[] = {"level", "level_label", "owner_role", "owner_role_label"};
 
-    add_text(r, member_of(text, "news_rule"));
-    add_text(r, member_of(text, "case_rule"));
+    sw_record_add_text(r, member_of(text, "news_rule"));
+    sw_record_add_text(r, member_of(text, "case_rule"));
     for (size_t i = 0; i < SW_COUNTOF(keys); i++)
-        add_text(r, sw_json_text(data, keys[i]));
+        sw_record_add_text(r, sw_json_text(data, keys[i]));
     for (const struct sw_json *v = sw_json_first(data, "causes"); v != NULL; v = v->next) {
-        add_text(r, sw_json_text(v, "rule"));
-        add_text(r, sw_json_text(v, "label"));
-        add_text(r, sw_json_word(v, "points"));
+        sw_record_add_text(r, sw_json_text(v, "rule"));
+        sw_record_add_text(r, sw_json_text(v, "label"));
+        sw_record_add_text(r, sw_json_word(v, "points"));
     }
 }
 
 /* ---- one function for the rows of each query ---------------------------------------------- */
 
-static void read_step(struct reader *r, struct sw_store_cursor *u, struct sw_outline_record *record)
+static void read_step(struct sw_record_reader *r, struct sw_store_cursor *u,
+                      struct sw_outline_record *record)
 {
     const int64_t position = sw_get_int(u);
     const struct sw_step_row row = sw_get_step(u);
@@ -139,42 +127,43 @@ static void read_step(struct reader *r, struct sw_store_cursor *u, struct sw_out
     const bool is_unsent = sw_get_int(u) != 0;
     const struct sw_json *data;
 
-    sw_arena_reset(&r->arena);
     data = row.data.n == 0 ? NULL : sw_stored_json(row.data, &r->arena);
     record->position = position;
     record->step = (struct sw_step_outline){row.at, (uint32_t)row.number, .kind = (uint8_t)kind};
     record->is_alert = sw_step_can_alert(kind) && !(is_unsent && sw_step_says_known(sw_get_str(u)));
     read_findings(&row, &record->step);
     read_data(&row, data, record);
-    add_text(r, row.actor);
-    add_text(r, sw_json_text(data, "state"));
+    sw_record_add_text(r, row.actor);
+    sw_record_add_text(r, sw_json_text(data, "state"));
     if (sw_step_can_alert(kind))
         add_alert_texts(r, row.data, data);
 }
 
-static void read_case(struct reader *r, struct sw_store_cursor *u, struct sw_outline_record *record)
+static void read_case(struct sw_record_reader *r, struct sw_store_cursor *u,
+                      struct sw_outline_record *record)
 {
     record->step.number = (uint32_t)sw_get_int(u);
     record->step.at = sw_get_int(u);
     record->is_open = !sw_str_is(sw_get_str(u), "closed");
     record->has_owner = sw_get_str(u).n > 0;
     record->coped_on = (sw_day)sw_get_int(u);
-    add_text(r, sw_get_str(u));
-    add_text(r, sw_get_str(u));
-    add_text(r, sw_get_str(u));
+    sw_record_add_text(r, sw_get_str(u));
+    sw_record_add_text(r, sw_get_str(u));
+    sw_record_add_text(r, sw_get_str(u));
 }
 
-static void read_task(struct reader *r, struct sw_store_cursor *u, struct sw_outline_record *record)
+static void read_task(struct sw_record_reader *r, struct sw_store_cursor *u,
+                      struct sw_outline_record *record)
 {
     record->position = sw_get_int(u);
     record->step.at = sw_get_int(u);
     if (sw_str_is(sw_get_str(u), SW_TASK_MISSED)) {
-        add_text(r, sw_get_str(u));
-        add_text(r, sw_get_str(u));
+        sw_record_add_text(r, sw_get_str(u));
+        sw_record_add_text(r, sw_get_str(u));
     }
 }
 
-static void read_first_message(struct reader *r, struct sw_store_cursor *u,
+static void read_first_message(struct sw_record_reader *r, struct sw_store_cursor *u,
                                struct sw_outline_record *record)
 {
     (void)r;
@@ -185,44 +174,56 @@ static void read_first_message(struct reader *r, struct sw_store_cursor *u,
 
 /* Cases come before steps, because only a step advances the position from which both are read. */
 static const struct source {
+    enum sw_outline_parts part;
     enum sw_query_id query;
-    void (*read)(struct reader *r, struct sw_store_cursor *u, struct sw_outline_record *record);
+    void (*read)(struct sw_record_reader *r, struct sw_store_cursor *u,
+                 struct sw_outline_record *record);
 } sources[] = {
-    [SW_RECORD_FIRST_MESSAGE] = {QUERY_FIRST_MESSAGE, read_first_message},
-    [SW_RECORD_CASE] = {QUERY_CASE_OUTLINES, read_case},
-    [SW_RECORD_TASK] = {QUERY_TASK_OUTLINES, read_task},
-    [SW_RECORD_STEP] = {QUERY_STEP_OUTLINES, read_step},
+    [SW_RECORD_FIRST_MESSAGE] = {SW_CASE_OUTLINES, QUERY_FIRST_MESSAGE, read_first_message},
+    [SW_RECORD_CASE] = {SW_CASE_OUTLINES, QUERY_CASE_OUTLINES, read_case},
+    [SW_RECORD_TASK] = {SW_CASE_OUTLINES, QUERY_TASK_OUTLINES, read_task},
+    [SW_RECORD_STEP] = {SW_CASE_OUTLINES, QUERY_STEP_OUTLINES, read_step},
+    [SW_RECORD_MESSAGE] = {SW_BILL_OUTLINES, QUERY_BILLED, sw_read_message_bill},
+    [SW_RECORD_CODE] = {SW_BILL_OUTLINES, QUERY_CODES_SENT, sw_read_code_bill},
 };
 
-static enum sw_code read_source(struct reader *r, enum sw_record_kind kind, struct sw_err *err)
+static void read_source(struct sw_record_reader *r, enum sw_record_kind kind, int64_t after)
 {
     struct sw_store_cursor u = sw_query_scan(r->q, sources[kind].query);
 
     if (kind != SW_RECORD_FIRST_MESSAGE)
-        sw_put_int(&u, kind == SW_RECORD_TASK ? r->from.task : r->from.step);
-    while (sw_cursor_next(&u)) {
+        sw_put_int(&u, after);
+    while (r->rc == SW_OK && sw_cursor_next(&u)) {
         struct sw_outline_record record = {.kind = kind};
 
         begin_record(r);
         sources[kind].read(r, &u, &record);
-        end_record(r, &record);
+        if (r->rc == SW_OK)
+            end_record(r, &record);
     }
-    return sw_cursor_end(&u, err);
+    r->rc = sw_cursor_finish(&u, r->rc, r->err);
 }
 
 enum sw_code sw_query_outline_records(struct sw_query *q, const struct sw_zone *zone,
-                                      struct sw_outline_position from, sw_record_fn *each,
-                                      void *ctx, struct sw_err *err)
+                                      enum sw_outline_parts parts, struct sw_outline_position from,
+                                      sw_record_fn *each, void *ctx, struct sw_err *err)
 {
-    struct reader r = {q, zone, from, each, .ctx = ctx};
-    enum sw_code rc = sw_query_begin(q, err);
+    const int64_t after[] = {[SW_RECORD_CASE] = from.step,
+                             [SW_RECORD_TASK] = from.task,
+                             [SW_RECORD_STEP] = from.step,
+                             [SW_RECORD_MESSAGE] = from.message,
+                             [SW_RECORD_CODE] = from.code};
+    struct sw_record_reader r = {q, zone, each, ctx, .rc = sw_query_begin(q, err), .err = err};
 
-    if (rc != SW_OK)
-        return rc;
-    for (size_t kind = 0; rc == SW_OK && kind < SW_COUNTOF(sources); kind++)
-        rc = read_source(&r, (enum sw_record_kind)kind, err);
+    if (r.rc != SW_OK)
+        return r.rc;
+    for (size_t kind = 0; r.rc == SW_OK && kind < SW_COUNTOF(sources); kind++) {
+        if ((sources[kind].part & parts) != 0)
+            read_source(&r, (enum sw_record_kind)kind, after[kind]);
+    }
     sw_query_end(q);
+    sw_directory_free(r.names);
     sw_buf_free(&r.record);
     sw_arena_free(&r.arena);
-    return rc;
+    return r.rc;
 }

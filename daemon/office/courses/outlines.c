@@ -282,6 +282,26 @@ static void add_task(struct sw_outlines *all, const struct sw_outline_record *r,
     all->read.task = r->position;
 }
 
+/* Adds a message or code to `bills` unless it costs nothing, and returns its position. */
+static int64_t add_bill(struct sw_outlines *all, struct sw_bill_outlines *bills,
+                        const struct sw_outline_record *r, struct sw_str texts)
+{
+    if (r->bill.is_text || r->bill.is_call || r->bill.is_uncertain)
+        *SW_ADD(bills->list) = (struct sw_bill_outline){
+            r->position, sw_intern_add(&all->bill_groups, texts), (uint16_t)r->step.month, r->bill};
+    return r->position;
+}
+
+void sw_outlines_rewind(struct sw_outlines *all, int64_t message)
+{
+    struct sw_bill_outlines *bills = &all->messages;
+
+    while (bills->list.n > 0 && bills->list.at[bills->list.n - 1].position >= message)
+        bills->list.n--;
+    if (all->read.message >= message)
+        all->read.message = message - 1;
+}
+
 size_t sw_outlines_add(struct sw_outlines *all, struct sw_str bytes)
 {
     struct sw_outline_record r;
@@ -302,6 +322,8 @@ size_t sw_outlines_add(struct sw_outlines *all, struct sw_str bytes)
         case SW_RECORD_CASE: add_case(all, &r, texts); break;
         case SW_RECORD_TASK: add_task(all, &r, texts); break;
         case SW_RECORD_STEP: add_step(all, &r, texts); break;
+        case SW_RECORD_MESSAGE: all->read.message = add_bill(all, &all->messages, &r, texts); break;
+        case SW_RECORD_CODE: all->read.code = add_bill(all, &all->codes, &r, texts); break;
         }
         used += sizeof(r) + r.text_size;
     }
@@ -314,9 +336,10 @@ static void add_record(void *all, struct sw_str record)
 }
 
 enum sw_code sw_query_outlines(struct sw_query *q, const struct sw_zone *zone,
-                               struct sw_outlines *all, struct sw_err *err)
+                               enum sw_outline_parts parts, struct sw_outlines *all,
+                               struct sw_err *err)
 {
-    return sw_query_outline_records(q, zone, all->read, add_record, all, err);
+    return sw_query_outline_records(q, zone, parts, all->read, add_record, all, err);
 }
 
 void sw_outlines_free(struct sw_outlines *all)
@@ -329,5 +352,8 @@ void sw_outlines_free(struct sw_outlines *all)
     free(all->causes.at);
     free(all->efforts.at);
     free(all->missed.at);
+    free(all->messages.list.at);
+    free(all->codes.list.at);
+    sw_intern_free(&all->bill_groups);
     *all = (struct sw_outlines){0};
 }

@@ -1,8 +1,8 @@
-/* outlines.h - all that the figures need to know about the stored cases, in memory.
+/* outlines.h - all that the figures need to know about the stored cases and messages, in memory.
  *
  * Outlines are what remains of cases and steps after decrypting and parsing. They depend on no
  * report's period or area, and new steps only add to them. They take about 150 bytes for a case,
- * 130 for an alert, 32 for an answer, and none for a message.
+ * 130 for an alert, 32 for an answer, and 16 for a text or call.
  *
  * A month is a number: year * 12 + month, with January as 0. A word is an index in `words`. */
 #ifndef COURSES_OUTLINES_H
@@ -97,10 +97,30 @@ struct sw_missed_outline {
     int32_t month;
 };
 
-/* The last rows of the tables `step` and `task` that have been read. */
-struct sw_outline_position {
-    int64_t step, task;
+/* What a provider bills for one message or login code. */
+struct sw_bill {
+    uint8_t segments;
+    bool is_text : 1, is_call : 1, is_undelivered : 1, is_estimated : 1, is_uncertain : 1;
 };
+
+struct sw_bill_outline {
+    int64_t position; /* of its row */
+    uint32_t group;   /* in `bill_groups` */
+    uint16_t month;
+    struct sw_bill bill;
+};
+
+struct sw_bill_outlines {
+    SW_ROWS(struct sw_bill_outline) list;
+};
+
+/* The last rows that have been read, of the tables `step`, `task`, `message` and `audit_record`. */
+struct sw_outline_position {
+    int64_t step, task, message, code;
+};
+
+/* The parts of the outlines, which can be read separately. */
+enum sw_outline_parts { SW_CASE_OUTLINES = 1, SW_BILL_OUTLINES = 2, SW_ALL_OUTLINES = 3 };
 
 /* A zeroed struct is empty. */
 struct sw_outlines {
@@ -114,12 +134,15 @@ struct sw_outlines {
     SW_ROWS(struct sw_cause_outline) causes;
     SW_ROWS(struct sw_effort_outline) efforts;
     SW_ROWS(struct sw_missed_outline) missed;
+    struct sw_bill_outlines messages, codes;
+    struct sw_intern bill_groups; /* kind, gateway, rule and area, each followed by a NUL */
 };
 
 /* Adds what has been stored since *all was last read, at about 10 µs per step. Returns the
  * database's error if that fails. Neither the zone nor a stored row may have changed meanwhile. */
 enum sw_code sw_query_outlines(struct sw_query *q, const struct sw_zone *zone,
-                               struct sw_outlines *all, struct sw_err *err);
+                               enum sw_outline_parts parts, struct sw_outlines *all,
+                               struct sw_err *err);
 /* Frees the contents of *all, and leaves it empty. */
 void sw_outlines_free(struct sw_outlines *all);
 
@@ -135,16 +158,18 @@ struct sw_outline_cache *sw_outline_cache_new(struct sw_api *api);
 void sw_outline_cache_update(struct sw_outline_cache *cache);
 /* Stops reading, and empties the cache. An erasure or a retention purge requires that. */
 void sw_outline_cache_clear(struct sw_outline_cache *cache);
+/* Checks whether a call would have to wait for the first reading of many cases. */
+bool sw_outline_cache_is_cold(const struct sw_outline_cache *cache);
 /* Frees the cache. */
 void sw_outline_cache_free(struct sw_outline_cache *cache);
 
-/* Returns the outlines as of the last commit, or NULL after recording the error. The call must not
- * be on the daemon's loop. Pass the result to sw_call_release_outlines(). */
-struct sw_outlines *sw_call_outlines(struct sw_call *call);
+/* Returns the outlines, with `parts` as of the last commit, or NULL after recording the error. The
+ * call must not be on the daemon's loop. Pass the result to sw_call_release_outlines(). */
+struct sw_outlines *sw_call_outlines(struct sw_call *call, enum sw_outline_parts parts);
 /* Releases the result of sw_call_outlines(). */
 void sw_call_release_outlines(const struct sw_call *call, struct sw_outlines *all);
-/* Runs `shouwangd --outlines DATABASE KEY_FILE ZONE STEP TASK`, given these five arguments, and
- * returns its exit status. */
+/* Runs `shouwangd --outlines DATABASE KEY_FILE ZONE PARTS,STEP,TASK,MESSAGE,CODE`, given these four
+ * arguments, and returns its exit status. */
 int sw_outline_worker_main(char **arguments);
 
 #endif

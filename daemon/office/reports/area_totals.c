@@ -12,13 +12,15 @@ void sw_backlog_add(struct sw_backlog *b, const struct sw_engine *e, uint32_t in
     const struct sw_case *c = sw_case_at(e, index);
     const uint8_t level = sw_case_shown_level(c);
     const bool is_late = sw_case_is_overdue(e, c);
+    const bool is_unacknowledged = sw_is_unacknowledged(e, index);
 
     b->open++;
     b->by_level[level]++;
     b->highest += level == e->rules->n_levels;
-    b->unacknowledged += sw_is_unacknowledged(e, index);
+    b->unacknowledged += is_unacknowledged;
     b->late += is_late;
     b->late_highest += is_late && level == e->rules->n_levels;
+    b->neglected += is_unacknowledged || (is_late && level == e->rules->n_levels);
 }
 
 struct sw_backlog *sw_backlog_by_area(const struct sw_engine *e)

@@ -2,7 +2,6 @@
  * prices them. */
 #include "core/engine/state/state.h"
 #include "office/messages/messages.h"
-#include "office/reports/billing.h"
 #include "office/reports/progress_internal.h"
 #include "office/reports/reports_internal.h"
 #include "service/config/config.h"
@@ -74,19 +73,12 @@ static void add_row(void *report, const struct sw_billed_row *row)
         sw_intern_add(&r->unpriced, row->gateway);
 }
 
-/* Counts the months from `first` to `last`. Free the report with free_report() in any case. */
-static enum sw_status count(struct report *r, int32_t first, int32_t last)
+/* Counts the months from `first` to `last`. Free the report with free_report(). */
+static void count(struct report *r, const struct sw_outlines *all, int32_t first, int32_t last)
 {
-    const struct sw_engine *e = sw_call_engine(r->call);
-    const struct sw_zone *zone = e->rules->schema->zone;
-    struct sw_err err;
-
-    if (r->area != SW_NONE && e->registry.area[r->area].parent == SW_NONE)
+    if (r->area != SW_NONE && sw_call_registry(r->call)->area[r->area].parent == SW_NONE)
         r->area = SW_NONE; /* the county also pays for the messages that belong to no area */
-    if (sw_call_billed(r->call, sw_zone_midnight(zone, sw_month_start(first)),
-                       sw_zone_midnight(zone, sw_month_start(last + 1)), add_row, r, &err) != SW_OK)
-        return sw_call_error(r->call, &err);
-    return SW_STATUS_OK;
+    sw_billed_each(all, first, last, add_row, r);
 }
 
 static void free_report(struct report *r)
@@ -167,28 +159,31 @@ enum sw_status sw_report_messages(struct sw_call *call)
     static const char *const names[] = {"kind", "town", "rule", "gateway"};
     const int32_t month = sw_call_month(call);
     struct report r = {.call = call};
-    enum sw_status status = sw_call_area(call, &r.area);
+    struct sw_outlines *outlines;
 
     for (enum grouping by = BY_KIND; by <= BY_GATEWAY; by++) {
         if (sw_str_is(sw_arg(call, "group_by"), names[by]))
             r.by = by;
     }
-    if (status == SW_STATUS_OK)
-        status = count(&r, month, month);
-    if (status == SW_STATUS_OK)
-        put_report(&r, month);
+    if (sw_call_area(call, &r.area) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
+    outlines = sw_call_outlines(call, SW_BILL_OUTLINES);
+    if (outlines == NULL)
+        return SW_STATUS_FAILED;
+    count(&r, outlines, month, month);
+    sw_call_release_outlines(call, outlines);
+    put_report(&r, month);
     free_report(&r);
-    return status;
+    return SW_STATUS_OK;
 }
 
-enum sw_status sw_describe_message_costs(struct sw_call *call, uint32_t area,
-                                         struct sw_report_span span, struct sw_str *sentence)
+struct sw_str sw_describe_message_costs(struct sw_call *call, const struct sw_outlines *all,
+                                        uint32_t area, struct sw_report_span span)
 {
     struct report r = {.call = call, .area = area, .by = BY_GATEWAY};
-    const enum sw_status status =
-        count(&r, span.last - SW_THIS_MONTH + sw_span_first(span), span.last);
     struct sw_buf out = {0};
 
+    count(&r, all, span.last - SW_THIS_MONTH + sw_span_first(span), span.last);
     sw_buf_printf(&out, "发出短信%lld条，按长度计费%s%lld条，打电话%lld次",
                   (long long)r.total.n.texts, r.total.n.estimated > 0 ? "约" : "",
                   (long long)r.total.n.segments, (long long)r.total.n.calls);
@@ -196,7 +191,6 @@ enum sw_status sw_describe_message_costs(struct sw_call *call, uint32_t area,
         sw_buf_printf(&out, "，按现在的单价合%.2f元%s", round(r.total.yuan * 100) / 100,
                       r.unpriced.count > 0 ? "（不含没填单价的通道）" : "");
     sw_buf_cstr(&out, "。");
-    *sentence = sw_buf_move(&out, &call->arena);
     free_report(&r);
-    return status;
+    return sw_buf_move(&out, &call->arena);
 }

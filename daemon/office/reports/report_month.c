@@ -27,23 +27,21 @@ enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, struct 
                                                 const struct sw_progress *p))
 {
     const bool is_report = put == sw_monthly_put; /* the wall shows no messages or measures */
-    struct sw_outlines *outlines = sw_call_outlines(call);
-    enum sw_status status = SW_STATUS_OK;
+    struct sw_outlines *outlines =
+        sw_call_outlines(call, is_report ? SW_ALL_OUTLINES : SW_CASE_OUTLINES);
     struct sw_progress *p;
 
     if (outlines == NULL)
         return SW_STATUS_FAILED;
     p = sw_progress_new(sw_call_engine(call), area, span, today_of(call));
     sw_milestones_each(outlines, span, sw_progress_add, p);
-    sw_call_release_outlines(call, outlines);
     if (is_report)
-        status = sw_describe_message_costs(call, area, span, &p->message_costs);
-    if (status == SW_STATUS_OK) {
-        sw_progress_count(p, is_report ? sw_call_result(call)->engine : NULL);
-        put(sw_call_result(call), p);
-    }
+        p->message_costs = sw_describe_message_costs(call, outlines, area, span);
+    sw_call_release_outlines(call, outlines);
+    sw_progress_count(p, is_report ? sw_call_result(call)->engine : NULL);
+    put(sw_call_result(call), p);
     sw_progress_free(p);
-    return status;
+    return SW_STATUS_OK;
 }
 
 int32_t sw_call_month(struct sw_call *call)

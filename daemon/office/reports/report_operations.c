@@ -206,7 +206,7 @@ static enum sw_status count_groups(struct groups *g, struct sw_stats_filter f)
     f.all = g->all;
     if (f.by == SW_GROUP_BY_TOWN && sw_call_engine(call) == NULL)
         return SW_STATUS_FAILED;
-    outlines = sw_call_outlines(call);
+    outlines = sw_call_outlines(call, SW_CASE_OUTLINES);
     if (outlines == NULL)
         return SW_STATUS_FAILED;
     sw_stats_count(outlines, &f, add_row, g);

@@ -23,6 +23,7 @@ struct sw_backlog {
     uint32_t open, by_level[LEVELS_MAX + 1];
     uint32_t highest, unacknowledged; /* at the highest level */
     uint32_t late, late_highest;
+    uint32_t neglected; /* at the highest level, and unacknowledged or late; only for ordering */
 };
 
 /* Adds the open case with this index. */
@@ -64,12 +65,6 @@ struct sw_scan {
 /* Runs the scan inside one read transaction, at about 10 µs per step. Returns the error of the
  * first query that fails. */
 enum sw_code sw_scan_cases(struct sw_query *q, const struct sw_scan *scan, struct sw_err *err);
-
-/* ---- the cost of messages -------------------------------------------------------------------- */
-
-/* Runs `shouwangd --billing` for the instants `from` and `until`, and returns its exit status. */
-int sw_billing_worker_main(const char *database, const char *key_file, const char *from,
-                           const char *until);
 
 /* ---- the monthly report and the wall screen -------------------------------------------------- */
 

@@ -30,9 +30,9 @@ extern const struct sw_result_type sw_message_costs_type, sw_message_total_type;
 
 /* Handles `report messages`. */
 enum sw_status sw_report_messages(struct sw_call *call);
-/* Stores the monthly report's sentence on the messages of an area and span, in the call's arena.
- * Records an error if the database fails. */
-enum sw_status sw_describe_message_costs(struct sw_call *call, uint32_t area,
-                                         struct sw_report_span span, struct sw_str *sentence);
+/* Returns the monthly report's sentence on the messages of an area and span, in the call's arena.
+ */
+struct sw_str sw_describe_message_costs(struct sw_call *call, const struct sw_outlines *all,
+                                        uint32_t area, struct sw_report_span span);
 
 #endif

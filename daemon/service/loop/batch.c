@@ -7,6 +7,7 @@
  * is ahead of the disk meanwhile, because acknowledgements and messages leave only after the
  * commit. */
 #include "base/os/log.h"
+#include "service/store/cursor.h"
 #include "service_internal.h"
 #include <malloc.h>
 #include <shouwang/base/mem.h>
@@ -255,6 +256,22 @@ void sw_service_resume_sources(struct sw_service *p)
     free(list);
 }
 
+static void note_changed_message(struct sw_service *p, struct sw_str message)
+{
+    const int64_t id = sw_message_rowid(message);
+
+    if (id != 0 && (p->changed_message == 0 || id < p->changed_message))
+        p->changed_message = id;
+}
+
+int64_t sw_service_take_changed_message(struct sw_service *p)
+{
+    const int64_t id = p->changed_message;
+
+    p->changed_message = 0;
+    return id == 0 ? INT64_MAX : id;
+}
+
 static void finish_batch(struct sw_service *p, struct batch *b, sw_time took)
 {
     p->pos = b->commit.new_pos;
@@ -265,6 +282,10 @@ static void finish_batch(struct sw_service *p, struct batch *b, sw_time took)
         p->counts.commit_max = took;
     sw_service_gaps_committed(p, b);
     sw_service_note_committed(p);
+    for (uint32_t i = 0; i < b->outbox.n; i++)
+        note_changed_message(p, b->outbox.at[i].message);
+    for (uint32_t i = 0; i < b->fx.statuses.n; i++)
+        note_changed_message(p, b->fx.statuses.at[i].message);
     acknowledge(b);
     hand_over_messages(p, b);
     if (b->purges)

@@ -351,6 +351,9 @@ struct sw_service_counts {
 };
 /* Fills in *out with the service's counters and current condition. */
 void sw_service_count(const struct sw_service *p, struct sw_service_counts *out);
+/* Returns the row id of the oldest message whose outbox state or delivery status a commit has
+ * changed since the last call, or INT64_MAX if there is none. */
+int64_t sw_service_take_changed_message(struct sw_service *p);
 
 /* ---- feeds and their publishers ----------------------------------------------------------- */
 

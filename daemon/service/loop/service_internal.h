@@ -164,6 +164,7 @@ struct sw_service {
     struct sw_offer erase_offer;
     SW_ROWS(const struct sw_source *) turned_away;
     struct sw_service_counts counts;
+    int64_t changed_message; /* see sw_service_take_changed_message(); 0 if there is none */
     SW_ROWS(struct reject_rate) reject_rates;
     struct awaited_rows *awaited; /* see entrance/awaited.c; NULL until it is needed */
     SW_ROWS(struct sw_feed_counts) feeds;

@@ -69,15 +69,14 @@ enum sw_query_id {
     QUERY_FIRST_MESSAGE,  /* selects the time at which the oldest message was created */
     QUERY_ALL_CASES,      /* selects every case, in order of number */
     QUERY_MESSAGE,        /* selects the message with the given row id (see sw_message_rowid()) */
-    /* These two select the key and time of the first row from the given key on, for
-     * sw_query_first_from(). */
-    QUERY_MESSAGE_TIME,
+    /* Selects the key and time of the first row from the given key on, for sw_query_first_from().
+     */
     QUERY_AUDIT_TIME,
-    /* Selects the messages from one row id until before another: the times of creation, of
+    /* Selects the messages after a row id, in order: the id, the times of creation, of
      * acceptance and of a request without a response, the segments, status, kind, gateway, rule and
      * area. If the segments were not stored, they are -1, and the receiver and body follow. */
     QUERY_BILLED,
-    QUERY_CODES_SENT, /* selects the data of the login codes in such a range of audit records */
+    QUERY_CODES_SENT, /* selects the number, time and data of the login codes after a record */
     QUERY_LOG,        /* selects the inputs after the given log position, in order */
     QUERY_INPUT,      /* selects the input at the given log position */
     QUERY_EVENTS,     /* selects the events after the given log position, in order */
@@ -226,7 +225,7 @@ struct sw_store_cursor sw_query_cursor(struct sw_query *q, enum sw_query_id quer
 /* Returns a cursor without a time limit, for reading a whole table. */
 struct sw_store_cursor sw_query_scan(struct sw_query *q, enum sw_query_id query);
 /* Stores in *key a key that parts a table's rows before the instant `at` from the others, which
- * have this key or a higher one. `times` is a query such as QUERY_MESSAGE_TIME. The times rise with
+ * have this key or a higher one. `times` is a query such as QUERY_AUDIT_TIME. The times rise with
  * the keys, so this bisects the table and needs no index. */
 enum sw_code sw_query_first_from(struct sw_query *q, enum sw_query_id times, sw_time at,
                                  int64_t *key, struct sw_err *err);

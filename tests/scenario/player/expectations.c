@@ -743,7 +743,7 @@ static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
     bool good = true;
 
     filter.by = figures_by(f.key);
-    if (sw_query_outlines(play_reader(p), filter.zone, &outlines, &err) != SW_OK)
+    if (sw_query_outlines(play_reader(p), filter.zone, SW_CASE_OUTLINES, &outlines, &err) != SW_OK)
         bail(p, err.text);
     sw_stats_count(&outlines, &filter, on_figures, &f);
     sw_outlines_free(&outlines);

@@ -128,14 +128,13 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_FIRST_MESSAGE] = "SELECT created FROM message ORDER BY id LIMIT 1",
     [QUERY_ALL_CASES] = CASE_RECORDED " FROM cases ORDER BY number",
     [QUERY_MESSAGE] = MESSAGE_COLUMNS "id = ?1",
-    [QUERY_MESSAGE_TIME] = "SELECT id, created FROM message WHERE id >= ?1 ORDER BY id LIMIT 1",
     [QUERY_AUDIT_TIME] = "SELECT seq, at FROM audit_record WHERE seq >= ?1 ORDER BY seq LIMIT 1",
     [QUERY_BILLED] =
-        ("SELECT created, accepted_at, unanswered_at, coalesce(segments, -1), status, kind,"
+        ("SELECT id, created, accepted_at, unanswered_at, coalesce(segments, -1), status, kind,"
          " gateway, " BILLED_RULE ", " BILLED_AREA ", " BILLED_RECEIVER ", " BILLED_BODY
-         " FROM message WHERE id >= ?1 AND id < ?2"),
-    [QUERY_CODES_SENT] = ("SELECT unseal('audit_record.data', data) FROM audit_record"
-                          " WHERE kind = 'code_sent' AND seq >= ?1 AND seq < ?2"),
+         " FROM message WHERE id > ?1 ORDER BY id"),
+    [QUERY_CODES_SENT] = ("SELECT seq, at, unseal('audit_record.data', data) FROM audit_record"
+                          " WHERE kind = 'code_sent' AND seq > ?1 ORDER BY seq"),
     [QUERY_LOG] = INPUTS "seq > ?1 ORDER BY seq",
     [QUERY_INPUT] = INPUTS "seq = ?1",
     [QUERY_EVENTS] = INPUTS "seq > ?1 AND kind = 1 ORDER BY seq",

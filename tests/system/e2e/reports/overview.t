@@ -64,6 +64,13 @@ is "$(page_values C3 /api/v1/report/overview '.unacknowledged_count, .place_over
 like "$(page C3 '/api/v1/report/overview?area=610999102000')" "status=40" "and no other township"
 is "$(overview '.feed_summaries | map(select(.heard_on) | [.feed, .heard_on, .state.name] | join(" ")) | .[0]')" \
     '"医保局 2026-03-17 reports"' "a department's last report is shown"
+trail() { shouwang audit list --format json --limit 100 "$@" | jq -c '[.items[].seq]'; }
+of_day() { db "select seq from audit_record where at / 1000000 - $(date -d "$1 00:00 +0800" +%s) between 0 and 86399
+    and kind = 'changed' order by seq desc" | jq -sc .; }
+for day in 2026-03-03 2026-03-04 2026-03-05 2026-03-17; do
+    is "$(trail changed --from $day --to $day)" "$(of_day $day)" "the audit of $day has that day's records"
+done
+is "$(trail changed --from 1970-01-01 --to 2199-12-31)" "$(trail changed)" "and the widest period has all"
 becomes 4 "the audit has one record for each caller and hour" \
     db "select count(*) from audit_record where kind = 'viewed' and subject = 'list/overview'"
 like "$(shouwang case list --figure true 2>&1)" "--week" "a finding is listed only by week"

@@ -5,7 +5,7 @@ import { can, link, me } from './data.js';
 import { Card, Figure, Level, Phone, loaded, table } from './components.js';
 import { Columns } from './charts.js';
 import { WEEK_FIGURES, minute, monthDay } from './format.js';
-import { shortName } from './map.js';
+import { shortName, sum } from './map.js';
 
 /**
  * @typedef {Result<'report/overview'>} State
@@ -14,6 +14,7 @@ import { shortName } from './map.js';
 
 const PLACES_SHOWN = 7; // so many fit beside the chart and the departments
 const FEW_PLACES = 3; // so few leave room for the departments below them
+const DAY_MS = 86400000;
 
 /**
  * Returns the counts that call for action, the gravest first, each with the filters of its list.
@@ -25,7 +26,7 @@ function concerns() {
   return [
     { key: 'unacknowledged_count', label: `${red}尚未确认`, filter: { only: 'unacknowledged' } },
     { key: 'late_highest_count', label: `${red}逾期`, filter: { only: 'late', level } },
-    { key: 'late_count', label: '全部逾期', filter: { only: 'late' } },
+    { key: 'late_count', label: '逾期合计', filter: { only: 'late' } },
   ];
 }
 
@@ -70,8 +71,23 @@ function Sending({ sending, held_count, dead_letter_count }) {
   `;
 }
 
+/**
+ * Compares the alerts of the last four whole weeks with those of the four before. The week of
+ * go-live may not be whole either, so the one before those eight must be known too.
+ * @param {Schema<'WeekOverview'>[]} weeks
+ */
+function trendOf(weeks) {
+  if (weeks[weeks.length - 10].alert_count === undefined) return '';
+  const last = sum(weeks.slice(-5, -1), 'alert_count');
+  const more = last - sum(weeks.slice(-9, -5), 'alert_count');
+  const change = more === 0 ? '与再前4周一样多' : `比再前4周${more > 0 ? '多' : '少'}${Math.abs(more)}件`;
+  return `前4周新增${last}件，${change}`;
+}
+
 /** @param {State} state */
 function Weeks({ weeks }) {
+  if (!weeks)
+    return html`<${Card} title="近12周"><p class="dim">正在统计，稍后自动显示。</p><//>`;
   /** @type {[figure: string, key: 'alert_count' | 'true_count' | 'denied_count'][]} */
   const rows = [
     ['alerts', 'alert_count'],
@@ -83,7 +99,7 @@ function Weeks({ weeks }) {
   );
   const isPartial = weeks.some(week => week.alert_count === undefined);
   return html`
-    <${Card} title="近12周" note=${`件，每周从周一算起${isPartial ? '；“—”是启用以前' : ''}`}>
+    <${Card} title="近12周" note=${trendOf(weeks) || `件，每周从周一算起${isPartial ? '；“—”是启用以前' : ''}`}>
       ${rows.map(
         ([figure, key], row) => html`
           <div class="weeks ${figure}">
@@ -103,13 +119,19 @@ function Weeks({ weeks }) {
   `;
 }
 
+/** @param {string} date */
+function daysAgo(date) {
+  const days = Math.round((Date.parse(me.today) - Date.parse(date)) / DAY_MS);
+  return days > 1 ? `${days}天前` : days === 1 ? '昨天' : '今天';
+}
+
 /** @param {State} state */
 function Departments({ feed_summaries: feeds }) {
   /** @param {Schema<'FeedSummary'>} f */
-  const summary = ({ feed, heard_on = '', state }) => html`
+  const summary = ({ feed, heard_on, state }) => html`
     <span>${feed}</span>
-    <small>
-      ${[heard_on === me.today ? '今天' : monthDay(heard_on), state.name !== 'reports' && state.label].filter(Boolean).join('，')}
+    <small title=${heard_on}>
+      ${[heard_on && daysAgo(heard_on), state.name !== 'reports' && state.label].filter(Boolean).join('，')}
     </small>
   `;
   return html`
@@ -137,17 +159,14 @@ const contactOf = ({ cadre, phone }) =>
  * @param {{place: Place}} props
  */
 function Advice({ place }) {
-  const concern = concerns().find(({ key }) => place[key] > 0);
-  if (!concern) return html`<p class="i-done advice">各地都没有逾期或尚未确认的预警。</p>`;
-  const what = concern.key === 'late_count' ? '逾期' : concern.label;
+  const reasons = concerns()
+    .filter(({ key }) => place[key] > 0)
+    .map(({ key, label }) => (key === 'late_count' ? `共逾期${place[key]}件` : `${place[key]}件${label}`));
+  if (reasons.length === 0) return html`<p class="i-done advice">各地都没有逾期或尚未确认的预警。</p>`;
   return html`
     <p class="i-call advice urgent">
-      <b>先问${shortName(place)}</b>：${place[concern.key]}件${what}。
-      ${
-        place.cadre
-          ? ['找', contactOf(place)]
-          : '那里眼下没有登记在岗的联系人。'
-      }
+      <b>先问${shortName(place)}</b>：${reasons.join('，')}。
+      <span>${place.cadre ? ['找', contactOf(place)] : '那里眼下没有登记在岗的联系人。'}</span>
     </p>
   `;
 }
@@ -211,9 +230,17 @@ function Panels(state) {
   `;
 }
 
-/** @param {{source: Loading<State>}} props */
-export const Overview = ({ source }) => html`
+/** Says why an empty county has only zeros, which would otherwise read as good news. */
+const NoRegister = () => html`
+  <p class="doubts">
+    名册里还没有农户，所以下面的0不表示没有困难户。${can('resolve') && html`<a href="#upload">去导入名册</a>`}
+  </p>
+`;
+
+/** @param {{source: Loading<State>, areas?: Schema<'AreaTotals'>[]}} props */
+export const Overview = ({ source, areas }) => html`
   <section class="overview" aria-label="总览">
+    ${areas && areas.every(a => a.household_count + a.open_count === 0) && html`<${NoRegister} />`}
     ${
       source.error &&
       source.data &&

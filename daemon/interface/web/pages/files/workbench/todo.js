@@ -499,7 +499,7 @@ export function Todo({ at, go, map }) {
       ${overview.data && !overview.error && html`<small>${minute(overview.data.at).slice(11)} 的数字，自动更新</small>`}
     </div>
     ${(me.unused_gateways || []).length > 0 && html`<${UnusedGateways}><a href="#staff">去选工作群</a><//>`}
-    <${Overview} source=${overview} />
+    <${Overview} source=${overview} areas=${map.data && map.data.area_totals} />
     <${Card} title="要办的事" actions=${scope}>
       ${at.scope ? html`<${Reviews} ...${{ at, go }} />` : html`<${Waiting} ...${{ at, go, map }} />`}
     <//>
