@@ -192,6 +192,8 @@ int main(int argc, char **argv)
     sw_operations_use(sw_all_operations);
     if (argc == 2 && strcmp(argv[1], "--worker") == 0)
         return sw_worker_main();
+    if (argc == 2 && strcmp(argv[1], "--prepare") == 0)
+        return sw_prepare_main();
     if (argc == 2 && strcmp(argv[1], "--parser") == 0)
         return sw_parser_main();
     if (argc == 6 && strcmp(argv[1], "--outlines") == 0)

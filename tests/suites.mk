@@ -41,7 +41,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             operation/install operation/lost-hours \
             operation/resend-after-restore operation/setup operation/standby \
             operation/upgrade-reevaluates \
-            privacy/erase privacy/free-text privacy/personal-details privacy/pseudonym-key \
+            privacy/erase privacy/erase-member privacy/free-text privacy/personal-details privacy/pseudonym-key \
             privacy/retention privacy/stolen-files register/roll-export register/whole-list \
             reports/case-record reports/exit-report reports/exports reports/first-report \
             reports/past-months \
@@ -50,7 +50,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             rules/rule-versions rules/rules-interrupted rules/settings scoring/benefit-periods \
             scoring/simulated-year storms/first-morning \
             storms/month-end-during-storm storms/mistyped-threshold storms/visit-budget
-long_crash := disk emergency endpoints fatal kill kill-shipped-rules
+long_crash := disk emergency endpoints erasure fatal kill kill-shipped-rules
 long_unit := engine_arrival_order engine_deadlines engine_explain engine_notices \
              engine_rule_pruning engine_ruletests mutants restart_from_store retention \
              rules_compare store_commit store_encryption store_faults \

@@ -1,7 +1,8 @@
 /* Tests work that grows with the county. The end of a backfill proceeds in slices and survives a
- * crash between them. An erasure leaves the event loop running, and loses nothing if it fails.
+ * crash between them. Inputs go on while an erasure is prepared, and it loses nothing if it fails.
  * A large county's change of rules leaves the loop running too. */
 #include "base/os/clock.h"
+#include "service/store/erasure.h"
 #include "service/store/query.h"
 #include "service_help.h"
 #include "store_fixture.h"
@@ -223,7 +224,7 @@ static void test_erasure(struct ev_loop *loop, bool fails)
     ok(sw_service_push(p, &order));
     while (!sw_service_is_rebuilding(p))
         ev_run(loop, EVRUN_NOWAIT);
-    ok_named(!sw_service_push(p, &order), "inputs wait during an erasure");
+    ok_named(!sw_service_push(p, &order), "inputs wait while an erasure is committed");
     sw_service_outbox(p, &change, TOKEN, SW_STR(""));
     ev_run(loop, EVRUN_NOWAIT);
     ok_named(acks + resumes == 0 && changed == 0, "the loop runs while the writer is erasing");
@@ -291,8 +292,10 @@ static void test_change_of_rules(struct ev_loop *loop)
     sw_service_close(p);
 }
 
-int main(void)
+int main(int argc, char **argv)
 {
+    if (argc == 2 && strcmp(argv[1], "--prepare") == 0)
+        return sw_prepare_main();
     make_folder();
     snprintf(snapshot, sizeof(snapshot), "%s.snapshot", db_path);
     sem_init(&may_erase, 0, 0);

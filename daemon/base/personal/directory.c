@@ -179,6 +179,34 @@ struct sw_str sw_directory_reveal(const struct sw_directory *d, enum sw_shown sh
     return sw_buf_move(&out, arena);
 }
 
+/* ---- copying to another process ----------------------------------------------------------- */
+
+void sw_directory_pack(const struct sw_directory *d, struct sw_buf *out)
+{
+    sw_buf_put(out, &d->entries.n, sizeof(d->entries.n));
+    for (uint32_t id = 0; id < d->entries.n; id++) {
+        SW_ASSERT(sw_intern_text(&d->keys, id).n == SW_IDENTITY_KEY);
+        sw_buf_str(out, sw_intern_text(&d->keys, id));
+        sw_buf_put(out, &d->entries.at[id], sizeof(struct entry));
+    }
+    sw_buf_str(out, sw_buf_view(&d->values));
+}
+
+void sw_directory_unpack(struct sw_directory *d, struct sw_str packed)
+{
+    enum { SIZE = SW_IDENTITY_KEY + sizeof(struct entry) };
+    uint32_t n;
+    size_t at = sizeof(n);
+
+    memcpy(&n, packed.p, sizeof(n));
+    SW_ASSERT(d->entries.n == 0 && packed.n >= at + (size_t)n * SIZE);
+    for (; n > 0; n--, at += SIZE) {
+        sw_intern_add(&d->keys, sw_str_sub(packed, at, SW_IDENTITY_KEY));
+        memcpy(SW_ADD(d->entries), packed.p + at + SW_IDENTITY_KEY, sizeof(struct entry));
+    }
+    sw_buf_str(&d->values, sw_str_sub(packed, at, packed.n));
+}
+
 /* ---- values that are no longer needed ----------------------------------------------------- */
 
 void sw_directory_mark(struct sw_directory *d, struct sw_str text)

@@ -235,7 +235,7 @@ bool sw_engine_is_own_code(const struct sw_engine *e, struct sw_str begin)
 void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
 {
     *out = (struct sw_engine_counts){
-        .households = e->registry.household_id.count - e->registry.ended_households,
+        .households = e->registry.household_id.count,
         .persons =
             e->registry.person_id.count - e->registry.former_persons - e->registry.unregistered,
         .open_cases = sw_open_count(e),
@@ -266,8 +266,11 @@ void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
     }
     for (size_t l = 0; l <= LEVELS_MAX; l++)
         out->by_level[l] = sw_level_count(e, l);
-    for (uint32_t h = 0; e->registry.ended_households > 0 && h < sw_household_count(e); h++) {
-        if (sw_subject_has_ended(e, h))
-            out->by_level[sw_subject_of(e, h)->level]--;
+    /* The register also holds ended and merged households, and the placeholders of erasures. */
+    for (uint32_t h = 0; h < sw_household_count(e); h++) {
+        if (sw_household_is_current(&e->registry.household[h]))
+            continue;
+        out->households--;
+        out->by_level[sw_subject_of(e, h)->level]--;
     }
 }

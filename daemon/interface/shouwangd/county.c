@@ -118,6 +118,15 @@ static void on_rebuilding(void *ctx, bool is_rebuilding)
     sw_office_follow_rebuild(d->office);
 }
 
+static void on_erasing(void *ctx, bool is_erasing)
+{
+    struct sw_daemon *d = ctx;
+    struct sw_httpd *const servers[] = {d->control, d->httpd, d->pages_httpd};
+
+    for (size_t i = 0; i < SW_COUNTOF(servers); i++)
+        sw_httpd_wait_for_handlers(servers[i], is_erasing);
+}
+
 /* ---- opening ------------------------------------------------------------------------------ */
 
 bool sw_daemon_stand_by(struct sw_daemon *d)
@@ -170,6 +179,7 @@ static enum sw_code try_open_service(struct sw_daemon *d, struct sw_err *err)
         .followed = d->api.lock == NULL ? NULL : &d->followed,
         .progress = on_progress,
         .rebuilding = on_rebuilding,
+        .erasing = on_erasing,
     };
     enum sw_code rc = sw_service_open(&d->service, &conf, err);
 

@@ -107,6 +107,7 @@ struct sw_httpd {
     char *socket_path; /* path of the unix socket, or NULL for TCP */
     bool is_stopping;
     bool is_holding; /* see sw_httpd_hold() */
+    bool is_waiting; /* see sw_httpd_wait_for_handlers() */
 };
 
 /* ---- connection queues -------------------------------------------------------------------- */
@@ -595,7 +596,7 @@ static void arm(struct sw_httpd *h)
 
     ev_now_update(h->loop);
     after = seconds_left(&h->clients, CLIENT_SECONDS);
-    left = h->is_holding ? NEVER : seconds_left(&h->handlers, HANDLER_SECONDS);
+    left = h->is_holding || h->is_waiting ? NEVER : seconds_left(&h->handlers, HANDLER_SECONDS);
     after = left < after ? left : after;
     if (MHD_get_timeout(h->daemon, &ms) == MHD_YES && (ev_tstamp)ms / 1000. < after)
         after = (ev_tstamp)ms / 1000.;
@@ -627,13 +628,23 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
     (void)events;
     while (seconds_left(&h->clients, CLIENT_SECONDS) <= 0.)
         disconnect(h, h->clients.first);
-    while (!h->is_holding && seconds_left(&h->handlers, HANDLER_SECONDS) <= 0.) {
+    while (!h->is_holding && !h->is_waiting && seconds_left(&h->handlers, HANDLER_SECONDS) <= 0.) {
         struct sw_exchange *x = h->handlers.first->exchange;
 
         put_text(x, 504, "no answer in time; whether it was done is unknown\n");
         resume(x);
     }
     run(h);
+}
+
+void sw_httpd_wait_for_handlers(struct sw_httpd *h, bool waits)
+{
+    if (h == NULL)
+        return;
+    h->is_waiting = waits;
+    for (struct client *c = h->handlers.first; c != NULL && !waits; c = c->next)
+        c->since = monotonic_seconds();
+    ev_feed_event(h->loop, &h->timer, EV_TIMER);
 }
 
 void sw_httpd_hold(struct sw_httpd *h, bool holds)

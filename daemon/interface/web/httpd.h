@@ -76,5 +76,7 @@ void sw_httpd_stop(struct sw_httpd *h);
  * No handler times out meanwhile. Requests that would fill more than half of the connections get
  * status 503. `h` may be NULL. */
 void sw_httpd_hold(struct sw_httpd *h, bool holds);
+/* Lets no handler time out until this is called with `waits` false. `h` may be NULL. */
+void sw_httpd_wait_for_handlers(struct sw_httpd *h, bool waits);
 
 #endif

@@ -38,7 +38,7 @@ static enum sw_code read_county(struct sw_service *p, struct sw_err *err)
     struct opening o = {.p = p};
     struct sw_replay r = {0};
     struct sw_query *q;
-    enum sw_code rc = sw_query_open(&q, p->conf.where, err);
+    enum sw_code rc = sw_service_open_reader(&p->conf, &q, err);
 
     if (rc != SW_OK)
         return rc;
@@ -50,7 +50,6 @@ static enum sw_code read_county(struct sw_service *p, struct sw_err *err)
     r.err = err;
     r.each = on_input;
     r.ctx = &o;
-    sw_query_key_file(r.q, p->conf.key_file);
     rc = sw_replay_county(&r, p->conf.snapshot);
     sw_query_close(r.q);
     p->engine = r.engine;
@@ -154,6 +153,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int revents)
     (void)loop;
     (void)revents;
     sw_log_left_out(false);
+    sw_service_answer_if_wiped(w->data);
     pass(w->data);
 }
 
@@ -214,7 +214,9 @@ static void free_service(struct sw_service *p)
     free(p->turned_away.at);
     free(p->reject_rates.at);
     sw_service_awaited_free(p);
-    free(p->erase_order);
+    for (uint32_t i = 0; i < p->orders.n; i++)
+        free(p->orders.at[i].body);
+    free(p->orders.at);
     if (p->rebuild != NULL) {
         sw_engine_free(p->rebuild->engine);
         sw_rebuild_free(p->rebuild);
@@ -353,6 +355,7 @@ void sw_service_close(struct sw_service *p)
         stop_watchers(p);
     finish(p);
     sw_writer_stop(p->writer);
+    sw_service_end_orders(p);
     if (p->rebuild == NULL)
         sw_service_save_marks(p, p->engine, p->pos);
     sw_service_snapshot_end(p);

@@ -122,7 +122,8 @@ void sw_service_rehearse(struct sw_service *p)
     p->with_writer = 0;
     p->open->waiters.n = 0;
     p->next_source = NULL;
-    p->erase_order = NULL;
+    p->orders.n = 0;
+    p->preparation.stage = PREPARATION_IDLE;
     p->must_rebuild = p->must_activate = false;
     sw_service_flush(p);
     sw_service_pass_time(p);

@@ -208,6 +208,9 @@ struct sw_service_conf {
     /* Called when a rebuild begins and when it ends; see sw_service_is_rebuilding(). May be NULL.
      */
     void (*rebuilding)(void *ctx, bool is_rebuilding);
+    /* Called when an order to erase arrives or is answered, which can take minutes. `is_erasing`
+     * says whether any order is unanswered. May be NULL. */
+    void (*erasing)(void *ctx, bool is_erasing);
 };
 
 /* Opens the database, loads the engine from the snapshot and the rest of the log, and hands the
@@ -317,9 +320,12 @@ const struct sw_engine *sw_service_engine(const struct sw_service *p);
  * a large county's change of rules. No input is taken meanwhile, and sw_service_engine() returns a
  * stand-in with the rules and the time, but without the register, cases or messages. */
 bool sw_service_is_rebuilding(const struct sw_service *p);
-/* Checks whether the engine is being loaded again from the whole log, after an erasure or a
- * retention purge. Unlike sw_service_is_rebuilding(), it is false during a change of rules. */
+/* Checks whether the engine is being replaced, for an erasure or after a retention purge. Unlike
+ * sw_service_is_rebuilding(), it is false during a change of rules. */
 bool sw_service_is_reading_log(const struct sw_service *p);
+/* Runs `shouwangd --prepare`, the child that reads the log for such a replacement. Returns the exit
+ * code. Every program that runs a service with an event loop must provide that option. */
+int sw_prepare_main(void);
 /* Checks whether a commit or a rebuild has made no progress for 90 seconds, although the disk is
  * not known to be full. */
 bool sw_service_is_stalled(const struct sw_service *p);

@@ -6,6 +6,7 @@
 #include "core/engine/lifecycle/restore.h"
 #include "service/loop/recovery/crashes.h"
 #include "service/loop/service.h"
+#include "service/store/handover.h"
 #include "service/subprocess/subprocess.h"
 #include <ev.h>
 #include <shouwang/base/pseudonym.h>
@@ -76,6 +77,30 @@ struct sw_postponed_change {
     struct sw_str status;
 };
 
+/* A request to erase a person or household, which is answered when that is done. */
+struct sw_order {
+    char *body;
+    const struct sw_source *source;
+    uint64_t token;
+};
+
+/* The work towards the engine that follows the first order, or a purge (prepare.c). */
+struct sw_preparation {
+    enum {
+        PREPARATION_IDLE,
+        PREPARATION_RUNNING,
+        PREPARATION_READY, /* inputs wait until the rebuild can begin */
+        PREPARATION_TAKEN, /* the rebuild runs, and owns `fd` */
+        PREPARATION_WIPING /* the erasure is committed, but a reader keeps its old bytes */
+    } stage;
+    bool erases;
+    int64_t number; /* of the erasure */
+    int fd;         /* the file of store/handover.h */
+    struct sw_subprocess child;
+    unsigned int failures;
+    sw_time erased_at, paused_until; /* CLOCK_MONOTONIC */
+};
+
 /* One replacement of the engine (rebuild.c). While it runs, the writer thread owns the members
  * before `progressed_at`, and the loop's thread those after it. */
 struct sw_rebuild {
@@ -85,7 +110,10 @@ struct sw_rebuild {
     struct sw_input activation; /* for a change of rules, the input to apply */
     struct sw_effects fx;       /* the effects of `activation` */
     sw_time now;                /* the time of the erasure */
-    struct sw_engine *redacted; /* the engine loaded from the erasure's uncommitted transaction */
+    struct sw_handover handover;
+    struct sw_evaluations *evaluations; /* the old engine's */
+    bool has_freed;                     /* the old engine is gone */
+    sw_time began;                      /* CLOCK_MONOTONIC */
     struct sw_intern cancelled; /* the ids of the unsent messages that the erasure has cancelled */
     struct sw_buf unused;       /* the keys of the identities that nothing refers to any more */
     int64_t rows;               /* the number of rows read so far */
@@ -154,14 +182,13 @@ struct sw_service {
      * memory */
     int64_t purged_rows;
     struct sw_rebuild *rebuild; /* the replacement of the engine that is running, or NULL */
-    /* the engine must be replaced after a retention purge, as soon as all batches are committed */
+    /* the engine must be replaced after a retention purge */
     bool must_rebuild;
     /* the writer thread is to activate `next_rules` once all batches are committed, or is doing so
      */
     bool must_activate;
-    /* JSON of a request to erase a person or household that waits to be carried out, or NULL */
-    char *erase_order;
-    struct sw_offer erase_offer;
+    SW_ROWS(struct sw_order) orders; /* oldest first */
+    struct sw_preparation preparation;
     SW_ROWS(const struct sw_source *) turned_away;
     struct sw_service_counts counts;
     int64_t changed_message; /* see sw_service_take_changed_message(); 0 if there is none */
@@ -323,18 +350,28 @@ enum sw_code sw_service_check_program(const struct sw_service_conf *conf, struct
 
 /* ---- erase.c ------------------------------------------------------------------------------ */
 
-/* Queues a valid erasure order. sw_service_rebuild_if_due() carries it out once all earlier inputs
- * are on disk. */
+/* Queues a valid erasure order. sw_service_rebuild_if_due() takes it up in its turn. */
 void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o);
-/* Returns the erasure that the queued order asks for, or NULL after refusing the order. */
-struct sw_erasure *sw_service_prepare_erasure(struct sw_service *p);
-/* Commits r->erasure together with its order, and leaves in r->engine an engine that matches the
- * database, or NULL if none could be loaded. Returns the backend's error, with r->err set. */
+/* Returns the time at which an order is logged now. */
+sw_time sw_service_erasure_time(const struct sw_service *p);
+/* Returns the erasure that the first order asks for, or NULL after answering the order. */
+struct sw_erasure *sw_service_check_order(struct sw_service *p);
+/* Completes `x`, which takes too long for the event loop, and describes it for the store. */
+struct sw_store_erasure sw_store_erasure_of(struct sw_erasure *x);
+/* Commits r->erasure together with its order, and replaces r->engine. Returns the backend's error,
+ * with r->err set; r->engine is then the old engine only if r->has_freed is false. */
 enum sw_code sw_rebuild_erase(struct sw_rebuild *r);
 /* Updates the log position and the outbox after sw_rebuild_erase() has succeeded. */
 void sw_service_note_erasure(struct sw_service *p, const struct sw_rebuild *r);
-/* Acknowledges the queued order according to `rc`, the result of sw_rebuild_erase(). */
-void sw_service_answer_erasure(struct sw_service *p, enum sw_code rc, const struct sw_err *err);
+/* Acknowledges the first order, removes it from the queue, and ends its preparation. */
+void sw_service_answer_erasure(struct sw_service *p, enum sw_ack_kind kind, const char *reason,
+                               const char *text);
+/* Acknowledges an order that has been carried out, once its bytes have left the files. */
+void sw_service_answer_if_wiped(struct sw_service *p);
+/* Answers all orders at a shutdown, and ends the preparation. */
+void sw_service_end_orders(struct sw_service *p);
+/* Sets *err to say that the result of an erasure cannot be loaded. Returns SW_EINVALID. */
+enum sw_code sw_fail_unloadable(struct sw_err *err);
 /* Makes the outbox drop the message with this id, because the database now records it as
  * finished and it must not be sent. */
 void sw_service_withdraw(struct sw_service *p, struct sw_str message);
@@ -352,23 +389,39 @@ bool sw_service_purge(struct sw_service *p);
  * part, requests a rebuild of the engine if any rows were deleted. */
 void sw_service_purge_committed(struct sw_service *p, const struct sw_purge *w);
 
+/* ---- prepare.c ---------------------------------------------------------------------------- */
+
+/* Opens a read-only connection to the county's database, with its key file. */
+enum sw_code sw_service_open_reader(const struct sw_service_conf *conf, struct sw_query **q,
+                                    struct sw_err *err);
+/* Creates an empty file in memory. Returns -1 with *err set on failure. */
+int sw_handover_file(struct sw_err *err);
+/* Writes to `fd` the county without the subject of `x`, which is NULL after a purge. `x` is used
+ * up: the commit needs a new one. */
+enum sw_code sw_prepare(const struct sw_service_conf *conf, struct sw_erasure *x, int fd,
+                        struct sw_err *err);
+/* Checks whether an order or a finished purge waits for its preparation. */
+bool sw_service_wants_preparation(const struct sw_service *p);
+/* Starts that preparation, or answers the order if it is refused. All batches must be committed. */
+void sw_service_start_preparation(struct sw_service *p);
+/* Discards the preparation, and kills its process. */
+void sw_service_drop_preparation(struct sw_service *p);
+/* Discards a preparation that has failed, so that another begins. After too many it refuses the
+ * order with `why`, or lets the purge wait. */
+void sw_service_prepare_again(struct sw_service *p, const struct sw_err *why);
+
 /* ---- rebuild.c ---------------------------------------------------------------------------- */
 
-/* Starts a queued erasure, or the rebuild after a retention purge, provided that all batches are
- * committed. Both invalidate all pointers to the engine. */
+/* Starts a preparation or a rebuild that is due, provided that all batches are committed. A rebuild
+ * invalidates all pointers to the engine. */
 void sw_service_rebuild_if_due(struct sw_service *p);
-/* Checks whether a rebuild is wanted or running, so that no input may be taken. */
+/* Checks whether one of those is due or a rebuild is running, so that no input may be taken. */
 bool sw_service_awaits_rebuild(const struct sw_service *p);
 /* Takes over the new engine when the writer thread is done, and resumes all waiting work. */
 void sw_service_finish_rebuild(struct sw_service *p);
-/* Counts one row that was read, as a sign of life for the watchdog. */
-void sw_rebuild_note_progress(struct sw_rebuild *r);
-/* Frees r->engine, and returns its memory to the system. */
-void sw_rebuild_free_engine(struct sw_rebuild *r);
-/* Loads a new engine through the backend's `reader` or, if that is NULL, from the snapshot and the
- * database. Fills r->unused. The caller owns *out, which is NULL on failure. */
-enum sw_code sw_rebuild_load(struct sw_rebuild *r, void *reader, struct sw_engine **out,
-                             struct sw_err *err);
+/* Replaces r->engine by the prepared one, which it completes through the backend's `reader` or, if
+ * that is NULL, a new connection. Fills r->unused. r->engine is NULL after a failure. */
+enum sw_code sw_rebuild_take_over(struct sw_rebuild *r, void *reader, struct sw_err *err);
 /* Copies the arguments of sw_service_outbox(), which is called again when the rebuild ends. */
 void sw_rebuild_postpone_change(struct sw_rebuild *r, const struct sw_outbox_change *c,
                                 uint64_t token, struct sw_str status);

@@ -134,43 +134,7 @@ struct sw_retention_limit {
     sw_time before;
 };
 
-/* Describes the erasure of a person or a household (see engine/erase/erase.h). In the transaction
- * of the batch, the backend redacts every text that mentions them, and leaves no byte of the old
- * text in the file. A server's files are rewritten the next night. */
-struct sw_store_erasure {
-    void *ctx;
-    int64_t seq; /* the input that orders the erasure */
-    /* JSON array of the ids of the households from whose cases this erasure removes personal
-     * data */
-    struct sw_str households;
-    /* JSON array of the numbers, as strings, of the applications to delete */
-    struct sw_str applications;
-    /* the same for the review items whose text is by or about the erased subject */
-    struct sw_str reports;
-    /* placeholder id that replaces an erased household's id; empty if only one person is erased */
-    struct sw_str renamed;
-    /* the placeholder text that is stored in place of each text that the erasure deletes */
-    struct sw_str mark;
-    /* Removes an erased person's or household's data from one logged input. Writes the remaining
-     * body to `out` and returns true, or returns false if the input stays unchanged. `has_step`
-     * says that the input caused a step in a case of an affected household. */
-    bool (*input)(void *ctx, const struct sw_input *in, bool has_step, struct sw_buf *out);
-    /* Returns true if `text` mentions the erased person or household. */
-    bool (*mentions)(void *ctx, struct sw_str text);
-    /* Returns true if a rejected input is about the erased person or household. */
-    bool (*is_theirs)(void *ctx, struct sw_str body);
-    /* Returns a text or JSON document without the erased names, ids and phones, which is `text`
-     * itself if it has none. `household` is the id of the household that it is about, or empty. */
-    struct sw_str (*scrub)(void *ctx, struct sw_str household, struct sw_str text,
-                           struct sw_arena *arena);
-    /* Writes to `out` what may remain of `json`, a step's data or a case's causes, after the
-     * erasure. */
-    void (*redact)(void *ctx, struct sw_str json, struct sw_buf *out);
-    /* Checks that the database is still usable after the erasure. It is called just before the
-     * commit, with a read-only connection that sees the changes. If it fails, nothing is committed
-     * and the commit returns SW_EINVALID. May be NULL. */
-    enum sw_code (*check)(void *ctx, void *reader, struct sw_err *err);
-};
+struct sw_store_erasure; /* see erasure.h */
 
 /* One slice of a retention purge. The caller fills in the limits, and the backend deletes a bounded
  * number of expired rows and reports its progress in the last three members. */
@@ -328,6 +292,9 @@ struct sw_backend {
      * The writer calls it when idle. Returns SW_EUNKNOWN if old data is damaged but writing can
      * continue, and SW_EBUSY if it should be called again soon. */
     enum sw_code (*idle)(void *handle, struct sw_err *err);
+    /* Checks whether a reader still keeps erased data in the files, which idle() then removes. Any
+     * thread may call it. NULL if the files are a server's, which are rewritten at night. */
+    bool (*holds_erased)(void *handle);
     /* Closes the database, gives up its ownership and frees the handle. */
     void (*close)(void *handle);
 

@@ -117,6 +117,18 @@ static enum sw_code number_rules(struct sw_query *q, struct sw_ruleset *rules, i
     return sw_cursor_end(&u, err);
 }
 
+enum sw_code sw_replay_rules(struct sw_replay *r, struct sw_str digest, int64_t seq,
+                             struct sw_ruleset **out)
+{
+    enum sw_code rc = read_rules(r->q, digest, out, r->err);
+
+    if (rc == SW_OK && (rc = number_rules(r->q, *out, seq, r->err)) != SW_OK) {
+        sw_ruleset_free(*out);
+        *out = NULL;
+    }
+    return rc;
+}
+
 /* ---- identities --------------------------------------------------------------------------- */
 
 static enum sw_code read_identities(struct sw_query *q, struct sw_directory *d, int64_t *last,
@@ -202,10 +214,8 @@ static enum sw_code take_rules(struct sw_replay *r, const struct sw_input *in)
 {
     struct sw_ruleset *rules;
     struct sw_lease lease = {0};
-    enum sw_code rc = read_rules(r->q, in->body, &rules, r->err);
+    enum sw_code rc = sw_replay_rules(r, in->body, in->seq, &rules);
 
-    if (rc == SW_OK)
-        rc = number_rules(r->q, rules, in->seq, r->err);
     if (rc == SW_OK && r->engine == NULL)
         rc = read_keys(r->q, &lease, r->err);
     if (rc != SW_OK) {
@@ -367,9 +377,7 @@ static enum sw_code load_snapshot(struct sw_replay *r, const char *path)
     if (rc == SW_OK)
         rc = sw_snapshot_peek(path, &lease, digest, &seq, r->err);
     if (rc == SW_OK)
-        rc = read_rules(r->q, sw_str(digest), &rules, r->err);
-    if (rc == SW_OK)
-        rc = number_rules(r->q, rules, seq, r->err);
+        rc = sw_replay_rules(r, sw_str(digest), seq, &rules);
     if (rc == SW_OK)
         r->engine = sw_snapshot_load(path, &lease, rules, &seq, r->err);
     if (rc == SW_OK && r->engine == NULL)
@@ -510,17 +518,24 @@ enum sw_code sw_replay_follow(struct sw_replay *r, const char *snapshot)
     return rc;
 }
 
-enum sw_code sw_replay_reader(struct sw_replay *r, const struct sw_backend *backend, void *reader,
-                              const char *path, const char *key_file)
+enum sw_code sw_replay_facts(struct sw_replay *r)
 {
-    struct sw_query q = {
-        .backend = backend, .reader = reader, .path = sw_strdup(path), .key_file = key_file};
-    enum sw_code rc;
+    const enum sw_code rc = load_identities(r);
 
-    r->q = &q;
-    rc = sw_replay_county(r, NULL);
-    r->q = NULL;
-    free(q.path);
+    r->facts_only = true;
+    return rc == SW_OK ? sw_replay_run(r) : rc;
+}
+
+enum sw_code sw_replay_rest(struct sw_replay *r)
+{
+    enum sw_code rc = sw_query_begin(r->q, r->err);
+
+    if (rc != SW_OK)
+        return rc;
+    rc = sw_replay_facts(r);
+    if (rc == SW_OK)
+        rc = load_decisions(r);
+    sw_query_end(r->q);
     return rc;
 }
 

@@ -74,10 +74,14 @@ enum sw_code sw_replay_county(struct sw_replay *r, const char *snapshot);
  * commits; `r->engine` is NULL while a purge is running. After SW_EIO, SW_EBUSY or SW_EFULL the
  * engine is kept if it can go on later, and after any other failure it is freed. */
 enum sw_code sw_replay_follow(struct sw_replay *r, const char *snapshot);
-/* Loads the county like sw_replay_county() without a snapshot, but through an open `reader` of
- * `backend` instead of `r->q`. This lets an erasure be checked before it is committed. `path` is
- * used only in error messages. */
-enum sw_code sw_replay_reader(struct sw_replay *r, const struct sw_backend *backend, void *reader,
-                              const char *path, const char *key_file);
+/* Adds the identities and the facts that have been stored since the last call, and checks nothing
+ * about the engine that `r` has so far. Call it in a read transaction. */
+enum sw_code sw_replay_facts(struct sw_replay *r);
+/* Does the same in a transaction of its own, and then loads the decisions. */
+enum sw_code sw_replay_rest(struct sw_replay *r);
+/* Compiles the stored ruleset with this digest, as it was in force at log position `seq`. The
+ * caller owns *out, which is NULL on failure. */
+enum sw_code sw_replay_rules(struct sw_replay *r, struct sw_str digest, int64_t seq,
+                             struct sw_ruleset **out);
 
 #endif

@@ -63,4 +63,9 @@ void sw_directory_mark(struct sw_directory *d, struct sw_str text);
  * other. */
 void sw_directory_sweep(struct sw_directory *d, struct sw_buf *keys);
 
+/* Appends all values and their marks to `out`, in this machine's byte order. */
+void sw_directory_pack(const struct sw_directory *d, struct sw_buf *out);
+/* Adds the values that sw_directory_pack() has written to the empty directory `d`. */
+void sw_directory_unpack(struct sw_directory *d, struct sw_str packed);
+
 #endif

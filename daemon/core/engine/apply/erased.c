@@ -30,11 +30,9 @@ bool sw_is_about_erased(const struct sw_engine *e, const struct sw_envelope *env
 {
     static const struct {
         const char *key, *kind;
-    } named[] = {{"household", "household"},
-                 {"from", "household"},
-                 {"into", "household"},
-                 {"person", "person"},
-                 {"idno", SW_IDNO_SUBJECT}};
+    } named[] = {{"household", "household"},  {"from", "household"},
+                 {"into", "household"},       {"person", "person"},
+                 {"person", SW_IDNO_SUBJECT}, {"idno", SW_IDNO_SUBJECT}};
     struct sw_str id = env->subject;
     struct sw_str kind;
     bool registers =
@@ -42,8 +40,11 @@ bool sw_is_about_erased(const struct sw_engine *e, const struct sw_envelope *env
 
     if (sw_history_length(&e->registry.erased) == 0)
         return false;
-    if (sw_str_split(&id, '/', &kind) && (is_of_erased(e, env, kind, id, registers) ||
-                                          (sw_str_is(kind, "household") && sw_is_erased_name(id))))
+    if (sw_str_split(&id, '/', &kind) &&
+        (is_of_erased(e, env, kind, id, registers) ||
+         (sw_str_is(kind, "person") &&
+          is_of_erased(e, env, SW_STR(SW_IDNO_SUBJECT), id, registers)) ||
+         (sw_str_is(kind, "household") && sw_is_erased_name(id))))
         return true;
     for (size_t i = 0; i < SW_COUNTOF(named); i++) {
         id = sw_json_text(env->data, named[i].key);

@@ -5,6 +5,8 @@
 #include "base/text/utf8.h"
 #include "core/engine/erase/erase_internal.h"
 #include "core/model/events/cloudevent.h"
+#include "core/model/register/members.h"
+#include "core/model/register/unregistered.h"
 #include <shouwang/base/directory.h>
 #include <stdlib.h>
 
@@ -12,10 +14,22 @@ enum { TAIL_DIGITS = 4 };
 
 /* ---- the subject's identifiers ------------------------------------------------------------ */
 
-static void add_id(struct sw_erasure *x, struct sw_str kind, struct sw_str id)
+void sw_erasure_add_id(struct sw_erasure *x, struct sw_str kind, struct sw_str id)
 {
     *SW_ADD(x->ids) = (struct identifier){kind, sw_arena_str(&x->arena, id)};
     sw_identifiers_add_id(x->identifiers, kind, id);
+    /* A note that is stored under a pseudonym has the number itself. */
+    if (sw_str_is(kind, SW_IDNO_SUBJECT) && sw_revealed(x->e, id).n >= SW_LONG_ID)
+        sw_identifiers_add_id(x->identifiers, kind, sw_revealed(x->e, id));
+}
+
+bool sw_is_unclaimed_number(const struct sw_registry *r, struct sw_str number)
+{
+    uint32_t bearers;
+
+    return sw_idno_fault_text(number) == NULL && sw_registry_idno(r, number, &bearers) == SW_NONE &&
+           bearers == 0 && sw_idno_alias_of(r, number) == SW_NONE &&
+           sw_match_of_number(r, number) == NULL;
 }
 
 /* Checks whether a pending event gives a number with another name or date of birth than the
@@ -43,7 +57,29 @@ static void add_aliases(struct sw_erasure *x, uint32_t person)
         if (is_contested(x->e, number))
             x->has_contested_alias = true;
         else
-            add_id(x, SW_STR(SW_IDNO_SUBJECT), number);
+            sw_erasure_add_id(x, SW_STR(SW_IDNO_SUBJECT), number);
+    }
+}
+
+/* Collects what belongs to an identity number that leads to no registered person. */
+static void add_unclaimed_number(struct sw_erasure *x, struct sw_str idno)
+{
+    const struct sw_str subject =
+        sw_arena_printf(&x->arena, SW_IDNO_SUBJECT "/%.*s", SW_STR_ARG(idno));
+
+    sw_erasure_add_id(x, SW_STR(SW_IDNO_SUBJECT), idno);
+    for (uint32_t i = 0; i < sw_n_pending(x->e) && x->reported_name.n == 0; i++) {
+        const struct sw_pending_event *p = sw_pending_get(x->e, i);
+        struct sw_envelope env;
+        struct sw_err err;
+
+        if (!sw_text_has(sw_str(p->body), idno) ||
+            sw_envelope_read(&x->arena, sw_str(p->body), &env, &err) != SW_ACCEPTED ||
+            !sw_str_eq(env.subject, subject))
+            continue;
+        if (x->pending.events == 0)
+            x->pending = sw_pending_person(x->e, sw_pending_person_number(p));
+        x->reported_name = env.who.name;
     }
 }
 
@@ -55,11 +91,13 @@ static void add_person(struct sw_erasure *x, uint32_t person)
     struct sw_str id = sw_intern_text(&r->person_id, person);
     uint32_t idno = r->person[person].idno;
 
-    add_id(x, SW_STR("person"), id);
+    sw_erasure_add_id(x, SW_STR("person"), id);
     *SW_ADD(x->persons) = person;
+    if (sw_is_unclaimed_number(r, id))
+        add_unclaimed_number(x, id);
     if (idno != SW_NONE && r->person_of_idno[idno] == person &&
         r->person[person].next_same_idno == SW_NONE)
-        add_id(x, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, idno));
+        sw_erasure_add_id(x, SW_STR(SW_IDNO_SUBJECT), sw_intern_text(&r->idno, idno));
     add_aliases(x, person);
     for (uint32_t i = 0; i < r->matches; i++) {
         if (sw_str_eq(sw_registry_text(r, r->match[i].person), id))
@@ -85,7 +123,7 @@ static void list_households(struct sw_erasure *x)
         sw_jw_str(&w, id);
         *SW_ADD(x->household_ids) = sw_arena_str(&x->arena, id);
         if (x->person == SW_NONE)
-            add_id(x, SW_STR("household"), id);
+            sw_erasure_add_id(x, SW_STR("household"), id);
     }
     sw_jw_end(&w);
     x->households = sw_buf_move(&ids, &x->arena);
@@ -255,6 +293,8 @@ void sw_erasure_free(struct sw_erasure *x)
     sw_arena_free(&x->text);
     sw_identifiers_free(x->identifiers);
     free(x->ids.at);
+    free(x->foreign_ids.at);
+    free(x->names.at);
     free(x->household_ids.at);
     free(x->matched.at);
     free(x->persons.at);
@@ -263,35 +303,44 @@ void sw_erasure_free(struct sw_erasure *x)
     free(x);
 }
 
-/* Collects what belongs to an identity number. Returns false if it is invalid, or if it leads to a
- * registered person. */
-static bool find_unregistered(struct sw_erasure *x, struct sw_str idno)
+/* Returns the person whom an id, the key on a page or an identity number names, or SW_NONE. It may
+ * be an unregistered member, whom only a department's event has placed in a household. */
+static uint32_t person_named(const struct sw_registry *r, struct sw_str typed)
+{
+    const struct sw_match *match = sw_match_of_number(r, typed);
+    uint32_t person = sw_registry_person(r, typed);
+    uint32_t bearers = 0;
+    uint64_t key;
+
+    if (person == SW_NONE)
+        person = sw_registry_idno(r, typed, &bearers);
+    if (person != SW_NONE || bearers > 0)
+        return person;
+    person = match != NULL ? sw_registry_person(r, sw_registry_text(r, match->person))
+                           : sw_idno_alias_of(r, typed);
+    if (person != SW_NONE)
+        return person;
+    for (uint32_t p = 0; sw_match_id_parse(typed, &key) && p < r->person_id.count; p++) {
+        if (sw_member_is_named(r, p, typed))
+            return p;
+    }
+    return sw_intern_find(&r->person_id, typed);
+}
+
+/* Returns a request's subject with the id under which the register or the events have a person. */
+static struct sw_str plain_subject(struct sw_erasure *x, struct sw_str subject)
 {
     const struct sw_registry *r = &x->e->registry;
-    const struct sw_str subject =
-        sw_arena_printf(&x->arena, SW_IDNO_SUBJECT "/%.*s", SW_STR_ARG(idno));
-    uint32_t bearers;
+    struct sw_str id = subject;
+    uint32_t person;
 
-    if (sw_idno_fault_text(idno) != NULL || sw_registry_idno(r, idno, &bearers) != SW_NONE ||
-        bearers > 0 || sw_idno_alias_of(r, idno) != SW_NONE || sw_match_of_number(r, idno) != NULL)
-        return false;
-    x->is_unregistered = true;
-    x->households = SW_STR("[]");
-    add_id(x, SW_STR(SW_IDNO_SUBJECT), idno);
-    for (uint32_t i = 0; i < sw_n_pending(x->e) && x->reported_name.n == 0; i++) {
-        const struct sw_pending_event *p = sw_pending_get(x->e, i);
-        struct sw_envelope env;
-        struct sw_err err;
-
-        if (!sw_text_has(sw_str(p->body), idno) ||
-            sw_envelope_read(&x->arena, sw_str(p->body), &env, &err) != SW_ACCEPTED ||
-            !sw_str_eq(env.subject, subject))
-            continue;
-        if (x->pending.events == 0)
-            x->pending = sw_pending_person(x->e, sw_pending_person_number(p));
-        x->reported_name = env.who.name;
-    }
-    return true;
+    if (!sw_str_drop_front(&id, "person/") && !sw_str_drop_front(&id, SW_IDNO_SUBJECT "/"))
+        return subject;
+    person = person_named(r, id);
+    if (person == SW_NONE)
+        return sw_arena_printf(&x->arena, SW_IDNO_SUBJECT "/%.*s", SW_STR_ARG(id));
+    return sw_arena_printf(&x->arena, "person/%.*s",
+                           SW_STR_ARG(sw_intern_text(&r->person_id, person)));
 }
 
 /* Looks up the subject to erase, in one of the forms of SW_PERSON_ERASE, and
@@ -309,14 +358,20 @@ static bool find(struct sw_erasure *x, struct sw_str subject)
     }
     if (!sw_str_split(&subject, '/', &kind))
         return false;
-    if (sw_str_is(kind, SW_IDNO_SUBJECT))
-        return find_unregistered(x, subject);
+    if (sw_str_is(kind, SW_IDNO_SUBJECT) && sw_is_unclaimed_number(r, subject)) {
+        x->is_unregistered = true;
+        x->households = SW_STR("[]");
+        add_unclaimed_number(x, subject);
+        return true;
+    }
     if (sw_str_is(kind, "household"))
         x->household = sw_registry_household(r, subject);
     else if (sw_str_is(kind, "person"))
-        x->person = sw_registry_person(r, subject);
+        x->person = sw_intern_find(&r->person_id, subject);
     if (x->person != SW_NONE)
-        x->household = r->person[x->person].household;
+        x->household = r->person[x->person].is_unregistered
+                           ? sw_unregistered_household(r, x->person)
+                           : r->person[x->person].household;
     if (x->household == SW_NONE || r->household[x->household].merged_into != SW_NONE)
         return false;
     list_households(x);
@@ -353,6 +408,15 @@ static enum sw_code check_applications(const struct sw_erasure *x, struct sw_err
     return SW_OK;
 }
 
+static bool is_shared_number(const struct sw_registry *r, struct sw_str subject)
+{
+    struct sw_str kind;
+    uint32_t bearers;
+
+    return sw_str_split(&subject, '/', &kind) && person_named(r, subject) == SW_NONE &&
+           sw_registry_idno(r, subject, &bearers) == SW_NONE && bearers > 1;
+}
+
 static enum sw_refusal refuse(struct sw_erasure *x, const struct sw_envelope *env,
                               struct sw_err *err)
 {
@@ -360,7 +424,13 @@ static enum sw_refusal refuse(struct sw_erasure *x, const struct sw_envelope *en
     uint32_t open;
     struct sw_str head;
 
-    if (!find(x, env->subject)) {
+    if (is_shared_number(&x->e->registry, env->subject)) {
+        sw_fail(err, SW_EINVALID,
+                _("several persons have this identity number: give the id that `household show` "
+                  "prints"));
+        return SW_REFUSED_CONFLICT;
+    }
+    if (!find(x, plain_subject(x, env->subject))) {
         sw_fail(err, SW_ENOTFOUND, _("the subject is not a registered household/ID or person/ID"));
         return SW_REFUSED_UNKNOWN_SUBJECT;
     }
@@ -390,6 +460,20 @@ static enum sw_refusal refuse(struct sw_erasure *x, const struct sw_envelope *en
         return SW_REFUSED_BAD_FIELD;
     }
     return SW_ACCEPTED;
+}
+
+bool sw_erasure_is_done(const struct sw_engine *e, struct sw_str body)
+{
+    const struct sw_registry *r = &e->registry;
+    struct sw_arena arena = {0};
+    struct sw_envelope env;
+    struct sw_err err;
+    const bool is_done =
+        sw_envelope_read(&arena, body, &env, &err) == SW_ACCEPTED &&
+        sw_history_check_key(&r->keys, sw_event_key(r, env.source, env.id), 0) != SW_RECORDED;
+
+    sw_arena_free(&arena);
+    return is_done;
 }
 
 struct sw_erasure *sw_erasure_new(const struct sw_engine *e, const struct sw_input *in,
@@ -505,7 +589,9 @@ struct sw_erasure_extent sw_erasure_extent(const struct sw_erasure *x)
         return n;
     }
     if (x->person != SW_NONE)
-        n.name = sw_registry_text(r, r->person[x->person].shown);
+        n.name = r->person[x->person].is_unregistered
+                     ? x->reported_name
+                     : sw_registry_text(r, r->person[x->person].shown);
     n.similar_application = similar_application(x);
     n.events =
         sw_history_count(&r->household[x->household].history, x->e->rules->schema, x->person);
@@ -517,6 +603,26 @@ struct sw_erasure_extent sw_erasure_extent(const struct sw_erasure *x)
         n.cases += subject == x->household;
     }
     return n;
+}
+
+uint64_t sw_erasure_reach(const struct sw_erasure *x)
+{
+    const struct sw_str texts[] = {
+        x->households, x->application_numbers, x->reports, x->masked, x->code, x->village,
+        x->family};
+    uint64_t sum = x->e->rules->schema->digest + x->has_contested_alias;
+
+    for (size_t i = 0; i < SW_COUNTOF(texts); i++)
+        sw_fold(&sum, texts[i].p, texts[i].n);
+    for (uint32_t i = 0; i < x->ids.n; i++)
+        sw_fold(&sum, x->ids.at[i].id.p, x->ids.at[i].id.n);
+    for (uint32_t i = 0; i < x->foreign_ids.n; i++)
+        sw_fold(&sum, x->foreign_ids.at[i].p, x->foreign_ids.at[i].n);
+    for (uint32_t i = 0; i < x->names.n; i++)
+        sw_fold(&sum, x->names.at[i].p, x->names.at[i].n);
+    FOLD(&sum, x->matched.at, x->matched.n);
+    sw_identifiers_fold(x->identifiers, &sum);
+    return sum;
 }
 
 struct sw_str sw_erasure_body(const struct sw_erasure *x)
@@ -544,7 +650,7 @@ struct sw_str sw_erasure_renamed(const struct sw_erasure *x)
     return erases_household(x) ? sw_str(x->name) : SW_STR("");
 }
 
-int64_t sw_erasure_seq(const struct sw_erasure *x)
+int64_t sw_erasure_number(const struct sw_erasure *x)
 {
     return x->seq;
 }

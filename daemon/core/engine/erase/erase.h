@@ -7,9 +7,10 @@
  * The subject's own texts are deleted. Every other text loses only the subject's names, ids and
  * phones. An applicant's name is not searched for, because anybody can apply under any word.
  *
- * An erased household is renamed after the number of the input that erased it, such as "~412". Two
- * things remain of it, without any facts: that a department reported an event, because batches are
- * counted; and the area, level, rules and outcome of its cases, for the statistics. */
+ * An erased household is renamed after the number of the erasure, such as "~412". That is the next
+ * position of the log when the work began. Two things remain of the household, without any facts:
+ * that a department reported an event, because batches are counted; and the area, level, rules and
+ * outcome of its cases, for the statistics. */
 #ifndef ENGINE_ERASE_ERASE_H
 #define ENGINE_ERASE_ERASE_H
 
@@ -18,16 +19,19 @@
 
 /* The event type of an erasure request. Its subject is household/ID, person/ID or
  * application/NUMBER, and its data has `by` and `reason`. The last form also erases the
- * applications that repeat its village, name and phone, but none that belongs to a case. Somebody
- * who is known only from departments' events is given as person-idno/NUMBER. */
+ * applications that repeat its village, name and phone, but none that belongs to a case. A person's
+ * ID may also be the key that pages show, or the identity number. That number may be given as
+ * person-idno/NUMBER too, and may be one that only departments' events have. */
 #define SW_PERSON_ERASE "person.erase"
 
 struct sw_erasure;
 
-/* Prepares the erasure that the request `in` asks for. Returns NULL, with *why and *err, if the
- * subject is unknown, if it has an open case or a waiting application, or if the request's reason
- * contains a name or id that is to be erased. The result is valid until the engine changes, and
- * must be freed with sw_erasure_free(). */
+/* Checks whether the erasure request `body` has been carried out already. */
+bool sw_erasure_is_done(const struct sw_engine *e, struct sw_str body);
+/* Prepares erasure number in->seq, which the request `in` asks for. Returns NULL, with *why and
+ * *err, if the subject is unknown, if it has an open case or a waiting application, or if the
+ * request's reason contains a name or id that is to be erased. The result is valid until the engine
+ * changes, and must be freed with sw_erasure_free(). */
 struct sw_erasure *sw_erasure_new(const struct sw_engine *e, const struct sw_input *in,
                                   enum sw_refusal *why, struct sw_err *err);
 /* Prepares to repeat an earlier erasure as input `seq`, in a restored database that predates it.
@@ -70,6 +74,9 @@ struct sw_str sw_erasure_renamed(const struct sw_erasure *x);
 /* Returns the placeholder for an erased text, such as "~412". */
 struct sw_str sw_erasure_mark(const struct sw_erasure *x);
 
+/* Notes the other names and numbers under which one input of the log reports the erased persons.
+ * Pass the log to it before sw_erasure_input(), which then edits every input that has added any. */
+void sw_erasure_learn(struct sw_erasure *x, const struct sw_input *in);
 /* Removes the erased data from one input of the log. Returns false if the input stays as it is.
  * Otherwise appends what is left of it, which may be nothing, to `out`. `in_case` means that the
  * input caused a step in a case of the erased household. */
@@ -85,11 +92,14 @@ bool sw_erasure_owns(struct sw_erasure *x, struct sw_str body);
 struct sw_str sw_erasure_scrub(const struct sw_erasure *x, struct sw_str household,
                                struct sw_str text, struct sw_arena *arena);
 /* Appends to `out` a copy of `json` with only the members that the statistics need. `json` is the
- * data of a step, or a case's list of reasons. `seq` is the input that ordered the erasure, or 0 if
+ * data of a step, or a case's list of reasons. `number` is the erasure's, or 0 if
  * the data is purged because its retention period has ended. */
-void sw_erased_remainder(int64_t seq, struct sw_str json, struct sw_buf *out);
-/* Returns the number of the input that ordered the erasure. */
-int64_t sw_erasure_seq(const struct sw_erasure *x);
+void sw_erased_remainder(int64_t number, struct sw_str json, struct sw_buf *out);
+/* Returns the number of the erasure. */
+int64_t sw_erasure_number(const struct sw_erasure *x);
+/* Returns a checksum of everything that the functions above search for. Two erasures with the same
+ * checksum find the same old texts, even if they were prepared at different times. */
+uint64_t sw_erasure_reach(const struct sw_erasure *x);
 
 /* Iterates over the hashes of erased ids and the instants of their erasure, so that the list can be
  * stored outside the database. *at must start at 0. Returns false at the end. */

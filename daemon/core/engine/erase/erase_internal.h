@@ -21,13 +21,16 @@ struct sw_erasure {
      * household is erased. */
     uint32_t household, person;
     SW_ROWS(struct identifier) ids;
+    /* Departments' own ids for an erased member. They count only in events about the household. */
+    SW_ROWS(struct sw_str) foreign_ids;
+    SW_ROWS(struct sw_str) names; /* the pseudonyms of all names of the erased persons */
     /* Hashes of the personal details under which offices reported an erased person, and which the
      * county has matched to that person. */
     SW_ROWS(uint64_t) matched;
     /* A former number is not among `ids`, because somebody else is reported under it too. */
     bool has_contested_alias;
     char name[MARK_SIZE]; /* the placeholder that replaces the erased id, such as "~412" */
-    int64_t seq;
+    int64_t seq;          /* the erasure's number */
     struct sw_str body;
     /* A JSON array with the ids of the household and of all households that were merged into it. */
     struct sw_str households;
@@ -62,6 +65,10 @@ struct sw_erasure {
     struct sw_identifiers *identifiers;
 };
 
+/* Adds an id, such as ("person", "P1"), to those that are erased. */
+void sw_erasure_add_id(struct sw_erasure *x, struct sw_str kind, struct sw_str id);
+/* Checks whether the pseudonym `number` is a valid identity number that leads to nobody. */
+bool sw_is_unclaimed_number(const struct sw_registry *r, struct sw_str number);
 /* Checks whether an application is to be erased. One that has no household is compared with the
  * register again, because the family may have been registered since it applied. If it went to
  * another village, a unique name is enough, unless it still waits and so may be a newcomer's. */

@@ -20,13 +20,18 @@
 
 /* ---- names and reports -------------------------------------------------------------------- */
 
-static bool is_their_phone(const struct sw_erasure *x, struct sw_str phone)
+static bool is_among(const struct sw_str *texts, uint32_t n, struct sw_str text)
 {
-    for (uint32_t i = 0; i < x->phones.n; i++) {
-        if (sw_str_eq(phone, x->phones.at[i]))
+    for (uint32_t i = 0; i < n; i++) {
+        if (sw_str_eq(text, texts[i]))
             return true;
     }
     return false;
+}
+
+static bool is_their_phone(const struct sw_erasure *x, struct sw_str phone)
+{
+    return is_among(x->phones.at, x->phones.n, phone);
 }
 
 /* Checks whether a household is the subject's, or was merged into it. */
@@ -53,10 +58,23 @@ static bool has_namesake(const struct sw_erasure *x, struct sw_str name)
     return false;
 }
 
+/* Checks whether anybody in the register bears a name, in the erased household or in another. */
+static bool is_registered_name(const struct sw_erasure *x, struct sw_str name)
+{
+    const struct sw_registry *r = &x->e->registry;
+
+    return has_namesake(x, name) || sw_is_headed_by(x->e, x->household, name) ||
+           sw_has_member_called(r, x->household, sw_name_hash(r, name));
+}
+
 static void add_name(struct sw_erasure *x, struct sw_str name)
 {
-    if (name.n > 0)
-        sw_identifiers_add_name(x->identifiers, name, has_namesake(x, name));
+    if (name.n == 0 || is_among(x->names.at, x->names.n, name))
+        return;
+    name = sw_arena_str(&x->arena, name);
+    *SW_ADD(x->names) = name;
+    /* Outside the register, a namesake can never be ruled out. */
+    sw_identifiers_add_name(x->identifiers, name, x->is_unregistered || has_namesake(x, name));
 }
 
 /* Checks whether a reply or report names the erased subject and no other family. A text that
@@ -129,8 +147,9 @@ static bool has_id(const struct sw_erasure *x, struct sw_str kind, struct sw_str
     return id.n > 0 && sw_str_is(kind, "household") && sw_str_eq(id, x->number);
 }
 
-/* Updates x->number. Inputs are rewritten in the order of the log. */
-static void follow_number(struct sw_erasure *x, const struct sw_envelope *env, bool is_theirs)
+/* Updates x->number. Inputs are rewritten in the order of the log. Returns true if this one has
+ * released the number. */
+static bool follow_number(struct sw_erasure *x, const struct sw_envelope *env, bool is_theirs)
 {
     const struct sw_str number = sw_json_text(env->data, SW_NATIONAL_ID);
 
@@ -140,7 +159,9 @@ static void follow_number(struct sw_erasure *x, const struct sw_envelope *env, b
                                          SW_STR_ARG(sw_json_text(env->whole, SW_IMPORT_ID)));
     } else if (sw_str_is(env->type, SW_IMPORT_RETRACT) && sw_str_eq(env->subject, x->numbered_by)) {
         x->number = SW_STR("");
+        return true;
     }
+    return false;
 }
 
 /* Checks whether an event is a department's report or a change of the register. */
@@ -221,7 +242,10 @@ static bool gives_only_their_name(const struct sw_erasure *x, const struct sw_en
 /* Lets sw_erasure_names() recognise the task that asks about an erased pending event. */
 static void note_task(struct sw_erasure *x, struct sw_str subject)
 {
-    *SW_ADD(x->ids) = (struct identifier){SW_STR(""), sw_pending_task_id(x->e, subject, &x->arena)};
+    const struct sw_str id = sw_pending_task_id(x->e, subject, &x->arena);
+
+    if (!has_id(x, SW_STR(""), id))
+        *SW_ADD(x->ids) = (struct identifier){SW_STR(""), id};
 }
 
 enum whose { OF_OTHERS, OTHERS_WITH_THEM, THEIRS };
@@ -232,8 +256,9 @@ static bool is_head(const struct sw_erasure *x, const struct sw_envelope *env, s
     struct sw_str id = env->subject;
     struct sw_str kind;
 
-    if (x->person == SW_NONE || !sw_str_is(env->type, "registry.household") ||
-        !sw_str_split(&id, '/', &kind) || sw_registry_household(r, id) != x->household)
+    if (x->person == SW_NONE || r->person[x->person].is_unregistered ||
+        !sw_str_is(env->type, "registry.household") || !sw_str_split(&id, '/', &kind) ||
+        sw_registry_household(r, id) != x->household)
         return false;
     return r->person[x->person].shown == SW_NONE || sw_person_is_called(r, x->person, name);
 }
@@ -257,6 +282,70 @@ static bool is_their_note(const struct sw_erasure *x, const struct sw_envelope *
            is_of_their_household(x, env);
 }
 
+/* Checks whether a text is the id or an identity number of an erased person. */
+static bool is_their_id(const struct sw_erasure *x, struct sw_str id)
+{
+    return has_id(x, SW_STR("person"), id) || has_id(x, SW_STR(SW_IDNO_SUBJECT), id);
+}
+
+/* Returns the text by which an event names its person, in its subject or else in its data. */
+static struct sw_str person_in(const struct sw_erasure *x, const struct sw_envelope *env)
+{
+    const struct sw_stream *st = sw_schema_stream(x->e->rules->schema, env->type);
+    const uint32_t field = st == NULL ? SW_NONE : sw_stream_person(st);
+    const struct sw_json *member =
+        field == SW_NONE ? NULL : sw_json_get_str(env->data, st->fields[field].name);
+    struct sw_str id = env->subject;
+
+    if (sw_str_drop_front(&id, "person/") || sw_str_drop_front(&id, SW_IDNO_SUBJECT "/"))
+        return id;
+    return member != NULL && member->kind == SW_JSTRING ? member->text : SW_STR("");
+}
+
+/* Checks whether an id or identity number leads to a registered person. */
+static bool is_claimed(const struct sw_registry *r, struct sw_str id)
+{
+    return sw_registry_person(r, id) != SW_NONE ||
+           (sw_idno_fault_text(id) == NULL && !sw_is_unclaimed_number(r, id));
+}
+
+/* Checks whether a name, in clear or as a pseudonym, means the erased member within the household.
+ */
+static bool is_members_name(const struct sw_erasure *x, struct sw_str name)
+{
+    const struct sw_registry *r = &x->e->registry;
+
+    for (uint32_t i = 0; name.n > 0 && i < x->names.n; i++) {
+        uint32_t p = r->household[x->household].first_person;
+
+        if (!sw_str_eq(name, x->names.at[i]) && !sw_str_eq(name, sw_revealed(x->e, x->names.at[i])))
+            continue;
+        while (p != SW_NONE && (p == x->person || !sw_person_is_called(r, p, x->names.at[i])))
+            p = r->person[p].next_in_household;
+        return p == SW_NONE;
+    }
+    return false;
+}
+
+/* Checks whether a department's event names an erased person: by id or number anywhere, and within
+ * their household also by name or by the department's own id. */
+static bool names_them(const struct sw_erasure *x, const struct sw_envelope *env)
+{
+    const struct sw_str id = person_in(x, env);
+    struct sw_str household = env->subject;
+
+    if (is_their_id(x, id))
+        return true;
+    if (sw_schema_stream(x->e->rules->schema, env->type) == NULL || is_claimed(&x->e->registry, id))
+        return false;
+    if (x->person == SW_NONE)
+        return sw_str_drop_front(&household, "household/") &&
+               has_id(x, SW_STR("household"), household);
+    return is_of_their_household(x, env) &&
+           (is_among(x->foreign_ids.at, x->foreign_ids.n, id) ||
+            is_members_name(x, env->who.name) || is_members_name(x, id));
+}
+
 /* Classifies an event by one member of its data: whether that member makes it an event about the
  * erased subject, only mentions the subject, or neither. */
 static enum whose about_member(const struct sw_erasure *x, const struct sw_envelope *env,
@@ -267,7 +356,7 @@ static enum whose about_member(const struct sw_erasure *x, const struct sw_envel
     if (m->kind != SW_JSTRING)
         return OF_OTHERS;
     if ((f != NULL ? f->type == SW_FPERSON : sw_str_is(m->key, "person")) &&
-        has_id(x, SW_STR("person"), m->text))
+        is_their_id(x, m->text))
         return THEIRS;
     if (has_id(x, SW_STR("household"), m->text))
         return sw_str_is(env->type, "registry.assignment") ? THEIRS : OTHERS_WITH_THEM;
@@ -308,7 +397,7 @@ static enum whose about(const struct sw_erasure *x, const struct sw_envelope *en
     if (sw_str_split(&id, '/', &kind) &&
         (has_id(x, kind, id) || is_decided(x, env) || is_under_their_alias(x, env, id)))
         return THEIRS;
-    if (is_about_their_application(x, env))
+    if (names_them(x, env) || is_about_their_application(x, env))
         return THEIRS;
     for (const struct sw_json *m = env->data == NULL ? NULL : env->data->first; m != NULL;
          m = m->next) {
@@ -462,6 +551,33 @@ static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool i
     return sw_identifiers_may_be_in(x->identifiers, body);
 }
 
+void sw_erasure_learn(struct sw_erasure *x, const struct sw_input *in)
+{
+    const struct sw_registry *r = &x->e->registry;
+    struct sw_envelope env;
+    struct sw_str name;
+    struct sw_str id;
+    struct sw_err err;
+
+    if (in->kind != SW_IN_EVENT || x->applicant != NULL || !may_be_theirs(x, in->body, false))
+        return;
+    sw_arena_reset(&x->text);
+    if (sw_envelope_read(&x->text, in->body, &env, &err) != SW_ACCEPTED || !names_them(x, &env))
+        return;
+    id = person_in(x, &env);
+    name = sw_str_is(env.type, "registry.person") ? sw_json_text(env.data, "name") : env.who.name;
+    /* A name that the register gives to somebody else was sent by mistake. */
+    if (name.n > 0 && !is_among(x->names.at, x->names.n, name) &&
+        (x->is_unregistered || !is_registered_name(x, name)))
+        add_name(x, name);
+    if (id.n == 0 || is_their_id(x, id) || is_among(x->foreign_ids.at, x->foreign_ids.n, id))
+        return;
+    if (sw_is_unclaimed_number(r, id))
+        sw_erasure_add_id(x, SW_STR(SW_IDNO_SUBJECT), id);
+    else if (x->person != SW_NONE)
+        *SW_ADD(x->foreign_ids) = sw_arena_str(&x->arena, id);
+}
+
 bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_case,
                       struct sw_buf *out)
 {
@@ -481,18 +597,15 @@ bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_c
         const bool is_by_name = gives_only_their_name(x, &env);
         const enum whose is = is_by_name ? THEIRS : about(x, &env);
 
-        follow_number(x, &env, is == THEIRS);
+        /* A release counts as a change, so that a second pass over the changed inputs sees it. */
+        has_changed = follow_number(x, &env, is == THEIRS);
         if (is_by_name)
             note_task(x, env.subject);
-        /* Only the log has the name in a dropped event. Outside the register, a namesake can never
-         * be ruled out. */
-        if (is == THEIRS && x->is_unregistered && env.who.name.n > 0)
-            sw_identifiers_add_name(x->identifiers, sw_arena_str(&x->arena, env.who.name), true);
         if (is == THEIRS) {
             put_remainder(x, &env, in->seq, out);
             return true;
         }
-        has_changed =
+        has_changed |=
             edit_event(x, &env, body, is == OTHERS_WITH_THEM || is_their_command(x, &env, in_case));
     }
     if (has_changed)
@@ -586,8 +699,13 @@ bool sw_erasure_owns(struct sw_erasure *x, struct sw_str body)
 {
     struct sw_str rest;
     struct sw_str value;
+    struct sw_envelope env;
+    struct sw_err err;
 
     sw_arena_reset(&x->text);
+    if (x->person != SW_NONE && sw_identifiers_may_be_in(x->identifiers, body) &&
+        sw_envelope_read(&x->text, body, &env, &err) == SW_ACCEPTED && names_them(x, &env))
+        return true;
     rest =
         sw_directory_reveal(x->e->directory, SW_SHOWN_CONTACT, unescaped(body, &x->text), &x->text);
     if (sw_erasure_names(x, body) || sw_erasure_names(x, rest) || is_their_answer(x, body))
@@ -650,7 +768,7 @@ static void put_statistics(const struct sw_json *v, struct sw_jw *w)
     }
 }
 
-void sw_erased_remainder(int64_t seq, struct sw_str json, struct sw_buf *out)
+void sw_erased_remainder(int64_t number, struct sw_str json, struct sw_buf *out)
 {
     struct sw_arena arena = {0};
     struct sw_jw w = {.out = out};
@@ -663,7 +781,7 @@ void sw_erased_remainder(int64_t seq, struct sw_str json, struct sw_buf *out)
         sw_jw_array(&w);
     } else {
         sw_jw_object(&w);
-        sw_jw_member_int(&w, "erased", seq);
+        sw_jw_member_int(&w, "erased", number);
     }
     if (good)
         put_statistics(v, &w);

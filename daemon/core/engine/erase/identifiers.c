@@ -2,6 +2,7 @@
  * identifiers_internal.h. */
 #include "base/text/utf8.h"
 #include "core/engine/erase/identifiers_internal.h"
+#include "core/engine/state/saving/walk.h"
 #include "core/engine/state/state.h"
 #include <ctype.h>
 #include <shouwang/base/directory.h>
@@ -121,6 +122,16 @@ void sw_identifiers_add_id(struct sw_identifiers *t, struct sw_str kind, struct 
 void sw_identifiers_add_phone(struct sw_identifiers *t, struct sw_str pseudonym)
 {
     *SW_ADD(t->all) = (struct trace){TRACE_PHONE, .text = sw_arena_str(&t->arena, pseudonym)};
+}
+
+void sw_identifiers_fold(const struct sw_identifiers *t, uint64_t *sum)
+{
+    for (uint32_t i = 0; i < t->all.n; i++) {
+        sw_fold(sum, t->all.at[i].text.p, t->all.at[i].text.n);
+        sw_fold(sum, &t->all.at[i].is_shared, sizeof(bool));
+    }
+    for (uint32_t i = 0; i < t->longer.n; i++)
+        sw_fold(sum, t->longer.at[i].p, t->longer.at[i].n);
 }
 
 /* ---- finding ------------------------------------------------------------------------------ */

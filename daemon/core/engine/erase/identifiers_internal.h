@@ -23,6 +23,8 @@ void sw_identifiers_add_name(struct sw_identifiers *t, struct sw_str pseudonym, 
 void sw_identifiers_add_id(struct sw_identifiers *t, struct sw_str kind, struct sw_str id);
 /* Adds the pseudonym of a phone. */
 void sw_identifiers_add_phone(struct sw_identifiers *t, struct sw_str pseudonym);
+/* Mixes the whole set into the checksum *sum. */
+void sw_identifiers_fold(const struct sw_identifiers *t, uint64_t *sum);
 
 /* Checks quickly whether a text or JSON document may have an identifier. */
 bool sw_identifiers_may_be_in(const struct sw_identifiers *t, struct sw_str text);

@@ -9,6 +9,7 @@
 #include "service/config/config.h"
 #include "service/store/query.h"
 #include <glob.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/model/registry.h>
 
 #define EXTENT(FIELD, FIELD_IF)                                                                    \
@@ -106,10 +107,13 @@ static const char answer[] =
     "    办理编号：%lld        经办人：%.*s\n"
     "    联系电话：____________        单位（盖章）：____________\n";
 
+/* Copies an erasure, with its number as `seq`. */
 static void note_erasure(void *newest, const struct sw_erased_row *r)
 {
-    *(struct sw_erased_row *)newest =
-        (struct sw_erased_row){.seq = r->seq, .at = r->at, .household = r->household};
+    struct sw_erased_row *done = newest;
+
+    *done = (struct sw_erased_row){.at = r->at, .household = r->household};
+    (void)sw_str_int(sw_str_sub(r->name, 1, r->name.n), &done->seq);
 }
 
 /* Warns about copies of the database that still hold the erased data, such as those that a restore
@@ -137,7 +141,7 @@ static void warn_of_copies(struct sw_call *call)
 }
 
 /* Writes the answer that confirms an erasure to the applicant, with its date and number. It runs
- * right after the commit, so the newest erasure in the database is this call's. */
+ * before the next order begins, so the newest erasure in the database is this call's. */
 static enum sw_status put_answer(struct sw_call *call)
 {
     const struct sw_str by =
@@ -180,6 +184,8 @@ static enum sw_status erase(struct sw_call *call)
                    &call->args);
     if (strcmp(kind, "household") == 0) /* for the subject of the command's audit record */
         sw_arg_set(call, name, sw_str(named.id));
+    else if (strcmp(kind, SW_IDNO_SUBJECT) == 0) /* only the subject of a person is hashed there */
+        call->event_subject = sw_arena_printf(&call->arena, "person/%s", named.id);
     sw_call_then(call, put_answer);
     return SW_STATUS_OK;
 }
@@ -210,8 +216,7 @@ const struct sw_operation sw_erasure_operations[] = {
         .is_common = true,
         .summary = N_("Erase one person's data on request"),
         .details = ERASURE,
-        .args = SW_ARGS({"person", "PERSON",
-                         N_("the person's id, or person-idno/NUMBER if not registered"),
+        .args = SW_ARGS({"person", "PERSON", N_("the person's id or identity number"),
                          .is_required = true, .is_positional = true},
                         SW_ARGS_SIGNED),
         .example = "P9 --by 王芳 --reason 本人书面申请",

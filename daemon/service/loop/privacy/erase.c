@@ -1,89 +1,101 @@
 /* erase.c - erases a person or a household on request.
  *
- * The order waits until all earlier inputs are on disk, and no input is taken meanwhile. One
- * transaction then logs the order and redacts every affected row (store/sql/erase.c). Before the
- * commit, a new engine is loaded from that transaction. Memory then holds only the redacted data,
- * so it does not have to be searched. If loading fails, the transaction is rolled back and the
- * order is rejected. The writer thread does all this; see rebuild.c.
+ * Orders are carried out one at a time, while inputs go on. A child process finds the affected rows
+ * and replays the log as it will be (recovery/prepare.c). The county then stops briefly
+ * (recovery/rebuild.c), and the order is checked again. One transaction logs it and redacts those
+ * rows and all newer ones (store/sql/erase.c). Before the commit, the new engine is completed from
+ * that transaction. Memory then holds only the redacted data, so it does not have to be searched.
+ * If loading fails, the transaction is rolled back and the order is rejected.
  *
  * If the process is killed before the commit, nothing has changed and the order is sent again. If
  * it is killed afterwards, the next start loads the redacted data.
  *
  * The snapshot is deleted before the commit, because it also holds the person's data. So are the
- * copies of the database that were made before upgrades. */
+ * copies of the database that were made before upgrades. The answer waits until no reader keeps
+ * the old bytes in the database's files. */
 #include "core/engine/erase/erase.h"
+#include "base/os/clock.h"
 #include "base/os/log.h"
 #include "base/text/i18n.h"
 #include "service/loop/service_internal.h"
 #include <stdlib.h>
 #include <unistd.h>
 
+/* The longest time that the answer to an order waits for a reader, such as a backup. */
+#define WIPING_TIME (600 * SW_SECOND)
+
 /* ---- callbacks for struct sw_store_erasure ------------------------------------------------ */
 
-static bool redact_input(void *ctx, const struct sw_input *in, bool has_step, struct sw_buf *out)
+static void learn(void *x, const struct sw_input *in)
 {
-    struct sw_rebuild *r = ctx;
-
-    sw_rebuild_note_progress(r);
-    return sw_erasure_input(r->erasure, in, has_step, out);
+    sw_erasure_learn(x, in);
 }
 
-static bool mentions_subject(void *ctx, struct sw_str text)
+static bool redact_input(void *x, const struct sw_input *in, bool has_step, struct sw_buf *out)
 {
-    struct sw_rebuild *r = ctx;
-
-    sw_rebuild_note_progress(r);
-    return sw_erasure_names(r->erasure, text);
+    return sw_erasure_input(x, in, has_step, out);
 }
 
-static bool is_about_subject(void *ctx, struct sw_str body)
+static bool mentions_subject(void *x, struct sw_str text)
 {
-    const struct sw_rebuild *r = ctx;
-
-    return sw_erasure_owns(r->erasure, body);
+    return sw_erasure_names(x, text);
 }
 
-static struct sw_str scrub_text(void *ctx, struct sw_str household, struct sw_str text,
+static bool is_about_subject(void *x, struct sw_str body)
+{
+    return sw_erasure_owns(x, body);
+}
+
+static struct sw_str scrub_text(void *x, struct sw_str household, struct sw_str text,
                                 struct sw_arena *arena)
 {
-    struct sw_rebuild *r = ctx;
-
-    sw_rebuild_note_progress(r);
-    return sw_erasure_scrub(r->erasure, household, text, arena);
+    return sw_erasure_scrub(x, household, text, arena);
 }
 
-static void redact_json(void *ctx, struct sw_str json, struct sw_buf *out)
+static void redact_json(void *x, struct sw_str json, struct sw_buf *out)
 {
-    const struct sw_rebuild *r = ctx;
-
-    sw_erased_remainder(sw_erasure_seq(r->erasure), json, out);
+    sw_erased_remainder(sw_erasure_number(x), json, out);
 }
 
-/* Moves the old engine from memory into the snapshot, from which it can be loaded if the erasure
- * fails. The engine stays in memory if no valid snapshot can be written. */
-static void set_engine_aside(struct sw_rebuild *r)
+static uint64_t reach(void *x)
 {
-    const struct sw_service *p = r->service;
-    struct sw_err err;
-
-    if (p->conf.snapshot != NULL && p->writer != NULL && p->purged_rows == 0 &&
-        sw_snapshot_write(p->conf.snapshot, r->engine, p->pos, &p->lease, &err) == SW_OK &&
-        sw_snapshot_publish(p->conf.snapshot, &err) == SW_OK)
-        sw_rebuild_free_engine(r);
+    return sw_erasure_reach(x);
 }
 
-static enum sw_code load_result(void *ctx, void *reader, struct sw_err *err)
+struct sw_store_erasure sw_store_erasure_of(struct sw_erasure *x)
 {
-    struct sw_rebuild *r = ctx;
-    struct sw_err why;
+    sw_erasure_find_names(x);
+    return (struct sw_store_erasure){.ctx = x,
+                                     .households = sw_erasure_households(x),
+                                     .applications = sw_erasure_applications(x),
+                                     .reports = sw_erasure_reports(x),
+                                     .renamed = sw_erasure_renamed(x),
+                                     .mark = sw_erasure_mark(x),
+                                     .learn = learn,
+                                     .input = redact_input,
+                                     .mentions = mentions_subject,
+                                     .is_theirs = is_about_subject,
+                                     .scrub = scrub_text,
+                                     .redact = redact_json,
+                                     .reach = reach};
+}
 
-    set_engine_aside(r);
-    if (sw_rebuild_load(r, reader, &r->redacted, &why) == SW_OK)
-        return sw_service_snapshot_delete(r->service, err);
-    sw_log(SW_LOG_ERROR, "store", "an erasure was rolled back", "error=\"%s\"", why.text);
+enum sw_code sw_fail_unloadable(struct sw_err *err)
+{
     return sw_fail(err, SW_EINVALID,
                    _("nothing was erased, because the county could not be loaded afterwards; the "
                      "service goes on as before; please report this with the service's log"));
+}
+
+static enum sw_code load_result(void *rebuild, void *reader, struct sw_err *err)
+{
+    struct sw_rebuild *r = rebuild;
+    struct sw_err why;
+
+    if (sw_rebuild_take_over(r, reader, &why) == SW_OK)
+        return sw_service_snapshot_delete(r->service, err);
+    sw_log(SW_LOG_ERROR, "store", "an erasure was rolled back", "error=\"%s\"", why.text);
+    return sw_fail_unloadable(err);
 }
 
 /* ---- withdrawing unsent messages ---------------------------------------------------------- */
@@ -128,56 +140,25 @@ static enum sw_code commit_and_list_cancelled(struct sw_rebuild *r, const struct
 
 /* ---- carrying out an order ---------------------------------------------------------------- */
 
-/* Commits r->erasure and replaces r->engine with one loaded from the redacted database. `in` is the
- * input that ordered the erasure. */
-static enum sw_code commit(struct sw_rebuild *r, const struct sw_input *in)
-{
-    const struct sw_service *p = r->service;
-    const struct sw_store_erasure f = {.ctx = r,
-                                       .seq = in->seq,
-                                       .households = sw_erasure_households(r->erasure),
-                                       .applications = sw_erasure_applications(r->erasure),
-                                       .reports = sw_erasure_reports(r->erasure),
-                                       .renamed = sw_erasure_renamed(r->erasure),
-                                       .mark = sw_erasure_mark(r->erasure),
-                                       .input = redact_input,
-                                       .mentions = mentions_subject,
-                                       .is_theirs = is_about_subject,
-                                       .scrub = scrub_text,
-                                       .redact = redact_json,
-                                       .check = load_result};
-    const struct sw_commit c = {.epoch = p->lease.epoch,
-                                .old_pos = p->pos,
-                                .new_pos = p->pos + 1,
-                                .inputs = {in, 1},
-                                .erasure = f.households.n > 0 ? &f : NULL,
-                                .unused = &r->unused};
-    enum sw_code rc = commit_and_list_cancelled(r, &c);
-
-    if (rc == SW_OK && r->redacted != NULL) {
-        sw_rebuild_free_engine(r);
-        r->engine = r->redacted;
-    } else {
-        sw_engine_free(r->redacted);
-    }
-    return rc;
-}
-
 enum sw_code sw_rebuild_erase(struct sw_rebuild *r)
 {
-    const struct sw_input in = {r->service->pos + 1, r->now, SW_IN_EVENT,
-                                sw_erasure_body(r->erasure)};
-    bool is_registered = sw_erasure_households(r->erasure).n > 0;
-    enum sw_code rc = is_registered ? sw_service_snapshot_delete(r->service, &r->err) : SW_OK;
-    struct sw_err err;
+    const struct sw_service *p = r->service;
+    const struct sw_input in = {p->pos + 1, r->now, SW_IN_EVENT, sw_erasure_body(r->erasure)};
+    struct sw_store_erasure f = sw_store_erasure_of(r->erasure);
+    const struct sw_commit c = {.epoch = p->lease.epoch,
+                                .old_pos = p->pos,
+                                .new_pos = in.seq,
+                                .inputs = {&in, 1},
+                                .erasure = f.households.n > 0 ? &f : NULL,
+                                .unused = &r->unused};
+    enum sw_code rc;
 
-    sw_erasure_find_names(r->erasure);
-    if (rc == SW_OK)
-        rc = commit(r, &in);
-    if (rc == SW_OK && !is_registered)
+    f.survey = &r->handover.head.survey;
+    f.check = load_result;
+    f.check_ctx = r;
+    rc = commit_and_list_cancelled(r, &c);
+    if (rc == SW_OK && c.erasure == NULL)
         SW_ASSERT(sw_engine_replay(r->engine, &in));
-    if (r->engine == NULL && sw_rebuild_load(r, NULL, &r->engine, &err) != SW_OK)
-        r->err = err;
     return rc;
 }
 
@@ -193,44 +174,79 @@ void sw_service_note_erasure(struct sw_service *p, const struct sw_rebuild *r)
     sw_log(SW_LOG_INFO, "store", "an erasure was carried out", "input=%lld", (long long)p->pos);
 }
 
-static void answer(struct sw_service *p, enum sw_ack_kind kind, const char *reason,
-                   const char *text)
+/* ---- the queue of orders ------------------------------------------------------------------ */
+
+static void announce(const struct sw_service *p)
 {
-    const struct sw_offer *o = &p->erase_offer;
-
-    free(p->erase_order);
-    p->erase_order = NULL;
-    if (o->source != NULL && o->source->ack != NULL)
-        o->source->ack(o->source->ctx, o->token,
-                       &(struct sw_ack){.kind = kind, .reason = reason, .text = sw_str(text)});
-}
-
-struct sw_erasure *sw_service_prepare_erasure(struct sw_service *p)
-{
-    struct sw_input in = {p->pos + 1, sw_service_now(p), SW_IN_EVENT, sw_str(p->erase_order)};
-    enum sw_refusal why;
-    struct sw_err err;
-    struct sw_erasure *x = sw_erasure_new(p->engine, &in, &why, &err);
-
-    if (x == NULL)
-        answer(p, SW_ACK_REFUSED, sw_refusal_name(why), err.text);
-    return x;
-}
-
-void sw_service_answer_erasure(struct sw_service *p, enum sw_code rc, const struct sw_err *err)
-{
-    if (rc == SW_OK)
-        answer(p, SW_ACK_STORED, "", "");
-    else if (rc == SW_EINVALID)
-        answer(p, SW_ACK_REFUSED, "unloadable", err->text);
-    else
-        answer(p, SW_ACK_LATER, "", err->text);
+    if (p->conf.erasing != NULL)
+        p->conf.erasing(p->conf.hooks.ctx, p->orders.n > 0);
 }
 
 void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o)
 {
-    p->erase_offer = *o;
-    p->erase_order = sw_str_dup(o->body);
+    *SW_ADD(p->orders) = (struct sw_order){sw_str_dup(o->body), o->source, o->token};
+    announce(p);
+}
+
+void sw_service_answer_erasure(struct sw_service *p, enum sw_ack_kind kind, const char *reason,
+                               const char *text)
+{
+    const struct sw_order o = p->orders.at[0];
+
+    memmove(p->orders.at, p->orders.at + 1, --p->orders.n * sizeof(o));
+    free(o.body);
+    sw_service_drop_preparation(p);
+    p->preparation.failures = 0;
+    if (o.source != NULL && o.source->ack != NULL)
+        o.source->ack(o.source->ctx, o.token,
+                      &(struct sw_ack){.kind = kind, .reason = reason, .text = sw_str(text)});
+    announce(p);
+}
+
+sw_time sw_service_erasure_time(const struct sw_service *p)
+{
+    const sw_time now = sw_service_now(p);
+
+    /* The order must not overtake a timer that has come due since the last input. */
+    return sw_engine_next_moment(p->engine) <= now ? sw_engine_now(p->engine) : now;
+}
+
+struct sw_erasure *sw_service_check_order(struct sw_service *p)
+{
+    const struct sw_input in = {p->preparation.number, sw_service_erasure_time(p), SW_IN_EVENT,
+                                sw_str(p->orders.at[0].body)};
+    struct sw_erasure *x = NULL;
+    enum sw_refusal why;
+    struct sw_err err;
+
+    if (sw_erasure_is_done(p->engine, in.body))
+        sw_service_answer_erasure(p, SW_ACK_REPEATED, "", "");
+    else if ((x = sw_erasure_new(p->engine, &in, &why, &err)) == NULL)
+        sw_service_answer_erasure(p, SW_ACK_REFUSED, sw_refusal_name(why), err.text);
+    return x;
+}
+
+void sw_service_answer_if_wiped(struct sw_service *p)
+{
+    const struct sw_backend *b = p->conf.backend;
+
+    if (p->preparation.stage != PREPARATION_WIPING)
+        return;
+    if (b->holds_erased == NULL || !b->holds_erased(p->handle) || p->conf.loop == NULL)
+        sw_service_answer_erasure(p, SW_ACK_STORED, "", "");
+    else if (p->closing || sw_monotonic() - p->preparation.erased_at > WIPING_TIME)
+        sw_service_answer_erasure(
+            p, SW_ACK_LATER, "",
+            _("the data is erased, but its old bytes stay in the database's files until another "
+              "program has stopped reading them"));
+}
+
+void sw_service_end_orders(struct sw_service *p)
+{
+    sw_service_answer_if_wiped(p);
+    while (p->orders.n > 0 && p->rebuild == NULL)
+        sw_service_answer_erasure(p, SW_ACK_LATER, "", _("the daemon is stopping"));
+    sw_service_drop_preparation(p);
 }
 
 /* ---- repeating erasures after a restore --------------------------------------------------- */
@@ -248,6 +264,39 @@ static bool is_known(const struct sw_service *p, uint64_t key, sw_time at)
     return false;
 }
 
+/* Prepares and commits one erasure at once, since the county is not served yet. */
+static enum sw_code repeat(struct sw_service *p, uint64_t key, sw_time at, struct sw_err *err)
+{
+    /* Use the log's time, so that the days since the backup still count as an outage. */
+    struct sw_rebuild r = {.service = p,
+                           .engine = p->engine,
+                           .erasure = sw_erasure_again(p->engine, p->pos + 1, key, at),
+                           .now = p->now};
+
+    if (sw_erasure_households(r.erasure).n > 0) {
+        struct sw_erasure *surveyed = sw_erasure_again(p->engine, p->pos + 1, key, at);
+        const int fd = sw_handover_file(&r.err);
+
+        if (p->conf.progress != NULL)
+            p->conf.progress(p->conf.hooks.ctx, 0, p->pos);
+        r.rc = fd < 0 ? r.err.code : sw_prepare(&p->conf, surveyed, fd, &r.err);
+        sw_erasure_free(surveyed);
+        if (r.rc == SW_OK)
+            r.rc = sw_handover_open(&r.handover, fd, &r.err);
+        else if (fd >= 0)
+            close(fd);
+    }
+    if (r.rc == SW_OK)
+        r.rc = sw_rebuild_erase(&r);
+    p->engine = r.engine;
+    if (r.rc == SW_OK)
+        sw_service_note_erasure(p, &r);
+    else
+        *err = r.err;
+    sw_rebuild_free(&r);
+    return r.rc;
+}
+
 enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, struct sw_err *err)
 {
     enum sw_code rc = SW_OK;
@@ -257,20 +306,9 @@ enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, 
     int64_t at;
 
     while (rc == SW_OK && sw_str_split(&marked, '\n', &line)) {
-        /* Use the log's time, so that the days since the backup still count as an outage. */
-        struct sw_rebuild r = {.service = p, .engine = p->engine, .now = p->now};
-
-        if (!sw_str_split(&line, ' ', &letters) || !sw_match_id_parse(letters, &key) ||
-            !sw_str_int(line, &at) || is_known(p, key, at * SW_SECOND))
-            continue;
-        r.erasure = sw_erasure_again(p->engine, p->pos + 1, key, at * SW_SECOND);
-        rc = sw_rebuild_erase(&r);
-        p->engine = r.engine;
-        if (rc == SW_OK)
-            sw_service_note_erasure(p, &r);
-        else
-            *err = r.err;
-        sw_rebuild_free(&r);
+        if (sw_str_split(&line, ' ', &letters) && sw_match_id_parse(letters, &key) &&
+            sw_str_int(line, &at) && !is_known(p, key, at * SW_SECOND))
+            rc = repeat(p, key, at * SW_SECOND, err);
     }
     return rc;
 }

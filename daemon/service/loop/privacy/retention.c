@@ -4,7 +4,7 @@
  *
  * A purge begins at the first midnight of each month and after each start. It deletes up to a
  * thousand log rows per commit, interleaved with other work. If any rows were deleted, the engine
- * is then rebuilt (rebuild.c) so that memory matches the log. This changes no result, because rules
+ * is then rebuilt (prepare.c) so that memory matches the log. This changes no result, because rules
  * may not look further back than the retention period, and older events are rejected. */
 #include "core/engine/erase/erase.h"
 #include "core/engine/submissions/application_queries.h"
@@ -92,7 +92,8 @@ bool sw_service_purge(struct sw_service *p)
     sw_day today = sw_engine_day(p->engine);
 
     if (today == SW_DAY_NEVER || sw_engine_in_backfill(p->engine) || p->must_rebuild ||
-        p->is_purge_held || sw_retention_start(today, 0) == p->purged_month || p->with_writer > 0)
+        p->preparation.stage != PREPARATION_IDLE || p->is_purge_held ||
+        sw_retention_start(today, 0) == p->purged_month || p->with_writer > 0)
         /* Expired data cannot or need not be purged now. If the only obstacle is that a database
          * commit is in progress, this function is called again after that commit. */
         return false;

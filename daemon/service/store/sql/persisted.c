@@ -158,6 +158,8 @@ static void read_text(struct sw_buf *out, const struct sw_persisted_shape *s)
     sw_buf_printf(out, " FROM %s", s->name);
     if (strcmp(s->name, "own_event") == 0)
         sw_buf_cstr(out, " WHERE seq > ?1");
+    if (strcmp(s->name, "message") == 0) /* the engine follows only recent, unfinished ones */
+        sw_buf_cstr(out, " WHERE id >= (SELECT min(message) FROM sent) AND course <> 'finished'");
     if (s->journal_rows > 0) {
         /* With NOT IN, SQLite would search the whole journal for a NULL key, once for each row. */
         sw_buf_cstr(out, " WHERE CASE WHEN ");

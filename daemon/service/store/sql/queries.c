@@ -226,7 +226,7 @@ enum sw_code sw_store_check_erasure(struct sw_db *db, const struct sw_store_eras
     size_t n;
     char **text = sw_reader_statements(db->driver->last_entry != NULL, &n);
     struct sw_db view = sw_db_own_view(db, text, n);
-    enum sw_code rc = f->check(f->ctx, &view, err);
+    enum sw_code rc = f->check(f->check_ctx, &view, err);
 
     sw_db_end_view(&view);
     return rc == SW_OK ? rc : SW_EINVALID;

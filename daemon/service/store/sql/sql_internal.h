@@ -43,7 +43,7 @@ enum sw_code sw_store_check_erasure(struct sw_db *db, const struct sw_store_eras
 /* ---- erase.c --------------------------------------------------------------------------------- */
 
 /* Redacts all rows that mention the erased subject, inside the open transaction.
- * Returns SW_EINVALID if f->check fails. */
+ * Returns SW_EINVALID if f->survey is outdated or f->check fails. */
 enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, struct sw_err *err);
 
 /* ---- identity.c ------------------------------------------------------------------------------ */

@@ -5,6 +5,7 @@
 #define STORE_SQL_STORE_H
 
 #include "db.h"
+#include "service/store/erasure.h"
 #include "service/store/key.h"
 #include "service/store/query.h"
 #include <shouwang/base/json.h>
@@ -144,6 +145,12 @@ void sw_store_use_key_file(void *reader, const char *file);
 enum sw_code sw_store_check_key(void *reader, struct sw_err *err);
 /* Implements sw_backend.close_reader: closes the connection and frees the reader. */
 void sw_store_close_reader(void *reader);
+/* Adds one round to `survey`, inside a read transaction of `reader`: the rows that `f` would change
+ * among those that the last round has not seen. Passes each edited input to `on_edit`, in order. */
+enum sw_code sw_store_survey(void *reader, const struct sw_store_erasure *f,
+                             struct sw_survey *survey,
+                             void (*on_edit)(void *ctx, const struct sw_input *edited), void *ctx,
+                             struct sw_err *err);
 /* Applies all journals to their tables and empties them, inside the open transaction. Call it
  * before changing such a table with other SQL. */
 enum sw_code sw_store_merge_journals(struct sw_db *db, struct sw_err *err);

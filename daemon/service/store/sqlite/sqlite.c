@@ -104,7 +104,7 @@ static enum sw_code idle(void *handle, struct sw_err *err)
     if (rc != SW_OK)
         return stop_on_error(s, rc);
     if (!s->store.rotation.is_running || s->is_rotation_stuck)
-        return SW_OK;
+        return s->wal_has_erased ? SW_EBUSY : SW_OK;
     rc = sw_store_continue_rotation(&s->store, err);
     if (rc != SW_EBAD)
         return rc == SW_OK ? SW_EBUSY : stop_on_error(s, rc);
@@ -113,17 +113,23 @@ static enum sw_code idle(void *handle, struct sw_err *err)
     return err->code = SW_EUNKNOWN;
 }
 
+static bool holds_erased(void *handle)
+{
+    const struct sw_sqlite *s = handle;
+
+    return s->wal_has_erased;
+}
+
 /* ---- commits ------------------------------------------------------------------------------ */
 
 static enum sw_code before_commit(struct sw_store *store, const struct sw_commit *c,
                                   struct sw_err *err)
 {
     (void)err;
-    if (c == NULL) {
-        SW_CONTAINER(store, struct sw_sqlite, store)->wal_has_erased |= store->has_erased;
-        return SW_OK;
-    }
-    if (c->erasure != NULL) /* the copies from before upgrades still hold the erased data */
+    if (c == NULL && store->has_erased)
+        SW_CONTAINER(store, struct sw_sqlite, store)->wal_has_erased = true;
+    if (c != NULL &&
+        c->erasure != NULL) /* the copies from before upgrades still hold the erased data */
         sw_store_drop_copies(&store->db);
     return SW_OK;
 }
@@ -144,7 +150,7 @@ static enum sw_code commit(void *handle, const struct sw_commit *c, struct sw_er
     if (rc == SW_OK && (c->erasure != NULL || c->new_key != NULL || c->unused != NULL ||
                         (c->purge != NULL && c->purge->done))) {
         s->wal_has_erased = true;
-        rc = truncate_wal(s, c->erasure != NULL || c->new_key != NULL, err);
+        rc = truncate_wal(s, c->new_key != NULL, err);
     } else if (rc == SW_OK) {
         rc = sw_store_check_files(s, err);
     }
@@ -281,7 +287,7 @@ static enum sw_code unlock(struct sw_sqlite *s, const char *key_file, struct sw_
         return rc;
     if (!has_rotated)
         rc = sw_sealer_add_key(s->store.db.sealer, err);
-    s->wal_has_erased |= has_rotated;
+    s->wal_has_erased = s->wal_has_erased || has_rotated;
     return rc == SW_OK ? truncate_wal(s, true, err) : rc;
 }
 
@@ -420,6 +426,7 @@ const struct sw_backend sw_backend_sqlite = {
     .read_gaps = sw_store_read_gaps,
     .read_bundle = sw_store_read_bundle,
     .idle = idle,
+    .holds_erased = holds_erased,
     .close = close_store,
     .open_reader = sw_store_open_reader,
     .use_key_file = sw_store_use_key_file,

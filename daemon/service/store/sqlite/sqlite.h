@@ -31,9 +31,9 @@ struct sw_sqlite {
     /* Counts of pages in the write-ahead log (WAL): its length, how many are already copied to the
      * database, and the length at which the next commit first runs a checkpoint. */
     int wal, copied, checkpoint_at;
-    bool wal_has_erased;    /* the WAL may still hold erased or purged data */
-    bool is_rotation_stuck; /* a key rotation has met a damaged row, and reported it */
-    bool has_started;       /* the running service has committed since the database was opened */
+    _Atomic bool wal_has_erased; /* the WAL may still hold erased or purged data */
+    bool is_rotation_stuck;      /* a key rotation has met a damaged row, and reported it */
+    bool has_started; /* the running service has committed since the database was opened */
     /* device and inode of the open database files, to detect that they were replaced */
     struct sw_store_file file[STORE_FILES];
     /* the first bytes of the database file after the last checkpoint, to detect that another file

@@ -1,8 +1,7 @@
 #!/bin/bash
 # Tests the erasure of a household on request. No file of the service may retain any trace, the
-# statistics and the record stay intact, and there is a confirmation to hand to the person. If the
-# daemon is killed, the erasure is either complete or not started. Restoring an older backup does
-# not bring the household back.
+# statistics and the record stay intact, and there is a confirmation to hand to the person. Restoring an
+# older backup does not bring the household back. ../../crash/erasure.t kills the daemon meanwhile.
 . "$(dirname "$0")/../lib.sh"
 use_overlay # messages must go out at once, at any hour
 
@@ -98,21 +97,4 @@ like "$(erase_payer --dry-run)" "司" "a payer outside the register is found by 
 like "$(erase_payer --yes)" "删除本人" "and gets the written answer"
 is "$(db "select count(*) from event where body like '%~司*%'")" 0 "the name has left the log"
 
-# If the daemon is killed during an erasure, it is either complete or not started.
-for i in 1 2 3 4 5 6 7 8; do
-    id=H88800$i
-    printf 'id,area,name,kind,members_n,income_12m,house_lived\n%s,610999101201,赵钱孙,none,3,60000,true\n' \
-        "$id" >"$work/households.csv"
-    shouwang event import "$work/households.csv"
-    (erase "household/$id" >/dev/null 2>&1) &
-    order=$!
-    sleep "0.0$((i * 7 % 10))" # varies the moment of the kill
-    stop_daemon KILL
-    start_daemon
-    wait "$order" || erase "household/$id" >/dev/null 2>&1 # an unanswered command fails; repeat it
-    [ -n "$(files_with "$id")" ] && break
-done
-is "$i$(files_with H88800)" 8 "killed at any moment, it is done in the end"
-shouwang db verify >/dev/null
-ok $? "and the record is whole"
 done_testing
