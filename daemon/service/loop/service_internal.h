@@ -78,7 +78,7 @@ struct sw_postponed_change {
 };
 
 /* A request to erase a person or household, which is answered when that is done. */
-struct sw_order {
+struct sw_erasure_order {
     char *body;
     const struct sw_source *source;
     uint64_t token;
@@ -187,7 +187,7 @@ struct sw_service {
     /* the writer thread is to activate `next_rules` once all batches are committed, or is doing so
      */
     bool must_activate;
-    SW_ROWS(struct sw_order) orders; /* oldest first */
+    SW_ROWS(struct sw_erasure_order) orders; /* oldest first */
     struct sw_preparation preparation;
     SW_ROWS(const struct sw_source *) turned_away;
     struct sw_service_counts counts;

@@ -264,6 +264,7 @@ static void put_body(struct sw_erasure *x, const struct sw_envelope *env, sw_tim
     sw_jw_list(&w, "who");
     for (uint32_t i = 0; i < x->ids.n; i++)
         put_hash(&w, sw_event_key(&x->e->registry, x->ids.at[i].kind, x->ids.at[i].id));
+    x->ids_in_body = x->ids.n;
     put_application_hashes(x, &w);
     if (key != 0)
         put_hash(&w, key);

@@ -21,6 +21,7 @@ struct sw_erasure {
      * household is erased. */
     uint32_t household, person;
     SW_ROWS(struct identifier) ids;
+    uint32_t ids_in_body; /* the later ones have been learnt from the log */
     /* Departments' own ids for an erased member. They count only in events about the household. */
     SW_ROWS(struct sw_str) foreign_ids;
     SW_ROWS(struct sw_str) names; /* the pseudonyms of all names of the erased persons */

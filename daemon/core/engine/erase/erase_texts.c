@@ -524,6 +524,31 @@ static bool edit_event(struct sw_erasure *x, const struct sw_envelope *env, stru
     return has_changed;
 }
 
+/* Adds to the logged request the identity numbers of a member that only the log has shown, so that
+ * a record which is sent again is refused. Returns true if there are any. A household's bills may
+ * hold a stranger's number, whose own records must still be taken. */
+static bool add_learnt_numbers(struct sw_erasure *x, const struct sw_json *request)
+{
+    struct sw_json *who = sw_json_get(sw_json_get(request, "data"), "who");
+    const uint32_t before = who->count;
+
+    for (uint32_t i = x->ids_in_body; x->person != SW_NONE && i < x->ids.n; i++) {
+        const struct identifier *number = &x->ids.at[i];
+        char letters[SW_MATCH_SIZE];
+        struct sw_json *hash;
+
+        if (!sw_str_is(number->kind, SW_IDNO_SUBJECT))
+            continue;
+        sw_match_id_format(sw_event_key(&x->e->registry, number->kind, number->id), letters);
+        hash = SW_ARENA_NEW(&x->text, struct sw_json);
+        *hash = (struct sw_json){SW_JSTRING, .text = sw_arena_str(&x->text, sw_str(letters)),
+                                 .next = who->first};
+        who->first = hash;
+        who->count++;
+    }
+    return who->count > before;
+}
+
 /* Edits a reply or a delivery report. Returns true if it has changed. */
 static bool edit_reply(struct sw_erasure *x, struct sw_json *reply, bool in_case)
 {
@@ -599,6 +624,7 @@ bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_c
 
         /* A release counts as a change, so that a second pass over the changed inputs sees it. */
         has_changed = follow_number(x, &env, is == THEIRS);
+        has_changed |= sw_str_eq(in->body, x->body) && add_learnt_numbers(x, body);
         if (is_by_name)
             note_task(x, env.subject);
         if (is == THEIRS) {

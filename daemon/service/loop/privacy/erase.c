@@ -184,14 +184,14 @@ static void announce(const struct sw_service *p)
 
 void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o)
 {
-    *SW_ADD(p->orders) = (struct sw_order){sw_str_dup(o->body), o->source, o->token};
+    *SW_ADD(p->orders) = (struct sw_erasure_order){sw_str_dup(o->body), o->source, o->token};
     announce(p);
 }
 
 void sw_service_answer_erasure(struct sw_service *p, enum sw_ack_kind kind, const char *reason,
                                const char *text)
 {
-    const struct sw_order o = p->orders.at[0];
+    const struct sw_erasure_order o = p->orders.at[0];
 
     memmove(p->orders.at, p->orders.at + 1, --p->orders.n * sizeof(o));
     free(o.body);

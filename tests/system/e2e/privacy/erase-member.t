@@ -40,19 +40,22 @@ like "$(erase --dry-run "$key")" 皇甫 "and so does the id that household show 
 like "$(erase --yes "person-idno/$number")" 删除本人 "she is erased"
 shouwang audit list >/dev/null
 bill after H100422 P2 '' 1 | publish
-is "$(traces "皇甫兰|$number|~0022|10[1-7]\.0[1-7]")" "" "no name, number or bill of hers is left, in the audit trail or log either"
+is "$(traces "皇甫兰|$number|~0022|[^0-9]10[1-7]\.0[1-7]")" "" "no name, number or bill of hers is left, in the audit trail or log either"
 is "$(db "select count(*) from event where body like '%201.01%' or body like '%202.02%'")" 2 "other people's bills stay"
 like "$(bill late H100422 $number '' 103.03 | shouwang event publish - 2>&1)" erased "a bill that is sent again is not taken"
 
 bill stranger H100422 $other 上官小云 301.01 | publish
 like "$(erase --yes "${other,,}")" 删除本人 "a member whom only a bill names is erased by her number"
-is "$(traces "上官小云|$other|301\.01")" "" "with her name"
+is "$(traces "上官小云|$other|[^0-9]301\.01")" "" "with her name"
 like "$(shouwang household show H100422)" 李四 "the head stays"
 
-register P72 东方不亮 | publish
+# The register has no number for him, and only a bill from before his registration gives it.
+unlisted=610999197003030018
+{ bill before H100422 $unlisted 东方不亮 401.01; register P72 东方不亮; } | publish
 key=$(shouwang household show H100422 --format json | jq -r '.. | objects | select(.name == "东方不亮") | .id' | head -1)
 like "$(erase --yes "$key")" 删除本人 "the printed id erases too"
-is "$(traces 东方不亮)" "" "completely"
+is "$(traces "东方不亮|$unlisted|[^0-9]401\.01")" "" "with the bill and its number"
+like "$(bill before H100422 $unlisted 东方不亮 401.01 | shouwang event publish - 2>&1)" erased "and that bill cannot come back either"
 
 { register P73 慕容一 610999196604120049; register P74 慕容二 610999196604120049; } | publish
 like "$(erase --yes 610999196604120049)" "several persons" "a number that two persons have erases neither"
