@@ -811,6 +811,31 @@ void sw_tuning_restore(const struct sw_ruleset *rs, struct sw_str earlier, struc
     finish(&e, out);
 }
 
+void sw_settings_regain(const struct sw_ruleset *rs, struct sw_str tuned, struct sw_str pulled,
+                        struct sw_buf *out)
+{
+    struct entries e = {.over = rs};
+    struct sw_diag ignored = {0};
+    const struct sw_yaml *kept = sw_yaml_parse(&e.arena, SW_STR(SW_TUNED), tuned, &ignored);
+    const struct sw_yaml *old = sw_yaml_parse(&e.arena, SW_STR(SW_TUNED), pulled, &ignored);
+
+    add_stored(&e, kept, false);
+    add_stored(&e, kept, true);
+    for (size_t i = 0; i < SYSTEM_FILES; i++) {
+        const char *file = sw_arena_printf(&e.arena, "%s.yaml", sw_system_keys[i]->name).p;
+        const struct sw_yaml *f = section_of(old, file);
+
+        for (const struct sw_yaml *y = f == NULL ? NULL : f->first; y != NULL; y = y->next) {
+            if (member(section_of(kept, file), y->key) == NULL &&
+                sw_yaml_equal(y, member(rs->system[i].in_force, y->key)))
+                *SW_ADD(e.all) = (struct entry){f->key, y->key, sw_setting_json(y, &e.arena),
+                                                text_of(replaced_by(old, f, y))};
+        }
+    }
+    sw_diag_free(&ignored);
+    finish(&e, out);
+}
+
 uint64_t sw_tuning_fingerprint(const struct sw_ruleset *rs, struct sw_str tuned)
 {
     struct sw_bundle *files = sw_bundle_tune(rs->bundle, SW_STR(""));

@@ -21,6 +21,9 @@ struct sw_ruleset *sw_call_changed_rules(struct sw_call *call, const struct sw_r
 enum sw_status sw_call_take_errors(struct sw_call *call, struct sw_diag *diag);
 /* Sets *tuned to the present settings with the tuning of the activation `number`. */
 enum sw_status sw_call_restored_tuning(struct sw_call *call, int64_t number, struct sw_str *tuned);
+/* Adds to that result the settings which `rules pull` has written into local.yaml since. A rollback
+ * undoes no setting, but the file that it restores lacks them. */
+enum sw_status sw_call_regain_settings(struct sw_call *call, int64_t number, struct sw_str *tuned);
 
 /* Requests a change of rules (loop/reload/activate.h) and returns SW_STATUS_PENDING. The
  * activator's report becomes the result's text, or the detail of the problem. If the decision takes

@@ -21,7 +21,8 @@ static enum sw_status rules_reload(struct sw_call *call)
         return sw_call_fail(
             call, SW_STATUS_INVALID,
             _("--by and --reason are both required: they are recorded with the change"));
-    if (restored > 0 && sw_call_restored_tuning(call, restored, &request.tuned) != SW_STATUS_OK)
+    if (restored > 0 && (sw_call_restored_tuning(call, restored, &request.tuned) != SW_STATUS_OK ||
+                         sw_call_regain_settings(call, restored, &request.tuned) != SW_STATUS_OK))
         return SW_STATUS_NOT_FOUND;
     if (sw_arg_flag(call, "try_merged")) {
         request.tried_folder = call->api->config->merged_rules;

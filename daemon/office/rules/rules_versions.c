@@ -9,6 +9,8 @@
 #include "service/loop/reload/activate.h"
 #include "service/loop/reload/rulecheck.h"
 #include "service/store/query.h"
+#include <shouwang/base/mem.h>
+#include <stdlib.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -216,6 +218,43 @@ enum sw_status sw_call_restored_tuning(struct sw_call *call, int64_t number, str
     *tuned = sw_buf_move(&text, &call->arena);
     sw_bundle_free(bundle);
     return SW_STATUS_OK;
+}
+
+struct pulls {
+    SW_ROWS(int64_t) numbers;
+};
+
+static void note_pull(void *ctx, const struct sw_activation *a)
+{
+    struct pulls *p = ctx;
+
+    if (sw_str_is(a->origin, SW_ORIGIN_PULL))
+        *SW_ADD(p->numbers) = a->number;
+}
+
+enum sw_status sw_call_regain_settings(struct sw_call *call, int64_t number, struct sw_str *tuned)
+{
+    const int64_t later = sw_ruleset_activation(sw_call_rules(call)) - number;
+    struct pulls p = {0};
+    struct sw_err err;
+    enum sw_status status = SW_STATUS_OK;
+
+    if (later > 0 && sw_query_activations(sw_call_database(call), 0, (uint32_t)later, note_pull, &p,
+                                          &err) != SW_OK)
+        status = sw_call_error(call, &err);
+    for (size_t i = 0; status == SW_STATUS_OK && i < p.numbers.n; i++) {
+        struct sw_bundle *before = sw_call_stored_rules(call, p.numbers.at[i] - 1).bundle;
+        struct sw_buf text = {0};
+
+        if (before == NULL)
+            status = SW_STATUS_NOT_FOUND;
+        else
+            sw_settings_regain(sw_call_rules(call), *tuned, sw_bundle_tuned(before), &text);
+        *tuned = sw_buf_move(&text, &call->arena);
+        sw_bundle_free(before);
+    }
+    free(p.numbers.at);
+    return status;
 }
 
 /* The tests of a new local.yaml. They get one second of processor time in all, because the daemon

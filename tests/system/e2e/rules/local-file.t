@@ -78,9 +78,13 @@ is "$(yellow_line) $(grep -c 'add the folder' "$work/note") $(yellow_line .) $(y
 shouwang rules reload >/dev/null
 is "$(yellow_line)$(notes status)" 12 "after a pull, git can return to the old value"
 
+echo '# 以后再说' >>local.yaml && shouwang rules reload >/dev/null
 shouwang setting set text.signature 清岭县专班 >/dev/null
 shouwang rules pull >/dev/null
 is "$(notes status)$(shouwang rules diff)" "No differences." "a pull alone makes the files true"
+shouwang rules rollback --by 王芳 --reason 试 >/dev/null
+is "$(git status --porcelain)$(shouwang setting show text.signature --format json | jq -r .value)" 清岭县专班 \
+    "a rollback to a file without the pulled setting keeps that setting"
 shouwang setting set text.signature 清岭县防返贫 >/dev/null
 cp local.yaml "$work/good.yaml" && echo 'rules: [' >>local.yaml
 like "$(shouwang rules pull 2>&1; tail -n 1 local.yaml)" "nothing was written
