@@ -24,7 +24,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             access/login-nuisance access/public-form-flood access/queries-without-key \
             access/family-trail access/recorded-authors access/roles access/sessions access/tokens access/totp \
             alerts/who-was-notified casework/household-work casework/referrals \
-            casework/late-forms \
+            casework/late-forms deadlines/upcoming \
             casework/visit-answers casework/visit-facts casework/visit-routes \
             delivery/earthquake delivery/provider-limits delivery/provider-months \
             delivery/smpp-outages reports/message-costs \

@@ -6,6 +6,7 @@
     NOUN(status)                                                                                   \
     NOUN(explain)                                                                                  \
     NOUN(why)                                                                                      \
+    NOUN(upcoming)                                                                                 \
     NOUN(report)                                                                                   \
     NOUN(income)                                                                                   \
     NOUN(benefit)                                                                                  \

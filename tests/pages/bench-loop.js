@@ -118,6 +118,7 @@ await measure('benefit list, first page', () => get(chief, 'benefit/list'), PAGE
 await measure('benefit list, overdue referrals', () => get(chief, 'benefit/list?referral=overdue'), PAGE_SECONDS);
 // No list of 特困 is loaded, so nothing matches, and the rule is evaluated for every household.
 await measure('benefit list, a rare filter', () => get(chief, 'benefit/list?benefit=tekun&status=receives'), PAGE_SECONDS);
+await measure('upcoming, a month', () => get(chief, 'upcoming?days=31'));
 await measure('benefit list, totals', () => get(chief, 'benefit/list?totals=true'));
 await measure('export of the open cases', () => get(chief, 'case/list?format=xlsx'));
 await measure('export of the roll', () => get(chief, 'household/export?format=csv'));

@@ -55,6 +55,8 @@ await test('an import at night, the list and the case say who will be notified',
   await clerk.goto(`/workbench#case/${county.caseOf('5700000102')}`);
   await sees(clerk, '还没有通知到任何人');
   await sees(row('谢桂芳'), '预计');
+  const next = clerk.getByLabel('接下来').getByRole('listitem');
+  await sees(next.filter({ hasText: '短信：询问' }).filter({ hasText: '给谢桂芳' }).first(), '2026-11-19 08:00');
   await look('case');
 });
 

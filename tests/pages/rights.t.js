@@ -44,8 +44,8 @@ const table = [
   ...Object.entries({
     [OFFICE]: ['workbench/session'],
     auditor: ['audit/list?kind=viewed', 'audit/list?from=2026-01-01&format=csv'],
-    [WORKBENCH]: ['household/list', 'income/list', 'benefit/list', 'review/list', 'workbench/map', 'task/list', 'case/list', 'household/list?search=张德福', 'household/list?unowned=true', 'staff/list?unreachable=true'],
-    [HERE]: ['household/show?household=H1040', `household/list?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `benefit/list?area=${VILLAGE}`, `case/show?case=${N}`, `task/list?area=${VILLAGE}`, `case/list?area=${VILLAGE}`, `explain?case=${N}`, `why?case=${N}`, `form/fill?case=${N}&name=check`, `form/print?forms=all&cases=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
+    [WORKBENCH]: ['household/list', 'income/list', 'benefit/list', 'upcoming', 'review/list', 'workbench/map', 'task/list', 'case/list', 'household/list?search=张德福', 'household/list?unowned=true', 'staff/list?unreachable=true'],
+    [HERE]: ['household/show?household=H1040', `household/list?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `benefit/list?area=${VILLAGE}`, `upcoming?area=${VILLAGE}`, `upcoming?case=${N}`, `case/show?case=${N}`, `task/list?area=${VILLAGE}`, `case/list?area=${VILLAGE}`, `explain?case=${N}`, `why?case=${N}`, `form/fill?case=${N}&name=check`, `form/print?forms=all&cases=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
     [MANAGE]: [`report/visits?area=${TOWN}`, `report/stats?group_by=rule&from=2026-01&area=${TOWN}`],
     'town stranger county': ['token/list'],
     county: ['storm/list', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'feed/compare', 'household/to-enter?area=610999000000', 'message/dead',

@@ -20,6 +20,7 @@ const struct cli_noun cli_nouns[] = {
     {"status", N_("The state of the daemon and the county"), N_("Overview")},
     {"explain", N_("Why a household or area has its level"), NULL},
     {"why", N_("Every decision about a case or household"), NULL},
+    {"upcoming", N_("What the coming days will bring"), NULL},
     {"report", N_("Statistics, monthly reports and returns"), NULL},
     {"income", N_("The incomes of households"), NULL},
     {"benefit", N_("What households could get, and their referrals"), NULL},

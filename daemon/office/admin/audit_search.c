@@ -307,7 +307,7 @@ static struct sw_str list_text(struct sw_str kind, struct sw_str id, struct sw_a
         "imports", "导入的文件", "reviews", "待办事项", "households", "农户",
         "overview", "总览", "dead", "没送到的消息", "preview", "测算", "backtest", "回测", "rejected", "没收下的数据",
         "audit", "审计记录", "page", "手机页", "staff", "人员和岗位", "roll", "名册",
-        "benefits", "政策找人", "incomes", "各户收入", "applications", "农户申报",
+        "upcoming", "接下来的事", "benefits", "政策找人", "incomes", "各户收入", "applications", "农户申报",
         "to-enter", "待录国家系统的事项", "differences", "与名册不一致的数据",
         "changes", "同步给其他系统的变更", NULL};
     /* clang-format on */

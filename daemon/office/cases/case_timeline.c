@@ -211,6 +211,15 @@ static struct entry entry_of(struct timeline *t, const struct sw_step_row *step,
     return e;
 }
 
+struct sw_str sw_step_summary(struct sw_call *call, const struct sw_step_row *step)
+{
+    const struct entry e = entry_of(&(struct timeline){.call = call}, step, NULL);
+
+    if (e.treatment == LEFT_OUT)
+        return SW_STR("");
+    return e.text.n > 0 ? e.text : e.what;
+}
+
 /* Merges `e` into an earlier entry. An entry that takes its text also takes its time and place. */
 static void join(struct timeline *t, struct entry *earlier, const struct entry *e)
 {

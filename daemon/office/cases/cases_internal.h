@@ -82,6 +82,8 @@ void sw_case_timeline_put(struct sw_call *call, int64_t number);
 /* Returns a step's text for display. The choice of an informant is recorded as "ask NAME" before
  * any message exists, so it is shown as an intention. */
 struct sw_str sw_step_shown_text(struct sw_call *call, const struct sw_step_row *step);
+/* Returns what the timeline would say of a step of the engine, or nothing for mere bookkeeping. */
+struct sw_str sw_step_summary(struct sw_call *call, const struct sw_step_row *step);
 
 extern const struct sw_result_type sw_case_record_type;
 

@@ -149,6 +149,8 @@ void sw_service_flush(struct sw_service *p)
     }
     sw_service_evaluate_deferred(p);
     if (p->is_rehearsal) {
+        if (p->observe != NULL)
+            p->observe(p->observer, &b->fx);
         answer_without_commit(p);
         return;
     }

@@ -9,6 +9,11 @@
  * clock. It then takes and acknowledges inputs at once, but stores and sends nothing, and leaves
  * erasures undone. It cannot be closed, so the process must end with _exit(). */
 void sw_service_rehearse(struct sw_service *p);
+/* Does the same, and then lets the time before `end` pass without input. Every text is delivered at
+ * once, and no call is picked up. Passes the effects to `observe` after each tick, when the engine
+ * is in the state that they describe. There must be no backfill. */
+void sw_service_forecast(struct sw_service *p, sw_time end,
+                         void (*observe)(void *ctx, const struct sw_effects *fx), void *ctx);
 /* Creates such a service around an engine that was loaded up to the log's `position`, and whose
  * time then stands still. `rules` are activated before the first input. Takes over both. */
 struct sw_service *sw_rehearsal_open(struct sw_engine *engine, int64_t position,

@@ -172,6 +172,9 @@ struct sw_service {
     struct sw_boot boot;
     bool closing, dead;
     bool is_rehearsal; /* see rehearsal.h */
+    /* gets the effects that a rehearsal discards, and `observer`; may be NULL */
+    void (*observe)(void *observer, const struct sw_effects *fx);
+    void *observer;
     bool is_purge_held;
     bool was_upgraded; /* see sw_service_was_upgraded() */
     /* first day of the last month whose retention purge is complete; 0 before the first purge */

@@ -21,6 +21,7 @@ import { Members } from './means.js';
 import { CaseNotifications } from './notifications.js';
 import { Measures, Plan } from './plan.js';
 import { Descriptions, Moment, Profile, UNKNOWN, assignedNames, tag } from './profile.js';
+import { Upcoming } from './upcoming.js';
 
 /** @typedef {Result<'case/show'>} CaseDetails */
 
@@ -433,6 +434,7 @@ export const Case = ({ id, at, go }) =>
           <${Annexes} number=${c.case} ...${{ at, go }} />
         </div>
         <div class="narrow unprinted">
+          ${!c.closed_on && html`<${Upcoming} c=${c} />`}
           <${Advice} c=${c} />
           <details class="card fold">
             <summary>查阅记录</summary>
