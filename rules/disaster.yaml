@@ -98,3 +98,4 @@ params:
     help: 脱贫户、监测对象近12个月受灾、失火和种养的损失（赔付后）到这个数就预警, source: 照本县的文件填}
   loss_line_other: {label: 一般农户因灾损失线, unit: 元, value: unset, min: 1000, max: 500000, group: 部门筛查标准,
     help: 其他农户近12个月受灾、失火和种养的损失（赔付后）到这个数就预警, source: 照本县的文件填}
+rising_params: [loss_line_poor, loss_line_other] # 填反了会提醒

@@ -63,3 +63,4 @@ params:
     help: 脱贫户、监测对象全家今年看病自付（报销后）到这个数就预警, source: 照本县的文件填，有的县是5000元}
   bill_line_other: {label: 一般农户自付医疗费线, unit: 元, value: unset, min: 1000, max: 200000, group: 部门筛查标准,
     help: 其他农户全家今年看病自付（报销后）到这个数就预警, source: 照本县的文件填，有的县是20000元}
+rising_params: [bill_line_poor, bill_line_other] # 填反了会提醒

@@ -60,3 +60,4 @@ params:
     source: 村级信息员每年估的五档，以这一档为准}
   means_floor: {label: 家底最少算多少, unit: 元, value: 4000, min: 1000, max: 50000, group: 家底估算,
     source: 再穷的家也能凑出几千元；免得几百元花销就来问}
+rising_params: [small_family, large_family] # 填反了会提醒

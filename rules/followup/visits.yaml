@@ -37,3 +37,4 @@ params:
     group: 走访和任务, source: 监测对象每季度走访}
   visit_former_days: {label: 已脱贫户多少天没有走访就列入清单, unit: 天, value: 365, min: 90, max: 730,
     group: 走访和任务, source: 已脱贫户每年走访}
+rising_params: [visit_monitored_days, visit_former_days] # 填反了会提醒

@@ -120,6 +120,50 @@ await test('two officers withdraw the case that a rule has left without a level'
   await until('it is closed', () => county.stateOf(number) === 'closed');
 });
 
+await test('one approval takes back a rule and withdraws its cases', async () => {
+  await county.publish(['registry.household', 'household/H1012', { members_n: 13 }]);
+  const text = 'rules:\n  - {rule: thirteen, label: 十三口之家, when: hh.members_n == 13, level: orange}\n';
+  assert.equal(await agree(await propose({ local: { text, version: (await all()).local_file.version } })), 200);
+  await until('it has a case', () => county.caseOf('H1012'));
+  const number = county.caseOf('H1012');
+  const page = await visit(county, 'county', '/workbench#tune', { width: 1440 });
+  await tap(page, '撤回最近这一次');
+  await page.locator('[name=word]').fill('写错了');
+  await page.locator('[name=word]').press('Enter');
+  await sees(page, '撤销申请');
+  const deputy = await visit(county, 'deputy', '/workbench#tune', { width: 1440 });
+  await sees(deputy, /十三口之家[^]*1件橙色、红色个案一并撤销/);
+  await tap(deputy, '看影响哪些户');
+  await sees(deputy, '提请撤销');
+  await inspect(deputy, 'tune-rollback', [1440]);
+  await tap(deputy, '同意，马上生效');
+  await until('it is closed', () => county.stateOf(number) === 'closed');
+});
+
+await test('a change voids only the proposals about the same number, and their author is told', async () => {
+  const [other, same, chosen] = [await propose({ params: { fault_days: '9' } }), await propose(line('14')), await propose(line('13'))];
+  const { voided_proposals } = await previewed(second, { changes: JSON.stringify(line('13')) });
+  assert.deepEqual(voided_proposals.map(p => p.review), [same.review]);
+  assert.equal(await agree(chosen), 200);
+  assert.deepEqual(await states(3), ['approved', 'obsolete', 'waiting']);
+  const returned = (await county.ask(first, '/api/v1/review/list?returned=true')).json.items;
+  assert.ok(returned.some(item => item.review === same.review));
+  inFolder('water_days', 8);
+  const overtaken = await propose({ params: { water_days: '6' } });
+  assert.match(await county.tool('rules', 'preview'), /因此作废的提议[^]*断水/);
+  assert.match(await county.tool('rules', 'reload'), RegExp(`${overtaken.review} 号.*作废`));
+  assert.equal(await agree(other), 200);
+  assert.deepEqual([await valueOf('fault_days'), await valueOf('yellow_line'), await valueOf('water_days')], ['9', '13', '8']);
+});
+
+await test('lines in the wrong order are named, also if two proposals cross them', async () => {
+  for (const params of [{ yellow_line: '70' }, { 'orange_line@2099-01-01': '11' }])
+    assert.match((await previewed(first, { changes: JSON.stringify({ params }) })).detail, /橙色预警线.*黄色预警线.*填反了/);
+  const [poor, others] = [await propose({ params: { loss_line_poor: '9000' } }), await propose({ params: { loss_line_other: '8000' } })];
+  assert.equal(await agree(poor), 200);
+  assert.match((await post(second, 'approve', others)).text, /填反了/);
+});
+
 await test("a standard is an example or unset until two people make it the county's own", async () => {
   await county.publish(county.bill(1020, 7000));
   const reason = rule => county.tool('explain', 'H1020', '--rule', rule);

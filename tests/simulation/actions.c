@@ -1195,9 +1195,32 @@ static void enter_holidays(struct generator *g)
              sw_date_format(workday, date[2]));
 }
 
+/* Adds a mistaken rule and rolls it back. Its cases may get news or an answer while they wait, and
+ * their withdrawal is approved, declined or left to expire. */
+static void undo_mistake(struct generator *g)
+{
+    static const char *const levels[] = {"orange", "red"};
+    static const char *const waits[] = {"1m", "3h", "2d"};
+
+    emit(g,
+         "amend reported.yaml rules: \"rules:\\n  - {rule: mistake, label: 写错的规则, level: %s, "
+         "when: hh.members_n == %u}\"\n",
+         PICK(g, levels), 3 + below(g, 2));
+    emit(g, "pass %s\nrollback\n", PICK(g, waits));
+    if (one_in(g, 3))
+        emit(g, "event house.lost H%u cause=wind damage=severe\n", household_with_case(g));
+    emit(g, "pass %s\n", PICK(g, waits));
+    if (!one_in(g, 3))
+        emit(g, "as account/X2 review %s withdrawal by=X2 reason=看过了\n",
+             one_in(g, 3) ? "decline" : "approve");
+}
+
 static void roll_back(struct generator *g)
 {
-    emit(g, "rollback\n");
+    if (one_in(g, 2) && sw_rule_find(g->play->ruleset, SW_STR("mistake")) == SW_NONE)
+        undo_mistake(g);
+    else
+        emit(g, "rollback\n");
 }
 
 /* ---- time --------------------------------------------------------------------------------- */
@@ -1552,7 +1575,7 @@ static const struct {
     {tune, 3},
     {rename_state, 1},
     {switch_rule_off, 1},
-    {roll_back, 2},
+    {roll_back, 3},
     {suffer_outage, 2},
     {keep_office_hours, 1},
     {put_clock_back, 1},

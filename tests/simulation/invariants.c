@@ -124,6 +124,7 @@ const char *const invariant_names[INVARIANTS] = {
         "an emergency that cannot become an alert is texted within a minute",
     [INV_ONE_REMINDER] = "a person gets at most one reminder of review items a day",
     [INV_EXPIRY] = "proposals expire in time, and nothing else does",
+    [INV_AWAITS_WITHDRAWAL] = "a case is silent exactly while its withdrawal waits for a decision",
     [INV_OWN_PROPOSAL] = "nobody approves their own proposal, or closes their own report",
 };
 

@@ -1,5 +1,7 @@
 /* reviews.c - the invariants of review items, and the honest people who make and decide them.
  * The checks go through the table of kinds, so a new one is checked as soon as a seed makes one. */
+#include "core/engine/cases/changes/changes.h"
+#include "core/engine/notify/notify.h"
 #include "core/engine/state/review_items.h"
 #include "simulation.h"
 #include <shouwang/model/calendar.h>
@@ -183,6 +185,38 @@ static void check_approvers(struct checker *c, const struct sw_review_item *item
         violated(c, INV_OWN_PROPOSAL, "somebody did with %s %u", item->kind, item->number);
 }
 
+/* Checks whether a proposal to withdraw the case waits, or has become obsolete only today. */
+static bool is_proposed(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_review_item *item;
+
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        if (strcmp(item->kind, SW_WITHDRAWAL_REVIEW) == 0 && has_number(item->details, c->number) &&
+            (item->state == SW_REVIEW_WAITING ||
+             (item->state == SW_REVIEW_OBSOLETE && sw_local_day(e, item->decided) == e->today)))
+            return true;
+    }
+    return false;
+}
+
+static void check_awaited_withdrawals(struct checker *c, const struct sw_engine *e)
+{
+    for (uint32_t index = 0; index < sw_case_count(e); index++) {
+        const struct sw_case *one = sw_case_at(e, index);
+        const bool awaits = sw_case_awaits_withdrawal(e, one);
+
+        c->applied[INV_AWAITS_WITHDRAWAL] += awaits;
+        if (awaits && !is_proposed(e, one))
+            violated(c, INV_AWAITS_WITHDRAWAL, "nobody is asked about case %u", one->number);
+        for (uint32_t i = one->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
+            const uint8_t waits = sw_notice_get(e, i)->waits;
+
+            if (waits != WAIT_FINISHED && awaits != (waits == WAIT_APPROVAL))
+                violated(c, INV_AWAITS_WITHDRAWAL, "not a notice of case %u", one->number);
+        }
+    }
+}
+
 /* Checks that no report has simply vanished while time passed. */
 static void check_reports_stay(const struct round *r)
 {
@@ -222,6 +256,7 @@ void check_reviews(struct checker *c, const struct play *p, const char *line)
         check_expiry(c, p, item);
         check_approvers(c, item);
     }
+    check_awaited_withdrawals(c, e);
     check_emergency(c, p, line);
     /* A dead letter that an officer has sent again is not another reminder. */
     for (size_t i = c->n_sent; i < p->n_sent && sw_str_has(text, "retry"); i++)

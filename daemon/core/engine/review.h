@@ -8,7 +8,8 @@
 #include <shouwang/engine/engine.h>
 
 /* Event type: propose to withdraw the cases of the last `days` days that have neither a level nor a
- * finding. The other fields are `by` and `reason`. It adds an item of the kind below. */
+ * finding. The other fields are `by` and `reason`. It adds an item of the kind below.
+ * With `review` in place of `days`, it makes `by` the author of a rollback's proposal. */
 #define SW_CASES_WITHDRAW    "withdrawal.propose"
 #define SW_WITHDRAWAL_REVIEW "withdrawal"
 

@@ -110,8 +110,7 @@ void sw_preview_put_claims(const struct sw_result *old, const struct sw_result *
         const struct tally before = was == SW_NONE ? none : from->tally[was];
 
         if (sw_rules_has(&to->affected, i) &&
-            (was == SW_NONE || from->fingerprint[was] != to->fingerprint[i] ||
-             memcmp(&before, &to->tally[i], sizeof(before)) != 0))
+            (was == SW_NONE || memcmp(&before, &to->tally[i], sizeof(before)) != 0))
             put_effect(now, &now->rules->rule[i], before, to->tally[i]);
     }
     for (uint32_t i = 0; i < old->rules->n_rules; i++) {

@@ -2,9 +2,11 @@
  * engine once with the active rules and once with the new ones. This file writes the differences:
  * the hits of each rule, the level of each household and area, and the resulting cases, tasks and
  * messages. */
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/storms/storms.h"
+#include "core/engine/review/tuning.h"
 #include "core/engine/state/frame/frame.h"
 #include "core/rules/describe/describe.h"
 #include "preview_internal.h"
@@ -155,12 +157,21 @@ static uint8_t level_after(const struct comparison *c, uint32_t subject)
 }
 
 /* What new rules do to a subject's case, in the order in which subjects are listed. */
-enum case_change { CASE_CLOSES, CASE_OPENS, CASE_UNCHANGED };
+enum case_change { CASE_WITHDRAWABLE, CASE_CLOSES, CASE_OPENS, CASE_UNCHANGED };
+
+static bool awaits_withdrawal(const struct sw_engine *e, uint32_t subject)
+{
+    const uint32_t index = sw_open_case(e, subject);
+
+    return index != SW_NONE && sw_case_awaits_withdrawal(e, sw_case_at(e, index));
+}
 
 static enum case_change case_change_of(const struct comparison *c, uint32_t subject)
 {
     const bool is_open = sw_subject_of(c->to, subject)->has_open_case;
 
+    if (awaits_withdrawal(c->to, subject) && !awaits_withdrawal(c->from, subject))
+        return CASE_WITHDRAWABLE;
     if (is_open == sw_subject_of(c->from, subject)->has_open_case)
         return CASE_UNCHANGED;
     return is_open ? CASE_OPENS : CASE_CLOSES;
@@ -375,7 +386,8 @@ static void put_marked(const struct comparison *c, bool (*is)(uint8_t mark))
 
 /* In the order of enum case_change. */
 static const struct sw_result_type case_change_type = {
-    "CaseChange", SW_CHOICES(SW_CHOICE("closes", "办结"), SW_CHOICE("opens", "新立"))};
+    "CaseChange", SW_CHOICES(SW_CHOICE("withdrawable", "提请撤销", "to withdraw"),
+                             SW_CHOICE("closes", "办结"), SW_CHOICE("opens", "新立"))};
 
 #define AFFECTED(FIELD, FIELD_IF)                                                                  \
     FIELD_IF(!sw_is_area(subject), "household", HOUSEHOLD, subject, "户编号", "HOUSEHOLD")         \
@@ -498,21 +510,25 @@ static void put_messages(struct comparison *c, const struct sw_preview_runs *run
 #define NEW_STORM(FIELD, FIELD_IF)                                                                 \
     FIELD_IF(rule != SW_NONE, "rule", RULE, e->rules->rule[rule].name,                             \
              .description = "Left out for a storm of all rules together.")                         \
-    FIELD("held_count", INTEGER, s->held, NULL)                                                    \
+    FIELD("label", TEXT, sw_storm_label(e, s), NULL)                                               \
+    FIELD("held_count", INTEGER, s->left - held_before, NULL)                                      \
     FIELD("usual_count", INTEGER, s->usual, NULL)                                                  \
     FIELD("bound_count", INTEGER, s->bound, NULL)
 
 static const struct sw_result_type storm_type = {"PredictedStorm", SW_FIELDS(NEW_STORM)};
 
+/* Writes the storms that hold more under the new rules. */
 static void put_storms(const struct comparison *c)
 {
-    const struct sw_engine *e = c->to;
+    struct sw_engine *e = c->to;
 
-    for (uint32_t i = sw_n_storms(c->from); i < sw_n_storms(e); i++) {
+    for (uint32_t i = 0; i < sw_n_storms(e); i++) {
         const struct sw_storm *s = sw_storm_get(e, i);
-        uint32_t rule = sw_rule_by_text(e, s->rule);
+        const uint32_t held_before = i < sw_n_storms(c->from) ? sw_storm_get(c->from, i)->left : 0;
+        const uint32_t rule = sw_rule_by_text(e, s->rule);
 
-        SW_PUT_OBJECT(c->out, NEW_STORM);
+        if (s->state == STORM_HELD && s->left > held_before)
+            SW_PUT_OBJECT(c->out, NEW_STORM);
     }
 }
 
@@ -559,6 +575,8 @@ static void put_moved_cases(const struct comparison *c, uint32_t most)
 #define CASE_EFFECT(FIELD, FIELD_IF)                                                               \
     FIELD("opened_count", INTEGER, opened, NULL)                                                   \
     FIELD("closed_count", INTEGER, opened - open, NULL)                                            \
+    FIELD("withdrawable_count", INTEGER, withdrawable,                                             \
+          .description = "Serious cases that a rollback proposes to withdraw.")                    \
     FIELD("moved_count", INTEGER, moved,                                                           \
           .description = "Open cases that get another state or step.")
 
@@ -569,8 +587,10 @@ static void put_cases(const struct comparison *c)
     int64_t routine = (int64_t)sw_routine_count(c->to) - sw_routine_count(c->from);
     int64_t opened = (int64_t)sw_case_count(c->to) - sw_case_count(c->from) - routine;
     int64_t open = (int64_t)sw_open_count(c->to) - sw_open_count(c->from);
-    int64_t moved = 0;
+    int64_t moved = 0, withdrawable = 0;
 
+    for (uint32_t i = 0; i < c->moved.n; i++)
+        withdrawable += case_change_of(c, c->moved.at[i]) == CASE_WITHDRAWABLE;
     for (uint32_t i = 0; i < sw_open_count(c->from); i++)
         moved += moved_case(c, i) != NULL;
     SW_PUT_FIELDS(c->out, CASE_EFFECT);
@@ -589,6 +609,24 @@ static void put_tasks(const struct sw_result *out, const struct sw_preview_runs 
     SW_PUT_FIELDS(out, TASK_EFFECT);
 }
 
+#define VOIDED(FIELD, FIELD_IF)                                                                    \
+    FIELD("review", INTEGER, item->number, "序号", "REVIEW")                                       \
+    FIELD("summary", TEXT, sw_review_kind_of(item)->describe(c->from, item), "内容", "SUMMARY")
+
+static const struct sw_result_type voided_type = {"VoidedProposal", SW_FIELDS(VOIDED)};
+
+static void put_voided(const struct comparison *c)
+{
+    const struct sw_review_item *item;
+
+    for (uint32_t i = 0; (item = sw_review_at(c->from, i)) != NULL; i++) {
+        const struct sw_review_item *then = sw_review_find(c->to, item->number);
+
+        if (item->state == SW_REVIEW_WAITING && then != NULL && sw_tuning_is_void(then))
+            SW_PUT_OBJECT(c->old, VOIDED);
+    }
+}
+
 /* ---- entry point ----------------------------------------------------------------------------- */
 
 #define EFFECT(FIELD, FIELD_IF)                                                                    \
@@ -600,6 +638,10 @@ static void put_tasks(const struct sw_result *out, const struct sw_preview_runs 
     FIELD("digest", TEXT, sw_str(sw_ruleset_digest(c->to->rules)), NULL)                           \
     FIELD("household_effect", OBJECT(total_type), put_total(c->out, &c->total[0]), NULL)           \
     FIELD("area_effect", OBJECT(total_type), put_total(c->out, &c->total[1]), NULL)                \
+    FIELD("affected", LIST(OBJECT(affected_type)), put_list(c, runs->asked->listed), "有变化的",   \
+          "AFFECTED", "Those whose case closes or opens come first.")                              \
+    FIELD("voided_proposals", LIST(OBJECT(voided_type)), put_voided(c), "因此作废的提议",          \
+          "PROPOSALS THAT BECOME VOID")                                                            \
     FIELD("rule_effects", LIST(OBJECT(rule_type)), put_rules(c), "规则", "RULES")                  \
     FIELD("undecided_rules", LIST(OBJECT(undecided_type)), put_undecided(c), "缺数据，判断不了的", \
           "UNDECIDED FOR LACK OF DATA",                                                            \
@@ -611,8 +653,6 @@ static void put_tasks(const struct sw_result *out, const struct sw_preview_runs 
     FIELD("task_effect", OBJECT(tasks_type), put_tasks(c->out, runs), NULL)                        \
     FIELD("message_effect", OBJECT(messages_type), put_messages(c, runs), NULL)                    \
     FIELD("new_storms", LIST(OBJECT(storm_type)), put_storms(c), NULL)                             \
-    FIELD("affected", LIST(OBJECT(affected_type)), put_list(c, runs->asked->listed), "有变化的",   \
-          "AFFECTED", "Those whose case closes or opens come first.")                              \
     FIELD("moved_cases", LIST(OBJECT(moved_case_type)), put_moved_cases(c, runs->asked->listed),   \
           "流程调整涉及的个案", "CASES THAT THE WORKFLOW MOVES")
 

@@ -247,7 +247,8 @@ static bool is_returned(const struct sw_listing *l, const void *listed,
     const uint32_t me = l->out.viewer == NULL ? SW_NONE : cadre_of(e, l->out.viewer);
 
     (void)unused;
-    if ((item->state != SW_REVIEW_DECLINED && item->state != SW_REVIEW_EXPIRED) ||
+    if ((item->state != SW_REVIEW_DECLINED && item->state != SW_REVIEW_EXPIRED &&
+         !sw_tuning_is_void(item)) ||
         sw_review_kind_of(item)->approve == NULL || e->now - item->decided > RETURNED_FOR ||
         me == SW_NONE || !sw_account_is(e, item->author, me) || sw_account_is(e, item->decider, me))
         return false;

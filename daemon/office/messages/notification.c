@@ -22,6 +22,7 @@ enum state {
     MORNING,
     DAILY,
     FLOOD,
+    APPROVAL,
     NO_RECIPIENT,
     STATES
 };
@@ -38,6 +39,8 @@ const struct sw_result_type sw_notification_state_type = {
                [MORNING] = SW_CHOICE("morning", "待发：早上统一发", "waits for the morning's text"),
                [DAILY] = SW_CHOICE("daily", "待发：督办每天汇总", "waits for the daily digest"),
                [FLOOD] = SW_CHOICE("flood", "待发：预警太多，在排队", "waits in the flood queue"),
+               [APPROVAL] = SW_CHOICE("approval", "待发：等县里决定是否撤销",
+                                      "waits for the decision on a withdrawal"),
                [NO_RECIPIENT] =
                    SW_CHOICE("no_recipient", "没有通知任何人", "nobody was notified"))};
 
@@ -55,8 +58,8 @@ static enum state state_of_wait(enum sw_wait waits)
     static const enum state states[WAITS] = {
         [WAIT_NOTHING] = SENDING, [WAIT_TURN] = SENDING,    [WAIT_QUIET] = QUIET,
         [WAIT_GROUP] = BUNDLING,  [WAIT_BUDGET] = BUNDLING, [WAIT_MORNING] = MORNING,
-        [WAIT_OVERDUE] = DAILY,   [WAIT_STORM] = FLOOD};
-    _Static_assert(WAITS == 9, "each reason to wait has a state");
+        [WAIT_OVERDUE] = DAILY,   [WAIT_STORM] = FLOOD,     [WAIT_APPROVAL] = APPROVAL};
+    _Static_assert(WAITS == 10, "each reason to wait has a state");
 
     return states[waits];
 }

@@ -2,6 +2,7 @@
  * activated or refused them. */
 #include "api/call.h"
 #include "api/daemon.h"
+#include "core/engine/state/review_items.h"
 #include "office/rules/rules_internal.h"
 #include "service/loop/reload/activate.h"
 #include <ev.h>
@@ -17,7 +18,8 @@ struct waiting {
      * unfinished */
     struct sw_call *call;
     ev_timer timeout;
-    bool is_trial; /* nothing will be activated, so a timeout is a failure */
+    bool is_trial;        /* nothing will be activated, so a timeout is a failure */
+    uint32_t last_review; /* the number of the newest review item before the activation */
 };
 
 static void on_timeout(struct ev_loop *loop, ev_timer *timer, int events)
@@ -46,6 +48,33 @@ static void on_timeout(struct ev_loop *loop, ev_timer *timer, int events)
     w->call = NULL;
 }
 
+/* Names the proposals to withdraw cases that a rollback has left, which are the items after `last`.
+ * If --by names an officer, they become that person's, and another has to approve them. */
+static void report_withdrawals(struct sw_call *call, uint32_t last)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const uint32_t by = sw_intern_find(&e->registry.cadre_id, sw_arg(call, "by"));
+    const enum sw_language previous = sw_language_use(call->language);
+    const struct sw_review_item *item;
+
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        if (item->number <= last || item->state != SW_REVIEW_WAITING ||
+            strcmp(item->kind, SW_WITHDRAWAL_REVIEW) != 0)
+            continue;
+        fprintf(call->text,
+                _("Orange or red cases that have lost their only cause: %u. They get no text until "
+                  "a second county officer decides on their withdrawal:\n"
+                  "  shouwang review show %u\n  shouwang review approve %u --by NAME\n"),
+                item->count, item->number, item->number);
+        if (item->author.cadre == SW_NONE && by != SW_NONE && sw_review_waits_for(e, item, by))
+            sw_call_submit(
+                call, SW_CASES_WITHDRAW, SW_STR("withdrawal/county"),
+                SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")},
+                          {"review", sw_arena_printf(&call->arena, "%u", item->number)}));
+    }
+    sw_language_use(previous);
+}
+
 static void on_decided(void *ctx, enum sw_activation_result result, struct sw_str text)
 {
     struct waiting *w = ctx;
@@ -59,6 +88,8 @@ static void on_decided(void *ctx, enum sw_activation_result result, struct sw_st
             fprintf(w->call->text, "%.*s", SW_STR_ARG(text));
         else
             sw_call_fail(w->call, status, "%.*s", SW_STR_ARG(text));
+        if (status == SW_STATUS_OK)
+            report_withdrawals(w->call, w->last_review);
         sw_call_finish(w->call, status);
     }
     free(w);
@@ -71,6 +102,7 @@ enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_reque
     sw_result_close(&call->result);
     w->call = call;
     w->is_trial = request.tried_folder != NULL;
+    w->last_review = sw_call_engine(call)->reviews->last_number;
     ev_timer_init(&w->timeout, on_timeout, WAIT_SECONDS, 0.);
     ev_timer_start(call->api->loop, &w->timeout);
     request.language = call->language;

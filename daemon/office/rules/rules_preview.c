@@ -5,6 +5,7 @@
 #include "api/api.h"
 #include "api/output/result_table.h"
 #include "core/explain/preview.h"
+#include "core/rules/param_order.h"
 #include "core/rules/settings.h"
 #include "office/rules/rules_internal.h"
 #include "service/config/config.h"
@@ -73,6 +74,9 @@ static void print_work(FILE *out, const struct sw_json *root)
         fprintf(out, _("cases: %.*s opened, %.*s closed\n"),
                 SW_STR_ARG(sw_json_word(cases, "opened_count")),
                 SW_STR_ARG(sw_json_word(cases, "closed_count")));
+    if (sw_json_int(cases, "withdrawable_count") != 0)
+        fprintf(out, "%s: %.*s\n", _("cases to withdraw"),
+                SW_STR_ARG(sw_json_word(cases, "withdrawable_count")));
     if (sw_json_int(cases, "moved_count") != 0)
         fprintf(out, "%s: %.*s\n", _("cases moved by the workflow"),
                 SW_STR_ARG(sw_json_word(cases, "moved_count")));
@@ -80,13 +84,6 @@ static void print_work(FILE *out, const struct sw_json *root)
         fprintf(out, _("tasks: %.*s opened, %.*s closed\n"),
                 SW_STR_ARG(sw_json_word(tasks, "opened_count")),
                 SW_STR_ARG(sw_json_word(tasks, "closed_count")));
-}
-
-static struct sw_str storm_label(const struct sw_json *storm)
-{
-    const struct sw_json *rule = sw_json_get(storm, "rule");
-
-    return rule == NULL ? SW_STR("全县") : sw_json_text(rule, "label");
 }
 
 static void print_messages(FILE *out, const struct sw_json *root)
@@ -107,21 +104,20 @@ static void print_messages(FILE *out, const struct sw_json *root)
                 SW_STR_ARG(sw_json_word(m, "question_count")));
     for (const struct sw_json *s = sw_json_first(root, "new_storms"); s != NULL; s = s->next)
         fprintf(out,
-                _("  held: the alerts of %.*s households by \"%.*s\" (on a usual day: %.*s); "
+                _("  storm: \"%.*s\" passes today's limit of %.*s households, so %.*s are held; "
                   "unless released, they leave in turn each morning\n"),
-                SW_STR_ARG(sw_json_word(s, "held_count")), SW_STR_ARG(storm_label(s)),
-                SW_STR_ARG(sw_json_word(s, "usual_count")));
+                SW_STR_ARG(sw_json_text(s, "label")), SW_STR_ARG(sw_json_word(s, "bound_count")),
+                SW_STR_ARG(sw_json_word(s, "held_count")));
 }
 
-static void print_tables(FILE *out, const struct sw_json *root)
+static void print_more(FILE *out, const struct sw_json *root)
 {
     const struct sw_json *list = sw_json_get(root, "affected");
     int64_t all = sw_json_int(sw_json_get(root, "household_effect"), "changed_count") +
                   sw_json_int(sw_json_get(root, "area_effect"), "changed_count");
 
-    sw_result_print(&sw_preview_type, root, out);
     if (all > list->count)
-        fprintf(out, _("… and %lld more; --limit %lld names all\n"), (long long)(all - list->count),
+        fprintf(out, _("%lld are listed below; --limit %lld names all\n"), (long long)list->count,
                 (long long)all);
 }
 
@@ -135,7 +131,8 @@ static bool has_effect(const struct sw_json *root)
         {"case_effect", "moved_count"},        {"task_effect", "opened_count"},
         {"task_effect", "closed_count"},
     };
-    bool any = sw_json_first(root, "claim_effects") != NULL;
+    bool any = sw_json_first(root, "claim_effects") != NULL ||
+               sw_json_first(root, "voided_proposals") != NULL;
 
     for (size_t i = 0; i < SW_COUNTOF(counts); i++)
         any = any || sw_json_int(sw_json_get(root, counts[i][0]), counts[i][1]) != 0;
@@ -177,9 +174,10 @@ void sw_preview_render(const struct sw_json *root, FILE *out)
         print_total(out, areas, true);
         print_work(out, root);
         print_messages(out, root);
+        print_more(out, root);
+        sw_result_print(&sw_preview_type, root, out);
         print_levels(out, households, N_("HOUSEHOLDS"));
         print_levels(out, areas, N_("PLACES"));
-        print_tables(out, root);
     }
     if (can_show(day, ahead))
         fprintf(out, _("\nNumbers or rules change on %.*s, too: --date %.*s shows that day\n"),
@@ -242,6 +240,8 @@ static enum sw_status preview_tuning(struct sw_call *call)
     else
         settings.rules = sw_call_changed_rules(call, active, sw_arg(call, "changes"),
                                                sw_engine_day(sw_call_engine(call)));
+    if (!reverts && settings.rules != NULL)
+        sw_check_changed_order(settings.rules, active, sw_engine_day(sw_call_engine(call)), &diag);
     if (sw_call_take_errors(call, &diag) != SW_STATUS_OK || settings.rules == NULL)
         return SW_STATUS_INVALID;
     if (strcmp(sw_ruleset_digest(settings.rules), sw_ruleset_digest(active)) == 0)

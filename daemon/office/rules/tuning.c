@@ -4,8 +4,8 @@
  *   rules preview ─► tuning propose ─► review approve ─► loop/reload/activate.c
  *
  * A preview runs the rule tests and signs its result, and only a signed change can be proposed. The
- * proposal is a review item (engine/review/tuning.c), which any other activation makes obsolete.
- * Changes of texts and holidays do not count as activations here. */
+ * proposal is a review item (engine/review/tuning.c), which applies to the rules that are active
+ * when it is approved. Changes of texts and holidays do not count as activations here. */
 #include "api/access/audit.h"
 #include "api/access/totp.h"
 #include "api/daemon.h"
@@ -13,6 +13,7 @@
 #include "base/text/utf8.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/rules/describe/describe.h"
+#include "core/rules/param_order.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests/tests.h"
 #include "office/rules/rule_form.h"
@@ -295,8 +296,10 @@ static enum sw_status check_draft(struct sw_call *call)
     if (diag.errors == 0)
         changed = sw_changed_rules(out->rules, sw_call_parse(call, changes),
                                    sw_engine_day(out->engine), &diag);
-    if (changed != NULL)
+    if (changed != NULL) {
+        sw_check_changed_order(changed, out->rules, sw_engine_day(out->engine), &diag);
         sw_ruleset_compare(out->rules, changed, &difference);
+    }
     SW_PUT_FIELDS(out, CHECK);
     sw_buf_free(&difference);
     sw_diag_free(&diag);

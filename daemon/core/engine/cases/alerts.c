@@ -121,6 +121,10 @@ static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
         return is_more || (has_serious_news(e, c->subject, f) && !f->by_standard)
                    ? NULL
                    : "已解除，没有等级，不另发消息";
+    /* The family was seen at this level, and a rule that had been switched off is back. */
+    if (f->by_standard && c->correction == CORRECTION_RULES && level <= c->peak_level &&
+        !sw_case_is_unanswered(e, c))
+        return "已经入户，规则恢复带来的原因，不另发消息";
     if (is_known && !sw_level_is_serious(e, level))
         return "已经入户、正在帮扶，花销又多了不另派人";
     /* Entering monitoring makes a family orange without any new cost. The person who visited knows

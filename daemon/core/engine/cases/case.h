@@ -44,7 +44,13 @@ enum sw_case_proposal { PROPOSAL_NONE, PROPOSAL_DENIAL, PROPOSAL_ENTRY, PROPOSAL
 
 /* What has taken a cause from a case that stays open: a retracted or replaced record, a change of
  * rules, or a new record such as a refund. */
-enum sw_correction { CORRECTION_NONE, CORRECTION_RECORD, CORRECTION_RULES, CORRECTION_RESOLVED };
+enum sw_correction {
+    CORRECTION_NONE,
+    CORRECTION_RECORD,
+    CORRECTION_RULES,
+    CORRECTION_RESOLVED,
+    CORRECTION_UNDONE /* a rollback of rules, while the proposal to withdraw the case waits */
+};
 
 /* Why a case exists. */
 enum sw_case_kind {

@@ -142,7 +142,7 @@ void sw_case_follow_level(struct sw_engine *e, uint32_t index)
     const uint8_t level = sw_subject_of(e, c->subject)->level;
     const bool falls = level < c->level;
 
-    if (level > c->level && sw_level_is_serious(e, level))
+    if (level > c->level && (sw_level_is_serious(e, level) || c->correction == CORRECTION_UNDONE))
         sw_duties_resume(e, index);
     c->level = level;
     /* After a merge, one family's income may only seem to ease the other's trouble. */

@@ -7,7 +7,7 @@ static const char *const paces[] = {"days", "wall", "work", NULL};
 static const char *const votes[] = {"", "late", "needy", "copes", "unsure", NULL};
 static const char *const verdicts[] = {"", "true", "false", NULL};
 static const char *const proposals[] = {"", "denial", "entry", "release", NULL};
-static const char *const corrections[] = {"", "record", "rules", "resolved", NULL};
+static const char *const corrections[] = {"", "record", "rules", "resolved", "undone", NULL};
 static const char *const origins[] = {"alert", "routine", "exit", NULL};
 
 #define CASE(name, m, is_) COLUMN(name, struct sw_case, m, is_)

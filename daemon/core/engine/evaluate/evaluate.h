@@ -255,6 +255,15 @@ bool sw_rule_in_force(const struct sw_rule *r, sw_day day);
  * new dated value. */
 bool sw_by_standard(const struct sw_engine *e, uint32_t subject, uint32_t rule);
 
+/* ---- rollbacks.c -------------------------------------------------------------------------- */
+
+/* Records how the active rules differ from `old`, which they have just replaced. Returns the rules
+ * that both have, and that behave differently now. */
+struct sw_rule_set sw_rule_changes_record(struct sw_engine *e, const struct sw_ruleset *old);
+/* Returns when the change was made that the last activation has undone. Returns SW_TIME_NEVER if
+ * that activation was no rollback. */
+sw_time sw_undone_since(const struct sw_engine *e);
+
 /* ---- own_events.c ------------------------------------------------------------------------- */
 
 /* Records a decision, such as a raised alert, as an event in the household's history. The event

@@ -6,12 +6,21 @@
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/evaluate/sweep.h"
 
+/* A version that an alerting rule has had; see rollbacks.c. */
+struct sw_past_version {
+    uint64_t rule; /* a hash of the rule's name */
+    uint64_t version;
+    sw_time until;
+};
+
 struct sw_evaluator {
     /* For each feed, the last day on which it sent data. */
     SW_ROWS(sw_day) heard;
     /* The day of the last change of rules or upgrade of the program, or SW_DAY_NEVER if there was
      * none. */
     sw_day rules_since;
+    SW_ROWS(struct sw_past_version) past; /* oldest first */
+    sw_time undone_since;                 /* see sw_undone_since() */
     /* True if new and withheld tasks have to be counted again, to detect a rule that creates too
      * many. */
     bool tasks_changed;

@@ -8,12 +8,14 @@ struct sw_evaluator *sw_evaluator_new(void)
     struct sw_evaluator *ev = sw_calloc(1, sizeof(*ev));
 
     ev->rules_since = SW_DAY_NEVER;
+    ev->undone_since = SW_TIME_NEVER;
     return ev;
 }
 
 void sw_evaluator_free(struct sw_evaluator *ev)
 {
     free(ev->heard.at);
+    free(ev->past.at);
     free(ev);
 }
 
@@ -41,6 +43,8 @@ void sw_evaluator_walk(struct sw_walk *w, struct sw_engine *e)
 {
     WALK_FIELD(w, e->evaluator->tasks_changed);
     WALK_ROWS(w, e->evaluator->heard);
+    WALK_ROWS(w, e->evaluator->past);
+    WALK_FIELD(w, e->evaluator->undone_since);
 }
 
 void sw_evaluator_count(const struct sw_engine *e, struct sw_engine_counts *out)

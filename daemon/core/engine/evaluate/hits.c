@@ -198,10 +198,14 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     const struct sw_rule *r = &j->e->rules->rule[rule];
     const struct sw_subject *st = sw_subject_of(j->e, j->subject);
     bool counted = sw_hit_counts(hit);
-    enum sw_removal gone = hit->state == HIT_CARRIED ? REMOVAL_RULES : j->removal;
+    /* A rollback has released the hit from its `clear`; see sw_release_undone_causes(). */
+    const bool is_undone = hit->state == HIT_KEPT && r->keep == 0 && j->removal == REMOVAL_NONE;
+    enum sw_removal gone = hit->state == HIT_CARRIED || is_undone ? REMOVAL_RULES : j->removal;
     const bool was_denied = hit->state == HIT_DENIED;
     const bool may_stay = !is_moot(j, rule);
 
+    if (was_denied && !r->enabled)
+        return; /* the denial still holds when the rule is switched on again */
     if (may_stay && (hit->state == HIT_ON || hit->state == HIT_CARRIED) && r->clear != NULL &&
         in_force(j, r) && !sw_value_is_true(value_of(j, r, EXPRESSION_CLEAR, r->clear))) {
         hit->state = HIT_ON;

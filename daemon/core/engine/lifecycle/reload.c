@@ -4,7 +4,6 @@
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/pipeline_internal.h"
-#include "core/rules/describe/describe.h"
 
 /* Renumbers a subject's hits, and drops those of deleted rules. `now` maps each old rule's index to
  * the new one, or to SW_NONE. */
@@ -72,25 +71,14 @@ static void carry_over(struct sw_engine *e, const struct sw_ruleset *old)
 
 /* Marks the hits in effect whose rule has changed. If the next evaluation ends such a hit, that is
  * put down to the rules and not to the family. */
-static void mark_carried_hits(struct sw_engine *e, const struct sw_ruleset *old)
+static void mark_carried_hits(struct sw_engine *e, const struct sw_rule_set *changed)
 {
-    uint64_t before[RULES_MAX], now[RULES_MAX];
-    struct sw_rule_set changed = {{0}};
-
-    sw_rules_fingerprint(old, before);
-    sw_rules_fingerprint(e->rules, now);
-    for (uint32_t i = 0; i < e->rules->n_rules; i++) {
-        const uint32_t was = sw_rule_find(old, e->rules->rule[i].name);
-
-        if (was != SW_NONE && before[was] != now[i])
-            sw_rules_add(&changed, i);
-    }
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
         size_t n;
         struct sw_hit *hits = sw_hits(e, s, &n);
 
         for (size_t i = 0; i < n; i++) {
-            if (!sw_hit_counts(&hits[i]) || !sw_rules_has(&changed, hits[i].rule))
+            if (!sw_hit_counts(&hits[i]) || !sw_rules_has(changed, hits[i].rule))
                 continue;
             sw_subject_mark_dirty(e, s);
             hits[i].state = HIT_CARRIED;
@@ -101,6 +89,7 @@ static void mark_carried_hits(struct sw_engine *e, const struct sw_ruleset *old)
 enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_ruleset *old = e->rules;
+    struct sw_rule_set changed;
 
     if (e->pipeline->next_rules == NULL ||
         !sw_str_is(in->body, sw_ruleset_digest(e->pipeline->next_rules)))
@@ -111,8 +100,9 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     e->pipeline->next_rules = NULL;
     sw_rules_begin_today(e);
     carry_over(e, old);
+    changed = sw_rule_changes_record(e, old);
     if (!e->ctx.replaying)
-        mark_carried_hits(e, old);
+        mark_carried_hits(e, &changed);
     sw_upgrade_hold(e);
     sw_clocks_follow_rules(e);
     sw_people_carry(e, old);
@@ -124,7 +114,8 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     /* Check the feeds again, since the new rules may change how often each must send data. */
     sw_feeds_pass_day(e);
     sw_feeds_notify(e);
-    sw_tuning_follow_activation(e, old);
+    if (!e->ctx.replaying)
+        sw_withdrawal_follow_rollback(e, sw_tuning_follow_activation(e, old));
     sw_ruleset_free(old);
     return SW_VERDICT_ACCEPTED;
 }

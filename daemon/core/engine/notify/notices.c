@@ -200,7 +200,13 @@ void sw_notice_renew(struct sw_engine *e, struct sw_notice *n)
     n->waits = WAIT_NOTHING;
     if (n->kind != NOTICE_STORM)
         n->holder = SW_NONE;
-    *SW_ADD(m->fresh) = (uint32_t)(n - m->notices.at);
+    if (n->index != SW_NONE && sw_case_awaits_withdrawal(e, sw_case_at(e, n->index))) {
+        n->waits = WAIT_APPROVAL;
+        n->until = SW_TIME_NEVER;
+        n->waited = true;
+    } else {
+        *SW_ADD(m->fresh) = (uint32_t)(n - m->notices.at);
+    }
 }
 
 void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits, sw_time until,

@@ -44,8 +44,9 @@ enum sw_wait {
     WAIT_BUDGET,
     /* The notice is a question or an advisory, and waits for the morning's texts. */
     WAIT_MORNING,
-    WAIT_OVERDUE, /* The notice waits for a supervisor's daily digest of overdue cases. */
-    WAIT_STORM,   /* A storm holds the notice until its turn or the storm's release. */
+    WAIT_OVERDUE,  /* The notice waits for a supervisor's daily digest of overdue cases. */
+    WAIT_STORM,    /* A storm holds the notice until its turn or the storm's release. */
+    WAIT_APPROVAL, /* The notice waits for the decision on its case's withdrawal. */
     /* The notice waits for its turn in the send queue, because the engine sends only a limited
      * number of notices per input. */
     WAIT_TURN,

@@ -8,6 +8,7 @@
  * The checks are, in order: the storm guard, quiet hours, similar news sent a moment ago, and
  * the number of texts that the receiver has had today. One input handles a limited number of
  * notices, the most urgent first. Ticks follow at once for the rest. */
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
@@ -241,6 +242,30 @@ static void follow_changed_cases(struct sw_engine *e)
     }
 }
 
+/* Holds the unsent notices of each changed case that awaits its withdrawal, and reschedules them
+ * once it no longer does. A correction is dropped if an answer or a level has overtaken it. */
+static void follow_withdrawals(struct sw_engine *e)
+{
+    uint32_t index;
+
+    for (uint32_t k = 0; (index = sw_changed_case(e, k)) != SW_NONE; k++) {
+        const struct sw_case *c = sw_case_at(e, index);
+        const bool awaits = sw_case_awaits_withdrawal(e, c);
+
+        if (!awaits && c->correction == CORRECTION_UNDONE)
+            sw_case_stop_awaiting_withdrawal(e, index);
+        for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
+            if (n->waits == WAIT_FINISHED || awaits == (n->waits == WAIT_APPROVAL))
+                continue;
+            if (!awaits && n->kind == NOTICE_CORRECTED &&
+                (!sw_case_is_unanswered(e, c) || (c->level > 0 && c->level >= n->sent.level)))
+                sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));
+            else
+                sw_notice_renew(e, n);
+        }
+    }
+}
+
 /* Reschedules the notices whose quiet hours have been shortened by new rules. */
 static void follow_quiet_hours(struct sw_engine *e)
 {
@@ -257,6 +282,7 @@ bool sw_notices_flush(struct sw_engine *e)
     struct sw_notify *m = e->notify;
     size_t steps;
 
+    follow_withdrawals(e);
     sw_storms_follow(e);
     follow_changed_cases(e);
     if (e->ctx.outage)

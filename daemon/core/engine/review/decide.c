@@ -186,5 +186,6 @@ void sw_reviews_pass_day(struct sw_engine *e)
             sw_review_remove(e, item);
         }
     }
+    sw_withdrawals_pass_day(e);
     sw_reminders_plan(e);
 }

@@ -285,11 +285,12 @@ void sw_emergencies_fire(struct sw_engine *e, uint32_t unused)
 
 void sw_review_notify_author(struct sw_engine *e, const struct sw_review_item *item)
 {
-    const bool has_expired = item->state == SW_REVIEW_EXPIRED;
-    const struct sw_str text =
-        sw_office_text(e, sw_arena_printf(&e->arena, "您提交的%u号没有生效", item->number), 1,
-                       sw_arena_printf(&e->arena, "“%s”", sw_review_kind_of(item)->label),
-                       sw_str(has_expired ? "到期没有人批准，仍需办理的请重新提交" : "被退回"));
+    const char *why = item->state == SW_REVIEW_EXPIRED ? "到期没有人批准，仍需办理的请重新提交"
+                      : item->state == SW_REVIEW_OBSOLETE ? "别的改动先生效了，仍需办理的请重新提交"
+                                                          : "被退回";
+    const struct sw_str text = sw_office_text(
+        e, sw_arena_printf(&e->arena, "您提交的%u号没有生效", item->number), 1,
+        sw_arena_printf(&e->arena, "“%s”", sw_review_kind_of(item)->label), sw_str(why));
 
     if (item->author.cadre != SW_NONE && !e->ctx.backfill &&
         !sw_account_is(e, item->author, item->decider.cadre))

@@ -37,9 +37,13 @@ void sw_emergencies_fire(struct sw_engine *e, uint32_t unused);
 enum sw_verdict sw_withdrawal_propose(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies SW_TUNING_PROPOSE. */
 enum sw_verdict sw_tuning_propose(struct sw_engine *e, const struct sw_envelope *env);
-/* Ends all proposed changes of parameters after an activation that changed more than settings: the
- * one that it carried out as approved, and the others as obsolete. */
-void sw_tuning_follow_activation(struct sw_engine *e, const struct sw_ruleset *old);
+/* Updates the proposed changes of rules after an activation. Those that it has carried out or made
+ * void end, and the others now apply to the new rules. Returns the approved one, or NULL. */
+const struct sw_review_item *sw_tuning_follow_activation(struct sw_engine *e,
+                                                         const struct sw_ruleset *old);
+/* Proposes to withdraw the cases that an activation leaves without a cause, if it is a rollback.
+ * `tuning` is the approved change that the activation has carried out, or NULL. */
+void sw_withdrawal_follow_rollback(struct sw_engine *e, const struct sw_review_item *tuning);
 
 /* ---- set_aside.c -------------------------------------------------------------------------- */
 

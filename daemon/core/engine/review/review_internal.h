@@ -29,8 +29,13 @@ void sw_review_carried_out(struct sw_engine *e, const struct sw_review_item *ite
 
 /* Sets the timer for today's reminders, if this is a working day. */
 void sw_reminders_plan(struct sw_engine *e);
-/* Notifies the author that a proposal has expired, or that somebody else has declined it. */
+/* Notifies the author that a proposal has expired or is void, or that another has declined it. */
 void sw_review_notify_author(struct sw_engine *e, const struct sw_review_item *item);
+
+/* ---- withdrawal.c ---------------------------------------------------------------------------- */
+
+/* Lets the cases go on whose proposal has become obsolete, such as by a restore. */
+void sw_withdrawals_pass_day(struct sw_engine *e);
 
 /* ---- emergency.c ----------------------------------------------------------------------------- */
 

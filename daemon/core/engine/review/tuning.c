@@ -1,11 +1,14 @@
 /* tuning.c - the review item for a change of parameters or rules.
  *
  * The engine cannot activate rules, so an approval only notes who gave it. The daemon then previews
- * and activates the change (office/rules/tuning.c), and that activation ends the item. */
+ * and activates the change (office/rules/tuning.c), and that activation ends the item.
+ *
+ * Another activation makes a proposal void only if it changes what the proposal names. */
 #include "core/engine/review/tuning.h"
 #include "base/text/i18n.h"
 #include "core/engine/review/review_internal.h"
 #include "core/model/schema/field_changes.h"
+#include "core/rules/describe_parts.h"
 #include "core/rules/settings.h"
 
 enum { WAITING_MAX = 20 }; /* for each author */
@@ -74,36 +77,114 @@ static void approve(struct sw_engine *e, const struct sw_review_item *approved)
     }
 }
 
-/* Checks whether the local.yaml that an approved item proposes is in force. Its fingerprint may not
- * show that, because a text that removes a rule or parameter also removes its setting. */
-static bool is_text_in_force(struct sw_engine *e, const struct sw_review_item *item)
+/* ---- following an activation -------------------------------------------------------------- */
+
+/* Checks whether the local.yaml of these changes is in force. The item's key may not show that,
+ * because a text that removes a rule or parameter also removes its setting. */
+static bool is_text_in_force(struct sw_engine *e, const struct sw_json *changes)
 {
-    const struct sw_str changes = sw_tuning_proposal_of(item, &e->arena).changes;
-    const struct sw_json *local =
-        sw_json_get(sw_review_details(e, sw_arena_str(&e->arena, changes).p), "local");
+    const struct sw_json *local = sw_json_get(changes, "local");
     const struct sw_setting_state now = sw_local_file(e->rules, &e->arena);
 
-    return item->decider.name != SW_NONE && local != NULL &&
-           !sw_str_eq(sw_json_text(local, "version"), now.version) &&
+    return local != NULL && !sw_str_eq(sw_json_text(local, "version"), now.version) &&
            sw_str_eq(sw_json_text(local, "text"), now.value);
 }
 
-void sw_tuning_follow_activation(struct sw_engine *e, const struct sw_ruleset *old)
+/* Checks whether two rulesets have a parameter with the same values. `key` is NAME or NAME@DATE. */
+static bool is_same_param(const struct sw_ruleset *a, const struct sw_ruleset *b, struct sw_str key)
 {
-    const struct sw_review_item *item;
-    uint64_t active;
+    struct sw_str name;
+    const struct sw_param *x, *y;
 
-    if (e->ctx.replaying)
-        return;
-    active = sw_tuning_fingerprint(e->rules, sw_bundle_tuned(e->rules->bundle));
-    if (active == sw_tuning_fingerprint(old, sw_bundle_tuned(old->bundle)))
-        return;
-    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
-        if (is_waiting(item) && (item->key == active || is_text_in_force(e, item)))
-            sw_review_carried_out(e, item);
-        else if (is_waiting(item))
-            sw_review_end(e, item, SW_REVIEW_OBSOLETE, SW_STR(""));
+    sw_str_split(&key, '@', &name);
+    if (sw_param_find(a, name) < 0 || sw_param_find(b, name) < 0)
+        return false;
+    x = &a->param[sw_param_find(a, name)];
+    y = &b->param[sw_param_find(b, name)];
+    for (size_t i = 0; i < x->n + y->n; i++) {
+        const sw_day from = i < x->n ? x->value[i].from : y->value[i - x->n].from;
+
+        if (!sw_param_equal(sw_param_on(x, from)->value, sw_param_on(y, from)->value))
+            return false;
     }
+    return true;
+}
+
+/* Checks whether the activation has changed a parameter or a switch that `changes` names. */
+static bool is_overtaken(const struct sw_engine *e, const struct sw_ruleset *old,
+                         const struct sw_json *changes)
+{
+    for (const struct sw_json *c = sw_json_first(changes, "params"); c != NULL; c = c->next) {
+        if (!is_same_param(old, e->rules, c->key))
+            return true;
+    }
+    for (const struct sw_json *c = sw_json_first(changes, "rules"); c != NULL; c = c->next) {
+        const uint32_t was = sw_rule_find(old, c->key), is = sw_rule_find(e->rules, c->key);
+
+        if (was == SW_NONE || is == SW_NONE || old->rule[was].enabled != e->rules->rule[is].enabled)
+            return true;
+    }
+    return false;
+}
+
+/* Returns the key of `changes` on top of the active rules, or 0 if they no longer fit these. */
+static uint64_t key_of(struct sw_engine *e, const struct sw_json *changes)
+{
+    struct sw_diag diag = {0};
+    struct sw_buf tuned = {0};
+    uint64_t key;
+
+    sw_tuning_put(e->rules, changes, e->today, &tuned, &diag);
+    key = diag.errors > 0 ? 0 : sw_tuning_fingerprint(e->rules, sw_buf_view(&tuned));
+    sw_buf_free(&tuned);
+    sw_diag_free(&diag);
+    return key;
+}
+
+/* Ends or keeps one waiting item. `active` is the fingerprint of the new rules. */
+static void follow_activation(struct sw_engine *e, const struct sw_review_item *item,
+                              const struct sw_ruleset *old, uint64_t active)
+{
+    const struct sw_tuning_proposal p = sw_tuning_proposal_of(item, &e->arena);
+    const struct sw_json *changes = sw_review_details(e, sw_arena_str(&e->arena, p.changes).p);
+    uint64_t key;
+
+    if (item->key == active || is_text_in_force(e, changes)) {
+        sw_review_carried_out(e, item);
+        return;
+    }
+    /* A rollback replaces the whole tuning, and would undo the new change too. */
+    key = p.rollback != 0 || is_overtaken(e, old, changes) ? 0 : key_of(e, changes);
+    if (key != 0) {
+        sw_review_edit(e, item)->key = key;
+        return;
+    }
+    sw_review_end(e, item, SW_REVIEW_OBSOLETE, SW_STR("别的改动先生效了"));
+    sw_review_notify_author(e, item);
+}
+
+const struct sw_review_item *sw_tuning_follow_activation(struct sw_engine *e,
+                                                         const struct sw_ruleset *old)
+{
+    const uint64_t active = sw_tuning_fingerprint(e->rules, sw_bundle_tuned(e->rules->bundle));
+    const struct sw_review_item *item, *approved = NULL;
+
+    if (active == sw_tuning_fingerprint(old, sw_bundle_tuned(old->bundle)))
+        return NULL;
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        if (!is_waiting(item))
+            continue;
+        follow_activation(e, item, old, active);
+        if (item->state == SW_REVIEW_APPROVED)
+            approved = item;
+    }
+    return approved;
+}
+
+bool sw_tuning_is_void(const struct sw_review_item *item)
+{
+    return item->state == SW_REVIEW_OBSOLETE && item->answer != NULL &&
+           strcmp(item->kind, SW_TUNING_REVIEW) == 0;
 }
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)

@@ -20,5 +20,7 @@ struct sw_tuning_proposal {
 /* Returns what an item of this kind proposes, with strings in `arena`. */
 struct sw_tuning_proposal sw_tuning_proposal_of(const struct sw_review_item *item,
                                                 struct sw_arena *arena);
+/* Checks whether the item is a proposal of this kind that another activation has made void. */
+bool sw_tuning_is_void(const struct sw_review_item *item);
 
 #endif

@@ -3,16 +3,25 @@
  *
  * The item's details list the cases, as {"cases":[100,101]}. The approval ends only those, and only
  * if they have had no news and no answer since the proposal, and their family has not applied
- * for help. A restore makes the item obsolete, because it may have lost such an answer. */
+ * for help. A restore makes the item obsolete, because it may have lost such an answer.
+ *
+ * A rollback of rules makes this proposal itself, for the serious cases that were opened since the
+ * undone change. These wait in silence until it is decided, so that each person gets one text: "do
+ * not visit" after an approval, and otherwise "please check". */
 #include "base/text/i18n.h"
 #include "core/engine/cases/changes/changes.h"
+#include "core/engine/evaluate/emergencies.h"
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/feeds/imports.h"
 #include "core/engine/review/review_internal.h"
+#include "core/engine/review/tuning.h"
 #include "core/engine/submissions/applications.h"
+#include <stdlib.h>
 
 /* An approval is one input, so it must not end more cases than this. */
 enum { CASES_MAX = 1000 };
+/* The key of an item that a rollback has made. Any other item has the key 0. */
+enum { BY_ROLLBACK = 1 };
 
 /* Returns the indexes of the item's cases that still exist, in the engine's arena, and sets *n. */
 static const uint32_t *cases_of(struct sw_engine *e, const struct sw_review_item *item, size_t *n)
@@ -65,6 +74,23 @@ static bool would_end(const struct sw_engine *e, const struct sw_review_item *it
     return sw_case_at(e, index)->news_at <= item->at && may_withdraw(e, index);
 }
 
+/* Returns the details of an item about `n` cases. */
+static struct sw_str details_of(struct sw_engine *e, const uint32_t *index, size_t n)
+{
+    struct sw_buf details = {0};
+    struct sw_jw w = {.out = &details};
+
+    sw_jw_object(&w);
+    sw_jw_list(&w, "cases");
+    for (size_t i = 0; i < n; i++)
+        sw_jw_int(&w, sw_case_number(e, index[i]));
+    sw_jw_end(&w);
+    sw_jw_end(&w);
+    return sw_buf_move(&details, &e->arena);
+}
+
+/* ---- a person's proposal ------------------------------------------------------------------ */
+
 /* Returns the details that list the cases of the last `days` days, and sets *count. Unless `file`
  * is NULL, only the cases of its subjects are listed, and unless `rule` is empty only those that it
  * raised. */
@@ -72,25 +98,34 @@ static struct sw_str list_cases(struct sw_engine *e, int64_t days,
                                 const struct sw_import_times *file, struct sw_str rule,
                                 uint32_t *count)
 {
-    struct sw_buf details = {0};
-    struct sw_jw w = {.out = &details};
+    uint32_t *listed = SW_ARENA_ARRAY(&e->arena, uint32_t, CASES_MAX);
 
     *count = 0;
-    sw_jw_object(&w);
-    sw_jw_list(&w, "cases");
     for (uint32_t i = 0; i < sw_open_count(e) && *count < CASES_MAX; i++) {
         const uint32_t index = sw_open_index(e, i);
 
         if (sw_withdrawal_would_list(e, index, days) &&
             (rule.n == 0 || sw_case_was_raised_by(e, sw_case_at(e, index), rule)) &&
-            (file == NULL || sw_import_reached_at(e, file, sw_case_at(e, index)->subject) != 0)) {
-            sw_jw_int(&w, sw_case_number(e, index));
-            ++*count;
-        }
+            (file == NULL || sw_import_reached_at(e, file, sw_case_at(e, index)->subject) != 0))
+            listed[(*count)++] = index;
     }
-    sw_jw_end(&w);
-    sw_jw_end(&w);
-    return sw_buf_move(&details, &e->arena);
+    return details_of(e, listed, *count);
+}
+
+/* Makes an officer the author of the operator's proposal, so that another one has to approve it. */
+static enum sw_verdict adopt(struct sw_engine *e, const struct sw_review_item *item,
+                             struct sw_str reason)
+{
+    struct sw_review_item *adopted;
+
+    if (item == NULL || strcmp(item->kind, SW_WITHDRAWAL_REVIEW) != 0 ||
+        item->author.cadre != SW_NONE || !sw_review_waits_for(e, item, sw_author_account(e).cadre))
+        return sw_refuse(e, SW_REFUSED_CONFLICT, _("this item no longer waits for a decision"));
+    adopted = sw_review_edit(e, item);
+    adopted->author = sw_author_account(e);
+    free(adopted->text);
+    adopted->text = sw_str_dup(reason);
+    return SW_VERDICT_ACCEPTED;
 }
 
 enum sw_verdict sw_withdrawal_propose(struct sw_engine *e, const struct sw_envelope *env)
@@ -101,8 +136,10 @@ enum sw_verdict sw_withdrawal_propose(struct sw_engine *e, const struct sw_envel
     struct sw_import_times file;
     struct sw_str details;
     uint64_t import;
-    int64_t days;
+    int64_t days, number;
 
+    if (sw_str_int(sw_json_word(env->data, "review"), &number))
+        return adopt(e, sw_review_find(e, number), sw_json_text(env->data, "reason"));
     if (!sw_str_int(sw_json_word(env->data, "days"), &days) || days < 0)
         return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),
                          SW_STR_ARG(env->type), "days");
@@ -128,9 +165,28 @@ enum sw_verdict sw_withdrawal_propose(struct sw_engine *e, const struct sw_envel
     return SW_VERDICT_ACCEPTED;
 }
 
+/* ---- deciding ----------------------------------------------------------------------------- */
+
 static struct sw_str name_of(struct sw_engine *e, struct sw_account account)
 {
-    return sw_registry_text(&e->registry, e->registry.cadre[account.cadre].name);
+    return account.cadre == SW_NONE
+               ? SW_STR("系统管理员")
+               : sw_registry_text(&e->registry, e->registry.cadre[account.cadre].name);
+}
+
+/* Lets the cases go on that have waited for an item which has ended. */
+static void release_cases(struct sw_engine *e, const struct sw_review_item *item)
+{
+    size_t n;
+    const uint32_t *index = cases_of(e, item, &n);
+
+    for (size_t i = 0; i < n && item->key == BY_ROLLBACK; i++) {
+        const struct sw_case *c = sw_case_at(e, index[i]);
+
+        /* After later news, the case can only be waiting for a later rollback's item. */
+        if (c->correction == CORRECTION_UNDONE && c->news_at <= item->at)
+            sw_case_stop_awaiting_withdrawal(e, index[i]);
+    }
 }
 
 static void approve(struct sw_engine *e, const struct sw_review_item *item)
@@ -145,6 +201,131 @@ static void approve(struct sw_engine *e, const struct sw_review_item *item)
         if (would_end(e, item, index[i]))
             sw_case_withdraw(e, index[i], why);
     }
+    release_cases(e, item);
+}
+
+static bool is_obsolete(struct sw_engine *e, const struct sw_review_item *item)
+{
+    size_t n;
+    const uint32_t *index;
+
+    if (item->key != BY_ROLLBACK)
+        return false;
+    index = cases_of(e, item, &n);
+    while (n > 0 && !would_end(e, item, index[n - 1]))
+        n--;
+    return n == 0;
+}
+
+void sw_withdrawals_pass_day(struct sw_engine *e)
+{
+    const struct sw_review_item *item;
+
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        if (item->state == SW_REVIEW_OBSOLETE && strcmp(item->kind, SW_WITHDRAWAL_REVIEW) == 0)
+            release_cases(e, item);
+    }
+}
+
+/* ---- a rollback's proposal ---------------------------------------------------------------- */
+
+/* Evaluates the serious cases that were opened since the undone change, ahead of the ticks. Returns
+ * those whose level falls, in the engine's arena, and sets *n. */
+static const uint32_t *evaluate_undone_cases(struct sw_engine *e, size_t *n)
+{
+    const uint32_t n_open = sw_open_count(e);
+    uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, n_open + 1);
+
+    for (uint32_t i = 0; i < n_open; i++)
+        index[i] = sw_open_index(e, i);
+    *n = 0;
+    for (uint32_t i = 0; i < n_open; i++) {
+        const struct sw_case was = *sw_case_at(e, index[i]);
+
+        sw_release_undone_causes(e, index[i]);
+        if (was.opened < sw_undone_since(e) || !sw_case_is_serious(e, &was) ||
+            !sw_evaluation_begin_work(e, was.subject))
+            continue;
+        sw_assess_due(e, was.subject);
+        sw_work_end(e);
+        if (sw_case_at(e, index[i])->level < was.level)
+            index[(*n)++] = index[i];
+    }
+    e->ctx.by_time = false;
+    return index;
+}
+
+/* Adds the draft as an item about `n` cases, unless none of them can be withdrawn. Carries it out
+ * at once if it has a decider. */
+static void propose_undone(struct sw_engine *e, struct sw_review_item draft, const uint32_t *index,
+                           size_t n, struct sw_str reason)
+{
+    const sw_time expiry = sw_local_midnight(e, sw_review_last_day(e, &draft) + 1);
+    const struct sw_review_item *item;
+
+    draft.count = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (!may_withdraw(e, index[i]))
+            continue;
+        draft.count++;
+        if (draft.state == SW_REVIEW_WAITING)
+            sw_case_await_withdrawal(e, index[i], expiry);
+    }
+    if (draft.count == 0)
+        return;
+    item = sw_review_add(e, draft, details_of(e, index, n), reason);
+    if (draft.state == SW_REVIEW_APPROVED)
+        approve(e, item);
+}
+
+/* Checks whether an approved change of rules is a rollback by two people who may withdraw cases. */
+static bool covers_withdrawal(struct sw_engine *e, const struct sw_review_item *tuning,
+                              const struct sw_review_item *draft)
+{
+    return sw_tuning_proposal_of(tuning, &e->arena).rollback != 0 &&
+           sw_review_waits_for(e, draft, tuning->author.cadre) &&
+           sw_review_waits_for(e, draft, tuning->decider.cadre);
+}
+
+void sw_withdrawal_follow_rollback(struct sw_engine *e, const struct sw_review_item *tuning)
+{
+    struct sw_review_item draft = sw_review_draft(e, SW_WITHDRAWAL_REVIEW);
+    struct sw_str reason = SW_STR("");
+    const uint32_t *index;
+    size_t n;
+
+    if (sw_undone_since(e) == SW_TIME_NEVER || e->ctx.backfill)
+        return;
+    draft.key = BY_ROLLBACK;
+    if (tuning != NULL && covers_withdrawal(e, tuning, &draft)) {
+        draft.state = SW_REVIEW_APPROVED;
+        draft.decider = tuning->decider;
+        draft.decided = e->now;
+    }
+    if (tuning != NULL) {
+        draft.author = tuning->author;
+        reason = sw_str(tuning->text == NULL ? "" : tuning->text);
+    } else {
+        draft.author.name = sw_intern_add(&e->registry.texts, SW_STR(SW_OPERATOR));
+    }
+    index = evaluate_undone_cases(e, &n);
+    for (size_t first = 0; first < n; first += CASES_MAX)
+        propose_undone(e, draft, index + first, n - first < CASES_MAX ? n - first : CASES_MAX,
+                       reason);
+}
+
+/* ---- showing ------------------------------------------------------------------------------ */
+
+static const char *fate_of(const struct sw_engine *e, const struct sw_review_item *item,
+                           uint32_t index)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+
+    if (item->state == SW_REVIEW_WAITING ? would_end(e, item, index) : sw_case_is_withdrawn(c))
+        return "撤销";
+    if (c->verdict_by != SW_NONE)
+        return "不撤销，已经有人入户";
+    return c->level > 0 ? "不撤销，另有预警原因" : "不撤销";
 }
 
 static const struct sw_review_row *rows_of(struct sw_engine *e, const struct sw_review_item *item,
@@ -155,22 +336,21 @@ static const struct sw_review_row *rows_of(struct sw_engine *e, const struct sw_
 
     for (size_t i = 0; i < *n; i++) {
         const struct sw_case *c = sw_case_at(e, index[i]);
-        const bool ends = item->state == SW_REVIEW_WAITING ? would_end(e, item, index[i])
-                                                           : sw_case_is_withdrawn(c);
 
         rows[i] = (struct sw_review_row){
             .household = sw_is_area(c->subject) ? SW_NONE : c->subject,
             .area = sw_place_of(e, c->subject),
             .text = sw_arena_printf(&e->arena, "个案%u（原为%.*s）：%s", c->number,
                                     SW_STR_ARG(e->rules->level[sw_case_gravity(c)].label),
-                                    ends ? "撤销" : "不撤销")};
+                                    fate_of(e, item, index[i]))};
     }
     return rows;
 }
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
 {
-    return sw_arena_printf(&e->arena, "撤销%u件原因已经不在、也没有人核实过的个案", item->count);
+    return sw_arena_printf(&e->arena, "%s撤销%u件原因已经不在、也没有人核实过的个案",
+                           item->key == BY_ROLLBACK ? "规则已退回，" : "", item->count);
 }
 
 const struct sw_review_kind sw_withdrawal_review = {
@@ -179,6 +359,8 @@ const struct sw_review_kind sw_withdrawal_review = {
     .permission = SW_PERMISSION_RESOLVE,
     .is_urgent = true,
     .approve = approve,
+    .decline = release_cases,
+    .is_obsolete = is_obsolete,
     .expire_after_days = 7,
     .describe = describe,
     .rows = rows_of,

@@ -10,6 +10,7 @@
 #include "base/text/i18n.h"
 #include "core/engine/review.h"
 #include "core/explain/preview.h"
+#include "core/rules/param_order.h"
 #include "core/rules/pull.h"
 #include "core/rules/settings.h"
 #include "rulecheck.h"
@@ -216,6 +217,7 @@ static void activate(struct sw_activator *a, bool waits)
     TOTAL("out_count", "household_effect", "out_count", N_("households no longer on a level"))     \
     TOTAL("opened_case_count", "case_effect", "opened_count", N_("cases opened"))                  \
     TOTAL("closed_case_count", "case_effect", "closed_count", N_("cases closed"))                  \
+    TOTAL("withdrawable_case_count", "case_effect", "withdrawable_count", N_("cases to withdraw")) \
     TOTAL("moved_case_count", "case_effect", "moved_count", N_("cases moved by the workflow"))     \
     TOTAL("opened_task_count", "task_effect", "opened_count", N_("tasks"))                         \
     TOTAL("closed_task_count", "task_effect", "closed_count", N_("tasks closed"))                  \
@@ -315,6 +317,10 @@ static void decide_tuned(struct sw_activator *a, const struct sw_json *preview)
 
 static void decide_files(struct sw_activator *a, const struct sw_json *preview)
 {
+    for (const struct sw_json *p = sw_json_first(preview, "voided_proposals"); p != NULL;
+         p = p->next)
+        sw_buf_printf(&a->text, _("these rules make the waiting proposal %lld void: %.*s\n"),
+                      (long long)sw_json_int(p, "review"), SW_STR_ARG(sw_json_text(p, "summary")));
     if (preview != NULL)
         check_limits(a, preview);
     else
@@ -493,20 +499,26 @@ static void keep_active_rules(struct sw_activator *a)
  * proposed. */
 static void apply_tuned(struct sw_activator *a)
 {
-    struct sw_diag diag = {0};
+    struct sw_diag diag = {0}, crossed = {0};
 
     if (a->current.after == sw_ruleset_activation(active_rules(a)))
         a->rs =
             sw_ruleset_tune(sw_ruleset_bundle(active_rules(a)), a->tuned, a->conf.folder, &diag);
-    sw_diag_free(&diag);
-    if (a->rs == NULL) {
-        sw_buf_cstr(&a->text, _("other rules have become active meanwhile\n"));
+    /* Two proposals that are right by themselves can cross their lines. */
+    if (a->rs != NULL && sw_str_is(a->why.origin, "pages"))
+        sw_check_changed_order(a->rs, active_rules(a),
+                               sw_engine_day(sw_service_engine(a->conf.service)), &crossed);
+    if (a->rs == NULL || crossed.first != NULL) {
+        sw_buf_cstr(&a->text, a->rs == NULL ? _("other rules have become active meanwhile\n")
+                                            : crossed.first->message.p);
         end(a, false);
     } else if (sw_str_is(a->why.origin, SW_ORIGIN_SETTINGS)) {
         activate(a, true);
     } else {
         try_rules(a);
     }
+    sw_diag_free(&diag);
+    sw_diag_free(&crossed);
 }
 
 /* Moves the workbench's changes into the stored text of local.yaml, as `rules pull` has done in the

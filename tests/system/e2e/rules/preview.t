@@ -59,7 +59,7 @@ is "$(preview --format json --limit 1000 "$work/other" | jq '[.affected[] | sele
 text=$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN preview "$work/other")
 like "$text" "有变化的 40 户（全县 42 户）：新增预警 40，升级 0，降级 0，撤销 0" "in Chinese too"
 like "$text" "新增和升级的在 2 个乡镇，最多的是大溪镇（30 户）" "with the places"
-like "$text" "预警激增，会扣住：40 户，“近12个月自付医疗费过高”" "and what would be held"
+like "$text" "预警激增：“近12个月自付医疗费过高”今天超过 30 户的上限，会扣住 40 户" "and what would be held"
 is "$(state)" "$before" "looking changed nothing: no input, no step, no message, no task, no snapshot"
 is "$(status_of .active_rules.digest)" "$(shown .active_digest)" "and the rules in force are what they were"
 
@@ -83,7 +83,7 @@ sed -i 's/value: 2000/value: 5000/' "$work/other/local.yaml"
 preview --format json "$work/other" >"$work/preview.json"
 is "$(shown '"\(.household_effect.out_count) \(.case_effect.closed_count) \(.message_effect.more_count)"')" "40 0 0" \
     "to take it back removes every level, but ends no orange case"
-is "$(shown '[.affected[].case_change.name] | unique[]')" null "nor does the list say so of any"
+is "$(shown '[.affected[].case_change.name] | unique[]')" withdrawable "and proposes to withdraw them"
 mv "$work/data/shouwang.snapshot" "$work/kept"
 is "$(preview --format json "$work/other")" "$(cat "$work/preview.json")" "without a snapshot the log says the same"
 mv "$work/kept" "$work/data/shouwang.snapshot"

@@ -27,6 +27,16 @@ bool sw_case_is_recent(const struct sw_engine *e, const struct sw_case *c, int64
 /* Closes a case for which sw_case_can_withdraw() holds, and notifies the people who were alerted.
  * `why` is written into the case's record. */
 void sw_case_withdraw(struct sw_engine *e, uint32_t index, struct sw_str why);
+/* Makes a case wait for the decision on its withdrawal. Its clock stops, at most until `until`, and
+ * its notices wait. */
+void sw_case_await_withdrawal(struct sw_engine *e, uint32_t index, sw_time until);
+/* Checks whether the case waits so. A level, an answer or its end stops the wait. */
+bool sw_case_awaits_withdrawal(const struct sw_engine *e, const struct sw_case *c);
+/* Lets a case that has waited so go on. Does nothing for any other case. */
+void sw_case_stop_awaiting_withdrawal(struct sw_engine *e, uint32_t index);
+/* Prepares an open case's evaluation after a rollback of rules, as sw_release_causes() does after
+ * a retraction. Only the hits of changed rules are released. */
+void sw_release_undone_causes(struct sw_engine *e, uint32_t index);
 /* Checks whether the case was closed as withdrawn, because its causes were retracted. */
 bool sw_case_is_withdrawn(const struct sw_case *c);
 

@@ -3,11 +3,12 @@
  * A yellow case that has no level left and that nobody has examined ends as withdrawn. Any other
  * case keeps its visits, with the deadline of the level that is left, until a person ends it or two
  * officers withdraw it (../../review/withdrawal.c). Either way, each person who was notified gets
- * one correction. */
+ * one correction. While a rollback's proposal to withdraw a case waits, so does that correction. */
 #include "core/engine/cases/changes/corrections.h"
 #include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/changes/changes.h"
+#include "core/engine/cases/deadlines/clocks.h"
 
 static void forget_notified(struct sw_engine *e, uint32_t index, bool keeps_causes)
 {
@@ -120,6 +121,10 @@ void sw_case_follow_removal(struct sw_engine *e, uint32_t index, enum sw_removal
     const bool was_unanswered = sw_case_is_unanswered(e, c);
     const bool was_wrong = clear_wrong_names(e, c->subject);
 
+    /* The storm guard suspects mass corrections by new rules, but a rollback is meant to cause
+     * them. */
+    if (removal == REMOVAL_RULES && c->opened >= sw_undone_since(e))
+        e->ctx.by_time = false;
     c->correction = removal == REMOVAL_RULES ? CORRECTION_RULES : CORRECTION_RECORD;
     sw_step_by(e, index, steps[removal].step, SW_STR("engine"), sw_str(steps[removal].text));
     sw_change_of(e, index)->is_correction = true;
@@ -151,29 +156,65 @@ void sw_release_hit(const struct sw_engine *e, struct sw_hit *hit, sw_time impor
     const struct sw_rule *rule = &e->rules->rule[hit->rule];
 
     /* A kept hit counts until its next evaluation, but `clear` no longer holds it. */
-    if (hit->state == HIT_ON && rule->clear != NULL && rule->keep == 0 && rule->hard > 0 &&
+    if (sw_hit_counts(hit) && rule->clear != NULL && rule->keep == 0 && rule->hard > 0 &&
         hit->since >= sw_local_day(e, imported))
         hit->state = HIT_KEPT;
+}
+
+/* Releases the hits in this state whose level the case has reached only since the time `at`. */
+static void release_hits(struct sw_engine *e, uint32_t index, enum sw_hit_state state, sw_time at)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    size_t n;
+    struct sw_hit *hits = sw_hits(e, c->subject, &n);
+
+    sw_subject_mark_dirty(e, c->subject);
+    for (size_t i = 0; i < n; i++) {
+        const uint8_t level = (uint8_t)e->rules->rule[hits[i].rule].hard;
+
+        if (hits[i].state == state && level > 0 && has_risen_since(e, c, level, at))
+            sw_release_hit(e, &hits[i], at);
+    }
 }
 
 void sw_release_causes(struct sw_engine *e, uint32_t subject, sw_time imported)
 {
     const uint32_t index = e->ctx.replaying ? SW_NONE : sw_open_case(e, subject);
-    struct sw_hit *hits;
-    size_t n;
 
     if (e->ctx.backtest != NULL)
         e->ctx.backtest->release_causes(e, subject, imported);
-    if (index == SW_NONE)
-        return;
-    sw_subject_mark_dirty(e, subject);
-    hits = sw_hits(e, subject, &n);
-    for (size_t i = 0; i < n; i++) {
-        const uint8_t level = (uint8_t)e->rules->rule[hits[i].rule].hard;
+    if (index != SW_NONE)
+        release_hits(e, index, HIT_ON, imported);
+}
 
-        if (level > 0 && has_risen_since(e, sw_case_at(e, index), level, imported))
-            sw_release_hit(e, &hits[i], imported);
-    }
+void sw_release_undone_causes(struct sw_engine *e, uint32_t index)
+{
+    release_hits(e, index, HIT_CARRIED, sw_undone_since(e));
+}
+
+bool sw_case_awaits_withdrawal(const struct sw_engine *e, const struct sw_case *c)
+{
+    return c->correction == CORRECTION_UNDONE && sw_case_can_withdraw(e, c);
+}
+
+void sw_case_await_withdrawal(struct sw_engine *e, uint32_t index, sw_time until)
+{
+    sw_case_edit(e, index)->correction = CORRECTION_UNDONE;
+    sw_clock_pause(e, index, until);
+    sw_step(e, index, STEP_PAUSED, "规则已退回，等县里决定是否撤销；暂停计时，不发消息");
+    sw_case_changed(e, index);
+}
+
+void sw_case_stop_awaiting_withdrawal(struct sw_engine *e, uint32_t index)
+{
+    struct sw_case *c = sw_case_edit(e, index);
+
+    if (c->correction != CORRECTION_UNDONE)
+        return;
+    c->correction = CORRECTION_RULES;
+    if (c->closed == SW_DAY_NEVER && sw_duties_resume(e, index))
+        sw_step(e, index, STEP_RESUMED, "没有撤销，继续计时");
+    sw_case_changed(e, index);
 }
 
 void sw_case_follow_corrected_cost(struct sw_engine *e, const struct sw_event *ev)

@@ -113,6 +113,7 @@ const Totals = ({
     <${Figure} n="${households.new_count + households.up_count}户" label="等级升高" />
     <${Figure} n="${households.down_count + households.out_count}户" label="等级降低" />
   </div>
+  ${cases.withdrawable_count > 0 && html`<p><b>另有${cases.withdrawable_count}件橙色、红色个案没有了原因，一并提请撤销。</b></p>`}
   <p>
     ${messages.more_count > 0 && `马上多发${messages.more_count}条消息，${messages.recipient_count}人收。`}${messages.question_count > 0 && `早上另外要问人${messages.question_count}次。`}
   </p>
@@ -122,6 +123,7 @@ const Totals = ({
 const ClaimEffects = ({ effects }) =>
   effects.length > 0 &&
   html`
+    <h3>政策找人和保障排查</h3>
     ${table({
       label: '政策找人和保障排查',
       rows: effects,
@@ -152,35 +154,21 @@ async function propose(what, { seal = '', household_effect }) {
   return '已提交。请另一位有权限的人打开“预警标准”，同意后生效。';
 }
 
-/** @param {{preview: Effect}} props */
-function Preview({ preview }) {
+/** @param {{preview: Effect, voided: Effect['voided_proposals']}} props */
+function Preview({ preview, voided }) {
   const [trail, go] = useState('');
   const levels = preview.household_effect.level_effects.slice(0, -1);
   const most = Math.max(...levels.flatMap(l => [l.before_count, l.after_count]));
   return html`
     <${Totals} preview=${preview} />
-    ${preview.undecided_rules.map(
-      u =>
-        html`<p class="doubts">
-          “${u.rule.label}”有${u.household_count}户缺数据，判断不了，按不符合算。
-        </p>`
-    )}
     ${preview.new_storms.map(
       s => html`
         <p class="bad">
-          “${s.rule ? s.rule.label : '全县'}”一次要发${s.held_count}户，平常一天${s.usual_count}户：会先排队，等县里放行。
+          “${s.label}”今天会超过一天${s.bound_count}户的上限，有${s.held_count}户要先排队：等县里放行，或者每天早上发一批。
         </p>
       `
     )}
-    ${table({
-      label: '各等级户数',
-      rows: levels,
-      columns: {
-        '等级': l => html`<${Level} level=${l.level} />`,
-        '现在': l => html`<${Bar} n=${l.before_count} of=${most} />`,
-        '改了以后': l => html`<${Bar} n=${l.after_count} of=${most} />`,
-      },
-    })}
+    ${voided.map(p => html`<p class="bad">生效以后，等审批的${p.review}号会作废：${p.summary}。</p>`)}
     <h3>
       哪些户${' '}
       <small
@@ -209,6 +197,23 @@ function Preview({ preview }) {
       },
     })}
     <${Pager} page=${pageOf(preview.affected, trail)} trail=${trail} go=${go} />
+    ${preview.undecided_rules.map(
+      u =>
+        html`<p class="doubts">
+          “${u.rule.label}”有${u.household_count}户缺数据，判断不了，按不符合算。
+        </p>`
+    )}
+    <h3>各等级户数</h3>
+    ${table({
+      label: '各等级户数',
+      rows: levels,
+      columns: {
+        '等级': l => html`<${Level} level=${l.level} />`,
+        '现在': l => html`<${Bar} n=${l.before_count} of=${most} />`,
+        '改了以后': l => html`<${Bar} n=${l.after_count} of=${most} />`,
+      },
+    })}
+    <${ClaimEffects} effects=${preview.claim_effects} />
   `;
 }
 
@@ -394,6 +399,28 @@ function TakeBack({ activation }) {
   return html`<div class="row"><${Action} label="撤回最近这一次" asks="原因" run=${begin} /></div>`;
 }
 
+/**
+ * Names the orange and red cases that the approval of a rollback withdraws too.
+ * @param {{activation: number}} props
+ */
+const LeftCases = ({ activation }) =>
+  loaded(
+    useData('rules/preview', { rules: activation, limit: HOUSEHOLDS_LISTED }, { live: false }),
+    ({ case_effect: { withdrawable_count: count }, affected }) => {
+      const listed = affected.filter(h => h.case_change && h.case_change.name === 'withdrawable');
+      return (
+        count > 0 &&
+        html`
+          <p>
+            <b>同意以后，这次调整引起的${count}件橙色、红色个案一并撤销。</b
+            >它们没有别的原因，也没有人入户；收到过预警的人会收到“不必入户”。
+          </p>
+          <p class="dim">${listed.map(placeAndName).join('、')}${listed.length < count && '等'}</p>
+        `
+      );
+    }
+  );
+
 /** @param {{p: Proposed, all: Tunable, setTried: (tried: Tried) => void}} props */
 const Proposal = ({ p, all, setTried }) => html`
   <${Card} title="待审批的调整" note="${p.by} ${minute(p.at)} 提出，${date(p.expires_on)}以后作废">
@@ -402,6 +429,7 @@ const Proposal = ({ p, all, setTried }) => html`
     <p>
       因为：${p.text}。${isDated(p) ? '到那天影响哪些户，请点下面的按钮看。' : `提出时${p.household_count}户的预警有变化。`}
     </p>
+    ${p.rollback_activation && html`<${LeftCases} activation=${p.rollback_activation} />`}
     ${p.draft && html`<${ProposedRules} changes=${p.draft} /><${Uncounted} changes=${p.draft} /><${Missed} changes=${asOfToday(p.draft)} />`}
     <div class="row">
       <${Action} label="看影响哪些户" run=${() => tryProposal(p).then(setTried)} />
@@ -507,9 +535,8 @@ function Tuning({ all, name, view = '', results }) {
             <div key=${tried.preview.seal} ref=${reveal}>
               <${Card} title="如果现在生效" note=${describe(tried.changes, all)}>
                 ${tried.effect !== tried.preview && html`<p class="dim">新的数到所写的日期才用。下面按各户今天的情况算，到那天会有出入。</p>`}
-                <${ClaimEffects} effects=${tried.effect.claim_effects} />
+                <${Preview} preview=${tried.effect} voided=${tried.preview.voided_proposals} />
                 <${Uncounted} changes=${tried.changes} />
-                <${Preview} preview=${tried.effect} />
                 ${!tried.proposal && html`<${Missed} changes=${asOfToday(tried.changes)} />`}
                 ${
                   !tried.proposal &&
