@@ -13,6 +13,7 @@ taken() { wc -l <"$work/sink.jsonl"; }
 pages_county
 wait_for is_quiet
 shouwang gateway pause sms --by 王芳 --reason 检修 >"$work/pause.log" 2>&1
+clock_at "2026-12-15 10:05" # alerts within a minute would wait to be bundled
 house_lost H100422
 stop_daemon
 fills() { grep -c 'the reports have read the stored steps' "$work/daemon.log"; }
