@@ -40,7 +40,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             monitoring/entry-safeguards operation/backup operation/dead-clock-battery \
             operation/install operation/lost-hours \
             operation/resend-after-restore operation/setup operation/standby \
-            operation/upgrade-reevaluates \
+            operation/upgrade-files operation/upgrade-reevaluates \
             privacy/erase privacy/erase-member privacy/free-text privacy/personal-details privacy/pseudonym-key \
             privacy/retention privacy/stolen-files register/roll-export register/whole-list \
             reports/case-record reports/exit-report reports/exports reports/first-report \
