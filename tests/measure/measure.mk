@@ -9,6 +9,7 @@ help-all::
 	@echo 'make bench-load   benchmark importing 106 000 households and a month-end list'
 	@echo 'make bench-standby measure ingest on PostgreSQL, and a take-over at 200 000 households'
 	@echo 'make bench-release compare a year of HOUSEHOLDS=50000 with the built checkout BASE=FOLDER'
+	@echo 'make bench-alertmanager compare the delay of one alert, and of ALERTS=2000, with Alertmanager'
 	@echo 'make bench-flink  compare a year of HOUSEHOLDS=100000 with Flink SQL (needs micromamba)'
 	@echo 'make bench-smoke  check that the benchmarks run, at a small size'
 
@@ -16,6 +17,8 @@ help-all::
 bench := $(B)/tests/measure/bench
 $(bench)/department: $(addprefix $(bench)/,department.o bench.o bare.o receiver.o service.o) \
                      $(B)/libedge.a $(B)/libshouwang.a
+	$(link) $(LIBS)
+$(bench)/burst: $(addprefix $(bench)/,burst.o bench.o receiver.o) $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 $(bench)/growth: $(addprefix $(bench)/,growth.o bench.o county.o) $(B)/libshouwang.a
 	$(link) $(LIBS_store)
@@ -46,14 +49,20 @@ bench-release:
 	@.ci/packages test bench
 	@$(build_for_bench)
 	tests/measure/bench/beside-release "$(BASE)"
+bench-alertmanager:
+	@.ci/packages alertmanager
+	@$(build_for_bench) $(bench)/burst
+	tests/measure/bench/beside-alertmanager
 bench-flink:
 	@.ci/packages flink
 	@$(build_for_bench)
 	tests/measure/bench/beside-flink
 # This leaves out Flink, which is a large download, and `load`, which month-end-list.t runs.
 bench-smoke:
-	@BENCH_SMOKE=1 HOUSEHOLDS=1000 ROWS=1000 BILLS=1000 DAYS=30 ROUNDS=1 BENCH_ROUNDS=1 IDLE_SECONDS=1 \
-	    $(MAKE) -j1 --no-print-directory bench-growth bench-feed bench-loop bench-standby bench-release BASE=.
+	@BENCH_SMOKE=1 HOUSEHOLDS=1000 ROWS=1000 BILLS=1000 ALERTS=200 DAYS=30 ROUNDS=1 BENCH_ROUNDS=1 IDLE_SECONDS=1 \
+	    $(MAKE) -j1 --no-print-directory bench-growth bench-feed bench-loop bench-standby bench-alertmanager \
+	    bench-release BASE=.
+.PHONY: bench-alertmanager
 .PHONY: bench-feed bench-growth bench-loop bench-load bench-standby bench-release bench-flink bench-smoke
 
 # A simulated county in which the real need is known; see tests/measure/worth/README.md.

@@ -207,7 +207,7 @@ static double time_alert(struct county *c, struct sw_publisher *p)
 
     bench_must(sw_str_split(&c->unreported, '\n', &event) && sw_str_split(&event, '\t', &name),
                "a house");
-    receiver_expect(c->receiver, name);
+    receiver_expect(c->receiver, name, 1);
     began = bench_now();
     bench_must(sw_publish(p, event, 0, &err) == SW_OK && sw_publisher_flush(p, &err) == SW_OK, "%s",
                err.text);
@@ -285,7 +285,7 @@ static void measure_whole_year(struct county *c)
 
 static void run_county(struct county c)
 {
-    c.receiver = receiver_start();
+    c.receiver = receiver_start(0);
     open_county(&c);
     measure_flood(&c);
     if (!c.has_own_format)

@@ -13,7 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { CONNECTIONS = 64, REQUEST_MAX = 32768 };
+enum { CONNECTIONS = 4096, REQUEST_MAX = 32768 };
 
 struct connection {
     int fd; /* -1: free */
@@ -28,9 +28,10 @@ struct receiver {
     _Atomic bool ending;
     pthread_mutex_t lock; /* guards the members below */
     pthread_cond_t came;
-    struct sw_str expected; /* empty once it has arrived */
+    struct sw_str expected;
+    size_t missing; /* requests with that text which are still to come */
     double arrived;
-    struct connection connection[CONNECTIONS]; /* used only by the thread */
+    struct connection connection[CONNECTIONS]; /* by descriptor; used only by the thread */
 };
 
 static const char answer[] = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
@@ -49,18 +50,11 @@ static void accept_one(struct receiver *r)
 
     if (fd < 0)
         return;
-    for (size_t i = 0; i < CONNECTIONS; i++) {
-        struct connection *c = &r->connection[i];
-
-        if (c->fd >= 0)
-            continue;
-        c->fd = fd;
-        c->n = 0;
-        setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
-        add(r, fd, c);
-        return;
-    }
-    close(fd);
+    bench_must(fd < CONNECTIONS, "accepting so many connections");
+    r->connection[fd].fd = fd;
+    r->connection[fd].n = 0;
+    setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
+    add(r, fd, &r->connection[fd]);
 }
 
 /* Returns the length of the first request in the buffer, or 0 if it is incomplete. */
@@ -83,8 +77,8 @@ static size_t request_length(struct connection *c)
 static void note(struct receiver *r, const char *request, size_t n)
 {
     pthread_mutex_lock(&r->lock);
-    if (r->expected.n > 0 && memmem(request, n, r->expected.p, r->expected.n) != NULL) {
-        r->expected.n = 0;
+    if (r->missing > 0 && memmem(request, n, r->expected.p, r->expected.n) != NULL &&
+        --r->missing == 0) {
         r->arrived = bench_now();
         pthread_cond_signal(&r->came);
     }
@@ -131,23 +125,28 @@ static void *run(void *arg)
 
 static void open_listener(struct receiver *r)
 {
-    struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+    struct sockaddr_in at = {.sin_family = AF_INET,
+                             .sin_port = htons(r->port),
+                             .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t n = sizeof(at);
+    const int on = 1;
 
     r->listener = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    setsockopt(r->listener, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on));
     bench_must(bind(r->listener, (struct sockaddr *)&at, sizeof(at)) == 0 &&
-                   listen(r->listener, 64) == 0 &&
+                   listen(r->listener, CONNECTIONS) == 0 &&
                    getsockname(r->listener, (struct sockaddr *)&at, &n) == 0,
                "a port for webhooks");
     r->port = ntohs(at.sin_port);
 }
 
-struct receiver *receiver_start(void)
+struct receiver *receiver_start(uint16_t port)
 {
     struct receiver *r = calloc(1, sizeof(*r));
     pthread_condattr_t attr;
 
     bench_must(r != NULL, "memory");
+    r->port = port;
     open_listener(r);
     for (size_t i = 0; i < CONNECTIONS; i++)
         r->connection[i].fd = -1;
@@ -167,10 +166,11 @@ uint16_t receiver_port(const struct receiver *r)
     return r->port;
 }
 
-void receiver_expect(struct receiver *r, struct sw_str text)
+void receiver_expect(struct receiver *r, struct sw_str text, size_t n)
 {
     pthread_mutex_lock(&r->lock);
     r->expected = text;
+    r->missing = n;
     r->arrived = 0;
     pthread_mutex_unlock(&r->lock);
 }

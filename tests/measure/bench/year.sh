@@ -1,5 +1,5 @@
-# year.sh - sends a county's year through the daemon, for beside-flink and beside-release. They set
-# $households and $rounds.
+# year.sh - sends a county's year through the daemon, and prints medians. The scripts beside-*
+# source it, and set $households and $rounds.
 . "$(dirname "$0")/../../system/e2e/lib.sh"
 set -e
 
