@@ -35,10 +35,11 @@ enum sw_code sw_query_check_sealed(struct sw_query *q, struct sw_err *err)
 struct trial_start {
     struct sw_verification *v;
     int64_t pos; /* that of the last input whose erasure has been reported */
+    int64_t end; /* that of the log's last input */
     struct sw_arena arena;
 };
 
-static void report_if_erasure(void *trial, const struct sw_input *in)
+static void note_input(void *trial, const struct sw_input *in)
 {
     struct trial_start *t = trial;
     struct sw_erased_row row;
@@ -47,13 +48,25 @@ static void report_if_erasure(void *trial, const struct sw_input *in)
         t->v->erased(t->v->ctx, &row);
     sw_arena_reset(&t->arena);
     t->pos = in->seq;
+    if (t->v->progress != NULL)
+        t->v->progress(t->v->ctx, (uint64_t)t->pos, (uint64_t)t->end);
+}
+
+/* Returns the position of the log's last input. If that fails, so will the start. */
+static int64_t end_of_log(struct sw_query *q)
+{
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_END);
+    const int64_t end = sw_cursor_next(&u) ? sw_get_int(&u) : 0;
+
+    sw_cursor_end(&u, NULL);
+    return end;
 }
 
 enum sw_code sw_query_verify(struct sw_query *q, struct sw_verification *v, struct sw_err *err)
 {
     static const char *const read_by_start[] = {"event", "identity", NULL};
-    struct trial_start t = {.v = v};
-    struct sw_replay r = {.q = q, .err = &v->why, .before = report_if_erasure, .ctx = &t};
+    struct trial_start t = {.v = v, .end = end_of_log(q)};
+    struct sw_replay r = {.q = q, .err = &v->why, .before = note_input, .ctx = &t};
     enum sw_code rc;
     bool has_started;
 

@@ -8,6 +8,8 @@
 #include <stdlib.h>
 
 enum { SHOWN_MAX = 20 };
+/* How far `db verify` is after the pages and after the log. The other encrypted values follow. */
+enum { PAGES_PERCENT = 25, LOG_PERCENT = 90 };
 
 /* The state of one `db verify`. Its findings are printed as they come, and kept for the result. */
 struct verification {
@@ -45,12 +47,19 @@ static void note_erased(void *ctx, const struct sw_erased_row *r)
                                                 .reason = sw_arena_str(arena, r->reason)};
 }
 
+static void on_progress(void *verification, uint64_t done, uint64_t total)
+{
+    sw_call_progress(((struct verification *)verification)->call, done, total);
+}
+
 /* Runs the checks that need the key: the encrypted values, and whether the daemon could start. */
 static enum sw_code check_contents(struct verification *v, struct sw_query *q, struct sw_err *err)
 {
-    struct sw_verification contents = {.erased = note_erased, .ctx = v};
-    const enum sw_code rc = sw_query_verify(q, &contents, err);
+    struct sw_verification contents = {.erased = note_erased, .progress = on_progress, .ctx = v};
+    enum sw_code rc;
 
+    sw_call_stage(v->call, LOG_PERCENT);
+    rc = sw_query_verify(q, &contents, err);
     if (rc == SW_OK && !contents.can_start)
         on_damage(v, sw_arena_printf(&v->call->arena,
                                      _("the service could not start from this database: %s"),
@@ -68,6 +77,7 @@ static enum sw_code check_database(struct verification *v, const char *path, con
     if (rc != SW_OK)
         return rc;
     sw_query_key_file(q, key_file);
+    sw_call_stage(v->call, PAGES_PERCENT);
     rc = sw_query_check(q, on_damage, v, err);
     if (rc == SW_OK && (rc = check_contents(v, q, err)) != SW_OK)
         on_damage(v, sw_str(_("the remaining encrypted values were not checked")));

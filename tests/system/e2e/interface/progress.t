@@ -25,6 +25,7 @@ event county registry.area area/610999000000 '{"name":"平川县"}' ',"time":"20
 draws backfill event publish --backfill "$work/old.jsonl"
 like "$(shouwang event end-backfill --yes 2>&1)" "follows the clock" "the end of a backfill is confirmed"
 draws households.csv event import "$work/county"
+draws "db verify" db verify
 like "$(shouwang gateway setup)" "address for replies: https://example.org/in/own/mo/" \
     "gateway setup prints the addresses of a profile without a setup block"
 stop_daemon
