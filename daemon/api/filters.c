@@ -166,3 +166,13 @@ bool sw_filter_area_arg(struct sw_call *c, struct sw_str *prefix, struct sw_str 
     *codes = sw_buf_move(&list, &c->arena);
     return true;
 }
+
+bool sw_filter_area_matches(struct sw_str area, struct sw_str prefix, struct sw_str codes)
+{
+    char quoted[40];
+
+    /* Codes contain no quotes, so a text search in the array is exact. */
+    return sw_str_starts(area, prefix) ||
+           (snprintf(quoted, sizeof(quoted), "\"%.*s\"", SW_STR_ARG(area)) < (int)sizeof(quoted) &&
+            sw_str_has(codes, quoted));
+}

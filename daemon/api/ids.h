@@ -51,6 +51,10 @@ bool sw_filter_choice(struct sw_call *c, const char *option, const struct sw_res
  * array of the other codes inside the area, which a filter must match too. The array is empty, and
  * a note is recorded, if the daemon is down and the call has not loaded the engine. */
 bool sw_filter_area_arg(struct sw_call *c, struct sw_str *prefix, struct sw_str *codes);
+/* Checks whether the area code `area` passes such a filter. A prefix alone does not describe an
+ * area: places that were created by name, or that have moved, have codes unrelated to their
+ * parent's. */
+bool sw_filter_area_matches(struct sw_str area, struct sw_str prefix, struct sw_str codes);
 /* Stores the start of the month `first` in *from, and the end of the month `last` in *until. Both
  * are values of SW_ARG_MONTH arguments. If one is NULL, its output is left unchanged. */
 void sw_filter_months(struct sw_call *c, const char *first, const char *last, sw_time *from,

@@ -4,6 +4,7 @@
 /* Each stands for an array sw_NOUN_operations in office/, which ends with an empty row. */
 #define NOUNS(NOUN)                                                                                \
     NOUN(status)                                                                                   \
+    NOUN(watch)                                                                                    \
     NOUN(explain)                                                                                  \
     NOUN(why)                                                                                      \
     NOUN(upcoming)                                                                                 \

@@ -79,6 +79,8 @@ void sw_audit_from_cli(struct sw_call *call);
  * has "list", the subject of the list's own record, and "households", their marks. */
 #define SW_AUDIT_LISTED "listed"
 
+/* Counts the family of "household/ID" or "person/ID" among those that the call has shown. */
+void sw_audit_add_listed(struct sw_call *call, struct sw_str subject);
 /* Returns the subject of those records for an area, which may be SW_NONE. */
 struct sw_str sw_audit_list_subject(const struct sw_engine *e, uint32_t area,
                                     struct sw_arena *arena);

@@ -18,6 +18,7 @@ static const struct sw_operation *const local[] = {LOCAL(ROW)};
 
 const struct cli_noun cli_nouns[] = {
     {"status", N_("The state of the daemon and the county"), N_("Overview")},
+    {"watch", N_("What is happening, line by line"), NULL},
     {"explain", N_("Why a household or area has its level"), NULL},
     {"why", N_("Every decision about a case or household"), NULL},
     {"upcoming", N_("What the coming days will bring"), NULL},

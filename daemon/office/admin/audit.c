@@ -233,8 +233,11 @@ static enum sw_status list_records(struct sw_call *call)
 
 static enum sw_status audit_record(struct sw_call *call)
 {
-    sw_audit_use(call, sw_arg(call, "operation").p, sw_arg(call, "kind").p,
-                 sw_arg(call, "subject"));
+    for (const struct sw_json *v = sw_arg_values(call, "shown"); v != NULL; v = v->next)
+        sw_audit_add_listed(call, v->text);
+    if (!sw_str_is(sw_arg(call, "kind"), SW_AUDIT_LISTED))
+        sw_audit_use(call, sw_arg(call, "operation").p, sw_arg(call, "kind").p,
+                     sw_arg(call, "subject"));
     call->is_audited = true;
     return SW_STATUS_OK;
 }
@@ -257,12 +260,16 @@ const struct sw_operation sw_audit_operations[] = {
     {
         .name = "audit record",
         .summary = N_("Record that this account runs a command; the tool does so by itself"),
-        .args = SW_ARGS({"operation", "OPERATION", N_("the name of the command"),
-                         .is_required = true, .is_positional = true},
-                        {"kind", "KIND", N_("the kind of record"), .choices = "viewed|command",
-                         .is_required = true},
-                        {"subject", "SUBJECT", N_("the object of the command, such as case/107"),
-                         .is_required = true}),
+        .args =
+            SW_ARGS({"operation", "OPERATION", N_("the name of the command"), .is_required = true,
+                     .is_positional = true},
+                    {"kind", "KIND", N_("the kind of record"), .choices = "viewed|command|listed",
+                     .is_required = true},
+                    {"subject", "SUBJECT", N_("the object of the command, such as case/107"),
+                     .is_required = true},
+                    {"shown", "SUBJECT",
+                     N_("a household or person that the result has named, such as household/H1"),
+                     .is_repeated = true}),
         .example = "'case show' --kind viewed --subject case/100",
         .kind = SW_OP_COMMAND,
         .handler = audit_record,

@@ -62,7 +62,7 @@ static const struct {
 };
 
 #define STEP_CHOICE(id, name, chinese, english, response) {name, chinese, english},
-static const struct sw_result_type step_kind = {
+const struct sw_result_type sw_step_kind_type = {
     "CaseStepKind", SW_RESULT_ENUM,
     .choices = (const struct sw_choice[]){SW_STEPS(STEP_CHOICE){0}}};
 
@@ -403,7 +403,7 @@ static bool is_automatic(const struct entry *e)
 
 #define ENTRY(FIELD, FIELD_IF)                                                                     \
     FIELD("at", INSTANT, e->at, NULL)                                                              \
-    FIELD_IF(e->kind != SW_STEP_KINDS, "kind", ENUM(step_kind),                                    \
+    FIELD_IF(e->kind != SW_STEP_KINDS, "kind", ENUM(sw_step_kind_type),                            \
              sw_str(sw_step_kinds[e->kind].word), NULL)                                            \
     FIELD("label", TEXT, e->what, .description = "What happened, in the words of the workflow.")   \
     FIELD_IF(e->who.n > 0, "by", TEXT, e->who, NULL)                                               \
@@ -468,7 +468,7 @@ static void put_milestones(const struct timeline *t, struct sw_str state)
 
 #define STEP(FIELD, FIELD_IF)                                                                      \
     FIELD("at", INSTANT, s->at, "时间", "TIME")                                                    \
-    FIELD("kind", ENUM(step_kind), s->kind, "步骤", "STEP")                                        \
+    FIELD("kind", ENUM(sw_step_kind_type), s->kind, "步骤", "STEP")                                \
     FIELD_IF(name.n > 0, "by", TEXT, s->actor, NULL)                                               \
     FIELD_IF(name.n > 0, "name", TEXT, name, "操作人", "BY")                                       \
     FIELD_IF(level.n > 0, "level", LEVEL, level, NULL, "LEVEL", "After the step.")                 \

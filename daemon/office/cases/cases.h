@@ -11,6 +11,17 @@
 #include "core/engine/submissions/application_queries.h"
 #include "office/register/register.h"
 
+/* ---- recorded steps -------------------------------------------------------------------------- */
+
+extern const struct sw_result_type sw_step_kind_type;
+
+/* Returns what English output shows in place of a step's recorded text: what was sent, a delivery
+ * status, or a person's own words. It is empty for the engine's sentences. `data` may be NULL. */
+struct sw_str sw_step_english(const struct sw_step_row *step, const struct sw_json *data,
+                              struct sw_arena *arena);
+/* Returns the name of the cadre who gets the message that a step records, or an empty text. */
+struct sw_str sw_step_receiver(const struct sw_step_row *step, const struct sw_json *data);
+
 /* ---- cases, as the engine has them today ----------------------------------------------------- */
 
 enum sw_own_cases {

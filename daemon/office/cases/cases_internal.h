@@ -126,10 +126,6 @@ sw_day sw_plan_next_visit(struct sw_engine *e, uint32_t household);
  * legends that the step cites, which are read through `q`. Returns the error if that fails. */
 enum sw_code sw_step_text(struct sw_query *q, const struct sw_step_row *step, bool in_brief,
                           struct sw_buf *out, struct sw_err *err);
-/* Returns what English output shows in place of a step's recorded text: what was sent, a delivery
- * status, or a person's own words. It is empty for the engine's sentences. `data` may be NULL. */
-struct sw_str sw_step_english(const struct sw_step_row *step, const struct sw_json *data,
-                              struct sw_arena *arena);
 
 /* ---- a household's page, visits and reports -------------------------------------------------- */
 

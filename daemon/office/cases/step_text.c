@@ -43,6 +43,15 @@ struct sw_str sw_step_english(const struct sw_step_row *step, const struct sw_js
     return sw_str_is(step->actor, "engine") ? SW_STR("") : step->text;
 }
 
+struct sw_str sw_step_receiver(const struct sw_step_row *step, const struct sw_json *data)
+{
+    struct sw_str rest = sw_str_sub(step->text, sw_str_find(step->text, SW_STR("→")), step->text.n);
+
+    return sw_json_text(data, "cadre").n > 0 && sw_str_drop_front(&rest, "→")
+               ? sw_str_sub(rest, 0, sw_str_find(rest, SW_STR("（")))
+               : SW_STR("");
+}
+
 /* Appends a time as "2026-03-01 09:00:00". */
 static void put_when(struct sw_buf *out, sw_time at)
 {

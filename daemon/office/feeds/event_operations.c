@@ -1,5 +1,5 @@
-/* event_operations.c - operations on events that are pending, were rejected or were imported by
- * mistake. */
+/* event_operations.c - operations on events that were accepted, are pending, were rejected or were
+ * imported by mistake. */
 #include "api/staff.h"
 #include "core/engine/feeds/feeds.h"
 #include "office/feeds/feeds_internal.h"
@@ -53,6 +53,21 @@ static enum sw_status drop_pending(struct sw_call *call)
 /* clang-format on */
 
 const struct sw_operation sw_event_operations[] = {
+    {
+        .name = "event list",
+        .is_common = true,
+        .summary = N_("List the events that have come in, newest first"),
+        .details = N_("These are the departments' reports, the rows of imported tables and the "
+                      "changes of the register. Refused ones are in `event rejected`, and commands "
+                      "in `audit list`."),
+        .example = "--type house.lost --limit 10",
+        .place = SW_RUNS_ON_DATABASE,
+        .permission = SW_PERMISSION_RESOLVE,
+        .audit = "list/events",
+        .handler = sw_event_list,
+        .resource = &sw_logged_event_resource,
+        .default_limit = 20,
+    },
     {
         .name = "event retract",
         .is_common = true,

@@ -48,6 +48,13 @@ struct sw_subscription_status {
 
 /* ---- pending and rejected events, and imports ------------------------------------------------ */
 
+/* Enumerations: the types of event, and the reasons for rejecting one. */
+extern const struct sw_result_type sw_event_type_type, sw_rejection_kind_type;
+
+/* Returns a text of a rejected input with its identity numbers masked for any reader. A table's
+ * row keeps them, because a clerk corrects it by hand. */
+struct sw_str sw_rejected_masked(const struct sw_rejected_row *r, struct sw_str text,
+                                 struct sw_arena *arena);
 /* Calls `row` for each rejected input that passes the filter, the newest first. */
 enum sw_status sw_event_query_rejected(struct sw_call *call,
                                        const struct sw_rejected_filter *filter,
@@ -81,6 +88,9 @@ void sw_rejected_print_drop(struct sw_call *call, size_t n);
 
 /* ---- uploads --------------------------------------------------------------------------------- */
 
+/* Checks whether the caller may read the cells of any table, such as addresses and diagnoses. The
+ * operator may, and a person with the permission `details` for the whole county. */
+bool sw_call_may_read_rows(struct sw_call *call);
 /* Deletes the uploaded data that has expired or was erased, and returns the list of uploads. */
 struct sw_uploads *sw_call_uploads(struct sw_call *call);
 

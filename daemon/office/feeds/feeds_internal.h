@@ -28,8 +28,9 @@ void sw_subscriptions_put(const struct sw_result *out, const struct sw_subscript
 
 /* ---- pending and rejected events, and imports ------------------------------------------------ */
 
-/* Enumerations: the types of event, and the reasons for rejecting one. */
-extern const struct sw_result_type sw_event_type_type, sw_rejection_kind_type;
+extern const struct sw_resource sw_logged_event_resource;
+/* Handles `event list`. */
+enum sw_status sw_event_list(struct sw_call *call);
 
 extern const struct sw_resource sw_pending_event_resource;
 /* Checks whether `id` identifies a pending event, or the personal details reported in one. */
@@ -43,10 +44,6 @@ struct sw_rejected_context {
 };
 extern const struct sw_resource sw_rejected_input_resource;
 extern const struct sw_result_type sw_rejected_input_type;
-/* Returns a text of a rejected input with its identity numbers masked for any reader. A table's
- * row keeps them, because a clerk corrects it by hand. */
-struct sw_str sw_rejected_masked(const struct sw_rejected_row *r, struct sw_str text,
-                                 struct sw_arena *arena);
 /* Writes the fields of a rejected input. */
 void sw_rejected_input_put(const struct sw_result *out, const struct sw_rejected_row *r,
                            bool has_cells);
@@ -104,11 +101,5 @@ void sw_resubmission_free(struct sw_resubmission *b);
 /* Returns the SW_AUTHOR of a rejected input that is sent again. It stays its sender's if the
  * operator sends it, so that it does not gain the operator's rights. */
 struct sw_str sw_event_retry_author(struct sw_call *call, const struct sw_rejected_row *r);
-
-/* ---- uploads --------------------------------------------------------------------------------- */
-
-/* Checks whether the caller may read the cells of any table, such as addresses and diagnoses. The
- * operator may, and a person with the permission `details` for the whole county. */
-bool sw_call_may_read_rows(struct sw_call *call);
 
 #endif

@@ -1,6 +1,7 @@
 /* statistics.c - adds the outline of each case to the result rows that it belongs to, such as those
  * of its months, its township or its rules. */
 #include "office/reports/statistics.h"
+#include "api/ids.h"
 #include "base/text/utf8.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -66,24 +67,12 @@ static bool is_in_period(const struct counting *c, int32_t month)
     return month >= c->first && month <= c->last;
 }
 
-/* Checks whether the area code `area` begins with `prefix` or is in `codes`, a JSON array that may
- * be empty. A prefix alone does not describe an area: places that were
- * created by name, or that have moved, have codes unrelated to their parent's. */
-static bool area_matches(struct sw_str area, struct sw_str prefix, struct sw_str codes)
-{
-    char quoted[40];
-
-    /* Codes contain no quotes, so a text search in the array is exact. */
-    return sw_str_starts(area, prefix) ||
-           (snprintf(quoted, sizeof(quoted), "\"%.*s\"", SW_STR_ARG(area)) < (int)sizeof(quoted) &&
-            sw_str_has(codes, quoted));
-}
-
 static bool is_in_area(struct counting *c, uint32_t area)
 {
     if (c->match[area] == AREA_UNCHECKED)
-        c->match[area] =
-            area_matches(text_of(c, area), c->f->area, c->f->codes) ? AREA_INSIDE : AREA_OUTSIDE;
+        c->match[area] = sw_filter_area_matches(text_of(c, area), c->f->area, c->f->codes)
+                             ? AREA_INSIDE
+                             : AREA_OUTSIDE;
     return c->match[area] == AREA_INSIDE;
 }
 

@@ -95,7 +95,6 @@ enum sw_query_id {
     /* selects one row with the last key before the given time in each of these six, or 0 */
     QUERY_LAST_KEYS,
     QUERY_STEP,           /* selects the step with the given id */
-    QUERY_STEPS_AT,       /* selects the steps of a case that record a message at a given time */
     QUERY_REVIEW_DETAILS, /* selects the details of the review item with the given number */
     QUERY_MESSAGE_OF_REF, /* selects the row id of the message with a gateway's own id */
     /* selects the id, key and value of the stored identities after the given id, in order */

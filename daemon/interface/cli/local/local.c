@@ -10,6 +10,7 @@ static const struct {
     {"event retry", cli_event_select},
     {"rules preview", cli_rules_preview},
     {"status", cli_status},
+    {"watch", cli_watch},
 };
 
 struct sw_call *cli_call_new(const struct sw_operation *op, const char *config_path)

@@ -10,6 +10,8 @@ struct sw_call *cli_call_new(const struct sw_operation *op, const char *config_p
 /* Handles `status`. It asks the daemon for the status document, and adds to the text
  * what only the database knows. If the daemon is down, the exit code is 1. */
 enum sw_status cli_status(struct sw_call *call);
+/* Handles `watch`: prints what happens, until it is interrupted. */
+enum sw_status cli_watch(struct sw_call *call);
 /* Handles `event retry` and `event drop`: selects the rejected inputs and sends their
  * numbers to the daemon in batches. */
 enum sw_status cli_event_select(struct sw_call *call);

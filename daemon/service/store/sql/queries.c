@@ -152,8 +152,6 @@ static const char *const texts[QUERY_PERSISTED] = {
                               " AND decided > ?1 ORDER BY decided, number LIMIT ?2"),
     [QUERY_LAST_KEYS] = LAST_KEYS,
     [QUERY_STEP] = "SELECT " STEP_COLUMNS " FROM step WHERE id = ?1",
-    [QUERY_STEPS_AT] = ("SELECT " STEP_COLUMNS " FROM step"
-                        " WHERE number = ?1 AND at = ?2 AND kind = 'message'"),
     [QUERY_REVIEW_DETAILS] =
         "SELECT unseal('review_item.details', details) FROM review_item WHERE number = ?1",
     [QUERY_MESSAGE_OF_REF] = "SELECT message FROM message_ref WHERE name = ?1",

@@ -23,6 +23,7 @@ reads() {
 }
 becomes "[\"unix/$account\"]" "the read is recorded once, under the colleague's account" reads
 for words in "case list --format csv" "case list --format json" "case show 100" "why 100" "why 100 --format json" \
+    "watch --since 1d --once --kind level" "event list --limit 3" \
     "message list" "household list --limit 1" "household list --format csv" "why H404"; do
     is "$(colleague $words 2>&1; echo $?)" "$(shouwang $words 2>&1; echo $?)" "$words gives what the owner of the key gets"
 done

@@ -76,6 +76,10 @@ check "the bill reaches cadre, team and group chat at night" is_shown 1
 check "the team's text is the alert too" are_alerted $cadre 张三
 type_in "$readme" 2
 check "the cadre's answer is confirmed" has_text $cadre '已记下：编号100.*需帮扶'
+county watch --since 10m --once | cut -c22- >"$work/watched"
+is "$(block "$readme" console 1 | sed 1d | cut -c11- | while IFS= read -r line; do
+    grep -qF "${line%…}" "$work/watched" || { echo "$line" && cat "$work/watched"; }
+done)" "" "watch prints the README's lines"
 like "$( (run build/run/reply 13900000000 100 3))" "no phone of the staff" "a stranger's answer is pointed out"
 block "$top/daemon/doc/guide/trial.md" sh 1 | sed '1d; $d' >"$work/hook.py"
 /usr/bin/python3 "$work/hook.py" >>"$screen" 2>/dev/null &
