@@ -2,6 +2,7 @@
 #include "office/rules/rule_form.h"
 #include "base/text/cell.h"
 #include "base/text/i18n.h"
+#include "core/engine/evaluate/received.h"
 #include "core/engine/state/state.h"
 #include "core/rules/settings.h"
 #include "core/rules/tests/tests.h"
@@ -25,17 +26,11 @@ struct choice {
     bool is_lacking;    /* the county has no such data, so the choice is accepted but not offered */
 };
 
-/* The data of a county: the fields that some household has, one bit each, by stream. */
-struct stock {
-    uint64_t fields[SW_STREAMS_MAX];
-    bool has_events[SW_STREAMS_MAX];
-};
-
 struct choices {
     SW_ROWS(struct choice) all;
     struct sw_arena *arena;
     const struct sw_schema *schema;
-    const struct stock *stock;
+    const struct sw_engine *engine;
 };
 
 #define BY_MONTH "month"
@@ -94,32 +89,12 @@ static bool is_number(const struct sw_field *f)
     return f->type == SW_FMONEY || f->type == SW_FINT || f->type == SW_FNUMBER;
 }
 
-static void take_stock_of(const struct sw_history *h, const struct sw_schema *schema, sw_day today,
-                          struct stock *s)
-{
-    const struct sw_fact_filter own = {.person = SW_NONE, .last = sw_stamp(today, UINT16_MAX)};
-    struct sw_value value[SW_FIELDS_MAX];
-
-    sw_history_stated(h, &schema->streams[SW_FACTS], own, value);
-    for (uint32_t i = 0; i < schema->streams[SW_FACTS].n_fields; i++)
-        s->fields[SW_FACTS] |= (uint64_t)(value[i].kind != SW_KUNKNOWN) << i;
-    for (size_t id = SW_FACTS + 1; id < schema->n_streams; id++) {
-        const struct sw_stream *st = &schema->streams[id];
-        struct sw_cursor c = {.stream = st->id, .buffer = value, .need = UINT64_MAX};
-
-        for (sw_history_open(h, &c); sw_history_next(st, &c); s->has_events[id] = true) {
-            for (uint32_t i = 0; i < st->n_fields; i++)
-                s->fields[id] |= (uint64_t)(c.field[i].kind != SW_KUNKNOWN) << i;
-        }
-    }
-}
-
 /* Checks whether no household has a value for the field. `st` may be NULL. */
 static bool lacks(const struct choices *c, const struct sw_stream *st, const char *field)
 {
     for (uint32_t i = 0; st != NULL && i < st->n_fields; i++) {
         if (sw_str_is(st->fields[i].name, field))
-            return (c->stock->fields[st->id] >> i & 1) == 0;
+            return (sw_received_of(c->engine, st->id).fields >> i & 1) == 0;
     }
     return true;
 }
@@ -162,7 +137,7 @@ static void add_record(struct choices *c, const struct sw_stream *st)
     const struct sw_field *kind = NULL;
 
     *SW_ADD(c->all) = (struct choice){"record", st->name.p, SW_LABEL_OR_NAME(st).p, st->name.p,
-                                      .is_lacking = !c->stock->has_events[st->id]};
+                                      .is_lacking = !sw_received_of(c->engine, st->id).has_records};
     *SW_ADD(c->all) =
         (struct choice){"measure", "count", "次数", "count()", "次", st->name.p, .filter = ""};
     for (const struct sw_field *f = st->fields; f < SW_ARRAY_END(st->fields, st->n_fields); f++) {
@@ -228,11 +203,11 @@ static void add_places(struct choices *c, const struct sw_registry *r)
 }
 
 /* Returns all choices. The caller frees `all.at`. */
-static struct choices choices_of(const struct sw_result *out, const struct stock *stock)
+static struct choices choices_of(const struct sw_result *out)
 {
     const struct sw_ruleset *rs = out->rules;
     const struct sw_stream *facts = &rs->schema->streams[SW_FACTS];
-    struct choices c = {.arena = &out->engine->arena, .schema = rs->schema, .stock = stock};
+    struct choices c = {.arena = &out->engine->arena, .schema = rs->schema, .engine = out->engine};
 
     for (const struct sw_stream *st = facts + 1; st < facts + rs->schema->n_streams; st++) {
         if ((st->is_bad_news || st->leaves) && st->scope != SW_AREA)
@@ -272,13 +247,8 @@ const struct sw_result_type sw_form_choice_type = {"RuleFormChoice", SW_FIELDS(C
 
 void sw_form_choices_put(const struct sw_result *out)
 {
-    const struct sw_engine *e = out->engine;
-    struct stock stock = {.fields = {0}};
-    struct choices c;
+    const struct choices c = choices_of(out);
 
-    for (uint32_t h = 0; h < sw_household_count(e); h++)
-        take_stock_of(&e->registry.household[h].history, e->rules->schema, e->today, &stock);
-    c = choices_of(out, &stock);
     for (const struct choice *one = c.all.at; one < c.all.at + c.all.n; one++) {
         if (!one->is_lacking)
             SW_PUT_OBJECT(out, CHOICE);
@@ -468,8 +438,7 @@ static bool is_shipped(const struct sw_ruleset *rs, struct sw_str name)
 static struct sw_str write_rule(const struct sw_result *out, const struct sw_json *form,
                                 struct sw_str name, int indent, struct sw_diag *diag)
 {
-    static const struct stock nothing;
-    struct writer w = {choices_of(out, &nothing), form, diag, "", .indent = indent};
+    struct writer w = {choices_of(out), form, diag, "", .indent = indent};
     const bool is_own = !is_shipped(out->rules, name);
 
     sw_buf_printf(&w.text, "%*s- rule: %.*s\n%*s  " FORM_COMMENT, indent, "", SW_STR_ARG(name),

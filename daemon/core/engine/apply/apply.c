@@ -8,6 +8,7 @@
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/changes/corrections.h"
 #include "core/engine/evaluate/emergencies.h"
+#include "core/engine/evaluate/received.h"
 #include "core/engine/feeds/help.h"
 #include "core/engine/feeds/holds.h"
 #include "core/engine/feeds/row_versions.h"
@@ -321,6 +322,7 @@ static void update_earlier_data(struct sw_engine *e, struct sw_history *history,
     if (ev->reverses != 0)
         follow_reversal(e, a->env, ev);
     sw_seen_add(e, ev->stream->id, ev->subject);
+    sw_received_note_event(e, ev->subject, ev);
     follow_register(e, ev, a->retracted);
 }
 

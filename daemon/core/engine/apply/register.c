@@ -3,6 +3,7 @@
 #include "base/text/i18n.h"
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/erase/erase.h"
+#include "core/engine/evaluate/received.h"
 #include "core/engine/feeds/holds.h"
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/state/change_reports.h"
@@ -120,6 +121,8 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
         return SW_VERDICT_ACCEPTED;
     }
     sw_grow_registered(e);
+    if (changed.household != SW_NONE)
+        sw_received_note_register(e, changed.household);
     if (changed.recoded != SW_NONE)
         sw_follow_recode(e, changed.recoded);
     sw_register_report(e, env, &before, &changed);

@@ -4,6 +4,7 @@
 #define ENGINE_EVALUATE_INTERNAL_H
 
 #include "core/engine/evaluate/evaluate.h"
+#include "core/engine/evaluate/received.h"
 #include "core/engine/evaluate/sweep.h"
 
 /* A version that an alerting rule has had; see rollbacks.c. */
@@ -16,6 +17,7 @@ struct sw_past_version {
 struct sw_evaluator {
     /* For each feed, the last day on which it sent data. */
     SW_ROWS(sw_day) heard;
+    SW_ROWS(struct sw_received) received; /* by stream */
     /* The day of the last change of rules or upgrade of the program, or SW_DAY_NEVER if there was
      * none. */
     sw_day rules_since;

@@ -15,6 +15,7 @@ struct sw_evaluator *sw_evaluator_new(void)
 void sw_evaluator_free(struct sw_evaluator *ev)
 {
     free(ev->heard.at);
+    free(ev->received.at);
     free(ev->past.at);
     free(ev);
 }
@@ -43,6 +44,7 @@ void sw_evaluator_walk(struct sw_walk *w, struct sw_engine *e)
 {
     WALK_FIELD(w, e->evaluator->tasks_changed);
     WALK_ROWS(w, e->evaluator->heard);
+    WALK_ROWS(w, e->evaluator->received);
     WALK_ROWS(w, e->evaluator->past);
     WALK_FIELD(w, e->evaluator->undone_since);
 }

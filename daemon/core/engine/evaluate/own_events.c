@@ -122,6 +122,7 @@ static bool record(struct sw_engine *e, uint32_t household, const struct sw_stre
     }
     if (sw_history_add(&e->registry.household[household].history, &ev) != SW_RECORDED)
         return false;
+    sw_received_note_event(e, household, &ev);
     if (st->facts)
         sw_subject_of(e, household)->monitored = sw_is_monitored(e, household);
     else

@@ -12,6 +12,7 @@
 #include "base/text/utf8.h"
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/evaluate/emergencies.h"
+#include "core/engine/evaluate/received.h"
 #include "core/engine/feeds/feeds_internal.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/state/review_items.h"
@@ -388,6 +389,7 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
     if (!p->withdrawn)
         sw_emergency_follow_event(e, &env, &ev);
     sw_seen_add(e, ev.stream->id, ev.subject);
+    sw_received_note_event(e, ev.subject, &ev);
     if (ev.reverses != 0)
         u->gone = REMOVAL_RETRACTED;
     if (sw_may_replace(e->rules->schema, &ev))

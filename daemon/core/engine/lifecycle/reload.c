@@ -3,6 +3,7 @@
 #include "base/text/i18n.h"
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/deadlines/clocks.h"
+#include "core/engine/evaluate/received.h"
 #include "core/engine/pipeline_internal.h"
 
 /* Renumbers a subject's hits, and drops those of deleted rules. `now` maps each old rule's index to
@@ -67,6 +68,8 @@ static void carry_over(struct sw_engine *e, const struct sw_ruleset *old)
     sw_feeds_carry(e, old->schema, e->rules->schema);
     sw_notices_carry(e, old, now);
     sw_seen_begin(e);
+    if (old->schema->digest != e->rules->schema->digest)
+        sw_received_recount(e);
 }
 
 /* Marks the hits in effect whose rule has changed. If the next evaluation ends such a hit, that is
