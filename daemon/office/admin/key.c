@@ -38,7 +38,6 @@ static enum sw_status key_rotate(struct sw_call *call)
 const struct sw_operation sw_key_operations[] = {
     {
         .name = "key rotate",
-        .is_common = true,
         .summary = N_("Encrypt the database with a new key"),
         .details = N_("The new key is added to the key file. The earlier ones stay there, so "
                       "earlier backups can still be restored. Pseudonyms do not change."),

@@ -92,7 +92,6 @@ const struct sw_operation cli_feed_commands[] = {
     },
     {
         .name = "feed read",
-        .is_common = true,
         .summary = N_("Read the departments' tables to which the county subscribes"),
         .details = N_("New, changed and deleted rows correct the families' records. A read that "
                       "fails or is cut off changes nothing."),

@@ -1,9 +1,13 @@
 #!/bin/bash
 # A supervisor works in an editor, under git, beside officers who use the browser. Only local.yaml
 # changes, and the files can always be made to say what is in force.
+# shellcheck source=tests/system/e2e/lib.sh
 . "$(dirname "$0")/../lib.sh"
+# shellcheck source=tests/system/e2e/pages.sh
 . "$top/tests/system/e2e/pages.sh"
+# shellcheck source=tests/system/e2e/two_townships.sh
 . "$top/tests/system/e2e/two_townships.sh"
+# shellcheck source=tests/system/e2e/login.sh
 . "$top/tests/system/e2e/login.sh"
 
 login_county
