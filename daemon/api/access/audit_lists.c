@@ -67,7 +67,7 @@ static bool next_household(struct sw_str *json, struct sw_str *id)
     return false;
 }
 
-/* Does the same for a person whom a stored event names without a household. */
+/* Does the same for a person that a stored event names without a household. */
 static bool next_person(struct sw_str *json, struct sw_str *id)
 {
     const struct sw_str start = SW_STR("\"person\":\"");

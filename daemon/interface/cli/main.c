@@ -14,6 +14,7 @@
 #include <pwd.h>
 #include <stdlib.h>
 #include <unistd.h>
+#include <wchar.h>
 
 /* The exit code for wrong usage. As with Prometheus's promtool, 0 means success, 1 means failure,
  * and 3 means warnings under --lint-fatal. */
@@ -346,6 +347,30 @@ static void print_body(struct sw_call *call, const struct sw_json *result)
     call->exit_code = EXIT_FAILURE;
 }
 
+/* Checks whether nothing has been written to a stream, which gets its orientation by that. */
+static bool is_unused(FILE *stream)
+{
+    return fwide(stream, 0) == 0;
+}
+
+/* Says that a call without notes has succeeded, unless its result has said something. */
+static void break_silence(const struct sw_call *call)
+{
+    const struct sw_operation *op = call->op;
+    const struct sw_arg *first = op->args;
+    const bool has_object =
+        first != NULL && (first->is_positional || op->event != NULL) && !first->is_confidential;
+
+    if (op->kind != SW_OP_COMMAND) {
+        if (is_unused(stdout) && is_unused(stderr))
+            fputs(_("there is nothing to show\n"), stderr);
+    } else if (op->event != NULL ||
+               (is_unused(stdout) && (op->place != SW_RUNS_LOCALLY || is_unused(stderr)))) {
+        fprintf(stderr, _("done: %s %.*s\n"), op->name,
+                SW_STR_ARG(has_object ? sw_json_word(&call->args, first->name) : SW_STR("")));
+    }
+}
+
 static void print_result(struct sw_call *call, const struct sw_json *result)
 {
     const struct sw_json *note = sw_json_first(result, "notes");
@@ -358,9 +383,8 @@ static void print_result(struct sw_call *call, const struct sw_json *result)
     fflush(stdout);
     if (call->output == SW_OUTPUT_JSON)
         return;
-    if (note == NULL && call->op->event != NULL)
-        fprintf(stderr, _("done: %s %.*s\n"), call->op->name,
-                SW_STR_ARG(sw_json_word(&call->args, call->op->args[0].name)));
+    if (note == NULL && call->exit_code == 0)
+        break_silence(call);
     for (; note != NULL; note = note->next)
         fprintf(stderr, "%.*s\n", SW_STR_ARG(note->text));
     if (call->op->kind == SW_OP_LIST && sw_json_get(result, "next_cursor") != NULL)

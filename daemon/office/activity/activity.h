@@ -1,4 +1,4 @@
-/* activity.h - what happens in the county, one thing at a time. */
+/* activity.h - the activities in the county: its alerts, messages, replies and faults. */
 #ifndef OFFICE_ACTIVITY_H
 #define OFFICE_ACTIVITY_H
 
@@ -7,7 +7,7 @@
 /* One element of the result of `watch`. */
 extern const struct sw_result_type sw_activity_type;
 
-/* Writes the result of a call of `watch` whose activities, up to `cursor`, are printed already. */
+/* Writes the result of a call of `watch` that has printed its activities up to `cursor`. */
 void sw_activities_put_none(struct sw_call *call, struct sw_str cursor);
 
 #endif

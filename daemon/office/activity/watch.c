@@ -1,4 +1,4 @@
-/* watch.c - the operation `watch`: describes what has happened since a cursor.
+/* watch.c - the operation `watch`: describes the activities since a cursor.
  *
  * It reads only the database, in another process than the daemon's. The tool repeats it, and prints
  * the lines (interface/cli/local/watch.c). */
@@ -26,7 +26,7 @@ static const struct sw_result_type kind_type = {
                [REJECTED] = SW_CHOICE("rejected", "拒收"), [FAULT] = SW_CHOICE("fault", "异常"),
                [RECOVERY] = SW_CHOICE("recovery", "恢复"))};
 
-/* One thing that has happened. What does not apply is 0 or empty. */
+/* One thing that has happened. Members that do not apply are 0 or empty. */
 struct activity {
     enum kind kind;
     sw_time at;
@@ -35,7 +35,7 @@ struct activity {
     const struct sw_json *causes;
     struct sw_str event_type, source; /* of the event that has caused it */
     struct sw_str message, message_kind, gateway, status;
-    struct sw_str name, phone; /* of whoever gets the message, has replied or has acted */
+    struct sw_str name, phone; /* of the receiver, or of the author of a reply or step */
     int64_t rejected;
     struct sw_str rejection_kind;
     struct sw_str text, detail;
@@ -194,7 +194,7 @@ static enum kind kind_of_step(struct sw_str step)
                : CASE;
 }
 
-/* Returns in English whom a step of the ladder has turned to. Its own sentence is Chinese. */
+/* Returns in English the people that a step of the ladder contacts. Its own sentence is Chinese. */
 static struct sw_str whom_in_english(const struct watch *w, const struct sw_step_row *s)
 {
     struct sw_buf names = {0};

@@ -32,7 +32,7 @@ struct group {
 };
 
 struct follower {
-    struct sw_call *call; /* the user's; between two pages it keeps what they have loaded */
+    struct sw_call *call; /* the user's; between two pages it holds the rules and the names */
     struct sw_buf cursor, error;
     enum sw_status status;
     bool has_more, has_printed, keeps_database;

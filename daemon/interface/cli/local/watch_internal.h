@@ -9,7 +9,7 @@
 void cli_watch_print(const struct sw_json *activity);
 /* Prints the line that stands for `count` activities like `last`, which were left out. */
 void cli_watch_print_sum(const struct sw_json *last, uint64_t count);
-/* Appends what the activities of one sum have in common. */
+/* Appends the words that the activities of one sum have in common. */
 void cli_watch_put_group(const struct sw_json *activity, struct sw_buf *out);
 
 #endif
