@@ -8,7 +8,7 @@
 #define WHOLE_DAY (86400 * SW_SECOND)
 
 /* A text within the week before a stage stands for it. Else one must follow within this many
- * working days, which leaves room for a person's other cases. */
+ * working days, which leaves time for a person's other cases. */
 enum { REPEAT_DAYS = 7, TURN_DAYS = 10 };
 
 /* ---- the ration --------------------------------------------------------------------------- */

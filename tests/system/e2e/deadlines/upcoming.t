@@ -109,4 +109,13 @@ is "$(week '.items[] | select(.kind.name == "level" and .household) | "\(.househ
     "$(join "$work/levels" <(levels) | awk '$2 != $3')" "the predicted levels have changed, and no others"
 is "$(week '[.items[] | select(.kind.name == "level") | .household.id // empty] | join(" ")')" "H3 H4" "with an open case or without"
 stop_daemon
+
+# ---- calls ---------------------------------------------------------------------------------------
+
+sed -i "/^gateways:/a\\  phone: {profile: http-hmac, variants: [voice], params: {url: \"http://127.0.0.1:$sink_port/ok\"}, secrets: {secret: $(printf %032d 1)}}" \
+    "$SHOUWANG_CONFIG"
+start_daemon || exit 1
+house_lost H100422
+is "$(rows --days 1 --kind call --cadre 周专干 | jq -r '.[:2][].at[11:16]' | xargs)" "00:19 00:29" "a call is not picked up, and is dialled again"
+stop_daemon
 done_testing
