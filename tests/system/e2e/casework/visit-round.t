@@ -31,7 +31,7 @@ is "$(listed)" "" "nobody is listed before the first day"
 go_to "2027-05-01 10:00"
 becomes "N1 N2 N3" "then the families of the township are, and no others" listed
 go_to "2027-05-06 10:00"
-is_named() { texts_to 2 | grep -q '本周走访：[^"]*周九[^"]*集中排查'; }
+is_named() { texts_to 2 | grep -q '本周走访：[^"]*李四（集中排查）[^"]*周九'; }
 wait_for in_time is_named
 ok $? "the weekly text names them"
 log_in C2 13800138002
