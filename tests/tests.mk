@@ -262,6 +262,7 @@ test-scripts:
 pictures: test-pages
 	cp $(patsubst %,$(B)/pages/tour/%.png,my-360 visit-360 household-1440) $(B)/pages
 	cp $(B)/pages/screen-tiles-1920.png $(B)/pages/screen-1920.png # its county has worked for a year
+	cp $(B)/pages/first-page-year-1440.png $(B)/pages/todo-1440.png # and so has this one
 	for picture in daemon/doc/manual/pictures/*.png; do cp $(B)/pages/$${picture##*/} $$picture; done
 .PHONY: test-pages test-scripts pictures
 

@@ -1,7 +1,7 @@
 // Tests the overview on the first page: its look, its links, and how it renews itself.
 import assert from 'node:assert/strict';
 import { browser, complaints, inspect, sees, settled, visit } from './browser.js';
-import { County, phoneOf } from './county.js';
+import { COUNTY, County, phoneOf } from './county.js';
 import { done, test } from './tap.js';
 
 const county = await new County().open({ households: 300 });
@@ -59,6 +59,36 @@ await test('a township sees its villages', async () => {
   await sees(town.locator('.advice'), '找赵明远');
   await inspect(town, 'first-page-town', [1366]);
   assert.deepEqual(complaints, []);
+});
+
+await test('the weeks may come later than the other figures', async () => {
+  const { json } = await county.ask(await county.login('county'), '/api/v1/report/overview');
+  await page.route('**/report/overview', route => route.fulfill({ json: { ...json, weeks: undefined } }));
+  await page.reload();
+  await sees(overview, '正在统计');
+  await sees(overview, '先问大溪镇');
+  await page.unrouteAll();
+});
+
+await test('the township with most reds that wait comes first, and all reasons are given', async () => {
+  county.setClock('2026-11-23T10:30');
+  await county.tool('clock', 'confirm', '--yes');
+  const later = await visit(county, 'county', '/workbench', { width: 1366 });
+  await sees(later.locator('.advice'), /先问大溪镇：2件红色尚未确认，\d件红色逾期，共逾期\d件/);
+  await sees(later.locator('.departments'), '5天前');
+});
+
+await test('a county without households does not pass for one without need', async () => {
+  const empty = await new County().open({ households: 0 });
+  await empty.publish(['registry.area', `area/${COUNTY}`, { name: '清岭县' }],
+    ['registry.cadre', 'cadre/county', { name: '周正', phone: phoneOf('county') }],
+    ['registry.team', 'team/T', { name: '县专班', leader: 'county' }],
+    ['registry.assignment', 'assignment/A', { area: COUNTY, team: 'T', from: '2026-01-01' }]);
+  const first = await visit(empty, 'county', '/workbench', { width: 1366 });
+  await sees(first, '名册里还没有农户');
+  await inspect(first, 'first-page-empty', [1366]);
+  assert.equal(await page.getByText('名册里还没有农户').count(), 0);
+  await empty.stop();
 });
 
 await browser.close();

@@ -189,6 +189,14 @@ await test('the page shows the same figures, and their definitions on request', 
   await tap(page, '统计口径');
 });
 
+await test('the first page compares the last weeks', async () => {
+  const first = await visit(county, 'county', '/workbench', { width: 1440 });
+  const { weeks } = JSON.parse(await county.tool('report', 'overview', '--format', 'json'));
+  await sees(first, `最近4个整周新增${weeks.slice(7, 11).reduce((n, week) => n + week.alert_count, 0)}件`);
+  await inspect(first, 'first-page-year', [1440]);
+  await first.context().close();
+});
+
 await test('the workbook and the text have every row of the JSON', async () => {
   const rows = Object.values(await tablesOf(MONTH, TOWN)).flatMap(table => table.rows).map(row => Object.values(row).map(value => value ?? '—').join());
   const [download] = await Promise.all([page.waitForEvent('download'), tap(page, '导出表格')]);

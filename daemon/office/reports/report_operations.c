@@ -2,6 +2,7 @@
 #include "api/ids.h"
 #include "api/output/result_table.h"
 #include "base/share.h"
+#include "core/engine/state/state.h"
 #include "office/cases/cases.h"
 #include "office/reports/reports_internal.h"
 #include "office/reports/statistics.h"
@@ -174,13 +175,13 @@ static void put_findings(const struct groups *g)
 
 /* Returns the name of the township whose villages' codes begin with `prefix`, or an empty text. A
  * stored case has only the name of its village. */
-static struct sw_str town_name(const struct sw_registry *r, struct sw_str prefix)
+static struct sw_str town_name(const struct sw_engine *e, struct sw_str prefix)
 {
-    for (uint32_t h = 0; prefix.n > 0 && h < r->household_id.count; h++) {
-        uint32_t a = r->household[h].area;
+    const struct sw_registry *r = &e->registry;
 
-        if (a != SW_NONE && sw_str_starts(sw_area_code(r, a), prefix))
-            return sw_area_name(r, r->area[a].parent);
+    for (uint32_t a = 0; prefix.n > 0 && a < r->area_code.count; a++) {
+        if (r->area[a].first_household != SW_NONE && sw_str_starts(sw_area_code(r, a), prefix))
+            return sw_area_name(r, sw_township_of(e, AREA_BIT | a));
     }
     return SW_STR("");
 }
@@ -194,7 +195,7 @@ static void add_row(void *ctx, const struct sw_stats_row *row)
     copy->key = sw_arena_str(&g->call->arena, row->key);
     copy->label = sw_arena_str(&g->call->arena, row->label);
     if (g->by == SW_GROUP_BY_TOWN && row->label.n == 0)
-        copy->label = town_name(sw_call_registry(g->call), row->key);
+        copy->label = town_name(sw_call_engine(g->call), row->key);
 }
 
 static enum sw_status count_groups(struct groups *g, struct sw_stats_filter f)

@@ -81,8 +81,13 @@ uint32_t sw_case_number(const struct sw_engine *e, uint32_t index)
 
 uint32_t sw_case_find(const struct sw_engine *e, int64_t number)
 {
-    size_t i = SW_FIRST(struct sw_case, number, e->cases->at, e->cases->n, (uint64_t)number);
+    /* Numbers have gaps only after a restore, so counting back from the newest mostly finds it. */
+    size_t i = e->cases->n == 0
+                   ? 0
+                   : e->cases->n - 1 + (size_t)number - e->cases->at[e->cases->n - 1].number;
 
+    if (i >= e->cases->n || e->cases->at[i].number != number)
+        i = SW_FIRST(struct sw_case, number, e->cases->at, e->cases->n, (uint64_t)number);
     return i < e->cases->n && e->cases->at[i].number == number ? (uint32_t)i : SW_NONE;
 }
 

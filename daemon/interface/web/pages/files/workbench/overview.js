@@ -80,8 +80,8 @@ function trendOf(weeks) {
   if (weeks[weeks.length - 10].alert_count === undefined) return '';
   const last = sum(weeks.slice(-5, -1), 'alert_count');
   const more = last - sum(weeks.slice(-9, -5), 'alert_count');
-  const change = more === 0 ? '与再前4周一样多' : `比再前4周${more > 0 ? '多' : '少'}${Math.abs(more)}件`;
-  return `前4周新增${last}件，${change}`;
+  const change = more === 0 ? '与之前4周一样多' : `比之前4周${more > 0 ? '多' : '少'}${Math.abs(more)}件`;
+  return `最近4个整周新增${last}件，${change}`;
 }
 
 /** @param {State} state */

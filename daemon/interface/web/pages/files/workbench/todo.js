@@ -88,7 +88,7 @@ const caseRow = c => ({
   place: subjectOf(c),
   what: html`
     ${caseLevel(c)} ${c.cause || '原因已消除'}
-    <small class="below">编号${c.case} · ${progressOf(c)} · ${handlerOf(c) || '无人负责'}</small>
+    <small class="below">编号${c.case} · ${handlerOf(c) || '无人负责'} · ${progressOf(c)}</small>
   `,
   when: deadlineOf(c),
   action: html`
