@@ -10,7 +10,8 @@
  *
  * Known limits: rows that come as events or through `event correct` are recognised only by key. A
  * void under a key that was never valid here is not recognised. If a bill has
- * had three keys, and the second file is retracted, it counts twice. */
+ * had three keys, and the second file is retracted, it counts twice. So may a row that changes its
+ * key, if its family has more than RECORDS_MAX records on the days that are searched. */
 #include "core/engine/feeds/feeds_internal.h"
 #include <stdlib.h>
 
@@ -18,7 +19,9 @@ enum {
     MOMENTS_PER_MINUTE = 30,
     STAY_DAYS = 15, /* the most between a stay's end and its settlement */
     /* Bills below this fraction of the type's `large:` repeat by themselves, as dialysis does. */
-    STAY_SHARE = 10
+    STAY_SHARE = 10,
+    /* The most records that one row is compared with, so that a table's time stays linear. */
+    RECORDS_MAX = 500
 };
 
 struct search {
@@ -137,26 +140,28 @@ static bool assess(const struct search *s, const struct sw_row_version *old, str
 static void consider(void *ctx, const struct sw_event *old)
 {
     struct search *s = ctx;
-    struct sw_twin twin = {.index = sw_version_index(s->e, old->key)};
+    struct sw_twin twin = {0};
     int64_t fen;
 
-    if (twin.index == SW_NONE || sw_version_at(s->e, twin.index)->person != s->row.person ||
-        has(&s->table->listed, row_key(s->e, twin.index)) || !sw_event_amount(old, &fen) ||
-        (s->capture != 0 && sw_version_is_seen(s->e, twin.index, s->capture)))
+    if (!sw_event_amount(old, &fen))
         return;
     twin.excess = s->fen - fen;
     twin.likeness = likeness_of(s->ev, old, twin.excess == 0);
-    if (!assess(s, sw_version_at(s->e, twin.index), &twin))
+    if (twin.likeness > s->best.likeness ||
+        (twin.likeness == s->best.likeness && llabs(twin.excess) >= llabs(s->best.excess)))
         return;
-    if (twin.likeness < s->best.likeness ||
-        (twin.likeness == s->best.likeness && llabs(twin.excess) < llabs(s->best.excess)))
+    twin.index = sw_version_index(s->e, old->key);
+    if (twin.index != SW_NONE && sw_version_at(s->e, twin.index)->person == s->row.person &&
+        !has(&s->table->listed, row_key(s->e, twin.index)) &&
+        (s->capture == 0 || !sw_version_is_seen(s->e, twin.index, s->capture)) &&
+        assess(s, sw_version_at(s->e, twin.index), &twin))
         s->best = twin;
 }
 
 /* ---- searching ---------------------------------------------------------------------------- */
 
 static void search_history(const struct sw_history *history, const struct sw_stream *st,
-                           const struct sw_record_search *s)
+                           const struct sw_record_search *s, uint32_t most)
 {
     struct sw_value value[SW_FIELDS_MAX];
     struct sw_event old = {.stream = st, .value = value, .has_data = true};
@@ -164,7 +169,7 @@ static void search_history(const struct sw_history *history, const struct sw_str
     struct sw_record_marks marks;
 
     sw_history_open(history, &c);
-    while (sw_history_next_marked(st, &c, &marks) && c.day <= s->last) {
+    while (most-- > 0 && sw_history_next_marked(st, &c, &marks) && c.day <= s->last) {
         old.key = marks.key;
         old.day = c.day;
         old.moment = (uint16_t)(marks.at - sw_stamp(c.day, 0));
@@ -172,16 +177,17 @@ static void search_history(const struct sw_history *history, const struct sw_str
     }
 }
 
-void sw_records_visit(const struct sw_engine *e, const struct sw_envelope *env,
-                      const struct sw_event *ev, const struct sw_record_search *search,
-                      struct sw_arena *arena)
+/* Works like sw_records_visit(), but reads at most `most` records. */
+static void visit_some(const struct sw_engine *e, const struct sw_envelope *env,
+                       const struct sw_event *ev, const struct sw_record_search *search,
+                       uint32_t most, struct sw_arena *arena)
 {
     uint32_t *waiting = NULL;
     size_t n = 0, cap = 0;
     uint64_t subject;
 
     if (ev->missing.n == 0) {
-        search_history(sw_history_of(e, sw_event_subject(ev)), ev->stream, search);
+        search_history(sw_history_of(e, sw_event_subject(ev)), ev->stream, search, most);
         return;
     }
     subject = sw_siphash(e->registry.key, env->subject.p, env->subject.n);
@@ -190,7 +196,7 @@ void sw_records_visit(const struct sw_engine *e, const struct sw_envelope *env,
         waiting = sw_arena_extend(arena, waiting, n, &cap, sizeof(*waiting));
         waiting[n++] = (uint32_t)(p - e->feeds->pending.at);
     }
-    while (n > 0) { /* in order of arrival */
+    while (n > 0 && most-- > 0) { /* in order of arrival */
         const struct sw_pending_event *p = &e->feeds->pending.at[waiting[--n]];
         const struct sw_found_version f = {.state = SW_RECORD_LIVE, .pending = p};
         struct sw_event old;
@@ -204,6 +210,13 @@ void sw_records_visit(const struct sw_engine *e, const struct sw_envelope *env,
     }
 }
 
+void sw_records_visit(const struct sw_engine *e, const struct sw_envelope *env,
+                      const struct sw_event *ev, const struct sw_record_search *search,
+                      struct sw_arena *arena)
+{
+    visit_some(e, env, ev, search, UINT32_MAX, arena);
+}
+
 struct sw_twin sw_twin_find(const struct sw_engine *e, const struct sw_table_match *table,
                             const struct sw_envelope *env, const struct sw_event *ev,
                             struct sw_arena *arena)
@@ -214,9 +227,9 @@ struct sw_twin sw_twin_find(const struct sw_engine *e, const struct sw_table_mat
         return s.best;
     s.row.is_subscribed = sw_row_origin(e, env) != ROW_OF_FILE;
     s.capture = sw_is_row_change(env) ? sw_row_origin(e, env) : 0;
-    sw_records_visit(e, env, ev,
-                     &(struct sw_record_search){ev->day, ev->day, consider, &s, &table->listed},
-                     arena);
+    visit_some(e, env, ev,
+               &(struct sw_record_search){ev->day, ev->day, consider, &s, &table->listed},
+               RECORDS_MAX, arena);
     return s.best;
 }
 
@@ -274,6 +287,6 @@ uint64_t sw_same_stay_find(const struct sw_engine *e, const struct sw_table_matc
         return 0;
     stay.of.row = sw_version_of_event(e, env, ev);
     stay.of.row.is_subscribed = sw_row_origin(e, env) != ROW_OF_FILE;
-    sw_records_visit(e, env, ev, &days, arena);
+    visit_some(e, env, ev, &days, RECORDS_MAX, arena);
     return stay.found;
 }
