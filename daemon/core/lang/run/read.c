@@ -123,6 +123,17 @@ static int64_t end_of(const struct read *r, const struct sw_cursor *c)
     return v.kind == SW_KDATE ? v.i + 1 : SW_DAY_NEVER;
 }
 
+/* Makes the month of `day` that of the event being added. */
+static void enter_month(struct reading *g, const struct limits *l, sw_day day)
+{
+    if (day >= g->month_first && day < g->month_next)
+        return;
+    g->month_then = month_number(day);
+    g->month_first = month_start(g->month_then);
+    g->month_next = month_start(g->month_then + 1);
+    g->month_out = month_start(g->month_then + 1 + (int32_t)l->months);
+}
+
 static struct span span_of(struct reading *g, const struct limits *l, const struct sw_cursor *c)
 {
     const struct read *r = g->read;
@@ -154,9 +165,8 @@ static struct span span_of(struct reading *g, const struct limits *l, const stru
         }
     }
     if (r->by == STEP_BY_MONTH) {
-        g->month_then = month_number(day);
-        cut(&s, month_start(g->month_then + 1),
-            month_start(g->month_then + 1 + (int32_t)l->months));
+        enter_month(g, l, day);
+        cut(&s, g->month_next, g->month_out);
     }
     return s;
 }

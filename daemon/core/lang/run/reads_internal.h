@@ -81,6 +81,9 @@ struct reading {
     /* If the query groups its events by month: the month of today, and that of the event being
      * added, each as year * 12 + month - 1. */
     int32_t month, month_then;
+    /* The first days of that event's month, of the next, and of the one in which it stops counting.
+     * Events come in order of their days, so most share these with the one before. */
+    sw_day month_first, month_next, month_out;
     /* The accumulator for all selected events, used if the query does not group them. */
     struct gather all;
     struct group *group; /* The groups of events, if the query uses by_month(). */
