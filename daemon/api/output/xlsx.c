@@ -80,22 +80,25 @@ static bool read_number(const struct writer *w, lxw_col_t column, struct sw_str 
 static const char *stored_text(struct writer *w, struct sw_str text)
 {
     struct sw_buf out = {0};
-    size_t length = 0;
+    size_t length = 0, copied = 0;
 
     text = sw_arena_str(&w->arena, text);
     for (size_t at = 0, from = 0; at < text.n; from = at) {
-        int32_t c = sw_utf8_next(text, &at);
+        const int32_t c = sw_utf8_next(text, &at);
+        const bool is_forbidden = c <= 0 || c == 0xfffe || c == 0xffff;
 
         length += c > 0xffff ? 2 : 1;
-        if (c <= 0 || c == 0xfffe || c == 0xffff)
-            sw_buf_cstr(&out, "\ufffd");
-        else if (c == '_' && text.p[at] == 'x' &&
-                 strspn(text.p + at + 1, "0123456789abcdefABCDEF") == 4)
-            sw_buf_cstr(&out, "_x005F_");
-        else
-            sw_buf_put(&out, text.p + from, at - from);
+        if (!is_forbidden && (c != '_' || text.p[at] != 'x' ||
+                              strspn(text.p + at + 1, "0123456789abcdefABCDEF") != 4))
+            continue;
+        sw_buf_put(&out, text.p + copied, from - copied);
+        sw_buf_cstr(&out, is_forbidden ? "\ufffd" : "_x005F_");
+        copied = at;
     }
-    text = sw_buf_move(&out, &w->arena);
+    if (copied > 0) {
+        sw_buf_put(&out, text.p + copied, text.n - copied);
+        text = sw_buf_move(&out, &w->arena);
+    }
     return length > CHARACTERS_MAX ? NULL : text.p;
 }
 
