@@ -3,6 +3,7 @@
 #include "office/feeds/uploads/preview/consequence.h"
 #include "core/engine/review/review.h"
 #include "core/engine/state/accounts.h"
+#include "core/model/register/register_rows.h"
 #include "office/register/register.h"
 #include <shouwang/model/replace.h>
 #include <stdlib.h>
@@ -31,9 +32,8 @@ struct statement {
 };
 
 struct family {
-    const struct statement *statements;
-    /* The text of each fact, and then that of the causes. Each ends with a NUL. */
-    struct sw_str texts;
+    struct sw_value *facts;
+    struct sw_str place, causes;
     struct sw_str cadres;      /* their names and phones, each after a space */
     struct sw_history history; /* owned only by the earlier of two moments */
     uint32_t *members;         /* indexes of persons, ending with SW_NONE */
@@ -48,31 +48,51 @@ struct sw_family_states {
     SW_ROWS(uint32_t) names;    /* each person's `shown` */
 };
 
-static struct sw_str texts_of(struct sw_engine *e, uint32_t household, struct sw_arena *arena)
+/* The county at one moment, with the texts that many families share. */
+struct moment {
+    struct sw_engine *e;
+    struct sw_str *place, *cadre; /* indexed like the registry's areas and cadres */
+};
+
+static struct moment moment_of(const struct sw_engine *e, struct sw_arena *arena)
 {
-    const struct sw_subject *st = sw_subject_of(e, household);
-    bool has_cause = false;
-    struct sw_buf text = {0};
+    const struct sw_registry *r = &e->registry;
+    const struct moment m = {sw_view_open(e, e->rules, e->today),
+                             SW_ARENA_ARRAY(arena, struct sw_str, r->area_code.count + 1),
+                             SW_ARENA_ARRAY(arena, struct sw_str, r->cadre_id.count + 1)};
+
+    for (uint32_t a = 0; a < r->area_code.count; a++)
+        m.place[a] = sw_arena_str(arena, sw_place_name(m.e, AREA_BIT | a, true));
+    for (uint32_t c = 0; c < r->cadre_id.count; c++)
+        m.cadre[c] = sw_cadre_with_phone(r, &r->cadre[c], arena);
+    return m;
+}
+
+static struct sw_value *facts_of(struct sw_engine *e, uint32_t household, struct sw_arena *arena)
+{
+    struct sw_value *copy;
     struct sw_facts facts;
 
     sw_facts_of_household(e, household, &facts);
+    copy = SW_ARENA_ARRAY(arena, struct sw_value, facts.stream->n_fields);
     for (uint32_t i = 0; i < facts.stream->n_fields; i++) {
         const struct sw_value v = facts.value[i];
 
-        sw_buf_str(&text, i == SW_FACT_AREA      ? sw_place_name(e, household, true)
-                          : v.kind == SW_KSTRING ? sw_value_text(v)
-                                                 : sw_fact_text(e, &facts.stream->fields[i], v));
-        sw_buf_char(&text, '\0');
+        copy[i] = v.kind == SW_KSTRING ? sw_value_str(sw_arena_str(arena, sw_value_text(v))) : v;
     }
+    return copy;
+}
+
+static struct sw_str causes_of(struct sw_engine *e, uint32_t household, struct sw_arena *arena)
+{
+    const struct sw_subject *st = sw_subject_of(e, household);
+    struct sw_buf text = {0};
+
     for (size_t i = 0; i < st->n_hits; i++) {
-        if (!sw_is_cause(e, &st->hits[i]))
-            continue;
-        sw_buf_printf(&text, "“%.*s”", SW_STR_ARG(e->rules->rule[st->hits[i].rule].label));
-        has_cause = true;
+        if (sw_is_cause(e, &st->hits[i]))
+            sw_buf_printf(&text, "“%.*s”", SW_STR_ARG(e->rules->rule[st->hits[i].rule].label));
     }
-    sw_buf_cstr(&text, has_cause ? "" : "无");
-    sw_buf_char(&text, '\0');
-    return sw_buf_move(&text, arena);
+    return text.n == 0 ? SW_STR("无") : sw_buf_move(&text, arena);
 }
 
 static uint32_t *members_of(const struct sw_registry *r, uint32_t household, struct sw_arena *arena)
@@ -93,14 +113,15 @@ static uint32_t *members_of(const struct sw_registry *r, uint32_t household, str
     return members;
 }
 
-static struct sw_str cadres_of(struct sw_engine *e, uint32_t household, struct sw_arena *arena)
+static struct sw_str cadres_of(const struct moment *m, uint32_t household, struct sw_arena *arena)
 {
-    uint32_t at = e->registry.household[household].assignment;
+    uint32_t at = m->e->registry.household[household].assignment;
     struct sw_buf text = {0};
 
-    for (uint32_t c; (c = sw_assigned_next(&e->registry, e->today, &at)) != SW_NONE;)
-        sw_buf_printf(&text, " %s",
-                      sw_cadre_with_phone(&e->registry, &e->registry.cadre[c], &e->arena).p);
+    for (uint32_t c; (c = sw_assigned_next(&m->e->registry, m->e->today, &at)) != SW_NONE;) {
+        sw_buf_char(&text, ' ');
+        sw_buf_str(&text, m->cadre[c]);
+    }
     return sw_buf_move(&text, arena);
 }
 
@@ -158,15 +179,18 @@ static const struct statement *statements_of(struct sw_engine *e, const struct s
     return first;
 }
 
-static struct family family_of(struct sw_engine *e, uint32_t household, struct sw_arena *arena)
+static struct family family_of(const struct moment *m, uint32_t household, struct sw_arena *arena)
 {
+    struct sw_engine *e = m->e;
     const struct sw_household *h = &e->registry.household[household];
     const struct sw_subject *st = sw_subject_of(e, household);
+    const uint32_t place = sw_place_of(e, household);
 
     return (struct family){
-        .statements = statements_of(e, &h->history, arena),
-        .texts = texts_of(e, household, arena),
-        .cadres = cadres_of(e, household, arena),
+        .facts = facts_of(e, household, arena),
+        .place = place == SW_NONE ? SW_STR("") : m->place[place],
+        .causes = causes_of(e, household, arena),
+        .cadres = cadres_of(m, household, arena),
         .history = h->history,
         .members = members_of(&e->registry, household, arena),
         .area = h->area,
@@ -179,10 +203,11 @@ static struct family family_of(struct sw_engine *e, uint32_t household, struct s
 struct sw_family_states *sw_families_record(const struct sw_engine *e)
 {
     struct sw_family_states *f = sw_calloc(1, sizeof(*f));
-    struct sw_engine *view = sw_view_open(e, e->rules, e->today);
+    const struct moment now = moment_of(e, &f->arena);
+    struct sw_engine *view = now.e;
 
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
-        struct family family = family_of(view, h, &f->arena);
+        struct family family = family_of(&now, h, &f->arena);
 
         family.history = sw_history_copy(&family.history);
         *SW_ADD(f->all) = family;
@@ -211,21 +236,44 @@ struct change {
     (sw_buf_cstr(&(c)->detail, (c)->detail.n > 0 ? "；" : ""),                                     \
      sw_buf_printf(&(c)->detail, __VA_ARGS__))
 
-static void compare_texts(struct change *c)
+static void compare_text(struct change *c, struct sw_str label, struct sw_str was, struct sw_str is)
+{
+    if (sw_str_eq(was, is))
+        return;
+    was = was.n > 0 ? was : SW_STR("不详");
+    is = is.n > 0 ? is : SW_STR("不详");
+    DESCRIBE(c, "%.*s：%.*s → %.*s", SW_STR_ARG(label), SW_STR_ARG(was), SW_STR_ARG(is));
+}
+
+static struct sw_str text_of(struct sw_engine *e, const struct sw_field *f, struct sw_value v)
+{
+    return v.kind == SW_KSTRING ? sw_value_text(v) : sw_fact_text(e, f, v);
+}
+
+static void compare_facts(struct change *c)
 {
     const struct sw_stream *facts = &c->e->rules->schema->streams[SW_FACTS];
-    struct sw_str before = c->before.texts, after = c->after.texts;
 
-    for (uint32_t i = 0; i <= facts->n_fields; i++) {
-        const struct sw_str label =
-            i < facts->n_fields ? sw_field_label(&facts->fields[i]) : SW_STR("预警原因");
-        struct sw_str was, is;
+    for (uint32_t i = 0; i < facts->n_fields; i++) {
+        const struct sw_field *f = &facts->fields[i];
+        const struct sw_value was = c->before.facts[i], is = c->after.facts[i];
 
-        if (sw_str_split(&before, '\0', &was) && sw_str_split(&after, '\0', &is) &&
-            !sw_str_eq(was, is))
-            DESCRIBE(c, "%.*s：%s → %s", SW_STR_ARG(label), was.n > 0 ? was.p : "不详",
-                     is.n > 0 ? is.p : "不详");
+        if (i == SW_FACT_AREA && !sw_str_eq(c->before.place, c->after.place))
+            compare_text(c, sw_field_label(f), c->before.place, c->after.place);
+        else if (i != SW_FACT_AREA && !sw_is_same_fact(was, is))
+            compare_text(c, sw_field_label(f), text_of(c->e, f, was), text_of(c->e, f, is));
     }
+    compare_text(c, SW_STR("预警原因"), c->before.causes, c->after.causes);
+}
+
+static struct sw_str bytes_of(const struct sw_history *h)
+{
+    return (struct sw_str){(const char *)sw_history_records(h), sw_history_length(h)};
+}
+
+static bool has_same_history(const struct change *c)
+{
+    return sw_str_eq(bytes_of(&c->before.history), bytes_of(&c->after.history));
 }
 
 /* A retraction takes a person's name away, so the earlier name may be needed. */
@@ -266,8 +314,14 @@ static bool stays_here(const struct change *c, uint32_t person)
 
 static void compare_lists(struct change *c)
 {
-    for (const struct statement *x = c->before.statements; x != NULL; x = x->next) {
-        const struct statement *now = find_statement(c->after.statements, x);
+    const struct statement *before, *after;
+
+    if (has_same_history(c))
+        return;
+    before = statements_of(c->e, &c->before.history, &c->e->arena);
+    after = statements_of(c->e, &c->after.history, &c->e->arena);
+    for (const struct statement *x = before; x != NULL; x = x->next) {
+        const struct statement *now = find_statement(after, x);
 
         if (now == NULL && stays_here(c, x->person)) {
             describe_statement(c, x, "移出");
@@ -277,8 +331,8 @@ static void compare_lists(struct change *c)
             sw_buf_printf(&c->detail, " →%s", now->value.n > 0 ? now->value.p : " 不详");
         }
     }
-    for (const struct statement *x = c->after.statements; x != NULL; x = x->next) {
-        if (find_statement(c->before.statements, x) == NULL) {
+    for (const struct statement *x = after; x != NULL; x = x->next) {
+        if (find_statement(before, x) == NULL) {
             describe_statement(c, x, "列入");
             c->kinds |= KIND(LISTED);
         }
@@ -357,16 +411,11 @@ static void compare_records(struct change *c, const struct sw_stream *st)
     }
 }
 
-static struct sw_str bytes_of(const struct sw_history *h)
-{
-    return (struct sw_str){(const char *)sw_history_records(h), sw_history_length(h)};
-}
-
 static void compare_histories(struct change *c)
 {
     const struct sw_schema *s = c->e->rules->schema;
 
-    if (sw_str_eq(bytes_of(&c->before.history), bytes_of(&c->after.history)))
+    if (has_same_history(c))
         return;
     for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
         if (!st->facts && !st->of_engine && st->replaces == SW_REPLACES_NONE)
@@ -412,8 +461,7 @@ static void describe_gains(struct change *c)
 {
     const struct sw_schema *s = c->e->rules->schema;
 
-    if (c->before.members == NULL ||
-        sw_str_eq(bytes_of(&c->before.history), bytes_of(&c->after.history)))
+    if (c->before.members == NULL || has_same_history(c))
         return;
     for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
         if (st->is_bad_news && st->replaces == SW_REPLACES_NONE)
@@ -471,7 +519,7 @@ static void compare_register(struct change *c)
     compare_members(c, c->before.members, c->after.members, "减少成员");
     compare_histories(c);
     compare_cadres(c);
-    compare_texts(c);
+    compare_facts(c);
     if (c->before.area != c->after.area || c->before.parent_area != c->after.parent_area)
         c->kinds |= KIND(MOVED);
     if ((c->kinds & KIND(ENDED)) != 0 && sw_open_case(c->e, c->household) != SW_NONE)
@@ -561,12 +609,13 @@ static void count(struct sw_consequences *all, const struct change *c)
 struct sw_consequences sw_families_compare(struct sw_family_states *before,
                                            const struct sw_engine *e)
 {
-    struct sw_engine *view = sw_view_open(e, e->rules, e->today);
+    const struct moment now = moment_of(e, &before->arena);
+    struct sw_engine *view = now.e;
     struct sw_consequences all = {0};
     SW_ROWS(struct ranked) found = {0};
 
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
-        struct change c = {view, h, before, .after = family_of(view, h, &view->arena)};
+        struct change c = {view, h, before, .after = family_of(&now, h, &view->arena)};
 
         if (h < before->all.n)
             c.before = before->all.at[h];
