@@ -9,6 +9,7 @@ help-all::
 	@echo 'make bench-load   benchmark importing 106 000 households and a month-end list'
 	@echo 'make bench-standby measure ingest on PostgreSQL, and a take-over at 200 000 households'
 	@echo 'make bench-release compare a year of HOUSEHOLDS=50000 with the built checkout BASE=FOLDER'
+	@echo 'make bench-waits  compare backtests, a repeated register and db verify with BASE=FOLDER'
 	@echo 'make bench-alertmanager compare the delay of one alert, and of ALERTS=2000, with Alertmanager'
 	@echo 'make bench-flink  compare a year of HOUSEHOLDS=100000 with Flink SQL (needs micromamba)'
 	@echo 'make bench-smoke  check that the benchmarks run, at a small size'
@@ -49,6 +50,10 @@ bench-release:
 	@.ci/packages test bench
 	@$(build_for_bench)
 	tests/measure/bench/beside-release "$(BASE)"
+bench-waits:
+	@.ci/packages test bench
+	@$(build_for_bench)
+	tests/measure/bench/waits "$(BASE)"
 bench-alertmanager:
 	@.ci/packages alertmanager
 	@$(build_for_bench) $(bench)/burst
@@ -61,9 +66,9 @@ bench-flink:
 bench-smoke:
 	@BENCH_SMOKE=1 HOUSEHOLDS=1000 ROWS=1000 BILLS=1000 ALERTS=200 DAYS=30 ROUNDS=1 BENCH_ROUNDS=1 IDLE_SECONDS=1 \
 	    $(MAKE) -j1 --no-print-directory bench-growth bench-feed bench-loop bench-standby bench-alertmanager \
-	    bench-release BASE=.
+	    bench-release bench-waits BASE=.
 .PHONY: bench-alertmanager
-.PHONY: bench-feed bench-growth bench-loop bench-load bench-standby bench-release bench-flink bench-smoke
+.PHONY: bench-waits bench-feed bench-growth bench-loop bench-load bench-standby bench-release bench-flink bench-smoke
 
 # A simulated county in which the real need is known; see tests/measure/worth/README.md.
 worth_prog := $(addprefix $(B)/tests/measure/worth/,live compare/compare seasons/county)
