@@ -113,11 +113,10 @@ static uint64_t holder_of(const struct sw_engine *e, const struct sw_envelope *e
     return e->ctx.replaying || e->ctx.backtest != NULL ? 0 : sw_import_id_of(env);
 }
 
-static void note(struct sw_engine *e, const struct sw_envelope *env, struct sw_str type,
-                 uint64_t key, struct sw_str facts)
+static void note_for(struct sw_engine *e, uint64_t import, struct sw_str type, uint64_t key,
+                     struct sw_str facts)
 {
     struct sw_feeds *m = e->feeds;
-    const uint64_t import = holder_of(e, env);
 
     if (import == 0)
         return;
@@ -129,6 +128,12 @@ static void note(struct sw_engine *e, const struct sw_envelope *env, struct sw_s
                                                  .key = key,
                                                  .type = sw_intern_add(&m->hold_texts, type),
                                                  .facts = sw_intern_add(&m->hold_texts, facts)};
+}
+
+static void note(struct sw_engine *e, const struct sw_envelope *env, struct sw_str type,
+                 uint64_t key, struct sw_str facts)
+{
+    note_for(e, holder_of(e, env), type, key, facts);
 }
 
 void sw_hold_event(struct sw_engine *e, const struct sw_envelope *env, uint64_t key)
@@ -172,6 +177,39 @@ void sw_hold_entry(struct sw_engine *e, const struct sw_envelope *env,
     if (row != NULL)
         note(e, env, SW_STR("registry"), sw_entry_hold_key(e, row->entity, row->entry),
              row->repeated);
+}
+
+/* ---- copies ------------------------------------------------------------------------------- */
+
+uint32_t sw_waiting_hold_count(const struct sw_engine *e)
+{
+    return e->feeds->new_holds.n;
+}
+
+/* A copy has the import id and the key, and then the type and the facts, parted by a slash. */
+void sw_hold_copy_last(const struct sw_engine *e, struct sw_buf *out)
+{
+    const struct sw_feeds *m = e->feeds;
+    const struct sw_new_hold *hold = &m->new_holds.at[m->new_holds.n - 1];
+    const uint64_t numbers[] = {hold->import, hold->key};
+
+    sw_buf_str(out, BYTES_OF(numbers));
+    sw_buf_str(out, sw_intern_text(&m->hold_texts, hold->type));
+    sw_buf_char(out, '/');
+    sw_buf_str(out, sw_intern_text(&m->hold_texts, hold->facts));
+}
+
+void sw_hold_note_copy(struct sw_engine *e, struct sw_str copy)
+{
+    uint64_t numbers[2];
+    struct sw_str facts, type;
+
+    if (copy.n <= sizeof(numbers))
+        return;
+    memcpy(numbers, copy.p, sizeof(numbers));
+    facts = sw_str_sub(copy, sizeof(numbers), copy.n);
+    sw_str_split(&facts, '/', &type);
+    note_for(e, numbers[0], type, numbers[1], facts);
 }
 
 /* ---- the event ---------------------------------------------------------------------------- */

@@ -31,6 +31,12 @@ void sw_hold_entry(struct sw_engine *e, const struct sw_envelope *env,
 
 /* Checks whether holds have been noted that sw_holds_take() has not returned yet. */
 bool sw_holds_are_waiting(const struct sw_engine *e);
+/* Returns how many they are. */
+uint32_t sw_waiting_hold_count(const struct sw_engine *e);
+/* Appends the last of them to `out`, for another copy of this engine. */
+void sw_hold_copy_last(const struct sw_engine *e, struct sw_buf *out);
+/* Notes the hold in such a copy. Ignores an empty text. */
+void sw_hold_note_copy(struct sw_engine *e, struct sw_str copy);
 /* Returns an SW_IMPORT_HOLD event for some of those, in `arena`. The caller applies and logs it. */
 struct sw_str sw_holds_take(struct sw_engine *e, struct sw_arena *arena);
 /* Applies an SW_IMPORT_HOLD event. */

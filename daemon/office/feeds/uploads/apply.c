@@ -8,6 +8,7 @@
 #include "core/model/register/staff.h"
 #include "core/rules/rules.h"
 #include "office/feeds/uploads/absence.h"
+#include "office/feeds/uploads/repeats.h"
 #include "office/feeds/uploads/uploads_internal.h"
 #include "office/feeds/whole_rows.h"
 #include <fcntl.h>
@@ -38,6 +39,7 @@ struct sw_apply {
     struct sw_str later; /* why the service cannot take the events now; empty while it can */
     struct sw_table_match table;
     struct sw_watcher *watcher; /* that of a rehearsal, or NULL */
+    struct sw_repeats repeats;
     /* The rows that wait for a later round of `table`, how many of them have been offered again,
      * and where the present round ends. */
     SW_ROWS(struct sw_offer) postponed;
@@ -167,6 +169,8 @@ static bool push(struct sw_apply *a, const struct sw_offer *o)
     bool is_local = a->job->caller == SW_CALLER_LOCAL;
     const char *why;
 
+    if (sw_repeats_know_next(&a->repeats))
+        return sw_repeats_push(&a->repeats, service, o);
     if (a->whole.why != SW_ACCEPTED)
         return sw_service_refuse(service, o, a->whole.why, a->whole.err.text);
     if (sw_is_row_notice(o->body, SW_ROW_RESUBMITTED) ||
@@ -176,7 +180,7 @@ static bool push(struct sw_apply *a, const struct sw_offer *o)
               ? _("a file may hold reports and register entries, but no commands")
               : sw_apply_objection(sw_service_engine(service), is_local && a->job->folder.n == 0,
                                    o->body, &a->scratch);
-    return why == NULL ? sw_service_push(service, o)
+    return why == NULL ? sw_repeats_push(&a->repeats, service, o)
                        : sw_service_refuse(service, o, SW_REFUSED_FOREIGN_TYPE, why);
 }
 
@@ -287,7 +291,6 @@ static bool submit(struct sw_apply *a, const struct sw_offer *o)
     count_remark(a, (uint32_t)row.token, a->table.remark);
     if (a->table.remark == SW_REMARK_POSTPONED) {
         row.body = sw_arena_str(&a->arena, row.body);
-        row.more = false;
         *SW_ADD(a->postponed) = row;
     }
     return true;
@@ -298,6 +301,7 @@ static bool offer_postponed(struct sw_apply *a)
 {
     struct sw_offer o = a->postponed.at[a->postponed_done];
 
+    o.more = a->last_announced > 0 && a->postponed_done + 1 < a->postponed.n;
     if (a->postponed_done == a->round_end) {
         a->round_end = a->postponed.n;
         a->table.round++;
@@ -469,7 +473,12 @@ static bool take_row(struct sw_apply *a)
     const struct sw_str row = sw_first_row(rest, a->has_read_rows);
 
     a->taken += row.n;
-    sw_whole_rows_take(&a->whole, a->all->service, row, a->job->author, &a->scratch);
+    if (row.n > 0 && sw_repeats_next(&a->repeats, row, a->whole.withheld.n == 0)) {
+        a->whole.packets = row;
+        a->whole.why = SW_ACCEPTED;
+    } else {
+        sw_whole_rows_take(&a->whole, a->all->service, row, a->job->author, &a->scratch);
+    }
     return row.n > 0;
 }
 
@@ -479,6 +488,7 @@ static bool offer_slice(struct sw_apply *a)
 {
     sw_time end = sw_monotonic() + SLICE;
 
+    sw_repeats_check(&a->repeats);
     while (a->later.n == 0) {
         struct sw_str rest = a->whole.packets;
         struct sw_packet packet;
@@ -525,7 +535,8 @@ static void on_slice(struct ev_loop *loop, ev_timer *w, int events)
     sw_language_use(before);
 }
 
-void sw_apply_start(struct sw_uploads *all)
+/* Starts offering the rows, to a rehearsal if there is a `watcher`. */
+static void start(struct sw_uploads *all, struct sw_watcher *watcher)
 {
     struct sw_upload_job *job = all->current;
     struct sw_apply *a = sw_calloc(1, sizeof(*a));
@@ -534,6 +545,8 @@ void sw_apply_start(struct sw_uploads *all)
 
     a->all = all;
     a->job = job;
+    a->watcher = watcher;
+    sw_repeats_open(&a->repeats, all, watcher != NULL);
     a->outcome = sw_calloc((size_t)job->rows + 1, 1);
     if (!sw_upload_is_read(job))
         a->last_announced = job->rows - job->count[SW_OUTCOME_REFUSED];
@@ -562,14 +575,19 @@ void sw_apply_start(struct sw_uploads *all)
     schedule(a);
 }
 
+void sw_apply_start(struct sw_uploads *all)
+{
+    start(all, NULL);
+}
+
 bool sw_apply_at_once(struct sw_uploads *all, struct sw_watcher *watcher)
 {
-    sw_apply_start(all);
+    start(all, watcher);
     all->apply->table.is_reviewed = true; /* as the import will be, once this is confirmed */
-    all->apply->watcher = watcher;
     while (!offer_slice(all->apply))
         sw_service_flush(all->service);
     sw_service_flush(all->service);
+    sw_repeats_close(&all->apply->repeats);
     return all->apply->later.n == 0;
 }
 
@@ -603,6 +621,7 @@ void sw_apply_stop(struct sw_uploads *all)
     sw_sealed_close(&a->rows);
     sw_buf_free(&a->packets);
     sw_whole_rows_free(&a->whole);
+    sw_repeats_close(&a->repeats);
     sw_arena_free(&a->arena);
     sw_arena_free(&a->scratch);
     sw_absence_free(&a->absence);

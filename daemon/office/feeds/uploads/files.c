@@ -14,7 +14,7 @@
 
 enum { LENGTH_BYTES = 4, PIECE_MAX = 4 * SW_PACKET_MAX, CONTEXT_SIZE = 64 };
 
-static const char *const suffixes[SW_PARTS] = {"record", "file", "rows", "preview"};
+static const char *const suffixes[SW_PARTS] = {"record", "file", "rows", "preview", "repeats"};
 
 const char *sw_sealed_path(const struct sw_uploads *all, int64_t id, enum sw_upload_part part,
                            struct sw_buf *out)

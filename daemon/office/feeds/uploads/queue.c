@@ -5,6 +5,7 @@
 #include "core/engine/erase/erase.h"
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/feeds/imports.h"
+#include "office/feeds/uploads/repeats.h"
 #include "office/feeds/uploads/uploads_internal.h"
 #include "service/config/config.h"
 #include <stdlib.h>
@@ -75,6 +76,8 @@ void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_u
         sw_previewing_stop(all);
         all->current = NULL;
     }
+    if (state != SW_UPLOAD_READY || !job->is_confirmed)
+        sw_repeats_discard(all, job);
     if (state >= SW_UPLOAD_DONE) {
         job->has_file &= !sw_upload_is_read(job);
         sw_buf_free(&job->refused);
@@ -267,6 +270,7 @@ static void advance(struct sw_uploads *all)
             job->state = SW_UPLOAD_READING;
             job->sample = job->summary = job->draft = SW_STR("");
             forget_rows(job);
+            sw_repeats_discard(all, job);
             sw_planning_start(all);
             read_rows(all, job);
         } else if (is_due && job->needs_recheck) {
@@ -283,8 +287,7 @@ static void advance(struct sw_uploads *all)
 
 /* ---- expiry and erasure ------------------------------------------------------------------- */
 
-/* Returns a number that changes with every erasure. */
-static int64_t digest_erasures(const struct sw_uploads *all)
+int64_t sw_uploads_erasures(const struct sw_uploads *all)
 {
     const struct sw_engine *engine = sw_service_engine(all->service);
     uint64_t sum = 0;
@@ -390,7 +393,7 @@ static sw_time record_lifetime(const struct sw_upload_job *job)
 
 void sw_uploads_sweep(struct sw_uploads *all)
 {
-    int64_t erasures = all->first == NULL ? 0 : digest_erasures(all);
+    int64_t erasures = all->first == NULL ? 0 : sw_uploads_erasures(all);
     sw_time now = time_of(all);
     struct usage usage[KINDS] = {{0}};
 
@@ -482,7 +485,7 @@ struct sw_upload_job *sw_upload_add(struct sw_uploads *all)
     *end = sw_calloc(1, sizeof(**end));
     (*end)->id = ++all->last_id;
     (*end)->created = (*end)->changed = time_of(all);
-    (*end)->erasures = digest_erasures(all);
+    (*end)->erasures = sw_uploads_erasures(all);
     (*end)->has_file = true;
     return *end;
 }
@@ -562,7 +565,7 @@ struct sw_uploads *sw_uploads_start(const struct sw_config *config, struct ev_lo
     all->folder = folder.p;
     load_keys(all);
     all->source = sw_apply_source(all);
-    sw_uploads_load(all, digest_erasures(all));
+    sw_uploads_load(all, sw_uploads_erasures(all));
     sw_uploads_sweep(all);
     sw_uploads_take_over(all);
     resume(all);

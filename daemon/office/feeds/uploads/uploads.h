@@ -111,6 +111,8 @@ struct sw_upload_job {
     struct sw_str missing_keys; /* hashes of the latter; see absence.h */
     /* The remaining members are not stored. */
     struct sw_table_plan_totals plan;
+    bool has_repeats;   /* its latest rehearsal records them; see repeats.h */
+    int64_t upheavals;  /* a digest of the county's state, for which they hold */
     bool is_unreadable; /* the stored record could not be read, so the sender is unknown */
     uint64_t import;    /* the keyed import id of a finished upload; 0 until it is needed */
     /* SW_PACKET_EVENT packets with the records of refused rows, until they are listed as rejected
@@ -272,6 +274,7 @@ enum sw_upload_part {
     SW_PART_FILE,    /* the bytes as they were sent */
     SW_PART_ROWS,    /* the packets of the dry run, until they are applied */
     SW_PART_PREVIEW, /* see preview.c */
+    SW_PART_REPEATS, /* see repeats.h */
     SW_PARTS
 };
 

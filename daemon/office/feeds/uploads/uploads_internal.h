@@ -18,6 +18,8 @@ int64_t sw_register_version(const struct sw_engine *e);
  * next state. A non-empty `later` is the reason why the service could not accept the rows for
  * now. */
 void sw_upload_applied(struct sw_uploads *all, struct sw_str later);
+/* Returns a number that changes with every erasure. */
+int64_t sw_uploads_erasures(const struct sw_uploads *all);
 /* Ends the current upload after its refused rows are listed. */
 void sw_upload_conclude(struct sw_uploads *all);
 /* Answers the calls and starts the work that have waited for records to be saved. */

@@ -9,6 +9,7 @@
 #include "core/model/events/row_marks.h"
 #include "core/model/register/references.h"
 #include "entrance_internal.h"
+#include "service/loop/repeats.h"
 #include "service/store/query.h"
 #include <shouwang/base/directory.h>
 #include <shouwang/base/pseudonym.h>
@@ -297,28 +298,33 @@ static void load_record(void *service, const struct sw_rejected_row *row)
 }
 
 /* Reads the stored records, unless that has been done. If it fails, they are left to a person. */
-static void load(struct sw_service *p)
+/* Returns false in a rehearsal that has not been prepared, which cannot read the database. */
+static bool load(struct sw_service *p)
 {
     const struct sw_rejected_filter open = {.open_only = true, .limit = INT32_MAX};
     struct sw_query *q;
     struct sw_err err;
 
-    if (p->awaited != NULL)
-        return;
+    if (p->awaited != NULL || p->is_rehearsal)
+        return p->awaited != NULL;
     p->awaited = sw_calloc(1, sizeof(*p->awaited));
     if (sw_query_open(&q, p->conf.where, &err) != SW_OK)
-        return;
+        return true;
     if (sw_query_rejected(q, &open, load_record, p, &err) != SW_OK)
         sw_log(SW_LOG_WARN, "store", "the refused rows cannot be read", "error=\"%s\"", err.text);
     sw_query_close(q);
+    return true;
+}
+
+void sw_service_prepare_repeats(struct sw_service *p)
+{
+    (void)load(p);
 }
 
 void sw_awaited_add(struct sw_service *p, const struct sw_json *record)
 {
-    if (p->is_rehearsal)
-        return;
-    load(p);
-    add_record(p, record);
+    if (load(p))
+        add_record(p, record);
 }
 
 static void close_rows(struct sw_service *p, struct sw_str fingerprint)
@@ -342,10 +348,9 @@ void sw_awaited_close(struct sw_service *p, const struct sw_offer *o, bool is_ne
 
     /* A repeat may be the version that a refused row was to correct. A row of the register has
      * several events, of which the identifying one need not be new. */
-    if (p->is_rehearsal || !o->is_valid || !sw_offer_is_table_row(o) || (!is_new && !is_entry))
+    if (!o->is_valid || !sw_offer_is_table_row(o) || (!is_new && !is_entry))
         return;
-    load(p);
-    if (p->awaited->rows.n == 0)
+    if (!load(p) || p->awaited->rows.n == 0)
         return;
     for (size_t i = 0; !is_entry && i < SW_COUNTOF(identifying); i++)
         close_rows(p, event_fingerprint(p, env, env->id, identifying[i], letters));
@@ -382,11 +387,9 @@ enum stage_result sw_entrance_close_by_names(struct incoming *in)
     struct sw_str id = env->subject;
     char letters[SW_MATCH_SIZE];
 
-    if (p->is_rehearsal || in->verdict == SW_VERDICT_REJECTED ||
-        !sw_json_is_true(env->whole, SW_BY_NAMES))
+    if (in->verdict == SW_VERDICT_REJECTED || !sw_json_is_true(env->whole, SW_BY_NAMES))
         return STAGE_GO_ON;
-    load(p);
-    if (p->awaited->rows.n == 0)
+    if (!load(p) || p->awaited->rows.n == 0)
         return STAGE_GO_ON;
     if (is_staff_row(env)) {
         close_staff_rows(p, env, in->verdict != SW_VERDICT_DUPLICATE, in->arena);

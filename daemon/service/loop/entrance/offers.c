@@ -1,7 +1,10 @@
 /* offers.c - the calls through which inputs reach the service. Each checks the capacity, and hands
  * the input to its stages (stages.c) or to the list of rejected inputs. */
+#include "core/engine/feeds/holds.h"
 #include "core/model/events/cloudevent.h"
+#include "core/model/register/register_rows.h"
 #include "entrance_internal.h"
+#include "service/loop/repeats.h"
 #include <shouwang/base/mem.h>
 
 /* The longest time, in seconds, that a batch waits for the inputs that sw_offer.more announces. */
@@ -58,7 +61,9 @@ static void end_offer(struct sw_service *p, const struct sw_offer *o)
         sw_service_rebuild_if_due(p);
 }
 
-bool sw_service_push(struct sw_service *p, const struct sw_offer *o)
+/* Runs an offer's stages, and returns false if it has to wait. Sets *repeats_row if it is a row of
+ * the register that the engine has taken for a repeat. */
+static bool run_stages(struct sw_service *p, const struct sw_offer *o, bool *repeats_row)
 {
     /* Take the scratch arena out of the service while it is in use, because a callback may call
      * this function again. */
@@ -69,18 +74,65 @@ bool sw_service_push(struct sw_service *p, const struct sw_offer *o)
     struct incoming in = {.service = p, .offer = *o, .original = o->body, .arena = &arena};
     bool taken;
 
-    if (!has_capacity(p, o))
-        return false;
     p->offer = (struct sw_arena){0};
     in.unresolved = sw_service_count_unresolved(p, o);
     in.crashes = sw_attempt_begin(&attempt);
     taken = sw_entrance_run_offer(&in) != STAGE_LATER;
     sw_attempt_end(&attempt);
+    *repeats_row = in.verdict == SW_VERDICT_DUPLICATE && o->is_row && in.offer.is_valid &&
+                   sw_is_register_row(&in.offer.event) &&
+                   sw_json_get(in.offer.tree, "sequence") == NULL;
     sw_arena_reset(&arena);
     sw_arena_free(&p->offer);
     p->offer = arena;
+    return taken;
+}
+
+bool sw_service_push(struct sw_service *p, const struct sw_offer *o)
+{
+    bool taken, repeats_row;
+
+    if (!has_capacity(p, o))
+        return false;
+    taken = run_stages(p, o, &repeats_row);
     end_offer(p, o);
     return taken;
+}
+
+bool sw_rehearsal_push(struct sw_service *p, const struct sw_offer *o, bool *is_repeat,
+                       struct sw_buf *hold)
+{
+    const struct batch *b = p->open;
+    const uint32_t rows = b->identities.n + b->rejected.n;
+    const uint32_t holds = sw_waiting_hold_count(p->engine);
+    const int64_t pos = p->applied_pos;
+    const sw_time now = p->now;
+    bool taken;
+
+    *is_repeat = false;
+    if (!has_capacity(p, o))
+        return false;
+    taken = run_stages(p, o, is_repeat);
+    /* A repeat may still bring back a lost value, close a refused row, or move a backfill's time.
+     */
+    *is_repeat &= p->open == b && b->identities.n + b->rejected.n == rows &&
+                  p->applied_pos == pos && (!o->backfill || p->now == now);
+    if (*is_repeat && sw_waiting_hold_count(p->engine) > holds)
+        sw_hold_copy_last(p->engine, hold);
+    end_offer(p, o);
+    return taken;
+}
+
+bool sw_service_push_repeat(struct sw_service *p, const struct sw_offer *o, struct sw_str hold)
+{
+    struct incoming in = {.service = p, .offer = *o, .verdict = SW_VERDICT_DUPLICATE};
+
+    if (!has_capacity(p, o))
+        return false;
+    sw_hold_note_copy(p->engine, hold);
+    sw_entrance_answer(&in);
+    end_offer(p, o);
+    return true;
 }
 
 bool sw_service_refuse(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why,

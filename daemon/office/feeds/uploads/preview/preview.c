@@ -6,6 +6,7 @@
 #include "base/os/log.h"
 #include "office/feeds/uploads/preview/consequence.h"
 #include "office/feeds/uploads/preview/findings.h"
+#include "office/feeds/uploads/repeats.h"
 #include "office/feeds/uploads/uploads_internal.h"
 #include "service/loop/rehearsal.h"
 #include <fcntl.h>
@@ -232,6 +233,7 @@ void sw_previewing_start(struct sw_uploads *all)
 
     job->preview = SW_STR("");
     job->waiting = SW_STR("");
+    sw_repeats_expect(all);
     all->previewer = (struct sw_subprocess){
         .loop = all->loop, .seconds = RUN_SECONDS, .done = on_ended, .ctx = all};
     /* A child that was killed may still be writing to the old file. */
