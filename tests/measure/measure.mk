@@ -3,6 +3,7 @@
 help-all::
 	@echo
 	@echo 'make worth        measure households reached and visits needed in a simulated county'
+	@echo 'make bench-wide   time each feature through each interface, at SEED=7, the worst ratios first'
 	@echo 'make bench-feed   measure events a second, the time to an alert, memory, disk and restarts'
 	@echo 'make bench-growth check that no cost of the engine grows quadratically'
 	@echo 'make bench-loop   check that no long operation or upload holds the loop, at HOUSEHOLDS=200000'
@@ -25,6 +26,10 @@ $(bench)/growth: $(addprefix $(bench)/,growth.o bench.o county.o) $(B)/libshouwa
 	$(link) $(LIBS_store)
 build_for_bench = $(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/system/e2e/clock.so
 
+bench-wide:
+	@.ci/packages test bench
+	@$(build_for_bench) $(sql)
+	node tests/measure/bench/wide/main.mjs
 bench-feed:
 	@$(build_for_bench) $(bench)/department
 	@rm -rf $(B)/bench-feed && mkdir $(B)/bench-feed
@@ -64,10 +69,10 @@ bench-flink:
 	tests/measure/bench/beside-flink
 # This leaves out Flink, which is a large download, and `load`, which month-end-list.t runs.
 bench-smoke:
-	@BENCH_SMOKE=1 HOUSEHOLDS=1000 ROWS=1000 BILLS=1000 ALERTS=200 DAYS=30 ROUNDS=1 BENCH_ROUNDS=1 IDLE_SECONDS=1 \
+	@BENCH_SMOKE=1 HOUSEHOLDS=1000 SMALL=300 ROWS=1000 BILLS=1000 ALERTS=200 DAYS=30 ROUNDS=1 BENCH_ROUNDS=1 IDLE_SECONDS=1 \
 	    $(MAKE) -j1 --no-print-directory bench-growth bench-feed bench-loop bench-standby bench-alertmanager \
-	    bench-release bench-waits BASE=.
-.PHONY: bench-alertmanager
+	    bench-wide bench-release bench-waits BASE=.
+.PHONY: bench-wide bench-alertmanager
 .PHONY: bench-waits bench-feed bench-growth bench-loop bench-load bench-standby bench-release bench-flink bench-smoke
 
 # A simulated county in which the real need is known; see tests/measure/worth/README.md.

@@ -64,6 +64,11 @@ export class County {
     LD_LIBRARY_PATH: `${build}/tests/system/e2e`, LD_PRELOAD: 'clock.so', CLOCK_OFF: `${this.work}/clock`, ASAN_OPTIONS: 'verify_asan_link_order=0',
   };
 
+  // `checkout` is the folder of another built checkout, whose programs and rules then run.
+  constructor(checkout) {
+    this.shipped = checkout ? { ...shipped, programs: `${checkout}/build`, rules: `${checkout}/rules` } : shipped;
+  }
+
   // `saved` is a folder that save() has written, and the county continues from there.
   // With `lacksNextYear`, its calendar has no holidays after 2026.
   async open({ households = 500, days = 0, lacksNextYear = false, saved } = {}) {
@@ -88,7 +93,7 @@ export class County {
     if (process.argv[1].endsWith('.t.js')) this.env.SHOUWANG_TEST_RESPONSES = `${this.work}/responses`;
     this.write('secret', 'geheim\n');
     fs.mkdirSync(`${this.work}/data`);
-    fs.cpSync(shipped.rules, `${this.work}/rules`, { recursive: true });
+    fs.cpSync(this.shipped.rules, `${this.work}/rules`, { recursive: true });
     // Tests give their 脱贫户 low incomes to reach the income list and benefits, and count their own cases.
     this.edit('rules/income.yaml', '- rule: below_income_line\n', '$&    enabled: false\n');
     if (lacksNextYear) this.edit('rules/system/calendar.yaml', /^2027:.*/ms, '');
@@ -153,7 +158,7 @@ gateways:
   }
 
   async start(seconds) {
-    this.daemon = spawn(`${shipped.programs}/shouwangd`, ['--config', this.env.SHOUWANG_CONFIG],
+    this.daemon = spawn(`${this.shipped.programs}/shouwangd`, ['--config', this.env.SHOUWANG_CONFIG],
       { env: this.env, stdio: ['ignore', 'ignore', fs.openSync(`${this.work}/log`, 'a')] });
     await until('the daemon', () => this.daemon.exitCode !== null || this.ask({}, '/login').catch(() => false), seconds);
     if (this.daemon.exitCode !== null) throw new Error(this.read('log'));
@@ -182,7 +187,7 @@ gateways:
   }
 
   tool(...words) { // runs the CLI and returns its output
-    return new Promise((good, bad) => execFile(`${shipped.programs}/shouwang`, words, { env: this.env, maxBuffer: 1e8 },
+    return new Promise((good, bad) => execFile(`${this.shipped.programs}/shouwang`, words, { env: this.env, maxBuffer: 1e8 },
       (error, out, said) => error ? bad(Object.assign(error, { out })) : good(out + said)));
   }
 
