@@ -132,6 +132,10 @@ struct sw_str sw_export_subject(struct sw_call *call);
 
 enum { QUICK_ROWS_MAX = 100 }; /* the longest page that the daemon writes on its loop */
 
+/* Checks whether a query of the database runs in the CLI, has a short result, and could be
+ * forwarded. The daemon has the names in memory, while the CLI would decrypt those of the whole
+ * county. The configuration must be loaded. */
+bool sw_call_prefers_daemon(struct sw_call *call);
 /* Handles a quick list from the database that shows accounts; its context is the call. The CLI gets
  * a short page from the daemon if possible, since only the engine knows the cadres' names. */
 enum sw_status sw_call_list_with_names(struct sw_call *call);

@@ -310,14 +310,17 @@ static bool spawn(struct sw_child *c)
 static void start_queued(struct sw_calls *calls)
 {
     struct sw_child *next;
-    int free_slots[2] = {RUNNING_MAX, 1}; /* for ordinary and for long queries */
+    int ordinary = RUNNING_MAX, long_ones = 1, asking = 1; /* the free places */
 
     for (struct sw_child *c = calls->children; c != NULL; c = next) {
+        const struct sw_operation *op = c->call->op;
+        int *places = op->is_long ? &long_ones : op->asks_daemon ? &asking : &ordinary;
+
         next = c->next;
-        if (free_slots[c->call->op->is_long] == 0)
+        if (*places == 0)
             continue;
         if (c->is_started || spawn(c))
-            free_slots[c->call->op->is_long]--;
+            --*places;
         else
             finish(c, N_("the daemon is busy; try again in a moment"));
     }

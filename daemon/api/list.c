@@ -75,12 +75,18 @@ enum sw_status sw_call_list_with_totals(struct sw_call *call)
     return sw_call_list_from(call, &totals);
 }
 
+bool sw_call_prefers_daemon(struct sw_call *call)
+{
+    return call->has_console &&
+           (call->op->kind != SW_OP_LIST || call->paging.limit <= QUICK_ROWS_MAX) &&
+           sw_daemon_is_up(call->config, NULL);
+}
+
 enum sw_status sw_call_list_with_names(struct sw_call *call)
 {
     if (sw_call_config(call) == NULL)
         return SW_STATUS_FAILED;
-    if (call->has_console && call->paging.limit <= QUICK_ROWS_MAX &&
-        sw_daemon_is_up(call->config, NULL))
+    if (sw_call_prefers_daemon(call))
         return sw_call_forward(call);
     return sw_call_database(call) == NULL ? SW_STATUS_FAILED : sw_call_list_from(call, call);
 }

@@ -757,6 +757,10 @@ static enum sw_status call_why(struct sw_call *call)
                             call->caller == SW_CALLER_LOCAL
                                 ? _("name a household, person, case or area")
                                 : _("the argument \"case\" is required"));
+    if (sw_call_config(call) == NULL)
+        return SW_STATUS_FAILED;
+    if (sw_call_prefers_daemon(call))
+        return sw_call_forward(call);
     y.q = sw_call_database(call);
     if (y.q == NULL)
         return SW_STATUS_FAILED;
@@ -813,6 +817,7 @@ const struct sw_operation sw_why_operations[] = {
         .example = "H100421",
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_ON_DATABASE,
+        .asks_daemon = true,
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "case",
         .audit = "case",

@@ -1,6 +1,7 @@
 /* message.c - the stored messages with their delivery status, and the operations on them and on
  * dead letters. An item is a struct sw_queue_row. */
 #include "api/access/audit.h"
+#include "api/api.h"
 #include "api/call.h"
 #include "api/daemon.h"
 #include "api/ids.h"
@@ -215,6 +216,10 @@ static enum sw_status message_list(struct sw_call *call)
     struct sw_str stored;
     enum sw_status status;
 
+    if (sw_call_config(call) == NULL)
+        return SW_STATUS_FAILED;
+    if (to.n == 0 && sw_call_prefers_daemon(call))
+        return sw_call_forward(call);
     if (sw_call_database(call) == NULL)
         return SW_STATUS_FAILED;
     stored = stored_receiver(call, to);

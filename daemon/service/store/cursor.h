@@ -23,7 +23,8 @@ enum sw_query_id {
      * sw_case_filter: before, owner, subject, limit. QUERY_CASES_OPEN leaves out closed cases. */
     QUERY_CASES,
     QUERY_CASES_OPEN,
-    QUERY_CASE, /* selects the case with the given number */
+    QUERY_CASES_OF_SUBJECT, /* like QUERY_CASES, by an index, if the subject is not empty */
+    QUERY_CASE,             /* selects the case with the given number */
     /* Selects the same case with the score and causes of its last step, as
      * QUERY_ALL_CASES does. The queries above give today's. */
     QUERY_CASE_RECORDED,

@@ -170,7 +170,8 @@ enum sw_code sw_query_cases(struct sw_query *q, const struct sw_case_filter *f,
                             void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                             struct sw_err *err)
 {
-    struct sw_store_cursor u = sw_query_cursor(q, f->open_only ? QUERY_CASES_OPEN : QUERY_CASES);
+    const enum sw_query_id all = f->subject.n > 0 ? QUERY_CASES_OF_SUBJECT : QUERY_CASES;
+    struct sw_store_cursor u = sw_query_cursor(q, f->open_only ? QUERY_CASES_OPEN : all);
 
     sw_put_int(&u, f->before == 0 ? INT64_MAX : f->before);
     sw_put_str(&u, f->owner);

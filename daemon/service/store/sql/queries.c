@@ -75,6 +75,7 @@
 static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_CASES] = CASES("TRUE"),
     [QUERY_CASES_OPEN] = CASES("state <> 'closed'"),
+    [QUERY_CASES_OF_SUBJECT] = CASES("household IN (?3, '')"),
     [QUERY_CASE] = CASE_NOW FROM_CASES_NOW("number = ?1"),
     [QUERY_CASE_RECORDED] = CASE_RECORDED " FROM cases WHERE number = ?1",
     [QUERY_STEPS] = "SELECT " STEP_COLUMNS " FROM step WHERE number = ?1 ORDER BY id",

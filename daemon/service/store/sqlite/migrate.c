@@ -80,6 +80,9 @@ static const char *const format_6[] = {
     "ALTER TABLE reported_change ADD COLUMN changed_values ANY;", NULL};
 
 static const char *const format_7[] = {
+    /* What `why` looks up. Neither index changes once its row is written. */
+    "CREATE INDEX cases_subject ON cases(household, area);",
+    "CREATE INDEX message_caseless ON message(id) WHERE number IS NULL;",
     /* The daily ration of reminders, and what the last reminder and weekly text were. */
     "ALTER TABLE notice ADD COLUMN by_hand INTEGER DEFAULT 0;",
     "ALTER TABLE notice ADD COLUMN reminded_at INTEGER DEFAULT 0;",
