@@ -86,6 +86,7 @@ const char *const invariant_names[INVARIANTS] = {
     [INV_DISCRETION] = "no message gives an informant a health cause",
     [INV_SEARCH] = "the search finds every name",
     [INV_INCOMES] = "the income list is sorted and agrees with each household",
+    [INV_MEMO] = "a memoised result equals a fresh one",
     [INV_STAFF_REPORTED] = "only a person changes staff, and that is reported",
     [INV_PREVIEW] = "a change of rules comes out as its preview",
     [INV_IMPORT_PREVIEW] = "each preview equals its import",
@@ -1253,6 +1254,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_register(&v);
     check_search(&v);
     check_incomes(&v);
+    check_memo(c, v.engine);
     check_applications(c, p, line);
     check_staff(&v);
     c->applied[INV_GO_LIVE] += v.engine->ctx.setup && sw_open_count(v.engine) > 0;

@@ -6,6 +6,7 @@
 #include "base/os/file.h"
 #include "base/text/i18n.h"
 #include "base/text/utf8.h"
+#include "core/engine/state/frame/memo.h"
 #include "interface/operations.h"
 #include "service/store/query.h"
 #include "simulation.h"
@@ -251,6 +252,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
     free(r.checker.restore.unconfirmed.at);
     free(r.checker.lived.rises.at);
     sw_ruleset_free(r.checker.lived.rules);
+    sw_memo_free(r.checker.memo);
 }
 
 /* Records why a child process ended early: its "Bail out!" line without the position, if any. */

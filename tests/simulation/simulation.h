@@ -98,6 +98,7 @@ enum invariant {
     INV_DISCRETION,
     INV_SEARCH,
     INV_INCOMES,
+    INV_MEMO,
     INV_STAFF_REPORTED,
     INV_PREVIEW,
     INV_IMPORT_PREVIEW,
@@ -299,6 +300,7 @@ struct checker {
     sw_time emergency_due;   /* when its text must have left, or 0 */
     SW_ROWS(struct progress) progress; /* by the index of the case */
     struct lived lived;
+    struct sw_memo *memo; /* unlike the engine's, it outlives restarts */
     struct before_restore restore;
     struct duties duties, backed_up; /* at the last check, and at the last backup */
     struct duties unannounced; /* their owners need a text by `due`, which is 0 while none can go */
@@ -515,6 +517,11 @@ bool is_time_stopped(const struct play *p);
 
 /* Checks that a restore has reused no number, and let no notice run out. */
 void check_restores(struct checker *c, const struct sw_engine *e, const char *line);
+
+/* ---- memo.c ------------------------------------------------------------------------------- */
+
+/* Compares each household's memoised results with fresh ones. */
+void check_memo(struct checker *c, const struct sw_engine *e);
 
 /* ---- backtest.c --------------------------------------------------------------------------- */
 

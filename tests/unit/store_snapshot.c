@@ -1,6 +1,6 @@
 /* Tests snapshots: the round trip, damage to any byte, snapshots of another database, and the child
  * process. The engine is a stub that holds a sequence number and some bytes. */
-#include "service/store/checksum.h"
+#include "base/crypto/checksum.h"
 #include "service/store/snapshot.h"
 #include "store_fixture.h"
 #include <fcntl.h>

@@ -6,6 +6,7 @@
 #include "core/engine/notify/storms/storms.h"
 #include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/pipeline_internal.h"
+#include "core/engine/state/frame/memo.h"
 #include "core/engine/state/search_index.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -31,6 +32,7 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
     e->feeds = sw_feeds_new(rules->schema);
     e->reviews = sw_reviews_new();
     e->search = sw_search_index_new();
+    e->memo = sw_memo_new(key);
     e->pipeline = sw_calloc(1, sizeof(*e->pipeline));
     e->pipeline->evaluated = SW_NONE;
     e->pipeline->spread = SW_DAY_NEVER;
@@ -64,6 +66,7 @@ void sw_engine_free(struct sw_engine *e)
     free(e->pipeline->deferred.at);
     free(e->pipeline);
     sw_search_index_free(e->search);
+    sw_memo_free(e->memo);
     sw_reviews_free(e->reviews);
     sw_feeds_free(e->feeds);
     sw_replies_free(e->replies);

@@ -138,6 +138,7 @@ struct sw_engine {
      * off. */
     struct sw_pipeline *pipeline;
     struct sw_search_index *search;   /* a cache for finding households; not part of the state */
+    struct sw_memo *memo;             /* likewise, for lists; NULL in all views but a query's */
     struct sw_lookalikes *lookalikes; /* a view's cache for naming families; NULL in the engine */
 };
 

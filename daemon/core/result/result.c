@@ -8,6 +8,7 @@ struct sw_result sw_result_open(const struct sw_engine *e, const struct sw_viewe
 {
     struct sw_engine *view = sw_view_open(e, e->rules, e->today);
 
+    view->memo = e->memo;
     if (viewer != NULL)
         view->now = viewer->now;
     return (struct sw_result){.w = w, .rules = e->rules, .engine = view, .viewer = viewer};

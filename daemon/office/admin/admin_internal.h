@@ -38,6 +38,18 @@ void sw_review_put(const struct sw_result *out, const struct sw_review_item *ite
  */
 void sw_review_totals_put(const struct sw_result *out);
 
+/* A pass over all households, which prepares their part of the county's lists. */
+struct sw_preparer {
+    uint32_t left; /* the households that the pass has yet to reach */
+    sw_day day;
+    /* The log's position when the pass began, and when it last moved. Times are monotonic. */
+    int64_t begun_pos, seen_pos;
+    sw_time begun_at, seen_at;
+};
+
+/* Takes a step of a few milliseconds if one is due, and returns whether it has. */
+bool sw_prepare_lists(struct sw_preparer *p, struct sw_service *service);
+
 struct sw_queue_reporter {
     struct sw_api *api;
     ev_timer timer;

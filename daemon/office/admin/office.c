@@ -1,5 +1,6 @@
 /* office.c - starts and stops what the office does by itself: it works on uploads, keeps the search
- * index and the outlines of the reports up to date, and reports its queues to the engine. */
+ * index, the memo of the lists and the outlines of the reports up to date, and reports its queues
+ * to the engine. */
 #include "api/call.h"
 #include "office/admin/admin_internal.h"
 #include "office/courses/courses.h"
@@ -10,21 +11,23 @@
 struct sw_office {
     struct sw_api *api;
     ev_timer indexer;
+    struct sw_preparer preparer;
     struct sw_queue_reporter queues;
 };
 
-/* Indexes changed households for the search, a few milliseconds at a time, and lets the outlines
- * follow the log. */
+/* Indexes changed households for the search and prepares the lists, a few milliseconds at a time,
+ * and lets the outlines follow the log. */
 static void on_indexer_timer(struct ev_loop *loop, ev_timer *w, int revents)
 {
     enum { HOUSEHOLDS_PER_STEP = 500 };
-    const struct sw_api *api = w->data;
+    struct sw_office *office = w->data;
+    const struct sw_api *api = office->api;
     uint32_t left =
         sw_engine_index_households(sw_service_engine(api->service), HOUSEHOLDS_PER_STEP);
 
     (void)revents;
     sw_outline_cache_update(api->outlines);
-    w->repeat = left > 0 ? 0.01 : 1.;
+    w->repeat = left > 0 || sw_prepare_lists(&office->preparer, api->service) ? 0.01 : 1.;
     ev_now_update(loop);
     ev_timer_again(loop, w);
 }
@@ -36,7 +39,7 @@ struct sw_office *sw_office_start(struct sw_api *api)
     office->api = api;
     sw_calls_start(api);
     ev_timer_init(&office->indexer, on_indexer_timer, 1., 1.);
-    office->indexer.data = api;
+    office->indexer.data = office;
     ev_timer_start(api->loop, &office->indexer);
     api->outlines = sw_outline_cache_new(api);
     api->uploads = sw_uploads_start(api->config, api->loop, api->service);

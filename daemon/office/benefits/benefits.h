@@ -13,6 +13,8 @@ extern const struct sw_result_type sw_claim_totals_type, sw_missing_list_type;
 
 /* Writes the payers' lists that are not whole for the entire county into the open array. */
 void sw_missing_lists_put(const struct sw_result *out);
+/* Computes into a query's memo what the list of claims needs of one household. */
+void sw_claims_prepare(struct sw_engine *e, uint32_t household);
 
 /* ---- the claims of one household, and what to ask it ----------------------------------------- */
 

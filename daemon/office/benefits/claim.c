@@ -6,8 +6,8 @@
 #include "core/engine/cases/monitoring/conditions.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/state/frame/examples.h"
+#include "core/engine/state/frame/memo.h"
 #include "core/engine/state/frame/payers.h"
-#include "core/engine/state/records.h"
 #include "core/model/register/members.h"
 #include "office/benefits/benefits_internal.h"
 #include "office/register/register.h"
@@ -527,29 +527,57 @@ static struct sw_sort_key by_household(const struct sw_listing *l, const void *i
                        names_of(l->out.engine, c->household, c->rule));
 }
 
-static void offer_household(struct sw_listing *l, struct scan *s, uint32_t household)
+/* An entry as the memo holds it. */
+struct brief {
+    uint32_t rule, person;
+    uint16_t status;
+    uint8_t qualifies, referral;
+};
+
+static struct sw_str compute_briefs(struct sw_engine *e, uint32_t household)
+{
+    size_t n;
+    const struct sw_claim *c = sw_claims_of(e, household, NULL, &n);
+    struct brief *all = SW_ARENA_ARRAY(&e->arena, struct brief, n + 1);
+
+    for (size_t i = 0; i < n; i++)
+        all[i] = (struct brief){c[i].rule, c[i].person, (uint16_t)c[i].status, c[i].qualifies,
+                                (uint8_t)sw_referral_of(e, &c[i]).state};
+    return (struct sw_str){(const char *)all, n * sizeof(*all)};
+}
+
+void sw_claims_prepare(struct sw_engine *e, uint32_t household)
+{
+    sw_memo_get(e, household, MEMO_CLAIMS, compute_briefs);
+}
+
+/* Counts a household's entries if totals are wanted, and offers them if it `is_on_page`. Of its
+ * referral, such an entry has only the state. */
+static void scan_household(struct sw_listing *l, struct scan *s, uint32_t household,
+                           bool is_on_page)
 {
     struct sw_engine *e = l->out.engine;
-    const struct sw_claim *claims;
-    size_t n;
+    struct sw_str briefs;
+    struct brief b;
 
     if (!sw_listing_covers(l, sw_place_of(e, household)))
         return;
     sw_arena_reset(&e->arena);
-    claims = sw_claims_of(e, household, &s->rules, &n);
-    for (size_t i = 0; i < n; i++) {
-        const struct entry x = entry_of(e, &claims[i]);
+    briefs = sw_memo_get(e, household, MEMO_CLAIMS, compute_briefs);
+    for (size_t at = 0; at < briefs.n; at += sizeof(b)) {
+        struct entry x;
 
+        memcpy(&b, briefs.p + at, sizeof(b));
+        if (!sw_rules_has(&s->rules, b.rule))
+            continue;
+        x = (struct entry){
+            {household, b.rule, b.person, (enum sw_claim_status)b.status, b.qualifies},
+            {.state = (enum sw_referral_state)b.referral}};
         if (s->county != NULL)
             count(e, s, &x);
-        sw_listing_offer(l, &x);
+        if (is_on_page)
+            sw_listing_offer(l, &x);
     }
-}
-
-/* Checks quickly whether anybody has ever recorded a referral for the household. */
-static bool has_referrals(const struct sw_engine *e, uint32_t household)
-{
-    return sw_first_record_day(e, household, e->rules->referral, 0) != SW_DAY_NEVER;
 }
 
 /* Offers the claims of the households from the cursor until the page is full, or of all households
@@ -560,7 +588,6 @@ static void offer_households(struct sw_listing *l, struct scan *s)
     struct sw_paging *p = l->paging;
     const struct sw_str id = sw_listing_filter(l, "household").text;
     const uint32_t only = sw_registry_household(&e->registry, id);
-    const bool needs_referral = sw_listing_filter(l, "referral").text.n > 0;
 
     p->is_expired =
         p->has_cursor && !sw_str_eq(p->after.text, names_of(e, (uint64_t)p->after.first,
@@ -568,11 +595,12 @@ static void offer_households(struct sw_listing *l, struct scan *s)
     if (id.n > 0 && (only == SW_NONE || !sw_listing_covers(l, sw_place_of(e, only))))
         sw_fail(&l->err, SW_EINVALID, _("this household does not exist or is not yours"));
     else if (id.n > 0)
-        offer_household(l, s, only);
+        scan_household(l, s, only, true);
     for (uint32_t h = 0; id.n == 0 && !p->is_expired && h < sw_household_count(e); h++) {
-        if (s->county != NULL ||
-            (h >= p->after.first && !p->has_more && (!needs_referral || has_referrals(e, h))))
-            offer_household(l, s, h);
+        const bool is_on_page = h >= p->after.first && !p->has_more;
+
+        if (is_on_page || s->county != NULL)
+            scan_household(l, s, h, is_on_page);
     }
 }
 
@@ -594,7 +622,7 @@ static void each_claim(struct sw_listing *l)
 
 static void put_item(struct sw_listing *l, const void *item)
 {
-    put_entry(&l->out, *(const struct entry *)item);
+    put_entry(&l->out, entry_of(l->out.engine, &((const struct entry *)item)->claim));
 }
 
 static uint32_t household_of(const struct sw_listing *l, const void *item)

@@ -3,6 +3,7 @@
 #include "core/result/income.h"
 #include "api/call.h"
 #include "core/engine/income_list/visit_list.h"
+#include "core/engine/state/frame/memo.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "office/register/register_internal.h"
 #include <math.h>
@@ -146,16 +147,32 @@ static void put_item(struct sw_listing *l, const void *item)
     put_entry(&l->out, item, sw_listing_filter(l, "former").text.n > 0);
 }
 
-static bool has_transfers(const struct sw_engine *e)
+static struct sw_str compute_transfers(struct sw_engine *e, uint32_t household)
 {
     struct sw_facts facts;
 
+    sw_facts_of_household(e, household, &facts);
+    return sw_str(sw_fact_named(&facts, "transfers_12m").value.kind != SW_KUNKNOWN ? "known" : "");
+}
+
+static bool has_known_transfers(struct sw_engine *e, uint32_t household)
+{
+    return sw_memo_get(e, household, MEMO_TRANSFERS, compute_transfers).n > 0;
+}
+
+static bool has_transfers(struct sw_engine *e)
+{
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
-        sw_facts_of_household(e, h, &facts);
-        if (sw_fact_named(&facts, "transfers_12m").value.kind != SW_KUNKNOWN)
+        if (has_known_transfers(e, h))
             return true;
     }
     return false;
+}
+
+void sw_income_prepare(struct sw_engine *e, uint32_t household)
+{
+    has_known_transfers(e, household);
+    sw_income_list_prepare(e, household);
 }
 
 #define TOTALS(FIELD, FIELD_IF)                                                                    \
@@ -165,6 +182,25 @@ static bool has_transfers(const struct sw_engine *e)
 /* The members that the list writes to its context, if it has one. That is a struct sw_result. */
 static const struct sw_result_type income_totals_type = {SW_FIELDS(TOTALS)};
 
+/* Checks whether the remaining households only have to be counted, which needs no ranking. */
+static bool only_counts(const struct sw_listing *l)
+{
+    for (const struct sw_filter *f = l->resource->filters; f->arg.name != NULL; f++) {
+        if (sw_listing_filter(l, f->arg.name).text.n > 0)
+            return false;
+    }
+    return l->paging == NULL || l->paging->has_more;
+}
+
+static uint32_t count_current(const struct sw_registry *r, uint32_t area)
+{
+    uint32_t n = 0;
+
+    for (uint32_t h = r->area[area].first_household; h != SW_NONE; h = r->household[h].next_in_area)
+        n += sw_household_is_current(&r->household[h]);
+    return n;
+}
+
 static void each_entry(struct sw_listing *l)
 {
     struct village *villages = villages_of(l->out.engine);
@@ -173,6 +209,10 @@ static void each_entry(struct sw_listing *l)
     for (const struct village *in = villages; in->area != SW_NONE; in++) {
         if (!sw_listing_covers(l, in->area))
             continue;
+        if (only_counts(l)) {
+            l->total += count_current(&l->out.engine->registry, in->area);
+            continue;
+        }
         sw_village_rank(l->out.engine, in->area, &r);
         if (sw_listing_filter(l, "former").text.n > 0)
             rank_former(l->out.engine, &r);

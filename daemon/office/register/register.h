@@ -89,6 +89,12 @@ uint32_t sw_search_names(const struct sw_engine *e, const bool *areas, struct sw
  * only a cache, so this does not change the engine's state. */
 uint32_t sw_engine_index_households(const struct sw_engine *e, uint32_t most);
 
+/* Checks whether `household to-enter` may list a household or its members. `e` is a query's view.
+ */
+bool sw_may_have_entries(struct sw_engine *e, uint32_t household);
+/* Computes into a query's memo what the lists of incomes and visits need of one household. */
+void sw_income_prepare(struct sw_engine *e, uint32_t household);
+
 /* ---- changes of facts ------------------------------------------------------------------------ */
 
 extern const struct sw_result_type sw_fact_change_type;

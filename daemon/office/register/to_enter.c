@@ -4,6 +4,7 @@
  * as last imported and as known today, and the cells that differ are the work. So the next import
  * ticks an item off, and retracting that import brings it back. */
 #include "core/engine/evaluate/evaluate.h"
+#include "core/engine/state/frame/memo.h"
 #include "core/engine/state/records.h"
 #include "core/model/register/members.h"
 #include "office/register/register_internal.h"
@@ -207,9 +208,9 @@ static enum kind membership_change(const struct sw_engine *e, uint32_t person)
     return has_died(e, person) ? DIED : LEFT;
 }
 
-static void offer_person(struct sw_listing *l, uint32_t person, uint32_t position)
+static struct item person_item(const struct sw_result *out, uint32_t person, uint32_t position)
 {
-    const struct sw_engine *e = l->out.engine;
+    const struct sw_engine *e = out->engine;
     const struct sw_person *p = &e->registry.person[person];
     struct item it = {membership_change(e, person), position,
                       .today = {p->household, SW_NONE, person, .name = SW_STR("")}};
@@ -232,10 +233,9 @@ static void offer_person(struct sw_listing *l, uint32_t person, uint32_t positio
     if (it.kind == NOTHING &&
         (is_renamed || it.imported.has_listed_idno ||
          facts_differ(&it.imported.own, &it.today.own)) &&
-        compare_cells(&l->out, &it, false) > 0)
+        compare_cells(out, &it, false) > 0)
         it.kind = CORRECTED;
-    if (it.kind != NOTHING)
-        sw_listing_offer(l, &it);
+    return it;
 }
 
 /* ---- households ----------------------------------------------------------------------------- */
@@ -315,9 +315,9 @@ static void offer_duplicate(struct sw_listing *l, uint32_t household)
                                            {other, SW_NONE, SW_NONE, .name = SW_STR("")}});
 }
 
-static void offer_household(struct sw_listing *l, uint32_t household)
+static struct item household_item(const struct sw_result *out, uint32_t household)
 {
-    const struct sw_engine *e = l->out.engine;
+    const struct sw_engine *e = out->engine;
     const struct sw_household *h = &e->registry.household[household];
     struct item it = {
         .today = {household, h->area, SW_NONE, .name = sw_head_pseudonym(e, household)}};
@@ -327,37 +327,68 @@ static void offer_household(struct sw_listing *l, uint32_t household)
     if (sw_household_has_ended(h)) {
         it.kind = is_national(&e->registry, household) ? ENDED : NOTHING;
     } else if (is_national(&e->registry, household)) {
-        it.kind = household_change(&l->out, &it);
+        it.kind = household_change(out, &it);
     } else {
         it.kind = sw_is_monitored(e, household) ? ENTRY : ADDED;
         it.imported = (struct sw_national_row){household, SW_NONE, SW_NONE, .name = SW_STR("")};
     }
     it.today.has_measures = it.kind == ENTRY || it.kind == EXIT;
-    if (it.kind != NOTHING)
-        sw_listing_offer(l, &it);
+    return it;
+}
+
+/* Returns an empty text for a household that has no item, whatever other households have. */
+static struct sw_str compute_doubt(struct sw_engine *e, uint32_t household)
+{
+    const struct sw_registry *r = &e->registry;
+    const struct sw_result out = {.rules = e->rules, .engine = e};
+    bool may_differ =
+        sw_household_is_local(r, household) || household_item(&out, household).kind != NOTHING;
+
+    for (uint32_t p = r->household[household].first_person; p != SW_NONE && !may_differ;
+         p = r->person[p].next_in_household)
+        may_differ = r->person[p].listed_in != household || person_item(&out, p, 0).kind != NOTHING;
+    return sw_str(may_differ ? "?" : "");
+}
+
+bool sw_may_have_entries(struct sw_engine *e, uint32_t household)
+{
+    return e->registry.household[household].merged_into == SW_NONE &&
+           sw_memo_get(e, household, MEMO_TO_ENTER, compute_doubt).n > 0;
 }
 
 /* ---- the list ------------------------------------------------------------------------------- */
 
+static void offer(struct sw_listing *l, struct item it)
+{
+    if (it.kind != NOTHING)
+        sw_listing_offer(l, &it);
+}
+
+static void offer_family(struct sw_listing *l, uint32_t household)
+{
+    const struct sw_registry *r = &l->out.engine->registry;
+    const struct sw_household *h = &r->household[household];
+
+    offer(l, household_item(&l->out, household));
+    if (sw_household_has_ended(h))
+        return;
+    for (uint32_t p = h->first_person, n = 1; p != SW_NONE; p = r->person[p].next_in_household)
+        offer(l, person_item(&l->out, p, n++));
+    if (sw_household_is_local(r, household))
+        offer_duplicate(l, household);
+}
+
 static void each_item(struct sw_listing *l)
 {
     struct sw_engine *e = l->out.engine;
-    const struct sw_registry *r = &e->registry;
 
     if (l->paging != NULL && l->paging->has_cursor)
         sw_household_cursor_update(l, &l->paging->after.first);
-    for (uint32_t i = 0; i < r->household_id.count; i++) {
-        const struct sw_household *h = &r->household[i];
+    for (uint32_t h = 0; h < sw_household_count(e); h++) {
         const struct sw_arena checkpoint = e->arena;
 
-        if (h->merged_into != SW_NONE || !sw_listing_covers(l, h->area))
-            continue;
-        offer_household(l, i);
-        for (uint32_t p = h->first_person, n = 1; p != SW_NONE && !sw_household_has_ended(h);
-             p = r->person[p].next_in_household)
-            offer_person(l, p, n++);
-        if (sw_household_is_local(r, i) && !sw_household_has_ended(h))
-            offer_duplicate(l, i);
+        if (sw_listing_covers(l, sw_place_of(e, h)) && sw_may_have_entries(e, h))
+            offer_family(l, h);
         sw_arena_rewind(&e->arena, &checkpoint);
     }
 }

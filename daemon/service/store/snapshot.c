@@ -7,10 +7,10 @@
  * and holds the length. A block fits in the CPU's cache, so decrypting it right after reading it
  * needs no extra memory access. */
 #include "service/store/snapshot.h"
+#include "base/crypto/checksum.h"
 #include "base/crypto/crypt.h"
 #include "base/os/file.h"
 #include "base/text/i18n.h"
-#include "checksum.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>

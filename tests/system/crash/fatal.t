@@ -126,6 +126,9 @@ is "$deaths $(is_chased 100)" "2 0" "so is the evaluation of a family"
 shouwang review close "$item" --by 王干部 --reason 已修好 2>"$work/close.log"
 stop_daemon && start_daemon
 is "$(is_chased 100) $(listed)" "1 2" "closing an item takes up its work for good"
+with_bug preparation abort H100421
+crashes listed true
+is "$deaths $(shouwang benefit list --totals >/dev/null; echo $?)" "2 0" "lists work although their preparation is set aside"
 like "$(shouwang db verify)" "is intact" "the database is intact"
 
 with_bug engine abort POISON

@@ -4,7 +4,7 @@
  * function for PLACE meets TEXT in its input, or in the id of its household. */
 #include "core/engine/cases/cases.h"
 #include "core/engine/cases/deadlines/clocks.h"
-#include "core/engine/state/set_aside.h"
+#include "core/engine/state/work.h"
 #include "service/intake/posted.h"
 #include <signal.h>
 #include <stdio.h>
@@ -95,7 +95,9 @@ enum sw_refusal __wrap_sw_event_read(struct sw_arena *arena, const struct sw_sch
 
 void __wrap_sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f)
 {
-    if (sw_engine_work(e) != 0)
+    if ((uint8_t)sw_engine_work(e) == WORK_PREPARATION)
+        taste("preparation", id_of(e, subject));
+    else if (sw_engine_work(e) != 0)
         taste("facts", id_of(e, subject));
     __real_sw_frame_for(e, subject, f);
 }

@@ -41,7 +41,7 @@ static struct sw_visit_capacity capacity_of(const struct sw_engine *e, uint32_t 
         if (!is_village_of(e, area, township))
             continue;
         capacity.n_villages++;
-        for (uint32_t h = e->registry.area[area].first_household; h != SW_NONE;
+        for (uint32_t h = e->registry.area[area].first_household; h != SW_NONE && !w.has_held_case;
              h = e->registry.household[h].next_in_area)
             add_workload(e, h, &w);
     }

@@ -7,10 +7,23 @@
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/notify/storms/storms.h"
 #include "core/engine/state/frame/income.h"
+#include "core/engine/state/frame/memo.h"
 #include <stdlib.h>
 
 /* For this many days after its income has fallen, a household is suggested before all others. */
 enum { NEWS_DAYS = 28 };
+
+/* What decides a household's place in the list. The memo holds it as bytes. */
+struct standing {
+    int64_t amount;
+    uint16_t is_known, is_supported, is_near, is_below;
+};
+
+/* Why a household is or was to be visited this week. The memo holds it as bytes. */
+struct reason {
+    uint8_t purpose; /* an enum sw_purpose */
+    bool is_news;
+};
 
 struct candidate {
     struct sw_ranked *ranked;
@@ -57,6 +70,30 @@ static enum sw_purpose purpose_on(struct sw_engine *view, uint32_t household, sw
     return purpose;
 }
 
+static struct sw_str compute_reason(struct sw_engine *view, uint32_t household)
+{
+    const sw_day monday = sw_monday(view->today);
+    const sw_day visited = sw_list_visit_since(view, household, monday);
+    const enum sw_purpose purpose =
+        purpose_on(view, household, visited != 0 ? visited - 1 : view->today);
+    const struct reason r = {(uint8_t)purpose,
+                             purpose == PURPOSE_FELL &&
+                                 purpose_on(view, household, monday - NEWS_DAYS) != PURPOSE_FELL};
+
+    return sw_arena_str(&view->arena, (struct sw_str){(const char *)&r, sizeof(r)});
+}
+
+/* Returns the reason of a household that was visited this week or could be. */
+static struct reason reason_of(struct sw_engine *view, const struct sw_ranked *x, bool is_visited)
+{
+    struct reason r = {PURPOSE_NONE, false};
+
+    if (is_visited ||
+        ((x->is_near || x->group == GROUP_WANTED) && sw_open_case(view, x->household) == SW_NONE))
+        memcpy(&r, sw_memo_get(view, x->household, MEMO_PURPOSE, compute_reason).p, sizeof(r));
+    return r;
+}
+
 static int by_purpose(const void *a, const void *b)
 {
     const struct candidate *x = a;
@@ -99,19 +136,15 @@ static void mark_due(struct sw_engine *view, uint32_t area, struct sw_village_ra
     for (struct sw_ranked *x = r->all.at; x < SW_ARRAY_END(r->all.at, r->all.n) && places > 0;
          x++) {
         const sw_day earlier = sw_list_visit_since(view, x->household, monday - 7);
-        const sw_day visited = sw_list_visit_since(view, x->household, monday);
-        struct candidate c = {x, PURPOSE_NONE, visited != 0};
+        const bool is_visited =
+            earlier != 0 && sw_list_visit_since(view, x->household, monday) != 0;
+        const struct reason why = reason_of(view, x, is_visited);
+        const struct candidate c = {x, (enum sw_purpose)why.purpose, is_visited};
 
         if (earlier != 0 && earlier < monday)
             turn = 0;
-        places -= c.is_visited;
-        if (c.is_visited)
-            c.purpose = purpose_on(view, x->household, visited - 1);
-        else if ((x->is_near || x->group == GROUP_WANTED) &&
-                 sw_open_case(view, x->household) == SW_NONE)
-            c.purpose = purpose_on(view, x->household, view->today);
-        if (c.purpose == PURPOSE_FELL &&
-            purpose_on(view, x->household, monday - NEWS_DAYS) != PURPOSE_FELL)
+        places -= is_visited;
+        if (why.is_news)
             *SW_ADD(news.all) = c;
         else if (c.purpose != PURPOSE_NONE)
             *SW_ADD(others.all) = c;
@@ -122,42 +155,66 @@ static void mark_due(struct sw_engine *view, uint32_t area, struct sw_village_ra
     free(others.all.at);
 }
 
-static bool has_task(const struct sw_engine *e, uint32_t household, uint32_t rule)
+static bool is_income_wanted(const struct sw_engine *e, uint32_t household)
 {
     size_t n;
     const struct sw_hit *hits = sw_hits(e, household, &n);
 
-    while (n > 0 && (hits[n - 1].rule != rule || hits[n - 1].task != TASK_OPEN))
+    while (n > 0 && (hits[n - 1].task != TASK_OPEN ||
+                     !sw_str_is(e->rules->rule[hits[n - 1].rule].name, SW_INCOME_UNKNOWN_RULE)))
         n--;
     return n > 0;
 }
 
+static struct sw_str compute_standing(struct sw_engine *view, uint32_t household)
+{
+    struct sw_frame f;
+    const struct sw_income income = sw_income_left(view, household, &f);
+    const struct standing s = {income.rank_key, income.is_known,
+                               income.is_known && sw_figure(view, FIGURE_SUPPORTED, &f) > 0,
+                               income.is_near, income.is_below};
+
+    return sw_arena_str(&view->arena, (struct sw_str){(const char *)&s, sizeof(s)});
+}
+
+/* Returns a household's entry, as yet without a rank or a purpose. Resets the view's arena. */
+static struct sw_ranked entry_of(struct sw_engine *view, uint32_t household)
+{
+    struct sw_ranked x = {
+        .household = household, .id = sw_household_id(view, household), .purpose = PURPOSE_NONE};
+    struct standing s;
+
+    sw_arena_reset(&view->arena);
+    memcpy(&s, sw_memo_get(view, household, MEMO_INCOME, compute_standing).p, sizeof(s));
+    x.amount = s.amount;
+    x.is_near = s.is_near;
+    x.is_below = s.is_below;
+    if (s.is_known)
+        x.group = s.is_supported ? GROUP_SUPPORTED : GROUP_UNSUPPORTED;
+    else
+        x.group = is_income_wanted(view, household) ? GROUP_WANTED : GROUP_UNKNOWN;
+    x.part = (int)x.group;
+    return x;
+}
+
+void sw_income_list_prepare(struct sw_engine *view, uint32_t household)
+{
+    if (sw_has_income(view, household)) {
+        const struct sw_ranked x = entry_of(view, household);
+
+        reason_of(view, &x, sw_list_visit_since(view, household, sw_monday(view->today)) != 0);
+    }
+}
+
 void sw_village_rank(struct sw_engine *view, uint32_t area, struct sw_village_ranking *r)
 {
-    const uint32_t rule = sw_rule_find(view->rules, SW_STR(SW_INCOME_UNKNOWN_RULE));
     const struct sw_registry *reg = &view->registry;
 
     r->all.n = 0;
     for (uint32_t h = reg->area[area].first_household; h != SW_NONE;
          h = reg->household[h].next_in_area) {
-        struct sw_ranked x = {
-            .household = h, .id = sw_intern_text(&reg->household_id, h), .purpose = PURPOSE_NONE};
-        struct sw_income income;
-        struct sw_frame f;
-
-        if (!sw_household_is_current(&reg->household[h]))
-            continue;
-        sw_arena_reset(&view->arena);
-        income = sw_income_left(view, h, &f);
-        x.amount = income.rank_key;
-        x.is_near = income.is_near;
-        x.is_below = income.is_below;
-        if (!income.is_known)
-            x.group = has_task(view, h, rule) ? GROUP_WANTED : GROUP_UNKNOWN;
-        else if (sw_figure(view, FIGURE_SUPPORTED, &f) > 0)
-            x.group = GROUP_SUPPORTED;
-        x.part = (int)x.group;
-        *SW_ADD(r->all) = x;
+        if (sw_household_is_current(&reg->household[h]))
+            *SW_ADD(r->all) = entry_of(view, h);
     }
     sw_ranks_assign(r);
     if (r->all.n > 0)
@@ -173,8 +230,7 @@ enum sw_purpose sw_suggested_purpose(const struct sw_engine *e, uint32_t househo
 
     /* Most households are no candidates, and then their village need not be ranked. */
     if (sw_has_income(e, household) && sw_place_of(e, household) != SW_NONE &&
-        (sw_income_left(view, household, &f).is_near ||
-         has_task(e, household, sw_rule_find(e->rules, SW_STR(SW_INCOME_UNKNOWN_RULE)))))
+        (sw_income_left(view, household, &f).is_near || is_income_wanted(e, household)))
         sw_village_rank(view, sw_place_of(e, household), &r);
     for (uint32_t i = 0; i < r.all.n; i++) {
         if (r.all.at[i].household == household)

@@ -61,6 +61,8 @@ struct sw_village_ranking {
 /* Replaces r->all by the ranked households that live directly in the area. Resets the view's
  * arena. */
 void sw_village_rank(struct sw_engine *view, uint32_t area, struct sw_village_ranking *r);
+/* Computes into the view's memo what sw_village_rank() needs of one household. */
+void sw_income_list_prepare(struct sw_engine *view, uint32_t household);
 /* Sorts r->all by part, amount and id, and numbers the entries. */
 void sw_ranks_assign(struct sw_village_ranking *r);
 /* Returns why the income list suggests the household this week. */

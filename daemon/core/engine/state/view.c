@@ -13,6 +13,7 @@ struct sw_engine *sw_view_open(const struct sw_engine *e, struct sw_ruleset *rul
     v->today = day;
     v->arena = (struct sw_arena){0};
     v->frames = sw_frames_new(rules);
+    v->memo = NULL;
     v->lookalikes = sw_lookalikes_new();
     sw_seen_borrow(v, e);
     v->ctx.no_pruning = true;

@@ -20,7 +20,8 @@ enum sw_work_kind {
     WORK_TIMER,  /* a timer of the whole county */
     WORK_DAILY,  /* one of the jobs at midnight */
     /* The check for emergencies of the subject `which`, whose evaluation is set aside. */
-    WORK_EMERGENCY
+    WORK_EMERGENCY,
+    WORK_PREPARATION /* filling the memo, between two inputs */
 };
 
 struct sw_work {

@@ -37,5 +37,9 @@ void sw_crashes_report(const char *path, const char *where);
 const char *sw_fatal_text(void);
 /* Makes the engine skip and list the piece of work with this key (engine/state/set_aside.h). */
 void sw_service_set_aside(struct sw_service *p, uint64_t work);
+/* Runs a job that evaluates rules in advance of queries, unless such jobs have crashed the daemon.
+ * Returns whether it has run. */
+bool sw_service_prepare(struct sw_service *p, void (*job)(const struct sw_engine *e, void *ctx),
+                        void *ctx);
 
 #endif

@@ -2,6 +2,7 @@
 #include "core/engine/state/set_aside.h"
 #include "base/os/log.h"
 #include "base/text/i18n.h"
+#include "core/engine/state/work.h"
 #include "crashes.h"
 #include "service/loop/service_internal.h"
 
@@ -15,6 +16,20 @@ void sw_service_set_aside(struct sw_service *p, uint64_t work)
     if (sw_engine_day(p->engine) != SW_DAY_NEVER && !sw_work_is_set_aside(p->engine, work))
         sw_service_apply_own(p, SW_IN_SET_ASIDE, p->now,
                              sw_arena_printf(&p->open->arena, "%llu", (unsigned long long)work));
+}
+
+bool sw_service_prepare(struct sw_service *p, void (*job)(const struct sw_engine *e, void *ctx),
+                        void *ctx)
+{
+    struct sw_input_attempt attempt = {.engine = p->engine};
+
+    if (!sw_work_begin(p->engine, WORK_PREPARATION, 0))
+        return false;
+    sw_attempt_begin(&attempt);
+    job(p->engine, ctx);
+    sw_attempt_end(&attempt);
+    sw_work_end(p->engine);
+    return true;
 }
 
 void sw_service_watch_crashes(struct sw_service *p)

@@ -7,8 +7,8 @@
  *
  * A survey takes seconds for a year of a county with 100 000 households, mostly for the log.
  * Erasures are too rare to justify the write cost of an index. */
+#include "base/crypto/checksum.h"
 #include "base/text/i18n.h"
-#include "service/store/checksum.h"
 #include "service/store/sql/sql_internal.h"
 #include <shouwang/base/pseudonym.h>
 

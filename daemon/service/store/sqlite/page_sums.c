@@ -9,7 +9,7 @@
  * In the database file, the trailer also holds the page's number, which reveals a page that the
  * disk has written to the wrong place. A page that another program has copied from the WAL has no
  * number. */
-#include "service/store/checksum.h"
+#include "base/crypto/checksum.h"
 #include "service/store/sqlite/sqlite_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdio.h>

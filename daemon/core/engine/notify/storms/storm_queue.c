@@ -66,7 +66,6 @@ static struct sw_waiting describe(const struct sw_engine *e, const struct sw_not
         .index = n->index,
         .storm = n->holder,
         .township = sw_township_of(e, c->subject),
-        .days = sw_calendar_between(e->rules->calendar, sw_local_day(e, n->since), e->today),
         .level = sw_case_level(c),
         .has_hard_cause = has_hard_cause(e, c),
     };
@@ -112,11 +111,21 @@ struct sw_ranking sw_waiting_ranked(struct sw_engine *e)
 {
     const uint32_t held = sw_held_case_count(e);
     struct sw_ranking r = {SW_ARENA_ARRAY(&e->arena, struct sw_waiting, held + 1), 0};
+    sw_day since = e->today;
+    int32_t days = 0;
 
     /* Held notices are mostly recent, so search from the end. */
     for (uint32_t i = sw_n_notices(e); i-- > 0 && r.n < held;) {
-        if (sw_notice_is_first_held(e, sw_notice_get(e, i)))
-            r.at[r.n++] = describe(e, sw_notice_get(e, i));
+        const struct sw_notice *n = sw_notice_get(e, i);
+
+        if (!sw_notice_is_first_held(e, n))
+            continue;
+        if (sw_local_day(e, n->since) != since) { /* a storm's cases share few days */
+            since = sw_local_day(e, n->since);
+            days = sw_calendar_between(e->rules->calendar, since, e->today);
+        }
+        r.at[r.n] = describe(e, n);
+        r.at[r.n++].days = days;
     }
     qsort(r.at, r.n, sizeof(*r.at), by_rank);
     for (struct sw_waiting *w = r.at; w < SW_ARRAY_END(r.at, r.n); w++) {

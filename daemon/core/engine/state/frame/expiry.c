@@ -3,6 +3,7 @@
  * Rules count in whole days, so once the end hour has passed, they see yesterday as the event's
  * last day. A timer at the end hour has the area evaluated again. That timer is identified by its
  * time, in minutes since 1970. */
+#include "core/engine/state/frame/frame_internal.h"
 #include "core/engine/state/records.h"
 #include "core/engine/state/state_internal.h"
 #include <math.h>
@@ -20,14 +21,34 @@ sw_time sw_expiry_of(const struct sw_engine *e, const struct sw_stream *st,
     return sw_local_midnight(e, (sw_day)day->i) + lround(fmax(hour->d, 0) * 60) * MINUTE;
 }
 
+/* When a query asks about a past day, e->today is not the day of e->now, and the event lasts the
+ * whole of that day. */
+static bool has_ended_today(const struct sw_engine *e, const struct sw_stream *st,
+                            const struct sw_value *field)
+{
+    return sw_expiry_of(e, st, field) <= e->now && field[st->end - 1].i == e->today &&
+           sw_local_day(e, e->now) == e->today;
+}
+
 void sw_expiry_apply(const struct sw_engine *e, const struct sw_stream *st, struct sw_value *field)
 {
-    /* Rules count in whole days, so an event that ended earlier today is shown to them as having
-     * ended yesterday. This is not done when a query asks about a past day (e->today is then not
-     * the day of e->now), for which the event lasts the whole day. */
-    if (sw_expiry_of(e, st, field) <= e->now && field[st->end - 1].i == e->today &&
-        sw_local_day(e, e->now) == e->today)
+    if (has_ended_today(e, st, field))
         field[st->end - 1].i--;
+}
+
+uint32_t sw_expired_today(const struct sw_engine *e, uint32_t area)
+{
+    const struct sw_schema *s = e->rules->schema;
+    uint32_t n = 0;
+
+    for (const struct sw_stream *st = s->streams; st < s->streams + s->n_streams; st++) {
+        if (st->end_hour == 0)
+            continue;
+        for (struct sw_records r = sw_records_of(e, AREA_BIT | area, st->id, 0);
+             sw_records_next(&r);)
+            n += has_ended_today(e, st, r.value);
+    }
+    return n;
 }
 
 void sw_expiry_plan(struct sw_engine *e, const struct sw_stream *st, const struct sw_value *field)

@@ -653,6 +653,7 @@ void sw_frames_free(struct sw_frames *f)
     sw_reads_free(f->reads);
     sw_reads_free(f->area_reads);
     sw_seen_free(f);
+    free(f->area_fingerprint);
     free(f->fired);
     free(f);
 }

@@ -55,10 +55,16 @@ struct sw_frames {
     /* The number of event types in `seen`, the index of households by type of event. It is 0 if
      * that index is borrowed from another engine. */
     size_t n_seen;
+    uint64_t *area_fingerprint; /* for memo.c, by area; 0 or NULL until it is needed */
 };
 
 /* The host of a frame whose subject has no events. */
 extern const struct sw_host sw_no_events;
+
+/* ---- expiry.c ----------------------------------------------------------------------------- */
+
+/* Counts the events of an area whose end hour has passed today. */
+uint32_t sw_expired_today(const struct sw_engine *e, uint32_t area);
 
 /* ---- prune.c ------------------------------------------------------------------------------ */
 

@@ -1,6 +1,6 @@
 /* checksum.c - a fast 64-bit checksum. Four independent accumulators keep the CPU's multiplier
  * busy, because each multiplication depends only on the one 32 bytes earlier. */
-#include "checksum.h"
+#include "base/crypto/checksum.h"
 #include <string.h>
 
 enum { LANES = 4, STRIDE = LANES * 8 };
