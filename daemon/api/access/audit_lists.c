@@ -44,7 +44,9 @@ static bool is_list(struct sw_call *call)
     return op != NULL && op->kind != SW_OP_COMMAND && op->permission != SW_PERMISSION_AUDIT &&
            (call->api != NULL ? call->account.n > 0
                               : !call->is_in_child && op->place == SW_RUNS_ON_DATABASE) &&
-           !call->is_about_object && sw_audit_object(call).n == 0;
+           !call->is_about_object &&
+           (sw_audit_object(call).n == 0 ||
+            (call->op->kind == SW_OP_LIST && sw_call_is_export(call)));
 }
 
 /* Stores the id of the next household that `json` names, and drops the text up to there. */

@@ -1,5 +1,6 @@
 /* upcoming.c - the operation that lists an outlook, with its totals for each day. An item is a
  * struct sw_upcoming. */
+#include "api/access/audit.h"
 #include "office/cases/cases_internal.h"
 #include "office/cases/outlook.h"
 #include "office/messages/messages.h"
@@ -224,6 +225,9 @@ static enum sw_status upcoming(struct sw_call *call)
     if (sw_engine_in_backfill(e))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("no time passes until the backfill has ended"));
+    /* The operation's own record names only the list. A local caller's names the case. */
+    if (number.n > 0 && call->caller != SW_CALLER_LOCAL)
+        sw_audit_view(call, sw_call_subject(call, "case", number));
     return sw_call_in_child(call, list_in_child);
 }
 

@@ -70,6 +70,13 @@ like "$(page C3 '/api/v1/upcoming?case=101')" status=404 "and cannot ask for ano
 like "$(page C1 /api/v1/upcoming)" status=403 "a cadre without the workbench gets nothing"
 is "$(page_values C4 '/api/v1/upcoming?kind=text' '[.items[] | has("text")] | unique | .[]')" false "the words of texts stay on the server"
 like "$(shouwang audit list --format json)" list/upcoming "the look is audited"
+is_in_trail() { shouwang audit list --subject household/H1 --format json | grep -q "$1"; }
+SUDO_USER=exporter shouwang upcoming --case 102 --format csv >/dev/null 2>&1
+wait_for is_in_trail unix/exporter
+ok $? "the export of one case is in its family's trail"
+page C3 '/api/v1/upcoming?case=102' >/dev/null
+viewers() { shouwang case show 102 --format json | jq -r '.views[].by' | grep -c 周专干; }
+becomes 1 "and an officer's look at one case counts as a view of it" viewers
 
 # ---- the week itself -----------------------------------------------------------------------------
 
