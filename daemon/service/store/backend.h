@@ -292,6 +292,9 @@ struct sw_backend {
      * The writer calls it when idle. Returns SW_EUNKNOWN if old data is damaged but writing can
      * continue, and SW_EBUSY if it should be called again soon. */
     enum sw_code (*idle)(void *handle, struct sw_err *err);
+    /* Says whether a batch waits for idle() to return. Any thread may call it. NULL if idle() is
+     * always brief. */
+    void (*set_awaited)(void *handle, bool is_awaited);
     /* Checks whether a reader still keeps erased data in the files, which idle() then removes. Any
      * thread may call it. NULL if the files are a server's, which are rewritten at night. */
     bool (*holds_erased)(void *handle);

@@ -66,6 +66,12 @@ static bool has_work(const struct sw_writer *w)
     return !w->stopped && w->committed < w->submitted;
 }
 
+static void set_awaited(const struct sw_writer *w, bool is_awaited)
+{
+    if (w->backend->set_awaited != NULL)
+        w->backend->set_awaited(w->handle, is_awaited);
+}
+
 /* ---- on the writer thread, with the lock held --------------------------------------------- */
 
 static void wake_loop(struct sw_writer *w)
@@ -140,6 +146,7 @@ static void do_housekeeping(struct sw_writer *w)
     struct sw_err err = {0};
     enum sw_code rc;
 
+    set_awaited(w, false);
     pthread_mutex_unlock(&w->lock);
     rc = w->backend->idle(w->handle, &err);
     pthread_mutex_lock(&w->lock);
@@ -294,6 +301,7 @@ static void enqueue(struct sw_writer *w, struct entry e)
     pthread_mutex_lock(&w->lock);
     SW_ASSERT(w->submitted - w->reported < SW_WRITER_MAX);
     w->ring[w->submitted++ % SW_WRITER_MAX] = e;
+    set_awaited(w, true);
     pthread_cond_signal(&w->wake);
     pthread_mutex_unlock(&w->lock);
     if (w->loop == NULL && !w->draining)

@@ -19,6 +19,8 @@ enum { BINARY = 1 };
 /* A wait without a deadline is probed at this interval, and ends when so many probes have found
  * that the server is waiting too. */
 enum { PROBE_MS = 2000, IDLE_PROBES_MAX = 5 };
+enum { YIELD_MS = 50 }; /* how often sw_pg_connection.yields_to is read */
+#define PROBE_TIME (10 * SW_SECOND)
 
 /* ---- errors ------------------------------------------------------------------------------- */
 
@@ -113,7 +115,7 @@ static bool probe(const struct sw_pg_connection *c)
         "SELECT FROM pg_stat_get_activity($1), pg_proc JOIN pg_roles r ON r.oid = proowner"
         " WHERE wait_event = 'relation' AND rolsuper"
         " AND pg_proc.oid = to_regprocedure('city_locks.end_blockers(integer)')";
-    const sw_time deadline = sw_monotonic() + 10 * SW_SECOND;
+    const sw_time deadline = sw_monotonic() + PROBE_TIME;
     struct sw_pg_connection other = sw_pg_open_probe(c, &deadline);
     bool is_idle = ask_about(c, &other, idle);
 
@@ -121,6 +123,16 @@ static bool probe(const struct sw_pg_connection *c)
         ask_about(c, &other, "SELECT city_locks.end_blockers(CAST($1 AS integer))");
     sw_pg_disconnect(&other);
     return is_idle;
+}
+
+/* Cancels the statement that `c` is waiting for. Unlike PQcancel(), this has a time limit. */
+static void cancel(const struct sw_pg_connection *c)
+{
+    const sw_time deadline = sw_monotonic() + PROBE_TIME;
+    struct sw_pg_connection other = sw_pg_open_probe(c, &deadline);
+
+    ask_about(c, &other, "SELECT pg_cancel_backend(CAST($1 AS integer))");
+    sw_pg_disconnect(&other);
 }
 
 /* ---- the pipeline ------------------------------------------------------------------------- */
@@ -133,6 +145,22 @@ static int poll_input(const struct sw_pg_connection *c, int milliseconds)
 bool sw_pg_is_lost(const struct sw_pg_connection *c)
 {
     return c->conn == NULL || poll_input(c, 0) > 0;
+}
+
+/* Waits for input until the next probe is due. Returns true if there is any. */
+static bool poll_until_probe(const struct sw_pg_connection *c)
+{
+    const sw_time end = sw_monotonic() + PROBE_MS * (SW_SECOND / 1000);
+
+    if (c->yields_to == NULL)
+        return poll_input(c, PROBE_MS) != 0;
+    while (poll_input(c, YIELD_MS) == 0) {
+        if (sw_monotonic() >= end)
+            return false;
+        if (*c->yields_to)
+            cancel(c);
+    }
+    return true;
 }
 
 /* Waits for input. Records a failure and returns false at the deadline, or if the connection has
@@ -148,7 +176,7 @@ static bool await_input(struct sw_pg_connection *c)
         return false;
     }
     for (int idle = 0; idle < IDLE_PROBES_MAX; idle = probe(c) ? idle + 1 : 0) {
-        if (poll_input(c, PROBE_MS) != 0)
+        if (poll_until_probe(c))
             return true;
     }
     sw_pg_fail(c, SW_EIO, "%s",

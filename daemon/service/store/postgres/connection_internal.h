@@ -15,6 +15,7 @@ struct sw_pg_connection {
     const char *url, *password_file;
     enum sw_pg_role role;
     const sw_time *deadline;
+    const _Atomic bool *yields_to; /* see sw_pg_yield_to() */
     char pid[24]; /* the id of the server's process, in digits; "0" until it is known */
     bool has_failed;
     struct sw_err error;              /* the latest failure */

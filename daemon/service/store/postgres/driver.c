@@ -423,6 +423,13 @@ static const struct sw_driver driver = {
     .close = close_session,
 };
 
+void sw_pg_yield_to(struct sw_db *db, const _Atomic bool *flag)
+{
+    struct session *s = db->handle;
+
+    s->c.yields_to = flag;
+}
+
 enum sw_code sw_pg_open(struct sw_db *db, const char *where, enum sw_pg_role role,
                         const sw_time *deadline, struct sw_err *err)
 {

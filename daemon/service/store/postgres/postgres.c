@@ -14,14 +14,18 @@
 #define HOUR (3600 * SW_SECOND)
 /* Tables are rewritten from 03:00 to 05:00 Beijing time, after the nightly backup. */
 enum { NIGHT_BEGINS_UTC = 19, NIGHT_ENDS_UTC = 21 };
+/* A rewrite that has made way for this many commits counts as failed. */
+enum { INTERRUPTIONS_MAX = 30 };
 
 struct owner {
-    struct sw_store store;     /* must be first: the handle is passed to the functions of sql/ */
-    bool is_new;               /* the schema is empty, and move_key() will create the county */
-    _Atomic(char *) new_marks; /* what set_marks() was last given, until the writer takes it */
-    char *marks;               /* the marks that the next commit stores, or NULL */
-    sw_time rewrite_after;     /* CLOCK_MONOTONIC */
-    bool is_fail_over_pending; /* no commit has yet logged the fail-over that this owner found */
+    struct sw_store store;      /* must be first: the handle is passed to the functions of sql/ */
+    bool is_new;                /* the schema is empty, and move_key() will create the county */
+    _Atomic(char *) new_marks;  /* what set_marks() was last given, until the writer takes it */
+    char *marks;                /* the marks that the next commit stores, or NULL */
+    sw_time rewrite_after;      /* CLOCK_MONOTONIC */
+    unsigned int interruptions; /* of the rewrite of the next table */
+    _Atomic bool is_awaited;    /* see sw_backend.set_awaited */
+    bool is_fail_over_pending;  /* no commit has yet logged the fail-over that this owner found */
 };
 
 /* ---- fail-overs --------------------------------------------------------------------------- */
@@ -110,15 +114,26 @@ static enum sw_code commit(void *handle, const struct sw_commit *c, struct sw_er
 
 /* ---- removing erased rows from the server's files ----------------------------------------- */
 
-/* Rewrites a table, which locks it. The time limit is below that of the daemon's watchdog. */
-static enum sw_code rewrite(struct sw_db *db, struct sw_str table, struct sw_err *err)
+static void set_awaited(void *handle, bool is_awaited)
 {
+    struct owner *o = handle;
+
+    o->is_awaited = is_awaited;
+}
+
+/* Rewrites a table, which locks it. Any commit may be an alert, so it cancels the rewrite. The time
+ * limit is below that of the daemon's watchdog. */
+static enum sw_code rewrite(struct owner *o, struct sw_str table, struct sw_err *err)
+{
+    struct sw_db *db = &o->store.db;
     struct sw_buf sql = {0};
     enum sw_code rc = sw_db_exec(db, "SET statement_timeout = '80s'", err);
 
     sw_buf_printf(&sql, "VACUUM FULL %.*s", SW_STR_ARG(table));
+    sw_pg_yield_to(db, &o->is_awaited);
     if (rc == SW_OK)
         rc = sw_db_exec(db, sql.p, err);
+    sw_pg_yield_to(db, NULL);
     (void)sw_db_exec(db, "SET statement_timeout = 0", NULL);
     sw_buf_free(&sql);
     return rc;
@@ -140,10 +155,15 @@ static enum sw_code rewrite_next(struct owner *o, struct sw_err *err)
     struct sw_str table;
 
     if (rc == SW_OK && rest.n > 0 && sw_str_split(&rest, ',', &table)) {
-        rc = rewrite(db, table, err);
+        rc = rewrite(o, table, err);
         if (rc == SW_OK)
             rc = sw_db_run(db, "UPDATE shouwang SET to_rewrite = ?1", &rest, 1, NULL, err);
     }
+    if (rc == SW_EBUSY && o->is_awaited && ++o->interruptions < INTERRUPTIONS_MAX) {
+        sw_buf_free(&tables);
+        return rc;
+    }
+    o->interruptions = 0;
     if (rc != SW_OK && rc != SW_EIO) {
         sw_log(SW_LOG_WARN, "store", "erased rows are still in the server's files", "error=\"%s\"",
                err->text);
@@ -429,6 +449,7 @@ const struct sw_backend sw_backend_postgres = {
     .set_marks = set_marks,
     .read_marks = read_marks,
     .idle = idle,
+    .set_awaited = set_awaited,
     .close = close_owner,
     .open_reader = open_reader,
     .use_key_file = sw_store_use_key_file,

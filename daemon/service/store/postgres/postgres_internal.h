@@ -51,6 +51,9 @@ enum sw_pg_role { PG_WRITER, PG_READER, PG_LOCK, PG_PROBE };
  * reached, and SW_EINVALID if it refuses this user or is unsuitable; *db is then left closed. */
 enum sw_code sw_pg_open(struct sw_db *db, const char *where, enum sw_pg_role role,
                         const sw_time *deadline, struct sw_err *err);
+/* From now on, cancels a running statement as soon as *flag is set, so that it fails with SW_EBUSY.
+ * NULL ends that. */
+void sw_pg_yield_to(struct sw_db *db, const _Atomic bool *flag);
 /* Implements sw_backend.row. */
 bool sw_pg_row(struct sw_store_cursor *u);
 /* Implements sw_backend.end. */
