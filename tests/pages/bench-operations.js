@@ -17,6 +17,7 @@ export function commandLines(work, number) {
     ['register', 'find', '石桥村'],
     ['register', 'codes', VILLAGE],
     ['report', 'messages', '2026-09', '--group-by', 'town'],
+    ['watch', '--since', '7d', '--once'],
     ['feed', 'try', `${work}/events.jsonl`],
     ['duty', 'set', 'town', '--until', '2026-10-02 08:00'],
     ['duty', 'remove', 'town'],
