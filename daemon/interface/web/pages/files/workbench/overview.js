@@ -5,7 +5,7 @@ import { can, link, me } from './data.js';
 import { Card, Figure, Level, Phone, loaded, table } from './components.js';
 import { Columns } from './charts.js';
 import { WEEK_FIGURES, minute, monthDay } from './format.js';
-import { shortName, sum } from './map.js';
+import { shortName } from './map.js';
 
 /**
  * @typedef {Result<'report/overview'>} State
@@ -78,16 +78,19 @@ function Sending({ sending, held_count, dead_letter_count }) {
  */
 function trendOf(weeks) {
   if (weeks[weeks.length - 10].alert_count === undefined) return '';
-  const last = sum(weeks.slice(-5, -1), 'alert_count');
-  const more = last - sum(weeks.slice(-9, -5), 'alert_count');
-  const change = more === 0 ? '与之前4周一样多' : `比之前4周${more > 0 ? '多' : '少'}${Math.abs(more)}件`;
+  /** @param {number} from */
+  const fourFrom = from =>
+    weeks.slice(from, from + 4).reduce((n, w) => n + (w.alert_count || 0), 0);
+  const last = fourFrom(-5);
+  const more = last - fourFrom(-9);
+  const change =
+    more === 0 ? '与之前4周一样多' : `比之前4周${more > 0 ? '多' : '少'}${Math.abs(more)}件`;
   return `最近4个整周新增${last}件，${change}`;
 }
 
 /** @param {State} state */
 function Weeks({ weeks }) {
-  if (!weeks)
-    return html`<${Card} title="近12周"><p class="dim">正在统计，稍后自动显示。</p><//>`;
+  if (!weeks) return html`<${Card} title="近12周"><p class="dim">正在统计，稍后自动显示。</p><//>`;
   /** @type {[figure: string, key: 'alert_count' | 'true_count' | 'denied_count'][]} */
   const rows = [
     ['alerts', 'alert_count'],
@@ -99,7 +102,10 @@ function Weeks({ weeks }) {
   );
   const isPartial = weeks.some(week => week.alert_count === undefined);
   return html`
-    <${Card} title="近12周" note=${trendOf(weeks) || `件，每周从周一算起${isPartial ? '；“—”是启用以前' : ''}`}>
+    <${Card}
+      title="近12周"
+      note=${trendOf(weeks) || `件，每周从周一算起${isPartial ? '；“—”是启用以前' : ''}`}
+    >
       ${rows.map(
         ([figure, key], row) => html`
           <div class="weeks ${figure}">
@@ -161,8 +167,11 @@ const contactOf = ({ cadre, phone }) =>
 function Advice({ place }) {
   const reasons = concerns()
     .filter(({ key }) => place[key] > 0)
-    .map(({ key, label }) => (key === 'late_count' ? `共逾期${place[key]}件` : `${place[key]}件${label}`));
-  if (reasons.length === 0) return html`<p class="i-done advice">各地都没有逾期或尚未确认的预警。</p>`;
+    .map(({ key, label }) =>
+      key === 'late_count' ? `共逾期${place[key]}件` : `${place[key]}件${label}`
+    );
+  if (reasons.length === 0)
+    return html`<p class="i-done advice">各地都没有逾期或尚未确认的预警。</p>`;
   return html`
     <p class="i-call advice urgent">
       <b>先问${shortName(place)}</b>：${reasons.join('，')}。
@@ -224,7 +233,9 @@ function Panels(state) {
   const departments = html`<${Departments} ...${state} />`;
   return html`
     <div class="panels">
-      <div>${length > 0 && html`<${Places} ...${state} />`}${length <= FEW_PLACES && departments}</div>
+      <div>
+        ${length > 0 && html`<${Places} ...${state} />`}${length <= FEW_PLACES && departments}
+      </div>
       <div><${Weeks} ...${state} />${length > FEW_PLACES && departments}</div>
     </div>
   `;
