@@ -204,6 +204,20 @@ await test('lowering a red level is reported to another officer, also across a r
   await inspect(workbench, 'reports', WIDTHS);
 });
 
+await test('clerk: a slow export shows how far it is', async () => {
+  await workbench.goto('/workbench?#households');
+  const slow = /format=xlsx/;
+  let asked = 0;
+  await workbench.route(slow, async route => {
+    if (asked++ === 0) return route.fulfill({ status: 202, json: { percent: 40 } });
+    await workbench.locator('progress[value="40"][max="100"]').waitFor();
+    return route.continue();
+  });
+  await Promise.all([workbench.waitForEvent('download'), tap(workbench, '导出名册')]);
+  await workbench.unroute(slow);
+  assert.equal(asked, 2);
+});
+
 await test('clerk: find a household by name, phone or number, and export the roll with real names', async () => {
   await workbench.goto('/workbench?#households');
   await sees(workbench, '等级高的在前');
