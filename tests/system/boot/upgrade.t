@@ -126,8 +126,11 @@ ok $? "the webhook hears of it"
 output=$(inside 'shouwang status')
 draft=$(grep -oP 'Edit \K[^:]+' <<<"$output")
 like "$output" "Then run: /usr/share/shouwang/install-rules" "status says what to edit, and what to run"
+# The installation's restart has begun a merge too. While that runs, a restart begins no other.
+wait_for prints failed inside 'systemctl is-active shouwang-rules@shouwang'
 runs "sed -i '/^<<<<<<</d; /^=======/,/^>>>>>>>/d' $draft; systemctl restart shouwangd" "a person mends it; a restart is enough"
-becomes 0 "the item ends" to_do
+wait_for prints 0 to_do
+passes $? "the item ends" "$(inside 'shouwang status; journalctl --no-pager -n 12 -u shouwang-rules@shouwang')"
 is "$(cat "$rules/feeds/残联.yaml" "$rules/system/messages.yaml" | grep -c '^# later\|^group: {minutes: 20')" 2 \
     "and the county has the release's files with its own line"
 
