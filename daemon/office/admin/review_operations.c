@@ -83,6 +83,7 @@ const struct sw_operation sw_review_operations[] = {
     },
     {
         .name = "review show",
+        .is_common = true,
         .summary = N_("Show a review item with the families or changes that it lists"),
         .args = SW_ARGS(REVIEW),
         .example = "1",
@@ -96,6 +97,7 @@ const struct sw_operation sw_review_operations[] = {
     },
     {
         .name = "review approve",
+        .is_common = true,
         .summary = N_("Approve another person's proposal, which then takes effect"),
         .details = N_("Two people must agree, of whom the author is the first. On the command "
                       "line, --by gives the id of the officer who agrees."),

@@ -21,7 +21,7 @@ in_manual >"$work/common"
 is "$(sed -n '4,13s/^  shouwang \([a-z ]*[a-z]\) .*/\1/p' "$work/overview.en" | grep -cxFf "$work/common")" \
     9 "the overview begins with nine common commands, and the backup script"
 common_count=$(wc -l <"$work/common")
-ok $((common_count < 50 || common_count > 70)) "the manual page has about 60 commands: $common_count"
+ok $((common_count < 60 || common_count > 80)) "the manual page has about 70 commands: $common_count"
 is "$(tail -n +14 "$work/overview.en" | perl -0777 -ne 's/\n {14}/ /g;
     while (/^  ([a-z]+) +(.*)/mg) { my ($noun, $verbs) = ($1, $2);
         print $verbs =~ /^[A-Z]/ ? "$noun\n" : map "$noun $_\n", split ", ", $verbs }')" "$(cat "$work/common")" \
