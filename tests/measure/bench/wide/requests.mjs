@@ -76,7 +76,7 @@ export async function requestsOf(county) {
     .set('HTTP  /metrics', async () => (await fetch(`${county.monitoring}/metrics`)).text())
     .set('CLI   event publish, one bill', () => county.publish(county.bill(1002, 1)))
     .set('CLI   case act', () => county.tool('case', 'act', samples.number, 'acknowledged', '--by', 'cadre').catch(() => 'a repeat'))
-    .set('CLI   household set', () => county.tool('household', 'set', 'H1003', '--wages', ++income))
-    .set('HTTP  household/set', () => ask(officer, '/api/v1/household/set', { household: 'H1003', wages: String(++income) }))
+    .set('CLI   household set', () => county.tool('household', 'set', 'H1003', '--wages', ++income, '--business=0', '--property=0', '--transfers=0'))
+    .set('HTTP  household/set', () => ask(officer, '/api/v1/household/set', { household: 'H1003', wages: String(++income), business: '0', property: '0', transfers: '0' }))
     .set('SMS   a reply', () => county.reply('cadre', `${samples.number} 收到`));
 }
