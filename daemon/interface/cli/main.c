@@ -530,7 +530,7 @@ int main(int argc, char **argv)
 
     sw_forbid_core_dumps();
     sw_i18n_init();
-    if (argc == 2 && strcmp(argv[1], "--parser") == 0)
+    if (w.argc == 1 && strcmp(w.argv[0], "--parser") == 0)
         return sw_parser_main();
     sw_operations_use(sw_all_operations);
     sw_local_time_configure(config);

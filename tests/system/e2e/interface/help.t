@@ -13,6 +13,9 @@ for language in en zh_CN; do
     LANGUAGE=$language shouwang help >"$work/overview.$language"
     ok $(($(wc -L <"$work/overview.$language") > 80)) "the overview fits 80 columns: $language"
 done
+for flag in --help -h; do
+    is "$(LANGUAGE=en shouwang $flag)" "$(cat "$work/overview.en")" "$flag alone prints it too"
+done
 like "$(cat "$work/overview.zh_CN")" "用法" "the Chinese overview is in Chinese"
 
 in_manual() { shouwang help --man "$@" | sed -n 's/\\-/-/g; s/^\.SS //p'; }
