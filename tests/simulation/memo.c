@@ -5,6 +5,17 @@
 #include "office/register/register.h"
 #include "simulation.h"
 
+/* Checks that no person is listed in another household, without which the memo is not asked. */
+static bool is_listed_at_home(const struct sw_engine *e, uint32_t household)
+{
+    const struct sw_person *all = e->registry.person;
+    uint32_t p = e->registry.household[household].first_person;
+
+    while (p != SW_NONE && (all[p].listed_in == household || all[p].listed_in == SW_NONE))
+        p = all[p].next_in_household;
+    return p == SW_NONE;
+}
+
 /* Returns a text of all that the county's lists ask of a household, without using the memo. */
 static struct sw_str describe(struct sw_engine *view, uint32_t household)
 {
@@ -15,8 +26,9 @@ static struct sw_str describe(struct sw_engine *view, uint32_t household)
     const struct sw_claim *claims = sw_claims_of(view, household, NULL, &n);
 
     view->memo = NULL;
-    sw_buf_printf(&text, "income %lld %d, to enter %d, claims", (long long)income.rank_key,
-                  income.is_near, sw_may_have_entries(view, household));
+    sw_buf_printf(
+        &text, "income %lld %d, to enter %zu, claims", (long long)income.rank_key, income.is_near,
+        is_listed_at_home(view, household) ? sw_family_differences(view, household).n : 0);
     view->memo = memo;
     for (const struct sw_claim *c = claims; c < SW_ARRAY_END(claims, n); c++)
         sw_buf_printf(&text, " %u/%u:%d%d%d", c->rule, c->person, c->status, c->qualifies,

@@ -25,7 +25,7 @@ static void take_step(const struct sw_engine *e, void *preparer)
             continue;
         sw_arena_reset(&query.engine->arena);
         sw_claims_prepare(query.engine, household);
-        sw_may_have_entries(query.engine, household);
+        sw_family_differences(query.engine, household);
         sw_income_prepare(query.engine, household);
     }
     sw_result_close(&query);

@@ -323,7 +323,8 @@ const struct sw_audit_row *sw_household_changes(struct sw_call *call, struct sw_
         SW_CHANGES_SEARCHED);
 }
 
-struct sw_change_entry sw_change_entry_of(struct sw_call *call, const struct sw_audit_row *record)
+struct sw_change_entry sw_change_entry_of(struct sw_call *call, const struct sw_engine *e,
+                                          const struct sw_audit_row *record)
 {
     const struct sw_json *data = sw_call_parse(call, record->data);
     const struct sw_json *values = sw_json_get(data, "values");
@@ -335,14 +336,14 @@ struct sw_change_entry sw_change_entry_of(struct sw_call *call, const struct sw_
     if (type.n > 0)
         what = sw_arena_printf(&call->arena, "%.*s：%.*s", SW_STR_ARG(what), SW_STR_ARG(type));
     return (struct sw_change_entry){
-        what, sw_account_label(sw_call_engine(call), record->by, &call->arena),
+        what, sw_account_label(e, record->by, &call->arena),
         sw_stored_changes_text(sw_json_first(values, "changes"), &call->arena),
         sw_json_text(data, "signer")};
 }
 
 static void add_change(struct timeline *t, const struct sw_audit_row *record)
 {
-    const struct sw_change_entry c = sw_change_entry_of(t->call, record);
+    const struct sw_change_entry c = sw_change_entry_of(t->call, sw_call_engine(t->call), record);
 
     if (c.what.n > 0)
         add_entry(t, &(struct entry){.at = record->at,

@@ -14,7 +14,8 @@ struct sw_change_entry {
 /* Returns the newest audit records of the changes to a household, newest first. The last has the
  * seq 0. The call must have an engine. */
 const struct sw_audit_row *sw_household_changes(struct sw_call *call, struct sw_str household);
-/* Words one of them. */
-struct sw_change_entry sw_change_entry_of(struct sw_call *call, const struct sw_audit_row *record);
+/* Words one of them. Without an engine `e`, a cadre is named by id. */
+struct sw_change_entry sw_change_entry_of(struct sw_call *call, const struct sw_engine *e,
+                                          const struct sw_audit_row *record);
 
 #endif

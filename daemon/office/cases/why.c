@@ -2,9 +2,10 @@
  * that caused it.
  *
  * `why` reads the past from the database, and asks the daemon, if it runs, for the current state.
- * With `--case` it prints that case's paper file, from the database alone. People and tokens get
+ * With `--case` it prints that case's paper file, which needs no daemon. People and tokens get
  * nothing else, because the rest can name other families and is not limited to their areas.
  * The paper file is a printed form, and so in Chinese for every caller. */
+#include "api/access/audit.h"
 #include "api/api.h"
 #include "api/ids.h"
 #include "api/output/local_time.h"
@@ -22,6 +23,7 @@
 #include "office/cases/changes.h"
 #include "office/cases/explanation.h"
 #include "office/messages/messages.h"
+#include "service/store/replay.h"
 #include <shouwang/model/registry.h>
 #include <stdlib.h>
 
@@ -280,9 +282,9 @@ static void put_cases(struct why *y)
 
 /* ---- who has changed the household --------------------------------------------------- */
 
-static void find_changes(struct why *y)
+static void find_changes(struct why *y, struct sw_str household)
 {
-    struct sw_str subject = sw_call_subject(y->call, "household", y->subject);
+    struct sw_str subject = sw_call_subject(y->call, "household", household);
     struct sw_json *list;
     struct sw_err err;
 
@@ -332,23 +334,41 @@ static void put_changes(struct why *y)
     }
 }
 
-/* Ends the paper file with the changes that the case's timeline has too. This process has only the
- * database, so it loads the engine to find the records and to name their authors. */
+/* Returns the name of a change's author. Unless the daemon gives it, this process has to load the
+ * engine. */
+static struct sw_str author_of(struct why *y, struct sw_str account)
+{
+    if (y->changes == NULL)
+        find_changes(y, y->paper.household);
+    sw_str_drop_front(&account, "account/");
+    return sw_json_find(y->changes, "by", account) != NULL
+               ? label_of(y, account)
+               : sw_account_label(sw_call_engine(y->call), account, &y->call->arena);
+}
+
+/* Ends the paper file with the changes that the case's timeline has too. */
 static void put_paper_changes(struct why *y)
 {
-    const struct sw_engine *e = sw_call_engine(y->call);
-    const struct sw_audit_row *all =
-        e == NULL ? NULL : sw_household_changes(y->call, y->paper.household);
     const char *title = "\n立案以后户情的改动和填报，新的在前：\n";
+    struct sw_hash_key key;
+    struct sw_str subject;
 
-    for (const struct sw_audit_row *r = all; r != NULL && r->seq != 0; r++) {
-        const struct sw_change_entry c = sw_change_entry_of(y->call, r);
+    if (y->rc != SW_OK ||
+        (y->rc = sw_query_log_end(y->q, &key, &(struct sw_input){0}, &y->err)) != SW_OK)
+        return;
+    subject = sw_subject_under_key(key, SW_STR("household"), y->paper.household, &y->call->arena);
+    for (const struct sw_audit_row *r =
+             sw_audit_find(y->call, SW_AUDIT_CHANGED, subject, 0, SW_CHANGES_SEARCHED);
+         r->seq != 0; r++) {
+        const struct sw_change_entry c = sw_change_entry_of(y->call, NULL, r);
+        struct sw_str who;
         char when[32];
 
         if (c.what.n == 0 || r->at < y->paper.opened || r->at > y->paper.closed)
             continue;
+        who = author_of(y, r->by);
         fprintf(y->page, "%s%s  %.*s %.*s\n    %.*s\n", title, sw_local_time(r->at, when),
-                SW_STR_ARG(c.who), SW_STR_ARG(c.what), SW_STR_ARG(c.text));
+                SW_STR_ARG(who), SW_STR_ARG(c.what), SW_STR_ARG(c.text));
         title = "";
     }
 }
@@ -780,7 +800,7 @@ static enum sw_status call_why(struct sw_call *call)
     if (has_subject(&y) && y.now == NULL)
         y.now = ask_about_household(&y, sw_arena_str(&call->arena, y.subject).p);
     if (has_subject(&y))
-        find_changes(&y);
+        find_changes(&y, y.subject);
     SW_PUT_FIELDS(y.out, FINDINGS);
     put_changes(&y);
     if (y.paper.household.n > 0)

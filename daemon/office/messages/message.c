@@ -6,6 +6,7 @@
 #include "api/daemon.h"
 #include "api/ids.h"
 #include "api/output/phone_mask.h"
+#include "base/text/scan.h"
 #include "core/engine/notify/tracking/delivery_status.h"
 #include "office/messages/messages_internal.h"
 
@@ -191,10 +192,16 @@ static const struct sw_resource message_resource = {
  * be a cadre's id. */
 static struct sw_str stored_receiver(struct sw_call *call, struct sw_str typed)
 {
-    const struct sw_directory *d = typed.n == 0 ? NULL : sw_call_directory(call);
+    const struct sw_directory *d;
     struct sw_buf token = {0};
     struct sw_identity is;
+    struct sw_err err;
 
+    /* The pseudonym of a whole number follows from the key, so no name has to be decrypted. */
+    if (typed.n == SW_PHONE_SIZE - 1 && sw_digits_at(typed, 0) == typed.n &&
+        sw_query_pseudonym(call->query, typed, &token, &err) == SW_OK)
+        return sw_buf_move(&token, &call->arena);
+    d = typed.n == 0 ? NULL : sw_call_directory(call);
     for (uint32_t next = 0; d != NULL && sw_directory_next(d, &next, &is);) {
         char masked[16] = "";
 
@@ -218,7 +225,7 @@ static enum sw_status message_list(struct sw_call *call)
 
     if (sw_call_config(call) == NULL)
         return SW_STATUS_FAILED;
-    if (to.n == 0 && sw_call_prefers_daemon(call))
+    if (sw_call_prefers_daemon(call))
         return sw_call_forward(call);
     if (sw_call_database(call) == NULL)
         return SW_STATUS_FAILED;

@@ -89,9 +89,8 @@ uint32_t sw_search_names(const struct sw_engine *e, const bool *areas, struct sw
  * only a cache, so this does not change the engine's state. */
 uint32_t sw_engine_index_households(const struct sw_engine *e, uint32_t most);
 
-/* Checks whether `household to-enter` may list a household or its members. `e` is a query's view.
- */
-bool sw_may_have_entries(struct sw_engine *e, uint32_t household);
+/* Returns, as opaque bytes, what `household to-enter` lists of a household and its members. */
+struct sw_str sw_family_differences(struct sw_engine *e, uint32_t household);
 /* Computes into a query's memo what the lists of incomes and visits need of one household. */
 void sw_income_prepare(struct sw_engine *e, uint32_t household);
 

@@ -283,6 +283,86 @@ static enum kind household_change(const struct sw_result *out, struct item *it)
     return was->area == it->today.area ? CORRECTED : MOVED;
 }
 
+static struct item household_item(const struct sw_result *out, uint32_t household)
+{
+    const struct sw_engine *e = out->engine;
+    const struct sw_household *h = &e->registry.household[household];
+    struct item it = {
+        .today = {household, h->area, SW_NONE, .name = sw_head_pseudonym(e, household)}};
+
+    sw_facts_of_household(e, household, &it.today.family);
+    it.imported = it.today;
+    if (sw_household_has_ended(h)) {
+        it.kind = is_national(&e->registry, household) ? ENDED : NOTHING;
+    } else if (is_national(&e->registry, household)) {
+        it.kind = household_change(out, &it);
+    } else {
+        it.kind = sw_is_monitored(e, household) ? ENTRY : ADDED;
+        it.imported = (struct sw_national_row){household, SW_NONE, SW_NONE, .name = SW_STR("")};
+    }
+    it.today.has_measures = it.kind == ENTRY || it.kind == EXIT;
+    return it;
+}
+
+/* ---- the differences of one family ---------------------------------------------------------- */
+
+/* An item without its rows, which only the items on the page need. The memo holds it as bytes. */
+struct difference {
+    uint32_t kind, position;
+    uint32_t household;
+    uint32_t
+        other; /* the person, SW_NONE for the household itself, or the household that is TWICE */
+};
+
+static void add_difference(struct sw_buf *all, struct item it)
+{
+    const struct difference d = {it.kind, it.position, it.today.household, it.today.person};
+
+    if (it.kind != NOTHING)
+        sw_buf_put(all, &d, sizeof(d));
+}
+
+static struct sw_str compute_differences(struct sw_engine *e, uint32_t household)
+{
+    const struct sw_household *h = &e->registry.household[household];
+    const struct sw_result out = {.rules = e->rules, .engine = e};
+    struct sw_buf all = {0};
+
+    add_difference(&all, household_item(&out, household));
+    for (uint32_t p = h->first_person, n = 1; p != SW_NONE && !sw_household_has_ended(h);
+         p = e->registry.person[p].next_in_household)
+        add_difference(&all, person_item(&out, p, n++));
+    return sw_buf_move(&all, &e->arena);
+}
+
+struct sw_str sw_family_differences(struct sw_engine *e, uint32_t household)
+{
+    const struct sw_registry *r = &e->registry;
+
+    if (r->household[household].merged_into != SW_NONE)
+        return SW_STR("");
+    /* What a person who is listed elsewhere needs depends on that other household too. */
+    for (uint32_t p = r->household[household].first_person; p != SW_NONE;
+         p = r->person[p].next_in_household) {
+        if (r->person[p].listed_in != household && r->person[p].listed_in != SW_NONE)
+            return compute_differences(e, household);
+    }
+    return sw_memo_get(e, household, MEMO_TO_ENTER, compute_differences);
+}
+
+static struct item item_of(const struct sw_result *out, const struct difference *d)
+{
+    if (d->kind == TWICE)
+        return (struct item){TWICE,
+                             d->position,
+                             {d->household, SW_NONE, SW_NONE, .name = SW_STR("")},
+                             {d->other, SW_NONE, SW_NONE, .name = SW_STR("")}};
+    return d->other == SW_NONE ? household_item(out, d->household)
+                               : person_item(out, d->other, d->position);
+}
+
+/* ---- the list ------------------------------------------------------------------------------- */
+
 /* Returns a national household that has somebody with this person's identity number, or SW_NONE. */
 static uint32_t national_home(const struct sw_registry *r, uint32_t person)
 {
@@ -309,72 +389,18 @@ static void offer_duplicate(struct sw_listing *l, uint32_t household)
          p = r->person[p].next_in_household)
         other = sw_person_is_member(&r->person[p]) ? national_home(r, p) : SW_NONE;
     if (other != SW_NONE)
-        sw_listing_offer(l, &(struct item){TWICE,
-                                           UINT16_MAX,
-                                           {household, SW_NONE, SW_NONE, .name = SW_STR("")},
-                                           {other, SW_NONE, SW_NONE, .name = SW_STR("")}});
-}
-
-static struct item household_item(const struct sw_result *out, uint32_t household)
-{
-    const struct sw_engine *e = out->engine;
-    const struct sw_household *h = &e->registry.household[household];
-    struct item it = {
-        .today = {household, h->area, SW_NONE, .name = sw_head_pseudonym(e, household)}};
-
-    sw_facts_of_household(e, household, &it.today.family);
-    it.imported = it.today;
-    if (sw_household_has_ended(h)) {
-        it.kind = is_national(&e->registry, household) ? ENDED : NOTHING;
-    } else if (is_national(&e->registry, household)) {
-        it.kind = household_change(out, &it);
-    } else {
-        it.kind = sw_is_monitored(e, household) ? ENTRY : ADDED;
-        it.imported = (struct sw_national_row){household, SW_NONE, SW_NONE, .name = SW_STR("")};
-    }
-    it.today.has_measures = it.kind == ENTRY || it.kind == EXIT;
-    return it;
-}
-
-/* Returns an empty text for a household that has no item, whatever other households have. */
-static struct sw_str compute_doubt(struct sw_engine *e, uint32_t household)
-{
-    const struct sw_registry *r = &e->registry;
-    const struct sw_result out = {.rules = e->rules, .engine = e};
-    bool may_differ =
-        sw_household_is_local(r, household) || household_item(&out, household).kind != NOTHING;
-
-    for (uint32_t p = r->household[household].first_person; p != SW_NONE && !may_differ;
-         p = r->person[p].next_in_household)
-        may_differ = r->person[p].listed_in != household || person_item(&out, p, 0).kind != NOTHING;
-    return sw_str(may_differ ? "?" : "");
-}
-
-bool sw_may_have_entries(struct sw_engine *e, uint32_t household)
-{
-    return e->registry.household[household].merged_into == SW_NONE &&
-           sw_memo_get(e, household, MEMO_TO_ENTER, compute_doubt).n > 0;
-}
-
-/* ---- the list ------------------------------------------------------------------------------- */
-
-static void offer(struct sw_listing *l, struct item it)
-{
-    if (it.kind != NOTHING)
-        sw_listing_offer(l, &it);
+        sw_listing_offer(l, &(struct difference){TWICE, UINT16_MAX, household, other});
 }
 
 static void offer_family(struct sw_listing *l, uint32_t household)
 {
     const struct sw_registry *r = &l->out.engine->registry;
-    const struct sw_household *h = &r->household[household];
+    const struct sw_str all = sw_family_differences(l->out.engine, household);
+    struct difference d;
 
-    offer(l, household_item(&l->out, household));
-    if (sw_household_has_ended(h))
-        return;
-    for (uint32_t p = h->first_person, n = 1; p != SW_NONE; p = r->person[p].next_in_household)
-        offer(l, person_item(&l->out, p, n++));
-    if (sw_household_is_local(r, household))
+    for (size_t at = 0; at < all.n; at += sizeof(d))
+        sw_listing_offer(l, memcpy(&d, all.p + at, sizeof(d)));
+    if (sw_household_is_current(&r->household[household]) && sw_household_is_local(r, household))
         offer_duplicate(l, household);
 }
 
@@ -387,15 +413,15 @@ static void each_item(struct sw_listing *l)
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
         const struct sw_arena checkpoint = e->arena;
 
-        if (sw_listing_covers(l, sw_place_of(e, h)) && sw_may_have_entries(e, h))
+        if (sw_listing_covers(l, sw_place_of(e, h)))
             offer_family(l, h);
         sw_arena_rewind(&e->arena, &checkpoint);
     }
 }
 
-static uint32_t household_of(const struct item *it)
+static const struct difference *difference_of(const void *item)
 {
-    return it->kind == TWICE ? it->imported.household : it->today.household;
+    return item;
 }
 
 #define ITEM(FIELD, FIELD_IF)                                                                      \
@@ -415,9 +441,9 @@ static uint32_t household_of(const struct item *it)
 static void put_item(struct sw_listing *l, const void *item)
 {
     const struct sw_registry *r = &l->out.engine->registry;
-    const struct item *it = item;
+    const struct item whole = item_of(&l->out, item), *it = &whole;
     const struct sw_person *p = it->today.person == SW_NONE ? NULL : &r->person[it->today.person];
-    const uint32_t h = household_of(it);
+    const uint32_t h = difference_of(item)->household;
     const uint32_t area = r->household[h].area;
     const uint32_t gone = p == NULL         ? r->household[h].standing.ended_at
                           : p->left_at != 0 ? p->left_at
@@ -428,21 +454,20 @@ static void put_item(struct sw_listing *l, const void *item)
 
 static uint32_t area_of(const struct sw_listing *l, const void *item)
 {
-    return sw_place_of(l->out.engine, household_of(item));
+    return sw_place_of(l->out.engine, difference_of(item)->household);
 }
 
 static bool is_of_kind(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
 {
     (void)l;
-    return ((const struct item *)item)->kind == wanted.number;
+    return difference_of(item)->kind == wanted.number;
 }
 
 static struct sw_sort_key by_household(const struct sw_listing *l, const void *item)
 {
-    const struct item *it = item;
+    const struct difference *d = item;
 
-    return SW_SORT_KEY(household_of(it), it->position,
-                       sw_household_id(l->out.engine, household_of(it)));
+    return SW_SORT_KEY(d->household, d->position, sw_household_id(l->out.engine, d->household));
 }
 
 const struct sw_resource sw_to_enter_resource = {

@@ -335,6 +335,13 @@ static enum sw_code find_phones(struct sw_query *q, struct sw_str cadre, struct 
     return sw_cursor_finish(&u, rc, err);
 }
 
+static bool is_phone(struct sw_str pseudonym)
+{
+    struct sw_pseudonym p;
+
+    return sw_pseudonym_next(&pseudonym, &p) && p.kind == SW_PERSONAL_PHONE;
+}
+
 static bool matches_glob(struct sw_str glob, struct sw_str text)
 {
     char *pattern = sw_str_dup(glob);
@@ -371,7 +378,7 @@ enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
     if (before == 0)
         return sw_fail(err, SW_EINVALID, _("\"%.*s\" is no message id (input-number)"),
                        SW_STR_ARG(f->before));
-    rc = f->to.n > 0 ? find_phones(q, f->to, &phones, err) : SW_OK;
+    rc = f->to.n > 0 && !is_phone(f->to) ? find_phones(q, f->to, &phones, err) : SW_OK;
     u = sw_query_cursor(q, queue_text(f));
     sw_put_int(&u, before);
     sw_put_str(&u, f->gateway);

@@ -79,9 +79,15 @@ bool sw_is_administrator(const struct sw_engine *e, struct sw_str author)
 struct sw_str sw_hashed_subject(const struct sw_engine *e, struct sw_str kind, struct sw_str id,
                                 struct sw_arena *arena)
 {
+    return sw_subject_under_key(e->registry.key, kind, id, arena);
+}
+
+struct sw_str sw_subject_under_key(struct sw_hash_key key, struct sw_str kind, struct sw_str id,
+                                   struct sw_arena *arena)
+{
     struct sw_str text = sw_arena_printf(arena, "audit subject %.*s", SW_STR_ARG(id));
     char letters[SW_MATCH_SIZE];
 
-    sw_match_id_format(sw_siphash(e->registry.key, text.p, text.n) & SW_KEY_MASK, letters);
+    sw_match_id_format(sw_siphash(key, text.p, text.n) & SW_KEY_MASK, letters);
     return sw_arena_printf(arena, "%.*s-hash/%s", SW_STR_ARG(kind), letters);
 }

@@ -36,6 +36,9 @@ struct sw_str sw_account_label(const struct sw_engine *e, struct sw_str account,
  * "household-hash/kfhcbdnemoap". The keyed hash names nobody after an erasure. */
 struct sw_str sw_hashed_subject(const struct sw_engine *e, struct sw_str kind, struct sw_str id,
                                 struct sw_arena *arena);
+/* Does the same with only the key of the register. */
+struct sw_str sw_subject_under_key(struct sw_hash_key key, struct sw_str kind, struct sw_str id,
+                                   struct sw_arena *arena);
 /* Checks whether an event's author is a department's own feed or folder. */
 bool sw_is_department(struct sw_str account);
 
