@@ -4,7 +4,11 @@ import { VILLAGE } from './county.js';
 
 const SIGNED = ['--by', 'county', '--reason', '测试'];
 
-/** Returns the command lines to time, in order. `number` is that of an open case. */
+/**
+ * Returns the command lines to time, in order.
+ * @param {string} work the county's folder
+ * @param {string} number that of an open case
+ */
 export function commandLines(work, number) {
   return [
     ['explain', 'H1001'],
@@ -65,14 +69,18 @@ const EXCUSES = {
 };
 export const excused = Object.values(EXCUSES).flat();
 
-/** Returns the names of all operations, and those of the queries that need no argument. */
+/**
+ * Returns the names of all operations, and those of the queries that need no argument.
+ * @param {{tool: (...words: string[]) => Promise<string>}} county
+ */
 export async function listOperations(county) {
   const ofTool = (await county.tool('help', '--man', '--all')).replaceAll('\\-', '-').match(/(?<=^\.SS ).*/gm);
+  /** @type {{name: string, get?: {parameters?: {required?: boolean}[]}}[]} */
   const routes = Object.entries(JSON.parse(await county.tool('schema', 'openapi')).paths)
     .filter(([path]) => path.startsWith('/api/v1/'))
     .map(([path, { get }]) => ({ name: path.slice('/api/v1/'.length).replace('/', ' '), get }));
   return {
-    all: [...new Set([...ofTool, ...routes.map(route => route.name)])],
+    all: [...new Set([...ofTool ?? [], ...routes.map(route => route.name)])],
     plainQueries: routes.filter(({ get }) => get && !get.parameters?.some(argument => argument.required)).map(route => route.name),
   };
 }
