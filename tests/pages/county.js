@@ -71,7 +71,7 @@ export class County {
 
   // `saved` is a folder that save() has written, and the county continues from there.
   // With `lacksNextYear`, its calendar has no holidays after 2026.
-  async open({ households = 500, days = 0, lacksNextYear = false, saved } = {}) {
+  async open({ households = 500, days = 0, lacksNextYear = false, saved = '' } = {}) {
     const [own, proxy, gateways] = String(execFileSync(`${top}/tests/system/e2e/free-ports`, ['3'])).split('\n');
     const gateway = http.createServer((request, answer) => {
       if (request.url.includes(this.refused)) return answer.writeHead(400).end('Number(s) has/have been denied by white- and/or black-lists.');

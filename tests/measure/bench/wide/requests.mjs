@@ -1,12 +1,16 @@
 // requests.mjs - the pages and everyday commands. Each should cost what it shows, in any county.
 import { VILLAGE } from '../../../pages/county.js';
 
+/** @typedef {Record<'household' | 'number' | 'month' | 'phone' | 'setting', string>} Samples */
+/** @typedef {{name: string, required?: boolean}[]} Parameters */
+
 const PAGE = 50;
 
 // Queries that are not timed here: long jobs, streams, and those that need something the county lacks.
 const OTHERS = /^(rules\/(backtest|preview)|watch|upload\/(show|preview|columns|layout)|gateway\/heard|event\/(show|refused-rows)|review\/show|tuning\/check)$/;
 
 // Arguments with which a query does other work than without them.
+/** @type {(samples: Samples) => string[]} */
 const VARIANTS = ({ household, number, month, phone }) => [
   `explain?household=${household}`, `explain?case=${number}`, `why?id=${household}`, `why?case=${number}`,
   `report/month?month=${month}`, `report/month?year=${month.slice(0, 4)}`, 'report/stats?group_by=rule',
@@ -16,12 +20,17 @@ const VARIANTS = ({ household, number, month, phone }) => [
   `audit/list?subject=${household}`, 'staff/list?text=王建国',
 ];
 
+/** @type {(samples: Samples) => string[]} */
 const PHONE_PAGES = ({ household, number }) => [
   '/my', '/me', '/households', '/report', `/h/${household}`, `/events/${household}`, `/c/${number}`, `/story/${number}`,
 ];
 
-/** Returns the query with its required arguments, or throws if one has no sample yet. */
+/**
+ * Returns the query with its required arguments, or throws if one has no sample yet.
+ * @param {string} path @param {Parameters} parameters @param {Samples} samples
+ */
 function withSamples(path, parameters, { household, number, setting }) {
+  /** @type {Record<string, string>} */
   const samples = { case: number, household, area: VILLAGE, code: VILLAGE, forms: 'check', cases: number, name: '石桥村' };
   if (path.startsWith('form/')) samples.name = 'check';
   if (path.startsWith('setting/')) samples.name = setting;
@@ -31,34 +40,43 @@ function withSamples(path, parameters, { household, number, setting }) {
   return `${path}?${new URLSearchParams(names.map(name => [name, samples[name]]))}`;
 }
 
-/** Returns the command line of a query. A required argument has no option of its own. */
+/**
+ * Returns the command line of a query. A required argument has no option of its own.
+ * @param {string} query @param {Parameters} parameters
+ */
 function commandOf(query, parameters) {
   const [path, search] = query.split('?');
-  const isBare = name => ['id', 'month', 'text'].includes(name) && !path.startsWith('case/') || (path === 'explain' && name === 'household') ||
+  const isBare = (/** @type {string} */ name) => ['id', 'month', 'text'].includes(name) && !path.startsWith('case/') || (path === 'explain' && name === 'household') ||
     parameters.some(p => p.name === name && p.required);
   return [...path.split('/'), ...[...new URLSearchParams(search)].flatMap(([name, value]) =>
     isBare(name) ? [value] : [`--${name.replaceAll('_', '-')}`, ...value === 'true' ? [] : [value]])];
 }
 
-/** Returns a function for each request, by its name. They come from the county's own OpenAPI document. */
+/**
+ * Returns a function for each request, by its name. They come from the county's own OpenAPI document.
+ * @param {import('./county.mjs').LivedCounty} county
+ */
 export async function requestsOf(county) {
   const { paths } = JSON.parse(await county.tool('schema', 'openapi'));
-  const samples = { household: 'H1000', number: await county.collapse('H1000'), month: county.daysAgo(30).slice(0, 7), phone: '13800138001' };
-  samples.setting = (await county.items('setting', 'list'))[0].name;
+  const [{ name: setting }] = await county.items('setting', 'list');
+  const samples = { household: 'H1000', number: await county.collapse('H1000'), month: county.daysAgo(30).slice(0, 7), phone: '13800138001', setting };
   const [officer, cadre, leader] = [await county.login('county'), await county.login('cadre'), await county.login('team')];
+  /** @type {(query: string) => Parameters} */
   const parametersOf = query => paths[`/api/v1/${query.split('?')[0]}`].get.parameters ?? [];
   const variants = VARIANTS(samples);
   const queries = Object.keys(paths).filter(path => paths[path].get && path.startsWith('/api/v1/'))
     .map(path => path.slice('/api/v1/'.length))
     .filter(path => !OTHERS.test(path) && !['explain', 'why', 'schema/openapi'].includes(path))
     .map(path => withSamples(path, parametersOf(path), samples));
+  /** @type {Map<string, () => Promise<unknown>>} */
   const requests = new Map();
+  /** @type {(who: object, url: string, form?: object) => Promise<void>} */
   const ask = async (who, url, form) => {
     const answer = await county.ask(who, url, form);
     if (answer.status >= 400) throw new Error(`${url}: ${answer.status} ${answer.text.slice(0, 200)}`);
   };
-  const isAllowed = async query => (await county.ask(officer, `/api/v1/${query}`)).status !== 403;
-  const nameOf = text => text.replace(/\?$/, '').replace(new RegExp(`\\b${samples.number}\\b`), 'N');
+  const isAllowed = async (/** @type {string} */ query) => (await county.ask(officer, `/api/v1/${query}`)).status !== 403;
+  const nameOf = (/** @type {string} */ text) => text.replace(/\?$/, '').replace(new RegExp(`\\b${samples.number}\\b`), 'N');
 
   for (const query of [...queries, ...variants]) {
     const parameters = parametersOf(query);

@@ -106,7 +106,7 @@ mv "$work/away" "$work/rules"
 # ---- the workflow table --------------------------------------------------------------------------
 sed -i 's/{label: 属实待帮扶, role: cadre, deadline: {days: 10, levels/{label: 属实待帮扶, role: cadre, deadline: {work_hours: 6, levels/' \
     "$work/rules/system/cases.yaml"
-out=$(shouwang rules export workflow)
+out=$(shouwang rules export workflow "$work/rules")
 like "$out" "visited 属实待帮扶（帮扶责任人，黄色6个工作小时、橙色6个工作小时、红色2个工作日）" "roles and times in words"
 like "$out" "clearance 拟解除（提出人以外的人，" "who it is not, too"
 
