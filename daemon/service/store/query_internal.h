@@ -26,4 +26,8 @@ enum sw_code sw_query_check_pages(struct sw_query *q, struct sw_err *err);
 bool sw_erased_row_read(struct sw_arena *arena, const struct sw_input *in,
                         struct sw_erased_row *out);
 
+/* Does what sw_query_check_sealed() does, but skips the tables `except`, which ends with NULL. */
+enum sw_code sw_query_check_sealed_except(struct sw_query *q, const char *const *except,
+                                          struct sw_err *err);
+
 #endif

@@ -1,36 +1,6 @@
 /* verify.c - checks a database's encrypted values, and whether the daemon could start from it. */
 #include "service/store/verify.h"
 #include "query_internal.h"
-#include "service/store/keyring.h"
-
-/* Decrypts the encrypted columns, apart from those of the tables `except`, which ends with NULL. */
-static enum sw_code check_sealed(struct sw_query *q, const char *const *except, struct sw_err *err)
-{
-    struct sw_persisted_shape shape;
-    struct sw_sealed_column column;
-    enum sw_code rc = SW_OK;
-    size_t tables = 0;
-
-    while (sw_persisted_shape(tables, &shape) > 0)
-        tables++;
-    for (size_t i = 0; rc == SW_OK && sw_sealed_column(i, &column); i++) {
-        const char *const *table = except;
-        struct sw_store_cursor u;
-
-        while (*table != NULL && strcmp(*table, column.table) != 0)
-            table++;
-        if (*table != NULL)
-            continue;
-        u = sw_query_scan(q, (enum sw_query_id)(QUERY_PERSISTED + tables + i));
-        rc = sw_cursor_run(&u, err);
-    }
-    return rc;
-}
-
-enum sw_code sw_query_check_sealed(struct sw_query *q, struct sw_err *err)
-{
-    return check_sealed(q, (const char *const[]){NULL}, err);
-}
 
 struct trial_start {
     struct sw_verification *v;
@@ -75,7 +45,7 @@ enum sw_code sw_query_verify(struct sw_query *q, struct sw_verification *v, stru
     sw_engine_free(r.engine);
     sw_arena_free(&t.arena);
     if (has_started)
-        return check_sealed(q, read_by_start, err);
+        return sw_query_check_sealed_except(q, read_by_start, err);
     /* The start has not read everything, and may have failed at a changed value. */
     rc = sw_query_check_sealed(q, err);
     return rc == SW_OK ? sw_query_erased(q, t.pos, v->erased, v->ctx, err) : rc;

@@ -136,7 +136,7 @@ else
     done
 fi
 echo "#$outcomes"
-like "$(echo $outcomes | sed -E 's/^(whole )+erased$/good/')" good "every kill leaves the family whole or erased"
+like "$(sed -E 's/^( whole)+ erased$/good/' <<<"$outcomes")" good "every kill leaves the family whole or erased"
 is "$(grep -rla H88807 "$work/data")" "" "and the next start removes it from the files"
 shouwang db verify >"$work/verify" 2>&1
 ok $? "the record is whole"
