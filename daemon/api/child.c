@@ -310,7 +310,7 @@ static bool spawn(struct sw_child *c)
 static void start_queued(struct sw_calls *calls)
 {
     struct sw_child *next;
-    int ordinary = RUNNING_MAX, long_ones = 1, asking = 1; /* the free places */
+    int ordinary = RUNNING_MAX, long_ones = 1, asking = RUNNING_MAX; /* the free places */
 
     for (struct sw_child *c = calls->children; c != NULL; c = next) {
         const struct sw_operation *op = c->call->op;

@@ -73,7 +73,7 @@ static void use_gateway(const struct sw_gateways *g, const struct sw_gateway *gw
     sw_gateways_inbound(g, &call, &arena, &in);
     call.path = SW_STR("/in/sms/mo/t");
     sw_gateways_inbound(g, &call, &arena, &in);
-    sw_gateway_setup(gw, &arena);
+    sw_gateway_setup(gw, SW_STR("127.0.0.1:7480"), &arena);
     sw_arena_free(&arena);
 }
 

@@ -45,7 +45,7 @@ await test("overdue families lead the to-do page and the report's concerns", asy
   await county.reply('colleague', '路断了车进不去咋个整');
   await until('the report', async () => /需要关注.*逾期未办[1-9]户/.test(await county.tool('report', 'month', '2026-11', '--area', VILLAGE)));
   const page = await visit(county, 'county', '/workbench', { width: 1440 });
-  assert.match(await page.locator('tbody tr').first().innerText(), /^逾期未办/);
+  assert.match(await page.locator('tbody tr:not(.overview *)').first().innerText(), /^逾期未办/);
   assert.deepEqual(complaints, []);
 });
 

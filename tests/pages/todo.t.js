@@ -106,7 +106,7 @@ await test("the county also sees unhandled replies and imports; another township
   await settled(office);
   assert.doesNotMatch(await office.innerText('main'), /走访和任务|没有报全/);
   assert.equal(await office.getByRole('row', { name: '农户没有责任人' }).count(), 1);
-  assert.match(await office.locator('tbody tr').first().innerText(), /^红色预警待核查/);
+  assert.match(await office.locator('tbody tr:not(.overview *)').first().innerText(), /^红色预警待核查/);
   for (const only of ['approval', 'mine', 'unverified', 'late']) assert.deepEqual(await listed('stranger', only), []);
   assert.equal((await ask('stranger', `task/list?area=${TOWN}`)).status, 404);
   const idle = await visit(county, 'stranger', '/workbench', { width: 1440 });
@@ -156,7 +156,7 @@ await test('a deadline that is counted in hours shows them', async () => {
 async function lengthOfList(on) {
   const next = on.getByRole('button', { name: '下一页' });
   await settled(on);
-  const rows = await on.locator('main tbody tr, main .upload').count();
+  const rows = await on.locator('main tbody tr:not(.overview *), main .upload').count();
   if (await next.count() === 0) return rows;
   await after(on, () => next.click());
   return rows + await lengthOfList(on);

@@ -103,7 +103,7 @@ static struct sw_gateways *make_gateways(const char *with_password)
 static bool configure_kannel(void)
 {
     struct sw_arena arena = {0};
-    struct sw_str line = sw_gateway_setup(sw_gateway_at(gateways, 0), &arena);
+    struct sw_str line = sw_gateway_setup(sw_gateway_at(gateways, 0), SW_STR(""), &arena);
     char command[512];
     char out[256];
 
