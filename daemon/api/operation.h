@@ -115,8 +115,8 @@ struct sw_operation {
     enum sw_operation_place place;
     /* The query can take minutes. The daemon runs one such query at a time, beside the others. */
     bool is_long;
-    /* The handler calls sw_call_daemon(). The daemon runs one such query at a time, beside the
-     * others, so that it never takes the place of a query for which it waits. */
+    /* The handler calls sw_call_daemon(). Such queries have places of their own among the
+     * daemon's children, so that one never takes the place of a query for which it waits. */
     bool asks_daemon;
     /* Whatever the `place`, the daemon writes a document, or a page of at most 100 rows, on its
      * loop, which saves starting a process. The handler may then also use the database. */
