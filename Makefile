@@ -16,7 +16,7 @@ endif
 CFLAGS ?= -O2 -g
 HARD = $(if $(findstring _FORTIFY_SOURCE,$(CFLAGS)),,-U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2) \
        -fstack-protector-strong -fPIE -fno-plt
-ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -Iinclude -Idaemon -fdebug-prefix-map="$(CURDIR)"=. \
+ALL_CFLAGS = -std=c23 -D_GNU_SOURCE -Iinclude -Idaemon -fdebug-prefix-map="$(CURDIR)"=. \
              $(library_cflags) $(WARN) $(HARD) $(CFLAGS)
 ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 

@@ -65,7 +65,7 @@ cells := $(B)/tests/system/e2e/cells
 $(B)/tests/system/e2e/clock.so $(B)/tests/system/e2e/low_disk.so $(B)/tests/system/e2e/pause.so \
 $(B)/tests/measure/bench/turns.so: $(B)/%.so: %.c
 	@mkdir -p $(@D)
-	$(call q,LD,$@) $(CC) -std=c11 -D_GNU_SOURCE $(WARN) -O2 -fPIC -shared -o $@ $<
+	$(call q,LD,$@) $(CC) -std=c23 -D_GNU_SOURCE $(WARN) -O2 -fPIC -shared -o $@ $<
 
 # A pretend next release, for upgrade tests: scores count double, and it evaluates fewer households
 # per tick. Like the crash-test daemon below, it links the fault-injecting disk.
