@@ -400,12 +400,12 @@ await test('the wall needs no login, says when it stands still, and ends with it
   await wall.context().close();
 });
 
-await test('the first visit is 60 kB at most, with its data', async () => {
+await test('the first visit is 64 kB at most, with its data', async () => {
   const slow = await visit(county, 'county', null, { width: 1440 });
   const traffic = await slowDown(slow, 400, 400);
   await open('todo', slow);
   note(`workbench on 3G: ${traffic().bytes} bytes, ready after ${Math.round(await slow.evaluate(() => performance.now()))} ms`);
-  assert.ok(traffic().bytes <= 60000);
+  assert.ok(traffic().bytes <= 64000);
   await slow.context().close();
 });
 

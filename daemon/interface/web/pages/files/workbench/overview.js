@@ -106,21 +106,23 @@ function Weeks({ weeks }) {
       title="近12周"
       note=${trendOf(weeks) || `件，每周从周一算起${isPartial ? '；“—”是启用以前' : ''}`}
     >
-      ${rows.map(
-        ([figure, key], row) => html`
-          <div class="weeks ${figure}">
-            <span>${WEEK_FIGURES[figure]}</span>
-            <${Columns}
-              labels=${row === rows.length - 1 ? labels : []}
-              counts=${weeks.map(week => week[key])}
-              links=${weeks.map(week => ({
-                href: link('cases', { week: week.since, figure }),
-                title: `${monthDay(week.since)}起的一周，${WEEK_FIGURES[figure]}${week[key]}件`,
-              }))}
-            />
-          </div>
-        `
-      )}
+      <div class="twelve">
+        ${rows.map(
+          ([figure, key], row) => html`
+            <div class="weeks ${figure}">
+              <span>${WEEK_FIGURES[figure]}</span>
+              <${Columns}
+                labels=${row === rows.length - 1 ? labels : []}
+                counts=${weeks.map(week => week[key])}
+                links=${weeks.map(week => ({
+                  href: link('cases', { week: week.since, figure }),
+                  title: `${monthDay(week.since)}起的一周，${WEEK_FIGURES[figure]}${week[key]}件`,
+                }))}
+              />
+            </div>
+          `
+        )}
+      </div>
     <//>
   `;
 }
