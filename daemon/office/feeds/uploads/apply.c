@@ -483,17 +483,18 @@ static bool take_row(struct sw_apply *a)
 }
 
 /* Offers packets to the service for at most SLICE microseconds. Returns true if nothing is left to
- * offer. */
+ * offer. A rehearsal holds up nobody and is not sliced, because each end of a batch would evaluate
+ * its families again. */
 static bool offer_slice(struct sw_apply *a)
 {
-    sw_time end = sw_monotonic() + SLICE;
+    const sw_time end = sw_monotonic() + SLICE;
 
     sw_repeats_check(&a->repeats);
     while (a->later.n == 0) {
         struct sw_str rest = a->whole.packets;
         struct sw_packet packet;
 
-        if (sw_monotonic() >= end) {
+        if (a->watcher == NULL && sw_monotonic() >= end) {
             schedule(a);
             return false;
         }

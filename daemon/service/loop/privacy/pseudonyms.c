@@ -22,6 +22,7 @@ struct scan {
     struct sw_arena *arena;
     const struct sw_field *field[SW_FIELDS_MAX]; /* the personal fields that the text may have */
     size_t n_fields;
+    bool lists_values; /* whether `identities` is wanted; it costs a look-up for each value */
     const struct sw_new_identity *identities;
 };
 
@@ -277,8 +278,10 @@ static void note_value(void *ctx, struct sw_str token, struct sw_str value)
 static struct sw_str pseudonymise(struct scan *s)
 {
     const struct sw_service *p = s->service;
-    struct sw_pseudonymiser options = {
-        .key = p->lease.key, .spare = may_stay, .ctx = s, .replaced = note_value};
+    struct sw_pseudonymiser options = {.key = p->lease.key,
+                                       .spare = may_stay,
+                                       .ctx = s,
+                                       .replaced = s->lists_values ? note_value : NULL};
     struct sw_buf out = {0};
 
     options.today = latest_birth(p);
@@ -331,8 +334,9 @@ static bool is_harmless(void *ctx, const struct sw_pseudonym *found)
                      sw_intern_find(&r->cadre_id, found->token) != SW_NONE);
 }
 
-/* Returns the pseudonymised text of an offer, and adds the new values to o->identities. */
-static struct sw_str pseudonymise_body(struct sw_service *p, struct sw_offer *o,
+/* Returns the pseudonymised text of an offer. Adds the new values to o->identities if it
+ * `lists_values`. */
+static struct sw_str pseudonymise_body(struct sw_service *p, struct sw_offer *o, bool lists_values,
                                        struct sw_arena *arena)
 {
     struct scan s = {.service = p,
@@ -342,6 +346,7 @@ static struct sw_str pseudonymise_body(struct sw_service *p, struct sw_offer *o,
                      .text = o->body,
                      .type = sw_json_text(o->tree, "type"),
                      .arena = arena,
+                     .lists_values = lists_values,
                      .identities = o->identities};
     struct sw_buf disarmed = {0};
 
@@ -398,7 +403,7 @@ static void restore_exported_texts(const struct sw_service *p, struct sw_offer *
 
 void sw_service_pseudonymise_offer(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
 {
-    sw_offer_set_body(o, pseudonymise_body(p, o, arena), arena);
+    sw_offer_set_body(o, pseudonymise_body(p, o, true, arena), arena);
     o->has_pseudonyms = true;
     if (o->is_row && sw_json_is_true(o->tree, SW_EDITED))
         restore_exported_texts(p, o, arena);
@@ -409,7 +414,7 @@ struct sw_str sw_service_pseudonymise_event(struct sw_service *p, struct sw_str 
 {
     struct sw_offer o = {.kind = SW_IN_EVENT, .body = event};
 
-    return pseudonymise_body(p, &o, arena);
+    return pseudonymise_body(p, &o, false, arena);
 }
 
 struct sw_str sw_service_pseudonymise(struct sw_service *p, struct sw_str text,

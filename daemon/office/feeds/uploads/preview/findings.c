@@ -273,6 +273,11 @@ struct sw_watcher *sw_findings_watcher(struct sw_findings *f)
     return &f->watcher;
 }
 
+bool sw_findings_expect_repeat(const struct sw_findings *f)
+{
+    return f->change.entity != SW_ENTITIES && !f->change.is_news && f->change.confirmed == 0;
+}
+
 static void count_emptied_villages(struct sw_findings *f)
 {
     const struct sw_registry *r = &f->view.registry;

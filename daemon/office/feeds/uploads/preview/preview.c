@@ -11,6 +11,7 @@
 #include "service/loop/rehearsal.h"
 #include <fcntl.h>
 #include <shouwang/base/directory.h>
+#include <shouwang/model/event.h>
 #include <unistd.h>
 
 enum {
@@ -112,6 +113,39 @@ static bool add_refusal(void *found, struct sw_str row)
     return true;
 }
 
+/* Watches the rehearsal. Recording all families costs as much as reading thousands of rows, so it
+ * is put off until an event may change one. In a register that is sent again, none does. */
+struct witness {
+    struct sw_watcher watcher;
+    const struct sw_service *service;
+    struct sw_findings *findings;
+    struct sw_family_states *families; /* before the first change, or NULL until then */
+};
+
+static void record_families(struct witness *w)
+{
+    if (w->families == NULL)
+        w->families = sw_families_record(sw_service_engine(w->service));
+}
+
+static void before_event(struct sw_watcher *watcher, const struct sw_offer *o, sw_time now)
+{
+    struct witness *w = SW_CONTAINER(watcher, struct witness, watcher);
+    struct sw_watcher *findings = sw_findings_watcher(w->findings);
+
+    findings->before(findings, o, now);
+    if (!sw_findings_expect_repeat(w->findings) && !sw_str_is(o->event.type, SW_IMPORT_BEGIN))
+        record_families(w);
+}
+
+static void after_event(struct sw_watcher *watcher, bool is_accepted)
+{
+    struct witness *w = SW_CONTAINER(watcher, struct witness, watcher);
+    struct sw_watcher *findings = sw_findings_watcher(w->findings);
+
+    findings->after(findings, is_accepted);
+}
+
 /* Imports the current upload and writes its preview to stdout. Returns the exit code. */
 static int rehearse(void *uploads)
 {
@@ -119,8 +153,8 @@ static int rehearse(void *uploads)
     struct sw_upload_job *job = all->current;
     struct sw_sealed_file file = {all, job->id, SW_PART_PREVIEW, STDOUT_FILENO, 0};
     const struct sw_engine *e = sw_service_engine(all->service);
-    struct sw_consequences found;
-    struct sw_family_states *before;
+    struct witness witness = {{before_event, after_event}, .service = all->service};
+    struct sw_consequences found = {0};
     struct sw_findings *findings;
     struct sw_str entries;
     struct sw_err err;
@@ -130,13 +164,16 @@ static int rehearse(void *uploads)
     sw_log_level = SW_LOG_ERROR;
     sw_language_use((enum sw_language)job->language);
     sw_service_rehearse(all->service);
-    before = sw_families_record(e);
-    findings = sw_findings_new(all->service, &job->plan, is_read_by_layout(job));
-    good = sw_apply_at_once(all, sw_findings_watcher(findings));
+    /* A refused report may raise an alarm, and a backfill may begin, without a watched event. */
+    if (!job->plan.has_register || job->is_backfill)
+        record_families(&witness);
+    witness.findings = findings = sw_findings_new(all->service, &job->plan, is_read_by_layout(job));
+    good = sw_apply_at_once(all, &witness.watcher);
     sw_findings_conclude(findings);
     doubts = sw_upload_changes_register(job) ? sw_findings_doubts(findings) : 0;
     sw_service_pass_time(all->service);
-    found = sw_families_compare(before, e);
+    if (witness.families != NULL)
+        found = sw_families_compare(witness.families, e);
     sw_upload_each_refusal(job, SIZE_MAX, add_refusal, &found);
     sw_upload_list_refusals(job);
     entries = with_names(all, sw_buf_view(&found.entries));
