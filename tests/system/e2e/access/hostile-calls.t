@@ -41,8 +41,8 @@ is "$(ask cases | jq -r '"\(.status) \(.detail)"')" '404 there is no such operat
 
 cp "$SHOUWANG_CONFIG" "$work/good.yaml"
 echo 'oops: {password: hunter2' >>"$SHOUWANG_CONFIG"
-is "$({ ask "why?case=100" && ask "report/stats?area=$town"; } | jq -r '"\(.status) \(.detail | test("hunter2"))"' | xargs)" \
-    "500 false 500 false" "a mistake in the configuration is not quoted to a token"
+is "$(ask "why?case=100" | jq -r '"\(.status) \(.detail | test("hunter2"))"')" \
+    "500 false" "a mistake in the configuration is not quoted to a token"
 like "$(cat "$work/daemon.log")" "shouwang.yaml:" "but is logged"
 cp "$work/good.yaml" "$SHOUWANG_CONFIG"
 

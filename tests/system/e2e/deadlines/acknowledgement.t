@@ -46,14 +46,13 @@ event clerk registry.cadre cadre/C7 '{"name":"沈文书","phone":"13800138007"}'
 shouwang duty set 沈文书 --area 大溪镇 --until "2026-12-21 08:00"
 log_in C7 13800138007
 like "$(page C7 /c/102)" status=40 "a person on duty cannot open a case before being called"
-clock_at "2026-12-20 10:55"
 is "$(state 102)" "next 沈文书 11:00" "although they are next"
 
 stop_daemon KILL
 start_daemon
 is "$(state 100), $(state 102)" "赵队长, next 沈文书 11:00" "all that is stored"
 
-advance 600
+clock_at "2026-12-20 11:05"
 log_in C7 13800138007
 opens() { curl -s -o /dev/null -w '%{http_code}' -b "$work/C7.cookies" "$pages/c/102"; }
 becomes 200 "once called, they open its page" opens

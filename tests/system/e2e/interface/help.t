@@ -359,7 +359,7 @@ try_example() { # try_example COMMAND
         wait_for is_audited "${1/rules rollback/rules reload}" # the CLI sends it as a reload
         ok $? "  its audit record has the account and the object"
         if ! printf '%s\n' "${without_values[@]}" | grep -qxF "$1"; then
-            has_values "$seq"
+            wait_for has_values "$seq"
             ok $? "  and its old and new values: $1"
         fi
     fi

@@ -35,5 +35,6 @@ like "$(cases 610999103 2>&1)" "there is no 610999103" "an unknown area is an er
 stop_daemon
 is "$(cases 610999102501)" "H100421 H100422" "the new code also when the daemon is down"
 is "$(cases 610999101201)" "H100421 H100422" "and the old one"
-like "$(shouwang report stats --area 610999101201 2>&1)" "other codes of 610999101201" "when others are left out, and that is said"
+is "$(for code in 610999101201 610999102501; do items report stats --area $code | jq -s 'map(.opened_count) | add'; done | xargs)" \
+    "2 2" "and figures still count by either"
 done_testing
