@@ -191,6 +191,11 @@ gateways:
       (error, out, said) => error ? bad(Object.assign(error, { out })) : good(out + said)));
   }
 
+  /** Returns the local.yaml that is in force, without the CLI's notes. */
+  exportedRules() {
+    return execFileSync(`${this.shipped.programs}/shouwang`, ['rules', 'export', 'local.yaml'], { env: this.env, encoding: 'utf8', stdio: 'pipe' });
+  }
+
   async importConfirmed(path) { // imports a file as a person would who accepts its side effects, and returns its preview
     const preview = await this.tool('event', 'import', '--dry-run', path);
     const [, upload] = preview.match(/upload confirm (\d+)/);

@@ -153,11 +153,11 @@ await test('the text outlasts a reload and a crash; an edit on disk must have se
   await county.stop('SIGKILL');
   await county.start();
   assert.equal(await inForce(), ruleFile('other'));
-  const merged = async () => `${(await county.tool('rules', 'export', 'local.yaml')).trimEnd()}\n${ruleFile('on_disk').replace('rules:\n', '')}`;
-  county.write('rules/local.yaml', await merged());
+  const merged = () => `${county.exportedRules().trimEnd()}\n${ruleFile('on_disk').replace('rules:\n', '')}`;
+  county.write('rules/local.yaml', merged());
   await publish(await edit(ruleFile('newer')));
   await assert.rejects(reload(), /rules pull/);
-  county.write('rules/local.yaml', await merged());
+  county.write('rules/local.yaml', merged());
   await reload();
   assert.match(await inForce(), /rule: newer[^]*rule: on_disk/);
   assert.equal((await all()).local_file.is_edited, false);

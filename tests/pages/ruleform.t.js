@@ -324,7 +324,7 @@ await test('the form takes only its own choices, and overwrites no edit made by 
   }
   for (const nothing of [[], 'x', null]) assert.match(await errors(nothing), /record/);
   assert.match((await api('tuning/show')).local_file.version, /^[a-z]+$/, 'the log would take digits for a personal number');
-  const exported = await county.tool('rules', 'export', 'local.yaml');
+  const exported = county.exportedRules();
   const [, edited] = exported.match(/rule: (\w+)\n.*大溪镇的线/);
   county.write('rules/local.yaml', exported.replace('>= 12000', '>= 11999'));
   await county.tool('rules', 'reload');
