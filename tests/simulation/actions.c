@@ -1215,9 +1215,20 @@ static void undo_mistake(struct generator *g)
              one_in(g, 3) ? "decline" : "approve");
 }
 
+/* Adds an event type, sends an event and removes the type. That shelves the event, until a later
+ * rollback or a second call brings the type back. */
+static void undo_event_type(struct generator *g)
+{
+    emit(g, "amend schema.yaml \"\\nevents:\\n\" \"\\nevents:\\n  power.cutoff: {label: 停电, "
+            "fields: {owed: {type: money, label: 欠费}}}\\n\"\n");
+    emit(g, "event power.cutoff H%u owed=150\nrollback\n", household_with_case(g));
+}
+
 static void roll_back(struct generator *g)
 {
-    if (one_in(g, 2) && sw_rule_find(g->play->ruleset, SW_STR("mistake")) == SW_NONE)
+    if (one_in(g, 4) && sw_schema_stream(engine(g)->rules->schema, SW_STR("power.cutoff")) == NULL)
+        undo_event_type(g);
+    else if (one_in(g, 2) && sw_rule_find(g->play->ruleset, SW_STR("mistake")) == SW_NONE)
         undo_mistake(g);
     else
         emit(g, "rollback\n");

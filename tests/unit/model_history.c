@@ -1,5 +1,6 @@
 /* Compares packed histories with a naive list. Any order of arrival, with repeats and with
  * retractions before or after their target, must give the same live records and the same bytes. */
+#include "core/model/events/list_shelf.h"
 #include "model_help.h"
 
 enum { EVENTS = 60 };
@@ -389,6 +390,13 @@ static void make_any(struct tap_random *r, const struct sw_schema *s, struct gen
     }
 }
 
+static bool is_same_history(const struct sw_history *a, const struct sw_history *b)
+{
+    return sw_history_length(a) == sw_history_length(b) &&
+           (sw_history_length(a) == 0 ||
+            memcmp(sw_history_records(a), sw_history_records(b), sw_history_length(a)) == 0);
+}
+
 /* A history built under one schema and converted must equal one built under the other, byte for
  * byte. */
 static void test_convert_any(struct tap_random *r)
@@ -410,15 +418,82 @@ static void test_convert_any(struct tap_random *r)
             add_to(&want, b, &t[i]);
         }
         sw_history_convert(&ours, a, b);
-        differ += sw_history_length(&ours) != sw_history_length(&want) ||
-                  memcmp(sw_history_records(&ours), sw_history_records(&want),
-                         sw_history_length(&ours)) != 0;
+        differ += !is_same_history(&ours, &want);
         sw_history_free(&ours);
         sw_history_free(&want);
     }
     is_int_named(differ, 0, "300 converted histories are as if built under the new schema");
     sw_schema_free(a);
     sw_schema_free(b);
+}
+
+/* It lacks a type and a field of each other stream, and a field has another type. */
+static const char reduced[] = "schema: 3\nperson: {labor: {type: bool}}\n"
+                              "events:\n  bill: {fields: {a: {type: money}}}\n";
+
+/* Reverses one event and retracts another. */
+static void take_back(struct sw_history *h, const struct sw_schema *s, const struct generated *t)
+{
+    sw_history_add(h, &(struct sw_event){.stream = s->streams, .key = 1, .reverses = t[0].e.key});
+    sw_history_retract(h, t[1].e.key);
+}
+
+/* What a schema cannot hold comes back with the earlier schema, as if it had never been away. */
+static void test_convert_back(struct tap_random *r)
+{
+    struct sw_schema *a = load_small(one_order);
+    struct sw_schema *b = load_small(reduced);
+    struct sw_schema *c =
+        load_small("schema: 4\nperson: {job: {type: string}}\nevents: {more: {}}\n");
+    int differ = 0;
+
+    for (int round = 0; round < 300; round++) {
+        struct sw_history ours[2] = {0}, want[2] = {0};
+        const uint32_t person = round % 2 == 0 ? SW_NONE : 1;
+        struct generated t[40];
+
+        for (size_t i = 0; i < SW_COUNTOF(t); i++) {
+            make_any(r, a, &t[i]);
+            add_to(ours, a, &t[i]);
+            add_to(want, a, &t[i]);
+        }
+        sw_history_convert(ours, a, b);
+        take_back(ours, b, t);
+        take_back(want, a, t);
+        sw_history_convert(ours, b, c);
+        sw_history_move(&ours[0], &ours[1], c, person);
+        sw_history_move(&want[0], &want[1], a, person);
+        for (int i = 0; i < 2; i++) {
+            sw_history_convert(&ours[i], c, a);
+            differ += !is_same_history(&ours[i], &want[i]);
+            sw_history_free(&ours[i]);
+            sw_history_free(&want[i]);
+        }
+    }
+    is_int_named(differ, 0, "removed types and fields return, after reversals, moves and merges");
+    sw_schema_free(a);
+    sw_schema_free(b);
+    sw_schema_free(c);
+}
+
+/* A full list returns with its stream, unless its import was retracted meanwhile. */
+static void test_shelved_lists(void)
+{
+    struct sw_schema *with = load_small("schema: 1\nevents: {poor: {replaces: all}}\n");
+    struct sw_schema *other = load_small("schema: 1\nevents: {poor: {replaces: year}}\n");
+    const struct sw_stream *poor = sw_schema_stream(with, SW_STR("poor"));
+    const struct sw_full_list older = {.whole = true, .stated = 100};
+    struct sw_full_list list = {.whole = true, .stated = 200};
+    struct sw_registry r = {};
+
+    sw_list_shelve(&r, poor, list);
+    is_int_named(sw_list_unshelve(&r, other, &list), false, "a list does not fit other periods");
+    sw_list_retract_shelved(&r, poor->name, 0, 200, &older);
+    is_int_named(sw_list_unshelve(&r, with, &list) && list.stream == poor->id ? list.stated : 0,
+                 100, "a retracted list gives way to the one before");
+    is_int_named(sw_history_length(&r.keys), 0, "and the shelf is then empty");
+    sw_schema_free(with);
+    sw_schema_free(other);
 }
 
 /* Conversion may grow each record by a byte, so a full history can exceed the normal size limit. */
@@ -478,6 +553,8 @@ int main(void)
     test_person_facts();
     test_convert();
     test_convert_any(&r);
+    test_convert_back(&r);
+    test_shelved_lists();
     test_convert_full();
     return done_testing();
 }

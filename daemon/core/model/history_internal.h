@@ -130,6 +130,37 @@ static inline uint32_t sw_note_of(const unsigned char *record)
     return v;
 }
 
+/* Checks whether the record is a shelf: it has no stream, but holds an event or some of its values
+ * for which the schema has no place (history_convert.c). Its content begins with a struct
+ * sw_record_owner. */
+static inline bool sw_is_shelf(const unsigned char *record)
+{
+    return record[AT_STREAM] == NO_STREAM && sw_length_of(record) > HEADER;
+}
+
+/* Returns the key of the shelf with single values of the event that has `key`. */
+static inline uint64_t sw_fields_key(uint64_t key)
+{
+    return key ^ UINT64_C(0x9e3779b97f4a);
+}
+
+/* What decides whether a record moves to another household. */
+struct sw_record_owner {
+    uint32_t person;          /* the person whom it is about, or SW_NONE */
+    uint32_t is_of_household; /* 1 if it stays behind in a merge */
+};
+
+/* Returns the owner of any record. */
+struct sw_record_owner sw_record_owner(const unsigned char *record, const struct sw_schema *s);
+/* Checks whether the record is a shelf with single values, and not with a whole event. */
+bool sw_is_shelf_of_fields(const unsigned char *record);
+/* Writes the record of an event, and returns its length. */
+uint32_t sw_record_pack(unsigned char record[RECORD_MAX], const struct sw_event *e);
+/* Puts a header before content that lies between the offsets HEADER and `length`. Returns the
+ * record's length, which may be LONG_BYTES more. */
+uint32_t sw_record_close(unsigned char record[RECORD_MAX], uint8_t stream, uint64_t key,
+                         uint32_t length);
+
 /* The size in bytes of the timestamp at the end of some records, which says when the source
  * recorded the event. Only streams in which newer rows replace older ones (`replaces:` in
  * schema.yaml) store it. */
@@ -153,6 +184,10 @@ unsigned char *sw_history_find(const struct sw_history *h, uint64_t key);
  * or person facts. Returns false if the history is full. */
 bool sw_history_insert(struct sw_history *h, const unsigned char *record, uint32_t length,
                        bool facts);
+/* Inserts a record even if the history is full, and returns its offset. That is quick if it sorts
+ * shortly after the record at the offset `previous`. */
+uint32_t sw_history_insert_after(struct sw_history *h, const unsigned char *record, bool facts,
+                                 uint32_t previous);
 /* Removes a record, given a pointer into the history. Invalidates all pointers to its records. */
 void sw_history_remove(struct sw_history *h, unsigned char *record);
 

@@ -168,8 +168,8 @@ uint32_t sw_history_moved_with(const struct sw_history *h, uint64_t key);
 /* Counts the events about `person`, or all events if that is SW_NONE. Facts are not counted. */
 uint32_t sw_history_count(const struct sw_history *h, const struct sw_schema *s, uint32_t person);
 
-/* Rewrites a history for a new schema. Streams and fields are matched by name. Values that the new
- * schema cannot hold are dropped, and events of a removed stream are reduced to their keys. */
+/* Rewrites a history for a new schema. Streams and fields are matched by name. Events and values
+ * that the new schema cannot hold are shelved, and return when a later schema can hold them. */
 void sw_history_convert(struct sw_history *h, const struct sw_schema *from,
                         const struct sw_schema *to);
 

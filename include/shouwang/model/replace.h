@@ -124,7 +124,7 @@ bool sw_full_list_apply(const struct sw_schema *s, const struct sw_full_list *fu
 const struct sw_full_list *sw_full_list_pending(const struct sw_registry *r,
                                                 const struct sw_schema *s, uint32_t feed);
 /* Adapts the registry's full lists (struct sw_full_list) to a new schema, matching streams by name.
- * Drops the lists of streams that were removed or have a different `replaces:` or `key:`. */
+ * Call it after sw_history_convert(). The lists of a removed or changed stream are shelved. */
 void sw_full_lists_convert(struct sw_registry *r, const struct sw_schema *from,
                            const struct sw_schema *to);
 

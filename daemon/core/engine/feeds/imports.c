@@ -18,6 +18,7 @@
 #include "core/engine/review.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/state/saving/audit_trail.h"
+#include "core/model/events/list_shelf.h"
 #include "core/model/register/staff.h"
 #include <shouwang/base/json.h>
 
@@ -462,7 +463,8 @@ static void undo_row(struct sw_engine *e, struct sw_import_row row)
 static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
 {
     const struct sw_schema *s = e->rules->schema;
-    const struct sw_stream *st = sw_schema_stream(s, sw_registry_text(&e->registry, list->type));
+    const struct sw_str type = sw_registry_text(&e->registry, list->type);
+    const struct sw_stream *st = sw_schema_stream(s, type);
     uint32_t kind = st != NULL && st->scope == SW_AREA ? AREA_BIT : 0;
 
     for (uint32_t i = 0; i < e->feeds->imports.list.n;
@@ -476,6 +478,7 @@ static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
             later->before.is_part == list->before.is_part && later->before.stated == list->stated)
             later->before = list->before;
     }
+    sw_list_retract_shelved(&e->registry, type, list->period, list->stated, &list->before);
     if (st == NULL ||
         !sw_full_list_retract(&e->registry, st, list->period, list->stated, &list->before))
         return;

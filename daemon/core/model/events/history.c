@@ -1,4 +1,4 @@
-/* history.c - stores, reads and converts the packed records of a history. history.h describes the
+/* history.c - stores and reads the packed records of a history. history.h describes the
  * layout. */
 #include "core/model/events/history_lookup.h"
 #include "core/model/history_internal.h"
@@ -122,7 +122,20 @@ static uint64_t cleared_of(const struct sw_stream *facts, uint64_t marks)
     return marks & ~(1 | UINT64_C(1) << facts->n_fields);
 }
 
-static uint32_t pack(unsigned char record[RECORD_MAX], const struct sw_event *e)
+uint32_t sw_record_close(unsigned char record[RECORD_MAX], uint8_t stream, uint64_t key,
+                         uint32_t length)
+{
+    put_header(record, stream, key);
+    if (length >= LONG) {
+        memmove(record + HEADER + LONG_BYTES, record + HEADER, length - HEADER);
+        length += LONG_BYTES;
+        sw_put16(record + HEADER, (uint16_t)length);
+    }
+    record[AT_LENGTH] = (unsigned char)(length < LONG ? length : LONG);
+    return length;
+}
+
+uint32_t sw_record_pack(unsigned char record[RECORD_MAX], const struct sw_event *e)
 {
     const struct sw_stream *st = e->stream;
     unsigned char *bits = record + HEADER;
@@ -148,16 +161,9 @@ static uint32_t pack(unsigned char record[RECORD_MAX], const struct sw_event *e)
         memcpy(p, &e->stated, STATED);
         p += STATED;
     }
-    length = (uint32_t)(p - record);
-    put_header(record, (uint8_t)st->id, e->key);
+    length = sw_record_close(record, (uint8_t)st->id, e->key, (uint32_t)(p - record));
     sw_put16(record + AT_DAY, (uint16_t)e->day);
     sw_put16(record + AT_MOMENT, e->moment);
-    if (length >= LONG) {
-        memmove(record + HEADER + LONG_BYTES, record + HEADER, length - HEADER);
-        length += LONG_BYTES;
-        sw_put16(record + HEADER, (uint16_t)length);
-    }
-    record[AT_LENGTH] = (unsigned char)(length < LONG ? length : LONG);
     return length;
 }
 
@@ -311,6 +317,16 @@ bool sw_history_insert(struct sw_history *h, const unsigned char *record, uint32
     return true;
 }
 
+uint32_t sw_history_insert_after(struct sw_history *h, const unsigned char *record, bool facts,
+                                 uint32_t previous)
+{
+    const bool follows = previous > 0 && is_before(sw_history_records(h) + previous, record, facts);
+    const uint32_t place = place_of(h, record, facts, follows ? previous : 0);
+
+    insert_at(h, place, record, sw_length_of(record));
+    return place;
+}
+
 /* Returns the stored record with the same key as `record`. If there is none, returns NULL and sets
  * *place to the offset at which `record` should be inserted. */
 static unsigned char *locate(const struct sw_history *h, const unsigned char *record, bool facts,
@@ -340,12 +356,23 @@ void sw_history_remove(struct sw_history *h, unsigned char *record)
     sw_history_resize(h, old - length);
 }
 
+/* Removes the shelved values of a record, so that a later event with its key does not get them. */
+static void remove_shelved_fields(struct sw_history *h, uint64_t key)
+{
+    unsigned char *shelf = sw_history_find(h, sw_fields_key(key));
+
+    if (shelf != NULL && sw_is_shelf(shelf))
+        sw_history_remove(h, shelf);
+}
+
 void sw_history_forget(struct sw_history *h, uint64_t key)
 {
     unsigned char *record = sw_history_find(h, key);
 
-    if (record != NULL)
-        sw_history_remove(h, record);
+    if (record == NULL)
+        return;
+    sw_history_remove(h, record);
+    remove_shelved_fields(h, key);
 }
 
 bool sw_history_has(const struct sw_history *h, uint64_t key)
@@ -421,7 +448,7 @@ bool sw_history_says(const struct sw_history *h, uint64_t key, const struct sw_e
         texts += e->value[i].kind == SW_KSTRING ? e->value[i].n : 0;
     if (old == NULL || old[AT_STREAM] == NO_STREAM || texts > sw_length_of(old))
         return false;
-    pack(record, e);
+    sw_record_pack(record, e);
     return has_same_content(old, record, e->stream->replaces != SW_REPLACES_NONE ? STATED : 0,
                             true);
 }
@@ -472,6 +499,7 @@ void sw_history_retract(struct sw_history *h, uint64_t key)
     if (record == NULL || sw_is_waiting(record))
         return;
     sw_history_remove(h, record);
+    remove_shelved_fields(h, key);
     if (was_reversed)
         reverse(h, key);
 }
@@ -507,10 +535,11 @@ bool sw_history_keep_facts(struct sw_history *h, const struct sw_stream *facts, 
     e.cleared = marks.cleared & kept;
     e.is_imported = marks.is_imported;
     e.is_undated = marks.is_undated;
-    length = pack(record, &e);
+    length = sw_record_pack(record, &e);
     at = (uint32_t)(old - sw_records_of(h));
     sw_history_remove(h, old);
     insert_at(h, at, record, length);
+    remove_shelved_fields(h, key);
     return has_lost;
 }
 
@@ -533,7 +562,7 @@ enum sw_recorded sw_history_add(struct sw_history *h, const struct sw_event *e)
     bool facts = e->has_data && e->stream->facts;
 
     if (e->has_data)
-        length = pack(record, e);
+        length = sw_record_pack(record, e);
     else
         pack_note(record, e->key, (uint32_t)e->reverses, 0);
     old = locate(h, record, facts, &place);
@@ -742,111 +771,4 @@ bool sw_history_facts(const struct sw_history *h, const struct sw_stream *facts,
         changing |= stated;
     }
     return changing != 0;
-}
-
-/* ---- conversion to a new schema ----------------------------------------------------------- */
-
-/* Converts a value to the new declaration of its field. Returns an unknown value if the type has
- * changed or the enum value no longer exists. */
-static struct sw_value convert_value(const struct sw_field *from, const struct sw_field *to,
-                                     struct sw_value v)
-{
-    if (from->type != to->type || v.kind == SW_KUNKNOWN)
-        return sw_value_unknown(0);
-    if (from->type == SW_FENUM) {
-        v.i = sw_enum_find(to->of, from->of->items[v.i].name);
-        if (v.i < 0)
-            return sw_value_unknown(0);
-    }
-    return v;
-}
-
-static const struct sw_stream *matching_stream(const struct sw_schema *to,
-                                               const struct sw_stream *st)
-{
-    return st->id == SW_FACTS ? &to->streams[SW_FACTS] : sw_schema_stream(to, st->name);
-}
-
-/* Converts one record to the schema `to`, writes it to `out` and returns its length. Sets *facts if
- * it holds household or person facts. An event of a removed type is reduced to its key, so that
- * repeats are still detected. */
-static uint32_t convert_record(const unsigned char *record, const struct sw_schema *from,
-                               const struct sw_schema *to, unsigned char *out, bool *facts)
-{
-    const struct sw_stream *st = &from->streams[record[AT_STREAM]];
-    struct sw_value old[SW_FIELDS_MAX];
-    struct sw_value value[SW_FIELDS_MAX];
-    unsigned char live[RECORD_MAX];
-    struct sw_cursor c = {.need = UINT64_MAX,
-                          .buffer = old,
-                          .at = live,
-                          .to = live + sw_length_of(record),
-                          .stream = st->id};
-    struct sw_event e = {
-        .stream = matching_stream(to, st), .key = sw_key_of(record), .value = value};
-    uint8_t flags = sw_replaces_alike(from, to, st->id) ? FLAGS : DEAD;
-    struct sw_record_marks marks;
-    uint64_t confirmed;
-    uint32_t length;
-
-    *facts = e.stream != NULL && e.stream->facts;
-    if (e.stream == NULL || (e.stream->replaces == SW_REPLACES_NONE &&
-                             sw_get16(record + AT_MOMENT) == SW_UNLISTED_MOMENT)) {
-        pack_note(out, e.key, 0, 0);
-        return HEADER;
-    }
-    memcpy(live, record, sw_length_of(record));
-    /* Clear the flags "reversed" and "replaced" in this copy of the record, because the decoder
-     * sw_history_next() skips records that have them. */
-    live[AT_LENGTH] &= (unsigned char)~FLAGS;
-    confirmed = sw_history_peek_confirmed(st, &c);
-    SW_ASSERT(sw_history_next_marked(st, &c, &marks));
-    for (uint32_t i = 0; i < e.stream->n_fields; i++) {
-        uint32_t there;
-        const struct sw_field *f = sw_stream_field(st, e.stream->fields[i].name, &there);
-
-        value[i] =
-            f == NULL ? sw_value_unknown(0) : convert_value(f, &e.stream->fields[i], old[there]);
-        e.cleared |= f == NULL ? 0 : (marks.cleared >> there & 1) << i;
-        e.confirmed |= f == NULL ? 0 : (confirmed >> there & 1) << i;
-    }
-    e.is_imported = marks.is_imported;
-    e.is_undated = marks.is_undated;
-    e.day = c.day;
-    e.moment = sw_get16(live + AT_MOMENT);
-    e.stated = sw_convert_stated(st, live, to);
-    length = pack(out, &e);
-    out[AT_LENGTH] |= record[AT_LENGTH] & flags;
-    return length;
-}
-
-void sw_history_convert(struct sw_history *h, const struct sw_schema *from,
-                        const struct sw_schema *to)
-{
-    struct sw_history old = *h;
-    const unsigned char *p = sw_history_records(&old);
-    uint32_t length = sw_history_length(&old);
-    /* offset at which the previous record was inserted; the search for the next one's position
-     * starts there */
-    uint32_t place = 0;
-
-    *h = SW_HISTORY_NONE;
-    for (uint32_t at = 0; at < length; at += sw_length_of(p + at)) {
-        unsigned char record[RECORD_MAX];
-        uint32_t n = HEADER;
-        bool facts = false;
-
-        if (p[at + AT_STREAM] == NO_STREAM)
-            memcpy(record, p + at, HEADER);
-        else
-            n = convert_record(p + at, from, to, record, &facts);
-        if (place > 0 && !is_before(sw_history_records(h) + place, record, facts))
-            place = 0;
-        place = place_of(h, record, facts, place);
-        /* Insert without checking the size limit HISTORY_MAX, so that a schema change never loses a
-         * record. */
-        insert_at(h, place, record, n);
-    }
-    sw_history_free(&old);
-    sw_history_resolve_converted(h, from, to);
 }

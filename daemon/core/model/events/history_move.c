@@ -9,8 +9,8 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* Checks whether the record's first field of type person refers to `person`. */
-static bool is_about(const unsigned char *record, const struct sw_schema *s, uint32_t person)
+/* Returns the value of the record's first field of type person, or SW_NONE. */
+static uint32_t person_of(const unsigned char *record, const struct sw_schema *s)
 {
     const struct sw_stream *st = &s->streams[record[AT_STREAM]];
     struct sw_value buffer[SW_FIELDS_MAX];
@@ -19,14 +19,15 @@ static bool is_about(const unsigned char *record, const struct sw_schema *s, uin
     uint32_t field = sw_stream_person(st);
 
     if (field == SW_NONE)
-        return false;
+        return SW_NONE;
     c.stream = st->id;
     c.need = UINT64_C(1) << field;
     memcpy(live, record, sw_length_of(record));
     /* Clear the flags "reversed" and "replaced" in this copy of the record, because the decoder
      * sw_history_next() skips records that have them. */
     live[AT_LENGTH] &= (unsigned char)~FLAGS;
-    return sw_history_next(st, &c) && buffer[field].kind == SW_KPERSON && buffer[field].i == person;
+    return sw_history_next(st, &c) && buffer[field].kind == SW_KPERSON ? (uint32_t)buffer[field].i
+                                                                       : SW_NONE;
 }
 
 static bool is_of_facts(const unsigned char *record, const struct sw_schema *s)
@@ -34,24 +35,34 @@ static bool is_of_facts(const unsigned char *record, const struct sw_schema *s)
     return record[AT_STREAM] != NO_STREAM && s->streams[record[AT_STREAM]].facts;
 }
 
-/* Checks whether a record describes the household as a whole, as its yearly income does. */
-static bool describes_household(const unsigned char *record, const struct sw_schema *s)
+/* Checks whether a stream describes the household as a whole, as its yearly income does. */
+static bool describes_household(const struct sw_stream *st, const struct sw_schema *s)
 {
-    const struct sw_stream *st =
-        record[AT_STREAM] == NO_STREAM ? NULL : &s->streams[record[AT_STREAM]];
+    return st->id == SW_FACTS ||
+           (st->sets == &s->streams[SW_FACTS] && st->replaces != SW_REPLACES_NONE);
+}
 
-    return st != NULL && (st->id == SW_FACTS ||
-                          (st->sets == &s->streams[SW_FACTS] && st->replaces != SW_REPLACES_NONE));
+struct sw_record_owner sw_record_owner(const unsigned char *record, const struct sw_schema *s)
+{
+    struct sw_record_owner owner = {.person = SW_NONE};
+
+    if (sw_is_shelf(record))
+        memcpy(&owner, sw_content_of(record), sizeof(owner));
+    if (record[AT_STREAM] == NO_STREAM)
+        return owner;
+    owner.is_of_household = describes_household(&s->streams[record[AT_STREAM]], s);
+    if (record[AT_STREAM] != SW_FACTS)
+        owner.person = person_of(record, s);
+    return owner;
 }
 
 static bool is_moved(const unsigned char *record, const struct sw_schema *s, uint32_t person)
 {
+    const struct sw_record_owner owner = sw_record_owner(record, s);
+
     /* If no person is given, two households are merging. All records then move to the remaining
      * household, except the facts about the old household itself. */
-    if (person == SW_NONE)
-        return !describes_household(record, s);
-    return record[AT_STREAM] != SW_FACTS && record[AT_STREAM] != NO_STREAM &&
-           is_about(record, s, person);
+    return person == SW_NONE ? !owner.is_of_household : owner.person == person;
 }
 
 uint32_t sw_history_count(const struct sw_history *h, const struct sw_schema *s, uint32_t person)
@@ -87,7 +98,8 @@ static void leave_forwarding(struct sw_history *from, const unsigned char *recor
  * marks the event as reversed. */
 static bool merge_note(unsigned char *there, const unsigned char *note)
 {
-    if (there != NULL && sw_is_waiting(note) && there[AT_STREAM] != NO_STREAM)
+    if (there != NULL && sw_is_waiting(note) &&
+        (there[AT_STREAM] != NO_STREAM || sw_is_shelf(there)))
         there[AT_LENGTH] |= DEAD;
     return there != NULL;
 }
@@ -99,7 +111,7 @@ static void insert_moved(struct sw_history *to, const unsigned char *record,
     uint32_t n = sw_length_of(record);
     unsigned char copy[RECORD_MAX];
 
-    if (record[AT_STREAM] == NO_STREAM && merge_note(there, record))
+    if (record[AT_STREAM] == NO_STREAM && !sw_is_shelf(record) && merge_note(there, record))
         return;
     memcpy(copy, record, n);
     if (there != NULL && sw_is_waiting(there))
@@ -152,7 +164,7 @@ bool sw_history_move(struct sw_history *from, struct sw_history *to, const struc
 
         if (moves || sw_is_waiting(records + at))
             insert_moved(to, records + at, s);
-        if (moves && person != SW_NONE)
+        if (moves && person != SW_NONE && !sw_is_shelf_of_fields(records + at))
             leave_forwarding(from, records + at, person);
     }
     free(records);

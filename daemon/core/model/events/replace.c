@@ -4,6 +4,7 @@
  *
  * Each new statement causes a linear scan of its subject's history. That is tens of records, and it
  * happens only for streams with `replaces:`. */
+#include "core/model/events/list_shelf.h"
 #include "core/model/history_internal.h"
 #include "replace_internal.h"
 #include <shouwang/base/mem.h>
@@ -742,6 +743,27 @@ void sw_history_resolve_converted(struct sw_history *h, const struct sw_schema *
     }
 }
 
+static void add_list(struct sw_registry *r, struct sw_full_list l)
+{
+    insert_list(r, place_of(r, series_of(l.stream, l.is_part), l.period, l.stated), l);
+}
+
+/* Takes back the shelved lists of streams that have returned, and ends the rows that they omit. */
+static void restore_lists(struct sw_registry *r, const struct sw_schema *s)
+{
+    struct sw_full_list l;
+
+    while (sw_list_unshelve(r, s, &l)) {
+        add_list(r, l);
+        if (!l.whole || l.is_part)
+            continue;
+        for (uint32_t h = 0; h < r->household_id.count; h++)
+            sw_full_list_apply(s, &l, &r->household[h].history);
+        for (uint32_t a = 0; a < r->area_code.count; a++)
+            sw_full_list_apply(s, &l, &r->area[a].history);
+    }
+}
+
 void sw_full_lists_convert(struct sw_registry *r, const struct sw_schema *from,
                            const struct sw_schema *to)
 {
@@ -753,13 +775,14 @@ void sw_full_lists_convert(struct sw_registry *r, const struct sw_schema *from,
     r->full_lists = 0;
     for (uint32_t i = 0; i < n; i++) {
         const struct sw_stream *st = stream_in(to, from->streams[old[i].stream].name);
-        uint32_t at;
 
-        if (st == NULL || !sw_replaces_alike(from, to, old[i].stream))
+        if (st == NULL || !sw_replaces_alike(from, to, old[i].stream)) {
+            sw_list_shelve(r, &from->streams[old[i].stream], old[i]);
             continue;
+        }
         old[i].stream = st->id;
-        at = place_of(r, series_of(st->id, old[i].is_part), old[i].period, old[i].stated);
-        insert_list(r, at, old[i]);
+        add_list(r, old[i]);
     }
     free(old);
+    restore_lists(r, to);
 }

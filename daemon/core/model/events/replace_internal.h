@@ -1,4 +1,4 @@
-/* replace_internal.h - the functions of replace.c that history.c needs to convert a history to a
+/* replace_internal.h - the functions of replace.c that convert a history to a
  * new schema. Private to model. */
 #ifndef MODEL_REPLACE_INTERNAL_H
 #define MODEL_REPLACE_INTERNAL_H
