@@ -15,6 +15,13 @@ enum { DEFAULT_DAYS = 365, NICENESS = 10 };
 
 static void print_cautions(const struct sw_json *result, FILE *out)
 {
+    if (sw_json_int(result, "early_count") > 0)
+        fprintf(
+            out,
+            _("%lld events of the file are older than the stored past, which begins on %.*s. "
+              "No register is known for earlier days, so the rules first see them on that day.\n"),
+            (long long)sw_json_int(result, "early_count"),
+            SW_STR_ARG(sw_json_text(result, "since")));
     if (!sw_json_is_true(result, "has_enough_confirmed"))
         fputs(_("Too few families have been confirmed to say how many these rules would miss.\n"),
               out);
@@ -44,7 +51,8 @@ void sw_backtest_render(const struct sw_json *result, FILE *out)
             (long long)sw_json_int(result, "confirmed_count"));
     if (sw_json_get(result, "added_count") != NULL)
         fprintf(out,
-                _("From the file: %lld events added, %lld stored already, %lld match nobody.\n"),
+                _("From the file: %lld events added, %lld repeat a stored event or an earlier "
+                  "line, %lld match nobody.\n"),
                 (long long)sw_json_int(result, "added_count"),
                 (long long)sw_json_int(result, "repeated_count"),
                 (long long)sw_json_int(result, "pending_count"));
@@ -118,7 +126,8 @@ static struct sw_backtest_plan *add_plan(struct run *r, struct sw_ruleset *rules
 {
     struct sw_backtest_plan *plan = &r->plans[r->request.n_plans++];
 
-    *plan = (struct sw_backtest_plan){.rules = rules, .from = r->from, .until = r->until};
+    *plan = (struct sw_backtest_plan){
+        .rules = rules, .from = r->from, .until = r->until, .passes_every_day = has_file(r)};
     if (plan == r->plans && has_file(r))
         plan->file = &r->file;
     return plan;

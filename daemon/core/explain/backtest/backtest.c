@@ -556,6 +556,20 @@ static void replay(struct sw_backtest *b, const struct sw_input *in,
         evaluate_due(e);
 }
 
+/* Begins each day up to that of `at`, where the log has no tick for it. */
+static void pass_days(struct sw_backtest *b, sw_time at)
+{
+    struct sw_engine *e = b->e;
+    char text[SW_DATE_SIZE];
+
+    while (e->today < b->plan.until && e->today < sw_local_day(e, at)) {
+        const struct sw_input tick = {e->ctx.seq, sw_local_midnight(e, e->today + 1), SW_IN_TICK,
+                                      sw_str(sw_date_format(e->today + 1, text))};
+
+        replay(b, &tick, nullptr);
+    }
+}
+
 /* Replays the added file's events that arrive before the time `until`. Those from before the log
  * arrive on its first day. */
 static void add_file_until(struct sw_backtest *b, sw_time until)
@@ -566,6 +580,7 @@ static void add_file_until(struct sw_backtest *b, sw_time until)
            file->inputs.at[b->n_added].now < until) {
         struct sw_input in = file->inputs.at[b->n_added++];
 
+        pass_days(b, in.now);
         in.seq = b->e->ctx.seq;
         if (in.now < sw_engine_now(b->e))
             in.now = sw_engine_now(b->e);
@@ -573,10 +588,30 @@ static void add_file_until(struct sw_backtest *b, sw_time until)
     }
 }
 
+/* Returns the time that the county has reached with an input. While it catches up after a
+ * standstill, that is earlier than the input's arrival. */
+static sw_time time_reached(const struct sw_engine *e, const struct sw_input *in)
+{
+    sw_time at = sw_engine_now(e);
+    sw_day day;
+
+    if (in->kind != SW_IN_TICK)
+        return in->kind == SW_IN_DELIVERY_REPORT || in->kind >= SW_IN_OUTAGE ? at : in->now;
+    if (sw_date_parse(in->body, &day))
+        return sw_local_midnight(e, day);
+    return sw_rfc3339_parse(in->body, &at) ? at : in->now;
+}
+
 void sw_backtest_input(struct sw_backtest *b, const struct sw_input *in,
                        const struct sw_envelope *parsed)
 {
-    add_file_until(b, in->now);
+    if (b->plan.passes_every_day) {
+        const sw_time at = time_reached(b->e, in);
+
+        add_file_until(b, at);
+        /* A tick begins its own day. */
+        pass_days(b, in->kind == SW_IN_TICK ? at - 1 : at);
+    }
     replay(b, in, parsed);
 }
 

@@ -108,7 +108,7 @@ struct sw_refused_line {
 struct sw_added_file {
     SW_ROWS(struct sw_input) inputs; /* in order of arrival */
     SW_ROWS(struct sw_refused_line) refused;
-    /* The events that count, that are stored already, and that match no registered subject. */
+    /* The events that count, that are repeats, and that match no registered subject. */
     uint32_t added, repeated, pending;
 };
 
@@ -124,6 +124,9 @@ struct sw_backtest_plan {
     /* Only every `shards`-th household is evaluated, starting at `shard`. At least 1. */
     uint32_t shard, shards;
     bool lists_rises; /* cannot be combined with a curve */
+    /* Also evaluate the days that the log skips, as after a backfill. It must be set with a `file`,
+     * whose events may lie there, and in a plan that is compared with such a one. */
+    bool passes_every_day;
 };
 
 struct sw_backtest;

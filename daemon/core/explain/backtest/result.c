@@ -269,6 +269,19 @@ static void put_refused(const struct sw_result *out, const struct sw_added_file 
         SW_PUT_OBJECT(out, REFUSED_LINE);
 }
 
+/* Counts the file's events of the requested days before `first`, the first that was evaluated. */
+static uint32_t count_early(const struct sw_backtest_plan *plan, sw_day first)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < plan->file->inputs.n; i++) {
+        const sw_day day = sw_zone_day(plan->rules->schema->zone, plan->file->inputs.at[i].now);
+
+        n += day >= plan->from && day < first;
+    }
+    return n;
+}
+
 /* ---- the document ---------------------------------------------------------------------------- */
 
 #define BACKTEST(FIELD, FIELD_IF)                                                                  \
@@ -293,9 +306,12 @@ static void put_refused(const struct sw_result *out, const struct sw_added_file 
     FIELD_IF(file != NULL, "added_count", INTEGER, file->added,                                    \
              .description = "The events of the file in `with` that count.")                        \
     FIELD_IF(file != NULL, "repeated_count", INTEGER, file->repeated,                              \
-             .description = "Those that are stored already.")                                      \
+             .description = "Those that repeat a stored event or an earlier line.")                \
     FIELD_IF(file != NULL, "pending_count", INTEGER, file->pending,                                \
              .description = "Those that match nobody in the register.")                            \
+    FIELD_IF(file != NULL, "early_count", INTEGER, count_early(plan, from),                        \
+             .description = "Those from the requested days before `since`, when the stored past "  \
+                            "begins. The rules first see them then.")                              \
     FIELD_IF(file != NULL && file->refused.n > 0, "refused_rows", LIST(OBJECT(refused_type)),      \
              put_refused(&out, file), "没收下的行", "REFUSED ROWS", .is_sheet = true)
 

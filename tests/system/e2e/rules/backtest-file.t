@@ -6,7 +6,8 @@ write_config
 small_county
 clock_at "2026-03-02 10:00"
 start_daemon
-shouwang event import "$work/county" >"$work/import.log" 2>&1
+shouwang event import --backfill --as-of 2025-09-01 "$work/county" >"$work/import.log" 2>&1
+shouwang event end-backfill --yes >>"$work/import.log" 2>&1
 send() { event "$@" | shouwang event publish --quiet - >>"$work/publish.log" 2>&1; }
 idno=610999198001010018
 send number registry.person person/P2 '{"household":"H100422","idno":"'$idno'"}'
@@ -36,6 +37,15 @@ is "$(result '[.trials[].found_count, .confirmed_families[0].with_tested.lead_da
 is "$(result '[.added_count, .repeated_count, .pending_count, .refused_rows[].line]')" '[2,1,1,3]' "every line is counted once"
 like "$(result '.refused_rows[0].reason')" owed "a refused line has its reason"
 like "$(shouwang rules backtest --with "$work/cutoffs.jsonl")" power.cutoff "without the type, its lines are named as refused"
+
+past() { event "$1" power.cutoff "household/$2" '{"owed":300}' ",\"time\":\"$1T00:00:00+08:00\""; }
+{ past 2025-10-05 H100422; past 2025-12-01 H100422; past 2025-10-05 H100422; past 2025-06-01 H100421
+  past 2026-03-06 H100421; } >"$work/past.jsonl"
+is "$(backtest '[.rises[].day] | sort' "$work/new" --with "$work/past.jsonl" --rises)" '["2025-10-05","2025-12-01","2026-03-06"]' \
+    "events count on days that the log skips, and at midnight"
+out=$(shouwang rules backtest "$work/new" --with "$work/past.jsonl" --from 2025-01-01)
+like "$out" "1 events of the file are older than the stored past, which begins on 2025-09-01" "those before the register are named"
+like "$out" "1 repeat a stored event or an earlier line" "and so is a doubled line"
 
 printf '%s\n' 姓名,身份证号,失业登记日期,失业原因,月工资 "李四,$idno,2026-03-05,裁员,9000" "李四,$idno,哪天,裁员,9000" >"$work/失业.csv"
 is "$(backtest '[.rises[].day, .added_count, .refused_rows[].line]' --with "$work/失业.csv" --rises)" '["2026-03-05",1,3]' \
