@@ -826,14 +826,31 @@ void sw_settings_regain(const struct sw_ruleset *rs, struct sw_str tuned, struct
         const struct sw_yaml *f = section_of(old, file);
 
         for (const struct sw_yaml *y = f == NULL ? NULL : f->first; y != NULL; y = y->next) {
-            if (member(section_of(kept, file), y->key) == NULL &&
-                sw_yaml_equal(y, member(rs->system[i].in_force, y->key)))
+            if (member(section_of(kept, file), y->key) == NULL)
                 *SW_ADD(e.all) = (struct entry){f->key, y->key, sw_setting_json(y, &e.arena),
                                                 text_of(replaced_by(old, f, y))};
         }
     }
     sw_diag_free(&ignored);
     finish(&e, out);
+}
+
+bool sw_filed_settings_differ(struct sw_str a, struct sw_str b)
+{
+    struct sw_arena arena = {0};
+    struct sw_diag ignored = {0};
+    const struct sw_yaml *x = sw_yaml_parse(&arena, SW_STR(SW_TUNED), a, &ignored);
+    const struct sw_yaml *y = sw_yaml_parse(&arena, SW_STR(SW_TUNED), b, &ignored);
+    bool differ = false;
+
+    for (size_t i = 0; i < SYSTEM_FILES; i++) {
+        const char *file = sw_arena_printf(&arena, "%s.yaml", sw_system_keys[i]->name).p;
+
+        differ |= !sw_yaml_equal(section_of(x, file), section_of(y, file));
+    }
+    sw_diag_free(&ignored);
+    sw_arena_free(&arena);
+    return differ;
 }
 
 uint64_t sw_tuning_fingerprint(const struct sw_ruleset *rs, struct sw_str tuned)

@@ -83,10 +83,12 @@ void sw_changes_put(const struct sw_ruleset *rs, const struct sw_json *changes, 
 /* Appends a new tuned.json with the tuning of the tuned.json `earlier`, and the other settings of
  * `rs`. Appends nothing if the result equals the rule folder. */
 void sw_tuning_restore(const struct sw_ruleset *rs, struct sw_str earlier, struct sw_buf *out);
-/* Appends the tuned.json `tuned` with those texts, holidays and other settings of `pulled` that are
- * still in force in `rs`. `pulled` is a tuned.json that has since been written into local.yaml. */
+/* Appends the tuned.json `tuned` with those texts, holidays and other settings of `pulled` that it
+ * lacks. `pulled` is a tuned.json that has since been written into local.yaml. */
 void sw_settings_regain(const struct sw_ruleset *rs, struct sw_str tuned, struct sw_str pulled,
                         struct sw_buf *out);
+/* Checks whether two texts of tuned.json differ in a setting of a system file. */
+bool sw_filed_settings_differ(struct sw_str a, struct sw_str b);
 /* Returns a hash of the rule files of `rs` and of the tuning in the tuned.json `tuned`. Other
  * settings make no difference. It has 48 bits and is never 0. */
 uint64_t sw_tuning_fingerprint(const struct sw_ruleset *rs, struct sw_str tuned);

@@ -453,21 +453,15 @@ static enum sw_status describe_effect(const struct sw_call *real)
 static enum sw_status confirm(struct sw_call *call)
 {
     enum sw_status status;
-    char answer[64];
 
-    if (!isatty(STDIN_FILENO) || !isatty(STDERR_FILENO))
+    if (!cli_can_ask())
         return sw_call_fail(
             call, SW_STATUS_BAD_ARGUMENTS,
             _("this cannot be undone: add --yes to do it, or --dry-run to see its effect"));
     status = describe_effect(call);
     if (status != SW_STATUS_OK)
         return status;
-    fputs(_("This cannot be undone. Continue? [y/N] "), stderr);
-    if (fgets(answer, sizeof(answer), stdin) != NULL &&
-        (strcasecmp(answer, "y\n") == 0 || strcasecmp(answer, "yes\n") == 0 ||
-         strcmp(answer, "是\n") == 0))
-        return SW_STATUS_OK;
-    return sw_call_fail(call, SW_STATUS_FAILED, _("cancelled; nothing was changed"));
+    return cli_ask(call, _("This cannot be undone. Continue? [y/N] "));
 }
 
 /* ---- running ------------------------------------------------------------------------------ */

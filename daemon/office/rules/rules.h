@@ -12,7 +12,7 @@ struct sw_preview;
 /* ---- versions of the rules, previews and tuning ---------------------------------------------- */
 
 /* Special values for the number of a ruleset activation: the newest one, and the one before the
- * newest that changed more than settings. */
+ * newest that changed more than settings which are not in the files. */
 enum { SW_ACTIVATION_NEWEST = 0, SW_ACTIVATION_PREVIOUS = -1 };
 
 /* The rule files of one activation, as stored in the database. */
@@ -24,6 +24,7 @@ struct sw_stored_rules {
     /* a heading in Chinese that says when, by whom and why these rules were activated, and the
      * activation's number; allocated in the call's arena */
     const char *title;
+    bool undoes_rollback; /* SW_ACTIVATION_PREVIOUS was asked for, and a rollback followed it */
 };
 
 /* Returns `given` or, if that is NULL, the configured rule folder. Returns NULL after recording

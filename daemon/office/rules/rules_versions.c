@@ -20,7 +20,7 @@ struct found {
     struct sw_arena *arena;
     int64_t number; /* number of the activation; 0 if none was found */
     struct sw_str digest, title;
-    bool is_setting; /* the activation changed no rule or number, but at most a text or holidays */
+    struct sw_str origin;
 };
 
 /* Stores an activation's number, digest and title in the struct found at `ctx`. The title gives its
@@ -41,8 +41,7 @@ static void on_found(void *ctx, const struct sw_activation *a)
     f->title = sw_buf_move(&title, f->arena);
     f->digest = sw_arena_str(f->arena, a->digest);
     f->number = a->number;
-    f->is_setting =
-        sw_str_is(a->origin, SW_ORIGIN_SETTINGS) || sw_str_is(a->origin, SW_ORIGIN_PULL);
+    f->origin = sw_arena_str(f->arena, a->origin);
 }
 
 static enum sw_code find_activation(struct sw_query *q, int64_t number, struct found *f,
@@ -50,13 +49,8 @@ static enum sw_code find_activation(struct sw_query *q, int64_t number, struct f
 {
     enum sw_code rc = sw_query_activations(q, number > 0 ? number + 1 : 0, 1, on_found, f, err);
 
-    while (rc == SW_OK && number == SW_ACTIVATION_PREVIOUS && f->is_setting && f->number > 1)
-        rc = find_activation(q, f->number - 1, f, err);
     if (rc != SW_OK)
         return rc;
-    if (number == SW_ACTIVATION_PREVIOUS)
-        return f->number > 1 ? find_activation(q, f->number - 1, f, err)
-                             : sw_fail(err, SW_ENOTFOUND, _("no other rules were active before"));
     if (f->number == 0 && number == SW_ACTIVATION_NEWEST)
         return sw_fail(err, SW_ENOTFOUND,
                        _("the county has no data yet, so its rules have not been stored"));
@@ -78,6 +72,40 @@ static struct sw_bundle *read_bundle(struct sw_query *q, struct sw_str digest, s
     return b;
 }
 
+/* Checks whether the activation `f` has changed a setting that local.yaml can hold. */
+static bool has_changed_files(struct sw_query *q, const struct found *f)
+{
+    struct found before = {.arena = f->arena};
+    struct sw_err err;
+    struct sw_bundle *now = read_bundle(q, f->digest, &err);
+    struct sw_bundle *old = find_activation(q, f->number - 1, &before, &err) == SW_OK
+                                ? read_bundle(q, before.digest, &err)
+                                : NULL;
+    const bool differ = now == NULL || old == NULL ||
+                        sw_filed_settings_differ(sw_bundle_tuned(old), sw_bundle_tuned(now));
+
+    sw_bundle_free(now);
+    sw_bundle_free(old);
+    return differ;
+}
+
+/* Finds the change that a rollback undoes by default. A pull changes nothing. A setting is passed
+ * over too, unless a pull has made it a part of the files. */
+static enum sw_code find_last_change(struct sw_query *q, struct found *f, struct sw_err *err)
+{
+    enum sw_code rc = find_activation(q, SW_ACTIVATION_NEWEST, f, err);
+    bool is_pulled = false;
+
+    for (; rc == SW_OK && f->number > 1; rc = find_activation(q, f->number - 1, f, err)) {
+        if (sw_str_is(f->origin, SW_ORIGIN_PULL))
+            is_pulled = true;
+        else if (!sw_str_is(f->origin, SW_ORIGIN_SETTINGS) ||
+                 (is_pulled && has_changed_files(q, f)))
+            return SW_OK;
+    }
+    return rc != SW_OK ? rc : sw_fail(err, SW_ENOTFOUND, _("no other rules were active before"));
+}
+
 const char *sw_call_rule_folder(struct sw_call *call, const char *given)
 {
     const struct sw_config *config = given == NULL ? sw_call_config(call) : NULL;
@@ -88,15 +116,20 @@ const char *sw_call_rule_folder(struct sw_call *call, const char *given)
 struct sw_stored_rules sw_call_stored_rules(struct sw_call *call, int64_t number)
 {
     struct sw_query *q = sw_call_database(call);
-    struct found f = {.arena = &call->arena};
+    struct found f = {.arena = &call->arena}, undone = f;
     struct sw_bundle *bundle = NULL;
     struct sw_err err;
 
-    if (q != NULL && find_activation(q, number, &f, &err) == SW_OK)
+    if (q == NULL)
+        return (struct sw_stored_rules){0};
+    if (number == SW_ACTIVATION_PREVIOUS && find_last_change(q, &undone, &err) == SW_OK)
+        number = undone.number - 1;
+    if (number != SW_ACTIVATION_PREVIOUS && find_activation(q, number, &f, &err) == SW_OK)
         bundle = read_bundle(q, f.digest, &err);
-    if (q != NULL && bundle == NULL)
+    if (bundle == NULL)
         sw_call_error(call, &err);
-    return (struct sw_stored_rules){bundle, f.number, f.title.p};
+    return (struct sw_stored_rules){bundle, f.number, f.title.p,
+                                    sw_str_is(undone.origin, "rollback")};
 }
 
 bool sw_call_is_own_folder(struct sw_call *call, const char *given)
@@ -220,41 +253,31 @@ enum sw_status sw_call_restored_tuning(struct sw_call *call, int64_t number, str
     return SW_STATUS_OK;
 }
 
-struct pulls {
-    SW_ROWS(int64_t) numbers;
-};
-
-static void note_pull(void *ctx, const struct sw_activation *a)
+static void note_pull(void *has_pull, const struct sw_activation *a)
 {
-    struct pulls *p = ctx;
-
-    if (sw_str_is(a->origin, SW_ORIGIN_PULL))
-        *SW_ADD(p->numbers) = a->number;
+    *(bool *)has_pull |= sw_str_is(a->origin, SW_ORIGIN_PULL);
 }
 
 enum sw_status sw_call_regain_settings(struct sw_call *call, int64_t number, struct sw_str *tuned)
 {
     const int64_t later = sw_ruleset_activation(sw_call_rules(call)) - number;
-    struct pulls p = {0};
+    struct sw_bundle *restored;
+    struct sw_buf text = {0};
     struct sw_err err;
-    enum sw_status status = SW_STATUS_OK;
+    bool has_pull = false;
 
-    if (later > 0 && sw_query_activations(sw_call_database(call), 0, (uint32_t)later, note_pull, &p,
-                                          &err) != SW_OK)
-        status = sw_call_error(call, &err);
-    for (size_t i = 0; status == SW_STATUS_OK && i < p.numbers.n; i++) {
-        struct sw_bundle *before = sw_call_stored_rules(call, p.numbers.at[i] - 1).bundle;
-        struct sw_buf text = {0};
-
-        if (before == NULL)
-            status = SW_STATUS_NOT_FOUND;
-        else
-            sw_settings_regain(sw_call_rules(call), *tuned, sw_bundle_tuned(before), &text);
-        *tuned = sw_buf_move(&text, &call->arena);
-        sw_bundle_free(before);
-    }
-    free(p.numbers.at);
-    return status;
+    if (later > 0 && sw_query_activations(sw_call_database(call), 0, (uint32_t)later, note_pull,
+                                          &has_pull, &err) != SW_OK)
+        return sw_call_error(call, &err);
+    if (!has_pull)
+        return SW_STATUS_OK;
+    restored = sw_call_stored_rules(call, number).bundle;
+    if (restored == NULL)
+        return SW_STATUS_NOT_FOUND;
+    sw_settings_regain(sw_call_rules(call), *tuned, sw_bundle_tuned(restored), &text);
+    *tuned = sw_buf_move(&text, &call->arena);
+    sw_bundle_free(restored);
+    return SW_STATUS_OK;
 }
 
 /* The tests of a new local.yaml. They get one second of processor time in all, because the daemon

@@ -1,5 +1,7 @@
-/* local.c - the list of the daemon's operations that have a part in the CLI. */
+/* local.c - the list of the daemon's operations that have a part in the CLI, and its questions. */
 #include "interface/cli/local/local.h"
+#include "base/text/i18n.h"
+#include <unistd.h>
 
 static const struct {
     const char *operation;
@@ -12,6 +14,23 @@ static const struct {
     {"status", cli_status},
     {"watch", cli_watch},
 };
+
+bool cli_can_ask(void)
+{
+    return isatty(STDIN_FILENO) && isatty(STDERR_FILENO);
+}
+
+enum sw_status cli_ask(struct sw_call *call, const char *question)
+{
+    char answer[64];
+
+    fputs(question, stderr);
+    if (fgets(answer, sizeof(answer), stdin) != NULL &&
+        (strcasecmp(answer, "y\n") == 0 || strcasecmp(answer, "yes\n") == 0 ||
+         strcmp(answer, "是\n") == 0))
+        return SW_STATUS_OK;
+    return sw_call_fail(call, SW_STATUS_FAILED, _("cancelled; nothing was changed"));
+}
 
 struct sw_call *cli_call_new(const struct sw_operation *op, const char *config_path)
 {

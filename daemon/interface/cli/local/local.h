@@ -6,6 +6,10 @@
 
 /* Creates a call from the console, with the operation's local part if it has one. */
 struct sw_call *cli_call_new(const struct sw_operation *op, const char *config_path);
+/* Checks whether a person at a terminal can be asked. */
+bool cli_can_ask(void);
+/* Asks that person. Returns SW_STATUS_OK for a yes, and otherwise fails the call. */
+enum sw_status cli_ask(struct sw_call *call, const char *question);
 
 /* Handles `status`. It asks the daemon for the status document, and adds to the text
  * what only the database knows. If the daemon is down, the exit code is 1. */

@@ -277,6 +277,16 @@ static enum sw_status restore_folder(struct sw_call *call, struct rollback *r, i
     return status;
 }
 
+/* Warns that this undoes a rollback. A person is asked, and a script goes on. */
+static enum sw_status confirm_return(struct sw_call *call)
+{
+    fputs(
+        _("The last change was itself a rollback, so this activates the rules that it had undone. "
+          "To go further back, give a number from `shouwang rules history`.\n"),
+        stderr);
+    return cli_can_ask() ? cli_ask(call, _("Continue? [y/N] ")) : SW_STATUS_OK;
+}
+
 enum sw_status cli_rules_rollback(struct sw_call *call)
 {
     int64_t number = sw_arg_number(call, "activation", SW_ACTIVATION_PREVIOUS);
@@ -298,6 +308,8 @@ enum sw_status cli_rules_rollback(struct sw_call *call)
     } else {
         r.present = sw_bundle_load(r.folder, &err);
         if (may_replace(call, &r))
+            status = stored.undoes_rollback ? confirm_return(call) : SW_STATUS_OK;
+        if (status == SW_STATUS_OK)
             status = restore_folder(call, &r, stored.number);
     }
     if (status == SW_STATUS_OK)

@@ -41,6 +41,16 @@ event cut power.cutoff household/H100422 '{"owed":150}' | shouwang event publish
 like "$(shouwang explain H100422)" "power_cut  holds" "its events count"
 eval "$(guide sh 4 | grep rollback)" >"$work/rollback.log" 2>&1
 is "$? $(git status --porcelain) $(cat local.yaml)" "0  M local.yaml # 本县的规则" "it is undone, from inside the folder"
+like "$(shouwang rules preview 3)" H100422 "a preview counts the stored events of a type that would return"
+script -qec "$(printf %q "$build/shouwang") rules rollback --by 王芳 --reason 试" /dev/null <<<n >"$work/screen"
+is "$? $(grep -c 'y/N' "$work/screen") $(cat local.yaml)" "1 1 # 本县的规则" "a second rollback asks at a terminal, and takes a no"
+like "$(shouwang rules rollback --by 王芳 --reason 试 2>&1)" "was itself a rollback" "a script is warned, and goes on"
+holds() { shouwang explain H100422 | grep -c "power_cut  holds"; }
+is "$(holds)" 1 "the events count again"
+stop_daemon KILL
+start_daemon
+is "$(holds)" 1 "also after a restart"
+shouwang rules rollback --by 王芳 --reason 试 >/dev/null 2>&1
 like "$(shouwang rules diff 3 4)" "取消" "two activations are compared"
 like "$(shouwang rules diff 99 2>&1)" "no activation 99" "if they exist"
 
@@ -50,10 +60,12 @@ printf 'params:\n  yellow_line: 12 # 专班第1次会议\n' >>local.yaml
 shouwang rules reload >/dev/null && commit line
 sign_in first 4
 sign_in second 7
-changes='{"params":{"yellow_line":"20"},"rules":{"absence":false}}'
-visit first /api/v1/rules/preview -G --data-urlencode "changes=$changes" >/dev/null
-command_of first tuning/propose "$(jq -c --arg changes "$changes" '{$changes, seal, seen, reason: "试"}' "$work/body")" >/dev/null
-command_of second review/approve "{\"review\":$(items review list --kind tuning | jq .review)}" >/dev/null
+tune() { # tune CHANGES: one officer proposes them, and another approves
+    visit first /api/v1/rules/preview -G --data-urlencode "changes=$1" >/dev/null
+    command_of first tuning/propose "$(jq -c --arg changes "$1" '{$changes, seal, seen, reason: "试"}' "$work/body")" >/dev/null
+    command_of second review/approve "{\"review\":$(items review list --kind tuning | jq .review)}" >/dev/null
+}
+tune '{"params":{"yellow_line":"20"},"rules":{"absence":false}}'
 shouwang setting set text.signature 清岭县防返贫 >/dev/null
 for command in status 'rules check' 'rules reload'; do
     # shellcheck disable=SC2086
@@ -83,12 +95,19 @@ shouwang rules reload >/dev/null
 is "$(yellow_line)$(notes status)" 12 "after a pull, git can return to the old value"
 
 echo '# 以后再说' >>local.yaml && shouwang rules reload >/dev/null
+tune '{"params":{"yellow_line":"21"}}'
 shouwang setting set text.signature 清岭县专班 >/dev/null
 shouwang rules pull >/dev/null
 is "$(notes status)$(shouwang rules diff)" "No differences." "a pull alone makes the files true"
-shouwang rules rollback --by 王芳 --reason 试 >/dev/null
-is "$(git status --porcelain)$(shouwang setting show text.signature --format json | jq -r .value)" 清岭县专班 \
-    "a rollback to a file without the pulled setting keeps that setting"
+like "$(shouwang rules rollback --by 王芳 --reason 试)" 清岭县专班 "a rollback names what it changes"
+signature() { shouwang setting show text.signature --format json | jq -r .value; }
+is "$(tail -n 1 local.yaml) $(signature | grep -c 专班) $(yellow_line)" "# 以后再说 0 21" \
+    "it undoes a pulled setting, and not the approved number before that"
+shouwang setting set text.signature 清岭县一 >/dev/null
+shouwang setting set text.signature 清岭县二 >/dev/null
+shouwang rules pull >/dev/null
+shouwang rules rollback --by 王芳 --reason 试 >/dev/null 2>&1
+is "$(signature)" 清岭县一 "a setting that was pulled with it stays"
 shouwang setting set text.signature 清岭县防返贫 >/dev/null
 cp local.yaml "$work/good.yaml" && echo 'rules: [' >>local.yaml
 like "$(shouwang rules pull 2>&1; tail -n 1 local.yaml)" "nothing was written
