@@ -16,7 +16,7 @@ struct given_filter {
 
 /* An item that may be on the page. Its bytes follow this struct. */
 struct candidate {
-    _Alignas(max_align_t) struct sw_sort_key key;
+    alignas(max_align_t) struct sw_sort_key key;
 };
 
 enum area_access { AREA_UNCHECKED, AREA_PERMITTED, AREA_FORBIDDEN, AREA_FILTERED_OUT };

@@ -13,7 +13,7 @@ enum { ALIGN = 16, FIRST_CHUNK = 4096, LARGEST_CHUNK = 1 << 20 };
 struct sw_chunk {
     struct sw_chunk *older;
     size_t size; /* size of `data` in bytes */
-    _Alignas(ALIGN) char data[];
+    alignas(ALIGN) char data[];
 };
 
 static struct sw_chunk *add_chunk(struct sw_arena *a, size_t size)

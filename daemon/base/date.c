@@ -171,7 +171,7 @@ char *sw_rfc3339_format(sw_time t, int32_t offset, char out[SW_RFC3339_SIZE])
     int east = offset < 0 ? -offset : offset;
     char *at = out + strlen(sw_date_format((sw_day)day, out));
 
-    _Static_assert(SW_RFC3339_SIZE >= SW_DATE_SIZE + sizeof("T00:00:00.000000+00:00") - 1, "fits");
+    static_assert(SW_RFC3339_SIZE >= SW_DATE_SIZE + sizeof("T00:00:00.000000+00:00") - 1, "fits");
     *at++ = 'T';
     at = put_pair(put_pair(put_pair(at, of_day / 3600, ':'), of_day / 60 % 60, ':'), of_day % 60,
                   '.') -

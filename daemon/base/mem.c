@@ -5,9 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static void out_of_memory(size_t size) SW_NORETURN;
-
-static void out_of_memory(size_t size)
+[[noreturn]] static void out_of_memory(size_t size)
 {
     fprintf(stderr, "%sfatal: out of memory asking for %zu bytes\n", sw_log_priority(SW_LOG_ERROR),
             size);

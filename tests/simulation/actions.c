@@ -1618,7 +1618,7 @@ static const struct {
     {enter_facts, 3},
     {visit_late, 3},
 };
-_Static_assert(SW_COUNTOF(actions) <= 64, "each action needs a bit in `disabled`");
+static_assert(SW_COUNTOF(actions) <= 64, "each action needs a bit in `disabled`");
 
 void generate_step(struct generator *g, unsigned steps_left)
 {

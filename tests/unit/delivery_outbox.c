@@ -115,7 +115,7 @@ static void land(void *ctx, const struct sw_http_result *result)
     f.done(f.ctx, result);
 }
 
-__typeof__(sw_http_send) __real_sw_http_send, __wrap_sw_http_send;
+typeof(sw_http_send) __real_sw_http_send, __wrap_sw_http_send;
 
 void __wrap_sw_http_send(struct sw_http *h, const struct sw_http_request *r, sw_http_done done,
                          void *ctx)

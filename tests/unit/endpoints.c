@@ -241,7 +241,7 @@ static void *publish_bad(void *done)
 }
 
 /* Replaces the C library's function, so that one thread can skip time without sleeping. */
-static _Thread_local time_t skipped_seconds;
+static thread_local time_t skipped_seconds;
 
 int clock_gettime(clockid_t clock, struct timespec *ts)
 {

@@ -1,6 +1,7 @@
 /* str.c - operations on borrowed strings (struct sw_str). */
 #include <shouwang/base/mem.h>
 #include <shouwang/base/str.h>
+#include <stdckdint.h>
 
 int sw_str_cmp(struct sw_str a, struct sw_str b)
 {
@@ -129,8 +130,7 @@ bool sw_str_int(struct sw_str s, int64_t *out)
         if (digit < 0 || digit > 9)
             return false;
         /* Accumulate a negative value, because INT64_MIN has no positive counterpart. */
-        if (__builtin_mul_overflow(value, 10, &value) ||
-            __builtin_sub_overflow(value, digit, &value))
+        if (ckd_mul(&value, value, 10) || ckd_sub(&value, value, digit))
             return false;
     }
     if (!negative && value == INT64_MIN)

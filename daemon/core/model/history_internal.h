@@ -65,8 +65,7 @@ static inline void sw_put16(unsigned char *p, uint16_t v)
     memcpy(p, &v, sizeof(v));
 }
 
-_Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__,
-               "records are read as little-endian words");
+static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "records are read as little-endian words");
 
 /* Reads an unaligned 64-bit value. Record headers are read very often, and one wide load is the
  * fastest way. */

@@ -42,7 +42,7 @@ static const struct sw_result_type state_type = {
     FIELD_IF(stopped > 0, "stopped_at", INSTANT, stopped, "开始时间", "SINCE", .is_rare = true)    \
     FIELD_IF(q->why.n > 0, "detail", TEXT, q->why, "原因", "WHY", .is_rare = true)
 const struct sw_result_type sw_gateway_type = {"Gateway", SW_FIELDS(GATEWAY_QUEUE)};
-_Static_assert(SW_AGES == 7, "each of sw_age_minutes has a field");
+static_assert(SW_AGES == 7, "each of sw_age_minutes has a field");
 
 static void put_queue(struct sw_listing *l, const void *item)
 {

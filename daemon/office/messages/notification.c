@@ -59,7 +59,7 @@ static enum state state_of_wait(enum sw_wait waits)
         [WAIT_NOTHING] = SENDING, [WAIT_TURN] = SENDING,    [WAIT_QUIET] = QUIET,
         [WAIT_GROUP] = BUNDLING,  [WAIT_BUDGET] = BUNDLING, [WAIT_MORNING] = MORNING,
         [WAIT_OVERDUE] = DAILY,   [WAIT_STORM] = FLOOD,     [WAIT_APPROVAL] = APPROVAL};
-    _Static_assert(WAITS == 10, "each reason to wait has a state");
+    static_assert(WAITS == 10, "each reason to wait has a state");
 
     return states[waits];
 }

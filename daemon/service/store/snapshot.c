@@ -34,7 +34,7 @@ struct head {
     uint64_t id;       /* random; distinguishes this snapshot from all others */
     uint64_t sum;
 };
-_Static_assert(sizeof(struct head) == 144, "the head is written as it is");
+static_assert(sizeof(struct head) == 144, "the head is written as it is");
 
 static const char magic[8] = {'S', 'W', 's', 'n', 'a', 'p', '\r', '\n'};
 

@@ -10,6 +10,7 @@
 #include <shouwang/base/date.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -289,9 +290,8 @@ static bool parse_duration(struct sw_str s, sw_time *out)
         while (u < SW_COUNTOF(units) &&
                !sw_str_starts(sw_str_sub(s, at, s.n), sw_str(units[u].name)))
             u++;
-        if (at == start || u == SW_COUNTOF(units) ||
-            __builtin_mul_overflow(count, units[u].value, &part) ||
-            __builtin_add_overflow(total, part, &total))
+        if (at == start || u == SW_COUNTOF(units) || ckd_mul(&part, count, units[u].value) ||
+            ckd_add(&total, total, part))
             return false;
         at += strlen(units[u].name);
     }

@@ -104,7 +104,7 @@ void play_end(struct play *p);
 /* Plays one line. Ends the process with "Bail out!" if the line is malformed. */
 void run_line(struct play *p, char *line);
 /* Prints the current line's position and `why` as a TAP "Bail out!", and ends the process. */
-_Noreturn void bail(struct play *p, const char *why);
+[[noreturn]] void bail(struct play *p, const char *why);
 
 /* Returns the time on the machine's clock, as a hook whose context is the play. */
 sw_time play_clock(void *play);
@@ -163,7 +163,7 @@ void do_fault(struct play *p, struct sw_str *word, size_t n);
 /* Lets the fake gateway report the delivery status of all new messages. */
 void report_deliveries(struct play *p);
 /* Ends the child process of a `fault` line, dropping all data that the disk has not synced. */
-_Noreturn void end_by_power_cut(struct play *p);
+[[noreturn]] void end_by_power_cut(struct play *p);
 /* Writes the path of a file in the temporary folder to `out`, and returns it. */
 const char *play_path(const struct play *p, const char *name, char out[PATH_SIZE]);
 /* Opens the database for reading, with its key. */

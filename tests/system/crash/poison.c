@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#define WRAP(function) __typeof__(function) __real_##function, __wrap_##function
+#define WRAP(function) typeof(function) __real_##function, __wrap_##function
 WRAP(sw_engine_apply);
 WRAP(sw_cap_read);
 WRAP(sw_assess_due);

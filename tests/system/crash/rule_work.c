@@ -2,8 +2,8 @@
 #include "base/os/log.h"
 #include "core/explain/ruletest.h"
 
-__typeof__(sw_ruleset_build) __real_sw_ruleset_build, __wrap_sw_ruleset_build;
-__typeof__(sw_ruleset_test) __real_sw_ruleset_test, __wrap_sw_ruleset_test;
+typeof(sw_ruleset_build) __real_sw_ruleset_build, __wrap_sw_ruleset_build;
+typeof(sw_ruleset_test) __real_sw_ruleset_test, __wrap_sw_ruleset_test;
 
 struct sw_ruleset *__wrap_sw_ruleset_build(struct sw_bundle *b, const char *dir,
                                            struct sw_diag *diag)

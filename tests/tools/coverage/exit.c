@@ -3,8 +3,8 @@
 #include <unistd.h>
 
 void __gcov_dump(void);
-_Noreturn void __real__exit(int status);
-_Noreturn void __wrap__exit(int status);
+[[noreturn]] void __real__exit(int status);
+[[noreturn]] void __wrap__exit(int status);
 
 /* Saves the counters without error messages. A program that runs as another user cannot write the
  * files, and the messages would end up in the output that tests compare. */
@@ -15,7 +15,7 @@ __attribute__((destructor)) static void save_counters(void)
 }
 
 /* Saves the counters of a child process. The linker puts this function in front of _exit(). */
-_Noreturn void __wrap__exit(int status)
+[[noreturn]] void __wrap__exit(int status)
 {
     save_counters();
     __real__exit(status);

@@ -7,6 +7,7 @@
 #include "base/text/utf8.h"
 #include "core/lang/ast_internal.h"
 #include <math.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 
 static int hex_value(char c)
@@ -23,8 +24,7 @@ static bool read_digits(struct sw_str s, uint64_t *out)
 
     *out = 0;
     for (size_t i = base == 16 ? 2 : 0; i < s.n; i++) {
-        if (__builtin_mul_overflow(*out, base, out) ||
-            __builtin_add_overflow(*out, (uint64_t)hex_value(s.p[i]), out))
+        if (ckd_mul(out, *out, base) || ckd_add(out, *out, (uint64_t)hex_value(s.p[i])))
             return false;
     }
     return true;

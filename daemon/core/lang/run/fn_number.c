@@ -7,6 +7,7 @@
 #include "core/lang/native_internal.h"
 #include "core/lang/type_internal.h"
 #include <math.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 
 static const char *const no_division = N_("division by zero");
@@ -18,9 +19,9 @@ static const char *const out_of_range = N_("range error");
 static struct sw_value whole(char op, enum sw_kind kind, int64_t a, int64_t b)
 {
     int64_t i = 0;
-    bool overflow = op == '+'   ? __builtin_add_overflow(a, b, &i)
-                    : op == '-' ? __builtin_sub_overflow(a, b, &i)
-                                : __builtin_mul_overflow(a, b, &i);
+    bool overflow = op == '+'   ? ckd_add(&i, a, b)
+                    : op == '-' ? ckd_sub(&i, a, b)
+                                : ckd_mul(&i, a, b);
 
     return overflow ? sw_value_error(sw_overflow)
                     : (struct sw_value){.kind = (uint8_t)kind, .i = i};
@@ -29,9 +30,9 @@ static struct sw_value whole(char op, enum sw_kind kind, int64_t a, int64_t b)
 static struct sw_value unsigned_whole(char op, uint64_t a, uint64_t b)
 {
     uint64_t u = 0;
-    bool overflow = op == '+'   ? __builtin_add_overflow(a, b, &u)
-                    : op == '-' ? __builtin_sub_overflow(a, b, &u)
-                                : __builtin_mul_overflow(a, b, &u);
+    bool overflow = op == '+'   ? ckd_add(&u, a, b)
+                    : op == '-' ? ckd_sub(&u, a, b)
+                                : ckd_mul(&u, a, b);
 
     return overflow ? sw_value_error(sw_overflow) : sw_value_uint(u);
 }
@@ -237,8 +238,8 @@ static struct sw_value uint_of_text(struct sw_str s)
     uint64_t u = 0;
 
     for (size_t i = 0; i < s.n; i++) {
-        if (s.p[i] < '0' || s.p[i] > '9' || __builtin_mul_overflow(u, 10, &u) ||
-            __builtin_add_overflow(u, (uint64_t)(s.p[i] - '0'), &u))
+        if (s.p[i] < '0' || s.p[i] > '9' || ckd_mul(&u, u, 10) ||
+            ckd_add(&u, u, (uint64_t)(s.p[i] - '0')))
             return sw_value_error(N_("this text is no uint"));
     }
     return s.n == 0 ? sw_value_error(N_("this text is no uint")) : sw_value_uint(u);

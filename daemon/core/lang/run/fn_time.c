@@ -10,6 +10,7 @@
 #include "core/lang/session_internal.h"
 #include <shouwang/base/buf.h>
 #include <shouwang/base/date.h>
+#include <stdckdint.h>
 
 /* ---- parsing ------------------------------------------------------------------------------ */
 
@@ -136,8 +137,7 @@ static bool add_part(struct sw_str s, size_t *at, int64_t *nanos)
     int64_t unit;
 
     for (; *at < s.n && s.p[*at] >= '0' && s.p[*at] <= '9'; (*at)++) {
-        if (__builtin_mul_overflow(whole, 10, &whole) ||
-            __builtin_add_overflow(whole, s.p[*at] - '0', &whole))
+        if (ckd_mul(&whole, whole, 10) || ckd_add(&whole, whole, s.p[*at] - '0'))
             return false;
     }
     if (skip(s, at, '.')) {
@@ -152,10 +152,9 @@ static bool add_part(struct sw_str s, size_t *at, int64_t *nanos)
     if (*at == first)
         return false;
     unit = unit_at(s, at);
-    return unit != 0 && !__builtin_mul_overflow(whole, unit, &whole) &&
-           !__builtin_add_overflow(whole, (int64_t)((double)part * ((double)unit / (double)scale)),
-                                   &whole) &&
-           !__builtin_add_overflow(*nanos, whole, nanos);
+    return unit != 0 && !ckd_mul(&whole, whole, unit) &&
+           !ckd_add(&whole, whole, (int64_t)((double)part * ((double)unit / (double)scale))) &&
+           !ckd_add(nanos, *nanos, whole);
 }
 
 static struct sw_value parse_duration(struct sw_str s)

@@ -9,6 +9,7 @@
 #include <math.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 
 /* A test hook, applied to the day on which an event stops counting in a query over events. Tests
@@ -371,7 +372,7 @@ static bool add_money(struct reading *g, int64_t days, const struct sw_cursor *c
     int64_t sum;
 
     if (c->day > g->frame->today || c->day + days <= g->frame->today || v->kind != SW_KMONEY ||
-        g->all.value.kind != SW_KMONEY || __builtin_add_overflow(g->all.value.i, v->i, &sum))
+        g->all.value.kind != SW_KMONEY || ckd_add(&sum, g->all.value.i, v->i))
         return false;
     sw_reading_changes_on(g, SW_DROPS_OUT_ON(c->day + days));
     g->all.value.i = sum;

@@ -3,6 +3,7 @@
 #include "core/lang/values_internal.h"
 #include <math.h>
 #include <shouwang/base/date.h>
+#include <stdckdint.h>
 
 const char *const sw_no_overload = N_("no such overload");
 const char *const sw_overflow = N_("the result is too large");
@@ -243,7 +244,7 @@ static bool normalise(int64_t *seconds, int64_t *nanos)
     int64_t carry = sw_floor_div(*nanos, 1000000000);
 
     *nanos -= carry * 1000000000;
-    return !__builtin_add_overflow(*seconds, carry, seconds);
+    return !ckd_add(seconds, *seconds, carry);
 }
 
 struct sw_value sw_value_instant(int64_t seconds, int64_t nanos)
@@ -262,8 +263,8 @@ struct sw_value sw_value_span(int64_t seconds, int64_t nanos)
      * in an intermediate result. */
     if (!normalise(&seconds, &nanos))
         return sw_value_error(N_("duration out of range"));
-    if (__builtin_mul_overflow(seconds + (seconds < 0), 1000000000, &all) ||
-        __builtin_add_overflow(all, nanos - (seconds < 0 ? 1000000000 : 0), &all))
+    if (ckd_mul(&all, seconds + (seconds < 0), 1000000000) ||
+        ckd_add(&all, all, nanos - (seconds < 0 ? 1000000000 : 0)))
         return sw_value_error(N_("duration out of range"));
     return (struct sw_value){.kind = SW_KDURATION, .n = (uint32_t)nanos, .i = seconds};
 }

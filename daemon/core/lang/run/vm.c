@@ -12,8 +12,10 @@
 #include "core/lang/run/reads_internal.h"
 #include "core/lang/run/vm_internal.h"
 
-_Static_assert(offsetof(struct sw_frame, own) == SW_BANKS * sizeof(const struct sw_value *),
-               "a frame begins with the pointers to its spaces");
+#include <stdckdint.h>
+
+static_assert(offsetof(struct sw_frame, own) == SW_BANKS * sizeof(const struct sw_value *),
+              "a frame begins with the pointers to its spaces");
 
 const char *const sw_too_long = N_("the evaluation takes too long");
 
@@ -118,11 +120,11 @@ const char *const sw_too_long = N_("the evaluation takes too long");
 /* Defines the interpreter's switch case for an integer operation such as addition. If the operands
  * are of other kinds or the result overflows, the general function `f` computes the result or the
  * error. */
-#define WHOLE_ARITHMETIC(name, fits, builtin, f)                                                   \
+#define WHOLE_ARITHMETIC(name, fits, checked, f)                                                   \
     case I_##name:                                                                                 \
         x = VALUE(i->b);                                                                           \
         y = VALUE(i->c);                                                                           \
-        if (fits(x, y) && !builtin(x->i, y->i, &whole))                                            \
+        if (fits(x, y) && !checked(&whole, x->i, y->i))                                            \
             *A = (struct sw_value){.kind = x->kind, .i = whole};                                   \
         else                                                                                       \
             *A = sw_vm_binary(frame, x, y, i, f);                                                  \
@@ -242,7 +244,7 @@ static inline bool call_inline(sw_native *f, const struct sw_value *x, const str
     if (f == sw_fn_greatest && x->kind == SW_KMONEY && y->kind == SW_KMONEY)
         *out = sw_value_money(x->i > y->i ? x->i : y->i);
     else if (f == sw_fn_mul && x->kind == SW_KMONEY && y->kind == SW_KINT &&
-             !__builtin_mul_overflow(x->i, y->i, &product))
+             !ckd_mul(&product, x->i, y->i))
         *out = sw_value_money(product);
     else if (f == sw_fn_least && x->kind == SW_KMONEY && y->kind == SW_KMONEY)
         *out = sw_value_money(x->i < y->i ? x->i : y->i);
@@ -327,9 +329,9 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
             x = VALUE(i->b);
             *A = x->kind == SW_KBOOL ? sw_value_bool(!x->b) : sw_vm_unary(frame, x, i, sw_fn_not);
             break;
-            WHOLE_ARITHMETIC(ADD_I, ARE_SUMMABLE, __builtin_add_overflow, sw_fn_add)
-            WHOLE_ARITHMETIC(SUB_I, ARE_SUMMABLE, __builtin_sub_overflow, sw_fn_sub)
-            WHOLE_ARITHMETIC(MUL_I, ARE_INT, __builtin_mul_overflow, sw_fn_mul)
+            WHOLE_ARITHMETIC(ADD_I, ARE_SUMMABLE, ckd_add, sw_fn_add)
+            WHOLE_ARITHMETIC(SUB_I, ARE_SUMMABLE, ckd_sub, sw_fn_sub)
+            WHOLE_ARITHMETIC(MUL_I, ARE_INT, ckd_mul, sw_fn_mul)
             ARITHMETIC(ADD_F, ARE_DOUBLE, sw_value_double(x->d + y->d), sw_fn_add)
             ARITHMETIC(SUB_F, ARE_DOUBLE, sw_value_double(x->d - y->d), sw_fn_sub)
             ARITHMETIC(MUL_F, ARE_DOUBLE, sw_value_double(x->d * y->d), sw_fn_mul)

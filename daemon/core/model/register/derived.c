@@ -9,6 +9,8 @@
 #include "core/model/register/members.h"
 #include "registry_internal.h"
 
+#include <stdckdint.h>
+
 /* Returns the index of the event's field with this name if it has a value, or else SW_NONE. */
 static uint32_t given(const struct sw_registry_change *c, const char *name)
 {
@@ -31,7 +33,7 @@ static void add_up_income(struct sw_registry_change *c)
     for (size_t k = 0; k < SW_COUNTOF(parts); k++) {
         i = given(c, parts[k]);
         if (i == SW_NONE || c->event.value[i].kind != SW_KMONEY ||
-            __builtin_add_overflow(sum, c->event.value[i].i, &sum))
+            ckd_add(&sum, sum, c->event.value[i].i))
             return;
     }
     total = sw_stream_field(c->event.stream, SW_STR("income_12m"), &i);
@@ -113,7 +115,7 @@ static void settle_size(struct sw_registry_change *c, uint32_t household,
             (imported[i].kind == SW_KMONEY && imported[i].i == value[i].i &&
              imported[size].kind == SW_KINT && imported[size].i == value[size].i))
             continue;
-        if (__builtin_mul_overflow(value[i].i / value[size].i, known[size].i, &value[i].i))
+        if (ckd_mul(&value[i].i, value[i].i / value[size].i, known[size].i))
             drop(c, i);
     }
     drop(c, size);
@@ -152,7 +154,7 @@ static void multiply_per_head(struct sw_registry_change *c, uint32_t household,
     known = sw_change_given(c, size) ? c->event.value : known;
     if (known[size].kind == SW_KINT && known[size].i > 0 &&
         !sw_is_same_fact(stated[per_head], c->event.value[per_head]) &&
-        !__builtin_mul_overflow(c->event.value[per_head].i, known[size].i, &fen))
+        !ckd_mul(&fen, c->event.value[per_head].i, known[size].i))
         c->event.value[total] = sw_value_money(fen);
 }
 

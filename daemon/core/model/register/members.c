@@ -7,6 +7,8 @@
 #include "core/model/register/facts.h"
 #include "registry_internal.h"
 
+#include <stdckdint.h>
+
 enum { ADULT_DAYS = 18 * 365 + 4 };
 
 /* A member's priority for succeeding a head who has died or left, from lowest to highest. */
@@ -153,8 +155,7 @@ static void use_total_income(const struct sw_stream *facts, struct sw_value *val
         value[per_head].kind != SW_KMONEY || size_field(facts, &size) == NULL ||
         value[size].kind != SW_KINT || sw_stream_field(facts, SW_STR("income_12m"), &total) == NULL)
         return;
-    if (value[total].kind == SW_KUNKNOWN &&
-        !__builtin_mul_overflow(value[per_head].i, value[size].i, &fen)) {
+    if (value[total].kind == SW_KUNKNOWN && !ckd_mul(&fen, value[per_head].i, value[size].i)) {
         value[total] = sw_value_money(fen);
         until[total] = until[per_head] < until[total] ? until[per_head] : until[total];
         until[total] = until[size] < until[total] ? until[size] : until[total];

@@ -32,7 +32,7 @@ enum { TEXT_BYTES = 4096, FLUSH_BYTES = 32 << 10 };
     F(SQLNumResultCols)                                                                            \
     F(SQLPrepare)                                                                                  \
     F(SQLSetEnvAttr)
-#define POINTER(name) __typeof__(name) *(name);
+#define POINTER(name) typeof(name) *(name);
 #define SYMBOL(name)  {#name, (void **)&s->name},
 
 struct session {

@@ -13,6 +13,7 @@
  * Known limits: a family can get an alert too many if a refund and its new settlement come in
  * different tables, if one bill becomes several, or if the wrong bill is chosen. */
 #include "office/tables/rows/table_refund.h"
+#include <stdckdint.h>
 #include <stdlib.h>
 
 /* A noted row. Its id is an index into the part's `names`. */
@@ -229,7 +230,7 @@ static void add_up_persons(struct table_part *p, const struct sw_intern *reverse
         for (; to < p->refunds->rows.n && e[to].person == e[from].person; to++) {
             if (!e[to].is_taken &&
                 sw_intern_find(reversed, sw_intern_text(&p->names, e[to].id)) == SW_NONE &&
-                __builtin_add_overflow(total, keys[e[to].id].fen, &total))
+                ckd_add(&total, total, keys[e[to].id].fen))
                 total = INT64_MAX;
         }
         for (size_t i = from; i < to; i++)

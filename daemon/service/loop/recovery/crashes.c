@@ -43,7 +43,7 @@ static struct {
 } watch;
 
 /* A crash of any other thread finds this empty, and so blames nothing. */
-static _Thread_local const struct sw_input_attempt *volatile current;
+static thread_local const struct sw_input_attempt *volatile current;
 
 /* ---- fingerprints ------------------------------------------------------------------------- */
 

@@ -11,6 +11,8 @@
 #include "core/model/events/imported.h"
 #include "plan_internal.h"
 
+#include <stdckdint.h>
+
 enum { MEMBERS_MAX = 1000 };
 
 /* Checks whether a member of the event's data is the counted size, or was multiplied by it. */
@@ -32,7 +34,7 @@ static void resize(struct sw_arena *arena, const struct sw_json *event, uint32_t
         if (sw_str_is(m->key, "members_n"))
             m->text = sw_arena_printf(arena, "%u", size);
         else if (is_counted(event, m) && sw_fen_parse(m->text, &fen) &&
-                 !__builtin_mul_overflow(fen / counted, (int64_t)size, &fen))
+                 !ckd_mul(&fen, fen / counted, (int64_t)size))
             m->text = sw_arena_str(arena, sw_str(sw_fen_format(fen, text)));
     }
 }
