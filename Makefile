@@ -5,11 +5,14 @@ B ?= build
 V ?= 0
 export SHOUWANG_BUILD := $(abspath $(B))
 ifeq ($(origin CC),default)
-CC = gcc
+CC := $(shell .ci/compiler)
 endif
 
 WARN = -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wstrict-prototypes -Wmissing-prototypes \
        -Wformat=2 -Wundef -Wvla -Wcast-qual -Wswitch-enum -Wimplicit-fallthrough
+ifneq ($(findstring clang,$(CC)),) # The sources use enumerators as numbers, and leave fields zero.
+WARN += -Wno-enum-enum-conversion -Wno-enum-float-conversion -Wno-missing-field-initializers
+endif
 ifdef WERROR # set by .ci/run; off by default, since users may have untested compilers
 WARN += -Werror
 endif
@@ -94,41 +97,22 @@ $(B)/shouwangd: $(B)/version.o $(B)/daemon/main.o $(B)/libedge.a $(B)/libshouwan
 $(B)/shouwang: $(B)/version.o $(cli_obj) $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-# The Chinese messages are compiled in, as the bytes of gettext's catalogue.
-as_c_bytes = od -An -v -tu1 $(1) | sed 's/[0-9][0-9]*/&,/g'
-$(B)/daemon/base/text/zh_CN.inc: daemon/po/zh_CN.po | $(B)/libraries
-	@mkdir -p $(@D)
-	$(call q,PO,$@) msgfmt --check-format --no-hash --endianness=little -o $@.mo $<
-	@$(call as_c_bytes,$@.mo) >$@
-$(B)/daemon/base/text/i18n.o: $(B)/daemon/base/text/zh_CN.inc
-$(B)/daemon/base/text/i18n.o: ALL_CFLAGS += -I$(B)/daemon/base/text
+# The objects that embed files. ccache 4.7 sees a change of those only if it runs the preprocessor.
+embedding := $(call obj,$(shell grep -rl --include='*.c' '^.embed \|"files.inc"' daemon))
+$(embedding): ALL_CFLAGS += --embed-dir=. --embed-dir=$(B)
+$(embedding): export CCACHE_NODIRECT = 1
 
-# A migration becomes one C string per line (a single literal could be longer than C allows).
-migrations := $(B)/daemon/service/store/sqlite/schema.inc
-$(migrations): $(B)/%.inc: %.sql
-	@mkdir -p $(@D)
-	$(call q,GEN,$@) sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n",/' $< >$@
+# The Chinese messages are compiled in, as gettext's catalogue.
+$(B)/zh_CN.mo: daemon/po/zh_CN.po | $(B)/libraries
+	$(call q,PO,$@) msgfmt --check-format --no-hash --endianness=little -o $@ $<
+$(B)/daemon/base/text/i18n.o: $(B)/zh_CN.mo
 
 $(B)/daemon/service/store/sqlite/sealed.inc: daemon/service/store/sqlite/sealed.awk daemon/service/store/sqlite/schema.sql
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) awk -f $^ >$@
 
-$(B)/daemon/service/store/sqlite/migrate.o: $(migrations)
 $(B)/daemon/service/store/keyring.o: $(B)/daemon/service/store/sqlite/sealed.inc
-$(B)/daemon/service/store/sqlite/migrate.o $(B)/daemon/service/store/keyring.o: ALL_CFLAGS += -I$(B)/daemon/service/store/sqlite
-
-# The shipped cases.yaml is compiled in as the default workflow for rule folders that have none,
-# and so are the default templates of the paper forms.
-$(B)/daemon/core/rules/workflow/cases.inc: rules/system/cases.yaml
-$(B)/daemon/office/forms/templates.inc: daemon/office/forms/templates.txt
-$(B)/daemon/core/rules/workflow/cases.inc $(B)/daemon/office/forms/templates.inc:
-	@mkdir -p $(@D)
-	$(call q,GEN,$@) sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n",/' $< >$@
-
-$(B)/daemon/core/rules/workflow/workflow.o: $(B)/daemon/core/rules/workflow/cases.inc
-$(B)/daemon/core/rules/workflow/workflow.o: ALL_CFLAGS += -I$(B)/daemon/core/rules/workflow
-$(B)/daemon/office/forms/templates.o: $(B)/daemon/office/forms/templates.inc
-$(B)/daemon/office/forms/templates.o: ALL_CFLAGS += -I$(B)/daemon/office/forms
+$(B)/daemon/service/store/keyring.o: ALL_CFLAGS += -I$(B)/daemon/service/store/sqlite
 
 # The web pages' files are embedded in the daemon, so that none can go missing. Every phone
 # page includes phone.js, so it loses its indentation and comment lines. ICONS is the folder with
@@ -144,11 +128,12 @@ $(B)/daemon/interface/web/pages/files.inc: $(page_files) $(wildcard daemon/inter
 	@mkdir -p $(@D)
 	@[ -z '$(ICONS)' ] || [ -d '$(ICONS)' ] || \
 	    echo 'warning: the pages will have no icons, because $(ICONS) is missing (bootstrap-icons)' >&2
-	$(call q,GEN,$@) for f in $(page_files); do echo "{\"$${f#*/files/}\", (const unsigned char[]){"; \
+	$(call q,GEN,$@) for f in $(page_files); do name=$${f#*/files/}; mkdir -p $(@D)/files/$$(dirname $$name); \
 	    case $$f in *.css | */phone/*.html) awk -v icons='$(ICONS)' -f $(embed) $$f ;; \
 	    */phone/phone.js) sed '$(strip_comments)' $$f ;; \
-	    *.js) sed '$(blank_comments)' $$f ;; *) cat $$f ;; esac >$@.part || exit 1; \
-	    $(call as_c_bytes,$@.part); echo "}, $$(wc -c <$@.part)},"; done >$@.new
+	    *.js) sed '$(blank_comments)' $$f ;; *) cat $$f ;; esac >$(@D)/files/$$name || exit 1; \
+	    printf '{"%s", (const unsigned char[]){\n#embed "files/%s"\n}, %s},\n' \
+	        $$name $$name $$(wc -c <$(@D)/files/$$name); done >$@.new
 	@mv $@.new $@
 
 $(B)/daemon/interface/web/pages/response.o: $(B)/daemon/interface/web/pages/files.inc
@@ -166,10 +151,15 @@ $(B)/%.o: %.c | $(B)/libraries
 	@mkdir -p $(@D)
 	$(call q,CC,$<) $(CC) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
 
-# Checks for the libraries first, so that a missing one is reported by package name rather than as a
-# compiler error. SQLite's driver checks that library's version.
-$(B)/libraries: $(own_sqlite)
+# Checks the compiler and the libraries first, so that what is missing is reported by package name
+# rather than as a compiler error. SQLite's driver checks that library's version.
+$(B)/libraries: .ci/compiler $(own_sqlite)
 	@mkdir -p $(@D)
+	@printf '#if __GNUC__ < 16 && __clang_major__ < 22\n#error\n#endif\n' | \
+	    $(CC) -x c -E - >/dev/null 2>&1 || { .ci/packages -n; \
+	    echo 'Shouwang needs GCC 16 or later, or else clang 22, but $(CC) is missing or older.'; \
+	    echo 'CC=NAME names another compiler, and daemon/doc/guide/other-systems.md explains the container.'; \
+	    exit 1; } >&2
 	@{ $(PKG_CONFIG) --print-errors --cflags $(modules) && command -v msgfmt && \
 	    $(PKG_CONFIG) --print-errors --exists 'libcurl >= 7.66 libmicrohttpd >= 0.9.71 libcrypto >= 1.1.1' && \
 	    printf '#include <%s>\n' sqlext.h | $(CC) $(ALL_CFLAGS) -x c -E - && \
@@ -193,7 +183,7 @@ help:
 	@echo 'make clean        remove $(B)/ and $(B)-*/, including the passes that check-all recorded'
 	@echo 'make help-all     also list the other tests, the checks and the benchmarks'
 	@echo 'The run, demo and test targets install missing packages first.'
-	@echo 'B=folder builds elsewhere, CC=clang with another compiler, V=1 shows commands.'
+	@echo 'B=folder builds elsewhere, CC=clang-22 with another compiler, V=1 shows commands.'
 
 help-all:: help
 

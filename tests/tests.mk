@@ -9,7 +9,7 @@ help-all::
 	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=asan is what CI runs'
 	@echo 'make coverage     report the lines and branches that the tests run, by folder'
 	@echo 'make test-client  lint the OpenAPI document, and run a TypeScript client generated from it'
-	@echo 'make test-peers   test against third-party clients and servers (installs Node, Python, Java, R)'
+	@echo 'make test-peers   test against third-party clients and servers (installs Python and Java)'
 	@echo 'make test-scripts check the browser code with Prettier, ESLint, tsc and unit tests'
 	@echo 'make test-pages   test the pages in Chromium behind nginx; screenshots in $(B)/pages/'
 	@echo 'make test-postgres run the scenarios, the simulation and the failures on PostgreSQL'
@@ -25,7 +25,7 @@ help-all::
 	@echo 'make tidy         run clang-tidy'
 	@echo 'make cppcheck     run cppcheck'
 	@echo 'make golden       rewrite the golden records and print what changed; SCENARIOS="a.scn b.scn"'
-	@echo 'make fuzz         fuzz each target for FUZZ_SECONDS=60; FUZZ_TARGETS="grid table" (needs clang)'
+	@echo 'make fuzz         fuzz each target for FUZZ_SECONDS=60; FUZZ_TARGETS="grid table"'
 
 # ---- programs ------------------------------------------------------------------------------------
 
@@ -90,8 +90,8 @@ next := $(B)/tests/system/e2e/next
 $(next)/migrate.c: daemon/service/store/sqlite/migrate.c
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) sed '/ sw_migrations.. = /,/^};/s/^};/{sample_migration, NULL}};/' $< >$@
-$(next)/migrate.o: $(next)/migrate.c $(migrations)
-	$(call q,CC,$<) $(CC) $(ALL_CFLAGS) -Idaemon/service/store/sqlite -I$(B)/daemon/service/store/sqlite \
+$(next)/migrate.o: $(next)/migrate.c
+	$(call q,CC,$<) $(CC) $(ALL_CFLAGS) -Idaemon/service/store/sqlite --embed-dir=. \
 	    -include tests/lib/sample_migration.h -MMD -MP -c -o $@ $<
 $(next)/shouwangd: $(next)/migrate.o $(B)/version.o $(B)/daemon/main.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
@@ -212,14 +212,14 @@ asan:
 	            -fno-sanitize-recover=undefined $(UBSAN_TRAP)'
 
 # A process that is killed, sandboxed or run as another user cannot save its counters, so the figures
-# are lower bounds. In strict C11, gcc would not reset the counters at a fork().
+# are lower bounds. In strict C, gcc would not reset the counters at a fork().
 coverage: export RESTART_EVERY ?= 20
 coverage:
 	@.ci/packages coverage
 	@$(MAKE) -s --no-print-directory B=$(B)-coverage $(B)-coverage/tests/tools/coverage/exit.o
 	@find $(B)-coverage -name '*.gcda' -delete
 	@$(MAKE) -s --no-print-directory test B=$(B)-coverage \
-	    CFLAGS='-std=gnu11 -O0 -U_FORTIFY_SOURCE --coverage' \
+	    CFLAGS='-std=gnu23 -O0 -U_FORTIFY_SOURCE --coverage' \
 	    LDFLAGS='-Wl,--wrap=_exit $(B)-coverage/tests/tools/coverage/exit.o'
 	@tests/tools/coverage/report $(B)-coverage
 .PHONY: test-programs long-programs test-long test-restarts test-postgres check-all coverage

@@ -27,7 +27,7 @@ $(bench)/growth: $(addprefix $(bench)/,growth.o bench.o county.o) $(B)/libshouwa
 build_for_bench = $(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/system/e2e/clock.so
 
 bench-wide:
-	@.ci/packages test bench
+	@.ci/packages test bench scripts
 	@$(build_for_bench) $(sql)
 	node tests/measure/bench/wide/main.mjs
 bench-feed:

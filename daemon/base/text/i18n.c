@@ -11,7 +11,7 @@
 /* The output of msgfmt, in little-endian order ("The Format of GNU MO Files" in gettext's manual).
  * It has a table of sorted English texts, and one of their translations in the same order. */
 static const unsigned char catalogue[] = {
-#include "zh_CN.inc"
+#embed "zh_CN.mo"
 };
 
 /* Byte offsets of three 32-bit fields in the MO header: the number of messages, and the offsets at
@@ -30,7 +30,7 @@ __attribute__((unused)) static const char *const system_errors[] = {
     N_("Address already in use"),    N_("Cannot assign requested address")};
 
 static bool is_chinese_by_default;
-static _Thread_local enum sw_language current;
+static thread_local enum sw_language current;
 
 static size_t number_at(size_t position)
 {

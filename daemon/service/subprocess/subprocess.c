@@ -13,7 +13,7 @@ enum { PIECE = 64 << 10 }; /* the most bytes that are read in one turn of the lo
  * the id may then be given to another process. */
 static bool is_alive(const struct sw_subprocess *s)
 {
-    return ev_is_active(&s->reaper) && !ev_is_pending(&s->reaper);
+    return s->reaper.active && !s->reaper.pending;
 }
 
 static bool must_retry(ssize_t transferred)
@@ -168,7 +168,7 @@ bool sw_subprocess_start(struct sw_subprocess *s, struct sw_process process)
 
 bool sw_subprocess_is_running(const struct sw_subprocess *s)
 {
-    return ev_is_active(&s->reaper) || ev_is_active(&s->reader);
+    return s->reaper.active || s->reader.active;
 }
 
 int sw_subprocess_exit_code(const struct sw_subprocess *s)

@@ -21,7 +21,12 @@ outside=127.0.0.2
 build_image() {
     local root=${BASE_ROOT:-$work/base} base
 
-    [ -d "$root" ] || debootstrap --variant=minbase bookworm "$root" || return
+    if [ ! -d "$root" ]; then
+        debootstrap --variant=minbase bookworm "$root" || return
+        # The image debian:12 has this source too. clang-22 comes from it.
+        sed -n 's, bookworm main$,-security bookworm-security main,p' "$root/etc/apt/sources.list" \
+            >"$root/etc/apt/sources.list.d/security.list"
+    fi
     base=$("${buildah[@]}" from scratch) && "${buildah[@]}" add "$base" "$root" / &&
         "${buildah[@]}" commit --rm "$base" base || return
     # shellcheck disable=SC2086
@@ -74,7 +79,7 @@ user_of_main() { awk '/^Uid:/ { print $2, $3 }' "/proc/$main_pid/status"; }
 mkdir "$volume"
 new_container
 like "$(inside timeout 60 "$entry" service 2>&1)" "chown 7480 FOLDER" "a volume that belongs to root gets advice"
-is "$(inside sh -c 'command -v gcc make; find /usr ! -type l -writable')" "" \
+is "$(inside sh -c 'command -v gcc clang-22 make; find /usr ! -type l -writable')" "" \
     "the image has no compiler, and its user cannot change the programs"
 chown 7480 "$volume"
 

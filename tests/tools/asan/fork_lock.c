@@ -1,6 +1,6 @@
 /* fork_lock.c - makes fork() wait until no other thread is inside AddressSanitizer's allocator.
  *
- * glibc's allocator does that by itself, but the one of gcc 12's sanitizer does not. A child could
+ * glibc's allocator does that by itself, but the one of GCC 16's sanitizer does not. A child could
  * inherit a lock that the writer thread held, and hang in malloc(). `make asan` links this file
  * into every program. */
 #include <pthread.h>

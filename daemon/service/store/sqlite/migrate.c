@@ -10,10 +10,10 @@
 #include "service/store/sqlite/sqlite_internal.h"
 #include <unistd.h>
 
-/* The Makefile turns the lines of the SQL file into these C strings. */
-static const char *const schema[] = {
-#include "schema.inc"
-    NULL};
+static const unsigned char schema_sql[] = {
+#embed "daemon/service/store/sqlite/schema.sql" suffix(, 0)
+};
+static const char *const schema[] = {(const char *)schema_sql, NULL};
 
 static enum sw_code put_meta(struct sw_db *db, const char *name, struct sw_str value, bool is_blob,
                              struct sw_err *err)

@@ -30,6 +30,20 @@ like "$(PATH=$work/rpm:$work/dnf "$top/.ci/packages" -n 2>&1)" "dnf install gcc 
 [ ! -e "$root" ]
 ok $? "no half of it is left"
 
+mkdir "$work/old"
+printf '#!/bin/sh\necho 12\n' >"$work/old/gcc"
+printf '#!/bin/sh\necho v18.19.0\n' >"$work/old/node"
+chmod +x "$work"/old/*
+on_debian_12() { env -u CC -u MAKEFLAGS PATH="$work/old:$work/dpkg-query:$work/apt-get:$PATH" "$@" 2>&1; }
+like "$(on_debian_12 "$top/.ci/packages" -n)" " clang-22" "where gcc is old, clang-22 is among the packages"
+like "$(on_debian_12 make -C "$top" -n B="$work/none" "$work/none/daemon/main.o")" "clang-22 -std=c23" \
+    "and make compiles with it"
+like "$(on_debian_12 "$top/.ci/packages" scripts)" "needs Node.js 26" "an old Node.js is refused"
+printf '#!/bin/sh\necho 16.1.0\n' >"$work/old/gcc"
+is "$(on_debian_12 "$top/.ci/packages" -n | grep -c clang)" 0 "GCC 16 needs no second compiler"
+like "$(make -s -C "$top" B="$work/none" CC='gcc -w -U__GNUC__ -D__GNUC__=15' 2>&1)" "needs GCC 16" \
+    "an older compiler is refused"
+
 # ---- settings ------------------------------------------------------------------------------------
 
 is "$(umask 077; install_tree)" "" "the first time there is nothing to say"
