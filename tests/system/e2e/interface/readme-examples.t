@@ -105,6 +105,8 @@ county rules reload >/dev/null 2>&1
 like "$(county explain H1)" "which lasts until the rule's" "a family just below a raised line is explained"
 county rules rollback --by 王芳 --reason 改错了 >/dev/null 2>&1
 is "$? $(grep -c '^  orange_line:.*value: 60' build/run/rules/levels.yaml)" "0 1" "the rules of a running trial can be rolled back"
+cp -r build/run/rules "$work/quiet" && grep '^quiet:' "$top/daemon/doc/guide/rules.md" >>"$work/quiet/local.yaml"
+like "$(county rules diff "$work/quiet" 2>&1)" "quiet.from：22:00" "the guide's quiet hours fit the trial"
 cmp "$top/rules/README.md" build/run/rules/README.md
 ok $? "and their folder has its README"
 echo '{"specversion":"1.0","id":"collapse","source":"trial","type":"house.lost","subject":"household/H1","data":{"cause":"flood","damage":"collapsed"}}' |
