@@ -24,7 +24,8 @@ struct sw_stored_rules {
     /* a heading in Chinese that says when, by whom and why these rules were activated, and the
      * activation's number; allocated in the call's arena */
     const char *title;
-    bool undoes_rollback; /* SW_ACTIVATION_PREVIOUS was asked for, and a rollback followed it */
+    const char *undone;   /* the same of the change after SW_ACTIVATION_PREVIOUS; otherwise NULL */
+    bool undoes_rollback; /* that change was a rollback */
 };
 
 /* Returns `given` or, if that is NULL, the configured rule folder. Returns NULL after recording

@@ -128,7 +128,7 @@ struct sw_stored_rules sw_call_stored_rules(struct sw_call *call, int64_t number
         bundle = read_bundle(q, f.digest, &err);
     if (bundle == NULL)
         sw_call_error(call, &err);
-    return (struct sw_stored_rules){bundle, f.number, f.title.p,
+    return (struct sw_stored_rules){bundle, f.number, f.title.p, undone.title.p,
                                     sw_str_is(undone.origin, "rollback")};
 }
 

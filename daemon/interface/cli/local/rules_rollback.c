@@ -312,6 +312,8 @@ enum sw_status cli_rules_rollback(struct sw_call *call)
         if (status == SW_STATUS_OK)
             status = restore_folder(call, &r, stored.number);
     }
+    if (status == SW_STATUS_OK && stored.undone != nullptr)
+        fprintf(call->text, _("undone: %s\n"), stored.undone);
     if (status == SW_STATUS_OK)
         fprintf(call->text, _("the rule files are as in: %s\n"), stored.title);
     if (r.lock >= 0)

@@ -10,7 +10,6 @@
 #include "base/text/i18n.h"
 #include "core/engine/review.h"
 #include "core/explain/preview.h"
-#include "core/rules/describe/describe.h"
 #include "core/rules/param_order.h"
 #include "core/rules/pull.h"
 #include "core/rules/settings.h"
@@ -199,9 +198,6 @@ static void activate(struct sw_activator *a, bool waits)
         return;
     }
     a->rs = NULL;
-    /* Whoever asks for a rollback has not written the change, and may expect another. */
-    if (sw_str_is(a->why.origin, "rollback"))
-        sw_ruleset_compare(active_rules(a), rs, &a->text);
     sw_buf_printf(&a->text, _("%zu rules are active (%.12s)\n"), sw_ruleset_rules(rs),
                   sw_ruleset_digest(rs));
     log_active(rs);

@@ -99,7 +99,8 @@ tune '{"params":{"yellow_line":"21"}}'
 shouwang setting set text.signature 清岭县专班 >/dev/null
 shouwang rules pull >/dev/null
 is "$(notes status)$(shouwang rules diff)" "No differences." "a pull alone makes the files true"
-like "$(shouwang rules rollback --by 王芳 --reason 试)" 清岭县专班 "a rollback names what it changes"
+setting=$(items rules history | jq -s 'map(select(.origin.name == "settings").activation) | max')
+like "$(shouwang rules rollback --by 王芳 --reason 试)" "undone: activation $setting " "a rollback names what it undoes"
 signature() { shouwang setting show text.signature --format json | jq -r .value; }
 is "$(tail -n 1 local.yaml) $(signature | grep -c 专班) $(yellow_line)" "# 以后再说 0 21" \
     "it undoes a pulled setting, and not the approved number before that"
