@@ -244,6 +244,7 @@ const struct sw_operation sw_upcoming_operations[] = {
                     {"repeats", NULL, N_("give each repeat within a day its own row"),
                      .type = SW_ARG_FLAG}),
         .example = "--days 7 --case 100",
+        .is_long = true,
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "area",
         .filters_by_area = true,
