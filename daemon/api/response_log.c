@@ -49,6 +49,8 @@ static void append(const char *name, int status, struct sw_str json, const struc
 
 void sw_call_trace(const struct sw_call *call)
 {
+    if (call->offline.is_stored) /* only the phone pages send such forms, and get their faults */
+        return;
     append(call->op == NULL ? "" : call->op->name, (int)call->status, sw_buf_view(&call->out),
            call);
 }
