@@ -43,17 +43,41 @@ struct sw_str sw_emergency_cause(struct sw_engine *e, const struct sw_review_ite
     return sw_json_text(sw_review_details(e, item->details), "cause");
 }
 
-struct sw_people sw_emergency_unreached(const struct sw_engine *e,
-                                        const struct sw_review_item *item)
+/* Returns the newest case of the item's subject if the item is about a lost text, or SW_NONE. */
+static uint32_t undelivered_case(const struct sw_engine *e, const struct sw_review_item *item)
 {
     const uint32_t subject = item->household != SW_NONE || item->area == SW_NONE
                                  ? item->household
                                  : AREA_BIT | item->area;
-    const uint32_t index = (uint8_t)item->key != OBSTACLE_UNDELIVERED || subject == SW_NONE
-                               ? SW_NONE
-                               : sw_open_case(e, subject);
 
-    return index == SW_NONE ? (struct sw_people){.n = 0} : sw_unreached_people(e, index);
+    return (uint8_t)item->key != OBSTACLE_UNDELIVERED || subject == SW_NONE
+               ? SW_NONE
+               : sw_subject_of(e, subject)->newest_case;
+}
+
+struct sw_people sw_emergency_unreached(const struct sw_engine *e,
+                                        const struct sw_review_item *item)
+{
+    const uint32_t index = undelivered_case(e, item);
+
+    return index == SW_NONE || sw_case_at(e, index)->closed != SW_DAY_NEVER
+               ? (struct sw_people){.n = 0}
+               : sw_unreached_people(e, index);
+}
+
+/* Checks whether a lost text needs no phone call now. Another person's acknowledgement counts only
+ * when the texts have left after all, and a closed case only if it has a finding. */
+static bool is_obsolete(struct sw_engine *e, const struct sw_review_item *item)
+{
+    const uint32_t index = undelivered_case(e, item);
+    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
+
+    if (c == NULL)
+        return false;
+    if (c->closed != SW_DAY_NEVER)
+        return c->verdict != VERDICT_NONE && c->closed >= sw_local_day(e, item->at);
+    return sw_alert_is_heard(e, c) ||
+           (c->ladder.acknowledged != 0 && sw_unreached_people(e, index).n == 0);
 }
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
@@ -77,5 +101,6 @@ const struct sw_review_kind sw_emergency_review = {
     .label = "紧急情况未发预警",
     .permission = SW_PERMISSION_MANAGE,
     .is_urgent = true,
+    .is_obsolete = is_obsolete,
     .describe = describe,
 };

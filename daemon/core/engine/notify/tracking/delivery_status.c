@@ -118,6 +118,13 @@ struct sw_people sw_unreached_people(const struct sw_engine *e, uint32_t index)
     return unreached;
 }
 
+bool sw_alert_is_heard(const struct sw_engine *e, const struct sw_case *c)
+{
+    return !sw_case_is_unanswered(e, c) ||
+           (c->ladder.acknowledged != 0 && c->acting != SW_NONE &&
+            sw_is_same_person(e, c->acting, c->ladder.acknowledged_by));
+}
+
 /* Reports an emergency to the offices if the person who handles it lacks its news, or anybody does
  * because of a limit. A correction or request for a step is no news: the alert has arrived, or was
  * itself reported. */
@@ -127,7 +134,7 @@ static void report_emergency(struct sw_engine *e, const struct sw_sent *s, bool 
     const struct sw_notice *n = sw_notice_of_sent(e, s);
 
     if (c == NULL || n == NULL || n->sent.news != s->id || sw_is_correction(n->kind) ||
-        !sw_case_is_unanswered(e, c) || sw_notice_entry(e, n).form == TEXT_NEXT_STEP)
+        sw_alert_is_heard(e, c) || sw_notice_entry(e, n).form == TEXT_NEXT_STEP)
         return;
     if (is_limited ? sw_unreached_people(e, s->index).n > 0
                    : c->acting != SW_NONE && e->registry.cadre[c->acting].phone == s->phone &&

@@ -85,6 +85,9 @@ bool sw_delivery_report_is_repeat(const struct sw_engine *e, const struct sw_jso
 
 /* Returns the people in charge of a case whose news of it has been lost, or has not left. */
 struct sw_people sw_unreached_people(const struct sw_engine *e, uint32_t index);
+/* Checks whether a case's alert needs no text any more: it has been answered, or acknowledged by
+ * its handler. */
+bool sw_alert_is_heard(const struct sw_engine *e, const struct sw_case *c);
 
 /* ---- phones ------------------------------------------------------------------------------- */
 

@@ -135,21 +135,14 @@ static bool is_untrue_reminder(const struct sw_engine *e, const struct sw_messag
     return true;
 }
 
-/* Checks whether the emergency `item` is about a lost text whose case has been answered since, or
- * acknowledged by the person who handles it. */
+/* Checks whether the emergency `item` is about a lost text whose alert has been heard since. */
 static bool is_made_up_for(const struct sw_engine *e, const struct sw_review_item *item)
 {
-    const uint32_t index = (uint8_t)item->key != OBSTACLE_UNDELIVERED || item->household == SW_NONE
-                               ? SW_NONE
-                               : sw_open_case(e, item->household);
-    const struct sw_case *c;
+    const uint32_t index = item->household == SW_NONE ? SW_NONE : sw_open_case(e, item->household);
 
-    if (index == SW_NONE)
-        return false;
-    c = sw_case_at(e, index);
-    return !sw_case_is_unanswered(e, c) ||
-           (c->ladder.acknowledged != 0 && c->acting != SW_NONE &&
-            sw_is_same_person(e, c->acting, c->ladder.acknowledged_by));
+    return (uint8_t)item->key == OBSTACLE_UNDELIVERED &&
+           (item->state == SW_REVIEW_OBSOLETE ||
+            (index != SW_NONE && sw_alert_is_heard(e, sw_case_at(e, index))));
 }
 
 /* Checks whether the message `m` asks an officer to pass on alerts that have all been heard since.
@@ -163,11 +156,12 @@ static bool is_untrue_emergency(const struct sw_engine *e, const struct sw_messa
         return false;
     for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
         if (item->at > m->created || item->at < m->created - 3600 * SW_SECOND ||
-            item->state == SW_REVIEW_OBSOLETE || strcmp(item->kind, EMERGENCY_REVIEW) != 0)
+            strcmp(item->kind, EMERGENCY_REVIEW) != 0)
             continue;
-        if (!is_made_up_for(e, item))
+        if (is_made_up_for(e, item))
+            has_any = true;
+        else if (item->state != SW_REVIEW_OBSOLETE)
             return false;
-        has_any = true;
     }
     return has_any;
 }
