@@ -641,6 +641,30 @@ struct sw_str sw_list_text(struct sw_engine *e, struct sw_text_entry *entries, s
                                SHARED + count);
 }
 
+struct sw_str sw_township_words(struct sw_engine *e, const uint32_t *index, size_t n,
+                                size_t skipped, size_t most)
+{
+    bool *is_seen = SW_ARENA_ARRAY(&e->arena, bool, sw_area_count(e) + 1);
+    struct sw_buf names = {0};
+    struct sw_str all;
+    size_t count = 0;
+
+    for (size_t i = 0; i < n; i++) {
+        const uint32_t town = sw_township_of(e, sw_case_at(e, index[i])->subject);
+
+        if (town == SW_NONE || is_seen[town])
+            continue;
+        is_seen[town] = true;
+        if (count++ >= skipped)
+            sw_buf_printf(&names, "%s%.*s", names.n > 0 ? "、" : "",
+                          SW_STR_ARG(sw_area_name(&e->registry, town)));
+    }
+    all = sw_buf_move(&names, &e->arena);
+    if (count < 2)
+        return SW_STR("");
+    return sw_sms_length(e, all) <= most ? all : PHRASE("%zu个乡镇", count - skipped);
+}
+
 void sw_count_entries(struct sw_engine *e, struct sw_text_entry *entries, size_t n, bool is_last)
 {
     size_t listed;

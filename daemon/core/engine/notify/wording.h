@@ -75,6 +75,11 @@ struct sw_str sw_entry_text(struct sw_engine *e, const struct sw_text_entry *ent
  * their number in *listed. */
 struct sw_str sw_list_text(struct sw_engine *e, struct sw_text_entry *entries, size_t n,
                            size_t *listed);
+/* Returns the townships of `n` cases in words: their names if these have at most `most` characters,
+ * and otherwise their number. Leaves out the first `skipped` townships. Returns an empty string if
+ * the cases all lie in one. */
+struct sw_str sw_township_words(struct sw_engine *e, const uint32_t *index, size_t n,
+                                size_t skipped, size_t most);
 /* Makes the list that begins with the first of `n` entries say how many it leaves out, and whether
  * further texts will name them. */
 void sw_count_entries(struct sw_engine *e, struct sw_text_entry *entries, size_t n, bool is_last);

@@ -85,6 +85,24 @@ static struct sw_str levels_text(struct sw_engine *e, const struct sw_notice_bun
     return sw_buf_move(&out, &e->arena);
 }
 
+/* Returns that number after the townships of the cases, if there are several and they fit. */
+static struct sw_str count_text(struct sw_engine *e, const struct sw_notice_bundle *d)
+{
+    const struct sw_str levels = levels_text(e, d);
+    const size_t taken = sw_sms_length(e, levels) + 1;
+    uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, d->n);
+    struct sw_str towns;
+
+    if (taken >= SW_FIELD_CHARACTERS)
+        return levels;
+    for (size_t i = 0; i < d->n; i++)
+        index[i] = sw_bundled_notice(e, d, i)->index;
+    towns = sw_township_words(e, index, d->n, 0, SW_FIELD_CHARACTERS - taken);
+    return towns.n == 0 || sw_sms_length(e, towns) + taken > SW_FIELD_CHARACTERS
+               ? levels
+               : sw_arena_printf(&e->arena, "%.*s共%.*s", SW_STR_ARG(towns), SW_STR_ARG(levels));
+}
+
 bool sw_is_supervision(const struct sw_engine *e, const struct sw_notice *n)
 {
     return n->kind == NOTICE_ESCALATE && sw_notice_is_overdue(e, n);
@@ -97,7 +115,7 @@ void sw_supervision_send(struct sw_engine *e, const struct sw_notice_bundle *d, 
 
     if (d->n > 1) {
         entry.form = TEXT_SUPERVISION;
-        entry.count = levels_text(e, d);
+        entry.count = count_text(e, d);
     }
     sw_send_text(e, first->to, first->index, kind, sw_entry_text(e, &entry));
     for (size_t i = 0; i < d->n; i++) {

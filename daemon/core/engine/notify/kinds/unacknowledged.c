@@ -11,6 +11,9 @@
 /* The least time between two messages of ladders to one phone. */
 #define SPACING (10 * 60 * SW_SECOND)
 
+/* The characters that the first field has left after "红色预警尚未确认，另有". */
+enum { OTHER_TOWNSHIPS_MAX = 9 };
+
 /* ---- the text ----------------------------------------------------------------------------- */
 
 /* Says in a few Chinese words why an evacuation has stalled, for the text of a ladder's step. */
@@ -44,11 +47,13 @@ static struct sw_text_entry entry_of(struct sw_engine *e, uint32_t cadre, uint32
     return entry;
 }
 
-/* Returns a text that counts `n` cases, and names as many as a list can. */
+/* Returns a text that counts `n` cases, and names as many as a list can. A list has one village, so
+ * the text also says which other townships have such cases. */
 static struct sw_str many_text(struct sw_engine *e, uint32_t cadre, const uint32_t *index, size_t n)
 {
     struct sw_text_entry *entries = SW_ARENA_ARRAY(&e->arena, struct sw_text_entry, n);
     const struct sw_str what = PHRASE("共%zu户，详见网页，知道了请回“收到”", n);
+    const struct sw_str others = sw_township_words(e, index, n, 1, OTHER_TOWNSHIPS_MAX);
     size_t listed;
 
     for (size_t i = 0; i < n; i++) {
@@ -56,6 +61,8 @@ static struct sw_str many_text(struct sw_engine *e, uint32_t cadre, const uint32
         entries[i].news = PHRASE("%s尚未确认", entries[i].news.p);
         entries[i].what = what;
     }
+    if (others.n > 0)
+        entries[0].more = PHRASE("另有%.*s", SW_STR_ARG(others));
     return sw_list_text(e, entries, n, &listed);
 }
 
