@@ -24,6 +24,26 @@ static void count_held(struct sw_engine *e, uint32_t subject, uint64_t *held)
     }
 }
 
+/* Returns for each feed the number of hits that wait for it, in the engine's arena. */
+static uint64_t *held_by_feed(struct sw_engine *e)
+{
+    uint64_t *held = SW_ARENA_ARRAY(&e->arena, uint64_t, e->rules->schema->n_feeds + 1);
+
+    for (uint32_t h = 0; h < sw_household_count(e); h++)
+        count_held(e, h, held);
+    for (uint32_t a = 0; a < sw_area_count(e); a++)
+        count_held(e, AREA_BIT | a, held);
+    return held;
+}
+
+/* Checks whether a feed's report is missing. One that has never reported is missed once its first
+ * period has passed, or an alert waits for it. */
+static bool is_missed(const struct sw_engine *e, uint32_t feed, const uint64_t *held)
+{
+    return sw_feed_is_stale(e, feed) &&
+           (sw_feed_last_heard(e, feed) > 0 || held[feed] > 0 || sw_feed_is_overdue(e, feed));
+}
+
 static const struct sw_result_type trouble_kind = {
     "FeedTroubleKind",
     SW_CHOICES(SW_CHOICE("silent", "没有消息"),
@@ -161,8 +181,7 @@ static bool must_resend(const struct sw_engine *e, const struct sw_feed_watch *w
              "The usual time from an event to its arrival; 99 means at least 99.")                 \
     FIELD_IF(refused >= 0, "refused_count", INTEGER, refused, "拒收", "REFUSED",                   \
              "Rows and events that were neither corrected nor dropped.")                           \
-    FIELD("is_stale", BOOLEAN, !is_absent && is_missed && sw_feed_is_stale(e, i), "过期未报",      \
-          "STALE")                                                                                 \
+    FIELD("is_stale", BOOLEAN, !is_absent && is_missed(e, i, held), "过期未报", "STALE")           \
     FIELD("is_absent", BOOLEAN, is_absent, .description = "The county does not expect its data.")  \
     FIELD("has_batches", BOOLEAN, f->batch, NULL)                                                  \
     FIELD_IF(b->day > 0, "closed_on", DATE, b->day, "最近一批", "LAST BATCH")                      \
@@ -187,9 +206,6 @@ static void put_feed(struct sw_listing *l, const void *item)
     const uint64_t *held = l->shared;
     const sw_day heard = sw_feed_last_heard(e, i);
     const bool is_absent = sw_feed_is_absent(e->rules, f->name, heard);
-    /* A feed that has never reported is missed only once an alert waits for it, or the county has
-     * waited long enough to be notified. */
-    const bool is_missed = heard > 0 || held[i] > 0 || watch->trouble[SW_FEED_SILENT] != 0;
     const struct reception r = reception_of(l->context, f->name);
     const int32_t delay = sw_feed_usual_delay(e, i);
     const int64_t refused = open_refusals(l, f->name);
@@ -214,11 +230,7 @@ static void each_feed(struct sw_listing *l)
     struct sw_engine *e = l->out.engine;
     const struct sw_schema *s = e->rules->schema;
 
-    l->shared = SW_ARENA_ARRAY(&e->arena, uint64_t, s->n_feeds + 1);
-    for (uint32_t h = 0; h < sw_household_count(e); h++)
-        count_held(e, h, l->shared);
-    for (uint32_t a = 0; a < sw_area_count(e); a++)
-        count_held(e, AREA_BIT | a, l->shared);
+    l->shared = held_by_feed(e);
     for (uint32_t i = 0; i < s->n_feeds; i++) {
         if (is_listed(l, i))
             sw_listing_offer(l, &i);
@@ -243,31 +255,32 @@ static const struct sw_result_type condition_type = {
                                 [TROUBLED] = SW_CHOICE("troubled", "有问题", "PROBLEMS"),
                                 [DOWN] = SW_CHOICE("down", "连不上", "DOWN"))};
 
-static enum condition condition_of(const struct sw_engine *e, uint32_t feed, struct reception r)
+static enum condition condition_of(const struct sw_engine *e, uint32_t feed, struct reception r,
+                                   const uint64_t *held)
 {
     const sw_day *trouble = sw_feed_get(e, feed)->trouble;
-    const bool was_heard = sw_feed_last_heard(e, feed) > 0;
 
     if (r.is_down)
         return DOWN;
-    if (was_heard ? sw_feed_is_stale(e, feed) : trouble[SW_FEED_SILENT] != 0)
+    if (is_missed(e, feed, held))
         return OVERDUE;
     for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++) {
         if (trouble[t] != 0)
             return TROUBLED;
     }
-    return was_heard ? REPORTS : AWAITED;
+    return sw_feed_last_heard(e, feed) > 0 ? REPORTS : AWAITED;
 }
 
 #define SUMMARY(FIELD, FIELD_IF)                                                                   \
     FIELD("feed", TEXT, f->name, "部门", "FEED")                                                   \
     FIELD_IF(heard > 0, "heard_on", DATE, heard, "最近消息", "HEARD")                              \
-    FIELD("state", CHOICE(condition_type), condition_of(e, i, r), "情况", "STATE")
+    FIELD("state", CHOICE(condition_type), condition_of(e, i, r, held), "情况", "STATE")
 const struct sw_result_type sw_feed_summary_type = {"FeedSummary", SW_FIELDS(SUMMARY)};
 
 void sw_feed_summaries_put(const struct sw_result *out, const struct sw_feed_context *context)
 {
-    const struct sw_engine *e = out->engine;
+    struct sw_engine *e = out->engine;
+    const uint64_t *held = held_by_feed(e);
 
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
         const struct sw_feed *f = &e->rules->schema->feeds[i];

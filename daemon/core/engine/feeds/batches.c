@@ -338,6 +338,14 @@ static bool is_expected(const struct sw_engine *e, uint32_t feed)
            !sw_feed_is_absent(e->rules, s->feeds[feed].name, sw_feed_last_heard(e, feed));
 }
 
+bool sw_feed_is_overdue(const struct sw_engine *e, uint32_t feed)
+{
+    const int32_t period = e->rules->schema->feeds[feed].period;
+
+    return period > 0 && e->feeds->watch[feed].known != 0 && is_expected(e, feed) &&
+           e->today > last_heard(e, feed) + period;
+}
+
 void sw_feeds_pass_day(struct sw_engine *e)
 {
     const struct sw_schema *s = e->rules->schema;

@@ -64,6 +64,9 @@ is "$(page_values C3 /api/v1/report/overview '.unacknowledged_count, .place_over
 like "$(page C3 '/api/v1/report/overview?area=610999102000')" "status=40" "and no other township"
 is "$(overview '.feed_summaries | map(select(.heard_on) | [.feed, .heard_on, .state.name] | join(" ")) | .[0]')" \
     '"医保局 2026-03-17 reports"' "a department's last report is shown"
+feed_states() { overview '[.feed_summaries[] | select(.heard_on | not) | [.feed, .state.name == "overdue"]]'; }
+is "$(feed_states)" "$(items feed list | jq -sc 'map(select((.heard_on | not) and .period_days > 0) | [.feed, .is_stale])')" \
+    "one that has never reported is overdue when the list of feeds says so"
 trail() { shouwang audit list --format json --limit 100 "$@" | jq -c '[.items[].seq]'; }
 of_day() { db "select seq from audit_record where at / 1000000 - $(date -d "$1 00:00 +0800" +%s) between 0 and 86399
     and kind = 'changed' order by seq desc" | jq -sc .; }
@@ -91,4 +94,11 @@ same_as_anew "the cache and the steps after it give the reports of the whole dat
 becomes 2 "a restart reads the steps again" fills
 shouwang household erase H200421 --by 吴专干 --reason 本人申请 --yes >>"$work/acts.log" 2>&1
 same_as_anew "an erasure, which closes a case without a step, changes them at once"
+
+# The county went live on 4 March, and this department reports every 35 days.
+state_of() { overview ".feed_summaries[] | select(.feed == \"$1\") | .state.name"; }
+go_to 2026-04-08
+is "$(state_of 民政局)" '"awaited"' "a department's first report is awaited for one period"
+go_to 2026-04-09
+is "$(state_of 民政局)" '"overdue"' "and is then overdue"
 done_testing
