@@ -1,7 +1,7 @@
 // Tests the overview on the first page: its look, its links, and how it renews itself.
 import assert from 'node:assert/strict';
 import { browser, complaints, inspect, sees, settled, visit } from './browser.js';
-import { COUNTY, County, phoneOf } from './county.js';
+import { COUNTY, County, phoneOf, until } from './county.js';
 import { done, test } from './tap.js';
 
 const county = await new County().open({ households: 300 });
@@ -76,6 +76,41 @@ await test('the township with most reds that wait comes first, and all reasons a
   const later = await visit(county, 'county', '/workbench', { width: 1366 });
   await sees(later.locator('.advice'), /先问大溪镇：2件红色尚未确认，\d件红色逾期，共逾期\d件/);
   await sees(later.locator('.departments'), '5天前');
+});
+
+await test('the list behind the red figure begins with what nobody has acknowledged', async () => {
+  const later = await visit(county, 'county', '/workbench', { width: 1366 });
+  const newest = await county.collapse('H1004');
+  await county.reply('cadre', '收到');
+  const unheard = await county.collapse('H1005');
+  await county.reply('cadre', `${await county.collapse('H1006')} 1`);
+  await later.locator('.levels p a').first().click();
+  await sees(later, newest);
+  assert.equal(await later.locator('tbody a[href^="#case/"]').first().innerText(), String(unheard));
+  await later.context().close();
+});
+
+await test('the messages are not called fine while one has not arrived', async () => {
+  const later = await visit(county, 'county', '/workbench', { width: 1366 });
+  await sees(later.locator('.sending'), '消息通道正常');
+  county.refused = phoneOf('colleague');
+  await county.collapse('H1058');
+  await until('a dead letter', async () => (await county.tool('message', 'dead')).includes('程敬堂'));
+  county.refused = 'nobody';
+  await later.reload();
+  await sees(later.locator('.sending.calls'), '有短信没送到');
+  await later.context().close();
+});
+
+await test('an overdue department opens with its reason', async () => {
+  county.setClock('2027-01-04T10:30');
+  await county.tool('clock', 'confirm', '--yes');
+  const later = await visit(county, 'county', '/workbench', { width: 1366 });
+  await later.locator('.departments .overdue').filter({ hasText: '还没报过，过期' }).first().getByRole('link').click();
+  await sees(later.locator('tbody .bad'), /应每\d+天一次/);
+  assert.equal(await later.locator('tbody tr').count(), 1);
+  await inspect(later, 'department', [360, 1366]);
+  await later.context().close();
 });
 
 await test('a county without households does not pass for one without need', async () => {

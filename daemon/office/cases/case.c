@@ -555,6 +555,16 @@ static struct sw_sort_key by_deadline(const struct sw_listing *l, const void *it
     return SW_SORT_KEY(sw_clock_due(c) == 0 ? SW_TIME_NEVER : c->due, c->number);
 }
 
+/* Orders by deadline too, but unacknowledged red alerts come first. */
+static struct sw_sort_key unacknowledged_first(const struct sw_listing *l, const void *item)
+{
+    struct sw_sort_key key = by_deadline(l, item);
+
+    if (sw_is_unacknowledged(l->out.engine, sw_item_index(item)))
+        key.first -= SW_TIME_NEVER;
+    return key;
+}
+
 static struct sw_sort_key by_rank(const struct sw_listing *l, const void *item)
 {
     uint32_t rank = turn_of(l->out.engine, l->shared, sw_item_index(item)).rank;
@@ -658,7 +668,7 @@ const struct sw_resource sw_case_resource = {
          .values = &group_type},
         {.arg = {"all", NULL, N_("include closed and routine cases"), .type = SW_ARG_FLAG}}),
     SW_ORDERS({"new", .key = newest_first, .is_natural = true}, {"due", .key = by_deadline},
-              {"rank", .key = by_rank}),
+              {"rank", .key = by_rank}, {"urgent", .key = unacknowledged_first}),
 };
 
 /* ---- the viewer's own cases --------------------------------------------------------------- */

@@ -245,7 +245,7 @@ export function Cases({ at, go, map }) {
         held: '等待发送',
       }),
     ],
-    ['sort', '顺序', '新的在前', options({ due: '最急的在前' })],
+    ['sort', '顺序', '新的在前', options({ urgent: '最急的在前' })],
   ];
   const [isFolded, setFolded] = useState(true); // only narrow screens fold the filters
   const chosenCount = filters.filter(([key]) => at[key]).length;

@@ -75,8 +75,11 @@ function feedCondition(f) {
   const isDown = [...f.links, ...f.subscriptions].some(l => l.is_down);
   const problems = f.troubles.map(t => t.text);
   if (isDown) problems.unshift('收不到新数据，请找系统管理员');
-  if (problems.length > 0 || (f.is_stale && f.heard_on))
-    return html`<span class="bad">${problems.join('；') || '过期'}</span>`;
+  if (f.is_stale && problems.length === 0)
+    problems.push(
+      `过期：${f.heard_on ? '上次以后没有再报' : '还没报过'}，应每${f.period_days}天一次`
+    );
+  if (problems.length > 0) return html`<span class="bad">${problems.join('；')}</span>`;
   if (f.is_absent) return '本县没有这项数据';
   if (f.refused_count) return '有没收下的，请核对';
   return f.heard_on ? '正常' : '等第一次报送';
@@ -111,21 +114,23 @@ const reminderSwitch = (f, all) =>
   `;
 
 /**
- * With `isTroubled`, lists only the departments that the to-do page counts.
- * @param {{isTroubled?: boolean}} props
+ * Lists only the department `feed`, or with `isTroubled` those that the to-do page counts.
+ * @param {{feed?: string, isTroubled?: boolean}} props
  */
-export const Departments = ({ isTroubled } = {}) => html`
+export const Departments = ({ feed, isTroubled } = {}) => html`
   <${Card}
     title=${isTroubled ? '未报送或数据异常的部门' : '各部门报送情况'}
     icon="i-table"
     note="“通常滞后”从事情发生算到本系统收到。报得越晚，干部知道得越晚。"
-    actions=${isTroubled && html`<a href="#upload">导入表格，看全部部门</a>`}
+    actions=${(feed || isTroubled) && html`<a href="#upload">导入表格，看全部部门</a>`}
   >
     ${loaded(useData('feed/list', { limit: 1000 }), ({ items }) =>
       table({
         label: '各部门报送情况',
         id: 'feed',
-        rows: items.filter(f => !isTroubled || f.troubles.length > 0 || f.lost_at),
+        rows: items.filter(f =>
+          feed ? f.feed === feed : !isTroubled || f.troubles.length > 0 || f.lost_at
+        ),
         columns: {
           '部门': f => f.feed || '没写来源的',
           '情况…': f => [feedCondition(f), feedDetails(f)],

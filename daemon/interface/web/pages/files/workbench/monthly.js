@@ -215,7 +215,7 @@ export function Report({ at, go, places }) {
   const saveFamilies = () =>
     download(`还在等的户-${me.name}-${me.today}`, 'case/list', {
       only: 'waiting',
-      sort: 'due',
+      sort: 'urgent',
       area,
     }).then(() => '导出了，已记下是你导出的。');
   return html`

@@ -38,7 +38,7 @@ const OpenCases = ({ open_count, open_by_level }) => html`
       <p>
         ${open_by_level.map(
           ({ level, count }) =>
-            html`<a href=${link('cases', { level: level.name })}
+            html`<a href=${link('cases', { level: level.name, sort: 'urgent' })}
               ><${Level} level=${level} />${count}</a
             >`
         )}
@@ -54,10 +54,12 @@ const OpenCases = ({ open_count, open_by_level }) => html`
 
 /** @param {State} state */
 function Sending({ sending, held_count, dead_letter_count }) {
-  const works = sending && sending.name === 'works';
+  const isUp = sending && sending.name === 'works';
+  const works = isUp && !dead_letter_count;
+  const label = isUp && !works ? '有短信没送到' : sending ? sending.label : '不详';
   return html`
     <div class="figure sending ${works ? '' : 'calls'}">
-      <b class=${works ? 'i-done' : 'i-warning'}>${sending ? sending.label : '不详'}</b>
+      <b class=${works ? 'i-done' : 'i-warning'}>${label}</b>
       <p>
         <a href="#cases?only=held">等待发送 ${held_count}</a>
         ${
@@ -139,7 +141,7 @@ function Departments({ feed_summaries: feeds }) {
   const summary = ({ feed, heard_on, state }) => html`
     <span>${feed}</span>
     <small title=${heard_on}>
-      ${[heard_on && daysAgo(heard_on), state.name !== 'reports' && state.label].filter(Boolean).join('，')}
+      ${[heard_on ? daysAgo(heard_on) : state.name === 'overdue' && '还没报过', state.name !== 'reports' && state.label].filter(Boolean).join('，')}
     </small>
   `;
   return html`
@@ -149,7 +151,10 @@ function Departments({ feed_summaries: feeds }) {
         ${feeds.map(
           f => html`
             <li class=${f.state.name}>
-              <${can('resolve') ? 'a' : 'div'} href=${can('resolve') && '#upload'}>${summary(f)}<//>
+              <${can('resolve') ? 'a' : 'div'}
+                href=${can('resolve') && link('upload', { feed: f.feed })}
+                >${summary(f)}<//
+              >
             </li>
           `
         )}
@@ -189,7 +194,9 @@ function Places({ place_overviews: places }) {
   const most = Math.max(...places.map(place => place.open_count));
   /** @type {(place: Place, n: number, filter: Record<string, string>, style?: string) => Content} */
   const count = (place, n, filter, style = '') =>
-    html`<a class=${n > 0 ? style : 'dim'} href=${link('cases', { area: place.code, ...filter })}
+    html`<a
+      class=${n > 0 ? style : 'dim'}
+      href=${link('cases', { area: place.code, ...filter, sort: 'urgent' })}
       >${n}</a
     >`;
   /** @type {[string, (place: Place) => Content][]} */
@@ -270,7 +277,7 @@ export const Overview = ({ source, areas }) => html`
                 calls
                 n=${state[key]}
                 label=${label}
-                href=${link('cases', { ...filter, sort: 'due' })}
+                href=${link('cases', { ...filter, sort: 'urgent' })}
               />
             `
           )}

@@ -176,9 +176,11 @@ const useCases = (at, name, label, filter) =>
     name,
     label,
     operation: 'case/list',
-    args: { ...filter, sort: 'due' },
+    args: { ...filter, sort: 'urgent' },
     row: caseRow,
-    hint: html`<a href=${link('cases', { ...filter, sort: 'due' })}>到预警列表里成批办理、打印</a>`,
+    hint: html`<a href=${link('cases', { ...filter, sort: 'urgent' })}
+      >到预警列表里成批办理、打印</a
+    >`,
   });
 
 /**

@@ -631,6 +631,7 @@ function History({ uploads, open }) {
 
 /** @param {PageProps} props */
 export function Import({ at, places }) {
+  if (at.feed) return html`<${Departments} feed=${at.feed} />`;
   if (at.kind === 'feed') return html`<${Departments} isTroubled />`;
   const isWaitingOnly = at.kind === 'upload';
   return html`
