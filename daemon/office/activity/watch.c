@@ -531,6 +531,39 @@ static bool read_kinds(struct watch *w)
     return true;
 }
 
+/* Checks whether the daemon knows no such household or area. One that is down cannot say. */
+static bool is_unregistered(struct sw_call *call, const char *kind, struct sw_str id)
+{
+    struct sw_json *found;
+    struct sw_err err;
+
+    return id.n > 0 &&
+           sw_call_daemon(call, "register find",
+                          SW_OBJECT(call, {"name", sw_call_subject(call, kind, id)}), &found,
+                          &err) == SW_STATUS_OK &&
+           sw_json_first(found, "register_entries") == NULL;
+}
+
+/* Refuses a filter on an unknown case or place, because its silence would be believed. */
+static enum sw_status check_filters(struct watch *w)
+{
+    struct sw_call *call = w->call;
+    const char *option = NULL;
+
+    read_case(w, w->number);
+    if (w->rc == SW_OK && w->number >= 0 && w->now.of.number == 0)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("this case does not exist or is not yours"));
+    if (is_unregistered(call, "household", w->household))
+        option = "--household";
+    else if (is_unregistered(call, "area", w->area))
+        option = "--area";
+    return option == NULL
+               ? SW_STATUS_OK
+               : sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%s: \"%.*s\" is not registered"),
+                              option, SW_STR_ARG(sw_arg(call, option + strlen("--"))));
+}
+
 static enum sw_status watch(struct sw_call *call)
 {
     struct watch w = {.call = call,
@@ -547,6 +580,8 @@ static enum sw_status watch(struct sw_call *call)
         return SW_STATUS_INVALID;
     w.household = sw_call_stored_id(call, sw_arg(call, "household"));
     status = read_place(&w);
+    if (status == SW_STATUS_OK && sw_arg(call, "cursor").n == 0)
+        status = check_filters(&w);
     if (status != SW_STATUS_OK)
         return status;
     put_result(&w);

@@ -43,4 +43,9 @@ struct sw_outlook sw_outlook_until(struct sw_call *call, sw_time end);
  * otherwise fill the list with the same texts every half hour. */
 void sw_outlook_fold(struct sw_outlook *o, const struct sw_engine *e);
 
+/* A row of `upcoming`, and the totals that follow the rows. */
+extern const struct sw_result_type sw_upcoming_type, sw_upcoming_totals_type;
+/* Prints the result of `upcoming` as text. */
+void sw_upcoming_print(const struct sw_json *result, FILE *out);
+
 #endif

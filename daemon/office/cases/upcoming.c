@@ -4,6 +4,7 @@
 #include "office/cases/cases_internal.h"
 #include "office/cases/outlook.h"
 #include "office/messages/messages.h"
+#include "service/delivery/outbox.h"
 #include <stdlib.h>
 
 enum { DAYS_USUAL = 7, DAYS_MAX = 31 };
@@ -66,7 +67,7 @@ static void put_cases(const struct sw_listing *l, const struct sw_upcoming *u)
     FIELD_IF(u->text.n > 0 && (!is_message || v->has_message_texts), "text", TEXT, u->text,        \
              "内容", "TEXT", "That of a message is only for callers on the server.")
 
-static const struct sw_result_type upcoming_type = {"Upcoming", SW_FIELDS(UPCOMING)};
+const struct sw_result_type sw_upcoming_type = {"Upcoming", SW_FIELDS(UPCOMING)};
 
 static void put_item(struct sw_listing *l, const void *item)
 {
@@ -101,6 +102,8 @@ static void put_days(const struct sw_result *out, const struct view *v, int32_t 
 #define TOTALS(FIELD, FIELD_IF)                                                                    \
     FIELD("daily_totals", LIST(OBJECT(day_type)), put_days(sw_call_result(call), &v, days),        \
           "每天合计", "BY DAY", "They count all pages.")
+
+const struct sw_result_type sw_upcoming_totals_type = {SW_FIELDS(TOTALS)};
 
 /* ---- the list ----------------------------------------------------------------------------- */
 
@@ -171,7 +174,7 @@ static struct sw_sort_key soonest_first(const struct sw_listing *l, const void *
 }
 
 static const struct sw_resource upcoming_resource = {
-    .type = &upcoming_type,
+    .type = &sw_upcoming_type,
     .put = put_item,
     .each = each_item,
     .area_of = area_of,
@@ -194,6 +197,7 @@ static enum sw_status list_in_child(struct sw_call *call)
     const int32_t days = (int32_t)sw_arg_number(call, "days", DAYS_USUAL);
     struct view v = {.today = sw_local_day(e, sw_service_now(call->api->service)),
                      .has_message_texts = call->caller == SW_CALLER_LOCAL};
+    const size_t waiting = sw_outbox_count_until(call->api->outbox, SW_TIME_NEVER);
     enum sw_status status;
 
     v.outlook = sw_outlook_until(call, sw_local_midnight(e, v.today + days + 1));
@@ -203,6 +207,11 @@ static enum sw_status list_in_child(struct sw_call *call)
     SW_PUT_FIELDS(sw_call_result(call), TOTALS);
     sw_call_note(call, _("This supposes that no data comes in, that nobody answers, and that every "
                          "text is delivered."));
+    if (waiting > 0)
+        sw_call_note(call,
+                     _("Messages that wait in the outbox are not listed (%zu now). While a gateway "
+                       "fails, texts leave later than shown."),
+                     waiting);
     free(v.outlook.rows.at);
     return status;
 }
@@ -252,8 +261,8 @@ const struct sw_operation sw_upcoming_operations[] = {
         .uses_county_term = true,
         .handler = upcoming,
         .resource = &upcoming_resource,
-        .result = SW_RESULT(TOTALS),
-        .prints_result = true,
+        .result = &sw_upcoming_totals_type,
+        .render = sw_upcoming_print,
         .default_limit = 100,
     },
     {0},

@@ -95,13 +95,31 @@ static struct sw_str bare_id(struct sw_str subject)
     return slash < subject.n ? sw_str_sub(subject, slash + 1, subject.n) : subject;
 }
 
+/* The state of a search for the events about one subject. */
+struct search {
+    struct sw_str kind; /* such as "person/", or empty for any */
+    struct sw_str id;
+    bool is_found;
+};
+
+/* Checks whether an event has this subject, or names this person or household in its data. */
+static bool is_about(const struct sw_json *event, const struct search *s)
+{
+    static const char *const kinds[] = {"person", "household"};
+    const struct sw_str subject = sw_json_text(event, "subject");
+
+    for (size_t i = 0; i < SW_COUNTOF(kinds); i++) {
+        if ((s->kind.n == 0 || sw_str_is(sw_str_sub(s->kind, 0, s->kind.n - 1), kinds[i])) &&
+            sw_str_eq(id_of(event, kinds[i]), s->id))
+            return true;
+    }
+    return sw_str_starts(subject, s->kind) && sw_str_eq(bare_id(subject), s->id);
+}
+
 static bool has_subject(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
 {
-    const struct sw_str subject = sw_json_text(((const struct logged *)item)->event, "subject");
-    const struct sw_str kind = {wanted.text.p, wanted.text.n - bare_id(wanted.text).n};
-
-    return sw_str_starts(subject, kind) &&
-           sw_str_eq(bare_id(subject), *(const struct sw_str *)l->shared);
+    (void)wanted;
+    return is_about(((const struct logged *)item)->event, l->shared);
 }
 
 /* ---- the resource ------------------------------------------------------------------------- */
@@ -121,6 +139,7 @@ static bool is_report(const struct sw_ruleset *rules, struct sw_str type)
 static bool offer_batch(struct sw_listing *l, int64_t *seq, sw_time since)
 {
     struct sw_store_cursor u = sw_query_cursor(l->query, QUERY_EVENTS_BEFORE);
+    struct search *search = l->shared;
     struct sw_arena arena = {0};
     size_t n = 0;
 
@@ -132,6 +151,7 @@ static bool offer_batch(struct sw_listing *l, int64_t *seq, sw_time since)
 
         if (in.now < since)
             break;
+        search->is_found = search->is_found || is_about(e.event, search);
         if (is_report(l->out.rules, sw_json_text(e.event, "type")))
             sw_listing_offer(l, &e);
         *seq = in.seq;
@@ -145,15 +165,24 @@ static bool offer_batch(struct sw_listing *l, int64_t *seq, sw_time since)
 static void each_event(struct sw_listing *l)
 {
     const struct sw_filter_value day = sw_listing_filter(l, "since");
-    struct sw_str id = sw_call_stored_id(l->context, bare_id(sw_listing_filter(l, "about").text));
+    const struct sw_str about = sw_listing_filter(l, "about").text;
+    /* Only a search of the whole log can show that the subject is unknown. */
+    struct search search = {.kind = {about.p, about.n - bare_id(about).n},
+                            .id = sw_call_stored_id(l->context, bare_id(about)),
+                            .is_found = about.n == 0 || day.text.n > 0 || l->paging->has_cursor};
     int64_t seq = l->paging->has_cursor ? -l->paging->after.first : INT64_MAX;
     sw_time since = day.text.n > 0 ? day.number * 86400 * SW_SECOND : 0;
 
     since -= sw_local_utc_offset(since) * SW_SECOND;
-    l->shared = &id;
+    l->shared = &search;
     while (offer_batch(l, &seq, since))
         continue;
     l->shared = NULL;
+    if (l->err.code == SW_OK && !search.is_found)
+        l->err.code =
+            sw_fail(&l->err, SW_ENOTFOUND,
+                    _("no event names %.*s; give an id such as household/H1 or person/P1"),
+                    SW_STR_ARG(about));
 }
 
 static struct sw_sort_key newest_first(const struct sw_listing *l, const void *item)
@@ -173,7 +202,7 @@ const struct sw_resource sw_logged_event_resource = {
          .values = &sw_event_type_type},
         {{"source", "SOURCE", .help = N_("only events with this source")}, .matches = has_source},
         {{"about", "SUBJECT",
-          .help = N_("only events with this subject, such as household/H1 or person/P1")},
+          .help = N_("only events that name this subject, such as household/H1 or person/P1")},
          .matches = has_subject},
         {.arg = {"since", "DATE", N_("only events received on this day or later"),
                  .type = SW_ARG_DATE}}),

@@ -35,7 +35,8 @@ const struct sw_operation sw_register_operations[] = {
     {
         .name = "register find",
         .summary = N_("Find the areas, cadres and teams that have a name"),
-        .args = SW_ARGS({"name", "NAME", N_("a name, or a cadre's phone number"),
+        .args = SW_ARGS({"name", "NAME",
+                         N_("a name, a cadre's phone number, household/ID or area/CODE"),
                          .is_required = true, .is_positional = true}),
         .example = "石桥村",
         .kind = SW_OP_DOCUMENT,

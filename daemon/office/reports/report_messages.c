@@ -157,7 +157,7 @@ static void put_report(struct report *r, int32_t month)
 enum sw_status sw_report_messages(struct sw_call *call)
 {
     static const char *const names[] = {"kind", "town", "rule", "gateway"};
-    const int32_t month = sw_call_month(call);
+    int32_t month;
     struct report r = {.call = call};
     struct sw_outlines *outlines;
 
@@ -165,7 +165,7 @@ enum sw_status sw_report_messages(struct sw_call *call)
         if (sw_str_is(sw_arg(call, "group_by"), names[by]))
             r.by = by;
     }
-    if (sw_call_area(call, &r.area) != SW_STATUS_OK)
+    if (sw_call_month(call, &month) != SW_STATUS_OK || sw_call_area(call, &r.area) != SW_STATUS_OK)
         return SW_STATUS_INVALID;
     outlines = sw_call_outlines(call, SW_BILL_OUTLINES);
     if (outlines == NULL)

@@ -44,14 +44,18 @@ enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, struct 
     return SW_STATUS_OK;
 }
 
-int32_t sw_call_month(struct sw_call *call)
+enum sw_status sw_call_month(struct sw_call *call, int32_t *month)
 {
     struct sw_str typed = sw_arg(call, "month");
+    const int32_t now = sw_call_current_month(call);
     sw_day first;
 
+    *month = now - 1;
     if (sw_date_parse(sw_arena_printf(&call->arena, "%.*s-01", SW_STR_ARG(typed)), &first))
-        return sw_month_of(first);
-    return sw_call_current_month(call) - 1;
+        *month = sw_month_of(first);
+    return *month <= now ? SW_STATUS_OK
+                         : sw_call_fail(call, SW_STATUS_INVALID, _("%.*s has not begun yet"),
+                                        SW_STR_ARG(typed));
 }
 
 enum sw_status sw_call_area(struct sw_call *call, uint32_t *area)
@@ -100,8 +104,10 @@ enum sw_status sw_report_month(struct sw_call *call)
     uint32_t area;
     const int32_t now = sw_call_current_month(call);
     const int64_t year = sw_arg_number(call, "year", 0);
-    struct sw_report_span span = {sw_call_month(call), sw_arg(call, "year").n > 0};
+    struct sw_report_span span = {.is_year = sw_arg(call, "year").n > 0};
 
+    if (sw_call_month(call, &span.last) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
     if (span.is_year &&
         (sw_arg(call, "month").n > 0 || year < FIRST_YEAR || year > now / SW_MONTHS))
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,

@@ -16,8 +16,8 @@ enum sw_status sw_report_month(struct sw_call *call);
 void sw_report_month_print(const struct sw_json *report, FILE *out);
 /* Returns the current month in the county's time zone. */
 int32_t sw_call_current_month(struct sw_call *call);
-/* Returns the month of the argument "month" or, if there is none, the previous one. */
-int32_t sw_call_month(struct sw_call *call);
+/* Stores the month of the argument "month", by default the previous one. A future one fails. */
+enum sw_status sw_call_month(struct sw_call *call, int32_t *month);
 /* Counts the figures of an area and span (sw_progress_new()), and writes them with `put`.
  * Records an error if the database fails. Only in the CLI or in a child of the daemon. */
 enum sw_status sw_call_put_progress(struct sw_call *call, uint32_t area, struct sw_report_span span,

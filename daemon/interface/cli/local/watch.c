@@ -223,7 +223,10 @@ enum sw_status cli_watch(struct sw_call *call)
     if (f.status != SW_STATUS_OK)
         sw_call_fail(call, f.status, "%.*s", SW_STR_ARG(sw_buf_view(&f.error)));
     else if (is_once && !f.has_printed)
-        sw_call_note(call, _("nothing has happened; --since 1d looks further back"));
+        sw_call_note(call, "%s",
+                     sw_arg(call, "since").n > 0
+                         ? _("nothing has happened in that time")
+                         : _("nothing has happened; --since 1d looks further back"));
     sw_activities_put_none(call, sw_buf_view(&f.cursor));
     call->output =
         SW_OUTPUT_TABLE; /* which prints nothing of that, so no document follows the lines */

@@ -51,6 +51,11 @@ is "$(shouwang upcoming --limit 1000 --format json | jq -c '[([.items[] | .count
 is "$(stored)" "$before" "nothing is stored"
 like "$(shouwang upcoming --format csv | head -1)" GATEWAY "it can be exported"
 like "$(shouwang upcoming 2>&1)" "This supposes that no data comes in" "the table says what it supposes"
+for language in en zh_CN; do
+    LANGUAGE=$language shouwang upcoming --limit 1000 >"$work/table" 2>/dev/null
+    is "$(($(LC_ALL=C.UTF-8 wc -L <"$work/table") <= 100))" 1 "no line of it is wider than 100 columns ($language)"
+done
+like "$(tr -d ' \n' <"$work/table")" "$(week '[.items[] | select(.kind.name == "text")][0].text' | tr -d ' ')" "and the texts are whole"
 
 # ---- filters, rights and masks -------------------------------------------------------------------
 
@@ -124,5 +129,14 @@ sed -i "/^gateways:/a\\  phone: {profile: http-hmac, variants: [voice], params: 
 start_daemon || exit 1
 house_lost H100422
 is "$(rows --days 1 --kind call --cadre 周专干 | jq -r '.[:2][].at[11:16]' | xargs)" "00:19 00:29" "a call is not picked up, and is dialled again"
+stop_daemon
+
+# ---- a gateway that fails ------------------------------------------------------------------------
+
+sed -i "/^  sms:/s|:$sink_port|:$sink_port/as/sms|" "$SHOUWANG_CONFIG"
+sink_mode sms down
+start_daemon || exit 1
+house_lost H1
+like "$(shouwang upcoming --days 0 2>&1)" "While a gateway fails, texts leave later" "the outlook does not hide an outbox that is stuck"
 stop_daemon
 done_testing

@@ -88,8 +88,22 @@ start_daemon
 is "$(items event list --type house.lost | jq -r .event_id | sed -n '1p; $p' | xargs)" "f30 f11" "event list shows the newest events"
 is "$(items event list --about household/H100422 --type house.lost | jq -r .data)" '{"cause":"flood","damage":"collapsed"}' \
     "and finds those of one subject"
+event bill medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":100}' | send
+about() { items event list --about "$1" | jq -r .event_type.name | xargs; }
+is "$(about person/P2) / $(about P2)" "medical.bill registry.person / medical.bill registry.person" \
+    "a person's events include a bill that came under the household"
+refused() { ! shouwang "$@" >/dev/null 2>"$work/why" && cat "$work/why"; }
+like "$(refused event list --about person/P99)" "no event names person/P99" "an unknown person is an error"
+like "$(refused watch --once --case 999)" "does not exist or is not yours" "so is an unknown case"
+like "$(refused watch --household H9)" '--household: "H9" is not registered' "or household"
+like "$(refused watch --once --area 610999109)" '--area: "610999109" is not registered' "or area"
+like "$(refused watch --once --area 大西镇)" "neither the name of an area nor its code" "or a mistyped name"
+like "$(refused report messages 2027-01)" "2027-01 has not begun yet" "or a future month"
+like "$(refused report month 2027-01)" "2027-01 has not begun yet" "also for the monthly report"
+is "$(past --case 100 --household H100422 --area 大溪镇 --kind rejected 2>&1)" "nothing has happened in that time" \
+    "filters that exist may match nothing, and --since is not advised again"
 is "$(items event list --limit 1000 | jq -r .event_type.name | grep -c '^page\.')" 0 "audit records are not among them"
-first=$(shouwang event list --source e2e --limit 31 --format json | jq -r .next_cursor)
+first=$(shouwang event list --source e2e --limit 32 --format json | jq -r .next_cursor)
 is "$(items event list --source e2e --cursor "$first" | jq -r .event_id)" fire "a cursor continues it"
 is_in_trail() { shouwang audit list --subject "household/$1" --format json | grep -qF "\"unix/$2 as "; }
 SUDO_USER=watcher past --kind level --all >/dev/null
