@@ -34,7 +34,7 @@ static bool is_area_code(struct sw_call *c, struct sw_str code)
         good = good && code.p[i] >= '0' && code.p[i] <= '9';
     if (!good)
         sw_call_fail(c, SW_STATUS_INVALID,
-                     _("--area: \"%.*s\" is neither the name of an area nor its code. Names work "
+                     _("--area: \"%.*s\" is no area's name or code. Names work "
                        "only while the daemon runs"),
                      SW_STR_ARG(code));
     return good;

@@ -97,7 +97,7 @@ like "$(refused event list --about person/P99)" "no event names person/P99" "an 
 like "$(refused watch --once --case 999)" "does not exist or is not yours" "so is an unknown case"
 like "$(refused watch --household H9)" '--household: "H9" is not registered' "or household"
 like "$(refused watch --once --area 610999109)" '--area: "610999109" is not registered' "or area"
-like "$(refused watch --once --area 大西镇)" "neither the name of an area nor its code" "or a mistyped name"
+like "$(refused watch --once --area 大西镇)" "is no area's name or code" "or a mistyped name"
 like "$(refused report messages 2027-01)" "2027-01 has not begun yet" "or a future month"
 like "$(refused report month 2027-01)" "2027-01 has not begun yet" "also for the monthly report"
 is "$(past --case 100 --household H100422 --area 大溪镇 --kind rejected 2>&1)" "nothing has happened in that time" \
