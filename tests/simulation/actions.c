@@ -1195,20 +1195,22 @@ static void enter_holidays(struct generator *g)
              sw_date_format(workday, date[2]));
 }
 
-/* Adds a mistaken rule and rolls it back. Its cases may get news or an answer while they wait, and
- * their withdrawal is approved, declined or left to expire. */
+/* Adds a mistaken rule and rolls it back. Its cases may get news or the rule back while they wait,
+ * and their withdrawal is approved, declined or left to expire. */
 static void undo_mistake(struct generator *g)
 {
-    static const char *const levels[] = {"orange", "red"};
+    static const char *const levels[] = {"orange", "orange", "red", "red, emergency: true"};
     static const char *const waits[] = {"1m", "3h", "2d"};
 
     emit(g,
          "amend reported.yaml rules: \"rules:\\n  - {rule: mistake, label: 写错的规则, level: %s, "
-         "when: hh.members_n == %u}\"\n",
-         PICK(g, levels), 3 + below(g, 2));
+         "when: %s}\"\n",
+         PICK(g, levels), one_in(g, 2) ? "hh.members_n == 1" : "hh.hazard_site");
     emit(g, "pass %s\nrollback\n", PICK(g, waits));
     if (one_in(g, 3))
         emit(g, "event house.lost H%u cause=wind damage=severe\n", household_with_case(g));
+    else if (one_in(g, 3))
+        emit(g, "rollback\n");
     emit(g, "pass %s\n", PICK(g, waits));
     if (!one_in(g, 3))
         emit(g, "as account/X2 review %s withdrawal by=X2 reason=看过了\n",

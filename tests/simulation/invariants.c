@@ -592,6 +592,18 @@ static void check_meant(const struct view *v, const struct case_memory *m, const
                  sw_case_number(v->engine, meant));
 }
 
+/* Checks whether a reply has the number of a withdrawn case with this one's family and cause. */
+static bool has_former_number(const struct sw_engine *e, const char *text, const struct sw_case *c)
+{
+    for (const struct sw_case *was = sw_case_at(e, 0); was < c; was++) {
+        if (was->subject == c->subject && was->cause_name == c->cause_name &&
+            was->closed != SW_DAY_NEVER && was->cleared == SW_DAY_NEVER &&
+            has_number(text, was->number))
+            return !sw_case_is_serious(e, c);
+    }
+    return false;
+}
+
 static void check_reply(const struct view *v, const struct case_memory *m, const struct sw_case *c)
 {
     const char *text = strchr(v->line, '"');
@@ -617,6 +629,7 @@ static void check_reply(const struct view *v, const struct case_memory *m, const
     if (is_other)
         violated(v->checker, INV_OTHER_FAMILY, "case %u changed", c->number);
     else if (!has_number(text, c->number) && !has_heard(v, phone, c->number) &&
+             !has_former_number(v->engine, text, c) &&
              !exempt(v->checker, EX_LEAD_CONFIRMED, may_confirm_lead(text, m, c)))
         violated(v->checker, INV_REPLY_REFERS, "case %u changed, of which %s never heard",
                  c->number, phone);

@@ -208,6 +208,11 @@ static void check_awaited_withdrawals(struct checker *c, const struct sw_engine 
         c->applied[INV_AWAITS_WITHDRAWAL] += awaits;
         if (awaits && !is_proposed(e, one))
             violated(c, INV_AWAITS_WITHDRAWAL, "nobody is asked about case %u", one->number);
+        if (one->correction == CORRECTION_UNDONE && one->closed == SW_DAY_NEVER &&
+            (sw_subject_of(e, one->subject)->level > 0 || one->verdict != VERDICT_NONE ||
+             one->ladder.emergency_until != 0))
+            violated(c, INV_AWAITS_WITHDRAWAL, "case %u has a cause, a finding or an emergency",
+                     one->number);
         for (uint32_t i = one->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
             const uint8_t waits = sw_notice_get(e, i)->waits;
 

@@ -9,7 +9,7 @@
 
 /* Event type: propose to withdraw the cases of the last `days` days that have neither a level nor a
  * finding. The other fields are `by` and `reason`. It adds an item of the kind below.
- * With `review` in place of `days`, it makes `by` the author of a rollback's proposal. */
+ * With `review` in place of `days`, it makes `by` the author of new rules' proposal. */
 #define SW_CASES_WITHDRAW    "withdrawal.propose"
 #define SW_WITHDRAWAL_REVIEW "withdrawal"
 
@@ -120,6 +120,8 @@ struct sw_review_kind {
 
 /* Checks whether SW_CASES_WITHDRAW would list the case, if it were proposed for these days. */
 bool sw_withdrawal_would_list(const struct sw_engine *e, uint32_t index, int64_t days);
+/* Checks whether a proposal waits whose approval would withdraw the case. */
+bool sw_withdrawal_is_proposed(const struct sw_engine *e, uint32_t index);
 
 /* Returns the i-th kind, or NULL after the last. */
 const struct sw_review_kind *sw_review_kind_at(size_t i);

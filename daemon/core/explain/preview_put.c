@@ -2,10 +2,10 @@
  * engine once with the active rules and once with the new ones. This file writes the differences:
  * the hits of each rule, the level of each household and area, and the resulting cases, tasks and
  * messages. */
-#include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/notify/storms/storms.h"
+#include "core/engine/review.h"
 #include "core/engine/review/tuning.h"
 #include "core/engine/state/frame/frame.h"
 #include "core/rules/describe/describe.h"
@@ -159,18 +159,18 @@ static uint8_t level_after(const struct comparison *c, uint32_t subject)
 /* What new rules do to a subject's case, in the order in which subjects are listed. */
 enum case_change { CASE_WITHDRAWABLE, CASE_CLOSES, CASE_OPENS, CASE_UNCHANGED };
 
-static bool awaits_withdrawal(const struct sw_engine *e, uint32_t subject)
+static bool is_proposed(const struct sw_engine *e, uint32_t subject)
 {
     const uint32_t index = sw_open_case(e, subject);
 
-    return index != SW_NONE && sw_case_awaits_withdrawal(e, sw_case_at(e, index));
+    return index != SW_NONE && sw_withdrawal_is_proposed(e, index);
 }
 
 static enum case_change case_change_of(const struct comparison *c, uint32_t subject)
 {
     const bool is_open = sw_subject_of(c->to, subject)->has_open_case;
 
-    if (awaits_withdrawal(c->to, subject) && !awaits_withdrawal(c->from, subject))
+    if (is_proposed(c->to, subject) && !is_proposed(c->from, subject))
         return CASE_WITHDRAWABLE;
     if (is_open == sw_subject_of(c->from, subject)->has_open_case)
         return CASE_UNCHANGED;
@@ -576,7 +576,7 @@ static void put_moved_cases(const struct comparison *c, uint32_t most)
     FIELD("opened_count", INTEGER, opened, NULL)                                                   \
     FIELD("closed_count", INTEGER, opened - open, NULL)                                            \
     FIELD("withdrawable_count", INTEGER, withdrawable,                                             \
-          .description = "Serious cases that a rollback proposes to withdraw.")                    \
+          .description = "Serious cases that the change proposes to withdraw.")                    \
     FIELD("moved_count", INTEGER, moved,                                                           \
           .description = "Open cases that get another state or step.")
 

@@ -126,7 +126,7 @@ static bool is_climbing(const struct sw_case *c)
 #define CASE(FIELD, FIELD_IF)                                                                      \
     FIELD("case", INTEGER, c->number, "编号", "CASE")                                              \
     FIELD("level", LEVEL, e->rules->level[sw_case_shown_level(c)].name, "等级", "LEVEL",           \
-          "Once the risk is gone, the level of the last alert.")                                   \
+          "Once the risk is gone, the level of its visit or last alert.")                          \
     FIELD("is_alert", BOOLEAN, c->kind == CASE_ALERT,                                              \
           .description = "False if the case began as the routine case of a monitored household.")  \
     FIELD("is_at_risk", BOOLEAN, c->level > 0, NULL)                                               \

@@ -48,7 +48,7 @@ static void on_timeout(struct ev_loop *loop, ev_timer *timer, int events)
     w->call = NULL;
 }
 
-/* Names the proposals to withdraw cases that a rollback has left, which are the items after `last`.
+/* Names the proposals to withdraw cases that new rules have left, which are the items after `last`.
  * If --by names an officer, they become that person's, and another has to approve them. */
 static void report_withdrawals(struct sw_call *call, uint32_t last)
 {
@@ -62,8 +62,8 @@ static void report_withdrawals(struct sw_call *call, uint32_t last)
             strcmp(item->kind, SW_WITHDRAWAL_REVIEW) != 0)
             continue;
         fprintf(call->text,
-                _("Orange or red cases that have lost their only cause: %u. They get no text until "
-                  "a second county officer decides on their withdrawal:\n"
+                _("Orange or red cases that have lost their only cause: %u. They stay open until "
+                  "a second county officer approves their withdrawal:\n"
                   "  shouwang review show %u\n  shouwang review approve %u --by NAME\n"),
                 item->count, item->number, item->number);
         if (item->author.cadre == SW_NONE && by != SW_NONE && sw_review_waits_for(e, item, by))

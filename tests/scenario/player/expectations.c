@@ -6,6 +6,7 @@
 #include "base/os/file.h"
 #include "base/text/scan.h"
 #include "base/text/utf8.h"
+#include "core/engine/cases/monitoring/routine.h"
 #include "core/engine/feeds/import_subjects.h"
 #include "core/engine/notify/tracking/delivery_status.h"
 #include "office/admin/admin_internal.h"
@@ -65,6 +66,8 @@ struct found_case {
     char due_text[SW_RFC3339_SIZE]; /* local, to the minute; "none" */
     double score;
     int64_t number;
+    struct sw_str shown; /* the level in lists and texts */
+    bool is_paused;
 };
 
 static void on_case(void *ctx, const struct sw_case_row *r)
@@ -93,6 +96,13 @@ static struct found_case find_case(struct play *p, struct sw_str subject)
 
     if (sw_query_cases(play_reader(p), &all, on_case, &f, &err) != SW_OK)
         bail(p, err.text);
+    if (f.found) {
+        const struct sw_engine *e = sw_service_engine(p->service);
+        const struct sw_case *c = sw_case_at(e, sw_case_find(e, f.number));
+
+        f.shown = e->rules->level[sw_case_shown_level(c)].name;
+        f.is_paused = c->clock.paused != 0;
+    }
     sw_rfc3339_format(f.due, sw_zone_offset(p->zone, f.due), f.due_text);
     f.due_text[16] = '\0'; /* 2026-03-09T23:59 */
     if (f.due == 0)
@@ -107,6 +117,8 @@ static bool field_is(const struct found_case *f, struct sw_str key, struct sw_st
     snprintf(score, sizeof(score), "%g", f->score);
     return (sw_str_is(key, "state") && sw_str_is(want, f->state)) ||
            (sw_str_is(key, "level") && sw_str_is(want, f->level)) ||
+           (sw_str_is(key, "shown") && sw_str_eq(want, f->shown)) ||
+           (sw_str_is(key, "paused") && sw_str_is(want, f->is_paused ? "yes" : "no")) ||
            (sw_str_is(key, "outcome") && sw_str_is(want, f->outcome)) ||
            (sw_str_is(key, "owner") && sw_str_is(want, f->owner)) ||
            (sw_str_is(key, "due") && sw_str_is(want, f->due_text)) ||

@@ -353,6 +353,13 @@ static struct sw_str not_in_this_state(struct sw_engine *e, const struct sw_case
                    : sw_arena_printf(&e->arena, "现在是“%.*s”，不能这样办", SW_STR_ARG(st->label));
 }
 
+/* Returns the refusal for an ended case whose family has an open one. */
+static struct sw_str name_newer_case(struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_arena_printf(&e->arena, "已办结，这户另有个案%u",
+                           sw_case_number(e, sw_open_case(e, c->subject)));
+}
+
 /* Checks whether the township or county has ruled on whether the alert is true, and so binds a
  * person with these `roles`. */
 static bool is_bound_by_ruling(const struct sw_engine *e, uint32_t index, uint8_t roles)
@@ -395,6 +402,8 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
 
     if (denies_new_alert(e, c, a))
         return sw_denial_refusal(e, c, a->by);
+    if (e->rules->workflow->state[c->state].end && sw_open_case(e, c->subject) != SW_NONE)
+        return name_newer_case(e, c);
     if (m->next == WORKFLOW_REFUSED || (c->kind == CASE_ROUTINE && c->closed != SW_DAY_NEVER))
         return not_in_this_state(e, c);
     if (!is_admitted(e, c, m, a->by, roles))
@@ -415,9 +424,6 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     if (sw_verdict_of(a->event) != VERDICT_NONE && c->verdict != sw_verdict_of(a->event) &&
         is_bound_by_ruling(e, index, roles))
         return SW_STR("上级已经裁定");
-    if (e->rules->workflow->state[c->state].end && sw_open_case(e, c->subject) != SW_NONE)
-        return sw_arena_printf(&e->arena, "已办结，这户另有个案%u",
-                               sw_case_number(e, sw_open_case(e, c->subject)));
     if (c->kind == CASE_ROUTINE && m->next != c->state && st->has_open_case)
         return sw_arena_printf(&e->arena, "这户还有预警%u在办。请在那件个案里办理",
                                sw_case_number(e, sw_open_case(e, c->subject)));
@@ -580,6 +586,10 @@ static struct sw_str refuse(struct sw_engine *e, uint32_t index, const struct sw
  * that it is listed and its sender gets a response. */
 static struct sw_str vote(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
+    const struct sw_case *c = sw_case_at(e, index);
+
+    if (sw_case_is_withdrawn(c) && sw_open_case(e, c->subject) != SW_NONE)
+        return refuse(e, index, a, name_newer_case(e, c));
     if (!sw_case_vote(e, index, a))
         return refuse(e, index, a,
                       sw_str(sw_is_area(e->cases->at[index].subject) ? "请回户主姓名"

@@ -107,6 +107,16 @@ static bool has_only_more_costs(const struct sw_engine *e, const struct sw_case 
     return c->verdict == VERDICT_TRUE && !is_cleared(e, c) && news_of(e, c->subject) == NEW_SUM;
 }
 
+/* Checks whether new rules give a case that awaits its withdrawal its cause and level back. No text
+ * has said that they were gone. */
+static bool is_restored(const struct sw_engine *e, const struct sw_case *c,
+                        const struct sw_evaluation *f)
+{
+    return c->correction == CORRECTION_UNDONE && f->by_standard && f->cause != SW_NONE &&
+           sw_case_was_raised_by(e, c, e->rules->rule[f->cause].name) &&
+           sw_subject_of(e, c->subject)->level == sw_owed_visit_level(c);
+}
+
 /* Returns the reason, in Chinese, why no message is sent when a further rule begins to hold for an
  * open case. Returns NULL if a message is to be sent. */
 static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
@@ -121,6 +131,8 @@ static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
         return is_more || (has_serious_news(e, c->subject, f) && !f->by_standard)
                    ? NULL
                    : "已解除，没有等级，不另发消息";
+    if (is_restored(e, c, f))
+        return "规则恢复了，原来的预警照旧，继续计时，不另发消息";
     /* The family was seen at this level, and a rule that had been switched off is back. */
     if (f->by_standard && c->correction == CORRECTION_RULES && level <= c->peak_level &&
         !sw_case_is_unanswered(e, c))
@@ -289,6 +301,15 @@ static void store_cause(struct sw_engine *e, uint32_t index, uint32_t rule, bool
                       begins && rule != SW_NONE ? rule : sw_graver_cause(e, subject, rule, before));
 }
 
+/* Records that the case has news, which overtakes a correction and any proposal to withdraw it. */
+static void note_news(struct sw_engine *e, uint32_t index)
+{
+    struct sw_case *c = sw_case_edit(e, index);
+
+    c->news_at = e->now;
+    c->correction = CORRECTION_NONE;
+}
+
 /* Requests the message about a case's news. */
 static void request_alert(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind,
                           const struct sw_evaluation *f)
@@ -298,8 +319,7 @@ static void request_alert(struct sw_engine *e, uint32_t index, enum sw_notice_ki
                              c->news_at != e->now && (news_of(e, c->subject) & ~NEW_SUM) == 0;
 
     c->cost_event = is_one_cost ? f->event : 0;
-    c->news_at = e->now;
-    c->correction = CORRECTION_NONE;
+    note_news(e, index);
     sw_case_request_notice(e, index, kind, NOTIFY_ALL, SW_NONE);
     if (f->cause != SW_NONE) {
         struct sw_notice_request *t = &e->cases->requests.at[e->cases->requests.n - 1];
@@ -336,6 +356,8 @@ static void announce(struct sw_engine *e, uint32_t index, enum outcome outcome,
     case OUTCOME_QUIET:
         sw_step(e, index, STEP_NOT_SENT, "%s", why_quiet(e, c, f));
         sw_case_mark_notified(e, index, false);
+        if (is_restored(e, c, f))
+            note_news(e, index);
         break;
     case OUTCOME_REPEAT: sw_step(e, index, STEP_NOT_SENT, "已经通知过，不再重复发送"); break;
     case OUTCOME_FIRST:

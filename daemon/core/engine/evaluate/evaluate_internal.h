@@ -23,6 +23,7 @@ struct sw_evaluator {
     sw_day rules_since;
     SW_ROWS(struct sw_past_version) past; /* oldest first */
     sw_time undone_since;                 /* see sw_undone_since() */
+    bool may_pause;                       /* see sw_rollback_may_pause() */
     /* True if new and withheld tasks have to be counted again, to detect a rule that creates too
      * many. */
     bool tasks_changed;

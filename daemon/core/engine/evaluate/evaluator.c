@@ -47,6 +47,7 @@ void sw_evaluator_walk(struct sw_walk *w, struct sw_engine *e)
     WALK_ROWS(w, e->evaluator->received);
     WALK_ROWS(w, e->evaluator->past);
     WALK_FIELD(w, e->evaluator->undone_since);
+    WALK_FIELD(w, e->evaluator->may_pause);
 }
 
 void sw_evaluator_count(const struct sw_engine *e, struct sw_engine_counts *out)

@@ -15,11 +15,11 @@ static uint64_t version_of(const struct sw_rule *r, uint64_t fingerprint)
     return r->enabled && !r->task && !sw_rule_is_claim(r) ? fingerprint : 0;
 }
 
-/* Records that a rule goes from the version `was` to `is`. If the rule has had `is` before, the
+/* Records that the rule `r` goes from the version `was` to `is`. If it has had `is` before, the
  * versions since then are undone and forgotten, so that a return to one of them is no rollback. */
-static void replace(struct sw_engine *e, struct sw_str name, uint64_t was, uint64_t is)
+static void replace(struct sw_engine *e, const struct sw_rule *r, uint64_t was, uint64_t is)
 {
-    const uint64_t rule = sw_siphash((struct sw_hash_key){0, 0}, name.p, name.n);
+    const uint64_t rule = sw_siphash((struct sw_hash_key){0, 0}, r->name.p, r->name.n);
     struct sw_evaluator *ev = e->evaluator;
     bool is_undone = false;
     uint32_t n_left = 0;
@@ -39,6 +39,8 @@ static void replace(struct sw_engine *e, struct sw_str name, uint64_t was, uint6
     ev->past.n = n_left;
     if (!is_undone)
         *SW_ADD(ev->past) = (struct sw_past_version){rule, was, e->now};
+    if (was != 0 && r->hard > 0 && (!is_undone || r->emergency))
+        ev->may_pause = false;
 }
 
 static void forget_old_versions(struct sw_engine *e)
@@ -59,6 +61,7 @@ struct sw_rule_set sw_rule_changes_record(struct sw_engine *e, const struct sw_r
     uint64_t before[RULES_MAX], now[RULES_MAX];
 
     e->evaluator->undone_since = SW_TIME_NEVER;
+    e->evaluator->may_pause = true;
     forget_old_versions(e);
     sw_rules_fingerprint(old, before);
     sw_rules_fingerprint(e->rules, now);
@@ -68,12 +71,15 @@ struct sw_rule_set sw_rule_changes_record(struct sw_engine *e, const struct sw_r
 
         if (was != SW_NONE && before[was] != now[i])
             sw_rules_add(&changed, i);
-        replace(e, r->name, was == SW_NONE ? 0 : version_of(&old->rule[was], before[was]),
-                version_of(r, now[i]));
+        if (was == SW_NONE)
+            replace(e, r, 0, version_of(r, now[i]));
+        else
+            replace(e, &old->rule[was], version_of(&old->rule[was], before[was]),
+                    version_of(r, now[i]));
     }
     for (uint32_t i = 0; i < old->n_rules; i++) {
         if (sw_rule_find(e->rules, old->rule[i].name) == SW_NONE)
-            replace(e, old->rule[i].name, version_of(&old->rule[i], before[i]), 0);
+            replace(e, &old->rule[i], version_of(&old->rule[i], before[i]), 0);
     }
     return changed;
 }
@@ -81,4 +87,9 @@ struct sw_rule_set sw_rule_changes_record(struct sw_engine *e, const struct sw_r
 sw_time sw_undone_since(const struct sw_engine *e)
 {
     return e->evaluator->undone_since;
+}
+
+bool sw_rollback_may_pause(const struct sw_engine *e)
+{
+    return e->evaluator->may_pause;
 }

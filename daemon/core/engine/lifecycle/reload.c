@@ -118,7 +118,7 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     sw_feeds_pass_day(e);
     sw_feeds_notify(e);
     if (!e->ctx.replaying)
-        sw_withdrawal_follow_rollback(e, sw_tuning_follow_activation(e, old));
+        sw_withdrawal_follow_rules(e, sw_tuning_follow_activation(e, old));
     sw_ruleset_free(old);
     return SW_VERDICT_ACCEPTED;
 }

@@ -412,6 +412,13 @@ static struct sw_str prompt_news(struct sw_engine *e, const struct sw_notice *n,
                       PHRASE("%s，%s", start, correction_words(c)));
 }
 
+/* Checks whether the case's level is above the last one that the receiver has heard of. A cadre
+ * who was asked to check a case without a level has heard of no lower one. */
+static bool is_rise_for_receiver(const struct sw_case *c, const struct sw_notice *n)
+{
+    return n->sent.level > 0 ? c->level > n->sent.level : n->sent.at == 0;
+}
+
 /* Returns the words with which the notice's text begins. */
 static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
 {
@@ -423,7 +430,10 @@ static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
         return PHRASE("%.*s预警，%s", SW_STR_ARG(sw_shown_level_label(e, sw_owed_visit_level(c))),
                       correction_words(c));
     switch (n->kind) {
-    case NOTICE_RISE: return PHRASE("升为%s预警", level);
+    case NOTICE_RISE:
+        if (is_rise_for_receiver(c, n))
+            return PHRASE("升为%s预警", level);
+        return PHRASE(n->by_standard ? "%s预警，规则已调整" : "%s预警（新情况）", level);
     case NOTICE_CAUSE: return PHRASE("%s预警（新情况）", level);
     case NOTICE_CORRECTED:
         if (c->level == 0)

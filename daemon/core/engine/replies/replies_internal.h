@@ -161,7 +161,8 @@ bool sw_phone_was_notified(const struct sw_engine *e, const struct sw_case *c, u
 /* Returns the open cases that the phone may answer for. */
 struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone);
 /* Returns the index of the case with this number, or SW_NONE if there is no such case or the phone
- * may not answer for it. */
+ * may not answer for it. A withdrawn case's number stands for the family's open case, if that is
+ * yellow and has the same cause. */
 uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t phone);
 /* Checks whether the phone may still answer for the case. It may if the case is open, if the phone
  * was asked about it and it closed recently, or if the phone's own answer has just closed it. */

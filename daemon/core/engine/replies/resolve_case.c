@@ -2,6 +2,7 @@
  * one that the sender can mean. The order of our messages decides nothing. A phone answers only for
  * cases that it was notified of, or on which its holder acts as an officer or team member. */
 #include "core/engine/cases/asking.h"
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/owners/team.h"
 #include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/replies/replies_internal.h"
@@ -131,13 +132,28 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
     return a;
 }
 
+/* Returns the yellow case in which the cause of a withdrawn one has come back, or SW_NONE. */
+static uint32_t successor_of(const struct sw_engine *e, const struct sw_case *c)
+{
+    const uint32_t open = sw_case_is_withdrawn(c) ? sw_open_case(e, c->subject) : SW_NONE;
+
+    return open != SW_NONE && sw_case_at(e, open)->cause_name == c->cause_name &&
+                   !sw_case_is_serious(e, sw_case_at(e, open))
+               ? open
+               : SW_NONE;
+}
+
 uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t phone)
 {
-    uint32_t index = sw_case_find(e, number);
+    const uint32_t index = sw_case_find(e, number);
+    uint32_t next;
 
-    if (index == SW_NONE)
+    if (index == SW_NONE || sw_respondent_of_phone(e, sw_case_at(e, index), phone) == SW_NONE)
         return SW_NONE;
-    return sw_respondent_of_phone(e, sw_case_at(e, index), phone) == SW_NONE ? SW_NONE : index;
+    next = successor_of(e, sw_case_at(e, index));
+    return next != SW_NONE && sw_respondent_of_phone(e, sw_case_at(e, next), phone) != SW_NONE
+               ? next
+               : index;
 }
 
 bool sw_may_answer(const struct sw_engine *e, uint32_t index, uint32_t phone)
@@ -181,8 +197,12 @@ uint32_t sw_resolve_answer(struct sw_engine *e, const struct sw_reply_answer *an
     }
     for (int64_t i = answer->from;
          i <= answer->to && i - answer->from < RANGE_MAX && n < ANSWER_CASES_MAX; i++) {
-        if ((index[n] = sw_case_of_phone(e, i, phone)) != SW_NONE)
-            n++;
+        uint32_t first = 0;
+
+        index[n] = sw_case_of_phone(e, i, phone);
+        while (index[first] != index[n]) /* a range may have an old number and the new one */
+            first++;
+        n += index[n] != SW_NONE && first == n;
     }
     return n;
 }

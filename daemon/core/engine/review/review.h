@@ -41,9 +41,9 @@ enum sw_verdict sw_tuning_propose(struct sw_engine *e, const struct sw_envelope 
  * void end, and the others now apply to the new rules. Returns the approved one, or NULL. */
 const struct sw_review_item *sw_tuning_follow_activation(struct sw_engine *e,
                                                          const struct sw_ruleset *old);
-/* Proposes to withdraw the cases that an activation leaves without a cause, if it is a rollback.
+/* Proposes to withdraw the serious cases that an activation leaves without a cause.
  * `tuning` is the approved change that the activation has carried out, or NULL. */
-void sw_withdrawal_follow_rollback(struct sw_engine *e, const struct sw_review_item *tuning);
+void sw_withdrawal_follow_rules(struct sw_engine *e, const struct sw_review_item *tuning);
 
 /* ---- set_aside.c -------------------------------------------------------------------------- */
 

@@ -5,9 +5,10 @@
  * if they have had no news and no answer since the proposal, and their family has not applied
  * for help. A restore makes the item obsolete, because it may have lost such an answer.
  *
- * A rollback of rules makes this proposal itself, for the serious cases that were opened since the
- * undone change. These wait in silence until it is decided, so that each person gets one text: "do
- * not visit" after an approval, and otherwise "please check". */
+ * A change of rules makes this proposal itself, for the serious cases that it leaves no cause.
+ * Their visits stay due. Only those that a rollback shows to be the undone change's alone wait in
+ * silence until it is decided, so that each person gets one text: "do not visit" after an approval,
+ * and otherwise "please check". */
 #include "base/text/i18n.h"
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/evaluate/emergencies.h"
@@ -20,8 +21,8 @@
 
 /* An approval is one input, so it must not end more cases than this. */
 enum { CASES_MAX = 1000 };
-/* The key of an item that a rollback has made. Any other item has the key 0. */
-enum { BY_ROLLBACK = 1 };
+/* The key of an item that a change of rules has made. Any other item has the key 0. */
+enum { BY_RULES = 1 };
 
 /* Returns the indexes of the item's cases that still exist, in the engine's arena, and sets *n. */
 static const uint32_t *cases_of(struct sw_engine *e, const struct sw_review_item *item, size_t *n)
@@ -72,6 +73,28 @@ bool sw_withdrawal_would_list(const struct sw_engine *e, uint32_t index, int64_t
 static bool would_end(const struct sw_engine *e, const struct sw_review_item *item, uint32_t index)
 {
     return sw_case_at(e, index)->news_at <= item->at && may_withdraw(e, index);
+}
+
+static bool lists(const struct sw_review_item *item, uint32_t number)
+{
+    for (char *at = strpbrk(item->details, "[,"); at != NULL; at = strchr(at, ',')) {
+        if (strtoul(at + 1, &at, 10) == number)
+            return true;
+    }
+    return false;
+}
+
+bool sw_withdrawal_is_proposed(const struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sw_review_item *item;
+
+    for (uint32_t i = 0; sw_case_can_withdraw(e, c) && (item = sw_review_at(e, i)) != NULL; i++) {
+        if (item->state == SW_REVIEW_WAITING && strcmp(item->kind, SW_WITHDRAWAL_REVIEW) == 0 &&
+            item->details != NULL && lists(item, c->number) && would_end(e, item, index))
+            return true;
+    }
+    return false;
 }
 
 /* Returns the details of an item about `n` cases. */
@@ -180,7 +203,7 @@ static void release_cases(struct sw_engine *e, const struct sw_review_item *item
     size_t n;
     const uint32_t *index = cases_of(e, item, &n);
 
-    for (size_t i = 0; i < n && item->key == BY_ROLLBACK; i++) {
+    for (size_t i = 0; i < n && item->key == BY_RULES; i++) {
         const struct sw_case *c = sw_case_at(e, index[i]);
 
         /* After later news, the case can only be waiting for a later rollback's item. */
@@ -209,7 +232,7 @@ static bool is_obsolete(struct sw_engine *e, const struct sw_review_item *item)
     size_t n;
     const uint32_t *index;
 
-    if (item->key != BY_ROLLBACK)
+    if (item->key != BY_RULES)
         return false;
     index = cases_of(e, item, &n);
     while (n > 0 && !would_end(e, item, index[n - 1]))
@@ -227,53 +250,79 @@ void sw_withdrawals_pass_day(struct sw_engine *e)
     }
 }
 
-/* ---- a rollback's proposal ---------------------------------------------------------------- */
+/* ---- the proposal of a change of rules ---------------------------------------------------- */
 
-/* Evaluates the serious cases that were opened since the undone change, ahead of the ticks. Returns
- * those whose level falls, in the engine's arena, and sets *n. */
-static const uint32_t *evaluate_undone_cases(struct sw_engine *e, size_t *n)
+/* Checks whether the case has had a cause that has ended, by time, by an event or by a retraction.
+ * Its visit is then owed for that cause too. */
+static bool has_had_other_cause(const struct sw_engine *e, const struct sw_case *c)
 {
-    const uint32_t n_open = sw_open_count(e);
-    uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, n_open + 1);
+    const sw_day opened = sw_local_day(e, c->opened);
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
-    for (uint32_t i = 0; i < n_open; i++)
-        index[i] = sw_open_index(e, i);
-    *n = 0;
-    for (uint32_t i = 0; i < n_open; i++) {
-        const struct sw_case was = *sw_case_at(e, index[i]);
-
-        sw_release_undone_causes(e, index[i]);
-        if (was.opened < sw_undone_since(e) || !sw_case_is_serious(e, &was) ||
-            !sw_evaluation_begin_work(e, was.subject))
-            continue;
-        sw_assess_due(e, was.subject);
-        sw_work_end(e);
-        if (sw_case_at(e, index[i])->level < was.level)
-            index[(*n)++] = index[i];
+    for (size_t i = 0; i < n; i++) {
+        if (hits[i].state == HIT_OFF && e->rules->rule[hits[i].rule].hard > 0 &&
+            (hits[i].since >= opened || hits[i].ended >= opened))
+            return true;
     }
-    e->ctx.by_time = false;
-    return index;
+    return false;
 }
 
-/* Adds the draft as an item about `n` cases, unless none of them can be withdrawn. Carries it out
+/* The cases that a change of rules has lowered, in the engine's arena. */
+struct lowered {
+    uint32_t *index;
+    bool *is_mistake; /* only the undone change has ordered the case's visit */
+    size_t n;
+};
+
+/* Evaluates, ahead of the ticks, the serious cases that wait for an answer or were opened since an
+ * undone change. */
+static struct lowered evaluate_serious_cases(struct sw_engine *e)
+{
+    const uint32_t n_open = sw_open_count(e);
+    struct lowered l = {.index = SW_ARENA_ARRAY(&e->arena, uint32_t, n_open + 1),
+                        .is_mistake = SW_ARENA_ARRAY(&e->arena, bool, n_open + 1)};
+
+    for (uint32_t i = 0; i < n_open; i++)
+        l.index[i] = sw_open_index(e, i);
+    for (uint32_t i = 0; i < n_open; i++) {
+        const struct sw_case was = *sw_case_at(e, l.index[i]);
+        const bool is_since = was.opened >= sw_undone_since(e);
+
+        if (sw_undone_since(e) != SW_TIME_NEVER)
+            sw_release_undone_causes(e, l.index[i]);
+        if (!(is_since || sw_case_waits(e, &was)) || !sw_case_is_serious(e, &was) ||
+            !sw_evaluation_begin_work(e, was.subject))
+            continue;
+        l.is_mistake[l.n] = is_since && sw_rollback_may_pause(e) && !has_had_other_cause(e, &was);
+        sw_assess_due(e, was.subject);
+        sw_work_end(e);
+        if (sw_case_at(e, l.index[i])->level < was.level)
+            l.index[l.n++] = l.index[i];
+    }
+    e->ctx.by_time = false;
+    return l;
+}
+
+/* Adds the draft as an item about the cases, unless none of them can be withdrawn. Carries it out
  * at once if it has a decider. */
-static void propose_undone(struct sw_engine *e, struct sw_review_item draft, const uint32_t *index,
-                           size_t n, struct sw_str reason)
+static void propose_lowered(struct sw_engine *e, struct sw_review_item draft, struct lowered l,
+                            struct sw_str reason)
 {
     const sw_time expiry = sw_local_midnight(e, sw_review_last_day(e, &draft) + 1);
     const struct sw_review_item *item;
 
     draft.count = 0;
-    for (size_t i = 0; i < n; i++) {
-        if (!may_withdraw(e, index[i]))
+    for (size_t i = 0; i < l.n; i++) {
+        if (!may_withdraw(e, l.index[i]))
             continue;
         draft.count++;
-        if (draft.state == SW_REVIEW_WAITING)
-            sw_case_await_withdrawal(e, index[i], expiry);
+        if (draft.state == SW_REVIEW_WAITING && l.is_mistake[i])
+            sw_case_await_withdrawal(e, l.index[i], expiry);
     }
     if (draft.count == 0)
         return;
-    item = sw_review_add(e, draft, details_of(e, index, n), reason);
+    item = sw_review_add(e, draft, details_of(e, l.index, l.n), reason);
     if (draft.state == SW_REVIEW_APPROVED)
         approve(e, item);
 }
@@ -287,16 +336,15 @@ static bool covers_withdrawal(struct sw_engine *e, const struct sw_review_item *
            sw_review_waits_for(e, draft, tuning->decider.cadre);
 }
 
-void sw_withdrawal_follow_rollback(struct sw_engine *e, const struct sw_review_item *tuning)
+void sw_withdrawal_follow_rules(struct sw_engine *e, const struct sw_review_item *tuning)
 {
     struct sw_review_item draft = sw_review_draft(e, SW_WITHDRAWAL_REVIEW);
     struct sw_str reason = SW_STR("");
-    const uint32_t *index;
-    size_t n;
+    struct lowered l;
 
-    if (sw_undone_since(e) == SW_TIME_NEVER || e->ctx.backfill)
+    if (e->ctx.backfill)
         return;
-    draft.key = BY_ROLLBACK;
+    draft.key = BY_RULES;
     if (tuning != NULL && covers_withdrawal(e, tuning, &draft)) {
         draft.state = SW_REVIEW_APPROVED;
         draft.decider = tuning->decider;
@@ -308,10 +356,13 @@ void sw_withdrawal_follow_rollback(struct sw_engine *e, const struct sw_review_i
     } else {
         draft.author.name = sw_intern_add(&e->registry.texts, SW_STR(SW_OPERATOR));
     }
-    index = evaluate_undone_cases(e, &n);
-    for (size_t first = 0; first < n; first += CASES_MAX)
-        propose_undone(e, draft, index + first, n - first < CASES_MAX ? n - first : CASES_MAX,
-                       reason);
+    l = evaluate_serious_cases(e);
+    for (size_t first = 0; first < l.n; first += CASES_MAX) {
+        const size_t n = l.n - first < CASES_MAX ? l.n - first : CASES_MAX;
+
+        propose_lowered(e, draft, (struct lowered){l.index + first, l.is_mistake + first, n},
+                        reason);
+    }
 }
 
 /* ---- showing ------------------------------------------------------------------------------ */
@@ -350,7 +401,7 @@ static const struct sw_review_row *rows_of(struct sw_engine *e, const struct sw_
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
 {
     return sw_arena_printf(&e->arena, "%s撤销%u件原因已经不在、也没有人核实过的个案",
-                           item->key == BY_ROLLBACK ? "规则已退回，" : "", item->count);
+                           item->key == BY_RULES ? "规则已调整，" : "", item->count);
 }
 
 const struct sw_review_kind sw_withdrawal_review = {

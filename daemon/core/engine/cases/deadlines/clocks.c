@@ -45,7 +45,9 @@ uint8_t sw_case_level(const struct sw_case *c)
 {
     const uint8_t earlier = c->peak_level > c->alerted_level ? c->peak_level : c->alerted_level;
 
-    return c->level > 0 ? c->level : earlier > 0 ? earlier : 1;
+    if (c->level > 0)
+        return c->level;
+    return sw_owed_visit_level(c) > 0 ? sw_owed_visit_level(c) : earlier > 0 ? earlier : 1;
 }
 
 /* The period over which the reminders of a duty are spread. */

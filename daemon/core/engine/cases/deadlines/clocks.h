@@ -11,8 +11,8 @@ struct sw_time_left {
     bool is_over;
 };
 
-/* Returns the case's level. If the risk is gone, returns the highest level of its visits and its
- * last alert, and at least 1. */
+/* Returns the case's level. If the risk is gone, returns that of the visit that it owes, or else
+ * the highest of its past visits and its last alert, and at least 1. */
 uint8_t sw_case_level(const struct sw_case *c);
 /* Takes back the stages of a long overdue duty that lie after the instant `after`, now that it is
  * allowed another time. Call sw_clock_update() next. */
