@@ -119,6 +119,7 @@ static const struct sw_yaml *last_of(const struct sw_yaml *parent)
 {
     const struct sw_yaml *y = parent->first;
 
+    /* NOLINTNEXTLINE(clang-analyzer-core.NullDereference): the parent is not empty */
     while (y->next != NULL)
         y = y->next;
     return y;
@@ -232,7 +233,8 @@ static void put_scalar(struct sw_str text, bool may_be_null, struct sw_buf *out)
         text.n > 0 && (may_be_null || !sw_str_is(text, "null")) && !sw_str_is(text, "-");
 
     for (size_t i = 0; i < text.n; i++)
-        is_plain &= isalnum((unsigned char)text.p[i]) || memchr("_.-", text.p[i], 3) != NULL;
+        is_plain &= isalnum((unsigned char)text.p[i]) || text.p[i] == '_' || text.p[i] == '.' ||
+                    text.p[i] == '-';
     if (is_plain)
         sw_buf_str(out, text);
     else

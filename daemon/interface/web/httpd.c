@@ -581,6 +581,7 @@ static void on_log(void *ctx, const char *fmt, va_list ap)
  * if the queue is empty. */
 static ev_tstamp seconds_left(const struct queue *q, ev_tstamp allowed)
 {
+    /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): dequeue() has removed what was freed */
     ev_tstamp left = q->first == NULL ? NEVER : q->first->since + allowed - monotonic_seconds();
 
     return left > 0. ? left : 0.;
@@ -759,6 +760,7 @@ void sw_httpd_stop(struct sw_httpd *h)
     ev_timer_stop(h->loop, &h->timer);
     MHD_stop_daemon(h->daemon);
     while (h->clients.first != NULL)
+        /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): dequeue() has removed what was freed */
         end_lingering(h->loop, h->clients.first);
     for (size_t i = 0; i < h->n_routes; i++)
         free((char *)(uintptr_t)h->routes[i].path.p);

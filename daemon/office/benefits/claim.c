@@ -276,13 +276,13 @@ static void ask_again(const struct sw_engine *e, const struct sw_prog *test, uin
     const bool of_member = person != SW_NONE;
     const struct sw_stream *facts = of_member ? schema->persons : &schema->streams[SW_FACTS];
 
-    for (uint16_t i = 0; i < facts->n_fields; i++) {
+    for (uint32_t i = 0; i < facts->n_fields; i++) {
         const struct sw_field *f = &facts->fields[i];
         const struct sw_missing m = {of_member ? MISSING_MEMBER_FACT : MISSING_HOUSEHOLD_FACT,
                                      f->name, f->label, person};
 
         if ((f->type == SW_FBOOL || f->type == SW_FENUM) &&
-            sw_prog_reads_var(test, of_member ? BANK_MEMBER : BANK_HOUSEHOLD, i))
+            sw_prog_reads_var(test, of_member ? BANK_MEMBER : BANK_HOUSEHOLD, (uint16_t)i))
             ask(e, (struct sw_missing_list){{m}, 1}, all);
     }
 }

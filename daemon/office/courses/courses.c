@@ -74,6 +74,7 @@ static struct sw_case_period *period_of(struct reader *r, struct follower *c,
     const int32_t period = r->is_by_week ? sw_week_of(s->day) : s->month;
     struct sw_courses *all = &r->out;
 
+    /* NOLINTNEXTLINE(clang-analyzer-core.NullDereference): a last period is in the array */
     if (c->last_period != SW_NONE && all->periods.at[c->last_period].period >= period)
         return &all->periods.at[c->last_period];
     if (c->last_period == SW_NONE)

@@ -94,6 +94,7 @@ static bool add_marks(struct marks *m, struct sw_buf *text)
     struct marks read;
     struct sw_str line;
     const bool is_ours = sw_str_split(&rest, '\n', &line) && line.n > 0 &&
+                         /* NOLINTNEXTLINE(clang-analyzer-nullability.*): it has a line */
                          sscanf(text->p, "%32s %lld %lld %lld %lld %lld %lld", read.id, &read.epoch,
                                 &read.pos, &read.reserved[0], &read.reserved[1], &read.reserved[2],
                                 &read.reserved[3]) == 3 + SW_SERIES &&

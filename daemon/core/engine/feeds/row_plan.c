@@ -925,6 +925,7 @@ static struct sw_row_plan plan_captured(struct row r)
     if (r.plan.n == 0 || !r.ev.has_data || r.newest != SW_NONE)
         sw_capture_plan_note(&r);
     sw_table_match_free(&alone);
+    r.table = NULL;
     return r.plan;
 }
 

@@ -1,6 +1,8 @@
 /* eval.c - the public functions that evaluate programs and list their dependencies. */
 #include "core/lang/run/reads_internal.h"
 
+#include <math.h>
+
 void sw_frame_begin(struct sw_frame *f)
 {
     if (f->reads != NULL) {
@@ -69,8 +71,8 @@ static bool differs(struct sw_value a, struct sw_value b)
         return true;
     if (sw_value_undefined(a))
         return false;
-    if (a.kind == SW_KDOUBLE && a.d != a.d)
-        return b.d == b.d;
+    if (a.kind == SW_KDOUBLE && isnan(a.d))
+        return !isnan(b.d);
     return !sw_value_equal(a, b);
 }
 

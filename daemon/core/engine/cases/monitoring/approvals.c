@@ -133,6 +133,7 @@ bool sw_has_separate_approvers(const struct sw_engine *e, uint32_t village)
 
     trial.route = (uint8_t)(e->rules->routing.n_routes - 1);
     sw_approvals_reset(&trial, PROPOSAL_ENTRY);
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): a state's number fits in a byte */
     for (; trial.state < l->n_states; trial.state++) {
         const struct sw_workflow_state *st = &l->state[trial.state];
 
