@@ -105,13 +105,15 @@ await test('two officers withdraw the case that a rule has left without a level'
   const number = county.caseOf('H1011');
   assert.equal(await agree(await propose({ rules: { house_fire: false } })), 200);
   await until('it has no level', () => county.sql(`select level from cases where number = ${number}`) === 'none');
+  const last = county.sql('select max(number) from review_item');
   const page = await visit(county, 'county', '/workbench#cases', { width: 1440 });
   await page.getByRole('link', { name: '可以成批撤销' }).click();
   await sees(page, '共1条');
   await tap(page, '提请撤销全县这1件');
   await page.locator('[name=word]').fill('规则停用了');
   await page.locator('[name=word]').press('Enter');
-  const proposal = () => county.sql("select number from review_item where kind = 'withdrawal'");
+  // The change has made a proposal of its own, which this one follows.
+  const proposal = () => county.sql(`select number from review_item where kind = 'withdrawal' and number > ${last}`);
   await until('it is proposed', proposal);
   assert.deepEqual([await agree({ review: proposal() }, first), county.stateOf(number)], [409, 'open']);
   const deputy = await visit(county, 'deputy', `/workbench#review/${proposal()}`, { width: 1440 });
