@@ -41,7 +41,8 @@ export function writeBills(county) {
   const personOf = (/** @type {number} */ n) => persons[n * 7919 % persons.length], all = [...Array(BILLS).keys()];
   const table = (/** @type {string[]} */ rows) => ['证件号码,医疗类别,结算日期,个人负担,结算单号', ...rows].join('\n');
   county.write('bills.csv', table(all.map(n => `${personOf(n)},普通门诊,${county.daysAgo(1 + n % 9)},${10 + n % 90},J${n}`)));
-  county.write('keyless.csv', table(all.map(n => `${persons[0]},普通门诊,${county.daysAgo(1)},${(1 + n) / 100},`)));
+  county.write('keyless.csv', ['身份证号,出院日期,住院总费用,报销金额,大病保险报销金额',
+    ...all.map(n => `${persons[0]},${county.daysAgo(1)},${(1 + n) / 100},0,0`)].join('\n'));
   county.write('bills.jsonl', all.map(n =>
     county.event('medical.bill', `person-idno/${personOf(n)}`, { kind: 'outpatient', self_paid: 10 + n % 90 })).join('\n'));
 }
