@@ -539,12 +539,16 @@ static void test_silence(void)
 
     open_county(&c);
     send_event(&c, "lost", "person/P1", "");
+    pass_to_date(&c, "2024-01-15");
+    feed = sw_resource_read(&sw_feed_resource, c.e, &arena)->first;
+    ok_named(!sw_json_is_true(feed, "is_stale"),
+             "a feed that has never reported and holds nothing is not missed in its first period");
     pass_to_date(&c, "2024-01-21");
     is_int_named(state_of(&c, "jobless", 0), HIT_HELD, "the bureau was last heard of 20 days ago");
     is_int_named((int64_t)c.seen.texts, 0, "no one is notified");
     feed = sw_resource_read(&sw_feed_resource, c.e, &arena)->first;
-    ok_named(!sw_json_is_true(feed, "is_stale") && sw_json_int(feed, "held_count") == 0,
-             "a feed that has never reported and holds nothing is not missed yet");
+    ok_named(sw_json_is_true(feed, "is_stale") && sw_json_int(feed, "held_count") == 0,
+             "but after it");
     ok_named(sw_json_is_true(feed->next, "is_stale") &&
                  sw_json_int(feed->next, "held_count") == 1 && feed->next->next == NULL,
              "the feed and what it holds are reported");

@@ -272,10 +272,12 @@ static bool import_file(struct importer *im, const char *file)
                           {"confirm", sw_str(sw_arg_flag(call, "dry_run") ? "false" : "true")}),
         .patience = PATIENCE_SECONDS,
         .progress = draw_progress};
-    bool good = (from.n > 0 ? open_dropped_file
-                            : sw_transfer_open)(file != NULL ? file : "/dev/null", &t) == SW_OK &&
-                sw_transfer_run(call, &t) == SW_STATUS_OK;
+    bool good;
 
+    sw_progress_bar_show(sw_json_text(t.args, "name"), 0, 0);
+    good = (from.n > 0 ? open_dropped_file : sw_transfer_open)(file != NULL ? file : "/dev/null",
+                                                               &t) == SW_OK &&
+           sw_transfer_run(call, &t) == SW_STATUS_OK;
     if (t.fd >= 0)
         close(t.fd);
     sw_progress_bar_hide();
