@@ -10,6 +10,7 @@ secure_config "  allow_plain: true
     - {connect: \"$bus\", feed: 医保局, topics: [pingchuan/, medical.b]}
     - {connect: \"$locked\", feed: 应急局, key: \"$(key yingji)\", key_file: county.key}
     - {connect: \"$nameless\", feed: 气象局, key: \"$(key yingji)\", key_file: county.key}"
+sed -i '/^  memory:/d' "$SHOUWANG_CONFIG" # the default has room for a message of 9 MB
 small_county
 more_households 20
 clock_at "2026-11-23 10:00"
