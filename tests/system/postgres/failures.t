@@ -43,7 +43,7 @@ like "$(collapse H20001)" "1 stored" "and can be sent again"
 wait_for is_alerted H20001
 
 stand_by a
-block "step IN EXCLUSIVE MODE" # the erasure is prepared from what can still be read
+block "application IN EXCLUSIVE MODE" # the erasure is prepared from what can still be read
 shouwang household erase --yes H200030 --by 孙主任 --reason 本人书面申请 >"$work/erase.log" 2>&1 &
 eraser=$!
 wait_for is_blocked writer $((silence + 2))
