@@ -320,7 +320,8 @@ await test('a red warning of an unknown kind is shown until somebody has reviewe
 await test('departments, messages, the report, who looked', async () => {
   await open('todo');
   await county.reply('colleague', '路断了车进不去咋个整');
-  await open('applications');
+  // A person's view is recorded once an hour, so only a newcomer's is sure to be among the latest.
+  await county.ask(await county.login('stranger'), '/api/v1/application/list');
   await open('household/H1000');
   for (const name of ['todo?scope=waiting', 'upload']) {
     await open(name);
