@@ -177,7 +177,7 @@ enum sw_code sw_handover_write(struct sw_query *q, const struct sw_store_erasure
 
 static bool get(void *file, void *bytes, size_t n)
 {
-    return n == 0 || fread_unlocked(bytes, n, 1, file) == 1;
+    return n == 0 || (fread_unlocked)(bytes, n, 1, file) == 1; /* the macro fails -Wconversion */
 }
 
 static bool get_text(FILE *file, size_t n, struct sw_buf *out)
