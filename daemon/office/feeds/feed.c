@@ -36,12 +36,18 @@ static uint64_t *held_by_feed(struct sw_engine *e)
     return held;
 }
 
-/* Checks whether a feed's report is missing. One that has never reported is missed once its first
- * period has passed, or an alert waits for it. */
-static bool is_missed(const struct sw_engine *e, uint32_t feed, const uint64_t *held)
+/* Checks whether a feed's report is missing. A feed that has never reported is missed once its
+ * first period has passed, or an alert waits for it. *held is the result of held_by_feed(), or NULL
+ * until that scan of all households is needed. */
+static bool is_missed(struct sw_engine *e, uint32_t feed, const uint64_t **held)
 {
-    return sw_feed_is_stale(e, feed) &&
-           (sw_feed_last_heard(e, feed) > 0 || held[feed] > 0 || sw_feed_is_overdue(e, feed));
+    if (!sw_feed_is_stale(e, feed))
+        return false;
+    if (sw_feed_last_heard(e, feed) > 0 || sw_feed_is_overdue(e, feed))
+        return true;
+    if (*held == NULL)
+        *held = held_by_feed(e);
+    return (*held)[feed] > 0;
 }
 
 static const struct sw_result_type trouble_kind = {
@@ -181,7 +187,8 @@ static bool must_resend(const struct sw_engine *e, const struct sw_feed_watch *w
              "The usual time from an event to its arrival; 99 means at least 99.")                 \
     FIELD_IF(refused >= 0, "refused_count", INTEGER, refused, "拒收", "REFUSED",                   \
              "Rows and events that were neither corrected nor dropped.")                           \
-    FIELD("is_stale", BOOLEAN, !is_absent && is_missed(e, i, held), "过期未报", "STALE")           \
+    FIELD("is_stale", BOOLEAN, !is_absent && is_missed(l->out.engine, i, &held), "过期未报",       \
+          "STALE")                                                                                 \
     FIELD("is_absent", BOOLEAN, is_absent, .description = "The county does not expect its data.")  \
     FIELD("has_batches", BOOLEAN, f->batch, NULL)                                                  \
     FIELD_IF(b->day > 0, "closed_on", DATE, b->day, "最近一批", "LAST BATCH")                      \
@@ -255,8 +262,8 @@ static const struct sw_result_type condition_type = {
                                 [TROUBLED] = SW_CHOICE("troubled", "有问题", "PROBLEMS"),
                                 [DOWN] = SW_CHOICE("down", "连不上", "DOWN"))};
 
-static enum condition condition_of(const struct sw_engine *e, uint32_t feed, struct reception r,
-                                   const uint64_t *held)
+static enum condition condition_of(struct sw_engine *e, uint32_t feed, struct reception r,
+                                   const uint64_t **held)
 {
     const sw_day *trouble = sw_feed_get(e, feed)->trouble;
 
@@ -274,13 +281,13 @@ static enum condition condition_of(const struct sw_engine *e, uint32_t feed, str
 #define SUMMARY(FIELD, FIELD_IF)                                                                   \
     FIELD("feed", TEXT, f->name, "部门", "FEED")                                                   \
     FIELD_IF(heard > 0, "heard_on", DATE, heard, "最近消息", "HEARD")                              \
-    FIELD("state", CHOICE(condition_type), condition_of(e, i, r, held), "情况", "STATE")
+    FIELD("state", CHOICE(condition_type), condition_of(e, i, r, &held), "情况", "STATE")
 const struct sw_result_type sw_feed_summary_type = {"FeedSummary", SW_FIELDS(SUMMARY)};
 
 void sw_feed_summaries_put(const struct sw_result *out, const struct sw_feed_context *context)
 {
     struct sw_engine *e = out->engine;
-    const uint64_t *held = held_by_feed(e);
+    const uint64_t *held = NULL;
 
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
         const struct sw_feed *f = &e->rules->schema->feeds[i];
