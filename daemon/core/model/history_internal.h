@@ -137,7 +137,7 @@ static inline bool sw_is_shelf(const unsigned char *record)
     return record[AT_STREAM] == NO_STREAM && sw_length_of(record) > HEADER;
 }
 
-/* Returns the key of the shelf with single values of the event that has `key`. */
+/* Returns the key of the shelf that holds the removed fields of the event with `key`. */
 static inline uint64_t sw_fields_key(uint64_t key)
 {
     return key ^ UINT64_C(0x9e3779b97f4a);
@@ -151,7 +151,8 @@ struct sw_record_owner {
 
 /* Returns the owner of any record. */
 struct sw_record_owner sw_record_owner(const unsigned char *record, const struct sw_schema *s);
-/* Checks whether the record is a shelf with single values, and not with a whole event. */
+/* Checks whether the record is a shelf (see sw_is_shelf()) that holds only the removed fields of an
+ * event that is still in the history. Returns false for a shelf that holds a whole event. */
 bool sw_is_shelf_of_fields(const unsigned char *record);
 /* Writes the record of an event, and returns its length. */
 uint32_t sw_record_pack(unsigned char record[RECORD_MAX], const struct sw_event *e);

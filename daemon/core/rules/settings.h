@@ -87,7 +87,8 @@ void sw_tuning_restore(const struct sw_ruleset *rs, struct sw_str earlier, struc
  * lacks. `pulled` is a tuned.json that has since been written into local.yaml. */
 void sw_settings_regain(const struct sw_ruleset *rs, struct sw_str tuned, struct sw_str pulled,
                         struct sw_buf *out);
-/* Checks whether two texts of tuned.json differ in a setting of a system file. */
+/* Compares two versions of tuned.json, the record of the workbench's changes. Returns true if they
+ * differ in a setting that `rules pull` can write into local.yaml, such as a deadline. */
 bool sw_filed_settings_differ(struct sw_str a, struct sw_str b);
 /* Returns a hash of the rule files of `rs` and of the tuning in the tuned.json `tuned`. Other
  * settings make no difference. It has 48 bits and is never 0. */

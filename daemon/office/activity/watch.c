@@ -531,7 +531,8 @@ static bool read_kinds(struct watch *w)
     return true;
 }
 
-/* Checks whether the daemon knows no such household or area. One that is down cannot say. */
+/* Returns true if the daemon answers that the register has no such household or area. Returns false
+ * if the daemon is down. */
 static bool is_unregistered(struct sw_call *call, const char *kind, struct sw_str id)
 {
     struct sw_json *found;
@@ -544,7 +545,8 @@ static bool is_unregistered(struct sw_call *call, const char *kind, struct sw_st
            sw_json_first(found, "register_entries") == NULL;
 }
 
-/* Refuses a filter on an unknown case or place, because its silence would be believed. */
+/* Fails the call if --case, --household or --area names something that does not exist. Otherwise a
+ * typing error would look like a county in which nothing happens. */
 static enum sw_status check_filters(struct watch *w)
 {
     struct sw_call *call = w->call;

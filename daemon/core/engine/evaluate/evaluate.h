@@ -263,8 +263,8 @@ struct sw_rule_set sw_rule_changes_record(struct sw_engine *e, const struct sw_r
 /* Returns when the change was made that the last activation has undone. Returns SW_TIME_NEVER if
  * that activation was no rollback. */
 sw_time sw_undone_since(const struct sw_engine *e);
-/* Checks whether the last activation may pause visits. It may not if it also changes a rule with a
- * level in a new way, or changes a rule for emergencies at all. */
+/* Checks whether the last activation may pause visits. Returns false if it changes a rule for
+ * emergencies, or changes a rule that sets a level other than by restoring an earlier version. */
 bool sw_rollback_may_pause(const struct sw_engine *e);
 
 /* ---- own_events.c ------------------------------------------------------------------------- */

@@ -106,7 +106,8 @@ int32_t sw_feed_usual_delay(const struct sw_engine *e, uint32_t feed);
 enum sw_verdict sw_feed_state_apply(struct sw_engine *e, const struct sw_input *in);
 /* Sets the day from which the silence of all feeds counts; 0 while the county is not live. */
 void sw_feeds_watch_from(struct sw_engine *e, sw_day day);
-/* Checks whether the county has expected a feed for longer than its period without a word. */
+/* Checks whether an expected feed has sent nothing for longer than its `period:`. For a feed that
+ * has never reported, the time counts from when the county began to expect it. */
 bool sw_feed_is_overdue(const struct sw_engine *e, uint32_t feed);
 /* Updates which feeds have sent nothing for too long or are late with a batch. Call it on a new day
  * and after a change of rules. */

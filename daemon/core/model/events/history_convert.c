@@ -1,9 +1,9 @@
-/* history_convert.c - rewrites a history for a new schema, and loses nothing.
+/* history_convert.c - rewrites a history for a new schema, and keeps what that cannot hold.
  *
- * Each record is unpacked into named values, and packed again for the new schema. What that has no
- * place for goes onto a shelf: a record without a stream, which no rule reads. An event of a
- * removed type is shelved under its own key, so that repeats, reversals and retractions still find
- * it. The other values of an event that stays are shelved under sw_fields_key(). A shelf is
+ * Each record is unpacked into named values, and packed again for the new schema. Values that do
+ * not fit go onto a shelf: a record without a stream, which no rule reads. An event of a removed
+ * type is shelved under its own key, so that repeats, reversals and retractions still find it. The
+ * removed fields of an event that stays are shelved under sw_fields_key(). A shelf is
  *
  *     struct shelf_head | type | for each value: struct value_head | name | text
  *
@@ -88,7 +88,7 @@ static void shelve(struct conversion *c, const struct loose_event *e)
     const unsigned char *const limit = record + RECORD_MAX - LONG_BYTES - 2 * sizeof(uint16_t);
     unsigned char *p = put_bytes(record + HEADER, &e->head, sizeof(e->head));
 
-    p = put_text(p, e->type.n < RECORD_MAX / 2 ? e->type : sw_str_sub(e->type, 0, RECORD_MAX / 2));
+    p = put_text(p, sw_str_sub(e->type, 0, RECORD_MAX / 2));
     for (const struct named_value *v = e->value; v < e->value + e->n; v++) {
         if (!v->is_placed && (ptrdiff_t)(sizeof(v->head) + v->name.n + v->text.n) <= limit - p)
             p = put_text(put_text(put_bytes(p, &v->head, sizeof(v->head)), v->name), v->text);
@@ -116,7 +116,7 @@ static struct sw_str add_shelved(struct loose_event *e, const unsigned char *she
     return type;
 }
 
-/* ---- unpacking ---------------------------------------------------------------------------- */
+/* ---- from an old record to named values --------------------------------------------------- */
 
 static struct named_value named(const struct sw_field *f, struct sw_value v)
 {
@@ -187,7 +187,7 @@ static void unpack(const struct conversion *c, const unsigned char *record, stru
     }
 }
 
-/* ---- packing ------------------------------------------------------------------------------ */
+/* ---- from named values to a new record ---------------------------------------------------- */
 
 /* Returns `v` as a value of the field `f`. It is unknown if the field's type has changed, or if its
  * enum lacks the value. */

@@ -4,7 +4,7 @@
 #include "base/crypto/checksum.h"
 #include "core/model/history_internal.h"
 
-/* It is stored byte for byte, and so has no padding. */
+/* A full list of a removed stream. The struct is stored byte for byte, and so has no padding. */
 struct shelved_list {
     uint64_t type, rivalry; /* from hash_of() its stream's name, and rivalry_of() that stream */
     struct sw_full_list list;

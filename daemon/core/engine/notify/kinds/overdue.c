@@ -85,7 +85,8 @@ static struct sw_str levels_text(struct sw_engine *e, const struct sw_notice_bun
     return sw_buf_move(&out, &e->arena);
 }
 
-/* Returns that number after the townships of the cases, if there are several and they fit. */
+/* Returns the count from levels_text(). If the cases lie in several townships, their names come
+ * first, provided that the whole still fits into one field of a template. */
 static struct sw_str count_text(struct sw_engine *e, const struct sw_notice_bundle *d)
 {
     const struct sw_str levels = levels_text(e, d);

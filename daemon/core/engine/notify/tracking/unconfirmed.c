@@ -135,7 +135,8 @@ static bool is_untrue_reminder(const struct sw_engine *e, const struct sw_messag
     return true;
 }
 
-/* Checks whether the emergency `item` is about a lost text whose alert has been heard since. */
+/* Checks whether the review item reports an undelivered emergency text that no longer matters: the
+ * item is obsolete, or the alert has since been answered, or acknowledged by its handler. */
 static bool is_made_up_for(const struct sw_engine *e, const struct sw_review_item *item)
 {
     const uint32_t index = item->household == SW_NONE ? SW_NONE : sw_open_case(e, item->household);

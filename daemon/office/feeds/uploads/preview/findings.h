@@ -18,8 +18,7 @@ struct sw_findings *sw_findings_new(struct sw_service *service,
                                     const struct sw_table_plan_totals *plan, bool is_by_names);
 /* Returns the watcher with which the table's events have to be offered. */
 struct sw_watcher *sw_findings_watcher(struct sw_findings *f);
-/* Checks whether the event that the watcher has just been shown is a row that will change nothing.
- */
+/* Checks whether the watcher's current event is a row of the register that changes nothing. */
 bool sw_findings_expect_repeat(const struct sw_findings *f);
 /* Adds what only the final state shows. Call it before the functions below. */
 void sw_findings_conclude(struct sw_findings *f);
