@@ -234,6 +234,9 @@ static enum sw_status message_list(struct sw_call *call)
     /* Explain an empty list: either nothing was sent to this recipient, or the name is unknown. */
     if (call->paging.taken == 0 && to.n > 0)
         sw_call_note(call, _("no such message to %.*s"), SW_STR_ARG(to));
+    else if (call->paging.taken == 0 && sw_arg(call, "case").n > 0)
+        sw_call_note(call, _("no such message about case %.*s; check its number"),
+                     SW_STR_ARG(sw_arg(call, "case")));
     return status;
 }
 

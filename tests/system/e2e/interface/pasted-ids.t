@@ -90,6 +90,7 @@ END
 want=$(items message list --to 13800138001 | jq -r .phone | sort | uniq -c | xargs)
 is "$want" "2 13800138001" "messages to a phone"
 same "message list --to ID" 13800138001 C1 王干部 "138****8001" "王干部（138****8001）" "+86 138-0013-8001" "１３８００１３８００１"
+like "$(shouwang message list --case 999 2>&1 >/dev/null)" "no such message about case 999" "an empty list names its case"
 out=$(shouwang message list --to 张三 2>&1 >/dev/null)
 is "$out" "no such message to 张三" "a name that nothing was sent to"
 
