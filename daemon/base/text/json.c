@@ -50,10 +50,10 @@ static struct sw_str retain_string(struct builder *b, const unsigned char *p, si
 
 static struct sw_json *add(struct builder *b, enum sw_json_kind kind)
 {
-    struct sw_json *v = SW_ARENA_NEW(b->arena, struct sw_json);
+    struct sw_json *v = sw_arena_alloc(b->arena, sizeof(*v));
     struct sw_json *parent;
 
-    v->kind = kind;
+    *v = (struct sw_json){.kind = kind};
     if (b->depth == 0) {
         b->root = v;
         return v;
@@ -247,25 +247,38 @@ static enum sw_code fail_grammar(yajl_handle h, size_t at, struct sw_err *err)
     return SW_EINVALID;
 }
 
-/* yajl's working memory comes from the arena, because malloc() would take a fifth of the parsing
- * time. Each block is preceded by its size, which arena_realloc() needs. */
-enum { SIZE_PREFIX = 16 };
+/* yajl's working memory, for which malloc() would take a fifth of the parsing time. It begins on
+ * the stack, so that the trees of many texts lie close together in their arena. */
+struct workspace {
+    struct sw_arena *overflow;
+    size_t used;
+    alignas(max_align_t) char bytes[4096];
+};
 
-static void *arena_malloc(void *ctx, size_t size)
+/* Each block is preceded by its size, which work_realloc() needs. */
+enum { SIZE_PREFIX = alignof(max_align_t) };
+
+static void *work_malloc(void *ctx, size_t size)
 {
-    char *p = sw_arena_alloc(ctx, SIZE_PREFIX + size);
+    struct workspace *w = ctx;
+    const size_t whole = (size + 2 * SIZE_PREFIX - 1) / SIZE_PREFIX * SIZE_PREFIX;
+    char *p = w->bytes + w->used;
 
+    if (whole <= sizeof(w->bytes) - w->used)
+        w->used += whole;
+    else
+        p = sw_arena_alloc(w->overflow, whole);
     memcpy(p, &size, sizeof(size));
     return p + SIZE_PREFIX;
 }
 
-static void arena_free(void *ctx, void *p)
+static void work_free(void *ctx, void *p)
 {
     (void)ctx;
     (void)p;
 }
 
-static void *arena_realloc(void *ctx, void *p, size_t size)
+static void *work_realloc(void *ctx, void *p, size_t size)
 {
     size_t old = 0;
     void *more;
@@ -274,7 +287,7 @@ static void *arena_realloc(void *ctx, void *p, size_t size)
         memcpy(&old, (char *)p - SIZE_PREFIX, sizeof(old));
     if (size <= old)
         return p;
-    more = arena_malloc(ctx, size);
+    more = work_malloc(ctx, size);
     if (old > 0)
         memcpy(more, p, old);
     return more;
@@ -282,12 +295,16 @@ static void *arena_realloc(void *ctx, void *p, size_t size)
 
 static enum sw_code run_yajl(struct builder *b, struct sw_err *err)
 {
-    yajl_alloc_funcs memory = {arena_malloc, arena_realloc, arena_free, b->arena};
-    yajl_handle h = yajl_alloc(&callbacks, &memory, b);
+    struct workspace work; /* not initialised as a whole, which would clear its bytes */
+    yajl_alloc_funcs memory = {work_malloc, work_realloc, work_free, &work};
+    yajl_handle h;
     enum sw_code rc = SW_OK;
     yajl_status status;
     size_t at;
 
+    work.overflow = b->arena;
+    work.used = 0;
+    h = yajl_alloc(&callbacks, &memory, b);
     SW_ASSERT(h != NULL);
     yajl_config(h, yajl_dont_validate_strings, 1); /* parse() has checked the UTF-8 */
     status = yajl_parse(h, (const unsigned char *)b->text.p, b->text.n);

@@ -7,7 +7,10 @@ struct sw_log_entry {
     const struct sw_cell *own_event; /* NULL for an input */
     struct sw_input input;
     const struct sw_envelope *parsed;
+    size_t size; /* of the envelope, the text and its tree, which usually lie in a row */
 };
+
+enum { CACHE_LINE = 64 };
 
 /* ---- reading ------------------------------------------------------------------------------ */
 
@@ -41,12 +44,14 @@ static void add_own_events(struct sw_log_reader *r, struct sw_log_batch *b, int6
 
 static void add_input(struct sw_log_batch *b, struct sw_input in)
 {
+    const size_t used = b->arena.used;
     struct sw_envelope *env = sw_arena_alloc(&b->arena, sizeof(*env));
 
     in.body = sw_arena_str(&b->arena, in.body);
     if (in.kind != SW_IN_EVENT || sw_envelope_read(&b->arena, in.body, env, NULL) != SW_ACCEPTED)
         env = NULL;
-    *SW_ADD(b->entries) = (struct sw_log_entry){.input = in, .parsed = env};
+    *SW_ADD(b->entries) =
+        (struct sw_log_entry){.input = in, .parsed = env, .size = b->arena.used - used};
 }
 
 bool sw_log_reader_next(struct sw_log_reader *r, struct sw_log_batch *b, uint32_t most)
@@ -87,7 +92,14 @@ void sw_log_batch_free(struct sw_log_batch *b)
 
 /* ---- replaying ---------------------------------------------------------------------------- */
 
-/* Returns the next entry, and prefetches the households of those after it. */
+/* Prefetches a parsed event, which another processor may have written. */
+static void prefetch_event(const struct sw_log_entry *entry)
+{
+    for (size_t at = 0; entry->parsed != NULL && at < entry->size; at += CACHE_LINE)
+        __builtin_prefetch((const void *)((uintptr_t)entry->parsed + at));
+}
+
+/* Returns the next entry, and prefetches those after it and their households. */
 static const struct sw_log_entry *take_entry(struct sw_log_walk *w, const struct sw_engine *e)
 {
     const struct sw_log_entry *all = w->batch->entries.at;
@@ -100,6 +112,8 @@ static const struct sw_log_entry *take_entry(struct sw_log_walk *w, const struct
         sw_hint_step(e, &w->hint[(i + k) % SW_LOG_AHEAD]);
     }
     hint->step = SW_HINT_STEPS;
+    if (ahead + 2 < w->batch->entries.n)
+        prefetch_event(&all[ahead + 2]);
     if (e != NULL && ahead < w->batch->entries.n && all[ahead].parsed != NULL)
         sw_hint_begin(e, hint, all[ahead].input.body);
     return &all[i];
