@@ -72,16 +72,17 @@ static sw_day month_start(int32_t number)
     return sw_day_of(year, number - year * 12 + 1, 1);
 }
 
-struct span {
-    int64_t in, out; /* A span of days runs from `in` up to, but not including, `out`. */
-};
-
 /* Returns the span of the calendar year that contains `day`. */
-static struct span year_of(sw_day day)
+static struct span year_of(const struct reading *g, sw_day day)
 {
-    int32_t year = sw_civil_of(day).year;
+    struct span *s = &g->reads->years[(uint32_t)day / DAYS_PER_YEAR_SLOT % YEAR_SLOTS];
 
-    return (struct span){sw_day_of(year, 1, 1), sw_day_of(year + 1, 1, 1)};
+    if (day < s->in || day >= s->out) {
+        const int32_t year = sw_civil_of(day).year;
+
+        *s = (struct span){sw_day_of(year, 1, 1), sw_day_of(year + 1, 1, 1)};
+    }
+    return *s;
 }
 
 static bool is_year(const struct window *w)
@@ -94,10 +95,10 @@ static bool resolve_all(const struct reading *g, const struct read *r, struct li
 {
     for (uint32_t i = 0; i < r->n_windows; i++) {
         if (is_year(&r->window[i])) {
-            struct span s = year_of(g->frame->today);
+            struct span s = year_of(g, g->frame->today);
 
             if (r->window[i].step == STEP_LAST_YEAR)
-                s = year_of((sw_day)s.in - 1);
+                s = year_of(g, (sw_day)s.in - 1);
             l->from[i] = s.in;
             l->to[i] = s.out;
         } else if (!resolve(g, &r->window[i].from, SW_WINDOW_DAYS_MAX, &l->from[i], fault) ||
@@ -150,16 +151,16 @@ static struct span span_of(struct reading *g, const struct limits *l, const stru
         case STEP_OPEN: cut(&s, day, end); break;
         case STEP_ENDS: cut(&s, end == SW_DAY_NEVER ? end : end - 1 - l->to[i], end); break;
         case STEP_LAST_YEAR: {
-            const sw_day new_year = (sw_day)year_of(day).out;
+            const sw_day new_year = (sw_day)year_of(g, day).out;
 
-            cut(&s, new_year, year_of(new_year).out);
+            cut(&s, new_year, year_of(g, new_year).out);
             break;
         }
         default:
             /* With this_year(), an event counts until the end of the year that contains its `day`.
              * If that is not the current year, its end has to be computed. */
             if (day < l->from[i] || day >= l->to[i])
-                cut(&s, day, year_of(day).out);
+                cut(&s, day, year_of(g, day).out);
             else
                 cut(&s, day, l->to[i]);
             break;

@@ -29,6 +29,12 @@ struct empty_read {
     struct sw_value value;
 };
 
+struct span {
+    int64_t in, out; /* A span of days runs from `in` up to, but not including, `out`. */
+};
+
+enum { YEAR_SLOTS = 128, DAYS_PER_YEAR_SLOT = 16 };
+
 struct sw_reads {
     /* The cached result of each query over events, indexed like the table of queries,
      * sw_lang.read. */
@@ -47,6 +53,8 @@ struct sw_reads {
     /* The unknown fields of records that were read; see sw_frame_lacked(). */
     const struct sw_value *lacked[64];
     size_t n_lacked;
+    /* The calendar years of recently used days. They outlast sw_reads_reset(). */
+    struct span years[YEAR_SLOTS];
 };
 
 /* Invalidates all cached results and releases the memory that they refer to. */
