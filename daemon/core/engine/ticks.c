@@ -5,6 +5,7 @@
  * often ticks came nor how long the machine was down. At one instant, a new day comes first, then
  * the subjects due on it, and then the timers. A tick does a bounded amount of work, and
  * sw_engine_next() asks for another tick for the rest. */
+#include "base/crypto/checksum.h"
 #include "base/text/i18n.h"
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/deadlines/clocks.h"
@@ -234,9 +235,9 @@ static bool evaluate_due(struct sw_engine *e)
 
 static uint64_t fingerprint_of(const struct sw_input *in)
 {
-    struct sw_hash_key key = {(uint64_t)in->now, (uint64_t)in->seq << 8 | in->kind};
+    const uint64_t head[] = {(uint64_t)in->now, (uint64_t)in->seq << 8 | in->kind};
 
-    return sw_siphash(key, in->body.p, in->body.n);
+    return sw_checksum(sw_checksum(0, head, sizeof(head)), in->body.p, in->body.n);
 }
 
 void sw_input_remember(struct sw_engine *e, const struct sw_input *in)
