@@ -76,10 +76,13 @@ static void sleep_for(struct sw_outbox *o, sw_time wait)
     ev_timer_start(o->loop, &o->timer);
 }
 
+/* The scheduler runs in this turn of the loop, so that the answer to a request shares its commit
+ * with the lease of the next. */
 void sw_outbox_wake(struct sw_outbox *o)
 {
     if (!o->is_woken)
-        sleep_for(o, 0);
+        ev_feed_event(o->loop, &o->timer, EV_TIMER);
+    o->is_woken = true;
 }
 
 static sw_time time_to_sleep(const struct sw_outbox *o, struct sw_outbox_time now)

@@ -27,7 +27,7 @@ struct sw_outbox {
      * whether the gateways were reloaded while a request was in flight. */
     uint32_t uses;
     ev_timer timer;
-    bool is_woken; /* the scheduler's timer is already set to fire immediately */
+    bool is_woken; /* the scheduler is about to run */
     struct sw_intern names;
     /* one queue of waiting messages for each gateway; the table `names` maps a gateway's name to
      * its index here */

@@ -91,14 +91,16 @@ static const char *position_path(const struct sw_service *p, char path[PATH_MAX]
 void sw_service_note_committed(const struct sw_service *p)
 {
     char path[PATH_MAX];
-    int fd;
+    char line[128];
+    int fd, n;
 
     if (p->conf.marks == NULL)
         return;
     /* The line has a constant length, so that it can be overwritten in place. */
+    n = snprintf(line, sizeof(line), "%s %20lld %20lld\n", p->lease.id, (long long)p->lease.epoch,
+                 (long long)p->pos);
     fd = open(position_path(p, path), O_WRONLY | O_CREAT | O_CLOEXEC, 0640);
-    if (fd < 0 || dprintf(fd, "%s %20lld %20lld\n", p->lease.id, (long long)p->lease.epoch,
-                          (long long)p->pos) < 0)
+    if (fd < 0 || write(fd, line, (size_t)n) != n)
         sw_log(SW_LOG_WARN, "store", "the log's length is not noted", "file=%s", path);
     if (fd >= 0)
         close(fd);
