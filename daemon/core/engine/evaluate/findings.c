@@ -22,9 +22,21 @@ void sw_finding_begin(struct sw_engine *e, uint32_t subject, sw_day day)
     st->found_level = st->level;
 }
 
+static bool has_named_cause(const struct sw_subject *st)
+{
+    for (const struct sw_hit *h = st->hits; h < SW_ARRAY_END(st->hits, st->n_hits); h++) {
+        if (h->is_named)
+            return true;
+    }
+    return false;
+}
+
+/* A text names only one cause, so the answer says nothing of a trouble that no text has named. That
+ * trouble is news again. An answer before any text comes from a page, which shows every cause. */
 void sw_finding_deny(struct sw_engine *e, uint32_t subject, sw_day opened)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
+    const bool follows_text = has_named_cause(st);
 
     sw_subject_mark_dirty(e, subject);
     st->is_denied = true;
@@ -33,6 +45,10 @@ void sw_finding_deny(struct sw_engine *e, uint32_t subject, sw_day opened)
         if (!sw_is_cause(e, h) || h->troubles.reports == 0 || h->since < opened ||
             sw_prog_reads_stream(e->rules->rule[h->rule].when, e->rules->decision[FAMILY_NAMED]))
             continue;
+        if (follows_text && !h->is_named) {
+            h->noted = 0;
+            continue;
+        }
         h->state = HIT_DENIED;
         h->ended = st->coping_since;
         sw_level_update(e, subject);

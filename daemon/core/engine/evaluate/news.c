@@ -3,9 +3,9 @@
  *
  * Known limits. These raise an alert too many: a house whose grade improves from D to C, the end of
  * one of more than four troubles of a rule, and a denied trouble after a merge or a retracted
- * second report. These can hide a trouble: "wrong record" denies all orange and red troubles of the
- * case, even a true one; and a second child who left school before the last visit is no news if the
- * rules or the program change on the very day on which the absence begins to count. */
+ * second report. This can hide a trouble: a second child who left school before the last visit is
+ * no news if the rules or the program change on the very day on which the absence begins to count.
+ */
 #include "core/engine/evaluate/evaluation_internal.h"
 #include "core/rules/causes.h"
 #include "core/rules/workflow/voting.h"

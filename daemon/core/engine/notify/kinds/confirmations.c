@@ -168,6 +168,26 @@ static struct sw_str receipt(struct sw_engine *e, uint32_t cadre, const uint32_t
                    {"next", next});
 }
 
+/* Returns what a receipt says of a closed case. If "wrong record" has denied several troubles, it
+ * names them, since the sender may have meant only one. */
+static struct sw_str closing_words(struct sw_engine *e, const struct sw_case *c)
+{
+    struct sw_str list = SW_STR("都不再算数");
+    size_t n, n_denied = 0;
+    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
+
+    if (sw_case_is_fresh(e, c) && !sw_case_is_denied(c))
+        return SW_STR("已办结。如果预警信息有误，请再回复31");
+    for (const struct sw_hit *h = hits; h < SW_ARRAY_END(hits, n); h++) {
+        if (!sw_case_denied_hit(c, h))
+            continue;
+        list = sw_arena_printf(&e->arena, "%.*s%s%.*s", SW_STR_ARG(list),
+                               n_denied == 0 ? "：" : "、", SW_STR_ARG(sw_rule_cause(e, h->rule)));
+        n_denied++;
+    }
+    return n_denied > 1 ? list : SW_STR("已办结");
+}
+
 /* Returns the text that confirms a reply about one case. It asks for more only if the next step is
  * up to this cadre and due soon. Anybody in the village who has found need gets advice on help. */
 static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t index)
@@ -188,9 +208,7 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
              sw_notice_of(e, cadre, index)->replied == REPLIED_NO_MEASURE)
         next = sw_arena_printf(&e->arena, "已落实的请回“%u 5”加措施名称", c->number);
     else if (c->closed != SW_DAY_NEVER)
-        next = sw_str(sw_case_is_fresh(e, c) && !sw_case_is_denied(c)
-                          ? "已办结。如果预警信息有误，请再回复31"
-                          : "已办结");
+        next = closing_words(e, c);
     else if (c->denied_by != SW_NONE)
         next = SW_STR("有事会再通知您");
     else if (step.form == TEXT_EVACUATION)
