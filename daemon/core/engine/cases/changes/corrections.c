@@ -1,14 +1,16 @@
 /* corrections.c - updates a case when a record, rule or parameter value behind it is retracted.
  *
- * A yellow case that has no level left and that nobody has examined ends as withdrawn. Any other
- * case keeps its visits, with the deadline of the level that is left, until a person ends it or two
- * officers withdraw it (../../review/withdrawal.c). Either way, each person who was notified gets
- * one correction. While a rollback's proposal to withdraw a case waits, so does that correction. */
+ * A yellow case that has no level left and that nobody has examined ends as withdrawn, unless an
+ * earlier cause had only aged. Any other case keeps its visits, with the deadline of the level that
+ * is left, until a person ends it or two officers withdraw it (../../review/withdrawal.c). Either
+ * way, each person who was notified gets one correction. While a rollback's proposal to withdraw a
+ * case waits, so does that correction. */
 #include "core/engine/cases/changes/corrections.h"
 #include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/deadlines/clocks.h"
+#include "core/engine/state/records.h"
 
 static void forget_notified(struct sw_engine *e, uint32_t index, bool keeps_causes)
 {
@@ -77,6 +79,21 @@ static bool is_unfounded(const struct sw_engine *e, const struct sw_case *c)
            e->rules->workflow->move[c->state][ON_WITHDRAWN].next != WORKFLOW_REFUSED;
 }
 
+bool sw_case_has_aged_cause(const struct sw_engine *e, const struct sw_case *c)
+{
+    const sw_time owed = sw_visit_owed_since(c);
+    struct sw_records r;
+
+    if (owed == 0)
+        return false;
+    r = sw_records_of(e, c->subject, e->rules->decision[ALERT_EASED], sw_local_day(e, owed) + 1);
+    while (sw_records_next(&r) && r.day < e->today) {
+        if (sw_str_eq(sw_record_text(r.stream, r.value, "level"), e->rules->level[0].name))
+            return true;
+    }
+    return false;
+}
+
 /* Checks whether a person has passed the case up, even if there was nobody above to take it. */
 static bool was_passed_up(const struct sw_case *c)
 {
@@ -128,7 +145,7 @@ void sw_case_follow_removal(struct sw_engine *e, uint32_t index, enum sw_removal
     c->correction = removal == REMOVAL_RULES ? CORRECTION_RULES : CORRECTION_RECORD;
     sw_step_by(e, index, steps[removal].step, SW_STR("engine"), sw_str(steps[removal].text));
     sw_change_of(e, index)->is_correction = true;
-    if (is_unfounded(e, c) && !sw_case_is_serious(e, c)) {
+    if (is_unfounded(e, c) && !sw_case_is_serious(e, c) && !sw_case_has_aged_cause(e, c)) {
         withdraw(e, index);
         return;
     }

@@ -4,10 +4,11 @@
  * by itself only if it is not serious, no person has examined it yet and its cause was resolved or
  * retracted, or during backfill, when people could not answer.
  *
- * A known limit: a yellow case can end although a true cause has only aged, if a later cause is
- * resolved or retracted. */
+ * A known limit: a cause that ages while a later one keeps the level leaves no trace. A yellow case
+ * that is still unvisited then ends if the later cause is resolved or retracted. */
 #include "core/engine/cases/asking.h"
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/cases/changes/corrections.h"
 
 static bool only_time_has_passed(const struct sw_engine *e)
 {
@@ -28,7 +29,7 @@ static bool is_over(const struct sw_engine *e, const struct sw_case *c,
 
     return !e->ctx.backfill && is_gone && sw_case_waits(e, c) && c->verdict_by == SW_NONE &&
            e->rules->workflow->move[c->state][ON_OVER].next != WORKFLOW_REFUSED &&
-           !sw_case_is_serious(e, c);
+           !sw_case_is_serious(e, c) && !sw_case_has_aged_cause(e, c);
 }
 
 /* Notifies those who still owe an orange or red visit that an event, such as a refund, has lowered
